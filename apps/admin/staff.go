@@ -10,7 +10,7 @@ func (m *manager) drawPIN(i staff.Draw) {
 	digits := secrets.RandomPIN()
 	c, err := m.prover.Keeper.SetPIN(i.Person, i.Pepper, digits)
 	if err != nil {
-		m.loop.Send(staff.Failed{Tag: i.Tag, Why: "pin.not_shared"})
+		m.loop.Send(staff.Failed{Tag: i.Tag})
 		return
 	}
 	m.loop.Send(staff.Drawn{Tag: i.Tag, Digits: digits, Command: c})

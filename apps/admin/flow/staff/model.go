@@ -38,10 +38,9 @@ type Drawn struct {
 	Command people.SetPIN
 }
 
-// Failed reports that Draw failed. Why is a catalogue key.
+// Failed reports that Draw failed: the secret for PINs is not shared with this machine yet.
 type Failed struct {
 	Tag string
-	Why string
 }
 
 // place identifies a page.
@@ -143,7 +142,7 @@ func Update(m Model, msg Msg, lang string) (Model, []Intent) {
 	case Failed:
 		if msg.Tag == m.pending && m.pending != "" {
 			m.pending = ""
-			m.line = page.Line{Weight: page.Warning, Text: screen.T(msg.Why)}
+			m.line = page.Line{Weight: page.Warning, Text: screen.T("pin.not_shared")}
 		}
 	case page.Picked:
 		m.chosen, m.line = plan.PersonID(msg.Row), page.Line{}
