@@ -13,17 +13,15 @@ import (
 	"okienko/test/lab"
 )
 
-// badDay is an office whose members run apart from its windows, as services do,
-// so that they can be killed and nobody starts them again; with a second desk,
-// and without a loudspeaker.
+// badDay is an office whose members run separately from its windows, as services do, so nothing
+// restarts them when they are killed. It has a second desk and no loudspeaker.
 type badDay struct {
 	*town
 	second *lab.Display
 }
 
-// TestABadDay is everything that can go wrong on an ordinary day, one thing
-// after another, in one running office. Nobody may lose a ticket by it, and
-// whoever stands in front of a screen must be told what to do.
+// TestABadDay injects the faults of an ordinary day, one after another, into one running office. No
+// ticket may be lost, and every screen must tell its user what to do.
 func TestABadDay(t *testing.T) {
 	o := &badDay{town: prepare(t)}
 	o.paper.UnplugAfter(0)
@@ -47,7 +45,7 @@ func TestABadDay(t *testing.T) {
 	}
 }
 
-// startApart starts members and windows on machines of their own.
+// startApart starts members and windows on separate machines.
 func (o *badDay) startApart() {
 	o.t.Helper()
 	for _, m := range o.Machines() {
@@ -63,8 +61,7 @@ func (o *badDay) startApart() {
 		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
 }
 
-// window starts a window on a screen and a machine of its own, that keeps no log
-// and has no loudspeaker.
+// window starts a window on its own screen and machine, with no member and no loudspeaker.
 func (o *town) window(app, id string, width, height int, section string) *lab.Display {
 	o.t.Helper()
 	m, err := o.Guest(id, section)
@@ -76,7 +73,7 @@ func (o *town) window(app, id string, width, height int, section string) *lab.Di
 	return d
 }
 
-// printerIs waits until the office knows how the printer is.
+// printerIs waits until the office's state has the given printer condition.
 func (o *badDay) printerIs(condition string) {
 	o.t.Helper()
 	o.until("the printer to be "+condition, func(s *office.State) bool {
@@ -84,8 +81,8 @@ func (o *badDay) printerIs(condition string) {
 	})
 }
 
-// takesWithoutPaper takes a ticket that does not come out: its number stands on
-// the kiosk with what to do, and the clerk knows.
+// takesWithoutPaper takes a ticket that fails to print. The kiosk shows its number and what to do,
+// and the clerk is notified.
 func (o *badDay) takesWithoutPaper() queue.Ticket {
 	o.t.Helper()
 	ticket := o.take("identity-card")
@@ -105,7 +102,7 @@ func printed(ticket queue.Ticket, want queue.PrintState) func(*office.State) boo
 	}
 }
 
-// printsAgain presses the clerk's key and expects one paper more.
+// printsAgain presses the clerk's reprint key and expects one more printout.
 func (o *badDay) printsAgain(ticket queue.Ticket) {
 	o.t.Helper()
 	papers := len(o.paper.Tickets())
@@ -134,7 +131,7 @@ func (o *badDay) noPaper(s fakeprinter.Status, condition, key string) {
 	o.printsAgain(ticket)
 }
 
-// unplugged is mended at the kiosk, by whoever stands there.
+// unplugged disconnects the printer in mid-ticket. The resident recovers from it at the kiosk.
 func (o *badDay) unplugged() {
 	papers := len(o.paper.Tickets())
 	o.paper.UnplugAfter(20_000) // of the 50 to 100 thousand bytes of a ticket
@@ -146,11 +143,11 @@ func (o *badDay) unplugged() {
 		if len(o.paper.Tickets()) > papers {
 			return true
 		}
-		// Meanwhile it may ask whether somebody is still there, which any key answers.
+		// Meanwhile the kiosk may show its inactivity prompt, which any key dismisses.
 		if asks, err := o.kiosk.Reads(o.ctx, "kiosk", words("kiosk.more_time")); err == nil && asks {
 			o.check(o.kiosk.Key(o.ctx, "Return"))
 		} else if offers, err := o.kiosk.Reads(o.ctx, "kiosk", words("kiosk.print_again")); err == nil && offers {
-			ctx, cancel := context.WithTimeout(o.ctx, 10*time.Second) // it may ask just now
+			ctx, cancel := context.WithTimeout(o.ctx, 10*time.Second) // the prompt may appear now
 			defer cancel()
 			_ = o.kiosk.TouchText(ctx, "kiosk", words("kiosk.print_again"))
 		}
@@ -161,8 +158,8 @@ func (o *badDay) unplugged() {
 	o.backToStart()
 }
 
-// touchedTwice is one ticket: the next resident's number is the next one, and
-// there are no more papers than tickets.
+// touchedTwice checks that a double touch issues one ticket: the next resident gets the next
+// number, and there are no more printouts than tickets.
 func (o *badDay) touchedTwice() {
 	ctx, cancel := context.WithTimeout(o.ctx, patience)
 	defer cancel()
@@ -179,7 +176,7 @@ func (o *badDay) touchedTwice() {
 	}
 }
 
-// twoDesks press their keys at the same instant: each gets a person of its own.
+// twoDesks presses the call key at two desks at once. Each must get a different ticket.
 func (o *badDay) twoDesks() {
 	o.shows(o.second, "second", "Kancelaria")
 	o.check(o.second.Type(o.ctx, "Jan Kowalski"))
@@ -208,7 +205,7 @@ func (o *badDay) twoDesks() {
 	if one.ID == two.ID {
 		o.t.Errorf("both desks called %s", one.Number())
 	}
-	// An error would stand where the hint for the next step stands.
+	// An error would replace the hint for the next step.
 	o.shows(o.desk, "desk", "Gdy osoba podejdzie")
 	o.shows(o.second, "second", "Gdy osoba podejdzie")
 }
@@ -225,12 +222,12 @@ func (o *badDay) noSound() {
 	})
 }
 
-// lossNoticed is how soon a window has to know that it is cut off, and what a
-// busy machine may add to that.
+// lossNoticed is the time limit for a window to detect that it is offline, plus slack for a busy
+// machine.
 const lossNoticed = 3*time.Second + time.Second
 
-// majorityGone kills two members of three. Every screen says so, the kiosk gives
-// a number of its own, and all goes on when they are back.
+// majorityGone kills two of three members. Every screen reports it, the kiosk issues an offline
+// number, and work resumes when the members are back.
 func (o *badDay) majorityGone() {
 	before, err := o.Observer.State(o.ctx)
 	o.check(err)
@@ -248,9 +245,9 @@ func (o *badDay) majorityGone() {
 	o.shows(o.kiosk, "kiosk", "awarię")
 	o.backToStart()
 	o.shows(o.desk, "desk", "Brak łączności od")
-	o.shows(o.desk, "desk", "brak") // the keys say why they are off
+	o.shows(o.desk, "desk", "brak") // the keys show why they are disabled
 	o.check(o.desk.Key(o.ctx, "F4"))
-	o.callsWithoutTheOffice()
+	o.callsOffline()
 
 	for _, m := range []*lab.Machine{o.FrontDoor, o.Hall} {
 		o.members[m.ID], err = o.Member(m)
@@ -270,8 +267,8 @@ func (o *badDay) majorityGone() {
 	o.until("its paper", printed(ticket, queue.Printed))
 }
 
-// callsWithoutTheOffice lets one desk call whom the kiosk gave a number by itself.
-func (o *badDay) callsWithoutTheOffice() {
+// callsOffline has one desk call the number that the kiosk issued offline.
+func (o *badDay) callsOffline() {
 	o.shows(o.hall, "hall", "Wzywamy g")
 	o.shows(o.desk, "desk", "Wzywaj bez")
 	o.check(o.desk.Key(o.ctx, "F11"))
@@ -284,8 +281,7 @@ func (o *badDay) callsWithoutTheOffice() {
 	o.shows(o.desk, "desk", "Nikogo nie wezwano")
 }
 
-// nothingLost compares the tickets with those of before. None has moved: a key
-// that was off has done nothing.
+// nothingLost checks that the tickets are unchanged since before: disabled keys had no effect.
 func (o *badDay) nothingLost(before *office.State) {
 	o.t.Helper()
 	now, err := o.Observer.State(o.ctx)

@@ -9,9 +9,8 @@ import (
 	"okienko/test/lab"
 )
 
-// TestBar is the desk's thin form on a screen with a window manager: it stays above
-// another program, each form keeps its place, also over the end of the program, and
-// a visit takes three keys there.
+// TestBar runs the desk's compact bar under a window manager. The bar stays above other programs,
+// bar and full window each keep their position across a restart, and a visit takes three keys.
 func TestBar(t *testing.T) {
 	o := &colleagues{town: prepare(t)}
 	var err error
@@ -43,7 +42,7 @@ func TestBar(t *testing.T) {
 	o.check(d.Move(o.ctx, "Okienko", 100, 120))
 	at, err := d.Place(o.ctx, "Okienko")
 	o.check(err)
-	wholeAt := at.Min // the frame is counted, or it is not
+	wholeAt := at.Min // may or may not include the frame
 
 	o.check(d.Key(o.ctx, "ctrl+0"))
 	o.shows(d, "desk", "Nikogo przy stanowisku")
@@ -76,12 +75,12 @@ func TestBar(t *testing.T) {
 	o.shows(d, "desk", "Front office")
 	w.Stop()
 	begin()
-	o.shows(d, "desk", "Front office") // in the language in which it was left
+	o.shows(d, "desk", "Front office") // in the language last used
 	o.check(d.Key(o.ctx, "Return"))
 	stands("the bar at its place on the next morning", barAt, bar)
 }
 
-// onTheBar clicks the bar and serves somebody by three keys.
+// onTheBar clicks the bar and serves a ticket with three keys.
 func (o *colleagues) onTheBar(d *lab.Display, at image.Rectangle) {
 	o.t.Helper()
 	id := queue.TicketID(strings.Repeat("0", 31) + "1")

@@ -15,27 +15,26 @@ import (
 	"okienko/test/lab"
 )
 
-// bureau is three members as real processes, with disks and certificates, and
-// two windows without a screen.
-type bureau struct {
+// benchOffice is three members as real processes, with disks and certificates, and two headless clients.
+type benchOffice struct {
 	*lab.Office
 	b           *testing.B
 	ctx         context.Context
-	near, far   *cluster.Client // each knows another member first
-	called      chan time.Time  // when the far window heard of a call
+	near, far   *cluster.Client // connected to different members
+	called      chan time.Time  // when the far client received a call
 	nearIsReady chan struct{}
 	issued      int
 }
 
-// newBureau starts members and opens a day that is long enough for everybody.
-func newBureau(b *testing.B) *bureau {
+// newBenchOffice starts members and opens a day that is long enough for all tickets.
+func newBenchOffice(b *testing.B) *benchOffice {
 	dir := programs(b)
 	l, err := lab.New(folder(b))
 	if err != nil {
 		b.Fatal(err)
 	}
 	b.Cleanup(l.Close)
-	o := &bureau{b: b, ctx: b.Context(), called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
+	o := &benchOffice{b: b, ctx: b.Context(), called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
 	o.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	o.check(err)
 	for _, m := range o.Machines() {
@@ -61,20 +60,20 @@ func newBureau(b *testing.B) *bureau {
 	now := o.near.Now()
 	date, until := calendar.DateOf(now.Time(), time.UTC).String(), now.Add(1000*time.Hour)
 	o.do(queue.OpenDay{Date: date, Opens: now, Closes: until})
-	o.do(queue.ChangeHours{Date: date, Opens: now, Closes: until}) // of a day that the office has opened
+	o.do(queue.ChangeHours{Date: date, Opens: now, Closes: until}) // if the day was already open
 	o.do(queue.TakeDesk{Desk: "desk-3", Clerk: "Anna Nowak"})
 	return o
 }
 
-func (o *bureau) check(err error) {
+func (o *benchOffice) check(err error) {
 	o.b.Helper()
 	if err != nil {
 		o.b.Fatal(err)
 	}
 }
 
-// client opens a client that calls the member of a machine and no other.
-func (o *bureau) client(m *lab.Machine, news func(feed.News)) *cluster.Client {
+// client opens a client that connects only to m's member.
+func (o *benchOffice) client(m *lab.Machine, news func(feed.News)) *cluster.Client {
 	identity, err := o.Identity()
 	o.check(err)
 	c := cluster.Open(cluster.ClientConfig{
@@ -84,9 +83,8 @@ func (o *bureau) client(m *lab.Machine, news func(feed.News)) *cluster.Client {
 	return c
 }
 
-// do gives a command and says how long its answer took. A day that is open
-// already is fine.
-func (o *bureau) do(c queue.Command) time.Duration {
+// do sends a command and returns its latency. An already open day is not an error.
+func (o *benchOffice) do(c queue.Command) time.Duration {
 	o.b.Helper()
 	began := time.Now()
 	a, err := o.near.Do(o.ctx, c)
@@ -97,11 +95,11 @@ func (o *bureau) do(c queue.Command) time.Duration {
 	return time.Since(began)
 }
 
-// services of several series: one series has 999 numbers.
+// services span several series, because one series has only 999 numbers.
 var services = []plan.ServiceID{"identity-card", "residence", "birth", "no-arrears", "file-letter"}
 
-// issue takes a ticket of the service whose turn it is.
-func (o *bureau) issue(service plan.ServiceID) time.Duration {
+// issue takes a ticket for the service and returns the latency.
+func (o *benchOffice) issue(service plan.ServiceID) time.Duration {
 	o.b.Helper()
 	o.issued++
 	return o.do(queue.IssueTicket{
@@ -110,10 +108,10 @@ func (o *bureau) issue(service plan.ServiceID) time.Duration {
 	})
 }
 
-// BenchmarkTouchToTicket is from the command to its answer: on the disks of two
-// members of three.
+// BenchmarkTouchToTicket measures from a command to its answer, which includes the flush on two of
+// three members.
 func BenchmarkTouchToTicket(b *testing.B) {
-	o := newBureau(b)
+	o := newBenchOffice(b)
 	var took []time.Duration
 	for i := 0; b.Loop(); i++ {
 		took = append(took, o.issue(services[i%len(services)]))
@@ -121,10 +119,9 @@ func BenchmarkTouchToTicket(b *testing.B) {
 	report(b, took)
 }
 
-// BenchmarkKeyToHall is from the clerk's key to a display that follows another
-// member.
+// BenchmarkKeyToHall measures from the clerk's key to a display connected to another member.
 func BenchmarkKeyToHall(b *testing.B) {
-	o := newBureau(b)
+	o := newBenchOffice(b)
 	var took []time.Duration
 	for b.Loop() {
 		o.issue("identity-card")
@@ -137,7 +134,7 @@ func BenchmarkKeyToHall(b *testing.B) {
 	report(b, took)
 }
 
-// report gives the middle and the slow end of many measurements.
+// report reports the median and tail latency.
 func report(b *testing.B, took []time.Duration) {
 	slices.Sort(took)
 	at := func(part float64) float64 {
@@ -146,5 +143,5 @@ func report(b *testing.B, took []time.Duration) {
 	}
 	b.ReportMetric(at(0.5), "p50-ms")
 	b.ReportMetric(at(0.99), "p99-ms")
-	b.ReportMetric(0, "ns/op") // the preparation of each round is in it
+	b.ReportMetric(0, "ns/op") // would include each round's set-up
 }

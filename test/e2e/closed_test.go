@@ -7,16 +7,16 @@ import (
 	"okienko/test/lab"
 )
 
-// goesOnWithoutWindow closes the window as a person does. The member goes on, also
-// over a crash, until the next window ends with the system.
-func (o *helper) goesOnWithoutWindow() {
+// outlivesWindow closes the window as a user does. The member keeps running, and is restarted
+// after a crash, until the next window is ended by a system shutdown.
+func (o *supervisedOffice) outlivesWindow() {
 	before := o.desk
 	defer func() { o.desk = before }()
 	defer func() { o.check(supervisor.Stop(context.Background(), o.Clerk.Data)) }() // also after a failure
 	var err error
 	o.desk, err = o.Display("closed", deskWidth, deskHeight)
 	o.check(err)
-	o.check(o.desk.Manage(o.ctx)) // an X is the window manager's
+	o.check(o.desk.Manage(o.ctx)) // the close button needs a window manager
 	o.opens()
 	o.memberRuns()
 	o.sits()

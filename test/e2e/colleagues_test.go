@@ -11,15 +11,14 @@ import (
 	"okienko/test/lab"
 )
 
-// colleagues is an office with two clerks at desks of one department. The second
-// one's computer has a loudspeaker, and the display has none: what is recorded is
-// the alarm.
+// colleagues is an office with two clerks at desks of one department. Only the second clerk's
+// computer has a loudspeaker, so any recorded sound is the alarm.
 type colleagues struct {
 	*town
 	second *lab.Display
 }
 
-// TestColleagues is what two clerks and a hall have to do with each other.
+// TestColleagues covers the interactions between two clerks and a hall display.
 func TestColleagues(t *testing.T) {
 	o := &colleagues{town: prepare(t)}
 	var err error
@@ -31,7 +30,7 @@ func TestColleagues(t *testing.T) {
 	}
 	o.begin()
 	o.desk = o.window("desk", "desk-pc", deskWidth, deskHeight, "desk:\n  number: 3\n")
-	o.second = o.listens("second-pc", "desk:\n  number: 4\n")
+	o.second = o.startWithSound("second-pc", "desk:\n  number: 4\n")
 	o.hall = o.window("hall", "hall-pc", hallWidth, hallHeight,
 		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
 	o.sits(o.desk, "desk", "Anna Nowak", "desk-3")
@@ -43,14 +42,14 @@ func TestColleagues(t *testing.T) {
 		{"a call for help", o.callsForHelp},
 		{"a break", o.takesABreak},
 		{"a message to the hall", o.tellsTheHall},
-		{"a transfer", o.sendsOn},
+		{"a transfer", o.transfers},
 	} {
 		o.run(part.what, part.do)
 	}
 }
 
-// listens starts a desk's window on a machine with a loudspeaker.
-func (o *colleagues) listens(id, section string) *lab.Display {
+// startWithSound starts a desk's window on a machine with a loudspeaker.
+func (o *colleagues) startWithSound(id, section string) *lab.Display {
 	o.t.Helper()
 	m, err := o.Guest(id, section)
 	o.check(err)
@@ -61,13 +60,13 @@ func (o *colleagues) listens(id, section string) *lab.Display {
 	return d
 }
 
-// sits signs a clerk in at the desk of the machine file.
+// sits signs a clerk in at the desk named in the machine file.
 func (o *colleagues) sits(d *lab.Display, window, clerk string, desk plan.DeskID) {
 	o.t.Helper()
 	o.shows(d, window, "Kancelaria")
 	o.check(d.Type(o.ctx, clerk))
 	o.eventually("the clerk at the desk", func() bool {
-		o.check(d.Key(o.ctx, "Return")) // again when the office did not answer just then
+		o.check(d.Key(o.ctx, "Return")) // retried if the office did not answer
 		return o.within(3*time.Second, func(s *office.State) bool {
 			taken, ok := s.Queue.Desk(desk)
 			return ok && taken.Clerk == clerk
@@ -75,8 +74,8 @@ func (o *colleagues) sits(d *lab.Display, window, clerk string, desk plan.DeskID
 	})
 }
 
-// callsForHelp: the colleague's window shows and sounds it, she comes, both know
-// of each other, and one of them ends it.
+// callsForHelp raises the alarm. The colleague's window shows and sounds it, she responds, both
+// windows show that, and one of them ends it.
 func (o *colleagues) callsForHelp() {
 	o.shows(o.desk, "desk", "Stanowisko 3")
 	o.shows(o.second, "second", "Stanowisko 4")
@@ -91,14 +90,14 @@ func (o *colleagues) callsForHelp() {
 		return len(calls) == 1 && calls[0].ByClerk == "Jan Lis"
 	})
 	o.shows(o.desk, "desk", "Pomoc idzie")
-	o.eventually("the end of the alarm", func() bool { // the key has to rest before it ends one
+	o.eventually("the end of the alarm", func() bool { // the key works only after a pause
 		o.check(o.desk.Key(o.ctx, "ctrl+h"))
 		return o.within(5*time.Second, func(s *office.State) bool { return len(s.Queue.HelpCalls) == 0 })
 	})
 }
 
-// asks presses a key until its question is there: while the window waits for an
-// answer it is not taken.
+// asks presses a key until its prompt appears. The window ignores keys while it waits for an
+// answer.
 func (o *colleagues) asks(key, want string) {
 	o.t.Helper()
 	o.eventually("the question with "+want, func() bool {
@@ -117,7 +116,7 @@ func (o *colleagues) takesABreak() {
 		d, _ := s.Queue.Desk("desk-3")
 		return d.OnBreak() && d.Break.Reason == "obiad"
 	})
-	o.shows(o.desk, "desk", "Koniec przerwy") // so the answer is there
+	o.shows(o.desk, "desk", "Koniec przerwy") // the answer has arrived
 	o.check(o.desk.Key(o.ctx, "ctrl+b"))
 	o.until("the end of the break", func(s *office.State) bool {
 		d, _ := s.Queue.Desk("desk-3")
@@ -137,15 +136,15 @@ func (o *colleagues) tellsTheHall() {
 	o.until("the message to be taken back", func(s *office.State) bool { return !shown(s) })
 }
 
-// sendsOn: a visit goes on to another service, and the colleague calls it there.
-func (o *colleagues) sendsOn() {
+// transfers transfers a ticket to another service, where the colleague calls it.
+func (o *colleagues) transfers() {
 	id := queue.TicketID(strings.Repeat("0", 31) + "1")
 	o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
 		Ticket: id, Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
 	}))
 	ticket := func(s *office.State) queue.Ticket { t, _ := s.Queue.Ticket(id); return t }
 	o.steps(o.desk, "desk", id, step{"wzywa nast", "F2", queue.Called}, come)
-	o.asks("F7", "Numer PESEL") // among the services to send to
+	o.asks("F7", "Numer PESEL") // one of the transfer targets
 	o.check(o.desk.Type(o.ctx, "pesel"))
 	o.shows(o.desk, "desk", "Numer PESEL")
 	o.check(o.desk.Key(o.ctx, "Return"))

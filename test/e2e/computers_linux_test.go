@@ -15,9 +15,8 @@ import (
 	"okienko/test/lab"
 )
 
-// computers are machines in one network on which nothing of ours has ever run, with
-// somebody at each. Nothing is known of them but what their screens show and the
-// loudspeaker in the hall plays.
+// computers is a network of fresh machines with a user at each. The test observes only their
+// screens and the hall's loudspeaker.
 type computers struct {
 	t      *testing.T
 	ctx    context.Context
@@ -29,8 +28,8 @@ type computers struct {
 	heard  int // chimes so far
 }
 
-// stepFor is how long people try to take a step before they call for help.
-const stepFor = 4 * time.Minute
+// stepTimeout is the time limit for one step.
+const stepTimeout = 4 * time.Minute
 
 func emptyComputers(t *testing.T) *computers {
 	t.Helper()
@@ -59,7 +58,7 @@ func emptyComputers(t *testing.T) *computers {
 	return o
 }
 
-// sits puts somebody before a computer, with the program that they will start there.
+// sits creates a computer and its user, who will start the given program.
 func (o *computers) sits(at, program string, width, height int) *newcomer {
 	o.t.Helper()
 	c := o.all[at]
@@ -76,11 +75,10 @@ func (o *computers) sits(at, program string, width, height int) *newcomer {
 	return n
 }
 
-// step is something that people want to do. When they do not get there, it is said
-// what it was, and the pictures of all screens are kept.
+// step runs one user task. On failure it names the task and saves screenshots of all screens.
 func (o *computers) step(what string, do func()) {
 	o.t.Helper()
-	ctx, cancel := context.WithTimeout(o.ctx, stepFor)
+	ctx, cancel := context.WithTimeout(o.ctx, stepTimeout)
 	defer cancel()
 	for _, n := range o.people {
 		n.ctx = ctx
@@ -88,7 +86,7 @@ func (o *computers) step(what string, do func()) {
 	began, done := time.Now(), false
 	defer func() {
 		if !done {
-			o.t.Errorf("People could not %s. Their screens are in %s", what, o.keepScreens())
+			o.t.Errorf("People could not %s. Their screens are in %s", what, o.saveScreens())
 		}
 	}()
 	do()
@@ -96,8 +94,8 @@ func (o *computers) step(what string, do func()) {
 	o.t.Logf("%4.0f s: %s", time.Since(began).Seconds(), what)
 }
 
-// tellStrokes prints what it has taken until now: the handbook says it.
-func (o *computers) tellStrokes() {
+// logStrokes logs the input needed so far. The handbook quotes these counts.
+func (o *computers) logStrokes() {
 	strokes, letters := 0, 0
 	for _, n := range o.people {
 		strokes, letters = strokes+n.strokes, letters+n.letters
@@ -105,9 +103,8 @@ func (o *computers) tellStrokes() {
 	fmt.Printf("From five empty computers to somebody served: %d keys and touches, and %d letters.\n", strokes, letters)
 }
 
-// keepScreens keeps pictures of all screens, and what all programs are at, where they
-// outlast the test.
-func (o *computers) keepScreens() string {
+// saveScreens saves screenshots and the state of all programs in a folder that outlasts the test.
+func (o *computers) saveScreens() string {
 	dir, err := filepath.Abs(filepath.Join("..", "..", "build", "screens"))
 	if err == nil {
 		err = os.MkdirAll(dir, 0o755)
@@ -129,16 +126,15 @@ func (o *computers) keepScreens() string {
 	return dir
 }
 
-// admits lets another computer in: a code that is typed there, and six digits that
-// both people compare.
+// admits adds another computer: its user types the code, and both users compare six digits.
 func (n *newcomer) admits(other *newcomer, role machines.Role) {
 	n.t.Helper()
 	code := n.asksForCode(other.name, role)
-	n.isShown("admin-code")
+	n.savePicture("admin-code")
 
 	other.start()
 	other.points(words("welcome.way_join"))
-	other.sees("Urzad Gminy") // heard on the network
+	other.sees("Urzad Gminy") // discovered on the network
 	other.enters(code)
 	other.points(words("welcome.do_join"))
 	n.compares(other)
@@ -146,18 +142,18 @@ func (n *newcomer) admits(other *newcomer, role machines.Role) {
 	other.points(words("welcome.do_start"))
 }
 
-// enters types a code; where there is no keyboard, on the screen.
+// enters types a code, using the on-screen keyboard if there is no real one.
 func (n *newcomer) enters(code string) {
 	n.t.Helper()
 	if n.keyless {
 		n.strokes += len(code)
-		must(n.t, n.TypeOnScreen(n.ctx, n.name, image.Rect(0, 0, n.Width, n.Height), codeSigns, code))
+		must(n.t, n.TypeOnScreen(n.ctx, n.name, image.Rect(0, 0, n.Width, n.Height), codeAlphabet, code))
 		return
 	}
 	n.types(code)
 }
 
-// takesDesk signs somebody in; who was there yesterday finds everything filled in.
+// takesDesk signs a clerk in. For a returning clerk the form is already filled in.
 func (n *newcomer) takesDesk(name, desk string) {
 	n.t.Helper()
 	n.sees(words("desk.title_sign_in"))
@@ -168,29 +164,29 @@ func (n *newcomer) takesDesk(name, desk string) {
 	n.sees(words("desk.hand_empty"), "Return")
 }
 
-// serves has somebody take a ticket for a matter, be called by a clerk, find the
-// number in the hall, and be served.
+// serves runs one visit: a resident takes a ticket, is called, finds the number in the hall, and is
+// served.
 func (o *computers) serves(kiosk *newcomer, matter string, hall, clerk *newcomer) {
 	o.t.Helper()
 	kiosk.points(matter)
 	kiosk.points(words("kiosk.take"))
-	number := kiosk.holds()
+	number := kiosk.readsNumber()
 	kiosk.points(words("kiosk.done"))
 
 	clerk.sees("wzywa nast")
 	clerk.sees(words("desk.shown_sounded"), "F2")
-	if called := clerk.holds(); called != number {
+	if called := clerk.readsNumber(); called != number {
 		o.t.Errorf("%s is called, and %s has come", called, number)
 	}
-	must(o.t, lab.Until(hall.ctx, "the hall to show "+number, func() bool { return hall.holds() == number }))
+	must(o.t, lab.Until(hall.ctx, "the hall to show "+number, func() bool { return hall.readsNumber() == number }))
 	must(o.t, lab.Until(hall.ctx, "a chime", func() bool { return chimesIn(o.sound) > o.heard }))
 	o.heard = chimesIn(o.sound)
 	clerk.sees(words("desk.hand_serving"), "F4")
 	clerk.sees(words("desk.hand_empty"), "F8")
 }
 
-// holds is the number that is lit on a screen.
-func (n *newcomer) holds() (number string) {
+// readsNumber returns the number highlighted on the screen.
+func (n *newcomer) readsNumber() (number string) {
 	n.t.Helper()
 	must(n.t, lab.Until(n.ctx, "a number on "+n.name, func() bool {
 		number = litNumber(n.t, n.ctx, n.Display, n.name)
@@ -213,8 +209,8 @@ func (o *computers) turnsOn() {
 	}
 }
 
-// wallClock is the clock of all computers. It stands in two ordinary working days that
-// have passed: at night and on Sundays the test would find the office closed.
+// wallClock is the clock of all computers. It is set to two past working days, because the office
+// would be closed if the test ran at night or on a Sunday.
 type wallClock struct {
 	t    *testing.T
 	file string
@@ -240,7 +236,7 @@ func ordinary(d calendar.Date) bool {
 
 func (c *wallClock) nextMorning() { c.day = c.day.AddDays(1); c.set() }
 
-// set makes it ten past eight.
+// set sets the clock to 08:10.
 func (c *wallClock) set() {
 	c.t.Helper()
 	zone, err := time.LoadLocation("Europe/Warsaw")

@@ -11,9 +11,9 @@ import (
 	"okienko/office"
 )
 
-// TestTheDayIsLongWhateverTheHour: in its hours the office opens by itself, and would
-// close in the middle of whatever test runs then.
-func TestTheDayIsLongWhateverTheHour(t *testing.T) {
+// During opening hours the office opens automatically. Unless the day is extended, it would close
+// in the middle of a running test.
+func TestTheDayIsExtendedAtAnyHour(t *testing.T) {
 	text, err := os.ReadFile(officeFile(t))
 	must(t, err)
 	zone, err := time.LoadLocation("Europe/Warsaw")

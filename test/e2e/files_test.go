@@ -10,8 +10,8 @@ import (
 	"okienko/internal/supervisor"
 )
 
-// TestWrongFiles starts programs with an office file full of mistakes. The
-// window lists them all, with their places, and neither program looks healthy.
+// TestWrongFiles starts programs with an office file full of errors. The window lists them all with
+// their positions, and neither program looks healthy.
 func TestWrongFiles(t *testing.T) {
 	o := prepare(t)
 	office := spoil(t, o.Dir)
@@ -47,8 +47,7 @@ func TestWrongFiles(t *testing.T) {
 	}
 }
 
-// mistakes are made in the example's file. Something of each is to be read on
-// the screen.
+// mistakes are edits to the example file, each with text that must then appear on the screen.
 var mistakes = []struct{ right, wrong, shown string }{
 	{"revision: 1", "revision: soon", "soon"},
 	{"zone: Europe/Warsaw", "zone: Europe/Lesznowola", "Lesznowola"},

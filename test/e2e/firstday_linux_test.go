@@ -6,9 +6,8 @@ import (
 	"okienko/office/machines"
 )
 
-// TestTheFirstTwoDays is what "it works" means. Five computers have never seen the
-// program. Who sits there sees the screens and nothing else, and touches no file and
-// no terminal. It ends with two people served, on two days.
+// TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
+// screens alone, with no files or terminal, and serve a resident on each of two days.
 func TestTheFirstTwoDays(t *testing.T) {
 	o := emptyComputers(t)
 	manager := o.sits("Sekretariat", "admin", 1100, 720)
@@ -28,7 +27,7 @@ func TestTheFirstTwoDays(t *testing.T) {
 		jan.takesDesk("Jan Maj", "Kancelaria")
 	})
 	o.step("be served", func() { o.serves(kiosk, "Dowód osobisty", hall, anna) })
-	o.tellStrokes()
+	o.logStrokes()
 
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()

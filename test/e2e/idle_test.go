@@ -11,11 +11,11 @@ import (
 	"okienko/test/lab"
 )
 
-// measured is how long a still screen is watched.
+// measured is how long an idle program is measured.
 const measured = 20 * time.Second
 
-// BenchmarkIdle is what each program costs while nothing happens: a whole office
-// with still screens, and beside it a window of the toolkit with one word in it.
+// BenchmarkIdle measures the cost of each program in an idle office. The baseline is a bare toolkit
+// window that shows one word.
 func BenchmarkIdle(b *testing.B) {
 	dir := programs(b)
 	ctx, cancel := context.WithTimeout(b.Context(), 10*time.Minute)
@@ -25,7 +25,7 @@ func BenchmarkIdle(b *testing.B) {
 		b.Fatal(err)
 	}
 	b.Cleanup(l.Close)
-	s := &still{b: b, ctx: ctx, pids: make(map[string]int)}
+	s := &idleOffice{b: b, ctx: ctx, pids: make(map[string]int)}
 	s.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	s.check(err)
 	s.start()
@@ -34,15 +34,15 @@ func BenchmarkIdle(b *testing.B) {
 	}
 }
 
-// still is an office in which nothing happens.
-type still struct {
+// idleOffice is a running office that gets no input.
+type idleOffice struct {
 	*lab.Office
 	b    *testing.B
 	ctx  context.Context
 	pids map[string]int
 }
 
-func (s *still) check(err error) {
+func (s *idleOffice) check(err error) {
 	s.b.Helper()
 	if err != nil {
 		s.b.Fatal(err)
@@ -50,7 +50,7 @@ func (s *still) check(err error) {
 }
 
 // start starts everything and waits until no screen changes any more.
-func (s *still) start() {
+func (s *idleOffice) start() {
 	sound, err := s.Sound(s.ctx)
 	s.check(err)
 	for _, m := range s.Machines() {
@@ -77,7 +77,7 @@ func (s *still) start() {
 	}
 }
 
-func (s *still) window(app string, m *lab.Machine, width, height int, env ...[]string) *lab.Display {
+func (s *idleOffice) window(app string, m *lab.Machine, width, height int, env ...[]string) *lab.Display {
 	d, err := s.Display(app, width, height)
 	s.check(err)
 	p, err := s.Window(app, m, append(env, d.Env())...)
@@ -86,10 +86,10 @@ func (s *still) window(app string, m *lab.Machine, width, height int, env ...[]s
 	return d
 }
 
-// tags are those that programs for people are built with.
+// tags are the build tags of the released programs.
 const tags = "x11,hashicorpmetrics,no_emoji,no_metadata,migrated_fynedo"
 
-func (s *still) bare() *lab.Display {
+func (s *idleOffice) bare() *lab.Display {
 	program := filepath.Join(s.Dir, "bare")
 	if out, err := exec.CommandContext(s.ctx, "go", "build", "-tags", tags, "-o", program, "./testdata/bare").CombinedOutput(); err != nil {
 		s.b.Fatalf("build the bare window: %v\n%s", err, out)
@@ -102,7 +102,7 @@ func (s *still) bare() *lab.Display {
 	return d
 }
 
-// watch measures a process that has nothing to do.
+// watch measures an idle process.
 func watch(b *testing.B, pid int) {
 	for b.Loop() {
 		before, err := lab.CostOf(pid)

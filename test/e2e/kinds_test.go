@@ -22,21 +22,21 @@ import (
 	"okienko/office/queue"
 )
 
-// paperOffice is an office without machines: its rules, and the flows of all its
-// windows, which know nothing of a screen. A whole day takes milliseconds.
-type paperOffice struct {
+// flowOffice is an in-memory office: the rules and the flows of all windows, without machines or
+// screens. A whole day takes milliseconds.
+type flowOffice struct {
 	t       *testing.T
 	state   *office.State
 	now     queue.Moment
-	windows []*paperWindow
-	ids     int // of tickets, so far
+	windows []*flowWindow
+	ids     int // ticket IDs used so far
 
-	manager *paperWindow
+	manager *flowWindow
 	setup   setup.Model
 }
 
-// paperWindow is one of its windows: what it makes of a message.
-type paperWindow struct {
+// flowWindow is a window of a flowOffice, reduced to its message handler.
+type flowWindow struct {
 	client string
 	seq    uint64
 	takes  func(msg any) (intents []any)
@@ -44,25 +44,25 @@ type paperWindow struct {
 
 var warsaw = time.FixedZone("CET", 3600)
 
-// tuesday is an ordinary one, at ten: all matters of the example can be dealt with.
+// tuesday is 10:00 on an ordinary Tuesday, when all of the example's services are open.
 var tuesday = queue.At(time.Date(2026, 11, 24, 10, 0, 0, 0, warsaw))
 
-// anything may be done where nobody has roles yet.
-func anything(interface{ Kind() string }) *queue.Refusal { return nil }
+// permitAll permits every command, as in an office without roles.
+func permitAll(interface{ Kind() string }) *queue.Refusal { return nil }
 
-func onPaper(t *testing.T) *paperOffice {
-	return &paperOffice{t: t, state: office.New(), now: tuesday}
+func newFlowOffice(t *testing.T) *flowOffice {
+	return &flowOffice{t: t, state: office.New(), now: tuesday}
 }
 
-func (o *paperOffice) window(client string, takes func(any) []any) *paperWindow {
-	w := &paperWindow{client: client, takes: takes}
+func (o *flowOffice) window(client string, takes func(any) []any) *flowWindow {
+	w := &flowWindow{client: client, takes: takes}
 	o.windows = append(o.windows, w)
 	o.tell(w, feed.Contact{Current: true})
 	o.tell(w, feed.News{State: o.state, Now: o.now, Jump: true})
 	return w
 }
 
-// runs lets a flow take messages.
+// runs wraps a flow as a message handler.
 func runs[Model, Msg, Intent any](m *Model, update func(Model, Msg) (Model, []Intent)) func(any) []any {
 	return func(msg any) (all []any) {
 		next, intents := update(*m, msg.(Msg))
@@ -74,8 +74,8 @@ func runs[Model, Msg, Intent any](m *Model, update func(Model, Msg) (Model, []In
 	}
 }
 
-// tell gives a window a message, a second after the last, and does what it asks for.
-func (o *paperOffice) tell(w *paperWindow, msg any) {
+// tell advances the clock by a second, sends a window a message, and executes its intents.
+func (o *flowOffice) tell(w *flowWindow, msg any) {
 	o.t.Helper()
 	o.now = o.now.Add(time.Second)
 	for _, i := range append(w.takes(feed.Tick{Now: o.now}), w.takes(msg)...) {
@@ -90,7 +90,7 @@ func (o *paperOffice) tell(w *paperWindow, msg any) {
 	}
 }
 
-func (o *paperOffice) answer(w *paperWindow, s feed.Send) {
+func (o *flowOffice) answer(w *flowWindow, s feed.Send) {
 	o.t.Helper()
 	w.seq++
 	step := o.state.Apply(office.Envelope{At: o.now, Client: w.client, Seq: w.seq, Level: office.Level, Command: s.Command})
@@ -103,9 +103,9 @@ func (o *paperOffice) answer(w *paperWindow, s feed.Send) {
 	}
 }
 
-// setUp has the manager choose a line of the first page and go on by Enter until the
-// office is open. A kind of office is the one of that place in the guide.
-func (o *paperOffice) setUp(line string, kind int) {
+// setUp has the manager choose a line on the first page and press Enter until the office is open.
+// kind is an index into the guide's kinds of office.
+func (o *flowOffice) setUp(line string, kind int) {
 	o.t.Helper()
 	example, err := config.ReadOfficeText("the example", lesznowola.Office)
 	must(o.t, err)
@@ -120,18 +120,17 @@ func (o *paperOffice) setUp(line string, kind int) {
 		if o.state.Queue.Plan.Revision > 0 {
 			return
 		}
-		for _, b := range o.setup.Page(anything).Buttons {
+		for _, b := range o.setup.Page(permitAll).Buttons {
 			if b.Value == page.ForwardKey {
 				o.tell(o.manager, page.Pressed{ID: b.ID})
 			}
 		}
 	}
-	o.t.Fatalf("Enter leads nowhere on the page %q: %v", o.setup.Page(anything).Title.Key, o.setup.Page(anything).Line.Text)
+	o.t.Fatalf("Enter leads nowhere on the page %q: %v", o.setup.Page(permitAll).Title.Key, o.setup.Page(permitAll).Line.Text)
 }
 
-// changeRooms has the manager write another room into the form of each desk; none
-// where it is empty.
-func (o *paperOffice) changeRooms(room string) {
+// changeRooms has the manager set the room in each desk's form. An empty room clears it.
+func (o *flowOffice) changeRooms(room string) {
 	o.t.Helper()
 	o.tell(o.manager, page.Picked{ID: "parts", Row: "desks"})
 	for i := range o.state.Queue.Plan.Desks {
@@ -142,22 +141,22 @@ func (o *paperOffice) changeRooms(room string) {
 	o.tell(o.manager, page.Pressed{ID: "apply"})
 	for _, d := range o.state.Queue.Plan.Desks {
 		if d.Room != room {
-			o.t.Fatalf("the room of %s is %q and not %q: %v", d.ID, d.Room, room, o.setup.Page(anything).Line.Text)
+			o.t.Fatalf("the room of %s is %q and not %q: %v", d.ID, d.Room, room, o.setup.Page(permitAll).Line.Text)
 		}
 	}
 }
 
-// kinds are those of the guide.
+// kinds returns the kinds of office that the guide offers.
 func kinds() []screen.Text {
 	m := setup.New(setup.Config{})
 	m, _ = setup.Update(m, feed.News{State: office.New(), Now: tuesday}, "pl")
 	m, _ = setup.Update(m, page.Picked{ID: "parts", Row: "guide"}, "pl")
-	b, _ := m.Page(anything).Block("kind")
+	b, _ := m.Page(permitAll).Block("kind")
 	return b.Options
 }
 
-// TestEveryKindOfOfficeServesEverybody: whatever the manager begins with, each tile
-// of the kiosk leads to a ticket, and each ticket to a desk, the hall and an end.
+// Whichever template the manager starts from, each kiosk tile issues a ticket, and each ticket is
+// called to a desk, shown in the hall and finished.
 func TestEveryKindOfOfficeServesEverybody(t *testing.T) {
 	all := kinds()
 	if len(all) < 2 {
@@ -166,7 +165,7 @@ func TestEveryKindOfOfficeServesEverybody(t *testing.T) {
 	begin := func(name, line string, kind int) {
 		for _, room := range []string{"", "12"} {
 			t.Run(name+"/room "+room, func(t *testing.T) {
-				o := onPaper(t)
+				o := newFlowOffice(t)
 				o.setUp(line, kind)
 				o.changeRooms(room)
 				o.servesEverybody()
@@ -179,9 +178,9 @@ func TestEveryKindOfOfficeServesEverybody(t *testing.T) {
 	begin("example", "example", 0)
 }
 
-// servesEverybody lets a clerk sit at each desk, somebody touch each tile, and each
-// of them be served.
-func (o *paperOffice) servesEverybody() {
+// servesEverybody signs a clerk in at each desk, takes a ticket from each tile, and serves them
+// all.
+func (o *flowOffice) servesEverybody() {
 	o.t.Helper()
 	o.opens()
 	p := &o.state.Queue.Plan
@@ -201,8 +200,8 @@ func (o *paperOffice) servesEverybody() {
 	o.t.Logf("%d desks have served %d matters", len(clerks), len(ways))
 }
 
-// opens is what members do in the morning.
-func (o *paperOffice) opens() {
+// opens opens the day, as the members do in the morning.
+func (o *flowOffice) opens() {
 	o.t.Helper()
 	day, ok := queue.PlannedDay(&o.state.Queue.Plan, calendar.DateOf(o.now.Time(), warsaw), warsaw)
 	if !ok {
@@ -211,9 +210,9 @@ func (o *paperOffice) opens() {
 	o.answer(o.window("member", func(any) []any { return nil }), feed.Send{Command: day})
 }
 
-// serves has the ticket called by whoever it is for, shown and sounded in the hall,
-// and ended.
-func (o *paperOffice) serves(id queue.TicketID, clerks []*clerk, board *hall.Model) {
+// serves has an eligible clerk call the ticket, checks that the hall shows and sounds the call, and
+// finishes the visit.
+func (o *flowOffice) serves(id queue.TicketID, clerks []*clerk, board *hall.Model) {
 	o.t.Helper()
 	is := func(p queue.Phase) bool {
 		t, _ := o.state.Queue.Ticket(id)
@@ -239,15 +238,15 @@ func (o *paperOffice) serves(id queue.TicketID, clerks []*clerk, board *hall.Mod
 	o.t.Errorf("nobody calls %s for %s", t.Number(), t.Service)
 }
 
-// clerk is a desk's window with somebody before it.
+// clerk drives a desk's flow.
 type clerk struct {
-	o *paperOffice
-	w *paperWindow
+	o *flowOffice
+	w *flowWindow
 }
 
-func (o *paperOffice) clerk(d plan.Desk) *clerk {
+func (o *flowOffice) clerk(d plan.Desk) *clerk {
 	o.t.Helper()
-	m := desk.New(desk.Config{Zone: warsaw, Read: nothingForetold})
+	m := desk.New(desk.Config{Zone: warsaw, Read: noForecast})
 	c := &clerk{o: o, w: o.window(string(d.ID), runs(&m, desk.Update))}
 	o.tell(c.w, desk.Typed{Name: "Anna Nowak " + string(d.ID)})
 	o.tell(c.w, desk.ChoseDesk{Desk: d.ID})
@@ -263,29 +262,28 @@ func (c *clerk) does(a desk.Action) {
 	c.o.tell(c.w, desk.Acted{Action: a})
 }
 
-func (o *paperOffice) board(id plan.HallID) *hall.Model {
+func (o *flowOffice) board(id plan.HallID) *hall.Model {
 	o.t.Helper()
-	m := hall.New(hall.Config{Hall: id, Display: "display", Zone: warsaw, Width: 1920, Height: 1080, Read: nothingForetold})
+	m := hall.New(hall.Config{Hall: id, Display: "display", Zone: warsaw, Width: 1920, Height: 1080, Read: noForecast})
 	o.window("display", runs(&m, hall.Update))
 	return &m
 }
 
-// entrance is the kiosk with somebody before it.
+// entrance drives the kiosk's flow.
 type entrance struct {
-	o *paperOffice
-	w *paperWindow
+	o *flowOffice
+	w *flowWindow
 	m kiosk.Model
 }
 
-func (o *paperOffice) entrance(id plan.KioskID) *entrance {
+func (o *flowOffice) entrance(id plan.KioskID) *entrance {
 	o.t.Helper()
-	e := &entrance{o: o, m: kiosk.New(kiosk.Config{Kiosk: id, Zone: warsaw, Read: nothingForetold})}
+	e := &entrance{o: o, m: kiosk.New(kiosk.Config{Kiosk: id, Zone: warsaw, Read: noForecast})}
 	e.w = o.window("kiosk", runs(&e.m, kiosk.Update))
 	return e
 }
 
-// ways are what to touch one after another to come to each matter, behind those that
-// were touched already.
+// ways returns the touch sequences that lead to each service and start with the given prefix.
 func (e *entrance) ways(so []string) (all [][]string) {
 	e.o.t.Helper()
 	seen := make(map[string]bool)
@@ -310,10 +308,10 @@ func (e *entrance) ways(so []string) (all [][]string) {
 	}
 }
 
-// goes touches things, from the first page on.
+// goes performs a touch sequence from the first page.
 func (e *entrance) goes(way []string) {
 	e.o.t.Helper()
-	e.o.now = e.o.now.Add(time.Minute) // who was here before has left
+	e.o.now = e.o.now.Add(time.Minute) // the previous resident has left
 	e.o.tell(e.w, feed.Tick{Now: e.o.now})
 	for _, id := range way {
 		e.touches(id)
@@ -326,7 +324,7 @@ func (e *entrance) touches(id string) {
 	e.o.tell(e.w, kiosk.Touched{ID: id, Now: e.o.now, NewID: queue.TicketID(fmt.Sprintf("%032x", e.o.ids))})
 }
 
-// takes is the ticket that somebody gets who goes a way.
+// takes performs a touch sequence and returns the issued ticket.
 func (e *entrance) takes(way []string) queue.TicketID {
 	e.o.t.Helper()
 	e.goes(way)
@@ -338,6 +336,6 @@ func (e *entrance) takes(way []string) queue.TicketID {
 	return e.o.state.Queue.Tickets[before].ID
 }
 
-func nothingForetold(*queue.State, queue.Moment) forecast.Later {
+func noForecast(*queue.State, queue.Moment) forecast.Later {
 	return func() forecast.Forecast { return forecast.Forecast{} }
 }

@@ -10,8 +10,8 @@ import (
 	"okienko/test/lab"
 )
 
-// TestAKeyThatNobodyCopiedIsReplaced ends the window while it shows the recovery key. The
-// next one shows another, and the sheet with that opens the office's backups.
+// TestAKeyThatNobodyCopiedIsReplaced ends the window while it shows the recovery key. After a
+// restart it shows a new key, which decrypts the office's backups.
 func TestAKeyThatNobodyCopiedIsReplaced(t *testing.T) {
 	member := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))

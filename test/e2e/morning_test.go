@@ -11,8 +11,8 @@ import (
 	"okienko/test/lab"
 )
 
-// TestFromTouchToChime is the main job, from the kiosk's glass to the hall's
-// loudspeaker, once with all machines and once more after the leader was killed.
+// TestFromTouchToChime covers the main path from the kiosk's screen to the hall's loudspeaker, once
+// with all machines and again after the leader is killed.
 func TestFromTouchToChime(t *testing.T) {
 	o := open(t)
 	o.signIn("Anna Nowak")
@@ -38,13 +38,13 @@ func TestFromTouchToChime(t *testing.T) {
 	o.comesBack(leader)
 }
 
-// signIn types a name at the desk, whose number stands in the machine file.
+// signIn types a name at the desk. The desk's number comes from the machine file.
 func (o *town) signIn(name string) {
 	o.t.Helper()
 	o.shows(o.desk, "desk", "Kancelaria")
 	o.check(o.desk.Type(o.ctx, name))
 	o.eventually("the clerk at the desk", func() bool {
-		o.check(o.desk.Key(o.ctx, "Return")) // again when the office did not answer just then
+		o.check(o.desk.Key(o.ctx, "Return")) // retried if the office did not answer
 		return o.within(3*time.Second, func(s *office.State) bool {
 			d, ok := s.Queue.Desk("desk-3")
 			return ok && d.Clerk == name
@@ -52,7 +52,7 @@ func (o *town) signIn(name string) {
 	})
 }
 
-// paperOf waits for the n-th paper and reads its QR code.
+// paperOf waits for the n-th printout and reads its QR code.
 func (o *town) paperOf(ticket queue.Ticket, n int) {
 	o.t.Helper()
 	papers, err := o.paper.Wait(o.ctx, n)
@@ -92,22 +92,21 @@ func (o *town) comesAndGoes(ticket queue.Ticket) {
 	o.steps(o.desk, "desk", ticket.ID, come, leave)
 }
 
-// step is a clerk's key, what the window shows when it is the key's turn, and
-// what becomes of the ticket.
+// step is a clerk's key, the hint that prompts for it, and the ticket's resulting phase.
 type step struct {
 	shown, key string
 	then       queue.Phase
 }
 
-// What a clerk does with somebody who was called.
+// The steps of a visit after the call.
 var (
 	come  = step{"Wezwana", "F4", queue.Serving}
 	leave = step{"Obsługa trwa", "F8", queue.Finished}
 )
 
-// steps presses a clerk's keys, each when the window asks for it. The office may
-// know the last step before the window does, which takes no key while it waits for
-// an answer: who sees the same sentence still, presses again.
+// steps presses a clerk's keys, each when the window prompts for it. The test may see a step's
+// result before the window does, and the window ignores keys while it waits for an answer. A key is
+// therefore pressed again if the prompt has not changed.
 func (o *town) steps(d *lab.Display, name string, id queue.TicketID, steps ...step) {
 	o.t.Helper()
 	for _, step := range steps {
@@ -127,7 +126,7 @@ func (o *town) steps(d *lab.Display, name string, id queue.TicketID, steps ...st
 	}
 }
 
-// backToStart is a resident who walks on.
+// backToStart returns the kiosk to its first page.
 func (o *town) backToStart() {
 	o.t.Helper()
 	ctx, cancel := context.WithTimeout(o.ctx, patience)
@@ -135,8 +134,7 @@ func (o *town) backToStart() {
 	o.check(o.Resident(o.kiosk).Leave(ctx))
 }
 
-// comesBack waits for the killed member to run again, started by its window, and
-// to know everything.
+// comesBack waits until the killed member has been restarted by its window and has caught up.
 func (o *town) comesBack(m *lab.Machine) {
 	o.t.Helper()
 	o.eventually("the killed member to be current again", func() bool {

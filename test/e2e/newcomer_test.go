@@ -25,8 +25,8 @@ import (
 	"okienko/test/loopback"
 )
 
-// newcomer is somebody at one computer who has never seen the program. What they
-// do is counted: a key or a touch is a stroke, and letters are counted apart.
+// newcomer is a first-time user at one computer. Input is counted: a key or a touch is a stroke,
+// and typed letters are counted separately.
 type newcomer struct {
 	*lab.Display
 	t       *testing.T
@@ -34,19 +34,18 @@ type newcomer struct {
 	lab     *lab.Lab
 	name    string // of the program
 	file    string // the machine file
-	home    string // the folder of who sits there
+	home    string // the user's home folder
 	address string // of its member
 	keyless bool   // there is no keyboard
 	window  *lab.Process
-	begins  func() (*lab.Process, error) // nil: the program is given its file
+	begins  func() (*lab.Process, error) // if nil, the program is started with file
 	strokes int
 	letters int
 }
 
 const kioskSettings = "kiosk:\n  printer: folder:tickets\n"
 
-// sitAt puts somebody before a computer on which a program starts that has never
-// run there.
+// sitAt creates a fresh computer with a user and starts the program on it.
 func sitAt(t *testing.T, ctx context.Context, l *lab.Lab, program, settings string) *newcomer {
 	t.Helper()
 	n := &newcomer{t: t, ctx: ctx, lab: l, name: program, home: filepath.Join(l.Dir, "home"), address: loopback.Address()}
@@ -93,8 +92,7 @@ func (n *newcomer) types(text string) {
 	must(n.t, n.Type(n.ctx, text))
 }
 
-// sees waits for a text on the screen. Who does not see it presses the key once
-// more, if there is one.
+// sees waits for a text on the screen. If it does not appear, the given keys are pressed again.
 func (n *newcomer) sees(text string, keys ...string) {
 	n.t.Helper()
 	err := lab.Until(n.ctx, n.name+" to show "+text, func() bool {
@@ -107,8 +105,8 @@ func (n *newcomer) sees(text string, keys ...string) {
 	must(n.t, err)
 }
 
-// loses waits until a text has gone from the screen, and says whether it has.
-func (n *newcomer) loses(ctx context.Context, text string) bool {
+// seesGone waits for a text to disappear from the screen and reports whether it did.
+func (n *newcomer) seesGone(ctx context.Context, text string) bool {
 	n.t.Helper()
 	return lab.Until(ctx, n.name+" to lose "+text, func() bool {
 		found, err := n.Reads(ctx, n.name, text)
@@ -116,8 +114,8 @@ func (n *newcomer) loses(ctx context.Context, text string) bool {
 	}) == nil
 }
 
-// copies reads the largest row of so many signs off the screen until it makes sense,
-// twice in a row: the first look may be at half a screen.
+// copies reads the largest row of count characters off the screen until the result is valid twice
+// in a row. The first read may catch a half-drawn screen.
 func (n *newcomer) copies(count int, signs string, sense func(string) bool) string {
 	n.t.Helper()
 	text, before := "", ""
@@ -133,11 +131,11 @@ func (n *newcomer) copies(count int, signs string, sense func(string) bool) stri
 	return text
 }
 
-// foundsAnOffice begins an office; the keys choose what it begins with.
+// foundsAnOffice creates an office. The given keys choose its initial contents.
 func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.t.Helper()
 	n.sees("Uruchom nowy urząd")
-	n.isShown("first-start")
+	n.savePicture("first-start")
 	n.presses("Down", "Return")
 	n.sees("Nazwa urzędu")
 	n.types("Urzad Gminy")
@@ -145,19 +143,19 @@ func (n *newcomer) foundsAnOffice(choose ...string) {
 	n.copiesTheKey()
 	n.sees("Urząd działa")
 	must(n.t, lab.Until(n.ctx, "the office to be opened", func() bool {
-		n.presses("Return") // again, much later, where it came too early
+		n.presses("Return") // retried after a long wait if it came too early
 		ctx, cancel := context.WithTimeout(n.ctx, 15*time.Second)
 		defer cancel()
-		return n.loses(ctx, "Urząd działa")
+		return n.seesGone(ctx, "Urząd działa")
 	}))
 }
 
-// copiesTheKey saves the sheet with the recovery key, as if to print it, and types back
-// what is asked for. It returns where the sheet is.
+// copiesTheKey saves the recovery key sheet, as if to print it, and types back the requested
+// groups. It returns the sheet's path.
 func (n *newcomer) copiesTheKey() (sheet string) {
 	n.t.Helper()
 	n.sees("Przepisz ten klucz")
-	n.isShown("first-key")
+	n.savePicture("first-key")
 	n.points(words("welcome.do_save_key"))
 	n.sees(words("welcome.line_saved"))
 	sheets, err := filepath.Glob(filepath.Join(n.home, "Klucz*.pdf"))
@@ -176,7 +174,7 @@ func (n *newcomer) copiesTheKey() (sheet string) {
 
 var asked = regexp.MustCompile(`Wiersz\s+(\d).\s+grupa\s+(\d)`)
 
-// groups are those of the printed sheet that the screen asks for.
+// groups returns the two groups of the key sheet that the screen asks for.
 func (n *newcomer) groups(sheet string) (first, second string) {
 	n.t.Helper()
 	text, err := os.ReadFile(sheet)
@@ -202,8 +200,8 @@ func (n *newcomer) groups(sheet string) (first, second string) {
 	return groups[0], groups[1]
 }
 
-// letsIn adds the other computer. Both people compare the digits, and only then
-// the manager says yes.
+// letsIn adds the other computer. The manager confirms only after both users have compared the
+// digits.
 func (n *newcomer) letsIn(other *newcomer, address string) {
 	n.t.Helper()
 	code := n.asksForCode("Kiosk", machines.Kiosk)
@@ -216,7 +214,7 @@ func (n *newcomer) letsIn(other *newcomer, address string) {
 // asksForCode adds a computer, and reads the code for it.
 func (n *newcomer) asksForCode(name string, role machines.Role) string {
 	n.t.Helper()
-	n.sees("Ratuj urząd", "F6") // which stands below the list of computers
+	n.sees("Ratuj urząd", "F6") // below the list of computers
 	n.presses("F2")
 	n.sees("Jak go nazwiesz")
 	n.types(name)
@@ -226,11 +224,11 @@ func (n *newcomer) asksForCode(name string, role machines.Role) string {
 	}
 	n.presses("Return")
 	n.sees("wpisz ten kod")
-	return n.copies(9, codeSigns, isCode)
+	return n.copies(9, codeAlphabet, isCode)
 }
 
-// codeSigns are those that a code can have.
-const codeSigns = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+// codeAlphabet is the alphabet of codes.
+const codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 
 func isCode(s string) bool {
 	_, err := joining.ParseShortCode(s)
@@ -248,7 +246,7 @@ func (n *newcomer) typesCode(code, address string) {
 
 func six(s string) bool { return len(s) == 6 }
 
-// compares the digits of both screens, and says yes.
+// compares checks that both screens show the same digits, and confirms.
 func (n *newcomer) compares(other *newcomer) {
 	n.t.Helper()
 	there := other.copies(6, "0123456789", six)
@@ -257,20 +255,20 @@ func (n *newcomer) compares(other *newcomer) {
 	if here != there {
 		n.t.Fatalf("the screens show %s and %s", here, there)
 	}
-	n.isShown("admin-compare")
+	n.savePicture("admin-compare")
 	n.points(words("admin.do_same"))
 	n.sees("należy teraz do urzędu")
 }
 
-// points touches what a text stands on.
+// points touches the screen where the text is.
 func (n *newcomer) points(text string) {
 	n.t.Helper()
 	n.strokes++
 	must(n.t, n.TouchText(n.ctx, n.name, text))
 }
 
-// isShown keeps the screen as a picture of the handbook, if a folder for these is given.
-func (n *newcomer) isShown(picture string) {
+// savePicture saves a screenshot for the handbook, if a picture folder is configured.
+func (n *newcomer) savePicture(picture string) {
 	n.t.Helper()
 	dir := os.Getenv("OKIENKO_PICTURES")
 	if dir == "" {
@@ -285,13 +283,13 @@ func (n *newcomer) isShown(picture string) {
 	must(n.t, errors.Join(png.Encode(f, small), f.Close()))
 }
 
-// words are how windows begin to say something in Polish, up to the first value.
+// words returns the Polish text for a key, up to its first placeholder.
 func words(key string) string {
 	text, _, _ := strings.Cut(i18n.Translate("pl", key, 0, nil), "…")
 	return text
 }
 
-// current waits until a machine's member follows the office.
+// current waits until a machine's member has caught up.
 func current(t *testing.T, ctx context.Context, program, file string) {
 	t.Helper()
 	err := lab.Until(ctx, file+" to follow the office", func() bool {

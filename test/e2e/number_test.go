@@ -9,17 +9,16 @@ import (
 	"okienko/widgets"
 )
 
-// numberInHall reads the number in the lit window of the hall display: the
-// largest thing on it, dark on amber.
+// numberInHall reads the highlighted number on the hall display: the largest text, dark on amber.
 func (o *town) numberInHall() string { return o.numberOn(o.hall, "hall") }
 
-// numberOn reads the number in the lit window of a screen.
+// numberOn reads the highlighted number on a screen.
 func (o *town) numberOn(d *lab.Display, name string) string {
 	o.t.Helper()
 	return litNumber(o.t, o.ctx, d, name)
 }
 
-// litNumber reads the number in the lit window of a screen; empty where none is lit.
+// litNumber reads the highlighted number on a screen. It returns "" if there is none.
 func litNumber(t *testing.T, ctx context.Context, d *lab.Display, name string) string {
 	t.Helper()
 	picture, err := d.Picture(ctx, name)
@@ -34,7 +33,7 @@ func litNumber(t *testing.T, ctx context.Context, d *lab.Display, name string) s
 	return number
 }
 
-// litWindow is the place of everything that has the colour of a call.
+// litWindow returns the bounding box of the area in the call colour.
 func litWindow(picture image.Image) image.Rectangle {
 	want := widgets.Board[widgets.Call]
 	var found image.Rectangle

@@ -26,8 +26,8 @@ const (
 	hallWidth, hallHeight   = 1920, 1080
 )
 
-// patience bounds the wait for one thing to happen. With the race detector and
-// two cores a window takes seconds to begin.
+// patience is the timeout for one wait. With the race detector on two cores, a window takes seconds
+// to start.
 const patience = 60 * time.Second
 
 // town is the example office, running.
@@ -43,7 +43,7 @@ type town struct {
 	members map[string]*lab.Process
 }
 
-// programs is the folder of the programs under test.
+// programs returns the folder of the programs under test.
 func programs(t testing.TB) string {
 	t.Helper()
 	dir := os.Getenv("OKIENKO_PROGRAMS")
@@ -56,7 +56,7 @@ func programs(t testing.TB) string {
 	return dir
 }
 
-// check ends the test with what went wrong, and with what the programs said.
+// check fails the test on an error. The programs' output is shown with it.
 func (o *town) check(err error) {
 	o.t.Helper()
 	if err != nil {
@@ -103,7 +103,7 @@ func prepareFrom(t *testing.T, file string) *town {
 	return o
 }
 
-// begin looks on, and opens the day.
+// begin connects the observer and opens the day.
 func (o *town) begin() {
 	o.t.Helper()
 	o.check(o.Watch())
@@ -111,7 +111,7 @@ func (o *town) begin() {
 	o.check(o.OpenDay(o.ctx))
 }
 
-// run is a part of a test that goes on with what the parts before it have left.
+// run runs a subtest that continues from the state left by the previous ones.
 func (o *town) run(what string, part func()) {
 	o.t.Run(what, func(t *testing.T) {
 		whole := o.t
@@ -120,12 +120,12 @@ func (o *town) run(what string, part func()) {
 		part()
 	})
 	if o.t.Failed() {
-		o.t.FailNow() // the next part would stand on nothing
+		o.t.FailNow() // later subtests depend on this one
 	}
 }
 
-// folder is where a test leaves its pictures and logs: a folder that goes with
-// the test, or the one that was asked for.
+// folder returns the folder for a test's screenshots and logs: the configured one, or else a
+// temporary one.
 func folder(t testing.TB) string {
 	if dir := os.Getenv("OKIENKO_E2E_DIR"); dir != "" {
 		dir = filepath.Join(dir, strings.ReplaceAll(t.Name(), "/", "-"))
@@ -172,11 +172,10 @@ func (o *town) screens() {
 	o.check(err)
 }
 
-// worst is what no program may ever print.
-var worst = []string{"Error in Fyne call thread", "DATA RACE", "\npanic:"}
+// forbiddenOutput lists output that no program may ever print.
+var forbiddenOutput = []string{"Error in Fyne call thread", "DATA RACE", "\npanic:"}
 
-// readLogs looks through what the programs have printed, and shows the end of it
-// when the test has failed.
+// readLogs scans the programs' output, and logs its tail if the test has failed.
 func readLogs(t *testing.T, dir string) {
 	logs, _ := filepath.Glob(filepath.Join(dir, "*.log"))
 	for _, log := range logs {
@@ -184,7 +183,7 @@ func readLogs(t *testing.T, dir string) {
 		if err != nil {
 			t.Error(err)
 		}
-		for _, bad := range worst {
+		for _, bad := range forbiddenOutput {
 			if at := strings.Index(string(b), bad); at >= 0 {
 				t.Errorf("%s: %s", filepath.Base(log), b[at:min(len(b), at+4000)])
 			}
@@ -195,7 +194,7 @@ func readLogs(t *testing.T, dir string) {
 	}
 }
 
-// until waits for the office to be as wanted.
+// until waits until the office's state satisfies ok.
 func (o *town) until(what string, ok func(*office.State) bool) {
 	o.t.Helper()
 	ctx, cancel := context.WithTimeout(o.ctx, patience)
@@ -203,7 +202,7 @@ func (o *town) until(what string, ok func(*office.State) bool) {
 	o.check(o.Observer.Until(ctx, what, ok))
 }
 
-// within reports whether the office comes to something in a short time.
+// within reports whether the office's state satisfies ok within d.
 func (o *town) within(d time.Duration, ok func(*office.State) bool) bool {
 	o.t.Helper()
 	ctx, cancel := context.WithTimeout(o.ctx, d)
@@ -211,7 +210,7 @@ func (o *town) within(d time.Duration, ok func(*office.State) bool) bool {
 	return o.Observer.Until(ctx, "", ok) == nil
 }
 
-// eventually waits for something outside of the office.
+// eventually waits for a condition outside the office's state.
 func (o *town) eventually(what string, ok func() bool) {
 	o.t.Helper()
 	ctx, cancel := context.WithTimeout(o.ctx, patience)

@@ -15,15 +15,14 @@ import (
 	"okienko/test/loopback"
 )
 
-// people are those of the example office, who is to have PINs.
+// people is the staff added to the example office for the PIN tests.
 const people = `
 people:
   zofia: {name: Zofia Maj, grants: [{role: manager}]}
   anna: {name: Anna Nowak, grants: [{role: clerk}]}
 `
 
-// at puts somebody before a computer whose folder is made and on which no program
-// runs yet.
+// at creates a computer's folder and its user without starting a program.
 func at(t *testing.T, ctx context.Context, l *lab.Lab, program, name, settings string, width, height int) *newcomer {
 	t.Helper()
 	n := &newcomer{t: t, ctx: ctx, lab: l, name: program, address: loopback.Address()}
@@ -36,7 +35,7 @@ func at(t *testing.T, ctx context.Context, l *lab.Lab, program, name, settings s
 	return n
 }
 
-// order has the computer's member program do something, and says what it said.
+// order runs a subcommand of the computer's member program and returns its output.
 func (n *newcomer) order(order string, flags ...string) string {
 	n.t.Helper()
 	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), append(append([]string{order}, flags...), n.file)...)
@@ -49,7 +48,7 @@ func (n *newcomer) order(order string, flags ...string) string {
 
 var invitation = regexp.MustCompile(`OKIENKO:[0-9A-Z-]+`)
 
-// invites lets another computer join, without its screen.
+// invites joins another computer from the command line.
 func (n *newcomer) invites(other *newcomer, name string) {
 	n.t.Helper()
 	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), "invite", "-name", name, "-role", "desk", "-keeps-log=false", n.file)
@@ -65,8 +64,8 @@ func (n *newcomer) invites(other *newcomer, name string) {
 	must(n.t, c.Wait())
 }
 
-// gives gives a PIN to the person that the list is on, and reads it.
-func (n *newcomer) gives() string {
+// assignsPIN assigns a PIN to the selected person and reads it off the screen.
+func (n *newcomer) assignsPIN() string {
 	n.t.Helper()
 	n.asksForPIN()
 	n.sees("To jest nowy PIN")
@@ -75,8 +74,8 @@ func (n *newcomer) gives() string {
 	return pin
 }
 
-// givesFirst gives the office's first PIN, which has to be typed back.
-func (n *newcomer) givesFirst() string {
+// assignsFirstPIN assigns the office's first PIN, which has to be typed back.
+func (n *newcomer) assignsFirstPIN() string {
 	n.t.Helper()
 	n.asksForPIN()
 	n.sees("ten PIN")
@@ -88,11 +87,11 @@ func (n *newcomer) givesFirst() string {
 	return pin
 }
 
-// asksForPIN has the window draw a PIN for the person that the list is on.
+// asksForPIN has the window generate a PIN for the selected person.
 func (n *newcomer) asksForPIN() {
 	n.t.Helper()
 	must(n.t, lab.Until(n.ctx, "the question about a new PIN", func() bool {
-		n.presses("Tab", "Return") // again, much later, where the list was made anew just then
+		n.presses("Tab", "Return") // retried after a long wait if the list was being rebuilt
 		ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
 		defer cancel()
 		return lab.Until(ctx, "", func() bool {
@@ -103,8 +102,8 @@ func (n *newcomer) asksForPIN() {
 	n.presses("Return")
 }
 
-// proves types a name and a PIN.
-func (n *newcomer) proves(name, pin string) {
+// signsInWithPIN types a name and a PIN.
+func (n *newcomer) signsInWithPIN(name, pin string) {
 	n.t.Helper()
 	n.types(name)
 	n.presses("Return")
@@ -113,8 +112,8 @@ func (n *newcomer) proves(name, pin string) {
 	n.presses("Return")
 }
 
-// TestAPINIsLockedEverywhere: five wrong PINs at one desk lock the person at
-// another, too, and the manager helps at once.
+// Five wrong PINs at one desk lock the person out at another too. The manager can unlock them at
+// once.
 func TestAPINIsLockedEverywhere(t *testing.T) {
 	programs(t)
 	l, err := lab.New(folder(t))
@@ -137,31 +136,31 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	two.start()
 
 	manager.sees("bez kod", "F10") // the office works without PINs
-	pin := manager.givesFirst()
+	pin := manager.assignsFirstPIN()
 	manager.sees("Kto tu pracuje")
-	manager.proves("Zofia", pin)
+	manager.signsInWithPIN("Zofia", pin)
 	manager.sees("Wybierz teraz")
 	manager.types("735281")
 	manager.presses("Return")
-	manager.sees("jeszcze raz") // what is typed sooner is lost on a slow machine
+	manager.sees("jeszcze raz") // earlier input is lost on a slow machine
 	manager.types("735281")
 	manager.presses("Return")
 	manager.sees("Wyloguj")
 	manager.sees("Pracownicy i kody", "F10")
 	manager.presses("Down", "Return")
-	annas := manager.gives()
+	annas := manager.assignsPIN()
 	manager.sees("Pracownicy i kody")
 
 	one.sees("Anna Nowak")
-	one.proves("Anna", "111222")
+	one.signsInWithPIN("Anna", "111222")
 	for _, left := range []string{"4 pr", "3 pr", "2 pr", "1 pr"} {
 		one.sees(left)
 		one.types("111222")
 		one.presses("Return")
 	}
-	one.sees("Zofia Maj") // who can help
+	one.sees("Zofia Maj") // the person who can unlock
 	two.sees("zablokowany")
-	two.proves("Anna", annas)
+	two.signsInWithPIN("Anna", annas)
 	two.sees("Zofia Maj")
 
 	manager.sees("zablokowany do")
@@ -181,12 +180,12 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	if out, err := open.CombinedOutput(); err != nil {
 		t.Errorf("the manager's order: %v: %s", err, out)
 	}
-	manager.forgets(string(office))
+	manager.recoversForgottenPIN(string(office))
 }
 
-// forgets is the way back when the only manager has forgotten the PIN: an office file
-// on the trusted computer gives her another identifier.
-func (n *newcomer) forgets(office string) {
+// recoversForgottenPIN recovers from the only manager forgetting her PIN: an office file on the trusted computer
+// assignsPIN her a new ID.
+func (n *newcomer) recoversForgottenPIN(office string) {
 	n.t.Helper()
 	n.window.Stop()
 	file := strings.Replace(office+people, "revision: 1", "revision: 100", 1)
@@ -195,6 +194,6 @@ func (n *newcomer) forgets(office string) {
 	n.start()
 	n.sees("Zmiany") // nobody has to sign in
 	n.sees("bez kod", "F10")
-	n.givesFirst()
+	n.assignsFirstPIN()
 	n.sees("Kto tu pracuje")
 }

@@ -12,13 +12,12 @@ import (
 	"okienko/test/lab"
 )
 
-// removedText is how a window says that its machine was removed.
+// removedText is shown by a window whose machine was removed.
 const removedText = "nie należy już do urzędu"
 
-// TestARemovedComputerIsBack removes one of two computers. Its window says so
-// while it is open, and after a new start with nobody to ask; with a new code it
-// belongs to the office again.
-func TestARemovedComputerIsBack(t *testing.T) {
+// TestARemovedComputerRejoins removes one of two computers. Its window reports that at once, and
+// again after a restart with no member reachable. With a new code it rejoins.
+func TestARemovedComputerRejoins(t *testing.T) {
 	member := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
 	must(t, err)
@@ -61,7 +60,7 @@ func TestARemovedComputerIsBack(t *testing.T) {
 
 var kioskLine = regexp.MustCompile(`(m-[0-9a-f]{16})\s+Kiosk\s.*belongs`)
 
-// idOf is the name of the kiosk among machines.
+// idOf returns the kiosk's machine ID.
 func idOf(t *testing.T, ctx context.Context, member, file string) string {
 	t.Helper()
 	out, err := exec.CommandContext(ctx, member, "machines", file).CombinedOutput()

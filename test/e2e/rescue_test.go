@@ -14,11 +14,11 @@ import (
 	"okienko/test/loopback"
 )
 
-// Where the button for the rescue stands on the page with the computers.
+// The position of the rescue button on the computers page.
 const rescueX, rescueY = 150, 664
 
-// TestTheManagerRescuesTheOffice burns the one computer that votes. At the other
-// one the manager has its window and the paper from the safe.
+// TestTheManagerRescuesTheOffice destroys the only voter. The manager recovers the office from the
+// other computer's window with the recovery key.
 func TestTheManagerRescuesTheOffice(t *testing.T) {
 	program := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
@@ -74,7 +74,7 @@ func (n *newcomer) typesKey(paper string) {
 	n.presses("Return")
 }
 
-// emptyComputer is the machine file of a computer that belongs to no office yet.
+// emptyComputer returns the machine file of a computer that belongs to no office yet.
 func emptyComputer(t *testing.T, l *lab.Lab, name string) (file string) {
 	t.Helper()
 	file = filepath.Join(l.Dir, name, "machine.yaml")
@@ -83,7 +83,7 @@ func emptyComputer(t *testing.T, l *lab.Lab, name string) (file string) {
 	return file
 }
 
-// does runs an order to its end, and returns what it said.
+// does runs a program to completion and returns its output.
 func does(t *testing.T, ctx context.Context, program string, args ...string) string {
 	t.Helper()
 	out, err := exec.CommandContext(ctx, program, args...).CombinedOutput()
@@ -93,7 +93,7 @@ func does(t *testing.T, ctx context.Context, program string, args ...string) str
 	return string(out)
 }
 
-// backsUp makes a backup as soon as the office has begun, and returns what was said.
+// backsUp makes a backup as soon as the office is running, and returns the output.
 func backsUp(t *testing.T, ctx context.Context, program string, args ...string) (said string) {
 	t.Helper()
 	must(t, lab.Until(ctx, "a backup", func() bool {
@@ -104,7 +104,7 @@ func backsUp(t *testing.T, ctx context.Context, program string, args ...string) 
 	return said
 }
 
-// said waits until a program has printed something, and returns the first group.
+// said waits until a program's log matches pattern, and returns the first submatch.
 func said(t *testing.T, ctx context.Context, log, pattern string) (found string) {
 	t.Helper()
 	wanted := regexp.MustCompile(pattern)

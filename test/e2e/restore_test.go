@@ -10,8 +10,8 @@ import (
 	"okienko/test/lab"
 )
 
-// TestAnOfficeIsRestoredByScreenAlone burns the one computer of an office. Who sits
-// at a fresh one has a stick with a backup, and the paper from the safe.
+// TestAnOfficeIsRestoredByScreenAlone destroys an office's only computer and restores it on a fresh
+// one from a backup and the recovery key.
 func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	program := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))

@@ -12,9 +12,9 @@ import (
 	"okienko/test/lab"
 )
 
-// TestAKioskAndADisplayAskOnTheirScreens begins with machine files that say no more than
-// what the machines are, as the programs write them. The display comes before the office
-// is set up, waits, and goes on by itself. Nobody is asked twice.
+// TestAKioskAndADisplayAskOnTheirScreens starts with machine files that hold only the role, as the
+// programs write them. The display starts before the office is set up, waits, and continues
+// automatically. No question is asked twice.
 func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	programs(t)
 	l, err := lab.New(folder(t))
@@ -37,7 +37,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	manager.sees("jeszcze pusty")
 	manager.presses("Return") // step by step
 	manager.opensAnOffice()
-	hall.sees(ownHall) // there is one, so nobody has to choose
+	hall.sees(ownHall) // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address)
@@ -49,7 +49,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 
 	hall.presses("F10")
 	hall.sees("Co ma pokazywać")
-	hall.presses("Return") // as it is
+	hall.presses("Return") // accept the defaults
 	hall.sees(ownHall)
 
 	for n, own := range map[*newcomer]string{hall: ownHall, kiosk: ownKiosk} {
@@ -59,7 +59,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	}
 }
 
-// findsAPrinter in the network of the machine, and tries it.
+// findsAPrinter discovers a printer on the machine's network and tests it.
 func (n *newcomer) findsAPrinter() {
 	n.t.Helper()
 	host, _, err := net.SplitHostPort(n.address)
@@ -78,7 +78,7 @@ func (n *newcomer) findsAPrinter() {
 	n.presses("Return")
 }
 
-// What stands on the program's own screen, by day and by night.
+// Text on each program's main screen, at any time of day.
 const (
 	ownHall  = "Dane na bie"
 	ownKiosk = "Duże litery"

@@ -13,9 +13,9 @@ import (
 	"okienko/test/lab"
 )
 
-// TestAnEmptyOfficeIsOpenedByScreenAlone begins with an empty data folder and ends
-// with an office that residents can come to. Nobody has touched a file. Then the
-// manager saves it to one, and finds the window as it was left.
+// TestAnEmptyOfficeIsOpenedByScreenAlone goes from an empty data folder to a working office without
+// editing a file. The manager then saves the office to a file, and the window keeps its settings
+// across a restart.
 func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	dir := programs(t)
 	l, err := lab.New(folder(t))
@@ -54,13 +54,13 @@ func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "the contrast with which it was left", black))
 }
 
-// opensAnOffice goes through the guide from an office that is empty yet.
+// opensAnOffice goes through the guide, starting from an empty office.
 func (n *newcomer) opensAnOffice() {
 	n.t.Helper()
 	n.sees("Jak nazywa")
-	n.presses("Return") // its name is known already
+	n.presses("Return") // the name is already filled in
 	n.sees("Odznacz referaty")
-	n.presses("Return") // it has all of them
+	n.presses("Return") // keep all of them
 	n.sees("Poniedziałek")
 	n.presses("Return")
 	n.sees("Ile stanowisk ma")
@@ -70,7 +70,7 @@ func (n *newcomer) opensAnOffice() {
 	n.sees("Urząd jest") // open, or ready: that depends on the hour
 }
 
-// corner is the colour of the window's ground.
+// corner returns the window's background colour.
 func (n *newcomer) corner() color.Color {
 	n.t.Helper()
 	picture, err := n.Picture(n.ctx, n.name)

@@ -16,18 +16,17 @@ import (
 	"okienko/test/lab"
 )
 
-// helper is an office in which the clerk's window has the machine's member to
-// look after. The other two machines are members only.
-type helper struct {
+// supervisedOffice is an office in which the clerk's window supervises its machine's member. The other two
+// machines are members only.
+type supervisedOffice struct {
 	*town
 	window *lab.Process
 	issued int
 }
 
-// TestTheMemberBesideAWindow is everything that can happen between a window and
-// the member of its machine.
-func TestTheMemberBesideAWindow(t *testing.T) {
-	o := &helper{town: prepare(t)}
+// TestWindowSupervisesItsMember covers the interactions between a window and its machine's member.
+func TestWindowSupervisesItsMember(t *testing.T) {
+	o := &supervisedOffice{town: prepare(t)}
 	for _, m := range []*lab.Machine{o.FrontDoor, o.Hall} {
 		_, err := o.Member(m)
 		o.check(err)
@@ -43,7 +42,7 @@ func TestTheMemberBesideAWindow(t *testing.T) {
 		{"no member runs", o.startsItsMember},
 		{"the member is killed", o.memberKilled},
 		{"the system ends the window", o.endsItsMember},
-		{"a person closes the window", o.goesOnWithoutWindow},
+		{"a person closes the window", o.outlivesWindow},
 		{"a member runs already", o.leavesOthersAlone},
 		{"another program has the port", o.portTaken},
 		{"the data folder is damaged", o.damaged},
@@ -54,15 +53,15 @@ func TestTheMemberBesideAWindow(t *testing.T) {
 }
 
 // opens starts the window.
-func (o *helper) opens() {
+func (o *supervisedOffice) opens() {
 	o.t.Helper()
 	var err error
 	o.window, err = o.Window("desk", o.Clerk, o.desk.Env())
 	o.check(err)
 }
 
-// closes asks the window to end, as the system does at night.
-func (o *helper) closes() {
+// closes asks the window to exit, as a system shutdown does.
+func (o *supervisedOffice) closes() {
 	o.t.Helper()
 	o.window.Stop()
 	if code := o.window.ExitCode(); code != 0 {
@@ -70,9 +69,8 @@ func (o *helper) closes() {
 	}
 }
 
-// memberRuns waits until the clerk's machine has a member that knows the
-// present.
-func (o *helper) memberRuns() {
+// memberRuns waits until the clerk's machine has a member that has caught up.
+func (o *supervisedOffice) memberRuns() {
 	o.t.Helper()
 	o.eventually("the member beside the window", func() bool {
 		b, err := o.Ask(o.ctx, o.Clerk)
@@ -80,9 +78,8 @@ func (o *helper) memberRuns() {
 	})
 }
 
-// works proves that the window is in touch with the office: a ticket comes on
-// its list and its key calls it.
-func (o *helper) works() {
+// works checks that the window is connected: a new ticket appears in its list and can be called.
+func (o *supervisedOffice) works() {
 	o.t.Helper()
 	o.issued++
 	id := queue.TicketID(strings.Repeat("0", 31) + string(rune('0'+o.issued)))
@@ -94,29 +91,28 @@ func (o *helper) works() {
 }
 
 // sits signs the clerk in; the name is remembered from the first time.
-func (o *helper) sits() {
+func (o *supervisedOffice) sits() {
 	o.t.Helper()
 	o.shows(o.desk, "desk", "Anna Nowak")
 	o.check(o.desk.Key(o.ctx, "Return"))
 	o.shows(o.desk, "desk", "Stanowisko 3")
 }
 
-// tells waits for the sentence of a trouble: for its beginning, as lines end
-// anywhere.
-func (o *helper) tells(trouble feed.Trouble) {
+// showsTrouble waits for a trouble's message. It matches only the start, because lines may wrap anywhere.
+func (o *supervisedOffice) showsTrouble(trouble feed.Trouble) {
 	o.t.Helper()
 	words := strings.Fields(i18n.Translate("pl", "trouble."+string(trouble), 0, nil))
 	o.shows(o.desk, "desk", strings.Join(words[:4], " "))
 }
 
-func (o *helper) startsItsMember() {
+func (o *supervisedOffice) startsItsMember() {
 	o.opens()
 	o.signIn("Anna Nowak")
 	o.memberRuns()
 	o.works()
 }
 
-func (o *helper) memberKilled() {
+func (o *supervisedOffice) memberKilled() {
 	pid := o.MemberPid(o.Clerk)
 	o.check(kill(pid))
 	o.works()
@@ -134,7 +130,7 @@ func kill(pid int) error {
 	return p.Kill()
 }
 
-func (o *helper) endsItsMember() {
+func (o *supervisedOffice) endsItsMember() {
 	o.closes()
 	if pid := o.MemberPid(o.Clerk); pid != 0 {
 		o.t.Errorf("the member %d goes on without its window", pid)
@@ -146,7 +142,7 @@ func (o *helper) endsItsMember() {
 	}
 }
 
-func (o *helper) leavesOthersAlone() {
+func (o *supervisedOffice) leavesOthersAlone() {
 	running, err := o.Member(o.Clerk)
 	o.check(err)
 	o.memberRuns()
@@ -160,8 +156,8 @@ func (o *helper) leavesOthersAlone() {
 	running.Stop()
 }
 
-// portTaken lets some other program listen where the member should.
-func (o *helper) portTaken() {
+// portTaken occupies the member's port with another listener.
+func (o *supervisedOffice) portTaken() {
 	l, err := net.Listen("tcp", o.Clerk.Address)
 	o.check(err)
 	ctx, end := context.WithCancel(o.ctx)
@@ -177,7 +173,7 @@ func (o *helper) portTaken() {
 		}
 	}()
 	o.opens()
-	o.tells(feed.PortTaken)
+	o.showsTrouble(feed.PortTaken)
 	o.sits()
 	o.works()
 	end()
@@ -185,10 +181,10 @@ func (o *helper) portTaken() {
 	o.closes()
 }
 
-// damaged writes over most of the store, as a dying disk does, and the
-// member mends it. Then it writes over all there is: the store is set aside, and
-// the machine loads everything anew. The clerk works all the while.
-func (o *helper) damaged() {
+// damaged overwrites most of the store, as a failing disk might, and the member repairs it. Then it
+// overwrites everything: the store is quarantined and the machine reloads from the others. The
+// clerk keeps working throughout.
+func (o *supervisedOffice) damaged() {
 	o.spoil("log.db", 4)
 	o.opens()
 	o.memberRuns()
@@ -208,9 +204,9 @@ func (o *helper) damaged() {
 	}
 }
 
-// spoil writes over a file, from a part of it to its end: a few bytes may fall where
-// the store keeps nothing.
-func (o *helper) spoil(name string, part int64) {
+// spoil overwrites a file from a given fraction to its end. Damaging only a few bytes might hit
+// unused space.
+func (o *supervisedOffice) spoil(name string, part int64) {
 	f, err := os.OpenFile(filepath.Join(o.Clerk.Data, name), os.O_RDWR, 0)
 	o.check(err)
 	info, err := f.Stat()
@@ -221,13 +217,13 @@ func (o *helper) spoil(name string, part int64) {
 	o.check(f.Close())
 }
 
-func (o *helper) newer() {
+func (o *supervisedOffice) newer() {
 	label := filepath.Join(o.Clerk.Data, "okienko.json")
 	text, err := os.ReadFile(label)
 	o.check(err)
 	o.check(os.WriteFile(label, []byte(strings.Replace(string(text), `"format":1`, `"format":99`, 1)), 0o600))
 	o.opens()
-	o.tells(feed.DataNewer)
+	o.showsTrouble(feed.DataNewer)
 	began := time.Now()
 	o.closes()
 	if took := time.Since(began); took > patience {

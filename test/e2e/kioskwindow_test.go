@@ -7,10 +7,9 @@ import (
 	"okienko/test/lab"
 )
 
-// TestAKioskIsNeverBlack: nobody stands beside a kiosk who would start it again. So what
-// a keyboard or a window manager does to its window does not end it or put it away, and
-// it starts where a window manager has ended.
-func TestAKioskIsNeverBlack(t *testing.T) {
+// A kiosk is unattended, so nobody would restart it. Neither the keyboard nor a window manager may
+// close or hide its window, and it must start after a window manager has exited.
+func TestAKioskWindowStaysOpen(t *testing.T) {
 	o := prepare(t)
 	for _, m := range o.Machines() {
 		_, err := o.Member(m)
@@ -28,7 +27,7 @@ func TestAKioskIsNeverBlack(t *testing.T) {
 	}
 	w := begin()
 	o.check(d.Quit(o.ctx))
-	o.check(d.Key(o.ctx, "F1")) // it answers, so it is still there
+	o.check(d.Key(o.ctx, "F1")) // it responds, so it is still running
 	o.shows(d, "kiosk", "Podejdź do pracownika")
 
 	o.check(d.Minimise(o.ctx, "Okienko"))
