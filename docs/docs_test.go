@@ -70,10 +70,10 @@ func testsOf(t *testing.T, folder string) map[string]bool {
 	return found
 }
 
-// claim is a comment that says which requirements a test holds.
+// claim matches a requirement number in a test's comment.
 var claim = regexp.MustCompile(`\bR\d+\b`)
 
-// TestClaimsAreListed: a test that says it holds a requirement is in the table.
+// A test whose comment cites a requirement must be listed in the table.
 func TestClaimsAreListed(t *testing.T) {
 	listed := make(map[string]string)
 	for _, row := range requirement.FindAllStringSubmatch(text(t, "accessibility.md"), -1) {
@@ -129,7 +129,7 @@ func text(t *testing.T, path string) string {
 // namedTest is a test or fuzz target that a page names.
 var namedTest = regexp.MustCompile("`((?:Test|Fuzz)[A-Z]\\w+)`")
 
-// TestNamedTestsExist: what the pages say is held by a test is held by one.
+// Every test cited in the docs exists.
 func TestNamedTestsExist(t *testing.T) {
 	known := make(map[string]bool)
 	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {

@@ -12,7 +12,7 @@ import (
 // commandRow is a line of the table of commands: the command and its rights.
 var commandRow = regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| ([^|]*) \\|")
 
-// TestRightsOfCommands holds the table of rights.md to the one that the rules use.
+// TestRightsOfCommands checks the command table in rights.md against the rules.
 func TestRightsOfCommands(t *testing.T) {
 	told := make(map[string]string)
 	for _, row := range commandRow.FindAllStringSubmatch(section(t, "rights.md", "## Which command takes which right"), -1) {
@@ -41,7 +41,7 @@ func TestRightsOfCommands(t *testing.T) {
 	}
 }
 
-// TestRightsOfRoles holds the table of roles to the plan's.
+// TestRightsOfRoles checks the table of roles against the plan.
 func TestRightsOfRoles(t *testing.T) {
 	rows := regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\|[^|]*\\|([^|]*)\\|([^|]*)\\|([^|]*)\\|").
 		FindAllStringSubmatch(section(t, "rights.md", "## The rights"), -1)

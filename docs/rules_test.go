@@ -14,8 +14,8 @@ import (
 
 var firstCells = regexp.MustCompile(`(?m)^\| ([a-z_]+) \| ([^|]*) \|`)
 
-// TestRailsAreTold holds the table of rails to those of the rule, in their order.
-func TestRailsAreTold(t *testing.T) {
+// TestRailsAreDocumented checks the table of rails, including its order, against the code.
+func TestRailsAreDocumented(t *testing.T) {
 	var told []order.Rail
 	for _, row := range firstCells.FindAllStringSubmatch(section(t, "rules.md", "## Who is next"), -1) {
 		if row[1] != "rail" {
@@ -27,8 +27,8 @@ func TestRailsAreTold(t *testing.T) {
 	}
 }
 
-// TestRulesAreTold holds the table of rules to the plan's, with their defaults.
-func TestRulesAreTold(t *testing.T) {
+// TestRulesAreDocumented checks the table of rules and their defaults against the plan.
+func TestRulesAreDocumented(t *testing.T) {
 	told := make(map[string]string)
 	for _, row := range firstCells.FindAllStringSubmatch(section(t, "rules.md", "## What an office can set"), -1) {
 		told[row[1]] = row[2]

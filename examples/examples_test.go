@@ -1,5 +1,4 @@
-// Package examples holds offices to start from. There is nothing in it to
-// import: its tests keep the examples good.
+// Package examples contains sample offices. It exports nothing; its tests validate the samples.
 package examples
 
 import (
@@ -34,7 +33,7 @@ func eachOffice(t *testing.T, test func(t *testing.T, p plan.Plan)) {
 }
 
 // Each file is an office, or a machine that fits the office it names.
-func TestEveryFileIsGood(t *testing.T) {
+func TestEveryFileIsValid(t *testing.T) {
 	files, _ := filepath.Glob("*/*.yaml")
 	for _, path := range files {
 		if filepath.Base(path) == "office.yaml" {
@@ -144,8 +143,7 @@ func TestLettersAreNoDigits(t *testing.T) {
 	})
 }
 
-// texts are all names of an office by where they stand, and apart from them the
-// sentences.
+// texts returns a plan's names and, separately, its sentences, keyed by location.
 func texts(p plan.Plan) (all map[string]plan.Names, sentences map[string]plan.Names) {
 	all, sentences = map[string]plan.Names{"office": p.Name}, make(map[string]plan.Names)
 	for _, d := range p.Departments {
@@ -185,7 +183,7 @@ func groups(entries []plan.Entry, all map[string]plan.Names) {
 	}
 }
 
-// in is a name in a language, and nothing if it has none of its own.
+// in returns the name in lang, without fallback.
 func in(n plan.Names, lang string) string {
 	if s := n.In(lang); lang == i18n.Fallback || s != n.PL {
 		return s

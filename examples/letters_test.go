@@ -9,9 +9,8 @@ import (
 	"okienko/widgets/fonts"
 )
 
-// A letter that the typeface lacks is drawn from another one, with a hole
-// beside it. This is the test of the catalogue (internal/i18n) for the names
-// that an office brings along.
+// A missing glyph is drawn from a fallback font and leaves a gap. This repeats the catalogue's test
+// (internal/i18n) for the names in an office file.
 func TestTheTypefaceHasEveryLetter(t *testing.T) {
 	for _, data := range [][]byte{fonts.Regular, fonts.SemiBold} {
 		face, err := sfnt.Parse(data)

@@ -91,8 +91,7 @@ func TestLevel(t *testing.T) {
 	}
 }
 
-// A sound whose peaks stand far above the rest stays under the ceiling and so
-// below the target.
+// A sound with high peaks is limited by the ceiling and so stays below the target loudness.
 func TestLevelKeepsTheCeiling(t *testing.T) {
 	p := tone(997, -40, 2, Rate)
 	p[Rate], p[Rate+1] = 0.9, 0.9
@@ -102,8 +101,8 @@ func TestLevelKeepsTheCeiling(t *testing.T) {
 	}
 }
 
-// TestTruePeak: a tone at a quarter of the rate that is sampled beside its
-// tops reads 3 dB too low on its samples. EBU Tech 3341 allows +0.2 and -0.4.
+// A tone at a quarter of the sample rate, sampled between its peaks, reads 3 dB too low. EBU Tech
+// 3341 allows +0.2 and -0.4.
 func TestTruePeak(t *testing.T) {
 	for _, c := range []struct {
 		name            string

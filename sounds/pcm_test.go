@@ -81,7 +81,7 @@ var errFull = errors.New("full")
 
 func (fullDisk) Write([]byte) (int, error) { return 0, errFull }
 
-func TestWriteWAVSaysWhenItCannot(t *testing.T) {
+func TestWriteWAVReturnsWriteErrors(t *testing.T) {
 	if err := WriteWAV(fullDisk{}, PCM{0, 0}); !errors.Is(err, errFull) {
 		t.Errorf("got %v", err)
 	}

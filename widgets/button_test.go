@@ -32,7 +32,7 @@ func TestButtonPictures(t *testing.T) {
 	}
 }
 
-func TestTheLeastSizeShowsTheWholeLabel(t *testing.T) {
+func TestTheMinimumSizeShowsTheWholeLabel(t *testing.T) {
 	test.NewTempApp(t)
 	b := NewButton(ButtonView{Label: "Wezwij następną osobę", Icon: IconArrowRight, Shortcut: "F2"}, nil)
 	if b.MinSize().Width < 300 || b.MinSize().Height < 44 {

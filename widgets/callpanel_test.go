@@ -23,7 +23,7 @@ func TestCallPanelPictures(t *testing.T) {
 	}
 }
 
-// The blink is the owner's, and a steady call must not move anything.
+// The caller controls blinking, and switching the light must not move anything.
 func TestLightMovesNothing(t *testing.T) {
 	p := NewCallPanel(CallView{Number: "A 027", Desk: "Kasa", Lit: true})
 	picture(t, "board", 600, 200, spot{p, 0, 0, 600, 200})

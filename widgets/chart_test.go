@@ -65,8 +65,7 @@ func TestCharts(t *testing.T) {
 	}
 }
 
-// TestAChartIsDrawnAnew: what was there before leaves nothing behind.
-func TestAChartIsDrawnAnew(t *testing.T) {
+func TestRedrawingAChartLeavesNoTrace(t *testing.T) {
 	c, fresh := NewChart(), NewChart()
 	c.Set(hours())
 	picture(t, "day", 500, 400, spot{c, 16, 16, 468, 368})
@@ -78,7 +77,7 @@ func TestAChartIsDrawnAnew(t *testing.T) {
 	}
 }
 
-// TestChartsOfAnything do not fail, however small their place is.
+// Charts render with any data, however small their area.
 func TestChartsOfAnything(t *testing.T) {
 	for _, view := range []ChartView{services(), hours(), years(), {}, {Labels: []string{"a"}, Series: []ChartSeries{{}}}, {Form: Standing, Labels: []string{"a"}, Series: []ChartSeries{{Values: []int{NoValue}}}}} {
 		for _, size := range []float32{1, 40, 120, 900} {
@@ -89,7 +88,7 @@ func TestChartsOfAnything(t *testing.T) {
 	}
 }
 
-func TestAChartIsSaid(t *testing.T) {
+func TestChartAccessibilityLabel(t *testing.T) {
 	c := NewChart()
 	c.Set(services())
 	if said := c.AccessibilityLabel(); !strings.Contains(said, "Czekanie w minutach") {

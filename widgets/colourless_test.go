@@ -10,9 +10,9 @@ import (
 	. "okienko/widgets"
 )
 
-// TestStatesAreTold holds R3 and R32: who sees no colours tells every state
-// from the others, in every palette.
-func TestStatesAreTold(t *testing.T) {
+// TestStatesDifferWithoutColour checks R3 and R32: in every palette, all states can be
+// distinguished without colour.
+func TestStatesDifferWithoutColour(t *testing.T) {
 	setting := func(v SettingView) fyne.CanvasObject {
 		s := NewSetting(nil)
 		v.Label, v.State, v.Size = "Kontrast", "x", 20
@@ -57,15 +57,15 @@ func TestStatesAreTold(t *testing.T) {
 	}
 }
 
-// light is a line of a list with a light, and no word beside it.
+// light returns a list row with a status light and no label for it.
 func light(l Light) fyne.CanvasObject {
 	list := NewQueueList(nil)
 	list.Set([]LineView{{ID: "a", Watch: WatchView{Light: l, Name: "A"}}})
 	return list
 }
 
-// outlines are where a picture changes from light to dark: a drawing without
-// any colours, in which two states must still differ.
+// outlines returns the light-to-dark edges of a rendered object. Two states must differ in these
+// alone.
 func outlines(t *testing.T, palette string, o fyne.CanvasObject) *image.NRGBA {
 	img := picture(t, palette, 320, 120, spot{o, 16, 16, 288, 88})
 	out := image.NewNRGBA(img.Bounds())

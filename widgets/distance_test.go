@@ -9,9 +9,8 @@ import (
 	"okienko/widgets"
 )
 
-// The widgets of a screen that is read from a known distance say whether their
-// words have a place at the least size.
-func TestFitsIsTheTruth(t *testing.T) {
+// Widgets read from a known distance report whether their text fits at the minimum font size.
+func TestFitsIsAccurate(t *testing.T) {
 	test.NewTempApp(t)
 	long := "Referat Geodezji i Gospodarki Nieruchomościami"
 	matter := widgets.NewServiceTile(nil)
@@ -49,7 +48,7 @@ func TestFitsIsTheTruth(t *testing.T) {
 	}
 }
 
-func TestMatterExplainsItselfWhenOff(t *testing.T) {
+func TestServiceTileExplainsItselfWhenOff(t *testing.T) {
 	test.NewTempApp(t)
 	touched := 0
 	m := widgets.NewServiceTile(func() { touched++ })
@@ -76,8 +75,8 @@ func TestSettingIsLockedWhenOff(t *testing.T) {
 	}
 }
 
-// The largest size is that of the view where there is room, and less where a
-// name takes two lines; with it nothing is made smaller any more.
+// The largest size is the view's own if there is room, and smaller if a name takes two lines. At
+// that size nothing shrinks further.
 func TestLargestIsWhatFits(t *testing.T) {
 	test.NewTempApp(t)
 	place := fyne.NewSize(800, 150)

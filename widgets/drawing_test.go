@@ -9,8 +9,8 @@ import (
 	. "okienko/widgets"
 )
 
-// forgetful is a program of one window whose toolkit no longer knows on which canvas an
-// object is, as a real one after a minute. It notes what its window is to draw anew.
+// forgetful is a one-window app whose driver has forgotten each object's canvas, as a real one does
+// after a minute. It records the objects refreshed.
 type forgetful struct {
 	fyne.App
 	drawn map[fyne.CanvasObject]bool
@@ -40,7 +40,7 @@ type surface struct {
 
 func (s surface) Refresh(o fyne.CanvasObject) { s.of.drawn[o] = true }
 
-func TestWhatComesBackIsDrawn(t *testing.T) {
+func TestAReappearingObjectIsRedrawn(t *testing.T) {
 	app := forgetful{test.NewTempApp(t), make(map[fyne.CanvasObject]bool)}
 	fyne.SetCurrentApp(app)
 	w := NewParagraph("Zapraszamy", TextStyle{Size: 20})

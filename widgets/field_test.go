@@ -37,8 +37,7 @@ func TestAFieldIsTypedIn(t *testing.T) {
 	}
 }
 
-// Who comes to a field in which something stands already writes on at its end.
-func TestWhatStandsInAFieldIsWrittenOn(t *testing.T) {
+func TestTypingAppendsToExistingText(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme(Day))
 	f := NewField("Nazwa", nil)
 	f.SetText("Kiosk na pię")
@@ -50,9 +49,8 @@ func TestWhatStandsInAFieldIsWrittenOn(t *testing.T) {
 	}
 }
 
-// TestWhatIsTypedTakesThePlaceOfWhatStandsThere, by key and by mouse; a second click is for
-// who wants to change a part.
-func TestWhatIsTypedTakesThePlaceOfWhatStandsThere(t *testing.T) {
+// This applies to focus by key and by mouse. A second click allows editing part of the text.
+func TestTypingReplacesExistingText(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme(Day))
 	f := NewField("Ile stanowisk", nil)
 	f.OnReached(f.SelectAll)
@@ -79,9 +77,7 @@ func TestWhatIsTypedTakesThePlaceOfWhatStandsThere(t *testing.T) {
 	}
 }
 
-// The ring stands all around the entry, and apart from the label above it: a
-// row of pixels between them is the ground's, in every palette.
-// TestNoLetterIsLostInAFieldThatWasEmptied while its text was selected, as on the next page.
+// The field is cleared while its text is selected, as happens on a page change.
 func TestNoLetterIsLostInAFieldThatWasEmptied(t *testing.T) {
 	test.NewTempApp(t).Settings().SetTheme(NewTheme(Day))
 	f := NewField("Grupa", nil)
@@ -96,6 +92,8 @@ func TestNoLetterIsLostInAFieldThatWasEmptied(t *testing.T) {
 	}
 }
 
+// In every palette the ring surrounds the entry, and a row of background pixels separates it from
+// the label above.
 func TestAFieldShowsItsFocus(t *testing.T) {
 	for name, palette := range palettes {
 		f := NewField("Imię, nazwisko, język", nil)
@@ -125,8 +123,7 @@ func TestAFieldShowsItsFocus(t *testing.T) {
 	}
 }
 
-// A text that grows longer than its field moves along, and no bar comes to lie on
-// the frame: not either when the field has stood for a while.
+// Overlong text scrolls without a scroll bar over the frame, even after the field has been idle.
 func TestALongTextHasNoBar(t *testing.T) {
 	long := "Mieszkanie na piętrze, wejście od podwórza, dzwonek po lewej stronie"
 	fields := func() (*Field, fyne.Canvas) {

@@ -20,12 +20,12 @@ type spot struct {
 	x, y, w, h float32
 }
 
-// palettes are what golden pictures are drawn in, by the end of their names.
+// palettes are the palettes of golden pictures, keyed by file name suffix.
 var palettes = map[string]widgets.Palette{
 	"day": widgets.Day, "contrast": widgets.Contrast, "board": widgets.Board,
 }
 
-// picture draws objects on the ground of a palette.
+// picture draws objects on a palette's background.
 func picture(t *testing.T, palette string, w, h float32, spots ...spot) *image.NRGBA {
 	t.Helper()
 	app := test.NewTempApp(t)

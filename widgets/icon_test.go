@@ -44,7 +44,7 @@ func TestIconPictures(t *testing.T) {
 	golden.Picture(t, "icons-day", picture(t, "day", 710, 480, spots...))
 }
 
-func TestAGlyphChangesItsColourWithTheValue(t *testing.T) {
+func TestAnIconImageChangesItsColourWithTheValue(t *testing.T) {
 	g := NewIconImage(IconCheck, Ink)
 	before := picture(t, "day", 60, 60, spot{g, 10, 10, 40, 40})
 	g.Set(IconCheck, Action)

@@ -57,9 +57,8 @@ func TestAListIsChosenByKeysAndByTap(t *testing.T) {
 	}
 }
 
-// The arrow keys up and down are for what there is to choose, and what a window
-// sets is not told as if a person had typed it.
-func TestALineFieldHandsOnWhatItCannotUse(t *testing.T) {
+// Up and down are forwarded for selection, and text set by the program is not reported as typed.
+func TestALineFieldForwardsUnusedKeys(t *testing.T) {
 	test.NewTempApp(t)
 	var typed []string
 	var moved []fyne.KeyName
@@ -76,9 +75,9 @@ func TestALineFieldHandsOnWhatItCannotUse(t *testing.T) {
 	}
 }
 
-// What else can be done with a line is asked by the right key or button, and the
-// window hears on which line the keys are.
-func TestAListTellsWhereTheKeysAre(t *testing.T) {
+// The right arrow or right mouse button requests a row's menu, and the list reports the cursor's
+// row.
+func TestAListReportsItsCursor(t *testing.T) {
 	l, _ := list(t, 3)
 	var moved, menu []string
 	l.Moved = func(id string) { moved = append(moved, id) }
@@ -94,7 +93,7 @@ func TestAListTellsWhereTheKeysAre(t *testing.T) {
 	}
 }
 
-// A line that is chosen is in sight, even before the list has a size.
+// The selected row is visible, even if it was selected before the list had a size.
 func TestTheChosenLineIsInSight(t *testing.T) {
 	views := people(9)
 	views[7].On = true

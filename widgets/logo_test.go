@@ -8,7 +8,7 @@ import (
 	"okienko/test/golden"
 )
 
-func TestMarkPictures(t *testing.T) {
+func TestLogoPictures(t *testing.T) {
 	for _, palette := range []string{"day", "contrast", "board"} {
 		golden.Picture(t, "mark-"+palette, picture(t, palette, 620, 220,
 			spot{NewLogo(LogoView{Name: "okienko"}), 20, 20, 560, 120},

@@ -8,7 +8,7 @@ import (
 	"okienko/test/golden"
 )
 
-func TestWindowPictures(t *testing.T) {
+func TestNumberFramePictures(t *testing.T) {
 	for _, palette := range []string{"day", "contrast", "board"} {
 		golden.Picture(t, "window-"+palette, picture(t, palette, 720, 420,
 			spot{NewNumberFrame(NumberFrameView{Number: "A 027", Above: "Twój numer", Below: "Parter, pokój 12", Lit: true}), 20, 20, 380, 260},

@@ -63,7 +63,7 @@ func TestHeightFollowsTheLines(t *testing.T) {
 	}
 }
 
-func TestFitsTellsWhatWouldBeCut(t *testing.T) {
+func TestFitsDetectsClipping(t *testing.T) {
 	test.NewTempApp(t)
 	w := NewParagraph("Dowody osobiste", TextStyle{Size: 20, Lines: 1})
 	if !w.Fits(fyne.NewSize(200, 30)) {

@@ -8,7 +8,7 @@ import (
 	"okienko/test/golden"
 )
 
-// What is typed is counted by full dots, and the next place is told by its ring.
+// Filled dots count the typed digits, and a ring marks the next position.
 func TestPINDotsPictures(t *testing.T) {
 	for _, palette := range []string{"day", "contrast"} {
 		none, some, all := NewPINDots(), NewPINDots(), NewPINDots()
@@ -20,7 +20,7 @@ func TestPINDotsPictures(t *testing.T) {
 	}
 }
 
-// It says what is to be typed, and nothing of what was.
+// The label says what to type and reveals nothing about the input.
 func TestPINDotsKeepTheirSecret(t *testing.T) {
 	d := NewPINDots()
 	d.Set("PIN", 4)

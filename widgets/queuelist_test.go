@@ -86,7 +86,7 @@ func TestQueueListKeys(t *testing.T) {
 	}
 }
 
-// When the line under the cursor goes, Enter must not meet whoever moved up.
+// If the row under the cursor disappears, Enter must not select the row that replaces it.
 func TestQueueListCursorStaysWithItsLine(t *testing.T) {
 	l, chosen := list(t, 10)
 	l.FocusGained()
@@ -100,7 +100,7 @@ func TestQueueListCursorStaysWithItsLine(t *testing.T) {
 	}
 }
 
-func TestQueueListHandsOnOtherKeys(t *testing.T) {
+func TestQueueListForwardsOtherKeys(t *testing.T) {
 	l, chosen := list(t, 3)
 	var got []fyne.KeyName
 	l.Keys = func(e *fyne.KeyEvent) { got = append(got, e.Name) }
@@ -124,8 +124,7 @@ func TestQueueListWheelAndTrack(t *testing.T) {
 	}
 }
 
-// A line that is off cannot be chosen, and one that changed under the finger
-// was not meant.
+// A tap does not select a disabled row, or one that changed under the finger.
 func TestQueueListTap(t *testing.T) {
 	l, chosen := list(t, 4)
 	c := fyne.CurrentApp().Driver().CanvasForObject(l)
@@ -153,14 +152,14 @@ func TestQueueListTap(t *testing.T) {
 	}
 }
 
-// Where a list asks for two touches, the first puts the keys on a line. One that was
-// touched before the window lost the focus is not chosen by the click that brings it back.
+// In a two-tap list the first tap moves the cursor. If the window then loses focus, the click that
+// restores it does not count as the second tap.
 func TestQueueListIsTouchedTwice(t *testing.T) {
 	l, chosen := list(t, 4)
 	on := ""
 	l.Twice, l.Moved = true, func(id string) { on = id }
 	c := fyne.CurrentApp().Driver().CanvasForObject(l)
-	tap := func(line int) { // as the driver does it: the focus stays in the list that is under the mouse
+	tap := func(line int) { // as in the driver, the list under the mouse keeps the focus
 		var lines []desktop.Mouseable
 		for _, o := range test.LaidOutObjects(l) {
 			if m, ok := o.(desktop.Mouseable); ok {

@@ -8,8 +8,8 @@ import (
 	"okienko/test/golden"
 )
 
-// The scenes put the widgets together as the apps do. They are where spacing,
-// weight and the two motifs are judged; the single pictures say what broke.
+// The scenes combine widgets as the apps do, for reviewing spacing, weight and the two motifs. The
+// per-widget pictures show what broke.
 
 func TestKioskScene(t *testing.T) {
 	for _, palette := range []string{"day", "contrast"} {

@@ -38,7 +38,7 @@ func TestSheets(t *testing.T) {
 	}
 }
 
-// TestKeysReadASheet: each line can be reached and is said with its headers.
+// Every row can be reached, and its accessibility label includes the headers.
 func TestKeysReadASheet(t *testing.T) {
 	test.NewTempApp(t)
 	s := NewSheet()
@@ -67,8 +67,7 @@ func TestKeysReadASheet(t *testing.T) {
 	}
 }
 
-// TestASheetKeepsTheReadersPlace while its numbers change and lines come before it; with
-// other columns it begins anew.
+// The position survives changed numbers and inserted rows. Different columns reset it.
 func TestASheetKeepsTheReadersPlace(t *testing.T) {
 	test.NewTempApp(t)
 	s := NewSheet()

@@ -36,8 +36,8 @@ func TestToolkitTextIsReadableOnToolkitColours(t *testing.T) {
 	}
 }
 
-// TestSelectedTextIsSeen: it stays readable (WCAG 1.4.3), and who has asked for contrast sees
-// what is selected (WCAG 1.4.11).
+// Selected text stays readable (WCAG 1.4.3), and the selection is visible in high contrast (WCAG
+// 1.4.11).
 func TestSelectedTextIsSeen(t *testing.T) {
 	for name, palette := range palettes {
 		if got := ContrastRatio(palette[Ink], palette[Marked]); got < 4.5 {
@@ -68,7 +68,7 @@ func TestTheTypefaceIsOurs(t *testing.T) {
 	}
 }
 
-// The toolkit hands widgets in an override a theme of its own making.
+// Inside an override, the toolkit wraps the theme in one of its own.
 func TestAPartHasThePaletteOfItsOverride(t *testing.T) {
 	view := CallView{Number: "A 027", Desk: "Kasa"}
 	within := func(inner string) spot {
@@ -76,7 +76,7 @@ func TestAPartHasThePaletteOfItsOverride(t *testing.T) {
 	}
 	plain := spot{NewCallRow(view), 0, 0, 300, 60}
 	want := picture(t, "contrast", 300, 60, plain)
-	// At the round corners the ground of the app is seen.
+	// The app's background shows at the rounded corners.
 	if share := golden.Difference(picture(t, "board", 300, 60, within("contrast")), want); share > 0.005 {
 		t.Errorf("%.1f %% of a row in a part have other colours than its palette", share*100)
 	}

@@ -21,7 +21,7 @@ func TestTogglePictures(t *testing.T) {
 }
 
 // Without colour the two states must still differ.
-func TestTheStateIsToldByShape(t *testing.T) {
+func TestTheStateIsShownByShape(t *testing.T) {
 	at := func(on bool) spot {
 		return spot{NewToggle(ToggleView{Icon: IconContrast, Label: "Kontrast", State: "x", On: on}, nil), 0, 0, 240, 80}
 	}

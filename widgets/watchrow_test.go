@@ -39,8 +39,8 @@ func TestWatchPicture(t *testing.T) {
 	}
 }
 
-// TestALineInColumnsIsSaid as it is read, and chosen as every other line.
-func TestALineInColumnsIsSaid(t *testing.T) {
+// The accessibility label follows reading order, and the row is selected like any other.
+func TestWatchRowAccessibilityLabel(t *testing.T) {
 	test.NewTempApp(t)
 	var chosen []string
 	l := NewQueueList(func(id string) { chosen = append(chosen, id) })

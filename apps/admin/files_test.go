@@ -47,8 +47,8 @@ func TestAnOfficeIsSavedAndFoundAndRead(t *testing.T) {
 	}
 }
 
-// What somebody copies from a window of files is a path, whatever stands around it.
-func TestPathsAsTheyAreCopied(t *testing.T) {
+// A path copied from a file manager is accepted, whatever surrounds it.
+func TestPastedPaths(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("USERPROFILE", os.Getenv("HOME"))
 	s := newFileFinder()
@@ -99,7 +99,7 @@ func TestMistakesHaveTheirLines(t *testing.T) {
 	t.Errorf("mistakes %+v", got.Mistakes)
 }
 
-func TestWhereNothingCanBeWritten(t *testing.T) {
+func TestUnwritableFolder(t *testing.T) {
 	if got := newFileFinder().write(filepath.Join(os.DevNull, "office.yaml"), setup.WriteFile{}.Plan); got.Path != "" {
 		t.Errorf("it is said to be in %s", got.Path)
 	}
@@ -118,9 +118,8 @@ func TestAnotherFileHasAnotherName(t *testing.T) {
 	}
 }
 
-// TestFiguresGoWhereSomebodyMeans: a folder is written as in every other field for one, and no
-// folder is that of the documents.
-func TestFiguresGoWhereSomebodyMeans(t *testing.T) {
+// The folder is parsed as in every other folder field. Empty means the documents folder.
+func TestFiguresExportFolder(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)
 	t.Setenv("USERPROFILE", home)

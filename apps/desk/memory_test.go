@@ -10,8 +10,7 @@ import (
 	"okienko/internal/appshell"
 )
 
-// TestWhatIsRemembered: who signed in, how the window looked and where it stood are
-// kept side by side, under names that no two of them have.
+// The last user, the look and the window position are saved together under distinct names.
 func TestWhatIsRemembered(t *testing.T) {
 	dir := t.TempDir()
 	want := remembered{

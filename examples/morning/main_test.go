@@ -7,7 +7,7 @@ import (
 	"okienko/test/lab"
 )
 
-func TestAWindowThatFailsIsTold(t *testing.T) {
+func TestAFailingWindowIsReported(t *testing.T) {
 	l, err := lab.New(t.TempDir())
 	if err != nil {
 		t.Fatal(err)

@@ -15,13 +15,12 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// tally is a flow that counts: each message is a number, the model is what came
-// so far, and each message asks for itself to be carried out twice.
+// tally is a flow whose model lists the numbers received. Each message yields two intents.
 func tally(model []int, msg int) ([]int, []int) {
 	return append(slices.Clone(model), msg), []int{msg, msg}
 }
 
-// screen is what was drawn, and a brush that a test can hold.
+// screen records what was drawn and lets a test block drawing.
 type screen struct {
 	mu      sync.Mutex // guards what follows
 	drawn   [][]int
@@ -43,7 +42,7 @@ func (s *screen) draw(model []int) {
 	s.changed = make(chan struct{})
 }
 
-// until waits for a picture of n messages, and says how many pictures there are.
+// until waits until a model of n messages is drawn and returns the number of draws.
 func (s *screen) until(t *testing.T, n int) int {
 	t.Helper()
 	for {
@@ -87,20 +86,19 @@ func TestTheLastModelIsDrawn(t *testing.T) {
 	t.Logf("1000 messages took %d drawings", drawings)
 }
 
-// TestMessagesShareADrawing: while the brush is held, any number of messages
-// costs one more drawing.
+// While drawing is blocked, any number of messages causes only one more draw.
 func TestMessagesShareADrawing(t *testing.T) {
 	test.NewTempApp(t)
 	s := newScreen()
 	s.hold = make(chan struct{}, 1)
 	p := apploop.New[[]int, int, int](nil, tally, s.draw)
 	start(t, p.Paint)
-	t.Cleanup(func() { close(s.hold) }) // the brush is free before the loop ends
+	t.Cleanup(func() { close(s.hold) }) // unblock drawing before the loop stops
 	p.Send(0)
 	s.hold <- struct{}{}
 	s.until(t, 1)
 	for i := range 500 {
-		p.Send(i) // the first of them at most is on the brush already
+		p.Send(i) // at most the first is already being drawn
 	}
 	s.hold <- struct{}{}
 	s.hold <- struct{}{}
@@ -109,7 +107,7 @@ func TestMessagesShareADrawing(t *testing.T) {
 	}
 }
 
-func TestIntentsAreCarriedOnceAndInOrder(t *testing.T) {
+func TestIntentsRunOnceAndInOrder(t *testing.T) {
 	p := apploop.New[[]int, int, int](nil, tally, func([]int) {})
 	carried := make(chan int, 1)
 	start(t, func(ctx context.Context) {
@@ -128,9 +126,8 @@ func TestIntentsAreCarriedOnceAndInOrder(t *testing.T) {
 	}
 }
 
-// TestSendersDoNotLoseEachOther: many goroutines, as the cluster, the clock and
-// the fingers are.
-func TestSendersDoNotLoseEachOther(t *testing.T) {
+// The cluster, the clock and user input all send from their own goroutines.
+func TestConcurrentSendsAreNotLost(t *testing.T) {
 	test.NewTempApp(t)
 	s := newScreen()
 	p := apploop.New[[]int, int, int](nil, tally, s.draw)
@@ -188,8 +185,7 @@ func TestDrawingMaySend(t *testing.T) {
 	s.until(t, 2)
 }
 
-// TestNothingIsDrawnAfterTheEnd: what was sent before the end and not drawn yet
-// stays undrawn, because the toolkit's thread is gone.
+// Pending draws are dropped at shutdown, because the toolkit's thread is gone.
 func TestNothingIsDrawnAfterTheEnd(t *testing.T) {
 	test.NewTempApp(t)
 	ctx, stop := context.WithCancel(t.Context())

@@ -58,8 +58,8 @@ func TestOpenListsAllMistakes(t *testing.T) {
 	}
 }
 
-// TestAGuestNeedsNoOfficeFile: a clerk's computer only calls.
-func TestAGuestNeedsNoOfficeFile(t *testing.T) {
+// A clerk's computer is only a client.
+func TestAClientNeedsNoOfficeFile(t *testing.T) {
 	dir := t.TempDir()
 	keys := filepath.Join(dir, "keys")
 	if err := cluster.MakeKeys(keys, []cluster.Named{{ID: "clerk", Role: machines.Desk}}, time.Now()); err != nil {
@@ -76,7 +76,7 @@ func TestAGuestNeedsNoOfficeFile(t *testing.T) {
 	}
 }
 
-func TestTheOwnMemberIsCalledFirst(t *testing.T) {
+func TestTheLocalMemberIsDialledFirst(t *testing.T) {
 	s := &Shell{Machine: config.Machine{ID: "b", Members: []config.Member{{ID: "a"}, {ID: "b"}, {ID: "c"}}}}
 	got := ""
 	for _, m := range s.Members() {
@@ -94,7 +94,7 @@ func write(t *testing.T, path, text string) {
 	}
 }
 
-// TestTheFolderOfTheFirstRelease goes on being used, and a new machine writes into the new one.
+// An existing folder from the first release stays in use. A new machine uses the new location.
 func TestTheFolderOfTheFirstRelease(t *testing.T) {
 	local, roaming := t.TempDir(), t.TempDir()
 	put := func(dir string) {

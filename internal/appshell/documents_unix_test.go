@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// TestDocumentsAreWhereTheDesktopHasThem, whatever they are called, and else where the usual
-// names are.
+// The desktop's configured documents folder is used, whatever its name. The usual names are the
+// fallback.
 func TestDocumentsAreWhereTheDesktopHasThem(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)

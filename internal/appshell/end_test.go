@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2/test"
 )
 
-// TestNothingIsQueuedAtTheEnd: what the toolkit hands to its queue while it stops may
-// never be called, and then no window ends.
+// A function queued while the toolkit shuts down may never run, which would keep the window from
+// exiting.
 func TestNothingIsQueuedAtTheEnd(t *testing.T) {
 	a := test.NewTempApp(t)
 	life, ok := a.Lifecycle().(interface {

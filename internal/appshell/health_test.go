@@ -7,13 +7,13 @@ import (
 	"okienko/internal/feed"
 )
 
-func TestContactAndTroubleAreToldAsOne(t *testing.T) {
+func TestContactAndTroubleAreReportedTogether(t *testing.T) {
 	var told []feed.Contact
 	h := &health{tell: func(c feed.Contact) { told = append(told, c) }}
 	now := feed.Contact{Current: true}
 	with := func(c feed.Contact, trouble feed.Trouble) feed.Contact { c.Trouble = trouble; return c }
 
-	h.setTrouble(feed.DiskFull) // before the client has spoken
+	h.setTrouble(feed.DiskFull) // before the client's first report
 	h.setContact(feed.Contact{})
 	h.setContact(now)
 	h.setTrouble(feed.DiskFull) // the same again
@@ -25,7 +25,7 @@ func TestContactAndTroubleAreToldAsOne(t *testing.T) {
 		{Trouble: feed.DiskFull},
 		with(now, feed.DiskFull),
 		with(now, feed.UpdateNeeded),
-		with(now, feed.UpdateNeeded), // what the client finds out comes first
+		with(now, feed.UpdateNeeded), // the client's trouble takes precedence
 		now,
 	}
 	if !slices.Equal(told, want) {

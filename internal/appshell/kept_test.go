@@ -11,9 +11,8 @@ type left struct {
 	Thin bool
 }
 
-// TestWhatIsKept: each change leaves the rest as it was, also for another start of
-// the window, and a torn file is as none.
-func TestWhatIsKept(t *testing.T) {
+// Each change preserves the other values, also across a restart. A torn file is treated as missing.
+func TestSavedWindowState(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
 	k := Keep[left](dir, "desk")
 	if got := k.Read(); got != (left{}) {

@@ -14,8 +14,8 @@ import (
 	"okienko/office/queue"
 )
 
-// TestALinkCarriesCommandsAndNews walks the whole line with a real member. The
-// callbacks ask for the time and send, which must not lock anything up.
+// TestALinkCarriesCommandsAndNews runs end to end with a real member. The callbacks read the time
+// and send commands, which must not deadlock.
 func TestALinkCarriesCommandsAndNews(t *testing.T) {
 	o := clustertest.New(t, 1, officetest.Plan())
 	m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}
@@ -46,8 +46,8 @@ func TestALinkCarriesCommandsAndNews(t *testing.T) {
 	<-planned
 }
 
-// TestAWindowNeedsNoNameServer: it was in contact before, and remembers where. The name has a
-// space, so that no server is asked.
+// The window remembers addresses from earlier contact. The host name contains a space, so that no
+// DNS query is made.
 func TestAWindowNeedsNoNameServer(t *testing.T) {
 	o := clustertest.New(t, 1, officetest.Plan())
 	m := config.Machine{ID: "window", Data: t.TempDir(), Members: []config.Member{config.Member(o.Members[0])}}

@@ -14,8 +14,7 @@ import (
 	"okienko/office/queue"
 )
 
-// sharing is the notes of a clerk's computer, in an office that shares the day's key
-// with it.
+// sharing returns a desk's Notes and an office that shares the day's key with that desk.
 func sharing(t *testing.T) (*Notes, *office.State) {
 	t.Helper()
 	key, recipient, err := joining.NewSealingKey()
@@ -36,9 +35,9 @@ func sharing(t *testing.T) (*Notes, *office.State) {
 
 const words = "prosi o tłumacza"
 
-// What is written leaves the window closed, by whatever command, and is read again
-// where the key is. It is tied to its ticket: that of the desk's visit, too.
-func TestNotesLeaveTheWindowClosed(t *testing.T) {
+// Every command encrypts its note, which any holder of the key can decrypt. The note is bound to
+// its ticket, including when that is implied by the desk's current visit.
+func TestNotesLeaveTheWindowEncrypted(t *testing.T) {
 	n, s := sharing(t)
 	for _, c := range []office.Command{
 		queue.NoteTicket{Desk: "d1", Ticket: "t-1", Note: queue.Sealed(words)},
@@ -75,7 +74,7 @@ func noteIn(c office.Command) queue.Sealed {
 	return c.(queue.FinishServing).Note
 }
 
-// Before the key is here nothing is written that everybody could read.
+// No note is sent in plain text while the key is pending.
 func TestANoteWaitsForTheKey(t *testing.T) {
 	n, s := sharing(t)
 	s.People.DayKey = people.Secret{}
@@ -85,7 +84,7 @@ func TestANoteWaitsForTheKey(t *testing.T) {
 	}
 }
 
-// After the day's close the key is nowhere in the program either.
+// After the day closes, the program no longer holds the key either.
 func TestNobodyReadsTheNotesOfADayThatIsOver(t *testing.T) {
 	n, s := sharing(t)
 	c, err := n.Seal(queue.NoteTicket{Ticket: "t-1", Note: queue.Sealed(words)})

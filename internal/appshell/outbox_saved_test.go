@@ -16,21 +16,20 @@ import (
 	"okienko/office/wire"
 )
 
-// life is one life of a window over a journal: what its outbox sent, as new or
-// again.
-type life struct {
-	*post
+// windowRun is one run of a window on a journal. It records what the outbox sent and resent.
+type windowRun struct {
+	*testOutbox
 	j     *localstore.Store
 	fresh []string
 	again [][]byte
 }
 
-func begin(t *testing.T, path string, answers bool) *life {
+func startRun(t *testing.T, path string, answers bool) *windowRun {
 	j, err := localstore.Open(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	l := &life{j: j, post: &post{}}
+	l := &windowRun{j: j, testOutbox: &testOutbox{}}
 	kept := &savedCommands{journal: j, log: slog.New(slog.DiscardHandler)}
 	l.outbox = newOutbox(kept)
 	end := func(ctx context.Context) (office.Answer, error) {
@@ -40,7 +39,7 @@ func begin(t *testing.T, path string, answers bool) *life {
 		<-ctx.Done()
 		return office.Answer{}, ctx.Err()
 	}
-	line := testLine{do: func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+	line := fakeSender{do: func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 		envelope, err := wire.EncodeEnvelope(office.Envelope{Client: "first life", Seq: 7, Level: office.Level, Command: c})
 		if err != nil {
 			t.Fatal(err)
@@ -68,20 +67,19 @@ func begin(t *testing.T, path string, answers bool) *life {
 	return l
 }
 
-// TestAKilledWindowSendsTheSameAgain: the order that was on its way goes out
-// under its identity, the fact behind it as a new command, the order behind that
-// not at all: it was never sent.
+// After a restart, the command in flight is resent under its identity and a queued fact is sent as
+// a new command. An ordinary command that was never sent is dropped.
 func TestAKilledWindowSendsTheSameAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "window.journal")
-		one := begin(t, path, false)
+		one := startRun(t, path, false)
 		one.give("call", queue.CallNext{Desk: "d1"})
 		one.give("printed", queue.TicketPrinted{Ticket: "1"})
 		one.give("finish", queue.FinishServing{Desk: "d1"})
 		synctest.Wait()
 		one.stop()
 
-		two := begin(t, path, true)
+		two := startRun(t, path, true)
 		defer two.stop()
 		if len(two.again) != 1 || !slices.Equal(two.fresh, []string{"ticket_printed"}) {
 			t.Fatalf("again: %q, as new: %v", two.again, two.fresh)
@@ -96,15 +94,15 @@ func TestAKilledWindowSendsTheSameAgain(t *testing.T) {
 	})
 }
 
-func TestAnOldOrderIsLetGo(t *testing.T) {
+func TestAnOldCommandIsDropped(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "window.journal")
-		one := begin(t, path, false)
+		one := startRun(t, path, false)
 		one.give("call", queue.CallNext{Desk: "d1"})
 		synctest.Wait()
 		one.stop()
 		time.Sleep(answerFor + time.Second)
-		two := begin(t, path, true)
+		two := startRun(t, path, true)
 		defer two.stop()
 		if len(two.again)+len(two.fresh)+len(two.j.Entries()) != 0 {
 			t.Errorf("again: %q, as new: %v, kept: %v", two.again, two.fresh, two.j.Entries())
@@ -112,10 +110,10 @@ func TestAnOldOrderIsLetGo(t *testing.T) {
 	})
 }
 
-// TestAnAnsweredLetterIsNotKept also holds for one that nobody wants any more.
-func TestAnAnsweredLetterIsNotKept(t *testing.T) {
+// The same applies to an abandoned command.
+func TestAnAnsweredCommandIsNotKept(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		one := begin(t, filepath.Join(t.TempDir(), "window.journal"), false)
+		one := startRun(t, filepath.Join(t.TempDir(), "window.journal"), false)
 		defer one.stop()
 		one.give("call", queue.CallNext{Desk: "d1"})
 		synctest.Wait()

@@ -21,51 +21,51 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// post is an outbox with an office that answers as told, and what was answered.
-type post struct {
+// testOutbox is an outbox with a scripted office. It records the answers.
+type testOutbox struct {
 	*outbox
 	mu       sync.Mutex // guards what follows
 	sent     []office.Command
-	answered []string // tag, and "lost" when it was, or the refusal
+	answered []string // the tag, followed by "lost" or the refusal, if any
 	stop     func()
 }
 
-// testLine is a line to an office that answers as told.
-type testLine struct {
+// fakeSender is a sender with scripted answers.
+type fakeSender struct {
 	do    func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error)
 	again func(ctx context.Context, envelope []byte) (office.Answer, error)
 	back  func(ctx context.Context, envelope []byte) (office.Answer, error)
 }
 
-func (l testLine) DoKept(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+func (l fakeSender) DoKept(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 	return l.do(ctx, c, keep)
 }
 
-func (l testLine) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+func (l fakeSender) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 	return l.do(ctx, c, keep)
 }
 
-func (l testLine) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
+func (l fakeSender) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
 	return l.again(ctx, envelope)
 }
 
-func (l testLine) Withdraw(ctx context.Context, envelope []byte) (office.Answer, error) {
+func (l fakeSender) Withdraw(ctx context.Context, envelope []byte) (office.Answer, error) {
 	if l.back == nil {
 		return office.Answer{}, cluster.ErrNoDeadline
 	}
 	return l.back(ctx, envelope)
 }
 
-// open runs an outbox. It is used within synctest: hours pass in no time.
-func openPost(do func(context.Context, office.Command) (office.Answer, error)) *post {
-	return openTakingBack(do, nil)
+// startOutbox starts an outbox. Use it within synctest, where time is virtual.
+func startOutbox(do func(context.Context, office.Command) (office.Answer, error)) *testOutbox {
+	return startOutboxWithWithdraw(do, nil)
 }
 
-// openTakingBack also says what comes of orders that are taken back.
-func openTakingBack(do func(context.Context, office.Command) (office.Answer, error), back func(context.Context, []byte) (office.Answer, error)) *post {
-	p := &post{}
+// startOutboxWithWithdraw also scripts the result of withdrawals.
+func startOutboxWithWithdraw(do func(context.Context, office.Command) (office.Answer, error), back func(context.Context, []byte) (office.Answer, error)) *testOutbox {
+	p := &testOutbox{}
 	p.outbox = newOutbox(nil)
-	p.outbox.sender = testLine{back: back, do: func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+	p.outbox.sender = fakeSender{back: back, do: func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 		p.mu.Lock()
 		p.sent = append(p.sent, c)
 		p.mu.Unlock()
@@ -81,7 +81,7 @@ func openTakingBack(do func(context.Context, office.Command) (office.Answer, err
 	return p
 }
 
-func (p *post) give(tag string, c office.Command) {
+func (p *testOutbox) give(tag string, c office.Command) {
 	p.push(feed.Send{Tag: tag, Command: c}, func(a feed.Answered) {
 		p.mu.Lock()
 		defer p.mu.Unlock()
@@ -95,8 +95,8 @@ func (p *post) give(tag string, c office.Command) {
 	})
 }
 
-// heard is what was answered up to now.
-func (p *post) heard() []string {
+// answers returns the answers so far.
+func (p *testOutbox) answers() []string {
 	synctest.Wait()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -114,7 +114,7 @@ func silent(ctx context.Context, _ office.Command) (office.Answer, error) {
 func TestCommandsGoOutOneAfterAnother(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		busy := false
-		p := openPost(func(context.Context, office.Command) (office.Answer, error) {
+		p := startOutbox(func(context.Context, office.Command) (office.Answer, error) {
 			if busy {
 				t.Error("two commands are on their way at once")
 			}
@@ -130,15 +130,15 @@ func TestCommandsGoOutOneAfterAnother(t *testing.T) {
 			p.give(strconv.Itoa(i), queue.PassTime{})
 		}
 		time.Sleep(time.Minute)
-		if got := p.heard(); !slices.Equal(got, want) {
+		if got := p.answers(); !slices.Equal(got, want) {
 			t.Errorf("answered were %v and not %v", got, want)
 		}
 	})
 }
 
-// TestALostOrderIsTakenBack: the window is told after ten seconds. From then on the order is
-// not sent any more, and the window hears whether it has happened all the same.
-func TestALostOrderIsTakenBack(t *testing.T) {
+// The window is notified after ten seconds. The command is then no longer retried, and the window
+// learns whether it took effect anyway.
+func TestALostCommandIsWithdrawn(t *testing.T) {
 	for _, it := range []struct {
 		told string
 		came office.Answer
@@ -148,7 +148,7 @@ func TestALostOrderIsTakenBack(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var sending atomic.Bool
-			p := openTakingBack(func(ctx context.Context, _ office.Command) (office.Answer, error) {
+			p := startOutboxWithWithdraw(func(ctx context.Context, _ office.Command) (office.Answer, error) {
 				sending.Store(true)
 				defer sending.Store(false)
 				return silent(ctx, nil)
@@ -156,27 +156,26 @@ func TestALostOrderIsTakenBack(t *testing.T) {
 				if string(envelope) != "call_next" {
 					t.Errorf("taken back is %s", envelope)
 				}
-				time.Sleep(30 * time.Second) // nobody leads yet
+				time.Sleep(30 * time.Second) // no leader yet
 				return it.came, ctx.Err()
 			})
 			defer p.stop()
 			p.give("call", queue.CallNext{})
 			time.Sleep(answerFor + time.Second)
-			if got := p.heard(); !slices.Equal(got, []string{"call lost"}) || sending.Load() {
+			if got := p.answers(); !slices.Equal(got, []string{"call lost"}) || sending.Load() {
 				t.Errorf("after eleven seconds: %v, still sent: %v", got, sending.Load())
 			}
 			time.Sleep(30 * time.Second)
-			if got := p.heard(); !slices.Equal(got, []string{"call lost", it.told}) {
+			if got := p.answers(); !slices.Equal(got, []string{"call lost", it.told}) {
 				t.Errorf("when it was taken back: %v", got)
 			}
 		})
 	}
 }
 
-// TestOrdersAreGivenUpAndFactsAreNot: nobody is called after the clerk was told that the
-// call failed, but a ticket that came out of the printer has come out. Somebody waits for a
-// ticket at the kiosk, and for help.
-func TestOrdersAreGivenUpAndFactsAreNot(t *testing.T) {
+// A call must not happen after it was reported as failed, but a printed ticket remains a fact.
+// Kiosk tickets and calls for help are retried because somebody is waiting.
+func TestCommandsAreAbandonedButFactsAreRetried(t *testing.T) {
 	for _, it := range []struct {
 		command office.Command
 		after   time.Duration // the office answers again
@@ -195,7 +194,7 @@ func TestOrdersAreGivenUpAndFactsAreNot(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			reachable := make(chan struct{})
-			p := openPost(func(ctx context.Context, c office.Command) (office.Answer, error) {
+			p := startOutbox(func(ctx context.Context, c office.Command) (office.Answer, error) {
 				select {
 				case <-reachable:
 					return prompt(ctx, c)
@@ -211,11 +210,11 @@ func TestOrdersAreGivenUpAndFactsAreNot(t *testing.T) {
 			if it.comes {
 				want = append(want, "it")
 			}
-			if got := p.heard(); !slices.Equal(got, want) {
+			if got := p.answers(); !slices.Equal(got, want) {
 				t.Errorf("%s after %v: %v, wanted %v", it.command.Kind(), it.after, got, want)
 			}
 			p.give("next", queue.CallNext{})
-			if got := p.heard(); got[len(got)-1] != "next" {
+			if got := p.answers(); got[len(got)-1] != "next" {
 				t.Errorf("a new order afterwards: %v", got)
 			}
 		})
@@ -224,12 +223,12 @@ func TestOrdersAreGivenUpAndFactsAreNot(t *testing.T) {
 
 func TestNothingIsAnsweredAfterTheEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := openPost(silent)
+		p := startOutbox(silent)
 		p.give("take", queue.TakeDesk{})
 		p.give("call", queue.CallNext{})
 		synctest.Wait()
 		p.stop()
-		if got := p.heard(); len(got) != 0 {
+		if got := p.answers(); len(got) != 0 {
 			t.Errorf("answered were %v: a window that ends would take them for done", got)
 		}
 	})
@@ -237,12 +236,12 @@ func TestNothingIsAnsweredAfterTheEnd(t *testing.T) {
 
 func TestACommandThatCannotBeSentIsLost(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p := openPost(func(context.Context, office.Command) (office.Answer, error) {
+		p := startOutbox(func(context.Context, office.Command) (office.Answer, error) {
 			return office.Answer{}, errors.New("the command is too long")
 		})
 		defer p.stop()
 		p.give("take", queue.TakeDesk{})
-		if got := p.heard(); !slices.Equal(got, []string{"take lost"}) {
+		if got := p.answers(); !slices.Equal(got, []string{"take lost"}) {
 			t.Errorf("answered were %v", got)
 		}
 	})

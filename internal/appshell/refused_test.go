@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// A program begins by itself once a file that was refused opens, and not for anything
-// else: a mistake in a file is still there.
+// A program starts automatically once an inaccessible file can be opened. Other errors, such as
+// invalid content, are not retried.
 func TestAFileThatWasRefused(t *testing.T) {
 	there := filepath.Join(t.TempDir(), "keys")
 	if err := os.WriteFile(there, nil, 0o600); err != nil {

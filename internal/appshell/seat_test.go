@@ -8,9 +8,9 @@ import (
 	"okienko/internal/config"
 )
 
-// Two windows of one kind on one machine are two places, and one that begins
-// again has its place with another life.
-func TestNoTwoWindowsHaveOneSeat(t *testing.T) {
+// Two windows of one kind on one machine get different slots. A restarted window gets its slot back
+// as a new run.
+func TestNoTwoWindowsShareASlot(t *testing.T) {
 	dir := t.TempDir()
 	sit := func() *Shell {
 		s := &Shell{Machine: config.Machine{Data: dir}, Identity: &cluster.Identity{}}

@@ -7,7 +7,7 @@ import (
 	"okienko/office"
 )
 
-func TestNewsTellTheZoneOfTheOffice(t *testing.T) {
+func TestUpdatesCarryTheOfficesTimeZone(t *testing.T) {
 	var heard []string
 	tell := withZone(func(n feed.News) {
 		name := "none"

@@ -53,7 +53,7 @@ func TestDatesAsPeopleWriteThem(t *testing.T) {
 	}
 }
 
-func TestADayThatHasBeen(t *testing.T) {
+func TestAPastDate(t *testing.T) {
 	for text, want := range map[string]string{"19.12": "2026-12-19", "20.12": "2025-12-20", "1 stycznia": "2026-01-01", "1.01.2020": "2020-01-01"} {
 		if d, ok := ReadPastDate(text, calendar.Date{Year: 2026, Month: 12, Day: 19}); !ok || d.String() != want {
 			t.Errorf("%q is read as %s, want %s", text, d, want)
@@ -79,8 +79,8 @@ func TestDaysAsPeopleWriteThem(t *testing.T) {
 	}
 }
 
-// TestWhatIsWrittenIsRead: a form shows what it has read, and reads that again.
-func TestWhatIsWrittenIsRead(t *testing.T) {
+// A form displays the value it parsed, and later parses that text again.
+func TestFormatAndParseRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		from := calendar.TimeOfDay(rapid.IntRange(0, 24*60-1).Draw(t, "from"))
 		span := calendar.Span{From: from, To: calendar.TimeOfDay(rapid.IntRange(int(from)+1, 24*60).Draw(t, "to"))}

@@ -33,7 +33,7 @@ func ids(all []destination.Place) (list []string) {
 	return list
 }
 
-func holds(t *testing.T, what string, got []destination.Place, want ...string) {
+func wantPlaces(t *testing.T, what string, got []destination.Place, want ...string) {
 	t.Helper()
 	if !slices.Equal(ids(got), want) {
 		t.Errorf("%s are %v, not %v", what, ids(got), want)
@@ -42,12 +42,12 @@ func holds(t *testing.T, what string, got []destination.Place, want ...string) {
 
 func TestPlaces(t *testing.T) {
 	s, tax, card := town(), queue.Ticket{Service: "tax"}, queue.Ticket{Service: "card"}
-	holds(t, "services, those of money first", destination.Services(s, card, "money"), "tax//", "passport//")
-	holds(t, "services, those of citizens first", destination.Services(s, tax, "citizens"), "passport//", "card//")
-	holds(t, "desks for a card", destination.Desks(s, card, ""), "card/d1/", "tax/d2/")
-	holds(t, "desks for a tax, seen from desk 1", destination.Desks(s, tax, "d1"), "tax/d2/")
-	holds(t, "desks for a tax", destination.Desks(s, tax, ""), "passport/d1/", "card/d1/", "tax/d2/")
+	wantPlaces(t, "services, those of money first", destination.Services(s, card, "money"), "tax//", "passport//")
+	wantPlaces(t, "services, those of citizens first", destination.Services(s, tax, "citizens"), "passport//", "card//")
+	wantPlaces(t, "desks for a card", destination.Desks(s, card, ""), "card/d1/", "tax/d2/")
+	wantPlaces(t, "desks for a tax, seen from desk 1", destination.Desks(s, tax, "d1"), "tax/d2/")
+	wantPlaces(t, "desks for a tax", destination.Desks(s, tax, ""), "passport/d1/", "card/d1/", "tax/d2/")
 	notEwa := func(p plan.Person) bool { return p.ID == "ewa" }
-	holds(t, "people for a card", destination.People(s, card, notEwa), "card//anna")
-	holds(t, "people for a tax", destination.People(s, tax, notEwa), "tax//anna", "tax//jan")
+	wantPlaces(t, "people for a card", destination.People(s, card, notEwa), "card//anna")
+	wantPlaces(t, "people for a tax", destination.People(s, tax, notEwa), "tax//anna", "tax//jan")
 }

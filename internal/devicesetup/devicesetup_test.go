@@ -17,9 +17,9 @@ func write(t *testing.T, path, text string) {
 	}
 }
 
-// TestWhatIsKept is read again, also what an earlier version has written. What a later
-// one has written is asked for anew.
-func TestWhatIsKept(t *testing.T) {
+// Saved answers are loaded, including those of an older version. If a newer version wrote them, the
+// questions are asked again.
+func TestSavedAnswers(t *testing.T) {
 	dir := t.TempDir()
 	want := flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Paper: 58}
 	if err := remember(dir, machines.Kiosk).write(want); err != nil {
@@ -40,7 +40,7 @@ func TestWhatIsKept(t *testing.T) {
 	}
 }
 
-// TestWhatTheFileDecides is what it says, and not what it leaves out.
+// The machine file decides only the settings that it contains.
 func TestWhatTheFileDecides(t *testing.T) {
 	for text, want := range map[string]flow.Answers{
 		"kiosk: {}\nhall: {}":                 {},

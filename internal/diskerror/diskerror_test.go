@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-func TestWhatTheNumbersMean(t *testing.T) {
+func TestErrorNumbers(t *testing.T) {
 	for _, c := range []struct {
 		system string
 		code   syscall.Errno

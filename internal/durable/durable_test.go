@@ -22,7 +22,7 @@ func TestWriteFileReplaces(t *testing.T) {
 			t.Errorf("the file holds %q and not %q", got, text)
 		}
 	}
-	alone(t, path)
+	wantOnlyFile(t, path)
 }
 
 func TestWriteKeepsTheOldFileWhenFillingFails(t *testing.T) {
@@ -41,7 +41,7 @@ func TestWriteKeepsTheOldFileWhenFillingFails(t *testing.T) {
 	if got := read(t, path); got != "old" {
 		t.Errorf("the file holds %q", got)
 	}
-	alone(t, path)
+	wantOnlyFile(t, path)
 }
 
 func TestWriteNeedsItsFolder(t *testing.T) {
@@ -94,7 +94,7 @@ func TestReadersSeeWholeFiles(t *testing.T) {
 		}
 	}
 	writers.Wait()
-	alone(t, path)
+	wantOnlyFile(t, path)
 }
 
 func read(t *testing.T, path string) string {
@@ -106,8 +106,8 @@ func read(t *testing.T, path string) string {
 	return string(text)
 }
 
-// alone says that nothing else was left in the folder.
-func alone(t *testing.T, path string) {
+// wantOnlyFile checks that path is the only file in its folder.
+func wantOnlyFile(t *testing.T, path string) {
 	t.Helper()
 	entries, err := os.ReadDir(filepath.Dir(path))
 	if err != nil || len(entries) != 1 {

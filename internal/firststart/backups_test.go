@@ -52,12 +52,12 @@ func backedUp(t *testing.T, dir string) (file backup.File, key string) {
 	return file, joining.PrintedRecoveryKey(key)
 }
 
-// windowless is a first start that nobody sees.
+// windowless returns a first start without a window.
 func windowless() *start {
 	return &start{loop: apploop.New(flow.New(flow.Config{Role: "admin", Languages: []string{"en"}}), flow.Update, func(flow.Model) {})}
 }
 
-func TestWhatIsInABackupIsSaid(t *testing.T) {
+func TestABackupsContentsAreReported(t *testing.T) {
 	file, key := backedUp(t, t.TempDir())
 	s := windowless()
 	h, state, why := s.readBackup(t.Context(), flow.OpenBackup{Path: file.Path, Key: key})
@@ -70,8 +70,8 @@ func TestWhatIsInABackupIsSaid(t *testing.T) {
 	}
 }
 
-// A wrong key, a torn file and one that is none are told apart, and nothing is
-// written.
+// A wrong key, a truncated file and a file that is not a backup give different errors, and nothing
+// is written.
 func TestABackupThatCannotBeUsed(t *testing.T) {
 	dir := t.TempDir()
 	file, key := backedUp(t, dir)
@@ -98,7 +98,7 @@ func TestABackupThatCannotBeUsed(t *testing.T) {
 	for problem, want := range map[error]string{
 		backup.ErrKey: "welcome.backup_key", backup.ErrDamaged: "welcome.backup_damaged", backup.ErrUnknown: "welcome.backup_damaged",
 	} {
-		if got := reason(ended(t, 1), fmt.Errorf("x.backup: %w", problem).Error()); got != want {
+		if got := reason(exitError(t, 1), fmt.Errorf("x.backup: %w", problem).Error()); got != want {
 			t.Errorf("the member's %q is told as %q", problem, got)
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"okienko/office/plan"
 )
 
-// ended is the end of a process with an exit code.
-func ended(t *testing.T, code int) error {
+// exitError returns the error of a process that exited with code.
+func exitError(t *testing.T, code int) error {
 	t.Helper()
 	err := exec.Command("sh", "-c", "exit "+string(rune('0'+code/10))+string(rune('0'+code%10))).Run()
 	if err == nil {
@@ -27,22 +27,22 @@ func ended(t *testing.T, code int) error {
 	return err
 }
 
-// Whatever the member program says, the person reads a sentence with the remedy.
+// Every failure of the member program maps to a message with a remedy.
 func TestEveryFailureHasItsReason(t *testing.T) {
 	for _, c := range joining.Codes() {
 		complaint := joining.Refuse(c, "10.0.0.1:7411", errors.New("cause")).Error()
-		if got := reason(ended(t, 1), complaint); got != "joining."+string(c) {
+		if got := reason(exitError(t, 1), complaint); got != "joining."+string(c) {
 			t.Errorf("%s is told as %q", complaint, got)
 		}
 	}
 	for trouble, want := range map[feed.Trouble]string{
 		feed.PortTaken: "trouble.port_taken", feed.DiskFull: "trouble.disk_full", feed.WrongOffice: "trouble.wrong_office",
 	} {
-		if got := reason(ended(t, supervisor.ExitCode(trouble)), "whatever"); got != want {
+		if got := reason(exitError(t, supervisor.ExitCode(trouble)), "whatever"); got != want {
 			t.Errorf("%s is told as %q", trouble, got)
 		}
 	}
-	if got := reason(ended(t, 1), "join: no_such_code"); got != "welcome.cannot_store" {
+	if got := reason(exitError(t, 1), "join: no_such_code"); got != "welcome.cannot_store" {
 		t.Errorf("an unknown failure is told as %q", got)
 	}
 	if got := reason(nil, ""); got != "" {

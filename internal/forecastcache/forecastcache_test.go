@@ -11,8 +11,7 @@ import (
 
 const morning queue.Moment = 1_795_000_000_000
 
-// window is a cache with an office, and a note of which moment of the office each
-// forecast was of.
+// window is a cache with an office. It records the office's time for each forecast.
 type window struct {
 	o     Cache
 	s     *queue.State
@@ -32,7 +31,7 @@ func newWindow() *window {
 	return w
 }
 
-// hear is news of an office that is as far as the window's clock.
+// hear delivers an update at the window's current time.
 func (w *window) hear() {
 	w.s.Now = w.now
 	w.o = w.o.Update(w.s, w.now, w.shown)
@@ -44,7 +43,7 @@ func (w *window) pass(d time.Duration) (newer bool) {
 	return newer
 }
 
-func TestABurstIsForetoldAtItsBeginningAndOnceInASecond(t *testing.T) {
+func TestABurstIsForecastAtOnceThenEverySecond(t *testing.T) {
 	w := newWindow()
 	for range 50 { // five seconds, ten times each
 		w.hear()
@@ -60,7 +59,7 @@ func TestABurstIsForetoldAtItsBeginningAndOnceInASecond(t *testing.T) {
 	}
 }
 
-func TestTheLastOfABurstIsForetold(t *testing.T) {
+func TestTheLastUpdateOfABurstIsForecast(t *testing.T) {
 	w := newWindow()
 	w.hear()
 	w.now = w.now.Add(300 * time.Millisecond)
@@ -77,7 +76,7 @@ func TestTheLastOfABurstIsForetold(t *testing.T) {
 	}
 }
 
-func TestWhatNobodySeesIsNotForetold(t *testing.T) {
+func TestNoForecastWhileHidden(t *testing.T) {
 	w := newWindow()
 	w.shown = false
 	for range 10 {
@@ -93,7 +92,7 @@ func TestWhatNobodySeesIsNotForetold(t *testing.T) {
 	}
 }
 
-func TestAnotherPlanOrDayIsForetoldAtOnce(t *testing.T) {
+func TestAnotherPlanOrDayIsForecastAtOnce(t *testing.T) {
 	w := newWindow()
 	w.hear()
 	w.s.Plan.Revision = 2
@@ -111,7 +110,7 @@ func TestAnotherPlanOrDayIsForetoldAtOnce(t *testing.T) {
 	}
 }
 
-// Who sets the clock back does not stop the figures.
+// Setting the clock back does not stop the forecasts.
 func TestAClockThatIsPutBack(t *testing.T) {
 	w := newWindow()
 	w.hear()

@@ -6,7 +6,7 @@ import (
 	"okienko/office/queue"
 )
 
-// A window that came to the front with every ring could not be left.
+// Raising the window on every ring would prevent switching to another.
 func TestOnlyTheFirstRingOfACallRaisesTheWindow(t *testing.T) {
 	var last Rung
 	for i, step := range []struct {

@@ -59,9 +59,8 @@ func TestNext(t *testing.T) {
 	}
 }
 
-// TestTodayIsAsStaffHaveMadeIt: what stands on the door is wrong on a day that was closed
-// early, for everybody or for one department.
-func TestTodayIsAsStaffHaveMadeIt(t *testing.T) {
+// The planned hours are wrong on a day that was closed early, for the office or for one department.
+func TestTodayReflectsChangesByStaff(t *testing.T) {
 	at := func(hour, minute int) queue.Moment {
 		return queue.At(time.Date(2026, 12, 23, hour, minute, 0, 0, time.UTC))
 	}

@@ -12,7 +12,7 @@ import (
 	"okienko/office/queue"
 )
 
-// Whatever can be refused or go wrong has a sentence with the remedy.
+// Every refusal and trouble has a message with a remedy.
 func TestEveryRefusalAndTroubleHasItsText(t *testing.T) {
 	all := catalogue(t, Fallback)
 	codes := append(append(queue.Codes(), machines.Codes()...), history.Codes()...)

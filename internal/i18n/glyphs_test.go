@@ -10,14 +10,14 @@ import (
 	"okienko/widgets/fonts"
 )
 
-// TestPlansKnowWhatCanBeShown: the rules have no typeface, and know its signs by a table.
-func TestPlansKnowWhatCanBeShown(t *testing.T) {
+// The rules cannot read the font, so they use a table of its glyphs.
+func TestThePlansGlyphTableMatchesTheFont(t *testing.T) {
 	var buffer sfnt.Buffer
 	regular, _ := sfnt.Parse(fonts.Regular)
 	bold, _ := sfnt.Parse(fonts.SemiBold)
 	for r := ' '; r < 0x20000; r++ {
 		if r >= 0xd800 && r < 0xe000 {
-			continue // halves of signs
+			continue // surrogates
 		}
 		a, _ := regular.GlyphIndex(&buffer, r)
 		b, _ := bold.GlyphIndex(&buffer, r)
@@ -27,10 +27,9 @@ func TestPlansKnowWhatCanBeShown(t *testing.T) {
 	}
 }
 
-// A letter that the typeface lacks is drawn from another one, with a hole
-// beside it. The modifier apostrophe of Ukrainian keyboards is such a letter:
-// the catalogue writes "п’ятниця" with U+2019. Names of an office get it when
-// its file is read.
+// A missing glyph is drawn from a fallback font and leaves a gap. The modifier apostrophe of
+// Ukrainian keyboards is missing, so the catalogue writes "п’ятниця" with U+2019. Names in an
+// office file are converted on loading.
 func TestTheTypefaceHasEveryLetter(t *testing.T) {
 	for _, data := range [][]byte{fonts.Regular, fonts.SemiBold} {
 		face, err := sfnt.Parse(data)

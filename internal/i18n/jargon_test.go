@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// jargon are words of ours that mean nothing in an office.
+// jargon matches technical terms that office staff would not understand.
 var jargon = regexp.MustCompile(`(?i)\b(cluster|node|raft|leader|quorum|sync\w*)\b|klaster|węz[eł]|lider|kworum|synchroniz|кластер|вуз[оe]л|лідер|кворум|синхроніз`)
 
 func TestNoJargon(t *testing.T) {

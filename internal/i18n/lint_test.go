@@ -21,8 +21,8 @@ var pluralForms = map[string][]string{
 	"uk": {"one", "few", "many", "other"},
 }
 
-// oneIsOnlyOne tells in which languages the form "one" is for 1 alone, so that
-// it may say "one person" without the number. In Ukrainian it also serves 21.
+// oneIsOnlyOne lists the languages whose plural form "one" applies only to 1 and may therefore omit
+// the number. In Ukrainian it also applies to 21.
 var oneIsOnlyOne = map[string]bool{"pl": true, "en": true}
 
 // longestSentence is what plain language allows, in words.
@@ -109,8 +109,7 @@ func TestSameKeysInAllLanguages(t *testing.T) {
 	})
 }
 
-// A text is plural if it is plural in the model: English may not give up the
-// form for one because the translator forgot it.
+// A text that is plural in the reference language must have all plural forms in every other.
 func TestAllPluralForms(t *testing.T) {
 	model := catalogue(t, Fallback)
 	eachLanguage(t, func(t *testing.T, lang string, all map[string]message) {
@@ -210,12 +209,11 @@ func TestNoAbbreviations(t *testing.T) {
 	})
 }
 
-// frontOffice is what the place is called to which many offices send people, and which
-// others have not.
+// frontOffice is each language's word for the front office, which not every office has.
 var frontOffice = map[string]string{"pl": "kancelari", "en": "front office", "uk": "канцеляр"}
 
-// TestResidentsAreSentToPeople: only the plan knows whether there is a front office, and its
-// name. So says the kiosk, below its sentence.
+// Only the plan knows whether there is a front office and what it is called. The kiosk adds that
+// below the message.
 func TestResidentsAreSentToPeople(t *testing.T) {
 	eachText(t, func(t *testing.T, lang, key, text string) {
 		part, _, _ := strings.Cut(key, ".")

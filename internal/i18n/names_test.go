@@ -7,11 +7,11 @@ import (
 	"testing"
 )
 
-// listed is a line at the head of a catalogue: the word for a thing, and those that are
-// not used for it. They are beginnings of words, because Polish and Ukrainian decline.
+// listed matches a glossary line at the top of a catalogue: the preferred term and the forbidden
+// ones. They are stems, because Polish and Ukrainian inflect.
 var listed = regexp.MustCompile(`(?m)^#   (\S.*?)\s+(?:nie|not|не): (.+)$`)
 
-// names are the words of a language: each of them, and a pattern that finds the others.
+// names returns a language's preferred terms and a pattern for the forbidden ones.
 func names(t *testing.T, lang string) (right []string, wrong *regexp.Regexp) {
 	t.Helper()
 	head, err := files.ReadFile("catalogue/" + lang + ".toml")
@@ -29,8 +29,8 @@ func names(t *testing.T, lang string) (right []string, wrong *regexp.Regexp) {
 	return right, regexp.MustCompile(`(?i)(?:^|[^\pL])(` + strings.Join(others, "|") + `)`)
 }
 
-// TestAThingHasOneName: what the head of a catalogue names is called so in all its texts.
-func TestAThingHasOneName(t *testing.T) {
+// All texts use the terms from their catalogue's glossary.
+func TestTerminologyIsConsistent(t *testing.T) {
 	eachLanguage(t, func(t *testing.T, lang string, all map[string]message) {
 		right, wrong := names(t, lang)
 		used := map[string]bool{}
@@ -41,7 +41,7 @@ func TestAThingHasOneName(t *testing.T) {
 					used[name] = used[name] || strings.Contains(text, name)
 				}
 				for _, at := range wrong.FindAllStringSubmatchIndex(text, -1) {
-					// "kierownik referatu" is a name, "kierownik" is none.
+					// "kierownik referatu" is allowed; "kierownik" alone is not.
 					if rest := text[at[2]:]; !slices.ContainsFunc(right, func(name string) bool { return strings.HasPrefix(rest, name) }) {
 						t.Errorf("%s: %q has another name at the head of the file: %s", key, text[at[2]:at[3]], text)
 					}

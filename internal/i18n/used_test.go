@@ -24,18 +24,17 @@ var notKeys = []string{".go", ".toml", ".yaml", ".json", ".txt", ".png", ".svg",
 // and never texts for people.
 var notScreens = []string{"testdata", ".git", "lab", "build"}
 
-// filePaths is the folder whose literals are places in files ("hall.hall"),
-// unless they say what is wrong there.
+// filePaths is the folder whose literals, apart from error messages, are paths within files
+// ("hall.hall").
 const filePaths = "/internal/config/"
 
 func isPlace(file, text string) bool {
 	return strings.Contains(filepath.ToSlash(file), filePaths) && !strings.HasPrefix(text, "mistake.") && !strings.HasPrefix(text, "problem.")
 }
 
-// TestKeysAndSourcesAgree reads the literals of every source of the program.
-// A key is written out in full where it is used, or composed from a literal
-// that ends with a dot ("problem." + code), which then stands for all keys
-// that begin so.
+// TestKeysAndSourcesAgree scans all string literals in the sources. A key is either written in full
+// or built from a prefix ending in a dot ("problem." + code), which counts as using every key with
+// that prefix.
 func TestKeysAndSourcesAgree(t *testing.T) {
 	all := catalogue(t, Fallback)
 	key := keyPattern(all)
@@ -73,8 +72,8 @@ func isFileName(text string) bool {
 	return slices.ContainsFunc(notKeys, func(end string) bool { return strings.HasSuffix(text, end) })
 }
 
-// literals are the strings in all sources below root that are not tests, with
-// one place where each stands. Tests may name keys that do not exist.
+// literals returns the string literals in non-test sources under root, each with one location.
+// Tests may name keys that do not exist.
 func literals(t *testing.T, root string) map[string]string {
 	t.Helper()
 	found := map[string]string{}

@@ -10,7 +10,7 @@ import (
 
 const key = "AGE-SECRET-KEY-1 4QLW MKXX 5994 NXM3 DZLL NLYY JTSH 77WM HLW7 FS6A DNC5 Z9CZ HP0Q 6UGH V4"
 
-// TestTheQuestionsAreAboutTheNumbersOnThePaper, whichever groups chance chooses.
+// This must hold for any random choice of groups.
 func TestTheQuestionsAreAboutTheNumbersOnThePaper(t *testing.T) {
 	_, lines := Lines(key)
 	if len(lines) != 3 || lines[1] != "NLYY  JTSH  77WM  HLW7  FS6A" {
@@ -37,7 +37,7 @@ func TestTheQuestionsAreAboutTheNumbersOnThePaper(t *testing.T) {
 	}
 }
 
-// TestLettersThatLookAlike are taken for each other, as where the whole key is typed.
+// Look-alike characters are interchangeable, as when the whole key is typed.
 func TestLettersThatLookAlike(t *testing.T) {
 	m := Model{Key: "AGE-SECRET-KEY-1 HP0Q 8LLW"}
 	for _, typed := range [][2]string{{"HPOQ", "8LLW"}, {"hpoq", "bi1w"}} {

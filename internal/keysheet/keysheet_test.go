@@ -11,8 +11,7 @@ import (
 	"okienko/internal/keypaper"
 )
 
-// TestTheSavedSheetIsTakenAsTheKey: on the worst day somebody has the file, and not the
-// paper.
+// In a recovery, the user may have the file but not the printout.
 func TestTheSavedSheetIsTakenAsTheKey(t *testing.T) {
 	home := t.TempDir()
 	t.Setenv("HOME", home)

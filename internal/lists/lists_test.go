@@ -44,8 +44,8 @@ Sprawy obywatelskie;Zapytać;5;;;
 ;Razem:;17;;;
 `
 
-// told is what became of the lines, to compare.
-func told(lines []Line) string {
+// outcomes formats the outcome of each line for comparison.
+func outcomes(lines []Line) string {
 	var b strings.Builder
 	for _, l := range lines {
 		fmt.Fprintf(&b, "%d %s %s|%s %s\n", l.Line, l.Fate, l.Name, l.Of, i18n.SayAll("pl", l.Says))
@@ -75,7 +75,7 @@ func TestServices(t *testing.T) {
 8 same Zapytać|Sprawy obywatelskie 
 9 left Razem:|Sprawy obywatelskie Nie ma tu nazwy.
 `
-	if got := told(lines); got != want {
+	if got := outcomes(lines); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
 	}
 	tax, waste, card := p.Services[1], p.Services[2], p.Services[3]
@@ -108,7 +108,7 @@ func TestAsProgramsSaveThem(t *testing.T) {
 		}
 		return out
 	}
-	dashes := strings.ReplaceAll(matters, "–", "-") // old letters have no dash
+	dashes := strings.ReplaceAll(matters, "–", "-") // the legacy encoding has no en dash
 	cells, _ := Read([]byte(matters))
 	book := excelize.NewFile()
 	for _, r := range cells[0].Rows {
@@ -135,7 +135,7 @@ func TestAsProgramsSaveThem(t *testing.T) {
 func TestPeople(t *testing.T) {
 	p, lines := read(t, []byte("Nazwisko,Imię,Stanowisko,Referat\nLis,Ewa,Zarządzający,\nKowalska,Anna,Kierownik,Podatki\nNowak,Jan,inspektor,\nnowak,jan,,podatki\n"))
 	want := "2 added Ewa Lis| \n3 added Anna Kowalska|Podatki Powstanie nowy referat „Podatki”.\n4 added Jan Nowak|Podatki Roli „inspektor” nie ma. To będzie pracownik.\n5 same jan nowak|podatki \n"
-	if got := told(lines); got != want {
+	if got := outcomes(lines); got != want {
 		t.Errorf("got:\n%swant:\n%s", got, want)
 	}
 	var got []string
@@ -156,7 +156,7 @@ func TestDepartments(t *testing.T) {
 	}
 }
 
-// TestNamesAlone: where it is known what a list is about, one copied column needs no heading.
+// If the kind of list is known, a single pasted column needs no heading.
 func TestNamesAlone(t *testing.T) {
 	for text, want := range map[string]struct {
 		about Subject
@@ -198,7 +198,7 @@ func TestHeadings(t *testing.T) {
 	}
 }
 
-func TestWhatIsNoList(t *testing.T) {
+func TestInputThatIsNotAList(t *testing.T) {
 	for want, data := range map[Fault][]byte{
 		TooLarge: bytes.Repeat([]byte("a;b\n"), MostRows+1), Empty: []byte(" \n;;\n"), NoText: []byte("a;b\x00"), NoWorkbook: []byte("PK\x03\x04 torn"),
 	} {
@@ -214,7 +214,7 @@ func TestWhatIsNoList(t *testing.T) {
 	}
 }
 
-func TestLooks(t *testing.T) {
+func TestLooksLikeList(t *testing.T) {
 	for text, want := range map[string]bool{
 		matters: true, "PK\x03\x04": true, "Sprawa\tMinuty\n": true, "revision: 1\nname: A, B\n": false, "# Urząd; plik\nrevision: 1": false, "": false,
 	} {
@@ -224,8 +224,8 @@ func TestLooks(t *testing.T) {
 	}
 }
 
-// TestALongList costs as much for each line as a short one. Memory is counted, which is the
-// same on a busy machine.
+// The cost per line does not grow with the list. The test measures allocations, which do not depend
+// on load.
 func TestALongList(t *testing.T) {
 	each := func(lines int) float64 {
 		text := strings.Builder{}
@@ -268,7 +268,7 @@ Ewa Lis;-;Zarządzający
 	}
 }
 
-func TestNothingIsNoThingToBring(t *testing.T) {
+func TestWordsForNoneAreNotThingsToBring(t *testing.T) {
 	if got := Things("Brak; nie dotyczy;-"); len(got) > 0 {
 		t.Errorf("people are to bring %q", got)
 	}

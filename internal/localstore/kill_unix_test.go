@@ -12,7 +12,7 @@ import (
 	"testing"
 )
 
-// TestMain lets this program be the one that is killed.
+// TestMain also runs the test binary as the child process to be killed.
 func TestMain(m *testing.M) {
 	if path := os.Getenv("JOURNAL_TO_FILL"); path != "" {
 		fill(path)
@@ -20,8 +20,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// fill puts one number after another, dropping those long before, and says each
-// when it is on the disk.
+// fill stores consecutive numbers, deletes old ones, and prints each once it is on disk.
 func fill(path string) {
 	j, err := Open(path)
 	if err != nil {

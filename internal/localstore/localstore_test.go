@@ -22,8 +22,8 @@ func open(t fataler, path string) *Store {
 
 type fataler interface{ Fatalf(string, ...any) }
 
-// told is what a journal holds, in one line.
-func told(j *Store) string {
+// dump formats the store's entries on one line.
+func dump(j *Store) string {
 	var all []string
 	for _, e := range j.Entries() {
 		all = append(all, e.Key+"="+string(e.Body))
@@ -31,8 +31,9 @@ func told(j *Store) string {
 	return strings.Join(all, " ")
 }
 
-// some is a journal's path with a few entries and some history in it.
-func some(t *testing.T) (path, holds string) {
+// sampleStore creates a store with a few entries and some history, and returns its path and
+// contents.
+func sampleStore(t *testing.T) (path, holds string) {
 	path = filepath.Join(t.TempDir(), "journal")
 	j := open(t, path)
 	for i := range 6 {
@@ -43,21 +44,21 @@ func some(t *testing.T) (path, holds string) {
 	if err := errors.Join(j.Drop("k1", "k4", "none"), j.Put("k2", []byte("new")), j.Put("k4", []byte("again"))); err != nil {
 		t.Fatal(err)
 	}
-	holds = told(j)
+	holds = dump(j)
 	if err := j.Close(); err != nil {
 		t.Fatal(err)
 	}
 	return path, holds
 }
 
-func TestEntriesAreThereAgain(t *testing.T) {
-	path, holds := some(t)
+func TestEntriesSurviveReopening(t *testing.T) {
+	path, holds := sampleStore(t)
 	if want := "k0= k2=new k3=" + strings.Repeat("v", 21) + " k5=" + strings.Repeat("v", 35) + " k4=again"; holds != want {
 		t.Errorf("it holds %q and not %q", holds, want)
 	}
 	j := open(t, path)
 	defer j.Close()
-	if got := told(j); got != holds || j.Damaged() != "" {
+	if got := dump(j); got != holds || j.Damaged() != "" {
 		t.Errorf("it holds %q and held %q; damaged: %q", got, holds, j.Damaged())
 	}
 	if body, ok := j.Get("k2"); !ok || string(body) != "new" {
@@ -68,20 +69,20 @@ func TestEntriesAreThereAgain(t *testing.T) {
 	}
 }
 
-// TestWhatWasCutOffWasNotPromised cuts the file at each byte: what is whole
-// before the cut is there, and nothing is called damaged.
-func TestWhatWasCutOffWasNotPromised(t *testing.T) {
+// TestTruncationKeepsCompleteRecords truncates the file at every byte. Complete records survive,
+// and no damage is reported.
+func TestTruncationKeepsCompleteRecords(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	j := open(t, path)
 	var holds []string // after each put, and how long the file was then
 	var sizes []int64
 	for i := range 4 {
-		holds, sizes = append(holds, told(j)), append(sizes, j.size)
+		holds, sizes = append(holds, dump(j)), append(sizes, j.size)
 		if err := j.Put(fmt.Sprint("k", i), []byte("value")); err != nil {
 			t.Fatal(err)
 		}
 	}
-	holds, sizes = append(holds, told(j)), append(sizes, j.size)
+	holds, sizes = append(holds, dump(j)), append(sizes, j.size)
 	j.Close()
 	whole, err := os.ReadFile(path)
 	if err != nil {
@@ -98,17 +99,17 @@ func TestWhatWasCutOffWasNotPromised(t *testing.T) {
 			}
 		}
 		j := open(t, path)
-		if got := told(j); got != want || j.Damaged() != "" {
+		if got := dump(j); got != want || j.Damaged() != "" {
 			t.Errorf("cut at %d of %d it holds %q and not %q; damaged: %q", cut, len(whole), got, want, j.Damaged())
 		}
 		j.Close()
 	}
 }
 
-// TestNoDamageIsSilent flips each byte: either nothing is missing, or the file
-// is set aside and the loss is told. The journal goes on in any case.
+// TestNoDamageIsSilent flips every byte. Either nothing is lost, or the file is set aside and the
+// loss is reported. The store stays usable in both cases.
 func TestNoDamageIsSilent(t *testing.T) {
-	path, _ := some(t)
+	path, _ := sampleStore(t)
 	whole, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -136,7 +137,7 @@ func TestNoDamageIsSilent(t *testing.T) {
 	}
 }
 
-// TestANewerJournalIsLeftAsItIs: who goes back to an older program loses nothing.
+// A downgrade must not lose data.
 func TestANewerJournalIsLeftAsItIs(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	later := []byte("okienko journal\x02 in a form of its own")
@@ -165,7 +166,7 @@ func TestFewDamagedFilesAreKept(t *testing.T) {
 }
 
 func TestOneProcessAtATime(t *testing.T) {
-	path, _ := some(t)
+	path, _ := sampleStore(t)
 	j := open(t, path)
 	if _, err := Open(path); !errors.Is(err, ErrInUse) {
 		t.Errorf("a second one gets %v", err)
@@ -174,7 +175,7 @@ func TestOneProcessAtATime(t *testing.T) {
 	open(t, path).Close()
 }
 
-func TestItTakesNoMoreThanItHolds(t *testing.T) {
+func TestSizeLimits(t *testing.T) {
 	j := open(t, filepath.Join(t.TempDir(), "journal"))
 	defer j.Close()
 	if err := j.Put("large", make([]byte, maxRecord)); !errors.Is(err, ErrFull) {
@@ -194,9 +195,9 @@ func TestItTakesNoMoreThanItHolds(t *testing.T) {
 	}
 }
 
-// TestHistoryIsThrownAway: the file of a kiosk that is never switched off does
+// TestHistoryIsCompacted: the file of a kiosk that is never switched off does
 // not grow for ever.
-func TestHistoryIsThrownAway(t *testing.T) {
+func TestHistoryIsCompacted(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal")
 	j := open(t, path)
 	body := make([]byte, 40_000)
@@ -216,9 +217,9 @@ func TestHistoryIsThrownAway(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotWrittenIsNotThere takes the file away under it.
-func TestWhatIsNotWrittenIsNotThere(t *testing.T) {
-	path, holds := some(t)
+// TestAFailedWriteLeavesNoEntry takes the file away from an open store.
+func TestAFailedWriteLeavesNoEntry(t *testing.T) {
+	path, holds := sampleStore(t)
 	j := open(t, path)
 	readOnly, err := os.Open(path)
 	if err != nil {
@@ -229,7 +230,7 @@ func TestWhatIsNotWrittenIsNotThere(t *testing.T) {
 	if err := j.Put("lost", []byte("1")); err == nil {
 		t.Error("it was written where nothing can be written")
 	}
-	if got := told(j); got != holds {
+	if got := dump(j); got != holds {
 		t.Errorf("it holds %q", got)
 	}
 	if err := j.Put("next", nil); err != nil {
@@ -241,8 +242,8 @@ func TestWhatIsNotWrittenIsNotThere(t *testing.T) {
 	}
 }
 
-// TestItHoldsWhatAMapHolds opens it again in between, as programs do.
-func TestItHoldsWhatAMapHolds(t *testing.T) {
+// The store is also reopened between operations.
+func TestStoreBehavesLikeAMap(t *testing.T) {
 	dir := t.TempDir()
 	runs := 0
 	rapid.Check(t, func(t *rapid.T) {

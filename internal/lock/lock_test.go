@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestOneHoldsIt(t *testing.T) {
+func TestLockIsExclusive(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "lock")
 	held, err := File(path)
 	if err != nil {

@@ -48,7 +48,7 @@ func (k *kiosk) start() {
 	k.Book = OpenBook("k1", k.log)
 }
 
-// crash ends the program and starts it anew.
+// crash restarts the program.
 func (k *kiosk) crash() {
 	k.log.Close()
 	k.start()
@@ -59,9 +59,8 @@ func (k *kiosk) do(c office.Command) *queue.Refusal {
 	return k.office.Apply(office.Envelope{At: k.now, Origin: "k1", Client: "c", Seq: k.seq, Level: office.Level, Command: c}).Answer.Refusal
 }
 
-// touch is what a kiosk does in contact: it asks for what it needs and tells
-// what it gave.
-func (k *kiosk) touch() {
+// sync does what a connected kiosk does: it requests numbers and reports its offline tickets.
+func (k *kiosk) sync() {
 	k.ask()
 	for _, c := range k.Report() {
 		if r := k.do(c); r != nil {
@@ -103,12 +102,12 @@ func (k *kiosk) must() Paper {
 	return p
 }
 
-func TestAKioskGoesOnAndTellsOfIt(t *testing.T) {
+func TestAKioskIssuesOfflineAndReportsLater(t *testing.T) {
 	k := newKiosk(t, t.TempDir())
 	if _, err := k.give(); !errors.Is(err, ErrNoNumber) {
 		t.Errorf("before it has any number: %v", err)
 	}
-	k.touch()
+	k.sync()
 	if left := k.Left(); left["A"] != 50 {
 		t.Errorf("it has %v", left)
 	}
@@ -125,7 +124,7 @@ func TestAKioskGoesOnAndTellsOfIt(t *testing.T) {
 	if second.Number() != "A951" || second.Issue.Issued <= first.Issue.Issued {
 		t.Errorf("after a crash it gives %s at %d, after %d", second.Number(), second.Issue.Issued, first.Issue.Issued)
 	}
-	k.touch()
+	k.sync()
 	for _, p := range []Paper{first, second} {
 		if ticket, ok := k.office.Queue.Ticket(p.Issue.Ticket); !ok || ticket.Number() != p.Number() {
 			t.Errorf("the office has %v %s for %s", ok, ticket.Number(), p.Number())
@@ -147,7 +146,7 @@ func TestAKioskGoesOnAndTellsOfIt(t *testing.T) {
 
 func TestANumberRunsOut(t *testing.T) {
 	k := newKiosk(t, t.TempDir())
-	k.touch()
+	k.sync()
 	for range 50 {
 		k.must()
 	}
@@ -157,22 +156,22 @@ func TestANumberRunsOut(t *testing.T) {
 	if left := k.Left(); left["A"] != 0 || left["C"] == 0 {
 		t.Errorf("left are %v", left)
 	}
-	k.touch()
+	k.sync()
 	if p := k.must(); p.Number() != "A900" {
 		t.Errorf("back in contact it goes on with %s", p.Number())
 	}
 }
 
-// TestAForgetfulKioskGivesNoOldNumber loses the journal in three ways. The
-// office does not know what was given.
-func TestAForgetfulKioskGivesNoOldNumber(t *testing.T) {
+// TestALostJournalReusesNoNumber loses the journal in three ways, before the office has
+// learned which numbers were issued.
+func TestALostJournalReusesNoNumber(t *testing.T) {
 	for name, lose := range map[string]func(path string) error{
 		"gone":      os.Remove,
 		"damaged":   func(path string) error { return os.WriteFile(path, []byte("garbage"), 0o600) },
 		"cut short": func(path string) error { return flip(path) },
 	} {
 		k := newKiosk(t, t.TempDir())
-		k.touch()
+		k.sync()
 		gave := map[string]bool{k.must().Number(): true, k.must().Number(): true}
 		k.log.Close()
 		if err := lose(k.path); err != nil {
@@ -189,7 +188,7 @@ func TestAForgetfulKioskGivesNoOldNumber(t *testing.T) {
 			t.Errorf("%s: after a second start it gives %s", name, p.Number())
 		}
 		stale := &k.office.Queue
-		k.touch()
+		k.sync()
 		if p := k.must(); gave[p.Number()] || p.Number() != "A900" {
 			t.Errorf("%s: it gives %s, and had given %v", name, p.Number(), gave)
 		}
@@ -210,11 +209,11 @@ func flip(path string) error {
 	return os.WriteFile(path, b, 0o600)
 }
 
-func TestYesterdaysPapersAreForgottenOnceTold(t *testing.T) {
+func TestYesterdaysPapersAreDroppedOnceReported(t *testing.T) {
 	k := newKiosk(t, t.TempDir())
-	k.touch()
+	k.sync()
 	k.must()
-	k.touch()
+	k.sync()
 	untold := k.must()
 	k.now = k.now.Add(24 * time.Hour)
 	k.do(queue.OpenDay{Date: "2026-11-24", Opens: k.now, Closes: k.now.Add(time.Hour)})
@@ -225,7 +224,7 @@ func TestYesterdaysPapersAreForgottenOnceTold(t *testing.T) {
 	if papers := k.Unreported(); len(papers) != 1 || papers[0].Number() != untold.Number() || len(k.papers) != 1 {
 		t.Errorf("in the book are %v", k.papers)
 	}
-	k.touch()
+	k.sync()
 	if len(k.office.Queue.Late) != 1 || len(k.papers) != 0 {
 		t.Errorf("late are %v, in the book %v", k.office.Queue.Late, k.papers)
 	}
@@ -236,7 +235,7 @@ func TestYesterdaysPapersAreForgottenOnceTold(t *testing.T) {
 
 func TestATicketIsHandedToOneMachine(t *testing.T) {
 	k := newKiosk(t, t.TempDir())
-	k.touch()
+	k.sync()
 	id := k.must().Issue.Ticket
 	if err := errors.Join(k.Hand(id, "d1"), k.Hand(id, "d1")); err != nil {
 		t.Fatal(err)
@@ -259,8 +258,8 @@ func TestATicketIsHandedToOneMachine(t *testing.T) {
 	}
 }
 
-// TestABookThatIsKilledAnywhere draws crashes between all steps: no number
-// twice, and in the end the office has every paper.
+// TestABookThatIsKilledAnywhere inserts random crashes between steps. No number is issued twice,
+// and the office eventually has every ticket.
 func TestABookThatIsKilledAnywhere(t *testing.T) {
 	dir, runs := t.TempDir(), 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -282,7 +281,7 @@ func TestABookThatIsKilledAnywhere(t *testing.T) {
 					papers[p.Number()] = p.Issue.Ticket
 				}
 			case 5:
-				k.touch()
+				k.sync()
 			case 6:
 				for _, c := range k.Report() { // the answers are lost
 					k.do(c)
@@ -294,7 +293,7 @@ func TestABookThatIsKilledAnywhere(t *testing.T) {
 				k.Learn(&k.office.Queue, false)
 			}
 		}
-		k.touch()
+		k.sync()
 		for number, id := range papers {
 			if ticket, ok := k.office.Queue.Ticket(id); !ok || ticket.Number() != number {
 				t.Fatalf("the office has %v %s for %s", ok, ticket.Number(), number)

@@ -27,13 +27,13 @@ func newDesk(t *testing.T) (d *desk, id queue.TicketID) {
 	d.start()
 	d.Learn(&d.office.Queue)
 	t.Cleanup(func() { d.log.Close() })
-	k.touch()
+	k.sync()
 	k.now += 1000
 	id = k.must().Issue.Ticket
 	if err := k.Hand(id, "d1"); err != nil {
 		t.Fatal(err)
 	}
-	k.touch()
+	k.sync()
 	return d, id
 }
 
@@ -72,7 +72,7 @@ func (d *desk) phase(id queue.TicketID) queue.Phase {
 	return t.Phase
 }
 
-func TestWhatWasNotedIsTold(t *testing.T) {
+func TestRecordedCallsAreReported(t *testing.T) {
 	for came, want := range map[bool]queue.Phase{true: queue.Finished, false: queue.Missed} {
 		d, id := newDesk(t)
 		d.SetCalling(true)
@@ -94,7 +94,7 @@ func TestWhatWasNotedIsTold(t *testing.T) {
 	}
 }
 
-func TestWhatWasNeverShownIsGivenBack(t *testing.T) {
+func TestATicketNeverShownIsReturned(t *testing.T) {
 	d, id := newDesk(t)
 	if d.Learn(&d.office.Queue); d.phase(id) != queue.Waiting {
 		t.Errorf("it is %s", d.phase(id))
@@ -104,9 +104,8 @@ func TestWhatWasNeverShownIsGivenBack(t *testing.T) {
 	}
 }
 
-// TestWhatMayHaveBeenCalledIsNotGivenBack: the notes are gone, and with them what
-// came of the call.
-func TestWhatMayHaveBeenCalledIsNotGivenBack(t *testing.T) {
+// The desk's journal is lost, so the outcome of the call is unknown.
+func TestAPossiblyCalledTicketIsNotReturned(t *testing.T) {
 	d, id := newDesk(t)
 	d.office.Queue.Now += 5000
 	d.crash(flip)
@@ -116,7 +115,7 @@ func TestWhatMayHaveBeenCalledIsNotGivenBack(t *testing.T) {
 	}
 }
 
-func TestNoAnswerIsAskedForAgain(t *testing.T) {
+func TestAnUnansweredReportIsRetried(t *testing.T) {
 	d, _ := newDesk(t)
 	d.silent = true
 	d.Learn(&d.office.Queue)

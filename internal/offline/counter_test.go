@@ -20,7 +20,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// program is one life of a kiosk's program: its journal, counter and client.
+// program is one run of a kiosk: its journal, counter and client.
 type program struct {
 	t       *testing.T
 	journal *localstore.Store
@@ -105,10 +105,9 @@ func (p *program) give() Paper {
 	return paper
 }
 
-// TestTheMajorityGoesAndComesBack is the bad day with real members: most of them
-// are switched off, the kiosk goes on with numbers of its own, its program is
-// killed in between, and when they are back the office has every ticket once.
-func TestTheMajorityGoesAndComesBack(t *testing.T) {
+// TestQuorumIsLostAndRestored uses real members. Without a quorum the kiosk issues offline
+// numbers and is killed midway. When the quorum returns, the office has every ticket exactly once.
+func TestQuorumIsLostAndRestored(t *testing.T) {
 	o := clustertest.New(t, 3, officetest.Plan())
 	path := filepath.Join(t.TempDir(), "kiosk.journal")
 	kiosk := startProgram(t, o, path)
@@ -129,8 +128,8 @@ func TestTheMajorityGoesAndComesBack(t *testing.T) {
 		t.Errorf("%s is on two papers", online.Number)
 	}
 
-	// The next life hears of the state from the member that is left. The book
-	// remembers what was given.
+	// After the restart, the state comes from the remaining member and the issued tickets from the
+	// book.
 	kiosk = startProgram(t, o, path)
 	if n := len(kiosk.counter.Book.Unreported()); n != len(papers) {
 		t.Fatalf("%d papers are in the book", n)

@@ -2,16 +2,15 @@ package offline
 
 import "testing"
 
-// way is one thing that may happen next in a world.
-type way[W any] struct {
+// transition is a step from one model state to the next.
+type transition[W any] struct {
 	name string
 	to   W
 }
 
-// explore walks through every world that can come of a first one, by the
-// shortest way, and returns how many there are and the way to the first one in
-// which a sentence is broken.
-func explore[W comparable](first W, next func(W) []way[W], broken func(W) string) (worlds int, trace []string) {
+// explore searches breadth-first through all states reachable from first. It returns their number
+// and the path to the first one that violates an invariant.
+func explore[W comparable](first W, next func(W) []transition[W], broken func(W) string) (worlds int, trace []string) {
 	type origin struct {
 		from W
 		name string
@@ -37,11 +36,10 @@ func explore[W comparable](first W, next func(W) []way[W], broken func(W) string
 	return len(came), nil
 }
 
-// TestTheExplorerFindsTheShortestWay keeps a model from passing because nobody
-// looks.
+// A broken explorer would let every model pass.
 func TestTheExplorerFindsTheShortestWay(t *testing.T) {
-	double := func(n int) []way[int] {
-		return []way[int]{{"add", (n + 1) % 50}, {"double", n * 2 % 50}}
+	double := func(n int) []transition[int] {
+		return []transition[int]{{"add", (n + 1) % 50}, {"double", n * 2 % 50}}
 	}
 	_, trace := explore(1, double, func(n int) string {
 		if n == 10 {

@@ -12,8 +12,8 @@ import (
 	"okienko/office/queue"
 )
 
-// FuzzWhatMachinesSay gives a kiosk and a desk anything that a machine may put
-// up: nothing of it may end them, or hand over what nobody gave.
+// FuzzWhatMachinesSay feeds arbitrary postings to a kiosk and a desk. Neither may crash or hand
+// over a ticket that was never issued.
 func FuzzWhatMachinesSay(f *testing.F) {
 	id := officetest.ID(1)
 	said, err := json.Marshal(Message{Wants: id, Papers: []queue.IssueOffline{{Ticket: id, Series: "A", No: 950, HeldBy: "d1"}}})
@@ -45,7 +45,7 @@ func FuzzWhatMachinesSay(f *testing.F) {
 	})
 }
 
-// FuzzOpenBook gives a book entries that no program has written.
+// FuzzOpenBook opens a book with arbitrary entries.
 func FuzzOpenBook(f *testing.F) {
 	paper, err := json.Marshal(Paper{Issue: queue.IssueOffline{Ticket: officetest.ID(1), Series: "A", No: 950, Date: "2026-11-23"}})
 	if err != nil {

@@ -5,40 +5,39 @@ import (
 	"testing"
 )
 
-// The second model asks under what terms one machine might call the people of a
-// whole series who had their tickets before the cut: a right that the log grants
-// to one machine at a time, each time with the next epoch. It is the reason why
-// this is not built: nothing but the word of that machine itself may end the
-// right, so one that is lost for good would hold up its series until the close.
+// This model examines a lease that would let one machine call all tickets of a series issued before
+// a partition. The log grants it to one machine at a time, with increasing epochs. The model shows
+// why this is not implemented: only the holder can safely end the lease, so a permanently lost
+// machine would block its series until closing.
 
 const epochs = 3
 
-// right is the model: one person, two machines, and desks at the log.
-type right struct {
-	holder  hands
+// leaseState is the model state: one person, two machines, and desks connected to the log.
+type leaseState struct {
+	holder  holderID
 	epoch   int8
-	granted [epochs + 1]hands // messages: this epoch is yours
-	with    [epochs + 1]bool  // what they say: the person was called already
+	granted [epochs + 1]holderID // grant messages, by epoch
+	with    [epochs + 1]bool     // the grant says that the person was already called
 
 	knows  [2]int8 // the epoch that a machine believes it has; 0 is none
-	gone   [2]int8 // the last one that it has given back
+	gone   [2]int8 // the last epoch that it released
 	called [2]bool
-	back   [2][epochs + 1]uint8 // messages: I give it back, 1 without and 2 with the person called
+	back   [2][epochs + 1]uint8 // release messages: 1 if the person was not called, 2 if called
 
 	deskCall, done bool
 }
 
-// terms are those under which a right ends.
+// terms are the conditions under which a lease ends.
 type terms struct {
-	epochCounts bool // only the word about the present epoch ends it
-	byTime      bool // it ends by the clock, too, however exact that is
+	epochCounts bool // only a release for the current epoch ends it
+	byTime      bool // it also expires, even with perfect clocks
 	byPerson    bool // a person may end it when the machine has stopped
 }
 
-func (d terms) next(w right) []way[right] {
-	var ways []way[right]
-	add := func(to right, form string, args ...any) {
-		ways = append(ways, way[right]{fmt.Sprintf(form, args...), to})
+func (d terms) next(w leaseState) []transition[leaseState] {
+	var ways []transition[leaseState]
+	add := func(to leaseState, form string, args ...any) {
+		ways = append(ways, transition[leaseState]{fmt.Sprintf(form, args...), to})
 	}
 	for i := range 2 {
 		d.machine(w, i, add)
@@ -46,7 +45,7 @@ func (d terms) next(w right) []way[right] {
 	if to := w; w.holder != 0 && d.byTime {
 		to.holder = 0
 		for i := range 2 {
-			to.knows[i] = 0 // the best of clocks: it ends everywhere at once
+			to.knows[i] = 0 // perfect clocks: it expires everywhere at once
 		}
 		add(to, "the time is over")
 	}
@@ -61,8 +60,8 @@ func (d terms) next(w right) []way[right] {
 	return ways
 }
 
-func (d terms) machine(w right, i int, add func(right, string, ...any)) {
-	who := hands(i + 1)
+func (d terms) machine(w leaseState, i int, add func(leaseState, string, ...any)) {
+	who := holderID(i + 1)
 	if to := w; w.holder == 0 && !w.deskCall && w.epoch < epochs {
 		to.holder, to.epoch = who, w.epoch+1
 		to.granted[to.epoch], to.with[to.epoch] = who, w.done
@@ -94,7 +93,7 @@ func (d terms) machine(w right, i int, add func(right, string, ...any)) {
 	}
 }
 
-func (d terms) ends(w right, who hands, epoch int8, called bool, add func(right, string, ...any)) {
+func (d terms) ends(w leaseState, who holderID, epoch int8, called bool, add func(leaseState, string, ...any)) {
 	if w.holder != who || d.epochCounts && w.epoch != epoch {
 		return // refused, and reported
 	}
@@ -102,15 +101,15 @@ func (d terms) ends(w right, who hands, epoch int8, called bool, add func(right,
 	add(w, "the log hears that %d gives epoch %d back", who, epoch)
 }
 
-func calledTwice(w right) string {
+func calledTwice(w leaseState) string {
 	if w.called[0] && w.called[1] || w.deskCall && (w.called[0] || w.called[1]) {
 		return "two desks call the same person"
 	}
 	return ""
 }
 
-func TestARightEndsOnlyByItsHoldersWord(t *testing.T) {
-	worlds, trace := explore(right{}, terms{epochCounts: true}.next, calledTwice)
+func TestOnlyItsHolderCanEndALease(t *testing.T) {
+	worlds, trace := explore(leaseState{}, terms{epochCounts: true}.next, calledTwice)
 	if trace != nil {
 		t.Fatalf("after %d worlds:\n%s", worlds, lines(trace))
 	}
@@ -123,7 +122,7 @@ func TestARightEndsOnlyByItsHoldersWord(t *testing.T) {
 		"a person ends it":     {epochCounts: true, byPerson: true},
 		"any epoch will do":    {},
 	} {
-		if _, trace := explore(right{}, d.next, calledTwice); trace == nil {
+		if _, trace := explore(leaseState{}, d.next, calledTwice); trace == nil {
 			t.Errorf("%s: the model finds nothing wrong with it", name)
 		} else {
 			t.Logf("%s:\n%s", name, lines(trace))

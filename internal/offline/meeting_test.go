@@ -90,7 +90,7 @@ func startClerk(t *testing.T, o *clustertest.Office) *clerk {
 	return c
 }
 
-// sees reports whether the clerk sees a paper in the hands of a machine.
+// sees returns a condition: the clerk sees the ticket as held by heldBy.
 func (c *clerk) sees(id queue.TicketID, heldBy string) func() bool {
 	return func() bool {
 		c.mu.Lock()
@@ -110,10 +110,9 @@ func (c *clerk) want(id queue.TicketID) {
 	c.wants = id
 }
 
-// TestADeskCallsWhatAKioskHandsOver with real members: most are off, the kiosk
-// prints, the desk asks for two tickets at the member that is left and calls one
-// of them. When the others are back the office knows what came of both, and
-// everybody may call the third.
+// TestADeskCallsWhatAKioskHandsOver uses real members without a quorum. The kiosk prints tickets;
+// the desk requests two through the remaining member and calls one. When the quorum returns, the
+// office knows the outcome of both and any desk may call the third.
 func TestADeskCallsWhatAKioskHandsOver(t *testing.T) {
 	o := clustertest.New(t, 3, officetest.Plan())
 	kiosk := startProgram(t, o, filepath.Join(t.TempDir(), "kiosk.journal"))

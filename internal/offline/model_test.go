@@ -6,56 +6,55 @@ import (
 	"testing"
 )
 
-// The model of emergency calling: one kiosk, two desks whose supervisors have
-// started it, and the office's log with a desk of its own. Every line may be cut
-// and come back at any time, so a message may arrive now, later, twice or never;
-// the kiosk may crash at any moment. docs/emergency.md tells it in words.
+// This models emergency calling: one kiosk, two desks in emergency mode, and the office's log with
+// a desk of its own. Any link may fail and recover at any time, so messages may be delayed,
+// duplicated or lost. The kiosk may crash at any moment. See docs/emergency.md.
 
 const tickets = 2
 
-// hands is who may call a ticket: nobody yet, desk 1 or desk 2 by emergency.
-type hands int8
+// holderID identifies the emergency desk that may call a ticket: none yet, 1 or 2.
+type holderID int8
 
-// world is everything of the model that matters. Sets are bits.
+// world is the model state. Sets are bit masks.
 type world struct {
-	given   [tickets]bool  // the kiosk has printed it
-	claim   [tickets]hands // as the kiosk believes
-	written [tickets]hands // as the kiosk's journal has it
-	closed  [tickets]bool  // in the journal: it may be on its way to the log
-	posted  [tickets]uint8 // claims that others may have seen
-	wire    [tickets]uint8 // in whose hands a message to the log says that it is
+	given   [tickets]bool     // the kiosk has printed it
+	claim   [tickets]holderID // as the kiosk believes
+	written [tickets]holderID // as the kiosk's journal has it
+	closed  [tickets]bool     // in the journal: it may be on its way to the log
+	posted  [tickets]uint8    // claims that others may have seen
+	wire    [tickets]uint8    // the holders named in messages to the log
 
 	seen   [2][tickets]bool // a desk knows that it was handed the ticket
 	called [2][tickets]bool // and has called it
 	back   [2][tickets]bool // and has given it back instead, for ever
 
 	merged   [tickets]bool
-	held     [tickets]hands
+	held     [tickets]holderID
 	deskCall [tickets]bool // called through the log
 	replayed [tickets]bool // the log knows that the emergency call was made
-	reported [tickets]bool // the log was told of a call that was nobody's to make
-	wrongly  [tickets]bool // the log settled a call that was nobody's to make
+	reported [tickets]bool // an unauthorised call was reported to the log
+	wrongly  [tickets]bool // the log accepted an unauthorised call
 }
 
-// design is what the kiosk and the log hold to. A wrong one has to be found out.
+// design is the set of rules that the kiosk and log follow. The model must reject a wrong one.
 type design struct {
-	journalFirst bool // a claim is on the disk before anybody hears of it
-	closeFirst   bool // no claim after the first message to the log, or a crash behind it
-	oneHolder    bool // the first claim stands
-	logHolds     bool // no desk calls through the log what is in emergency hands
-	checkHolder  bool // the log settles a call only of who was handed the ticket
+	journalFirst bool // a claim is on disk before it is published
+	closeFirst   bool // no claim after the first message to the log, even after a crash
+	oneHolder    bool // the first claim wins
+	logHolds     bool // a ticket held by an emergency desk cannot be called through the log
+	checkHolder  bool // the log accepts a call only from the ticket's holder
 
-	remembers bool // a desk calls nobody whom it has given back
+	remembers bool // a desk never calls a ticket that it has returned
 
-	rogue bool // the second desk calls whom it likes
+	rogue bool // the second desk calls tickets that it does not hold
 }
 
 var asBuilt = design{journalFirst: true, closeFirst: true, oneHolder: true, logHolds: true, checkHolder: true, remembers: true}
 
-func (d design) next(w world) []way[world] {
-	var ways []way[world]
+func (d design) next(w world) []transition[world] {
+	var ways []transition[world]
 	add := func(to world, form string, args ...any) {
-		ways = append(ways, way[world]{fmt.Sprintf(form, args...), to})
+		ways = append(ways, transition[world]{fmt.Sprintf(form, args...), to})
 	}
 	crashed := w
 	crashed.claim = w.written
@@ -74,7 +73,7 @@ func (d design) kiosk(w world, t int, add func(world, string, ...any)) {
 		add(to, "the kiosk prints %d", t)
 		return
 	}
-	for desk := hands(1); desk <= 2; desk++ {
+	for desk := holderID(1); desk <= 2; desk++ {
 		if (w.claim[t] == 0 || !d.oneHolder) && (!w.closed[t] || !d.closeFirst) {
 			to := w
 			to.claim[t] = desk
@@ -102,7 +101,7 @@ func (d design) kiosk(w world, t int, add func(world, string, ...any)) {
 
 func (d design) desks(w world, t int, add func(world, string, ...any)) {
 	for i := range 2 {
-		desk := hands(i + 1)
+		desk := holderID(i + 1)
 		if w.posted[t]&(1<<desk) != 0 {
 			to := w
 			to.seen[i][t] = true
@@ -139,7 +138,7 @@ func (d design) desks(w world, t int, add func(world, string, ...any)) {
 }
 
 func (d design) log(w world, t int, add func(world, string, ...any)) {
-	for desk := hands(0); desk <= 2; desk++ {
+	for desk := holderID(0); desk <= 2; desk++ {
 		if w.wire[t]&(1<<desk) != 0 && !w.merged[t] {
 			to := w
 			to.merged[t], to.held[t] = true, desk
@@ -153,7 +152,7 @@ func (d design) log(w world, t int, add func(world, string, ...any)) {
 	}
 }
 
-// twice is the sentence that must hold: no person is called by two desks.
+// twice checks the invariant that no person is called by two desks.
 func twice(w world) string {
 	for t := range tickets {
 		callers := 0
@@ -169,9 +168,8 @@ func twice(w world) string {
 	return ""
 }
 
-// believed is the other one: the log takes no call for true that was nobody's to
-// make.
-func believed(w world) string {
+// acceptedWrongly checks the invariant that the log accepts no unauthorised call.
+func acceptedWrongly(w world) string {
 	for t := range tickets {
 		if w.wrongly[t] {
 			return fmt.Sprintf("the log takes a call of %d for true that was nobody's to make", t)
@@ -192,12 +190,12 @@ func TestTwoDesksNeverCallTheSamePerson(t *testing.T) {
 	t.Logf("%d worlds", worlds)
 }
 
-// TestACallThatWasNobodysToMakeIsReported has a desk that calls whom it likes.
-// Nothing stops a voice in a hall; but the log is not taken in.
-func TestACallThatWasNobodysToMakeIsReported(t *testing.T) {
+// A rogue desk cannot be stopped from calling out in the hall, but the log must not accept the
+// call.
+func TestAnUnauthorisedCallIsReported(t *testing.T) {
 	d := asBuilt
 	d.rogue = true
-	worlds, trace := explore(world{}, d.next, believed)
+	worlds, trace := explore(world{}, d.next, acceptedWrongly)
 	if trace != nil {
 		t.Fatalf("after %d worlds:\n%s", worlds, lines(trace))
 	}
@@ -211,13 +209,13 @@ func TestACallThatWasNobodysToMakeIsReported(t *testing.T) {
 		t.Error("it is never reported")
 	}
 	d.checkHolder = false
-	if _, trace = explore(world{}, d.next, believed); trace == nil {
+	if _, trace = explore(world{}, d.next, acceptedWrongly); trace == nil {
 		t.Error("a log that believes every report is not found out")
 	}
 }
 
-// TestEachPartOfTheDesignIsNeeded takes one away at a time: the model finds how
-// somebody is called twice, or believed who must not be.
+// TestEachPartOfTheDesignIsNeeded removes one rule at a time. The model must then find a double
+// call or an accepted unauthorised one.
 func TestEachPartOfTheDesignIsNeeded(t *testing.T) {
 	for name, take := range map[string]func(*design){
 		"claims in memory only":            func(d *design) { d.journalFirst = false },

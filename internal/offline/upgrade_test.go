@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// The sample was written by release bcc9c14, at a kiosk that gave two tickets while it was
-// cut off and printed the first. It is never written again.
+// Release bcc9c14 wrote the sample, at a kiosk that issued two tickets offline and printed the
+// first. Never regenerate it.
 func TestAJournalOfFormat1Opens(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("testdata/format1")); err != nil {
@@ -19,7 +19,7 @@ func TestAJournalOfFormat1Opens(t *testing.T) {
 		t.Fatalf("the journal holds %+v", given)
 	}
 	k.made = len(given)
-	k.touch()
+	k.sync()
 	if next, told := k.must().Number(), len(k.office.Queue.Tickets); next != "A952" || told != 2 {
 		t.Errorf("the office knows %d tickets, and the next number is %s", told, next)
 	}

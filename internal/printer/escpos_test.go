@@ -15,7 +15,7 @@ import (
 	"okienko/internal/ticket"
 )
 
-// soon ends a test that hangs; no test waits that long.
+// soon is the timeout for a hung test.
 const soon = 20 * time.Second
 
 func start(t *testing.T) (*fakeprinter.Printer, printer.Printer, context.Context) {
@@ -40,7 +40,7 @@ func sample(number string) printer.Job {
 	return printer.Job{ID: number, Raster: ticket.Draw(face, ticket.Head80)}
 }
 
-// short is a ticket of a few lines, whose paper takes no time.
+// short returns a ticket of a few lines, which prints instantly.
 func short() printer.Job {
 	r := ticket.NewRaster(576, 40)
 	r.Burn(5, 5)
@@ -117,8 +117,7 @@ func refused(t *testing.T, err error, want printer.Condition, started bool) {
 	}
 }
 
-// TestPaperEndsInTheMiddle: with the new roll comes the next ticket, and not first the one
-// that was said not to have come out.
+// After a roll change the next ticket is printed, not the one that was reported as failed.
 func TestPaperEndsInTheMiddle(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.RunOutAfter(300)
@@ -142,8 +141,8 @@ func nextIsWhole(t *testing.T, ctx context.Context, fake *fakeprinter.Printer, p
 	}
 }
 
-// TestBehindABoard: as Epson delivers them, printers that cannot print hear no questions.
-func TestBehindABoard(t *testing.T) {
+// With Epson's factory settings, a printer that cannot print receives no status queries.
+func TestBehindAnInterfaceBoard(t *testing.T) {
 	for name, c := range map[string]struct {
 		status fakeprinter.Status
 		want   printer.Condition
@@ -163,7 +162,7 @@ func TestBehindABoard(t *testing.T) {
 	}
 }
 
-func TestPaperEndsBehindABoard(t *testing.T) {
+func TestPaperEndsBehindAnInterfaceBoard(t *testing.T) {
 	fake, p, ctx := startEpson(t)
 	fake.RunOutAfter(300)
 	refused(t, p.Print(ctx, sample("A012")), printer.PaperOut, true)
@@ -182,7 +181,7 @@ func startEpson(t *testing.T) (*fakeprinter.Printer, printer.Printer, context.Co
 	return fake, printer.NewESCPOS(fake.Addr()), ctx
 }
 
-// TestAHotHead cools down, and the ticket comes.
+// The ticket is printed once the head has cooled down.
 func TestAHotHead(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Hot: true})
@@ -209,8 +208,8 @@ func TestPaperEndsInTheMiddleOfAClone(t *testing.T) {
 	refused(t, p.Print(ctx, short()), printer.PaperOut, true)
 }
 
-// TestPaperEndsAfterAllWasSent: the printer has taken the whole ticket and still
-// says that it is well; only waiting for the fence shows that it was not printed.
+// The printer has accepted the whole ticket and still reports ready. Only waiting for the fence
+// reveals that it was not printed.
 func TestPaperEndsAfterAllWasSent(t *testing.T) {
 	for name, clone := range map[string]bool{"fence": false, "clone": true} {
 		t.Run(name, func(t *testing.T) {
@@ -297,8 +296,8 @@ func TestTwoJobsAtOnce(t *testing.T) {
 	}
 }
 
-// TestEndedContext: a caller who gives up is let go, and the next one is served.
-func TestEndedContext(t *testing.T) {
+// A cancelled call returns, and the next one succeeds.
+func TestCancelledContext(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Silent: true})
 	brief, cancel := context.WithTimeout(ctx, 50*time.Millisecond)
@@ -324,7 +323,7 @@ func TestMute(t *testing.T) {
 	refused(t, printer.NewESCPOS(l.Addr().String()).Print(context.Background(), short()), printer.Busy, false)
 }
 
-// TestDangerousDots: dots that spell a real-time command stay dots.
+// Raster data that looks like a real-time command must not be executed.
 func TestDangerousDots(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{PaperLow: true}) // an answer too many would show

@@ -68,9 +68,8 @@ func TestFolderNames(t *testing.T) {
 	}
 }
 
-// TestFolderThatTakesNothing: /dev/full and rights do not stop root, a file in the
-// folder's place stops everybody.
-func TestFolderThatTakesNothing(t *testing.T) {
+// A file in the folder's place makes writing fail even for root, unlike /dev/full or permissions.
+func TestUnwritableFolder(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "file")
 	if err := os.WriteFile(path, nil, 0o600); err != nil {
 		t.Fatal(err)
@@ -97,7 +96,7 @@ func TestConditionOf(t *testing.T) {
 	}
 }
 
-func TestWhoIsTold(t *testing.T) {
+func TestWhichConditionsBlockPrintingOrAlertStaff(t *testing.T) {
 	for c, want := range map[printer.Condition][2]bool{ // can print, tell staff
 		printer.OK: {true, false}, printer.PaperLow: {true, true}, printer.Unknown: {true, false},
 		printer.PaperOut: {false, true}, printer.CoverOpen: {false, true}, printer.Offline: {false, true},

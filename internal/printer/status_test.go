@@ -42,7 +42,7 @@ func FuzzConditionFrom(f *testing.F) {
 	})
 }
 
-func TestHarmless(t *testing.T) {
+func TestMaskRealTime(t *testing.T) {
 	in := []byte{0x10, 0x04, 0x01, 0x10, 0x14, 0x10, 0x10, 0x05, 0x10}
 	want := "\x18\x04\x01\x18\x14\x10\x18\x05\x10"
 	if got := maskRealTime(in); string(got) != want {

@@ -13,8 +13,7 @@ import (
 	"okienko/internal/printer/fakeprinter"
 )
 
-// cable is a device file that leads to a printer in the network: a terminal that changes
-// nothing of what goes through it.
+// cable returns a device file, a raw terminal, that is relayed to the fake network printer.
 func cable(t *testing.T, fake *fakeprinter.Printer) string {
 	t.Helper()
 	check := func(err error) {
@@ -48,7 +47,7 @@ func cable(t *testing.T, fake *fakeprinter.Printer) string {
 	return path
 }
 
-// TestAPrinterOnACable is asked, and prints, as one in the network.
+// Status queries and printing work as over the network.
 func TestAPrinterOnACable(t *testing.T) {
 	fake, _, ctx := start(t)
 	p, err := printer.Open("usb:" + cable(t, fake))

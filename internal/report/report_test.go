@@ -27,7 +27,7 @@ import (
 
 var keep = flag.String("keep", "", "a folder in which the written files are kept for looking at")
 
-// say needs no catalogue: keys stand for themselves.
+// say returns keys untranslated, so it needs no catalogue.
 func say(t screen.Text) string { return t.Words + t.Key }
 
 func document(rows int) screen.Document {
@@ -157,7 +157,7 @@ func TestBothFilesHaveTheSameNumbers(t *testing.T) {
 	}
 }
 
-// TestNumbersAreNumbers, not texts that look like some.
+// Numbers are stored as numeric cells, not as text.
 func TestNumbersAreNumbers(t *testing.T) {
 	book := asXLSX(t, document(3))
 	sheet := book.GetSheetName(0)
@@ -173,7 +173,7 @@ func TestNumbersAreNumbers(t *testing.T) {
 	}
 }
 
-// TestLongNamesAreReadWhole: their neighbours would cover what does not fit into one line.
+// Long names wrap, because neighbouring cells would hide the overflow.
 func TestLongNamesAreReadWhole(t *testing.T) {
 	d := document(2)
 	d.Tables[0].Rows[0][0] = screen.Word(screen.Words("Zameldowanie na pobyt stały lub czasowy i zaświadczenia"))
@@ -189,7 +189,7 @@ func TestLongNamesAreReadWhole(t *testing.T) {
 	}
 }
 
-// TestNoTextIsAFormula: a service may be called what it likes.
+// A service can have any name.
 func TestNoTextIsAFormula(t *testing.T) {
 	d := document(1)
 	for _, bad := range []string{"=HYPERLINK(\"http://x\")", "+1", "-1", "@x", "\t=1", "\n=1", "＝1+1"} {
@@ -205,7 +205,7 @@ func TestNoTextIsAFormula(t *testing.T) {
 	}
 }
 
-// TestTextsStayAsTheyAre: a spreadsheet writes what looks like a number or a day in its own way.
+// A spreadsheet would reformat text that looks like a number or date.
 func TestTextsStayAsTheyAre(t *testing.T) {
 	d := document(1)
 	for text, want := range map[string]string{
@@ -243,7 +243,7 @@ func TestPagesToPrint(t *testing.T) {
 	}
 }
 
-// charts are one of each form.
+// charts returns one chart of each kind.
 func charts() []screen.Chart {
 	bars := screen.Chart{Form: screen.BarChart, Digits: 1, Note: screen.Words("Jeszcze 2 wiersze są w tabeli.")}
 	columns := screen.Chart{Form: screen.ColumnChart, Axis: screen.Words("Godzina")}
@@ -268,9 +268,9 @@ func charts() []screen.Chart {
 	return []screen.Chart{bars, columns, line, {}}
 }
 
-// TestChartsStandBesideTheirTables: nothing of a chart leaves its page or lies on the
-// table, and a table without one is as wide as before.
-func TestChartsStandBesideTheirTables(t *testing.T) {
+// A chart stays on its page and does not overlap the table. A table without a chart keeps its
+// width.
+func TestChartsAreBesideTheirTables(t *testing.T) {
 	d := document(8)
 	table := d.Tables[1]
 	d.Tables = d.Tables[:1]
@@ -347,7 +347,7 @@ func TestNoTotalIsAloneOnAPage(t *testing.T) {
 	}
 }
 
-// rectangle is one that is drawn on a page, in millimetres.
+// rectangle is a rectangle drawn on a page, in millimetres.
 type rectangle struct{ x, y, w, h float64 }
 
 var drawnBox = regexp.MustCompile(`(?m)^([\d.]+) ([\d.]+) ([\d.-]+) ([\d.-]+) re`)
@@ -371,7 +371,7 @@ func boxes(t *testing.T, pdf []byte) (all []rectangle) {
 	return all
 }
 
-// streams are what a document draws, page by page, and its typefaces.
+// streams returns a PDF's page content and font streams.
 func streams(t *testing.T, pdf []byte) (all [][]byte) {
 	t.Helper()
 	for _, part := range bytes.Split(pdf, []byte("stream\n"))[1:] {
@@ -386,7 +386,7 @@ func streams(t *testing.T, pdf []byte) (all [][]byte) {
 	return all
 }
 
-func TestSheetsHaveNamesThatProgramsTake(t *testing.T) {
+func TestSheetNamesAreValid(t *testing.T) {
 	d := document(1)
 	d.Tables[0].Title = screen.Words(strings.Repeat("Sprawy: obywatelskie/ ", 3))
 	d.Tables[1].Title = screen.Words("[]")
@@ -395,7 +395,7 @@ func TestSheetsHaveNamesThatProgramsTake(t *testing.T) {
 	}
 }
 
-// TestAWorkbookSaysWhatIsMissing: below the table of the sheet that opens.
+// The note is below the table on the initially active sheet.
 func TestAWorkbookSaysWhatIsMissing(t *testing.T) {
 	d := document(2)
 	d.Gaps, d.Notes = []screen.Text{screen.Plural("figures.missing", 3)}, []screen.Text{screen.Words("=1+1")}
@@ -410,7 +410,7 @@ func TestAWorkbookSaysWhatIsMissing(t *testing.T) {
 	}
 }
 
-// TestAnyNameCanBeWritten: names hold what the keyboard of Windows types, emoji included.
+// Names can contain anything that can be typed on Windows, including emoji.
 func TestAnyNameCanBeWritten(t *testing.T) {
 	for _, name := range []string{"Rejestracja pojazdów 🚗", "Dowody 𝐀", strings.Repeat("👶", 40)} {
 		d := document(3)

@@ -25,12 +25,11 @@ func TestClock(t *testing.T) {
 	}
 }
 
-// own is a time of day made by hand.
-var own = regexp.MustCompile(`\.Format\("15:04|"%0?2?d:%02d"`)
+// adHocTime matches ad hoc formatting of a time of day.
+var adHocTime = regexp.MustCompile(`\.Format\("15:04|"%0?2?d:%02d"`)
 
-// Windows and paper that write the hour in different ways look like several
-// programs: no source of a window makes a time of day by itself.
-func TestNobodyWritesTheTimeOtherwise(t *testing.T) {
+// Screens and paper must format times consistently, so no window's code may do it itself.
+func TestNoAdHocTimeFormats(t *testing.T) {
 	for _, root := range []string{"../../apps", "../firststart", "../devicesetup", "../i18n", "../ticket"} {
 		err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
@@ -38,7 +37,7 @@ func TestNobodyWritesTheTimeOtherwise(t *testing.T) {
 			}
 			text, err := os.ReadFile(path)
 			for line := range strings.Lines(string(text)) {
-				if own.MatchString(line) && !strings.Contains(line, "s/60, s%60") { // minutes and seconds of a stopwatch
+				if adHocTime.MatchString(line) && !strings.Contains(line, "s/60, s%60") { // stopwatch
 					t.Errorf("%s: use screen.Clock: %s", path, strings.TrimSpace(line))
 				}
 			}

@@ -37,7 +37,7 @@ func proves(c people.SignIn, verifier []byte, machine, client string) bool {
 	return ed25519.Verify(verifier, people.Statement(c.Person, machine, client, c.Use), c.Proof)
 }
 
-// A PIN that was set at one computer is proven at another, and at no third.
+// A PIN set on one computer can be proven on another that shares the secret, but not on a third.
 func TestAPINIsProvenWhereTheSecretIsShared(t *testing.T) {
 	pepper, k := shared(t, 2)
 	set, err := k[0].SetPIN("anna", pepper, "246801")
@@ -64,8 +64,8 @@ func TestAPINIsProvenWhereTheSecretIsShared(t *testing.T) {
 	}
 }
 
-// What stands in the log is of no use without the shared secret: with another one,
-// the same digits and the same salt make another key.
+// The log's data is useless without the shared secret: with another secret, the same digits and
+// salt give a different key.
 func TestWithoutTheSecretThePINCannotBeTried(t *testing.T) {
 	one, k := shared(t, 1)
 	set, _ := k[0].SetPIN("anna", one, "246801")
@@ -78,8 +78,8 @@ func TestWithoutTheSecretThePINCannotBeTried(t *testing.T) {
 	}
 }
 
-// A try costs whoever guesses, and does not keep a clerk waiting.
-func TestATryCosts(t *testing.T) {
+// An attempt is slow enough to hinder guessing, but does not keep a clerk waiting.
+func TestCostOfAnAttempt(t *testing.T) {
 	pepper, k := shared(t, 1)
 	began := time.Now()
 	if _, err := k[0].SetPIN("anna", pepper, "246801"); err != nil {
@@ -90,7 +90,7 @@ func TestATryCosts(t *testing.T) {
 	}
 }
 
-func TestDrawnPINs(t *testing.T) {
+func TestGeneratedPINs(t *testing.T) {
 	seen := make(map[string]bool)
 	for range 200 {
 		p := secrets.RandomPIN()

@@ -15,7 +15,7 @@ import (
 
 const noon = queue.Moment(1_800_000_000_000)
 
-// window is a sign-in in an office where these have a PIN.
+// window returns a sign-in for an office in which the given people have PINs.
 func window(withPIN ...plan.PersonID) signin.Model {
 	s := office.New()
 	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
@@ -40,7 +40,7 @@ func does(m signin.Model, msgs ...signin.Msg) (signin.Model, []signin.Intent, si
 	return m, all, came
 }
 
-// What is typed while an answer is awaited goes nowhere, and asks for nothing twice.
+// Input is ignored while an answer is pending, and no request is sent twice.
 func TestOneProofAtATime(t *testing.T) {
 	m, intents, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "735281"}, signin.Enter{}, signin.Enter{}, signin.Digit{Rune: '1'})
 	if len(intents) != 1 || m.Digits() != 6 || !m.Running() {
@@ -48,8 +48,7 @@ func TestOneProofAtATime(t *testing.T) {
 	}
 }
 
-// An answer to something else changes nothing.
-func TestAnswersToOthersAreNotOurs(t *testing.T) {
+func TestUnrelatedAnswersAreIgnored(t *testing.T) {
 	m, _, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "735281"}, signin.Enter{})
 	_, _, came := does(m, feed.Answered{Tag: "another", Answer: office.Answer{Events: []queue.Event{people.SignedIn{Person: "zofia"}}}}, signin.Checked{Tag: "another", Right: true})
 	if came != signin.Nothing {
@@ -57,7 +56,7 @@ func TestAnswersToOthersAreNotOurs(t *testing.T) {
 	}
 }
 
-// No more digits than a PIN has, and nothing else than digits.
+// Only digits are accepted, up to a PIN's length.
 func TestOnlyDigitsOfAPINAreTyped(t *testing.T) {
 	m, _, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "12 34a567890123"})
 	if m.Shown() != "12345678" {
@@ -65,7 +64,7 @@ func TestOnlyDigitsOfAPINAreTyped(t *testing.T) {
 	}
 }
 
-// Whoever goes from the plan while they sign in is asked for a name again.
+// If the person is removed from the plan during sign-in, the name is requested again.
 func TestSomebodyWhoWasRemovedIsAskedForAgain(t *testing.T) {
 	m, _, _ := does(window("zofia"), signin.Chose{Person: "anna"}, signin.Chose{Person: "zofia"})
 	if m.Step() != signin.PIN {
@@ -78,9 +77,9 @@ func TestSomebodyWhoWasRemovedIsAskedForAgain(t *testing.T) {
 	}
 }
 
-// Where nobody who may give PINs has one, names are believed: the PINs of others
-// do not count.
-func TestAnOfficeIsGuardedByWhoMayGivePINs(t *testing.T) {
+// Until somebody who may issue PINs has one, a name is enough to sign in. Other people's PINs do
+// not count.
+func TestPINsAreRequiredOnceAnIssuerHasOne(t *testing.T) {
 	if window("anna").Guarded() || !window("zofia").Guarded() || window().Guarded() {
 		t.Error("guarded by the wrong people")
 	}
@@ -90,8 +89,8 @@ func TestAnOfficeIsGuardedByWhoMayGivePINs(t *testing.T) {
 	}
 }
 
-// Enter takes nobody for the first of the list, and says how to choose.
-func TestNobodyIsTakenForTheFirstOfTheList(t *testing.T) {
+// Without a selection, Enter only explains how to select.
+func TestEnterDoesNotDefaultToTheFirstName(t *testing.T) {
 	for _, typed := range []string{"", " "} {
 		m, intents, _ := does(window(), signin.Typed{Text: typed}, signin.Enter{})
 		if says := m.Says(); len(intents) > 0 || len(says.Texts) != 1 || says.Texts[0].Key != "pin.choose" {
@@ -104,9 +103,8 @@ func TestNobodyIsTakenForTheFirstOfTheList(t *testing.T) {
 	}
 }
 
-// TestWhatIsOverIsNotSaidAnyMore: neither that the office is silent nor that somebody has
-// no PIN stays there once it is otherwise.
-func TestWhatIsOverIsNotSaidAnyMore(t *testing.T) {
+// The messages about lost contact and a missing PIN disappear once they no longer apply.
+func TestOutdatedMessagesAreCleared(t *testing.T) {
 	m, _, _ := does(window("zofia"), signin.Chose{Person: "anna"})
 	if says := m.Says(); len(says.Texts) == 0 || says.Texts[0].Key != "pin.none" {
 		t.Fatalf("without a PIN it says %+v", says)

@@ -35,7 +35,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m, goleak.IgnoreAnyFunction("okienko/internal/supervisor.(*Keeper).start.func1"))
 }
 
-// supervise is what the real program does with the order.
+// supervise runs the supervisor, as the real program does.
 func supervise(file string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -50,19 +50,18 @@ func supervise(file string) int {
 	return 0
 }
 
-// part is what the fake member is to play; it stands where the machine file
-// would.
-type part struct {
+// fakeConfig configures the fake member. It takes the place of the machine file.
+type fakeConfig struct {
 	Keys, ID, Address string
 	Journal           string
-	Exits             []int        // of the first starts; the next one serves
-	Deaf              bool         // it serves nobody, and stays
-	Ails              feed.Trouble // what it says of itself
+	Exits             []int        // exit codes of the first starts; the next one serves
+	Unresponsive      bool         // keeps running but never answers
+	Trouble           feed.Trouble // the trouble that it reports
 }
 
-// fakeMember plays its part and returns its exit code.
+// fakeMember runs as configured in file and returns its exit code.
 func fakeMember(file string) int {
-	var p part
+	var p fakeConfig
 	text, err := os.ReadFile(file)
 	if err == nil {
 		err = json.Unmarshal(text, &p)
@@ -79,7 +78,7 @@ func fakeMember(file string) int {
 	if before < len(p.Exits) {
 		return p.Exits[before]
 	}
-	if p.Deaf {
+	if p.Unresponsive {
 		<-ctx.Done()
 	} else if l, err := p.listen(); err != nil {
 		return ExitCode(feed.PortTaken)
@@ -90,7 +89,7 @@ func fakeMember(file string) int {
 	return 0
 }
 
-func (p part) listen() (net.Listener, error) {
+func (p fakeConfig) listen() (net.Listener, error) {
 	id, err := cluster.LoadIdentity(p.Keys, p.ID)
 	if err != nil {
 		return nil, err
@@ -98,8 +97,8 @@ func (p part) listen() (net.Listener, error) {
 	return tls.Listen("tcp", p.Address, id.Accepting())
 }
 
-// serve beats for whoever comes, until the context ends.
-func (p part) serve(ctx context.Context, l net.Listener) {
+// serve sends heartbeats to every client until ctx is done.
+func (p fakeConfig) serve(ctx context.Context, l net.Listener) {
 	defer context.AfterFunc(ctx, func() { l.Close() })()
 	for {
 		raw, err := l.Accept()
@@ -112,7 +111,7 @@ func (p part) serve(ctx context.Context, l net.Listener) {
 	}
 }
 
-func (p part) beat(ctx context.Context, raw *tls.Conn) {
+func (p fakeConfig) beat(ctx context.Context, raw *tls.Conn) {
 	c := cluster.NewConnection(raw)
 	defer c.Close()
 	if _, err := c.Receive(true); err != nil {
@@ -120,7 +119,7 @@ func (p part) beat(ctx context.Context, raw *tls.Conn) {
 	}
 	tick := time.NewTicker(cluster.BeatEvery)
 	defer tick.Stop()
-	for c.Send(cluster.BeatFrame(cluster.Beat{Member: p.ID, Now: queue.At(time.Now()), Current: true, Ails: p.Ails})) == nil {
+	for c.Send(cluster.BeatFrame(cluster.Beat{Member: p.ID, Now: queue.At(time.Now()), Current: true, Ails: p.Trouble})) == nil {
 		select {
 		case <-ctx.Done():
 			return
@@ -129,8 +128,8 @@ func (p part) beat(ctx context.Context, raw *tls.Conn) {
 	}
 }
 
-// note writes a line, with the numbers of the process and of who started it, into the journal.
-func (p part) note(what string) {
+// note appends a line to the journal, with the process's ID and its parent's.
+func (p fakeConfig) note(what string) {
 	f, err := os.OpenFile(p.Journal, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return
@@ -139,12 +138,12 @@ func (p part) note(what string) {
 	fmt.Fprintln(f, what, os.Getpid(), os.Getppid())
 }
 
-func (p part) lines() []string {
+func (p fakeConfig) lines() []string {
 	text, _ := os.ReadFile(p.Journal)
 	return strings.Split(string(text), "\n")
 }
 
-func (p part) count(what string) int {
+func (p fakeConfig) count(what string) int {
 	n := 0
 	for _, line := range p.lines() {
 		if strings.HasPrefix(line, what) {
@@ -154,12 +153,11 @@ func (p part) count(what string) int {
 	return n
 }
 
-// pid is the number of the process that was started last, and parent that of its
-// supervisor.
-func (p part) pid() int    { pid, _ := p.pids(); return pid }
-func (p part) parent() int { _, parent := p.pids(); return parent }
+// pid returns the ID of the latest member process, and parent that of its supervisor.
+func (p fakeConfig) pid() int    { pid, _ := p.pids(); return pid }
+func (p fakeConfig) parent() int { _, parent := p.pids(); return parent }
 
-func (p part) pids() (pid, parent int) {
+func (p fakeConfig) pids() (pid, parent int) {
 	for _, line := range p.lines() {
 		fmt.Sscanf(line, "started %d %d", &pid, &parent)
 	}

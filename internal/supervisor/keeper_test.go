@@ -19,9 +19,9 @@ import (
 // patience bounds a wait for something that other processes do.
 const patience = 60 * time.Second
 
-// stage is a keeper with a fake member, and what it has told.
-type stage struct {
-	part
+// fixture is a keeper with a fake member. It records the keeper's reports.
+type fixture struct {
+	fakeConfig
 	t     *testing.T
 	file  string
 	told  chan feed.Trouble
@@ -29,8 +29,8 @@ type stage struct {
 	ended chan struct{}
 }
 
-// set makes the files of a part; nothing runs yet.
-func set(t *testing.T, p part) *stage {
+// newFixture creates the files for p without starting anything.
+func newFixture(t *testing.T, p fakeConfig) *fixture {
 	t.Parallel()
 	dir := t.TempDir()
 	p.Keys, p.ID, p.Journal = filepath.Join(dir, "keys"), "front-door", filepath.Join(dir, "journal")
@@ -40,15 +40,15 @@ func set(t *testing.T, p part) *stage {
 	if err := cluster.MakeKeys(p.Keys, []cluster.Named{{ID: p.ID, Role: machines.Kiosk}}, time.Now()); err != nil {
 		t.Fatal(err)
 	}
-	s := &stage{part: p, t: t, file: filepath.Join(dir, "machine.yaml")}
+	s := &fixture{fakeConfig: p, t: t, file: filepath.Join(dir, "machine.yaml")}
 	s.write()
 	return s
 }
 
-// write puts the part where the machine file would stand.
-func (s *stage) write() {
+// write saves the fake member's configuration as the machine file.
+func (s *fixture) write() {
 	s.t.Helper()
-	text, err := json.Marshal(s.part)
+	text, err := json.Marshal(s.fakeConfig)
 	if err == nil {
 		err = os.WriteFile(s.file, text, 0o600)
 	}
@@ -58,7 +58,7 @@ func (s *stage) write() {
 }
 
 // keep starts the keeper. It ends with the test at the latest.
-func (s *stage) keep() {
+func (s *fixture) keep() {
 	ctx, stop := context.WithCancelCause(context.Background())
 	s.told, s.stop, s.ended = make(chan feed.Trouble, 100), stop, make(chan struct{})
 	k := &Keeper{
@@ -69,7 +69,7 @@ func (s *stage) keep() {
 	s.t.Cleanup(s.close)
 }
 
-func (s *stage) identity() *cluster.Identity {
+func (s *fixture) identity() *cluster.Identity {
 	s.t.Helper()
 	id, err := cluster.LoadIdentity(s.Keys, s.ID)
 	if err != nil {
@@ -78,14 +78,14 @@ func (s *stage) identity() *cluster.Identity {
 	return id
 }
 
-// close ends the keeper, as the system does, and waits for it.
-func (s *stage) close() {
+// close stops the keeper as a system shutdown does, and waits for it.
+func (s *fixture) close() {
 	s.stop(nil)
 	<-s.ended
 }
 
-// leave ends the keeper as a person does who closes the window.
-func (s *stage) leave() {
+// closeWindow stops the keeper as closing the window does.
+func (s *fixture) closeWindow() {
 	s.stop(ErrClosed)
 	<-s.ended
 	s.t.Cleanup(func() {
@@ -95,8 +95,8 @@ func (s *stage) leave() {
 	})
 }
 
-// hears waits for the next thing that the keeper tells.
-func (s *stage) hears(want feed.Trouble) {
+// wantReport waits for the keeper's next report and checks it.
+func (s *fixture) wantReport(want feed.Trouble) {
 	s.t.Helper()
 	select {
 	case got := <-s.told:
@@ -108,8 +108,8 @@ func (s *stage) hears(want feed.Trouble) {
 	}
 }
 
-// until waits for the journal.
-func (s *stage) until(what string, n int) {
+// until waits until the journal has n entries of the given kind.
+func (s *fixture) until(what string, n int) {
 	s.t.Helper()
 	for end := time.Now().Add(patience); s.count(what) < n; sleep(s.t.Context(), 10*time.Millisecond) {
 		if time.Now().After(end) {
@@ -118,19 +118,19 @@ func (s *stage) until(what string, n int) {
 	}
 }
 
-func TestKeeperStartsAMemberAndEndsItInGoodOrder(t *testing.T) {
-	s := set(t, part{})
+func TestKeeperStartsAMemberAndStopsItCleanly(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	s.close()
 	if s.count("started") != 1 || s.count("ended in good order") != 1 {
 		t.Errorf("the journal says %v", s.lines())
 	}
 }
 
-// already serves the stage's address from within the test, as a service would.
-// The returned function ends it.
-func (s *stage) already() (end func()) {
+// serveInProcess serves the member's address in-process, as a system service would. The returned
+// function stops it.
+func (s *fixture) serveInProcess() (end func()) {
 	s.t.Helper()
 	l, err := s.listen()
 	if err != nil {
@@ -142,11 +142,11 @@ func (s *stage) already() (end func()) {
 	return func() { stop(); <-done }
 }
 
-func TestKeeperLeavesAloneWhoRanBefore(t *testing.T) {
-	s := set(t, part{})
-	defer s.already()()
+func TestKeeperLeavesARunningMemberAlone(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
+	defer s.serveInProcess()()
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	s.close()
 	if n := s.count("started"); n != 0 {
 		t.Errorf("%d members were started beside the running one", n)
@@ -156,22 +156,22 @@ func TestKeeperLeavesAloneWhoRanBefore(t *testing.T) {
 	}
 }
 
-func TestKeeperTakesOverFromWhoLeaves(t *testing.T) {
-	s := set(t, part{})
-	end := s.already()
+func TestKeeperTakesOverWhenAnotherMemberStops(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
+	end := s.serveInProcess()
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	end()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	if n := s.count("started"); n != 1 {
 		t.Errorf("%d members were started", n)
 	}
 }
 
-func TestKeeperStartsAKilledMemberAgainWithoutAWord(t *testing.T) {
-	s := set(t, part{})
+func TestKeeperRestartsAKilledMemberSilently(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	p, err := os.FindProcess(s.pid())
 	if err == nil {
 		err = p.Kill()
@@ -180,41 +180,41 @@ func TestKeeperStartsAKilledMemberAgainWithoutAWord(t *testing.T) {
 		t.Fatal(err)
 	}
 	s.until("started", 2)
-	s.hears(feed.NoTrouble) // and no trouble in between: one end is no illness
+	s.wantReport(feed.NoTrouble) // a single crash is not reported
 }
 
-func TestKeeperTellsWhatExitCodesMean(t *testing.T) {
+func TestKeeperExplainsExitCodes(t *testing.T) {
 	for _, trouble := range feed.Troubles() {
 		if trouble == feed.MemberStopped {
 			continue
 		}
 		t.Run(string(trouble), func(t *testing.T) {
-			s := set(t, part{Exits: []int{ExitCode(trouble)}})
+			s := newFixture(t, fakeConfig{Exits: []int{ExitCode(trouble)}})
 			s.keep()
-			s.hears(trouble)
-			s.hears(feed.NoTrouble) // the next start serves
+			s.wantReport(trouble)
+			s.wantReport(feed.NoTrouble) // the next start serves
 		})
 	}
 }
 
-func TestKeeperPassesOnWhatARunningMemberSays(t *testing.T) {
-	s := set(t, part{Ails: feed.DiskScarce})
+func TestKeeperForwardsAMembersTrouble(t *testing.T) {
+	s := newFixture(t, fakeConfig{Trouble: feed.DiskScarce})
 	s.keep()
-	s.hears(feed.DiskScarce)
+	s.wantReport(feed.DiskScarce)
 }
 
-func TestKeeperTellsOfAMemberThatBreaksAgainAndAgain(t *testing.T) {
-	s := set(t, part{Exits: slices.Repeat([]int{2}, crashThreshold)})
+func TestKeeperReportsRepeatedCrashes(t *testing.T) {
+	s := newFixture(t, fakeConfig{Exits: slices.Repeat([]int{2}, crashThreshold)})
 	s.keep()
-	s.hears(feed.MemberStopped)
+	s.wantReport(feed.MemberStopped)
 	if n := s.count("started"); n != crashThreshold {
 		t.Errorf("it was told after %d starts", n)
 	}
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 }
 
-func TestKeeperRestsLongerAndLonger(t *testing.T) {
-	s := set(t, part{Exits: []int{2, 2, 2}})
+func TestKeeperBacksOff(t *testing.T) {
+	s := newFixture(t, fakeConfig{Exits: []int{2, 2, 2}})
 	began := time.Now()
 	s.keep()
 	s.until("started", 4)
@@ -223,8 +223,8 @@ func TestKeeperRestsLongerAndLonger(t *testing.T) {
 	}
 }
 
-func TestKeeperSaysThatTheProgramIsMissing(t *testing.T) {
-	s := set(t, part{})
+func TestKeeperReportsAMissingProgram(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	k := &Keeper{File: s.file, Tell: func(feed.Trouble) {}, Log: slog.New(slog.DiscardHandler)}
 	if _, err := k.program(); err == nil {
 		t.Error("a member program was found beside the test binary")
@@ -235,19 +235,19 @@ func TestKeeperSaysThatTheProgramIsMissing(t *testing.T) {
 	}
 }
 
-// TestTwoKeepersOfOneMachine: both windows of a machine start its member at the
-// same moment. One of the two finds the port taken, and nobody is to see it.
+// Two windows start the machine's member simultaneously. One finds the port taken, which must not
+// be reported.
 func TestTwoKeepersOfOneMachine(t *testing.T) {
-	one := set(t, part{})
-	two := &stage{part: one.part, t: t, file: one.file}
+	one := newFixture(t, fakeConfig{})
+	two := &fixture{fakeConfig: one.fakeConfig, t: t, file: one.file}
 	one.keep()
 	two.keep()
-	one.hears(feed.NoTrouble)
-	two.hears(feed.NoTrouble)
+	one.wantReport(feed.NoTrouble)
+	two.wantReport(feed.NoTrouble)
 }
 
-func TestKeeperEndsADeafMember(t *testing.T) {
-	s := set(t, part{Deaf: true})
+func TestKeeperStopsAnUnresponsiveMember(t *testing.T) {
+	s := newFixture(t, fakeConfig{Unresponsive: true})
 	s.keep()
 	s.until("started", 1)
 	s.close()
@@ -256,7 +256,7 @@ func TestKeeperEndsADeafMember(t *testing.T) {
 	}
 }
 
-func TestExitCodesComeBack(t *testing.T) {
+func TestExitCodesRoundTrip(t *testing.T) {
 	for _, trouble := range feed.Troubles() {
 		if got := TroubleOf(ExitCode(trouble)); got != trouble {
 			t.Errorf("%s came back as %s", trouble, got)

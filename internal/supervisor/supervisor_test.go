@@ -12,8 +12,8 @@ import (
 	"okienko/internal/feed"
 )
 
-// serves waits until the stage's member answers, or until none does.
-func (s *stage) serves(want bool) {
+// serves waits until the member answers or, if want is false, stops answering.
+func (s *fixture) serves(want bool) {
 	s.t.Helper()
 	for end := time.Now().Add(patience); ; sleep(s.t.Context(), 10*time.Millisecond) {
 		_, err := cluster.Ask(s.t.Context(), s.identity(), cluster.Member{ID: s.ID, Address: s.Address})
@@ -27,7 +27,7 @@ func (s *stage) serves(want bool) {
 }
 
 // kill ends the member that was started last, as a crash does.
-func (s *stage) kill() {
+func (s *fixture) kill() {
 	s.t.Helper()
 	p, err := os.FindProcess(s.pid())
 	if err == nil {
@@ -38,11 +38,11 @@ func (s *stage) kill() {
 	}
 }
 
-func TestTheMemberGoesOnWhenItsWindowIsClosed(t *testing.T) {
-	s := set(t, part{})
+func TestTheMemberKeepsRunningWhenItsWindowIsClosed(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
-	s.leave()
+	s.wantReport(feed.NoTrouble)
+	s.closeWindow()
 	s.serves(true)
 	if n := s.count("started"); n != 1 {
 		t.Errorf("%d members were started, so the first one has ended", n)
@@ -52,24 +52,24 @@ func TestTheMemberGoesOnWhenItsWindowIsClosed(t *testing.T) {
 	s.serves(true)
 }
 
-func TestTheNextWindowFindsTheMemberAndEndsItWithTheSystem(t *testing.T) {
-	s := set(t, part{})
+func TestTheNextWindowAdoptsTheMemberAndStopsItAtShutdown(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
-	s.leave()
+	s.wantReport(feed.NoTrouble)
+	s.closeWindow()
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	s.close()
 	if s.count("started") != 1 || s.count("ended in good order") != 1 || Supervised(filepath.Dir(s.file)) {
 		t.Errorf("the journal says %v", s.lines())
 	}
 }
 
-func TestOtherSettingsBeginAnotherMember(t *testing.T) {
-	s := set(t, part{})
+func TestChangedSettingsRestartTheMember(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
-	s.leave()
+	s.wantReport(feed.NoTrouble)
+	s.closeWindow()
 	f, err := os.OpenFile(s.file, os.O_APPEND|os.O_WRONLY, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -79,16 +79,16 @@ func TestOtherSettingsBeginAnotherMember(t *testing.T) {
 	}
 	f.Close()
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	if s.count("started") != 2 || s.count("ended in good order") != 1 {
 		t.Errorf("the journal says %v", s.lines())
 	}
 }
 
-func TestAMemberThatTheOfficeTurnsAwayIsNotStartedAgain(t *testing.T) {
+func TestARejectedMemberIsNotRestarted(t *testing.T) {
 	for _, trouble := range []feed.Trouble{feed.Removed, feed.Copied} {
 		t.Run(string(trouble), func(t *testing.T) {
-			s := set(t, part{Exits: []int{ExitCode(feed.DiskFull), ExitCode(trouble)}})
+			s := newFixture(t, fakeConfig{Exits: []int{ExitCode(feed.DiskFull), ExitCode(trouble)}})
 			alone := Supervisor{Program: os.Args[0], File: s.file, Data: filepath.Dir(s.file), Window: strings.NewReader("")}
 			if err := alone.Run(t.Context()); err == nil || s.count("started") != 2 {
 				t.Errorf("it ended with %v, and the journal says %v", err, s.lines())
@@ -98,11 +98,11 @@ func TestAMemberThatTheOfficeTurnsAwayIsNotStartedAgain(t *testing.T) {
 }
 
 func TestNothingRunsWithoutItsDataFolder(t *testing.T) {
-	s := set(t, part{})
+	s := newFixture(t, fakeConfig{})
 	s.Journal = filepath.Join(t.TempDir(), "journal")
 	s.write()
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	s.stop(ErrClosed)
 	<-s.ended
 	away := filepath.Dir(s.file) + "-away"
@@ -113,8 +113,8 @@ func TestNothingRunsWithoutItsDataFolder(t *testing.T) {
 	s.until("ended in good order", 1)
 }
 
-func TestASecondWindowHearsWhatAilsTheMember(t *testing.T) {
-	s := set(t, part{})
+func TestASecondWindowGetsTheMembersTrouble(t *testing.T) {
+	s := newFixture(t, fakeConfig{})
 	note := Supervisor{Data: filepath.Dir(s.file)}
 	note.writeStatus(feed.DiskFull)
 	if got := readStatus(note.Data).trouble; got != feed.DiskFull {
@@ -127,12 +127,11 @@ func TestASecondWindowHearsWhatAilsTheMember(t *testing.T) {
 	}
 }
 
-// TestNoMemberOutlivesItsSupervisor: it would keep the port and the folder, and nobody
-// would start it again.
+// An orphaned member would hold the port and folder, and nothing would restart it.
 func TestNoMemberOutlivesItsSupervisor(t *testing.T) {
-	s := set(t, part{})
+	s := newFixture(t, fakeConfig{})
 	s.keep()
-	s.hears(feed.NoTrouble)
+	s.wantReport(feed.NoTrouble)
 	s.stop(ErrClosed)
 	<-s.ended
 	supervisor, err := os.FindProcess(s.parent())
@@ -145,10 +144,9 @@ func TestNoMemberOutlivesItsSupervisor(t *testing.T) {
 	s.until("ended in good order", 1)
 }
 
-// TestAFolderThatCannotBeTakenIsTheMembersTrouble: a full or locked disk is told as
-// ever.
-func TestAFolderThatCannotBeTakenIsTheMembersTrouble(t *testing.T) {
-	s := set(t, part{Exits: []int{ExitCode(feed.DiskFull)}})
+// A full or locked disk is reported in the usual way.
+func TestAnUnusableFolderIsReportedAsTrouble(t *testing.T) {
+	s := newFixture(t, fakeConfig{Exits: []int{ExitCode(feed.DiskFull)}})
 	inAFile := filepath.Join(s.file, "data")
 	alone := Supervisor{Program: os.Args[0], File: s.file, Data: inAFile, Window: strings.NewReader("")}
 	var exit *Exit

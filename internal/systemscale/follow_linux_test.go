@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// child makes the test binary follow a screen instead of testing: the toolkit's library looks
-// at the screen once.
+// child makes the test binary read a display's scale instead of running tests. The toolkit's
+// library reads it only once per process.
 const child = "OKIENKO_TEST_SCALE"
 
 func TestMain(m *testing.M) {
@@ -43,7 +43,7 @@ func TestTheScaleOfTheDesktop(t *testing.T) {
 	}
 }
 
-// startScreen returns the number of a new screen that nobody sees.
+// startScreen starts a virtual display and returns its number.
 func startScreen(t *testing.T) string {
 	t.Helper()
 	number, tell, err := os.Pipe()

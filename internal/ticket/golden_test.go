@@ -11,7 +11,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the pictures in testdata")
 
-// TestGolden compares with pictures that people have looked at.
+// TestGolden compares with manually reviewed pictures.
 func TestGolden(t *testing.T) {
 	each(t, func(t *testing.T, name string, _ Face, _ Head, r *Raster) {
 		path := filepath.Join("testdata", name+".png")
@@ -34,8 +34,7 @@ func TestGolden(t *testing.T) {
 	})
 }
 
-// pixels compares pictures rather than files, so that a new release of Go that
-// compresses otherwise breaks nothing.
+// pixels decodes a picture, so that comparisons do not depend on Go's PNG compression.
 func pixels(t *testing.T, file []byte) []byte {
 	t.Helper()
 	m, err := png.Decode(bytes.NewReader(file))

@@ -58,7 +58,7 @@ func inkRows(r *Raster, left, right, top, bottom int) int {
 	return last - first + 1
 }
 
-// TestSillIsWiderAndThicker holds the sign that screens and paper share.
+// TestSillIsWiderAndThicker checks the motif that screens and paper share.
 func TestSillIsWiderAndThicker(t *testing.T) {
 	each(t, func(t *testing.T, _ string, _ Face, h Head, r *Raster) {
 		top, bottom := windowOf(t, r, h)
@@ -105,8 +105,7 @@ func TestMargins(t *testing.T) {
 	})
 }
 
-// TestLinesDoNotTouch: neighbouring lines keep white between them even with
-// accents above and tails below.
+// Adjacent lines stay apart even with accents and descenders.
 func TestLinesDoNotTouch(t *testing.T) {
 	set := openStyles()
 	for _, s := range []style{set.body, set.heading, set.lead, set.strong, set.title} {

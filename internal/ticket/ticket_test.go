@@ -32,7 +32,7 @@ func TestSplit(t *testing.T) {
 	}
 }
 
-// TestEmptyFace: even a face with nothing on it is a ticket and no panic.
+// An empty face renders without a panic.
 func TestEmptyFace(t *testing.T) {
 	for _, h := range heads {
 		if r := Draw(Face{}, h); r.Width != h.Dots || r.Height == 0 {

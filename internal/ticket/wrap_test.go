@@ -68,12 +68,12 @@ func paragraphIn(b box) paragraph {
 	return paragraph{}
 }
 
-// bare is text without what wrapping may add or take.
+// bare strips the characters that wrapping may add or remove.
 func bare(text string) string {
 	return strings.NewReplacer(" ", "", noBreak, "", "-", "").Replace(text)
 }
 
-// FuzzWrap: whatever the words, lines fit and the end is reached.
+// FuzzWrap checks that wrapping terminates and that every line fits.
 func FuzzWrap(f *testing.F) {
 	f.Add("Urząd Miasta i Gminy", 200)
 	f.Add("a - / . \u00a0 1", 60)

@@ -2,7 +2,7 @@ package version
 
 import "testing"
 
-func TestAProgramSaysFromWhichSourcesItIs(t *testing.T) {
+func TestAProgramReportsItsRevision(t *testing.T) {
 	for described, want := range map[string]string{
 		"":                   next,
 		"9beb424":            next + " (9beb424)",

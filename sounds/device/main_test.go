@@ -24,9 +24,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// child opens the device and plays the chime, and plays it once more after each
-// byte that comes. It says how everything went, one line each, and lives until
-// its input is closed, so that the sound can reach the end of the pipe.
+// child opens the device and plays the chime, then again for each byte of input. It prints one
+// result per line and runs until its input is closed, so that the sound can drain.
 func child(task string) {
 	var p *Player
 	chime := sounds.Chime()
@@ -43,8 +42,7 @@ func child(task string) {
 	}
 }
 
-// report does something and prints what came of it and how many milliseconds
-// it took.
+// report runs do and prints its outcome and duration in milliseconds.
 func report(what string, do func() error) {
 	from := time.Now()
 	err := do()

@@ -18,7 +18,7 @@ import (
 type fakeEngine struct {
 	mu     sync.Mutex // guards what follows
 	dead   error
-	stuck  bool // says for ever that it plays, as the library does without a device
+	stuck  bool // never finishes playing, like the library without a device
 	events []string
 	now    atomic.Int32 // sounds being played at this moment
 }
@@ -119,7 +119,7 @@ func TestSoundsFollowOneAnother(t *testing.T) {
 	})
 }
 
-func TestPlayStopsWhenToldTo(t *testing.T) {
+func TestPlayStopsOnCancel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		e := &fakeEngine{}
 		p, from := fakePlayer(t, e), time.Now()
@@ -137,7 +137,7 @@ func TestPlayStopsWhenToldTo(t *testing.T) {
 	})
 }
 
-func TestWaitingForATurnEndsWhenToldTo(t *testing.T) {
+func TestWaitingForATurnEndsOnCancel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := fakePlayer(t, &fakeEngine{})
 		go p.Play(t.Context(), sounds.Silence(5*time.Second))
@@ -221,7 +221,7 @@ func TestNothingToPlay(t *testing.T) {
 	}
 }
 
-func TestEveryReasonHasWords(t *testing.T) {
+func TestEveryReasonHasAMessage(t *testing.T) {
 	for _, r := range []Reason{NoDevice, TooSlow, AlreadyOpen, Lost, Stalled} {
 		if plain[r] == "" {
 			t.Errorf("%s has no words", r)
@@ -280,7 +280,7 @@ func TestALoudspeakerThatComesLater(t *testing.T) {
 	})
 }
 
-func TestWhatIsNoLoudspeaker(t *testing.T) {
+func TestOutputsThatAreNotLoudspeakers(t *testing.T) {
 	for sink, want := range map[string]bool{
 		"auto_null": true, "auto_null.2": true, "alsa_output.pci-0000_00_1f.3.analog-stereo": false, "hall": false,
 	} {

@@ -41,7 +41,7 @@ func start(t *testing.T, ctx context.Context, environment []string, name string,
 	return in, bufio.NewReader(stdout), bufio.NewReader(stderr)
 }
 
-// drain reads what nobody looks at, so that the program never waits for us.
+// drain discards output so that the program never blocks on it.
 func drain(r io.Reader) { go func() { _, _ = io.Copy(io.Discard, r) }() }
 
 // startChild runs this test binary as a program with a loudspeaker to play on.
@@ -88,15 +88,14 @@ func TestWithoutADevice(t *testing.T) {
 	expect(t, child, "state on=false,no_device")
 }
 
-// A soundService is a PulseAudio of our own with a loudspeaker that is heard
-// only by whoever records it.
+// A soundService is a private PulseAudio server whose output can only be recorded.
 type soundService struct {
 	environment []string // how to reach it
 	stop        context.CancelFunc
 }
 
-// recorded is a loudspeaker for whoever records it, and fallback the service's own stopgap
-// for a machine without any.
+// recorded is a sink that can be recorded. fallback is the dummy sink of a machine without a
+// loudspeaker.
 const (
 	recorded = "module-null-sink sink_name=hall rate=48000 channels=2 format=float32le"
 	fallback = "module-always-sink"
@@ -162,8 +161,7 @@ func (s soundService) record(t *testing.T, ctx context.Context) *bufio.Reader {
 
 const audible = 0.001 // -60 dBFS
 
-// heard reads a recording until a sound has come and half a second without
-// sound after it, and returns the sound alone.
+// heard reads a recording until half a second of silence follows a sound, and returns that sound.
 func heard(t *testing.T, recording io.Reader) sounds.PCM {
 	t.Helper()
 	var all sounds.PCM
@@ -204,7 +202,7 @@ func TestTheChimeIsHeard(t *testing.T) {
 	compare(t, got, want)
 }
 
-// compare says how a recording differs from what was played.
+// compare reports differences between a recording and what was played.
 func compare(t *testing.T, got, want sounds.PCM) {
 	t.Helper()
 	t.Logf("heard %s of %s, peak %.2f of %.2f dBTP, loudness %.2f of %.2f LUFS", got.Duration(), want.Duration(),
@@ -267,7 +265,7 @@ func TestTheServiceGoesAway(t *testing.T) {
 	}
 }
 
-// TestALoudspeakerIsPluggedIn: a service without one offers a stopgap that nobody hears.
+// Without a loudspeaker, the service offers an inaudible dummy sink.
 func TestALoudspeakerIsPluggedIn(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()

@@ -50,7 +50,7 @@ func guard(t *testing.T) *guarded {
 	return g
 }
 
-// give gives the office a command that a computer gives by itself.
+// give applies a command that a machine sends on its own behalf.
 func (g *guarded) give(c office.Command) {
 	g.apply(office.Envelope{Client: "member", Own: true, Command: c})
 }
@@ -62,8 +62,8 @@ func (g *guarded) apply(e office.Envelope) office.Answer {
 	return g.s.Apply(e).Answer
 }
 
-// carry does what the window asks for, as its main would.
-func (g *guarded) carry() {
+// runIntents executes the window's intents, as main would.
+func (g *guarded) runIntents() {
 	g.t.Helper()
 	for len(g.sent) > 0 {
 		i := g.sent[0]
@@ -96,7 +96,7 @@ func (g *guarded) carry() {
 func (g *guarded) does(id string) {
 	g.t.Helper()
 	g.press(id)
-	g.carry()
+	g.runIntents()
 }
 
 func (g *guarded) wait(d time.Duration) {
@@ -104,15 +104,14 @@ func (g *guarded) wait(d time.Duration) {
 	g.tell(feed.Tick{Now: g.now})
 }
 
-// proves signs a person in.
-func (g *guarded) proves(id plan.PersonID, digits string) {
+func (g *guarded) signInAs(id plan.PersonID, digits string) {
 	g.t.Helper()
 	g.tell(page.Picked{ID: namesID, Row: string(id)})
 	g.write(pinID, digits)
 	g.does(nextID)
 }
 
-// all is every text of the page.
+// all returns all text on the page.
 func (g *guarded) all() string {
 	p := g.m.Page()
 	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text)}
@@ -132,7 +131,6 @@ func (g *guarded) shows(want string) {
 	}
 }
 
-// An office without PINs opens its window to everybody, as ever.
 func TestAnOfficeWithoutPINsAsksNobody(t *testing.T) {
 	w := open(t, keeper("a", "Office"))
 	w.on(overview)
@@ -146,7 +144,7 @@ func TestTheManagerSignsIn(t *testing.T) {
 	}
 	g.press("tab_machines")
 	g.on("sign_in_name")
-	g.proves("zofia", "111222")
+	g.signInAs("zofia", "111222")
 	g.shows("4 tries are left")
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
@@ -160,10 +158,10 @@ func TestTheManagerSignsIn(t *testing.T) {
 	}
 }
 
-// The window is covered when nobody does anything, and is where it was afterwards.
-func TestAnIdleWindowIsCovered(t *testing.T) {
+// An idle window locks, and resumes where it was when unlocked.
+func TestAnIdleWindowLocks(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_machines")
 	g.press(renameID)
 	g.write(nameID, "Another")
@@ -177,10 +175,10 @@ func TestAnIdleWindowIsCovered(t *testing.T) {
 	}
 }
 
-// What somebody may not do is off, with the reason.
-func TestWhatSomebodyMayNotDoIsOff(t *testing.T) {
+// A forbidden action is disabled and shows the reason.
+func TestForbiddenActionsAreDisabled(t *testing.T) {
 	g := guard(t)
-	g.proves("anna", pins["anna"])
+	g.signInAs("anna", pins["anna"])
 	g.press("tab_machines")
 	for _, id := range []string{addID, renameID, removeID} {
 		if it, ok := g.m.Page().Item(id); !ok || !it.Off {
@@ -198,10 +196,10 @@ func TestWhatSomebodyMayNotDoIsOff(t *testing.T) {
 	}
 }
 
-// The manager gives a PIN, which is shown once, unlocks one, and takes one away.
+// The manager issues a PIN, which is shown once, unlocks one and removes one.
 func TestTheManagerGivesAndUnlocksPINs(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_staff")
 	g.tell(page.Picked{ID: "people", Row: "ewa"})
 	g.press("give_pin")
@@ -231,8 +229,8 @@ func TestTheManagerGivesAndUnlocksPINs(t *testing.T) {
 	}
 }
 
-// unguarded is a manager's window in an office whose people have no PINs yet, on the page
-// that shows the first one. Anna works.
+// unguarded returns a manager's window in an office without PINs, on the page that shows the first
+// PIN. Anna is at work.
 func unguarded(t *testing.T) *guarded {
 	t.Helper()
 	g := guard(t)
@@ -254,8 +252,8 @@ func unguarded(t *testing.T) *guarded {
 	return g
 }
 
-// without says that the office has no PINs, and that the page tells so.
-func (g *guarded) without() {
+// wantNoPINs checks that the office has no PINs and that the page says so.
+func (g *guarded) wantNoPINs() {
 	g.t.Helper()
 	if len(g.s.People.PINs) > 0 {
 		g.t.Errorf("the office has %+v", g.s.People.PINs)
@@ -264,7 +262,7 @@ func (g *guarded) without() {
 	g.shows("Nothing has changed.")
 }
 
-// The first PIN would shut everybody out if nobody had read it: it counts once it was typed back.
+// An unread first PIN would lock everybody out, so it takes effect only after it is typed back.
 func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 	g := unguarded(t)
 	g.does(nextID)
@@ -280,7 +278,7 @@ func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 	g.write("digits", "830194")
 	g.does(nextID)
 	g.on("sign_in_name")
-	g.proves("zofia", "830194")
+	g.signInAs("zofia", "830194")
 	g.on("sign_in_new")
 	for range 2 {
 		g.write(pinID, "918273")
@@ -291,24 +289,24 @@ func TestTheFirstPINCountsOnceItWasTypedBack(t *testing.T) {
 	}
 	g.on("people")
 	g.shows("works now and needs a PIN")
-	g.press("give_pin") // Anna is chosen, who works
+	g.press("give_pin") // Anna is selected and is at work
 	g.does(nextID)
 	if _, has := g.s.People.PIN("anna"); !has {
 		t.Error("the window did not lead on to Anna")
 	}
 }
 
-func TestTheFirstPINIsGivenUp(t *testing.T) {
+func TestTheFirstPINCanBeCancelled(t *testing.T) {
 	g := unguarded(t)
 	g.does(backID)
-	g.without()
+	g.wantNoPINs()
 	for _, steps := range []int{0, 1} {
 		g = unguarded(t)
 		for range steps {
 			g.does(nextID)
 		}
 		g.wait(time.Hour)
-		g.without()
+		g.wantNoPINs()
 	}
 	g = unguarded(t)
 	g.tell(CloseAsked{})
@@ -317,8 +315,8 @@ func TestTheFirstPINIsGivenUp(t *testing.T) {
 	}
 }
 
-// Whether the office took a PIN whose answer was lost is not known: the window does not
-// say that nothing has changed, and finds out with the next news.
+// If the answer is lost, the office may have accepted the PIN. The window must not claim that
+// nothing changed, and learns the outcome from the next update.
 func TestTheAnswerToTheFirstPINIsLost(t *testing.T) {
 	g := unguarded(t)
 	g.does(nextID)
@@ -338,10 +336,10 @@ func TestTheAnswerToTheFirstPINIsLost(t *testing.T) {
 	g.on("sign_in_name")
 }
 
-// The only one who gives PINs gets another one in the same way: without it there would be nobody.
+// The only person who may issue PINs must also type a new one back: nobody else could reset it.
 func TestTheOnlyManagersPINIsTypedBack(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	before, _ := g.s.People.PIN("zofia")
 	g.press("tab_staff")
 	g.tell(page.Picked{ID: "people", Row: "zofia"})
@@ -360,10 +358,10 @@ func TestTheOnlyManagersPINIsTypedBack(t *testing.T) {
 	}
 }
 
-// A search is recorded before anything of it is seen, and a file once more.
+// A search is logged before its results are shown. Saving them to a file is logged too.
 func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_trace")
 	g.press("person")
 	g.tell(page.Picked{ID: "person", Row: "=anna"})
@@ -371,7 +369,7 @@ func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
 	if g.m.Page().Name == "trace_found" {
 		t.Fatal("shown before it was recorded")
 	}
-	g.carry()
+	g.runIntents()
 	g.on("trace_found")
 	last := func() queue.Traced { return g.s.Queue.Traced[len(g.s.Queue.Traced)-1] }
 	if e := last(); e.What != "record_audit_view" || e.Person != "zofia" || !strings.Contains(e.To, "person=anna") {
@@ -390,20 +388,18 @@ func TestASearchIsRecordedBeforeItIsShown(t *testing.T) {
 	}
 }
 
-// A search that is refused shows nothing.
 func TestARefusedSearchShowsNothing(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_trace")
 	g.press(nextID)
 	g.s.People.SignedIn = nil
-	g.carry()
+	g.runIntents()
 	if g.m.Page().Name == "trace_found" {
 		t.Error("shown all the same")
 	}
 }
 
-// An office that does not answer can be rescued without a PIN.
 func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g := guard(t)
 	g.tell(feed.Contact{Since: g.now})
@@ -411,11 +407,11 @@ func TestALostOfficeIsRescuedWithoutAPIN(t *testing.T) {
 	g.on(lost)
 }
 
-// found is a window in which the manager has searched the trace.
-func found(t *testing.T) *guarded {
+// afterSearch returns a window in which the manager has searched the audit trail.
+func afterSearch(t *testing.T) *guarded {
 	t.Helper()
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_trace")
 	g.write("ticket", "A12")
 	g.does(nextID)
@@ -423,38 +419,37 @@ func found(t *testing.T) *guarded {
 	return g
 }
 
-// coverNow covers the window by hand.
-func (g *guarded) coverNow() {
+// lockNow locks the window manually.
+func (g *guarded) lockNow() {
 	g.t.Helper()
 	g.does(selfID)
 	g.does(coverID)
 	g.on("sign_in_pin")
 }
 
-// What was found is for who has looked for it: nobody else is in the trace as one
-// who has.
-func TestWhatWasFoundIsForWhoLookedForIt(t *testing.T) {
+// Only the user who searched sees the results, because the audit trail names only that user.
+func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 	for name, leave := range map[string]func(g *guarded){
-		"covered": func(g *guarded) { g.coverNow(); g.does(backID) },
+		"covered": func(g *guarded) { g.lockNow(); g.does(backID) },
 		"out":     func(g *guarded) { g.does(selfID); g.does(nextID) },
 	} {
-		g := found(t)
+		g := afterSearch(t)
 		leave(g)
 		g.on("sign_in_name")
-		g.proves("anna", pins["anna"])
+		g.signInAs("anna", pins["anna"])
 		if g.on("trace"); strings.Contains(g.all(), "A12") {
 			t.Errorf("%s: Anna reads what Zofia asked:\n%s", name, g.all())
 		}
 	}
-	g := found(t)
-	g.coverNow()
+	g := afterSearch(t)
+	g.lockNow()
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
 	g.on("trace_found")
 }
 
-func TestWhatWasFoundGoesWithTheRight(t *testing.T) {
-	g := found(t)
+func TestLosingTheRightClearsSearchResults(t *testing.T) {
+	g := afterSearch(t)
 	g.give(officetest.SetPIN("ewa", g.s.People.Pepper.ID, pins["ewa"])) // the office keeps somebody who gives PINs
 	p := g.s.Queue.Plan
 	p.Revision++
@@ -473,11 +468,11 @@ func TestWhatWasFoundGoesWithTheRight(t *testing.T) {
 	}
 }
 
-// Whoever goes away while choosing another PIN leaves no way into the window.
-func TestAnotherPINIsNotAWayIn(t *testing.T) {
+// An abandoned PIN change must not let the next person in.
+func TestAnAbandonedPINChangeAdmitsNobody(t *testing.T) {
 	for _, proven := range []bool{false, true} {
 		g := guard(t)
-		g.proves("zofia", pins["zofia"])
+		g.signInAs("zofia", pins["zofia"])
 		g.does(selfID)
 		g.does(newID)
 		if proven {
@@ -492,7 +487,7 @@ func TestAnotherPINIsNotAWayIn(t *testing.T) {
 	}
 }
 
-// givenToAnna makes Anna's PIN one that was given.
+// givenToAnna makes Anna's PIN one issued by a manager.
 func (g *guarded) givenToAnna() {
 	for i := range g.s.People.PINs {
 		g.s.People.PINs[i].Given = g.s.People.PINs[i].Person == "anna"
@@ -500,14 +495,14 @@ func (g *guarded) givenToAnna() {
 	g.tell(feed.News{State: g.s, Now: g.now})
 }
 
-// Somebody else who comes to a covered window chooses a PIN of their own there.
-func TestSomebodyElseComesWithAGivenPIN(t *testing.T) {
+// Another user with an issued PIN can choose their own at a locked window.
+func TestSwitchingUserWithAnIssuedPIN(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.givenToAnna()
-	g.coverNow()
+	g.lockNow()
 	g.does(backID)
-	g.proves("anna", pins["anna"])
+	g.signInAs("anna", pins["anna"])
 	g.on("sign_in_new")
 	g.wait(time.Minute)
 	for range 2 {
@@ -522,18 +517,18 @@ func TestSomebodyElseComesWithAGivenPIN(t *testing.T) {
 	}
 }
 
-// Whoever goes away before has to begin again, at a covered window and at one where
-// nobody was.
-func TestAGivenPINIsNotAWayIn(t *testing.T) {
+// A user who leaves before choosing their own PIN must sign in again, whether the window was locked
+// or unused.
+func TestAnAbandonedFirstSignInAdmitsNobody(t *testing.T) {
 	for _, covered := range []bool{false, true} {
 		g := guard(t)
 		g.givenToAnna()
 		if covered {
-			g.proves("zofia", pins["zofia"])
-			g.coverNow()
+			g.signInAs("zofia", pins["zofia"])
+			g.lockNow()
 			g.does(backID)
 		}
-		g.proves("anna", pins["anna"])
+		g.signInAs("anna", pins["anna"])
 		g.on("sign_in_new")
 		g.wait(11 * time.Minute)
 		g.on("sign_in_pin")
@@ -543,11 +538,11 @@ func TestAGivenPINIsNotAWayIn(t *testing.T) {
 	}
 }
 
-// gives gives Ewa a PIN, which is shown.
-func gives(t *testing.T) *guarded {
+// withIssuedPIN returns a window that shows a PIN just issued to Ewa.
+func withIssuedPIN(t *testing.T) *guarded {
 	t.Helper()
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
+	g.signInAs("zofia", pins["zofia"])
 	g.press("tab_staff")
 	g.tell(page.Picked{ID: "people", Row: "ewa"})
 	g.press("give_pin")
@@ -556,10 +551,9 @@ func gives(t *testing.T) *guarded {
 	return g
 }
 
-// A PIN that somebody was given does not stand on a screen for ever, also when the
-// office does not answer.
-func TestAGivenPINIsPutAway(t *testing.T) {
-	g := gives(t)
+// An issued PIN disappears from the screen after a while, even if the office does not answer.
+func TestAnIssuedPINIsHiddenAfterAWhile(t *testing.T) {
+	g := withIssuedPIN(t)
 	g.wait(9 * time.Minute)
 	g.shows("830194")
 	g.wait(2 * time.Minute)
@@ -568,27 +562,26 @@ func TestAGivenPINIsPutAway(t *testing.T) {
 	g.does(nextID)
 	g.on("people")
 
-	g = gives(t)
+	g = withIssuedPIN(t)
 	g.tell(feed.Contact{Since: g.now})
 	g.wait(11 * time.Minute)
 	g.on("people")
 }
 
-func TestAGivenPINGoesWithWhoGaveIt(t *testing.T) {
-	g := gives(t)
-	g.coverNow()
-	g = gives(t)
+func TestAnIssuedPINIsHiddenWhenItsIssuerLeaves(t *testing.T) {
+	g := withIssuedPIN(t)
+	g.lockNow()
+	g = withIssuedPIN(t)
 	g.does(selfID)
 	g.does(nextID)
 	g.on("sign_in_name")
 }
 
-// Somebody else who came to a covered window works there, also if the answer to
-// their PIN was lost.
-func TestSomebodyElseComesAndTheAnswerIsLost(t *testing.T) {
+// Another user can take over a locked window even if the answer to their sign-in is lost.
+func TestSwitchingUserSurvivesALostAnswer(t *testing.T) {
 	g := guard(t)
-	g.proves("zofia", pins["zofia"])
-	g.coverNow()
+	g.signInAs("zofia", pins["zofia"])
+	g.lockNow()
 	g.does(backID)
 	g.tell(page.Picked{ID: namesID, Row: "anna"})
 	g.write(pinID, pins["anna"])

@@ -9,8 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAnOldBackupIsAnAlarm: after a day and a half, and not in an office that has
-// only begun, or that can make none.
+// The alarm starts after 36 hours, unless the office is new or cannot make backups.
 func TestAnOldBackupIsAnAlarm(t *testing.T) {
 	for name, c := range map[string]struct {
 		joined, backup queue.Moment

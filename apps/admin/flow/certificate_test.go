@@ -7,8 +7,8 @@ import (
 	"okienko/internal/feed"
 )
 
-// What has ended is renewed by itself; what the office has to do about it differs from before.
-func TestACertificateThatEndsIsAnAlarm(t *testing.T) {
+// An expired certificate is renewed automatically, so the advice differs before and after expiry.
+func TestAnExpiringCertificateIsAnAlarm(t *testing.T) {
 	for name, c := range map[string]struct {
 		left    time.Duration
 		trouble feed.Trouble // of this computer

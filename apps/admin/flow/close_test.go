@@ -10,7 +10,7 @@ import (
 	"okienko/office/machines"
 )
 
-// changing is a window in which the office was given another name that is not applied.
+// changing returns a window with an unapplied change to the office's name.
 func changing(t *testing.T) *manager {
 	w := open(t, keeper("a", "Back office"))
 	w.press(string(officeTab))
@@ -20,7 +20,7 @@ func changing(t *testing.T) *manager {
 	return w
 }
 
-// TestClosingShowsWhatIsNotApplied, so that nobody takes it for done.
+// Closing shows unapplied changes, so that nobody assumes they are in effect.
 func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 	w := changing(t)
 	w.press(string(nowTab))
@@ -35,8 +35,8 @@ func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 	}
 }
 
-// TestClosingAsksForTheAnswersOfTheGuide, which nobody keeps: once, on the step that was left.
-func TestClosingAsksForTheAnswersOfTheGuide(t *testing.T) {
+// The guide's answers are not saved, so closing asks once, on the guide's current step.
+func TestClosingWarnsOfUnsavedGuideAnswers(t *testing.T) {
 	w := &manager{t: t, m: New(Config{Languages: []string{"en"}, Self: "a", Office: "Town Hall"})}
 	w.tell(feed.News{State: office.New(), Now: noon})
 	w.press(string(officeTab))
@@ -52,8 +52,7 @@ func TestClosingAsksForTheAnswersOfTheGuide(t *testing.T) {
 	}
 }
 
-// TestNoChangeIsLostWithTheWindow: it closes once the changes are kept for the next start,
-// which begins with them.
+// The window closes once the changes are saved. The next start restores them.
 func TestNoChangeIsLostWithTheWindow(t *testing.T) {
 	w := changing(t)
 	w.tell(CloseAsked{}, CloseAsked{})
@@ -73,8 +72,8 @@ func TestNoChangeIsLostWithTheWindow(t *testing.T) {
 	}
 }
 
-// TestAWindowStaysWhoseChangesCannotBeKept, and says so; whoever closes it again means it.
-func TestAWindowStaysWhoseChangesCannotBeKept(t *testing.T) {
+// The window reports the failure. A second request closes it anyway.
+func TestAWindowStaysOpenIfSavingFails(t *testing.T) {
 	w := changing(t)
 	w.tell(CloseAsked{}, CloseAsked{}, DraftKept{Failed: true})
 	if line := w.m.Page().Line; len(w.sent) != 1 || line.Text.Key != "setup.line_not_kept" || line.Weight != page.Warning {
@@ -86,7 +85,6 @@ func TestAWindowStaysWhoseChangesCannotBeKept(t *testing.T) {
 	}
 }
 
-// TestAWindowWithoutChangesCloses at once.
 func TestAWindowWithoutChangesCloses(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.tell(CloseAsked{})

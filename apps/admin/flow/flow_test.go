@@ -46,7 +46,7 @@ func (w *manager) tell(msgs ...Msg) {
 
 func (w *manager) hear(s machines.State) { w.tell(news(s)) }
 
-// news are those of an office with these machines.
+// news returns an update from an office with these machines.
 func news(s machines.State) feed.News {
 	o := office.New()
 	o.Queue.Plan = plan.Plan{Revision: 1, Name: plan.Names{PL: "Urząd", EN: "Town Hall"}}
@@ -64,7 +64,7 @@ func (w *manager) on(name place) {
 	}
 }
 
-// last is what the window asked for last.
+// last returns the window's latest intent.
 func (w *manager) last() Intent {
 	w.t.Helper()
 	if len(w.sent) == 0 {
@@ -73,7 +73,7 @@ func (w *manager) last() Intent {
 	return w.sent[len(w.sent)-1]
 }
 
-func (w *manager) says(id string) string {
+func (w *manager) textOf(id string) string {
 	b, _ := w.m.Page().Block(id)
 	return i18n.Say("en", b.Text)
 }
@@ -94,18 +94,17 @@ func TestProtectionIsSaidInWords(t *testing.T) {
 			list = append(list, keeper(machines.ID(rune('a'+i)), "x"))
 		}
 		w := open(t, list...)
-		if got := w.says("protection"); got != "Checking how well the office is protected." {
+		if got := w.textOf("protection"); got != "Checking how well the office is protected." {
 			t.Errorf("before anybody said: %q", got)
 		}
 		w.tell(Health{Known: true, Failures: c.failures})
-		if got := w.says("protection"); got != c.want {
+		if got := w.textOf("protection"); got != c.want {
 			t.Errorf("%d keep, %d may fail: %q", c.keepers, c.failures, got)
 		}
 	}
 }
 
-// TestTheFirstComputerIsNotLeftAlone: whoever has set it up is told what comes next.
-func TestTheFirstComputerIsNotLeftAlone(t *testing.T) {
+func TestTheFirstComputerShowsTheNextStep(t *testing.T) {
 	for n, want := range map[int]bool{1: true, 2: false} {
 		w := open(t, []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door")}[:n]...)
 		w.press(string(officeTab))
@@ -115,8 +114,8 @@ func TestTheFirstComputerIsNotLeftAlone(t *testing.T) {
 	}
 }
 
-// TestWhatIsOffIsSwitchedOnFirst: nobody is told to add a computer while one is only off.
-func TestWhatIsOffIsSwitchedOnFirst(t *testing.T) {
+// The window does not advise adding a computer while an existing one is merely off.
+func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 	all := []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"), keeper("d", "Attic"), keeper("e", "Cash desk")}
 	off := func(tolerated int, ids ...machines.ID) Health {
 		h := Health{Known: true, Failures: tolerated}
@@ -127,12 +126,12 @@ func TestWhatIsOffIsSwitchedOnFirst(t *testing.T) {
 	}
 	w := open(t, all[:3]...)
 	w.tell(off(0, "b"))
-	if says := w.says("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Switch it on") || !strings.Contains(says, "If it is broken, add a new one") {
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Switch it on") || !strings.Contains(says, "If it is broken, add a new one") {
 		t.Errorf("one of three is off: %q", says)
 	}
 	w = open(t, all...)
 	w.tell(off(1, "c"))
-	if says := w.says("protection"); says != "The office is protected. If one computer fails, nothing stops." {
+	if says := w.textOf("protection"); says != "The office is protected. If one computer fails, nothing stops." {
 		t.Errorf("one of five is off: %q", says)
 	}
 	said := false
@@ -143,7 +142,7 @@ func TestWhatIsOffIsSwitchedOnFirst(t *testing.T) {
 		t.Error("nobody is told which of five computers to switch on")
 	}
 	w.tell(off(0, "c", "d"))
-	if says := w.says("protection"); !strings.HasPrefix(says, "Do not answer: Cellar, Attic. Switch them on") {
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Do not answer: Cellar, Attic. Switch them on") {
 		t.Errorf("two of five are off: %q", says)
 	}
 	w.tell(feed.Contact{Since: noon})
@@ -152,8 +151,8 @@ func TestWhatIsOffIsSwitchedOnFirst(t *testing.T) {
 	}
 }
 
-// TestNoContactIsNotSaidOnceItIsBack: the line about a code that could not be had goes.
-func TestNoContactIsNotSaidOnceItIsBack(t *testing.T) {
+// The error about a failed request for a code disappears when contact returns.
+func TestReconnectingClearsTheNoContactError(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.tell(InviteFailed{Why: "admin.line_no_code"})
 	if w.m.line.Text.Empty() {
@@ -184,7 +183,7 @@ func TestAMachineIsRemovedOnlyByItsName(t *testing.T) {
 	if send.Command != (machines.RevokeMachine{Machine: "b"}) {
 		t.Errorf("sent was %+v", send.Command)
 	}
-	w.press(nextID) // once more, while it is on its way
+	w.press(nextID) // again, while the command is in flight
 	if len(w.sent) != 1 {
 		t.Errorf("sent was %v", w.sent)
 	}
@@ -203,7 +202,7 @@ func TestARemovedMachineSaysSo(t *testing.T) {
 	t.Error("the window of a removed machine looks like any other")
 }
 
-// Two computers live with one key: the window says what to do.
+// If two computers use the same key, the window says what to do.
 func TestACopiedMachineIsAnAlarm(t *testing.T) {
 	copied := keeper("b", "Front door")
 	copied.Copied = noon
@@ -220,8 +219,8 @@ func TestACopiedMachineIsAnAlarm(t *testing.T) {
 	}
 }
 
-// What ails this computer is said by how grave it is, and its clock, too.
-func TestItsOwnComputersTroublesAreSaid(t *testing.T) {
+// This computer's problems, including its clock, are shown according to their severity.
+func TestLocalTroublesAreShown(t *testing.T) {
 	for _, c := range []struct {
 		contact feed.Contact
 		key     string
@@ -244,7 +243,7 @@ func TestItsOwnComputersTroublesAreSaid(t *testing.T) {
 	}
 }
 
-// A machine that goes while somebody types its name is not exchanged for another.
+// If the machine disappears while its name is being typed, no other machine takes its place.
 func TestNobodyElseIsRemoved(t *testing.T) {
 	w := open(t, keeper("a", "Front door"), keeper("b", "Front door"))
 	w.tell(page.Picked{ID: listID, Row: "b"})
@@ -283,15 +282,15 @@ func TestALostCommandDoesNotLockTheWindow(t *testing.T) {
 
 var door = Arrived{Machine: "n", Digits: "482913", Address: "10.0.0.9"}
 
-// invites takes the steps up to the code.
-func invites(t *testing.T) *manager {
+// atJoinCode returns a window that has reached the join code.
+func atJoinCode(t *testing.T) *manager {
 	w := open(t, keeper("a", "Back office"))
 	w.press(addID)
 	w.write(nameID, "Kiosk")
 	w.press(nextID) // without a role there is no code
 	w.tell(page.Chose{ID: roleID, Option: 1})
 	w.press(nextID)
-	w.press(nextID) // twice is no second code
+	w.press(nextID) // a second press requests no second code
 	if len(w.sent) != 1 || w.sent[0] != (Invite{Name: "Kiosk", Role: machines.Desk}) {
 		t.Fatalf("sent was %+v", w.sent)
 	}
@@ -300,8 +299,8 @@ func invites(t *testing.T) *manager {
 	return w
 }
 
-func TestAMachineComesInWhenThePersonSaysSo(t *testing.T) {
-	w := invites(t)
+func TestAMachineJoinsOnlyAfterConfirmation(t *testing.T) {
+	w := atJoinCode(t)
 	w.tell(door)
 	w.on(comparing)
 	if b, _ := w.m.Page().Block("digits"); b.Value != "482 913" {
@@ -328,7 +327,7 @@ func TestAMachineComesInWhenThePersonSaysSo(t *testing.T) {
 }
 
 func TestAStrangerIsRefused(t *testing.T) {
-	w := invites(t)
+	w := atJoinCode(t)
 	w.tell(door)
 	w.press(refuseID)
 	if w.last() != (Decide{Invitation: "i", Machine: "n", Yes: false}) {
@@ -338,8 +337,8 @@ func TestAStrangerIsRefused(t *testing.T) {
 }
 
 // A machine that joined by the long text shows no digits.
-func TestATextLetsInWithoutDigits(t *testing.T) {
-	w := invites(t)
+func TestJoiningByTextNeedsNoDigits(t *testing.T) {
+	w := atJoinCode(t)
 	w.hear(machines.State{
 		Machines:    []machines.Machine{keeper("a", "Back office"), keeper("n", "Kiosk")},
 		Invitations: []machines.Invitation{{ID: "i", Machine: "n"}},
@@ -347,8 +346,8 @@ func TestATextLetsInWithoutDigits(t *testing.T) {
 	w.on(welcoming)
 }
 
-func TestACodeRunsOut(t *testing.T) {
-	w := invites(t)
+func TestACodeExpires(t *testing.T) {
+	w := atJoinCode(t)
 	w.tell(feed.Tick{Now: noon.Add(10 * time.Minute)})
 	w.on(showing)
 	w.tell(feed.Tick{Now: noon.Add(11 * time.Minute)})
@@ -359,8 +358,8 @@ func TestACodeRunsOut(t *testing.T) {
 	}
 }
 
-func TestACodeIsTakenBack(t *testing.T) {
-	w := invites(t)
+func TestACodeIsRevoked(t *testing.T) {
+	w := atJoinCode(t)
 	w.press(backID)
 	w.on(overview)
 	if w.last() != (CancelInvite{Invitation: "i"}) {
@@ -400,9 +399,8 @@ func TestTheOfficeIsRescuedStepByStep(t *testing.T) {
 	w.on(keying)
 }
 
-// TestAnOfficeThatLivesIsNotRescued: most computers that vote answer, or none that
-// has any data.
-func TestAnOfficeThatLivesIsNotRescued(t *testing.T) {
+// Recovery is refused if a quorum answers, or if no machine with data does.
+func TestNeedlessOrImpossibleRescueIsRefused(t *testing.T) {
 	for what, survey := range map[string]Surveyed{
 		"it lives":         {Best: "a", Lives: true, Machines: []Survivor{{ID: "a", Answers: true, Newest: noon}, {ID: "b", Answers: true, Newest: noon}}},
 		"nobody has a bit": {Machines: []Survivor{{ID: "a"}, {ID: "b"}}},
@@ -419,11 +417,10 @@ func TestAnOfficeThatLivesIsNotRescued(t *testing.T) {
 	}
 }
 
-// Whatever is pressed, in whatever order, every page can be left and shows what
-// the catalogue knows.
+// After any sequence of presses, every page can be left and uses only texts from the catalogue.
 func TestEveryPageHasAWayOut(t *testing.T) {
 	for at := range pages {
-		w := invites(t)
+		w := atJoinCode(t)
 		w.tell(door)
 		w.m.rescue = rescue{done: true, from: "a", survey: Surveyed{Machines: []Survivor{{ID: "a", Answers: true}}}}
 		w.m.at = at
@@ -438,8 +435,8 @@ func TestEveryPageHasAWayOut(t *testing.T) {
 	}
 }
 
-// Who starts with an empty office is led to where it is set up, unless an office
-// file is only being read, or they have gone elsewhere.
+// An empty office opens on the set-up, unless an office file is still loading or the user has
+// navigated elsewhere.
 func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 	empty := office.New()
 	empty.Machines = machines.State{Machines: []machines.Machine{keeper("a", "Back office")}}
@@ -461,8 +458,8 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 	}
 }
 
-// Each tab hears of the office also while another one is shown.
-func TestTabsTurn(t *testing.T) {
+// Hidden tabs receive updates too.
+func TestSwitchingTabs(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.press(string(officeTab))
 	if p := w.m.Page(); p.Title.Key != "setup.title" || len(p.Tabs) != len(tabs) || !p.Tabs[2].On {
@@ -472,7 +469,7 @@ func TestTabsTurn(t *testing.T) {
 	w.on(overview)
 }
 
-func TestWhoSwitchesOffSeesWhatItComesTo(t *testing.T) {
+func TestSwitchingOffShowsTheConsequences(t *testing.T) {
 	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"))
 	w.tell(Health{Known: true, Failures: 0, Machines: []Condition{{ID: "a", Reachable: true, Votes: true}}})
 	w.press(moreID)

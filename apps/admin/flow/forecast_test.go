@@ -11,9 +11,8 @@ import (
 	"okienko/office/queue"
 )
 
-// What goes on now is foretold only while that tab is shown, and at once when it
-// comes up.
-func TestAHiddenTabForetellsNothing(t *testing.T) {
+// The live tab computes forecasts only while visible, and immediately when it is opened.
+func TestAHiddenTabComputesNoForecast(t *testing.T) {
 	s := officetest.NewScript()
 	if _, err := s.Run(strings.Join([]string{"the office opens", "at 9:00", "kiosk issues id-card", "at 9:05", "kiosk issues passport"}, "\n")); err != nil {
 		t.Fatal(err)

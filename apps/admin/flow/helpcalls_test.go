@@ -12,8 +12,8 @@ import (
 	"okienko/office/queue"
 )
 
-// A call for help stands first on every page of the manager's window, also where a PIN is
-// asked for, and sounds until somebody comes.
+// A call for help is at the top of every page, including the PIN prompt, and rings until somebody
+// responds.
 func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	g := guard(t)
 	g.give(queue.TakeDesk{Desk: "d1", Clerk: "Anna Kowalska"})
@@ -28,8 +28,8 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 		}
 	}
 	const calls = "Desk 1, room 12: Anna Kowalska calls for help!"
-	reads(calls) // before anybody has shown who they are
-	g.proves("zofia", pins["zofia"])
+	reads(calls) // before sign-in
+	g.signInAs("zofia", pins["zofia"])
 	for _, tab := range tabs {
 		g.press(string(tab.tab))
 		reads(calls)

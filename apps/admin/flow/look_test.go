@@ -6,7 +6,6 @@ import (
 	"okienko/internal/page"
 )
 
-// TestTheLookIsRemembered: the window begins as it was left.
 func TestTheLookIsRemembered(t *testing.T) {
 	w := open(t, keeper("a", "Office"))
 	w.press(page.LanguageID)

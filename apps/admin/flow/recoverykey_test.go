@@ -15,7 +15,7 @@ import (
 
 const newPaper = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F"
 
-// keyed is a window of an office with a recovery key.
+// keyed returns a window of an office with a recovery key.
 func keyed(t *testing.T) *manager {
 	t.Helper()
 	w := open(t)
@@ -52,15 +52,15 @@ func TestThePaperIsCheckedAgainstTheOffice(t *testing.T) {
 		}
 	}
 	w.tell(Key{Recipient: "age1old"})
-	w.keeps(t, "age1old")
+	w.acceptKey(t, "age1old")
 	w.hear(machines.State{Recovery: "age1old", Confirmed: noon, Machines: []machines.Machine{keeper("a", "Back office")}})
 	if w.warnsOfPaper() {
 		t.Error("it still warns")
 	}
 }
 
-// keeps is the office that takes a key.
-func (w *manager) keeps(t *testing.T, recipient string) {
+// acceptKey simulates the office accepting a recovery key.
+func (w *manager) acceptKey(t *testing.T, recipient string) {
 	t.Helper()
 	send, ok := w.last().(feed.Send)
 	if !ok || send.Command != (machines.ConfirmRecoveryKey{Recovery: recipient}) {
@@ -72,8 +72,7 @@ func (w *manager) keeps(t *testing.T, recipient string) {
 	w.on(overview)
 }
 
-// TestANewKeyCountsOnceItIsOnPaper, and not before: whoever turns back still has the
-// old one.
+// Until the new key is typed back, cancelling leaves the old one valid.
 func TestANewKeyCountsOnceItIsOnPaper(t *testing.T) {
 	w := keyed(t)
 	w.more(newKeyRow)
@@ -107,7 +106,7 @@ func TestANewKeyCountsOnceItIsOnPaper(t *testing.T) {
 		}
 	}
 	w.press(nextID)
-	w.keeps(t, "age1new")
+	w.acceptKey(t, "age1new")
 	if w.m.paper.Key != "" {
 		t.Error("the window keeps the key")
 	}

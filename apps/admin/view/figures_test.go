@@ -9,7 +9,7 @@ import (
 	"okienko/office/plan"
 )
 
-// services are those of the town's figures.
+// services are the services in the sample figures.
 var services = []plan.Names{
 	{PL: "Dowód osobisty", EN: "Identity card", UK: "Посвідчення особи"},
 	{PL: "Wniosek o wydanie zaświadczenia o zameldowaniu", EN: "Request for a certificate of residence", UK: "Заява про довідку про місце проживання"},
@@ -22,7 +22,7 @@ var services = []plan.Names{
 	{PL: "Sprawy budowlane", EN: "Building matters", UK: "Будівельні справи"},
 }
 
-// figuresOf are figures of about so many visits.
+// figuresOf returns figures for about n visits.
 func figuresOf(n int) figures.Figures {
 	spread := func(seconds int) figures.Spread {
 		return figures.Spread{Count: n, Mean: seconds, Median: seconds * 4 / 5, Ninetieth: seconds * 9 / 4, Longest: seconds * 4}
@@ -36,8 +36,8 @@ func figuresOf(n int) figures.Figures {
 	return f
 }
 
-// tell answers the last question with figures.
-func told(q figures.Question) flow.Counted {
+// figuresReply returns sample figures in answer to q.
+func figuresReply(q figures.Question) flow.Counted {
 	r := figures.Report{Question: q, Days: 15, Today: true, All: figuresOf(1204)}
 	for i := range services {
 		row := figures.Row{Key: fmt.Sprint("s", i), Figures: figuresOf(310 / (i + 1))}
@@ -60,7 +60,7 @@ func told(q figures.Question) flow.Counted {
 	return flow.Counted{Question: q, Report: r}
 }
 
-// counted is a window that shows the figures of November, after these steps.
+// counted returns a window with November's figures, after msgs.
 func counted(msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.History.Sealed = []history.Seal{{Date: "2026-03-02"}}
@@ -74,7 +74,7 @@ func counted(msgs ...flow.Msg) flow.Model {
 		m, intents = flow.Update(m, msg)
 		for _, i := range intents {
 			if ask, is := i.(flow.Count); is {
-				m, _ = flow.Update(m, told(ask.Question))
+				m, _ = flow.Update(m, figuresReply(ask.Question))
 			}
 		}
 	}

@@ -16,7 +16,6 @@ import (
 	"okienko/widgets"
 )
 
-// inLanguage is a window that speaks another language.
 func inLanguage(m flow.Model, lang string) flow.Model {
 	for m.Page().Lang != lang {
 		m, _ = flow.Update(m, page.Pressed{ID: page.LanguageID})
@@ -48,9 +47,9 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// TestTheEyeStandsWhereAPINIsTyped, and nowhere else: whoever signs in meets a field
-// for the name before, and fields of all kinds afterwards.
-func TestTheEyeStandsWhereAPINIsTyped(t *testing.T) {
+// The reveal button appears on PIN fields only, not on the name field before sign-in or on any
+// field after it.
+func TestOnlyPINFieldsHaveARevealButton(t *testing.T) {
 	all := allScenes()
 	w := pagetest.Open(t, widgets.Day, 1100, 720)
 	for _, name := range []string{"door-names", "door-pin", "trace", "door-locked"} {
@@ -59,10 +58,9 @@ func TestTheEyeStandsWhereAPINIsTyped(t *testing.T) {
 	}
 }
 
-// TestNineDepartmentsStandOnOneScreen: who looks at all of the office need not scroll, in
-// the window as it opens and on the screen that most offices have; also while a line says
-// what was done, that the office does not answer, or why something is grey.
-func TestNineDepartmentsStandOnOneScreen(t *testing.T) {
+// The overview needs no scrolling at the default window size or on the most common screen, even
+// with a status line about an action, lost contact or a disabled button.
+func TestNineDepartmentsFitOnOneScreen(t *testing.T) {
 	scenes := nowScenes()
 	for _, scene := range []string{"now", "now-done", "now-silent", "now-grey"} {
 		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1366, Height: 768}} {
@@ -76,7 +74,7 @@ func TestNineDepartmentsStandOnOneScreen(t *testing.T) {
 	}
 }
 
-// widePictures are those that are kept of a wide window.
+// widePictures names the golden files of the wide window.
 var widePictures = []string{"now-wide-pl-day", "now-wide-pl-contrast", "now-wide-en-day", "now-wide-uk-day"}
 
 func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
@@ -97,7 +95,7 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 	}
 }
 
-// Every page stands in the least window, too.
+// Every page fits the minimum window size.
 func TestPagesFit(t *testing.T) {
 	for name, m := range allScenes() {
 		t.Run(name, func(t *testing.T) {
@@ -105,7 +103,7 @@ func TestPagesFit(t *testing.T) {
 				w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
 				check := w.Check
 				if strings.HasPrefix(name, "setup-") && size.Width < 1100 {
-					check = w.CheckPlaces // a name that a list cuts stands whole in the form beside it
+					check = w.CheckPlaces // a name cut in a list is shown in full in the form
 				}
 				for _, lang := range pagetest.Languages {
 					check(t, name+" "+lang, inLanguage(m, lang).Page())
@@ -115,8 +113,8 @@ func TestPagesFit(t *testing.T) {
 	}
 }
 
-// On a small screen whose letters are twice as large everything can be reached by
-// scrolling, and what has the focus comes into sight.
+// On a small screen at 200%, everything can be reached by scrolling and the focused item scrolls
+// into view.
 func TestPagesAtTwiceTheSize(t *testing.T) {
 	scenes := setupScenes()
 	maps.Copy(scenes, nowScenes())

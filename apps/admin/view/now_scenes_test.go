@@ -17,32 +17,32 @@ import (
 	"okienko/office/queue"
 )
 
-// today is a time of the day of all scenes.
+// today returns a time on the day that all scenes use.
 func today(hour, minute int) queue.Moment {
 	return queue.At(time.Date(2026, 11, 23, hour, minute, 0, 0, warsaw))
 }
 
-// day is an office that is worked in. What is to happen is noted first, and then lived
-// through in the order of time.
+// day is an office with scheduled commands, which are collected first and then applied in time
+// order.
 type day struct {
 	*office.State
-	plans *[]deed
+	plans *[]scheduled
 }
 
-type deed struct {
+type scheduled struct {
 	at queue.Moment
 	queue.Command
 }
 
-func (d day) at(at queue.Moment, c queue.Command) { *d.plans = append(*d.plans, deed{at, c}) }
+func (d day) at(at queue.Moment, c queue.Command) { *d.plans = append(*d.plans, scheduled{at, c}) }
 
 func (d day) ago(minutes int, c queue.Command) {
 	d.at(morning.Add(-time.Duration(minutes)*time.Minute), c)
 }
 
-// live lets everything happen.
-func (d day) live() day {
-	slices.SortStableFunc(*d.plans, func(a, b deed) int { return cmp.Compare(a.at, b.at) })
+// run applies the scheduled commands.
+func (d day) run() day {
+	slices.SortStableFunc(*d.plans, func(a, b scheduled) int { return cmp.Compare(a.at, b.at) })
 	for _, v := range *d.plans {
 		if _, _, r := d.Queue.Apply(v.Command, v.at); r != nil {
 			panic(fmt.Sprintf("%s: %+v", v.Kind(), r))
@@ -52,14 +52,14 @@ func (d day) live() day {
 	return d
 }
 
-// number is the ticket that was taken for a service so many minutes ago.
+// number returns the ID of the ticket issued for service ago minutes earlier.
 func number(service plan.ServiceID, ago int) queue.TicketID {
 	h := fnv.New64a()
 	h.Write([]byte(service))
 	return queue.TicketID(fmt.Sprintf("%016x%016x", h.Sum64(), ago))
 }
 
-// come are people who take tickets, one each so many minutes ago.
+// come schedules one ticket for each of the given ages in minutes.
 func (d day) come(service plan.ServiceID, class queue.Class, ago ...int) {
 	for _, minutes := range ago {
 		d.ago(minutes, queue.IssueTicket{
@@ -68,10 +68,10 @@ func (d day) come(service plan.ServiceID, class queue.Class, ago ...int) {
 	}
 }
 
-// aMorning is the example office on a Monday: here calm, there far too long, a desk on a
-// break, and a department where nobody sits.
+// aMorning returns the example office on a Monday, with short and very long waits, a desk on a
+// break and an unstaffed department.
 func aMorning() day {
-	d := day{office.New(), &[]deed{}}
+	d := day{office.New(), &[]scheduled{}}
 	d.at(today(7, 0), queue.AdoptPlan{Plan: example()})
 	d.at(today(8, 0), queue.OpenDay{Date: "2026-11-23", Opens: today(8, 0), Closes: today(17, 30)})
 	for _, who := range []struct {
@@ -102,10 +102,10 @@ func aMorning() day {
 	}
 	d.ago(12, queue.BeginBreak{Desk: "desk-10", What: queue.Rest})
 	d.ago(0, queue.StopService{Service: "trusted-profile", Until: today(12, 0), Reason: plan.Names{PL: "Awaria systemu"}})
-	return d.live()
+	return d.run()
 }
 
-// watching is a window on what goes on there.
+// watching returns a window on d's live overview.
 func watching(d day, msgs ...flow.Msg) flow.Model {
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1"})
 	for _, msg := range append([]flow.Msg{
@@ -116,7 +116,7 @@ func watching(d day, msgs ...flow.Msg) flow.Model {
 	return m
 }
 
-// tell gives a window a message, and does what it sends.
+// tell delivers a message and applies the resulting commands.
 func (d day) tell(m flow.Model, msg flow.Msg) flow.Model {
 	m, intents := flow.Update(m, msg)
 	for _, i := range intents {
@@ -127,13 +127,13 @@ func (d day) tell(m flow.Model, msg flow.Msg) flow.Model {
 	return m
 }
 
-// answer does what a window sends.
+// answer applies a command sent by the window.
 func (d day) answer(s feed.Send) feed.Answered {
 	_, events, r := d.Queue.Apply(s.Command.(queue.Command), morning)
 	return feed.Answered{Tag: s.Tag, Answer: office.Answer{Events: events, Refusal: r}}
 }
 
-// as is the window on that office of somebody with some rights, once people sign in.
+// as returns the window of a signed-in user with the given rights.
 func as(rights []plan.Right, msgs ...flow.Msg) flow.Model {
 	d := aMorning()
 	p := &d.Queue.Plan
@@ -159,10 +159,10 @@ func callingForHelp() day {
 func closedDay() day {
 	d := aMorning()
 	d.ago(0, queue.CloseDay{})
-	return d.live()
+	return d.run()
 }
 
-// first is the ticket that waits longest for identity cards.
+// first is the longest-waiting ticket for identity cards.
 var first = string(number("identity-card", 49))
 
 func nowScenes() map[string]flow.Model {

@@ -11,23 +11,22 @@ import (
 	"okienko/widgets"
 )
 
-// Whatever an office is like, every page of the manager's window stands, and whatever
-// people press there.
+// Every page renders for any office and any sequence of presses.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	for name, p := range offices.All() {
 		t.Run(name, func(t *testing.T) {
 			w, any, m := pagetest.Open(t, widgets.Day, 1100, 720), rand.New(rand.NewPCG(1, 2)), setting(p)
 			for range 60 {
 				w.Show(m.Page())
-				m, _ = flow.Update(m, anything(m.Page(), any))
+				m, _ = flow.Update(m, randomInput(m.Page(), any))
 			}
 			w.Picture()
 		})
 	}
 }
 
-// anything is something that a page lets people do.
-func anything(p page.Page, any *rand.Rand) flow.Msg {
+// randomInput returns a random input that the page offers.
+func randomInput(p page.Page, any *rand.Rand) flow.Msg {
 	var all []flow.Msg
 	for _, it := range append(p.Items(), p.Tabs...) {
 		all = append(all, page.Pressed{ID: it.ID})

@@ -55,7 +55,7 @@ func health() flow.Health {
 	return h
 }
 
-// window is a window that knows an office.
+// window returns a window that has received the office's state.
 func window(s *office.State, h flow.Health, msgs ...flow.Msg) flow.Model {
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", CanRescue: true})
 	for _, msg := range append([]flow.Msg{
@@ -81,15 +81,15 @@ var code = flow.Invited{
 	Text: "OKIENKO:04AB…", Address: "192.168.10.31:7411", QR: "OKIENKO:0G5T1S3B0C6DJ4H5M7R2Q9WX8ZK0V4E6F1N3P5A7B9C2D4E6F8G0H1J3K5M7N9P1Q3R5S7T9V2W4X6Y8Z0A2B4C6D8E1F3G5H7J9K2M4N6P8Q1R3S5T7V9W2X4Y6Z8",
 }
 
-// letIn takes the steps up to the code.
-func letIn(more ...flow.Msg) flow.Model {
+// atJoinCode returns a window that has reached the join code.
+func atJoinCode(more ...flow.Msg) flow.Model {
 	return window(town(), health(), append([]flow.Msg{
 		press("add"), write("name", "Biletomat na piętrze"), choose("role", 0), press("next"), invited(code),
 	}, more...)...)
 }
 
-// ruin is what is left of an office.
-var ruin = flow.Surveyed{
+// lostQuorum is the survey of an office that has lost its quorum.
+var lostQuorum = flow.Surveyed{
 	Best: "m-1", Expected: 3,
 	Machines: []flow.Survivor{
 		{ID: "m-1", Name: "Sekretariat", Answers: true, Here: true, Newest: morning.Add(-40 * time.Minute)},
@@ -98,20 +98,20 @@ var ruin = flow.Surveyed{
 	},
 }
 
-// spared is an office that only seemed to be lost.
-func spared() flow.Surveyed {
-	s := ruin
+// intactOffice returns the survey of an office that needs no recovery after all.
+func intactOffice() flow.Surveyed {
+	s := lostQuorum
 	s.Lives = true
-	s.Machines = []flow.Survivor{ruin.Machines[0], {ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)}, ruin.Machines[2]}
+	s.Machines = []flow.Survivor{lostQuorum.Machines[0], {ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)}, lostQuorum.Machines[2]}
 	return s
 }
 
 func rescue(more ...flow.Msg) flow.Model {
-	return window(town(), health(), append([]flow.Msg{press("lost"), press("next"), surveyed(ruin)}, more...)...)
+	return window(town(), health(), append([]flow.Msg{press("lost"), press("next"), surveyed(lostQuorum)}, more...)...)
 }
 
-// weak is an office on one computer.
-func weak() flow.Model {
+// singleMachine is an office on one computer.
+func singleMachine() flow.Model {
 	s := town()
 	s.Machines.Machines = s.Machines.Machines[:1]
 	h := health()
@@ -119,7 +119,7 @@ func weak() flow.Model {
 	return window(s, h)
 }
 
-// keyed is an office whose recovery key nobody has shown yet, at the page with more.
+// keyed returns the "more" page of an office whose recovery key has not been verified.
 func keyed(msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.Machines.Recovery = "age1town"
@@ -155,8 +155,7 @@ func replaced() flow.Model {
 	return m
 }
 
-// switchingOff is somebody who wants to switch that computer off, with two people
-// in the hall.
+// switchingOff returns the page for switching off the computer while two people are in the hall.
 func switchingOff() flow.Model {
 	s := town()
 	s.Machines.Machines = s.Machines.Machines[:1]
@@ -166,8 +165,8 @@ func switchingOff() flow.Model {
 	return window(s, h, press("more"), way("switch_off"))
 }
 
-// ailing is an office with something wrong on every computer.
-func ailing() flow.Model {
+// troubled is an office with something wrong on every computer.
+func troubled() flow.Model {
 	s, h := town(), health()
 	h.Machines[0].DiskWarning, h.Machines[0].DiskFree = true, 780_000_000
 	h.Machines[1].ClockOff = 95 * time.Second
@@ -176,17 +175,16 @@ func ailing() flow.Model {
 	return window(s, h, contact(feed.Contact{Since: morning.Add(-3 * time.Minute)}))
 }
 
-// mending is an office in which one computer loads its data anew and another is
-// too old.
-func mending() flow.Model {
+// repairing is an office in which one computer is reloading its data and another is outdated.
+func repairing() flow.Model {
 	s, h := town(), health()
 	h.Machines[1].Repairing, h.Machines[2].NeedsUpdate = true, true
 	h.Failures = 0
 	return window(s, h, trouble(feed.NoTrouble), pick("m-2"))
 }
 
-// unsaved is an office whose backups do not work.
-func unsaved() flow.Model {
+// failingBackups is an office whose backups do not work.
+func failingBackups() flow.Model {
 	s, h := town(), health()
 	s.Machines.Recovery = "age1"
 	for i := range s.Machines.Machines {
@@ -206,12 +204,12 @@ func copied() flow.Model {
 
 const key = "OKIENKO-KLUCZ 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A"
 
-// scenes are the pictures: what an office manager can have before them.
+// scenes returns the states of the manager's window for the golden tests.
 func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"machines":        window(town(), health()),
 		"guest":           window(town(), health(), pick("m-4")),
-		"weak":            weak(),
+		"weak":            singleMachine(),
 		"off":             off(),
 		"more":            keyed(),
 		"no-paper":        keyed(press("back")),
@@ -224,20 +222,20 @@ func scenes() map[string]flow.Model {
 		"key-prove":       keyed(way("new_key"), press("next"), newKey, press("next")),
 		"key-kept":        replaced(),
 		"switch-off":      switchingOff(),
-		"ailing":          ailing(),
-		"mending":         mending(),
-		"unsaved":         unsaved(),
+		"ailing":          troubled(),
+		"mending":         repairing(),
+		"unsaved":         failingBackups(),
 		"copied":          copied(),
-		"connecting":      lonely(),
+		"connecting":      noPeers(),
 		"rename":          window(town(), health(), pick("m-2"), press("rename")),
 		"remove":          window(town(), health(), pick("m-2"), press("remove"), write("name", "Biletomat"), press("next")),
 		"add":             window(town(), health(), press("add"), write("name", "Biletomat na piętrze"), choose("role", 0)),
-		"code":            letIn(),
-		"compare":         letIn(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
+		"code":            atJoinCode(),
+		"compare":         atJoinCode(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
 		"welcomed":        welcomed(),
 		"lost":            window(town(), health(), press("lost")),
 		"survey":          rescue(),
-		"spared":          rescue(surveyed(spared())),
+		"spared":          rescue(surveyed(intactOffice())),
 		"unrescued":       rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), flow.Rescued{Why: "rescue.why_key"}),
 		"key":             rescue(press("next"), write("recovery_key", "OKIENKO-KLUCZ 7K2F"), press("next")),
 		"agree":           rescue(press("next"), write("recovery_key", key), press("next")),
@@ -262,8 +260,8 @@ func off() flow.Model {
 	return window(town(), h, pick("m-2"))
 }
 
-// lonely has found nobody.
-func lonely() flow.Model {
+// noPeers is a window that has found no other computer.
+func noPeers() flow.Model {
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, CanRescue: true})
 	m, _ = flow.Update(m, feed.Tick{Now: morning})
 	m, _ = flow.Update(m, feed.Contact{})
@@ -271,12 +269,12 @@ func lonely() flow.Model {
 	return m
 }
 
-// welcomed has let a machine in.
+// welcomed is a window that has just admitted a machine.
 func welcomed() flow.Model {
 	s := town()
 	s.Machines.Machines = append(s.Machines.Machines, machine("m-6", "Biletomat na piętrze", machines.Kiosk, true))
 	s.Machines.Invitations = []machines.Invitation{{ID: code.Invitation, Machine: "m-6"}}
-	m := letIn(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"}), press("next"))
+	m := atJoinCode(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"}), press("next"))
 	m, _ = flow.Update(m, feed.News{State: s, Now: morning})
 	return m
 }

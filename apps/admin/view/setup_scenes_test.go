@@ -21,7 +21,7 @@ import (
 	"okienko/widgets"
 )
 
-// example is the whole office of the example, with somebody who works there.
+// example returns the example plan with staff added.
 func example() plan.Plan {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
@@ -62,7 +62,7 @@ func open(part string, more ...flow.Msg) flow.Model {
 
 func pickIn(list, row string) flow.Msg { return page.Picked{ID: list, Row: row} }
 
-// guided has taken so many steps of the guide.
+// guided returns a window after the given number of steps in the guide.
 func guided(steps int) flow.Model {
 	msgs := []flow.Msg{pickIn("parts", "guide"), write("name", "Urząd Gminy Jabłonna")}
 	for range steps {
@@ -71,7 +71,7 @@ func guided(steps int) flow.Model {
 	return setting(plan.Plan{}, msgs...)
 }
 
-// mistakes are those of a file as it is read.
+// mistakes is the result of reading an invalid office file.
 var mistakes = wrongFile(`revision: 4
 status_address: https://kolejka.example.pl/t/
 nmae: Urząd Gminy
@@ -127,14 +127,14 @@ func unserved(more ...flow.Msg) flow.Model {
 	}, more...)...)
 }
 
-// none is the example without anybody who works there.
+// none is the example without staff.
 var none = func() plan.Plan {
 	p := example()
 	p.People = nil
 	return p
 }()
 
-// setupScenes are the pictures of the set-up.
+// setupScenes returns the states of the set-up for the golden tests.
 func setupScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"setup-home":        setting(example()),
@@ -185,9 +185,9 @@ func setupScenes() map[string]flow.Model {
 	}
 }
 
-// TestFaultsOfAFormMoveNothing: each takes one line, for which there is room already. A field
-// is judged when it is left, often by a click on what would move away.
-func TestFaultsOfAFormMoveNothing(t *testing.T) {
+// Each error takes one line, which is reserved in advance. A field is validated when it loses
+// focus, often by a click on a control that would otherwise move.
+func TestFormErrorsMoveNothing(t *testing.T) {
 	const half, whole = 255, 560
 	found := make(map[string]bool)
 	for _, part := range []string{"office", "calendar", "departments", "numbers", "services", "places", "desks", "menu", "rules", "people"} {

@@ -18,7 +18,7 @@ import (
 	"okienko/office/trace"
 )
 
-// staffed is an office that knows its people, and has no PINs.
+// staffed returns an office with staff but no PINs.
 func staffed() *office.State {
 	s := town()
 	p := &s.Queue.Plan
@@ -35,7 +35,7 @@ func staffed() *office.State {
 	return s
 }
 
-// withPINs is the same with PINs, but for Ewa. Anna has typed hers wrong too often.
+// withPINs adds PINs for everybody except Ewa. Anna's is locked after too many wrong tries.
 func withPINs() *office.State {
 	s := staffed()
 	for _, id := range []plan.PersonID{"zofia", "anna", "jan"} {
@@ -46,7 +46,6 @@ func withPINs() *office.State {
 	return s
 }
 
-// signedIn is the window of somebody who has shown who they are.
 func signedIn(s *office.State, who plan.PersonID, msgs ...flow.Msg) flow.Model {
 	m := window(s, health(), flow.Named{Client: "w"}, page.Picked{ID: "names", Row: string(who)}, write("pin", "735281"))
 	m, intents := flow.Update(m, press("next"))
@@ -62,7 +61,7 @@ func signedIn(s *office.State, who plan.PersonID, msgs ...flow.Msg) flow.Model {
 	return m
 }
 
-// entries are what a search of the trace finds.
+// entries are sample results of an audit search.
 var entries = []queue.Traced{
 	{At: morning.Add(-2 * time.Minute), Machine: "m-1", Person: "zofia", What: "record_audit_view", About: "trace", To: "person=anna"},
 	{At: morning.Add(-3 * time.Minute), Machine: "m-4", What: "sign_in", About: "person/anna/sign_in", To: trace.Locked},
@@ -75,7 +74,7 @@ var entries = []queue.Traced{
 	{At: morning.Add(-50 * time.Minute), Machine: "m-1", What: "share_secret", About: "secret/notes", To: "0123abcd 3 9f2c11d0"},
 }
 
-// searched is a manager's window with what was found.
+// searched returns a window with search results.
 func searched(found []queue.Traced, n int, msgs ...flow.Msg) flow.Model {
 	m := signedIn(withPINs(), "zofia", press("tab_trace"))
 	m, intents := flow.Update(m, press("next"))
@@ -88,7 +87,7 @@ func searched(found []queue.Traced, n int, msgs ...flow.Msg) flow.Model {
 	return m
 }
 
-// older is the second page of what was found, with a third one.
+// older returns the second page of results, with a third available.
 func older() flow.Model {
 	m := signedIn(withPINs(), "zofia", press("tab_trace"))
 	m, intents := flow.Update(m, press("next"))
@@ -101,8 +100,8 @@ func older() flow.Model {
 	return m
 }
 
-// drawn has just let the window draw a PIN.
-func drawn(m flow.Model, who plan.PersonID, msgs ...flow.Msg) flow.Model {
+// withNewPIN returns a window that has just generated a PIN.
+func withNewPIN(m flow.Model, who plan.PersonID, msgs ...flow.Msg) flow.Model {
 	for _, msg := range []flow.Msg{press("tab_staff"), page.Picked{ID: "people", Row: string(who)}, press("give_pin")} {
 		m, _ = flow.Update(m, msg)
 	}
@@ -124,7 +123,7 @@ func working(s *office.State) *office.State {
 	return s
 }
 
-// wrongPIN has just typed one.
+// wrongPIN returns a window just after a wrong PIN was entered.
 func wrongPIN(left int) flow.Model {
 	m := window(withPINs(), health(), page.Picked{ID: "names", Row: "zofia"}, write("pin", "111222"))
 	m, intents := flow.Update(m, press("next"))
@@ -148,12 +147,12 @@ func staffScenes() map[string]flow.Model {
 		"staff":           signedIn(withPINs(), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "anna"}),
 		"staff-clerk":     signedIn(withPINs(), "jan", press("tab_staff")),
 		"staff-give":      signedIn(withPINs(), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "jan"}, press("give_pin")),
-		"staff-given":     drawn(signedIn(withPINs(), "zofia"), "jan"),
+		"staff-given":     withNewPIN(signedIn(withPINs(), "zofia"), "jan"),
 		"staff-needed":    signedIn(working(withPINs()), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "ewa"}),
 		"staff-first":     window(working(staffed()), health(), press("tab_staff"), press("give_pin")),
-		"staff-copy":      drawn(window(staffed(), health()), "zofia"),
-		"staff-prove":     drawn(window(staffed(), health()), "zofia", press("next"), write("digits", "830195"), press("next")),
-		"staff-given-up":  drawn(window(staffed(), health()), "zofia", press("back")),
+		"staff-copy":      withNewPIN(window(staffed(), health()), "zofia"),
+		"staff-prove":     withNewPIN(window(staffed(), health()), "zofia", press("next"), write("digits", "830195"), press("next")),
+		"staff-given-up":  withNewPIN(window(staffed(), health()), "zofia", press("back")),
 		"staff-take":      signedIn(withPINs(), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "anna"}, press("take_pin")),
 		"trace":           signedIn(withPINs(), "zofia", press("tab_trace")),
 		"trace-clerk":     signedIn(withPINs(), "jan", press("tab_trace")),

@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// The states in which a clerk can find the desk.
+// states returns a constructor for each state of the desk.
 func states() map[string]func() *desktest.Desk {
 	with := func(presses ...Action) func() *desktest.Desk {
 		return func() *desktest.Desk {
@@ -171,8 +171,8 @@ func TestNextWhileCalledReportsAbsent(t *testing.T) {
 	}
 }
 
-// A double strike is one strike: it opens the question and does not answer it.
-func TestDoubleStrikeIsOne(t *testing.T) {
+// A double press opens the question without also answering it.
+func TestADoublePressCountsOnce(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Next)
 	d.Wait(100 * time.Millisecond)
@@ -247,7 +247,7 @@ func TestUndoSaysWhatAndHowLong(t *testing.T) {
 	}
 }
 
-// A start can be taken back for longer, without any hurry.
+// Starting a visit can be undone for longer than other actions.
 func TestAnotherPersonHasCome(t *testing.T) {
 	d := states()["called"]()
 	d.Press(Came)
@@ -261,7 +261,7 @@ func TestAnotherPersonHasCome(t *testing.T) {
 	}
 }
 
-// What another desk has built upon stays.
+// An action cannot be undone once another desk has acted on the ticket.
 func TestUndoWhenTheTicketIsElsewhere(t *testing.T) {
 	d := states()["called"]()
 	id := first(d)

@@ -15,7 +15,7 @@ import (
 	"okienko/office/queue"
 )
 
-// lineOf is what the line says, in Polish.
+// lineOf returns the status line in Polish.
 func lineOf(d *desktest.Desk) string {
 	l := d.Screen().Line
 	said := []string{i18n.Say("pl", l.Text)}
@@ -25,7 +25,7 @@ func lineOf(d *desktest.Desk) string {
 	return strings.Join(said, " ")
 }
 
-func says(t *testing.T, d *desktest.Desk, want string) {
+func wantStatus(t *testing.T, d *desktest.Desk, want string) {
 	t.Helper()
 	if got := lineOf(d); !strings.Contains(got, want) {
 		t.Errorf("the line says %q, not %q", got, want)
@@ -39,8 +39,7 @@ func shows(t *testing.T, d *desktest.Desk, want string) {
 	}
 }
 
-// A name is found by a part of it, the PIN is typed, and the desk is taken in the
-// name of the person.
+// The clerk searches for part of their name, types the PIN, and takes the desk under that name.
 func TestAPersonSignsInByPIN(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(ChoseDesk{Desk: "d1"})
@@ -62,7 +61,6 @@ func TestAPersonSignsInByPIN(t *testing.T) {
 	}
 }
 
-// In an office without PINs the name is chosen, and that is all.
 func TestAnOfficeWithoutPINsAsksForTheNameAlone(t *testing.T) {
 	d := desktest.Known()
 	d.Send(ChoseDesk{Desk: "d1"})
@@ -81,16 +79,16 @@ func TestAWrongPINSaysHowManyTriesAreLeft(t *testing.T) {
 	d.Send(signin.Chose{Person: "anna"})
 	for _, want := range []string{"4 próby", "3 próby", "2 próby", "1 próba"} {
 		d.Type("111222")
-		says(t, d, want)
+		wantStatus(t, d, want)
 		if n := d.Screen().Form.PIN.Typed; n != 0 {
 			t.Errorf("%d digits stay", n)
 		}
 	}
 	d.Type("111222")
-	says(t, d, "Spróbuj o 10:43. Wcześniej może pomóc: Zofia Maj.")
+	wantStatus(t, d, "Spróbuj o 10:43. Wcześniej może pomóc: Zofia Maj.")
 	sent := len(d.Sent)
-	d.Type(desktest.PINs["anna"]) // is not looked at
-	if says(t, d, "Spróbuj o 10:43"); len(d.Sent) != sent {
+	d.Type(desktest.PINs["anna"]) // ignored
+	if wantStatus(t, d, "Spróbuj o 10:43"); len(d.Sent) != sent {
 		t.Error("a locked PIN is sent")
 	}
 	d.Do(people.UnlockPIN{Person: "anna"})
@@ -98,29 +96,29 @@ func TestAWrongPINSaysHowManyTriesAreLeft(t *testing.T) {
 	shows(t, d, Working)
 }
 
-func TestWhoHasNoPINIsToldWhoGivesOne(t *testing.T) {
+func TestAUserWithoutAPINIsToldWhomToAsk(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(signin.Chose{Person: "maria"})
-	says(t, d, "Maria Łoś nie ma jeszcze kodu PIN. PIN nadaje: Zofia Maj.")
+	wantStatus(t, d, "Maria Łoś nie ma jeszcze kodu PIN. PIN nadaje: Zofia Maj.")
 }
 
-// Whoever was given a PIN chooses another: not an easy one, and twice the same.
+// An issued PIN is replaced by the user's own, which must not be trivial and is typed twice.
 func TestAGivenPINIsChanged(t *testing.T) {
 	d := desktest.Guarded()
 	d.Prove("jan", "d2")
 	shows(t, d, SigningIn)
-	says(t, d, "Wybierz teraz własny")
+	wantStatus(t, d, "Wybierz teraz własny")
 	d.Type("123456")
-	says(t, d, "łatwo zgadnąć")
+	wantStatus(t, d, "łatwo zgadnąć")
 	d.Type("1234")
-	says(t, d, "od 6 do 8 cyfr")
+	wantStatus(t, d, "od 6 do 8 cyfr")
 	d.Send(Acted{Action: Erase})
 	for range 3 {
 		d.Send(Acted{Action: Erase})
 	}
 	d.Type("830194")
 	d.Type("830195")
-	says(t, d, "dwa różne kody")
+	wantStatus(t, d, "dwa różne kody")
 	d.Type("830194")
 	d.Type("830194")
 	shows(t, d, Working)
@@ -136,7 +134,7 @@ func TestAGivenPINCanBeChangedLater(t *testing.T) {
 	shows(t, d, Working)
 }
 
-// A proof that was overtaken by another is asked for again.
+// If another sign-in makes the proof stale, the PIN is requested again.
 func TestAProofThatCameTooLateIsAskedForAgain(t *testing.T) {
 	d := desktest.Guarded()
 	d.Held = true
@@ -145,7 +143,7 @@ func TestAProofThatCameTooLateIsAskedForAgain(t *testing.T) {
 	d.Do(officetest.SignIn(known, "anna", "", "other", desktest.PINs["anna"])) // elsewhere, meanwhile
 	d.Held = false
 	d.Answer()
-	says(t, d, "Wpisz PIN jeszcze raz")
+	wantStatus(t, d, "Wpisz PIN jeszcze raz")
 	d.Type(desktest.PINs["anna"])
 	shows(t, d, Working)
 }
@@ -157,29 +155,28 @@ func TestAComputerWithoutAKeySaysSo(t *testing.T) {
 	d.Prove("anna", "d1")
 	prove, _ := d.Kept[len(d.Kept)-1].(signin.Prove)
 	d.Send(signin.Unable{Tag: prove.Tag})
-	says(t, d, "klucza")
+	wantStatus(t, d, "klucza")
 }
 
-// Whoever chose no desk is asked for it, and not for the PIN again.
+// If no desk was chosen, the window asks for the desk without asking for the PIN again.
 func TestADeskCanBeChosenAfterThePIN(t *testing.T) {
 	d := desktest.Guarded()
 	d.Prove("anna", "")
-	says(t, d, "Wybierz stanowisko")
+	wantStatus(t, d, "Wybierz stanowisko")
 	d.Send(ChoseDesk{Desk: "d1"})
 	d.Press(SignIn)
 	shows(t, d, Working)
 }
 
-// A desk that somebody has left without a word is freed by who may, after a
-// question, and by nobody else.
-func TestADeskIsFreedByWhoMay(t *testing.T) {
+// Freeing an abandoned desk takes the right to do so and a confirmation.
+func TestFreeingADeskNeedsTheRight(t *testing.T) {
 	d := desktest.Guarded()
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
 	d.Prove("anna", "d2")
-	says(t, d, "Tu pracuje Jan Nowak. Wybierz inne stanowisko. To może zwolnić zarządzający.")
+	wantStatus(t, d, "Tu pracuje Jan Nowak. Wybierz inne stanowisko. To może zwolnić zarządzający.")
 	d.Press(Stay) // somebody else
 	d.Prove("ewa", "d2")
-	says(t, d, "Możesz je zwolnić")
+	wantStatus(t, d, "Możesz je zwolnić")
 	if desk, _ := d.Office.Queue.Desk("d2"); desk.Clerk != "Jan Nowak" {
 		t.Fatal("freed without a question")
 	}
@@ -190,7 +187,7 @@ func TestADeskIsFreedByWhoMay(t *testing.T) {
 	}
 }
 
-// Leaving asks first where the window could only be covered, and ends the sign-in.
+// Leaving signs out. It asks first if the window could be locked instead.
 func TestLeavingSignsOut(t *testing.T) {
 	d := desktest.Guarded()
 	d.Prove("anna", "d1")
@@ -216,7 +213,7 @@ func TestThePINIsChangedAtTheDesk(t *testing.T) {
 	d.Type("830194")
 	d.Type("830194")
 	shows(t, d, Working)
-	says(t, d, "Masz nowy PIN")
+	wantStatus(t, d, "Masz nowy PIN")
 	known, _ := d.Office.People.PIN("anna")
 	if known.Since != d.Office.Queue.Now {
 		t.Error("it is the old one")
@@ -227,6 +224,6 @@ func TestTheOfficeIsAskedBeforeTheName(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(feed.Contact{Since: d.Now})
 	d.Prove("anna", "d1")
-	says(t, d, "Urząd nie odpowiada")
+	wantStatus(t, d, "Urząd nie odpowiada")
 	shows(t, d, SigningIn)
 }

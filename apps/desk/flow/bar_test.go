@@ -9,8 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// One key makes the window a bar, and makes it whole again; what was chosen is
-// remembered for the next start.
+// One key toggles between the bar and the full window. The choice is saved for the next start.
 func TestTheBarAndBack(t *testing.T) {
 	d := states()["called"]()
 	d.Press(Bar)
@@ -29,7 +28,7 @@ func TestTheBarAndBack(t *testing.T) {
 	}
 }
 
-// A usual visit takes the same three keys on the bar, and nothing makes it large.
+// An ordinary visit takes the same three keys on the bar and never expands it.
 func TestAVisitOnTheBar(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(Bar)
@@ -45,8 +44,8 @@ func TestAVisitOnTheBar(t *testing.T) {
 	}
 }
 
-// What needs room is asked in the whole window, and then the bar is back.
-func TestWhatNeedsRoomIsAskedInTheWholeWindow(t *testing.T) {
+// The window returns to the bar afterwards.
+func TestLargeQuestionsExpandTheBar(t *testing.T) {
 	for _, a := range []Action{Transfer, FinishAs, Note, Needs, WalkIn, Message, Search, Keys} {
 		d := states()["serving"]()
 		d.Press(Bar)
@@ -67,7 +66,7 @@ func TestWhatNeedsRoomIsAskedInTheWholeWindow(t *testing.T) {
 	}
 }
 
-// A call for help and a question at once have the whole window.
+// A call for help together with a question expands the bar.
 func TestACallForHelpOnTheBar(t *testing.T) {
 	d := states()["serving"]()
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
@@ -88,8 +87,8 @@ func TestACallForHelpOnTheBar(t *testing.T) {
 	}
 }
 
-// The second click of a double click meets another button where the first one changed
-// the window; keys, which nobody presses by a slip of the mouse, wait for nothing.
+// The second click of a double click is ignored, because the first may have put another button
+// under the pointer. Keys are not delayed.
 func TestADoubleClickDoesOneThing(t *testing.T) {
 	click := func(d *desktest.Desk, a Action) { d.Send(Acted{Action: a, Clicked: true}) }
 	phase := func(d *desktest.Desk) queue.Phase { t0, _ := d.Office.Queue.Ticket(first(d)); return t0.Phase }

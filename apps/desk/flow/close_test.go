@@ -22,7 +22,7 @@ func clerkAt(t *testing.T, d *desktest.Desk, desk plan.DeskID) string {
 	return found.Clerk
 }
 
-// Whoever closes the window is asked whether the desk is left, too.
+// Closing the window asks whether to leave the desk too.
 func TestAClosedWindowLeavesTheDesk(t *testing.T) {
 	for _, c := range []struct {
 		answer Action
@@ -34,7 +34,7 @@ func TestAClosedWindowLeavesTheDesk(t *testing.T) {
 		if closes(d) {
 			t.Fatal("the window closes without a question")
 		}
-		says(t, d, "Kończysz pracę")
+		wantStatus(t, d, "Kończysz pracę")
 		d.Press(c.answer)
 		if got := clerkAt(t, d, "d1"); closes(d) != c.closes || got != c.clerk {
 			t.Errorf("after %s the window closes: %v, and %q is at the desk", c.answer, closes(d), got)
@@ -42,17 +42,17 @@ func TestAClosedWindowLeavesTheDesk(t *testing.T) {
 	}
 }
 
-// With somebody in hand the question says whom. Who is served can be finished, and who is
-// on the way is found again.
+// The question names the current ticket. A visit in progress can be finished; a called ticket is
+// still there on return.
 func TestAWindowWithSomebodyInHandAsksFirst(t *testing.T) {
 	d := working()
 	d.Press(Next)
 	d.Send(CloseAsked{})
-	says(t, d, "w drodze do Ciebie")
+	wantStatus(t, d, "w drodze do Ciebie")
 	d.Press(Stay)
 	d.Press(Came)
 	d.Send(CloseAsked{})
-	says(t, d, "Obsługujesz")
+	wantStatus(t, d, "Obsługujesz")
 	if answer := d.Screen().Line.Items[0].Label; answer.Key != "desk.do.finish_and_leave" {
 		t.Errorf("Enter stands on %s", answer.Key)
 	}
@@ -65,7 +65,7 @@ func TestAWindowWithSomebodyInHandAsksFirst(t *testing.T) {
 	}
 }
 
-func TestWhoeverIsOnTheWayStaysCalled(t *testing.T) {
+func TestACalledTicketStaysCalledOnClosing(t *testing.T) {
 	d := working()
 	d.Press(Next)
 	d.Send(CloseAsked{})
@@ -75,8 +75,7 @@ func TestWhoeverIsOnTheWayStaysCalled(t *testing.T) {
 	}
 }
 
-// Nothing holds a window that nobody works at, that is covered or cut off, or that
-// somebody wants to close a second time.
+// A window closes without asking if it is unused, locked or disconnected, or on the second request.
 func TestAWindowThatClosesAtOnce(t *testing.T) {
 	for name, d := range map[string]*desktest.Desk{"nobody": desktest.New(), "covered": working(), "cut off": working(), "twice": working()} {
 		switch name {
@@ -93,14 +92,14 @@ func TestAWindowThatClosesAtOnce(t *testing.T) {
 	}
 }
 
-// An office that does not answer keeps nobody from reading why the window is still there.
+// If the office does not answer, the window stays open and shows why.
 func TestAWindowStaysWhenTheDeskWasNotLeft(t *testing.T) {
 	d := working()
 	d.Send(CloseAsked{})
 	d.Held = true
 	d.Press(Accept)
 	d.Send(feed.Answered{Tag: d.Way[0].Tag, Lost: true})
-	if says(t, d, "Brak odpowiedzi"); closes(d) {
+	if wantStatus(t, d, "Brak odpowiedzi"); closes(d) {
 		t.Error("the window closes, and the desk was not left")
 	}
 }

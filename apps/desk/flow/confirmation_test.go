@@ -9,9 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestTheAimOutlivesANoteAlong: whoever writes a note in between sends the person
-// where the keys were before.
-func TestTheAimOutlivesANoteAlong(t *testing.T) {
+func TestTheSelectedDestinationSurvivesWritingANote(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Transfer)
 	write(d, "odpis") // Odpis aktu urodzenia
@@ -34,8 +32,8 @@ func TestTheAimOutlivesANoteAlong(t *testing.T) {
 	}
 }
 
-// TestTheAimOutlivesNeedsAndTheHour is the same for a ticket that is given here.
-func TestTheAimOutlivesNeedsAndTheHour(t *testing.T) {
+// The same applies when a ticket is issued at the desk.
+func TestTheSelectedServiceSurvivesNeedsAndHour(t *testing.T) {
 	for _, key := range []Action{Needs, Hour} {
 		d := desktest.New()
 		d.SignIn("d1")
@@ -60,7 +58,7 @@ func on(all []Choice) string {
 	return ""
 }
 
-// TestServicesAreFoundByTheirDepartment, whose name stands in each line.
+// Each row includes the department's name.
 func TestServicesAreFoundByTheirDepartment(t *testing.T) {
 	d := states()["serving"]()
 	for _, a := range []Action{Transfer, WalkIn} {
@@ -72,7 +70,7 @@ func TestServicesAreFoundByTheirDepartment(t *testing.T) {
 	}
 }
 
-// TestNoKeyIsSilent: what has no place now says so.
+// A key that does not apply at the moment says so.
 func TestNoKeyIsSilent(t *testing.T) {
 	for a, want := range map[Action]string{Open: "desk.reason_open", Start: "desk.reason_nothing", OnPaper: "desk.reason_nothing", SendBack: "desk.reason_nothing"} {
 		d := desktest.New()
@@ -89,7 +87,7 @@ func TestNoKeyIsSilent(t *testing.T) {
 	}
 }
 
-// TestTheLineSaysWhatWasDone for what the window does not show large by itself.
+// The status line confirms actions that have no other prominent effect.
 func TestTheLineSaysWhatWasDone(t *testing.T) {
 	d := states()["serving"]()
 	says := func(a Action, want string) {
@@ -118,7 +116,7 @@ func TestTheLineSaysWhatWasDone(t *testing.T) {
 	}
 }
 
-// TestASearchSaysWhatHasBecomeOfATicket that does not wait any more.
+// Search also finds tickets that are no longer waiting.
 func TestASearchSaysWhatHasBecomeOfATicket(t *testing.T) {
 	d := states()["serving"]()
 	number := d.Screen().Hand.Number
@@ -130,8 +128,8 @@ func TestASearchSaysWhatHasBecomeOfATicket(t *testing.T) {
 	}
 }
 
-// TestATicketGivenByMistakeIsTakenBack while its number is shown.
-func TestATicketGivenByMistakeIsTakenBack(t *testing.T) {
+// The ticket can be cancelled while its number is on screen.
+func TestATicketIssuedByMistakeIsUndone(t *testing.T) {
 	d := desktest.New()
 	d.SignIn("d1")
 	d.Press(WalkIn)
@@ -148,9 +146,8 @@ func TestATicketGivenByMistakeIsTakenBack(t *testing.T) {
 	}
 }
 
-// TestWhatWasDoneLeavesAnOpenQuestionAlone: whoever writes a note reads above the field
-// what the field is for, whatever key comes between.
-func TestWhatWasDoneLeavesAnOpenQuestionAlone(t *testing.T) {
+// The prompt above a note's field stays, whichever key is pressed meanwhile.
+func TestAConfirmationKeepsTheOpenPrompt(t *testing.T) {
 	d := states()["called"]()
 	d.Press(Note)
 	write(d, "Ma akt")
@@ -161,9 +158,8 @@ func TestWhatWasDoneLeavesAnOpenQuestionAlone(t *testing.T) {
 	}
 }
 
-// Who sends somebody on reads before whether anybody is there, and afterwards the room to
-// tell them.
-func TestSendingOnNamesTheRoom(t *testing.T) {
+// A transfer shows beforehand whether the destination is staffed, and afterwards its room.
+func TestATransferNamesTheRoom(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Transfer)
 	write(d, "odpis")
@@ -180,7 +176,6 @@ func TestSendingOnNamesTheRoom(t *testing.T) {
 	}
 }
 
-// What a search has found is no hint any more once it is over.
 func TestTheHintOfASearchEndsWithIt(t *testing.T) {
 	d := states()["waiting"]()
 	before := d.Screen().Line.Text

@@ -19,7 +19,7 @@ func noted() *desktest.Desk {
 	return d
 }
 
-// Whatever key comes between, the note is there when it is asked for again.
+// After any other key, reopening the note restores the draft.
 func TestANoteThatIsHalfWrittenIsKept(t *testing.T) {
 	for _, a := range []Action{
 		Next, Park, Transfer, Continue, FinishAs, Search, WalkIn, Needs, Keys, Message,
@@ -37,8 +37,7 @@ func TestANoteThatIsHalfWrittenIsKept(t *testing.T) {
 	}
 }
 
-// Two questions in turn: neither costs the other what was written.
-func TestTwoQuestionsInTurnKeepWhatWasWritten(t *testing.T) {
+func TestAlternatingQuestionsKeepTheirDrafts(t *testing.T) {
 	d := noted()
 	for range 2 {
 		d.Press(Message)
@@ -57,7 +56,7 @@ func TestTwoQuestionsInTurnKeepWhatWasWritten(t *testing.T) {
 	}
 }
 
-func TestWhatIsHalfWrittenIsForItsTicketAlone(t *testing.T) {
+func TestADraftBelongsToOneTicket(t *testing.T) {
 	d := noted()
 	d.Press(ListWaiting)
 	d.Send(Menu{d.Screen().List.Rows[0].ID})
@@ -67,15 +66,15 @@ func TestWhatIsHalfWrittenIsForItsTicketAlone(t *testing.T) {
 	}
 	d.Press(Stay)
 	d.Press(Note)
-	d.Press(Stay) // Esc throws away
+	d.Press(Stay) // Esc discards the draft
 	d.Press(Note)
 	if f := d.Screen().Line.Field; f.Text != "" {
 		t.Errorf("after Esc: %+v", f)
 	}
 }
 
-// F8 ends the visit with the note about it.
-func TestFinishTakesTheNoteAlong(t *testing.T) {
+// F8 saves the note and finishes the visit.
+func TestFinishSavesTheNote(t *testing.T) {
 	d := noted()
 	id := first(d)
 	d.Press(Finish)
@@ -85,8 +84,7 @@ func TestFinishTakesTheNoteAlong(t *testing.T) {
 	}
 }
 
-// Whoever comes, or is called again, while a note is written about them.
-func TestANoteIsWrittenOnWhileSomebodyComes(t *testing.T) {
+func TestANoteStaysOpenOnArrivalOrRecall(t *testing.T) {
 	d := states()["called"]()
 	d.Press(Note)
 	write(d, "Ma akt")
@@ -101,7 +99,7 @@ func TestANoteIsWrittenOnWhileSomebodyComes(t *testing.T) {
 	}
 }
 
-func TestPrintingAgainLeavesWhatIsWritten(t *testing.T) {
+func TestReprintingKeepsTheDraft(t *testing.T) {
 	d := noted()
 	id := d.Issue("tax", 1, queue.Ordinary)
 	d.Do(queue.PrintFailed{Ticket: id, Cause: "paper-out"})
@@ -111,8 +109,7 @@ func TestPrintingAgainLeavesWhatIsWritten(t *testing.T) {
 	}
 }
 
-// What one person wrote is not there for the next.
-func TestAnotherPersonDoesNotFindWhatWasHalfWritten(t *testing.T) {
+func TestADraftIsHiddenFromTheNextClerk(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(Break)
 	write(d, "lekarz")
@@ -127,9 +124,8 @@ func TestAnotherPersonDoesNotFindWhatWasHalfWritten(t *testing.T) {
 	}
 }
 
-// A refusal that comes when something else is asked already does not cost what was
-// written.
-func TestWhatWasRefusedWaitsUntilItIsAskedAnew(t *testing.T) {
+// A refusal that arrives while another question is open does not lose the input.
+func TestRefusedInputBecomesADraft(t *testing.T) {
 	d := noted()
 	d.Held = true
 	d.Press(Accept)
@@ -155,9 +151,8 @@ func lost() *desktest.Desk {
 	return d
 }
 
-// What got no answer is there to be sent again; when the answer comes after all it
-// is done.
-func TestWhatGotNoAnswerIsNotLost(t *testing.T) {
+// Unanswered input stays ready to resend. A late answer closes the question.
+func TestUnansweredInputIsKept(t *testing.T) {
 	d := lost()
 	if f := d.Screen().Line.Field; f.Text != "Ma akt" || f.Label.Key != "desk.line_lost" {
 		t.Fatalf("the question is %+v", f)
@@ -172,7 +167,7 @@ func TestWhatGotNoAnswerIsNotLost(t *testing.T) {
 	}
 }
 
-func TestALateAnswerLeavesWhatWasWrittenSince(t *testing.T) {
+func TestALateAnswerKeepsNewerInput(t *testing.T) {
 	d := lost()
 	write(d, "Ma akt i mapę")
 	d.Answer()
@@ -192,8 +187,7 @@ func TestALateAnswerLeavesWhatWasWrittenSince(t *testing.T) {
 	}
 }
 
-// A late refusal brings nothing back that was thrown away meanwhile.
-func TestALateRefusalLeavesWhatWasThrownAway(t *testing.T) {
+func TestALateRefusalRestoresNoDiscardedDraft(t *testing.T) {
 	d := lost()
 	d.Press(Stay)
 	d.Send(feed.Answered{Tag: d.Way[0].Tag, Answer: office.Answer{Refusal: &queue.Refusal{Code: queue.UnknownDesk}}})

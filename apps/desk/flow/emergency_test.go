@@ -31,8 +31,7 @@ func kept[T any](d *desktest.Desk) []T {
 	return all
 }
 
-// TestNobodyStartsEmergencyCallingTooSoon: only who is signed in, after half a
-// minute, and after a question.
+// Emergency calling requires a signed-in clerk, a wait of 30 seconds and a confirmation.
 func TestNobodyStartsEmergencyCallingTooSoon(t *testing.T) {
 	d := desktest.New()
 	d.SignIn("d1")
@@ -66,7 +65,7 @@ func TestNobodyStartsEmergencyCallingTooSoon(t *testing.T) {
 	}
 }
 
-// TestItCallsOnlyWhatTheKioskHandedOver: asking is not having.
+// Requesting a ticket is not enough to call it.
 func TestItCallsOnlyWhatTheKioskHandedOver(t *testing.T) {
 	d := emergency(t)
 	if rows := d.Screen().List.Rows; len(rows) != 3 || rows[0].Number != "A950" {
@@ -125,8 +124,7 @@ func TestAKioskThatDoesNotAnswer(t *testing.T) {
 	}
 }
 
-// TestItEndsWithThePersonInHand when contact is back.
-func TestItEndsWithThePersonInHand(t *testing.T) {
+func TestEmergencyEndsAfterReconnectingAndTheCurrentVisit(t *testing.T) {
 	d := emergency(t)
 	d.Press(Next)
 	d.Hand("desk-1")
@@ -160,8 +158,8 @@ func asks(d *desktest.Desk) int {
 	return n
 }
 
-// TestADeskThatIsTurnedAwayCallsNobody: it was removed, or lives twice.
-func TestADeskThatIsTurnedAwayCallsNobody(t *testing.T) {
+// A desk is rejected if its machine was removed or cloned.
+func TestARejectedDeskCallsNobody(t *testing.T) {
 	for _, trouble := range []feed.Trouble{feed.Removed, feed.Copied} {
 		d := desktest.New()
 		d.SignIn("d1")

@@ -13,8 +13,7 @@ import (
 // last is the newest command that the window has sent.
 func last(d *desktest.Desk) any { return d.Sent[len(d.Sent)-1].Command }
 
-// One key ends a visit as it always did, and says nothing of it.
-func TestFinishingAloneSaysNothing(t *testing.T) {
+func TestPlainFinishRecordsNoDetails(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Finish)
 	if got := last(d).(queue.FinishServing); len(got.Done) > 0 || got.Outcome != "" || len(got.Note) > 0 {
@@ -23,7 +22,7 @@ func TestFinishingAloneSaysNothing(t *testing.T) {
 }
 
 func TestFinishingWithDetails(t *testing.T) {
-	d := states()["serving"]() // a matter of "move"
+	d := states()["serving"]() // a ticket for the service "move"
 	d.Press(FinishAs)
 	if c := d.Screen().Choices; c[0].ID != "move" || !c[0].On || c[0].End.N != 1 || c[1].On {
 		t.Fatalf("the usual is %+v", c)
@@ -62,7 +61,7 @@ func TestASmallNumberTakesAServiceAway(t *testing.T) {
 	d.Press(FinishAs)
 	write(d, "meld 0")
 	d.Press(Accept)
-	d.Send(Moved{1}) // shows where the keys are
+	d.Send(Moved{1}) // reveals the selection
 	d.Send(Moved{1})
 	d.Press(Accept)
 	d.Press(Accept)
@@ -72,8 +71,8 @@ func TestASmallNumberTakesAServiceAway(t *testing.T) {
 	}
 }
 
-// Where nothing could be done, nothing was done.
-func TestWhatCouldNotBeDone(t *testing.T) {
+// An unsuccessful visit records no completed services.
+func TestAnUnsuccessfulVisit(t *testing.T) {
 	d := states()["serving"]()
 	for _, a := range []Action{FinishAs, Outcome, Outcome, Accept} {
 		d.Press(a)
@@ -88,8 +87,8 @@ func TestWhatCouldNotBeDone(t *testing.T) {
 	}
 }
 
-// Both keys that end a visit keep what was said, also what is still in the field.
-func TestBothKeysKeepWhatWasSaid(t *testing.T) {
+// Both keys that finish a visit save the details, including text still in the field.
+func TestBothFinishKeysSaveTheDetails(t *testing.T) {
 	for _, key := range []Action{Finish, FinishAs} {
 		d := states()["serving"]()
 		d.Press(FinishAs)
@@ -108,7 +107,7 @@ func TestCorrectingWhatWasDone(t *testing.T) {
 	for _, a := range []Action{FinishAs, Outcome, Accept} {
 		d.Press(a)
 	}
-	d.Wait(10 * time.Minute) // it cannot be taken back any more
+	d.Wait(10 * time.Minute) // too late to undo
 	id, items := rowOf(d, ListDone)
 	if items[0] != string(RowCorrect) {
 		t.Fatalf("offers %v", items)
@@ -129,8 +128,8 @@ func TestCorrectingWhatWasDone(t *testing.T) {
 	}
 }
 
-// What would help is said by numbers, by words and by the arrow keys.
-func TestSayingWhatHelps(t *testing.T) {
+// Needs can be selected by number, by typing or with the arrow keys.
+func TestSelectingNeeds(t *testing.T) {
 	d := states()["waiting"]() // A002 is next, and needs somebody to fetch them
 	d.Press(Needs)
 	if c := d.Screen().Choices; len(c) != 7 || !c[5].On || c[5].ID != string(queue.FetchMe) {

@@ -11,7 +11,7 @@ import (
 	"okienko/office/queue"
 )
 
-// The wait is that of all services of the department, as the hall shows it.
+// The wait covers all services of the department, as on the hall display.
 func TestTheExpectedWaitIsThatOfTheHall(t *testing.T) {
 	d := states()["serving"]()
 	if w := d.Screen().Wait; !w.Empty() {
@@ -35,9 +35,9 @@ func TestTheExpectedWaitIsThatOfTheHall(t *testing.T) {
 	}
 }
 
-// In a rush the wait is foretold at once and then once in a second, and not while
-// nobody can see it. Who presses a key sees what is at most a second old.
-func TestARushIsForetoldOnceInASecond(t *testing.T) {
+// During a burst the forecast is computed immediately and then once per second, but not while
+// hidden. After a key press it is at most a second old.
+func TestForecastsAreThrottled(t *testing.T) {
 	d := states()["serving"]()
 	d.Foretold = true
 	d.Wait(time.Minute)
@@ -59,8 +59,8 @@ func TestARushIsForetoldOnceInASecond(t *testing.T) {
 	}
 }
 
-// Where nobody has signed in nobody sees a wait, and who signs in sees it at once.
-func TestAnEmptyDeskForetellsNothing(t *testing.T) {
+// No wait is shown before sign-in. It appears immediately afterwards.
+func TestAnEmptyDeskComputesNoForecast(t *testing.T) {
 	d := desktest.New()
 	d.Foretold = true
 	for range 5 {

@@ -48,7 +48,7 @@ func TestAMessageToTheHall(t *testing.T) {
 	}
 }
 
-func TestAMessageToAnotherHallUntilItIsTakenBack(t *testing.T) {
+func TestAMessageToAnotherHallUntilWithdrawn(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)
 	write(d, "Winda nie działa")
@@ -66,7 +66,7 @@ func TestAMessageToAnotherHallUntilItIsTakenBack(t *testing.T) {
 	}
 }
 
-// What was written is there again when it was refused, with the reason.
+// A refused message is restored and the reason is shown.
 func TestARefusedMessageIsNotLost(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)
@@ -101,8 +101,7 @@ func TestAMessageNeedsWordsAndAHall(t *testing.T) {
 	}
 }
 
-// A message to two halls is two commands: when the second is refused, the message
-// is there again.
+// A message to two halls is two commands. It is restored if the second is refused.
 func TestAMessageThatTheSecondHallRefusesIsNotLost(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)
@@ -110,7 +109,7 @@ func TestAMessageThatTheSecondHallRefusesIsNotLost(t *testing.T) {
 	write(d, "Winda nie działa")
 	d.Held = true
 	d.Press(Accept)
-	one(d)
+	answerOne(d)
 	refusal := &queue.Refusal{Code: queue.UnknownHall, Facts: map[string]string{"hall": "up"}}
 	d.Send(feed.Answered{Tag: d.Way[0].Tag, Answer: office.Answer{Refusal: refusal}})
 	if f := d.Screen().Line.Field; f.Text != "Winda nie działa" || f.Label.Key != "refusal.unknown_hall" {
@@ -118,7 +117,7 @@ func TestAMessageThatTheSecondHallRefusesIsNotLost(t *testing.T) {
 	}
 }
 
-// The other languages are asked for one at a time, by who wants them.
+// Translations are optional and are entered one at a time.
 func TestAMessageInOtherLanguages(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)
@@ -138,7 +137,7 @@ func TestAMessageInOtherLanguages(t *testing.T) {
 		}
 	}
 	d.Press(InOther)
-	d.Press(Note) // what is half written stays, in its language
+	d.Press(Note) // the draft and its language are kept
 	d.Press(Message)
 	if f := d.Screen().Line.Field; f.Text != "Cash desk until 14" {
 		t.Errorf("%+v", f)
@@ -150,7 +149,7 @@ func TestAMessageInOtherLanguages(t *testing.T) {
 	}
 }
 
-// Polish is what all others fall back to.
+// Polish is the fallback for all other languages.
 func TestAMessageNeedsPolish(t *testing.T) {
 	d := twoHalls()
 	d.Press(Message)

@@ -9,8 +9,7 @@ import (
 	. "okienko/apps/desk/flow"
 )
 
-// The table of keys in the handbook is that of the window.
-func TestTheHandbookKnowsEveryKey(t *testing.T) {
+func TestTheHandbookListsEveryKey(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/desk.md")
 	if err != nil {
 		t.Fatal(err)

@@ -9,9 +9,9 @@ import (
 	"okienko/office/queue"
 )
 
-// A window says every two minutes that it is there, so that its desk counts as open for as
-// long as somebody sits there, and nothing to an office that does not know it.
-func TestAWindowSaysThatItIsThere(t *testing.T) {
+// A heartbeat every two minutes keeps an occupied desk open. None is sent to an office that does
+// not support heartbeats.
+func TestAWindowSendsHeartbeats(t *testing.T) {
 	d := states()["nobody"]()
 	said := func(minutes int) (n int) {
 		before := len(d.Sent)

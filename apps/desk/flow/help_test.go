@@ -11,9 +11,9 @@ import (
 	"okienko/office/queue"
 )
 
-// A call for help goes out while something else is on its way, and that still
-// comes to its end: a number that was given is told, and its paper is printed.
-func TestHelpLeavesWhatIsOnItsWay(t *testing.T) {
+// A call for help can be sent while another command is in flight. That command still completes: the
+// issued number is shown and printed.
+func TestHelpKeepsThePendingCommand(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(WalkIn)
 	d.Press(OnPaper)
@@ -38,7 +38,7 @@ func TestHelpLeavesWhatIsOnItsWay(t *testing.T) {
 	}
 }
 
-func TestHelpLeavesWhatIsAsked(t *testing.T) {
+func TestHelpKeepsTheOpenQuestion(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Note)
 	write(d, "Ma akt")
@@ -48,8 +48,7 @@ func TestHelpLeavesWhatIsAsked(t *testing.T) {
 	}
 }
 
-// A covered window keeps what is half written below, also when help is called.
-func TestHelpOnACoveredWindowLeavesWhatIsBelow(t *testing.T) {
+func TestHelpOnALockedWindowKeepsTheDraft(t *testing.T) {
 	d := working()
 	d.Press(Note)
 	write(d, "Ma akt")
@@ -64,8 +63,7 @@ func TestHelpOnACoveredWindowLeavesWhatIsBelow(t *testing.T) {
 	}
 }
 
-// Whoever calls for help must know when it did not go out.
-func TestHelpThatDidNotGoOutIsSaid(t *testing.T) {
+func TestAFailedCallForHelpIsReported(t *testing.T) {
 	d := states()["waiting"]()
 	d.Held = true
 	d.Press(Help)

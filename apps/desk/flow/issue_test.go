@@ -13,7 +13,7 @@ import (
 	"okienko/office/queue"
 )
 
-// newest is the ticket that was given last.
+// newest returns the most recently issued ticket.
 func newest(d *desktest.Desk) queue.Ticket {
 	return d.Office.Queue.Tickets[len(d.Office.Queue.Tickets)-1]
 }
@@ -28,8 +28,8 @@ func answer(s Screen, a Action) screen.Item {
 	return screen.Item{}
 }
 
-// The usual ticket at the desk takes a key, a letter and Enter, and its number is
-// shown to be told.
+// Issuing an ordinary ticket takes a key, a letter and Enter. The number is shown for the clerk to
+// read out.
 func TestATicketGivenAtTheDesk(t *testing.T) {
 	d := states()["serving"]()
 	hand := d.Screen().Hand.Number
@@ -51,8 +51,8 @@ func TestATicketGivenAtTheDesk(t *testing.T) {
 	}
 }
 
-// A ticket for a desk where nobody sits promises no wait.
-func TestATicketForWhereNobodyIs(t *testing.T) {
+// A ticket for an unstaffed desk has no wait estimate.
+func TestATicketForAnUnstaffedDesk(t *testing.T) {
 	for desk, want := range map[plan.DeskID]string{"": "desk.nobody_there", "d3": "common.at_once"} {
 		d := states()["serving"]()
 		if desk != "" {
@@ -67,7 +67,7 @@ func TestATicketForWhereNobodyIs(t *testing.T) {
 	}
 }
 
-// The number keeps nobody from going on.
+// The displayed number does not block other actions.
 func TestTheNumberIsNotInTheWay(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(WalkIn)
@@ -99,7 +99,7 @@ func TestATicketWithClassNeedsAndPaper(t *testing.T) {
 	if d.Screen().Given.Number != ticket.Number() {
 		t.Error("the number is not shown")
 	}
-	d.Press(WalkIn) // paper is wanted until it is not
+	d.Press(WalkIn) // printing stays on until it is turned off
 	d.Press(OnPaper)
 	write(d, "meld")
 	d.Press(Accept)
@@ -125,7 +125,7 @@ func TestTheIdentifierComesWithTheKey(t *testing.T) {
 	}
 }
 
-// What the kiosk does not give any more, a clerk can.
+// A clerk can issue tickets that the kiosk no longer offers.
 func TestATicketForAServiceThatIsStopped(t *testing.T) {
 	d := states()["waiting"]()
 	d.Do(queue.StopService{Service: "tax"})
@@ -161,8 +161,8 @@ func TestNoTicketForAServiceThatNoDeskServes(t *testing.T) {
 	}
 }
 
-// Who has an appointment that is written elsewhere gets a booked ticket at the desk:
-// the hour is asked, and counts.
+// For an appointment made in another system, the desk asks for its time and issues a booked ticket
+// for that time.
 func TestABookedTicketAtTheDesk(t *testing.T) {
 	for typed, want := range map[string]string{"10:45": "10:45", "11.00": "11:00", "1045": "10:45", "11": "11:00", "10 : 35": "10:35"} {
 		d := states()["waiting"]()
@@ -183,9 +183,9 @@ func TestABookedTicketAtTheDesk(t *testing.T) {
 	}
 }
 
-// An hour that is not kept is said before the ticket is given; the ticket is an
-// ordinary one then. Who has priority keeps it.
-func TestAnHourThatIsNotKept(t *testing.T) {
+// If the appointment time cannot be honoured, the clerk is warned first and gets an ordinary
+// ticket. Priority is preserved.
+func TestAnAppointmentThatIsNotHonoured(t *testing.T) {
 	for typed, want := range map[string]string{"11:13": "desk.booked_early", "10:31": "desk.booked_late"} {
 		d := states()["waiting"]()
 		d.Press(WalkIn)
@@ -214,8 +214,8 @@ func TestAnHourThatIsNotKept(t *testing.T) {
 	}
 }
 
-// What is no hour is asked again, and nothing takes a booking back.
-func TestWhatIsNoHour(t *testing.T) {
+// An invalid time is requested again. Empty input clears the booking.
+func TestAnInvalidAppointmentTime(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(WalkIn)
 	d.Press(Hour)
@@ -239,8 +239,7 @@ func TestWhatIsNoHour(t *testing.T) {
 	}
 }
 
-// TestAnOfficeWithoutAPrinter says so where nothing else is to be said, and offers no
-// paper that nobody can have.
+// The desk mentions the missing printer when it has no other notice, and does not offer printing.
 func TestAnOfficeWithoutAPrinter(t *testing.T) {
 	d := states()["waiting"]()
 	d.Do(queue.ReportPrinter{Place: "k", Condition: "no-printer"})
@@ -266,7 +265,7 @@ func TestAnOfficeWithoutAPrinter(t *testing.T) {
 	}
 }
 
-func TestAPriorityTicketIsToldItsOwnWait(t *testing.T) {
+func TestAPriorityTicketShowsItsOwnWait(t *testing.T) {
 	d := desktest.New()
 	d.Foretold = true
 	d.SignIn("d1")

@@ -8,15 +8,15 @@ import (
 	"okienko/office/queue"
 )
 
-// beside are the actions whose keys stand beside what they answer, or that mean
-// something only before the work begins.
-var beside = []Action{
+// unlistedActions are the actions whose keys are shown next to their question or apply only before
+// work starts.
+var unlistedActions = []Action{
 	Accept, Stay, SignIn, NewPIN, CloseOnly, StopLeave, Erase, Keys, Park5, Park15, Park30, Park60, ParkBack, ParkMine, ParkWhy,
 	SendWhere, SendBack, NoteAlong, Outcome, Favour, Hour, OnPaper, Lasting, TakeBack, InOther,
 	RowCall, RowSend, RowNote, RowPrint, RowCancel, RowBack, RowLast, RowArrival, RowCorrect, RowNeeds, RowFavour,
 }
 
-func TestTheListOfKeysIsWhole(t *testing.T) {
+func TestTheListOfKeysIsComplete(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(Keys)
 	var told []string
@@ -27,7 +27,7 @@ func TestTheListOfKeysIsWhole(t *testing.T) {
 		}
 	}
 	for _, a := range Actions() {
-		if slices.Contains(beside, a) == slices.Contains(told, string(a)) {
+		if slices.Contains(unlistedActions, a) == slices.Contains(told, string(a)) {
 			t.Errorf("%s is told of %v", a, slices.Contains(told, string(a)))
 		}
 	}
@@ -60,7 +60,7 @@ func TestAKeyIsFoundByWordsAndPressedByEnter(t *testing.T) {
 	}
 }
 
-// Enter on a list that was only read calls nobody.
+// Enter without a selection calls nobody.
 func TestAListOfKeysThatWasReadIsClosed(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(Keys)

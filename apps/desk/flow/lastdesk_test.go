@@ -25,7 +25,7 @@ func sitsAt3(d *desktest.Desk) bool {
 	return desk.Taken()
 }
 
-// Whoever leaves people behind whom nobody else serves is told so before.
+// A clerk is warned before leaving people whom no other desk serves.
 func TestTheLastClerkLeaves(t *testing.T) {
 	d := threeForTax()
 	d.Press(Leave)
@@ -69,8 +69,8 @@ func TestSomebodyElseServesThem(t *testing.T) {
 	}
 }
 
-// Two people may have one name. Nobody is taken from a desk without a question, and a
-// forgotten desk keeps nobody from working elsewhere.
+// Two people may share a name. Nobody is removed from a desk without confirmation, and an abandoned
+// desk does not prevent working at another.
 func TestTheSameNameAtAnotherDesk(t *testing.T) {
 	d := desktest.New()
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Anna Kowalska"})
@@ -80,7 +80,7 @@ func TestTheSameNameAtAnotherDesk(t *testing.T) {
 	if other, _ := d.Office.Queue.Desk("d2"); !other.Taken() {
 		t.Fatal("Anna was taken from desk 2 without a question")
 	}
-	says(t, d, "pracuje przy stanowisku 2")
+	wantStatus(t, d, "pracuje przy stanowisku 2")
 	d.Wait(time.Second)
 	d.Press(SignIn)
 	shows(t, d, Working)
@@ -89,7 +89,7 @@ func TestTheSameNameAtAnotherDesk(t *testing.T) {
 	}
 }
 
-// Who has somebody at the desk reads what comes first, and not whether they leave.
+// With a ticket in hand, the clerk is told what to do first instead of being asked about leaving.
 func TestLeavingWithSomebodyAtTheDesk(t *testing.T) {
 	d := working()
 	pressed(d, Next, Leave)

@@ -11,8 +11,8 @@ import (
 	"okienko/office/queue"
 )
 
-// unheard is a desk whose call got no answer, and the call.
-func unheard() (*desktest.Desk, feed.Send) {
+// unansweredCall returns a desk whose call got no answer, and that call.
+func unansweredCall() (*desktest.Desk, feed.Send) {
 	d := states()["waiting"]()
 	d.Held = true
 	d.Press(Next)
@@ -22,15 +22,14 @@ func unheard() (*desktest.Desk, feed.Send) {
 	return d, call
 }
 
-// TestACallThatGoesOutLateIsSaid: somebody walks to a desk whose clerk believes that the
-// call has failed.
-func TestACallThatGoesOutLateIsSaid(t *testing.T) {
+// Otherwise a resident would arrive while the clerk believes that the call failed.
+func TestALateCallIsReported(t *testing.T) {
 	for what, meanwhile := range map[string]func(*desktest.Desk){
 		"waited":        func(d *desktest.Desk) { d.Wait(time.Second) },
 		"searched":      func(d *desktest.Desk) { d.Press(Search) },
 		"pressed again": func(d *desktest.Desk) { d.Press(Next); d.Way = d.Way[:1] },
 	} {
-		d, _ := unheard()
+		d, _ := unansweredCall()
 		meanwhile(d)
 		d.Wait(30 * time.Second)
 		d.Held = false
@@ -43,7 +42,7 @@ func TestACallThatGoesOutLateIsSaid(t *testing.T) {
 			t.Errorf("who %s reads %+v", what, n)
 		}
 		if what == "pressed again" {
-			continue // the second call is still on its way
+			continue // the second call is still in flight
 		}
 		d.Press(Stay)
 		d.Press(Undo)
@@ -53,15 +52,15 @@ func TestACallThatGoesOutLateIsSaid(t *testing.T) {
 	}
 }
 
-// TestACallThatWasGivenUpIsSaid, unless the clerk has gone on: then all is as they think.
-func TestACallThatWasGivenUpIsSaid(t *testing.T) {
+// No report is needed if the clerk has moved on, since they already assume that the call failed.
+func TestAnAbandonedCallIsReported(t *testing.T) {
 	never := office.Answer{Refusal: &queue.Refusal{Code: office.Expired}}
-	d, call := unheard()
+	d, call := unansweredCall()
 	d.Send(feed.Answered{Tag: call.Tag, Answer: never})
 	if l := d.Screen().Line; l.Text.Key != "refusal.expired" {
 		t.Errorf("who waits reads %+v", l)
 	}
-	d, call = unheard()
+	d, call = unansweredCall()
 	d.Press(Search)
 	d.Send(feed.Answered{Tag: call.Tag, Answer: never})
 	if l := d.Screen().Line; l.Text.Key == "refusal.expired" || l.Field.Label.Empty() {

@@ -120,8 +120,8 @@ func TestASearchGoesOnAndEnds(t *testing.T) {
 
 func s(d *desktest.Desk) Screen { return d.Screen() }
 
-// Who is called or served elsewhere is found, and cannot be called.
-func TestASearchFindsWhoIsElsewhere(t *testing.T) {
+// A ticket called or served at another desk is found but cannot be called.
+func TestASearchFindsTicketsAtOtherDesks(t *testing.T) {
 	d := day(t)
 	d.Send(Struck{'2'})
 	if c := d.Screen().Choices; c[0].Number != "A002" || c[0].End.With["Desk"] != "2" {
@@ -150,7 +150,7 @@ func rowOf(d *desktest.Desk, tab Action) (queue.TicketID, []string) {
 	return id, all
 }
 
-func TestWhatCanBeDoneWithALine(t *testing.T) {
+func TestRowMenuEntries(t *testing.T) {
 	for tab, want := range map[Action][]Action{
 		ListWaiting: {RowCall, RowSend, RowNote, RowCancel, RowFavour, RowNeeds, Stay},
 		ListCalled:  {RowNote, RowNeeds, Stay},
@@ -172,12 +172,12 @@ func TestWhatCanBeDoneWithALine(t *testing.T) {
 	}
 }
 
-func TestTheMenuOfALineDoesWhatItSays(t *testing.T) {
+func TestRowMenuActions(t *testing.T) {
 	for _, c := range []struct {
 		tab    Action
 		do     Action
 		phase  queue.Phase
-		undone bool // the key for taking back knows it
+		undone bool // can be undone
 	}{
 		{ListWaiting, RowCall, queue.Called, true},
 		{ListWaiting, RowCancel, queue.Cancelled, true},
@@ -208,9 +208,9 @@ func TestTheMenuOfALineDoesWhatItSays(t *testing.T) {
 	}
 }
 
-// TestWhoGoesFirstAfterAll: a ticket was taken without saying so. The same key takes
-// it away again, and a booked hour is another thing.
-func TestWhoGoesFirstAfterAll(t *testing.T) {
+// Priority can be granted after a ticket is issued, and the same key revokes it. Appointments are
+// handled separately.
+func TestGrantingPriorityLater(t *testing.T) {
 	d := desktest.New()
 	first := d.Issue("id", 20, queue.Ordinary)
 	late := d.Issue("id", 15, queue.Ordinary)
@@ -265,8 +265,8 @@ func TestACancelledTicketIsFoundWithTheMissed(t *testing.T) {
 	}
 }
 
-// What helps somebody is shown before the hall is called, and how to call them.
-func TestWhatHelpsIsShownBeforeACallByHand(t *testing.T) {
+// A person's needs, and how to call them, are shown before the call.
+func TestNeedsAreShownBeforeAManualCall(t *testing.T) {
 	d := states()["waiting"]() // the second has a need
 	row := d.Screen().List.Rows[0]
 	d.Wait(time.Second)
@@ -292,7 +292,7 @@ func TestWhatHelpsIsShownBeforeACallByHand(t *testing.T) {
 	}
 }
 
-func TestHowToCallStandsOnTheNextPerson(t *testing.T) {
+func TestTheNextTicketShowsHowToCall(t *testing.T) {
 	d := desktest.New()
 	d.Issue("id", 5, queue.Ordinary, queue.SignLanguage, queue.TimeToWalk)
 	d.SignIn("d1")
@@ -330,8 +330,7 @@ func TestANoteIsWrittenAndRead(t *testing.T) {
 	}
 }
 
-// TestTheListsOfAHelpedDepartment: whoever helps also sees whom the others put
-// aside.
+// A desk that helps another department also sees the tickets parked there.
 func TestTheListsOfAHelpedDepartment(t *testing.T) {
 	d := desktest.New()
 	p := desktest.Plan()

@@ -30,9 +30,8 @@ func idle(d *desktest.Desk, t time.Duration) {
 	}
 }
 
-// A window at which nobody does anything is covered, and opens where she was: what
-// she had begun to write is there.
-func TestAnIdleWindowIsCovered(t *testing.T) {
+// Unlocking resumes where the clerk was, including unfinished input.
+func TestAnIdleWindowLocks(t *testing.T) {
 	d := working()
 	d.Send(Menu{Ticket: d.Screen().List.Rows[1].ID})
 	d.Press(RowNote)
@@ -46,7 +45,7 @@ func TestAnIdleWindowIsCovered(t *testing.T) {
 		t.Errorf("a covered window shows %+v", s)
 	}
 	d.Type("111222")
-	says(t, d, "4 próby")
+	wantStatus(t, d, "4 próby")
 	d.Type(desktest.PINs["anna"])
 	shows(t, d, Working)
 	if got := d.Screen().Line.Field.Text; got != "prosi o tłumacza" {
@@ -54,8 +53,7 @@ func TestAnIdleWindowIsCovered(t *testing.T) {
 	}
 }
 
-// Nothing that is pressed reaches what is below.
-func TestACoveredWindowDoesNothing(t *testing.T) {
+func TestALockedWindowIgnoresActions(t *testing.T) {
 	d := working()
 	d.Press(Lock)
 	shows(t, d, Covered)
@@ -72,8 +70,8 @@ func TestACoveredWindowDoesNothing(t *testing.T) {
 	}
 }
 
-// Whoever has somebody at the desk is there.
-func TestNoWindowIsCoveredDuringAVisit(t *testing.T) {
+// A clerk who is serving somebody is assumed to be present.
+func TestNoWindowLocksDuringAVisit(t *testing.T) {
 	d := working()
 	pressed(d, Next, Came)
 	idle(d, time.Hour)
@@ -83,8 +81,8 @@ func TestNoWindowIsCoveredDuringAVisit(t *testing.T) {
 	shows(t, d, Covered)
 }
 
-// The office says after how long, or never.
-func TestTheOfficeSaysWhenAWindowIsCovered(t *testing.T) {
+// The plan can also disable locking.
+func TestThePlanSetsTheLockTimeout(t *testing.T) {
 	for minutes, want := range map[int]string{2: Covered, plan.None: Working} {
 		d := working()
 		adopt(t, d, func(p *plan.Plan) { p.Rules.LockMinutes = minutes })
@@ -95,8 +93,8 @@ func TestTheOfficeSaysWhenAWindowIsCovered(t *testing.T) {
 	}
 }
 
-// Help can be called from a covered window, and is seen there.
-func TestACoveredWindowCallsForHelp(t *testing.T) {
+// A locked window can send and show calls for help.
+func TestALockedWindowCallsForHelp(t *testing.T) {
 	d := working()
 	d.Press(Lock)
 	d.Press(Help)
@@ -108,20 +106,19 @@ func TestACoveredWindowCallsForHelp(t *testing.T) {
 	}
 }
 
-// Somebody else who comes to a covered window works elsewhere, or frees the desk if
-// they may.
-func TestSomebodyElseComes(t *testing.T) {
+// Another user at a locked window takes a different desk, or frees this one if they have the right.
+func TestSwitchingUser(t *testing.T) {
 	d := working()
 	d.Press(Lock)
 	d.Press(Stay) // somebody else
-	d.Press(Stay) // or rather not
+	d.Press(Stay) // cancel
 	if got := d.Screen().Form.Who.Words; got != "Anna Kowalska" {
 		t.Fatalf("the window waits for %q", got)
 	}
 	d.Press(Stay)
 	d.Send(signin.Chose{Person: "zofia"})
 	d.Type(desktest.PINs["zofia"])
-	says(t, d, "Możesz je zwolnić")
+	wantStatus(t, d, "Możesz je zwolnić")
 	d.Press(SignIn)
 	shows(t, d, Working)
 	if desk, _ := d.Office.Queue.Desk("d1"); desk.Person != "zofia" {
@@ -129,15 +126,15 @@ func TestSomebodyElseComes(t *testing.T) {
 	}
 }
 
-// Anna has gone in the middle of a visit. Who may free her desk is told what becomes of
-// the resident, who is the next one then.
-func TestSomebodyElseComesDuringAVisit(t *testing.T) {
+// Anna has left in mid-visit. A user who may free her desk is told that the resident will be next
+// in line.
+func TestSwitchingUserDuringAVisit(t *testing.T) {
 	d := working()
 	pressed(d, Next, Came, Leave, Lock, Stay)
 	visit, _ := d.Office.Queue.InHand("d1")
 	d.Send(signin.Chose{Person: "zofia"})
 	d.Type(desktest.PINs["zofia"])
-	says(t, d, visit.Number()+" wróci na początek kolejki")
+	wantStatus(t, d, visit.Number()+" wróci na początek kolejki")
 	d.Press(SignIn)
 	shows(t, d, Working)
 	if next, _ := d.Office.Queue.Next("d1", d.Now); next.ID != visit.ID {
@@ -145,19 +142,19 @@ func TestSomebodyElseComesDuringAVisit(t *testing.T) {
 	}
 }
 
-// behindAnna is Jan, whose PIN was given to him, before the window that Anna has
-// covered after some work: his PIN was right, and he is asked for one of his own.
-func behindAnna(t *testing.T, worked ...Action) *desktest.Desk {
+// janAtAnnasWindow returns a window that Anna locked after the given actions. Jan has entered his
+// issued PIN correctly and is being asked to choose his own.
+func janAtAnnasWindow(t *testing.T, worked ...Action) *desktest.Desk {
 	t.Helper()
 	d := working()
 	pressed(d, append(worked, Leave, Lock, Stay)...) // somebody else
 	d.Send(signin.Chose{Person: "jan"})
 	d.Type(desktest.PINs["jan"])
-	says(t, d, "Wybierz teraz własny")
+	wantStatus(t, d, "Wybierz teraz własny")
 	return d
 }
 
-// asksForAnna fails where a covered window is open to anybody but her.
+// asksForAnna fails if the locked window is open to anybody but Anna.
 func asksForAnna(t *testing.T, d *desktest.Desk) {
 	t.Helper()
 	shows(t, d, Covered)
@@ -168,10 +165,10 @@ func asksForAnna(t *testing.T, d *desktest.Desk) {
 	shows(t, d, Working)
 }
 
-// Whoever keeps the PIN that they have, after the office has asked for it once more,
-// does not open the window of somebody else by that.
+// Keeping the current PIN, after the office has asked for it again, must not unlock another user's
+// window.
 func TestKeepingAPINOpensNobodysWindow(t *testing.T) {
-	d := behindAnna(t)
+	d := janAtAnnasWindow(t)
 	idle(d, 3*time.Minute)
 	d.Type("830194")
 	d.Type("830194")
@@ -182,11 +179,11 @@ func TestKeepingAPINOpensNobodysWindow(t *testing.T) {
 	asksForAnna(t, d)
 }
 
-// A right PIN is no way in for whoever comes after: a sign-in that nobody has ended
-// is forgotten as a window is covered, and the office is told.
-func TestASignInThatIsLeftIsForgotten(t *testing.T) {
+// An unfinished sign-in must not admit the next person. It is discarded at the lock timeout, and
+// the office is notified.
+func TestAnAbandonedSignInIsDiscarded(t *testing.T) {
 	for _, worked := range [][]Action{nil, {Next, Came}} {
-		d := behindAnna(t, worked...)
+		d := janAtAnnasWindow(t, worked...)
 		idle(d, 11*time.Minute)
 		asksForAnna(t, d)
 	}
@@ -216,9 +213,8 @@ func TestASignInThatIsLeftIsForgotten(t *testing.T) {
 	}
 }
 
-// Whoever is signed out by somebody else, because they were given a new PIN, has to
-// show again who they are, and goes on where they were.
-func TestWhoIsSignedOutShowsWhoTheyAre(t *testing.T) {
+// A clerk who is signed out by a PIN reset must sign in again, and then resumes where they were.
+func TestASignedOutClerkMustSignInAgain(t *testing.T) {
 	d := working()
 	pressed(d, Next, Came)
 	d.Do(people.ClearPIN{Person: "anna"})
@@ -235,7 +231,7 @@ func TestWhoIsSignedOutShowsWhoTheyAre(t *testing.T) {
 	}
 }
 
-// Where PINs begin while people work, they are asked for theirs.
+// When the office starts to require PINs, clerks already at work are asked for theirs.
 func TestPINsBeginWhileSomebodyWorks(t *testing.T) {
 	d := desktest.Known()
 	d.Send(ChoseDesk{Desk: "d1"})
@@ -251,9 +247,8 @@ func TestPINsBeginWhileSomebodyWorks(t *testing.T) {
 	}
 }
 
-// While the office does not answer, the PIN of who is signed in opens the window
-// all the same, and cannot be guessed at.
-func TestACoveredWindowOpensWithoutTheOffice(t *testing.T) {
+// Without contact, the signed-in clerk's PIN still unlocks the window, and guessing is limited.
+func TestALockedWindowUnlocksOffline(t *testing.T) {
 	d := working()
 	d.Press(Lock)
 	d.Send(feed.Contact{Since: d.Now})
@@ -266,7 +261,7 @@ func TestACoveredWindowOpensWithoutTheOffice(t *testing.T) {
 	for range 4 {
 		try(false)
 	}
-	says(t, d, "1 próba")
+	wantStatus(t, d, "1 próba")
 	try(true)
 	shows(t, d, Working)
 	d.Send(feed.Contact{Current: true})
@@ -282,9 +277,8 @@ func TestACoveredWindowOpensWithoutTheOffice(t *testing.T) {
 	}
 }
 
-// What the person may not do is off, says why in brief on the key and in full when
-// it is pressed.
-func TestWhatSomebodyMayNotDoIsOff(t *testing.T) {
+// A forbidden action is disabled. The button gives a short reason, and pressing it the full one.
+func TestForbiddenActionsAreDisabled(t *testing.T) {
 	d := desktest.Guarded()
 	adopt(t, d, servesOnly)
 	for i := range 3 {
@@ -301,10 +295,10 @@ func TestWhatSomebodyMayNotDoIsOff(t *testing.T) {
 	}
 	sent := len(d.Sent)
 	d.Press(Transfer)
-	says(t, d, "Nie możesz przekazać tej sprawy dalej.")
+	wantStatus(t, d, "Nie możesz przekazać tej sprawy dalej.")
 	pressed(d, Finish)
 	d.Send(Menu{Ticket: d.Screen().List.Rows[1].ID})
-	says(t, d, "Nie wszystko z tego wolno Ci zrobić.")
+	wantStatus(t, d, "Nie wszystko z tego wolno Ci zrobić.")
 	for _, it := range d.Screen().Line.Items {
 		if off := it.ID != string(Stay) && it.ID != string(RowNeeds); it.Off != off {
 			t.Errorf("in the menu %s is off: %v", it.ID, it.Off)
@@ -317,8 +311,8 @@ func TestWhatSomebodyMayNotDoIsOff(t *testing.T) {
 	}
 }
 
-// Notes are not shown to who may not read them; that there is one is.
-func TestNotesAreForWhoMayReadThem(t *testing.T) {
+// Without the right, a user sees only that a note exists.
+func TestReadingNotesNeedsTheRight(t *testing.T) {
 	d := desktest.Guarded()
 	adopt(t, d, servesOnly)
 	id := d.Issue("id", 20, queue.Ordinary)
@@ -331,9 +325,8 @@ func TestNotesAreForWhoMayReadThem(t *testing.T) {
 	}
 }
 
-// What could not be sent, because the key of the day's notes is not here yet, is
-// there to be sent again.
-func TestANoteThatCannotBeClosedIsKept(t *testing.T) {
+// If the day's key has not arrived yet, the note stays ready to resend.
+func TestANoteThatCannotBeEncryptedIsKept(t *testing.T) {
 	d := working()
 	d.Held = true
 	d.Send(Menu{Ticket: d.Screen().List.Rows[1].ID})
@@ -360,7 +353,7 @@ func adopt(t *testing.T, d *desktest.Desk, change func(*plan.Plan)) {
 	}
 }
 
-// servesOnly leaves clerks the right to serve alone.
+// servesOnly removes all of the clerks' rights except serving.
 func servesOnly(p *plan.Plan) {
 	p.Roles = []plan.Role{{ID: plan.Clerk, Name: plan.Names{PL: "Praktykant"}, Rights: []plan.Right{plan.Serve}}}
 }

@@ -43,8 +43,7 @@ func TestSignIn(t *testing.T) {
 	}
 }
 
-// TestEnterWaitsForTheOffice: whoever presses Enter before the office answers need not
-// press it again.
+// An Enter pressed before the office answers need not be repeated.
 func TestEnterWaitsForTheOffice(t *testing.T) {
 	early := func() *desktest.Desk {
 		d := desktest.New()
@@ -115,7 +114,7 @@ func TestSignedOutByOthers(t *testing.T) {
 	}
 }
 
-func TestRefusalIsSaidUntilTheNextSuccess(t *testing.T) {
+func TestRefusalIsShownUntilTheNextSuccess(t *testing.T) {
 	d := states()["waiting"]()
 	d.Held = true
 	d.Press(Next)
@@ -134,7 +133,7 @@ func TestRefusalIsSaidUntilTheNextSuccess(t *testing.T) {
 	}
 }
 
-func TestWhileACommandIsOnItsWay(t *testing.T) {
+func TestWhileACommandIsInFlight(t *testing.T) {
 	d := states()["waiting"]()
 	d.Held = true
 	d.Press(Next)

@@ -20,7 +20,7 @@ func chosen(d *desktest.Desk) string {
 	return ""
 }
 
-// The arrow keys choose a desk, past those that are taken, and Enter begins.
+// The arrow keys select a desk, skipping occupied ones, and Enter signs in.
 func TestArrowsChooseADesk(t *testing.T) {
 	d := desktest.New()
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
@@ -56,8 +56,8 @@ func TestArrowsChooseADeskAtThePIN(t *testing.T) {
 	}
 }
 
-// alone leaves one desk of a department.
-func alone(d *desktest.Desk) {
+// keepOneDesk reduces a department to one desk.
+func keepOneDesk(d *desktest.Desk) {
 	p := d.Office.Queue.Plan
 	p.Revision++
 	var desks []plan.Desk
@@ -70,10 +70,11 @@ func alone(d *desktest.Desk) {
 	d.Do(queue.AdoptPlan{Plan: p})
 }
 
-// Whoever can work at one desk only is not asked for it, whatever was chosen before.
-func TestWhoHasOneDeskIsNotAskedForIt(t *testing.T) {
+// A clerk who can work at only one desk is not asked to choose, regardless of any earlier
+// selection.
+func TestTheOnlyDeskIsChosenAutomatically(t *testing.T) {
 	d := desktest.Guarded()
-	alone(d)
+	keepOneDesk(d)
 	d.Send(ChoseDesk{Desk: "d3"})
 	d.Send(signin.Chose{Person: "anna"})
 	if s := d.Screen(); len(s.Form.Desks) > 0 || s.Title.With["Number"] != "1" {
@@ -90,10 +91,10 @@ func TestWhoHasOneDeskIsNotAskedForIt(t *testing.T) {
 	}
 }
 
-// Where somebody sits at the only desk, its line says who.
+// If the only desk is occupied, its row names the occupant.
 func TestTheOnlyDeskIsTaken(t *testing.T) {
 	d := desktest.Guarded()
-	alone(d)
+	keepOneDesk(d)
 	d.Do(queue.TakeDesk{Desk: "d1", Clerk: "Jan Nowak"})
 	d.Send(signin.Chose{Person: "anna"})
 	if all := d.Screen().Form.Desks; len(all) != 1 || all[0].Taken.With["Clerk"] != "Jan Nowak" {

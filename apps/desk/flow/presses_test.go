@@ -14,7 +14,7 @@ import (
 // strokes are what a clerk presses for a job: actions, letters that are typed, and arrows.
 type strokes []any
 
-// The jobs of the handbook's table take as many keys as it says, and are done then.
+// Each task in the handbook's table is completed with the stated number of keys.
 func TestTheJobsTakeAsManyKeysAsTheHandbookSays(t *testing.T) {
 	text, err := os.ReadFile("../../../docs/desk.md")
 	if err != nil {

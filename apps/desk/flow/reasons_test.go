@@ -9,7 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// ownReasons are an office's own.
+// ownReasons adds custom reasons to the plan.
 func ownReasons(p *plan.Plan) {
 	p.ParkReasons = []plan.Reason{
 		{ID: "for-forms", Name: plan.Names{PL: "Po wniosek", EN: "For the form"}},
@@ -20,9 +20,8 @@ func ownReasons(p *plan.Plan) {
 	}
 }
 
-// The plan's reasons are chosen with the key that goes round, with the arrow keys, or
-// with a click.
-func TestThePlansReasonsForPuttingAside(t *testing.T) {
+// A reason is selected with the cycle key, the arrow keys or a click.
+func TestThePlansReasonsForParking(t *testing.T) {
 	for name, choose := range map[string][]Msg{
 		"the key":    {Acted{Action: ParkWhy}},
 		"arrow keys": {Moved{By: 1}, Acted{Action: Accept}},
@@ -54,7 +53,7 @@ func TestThePlansReasonsForPuttingAside(t *testing.T) {
 	}
 }
 
-// Enter alone puts nobody aside, and takes no reason that the keys are not on.
+// Enter alone parks nobody and never picks an unselected reason.
 func TestEnterTakesNoReasonUnseen(t *testing.T) {
 	d := states()["parking"]()
 	d.Press(Accept)
@@ -90,8 +89,8 @@ func TestThePlansReasonsForBreaks(t *testing.T) {
 	}
 }
 
-// A break says until when it is, and that it is over; a key goes round how long. An office
-// with members of the first release is not told.
+// A break shows its end time and when it is over; a key cycles through durations. The end time is
+// not sent to an office with members of the first release.
 func TestABreakSaysUntilWhen(t *testing.T) {
 	for _, c := range []struct {
 		level, presses int
@@ -104,7 +103,7 @@ func TestABreakSaysUntilWhen(t *testing.T) {
 		d.Press(Break)
 		for range c.presses {
 			d.Press(Lasting)
-			d.Wait(time.Second) // no slip of the finger
+			d.Wait(time.Second) // avoid a double press
 		}
 		d.Send(Moved{1})
 		d.Press(Accept)

@@ -10,8 +10,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Where a call for help cannot be heard, the window says so quietly, for as long as
-// it is so and nothing more urgent takes its room.
+// While calls for help would be inaudible, the window shows a low-priority notice unless a more
+// urgent one replaces it.
 func TestADeskWithoutSoundSaysSo(t *testing.T) {
 	d := states()["serving"]()
 	d.Send(SoundState{On: false})
@@ -34,8 +34,8 @@ func TestADeskWithoutSoundSaysSo(t *testing.T) {
 	}
 }
 
-// A call for help of another desk is shown and sounds with the news of it, and
-// sounds again until somebody comes.
+// Another desk's call for help is shown and rings on arrival, and keeps ringing until somebody
+// responds.
 func TestACallForHelpSounds(t *testing.T) {
 	d := states()["serving"]()
 	rings := func() (n int) {

@@ -10,9 +10,9 @@ import (
 	"okienko/office/queue"
 )
 
-// Another desk calls the ticket that the search is on: Enter must not call the one
-// that has come to its place.
-func TestEnterWaitsWhenTheFirstFoundIsAnother(t *testing.T) {
+// If another desk calls the selected search result, Enter must not call the ticket that replaces
+// it.
+func TestEnterWaitsWhenTheFirstResultChanges(t *testing.T) {
 	d := day(t)
 	d.Press(Search)
 	write(d, "dow")
@@ -35,7 +35,7 @@ func TestEnterWaitsWhenTheFirstFoundIsAnother(t *testing.T) {
 	if s.Line.Field.Label.Key != "desk.line_changed" || slices.ContainsFunc(s.Choices, func(c Choice) bool { return c.On }) {
 		t.Errorf("it says %q, shows %+v", s.Line.Field.Label.Key, s.Choices)
 	}
-	d.Send(Moved{-1}) // the first arrow only shows where the keys are
+	d.Send(Moved{-1}) // the first arrow only reveals the selection
 	d.Send(Moved{-5})
 	want := d.Screen().Choices[0]
 	d.Press(Accept)
@@ -44,15 +44,15 @@ func TestEnterWaitsWhenTheFirstFoundIsAnother(t *testing.T) {
 	}
 }
 
-// Somebody signs in or out elsewhere while the keys are on a desk of the list.
-func TestTheKeysStayOnTheSameDestination(t *testing.T) {
+// Somebody signs in or out elsewhere while a desk in the list is selected.
+func TestTheSelectionStaysOnTheSameDestination(t *testing.T) {
 	d := states()["serving"]()
 	d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Ewa Lis"})
 	d.Press(Transfer)
 	at := func(clerk string) int {
 		return slices.IndexFunc(d.Screen().Choices, func(c Choice) bool { return c.End.Words == clerk })
 	}
-	d.Send(Moved{1}) // shows where the keys are
+	d.Send(Moved{1}) // reveals the selection
 	d.Send(Moved{at("Ewa Lis")})
 	was := at("Ewa Lis")
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
@@ -76,9 +76,9 @@ func TestTheKeysStayOnTheSameDestination(t *testing.T) {
 	}
 }
 
-// Enter in the menu of a line calls; once another desk has called the ticket, it
-// would write a note.
-func TestAMenuClosesWhenItsFirstAnswerIsAnother(t *testing.T) {
+// Enter in a row's menu calls the ticket. After another desk has called it, Enter would write a
+// note instead.
+func TestAMenuClosesWhenItsFirstEntryChanges(t *testing.T) {
 	d := day(t)
 	id, _ := rowOf(d, ListWaiting)
 	d.Do(queue.ReportAbsent{Desk: "d2"})
@@ -88,9 +88,9 @@ func TestAMenuClosesWhenItsFirstAnswerIsAnother(t *testing.T) {
 	}
 }
 
-// Enter takes nothing that nobody has chosen, and says how to choose; spaces and dashes
-// look for nothing. The only possibility is clear without a choice.
-func TestEnterTakesNothingThatNobodyHasChosen(t *testing.T) {
+// Without a selection, Enter only explains how to select. Spaces and dashes do not count as a
+// search. A single option needs no selection.
+func TestEnterNeedsASelection(t *testing.T) {
 	for key, state := range map[Action]string{Transfer: "serving", Continue: "serving", WalkIn: "waiting", Break: "waiting", Search: "waiting"} {
 		for _, typed := range []string{"", " ", "-"} {
 			d := states()[state]()
@@ -120,7 +120,7 @@ func TestEnterTakesNothingThatNobodyHasChosen(t *testing.T) {
 	}
 }
 
-func TestEnterTakesTheOnlyPossibility(t *testing.T) {
+func TestEnterTakesTheOnlyOption(t *testing.T) {
 	d := desktest.New()
 	p := d.Office.Queue.Plan
 	p.Revision, p.Desks = p.Revision+1, slices.Clone(p.Desks)
@@ -144,8 +144,8 @@ func TestEnterTakesTheOnlyPossibility(t *testing.T) {
 	}
 }
 
-// A possibility that is left alone by what others do was not chosen.
-func TestEnterWaitsWhenOnlyOnePossibilityIsLeft(t *testing.T) {
+// An option does not count as selected just because other desks removed the rest.
+func TestEnterWaitsWhenOnlyOneOptionIsLeft(t *testing.T) {
 	d := states()["serving"]()
 	p := d.Office.Queue.Plan
 	p.Revision, p.Desks = p.Revision+1, slices.Clone(p.Desks)

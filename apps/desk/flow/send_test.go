@@ -13,8 +13,8 @@ import (
 // write writes into the field of the open question.
 func write(d *desktest.Desk, text string) { d.Send(Wrote{text}) }
 
-// The usual sending on takes three keys: F7, a letter, Enter.
-func TestSendingOnTakesThreeKeys(t *testing.T) {
+// The keys are F7, a letter and Enter.
+func TestATransferTakesThreeKeys(t *testing.T) {
 	d := states()["serving"]()
 	id := d.Screen().Hand
 	d.Presses = 0
@@ -36,13 +36,13 @@ func TestSendingOnTakesThreeKeys(t *testing.T) {
 	}
 }
 
-func TestSendingOnToADeskWithANoteAndBack(t *testing.T) {
+func TestATransferToADeskWithANoteAndBack(t *testing.T) {
 	d := states()["serving"]()
 	d.Do(queue.TakeDesk{Desk: "d3", Clerk: "Ewa Lis"})
 	d.Press(Transfer)
 	d.Press(NoteAlong)
 	write(d, "Ma akt własności")
-	d.Press(Accept) // the note is kept, the question is where again
+	d.Press(Accept) // keeps the note and returns to the destinations
 	d.Press(SendBack)
 	d.Press(SendWhere)
 	d.Press(SendWhere)
@@ -58,7 +58,7 @@ func TestSendingOnToADeskWithANoteAndBack(t *testing.T) {
 	}
 }
 
-func TestAWaitingTicketCanBeSentOn(t *testing.T) {
+func TestAWaitingTicketCanBeTransferred(t *testing.T) {
 	d := day(t)
 	id, _ := rowOf(d, ListWaiting)
 	d.Press(RowSend)
@@ -69,7 +69,7 @@ func TestAWaitingTicketCanBeSentOn(t *testing.T) {
 	}
 }
 
-func TestASecondMatterOfTheSamePerson(t *testing.T) {
+func TestASecondServiceForTheSamePerson(t *testing.T) {
 	d := states()["serving"]()
 	number := d.Screen().Hand.Number
 	d.Press(Continue)
@@ -176,23 +176,23 @@ func TestACallForHelp(t *testing.T) {
 	}
 }
 
-// one answers the first command on its way, and holds what follows.
-func one(d *desktest.Desk) {
+// answerOne answers the first pending command and holds back the rest.
+func answerOne(d *desktest.Desk) {
 	a := d.Do(d.Way[0].Command)
 	tag := d.Way[0].Tag
 	d.Way = d.Way[1:]
 	d.Send(feed.Answered{Tag: tag, Answer: a})
 }
 
-// F2 twice is two commands, and between them a search can be begun.
-func TestWhatIsBegunBetweenTwoCommandsStays(t *testing.T) {
+// Pressing F2 twice sends two commands, and a search can start between them.
+func TestInputBetweenTwoCommandsIsKept(t *testing.T) {
 	d := states()["serving"]()
 	d.Press(Next)
 	d.Held = true
 	d.Press(Next)
 	d.Press(Search)
 	write(d, "3")
-	one(d)
+	answerOne(d)
 	if f := d.Screen().Line.Field; f.Text != "3" {
 		t.Errorf("after the first: %+v", f)
 	}

@@ -47,9 +47,8 @@ type walker struct {
 	d *desktest.Desk
 }
 
-// TestRandomWalk holds that an enabled action is never refused, that a disabled
-// one sends nothing, that the hand and the office agree, and that there is
-// always a way on.
+// TestRandomWalk checks that an enabled action is never refused, a disabled one sends nothing,
+// window and office agree on the ticket in hand, and there is no dead end.
 func TestRandomWalk(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := walker{t, desktest.New()}
@@ -70,7 +69,7 @@ func TestRandomWalk(t *testing.T) {
 			default:
 				w.presses()
 			}
-			w.holds()
+			w.checkInvariants()
 		}
 	})
 }
@@ -84,7 +83,7 @@ func (w walker) arrives() {
 	}
 }
 
-// other is what happens elsewhere; most of it is refused, and that is right.
+// other applies a random command from elsewhere. Most are refused, as expected.
 func (w walker) other() {
 	tickets := w.d.Office.Queue.Tickets
 	commands := []queue.Command{
@@ -127,8 +126,8 @@ func (w walker) presses() {
 	}
 }
 
-// holds checks what must be so at every moment.
-func (w walker) holds() {
+// checkInvariants checks the invariants.
+func (w walker) checkInvariants() {
 	s := w.d.Screen()
 	if len(w.d.Refusals) > 0 {
 		w.Fatalf("an enabled action was refused: %v after %v", w.d.Refusals, w.d.Sent[len(w.d.Sent)-1])

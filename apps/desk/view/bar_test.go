@@ -12,8 +12,8 @@ import (
 	"okienko/widgets"
 )
 
-// Each form is drawn the same after the other one as it is at first.
-func TestEachFormComesBackAsItWas(t *testing.T) {
+// The bar and the full window each look the same after switching to the other and back.
+func TestSwitchingLayoutsLeavesNoTrace(t *testing.T) {
 	whole := fyne.NewSize(1100, 720)
 	d := pressed(noted(), Next, Came)
 	w := open(t, whole.Width, whole.Height)
@@ -33,9 +33,8 @@ func TestEachFormComesBackAsItWas(t *testing.T) {
 	}
 }
 
-// Where there is little room, what is only good to know takes none from who is at
-// the desk for the whole day.
-func TestSmallWindowsShowNothingQuiet(t *testing.T) {
+// In a small window, a permanent low-priority notice must not take space from the current ticket.
+func TestSmallWindowsHideMinorNotices(t *testing.T) {
 	for _, size := range []fyne.Size{view.BarSize(), {Width: 880, Height: 480}} {
 		d := pressed(noted(), Next)
 		if size == view.BarSize() {
@@ -52,8 +51,8 @@ func TestSmallWindowsShowNothingQuiet(t *testing.T) {
 	}
 }
 
-// The keys of the bar are those that can come now, the usual one first, and a click
-// does what its key does.
+// The bar shows the currently available actions, the primary one first. A click does the same as
+// the key.
 func TestTheKeysOfTheBar(t *testing.T) {
 	l := start(t, pressed(busy(), Bar))
 	l.canvas.(interface{ Resize(fyne.Size) }).Resize(view.BarSize())
@@ -62,7 +61,7 @@ func TestTheKeysOfTheBar(t *testing.T) {
 		l.key("F4")
 		l.key("F8")
 	}
-	if n := len(l.d.Office.Queue.Calls); n != 13 { // three were before
+	if n := len(l.d.Office.Queue.Calls); n != 13 { // including three earlier calls
 		t.Errorf("%d calls", n)
 	}
 	if !l.d.Screen().Thin || len(l.d.Refusals) > 0 {
@@ -70,8 +69,8 @@ func TestTheKeysOfTheBar(t *testing.T) {
 	}
 }
 
-// Each button of the bar has a place of its own, whatever is possible now, so that no
-// second click meets another one, and none slides under the pointer.
+// Each button on the bar has a fixed position in every state, so that no other button moves under
+// the pointer or receives a second click.
 func TestNoButtonOfTheBarTakesThePlaceOfAnother(t *testing.T) {
 	type spot struct {
 		at   fyne.Position
@@ -100,7 +99,7 @@ func TestNoButtonOfTheBarTakesThePlaceOfAnother(t *testing.T) {
 			d.Press(a)
 		}
 		look()
-		d.Wait(time.Minute) // nothing can be taken back any more
+		d.Wait(time.Minute) // too late to undo
 		look()
 		if len(spots) != len(KeyRow())+2 {
 			t.Errorf("%s: seen are %v", lang, spots)

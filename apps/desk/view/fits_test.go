@@ -15,20 +15,20 @@ import (
 	"okienko/widgets"
 )
 
-// sizes are the windows in which nothing may be cut: the usual one, the least
-// comfortable one, and a screen of 1920 by 1080 at 200 percent.
+// sizes are the window sizes at which nothing may be clipped: the default, the smallest comfortable
+// one, and 1920x1080 at 200%.
 var sizes = []fyne.Size{{Width: 1100, Height: 720}, {Width: 900, Height: 600}, {Width: 880, Height: 480}}
 
-// thin are those of the bar.
-var thin = []fyne.Size{{Width: 1100, Height: 140}, view.BarSize()}
+// barSizes are the sizes of the bar.
+var barSizes = []fyne.Size{{Width: 1100, Height: 140}, view.BarSize()}
 
-// Every scene holds in every language and size.
+// Every scene fits in every language and size.
 func TestEverySceneInEverySize(t *testing.T) {
 	for name, scene := range scenes() {
 		d := scene()
 		sizes := sizes
 		if d.Screen().Thin {
-			sizes = thin
+			sizes = barSizes
 		}
 		for _, size := range sizes {
 			w := open(t, size.Width, size.Height)
@@ -54,8 +54,7 @@ func size1(s fyne.Size) string {
 	return "usual"
 }
 
-// textsFit: no line of text is wider than its place, and only names out of the office's
-// own plan may end with an ellipsis.
+// textsFit checks that no line overflows. Only names from the plan may end with an ellipsis.
 func textsFit(t *testing.T, w *window, where string) {
 	for _, line := range seen(w.Content()) {
 		if line.Text == "" || line.Size().Width == 0 {
@@ -70,7 +69,7 @@ func textsFit(t *testing.T, w *window, where string) {
 	}
 }
 
-// seen are the lines of text in an object that are to be seen.
+// seen returns the visible text lines in o.
 func seen(o fyne.CanvasObject) (all []*canvas.Text) {
 	if !o.Visible() {
 		return nil
@@ -90,21 +89,19 @@ func seen(o fyne.CanvasObject) (all []*canvas.Text) {
 	return all
 }
 
-// onBar reports whether it is what there is to know of a person, on the bar: it is
-// there in full in the whole window.
+// onBar reports whether line holds a ticket's details on the bar. The full window shows them uncut.
 func onBar(where string, line *canvas.Text) bool {
 	return strings.HasPrefix(where, "bar-") && (line.TextSize == 14.5 || line.TextSize == 15)
 }
 
-// shortenable are the sizes of letters in which names of services stand in
-// lists; they are there in full when the ticket is next or in hand.
+// shortenable reports whether line has a font size used for service names in lists. They are shown
+// in full when the ticket is next or in hand.
 func shortenable(line *canvas.Text) bool {
 	return slices.Contains([]float32{16.5, 12.5, 17}, line.TextSize) ||
 		slices.Contains([]string{"working…", "Working…", "Триває…", "триває…"}, line.Text)
 }
 
-// nothingOverlaps: nothing that can be used or read lies outside of the window or on
-// something else.
+// nothingOverlaps checks that no control or text is outside the window or overlaps another.
 func nothingOverlaps(t *testing.T, w *window, where string) {
 	all := parts(w.View)
 	size := w.Content().Size()
@@ -123,7 +120,7 @@ func nothingOverlaps(t *testing.T, w *window, where string) {
 	}
 }
 
-// sheet reports whether things are meant to lie on it.
+// sheet reports whether o is a background for other objects.
 func sheet(o fyne.CanvasObject) bool {
 	switch o.(type) {
 	case *widgets.Card, *canvas.Rectangle:
@@ -138,12 +135,12 @@ func parts(v *view.View) []fyne.CanvasObject {
 }
 
 func overlap(a, b fyne.CanvasObject) bool {
-	const touch = 3 // lines of text have air of their own
+	const touch = 3 // text lines include padding
 	p, q := inside(a), inside(b)
 	return p.X+touch < q.X+q.W && q.X+touch < p.X+p.W && p.Y+touch < q.Y+q.H && q.Y+touch < p.Y+p.H
 }
 
-// inside is where something stands, without the room for a list's ring.
+// inside returns o's bounds without the margin for a list's focus ring.
 func inside(o fyne.CanvasObject) screen.Rect {
 	r := screen.Rect{X: o.Position().X, Y: o.Position().Y, W: o.Size().Width, H: o.Size().Height}
 	if _, ok := o.(*widgets.QueueList); ok {

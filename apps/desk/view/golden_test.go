@@ -32,7 +32,7 @@ func open(t *testing.T, width, height float32) *window {
 
 func openIn(t *testing.T, colours widgets.Palette, width, height float32) *window {
 	t.Helper()
-	wear(colours)
+	setPalette(colours)
 	w := &window{colours: colours}
 	w.View = view.New(colours, func(m flow.Msg) { w.sent = append(w.sent, m) })
 	c := software.NewCanvas()
@@ -44,11 +44,11 @@ func openIn(t *testing.T, colours widgets.Palette, width, height float32) *windo
 	return w
 }
 
-// program is what all windows share: another one would measure every letter anew.
+// program is shared by all windows, because a new app would measure every glyph again.
 var program fyne.App
 
-// wear gives the program the colours. A window in an alarm has changed them.
-func wear(colours widgets.Palette) {
+// setPalette sets the app's palette, which an earlier window's alarm may have changed.
+func setPalette(colours widgets.Palette) {
 	if program == nil {
 		program = test.NewApp()
 	}
@@ -60,8 +60,8 @@ func wear(colours widgets.Palette) {
 
 func (w *window) picture() *image.NRGBA {
 	drawn := w.canvas.Capture()
-	out := image.NewRGBA(drawn.Bounds()) // the form that is drawn on fast
+	out := image.NewRGBA(drawn.Bounds()) // drawing on RGBA is fast
 	draw.Draw(out, out.Bounds(), image.NewUniform(w.colours[widgets.Ground]), image.Point{}, draw.Src)
 	draw.Draw(out, out.Bounds(), drawn, drawn.Bounds().Min, draw.Over)
-	return &image.NRGBA{Pix: out.Pix, Stride: out.Stride, Rect: out.Rect} // nothing shows through: both forms are the same
+	return &image.NRGBA{Pix: out.Pix, Stride: out.Stride, Rect: out.Rect} // same when opaque
 }

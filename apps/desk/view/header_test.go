@@ -9,8 +9,7 @@ import (
 	"okienko/widgets"
 )
 
-// The mouse makes the window a bar, too: a small button says what it does to who
-// cannot see it.
+// A small button with an accessibility label also switches to the bar.
 func TestTheMouseMakesABar(t *testing.T) {
 	w := open(t, 1100, 720)
 	w.Show(scenes()["waiting"]().Screen())
@@ -27,7 +26,7 @@ func TestTheMouseMakesABar(t *testing.T) {
 	}
 }
 
-// deskCanBeRead: the buttons beside the name of the desk leave it room.
+// deskCanBeRead checks that the header's buttons leave room for the desk's name.
 func deskCanBeRead(t *testing.T, w *window, where string) {
 	for _, o := range parts(w.View) {
 		m, ok := o.(*widgets.Logo)

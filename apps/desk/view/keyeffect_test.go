@@ -9,9 +9,8 @@ import (
 	. "okienko/apps/desk/flow"
 )
 
-// TestEachKeyDoesSomething on one scene at least: it sends something, or the window looks
-// otherwise than after a key that does not exist. That it says why it does nothing now is
-// not enough.
+// In at least one scene, each key must send something or change the window compared with an unbound
+// key. Explaining why it is disabled does not count.
 func TestEachKeyDoesSomething(t *testing.T) {
 	idle := Actions()
 	for _, scene := range scenes() {

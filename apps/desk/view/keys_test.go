@@ -208,7 +208,7 @@ func TestArrowsChooseADeskAtTheSignIn(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(signin.Chose{Person: "anna"})
 	l = start(t, d)
-	l.canvas.(interface{ FocusNext() }).FocusNext() // a button, which hands on what it does not need
+	l.canvas.(interface{ FocusNext() }).FocusNext() // a button: forwards unused keys
 	l.key(fyne.KeyDown)
 	l.key(fyne.KeyDown)
 	if got := l.d.Screen().Form.Desks; !got[1].Item.On {
@@ -241,7 +241,6 @@ func TestCallingFromTheListByKeys(t *testing.T) {
 	}
 }
 
-// A second Show of the same changes nothing on the screen.
 func TestShowingTwiceIsShowingOnce(t *testing.T) {
 	l := start(t, busy())
 	before := l.picture()
@@ -254,8 +253,8 @@ func TestShowingTwiceIsShowingOnce(t *testing.T) {
 	}
 }
 
-// The answers about putting somebody aside stay where they are while a reason is chosen.
-func TestAReasonMovesNoTime(t *testing.T) {
+// The parking buttons do not move while a reason is selected.
+func TestSelectingAReasonMovesNoButton(t *testing.T) {
 	for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 880, Height: 480}} {
 		d, w := pressed(busy(), Next, Came, Park), open(t, size.Width, size.Height)
 		places := func() map[string]fyne.Position {

@@ -11,8 +11,7 @@ import (
 	"okienko/test/offices"
 )
 
-// Whatever an office is like, the window stands: from the sign-in on, and whatever its
-// clerk presses.
+// The window renders for any office and any sequence of presses, starting at sign-in.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	for name, p := range offices.All() {
 		t.Run(name, func(t *testing.T) {

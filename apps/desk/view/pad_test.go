@@ -21,8 +21,7 @@ func (l *live) tap(digit rune) {
 	l.deliver()
 }
 
-// A PIN is typed on the keyboard or touched on the screen, as it comes, and Enter
-// goes on whatever was touched before.
+// Keyboard and touch input can be mixed, and Enter submits whatever was touched last.
 func TestAPINIsTypedAndTouched(t *testing.T) {
 	d := desktest.Guarded()
 	d.Send(ChoseDesk{Desk: "d1"})

@@ -17,7 +17,7 @@ import (
 	"okienko/widgets"
 )
 
-// onTwo is an office that lives on two other computers.
+// onTwo puts the office's data on two other computers.
 func onTwo(d *desktest.Desk) *desktest.Desk {
 	d.Office.Machines.Machines = []machines.Machine{
 		{ID: "m-1", Name: "Sekretariat", Keeps: true, StaysOn: true}, {ID: "m-2", Name: "Biletomat przy wejściu", Keeps: true, StaysOn: true},
@@ -25,7 +25,7 @@ func onTwo(d *desktest.Desk) *desktest.Desk {
 	return d
 }
 
-// busy is an office on a full morning.
+// busy is an office on a busy morning.
 func busy() *desktest.Desk {
 	d := desktest.New()
 	d.Office.Machines.Level = office.Level
@@ -76,8 +76,8 @@ func atPIN(id plan.PersonID, digits string) *desktest.Desk {
 	return d
 }
 
-// provenBusy is Anna at her desk on a full morning, in an office with PINs.
-func provenBusy() *desktest.Desk {
+// busyWithPINs is Anna at her desk on a busy morning, in an office with PINs.
+func busyWithPINs() *desktest.Desk {
 	d := desktest.Guarded()
 	for i := range 8 {
 		d.Issue([]plan.ServiceID{"id", "move", "car"}[i%3], 38-3*i, queue.Ordinary)
@@ -107,7 +107,7 @@ func pressed(d *desktest.Desk, actions ...Action) *desktest.Desk {
 	return d
 }
 
-// moved presses the arrow key down so many times.
+// moved presses the down arrow the given number of times.
 func moved(d *desktest.Desk, times int) *desktest.Desk {
 	for range times {
 		d.Send(Moved{By: 1})
@@ -115,17 +115,17 @@ func moved(d *desktest.Desk, times int) *desktest.Desk {
 	return d
 }
 
-// late is a desk whose call went out only after the clerk was told that it got no answer.
+// late is a desk whose call took effect after it was reported as unanswered.
 func late(d *desktest.Desk) *desktest.Desk {
-	unheard(d)
+	unansweredCall(d)
 	d.Held = false
 	d.Wait(30 * time.Second)
 	d.Answer()
 	return d
 }
 
-// unheard is one whose call got no answer.
-func unheard(d *desktest.Desk) *desktest.Desk {
+// unansweredCall is a desk whose call got no answer.
+func unansweredCall(d *desktest.Desk) *desktest.Desk {
 	d.Held = true
 	d.Press(Next)
 	call := d.Way[len(d.Way)-1]
@@ -134,7 +134,7 @@ func unheard(d *desktest.Desk) *desktest.Desk {
 	return d
 }
 
-// scenes are the pictures: what a clerk can have before them.
+// scenes returns the states of the desk for the golden tests.
 func scenes() map[string]func() *desktest.Desk {
 	return map[string]func() *desktest.Desk{
 		"sign-in": func() *desktest.Desk {
@@ -401,8 +401,8 @@ func scenes() map[string]func() *desktest.Desk {
 		},
 		"late-call":     func() *desktest.Desk { return late(busy()) },
 		"bar-late-call": func() *desktest.Desk { return late(pressed(busy(), Bar)) },
-		"lost-call":     func() *desktest.Desk { return unheard(busy()) },
-		"bar-lost-call": func() *desktest.Desk { return unheard(pressed(busy(), Bar)) },
+		"lost-call":     func() *desktest.Desk { return unansweredCall(busy()) },
+		"bar-lost-call": func() *desktest.Desk { return unansweredCall(pressed(busy(), Bar)) },
 		"lost-note": func() *desktest.Desk {
 			d := pressed(busy(), Next, Came, Note)
 			d.Send(Wrote{Text: "Wraca z opłatą skarbową"})
@@ -528,26 +528,26 @@ func scenes() map[string]func() *desktest.Desk {
 			return d
 		},
 		"frees-visit": func() *desktest.Desk {
-			d := pressed(provenBusy(), Next, Came, Leave, Lock, Stay)
+			d := pressed(busyWithPINs(), Next, Came, Leave, Lock, Stay)
 			d.Send(signin.Chose{Person: "zofia"})
 			d.Type(desktest.PINs["zofia"])
 			return d
 		},
 		"covered": func() *desktest.Desk {
-			d := provenBusy()
+			d := busyWithPINs()
 			d.Press(Lock)
 			d.Send(Struck{Rune: '2'})
 			return d
 		},
 		"covered-help": func() *desktest.Desk {
-			d := provenBusy()
+			d := busyWithPINs()
 			d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
 			d.Press(Lock)
 			d.Do(queue.CallForHelp{Desk: "d2"})
 			return d
 		},
 		"covered-other": func() *desktest.Desk {
-			d := provenBusy()
+			d := busyWithPINs()
 			return pressed(d, Lock, Stay)
 		},
 		"ask-leave-alone": func() *desktest.Desk {
@@ -565,11 +565,11 @@ func scenes() map[string]func() *desktest.Desk {
 			d.Send(ChoseDesk{Desk: "d1"})
 			return pressed(d, SignIn)
 		},
-		"change-pin":        func() *desktest.Desk { return pressed(provenBusy(), Leave, NewPIN) },
-		"ask-leave":         func() *desktest.Desk { return pressed(provenBusy(), Leave) },
-		"ask-leave-serving": func() *desktest.Desk { return pressed(provenBusy(), Next, Came, Leave) },
+		"change-pin":        func() *desktest.Desk { return pressed(busyWithPINs(), Leave, NewPIN) },
+		"ask-leave":         func() *desktest.Desk { return pressed(busyWithPINs(), Leave) },
+		"ask-leave-serving": func() *desktest.Desk { return pressed(busyWithPINs(), Next, Came, Leave) },
 		"ask-close": func() *desktest.Desk {
-			d := provenBusy()
+			d := busyWithPINs()
 			d.Send(CloseAsked{})
 			return d
 		},
@@ -618,7 +618,7 @@ func ownReasons(d *desktest.Desk) *desktest.Desk {
 	return d
 }
 
-// shots are which scenes are kept as pictures, in which languages and sizes.
+// shots lists the scenes, languages and sizes that have golden files.
 var shots = []struct {
 	name, scene, lang string
 	width, height     float32
@@ -777,14 +777,14 @@ var shots = []struct {
 	{"called-pl-200-percent", "called", "pl", 960, 500},
 }
 
-// contrasts are the scenes that are kept in the colours of high contrast, too.
+// contrasts lists the scenes that also have high-contrast golden files.
 var contrasts = []string{
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
 	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own",
 }
 
-// thinContrasts are the bars that are kept in them.
-var thinContrasts = []string{"bar-waiting", "bar-serving", "bar-help", "bar-emergency"}
+// barContrasts lists the bar scenes that have high-contrast golden files.
+var barContrasts = []string{"bar-waiting", "bar-serving", "bar-help", "bar-emergency"}
 
 func TestPicturesInContrast(t *testing.T) {
 	for _, scene := range contrasts {
@@ -796,8 +796,8 @@ func TestPicturesInContrast(t *testing.T) {
 	}
 }
 
-func TestThinPicturesInContrast(t *testing.T) {
-	for _, scene := range thinContrasts {
+func TestBarPicturesInContrast(t *testing.T) {
+	for _, scene := range barContrasts {
 		t.Run(scene, func(t *testing.T) {
 			w := openIn(t, widgets.Contrast, 1100, 140)
 			w.Show(scenes()[scene]().Screen())
@@ -806,8 +806,7 @@ func TestThinPicturesInContrast(t *testing.T) {
 	}
 }
 
-// TestColoursAfterAnAlarm: what went out of sight during an alarm comes back in
-// the window's own colours.
+// Objects hidden during an alarm reappear in the normal colours.
 func TestColoursAfterAnAlarm(t *testing.T) {
 	all := scenes()
 	w := open(t, 1100, 720)
@@ -815,7 +814,7 @@ func TestColoursAfterAnAlarm(t *testing.T) {
 		d := all[scene]()
 		d.Model, _ = Update(d.Model, LanguageChosen{Lang: "pl"})
 		w.Show(d.Screen())
-		w.picture() // as a screen draws what it shows
+		w.picture() // render, as a real display would
 	}
 	golden.Screen(t, "called-pl", w.canvas, w.picture)
 }

@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// want compares what the display did and which number stands large.
+// want checks the display's intents and the number shown large.
 func (s *town) want(number string, acts ...string) {
 	s.Helper()
 	if got := s.acts(); !slices.Equal(got, acts) {
@@ -36,15 +36,15 @@ func TestCallsAreAnnouncedOneByOne(t *testing.T) {
 	s.want("A001")
 	s.pass(500 * time.Millisecond)
 	s.want("A002", "chime 2")
-	s.tell(ChimeDone{Call: 1, Heard: true}) // said twice
+	s.tell(ChimeDone{Call: 1, Heard: true}) // duplicate
 	s.want("A002")
-	s.pass(4 * time.Second) // no word of the chime
+	s.pass(4 * time.Second) // the chime never reports back
 	s.want("A002", "shown 2 false")
 	s.tell(ChimeDone{Call: 2, Heard: true}) // too late
 	s.want("A002")
 }
 
-// In a busy minute nobody waits for their number until the others have stood alone.
+// In a busy minute, a call does not wait for each earlier one to be shown alone.
 func TestCallsThatQueueUpAreAnnouncedTogether(t *testing.T) {
 	s := newTown(t)
 	s.m.config.Distance = 4000
@@ -65,7 +65,7 @@ func TestCallsThatQueueUpAreAnnouncedTogether(t *testing.T) {
 	}
 	s.tell(ChimeDone{Call: 3, Heard: true})
 	s.want("A003", "shown 2 true", "shown 3 true")
-	s.order(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.news()
 	if b := s.m.Board(); len(b.With) != 1 || len(b.Last) != 1 || b.Last[0].Lit {
 		t.Errorf("who has come makes room: %+v, before them %+v", b.With, b.Last)
@@ -77,12 +77,12 @@ func TestCallsThatQueueUpAreAnnouncedTogether(t *testing.T) {
 	}
 }
 
-// Five calls, a second apart: each is large for long enough to be read from the farthest
-// seat, whether three, two or one have room there.
+// Of five calls a second apart, each is shown large long enough to read from the farthest seat,
+// whether three, two or one fit at a time.
 func TestABurstCanBeRead(t *testing.T) {
 	for _, c := range []struct {
 		distance float64
-		within   time.Duration // the last of them comes on the board
+		within   time.Duration // until the last call appears
 	}{{4000, 20 * time.Second}, {6000, 30 * time.Second}, {8000, 40 * time.Second}} {
 		s := newTown(t)
 		s.m.config.Distance = c.distance
@@ -93,7 +93,7 @@ func TestABurstCanBeRead(t *testing.T) {
 		for at := time.Duration(0); at < time.Minute; at += step {
 			if n := int(at / time.Second); at%time.Second == 0 && n < 5 {
 				s.issue([]plan.ServiceID{"a1", "a1", "a1", "a1", "b1"}[n])
-				s.order(queue.CallNext{Desk: s.state.Queue.Plan.Desks[n].ID})
+				s.mustApply(queue.CallNext{Desk: s.state.Queue.Plan.Desks[n].ID})
 				s.news()
 			}
 			s.pass(step)
@@ -120,7 +120,7 @@ func TestARecallIsANewCall(t *testing.T) {
 	s.news()
 	s.pass(10 * time.Second)
 	s.want("A001", "chime 1", "shown 1 false")
-	s.order(queue.Recall{Desk: "d1"})
+	s.mustApply(queue.Recall{Desk: "d1"})
 	s.news()
 	s.want("A001", "chime 2")
 	if b := s.m.Board(); b.Newest.No != 2 || len(b.Last) != 0 {
@@ -135,8 +135,8 @@ func TestWithdrawnCalls(t *testing.T) {
 	s.call("d2")
 	s.call("d3")
 	s.news()
-	s.order(queue.Undo{Desk: "d1"}) // on the board
-	s.order(queue.Undo{Desk: "d2"}) // not yet
+	s.mustApply(queue.Undo{Desk: "d1"}) // on the board
+	s.mustApply(queue.Undo{Desk: "d2"}) // not yet
 	s.news()
 	if b := s.m.Board(); !b.Newest.Withdrawn || b.Newest.Lit {
 		t.Errorf("a call that was taken back says so and is dark: %+v", b.Newest)
@@ -182,15 +182,15 @@ func TestOldCallsAreShownWithoutChime(t *testing.T) {
 	s.want("A003", "chime 3")
 }
 
-// A display that starts is told of the day in pieces. Nobody is invited who was served
-// long ago, and whoever is called now does not wait for them.
-func TestNobodyIsInvitedWhoHasGone(t *testing.T) {
+// A starting display catches up in batches. Calls that were served long ago are not announced and
+// do not delay current ones.
+func TestCatchingUpSkipsFinishedCalls(t *testing.T) {
 	s := newTown(t)
 	s.news()
 	for range 7 {
 		s.call("d1")
-		s.order(queue.StartServing{Desk: "d1"})
-		s.order(queue.FinishServing{Desk: "d1"})
+		s.mustApply(queue.StartServing{Desk: "d1"})
+		s.mustApply(queue.FinishServing{Desk: "d1"})
 		s.now = s.now.Add(time.Minute)
 	}
 	s.now = s.now.Add(time.Second)
@@ -204,14 +204,13 @@ func TestNobodyIsInvitedWhoHasGone(t *testing.T) {
 	s.want("A008", "chime 8")
 }
 
-// What a display has announced before it was started again, it does not announce anew.
-func TestNobodyIsCalledAgainByAStart(t *testing.T) {
+func TestARestartRepeatsNoAnnouncement(t *testing.T) {
 	s := newTown(t)
 	s.news()
 	s.call("d1")
 	s.call("d2")
-	s.order(queue.CallShown{Call: 1, Display: "screen1", Sounded: true})
-	s.order(queue.CallShown{Call: 2, Display: "screen1", Sounded: true})
+	s.mustApply(queue.CallShown{Call: 1, Display: "screen1", Sounded: true})
+	s.mustApply(queue.CallShown{Call: 2, Display: "screen1", Sounded: true})
 	s.news()
 	s.want("A002")
 	if b := s.m.Board(); !b.Newest.Lit || len(b.Last) != 1 {
@@ -223,7 +222,7 @@ func TestCallsBeforeTheStartAreOnlyShown(t *testing.T) {
 	s := newTown(t)
 	s.call("d1")
 	s.call("d2")
-	s.order(queue.CallShown{Call: 1, Display: "screen1"})
+	s.mustApply(queue.CallShown{Call: 1, Display: "screen1"})
 	s.tell(feed.News{State: s.state, Now: s.now, Jump: true})
 	s.want("A002", "shown 2 false")
 	s.pass(time.Minute)
@@ -237,7 +236,7 @@ func TestCallsElsewhereAreNotShown(t *testing.T) {
 	s := newTown(t)
 	s.news()
 	s.issue("b1")
-	s.order(queue.CallNext{Desk: "d5"})
+	s.mustApply(queue.CallNext{Desk: "d5"})
 	s.news()
 	s.want("")
 	if b := s.m.Board(); b.Scene != Welcome || len(b.Queues) != 1 {
@@ -255,7 +254,7 @@ func TestANewDayBeginsEmpty(t *testing.T) {
 	s.acts()
 	s.news()
 	s.want("")
-	s.order(queue.TakeDesk{Desk: "d1", Clerk: "clerk1"}) // who went home without a word has to come again
+	s.mustApply(queue.TakeDesk{Desk: "d1", Clerk: "clerk1"}) // yesterday's sign-in has ended
 	s.call("d1")
 	s.news()
 	s.want("A001", "chime 2")

@@ -52,8 +52,7 @@ func (s *town) flashes(times int) {
 	}
 }
 
-// TestTheLightIsSteadyAfterFiveSeconds, and stays on while the resident is
-// awaited.
+// The light then stays on until the resident arrives.
 func TestTheLightIsSteadyAfterFiveSeconds(t *testing.T) {
 	s := newTown(t)
 	s.news()
@@ -71,7 +70,7 @@ func TestTheLightIsSteadyAfterFiveSeconds(t *testing.T) {
 		}
 		s.pass(50 * time.Millisecond)
 	}
-	s.order(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.news()
 	if s.m.Board().Newest.Lit {
 		t.Error("the light is on although the resident has come")

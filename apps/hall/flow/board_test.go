@@ -30,11 +30,11 @@ func TestScenes(t *testing.T) {
 	s.call("d1")
 	s.news()
 	is(Calling)
-	s.order(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.now = morning.Add(9 * time.Hour)
 	s.news()
 	is(Calling) // after closing, but somebody is still being served
-	s.order(queue.FinishServing{Desk: "d1"})
+	s.mustApply(queue.FinishServing{Desk: "d1"})
 	s.news()
 	is(Closed)
 }
@@ -45,7 +45,7 @@ func TestTheLastCallIsAnnouncedWhole(t *testing.T) {
 	s.news()
 	s.call("d1")
 	s.news()
-	s.order(queue.CloseDay{})
+	s.mustApply(queue.CloseDay{})
 	s.news()
 	if got := s.m.Board().Scene; got != Calling {
 		t.Errorf("scene %s while a call is announced", got)
@@ -73,7 +73,7 @@ func TestClosedSaysWhenItOpens(t *testing.T) {
 		{"closed this once", at(26, 12), []screen.Text{screen.Words("Awaria wody"), screen.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
 	} {
 		s := newTown(t)
-		s.order(queue.CloseDay{})
+		s.mustApply(queue.CloseDay{})
 		s.state.Queue.Plan.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 11, Day: 26}, Reason: "Awaria wody"}}
 		s.now = c.now
 		s.news()
@@ -84,7 +84,7 @@ func TestClosedSaysWhenItOpens(t *testing.T) {
 	}
 }
 
-// A display without an office file hears of the zone with the news.
+// A display without an office file gets the time zone from the updates.
 func TestTheClockIsThatOfTheOffice(t *testing.T) {
 	s := newTown(t)
 	s.tell(feed.News{State: s.state, Now: s.now, Zone: mustLoad("Atlantic/Azores")})
@@ -94,10 +94,10 @@ func TestTheClockIsThatOfTheOffice(t *testing.T) {
 	}
 }
 
-// TestClosedSaysTheHoursOfItsBuilding: what hangs in the other building opens with it.
+// A display in another building shows that building's hours.
 func TestClosedSaysTheHoursOfItsBuilding(t *testing.T) {
 	s := newTown(t)
-	s.order(queue.CloseDay{})
+	s.mustApply(queue.CloseDay{})
 	week, err := calendar.ParseWeek(map[time.Weekday]string{time.Tuesday: "10:00-12:00"})
 	if err != nil {
 		t.Fatal(err)
@@ -117,7 +117,7 @@ func TestClosedSaysTheHoursOfItsBuilding(t *testing.T) {
 // TestClosedShowsTheNextDays: in a week with holidays the usual hours would be wrong.
 func TestClosedShowsTheNextDays(t *testing.T) {
 	s := newTown(t)
-	s.order(queue.CloseDay{})
+	s.mustApply(queue.CloseDay{})
 	s.now = queue.At(time.Date(2026, 12, 19, 20, 0, 0, 0, warsaw))
 	s.news()
 	week := s.m.Board().Greet.Week
@@ -156,7 +156,7 @@ func TestNotCurrent(t *testing.T) {
 	if b.Stale.Title.Key != "hall.aloud" || b.Stale.AsOf.With["Time"] != "9:41" || b.Stale.Advice.Empty() || b.Newest.Number != "A001" || b.Newest.Lit {
 		t.Errorf("the last number stays, dark and marked: %+v, %+v", b.Stale, b.Newest)
 	}
-	s.tell(feed.Contact{Since: lost.Since.Add(time.Second)}) // said again
+	s.tell(feed.Contact{Since: lost.Since.Add(time.Second)}) // duplicate
 	if got := s.m.Board().Stale.Title.Key; got != "hall.aloud" {
 		t.Errorf("what is said again begins anew: %s", got)
 	}
@@ -169,7 +169,7 @@ func TestNotCurrent(t *testing.T) {
 	}
 }
 
-// at is the display at a moment, when nothing but time has passed.
+// at returns the model with only its clock advanced to now.
 func (s *town) at(now queue.Moment) Model {
 	m, _ := Update(s.m, feed.Tick{Now: now})
 	return m
@@ -178,7 +178,7 @@ func (s *town) at(now queue.Moment) Model {
 // At night members are switched off; that is no reason to warn anybody.
 func TestNoWarningAtNight(t *testing.T) {
 	s := newTown(t)
-	s.order(queue.CloseDay{})
+	s.mustApply(queue.CloseDay{})
 	s.news()
 	s.tell(feed.Contact{Since: s.now})
 	for hour, want := range map[int]bool{19: false, 31: false, 32: true} {
@@ -200,7 +200,7 @@ func TestQueues(t *testing.T) {
 		t.Errorf("%+v", q)
 	}
 	for _, d := range []string{"d1", "d2", "d3", "d4"} {
-		s.order(queue.LeaveDesk{Desk: s.state.Queue.Plan.Desks[d[1]-'1'].ID})
+		s.mustApply(queue.LeaveDesk{Desk: s.state.Queue.Plan.Desks[d[1]-'1'].ID})
 	}
 	s.news()
 	if q := s.m.Board().Queues[0]; q.Wait.Key != "hall.nobody_serves" {
@@ -218,7 +218,7 @@ func TestAServiceWithoutADeskIsLeftOut(t *testing.T) {
 	p := edit.Clone(s.state.Queue.Plan)
 	p.Revision++
 	p.Services = append(p.Services, plan.Service{ID: "new", Department: p.Services[0].Department, Series: "B", Minutes: 10, Name: plan.Names{PL: "Nowa"}})
-	s.order(queue.AdoptPlan{Plan: p})
+	s.mustApply(queue.AdoptPlan{Plan: p})
 	s.news()
 	if after := s.m.Board().Queues; !reflect.DeepEqual(before, after) {
 		t.Errorf("got  %+v\nwant %+v", after, before)
@@ -230,7 +230,7 @@ func TestAServiceWithoutADeskIsLeftOut(t *testing.T) {
 			p.Services[i].Department = p.Departments[1].ID
 		}
 	}
-	s.order(queue.AdoptPlan{Plan: p})
+	s.mustApply(queue.AdoptPlan{Plan: p})
 	s.news()
 	for _, q := range s.m.Board().Queues {
 		if q.Name == before[0].Name {
@@ -257,15 +257,15 @@ func TestLanguages(t *testing.T) {
 	}
 }
 
-func TestTroublesAreTold(t *testing.T) {
+func TestTroublesAreShown(t *testing.T) {
 	m, _ := Update(New(hallConfig), feed.Contact{Current: true, ClockOff: -3 * time.Second, Trouble: feed.DiskFull})
 	if list := m.Board().Status; len(list) != 4 || list[2].Text.Key != "hall.clock_wrong" || list[3].Text.Key != "trouble.disk_full" {
 		t.Errorf("%+v", list)
 	}
 }
 
-// What staff are to look at before it is bad is nobody's business in a hall.
-func TestAHallDoesNotTellOfADiskThatWorks(t *testing.T) {
+// Early warnings are for staff, not for the public.
+func TestAHallHidesDiskWarnings(t *testing.T) {
 	m, _ := Update(New(hallConfig), feed.Contact{Current: true, Trouble: feed.DiskScarce})
 	for _, s := range m.Board().Status {
 		if s.Text.Key == "trouble.disk_scarce" {
@@ -305,7 +305,6 @@ func TestAStillBoardStaysEqual(t *testing.T) {
 	}
 }
 
-// Update leaves the model it was given as it was.
 func TestUpdateIsPure(t *testing.T) {
 	s := newTown(t)
 	s.news()
@@ -315,8 +314,8 @@ func TestUpdateIsPure(t *testing.T) {
 	s.news()
 	old := s.m
 	before := old.Board()
-	s.order(queue.Undo{Desk: "d1"})
-	s.order(queue.Undo{Desk: "d4"})
+	s.mustApply(queue.Undo{Desk: "d1"})
+	s.mustApply(queue.Undo{Desk: "d4"})
 	s.news()
 	s.pass(time.Minute)
 	if !reflect.DeepEqual(before, old.Board()) {
@@ -324,7 +323,7 @@ func TestUpdateIsPure(t *testing.T) {
 	}
 }
 
-// TestAClockThatWasAhead: until the office is heard, a display has only its own.
+// Until the first update, a display has only its local clock.
 func TestAClockThatWasAhead(t *testing.T) {
 	s := newTown(t)
 	s.tell(feed.Tick{Now: morning.Add(3 * time.Hour)})
@@ -343,22 +342,22 @@ func TestADepartmentIsClosedEarly(t *testing.T) {
 	s.issue("a1")
 	s.now = s.now.Add(time.Hour)
 	for _, id := range []plan.ServiceID{"a1", "a2"} {
-		s.order(queue.StopService{Service: id})
+		s.mustApply(queue.StopService{Service: id})
 	}
 	s.now = s.now.Add(time.Minute)
 	s.news()
 	if b := s.m.Board(); b.Scene != Welcome || b.Queues[0].Wait.Key != "hall.not_today" {
 		t.Errorf("scene %s, queue %+v", b.Scene, b.Queues[0])
 	}
-	s.order(queue.CallNext{Desk: "d1"})
-	s.order(queue.StartServing{Desk: "d1"})
-	s.order(queue.FinishServing{Desk: "d1"})
+	s.mustApply(queue.CallNext{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.FinishServing{Desk: "d1"})
 	s.news()
 	s.pass(time.Minute)
 	if b := s.m.Board(); b.Scene != Closed || b.Greet.Week[0].Span != "9:30–10:30" || b.Greet.Lines[0].With["Time"] != "10:30" {
 		t.Errorf("scene %s, today %+v: %+v", b.Scene, b.Greet.Week[0], b.Greet.Lines)
 	}
-	s.order(queue.ResumeService{Service: "a1"})
+	s.mustApply(queue.ResumeService{Service: "a1"})
 	s.news()
 	if got := s.m.Board().Scene; got == Closed {
 		t.Error("it is open again")

@@ -19,25 +19,25 @@ func layoutTown(t *testing.T, l Layout, desk int) *town {
 	return s
 }
 
-// TestOneNumberTakesTurns: each call stands alone first, and then the departments
-// take turns with the number that they serve.
+// Each call is first shown alone. The display then rotates through the departments' current
+// numbers.
 func TestOneNumberTakesTurns(t *testing.T) {
 	s := layoutTown(t, OneNumber, 0)
 	// The cash desk calls into this hall, too.
 	p := townPlan()
 	p.Revision = 2
 	p.Desks[4].Halls = p.Desks[0].Halls
-	s.order(queue.AdoptPlan{Plan: p})
+	s.mustApply(queue.AdoptPlan{Plan: p})
 	if b := s.m.Board(); b.Scene != Welcome || !b.Stale.Title.Empty() {
 		t.Fatalf("before any call it shows %s", b.Scene)
 	}
 	first, second := s.issue("a1"), s.issue("b1")
-	s.order(queue.CallTicket{Desk: "d1", Ticket: first})
+	s.mustApply(queue.CallTicket{Desk: "d1", Ticket: first})
 	s.news()
 	if b := s.m.Board(); b.Newest.Number != "A001" || b.Caption.Words != "Meldunki" || !b.Newest.Lit {
 		t.Errorf("the call is shown as %+v, %v", b.Newest, b.Caption)
 	}
-	s.order(queue.CallTicket{Desk: "d5", Ticket: second})
+	s.mustApply(queue.CallTicket{Desk: "d5", Ticket: second})
 	s.news()
 	if b := s.m.Board(); b.Newest.Number != "A001" {
 		t.Errorf("a call is cut short by %s", b.Newest.Number)
@@ -54,10 +54,10 @@ func TestOneNumberTakesTurns(t *testing.T) {
 	if len(seen) != 2 || seen["A001"] != "Meldunki" || seen["B001"] != "Kasa" {
 		t.Errorf("in a minute it showed %v", seen)
 	}
-	s.order(queue.StartServing{Desk: "d1"})
-	s.order(queue.FinishServing{Desk: "d1"})
-	s.order(queue.StartServing{Desk: "d5"})
-	s.order(queue.FinishServing{Desk: "d5"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.FinishServing{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d5"})
+	s.mustApply(queue.FinishServing{Desk: "d5"})
 	s.news()
 	s.pass(time.Minute)
 	if b := s.m.Board(); b.Scene != Welcome {
@@ -65,8 +65,8 @@ func TestOneNumberTakesTurns(t *testing.T) {
 	}
 }
 
-// TestWhoHasComeIsNotInvitedAnyMore: the number stays, and the words above it change.
-func TestWhoHasComeIsNotInvitedAnyMore(t *testing.T) {
+// The number stays and its caption changes.
+func TestArrivalEndsTheInvitation(t *testing.T) {
 	s := layoutTown(t, WholeHall, 0)
 	s.call("d1")
 	s.news()
@@ -74,28 +74,28 @@ func TestWhoHasComeIsNotInvitedAnyMore(t *testing.T) {
 		t.Errorf("above a call stands %+v", b.Caption)
 	}
 	s.pass(10 * time.Second)
-	s.order(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.news()
 	if b := s.m.Board(); b.Caption.Key != "hall.serving" || b.Newest.Number != "A001" || b.Newest.Awaited {
 		t.Errorf("above who has come stands %+v", b.Caption)
 	}
 }
 
-// TestWhoDidNotComeIsSentToNoDesk: first they are called again, and then they ask.
-func TestWhoDidNotComeIsSentToNoDesk(t *testing.T) {
+// An absent resident is first told to expect another call, and later to ask staff.
+func TestAnAbsentTicketShowsNoDesk(t *testing.T) {
 	s := layoutTown(t, WholeHall, 0)
 	s.call("d1")
 	id := s.state.Queue.Calls[0].Ticket
 	for i, want := range []string{"hall.again", "hall.again", "hall.missed"} {
 		if i > 0 {
-			s.order(queue.CallTicket{Desk: "d1", Ticket: id})
+			s.mustApply(queue.CallTicket{Desk: "d1", Ticket: id})
 		}
 		s.news()
 		s.pass(10 * time.Second)
 		if b := s.m.Board(); b.Newest.Desk.Key != "hall.desk" || !b.Newest.Awaited {
 			t.Errorf("who is called is sent to %+v", b.Newest.Desk)
 		}
-		s.order(queue.ReportAbsent{Desk: "d1"})
+		s.mustApply(queue.ReportAbsent{Desk: "d1"})
 		s.news()
 		if b := s.m.Board(); b.Newest.Desk.Key != want || b.Newest.Awaited || b.Caption.Key != "hall.previous" {
 			t.Errorf("absence %d: %+v below %s", i+1, b.Newest, b.Caption.Key)
@@ -108,8 +108,8 @@ func TestWhoDidNotComeIsSentToNoDesk(t *testing.T) {
 	}
 }
 
-// TestOverADesk tells what happens there, and leaves chime and acknowledgement to the
-// displays of the hall.
+// A display over a desk shows that desk's state. It leaves the chime and acknowledgement to the
+// hall displays.
 func TestOverADesk(t *testing.T) {
 	s := layoutTown(t, OverDesk, 2)
 	says := func(want string) {
@@ -125,18 +125,18 @@ func TestOverADesk(t *testing.T) {
 	}
 	says("hall.desk_free")
 	id := s.issue("a1")
-	s.order(queue.CallTicket{Desk: "d2", Ticket: id})
+	s.mustApply(queue.CallTicket{Desk: "d2", Ticket: id})
 	s.news()
 	says("hall.now A001")
-	s.order(queue.StartServing{Desk: "d2"})
+	s.mustApply(queue.StartServing{Desk: "d2"})
 	s.news()
 	says("hall.serving A001")
-	s.order(queue.FinishServing{Desk: "d2"})
-	s.order(queue.BeginBreak{Desk: "d2", What: queue.Rest})
+	s.mustApply(queue.FinishServing{Desk: "d2"})
+	s.mustApply(queue.BeginBreak{Desk: "d2", What: queue.Rest})
 	s.news()
 	says("hall.desk_break")
-	s.order(queue.EndBreak{Desk: "d2"})
-	s.order(queue.LeaveDesk{Desk: "d2"})
+	s.mustApply(queue.EndBreak{Desk: "d2"})
+	s.mustApply(queue.LeaveDesk{Desk: "d2"})
 	s.news()
 	says("hall.desk_closed")
 	s.pass(10 * time.Second)
@@ -148,8 +148,8 @@ func TestOverADesk(t *testing.T) {
 	}
 }
 
-// TestWhoComesNext: at most ten, by the forecast; who is called goes off the list.
-func TestWhoComesNext(t *testing.T) {
+// At most ten tickets are listed, in forecast order. A called ticket leaves the list.
+func TestUpcomingTickets(t *testing.T) {
 	s := layoutTown(t, NextTen, 0)
 	for range 12 {
 		s.issue("a1")
@@ -164,16 +164,15 @@ func TestWhoComesNext(t *testing.T) {
 	if b.Comers[9].Wait.Empty() {
 		t.Error("it does not say when")
 	}
-	s.order(queue.CallNext{Desk: "d1"})
+	s.mustApply(queue.CallNext{Desk: "d1"})
 	s.news()
 	if b = s.m.Board(); b.Comers[0].Number != "A002" || b.Newest.Number != "A001" {
 		t.Errorf("first comes %s, called is %s", b.Comers[0].Number, b.Newest.Number)
 	}
 }
 
-// Who was sent on is not to go back to the desk that they come from: they wait to be
-// called again.
-func TestWhoIsSentOnIsSentToNoOldDesk(t *testing.T) {
+// A transferred resident must wait for a new call, not return to the previous desk.
+func TestATransferredTicketShowsNoOldDesk(t *testing.T) {
 	s := newTown(t)
 	s.news()
 	s.call("d1")
@@ -182,8 +181,8 @@ func TestWhoIsSentOnIsSentToNoOldDesk(t *testing.T) {
 	s.pass(time.Minute)
 	first := s.state.Queue.Calls[0].Ticket
 	for i, desk := range []plan.DeskID{"d1", "d2"} {
-		s.order(queue.StartServing{Desk: desk})
-		s.order(queue.TransferTicket{Desk: desk, Ticket: s.state.Queue.Calls[i].Ticket, Service: "b1"})
+		s.mustApply(queue.StartServing{Desk: desk})
+		s.mustApply(queue.TransferTicket{Desk: desk, Ticket: s.state.Queue.Calls[i].Ticket, Service: "b1"})
 	}
 	s.news()
 	b := s.m.Board()
@@ -193,7 +192,7 @@ func TestWhoIsSentOnIsSentToNoOldDesk(t *testing.T) {
 	for _, c := range []queue.Command{
 		queue.CallTicket{Desk: "d5", Ticket: first}, queue.StartServing{Desk: "d5"}, queue.FinishServing{Desk: "d5"},
 	} {
-		s.order(c) // in another hall
+		s.mustApply(c) // in another hall
 		s.news()
 		if b := s.m.Board(); len(b.Last) != 0 {
 			t.Errorf("after %s elsewhere stands here %+v", c.Kind(), b.Last)

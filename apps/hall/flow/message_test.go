@@ -10,7 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-func TestTheHallIsTold(t *testing.T) {
+func TestStaffMessagesAreShown(t *testing.T) {
 	s := newTown(t)
 	says := func(want string) {
 		t.Helper()
@@ -20,10 +20,10 @@ func TestTheHallIsTold(t *testing.T) {
 	}
 	s.news()
 	says("")
-	s.order(queue.ShowMessage{Hall: "other", Text: names("Piętro nieczynne")})
+	s.mustApply(queue.ShowMessage{Hall: "other", Text: names("Piętro nieczynne")})
 	s.news()
 	says("")
-	s.order(queue.ShowMessage{Hall: "h", Text: names("Przerwa do 10"), Until: s.now.Add(time.Minute)})
+	s.mustApply(queue.ShowMessage{Hall: "h", Text: names("Przerwa do 10"), Until: s.now.Add(time.Minute)})
 	s.news()
 	says("Przerwa do 10")
 	s.tell(LanguageChosen{Lang: "uk"})
@@ -31,7 +31,7 @@ func TestTheHallIsTold(t *testing.T) {
 	s.tell(LanguageChosen{Lang: "pl"})
 	s.pass(2 * time.Minute) // without news from the office
 	says("")
-	s.order(queue.ShowMessage{Hall: "h", Text: names("Dzień dobry")})
+	s.mustApply(queue.ShowMessage{Hall: "h", Text: names("Dzień dobry")})
 	s.news()
 	says("Dzień dobry")
 	s.tell(feed.Contact{Since: s.now})
@@ -41,9 +41,8 @@ func TestTheHallIsTold(t *testing.T) {
 	says("Dzień dobry")
 }
 
-// A message goes round the languages in which it is written, the display's own
-// first, and stays in one of them for a while.
-func TestAMessageGoesRoundItsLanguages(t *testing.T) {
+// A message rotates through its languages, starting with the display's own and pausing on each.
+func TestAMessageRotatesItsLanguages(t *testing.T) {
 	for _, c := range []struct {
 		lang string
 		text plan.Names
@@ -56,7 +55,7 @@ func TestAMessageGoesRoundItsLanguages(t *testing.T) {
 	} {
 		s := newTown(t)
 		s.tell(LanguageChosen{Lang: c.lang})
-		s.order(queue.ShowMessage{Hall: "h", Text: c.text})
+		s.mustApply(queue.ShowMessage{Hall: "h", Text: c.text})
 		s.news()
 		for i, want := range c.want {
 			for range 2 {
@@ -69,7 +68,7 @@ func TestAMessageGoesRoundItsLanguages(t *testing.T) {
 	}
 }
 
-// A department whose desks are all on a break has one, too.
+// A department is shown as on a break when all its desks are.
 func TestABreakIsShown(t *testing.T) {
 	s := newTown(t)
 	waits := func() screen.Text {
@@ -80,12 +79,12 @@ func TestABreakIsShown(t *testing.T) {
 		if waits().Key == "hall.break" {
 			t.Errorf("a break before %s has one", d)
 		}
-		s.order(queue.BeginBreak{Desk: d, What: queue.BackOffice})
+		s.mustApply(queue.BeginBreak{Desk: d, What: queue.BackOffice})
 	}
 	if got := waits(); got.Key != "hall.break" {
 		t.Errorf("all desks are on a break, and it says %+v", got)
 	}
-	s.order(queue.EndBreak{Desk: "d2"})
+	s.mustApply(queue.EndBreak{Desk: "d2"})
 	if got := waits(); got.Key == "hall.break" {
 		t.Error("desk 2 is open again")
 	}

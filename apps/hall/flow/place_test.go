@@ -6,8 +6,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAnotherHall: the display forgets the calls of the hall that it has left, and keeps
-// what is its own.
+// A display moved to another hall drops the old hall's calls and keeps its own state.
 func TestAnotherHall(t *testing.T) {
 	s := newTown(t)
 	s.news()
@@ -23,7 +22,7 @@ func TestAnotherHall(t *testing.T) {
 		t.Errorf("scene %s, %+v", b.Scene, s.m.config)
 	}
 	s.issue("b1")
-	s.order(queue.CallNext{Desk: "d5"})
+	s.mustApply(queue.CallNext{Desk: "d5"})
 	s.news()
 	if b := s.m.Board(); b.Scene != Calling {
 		t.Errorf("a call into its new hall: scene %s", b.Scene)

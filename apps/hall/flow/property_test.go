@@ -13,20 +13,20 @@ import (
 	"okienko/office/queue"
 )
 
-// A witness stands in the hall and writes down what is announced.
+// A witness records what the display announces.
 type witness struct {
-	began   map[uint64]queue.Moment // when each call came on the board, to stand large there
+	began   map[uint64]queue.Moment // when each call was first shown large
 	newest  uint64
-	large   []Call // which stood there at the last look
-	chiming uint64 // the chime that was asked for last, by the newest of its calls
+	large   []Call // calls shown large at the last check
+	chiming uint64 // the last requested chime, by its newest call
 	chimed  uint64 // and the one before
 	acked   map[uint64]bool
 	last    uint64          // the newest acknowledged call
 	gone    map[uint64]bool // withdrawn, as the display was told
 }
 
-// TestAnnouncer lets an office do what it likes: calls, recalls, undone calls,
-// lost news, long silences, chimes that are heard, fail or are never reported.
+// TestAnnouncer runs random calls, recalls, undos, lost updates, long pauses, and chimes that
+// succeed, fail or never report back.
 func TestAnnouncer(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		s := newTown(t)
@@ -34,7 +34,7 @@ func TestAnnouncer(t *testing.T) {
 		s.news()
 		w := &witness{began: map[uint64]queue.Moment{}, acked: map[uint64]bool{}, gone: map[uint64]bool{}}
 		for range rapid.IntRange(1, 120).Draw(r, "steps") {
-			s.chance(r, w)
+			s.randomStep(r, w)
 			w.look(r, s)
 		}
 		s.news()
@@ -43,12 +43,12 @@ func TestAnnouncer(t *testing.T) {
 			s.pass(time.Second)
 			w.look(r, s)
 		}
-		w.judge(r, s)
+		w.checkNoneLost(r, s)
 	})
 }
 
-// chance is one thing that may happen.
-func (s *town) chance(r *rapid.T, w *witness) {
+// randomStep performs one random step.
+func (s *town) randomStep(r *rapid.T, w *witness) {
 	desk := plan.DeskID(fmt.Sprint("d", rapid.IntRange(1, 5).Draw(r, "desk")))
 	switch rapid.IntRange(0, 9).Draw(r, "what") {
 	case 0, 1:
@@ -89,8 +89,8 @@ func (s *town) chance(r *rapid.T, w *witness) {
 	}
 }
 
-// look checks what was done since the last look. Intents come one message
-// apart, so the order in which they lie is the order in which they happened.
+// look checks the intents since its last call. They come from separate messages, so they are in
+// chronological order.
 func (w *witness) look(r *rapid.T, s *town) {
 	for _, i := range s.did {
 		switch i := i.(type) {
@@ -131,7 +131,7 @@ func (w *witness) acknowledged(r *rapid.T, c queue.CallShown) {
 	w.acked[c.Call], w.last = true, c.Call
 }
 
-// board checks that each call stands large for eight seconds, or until somebody has come.
+// board checks that each call is shown large for eight seconds or until the resident arrives.
 func (w *witness) board(r *rapid.T, s *town) {
 	b := s.m.Board()
 	if b.Newest.No < w.newest {
@@ -153,8 +153,8 @@ func (w *witness) board(r *rapid.T, s *town) {
 	w.newest, w.large = b.Newest.No, now
 }
 
-// judge checks at the end that no call into the hall was lost.
-func (w *witness) judge(r *rapid.T, s *town) {
+// checkNoneLost checks at the end that no call into the hall was lost.
+func (w *witness) checkNoneLost(r *rapid.T, s *town) {
 	for _, c := range s.state.Queue.Calls {
 		here := c.Desk != "d5"
 		switch shown := w.acked[c.No]; {

@@ -39,17 +39,17 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	s := newTown(t)
 	s.issue("a1")
 	for _, desk := range []plan.DeskID{"d2", "d3", "d4"} {
-		s.order(queue.LeaveDesk{Desk: desk})
+		s.mustApply(queue.LeaveDesk{Desk: desk})
 	}
 	back := s.now.Add(30 * time.Minute)
-	s.order(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
+	s.mustApply(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
 	s.news()
 	if says := s.m.Board().Queues[0].Wait; says.With["Time"] != screen.Clock(back.Time().In(warsaw)) {
 		t.Errorf("on a break it says %+v", says)
 	}
-	s.order(queue.LeaveDesk{Desk: "d1"})
-	s.order(queue.StopService{Service: "a1"})
-	s.order(queue.StopService{Service: "a2"})
+	s.mustApply(queue.LeaveDesk{Desk: "d1"})
+	s.mustApply(queue.StopService{Service: "a1"})
+	s.mustApply(queue.StopService{Service: "a2"})
 	s.news()
 	if b := s.m.Board(); b.Queues[0].Wait.Key != "hall.nobody_serves" || b.Greet.Lines[0].Key != "hall.welcome_over" {
 		t.Errorf("closed with somebody waiting, it says %+v and %+v", b.Queues[0].Wait, b.Greet.Lines)

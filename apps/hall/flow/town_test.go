@@ -12,14 +12,13 @@ import (
 	"okienko/office/queue"
 )
 
-// A town is an office with four desks that call into the hall and one that
-// calls elsewhere, and a display that is told what happens.
+// A town is an office and its display. Four desks call into the hall and one calls elsewhere.
 type town struct {
 	*testing.T
 	state *office.State
 	now   queue.Moment
 	m     Model
-	did   []Intent // since the last look
+	did   []Intent // since the last check
 	next  int
 }
 
@@ -76,21 +75,21 @@ var hallConfig = Config{Hall: "h", Display: "screen1", Lang: "pl", Zone: warsaw,
 
 func newTown(t *testing.T) *town {
 	s := &town{T: t, state: office.New(), now: morning, m: New(hallConfig)}
-	s.order(queue.AdoptPlan{Plan: townPlan()})
+	s.mustApply(queue.AdoptPlan{Plan: townPlan()})
 	s.openDay("2026-11-23", morning)
 	for i := 1; i <= 5; i++ {
-		s.order(queue.TakeDesk{Desk: plan.DeskID(fmt.Sprint("d", i)), Clerk: fmt.Sprint("clerk", i)})
+		s.mustApply(queue.TakeDesk{Desk: plan.DeskID(fmt.Sprint("d", i)), Clerk: fmt.Sprint("clerk", i)})
 	}
 	return s
 }
 
 func (s *town) openDay(date string, at queue.Moment) {
 	s.now = at
-	s.order(queue.OpenDay{Date: date, Opens: at, Closes: at.Add(8 * time.Hour)})
+	s.mustApply(queue.OpenDay{Date: date, Opens: at, Closes: at.Add(8 * time.Hour)})
 }
 
-// order does a command; a refusal is a mistake of the test.
-func (s *town) order(c queue.Command) {
+// mustApply applies a command and fails the test if it is refused.
+func (s *town) mustApply(c queue.Command) {
 	s.Helper()
 	if r := s.try(c); r != nil {
 		s.Fatalf("%s: %v", c.Kind(), r)
@@ -105,7 +104,7 @@ func (s *town) try(c queue.Command) *queue.Refusal {
 func (s *town) issue(service plan.ServiceID) queue.TicketID {
 	s.next++
 	id := queue.TicketID(fmt.Sprintf("%032x", s.next))
-	s.order(queue.IssueTicket{Ticket: id, Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"})
+	s.mustApply(queue.IssueTicket{Ticket: id, Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"})
 	return id
 }
 
@@ -113,13 +112,13 @@ func (s *town) issue(service plan.ServiceID) queue.TicketID {
 func (s *town) call(desk plan.DeskID) {
 	s.Helper()
 	s.issue("a1")
-	s.order(queue.CallNext{Desk: desk})
+	s.mustApply(queue.CallNext{Desk: desk})
 }
 
-// news tells the display how the office is now.
+// news sends the office's current state to the display.
 func (s *town) news() { s.tell(feed.News{State: s.state, Now: s.now}) }
 
-// pass lets time pass by ticks as the display asks for them.
+// pass advances time, delivering the ticks that the display requests.
 func (s *town) pass(d time.Duration) {
 	for end := s.now.Add(d); s.now < end; {
 		s.now = min(end, s.now.Add(s.m.NextTick()))
@@ -133,7 +132,7 @@ func (s *town) tell(msg Msg) {
 	s.did = append(s.did, did...)
 }
 
-// acts is what the display wanted since the last look, in short words.
+// acts summarises the display's intents since the last check.
 func (s *town) acts() []string {
 	var list []string
 	for _, i := range s.did {

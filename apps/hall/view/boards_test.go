@@ -69,7 +69,7 @@ func busy(lang string) flow.Board {
 	return b
 }
 
-// rush is a board on which so many are called at once.
+// rush is a board with several simultaneous calls.
 func rush(lang string, together int) flow.Board {
 	b := busy(lang)
 	b.With, b.Last = slices.Clone(b.Last[:together-1]), b.Last[together-1:]
@@ -124,7 +124,7 @@ func stale(lang string) flow.Board {
 	return b
 }
 
-// reconnecting is the board between five seconds and half a minute.
+// reconnecting is the board after 5 to 30 seconds without contact.
 func reconnecting(lang string) flow.Board {
 	b := stale(lang)
 	b.Stale.Title, b.Stale.Advice = screen.T("hall.reconnecting"), screen.Text{}
@@ -149,7 +149,7 @@ func absent(lang string) flow.Board {
 	return b
 }
 
-// missed is one after somebody did not come again.
+// missed is a board after a repeated no-show.
 func missed(lang string) flow.Board {
 	b := absent(lang)
 	b.Newest.Desk, b.Newest.Place = screen.T("hall.missed"), screen.T("hall.missed_advice")
@@ -182,8 +182,8 @@ func contrast(b flow.Board) flow.Board {
 	return b
 }
 
-// told is a busy board with a message of staff.
-func told(lang string) flow.Board {
+// withMessage is a busy board with a staff message.
+func withMessage(lang string) flow.Board {
 	b := busy(lang)
 	b.Message = plan.Names{
 		PL: "Dziś kasa jest czynna do 14. Opłatę można wnieść na poczcie.",
@@ -193,8 +193,8 @@ func told(lang string) flow.Board {
 	return b
 }
 
-// toldMuch is a busy board with the longest message that staff can write.
-func toldMuch(lang string) flow.Board {
+// withLongMessage is a busy board with the longest message that staff can write.
+func withLongMessage(lang string) flow.Board {
 	b := busy(lang)
 	b.Message = plan.Names{
 		PL: "Z powodu awarii prądu przyjmujemy dziś tylko sprawy pilne: urodzenia, zgony i dowody osobiste. Na inne sprawy zapraszamy jutro od ósmej.",
@@ -220,8 +220,8 @@ func overDesk(lang string) flow.Board {
 	return b
 }
 
-// resting is one over a desk where somebody has a break.
-func resting(lang string) flow.Board {
+// onBreak is a display over a desk whose clerk is on a break.
+func onBreak(lang string) flow.Board {
 	b := overDesk(lang)
 	b.Scene, b.Newest, b.Caption = flow.Welcome, flow.Call{}, screen.Text{}
 	b.Greet = flow.Greeting{

@@ -21,8 +21,8 @@ func TestTheNumberIsLegible(t *testing.T) {
 				legible := flow.New(flow.Config{
 					Diagonal: inches, Distance: metres * 1000, Width: size.Width, Height: size.Height,
 				}).Board().Legible
-				for _, b := range []flow.Board{busy("pl"), told("pl"), nextTen("pl"), oneNumber("pl"), overDesk("pl")} {
-					v, _ := hang(t, distant(b, legible), size.Width, size.Height)
+				for _, b := range []flow.Board{busy("pl"), withMessage("pl"), nextTen("pl"), oneNumber("pl"), overDesk("pl")} {
+					v, _ := onCanvas(t, distant(b, legible), size.Width, size.Height)
 					if got := v.NumberSize(); got < legible {
 						t.Errorf("%v inches at %v m on %v, %q %q: %.0f pixels, needs %.0f", inches, metres, size, b.Layout, b.Message, got, legible)
 					}
@@ -39,7 +39,7 @@ func TestNumbersThatAreCalledTogetherAreLegible(t *testing.T) {
 			unit := min(size.Width, size.Height) / 1080
 			b := distant(rush("pl", n), flow.StackedTextSize[n]*unit)
 			b.Newest.Number = "M088" // the widest letter
-			v, _ := hang(t, b, size.Width, size.Height)
+			v, _ := onCanvas(t, b, size.Width, size.Height)
 			if got := v.NumberSize(); got < flow.StackedTextSize[n]*unit {
 				t.Errorf("%d together on %v: %.0f pixels, needs %.0f", n, size, got, flow.StackedTextSize[n]*unit)
 			}
@@ -50,7 +50,7 @@ func TestNumbersThatAreCalledTogetherAreLegible(t *testing.T) {
 // The layout does not change with each call: the widest number decides.
 func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
 	b := distant(busy("pl"), 300)
-	v, _ := hang(t, b, 1920, 1080)
+	v, _ := onCanvas(t, b, 1920, 1080)
 	size := v.NumberSize()
 	b.Newest.Number = "B088"
 	v.Show(b)
@@ -64,29 +64,29 @@ func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
 func TestEveryTextFits(t *testing.T) {
 	scenes := map[string]func(string) flow.Board{
 		"calls": busy, "two calls": rushOfTwo, "three calls": rushOfThree, "welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
-		"told": told, "told much": toldMuch, "one number": oneNumber, "over a desk": overDesk, "resting": resting, "next ten": nextTen,
+		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 	}
 	for name, scene := range scenes {
 		for _, l := range i18n.Languages {
 			for _, size := range []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1280, 720), fyne.NewSize(1080, 1920)} {
 				b := scene(l.Code)
-				_, c := hang(t, distant(b, b.Legible*min(size.Width, size.Height)/1080), size.Width, size.Height)
+				_, c := onCanvas(t, distant(b, b.Legible*min(size.Width, size.Height)/1080), size.Width, size.Height)
 				what := fmt.Sprintf("%s in %s on %v", name, l.Code, size)
-				eachWords(c.Content(), func(w *widgets.Paragraph) { checkFit(t, what, w, size) })
+				eachParagraph(c.Content(), func(w *widgets.Paragraph) { checkFit(t, what, w, size) })
 			}
 		}
 	}
 }
 
-// The same where the number takes the whole width. What is beside it is small
-// there: whoever hangs a small screen into a deep hall has chosen that.
+// The same check with a full-width number. The other text is then small, which is accepted for a
+// small screen in a deep hall.
 func TestEveryTextFitsBesideAWideNumber(t *testing.T) {
-	for _, scene := range []func(string) flow.Board{busy, welcome, closed, dropped, absent, missed, stale, withdrawn, soundless, starting, told, toldMuch, nextTen, oneNumber, overDesk, resting} {
+	for _, scene := range []func(string) flow.Board{busy, welcome, closed, dropped, absent, missed, stale, withdrawn, soundless, starting, withMessage, withLongMessage, nextTen, oneNumber, overDesk, onBreak} {
 		for _, l := range i18n.Languages {
 			for _, legible := range []float32{360, 474} {
 				b := distant(scene(l.Code), legible)
-				_, c := hang(t, b, 1920, 1080)
-				eachWords(c.Content(), func(w *widgets.Paragraph) {
+				_, c := onCanvas(t, b, 1920, 1080)
+				eachParagraph(c.Content(), func(w *widgets.Paragraph) {
 					if w.Text() != "" && !w.Fits(w.Size()) {
 						t.Errorf("%s in %s at %v: %q does not fit %v", b.Scene, l.Code, legible, w.Text(), w.Size())
 					}
@@ -104,14 +104,14 @@ func checkFit(t *testing.T, what string, w *widgets.Paragraph, size fyne.Size) {
 	if !w.Fits(w.Size()) {
 		t.Errorf("%s: %q does not fit %v", what, w.Text(), w.Size())
 	}
-	const natural = 1.3 // the height of one line, of its size
+	const natural = 1.3 // line height relative to font size
 	if letters := w.HeightFor(1e6) / natural; letters < 20*min(size.Width, size.Height)/1080 {
 		t.Errorf("%s: %q is set in %.1f pixels", what, w.Text(), letters)
 	}
 }
 
-// eachWords walks what the view itself has set; widgets answer for their own.
-func eachWords(o fyne.CanvasObject, f func(*widgets.Paragraph)) {
+// eachParagraph visits the view's own paragraphs. Those inside widgets are tested with the widgets.
+func eachParagraph(o fyne.CanvasObject, f func(*widgets.Paragraph)) {
 	if !o.Visible() {
 		return
 	}
@@ -120,19 +120,19 @@ func eachWords(o fyne.CanvasObject, f func(*widgets.Paragraph)) {
 		f(o)
 	case *fyne.Container:
 		for _, child := range o.Objects {
-			eachWords(child, f)
+			eachParagraph(child, f)
 		}
 	case *widgets.ThemedArea:
-		eachWords(o.Content(), f)
+		eachParagraph(o.Content(), f)
 	}
 }
 
 // Nine departments have a row each, with room between them.
 func TestNineQueuesHaveRoom(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1080, 1920)} {
-		_, c := hang(t, busy("uk"), size.Width, size.Height)
+		_, c := onCanvas(t, busy("uk"), size.Width, size.Height)
 		seen := map[string]bool{}
-		eachWords(c.Content(), func(w *widgets.Paragraph) { seen[w.Text()] = true })
+		eachParagraph(c.Content(), func(w *widgets.Paragraph) { seen[w.Text()] = true })
 		for _, d := range departments {
 			if !seen[d.names.UK] {
 				t.Errorf("%v: %s is missing", size, d.names.UK)
@@ -144,20 +144,20 @@ func TestNineQueuesHaveRoom(t *testing.T) {
 // A view goes from scene to scene and shows what a new view would show.
 func TestScenesFollowOneAnother(t *testing.T) {
 	order := []flow.Board{starting("pl"), welcome("pl"), sample("pl"), busy("pl"), withdrawn("uk"), stale("uk"), busy("en"), closed("en"), welcome("pl"), busy("pl")}
-	v, c := hang(t, order[0], 640, 360)
+	v, c := onCanvas(t, order[0], 640, 360)
 	for i, b := range order {
 		v.Show(b)
 		got := picture(c)
-		_, fresh := hang(t, b, 640, 360)
+		_, fresh := onCanvas(t, b, 640, 360)
 		if share := golden.Difference(got, picture(fresh)); share > 0 {
 			t.Errorf("scene %d (%s): %.3f %% of the pixels differ from a new view", i, b.Scene, share*100)
 		}
 	}
 }
 
-// A board that looks the same is compared and nothing else.
+// Showing an unchanged board costs only a comparison.
 func TestAStillBoardCostsNothing(t *testing.T) {
-	v, _ := hang(t, busy("pl"), 640, 360)
+	v, _ := onCanvas(t, busy("pl"), 640, 360)
 	same := busy("pl")
 	if n := testing.AllocsPerRun(20, func() { v.Show(same) }); n > 150 {
 		t.Errorf("%v allocations for a board that has not changed", n)

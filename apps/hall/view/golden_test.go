@@ -17,8 +17,8 @@ import (
 
 var large = flag.String("large", "", "folder for the same pictures in full size, to look at")
 
-// hang is a view on a canvas of a size.
-func hang(t *testing.T, b flow.Board, w, h float32) (*view.View, fyne.Canvas) {
+// onCanvas returns a view of b on a canvas of the given size.
+func onCanvas(t *testing.T, b flow.Board, w, h float32) (*view.View, fyne.Canvas) {
 	t.Helper()
 	app := test.NewTempApp(t)
 	app.Settings().SetTheme(view.Theme(b.Contrast))
@@ -33,8 +33,7 @@ func hang(t *testing.T, b flow.Board, w, h float32) (*view.View, fyne.Canvas) {
 
 func picture(c fyne.Canvas) *image.NRGBA { return golden.Pixels(c.Capture()) }
 
-// TestPictures holds what residents see. The pictures are a third of a real
-// screen: everything follows from the size of the canvas.
+// The golden pictures are a third of the real size. The whole layout scales with the canvas.
 func TestPictures(t *testing.T) {
 	for _, c := range []struct {
 		name  string
@@ -70,10 +69,10 @@ func TestPictures(t *testing.T) {
 		{"calls-pl-portrait", busy("pl"), 1080, 1920},
 		{"welcome-uk-portrait", welcome("uk"), 1080, 1920},
 		{"calls-pl-contrast", contrast(busy("pl")), 1920, 1080},
-		{"message-pl", told("pl"), 1920, 1080},
-		{"message-en-contrast", contrast(told("en")), 1920, 1080},
-		{"message-uk-portrait", told("uk"), 1080, 1920},
-		{"message-long-uk-portrait", toldMuch("uk"), 1080, 1920},
+		{"message-pl", withMessage("pl"), 1920, 1080},
+		{"message-en-contrast", contrast(withMessage("en")), 1920, 1080},
+		{"message-uk-portrait", withMessage("uk"), 1080, 1920},
+		{"message-long-uk-portrait", withLongMessage("uk"), 1080, 1920},
 		{"window-pl", oneNumber("pl"), 1920, 1080},
 		{"window-uk-portrait", oneNumber("uk"), 1080, 1920},
 		{"window-en-contrast", contrast(oneNumber("en")), 1920, 1080},
@@ -82,8 +81,8 @@ func TestPictures(t *testing.T) {
 		{"desk-pl", overDesk("pl"), 1920, 1080},
 		{"desk-uk-portrait", overDesk("uk"), 1080, 1920},
 		{"desk-en-contrast", contrast(overDesk("en")), 1920, 1080},
-		{"desk-break-pl", resting("pl"), 1920, 1080},
-		{"desk-break-uk-portrait", resting("uk"), 1080, 1920},
+		{"desk-break-pl", onBreak("pl"), 1920, 1080},
+		{"desk-break-uk-portrait", onBreak("uk"), 1080, 1920},
 		{"overflow-pl", nextTen("pl"), 1920, 1080},
 		{"overflow-uk-portrait", nextTen("uk"), 1080, 1920},
 		{"overflow-en-contrast", contrast(nextTen("en")), 1920, 1080},
@@ -92,10 +91,10 @@ func TestPictures(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if *large != "" {
-				_, canvas := hang(t, c.board, c.w, c.h)
+				_, canvas := onCanvas(t, c.board, c.w, c.h)
 				golden.Write(t, filepath.Join(*large, c.name+".png"), picture(canvas))
 			}
-			_, canvas := hang(t, distant(c.board, c.board.Legible/3), c.w/3, c.h/3)
+			_, canvas := onCanvas(t, distant(c.board, c.board.Legible/3), c.w/3, c.h/3)
 			golden.Screen(t, c.name, canvas, func() *image.NRGBA { return picture(canvas) })
 		})
 	}

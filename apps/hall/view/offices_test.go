@@ -13,8 +13,7 @@ import (
 	"okienko/test/offices"
 )
 
-// Whatever an office is like, each display stands: before the day, with a call, and
-// without contact.
+// Every display renders for any office: before opening, with a call and without contact.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	now := queue.At(time.Date(2026, 11, 23, 10, 42, 0, 0, time.UTC))
 	for name, p := range offices.All() {
@@ -31,7 +30,7 @@ func TestEveryOfficeIsDrawn(t *testing.T) {
 		for _, l := range []flow.Layout{"", flow.OneNumber, flow.OverDesk, flow.NextTen} {
 			displays[l] = flow.New(flow.Config{Hall: p.Halls[0].ID, Desk: 1, Layout: l, Width: 1920, Height: 1080, Diagonal: 43, Distance: 5000})
 		}
-		_, canvas := hang(t, flow.Board{}, 640, 360)
+		_, canvas := onCanvas(t, flow.Board{}, 640, 360)
 		v := view.New(false)
 		canvas.SetContent(v.Content())
 		shown := func(msg flow.Msg) {
@@ -58,7 +57,7 @@ func TestEveryOfficeIsDrawn(t *testing.T) {
 	}
 }
 
-// called has somebody called to the first desk.
+// called returns commands that call a ticket to the first desk.
 func called(p plan.Plan) []queue.Command {
 	d := p.Desks[0]
 	ticket := queue.IssueTicket{Ticket: "00112233445566778899aabbccddeeff", Service: d.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk}

@@ -8,15 +8,15 @@ import (
 	"okienko/widgets"
 )
 
-// R5: whoever looks up late still finds a number: beside the newest call at
-// least four earlier ones are seen, whole, on every shape of screen.
+// R5: on every screen shape, at least four earlier calls are fully visible beside the newest, for
+// residents who look up late.
 func TestFourEarlierCallsStay(t *testing.T) {
 	for _, size := range []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1280, 720), fyne.NewSize(1080, 1920)} {
 		for _, legible := range []float32{0, 177} {
 			b := distant(busy("pl"), legible*min(size.Width, size.Height)/1080)
-			_, c := hang(t, b, size.Width, size.Height)
+			_, c := onCanvas(t, b, size.Width, size.Height)
 			seen := 0
-			eachWindow(c.Content(), func(w *widgets.NumberFrame) {
+			eachNumberFrame(c.Content(), func(w *widgets.NumberFrame) {
 				at, has := w.Position(), w.Size()
 				if at.X >= 0 && at.Y >= 0 && at.X+has.Width <= size.Width && at.Y+has.Height <= size.Height && has.Width > 40 {
 					seen++
@@ -29,7 +29,7 @@ func TestFourEarlierCallsStay(t *testing.T) {
 	}
 }
 
-func eachWindow(o fyne.CanvasObject, f func(*widgets.NumberFrame)) {
+func eachNumberFrame(o fyne.CanvasObject, f func(*widgets.NumberFrame)) {
 	if !o.Visible() {
 		return
 	}
@@ -38,9 +38,9 @@ func eachWindow(o fyne.CanvasObject, f func(*widgets.NumberFrame)) {
 		f(o)
 	case *fyne.Container:
 		for _, child := range o.Objects {
-			eachWindow(child, f)
+			eachNumberFrame(child, f)
 		}
 	case *widgets.ThemedArea:
-		eachWindow(o.Content(), f)
+		eachNumberFrame(o.Content(), f)
 	}
 }

@@ -21,8 +21,8 @@ func annexed() *office.State {
 	return kiosktest.EarlyIn(p)
 }
 
-// says is whether one of some texts has a word in it.
-func says(texts []screen.Text, word string) bool {
+// containsWord reports whether any of texts contains word.
+func containsWord(texts []screen.Text, word string) bool {
 	for _, text := range texts {
 		if strings.Contains(text.Words+text.With["Floor"]+text.With["Where"], word) {
 			return true
@@ -39,17 +39,17 @@ func TestAKioskKnowsItsBuilding(t *testing.T) {
 		t.Errorf("the first tile is %s, and there are others: %v", label(k, "tile:0"), more)
 	}
 	k.Touch("tile:0")
-	if where, _ := k.Screen().Item("where"); !says(where.Detail, "Pałac Ślubów") {
+	if where, _ := k.Screen().Item("where"); !containsWord(where.Detail, "Pałac Ślubów") {
 		t.Errorf("the screen sends people to %+v", where.Detail)
 	}
 	k.Touch("take")
 	k.Settle()
-	if len(k.Prints) != 1 || !says(k.Prints[0].Face.Where, "Pałac Ślubów") {
+	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Face.Where, "Pałac Ślubów") {
 		t.Errorf("the paper: %+v", k.Prints)
 	}
 }
 
-// A clerk can have a ticket for the other building printed: its paper says all the same.
+// A ticket for the other building, printed at a clerk's request, carries the same information.
 func TestAKioskPrintsATicketOfAnotherBuilding(t *testing.T) {
 	o := annexed()
 	k := kiosktest.NewKiosk(panel, o)
@@ -57,7 +57,7 @@ func TestAKioskPrintsATicketOfAnotherBuilding(t *testing.T) {
 		Ticket: kiosktest.ID(500), Service: "usc", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "d2", NoPaper: true,
 	}, k.Now)
 	k.TellEvents(kiosktest.Do(o, queue.PrintAgain{Ticket: kiosktest.ID(500), Place: "k1"}, k.Now)...)
-	if len(k.Prints) != 1 || !says(k.Prints[0].Face.Where, "Pałac Ślubów") {
+	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Face.Where, "Pałac Ślubów") {
 		t.Errorf("the paper: %+v", k.Prints)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"okienko/internal/screen"
 )
 
-// TestCodeIsLargeEnoughForAPhone holds R46: who stands at the kiosk takes the
-// code without stepping nearer. Phones want a tenth of the distance.
+// TestCodeIsLargeEnoughForAPhone checks R46: the code can be scanned without stepping closer. A
+// phone needs a code one tenth as wide as its distance.
 func TestCodeIsLargeEnoughForAPhone(t *testing.T) {
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		code, ok := s.Item("code")

@@ -29,8 +29,8 @@ type reached struct {
 	screen screen.Screen
 }
 
-// everyScreen is every screen of every panel, mode and language. To get there takes longer
-// than any check, so all tests share them.
+// everyScreen returns every screen of every panel, mode and language. Building them takes longer
+// than any check, so the tests share them.
 var everyScreen = sync.OnceValue(func() (all []reached) {
 	for _, machine := range kiosktest.Machines() {
 		for _, modes := range combinations() {
@@ -60,8 +60,8 @@ func distance(a, b screen.Rect) float64 {
 	return math.Hypot(float64(dx), float64(dy))
 }
 
-// TestSizes holds R6: what is touched is large enough, and far enough from what
-// is not meant. Nothing lies over anything else or beyond the edge.
+// TestSizes checks R6: touch targets are large enough and far enough apart. Nothing overlaps or
+// extends past the edge.
 func TestSizes(t *testing.T) {
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		c := k.Config()
@@ -91,9 +91,8 @@ func TestSizes(t *testing.T) {
 	})
 }
 
-// TestReach holds R7, R8 and R10: from a wheelchair everything can be operated
-// in the low mode, and one of each kind always; what is to be read stands at
-// most 30 degrees above the eye.
+// TestReach checks R7, R8 and R10: a wheelchair user can reach every control in low mode, and one
+// of each kind in any mode. Text is at most 30 degrees above eye level.
 func TestReach(t *testing.T) {
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		c := k.Config()
@@ -126,7 +125,7 @@ func TestReach(t *testing.T) {
 	})
 }
 
-// TestSamePlaces holds R41: what is on several screens is where it was.
+// TestSamePlaces checks R41: an item has the same position on every screen.
 func TestSamePlaces(t *testing.T) {
 	places := map[string]screen.Rect{}
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
@@ -157,7 +156,7 @@ func TestSamePlaces(t *testing.T) {
 	})
 }
 
-// TestPlainData holds what the screens promise to speech: R3, R16, R32, R40.
+// TestPlainData checks the screen data that speech output relies on: R3, R16, R32, R40.
 func TestPlainData(t *testing.T) {
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		if s.Title.Empty() {
@@ -199,7 +198,7 @@ func TestPlainData(t *testing.T) {
 	})
 }
 
-func TestScenesAreWhatTheySay(t *testing.T) {
+func TestScenesMatchTheirNames(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
 		if got := scene.Play(kiosktest.Machines()[0].Config, "en").Screen().Name; got != scene.Page {
 			t.Errorf("%s is the screen %s, want %s", scene.Name, got, scene.Page)

@@ -89,7 +89,7 @@ func TestContact(t *testing.T) {
 	shows(t, k, "start")
 }
 
-// TestTroubleIsNamed: where it is what keeps residents from a ticket.
+// A trouble is shown if it prevents issuing tickets.
 func TestTroubleIsNamed(t *testing.T) {
 	for _, trouble := range feed.Troubles() {
 		k := newKiosk()
@@ -102,9 +102,8 @@ func TestTroubleIsNamed(t *testing.T) {
 	}
 }
 
-// TestTheOthersCarryOn: a member in trouble stops no kiosk that reaches another
-// one; a program that is too old does.
-func TestTheOthersCarryOn(t *testing.T) {
+// A failing member does not stop a kiosk that can reach another. An outdated program does.
+func TestFailoverToOtherMembers(t *testing.T) {
 	for _, trouble := range feed.Troubles() {
 		k := newKiosk()
 		k.Tell(feed.Contact{Current: true, Trouble: trouble})
@@ -116,7 +115,7 @@ func TestTheOthersCarryOn(t *testing.T) {
 	}
 }
 
-func TestBeforeTheFirstNews(t *testing.T) {
+func TestBeforeTheFirstUpdate(t *testing.T) {
 	k := flow.New(panel)
 	if got := k.Screen().Name; got != "starting" {
 		t.Errorf("it shows %s", got)
@@ -156,8 +155,7 @@ func TestOpening(t *testing.T) {
 	}
 }
 
-// TestClosedSaysTheHoursOfItsBuilding: a kiosk in a building with hours of its own
-// tells those.
+// A kiosk in a building with its own hours shows those.
 func TestClosedSaysTheHoursOfItsBuilding(t *testing.T) {
 	week, err := calendar.ParseWeek(map[time.Weekday]string{time.Friday: "10:00-12:00"})
 	if err != nil {
@@ -190,8 +188,8 @@ func TestNewPlanTakesTheChoiceAway(t *testing.T) {
 	shows(t, k, "start")
 }
 
-// TestAClockThatWasAhead: until the office is heard, a kiosk has only its own. Then it is
-// open as the office is, and what somebody leaves on the screen still goes.
+// Until the first update, a kiosk has only its local clock. Afterwards it opens by the office's
+// clock, and the idle timeout still works.
 func TestAClockThatWasAhead(t *testing.T) {
 	k := &kiosktest.Kiosk{Model: flow.New(panel), Office: kiosktest.Office(), Now: kiosktest.Morning.Add(9 * time.Hour)}
 	k.Wait(time.Second)

@@ -10,8 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestFocusWalk holds R12: from every item Next goes through all of them, in
-// the order in which they are read, and comes back.
+// TestFocusWalk checks R12: from any item, Next cycles through all items in reading order.
 func TestFocusWalk(t *testing.T) {
 	eachScreen(t, func(t *testing.T, k *kiosktest.Kiosk, s screen.Screen) {
 		if _, asked := s.Item("stay"); asked { // the first key only brings the page back
@@ -52,7 +51,7 @@ func TestFocusWalk(t *testing.T) {
 	})
 }
 
-// TestTicketByKeys holds R11.
+// TestTicketByKeys checks R11.
 func TestTicketByKeys(t *testing.T) {
 	k := newKiosk()
 	if k.Screen().Focus != "" {
@@ -112,7 +111,7 @@ func TestTouchHidesTheFocus(t *testing.T) {
 	}
 }
 
-// TestNothingHappensOnFocus holds R42.
+// TestNothingHappensOnFocus checks R42.
 func TestNothingHappensOnFocus(t *testing.T) {
 	k := newKiosk()
 	for range 40 {

@@ -12,7 +12,7 @@ import (
 	"okienko/office/queue"
 )
 
-func lone(t *testing.T) *kiosktest.Kiosk {
+func offlineKiosk(t *testing.T) *kiosktest.Kiosk {
 	t.Helper()
 	k := kiosktest.NewKiosk(kiosktest.Machines()[0].Config, kiosktest.Office())
 	k.Numbers(2, "A", "B")
@@ -24,10 +24,9 @@ func labels(k *kiosktest.Kiosk, id string) string {
 	return it.Label.Key
 }
 
-// TestTheDeadLeaderIsNotWaitedFor: the office was there a moment ago and does
-// not answer. After a second and a half the kiosk gives a number of its own.
+// If the office suddenly stops answering, the kiosk issues an offline number after 1.5 seconds.
 func TestTheDeadLeaderIsNotWaitedFor(t *testing.T) {
-	k := lone(t)
+	k := offlineKiosk(t)
 	k.Touch("tile:0")
 	k.Touch("take")
 	if len(k.Sent) != 1 || len(k.Offline) != 0 {
@@ -51,10 +50,9 @@ func TestTheDeadLeaderIsNotWaitedFor(t *testing.T) {
 	}
 }
 
-// TestALateAnswerCountsWhenNoNumberIsLeft: the kiosk asked its own book while
-// the office was answering.
+// The office's answer arrives while the kiosk is requesting an offline number.
 func TestALateAnswerCountsWhenNoNumberIsLeft(t *testing.T) {
-	m := lone(t).Model
+	m := offlineKiosk(t).Model
 	var do []flow.Intent
 	now := kiosktest.Morning
 	tell := func(msg flow.Msg) {
@@ -82,8 +80,8 @@ func TestALateAnswerCountsWhenNoNumberIsLeft(t *testing.T) {
 	}
 }
 
-func TestAloneItPromisesNothing(t *testing.T) {
-	k := lone(t)
+func TestOfflineTicketsPromiseNothing(t *testing.T) {
+	k := offlineKiosk(t)
 	k.Tell(feed.Contact{Since: k.Now})
 	if s := k.Screen(); s.Name != "start" {
 		t.Fatalf("it shows %s", s.Name)
@@ -111,8 +109,8 @@ func TestAloneItPromisesNothing(t *testing.T) {
 	}
 }
 
-func TestUsedUpNumbersHaveAWayOn(t *testing.T) {
-	k := lone(t)
+func TestUsedUpNumbersAreNoDeadEnd(t *testing.T) {
+	k := offlineKiosk(t)
 	k.Numbers(1, "B")
 	k.Tell(feed.Contact{})
 	k.Touch("tile:1") // civil registry, series A
@@ -137,10 +135,9 @@ func TestUsedUpNumbersHaveAWayOn(t *testing.T) {
 	}
 }
 
-// TestAVisitGoesOnWhenContactIsLost: nobody is sent back to the beginning for
-// something that the kiosk can do.
+// The resident need not start over if the kiosk can finish offline.
 func TestAVisitGoesOnWhenContactIsLost(t *testing.T) {
-	k := lone(t)
+	k := offlineKiosk(t)
 	k.Touch("tile:0")
 	k.Tell(feed.Contact{})
 	if s := k.Screen(); s.Name != "before" {
@@ -152,11 +149,10 @@ func TestAVisitGoesOnWhenContactIsLost(t *testing.T) {
 	}
 }
 
-// TestAKioskThatIsTurnedAwayGivesNoNumber: it was removed, or lives twice, and the
-// numbers that it has are not its own any more.
-func TestAKioskThatIsTurnedAwayGivesNoNumber(t *testing.T) {
+// A removed or cloned kiosk no longer owns its reserved numbers.
+func TestARejectedKioskIssuesNoNumber(t *testing.T) {
 	for _, trouble := range []feed.Trouble{feed.Removed, feed.Copied} {
-		k := lone(t)
+		k := offlineKiosk(t)
 		k.Tell(feed.Contact{Trouble: trouble})
 		if s := k.Screen(); s.Name != "trouble" {
 			t.Errorf("%s: it shows %s", trouble, s.Name)
@@ -170,9 +166,8 @@ func TestAKioskThatIsTurnedAwayGivesNoNumber(t *testing.T) {
 	}
 }
 
-// TestAKioskDoesNotTellOfADiskThatWorks: when the office is away as well, that is
-// what residents hear.
-func TestAKioskDoesNotTellOfADiskThatWorks(t *testing.T) {
+// If the office is also unreachable, residents see only that.
+func TestAKioskHidesDiskWarnings(t *testing.T) {
 	k := kiosktest.NewKiosk(kiosktest.Machines()[0].Config, kiosktest.Office())
 	for want, c := range map[string]feed.Contact{
 		"start": {Current: true, Trouble: feed.DiskScarce}, "contact": {Trouble: feed.DiskScarce},

@@ -113,7 +113,7 @@ func TestDeskPrintsHere(t *testing.T) {
 	}
 }
 
-// TestATicketOfAnOfficeWithoutAPage promises nothing that a phone would not find.
+// Without a web page, the ticket does not offer tracking by phone.
 func TestATicketOfAnOfficeWithoutAPage(t *testing.T) {
 	office := kiosktest.Office()
 	office.Queue.Plan.StatusAddress = plan.PageToCome
@@ -131,8 +131,8 @@ func TestATicketOfAnOfficeWithoutAPage(t *testing.T) {
 	}
 }
 
-// TestAKioskWithoutAPrinter says so before and after, and its tickets want no paper: no
-// desk is told of each that did not come out.
+// The kiosk says before and after issuing that it has no printer. Its tickets request no paper, so
+// desks see no print failures.
 func TestAKioskWithoutAPrinter(t *testing.T) {
 	k := newKiosk()
 	k.Tell(flow.PrinterChanged{Condition: "no-printer"})
@@ -152,9 +152,9 @@ func TestAKioskWithoutAPrinter(t *testing.T) {
 	}
 }
 
-// TestAloneWithoutAPrinter: a number of the kiosk's own is no failed print either.
-func TestAloneWithoutAPrinter(t *testing.T) {
-	k := lone(t)
+// An offline ticket does not count as a failed print either.
+func TestOfflineWithoutAPrinter(t *testing.T) {
+	k := offlineKiosk(t)
 	k.Tell(flow.PrinterChanged{Condition: "no-printer"})
 	k.Tell(feed.Contact{Since: k.Now})
 	k.Touch("tile:0")
@@ -168,9 +168,9 @@ func TestAloneWithoutAPrinter(t *testing.T) {
 	}
 }
 
-// TestAPrintThatFailsWithoutContact: the number is all that there is.
+// The resident is left with only the number on screen.
 func TestAPrintThatFailsWithoutContact(t *testing.T) {
-	k := lone(t)
+	k := offlineKiosk(t)
 	k.Tell(flow.PrinterChanged{Condition: "paper-out"})
 	k.Tell(feed.Contact{Since: k.Now})
 	k.Touch("tile:0")
@@ -180,8 +180,8 @@ func TestAPrintThatFailsWithoutContact(t *testing.T) {
 	}
 }
 
-// TestAnotherKioskOfTheOffice: what was said of the printer is taken back where the kiosk
-// no longer stands.
+// When the machine becomes a different kiosk, the printer status reported for the old one is
+// cleared.
 func TestAnotherKioskOfTheOffice(t *testing.T) {
 	k := newKiosk()
 	k.Tell(flow.PrinterChanged{Condition: "paper-out"})

@@ -29,7 +29,7 @@ func shows(t *testing.T, k *kiosktest.Kiosk, page string) {
 	}
 }
 
-// sent are the commands of a type.
+// sent returns the sent commands of type C.
 func sent[C office.Command](k *kiosktest.Kiosk) []C {
 	var list []C
 	for _, s := range k.Sent {
@@ -130,8 +130,8 @@ func TestDoubleTouchIsOne(t *testing.T) {
 	}
 }
 
-// TestASecondTouchMeansTheOldScreen: whoever touches a tile again half a second later
-// neither takes priority nor goes back, whatever the next screen has there.
+// A second touch half a second after a tile must not select priority or go back, whatever the next
+// screen has at that position.
 func TestASecondTouchMeansTheOldScreen(t *testing.T) {
 	for _, machine := range kiosktest.Machines() {
 		for _, tile := range []string{"tile:0", "tile:5", "tile:6"} {
@@ -191,8 +191,9 @@ func TestOffTileExplains(t *testing.T) {
 	shows(t, k, "start")
 }
 
-// A tile says whether it is worth waiting for: open later, not today, or stopped.
-func TestWhyAServiceIsNotHadNow(t *testing.T) {
+// The tile distinguishes "opens later", "not today" and "stopped", so residents know whether to
+// wait.
+func TestWhyAServiceIsUnavailable(t *testing.T) {
 	for _, c := range []struct{ scene, tile, why, says string }{
 		{"why-hours", "tile:0", "kiosk.off_hours", "kiosk.service_hours"},
 		{"why-hours", "tile:1", "kiosk.off_today", "kiosk.come_wednesday"},
@@ -229,8 +230,8 @@ func inScene(t *testing.T, name string) *kiosktest.Kiosk {
 	return nil
 }
 
-// TestTheDayToComeIsThatOfTheService, which has a week of its own, and no holiday.
-func TestTheDayToComeIsThatOfTheService(t *testing.T) {
+// The next opening day follows the service's own week and skips holidays.
+func TestTheNextOpeningDayIsTheServices(t *testing.T) {
 	p := kiosktest.Plan()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 11, Day: 26}}}
 	week, err := calendar.ParseWeek(map[time.Weekday]string{time.Monday: "10:00-12:00", time.Thursday: "9:00-14:00"})
@@ -248,7 +249,7 @@ func TestTheDayToComeIsThatOfTheService(t *testing.T) {
 	}
 }
 
-// TestTheFrontOfficeIsThatOfThePlan: it has a name there unless it is the usual one.
+// The front office comes from the plan, which names it unless it is the default one.
 func TestTheFrontOfficeIsThatOfThePlan(t *testing.T) {
 	k := newKiosk()
 	k.Office.Queue.Plan.FrontOffice = "usc"
@@ -259,7 +260,7 @@ func TestTheFrontOfficeIsThatOfThePlan(t *testing.T) {
 	}
 }
 
-// TestAFrontOfficeWithoutRooms is known by its name, as in an office that the guide has made.
+// A front office without rooms, as the guide creates it, is identified by name.
 func TestAFrontOfficeWithoutRooms(t *testing.T) {
 	k := newKiosk()
 	p := &k.Office.Queue.Plan
@@ -277,8 +278,8 @@ func TestAFrontOfficeWithoutRooms(t *testing.T) {
 	}
 }
 
-// TestAServiceThatIsStoppedMeanwhile gives the reason that its tile would give, and sends
-// nobody for a ticket.
+// The kiosk shows the same reason as the tile would, and does not send the resident elsewhere for a
+// ticket.
 func TestAServiceThatIsStoppedMeanwhile(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:0")
@@ -295,7 +296,7 @@ func TestAServiceThatIsStoppedMeanwhile(t *testing.T) {
 	}
 }
 
-// TestHelpByTouch says where to go, and leads back to where it was asked for.
+// Help says where to go and returns to the screen that opened it.
 func TestHelpByTouch(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:1")
@@ -325,7 +326,7 @@ func TestGroupsLeadThereAndBack(t *testing.T) {
 	shows(t, k, "start")
 }
 
-func TestWhatIsSaidBeforeTheTicket(t *testing.T) {
+func TestInformationBeforeTheTicket(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:3")
 	if _, ok := k.Screen().Item("long"); ok {
@@ -408,7 +409,7 @@ func TestTwoSlowAnswers(t *testing.T) {
 	}
 }
 
-func TestLostAnswerIsFoundInTheNews(t *testing.T) {
+func TestLostAnswerIsFoundInAnUpdate(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:0")
 	k.Touch("take")
@@ -437,7 +438,7 @@ func TestRefusedAfterAll(t *testing.T) {
 	shows(t, k, "closed")
 }
 
-// Who comes at two and finds a closed door on a day that lasts until four reads since when.
+// If the office closed before its planned time, the kiosk shows when it closed.
 func TestClosedEarly(t *testing.T) {
 	k := newKiosk()
 	kiosktest.Do(k.Office, queue.CloseDay{}, k.Now)
@@ -455,7 +456,7 @@ func TestClosedEarly(t *testing.T) {
 	}
 }
 
-func TestDoneWaitsForTheEye(t *testing.T) {
+func TestDoneLeavesTimeToRead(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:0")
 	k.Touch("take")
@@ -485,7 +486,7 @@ func TestTicketStaysWhateverHappens(t *testing.T) {
 	shows(t, k, "contact")
 }
 
-// TestNoWaitIsPromisedWhereNobodyCalls: the hall says so too, and the paper.
+// This matches the hall display and applies to the printed ticket too.
 func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 	seen := 0
 	for _, scene := range kiosktest.Scenes() {
@@ -507,8 +508,8 @@ func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 	}
 }
 
-// Who need not wait reads a sentence: "You wait: at once" is none.
-func TestNoWaitIsToldAsASentence(t *testing.T) {
+// A zero wait has its own sentence, because "You wait: at once" is ungrammatical.
+func TestAZeroWaitHasItsOwnSentence(t *testing.T) {
 	told := 0
 	for i := range 9 {
 		k := newKiosk()
@@ -526,8 +527,7 @@ func TestNoWaitIsToldAsASentence(t *testing.T) {
 	}
 }
 
-// Who comes during a break reads that it is one.
-func TestABreakIsToldFromAnEmptyDesk(t *testing.T) {
+func TestABreakDiffersFromAnEmptyDesk(t *testing.T) {
 	k := kiosktest.NewKiosk(panel, kiosktest.Office())
 	for _, d := range k.Office.Queue.Plan.Desks {
 		kiosktest.Do(k.Office, queue.BeginBreak{Desk: d.ID, What: queue.Rest}, k.Now)
@@ -539,7 +539,7 @@ func TestABreakIsToldFromAnEmptyDesk(t *testing.T) {
 	}
 }
 
-// A service that no desk serves gives no number that nobody would call: its tile is off
+// A service without a desk issues no tickets, since nobody would call them. Its tile is disabled
 // and says where to ask.
 func TestAServiceWithoutADesk(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
@@ -560,9 +560,8 @@ func TestAServiceWithoutADesk(t *testing.T) {
 	t.Fatal("there is no such scene")
 }
 
-// TestWhoGoesFirstGetsATicketWhenItIsTooLateForOthers: the tile can be touched, because
-// only behind it one can say so.
-func TestWhoGoesFirstGetsATicketWhenItIsTooLateForOthers(t *testing.T) {
+// The tile stays enabled, because priority can only be claimed on the next screen.
+func TestPriorityTicketsAreIssuedAfterTheCutOff(t *testing.T) {
 	o := kiosktest.Office()
 	opens, closes := o.Queue.Day.Opens, kiosktest.Morning.Add(15*time.Minute)
 	for only := false; !only; closes = closes.Add(5 * time.Minute) {
@@ -597,7 +596,7 @@ func TestAServiceThatIsStoppedForAWhileIsPaused(t *testing.T) {
 	}
 }
 
-func TestATicketTellsTheWaitOfTheScreenBefore(t *testing.T) {
+func TestATicketShowsTheSameWaitAsThePreviousScreen(t *testing.T) {
 	k := newKiosk()
 	k.Touch("tile:0")
 	k.Touch("favour")

@@ -13,10 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
-// TestRandomWalks plays residents who touch anything in any order while the
-// office answers late, loses contact, and the printer fails. Whatever happens:
-// the kiosk has something to say, one visit gives at most one ticket, every
-// ticket is printed or reported, and silence ends at an untouched start.
+// TestRandomWalks makes random touches amid late answers, lost contact and printer failures. The
+// kiosk must always show something, issue at most one ticket per visit, print or report every
+// ticket, and reset to the start screen when idle.
 func TestRandomWalks(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		machine := rapid.SampledFrom(kiosktest.Machines()).Draw(t, "machine")
@@ -50,8 +49,7 @@ func TestRandomWalks(t *testing.T) {
 	})
 }
 
-// asked are the tickets that were asked for, of the office, of the kiosk's own
-// book, or of both.
+// asked returns the tickets requested from the office, the offline book or both.
 func asked(k *kiosktest.Kiosk) map[queue.TicketID]bool {
 	ids := make(map[queue.TicketID]bool)
 	for _, c := range sent[queue.IssueTicket](k) {
@@ -63,7 +61,7 @@ func asked(k *kiosktest.Kiosk) map[queue.TicketID]bool {
 	return ids
 }
 
-// step is one thing that may happen. Touches come as fast as they like.
+// step performs one random step. Touches can come at any speed.
 func step(t *rapid.T, k *kiosktest.Kiosk) {
 	switch rapid.IntRange(0, 12).Draw(t, "what") {
 	case 0:
@@ -90,8 +88,8 @@ func step(t *rapid.T, k *kiosktest.Kiosk) {
 	}
 }
 
-// TestTheStartIsAlwaysReachable follows every way through the screens by touch
-// and asks of each place whether Back, Done or waiting leads home.
+// TestTheStartIsAlwaysReachable explores every touch path and checks that Back, Done or waiting
+// leads from each screen to the start.
 func TestTheStartIsAlwaysReachable(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
 		k := scene.Play(panel, "en")

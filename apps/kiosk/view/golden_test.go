@@ -14,7 +14,7 @@ import (
 	"okienko/test/golden"
 )
 
-// draw is what a kiosk looks like.
+// draw renders the kiosk's current screen.
 func draw(t *testing.T, k *kiosktest.Kiosk) (*View, image.Image) {
 	t.Helper()
 	v, c := onCanvas(t, k)
@@ -52,8 +52,8 @@ func half(img image.Image) *image.RGBA {
 	return out
 }
 
-// shots are the pictures that are kept: every screen, every language, every
-// mode and every panel, but not all of them with each other.
+// shots lists the golden files. They cover every screen, language, mode and panel, but not every
+// combination.
 var shots = []struct {
 	scene, lang, machine string
 	modes                []string

@@ -12,9 +12,9 @@ import (
 	"okienko/widgets/fonts"
 )
 
-// TestLargeLettersAreLegible holds R4 on what is drawn: in large letters every
-// capital that a visit needs spans 0.7 degrees from where a person stands. The
-// office's name above everything is known by then.
+// TestLargeLettersAreLegible checks R4 on the rendered screen: in large-text mode, capitals in all
+// text needed for a visit span 0.7 degrees from a standing position. The office's name in the
+// header is exempt, as the resident already knows it.
 func TestLargeLettersAreLegible(t *testing.T) {
 	test.NewTempApp(t)
 	for _, machine := range kiosktest.Machines() {
@@ -29,7 +29,7 @@ func TestLargeLettersAreLegible(t *testing.T) {
 			for _, scene := range kiosktest.Scenes() {
 				k := scene.Play(c, lang, "large")
 				if !k.Look().Large {
-					continue // a kiosk that has just started knows nobody's wishes
+					continue // no mode can be selected yet at start-up
 				}
 				v.Show(k.Screen(), k.Lang(), k.Look())
 				for key, p := range v.pieces {
@@ -49,8 +49,7 @@ func TestLargeLettersAreLegible(t *testing.T) {
 	}
 }
 
-// TestLargeLettersMakeNothingSmaller compares both looks, item by item: whoever asks for
-// large letters gets nothing in smaller ones.
+// The two modes are compared item by item.
 func TestLargeLettersMakeNothingSmaller(t *testing.T) {
 	test.NewTempApp(t)
 	for _, machine := range kiosktest.Machines() {
@@ -74,7 +73,7 @@ func TestLargeLettersMakeNothingSmaller(t *testing.T) {
 	}
 }
 
-// letters is the size of the largest letters of each item, on all parts of a page.
+// letters returns each item's largest font size, across all parts of a page.
 func (v *View) letters(k *kiosktest.Kiosk) map[string]float32 {
 	sizes := make(map[string]float32)
 	for range 8 {
@@ -101,7 +100,7 @@ func (v *View) letters(k *kiosktest.Kiosk) map[string]float32 {
 	return sizes
 }
 
-// eachLine walks the lines of text that are seen.
+// eachLine visits the visible text lines.
 func eachLine(o fyne.CanvasObject, see func(*canvas.Text)) {
 	if !o.Visible() {
 		return

@@ -11,7 +11,7 @@ import (
 	"okienko/test/offices"
 )
 
-// Whatever an office is like, the kiosk stands, and whatever people touch.
+// The kiosk renders for any office and any sequence of touches.
 func TestEveryOfficeIsDrawn(t *testing.T) {
 	for name, p := range offices.All() {
 		t.Run(name, func(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 	"okienko/widgets"
 )
 
-// TestEveryTextFits holds R4 and R40: no text of any screen, language, mode and
-// panel is clipped, and none is smaller than the look allows.
+// TestEveryTextFits checks R4 and R40: in every screen, language, mode and panel, no text is
+// clipped or below the look's minimum size.
 func TestEveryTextFits(t *testing.T) {
 	test.NewTempApp(t)
 	for _, machine := range kiosktest.Machines() {
@@ -45,7 +45,7 @@ func TestEveryTextFits(t *testing.T) {
 	}
 }
 
-// TestFocusIsSeen holds R13: the ring changes many pixels, all around.
+// TestFocusIsSeen checks R13: the focus ring changes many pixels on every side.
 func TestFocusIsSeen(t *testing.T) {
 	for _, modes := range [][]string{nil, {"contrast"}} {
 		k := scene("start").Play(machine("1280x1024").Config, "pl", modes...)
@@ -70,8 +70,7 @@ func TestFocusIsSeen(t *testing.T) {
 	}
 }
 
-// ring counts the pixels outwards from an edge that stand out from what was
-// there without the focus.
+// ring counts the pixels, outwards from an edge, that contrast with the unfocused picture.
 func ring(with, without image.Image, edge, way image.Point) int {
 	count := 0
 	for d := range 14 {
@@ -95,8 +94,8 @@ func capture(v *View, k *kiosktest.Kiosk) image.Image {
 	return c.Capture()
 }
 
-// TestTouch holds R29: letting go inside acts, sliding off does not, and a
-// touch beside everything is told as such.
+// TestTouch checks R29: releasing inside an item activates it, sliding off does not, and a touch on
+// the background is reported as such.
 func TestTouch(t *testing.T) {
 	test.NewTempApp(t)
 	var touched []string
@@ -125,7 +124,7 @@ func TestTouch(t *testing.T) {
 	}
 }
 
-func TestSizeIsTold(t *testing.T) {
+func TestSizeIsReported(t *testing.T) {
 	test.NewTempApp(t)
 	var got [][2]float32
 	v := New(func(string) {}, func(w, h float32) { got = append(got, [2]float32{w, h}) })
@@ -185,8 +184,7 @@ func TestCodeIsRead(t *testing.T) {
 	}
 }
 
-// TestContrastRecolours sees that the palette of the picture really changes,
-// and changes back for the next person.
+// The rendered palette changes, and is reset for the next person.
 func TestContrastRecolours(t *testing.T) {
 	k := scene("start").Play(machine("1280x1024").Config, "pl")
 	v, day := draw(t, k)

@@ -11,24 +11,24 @@ import (
 	"okienko/office/plan"
 )
 
-// asked is a program whose questions somebody answers.
-type asked struct {
+// device is a program being set up.
+type device struct {
 	t    *testing.T
 	m    flow.Model
 	used []flow.Answers
 	kept []flow.Answers
-	wish []flow.Intent // the others
+	wish []flow.Intent // all other intents
 }
 
-func begin(t *testing.T, cfg flow.Config) *asked {
+func begin(t *testing.T, cfg flow.Config) *device {
 	t.Helper()
 	cfg.Machine = "m-2"
-	a := &asked{t: t, m: flow.New(cfg)}
+	a := &device{t: t, m: flow.New(cfg)}
 	a.tell(flow.Begin{})
 	return a
 }
 
-func (a *asked) tell(msgs ...flow.Msg) {
+func (a *device) tell(msgs ...flow.Msg) {
 	for _, msg := range msgs {
 		var do []flow.Intent
 		a.m, do = flow.Update(a.m, msg)
@@ -45,23 +45,23 @@ func (a *asked) tell(msgs ...flow.Msg) {
 	}
 }
 
-// hears tells of an office with which there is contact.
-func (a *asked) hears(p plan.Plan) {
+// receivePlan delivers an update from a connected office.
+func (a *device) receivePlan(p plan.Plan) {
 	s := office.New()
 	s.Queue.Plan = p
 	a.tell(feed.News{State: s}, feed.Contact{Current: true})
 }
 
-// on says which page is shown; "" is the program's own screen.
-func (a *asked) on(want string) {
+// on checks which page is shown; "" is the program's own screen.
+func (a *device) on(want string) {
 	a.t.Helper()
 	if got := a.m.Page().Name; got != want || a.m.Asks() != (want != "") {
 		a.t.Errorf("on page %q, want %q", got, want)
 	}
 }
 
-// is checks what the program is now.
-func (a *asked) is(want flow.Answers) {
+// wantAnswers checks the answers in effect.
+func (a *device) wantAnswers(want flow.Answers) {
 	a.t.Helper()
 	if len(a.used) == 0 || !reflect.DeepEqual(a.used[len(a.used)-1], want) {
 		a.t.Errorf("it is %+v, want %+v", a.used, want)
@@ -97,14 +97,14 @@ func usualHall(id plan.HallID) flow.Answers {
 	return flow.Answers{Hall: id, Layout: "hall", Paper: 80, Inches: 43}
 }
 
-func TestTheOnlyHallIsNoQuestion(t *testing.T) {
+func TestTheOnlyHallIsChosenAutomatically(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall"})
 	a.on("connecting")
-	a.hears(plan.Plan{})
+	a.receivePlan(plan.Plan{})
 	a.on("forming")
-	a.hears(town())
+	a.receivePlan(town())
 	a.on("")
-	a.is(usualHall("main"))
+	a.wantAnswers(usualHall("main"))
 	if len(a.kept) != 1 || a.kept[0].Hall != "main" {
 		t.Errorf("for the next start it keeps %+v", a.kept)
 	}
@@ -112,7 +112,7 @@ func TestTheOnlyHallIsNoQuestion(t *testing.T) {
 
 func TestSeveralHallsAreAsked(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall"})
-	a.hears(city())
+	a.receivePlan(city())
 	a.on("halls")
 	b, _ := a.m.Page().Block("halls")
 	if len(b.Rows) != 2 || b.Rows[1].Detail.Words != "Filia" {
@@ -122,12 +122,12 @@ func TestSeveralHallsAreAsked(t *testing.T) {
 	a.on("showing")
 	a.tell(pick("window"), page.Typed{ID: "inches", Text: "55,5"}, press("next"))
 	a.on("")
-	a.is(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 55.5})
+	a.wantAnswers(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 55.5})
 }
 
 func TestADisplayOverADesk(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall"})
-	a.hears(city())
+	a.receivePlan(city())
 	a.tell(pick("main"), pick("desk"), press("next"))
 	a.on("desks")
 	a.tell(press("back"))
@@ -139,12 +139,12 @@ func TestADisplayOverADesk(t *testing.T) {
 	}
 }
 
-// TestWhatWasAnsweredStands for the next start, which waits for nobody.
-func TestWhatWasAnsweredStands(t *testing.T) {
+// The next start needs no input.
+func TestAnswersSurviveARestart(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall", Kept: usualHall("annex")})
 	a.on("")
-	a.is(usualHall("annex"))
-	a.hears(city())
+	a.wantAnswers(usualHall("annex"))
+	a.receivePlan(city())
 	a.on("")
 	if len(a.used) != 1 {
 		t.Errorf("it begins anew: %+v", a.used)
@@ -153,70 +153,70 @@ func TestWhatWasAnsweredStands(t *testing.T) {
 	a.on("")
 }
 
-// TestARemovedHallIsAskedAnew, and the only one left is taken.
-func TestARemovedHallIsAskedAnew(t *testing.T) {
+// If only one hall remains, it is chosen automatically.
+func TestARemovedHallIsAskedForAgain(t *testing.T) {
 	for _, cfg := range []flow.Config{{Kept: usualHall("cellar")}, {Said: flow.Answers{Hall: "cellar"}}} {
 		cfg.Role = "hall"
 		a := begin(t, cfg)
-		a.hears(city())
+		a.receivePlan(city())
 		a.on("halls")
-		a.hears(town()) // while somebody reads
+		a.receivePlan(town()) // while somebody reads
 		a.on("halls")
 		a.tell(pick("main"), press("next"))
-		a.is(usualHall("main"))
-		a.hears(town())
+		a.wantAnswers(usualHall("main"))
+		a.receivePlan(town())
 		a.on("")
 		a = begin(t, cfg)
-		a.hears(town())
+		a.receivePlan(town())
 		a.on("")
-		a.is(usualHall("main"))
+		a.wantAnswers(usualHall("main"))
 		none := town()
 		none.Halls = nil
-		a.hears(none)
+		a.receivePlan(none)
 		a.on("no-hall")
-		a.hears(town())
+		a.receivePlan(town())
 		a.on("")
 	}
 }
 
 func TestTheMachineFileDecides(t *testing.T) {
 	a := begin(t, flow.Config{Role: "hall", Said: flow.Answers{Hall: "annex", Layout: "overflow", Inches: 32}, Kept: usualHall("main")})
-	a.hears(city())
-	a.is(flow.Answers{Hall: "annex", Layout: "overflow", Paper: 80, Inches: 32})
+	a.receivePlan(city())
+	a.wantAnswers(flow.Answers{Hall: "annex", Layout: "overflow", Paper: 80, Inches: 32})
 	a.tell(flow.Change{})
 	a.on("by-file")
 	a.tell(press("back"))
 	a.on("")
 
 	a = begin(t, flow.Config{Role: "hall", Said: flow.Answers{Hall: "annex"}})
-	a.hears(city())
-	a.tell(flow.Change{}) // the file leaves out what it shows
+	a.receivePlan(city())
+	a.tell(flow.Change{}) // the file does not set the layout
 	a.on("showing")
 	a.tell(pick("window"), press("next"))
-	a.is(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 43})
-	a.hears(city())
-	a.is(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 43})
+	a.wantAnswers(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 43})
+	a.receivePlan(city())
+	a.wantAnswers(flow.Answers{Hall: "annex", Layout: "window", Paper: 80, Inches: 43})
 }
 
 func TestAKioskAsksForItsPrinter(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})
-	a.hears(plan.Plan{})
+	a.receivePlan(plan.Plan{})
 	a.on("forming")
-	a.hears(town())
+	a.receivePlan(town())
 	a.on("printers")
 	a.tell(press("next"))
 	a.on("printers") // nothing was typed
 	a.tell(pick("none"))
 	a.on("")
-	a.is(flow.Answers{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
+	a.wantAnswers(flow.Answers{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
 	a.tell(flow.Change{}, page.Typed{ID: "address", Text: " 10.0.0.9 "}, press("next"), page.Chose{ID: "paper", Option: 1}, press("next"))
-	a.is(flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9", Layout: "hall", Paper: 58, Inches: 43})
+	a.wantAnswers(flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9", Layout: "hall", Paper: 58, Inches: 43})
 }
 
-// TestAPrinterIsFoundAndTried before the kiosk takes it.
+// The printer is tested before the kiosk adopts it.
 func TestAPrinterIsFoundAndTried(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})
-	a.hears(town())
+	a.receivePlan(town())
 	if len(a.wish) != 1 || a.wish[0] != (flow.FindPrinters{}) {
 		t.Errorf("without being asked it looks for %+v", a.wish)
 	}
@@ -232,13 +232,13 @@ func TestAPrinterIsFoundAndTried(t *testing.T) {
 	}
 	a.tell(flow.Tested{Condition: "ok"}, press("next"))
 	a.on("")
-	a.is(flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Layout: "hall", Paper: 58, Inches: 43})
+	a.wantAnswers(flow.Answers{Kiosk: "entrance", Printer: "tcp:10.0.0.9:9100", Layout: "hall", Paper: 58, Inches: 43})
 }
 
 // TestAnAddressByTouch: a kiosk has no keyboard.
 func TestAnAddressByTouch(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})
-	a.hears(town())
+	a.receivePlan(town())
 	for _, key := range []string{"1", "0", ".", "0", ".", "0", ".", "8", "erase", "9"} {
 		a.tell(press("key_" + key))
 	}
@@ -248,16 +248,15 @@ func TestAnAddressByTouch(t *testing.T) {
 	}
 }
 
-// TestAQuestionThatIsLeftOpen does not keep the screen from residents. A kiosk that never
-// was one has nothing else to show.
+// An abandoned question gives way to the residents' screen, unless the kiosk has never been set up.
 func TestAQuestionThatIsLeftOpen(t *testing.T) {
-	wait := func(a *asked, n int) {
+	wait := func(a *device, n int) {
 		for range n {
 			a.tell(flow.Waited{})
 		}
 	}
 	a := begin(t, flow.Config{Role: "kiosk"})
-	a.hears(town())
+	a.receivePlan(town())
 	wait(a, 50)
 	a.on("printers")
 	a.tell(pick("none"), flow.Change{})
@@ -267,12 +266,12 @@ func TestAQuestionThatIsLeftOpen(t *testing.T) {
 	a.on("printers")
 	wait(a, 1)
 	a.on("")
-	a.is(flow.Answers{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
+	a.wantAnswers(flow.Answers{Kiosk: "entrance", Printer: "none", Layout: "hall", Paper: 80, Inches: 43})
 }
 
 func TestWhichKioskItIs(t *testing.T) {
 	a := begin(t, flow.Config{Role: "kiosk"})
-	a.hears(city())
+	a.receivePlan(city())
 	a.on("kiosks")
 	a.tell(pick("annex"), press("back"))
 	a.on("kiosks")
@@ -280,9 +279,9 @@ func TestWhichKioskItIs(t *testing.T) {
 	if got := a.used[len(a.used)-1]; got.Kiosk != "annex" {
 		t.Errorf("it is %+v", got)
 	}
-	// One that has its printer gives tickets, whichever it is.
+	// A kiosk with a printer issues tickets, whichever of the plan's kiosks it is.
 	a = begin(t, flow.Config{Role: "kiosk", Said: flow.Answers{Printer: "tcp:10.0.0.9"}})
-	a.hears(city())
+	a.receivePlan(city())
 	a.on("")
 	if got := a.used[len(a.used)-1]; got.Kiosk != "m-2" {
 		t.Errorf("it is %+v", got)

@@ -37,7 +37,7 @@ var city = plan.Plan{
 	},
 }
 
-func hears(p plan.Plan) flow.Msg {
+func planUpdate(p plan.Plan) flow.Msg {
 	s := office.New()
 	s.Queue.Plan = p
 	return feed.News{State: s}
@@ -47,12 +47,12 @@ func pick(row string) flow.Msg       { return page.Picked{Row: row} }
 func press(id string) flow.Msg       { return page.Pressed{ID: id} }
 func write(id, text string) flow.Msg { return page.Typed{ID: id, Text: text} }
 
-// window has taken some steps in an office with which there is contact.
+// window returns a window connected to an office, after msgs.
 func window(role string, msgs ...flow.Msg) flow.Model {
-	return told(flow.New(flow.Config{Role: role, Languages: pagetest.Languages}), append([]flow.Msg{flow.Begin{}, feed.Contact{Current: true}}, msgs...)...)
+	return updated(flow.New(flow.Config{Role: role, Languages: pagetest.Languages}), append([]flow.Msg{flow.Begin{}, feed.Contact{Current: true}}, msgs...)...)
 }
 
-func told(m flow.Model, msgs ...flow.Msg) flow.Model {
+func updated(m flow.Model, msgs ...flow.Msg) flow.Model {
 	for _, msg := range msgs {
 		m, _ = flow.Update(m, msg)
 	}
@@ -65,11 +65,11 @@ var found = flow.Printers{Found: []flow.Printer{
 }}
 
 func kiosk(msgs ...flow.Msg) flow.Model {
-	return window("kiosk", append([]flow.Msg{hears(city), pick("entrance")}, msgs...)...)
+	return window("kiosk", append([]flow.Msg{planUpdate(city), pick("entrance")}, msgs...)...)
 }
 
 func hall(msgs ...flow.Msg) flow.Model {
-	return window("hall", append([]flow.Msg{hears(city)}, msgs...)...)
+	return window("hall", append([]flow.Msg{planUpdate(city)}, msgs...)...)
 }
 
 func scenes() map[string]flow.Model {
@@ -84,10 +84,10 @@ func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"connecting":       window("hall"),
 		"trouble":          window("kiosk", feed.Contact{Trouble: feed.PortTaken}),
-		"forming":          window("hall", hears(plan.Plan{})),
-		"no-hall":          window("hall", hears(noHall)),
-		"by-file":          told(byFile, flow.Begin{}, feed.Contact{Current: true}, hears(city), flow.Change{}),
-		"kiosks":           window("kiosk", hears(city)),
+		"forming":          window("hall", planUpdate(plan.Plan{})),
+		"no-hall":          window("hall", planUpdate(noHall)),
+		"by-file":          updated(byFile, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), flow.Change{}),
+		"kiosks":           window("kiosk", planUpdate(city)),
 		"printers-none":    kiosk(),
 		"printers":         kiosk(searching, write("address", "192.168.1.4")),
 		"printers-nothing": kiosk(press("search"), flow.Printers{}),
@@ -102,10 +102,9 @@ func scenes() map[string]flow.Model {
 	}
 }
 
-// inLanguage is a window that speaks another language.
 func inLanguage(m flow.Model, lang string) flow.Model {
 	for m.Page().Lang != lang {
-		m = told(m, press(page.LanguageID))
+		m = updated(m, press(page.LanguageID))
 	}
 	return m
 }
@@ -118,12 +117,12 @@ func TestPictures(t *testing.T) {
 			golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
 		}
 		w = pagetest.Open(t, widgets.Contrast, 1100, 720)
-		w.Show(told(m, press(page.ContrastID)).Page())
+		w.Show(updated(m, press(page.ContrastID)).Page())
 		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
 	}
 }
 
-// TestPagesFit in the least window, and on a kiosk that stands upright.
+// Pages fit the minimum window size and a portrait kiosk.
 func TestPagesFit(t *testing.T) {
 	for name, m := range scenes() {
 		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}} {
@@ -135,7 +134,7 @@ func TestPagesFit(t *testing.T) {
 	}
 }
 
-// TestUpright keeps the page with most on it as it stands on a kiosk.
+// TestUpright compares the fullest page on a portrait kiosk with its golden file.
 func TestUpright(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 1080, 1920)
 	w.Show(scenes()["printers"].Page())

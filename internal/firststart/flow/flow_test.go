@@ -42,7 +42,7 @@ func (p *person) on(name place) {
 	}
 }
 
-// asked is what the window wanted last, and forgets it.
+// asked returns and clears the latest intent.
 func (p *person) asked() Intent {
 	p.t.Helper()
 	if len(p.sent) != 1 {
@@ -98,7 +98,7 @@ func TestAnAddressIsTypedAsPeopleTypeIt(t *testing.T) {
 	}
 }
 
-// The chosen office stays chosen when the list changes under the finger.
+// The selection survives changes to the list.
 func TestTheChosenOfficeStays(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.tell(here)
@@ -121,7 +121,7 @@ func TestOtherDataIsSetAsideOnlyWhenThePersonSaysSo(t *testing.T) {
 	if len(p.sent) != 0 {
 		t.Fatalf("asked was %v", p.sent)
 	}
-	p.press(nextID) // Enter is not what sets data aside
+	p.press(nextID) // Enter must not set data aside
 	if len(p.sent) != 0 {
 		t.Fatalf("asked was %v", p.sent)
 	}
@@ -132,9 +132,8 @@ func TestOtherDataIsSetAsideOnlyWhenThePersonSaysSo(t *testing.T) {
 	}
 }
 
-// A machine that was removed is asked for a code at once, and its old data go
-// aside without a further question.
-func TestARemovedMachineJoinsAnew(t *testing.T) {
+// A removed machine asks for a code at once, and its old data is set aside without confirmation.
+func TestARemovedMachineRejoins(t *testing.T) {
 	p := begin(t, Config{Role: "desk", Belongs: true, Removed: true})
 	p.on(coding)
 	if b := p.m.Page().Blocks()[0]; b.Text.Key != "trouble.removed" || b.Weight != page.Alarm {
@@ -147,8 +146,8 @@ func TestARemovedMachineJoinsAnew(t *testing.T) {
 	}
 }
 
-// Two windows of one machine ask for a code: the second one is not to set aside
-// what the first one has joined.
+// If two windows on one machine ask for a code, the second must not set aside the data from the
+// first one's join.
 func TestAnotherWindowHasJoined(t *testing.T) {
 	p := begin(t, Config{Role: "desk", Belongs: true, Removed: true})
 	p.tell(MembershipChecked{})
@@ -161,8 +160,8 @@ func TestAnotherWindowHasJoined(t *testing.T) {
 	}
 }
 
-// What this window has joined itself, the person reads first.
-func TestItsOwnJoiningIsReadFirst(t *testing.T) {
+// If this window did the joining, it shows the result before continuing.
+func TestTheJoiningWindowShowsTheResultFirst(t *testing.T) {
 	p := begin(t, Config{Role: "desk"})
 	p.pick(joinRow)
 	p.write(codeID, "x")
@@ -189,11 +188,11 @@ func TestAFailureLeadsBack(t *testing.T) {
 	if b, _ := p.m.Page().Block(codeID); b.Value != "wrong" {
 		t.Errorf("what was typed is gone: %q", b.Value)
 	}
-	p.tell(Failed{Why: "joining.said_no"}) // late, from what was given up
+	p.tell(Failed{Why: "joining.said_no"}) // late result of the cancelled attempt
 	p.on(coding)
 }
 
-func TestCancelEndsWhatIsOnItsWay(t *testing.T) {
+func TestCancelStopsThePendingRequest(t *testing.T) {
 	p := begin(t, Config{Role: "kiosk"})
 	p.pick(joinRow)
 	p.write(codeID, "x")
@@ -223,7 +222,7 @@ func TestAKioskHasKeysOnItsScreen(t *testing.T) {
 	}
 }
 
-func TestOnlyAManagersMachineBeginsAnOffice(t *testing.T) {
+func TestOnlyAManagersMachineCreatesAnOffice(t *testing.T) {
 	for _, role := range []string{"kiosk", "desk", "hall"} {
 		p := begin(t, Config{Role: role})
 		p.pick(newRow)
@@ -233,8 +232,8 @@ func TestOnlyAManagersMachineBeginsAnOffice(t *testing.T) {
 
 const printed = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F"
 
-// founds takes the steps up to the key.
-func founds(t *testing.T, chance int) *person {
+// atRecoveryKey goes through creating an office, up to the recovery key.
+func atRecoveryKey(t *testing.T, chance int) *person {
 	p := begin(t, Config{Role: "admin", Machine: "office-1", Chance: chance})
 	p.pick(newRow)
 	p.press(nextID)
@@ -249,8 +248,8 @@ func founds(t *testing.T, chance int) *person {
 	return p
 }
 
-// copies types back what is asked for, from the paper.
-func (p *person) copies(key string) {
+// typeBack types back the requested groups of the key.
+func (p *person) typeBack(key string) {
 	p.t.Helper()
 	_, lines := keypaper.Lines(key)
 	for _, b := range p.m.Page().Blocks() {
@@ -262,13 +261,13 @@ func (p *person) copies(key string) {
 	}
 }
 
-// Nobody goes on who has not copied the key, and no office begins before.
+// The user cannot continue, and no office is created, until the key has been typed back.
 func TestTheKeyIsTypedBack(t *testing.T) {
-	p := founds(t, 7)
+	p := atRecoveryKey(t, 7)
 	p.press(nextID)
 	p.press(nextID)
 	p.on(checking)
-	p.copies(printed)
+	p.typeBack(printed)
 	p.press(nextID)
 	if p.on(finishing); p.asked() != (Finish{}) {
 		t.Errorf("asked was %v", p.asked())
@@ -282,7 +281,7 @@ func TestTheKeyIsTypedBack(t *testing.T) {
 }
 
 func TestAWrongGroupIsNotTaken(t *testing.T) {
-	p := founds(t, 3)
+	p := atRecoveryKey(t, 3)
 	p.press(keypaper.SaveID)
 	if k := p.asked().(keypaper.Save); k.Key != printed || k.Office != "Town Hall" {
 		t.Errorf("the sheet is of %+v", k)
@@ -301,14 +300,13 @@ func TestAWrongGroupIsNotTaken(t *testing.T) {
 	p.on(keeping)
 }
 
-// TestTheKeyIsThereAgain for whoever goes back, as far as the first page, until the office
-// is begun in another way.
-func TestTheKeyIsThereAgain(t *testing.T) {
+// The key survives going back, even to the first page, until the office is started in another way.
+func TestTheKeySurvivesGoingBack(t *testing.T) {
 	shown := func(p *person) bool {
 		b, _ := p.m.Page().Block("key")
 		return strings.Contains(b.Value, "7K2F")
 	}
-	p := founds(t, 3)
+	p := atRecoveryKey(t, 3)
 	asked := len(p.sent)
 	p.press(backID)
 	p.on(naming)
@@ -332,8 +330,7 @@ func TestTheKeyIsThereAgain(t *testing.T) {
 	}
 }
 
-// TestAnUnfinishedOfficeGetsAnotherKey: the window was closed while the first one was
-// shown. Whoever wants to join an office instead can.
+// The window was closed while showing the first key. The user can still join an office instead.
 func TestAnUnfinishedOfficeGetsAnotherKey(t *testing.T) {
 	p := begin(t, Config{Role: "admin", Machine: "office-1", Office: "Town Hall", Key: printed})
 	p.on(keeping)
@@ -341,7 +338,7 @@ func TestAnUnfinishedOfficeGetsAnotherKey(t *testing.T) {
 		t.Errorf("it does not say which office, and why: %+v", shown)
 	}
 	p.press(nextID)
-	p.copies(printed)
+	p.typeBack(printed)
 	p.press(nextID)
 	p.tell(Finished{})
 	p.on(done)
@@ -372,8 +369,8 @@ func TestAnOfficeFileHasToBeNamed(t *testing.T) {
 
 var saved = Backup{Path: "/media/stick/okienko-m-1-20261129T200507Z.backup", Made: time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC)}
 
-// unlocks takes the steps up to what is in the backup.
-func unlocks(t *testing.T) *person {
+// atBackupSummary goes through restoring, up to the backup's summary.
+func atBackupSummary(t *testing.T) *person {
 	p := begin(t, Config{Role: "admin", Machine: "office-1"})
 	p.pick(oldRow)
 	p.on(choosing)
@@ -397,7 +394,7 @@ func unlocks(t *testing.T) *person {
 
 // Nothing is written before the person has read what is in the backup and said yes.
 func TestAnOfficeIsRestored(t *testing.T) {
-	p := unlocks(t)
+	p := atBackupSummary(t)
 	p.tell(Progress{Percent: 40})
 	if got := p.m.Page().Left[0].Text.With["Percent"]; got != "40" {
 		t.Errorf("it has read %q percent", got)
@@ -416,7 +413,7 @@ func TestAnOfficeIsRestored(t *testing.T) {
 	if r := p.asked().(Restore); r.Path != saved.Path || r.Machine != "office-1" || r.Key == "" {
 		t.Errorf("asked was %+v", r)
 	}
-	p.tell(MembershipChecked{Belongs: true}) // of its own work
+	p.tell(MembershipChecked{Belongs: true}) // caused by this restore
 	p.press(backID)
 	p.on(rebuilding)
 	p.tell(Restored{}, MembershipChecked{Belongs: true})
@@ -432,7 +429,7 @@ func TestAnOfficeIsRestored(t *testing.T) {
 
 func TestAWrongBackupOrKeyLeadsBack(t *testing.T) {
 	for why, to := range map[string]place{"rescue.why_typo": unlocking, "welcome.backup_key": unlocking, "welcome.backup_damaged": choosing} {
-		p := unlocks(t)
+		p := atBackupSummary(t)
 		p.tell(Failed{Why: why})
 		p.on(failed)
 		if b := p.m.Page().Blocks(); b[0].Text.Key != "welcome.not_restored" || b[1].Text.Key != why {
@@ -441,7 +438,7 @@ func TestAWrongBackupOrKeyLeadsBack(t *testing.T) {
 		p.press(nextID)
 		p.on(to)
 	}
-	p := unlocks(t)
+	p := atBackupSummary(t)
 	p.tell(BackupSummary{})
 	p.press(nextID)
 	p.asked()
@@ -454,8 +451,8 @@ func TestAWrongBackupOrKeyLeadsBack(t *testing.T) {
 	}
 }
 
-func TestReadingABackupCanBeGivenUp(t *testing.T) {
-	p := unlocks(t)
+func TestReadingABackupCanBeCancelled(t *testing.T) {
+	p := atBackupSummary(t)
 	p.press(backID)
 	if p.asked() != (Cancel{}) {
 		t.Error("nothing was ended")
@@ -483,7 +480,7 @@ func TestABackupIsWrittenDown(t *testing.T) {
 	p.on(unlocking)
 }
 
-// An office is restored on a manager's machine that has no data of any.
+// Restoring requires a manager's machine without office data.
 func TestWhereNoOfficeIsRestored(t *testing.T) {
 	for _, cfg := range []Config{{Role: "desk"}, {Role: "hall"}, {Role: "kiosk"}, {Role: "admin", Belongs: true}} {
 		p := begin(t, cfg)

@@ -25,7 +25,7 @@ var lesznowola = flow.Discovered{Offices: []flow.Office{
 
 const key = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F6"
 
-// window has taken some steps.
+// window returns the model after msgs.
 func window(cfg flow.Config, msgs ...flow.Msg) flow.Model {
 	cfg.Languages, cfg.LongDate = pagetest.Languages, i18n.LongDate
 	if cfg.Role == "" {
@@ -66,18 +66,18 @@ func restore(msgs ...flow.Msg) flow.Model {
 	return window(flow.Config{Machine: "Sekretariat"}, append([]flow.Msg{pick("restore"), backups}, msgs...)...)
 }
 
-// badFile is what is wrong with an office file.
+// badFile is the failure for an invalid office file.
 var badFile = flow.Failed{Why: "welcome.bad_file", Details: []flow.Detail{
 	{Line: 3, Column: 1, Says: []screen.Text{screen.T("mistake.unknown_key", "Key", "nmae"), screen.T("mistake.did_you_mean", "Name", "name")}},
 	{Line: 9, Column: 62, Says: []screen.Text{screen.T("mistake.found", "Written", "5 min"), screen.T("mistake.want_number")}},
 }}
 
-// unlocked has come to what is in the backup.
+// unlocked returns a window at the backup's summary.
 func unlocked(msgs ...flow.Msg) flow.Model {
 	return restore(append([]flow.Msg{pick(backups.Files[0].Path), write("secret", key), press("next"), flow.Progress{Percent: 40}}, msgs...)...)
 }
 
-// scenes are the pictures: what somebody sees who has never seen the program.
+// scenes returns the states of the first start for the golden tests.
 func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"start":         window(flow.Config{}),
@@ -112,7 +112,6 @@ func scenes() map[string]flow.Model {
 	}
 }
 
-// inLanguage is a window that speaks another language.
 func inLanguage(m flow.Model, lang string) flow.Model {
 	for m.Page().Lang != lang {
 		m, _ = flow.Update(m, page.Pressed{ID: page.LanguageID})
@@ -134,8 +133,7 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// TestContrastReachesEveryPage: also what was made in the other colours, and was out
-// of sight when they changed.
+// This includes objects that were created earlier and were hidden when the palette changed.
 func TestContrastReachesEveryPage(t *testing.T) {
 	all := scenes()
 	w := pagetest.OpenAsAProgram(t, widgets.Day, 1100, 720)
@@ -151,7 +149,7 @@ func TestContrastReachesEveryPage(t *testing.T) {
 	}
 }
 
-// TestPagesFit in the least window, too, and on a kiosk that stands upright.
+// Pages fit the minimum window size and a portrait kiosk.
 func TestPagesFit(t *testing.T) {
 	for name, m := range scenes() {
 		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}} {

@@ -9,15 +9,14 @@ import (
 	"okienko/sounds/device"
 )
 
-// The window hears at once whether there is sound, and after each call for help
-// whether there still is.
-func TestTheWindowHearsWhetherThereIsSound(t *testing.T) {
+// Sound availability is reported at the start and after each call for help.
+func TestSoundAvailabilityIsReported(t *testing.T) {
 	for _, missing := range []bool{true, false} {
-		synctest.Test(t, func(t *testing.T) { hearsOfSound(t, missing) })
+		synctest.Test(t, func(t *testing.T) { checkSoundReports(t, missing) })
 	}
 }
 
-func hearsOfSound(t *testing.T, missing bool) {
+func checkSoundReports(t *testing.T, missing bool) {
 	out := &device.Recorder{}
 	if missing {
 		out.TurnOff(device.NoDevice)

@@ -63,7 +63,7 @@ func TestAPageBeginsInItsField(t *testing.T) {
 	}
 }
 
-// Tab goes round everything, and Esc goes back from all of it.
+// Tab cycles through all controls, and Esc goes back from each.
 func TestEscGoesBackFromEverywhere(t *testing.T) {
 	w := open(t, form())
 	seen := map[fyne.Focusable]bool{}
@@ -102,8 +102,7 @@ func TestTheFocusStaysWhileAPageOnlyChanges(t *testing.T) {
 	}
 }
 
-// What cannot be taken back never has the focus at first, and Enter elsewhere
-// does not press it.
+// An irreversible button never has the initial focus, and Enter elsewhere does not press it.
 func TestEnterPressesNothingDangerousByItself(t *testing.T) {
 	p := form()
 	p.Left, p.Buttons = nil, []screen.Item{page.Button("yes", screen.Words("Yes"), "warning"), page.Button("no", screen.Words("No"), "cross")}
@@ -114,9 +113,9 @@ func TestEnterPressesNothingDangerousByItself(t *testing.T) {
 	}
 }
 
-// TestEnterLeavesAButtonWithAKeyOfItsOwn: who clicks beside everything and presses Enter
-// must not apply what is half done. In a field Enter goes on to what comes next.
-func TestEnterLeavesAButtonWithAKeyOfItsOwn(t *testing.T) {
+// Clicking the background and pressing Enter must not apply unfinished changes. In a field, Enter
+// moves to the next control.
+func TestEnterSkipsAButtonWithItsOwnKey(t *testing.T) {
 	p := form()
 	apply := page.Primary("apply", screen.Words("Apply"), "check")
 	apply.Value = "F7"
@@ -140,8 +139,7 @@ func TestEnterLeavesAButtonWithAKeyOfItsOwn(t *testing.T) {
 	}
 }
 
-// TestEnterInAFieldPressesTheButtonThatSaysEnter, also one that cannot be taken
-// back: there a name had to be typed first.
+// This includes an irreversible button, because a name had to be typed first.
 func TestEnterInAFieldPressesTheButtonThatSaysEnter(t *testing.T) {
 	p := form()
 	remove := page.Button("remove", screen.Words("Remove"), "warning")
@@ -154,9 +152,9 @@ func TestEnterInAFieldPressesTheButtonThatSaysEnter(t *testing.T) {
 	}
 }
 
-// TestEnterGoesToWhatIsStillEmpty before it leads on, in either order. In an empty field
-// it leads on, so that the page can say what it needs.
-func TestEnterGoesToWhatIsStillEmpty(t *testing.T) {
+// Enter visits the empty fields, in either order, before submitting. In an empty field it submits,
+// so that the page can say what is missing.
+func TestEnterGoesToEmptyFieldsFirst(t *testing.T) {
 	for _, order := range [][]string{{"first", "second"}, {"second", "first"}} {
 		p := form()
 		p.Focus, p.Left = order[0], []page.Block{
@@ -196,9 +194,8 @@ func TestAButtonThatIsOffDoesNothing(t *testing.T) {
 	}
 }
 
-// Where several lines can be ticked, Enter does what the button that bears its name
-// does, and Space ticks.
-func TestEnterLeadsOnFromLinesThatAreTicked(t *testing.T) {
+// In a multi-select list, Space toggles a row and Enter presses the button labelled Enter.
+func TestEnterSubmitsFromAMultiSelectList(t *testing.T) {
 	p := form()
 	p.Focus = "list"
 	for i := range p.Left {
@@ -216,9 +213,8 @@ func TestEnterLeadsOnFromLinesThatAreTicked(t *testing.T) {
 	}
 }
 
-// TestAFieldIsTypedOverOnceTheFocusComes, and not when only the window comes back to a
-// field in which somebody is in the middle of a word.
-func TestAFieldIsTypedOverOnceTheFocusComes(t *testing.T) {
+// The text is not selected when the window merely regains focus, since the user may be in mid-word.
+func TestFocusingAFieldSelectsItsText(t *testing.T) {
 	p := form()
 	p.Left[0].Value = "2"
 	w := open(t, p)
@@ -238,9 +234,8 @@ func TestAFieldIsTypedOverOnceTheFocusComes(t *testing.T) {
 	}
 }
 
-// TestTheWheelTurnsTheColumnOverAFieldToo: the driver gives it to the uppermost thing that
-// takes it.
-func TestTheWheelTurnsTheColumnOverAFieldToo(t *testing.T) {
+// The driver sends wheel events to the topmost scrollable object.
+func TestTheWheelScrollsTheColumnOverAField(t *testing.T) {
 	p := form()
 	for i := range 20 {
 		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: "more" + string(rune('a'+i)), Text: screen.Words("More")})
@@ -256,7 +251,7 @@ func TestTheWheelTurnsTheColumnOverAFieldToo(t *testing.T) {
 	}
 }
 
-// TestAListThatIsPastedReachesItsButton also from a field, which takes a single line itself.
+// This also works from a field, which itself accepts only a single line.
 func TestAListThatIsPastedReachesItsButton(t *testing.T) {
 	paste := func(p page.Page, text string) sent {
 		w := open(t, p)
@@ -279,8 +274,7 @@ func TestAListThatIsPastedReachesItsButton(t *testing.T) {
 	}
 }
 
-// TestNothingMovesWhileAPageOnlyChanges: a choice that brings another field, a fault or a
-// message leaves what somebody points at where it is.
+// A new field, error or message does not move the control under the pointer.
 func TestNothingMovesWhileAPageOnlyChanges(t *testing.T) {
 	p := form()
 	p.Left = p.Left[:2]
@@ -309,8 +303,8 @@ func TestNothingMovesWhileAPageOnlyChanges(t *testing.T) {
 	}
 }
 
-// TestAPageThatIsOpenedAgainStandsAsANewOne: what was longer on it before does not count.
-func TestAPageThatIsOpenedAgainStandsAsANewOne(t *testing.T) {
+// Longer content from an earlier visit does not affect the layout.
+func TestAReopenedPageIsLaidOutLikeANewOne(t *testing.T) {
 	short, long := form(), form()
 	short.Left, long.Left = short.Left[:1], long.Left[:3]
 	var stood []fyne.Position

@@ -9,8 +9,8 @@ import (
 	"okienko/internal/screen"
 )
 
-// TestAFaultInAFormMovesNothing: it comes when a field is left, often by a click on the next.
-func TestAFaultInAFormMovesNothing(t *testing.T) {
+// An error appears when a field loses focus, often by a click on the next one.
+func TestAFormErrorMovesNothing(t *testing.T) {
 	p := form()
 	p.Left = []page.Block{
 		{Kind: page.Field, ID: "from", Text: screen.Words("From"), Form: true},

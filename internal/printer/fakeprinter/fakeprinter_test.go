@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// TestSavesPictures: whoever was told of a ticket finds its picture.
+// The picture is saved before the ticket is reported.
 func TestSavesPictures(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "paper")
 	p, err := Start(folder)

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// notes writes down what the parser makes of bytes.
+// notes records the parser's callbacks.
 type notes struct{ said []string }
 
 func (n *notes) say(s string)      { n.said = append(n.said, s) }
@@ -61,8 +61,8 @@ func TestHear(t *testing.T) {
 	}
 }
 
-// FuzzParser: no bytes bring it down, and how they were cut into packets on their
-// way changes nothing.
+// FuzzParser checks that no input crashes the parser and that packet boundaries do not affect the
+// result.
 func FuzzParser(f *testing.F) {
 	for stream := range streams {
 		f.Add([]byte(stream), 1)

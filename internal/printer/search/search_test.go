@@ -15,7 +15,7 @@ import (
 	"okienko/test/loopback"
 )
 
-// TestAPrinterInTheNetwork is found, and is asked nothing.
+// The search finds the printer without sending it anything.
 func TestAPrinterInTheNetwork(t *testing.T) {
 	fake, err := fakeprinter.Listen(loopback.Address(), "")
 	if err != nil {

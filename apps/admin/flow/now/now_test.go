@@ -20,7 +20,7 @@ import (
 	"okienko/office/queue"
 )
 
-// supervisor is who looks at an office and does something about it.
+// supervisor is a user who monitors an office and intervenes.
 type supervisor struct {
 	t      *testing.T
 	office *officetest.Script
@@ -28,14 +28,14 @@ type supervisor struct {
 	sent   []office.Command
 }
 
-// morning is three people in line at the civil desks, one of whom goes first by law,
-// and one who is served.
+// morning has three people waiting at the civil desks, one with statutory priority, and one being
+// served.
 var morning = []string{
 	"the office opens", "at 9:00", "kiosk issues id-card", "at 9:05", "kiosk issues id-card preferential", "at 9:06", "kiosk issues passport",
 	"at 9:10", "kiosk issues tax", "at 9:20", "desk 3 calls next", "at 9:21", "desk 3 starts", "at 9:30",
 }
 
-// watch opens the window on what scenarios leave behind.
+// watch opens the window on the state produced by the scenario lines.
 func watch(t *testing.T, lines ...string) *supervisor {
 	t.Helper()
 	w := &supervisor{t: t, office: officetest.NewScript(), m: New(Config{Self: "test"}).Named("script")}
@@ -54,7 +54,7 @@ func (w *supervisor) hear() {
 	w.tell(feed.News{State: w.office.State, Now: w.queue().Now})
 }
 
-// tell gives a message, and lets the office answer what is sent.
+// tell delivers a message and lets the office answer the resulting commands.
 func (w *supervisor) tell(msg Msg) {
 	m, intents := Update(w.m, msg, "en")
 	w.m = m
@@ -73,8 +73,8 @@ func (w *supervisor) choose(id string, n int) {
 	w.tell(page.Chose{ID: id, Option: n})
 }
 
-// says is everything that a page says, a line each.
-func (w *supervisor) says() string {
+// pageText returns the page's texts, one per line.
+func (w *supervisor) pageText() string {
 	p := w.m.Page()
 	var all []string
 	add := func(list ...screen.Text) {
@@ -95,16 +95,16 @@ func (w *supervisor) says() string {
 	return strings.Join(all, "\n")
 }
 
-func (w *supervisor) reads(want ...string) {
+func (w *supervisor) wantText(want ...string) {
 	w.t.Helper()
 	for _, text := range want {
-		if said := w.says(); !strings.Contains(said, text) {
+		if said := w.pageText(); !strings.Contains(said, text) {
 			w.t.Errorf("%q is not said in:\n%s", text, said)
 		}
 	}
 }
 
-// line is a department of the first page.
+// line returns a department's row on the first page.
 func (w *supervisor) line(id string) page.Watched {
 	w.t.Helper()
 	b, _ := w.m.Page().Block(departmentsID)
@@ -193,8 +193,8 @@ func TestTheLightFollowsTheForecast(t *testing.T) {
 	}
 }
 
-// TestPeopleWhoWaitForNobody: the light does not wait for a forecast.
-func TestPeopleWhoWaitForNobody(t *testing.T) {
+// The status light does not wait for a forecast.
+func TestPeopleWaitingAtAnUnstaffedDepartment(t *testing.T) {
 	w := watch(t, "desk 1 is left", "desk 2 is left")
 	if l := w.line("civil"); l.Light != page.TooLong || i18n.Say("en", l.Word) != "nobody calls" {
 		t.Errorf("the light is %d, %s", l.Light, i18n.Say("en", l.Word))
@@ -203,7 +203,7 @@ func TestPeopleWhoWaitForNobody(t *testing.T) {
 		t.Errorf("where nobody waits the light is %d", l.Light)
 	}
 	w.pick(departmentsID, "civil")
-	w.reads("People wait, and nobody calls them.", "3 people wait")
+	w.wantText("People wait, and nobody calls them.", "3 people wait")
 	w.pick(servicesID, "id-card")
 	for _, row := range w.m.Page().Left[0].Rows {
 		if row.Text.Key == "now.fact_expected" {
@@ -213,17 +213,17 @@ func TestPeopleWhoWaitForNobody(t *testing.T) {
 	sits := watch(t)
 	sits.pick(departmentsID, "civil")
 	sits.pick(servicesID, "id-card")
-	sits.reads(i18n.Translate("en", "now.fact_expected", 0, nil))
+	sits.wantText(i18n.Translate("en", "now.fact_expected", 0, nil))
 }
 
-// deeds are everything that can be done, with what is true before and after.
-var deeds = []struct {
+// interventions lists every action, with what is expected before and after it.
+var interventions = []struct {
 	name  string
 	steps func(w *supervisor)
 	warns []string // before
 	says  string   // after
 	done  func(w *supervisor) bool
-	undo  bool // can be taken back
+	undo  bool // can be undone
 }{
 	{"stop", func(w *supervisor) {
 		w.pick(departmentsID, "civil")
@@ -264,7 +264,7 @@ var deeds = []struct {
 		w.onTicket("A001")
 		w.press(sendID)
 		w.choose(aimID, 1)
-		w.reads("Only that desk will call it.", "Desk 2: Jan", "Desk 3: Ewa")
+		w.wantText("Only that desk will call it.", "Desk 2: Jan", "Desk 3: Ewa")
 		w.pick(toID, "id-card/d2/")
 	}, []string{"A001 will wait for desk 2: Jan", "Service: Dowód osobisty", "While nobody works there, other desks will call it."},
 		"A001 now waits for desk 2.", func(w *supervisor) bool {
@@ -332,30 +332,30 @@ func (w *supervisor) onTicket(no string) {
 	w.pick(waitingID, string(w.number(no).ID))
 }
 
-// TestDeeds: what she does she is told before and after, nothing happens before she
-// has said yes, and what can be taken back is as it was.
-func TestDeeds(t *testing.T) {
-	for _, c := range deeds {
+// Each action is described before and after, takes effect only on confirmation, and is fully
+// reverted by undo where that is offered.
+func TestInterventions(t *testing.T) {
+	for _, c := range interventions {
 		t.Run(c.name, func(t *testing.T) {
 			w := watch(t)
-			before := w.kept()
+			before := w.undoableState()
 			c.steps(w)
-			w.reads(c.warns...)
+			w.wantText(c.warns...)
 			if len(w.sent) > 0 || c.done(w) {
 				t.Fatalf("it is done before she has said yes: %v", w.sent)
 			}
 			w.press(doID)
 			if !c.done(w) {
-				t.Fatalf("it is not done; sent was %v, and the page says\n%s", w.sent, w.says())
+				t.Fatalf("it is not done; sent was %v, and the page says\n%s", w.sent, w.pageText())
 			}
-			w.reads(c.says)
+			w.wantText(c.says)
 			_, offered := w.m.Page().Item(undoID)
 			if offered != c.undo {
 				t.Fatalf("undo is offered: %v", offered)
 			}
 			if c.undo {
 				w.press(undoID)
-				if after := w.kept(); !reflect.DeepEqual(before, after) {
+				if after := w.undoableState(); !reflect.DeepEqual(before, after) {
 					t.Errorf("it was\n%+v\nand is\n%+v", before, after)
 				}
 				if _, again := w.m.Page().Item(undoID); again {
@@ -366,7 +366,7 @@ func TestDeeds(t *testing.T) {
 	}
 }
 
-// TestEnterTooEarly, once or again and again, keeps nobody from a ticket or a desk.
+// A premature Enter, even if repeated, costs nobody a ticket or a desk.
 func TestEnterTooEarly(t *testing.T) {
 	for name, steps := range map[string]func(w *supervisor){
 		"stop a service":    func(w *supervisor) { w.pick(departmentsID, "civil"); w.pick(servicesID, "id-card"); w.press(stopID) },
@@ -387,14 +387,14 @@ func TestEnterTooEarly(t *testing.T) {
 			t.Errorf("%s: Enter has done it: %v", name, w.sent)
 		}
 		if it, _ := w.m.Page().Item(doID); it.Value == page.ForwardKey {
-			w.reads("First choose for how long.")
+			w.wantText("First choose for how long.")
 		} else if w.m.Page().Focus != backID {
 			t.Errorf("%s: the page begins at %q", name, w.m.Page().Focus)
 		}
 	}
 }
 
-// TestADepartmentOpensAgain as a whole, and with undo it is closed for the same reasons as before.
+// The whole department reopens. Undo closes it again with the original reasons.
 func TestADepartmentOpensAgain(t *testing.T) {
 	w := watch(t)
 	w.pick(departmentsID, "civil")
@@ -408,7 +408,7 @@ func TestADepartmentOpensAgain(t *testing.T) {
 	w.press(doID)
 	before := w.queue().Stops
 	w.press(shutID)
-	w.reads("Opening a department: Sprawy obywatelskie")
+	w.wantText("Opening a department: Sprawy obywatelskie")
 	w.press(doID)
 	if len(before) != 2 || len(w.queue().Stops) != 0 {
 		t.Fatalf("stopped were %+v, and still are %+v", before, w.queue().Stops)
@@ -419,9 +419,9 @@ func TestADepartmentOpensAgain(t *testing.T) {
 	}
 }
 
-// TestALineGoesWithWhatItSays: when somebody else has opened the day again that she closed,
-// or taken up a service, the page does not say the opposite any more, nor offer to do that.
-func TestALineGoesWithWhatItSays(t *testing.T) {
+// If somebody else reopens the day or resumes a service, the page drops the outdated status line
+// and its offer to undo.
+func TestAnOutdatedStatusLineIsCleared(t *testing.T) {
 	for _, c := range []struct {
 		name   string
 		steps  func(w *supervisor)
@@ -458,8 +458,8 @@ func TestALineGoesWithWhatItSays(t *testing.T) {
 	}
 }
 
-// kept is what a deed can change and undo has to restore.
-func (w *supervisor) kept() map[string]any {
+// undoableState returns the state that an action can change and undo must restore.
+func (w *supervisor) undoableState() map[string]any {
 	q := w.queue()
 	waiting := map[string]queue.Ticket{}
 	for _, t := range q.Tickets {
@@ -481,7 +481,7 @@ func TestAMessageFromBeforeComesBack(t *testing.T) {
 		t.Errorf("the hall shows %q", v.Text.PL)
 	}
 	w.press(messageID)
-	w.reads("Shown now: “first”")
+	w.wantText("Shown now: “first”")
 	w.press(clearID)
 	w.press(doID)
 	if _, shown := w.queue().Message("ground", w.queue().Now); shown {
@@ -493,9 +493,9 @@ func TestAMessageFromBeforeComesBack(t *testing.T) {
 	}
 }
 
-// TestAKeyMeansOneThing, on every page, and is none of the window's tabs.
+// A key has one meaning on each page and does not clash with the window's tab keys.
 func TestAKeyMeansOneThing(t *testing.T) {
-	for _, c := range deeds {
+	for _, c := range interventions {
 		w := watch(t)
 		c.steps(w)
 		for range 2 {
@@ -511,14 +511,14 @@ func TestAKeyMeansOneThing(t *testing.T) {
 	}
 }
 
-func TestWhatCannotBe(t *testing.T) {
+func TestInvalidInputIsRejected(t *testing.T) {
 	w := watch(t)
 	w.press(messageID)
 	w.press(doID)
-	w.reads("Write the text in Polish.")
+	w.wantText("Write the text in Polish.")
 	w.write(plID, strings.Repeat("ą", 141))
 	w.press(doID)
-	w.reads("The text is too long.")
+	w.wantText("The text is too long.")
 	w.press(backID)
 	w.press(hoursID)
 	for typed, want := range map[string]string{
@@ -526,16 +526,16 @@ func TestWhatCannotBe(t *testing.T) {
 	} {
 		w.write(closesID, typed)
 		w.press(doID)
-		w.reads(want)
+		w.wantText(want)
 	}
 	if len(w.sent) > 0 {
 		t.Errorf("sent was %v", w.sent)
 	}
 }
 
-// TestServicesFollowTheHoursOfTheDay: one that opens later keeps that, one that closes
-// with the day follows it, and one that does not open stays closed. What a shorter day
-// took from them they have again when it is longer, without anybody's undoing it.
+// When the day's hours change, a service keeps its later opening time, follows the closing time if
+// it closed with the day, and stays closed if it was closed. Extending a shortened day restores the
+// services' hours without an undo.
 func TestServicesFollowTheHoursOfTheDay(t *testing.T) {
 	w := watch(t)
 	p := &w.queue().Plan
@@ -581,9 +581,8 @@ func TestServicesFollowTheHoursOfTheDay(t *testing.T) {
 	}
 }
 
-// TestServicesOfADayBesideThePlan: one that the plan does not know, or that somebody
-// opened when its hours were over, is as long for every service.
-func TestServicesOfADayBesideThePlan(t *testing.T) {
+// On a day that is not in the plan, or was opened after hours, every service has the day's hours.
+func TestServicesOnAnUnplannedDay(t *testing.T) {
 	for _, hours := range []string{"", "5:00-8:00"} {
 		w := watch(t)
 		if hours != "" {
@@ -597,7 +596,7 @@ func TestServicesOfADayBesideThePlan(t *testing.T) {
 	}
 }
 
-// TestWithoutTheRight: everything is grey and says why, and nothing is sent.
+// Every action is disabled with a reason, and nothing is sent.
 func TestWithoutTheRight(t *testing.T) {
 	w := watch(t)
 	p := &w.queue().Plan
@@ -605,14 +604,14 @@ func TestWithoutTheRight(t *testing.T) {
 	w.office.State.People.PINs = []people.PIN{{Person: "anna"}}
 	w.hear()
 	w.onTicket("A001")
-	w.reads("Nobody is signed in here.")
+	w.wantText("Nobody is signed in here.")
 	for _, id := range []string{sendID, frontID, cancelID} {
 		if it, there := w.m.Page().Item(id); !there || !it.Off {
 			t.Errorf("%s is not grey: %+v", id, it)
 		}
 	}
 	w.press(cancelID)
-	w.reads("Nobody is signed in here.")
+	w.wantText("Nobody is signed in here.")
 	w.press(doID)
 	w.office.State.People.SignedIn = []people.Presence{{Person: "anna", Machine: "test", Client: "script", Since: w.queue().Now}}
 	if len(w.sent) > 0 {
@@ -625,7 +624,7 @@ func TestWithoutTheRight(t *testing.T) {
 	}
 }
 
-// TestKeysOfTheFirstPages: grey is what she may do nowhere, and one line says why.
+// A button is disabled if the user has its right nowhere. One line gives the reason.
 func TestKeysOfTheFirstPages(t *testing.T) {
 	grants := func(in ...plan.DepartmentID) []plan.Grant { return []plan.Grant{{Role: "own", Departments: in}} }
 	for _, c := range []struct {
@@ -651,16 +650,16 @@ func TestKeysOfTheFirstPages(t *testing.T) {
 				SignedIn: []people.Presence{{Person: "anna", Machine: "test", Client: "script", Since: w.queue().Now}},
 			}
 			w.hear()
-			w.reads(c.says)
-			w.grey(c.grey, dayID, hoursID, messageID)
+			w.wantText(c.says)
+			w.wantDisabled(c.grey, dayID, hoursID, messageID)
 			w.pick(departmentsID, "civil")
-			w.grey(c.grey, helpID)
+			w.wantDisabled(c.grey, helpID)
 		})
 	}
 }
 
-// grey holds which of some buttons are grey.
-func (w *supervisor) grey(want []string, ids ...string) {
+// wantDisabled checks that, of the buttons ids, exactly those in want are disabled.
+func (w *supervisor) wantDisabled(want []string, ids ...string) {
 	w.t.Helper()
 	for _, id := range ids {
 		if it, there := w.m.Page().Item(id); !there || it.Off != slices.Contains(want, id) {
@@ -674,7 +673,7 @@ func TestWithoutContactNothingIsSent(t *testing.T) {
 	w.tell(feed.Contact{})
 	w.press(messageID)
 	w.write(plID, "Kasa do 14.")
-	w.reads("No contact with the office.")
+	w.wantText("No contact with the office.")
 	w.press(doID)
 	if it, _ := w.m.Page().Item(doID); !it.Off || len(w.sent) > 0 {
 		t.Errorf("sent was %v", w.sent)
@@ -686,8 +685,7 @@ func TestWithoutContactNothingIsSent(t *testing.T) {
 	}
 }
 
-// TestSomebodyElseWasFaster: who looks at a ticket that is called meanwhile does not
-// act on it.
+// A ticket that is called while the supervisor views it is not acted on.
 func TestSomebodyElseWasFaster(t *testing.T) {
 	w := watch(t)
 	w.onTicket("A002")
@@ -696,14 +694,14 @@ func TestSomebodyElseWasFaster(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.hear()
-	w.reads("Sprawy obywatelskie", "This is not here any more.")
+	w.wantText("Sprawy obywatelskie", "This is not here any more.")
 	w.press(doID)
 	if len(w.sent) > 0 {
 		t.Errorf("sent was %v", w.sent)
 	}
 }
 
-// It is so also where the deed is asked about on a page between.
+// The same applies if the action has an intermediate page.
 func TestSomebodyElseWasFasterThanAMove(t *testing.T) {
 	w := watch(t)
 	w.onTicket("A002")
@@ -713,10 +711,10 @@ func TestSomebodyElseWasFasterThanAMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.hear()
-	w.reads("Sprawy obywatelskie", "This is not here any more.")
+	w.wantText("Sprawy obywatelskie", "This is not here any more.")
 }
 
-// TestATicketWaitsForAPerson: for somebody who serves its service, at work or not.
+// A ticket can be assigned to anybody who handles its service, at work or not.
 func TestATicketWaitsForAPerson(t *testing.T) {
 	w := watch(t)
 	w.queue().Plan.People = []plan.Person{
@@ -734,24 +732,24 @@ func TestATicketWaitsForAPerson(t *testing.T) {
 	}
 	w.pick(toID, "id-card//ewa")
 	w.pick(toID, "id-card//ola")
-	w.reads("A001 will wait for Ola", "Until they come, others will call it.")
+	w.wantText("A001 will wait for Ola", "Until they come, others will call it.")
 	w.press(backID)
 	w.pick(toID, "id-card//jan")
-	w.reads("A001 will wait for Jan", "When this person stops working, others will call it.")
+	w.wantText("A001 will wait for Jan", "When this person stops working, others will call it.")
 	w.press(doID)
-	w.reads("A001 now waits for Jan.", "waits for Jan")
+	w.wantText("A001 now waits for Jan.", "waits for Jan")
 	if v := w.number("A001"); v.ForPerson != "jan" {
 		t.Errorf("it waits for %q", v.ForPerson)
 	}
 }
 
-// TestNowhereToMove: what is not there is said, and nothing else is picked.
+// The page reports that there is no destination and picks no substitute.
 func TestNowhereToMove(t *testing.T) {
 	w := watch(t)
 	w.onTicket("A001")
 	w.press(sendID)
 	w.choose(aimID, 2)
-	w.reads("Nobody else serves this.")
+	w.wantText("Nobody else serves this.")
 	w.choose(aimID, 3)
 	w.pick(toID, "pay//")
 	if w.m.at != sending {
@@ -759,8 +757,8 @@ func TestNowhereToMove(t *testing.T) {
 	}
 }
 
-// TestAMoveIsTakenBackAsAtADesk: for as long as the rule says, and no other one's.
-func TestAMoveIsTakenBackAsAtADesk(t *testing.T) {
+// A move can be undone for the time set by the rule, and only by the user who made it.
+func TestAMoveIsUndoneAsAtADesk(t *testing.T) {
 	w := watch(t)
 	w.onTicket("A001")
 	w.press(cancelID)
@@ -777,7 +775,7 @@ func TestAMoveIsTakenBackAsAtADesk(t *testing.T) {
 	w.hear()
 	w.pick(waitingID, string(w.number("A003").ID))
 	w.press(cancelID)
-	w.reads("This cannot be undone.")
+	w.wantText("This cannot be undone.")
 	w.press(doID)
 	if _, offered := w.m.Page().Item(undoID); offered {
 		t.Error("undo is offered where nothing is taken back")
@@ -799,7 +797,7 @@ func TestUndoIsNotOfferedForEver(t *testing.T) {
 	}
 }
 
-// TestTheStateIsLeftAlone: no page keeps anything of what belongs to the sender.
+// No page retains a reference into the sender's state.
 func TestTheStateIsLeftAlone(t *testing.T) {
 	w := watch(t)
 	before := w.everyPage()
@@ -820,7 +818,7 @@ func TestTheStateIsLeftAlone(t *testing.T) {
 func (w *supervisor) everyPage() string {
 	var said []string
 	look := func() {
-		said = append(said, w.says())
+		said = append(said, w.pageText())
 		if b, there := w.m.Page().Block(departmentsID); there {
 			said = append(said, fmt.Sprintf("%+v", b.Watched))
 		}
@@ -835,26 +833,26 @@ func (w *supervisor) everyPage() string {
 	return strings.Join(said, "\n")
 }
 
-// TestMidnightEndsTheDay: hours until midnight are said and taken as 24:00, and hours
-// that are over close the office at once, which is told before.
+// Midnight is shown and parsed as 24:00. Hours that have already ended close the office at once,
+// after a warning.
 func TestMidnightEndsTheDay(t *testing.T) {
 	w := watch(t)
 	w.press(hoursID)
 	w.write(closesID, "24:00")
-	if s := w.says(); strings.Contains(s, "0:00–0:00") || !strings.Contains(s, "24:00") {
+	if s := w.pageText(); strings.Contains(s, "0:00–0:00") || !strings.Contains(s, "24:00") {
 		t.Errorf("it says\n%s", s)
 	}
 	w.press(doID)
-	if s := w.says(); !strings.Contains(s, "Open until 24:00") {
+	if s := w.pageText(); !strings.Contains(s, "Open until 24:00") {
 		t.Errorf("afterwards it says\n%s", s)
 	}
 	w.press(hoursID)
 	w.write(closesID, "9:00")
-	if s := w.says(); !strings.Contains(s, "closes at once") {
+	if s := w.pageText(); !strings.Contains(s, "closes at once") {
 		t.Errorf("of hours that are over it says\n%s", s)
 	}
 	w.press(doID)
-	if s := w.says(); !strings.Contains(s, "Closed at 9:00") {
+	if s := w.pageText(); !strings.Contains(s, "Closed at 9:00") {
 		t.Errorf("and afterwards\n%s", s)
 	}
 }
@@ -868,8 +866,8 @@ func TestClosingAnUnstaffedDepartmentPromisesNothing(t *testing.T) {
 	w.hear()
 	w.pick(departmentsID, "civil")
 	w.press(shutID)
-	w.reads("Nobody calls those who wait (3).")
-	if says := w.says(); strings.Contains(says, "still served") || strings.Contains(says, "go on calling") {
+	w.wantText("Nobody calls those who wait (3).")
+	if says := w.pageText(); strings.Contains(says, "still served") || strings.Contains(says, "go on calling") {
 		t.Errorf("it says:\n%s", says)
 	}
 }

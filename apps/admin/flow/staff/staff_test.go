@@ -9,7 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestWhoWorksAtADesk is somewhere, though no PIN was asked for.
+// A person at a desk is shown there even if no PIN was required.
 func TestWhoWorksAtADesk(t *testing.T) {
 	s := office.New()
 	s.Queue.Plan = officetest.Plan(officetest.WithPeople)

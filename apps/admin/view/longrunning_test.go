@@ -7,7 +7,7 @@ import (
 	"okienko/internal/page/pagetest"
 )
 
-func TestAWindowThatStands(t *testing.T) {
+func TestLongRunningWindow(t *testing.T) {
 	all := allScenes()
 	var pages []page.Page
 	for _, name := range []string{

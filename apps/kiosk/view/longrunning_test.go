@@ -12,8 +12,8 @@ import (
 	"okienko/test/golden"
 )
 
-// A kiosk runs for months, and shows each screen as one that was just started.
-func TestAKioskThatStands(t *testing.T) {
+// A kiosk runs for months. Each screen must look as it does after a fresh start.
+func TestLongRunningKiosk(t *testing.T) {
 	names := []string{"start", "before", "why", "ticket", "closed", "warning", "trouble", "start"}
 	for _, modes := range [][]string{nil, {"contrast"}} {
 		var played []*kiosktest.Kiosk

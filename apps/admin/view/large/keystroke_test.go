@@ -1,4 +1,4 @@
-// Package large_test holds the manager's window to its speed in a large office.
+// Package large_test checks the performance of the manager's window in a large office.
 package large_test
 
 import (
@@ -23,10 +23,11 @@ import (
 
 var morning = queue.At(time.Date(2026, time.November, 23, 9, 0, 0, 0, time.UTC))
 
-// manages is who sits at the window.
-const manages plan.PersonID = "person-0"
+// managerID is the signed-in user.
+const managerID plan.PersonID = "person-0"
 
-// large is the example so many times, with 15 people for each. One has a PIN, and is signed in.
+// large returns an office made of several copies of the example, with 15 people per copy. One
+// person has a PIN and is signed in.
 func large(t testing.TB, times int) *office.State {
 	example, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
@@ -34,8 +35,8 @@ func large(t testing.TB, times int) *office.State {
 	}
 	s := office.New()
 	s.Queue.Plan = officetest.Staffed(officetest.Large(example, times), 15*times)
-	s.People.PINs = []people.PIN{{Person: manages, Since: morning}}
-	s.People.SignedIn = []people.Presence{{Person: manages, Machine: "m-1", Client: "w", Since: morning}}
+	s.People.PINs = []people.PIN{{Person: managerID, Since: morning}}
+	s.People.SignedIn = []people.Presence{{Person: managerID, Machine: "m-1", Client: "w", Since: morning}}
 	return s
 }
 
@@ -47,8 +48,8 @@ type typist struct {
 	keys int
 }
 
-// sit goes to the first field of a page.
-func sit(t testing.TB, s *office.State, way ...flow.Msg) *typist {
+// newTypist goes to the first field of a page.
+func newTypist(t testing.TB, s *office.State, way ...flow.Msg) *typist {
 	p := &typist{t: t, w: pagetest.Open(t, widgets.Day, 1100, 720), m: flow.New(flow.Config{Languages: []string{"pl"}, Self: "m-1"})}
 	for _, msg := range append([]flow.Msg{
 		flow.Named{Client: "w"}, feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true},
@@ -66,7 +67,7 @@ func sit(t testing.TB, s *office.State, way ...flow.Msg) *typist {
 	return nil
 }
 
-// key types a letter, or takes it away again, until the window has it.
+// key types or deletes a letter and updates the view.
 func (p *typist) key() {
 	p.w.Sent = nil
 	if p.keys++; p.keys%2 == 1 {
@@ -86,7 +87,7 @@ func (p *typist) key() {
 	p.w.Show(p.m.Page())
 }
 
-// pagesToTypeAt are those with a field, in the parts that a large office has much of.
+// pagesToTypeAt are pages with a field, in the sections that grow with the office.
 var pagesToTypeAt = []struct {
 	name string
 	way  []flow.Msg
@@ -97,11 +98,11 @@ var pagesToTypeAt = []struct {
 	{"trace", []flow.Msg{page.Pressed{ID: "tab_trace"}}},
 }
 
-// TestALetterInALargeOffice looks at what is not in sight only in passing. Memory is counted,
-// which is the same on a busy machine.
-func TestALetterInALargeOffice(t *testing.T) {
+// A keystroke does little work for off-screen items. The test measures allocations, which do not
+// depend on load.
+func TestAKeystrokeInALargeOffice(t *testing.T) {
 	for _, at := range pagesToTypeAt {
-		few, many := sit(t, large(t, 1), at.way...), sit(t, large(t, 20), at.way...)
+		few, many := newTypist(t, large(t, 1), at.way...), newTypist(t, large(t, 20), at.way...)
 		more := testing.AllocsPerRun(4, many.key) - testing.AllocsPerRun(4, few.key)
 		if each := more / 19 / 26; each > 70 {
 			t.Errorf("%s: a letter costs %.0f pieces of memory for each service of the office", at.name, each)

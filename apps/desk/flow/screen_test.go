@@ -38,8 +38,8 @@ func TestWhetherTheHallHasShownTheCall(t *testing.T) {
 	}
 }
 
-// Who comes next is shown with what they need before anybody calls them.
-func TestNextIsWhomTheRulesCall(t *testing.T) {
+// The next ticket and its needs are shown before it is called.
+func TestNextMatchesTheRules(t *testing.T) {
 	d := states()["waiting"]()
 	n := d.Screen().Next
 	if n.Number != "A002" || len(n.Marks) != 2 || n.Marks[1].Text.Key != "desk.how.fetch_me" {
@@ -59,7 +59,7 @@ func TestNextIsWhomTheRulesCall(t *testing.T) {
 	}
 }
 
-func TestAbsentOnesSayWhenAgain(t *testing.T) {
+func TestAbsentTicketsShowTheirNextCall(t *testing.T) {
 	d := desktest.New()
 	d.Issue("id", 5, queue.Ordinary)
 	d.SignIn("d1")
@@ -78,7 +78,7 @@ func TestAbsentOnesSayWhenAgain(t *testing.T) {
 	}
 }
 
-func TestQueuesNameOursAndWhereSomebodyWaits(t *testing.T) {
+func TestQueuesListOwnAndNonEmptyOnes(t *testing.T) {
 	d := states()["waiting"]()
 	d.Issue("tax", 1, queue.Ordinary)
 	q := d.Screen().Queues
@@ -152,9 +152,8 @@ func TestBeforeAnythingIsKnown(t *testing.T) {
 	}
 }
 
-// TestWhatAilsHasItsWeight: a computer whose own program ails is an alarm only
-// where nobody else carries the window on.
-func TestWhatAilsHasItsWeight(t *testing.T) {
+// Trouble with the local member is an alarm only if no other member serves the window.
+func TestTroubleSeverity(t *testing.T) {
 	for _, c := range []struct {
 		contact feed.Contact
 		weight  Weight
@@ -177,8 +176,8 @@ func TestWhatAilsHasItsWeight(t *testing.T) {
 	}
 }
 
-// TestWithoutContactItNamesWhatToSwitchOn: the computers on which the office lives, and
-// neither this one nor one that is off at times.
+// The list has the machines that hold the office's data, except this one and those that are not
+// always on.
 func TestWithoutContactItNamesWhatToSwitchOn(t *testing.T) {
 	d := states()["waiting"]()
 	d.Office.Machines.Machines = []machines.Machine{
@@ -194,8 +193,7 @@ func TestWithoutContactItNamesWhatToSwitchOn(t *testing.T) {
 	}
 }
 
-// TestTheSignInNamesWhatToSwitchOn: in the morning nobody has answered yet, and the
-// office is known from yesterday.
+// In the morning no member has answered yet, so the window uses yesterday's state.
 func TestTheSignInNamesWhatToSwitchOn(t *testing.T) {
 	d := desktest.New()
 	d.Office.Machines.Machines = []machines.Machine{{ID: "a", Name: "Sekretariat", Keeps: true, StaysOn: true}}

@@ -11,7 +11,7 @@ import (
 	"okienko/office/queue"
 )
 
-// play is a scene of the usual panel.
+// play returns a scene's screen on the default panel.
 func play(t *testing.T, name string, modes ...string) screen.Screen {
 	t.Helper()
 	for _, scene := range kiosktest.Scenes() {
@@ -63,7 +63,7 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 	}
 }
 
-// TestATicketSaysWhereToWait, and only then where to go, unless the hall knows nothing of it.
+// The waiting area comes before the destination, unless the ticket is unknown to the hall display.
 func TestATicketSaysWhereToWait(t *testing.T) {
 	for name, want := range map[string]bool{"ticket": true, "ticket-paperless": true, "own-ticket": false} {
 		for _, modes := range [][]string{nil, {"large"}} {
@@ -79,9 +79,8 @@ func TestATicketSaysWhereToWait(t *testing.T) {
 	}
 }
 
-// TestAllPagesAreLow: what a page says begins where a wheelchair reaches, not on the
-// first page alone. The number of a ticket may stand a little higher: it is only read, and
-// TestReach holds how high.
+// Content starts within wheelchair reach on every page, not just the first. The ticket number may
+// be slightly higher because it is only read; TestReach checks its height.
 func TestAllPagesAreLow(t *testing.T) {
 	for _, name := range []string{"start", "before", "before-unserved", "issuing", "ticket-paperless", "why", "help", "closed", "sorry"} {
 		for _, it := range play(t, name, "low").Items {
@@ -92,8 +91,7 @@ func TestAllPagesAreLow(t *testing.T) {
 	}
 }
 
-// TestATicketWithNobodyAhead says how long it takes: "nobody" above some minutes would
-// be a riddle.
+// The ticket shows just the wait: "nobody" above a wait of some minutes would be confusing.
 func TestATicketWithNobodyAhead(t *testing.T) {
 	seen := 0
 	for i := range 7 {

@@ -12,9 +12,8 @@ import (
 	"okienko/office/machines"
 )
 
-// TestAWindowRemembersTheOfficesLife: a window that has heard of a newer life does
-// not go back to members of an older one after its next start either.
-func TestAWindowRemembersTheOfficesLife(t *testing.T) {
+// A window that has seen a newer incarnation rejects members of an older one, even after a restart.
+func TestAWindowRemembersTheIncarnation(t *testing.T) {
 	dir := t.TempDir()
 	keys := filepath.Join(dir, "keys")
 	if err := cluster.MakeKeys(keys, []cluster.Named{{ID: "desk", Role: machines.Desk}}, time.Now()); err != nil {

@@ -8,25 +8,25 @@ import (
 	"okienko/test/golden"
 )
 
-// A display hangs there for weeks. Whatever it has shown before, and however long
-// ago, it looks as one that was started just now.
-func TestADisplayThatStands(t *testing.T) {
+// A display runs for weeks. It must look like a freshly started one, whatever it showed before and
+// however long ago.
+func TestLongRunningDisplay(t *testing.T) {
 	days := map[string][]flow.Board{
 		"opened":        {closed("pl"), welcome("pl"), busy("pl")},
 		"a night":       {busy("pl"), closed("pl"), welcome("pl"), busy("pl")},
-		"without line":  {busy("pl"), stale("pl"), told("pl"), busy("pl")},
-		"over a desk":   {overDesk("pl"), resting("pl"), overDesk("pl")},
+		"without line":  {busy("pl"), stale("pl"), withMessage("pl"), busy("pl")},
+		"over a desk":   {overDesk("pl"), onBreak("pl"), overDesk("pl")},
 		"one number":    {oneNumber("pl"), closed("pl"), oneNumber("pl")},
 		"the next ten":  {nextTen("pl"), closed("pl"), nextTen("pl")},
 		"high contrast": {contrast(busy("pl")), contrast(closed("pl")), contrast(busy("pl"))},
 	}
 	for name, day := range days {
 		t.Run(name, func(t *testing.T) {
-			v, c := hang(t, day[0], 640, 360)
+			v, c := onCanvas(t, day[0], 640, 360)
 			for i, b := range day {
 				v.Show(b)
 				fynecache.Expire(c)
-				_, fresh := hang(t, b, 640, 360)
+				_, fresh := onCanvas(t, b, 640, 360)
 				if share := golden.Difference(picture(c), picture(fresh)); share > 0 {
 					t.Errorf("board %d: %.2f %% of the pixels differ from a display that was just started", i+1, share*100)
 				}

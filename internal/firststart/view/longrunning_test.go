@@ -7,7 +7,7 @@ import (
 	"okienko/internal/page/pagetest"
 )
 
-func TestAWindowThatStands(t *testing.T) {
+func TestLongRunningWindow(t *testing.T) {
 	all := scenes()
 	var pages []page.Page
 	for _, name := range []string{"start", "join", "digits", "restore", "found", "key", "check", "founded"} {

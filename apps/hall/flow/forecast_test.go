@@ -10,9 +10,9 @@ import (
 	"okienko/office/queue"
 )
 
-// In a rush a hall foretells at once and then once in a second, and shows in the
-// end what the last news say.
-func TestARushIsForetoldOnceInASecond(t *testing.T) {
+// During a burst the forecast is computed immediately and then once per second. The last one
+// reflects the last update.
+func TestForecastsAreThrottled(t *testing.T) {
 	s := newTown(t)
 	times, c := 0, hallConfig
 	c.Read = func(q *queue.State, at queue.Moment) forecast.Later {

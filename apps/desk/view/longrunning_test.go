@@ -8,9 +8,8 @@ import (
 	"okienko/test/golden"
 )
 
-// A desk is left on one screen for an hour, or over night, and then shows the next one
-// as a window that was just opened.
-func TestADeskThatStands(t *testing.T) {
+// After an hour or a night on one screen, the next screen looks as it does in a new window.
+func TestLongRunningDesk(t *testing.T) {
 	all := scenes()
 	screen := func(name string) flow.Screen {
 		d := all[name]()

@@ -11,10 +11,9 @@ import (
 	"okienko/office/queue"
 )
 
-// In a rush a kiosk foretells at once and then once in a second; the last news are
-// on the tiles a second later. Behind a ticket's page nothing is foretold until the
-// tiles are back.
-func TestARushIsForetoldOnceInASecond(t *testing.T) {
+// During a burst the forecast is computed immediately and then once per second, so the tiles lag by
+// at most a second. None is computed while a ticket page hides the tiles.
+func TestForecastsAreThrottled(t *testing.T) {
 	k := newKiosk()
 	times := 0
 	cfg := panel

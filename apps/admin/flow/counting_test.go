@@ -17,7 +17,7 @@ import (
 	"okienko/office/trace"
 )
 
-// counted is a window that shows figures of November 2026.
+// countingWindow returns a window that shows the figures of November 2026.
 func countingWindow(t *testing.T) *manager {
 	t.Helper()
 	w := open(t, keeper("a", "Back office"))
@@ -146,7 +146,7 @@ func TestOtherDaysAreAskedFor(t *testing.T) {
 	}
 }
 
-// TestLateAnswersAreNotShown: they are about another question.
+// A late answer belongs to a superseded query.
 func TestLateAnswersAreNotShown(t *testing.T) {
 	w := countingWindow(t)
 	old := w.last().(Count).Question
@@ -176,8 +176,8 @@ func TestFairnessIsSaidInWords(t *testing.T) {
 	}
 }
 
-// TestFilesHaveWhatTheScreenHas: the same numbers, in a document for every format.
-func TestFilesHaveWhatTheScreenHas(t *testing.T) {
+// Every export format has the same numbers as the screen.
+func TestExportsMatchTheScreen(t *testing.T) {
 	w := countingWindow(t)
 	w.answered(report())
 	w.tell(page.Chose{ID: topicID, Option: 2})
@@ -190,7 +190,7 @@ func TestFilesHaveWhatTheScreenHas(t *testing.T) {
 	w.tell(page.Chose{ID: formatID, Option: 1})
 	w.write(folderID, "/srv/figures")
 	w.press(saveID)
-	record := w.records(t)
+	record := w.exportRecord(t)
 	w.tell(feed.Answered{Tag: record.Tag})
 	save := w.last().(Save)
 	if save.Folder != "/srv/figures" || save.Format != "csv" || save.Name != "okienko-2026-11-01-2026-11-30-by-service" {
@@ -229,8 +229,7 @@ func TestFilesHaveWhatTheScreenHas(t *testing.T) {
 	}
 }
 
-// TestFilesHaveTimesAndNoLinesOfDashes: days can be sorted, and what only all lines together
-// have is one line.
+// Exported days are sortable, and a figure that exists only as a total takes a single row.
 func TestFilesHaveTimesAndNoLinesOfDashes(t *testing.T) {
 	w := countingWindow(t)
 	r := report()
@@ -248,8 +247,8 @@ func TestFilesHaveTimesAndNoLinesOfDashes(t *testing.T) {
 	}
 }
 
-// records is the record that figures leave the window, which waits for its answer.
-func (w *manager) records(t *testing.T) feed.Send {
+// exportRecord returns the pending command that logs an export of figures.
+func (w *manager) exportRecord(t *testing.T) feed.Send {
 	t.Helper()
 	sent, is := w.last().(feed.Send)
 	if !is {
@@ -258,9 +257,9 @@ func (w *manager) records(t *testing.T) feed.Send {
 	return sent
 }
 
-// TestFiguresKeepTheNameOfTheirDays: while those of other days are on their way, and
-// when they do not come, what is shown leaves the window under its own name.
-func TestFiguresKeepTheNameOfTheirDays(t *testing.T) {
+// While another period is loading, or has failed to load, an export is named after the period on
+// screen.
+func TestAnExportIsNamedAfterTheShownPeriod(t *testing.T) {
 	w := countingWindow(t)
 	w.answered(report())
 	if got := w.m.Page().Under; i18n.Say("en", got) == "November 2026" {
@@ -271,7 +270,7 @@ func TestFiguresKeepTheNameOfTheirDays(t *testing.T) {
 	takes := func(month, from, to string) {
 		t.Helper()
 		w.press(printID)
-		record := w.records(t)
+		record := w.exportRecord(t)
 		if want := (trace.RecordExport{What: trace.Figures, From: from, To: to, Department: trace.WholeOffice}); record.Command != want {
 			t.Errorf("recorded was %+v", record.Command)
 		}
@@ -291,8 +290,8 @@ func TestFiguresKeepTheNameOfTheirDays(t *testing.T) {
 	takes("October 2026", "2026-10-01", "2026-10-31")
 }
 
-// TestWhatDoesNotComeIsAskedForAgain, as soon as the office is heard of.
-func TestWhatDoesNotComeIsAskedForAgain(t *testing.T) {
+// The retry happens with the next update from the office.
+func TestAFailedQueryIsRetried(t *testing.T) {
 	w := countingWindow(t)
 	w.answered(report())
 	w.press(earlierID)
@@ -305,9 +304,9 @@ func TestWhatDoesNotComeIsAskedForAgain(t *testing.T) {
 	}
 }
 
-// TestFiguresLeaveOnlyWhenRecorded: what the office refuses or does not answer stays
-// in the window, which says so.
-func TestFiguresLeaveOnlyWhenRecorded(t *testing.T) {
+// If the office refuses to log the export or does not answer, nothing is exported and the window
+// says so.
+func TestFiguresAreExportedOnlyOnceLogged(t *testing.T) {
 	w := countingWindow(t)
 	w.answered(report())
 	for want, a := range map[string]feed.Answered{
@@ -315,7 +314,7 @@ func TestFiguresLeaveOnlyWhenRecorded(t *testing.T) {
 		"Nobody is signed in here. Sign in with your PIN.":                    {Answer: office.Answer{Refusal: &queue.Refusal{Code: office.NotSignedIn}}},
 	} {
 		w.press(printID)
-		a.Tag = w.records(t).Tag
+		a.Tag = w.exportRecord(t).Tag
 		n := len(w.sent)
 		w.press(printID)
 		w.tell(a, feed.Answered{Tag: a.Tag})
@@ -327,7 +326,7 @@ func TestFiguresLeaveOnlyWhenRecorded(t *testing.T) {
 		}
 	}
 	w.press(printID)
-	tag := w.records(t).Tag
+	tag := w.exportRecord(t).Tag
 	w.press(string(nowTab))
 	w.tell(feed.Answered{Tag: tag})
 	if _, is := w.last().(Print); !is {
@@ -335,14 +334,13 @@ func TestFiguresLeaveOnlyWhenRecorded(t *testing.T) {
 	}
 }
 
-// again is news of the same office, with something that has happened.
+// again delivers an update in which the office has changed.
 func (w *manager) again(at queue.Moment, s *office.State) {
 	w.tell(feed.News{State: s, Now: at, Events: []queue.Event{queue.DayClosed{}}}, feed.Tick{Now: at})
 }
 
-// TestFiguresFollowTheDay: not at once, not where nothing has changed, and not where the
-// days are over.
-func TestFiguresFollowTheDay(t *testing.T) {
+// Figures refresh after a delay, and only if something changed and the period is not over.
+func TestTodaysFiguresRefresh(t *testing.T) {
 	w := countingWindow(t)
 	o := office.New()
 	o.Queue.Plan.Revision = 2
@@ -386,9 +384,8 @@ func TestFiguresFollowTheDay(t *testing.T) {
 	}
 }
 
-// TestFiguresOfPersonsTakeARight: whoever has none does not see them, and those that
-// are shown go when the person does.
-func TestFiguresOfPersonsTakeARight(t *testing.T) {
+// Per-person figures are hidden without the right, and cleared when the user leaves.
+func TestPerPersonFiguresNeedARight(t *testing.T) {
 	w := countingWindow(t)
 	w.tell(Named{Client: "window"})
 	o := office.New()
@@ -431,9 +428,8 @@ func TestFiguresOfPersonsTakeARight(t *testing.T) {
 	}
 }
 
-// TestFiguresOfPersonsGoWithTheRight, whatever was asked for after them, and those that
-// were on their way are not waited for.
-func TestFiguresOfPersonsGoWithTheRight(t *testing.T) {
+// They are cleared regardless of later queries, and a pending query for them is abandoned.
+func TestLosingTheRightClearsPerPersonFigures(t *testing.T) {
 	w := countingWindow(t)
 	w.tell(Named{Client: "window"})
 	o := office.New()
@@ -482,9 +478,8 @@ func TestFiguresOfPersonsGoWithTheRight(t *testing.T) {
 	}
 }
 
-// TestFiguresOfADepartmentTakeTheRightThere: who has it in one sees that one, and
-// neither another nor all together.
-func TestFiguresOfADepartmentTakeTheRightThere(t *testing.T) {
+// A right in one department shows that department only, not another one or the total.
+func TestDepartmentFiguresNeedTheRightThere(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.tell(Named{Client: "window"})
 	o := office.New()
@@ -517,10 +512,10 @@ func TestFiguresOfADepartmentTakeTheRightThere(t *testing.T) {
 	w.press(backID)
 	w.press(printID)
 	want := trace.RecordExport{What: trace.Figures, From: "2026-11-01", To: "2026-11-30", Department: "tax"}
-	if record := w.records(t); record.Command != want {
+	if record := w.exportRecord(t); record.Command != want {
 		t.Errorf("recorded was %+v", record.Command)
 	}
-	w.tell(feed.Answered{Tag: w.records(t).Tag})
+	w.tell(feed.Answered{Tag: w.exportRecord(t).Tag})
 	o.Queue.Plan.People[1].Grants[0].Departments = []plan.DepartmentID{"civil"}
 	w.tell(feed.News{State: o, Now: november, Jump: true}, feed.Tick{Now: november + 60_000})
 	if c, is := w.last().(Count); w.m.count.known || !is || c.Question.Department != "civil" {
