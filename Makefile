@@ -125,7 +125,7 @@ damage: setup-test ## spoil every file of a store in every way, and kill 400 wri
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, members
 	.ci/wine ./internal/durable ./internal/diskerror ./internal/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
 	.ci/wine ./internal/appshell ./cluster/member -run \
-		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|LoadedAnew|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
+		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
 
 # Each target for so long; what it finds becomes a seed beside its test.
 fuzz: setup ## feed nonsense to every decoder: TIME=1m for each

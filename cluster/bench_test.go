@@ -23,10 +23,9 @@ import (
 	"okienko/office/queue"
 )
 
-// BenchmarkCommit gives commands to three members, with fsync, TLS both ways,
-// the rules and a window, and as many to three bare nodes of hashicorp/raft with
-// raft-boltdb that do nothing with them. times-bare is how many times as many
-// commands ours commit in the same time.
+// BenchmarkCommit sends commands to three members (with fsync, mutual TLS, the rules and a window),
+// and as many to three bare hashicorp/raft nodes with raft-boltdb and a no-op state machine.
+// times-bare is our throughput divided by theirs.
 func BenchmarkCommit(b *testing.B) {
 	o := clustertest.Prepare(b, 3, officetest.Plan())
 	for _, m := range o.Members {
@@ -52,7 +51,7 @@ func BenchmarkCommit(b *testing.B) {
 	}
 }
 
-// together does b.N calls by so many callers and returns how long it took.
+// together spreads b.N calls over concurrent callers and returns the elapsed time.
 func together(b *testing.B, callers int, call func() error) time.Duration {
 	var left atomic.Int64
 	left.Store(int64(b.N))
@@ -94,7 +93,7 @@ func (nothing) Apply(*raft.Log) any                 { return nil }
 func (nothing) Snapshot() (raft.FSMSnapshot, error) { return nil, raft.ErrNothingNewToSnapshot }
 func (nothing) Restore(r io.ReadCloser) error       { return r.Close() }
 
-// bareLeader runs three nodes as raft's documentation has them.
+// bareLeader runs three nodes set up as in raft's documentation and returns the leader.
 func bareLeader(b *testing.B) *raft.Raft {
 	b.Helper()
 	var servers []raft.Server
@@ -134,8 +133,8 @@ func leading(nodes []*raft.Raft) *raft.Raft {
 	}
 }
 
-// BenchmarkSeenElsewhere measures from a call at one follower until a window at
-// the other one shows what it did.
+// BenchmarkSeenElsewhere measures from a command at one follower until a window at the other sees
+// its effect.
 func BenchmarkSeenElsewhere(b *testing.B) {
 	o := clustertest.Prepare(b, 3, officetest.Plan())
 	for _, m := range o.Members {
@@ -174,8 +173,8 @@ func BenchmarkSeenElsewhere(b *testing.B) {
 	b.ReportMetric(float64(took[len(took)*99/100].Microseconds())/1000, "p99-ms")
 }
 
-// BenchmarkFlush is what the disk itself takes for 4 KiB, appended and flushed.
-// A commit has four of them in sequence.
+// BenchmarkFlush measures the disk alone: appending and flushing 4 KiB. A commit has four flushes
+// in sequence.
 func BenchmarkFlush(b *testing.B) {
 	f, err := os.Create(filepath.Join(b.TempDir(), "flush"))
 	if err != nil {

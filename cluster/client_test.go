@@ -74,18 +74,18 @@ func TestAClientNeverGoesBack(t *testing.T) {
 	go behind.beatUntil(done, cluster.Beat{Current: true, Index: 7})
 	behind.Send(commit(t, 6, pass(1)), commit(t, 7, pass(2)))
 	w.UntilContact("a member that is behind is not current", isLost)
-	again := members[0].next() // and is left
+	again := members[0].next() // the client has left the stale member
 	if again.from != 11 {
 		t.Errorf("the client went back to %d", again.from)
 	}
 	again.Send(stateFrame(t, 8, office.New()))
-	members[1].next() // an older state is refused with its member
+	members[1].next() // an older state makes the client drop that member
 	if now := w.State().Queue.Now; now != 5000 {
 		t.Errorf("the client's time went back to %d", now)
 	}
 }
 
-func TestWhatComesTogetherIsToldOnce(t *testing.T) {
+func TestSimultaneousEntriesNotifyOnce(t *testing.T) {
 	t.Parallel()
 	o, members := fakes(t, 1)
 	var news int
@@ -109,7 +109,7 @@ func TestWhatComesTogetherIsToldOnce(t *testing.T) {
 	}
 	one.Send(frames...)
 	w.Until(tickets(entries))
-	w.Close() // after this, nobody counts
+	w.Close() // stops the counting
 	if news > entries/2 {
 		t.Errorf("told %d times of %d entries that came together", news, entries)
 	}
@@ -132,7 +132,7 @@ func TestContactIsLostWithinThreeSecondsAndComesBack(t *testing.T) {
 	one := members[0].next()
 	go one.beatUntil(done, cluster.Beat{Current: true})
 	w.UntilContact("the member is heard", isCurrent)
-	close(done) // silence, and the connection stays
+	close(done) // the member goes silent but stays connected
 	silent := time.Now()
 	w.UntilContact("the silence is noticed", isLost)
 	if took := time.Since(silent); took > 3*time.Second {
@@ -145,7 +145,7 @@ func TestContactIsLostWithinThreeSecondsAndComesBack(t *testing.T) {
 	done = make(chan struct{})
 	defer close(done)
 	for again := range members[0].conns {
-		if again.beat(0) == nil { // those the client gave up meanwhile are closed
+		if again.beat(0) == nil { // skips connections that the client has abandoned
 			go again.beatUntil(done, cluster.Beat{Current: true})
 			break
 		}
@@ -169,7 +169,7 @@ func TestAProgramThatIsTooOldSaysSo(t *testing.T) {
 	}
 	one.Send(commit(t, 3, unknown), commit(t, 4, pass(6)))
 	w.UntilContact("the client asks for an update", func(c feed.Contact) bool { return c.Trouble == feed.UpdateNeeded })
-	w.Until(at(5000)) // and guesses nothing
+	w.Until(at(5000)) // without guessing at the unknown command
 }
 
 func TestTheClockOfTheMachineIsOff(t *testing.T) {
@@ -184,9 +184,8 @@ func TestTheClockOfTheMachineIsOff(t *testing.T) {
 	}
 }
 
-// TestNewsByAWrongClockIsToldAnew: the state comes before the first beat, which says how
-// late it is.
-func TestNewsByAWrongClockIsToldAnew(t *testing.T) {
+// The state arrives before the first heartbeat, which carries the office time.
+func TestNewsIsRedeliveredAfterAClockCorrection(t *testing.T) {
 	o, members := fakes(t, 1)
 	last := make(chan queue.Moment, 10)
 	fast := func() time.Time { return time.Now().Add(time.Hour) }
@@ -229,7 +228,7 @@ func TestCloseEndsWaitingCommands(t *testing.T) {
 	o, members := fakes(t, 1)
 	w := o.Window()
 	members[0].next()
-	const callers = 100 // more than may run ahead
+	const callers = 100 // more than may be in flight
 	answers := make(chan error, callers)
 	for range callers {
 		go func() {
@@ -249,7 +248,7 @@ func TestCloseEndsWaitingCommands(t *testing.T) {
 	}
 }
 
-// A window's contact may ask the client for the time.
+// A window's contact callback may ask the client for the time.
 func TestContactMayAskTheClient(t *testing.T) {
 	o, members := fakes(t, 1)
 	asked := make(chan queue.Moment, 10)
@@ -287,16 +286,16 @@ func TestAClientLeavesAMemberThatIsCutOff(t *testing.T) {
 		if took := time.Since(cut); took > 4*time.Second {
 			t.Errorf("it took %v", took)
 		}
-		w.Must(clustertest.Issue()) // by another member
+		w.Must(clustertest.Issue()) // through another member
 		w.UntilContact("it is current again", isCurrent)
 		o.Join(id)
 		alone.UntilContact("the member is back", isCurrent)
 	}
 }
 
-// TestTheNextLifeGivesACommandAgain: what a window kept before it was killed is
-// done once, and the next life gets the first answer, among commands of its own.
-func TestTheNextLifeGivesACommandAgain(t *testing.T) {
+// A command saved before the window was killed is applied once. The restarted window resends it
+// among new commands and gets the original answer.
+func TestARestartedWindowResendsACommand(t *testing.T) {
 	o := clustertest.New(t, 1, officetest.Plan())
 	first := o.Window()
 	first.OpenDay()
@@ -308,7 +307,7 @@ func TestTheNextLifeGivesACommandAgain(t *testing.T) {
 	}
 	first.Close()
 	next := o.Window()
-	for range 70 { // more than may stand open
+	for range 70 { // more than may be in flight
 		next.Must(queue.PassTime{})
 		again, err := next.DoAgain(t.Context(), kept)
 		if err != nil || !reflect.DeepEqual(again, a) {
@@ -321,9 +320,8 @@ func TestTheNextLifeGivesACommandAgain(t *testing.T) {
 	}
 }
 
-// TestNewsAreToldAnew to whoever begins to show something else, without a change in the
-// office.
-func TestNewsAreToldAnew(t *testing.T) {
+// A window that switches to another view can have the news redelivered without a state change.
+func TestNewsIsRedeliveredOnRequest(t *testing.T) {
 	t.Parallel()
 	o, members := fakes(t, 1)
 	jumps := make(chan queue.Moment, 2)

@@ -14,7 +14,7 @@ import (
 	"okienko/test/chaos/lan"
 )
 
-// place is the network as one computer has it.
+// place is one computer's view of the network.
 type place struct{ *lan.Host }
 
 func (p place) Listen(a string) (net.Listener, error) { return p.Host.Listen("tcp", a) }
@@ -22,8 +22,8 @@ func (p place) Dial(ctx context.Context, a string) (net.Conn, error) {
 	return p.Host.Dial(ctx, "tcp", a)
 }
 
-// Only a computer that is there refuses a call. At an address that nobody has, there is
-// silence for seconds, however many of them are known.
+// Only a live host refuses a connection. A dial to an unused address hangs for seconds, and there
+// may be many such addresses.
 func TestASilentAddressHidesNoOther(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can make network namespaces")
@@ -67,7 +67,7 @@ func TestASilentAddressHidesNoOther(t *testing.T) {
 	for n := range 4 {
 		list = append(list, net.JoinHostPort(lan.Address(90+n).String(), "7411"))
 	}
-	// One silent address alone costs more than this, and the first one is asked for long.
+	// Waiting for even one silent address would exceed this timeout.
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 	defer cancel()
 	conn, at, err := identity("a").DialAny(ctx, func() []string { return append(list, there) }, "b", cluster.ProtocolWindow)
@@ -80,7 +80,7 @@ func TestASilentAddressHidesNoOther(t *testing.T) {
 	}
 }
 
-func TestWhereAMachineIsCalledFirst(t *testing.T) {
+func TestDialOrder(t *testing.T) {
 	b := cluster.NewAddressBook()
 	known := []string{"old", "other"}
 	b.Met("a", "new", "other")

@@ -17,7 +17,7 @@ import (
 	"okienko/office/wire"
 )
 
-// fake is a member that says whatever a test wants, to one client at a time.
+// fake is a scripted member that serves one client at a time.
 type fake struct {
 	t        *testing.T
 	id       string
@@ -30,13 +30,12 @@ type fakeConn struct {
 	from uint64 // the index that the client has
 }
 
-// fakes makes members that speak only when told to, with an office to take
-// identities from.
+// fakes returns scripted members, and an office that supplies identities.
 func fakes(t *testing.T, n int) (*clustertest.Office, []*fake) {
 	return fakesOf(t, slices.Repeat([]machines.Role{machines.Admin}, n)...)
 }
 
-// fakesOf makes such members in these roles.
+// fakesOf is like fakes, with the given roles.
 func fakesOf(t *testing.T, roles ...machines.Role) (*clustertest.Office, []*fake) {
 	o := clustertest.PrepareRoles(t, officetest.Plan(), roles...)
 	var all []*fake
@@ -84,12 +83,12 @@ func (f *fake) next() *fakeConn {
 	}
 }
 
-// beat says that the member is current and has applied so much.
+// beat sends a heartbeat that reports the member as current at index.
 func (c *fakeConn) beat(index uint64) error {
 	return c.Send(cluster.BeatFrame(cluster.Beat{Now: queue.At(time.Now()), Current: true, Index: index}))
 }
 
-// beatUntil beats like a member until done is closed.
+// beatUntil sends heartbeats until done is closed.
 func (c *fakeConn) beatUntil(done <-chan struct{}, b cluster.Beat) {
 	tick := time.NewTicker(cluster.BeatEvery)
 	defer tick.Stop()

@@ -16,8 +16,7 @@ import (
 	"okienko/test/loopback"
 )
 
-// TestTheLossOfContactIsLoggedOnce: an office that is away for a night fills no
-// disk with one line for every call that nobody answers.
+// An office that is unreachable overnight must not fill the disk with a log line per failed dial.
 func TestTheLossOfContactIsLoggedOnce(t *testing.T) {
 	o := clustertest.Prepare(t, 1, officetest.Plan())
 	log := newTimes()
@@ -37,8 +36,8 @@ func TestTheLossOfContactIsLoggedOnce(t *testing.T) {
 	}
 }
 
-// TestAMemberAloneIsNoContact: a window that goes round among members of which
-// one answers, but without the others, has nothing to say of it.
+// A window that cycles through the members and reaches only one without a quorum does not log that
+// as contact.
 func TestAMemberAloneIsNoContact(t *testing.T) {
 	o := clustertest.New(t, 3, officetest.Plan())
 	log := newTimes()
@@ -52,7 +51,7 @@ func TestAMemberAloneIsNoContact(t *testing.T) {
 	o.Stop("m3")
 	rounds := calls(t, nobody.Address) // which only the window knows
 	<-rounds
-	<-rounds // m1 has had its time to notice
+	<-rounds // m1 has had time to notice
 	before := log.count("contact")
 	for range 3 {
 		<-rounds
@@ -62,7 +61,7 @@ func TestAMemberAloneIsNoContact(t *testing.T) {
 	}
 }
 
-// calls tells of each call at an address, and takes none.
+// calls signals each connection to an address and serves none.
 func calls(t *testing.T, address string) <-chan struct{} {
 	t.Helper()
 	l, err := net.Listen("tcp", address)
@@ -87,8 +86,7 @@ func calls(t *testing.T, address string) <-chan struct{} {
 	return called
 }
 
-// TestCallbacksMayAskForTheTime: a window that is told of a change wants to know
-// when it is.
+// A window's change callback needs the current time.
 func TestCallbacksMayAskForTheTime(t *testing.T) {
 	o := clustertest.New(t, 1, officetest.Plan())
 	opened := make(chan *cluster.Client, 1)
@@ -113,7 +111,7 @@ func TestCallbacksMayAskForTheTime(t *testing.T) {
 	}
 }
 
-// times counts how often words were written.
+// times counts how often a text was logged.
 type times struct {
 	mu      sync.Mutex // guards what follows
 	text    bytes.Buffer
@@ -122,7 +120,6 @@ type times struct {
 
 func newTimes() *times { return &times{changed: make(chan struct{})} }
 
-// Write takes a line of the log.
 func (w *times) Write(b []byte) (int, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -137,8 +134,7 @@ func (w *times) count(words string) int {
 	return strings.Count(w.text.String(), words)
 }
 
-// wait returns when the words were written n times. The test's own limit ends a
-// wait in vain.
+// wait blocks until words has been logged n times, or the test times out.
 func (w *times) wait(t *testing.T, words string, n int) {
 	t.Helper()
 	for {

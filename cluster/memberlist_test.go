@@ -7,7 +7,7 @@ import (
 	"okienko/office/machines"
 )
 
-func TestWhomAWindowMayCall(t *testing.T) {
+func TestMembersAWindowMayDial(t *testing.T) {
 	s := &machines.State{Machines: []machines.Machine{
 		{ID: "door", Role: machines.Kiosk, Keeps: true, Addresses: []string{"10.0.0.1:7411"}},
 		{ID: "hall", Role: machines.Hall, Keeps: true, Addresses: []string{"10.0.0.2:7411", "10.1.0.2:7411"}},

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// noted is a network in which nobody answers.
+// noted is a network that records dials and answers none.
 type noted struct{ called []string }
 
 func (n *noted) Listen(string) (net.Listener, error) { return nil, errors.ErrUnsupported }
@@ -17,7 +17,7 @@ func (n *noted) Dial(_ context.Context, address string) (net.Conn, error) {
 	return nil, errors.ErrUnsupported
 }
 
-// TestAMachineFindsItselfWithoutItsName: the name has a space, so that no server is asked.
+// The name contains a space, so that no DNS server is queried.
 func TestAMachineFindsItselfWithoutItsName(t *testing.T) {
 	for _, c := range []struct{ address, member, called string }{
 		{"no name:7411", "m1", "127.0.0.1:7411"},

@@ -15,7 +15,7 @@ import (
 	"okienko/office/queue"
 )
 
-// aDay is a day whose file has several parts, with its seal.
+// aDay returns a day, its multi-part file and its seal.
 func aDay(t *testing.T) (history.Day, []byte, history.Seal) {
 	t.Helper()
 	d := history.Day{Date: "2026-11-23", Count: 3000}
@@ -31,8 +31,7 @@ func aDay(t *testing.T) (history.Day, []byte, history.Seal) {
 	return d, file, history.Seal{Date: d.Date, Count: d.Count, Sum: manifest.Of(file).Address().String()}
 }
 
-// tell answers the next questions about a past day, and cuts the line after so
-// many of them.
+// tell answers the given number of past-day requests and then closes the connection.
 func (c *fakeConn) tell(answers int, part func(from int) cluster.PastDayPart) {
 	defer c.Close()
 	for answers > 0 {
@@ -54,7 +53,7 @@ func (c *fakeConn) tell(answers int, part func(from int) cluster.PastDayPart) {
 	}
 }
 
-// of tells a file as an honest member does.
+// of serves a file as an honest member does.
 func of(file []byte) func(from int) cluster.PastDayPart {
 	return func(from int) cluster.PastDayPart {
 		from = min(from, len(file))
@@ -64,8 +63,8 @@ func of(file []byte) func(from int) cluster.PastDayPart {
 	}
 }
 
-// TestAPastDayIsFetchedOn: two members are cut off in turn, and no part comes twice.
-func TestAPastDayIsFetchedOn(t *testing.T) {
+// Two members disconnect in turn, and no part is transferred twice.
+func TestAPastDayFetchResumes(t *testing.T) {
 	day, file, seal := aDay(t)
 	o, members := fakes(t, 2)
 	c := cluster.Open(cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
@@ -92,7 +91,7 @@ func TestAPastDayIsFetchedOn(t *testing.T) {
 	}
 }
 
-// TestAMemberThatLiesAboutAPastDay is not believed, and does not keep anybody.
+// Wrong data is rejected and does not stall the client.
 func TestAMemberThatLiesAboutAPastDay(t *testing.T) {
 	_, file, seal := aDay(t)
 	for name, lie := range map[string]func(from int) cluster.PastDayPart{

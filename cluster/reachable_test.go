@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestWhereAMemberCanBeCalled(t *testing.T) {
+func TestReachableAddresses(t *testing.T) {
 	interfaces := func() ([]net.Addr, error) {
 		var all []net.Addr
 		for _, s := range []string{"127.0.0.1/8", "::1/128", "192.168.1.20/24", "fe80::1/64", "fd00::5/64", "10.0.0.1/8", "10.0.0.2/8", "10.0.0.3/8"} {

@@ -13,7 +13,7 @@ import (
 
 func isRemoved(c feed.Contact) bool { return c.Trouble == feed.Removed }
 
-// sendsRemoved plays a member that turns everybody away, until the test ends.
+// sendsRemoved plays a member that rejects every client, until the test ends.
 func (f *fake) sendsRemoved(why feed.Trouble) {
 	go func() {
 		for {
@@ -47,7 +47,7 @@ func (f *fake) takesIn(b cluster.Beat) {
 func TestAWindowHearsThatItsMachineWasRemoved(t *testing.T) {
 	t.Parallel()
 	o, members := fakes(t, 2)
-	members[0].takesIn(cluster.Beat{Index: 10}) // cut off, and so it knows nothing
+	members[0].takesIn(cluster.Beat{Index: 10}) // partitioned, so unaware of the removal
 	members[1].sendsRemoved(feed.Removed)
 	w := o.Window()
 	w.UntilContact("it was removed", isRemoved)
@@ -56,8 +56,8 @@ func TestAWindowHearsThatItsMachineWasRemoved(t *testing.T) {
 	}
 }
 
-// A machine that was removed itself, or that knows old news, may say what it
-// likes: as long as others take the window in, it belongs.
+// A removal notice may come from a stale or removed member. It is ignored as long as another member
+// accepts the window.
 func TestOneLyingMemberRemovesNobody(t *testing.T) {
 	t.Parallel()
 	o, members := fakes(t, 2)
@@ -68,7 +68,7 @@ func TestOneLyingMemberRemovesNobody(t *testing.T) {
 	neverRemoved(t, w.Contacts())
 }
 
-// A kiosk's member stands in public. And a word that is none of ours is none.
+// A kiosk's member is physically exposed, so its notice is not trusted. Nor is an unknown reason.
 func TestAnInvalidRemovalIsIgnored(t *testing.T) {
 	t.Parallel()
 	o, members := fakesOf(t, machines.Kiosk, machines.Admin, machines.Admin)
@@ -76,7 +76,7 @@ func TestAnInvalidRemovalIsIgnored(t *testing.T) {
 	members[1].sendsRemoved(feed.DiskFull)
 	honest := make(chan struct{})
 	go func() {
-		for range 3 { // three rounds, in which it heard the others
+		for range 3 { // three rounds through all members
 			select {
 			case c := <-members[2].conns:
 				c.Close()

@@ -35,7 +35,7 @@ func (c *fakeConn) answer(t *testing.T, number uint64, a office.Answer) {
 	}
 }
 
-func TestACommandIsAskedAgainUnderItsIdentity(t *testing.T) {
+func TestACommandIsRetriedWithTheSameID(t *testing.T) {
 	o, members := fakes(t, 2)
 	w := o.Window()
 	got := make(chan office.Answer, 1)
@@ -51,7 +51,7 @@ func TestACommandIsAskedAgainUnderItsIdentity(t *testing.T) {
 		got <- a
 	}()
 	first := one.submit(t)
-	again := one.submit(t) // silence on a line that lives
+	again := one.submit(t) // no answer on a live connection
 	one.Send(cluster.Frame{Kind: cluster.FrameRetry, Number: again.Number})
 	third := one.submit(t)
 	one.Close()
@@ -62,15 +62,16 @@ func TestACommandIsAskedAgainUnderItsIdentity(t *testing.T) {
 			t.Errorf("repeat %d is another command", i+1)
 		}
 	}
-	two.answer(t, fourth.Number+1, office.Answer{Refusal: &queue.Refusal{Code: queue.NoPlan}}) // nobody's
+	// An answer that matches no command.
+	two.answer(t, fourth.Number+1, office.Answer{Refusal: &queue.Refusal{Code: queue.NoPlan}})
 	two.answer(t, fourth.Number, office.Answer{Refusal: &queue.Refusal{Code: queue.DayIsClosed}})
 	if a := <-got; a.Refusal == nil || a.Refusal.Code != queue.DayIsClosed {
 		t.Errorf("got %v", a)
 	}
 }
 
-// The office keeps 64 answers of a client. A command that falls behind them
-// would be refused as an old repeat, although it was never done.
+// The office stores a client's last 64 answers. An older command would be refused as a repeat,
+// although it was never applied.
 func TestAClientDoesNotRunAhead(t *testing.T) {
 	o, members := fakes(t, 1)
 	w := o.Window()
@@ -96,7 +97,7 @@ func TestAClientDoesNotRunAhead(t *testing.T) {
 	for n := uint64(2); n <= most; n++ { // all but the oldest
 		one.answer(t, n, office.Answer{})
 	}
-	for { // repeats that were on their way, and then one of the oldest again
+	for { // skip retries in flight until the oldest command is resent
 		f := one.submit(t)
 		if f.Number >= oldest+most {
 			t.Fatalf("%d was sent, and %d is open", f.Number, oldest)

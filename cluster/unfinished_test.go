@@ -10,8 +10,7 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAnOfficeIsFinishedWithAKeyThatSomebodyHas: the window was closed while the first
-// key was shown.
+// The window was closed while it showed the first recovery key.
 func TestAnOfficeIsFinishedWithAKeyThatSomebodyHas(t *testing.T) {
 	folder := joining.FolderIn(t.TempDir())
 	first, err := Found(folder, Founding{Machine: "a", Unproven: true, Office: "Town Hall"}, time.Now())
@@ -51,7 +50,7 @@ func TestAnOfficeIsFinishedWithAKeyThatSomebodyHas(t *testing.T) {
 	}
 }
 
-func TestWhoJoinsAnotherOfficeForgetsTheUnfinishedOne(t *testing.T) {
+func TestJoiningDiscardsAnUnfinishedOffice(t *testing.T) {
 	folder := joining.FolderIn(t.TempDir())
 	if _, err := Found(folder, Founding{Machine: "a", Unproven: true}, time.Now()); err != nil {
 		t.Fatal(err)

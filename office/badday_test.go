@@ -16,8 +16,8 @@ import (
 	"okienko/office/queue"
 )
 
-// somebodyIsOffered holds that whoever waits is offered at a desk that calls people, if
-// any such desk serves what they wait for: nobody waits for a desk or a person in vain.
+// somebodyIsOffered checks that every waiting ticket is offered at an active desk, if one serves
+// its service. No ticket may be stuck waiting for a particular desk or clerk.
 func somebodyIsOffered(s *office.State) error {
 	offered, served := make(map[queue.TicketID]bool), make(map[plan.ServiceID]bool)
 	for _, d := range s.Queue.Desks {
@@ -39,8 +39,8 @@ func somebodyIsOffered(s *office.State) error {
 	return nil
 }
 
-// TestResidentsHearWhoCallsThem: "next" calls nobody to a desk that is not heard where they
-// wait, and a wait is promised only where somebody calls.
+// "Next" calls a ticket only to a desk whose calls reach its waiting area, and a wait is estimated
+// only where some desk is calling.
 func TestResidentsHearWhoCallsThem(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		log := badDay(t).log
@@ -70,9 +70,9 @@ func TestResidentsHearWhoCallsThem(t *testing.T) {
 	})
 }
 
-// badDay draws a day on which everything happens that an office cannot plan: people are
-// sent to desks and clerks, clerks make breaks, fall ill and change places, windows go
-// silent, services close, the day is closed by mistake.
+// badDay generates a day full of unplanned events: tickets are sent to desks and clerks, clerks
+// take breaks, fall ill and change desks, windows go silent, services close, and the day is closed
+// by mistake.
 func badDay(t *rapid.T) *walker {
 	w := &walker{now: start, seq: map[string]uint64{}}
 	w.setUp()
@@ -118,7 +118,7 @@ func (w *walker) mishap(t *rapid.T) queue.Command {
 	case 20, 21:
 		return queue.TakeDesk{Desk: desk, Clerk: clerk}
 	case 22:
-		return queue.TakeDesk{Desk: desk, Clerk: clerk, Still: true} // from now on its silence counts
+		return queue.TakeDesk{Desk: desk, Clerk: clerk, Still: true} // from now on it can time out
 	case 23:
 		return queue.CloseDay{}
 	case 24, 25:
@@ -137,9 +137,8 @@ func (w *walker) mishap(t *rapid.T) queue.Command {
 	}}}
 }
 
-// TestEverybodyIsServedAfterABadDay: whatever has happened, four clerks who only press
-// "next", "has come" and "finished" serve everybody who still waits, and figures count
-// each ticket and each person once.
+// After any bad day, four clerks who only press "next", "has come" and "finished" serve every
+// waiting ticket. The figures count each ticket and each person once.
 func TestEverybodyIsServedAfterABadDay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := badDay(t)
@@ -165,8 +164,7 @@ func TestEverybodyIsServedAfterABadDay(t *testing.T) {
 	})
 }
 
-// clearTheHall lets a clerk come to each desk and serve whoever is there, and returns who
-// that was.
+// clearTheHall staffs every desk, serves all waiting tickets and returns them.
 func (w *walker) clearTheHall(t *rapid.T) (waited []queue.TicketID) {
 	q := &w.state.Queue
 	q.Live(func(k queue.Ticket) { waited = append(waited, k.ID) })
@@ -193,7 +191,7 @@ func (w *walker) clearTheHall(t *rapid.T) (waited []queue.TicketID) {
 	return waited
 }
 
-// must gives a command that is not refused.
+// must applies a command and fails if it is refused.
 func (w *walker) must(t *rapid.T, c queue.Command) {
 	w.seq["must"]++
 	step := w.state.Apply(office.Envelope{At: w.now, Origin: "m1", Client: "must", Seq: w.seq["must"], Level: office.Level, Command: c})

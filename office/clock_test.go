@@ -10,11 +10,10 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAClockThatWasAhead: for a part of a log the clock is ahead. What always holds does so
-// all the time, and afterwards the time is right and nothing lies in the future. Only how
-// long a visit took in which the clock leapt is wrong.
+// The clock is ahead for part of a log. The invariants hold throughout; afterwards the time is
+// right and nothing is in the future. Only the duration of a visit that spans the jump is wrong.
 func TestAClockThatWasAhead(t *testing.T) {
-	holding := []func(*office.State) error{numbersAreUnique, handsAgree, nothingIsLost, historyGoesOn, onlyWhoWaitsIsFavoured, breaksAreIdle}
+	holding := []func(*office.State) error{numbersAreUnique, desksAndTicketsAgree, nothingIsLost, historyGoesOn, phaseFieldsAreCleared, breaksAreIdle}
 	rapid.Check(t, func(t *rapid.T) {
 		log := walk(t)
 		from := rapid.IntRange(1, len(log)).Draw(t, "from")
@@ -22,7 +21,7 @@ func TestAClockThatWasAhead(t *testing.T) {
 		ahead := rapid.SampledFrom([]time.Duration{time.Hour, 10 * time.Hour, 960 * time.Hour}).Draw(t, "ahead")
 		now := log[0].At
 		for i := range log {
-			now = max(now, log[i].At) // a walk goes back now and then
+			now = max(now, log[i].At) // a walk's time sometimes goes back
 			if log[i].At, log[i].Level = now, office.Level; from <= i && i < to {
 				log[i].At = now.Add(ahead)
 			}

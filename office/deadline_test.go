@@ -9,9 +9,8 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAnOrderThatCameTooLateIsRefused: a call that was on its way for longer than it was
-// wanted calls nobody, and neither does any further copy of it.
-func TestAnOrderThatCameTooLateIsRefused(t *testing.T) {
+// A call that arrives after its deadline has no effect, and neither does any later copy of it.
+func TestACommandPastItsDeadlineIsRefused(t *testing.T) {
 	s := officetest.NewScript()
 	if _, err := s.Run("the office opens\nat 9:00\nkiosk issues id-card"); err != nil {
 		t.Fatal(err)
@@ -32,7 +31,7 @@ func TestAnOrderThatCameTooLateIsRefused(t *testing.T) {
 	if a := give("window", 2, now, now); a.Refusal != nil {
 		t.Errorf("in time: %v", a.Refusal)
 	}
-	// Somebody who takes an order back learns that it has happened.
+	// A client that tries to withdraw an applied command learns that it took effect.
 	if a := give("window", 2, now.Add(time.Minute), 1); a.Refusal != nil || len(a.Events) == 0 {
 		t.Errorf("taken back after it happened: %+v", a)
 	}

@@ -20,11 +20,10 @@ import (
 	"okienko/office/queue"
 )
 
-// TestFiguresComeOutTheSame counts what a walk has left behind twice: with package
-// figures, through the bytes of its summaries, and plainly, with a list of every
-// duration and a look at every minute. One of them goes through the day's file. It is
-// done for each way of telling visits apart.
-func TestFiguresComeOutTheSame(t *testing.T) {
+// TestFiguresMatchNaiveCounts computes the figures of a random walk twice, for every grouping: with
+// package figures via encoded summaries, and with a naive implementation that lists every duration
+// and inspects every minute. One of the two reads the day's file.
+func TestFiguresMatchNaiveCounts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
 		for _, day := range daysOf(t, s) {
@@ -41,7 +40,7 @@ func TestFiguresComeOutTheSame(t *testing.T) {
 					t.Fatal(err)
 				}
 				fold.Add(&read)
-				want := plainly{day: day, now: s.Queue.Now, department: department}.report(q)
+				want := naiveFigures{day: day, now: s.Queue.Now, department: department}.report(q)
 				if got := fold.Report(); !reflect.DeepEqual(got, want) {
 					t.Fatalf("by %s in %q on %s: counted, and plainly\n%s", by, department, day.Date, differences(t, got, want))
 				}
@@ -50,7 +49,7 @@ func TestFiguresComeOutTheSame(t *testing.T) {
 	})
 }
 
-// differences are the lines in which two reports differ.
+// differences returns the lines in which two reports differ.
 func differences(t *rapid.T, got, want figures.Report) string {
 	lines := func(r figures.Report) []string {
 		b, err := json.MarshalIndent(r, "", " ")
@@ -70,7 +69,7 @@ func differences(t *rapid.T, got, want figures.Report) string {
 	return said.String()
 }
 
-// daysOf are the days that a state knows, as their files would hold them.
+// daysOf returns a state's days as their files would hold them.
 func daysOf(t *rapid.T, s *office.State) []history.Day {
 	var days []history.Day
 	for _, p := range append(s.Queue.Past[:len(s.Queue.Past):len(s.Queue.Past)], s.Queue.Today()) {
@@ -87,15 +86,15 @@ func daysOf(t *rapid.T, s *office.State) []history.Day {
 	return days
 }
 
-// plainly counts a day the long way.
-type plainly struct {
+// naiveFigures is the naive reference implementation of a day's figures.
+type naiveFigures struct {
 	day        history.Day
 	now        queue.Moment
 	department plan.DepartmentID
 }
 
-// lived is where a ticket was, and in whose hands.
-type lived struct {
+// timeline records which queues and desks a ticket was at.
+type timeline struct {
 	leg   int
 	phase queue.Phase
 	since queue.Moment
@@ -105,21 +104,21 @@ type lived struct {
 	waits []held
 }
 
-// held is a time at a desk, or in the queue of a service.
+// held is an interval at a desk or in a service's queue.
 type held struct {
 	desk     plan.DeskID
 	service  plan.ServiceID
 	from, to queue.Moment
 }
 
-// lives goes through a history line by line. A line that takes another one back
-// leads to what was known before that, as if time had gone on from there.
-func lives(t history.Ticket, until queue.Moment) lived {
+// timelineOf replays a ticket's history move by move. An undo restores the earlier state, as if it
+// had continued without interruption.
+func timelineOf(t history.Ticket, until queue.Moment) timeline {
 	if t.EndedAt != 0 {
 		until = t.EndedAt
 	}
-	var before []lived
-	now := lived{}
+	var before []timeline
+	now := timeline{}
 	for _, m := range t.Moves {
 		before = append(before, now)
 		switch {
@@ -139,7 +138,7 @@ func lives(t history.Ticket, until queue.Moment) lived {
 	return now.leave(t, until)
 }
 
-func (l lived) leave(t history.Ticket, at queue.Moment) lived {
+func (l timeline) leave(t history.Ticket, at queue.Moment) timeline {
 	l.hands, l.waits = l.hands[:len(l.hands):len(l.hands)], l.waits[:len(l.waits):len(l.waits)]
 	switch {
 	case l.phase == queue.Called || l.phase == queue.Serving:
@@ -150,33 +149,33 @@ func (l lived) leave(t history.Ticket, at queue.Moment) lived {
 	return l
 }
 
-// plainVisit is one leg, as the rules have kept its account.
-type plainVisit struct {
+// naiveVisit is one leg, as recorded by the rules.
+type naiveVisit struct {
 	queue.Leg
 	ticket      *history.Ticket
 	first, last bool
 }
 
-func (v plainVisit) called() bool { return v.Calls > 0 }
-func (v plainVisit) served() bool { return v.StartedAt != 0 }
-func (v plainVisit) open() bool   { return v.Ended == 0 }
+func (v naiveVisit) called() bool { return v.Calls > 0 }
+func (v naiveVisit) served() bool { return v.StartedAt != 0 }
+func (v naiveVisit) open() bool   { return v.Ended == 0 }
 
-// from is where its waiting begins: at its beginning, or at the booked hour.
-func (v plainVisit) from() queue.Moment {
+// from returns the start of the wait: the start of the leg, or the booked time.
+func (v naiveVisit) from() queue.Moment {
 	if v.first {
 		return max(v.Began, v.ticket.Booked)
 	}
 	return v.Began
 }
 
-// wait is until somebody called it.
-func (v plainVisit) wait() int { return max(0, int(v.FirstCalled-v.from())/1000) }
+// wait returns the time until the first call.
+func (v naiveVisit) wait() int { return max(0, int(v.FirstCalled-v.from())/1000) }
 
-// everything is the line that has all.
+// everything is the key of the total row.
 const everything = "*"
 
-// keyOf is the line of a visit.
-func (p plainly) keyOf(by figures.By, v plainVisit) string {
+// keyOf returns a visit's row key.
+func (p naiveFigures) keyOf(by figures.By, v naiveVisit) string {
 	switch by {
 	case figures.ByDepartment:
 		return string(p.departmentOf(v.Service))
@@ -196,8 +195,8 @@ func (p plainly) keyOf(by figures.By, v plainVisit) string {
 	return p.dateOf(by)
 }
 
-// dateOf is the line of a day, where days are told apart.
-func (p plainly) dateOf(by figures.By) string {
+// dateOf returns the day's row key in groupings by date.
+func (p naiveFigures) dateOf(by figures.By) string {
 	switch by {
 	case figures.ByDay:
 		return p.day.Date
@@ -207,9 +206,8 @@ func (p plainly) dateOf(by figures.By) string {
 	return everything
 }
 
-// hourOf is an hour of the business day; what began before it, at its beginning, and
-// after it, at its end.
-func (p plainly) hourOf(at queue.Moment) string {
+// hourOf returns the hour of a moment, clamped to the business day.
+func (p naiveFigures) hourOf(at queue.Moment) string {
 	switch date := at.Time().Format(time.DateOnly); {
 	case date < p.day.Date:
 		return "00"
@@ -219,8 +217,8 @@ func (p plainly) hourOf(at queue.Moment) string {
 	return at.Time().Format("15")
 }
 
-// keyOfDone is the line of what was done in a visit.
-func (p plainly) keyOfDone(by figures.By, v plainVisit, d queue.Done) string {
+// keyOfDone returns the row key of a service completed in a visit.
+func (p naiveFigures) keyOfDone(by figures.By, v naiveVisit, d queue.Done) string {
 	switch by {
 	case figures.ByDepartment:
 		return string(p.departmentOf(d.Service))
@@ -230,9 +228,9 @@ func (p plainly) keyOfDone(by figures.By, v plainVisit, d queue.Done) string {
 	return p.keyOf(by, v)
 }
 
-// keyOfHour is the line of an hour in which a clerk was at a desk; none has it where
-// desks cannot be told apart.
-func (p plainly) keyOfHour(by figures.By, a queue.Attendance, hour int) (string, bool) {
+// keyOfHour returns the row key for an hour of attendance. There is none if the grouping does not
+// apply to desks.
+func (p naiveFigures) keyOfHour(by figures.By, a queue.Attendance, hour int) (string, bool) {
 	switch by {
 	case figures.ByDepartment:
 		return string(p.deskOf(a.Desk).Department), true
@@ -248,8 +246,8 @@ func (p plainly) keyOfHour(by figures.By, a queue.Attendance, hour int) (string,
 	return p.dateOf(by), true
 }
 
-// nameOf is what the office called a line.
-func (p plainly) nameOf(by figures.By, key string) string {
+// nameOf returns a row's display name.
+func (p naiveFigures) nameOf(by figures.By, key string) string {
 	switch by {
 	case figures.ByDepartment:
 		for _, v := range p.day.Arranged.Departments {
@@ -274,7 +272,7 @@ func (p plainly) nameOf(by figures.By, key string) string {
 }
 
 // report answers as a fold would.
-func (p plainly) report(q figures.Question) figures.Report {
+func (p naiveFigures) report(q figures.Question) figures.Report {
 	all := p.figures(figures.ByNothing, everything)
 	all.Desks = p.desks(figures.ByNothing, everything)
 	r := figures.Report{Question: q, Days: 1, All: all, Queue: p.queue(), Fair: p.fair()}
@@ -311,8 +309,8 @@ func (p plainly) report(q figures.Question) figures.Report {
 	return r
 }
 
-// attended are the lines of which a clerk was at a desk.
-func (p plainly) attended(by figures.By) (keys []string) {
+// attended returns the keys of the rows that have attendance.
+func (p naiveFigures) attended(by figures.By) (keys []string) {
 	for _, a := range p.day.Attended {
 		for hour := range 24 {
 			if key, some := p.keyOfHour(by, a, hour); some && p.isThere(a, hour) {
@@ -323,8 +321,8 @@ func (p plainly) attended(by figures.By) (keys []string) {
 	return keys
 }
 
-// isThere reports whether a clerk was at a desk that is asked for in an hour.
-func (p plainly) isThere(a queue.Attendance, hour int) bool {
+// isThere reports whether an attendance covers an hour, at a desk that the question selects.
+func (p naiveFigures) isThere(a queue.Attendance, hour int) bool {
 	if department := p.deskOf(a.Desk).Department; p.department != "" && department != p.department {
 		return false
 	}
@@ -337,13 +335,13 @@ func (p plainly) isThere(a queue.Attendance, hour int) bool {
 	return false
 }
 
-// does reports whether something that was done is asked for.
-func (p plainly) does(d queue.Done) bool {
+// does reports whether the question selects a completed service.
+func (p naiveFigures) does(d queue.Done) bool {
 	return p.department == "" || p.departmentOf(d.Service) == p.department
 }
 
-// visits are those that the question is about.
-func (p plainly) visits() (list []plainVisit) {
+// visits returns the visits that the question selects.
+func (p naiveFigures) visits() (list []naiveVisit) {
 	for _, v := range p.allVisits() {
 		if p.department == "" || p.departmentOf(v.Service) == p.department {
 			list = append(list, v)
@@ -352,18 +350,18 @@ func (p plainly) visits() (list []plainVisit) {
 	return list
 }
 
-func (p plainly) allVisits() []plainVisit {
-	var list []plainVisit
+func (p naiveFigures) allVisits() []naiveVisit {
+	var list []naiveVisit
 	for i := range p.day.Tickets {
 		t := &p.day.Tickets[i]
 		for n, leg := range t.Legs {
-			list = append(list, plainVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1})
+			list = append(list, naiveVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1})
 		}
 	}
 	return list
 }
 
-func (p plainly) departmentOf(id plan.ServiceID) plan.DepartmentID {
+func (p naiveFigures) departmentOf(id plan.ServiceID) plan.DepartmentID {
 	for _, v := range p.day.Arranged.Services {
 		if v.ID == id {
 			return v.Department
@@ -372,8 +370,8 @@ func (p plainly) departmentOf(id plan.ServiceID) plan.DepartmentID {
 	return ""
 }
 
-// figures are those of one line, without its desks.
-func (p plainly) figures(by figures.By, key string) figures.Figures {
+// figures returns one row's figures, except those of desks.
+func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
 	var f figures.Figures
 	var wait, way, serving, parked, stay, off []int
 	people := map[queue.TicketID]bool{}
@@ -455,8 +453,8 @@ func (p plainly) figures(by figures.By, key string) figures.Figures {
 	return f
 }
 
-// did is how many services were done that belong to a line.
-func (p plainly) did(by figures.By, key string) (n int) {
+// did returns the number of completed services in a row.
+func (p naiveFigures) did(by figures.By, key string) (n int) {
 	for _, v := range p.allVisits() {
 		for _, d := range v.Done {
 			if p.does(d) && p.keyOfDone(by, v, d) == key {
@@ -476,7 +474,7 @@ func spread(list []int) figures.Spread {
 	for _, v := range list {
 		sum += v
 	}
-	atMost := func(share int) int { // the least that so many of a hundred do not exceed
+	atMost := func(share int) int { // nearest-rank percentile
 		for _, v := range list {
 			if count := sort.SearchInts(list, v+1); count*100 >= share*n {
 				return v
@@ -487,9 +485,9 @@ func spread(list []int) figures.Spread {
 	return figures.Spread{Count: n, Mean: (2*sum + n) / (2 * n), Median: atMost(50), Ninetieth: atMost(90), Longest: list[n-1]}
 }
 
-// overtaken is the longest case in which somebody who had come later went before a
-// visit, with the words about it; less than nothing when there is none.
-func (p plainly) overtaken(v plainVisit) (int, figures.Overtaking) {
+// overtaken returns the size and details of the worst overtaking of a visit by a later arrival. The
+// size is negative if there was none.
+func (p naiveFigures) overtaken(v naiveVisit) (int, figures.Overtaking) {
 	longest, said := -1, figures.Overtaking{}
 	for _, other := range p.day.Tickets {
 		undone := map[int]bool{}
@@ -515,9 +513,9 @@ func (p plainly) overtaken(v plainVisit) (int, figures.Overtaking) {
 }
 
 // during reports whether a visit is its ticket's newest at a moment.
-func during(v plainVisit, at queue.Moment) bool { return v.Began <= at && (v.last || at < v.Ended) }
+func during(v naiveVisit, at queue.Moment) bool { return v.Began <= at && (v.last || at < v.Ended) }
 
-// referenceAt is from where a ticket waited in the leg that it was in at a moment.
+// referenceAt returns the reference time of the leg that a ticket was in at a moment.
 func referenceAt(t history.Ticket, at queue.Moment) queue.Moment {
 	r := queue.Moment(0)
 	for _, leg := range t.Legs {
@@ -530,9 +528,9 @@ func referenceAt(t history.Ticket, at queue.Moment) queue.Moment {
 
 func number(t history.Ticket) string { return fmt.Sprintf("%s%03d", t.Series, t.No) }
 
-// desks looks at every desk at every moment at which anything changes, for one line.
-func (p plainly) desks(by figures.By, key string) (all figures.Desks) {
-	at, seen := p.moments(), p.lived()
+// desks computes one row's desk figures by inspecting every desk at every change.
+func (p naiveFigures) desks(by figures.By, key string) (all figures.Desks) {
+	at, seen := p.moments(), p.timeline()
 	for _, a := range p.day.Attended {
 		if department := p.deskOf(a.Desk).Department; p.department != "" && department != p.department {
 			continue
@@ -563,21 +561,21 @@ func (p plainly) desks(by figures.By, key string) (all figures.Desks) {
 	return all
 }
 
-func (p plainly) lived() []lived {
-	var all []lived
+func (p naiveFigures) timeline() []timeline {
+	var all []timeline
 	for _, t := range p.day.Tickets {
-		all = append(all, lives(t, p.now))
+		all = append(all, timelineOf(t, p.now))
 	}
 	return all
 }
 
-// moments are all at which anything changes within the hours, and the full hours.
-func (p plainly) moments() []queue.Moment {
+// moments returns every moment of change within opening hours, and every full hour.
+func (p naiveFigures) moments() []queue.Moment {
 	moments := map[queue.Moment]bool{p.day.Opens: true, p.day.Closes: true, p.now: true}
 	for at := p.day.Opens; at < p.day.Closes; at += 3_600_000 {
 		moments[at] = true
 	}
-	for _, l := range p.lived() {
+	for _, l := range p.timeline() {
 		for _, h := range append(l.hands[:len(l.hands):len(l.hands)], l.waits...) {
 			moments[h.from], moments[h.to] = true, true
 		}
@@ -595,14 +593,14 @@ func (p plainly) moments() []queue.Moment {
 	return at
 }
 
-func (p plainly) ends(a queue.Attendance) queue.Moment {
+func (p naiveFigures) ends(a queue.Attendance) queue.Moment {
 	if a.Ended == 0 {
 		return p.now
 	}
 	return a.Ended
 }
 
-func (p plainly) deskOf(id plan.DeskID) queue.ArrangedDesk {
+func (p naiveFigures) deskOf(id plan.DeskID) queue.ArrangedDesk {
 	for _, d := range p.day.Arranged.Desks {
 		if d.ID == id {
 			return d
@@ -611,7 +609,7 @@ func (p plainly) deskOf(id plan.DeskID) queue.ArrangedDesk {
 	return queue.ArrangedDesk{}
 }
 
-func (p plainly) busy(seen []lived, desk plan.DeskID, at queue.Moment) bool {
+func (p naiveFigures) busy(seen []timeline, desk plan.DeskID, at queue.Moment) bool {
 	for _, l := range seen {
 		for _, h := range l.hands {
 			if h.desk == desk && h.from <= at && at < h.to {
@@ -622,7 +620,7 @@ func (p plainly) busy(seen []lived, desk plan.DeskID, at queue.Moment) bool {
 	return false
 }
 
-func (p plainly) awaited(seen []lived, desk plan.DeskID, at queue.Moment) bool {
+func (p naiveFigures) awaited(seen []timeline, desk plan.DeskID, at queue.Moment) bool {
 	for _, l := range seen {
 		for _, h := range l.waits {
 			for _, service := range p.deskOf(desk).Services {
@@ -635,8 +633,8 @@ func (p plainly) awaited(seen []lived, desk plan.DeskID, at queue.Moment) bool {
 	return false
 }
 
-// queue looks at every full minute of the day.
-func (p plainly) queue() []figures.Quarter {
+// queue samples the queue length at every full minute of the day.
+func (p naiveFigures) queue() []figures.Quarter {
 	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
 	var quarters []figures.Quarter
 	for quarter := range 96 {
@@ -666,7 +664,7 @@ func (p plainly) queue() []figures.Quarter {
 
 // waitsAt reports whether a visit waits at a second of the day. One that was served
 // without a call never did.
-func (p plainly) waitsAt(v plainVisit, midnight time.Time, second int) bool {
+func (p naiveFigures) waitsAt(v naiveVisit, midnight time.Time, second int) bool {
 	to := v.Ended
 	if to == 0 {
 		to = p.now
@@ -681,7 +679,7 @@ func (p plainly) waitsAt(v plainVisit, midnight time.Time, second int) bool {
 	return from <= second && second < from+max(0, int(to-v.from())/1000)
 }
 
-func (p plainly) fair() []figures.Fair {
+func (p naiveFigures) fair() []figures.Fair {
 	var all []figures.Fair
 	for _, class := range []queue.Class{queue.Booked, queue.Ordinary, queue.Preferential} {
 		var waits []int

@@ -19,8 +19,8 @@ import (
 
 var release = flag.String("release", "", "write the scenarios as the golden log of a new release, such as v2")
 
-// TestGoldenLogs replays what earlier releases wrote. These files are never
-// written again: whoever must change one breaks every office that runs.
+// TestGoldenLogs replays logs written by earlier releases. Never regenerate these files: a change
+// that requires it breaks every running office.
 func TestGoldenLogs(t *testing.T) {
 	if *release != "" {
 		writeGolden(t, filepath.Join("testdata/logs", *release+".log"))
@@ -34,8 +34,8 @@ func TestGoldenLogs(t *testing.T) {
 	}
 }
 
-// replayGolden reads lines of an envelope in base64, or "= hash" of the state
-// after the envelopes since the one before.
+// replayGolden replays a file in which each line is a base64 envelope or "= hash". The hash is of
+// the state after the envelopes since the previous hash.
 func replayGolden(t *testing.T, path string) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -74,9 +74,9 @@ func hash(t *testing.T, s *office.State) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// ahead moves what was ahead of the release that wrote a log ahead of this one: the
-// scenarios have commands that nobody knows yet. The number of a log is the highest
-// level that was known then.
+// ahead maps a level that was in the future when a log was written to one that is in the future
+// now, because the scenarios include unknown commands. A log's number is the highest level known at
+// the time.
 func ahead(path string, level int) int {
 	known := 0
 	_, _ = fmt.Sscanf(filepath.Base(path), "v%d", &known)

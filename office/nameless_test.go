@@ -9,8 +9,8 @@ import (
 	"okienko/office/history"
 )
 
-// TestNamelessDaysNameNobody looks for the names of those who work in a walk, in all
-// that is kept of its day. The day itself keeps them.
+// TestNamelessDaysNameNobody searches the anonymized day of a random walk for staff names. The
+// original day keeps them.
 func TestNamelessDaysNameNobody(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		day := history.Of(run(walk(t), nil).Queue.Today())

@@ -14,18 +14,18 @@ import (
 	"okienko/office/queue"
 )
 
-// counter is a kiosk that is sometimes without the office: what it has printed,
-// and what of it the office has not heard.
+// counter models a kiosk that is sometimes offline: what it has printed, and what it has yet to
+// report.
 type counter struct {
 	machine string
-	knows   []queue.Block // its blocks when it last saw the office
+	knows   []queue.Block // its blocks when last online
 	used    map[string]bool
-	papers  []queue.IssueOffline // in the order in which they came out
+	papers  []queue.IssueOffline // in print order
 	told    int                  // how many of them the office has answered
-	lost    bool                 // its blocks were ended: the rest is refused
+	lost    bool                 // its blocks were revoked, so the rest is refused
 }
 
-// outage draws what happens to two kiosks and a desk while lines come and go.
+// outage generates events for two kiosks and a desk with intermittent connections.
 type outage struct {
 	t        *rapid.T
 	office   *office.State
@@ -33,7 +33,7 @@ type outage struct {
 	seq      uint64
 	made     int
 	counters []*counter
-	papers   map[string]queue.TicketID // all numbers that stand on a paper
+	papers   map[string]queue.TicketID // all printed numbers
 }
 
 func (o *outage) do(machine string, c queue.Command) office.Step {
@@ -59,8 +59,8 @@ func (o *outage) id() queue.TicketID {
 	return officetest.ID(o.made)
 }
 
-// online asks the office. Sometimes the answer does not arrive and the kiosk
-// prints a number of its own for the same ticket.
+// online requests a ticket from the office. Sometimes the answer is lost, and the kiosk prints an
+// offline number for the same ticket.
 func (o *outage) online(c *counter) {
 	ask := queue.IssueTicket{
 		Ticket: o.id(), Service: "id-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: c.machine, Machine: c.machine,
@@ -106,7 +106,7 @@ func (o *outage) offline(c *counter, id queue.TicketID) {
 	}
 }
 
-// replay tells some of what is untold, in order, and now and then again.
+// replay reports some unreported tickets in order, with occasional repeats.
 func (o *outage) replay(c *counter) {
 	for n := rapid.IntRange(1, 5).Draw(o.t, "told"); n > 0 && c.told < len(c.papers); n-- {
 		r := o.do(c.machine, c.papers[c.told]).Answer.Refusal
@@ -149,9 +149,8 @@ func (o *outage) step() {
 	}
 }
 
-// TestOutages holds what offline tickets promise, in whatever order things
-// happen: no number on two papers, blocks apart from each other, nothing printed
-// lost once it was told, and true order per kiosk.
+// TestOutages checks the offline guarantees under any order of events: no number is printed twice,
+// blocks are disjoint, no reported ticket is lost, and each kiosk's order is preserved.
 func TestOutages(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		o := &outage{t: t, office: office.New(), now: start, papers: make(map[string]queue.TicketID)}
@@ -169,7 +168,7 @@ func TestOutages(t *testing.T) {
 		for range rapid.IntRange(1, 150).Draw(t, "steps") {
 			o.step()
 			apart(t, o.office.Queue.Blocks)
-			for _, holds := range always[1:] {
+			for _, holds := range invariants[1:] {
 				if err := holds(o.office); err != nil {
 					t.Fatal(err)
 				}
@@ -194,7 +193,8 @@ func apart(t *rapid.T, blocks []queue.Block) {
 	}
 }
 
-// allThere looks for every paper of a kiosk whose numbers were not ended.
+// allThere checks that the office has every ticket printed by a kiosk whose blocks were not
+// revoked.
 func (o *outage) allThere(c *counter) {
 	var last queue.Moment
 	for _, paper := range c.papers {
@@ -213,8 +213,7 @@ func (o *outage) allThere(c *counter) {
 	}
 }
 
-// TestACommandSpeaksOnlyForItsMachine keeps one kiosk from giving another one's
-// numbers.
+// One kiosk cannot issue another's numbers.
 func TestACommandSpeaksOnlyForItsMachine(t *testing.T) {
 	for _, c := range []queue.Command{
 		queue.LeaseNumbers{Machine: "k1"}, queue.DropNumbers{Machine: "k1"}, queue.IssueOffline{Machine: "k1"},
@@ -228,7 +227,7 @@ func TestACommandSpeaksOnlyForItsMachine(t *testing.T) {
 	}
 }
 
-// TestARevokedMachineHasNoNumbers: a stolen kiosk prints nothing that counts.
+// Tickets printed by a stolen kiosk are refused.
 func TestARevokedMachineHasNoNumbers(t *testing.T) {
 	s := run((&walker{}).opened(), nil)
 	seq := uint64(0)

@@ -16,8 +16,7 @@ import (
 	"okienko/office/trace"
 )
 
-// TestEveryCommandHasItsPermission: whoever adds a command says in permission.go
-// which right it takes, and in docs/rights.md.
+// A new command must declare its required right in permission.go and docs/rights.md.
 func TestEveryCommandHasItsPermission(t *testing.T) {
 	rows := make(map[string]int)
 	for _, p := range office.Permissions() {
@@ -26,7 +25,7 @@ func TestEveryCommandHasItsPermission(t *testing.T) {
 	oneRowEach(t, "office/permission.go", rows, "say once which right it takes")
 }
 
-// oneRowEach holds that a table has a row for each command, and for nothing else.
+// oneRowEach checks that a table has exactly one row per command and no others.
 func oneRowEach(t *testing.T, file string, rows map[string]int, remedy string) {
 	t.Helper()
 	for _, c := range office.Commands() {
@@ -40,7 +39,7 @@ func oneRowEach(t *testing.T, file string, rows map[string]int, remedy string) {
 	}
 }
 
-// guarded is an office in the middle of a day whose people have PINs.
+// guarded returns an office with PINs in the middle of a day.
 func guarded(t interface{ Fatal(...any) }) *officetest.Script {
 	s := officetest.NewScript()
 	for _, line := range []string{
@@ -56,9 +55,8 @@ func guarded(t interface{ Fatal(...any) }) *officetest.Script {
 	return s
 }
 
-// TestWithoutARightNothingChanges draws people with whatever rights, at whatever
-// window, and a command. If it takes a right that the person does not have, the
-// command is refused and the office stays as it is.
+// TestWithoutARightNothingChanges generates rights, a window and a command. If the person lacks the
+// required right, the command is refused and the state is unchanged.
 func TestWithoutARightNothingChanges(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := guarded(t).State
@@ -94,9 +92,9 @@ func TestWithoutARightNothingChanges(t *testing.T) {
 	})
 }
 
-// TestFiguresTakeTheRightWhereTheyAreOf: in the department, everywhere for those of
-// all, and in any for the entries of before it was said.
-func TestFiguresTakeTheRightWhereTheyAreOf(t *testing.T) {
+// A department's figures need the right in that department, and office-wide figures need it
+// everywhere. For old log entries that name no scope, any department is enough.
+func TestFiguresRequireTheRightInTheirScope(t *testing.T) {
 	s := guarded(t).State
 	s.Queue.Plan.People[0].Grants = []plan.Grant{{Role: plan.Supervisor, Departments: []plan.DepartmentID{"civil"}}}
 	may := func(person string, c trace.RecordExport) bool {
@@ -128,8 +126,7 @@ func draw(t *rapid.T, s *office.State) []plan.Right {
 	return rights
 }
 
-// drawn are commands that would change something if they were allowed, besides one
-// of each kind.
+// drawn returns one command of each kind, plus some that would change the state if allowed.
 func drawn(t *rapid.T, s *office.State) []office.Command {
 	a := s.Queue.Tickets[0].ID
 	p := officetest.Plan(officetest.WithPeople)
@@ -155,9 +152,8 @@ func drawn(t *rapid.T, s *office.State) []office.Command {
 	}
 }
 
-// TestWhatAMachineDoesByItselfNeedsNobody: timers, duties and members go on when
-// nobody is signed in.
-func TestWhatAMachineDoesByItselfNeedsNobody(t *testing.T) {
+// Timers, duties and members keep working when nobody is signed in.
+func TestAutomaticCommandsNeedNoSignIn(t *testing.T) {
 	s := guarded(t).State
 	for i, c := range []office.Command{queue.CloseDay{}, queue.PassTime{}, machines.RaiseLevel{Level: 2}} {
 		e := office.Envelope{At: s.Queue.Now, Origin: "door", Client: "member", Seq: uint64(i + 1), Level: office.Level, Own: true, Command: c}
@@ -170,9 +166,9 @@ func TestWhatAMachineDoesByItselfNeedsNobody(t *testing.T) {
 	}
 }
 
-// TestLocksAreTheSameEverywhere draws tries at several windows, and replays them
-// on a machine that comes later. A locked PIN opens nowhere, however right the
-// digits are, and nobody has more than five tries between two locks.
+// TestLocksAreTheSameEverywhere generates PIN attempts at several windows and replays them on
+// another machine. A locked PIN is refused everywhere, even if correct, and there are at most five
+// attempts between two locks.
 func TestLocksAreTheSameEverywhere(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		script := guarded(t)
@@ -207,7 +203,7 @@ func TestLocksAreTheSameEverywhere(t *testing.T) {
 			}
 		}
 		late := office.New()
-		for _, e := range carried(t, log) {
+		for _, e := range roundTripped(t, log) {
 			late.Apply(e)
 		}
 		if string(stateBytes(t, late)) != string(stateBytes(t, s)) {

@@ -21,18 +21,18 @@ import (
 	"okienko/office/wire"
 )
 
-// always are the sentences that hold after every command.
-var always = []func(*office.State) error{
-	numbersAreUnique, handsAgree, nothingIsLost, historyGoesOn, legsAddUp, onlyWhoWaitsIsFavoured, attendanceAgrees, breaksAreIdle, oneDeskEach, somebodyIsOffered,
+// invariants lists the invariants that hold after every command.
+var invariants = []func(*office.State) error{
+	numbersAreUnique, desksAndTicketsAgree, nothingIsLost, historyGoesOn, legsAddUp, phaseFieldsAreCleared, attendanceAgrees, breaksAreIdle, oneDeskEach, somebodyIsOffered,
 }
 
-func TestAlways(t *testing.T) {
+func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		run(walk(t), func(s *office.State, e office.Envelope, step office.Step) {
 			if step.Fault != "" {
 				t.Fatalf("the rules failed: %s", step.Fault)
 			}
-			for _, holds := range always {
+			for _, holds := range invariants {
 				if err := holds(s); err != nil {
 					t.Fatalf("after %#v: %v", e.Command, err)
 				}
@@ -41,8 +41,9 @@ func TestAlways(t *testing.T) {
 	})
 }
 
-// TestAlwaysInScenarios is the same for all scenarios, which go where chance seldom does.
-func TestAlwaysInScenarios(t *testing.T) {
+// TestInvariantsInScenarios checks the invariants in all scenarios, which reach states that random
+// walks rarely do.
+func TestInvariantsInScenarios(t *testing.T) {
 	paths, _ := filepath.Glob("officetest/testdata/*.txt")
 	if len(paths) == 0 {
 		t.Fatal("there are no scenarios")
@@ -54,7 +55,7 @@ func TestAlwaysInScenarios(t *testing.T) {
 		}
 		script := officetest.NewScript()
 		script.Heard = func(e office.Envelope, _ office.Step) {
-			for _, holds := range always {
+			for _, holds := range invariants {
 				if err := holds(script.State); err != nil {
 					t.Errorf("%s, after %#v: %v", filepath.Base(path), e.Command, err)
 				}
@@ -81,7 +82,7 @@ func numbersAreUnique(s *office.State) error {
 	return nil
 }
 
-func handsAgree(s *office.State) error {
+func desksAndTicketsAgree(s *office.State) error {
 	held := make(map[queue.TicketID]plan.DeskID)
 	for _, d := range s.Queue.Desks {
 		if d.Ticket == "" {
@@ -147,7 +148,7 @@ func historyGoesOn(s *office.State) error {
 	return nil
 }
 
-// oneDeskEach: nobody sits at two desks.
+// oneDeskEach checks that no clerk is at two desks.
 func oneDeskEach(s *office.State) error {
 	sits := make(map[string]plan.DeskID)
 	for _, d := range s.Queue.Desks {
@@ -159,8 +160,8 @@ func oneDeskEach(s *office.State) error {
 	return nil
 }
 
-// attendanceAgrees: while a day is open, whoever sits at a desk attends, on a break
-// or not, and nobody else.
+// attendanceAgrees checks that, while a day is open, exactly the clerks at desks are attending,
+// including those on a break.
 func attendanceAgrees(s *office.State) error {
 	attends, breaks := make(map[plan.DeskID]string), make(map[plan.DeskID]queue.BreakKind)
 	for _, a := range s.Queue.Attended {
@@ -180,8 +181,8 @@ func attendanceAgrees(s *office.State) error {
 	return nil
 }
 
-// legsAddUp holds that the stays of a ticket follow each other without a gap, that
-// each clock runs within its leg, and that no two run at once.
+// legsAddUp checks that a ticket's legs are contiguous, that each timed interval is within its leg,
+// and that no two overlap.
 func legsAddUp(s *office.State) error {
 	for _, k := range s.Queue.Tickets {
 		began := k.Issued
@@ -216,12 +217,12 @@ func breaksAreIdle(s *office.State) error {
 	return nil
 }
 
-// onlyWhoWaitsIsFavoured holds that what is said of one phase does not outlast it.
-func onlyWhoWaitsIsFavoured(s *office.State) error {
+// phaseFieldsAreCleared checks that phase-specific fields are cleared when the phase ends.
+func phaseFieldsAreCleared(s *office.State) error {
 	for _, k := range s.Queue.Tickets {
 		parked := k.ParkedSince != 0 || k.ParkedUntil != 0 || k.ParkedBy != "" || k.ParkedMine || k.ParkedReason != ""
 		switch {
-		case k.AtClose: // it would be put aside again if the day were opened once more
+		case k.AtClose: // it would be parked again if the day were reopened
 		case parked && k.Phase != queue.Parked, k.Phase == queue.Parked && (k.ParkedSince == 0 || k.ParkedBy == ""):
 			return fmt.Errorf("%s is %s, and parked by %q since %d", k.Number(), k.Phase, k.ParkedBy, k.ParkedSince)
 		case (k.BackFirst || k.SentFirst) && k.Phase != queue.Waiting && k.Live():
@@ -237,9 +238,8 @@ func onlyWhoWaitsIsFavoured(s *office.State) error {
 	return nil
 }
 
-// TestNobodyIsLostOverNight holds that every ticket that was ever given is in the
-// state, in a day that waits for its seal, or in a sealed day's file; in one of
-// them, and once.
+// TestNobodyIsLostOverNight checks that every issued ticket is in exactly one place: the state, a
+// day awaiting its seal, or a sealed day's file.
 func TestNobodyIsLostOverNight(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s, given, sealed := office.New(), map[queue.TicketID]bool{}, []queue.TicketID{}
@@ -315,7 +315,7 @@ func TestReplayGivesTheSameBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		log := walk(t)
 		want := stateBytes(t, run(log, nil))
-		if got := stateBytes(t, run(carried(t, log), nil)); !bytes.Equal(got, want) {
+		if got := stateBytes(t, run(roundTripped(t, log), nil)); !bytes.Equal(got, want) {
 			t.Fatalf("the log that went through bytes gives\n%s\nand not\n%s", got, want)
 		}
 		cut := rapid.IntRange(0, len(log)).Draw(t, "cut")
@@ -329,8 +329,8 @@ func TestReplayGivesTheSameBytes(t *testing.T) {
 	})
 }
 
-// carried is a log after it went through its bytes.
-func carried(t *rapid.T, log []office.Envelope) []office.Envelope {
+// roundTripped returns a log after encoding and decoding it.
+func roundTripped(t *rapid.T, log []office.Envelope) []office.Envelope {
 	out := make([]office.Envelope, 0, len(log))
 	for _, e := range log {
 		b, err := wire.EncodeEnvelope(e)
@@ -410,7 +410,7 @@ func TestUndoRestores(t *testing.T) {
 	})
 }
 
-// undoable are the moves that a desk can take back.
+// undoable returns commands that a desk can undo.
 func undoable(t *rapid.T, s *office.State, d plan.DeskID) []queue.Command {
 	hand, _ := s.Queue.InHand(d)
 	any := officetest.ID(0)
@@ -436,8 +436,8 @@ func nextTimer(s *office.State, by queue.Moment) (queue.Moment, bool) {
 	return at, some && at <= by
 }
 
-// asBefore is what an undo restores: all but the history, the calls that were
-// made, what can be undone, and a count of nothing.
+// asBefore returns the part of the state that an undo restores: everything except the history, past
+// calls, undo data and zero counts.
 func asBefore(t fataler, s *office.State) string {
 	c := restored(t, s)
 	for i := range c.Queue.Tickets {
@@ -470,9 +470,8 @@ func next(log []office.Envelope, see func(s *office.State, at queue.Moment, call
 	})
 }
 
-// TestEqualsAreNotSwapped holds that "next" never takes a ticket before another
-// of the same service and class that the desk could have called as well, that came
-// earlier and was not held back, unless staff have put it first.
+// TestEqualsAreNotSwapped checks that "next" never skips an earlier ticket of the same service and
+// class that the desk could call and that was not held back, unless staff put the later one first.
 func TestEqualsAreNotSwapped(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		next(walk(t), func(s *office.State, at queue.Moment, called queue.Ticket, why queue.Reason) {
@@ -488,12 +487,11 @@ func TestEqualsAreNotSwapped(t *testing.T) {
 	})
 }
 
-// TestNobodyIsLeftToWait is the promise to an ordinary ticket that waits too long:
-// whatever staff did before, "next" at a desk that serves it passes over it only
-// for one that staff put first, for an ordinary one that came before it, or for a
-// favoured one that waits too long as well; and after two favoured ones in a row
-// at that desk not for those either. So of three calls there at least one goes to
-// the ordinary ones that wait too long, in the order in which they came.
+// TestNobodyIsLeftToWait checks the guarantee for overdue ordinary tickets. Whatever staff did
+// before, "next" at a desk that serves one skips it only for a ticket that staff put first, an
+// earlier ordinary one, or a favoured one that is also overdue. The last is not allowed after two
+// favoured tickets in a row at that desk. So at least one call in three there goes to overdue
+// ordinary tickets, in arrival order.
 func TestNobodyIsLeftToWait(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		inARow := make(map[plan.DeskID]int)
@@ -528,7 +526,7 @@ func earlier(a, b queue.Ticket) bool {
 	return a.Reference < b.Reference || a.Reference == b.Reference && a.Series == b.Series && a.No < b.No
 }
 
-// TestWindowsShowWhoIsNext holds that the first of the list is who is called.
+// TestWindowsShowWhoIsNext checks that the first ticket in the list is the one called.
 func TestWindowsShowWhoIsNext(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := run(walk(t), nil)
@@ -579,7 +577,7 @@ func stops(t *rapid.T, s *office.State, e office.Envelope, before []byte) {
 	}
 }
 
-// TestFaultIsARefusal gives the rules a state that no log leads to.
+// TestFaultIsARefusal runs the rules on a state that no log can produce.
 func TestFaultIsARefusal(t *testing.T) {
 	s := office.New()
 	for _, e := range (&walker{}).opened() {

@@ -11,22 +11,20 @@ import (
 	"testing"
 )
 
-// impure are the packages that ask the world, or wait for it. What begins with
-// one of them is meant as well.
+// impure lists import path prefixes of packages that depend on the environment or block.
 var impure = []string{
 	"os", "net", "io/fs", "io/ioutil", "math/rand", "crypto/rand", "sync", "syscall", "runtime", "context",
 	"log", "path/filepath", "embed", "plugin", "unsafe", "iter", "maps",
 }
 
-// clocks are what of package time asks the machine, its zone or its zone files.
+// clocks lists the names in package time that use the machine's clock, zone or zone files.
 var clocks = map[string]bool{
 	"Now": true, "Since": true, "Until": true, "Sleep": true, "After": true, "AfterFunc": true, "Tick": true,
 	"NewTimer": true, "NewTicker": true, "Local": true, "LoadLocation": true,
 }
 
-// TestTheRulesArePure holds the first sentence of the design: the office is a
-// function of its log. Only the standard library, and nothing of it that could
-// answer differently on two machines.
+// TestTheRulesArePure enforces the first design principle: the office is a function of its log. It
+// may use only those parts of the standard library that give the same result on every machine.
 func TestTheRulesArePure(t *testing.T) {
 	err := filepath.WalkDir(".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

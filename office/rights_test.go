@@ -8,9 +8,9 @@ import (
 	"okienko/office/queue"
 )
 
-// TestWhatAStolenKioskMay lists everything that a kiosk may say. Whoever adds a
-// command has to decide here.
-func TestWhatAStolenKioskMay(t *testing.T) {
+// TestCommandsAKioskMaySend lists every command that a kiosk may send, so each new command needs a
+// decision here.
+func TestCommandsAKioskMaySend(t *testing.T) {
 	allowed := map[string]bool{
 		"ticket_printed": true, "print_failed": true, "print_again": true, "report_printer": true, "pass_time": true,
 	}
@@ -27,9 +27,9 @@ func TestWhatAStolenKioskMay(t *testing.T) {
 	}
 }
 
-// TestWhoGivesUp: a kiosk says that a resident gives up, in its own name only. The
-// rules hold that to tickets that it gave, because it knows those of all.
-func TestWhoGivesUp(t *testing.T) {
+// A kiosk may report that a resident gives up only in its own name. The rules limit this to tickets
+// that it issued, because it knows all tickets.
+func TestAKioskCancelsOnlyInItsOwnName(t *testing.T) {
 	for _, role := range machines.Roles() {
 		mine, anothers := queue.GiveUp{Machine: "a"}, queue.GiveUp{Machine: "b"}
 		if may := office.May("a", role, mine); may != (role != machines.Hall) {
@@ -41,9 +41,8 @@ func TestWhoGivesUp(t *testing.T) {
 	}
 }
 
-// TestWhoGoesOnWithoutTheOffice: a kiosk gives numbers of its own and nobody
-// else's, and a desk tells of its own calls.
-func TestWhoGoesOnWithoutTheOffice(t *testing.T) {
+// A kiosk may report only its own offline numbers, and a desk only its own offline calls.
+func TestMachinesReportOnlyTheirOwnOfflineWork(t *testing.T) {
 	for _, role := range machines.Roles() {
 		for _, c := range []office.Command{queue.LeaseNumbers{Machine: "a"}, queue.DropNumbers{Machine: "a"}, queue.IssueOffline{Machine: "a"}} {
 			if may := office.May("a", role, c); may != (role != machines.Hall) || office.May("b", role, c) {

@@ -18,12 +18,12 @@ import (
 	"okienko/office/trace"
 )
 
-// staffWalk draws a log of an office whose people have PINs: whatever they may do
-// at three computers, allowed or not.
+// staffWalk generates the log of an office with PINs: arbitrary commands, permitted or not, from
+// three computers.
 func staffWalk(t *rapid.T) []office.Envelope {
 	w := staffWalker(t)
 	for range rapid.IntRange(0, 40).Draw(t, "steps") {
-		w.staffStep(t, w.peopled)
+		w.staffStep(t, w.staffCommand)
 	}
 	return w.log
 }
@@ -34,7 +34,7 @@ func staffWalker(t *rapid.T) *walker {
 	return &walker{log: s.Log, state: s.State, now: s.State.Queue.Now, seq: map[string]uint64{}, day: 23, plan: 1, made: 50}
 }
 
-// staffStep gives a command that was drawn at one of three computers.
+// staffStep applies a generated command from one of three computers.
 func (w *walker) staffStep(t *rapid.T, draw func(t *rapid.T, window string) office.Command) {
 	w.now = later(t, w.state, w.now)
 	window := rapid.SampledFrom([]string{"pc1", "pc1", "pc2", "boss", "boss"}).Draw(t, "window")
@@ -45,8 +45,8 @@ func (w *walker) staffStep(t *rapid.T, draw func(t *rapid.T, window string) offi
 	})
 }
 
-// peopled draws a command about people, computers or the office, or any other one.
-func (w *walker) peopled(t *rapid.T, window string) office.Command {
+// staffCommand generates a command about people, computers or the office, or any other command.
+func (w *walker) staffCommand(t *rapid.T, window string) office.Command {
 	person := rapid.SampledFrom([]plan.PersonID{"anna", "jan", "ewa", "zofia", "zofia", "nobody"}).Draw(t, "person")
 	pin := map[plan.PersonID]string{"anna": "246801", "jan": "918273", "ewa": "504030", "zofia": "735281"}[person]
 	switch rapid.IntRange(0, 15).Draw(t, "staff kind") {
@@ -108,7 +108,7 @@ func (w *walker) machine(t *rapid.T) office.Command {
 	return machines.RenameMachine{Machine: id, Name: rapid.SampledFrom([]string{"", "x", "y"}).Draw(t, "name")}
 }
 
-// staffPlan is another plan, with or without some of the people.
+// staffPlan generates a plan change that may leave out some people.
 func (w *walker) staffPlan(t *rapid.T) office.Command {
 	w.plan++
 	p := officetest.Plan(officetest.WithPeople, rapid.SampledFrom([]func(*plan.Plan){
@@ -125,7 +125,7 @@ func TestStaffReplayGivesTheSameBytes(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		log := staffWalk(t)
 		want := stateBytes(t, run(log, nil))
-		if !bytes.Equal(stateBytes(t, run(carried(t, log), nil)), want) {
+		if !bytes.Equal(stateBytes(t, run(roundTripped(t, log), nil)), want) {
 			t.Fatal("the log that went through bytes gives another state")
 		}
 		cut := rapid.IntRange(0, len(log)).Draw(t, "cut")
@@ -139,8 +139,7 @@ func TestStaffReplayGivesTheSameBytes(t *testing.T) {
 	})
 }
 
-// TestRefusedStaffChangesNothing: whatever is refused leaves the whole office as it
-// was, but for timers and the answer that is remembered.
+// A refused command changes nothing but timers and the stored answer.
 func TestRefusedStaffChangesNothing(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := office.New()
@@ -155,7 +154,8 @@ func TestRefusedStaffChangesNothing(t *testing.T) {
 				continue
 			}
 			timers.Sessions, timers.Queue.Leaps = s.Sessions, s.Queue.Leaps
-			timers.Machines.Invitations = s.Machines.Invitations // old ones are let go of whenever the register is asked
+			// Any register command drops expired ones.
+			timers.Machines.Invitations = s.Machines.Invitations
 			if !bytes.Equal(stateBytes(t, timers), stateBytes(t, s)) {
 				t.Fatalf("refused %#v with %v, and changed something", e.Command, step.Answer.Refusal)
 			}
@@ -163,10 +163,9 @@ func TestRefusedStaffChangesNothing(t *testing.T) {
 	})
 }
 
-// TestWhatIsKeptStaysAsItWas: members and windows keep parts of the state, and read
-// them while the log goes on. A list is theirs when they have copied it; what stands
-// in its entries is replaced, never changed.
-func TestWhatIsKeptStaysAsItWas(t *testing.T) {
+// Members and windows retain parts of the state and read them while later commands are applied.
+// They copy lists shallowly, so the data in entries must be replaced, never mutated.
+func TestRetainedStateIsNotMutated(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := staffWalker(t)
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
@@ -176,16 +175,16 @@ func TestWhatIsKeptStaysAsItWas(t *testing.T) {
 				if rapid.Bool().Draw(t, "of machines") {
 					return w.machine(t)
 				}
-				return w.peopled(t, window)
+				return w.staffCommand(t, window)
 			})
 			if now := inWords(t, kept); now != before {
-				t.Fatalf("%#v changed what was kept:\n%s", w.log[len(w.log)-1].Command, parting(before, now))
+				t.Fatalf("%#v changed what was kept:\n%s", w.log[len(w.log)-1].Command, firstDifference(before, now))
 			}
 		}
 	})
 }
 
-// keep takes from the state what is read later, as members and windows do.
+// keep retains parts of the state for later reading, as members and windows do.
 func keep(s *office.State) any {
 	register, staff := s.Machines, s.People
 	register.Machines, register.Invitations = slices.Clone(register.Machines), slices.Clone(register.Invitations)
@@ -202,8 +201,7 @@ func inWords(t fataler, v any) string {
 	return string(b)
 }
 
-// TestEveryChangeIsTraced: whatever of the office is another after a command than
-// before, and no ticket's, has an entry that says by whom, where and when.
+// Every state change, other than to a ticket, has a trace entry with who, where and when.
 func TestEveryChangeIsTraced(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		log := staffWalk(t)
@@ -213,27 +211,27 @@ func TestEveryChangeIsTraced(t *testing.T) {
 		s := office.New()
 		for _, e := range log {
 			at := max(e.At, s.Queue.Now)
-			before, had := besideTickets(t, s, at), slices.Clone(s.Queue.Traced)
+			before, had := tracedState(t, s, at), slices.Clone(s.Queue.Traced)
 			who := string(s.People.Who(e.Origin, e.Client, at))
 			if e.Own {
 				who = ""
 			}
 			step := s.Apply(e)
-			after := besideTickets(t, s, at)
+			after := tracedState(t, s, at)
 			if before == after || step.Repeat {
 				continue
 			}
 			var fresh []queue.Traced
 			for i, entry := range s.Queue.Traced {
-				if i >= len(had) || entry != had[i] { // what happens often is counted in one entry
+				if i >= len(had) || entry != had[i] { // frequent changes are merged into one entry
 					fresh = append(fresh, entry)
 				}
 			}
 			if _, opens := e.Command.(queue.OpenDay); opens || len(s.Queue.Traced) < len(had) {
-				fresh = s.Queue.Traced // those before went with their day
+				fresh = s.Queue.Traced // earlier entries left with their day
 			}
 			if len(fresh) == 0 {
-				t.Fatalf("%#v changed this without a trace:\n%s", e.Command, parting(before, after))
+				t.Fatalf("%#v changed this without a trace:\n%s", e.Command, firstDifference(before, after))
 			}
 			for _, entry := range fresh {
 				_, signs := e.Command.(people.SignIn)
@@ -246,8 +244,8 @@ func TestEveryChangeIsTraced(t *testing.T) {
 	})
 }
 
-// parting is where two texts go apart.
-func parting(a, b string) string {
+// firstDifference shows where two texts first differ.
+func firstDifference(a, b string) string {
 	i := 0
 	for i < min(len(a), len(b)) && a[i] == b[i] {
 		i++
@@ -256,9 +254,9 @@ func parting(a, b string) string {
 	return a[from:min(len(a), i+200)] + "\n" + b[from:min(len(b), i+200)]
 }
 
-// besideTickets is the office without tickets and what keeps its own history, and
-// without what only counts proofs and lives of programs.
-func besideTickets(t fataler, s *office.State, at queue.Moment) string {
+// tracedState returns the state without tickets, data that has its own history, and the counters
+// of proofs and program runs.
+func tracedState(t fataler, s *office.State, at queue.Moment) string {
 	q := s.Queue
 	view := struct {
 		Plan     plan.Plan
@@ -288,8 +286,7 @@ func besideTickets(t fataler, s *office.State, at queue.Moment) string {
 	return inWords(t, view)
 }
 
-// without is what is left of a list. Of one that nothing is left of it is nil, as if
-// nothing had been there.
+// without returns list without the elements for which gone is true, or nil if none are left.
 func without[T any](list []T, gone func(T) bool) (left []T) {
 	for _, one := range list {
 		if !gone(one) {
@@ -299,8 +296,7 @@ func without[T any](list []T, gone func(T) bool) (left []T) {
 	return left
 }
 
-// TestEveryCommandIsTracedOrSaysWhyNot: whoever adds a command decides in
-// trace/rules.go.
+// A new command needs a row in trace/rules.go.
 func TestEveryCommandIsTracedOrSaysWhyNot(t *testing.T) {
 	rows := make(map[string]int)
 	for _, r := range trace.Rules() {

@@ -16,8 +16,8 @@ import (
 
 var start = queue.At(time.Date(2026, time.November, 23, 8, 0, 0, 0, time.UTC))
 
-// walk draws a log: an office that is set up, and then whatever several clients
-// may send it, sensible or not, with repeats that come late and out of order.
+// walk generates a log: an office's set-up, then arbitrary commands from several clients, valid or
+// not, with late and reordered repeats.
 func walk(t *rapid.T) []office.Envelope {
 	w := walker{now: start, seq: map[string]uint64{}}
 	w.setUp()
@@ -40,15 +40,15 @@ var pauses = []time.Duration{
 	2 * time.Minute, 6 * time.Minute, 20 * time.Minute, -time.Minute,
 }
 
-// later is the moment of the next command. It may lie before the last one, but not so far
-// that the office takes its clock for corrected.
+// later returns the time of the next command. It may be before the last one, but not by enough to
+// count as a clock correction.
 func later(t *rapid.T, s *office.State, now queue.Moment) queue.Moment {
 	return max(now.Add(rapid.SampledFrom(pauses).Draw(t, "pause")), s.Queue.Now.Add(-queue.ClockTolerance))
 }
 
 type walker struct {
 	log   []office.Envelope
-	state *office.State // after the log, so that the walk knows what is in hand
+	state *office.State // after the log so far, to look up desks' tickets
 	seq   map[string]uint64
 	now   queue.Moment
 	made  int
@@ -82,7 +82,7 @@ func (w *walker) open(day int) queue.OpenDay {
 	return queue.OpenDay{Date: date.Format(time.DateOnly), Opens: start, Closes: start.Add(72 * time.Hour)}
 }
 
-// command draws one command. The usual ones come more often.
+// command generates one command, favouring the common ones.
 func (w *walker) command(t *rapid.T) queue.Command {
 	desks, reach := []plan.DeskID{"d1", "d1", "d2", "d3", "d3", "d4", "d9"}, 9
 	if w.narrow {
@@ -119,7 +119,7 @@ func (w *walker) command(t *rapid.T) queue.Command {
 	return w.onward(t, desk, id)
 }
 
-// onward are the ways that lead on from a visit, or end the wait.
+// onward generates a command that follows on from a visit or ends a wait.
 func (w *walker) onward(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.Command {
 	service := rapid.SampledFrom([]plan.ServiceID{"", "id-card", "passport", "tax", "pay", "none"}).Draw(t, "to service")
 	from := rapid.SampledFrom([]plan.DeskID{desk, desk, ""}).Draw(t, "from")
@@ -160,7 +160,7 @@ func (w *walker) onward(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.C
 	return queue.NoteTicket{Desk: from, Ticket: id, Note: note, Needs: needs}
 }
 
-// inHand is the ticket that a desk has in hand, so far.
+// inHand returns a desk's current ticket, or otherwise if it has none.
 func (w *walker) inHand(desk plan.DeskID, otherwise queue.TicketID) queue.TicketID {
 	if t, ok := w.state.Queue.InHand(desk); ok {
 		return t.ID
@@ -205,7 +205,7 @@ func (w *walker) rare(t *rapid.T, desk plan.DeskID, id queue.TicketID) queue.Com
 	return w.offline(t, id)
 }
 
-// staff is what people decide for the day, sensible or not.
+// staff generates a staff decision for the day, valid or not.
 func (w *walker) staff(t *rapid.T, desk plan.DeskID) queue.Command {
 	service := rapid.SampledFrom([]plan.ServiceID{"id-card", "tax", "none"}).Draw(t, "service")
 	department := rapid.SampledFrom([]plan.DepartmentID{"civil", "tax", "cash", "none"})
@@ -260,8 +260,7 @@ func (w *walker) issue(t *rapid.T) queue.Command {
 	return c
 }
 
-// offline are the commands of machines that went on by themselves, sensible or
-// not. The walk's machine is m1.
+// offline generates a command that reports offline work, valid or not. The walk's machine is m1.
 func (w *walker) offline(t *rapid.T, id queue.TicketID) queue.Command {
 	machine := rapid.SampledFrom([]string{"m1", "m1", "m1", "m2"}).Draw(t, "machine")
 	switch rapid.IntRange(0, 9).Draw(t, "offline kind") {
@@ -308,7 +307,7 @@ func (w *walker) newPlan(t *rapid.T) queue.Command {
 			}}
 		},
 		twoBuildings,
-		func(p *plan.Plan) { // tax is closed, or this can be had
+		func(p *plan.Plan) { // adds a service to the tax department
 			p.Services = append(p.Services, plan.Service{ID: "fine", Department: "tax", Name: plan.Names{PL: "Mandat"}, Series: "A", Minutes: 5})
 			p.Desks[2].Services = append(p.Desks[2].Services, "fine")
 		},
@@ -317,8 +316,8 @@ func (w *walker) newPlan(t *rapid.T) queue.Command {
 	return queue.AdoptPlan{Plan: p}
 }
 
-// twoBuildings puts taxes into another building, with a hall of its own. The cash desk helps
-// nobody there, and its residents hear nobody from there.
+// twoBuildings moves taxes to another building with its own hall. The cash desk does not help out
+// there, and its residents do not hear calls from there.
 func twoBuildings(p *plan.Plan) {
 	p.Sites = append(p.Sites, plan.Site{ID: "annex", Name: plan.Names{PL: "Oficyna"}})
 	p.Halls = append(p.Halls, plan.Hall{ID: "annex", Site: "annex", Name: plan.Names{PL: "Oficyna"}})
@@ -326,7 +325,7 @@ func twoBuildings(p *plan.Plan) {
 	p.Desks[2].Halls, p.Desks[2].Services = []plan.HallID{"annex"}, []plan.ServiceID{"tax"}
 }
 
-// run gives a log to a new state and shows each step.
+// run applies a log to a new state and calls see for each step.
 func run(log []office.Envelope, see func(s *office.State, e office.Envelope, step office.Step)) *office.State {
 	s := office.New()
 	for _, e := range log {
@@ -346,7 +345,7 @@ func stateBytes(t fataler, s *office.State) []byte {
 	return b.Bytes()
 }
 
-// restored is a copy of a state that has gone through a snapshot.
+// restored returns a copy of a state made through a snapshot.
 func restored(t fataler, s *office.State) *office.State {
 	copied, err := wire.ReadState(bytes.NewReader(stateBytes(t, s)))
 	if err != nil {
@@ -355,7 +354,7 @@ func restored(t fataler, s *office.State) *office.State {
 	return copied
 }
 
-// queueBytes is the state without the sessions and the passing of time.
+// queueBytes encodes the state without sessions and the current time.
 func queueBytes(t fataler, s *office.State) string {
 	q := s.Queue
 	q.Now, q.Leaps = 0, nil

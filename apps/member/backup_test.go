@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// found begins an office on a computer, and keeps its recovery key in a file.
+// found creates an office on a computer and saves its recovery key in a file.
 func found(t *testing.T, c *computer) (key string) {
 	t.Helper()
 	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
@@ -23,8 +23,8 @@ func found(t *testing.T, c *computer) (key string) {
 	return key
 }
 
-// TestABackupByCommand makes one while the member runs, copies it to a memory
-// stick, and proves it with either key.
+// TestABackupByCommand makes a backup while the member runs, copies it to a memory stick, and
+// verifies it with either key.
 func TestABackupByCommand(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")

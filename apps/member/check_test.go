@@ -9,8 +9,8 @@ import (
 	"okienko/cluster/joining"
 )
 
-// TestACheckSaysWhatAMemberWouldSay, and what residents would find out.
-func TestACheckSaysWhatAMemberWouldSay(t *testing.T) {
+// The check reports the errors that a member would report, and problems that residents would hit.
+func TestCheckReportsWhatAMemberWould(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")
 	}

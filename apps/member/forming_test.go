@@ -21,8 +21,8 @@ import (
 	"okienko/test/loopback"
 )
 
-// asProgram makes the test's own binary the program under test: real processes,
-// with the race detector where the test has it.
+// asProgram makes the test binary act as the program under test. This gives real processes, with
+// the race detector if the test has it.
 const asProgram = "OKIENKO_TEST_AS_PROGRAM"
 
 func TestMain(m *testing.M) {
@@ -36,7 +36,7 @@ func TestMain(m *testing.M) {
 // patience bounds each wait for a state.
 const patience = 60 * time.Second
 
-// computer is a machine with its file and its folder.
+// computer is a machine with its machine file and data folder.
 type computer struct {
 	t    *testing.T
 	name string
@@ -55,7 +55,7 @@ func newComputer(t *testing.T, name string) *computer {
 	return c
 }
 
-// program is a process of this computer that runs.
+// program is a running process on a computer.
 type program struct {
 	*exec.Cmd
 	in io.WriteCloser
@@ -66,7 +66,7 @@ type program struct {
 	ended   chan struct{}
 }
 
-// start starts the program with an order; its flags stand before the file.
+// start starts the program with a subcommand. The flags precede the machine file.
 func (c *computer) start(order string, flags ...string) *program {
 	c.t.Helper()
 	p := &program{changed: make(chan struct{}), ended: make(chan struct{})}
@@ -119,7 +119,7 @@ func (p *program) text() string {
 	return p.said.String()
 }
 
-// says waits until the program has said something, and returns the first group.
+// says waits until the program's output matches pattern, and returns the first submatch.
 func (c *computer) says(p *program, pattern string) string {
 	c.t.Helper()
 	wanted := regexp.MustCompile(pattern)
@@ -144,7 +144,7 @@ func (c *computer) says(p *program, pattern string) string {
 	}
 }
 
-// does runs an order to its end and returns what it said.
+// does runs a subcommand to completion and returns its output.
 func (c *computer) does(order string, flags ...string) (said string, ok bool) {
 	c.t.Helper()
 	p := c.start(order, flags...)
@@ -165,7 +165,7 @@ func (c *computer) must(order string, flags ...string) string {
 	return said
 }
 
-// refuses expects an order to fail with words about why.
+// refuses expects a subcommand to fail with the given reason.
 func (c *computer) refuses(why, order string, flags ...string) {
 	c.t.Helper()
 	if said, ok := c.does(order, flags...); ok || !strings.Contains(said, why) {
@@ -195,7 +195,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	member := back.start("run")
 	back.says(member, "running")
 
-	// With the text of an invitation, from a file of answers.
+	// Join with the invitation text, read from an answer file.
 	inviting := back.start("invite", "-name", "front door", "-role", "kiosk")
 	text := back.says(inviting, "(OKIENKO:[0-9A-Z-]+)")
 	front.refuses("missing or mistyped", "join", "-invitation", text[:len(text)-2])
@@ -209,7 +209,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	front.says(entrance, "running")
 	hall.refuses("Another machine has joined", "join", "-invitation", text)
 
-	// With the short code, and a person who compares.
+	// Join with the short code and a comparison of digits.
 	inviting = back.start("invite", "-name", "hall", "-role", "hall")
 	code, at := back.says(inviting, "Code: ([0-9A-Z-]+)"), back.says(inviting, "At: (\\S+)")
 	hall.refuses("typing mistake", "join", "-code", code[:len(code)-1]+"U", "-at", at)
@@ -255,7 +255,7 @@ func TestAnOfficeOfRealProcesses(t *testing.T) {
 	}
 	front.refuses("join -set-aside", "run")
 
-	// It comes back under another name.
+	// It rejoins under another name.
 	inviting = back.start("invite", "-name", "front door", "-role", "kiosk")
 	text = back.says(inviting, "(OKIENKO:[0-9A-Z-]+)")
 	front.must("join", "-set-aside", "-invitation", text)

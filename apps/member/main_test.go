@@ -9,9 +9,8 @@ import (
 	"testing"
 )
 
-// TestHelpIsNoMistake: who asks gets the answer on the standard output, and scripts read
-// that nothing failed. What is wrong is named.
-func TestHelpIsNoMistake(t *testing.T) {
+// Help goes to standard output with a zero exit code. A usage error names what is wrong.
+func TestHelpIsNotAnError(t *testing.T) {
 	for _, c := range []struct {
 		args, stdout, stderr string
 	}{
@@ -38,8 +37,8 @@ func TestHelpIsNoMistake(t *testing.T) {
 	}
 }
 
-// TestToldToEndBeforeItBegins: a service that is stopped while it starts has not failed.
-func TestToldToEndBeforeItBegins(t *testing.T) {
+// Stopping a service while it starts is not a failure.
+func TestStopDuringStart(t *testing.T) {
 	c := newComputer(t, "back office")
 	c.must("new", "-anyway", "-empty", "-name", "back office")
 	t.Setenv(asProgram, "1")

@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestAnOfficeOutlastsItsFile: what an earlier release took, a later one may find wrong, and
-// somebody may have made a slip. Neither stops an office that has begun.
-func TestAnOfficeOutlastsItsFile(t *testing.T) {
+// An office file can become invalid through a stricter release or a bad edit. Neither stops an
+// existing office.
+func TestAnOfficeSurvivesAnInvalidFile(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")
 	}

@@ -18,8 +18,8 @@ func printedKey(t *testing.T) (printed, secret string) {
 	return joining.PrintedRecoveryKey(secret), secret
 }
 
-// TestAKeyIsReadUntilItIsWhole, and no further: the next answer is still there.
-func TestAKeyIsReadUntilItIsWhole(t *testing.T) {
+// Reading stops at the end of the key and does not consume the next answer.
+func TestAKeyIsReadUntilComplete(t *testing.T) {
 	printed, secret := printedKey(t)
 	groups := strings.Fields(printed)
 	sheet := "Recovery key\nOffice: Town Hall\n\n" + strings.Join(groups[:6], "  ") + "\n" + strings.Join(groups[6:], "  ") + "\n"
@@ -36,7 +36,7 @@ func TestAKeyIsReadUntilItIsWhole(t *testing.T) {
 	}
 }
 
-func TestWhatNeverBecomesWholeEnds(t *testing.T) {
+func TestAnIncompleteInputEnds(t *testing.T) {
 	never := func(string) bool { return false }
 	in := strings.NewReader("AGE-SECRET\n\n\nyes\n")
 	if text, err := wholeFrom(in, never); err != nil || strings.TrimSpace(text) != "AGE-SECRET" {
@@ -53,7 +53,7 @@ func TestWhatNeverBecomesWholeEnds(t *testing.T) {
 	}
 }
 
-// endless is a file that was given for a key, and has none.
+// endless is an infinite input that contains no key.
 type endless struct {
 	line string
 	at   int
@@ -75,9 +75,8 @@ func TestAnEndlessInputEnds(t *testing.T) {
 	}
 }
 
-// TestANewOfficeTakesNoOthersKey: a file that is there may hold the key of another
-// office.
-func TestANewOfficeTakesNoOthersKey(t *testing.T) {
+// An existing key file may hold the key of another office.
+func TestANewOfficeKeepsAnExistingKeyFile(t *testing.T) {
 	c := newComputer(t, "first")
 	dir, file := c.dir, c.file
 	paper := filepath.Join(dir, "key.txt")

@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// TestTheStandByTakesOver: of two machines the one that votes is burnt. The other
-// one goes on with the recovery key, and not without; and when the first one turns
-// up after all, it loads everything anew.
+// TestTheStandByTakesOver loses the only voter of two machines. The other takes over, but only with
+// the recovery key. When the first one reappears, it reloads everything.
 func TestTheStandByTakesOver(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts a dozen processes")
@@ -69,8 +68,8 @@ func TestTheStandByTakesOver(t *testing.T) {
 	hall.says(hall.start("run"), "running")
 	hall.works()
 
-	// The machine that was thought to be burnt: it ends when it hears of what has
-	// happened, and whoever starts it again sees it come back.
+	// The machine that was presumed lost exits when it learns of the recovery, and rejoins when
+	// restarted.
 	back.refuses("loads everything from there", "recover", "-key", paper, "-yes")
 	late := back.start("run")
 	back.says(late, "has begun incarnation 1")
@@ -79,10 +78,10 @@ func TestTheStandByTakesOver(t *testing.T) {
 	back.works()
 }
 
-// anotherKey is the recovery key of no office.
+// anotherKey is a valid recovery key that belongs to no office.
 const anotherKey = "AGE-SECRET-KEY-1GFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPYYSJZGFPQ4EGAEX"
 
-// works waits until the machine is in touch with the office.
+// works waits until the machine is connected to the office.
 func (c *computer) works() {
 	c.t.Helper()
 	c.until("is in touch", func() bool {
@@ -91,7 +90,7 @@ func (c *computer) works() {
 	})
 }
 
-// ends ends a program in good order.
+// ends shuts a program down cleanly.
 func (c *computer) ends(p *program) {
 	c.t.Helper()
 	_ = p.Process.Signal(os.Interrupt)

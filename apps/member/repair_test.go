@@ -9,7 +9,7 @@ import (
 	"okienko/internal/feed"
 )
 
-func TestACheckTellsOfAStoreThatWasSetAside(t *testing.T) {
+func TestCheckReportsAQuarantinedStore(t *testing.T) {
 	dir := t.TempDir()
 	if _, err := member.SetAside(dir, "m1", errors.New("page 7 is torn"), time.Now()); err != nil {
 		t.Fatal(err)

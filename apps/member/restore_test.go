@@ -20,7 +20,7 @@ import (
 	"okienko/office/queue"
 )
 
-// quiet is an office file whose calendar opens no day while a test runs.
+// quiet returns an office file whose calendar opens no day while a test runs.
 func quiet(t *testing.T) []byte {
 	t.Helper()
 	text, err := os.ReadFile("../../internal/config/testdata/office/ok.yaml")
@@ -31,7 +31,7 @@ func quiet(t *testing.T) []byte {
 	return regexp.MustCompile(`(?m)^hours:.*$`).ReplaceAll(text, []byte("hours: {"+day+": 08:00-16:00}"))
 }
 
-// window is a window on this computer.
+// window opens a window on this computer.
 func (c *computer) window() *clustertest.Window {
 	c.t.Helper()
 	m, err := config.ReadMachine(c.file)
@@ -42,7 +42,7 @@ func (c *computer) window() *clustertest.Window {
 	return clustertest.Watch(c.t, cluster.ClientConfig{Identity: s.identity, Members: s.members()})
 }
 
-// openOn opens the day of a date, whatever the hour.
+// openOn opens the given day regardless of the time.
 func openOn(w *clustertest.Window, date time.Time) {
 	now := time.Now()
 	w.Must(queue.OpenDay{Date: date.Format(time.DateOnly), Opens: queue.At(now.Add(-24 * time.Hour)), Closes: queue.At(now.Add(24 * time.Hour))})
@@ -54,7 +54,7 @@ func ask() queue.IssueTicket {
 	}
 }
 
-// dayFile is the file of a sealed day on this computer, once it is there.
+// dayFile waits for a sealed day's file on this computer and returns it.
 func (c *computer) dayFile(seal history.Seal) []byte {
 	c.t.Helper()
 	address, err := manifest.ParseSum(seal.Sum)
@@ -73,7 +73,7 @@ func (c *computer) dayFile(seal history.Seal) []byte {
 	return file
 }
 
-// letIn lets a computer join the office of another one, and starts it.
+// letIn joins other to c's office and starts it.
 func (c *computer) letIn(other *computer, role string, flags ...string) *program {
 	c.t.Helper()
 	inviting := c.start("invite", "-name", other.name, "-role", role)
@@ -83,7 +83,7 @@ func (c *computer) letIn(other *computer, role string, flags ...string) *program
 	return p
 }
 
-// end ends a program in good order.
+// end shuts a program down cleanly.
 func (c *computer) end(p *program) {
 	c.t.Helper()
 	_ = p.Process.Signal(os.Interrupt)
@@ -94,9 +94,9 @@ func (c *computer) end(p *program) {
 	}
 }
 
-// TestAnOfficeIsRestoredFromABackup loses the machine on which an office began,
-// with everything but the backup and the paper. A fresh one takes over and lets a
-// new one join; one that was only off is turned away, and joins.
+// TestAnOfficeIsRestoredFromABackup loses the founding machine; only the backup and the recovery
+// key remain. A fresh machine restores the office and admits a new one. An old machine that was
+// merely off is rejected and then rejoins.
 func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts many processes")
@@ -134,7 +134,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	file := burnt.dayFile(seal)
 	stick := t.TempDir()
 	burnt.must("backup", "-to", stick)
-	w.Must(ask()) // after the backup: it is lost
+	w.Must(ask()) // after the backup, so it is lost
 	w.Close()
 	hall.end(second)
 	burnt.end(first)
@@ -170,8 +170,8 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 		t.Error("the day's file is another one on the new machine")
 	}
 
-	// The machine that was off knows a ticket that the office has lost. It hears of
-	// the new life and ends; then it can join.
+	// The machine that was off has a ticket that the office has lost. It learns of the new
+	// incarnation and exits; then it can join.
 	old := hall.start("run")
 	select {
 	case <-old.ended:
@@ -185,7 +185,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	hall.window().Until("all tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 && s.Machines.Incarnation == 1 })
 }
 
-// refusesWrongKeys tries to restore without the right key, in vain.
+// refusesWrongKeys checks that a restore fails without the right key.
 func (c *computer) refusesWrongKeys(from string) {
 	c.t.Helper()
 	stranger := newComputer(c.t, "stranger")

@@ -7,9 +7,8 @@ import (
 	"testing"
 )
 
-// TestAMemberWaitsForItsFiles: a member that no window and no service starts again goes on
-// by itself when its files can be opened. (A link that leads to itself stands in the place of
-// one: root may open anything else.)
+// An unsupervised member retries until its files can be opened. The test replaces one with a
+// symlink loop, because permissions do not stop root.
 func TestAMemberWaitsForItsFiles(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")

@@ -30,7 +30,7 @@ func read(t testing.TB, path string) []byte {
 	return b
 }
 
-// only says that a folder holds these files and no other.
+// only asserts that the folder holds exactly these files.
 func (m *machine) only(t *testing.T, want ...string) {
 	t.Helper()
 	entries, err := os.ReadDir(m.Dir)
@@ -43,7 +43,7 @@ func (m *machine) only(t *testing.T, want ...string) {
 	}
 }
 
-// TestABackupHoldsTheOffice: either key opens it, and nobody else's.
+// The machine's key and the recovery key decrypt a backup; no other key does.
 func TestABackupHoldsTheOffice(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -86,8 +86,8 @@ func TestABackupHoldsTheOffice(t *testing.T) {
 	}
 }
 
-// TestADayThatIsNotHereIsCounted: other machines have it.
-func TestADayThatIsNotHereIsCounted(t *testing.T) {
+// A missing day file is not an error, because other machines have it.
+func TestAMissingDayIsCounted(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
 	if err := m.blobs.Drop(m.day); err != nil {
@@ -99,7 +99,7 @@ func TestADayThatIsNotHereIsCounted(t *testing.T) {
 	}
 }
 
-// TestNoDamageToABackupIsSilent flips, cuts and adds all over a file.
+// TestNoDamageToABackupIsSilent flips, truncates and adds bytes throughout a file.
 func TestNoDamageToABackupIsSilent(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -120,7 +120,7 @@ func TestNoDamageToABackupIsSilent(t *testing.T) {
 	refuse("twice", len(text), append(bytes.Clone(text), text...))
 }
 
-// plain is what is under the seal of a backup.
+// plain returns the decrypted contents of a backup.
 func (m *machine) plain(t testing.TB) []byte {
 	t.Helper()
 	key, err := age.ParseX25519Identity(m.Secret)
@@ -138,9 +138,9 @@ func (m *machine) plain(t testing.TB) []byte {
 	return b
 }
 
-// TestNoDamageUnderTheSealIsSilent: the program that sealed may have been wrong.
-// What is flipped in the head may still be good JSON of the same parts.
-func TestNoDamageUnderTheSealIsSilent(t *testing.T) {
+// The plaintext may have been wrong before it was encrypted. A flipped byte in the header may still
+// leave valid JSON with the same parts.
+func TestNoDamageToThePlaintextIsSilent(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
 	text := m.plain(t)
@@ -165,7 +165,7 @@ func TestNoDamageUnderTheSealIsSilent(t *testing.T) {
 	}
 }
 
-// TestTheTrialRestoreFindsAFlippedByte: the disk has written something else.
+// Simulates a disk that stores something other than what was written.
 func TestTheTrialRestoreFindsAFlippedByte(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -185,7 +185,7 @@ func TestTheTrialRestoreFindsAFlippedByte(t *testing.T) {
 	m.only(t, old)
 }
 
-// TestAFullDiskKeepsTheOldBackups, whether it is seen before or while writing.
+// The disk may be found full before or during the write.
 func TestAFullDiskKeepsTheOldBackups(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -199,8 +199,8 @@ func TestAFullDiskKeepsTheOldBackups(t *testing.T) {
 	m.only(t, old)
 }
 
-// TestAnEndedBackupLeavesNothing: the member ends, or its process was killed.
-func TestAnEndedBackupLeavesNothing(t *testing.T) {
+// Covers both a shutdown and a killed process.
+func TestAnInterruptedBackupLeavesNothing(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -215,7 +215,7 @@ func TestAnEndedBackupLeavesNothing(t *testing.T) {
 	m.only(t, filepath.Base(m.make(t).Path))
 }
 
-// TestMachinesShareAFolder: each sees its own files only.
+// Each machine sees only its own files.
 func TestMachinesShareAFolder(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -231,7 +231,7 @@ func TestMachinesShareAFolder(t *testing.T) {
 	}
 }
 
-// TestAnOfficeWithoutARecoveryKey has nothing to seal its backups to.
+// Without a recovery key there is no recipient to encrypt backups to.
 func TestAnOfficeWithoutARecoveryKey(t *testing.T) {
 	t.Parallel()
 	m := newMachine(t)
@@ -249,7 +249,7 @@ func TestAnOfficeWithoutARecoveryKey(t *testing.T) {
 	}
 }
 
-// FuzzDecode: whatever lies under a seal, there is an error or a whole office.
+// FuzzDecode checks that any plaintext yields an error or a complete office.
 func FuzzDecode(f *testing.F) {
 	m := newMachine(f)
 	text := m.plain(f)

@@ -1,7 +1,7 @@
 package backup
 
-// Decode reads what is under the seal.
+// Decode parses a decrypted backup.
 var Decode = decode
 
-// AfterWriting lets a test at the file before it is proven.
+// AfterWriting lets a test modify the file before it is verified.
 func (f *Folder) AfterWriting(spoil func(path string)) { f.written = spoil }

@@ -18,13 +18,13 @@ import (
 	"okienko/office/wire"
 )
 
-// machine is one that makes backups of an office with a day behind it.
+// machine makes backups of an office with one past day.
 type machine struct {
 	backup.Folder
 	blobs    *blob.Store
 	state    []byte
 	day      manifest.Sum
-	recovery string // the secret key on paper
+	recovery string // the secret recovery key
 }
 
 func newMachine(t testing.TB) *machine {

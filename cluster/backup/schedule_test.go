@@ -37,9 +37,9 @@ func TestWhenABackupIsDue(t *testing.T) {
 		{"2026-11-24 22:00", "2026-11-23 21:59", false, true},
 		{"2026-11-24 22:00", "2026-11-24 20:59", false, true},
 		{"2026-11-24 23:00", "2026-11-24 22:00", false, false},
-		{"2026-11-24 23:00", "2026-11-23 22:00", true, false}, // it is still open
-		{"2026-11-25 03:00", "2026-11-23 22:00", true, true},  // and does not end
-		{"2026-11-25 08:00", "2026-11-23 22:00", true, true},  // it was off in the evening
+		{"2026-11-24 23:00", "2026-11-23 22:00", true, false}, // the day is still open
+		{"2026-11-25 03:00", "2026-11-23 22:00", true, true},  // and never closes
+		{"2026-11-25 08:00", "2026-11-23 22:00", true, true},  // off in the evening
 		{"2026-11-24 12:00", "2026-01-01 00:00", true, true},
 		{"2026-03-29 22:00", "2026-03-28 22:00", false, true}, // the clock went forward
 		{"2026-10-25 20:59", "2026-10-24 22:00", false, false},
@@ -51,7 +51,7 @@ func TestWhenABackupIsDue(t *testing.T) {
 	}
 }
 
-// TestMachinesDoNotMakeBackupsAtOnce: their disks and their network are shared.
+// Backups are staggered because machines share disks and the network.
 func TestMachinesDoNotMakeBackupsAtOnce(t *testing.T) {
 	t.Parallel()
 	minutes := make(map[int]bool)

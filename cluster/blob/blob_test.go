@@ -28,7 +28,7 @@ func open(t testing.TB) *Store {
 	return s
 }
 
-// noise is a file that cannot be compressed, and the same for the same size.
+// noise returns incompressible bytes that depend only on size.
 func noise(size int) []byte {
 	b := make([]byte, size)
 	_, _ = rand.NewChaCha8([32]byte{1}).Read(b)
@@ -44,7 +44,7 @@ func put(t testing.TB, s *Store, file []byte) manifest.Sum {
 	return a
 }
 
-// fetch fetches from a store, over a line that cut may spoil.
+// fetch fetches a file from a store over a connection that cut may wrap.
 func fetch(t testing.TB, to, from *Store, a manifest.Sum, cut func(net.Conn) net.Conn) error {
 	t.Helper()
 	near, far := net.Pipe()
@@ -58,7 +58,7 @@ func fetch(t testing.TB, to, from *Store, a manifest.Sum, cut func(net.Conn) net
 
 func uncut(c net.Conn) net.Conn { return c }
 
-func TestAFileComesWhole(t *testing.T) {
+func TestAFileIsFetchedIntact(t *testing.T) {
 	for _, size := range []int{0, 1, manifest.ChunkSize, 3*manifest.ChunkSize + 5} {
 		from, to := open(t), open(t)
 		file := noise(size)
@@ -75,7 +75,7 @@ func TestAFileComesWhole(t *testing.T) {
 	}
 }
 
-// short is a line that is cut after so many bytes.
+// short is a connection that breaks after a number of bytes.
 type short struct {
 	net.Conn
 	left *int
@@ -91,9 +91,9 @@ func (s short) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// TestACutFetchGoesOn: over a line that is cut again and again, a file comes with
-// no more bytes than it has and a chunk for each cut.
-func TestACutFetchGoesOn(t *testing.T) {
+// Over a connection that keeps breaking, a fetch transfers at most the file's size plus one chunk
+// per break.
+func TestAnInterruptedFetchResumes(t *testing.T) {
 	from, to := open(t), open(t)
 	a := put(t, from, noise(10<<20))
 	cuts, taken := 0, 0
@@ -101,7 +101,7 @@ func TestACutFetchGoesOn(t *testing.T) {
 		left := 7 << 18
 		err = fetch(t, to, from, a, func(c net.Conn) net.Conn { return short{c, &left} })
 		taken += 7<<18 - left
-		if cuts > 100 { // a busy machine gives up some by itself
+		if cuts > 100 { // a busy machine adds some timeouts
 			t.Fatalf("it does not come to an end: %v", err)
 		}
 	}
@@ -113,8 +113,8 @@ func TestACutFetchGoesOn(t *testing.T) {
 	}
 }
 
-// TestAHostilePeer sends wrong bytes: none of them are kept, and an honest one
-// goes on where the last right chunk ended.
+// TestAHostilePeer sends wrong bytes. None are kept, and a fetch from an honest peer resumes after
+// the last good chunk.
 func TestAHostilePeer(t *testing.T) {
 	honest, to := open(t), open(t)
 	file := noise(3 * manifest.ChunkSize)
@@ -142,14 +142,14 @@ func TestAHostilePeer(t *testing.T) {
 	}
 }
 
-// lied fetches from somebody who gives these answers, whatever is asked.
+// lied fetches from a peer that sends these answers regardless of the request.
 func lied(t *testing.T, to *Store, a manifest.Sum, answers [][]byte) error {
 	near, far := net.Pipe()
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		defer far.Close()
-		if part, err := to.openPart(a); err == nil { // it knows what is there already
+		if part, err := to.openPart(a); err == nil { // the peer knows the resume offset
 			if part.known {
 				answers = answers[1:]
 			}
@@ -165,7 +165,7 @@ func lied(t *testing.T, to *Store, a manifest.Sum, answers [][]byte) error {
 	return to.Fetch(t.Context(), near, a, 0)
 }
 
-func TestADamagedFileIsFoundAndFetchedAnew(t *testing.T) {
+func TestADamagedFileIsFoundAndRefetched(t *testing.T) {
 	from, to := open(t), open(t)
 	a := put(t, from, noise(2*manifest.ChunkSize))
 	for _, spoil := range []func([]byte) []byte{
@@ -213,13 +213,13 @@ func TestAFullDisk(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotThere(t *testing.T) {
+func TestAMissingFile(t *testing.T) {
 	if err := fetch(t, open(t), open(t), manifest.Of(nil).Address(), uncut); !errors.Is(err, ErrMissing) {
 		t.Errorf("a missing file: %v", err)
 	}
 }
 
-// FuzzStored reads files that the disk may have made of a good one.
+// FuzzStored reads corrupted versions of a stored file.
 func FuzzStored(f *testing.F) {
 	s := open(f)
 	a := put(f, s, []byte("a day of the office"))

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// caller is a member that calls out.
+// caller is a member that sends beacons.
 type caller struct {
 	key  *ecdsa.PrivateKey
 	cert *x509.Certificate
@@ -79,7 +79,7 @@ func TestABeaconCannotSpeakForOthers(t *testing.T) {
 	}
 }
 
-// onLoopback is a listener on a port of its own.
+// onLoopback returns a listener on its own loopback port.
 func onLoopback(t *testing.T, roots *x509.CertPool) (l *Listener, send func([]byte)) {
 	t.Helper()
 	c, err := net.ListenPacket("udp4", "127.0.0.1:0")
@@ -93,7 +93,7 @@ func onLoopback(t *testing.T, roots *x509.CertPool) (l *Listener, send func([]by
 	return l, func(p []byte) { sendOnce(w, p) }
 }
 
-// until sends again, because a packet may be lost, until the list is as wanted.
+// until resends, since packets may be lost, until the list satisfies ok.
 func until(t *testing.T, l *Listener, send func(), ok func([]Seen) bool) {
 	t.Helper()
 	for end := time.Now().Add(20 * time.Second); time.Now().Before(end); time.Sleep(20 * time.Millisecond) {
@@ -105,7 +105,7 @@ func until(t *testing.T, l *Listener, send func(), ok func([]Seen) bool) {
 	t.Errorf("the list stays %+v", l.Offices())
 }
 
-func TestAnOfficeIsHeardOf(t *testing.T) {
+func TestAnOfficeIsDiscovered(t *testing.T) {
 	a := must(NewAuthority(officeID, time.Now()))
 	l, send := onLoopback(t, pool(a.Certificate))
 	mine, others := newCaller(a), newCaller(must(NewAuthority(officeID, time.Now())))
@@ -156,7 +156,7 @@ func TestOfficesThatFallSilentLeaveTheList(t *testing.T) {
 	}
 }
 
-func TestWaysOutOfAnInterface(t *testing.T) {
+func TestBeaconDestinationsOfAnInterface(t *testing.T) {
 	for address, want := range map[string]string{
 		"192.168.1.20/24": "192.168.1.20:0 239.255.74.11:7411, 192.168.1.20:0 192.168.1.255:7411",
 		"10.1.2.3/20":     "10.1.2.3:0 239.255.74.11:7411, 10.1.2.3:0 10.1.15.255:7411",
@@ -177,8 +177,8 @@ func TestWaysOutOfAnInterface(t *testing.T) {
 	}
 }
 
-// A member that listens on this machine alone is announced to nobody else.
-func TestOnlyWhoCanCallIsTold(t *testing.T) {
+// A member that listens only on loopback is not announced to other machines.
+func TestOnlyReachableAddressesAreAnnounced(t *testing.T) {
 	networks := []string{"127.0.0.1/8", "192.168.1.20/24"}
 	for listen, want := range map[string][]bool{
 		"127.0.0.1": {true, false}, "192.168.1.20": {false, true}, "0.0.0.0": {true, true}, "::": {true, true}, "::1": {false, false},
@@ -206,7 +206,7 @@ func FuzzDecodeBeacon(f *testing.F) {
 	})
 }
 
-// An office that is prepared by hand calls out for its own machines. It has no name for others.
+// An office set up from files sends beacons only for its own machines, so they carry no name.
 func TestAnOfficeThatNobodyJoinsIsNotListed(t *testing.T) {
 	a := must(NewAuthority(officeID, time.Now()))
 	key := newKey()

@@ -29,7 +29,7 @@ func unhex(s string) []byte {
 	return b
 }
 
-func TestCPaceIsTheDrafts(t *testing.T) {
+func TestCPaceMatchesTheDraft(t *testing.T) {
 	v := vector
 	g, err := group.P256.HashToElementNonUniform(generatorString(v.secret, v.channel, v.session), []byte(cpaceSuite+"_DST")).MarshalBinary()
 	if err != nil || !bytes.Equal(g, v.g) {
@@ -63,8 +63,8 @@ func side(t *testing.T, scalar []byte) *pake {
 	return p
 }
 
-// Points of appendix B.5.11: one is not on the curve, one is no point.
-func TestCPaceRefusesPointsThatAreNone(t *testing.T) {
+// Invalid points from appendix B.5.11: one is off the curve, the other is not a point.
+func TestCPaceRefusesInvalidPoints(t *testing.T) {
 	p := side(t, vector.ya)
 	for _, point := range [][]byte{
 		unhex("0424648eb986c2be0af636455cef0550671d6bcd8aa26e0d72ffa1b1fd12ba4e0f78da2b6d2184f31af39e566aef127014b6936c9a37346d10a4ab2514faef5857"),

@@ -11,7 +11,7 @@ import (
 	"okienko/test/chaos/lan"
 )
 
-// cable is two computers and a cable between them: a network without a router.
+// cable is two directly connected computers: a network without a router.
 type cable struct {
 	*lan.Lan
 	t      *testing.T
@@ -32,7 +32,7 @@ func newCable(t *testing.T) cable {
 	return cable{l, t, must(EncodeBeacon(c.beacon(), c.cert.Raw, c.key))}
 }
 
-// listen begins to hear what arrives at the kiosk.
+// listen starts a beacon listener on the kiosk.
 func (c cable) listen(wanted func() bool) *Listener {
 	l := &Listener{}
 	l.run(func(ctx context.Context) {
@@ -44,7 +44,7 @@ func (c cable) listen(wanted func() bool) *Listener {
 	return l
 }
 
-// heard calls out until the kiosk has heard it.
+// heard sends beacons until the kiosk has received one.
 func (c cable) heard(l *Listener) {
 	c.t.Helper()
 	once, cancel := context.WithCancel(c.t.Context())
@@ -54,13 +54,13 @@ func (c cable) heard(l *Listener) {
 	}, func(list []Seen) bool { return len(list) == 1 })
 }
 
-func TestAnOfficeIsHeardWithoutARouter(t *testing.T) {
+func TestDiscoveryWithoutARouter(t *testing.T) {
 	c := newCable(t)
 	c.heard(c.listen(always))
 }
 
 // The program of a new computer often starts before its network does.
-func TestAnOfficeIsHeardWhenTheNetworkComesLater(t *testing.T) {
+func TestDiscoveryWhenTheNetworkStartsLate(t *testing.T) {
 	c := newCable(t)
 	kiosk := c.Host("kiosk")
 	if err := kiosk.Unplug(); err != nil {
@@ -76,8 +76,9 @@ func TestAnOfficeIsHeardWhenTheNetworkComesLater(t *testing.T) {
 	c.heard(l)
 }
 
-// Some networks pass the group alone, and no router says on which card to ask for it.
-func TestTheGroupIsHeardOnEveryCard(t *testing.T) {
+// Some networks pass only multicast, and without a router no route selects the interface on which
+// to join the group.
+func TestMulticastIsReceivedOnEveryInterface(t *testing.T) {
 	c := newCable(t)
 	other, err := c.SecondNetwork(2, "hall", "kiosk")
 	if err != nil {

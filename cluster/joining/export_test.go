@@ -5,7 +5,7 @@ import (
 	"hash/crc32"
 )
 
-// sealedText is the text of any bytes with a right checksum.
+// sealedText encodes arbitrary bytes as text with a valid checksum.
 func sealedText(body []byte) string {
 	return prefix + base.EncodeToString(binary.BigEndian.AppendUint32(body, crc32.Checksum(body, castagnoli)))
 }

@@ -15,11 +15,11 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// officeID is that of every office under test but where another is meant.
+// officeID is the default ID of offices under test.
 const officeID = "00112233445566778899aabbccddeeff"
 
-// fakeOffice is a member as a newcomer sees it: a port, an authority, and rules
-// about invitations that are as strict as the log's.
+// fakeOffice is a member as a newcomer sees it: a port, an authority, and invitation rules as
+// strict as the real ones.
 type fakeOffice struct {
 	t         *testing.T
 	authority Authority
@@ -27,7 +27,7 @@ type fakeOffice struct {
 	reception *Reception
 	own       tls.Certificate
 	address   string
-	secret    string // hash, of the invitation that holds
+	secret    string // hash of the current invitation's secret
 
 	mu      sync.Mutex // guards what follows
 	tries   int
@@ -42,8 +42,8 @@ func newOffice(t *testing.T) *fakeOffice {
 	return openOffice(t, a, a, a.Certificate.Raw)
 }
 
-// openOffice opens the port of a member that one authority has certified, in an
-// office where another one signs now.
+// openOffice starts a listening member certified by the authority by. The office currently signs
+// with the authority now.
 func openOffice(t *testing.T, by, now Authority, known ...[]byte) *fakeOffice {
 	t.Helper()
 	o := prepareOffice(t, by, now, known...)
@@ -67,7 +67,7 @@ func openOffice(t *testing.T, by, now Authority, known ...[]byte) *fakeOffice {
 	return o
 }
 
-// closedOffice has no port.
+// closedOffice returns an office that does not listen.
 func closedOffice(t *testing.T) *fakeOffice {
 	a := must(NewAuthority(officeID, time.Now()))
 	return prepareOffice(t, a, a, a.Certificate.Raw)
@@ -147,7 +147,7 @@ func (o *fakeOffice) papers(a Applicant) (Papers, error) {
 	}, nil
 }
 
-// show puts a short code on show. Who confirms it says what the person answers.
+// show activates a short code. confirm supplies the manager's answer.
 func (o *fakeOffice) show(confirm func(Waiting) bool) ShortCode {
 	o.t.Helper()
 	offer, err := o.reception.Show("i", func(_ context.Context, w Waiting) bool { return confirm(w) })
@@ -157,7 +157,7 @@ func (o *fakeOffice) show(confirm func(Waiting) bool) ShortCode {
 	return must(ParseShortCode(offer.Code.String()))
 }
 
-// wrong is a code for the same slot that is not the right one.
+// wrong returns a different code for the same slot.
 func wrong(right ShortCode) ShortCode {
 	s := []byte(right.s[:codeSymbols-1])
 	if s[4]++; s[4] == right.s[4] || s[4] > 'H' || s[4] < '0' || (s[4] > '9' && s[4] < 'A') {
@@ -174,7 +174,7 @@ func newcomer() Newcomer {
 	return Newcomer{Key: newKey(), Recipient: recipient, Addresses: []string{"127.0.0.1:7411"}}
 }
 
-// expect holds a failure to its reason.
+// expect asserts that err is a refusal with the given code.
 func expect(t *testing.T, what string, err error, want Code) {
 	t.Helper()
 	if err == nil {

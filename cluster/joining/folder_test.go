@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-func TestAMachineKeepsWhoItIs(t *testing.T) {
+func TestAMachineKeepsItsIdentity(t *testing.T) {
 	f := FolderIn(t.TempDir())
 	if f.Joined() {
 		t.Error("it belongs to an office before it joined")
@@ -54,7 +54,7 @@ func TestAKeyIsForItsMachineOnly(t *testing.T) {
 	}
 }
 
-func TestADamagedIdentityIsNoNewOne(t *testing.T) {
+func TestADamagedIdentityIsNotTreatedAsNew(t *testing.T) {
 	for _, name := range []string{machineKey, sealingKey} {
 		f := FolderIn(t.TempDir())
 		if _, err := f.Keys(); err != nil {

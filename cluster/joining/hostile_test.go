@@ -34,8 +34,8 @@ func TestFiveWrongCodesLockIt(t *testing.T) {
 	}
 }
 
-// Many lines at once are no more than five tries.
-func TestManyGuessesAtOnceAreFive(t *testing.T) {
+// Concurrent connections share the limit of five attempts.
+func TestConcurrentGuessesShareTheLimit(t *testing.T) {
 	o := newOffice(t)
 	code := o.show(func(Waiting) bool { return true })
 	var all sync.WaitGroup
@@ -52,7 +52,7 @@ func TestManyGuessesAtOnceAreFive(t *testing.T) {
 	}
 }
 
-func TestACodeRunsOut(t *testing.T) {
+func TestACodeExpires(t *testing.T) {
 	o := newOffice(t)
 	now := time.Now()
 	o.reception.Clock = func() time.Time { return now }
@@ -66,8 +66,7 @@ func TestACodeRunsOut(t *testing.T) {
 	expect(t, "withdrawn", err, WrongCode)
 }
 
-// between is a machine on the line that ends TLS on both sides and passes on what
-// it likes.
+// between is a man in the middle: it terminates TLS on both sides and chooses what to relay.
 type between struct {
 	address string
 	mu      sync.Mutex // guards seen
@@ -134,7 +133,7 @@ func write(w io.Writer, k kind, body []byte) error {
 
 func unchanged(_ kind, body []byte) []byte { return body }
 
-// Who stands between and does not know the code gets nothing, and it costs a try.
+// A relay that does not know the code gets nothing and uses up an attempt.
 func TestARelayThatDoesNotKnowTheCode(t *testing.T) {
 	o := newOffice(t)
 	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
@@ -157,8 +156,7 @@ func TestARelayThatDoesNotKnowTheCode(t *testing.T) {
 	}
 }
 
-// Who stands between and knows the code, because it was read aloud, can speak
-// with both sides, but their screens differ.
+// A relay that overheard the code can talk to both sides, but their screens show different digits.
 func TestARelayThatKnowsTheCodeShowsOtherDigits(t *testing.T) {
 	o := newOffice(t)
 	var here, there string
@@ -186,7 +184,7 @@ func TestARelayThatKnowsTheCodeShowsOtherDigits(t *testing.T) {
 	}
 }
 
-// Who could choose its part of the digits last could make them fit.
+// A party that could choose its share of the digits last could make them match.
 func TestANewcomerIsBoundToItsPartOfTheDigits(t *testing.T) {
 	o := newOffice(t)
 	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
@@ -204,8 +202,8 @@ func TestANewcomerIsBoundToItsPartOfTheDigits(t *testing.T) {
 	expect(t, "another number than the one it was bound to", err, WrongCode)
 }
 
-// What was said on one line says nothing on another.
-func TestARenewalThatWasHeardOnAnotherLine(t *testing.T) {
+// A message recorded on one connection is invalid on another.
+func TestAReplayedRenewalIsRefused(t *testing.T) {
 	o := newOffice(t)
 	n := newcomer()
 	o.usedBy = must(MachineID(&n.Key.PublicKey))
@@ -227,7 +225,7 @@ func TestARenewalThatWasHeardOnAnotherLine(t *testing.T) {
 	}
 }
 
-// call opens a line to an office as anybody can.
+// call opens an unauthenticated connection to the office.
 func (o *fakeOffice) call(t *testing.T) *tls.Conn {
 	t.Helper()
 	c, err := tls.Dial("tcp", o.address, &tls.Config{InsecureSkipVerify: true, NextProtos: []string{Protocol}})
@@ -296,7 +294,7 @@ func TestAMessageThatIsTooLong(t *testing.T) {
 	expect(t, "two gigabytes", err, Misunderstood)
 }
 
-// A crowd that says nothing keeps nobody out for long, and holds no memory.
+// Many idle connections neither block others for long nor hold memory.
 func TestACrowdIsTurnedAway(t *testing.T) {
 	o := newOffice(t)
 	i := o.invite()
@@ -316,8 +314,8 @@ func (o *fakeOffice) guests() int {
 	return o.reception.guests
 }
 
-// Who is silent is given up, on either side.
-func TestASilentOtherSideIsGivenUp(t *testing.T) {
+// Both sides time out a silent peer.
+func TestASilentPeerTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		left, right := net.Pipe()
 		defer left.Close()
@@ -333,8 +331,7 @@ func TestASilentOtherSideIsGivenUp(t *testing.T) {
 	})
 }
 
-// A member that knows the code only by hearsay of its own share gets no papers
-// through: its tag is asked for.
+// A member must prove with its tag that it knows the code, or the newcomer rejects its papers.
 func TestAMemberThatDoesNotKnowTheCode(t *testing.T) {
 	evil := newOffice(t)
 	code := must(NewShortCode(rand.Reader))
@@ -355,7 +352,7 @@ func TestAMemberThatDoesNotKnowTheCode(t *testing.T) {
 	expect(t, "a wrong tag", err, OtherOffice)
 }
 
-// liar takes any proof for right.
+// liar is a member that accepts any proof.
 func liar(c net.Conn) {
 	k, body, err := read(c)
 	if err != nil || k != kindTyped {

@@ -16,8 +16,7 @@ func incarnate(t *testing.T, a Authority, number int) Incarnation {
 	return i
 }
 
-// TestAnIncarnationIsProvenByItsOffice: whoever knows the authority can tell a
-// proof from one that somebody has made up.
+// Anyone who knows the authority can tell a real proof from a forged one.
 func TestAnIncarnationIsProvenByItsOffice(t *testing.T) {
 	ours, theirs := must(NewAuthority("o-1", noon)), must(NewAuthority("o-1", noon))
 	path := filepath.Join(t.TempDir(), "incarnation.pem")
@@ -37,8 +36,7 @@ func TestAnIncarnationIsProvenByItsOffice(t *testing.T) {
 	}
 }
 
-// TestAnIncarnationOutlivesItsAuthority: it stays the same one under the
-// signature of the authority that takes over.
+// An incarnation keeps its identity when a new authority signs it.
 func TestAnIncarnationOutlivesItsAuthority(t *testing.T) {
 	old := must(NewAuthority("o-1", noon))
 	i := incarnate(t, old, 1)
@@ -64,9 +62,8 @@ func TestAnIncarnationOutlivesItsAuthority(t *testing.T) {
 	}
 }
 
-// TestLivesHaveAnOrder: a later number is later, and two of one number are told
-// apart in the same way everywhere.
-func TestLivesHaveAnOrder(t *testing.T) {
+// A higher number is newer, and ties are broken the same way everywhere.
+func TestIncarnationsAreOrdered(t *testing.T) {
 	a := must(NewAuthority("o-1", noon))
 	one, other, later := incarnate(t, a, 1), incarnate(t, a, 1), incarnate(t, a, 2)
 	switch {
@@ -79,8 +76,7 @@ func TestLivesHaveAnOrder(t *testing.T) {
 	}
 }
 
-// TestAProofOfTwoIncarnationsIsNone.
-func TestAProofOfTwoIncarnationsIsNone(t *testing.T) {
+func TestAProofOfTwoIncarnationsIsInvalid(t *testing.T) {
 	a := must(NewAuthority("o-1", noon))
 	both := append(incarnate(t, a, 1).Proof(), incarnate(t, a, 2).Proof()...)
 	if i, err := ParseIncarnation(both); err == nil {

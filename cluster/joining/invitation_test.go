@@ -17,8 +17,8 @@ import (
 
 var update = flag.Bool("update", false, "write the vectors anew")
 
-// vectors are invitations with their texts. A text that was shown once has to be
-// read by every later program of its version.
+// vectors holds invitations with their texts. Every later release must still read a text of the
+// same format version.
 const vectors = "testdata/invitations.txt"
 
 func invitations() *rapid.Generator[Invitation] {

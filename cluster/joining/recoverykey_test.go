@@ -8,13 +8,13 @@ import (
 	"unicode/utf16"
 )
 
-// paper is a recovery key as it was printed, and letters the same in one piece.
+// paper is a recovery key as printed; letters is the same key without separators.
 const (
 	paper   = "AGE-SECRET-KEY-1 4QLW MKXX 5994 NXM3 DZLL NLYY JTSH 77WM HLW7 FS6A DNC5 Z9CZ HP0Q 6UGH V4"
 	letters = "AGE-SECRET-KEY-14QLWMKXX5994NXM3DZLLNLYYJTSH77WMHLW7FS6ADNC5Z9CZHP0Q6UGHV4"
 )
 
-// sheet is what the window has saved since it could, and numbered what it saves now.
+// sheet is the original format of the saved key sheet; numbered is the current one.
 const (
 	sheet = "Klucz odzyskiwania\r\nUrząd: Urząd Gminy\r\n\r\nAGE-SECRET-KEY-1\r\n4QLW  MKXX  5994  NXM3  DZLL\r\n" +
 		"NLYY  JTSH  77WM  HLW7  FS6A\r\nDNC5  Z9CZ  HP0Q  6UGH  V4\r\n\r\nSchowaj tę kartkę do sejfu. Kto ją ma, może otworzyć dane urzędu.\r\n"
@@ -30,7 +30,7 @@ func inUTF16(order binary.AppendByteOrder, text string) string {
 	return string(b)
 }
 
-func TestTheRecoveryKeyIsFoundInWhatPeopleMakeOfIt(t *testing.T) {
+func TestTheRecoveryKeyIsParsedFromManyFormats(t *testing.T) {
 	for name, text := range map[string]string{
 		"as printed":                     paper,
 		"in one piece":                   letters,
@@ -60,7 +60,7 @@ func TestTheRecoveryKeyIsFoundInWhatPeopleMakeOfIt(t *testing.T) {
 	}
 }
 
-func TestWhatIsWrongWithARecoveryKeyIsToldApart(t *testing.T) {
+func TestRecoveryKeyErrorsAreDistinguished(t *testing.T) {
 	other, _ := sealing(t)
 	for _, c := range []struct {
 		name, text string

@@ -17,7 +17,7 @@ func sealing(t *testing.T) (secret, recipient string) {
 	return secret, recipient
 }
 
-func TestTheOfficesKeyIsForWhoMayHaveIt(t *testing.T) {
+func TestOnlyRecipientsDecryptTheOfficeKey(t *testing.T) {
 	a := must(NewAuthority("o-1", noon))
 	desk, toDesk := sealing(t)
 	paper, toPaper := sealing(t)
@@ -43,7 +43,7 @@ func TestTheOfficesKeyIsForWhoMayHaveIt(t *testing.T) {
 	}
 }
 
-func TestResealingGivesAndTakes(t *testing.T) {
+func TestResealingAddsAndRemovesRecipients(t *testing.T) {
 	first, toFirst := sealing(t)
 	second, toSecond := sealing(t)
 	sealed := must(Seal([]byte("text"), toFirst))

@@ -50,7 +50,7 @@ func TestOneWrongOrTwoSwappedSymbolsAreNoticed(t *testing.T) {
 	})
 }
 
-func TestWhatIsNoShortCode(t *testing.T) {
+func TestInvalidShortCodes(t *testing.T) {
 	for _, typed := range []string{"", "ABC", "ABC-DEF-GHJK", "UUU-UUU-UUU", "ĄĆĘ-ŁŃÓ-ŚŹŻ", strings.Repeat("A", 1000)} {
 		if c, err := ParseShortCode(typed); CodeOf(err) != MistypedCode {
 			t.Errorf("%q: %v, %v", typed, c, err)

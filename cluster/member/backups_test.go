@@ -18,7 +18,6 @@ import (
 	"okienko/office/queue"
 )
 
-// backupsOf are the backups of a machine.
 func backupsOf(t *testing.T, f *clustertest.Formed) []backup.File {
 	t.Helper()
 	_, papers, err := cluster.LoadJoined(f.Folder)
@@ -32,7 +31,7 @@ func backupsOf(t *testing.T, f *clustertest.Formed) []backup.File {
 	return list
 }
 
-// openBackup reads a backup with the key from the safe.
+// openBackup reads a backup with the recovery key.
 func openBackup(t *testing.T, f backup.File, recovery string) (backup.Header, *office.State) {
 	t.Helper()
 	secret, _, err := joining.ParseRecoveryKey(recovery)
@@ -51,7 +50,7 @@ func openBackup(t *testing.T, f backup.File, recovery string) (backup.Header, *o
 	return h, s
 }
 
-// healthOf is how the only machine of an office is.
+// healthOf returns the health of an office's only machine.
 func healthOf(t *testing.T, w *clustertest.Window) cluster.MachineHealth {
 	t.Helper()
 	var h cluster.Health
@@ -133,14 +132,14 @@ func TestABackupWithoutRoomIsAnAlarm(t *testing.T) {
 	if list := backupsOf(t, f); len(list) != 1 || list[0] != old || healthOf(t, w).BackupAt != old.Made {
 		t.Errorf("the old backup is not kept: %v", list)
 	}
-	for range 100 { // while it looks again and again whether a backup is due
+	for range 100 { // spans many checks for a due backup
 		healthOf(t, w)
 	}
 	if n := tries.Load(); n != 1 {
 		t.Errorf("it was tried %d times in one moment", n)
 	}
 	full.Store(false)
-	c.set("2026-11-23 23:05") // it is tried again after an hour
+	c.set("2026-11-23 23:05") // retried after an hour
 	until(t, "it is made in the end", func() bool { h := healthOf(t, w); return h.BackupFails == "" && h.BackupAt > old.Made })
 }
 
@@ -178,7 +177,7 @@ func TestANewVersionBeginsWithABackup(t *testing.T) {
 	f.Stop()
 	version.Store("1.1")
 	full.Store(true)
-	f.Start() // a failed backup keeps nobody from working
+	f.Start() // a failed backup does not block the start
 	w.Must(clustertest.Issue())
 	if h := healthOf(t, w); h.BackupFails != cluster.BackupNoSpace || len(updates()) != 0 {
 		t.Fatalf("there is no room for a backup, and the machine says %+v", h)
@@ -201,9 +200,8 @@ func TestANewVersionBeginsWithABackup(t *testing.T) {
 	}
 }
 
-// TestABackupForWhoeverSitsThere is made by the member while it runs, and for
-// nobody on another machine.
-func TestABackupForWhoeverSitsThere(t *testing.T) {
+// A running member makes a backup on request, but only for its own machine.
+func TestOnlyTheLocalMachineMayRequestABackup(t *testing.T) {
 	t.Parallel()
 	f, recovery := clustertest.FoundTuned(t, officetest.Plan(), func(cfg *member.Config) { cfg.BackupEvery = time.Hour })
 	w := f.Window()

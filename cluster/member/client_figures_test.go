@@ -21,8 +21,8 @@ import (
 	"okienko/office/queue"
 )
 
-// twoDays is an office of one member in which three people came on Monday, one of
-// whom was served, and one on Tuesday, which is not over.
+// twoDays returns a one-member office with three tickets on Monday, one of them served, and one on
+// Tuesday, which is still open.
 func twoDays(t *testing.T) (*clustertest.Office, *clustertest.Window) {
 	t.Helper()
 	var c clock
@@ -62,8 +62,7 @@ func ask(t *testing.T, w *clustertest.Window, q figures.Question) figures.Report
 	return r
 }
 
-// TestFiguresOfDaysPastAndPresent asks for days of which one is a file and the
-// other still in the state.
+// TestFiguresOfDaysPastAndPresent queries one sealed day and one that is still in the state.
 func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 	t.Parallel()
 	o, w := twoDays(t)
@@ -81,7 +80,7 @@ func TestFiguresOfDaysPastAndPresent(t *testing.T) {
 	if told, counted := ask(t, w, monday), fold.Report(); !reflect.DeepEqual(told, counted) {
 		t.Errorf("told was\n%+v\nand the day's file gives\n%+v", told, counted)
 	}
-	o.Stop("m1") // what is derived may be lost
+	o.Stop("m1") // derived data may be lost
 	if err := os.Remove(filepath.Join(o.Dir("m1"), "summaries")); err != nil {
 		t.Fatal(err)
 	}
@@ -101,8 +100,8 @@ func warsaw(t *testing.T) *time.Location {
 	return zone
 }
 
-// TestMissingDaysAreSaid: figures of which a day is missing do not look whole.
-func TestMissingDaysAreSaid(t *testing.T) {
+// Figures that lack a day must not look complete.
+func TestMissingDaysAreReported(t *testing.T) {
 	t.Parallel()
 	o, w := twoDays(t)
 	if r := ask(t, w, week); r.Missing != 0 || !r.Today {
@@ -120,7 +119,7 @@ func TestMissingDaysAreSaid(t *testing.T) {
 	}
 }
 
-// TestWhoMayAskForFigures: where people work, and there without single clerks.
+// Only staff computers may query figures, and clerks get no per-clerk figures.
 func TestWhoMayAskForFigures(t *testing.T) {
 	t.Parallel()
 	o, w := twoDays(t)
@@ -159,8 +158,8 @@ func refusedWith(err error, code string) bool {
 	return errors.As(err, &refused) && refused.Code == code
 }
 
-// TestNonsenseAboutPastDays is refused, and nobody waits for it.
-func TestNonsenseAboutPastDays(t *testing.T) {
+// An invalid request is refused rather than left unanswered.
+func TestInvalidPastDayRequests(t *testing.T) {
 	t.Parallel()
 	_, w := twoDays(t)
 	for _, q := range []figures.Question{
@@ -186,9 +185,8 @@ func TestNonsenseAboutPastDays(t *testing.T) {
 	}
 }
 
-// TestFiguresTakeTheRightInTheirDepartment: Zofia edits people everywhere, and may see
-// figures of one department.
-func TestFiguresTakeTheRightInTheirDepartment(t *testing.T) {
+// Zofia may edit people everywhere, but may see the figures of only one department.
+func TestFiguresRequirePermissionPerDepartment(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople, func(p *plan.Plan) {
 		p.Roles = []plan.Role{{ID: "staff", Name: plan.Names{PL: "Kadry"}, Rights: []plan.Right{plan.EditPeople}}}

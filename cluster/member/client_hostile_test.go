@@ -27,7 +27,7 @@ func gone(t *testing.T, what string, c net.Conn) {
 	}
 }
 
-// speak opens TLS to a member with a configuration of the test's making.
+// speak opens a TLS connection to a member with a custom configuration.
 func speak(t *testing.T, o *clustertest.Office, config *tls.Config) (*tls.Conn, error) {
 	t.Helper()
 	return speakTo(t, o, "m1", config)
@@ -87,7 +87,7 @@ func TestStrangersAreTurnedAway(t *testing.T) {
 }
 
 func TestSilentNewcomersAreTurnedAway(t *testing.T) {
-	t.Parallel() // it takes as long as a handshake may
+	t.Parallel() // it waits for the handshake timeout
 	o := clustertest.New(t, 1, officetest.Plan())
 	silent, err := net.Dial("tcp", o.Address("m1"))
 	if err != nil {
@@ -119,7 +119,7 @@ func TestGarbledWindowsHarmNobody(t *testing.T) {
 		return c
 	}
 	before := heap()
-	for range 20 { // promise four megabytes, send nothing, and stay
+	for range 20 { // announce four megabytes, send nothing, and stay connected
 		c := open()
 		c.Write(head(0, cluster.FrameFollow, 0))
 		c.Write(head(4<<20, cluster.FrameSubmit, 1))
@@ -158,8 +158,7 @@ func heap() int64 {
 	return int64(m.HeapAlloc)
 }
 
-// A window that takes nothing is given up, and costs no more than what it was
-// sent last.
+// A window that does not read is dropped, and holds no more memory than its last write.
 func TestAWindowThatNeverReads(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 1, officetest.Plan())
@@ -177,8 +176,9 @@ func TestAWindowThatNeverReads(t *testing.T) {
 	}
 	deaf.Write(head(0, cluster.FrameFollow, 0))
 	long := clustertest.Issue()
-	long.Class = queue.Class(bytes.Repeat([]byte("x"), 60<<10)) // refused, and in the log
-	for range 75 {                                              // far more than the network holds
+	long.Class = queue.Class(bytes.Repeat([]byte("x"), 60<<10)) // refused, but still logged
+	// Far more than the socket buffers hold.
+	for range 75 {
 		if _, err := w.Do(t.Context(), long); err != nil {
 			t.Fatal(err)
 		}

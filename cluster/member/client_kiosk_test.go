@@ -13,7 +13,7 @@ import (
 	"okienko/office/wire"
 )
 
-// refusedTo gives a command as a machine and returns what the office says.
+// refusedTo sends a command as a machine and returns the office's response.
 func refusedTo(t *testing.T, o *clustertest.Office, machine string, seq int, e office.Envelope) queue.Code {
 	t.Helper()
 	e.Client, e.Seq, e.Level = "hostile-"+machine, uint64(seq), office.Level
@@ -31,8 +31,7 @@ func refusedTo(t *testing.T, o *clustertest.Office, machine string, seq int, e o
 	return a.Refusal.Code
 }
 
-// TestAStolenKioskGivesTicketsAndNothingElse turns a kiosk's real certificate
-// against the office.
+// The attacker has a kiosk's real certificate.
 func TestAStolenKioskGivesTicketsAndNothingElse(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 1, officetest.Plan())
@@ -68,8 +67,7 @@ func TestAStolenKioskGivesTicketsAndNothingElse(t *testing.T) {
 	}
 }
 
-// TestAKioskThatIsAMemberSpeaksForItself: it may pass on commands, and its word
-// on where they come from counts for nothing.
+// A kiosk's member may forward commands, but the origin it claims for them is ignored.
 func TestAKioskThatIsAMemberSpeaksForItself(t *testing.T) {
 	t.Parallel()
 	o := clustertest.PrepareRoles(t, officetest.Plan(), machines.Admin, machines.Admin, machines.Kiosk)
@@ -103,8 +101,7 @@ func TestAKioskThatIsAMemberSpeaksForItself(t *testing.T) {
 		}
 		break
 	}
-	// A window that comes to the kiosk's member first goes on to one that is
-	// believed.
+	// A window that reaches the kiosk's member first moves on to a trusted one.
 	far := o.Window("m3", "m1")
 	far.Must(queue.PassTime{})
 	if !w.State().Queue.Day.Open {
@@ -112,9 +109,8 @@ func TestAKioskThatIsAMemberSpeaksForItself(t *testing.T) {
 	}
 }
 
-// TestARevokedMachineIsHungUpOn: its connection ends at once, and no new one
-// begins.
-func TestARevokedMachineIsHungUpOn(t *testing.T) {
+// The machine's connection is closed at once, and new ones are refused.
+func TestARevokedMachineIsDisconnected(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window()
@@ -136,8 +132,7 @@ func TestARevokedMachineIsHungUpOn(t *testing.T) {
 	}
 }
 
-// TestTheRegisterFillsItself: an office whose keys were made by hand knows its
-// machines all the same.
+// An office set up from files registers its machines too.
 func TestTheRegisterFillsItself(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -154,8 +149,8 @@ func TestTheRegisterFillsItself(t *testing.T) {
 	}
 }
 
-// TestAKiosksMemberLosesNoCommandOfOthers: it may not speak for a desk, so the
-// desk's command waits until its window has gone elsewhere, and is not refused.
+// A kiosk's member may not forward for a desk. The desk's command is not refused; it waits until
+// the window has moved to another member.
 func TestAKiosksMemberLosesNoCommandOfOthers(t *testing.T) {
 	t.Parallel()
 	o := clustertest.PrepareRoles(t, officetest.Plan(), machines.Kiosk, machines.Admin, machines.Admin)

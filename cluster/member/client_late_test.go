@@ -16,7 +16,7 @@ import (
 	"okienko/office/wire"
 )
 
-// clerk sits at the first desk, where people wait, in a window that reaches m3 alone.
+// clerk returns a window that reaches only m3, signed in at the first desk with tickets waiting.
 func clerk(t *testing.T, o *clustertest.Office) *clustertest.Window {
 	t.Helper()
 	w := o.Reaching("m3")
@@ -25,7 +25,7 @@ func clerk(t *testing.T, o *clustertest.Office) *clustertest.Window {
 	return w
 }
 
-// call calls the next person, and is to get no answer.
+// call calls the next ticket and expects no answer.
 func call(ctx context.Context, t *testing.T, w *clustertest.Window) (envelope []byte) {
 	t.Helper()
 	_, err := w.Order(ctx, queue.CallNext{Desk: "d1"}, func(e []byte) error { envelope = e; return nil })
@@ -35,8 +35,8 @@ func call(ctx context.Context, t *testing.T, w *clustertest.Window) (envelope []
 	return envelope
 }
 
-// TestACallWithoutAnswerStaysUndone: most machines are off when a clerk calls. When one is
-// back, nobody is called, and the clerk's window knows that nobody will be.
+// A clerk calls while there is no quorum. When it returns, no ticket is called, and the clerk's
+// window knows that the command will never take effect.
 func TestACallWithoutAnswerStaysUndone(t *testing.T) {
 	t.Parallel()
 	o, _ := trio(t)
@@ -56,15 +56,15 @@ func TestACallWithoutAnswerStaysUndone(t *testing.T) {
 	if a, err := w.Withdraw(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
 		t.Errorf("taken back it comes to %+v, %v", a, err)
 	}
-	// A copy that was on its way all the time, in a machine that stood still.
+	// A delayed copy arrives, as from a machine that was frozen.
 	if a, err := w.DoAgain(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
 		t.Errorf("a late copy comes to %+v, %v", a, err)
 	}
 }
 
-// TestACallThatNobodyConfirmedIsTold: the leader has the call in its log when it loses the
-// others. With them it comes into effect, which nobody can prevent, and the window is told.
-func TestACallThatNobodyConfirmedIsTold(t *testing.T) {
+// The leader has logged the call when it loses its quorum. When the others return, the call
+// inevitably commits, and the window is notified.
+func TestALateCommittedCallIsReported(t *testing.T) {
 	t.Parallel()
 	var usual func(*member.Config)
 	o, _ := trio(t, func(o *clustertest.Office) { usual = o.Tuned("m3") }, slowToNotice)

@@ -26,7 +26,7 @@ func put(t *testing.T, b *noticeboard, machine machines.ID, body string) []clust
 	return told.([]cluster.Notice)
 }
 
-func TestNoticesAreReplacedAndFade(t *testing.T) {
+func TestNoticesAreReplacedAndExpire(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := &noticeboard{}
 		put(t, b, "k", `1`)

@@ -9,9 +9,9 @@ import (
 	"okienko/office/queue"
 )
 
-// TestAWindowGivesNothingByItself: whatever a window writes on its command, it is
-// given by whoever is signed in there. Only members act by themselves.
-func TestAWindowGivesNothingByItself(t *testing.T) {
+// Whatever a window claims, its command is attributed to the person signed in there. Only members
+// issue automatic commands.
+func TestAWindowCannotSendAutomaticCommands(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 1, officetest.Plan())
 	o.Window().Until("the member has adopted its plan", func(s *office.State) bool { return s.Queue.Plan.Revision > 0 })

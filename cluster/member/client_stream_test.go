@@ -8,7 +8,7 @@ import (
 func TestTheStreamKeepsTheEndOfTheLog(t *testing.T) {
 	s := newStream()
 	for i := uint64(1); i <= keptEntries+10; i++ {
-		s.append(2*i, []byte{1}) // entries of raft's own lie between
+		s.append(2*i, []byte{1}) // the gaps are raft's own entries
 	}
 	if len(s.entries) != keptEntries {
 		t.Fatalf("%d entries are kept", len(s.entries))
@@ -50,7 +50,7 @@ func TestTheStreamIsBounded(t *testing.T) {
 	}
 }
 
-// Many windows that begin at once share one copy of the state.
+// Windows that start together share one copy of the state.
 func TestOneCopyForMany(t *testing.T) {
 	m := newFSM(nil, nil)
 	m.index = 5

@@ -13,8 +13,7 @@ import (
 	"okienko/office/trace"
 )
 
-// TestTheTraceIsSearchedOverSealedDays finds what stands in a day's file and what is
-// still in the state, by days and by kind.
+// TestTheTraceIsSearchedOverSealedDays searches day files and the live state, by day and by kind.
 func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 	t.Parallel()
 	o, w := twoDays(t)
@@ -58,8 +57,8 @@ func TestTheTraceIsSearchedOverSealedDays(t *testing.T) {
 	}
 }
 
-// TestOnlyWhoMaySearches: where people have PINs, the right is asked for.
-func TestOnlyWhoMaySearches(t *testing.T) {
+// In an office with PINs, searching requires a permission.
+func TestSearchingRequiresPermission(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
 	w := first.Window()

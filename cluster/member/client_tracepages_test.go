@@ -14,10 +14,9 @@ import (
 	"okienko/office/trace"
 )
 
-// TestAskingOnFindsEverythingOnce: who asks on until there is nothing older has been
-// told all entries, each once and the newest first, however many there are of the same
-// moment, and has never had more at once than one answer holds.
-func TestAskingOnFindsEverythingOnce(t *testing.T) {
+// Paging to the end returns every entry once, newest first, even if many share a timestamp. No page
+// exceeds the size limit.
+func TestPagingReturnsEveryEntryOnce(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		days := someDays(t)
 		limit := bounds{rapid.IntRange(20, 30).Draw(t, "days at once"), rapid.IntRange(1, 9).Draw(t, "entries at once")}
@@ -51,13 +50,13 @@ func TestAskingOnFindsEverythingOnce(t *testing.T) {
 	})
 }
 
-// at is an hour of a day of some year.
+// at returns a day and hour in a fixed year.
 func at(day, hour int) queue.Moment {
 	return queue.At(time.Date(2026, 1, 1+day, hour, 0, 0, 0, time.UTC))
 }
 
-// someDays are the files of some days, of which some are closed. What happens in the
-// night stands in the file of the day before.
+// someDays generates day files, with the office closed on some days. Events at night belong to the
+// previous day's file.
 func someDays(t *rapid.T) (days []history.Day) {
 	no := 0
 	for day := 0; day < 110; day += rapid.SampledFrom([]int{1, 1, 1, 3}).Draw(t, "next") {
@@ -73,7 +72,7 @@ func someDays(t *rapid.T) (days []history.Day) {
 	return days
 }
 
-// answer is what a member tells of these days, with all of them sealed.
+// answer returns a member's answer to q when all the days are sealed.
 func answer(t *rapid.T, limit bounds, q trace.Question, days []history.Day) cluster.Traces {
 	within, named := datesOf(q.Filter, time.UTC), map[string]history.Day{}
 	var sealed []sealedDay

@@ -14,7 +14,7 @@ import (
 	"okienko/office/wire"
 )
 
-// tickets waits until a window has so many tickets.
+// tickets returns the condition that the state has n tickets.
 func tickets(n int) (string, func(*office.State) bool) {
 	return "the tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == n }
 }
@@ -61,8 +61,7 @@ func TestARepeatGetsTheFirstAnswer(t *testing.T) {
 	w.Until("the repeats called nobody", func(s *office.State) bool { return s.Queue.LastCall == 2 })
 }
 
-// Each recall raises the ticket's count, so a command that was done twice or
-// not at all shows.
+// Each recall increments the ticket's count, which reveals duplicated and lost commands.
 func TestTheDeathOfTheLeaderDoesACommandOnce(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -133,8 +132,7 @@ func TestTwoDesksPressNextAtOnce(t *testing.T) {
 	}
 }
 
-// More at once than the office keeps answers for: none may be taken for an old
-// repeat.
+// More concurrent commands than the office stores answers for. None may be mistaken for a repeat.
 func TestManyCallersAtOnce(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -165,7 +163,7 @@ func TestManyCallersAtOnce(t *testing.T) {
 	}
 }
 
-func TestACommandFromWhere(t *testing.T) {
+func TestCommandOrigin(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window()
@@ -183,8 +181,8 @@ func TestACommandFromWhere(t *testing.T) {
 	}
 }
 
-// In the log it would stop every program of this age.
-func TestALeaderKeepsOutWhatItDoesNotKnow(t *testing.T) {
+// In the log, an unknown command would stop every program of this version.
+func TestALeaderRejectsUnknownCommands(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window()
@@ -205,8 +203,8 @@ func TestALeaderKeepsOutWhatItDoesNotKnow(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// A member that does not lead sends back what another member passed on to it.
-func TestAPassedOnCommandGoesNoFurther(t *testing.T) {
+// A follower rejects a command that another member has forwarded to it.
+func TestACommandIsForwardedAtMostOnce(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	to := o.Others(o.Leader())[0]

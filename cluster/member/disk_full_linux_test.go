@@ -19,9 +19,9 @@ import (
 // TestAFullDisk fills the disk of one member.
 func TestAFullDisk(t *testing.T) { withMounts(t, onASmallDisk) }
 
-// TestADiskThatTakesNothing makes the disk of every member read-only, or lets its table
-// of files be full, while all are off.
-func TestADiskThatTakesNothing(t *testing.T) { withMounts(t, onDisksThatTakeNothing) }
+// TestAnUnwritableDisk makes every member's disk read-only, or exhausts its inodes, while all
+// are off.
+func TestAnUnwritableDisk(t *testing.T) { withMounts(t, onDisksThatTakeNothing) }
 
 // withMounts runs a test again in a mount namespace of its own, where it may mount small
 // disks.
@@ -75,7 +75,7 @@ func onDisksThatTakeNothing(t *testing.T) {
 	waitsFor(t, o, feed.DataClosed)
 	remount(0, "")
 	for _, m := range o.Members {
-		for n := 0; ; n++ { // until there are no more names
+		for n := 0; ; n++ { // until the inodes run out
 			if err := os.Mkdir(filepath.Join(o.Dir(m.ID), "more-"+strconv.Itoa(n)), 0o700); err != nil {
 				break
 			}
@@ -90,7 +90,8 @@ func onASmallDisk(t *testing.T) {
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	small := mount(t, o, "m1", "size=24m")
 	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) { c.Room = member.Room{Reserve: 1} }) // it is a small disk from the start
+		// The disk is small.
+		o.Tune(m.ID, func(c *member.Config) { c.Room = member.Room{Reserve: 1} })
 		o.Start(m.ID)
 	}
 	o.Lead("m1") // the worst place for a full disk
@@ -126,7 +127,7 @@ func onASmallDisk(t *testing.T) {
 	}
 }
 
-// fill leaves nothing of a disk.
+// fill uses up all free space on a disk.
 func fill(t *testing.T, dir string) string {
 	t.Helper()
 	path := filepath.Join(dir, "filler")

@@ -12,8 +12,8 @@ import (
 	"okienko/office/officetest"
 )
 
-// The leader's disk hangs without an error. It falls silent, the others go on,
-// and what was answered is there.
+// The leader's disk hangs without an error. It stops responding, the others continue, and no
+// answered command is lost.
 func TestALeaderWhoseDiskHangs(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -54,7 +54,7 @@ func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	const nearlyFull, roomy = 200 << 20, 10 << 30
 	var free, others atomic.Uint64
-	var looks atomic.Int64 // at the disk of m1
+	var looks atomic.Int64 // free-space checks on m1
 	free.Store(roomy)
 	others.Store(nearlyFull)
 	for _, m := range o.Members {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-func TestTheWatchdogWaitsBeforeItBites(t *testing.T) {
+func TestTheWatchdogWaitsBeforeItFires(t *testing.T) {
 	var w watchdog
 	var did []step
 	now := time.Unix(0, 0)

@@ -78,7 +78,7 @@ func TestDayDuty(t *testing.T) {
 	}
 }
 
-// TestHoursDuty opens a day by one plan and gives the office another.
+// TestHoursDuty opens a day under one plan and then adopts another.
 func TestHoursDuty(t *testing.T) {
 	warsaw, err := time.LoadLocation("Europe/Warsaw")
 	if err != nil {
@@ -93,7 +93,7 @@ func TestHoursDuty(t *testing.T) {
 		hour   int
 		byHand bool
 		change func(*plan.Plan)
-		want   string // when the day closes then
+		want   string // the resulting closing time
 	}{
 		{"nothing has changed", 12, false, func(*plan.Plan) {}, ""},
 		{"it closes early", 12, false, closesAt(today, 14), "14:00"},

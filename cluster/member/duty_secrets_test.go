@@ -18,7 +18,8 @@ import (
 	"okienko/office/queue"
 )
 
-// sealedTo says that both secrets are sealed to these, and to the recovery key.
+// sealedTo returns the condition that both secrets are encrypted to these recipients and the
+// recovery key.
 func sealedTo(recipients ...string) func(*office.State) bool {
 	return func(s *office.State) bool {
 		to := append(slices.Clone(recipients), s.Machines.Recovery)
@@ -26,8 +27,7 @@ func sealedTo(recipients ...string) func(*office.State) bool {
 	}
 }
 
-// TestSecretsFollowTheMachines: clerks' and managers' computers get them, those in
-// the hall and at the door do not, and who was removed gets none any more.
+// Clerks' and managers' computers get the secrets. Displays, kiosks and removed machines do not.
 func TestSecretsFollowTheMachines(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
@@ -89,8 +89,8 @@ func TestAnOfficeByHandSharesNothing(t *testing.T) {
 	}
 }
 
-// TestPINsOutliveTheMachines: an office that is restored from a backup on a fresh
-// machine knows its people, because its recovery key opens what they prove with.
+// PINs still work after a restore on a fresh machine, because the recovery key decrypts the secret
+// that verifies them.
 func TestPINsOutliveTheMachines(t *testing.T) {
 	t.Parallel()
 	f, recovery := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
@@ -124,9 +124,9 @@ func TestPINsOutliveTheMachines(t *testing.T) {
 	}
 }
 
-// TestOnlyWhoMayInvites: a code for a new computer is made for whoever is signed in
-// in the window that asks, and may change computers.
-func TestOnlyWhoMayInvites(t *testing.T) {
+// An invitation requires someone with permission to change computers to be signed in at the
+// requesting window.
+func TestInvitingRequiresPermission(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
 	w := first.Window()

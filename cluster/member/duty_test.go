@@ -18,7 +18,7 @@ import (
 	"okienko/office/queue"
 )
 
-// clock is a clock that a test sets. It goes on by itself from there.
+// clock is a settable clock that keeps running.
 type clock struct{ off atomic.Int64 }
 
 func (c *clock) now() time.Time { return time.Now().Add(time.Duration(c.off.Load())) }
@@ -43,7 +43,7 @@ func nineToFive(p *plan.Plan) {
 	p.Hours.Week = week
 }
 
-// ticking starts an office whose members all go by one clock.
+// ticking starts an office whose members share one clock.
 func ticking(t *testing.T, members int, p plan.Plan, start string) (*clustertest.Office, *clock) {
 	var c clock
 	c.set(start)
@@ -90,7 +90,7 @@ func TestADayThatPeopleOpenedStays(t *testing.T) {
 	w.Must(queue.CallNext{Desk: "d1"})
 	w.Must(queue.StartServing{Desk: "d1"})
 	w.Must(queue.ParkTicket{Desk: "d1", Until: now.Add(time.Hour)})
-	c.set("2026-11-22 11:01") // nobody does anything, and the leader lets the timer run
+	c.set("2026-11-22 11:01") // no commands, so the leader fires the timer
 	w.Until("the ticket waits again", func(s *office.State) bool { return s.Queue.Tickets[0].Phase == queue.Waiting })
 	if s := w.State(); !s.Queue.Day.Open {
 		t.Error("the day was closed, and its own hours are not over")
@@ -98,7 +98,7 @@ func TestADayThatPeopleOpenedStays(t *testing.T) {
 	w.Must(queue.CloseDay{})
 	c.set("2026-11-23 09:01")
 	w.Until(dayIs("2026-11-23", true))
-	w.Must(queue.CloseDay{}) // by people, early
+	w.Must(queue.CloseDay{}) // manually, early
 	w.Must(queue.PassTime{})
 	c.set("2026-11-24 09:01")
 	w.Until(dayIs("2026-11-24", true))
@@ -109,8 +109,8 @@ func TestADayThatPeopleOpenedStays(t *testing.T) {
 	}
 }
 
-// A plan that stands against a live ticket must not hold up the day, nor fill
-// the log with itself.
+// A plan that conflicts with a live ticket must neither block the day nor flood the log with
+// retries.
 func TestARefusedPlanHoldsUpNothing(t *testing.T) {
 	t.Parallel()
 	o, c := ticking(t, 1, officetest.Plan(nineToFive), "2026-11-23 12:00")
@@ -150,7 +150,7 @@ func TestPlansAreAdoptedByRevision(t *testing.T) {
 	}
 	w := o.Window("m1")
 	w.Until("the higher revision holds", func(s *office.State) bool { return s.Queue.Plan.Revision == 3 })
-	o.Lead("m1") // the new file must come through a member that does not lead
+	o.Lead("m1") // the new file must come through a follower
 	o.Stop("m3")
 	o.Tune("m3", with(func(p *plan.Plan) { p.Revision = 5; p.Name.PL = "Piąty" }))
 	o.Start("m3")
@@ -196,7 +196,7 @@ func TestAWrongClockBreaksNothing(t *testing.T) {
 	}
 }
 
-// A follower tells the leader's time, whatever its own clock says.
+// A follower reports the leader's time regardless of its own clock.
 func TestAWrongClockOfAFollowerIsCorrected(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -211,7 +211,7 @@ func TestAWrongClockOfAFollowerIsCorrected(t *testing.T) {
 	}
 }
 
-// record is a log that can be waited for.
+// record is log output that a test can wait on.
 type record struct {
 	mu sync.Mutex
 	b  bytes.Buffer

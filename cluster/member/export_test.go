@@ -15,22 +15,21 @@ import (
 	"okienko/office/wire"
 )
 
-// Connections is how many connections the member holds.
+// Connections returns the number of open connections.
 func (m *Member) Connections() int {
 	m.port.mu.Lock()
 	defer m.port.mu.Unlock()
 	return len(m.port.conns)
 }
 
-// Spoil changes the member's state beside the log, and takes the checksum of its
-// state more often.
+// Spoil changes the member's state outside the log, and makes state checksums more frequent.
 func (m *Member) Spoil() {
 	m.machine.mu.Lock()
 	defer m.machine.mu.Unlock()
 	m.machine.state.Queue.LastCall += 7
 }
 
-// Become puts a state in the place of the member's, beside the log.
+// Become replaces the member's state outside the log.
 func (m *Member) Become(s *office.State) {
 	m.machine.mu.Lock()
 	defer m.machine.mu.Unlock()
@@ -38,14 +37,14 @@ func (m *Member) Become(s *office.State) {
 	m.machine.stream.reset(m.machine.index)
 }
 
-// HoldCopies lets no copy of the state be made until it is released.
+// HoldCopies blocks copying of the state until release is called.
 func (m *Member) HoldCopies() (release func()) {
 	m.machine.copying.Lock()
 	return m.machine.copying.Unlock
 }
 
-// Age gives a member that has never run the store of one that has run for long: a snapshot,
-// so many entries that it covers and the log keeps, and the commands since.
+// Age gives a new member the store of a long-running one: a snapshot of s, kept log entries that
+// the snapshot covers, and the commands since.
 func Age(c Config, s *office.State, kept int, since []office.Envelope) error {
 	c = c.filled()
 	m := newFSM(func(error) {}, func(*machines.State) {})
@@ -75,11 +74,10 @@ func Age(c Config, s *office.State, kept int, since []office.Envelope) error {
 	return errors.Join(store.logs.SetUint64([]byte("CurrentTerm"), 1), writeCommit(c.Dir, commit{uint64(kept + len(since)), 1}))
 }
 
-// HoldWrites lets the disk of a member hang as hold does.
+// HoldWrites makes a member's disk writes block for as long as hold does.
 func HoldWrites(c *Config, hold func()) { c.hold = hold }
 
-// Pass gives an envelope to the office as it is, as if its machine's rights were
-// checked.
+// Pass submits an envelope unchanged, skipping the check of its machine's rights.
 func (m *Member) Pass(ctx context.Context, e office.Envelope) (cluster.Frame, bool) {
 	return m.pass(ctx, e)
 }
@@ -93,7 +91,7 @@ func (m *Member) DayFile(seal history.Seal) ([]byte, error) {
 	return m.blobs.Get(a)
 }
 
-// LoseDay loses a sealed day, its file and what was made of it.
+// LoseDay deletes a sealed day's file and the data derived from it.
 func (m *Member) LoseDay(seal history.Seal) error {
 	a, err := manifest.ParseSum(seal.Sum)
 	if err != nil {
@@ -103,7 +101,7 @@ func (m *Member) LoseDay(seal history.Seal) error {
 	return m.blobs.Drop(a)
 }
 
-// RecoverInSteps recovers as Recover does, and tells step before each step.
+// RecoverInSteps is like Recover but calls step before each step.
 func RecoverInSteps(c Config, in joining.Incarnation, step func(string)) error {
 	_, err := carryOut(c.filled(), in, step)
 	return err

@@ -19,7 +19,7 @@ import (
 	"okienko/office/officetest"
 )
 
-// refuses starts a member and wants a certain trouble, with words about it.
+// refuses expects a member's start to fail with the given trouble and an explanation.
 func refuses(t *testing.T, o *clustertest.Office, id string, want feed.Trouble) {
 	t.Helper()
 	err := o.TryStart(id)
@@ -32,7 +32,7 @@ func refuses(t *testing.T, o *clustertest.Office, id string, want feed.Trouble) 
 	}
 }
 
-// filled is a cluster of one that has run and stopped, with its data folder.
+// filled returns a one-member cluster that has run and stopped, and its data folder.
 func filled(t *testing.T, tune ...func(*member.Config)) (*clustertest.Office, string) {
 	t.Helper()
 	o := clustertest.Prepare(t, 1, officetest.Plan())
@@ -53,7 +53,7 @@ func filled(t *testing.T, tune ...func(*member.Config)) (*clustertest.Office, st
 	return o, o.Dir("m1")
 }
 
-// contents are the bytes of every file in a folder.
+// contents returns the contents of every file in a folder.
 func contents(t *testing.T, dir string) map[string]string {
 	t.Helper()
 	all := make(map[string]string)
@@ -142,8 +142,7 @@ func TestAPortOrFolderInUseAndTooLittleSpace(t *testing.T) {
 	o.Start("m1")
 }
 
-// checked is CheckStore in a child process, because a damaged store may end
-// the one that reads it.
+// checked runs CheckStore in a child process, because a damaged store may crash its reader.
 func checked(t *testing.T, dir string) error {
 	t.Helper()
 	c := exec.Command(os.Args[0], "-test.run=^TestCheckStoreChild$")
@@ -165,8 +164,8 @@ func TestCheckStoreChild(t *testing.T) {
 
 func TestDamagedStoresAreFound(t *testing.T) {
 	t.Parallel()
-	// Without a journal, whose copy of the last entries is read instead of them:
-	// then damage to them is none. What it mends is the matter of TestDamagedFiles.
+	// No journal: its copy of the last entries would hide damage to them. TestDamagedFiles covers
+	// repair from the journal.
 	_, dir := filled(t, func(c *member.Config) { c.PlainStore = true })
 	if err := checked(t, dir); err != nil {
 		t.Fatal("a sound store: ", err)
@@ -214,8 +213,7 @@ func TestDamagedStoresAreFound(t *testing.T) {
 	}
 }
 
-// flipped damages every place where a text stands: older copies of a page hold
-// it as well, and nobody reads those.
+// flipped damages every occurrence of text, because some are in stale pages that are never read.
 func flipped(b, text []byte) []byte {
 	for at := 0; ; {
 		i := bytes.Index(b[at:], text)
@@ -227,8 +225,8 @@ func flipped(b, text []byte) []byte {
 	}
 }
 
-// An entry that was damaged on the disk of one member, which keeps no second
-// copy, keeps that one from starting, and the others go on.
+// A damaged entry on a member with no second copy prevents that member from starting. The others
+// continue.
 func TestADamagedEntryEndsOneMember(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -249,8 +247,7 @@ func TestADamagedEntryEndsOneMember(t *testing.T) {
 	o.Window(o.Others(bad)...).Must(clustertest.Issue())
 }
 
-// damageEntry flips a byte of the entry in the log that holds a text, as a bad
-// disk below the store would.
+// damageEntry flips a byte of the log entry that contains text, as a bad disk would.
 func damageEntry(t *testing.T, path string, text []byte) {
 	t.Helper()
 	db, err := bbolt.Open(path, 0o600, nil)

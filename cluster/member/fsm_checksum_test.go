@@ -8,7 +8,7 @@ import (
 	"okienko/office/machines"
 )
 
-func TestWhoIsOdd(t *testing.T) {
+func TestChecksumMinority(t *testing.T) {
 	found := func(id machines.ID, sums ...string) cluster.MachineHealth {
 		h := cluster.MachineHealth{Machine: id}
 		for i, s := range sums {

@@ -15,7 +15,7 @@ import (
 	"okienko/office/queue"
 )
 
-// sealed are the days that are history, as a window sees it.
+// sealed returns the condition that n days are sealed.
 func sealed(n int) (string, func(*office.State) bool) {
 	return "days are sealed", func(s *office.State) bool { return len(s.History.Sealed) == n }
 }
@@ -35,8 +35,8 @@ func dayFile(t *testing.T, m *member.Member, seal history.Seal) []byte {
 	}
 }
 
-// TestADayBecomesHistory lets a day pass while one member is off, and spoils the
-// file of another: in the end everybody has it, and the state has let go of it.
+// TestADayBecomesHistory seals a day while one member is off, and corrupts another's file.
+// Eventually every member has the file, and the day has left the state.
 func TestADayBecomesHistory(t *testing.T) {
 	t.Parallel()
 	var c clock

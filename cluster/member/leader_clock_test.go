@@ -13,7 +13,7 @@ type wallClock struct{ off time.Duration }
 
 func (w *wallClock) now() time.Time { return time.Now().Add(w.off) }
 
-// isOff fails unless the office's time is off by so much, seen from a right clock.
+// isOff asserts that office time differs from real time by want.
 func isOff(t *testing.T, c *officeClock, want time.Duration, what string) {
 	t.Helper()
 	now, _ := c.time()
@@ -45,10 +45,10 @@ func TestMostClocksDecide(t *testing.T) {
 	}
 }
 
-func TestWhatTheLeaderSaidIsKeptUntilMostClocksAreHeard(t *testing.T) {
+func TestTheOffsetIsKeptUntilMostClocksAreKnown(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		clock := newOfficeClock(time.Now, false)
-		clock.heard(time.Now().Add(time.Hour)) // from the leader before
+		clock.heard(time.Now().Add(time.Hour)) // from the previous leader
 		clock.judge([]time.Duration{0, time.Hour}, time.Now())
 		isOff(t, clock, time.Hour, "a new leader with a wrong clock")
 		clock.judge([]time.Duration{0, 0, 0}, time.Now())
@@ -56,9 +56,8 @@ func TestWhatTheLeaderSaidIsKeptUntilMostClocksAreHeard(t *testing.T) {
 	})
 }
 
-// TestALeapIsNotBelievedAtOnce: a clock goes wrong by hours, for a moment or for good, and
-// the others are right.
-func TestALeapIsNotBelievedAtOnce(t *testing.T) {
+// One clock jumps by hours, briefly or permanently, while the others are right.
+func TestAClockJumpIsNotTrustedAtOnce(t *testing.T) {
 	for machines := 1; machines <= 3; machines++ {
 		for _, leap := range []time.Duration{3 * time.Hour, -3 * time.Hour, 40 * 24 * time.Hour} {
 			synctest.Test(t, func(t *testing.T) {
@@ -96,7 +95,7 @@ func TestALeapIsNotBelievedAtOnce(t *testing.T) {
 				}
 				want := time.Duration(0)
 				if machines == 1 {
-					want = leap // nobody knows better
+					want = leap // no other clock contradicts it
 				}
 				isOff(t, clock, want, "it has lasted")
 			})
@@ -104,8 +103,8 @@ func TestALeapIsNotBelievedAtOnce(t *testing.T) {
 	}
 }
 
-// TestTheLogGoesBackOnlyToASureTime begins with a log that a wrong clock has left ahead.
-func TestTheLogGoesBackOnlyToASureTime(t *testing.T) {
+// A wrong clock has left the log's time in the future.
+func TestTheLogGoesBackOnlyToAConfirmedTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		clock := newOfficeClock(time.Now, false)
 		last := queue.At(time.Now().Add(2 * time.Hour))

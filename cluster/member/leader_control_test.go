@@ -19,22 +19,22 @@ import (
 	"okienko/office/queue"
 )
 
-// hasty makes the leader look after the members many times a second.
+// hasty makes the leader probe the members many times a second.
 func hasty(o *clustertest.Office, ids ...string) {
 	for _, id := range ids {
 		o.Tune(id, func(c *member.Config) {
 			c.Control = 50 * time.Millisecond
 			c.Voters = voters.Times{Settle: time.Millisecond, Silent: 3 * time.Second, Healthy: time.Millisecond}
 			c.SumEvery = 10
-			// A leader that changes on a busy machine forgets who was silent.
+			// Avoid spurious elections on a busy machine: a new leader forgets who was silent.
 			c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = time.Second, time.Second, 700*time.Millisecond
 			c.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
 		})
 	}
 }
 
-// beginning is an office of n machines that begins with the first few; the others
-// keep the log, and wait to be added.
+// beginning returns an office of n machines, bootstrapped with the first few. The others are
+// members waiting to be added.
 func beginning(t *testing.T, n, first int) *clustertest.Office {
 	t.Helper()
 	o := clustertest.Prepare(t, n, officetest.Plan())
@@ -65,7 +65,7 @@ func beginning(t *testing.T, n, first int) *clustertest.Office {
 	return o
 }
 
-// health waits until the machines are as wanted, as a window at one of them hears.
+// health waits until the health report seen by w satisfies ok.
 func health(t *testing.T, w *clustertest.Window, what string, ok func(cluster.Health) bool) cluster.Health {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
@@ -121,7 +121,7 @@ func TestTwoMachinesAreAVoterAndAStandBy(t *testing.T) {
 	}
 	w.OpenDay()
 	w.Must(clustertest.Issue())
-	o.Stop("m1") // in good order: the other one takes over
+	o.Stop("m1") // a clean shutdown, so the other takes over
 	far := o.Window("m2")
 	far.Must(clustertest.Issue())
 	health(t, far, "the other one votes", vote("m2"))
@@ -146,10 +146,10 @@ func TestASilentVoterIsReplaced(t *testing.T) {
 func TestAVoterThatIsSwitchedOffHandsOnItsVote(t *testing.T) {
 	t.Parallel()
 	o := beginning(t, 4, 3)
-	for _, m := range o.Members { // silence alone would do it, too
+	for _, m := range o.Members { // or the silence timeout would have the same effect
 		tuned := o.Tuned(m.ID)
 		o.Tune(m.ID, func(c *member.Config) { tuned(c); c.Voters.Silent = time.Hour })
-		o.Drop(m.ID) // without a word: the fourth is not to vote yet
+		o.Drop(m.ID) // no handover: the fourth must not vote yet
 	}
 	for _, m := range o.Members {
 		o.Start(m.ID)
@@ -159,7 +159,7 @@ func TestAVoterThatIsSwitchedOffHandsOnItsVote(t *testing.T) {
 	health(t, w, "the fourth stands by", func(h cluster.Health) bool {
 		return vote("m1", "m2", "m3")(h) && len(h.Machines) == 4 && h.Machines[3].Reachable && h.Machines[3].Behind < voters.MaxBehind
 	})
-	o.Stop("m1") // which leads
+	o.Stop("m1") // the leader
 	health(t, w, "the stand-by votes instead", vote("m2", "m3", "m4"))
 }
 
@@ -179,8 +179,7 @@ func TestARemovedMachineLeavesTheCluster(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestAWrongClockDoesNotLead: the machine hands over, and until then the log is
-// stamped with the time of most machines.
+// A leader with a wrong clock hands over. Until then it stamps the log with the majority's time.
 func TestAWrongClockDoesNotLead(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -212,8 +211,7 @@ func TestAWrongClockDoesNotLead(t *testing.T) {
 	})
 }
 
-// TestAMemberWhoseStateDiffersEnds spoils the state of one member, as a broken
-// memory would.
+// TestAMemberWhoseStateDiffersEnds corrupts one member's state, as faulty memory would.
 func TestAMemberWhoseStateDiffersEnds(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())

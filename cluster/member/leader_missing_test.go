@@ -12,7 +12,7 @@ import (
 	"okienko/office/officetest"
 )
 
-// notes is what a member has written into its log.
+// notes collects a member's log output.
 type notes struct {
 	mu sync.Mutex // guards what follows
 	b  bytes.Buffer
@@ -30,7 +30,7 @@ func (n *notes) has(text string) bool {
 	return strings.Contains(n.b.String(), text)
 }
 
-// TestTheLogSaysThatNobodyLeads: who looks for the cause finds a line, and who has to be on.
+// The log reports the missing leader and which machines must be switched on.
 func TestTheLogSaysThatNobodyLeads(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())

@@ -17,14 +17,14 @@ import (
 
 func isCopied(c feed.Contact) bool { return c.Trouble == feed.Copied }
 
-// at is a window that sits at a place of a machine.
+// at opens a window in a program slot of a machine.
 func at(o *clustertest.Office, machine, place string, members ...cluster.Member) *clustertest.Window {
 	identity := o.Identity(machine)
 	identity.Process = cluster.NewProcess(place)
 	return clustertest.Watch(o.T, cluster.ClientConfig{Identity: identity, Members: members})
 }
 
-// seen is that so many lives were seen at a place of a machine.
+// seen returns the condition that a machine's program slot has had the given number of runs.
 func seen(machine machines.ID, place string, lives int) (string, func(*office.State) bool) {
 	return "the lives of " + place + " are seen", func(s *office.State) bool {
 		m, _ := s.Machines.Machine(machine)
@@ -50,8 +50,8 @@ func mayGive(s *office.State, machine string) (n int) {
 	return n
 }
 
-// TestTwoKiosksWithOneKey: a kiosk's disk was copied. Both are refused, and the
-// numbers that both could give by themselves are nobody's any more.
+// A kiosk's disk was cloned. Both copies are refused, and their offline number blocks are
+// withdrawn.
 func TestTwoKiosksWithOneKey(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -73,7 +73,7 @@ func TestTwoKiosksWithOneKey(t *testing.T) {
 	other.UntilContact("it is removed", isRemoved)
 }
 
-// TestTwoMembersWithOneKey: the copy has the log as well, and another address.
+// The clone also has the log, and a different address.
 func TestTwoMembersWithOneKey(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -100,8 +100,8 @@ func TestTwoMembersWithOneKey(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestTheLeaderLivesTwice: it hands over its lead, and its vote, before it ends.
-func TestTheLeaderLivesTwice(t *testing.T) {
+// A cloned leader hands over its leadership and its vote before it exits.
+func TestAClonedLeader(t *testing.T) {
 	t.Parallel()
 	o := beginning(t, 2, 1)
 	w := o.Window("m2")
@@ -114,9 +114,8 @@ func TestTheLeaderLivesTwice(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestStartsAreNoCopies: windows and members are killed, start again, and connect
-// elsewhere, and one machine stays one.
-func TestStartsAreNoCopies(t *testing.T) {
+// Windows and members that are killed, restart and connect elsewhere are not mistaken for clones.
+func TestRestartsAreNotClones(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window("m1", "m2")

@@ -17,7 +17,7 @@ func leaf(t *testing.T, p joining.Papers) *x509.Certificate {
 	return c
 }
 
-// until waits for something that no window sees.
+// until waits for a condition that no window can observe.
 func until(t *testing.T, what string, ok func() bool) {
 	t.Helper()
 	for end := time.Now().Add(30 * time.Second); !ok(); time.Sleep(10 * time.Millisecond) {

@@ -28,7 +28,7 @@ func registered(id machines.ID) (string, func(*office.State) bool) {
 	return string(id) + " is registered", func(s *office.State) bool { _, known := s.Machines.Machine(id); return known }
 }
 
-// failsWith waits for the fault that ends a member.
+// failsWith waits for the fault that stops a member.
 func failsWith(t *testing.T, m *member.Member, want feed.Trouble) {
 	t.Helper()
 	select {
@@ -41,7 +41,7 @@ func failsWith(t *testing.T, m *member.Member, want feed.Trouble) {
 	}
 }
 
-func TestARemovedMachineIsToldSo(t *testing.T) {
+func TestARemovedMachineIsNotified(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w, clerk := o.Window(), as(o, "clerk", o.Members...)
@@ -92,7 +92,7 @@ func hearsNothing(t *testing.T, protocol string, c *tls.Conn) {
 	}
 }
 
-// TestARemovedMember: it ends, and says why, also when it is started again.
+// A removed member exits with the reason, and does so again when restarted.
 func TestARemovedMember(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -110,9 +110,8 @@ func TestARemovedMember(t *testing.T) {
 	as(o, "m3", o.Members[2], o.Members[0], o.Members[1]).UntilContact("it was removed, after a new start", isRemoved)
 }
 
-// TestALossIsNoRemoval: nobody answers, or a member is cut off, or all others are
-// gone, and nobody says that anybody was removed.
-func TestALossIsNoRemoval(t *testing.T) {
+// No removal is reported when no member answers, one is partitioned, or all others are gone.
+func TestLostContactIsNotARemoval(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	o.Lead("m1")
@@ -141,8 +140,7 @@ func TestALossIsNoRemoval(t *testing.T) {
 	}
 }
 
-// TestTheMachineThatLeadsIsRemoved: with the only vote it cannot go before
-// another one has it.
+// The only voter cannot be removed until another machine has its vote.
 func TestTheMachineThatLeadsIsRemoved(t *testing.T) {
 	t.Parallel()
 	o := beginning(t, 2, 1)

@@ -23,7 +23,7 @@ import (
 	"okienko/test/chaos/lan"
 )
 
-// place is the network as one computer has it.
+// place is one computer's view of the network.
 type place struct{ *lan.Host }
 
 func (p place) Listen(a string) (net.Listener, error) { return p.Host.Listen("tcp", a) }
@@ -31,15 +31,15 @@ func (p place) Dial(ctx context.Context, a string) (net.Conn, error) {
 	return p.Host.Dial(ctx, "tcp", a)
 }
 
-// computer is a machine of an office that was formed by codes, on a network of its own.
+// computer is a machine of an office formed by joining, with its own network stack.
 type computer struct {
 	*clustertest.Formed
 	host  *lan.Host
 	clock func() time.Time
-	ails  *atomic.Value // what its window says of its certificate: a feed.Trouble
+	ails  *atomic.Value // the feed.Trouble that its window reports for its certificate
 }
 
-// moveTo gives the computer another address while it is off, as a router does over night.
+// moveTo changes the computer's address while it is off, as DHCP may do overnight.
 func (c computer) moveTo(n int) {
 	c.T.Helper()
 	if err := c.host.Move(lan.Address(n)); err != nil {
@@ -48,7 +48,7 @@ func (c computer) moveTo(n int) {
 	c.Address = net.JoinHostPort(c.host.Address.String(), "7411")
 }
 
-// watch opens a window on a computer, which knows what is in the papers.
+// watch opens a window on the computer, configured from its papers.
 func (c computer) watch() *clustertest.Window {
 	c.T.Helper()
 	identity, papers, err := cluster.LoadJoined(c.Folder)
@@ -66,13 +66,13 @@ func (c computer) watch() *clustertest.Window {
 	})
 }
 
-// routed is an office in the network of a router: computers that vote, and a clerk's, which
-// keeps no log and has a window open.
+// routed is an office behind a router: voters, and a clerk's computer with an open window and no
+// member.
 type routed struct {
 	members []computer
 	clerk   *clustertest.Window
 	ails    *atomic.Value // the clerk's
-	later   *atomic.Int64 // how much time has passed over night
+	later   *atomic.Int64 // clock offset added overnight
 }
 
 func newRouted(t *testing.T) routed {
@@ -142,8 +142,8 @@ func (c computer) join(w *clustertest.Window, name string, keeps bool) {
 	}
 }
 
-// registered waits until the register has the addresses as they are, which every member
-// has to be in touch with the office for.
+// registered waits until the register has the current addresses. This requires every member to be
+// connected.
 func (o routed) registered(t *testing.T) {
 	t.Helper()
 	o.clerk.Until("the register has the new addresses", func(s *office.State) bool {
@@ -158,8 +158,7 @@ func (o routed) registered(t *testing.T) {
 	o.clerk.UntilContact("the clerk's window is current", isCurrent)
 }
 
-// movedOverNight switches some computers off, has the router give them other addresses, and
-// switches them on again.
+// movedOverNight restarts some computers with new addresses.
 func (o routed) movedOverNight(t *testing.T, first int, some ...computer) {
 	t.Helper()
 	for _, c := range some {
@@ -172,7 +171,7 @@ func (o routed) movedOverNight(t *testing.T, first int, some ...computer) {
 	o.registered(t)
 }
 
-// One office goes through it all, because forming it takes longest.
+// All cases share one office, because forming it is the slowest part.
 func TestTheOfficeIsFoundAgain(t *testing.T) {
 	o := newRouted(t)
 	t.Run("one member has a new address", func(t *testing.T) { o.movedOverNight(t, 77, o.members[2]) })
@@ -181,7 +180,7 @@ func TestTheOfficeIsFoundAgain(t *testing.T) {
 		for _, c := range o.members {
 			c.Stop()
 		}
-		o.later.Store(int64(400 * 24 * time.Hour)) // the office was closed for so long
+		o.later.Store(int64(400 * 24 * time.Hour)) // a long closure
 		until(t, "the clerk's window says so", func() bool { return o.ails.Load() == feed.CertificateExpired })
 		o.movedOverNight(t, 97, o.members...)
 		o.clerk.Until("all have new certificates", func(s *office.State) bool {

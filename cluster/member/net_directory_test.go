@@ -13,8 +13,8 @@ import (
 	"okienko/office/wire"
 )
 
-// TestTheDirectoryIsReadWhileTheLogGoesOn is for the race detector: a connection
-// looks at the processes of a machine while raft applies that another one has begun.
+// For the race detector: a connection reads a machine's processes while raft applies the start of
+// another.
 func TestTheDirectoryIsReadWhileTheLogGoesOn(t *testing.T) {
 	d := newDirectory(nil, nil)
 	m := newFSM(func(err error) { t.Error(err) }, d.learn)

@@ -6,8 +6,8 @@ import (
 	"okienko/cluster"
 )
 
-// Who has not heard the leader on this line, or lies behind what it said, does
-// not call itself current.
+// A follower is not current until it has heard from the leader on this connection and applied up to
+// the leader's index.
 func TestWhoIsCaughtUp(t *testing.T) {
 	hear := func(f *forward, b cluster.Beat) { f.beat(b) }
 	f := &forward{waiting: make(map[uint64]reply)}
@@ -28,8 +28,8 @@ func TestWhoIsCaughtUp(t *testing.T) {
 	}
 }
 
-// Whoever waits for an answer gets exactly one, whatever becomes of the line.
-func TestALostLineAnswersEverybodyOnce(t *testing.T) {
+// Every pending command gets exactly one answer, whatever happens to the connection.
+func TestALostConnectionAnswersEachCommandOnce(t *testing.T) {
 	f := &forward{waiting: make(map[uint64]reply)}
 	f.use(new(cluster.Connection))
 	got := make(map[uint64]int)

@@ -11,7 +11,7 @@ import (
 	"okienko/cluster"
 )
 
-// nameless is a network in which names mean nothing, and only some addresses are this machine's.
+// nameless is a network without name resolution, in which only some addresses are local.
 type nameless struct{ asked []string }
 
 func (n *nameless) Listen(address string) (net.Listener, error) {
@@ -30,9 +30,8 @@ func (n *nameless) Listen(address string) (net.Listener, error) {
 
 func (n *nameless) Dial(context.Context, string) (net.Conn, error) { return nil, errors.ErrUnsupported }
 
-// TestAMemberNeedsNobodyForItsOwnName: after a power cut the name server may be the last
-// to come back.
-func TestAMemberNeedsNobodyForItsOwnName(t *testing.T) {
+// After a power cut the DNS server may be the last to come back.
+func TestAMemberNeedsNoDNSForItsOwnName(t *testing.T) {
 	n := &nameless{}
 	l, err := listen(n, "sekretariat.gmina.example:0")
 	if err != nil {
@@ -44,7 +43,7 @@ func TestAMemberNeedsNobodyForItsOwnName(t *testing.T) {
 	}
 }
 
-func TestAnAddressThatTheMachineDoesNotHaveIsNoTakenPort(t *testing.T) {
+func TestAForeignAddressIsNotReportedAsPortInUse(t *testing.T) {
 	_, err := listen(&nameless{}, "198.18.0.7:7411")
 	if !cluster.AddressMissing(err) {
 		t.Errorf("%v is not told from a port in use", err)

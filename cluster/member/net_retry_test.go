@@ -12,9 +12,9 @@ import (
 
 var errAway = errors.New("the machine is off")
 
-// onOff is a network whose other end is off until somebody switches it on.
+// onOff is a network whose peer is down until the test switches it on.
 type onOff struct {
-	network // nothing else is used of it
+	network // its other methods are unused
 	mu      sync.Mutex
 	on      bool
 }
@@ -48,8 +48,8 @@ func beat(p *retryTransport) error {
 	return p.AppendEntries("m2", "m2", &raft.AppendEntriesRequest{}, &raft.AppendEntriesResponse{})
 }
 
-// TestEntriesWaitForAHeartbeat: raft counts one failure however long a machine
-// was off, and so tries again at once when it is back.
+// raft counts one failure however long a machine was off, so it retries at once when the machine is
+// back.
 func TestEntriesWaitForAHeartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := &onOff{}
@@ -85,9 +85,8 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 	})
 }
 
-// TestNobodyWaitsForStrangers: neither a leader of yesterday nor one of a member
-// that was put out.
-func TestNobodyWaitsForStrangers(t *testing.T) {
+// Sending does not block on a former leader, or for a member that was removed.
+func TestOnlyEntriesForCurrentFollowersWait(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var mu sync.Mutex
 		wanted := true
@@ -101,7 +100,7 @@ func TestNobodyWaitsForStrangers(t *testing.T) {
 	})
 }
 
-func TestAClosedTransportKeepsNobody(t *testing.T) {
+func TestClosingTheTransportReleasesWaiters(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newRetryTransport(&onOff{}, func(raft.ServerID) bool { return true })
 		done := entries(p)

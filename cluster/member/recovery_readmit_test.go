@@ -16,9 +16,9 @@ import (
 	"okienko/office/queue"
 )
 
-// TestALostStoreIsLoadedAnew: the machine is let in only when the others have
-// taken its vote, and is given it again when it has everything.
-func TestALostStoreIsLoadedAnew(t *testing.T) {
+// The machine is readmitted only after the others have demoted it, and regains its vote when it has
+// caught up.
+func TestALostStoreIsReloaded(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	for _, m := range o.Members {
@@ -46,7 +46,7 @@ func TestALostStoreIsLoadedAnew(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	// Of the two that are left one votes, or both, as time passes.
+	// One or both of the remaining two vote, depending on timing.
 	health(t, w, "its vote is taken", func(h cluster.Health) bool { return !slices.Contains(votersOf(h), "m3") })
 	o.Start("m3")
 	h := health(t, w, "it votes again", vote("m1", "m2", "m3"))
@@ -56,8 +56,8 @@ func TestALostStoreIsLoadedAnew(t *testing.T) {
 	o.Window("m3").Until("it has everything", func(s *office.State) bool { return len(s.Queue.Tickets) == 1 })
 }
 
-// TestNobodyToAsk: while the others are off it waits, and begins no office.
-func TestNobodyToAsk(t *testing.T) {
+// While the others are off, the machine waits and does not bootstrap a new office.
+func TestReadmissionWaitsForTheOthers(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window()
@@ -77,8 +77,8 @@ func TestNobodyToAsk(t *testing.T) {
 	}
 }
 
-// TestADeletedFolderIsALostStore: it does not begin with its old vote, and one
-// that has never run is taken for new.
+// A member whose folder was deleted does not start with its old vote. One that has never run counts
+// as new.
 func TestADeletedFolderIsALostStore(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())

@@ -20,7 +20,7 @@ import (
 	"okienko/test/loopback"
 )
 
-// saved is an office of which there is a backup, with the key from the safe.
+// saved returns an office's backup and its recovery key.
 func saved(t *testing.T) (text []byte, recovery string) {
 	t.Helper()
 	f, recovery := clustertest.FoundTuned(t, officetest.Plan(), func(cfg *member.Config) { cfg.BackupEvery = time.Hour })
@@ -33,7 +33,7 @@ func saved(t *testing.T) (text []byte, recovery string) {
 	return text, recovery
 }
 
-// backedUp is a backup of an office, made now.
+// backedUp makes a backup and returns its contents.
 func backedUp(t *testing.T, w *clustertest.Window) []byte {
 	t.Helper()
 	var made cluster.BackupMade
@@ -55,7 +55,7 @@ func into(dir, recovery string, text []byte) error {
 	return err
 }
 
-// restored starts the member of a folder into which an office was restored, and looks on.
+// restored starts a member on a restored folder and opens a window on it.
 func restored(t *testing.T, dir string) (w *clustertest.Window, folder joining.Folder, id string) {
 	t.Helper()
 	folder = joining.FolderIn(dir)
@@ -75,7 +75,7 @@ func restored(t *testing.T, dir string) (w *clustertest.Window, folder joining.F
 	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: cfg.ID, Address: m.Address()}}}), folder, cfg.ID
 }
 
-// nothingIn says that a failed restore has left nothing.
+// nothingIn asserts that a failed restore left no files.
 func nothingIn(t *testing.T, folder string) {
 	t.Helper()
 	entries, err := os.ReadDir(folder)
@@ -84,9 +84,9 @@ func nothingIn(t *testing.T, folder string) {
 	}
 }
 
-// TestARestoreIsWholeOrNothing tries backups that are damaged and keys that are
-// wrong, and folders that have data.
-func TestARestoreIsWholeOrNothing(t *testing.T) {
+// TestARestoreIsAllOrNothing tries damaged backups, wrong keys and folders that already hold
+// data.
+func TestARestoreIsAllOrNothing(t *testing.T) {
 	t.Parallel()
 	text, recovery := saved(t)
 	folder := t.TempDir()
@@ -120,7 +120,7 @@ func TestARestoreIsWholeOrNothing(t *testing.T) {
 	}
 }
 
-// TestARestoredOfficeGoesOn beside the backups that were in its folder.
+// The target folder already contains backups.
 func TestARestoredOfficeGoesOn(t *testing.T) {
 	t.Parallel()
 	text, recovery := saved(t)

@@ -23,8 +23,8 @@ import (
 	"okienko/office/queue"
 )
 
-// officeKey is what an office whose keys were made by hand has instead of a
-// recovery key.
+// officeKey returns the office key, which can stand in for the recovery key in an office set up
+// from files.
 func officeKey(t *testing.T, o *clustertest.Office) string {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(o.Keys, "office.key"))
@@ -34,8 +34,7 @@ func officeKey(t *testing.T, o *clustertest.Office) string {
 	return string(text)
 }
 
-// incarnate signs the life that would follow the one that a member knows, which
-// does not run.
+// incarnate signs the successor of the incarnation that a stopped member knows.
 func incarnate(t *testing.T, o *clustertest.Office, id string) joining.Incarnation {
 	t.Helper()
 	return incarnateOn(t, o, id, id)
@@ -58,7 +57,7 @@ func incarnateOn(t *testing.T, o *clustertest.Office, id, machine string) joinin
 	return in
 }
 
-// recoverOn begins the office's next life on a member that does not run.
+// recoverOn starts the office's next incarnation on a stopped member.
 func recoverOn(t *testing.T, o *clustertest.Office, id string) {
 	t.Helper()
 	old, err := member.Recover(o.Config(id), incarnate(t, o, id))
@@ -70,8 +69,7 @@ func recoverOn(t *testing.T, o *clustertest.Office, id string) {
 	}
 }
 
-// busy is an office of three with a few tickets, which then loses its first two
-// machines. It returns how many tickets were given.
+// busy is like trio, but then drops the first two machines.
 func busy(t *testing.T) (*clustertest.Office, int) {
 	t.Helper()
 	o, given := trio(t)
@@ -80,7 +78,7 @@ func busy(t *testing.T) (*clustertest.Office, int) {
 	return o, given
 }
 
-// trio is an office of three with a few tickets. It returns how many.
+// trio returns a three-member office with a few tickets, and their count.
 func trio(t *testing.T, tune ...func(*clustertest.Office)) (*clustertest.Office, int) {
 	t.Helper()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -99,7 +97,7 @@ func trio(t *testing.T, tune ...func(*clustertest.Office)) (*clustertest.Office,
 		w.Must(clustertest.Issue())
 	}
 	w.Until("everything is there", hasTickets(5))
-	// Whoever is not in the register when the majority is lost is not looked for.
+	// Recovery only looks for machines that were registered before the quorum was lost.
 	for _, m := range o.Members {
 		w.Until(registered(machines.ID(m.ID)))
 	}
@@ -114,8 +112,8 @@ func incarnation(n int) func(*office.State) bool {
 	return func(s *office.State) bool { return s.Machines.Incarnation == n }
 }
 
-// comeBack starts a member as its program does, again and again until it runs:
-// a store of an older life is set aside, and the machine is let in again.
+// comeBack restarts a member, as its program does, until it runs. A store of an older incarnation
+// is quarantined, and the machine is readmitted.
 func comeBack(t *testing.T, o *clustertest.Office, id string) {
 	t.Helper()
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); {
@@ -132,7 +130,7 @@ func comeBack(t *testing.T, o *clustertest.Office, id string) {
 	t.Fatalf("%s does not come back", id)
 }
 
-// endsOutlived waits until a running member has heard of the newer life.
+// endsOutlived waits until a running member exits on learning of a newer incarnation.
 func endsOutlived(t *testing.T, o *clustertest.Office, id string) {
 	t.Helper()
 	select {
@@ -146,8 +144,8 @@ func endsOutlived(t *testing.T, o *clustertest.Office, id string) {
 	o.Stop(id)
 }
 
-// TestTheLastOneGoesOnAlone: two of three machines are burnt. The third has
-// everything, gives further tickets, and new stores of the other two fill again.
+// Two of three machines are destroyed. The third keeps all data and issues more tickets, and the
+// other two catch up from empty stores.
 func TestTheLastOneGoesOnAlone(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -170,7 +168,7 @@ func TestTheLastOneGoesOnAlone(t *testing.T) {
 	o.Window("m1").Until("a new machine has everything", hasTickets(given+1))
 }
 
-// also does one thing and then another one to a configuration.
+// also combines configuration changes, applied in order.
 func also(all ...func(*member.Config)) func(*member.Config) {
 	return func(c *member.Config) {
 		for _, f := range all {
@@ -179,20 +177,20 @@ func also(all ...func(*member.Config)) func(*member.Config) {
 	}
 }
 
-// slowToNotice has m3 lead for minutes without noticing that it leads nobody.
+// slowToNotice lets m3 stay leader for minutes after losing its followers.
 func slowToNotice(o *clustertest.Office) {
 	o.Tune("m3", also(o.Tuned("m3"), func(c *member.Config) {
 		c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = 5*time.Minute, 5*time.Minute, 5*time.Minute
 	}))
 }
 
-// unconfirmed has m3 store a command of which the others do not hear, and drops them. Give
-// gives it until the context ends, and returns what stands in it.
+// unconfirmed has m3 store a command that the others never receive, and drops them. give sends the
+// command until its context ends, and returns a text that the command contains.
 func unconfirmed(t *testing.T, o *clustertest.Office, give func(context.Context) (text string)) {
 	t.Helper()
 	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); {
 		o.Lead("m3")
-		o.Drop("m1") // m2 alone chooses nobody else
+		o.Drop("m1") // m2 alone cannot elect another leader
 		o.Cut("m3")
 		ctx, cancel := context.WithTimeoutCause(t.Context(), 5*time.Second, cluster.ErrNoAnswer)
 		text := give(ctx)
@@ -203,20 +201,20 @@ func unconfirmed(t *testing.T, o *clustertest.Office, give func(context.Context)
 			o.Join("m3")
 			return
 		}
-		// Two entries of the leader's own duties were on their way: a third one waits for them.
+		// Two entries from the leader's duties were in flight, which blocks a third.
 		o.Join("m3")
 		o.Start("m1")
 	}
 	t.Fatal("it is not even stored")
 }
 
-// TestWhatNobodyHasConfirmedIsTakenIn: the last entry stands on this machine alone,
-// as far as it knows. Somebody may have been answered for it.
-func TestWhatNobodyHasConfirmedIsTakenIn(t *testing.T) {
+// As far as this machine knows, its last entry is uncommitted. Recovery applies it, because it may
+// have been answered.
+func TestRecoveryAppliesUncommittedEntries(t *testing.T) {
 	t.Parallel()
 	var usual func(*member.Config)
 	o, given := trio(t, func(o *clustertest.Office) { usual = o.Tuned("m3") }, slowToNotice)
-	w := o.Reaching("m3") // one that found the others would stay in the old life
+	w := o.Reaching("m3") // a window that found the others would stay in the old incarnation
 	w.Until("the office", hasTickets(given))
 	var ticket queue.TicketID
 	unconfirmed(t, o, func(ctx context.Context) string {
@@ -226,7 +224,7 @@ func TestWhatNobodyHasConfirmedIsTakenIn(t *testing.T) {
 		return string(ticket)
 	})
 	o.Drop("m3")
-	o.Tune("m3", usual) // or it takes as long to lead alone
+	o.Tune("m3", usual) // or its election would take as long
 	recoverOn(t, o, "m3")
 	o.Start("m3")
 	w.Until("the ticket is there", func(s *office.State) bool {
@@ -235,7 +233,7 @@ func TestWhatNobodyHasConfirmedIsTakenIn(t *testing.T) {
 	})
 }
 
-// journaled reports whether a text stands in what a running member wrote of its log.
+// journaled reports whether a running member's journal contains text.
 func journaled(t *testing.T, o *clustertest.Office, id, text string) bool {
 	t.Helper()
 	return slices.ContainsFunc(journal.Files(o.Dir(id)), func(path string) bool {
@@ -247,9 +245,8 @@ func journaled(t *testing.T, o *clustertest.Office, id, text string) bool {
 	})
 }
 
-// TestAMachineThatWasThoughtLostComesBackAnew: its old store is moved aside, and
-// it loads everything from the new office.
-func TestAMachineThatWasThoughtLostComesBackAnew(t *testing.T) {
+// The machine's old store is quarantined, and it reloads everything from the recovered office.
+func TestAMachinePresumedLostRejoins(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
 	o.Stop("m3")
@@ -267,7 +264,7 @@ func TestAMachineThatWasThoughtLostComesBackAnew(t *testing.T) {
 	health(t, w, "it belongs to the office", belong("m1"))
 }
 
-// belong says that these machines are part of the office and answer.
+// belong returns the condition that these machines are in the office and responding.
 func belong(ids ...machines.ID) func(cluster.Health) bool {
 	return func(h cluster.Health) bool {
 		there := 0
@@ -280,9 +277,9 @@ func belong(ids ...machines.ID) func(cluster.Health) bool {
 	}
 }
 
-// TestAnOldMajorityIsTurnedAway: both lost machines come back together and are a
-// majority by themselves. They may serve each other until they meet the new
-// office; a window that has seen it never goes back to them.
+// Both lost machines return together and form a quorum of their own. They may keep working until
+// they meet the recovered office. A window that has seen the recovered office never goes back to
+// them.
 func TestAnOldMajorityIsTurnedAway(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -298,9 +295,9 @@ func TestAnOldMajorityIsTurnedAway(t *testing.T) {
 	old.Until("the old majority serves whom nobody has told", hasTickets(given))
 	old.Must(clustertest.Issue())
 	old.Until("it goes on", hasTickets(given+1))
-	o.Stop("m3") // all that is left to the windows is the old majority
+	o.Stop("m3") // windows can now reach only the old majority
 	seen.UntilContact("it has nobody", func(c feed.Contact) bool { return !c.Current })
-	// It tells them of the new life as soon as it calls them.
+	// They learn of the new incarnation as soon as the window dials them.
 	endsOutlived(t, o, "m1")
 	endsOutlived(t, o, "m2")
 	if s := seen.State(); s.Machines.Incarnation != 1 || len(s.Queue.Tickets) != given {
@@ -315,8 +312,7 @@ func TestAnOldMajorityIsTurnedAway(t *testing.T) {
 	health(t, seen, "all of them are with the new office", belong("m1", "m2", "m3"))
 }
 
-// TestTheWrongKeyChangesNothing: neither another office's key nor a proof that
-// another office has signed.
+// Tries another office's key and a proof signed by another office.
 func TestTheWrongKeyChangesNothing(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -351,8 +347,7 @@ func TestTheWrongKeyChangesNothing(t *testing.T) {
 	w.Until("all is as it was", func(s *office.State) bool { return hasTickets(given+1)(s) && incarnation(0)(s) })
 }
 
-// TestTheRecoveryKeyOpensTheOffice: what was printed when the office began opens
-// its own key, in capitals or not, and no other one does.
+// The printed recovery key, in either letter case, decrypts the office key. No other key does.
 func TestTheRecoveryKeyOpensTheOffice(t *testing.T) {
 	t.Parallel()
 	f, printed := clustertest.Found(t, officetest.Plan())
@@ -378,9 +373,9 @@ func TestTheRecoveryKeyOpensTheOffice(t *testing.T) {
 	}
 }
 
-// TestWhoKnowsMost: the machine with the newest log is the one to go on with, and
-// an office that has a majority is not to be recovered.
-func TestWhoKnowsMost(t *testing.T) {
+// Recovery should use the machine with the newest log, and not at all while the office has a
+// quorum.
+func TestRecoveryPrefersTheNewestLog(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
 	w := o.Window("m3")
@@ -408,8 +403,8 @@ func TestWhoKnowsMost(t *testing.T) {
 	}
 }
 
-// TestARecoveryThatIsKilledAnywhere: before the new store is decided on, the old
-// one is untouched; afterwards the next start brings the new one to its place.
+// Before the commit point the old store is untouched. After it, the next start finishes installing
+// the new one.
 func TestARecoveryThatIsKilledAnywhere(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -424,7 +419,7 @@ func TestARecoveryThatIsKilledAnywhere(t *testing.T) {
 		if err := errors.Join(os.RemoveAll(data), os.CopyFS(data, os.DirFS(kept))); err != nil {
 			t.Fatal(err)
 		}
-		if k == 0 { // nobody kills it
+		if k == 0 { // the uninterrupted run
 			if err := member.RecoverInSteps(o.Config("m3"), in, func(s string) { steps = append(steps, s) }); err != nil {
 				t.Fatal(err)
 			}
@@ -446,7 +441,7 @@ func TestARecoveryThatIsKilledAnywhere(t *testing.T) {
 	o.Window("m3").Must(clustertest.Issue())
 }
 
-// killedAt ends a recovery before its step of that number.
+// killedAt aborts a recovery before step n.
 func killedAt(t *testing.T, o *clustertest.Office, in joining.Incarnation, n int) {
 	t.Helper()
 	defer func() {
@@ -461,7 +456,7 @@ func killedAt(t *testing.T, o *clustertest.Office, in joining.Incarnation, n int
 	})
 }
 
-// known expects what the folder of m3 knows.
+// known asserts the incarnation number and ticket count in m3's folder.
 func known(t *testing.T, o *clustertest.Office, number, given int) {
 	t.Helper()
 	k, err := member.Inspect(o.Config("m3"))
@@ -473,8 +468,7 @@ func known(t *testing.T, o *clustertest.Office, number, given int) {
 	}
 }
 
-// TestAnOrderIsCarriedOutAtTheNextStart: a member that runs is told to go on
-// alone, with what only the recovery key can sign.
+// A running member receives a recovery order, which can be signed only with the recovery key.
 func TestAnOrderIsCarriedOutAtTheNextStart(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -509,8 +503,8 @@ func TestAnOrderIsCarriedOutAtTheNextStart(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// At first it still takes the office for alive; in the end it ends, perhaps before
-	// it has answered.
+	// At first the member still believes there is a quorum. Eventually it exits, perhaps before
+	// answering.
 	ordered := make(chan struct{})
 	go func() {
 		defer close(ordered)
@@ -527,14 +521,13 @@ func TestAnOrderIsCarriedOutAtTheNextStart(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// written reports whether an order is kept in a folder.
+// written reports whether a folder holds a recovery order.
 func written(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, "incarnation-order.pem"))
 	return err == nil
 }
 
-// TestAWindowRescuesTheOffice: the manager's window tells the machine, which ends
-// and is started again by whoever keeps it running.
+// The manager's window sends the order. The member exits and is restarted, as by its supervisor.
 func TestAWindowRescuesTheOffice(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -560,7 +553,7 @@ func TestAWindowRescuesTheOffice(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	err := cluster.ErrOfficeLives
-	for errors.Is(err, cluster.ErrOfficeLives) { // at first it has not noticed
+	for errors.Is(err, cluster.ErrOfficeLives) { // until it notices the loss
 		err = cluster.Rescue(ctx, o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
 	}
 	if err != nil {
@@ -571,7 +564,6 @@ func TestAWindowRescuesTheOffice(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestAnOfficeThatWorksIsNotRecovered.
 func TestAnOfficeThatWorksIsNotRecovered(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 3, officetest.Plan())
@@ -601,9 +593,9 @@ func TestAnOfficeThatWorksIsNotRecovered(t *testing.T) {
 	}
 }
 
-// TestNobodyMakesUpALife: a machine of the office that was turned against it shows
-// a proof of its own making. It is not spoken with, and nobody ends.
-func TestNobodyMakesUpALife(t *testing.T) {
+// A compromised machine presents a forged incarnation. Its connections are refused, and no member
+// exits.
+func TestAForgedIncarnationIsRejected(t *testing.T) {
 	t.Parallel()
 	o := clustertest.New(t, 1, officetest.Plan())
 	theirs, err := joining.NewAuthority("", time.Now())
@@ -626,9 +618,9 @@ func TestNobodyMakesUpALife(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestALifeOutlivesAChangeOfTheAuthority: a machine that joins after both knows
-// only the new authority, and still believes in the life.
-func TestALifeOutlivesAChangeOfTheAuthority(t *testing.T) {
+// A machine that joins after both events knows only the new authority, and still accepts the
+// incarnation.
+func TestAnIncarnationSurvivesAnAuthorityChange(t *testing.T) {
 	t.Parallel()
 	f, printed := clustertest.Found(t, officetest.Plan())
 	w := f.Window()
@@ -664,8 +656,8 @@ func TestALifeOutlivesAChangeOfTheAuthority(t *testing.T) {
 	n.Window().Until("it has everything", incarnation(1))
 }
 
-// TestTwoRecoveriesMeet: two people recovered the office on two machines. The same
-// one goes on for everybody, and the other one loads anew.
+// The office is recovered on two machines independently. All pick the same winner, and the other
+// machine reloads.
 func TestTwoRecoveriesMeet(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
@@ -684,7 +676,7 @@ func TestTwoRecoveriesMeet(t *testing.T) {
 	o.Cut(later)
 	o.Start(earlier)
 	w := o.Window(earlier)
-	w.Must(clustertest.Issue()) // while the window can find no other life to give it to
+	w.Must(clustertest.Issue()) // while the window can reach no other incarnation
 	o.Start(later)
 	o.Join(later)
 	endsOutlived(t, o, earlier)

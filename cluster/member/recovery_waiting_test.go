@@ -12,9 +12,9 @@ import (
 	"okienko/office/officetest"
 )
 
-// TestAllStoresWereSetAside: they are sound after all, as when they could not be opened
-// for a moment. The machines do not wait for each other.
-func TestAllStoresWereSetAside(t *testing.T) {
+// The quarantined stores turn out to be intact, as after a transient open error. The machines must
+// not wait for each other.
+func TestAllStoresWereQuarantined(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	serveOneTicket(t, o)
@@ -26,8 +26,8 @@ func TestAllStoresWereSetAside(t *testing.T) {
 	goesOn(t, o)
 }
 
-// TestOneStoreIsLeft: two of three cannot be mended. When all three answer, nobody knows
-// more than the one that is left, and the office goes on with that.
+// Two of three stores are beyond repair. Once all three machines answer, the remaining store is
+// known to be the most complete, and the office continues from it.
 func TestOneStoreIsLeft(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())

@@ -20,16 +20,16 @@ import (
 	"okienko/office/wire"
 )
 
-// stageEvery is after how many commands of a scenario the lead is handed on.
+// stageEvery is the number of commands between leadership transfers.
 const stageEvery = 20
 
-// kept are the scenarios about commands of later releases: a leader keeps those
-// out of the log, where they would stop everybody, so they never get so far.
+// kept lists the scenarios with commands of later releases. They cannot run on a cluster: the
+// leader rejects such commands, which would stop every program.
 var kept = []string{"future.txt", "level.txt"}
 
-// TestScenariosOnThreeMembers carries the scenarios out by three members as well
-// as by the rules alone: each command is given to another member, the lead is
-// handed on in between, and answers and states have to be the same, byte by byte.
+// TestScenariosOnThreeMembers runs the scenarios both on three members and on the bare rules.
+// Commands rotate among the members, and leadership changes in between. Answers and states must
+// match byte for byte.
 func TestScenariosOnThreeMembers(t *testing.T) {
 	t.Parallel()
 	paths, err := filepath.Glob("../../office/officetest/testdata/*.txt")
@@ -66,11 +66,11 @@ func TestScenariosOnThreeMembers(t *testing.T) {
 	}
 }
 
-// stage is an office of three members that do nothing by themselves.
+// stage is an office of three members with no automatic duties.
 type stage struct {
 	*clustertest.Office
 	t     *testing.T
-	now   atomic.Int64 // of all their clocks
+	now   atomic.Int64 // shared by all their clocks
 	given int
 }
 
@@ -86,7 +86,7 @@ func newStage(t *testing.T) *stage {
 	return s
 }
 
-// play gives a command of the scenario to the next member.
+// play sends a scenario command to the next member.
 func (s *stage) play(e office.Envelope, step office.Step) {
 	s.now.Store(int64(e.At))
 	if s.given++; s.given%stageEvery == 0 {
@@ -101,8 +101,7 @@ func (s *stage) play(e office.Envelope, step office.Step) {
 	}
 }
 
-// give gives a command again until it is answered: while the lead changes, nobody
-// takes it.
+// give retries a command until it is answered, since it is rejected during a leader change.
 func (s *stage) give(e office.Envelope) []byte {
 	to := s.Running(s.Members[s.given%len(s.Members)].ID)
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); {
@@ -119,7 +118,7 @@ func (s *stage) give(e office.Envelope) []byte {
 	return nil
 }
 
-// compare waits until every member has the office that the rules alone have made.
+// compare waits until every member's state equals the one produced by the bare rules.
 func (s *stage) compare(by *office.State) {
 	var want bytes.Buffer
 	if err := wire.WriteState(&want, by); err != nil {

@@ -13,9 +13,8 @@ import (
 	"okienko/office/queue"
 )
 
-// BenchmarkStart measures the start of a member until it is current, its store checked as
-// its program does: on the evening of the first day, and after ten years of 500 visits a
-// day. What counts is the ratio of the two.
+// BenchmarkStart measures a member's start until it is current, including the store check: after
+// one day, and after ten years of 500 visits a day. The main result is the ratio of the two.
 func BenchmarkStart(b *testing.B) {
 	for _, years := range []int{0, 10} {
 		b.Run(fmt.Sprintf("%d years", years), func(b *testing.B) {
@@ -48,7 +47,7 @@ func BenchmarkStart(b *testing.B) {
 	}
 }
 
-// visits are the commands of a day with so many of them.
+// visits returns the commands of a day with n visits.
 func visits(n int) []office.Envelope {
 	var day []office.Envelope
 	at := queue.At(time.Date(2026, time.November, 23, 9, 0, 0, 0, time.UTC))

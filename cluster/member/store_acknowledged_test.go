@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-func TestWhatWasAcknowledgedIsKnownAfterwards(t *testing.T) {
+func TestTheAcknowledgedPositionPersists(t *testing.T) {
 	ours, another := label{Member: "m1", Store: "a"}, label{Member: "m1", Store: "b"}
 	for _, c := range []struct {
 		name  string
@@ -31,7 +31,7 @@ func TestWhatWasAcknowledgedIsKnownAfterwards(t *testing.T) {
 			a := openAcknowledged(dir, ours, logEnd{}, 0)
 			a.heard(3)
 			a.stored(&raft.Log{Term: 2, Index: 20})
-			a.cut(logEnd{2, 10}) // others have corrected the end
+			a.cut(logEnd{2, 10}) // a leader has truncated the log
 			a.stored(&raft.Log{Term: 3, Index: 12})
 			a.Close()
 			if err := os.Remove(filepath.Join(dir, acknowledgedName)); err != nil {
@@ -42,7 +42,7 @@ func TestWhatWasAcknowledgedIsKnownAfterwards(t *testing.T) {
 			if got := a.missing(); got != c.lacks || a.last.term != c.term {
 				t.Errorf("it lacks %v in term %d", got, a.last.term)
 			}
-			a.stored(&raft.Log{Term: 1, Index: 1}) // on the way to the end
+			a.stored(&raft.Log{Term: 1, Index: 1}) // while catching up
 			if got := a.missing(); got != c.lacks {
 				t.Errorf("after the first entry it lacks %v", got)
 			}

@@ -9,8 +9,8 @@ import (
 	"okienko/office/officetest"
 )
 
-// One member of three comes back alone: it shows the last state that was
-// committed, and does not say that it is current.
+// One of three members restarts alone. It serves the last committed state and does not report
+// itself current.
 func TestALoneMemberShowsTheLastState(t *testing.T) {
 	for _, c := range []struct {
 		name string
@@ -35,7 +35,7 @@ func TestALoneMemberShowsTheLastState(t *testing.T) {
 				w.Must(clustertest.Issue())
 			}
 			lone := o.Window("m3")
-			lone.Until(tickets(40)) // it has heard that they are committed
+			lone.Until(tickets(40)) // it knew they were committed
 			lone.Close()
 			w.Close()
 			for _, m := range o.Members {
@@ -49,7 +49,7 @@ func TestALoneMemberShowsTheLastState(t *testing.T) {
 					t.Error("it said that it was current")
 				}
 			}
-			// And it votes: what was replayed holds the configuration, too.
+			// It also votes, because the replay includes the configuration.
 			o.Start("m1")
 			o.Window("m1", "m3").Must(clustertest.Issue())
 			back.Until("everything is there", func(s *office.State) bool { return len(s.Queue.Tickets) == 41 })

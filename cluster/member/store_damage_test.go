@@ -13,14 +13,14 @@ import (
 	"time"
 )
 
-// The diary of the matrix: two snapshots, terms, a conflict, and what only the
-// journal holds.
+// The diary for the damage matrix has two snapshots, several terms, a conflict, and entries that
+// are only in the journal.
 const (
 	matrixLast = 400
 	matrixTerm = 4
 )
 
-// matrixTermOf is the term of each entry.
+// matrixTermOf returns the term of entry i.
 func matrixTermOf(i uint64) uint64 { return min(1+i/100, matrixTerm) }
 
 func readDiary(dir string) error {
@@ -42,8 +42,8 @@ func readDiary(dir string) error {
 	return nil
 }
 
-// matrixStores are a store that was closed, one whose process was killed, and an
-// older state of the same for what is half old.
+// matrixStores returns a cleanly closed store, one whose process was killed, and an older copy used
+// to make partly stale files.
 func matrixStores(t *testing.T) (closed, killed, older string) {
 	dir := t.TempDir()
 	d, err := openDiary(dir)
@@ -75,7 +75,7 @@ func matrixStores(t *testing.T) (closed, killed, older string) {
 	return dir, killed, older
 }
 
-// A harm is something that happens to a file.
+// A harm is one way to damage a file.
 type harm struct {
 	name string
 	do   func(b, older []byte, r *rand.Rand) []byte
@@ -113,7 +113,7 @@ var harms = []harm{
 
 const pageSize = 4096
 
-// page picks a page with something in it.
+// page picks a non-empty page.
 func page(b []byte, r *rand.Rand) []byte {
 	for range 200 {
 		at := r.IntN(len(b)/pageSize+1) * pageSize
@@ -137,23 +137,23 @@ func flip(b []byte, r *rand.Rand) {
 	}
 }
 
-// newestMeta is the meta page of the last transaction.
+// newestMeta returns the meta page of the last transaction.
 func newestMeta(b []byte) []byte {
-	const at = 16 + 48 // page header, then the place of the transaction's number
+	const at = 16 + 48 // page header, then the offset of the transaction ID
 	if bytes.Compare(reversed(b[at:at+8]), reversed(b[pageSize+at:pageSize+at+8])) > 0 {
 		return b[:pageSize]
 	}
 	return b[pageSize : 2*pageSize]
 }
 
-// reversed makes a little-endian number one that compares.
+// reversed converts a little-endian number to big-endian, for bytewise comparison.
 func reversed(b []byte) []byte {
 	r := bytes.Clone(b)
 	slices.Reverse(r)
 	return r
 }
 
-// matrixFiles are the files of a store, the newest snapshot's by "new".
+// matrixFiles lists the files of a store, including those of both snapshots.
 func matrixFiles(t *testing.T, dir string) []string {
 	files := append(journalNames(), logFile, commitName, labelFile)
 	ids, err := snapshotIDs(dir)
@@ -168,7 +168,7 @@ func matrixFiles(t *testing.T, dir string) []string {
 	return files
 }
 
-// outcome mends a damaged store and reads it, as a member's program does.
+// outcome repairs a damaged store and reads it, as the member program does.
 func outcome(t *testing.T, dir string) (string, string) {
 	hung := ""
 	wrong, err := Mend(dir, func(order string) error {
@@ -203,10 +203,10 @@ func outcome(t *testing.T, dir string) (string, string) {
 	return "unharmed", ""
 }
 
-// TestDamagedFiles harms each file of a store in many ways. Each time the store
-// is repaired, refused with words, or none the worse; never silently wrong, never
-// hung, and no process dies of it but the children that look. OKIENKO_LONG=1
-// tries many more places, and prints every outcome.
+// TestDamagedFiles damages each file of a store in many ways. The store must be repaired, refused
+// with an explanation, or unaffected. It is never silently wrong, nothing hangs, and only the
+// checking child processes may crash. OKIENKO_LONG=1 tries many more positions and prints every
+// outcome.
 func TestDamagedFiles(t *testing.T) {
 	t.Parallel()
 	tries := 1
@@ -269,7 +269,7 @@ func harmed(t *testing.T, base, older, file string, h harm, r *rand.Rand) (strin
 	return outcome(t, dir)
 }
 
-// table is how often each file came to what.
+// table formats the outcome counts per file.
 func table(count map[string]map[string]int) string {
 	var files []string
 	for f := range count {

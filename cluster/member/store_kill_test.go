@@ -11,8 +11,8 @@ import (
 	"time"
 )
 
-// writeAndTell writes a diary until it is killed, and tells what it is about to
-// do and what is done.
+// writeAndTell writes a diary until it is killed, printing what it is about to do and what it has
+// completed.
 func writeAndTell(dir string) {
 	d, err := openDiary(dir)
 	if err != nil {
@@ -41,17 +41,17 @@ func writeAndTell(dir string) {
 			tell("term", d.term)
 		case n%150 == 0:
 			d.store.close()
-			d, err = openDiary(dir) // the machine forgets what was cut
+			d, err = openDiary(dir) // the state machine forgets the truncated entries
 			must(err)
 			must(d.snapshot(50))
 		}
 	}
 }
 
-// witness is what a writer acknowledged.
+// witness records what a writer acknowledged.
 type witness struct {
 	last, term uint64
-	terms      map[uint64]uint64 // of each entry; none while it may be cut
+	terms      map[uint64]uint64 // by index; absent while the entry may be truncated
 }
 
 func (w *witness) hear(line string) error {
@@ -77,9 +77,8 @@ func (w *witness) hear(line string) error {
 	return nil
 }
 
-// TestKilledWriters kills a process that writes a store, again and again. No
-// entry that it acknowledged is ever lost or another one. OKIENKO_KILLS says how
-// often.
+// TestKilledWriters repeatedly kills a process that writes a store. No acknowledged entry may be
+// lost or changed. OKIENKO_KILLS sets the number of kills.
 func TestKilledWriters(t *testing.T) {
 	t.Parallel()
 	kills := 12
@@ -103,7 +102,7 @@ func TestKilledWriters(t *testing.T) {
 		if lost := d.store.logs.acks.missing(); lost != (logEnd{}) {
 			t.Errorf("kill %d: it believes that it has lost what was before %v", n, lost)
 		}
-		w.last = d.last // what was under way may be there
+		w.last = d.last // writes in flight may have completed
 		d.store.close()
 	}
 	t.Logf("%d kills, %d entries acknowledged, %d terms, 0 lost", kills, w.last, w.term)

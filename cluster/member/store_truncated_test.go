@@ -13,9 +13,9 @@ import (
 	"okienko/office/officetest"
 )
 
-// twoWhoForgot is an office of three in which one member was off while two tickets were
-// given. Then all are off, and another one has lost what harm does to its folder, which
-// gets a copy of the folder from before the tickets.
+// twoWhoForgot returns a stopped three-member office in which two members lack the last two
+// tickets. One was off when they were issued. The other's folder is damaged by harm, which also
+// gets a copy of it from before the tickets.
 func twoWhoForgot(t *testing.T, harm func(t *testing.T, dir, before string)) *clustertest.Office {
 	t.Helper()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -36,7 +36,7 @@ func twoWhoForgot(t *testing.T, harm func(t *testing.T, dir, before string)) *cl
 	return o
 }
 
-// replace puts a copy of a folder in its place.
+// replace replaces dir with a copy of another folder.
 func replace(t *testing.T, dir, with string) {
 	t.Helper()
 	if err := errors.Join(os.RemoveAll(dir), os.CopyFS(dir, os.DirFS(with))); err != nil {
@@ -44,8 +44,8 @@ func replace(t *testing.T, dir, with string) {
 	}
 }
 
-// zeroJournal is what a disk does that said that it had written: the store has not got
-// the end of the log yet, and the journal has forgotten it.
+// zeroJournal simulates a disk that lost flushed writes: the log's tail is not yet in the store,
+// and is gone from the journal.
 func zeroJournal(t *testing.T, dir, before string) {
 	t.Helper()
 	old, err := os.ReadFile(filepath.Join(before, "log.db"))
@@ -64,9 +64,8 @@ func zeroJournal(t *testing.T, dir, before string) {
 	}
 }
 
-// TestWhatWasAnsweredIsNotForgotten: two members that both lack the last tickets do not
-// go on without the third one, which has them.
-func TestWhatWasAnsweredIsNotForgotten(t *testing.T) {
+// Two members that lack the last tickets must wait for the third, which has them.
+func TestAnsweredCommandsSurviveARollback(t *testing.T) {
 	t.Parallel()
 	for name, harm := range map[string]func(t *testing.T, dir, before string){
 		"a folder of yesterday": replace, "a journal of zeros": zeroJournal,
@@ -114,7 +113,7 @@ func stored(t *testing.T, o *clustertest.Office, id string) (s cluster.Stored) {
 	}
 }
 
-// regains waits until a member counts as whole again.
+// regains waits until a member counts as complete again.
 func regains(t *testing.T, o *clustertest.Office, id string) {
 	t.Helper()
 	for deadline := time.Now().Add(time.Minute); stored(t, o, id).Lacks; time.Sleep(time.Millisecond) {
@@ -124,9 +123,9 @@ func regains(t *testing.T, o *clustertest.Office, id string) {
 	}
 }
 
-// TestAllWereSetBack: when every folder is one of yesterday, nobody has more, and the
-// office goes on with that.
-func TestAllWereSetBack(t *testing.T) {
+// If every folder was rolled back, no more complete log exists, and the office continues from
+// there.
+func TestAllWereRolledBack(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	serveOneTicket(t, o)
@@ -150,9 +149,8 @@ func TestAllWereSetBack(t *testing.T) {
 	}
 }
 
-// TestTheOneThatRemembersIsLost: a member that was set back still gives its vote to one
-// that has all that it had.
-func TestTheOneThatRemembersIsLost(t *testing.T) {
+// A rolled-back member still votes for one that has everything it had acknowledged.
+func TestARolledBackMemberVotesForACompleteOne(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	serveOneTicket(t, o)
@@ -185,8 +183,7 @@ func TestTheOneThatRemembersIsLost(t *testing.T) {
 	w.Must(clustertest.Issue())
 }
 
-// TestAnOldFolderHasLostNothing: one that no newer program has opened yet says nothing of
-// what its member has acknowledged.
+// A folder from an older release has no record of what its member acknowledged.
 func TestAnOldFolderHasLostNothing(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
@@ -208,7 +205,7 @@ func TestAnOldFolderHasLostNothing(t *testing.T) {
 	o.Window().Until(tickets(1))
 }
 
-// TestAnOfficeOfOneGoesOn: where nobody else is, nobody can have more.
+// A sole member continues, since no other can have a longer log.
 func TestAnOfficeOfOneGoesOn(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 1, officetest.Plan())

@@ -13,8 +13,8 @@ import (
 	"okienko/office/officetest"
 )
 
-// begin starts a member as its program does: the store is looked at first, and set aside
-// if it cannot be mended.
+// begin starts a member as its program does: the store is checked first, and quarantined if it
+// cannot be repaired.
 func begin(o *clustertest.Office, id string) error {
 	dir := o.Dir(id)
 	_, err := member.Mend(dir, func(order string) error { return member.DoOrder(order, dir) })
@@ -53,8 +53,8 @@ func serveOneTicket(t *testing.T, o *clustertest.Office) {
 	}
 }
 
-// waitsFor says that no member starts, that each names the trouble, and that nothing
-// was done to its store.
+// waitsFor asserts that every member fails to start with the given trouble and leaves its store
+// untouched.
 func waitsFor(t *testing.T, o *clustertest.Office, trouble feed.Trouble) {
 	t.Helper()
 	for _, m := range o.Members {
@@ -68,7 +68,7 @@ func waitsFor(t *testing.T, o *clustertest.Office, trouble feed.Trouble) {
 	}
 }
 
-// goesOn says that the office is there again, with its ticket.
+// goesOn asserts that the office runs again and still has its ticket.
 func goesOn(t *testing.T, o *clustertest.Office) {
 	t.Helper()
 	for _, m := range o.Members {
@@ -81,10 +81,9 @@ func goesOn(t *testing.T, o *clustertest.Office) {
 	w.Must(clustertest.Issue())
 }
 
-// TestWhatCannotBeOpenedIsNotDamaged: one file of each member cannot be opened when all
-// start, as after a change of its rights. (A folder stands in its place: root may open
-// anything else.)
-func TestWhatCannotBeOpenedIsNotDamaged(t *testing.T) {
+// One file of each member cannot be opened at start, as after a permission change. The test
+// replaces it with a folder, because permissions do not stop root.
+func TestAnOpenErrorIsNotDamage(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	serveOneTicket(t, o)

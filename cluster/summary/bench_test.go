@@ -8,8 +8,7 @@ import (
 	"okienko/office/manifest"
 )
 
-// BenchmarkTenYearsFromDisk reads as many summaries as ten years have, each as large
-// as that of a day with 500 visits.
+// BenchmarkTenYearsFromDisk reads ten years of summaries, each sized for a day with 500 visits.
 func BenchmarkTenYearsFromDisk(b *testing.B) {
 	s := open(b, b.TempDir())
 	var days []manifest.Sum

@@ -25,7 +25,7 @@ func open(t testing.TB, folder string) *Store {
 	return s
 }
 
-// fill keeps some summaries, and closes the file.
+// fill stores count summaries and closes the file.
 func fill(t testing.TB, folder string, count int) {
 	t.Helper()
 	s := open(t, folder)
@@ -37,7 +37,7 @@ func fill(t testing.TB, folder string, count int) {
 	s.Close()
 }
 
-// read lists which of the first days are there, each of which has to be right.
+// read returns which of the first count days are present, and verifies each.
 func read(t testing.TB, s *Store, count int) (there []int) {
 	t.Helper()
 	for n := range count {
@@ -55,7 +55,7 @@ func read(t testing.TB, s *Store, count int) (there []int) {
 	return there
 }
 
-func TestSummariesStay(t *testing.T) {
+func TestSummariesPersist(t *testing.T) {
 	folder := t.TempDir()
 	fill(t, folder, 5)
 	s := open(t, folder)
@@ -67,9 +67,9 @@ func TestSummariesStay(t *testing.T) {
 	}
 }
 
-// TestSpoiltSummariesAreForgotten turns each byte of the file round, and cuts it
-// everywhere: what is read is right, and the file takes new ones.
-func TestSpoiltSummariesAreForgotten(t *testing.T) {
+// TestCorruptSummariesAreDropped flips each byte of the file and truncates it at every position.
+// Any summary read must be correct, and the file must accept new ones.
+func TestCorruptSummariesAreDropped(t *testing.T) {
 	folder := t.TempDir()
 	fill(t, folder, 4)
 	path := filepath.Join(folder, name)
@@ -99,7 +99,7 @@ func TestSpoiltSummariesAreForgotten(t *testing.T) {
 	}
 }
 
-func TestAnotherVersionBeginsAnew(t *testing.T) {
+func TestAnotherVersionStartsEmpty(t *testing.T) {
 	folder := t.TempDir()
 	fill(t, folder, 3)
 	path := filepath.Join(folder, name)

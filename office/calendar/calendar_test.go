@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-// townHall has the hours of the first office: late on Monday, never at weekends.
+// townHall returns a calendar that is open late on Mondays and closed at weekends.
 func townHall(t *testing.T) Calendar {
 	t.Helper()
 	week, err := ParseWeek(map[time.Weekday]string{
@@ -106,7 +106,7 @@ func TestParseWeekNamesTheDay(t *testing.T) {
 	}
 }
 
-// Hours of any office, also of those that are open at night.
+// anyCalendar generates arbitrary hours, including at night.
 func anyCalendar(t *rapid.T) Calendar {
 	anySpan := rapid.Custom(func(t *rapid.T) Span {
 		from := rapid.IntRange(0, int(endOfDay)-1).Draw(t, "from")
@@ -127,7 +127,7 @@ func anyCalendar(t *rapid.T) Calendar {
 	return c
 }
 
-// Days near those on which the clocks change are drawn often.
+// anyDate generates dates biased towards daylight-saving changes.
 func anyDate(t *rapid.T) Date {
 	base := rapid.SampledFrom([]Date{{2026, time.March, 29}, {2026, time.October, 25}, {2026, time.December, 24}}).Draw(t, "base")
 	return base.AddDays(rapid.IntRange(-6, 6).Draw(t, "days"))

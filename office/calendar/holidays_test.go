@@ -43,8 +43,7 @@ func TestHolidays(t *testing.T) {
 	}
 }
 
-// The earliest and the latest Easter that can be, and years in which simpler
-// methods go wrong.
+// Covers the earliest and latest possible Easter, and years in which simpler algorithms fail.
 func TestEasterAtItsLimits(t *testing.T) {
 	for _, want := range []string{"1818-03-22", "1943-04-25", "1954-04-18", "1981-04-19", "2038-04-25", "2049-04-18", "2076-04-19", "2285-03-22"} {
 		d, _ := ParseDate(want)

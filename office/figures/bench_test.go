@@ -13,8 +13,8 @@ import (
 	"okienko/office/queue"
 )
 
-// busy is a day with so many visits: six departments with six services and three
-// desks each, from eight to four.
+// busy returns a day with the given number of visits: six departments with six services and three
+// desks each, from 8:00 to 16:00.
 func busy(date time.Time, visits int) history.Day {
 	chance := rand.New(rand.NewPCG(uint64(date.Unix()), 1))
 	opens := queue.At(date.Add(8 * time.Hour))
@@ -40,7 +40,7 @@ func busy(date time.Time, visits int) history.Day {
 	return d
 }
 
-// visit is somebody who comes, waits, is served and goes.
+// visit returns a ticket that waited and was served.
 func visit(d *history.Day, n int, chance *rand.Rand) history.Ticket {
 	dep := chance.IntN(6)
 	desk := d.Attended[3*dep+chance.IntN(3)]
@@ -73,11 +73,11 @@ func visit(d *history.Day, n int, chance *rand.Rand) history.Ticket {
 	return t
 }
 
-// tenYears are the days of ten years, with no day off.
+// tenYears is the number of days in ten years, with no days off.
 const tenYears = 3650
 
-// BenchmarkTenYears folds ten years of 500 visits a day. "anew" is the time that
-// reading and counting all their tickets would take, told by twenty of the days.
+// BenchmarkTenYears folds ten years of 500 visits a day. "anew" is the time to read and count all
+// their tickets instead, extrapolated from twenty days.
 func BenchmarkTenYears(b *testing.B) {
 	var days [][]byte
 	var anew time.Duration
@@ -118,7 +118,7 @@ func BenchmarkTenYears(b *testing.B) {
 	}
 }
 
-// dates are those of ten years.
+// dates lists every date of the ten years.
 var dates = func() (all []string) {
 	for n := range tenYears {
 		all = append(all, time.Date(2016, 1, 1+n, 0, 0, 0, 0, time.UTC).Format(time.DateOnly))

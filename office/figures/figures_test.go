@@ -17,8 +17,8 @@ import (
 // monday is the business day of every scenario. Scenarios count in UTC.
 const monday = "2026-11-23"
 
-// lived is what a scenario has left behind.
-func lived(t testing.TB, lines ...string) *officetest.Script {
+// runScenario runs a scenario and returns the resulting script.
+func runScenario(t testing.TB, lines ...string) *officetest.Script {
 	t.Helper()
 	s := officetest.NewScript()
 	if _, err := s.Run(strings.Join(append([]string{"the office opens"}, lines...), "\n")); err != nil {
@@ -50,7 +50,7 @@ func row(t testing.TB, r figures.Report, key string) figures.Figures {
 	return figures.Figures{}
 }
 
-// morning is a day with something of everything.
+// morning is a scenario with a mix of all kinds of visit.
 var morning = []string{
 	"at 9:00", "kiosk issues id-card", // A001
 	"at 9:01", "kiosk issues id-card", // A002
@@ -71,7 +71,7 @@ var morning = []string{
 }
 
 func TestADayInFigures(t *testing.T) {
-	all := asked(lived(t, morning...), figures.ByNothing, "").All
+	all := asked(runScenario(t, morning...), figures.ByNothing, "").All
 	want := figures.Counts{Issued: 4, People: 2, Visits: 4, Served: 2, Open: 2, Overtaken: 2}
 	if all.Counts != want {
 		t.Errorf("counted are %+v, and not %+v", all.Counts, want)
@@ -89,9 +89,9 @@ func TestADayInFigures(t *testing.T) {
 	}
 }
 
-// TestLines: each way of telling visits apart gives the same visits.
-func TestLines(t *testing.T) {
-	s := lived(t, morning...)
+// Every grouping covers the same visits.
+func TestGroupings(t *testing.T) {
+	s := runScenario(t, morning...)
 	all := asked(s, figures.ByNothing, "").All
 	for by, want := range map[figures.By]string{
 		figures.ByDepartment: "civil 3, tax 1", figures.ByService: "id-card 3, tax 1", figures.ByDesk: " 1, d1 2, d3 1",
@@ -115,29 +115,27 @@ func TestLines(t *testing.T) {
 }
 
 func TestOneDepartment(t *testing.T) {
-	r := asked(lived(t, morning...), figures.ByService, "tax")
+	r := asked(runScenario(t, morning...), figures.ByService, "tax")
 	if len(r.Rows) != 1 || r.Rows[0].Name != "Podatek" || r.All.Issued != 1 || r.All.Desks.Present != 3600+2460 {
 		t.Errorf("the tax office has %+v", r)
 	}
-	if r := asked(lived(t, morning...), figures.ByService, "garden"); r.All != (figures.Figures{}) {
+	if r := asked(runScenario(t, morning...), figures.ByService, "garden"); r.All != (figures.Figures{}) {
 		t.Errorf("a department that is none has %+v", r.All)
 	}
 }
 
-// TestFlaggedVisitsCountWithoutTheirTimes: who was at a desk when the day closed was
-// served, and nobody knows for how long.
+// A visit in progress when the day closed counts as served, with an unknown duration.
 func TestFlaggedVisitsCountWithoutTheirTimes(t *testing.T) {
-	all := asked(lived(t, append(morning, "desk 1 calls next", "desk 1 starts", "at 16:00", "close the day")...), figures.ByNothing, "").All
+	all := asked(runScenario(t, append(morning, "desk 1 calls next", "desk 1 starts", "at 16:00", "close the day")...), figures.ByNothing, "").All
 	want := figures.Counts{Issued: 4, People: 3, Visits: 4, Served: 3, Left: 1, Flagged: 1, Overtaken: 1}
 	if all.Counts != want || all.Serving.Longest != 780 || all.Wait.Count != 3 {
 		t.Errorf("counted are %+v", all)
 	}
 }
 
-// TestADayThatWasClosedByMistake: who was served when the day was closed and opened
-// again counts as everybody else does, with what was done.
+// A visit that spans the day's close and reopening counts normally, with its completed services.
 func TestADayThatWasClosedByMistake(t *testing.T) {
-	all := asked(lived(t,
+	all := asked(runScenario(t,
 		"at 9:00", "kiosk issues id-card", "desk 1 calls next", "desk 1 starts", "at 9:10", "close the day", "at 9:11", "open 2026-11-23",
 		"at 9:20", "desk 1 finishes: 2 id-card; could be done",
 	), figures.ByNothing, "").All
@@ -146,10 +144,9 @@ func TestADayThatWasClosedByMistake(t *testing.T) {
 	}
 }
 
-// TestWhoIsSentOnIsOnePerson: two services serve one resident, who makes two visits.
-// Each line counts them once, and so do all lines together.
-func TestWhoIsSentOnIsOnePerson(t *testing.T) {
-	s := lived(t,
+// One resident makes two visits to two services. Each row counts one person, and so does the total.
+func TestATransferCountsOnePerson(t *testing.T) {
+	s := runScenario(t,
 		"at 9:00", "kiosk issues id-card", "kiosk issues id-card", "desk 1 calls next", "desk 1 starts", "desk 1 transfers A001 to tax",
 		"desk 3 calls next", "desk 3 starts", "desk 3 transfers A001 to id-card", "desk 1 calls next", "desk 1 starts", "desk 1 finishes",
 	)
@@ -167,10 +164,10 @@ func TestWhoIsSentOnIsOnePerson(t *testing.T) {
 	}
 }
 
-// TestWhoIsServedAtOnceHasNotWaited: a desk goes on with another service for the same
-// person, who is put aside and called again. That is no wait, in no queue.
-func TestWhoIsServedAtOnceHasNotWaited(t *testing.T) {
-	r := asked(lived(t,
+// A desk continues with another service for the same person, who is then parked and called again.
+// None of this counts as waiting in any queue.
+func TestAContinuedVisitHasNoWait(t *testing.T) {
+	r := asked(runScenario(t,
 		"at 9:00", "kiosk issues id-card", "at 9:10", "desk 1 calls next", "desk 1 starts", "at 9:20", "desk 1 continues with passport",
 		"at 9:30", "desk 1 parks 10 min", "at 9:50", "desk 2 calls next", "at 9:52", "desk 2 starts", "at 10:00", "desk 2 finishes",
 	), figures.ByService, "")
@@ -182,10 +179,9 @@ func TestWhoIsServedAtOnceHasNotWaited(t *testing.T) {
 	}
 }
 
-// TestWhatCameOfVisits: what was done counts where it belongs, and what nobody wrote
-// down is not guessed at.
-func TestWhatCameOfVisits(t *testing.T) {
-	s := lived(t, morning...)
+// Recorded outcomes count in the right rows, and unrecorded ones are not guessed.
+func TestVisitOutcomes(t *testing.T) {
+	s := runScenario(t, morning...)
 	give := func(c queue.Command) {
 		t.Helper()
 		if _, _, r := s.State.Queue.Apply(c, s.State.Queue.Now); r != nil {
@@ -218,9 +214,9 @@ func TestWhatCameOfVisits(t *testing.T) {
 	}
 }
 
-// TestWhatWasTakenBackDidNotHappen: neither a call nor an overtaking nor serving.
-func TestWhatWasTakenBackDidNotHappen(t *testing.T) {
-	all := asked(lived(t,
+// Undone calls, overtakings and visits are not counted.
+func TestUndoneMovesAreNotCounted(t *testing.T) {
+	all := asked(runScenario(t,
 		"at 9:00", "kiosk issues id-card", "at 9:01", "kiosk issues id-card preferential", "at 9:10",
 		"desk 1 calls next", "desk 1 recalls", "at 9:10:20", "desk 1 undoes",
 		"at 9:20", "desk 2 calls A001", "at 9:21", "desk 2 starts", "at 9:30", "desk 2 finishes", "at 9:30:10", "desk 2 undoes", "at 9:31", "desk 2 finishes",
@@ -231,10 +227,10 @@ func TestWhatWasTakenBackDidNotHappen(t *testing.T) {
 	}
 }
 
-// TestWhatDesksDid: desk 1 has somebody in hand, nobody while others wait, and
-// nobody while nobody waits; desk 2 only that. A clerk who leaves is not there.
-func TestWhatDesksDid(t *testing.T) {
-	s := lived(t,
+// Desk 1 is in turn busy, idle while people wait, and free with an empty queue. Desk 2 is only the
+// last. A clerk who has left is not present.
+func TestDeskActivity(t *testing.T) {
+	s := runScenario(t,
 		"desk 3 is left", "desk 4 is left", "at 9:00", "kiosk issues id-card", "kiosk issues id-card",
 		"at 9:10", "desk 1 calls next", "at 9:15", "desk 1 starts", "at 9:30", "desk 1 finishes",
 		"at 9:40", "desk 1 calls next", "at 9:41", "desk 1 reports absent", "at 10:00", "desk 2 is left", "at 17:00", "close the day",
@@ -254,7 +250,7 @@ func TestWhatDesksDid(t *testing.T) {
 }
 
 func TestQueueOverTheDay(t *testing.T) {
-	got := asked(lived(t, "at 9:00", "kiosk issues id-card", "at 9:05", "kiosk issues id-card", "at 9:10", "desk 1 calls next", "at 9:20", "desk 2 calls next"), figures.ByNothing, "").Queue
+	got := asked(runScenario(t, "at 9:00", "kiosk issues id-card", "at 9:05", "kiosk issues id-card", "at 9:10", "desk 1 calls next", "at 9:20", "desk 2 calls next"), figures.ByNothing, "").Queue
 	// 1 from 9:00, 2 from 9:05, 1 from 9:10 to 9:20.
 	want := []figures.Quarter{{Minute: 540, Mean: 133, Most: 2}, {Minute: 555, Mean: 33, Most: 1}}
 	if !reflect.DeepEqual(got, want) {
@@ -263,7 +259,7 @@ func TestQueueOverTheDay(t *testing.T) {
 }
 
 func TestFairness(t *testing.T) {
-	got := asked(lived(t, morning...), figures.ByNothing, "").Fair
+	got := asked(runScenario(t, morning...), figures.ByNothing, "").Fair
 	want := []figures.Fair{
 		{Class: "ordinary", Wait: figures.Spread{Count: 2, Mean: 1800, Median: 1320, Ninetieth: 2280, Longest: 2280}, Longest: &figures.Overtaking{
 			Date: monday, Number: "A001", Seconds: 240, By: "A003", ByClass: "preferential", Rail: "score",
@@ -275,9 +271,8 @@ func TestFairness(t *testing.T) {
 	}
 }
 
-// TestHoursAreThoseOfTheWall: on the day on which the clocks go back, who comes at
-// nine comes at nine.
-func TestHoursAreThoseOfTheWall(t *testing.T) {
+// On the day the clocks go back, an arrival at 9:00 local time still counts at 9:00.
+func TestHoursAreLocalTime(t *testing.T) {
 	warsaw, err := time.LoadLocation("Europe/Warsaw")
 	if err != nil {
 		t.Fatal(err)

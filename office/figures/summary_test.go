@@ -10,7 +10,7 @@ import (
 	"okienko/office/figures"
 )
 
-// summaries draws days that no office has lived through, but could have.
+// summaries generates plausible days.
 func summaries(t *rapid.T, days int) []figures.Summary {
 	words := []string{"", "civil", "tax", "id-card", "d1", "Anna", "ordinary", "preferential", "kiosk", "A001", "score", "Podatki"}
 	word := rapid.IntRange(0, len(words)-1)
@@ -56,8 +56,8 @@ func summaries(t *rapid.T, days int) []figures.Summary {
 	return all
 }
 
-// TestASummaryGoesThroughItsBytes, and its room is used again.
-func TestASummaryGoesThroughItsBytes(t *testing.T) {
+// Also checks decoding into a reused summary.
+func TestSummaryRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var back figures.Summary
 		for _, s := range summaries(t, 3) {
@@ -71,7 +71,7 @@ func TestASummaryGoesThroughItsBytes(t *testing.T) {
 	})
 }
 
-// nonNil is a summary in which an empty list is none.
+// nonNil normalizes a summary so that empty and nil lists compare equal.
 func nonNil(s figures.Summary) figures.Summary {
 	if len(s.Overs) == 0 {
 		s.Overs = nil
@@ -85,8 +85,7 @@ func nonNil(s figures.Summary) figures.Summary {
 	return s
 }
 
-// TestPartsMakeTheWhole: the lines of a report, put together, are the report, and
-// days put together are the month.
+// A report's rows add up to its total, and days add up to the month.
 func TestPartsMakeTheWhole(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		days := summaries(t, 4)
@@ -128,7 +127,7 @@ func folded(q figures.Question, days []figures.Summary) figures.Report {
 	return fold.Report()
 }
 
-// TestTalliesMerge: the tally of all visits is that of its parts, whatever the parts.
+// Merging the tallies of any partition gives the tally of all visits.
 func TestTalliesMerge(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var whole figures.Tally
@@ -194,7 +193,7 @@ func TestSpread(t *testing.T) {
 }
 
 func FuzzDecode(f *testing.F) {
-	f.Add(summary(lived(f, morning...)).Encode())
+	f.Add(summary(runScenario(f, morning...)).Encode())
 	f.Add([]byte{figures.Version})
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var s figures.Summary

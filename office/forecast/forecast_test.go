@@ -12,7 +12,7 @@ import (
 	"okienko/office/wire"
 )
 
-// after is the office after some sentences.
+// after returns the state after a script.
 func after(t *testing.T, text string) *queue.State {
 	t.Helper()
 	s := officetest.NewScript()
@@ -47,18 +47,16 @@ func TestAtOnce(t *testing.T) {
 	}
 }
 
-// TestWhoSitsThereForAWhileIsSoonDone: a visit of ten minutes that lasts for eight
-// is shorter than one that begins.
-func TestWhoSitsThereForAWhileIsSoonDone(t *testing.T) {
+// A ten-minute visit that has lasted eight ends sooner than one that is just starting.
+func TestElapsedTimeShortensTheWait(t *testing.T) {
 	s := after(t, "desk 2 is left\nkiosk issues id-card\nkiosk issues id-card\nkiosk issues id-card\ndesk 1 calls next\ndesk 1 starts")
 	if now, later := wait(t, s, 0), wait(t, s, 8); later.Middle >= now.Middle || later.Middle < now.Middle-8*time.Minute {
 		t.Errorf("%v at the beginning, and %v after eight minutes", now.Middle, later.Middle)
 	}
 }
 
-// TestAVisitByMistakeSaysLittle: one that was begun and ended within a second does not
-// make everybody who waits twice as fast.
-func TestAVisitByMistakeSaysLittle(t *testing.T) {
+// A visit started and finished within a second must not halve all waits.
+func TestAnAccidentalVisitHasLittleWeight(t *testing.T) {
 	s := after(t, "desk 2 is left\nkiosk issues id-card\nkiosk issues id-card\nkiosk issues id-card\nkiosk issues id-card\n"+
 		"desk 1 calls next\ndesk 1 starts\ndesk 1 finishes\ndesk 1 calls next\ndesk 1 starts")
 	middle := func(served time.Duration) time.Duration {
@@ -85,7 +83,7 @@ func TestMoreAheadIsLonger(t *testing.T) {
 	}
 }
 
-// TestPreferentialGoBefore: and each ticket that waits has a forecast of its own.
+// Also checks that each waiting ticket has its own forecast.
 func TestPreferentialGoBefore(t *testing.T) {
 	s := after(t, "desk 2 is left\nkiosk issues id-card\ndesk 1 calls next\ndesk 1 starts\n"+
 		"kiosk issues id-card\nkiosk issues id-card\nkiosk issues id-card\nkiosk issues id-card\nat 9:05\nkiosk issues id-card preferential")
@@ -107,7 +105,7 @@ func TestPreferentialGoBefore(t *testing.T) {
 	}
 }
 
-// TestEveryScreenShowsTheSame: a copy that went through a snapshot tells the same.
+// A state restored from a snapshot gives the same forecast.
 func TestEveryScreenShowsTheSame(t *testing.T) {
 	script := officetest.NewScript()
 	if _, err := script.Run("the office opens\nat 9:00\nkiosk issues id-card\nkiosk issues tax\ndesk 1 calls next\nkiosk issues id-card\nkiosk issues id-card"); err != nil {

@@ -8,9 +8,8 @@ import (
 	"okienko/office/queue"
 )
 
-// TestHalfHoursGoOn: habits are learned for so many half-hours of a day, and a day
-// that is open for longer has more of them.
-func TestHalfHoursGoOn(t *testing.T) {
+// Habits cover a fixed number of half-hours, but a day may be open for longer.
+func TestHalfHoursBeyondTheHabits(t *testing.T) {
 	const step = int64(queue.HabitStep / time.Millisecond)
 	m := &model{opens: 8 * 60 * 60_000}
 	for nth := range int64(2 * queue.Habits) {
@@ -24,8 +23,7 @@ func TestHalfHoursGoOn(t *testing.T) {
 	}
 }
 
-// TestADeskIsLeftOftenerThanThereWereDays: that was learned once, and ended the window
-// that asked.
+// Regression test: such counts were once learned, and crashed the window that asked for a forecast.
 func TestADeskIsLeftOftenerThanThereWereDays(t *testing.T) {
 	m := &model{level2: true}
 	chances := m.hazardRates([]int{16, 16, 16, 48, 0}, 16)

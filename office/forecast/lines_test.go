@@ -38,7 +38,7 @@ func town() plan.Plan {
 	return p
 }
 
-// morning draws an office in the middle of its work.
+// morning generates an office in the middle of a working day.
 func morning(t *rapid.T) *queue.State {
 	s, now := &queue.State{}, queue.At(time.Date(2026, time.November, 23, 8, 0, 0, 0, time.UTC))
 	p := town()
@@ -74,10 +74,9 @@ func morning(t *rapid.T) *queue.State {
 	return s
 }
 
-// TestLinesAreTheOfficesRule: that only the first of each line is asked, and each
-// pool by itself, changes nobody's call. The other way is to ask about everybody
-// who waits in the house, each time.
-func TestLinesAreTheOfficesRule(t *testing.T) {
+// The forecast considers only the head of each line, and each pool separately. It must make the
+// same calls as considering every waiting ticket each time.
+func TestLinesMatchTheCallingOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := morning(t)
 		quick, plain := newModel(s, s.Now), newModel(s, s.Now)

@@ -8,9 +8,8 @@ import (
 	"okienko/office/plan"
 )
 
-// Where no desk serves any more, nobody is told how long it takes: it is no length of
-// time, however the ticket came to wait there.
-func TestNothingIsToldOfWhoIsNeverCalled(t *testing.T) {
+// If no desk serves a ticket any more, it gets no waiting time, however it came to be there.
+func TestNoForecastForAnUnservedTicket(t *testing.T) {
 	s := after(t, "kiosk issues tax\nkiosk issues id-card")
 	tax := officetest.ID(1)
 	f := forecast.Of(s, s.Now)

@@ -10,10 +10,10 @@ import (
 	"okienko/office/queue"
 )
 
-// TestPlentyIsEnough: where nobody asks the forecast, it would not have said that
-// it is too late, as long as somebody sits at a desk of the service, and of those
-// who are here: a house into which more come than it serves is another matter. That
-// nobody has touched anything for hours, on a break or with a visit, changes nothing.
+// TestPlentyIsEnough checks the shortcut: when the simulation is skipped, it would not have
+// reported "too late". This assumes that a desk of the service is staffed, and covers only those
+// already waiting, not arrivals beyond the office's capacity. Hours of inactivity during a break or
+// a visit make no difference.
 func TestPlentyIsEnough(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := morning(t)
@@ -23,7 +23,7 @@ func TestPlentyIsEnough(t *testing.T) {
 				continue
 			}
 			plenty := expected(s).plenty(s, service.ID)
-			s.Day.Closes = s.Now.Add(plenty - s.Plan.Rules.Grace()) // just so much is left
+			s.Day.Closes = s.Now.Add(plenty - s.Plan.Rules.Grace()) // exactly plenty is left
 			m := newModel(s, s.Now)
 			for i := range m.lines {
 				m.lines[i].every = 0
@@ -38,7 +38,7 @@ func TestPlentyIsEnough(t *testing.T) {
 	})
 }
 
-// atADesk reports whether somebody sits where a service is offered.
+// atADesk reports whether a desk that offers the service is staffed.
 func atADesk(s *queue.State, id plan.ServiceID) bool {
 	for _, d := range s.Plan.Desks {
 		if now, _ := s.Desk(d.ID); d.Offers(id) && now.Open() {

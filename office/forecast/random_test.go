@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestPowers: they are found without a floating point, and are what it finds.
+// The integer results match floating point.
 func TestPowers(t *testing.T) {
 	for i, p := range powers {
 		if want := math.Exp2(float64(i)/octave) * 65536; math.Abs(float64(p)-want) > 2 {
@@ -25,7 +25,7 @@ func TestLogarithmsAndBack(t *testing.T) {
 	}
 }
 
-// TestEachStratumOnce: over all runs a quantity is drawn evenly.
+// Across all runs, a quantity is sampled evenly.
 func TestEachStratumOnce(t *testing.T) {
 	for _, number := range []int{64, 128, 256} {
 		s := newStrata(number)
@@ -41,8 +41,8 @@ func TestEachStratumOnce(t *testing.T) {
 	}
 }
 
-// TestQuantitiesAreDrawnApart: what one ticket draws says nothing of another's.
-func TestQuantitiesAreDrawnApart(t *testing.T) {
+// One ticket's samples are independent of another's.
+func TestSamplesAreIndependent(t *testing.T) {
 	s := newStrata(256)
 	for n := range uint64(40) {
 		sum := 0.0

@@ -7,8 +7,8 @@ import (
 	"okienko/office/queue"
 )
 
-// TestTableIsWhatWasSeen: three quarters of the visits were short.
-func TestTableIsWhatWasSeen(t *testing.T) {
+// TestTableMatchesObservations: three quarters of the visits were short.
+func TestTableMatchesObservations(t *testing.T) {
 	seen := make(queue.Times, 44)
 	seen[20], seen[30] = 3*16*100, 16*100
 	table := tableOf(seen, prior{logOf(300_000), 200, 32})
@@ -23,9 +23,8 @@ func TestTableIsWhatWasSeen(t *testing.T) {
 	}
 }
 
-// TestWhatLastsAlready: who has been there longer than the short ones is one of the
-// long ones.
-func TestWhatLastsAlready(t *testing.T) {
+// A visit that has outlasted the short ones is treated as a long one.
+func TestRemainingTimeOfALongVisit(t *testing.T) {
 	seen := make(queue.Times, 44)
 	seen[20], seen[30] = 16*100, 16*100
 	table := tableOf(seen, prior{logOf(300_000), 200, 32})

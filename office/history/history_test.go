@@ -20,7 +20,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden file anew")
 
-// day is a registered office that has lived through a day.
+// day returns a registered office after one day of work.
 func day(t testing.TB) *officetest.Script {
 	t.Helper()
 	s := officetest.NewScript()
@@ -38,7 +38,7 @@ func say(t testing.TB, s *officetest.Script, lines ...string) {
 	}
 }
 
-// give gives a command that has to be accepted, or refused with a code.
+// give applies a command and expects the given refusal code, or success if it is empty.
 func give(t testing.TB, s *officetest.Script, c office.Command, want queue.Code) []queue.Event {
 	t.Helper()
 	step := s.State.Apply(office.Envelope{
@@ -89,7 +89,7 @@ func TestADayIsSealed(t *testing.T) {
 	give(t, s, queue.OpenDay{Date: seal.Date, Opens: 1, Closes: 2}, queue.DayHasPassed)
 }
 
-// TestNeedsAreOnlyCounted: who named a need is nobody's business afterwards.
+// For privacy, the file does not record who stated a need.
 func TestNeedsAreOnlyCounted(t *testing.T) {
 	s := day(t)
 	give(t, s, queue.CloseDay{}, "")
@@ -99,8 +99,7 @@ func TestNeedsAreOnlyCounted(t *testing.T) {
 	}
 }
 
-// TestNotesAreInNoFile: what was written about people ends with the day. Reasons
-// are words of a list, and stay.
+// Notes about people are discarded with the day. Reasons come from a fixed list and are kept.
 func TestNotesAreInNoFile(t *testing.T) {
 	s := day(t)
 	say(t, s, "desk 1 notes on A001: a-secret", "desk 1 transfers A001 to tax first, then back, noting \"another-secret\"",
@@ -121,8 +120,8 @@ func TestNotesAreInNoFile(t *testing.T) {
 	}
 }
 
-// TestWhoWaitsOvernightIsInTheFileOfTheirLastDay: not in that of the first.
-func TestWhoWaitsOvernightIsInTheFileOfTheirLastDay(t *testing.T) {
+// It is not in the file of the day it was issued.
+func TestAnOvernightTicketIsInItsLastDaysFile(t *testing.T) {
 	s := day(t)
 	say(t, s, "adopt plan 2 with overnight id-card", "kiosk issues id-card", "close the day")
 	seal, file := sealOf(t, s)
@@ -139,7 +138,7 @@ func TestWhoWaitsOvernightIsInTheFileOfTheirLastDay(t *testing.T) {
 	if d, err := history.Decode(file); err != nil || len(d.Tickets) != 1 || d.Tickets[0].Nights != 1 || d.Tickets[0].Phase != queue.Finished {
 		t.Fatalf("the second file, of %s, holds %+v, %v", seal.Date, d.Tickets, err)
 	}
-	// Who gives up between the seal and the next day is in the file of that one.
+	// A ticket given up between the seal and the next day goes into the next day's file.
 	give(t, s, seal, "")
 	say(t, s, "A001 gives up at phone", "day 3 opens", "close the day")
 	_, file = sealOf(t, s)
@@ -148,8 +147,8 @@ func TestWhoWaitsOvernightIsInTheFileOfTheirLastDay(t *testing.T) {
 	}
 }
 
-// TestWhatComesLateChangesTheFile: the member that seals has to see it first.
-func TestWhatComesLateChangesTheFile(t *testing.T) {
+// The sealing member must have seen a late change before it can seal.
+func TestALateCommandChangesTheFile(t *testing.T) {
 	s := day(t)
 	give(t, s, queue.CloseDay{}, "")
 	seal, _ := sealOf(t, s)
@@ -159,8 +158,7 @@ func TestWhatComesLateChangesTheFile(t *testing.T) {
 	give(t, s, seal, "")
 }
 
-// TestDaysWaitForTheirSeal: an office that was off at night opens the next day
-// before anybody has sealed the last one.
+// An office that was off overnight opens the next day before the previous one is sealed.
 func TestDaysWaitForTheirSeal(t *testing.T) {
 	s := day(t)
 	first := s.State.Queue.Day.Date
@@ -182,8 +180,7 @@ func TestDaysWaitForTheirSeal(t *testing.T) {
 	}
 }
 
-// TestLateTicketsGoWithTheNextDay: a kiosk that comes back after the seal has not
-// given its tickets in vain.
+// Offline tickets that a kiosk reports after the seal are not lost.
 func TestLateTicketsGoWithTheNextDay(t *testing.T) {
 	s := day(t)
 	give(t, s, queue.CloseDay{}, "")
@@ -207,7 +204,7 @@ func TestLateTicketsGoWithTheNextDay(t *testing.T) {
 	}
 }
 
-// TestADayKeepsWhoSatWhere: a clerk who stays over the close attends until then.
+// The attendance of a clerk who stays past the close ends at the close.
 func TestADayKeepsWhoSatWhere(t *testing.T) {
 	s := day(t)
 	say(t, s, "at 10:00", "desk 1 finishes", "desk 2 finishes", "desk 1 is left", "at 10:30", "desk 1 taken by Ola", "at 12:00", "close the day")
@@ -227,8 +224,7 @@ func TestADayKeepsWhoSatWhere(t *testing.T) {
 	}
 }
 
-// TestADayKeepsWhatThePlanLeftOut: tickets of a service that went during the day
-// can be named and grouped for ever.
+// Tickets of a service that was removed during the day can still be named and grouped.
 func TestADayKeepsWhatThePlanLeftOut(t *testing.T) {
 	s := day(t)
 	say(t, s, "desk 2 reports absent", "desk 2 calls A002", "desk 2 starts", "desk 2 finishes", "desk 1 starts", "desk 1 finishes", "adopt plan 2 without id-card", "close the day")
@@ -268,7 +264,7 @@ func form(t testing.TB, s *office.State) []byte {
 	return b.Bytes()
 }
 
-// TestGoldenFile: what a release has written is read by every later one.
+// Every later release must read the files of earlier ones.
 func TestGoldenFile(t *testing.T) {
 	s := day(t)
 	give(t, s, queue.CloseDay{}, "")

@@ -40,7 +40,7 @@ func invitation(id string) machines.InviteMachine {
 	}}
 }
 
-// code is what a command is refused, or nothing.
+// code returns a command's refusal code, or "" if it is accepted.
 func code(s *machines.State, c machines.Command, at queue.Moment) queue.Code {
 	if _, refusal := s.Apply(c, at); refusal != nil {
 		return refusal.Code
@@ -99,7 +99,7 @@ func TestACancelledInvitationLetsNobodyIn(t *testing.T) {
 	}
 }
 
-func TestARevokedIdentifierIsBuried(t *testing.T) {
+func TestARevokedIDIsNeverReused(t *testing.T) {
 	s := founded(t)
 	code(s, machines.RegisterMachine{Machine: machine("second", machines.Desk, "2")}, morning)
 	if got := code(s, machines.RevokeMachine{Machine: "second"}, morning.Add(time.Hour)); got != "" {
@@ -171,7 +171,7 @@ func TestARootIsChangedInThreeSteps(t *testing.T) {
 	}
 }
 
-// TestAnIncarnationKeepsItsProof: it is signed anew by each root that takes over.
+// Each new root signs the incarnation again.
 func TestAnIncarnationKeepsItsProof(t *testing.T) {
 	s := founded(t)
 	root := func(name string) machines.ChangeAuthority {
@@ -219,8 +219,8 @@ func TestWhatNoHonestProgramSends(t *testing.T) {
 	}
 }
 
-// TestAlways walks at random and holds what must hold after every command.
-func TestAlways(t *testing.T) {
+// TestInvariants checks the invariants after every command of a random walk.
+func TestInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s, at := founded(t), morning
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {

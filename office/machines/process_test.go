@@ -9,9 +9,9 @@ import (
 	"okienko/office/machines"
 )
 
-func life(n int) string { return fmt.Sprintf("%016x", n) }
+func runID(n int) string { return fmt.Sprintf("%016x", n) }
 
-// withDoor is an office with the machine of these tests; another one holds its key.
+// withDoor returns an office with the machine under test. Another machine holds the office key.
 func withDoor(t interface{ Fatal(...any) }) *machines.State {
 	s := founded(t)
 	if got := code(s, machines.RegisterMachine{Machine: machine("door", machines.Kiosk, "d")}, morning); got != "" {
@@ -23,7 +23,7 @@ func withDoor(t interface{ Fatal(...any) }) *machines.State {
 func see(s *machines.State, n int) machines.SeeProcess {
 	m, _ := s.Machine("door")
 	p, _ := m.Process("kiosk-1")
-	return machines.SeeProcess{Machine: "door", Place: "kiosk-1", Life: life(n), After: p.Count}
+	return machines.SeeProcess{Machine: "door", Place: "kiosk-1", Life: runID(n), After: p.Count}
 }
 
 func isCopied(s *machines.State) bool {
@@ -31,7 +31,7 @@ func isCopied(s *machines.State) bool {
 	return m.Copied > 0
 }
 
-func TestTwoLivesThatAlternateAreACopy(t *testing.T) {
+func TestTwoAlternatingRunsAreACopy(t *testing.T) {
 	for _, lives := range [][]int{{1, 2, 1}, {1, 2, 2, 1}, {1, 2, 3, 1}, {1, 1, 2, 3, 2}} {
 		s := withDoor(t)
 		for i, n := range lives {
@@ -48,14 +48,14 @@ func TestTwoLivesThatAlternateAreACopy(t *testing.T) {
 	}
 }
 
-// A machine runs a member and some windows, each with its own life.
-func TestPlacesOfOneMachineAreApart(t *testing.T) {
+// A machine runs a member and some windows, each with its own run ID.
+func TestProgramSlotsAreIndependent(t *testing.T) {
 	s := withDoor(t)
 	for range 3 {
 		for n, place := range []string{"member", "kiosk-1", "hall-1"} {
 			m, _ := s.Machine("door")
 			p, _ := m.Process(place)
-			if got := code(s, machines.SeeProcess{Machine: "door", Place: place, Life: life(n), After: p.Count}, morning); got != "" {
+			if got := code(s, machines.SeeProcess{Machine: "door", Place: place, Life: runID(n), After: p.Count}, morning); got != "" {
 				t.Fatal(got)
 			}
 		}
@@ -65,8 +65,8 @@ func TestPlacesOfOneMachineAreApart(t *testing.T) {
 	}
 }
 
-// A proof that was on its way while another life began says nothing.
-func TestALateProofIsNone(t *testing.T) {
+// A proof that was in flight when another run started is ignored.
+func TestALateProofIsIgnored(t *testing.T) {
 	s := withDoor(t)
 	late := see(s, 1)
 	code(s, late, morning)
@@ -79,11 +79,11 @@ func TestALateProofIsNone(t *testing.T) {
 	}
 }
 
-// Without the last machine that holds the office's key nobody could do anything.
+// The office cannot be managed without the last machine that holds its key.
 func TestTheLastMachineIsNotRefused(t *testing.T) {
 	s := founded(t)
 	for i, n := range []int{1, 2, 1} {
-		got := code(s, machines.SeeProcess{Machine: "first", Place: "member", Life: life(n), After: min(i, 2)}, morning)
+		got := code(s, machines.SeeProcess{Machine: "first", Place: "member", Life: runID(n), After: min(i, 2)}, morning)
 		if want := map[bool]string{true: string(machines.LastMachine)}[i == 2]; string(got) != want {
 			t.Errorf("life %d: %q", n, got)
 		}
@@ -104,22 +104,21 @@ func TestACopyIsRefusedForGood(t *testing.T) {
 	}
 }
 
-// TestWhatIsKnownOfAMachineCanBeKept: members and windows keep what the register says
-// of a machine, and read it while the log goes on.
-func TestWhatIsKnownOfAMachineCanBeKept(t *testing.T) {
+// Members and windows retain a machine's register entry and read it while later commands are
+// applied.
+func TestARetainedMachineIsNotMutated(t *testing.T) {
 	s := withDoor(t)
 	code(s, see(s, 1), morning)
 	kept, _ := s.Machine("door")
 	code(s, see(s, 2), morning)
-	if p, _ := kept.Process("kiosk-1"); p.Life != life(1) {
+	if p, _ := kept.Process("kiosk-1"); p.Life != runID(1) {
 		t.Errorf("what was kept has become %+v", p)
 	}
 }
 
-// TestOneMachineIsNeverACopy: whatever is killed, started, connected again and
-// again, and however late its proofs arrive, one machine is one. Each connection
-// may prove its life as of a moment that is long past; what died proves nothing
-// any more.
+// A single machine is never taken for a clone, however its programs are killed, restarted and
+// reconnected, and however late their proofs arrive. A connection may deliver a very old proof, but
+// a dead program makes no new ones.
 func TestOneMachineIsNeverACopy(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := withDoor(t)
@@ -143,8 +142,7 @@ func TestOneMachineIsNeverACopy(t *testing.T) {
 	})
 }
 
-// TestTwoMachinesAreAlwaysFound: as soon as both have proven that they live, the
-// first one again after the second.
+// A clone is detected once both have proved to be running, and then the first does so again.
 func TestTwoMachinesAreAlwaysFound(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := withDoor(t)

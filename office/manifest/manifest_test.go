@@ -31,8 +31,8 @@ func TestOfAFile(t *testing.T) {
 	}
 }
 
-// TestAddressesStay: what a release has written is found by the next one.
-func TestAddressesStay(t *testing.T) {
+// Content addresses must not change between releases.
+func TestAddressesAreStable(t *testing.T) {
 	const want = "21d65a1cee33b5ac0f6aa6c371f947f9026fac57a87aac62447f00287083ee20"
 	if got := Of([]byte("a day of the office")).Address().String(); got != want {
 		t.Errorf("the address is %s and was %s", got, want)

@@ -77,7 +77,7 @@ func at(lines []string, i int) string {
 	return ""
 }
 
-// ran runs every scenario once more, for tests that ask what all of them touch.
+// ran runs every scenario again, for the tests of their coverage.
 func ran(t *testing.T) []*Script {
 	var scripts []*Script
 	for _, path := range scenarios(t) {
@@ -115,7 +115,7 @@ func TestScenariosReachEveryRefusal(t *testing.T) {
 	}
 }
 
-func TestScenariosSayEveryEvent(t *testing.T) {
+func TestScenariosCoverEveryEvent(t *testing.T) {
 	seen := make(map[string]bool)
 	for _, s := range ran(t) {
 		for _, step := range s.Steps {
@@ -131,7 +131,7 @@ func TestScenariosSayEveryEvent(t *testing.T) {
 	}
 }
 
-func TestScenariosWalkTheWholeLife(t *testing.T) {
+func TestScenariosCoverEveryTransition(t *testing.T) {
 	walked := make(map[[2]queue.Phase]bool)
 	rails := make(map[rule.Rail]bool)
 	for _, s := range ran(t) {
@@ -158,9 +158,8 @@ func TestScenariosWalkTheWholeLife(t *testing.T) {
 	}
 }
 
-// watch runs a log and shows each ticket before and after each command. A
-// command that moves a ticket twice would be seen as one move: none does so
-// but a day's close, and undoing.
+// watch replays a log and calls see with each ticket before and after each command. Two moves by
+// one command appear as one; only closing a day and undo do that.
 func watch(log []office.Envelope, see func(before, after queue.Ticket)) {
 	s := office.New()
 	for _, e := range log {

@@ -17,7 +17,7 @@ var usual = order.Rules{Booked: 150, Preferential: 200, InARow: 2}
 // now is the moment at which every test here chooses.
 const now = 1000 * minute
 
-// waiting is an ordinary ticket of the first service, changed as a test says.
+// waiting returns an ordinary ticket of the first service, with changes applied.
 func waiting(minutes int64, changes ...func(*order.Candidate)) order.Candidate {
 	c := order.Candidate{Series: "A", Reference: now - minutes*minute, LongestWait: 45 * minute}
 	for _, change := range changes {
@@ -162,7 +162,7 @@ func TestWhomAClerkMayChoose(t *testing.T) {
 	}
 }
 
-// hall draws whatever may wait somewhere, and a shift.
+// hall generates waiting tickets, a shift and rules.
 func hall(t *rapid.T) ([]order.Candidate, order.Shift, order.Rules) {
 	var all []order.Candidate
 	for i := range rapid.IntRange(0, 12).Draw(t, "waiting") {
@@ -203,8 +203,6 @@ func TestTheLineBeginsWithTheChoice(t *testing.T) {
 	})
 }
 
-// TestTheOrderOfTheListDoesNotMatter holds that the choice depends on who waits
-// and not on how the list came to be.
 func TestTheOrderOfTheListDoesNotMatter(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)
@@ -234,10 +232,9 @@ func TestEqualsAreNotSwapped(t *testing.T) {
 	})
 }
 
-// TestNobodyIsLeftToWait is the promise to whoever waits too long: "next" passes
-// over an ordinary ticket only for one that staff put first, for an ordinary one
-// that came before it, or for a favoured one that waits too long as well, and
-// that at most as often in a row as the office allows.
+// TestNobodyIsLeftToWait checks the guarantee for overdue ordinary tickets. "Next" skips one only
+// for a ticket that staff put first, an earlier ordinary one, or a favoured one that is also
+// overdue. The last happens at most as often in a row as the office allows.
 func TestNobodyIsLeftToWait(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		all, sh, r := hall(t)

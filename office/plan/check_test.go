@@ -24,7 +24,7 @@ func TestAGoodPlanHasNoProblems(t *testing.T) {
 func TestCheck(t *testing.T) {
 	day := calendar.Date{Year: 2026, Month: 12, Day: 24}
 	for _, c := range []struct {
-		path, text string // where, and some words of what is said
+		path, text string // the problem's path and part of its message
 		change     func(*plan.Plan)
 	}{
 		{"revision", "must be 1 or more", func(p *plan.Plan) { p.Revision = 0 }},
@@ -151,7 +151,7 @@ func role(id plan.RoleID, rights ...plan.Right) func(*plan.Plan) {
 	}
 }
 
-// person gives the office one person, who manages it, and changes them.
+// person adds a single manager to the plan and applies change to them.
 func person(change func(*plan.Person)) func(*plan.Plan) {
 	return func(p *plan.Plan) {
 		p.People = []plan.Person{{ID: "ewa", Name: "Ewa Lis", Grants: []plan.Grant{{Role: plan.Manager}}}}
@@ -175,7 +175,7 @@ func said(problems []plan.Problem, path, text string) bool {
 	})
 }
 
-func TestFilledKeepsWhatTheOfficeSaid(t *testing.T) {
+func TestFilledKeepsExplicitValues(t *testing.T) {
 	full := plan.Rules{}.Filled()
 	want := plan.Rules{
 		WeightBooked: 150, WeightPreferential: 200, LongestWait: 45, FavouredInARow: 2,

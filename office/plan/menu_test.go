@@ -8,7 +8,7 @@ import (
 	"okienko/office/plan"
 )
 
-// offered are the services of a menu.
+// offered returns the services in a menu.
 func offered(menu []plan.Entry) (all []plan.ServiceID) {
 	for _, e := range menu {
 		if e.Service != "" {
@@ -48,7 +48,7 @@ func TestAKioskOffersWhatIsGivenInItsBuilding(t *testing.T) {
 	}
 }
 
-func TestAKioskGivesTicketsForBuildingsThatThereAre(t *testing.T) {
+func TestAKioskServesOnlyExistingBuildings(t *testing.T) {
 	p := officetest.Plan(func(p *plan.Plan) { p.Kiosks[0].AlsoFor = []plan.SiteID{"moon"} })
 	if found := p.Check(); len(found) != 1 || found[0].Path != "kiosks[0].also_for[0]" || found[0].Fault != plan.Unknown {
 		t.Errorf("%+v", found)

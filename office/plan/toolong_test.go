@@ -32,7 +32,7 @@ func TestTooLong(t *testing.T) {
 	}
 }
 
-// TestEveryTextHasALimit fills each text of a plan, so that none that is added is forgotten.
+// TestEveryTextHasALimit fills every text field of a plan, so that new fields are covered too.
 func TestEveryTextHasALimit(t *testing.T) {
 	var p plan.Plan
 	texts := 0
@@ -41,7 +41,7 @@ func TestEveryTextHasALimit(t *testing.T) {
 		switch v.Kind() {
 		case reflect.Struct:
 			for i := range v.NumField() {
-				// Zone, letters and order are one of a few.
+				// Zone, letters and order are enumerations.
 				if name := v.Type().Field(i).Name; !slices.Contains([]string{"Zone", "Letters", "Series", "Order"}, name) || v.Field(i).Kind() == reflect.Slice {
 					fill(v.Field(i))
 				}

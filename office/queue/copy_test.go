@@ -7,8 +7,8 @@ import (
 	"okienko/office/plan"
 )
 
-// TestACopyStaysAsItWas: windows keep tickets while the state goes on. What was
-// taken back and done otherwise must not show in what they keep.
+// Windows retain tickets while the state changes. An undo followed by a different move must not
+// alter their copies.
 func TestACopyStaysAsItWas(t *testing.T) {
 	s := &State{Day: Day{Open: true}, Plan: plan.Plan{
 		Services: []plan.Service{{ID: "one"}, {ID: "two"}, {ID: "three"}},
@@ -24,7 +24,7 @@ func TestACopyStaysAsItWas(t *testing.T) {
 			t.Fatalf("%#v is refused: %v", c, r)
 		}
 	}
-	// A list with room behind it is the dangerous one.
+	// The risky case is a slice with spare capacity.
 	for _, service := range []plan.ServiceID{"two", "three", "one"} {
 		give(TransferTicket{Desk: "d", Ticket: "a", Service: service, Note: Sealed("1")})
 	}
@@ -44,8 +44,8 @@ func TestACopyStaysAsItWas(t *testing.T) {
 	}
 }
 
-// TestQuotasSurviveARestart: a service's tickets are counted by what they were
-// taken for, whether they were listed one by one or all at once.
+// Tickets count towards the service they were issued for, whether they are indexed one by one or
+// all at once.
 func TestQuotasSurviveARestart(t *testing.T) {
 	s := &State{}
 	s.add(Ticket{ID: "a", Service: "one", Phase: Waiting})

@@ -13,10 +13,9 @@ import (
 	"okienko/office/queue"
 )
 
-// TestPlannedDays holds, for any hours of buildings and services and any date, the
-// days on which the clocks change among them: what the plan says of a day can be
-// opened, no service is open when its building is not, and the day is as long as
-// the longest of them.
+// TestPlannedDays generates hours of buildings and services, and dates that include daylight-saving
+// changes. The planned day can be opened, no service is open while its building is closed, and the
+// day spans the longest hours.
 func TestPlannedDays(t *testing.T) {
 	warsaw, err := time.LoadLocation("Europe/Warsaw")
 	if err != nil {
@@ -69,8 +68,8 @@ func TestPlannedDays(t *testing.T) {
 	})
 }
 
-// TestADayOpenedByHand ends on the same day: soon where its hours are over, and late where
-// the calendar has none.
+// A manually opened day ends on the same date: soon if its hours are over, and late if the calendar
+// has none.
 func TestADayOpenedByHand(t *testing.T) {
 	p := officetest.Plan(func(p *plan.Plan) {
 		p.Hours = calendar.Calendar{}

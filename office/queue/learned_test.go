@@ -9,7 +9,7 @@ import (
 	"okienko/office/queue"
 )
 
-// learned is what the office knows after a day on which the sentences were said.
+// learned returns the statistics learned from a day with the given script.
 func learned(t *testing.T, sentences ...string) queue.Learned {
 	t.Helper()
 	s := officetest.NewScript()
@@ -20,7 +20,7 @@ func learned(t *testing.T, sentences ...string) queue.Learned {
 	return s.State.Queue.Learned
 }
 
-// counted says how many durations were counted from one length up to another.
+// counted returns how many recorded durations are between from and to.
 func counted(times queue.Times, from, to time.Duration) (n int) {
 	for i, v := range times {
 		if at := queue.TimesFrom(i); at >= from && at < to {
@@ -45,9 +45,9 @@ func TestVisitsAreLearned(t *testing.T) {
 	}
 }
 
-// TestWhatWasTakenBackIsNotLearned: the visit went on, and nobody was absent, also
-// not who was called and called again before that was taken back.
-func TestWhatWasTakenBackIsNotLearned(t *testing.T) {
+// After the undos the visit continued and there was no no-show, not even for a ticket that was
+// called and recalled before the undo.
+func TestUndoneMovesAreNotLearned(t *testing.T) {
 	l := learned(t, append(visit, "desk 1 undoes", "at 9:25", "desk 1 finishes",
 		"kiosk issues id-card", "desk 1 calls next", "desk 1 recalls", "desk 1 undoes",
 		"desk 1 cancels A002")...)
@@ -70,7 +70,7 @@ func TestAbsenceIsLearned(t *testing.T) {
 	}
 }
 
-// TestGapsAreLearnedWhileSomebodyWaits: a desk that nobody waits for rests.
+// Time with an empty queue does not count as a gap.
 func TestGapsAreLearnedWhileSomebodyWaits(t *testing.T) {
 	l := learned(t, append(visit, "at 9:40", "kiosk issues id-card", "kiosk issues id-card", "desk 1 calls next",
 		"desk 1 starts", "at 9:50", "desk 1 finishes", "at 9:51", "desk 1 calls next")...)
@@ -79,8 +79,7 @@ func TestGapsAreLearnedWhileSomebodyWaits(t *testing.T) {
 	}
 }
 
-// TestPausesAndShiftsAreLearned: twenty minutes at half past eleven, and home at
-// two.
+// The clerk pauses for twenty minutes at 11:30 and leaves at 14:00.
 func TestPausesAndShiftsAreLearned(t *testing.T) {
 	for how, pause := range map[string][2]string{
 		"left":  {"desk 1 is left", "desk 1 taken by Anna"},
@@ -113,8 +112,7 @@ func pauseIsLearned(t *testing.T, day ...string) {
 	}
 }
 
-// TestSealedDaysAreLearnedOnce: the tickets go with the seal and not with the next
-// day.
+// The tickets are removed by the seal rather than by opening the next day.
 func TestSealedDaysAreLearnedOnce(t *testing.T) {
 	s := officetest.NewScript()
 	if _, err := s.Run("the office opens\nat 9:00\n" + strings.Join(visit, "\n") + "\nclose the day"); err != nil {
@@ -130,8 +128,8 @@ func TestSealedDaysAreLearnedOnce(t *testing.T) {
 	}
 }
 
-// TestWhatIsLongAgoFades: a thousand days count no more than a month.
-func TestWhatIsLongAgoFades(t *testing.T) {
+// A thousand days weigh no more than a month.
+func TestOldDataDecays(t *testing.T) {
 	s := officetest.NewScript()
 	if _, err := s.Run("the office opens\nat 9:00\n" + strings.Join(visit, "\n")); err != nil {
 		t.Fatal(err)
@@ -148,8 +146,7 @@ func TestWhatIsLongAgoFades(t *testing.T) {
 	}
 }
 
-// TestADeskIsLeftForGoodOnceADay: one that was left for hours in between was not left for
-// the rest of the day then.
+// A desk that is taken again after hours was not left for the rest of the day.
 func TestADeskIsLeftForGoodOnceADay(t *testing.T) {
 	l := learned(t, "kiosk issues tax", "at 10:00", "desk 1 is left", "at 12:30", "desk 1 taken by Anna", "at 15:00", "desk 1 is left")
 	often := 0

@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestTheDocumentShowsTheLife holds docs/rules.md to the table in the code.
-func TestTheDocumentShowsTheLife(t *testing.T) {
+// TestTheDocumentShowsTheLifecycle checks docs/rules.md against the table in the code.
+func TestTheDocumentShowsTheLifecycle(t *testing.T) {
 	doc, err := os.ReadFile("../../docs/rules.md")
 	if err != nil {
 		t.Fatal(err)
@@ -23,13 +23,13 @@ func TestTheDocumentShowsTheLife(t *testing.T) {
 		}
 		want.WriteString(" |\n")
 	}
-	if got := lifeRows(string(doc)); got != want.String() {
+	if got := lifecycleRows(string(doc)); got != want.String() {
 		t.Errorf("docs/rules.md shows\n%s\nand the rules are\n%s", got, want.String())
 	}
 }
 
-// lifeRows are the first two columns of the document's table of the life.
-func lifeRows(doc string) string {
+// lifecycleRows returns the first two columns of the document's lifecycle table.
+func lifecycleRows(doc string) string {
 	var out strings.Builder
 	_, doc, _ = strings.Cut(doc, "| from | may go to |")
 	table, _, _ := strings.Cut(doc, "\n\n")

@@ -18,7 +18,7 @@ func TestAMachineThatRepeatsItselfLeavesOneEntryAMinute(t *testing.T) {
 	}
 }
 
-func TestWhatPeopleDoIsNeverPutTogether(t *testing.T) {
+func TestEntriesByPeopleAreNeverMerged(t *testing.T) {
 	var day []queue.Traced
 	for i := range 3 {
 		day = Add(day, queue.Traced{At: queue.Moment(i), Machine: "desk-1", What: "sign_in", About: "person/ewa", To: "wrong_pin"})

@@ -13,8 +13,8 @@ import (
 	"okienko/office/queue"
 )
 
-// told lists what differs between two plans.
-func toldOf(before, after plan.Plan) []string {
+// planChanges lists the differences between two plans.
+func planChanges(before, after plan.Plan) []string {
 	var said []string
 	comparePlans(before, after, func(about, from, to string) { said = append(said, fmt.Sprintf("%s: %q to %q", about, from, to)) })
 	return said
@@ -29,7 +29,7 @@ func sample() plan.Plan {
 	}
 }
 
-func TestAPlanIsToldByWhatDiffers(t *testing.T) {
+func TestAPlanIsTracedAsDifferences(t *testing.T) {
 	for what, c := range map[string]struct {
 		change func(*plan.Plan)
 		want   []string
@@ -46,8 +46,8 @@ func TestAPlanIsToldByWhatDiffers(t *testing.T) {
 	} {
 		after := sample()
 		c.change(&after)
-		got := toldOf(sample(), after)
-		if what == "two alike" { // their names do not tell them apart, so the list is told as it is
+		got := planChanges(sample(), after)
+		if what == "two alike" { // the names are ambiguous, so the whole list is reported
 			if len(got) != 1 || !strings.HasPrefix(got[0], "plan/menu: ") {
 				t.Errorf("%s: %q", what, got)
 			}
@@ -57,23 +57,23 @@ func TestAPlanIsToldByWhatDiffers(t *testing.T) {
 			t.Errorf("%s: %q", what, got)
 		}
 	}
-	if got := toldOf(plan.Plan{}, sample()); !slices.Equal(got, []string{`plan: "" to "3"`}) {
+	if got := planChanges(plan.Plan{}, sample()); !slices.Equal(got, []string{`plan: "" to "3"`}) {
 		t.Errorf("the first plan: %q", got)
 	}
 }
 
-func TestAPlanWithManyChangesIsToldUpToALimit(t *testing.T) {
+func TestPlanChangesAreTracedUpToALimit(t *testing.T) {
 	after := sample()
 	for i := range 2 * maxPlanChanges {
 		after.Services = append(after.Services, plan.Service{ID: plan.ServiceID(fmt.Sprint("s", i))})
 	}
-	got := toldOf(sample(), after)
+	got := planChanges(sample(), after)
 	if len(got) != maxPlanChanges+1 || got[maxPlanChanges] != fmt.Sprintf(`plan: "3" to "3 (+%d)"`, maxPlanChanges) {
 		t.Errorf("%d changes, the last one %s", len(got), got[len(got)-1])
 	}
 }
 
-// TestAnEntryIsBounded also cuts between letters of two bytes.
+// TestAnEntryIsBounded also covers truncating text with two-byte characters.
 func TestAnEntryIsBounded(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringN(0, 500, 1000).Draw(t, "text")
@@ -84,7 +84,7 @@ func TestAnEntryIsBounded(t *testing.T) {
 	})
 }
 
-// days are two days, on which Anna worked and her PIN was changed.
+// days returns two days on which Anna worked and her PIN was changed.
 func days() []history.Day {
 	ticket := history.Ticket{Series: "A", No: 12, Moves: []queue.Move{
 		{At: 10, What: "ticket_issued", Phase: queue.Waiting, Machine: "door"},
@@ -142,7 +142,7 @@ func TestSearching(t *testing.T) {
 	}
 }
 
-// TestAnExportNamesItsDepartment, where the entry does.
+// This applies if the entry has a department.
 func TestAnExportNamesItsDepartment(t *testing.T) {
 	for want, c := range map[string]RecordExport{
 		"export/figures": {What: Figures}, "export/figures/tax": ExportOf(Figures, "tax"), "export/persons/*": ExportOf(PersonsFigures, ""),
@@ -156,7 +156,7 @@ func TestAnExportNamesItsDepartment(t *testing.T) {
 	}
 }
 
-func TestATicketIsToldWhoOvertookIt(t *testing.T) {
+func TestATicketsTraceShowsWhoOvertookIt(t *testing.T) {
 	call := queue.Move{At: 5, What: "ticket_called", Clerk: "Anna", Why: &queue.Reason{Rail: "hand", PassedOver: []queue.TicketID{"first"}}}
 	day := history.Day{Tickets: []history.Ticket{
 		{ID: "first", Series: "A", No: 1}, {ID: "second", Series: "A", No: 2, Class: queue.Ordinary, Moves: []queue.Move{call}}, {ID: "third", Series: "A", No: 3},

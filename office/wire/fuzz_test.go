@@ -15,7 +15,7 @@ import (
 	"okienko/office/queue"
 )
 
-// busy is an office in the middle of a day, and the log that led there.
+// busy returns an office in the middle of a day, with its log.
 func busy(t testing.TB) *officetest.Script {
 	s := officetest.NewScript()
 	_, err := s.Run(strings.Join([]string{
@@ -62,7 +62,7 @@ func FuzzDecodeEnvelope(f *testing.F) {
 	wanted := encoded(f, office.Envelope{Level: office.DeadlineLevel, Deadline: 7, Command: queue.CallNext{Desk: "d1"}})
 	f.Add(wanted[:len(wanted)-4])
 	f.Fuzz(func(t *testing.T, body []byte) {
-		_, _ = DecodeEnvelope(body) // without a right checksum, too
+		_, _ = DecodeEnvelope(body) // also without a valid checksum
 		e, err := DecodeEnvelope(appendChecksum(bytes.Clone(body)))
 		if err != nil {
 			return
@@ -106,8 +106,7 @@ func FuzzDecodeAnswer(f *testing.F) {
 	})
 }
 
-// FuzzReadState gives the reader sections with right checksums, so that it gets
-// past them.
+// FuzzReadState gives the sections valid checksums, so that the reader gets past them.
 func FuzzReadState(f *testing.F) {
 	b := snapshot(f, busy(f).State)
 	queue, sessions := sections(b)
@@ -133,7 +132,7 @@ func FuzzReadState(f *testing.F) {
 	})
 }
 
-// sections are the two bodies of a snapshot.
+// sections returns the two section bodies of a snapshot.
 func sections(b []byte) (queue, sessions []byte) {
 	b = b[len(snapshotMagic)+1:]
 	n := binary.BigEndian.Uint32(b)
@@ -152,8 +151,7 @@ func TestAFlippedByteIsAnError(t *testing.T) {
 	flipped(t, snapshot(t, s.State), read)
 }
 
-// TestAnEnvelopeEndsWithItsPayload holds with a right checksum, too: otherwise
-// two forms would be one command.
+// Trailing bytes are an error even with a valid checksum, or one command would have two encodings.
 func TestAnEnvelopeEndsWithItsPayload(t *testing.T) {
 	b := encoded(t, office.Envelope{Command: queue.CloseDay{}})
 	longer := appendChecksum(append(bytes.Clone(b[:len(b)-4]), 0))
@@ -205,8 +203,8 @@ func TestEnvelopesThatAreNotWritten(t *testing.T) {
 	}
 }
 
-// TestEveryKindComesBack gives each command and event its own form.
-func TestEveryKindComesBack(t *testing.T) {
+// Each command and event has its own encoding.
+func TestEveryKindRoundTrips(t *testing.T) {
 	for _, c := range office.Commands() {
 		e, err := DecodeEnvelope(encoded(t, office.Envelope{Command: c}))
 		if err != nil || !reflect.DeepEqual(e.Command, c) {
@@ -228,8 +226,7 @@ func TestEveryKindComesBack(t *testing.T) {
 	}
 }
 
-// TestAHigherLevelIsNotRead keeps a command of a later release as it came: its
-// form may have changed with its level.
+// A later release's command is kept undecoded, because its format may have changed with its level.
 func TestAHigherLevelIsNotRead(t *testing.T) {
 	later := office.Envelope{Level: office.Level + 1, Unread: "call_next", Original: []byte(`{"desk":["d1","d2"]}`)}
 	e, err := DecodeEnvelope(encoded(t, later))
@@ -238,9 +235,9 @@ func TestAHigherLevelIsNotRead(t *testing.T) {
 	}
 }
 
-// TestUntilWhenACommandIsWanted comes back with it, whatever its size. A program of the
-// first release has to find a command in its place that it does not know.
-func TestUntilWhenACommandIsWanted(t *testing.T) {
+// A deadline of any size survives encoding. To the first release, a command with a deadline must
+// look like an unknown command.
+func TestDeadlineRoundTrip(t *testing.T) {
 	for _, c := range []office.Command{queue.CallNext{Desk: "d1"}, queue.AdoptPlan{Plan: officetest.Plan()}} {
 		want := office.Envelope{Level: office.DeadlineLevel, Deadline: 1234, Client: "w", Seq: 3, Command: c}
 		b := encoded(t, want)

@@ -43,7 +43,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// programs is the folder of the programs under test.
+// programs returns the folder of the programs under test.
 func programs(t *testing.T) string {
 	t.Helper()
 	dir := os.Getenv("OKIENKO_PROGRAMS")
@@ -53,7 +53,7 @@ func programs(t *testing.T) string {
 	return dir
 }
 
-// folder is where a test keeps things; it stays when the test fails.
+// folder returns a test's working folder, which is kept if the test fails.
 func folder(t *testing.T) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "okienko-chaos-")
@@ -70,7 +70,7 @@ func folder(t *testing.T) string {
 	return dir
 }
 
-// TestChaos breaks an office for a while and looks whether it kept its word.
+// TestChaos injects faults into an office for a while and checks its guarantees.
 func TestChaos(t *testing.T) {
 	dir := programs(t)
 	if !namespace.Is() {
@@ -100,7 +100,7 @@ func TestChaos(t *testing.T) {
 	}
 }
 
-// chosen are the faults of the flag.
+// chosen returns the faults selected by the flag.
 func chosen(t *testing.T) []Fault {
 	t.Helper()
 	if *only == "" {
@@ -117,17 +117,16 @@ func chosen(t *testing.T) []Fault {
 	return list
 }
 
-// Noise is what a process may hold more at the end of a soak than after its first
-// quarter: Go gives memory back late. Descriptors count for all together, because on
-// a busy machine clients change to another member, and lines that raft has opened
-// stay open: three from each of three members to each of the others, with two ends.
+// Allowed growth between the first quarter of a soak and its end. Go releases memory late.
+// Descriptors are summed over all processes, because on a busy machine clients switch members, and
+// raft's connections stay open: three from each of three members to each other one, with two ends.
 const (
 	noise      = 12 << 20
 	noisePart  = 0.25
 	noiseFiles = 3 * 3 * 2 * 2
 )
 
-// TestSoak watches whether what an office holds grows while it works.
+// TestSoak checks that an office's resource use does not grow under load.
 func TestSoak(t *testing.T) {
 	dir := programs(t)
 	if !namespace.Is() {
@@ -150,7 +149,7 @@ func TestSoak(t *testing.T) {
 	if later > before+noiseFiles {
 		t.Errorf("ever more files are held open: %d, and later %d", before, later)
 	}
-	if s.Open > s.Answered/100 { // a busy machine may stop a process for long
+	if s.Open > s.Answered/100 { // a busy machine may stall a process
 		t.Errorf("%d commands had no answer, and nothing was broken", s.Open)
 	}
 	if *write != "" {

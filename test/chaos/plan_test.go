@@ -8,7 +8,7 @@ import (
 	"okienko/internal/config"
 )
 
-func TestTheOfficeFileIsOne(t *testing.T) {
+func TestTheOfficeFileIsValid(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "office.yaml")
 	if err := os.WriteFile(path, []byte(officeFile()), 0o600); err != nil {
 		t.Fatal(err)

@@ -32,7 +32,7 @@ func TestRunsAddUpToATable(t *testing.T) {
 	}
 }
 
-func TestSilenceBesideOtherFaultsStandsByItself(t *testing.T) {
+func TestSilenceWithOtherFaultsIsListedSeparately(t *testing.T) {
 	var all Totals
 	all.silent([]Trouble{{Fault: Kill}, {Fault: Older}}, 4.04)
 	all.silent([]Trouble{{Fault: Older}}, 1)

@@ -20,7 +20,7 @@ func TestSilenceIsTheLongestTimeWithoutAnAnswer(t *testing.T) {
 		if got := answers(time.Second, 3*time.Second, 2*time.Second); got != 3*time.Second {
 			t.Errorf("the longest of 1, 3 and 2 seconds is %v", got)
 		}
-		time.Sleep(time.Hour) // between two steps nobody measures
+		time.Sleep(time.Hour) // time between steps is not measured
 		if got := answers(time.Second); got != time.Second {
 			t.Errorf("the next step had %v", got)
 		}

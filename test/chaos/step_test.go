@@ -20,7 +20,7 @@ func TestASeedGivesTheSameSteps(t *testing.T) {
 	}
 }
 
-func TestEveryFaultComes(t *testing.T) {
+func TestEveryFaultOccurs(t *testing.T) {
 	chance, seen, pairs, longest := rand.New(rand.NewPCG(1, 1)), map[Fault]int{Moved: 1, Wiped: 1}, 0, time.Duration(0)
 	for range 1000 {
 		s := draw(chance, 5, usual)

@@ -20,7 +20,7 @@ func TestPartsOfAList(t *testing.T) {
 
 func TestRoundsAreMedians(t *testing.T) {
 	var r rounds
-	for _, ms := range []int{9, 1, 2} { // one round met a bad mood
+	for _, ms := range []int{9, 1, 2} { // one round is an outlier
 		r.add(8, []time.Duration{time.Duration(ms) * time.Millisecond}, time.Second)
 	}
 	if r.middle(8) != 2*time.Millisecond || r.rate(8) != 1 {

@@ -10,8 +10,8 @@ import (
 	"okienko/test/officesim"
 )
 
-// BenchmarkWaitingRoom is one forecast of everybody in a waiting room of a hundred
-// and of each service, beside writing the same state as JSON.
+// BenchmarkWaitingRoom measures one forecast for a hundred waiting people and each service. The
+// baseline is encoding the same state as JSON.
 func BenchmarkWaitingRoom(b *testing.B) {
 	s := waitingRoom(b, 100)
 	began := time.Now()
@@ -28,7 +28,7 @@ func BenchmarkWaitingRoom(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed())/float64(b.N)/float64(encoding), "of-encoding-the-state")
 }
 
-// waitingRoom is an office in which so many wait.
+// waitingRoom returns a state with the given number of people waiting.
 func waitingRoom(b *testing.B, people int) *queue.State {
 	o := officesim.NewOffice(7, officesim.Usual("", 5, 1.6))
 	for range 3 {

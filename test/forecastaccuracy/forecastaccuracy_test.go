@@ -6,15 +6,15 @@ import (
 	"okienko/test/officesim"
 )
 
-// The bars of docs/forecast.md.
+// The accuracy targets of docs/forecast.md.
 const (
 	mostOfClassic = 0.65
 	leastCovered  = 0.6
 	mostBias      = 1.0 // minutes, of all rows together
 )
 
-// TestBars holds a few of the settings to what docs/forecast.md promises of all.
-// Seeds are fixed, so that it says the same each time.
+// TestBars checks a few settings against the targets that docs/forecast.md states for all. Seeds
+// are fixed, so the result is deterministic.
 func TestBars(t *testing.T) {
 	if testing.Short() {
 		t.Skip("plays days of offices for a few seconds")
@@ -41,7 +41,7 @@ func TestBars(t *testing.T) {
 	}
 }
 
-// TestScore adds one ticket up by hand.
+// TestScore checks one ticket's score against a worked example.
 func TestScore(t *testing.T) {
 	var s score
 	s.add(&mark{said: [ways]float64{forecasted: 20, classic: 30}, from: 15, to: 25}, 32)

@@ -17,8 +17,8 @@ const (
 	oto     = "github.com/ebitengine/oto"
 )
 
-// rules say for a package (a trailing slash: and all below it) what may not be
-// reached from it, directly or through others.
+// rules lists what a package may not import, directly or transitively. A trailing slash includes
+// subpackages.
 var rules = []struct {
 	from      string
 	forbidden []string
@@ -59,7 +59,7 @@ var rules = []struct {
 	{"okienko/apps/hall/view", []string{fyneApp, "okienko/cluster"}, "a view only draws"},
 }
 
-// only says which of our packages may import something themselves.
+// only lists which of our packages may import a dependency directly.
 var only = map[string][]string{
 	"github.com/hashicorp/raft":             {"okienko/cluster/member", "okienko/cluster/member/journal"},
 	"github.com/hashicorp/raft-boltdb/v2":   {"okienko/cluster/member"},
@@ -79,7 +79,7 @@ var only = map[string][]string{
 	"github.com/go-pdf/fpdf":                {"okienko/internal/report", "okienko/internal/keysheet"},
 }
 
-func TestNobodyReachesWhatItMayNot(t *testing.T) {
+func TestNoForbiddenImports(t *testing.T) {
 	deps := list(t, "{{.ImportPath}} {{join .Deps \" \"}}")
 	for _, r := range rules {
 		found := false
@@ -98,7 +98,7 @@ func TestNobodyReachesWhatItMayNot(t *testing.T) {
 	}
 }
 
-func TestOnlyOneImportsEachOutside(t *testing.T) {
+func TestExternalImportsAreConfined(t *testing.T) {
 	for from, imports := range list(t, "{{.ImportPath}} {{join .Imports \" \"}}") {
 		for _, i := range imports {
 			if allowed, ruled := only[i]; ruled && !slices.Contains(allowed, from) {
@@ -108,7 +108,7 @@ func TestOnlyOneImportsEachOutside(t *testing.T) {
 	}
 }
 
-// reached lists the forbidden packages among those that are reached.
+// reached returns the forbidden packages among the dependencies.
 func reached(from string, to, forbidden []string) []string {
 	var bad []string
 	for _, dep := range to {
@@ -127,7 +127,7 @@ func reached(from string, to, forbidden []string) []string {
 func list(t *testing.T, format string) map[string][]string {
 	t.Helper()
 	cmd := exec.Command("go", "list", "-tags", "x11,hashicorpmetrics,no_emoji,no_metadata", "-f", format, "okienko/...")
-	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // the windows are built with it, whatever tests are
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // windows always need cgo
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()

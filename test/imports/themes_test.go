@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// A part of a window with colours of its own is a widgets.Part: the toolkit forgets its
-// own themes of parts when nobody sees them for a minute.
+// A region with its own colours must be a widgets.Part: the toolkit drops its theme overrides after
+// they have been hidden for a minute.
 func TestNoPartHasAThemeOfTheToolkit(t *testing.T) {
 	looked := 0
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// TestADumpIsReadAsAPicture with a palette before the points, and room after each row.
+// The dump has a palette before the pixels and padding after each row.
 func TestADumpIsReadAsAPicture(t *testing.T) {
 	header := [25]uint32{0: 100, 4: 2, 5: 2, 11: 32, 12: 12, 19: 1}
 	var dump []byte

@@ -23,8 +23,8 @@ func picture(t *testing.T, path string) image.Image {
 	return p
 }
 
-// TestSignsAreRead off the pictures that the screens' own tests keep.
-func TestSignsAreRead(t *testing.T) {
+// The inputs are the golden pictures of the screens' own tests.
+func TestGlyphsAreRead(t *testing.T) {
 	for _, c := range []struct{ picture, signs, want string }{
 		{"code-pl", codeSigns, "7KF2MQX4D"}, {"code-contrast", codeSigns, "7KF2MQX4D"}, {"compare-pl", "0123456789", "482913"},
 	} {
@@ -36,7 +36,7 @@ func TestSignsAreRead(t *testing.T) {
 	}
 }
 
-// TestKeysOnTheScreenAreFound: all signs of a code, each under its own.
+// Every character of the code alphabet is found at its own key.
 func TestKeysOnTheScreenAreFound(t *testing.T) {
 	for _, look := range []string{"pl", "contrast"} {
 		keys, err := keysIn(picture(t, "../../internal/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
@@ -54,9 +54,8 @@ func TestKeysOnTheScreenAreFound(t *testing.T) {
 	}
 }
 
-// TestEachSignIsItsOwn: at the size of a code on the screen no sign is taken for
-// another.
-func TestEachSignIsItsOwn(t *testing.T) {
+// At the on-screen size of a code, no character is mistaken for another.
+func TestGlyphsAreDistinct(t *testing.T) {
 	all, err := typeShapes()
 	if err != nil {
 		t.Fatal(err)
@@ -70,7 +69,7 @@ func TestEachSignIsItsOwn(t *testing.T) {
 	}
 }
 
-func TestAnEmptyCardHasNoSigns(t *testing.T) {
+func TestAnEmptyCardHasNoGlyphs(t *testing.T) {
 	card := image.NewGray(image.Rect(0, 0, 40, 20))
 	if got, err := ReadRow(card, card.Bounds(), 6, codeSigns); err != nil || got != "" {
 		t.Errorf("read %q, %v", got, err)

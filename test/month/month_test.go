@@ -110,9 +110,9 @@ func compare(t *testing.T, o *clustertest.Office, result month.Result) {
 	}
 }
 
-// level compares the last nights with those of the second week, by the least that
-// was held: some nights find a snapshot on its way, and what leaks is there in all of
-// them. The first week counts for nothing: the office learns how long things take.
+// level compares the minimum resource use of the last nights with that of the second week. It takes
+// the minimum because some nights catch a snapshot in progress, while a leak shows in all. The
+// first week is ignored, since the office is still learning durations.
 func level(t *testing.T, nights []results.Reading) {
 	const settled, some = 5, 4
 	if len(nights) < settled+2*some {
@@ -127,7 +127,7 @@ func level(t *testing.T, nights []results.Reading) {
 	}
 }
 
-// table is what the handbook shows of a run.
+// table formats a run for the docs.
 func table(result month.Result, nights []results.Reading) string {
 	var b strings.Builder
 	b.WriteString("| business day | tickets | served | gave up | heap of all in the night, MB | descriptors |\n|---|---|---|---|---|---|\n")

@@ -2,8 +2,8 @@ package offices
 
 import "testing"
 
-// An office that the rules refuse would show nothing of what people can meet.
-func TestAllAreOffices(t *testing.T) {
+// An office that the rules reject would not represent anything that users can encounter.
+func TestAllOfficesAreValid(t *testing.T) {
 	all := All()
 	for name, p := range all {
 		if problems := p.Check(); len(problems) > 0 {

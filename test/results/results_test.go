@@ -12,7 +12,7 @@ import (
 
 type run struct{ N int }
 
-func TestWhatIsKeptIsRead(t *testing.T) {
+func TestSavedResultsAreReadBack(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "new", "runs.jsonl")
 	for _, n := range []int{1, 2} {
 		if err := results.Keep(path, run{n}); err != nil {

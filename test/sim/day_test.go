@@ -14,10 +14,9 @@ import (
 
 var days = flag.Duration("level", 0, "how long memory and descriptors are watched, by the run's own clock; 73h compares the third day with the second")
 
-// TestLevel watches an office with three members and 57 windows for days. Through
-// a day its state grows with the tickets, so an hour is compared with the same
-// hour of the day before. The first day counts for nothing: windows that are started
-// in the morning are new clients, and those of the day before are remembered as well.
+// TestLevel measures an office with three members and 57 windows over days. The state grows with
+// the day's tickets, so each hour is compared with the same hour a day earlier. The first day is
+// ignored: windows started each morning are new clients, and the previous day's are remembered too.
 func TestLevel(t *testing.T) {
 	if *days == 0 {
 		t.Skip("skipped: it takes many minutes; \"make level\" runs it")
@@ -54,7 +53,7 @@ func TestLevel(t *testing.T) {
 	}
 }
 
-// table is what is held at every third hour.
+// table formats the readings of every third hour.
 func table(hours []results.Reading) string {
 	var b strings.Builder
 	b.WriteString("| hour | heap, MB | goroutines | descriptors |\n|---|---|---|---|\n")

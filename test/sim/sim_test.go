@@ -61,7 +61,7 @@ func writeTable(t *testing.T) {
 	}
 }
 
-// membersOf is how many members a run has: three, or five, or two.
+// membersOf returns the number of members for a run: three, five or two.
 func membersOf(run uint64) int {
 	if *members > 0 {
 		return *members
@@ -69,7 +69,7 @@ func membersOf(run uint64) int {
 	return []int{3, 5, 3, 2}[run%4]
 }
 
-// simulate runs one simulation in a bubble of its own.
+// simulate runs one simulation in its own synctest bubble.
 func simulate(t *testing.T, s sim.Settings) sim.Totals {
 	t.Helper()
 	dir := t.TempDir()

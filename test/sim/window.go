@@ -137,7 +137,7 @@ func (w *window) check() {
 	}
 }
 
-// settle records a violation for states and answers still unconfirmed after hearsay.
+// settle records a violation for states and answers still unconfirmed after confirmTimeout.
 func (w *window) settle() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

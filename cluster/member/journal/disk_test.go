@@ -14,7 +14,7 @@ import (
 
 var errPower = errors.New("the power is gone")
 
-// power lasts for a number of writes and flushes, and then nothing works.
+// power fails after a number of writes and flushes.
 type power struct{ left int }
 
 func (p *power) use() error {
@@ -25,8 +25,7 @@ func (p *power) use() error {
 	return nil
 }
 
-// diskInMemory keeps what was written and not flushed back from the disk, so
-// that a power cut can lose any part of it.
+// diskInMemory buffers unflushed writes, so that a power cut can lose any part of them.
 type diskInMemory struct {
 	path  string
 	power *power
@@ -67,7 +66,7 @@ func (d *diskInMemory) put(at int64, b []byte) {
 	}
 }
 
-// tear lets some sectors of what was not flushed reach the disk, in any order.
+// tear persists some unflushed sectors, in any order.
 func (d *diskInMemory) tear(t *rapid.T) {
 	for _, w := range d.held {
 		for i := 0; i < len(w.b); i += sector {
@@ -79,8 +78,8 @@ func (d *diskInMemory) tear(t *rapid.T) {
 	d.held = nil
 }
 
-// plain is a store as simple as can be: the model of what a journal does, and
-// the store behind one. Each call is a transaction.
+// plain is a minimal store, used both as the reference model and as the store behind a journal.
+// Each call is a transaction.
 type plain struct {
 	power   *power
 	entries map[uint64]raft.Log
@@ -96,7 +95,7 @@ func (p *plain) copy() *plain {
 	return &plain{power: p.power, entries: maps.Clone(p.entries), values: maps.Clone(p.values)}
 }
 
-// String is short: only which entries there are.
+// String lists only which entries exist.
 func (p *plain) String() string {
 	return fmt.Sprintf("%v %x", slices.Sorted(maps.Keys(p.entries)), p.values)
 }

@@ -49,8 +49,8 @@ func FuzzDecodeOperation(f *testing.F) {
 	})
 }
 
-// FuzzScan reads files of any content: it finds nothing that was not written,
-// and everything that was written after some sectors of anything else.
+// FuzzScan scans arbitrary files. The scan must invent no frames, and must find all frames written
+// after some sectors of garbage.
 func FuzzScan(f *testing.F) {
 	var file []byte
 	for i, o := range someOperations() {

@@ -28,7 +28,7 @@ func entries(from, to, term uint64) []*raft.Log {
 	return logs
 }
 
-// opened is a new journal before a store. Nothing is moved by itself.
+// opened returns a new journal in front of store, without automatic moving.
 func opened(t *testing.T, store Store, size int64) (*Journal, Config) {
 	t.Helper()
 	cfg := Config{Dir: t.TempDir(), Owner: "m1", Size: size, Wait: time.Hour}
@@ -47,7 +47,7 @@ func open(t *testing.T, cfg Config, store Store) *Journal {
 	return j
 }
 
-// kill leaves everything as a killed process does.
+// kill abandons the journal as a killed process would.
 func kill(j *Journal) {
 	close(j.stop)
 	<-j.done
@@ -61,7 +61,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// holds wants exactly these entries in a store.
+// holds asserts that a store has exactly these entries.
 func holds(t *testing.T, s raft.LogStore, want []*raft.Log) {
 	t.Helper()
 	first, _ := s.FirstIndex()
@@ -77,7 +77,7 @@ func holds(t *testing.T, s raft.LogStore, want []*raft.Log) {
 	}
 }
 
-func TestEntriesAreMovedByThemselves(t *testing.T) {
+func TestEntriesAreMovedAutomatically(t *testing.T) {
 	store := newPlain()
 	cfg := Config{Dir: t.TempDir(), Owner: "m1", Size: 1 << 16, Wait: time.Millisecond}
 	must(t, Create(cfg))
@@ -95,8 +95,8 @@ func TestEntriesAreMovedByThemselves(t *testing.T) {
 	holds(t, store, entries(1, 10, 1))
 }
 
-// A later term wins over an earlier one at the same index, and what followed the
-// earlier one is gone, also when the store has it already.
+// A later term replaces an earlier one at the same index and discards the entries after it, even if
+// they are already in the store.
 func TestATruncationOutlivesAKill(t *testing.T) {
 	store := newPlain()
 	j, cfg := opened(t, store, 1<<16)
@@ -106,7 +106,7 @@ func TestATruncationOutlivesAKill(t *testing.T) {
 	must(t, j.DeleteRange(5, 9))
 	must(t, j.StoreLogs(entries(5, 6, 2)))
 	kill(j)
-	j = open(t, cfg, stale) // as if the store had not heard of the deletion
+	j = open(t, cfg, stale) // as if the deletion had not reached the store
 	defer j.Close()
 	want := append(entries(1, 4, 1), entries(5, 6, 2)...)
 	holds(t, j, want)
@@ -127,7 +127,7 @@ func TestTheJournalOfAnotherMachineIsRefused(t *testing.T) {
 	}
 }
 
-// damage flips a byte in every frame that keep does not want to keep.
+// damage flips a byte in every frame for which bad returns true.
 func damage(t *testing.T, cfg Config, bad func(frame) bool) {
 	t.Helper()
 	for _, path := range Files(cfg.Dir) {
@@ -185,7 +185,7 @@ func TestAFileThatIsGoneIsRefused(t *testing.T) {
 	}
 }
 
-// A file that was cut off behind its last frame is given its room again.
+// A file truncated after its last frame is extended to full size again.
 func TestAShortFileIsLengthened(t *testing.T) {
 	store := newPlain()
 	j, cfg := opened(t, store, 1<<14)
@@ -203,14 +203,14 @@ func TestAShortFileIsLengthened(t *testing.T) {
 	}
 }
 
-// broken is a store that takes nothing any more.
+// broken is a store that fails writes.
 type broken struct{ *plain }
 
 var errFull = errors.New("no space")
 
 func (broken) StoreLogs([]*raft.Log) error { return errFull }
 
-func TestAStoreThatTakesNothingEndsTheJournal(t *testing.T) {
+func TestAFailingStoreStopsTheJournal(t *testing.T) {
 	told := make(chan error, 1)
 	cfg := Config{Dir: t.TempDir(), Owner: "m1", Size: 1 << 14, Wait: time.Millisecond, Failed: func(err error) { told <- err }}
 	must(t, Create(cfg))
@@ -243,7 +243,7 @@ func TestAStoreThatTakesNothingEndsTheJournal(t *testing.T) {
 }
 
 // Reading, compacting and storing go on at once, as raft does them.
-func TestAJournalBeforeBolt(t *testing.T) {
+func TestAJournalInFrontOfBolt(t *testing.T) {
 	dir := t.TempDir()
 	bolt, err := raftboltdb.New(raftboltdb.Options{Path: filepath.Join(dir, "log.db")})
 	must(t, err)
@@ -286,8 +286,8 @@ func TestAJournalBeforeBolt(t *testing.T) {
 	}
 }
 
-// The whole history mends a store that lost much more than a transaction.
-func TestTheHistoryMendsAStore(t *testing.T) {
+// The full history repairs a store that lost much more than one transaction.
+func TestTheHistoryRepairsAStore(t *testing.T) {
 	store := newPlain()
 	j, cfg := opened(t, store, 1<<14)
 	must(t, j.SetUint64([]byte("LastVoteTerm"), 7))
@@ -309,7 +309,7 @@ func TestTheHistoryMendsAStore(t *testing.T) {
 	}
 }
 
-// The journal's last frame is lost, and the store has it: nothing is undone.
+// The journal's last frame is lost but the store has it. Nothing is rolled back.
 func TestAStoreThatIsAheadIsLeftAlone(t *testing.T) {
 	store := newPlain()
 	j, cfg := opened(t, store, 1<<16)
@@ -343,7 +343,7 @@ func TestAJournalThatHasLostItsEndIsNoticed(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			store := newPlain()
 			j, cfg := opened(t, store, 1<<14)
-			for i := uint64(1); j.tape.at == 0; i++ { // until the second file is begun
+			for i := uint64(1); j.tape.at == 0; i++ { // until the second file is in use
 				must(t, j.StoreLog(entry(i, 1)))
 			}
 			must(t, j.move())

@@ -20,13 +20,13 @@ type harness struct {
 	model *plain // what was acknowledged
 	j     *Journal
 	term  uint64
-	top   uint64 // an index comes again only in a later term
+	top   uint64 // an index is reused only in a later term
 }
 
-// TestAJournalIsAStoreThatOutlivesPowerCuts does what raft may do to its store,
-// in any order, and cuts the power at any write. What was acknowledged is there
-// afterwards, in full and in order; what was under way is there or not.
-func TestAJournalIsAStoreThatOutlivesPowerCuts(t *testing.T) {
+// TestAJournalSurvivesPowerCuts runs raft's store operations in random order and cuts
+// the power at any write. Acknowledged writes survive, complete and in order; writes in flight may
+// or may not.
+func TestAJournalSurvivesPowerCuts(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		dir, err := os.MkdirTemp("", "journal-*")
 		if err != nil {
@@ -68,8 +68,8 @@ func (h *harness) abandon() {
 	<-h.j.done
 }
 
-// try does something to the journal and to the model. When the power goes
-// meanwhile, the outcome is the one or the other, or part of the entries.
+// try applies an operation to the journal and the model. If the power fails during it, the result
+// may be the old state, the new one, or part of the entries.
 func (h *harness) try(t *rapid.T, do func(Store) error, parts ...func(Store) error) {
 	if rapid.IntRange(0, 9).Draw(t, "power cut") == 0 {
 		h.power.left = rapid.IntRange(0, 6).Draw(t, "writes until then")
@@ -162,7 +162,7 @@ func (h *harness) store1(t *rapid.T, logs []*raft.Log) {
 	h.try(t, func(s Store) error { return s.StoreLogs(logs) }, one...)
 }
 
-// last is the index after which entries are stored.
+// last returns the index after which to append.
 func (h *harness) last() uint64 {
 	last, _ := h.model.LastIndex()
 	h.top = max(h.top, last)
@@ -195,7 +195,7 @@ func (h *harness) compact(t *rapid.T) {
 	h.try(t, func(s Store) error { return s.DeleteRange(first, to) })
 }
 
-// gap is what a snapshot of another member leaves.
+// gap leaves a gap in the log, as installing another member's snapshot does.
 func (h *harness) gap(t *rapid.T) {
 	h.store1(t, h.entries(t, h.last()+rapid.Uint64Range(1, 9).Draw(t, "gap")))
 }

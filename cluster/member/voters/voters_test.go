@@ -14,8 +14,8 @@ func healthy(id string, votes bool) voters.Machine {
 	return voters.Machine{ID: id, Listed: true, Votes: votes, StaysOn: true, Healthy: time.Hour, Disk: 10 << 30}
 }
 
-// set makes a view of machines that vote (capital letters) and stand by (small
-// ones), led by the first for an hour.
+// set builds a view of voters (upper case) and standbys (lower case). The first has been leader for
+// an hour.
 func set(letters string, change ...func(m *voters.Machine)) voters.View {
 	v := voters.View{Times: voters.Defaults, Leading: time.Hour}
 	for i, r := range letters {
@@ -136,11 +136,10 @@ func TestHowManyFailuresAreTolerated(t *testing.T) {
 	}
 }
 
-// TestTheOfficeGoesOn lets machines fail, come back, join and be removed in any
-// order, and carries out what is decided: whatever is decided, the voters that
-// answer are a majority afterwards, and never fewer than three where there were
-// three, unless a person removed one.
-func TestTheOfficeGoesOn(t *testing.T) {
+// TestDecisionsPreserveTheQuorum has machines fail, return, join and be removed in random order,
+// and applies each decision. Afterwards the responding voters must form a quorum, and three voters
+// never become fewer unless a person removed one.
+func TestDecisionsPreserveTheQuorum(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := set(rapid.SampledFrom([]string{"A", "Ab", "Abc", "ABC", "ABCd", "ABCde", "ABCDEfg"}).Draw(t, "office"))
 		removed := false
@@ -148,7 +147,7 @@ func TestTheOfficeGoesOn(t *testing.T) {
 			happens(t, &v)
 			all, live := votes(v)
 			if live <= all/2 {
-				return // nobody leads any more
+				return // no leader is left
 			}
 			c, due := v.Next()
 			if !due {
@@ -170,8 +169,8 @@ func TestTheOfficeGoesOn(t *testing.T) {
 	})
 }
 
-// TestItComesToRest: a healthy office needs a few steps and then none.
-func TestItComesToRest(t *testing.T) {
+// A healthy office converges in a few steps.
+func TestDecisionsConverge(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := set(rapid.SampledFrom([]string{"A", "Ab", "Abc", "ABC", "ABCd", "ABCde", "ABCDEfg"}).Draw(t, "office"))
 		for range rapid.IntRange(0, 20).Draw(t, "steps") {

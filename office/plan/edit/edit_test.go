@@ -19,8 +19,8 @@ func text(p plan.Plan) string {
 	return string(b)
 }
 
-// What happens to a clone does not happen to the plan.
-func TestACloneIsApart(t *testing.T) {
+// Changing a clone does not change the original.
+func TestACloneIsIndependent(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		before, clone := text(p), edit.Clone(p)
@@ -43,9 +43,8 @@ func TestACloneIsApart(t *testing.T) {
 	})
 }
 
-// After something was taken out nothing names it any more, and everything else is
-// still as good as it was.
-func TestWhatIsTakenOutIsNamedNowhere(t *testing.T) {
+// A removal leaves no references to the item, and the rest of the plan stays valid.
+func TestRemovalLeavesNoReferences(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
 		s, h, d := p.Services[0].ID, p.Halls[0].ID, p.Departments[0].ID
@@ -66,7 +65,7 @@ func TestWhatIsTakenOutIsNamedNowhere(t *testing.T) {
 	})
 }
 
-func TestARightThatWasGivenThereAloneGoes(t *testing.T) {
+func TestARightIsRemovedWithItsOnlyScope(t *testing.T) {
 	p := officetest.Plan()
 	p.People = []plan.Person{{ID: "anna", Name: "Anna", Grants: []plan.Grant{
 		{Role: plan.Manager, Departments: []plan.DepartmentID{"civil"}},
@@ -100,7 +99,7 @@ func TestSlug(t *testing.T) {
 	}
 }
 
-func TestWhatIsNewIsNamedAfterItself(t *testing.T) {
+func TestNewIDsAreDerivedFromNames(t *testing.T) {
 	p := officetest.Plan()
 	for _, name := range []string{"Paszport", "Paszport", "Паспорт"} {
 		id := plan.ServiceID(edit.NewID(&p))
@@ -144,8 +143,8 @@ func TestMerge(t *testing.T) {
 	})
 }
 
-// What both changed is as mine says, and is told.
-func TestBothChangedTheSame(t *testing.T) {
+// In a conflict, mine wins and the conflict is reported.
+func TestMergeConflict(t *testing.T) {
 	began := officetest.Plan()
 	mine, theirs := edit.Clone(began), edit.Clone(began)
 	mine.Services[0].Minutes, theirs.Services[0].Minutes = 20, 30

@@ -20,8 +20,8 @@ func add(p *plan.Plan, id plan.ServiceID, department plan.DepartmentID) {
 	edit.PlaceService(p, id)
 }
 
-// Whatever the office is like, it takes the plan with a new service, which has a tile,
-// and a desk if its department has one. Nothing that was there is gone.
+// Any plan stays valid when a service is added. The service gets a tile, and a desk if its
+// department has one. Nothing is removed.
 func TestANewServiceFitsAnywhere(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		p := plantest.Any(t)
@@ -50,8 +50,8 @@ func TestANewServiceFitsAnywhere(t *testing.T) {
 	})
 }
 
-// A new service goes to the desks that serve all of its department, and to all of its
-// desks where each has something of its own.
+// A new service goes to the desks that serve its whole department, or to all of the department's
+// desks if each is specialized.
 func TestWhoServesANewService(t *testing.T) {
 	for name, c := range map[string]struct {
 		department plan.DepartmentID
@@ -83,8 +83,8 @@ func TestWhoServesANewService(t *testing.T) {
 	}
 }
 
-// Its tile stands on the page where most of its department does, before the groups.
-func TestWhereANewServiceStands(t *testing.T) {
+// The tile goes on the page with most of its department's tiles, before the groups.
+func TestPlacementOfANewTile(t *testing.T) {
 	p := officetest.Plan()
 	add(&p, "x", "civil")
 	if got := p.Menu[0].Entries; len(got) != 3 || got[2].Service != "x" {
@@ -97,10 +97,9 @@ func TestWhereANewServiceStands(t *testing.T) {
 	}
 }
 
-// Where all pages are full, a new service stands in a group that is called as its
-// department, with the others of that. The first page stays as it is, and no other matter
-// goes a page further down.
-func TestANewServiceStandsWithItsDepartment(t *testing.T) {
+// If all pages are full, a new service joins the rest of its department in a group named after it.
+// The first page is unchanged, and no other service moves a page deeper.
+func TestANewServiceIsGroupedWithItsDepartment(t *testing.T) {
 	p := officetest.Plan()
 	p.Menu = nil
 	var rest []plan.Entry
@@ -134,8 +133,8 @@ func TestANewServiceStandsWithItsDepartment(t *testing.T) {
 	}
 }
 
-// A service that goes to another department is served there, and stays at a desk that
-// has nothing else.
+// A service moved to another department is served there. It also stays at any desk that has no
+// other service.
 func TestAServiceGoesToAnotherDepartment(t *testing.T) {
 	p := officetest.Plan()
 	edit.MoveService(&p, "passport", "tax")
@@ -151,7 +150,7 @@ func TestAServiceGoesToAnotherDepartment(t *testing.T) {
 	}
 }
 
-// The numbers of a new service are those of its department, wherever it stands in the list.
+// A new service uses its department's series, whatever its position in the list.
 func TestANewServiceTakesTheNumbersOfItsDepartment(t *testing.T) {
 	p := officetest.Plan()
 	p.Departments = append(p.Departments, plan.Department{ID: "empty", Site: p.Sites[0].ID, Name: plan.Names{PL: "Nowy"}})
@@ -171,7 +170,7 @@ func TestANewServiceTakesTheNumbersOfItsDepartment(t *testing.T) {
 	}
 }
 
-// A desk that served nothing but what was taken out serves the rest of its department.
+// A desk whose only services were removed serves the rest of its department.
 func TestNoDeskIsLeftWithNothing(t *testing.T) {
 	p := officetest.Plan(func(p *plan.Plan) { p.Desks[0].Services = []plan.ServiceID{"passport"} })
 	edit.RemoveService(&p, "passport")
@@ -180,8 +179,7 @@ func TestNoDeskIsLeftWithNothing(t *testing.T) {
 	}
 }
 
-// Desks call where they are heard: in a building that has a hall of its own since, into
-// that.
+// When a building gets its own hall, its desks call into that hall.
 func TestDesksCallIntoTheirOwnBuilding(t *testing.T) {
 	p := officetest.Plan(func(p *plan.Plan) {
 		p.Sites = append(p.Sites, plan.Site{ID: "annex", Name: plan.Names{PL: "Oficyna"}})
@@ -200,7 +198,7 @@ func TestDesksCallIntoTheirOwnBuilding(t *testing.T) {
 	}
 }
 
-// Who may serve only some services gets a new one of a department that they know.
+// A clerk restricted to certain services gets a new one if they already serve its department.
 func TestWhoMayServeANewService(t *testing.T) {
 	for name, c := range map[string]struct {
 		serves [2][]plan.ServiceID // of Anna and of Jan

@@ -19,9 +19,9 @@ import (
 	"okienko/office/queue"
 )
 
-// model against rules: a life of one room under the real rules, as a client
-// would have written it down.
-type life struct {
+// roomRun runs one room under the real rules and records the history as a client would, to check
+// the model against the rules.
+type roomRun struct {
 	t      interface{ Fatalf(string, ...any) }
 	state  *office.State
 	now    queue.Moment
@@ -30,11 +30,11 @@ type life struct {
 	seq    uint64
 }
 
-// The day on which it happens.
+// day is the date of all test histories.
 const day = "2100-01-04"
 
-func newLife(t interface{ Fatalf(string, ...any) }) *life {
-	l := &life{t: t, state: office.New(), now: 1}
+func newRoomRun(t interface{ Fatalf(string, ...any) }) *roomRun {
+	l := &roomRun{t: t, state: office.New(), now: 1}
 	l.give(queue.AdoptPlan{Plan: officetest.Plan(func(p *plan.Plan) { p.Series[2].First, p.Series[2].Last = 1, 999 })})
 	for _, desk := range []plan.DeskID{"d3", "d4"} {
 		l.give(queue.TakeDesk{Desk: desk, Clerk: "clerk " + string(desk)})
@@ -42,14 +42,14 @@ func newLife(t interface{ Fatalf(string, ...any) }) *life {
 	return l
 }
 
-// give applies a command at the moment that the life has come to.
-func (l *life) give(c queue.Command) office.Answer {
+// give applies a command at the current simulated time.
+func (l *roomRun) give(c queue.Command) office.Answer {
 	l.seq++
 	return l.state.Apply(office.Envelope{At: l.now, Client: "c", Seq: l.seq, Level: office.Level, Command: c}).Answer
 }
 
-// does gives a command and writes it down as one that happened at once.
-func (l *life) does(o Operation) {
+// does applies a command and records it as an instantaneous operation.
+func (l *roomRun) does(o Operation) {
 	a := l.give(command(o))
 	if a.Refusal != nil && a.Refusal.Code == queue.NeedsUpdate {
 		l.t.Fatalf("the rules fell over %v", o)
@@ -83,8 +83,8 @@ func command(o Operation) queue.Command {
 	return queue.FinishServing{Desk: desk}
 }
 
-// random does something that chance picks.
-func (l *life) random(pick func(n int) int) {
+// random performs a random operation.
+func (l *roomRun) random(pick func(n int) int) {
 	kinds := []Kind{Issue, Issue, Issue, CallNext, CallNext, Start, Start, Finish, Finish, Recall, CallTicket, Close, Open, Open}
 	o := Operation{Kind: kinds[pick(len(kinds))], Room: "cash"}
 	switch o.Kind {
@@ -105,8 +105,7 @@ func (l *life) random(pick func(n int) int) {
 	l.does(o)
 }
 
-// overlap lets operations begin earlier and end later than they happened, as
-// they do when many clients ask at once.
+// overlap widens the operations' intervals, as with many concurrent clients.
 func overlap(list []Operation, pick func(n int) int) {
 	for i := range list {
 		list[i].Begin -= int64(pick(8))
@@ -114,10 +113,10 @@ func overlap(list []Operation, pick func(n int) int) {
 	}
 }
 
-func TestTheModelIsTheRules(t *testing.T) {
+func TestTheModelMatchesTheRules(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		pick := func(n int) int { return rapid.IntRange(0, n-1).Draw(t, "pick") }
-		l := newLife(t)
+		l := newRoomRun(t)
 		for range rapid.IntRange(1, 80).Draw(t, "operations") {
 			l.random(pick)
 		}
@@ -128,10 +127,10 @@ func TestTheModelIsTheRules(t *testing.T) {
 	})
 }
 
-// long is a history of many operations, some of whose answers were lost.
+// long returns a long history in which some answers were lost.
 func long(t testing.TB, operations, lost int) []Operation {
 	chance := rand.New(rand.NewPCG(7, 7))
-	l := newLife(t)
+	l := newRoomRun(t)
 	l.does(Operation{Kind: Open})
 	for len(l.list) < operations && len(l.issued) < 990 {
 		l.random(chance.IntN)
@@ -146,15 +145,15 @@ func long(t testing.TB, operations, lost int) []Operation {
 
 func TestLostAnswersLeaveBothWaysOpen(t *testing.T) {
 	list := long(t, 2000, 40)
-	// What nobody heard of may just as well have been asked in vain.
+	// An unanswered operation may also never have taken effect.
 	list = append(list, Operation{Worker: 9, Kind: Issue, Room: "cash", Ticket: "never", Begin: list[5].Begin, End: list[5].End})
 	for _, v := range Check(list, time.Minute) {
 		t.Error(v)
 	}
 }
 
-// TestFalsehoodsAreFound: whatever one answer gets wrong, the check finds it.
-func TestFalsehoodsAreFound(t *testing.T) {
+// The check detects any single wrong answer.
+func TestWrongAnswersAreFound(t *testing.T) {
 	is := func(kind Kind) func(Operation) bool {
 		return func(o Operation) bool { return o.Kind == kind && o.Known && o.Heard.Refused == "" }
 	}
@@ -204,9 +203,9 @@ func TestTwoDesksWithOneTicketAreFound(t *testing.T) {
 	}
 }
 
-// TestWhatCameTooLateDidNotHappen: the office refuses what falls behind the
-// answers that it keeps, so an issue cannot come to be after them.
-func TestWhatCameTooLateDidNotHappen(t *testing.T) {
+// The office refuses a command older than the answers it stores, so an issue cannot take effect
+// after them.
+func TestAnExpiredCommandCannotTakeEffect(t *testing.T) {
 	list := []Operation{{Kind: Open, Begin: 0, End: 1, Known: true}, {Kind: Issue, Room: "cash", Ticket: "late", Client: 1, Begin: 2, End: 3}}
 	at := int64(4)
 	for range kept {
@@ -226,8 +225,7 @@ func TestWhatCameTooLateDidNotHappen(t *testing.T) {
 	}
 }
 
-// TestManyLostAnswersAreStillChecked: an outage leaves everybody without an
-// answer at once, and the search must not grow without end.
+// An outage leaves all clients without an answer at once. The search must stay bounded.
 func TestManyLostAnswersAreStillChecked(t *testing.T) {
 	list := long(t, 3000, 0)
 	for from := 200; from+200 < len(list); from += 500 {
@@ -280,9 +278,9 @@ func BenchmarkCheck(b *testing.B) {
 	b.ReportMetric(float64(len(list)), "operations")
 }
 
-// TestWhatHappenedUnheardIsNoticedLate: a visit was begun without an answer, and
-// by the time when the desk ends it that command can no longer come.
-func TestWhatHappenedUnheardIsNoticedLate(t *testing.T) {
+// The command that starts a visit gets no answer. By the time the desk finishes the visit, that
+// command is too old to be applied.
+func TestAnUnansweredCommandIsInferredLater(t *testing.T) {
 	called := Outcome{Ticket: "t1", Number: 1}
 	list := []Operation{
 		{Worker: 1, Kind: Open, Begin: 1, End: 2, Known: true},
@@ -299,7 +297,7 @@ func TestWhatHappenedUnheardIsNoticedLate(t *testing.T) {
 	if found := Check(append(list, finish), time.Minute); len(found) > 0 {
 		t.Errorf("it happened before it could no longer: %v", found)
 	}
-	list[3].Kind = Finish // which nobody may do before a visit has begun
+	list[3].Kind = Finish // not allowed before a visit has started
 	if found := Check(append(list, finish), time.Minute); len(found) == 0 {
 		t.Error("a visit ended that nobody had begun")
 	}

@@ -21,7 +21,6 @@ type hub struct {
 	later later
 }
 
-// macAddress is a MAC address.
 type macAddress [6]byte
 
 func newHub(seed uint64, ports int) *hub {

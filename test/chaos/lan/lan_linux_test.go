@@ -15,7 +15,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// pair is a network of two hosts with a line of text between them.
+// pair is two hosts with a line-based text connection between them.
 type pair struct {
 	*Lan
 	t    *testing.T
@@ -155,7 +155,7 @@ func TestAMovedHostIsFoundAtItsNewAddress(t *testing.T) {
 	p.must("moved")
 }
 
-// TestThereIsNoWayOut: a host knows its own network and nothing else.
+// A host can reach only its own network.
 func TestThereIsNoWayOut(t *testing.T) {
 	p := newPair(t)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)

@@ -51,7 +51,7 @@ func TestASlowLineQueuesAndThenLoses(t *testing.T) {
 			t.Errorf("frame %d arrives after %v", arrived, at[0].Sub(now))
 		}
 	}
-	if arrived != 6 { // what is on its way when half a second is in the buffer
+	if arrived != 6 { // the frames that fit in a half-second buffer
 		t.Errorf("%d frames fitted", arrived)
 	}
 	if at := line.pass(now.Add(time.Minute), 1000, dice()); len(at) != 1 {

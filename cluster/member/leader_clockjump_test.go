@@ -12,8 +12,8 @@ import (
 	"okienko/office/queue"
 )
 
-// clocked starts an office in which each machine has a clock of its own, and waits until
-// its members know the rules of today.
+// clocked starts an office with a separate clock per machine, and waits until it is at the current
+// feature level.
 func clocked(t *testing.T, members int) (*clustertest.Office, map[string]*clock, *clustertest.Window) {
 	o := clustertest.Prepare(t, members, officetest.Plan())
 	clocks := make(map[string]*clock)
@@ -29,13 +29,12 @@ func clocked(t *testing.T, members int) (*clustertest.Office, map[string]*clock,
 	return o, clocks, w
 }
 
-// isAhead reports whether the log's time is wrong by so much.
+// isAhead reports whether the log's time is ahead by off.
 func isAhead(s *office.State, off time.Duration) bool {
 	return (time.Until(s.Queue.Now.Time()) - off).Abs() < time.Minute
 }
 
-// TestAClockThatIsAheadForAMoment: the clock of the machine that leads is hours ahead, and
-// right again a moment later.
+// The leader's clock jumps hours ahead and is corrected a moment later.
 func TestAClockThatIsAheadForAMoment(t *testing.T) {
 	t.Parallel()
 	for members := 1; members <= 3; members++ {
@@ -54,9 +53,8 @@ func TestAClockThatIsAheadForAMoment(t *testing.T) {
 	}
 }
 
-// TestALogThatIsAheadFindsBack: all clocks were two hours ahead, and are right after the
-// machines were off.
-func TestALogThatIsAheadFindsBack(t *testing.T) {
+// All clocks are two hours ahead, and correct after a restart.
+func TestALogThatIsAheadIsCorrected(t *testing.T) {
 	t.Parallel()
 	for members := 1; members <= 3; members++ {
 		t.Run(fmt.Sprint(members), func(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"okienko/office/wire"
 )
 
-// busyDay is an office in which so many tickets were issued today, and served.
+// busyDay returns a state in which the given number of tickets were issued and served today.
 func busyDay(b *testing.B, tickets int) *office.State {
 	b.Helper()
 	script := officetest.NewScript()
@@ -31,9 +31,9 @@ func busyDay(b *testing.B, tickets int) *office.State {
 	return s
 }
 
-// BenchmarkSixtyWindowsBegin measures until sixty windows have the state of the office, as after
-// a power cut, on a day of 10,000 tickets; and, to compare, until one has. What counts is
-// times-one, the ratio of the two. "read" is what comes then, at each window's own computer.
+// BenchmarkSixtyWindowsBegin measures how long sixty windows take to receive the state of a
+// 10,000-ticket day, as after a power cut, and how long one takes. The main result is their ratio,
+// times-one. "read" is the decoding that follows on each window's own computer.
 func BenchmarkSixtyWindowsBegin(b *testing.B) {
 	o := clustertest.Prepare(b, 1, officetest.Plan())
 	o.Tune("m1", func(c *member.Config) { c.Rehearsal.Idle = true }) // or it would end the day
@@ -44,7 +44,7 @@ func BenchmarkSixtyWindowsBegin(b *testing.B) {
 	for _, windows := range []int{1, 60} {
 		b.Run(fmt.Sprint(windows), func(b *testing.B) {
 			for b.Loop() {
-				o.Running("m1").Become(day) // which makes it encode the state anew
+				o.Running("m1").Become(day) // forces it to re-encode the state
 				var all sync.WaitGroup
 				for range windows {
 					all.Go(func() { awaitState(b, follow(b, o)) })
@@ -69,8 +69,7 @@ func BenchmarkSixtyWindowsBegin(b *testing.B) {
 	})
 }
 
-// TestAWindowHearsThatItsStateIsBeingMade, or it would give the member up on a slow machine,
-// come again, and wait once more.
+// Without a sign of progress, a window would time out on a slow member, reconnect, and wait again.
 func TestAWindowHearsThatItsStateIsBeingMade(t *testing.T) {
 	o := clustertest.New(t, 1, officetest.Plan())
 	o.Window().Must(queue.PassTime{})
@@ -87,7 +86,7 @@ func TestAWindowHearsThatItsStateIsBeingMade(t *testing.T) {
 // follow asks the first member for the log from its beginning, as a window does.
 func follow(t testing.TB, o *clustertest.Office) *cluster.Connection {
 	identity := o.Identity("window")
-	identity.Process = cluster.NewProcess("desk") // as programs do: it reads packed states
+	identity.Process = cluster.NewProcess("desk") // like real programs, to get packed states
 	conn, err := identity.DialTLS(t.Context(), o.Members[0].Address, o.Members[0].ID, cluster.ProtocolWindow)
 	if err != nil {
 		t.Error(err)
@@ -101,7 +100,7 @@ func follow(t testing.TB, o *clustertest.Office) *cluster.Connection {
 	return c
 }
 
-// awaitState is the state that a window begins with.
+// awaitState waits for the initial state frame.
 func awaitState(t testing.TB, c *cluster.Connection) cluster.Frame {
 	for c != nil {
 		f, err := c.Receive(false)

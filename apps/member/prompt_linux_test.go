@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// terminal is one with nobody in front of it: what is written to person is typed, and what
-// is read from there is on its screen.
+// terminal opens a pseudo-terminal. Writing to person types, and reading from it returns the screen
+// output.
 func terminal(t *testing.T) (person, program *os.File) {
 	t.Helper()
 	person, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
@@ -39,7 +39,7 @@ func terminal(t *testing.T) (person, program *os.File) {
 	return person, program
 }
 
-// TestASecretIsNotShown while it is typed, and what is typed after it is.
+// Echo is off while a secret is typed, and back on afterwards.
 func TestASecretIsNotShown(t *testing.T) {
 	person, program := terminal(t)
 	read := make(chan string, 1)

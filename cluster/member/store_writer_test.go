@@ -19,8 +19,8 @@ import (
 	"okienko/office/wire"
 )
 
-// diary writes a store as raft would, with entries whose content follows from
-// their place, so that whoever reads the store can tell whether it is right.
+// diary writes a store as raft would. Each entry's content is derived from its position, so a
+// reader can verify it.
 type diary struct {
 	store *store
 	m     *fsm
@@ -32,7 +32,7 @@ func diaryConfig(dir string) Config {
 	return Config{ID: "m1", Dir: dir, JournalSize: 64 << 10}.filled()
 }
 
-// openDiary opens a store and goes to its end.
+// openDiary opens a store for appending.
 func openDiary(dir string) (*diary, error) {
 	var failed error
 	s, err := openStore(diaryConfig(dir), func(err error) { failed = err })
@@ -62,7 +62,7 @@ func openDiary(dir string) (*diary, error) {
 	return d, nil
 }
 
-// diaryEntry is what stands at a place.
+// diaryEntry returns the entry for an index and term.
 func diaryEntry(index, term uint64) *raft.Log {
 	e, err := wire.EncodeEnvelope(office.Envelope{
 		At: queue.Moment(index), Origin: "m1", Client: "diary", Seq: index,
@@ -74,7 +74,7 @@ func diaryEntry(index, term uint64) *raft.Log {
 	return &raft.Log{Index: index, Term: term, Type: raft.LogCommand, Data: cluster.EncodeBatch([][]byte{e})}
 }
 
-// write stores entries at the end.
+// write appends n entries.
 func (d *diary) write(n int) error {
 	var logs []*raft.Log
 	for range n {
@@ -90,7 +90,7 @@ func (d *diary) write(n int) error {
 	return nil
 }
 
-// begin begins a term.
+// begin starts a new term.
 func (d *diary) begin() error {
 	d.term++
 	return errors.Join(
@@ -100,7 +100,7 @@ func (d *diary) begin() error {
 	)
 }
 
-// snapshot writes the state down and drops the entries before it but a few.
+// snapshot takes a snapshot and compacts the log to keep entries.
 func (d *diary) snapshot(keep uint64) error {
 	d.m.asked = d.m.index
 	snap, err := d.m.Snapshot()
@@ -123,8 +123,7 @@ func (d *diary) snapshot(keep uint64) error {
 	return err
 }
 
-// read says what is wrong with a diary that should have been written up to an
-// entry, each entry in its term.
+// read verifies that the diary reaches last and that each entry has the expected term.
 func (d *diary) read(last uint64, termOf func(uint64) uint64) error {
 	if d.last < last {
 		return fmt.Errorf("it ends at entry %d, and %d was acknowledged", d.last, last)
@@ -147,8 +146,8 @@ func (d *diary) read(last uint64, termOf func(uint64) uint64) error {
 	return err
 }
 
-// TestStoreChild does in a process of its own what other tests want done to a
-// store: a damaged one can end its reader.
+// TestStoreChild performs store operations for other tests in a child process, because a damaged
+// store can crash its reader.
 func TestStoreChild(t *testing.T) {
 	order, dir := os.Getenv("STORE_ORDER"), os.Getenv("STORE_DIR")
 	switch order {
@@ -163,11 +162,11 @@ func TestStoreChild(t *testing.T) {
 	}
 }
 
-// The ways in which a child ends.
+// Exit codes of the child.
 const (
 	exitRefused = 10
 	exitWrong   = 11
-	exitClosed  = 12 // the system refuses the files
+	exitClosed  = 12 // the files cannot be opened
 )
 
 var errWrong = errors.New("wrong data")
@@ -186,8 +185,7 @@ func exitCode(err error) int {
 	return exitRefused
 }
 
-// child runs the test binary on a store and returns how it ended, and its last
-// words.
+// child runs the test binary on a store and returns its exit code and last output.
 func child(t *testing.T, order, dir string) (code int, said string) {
 	t.Helper()
 	c := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestStoreChild$")

@@ -90,8 +90,7 @@ func TestAMemberCatchesUpFromASnapshot(t *testing.T) {
 	}
 }
 
-// With times in which nobody else would be elected for long, only a hand-over
-// keeps the commands flowing.
+// The election timeout is so long that only a handover keeps commands flowing.
 func TestAPlannedCloseFailsNoCommand(t *testing.T) {
 	t.Parallel()
 	const silence = 10 * time.Second
