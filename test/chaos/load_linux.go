@@ -157,7 +157,7 @@ func (l *load) enough() bool {
 	return !left || l.recorder.Len() >= l.target
 }
 
-// work starts the workers; rest stops them.
+// work starts the workers; stopWorkers stops them.
 func (l *load) work(ctx context.Context) {
 	ctx, l.stop = context.WithCancel(ctx)
 	worker := 0

@@ -15,7 +15,8 @@ import (
 	"okienko/test/lab"
 )
 
-// benchOffice is three members as real processes, with disks and certificates, and two headless clients.
+// benchOffice is three members as real processes, with disks and certificates, and two headless
+// clients.
 type benchOffice struct {
 	*lab.Office
 	b           *testing.B

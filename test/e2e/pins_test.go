@@ -183,8 +183,8 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	manager.recoversForgottenPIN(string(office))
 }
 
-// recoversForgottenPIN recovers from the only manager forgetting her PIN: an office file on the trusted computer
-// assignsPIN her a new ID.
+// recoversForgottenPIN recovers from the only manager forgetting her PIN: an office file on the
+// trusted computer gives her a new ID.
 func (n *newcomer) recoversForgottenPIN(office string) {
 	n.t.Helper()
 	n.window.Stop()

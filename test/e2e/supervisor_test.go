@@ -16,8 +16,8 @@ import (
 	"okienko/test/lab"
 )
 
-// supervisedOffice is an office in which the clerk's window supervises its machine's member. The other two
-// machines are members only.
+// supervisedOffice is an office in which the clerk's window supervises its machine's member. The
+// other two machines are members only.
 type supervisedOffice struct {
 	*town
 	window *lab.Process
@@ -98,7 +98,8 @@ func (o *supervisedOffice) sits() {
 	o.shows(o.desk, "desk", "Stanowisko 3")
 }
 
-// showsTrouble waits for a trouble's message. It matches only the start, because lines may wrap anywhere.
+// showsTrouble waits for a trouble's message. It matches only the start, because lines may wrap
+// anywhere.
 func (o *supervisedOffice) showsTrouble(trouble feed.Trouble) {
 	o.t.Helper()
 	words := strings.Fields(i18n.Translate("pl", "trouble."+string(trouble), 0, nil))
