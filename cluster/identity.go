@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"crypto"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
@@ -56,6 +57,24 @@ type Identity struct {
 type Proof struct {
 	Pair  tls.Certificate     // this machine's certificate with its key
 	Roots []*x509.Certificate // of the office
+
+	// cross holds each authority as signed by its predecessor. It is presented to peers, which
+	// may know only an older root.
+	cross [][]byte
+}
+
+// proofOf returns the proof for a machine's key and credentials.
+func proofOf(key crypto.PrivateKey, papers joining.Papers) (Proof, error) {
+	p := Proof{Pair: tls.Certificate{Certificate: [][]byte{papers.Certificate}, PrivateKey: key}}
+	all, err := joining.Certificates(papers.Authorities)
+	for _, c := range all {
+		if c.CheckSignatureFrom(c) == nil {
+			p.Roots = append(p.Roots, c)
+		} else {
+			p.cross = append(p.cross, c.Raw)
+		}
+	}
+	return p, err
 }
 
 func (p *Proof) pool() *x509.CertPool {
@@ -70,7 +89,7 @@ func (p *Proof) pool() *x509.CertPool {
 type Peer struct {
 	Machine machines.ID
 	Role    machines.Role
-	Office  string // empty for manually created keys
+	Office  string // empty in a certificate from MakeKeys
 	Serial  string // of the certificate, hexadecimal
 	Key     string // SHA-256 of the public key, hexadecimal
 
@@ -118,6 +137,15 @@ func (i *Identity) Replace(p Proof) error {
 	}
 	i.proof.Store(next.proof.Load())
 	return nil
+}
+
+// Install uses the certificate and authorities in papers for future connections.
+func (i *Identity) Install(papers joining.Papers) error {
+	p, err := proofOf(i.Proof().Pair.PrivateKey, papers)
+	if err != nil {
+		return err
+	}
+	return i.Replace(p)
 }
 
 // Proof returns the current certificate and roots.

@@ -4,6 +4,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
+	"slices"
 
 	"okienko/cluster/joining"
 	"okienko/office/machines"
@@ -33,11 +34,12 @@ func (i *Identity) AdvanceIncarnation(in joining.Incarnation) {
 	}
 }
 
-// shown returns the machine's certificate with the proof of its incarnation appended.
+// shown returns the machine's certificate, followed by the cross-signed authorities and the proof
+// of its incarnation.
 func (i *Identity) shown() tls.Certificate {
-	pair := i.proof.Load().Pair
-	chain := pair.Certificate[:1:1]
-	pair.Certificate = append(chain, i.Incarnation().Shown()...)
+	p := i.proof.Load()
+	pair := p.Pair
+	pair.Certificate = slices.Concat(pair.Certificate[:1], p.cross, i.Incarnation().Shown())
 	return pair
 }
 

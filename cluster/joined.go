@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"crypto/tls"
 	"fmt"
 
 	"okienko/cluster/joining"
@@ -18,12 +17,11 @@ func LoadJoined(folder joining.Folder) (*Identity, joining.Papers, error) {
 	if err != nil {
 		return nil, joining.Papers{}, err
 	}
-	roots, err := joining.Roots(papers.Authorities)
+	proof, err := proofOf(keys.Machine, papers)
 	if err != nil {
 		return nil, joining.Papers{}, fmt.Errorf("the papers of this machine: %w", err)
 	}
-	pair := tls.Certificate{Certificate: [][]byte{papers.Certificate}, PrivateKey: keys.Machine}
-	identity, err := NewIdentity(Proof{Pair: pair, Roots: roots})
+	identity, err := NewIdentity(proof)
 	if err != nil {
 		return nil, papers, err
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/ecdsa"
-	"crypto/tls"
 	"log/slog"
 	"math/rand/v2"
 	"slices"
@@ -112,12 +111,10 @@ func (r *Renewal) ails() feed.Trouble {
 // use installs p in the identity if it has changed.
 func (r *Renewal) use(p joining.Papers) error {
 	now := r.Identity.Proof()
-	roots, err := joining.Roots(p.Authorities)
-	if err != nil || bytes.Equal(now.Pair.Certificate[0], p.Certificate) && len(roots) == len(now.Roots) {
-		return err
+	if bytes.Equal(now.Pair.Certificate[0], p.Certificate) && len(p.Authorities) == len(now.Roots) {
+		return nil
 	}
-	pair := tls.Certificate{Certificate: [][]byte{p.Certificate}, PrivateKey: now.Pair.PrivateKey}
-	return r.Identity.Replace(Proof{Pair: pair, Roots: roots})
+	return r.Identity.Install(p)
 }
 
 // keepMembers stores the members' current addresses in the credentials.

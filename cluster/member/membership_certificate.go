@@ -169,21 +169,20 @@ func (m *Member) dialAny(ctx context.Context, address string) (net.Conn, error) 
 
 // installCredentials stores a certificate and authorities and starts to use them.
 func (m *Member) installCredentials(certificate []byte, authorities [][]byte) {
-	roots, err := joining.Roots(authorities)
-	key := m.cfg.Identity.Proof().Pair.PrivateKey
 	entry, known := m.directory.machine(m.cfg.ID)
+	p := joining.Papers{
+		Office: m.office(), Machine: m.cfg.ID, Role: string(entry.Role), Name: entry.Name, Keeps: entry.Keeps,
+		Certificate: certificate, Authorities: authorities, Members: m.callable(),
+	}
+	_, err := joining.Certificates(authorities)
 	if err == nil && !known {
 		err = errors.New("the register does not know this machine")
 	}
 	if err == nil {
-		err = m.cfg.Keep(joining.Papers{
-			Office: m.office(), Machine: m.cfg.ID, Role: string(entry.Role), Name: entry.Name, Keeps: entry.Keeps,
-			Certificate: certificate, Authorities: authorities, Members: m.callable(),
-		})
+		err = m.cfg.Keep(p)
 	}
 	if err == nil {
-		pair := tls.Certificate{Certificate: [][]byte{certificate}, PrivateKey: key}
-		err = m.cfg.Identity.Replace(cluster.Proof{Pair: pair, Roots: roots})
+		err = m.cfg.Identity.Install(p)
 	}
 	if err != nil {
 		m.cfg.Log.Error("the new papers of this machine cannot be used", "error", err)
