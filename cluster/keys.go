@@ -27,12 +27,17 @@ const (
 	officeKey  = "office.key"
 )
 
-// validity is the lifetime of manually created certificates, which are never renewed.
+// validity is the lifetime of the certificates that MakeKeys creates.
 const validity = 10 * 365 * 24 * time.Hour
 
-// ManualCertificates is the code of the RefusedError for a change of authority while a machine
-// has a certificate from MakeKeys. That machine trusts only office.pem and would be cut off.
-const ManualCertificates = "manual_certificates"
+// Codes of the RefusedError for a change of authority.
+const (
+	// ManualCertificates means that a certificate from MakeKeys is in use while the members run
+	// different versions. Older versions cannot renew it, and may cut its machine off.
+	ManualCertificates = "manual_certificates"
+	// NoRecoveryKey means that only office.key can recover the office, and the change would retire it.
+	NoRecoveryKey = "no_recovery_key"
+)
 
 // Named is a machine whose keys are created manually.
 type Named struct {

@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/ecdsa"
+	"errors"
 	"log/slog"
 	"math/rand/v2"
 	"slices"
@@ -19,9 +21,11 @@ import (
 // has renewed. If there is no local member, it renews them itself and stores the members' current
 // addresses for the next start.
 type Renewal struct {
-	Folder   joining.Folder
-	Identity *Identity
-	Log      *slog.Logger
+	Credentials Credentials
+	Folder      joining.Folder // used if Credentials is zero
+	Seeds       []Member       // asked in addition to the stored members
+	Identity    *Identity
+	Log         *slog.Logger
 	// Tell is called when the certificate expires and when it is renewed. It is nil if the local
 	// member reports that.
 	Tell func(feed.Trouble)
@@ -29,6 +33,7 @@ type Renewal struct {
 	mu      sync.Mutex // guards what follows
 	roots   int        // number of authorities in the register
 	newest  []byte     // the last of them
+	learned time.Time  // when newest was first seen
 	members []joining.Address
 	lost    time.Time // when contact was lost; zero while in contact
 }
@@ -40,6 +45,9 @@ const (
 	askAgainIn  = 20 * time.Second
 	lostFor     = time.Minute
 	askRarely   = 10 * time.Minute
+	// settleFor delays renewal with a new authority. Certificate times are whole seconds, and only
+	// a certificate newer than the authority counts as renewed.
+	settleFor = 2 * time.Second
 )
 
 // News records the current authorities and the members' addresses.
@@ -52,7 +60,7 @@ func (r *Renewal) News(n feed.News) {
 		r.members = append(r.members, joining.Address{Machine: m.ID, Address: m.Address})
 	}
 	if r.roots = len(all); r.roots > 0 && !bytes.Equal(r.newest, all[r.roots-1].Certificate) {
-		r.newest = bytes.Clone(all[r.roots-1].Certificate)
+		r.newest, r.learned = bytes.Clone(all[r.roots-1].Certificate), time.Now()
 	}
 }
 
@@ -82,7 +90,7 @@ func (r *Renewal) Run(ctx context.Context) {
 		if ctx.Err() != nil {
 			return
 		}
-		p, err := r.Folder.Papers()
+		p, err := r.store().Papers()
 		if err == nil {
 			err = r.use(p)
 		}
@@ -95,10 +103,14 @@ func (r *Renewal) Run(ctx context.Context) {
 		}
 		if wait, due := r.due(p, chance); due && !p.Keeps && time.Since(asked) > wait {
 			asked, chance = time.Now(), rand.Float64()
-			r.renew(ctx, p)
+			if err := r.renew(ctx, p); err != nil {
+				r.Log.Warn("the certificate was not renewed, and is asked for again", "error", err)
+			}
 		}
 	}
 }
+
+func (r *Renewal) store() Credentials { return cmp.Or(r.Credentials, Credentials{Folder: r.Folder}) }
 
 // ails returns feed.CertificateEnded if the certificate has expired.
 func (r *Renewal) ails() feed.Trouble {
@@ -126,7 +138,7 @@ func (r *Renewal) keepMembers(p *joining.Papers) error {
 		return nil
 	}
 	p.Members = now
-	return r.Folder.Keep(*p)
+	return r.store().Keep(*p)
 }
 
 // due reports whether a machine without a member needs new credentials, and the interval between
@@ -142,31 +154,41 @@ func (r *Renewal) due(p joining.Papers, chance float64) (wait time.Duration, due
 		return askRarely, time.Since(r.lost) > lostFor
 	case err != nil || time.Now().After(joining.RenewAt(leaf, chance)):
 		return askAgainIn, true
-	case r.roots == 0:
+	case r.roots == 0 || time.Since(r.learned) < settleFor:
 		return 0, false
 	}
 	known := p.Authorities
 	return askAgainIn, len(known) != r.roots || !bytes.Equal(known[len(known)-1], r.newest)
 }
 
-func (r *Renewal) renew(ctx context.Context, p joining.Papers) {
+// renew obtains, stores and installs new credentials.
+func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
 	key, ok := r.Identity.Proof().Pair.PrivateKey.(*ecdsa.PrivateKey)
 	if !ok {
-		return
+		return errors.New("the machine's key is not an ECDSA key")
 	}
-	var addresses []string
-	for _, m := range p.Members {
-		addresses = append(addresses, m.Address)
+	// Ask only if the answer can be stored: the office may then drop the old authority.
+	if err := r.store().write(p); err != nil {
+		return err
 	}
 	n := joining.Newcomer{Key: key, Level: office.Level, Clock: r.Identity.Clock, Dial: r.Identity.Via().Dial}
-	next, err := n.Renew(ctx, p.Authorities, addresses...)
-	if err == nil {
-		err = r.Folder.Keep(next)
-	}
-	if err == nil {
-		err = r.use(next)
-	}
+	next, err := n.Renew(ctx, p.Authorities, r.addresses(p)...)
 	if err != nil {
-		r.Log.Warn("the certificate was not renewed, and is asked for again", "error", err)
+		return err
 	}
+	if err := r.store().Keep(next); err != nil {
+		return err
+	}
+	return r.use(next)
+}
+
+// addresses returns where to ask for a renewal.
+func (r *Renewal) addresses(p joining.Papers) []string {
+	var list []string
+	for _, m := range append(MembersOf(p), r.Seeds...) {
+		if !slices.Contains(list, m.Address) {
+			list = append(list, m.Address)
+		}
+	}
+	return list
 }

@@ -18,7 +18,7 @@ import (
 // office networks block broadcasts, so nothing may depend on it, and the receiver verifies the
 // office when joining.
 type Beacon struct {
-	Office    string    `json:"office"` // empty with manually created keys: such an office cannot be joined
+	Office    string    `json:"office"` // as in the certificate; a manually created one names none
 	Name      string    `json:"name"`   // the office's display name
 	Machine   string    `json:"machine"`
 	Addresses []string  `json:"addresses"`

@@ -25,8 +25,8 @@ type Config struct {
 	Found     *machines.FoundOffice      // founding command; nil derives it from manually created keys
 	Sealing   string                     // private sealing key; empty means the Identity's
 	Authority *joining.Authority         // from office.key, if this machine has the file; shared with trusted members once
-	Keep      func(joining.Papers) error // stores renewed credentials; nil with manually created keys
-	Farewell  func(why string) error     // records the machine's removal; nil with manually created keys
+	Keep      func(joining.Papers) error // stores renewed credentials; nil disables renewal
+	Farewell  func(why string) error     // records the machine's removal; may be nil
 	Beacon    bool                       // announce the office on the local network
 	Backups   string                     // backup folder; empty means one in Dir
 	Plan      plan.Plan                  // of the office file; adopted when its revision is higher

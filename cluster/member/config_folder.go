@@ -8,6 +8,16 @@ import (
 	"okienko/internal/feed"
 )
 
+// UseCredentials makes the member save its renewals and its removal in store. It fails if the
+// office has removed the machine.
+func (c *Config) UseCredentials(store cluster.Credentials) error {
+	if why := store.Folder.RemovalReason(); why != "" {
+		return removalFault(feed.Trouble(why), c.ID, errors.New("the office has said so before"))
+	}
+	c.Keep, c.Farewell = store.Keep, store.SaveRemoval
+	return nil
+}
+
 // FromFolder loads the machine's identity from folder and sets whether it bootstraps its office or
 // waits to be added. It fails if the office has removed the machine.
 func (c *Config) FromFolder(folder joining.Folder) error {
@@ -15,15 +25,14 @@ func (c *Config) FromFolder(folder joining.Folder) error {
 	if err != nil {
 		return err
 	}
-	if why := folder.RemovalReason(); why != "" {
-		return removalFault(feed.Trouble(why), papers.Machine, errors.New("the office has said so before"))
+	c.ID, c.Identity, c.Members = papers.Machine, identity, cluster.MembersOf(papers)
+	if err := c.UseCredentials(cluster.Credentials{Folder: folder}); err != nil {
+		return err
 	}
 	if c.Found, err = cluster.FoundingIn(folder); err != nil {
 		return err
 	}
-	c.ID, c.Identity, c.Members = papers.Machine, identity, cluster.MembersOf(papers)
-	c.Joined, c.Sealing, c.Keep = c.Found == nil, identity.SealingKey(), folder.Keep
-	c.Farewell = folder.SaveRemoval
+	c.Joined, c.Sealing = c.Found == nil, identity.SealingKey()
 	if c.Found != nil {
 		// Bootstrap alone, even if others have joined since or there is no address.
 		c.Bootstrap = []cluster.Member{{ID: c.ID}}

@@ -48,7 +48,7 @@ func (m *Member) chain() (tls.Certificate, error) {
 // certificate before it expires.
 func (m *Member) keepIdentity(ctx context.Context) {
 	if m.cfg.Keep == nil {
-		return // manually created keys
+		return
 	}
 	if leaf := m.cfg.Identity.Proof().Pair.Leaf; m.cfg.Identity.Ended() {
 		m.cfg.Log.Warn("the certificate of this machine has ended; it is renewed as soon as most machines of the office are on",
@@ -58,12 +58,14 @@ func (m *Member) keepIdentity(ctx context.Context) {
 	var called []joining.Address // as stored in the credentials
 	for {
 		changed := m.directory.changed()
-		m.trustRegister()
-		called = m.keepAddresses(called)
+		if m.registerHasIssuer() {
+			m.trustRegister()
+			called = m.keepAddresses(called)
+		}
 		if err := m.updateIncarnationProof(); err != nil {
 			m.cfg.Log.Error("the proof of the office's present life cannot be used", "error", err)
 		}
-		if m.current() && m.mustRenew(chance) {
+		if m.current() && m.officeCanSign() && m.mustRenew(chance) {
 			m.renew(ctx)
 			chance = anyFraction()
 		}
@@ -81,6 +83,18 @@ func anyFraction() float64 {
 	var b [8]byte
 	_, _ = rand.Read(b[:]) // never fails since Go 1.24
 	return float64(binary.BigEndian.Uint64(b[:])>>11) / (1 << 53)
+}
+
+// registerHasIssuer reports whether the register lists the authority of this member's certificate.
+// It may not while an old part of the log is replayed.
+func (m *Member) registerHasIssuer() bool {
+	return slices.ContainsFunc(m.authorities(), func(der []byte) bool { return m.signedBy(machines.Authority{Certificate: der}) })
+}
+
+// officeCanSign reports whether the office's key is in the log, and not only in office.key.
+func (m *Member) officeCanSign() (can bool) {
+	m.machine.withState(func(s *office.State) { can = len(s.Machines.SealedKey()) > 0 })
+	return can
 }
 
 // trustRegister adopts the register's current authorities as trusted roots.
@@ -115,7 +129,9 @@ func (m *Member) mustRenew(chance float64) bool {
 	if p.Pair.Leaf.CheckSignatureFrom(p.Roots[len(p.Roots)-1]) != nil {
 		return m.cfg.Clock().After(m.newestSince().Add(settleFor))
 	}
-	return m.cfg.Clock().After(joining.RenewAt(p.Pair.Leaf, chance))
+	// Office time must agree: a clock that is years ahead would issue a certificate that is not valid yet.
+	due := joining.RenewAt(p.Pair.Leaf, chance)
+	return m.cfg.Clock().After(due) && m.stamp().Time().After(due)
 }
 
 // newestSince returns when the newest authority was introduced.
@@ -264,16 +280,28 @@ func (m *Member) signedBy(a machines.Authority) bool {
 	return err == nil && len(certs) > 0 && leaf.CheckSignatureFrom(certs[0]) == nil
 }
 
+// checkAuthorityChange refuses a change that would leave the office unrecoverable or could cut a
+// machine off. version is that of this program.
+func checkAuthorityChange(s *machines.State, version string) error {
+	manual := func(m machines.Machine) bool { return m.Expires == 0 }
+	otherVersion := func(m machines.Machine) bool { return m.Keeps && m.Version != version }
+	switch all := s.Present(); {
+	case s.Recovery == "":
+		return &cluster.RefusedError{Code: cluster.NoRecoveryKey}
+	case slices.ContainsFunc(all, manual) && slices.ContainsFunc(all, otherVersion):
+		return &cluster.RefusedError{Code: cluster.ManualCertificates}
+	}
+	return nil
+}
+
 // ChangeAuthority makes a new authority for the office, signed by the present
 // one. The machines then renew one after another, and the old one is dropped
 // when all have.
 func (m *Member) ChangeAuthority(ctx context.Context) error {
-	fixed := false
-	m.machine.withState(func(s *office.State) {
-		fixed = slices.ContainsFunc(s.Machines.Present(), func(one machines.Machine) bool { return one.Expires == 0 })
-	})
-	if fixed {
-		return &cluster.RefusedError{Code: cluster.ManualCertificates}
+	var refusal error
+	m.machine.withState(func(s *office.State) { refusal = checkAuthorityChange(&s.Machines, m.cfg.Version) })
+	if refusal != nil {
+		return refusal
 	}
 	old, err := m.authority()
 	if err != nil {

@@ -80,9 +80,9 @@ func (h host) isOf(invitation, machine string) bool {
 	return string(i.Machine) == machine
 }
 
-// Renew issues a new certificate to a registered machine.
+// Renew issues a new certificate to the machine that is registered with the applicant's key.
 func (h host) Renew(ctx context.Context, a joining.Applicant) (joining.Papers, error) {
-	entry, known := h.m.directory.machine(a.Machine)
+	entry, known := h.m.directory.machineWithKey(a.Key)
 	switch {
 	case !known:
 		return joining.Papers{}, joining.Refuse(joining.UnknownHere, a.Machine, nil)
@@ -93,12 +93,10 @@ func (h host) Renew(ctx context.Context, a joining.Applicant) (joining.Papers, e
 	if err != nil {
 		return joining.Papers{}, joining.Refuse(joining.OfficeBusy, "", err)
 	}
+	a.Machine = string(entry.ID) // a name from a machine file is not derived from the key
 	cert, err := h.certify(authority, a, entry.Role)
 	if err != nil {
 		return joining.Papers{}, err
-	}
-	if key := joining.KeyHash(cert); entry.Key != hex.EncodeToString(key[:]) {
-		return joining.Papers{}, joining.Refuse(joining.UnknownHere, a.Machine, nil)
 	}
 	err = h.decide(ctx, machines.RenewCertificate{
 		Machine: entry.ID, Serial: cert.SerialNumber.Text(16), Expires: queue.At(cert.NotAfter),

@@ -49,7 +49,7 @@ func (m *Member) beacon() []byte {
 	own := m.cfg.Identity.Proof().Pair
 	key, ok := own.PrivateKey.(*ecdsa.PrivateKey)
 	var b joining.Beacon
-	if joins := len(own.Leaf.Subject.Organization) > 0; joins { // joined by a code, not set up manually
+	if len(own.Leaf.Subject.Organization) > 0 { // a beacon may name only the office in its certificate
 		m.machine.withState(func(s *office.State) { b.Office, b.Name = s.Machines.Office, s.Queue.Plan.Name.PL })
 		ok = ok && b.Office != ""
 	}

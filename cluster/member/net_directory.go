@@ -2,6 +2,8 @@ package member
 
 import (
 	"context"
+	"crypto/ecdsa"
+	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
@@ -58,6 +60,23 @@ func (d *directory) machine(id string) (machines.Machine, bool) {
 	defer d.mu.Unlock()
 	m, known := d.register[machines.ID(id)]
 	return m, known
+}
+
+// machineWithKey returns the register entry that has the given public key.
+func (d *directory) machineWithKey(key *ecdsa.PublicKey) (machines.Machine, bool) {
+	der, err := x509.MarshalPKIXPublicKey(key)
+	if err != nil {
+		return machines.Machine{}, false
+	}
+	fingerprint := fmt.Sprintf("%x", sha256.Sum256(der))
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, m := range d.register {
+		if m.Key == fingerprint {
+			return m, true
+		}
+	}
+	return machines.Machine{}, false
 }
 
 // seeded reports whether a machine is among the initial seeds.

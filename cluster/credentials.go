@@ -1,0 +1,98 @@
+package cluster
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"okienko/cluster/joining"
+)
+
+// Credentials stores a machine's current certificate and authorities, and its removal.
+type Credentials struct {
+	Folder joining.Folder
+
+	initial *joining.Papers // from a keys folder; in use until Folder holds newer ones
+}
+
+// LoadRenewed brings an identity from LoadIdentity up to date with the renewals stored in a data
+// folder, and returns their store. member tells whether the machine runs a member.
+func LoadRenewed(i *Identity, data string, member bool) (Credentials, error) {
+	proof := i.Proof()
+	initial := joining.Papers{Machine: i.Machine, Keeps: member, Certificate: proof.Pair.Certificate[0]}
+	for _, root := range proof.Roots {
+		initial.Authorities = append(initial.Authorities, root.Raw)
+	}
+	c := Credentials{Folder: renewedFolder(data, initial.Certificate), initial: &initial}
+	p, err := c.Papers()
+	if err == nil && !c.isInitial(p) {
+		err = i.Install(p)
+	}
+	if err != nil {
+		return c, fmt.Errorf("read the renewed certificate in %s: %w", c.Folder, err)
+	}
+	return c, nil
+}
+
+// renewedFolder is named after the original certificate, so that new files in the keys folder
+// take precedence over renewals of the old ones.
+func renewedFolder(data string, certificate []byte) joining.Folder {
+	sum := sha256.Sum256(certificate)
+	return joining.Folder(filepath.Join(data, "renewed", hex.EncodeToString(sum[:8])))
+}
+
+// Papers returns the current credentials.
+func (c Credentials) Papers() (joining.Papers, error) {
+	p, err := c.Folder.Papers()
+	if c.initial == nil {
+		return p, err
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return *c.initial, nil
+	}
+	p.Keeps = c.initial.Keeps // the machine file decides
+	return p, err
+}
+
+// Keep stores p, unless the keys folder already holds its certificate and authorities.
+func (c Credentials) Keep(p joining.Papers) error {
+	if c.isInitial(p) && !c.Folder.Joined() {
+		return nil
+	}
+	return c.write(p)
+}
+
+// SaveRemoval records why the office no longer accepts the machine.
+func (c Credentials) SaveRemoval(why string) error {
+	if err := c.makeFolder(); err != nil {
+		return err
+	}
+	return c.Folder.SaveRemoval(why)
+}
+
+func (c Credentials) isInitial(p joining.Papers) bool {
+	return c.initial != nil && bytes.Equal(p.Certificate, c.initial.Certificate) &&
+		slices.EqualFunc(p.Authorities, c.initial.Authorities, bytes.Equal)
+}
+
+func (c Credentials) write(p joining.Papers) error {
+	if err := c.makeFolder(); err != nil {
+		return err
+	}
+	return c.Folder.Keep(p)
+}
+
+// makeFolder creates the folder for renewals. A missing identity folder was set aside with its
+// keys, and must not reappear.
+func (c Credentials) makeFolder() error {
+	if c.initial == nil {
+		return nil
+	}
+	return os.MkdirAll(string(c.Folder), 0o700)
+}

@@ -1,0 +1,137 @@
+package member_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"filippo.io/age"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/member"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+)
+
+// fromKeyFiles starts n members as the program does with keys from MakeKeys, and waits until all
+// are registered. m1 has office.key.
+func fromKeyFiles(t *testing.T, n int, tune func(*member.Config)) (*clustertest.Office, *clustertest.Window) {
+	o := clustertest.Prepare(t, n, officetest.Plan())
+	for _, m := range o.Members {
+		o.Tune(m.ID, func(c *member.Config) {
+			store, err := cluster.LoadRenewed(c.Identity, c.Dir, true)
+			if err == nil && c.ID == "m1" {
+				c.Authority, err = cluster.LoadAuthority(o.Keys)
+			}
+			if err := errors.Join(err, c.UseCredentials(store)); err != nil {
+				t.Fatal(err)
+			}
+			c.Rehearsal.DutyEvery = 50 * time.Millisecond
+			tune(c)
+		})
+		o.Start(m.ID)
+	}
+	w := renewingWindow(t, o)
+	w.Until("all are registered and the office's key is in the log", func(s *office.State) bool {
+		members := slices.DeleteFunc(s.Machines.Present(), func(m machines.Machine) bool { return !m.SharesSecrets() })
+		return len(members) == n && len(s.Machines.Machines) == n+1 && len(s.Machines.SealedKey()) > 0
+	})
+	return o, w
+}
+
+// renewingWindow opens a window on a machine without a member.
+func renewingWindow(t *testing.T, o *clustertest.Office) *clustertest.Window {
+	identity := o.Identity("window")
+	store, err := cluster.LoadRenewed(identity, o.Dir("window"), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &cluster.Renewal{Credentials: store, Identity: identity, Log: slog.New(slog.DiscardHandler)}
+	ctx, cancel := context.WithCancel(t.Context())
+	var done sync.WaitGroup
+	done.Go(func() { r.Run(ctx) })
+	t.Cleanup(func() { cancel(); done.Wait() })
+	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: o.Members, News: r.News, Contact: r.Contact})
+}
+
+// changeWithRecoveryKey gives the office a recovery key and has m1 change the authority.
+func changeWithRecoveryKey(t *testing.T, o *clustertest.Office, w *clustertest.Window) (err error) {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Must(machines.ConfirmRecoveryKey{Recovery: key.Recipient().String()})
+	until(t, "m1 knows the recovery key", func() bool {
+		err = o.Running("m1").ChangeAuthority(t.Context())
+		return !isRefusal(err, cluster.NoRecoveryKey)
+	})
+	return err
+}
+
+func isRefusal(err error, code string) bool {
+	var refused *cluster.RefusedError
+	return errors.As(err, &refused) && refused.Code == code
+}
+
+// hasRenewed reports whether a member would start with a renewed certificate.
+func hasRenewed(o *clustertest.Office, id string) bool {
+	return o.Config(id).Identity.Self().Serial != o.Identity(id).Self().Serial
+}
+
+func TestKeyFilesFollowAChangeOfAuthority(t *testing.T) {
+	t.Parallel()
+	o, w := fromKeyFiles(t, 3, func(*member.Config) {})
+	old := w.State().Machines.Authorities[0].Certificate
+	o.Stop("m3")
+	if err := changeWithRecoveryKey(t, o, w); err != nil {
+		t.Fatal(err)
+	}
+	until(t, "the running members renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
+	o.Window().UntilContact("a window that knows only office.pem connects", isCurrent)
+
+	o.Start("m3")
+	w.Until("the old authority is dropped", func(s *office.State) bool {
+		a := s.Machines.Authorities
+		return len(a) == 1 && !bytes.Equal(a[0].Certificate, old)
+	})
+	until(t, "the original certificate is rejected", func() bool {
+		_, err := cluster.Ask(t.Context(), o.Identity("window"), o.Members[0])
+		return err != nil
+	})
+	until(t, "m3 has stored its certificate", func() bool { return hasRenewed(o, "m3") })
+	for _, m := range o.Members {
+		o.Stop(m.ID)
+	}
+	for _, m := range o.Members {
+		o.Start(m.ID)
+	}
+	renewingWindow(t, o).UntilContact("the office works after a restart", isCurrent)
+}
+
+func TestKeyFilesAreRenewedBeforeTheyExpire(t *testing.T) {
+	t.Parallel()
+	clock := time.Now
+	o, _ := fromKeyFiles(t, 1, func(c *member.Config) { c.Clock, c.Identity.Clock = clock, clock })
+	o.Stop("m1")
+	if hasRenewed(o, "m1") {
+		t.Error("a new certificate was renewed")
+	}
+	clock = func() time.Time { return time.Now().AddDate(8, 6, 0) }
+	o.Start("m1")
+	until(t, "m1 renews", func() bool { return hasRenewed(o, "m1") })
+}
+
+func TestKeyFilesKeepTheirAuthorityDuringAnUpgrade(t *testing.T) {
+	t.Parallel()
+	o, w := fromKeyFiles(t, 2, func(c *member.Config) { c.Version = "version of " + c.ID })
+	if err := changeWithRecoveryKey(t, o, w); !isRefusal(err, cluster.ManualCertificates) {
+		t.Errorf("got %v, want a refusal", err)
+	}
+}
