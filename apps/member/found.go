@@ -137,6 +137,9 @@ func outputRecoveryKey(recovery, paper string) error {
 	return nil
 }
 
+// errNamedInFile means that the machine cannot take a new identity, because its file gives it one.
+var errNamedInFile = errors.New("this machine file is of an office that is prepared by hand: take \"id\", \"members\" and \"keys\" out of it")
+
 // unjoined reads the machine file and checks that the machine does not belong to an office yet. If
 // it does and aside is set, its data is moved aside.
 func unjoined(ctx context.Context, file string, aside bool) (config.Machine, error) {
@@ -145,7 +148,7 @@ func unjoined(ctx context.Context, file string, aside bool) (config.Machine, err
 		return m, err
 	}
 	if !m.Joins {
-		return m, errors.New("this machine file is of an office that is prepared by hand: take \"id\", \"members\" and \"keys\" out of it")
+		return m, errNamedInFile
 	}
 	if !joining.Belongs(m.Data) {
 		return m, nil

@@ -66,7 +66,7 @@ func TestAnOfficeSetUpFromFilesHasEveryFeature(t *testing.T) {
 	running = back.start("run")
 	w.Until("the office's key is in the log", func(s *office.State) bool { return len(s.Machines.SealedKey()) > 0 })
 	moveKey(keys, safe)
-	back.refuses("would cut off", "change-authority")
+	back.refuses("make a recovery key", "change-authority")
 	hall := newComputer(t, "hall")
 	joined := back.letIn(hall, "hall")
 	openOn(w, time.Now())

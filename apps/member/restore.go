@@ -29,7 +29,7 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 		if !m.Joins {
-			return errors.New("this machine file is of an office that is prepared by hand: take \"id\", \"members\" and \"keys\" out of it")
+			return errNamedInFile
 		}
 		if err := portIsFree(m.Listen); err != nil {
 			return err

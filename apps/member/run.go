@@ -13,6 +13,7 @@ import (
 	"okienko/internal/clock"
 	"okienko/internal/config"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
 	"okienko/internal/supervisor"
 	"okienko/internal/version"
 	"okienko/office/plan"
@@ -20,9 +21,10 @@ import (
 
 // settings is this machine's configuration, as read from its files.
 type settings struct {
-	machine  config.Machine
-	office   plan.Plan
-	identity *cluster.Identity
+	machine     config.Machine
+	office      plan.Plan
+	identity    *cluster.Identity
+	credentials cluster.Credentials
 }
 
 // read loads the machine file, the machine's identity and the office file.
@@ -56,39 +58,29 @@ func read(file string) (settings, error) {
 	return s, err
 }
 
-// loadIdentity loads the machine's identity, from the credentials it received on joining or from manually
-// created keys.
 func (s *settings) loadIdentity() (err error) {
-	if !s.machine.Joins {
-		s.identity, err = cluster.LoadIdentity(s.machine.Keys, s.machine.ID)
-		if closed := member.NotDamage(s.machine.Keys, err); closed != nil {
-			return closed
-		}
-		if err != nil {
-			return &member.Fault{
-				Trouble: feed.KeysUnreadable, What: s.machine.Keys, Err: err,
-				Remedy: "Make the keys with \"okienko-member keys\", or copy them to this machine.",
-			}
-		}
-		return nil
+	if s.identity, s.credentials, err = identity.Load(&s.machine); err != nil {
+		return identityFault(s.machine, s.credentials.Folder, err)
 	}
-	identity, papers, err := cluster.LoadJoined(joining.Folder(s.machine.Identity))
-	if closed := member.NotDamage(s.machine.Identity, err); closed != nil {
+	return nil
+}
+
+// identityFault explains why the machine's identity cannot be loaded. folder holds its credentials,
+// and is empty if the keys folder was unreadable.
+func identityFault(m config.Machine, folder joining.Folder, err error) error {
+	f := &member.Fault{Trouble: feed.KeysUnreadable, What: string(folder), Err: err}
+	switch f.What {
+	case "":
+		f.What, f.Remedy = m.Keys, "Make the keys with \"okienko-member keys\", or copy them to this machine."
+	case m.Identity:
+		f.Remedy = "This machine belongs to no office yet. Make a new office with \"okienko-member new\", or join one with \"okienko-member join\"."
+	default:
+		f.Remedy = "Move this folder away to use the original certificate. If the office's key was changed since, join by a code."
+	}
+	if closed := member.NotDamage(f.What, err); closed != nil {
 		return closed
 	}
-	if err != nil {
-		return &member.Fault{
-			Trouble: feed.KeysUnreadable, What: s.machine.Identity, Err: err,
-			Remedy: "This machine belongs to no office yet. Make a new office with \"okienko-member new\", or join one with \"okienko-member join\".",
-		}
-	}
-	var members []config.Member
-	for _, m := range cluster.MembersOf(papers) {
-		members = append(members, config.Member(m))
-	}
-	s.identity = identity
-	s.machine.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
-	return nil
+	return f
 }
 
 func (s settings) members() []cluster.Member {
@@ -121,7 +113,8 @@ func configure(file string) (settings, member.Config, error) {
 	if c.Authority, err = cluster.LoadAuthority(s.machine.Keys); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		c.Log.Warn("office.key is not used", "error", err)
 	}
-	return s, c, nil
+	err = c.UseCredentials(s.credentials)
+	return s, c, err
 }
 
 func runMember(ctx context.Context, file string) error {

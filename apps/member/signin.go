@@ -160,8 +160,11 @@ func refusedQuestion(err error) error {
 	case string(office.NoRight):
 		return refusedOrder(&queue.Refusal{Code: office.NoRight, Facts: map[string]string{"right": string(plan.EditMachines)}})
 	case cluster.ManualCertificates:
-		return errors.New("a new key would cut off the machines that \"okienko-member machines\" lists as made by hand: " +
-			"let them join by a code and revoke their old entries first. Nothing was changed")
+		return errors.New("the members run different versions, and a new key could cut some machines off: " +
+			"finish the upgrade first (\"okienko-member machines\" lists the versions). Nothing was changed")
+	case cluster.NoRecoveryKey:
+		return errors.New("office.key could no longer recover the office: " +
+			"make a recovery key with \"okienko-member recovery-key\" first. Nothing was changed")
 	}
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/config"
+	"okienko/internal/identity"
 	"okienko/internal/localstore"
 	"okienko/internal/secrets"
 )
@@ -29,7 +30,8 @@ type Shell struct {
 	Keeper   *secrets.Keeper   // decrypts the secrets shared with this machine
 	Journal  *localstore.Store // nil before OpenJournal, or if it cannot be opened
 
-	seat *os.File // lock held until the process exits
+	credentials cluster.Credentials
+	seat        *os.File // lock held until the process exits
 }
 
 // OpenJournal opens the window's journal, which holds data that must survive a crash. A window works
@@ -62,10 +64,10 @@ func Open(args []string) (*Shell, error) {
 	if s.Machine, err = config.ReadMachine(file); err != nil {
 		return nil, err
 	}
-	if s.Machine.Joins {
-		if err := s.loadJoined(); err != nil {
-			return nil, err
-		}
+	var keysErr error // reported after any mistakes in the office file
+	s.Identity, s.credentials, keysErr = identity.Load(&s.Machine)
+	if keysErr != nil && s.Machine.Joins {
+		return nil, fmt.Errorf("%w: %w", ErrNoOffice, keysErr)
 	}
 	zone := fallbackZone
 	if s.Machine.Member {
@@ -80,10 +82,8 @@ func Open(args []string) (*Shell, error) {
 	if s.Zone, err = time.LoadLocation(zone); err != nil {
 		return nil, fmt.Errorf("time zone of the office: %w", err)
 	}
-	if !s.Machine.Joins {
-		if s.Identity, err = cluster.LoadIdentity(s.Machine.Keys, s.Machine.ID); err != nil {
-			return s, err
-		}
+	if keysErr != nil {
+		return s, keysErr
 	}
 	s.Keeper = secrets.New(s.Identity.SealingKey())
 	return s, s.loadIncarnation()
@@ -113,21 +113,6 @@ func (s *Shell) loadIncarnation() error {
 // ErrNoOffice means that the machine is configured to join by code but has not joined yet. Its
 // window offers to do so.
 var ErrNoOffice = errors.New("this machine belongs to no office yet")
-
-// loadJoined loads the identity and credentials of a machine that joined by code.
-func (s *Shell) loadJoined() error {
-	identity, papers, err := cluster.LoadJoined(joining.Folder(s.Machine.Identity))
-	if err != nil {
-		return fmt.Errorf("%w: %w", ErrNoOffice, err)
-	}
-	var members []config.Member
-	for _, m := range cluster.MembersOf(papers) {
-		members = append(members, config.Member(m))
-	}
-	s.Identity = identity
-	s.Machine.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
-	return nil
-}
 
 // machineFile returns the path of the machine file: the one named in args, or else the first found
 // next to the program, in the installed location or in the user's folder.

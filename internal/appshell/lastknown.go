@@ -10,8 +10,7 @@ import (
 )
 
 // lastKnown saves the members' addresses for the window's next start, when those in the machine
-// file may be outdated or may not resolve. A machine that joined by code has them in its
-// credentials instead.
+// file may be outdated or may not resolve.
 type lastKnown struct {
 	kept *Kept[[]cluster.Member]
 	log  *slog.Logger

@@ -47,20 +47,17 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.health.tell = both(contact, s.watchRemoval(l.removed))
 	l.outbox = newOutbox(s.commandStore())
 	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
-	heard, members := l.health.setContact, s.Members()
-	if !s.Machine.Joins {
-		k := s.lastKnown()
-		news, members = both(k.news, news), append(members, k.kept.Read()...)
-		l.done.Go(func() { k.run(ctx) })
-	} else {
-		r := &cluster.Renewal{Folder: joining.Folder(s.Machine.Identity), Identity: s.Identity, Log: s.Log}
-		if !s.Machine.Member {
-			r.Tell = l.health.setTrouble
-		}
-		news, heard = both(r.News, news), both(r.Contact, heard)
-		l.done.Go(func() { r.Run(ctx) })
+	known := s.lastKnown()
+	members := append(s.Members(), known.kept.Read()...)
+	renewal := &cluster.Renewal{Credentials: s.credentials, Seeds: members, Identity: s.Identity, Log: s.Log}
+	if !s.Machine.Member {
+		renewal.Tell = l.health.setTrouble
 	}
+	l.done.Go(func() { known.run(ctx) })
+	l.done.Go(func() { renewal.Run(ctx) })
+	news = both(known.news, both(renewal.News, news))
 	news = withZone(both(s.registerSealingKey(l), news))
+	heard := both(renewal.Contact, l.health.setContact)
 	l.client = cluster.Open(cluster.ClientConfig{
 		Identity: s.Identity, Members: members, News: news, Contact: heard, Log: s.Log,
 		Beacon: true, Clock: clock.Now,
@@ -104,7 +101,7 @@ func both[T any](first, second func(T)) func(T) {
 func (l *Link) Removed() <-chan struct{} { return l.removed }
 
 // watchRemoval returns a contact handler that saves the machine's removal and closes noted. A
-// machine with manually created keys cannot join by code, so its window stays open and shows the
+// machine that is named in its file cannot join by code, so its window stays open and shows the
 // problem.
 func (s *Shell) watchRemoval(noted chan struct{}) func(feed.Contact) {
 	done := false
