@@ -89,6 +89,9 @@ func officeAuthority(dir string, now time.Time) (*x509.Certificate, *ecdsa.Priva
 	if err == nil || !errors.Is(err, fs.ErrNotExist) {
 		return cert, key, err
 	}
+	if _, err := os.Stat(filepath.Join(dir, officeCert)); err == nil {
+		return nil, nil, fmt.Errorf("%s is there without %s: put the key back, or make the keys where it is", officeCert, officeKey)
+	}
 	key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, nil, err

@@ -29,3 +29,14 @@ func TestAWrongOfficeKeyIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestKeyFilesAreKeptWithoutTheOfficeKey(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	if err := errors.Join(cluster.MakeKeys(dir, nil, time.Now()), os.Remove(filepath.Join(dir, "office.key"))); err != nil {
+		t.Fatal(err)
+	}
+	if cluster.MakeKeys(dir, nil, time.Now()) == nil {
+		t.Error("office.pem was replaced")
+	}
+}
