@@ -58,6 +58,8 @@ type Member struct {
 
 	failing atomic.Bool
 	failed  chan *Fault
+
+	madeAuthority atomic.Pointer[machines.Authority] // the last one created here; see keyOverwritten
 }
 
 // Open starts a member. Its error is a *Fault, which includes a remedy.

@@ -212,6 +212,9 @@ func (m *Member) authorityDuties(s *machines.State) []office.Command {
 		return nil
 	}
 	newest := s.Authorities[len(s.Authorities)-1]
+	if made := m.madeAuthority.Load(); made != nil && m.keyOverwritten(*made, s) {
+		return []office.Command{machines.SealAuthority{Sealed: made.Sealed}}
+	}
 	var due []office.Command
 	if to := entitled(s); !slices.Equal(joining.SealedTo(newest.Sealed), to) {
 		if sealed, err := m.reseal(s, to); err == nil {
@@ -222,6 +225,20 @@ func (m *Member) authorityDuties(s *machines.State) []office.Command {
 		due = append(due, machines.DropAuthority{Certificate: oldest.Certificate})
 	}
 	return due
+}
+
+// keyOverwritten reports whether the newest authority is the given one but holds the previous key.
+// SealAuthority names no authority, so one that was in flight during a change has that effect.
+func (m *Member) keyOverwritten(made machines.Authority, s *machines.State) bool {
+	last := len(s.Authorities) - 1
+	if last < 1 || !bytes.Equal(s.Authorities[last].Certificate, made.Certificate) {
+		return false
+	}
+	previous, err := x509.ParseCertificates(s.Authorities[last-1].Certificate)
+	if err == nil {
+		_, err = joining.OpenAuthority(s.SealedKey(), m.cfg.Sealing, previous)
+	}
+	return err == nil
 }
 
 // entitled returns the recipients of the office's key: trusted machines that store the log, and
@@ -321,9 +338,9 @@ func (m *Member) ChangeAuthority(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	answer, err := m.submitWithRetry(ctx, machines.ChangeAuthority{Authority: machines.Authority{
-		Certificate: bytes.Join([][]byte{next.Certificate.Raw, cross.Raw}, nil), Sealed: sealed,
-	}, Proof: life.Proof()})
+	made := machines.Authority{Certificate: slices.Concat(next.Certificate.Raw, cross.Raw), Sealed: sealed}
+	m.madeAuthority.Store(&made)
+	answer, err := m.submitWithRetry(ctx, machines.ChangeAuthority{Authority: made, Proof: life.Proof()})
 	if err == nil && answer.Refusal != nil {
 		return answer.Refusal
 	}

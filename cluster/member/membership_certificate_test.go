@@ -1,6 +1,7 @@
 package member_test
 
 import (
+	"bytes"
 	"context"
 	"log/slog"
 	"sync"
@@ -14,8 +15,23 @@ import (
 	"okienko/office/officetest"
 )
 
-// A clerk's machine keeps no log and has no member beside it. It follows a change
-// of the authority, and does not hold up its end.
+// Another member may re-encrypt the old key just before a change, and its command arrive after it.
+func TestALateResealDoesNotLoseTheNewAuthority(t *testing.T) {
+	t.Parallel()
+	first, _ := clustertest.Found(t, officetest.Plan())
+	w := first.Window()
+	w.Until("the office is founded", func(s *office.State) bool { return s.Machines.Founded() })
+	old := w.State().Machines.Authorities[0]
+	if err := first.Member.ChangeAuthority(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	w.Must(machines.SealAuthority{Sealed: old.Sealed})
+	w.Until("the old authority is dropped", func(s *office.State) bool {
+		return !bytes.Equal(s.Machines.Authorities[0].Certificate, old.Certificate)
+	})
+}
+
+// After a change of authority, a machine without a member is renewed by its window.
 func TestAWindowRenewsWhereThereIsNoMember(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan())

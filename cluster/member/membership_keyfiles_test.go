@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -14,6 +13,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/machines"
@@ -40,8 +40,7 @@ func fromKeyFiles(t *testing.T, n int, tune func(*member.Config)) (*clustertest.
 	}
 	w := renewingWindow(t, o)
 	w.Until("all are registered and the office's key is in the log", func(s *office.State) bool {
-		members := slices.DeleteFunc(s.Machines.Present(), func(m machines.Machine) bool { return !m.SharesSecrets() })
-		return len(members) == n && len(s.Machines.Machines) == n+1 && len(s.Machines.SealedKey()) > 0
+		return len(s.Machines.Machines) == n+1 && len(joining.SealedTo(s.Machines.SealedKey())) == n
 	})
 	return o, w
 }
