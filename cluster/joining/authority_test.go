@@ -51,8 +51,8 @@ func TestACertificateSaysWhoAMachineIs(t *testing.T) {
 	}
 }
 
-// While an authority changes, who knows only the old one and who knows only the
-// new one trust the machines of both.
+// During a change of authority, a peer that knows only one of the two roots can still verify
+// renewed certificates.
 func TestTheChangeOfTheAuthority(t *testing.T) {
 	old := must(NewAuthority("o-1", noon))
 	next, cross, err := old.Succeed(noon)

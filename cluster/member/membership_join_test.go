@@ -122,7 +122,7 @@ func TestAnInvitationLetsOneMachineIn(t *testing.T) {
 	}
 }
 
-// A stolen kiosk's certificate makes no invitation and hears of no newcomer.
+// A kiosk's certificate cannot create invitations or see waiting newcomers.
 func TestOnlyManagersInvite(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan())
@@ -152,7 +152,7 @@ func TestARevokedMachineIsPutOut(t *testing.T) {
 	}
 }
 
-// A machine was off until its certificate had ended.
+// A machine can renew with only its key, as it must after its certificate has expired.
 func TestAMachineThatWasOffForLongComesBack(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan())
@@ -177,7 +177,7 @@ func TestAMachineThatWasOffForLongComesBack(t *testing.T) {
 	})
 }
 
-// A member renews by itself, and shows the new certificate without a new start.
+// A member renews automatically and presents the new certificate without a restart.
 func TestAMemberRenewsBeforeItsCertificateEnds(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan())
@@ -224,7 +224,7 @@ func TestTheOfficeChangesItsAuthority(t *testing.T) {
 	desk.Window().UntilContact("the office", isCurrent)
 }
 
-// The first computer is often set up before its cable is in.
+// The first computer is often set up before it has a network.
 func TestAnOfficeBeginsWithoutANetwork(t *testing.T) {
 	t.Parallel()
 	f := clustertest.Machine(t)

@@ -16,8 +16,8 @@ import (
 	"okienko/test/chaos/lan"
 )
 
-// Nobody writes the files of an office anew when its router gives other addresses: over
-// night to a computer that is off, and to others while they run.
+// The machine files stay unchanged while addresses change: first that of a stopped member, then
+// those of running ones.
 func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
 	if os.Getuid() != 0 {
 		t.Skip("only root can make network namespaces")
@@ -90,7 +90,7 @@ func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
 		return true
 	})
 	clerk.UntilContact("the clerk's window is current", isCurrent)
-	// Programs of the machine find its member as their files have it.
+	// Local programs still reach the member with the address from the machine file.
 	if _, err := cluster.Ask(t.Context(), identity("a"), listed[0]); err != nil {
 		t.Error(err)
 	}
