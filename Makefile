@@ -1,24 +1,24 @@
-# Okienko. "make help" says what there is.
+# "make help" lists the targets.
 
 GO    ?= go
 BIN   := build/bin
 RACE  := build/race
 APPS  := kiosk desk hall admin
 
-# Where go is: .ci/setup puts it into build/go when the system's is too old.
+# .ci/setup puts Go into build/go when the system's is too old.
 export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
 
-# One set of tags everywhere: each other set compiles the toolkit anew, which
+# One set of tags everywhere: any other set recompiles the toolkit, which
 # takes minutes. x11: touch works there and not on Wayland. hashicorpmetrics:
 # raft and its store agree on one metrics module (see go.mod). The rest: smaller.
 TAGS  := x11,hashicorpmetrics,no_emoji,no_metadata
-# For people: without the checks that help us find calls from a wrong thread.
+# Release builds omit Fyne's checks for calls from the wrong thread.
 FINAL := $(TAGS),migrated_fynedo
 
-# Programs say from which sources they are.
+# The version that programs report.
 STAMP := -ldflags "-X okienko/internal/version.described=$(shell git describe --tags --always --dirty 2>/dev/null)"
 
-# A source folder that belongs to somebody else is no reason not to build.
+# Allows building in a checkout owned by another user.
 export GOFLAGS ?= -buildvcs=false
 
 # cgo probes each C name with an undeclared identifier, and gcc looks for a spelling suggestion
@@ -36,22 +36,30 @@ LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 # "make lint" has vetted everything; go test would do it again for each set of build flags.
 TEST := $(GO) test -vet=off -tags $(TAGS)
 
-# Packages whose tests compare pictures. They run without cgo and without the
-# race detector, which changes no pixel and costs minutes.
-PICTURES = ./widgets/... $(foreach a,$(APPS),./apps/$(a)/view/...) ./internal/firststart/view/... ./internal/devicesetup/view/... ./internal/page/...
+PACKAGES = $(patsubst okienko/%,./%,$(shell PATH="$(PATH)" $(GO) list -buildvcs=false -tags $(TAGS) ./...))
 
-# Packages of pure functions, in which nothing runs beside anything else: without the race
-# detector their tests take a third of the time.
-PURE = ./office/... $(foreach a,$(APPS),./apps/$(a)/flow/...) ./internal/firststart/flow ./internal/devicesetup/flow ./test/forecastaccuracy
+# Packages that compare screens. They run without cgo and without the race detector, which
+# changes no pixel and costs minutes.
+PICTURES = ./widgets $(foreach p,$(PACKAGES),$(if $(findstring /view,$(p)),$(p)))
 
-# Packages whose tests run several machines at once, or listen to real sound. Each
-# has this machine to itself: beside others, an office's members lose touch for
-# seconds, and a chime has gaps.
-ALONE = sounds/device cluster/member test/chaos test/month
+# Pure packages start no goroutines, so they need no race detector either.
+PURE = ./test/forecastaccuracy $(foreach p,$(PACKAGES),$(if $(findstring /flow,$(p))$(filter ./office%,$(p)),$(p)))
+
+# Packages that need the race detector and much processor time, but have no deadlines.
+COMPUTING = ./sounds ./test/lab $(addprefix ./internal/,config i18n lists report ticket)
+
+# Packages that run whole offices or record sound, one at a time: under load, members lose
+# contact and a chime has gaps.
+ALONE = ./sounds/device ./cluster/member ./test/chaos ./test/month
+
+# The rest mostly waits for timeouts.
+WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e,$(PACKAGES))
 
 .DEFAULT_GOAL := help
+ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
-.PHONY: help run test programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures walk build windows setup setup-test setup-bench clean
+endif
+.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures walk build windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -60,18 +68,27 @@ run: $(if $(DISPLAY),,setup-test) build ## start the example office: three membe
 	@$(GO) run -tags $(FINAL) ./examples/morning $(if $(DISPLAY),,-headless)
 
 test: setup-test programs-to-test ## every test, real programs included
-	CGO_ENABLED=0 $(LESS_GC) $(TEST) -timeout 20m $(PICTURES) $(PURE)
-	$(TEST) -race -timeout 20m \
-		$$($(GO) list -tags $(TAGS) ./... | grep -v -e '/widgets$$' -e '/view' -e '^okienko/office' -e '/flow' $(foreach p,$(ALONE) test/forecastaccuracy test/e2e,-e '/$(p)$$'))
-	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) $(TEST) -race -timeout 30m -p 1 -parallel 3 $(foreach p,$(ALONE),./$(p))
-	@# Here the detector watches the programs; the test itself looks at pictures, which it makes slow.
-	CGO_ENABLED=0 OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) $(TEST) -timeout 30m ./test/e2e
+	@$(MAKE) --no-print-directory -j2 test-realtime test-background
+
+# In test/e2e the race detector watches the programs, not the test, which only reads pictures.
+test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
+test-realtime:
+	@CGO_ENABLED=0 $(TEST) -timeout 30m -parallel 2 ./test/e2e
+	@$(TEST) -race -timeout 30m -p 1 -parallel 3 $(ALONE)
+	@$(TEST) -race -timeout 20m -p 3 -parallel 4 $(WAITING)
+
+# Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
+# first line only compiles what the real-time tests need later.
+test-background:
+	@$(LESS_GC) nice -n 19 $(GO) list -race -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
+	@CGO_ENABLED=0 $(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE)
+	@$(LESS_GC) nice -n 19 $(TEST) -race -timeout 40m $(COMPUTING)
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
 	@mkdir -p $(RACE)
-	@$(LESS_GC) $(GO) build -race -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
-	@for a in $(APPS); do $(LESS_GC) $(GO) build -race -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
+	@$(LESS_GC) $(GO) build -race -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
+	@for a in $(APPS); do $(LESS_GC) $(GO) build -race -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
 bench: setup-bench build ## the figures of docs/figures.md, measured here and now, etcd beside ours
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
@@ -81,17 +98,17 @@ bench: setup-bench build ## the figures of docs/figures.md, measured here and no
 	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 50x ./apps/admin/view/large
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -run '^$$' -bench . ./test/e2e
 
-forecast: setup ## how well waits are foretold, on invented days; minutes. WRITE=1 keeps the table
+forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
 
-# How long, from which seed (0: the clock's), with how many members and which faults
-# alone (ONLY, with commas between; the names stand in docs/figures.md).
+# Duration, seed (0: from the clock) and number of members. ONLY selects faults by their names in
+# docs/figures.md, separated by commas.
 TIME    ?= 2m
 SEED    ?= 0
 MEMBERS ?= 3
-# How long the workers of make chaos wait, at most, before each thing that they do.
+# Maximum pause between a chaos client's commands.
 THINK   ?= 100ms
-# WRITE=1 puts the figures of the run into the handbook, and keeps them there.
+# WRITE=1 writes the run's results into docs/.
 KEPT    := $(if $(WRITE),docs/figures,build)
 FIGURES := $(CURDIR)/docs/figures.md
 
@@ -111,7 +128,7 @@ level: setup-test ## watch memory and descriptors with 57 windows for three virt
 # Business days of a month of four weeks with one holiday or two.
 DAYS ?= 20
 
-month: setup-test ## a month's business days at a thousand times the pace of life, on real members; 40 minutes
+month: setup-test ## a month's business days at 1000 times real time, on real members; 40 minutes
 	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestMonth$$' -v ./test/month -args -days $(DAYS) $(if $(WRITE),-write $(FIGURES))
 
 soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an hour say
@@ -119,7 +136,7 @@ soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an ho
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSoak$$' -v ./test/chaos -args -soak $(TIME) $(if $(WRITE),-write $(FIGURES))
 
-damage: setup-test ## spoil every file of a store in every way, and kill 400 writers
+damage: setup-test ## corrupt every file of a store in every way, and kill 400 writers
 	OKIENKO_LONG=1 OKIENKO_KILLS=400 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
 
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, members
@@ -127,8 +144,8 @@ wine: ## what differs on Windows, under Wine: files in use, a full disk, folders
 	.ci/wine ./internal/appshell ./cluster/member -run \
 		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
 
-# Each target for so long; what it finds becomes a seed beside its test.
-fuzz: setup ## feed nonsense to every decoder: TIME=1m for each
+# Failing inputs are saved as seeds next to their test.
+fuzz: setup ## fuzz every decoder: TIME=1m for each
 	@grep -rnoE --include='*_test.go' '^func Fuzz[A-Za-z]+' . | sed -E 's#^(.*)/[^/]*:[0-9]+:func #\1 #' | while read -r dir name; do \
 		echo "$$dir $$name"; $(GO) test -tags $(TAGS) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(TIME) "$$dir" || exit 1; done
 
@@ -142,7 +159,7 @@ lint: setup ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) $(filter-out ./internal/page/...,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) $(filter-out ./internal/page/%,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into the handbook

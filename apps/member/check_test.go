@@ -11,6 +11,7 @@ import (
 
 // The check reports the errors that a member would report, and problems that residents would hit.
 func TestCheckReportsWhatAMemberWould(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")
 	}

@@ -174,6 +174,7 @@ func (c *computer) refuses(why, order string, flags ...string) {
 }
 
 func TestAnOfficeOfRealProcesses(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("skipped: it starts seven processes")
 	}

@@ -9,6 +9,7 @@ import (
 // An office file can become invalid through a stricter release or a bad edit. Neither stops an
 // existing office.
 func TestAnOfficeSurvivesAnInvalidFile(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")
 	}

@@ -12,6 +12,7 @@ import (
 // TestTheStandByTakesOver loses the only voter of two machines. The other takes over, but only with
 // the recovery key. When the first one reappears, it reloads everything.
 func TestTheStandByTakesOver(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("skipped: it starts a dozen processes")
 	}

@@ -10,6 +10,7 @@ import (
 // An unsupervised member retries until its files can be opened. The test replaces one with a
 // symlink loop, because permissions do not stop root.
 func TestAMemberWaitsForItsFiles(t *testing.T) {
+	t.Parallel()
 	if testing.Short() {
 		t.Skip("skipped: it starts processes")
 	}

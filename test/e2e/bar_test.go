@@ -12,6 +12,7 @@ import (
 // TestBar runs the desk's compact bar under a window manager. The bar stays above other programs,
 // bar and full window each keep their position across a restart, and a visit takes three keys.
 func TestBar(t *testing.T) {
+	t.Parallel()
 	o := &colleagues{town: prepare(t)}
 	var err error
 	for _, m := range o.Machines() {

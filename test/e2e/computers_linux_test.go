@@ -171,7 +171,12 @@ func (o *computers) serves(kiosk *newcomer, matter string, hall, clerk *newcomer
 	kiosk.points(matter)
 	kiosk.points(words("kiosk.take"))
 	number := kiosk.readsNumber()
-	kiosk.points(words("kiosk.done"))
+	for left := false; !left; { // the button is ignored right after the ticket appears
+		kiosk.points(words("kiosk.done"))
+		ctx, cancel := context.WithTimeout(kiosk.ctx, 5*time.Second)
+		left = kiosk.seesGone(ctx, words("kiosk.done"))
+		cancel()
+	}
 
 	clerk.sees("wzywa nast")
 	clerk.sees(words("desk.shown_sounded"), "F2")

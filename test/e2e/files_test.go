@@ -13,6 +13,7 @@ import (
 // TestWrongFiles starts programs with an office file full of errors. The window lists them all with
 // their positions, and neither program looks healthy.
 func TestWrongFiles(t *testing.T) {
+	t.Parallel()
 	o := prepare(t)
 	office := spoil(t, o.Dir)
 	m := o.FrontDoor

@@ -10,6 +10,7 @@ import (
 // A kiosk is unattended, so nobody would restart it. Neither the keyboard nor a window manager may
 // close or hide its window, and it must start after a window manager has exited.
 func TestAKioskWindowStaysOpen(t *testing.T) {
+	t.Parallel()
 	o := prepare(t)
 	for _, m := range o.Machines() {
 		_, err := o.Member(m)

@@ -13,6 +13,7 @@ import (
 // TestAKeyThatNobodyCopiedIsReplaced ends the window while it shows the recovery key. After a
 // restart it shows a new key, which decrypts the office's backups.
 func TestAKeyThatNobodyCopiedIsReplaced(t *testing.T) {
+	t.Parallel()
 	member := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
 	must(t, err)

@@ -95,14 +95,18 @@ func (n *newcomer) types(text string) {
 // sees waits for a text on the screen. If it does not appear, the given keys are pressed again.
 func (n *newcomer) sees(text string, keys ...string) {
 	n.t.Helper()
-	err := lab.Until(n.ctx, n.name+" to show "+text, func() bool {
-		found, err := n.Reads(n.ctx, n.name, text)
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	err := lab.Until(ctx, n.name+" to show "+text, func() bool {
+		found, err := n.Reads(ctx, n.name, text)
 		if err == nil && !found && len(keys) > 0 {
 			n.presses(keys...)
 		}
 		return found
 	})
-	must(n.t, err)
+	if err != nil {
+		n.t.Fatalf("%v; it shows %q", err, n.LastText())
+	}
 }
 
 // seesGone waits for a text to disappear from the screen and reports whether it did.

@@ -238,16 +238,20 @@ func (o *town) shows(d *lab.Display, name, want string) {
 	o.t.Logf("%s showed %q after %v", name, want, time.Since(began).Round(time.Millisecond))
 }
 
-// decode reads the QR code in a picture.
+// decode reads the QR code in a picture. The reader mistakes the data of about one code in 500 for
+// a corner mark, so a failed picture is turned, as a hand would.
 func decode(t testing.TB, picture image.Image) string {
 	t.Helper()
 	bitmap, err := gozxing.NewBinaryBitmapFromImage(picture)
-	if err != nil {
-		t.Fatal(err)
+	for turns := 0; err == nil; turns++ {
+		result, unread := qrcode.NewQRCodeReader().Decode(bitmap, map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true})
+		if unread == nil {
+			return result.GetText()
+		}
+		if err = unread; turns < 3 {
+			bitmap, err = bitmap.RotateCounterClockwise()
+		}
 	}
-	result, err := qrcode.NewQRCodeReader().Decode(bitmap, map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true})
-	if err != nil {
-		t.Fatalf("the QR code cannot be read: %v", err)
-	}
-	return result.GetText()
+	t.Fatalf("the QR code cannot be read: %v", err)
+	return ""
 }

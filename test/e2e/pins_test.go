@@ -115,6 +115,7 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 // Five wrong PINs at one desk lock the person out at another too. The manager can unlock them at
 // once.
 func TestAPINIsLockedEverywhere(t *testing.T) {
+	t.Parallel()
 	programs(t)
 	l, err := lab.New(folder(t))
 	must(t, err)

@@ -18,6 +18,7 @@ const removedText = "nie należy już do urzędu"
 // TestARemovedComputerRejoins removes one of two computers. Its window reports that at once, and
 // again after a restart with no member reachable. With a new code it rejoins.
 func TestARemovedComputerRejoins(t *testing.T) {
+	t.Parallel()
 	member := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
 	must(t, err)

@@ -20,6 +20,7 @@ const rescueX, rescueY = 150, 664
 // TestTheManagerRescuesTheOffice destroys the only voter. The manager recovers the office from the
 // other computer's window with the recovery key.
 func TestTheManagerRescuesTheOffice(t *testing.T) {
+	t.Parallel()
 	program := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
 	must(t, err)

@@ -13,6 +13,7 @@ import (
 // TestAnOfficeIsRestoredByScreenAlone destroys an office's only computer and restores it on a fresh
 // one from a backup and the recovery key.
 func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
+	t.Parallel()
 	program := filepath.Join(programs(t), "okienko-member")
 	l, err := lab.New(folder(t))
 	must(t, err)

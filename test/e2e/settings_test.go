@@ -16,6 +16,7 @@ import (
 // programs write them. The display starts before the office is set up, waits, and continues
 // automatically. No question is asked twice.
 func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
+	t.Parallel()
 	programs(t)
 	l, err := lab.New(folder(t))
 	must(t, err)

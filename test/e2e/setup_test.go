@@ -17,6 +17,7 @@ import (
 // editing a file. The manager then saves the office to a file, and the window keeps its settings
 // across a restart.
 func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
+	t.Parallel()
 	dir := programs(t)
 	l, err := lab.New(folder(t))
 	must(t, err)

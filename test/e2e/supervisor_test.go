@@ -26,6 +26,7 @@ type supervisedOffice struct {
 
 // TestWindowSupervisesItsMember covers the interactions between a window and its machine's member.
 func TestWindowSupervisesItsMember(t *testing.T) {
+	t.Parallel()
 	o := &supervisedOffice{town: prepare(t)}
 	for _, m := range []*lab.Machine{o.FrontDoor, o.Hall} {
 		_, err := o.Member(m)

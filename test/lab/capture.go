@@ -10,12 +10,13 @@ import (
 	"time"
 )
 
-// sight is a screen capture with cached OCR results, since polling reads the same screen
+// capture is a screen capture with cached OCR results, since polling reads the same screen
 // repeatedly.
-type sight struct {
+type capture struct {
 	memory  []byte // raw Xvfb framebuffer
 	picture *image.RGBA
-	read    map[ocrMode][]word
+	words   []word // nil until read
+	primary []word // those on the main action's button
 }
 
 // answersIn is how long a busy window may take to react to input.
@@ -26,7 +27,7 @@ const settledFor = 100 * time.Millisecond
 
 // look captures the screen. After input it waits for the window to react, so that callers do not
 // press again too early. It returns the previous capture if nothing has changed.
-func (d *Display) look(ctx context.Context) (*sight, error) {
+func (d *Display) look(ctx context.Context) (*capture, error) {
 	memory, err := os.ReadFile(d.memory)
 	for err == nil && d.seen != nil && bytes.Equal(memory, d.seen.memory) {
 		if time.Since(d.acted) > answersIn {
@@ -48,8 +49,10 @@ func (d *Display) look(ctx context.Context) (*sight, error) {
 	if err != nil {
 		return nil, fmt.Errorf("look at the screen %s: %w", d.name, err)
 	}
-	d.acted = time.Time{} // the window has reacted
-	d.seen = &sight{memory: memory, picture: picture, read: make(map[ocrMode][]word)}
+	if !d.acted.IsZero() {
+		d.acted, d.responded = time.Time{}, time.Now()
+	}
+	d.seen = &capture{memory: memory, picture: picture}
 	return d.seen, nil
 }
 

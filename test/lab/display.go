@@ -18,14 +18,15 @@ import (
 
 // Display is a virtual X screen. Each window gets its own, like each machine in an office.
 type Display struct {
-	lab     *Lab
-	name    string    // ":91"
-	memory  string    // Xvfb's framebuffer file
-	seen    *sight    // the last capture
-	acted   time.Time // time of the last key or touch
-	manager *Process  // window manager, or nil
-	Width   int
-	Height  int
+	lab       *Lab
+	name      string    // ":91"
+	memory    string    // Xvfb's framebuffer file
+	seen      *capture  // the last capture
+	acted     time.Time // time of the last key or touch
+	responded time.Time // when the screen was seen to change after it
+	manager   *Process  // window manager, or nil
+	Width     int
+	Height    int
 }
 
 // Display starts a virtual screen of the given size.
@@ -69,18 +70,28 @@ func (l *Lab) Display(name string, width, height int) (*Display, error) {
 // Env returns the environment for opening a window on this display.
 func (d *Display) Env() []string { return []string{"DISPLAY=" + d.name} }
 
+// How long a person takes to act on a screen that has just responded. Windows take faster input for
+// a tremor and ignore it.
+const (
+	reactionTime    = 800 * time.Millisecond
+	keyReactionTime = 300 * time.Millisecond
+)
+
 // Touch touches a point, as a finger does.
 func (d *Display) Touch(ctx context.Context, x, y int) error {
+	time.Sleep(reactionTime - time.Since(d.responded))
 	return d.act(ctx, "mousemove", strconv.Itoa(x), strconv.Itoa(y), "click", "1")
 }
 
 // TouchTwice touches a point twice, as a trembling finger does.
 func (d *Display) TouchTwice(ctx context.Context, x, y int) error {
+	time.Sleep(reactionTime - time.Since(d.responded))
 	return d.act(ctx, "mousemove", strconv.Itoa(x), strconv.Itoa(y), "click", "--repeat", "2", "--delay", "60", "1")
 }
 
 // Key presses keys by their X names, such as "F2" or "ctrl+z".
 func (d *Display) Key(ctx context.Context, names ...string) error {
+	time.Sleep(keyReactionTime - time.Since(d.responded))
 	return d.act(ctx, append([]string{"key"}, names...)...)
 }
 
@@ -118,12 +129,12 @@ func keep(picture image.Image, path string) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(png.Encode(f, picture), f.Close())
+	return errors.Join((&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(f, picture), f.Close())
 }
 
 // WaitStable waits until the screen stops changing and takes a screenshot.
 func (d *Display) WaitStable(ctx context.Context, name string) error {
-	var before *sight
+	var before *capture
 	var since time.Time
 	var failed error
 	err := Until(ctx, name+" to stand still", func() bool {

@@ -21,6 +21,7 @@ import (
 type Lab struct {
 	Dir string // pictures, logs and sounds
 	env []string
+	ocr *tesseract
 
 	mu    sync.Mutex // guards what follows
 	procs []*Process
@@ -47,7 +48,7 @@ func New(dir string) (*Lab, error) {
 	if err := os.MkdirAll(filepath.Join(home, ".cache"), 0o700); err != nil {
 		return nil, fmt.Errorf("make the lab's folder: %w", err)
 	}
-	return &Lab{Dir: dir, env: append(os.Environ(),
+	return &Lab{Dir: dir, ocr: &tesseract{dir: home}, env: append(os.Environ(),
 		"HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=disabled:", // do not start a lingering daemon
 		"LIBGL_ALWAYS_SOFTWARE=1",
@@ -72,6 +73,7 @@ func (l *Lab) Close() {
 	for i := len(procs) - 1; i >= 0; i-- {
 		procs[i].Stop()
 	}
+	l.ocr.stop()
 }
 
 // Process is one program of the lab.

@@ -1,0 +1,171 @@
+package lab
+
+import (
+	"image"
+	"image/color"
+	"slices"
+)
+
+// Limits for cutting a screen into blocks, in pixels.
+const (
+	rowGap      = 2   // between lines; an accent is closer to its letter
+	columnGap   = 10  // between columns; words of small text are closer
+	tallestSign = 130 // anything taller is a frame or a picture
+	longestBar  = 60  // a longer horizontal stroke belongs to a frame
+	smallest    = 8   // anything lower is no text
+)
+
+// textBlocks returns the lines and labels of a screen in reading order. OCR of a whole screen is
+// slow, and misses text in frames and on dark backgrounds.
+func textBlocks(picture *image.RGBA) []image.Rectangle {
+	var signs []image.Rectangle
+	mask := edges(picture)
+	for _, c := range mask.components() {
+		if c.box.Dy() < tallestSign && !mask.hasBar(c) {
+			signs = append(signs, c.box)
+		}
+	}
+	return xyCut(signs)
+}
+
+// edges marks the pixels that contrast with their left or upper neighbour.
+func edges(picture *image.RGBA) ink {
+	const contrast = 40
+	wide, high := picture.Rect.Dx(), picture.Rect.Dy()
+	mask := ink{wide: wide, high: high, on: make([]bool, wide*high)}
+	above := make([]int, wide)
+	for y := range high {
+		for x := range wide {
+			l := luma(picture.RGBAAt(x, y))
+			mask.on[y*wide+x] = x > 0 && y > 0 && max(abs(l-above[x]), abs(l-above[x-1])) > contrast
+			above[x] = l
+		}
+	}
+	return mask
+}
+
+// hasBar reports whether the top or bottom of a component is a long horizontal stroke.
+func (i ink) hasBar(c component) bool {
+	for _, y := range []int{c.box.Min.Y, c.box.Min.Y + 1, c.box.Max.Y - 1} {
+		run := 0
+		for x := c.box.Min.X; x < c.box.Max.X && y < c.box.Max.Y; x++ {
+			if run++; !i.on[y*i.wide+x] {
+				run = 0
+			}
+			if run > longestBar {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// xyCut groups signs into blocks by cutting recursively at empty rows, then at empty columns.
+func xyCut(signs []image.Rectangle) (blocks []image.Rectangle) {
+	usual := medianHeight(signs)
+	if usual == 0 {
+		return nil
+	}
+	groups := split(signs, rowGap, func(p image.Point) int { return p.Y })
+	if len(groups) == 1 {
+		groups = split(signs, max(columnGap, usual*4/5), func(p image.Point) int { return p.X })
+	}
+	if len(groups) == 1 {
+		groups = splitBesideIcon(signs)
+	}
+	if len(groups) == 1 {
+		return []image.Rectangle{union(signs).Inset(-1)}
+	}
+	for _, g := range groups {
+		blocks = append(blocks, xyCut(g)...)
+	}
+	return blocks
+}
+
+// splitBesideIcon separates two lines whose gap is bridged by an icon, which it drops.
+// Descenders may reach across the gap.
+func splitBesideIcon(signs []image.Rectangle) [][]image.Rectangle {
+	best, kept := [][]image.Rectangle{signs}, len(signs)/2
+	whole := union(signs)
+	for y := whole.Min.Y + smallest; y < whole.Max.Y-smallest; y++ {
+		above := slices.DeleteFunc(slices.Clone(signs), func(s image.Rectangle) bool { return s.Max.Y-s.Dy()/4 > y })
+		below := slices.DeleteFunc(slices.Clone(signs), func(s image.Rectangle) bool { return s.Min.Y+s.Dy()/4 < y })
+		a, b := medianHeight(above), medianHeight(below)
+		if n := len(above) + len(below); n > kept && 2*min(a, b) > max(a, b) {
+			best, kept = [][]image.Rectangle{above, below}, n
+		}
+	}
+	return best
+}
+
+// medianHeight ignores dots and accents. It returns 0 if there is nothing else.
+func medianHeight(signs []image.Rectangle) int {
+	var heights []int
+	for _, s := range signs {
+		if s.Dy() >= smallest {
+			heights = append(heights, s.Dy())
+		}
+	}
+	if len(heights) == 0 {
+		return 0
+	}
+	slices.Sort(heights)
+	return heights[len(heights)/2]
+}
+
+func union(signs []image.Rectangle) (whole image.Rectangle) {
+	for _, s := range signs {
+		whole = whole.Union(s)
+	}
+	return whole
+}
+
+// split groups signs that are less than gap apart along an axis.
+func split(signs []image.Rectangle, gap int, axis func(image.Point) int) (groups [][]image.Rectangle) {
+	slices.SortFunc(signs, func(a, b image.Rectangle) int { return axis(a.Min) - axis(b.Min) })
+	first, end := 0, axis(signs[0].Max)
+	for i, s := range signs {
+		if axis(s.Min)-end >= gap {
+			groups, first = append(groups, signs[first:i]), i
+		}
+		end = max(end, axis(s.Max))
+	}
+	return append(groups, signs[first:])
+}
+
+// background returns the most frequent colour along the top and bottom of a block.
+func background(picture *image.RGBA, block image.Rectangle) (most color.RGBA) {
+	counts := make(map[color.RGBA]int)
+	for x := block.Min.X; x < block.Max.X; x++ {
+		counts[picture.RGBAAt(x, block.Min.Y)]++
+		counts[picture.RGBAAt(x, block.Max.Y-1)]++
+	}
+	for c, n := range counts {
+		if n > counts[most] {
+			most = c
+		}
+	}
+	return most
+}
+
+// margin is the white border that OCR needs around text.
+const margin = 3
+
+// onWhite returns a block as dark text on white, whatever its colours.
+func onWhite(picture *image.RGBA, block image.Rectangle, ground color.RGBA) *image.Gray {
+	page := image.NewGray(block.Inset(-margin))
+	for i := range page.Pix {
+		page.Pix[i] = 255
+	}
+	for y := block.Min.Y; y < block.Max.Y; y++ {
+		for x := block.Min.X; x < block.Max.X; x++ {
+			page.Pix[page.PixOffset(x, y)] = byte(255 - abs(luma(picture.RGBAAt(x, y))-luma(ground)))
+		}
+	}
+	return page
+}
+
+// luma follows ITU-R BT.709.
+func luma(c color.RGBA) int { return (2126*int(c.R) + 7152*int(c.G) + 722*int(c.B)) / 10000 }
+
+func abs(n int) int { return max(n, -n) }
