@@ -84,6 +84,9 @@ func Translate(lang, key string, n int, with map[string]string) string {
 	return strings.ReplaceAll(text, "<no value>", "…")
 }
 
+// Has reports whether the catalogue has a text for key.
+func Has(key string) bool { return Translate(Fallback, key, 0, nil) != key }
+
 func values(n int, with map[string]string) map[string]string {
 	all := map[string]string{"Count": strconv.Itoa(n)}
 	for name, value := range with {

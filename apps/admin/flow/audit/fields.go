@@ -1,8 +1,10 @@
 package audit
 
 import (
+	"slices"
 	"strings"
 
+	"okienko/internal/i18n"
 	"okienko/internal/screen"
 )
 
@@ -21,44 +23,25 @@ func partText(name string) screen.Text {
 	return fieldText(name)
 }
 
-// fieldNames maps the fields of plan items and machines to catalogue keys.
+// fieldNames lists the fields whose catalogue key does not follow from their name.
 var fieldNames = map[string]string{
-	"pl": "trace.field.pl", "en": "setup.field.name_en", "uk": "setup.field.name_uk", "minutes": "setup.field.minutes", "quota": "setup.field.quota", "bring": "setup.field.bring",
-	"longest_wait": "setup.field.longest_wait", "overnight": "setup.field.overnight", "series": "setup.field.series",
-	"department": "setup.field.department", "departments": "setup.field.departments", "site": "setup.field.site", "room": "setup.field.room",
-	"calls_before_missed": "setup.field.calls_before_missed", "helps": "setup.field.helps", "letters": "setup.field.letters",
-	"first": "setup.field.first", "last": "setup.field.last", "number": "setup.field.number", "services": "setup.field.services",
-	"halls": "setup.field.halls", "weights": "setup.field.weights", "hours": "setup.field.hours", "closures": "setup.field.closures",
-	"special": "setup.field.special", "grants": "setup.field.grants", "serves": "setup.field.serves", "rights": "setup.field.rights",
-	"entries": "setup.field.entries", "name": "trace.field.name", "short": "trace.field.short", "floor": "trace.field.floor",
-	"spoken": "trace.field.spoken", "week": "trace.field.week", "role": "setup.field.role", "work": "setup.field.break_kind", "stays_on": "trace.field.stays_on",
-	"version": "trace.field.version", "addresses": "trace.field.addresses", "certificate": "trace.field.certificate",
-	"numbers": "trace.field.numbers", "also_for": "setup.field.also_for", "revision": "setup.fact_revision",
-	"date": "setup.field.date", "reason": "trace.field.reason", "after": "setup.field.after", "service": "setup.field.service",
-	"percent": "setup.field.percent", "order": "setup.field.rule_order", "menu": "setup.part.menu",
+	"en": "setup.field.name_en", "uk": "setup.field.name_uk", "work": "setup.field.break_kind",
+	"revision": "setup.fact_revision", "order": "setup.field.rule_order", "menu": "setup.part.menu",
 }
 
+// fieldText labels a field of a plan item or machine. Unless the audit trail has its own label, it
+// uses that of the set-up form, so a new field needs nothing here.
 func fieldText(name string) screen.Text {
-	if key, known := fieldNames[strings.ToLower(name)]; known { // calendar fields are capitalised in the log
-		return screen.T(key)
-	}
-	return screen.Words(name)
+	lower := strings.ToLower(name) // calendar fields are capitalised in the log
+	return firstKnown(name, fieldNames[lower], "trace.field."+lower, "setup.field."+lower)
 }
 
-// ruleNames maps the queue rules to catalogue keys.
-var ruleNames = map[string]string{
-	"order": "setup.field.rule_order", "weight_booked": "setup.field.rule_weight_booked",
-	"weight_preferential": "setup.field.rule_weight_preferential", "longest_wait": "setup.field.rule_longest_wait",
-	"favoured_in_a_row": "setup.field.rule_favoured_in_a_row", "absent_pause": "setup.field.rule_absent_pause",
-	"absent_pause_slow": "setup.field.rule_absent_pause_slow", "calls_before_missed": "setup.field.rule_calls_before_missed",
-	"undo_seconds": "setup.field.rule_undo_seconds", "grace_minutes": "setup.field.rule_grace_minutes",
-	"early_minutes": "setup.field.rule_early_minutes", "late_minutes": "setup.field.rule_late_minutes",
-	"lock_minutes": "setup.field.rule_lock_minutes",
-}
+func ruleText(name string) screen.Text { return firstKnown(name, "setup.field."+"rule_"+name) }
 
-func ruleText(name string) screen.Text {
-	if key, known := ruleNames[name]; known {
-		return screen.T(key)
+// firstKnown returns the text of the first key that the catalogue has, or else name itself.
+func firstKnown(name string, keys ...string) screen.Text {
+	if i := slices.IndexFunc(keys, i18n.Has); i >= 0 {
+		return screen.T(keys[i])
 	}
 	return screen.Words(name)
 }

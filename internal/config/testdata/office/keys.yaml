@@ -5,4 +5,4 @@ statusaddress: https://queue.example.pl/t/
 colour: red
 hours: {mon: 08:00-16:00, monday: 08:00-16:00, tue: 08:00-16:00, tue: 08:00-15:00}
 departments:
-  help: {nam: Pomoc, phone: 123}
+  help: {nam: Pomoc, xyzzy: 123}
