@@ -7,7 +7,7 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/cluster"
 	"okienko/internal/appshell"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // search asks a member for audit trail entries.
@@ -19,9 +19,9 @@ func (m *manager) search(ctx context.Context, s audit.Search) {
 	var refused *cluster.RefusedError
 	switch {
 	case errors.As(err, &refused):
-		told.Why = screen.T("refusal." + refused.Code)
+		told.Why = phrase.T("refusal." + refused.Code)
 	case err != nil:
-		told.Why = screen.T("trace.line_no_answer")
+		told.Why = phrase.T("trace.line_no_answer")
 	}
 	m.loop.Send(told)
 }

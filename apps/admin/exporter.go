@@ -13,6 +13,7 @@ import (
 	"okienko/internal/appshell"
 	"okienko/internal/durable"
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/report"
 	"okienko/internal/screen"
 	"okienko/office/figures"
@@ -77,7 +78,7 @@ func writeNewFile(folder, name, format string, d screen.Document, lang string) (
 }
 
 func write(path string, d screen.Document, lang, format string) error {
-	say := func(t screen.Text) string { return i18n.Say(lang, t) }
+	say := func(t phrase.Text) string { return i18n.Say(lang, t) }
 	return durable.Write(path, 0o644, func(w io.Writer) error {
 		switch format {
 		case "csv":
@@ -90,6 +91,6 @@ func write(path string, d screen.Document, lang, format string) error {
 }
 
 // pageOf returns the page footer.
-func pageOf(n, of int) screen.Text {
-	return screen.T("figures.page", "Page", i18n.Number("", n, 0), "Pages", i18n.Number("", of, 0))
+func pageOf(n, of int) phrase.Text {
+	return phrase.T("figures.page", "Page", i18n.Number("", n, 0), "Pages", i18n.Number("", of, 0))
 }

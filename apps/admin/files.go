@@ -16,8 +16,8 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/durable"
 	"okienko/internal/lists"
+	"okienko/internal/phrase"
 	"okienko/internal/plaintext"
-	"okienko/internal/screen"
 	"okienko/office/plan"
 )
 
@@ -135,7 +135,7 @@ func readList(path string, data []byte) setup.FileRead {
 	read := setup.FileRead{Path: path, Sheets: sheets}
 	var why lists.Fault
 	if errors.As(err, &why) {
-		read.Mistakes = []setup.Mistake{{Says: []screen.Text{screen.T(string(why))}}}
+		read.Mistakes = []setup.Mistake{{Says: []phrase.Text{phrase.T(string(why))}}}
 	}
 	return read
 }

@@ -13,6 +13,7 @@ import (
 	"okienko/examples/lesznowola"
 	"okienko/internal/appshell"
 	"okienko/internal/config"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -129,7 +130,7 @@ func TestFiguresExportFolder(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	d := screen.Document{Tables: []screen.Table{{Columns: []screen.Column{{Head: screen.Words("Sprawa")}}}}}
+	d := screen.Document{Tables: []screen.Table{{Columns: []screen.Column{{Head: phrase.Words("Sprawa")}}}}}
 	for folder, want := range map[string]string{
 		"": documents, "~/Dokumenty": documents, "Liczby": filepath.Join(documents, "Liczby"), `"` + documents + `"`: documents,
 	} {
@@ -143,13 +144,13 @@ func TestFiguresExportFolder(t *testing.T) {
 func TestNoFileIsWrittenOverAnother(t *testing.T) {
 	folder := t.TempDir()
 	for _, format := range []string{"csv", "xlsx", "pdf"} {
-		d := screen.Document{Title: screen.Words("Liczby"), Tables: []screen.Table{{Columns: []screen.Column{{Head: screen.Words("Sprawa")}}}}}
+		d := screen.Document{Title: phrase.Words("Liczby"), Tables: []screen.Table{{Columns: []screen.Column{{Head: phrase.Words("Sprawa")}}}}}
 		first, err := writeNewFile(folder, "okienko-2026-11-01-2026-11-30", format, d, "pl")
 		if err != nil {
 			t.Fatal(err)
 		}
 		before, _ := os.ReadFile(first)
-		d.Notes = []screen.Text{screen.Words("Czegoś brakuje.")}
+		d.Notes = []phrase.Text{phrase.Words("Czegoś brakuje.")}
 		second, err := writeNewFile(folder, "okienko-2026-11-01-2026-11-30", format, d, "pl")
 		after, _ := os.ReadFile(first)
 		if err != nil || second != filepath.Join(folder, "okienko-2026-11-01-2026-11-30-2."+format) || !bytes.Equal(before, after) {

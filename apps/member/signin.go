@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"okienko/cluster"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/internal/secrets"
 	"okienko/office"
 	"okienko/office/machines"
@@ -84,7 +84,7 @@ func outcome(a office.Answer, name string) error {
 	}
 	for _, e := range a.Events {
 		if wrong, is := e.(people.SignInFailed); is && wrong.Until > 0 {
-			return fmt.Errorf("the PIN of %s is wrong, and is locked until %s: another manager can unlock it", name, screen.Clock(wrong.Until.Time().Local()))
+			return fmt.Errorf("the PIN of %s is wrong, and is locked until %s: another manager can unlock it", name, phrase.Clock(wrong.Until.Time().Local()))
 		} else if is {
 			return fmt.Errorf("the PIN of %s is wrong: %d tries are left", name, wrong.Left)
 		}

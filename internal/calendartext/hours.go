@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 )
 
@@ -25,7 +25,7 @@ func Hours(s calendar.Span) string {
 }
 
 // Time formats a time of day as "8:00".
-func Time(t calendar.TimeOfDay) string { return screen.HourMinute(int(t)/60, int(t)%60) }
+func Time(t calendar.TimeOfDay) string { return phrase.HourMinute(int(t)/60, int(t)%60) }
 
 // ReadHours parses "8-16", "8.00 – 16.00", "800-1600" or "od 8 do 16". Empty text, a hyphen or
 // "closed" gives the zero span. A span that ends before it starts is returned with ok false, so

@@ -1,6 +1,6 @@
 package config
 
-import "okienko/internal/screen"
+import "okienko/internal/phrase"
 
 // Answers holds the input for joining an office, read from a file on machines that are set up
 // without a screen.
@@ -30,7 +30,7 @@ func readAnswers(file string, text []byte) (Answers, error) {
 			into("set_aside", &a.SetAside, value.yes),
 		)
 		if (a.Invitation == "") == (a.Code == "") && !v.unusable("invitation") && !v.unusable("code") {
-			v.report(v.node, screen.T("mistake.one_answer"))
+			v.report(v.node, phrase.T("mistake.one_answer"))
 		}
 	})
 	if err := r.mistakes.err(); err != nil {

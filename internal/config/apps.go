@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -127,7 +127,7 @@ func printer(v value) Printer {
 		n.Value = p.Target
 		address(value{v.reader, v.path, &n})
 	default:
-		v.bad(written(s), screen.T("mistake.want_printer"), like("tcp:10.0.0.9:9100"))
+		v.bad(written(s), phrase.T("mistake.want_printer"), like("tcp:10.0.0.9:9100"))
 	}
 	return p
 }

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -20,10 +20,10 @@ func (r *reader) check(p *plan.Plan) {
 
 // explain describes a problem in the same words as the forms, plus hints for editing a file: the
 // key to add, the allowed names and the conflicting line.
-func (r *reader) explain(p plan.Problem) (says []screen.Text) {
-	what := screen.T("problem."+string(p.Fault), "From", strconv.Itoa(p.From), "To", strconv.Itoa(p.To))
+func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
+	what := phrase.T("problem."+string(p.Fault), "From", strconv.Itoa(p.From), "To", strconv.Itoa(p.To))
 	if p.Fault == plan.TooLongText {
-		return []screen.Text{what}
+		return []phrase.Text{what}
 	}
 	stands, here := r.places[p.Path]
 	if here && stands.Value != "" {
@@ -34,7 +34,7 @@ func (r *reader) explain(p plan.Problem) (says []screen.Text) {
 		says = append(says, addKey(p.Path[strings.LastIndex(p.Path, ".")+1:]))
 	}
 	if first, ok := r.places[p.First]; ok && p.First != "" {
-		says = append(says, screen.T("mistake.see_line", "Line", strconv.Itoa(first.Line)))
+		says = append(says, phrase.T("mistake.see_line", "Line", strconv.Itoa(first.Line)))
 	}
 	switch {
 	case p.Fault == plan.Unknown && here:
@@ -42,7 +42,7 @@ func (r *reader) explain(p plan.Problem) (says []screen.Text) {
 	case p.Fault == plan.Missing && p.Allowed != nil:
 		says = append(says, allowed("", p.Allowed)...)
 	case p.Fault == plan.Missing && p.Path == "status_address":
-		says = append(says, screen.T("problem.not_address"))
+		says = append(says, phrase.T("problem.not_address"))
 	}
 	return says
 }

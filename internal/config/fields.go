@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // A field is an allowed key of a mapping and the handler for its value.
@@ -30,7 +30,7 @@ func (v value) fields(known ...field) {
 	for key, val := range v.pairs() {
 		name := key.Value
 		if line, again := lines[name]; again {
-			v.report(key, screen.T("mistake.key_again", "Key", shown(name), "Line", strconv.Itoa(line)))
+			v.report(key, phrase.T("mistake.key_again", "Key", shown(name), "Line", strconv.Itoa(line)))
 			continue
 		}
 		lines[name] = key.Line
@@ -60,7 +60,7 @@ func (v value) unknownKey(key, val *yaml.Node, known []field) {
 	}
 	meant := nearest(key.Value, names)
 	if inBraces := v.node.Style&yaml.FlowStyle != 0; inBraces && val.Value == "" && isNull(val) && meant == "" {
-		v.report(key, screen.T("mistake.comma", "Key", shown(key.Value)))
+		v.report(key, phrase.T("mistake.comma", "Key", shown(key.Value)))
 		return
 	}
 	if meant != "" {
@@ -70,13 +70,13 @@ func (v value) unknownKey(key, val *yaml.Node, known []field) {
 	if hint == nil {
 		hint = allowed(key.Value, names)
 	}
-	v.report(key, append([]screen.Text{screen.T("mistake.unknown_key", "Key", shown(key.Value))}, hint...)...)
+	v.report(key, append([]phrase.Text{phrase.T("mistake.unknown_key", "Key", shown(key.Value))}, hint...)...)
 }
 
 // pairs yields the keys and values of a mapping in file order.
 func (v value) pairs() iter.Seq2[*yaml.Node, *yaml.Node] {
 	return func(yield func(_, _ *yaml.Node) bool) {
-		if isNull(v.node) || !v.is(yaml.MappingNode, screen.T("mistake.want_keys"), like("name: ...")) {
+		if isNull(v.node) || !v.is(yaml.MappingNode, phrase.T("mistake.want_keys"), like("name: ...")) {
 			return
 		}
 		for i := 0; i+1 < len(v.node.Content); i += 2 {
@@ -89,7 +89,7 @@ func (v value) pairs() iter.Seq2[*yaml.Node, *yaml.Node] {
 
 // items returns the values of a list.
 func (v value) items() []value {
-	if !v.is(yaml.SequenceNode, screen.T("mistake.want_list"), like("[a, b]")) {
+	if !v.is(yaml.SequenceNode, phrase.T("mistake.want_list"), like("[a, b]")) {
 		return nil
 	}
 	all := make([]value, len(v.node.Content))
@@ -100,12 +100,12 @@ func (v value) items() []value {
 }
 
 // is reports whether v has the given kind, and records a mistake if not.
-func (v value) is(kind yaml.Kind, want ...screen.Text) bool {
+func (v value) is(kind yaml.Kind, want ...phrase.Text) bool {
 	switch {
 	case v.node.Kind == yaml.AliasNode:
-		v.bad(screen.T("mistake.reference"))
+		v.bad(phrase.T("mistake.reference"))
 	case v.node.Kind != kind:
-		v.bad(append([]screen.Text{found(v.node)}, want...)...)
+		v.bad(append([]phrase.Text{found(v.node)}, want...)...)
 	default:
 		return true
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -36,7 +36,7 @@ func (m *Machine) Check(p plan.Plan) error {
 			return
 		}
 		mistake := m.places[path]
-		mistake.Says = append([]screen.Text{screen.T(key, "Name", shown(name))}, allowed(name, names)...)
+		mistake.Says = append([]phrase.Text{phrase.T(key, "Name", shown(name))}, allowed(name, names)...)
 		found = append(found, mistake)
 	}
 	if m.Kiosk != nil && (!m.Joins || m.HasKey("kiosk", "id")) { // the office names a machine that joins

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/calendartext"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 )
 
@@ -23,7 +23,7 @@ func hours(v value) (c calendar.Calendar) {
 		into("special", &c.Special, special),
 	)...)
 	if c.Week == (calendar.Week{}) && len(c.Special) == 0 && !v.anySpoilt(known) {
-		v.bad(screen.T("setup.line_never_open"), like("mon: 08:00-16:00"))
+		v.bad(phrase.T("setup.line_never_open"), like("mon: 08:00-16:00"))
 	}
 	return c
 }
@@ -47,7 +47,7 @@ func week(v value) (w calendar.Week) {
 func openWeek(v value) calendar.Week {
 	w := week(v)
 	if w == (calendar.Week{}) && !v.anySpoilt(days(&w)) {
-		v.bad(screen.T("mistake.closed_all_week"), like("mon: 08:00-16:00"))
+		v.bad(phrase.T("mistake.closed_all_week"), like("mon: 08:00-16:00"))
 	}
 	return w
 }
@@ -69,9 +69,9 @@ func span(v value) calendar.Span {
 	case ok:
 		return hours
 	case hours != (calendar.Span{}):
-		v.bad(written(s), screen.T("mistake.backwards"), screen.T("problem.wrong_hours"))
+		v.bad(written(s), phrase.T("mistake.backwards"), phrase.T("problem.wrong_hours"))
 	default:
-		v.bad(written(s), screen.T("mistake.or_closed"), screen.T("problem.wrong_hours"))
+		v.bad(written(s), phrase.T("mistake.or_closed"), phrase.T("problem.wrong_hours"))
 	}
 	return calendar.Span{}
 }
@@ -80,7 +80,7 @@ func span(v value) calendar.Span {
 func openSpan(v value) calendar.Span {
 	hours := span(v)
 	if !hours.Valid() && !v.unusable(v.path) {
-		v.bad(screen.T("mistake.special_closed"))
+		v.bad(phrase.T("mistake.special_closed"))
 	}
 	return hours
 }
@@ -94,7 +94,7 @@ func dates(v value) []calendar.Date {
 	}
 	days := calendartext.ReadDays(s, calendar.Date{})
 	if days == nil {
-		v.bad(written(s), screen.T("mistake.want_date"), like("2026-11-23"))
+		v.bad(written(s), phrase.T("mistake.want_date"), like("2026-11-23"))
 	}
 	return days
 }

@@ -12,7 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // maxFileSize is the maximum file size in bytes; no hand-written file is larger.
@@ -26,44 +26,44 @@ func load(path string) ([]byte, error) {
 	}
 	defer f.Close()
 	if info, err := f.Stat(); err == nil && info.IsDir() { // permanent, unlike an access error
-		return nil, whole(path, screen.T("mistake.folder"))
+		return nil, whole(path, phrase.T("mistake.folder"))
 	}
 	text, err := io.ReadAll(io.LimitReader(f, maxFileSize+1))
 	switch {
 	case err != nil:
 		return nil, unreadable(path, err)
 	case len(text) > maxFileSize:
-		return nil, whole(path, screen.T("mistake.too_large"))
+		return nil, whole(path, phrase.T("mistake.too_large"))
 	}
 	return text, nil
 }
 
 func unreadable(path string, err error) Mistakes {
-	return Mistakes{{File: path, Says: []screen.Text{reason(err)}, cause: err}}
+	return Mistakes{{File: path, Says: []phrase.Text{reason(err)}, cause: err}}
 }
 
-func reason(err error) screen.Text {
+func reason(err error) phrase.Text {
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return screen.T("mistake.no_file")
+		return phrase.T("mistake.no_file")
 	case errors.Is(err, fs.ErrPermission):
-		return screen.T("mistake.no_permission")
+		return phrase.T("mistake.no_permission")
 	}
 	var path *fs.PathError
 	if errors.As(err, &path) {
 		err = path.Err
 	}
-	return screen.T("mistake.unreadable", "Reason", err.Error())
+	return phrase.T("mistake.unreadable", "Reason", err.Error())
 }
 
 // whole returns a mistake that concerns the entire file.
-func whole(path string, says screen.Text) Mistakes {
-	return Mistakes{{File: path, Says: []screen.Text{says}}}
+func whole(path string, says phrase.Text) Mistakes {
+	return Mistakes{{File: path, Says: []phrase.Text{says}}}
 }
 
 // at returns a mistake at the given position.
-func at(file string, line, column int, says screen.Text) Mistake {
-	return Mistake{File: file, Line: line, Column: column, Says: []screen.Text{says}}
+func at(file string, line, column int, says phrase.Text) Mistake {
+	return Mistake{File: file, Line: line, Column: column, Says: []phrase.Text{says}}
 }
 
 // parse returns the root node of a file. The checks are ordered so that the one with the clearest
@@ -77,18 +77,18 @@ func parse(file string, text []byte) (*yaml.Node, Mistakes) {
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
 	var document, second yaml.Node
 	if err := decoder.Decode(&document); err == io.EOF {
-		return nil, whole(file, screen.T("mistake.empty"))
+		return nil, whole(file, phrase.T("mistake.empty"))
 	} else if err != nil {
 		return nil, Mistakes{syntax(file, text, err)}
 	}
 	if err := decoder.Decode(&second); err == nil {
-		return nil, Mistakes{at(file, second.Line, second.Column, screen.T("mistake.second_document"))}
+		return nil, Mistakes{at(file, second.Line, second.Column, phrase.T("mistake.second_document"))}
 	} else if err != io.EOF {
 		return nil, Mistakes{syntax(file, text, err)}
 	}
 	top := document.Content[0]
 	if isNull(top) {
-		return nil, whole(file, screen.T("mistake.empty"))
+		return nil, whole(file, phrase.T("mistake.empty"))
 	}
 	return top, nil
 }
@@ -101,13 +101,13 @@ func notText(file string, text []byte) Mistakes {
 	first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
 	switch {
 	case bytes.HasPrefix(text, []byte("PK\x03\x04")), bytes.HasPrefix(text, []byte("\xd0\xcf\x11\xe0")):
-		return whole(file, screen.T("mistake.workbook"))
+		return whole(file, phrase.T("mistake.workbook"))
 	case slices.ContainsFunc(binary, func(begins string) bool { return bytes.HasPrefix(text, []byte(begins)) }):
-		return whole(file, screen.T("mistake.not_text"))
+		return whole(file, phrase.T("mistake.not_text"))
 	case bytes.IndexByte(text, 0) >= 0: // UTF-16 without a BOM, or binary
-		return whole(file, screen.T("mistake.not_utf8"))
+		return whole(file, phrase.T("mistake.not_utf8"))
 	case !bytes.Contains(first, []byte(":")) && max(bytes.Count(first, []byte(";")), bytes.Count(first, []byte("\t"))) >= 2:
-		return whole(file, screen.T("mistake.workbook"))
+		return whole(file, phrase.T("mistake.workbook"))
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func notUTF8(file string, text []byte) Mistakes {
 			good += size
 		}
 		column := utf8.RuneCount(line[:good]) + 1
-		return Mistakes{at(file, i+1, column, screen.T("mistake.not_utf8"))}
+		return Mistakes{at(file, i+1, column, phrase.T("mistake.not_utf8"))}
 	}
 	return nil
 }
@@ -137,7 +137,7 @@ func tabs(file string, text []byte) Mistakes {
 	for i, line := range strings.Split(string(text), "\n") {
 		indent := line[:len(line)-len(strings.TrimLeft(line, " \t"))]
 		if tab := strings.IndexByte(indent, '\t'); tab >= 0 && strings.TrimSpace(line) != "" {
-			return Mistakes{at(file, i+1, tab+1, screen.T("mistake.tab"))}
+			return Mistakes{at(file, i+1, tab+1, phrase.T("mistake.tab"))}
 		}
 	}
 	return nil

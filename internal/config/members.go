@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // members parses the ID and address of each member: "front-door: 10.0.0.5:7411".
@@ -19,7 +19,7 @@ func members(v value) []Member {
 		all = append(all, m)
 	}
 	if len(all) == 0 && !v.unusable(v.path) {
-		v.bad(screen.T("problem.none_listed"), like("front-door: 10.0.0.5:"+port))
+		v.bad(phrase.T("problem.none_listed"), like("front-door: 10.0.0.5:"+port))
 	}
 	return all
 }
@@ -27,7 +27,7 @@ func members(v value) []Member {
 // once records s in lines and reports a mistake if it is a duplicate.
 func once(v value, lines map[string]int, s string) {
 	if line, there := lines[s]; there && s != "" {
-		v.bad(again(s, line), screen.T("mistake.own_address"))
+		v.bad(again(s, line), phrase.T("mistake.own_address"))
 	}
 	lines[s] = v.node.Line
 }
@@ -51,7 +51,7 @@ func (v value) membership(m *Machine) {
 	}
 	own, listed := m.member(m.ID)
 	if !listed {
-		v.reportAt("members", append([]screen.Text{screen.T("mistake.self_not_listed", "Name", m.ID)}, didYouMean(m.ID, memberIDs(m.Members))...)...)
+		v.reportAt("members", append([]phrase.Text{phrase.T("mistake.self_not_listed", "Name", m.ID)}, didYouMean(m.ID, memberIDs(m.Members))...)...)
 	}
 	if m.Listen == "" {
 		m.Listen, m.Anywhere = own.Address, true
@@ -61,7 +61,7 @@ func (v value) membership(m *Machine) {
 // joins handles a machine that joins by code. By default it listens on all interfaces.
 func (v value) joins(m *Machine) {
 	if _, written := v.places["member"]; written {
-		v.reportAt("member", screen.T("mistake.member_later"))
+		v.reportAt("member", phrase.T("mistake.member_later"))
 	}
 	if m.Listen == "" {
 		m.Listen = net.JoinHostPort("0.0.0.0", port)
@@ -74,7 +74,7 @@ func (v value) alone(m *Machine) {
 		m.Listen = net.JoinHostPort("127.0.0.1", port)
 	}
 	if isWildcard(m.Listen) {
-		v.reportAt("listen", screen.T("mistake.not_reachable"), screen.T("mistake.list_members"))
+		v.reportAt("listen", phrase.T("mistake.not_reachable"), phrase.T("mistake.list_members"))
 	}
 	m.Members = []Member{{m.ID, m.Listen}}
 }
@@ -83,18 +83,18 @@ func (v value) alone(m *Machine) {
 func (v value) checkNonMember(m *Machine) {
 	for _, key := range []string{"listen", "office", "backup"} {
 		if _, written := v.places[key]; written {
-			v.reportAt(key, screen.T("mistake.members_only", "Key", key))
+			v.reportAt(key, phrase.T("mistake.members_only", "Key", key))
 		}
 	}
 	if m.Members == nil {
 		v.report(v.node, absent("members", "{front-door: 10.0.0.5:"+port+"}")...)
 	}
 	if _, listed := m.member(m.ID); listed {
-		v.reportAt("members", screen.T("mistake.self_listed", "Name", m.ID))
+		v.reportAt("members", phrase.T("mistake.self_listed", "Name", m.ID))
 	}
 }
 
-func (v value) reportAt(path string, says ...screen.Text) { v.report(v.place(path), says...) }
+func (v value) reportAt(path string, says ...phrase.Text) { v.report(v.place(path), says...) }
 
 // member returns the member with the given id.
 func (m *Machine) member(id string) (Member, bool) {
@@ -119,7 +119,7 @@ func address(v value) string {
 	host, number, err := net.SplitHostPort(s)
 	n, notNumber := strconv.Atoi(number)
 	if err != nil || notNumber != nil || host == "" || n < 1 || n > 65535 || strings.ContainsAny(host, " /") {
-		v.bad(written(s), screen.T("mistake.want_address"), like("10.0.0.5:"+port))
+		v.bad(written(s), phrase.T("mistake.want_address"), like("10.0.0.5:"+port))
 	}
 	return s
 }
@@ -128,7 +128,7 @@ func address(v value) string {
 func reachable(v value) string {
 	s := address(v)
 	if !v.unusable(v.path) && isWildcard(s) {
-		v.bad(written(s), screen.T("mistake.not_reachable"), like("10.0.0.5:"+port))
+		v.bad(written(s), phrase.T("mistake.not_reachable"), like("10.0.0.5:"+port))
 	}
 	return s
 }

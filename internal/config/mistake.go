@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // A Mistake is an error at one position in a file.
@@ -15,7 +15,7 @@ type Mistake struct {
 	File   string        // as the caller named it
 	Line   int           // from 1; 0 when the file as a whole is meant
 	Column int           // from 1, in characters; 0 when the file as a whole is meant
-	Says   []screen.Text // sentences: what is wrong, what is allowed, what to do
+	Says   []phrase.Text // sentences: what is wrong, what is allowed, what to do
 
 	cause error // the underlying system error, if any
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 	_ "time/tzdata" // Windows has no time zones of its own
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -72,7 +72,7 @@ func zone(v value) string {
 		return s
 	}
 	if _, err := time.LoadLocation(s); err != nil || s == "Local" {
-		v.bad(written(s), screen.T("mistake.no_zone"), like(usualZone))
+		v.bad(written(s), phrase.T("mistake.no_zone"), like(usualZone))
 	}
 	return s
 }
@@ -84,7 +84,7 @@ func statusAddress(v value) string {
 	}
 	u, err := url.Parse(s)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
-		v.bad(written(s), screen.T("problem.not_address"))
+		v.bad(written(s), phrase.T("problem.not_address"))
 	}
 	return s
 }

@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // path parses a path, either absolute or relative to the machine file.
@@ -40,8 +40,8 @@ func (v value) wholePath(s string) {
 	switch {
 	case v.pathExists(s):
 	case quoted && strings.HasPrefix(s, `\`) && !strings.HasPrefix(s, `\\`):
-		v.bad(screen.T("mistake.backslash"))
+		v.bad(phrase.T("mistake.backslash"))
 	case strings.HasPrefix(s, "~"), strings.HasPrefix(s, "$"), strings.HasPrefix(s, "%"):
-		v.bad(written(s), screen.T("mistake.short_path"))
+		v.bad(written(s), phrase.T("mistake.short_path"))
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -17,21 +17,21 @@ func (v value) text() string { return v.scalar("mistake.want_text") }
 
 func (v value) scalar(want string) string {
 	if isNull(v.node) {
-		v.bad(screen.T("mistake.nothing"))
+		v.bad(phrase.T("mistake.nothing"))
 		return ""
 	}
-	if !v.is(yaml.ScalarNode, screen.T(want)) {
+	if !v.is(yaml.ScalarNode, phrase.T(want)) {
 		return ""
 	}
 	s := strings.TrimSpace(v.node.Value)
 	switch {
 	case v.escaped():
-		v.bad(screen.T("mistake.backslash"))
+		v.bad(phrase.T("mistake.backslash"))
 		return ""
 	case s == "":
-		v.bad(screen.T("mistake.nothing"))
+		v.bad(phrase.T("mistake.nothing"))
 	case strings.ContainsFunc(s, unicode.IsControl):
-		v.bad(screen.T("mistake.one_line"))
+		v.bad(phrase.T("mistake.one_line"))
 		return ""
 	}
 	return s
@@ -41,7 +41,7 @@ func (v value) scalar(want string) string {
 func (v value) words() string {
 	s := v.text()
 	if v.cut() {
-		v.bad(written(s), screen.T("mistake.comment_sign"))
+		v.bad(written(s), phrase.T("mistake.comment_sign"))
 	}
 	return plan.Tidy(s)
 }
@@ -55,7 +55,7 @@ func (v value) names() (n plan.Names) {
 		return n
 	case yaml.MappingNode:
 	default:
-		v.is(yaml.MappingNode, screen.T("mistake.want_names"), like("{pl: ..., en: ..., uk: ...}"))
+		v.is(yaml.MappingNode, phrase.T("mistake.want_names"), like("{pl: ..., en: ..., uk: ...}"))
 		return n
 	}
 	v.fields(
@@ -64,7 +64,7 @@ func (v value) names() (n plan.Names) {
 		into("uk", &n.UK, value.words),
 	)
 	if n.PL == "" && !v.unusable(v.path+".pl") {
-		v.bad(screen.T("problem.not_polish"), addKey("pl"))
+		v.bad(phrase.T("problem.not_polish"), addKey("pl"))
 	}
 	return n
 }
@@ -77,7 +77,7 @@ func (v value) number() int {
 	}
 	n, err := strconv.Atoi(s)
 	if err != nil {
-		v.bad(written(s), screen.T("mistake.want_number"))
+		v.bad(written(s), phrase.T("mistake.want_number"))
 	}
 	return n
 }
@@ -108,7 +108,7 @@ func (v value) oneOf(words ...string) string {
 		}
 	}
 	if s != "" {
-		v.bad(append([]screen.Text{written(s)}, allowed(s, words)...)...)
+		v.bad(append([]phrase.Text{written(s)}, allowed(s, words)...)...)
 	}
 	return ""
 }
@@ -135,7 +135,7 @@ func refs[T ~string](v value) []T {
 func someRefs[T ~string](v value) []T {
 	all := refs[T](v)
 	if len(all) == 0 && !v.unusable(v.path) {
-		v.bad(screen.T("mistake.none_is_all"))
+		v.bad(phrase.T("mistake.none_is_all"))
 	}
 	return all
 }
@@ -146,7 +146,7 @@ func newID[T ~string](v value) T {
 	s := v.text()
 	ok := func(r rune) bool { return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' }
 	if s != "" && (strings.TrimFunc(s, ok) != "" || strings.HasPrefix(s, "-") || len(s) > 40) {
-		v.bad(written(s), screen.T("problem.not_an_id"))
+		v.bad(written(s), phrase.T("problem.not_an_id"))
 	}
 	return T(s)
 }

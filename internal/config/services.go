@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -64,7 +64,7 @@ func (v value) numbers() (first, last int) {
 		return first, last
 	}
 	if s != "" {
-		v.bad(written(s), screen.T("problem.wrong_numbers"), like("1-999"))
+		v.bad(written(s), phrase.T("problem.wrong_numbers"), like("1-999"))
 	}
 	return 1, 999
 }
@@ -87,7 +87,7 @@ func menu(v value) []plan.Entry {
 
 func (v value) tile() string {
 	if v.node.Kind != yaml.ScalarNode {
-		v.is(yaml.ScalarNode, screen.T("mistake.want_tile"))
+		v.is(yaml.ScalarNode, phrase.T("mistake.want_tile"))
 		return ""
 	}
 	return v.text()

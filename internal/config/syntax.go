@@ -9,7 +9,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // parserMessages maps the YAML parser's messages to catalogue keys with simpler wording.
@@ -44,17 +44,17 @@ var parserSays = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
 // syntax converts the YAML parser's error to a Mistake. The parser reports only one.
 func syntax(file string, text []byte, err error) Mistake {
 	says := err.Error()
-	means := screen.T("mistake.not_yaml", "Reason", parserSays.ReplaceAllString(says, ""))
+	means := phrase.T("mistake.not_yaml", "Reason", parserSays.ReplaceAllString(says, ""))
 	for _, p := range parserMessages {
 		if strings.Contains(says, p.says) {
-			means = screen.T(p.key)
+			means = phrase.T(p.key)
 			break
 		}
 	}
 	lines := bytes.SplitAfter(text, []byte("\n"))
 	line := brokenLine(lines, says)
 	if at, key := slip(lines, line); key != "" {
-		line, means = at, screen.T(key)
+		line, means = at, phrase.T(key)
 	}
 	broken := lines[line-1]
 	return at(file, line, len(broken)-len(bytes.TrimLeft(broken, " "))+1, means)

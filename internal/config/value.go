@@ -6,7 +6,7 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // A reader goes through one file and gathers its mistakes.
@@ -59,12 +59,12 @@ func (v value) item(i int, n *yaml.Node) value {
 }
 
 // bad reports a value as invalid and suppresses follow-on errors.
-func (v value) bad(says ...screen.Text) {
+func (v value) bad(says ...phrase.Text) {
 	v.invalid[v.path] = true
 	v.report(v.node, says...)
 }
 
-func (r *reader) report(at *yaml.Node, says ...screen.Text) {
+func (r *reader) report(at *yaml.Node, says ...phrase.Text) {
 	r.mistakes = append(r.mistakes, Mistake{File: r.file, Line: at.Line, Column: at.Column, Says: says})
 }
 

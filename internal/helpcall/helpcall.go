@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -46,22 +46,22 @@ func (r Rung) Due(calls []queue.HelpCall, now queue.Moment) (Rung, bool) {
 func (r Rung) After(before Rung) Ring { return Ring{First: r.call != before.call} }
 
 // Text describes a call to the other staff: who is calling, from where, and who has accepted.
-func Text(p *plan.Plan, h queue.HelpCall, lang string) screen.Text {
+func Text(p *plan.Plan, h queue.HelpCall, lang string) phrase.Text {
 	if !h.Accepted() {
-		return screen.T("desk.help.calls", "Where", where(p, h.Desk, lang), "Clerk", h.Clerk)
+		return phrase.T("desk.help.calls", "Where", where(p, h.Desk, lang), "Clerk", h.Clerk)
 	}
 	from, _ := p.Desk(h.Desk)
 	by, _ := p.Desk(h.By)
-	return screen.T("desk.help.accepted",
+	return phrase.T("desk.help.accepted",
 		"Desk", strconv.Itoa(from.Number), "Clerk", h.Clerk, "ByDesk", strconv.Itoa(by.Number), "ByClerk", h.ByClerk)
 }
 
 // where returns a desk's number, room and site, as far as the plan gives them.
 func where(p *plan.Plan, id plan.DeskID, lang string) string {
 	d, _ := p.Desk(id)
-	parts := []string{i18n.Say(lang, screen.T("hall.desk", "Number", strconv.Itoa(d.Number)))}
+	parts := []string{i18n.Say(lang, phrase.T("hall.desk", "Number", strconv.Itoa(d.Number)))}
 	if d.Room != "" {
-		parts = append(parts, i18n.Say(lang, screen.T("desk.room", "Room", d.Room)))
+		parts = append(parts, i18n.Say(lang, phrase.T("desk.room", "Room", d.Room)))
 	}
 	if department, _ := p.Department(d.Department); len(p.Sites) > 1 {
 		for _, s := range p.Sites {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/calendartext"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -16,7 +16,7 @@ import (
 type Day struct {
 	Date time.Time   // a time on that day
 	Span string      // "9:30–17:30"; empty when it is closed
-	Why  screen.Text // the holiday or other reason for unusual hours
+	Why  phrase.Text // the holiday or other reason for unusual hours
 }
 
 // Today holds one day's hours as changed by staff. The zero value means no change.
@@ -107,14 +107,14 @@ func Week(c calendar.Calendar, changed Today, now time.Time, zone *time.Location
 }
 
 // Why returns the reason for a day's unusual hours: the office's own text or the holiday's name.
-func Why(d calendar.Day) screen.Text {
+func Why(d calendar.Day) phrase.Text {
 	switch {
 	case d.Reason != "":
-		return screen.Words(d.Reason)
+		return phrase.Words(d.Reason)
 	case d.Holiday != "" && !d.Open:
-		return screen.T(d.Holiday)
+		return phrase.T(d.Holiday)
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 // Next returns when tickets are next available. Today's hours may differ from the calendar's,

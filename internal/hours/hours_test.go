@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -23,11 +23,11 @@ func office(t *testing.T) calendar.Calendar {
 }
 
 func TestWeekIsThatOfTheNextDays(t *testing.T) {
-	reason := screen.Words("Awaria wody")
+	reason := phrase.Words("Awaria wody")
 	var want [7]Day
 	for i, day := range []Day{
 		{Span: ""}, {Span: ""}, {Span: "9:30–17:30"}, {Why: reason},
-		{Span: "8:00–16:00"}, {Why: screen.T("holiday.christmas_eve")}, {Why: screen.T("holiday.christmas")},
+		{Span: "8:00–16:00"}, {Why: phrase.T("holiday.christmas_eve")}, {Why: phrase.T("holiday.christmas")},
 	} {
 		day.Date = time.Date(2026, 12, 19+i, 12, 0, 0, 0, time.UTC)
 		want[i] = day

@@ -5,7 +5,7 @@
 // any time, so there is no global current language.
 //
 //	i18n.Translate("pl", "common.people", 5, nil)      // "5 osób"
-//	i18n.Say("uk", screen.Plural("common.people", 5))  // "5 осіб"
+//	i18n.Say("uk", phrase.Plural("common.people", 5))  // "5 осіб"
 //
 // {{.Count}} is always the number that selected the plural form. Translation never fails: a
 // missing text falls back to Polish, and then to its key.
@@ -21,7 +21,7 @@ import (
 	goi18n "github.com/nicksnyder/go-i18n/v2/i18n"
 	"golang.org/x/text/language"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // A Language is a language of the catalogue.
@@ -96,7 +96,7 @@ func values(n int, with map[string]string) map[string]string {
 }
 
 // Say translates a screen text.
-func Say(lang string, t screen.Text) string {
+func Say(lang string, t phrase.Text) string {
 	switch {
 	case t.Words != "":
 		return t.Words
@@ -108,7 +108,7 @@ func Say(lang string, t screen.Text) string {
 }
 
 // SayAll translates several texts and joins them with spaces.
-func SayAll(lang string, all []screen.Text) string {
+func SayAll(lang string, all []phrase.Text) string {
 	said := make([]string, len(all))
 	for i, t := range all {
 		said[i] = Say(lang, t)

@@ -4,7 +4,7 @@ import (
 	"sync"
 	"testing"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 func TestCatalogueLoads(t *testing.T) {
@@ -21,7 +21,7 @@ func TestPluralForms(t *testing.T) {
 	}
 	for lang, forms := range want {
 		for n, text := range forms {
-			if got := Say(lang, screen.Plural("common.people", n)); got != text {
+			if got := Say(lang, phrase.Plural("common.people", n)); got != text {
 				t.Errorf("%s, %d people = %q, want %q", lang, n, got, text)
 			}
 		}
@@ -32,19 +32,19 @@ func TestSay(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		lang string
-		text screen.Text
+		text phrase.Text
 		want string
 	}{
-		{"key", "en", screen.T("common.yes"), "Yes"},
-		{"plural", "uk", screen.Plural("common.people", 3), "3 особи"},
-		{"values", "pl", screen.Plural("common.minutes_range", 25, "From", "15"), "15–25 minut"},
-		{"words as they are", "en", screen.Words("Urząd Stanu Cywilnego {{.Count}}"), "Urząd Stanu Cywilnego {{.Count}}"},
-		{"nothing", "en", screen.Text{}, ""},
-		{"unknown language", "fr", screen.T("common.yes"), "Tak"},
-		{"no language", "", screen.T("common.yes"), "Tak"},
-		{"unknown key", "en", screen.T("common.never_written"), "common.never_written"},
-		{"value not given", "en", screen.Plural("common.minutes_range", 25), "…–25 minutes"},
-		{"value with the marks of a template", "en", screen.Plural("common.minutes_range", 25, "From", "{{.X}}<b>"), "{{.X}}<b>–25 minutes"},
+		{"key", "en", phrase.T("common.yes"), "Yes"},
+		{"plural", "uk", phrase.Plural("common.people", 3), "3 особи"},
+		{"values", "pl", phrase.Plural("common.minutes_range", 25, "From", "15"), "15–25 minut"},
+		{"words as they are", "en", phrase.Words("Urząd Stanu Cywilnego {{.Count}}"), "Urząd Stanu Cywilnego {{.Count}}"},
+		{"nothing", "en", phrase.Text{}, ""},
+		{"unknown language", "fr", phrase.T("common.yes"), "Tak"},
+		{"no language", "", phrase.T("common.yes"), "Tak"},
+		{"unknown key", "en", phrase.T("common.never_written"), "common.never_written"},
+		{"value not given", "en", phrase.Plural("common.minutes_range", 25), "…–25 minutes"},
+		{"value with the marks of a template", "en", phrase.Plural("common.minutes_range", 25, "From", "{{.X}}<b>"), "{{.X}}<b>–25 minutes"},
 	} {
 		if got := Say(c.lang, c.text); got != c.want {
 			t.Errorf("%s: Say(%s) = %q, want %q", c.name, c.lang, got, c.want)
@@ -92,7 +92,7 @@ func TestWait(t *testing.T) {
 		{195, 360, "3–6 godzin", "3–6 hours", "3–6 годин"},
 	} {
 		for lang, want := range map[string]string{"pl": c.pl, "en": c.en, "uk": c.uk} {
-			if got := Say(lang, screen.Wait(c.from, c.to)); got != want {
+			if got := Say(lang, phrase.Wait(c.from, c.to)); got != want {
 				t.Errorf("%s, %d to %d = %q, want %q", lang, c.from, c.to, got, want)
 			}
 		}

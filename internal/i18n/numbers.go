@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // points holds the decimal separators of languages that do not use a comma.
@@ -39,11 +39,11 @@ func Number(lang string, n, digits int) string {
 const nothing = "–"
 
 // Cell formats a table cell in a language.
-func Cell(lang string, c screen.Cell) string {
+func Cell(lang string, c phrase.Cell) string {
 	switch c.Is {
-	case screen.WordCell:
+	case phrase.WordCell:
 		return Say(lang, c.Words)
-	case screen.NumberCell:
+	case phrase.NumberCell:
 		return Number(lang, c.Number, c.Digits)
 	}
 	return nothing

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/plaintext"
 	"okienko/internal/screen"
 )
@@ -70,15 +71,15 @@ func text(key string) string {
 
 // Shown returns the blocks that show the key for copying or saving.
 func (m Model) Shown() []page.Block {
-	do := page.Button(SaveID, screen.T("welcome.do_save_key"), "document")
+	do := page.Button(SaveID, phrase.T("welcome.do_save_key"), "document")
 	if m.Path != "" { // a second sheet would be one more to destroy
-		do = page.Button(OpenID, screen.T("welcome.do_open_sheet"), "printer")
+		do = page.Button(OpenID, phrase.T("welcome.do_open_sheet"), "printer")
 	}
 	return []page.Block{
-		{Kind: page.Lead, Text: screen.T("welcome.key_lead")},
-		{Kind: page.Body, Text: screen.T("welcome.key_why")},
+		{Kind: page.Lead, Text: phrase.T("welcome.key_lead")},
+		{Kind: page.Body, Text: phrase.T("welcome.key_why")},
 		{Kind: page.Secret, ID: "key", Value: text(m.Key)},
-		{Kind: page.Note, Weight: page.Warning, Text: screen.T("welcome.key_once")},
+		{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.key_once")},
 		{Kind: page.Actions, Items: []screen.Item{do}},
 	}
 }
@@ -86,10 +87,10 @@ func (m Model) Shown() []page.Block {
 // WithSaved records the result of saving the sheet and returns a status message.
 func (m Model) WithSaved(s Saved) (Model, page.Line) {
 	if s.Path == "" {
-		return m, page.Line{Weight: page.Warning, Text: screen.T("welcome.line_not_saved")}
+		return m, page.Line{Weight: page.Warning, Text: phrase.T("welcome.line_not_saved")}
 	}
 	m.Path = s.Path
-	return m, page.Line{Text: screen.T("welcome.line_saved", "Path", s.Path)}
+	return m, page.Line{Text: phrase.T("welcome.line_saved", "Path", s.Path)}
 }
 
 // asked returns the indexes of the two groups to retype.
@@ -109,13 +110,13 @@ func (m Model) asked() [2]int {
 // Asked returns the blocks that ask for two groups from the paper copy.
 func (m Model) Asked() []page.Block {
 	all := []page.Block{
-		{Kind: page.Lead, Text: screen.T("welcome.check_lead")},
-		{Kind: page.Body, Text: screen.T("welcome.check_why")},
+		{Kind: page.Lead, Text: phrase.T("welcome.check_lead")},
+		{Kind: page.Body, Text: phrase.T("welcome.check_why")},
 	}
 	for i, n := range m.asked() {
 		all = append(all, page.Block{
 			Kind: page.Field, ID: groupIDs[i], Value: m.typed[i], Needed: true,
-			Text: screen.T("welcome.field_group", "Line", strconv.Itoa(n/perLine+1), "Place", strconv.Itoa(n%perLine+1)),
+			Text: phrase.T("welcome.field_group", "Line", strconv.Itoa(n/perLine+1), "Place", strconv.Itoa(n%perLine+1)),
 		})
 	}
 	return all

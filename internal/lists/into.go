@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"okienko/internal/calendartext"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -32,7 +32,7 @@ type Line struct {
 	Name  string
 	Of    string        // its department
 	Role  plan.RoleID   // of a person
-	Says  []screen.Text // what was not understood, and what was done instead
+	Says  []phrase.Text // what was not understood, and what was done instead
 }
 
 // Into returns a copy of the plan with the lists merged in, and the result for each row. Entries
@@ -45,15 +45,15 @@ func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
 			t, ok = unheaded(s)
 		}
 		if t.more {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []screen.Text{screen.T("lists.only_names")}})
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.only_names")}})
 		}
 		in.beside = s.Beside
 		if !ok {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []screen.Text{screen.T("lists.no_headings")}})
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.no_headings")}})
 			continue
 		}
 		if len(t.unread) > 0 {
-			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Name: strings.Join(t.unread, ", "), Says: []screen.Text{screen.T("lists.unread")}})
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Name: strings.Join(t.unread, ", "), Says: []phrase.Text{phrase.T("lists.unread")}})
 		}
 		above := ""
 		for _, r := range t.rows {
@@ -103,7 +103,7 @@ func (in *into) changed(is bool) {
 }
 
 func (in *into) says(key, written string) {
-	in.line.Says = append(in.line.Says, screen.T(key, "Written", written))
+	in.line.Says = append(in.line.Says, phrase.T(key, "Written", written))
 }
 
 func (in *into) take(t *table, r Row, belongs string) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -69,7 +69,7 @@ func (in *into) role(text string) plan.RoleID {
 	}
 	for _, r := range plan.UsualRoles() {
 		for _, l := range i18n.Languages {
-			says := folded(i18n.Say(l.Code, screen.T("usualrole."+string(r.ID))))
+			says := folded(i18n.Say(l.Code, phrase.T("usualrole."+string(r.ID))))
 			if first, _, _ := strings.Cut(says, " "); folded(text) == says || folded(text) == first {
 				return r.ID
 			}

@@ -3,6 +3,7 @@ package page
 import (
 	"slices"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -56,12 +57,12 @@ func (l Look) next() string {
 // On returns p with this look and the buttons that change it.
 func (l Look) On(p Page) Page {
 	p.Lang, p.Contrast = l.Lang, l.Contrast
-	contrast := Button(ContrastID, screen.T("page.contrast_on"), "contrast")
+	contrast := Button(ContrastID, phrase.T("page.contrast_on"), "contrast")
 	if l.Contrast {
-		contrast.Label, contrast.On = screen.T("page.contrast_off"), true
+		contrast.Label, contrast.On = phrase.T("page.contrast_off"), true
 	}
 	contrast.Value = ContrastKey
-	language := Button(LanguageID, screen.T("page.language"), "globe")
+	language := Button(LanguageID, phrase.T("page.language"), "globe")
 	language.Value = LanguageKey
 	p.Header = append([]screen.Item{contrast, language}, p.Header...)
 	return p

@@ -1,15 +1,15 @@
 package page
 
-import "okienko/internal/screen"
+import "okienko/internal/phrase"
 
 // SheetData is a table of numbers whose first column labels the rows.
 type SheetData struct {
-	Heads []screen.Text
+	Heads []phrase.Text
 	Rows  []SheetRow
 }
 
 // SheetRow is one row of a table.
 type SheetRow struct {
-	Cells  []screen.Cell
+	Cells  []phrase.Cell
 	Strong bool // emphasised, as for a total
 }

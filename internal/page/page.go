@@ -9,6 +9,7 @@ package page
 import (
 	"maps"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -18,8 +19,8 @@ type Page struct {
 	Focus    string // ID of the block focused first; if empty, the view chooses
 	Lang     string
 	Contrast bool
-	Title    screen.Text
-	Under    screen.Text // below the title: the office, or the step
+	Title    phrase.Text
+	Under    phrase.Text // below the title: the office, or the step
 	Clock    string
 	Header   []screen.Item // beside the title: language, contrast
 	Tabs     []screen.Item // the parts of the window; the one that is shown is On
@@ -63,9 +64,9 @@ const (
 type Block struct {
 	Kind    Kind
 	ID      string
-	Text    screen.Text // label, sentence, or an image's alternative text
+	Text    phrase.Text // label, sentence, or an image's alternative text
 	Value   string      // what is typed, shown, or encoded
-	Fault   screen.Text // validation error
+	Fault   phrase.Text // validation error
 	Half    bool        // two such blocks share a row
 	Bare    bool        // a choice whose label is obvious, so announced but not drawn
 	Secret  bool        // input is masked
@@ -76,7 +77,7 @@ type Block struct {
 	Rows    []Row
 	Whole   bool // a list tall enough for all its rows
 	Ticks   bool // a multi-select list: Space toggles, Enter continues
-	Options []screen.Text
+	Options []phrase.Text
 	Chosen  int // -1 is none
 	Items   []screen.Item
 	Sheet   SheetData
@@ -118,10 +119,10 @@ type Row struct {
 	Glyph  string
 	Letter string // on a plate, in place of the icon
 	Number string // of a ticket, before the text
-	Text   screen.Text
-	Detail screen.Text
+	Text   phrase.Text
+	Detail phrase.Text
 	Warn   bool
-	End    screen.Text
+	End    phrase.Text
 	On     bool
 	Off    bool
 }
@@ -129,12 +130,12 @@ type Row struct {
 // Line is a status or error message.
 type Line struct {
 	Weight Weight
-	Text   screen.Text
+	Text   phrase.Text
 }
 
 // Warn returns a warning Line.
 func Warn(key string, pairs ...string) Line {
-	return Line{Weight: Warning, Text: screen.T(key, pairs...)}
+	return Line{Weight: Warning, Text: phrase.T(key, pairs...)}
 }
 
 // Pressed says that a button was pressed, by finger or key.
@@ -167,26 +168,26 @@ type Chose struct {
 type Picked struct{ ID, Row string }
 
 // Button returns a button with a label and an icon.
-func Button(id string, label screen.Text, glyph string) screen.Item {
+func Button(id string, label phrase.Text, glyph string) screen.Item {
 	return screen.Item{ID: id, Role: screen.Button, Label: label, Glyph: glyph}
 }
 
 // Primary returns a button for the page's main action.
-func Primary(id string, label screen.Text, glyph string) screen.Item {
+func Primary(id string, label phrase.Text, glyph string) screen.Item {
 	b := Button(id, label, glyph)
 	b.Primary = true
 	return b
 }
 
 // Back returns a button bound to BackKey.
-func Back(id string, label screen.Text, glyph string) screen.Item {
+func Back(id string, label phrase.Text, glyph string) screen.Item {
 	b := Button(id, label, glyph)
 	b.Value = BackKey
 	return b
 }
 
 // Forward returns a primary button bound to ForwardKey.
-func Forward(id string, label screen.Text, glyph string) screen.Item {
+func Forward(id string, label phrase.Text, glyph string) screen.Item {
 	b := Primary(id, label, glyph)
 	b.Value = ForwardKey
 	return b

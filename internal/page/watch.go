@@ -1,21 +1,21 @@
 package page
 
-import "okienko/internal/screen"
+import "okienko/internal/phrase"
 
 // Watched is a row of a Watch block: the status of one place. Picking it sends Picked with its ID.
 type Watched struct {
 	ID      string
 	Light   Light
-	Word    screen.Text // the light's label
-	Name    screen.Text
-	Under   screen.Text   // below the name
+	Word    phrase.Text // the light's label
+	Name    phrase.Text
+	Under   phrase.Text   // below the name
 	Count   int           // people waiting
-	Kinds   []screen.Text // their kinds
-	Longest screen.Text   // the longest current wait
+	Kinds   []phrase.Text // their kinds
+	Longest phrase.Text   // the longest current wait
 	Late    bool          // Longest exceeds the limit
-	Open    screen.Text   // open desks
-	Wait    screen.Text   // expected wait
-	Who     []screen.Text // staff working there
+	Open    phrase.Text   // open desks
+	Wait    phrase.Text   // expected wait
+	Who     []phrase.Text // staff working there
 }
 
 // Light is a place's status indicator.

@@ -4,17 +4,18 @@ package refusal
 import (
 	"strconv"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/queue"
 )
 
 // Text returns a refusal as a sentence with the remedy. It names a missing right.
-func Text(r *queue.Refusal) screen.Text {
+func Text(r *queue.Refusal) phrase.Text {
 	if r.Code == office.NoRight {
-		return screen.T("forbidden." + r.Facts["right"])
+		return phrase.T("forbidden." + r.Facts["right"])
 	}
-	t := screen.Text{Key: "refusal." + string(r.Code), With: r.Facts}
+	t := phrase.Text{Key: "refusal." + string(r.Code), With: r.Facts}
 	t.N, _ = strconv.Atoi(r.Facts["minutes"])
 	return t
 }
@@ -23,10 +24,10 @@ func Text(r *queue.Refusal) screen.Text {
 type Check func(c interface{ Kind() string }) *queue.Refusal
 
 // Allow disables a button whose command the person may not give, and returns the reason.
-func (f Check) Allow(it screen.Item, c interface{ Kind() string }) (screen.Item, screen.Text) {
+func (f Check) Allow(it screen.Item, c interface{ Kind() string }) (screen.Item, phrase.Text) {
 	if r := f(c); r != nil {
 		it.Off, it.Primary = true, false
 		return it, Text(r)
 	}
-	return it, screen.Text{}
+	return it, phrase.Text{}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -55,14 +56,14 @@ func CSV(to io.Writer, d screen.Document, lang string, say Say) error {
 	return nil
 }
 
-func cellOf(c screen.Cell, lang string, say Say) string {
+func cellOf(c phrase.Cell, lang string, say Say) string {
 	switch c.Is {
-	case screen.WordCell:
+	case phrase.WordCell:
 		if c.Format != "" { // a date or time that spreadsheets should recognise
 			return say(c.Words)
 		}
 		return escapeCell(say(c.Words))
-	case screen.NumberCell:
+	case phrase.NumberCell:
 		return strings.Replace(i18n.Number(lang, c.Number, c.Digits), "−", "-", 1) // every program reads an ASCII minus
 	}
 	return ""

@@ -3,11 +3,12 @@ package report
 import (
 	"fmt"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
 // Say translates a text into the reader's language.
-type Say func(screen.Text) string
+type Say func(phrase.Text) string
 
 // header returns a column's header with its unit.
 func header(c screen.Column, say Say) string {

@@ -9,6 +9,7 @@ import (
 	"github.com/go-pdf/fpdf"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/printable"
 	"okienko/internal/screen"
 	"okienko/widgets/fonts"
@@ -37,9 +38,9 @@ var (
 
 // PDF writes the document as a PDF. The page function returns each footer's text, given the page
 // number and count.
-func PDF(to io.Writer, d screen.Document, lang string, now time.Time, page func(n, of int) screen.Text, say Say) (err error) {
+func PDF(to io.Writer, d screen.Document, lang string, now time.Time, page func(n, of int) phrase.Text, say Say) (err error) {
 	defer printable.Recover("pages to print", &err)
-	drawn := func(t screen.Text) string { return printable.Text(say(t)) }
+	drawn := func(t phrase.Text) string { return printable.Text(say(t)) }
 	p := &pages{Fpdf: fpdf.New("L", "mm", "A4", ""), lang: lang, say: drawn}
 	total := p.count(d, now, page)
 	p = &pages{Fpdf: fpdf.New("L", "mm", "A4", ""), lang: lang, say: drawn, total: total}
@@ -58,12 +59,12 @@ type pages struct {
 }
 
 // count returns the number of pages, by rendering the document once.
-func (p *pages) count(d screen.Document, now time.Time, page func(n, of int) screen.Text) int {
+func (p *pages) count(d screen.Document, now time.Time, page func(n, of int) phrase.Text) int {
 	p.write(d, now, page)
 	return p.PageNo()
 }
 
-func (p *pages) write(d screen.Document, now time.Time, page func(n, of int) screen.Text) {
+func (p *pages) write(d screen.Document, now time.Time, page func(n, of int) phrase.Text) {
 	p.AddUTF8FontFromBytes(typeface, "", fonts.Regular)
 	p.AddUTF8FontFromBytes(typeface, "B", fonts.SemiBold)
 	p.SetCreationDate(now)
@@ -83,7 +84,7 @@ func (p *pages) write(d screen.Document, now time.Time, page func(n, of int) scr
 	p.notes(append(slices.Clone(d.Notes), d.Gaps...))
 }
 
-func (p *pages) foot(page func(n, of int) screen.Text) {
+func (p *pages) foot(page func(n, of int) phrase.Text) {
 	_, high := p.GetPageSize()
 	p.SetY(high - margin)
 	p.set("", bodySize, soft)
@@ -168,10 +169,10 @@ func (p *pages) heads(t screen.Table) []string {
 	return all
 }
 
-func (p *pages) words(row []screen.Cell) []string {
+func (p *pages) words(row []phrase.Cell) []string {
 	all := make([]string, 0, len(row))
 	for _, c := range row {
-		if c.Is == screen.WordCell {
+		if c.Is == phrase.WordCell {
 			all = append(all, p.say(c.Words))
 		} else {
 			all = append(all, i18n.Cell(p.lang, c))
@@ -241,7 +242,7 @@ func sum(all []float64) float64 {
 	return total
 }
 
-func (p *pages) notes(all []screen.Text) {
+func (p *pages) notes(all []phrase.Text) {
 	p.set("", bodySize+1, ink)
 	page, _ := p.GetPageSize()
 	for _, note := range all {

@@ -20,6 +20,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"okienko/internal/phrase"
 	"okienko/internal/report"
 	"okienko/internal/screen"
 	"okienko/widgets/fonts"
@@ -28,33 +29,33 @@ import (
 var keep = flag.String("keep", "", "a folder in which the written files are kept for looking at")
 
 // say returns keys untranslated, so it needs no catalogue.
-func say(t screen.Text) string { return t.Words + t.Key }
+func say(t phrase.Text) string { return t.Words + t.Key }
 
 func document(rows int) screen.Document {
 	wide := screen.Table{
-		Title: screen.Words("Wszystkie liczby: 2026/11"), Wide: true,
+		Title: phrase.Words("Wszystkie liczby: 2026/11"), Wide: true,
 		Columns: []screen.Column{
-			{Head: screen.Words("Sprawa")}, {Head: screen.Words("Wydane numery")},
-			{Head: screen.Words("Czekanie, mediana"), Unit: screen.Words("minuty")}, {Head: screen.Words("Odchylenie"), Unit: screen.Words("minuty")},
+			{Head: phrase.Words("Sprawa")}, {Head: phrase.Words("Wydane numery")},
+			{Head: phrase.Words("Czekanie, mediana"), Unit: phrase.Words("minuty")}, {Head: phrase.Words("Odchylenie"), Unit: phrase.Words("minuty")},
 		},
 	}
 	for n := range rows {
-		row := []screen.Cell{
-			screen.Word(screen.Words(fmt.Sprintf("Wniosek o dowód osobisty, zażółć gęślą jaźń; \"%d\"", n))), screen.Count(1000 * n), screen.Decimal(123+n, 1), screen.Decimal(-7*n, 1),
+		row := []phrase.Cell{
+			phrase.Word(phrase.Words(fmt.Sprintf("Wniosek o dowód osobisty, zażółć gęślą jaźń; \"%d\"", n))), phrase.Count(1000 * n), phrase.Decimal(123+n, 1), phrase.Decimal(-7*n, 1),
 		}
 		if n%3 == 2 {
-			row[2] = screen.Cell{}
+			row[2] = phrase.Cell{}
 		}
 		wide.Rows = append(wide.Rows, row)
 	}
-	wide.Total = []screen.Cell{screen.Word(screen.Words("Razem")), screen.Count(7), screen.Decimal(5, 1), {}}
+	wide.Total = []phrase.Cell{phrase.Word(phrase.Words("Razem")), phrase.Count(7), phrase.Decimal(5, 1), {}}
 	narrow := wide
-	narrow.Title, narrow.Wide = screen.Words("Czekanie"), false
+	narrow.Title, narrow.Wide = phrase.Words("Czekanie"), false
 	return screen.Document{
-		Title: screen.Words("Liczby"), Under: []screen.Text{screen.Words("Urząd Gminy Lesznowola"), screen.Words("1–30 listopada 2026, wszystkie referaty")},
+		Title: phrase.Words("Liczby"), Under: []phrase.Text{phrase.Words("Urząd Gminy Lesznowola"), phrase.Words("1–30 listopada 2026, wszystkie referaty")},
 		Tables: []screen.Table{wide, narrow},
-		Gaps:   []screen.Text{screen.Words("Brakuje jednego dnia.")},
-		Notes:  []screen.Text{screen.Words("A031 czekał najdłużej: B012 przyszedł 23 minuty później i wszedł wcześniej. Його час рахується подвійно.")},
+		Gaps:   []phrase.Text{phrase.Words("Brakuje jednego dnia.")},
+		Notes:  []phrase.Text{phrase.Words("A031 czekał najdłużej: B012 przyszedł 23 minuty później i wszedł wcześniej. Його час рахується подвійно.")},
 	}
 }
 
@@ -138,7 +139,7 @@ func TestBothFilesHaveTheSameNumbers(t *testing.T) {
 					}
 					continue
 				}
-				if d.Tables[0].Rows[y-1][x].Is == screen.NoCell {
+				if d.Tables[0].Rows[y-1][x].Is == phrase.NoCell {
 					if text != "" || cell != "" {
 						t.Errorf("nothing is %q and %q", text, cell)
 					}
@@ -176,8 +177,8 @@ func TestNumbersAreNumbers(t *testing.T) {
 // Long names wrap, because neighbouring cells would hide the overflow.
 func TestLongNamesAreReadWhole(t *testing.T) {
 	d := document(2)
-	d.Tables[0].Rows[0][0] = screen.Word(screen.Words("Zameldowanie na pobyt stały lub czasowy i zaświadczenia"))
-	d.Tables[0].Rows[1][0] = screen.Word(screen.Words("Paszport"))
+	d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words("Zameldowanie na pobyt stały lub czasowy i zaświadczenia"))
+	d.Tables[0].Rows[1][0] = phrase.Word(phrase.Words("Paszport"))
 	book := asXLSX(t, d)
 	sheet := book.GetSheetName(0)
 	long, errLong := book.GetRowHeight(sheet, 4)
@@ -193,7 +194,7 @@ func TestLongNamesAreReadWhole(t *testing.T) {
 func TestNoTextIsAFormula(t *testing.T) {
 	d := document(1)
 	for _, bad := range []string{"=HYPERLINK(\"http://x\")", "+1", "-1", "@x", "\t=1", "\n=1", "＝1+1"} {
-		d.Tables[0].Rows[0][0] = screen.Word(screen.Words(bad))
+		d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words(bad))
 		if got := asCSV(t, d, "pl")[1][0]; !strings.HasPrefix(got, "'") {
 			t.Errorf("%q is written as %q", bad, got)
 		}
@@ -212,13 +213,13 @@ func TestTextsStayAsTheyAre(t *testing.T) {
 		"012": "'012", "3-5": "'3-5", "1/2": "'1/2", "3.5": "'3.5", "1e5": "'1e5", "22 757 90 90": "'22 757 90 90", "12345678901234567": "'12345678901234567",
 		"3 maja": "'3 maja", "3-5a": "3-5a", "12": "12", "0": "0", "8:30": "8:30", "24.12.2026": "24.12.2026", "2026-12-24": "2026-12-24", "Pokój 012": "Pokój 012", "": "",
 	} {
-		d.Tables[0].Rows[0][0] = screen.Word(screen.Words(text))
+		d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words(text))
 		if got := asCSV(t, d, "pl")[1][0]; got != want {
 			t.Errorf("%q is written as %q, want %q", text, got, want)
 		}
 	}
 	day := time.Date(2026, time.May, 3, 0, 0, 0, 0, time.UTC)
-	d.Tables[0].Rows[0][0] = screen.Date(screen.Words("3.05"), day, "d.mm")
+	d.Tables[0].Rows[0][0] = phrase.Date(phrase.Words("3.05"), day, "d.mm")
 	if got := asCSV(t, d, "pl")[1][0]; got != "3.05" {
 		t.Errorf("a day is written as %q", got)
 	}
@@ -229,7 +230,7 @@ func TestTextsStayAsTheyAre(t *testing.T) {
 func TestPagesToPrint(t *testing.T) {
 	before := sha256.Sum256(fonts.Regular)
 	var b bytes.Buffer
-	page := func(n, of int) screen.Text { return screen.Words(fmt.Sprintf("strona %d z %d", n, of)) }
+	page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprintf("strona %d z %d", n, of)) }
 	if err := report.PDF(&b, document(70), "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), page, say); err != nil {
 		t.Fatal(err)
 	}
@@ -245,14 +246,14 @@ func TestPagesToPrint(t *testing.T) {
 
 // charts returns one chart of each kind.
 func charts() []screen.Chart {
-	bars := screen.Chart{Form: screen.BarChart, Digits: 1, Note: screen.Words("Jeszcze 2 wiersze są w tabeli.")}
-	columns := screen.Chart{Form: screen.ColumnChart, Axis: screen.Words("Godzina")}
-	line := screen.Chart{Form: screen.LineChart, Axis: screen.Words("Dzień"), Digits: 1}
+	bars := screen.Chart{Form: screen.BarChart, Digits: 1, Note: phrase.Words("Jeszcze 2 wiersze są w tabeli.")}
+	columns := screen.Chart{Form: screen.ColumnChart, Axis: phrase.Words("Godzina")}
+	line := screen.Chart{Form: screen.LineChart, Axis: phrase.Words("Dzień"), Digits: 1}
 	for _, c := range []*screen.Chart{&bars, &columns, &line} {
-		c.Series = []screen.Series{{Name: screen.Words("Obsłużone")}, {Name: screen.Words("Wydane")}}
+		c.Series = []screen.Series{{Name: phrase.Words("Obsłużone")}, {Name: phrase.Words("Wydane")}}
 	}
 	add := func(c *screen.Chart, name string, a, b int) {
-		c.Labels = append(c.Labels, screen.Words(name))
+		c.Labels = append(c.Labels, phrase.Words(name))
 		c.Series[0].Values, c.Series[1].Values = append(c.Series[0].Values, a), append(c.Series[1].Values, b)
 	}
 	for i, name := range []string{"Dowód osobisty", "Wniosek o wydanie zaświadczenia o zameldowaniu", "Kasa", "Paszport"} {
@@ -276,11 +277,11 @@ func TestChartsAreBesideTheirTables(t *testing.T) {
 	d.Tables = d.Tables[:1]
 	for i, c := range charts() {
 		one := table
-		one.Chart, one.Title = c, screen.Words(fmt.Sprint("Tabela ", i))
+		one.Chart, one.Title = c, phrase.Words(fmt.Sprint("Tabela ", i))
 		d.Tables = append(d.Tables, one)
 	}
 	var b bytes.Buffer
-	page := func(n, of int) screen.Text { return screen.Words(fmt.Sprintf("strona %d z %d", n, of)) }
+	page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprintf("strona %d z %d", n, of)) }
 	if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), page, say); err != nil {
 		t.Fatal(err)
 	}
@@ -309,11 +310,11 @@ func TestHeadersStayAboveTheirTables(t *testing.T) {
 	table := &d.Tables[1]
 	table.Chart, table.Total = charts()[0], nil
 	for range 2 {
-		table.Columns = append(table.Columns, screen.Column{Head: screen.Words("Wolne, nikt nie czeka"), Unit: screen.Words("godziny")})
+		table.Columns = append(table.Columns, screen.Column{Head: phrase.Words("Wolne, nikt nie czeka"), Unit: phrase.Words("godziny")})
 	}
 	d.Tables = append(d.Tables, *table)
 	var b bytes.Buffer
-	if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) screen.Text { return screen.Text{} }, say); err != nil {
+	if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
 		t.Fatal(err)
 	}
 	kept(t, "naglowki.pdf", b.Bytes())
@@ -336,7 +337,7 @@ func TestNoTotalIsAloneOnAPage(t *testing.T) {
 		d := document(rows)
 		d.Notes, d.Gaps = nil, nil
 		var b bytes.Buffer
-		if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) screen.Text { return screen.Text{} }, say); err != nil {
+		if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
 			t.Fatal(err)
 		}
 		for i, page := range streams(t, b.Bytes()) {
@@ -388,8 +389,8 @@ func streams(t *testing.T, pdf []byte) (all [][]byte) {
 
 func TestSheetNamesAreValid(t *testing.T) {
 	d := document(1)
-	d.Tables[0].Title = screen.Words(strings.Repeat("Sprawy: obywatelskie/ ", 3))
-	d.Tables[1].Title = screen.Words("[]")
+	d.Tables[0].Title = phrase.Words(strings.Repeat("Sprawy: obywatelskie/ ", 3))
+	d.Tables[1].Title = phrase.Words("[]")
 	if names := asXLSX(t, d).GetSheetList(); len(names) != 2 || names[1] != "2" || len([]rune(names[0])) > 31 {
 		t.Errorf("the sheets are %q", names)
 	}
@@ -398,7 +399,7 @@ func TestSheetNamesAreValid(t *testing.T) {
 // The note is below the table on the initially active sheet.
 func TestAWorkbookSaysWhatIsMissing(t *testing.T) {
 	d := document(2)
-	d.Gaps, d.Notes = []screen.Text{screen.Plural("figures.missing", 3)}, []screen.Text{screen.Words("=1+1")}
+	d.Gaps, d.Notes = []phrase.Text{phrase.Plural("figures.missing", 3)}, []phrase.Text{phrase.Words("=1+1")}
 	book := asXLSX(t, d)
 	rows, err := book.GetRows(book.GetSheetName(0))
 	if err != nil {
@@ -415,11 +416,11 @@ func TestAnyNameCanBeWritten(t *testing.T) {
 	for _, name := range []string{"Rejestracja pojazdów 🚗", "Dowody 𝐀", strings.Repeat("👶", 40)} {
 		d := document(3)
 		for i := range d.Tables {
-			d.Tables[i].Title = screen.Words(fmt.Sprint(i, name))
-			d.Tables[i].Rows[0][0] = screen.Word(screen.Words(name))
+			d.Tables[i].Title = phrase.Words(fmt.Sprint(i, name))
+			d.Tables[i].Rows[0][0] = phrase.Word(phrase.Words(name))
 		}
-		d.Title = screen.Words(name)
-		page := func(n, of int) screen.Text { return screen.Words(fmt.Sprint(n, "/", of)) }
+		d.Title = phrase.Words(name)
+		page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprint(n, "/", of)) }
 		for kind, err := range map[string]error{
 			"pages": report.PDF(io.Discard, d, "pl", time.Now(), page, say),
 			"book":  report.XLSX(io.Discard, d, say),
@@ -435,10 +436,10 @@ func TestAnyNameCanBeWritten(t *testing.T) {
 // TestTimesAreTimes: a spreadsheet sorts days and hours, and shows them as people write them.
 func TestTimesAreTimes(t *testing.T) {
 	d := document(4)
-	for i, c := range []screen.Cell{
-		screen.Date(screen.Words("9.11.2026"), time.Date(2026, 11, 9, 0, 0, 0, 0, time.UTC), "d.mm.yyyy"),
-		screen.Date(screen.Words("listopad 2026"), time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC), "mm.yyyy"),
-		screen.TimeOfDay(screen.Words("8–9"), 8*60), screen.TimeOfDay(screen.Words("13:30"), 13*60+30),
+	for i, c := range []phrase.Cell{
+		phrase.Date(phrase.Words("9.11.2026"), time.Date(2026, 11, 9, 0, 0, 0, 0, time.UTC), "d.mm.yyyy"),
+		phrase.Date(phrase.Words("listopad 2026"), time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC), "mm.yyyy"),
+		phrase.TimeOfDay(phrase.Words("8–9"), 8*60), phrase.TimeOfDay(phrase.Words("13:30"), 13*60+30),
 	} {
 		d.Tables[0].Rows[i][0] = c
 	}

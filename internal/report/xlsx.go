@@ -11,6 +11,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"okienko/internal/phrase"
 	"okienko/internal/printable"
 	"okienko/internal/screen"
 )
@@ -135,7 +136,7 @@ func (b workbook) notes(d screen.Document) error {
 	}
 	name, y := sheetName(b.say(d.Tables[0].Title), 0), headRow+len(d.Tables[0].Rows)+3
 	for i, note := range append(slices.Clone(d.Gaps), d.Notes...) {
-		if err := b.row(name, y+i, []screen.Cell{screen.Word(note)}, false); err != nil {
+		if err := b.row(name, y+i, []phrase.Cell{phrase.Word(note)}, false); err != nil {
 			return err
 		}
 	}
@@ -183,7 +184,7 @@ func linesOf(text string, letters int) int {
 	return max(1, lines)
 }
 
-func (b workbook) row(name string, y int, cells []screen.Cell, bold bool) error {
+func (b workbook) row(name string, y int, cells []phrase.Cell, bold bool) error {
 	for x, c := range cells {
 		at, err := excelize.CoordinatesToCellName(x+1, y)
 		if err != nil {
@@ -191,9 +192,9 @@ func (b workbook) row(name string, y int, cells []screen.Cell, bold bool) error 
 		}
 		l := look{bold: bold, format: c.Format}
 		switch {
-		case c.Is == screen.NoCell:
+		case c.Is == phrase.NoCell:
 			continue
-		case c.Is == screen.NumberCell:
+		case c.Is == phrase.NumberCell:
 			l.format = "0"
 			if c.Digits > 0 {
 				l.format += "." + strings.Repeat("0", c.Digits)

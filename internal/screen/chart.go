@@ -1,18 +1,20 @@
 package screen
 
+import "okienko/internal/phrase"
+
 // Chart describes a chart. A second series is drawn hollow behind the first.
 type Chart struct {
 	Form   ChartForm
-	Axis   Text // title of the label axis
-	Note   Text // footnote, such as what is omitted
-	Labels []Text
+	Axis   phrase.Text // title of the label axis
+	Note   phrase.Text // footnote, such as what is omitted
+	Labels []phrase.Text
 	Series []Series
 	Digits int // decimals of all values
 }
 
 // Series holds a value for each label, in units of the last decimal, or NoValue.
 type Series struct {
-	Name   Text
+	Name   phrase.Text
 	Values []int
 }
 

@@ -3,39 +3,7 @@
 // reach, contrast, focus, translation and speech read it without a display.
 package screen
 
-// Text is untranslated text: a catalogue key with its values, or literal words such as names from
-// the office file.
-type Text struct {
-	Key   string            // catalogue key; empty when Words is set
-	N     int               // the number that chooses the plural form
-	With  map[string]string // values by name, as the catalogue's text uses them
-	Words string            // words that need no translation: names, numbers
-}
-
-// T returns a catalogue text. Values are given as name and value pairs.
-func T(key string, pairs ...string) Text {
-	t := Text{Key: key}
-	for i := 0; i+1 < len(pairs); i += 2 {
-		if t.With == nil {
-			t.With = make(map[string]string)
-		}
-		t.With[pairs[i]] = pairs[i+1]
-	}
-	return t
-}
-
-// Plural returns a catalogue text whose form depends on n.
-func Plural(key string, n int, pairs ...string) Text {
-	t := T(key, pairs...)
-	t.N = n
-	return t
-}
-
-// Words returns a text that is shown untranslated.
-func Words(s string) Text { return Text{Words: s} }
-
-// Empty reports whether there is nothing to show.
-func (t Text) Empty() bool { return t.Key == "" && t.Words == "" }
+import "okienko/internal/phrase"
 
 // Role is an item's accessibility role. Speech announces it, and tests use it to select rules.
 type Role string
@@ -73,21 +41,21 @@ func (r Rect) Contains(x, y float32) bool {
 type Item struct {
 	ID      string
 	Role    Role
-	Label   Text
-	Detail  []Text // lines below the label
-	Alt     Text   // spoken in place of an image; required for Picture
-	Glyph   string // name of an icon, or the letter of a series
-	Value   string // what an image encodes, or the number shown
-	On      bool   // the state of a Toggle
-	Off     bool   // disabled; Detail says why and what to do instead
-	Primary bool   // the screen's main action
-	Rect    Rect   // position; set by the layout
+	Label   phrase.Text
+	Detail  []phrase.Text // lines below the label
+	Alt     phrase.Text   // spoken in place of an image; required for Picture
+	Glyph   string        // name of an icon, or the letter of a series
+	Value   string        // what an image encodes, or the number shown
+	On      bool          // the state of a Toggle
+	Off     bool          // disabled; Detail says why and what to do instead
+	Primary bool          // the screen's main action
+	Rect    Rect          // position; set by the layout
 }
 
 // Screen is everything a person is shown at one moment.
 type Screen struct {
 	Name  string // which screen this is, for tests and for the view
-	Title Text
+	Title phrase.Text
 	Items []Item
 	Focus string // ID of the item with the focus; empty when there is none
 }

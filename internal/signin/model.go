@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
 	"okienko/office"
 	"okienko/office/people"
@@ -50,7 +50,7 @@ type Model struct {
 // Says is a status message of the sign-in.
 type Says struct {
 	Warn  bool
-	Texts []screen.Text
+	Texts []phrase.Text
 }
 
 // NewModel returns the sign-in for a window on a machine, in the office's zone.
@@ -212,7 +212,7 @@ func (m Model) Who() (plan.Person, bool) {
 type NameEntry struct {
 	ID   plan.PersonID
 	Name string
-	Note screen.Text // why this person cannot sign in now; may be empty
+	Note phrase.Text // why this person cannot sign in now; may be empty
 	On   bool        // highlighted
 }
 
@@ -234,21 +234,21 @@ func (m Model) Names() []NameEntry {
 }
 
 // note returns a remark if a person's PIN is missing or locked.
-func (m Model) note(id plan.PersonID) screen.Text {
+func (m Model) note(id plan.PersonID) phrase.Text {
 	if !m.Guarded() {
-		return screen.Text{}
+		return phrase.Text{}
 	}
 	p, has := m.staff.PIN(id)
 	switch {
 	case !has:
-		return screen.T("pin.has_none")
+		return phrase.T("pin.has_none")
 	case m.now < p.LockedUntil:
-		return screen.T("pin.is_locked", "Time", m.clock(p.LockedUntil))
+		return phrase.T("pin.is_locked", "Time", m.clock(p.LockedUntil))
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
-func (m Model) clock(at queue.Moment) string { return screen.Clock(at.Time().In(m.zone)) }
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.zone)) }
 
 // Says returns the current status message.
 func (m Model) Says() Says {
@@ -266,31 +266,31 @@ func (m Model) Says() Says {
 		}
 	case New, Again:
 		if !m.changes {
-			return Says{Texts: []screen.Text{screen.T("pin.given")}}
+			return Says{Texts: []phrase.Text{phrase.T("pin.given")}}
 		}
-		return Says{Texts: []screen.Text{screen.T("pin.rule")}}
+		return Says{Texts: []phrase.Text{phrase.T("pin.rule")}}
 	}
 	return Says{}
 }
 
 // Label returns the PIN field's label.
-func (m Model) Label() screen.Text {
+func (m Model) Label() phrase.Text {
 	switch {
 	case m.step == New:
-		return screen.T("pin.field_new")
+		return phrase.T("pin.field_new")
 	case m.step == Again:
-		return screen.T("pin.field_again")
+		return phrase.T("pin.field_again")
 	case m.changes:
-		return screen.T("pin.field_present")
+		return phrase.T("pin.field_present")
 	}
-	return screen.T("pin.field")
+	return phrase.T("pin.field")
 }
 
 // lockedTexts returns sentences saying until when a PIN is locked and who can unlock it.
-func (m Model) lockedTexts(until queue.Moment) []screen.Text {
-	texts := []screen.Text{screen.T("pin.locked", "Time", m.clock(until))}
+func (m Model) lockedTexts(until queue.Moment) []phrase.Text {
+	texts := []phrase.Text{phrase.T("pin.locked", "Time", m.clock(until))}
 	if names := m.pinAdmins(m.who); names != "" {
-		texts = append(texts, screen.T("pin.who_unlocks", "Names", names))
+		texts = append(texts, phrase.T("pin.who_unlocks", "Names", names))
 	}
 	return texts
 }

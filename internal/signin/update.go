@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"okienko/internal/feed"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/internal/textmatch"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -31,7 +31,7 @@ func (m Model) Update(msg Msg) (Model, []Intent, Outcome) {
 	case Unable:
 		if msg.Tag == m.pending {
 			m.pending, m.digits = "", ""
-			return m.warn(screen.T("pin.not_shared")), nil, Nothing
+			return m.warn(phrase.T("pin.not_shared")), nil, Nothing
 		}
 	case Checked:
 		return m.checked(msg)
@@ -73,7 +73,7 @@ func (m Model) Update(msg Msg) (Model, []Intent, Outcome) {
 	return m, nil, Nothing
 }
 
-func (m Model) warn(texts ...screen.Text) Model {
+func (m Model) warn(texts ...phrase.Text) Model {
 	m.says = Says{Warn: true, Texts: texts}
 	return m
 }
@@ -106,9 +106,9 @@ func (m Model) noPIN() Model {
 	m = m.Begin("")
 	m.without = p.ID
 	if names := m.pinAdmins(p.ID); names != "" {
-		return m.warn(screen.T("pin.none", "Name", p.Name), screen.T("pin.who_gives", "Names", names))
+		return m.warn(phrase.T("pin.none", "Name", p.Name), phrase.T("pin.who_gives", "Names", names))
 	}
-	return m.warn(screen.T("pin.none", "Name", p.Name))
+	return m.warn(phrase.T("pin.none", "Name", p.Name))
 }
 
 func (m Model) send(c interface{ Kind() string }) (Model, []Intent) {
@@ -149,10 +149,10 @@ func (m Model) enter() (Model, []Intent, Outcome) {
 	case Name:
 		names := m.Names()
 		if len(names) == 0 {
-			return m.warn(screen.T("pin.nobody")), nil, Nothing
+			return m.warn(phrase.T("pin.nobody")), nil, Nothing
 		}
 		if !names[m.at].On {
-			return m.warn(screen.T("pin.choose")), nil, Nothing
+			return m.warn(phrase.T("pin.choose")), nil, Nothing
 		}
 		return m.choose(names[m.at].ID).pick()
 	case PIN:
@@ -175,12 +175,12 @@ func (m Model) prove() (Model, []Intent, Outcome) {
 		m.digits, m.says = "", Says{}
 		return m, nil, Nothing // Says reports the lock
 	case !people.PINShape(m.digits):
-		return m.warn(screen.T("pin.short")), nil, Nothing
+		return m.warn(phrase.T("pin.short")), nil, Nothing
 	case !m.current && (m.Present() != m.who || m.changes):
-		return m.warn(screen.T("pin.no_office")), nil, Nothing
+		return m.warn(phrase.T("pin.no_office")), nil, Nothing
 	case !m.current && m.offlineTries >= people.Tries:
 		m.digits = ""
-		return m.warn(screen.T("pin.alone_locked")), nil, Nothing
+		return m.warn(phrase.T("pin.alone_locked")), nil, Nothing
 	}
 	m.seq++
 	m.pending, m.says = "proof-"+strconv.Itoa(m.seq), Says{}
@@ -190,10 +190,10 @@ func (m Model) prove() (Model, []Intent, Outcome) {
 func (m Model) newPIN() Model {
 	switch {
 	case !people.PINShape(m.digits):
-		return m.warn(screen.T("pin.short"))
+		return m.warn(phrase.T("pin.short"))
 	case people.EasyPIN(m.digits):
 		m.digits = ""
-		return m.warn(screen.T("pin.easy"))
+		return m.warn(phrase.T("pin.easy"))
 	}
 	m.step, m.once, m.digits, m.says = Again, m.digits, "", Says{}
 	return m
@@ -202,7 +202,7 @@ func (m Model) newPIN() Model {
 func (m Model) repeated() (Model, []Intent, Outcome) {
 	if m.digits != m.once {
 		m.step, m.once, m.digits = New, "", ""
-		return m.warn(screen.T("pin.differ")), nil, Nothing
+		return m.warn(phrase.T("pin.differ")), nil, Nothing
 	}
 	m.seq++
 	m.pending, m.says = "new-pin-"+strconv.Itoa(m.seq), Says{}
@@ -220,9 +220,9 @@ func (m Model) checked(c Checked) (Model, []Intent, Outcome) {
 	}
 	m.pending, m.digits = "", ""
 	if m.offlineTries++; m.offlineTries >= people.Tries {
-		return m.warn(screen.T("pin.alone_locked")), nil, Nothing
+		return m.warn(phrase.T("pin.alone_locked")), nil, Nothing
 	}
-	return m.warn(screen.Plural("pin.wrong", people.Tries-m.offlineTries)), nil, Nothing
+	return m.warn(phrase.Plural("pin.wrong", people.Tries-m.offlineTries)), nil, Nothing
 }
 
 // answered handles the office's answer.
@@ -233,7 +233,7 @@ func (m Model) answered(a feed.Answered) (Model, []Intent, Outcome) {
 	m.pending, m.digits = "", ""
 	switch {
 	case a.Lost:
-		return m.warn(screen.T("pin.no_office")), nil, Nothing
+		return m.warn(phrase.T("pin.no_office")), nil, Nothing
 	case a.Answer.Refusal != nil:
 		return m.refused(a.Answer.Refusal), nil, Nothing
 	}
@@ -262,7 +262,7 @@ func (m Model) failed(e people.SignInFailed) Model {
 	if e.Until > 0 {
 		return m.warn(m.lockedTexts(e.Until)...)
 	}
-	return m.warn(screen.Plural("pin.wrong", e.Left))
+	return m.warn(phrase.Plural("pin.wrong", e.Left))
 }
 
 func (m Model) signedIn(e people.SignedIn) (Model, []Intent, Outcome) {

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/calendar"
@@ -147,7 +148,7 @@ func (o *flowOffice) changeRooms(room string) {
 }
 
 // kinds returns the kinds of office that the guide offers.
-func kinds() []screen.Text {
+func kinds() []phrase.Text {
 	m := setup.New(setup.Config{})
 	m, _ = setup.Update(m, feed.News{State: office.New(), Now: tuesday}, "pl")
 	m, _ = setup.Update(m, page.Picked{ID: "parts", Row: "guide"}, "pl")

@@ -22,15 +22,18 @@ const (
 	looks = 3
 )
 
-var passed time.Duration
+var clock = time.Now()
+
+// The clock stands still between calls of Expire. Otherwise a test that is starved for half a
+// minute loses visible objects too, which a window never does.
+func init() { now = func() time.Time { return clock } }
 
 // Expire advances the cache clock until everything not visible on c has expired, and returns a
 // capture of c.
 func Expire(c fyne.Canvas) image.Image {
 	var seen image.Image
 	for range looks {
-		passed += look
-		now = func() time.Time { return time.Now().Add(passed) }
+		clock = clock.Add(look)
 		seen = c.Capture()
 	}
 	return seen

@@ -3,6 +3,7 @@ package flow
 import (
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/internal/signin"
@@ -117,7 +118,7 @@ func (m Model) lockWindow() Model {
 func (m Model) forbids(c interface{ Kind() string }) *queue.Refusal { return m.auth.Forbids(nil, c) }
 
 // allowed disables a button whose command the user may not give, and returns the reason.
-func (m Model) allowed(it screen.Item, c office.Command) (screen.Item, screen.Text) {
+func (m Model) allowed(it screen.Item, c office.Command) (screen.Item, phrase.Text) {
 	return refusal.Check(m.forbids).Allow(it, c)
 }
 
@@ -155,7 +156,7 @@ func (m Model) barredPressed(id string) (Model, []Intent) {
 
 // signInPage returns the sign-in page.
 func (m Model) signInPage() page.Page {
-	p := page.Page{Title: screen.T("signin.title"), Top: m.offlineAlarm()}
+	p := page.Page{Title: phrase.T("signin.title"), Top: m.offlineAlarm()}
 	switch step := m.auth.Step(); step {
 	case signin.Name:
 		p.Name = "sign_in_name"
@@ -175,9 +176,9 @@ func (m Model) signInPage() page.Page {
 func (m Model) namesShown() []page.Block {
 	var rows []page.Row
 	for _, one := range m.auth.Names() {
-		rows = append(rows, page.Row{ID: string(one.ID), Glyph: "people", Text: screen.Words(one.Name), Detail: one.Note, On: one.On})
+		rows = append(rows, page.Row{ID: string(one.ID), Glyph: "people", Text: phrase.Words(one.Name), Detail: one.Note, On: one.On})
 	}
-	blocks := []page.Block{{Kind: page.Field, ID: whoID, Text: screen.T("desk.form_name"), Value: m.auth.Typed()}}
+	blocks := []page.Block{{Kind: page.Field, ID: whoID, Text: phrase.T("desk.form_name"), Value: m.auth.Typed()}}
 	blocks = append(blocks, m.doorSays()...)
 	return append(blocks, page.Block{Kind: page.List, ID: namesID, Rows: rows})
 }
@@ -185,11 +186,11 @@ func (m Model) namesShown() []page.Block {
 func (m Model) pinShown() []page.Block {
 	who, _ := m.auth.Who()
 	blocks := []page.Block{
-		{Kind: page.Lead, Text: screen.Words(who.Name)},
+		{Kind: page.Lead, Text: phrase.Words(who.Name)},
 		{Kind: page.Field, ID: pinID, Text: m.auth.Label(), Value: m.auth.Shown(), Secret: true},
 	}
 	if m.auth.Running() {
-		return append(blocks, page.Block{Kind: page.Quiet, Text: screen.T("pin.checking")})
+		return append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("pin.checking")})
 	}
 	blocks = append(blocks, m.doorSays()...)
 	if m.auth.Step() == signin.PIN && !m.auth.Changing() {
@@ -199,11 +200,11 @@ func (m Model) pinShown() []page.Block {
 }
 
 // forgotten returns the advice for a user who has forgotten their PIN.
-func (m Model) forgotten() screen.Text {
+func (m Model) forgotten() phrase.Text {
 	if names := m.auth.Helpers(); names != "" {
-		return screen.T("signin.forgotten", "Names", names)
+		return phrase.T("signin.forgotten", "Names", names)
 	}
-	return screen.T("signin.forgotten_alone")
+	return phrase.T("signin.forgotten_alone")
 }
 
 func (m Model) doorSays() []page.Block {
@@ -223,11 +224,11 @@ func (m Model) doorBack(step signin.Step) screen.Item {
 	b := back()
 	switch {
 	case m.auth.Changing():
-		b.Label = screen.T("desk.do.same_pin")
+		b.Label = phrase.T("desk.do.same_pin")
 	case step == signin.PIN:
-		b.Label = screen.T("desk.do.somebody_else")
+		b.Label = phrase.T("desk.do.somebody_else")
 	case step == signin.New:
-		b.Label = screen.T("desk.do.later")
+		b.Label = phrase.T("desk.do.later")
 	}
 	return b
 }
@@ -237,19 +238,19 @@ func (m Model) selfButton() []screen.Item {
 	if !m.auth.Guarded() || m.auth.who == "" || m.needsSignIn() {
 		return nil
 	}
-	return []screen.Item{page.Button(selfID, screen.T("signin.do_self"), "people")}
+	return []screen.Item{page.Button(selfID, phrase.T("signin.do_self"), "people")}
 }
 
 // selfPage returns the page for signing out, locking the window or changing the PIN.
 func (m Model) selfPage() page.Page {
 	who, _ := m.auth.Who()
 	return page.Page{
-		Name: "self", Title: screen.Words(who.Name),
+		Name: "self", Title: phrase.Words(who.Name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("signin.self_lead")},
-			{Kind: page.Body, Text: screen.T("signin.self_how")},
+			{Kind: page.Lead, Text: phrase.T("signin.self_lead")},
+			{Kind: page.Body, Text: phrase.T("signin.self_how")},
 			{Kind: page.Actions, ID: "actions", Items: []screen.Item{
-				page.Button(coverID, screen.T("desk.do.lock"), "key"), page.Button(newID, screen.T("desk.do.new_pin"), "key"),
+				page.Button(coverID, phrase.T("desk.do.lock"), "key"), page.Button(newID, phrase.T("desk.do.new_pin"), "key"),
 			}},
 		},
 		Buttons: []screen.Item{back(), onward("signin.do_out", "door")},
@@ -279,5 +280,5 @@ func (m Model) onlyRead() []page.Block {
 	if !m.auth.Guarded() || m.auth.MayAny(plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays) {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "only_read", Weight: page.Warning, Glyph: "key", Text: screen.T("signin.only_read")}}
+	return []page.Block{{Kind: page.Note, ID: "only_read", Weight: page.Warning, Glyph: "key", Text: phrase.T("signin.only_read")}}
 }

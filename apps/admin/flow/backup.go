@@ -3,7 +3,7 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -12,22 +12,22 @@ import (
 const maxBackupAge = 36 * time.Hour
 
 // backup describes when the last backup was made.
-func (m Model) backup() screen.Text {
+func (m Model) backup() phrase.Text {
 	if m.health.Backup == 0 {
-		return screen.T("admin.backup_none")
+		return phrase.T("admin.backup_none")
 	}
-	return screen.T("admin.backup_at", "Date", m.date(m.health.Backup), "Time", m.clock(m.health.Backup))
+	return phrase.T("admin.backup_at", "Date", m.date(m.health.Backup), "Time", m.clock(m.health.Backup))
 }
 
 // unsaved returns a warning if the office has no recent backup.
-func (m Model) unsaved() screen.Text {
+func (m Model) unsaved() phrase.Text {
 	switch {
 	case !m.health.Known || m.office.recovery == "" || m.now.Since(max(m.health.Backup, m.begunAt())) <= maxBackupAge:
-		return screen.Text{}
+		return phrase.Text{}
 	case m.health.Backup == 0:
-		return screen.T("admin.alarm_backup_none")
+		return phrase.T("admin.alarm_backup_none")
 	}
-	return screen.T("admin.alarm_backup_old", "Date", m.date(m.health.Backup))
+	return phrase.T("admin.alarm_backup_old", "Date", m.date(m.health.Backup))
 }
 
 // begunAt returns when the first machine joined. A new office is not expected to have a backup

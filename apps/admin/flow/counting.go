@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
 	"okienko/office/figures"
@@ -183,42 +184,42 @@ var monthKeys = [...]string{
 	"month.july", "month.august", "month.september", "month.october", "month.november", "month.december",
 }
 
-func monthText(year int, month time.Month) screen.Text {
-	return screen.T(monthKeys[month-1], "Year", time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).Format("2006"))
+func monthText(year int, month time.Month) phrase.Text {
+	return phrase.T(monthKeys[month-1], "Year", time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC).Format("2006"))
 }
 
 // span formats the period of a question.
-func span(q figures.Question) screen.Text {
+func span(q figures.Question) phrase.Text {
 	from, err := calendar.ParseDate(q.From)
 	month := figuresState{}.month(from).asked
 	switch {
 	case err != nil:
-		return screen.Words(q.From)
+		return phrase.Words(q.From)
 	case q.From == month.From && q.To == month.To:
 		return monthText(from.Year, from.Month)
 	case q.From == q.To:
-		return screen.Words(dateWords(q.From))
+		return phrase.Words(dateWords(q.From))
 	}
-	return screen.Words(dateWords(q.From) + " – " + dateWords(q.To))
+	return phrase.Words(dateWords(q.From) + " – " + dateWords(q.To))
 }
 
 // department returns a department's display name. An empty id means all departments.
-func (m Model) department(id plan.DepartmentID) screen.Text {
+func (m Model) department(id plan.DepartmentID) phrase.Text {
 	if id == "" {
-		return screen.T("figures.all_departments")
+		return phrase.T("figures.all_departments")
 	}
 	if names, known := m.office.names[string(figures.ByDepartment)+" "+string(id)]; known {
-		return screen.Words(names.In(m.look.Lang))
+		return phrase.Words(names.In(m.look.Lang))
 	}
-	return screen.Words(string(id))
+	return phrase.Words(string(id))
 }
 
 // byText returns the label of a grouping.
-func byText(by figures.By) screen.Text {
+func byText(by figures.By) phrase.Text {
 	if by == figures.ByNothing {
-		return screen.T("figures.by.nothing")
+		return phrase.T("figures.by.nothing")
 	}
-	return screen.T("figures.by." + string(by))
+	return phrase.T("figures.by." + string(by))
 }
 
 // failure returns the status message that explains absent or incomplete figures.
@@ -227,11 +228,11 @@ func (m Model) failure() page.Line {
 	case !m.line.Text.Empty():
 		return m.line
 	case m.count.failed != "":
-		return page.Line{Weight: page.Warning, Text: screen.T(m.count.failed)}
+		return page.Line{Weight: page.Warning, Text: phrase.T(m.count.failed)}
 	case !m.count.known:
-		return page.Line{Text: screen.T("figures.counting")}
+		return page.Line{Text: phrase.T("figures.counting")}
 	case r.Missing > 0:
-		return page.Line{Weight: page.Warning, Text: screen.Plural("figures.missing", r.Missing)}
+		return page.Line{Weight: page.Warning, Text: phrase.Plural("figures.missing", r.Missing)}
 	}
 	return page.Line{}
 }

@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
@@ -32,44 +33,44 @@ const (
 )
 
 func backButton() screen.Item {
-	return page.Back(backID, screen.T("admin.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }
 
 // countedPage shows one topic as a table and as a chart.
 func (m Model) countedPage() page.Page {
 	t := topics[m.count.topic]
-	names := make([]screen.Text, 0, len(topics))
+	names := make([]phrase.Text, 0, len(topics))
 	for _, one := range topics {
-		names = append(names, screen.T(one.name))
+		names = append(names, phrase.T(one.name))
 	}
-	save := page.Primary(saveID, screen.T("figures.do_save"), "document")
+	save := page.Primary(saveID, phrase.T("figures.do_save"), "document")
 	save.Value = addKey
 	p := page.Page{
-		Title: screen.T("figures.title"), Share: 0.56, Line: m.failure(),
+		Title: phrase.T("figures.title"), Share: 0.56, Line: m.failure(),
 		Top: []page.Block{
 			{Kind: page.Actions, Items: []screen.Item{
-				page.Button(earlierID, screen.T("figures.do_earlier"), "arrow-left"),
+				page.Button(earlierID, phrase.T("figures.do_earlier"), "arrow-left"),
 				page.Button(spanID, span(m.count.asked), ""),
-				page.Button(laterID, screen.T("figures.do_later"), "arrow-right"),
+				page.Button(laterID, phrase.T("figures.do_later"), "arrow-right"),
 				page.Button(departmentID, m.department(m.count.asked.Department), ""),
-				page.Button(byID, screen.T("figures.do_by."+orNothing(m.count.asked.By)), ""),
+				page.Button(byID, phrase.T("figures.do_by."+orNothing(m.count.asked.By)), ""),
 			}},
-			{Kind: page.Choice, Bare: true, ID: topicID, Text: screen.T("figures.topic_label"), Options: names, Chosen: m.count.topic},
+			{Kind: page.Choice, Bare: true, ID: topicID, Text: phrase.T("figures.topic_label"), Options: names, Chosen: m.count.topic},
 		},
-		Buttons: []screen.Item{page.Button(fairID, screen.T("figures.do_fair"), "people"), page.Button(printID, screen.T("figures.do_print"), "printer"), save},
+		Buttons: []screen.Item{page.Button(fairID, phrase.T("figures.do_fair"), "people"), page.Button(printID, phrase.T("figures.do_print"), "printer"), save},
 	}
 	switch c := m.count; {
 	case c.known && (c.report.From != c.asked.From || c.report.To != c.asked.To):
 		p.Under = span(c.report.Question) // label the old figures until the reply arrives
 	case c.known && c.report.Today:
-		p.Under = screen.T("figures.today", "Time", m.clock(c.told))
+		p.Under = phrase.T("figures.today", "Time", m.clock(c.told))
 	}
 	if !m.count.known {
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("figures.wait")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("figures.wait")}}
 		return p
 	}
 	p.Left = []page.Block{{Kind: page.Sheet, ID: "table", Sheet: m.sheet(t)}}
-	p.Right = []page.Block{{Kind: page.Chart, ID: "chart", Text: screen.T(t.title), Chart: m.chartOf(m.count.topic)}}
+	p.Right = []page.Block{{Kind: page.Chart, ID: "chart", Text: phrase.T(t.title), Chart: m.chartOf(m.count.topic)}}
 	return p
 }
 
@@ -110,10 +111,10 @@ func (m Model) countedDoes(id string) (Model, []Intent) {
 // spanningPage returns the page for choosing the period.
 func (m Model) spanningPage() page.Page {
 	p := page.Page{
-		Title: screen.T("figures.title_span"),
+		Title: phrase.T("figures.title_span"),
 		Left: []page.Block{
-			{Kind: page.Choice, ID: kindID, Text: screen.T("figures.kind_label"), Chosen: int(m.count.kind), Options: []screen.Text{
-				screen.T("figures.kind.month"), screen.T("figures.kind.day"), screen.T("figures.kind.range"),
+			{Kind: page.Choice, ID: kindID, Text: phrase.T("figures.kind_label"), Chosen: int(m.count.kind), Options: []phrase.Text{
+				phrase.T("figures.kind.month"), phrase.T("figures.kind.day"), phrase.T("figures.kind.range"),
 			}},
 		},
 		Buttons: []screen.Item{backButton()},
@@ -122,15 +123,15 @@ func (m Model) spanningPage() page.Page {
 		p.Left = append(p.Left, page.Block{Kind: page.List, ID: spanID, Rows: m.months()})
 		return p
 	}
-	next := page.Forward(nextID, screen.T("figures.do_show"), "arrow-right")
+	next := page.Forward(nextID, phrase.T("figures.do_show"), "arrow-right")
 	p.Buttons = append(p.Buttons, next)
-	from := screen.T("figures.field_day")
+	from := phrase.T("figures.field_day")
 	if m.count.kind == aRange {
-		from = screen.T("figures.field_from")
+		from = phrase.T("figures.field_from")
 	}
 	p.Left = append(p.Left, page.Block{Kind: page.Field, ID: fromID, Text: from, Value: m.days[0], Needed: true})
 	if m.count.kind == aRange {
-		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: toID, Text: screen.T("figures.field_to"), Value: m.days[1], Needed: true})
+		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: toID, Text: phrase.T("figures.field_to"), Value: m.days[1], Needed: true})
 	}
 	return p
 }
@@ -182,7 +183,7 @@ func (m Model) choosingDepartmentPage() page.Page {
 		rows = append(rows, row)
 	}
 	return page.Page{
-		Title: screen.T("figures.title_department"), Left: []page.Block{{Kind: page.List, ID: departmentID, Rows: rows}},
+		Title: phrase.T("figures.title_department"), Left: []page.Block{{Kind: page.List, ID: departmentID, Rows: rows}},
 		Buttons: []screen.Item{backButton()},
 	}
 }
@@ -197,7 +198,7 @@ func (m Model) choosingByPage() page.Page {
 		rows = append(rows, row)
 	}
 	return page.Page{
-		Title: screen.T("figures.title_by"), Left: []page.Block{{Kind: page.List, ID: byID, Rows: rows}}, Buttons: []screen.Item{backButton()},
+		Title: phrase.T("figures.title_by"), Left: []page.Block{{Kind: page.List, ID: byID, Rows: rows}}, Buttons: []screen.Item{backButton()},
 	}
 }
 

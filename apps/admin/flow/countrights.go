@@ -5,8 +5,8 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/figures"
 	"okienko/office/plan"
@@ -101,7 +101,7 @@ func (m Model) recordExport(i Intent) (Model, []Intent) {
 		m.line = page.Line{Weight: page.Warning, Text: refusal.Text(why)}
 		return m, nil
 	}
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	if m.count.taking.tag != "" {
 		return m, nil // one export at a time
 	}

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/figures"
 	"okienko/office/plan/edit"
@@ -26,13 +27,13 @@ func (m Model) fileName() string {
 		parts = append(parts, m.inName(m.department(r.Department), string(r.Department)))
 	}
 	if r.By != figures.ByNothing {
-		parts = append(parts, m.inName(screen.T("figures.do_by."+string(r.By)), string(r.By)))
+		parts = append(parts, m.inName(phrase.T("figures.do_by."+string(r.By)), string(r.By)))
 	}
 	return strings.Join(parts, "-")
 }
 
 // inName returns t as a slug for a file name, or otherwise if the slug is empty.
-func (m Model) inName(t screen.Text, otherwise string) string {
+func (m Model) inName(t phrase.Text, otherwise string) string {
 	if name := edit.Slug(i18n.Say(m.look.Lang, t)); name != "" {
 		return name
 	}
@@ -43,8 +44,8 @@ func (m Model) inName(t screen.Text, otherwise string) string {
 func (m Model) document() screen.Document {
 	r := m.count.report
 	d := screen.Document{
-		Title: screen.T("figures.title"),
-		Under: []screen.Text{screen.Words(m.office.name.In(m.look.Lang)), span(r.Question), m.department(r.Department)},
+		Title: phrase.T("figures.title"),
+		Under: []phrase.Text{phrase.Words(m.office.name.In(m.look.Lang)), span(r.Question), m.department(r.Department)},
 		Tables: []screen.Table{
 			m.table(topic{title: "figures.table_all", columns: allMeasures}, true),
 		},
@@ -67,19 +68,19 @@ func (m Model) document() screen.Document {
 		}
 	}
 	if r.Missing > 0 {
-		d.Gaps = append(d.Gaps, screen.Plural("figures.missing", r.Missing))
+		d.Gaps = append(d.Gaps, phrase.Plural("figures.missing", r.Missing))
 	}
 	return d
 }
 
 // table returns a topic's table for export.
 func (m Model) table(t topic, wide bool) screen.Table {
-	table := screen.Table{Title: screen.T(t.title), Wide: wide, Columns: []screen.Column{{Head: byText(m.count.report.By)}}}
+	table := screen.Table{Title: phrase.T(t.title), Wide: wide, Columns: []screen.Column{{Head: byText(m.count.report.By)}}}
 	for _, c := range t.columns {
-		table.Columns = append(table.Columns, screen.Column{Head: screen.T(c.head), Unit: c.unit.text()})
+		table.Columns = append(table.Columns, screen.Column{Head: phrase.T(c.head), Unit: c.unit.text()})
 	}
-	row := func(label screen.Cell, f *figures.Figures) []screen.Cell {
-		cells := []screen.Cell{label}
+	row := func(label phrase.Cell, f *figures.Figures) []phrase.Cell {
+		cells := []phrase.Cell{label}
 		for _, c := range t.columns {
 			cells = append(cells, c.cell(f))
 		}
@@ -88,19 +89,19 @@ func (m Model) table(t topic, wide bool) screen.Table {
 	for _, r := range m.inOrder() {
 		table.Rows = append(table.Rows, row(m.labelCell(r), &r.Figures))
 	}
-	table.Total = row(screen.Word(screen.T("figures.together")), &m.count.report.All)
+	table.Total = row(phrase.Word(phrase.T("figures.together")), &m.count.report.All)
 	return table
 }
 
-func anyNumber(rows [][]screen.Cell) bool {
-	return slices.ContainsFunc(rows, func(row []screen.Cell) bool {
-		return slices.ContainsFunc(row, func(c screen.Cell) bool { return c.Is == screen.NumberCell })
+func anyNumber(rows [][]phrase.Cell) bool {
+	return slices.ContainsFunc(rows, func(row []phrase.Cell) bool {
+		return slices.ContainsFunc(row, func(c phrase.Cell) bool { return c.Is == phrase.NumberCell })
 	})
 }
 
 func (m Model) queueTable() screen.Table {
 	s := m.queueSheet()
-	table := screen.Table{Title: screen.T("figures.chart.queue"), Chart: m.queueChart()}
+	table := screen.Table{Title: phrase.T("figures.chart.queue"), Chart: m.queueChart()}
 	for _, head := range s.Heads {
 		table.Columns = append(table.Columns, screen.Column{Head: head})
 	}
@@ -111,13 +112,13 @@ func (m Model) queueTable() screen.Table {
 }
 
 func (m Model) fairTable() screen.Table {
-	table := screen.Table{Title: screen.T("figures.title_fair"), Columns: []screen.Column{{Head: screen.T("figures.by.class")}}}
+	table := screen.Table{Title: phrase.T("figures.title_fair"), Columns: []screen.Column{{Head: phrase.T("figures.by.class")}}}
 	columns := []measure{waitMedian, waitNinth, waitLongest}
 	for _, c := range columns {
-		table.Columns = append(table.Columns, screen.Column{Head: screen.T(c.head), Unit: c.unit.text()})
+		table.Columns = append(table.Columns, screen.Column{Head: phrase.T(c.head), Unit: c.unit.text()})
 	}
 	for _, one := range m.count.report.Fair {
-		row := []screen.Cell{screen.Word(screen.T("class." + one.Class))}
+		row := []phrase.Cell{phrase.Word(phrase.T("class." + one.Class))}
 		for _, c := range columns {
 			row = append(row, c.cell(&figures.Figures{Wait: one.Wait}))
 		}
@@ -128,7 +129,7 @@ func (m Model) fairTable() screen.Table {
 
 // fairPage shows the fairness report.
 func (m Model) fairPage() page.Page {
-	p := page.Page{Title: screen.T("figures.title_fair"), Share: 0.5, Line: m.failure(), Buttons: []screen.Item{backButton()}}
+	p := page.Page{Title: phrase.T("figures.title_fair"), Share: 0.5, Line: m.failure(), Buttons: []screen.Item{backButton()}}
 	table := m.fairTable()
 	sheet := page.SheetData{}
 	for _, c := range table.Columns {
@@ -137,8 +138,8 @@ func (m Model) fairPage() page.Page {
 	for _, r := range table.Rows {
 		sheet.Rows = append(sheet.Rows, page.SheetRow{Cells: r})
 	}
-	p.Left = []page.Block{{Kind: page.Quiet, Text: screen.T("figures.fair_how")}, {Kind: page.Sheet, ID: "table", Sheet: sheet}}
-	p.Right = []page.Block{{Kind: page.Lead, Text: screen.T("figures.fair_lead")}}
+	p.Left = []page.Block{{Kind: page.Quiet, Text: phrase.T("figures.fair_how")}, {Kind: page.Sheet, ID: "table", Sheet: sheet}}
+	p.Right = []page.Block{{Kind: page.Lead, Text: phrase.T("figures.fair_lead")}}
 	some := false
 	for _, one := range m.count.report.Fair {
 		if one.Longest != nil {
@@ -148,38 +149,38 @@ func (m Model) fairPage() page.Page {
 		}
 	}
 	if !some {
-		p.Right = append(p.Right, page.Block{Kind: page.Body, Text: screen.T("figures.fair_nobody")})
+		p.Right = append(p.Right, page.Block{Kind: page.Body, Text: phrase.T("figures.fair_nobody")})
 	}
 	return p
 }
 
 // overtaking says who was overtaken by whom.
-func overtaking(o figures.Overtaking) screen.Text {
-	return screen.Plural("figures.overtaking", round(o.Seconds, 60), "Number", o.Number, "By", o.By, "Date", dateWords(o.Date))
+func overtaking(o figures.Overtaking) phrase.Text {
+	return phrase.Plural("figures.overtaking", round(o.Seconds, 60), "Number", o.Number, "By", o.By, "Date", dateWords(o.Date))
 }
 
 // reason returns the reason that was recorded when the overtaking happened.
-func reason(o figures.Overtaking) screen.Text { return audit.WhyFirst(o.Rail, o.ByClass) }
+func reason(o figures.Overtaking) phrase.Text { return audit.WhyFirst(o.Rail, o.ByClass) }
 
 // savingPage asks for a folder and a file format.
 func (m Model) savingPage() page.Page {
-	save := page.Forward(saveID, screen.T("figures.do_save_now"), "document")
+	save := page.Forward(saveID, phrase.T("figures.do_save_now"), "document")
 	p := page.Page{
-		Title: screen.T("figures.title_save"),
+		Title: phrase.T("figures.title_save"),
 		Left: []page.Block{
 			{Kind: page.Lead, ID: "span", Text: span(m.count.report.Question)},
 			{Kind: page.Body, Text: m.department(m.count.report.Department)},
-			{Kind: page.Field, ID: folderID, Text: screen.T("figures.field_folder"), Value: m.count.folder},
-			{Kind: page.Choice, ID: formatID, Text: screen.T("figures.format_label"), Chosen: m.count.format, Options: []screen.Text{
-				screen.T("figures.format.xlsx"), screen.T("figures.format.csv"), screen.T("figures.format.pdf"),
+			{Kind: page.Field, ID: folderID, Text: phrase.T("figures.field_folder"), Value: m.count.folder},
+			{Kind: page.Choice, ID: formatID, Text: phrase.T("figures.format_label"), Chosen: m.count.format, Options: []phrase.Text{
+				phrase.T("figures.format.xlsx"), phrase.T("figures.format.csv"), phrase.T("figures.format.pdf"),
 			}},
-			{Kind: page.Quiet, Text: screen.T("figures.format_about." + formats[m.count.format])},
+			{Kind: page.Quiet, Text: phrase.T("figures.format_about." + formats[m.count.format])},
 		},
 		Buttons: []screen.Item{backButton(), save},
 	}
 	if m.count.written != "" {
-		p.Line = page.Line{Text: screen.T("figures.line_saved", "Path", m.count.written)}
-		p.Buttons = []screen.Item{backButton(), page.Button(openID, screen.T("figures.do_open"), "arrow-right"), save}
+		p.Line = page.Line{Text: phrase.T("figures.line_saved", "Path", m.count.written)}
+		p.Buttons = []screen.Item{backButton(), page.Button(openID, phrase.T("figures.do_open"), "arrow-right"), save}
 	}
 	return p
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
 	"okienko/office/figures"
@@ -37,58 +38,58 @@ func (m Model) deskNumber(r figures.Row) int {
 }
 
 // label returns the heading of a row.
-func (m Model) label(r figures.Row) screen.Text {
+func (m Model) label(r figures.Row) phrase.Text {
 	by := m.count.report.By
 	if r.Key == "" {
-		return screen.T("figures.nobody")
+		return phrase.T("figures.nobody")
 	}
 	if names, known := m.office.names[string(by)+" "+r.Key]; known {
-		return screen.Words(names.In(m.look.Lang))
+		return phrase.Words(names.In(m.look.Lang))
 	}
 	switch by {
 	case figures.ByClass:
-		return screen.T("class." + r.Key)
+		return phrase.T("class." + r.Key)
 	case figures.BySource:
-		return screen.T("source." + r.Key)
+		return phrase.T("source." + r.Key)
 	case figures.ByHour:
 		if h, err := strconv.Atoi(r.Key); err == nil {
-			return screen.Words(strconv.Itoa(h) + "–" + strconv.Itoa(h+1))
+			return phrase.Words(strconv.Itoa(h) + "–" + strconv.Itoa(h+1))
 		}
 	case figures.ByDay:
-		return screen.Words(dateWords(r.Key))
+		return phrase.Words(dateWords(r.Key))
 	case figures.ByMonth:
 		if d, err := calendar.ParseDate(r.Key + "-01"); err == nil {
 			return monthText(d.Year, d.Month)
 		}
 	case figures.ByDesk:
 		if r.Name != "" {
-			return screen.T("figures.desk", "Number", r.Name)
+			return phrase.T("figures.desk", "Number", r.Name)
 		}
 	}
 	if r.Name != "" {
-		return screen.Words(r.Name)
+		return phrase.Words(r.Name)
 	}
-	return screen.Words(r.Key)
+	return phrase.Words(r.Key)
 }
 
 // labelCell returns a row's heading for export, with dates and times as typed cells.
-func (m Model) labelCell(r figures.Row) screen.Cell {
+func (m Model) labelCell(r figures.Row) phrase.Cell {
 	label := m.label(r)
 	switch by := m.count.report.By; by {
 	case figures.ByHour:
 		if h, err := strconv.Atoi(r.Key); err == nil {
-			return screen.TimeOfDay(label, h*60)
+			return phrase.TimeOfDay(label, h*60)
 		}
 	case figures.ByDay:
 		if d, err := time.Parse(time.DateOnly, r.Key); err == nil {
-			return screen.Date(label, d, "d.mm.yyyy")
+			return phrase.Date(label, d, "d.mm.yyyy")
 		}
 	case figures.ByMonth:
 		if d, err := time.Parse("2006-01", r.Key); err == nil {
-			return screen.Date(label, d, "mm.yyyy")
+			return phrase.Date(label, d, "mm.yyyy")
 		}
 	}
-	return screen.Word(label)
+	return phrase.Word(label)
 }
 
 // sheet returns the table of a topic, with the totals in the first row.
@@ -96,18 +97,18 @@ func (m Model) sheet(t topic) page.SheetData {
 	if m.count.topic == queueTopic {
 		return m.queueSheet()
 	}
-	s := page.SheetData{Heads: []screen.Text{byText(m.count.report.By)}}
+	s := page.SheetData{Heads: []phrase.Text{byText(m.count.report.By)}}
 	for _, c := range t.columns {
-		s.Heads = append(s.Heads, screen.T(c.head))
+		s.Heads = append(s.Heads, phrase.T(c.head))
 	}
-	add := func(label screen.Text, f *figures.Figures, strong bool) {
-		row := page.SheetRow{Cells: []screen.Cell{screen.Word(label)}, Strong: strong}
+	add := func(label phrase.Text, f *figures.Figures, strong bool) {
+		row := page.SheetRow{Cells: []phrase.Cell{phrase.Word(label)}, Strong: strong}
 		for _, c := range t.columns {
 			row.Cells = append(row.Cells, c.cell(f))
 		}
 		s.Rows = append(s.Rows, row)
 	}
-	add(screen.T("figures.together"), &m.count.report.All, true)
+	add(phrase.T("figures.together"), &m.count.report.All, true)
 	for _, r := range m.inOrder() {
 		add(m.label(r), &r.Figures, false)
 	}
@@ -115,10 +116,10 @@ func (m Model) sheet(t topic) page.SheetData {
 }
 
 func (m Model) queueSheet() page.SheetData {
-	s := page.SheetData{Heads: []screen.Text{screen.T("figures.from_time"), screen.T("figures.queue_mean"), screen.T("figures.queue_most")}}
+	s := page.SheetData{Heads: []phrase.Text{phrase.T("figures.from_time"), phrase.T("figures.queue_mean"), phrase.T("figures.queue_most")}}
 	for _, q := range m.count.report.Queue {
-		s.Rows = append(s.Rows, page.SheetRow{Cells: []screen.Cell{
-			screen.TimeOfDay(screen.Words(timeOfDay(q.Minute)), q.Minute), screen.Decimal(round(q.Mean, 10), 1), screen.Count(q.Most),
+		s.Rows = append(s.Rows, page.SheetRow{Cells: []phrase.Cell{
+			phrase.TimeOfDay(phrase.Words(timeOfDay(q.Minute)), q.Minute), phrase.Decimal(round(q.Mean, 10), 1), phrase.Count(q.Most),
 		}})
 	}
 	return s
@@ -155,18 +156,18 @@ func (m Model) chartOf(i int) screen.Chart {
 	default:
 		rows = m.drawnFirst(rows, t.drawn[len(t.drawn)-1])
 		if len(rows) > mostBars {
-			c.Note = screen.Plural("figures.more_lines", len(rows)-mostBars)
+			c.Note = phrase.Plural("figures.more_lines", len(rows)-mostBars)
 			rows = rows[:mostBars]
 		}
 	}
 	for _, d := range t.drawn {
-		c.Series = append(c.Series, screen.Series{Name: screen.T(d.head)})
+		c.Series = append(c.Series, screen.Series{Name: phrase.T(d.head)})
 	}
 	for _, r := range rows {
 		c.Labels = append(c.Labels, m.short(r))
 		for i, d := range t.drawn {
 			v := screen.NoValue
-			if cell := d.cell(&r.Figures); cell.Is == screen.NumberCell {
+			if cell := d.cell(&r.Figures); cell.Is == phrase.NumberCell {
 				v = cell.Number
 			}
 			c.Series[i].Values = append(c.Series[i].Values, v)
@@ -183,14 +184,14 @@ func (m Model) drawnFirst(rows []figures.Row, by measure) []figures.Row {
 }
 
 // short returns a row's short label for a chart axis.
-func (m Model) short(r figures.Row) screen.Text {
+func (m Model) short(r figures.Row) phrase.Text {
 	switch d, err := calendar.ParseDate(r.Key); {
 	case m.count.report.By == figures.ByHour:
-		return screen.Words(strconv.Itoa(atoi(r.Key)))
+		return phrase.Words(strconv.Itoa(atoi(r.Key)))
 	case m.count.report.By == figures.ByDay && err == nil:
-		return screen.Words(strconv.Itoa(d.Day) + "." + twoDigits(int(d.Month)))
+		return phrase.Words(strconv.Itoa(d.Day) + "." + twoDigits(int(d.Month)))
 	case m.count.report.By == figures.ByMonth && len(r.Key) == len("2026-11"):
-		return screen.Words(r.Key[5:] + "." + r.Key[:4])
+		return phrase.Words(r.Key[5:] + "." + r.Key[:4])
 	}
 	return m.label(r)
 }
@@ -211,11 +212,11 @@ func twoDigits(n int) string {
 }
 
 func (m Model) queueChart() screen.Chart {
-	c := screen.Chart{Form: screen.ColumnChart, Axis: screen.T("figures.by.hour"), Digits: 1, Series: []screen.Series{
-		{Name: screen.T("figures.queue_mean")}, {Name: screen.T("figures.queue_most")},
+	c := screen.Chart{Form: screen.ColumnChart, Axis: phrase.T("figures.by.hour"), Digits: 1, Series: []screen.Series{
+		{Name: phrase.T("figures.queue_mean")}, {Name: phrase.T("figures.queue_most")},
 	}}
 	for _, q := range m.count.report.Queue {
-		c.Labels = append(c.Labels, screen.Words(timeOfDay(q.Minute)))
+		c.Labels = append(c.Labels, phrase.Words(timeOfDay(q.Minute)))
 		c.Series[0].Values = append(c.Series[0].Values, round(q.Mean, 10))
 		c.Series[1].Values = append(c.Series[1].Values, 10*q.Most)
 	}

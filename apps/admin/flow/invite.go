@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -50,7 +51,7 @@ func (m Model) chose(c page.Chose) Model {
 }
 
 func (m Model) inviting() page.Page {
-	role := page.Block{Kind: page.Choice, ID: roleID, Text: screen.T("admin.field_role"), Chosen: -1}
+	role := page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
 	for i, r := range machines.Roles() {
 		role.Options = append(role.Options, roleText(r))
 		if r == m.invite.role {
@@ -58,20 +59,20 @@ func (m Model) inviting() page.Page {
 		}
 	}
 	power := page.Block{
-		Kind: page.Choice, ID: powerID, Text: screen.T("admin.field_power"),
-		Options: []screen.Text{screen.T("admin.power_always"), screen.T("admin.power_sometimes")},
+		Kind: page.Choice, ID: powerID, Text: phrase.T("admin.field_power"),
+		Options: []phrase.Text{phrase.T("admin.power_always"), phrase.T("admin.power_sometimes")},
 	}
 	if !m.invite.staysOn {
 		power.Chosen = 1
 	}
-	effect := screen.T("admin.invite_guest")
+	effect := phrase.T("admin.invite_guest")
 	if m.invite.staysOn {
-		effect = screen.T("admin.invite_keeper")
+		effect = phrase.T("admin.invite_keeper")
 	}
 	return page.Page{
-		Title: screen.T("admin.title_add"),
+		Title: phrase.T("admin.title_add"),
 		Left: []page.Block{
-			{Kind: page.Field, ID: nameID, Text: screen.T("admin.field_new_name"), Value: m.invite.name},
+			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_new_name"), Value: m.invite.name},
 			role, power,
 			{Kind: page.Body, Text: effect},
 		},
@@ -92,7 +93,7 @@ func (m Model) invitingDoes(id string) (Model, []Intent) {
 		return m.say("admin.line_no_role"), nil
 	}
 	m.invite.asked = true
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	i := m.invite
 	return m, []Intent{Invite{Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn}}
 }
@@ -123,24 +124,24 @@ func (m Model) invited(msg Msg) Model {
 
 func (m Model) showing() page.Page {
 	i := m.invite
-	share := page.Button(copyID, screen.T("admin.do_copy"), "document")
-	cancel := page.Back(backID, screen.T("admin.do_cancel"), "cross")
+	share := page.Button(copyID, phrase.T("admin.do_copy"), "document")
+	cancel := page.Back(backID, phrase.T("admin.do_cancel"), "cross")
 	left := []page.Block{
-		{Kind: page.Lead, Text: screen.T("admin.code_lead")},
-		{Kind: page.Body, Text: screen.T("admin.code_how", "Program", "okienko-"+string(i.role))},
+		{Kind: page.Lead, Text: phrase.T("admin.code_lead")},
+		{Kind: page.Body, Text: phrase.T("admin.code_how", "Program", "okienko-"+string(i.role))},
 		{Kind: page.Code, ID: "code", Value: i.code.Code},
 		{Kind: page.Quiet, Text: m.remaining()},
-		{Kind: page.Body, Text: screen.T("admin.code_then")},
+		{Kind: page.Body, Text: phrase.T("admin.code_then")},
 	}
 	if i.code.Address != "" {
-		left = append(left, page.Block{Kind: page.Body, Text: screen.T("admin.code_address", "Address", i.code.Address)})
+		left = append(left, page.Block{Kind: page.Body, Text: phrase.T("admin.code_address", "Address", i.code.Address)})
 	}
 	return page.Page{
-		Title: screen.T("admin.title_code", "Name", i.name), Share: 0.6,
+		Title: phrase.T("admin.title_code", "Name", i.name), Share: 0.6,
 		Left: left,
 		Right: []page.Block{
-			{Kind: page.Body, Text: screen.T("admin.code_picture")},
-			{Kind: page.Picture, Text: screen.T("admin.code_picture"), Value: i.code.QR},
+			{Kind: page.Body, Text: phrase.T("admin.code_picture")},
+			{Kind: page.Picture, Text: phrase.T("admin.code_picture"), Value: i.code.QR},
 			{Kind: page.Actions, Items: []screen.Item{share}},
 		},
 		Buttons: []screen.Item{cancel},
@@ -148,18 +149,18 @@ func (m Model) showing() page.Page {
 }
 
 // remaining describes how long the code stays valid.
-func (m Model) remaining() screen.Text {
+func (m Model) remaining() phrase.Text {
 	left := m.invite.code.Expires.Since(m.now)
 	if left <= 0 {
-		return screen.T("admin.code_over")
+		return phrase.T("admin.code_over")
 	}
-	return screen.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute))
+	return phrase.Plural("admin.code_minutes", int((left+time.Minute-1)/time.Minute))
 }
 
 func (m Model) showingDoes(id string) (Model, []Intent) {
 	switch id {
 	case copyID:
-		m.line = page.Line{Text: screen.T("admin.line_copied")}
+		m.line = page.Line{Text: phrase.T("admin.line_copied")}
 		return m, []Intent{Copy{Text: m.invite.code.Text}}
 	case backID:
 		return m.turn(overview), []Intent{CancelInvite{Invitation: m.invite.code.Invitation}}
@@ -171,16 +172,16 @@ func (m Model) showingDoes(id string) (Model, []Intent) {
 // this check.
 func (m Model) comparing() page.Page {
 	// Neither button is the default: Enter must not answer for the user.
-	refuse := page.Button(refuseID, screen.T("admin.do_differ"), "cross")
+	refuse := page.Button(refuseID, phrase.T("admin.do_differ"), "cross")
 	return page.Page{
-		Title: screen.T("admin.title_compare", "Name", m.invite.name),
+		Title: phrase.T("admin.title_compare", "Name", m.invite.name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("admin.compare_lead")},
+			{Kind: page.Lead, Text: phrase.T("admin.compare_lead")},
 			{Kind: page.Digits, ID: "digits", Value: spaced(m.invite.door.Digits)},
-			{Kind: page.Body, Text: screen.T("admin.compare_how")},
-			{Kind: page.Quiet, Text: screen.T("admin.compare_from", "Address", m.invite.door.Address)},
+			{Kind: page.Body, Text: phrase.T("admin.compare_how")},
+			{Kind: page.Quiet, Text: phrase.T("admin.compare_from", "Address", m.invite.door.Address)},
 		},
-		Buttons: []screen.Item{refuse, page.Button(nextID, screen.T("admin.do_same"), "check")},
+		Buttons: []screen.Item{refuse, page.Button(nextID, phrase.T("admin.do_same"), "check")},
 	}
 }
 
@@ -201,7 +202,7 @@ func (m Model) comparingDoes(id string) (Model, []Intent) {
 		return m.turn(overview).say("admin.line_refused"), []Intent{no}
 	case id == nextID:
 		m.invite.decided = true
-		m.line = page.Line{Text: screen.T("admin.line_running")}
+		m.line = page.Line{Text: phrase.T("admin.line_running")}
 		return m, []Intent{m.decide(true)}
 	}
 	return m, nil
@@ -227,18 +228,18 @@ func (m Model) checkInvitation() Model {
 
 func (m Model) welcoming() page.Page {
 	one, _ := m.machine()
-	hint := screen.T("admin.welcome_guest")
+	hint := phrase.T("admin.welcome_guest")
 	if one.Keeps {
-		hint = screen.T("admin.welcome_keeper")
+		hint = phrase.T("admin.welcome_keeper")
 	}
 	return page.Page{
-		Title: screen.T("admin.title_welcome"),
+		Title: phrase.T("admin.title_welcome"),
 		Left: []page.Block{
-			{Kind: page.Note, Glyph: "check", Text: screen.T("admin.welcome_lead", "Name", nameOf(one))},
+			{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.welcome_lead", "Name", nameOf(one))},
 			{Kind: page.Body, Text: hint},
 		},
 		Buttons: []screen.Item{
-			page.Button(addID, screen.T("admin.do_add_another"), "plus"), onward("admin.do_machines", "arrow-right"),
+			page.Button(addID, phrase.T("admin.do_add_another"), "plus"), onward("admin.do_machines", "arrow-right"),
 		},
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -24,29 +25,29 @@ func (m Model) starting() bool {
 }
 
 // state returns a machine's status in a few words.
-func (m Model) state(one machines.Machine) (t screen.Text, warn bool) {
+func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	c, known := m.condition(one.ID)
 	switch {
 	case one.Copied > 0:
-		return screen.T("admin.state_copied"), true
+		return phrase.T("admin.state_copied"), true
 	case !one.Keeps:
-		return screen.T("admin.state_guest"), false
+		return phrase.T("admin.state_guest"), false
 	case !known:
-		return screen.T("admin.state_unknown"), false
+		return phrase.T("admin.state_unknown"), false
 	case !c.Reachable:
-		return screen.T("admin.state_silent"), true
+		return phrase.T("admin.state_silent"), true
 	case c.NeedsUpdate:
-		return screen.T("admin.state_update"), true
+		return phrase.T("admin.state_update"), true
 	case c.Repairing:
-		return screen.T("admin.state_repairing"), true
+		return phrase.T("admin.state_repairing"), true
 	case c.DiskWarning:
-		return screen.T("admin.state_disk"), true
+		return phrase.T("admin.state_disk"), true
 	case wrongClock(c):
-		return screen.T("admin.state_clock"), true
+		return phrase.T("admin.state_clock"), true
 	case c.Behind > behind:
-		return screen.T("admin.state_catching_up"), false
+		return phrase.T("admin.state_catching_up"), false
 	}
-	return screen.T("admin.state_current"), false
+	return phrase.T("admin.state_current"), false
 }
 
 // behind is how many commands a machine may lag and still count as up to date, since they may be
@@ -59,17 +60,17 @@ func wrongClock(c Condition) bool {
 
 // details returns a machine's facts and action buttons.
 func (m Model) details(one machines.Machine) []page.Block {
-	stay := page.Button(stayID, screen.T("admin.do_stays_on"), "")
+	stay := page.Button(stayID, phrase.T("admin.do_stays_on"), "")
 	if one.StaysOn {
-		stay.Label = screen.T("admin.do_goes_off")
+		stay.Label = phrase.T("admin.do_goes_off")
 	}
-	remove := page.Button(removeID, screen.T("admin.do_remove"), "")
-	rename := page.Button(renameID, screen.T("admin.do_rename"), "")
+	remove := page.Button(removeID, phrase.T("admin.do_remove"), "")
+	rename := page.Button(renameID, phrase.T("admin.do_rename"), "")
 	rename, _ = m.allowed(rename, machines.RenameMachine{})
 	stay, _ = m.allowed(stay, machines.MarkStaysOn{})
 	remove, why := m.allowed(remove, machines.RevokeMachine{})
 	blocks := []page.Block{
-		{Kind: page.Lead, Text: screen.Words(nameOf(one))},
+		{Kind: page.Lead, Text: phrase.Words(nameOf(one))},
 		{Kind: page.Facts, Rows: m.facts(one)},
 		{Kind: page.Actions, Items: []screen.Item{rename, stay, remove}},
 	}
@@ -82,18 +83,18 @@ func (m Model) details(one machines.Machine) []page.Block {
 func (m Model) facts(one machines.Machine) []page.Row {
 	state, warn := m.state(one)
 	rows := []page.Row{
-		{Text: screen.T("admin.fact_state"), End: state, Warn: warn},
+		{Text: phrase.T("admin.fact_state"), End: state, Warn: warn},
 	}
 	if one.Keeps {
 		rows = append(rows, m.keeperFacts(one)...)
 	}
 	rows = append(rows,
-		page.Row{Text: screen.T("admin.fact_power"), End: power(one)},
-		page.Row{Text: screen.T("admin.fact_certificate"), End: m.until(one), Warn: one.Expires > 0 && one.Expires < m.now.Add(certificateWarning)},
-		page.Row{Text: screen.T("admin.fact_version"), End: m.version(one)},
+		page.Row{Text: phrase.T("admin.fact_power"), End: power(one)},
+		page.Row{Text: phrase.T("admin.fact_certificate"), End: m.until(one), Warn: one.Expires > 0 && one.Expires < m.now.Add(certificateWarning)},
+		page.Row{Text: phrase.T("admin.fact_version"), End: m.version(one)},
 	)
 	if a := hosts(one.Addresses); a != "" {
-		rows = append(rows, page.Row{Text: screen.T("admin.fact_address"), End: screen.Words(a)})
+		rows = append(rows, page.Row{Text: phrase.T("admin.fact_address"), End: phrase.Words(a)})
 	}
 	return rows
 }
@@ -104,49 +105,49 @@ func (m Model) keeperFacts(one machines.Machine) []page.Row {
 	if !known || !c.Reachable {
 		return nil
 	}
-	vote := screen.T("admin.vote_no")
+	vote := phrase.T("admin.vote_no")
 	if c.Votes {
-		vote = screen.T("admin.vote_yes")
+		vote = phrase.T("admin.vote_yes")
 	}
-	clock := screen.T("admin.clock_right")
+	clock := phrase.T("admin.clock_right")
 	if wrongClock(c) {
-		clock = screen.Plural("admin.clock_off", int(max(c.ClockOff, -c.ClockOff).Round(time.Second).Seconds()))
+		clock = phrase.Plural("admin.clock_off", int(max(c.ClockOff, -c.ClockOff).Round(time.Second).Seconds()))
 	}
 	rows := []page.Row{
-		{Text: screen.T("admin.fact_vote"), End: vote},
-		{Text: screen.T("admin.fact_clock"), End: clock, Warn: wrongClock(c)},
+		{Text: phrase.T("admin.fact_vote"), End: vote},
+		{Text: phrase.T("admin.fact_clock"), End: clock, Warn: wrongClock(c)},
 	}
 	if c.DiskFree > 0 {
 		rows = append(rows, page.Row{
-			Text: screen.T("admin.fact_disk"), Warn: c.DiskWarning,
-			End: screen.T("admin.disk_free", "Size", size(m.look.Lang, c.DiskFree)),
+			Text: phrase.T("admin.fact_disk"), Warn: c.DiskWarning,
+			End: phrase.T("admin.disk_free", "Size", size(m.look.Lang, c.DiskFree)),
 		})
 	}
 	return rows
 }
 
-func power(one machines.Machine) screen.Text {
+func power(one machines.Machine) phrase.Text {
 	if one.StaysOn {
-		return screen.T("admin.power_on")
+		return phrase.T("admin.power_on")
 	}
-	return screen.T("admin.power_off")
+	return phrase.T("admin.power_off")
 }
 
-func (m Model) until(one machines.Machine) screen.Text {
+func (m Model) until(one machines.Machine) phrase.Text {
 	if one.Expires == 0 {
-		return screen.T("admin.certificate_by_hand")
+		return phrase.T("admin.certificate_by_hand")
 	}
-	return screen.T("admin.certificate_until", "Date", m.date(one.Expires))
+	return phrase.T("admin.certificate_until", "Date", m.date(one.Expires))
 }
 
-func (m Model) version(one machines.Machine) screen.Text {
+func (m Model) version(one machines.Machine) phrase.Text {
 	if c, ok := m.condition(one.ID); ok && c.Version != "" {
-		return screen.Words(c.Version)
+		return phrase.Words(c.Version)
 	}
 	if one.Version != "" {
-		return screen.Words(one.Version)
+		return phrase.Words(one.Version)
 	}
-	return screen.T("admin.version_unknown")
+	return phrase.T("admin.version_unknown")
 }
 
 // hosts joins addresses without their ports, which mean nothing to users.
@@ -177,7 +178,7 @@ func size(lang string, bytes uint64) string {
 	return strconv.FormatUint(bytes/giga, 10) + " GB"
 }
 
-func (m Model) clock(at queue.Moment) string { return screen.Clock(at.Time().In(m.cfg.Zone)) }
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
 
 // date formats a date numerically, day first, as all supported languages do.
 func (m Model) date(at queue.Moment) string { return at.Time().In(m.cfg.Zone).Format("2.01.2006") }

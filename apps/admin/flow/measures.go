@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/figures"
 )
 
@@ -24,16 +24,16 @@ const (
 )
 
 // text returns the unit's label.
-func (u unit) text() screen.Text {
+func (u unit) text() phrase.Text {
 	switch u {
 	case minutesUnit:
-		return screen.T("figures.unit.minutes")
+		return phrase.T("figures.unit.minutes")
 	case hoursUnit:
-		return screen.T("figures.unit.hours")
+		return phrase.T("figures.unit.hours")
 	case percentUnit:
-		return screen.Words("%")
+		return phrase.Words("%")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 // digits returns the number of decimal places shown.
@@ -66,12 +66,12 @@ func round(n, by int) int {
 }
 
 // cell returns the measure's value for display, or an empty cell if it is unknown.
-func (m measure) cell(f *figures.Figures) screen.Cell {
+func (m measure) cell(f *figures.Figures) phrase.Cell {
 	n, known := m.of(f)
 	if !known {
-		return screen.Cell{}
+		return phrase.Cell{}
 	}
-	return screen.Decimal(m.unit.rounded(n), m.unit.digits())
+	return phrase.Decimal(m.unit.rounded(n), m.unit.digits())
 }
 
 // always wraps a count, which is always known.

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -25,14 +26,14 @@ func (m Model) moreButton() []screen.Item {
 	if !m.cfg.CanRescue {
 		return nil
 	}
-	return []screen.Item{page.Button(moreID, screen.T("admin.do_more"), "")}
+	return []screen.Item{page.Button(moreID, phrase.T("admin.do_more"), "")}
 }
 
 func (m Model) morePage() page.Page {
 	return page.Page{
-		Title: screen.T("admin.title_more"),
+		Title: phrase.T("admin.title_more"),
 		Left: []page.Block{{Kind: page.List, ID: waysID, Whole: true, Rows: append(m.keyRows(),
-			page.Row{ID: offRow, Glyph: "cross", Text: screen.T("admin.way_off"), Detail: screen.T("admin.way_off_detail")},
+			page.Row{ID: offRow, Glyph: "cross", Text: phrase.T("admin.way_off"), Detail: phrase.T("admin.way_off_detail")},
 		)}},
 		Buttons: []screen.Item{back()},
 	}

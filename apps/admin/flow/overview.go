@@ -6,7 +6,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/machines"
 )
 
@@ -31,7 +31,7 @@ const listID = "machines"
 func (m Model) Page() page.Page {
 	p := m.tabPage()
 	if p.Under.Empty() {
-		p.Under = screen.Words(m.office.name.In(m.look.Lang))
+		p.Under = phrase.Words(m.office.name.In(m.look.Lang))
 	}
 	if m.known {
 		p.Clock = m.clock(m.now)
@@ -93,18 +93,18 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 func (m Model) connecting() page.Page {
 	return page.Page{
 		Name:    "connecting",
-		Title:   screen.T("admin.title_connecting"),
-		Left:    append(m.alarms(), page.Block{Kind: page.Body, Text: screen.T("admin.connecting")}),
+		Title:   phrase.T("admin.title_connecting"),
+		Left:    append(m.alarms(), page.Block{Kind: page.Body, Text: phrase.T("admin.connecting")}),
 		Buttons: m.rescueButton(),
 	}
 }
 
 func (m Model) overview() page.Page {
-	add := page.Primary(addID, screen.T("admin.do_add"), "plus")
+	add := page.Primary(addID, phrase.T("admin.do_add"), "plus")
 	add.Value = addKey
 	add, _ = m.allowed(add, machines.InviteMachine{})
 	p := page.Page{
-		Title: screen.T("admin.title_machines"), Share: 0.52,
+		Title: phrase.T("admin.title_machines"), Share: 0.52,
 		Top: append([]page.Block{m.protection()}, m.alarms()...),
 		Left: []page.Block{
 			{Kind: page.List, ID: listID, Rows: m.rows()},
@@ -150,7 +150,7 @@ func (m Model) rows() []page.Row {
 	for _, one := range m.list() {
 		state, warn := m.state(one)
 		rows = append(rows, page.Row{
-			ID: string(one.ID), Glyph: glyphs[one.Role], Text: screen.Words(nameOf(one)),
+			ID: string(one.ID), Glyph: glyphs[one.Role], Text: phrase.Words(nameOf(one)),
 			Detail: state, Warn: warn, End: roleText(one.Role), On: one.ID == chosen.ID,
 		})
 	}
@@ -162,7 +162,7 @@ var glyphs = map[machines.Role]string{
 	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document",
 }
 
-func roleText(r machines.Role) screen.Text { return screen.T("role." + string(r)) }
+func roleText(r machines.Role) phrase.Text { return phrase.T("role." + string(r)) }
 
 // protection returns a note on how many failures the office tolerates. If none, it advises
 // switching on silent machines before adding new ones.
@@ -170,19 +170,19 @@ func (m Model) protection() page.Block {
 	b := page.Block{Kind: page.Note, ID: "protection", Glyph: "check"}
 	switch off := m.silent(); {
 	case !m.health.Known:
-		b.Glyph, b.Text = "clock", screen.T("admin.protection_unknown")
+		b.Glyph, b.Text = "clock", phrase.T("admin.protection_unknown")
 		return b
 	case m.health.Failures > 0:
-		b.Text = screen.Plural("admin.protected", m.health.Failures)
+		b.Text = phrase.Plural("admin.protected", m.health.Failures)
 		return b
 	case len(off) == 1:
-		b.Text = screen.T("admin.protected_off", "Names", off[0])
+		b.Text = phrase.T("admin.protected_off", "Names", off[0])
 	case len(off) > 1:
-		b.Text = screen.T("admin.protected_off_many", "Names", strings.Join(off, ", "))
+		b.Text = phrase.T("admin.protected_off_many", "Names", strings.Join(off, ", "))
 	case m.steady() < minAlwaysOn:
-		b.Text = screen.Plural("admin.protected_none", minAlwaysOn-m.steady())
+		b.Text = phrase.Plural("admin.protected_none", minAlwaysOn-m.steady())
 	default: // catching up, or an alarm below gives the cause
-		b.Text = screen.T("admin.protected_soon")
+		b.Text = phrase.T("admin.protected_soon")
 	}
 	b.Weight, b.Glyph = page.Warning, "warning"
 	return b
@@ -223,16 +223,16 @@ const maxAlarms = 2
 // alarms returns the problems that need attention.
 func (m Model) alarms() []page.Block {
 	var all []page.Block
-	add := func(w page.Weight, glyph string, t screen.Text) {
+	add := func(w page.Weight, glyph string, t phrase.Text) {
 		all = append(all, page.Block{Kind: page.Note, Weight: w, Glyph: glyph, Text: t})
 	}
 	for _, one := range m.list() {
 		if one.Copied > 0 {
-			add(page.Alarm, "warning", screen.T("admin.alarm_copied", "Name", nameOf(one)))
+			add(page.Alarm, "warning", phrase.T("admin.alarm_copied", "Name", nameOf(one)))
 		}
 	}
 	if m.contact.Trouble != feed.NoTrouble {
-		add(m.weight(), "warning", screen.T("trouble."+string(m.contact.Trouble)))
+		add(m.weight(), "warning", phrase.T("trouble."+string(m.contact.Trouble)))
 	}
 	switch {
 	case m.contact.Current || m.starting():
@@ -241,14 +241,14 @@ func (m Model) alarms() []page.Block {
 	}
 	if m.contact.ClockIsWrong() {
 		off := max(m.contact.ClockOff, -m.contact.ClockOff)
-		add(page.Warning, "clock", screen.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())))
+		add(page.Warning, "clock", phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())))
 	}
 	for _, one := range m.list() {
 		if t := m.alarm(one); !t.Empty() {
 			add(page.Warning, "warning", t)
 		}
 	}
-	for _, t := range []screen.Text{m.unsaved(), m.withoutPaper()} {
+	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper()} {
 		if !t.Empty() {
 			add(page.Warning, "warning", t)
 		}
@@ -266,27 +266,27 @@ func (m Model) weight() page.Weight {
 }
 
 // alarm returns a machine's problem and its remedy, if any.
-func (m Model) alarm(one machines.Machine) screen.Text {
+func (m Model) alarm(one machines.Machine) phrase.Text {
 	c, known := m.condition(one.ID)
 	name := nameOf(one)
 	switch {
 	case !known:
 	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
-		return screen.T("admin.alarm_silent", "Name", name)
+		return phrase.T("admin.alarm_silent", "Name", name)
 	case c.NeedsUpdate:
-		return screen.T("admin.alarm_update", "Name", name)
+		return phrase.T("admin.alarm_update", "Name", name)
 	case c.Reachable && c.DiskWarning && !(one.ID == m.cfg.Self && m.contact.Trouble != feed.NoTrouble):
-		return screen.T("admin.alarm_disk", "Name", name)
+		return phrase.T("admin.alarm_disk", "Name", name)
 	case c.Reachable && wrongClock(c) && !(one.ID == m.cfg.Self && m.contact.ClockIsWrong()): // alarms shows it
-		return screen.T("admin.alarm_clock", "Name", name)
+		return phrase.T("admin.alarm_clock", "Name", name)
 	case one.Expires > 0 && one.Expires < m.now && !(one.ID == m.cfg.Self && m.contact.Trouble == feed.CertificateExpired): // alarms shows it
-		return screen.T("admin.alarm_certificate_ended", "Name", name)
+		return phrase.T("admin.alarm_certificate_ended", "Name", name)
 	case one.Expires > m.now && one.Expires < m.now.Add(certificateWarning):
-		return screen.T("admin.alarm_certificate", "Name", name)
+		return phrase.T("admin.alarm_certificate", "Name", name)
 	case c.Reachable && c.BackupNoSpace:
-		return screen.T("admin.alarm_backup_space", "Name", name)
+		return phrase.T("admin.alarm_backup_space", "Name", name)
 	case c.Reachable && c.BackupFails:
-		return screen.T("admin.alarm_backup_failed", "Name", name)
+		return phrase.T("admin.alarm_backup_failed", "Name", name)
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }

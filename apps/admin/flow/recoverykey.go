@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -30,13 +31,13 @@ func (m Model) keyRows() []page.Row {
 	if m.office.recovery == "" {
 		return []page.Row{m.firstKeyRow()}
 	}
-	seen := screen.T("admin.key_never_seen")
+	seen := phrase.T("admin.key_never_seen")
 	if m.office.confirmed > 0 {
-		seen = screen.T("admin.key_seen", "Date", m.date(m.office.confirmed))
+		seen = phrase.T("admin.key_seen", "Date", m.date(m.office.confirmed))
 	}
 	rows := []page.Row{
-		{ID: checkRow, Glyph: "check", Text: screen.T("admin.way_check_key"), Detail: seen, Warn: m.office.confirmed == 0},
-		{ID: newKeyRow, Glyph: "key", Text: screen.T("admin.way_new_key"), Detail: screen.T("admin.way_new_key_detail")},
+		{ID: checkRow, Glyph: "check", Text: phrase.T("admin.way_check_key"), Detail: seen, Warn: m.office.confirmed == 0},
+		{ID: newKeyRow, Glyph: "key", Text: phrase.T("admin.way_new_key"), Detail: phrase.T("admin.way_new_key_detail")},
 	}
 	if r := m.forbids(machines.ConfirmRecoveryKey{}); r != nil {
 		for i := range rows {
@@ -49,34 +50,34 @@ func (m Model) keyRows() []page.Row {
 // firstKeyRow offers a recovery key to an office that was set up from files, without one.
 func (m Model) firstKeyRow() page.Row {
 	row := page.Row{
-		ID: newKeyRow, Glyph: "key", Text: screen.T("admin.way_new_key"), Detail: screen.T("admin.first_key_why"),
+		ID: newKeyRow, Glyph: "key", Text: phrase.T("admin.way_new_key"), Detail: phrase.T("admin.first_key_why"),
 		Warn: true, Off: m.forbids(machines.ConfirmRecoveryKey{}) != nil,
 	}
 	if !m.office.keyInLog {
-		row.Detail, row.Off = screen.T("admin.first_key_file"), true
+		row.Detail, row.Off = phrase.T("admin.first_key_file"), true
 	}
 	return row
 }
 
 // withoutPaper returns a warning until a paper copy of the recovery key has been confirmed.
-func (m Model) withoutPaper() screen.Text {
+func (m Model) withoutPaper() phrase.Text {
 	switch {
 	case m.office.confirmed > 0 || !m.cfg.CanRescue:
 	case m.office.recovery != "":
-		return screen.T("admin.alarm_no_paper")
+		return phrase.T("admin.alarm_no_paper")
 	case m.office.founded:
-		return screen.T("admin.alarm_no_key")
+		return phrase.T("admin.alarm_no_key")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 func (m Model) checkingKey() page.Page {
 	return page.Page{
-		Title: screen.T("admin.way_check_key"),
+		Title: phrase.T("admin.way_check_key"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.key_lead")},
-			{Kind: page.Body, Text: screen.T("admin.check_key_why")},
-			{Kind: page.Field, ID: keyID, Text: screen.T("rescue.field_key"), Value: m.typed},
+			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
+			{Kind: page.Body, Text: phrase.T("admin.check_key_why")},
+			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed},
 		},
 		Buttons: []screen.Item{back(), onward("admin.do_check_key", "check")},
 	}
@@ -96,18 +97,18 @@ func (m Model) checkingKeyDoes(id string) (Model, []Intent) {
 
 func (m Model) replacingKey() page.Page {
 	p := page.Page{
-		Title: screen.T("admin.way_new_key"),
+		Title: phrase.T("admin.way_new_key"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("admin.new_key_lead")},
-			{Kind: page.Body, Text: screen.T("admin.new_key_effect")},
-			{Kind: page.Note, Weight: page.Warning, Text: screen.T("admin.new_key_backups")},
+			{Kind: page.Lead, Text: phrase.T("admin.new_key_lead")},
+			{Kind: page.Body, Text: phrase.T("admin.new_key_effect")},
+			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("admin.new_key_backups")},
 		},
 		Buttons: []screen.Item{back(), onward("admin.do_new_key", "key")},
 	}
 	if m.office.recovery == "" {
 		p.Left = []page.Block{
-			{Kind: page.Lead, Text: screen.T("admin.first_key_lead")},
-			{Kind: page.Body, Text: screen.T("admin.first_key_effect")},
+			{Kind: page.Lead, Text: phrase.T("admin.first_key_lead")},
+			{Kind: page.Body, Text: phrase.T("admin.first_key_effect")},
 		}
 	}
 	return p
@@ -147,7 +148,7 @@ func (m Model) gotKey(k Key) (Model, []Intent) {
 
 func (m Model) copyingKey() page.Page {
 	return page.Page{
-		Title: screen.T("admin.way_new_key"), Left: m.paper.Shown(),
+		Title: phrase.T("admin.way_new_key"), Left: m.paper.Shown(),
 		Buttons: []screen.Item{back(), onward("welcome.do_written", "check")},
 	}
 }
@@ -168,7 +169,7 @@ func (m Model) copyingKeyDoes(id string) (Model, []Intent) {
 
 func (m Model) provingKey() page.Page {
 	return page.Page{
-		Title: screen.T("admin.way_new_key"), Left: m.paper.Asked(),
+		Title: phrase.T("admin.way_new_key"), Left: m.paper.Asked(),
 		Buttons: []screen.Item{back(), onward("welcome.do_check", "check")},
 	}
 }
@@ -187,15 +188,15 @@ func (m Model) provingKeyDoes(id string) (Model, []Intent) {
 
 func (m Model) keptKey() page.Page {
 	p := page.Page{
-		Title: screen.T("admin.title_key_kept"),
+		Title: phrase.T("admin.title_key_kept"),
 		Left: []page.Block{
-			{Kind: page.Note, Glyph: "check", Text: screen.T("admin.key_kept")},
-			{Kind: page.Body, Text: screen.T("admin.key_kept_where")},
+			{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.key_kept")},
+			{Kind: page.Body, Text: phrase.T("admin.key_kept_where")},
 		},
 		Buttons: []screen.Item{onward("admin.do_machines", "arrow-right")},
 	}
 	if m.paper.Key != "" && m.replacesKey {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("admin.new_key_backups")})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("admin.new_key_backups")})
 	}
 	return p
 }

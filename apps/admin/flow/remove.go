@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -15,27 +16,27 @@ func (m Model) removing() page.Page {
 	remove := onward("admin.do_remove_now", "warning")
 	remove.Primary = false
 	return page.Page{
-		Title: screen.T("admin.title_remove", "Name", nameOf(one)),
+		Title: phrase.T("admin.title_remove", "Name", nameOf(one)),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("admin.remove_lead")},
-			{Kind: page.Body, Text: screen.T("admin.remove_effect")},
-			{Kind: page.Body, Text: screen.T("admin.remove_for_good")},
+			{Kind: page.Lead, Text: phrase.T("admin.remove_lead")},
+			{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
+			{Kind: page.Body, Text: phrase.T("admin.remove_for_good")},
 			{Kind: page.Note, Weight: page.Warning, Text: m.afterRemoval(one)},
-			{Kind: page.Field, ID: nameID, Text: screen.T("admin.field_type_name", "Name", nameOf(one)), Value: m.typed},
+			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", nameOf(one)), Value: m.typed},
 		},
 		Buttons: []screen.Item{back(), remove},
 	}
 }
 
 // afterRemoval says what the office loses.
-func (m Model) afterRemoval(one machines.Machine) screen.Text {
+func (m Model) afterRemoval(one machines.Machine) phrase.Text {
 	switch {
 	case one.ID == m.cfg.Self:
-		return screen.T("admin.remove_this_one")
+		return phrase.T("admin.remove_this_one")
 	case one.Keeps:
-		return screen.T("admin.remove_keeper")
+		return phrase.T("admin.remove_keeper")
 	}
-	return screen.T("admin.remove_guest")
+	return phrase.T("admin.remove_guest")
 }
 
 func (m Model) removingDoes(id string) (Model, []Intent) {

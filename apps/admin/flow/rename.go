@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -13,21 +14,21 @@ const nameID = "name"
 
 // back returns the Back button of a step.
 func back() screen.Item {
-	return page.Back(backID, screen.T("admin.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }
 
 func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, screen.T(key), glyph)
+	return page.Forward(nextID, phrase.T(key), glyph)
 }
 
 func (m Model) renaming() page.Page {
 	one, _ := m.machine()
 	return page.Page{
-		Title: screen.T("admin.title_rename", "Name", nameOf(one)),
+		Title: phrase.T("admin.title_rename", "Name", nameOf(one)),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("admin.rename_lead")},
-			{Kind: page.Body, Text: screen.T("admin.rename_hint")},
-			{Kind: page.Field, ID: nameID, Text: screen.T("admin.field_name"), Value: m.typed},
+			{Kind: page.Lead, Text: phrase.T("admin.rename_lead")},
+			{Kind: page.Body, Text: phrase.T("admin.rename_hint")},
+			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_name"), Value: m.typed},
 		},
 		Buttons: []screen.Item{back(), onward("admin.do_save", "check")},
 	}

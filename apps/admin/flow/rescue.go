@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -25,17 +26,17 @@ func (m Model) rescueButton() []screen.Item {
 	if !m.cfg.CanRescue {
 		return nil
 	}
-	return []screen.Item{page.Button(lostID, screen.T("admin.do_rescue"), "key")}
+	return []screen.Item{page.Button(lostID, phrase.T("admin.do_rescue"), "key")}
 }
 
 func (m Model) lost() page.Page {
 	return page.Page{
-		Title: screen.T("rescue.title"),
+		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.lead")},
-			{Kind: page.Body, Text: screen.T("rescue.when")},
-			{Kind: page.Note, Weight: page.Warning, Text: screen.T("rescue.not_when")},
-			{Kind: page.Body, Text: screen.T("rescue.need")},
+			{Kind: page.Lead, Text: phrase.T("rescue.lead")},
+			{Kind: page.Body, Text: phrase.T("rescue.when")},
+			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("rescue.not_when")},
+			{Kind: page.Body, Text: phrase.T("rescue.need")},
 		},
 		Buttons: []screen.Item{back(), onward("rescue.do_look", "arrow-right")},
 	}
@@ -68,8 +69,8 @@ func (m Model) surveyed(msg Msg) Model {
 
 func (m Model) surveying() page.Page {
 	p := page.Page{
-		Title:   screen.T("rescue.title"),
-		Left:    []page.Block{{Kind: page.Lead, Text: screen.T("rescue.looking")}},
+		Title:   phrase.T("rescue.title"),
+		Left:    []page.Block{{Kind: page.Lead, Text: phrase.T("rescue.looking")}},
 		Buttons: []screen.Item{back(), onward("rescue.do_take", "arrow-right")},
 	}
 	if !m.rescue.done {
@@ -77,12 +78,12 @@ func (m Model) surveying() page.Page {
 		return p
 	}
 	p.Left = []page.Block{
-		{Kind: page.Lead, Text: screen.Plural("rescue.answer", m.answering())},
+		{Kind: page.Lead, Text: phrase.Plural("rescue.answer", m.answering())},
 		{Kind: page.List, ID: "survivors", Rows: m.survivors()},
 		{Kind: page.Note, Weight: page.Warning, Text: m.mayBeLost()},
 	}
 	if m.rescue.survey.Lives {
-		p.Left[2] = page.Block{Kind: page.Note, Glyph: "check", Text: screen.T("rescue.lives")}
+		p.Left[2] = page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("rescue.lives")}
 	}
 	if !m.mayRescue() {
 		p.Buttons = p.Buttons[:1]
@@ -108,17 +109,17 @@ func (m Model) answering() int {
 func (m Model) survivors() []page.Row {
 	var rows []page.Row
 	for _, s := range m.rescue.survey.Machines {
-		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: screen.Words(s.Name), On: s.ID == m.rescue.from, Off: !s.Answers}
+		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(s.Name), On: s.ID == m.rescue.from, Off: !s.Answers}
 		switch {
 		case !s.Answers:
-			r.Detail, r.Warn = screen.T("rescue.silent"), true
+			r.Detail, r.Warn = phrase.T("rescue.silent"), true
 		case s.ID == m.rescue.survey.Best && m.mayRescue():
-			r.Detail = screen.T("rescue.newest")
+			r.Detail = phrase.T("rescue.newest")
 		case s.Here:
-			r.Detail = screen.T("rescue.here")
+			r.Detail = phrase.T("rescue.here")
 		}
 		if s.Newest > 0 {
-			r.End = screen.Words(m.date(s.Newest) + ", " + m.clock(s.Newest))
+			r.End = phrase.Words(m.date(s.Newest) + ", " + m.clock(s.Newest))
 		}
 		rows = append(rows, r)
 	}
@@ -126,13 +127,13 @@ func (m Model) survivors() []page.Row {
 }
 
 // mayBeLost warns that data newer than the source machine's may be lost.
-func (m Model) mayBeLost() screen.Text {
+func (m Model) mayBeLost() phrase.Text {
 	for _, s := range m.rescue.survey.Machines {
 		if s.ID == m.rescue.from && s.Newest > 0 {
-			return screen.T("rescue.may_be_lost", "Date", m.date(s.Newest), "Time", m.clock(s.Newest))
+			return phrase.T("rescue.may_be_lost", "Date", m.date(s.Newest), "Time", m.clock(s.Newest))
 		}
 	}
-	return screen.T("rescue.nobody")
+	return phrase.T("rescue.nobody")
 }
 
 func (m Model) surveyingDoes(id string) (Model, []Intent) {
@@ -147,11 +148,11 @@ func (m Model) surveyingDoes(id string) (Model, []Intent) {
 
 func (m Model) keying() page.Page {
 	return page.Page{
-		Title: screen.T("rescue.title"),
+		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.key_lead")},
-			{Kind: page.Body, Text: screen.T("rescue.key_where")},
-			{Kind: page.Field, ID: keyID, Text: screen.T("rescue.field_key"), Value: m.typed},
+			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
+			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
+			{Kind: page.Field, ID: keyID, Text: phrase.T("rescue.field_key"), Value: m.typed},
 		},
 		Buttons: []screen.Item{back(), onward("rescue.do_check", "arrow-right")},
 	}
@@ -181,13 +182,13 @@ func (m Model) agreeing() page.Page {
 	rescue.Primary = false
 	name := m.office.name.In(m.look.Lang)
 	return page.Page{
-		Title: screen.T("rescue.title"),
+		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.agree_lead")},
-			{Kind: page.Body, Text: screen.T("rescue.agree_others")},
+			{Kind: page.Lead, Text: phrase.T("rescue.agree_lead")},
+			{Kind: page.Body, Text: phrase.T("rescue.agree_others")},
 			{Kind: page.Note, Weight: page.Warning, Text: m.mayBeLost()},
-			{Kind: page.Body, Text: screen.T("rescue.agree_apart")},
-			{Kind: page.Field, ID: nameID, Text: screen.T("admin.field_type_name", "Name", name), Value: m.typed},
+			{Kind: page.Body, Text: phrase.T("rescue.agree_apart")},
+			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", name), Value: m.typed},
 		},
 		Buttons: []screen.Item{back(), rescue},
 	}
@@ -209,27 +210,27 @@ func (m Model) agreeingDoes(id string) (Model, []Intent) {
 
 func (m Model) rescuing() page.Page {
 	return page.Page{
-		Title: screen.T("rescue.title"),
+		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.working")},
-			{Kind: page.Body, Text: screen.T("rescue.working_wait")},
+			{Kind: page.Lead, Text: phrase.T("rescue.working")},
+			{Kind: page.Body, Text: phrase.T("rescue.working_wait")},
 		},
 	}
 }
 
 func (m Model) rescuedPage() page.Page {
 	p := page.Page{
-		Title: screen.T("rescue.title"),
+		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Note, Glyph: "check", Text: screen.T("rescue.done")},
-			{Kind: page.Body, Text: screen.T("rescue.done_next")},
+			{Kind: page.Note, Glyph: "check", Text: phrase.T("rescue.done")},
+			{Kind: page.Body, Text: phrase.T("rescue.done_next")},
 		},
 		Buttons: []screen.Item{onward("admin.do_machines", "arrow-right")},
 	}
 	if m.rescue.why != "" {
 		p.Left = []page.Block{
-			{Kind: page.Note, Weight: page.Alarm, Text: screen.T("rescue.failed")},
-			{Kind: page.Body, Text: screen.T(m.rescue.why)},
+			{Kind: page.Note, Weight: page.Alarm, Text: phrase.T("rescue.failed")},
+			{Kind: page.Body, Text: phrase.T(m.rescue.why)},
 		}
 		p.Buttons = []screen.Item{back()}
 	}

@@ -5,8 +5,8 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office"
 )
 
@@ -14,7 +14,7 @@ import (
 func (m Model) send(c office.Command, next place) (Model, []Intent) {
 	m.seq++
 	m.pending, m.next = c.Kind()+"-"+strconv.Itoa(m.seq), next
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	return m, []Intent{feed.Send{Tag: m.pending, Command: c}}
 }
 

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -19,19 +20,19 @@ func (m Model) switchingOff() page.Page {
 	off := onward("admin.do_switch_off_now", "warning")
 	off.Primary = false
 	p := page.Page{
-		Title:   screen.T("admin.title_switch_off"),
-		Left:    []page.Block{{Kind: page.Lead, Text: screen.T("admin.switch_off_lead")}},
+		Title:   phrase.T("admin.title_switch_off"),
+		Left:    []page.Block{{Kind: page.Lead, Text: phrase.T("admin.switch_off_lead")}},
 		Buttons: []screen.Item{back(), off},
 	}
 	if m.stopsWithout() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Alarm, Glyph: "warning", Text: screen.T("admin.switch_off_stops")})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Alarm, Glyph: "warning", Text: phrase.T("admin.switch_off_stops")})
 		if m.office.waiting > 0 {
-			p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: screen.Plural("admin.switch_off_waiting", m.office.waiting)})
+			p.Left = append(p.Left, page.Block{Kind: page.Lead, Text: phrase.Plural("admin.switch_off_waiting", m.office.waiting)})
 		}
 	} else {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: screen.T("admin.switch_off_others")})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.switch_off_others")})
 	}
-	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("admin.switch_off_instead")})
+	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("admin.switch_off_instead")})
 	return p
 }
 

@@ -10,6 +10,7 @@ import (
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/machines"
 )
@@ -44,7 +45,7 @@ var tabs = []struct {
 func (m Model) tabItems() (items []screen.Item) {
 	for _, t := range tabs {
 		items = append(items, screen.Item{
-			ID: string(t.tab), Role: screen.Tab, Label: screen.T(t.label), Glyph: t.glyph, Value: t.key, On: t.tab == m.tab,
+			ID: string(t.tab), Role: screen.Tab, Label: phrase.T(t.label), Glyph: t.glyph, Value: t.key, On: t.tab == m.tab,
 		})
 	}
 	return items
@@ -126,7 +127,7 @@ func (m Model) nextStep() []page.Block {
 	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.forbids(machines.InviteMachine{}) != nil {
 		return nil
 	}
-	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: screen.T("admin.next_step")}}
+	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step")}}
 }
 
 // offlineAlarm returns an alarm while the office is unreachable.
@@ -139,7 +140,7 @@ func (m Model) offlineAlarm() []page.Block {
 
 // noContact says since when the office has been unreachable, if it was ever reached in this run,
 // and which machines must be on.
-func (m Model) noContact() screen.Text {
+func (m Model) noContact() phrase.Text {
 	var names []string
 	for _, one := range m.list() {
 		if one.Keeps && one.StaysOn && one.ID != m.cfg.Self {
@@ -149,13 +150,13 @@ func (m Model) noContact() screen.Text {
 	all, since := strings.Join(names, ", "), m.clock(m.contact.Since)
 	switch answered := m.contact.Since > 0; {
 	case answered && all != "":
-		return screen.T("admin.stale_names", "Time", since, "Names", all)
+		return phrase.T("admin.stale_names", "Time", since, "Names", all)
 	case answered:
-		return screen.T("admin.stale_since", "Time", since)
+		return phrase.T("admin.stale_since", "Time", since)
 	case all != "":
-		return screen.T("admin.no_contact_names", "Names", all)
+		return phrase.T("admin.no_contact_names", "Names", all)
 	}
-	return screen.T("admin.no_contact")
+	return phrase.T("admin.no_contact")
 }
 
 // updateSetup passes a message to the set-up pages.

@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/internal/signin"
 	"okienko/office/queue"
 )
@@ -29,7 +29,7 @@ func (m Model) acted(a Action) (Model, []Intent) {
 	}
 	if why, ok := m.allows(a); !ok {
 		if why.Empty() && m.signedIn() && Shortcut(a) != "" && a != Accept {
-			why = screen.T("desk.reason_nothing", "Key", Shortcut(Keys)) // every key gives feedback
+			why = phrase.T("desk.reason_nothing", "Key", Shortcut(Keys)) // every key gives feedback
 		}
 		return m.explain(m.inFull(a, why)), nil
 	}
@@ -73,7 +73,7 @@ func (m Model) clickedTwice(a Action) bool {
 }
 
 // explain shows why a key is disabled, unless the window already shows that a command is pending.
-func (m Model) explain(why screen.Text) Model {
+func (m Model) explain(why phrase.Text) Model {
 	if m.pending.none() && !why.Empty() {
 		m.line = status{weight: Info, text: why}
 	}

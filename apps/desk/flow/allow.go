@@ -3,14 +3,14 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // allows reports whether an action is possible now and, if not, briefly why. The reason is empty
 // for an action that does not belong on this screen.
-func (m Model) allows(a Action) (why screen.Text, ok bool) {
+func (m Model) allows(a Action) (why phrase.Text, ok bool) {
 	if why, ok = m.able(a); !ok || m.emergency.on {
 		return why, ok
 	}
@@ -21,51 +21,51 @@ func (m Model) allows(a Action) (why screen.Text, ok bool) {
 }
 
 // able is like allows, but ignores rights.
-func (m Model) able(a Action) (why screen.Text, ok bool) {
+func (m Model) able(a Action) (why phrase.Text, ok bool) {
 	switch {
 	case a == Language || a == Stay || a == Bar:
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	case a == Accept:
-		return screen.Text{}, m.ask.about != nothing
+		return phrase.Text{}, m.ask.about != nothing
 	case m.emergency.on:
 		return m.allowsEmergency(a)
 	case specs[a].when == nil:
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	}
 	return specs[a].when(m)
 }
 
 // mayReach reports whether commands can be sent at all.
-func (m Model) mayReach() (screen.Text, bool) {
+func (m Model) mayReach() (phrase.Text, bool) {
 	switch {
 	case m.office == nil:
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	case !m.pending.none():
-		return screen.T("desk.reason_running"), false
+		return phrase.T("desk.reason_running"), false
 	case !m.contact.Current:
-		return screen.T("desk.reason_stale"), false
+		return phrase.T("desk.reason_stale"), false
 	}
-	return screen.Text{}, true
+	return phrase.Text{}, true
 }
 
 // mayWork reports whether the desk can call and serve.
-func (m Model) mayWork() (screen.Text, bool) {
+func (m Model) mayWork() (phrase.Text, bool) {
 	why, ok := m.mayReach()
 	switch {
 	case !m.signedIn():
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	case !ok:
 		return why, false
 	case !m.office.Day.Open:
-		return screen.T("desk.reason_closed"), false
+		return phrase.T("desk.reason_closed"), false
 	}
 	return why, true
 }
 
 // mayLeave reports whether the clerk may leave, which requires that no ticket is in hand.
-func (m Model) mayLeave() (screen.Text, bool) {
+func (m Model) mayLeave() (phrase.Text, bool) {
 	if !m.signedIn() {
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	}
 	if why, busy := m.busy(); busy {
 		return why, false
@@ -74,29 +74,29 @@ func (m Model) mayLeave() (screen.Text, bool) {
 }
 
 // busy reports whether a ticket is in hand, and what must be done with it first.
-func (m Model) busy() (screen.Text, bool) {
+func (m Model) busy() (phrase.Text, bool) {
 	t, busy := m.hand()
 	if busy && t.Phase == queue.Called {
-		return screen.T("desk.reason_called", "Came", Shortcut(Came), "Absent", Shortcut(Absent)), true
+		return phrase.T("desk.reason_called", "Came", Shortcut(Came), "Absent", Shortcut(Absent)), true
 	}
-	return screen.T("desk.reason_in_hand", "Number", t.Number(), "Key", Shortcut(Finish)), busy
+	return phrase.T("desk.reason_in_hand", "Number", t.Number(), "Key", Shortcut(Finish)), busy
 }
 
 // mayCallNext reports whether there is a ticket to call. It applies to a busy desk too, so that
 // confirmation is asked only if a call can follow.
-func (m Model) mayCallNext() (screen.Text, bool) {
+func (m Model) mayCallNext() (phrase.Text, bool) {
 	if _, on := m.resting(); on {
-		return screen.Text{}, true // Next ends the break first
+		return phrase.Text{}, true // Next ends the break first
 	}
 	byHand := m.ask.about == switchTo && m.ask.ticket != ""
 	if _, ok := m.office.Next(m.seat.desk, m.now); ok || byHand {
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	}
 	if t, ok := m.paused(); ok {
 		again := minutesUp(m.office.OfferedAgain(t).Since(m.now))
-		return screen.Plural("desk.reason_absent", again, "Number", t.Number()), false
+		return phrase.Plural("desk.reason_absent", again, "Number", t.Number()), false
 	}
-	return screen.T("desk.reason_nobody"), false
+	return phrase.T("desk.reason_nobody"), false
 }
 
 // paused returns the recent no-show that will be offered again first.
@@ -111,25 +111,25 @@ func (m Model) paused() (first queue.Ticket, found bool) {
 
 // mayUndo mirrors the queue's rule: a move cannot be undone once another desk has acted on the
 // ticket.
-func (m Model) mayUndo() (screen.Text, bool) {
+func (m Model) mayUndo() (phrase.Text, bool) {
 	if m.mayUndoIssue() {
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	}
 	last, ok := m.undoable()
 	if !ok {
-		return screen.T("desk.reason_no_move"), false
+		return phrase.T("desk.reason_no_move"), false
 	}
 	if _, on := m.resting(); on && last.Before.InHand() {
-		return screen.T("desk.reason_break"), false
+		return phrase.T("desk.reason_break"), false
 	}
 	t, ok := m.office.Ticket(last.Before.ID)
 	switch {
 	case !ok:
-		return screen.T("desk.reason_no_move"), false
+		return phrase.T("desk.reason_no_move"), false
 	case t.Steps != last.Steps, !t.Phase.May(last.Before.Phase):
-		return screen.T("desk.reason_elsewhere", "Number", t.Number()), false
+		return phrase.T("desk.reason_elsewhere", "Number", t.Number()), false
 	}
-	return screen.Text{}, true
+	return phrase.Text{}, true
 }
 
 // mayUndoIssue reports whether the ticket just issued here can be withdrawn: its number is still

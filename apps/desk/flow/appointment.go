@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/calendartext"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -62,13 +63,13 @@ func (m Model) hourItem() screen.Item {
 	default:
 		label = "desk.booked_late"
 	}
-	it.Label = screen.T(label, "Time", m.clock(booked))
+	it.Label = phrase.T(label, "Time", m.clock(booked))
 	return it
 }
 
 // hourShown returns the prompt for the appointment time.
 func (m Model) hourShown() Line {
 	yes := m.item(Accept)
-	yes.Primary, yes.Label = true, screen.T("desk.do.keep")
+	yes.Primary, yes.Label = true, phrase.T("desk.do.keep")
 	return Line{Field: m.field("desk.ask_hour", ""), Items: []screen.Item{yes, m.cancelItem()}}
 }

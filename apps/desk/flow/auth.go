@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/signin"
 	"okienko/office/people"
@@ -60,16 +61,16 @@ func (m Model) sit() (Model, []Intent) {
 	m.line = status{}
 	switch {
 	case !ok:
-		m.line = status{weight: Info, text: screen.T("desk.reason_no_desk")}
+		m.line = status{weight: Info, text: phrase.T("desk.reason_no_desk")}
 		return m, nil
 	case m.takenByOther(d) && !m.mayFree(d):
-		m.line = status{weight: Warning, text: screen.T("desk.reason_taken", "Clerk", d.Clerk)}
+		m.line = status{weight: Warning, text: phrase.T("desk.reason_taken", "Clerk", d.Clerk)}
 		return m, nil
 	case m.takenByOther(d) && !m.form.frees:
 		m.form.frees = true
-		m.line = status{weight: Warning, text: screen.T("desk.ask_free", "Clerk", d.Clerk)}
+		m.line = status{weight: Warning, text: phrase.T("desk.ask_free", "Clerk", d.Clerk)}
 		if t, busy := m.office.InHand(d.ID); busy {
-			m.line.text = screen.T("desk.ask_free_in_hand", "Clerk", d.Clerk, "Number", t.Number())
+			m.line.text = phrase.T("desk.ask_free_in_hand", "Clerk", d.Clerk, "Number", t.Number())
 		}
 		return m, nil
 	}
@@ -136,13 +137,13 @@ func (m Model) fillSignInForm(f *Form) {
 	if m.auth.Step() == signin.Name {
 		for _, one := range m.auth.Names() {
 			f.People = append(f.People, Choice{
-				ID: string(one.ID), Glyph: "people", Text: screen.Words(one.Name), Detail: one.Note, On: one.On,
+				ID: string(one.ID), Glyph: "people", Text: phrase.Words(one.Name), Detail: one.Note, On: one.On,
 			})
 		}
 		return
 	}
 	who, _ := m.auth.Who()
-	f.Who = screen.Words(who.Name)
+	f.Who = phrase.Words(who.Name)
 	if m.auth.Guarded() && m.form.inside == "" {
 		f.PIN = PIN{Label: m.auth.Label(), Typed: m.auth.Digits()}
 	}
@@ -151,12 +152,12 @@ func (m Model) fillSignInForm(f *Form) {
 // signInItems returns the forward and back buttons of the sign-in.
 func (m Model) signInItems() []screen.Item {
 	on := m.item(SignIn)
-	on.Label, on.Off, on.Primary = screen.T(m.onward()), false, true
+	on.Label, on.Off, on.Primary = phrase.T(m.onward()), false, true
 	on.Detail = nil
 	items := []screen.Item{on}
 	if key := m.backward(); key != "" {
 		back := m.item(Stay)
-		back.Label = screen.T(key)
+		back.Label = phrase.T(key)
 		items = append(items, back)
 	}
 	return items
@@ -198,7 +199,7 @@ func (m Model) authLine() Line {
 	says := m.auth.Says()
 	switch {
 	case m.auth.Running():
-		return Line{Text: screen.T("pin.checking")}
+		return Line{Text: phrase.T("pin.checking")}
 	case !m.line.text.Empty() && !says.Warn:
 		return Line{Weight: m.line.weight, Text: m.line.text}
 	case len(says.Texts) == 0:

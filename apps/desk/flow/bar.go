@@ -1,6 +1,9 @@
 package flow
 
-import "okienko/internal/screen"
+import (
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+)
 
 // The bar is the compact, always-on-top form of the window. It shows the current and next tickets,
 // the applicable keys and the status line. A question that needs more space opens the full window
@@ -16,7 +19,7 @@ func (m Model) switchForm() (Model, []Intent) {
 func (m Model) barItem() screen.Item {
 	it := m.item(Bar)
 	if m.thin {
-		it.Label = screen.T("desk.do.bar_whole")
+		it.Label = phrase.T("desk.do.bar_whole")
 	}
 	return it
 }

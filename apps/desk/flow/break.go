@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -47,10 +48,10 @@ func (m Model) toggleBreak() (Model, []Intent) {
 func (m Model) breaksShown() []Choice {
 	var all []Choice
 	for _, b := range m.rests() {
-		c := Choice{ID: string(b.What), Glyph: "pause", Text: screen.T("desk.break." + string(b.What)), Detail: screen.T("desk.break.closed")}
+		c := Choice{ID: string(b.What), Glyph: "pause", Text: phrase.T("desk.break." + string(b.What)), Detail: phrase.T("desk.break.closed")}
 		if b.Why != "" {
 			c.ID = "why " + string(b.Why) // cannot collide with a kind
-			c.Text, c.Detail = screen.Words(m.breakReason(b)), c.Text
+			c.Text, c.Detail = phrase.Words(m.breakReason(b)), c.Text
 		}
 		all = append(all, c)
 	}
@@ -77,13 +78,13 @@ func (m Model) beginRest() (Model, []Intent) {
 
 // restShown returns the Hand panel of a desk on a break.
 func (m Model) restShown(b queue.Break) Hand {
-	h := Hand{Rests: true, State: screen.T("desk.on_break."+string(b.What), "Time", m.clock(b.Since))}
+	h := Hand{Rests: true, State: phrase.T("desk.on_break."+string(b.What), "Time", m.clock(b.Since))}
 	if b.Until > m.now {
-		h.State = screen.T("desk.on_break_until."+string(b.What), "Time", m.clock(b.Until))
+		h.State = phrase.T("desk.on_break_until."+string(b.What), "Time", m.clock(b.Until))
 	}
 	said := slices.DeleteFunc([]string{m.breakReason(b), b.Reason}, func(s string) bool { return s == "" })
 	if len(said) > 0 {
-		h.Service = screen.Words(strings.Join(said, ", "))
+		h.Service = phrase.Words(strings.Join(said, ", "))
 	}
 	return h
 }
@@ -95,18 +96,18 @@ func (m Model) overstays() bool {
 }
 
 // restHint returns a hint on how to end the break, noting if it is overdue.
-func (m Model) restHint(b queue.Break) screen.Text {
+func (m Model) restHint(b queue.Break) phrase.Text {
 	if m.overstays() {
-		return screen.T("desk.hint.break_over", "Key", Shortcut(Next), "Time", m.clock(b.Until))
+		return phrase.T("desk.hint.break_over", "Key", Shortcut(Next), "Time", m.clock(b.Until))
 	}
-	return screen.T("desk.hint.next_break", "Key", Shortcut(Next))
+	return phrase.T("desk.hint.next_break", "Key", Shortcut(Next))
 }
 
 // breakItem returns the Break button, labelled to start or end a break.
 func (m Model) breakItem() screen.Item {
 	it := m.item(Break)
 	if _, on := m.resting(); on {
-		it.Label = screen.T("desk.do.break_end")
+		it.Label = phrase.T("desk.do.break_end")
 	}
 	return it
 }

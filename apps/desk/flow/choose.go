@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
 	"okienko/office/queue"
 )
@@ -15,9 +15,9 @@ type Choice struct {
 	Letter string // of a series, on a plate
 	Glyph  string // instead of the plate
 	Number string
-	Text   screen.Text
-	Detail screen.Text
-	End    screen.Text
+	Text   phrase.Text
+	Detail phrase.Text
+	End    phrase.Text
 	On     bool // selected or ticked
 	Aim    bool // selected, in lists where On means ticked
 	Off    bool // read-only
@@ -102,14 +102,14 @@ func (m Model) foundShown() []Choice {
 
 // stateShown returns why this desk cannot call a ticket, or else its phase if its row shows only a
 // time.
-func (m Model) stateShown(t queue.Ticket) screen.Text {
+func (m Model) stateShown(t queue.Ticket) phrase.Text {
 	why := m.whyNot(t)
 	if !why.Empty() {
 		return why
 	}
 	switch t.Phase {
 	case queue.Called, queue.Serving, queue.Parked, queue.Finished:
-		return screen.T("desk.state." + string(t.Phase))
+		return phrase.T("desk.state." + string(t.Phase))
 	}
 	return why
 }

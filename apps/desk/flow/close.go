@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/queue"
@@ -29,17 +30,17 @@ func (m Model) closingShown() Line {
 	yes.Primary = true
 	t, busy := m.hand()
 	if !busy {
-		yes.Label = screen.T("desk.do.leave_and_close")
+		yes.Label = phrase.T("desk.do.leave_and_close")
 		text, weight := m.leaveText()
 		return Line{Weight: weight, Text: text, Items: []screen.Item{yes, only, m.cancelItem()}}
 	}
-	l := Line{Weight: Warning, Text: screen.T("desk.ask_close."+string(t.Phase), "Number", t.Number())}
+	l := Line{Weight: Warning, Text: phrase.T("desk.ask_close."+string(t.Phase), "Number", t.Number())}
 	if t.Phase == queue.Called {
-		yes.Label = screen.T("desk.do.close_only")
+		yes.Label = phrase.T("desk.do.close_only")
 		l.Items = []screen.Item{yes, m.cancelItem()}
 		return l
 	}
-	yes.Label = screen.T("desk.do.finish_and_leave")
+	yes.Label = phrase.T("desk.do.finish_and_leave")
 	l.Items = []screen.Item{yes, only, m.cancelItem()}
 	return l
 }

@@ -3,21 +3,21 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
 // A condition reports whether an action is possible now, and if not, why.
-type condition func(Model) (why screen.Text, ok bool)
+type condition func(Model) (why phrase.Text, ok bool)
 
 // only returns a condition that gives no reason, for actions that are hidden unless it holds.
 func only(holds func(Model) bool) condition {
-	return func(m Model) (screen.Text, bool) { return screen.Text{}, holds(m) }
+	return func(m Model) (phrase.Text, bool) { return phrase.Text{}, holds(m) }
 }
 
 // working returns a condition that also requires mayWork.
 func working(also condition) condition {
-	return func(m Model) (screen.Text, bool) {
+	return func(m Model) (phrase.Text, bool) {
 		if why, ok := m.mayWork(); !ok {
 			return why, false
 		}
@@ -39,83 +39,83 @@ func (m Model) parking() bool {
 	return m.ask.about == parkUntil && serving
 }
 
-func (m Model) hasCalled() (screen.Text, bool) {
+func (m Model) hasCalled() (phrase.Text, bool) {
 	t, busy := m.hand()
 	if busy && t.Phase == queue.Serving {
-		return screen.T("desk.reason_serving"), false
+		return phrase.T("desk.reason_serving"), false
 	}
-	return screen.T("desk.reason_not_called"), busy
+	return phrase.T("desk.reason_not_called"), busy
 }
 
-func (m Model) isServing() (screen.Text, bool) {
+func (m Model) isServing() (phrase.Text, bool) {
 	t, busy := m.hand()
 	if busy && t.Phase == queue.Called {
-		return screen.T("desk.reason_not_come"), false
+		return phrase.T("desk.reason_not_come"), false
 	}
-	return screen.T("desk.reason_not_serving"), busy
+	return phrase.T("desk.reason_not_serving"), busy
 }
 
-func (m Model) mayNote() (screen.Text, bool) {
-	return screen.T("desk.reason_nobody"), m.noteTarget() != ""
+func (m Model) mayNote() (phrase.Text, bool) {
+	return phrase.T("desk.reason_nobody"), m.noteTarget() != ""
 }
 
-func (m Model) maySetNeeds() (screen.Text, bool) {
+func (m Model) maySetNeeds() (phrase.Text, bool) {
 	why, ok := m.mayNote()
 	return why, ok || m.ask.about == issuing
 }
 
-func (m Model) mayPressSignIn() (screen.Text, bool) {
+func (m Model) mayPressSignIn() (phrase.Text, bool) {
 	if m.maySoon() {
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	}
 	return m.maySignIn()
 }
 
-func (m Model) mayReprint() (screen.Text, bool) {
+func (m Model) mayReprint() (phrase.Text, bool) {
 	why, ok := m.mayReach()
 	return why, ok && len(m.unprinted()) > 0
 }
 
-func (m Model) mayOpenDay() (screen.Text, bool) {
+func (m Model) mayOpenDay() (phrase.Text, bool) {
 	why, ok := m.mayReach()
 	if ok && m.signedIn() && m.office.Day.Open {
-		why = screen.T("desk.reason_open")
+		why = phrase.T("desk.reason_open")
 	}
 	return why, ok && m.mayOpen()
 }
 
 // mayAskLeaving also holds during a visit if the question would offer to lock the window.
-func (m Model) mayAskLeaving() (screen.Text, bool) {
+func (m Model) mayAskLeaving() (phrase.Text, bool) {
 	if m.mayCover() && m.ask.about != leaving {
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	}
 	return m.mayLeave()
 }
 
-func (m Model) mayChangePIN() (screen.Text, bool) {
+func (m Model) mayChangePIN() (phrase.Text, bool) {
 	why, ok := m.mayReach()
 	return why, ok && m.mayCover() && m.ask.about == leaving
 }
 
 // mayCallHelp does not wait for a pending command.
-func (m Model) mayCallHelp() (screen.Text, bool) {
-	return screen.T("desk.reason_stale"), m.hasSeat() && m.contact.Current
+func (m Model) mayCallHelp() (phrase.Text, bool) {
+	return phrase.T("desk.reason_stale"), m.hasSeat() && m.contact.Current
 }
 
 // maySend also holds before the day is open.
-func (m Model) maySend() (screen.Text, bool) {
+func (m Model) maySend() (phrase.Text, bool) {
 	if !m.signedIn() {
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	}
 	return m.mayReach()
 }
 
-func (m Model) mayEditMessage() (screen.Text, bool) {
+func (m Model) mayEditMessage() (phrase.Text, bool) {
 	why, ok := m.maySend()
 	return why, ok && m.ask.about == hallMessage
 }
 
-func (m Model) mayClearMessage() (screen.Text, bool) {
+func (m Model) mayClearMessage() (phrase.Text, bool) {
 	why, ok := m.mayEditMessage()
 	return why, ok && len(m.showing()) > 0
 }

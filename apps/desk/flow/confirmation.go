@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -64,9 +64,9 @@ func (m Model) confirmation(done sent, events []queue.Event) status {
 	for _, e := range events {
 		switch e := e.(type) {
 		case queue.TicketAbsent:
-			text = screen.T("desk.did.absent", "Number", e.Number, "Time", m.clock(e.Again))
+			text = phrase.T("desk.did.absent", "Number", e.Number, "Time", m.clock(e.Again))
 		case queue.TicketMissed:
-			text = screen.T("desk.did.missed", "Number", e.Number, "Key", Shortcut(ListMissed))
+			text = phrase.T("desk.did.missed", "Number", e.Number, "Key", Shortcut(ListMissed))
 		}
 	}
 	if text.Empty() {
@@ -75,9 +75,9 @@ func (m Model) confirmation(done sent, events []queue.Event) status {
 	return status{weight: Info, text: text, until: m.now.Add(saidFor)}
 }
 
-func (m Model) didText(done sent) screen.Text {
-	about := func(key string, pairs ...string) screen.Text {
-		return screen.T("desk.did."+key, append([]string{"Number", done.number}, pairs...)...)
+func (m Model) didText(done sent) phrase.Text {
+	about := func(key string, pairs ...string) phrase.Text {
+		return phrase.T("desk.did."+key, append([]string{"Number", done.number}, pairs...)...)
 	}
 	switch c := done.command.(type) {
 	case queue.Recall:
@@ -112,11 +112,11 @@ func (m Model) didText(done sent) screen.Text {
 	case queue.Undo:
 		return about("undo")
 	case queue.ShowMessage:
-		return screen.T("desk.did.message")
+		return phrase.T("desk.did.message")
 	case queue.ClearMessage:
-		return screen.T("desk.did.message_off")
+		return phrase.T("desk.did.message_off")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 // mostRooms is the maximum number of rooms in a transfer's confirmation.
@@ -126,7 +126,7 @@ const mostRooms = 3
 func (m Model) roomsOf(id plan.ServiceID) string {
 	open := m.openFor(id)
 	if len(open) == 0 {
-		return ": " + i18n.Say(m.lang, screen.T("desk.nobody_there"))
+		return ": " + i18n.Say(m.lang, phrase.T("desk.nobody_there"))
 	}
 	var rooms []string
 	for _, place := range open {
@@ -137,7 +137,7 @@ func (m Model) roomsOf(id plan.ServiceID) string {
 	if len(rooms) == 0 {
 		return ""
 	}
-	return ", " + i18n.Say(m.lang, screen.T("desk.room", "Room", strings.Join(rooms, ", ")))
+	return ", " + i18n.Say(m.lang, phrase.T("desk.room", "Room", strings.Join(rooms, ", ")))
 }
 
 // whereTo returns a transfer's destination, worded as in the list.

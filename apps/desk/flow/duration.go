@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -42,11 +43,11 @@ func (m Model) lastingItem() screen.Item {
 	it := m.item(Lasting)
 	switch d := m.offeredDurations()[m.ask.lasts]; {
 	case d != 0:
-		it.Label = screen.Plural("desk.lasts", int(d.Minutes()))
+		it.Label = phrase.Plural("desk.lasts", int(d.Minutes()))
 	case m.ask.about == breaking:
-		it.Label = screen.T("desk.lasts_until_ended")
+		it.Label = phrase.T("desk.lasts_until_ended")
 	default:
-		it.Label = screen.T("desk.lasts_until_back")
+		it.Label = phrase.T("desk.lasts_until_back")
 	}
 	return it
 }

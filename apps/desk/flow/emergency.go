@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -139,24 +139,24 @@ func (m Model) expireKioskRequest() (Model, []Intent) {
 }
 
 // allowsEmergency is the counterpart of allows for emergency calling.
-func (m Model) allowsEmergency(a Action) (screen.Text, bool) {
+func (m Model) allowsEmergency(a Action) (phrase.Text, bool) {
 	e := m.emergency
 	calls := e.hand.Ticket != ""
 	switch a {
 	case Next:
 		switch {
 		case calls:
-			return screen.T("desk.reason_busy"), false
+			return phrase.T("desk.reason_busy"), false
 		case e.asked != "":
-			return screen.T("desk.reason_running"), false
+			return phrase.T("desk.reason_running"), false
 		case len(m.free()) == 0:
-			return screen.T("desk.reason_nobody"), false
+			return phrase.T("desk.reason_nobody"), false
 		}
-		return screen.Text{}, true
+		return phrase.Text{}, true
 	case Came, Absent:
-		return screen.T("desk.reason_not_called"), calls
+		return phrase.T("desk.reason_not_called"), calls
 	}
-	return screen.Text{}, false
+	return phrase.Text{}, false
 }
 
 // actedEmergency performs an action, or shows why it is not possible.
@@ -194,7 +194,7 @@ func (m Model) selectedEmergency(id queue.TicketID) (Model, []Intent) {
 		return m.explain(why), nil
 	}
 	if !slices.ContainsFunc(m.free(), func(p Paper) bool { return p.Ticket == id }) {
-		return m.explain(screen.T("desk.reason_gone")), nil
+		return m.explain(phrase.T("desk.reason_gone")), nil
 	}
 	return m.askKiosk(id)
 }
@@ -202,20 +202,20 @@ func (m Model) selectedEmergency(id queue.TicketID) (Model, []Intent) {
 // emergencyShown fills in the screen for emergency calling.
 func (m Model) emergencyShown(s *Screen) {
 	s.Emergency = true
-	s.Title = screen.T("desk.emergency_title")
-	s.Hand = Hand{State: screen.T("desk.emergency_empty")}
+	s.Title = phrase.T("desk.emergency_title")
+	s.Hand = Hand{State: phrase.T("desk.emergency_empty")}
 	if h := m.emergency.hand; h.Ticket != "" {
-		s.Hand = Hand{Person: m.paperShown(h), Lit: true, State: screen.T("desk.emergency_call")}
+		s.Hand = Hand{Person: m.paperShown(h), Lit: true, State: phrase.T("desk.emergency_call")}
 	}
 	free := m.free()
-	s.Next = Person{Title: screen.T("desk.next_title")}
+	s.Next = Person{Title: phrase.T("desk.next_title")}
 	if len(free) > 0 {
 		s.Next = m.paperShown(free[0])
-		s.Next.Title = screen.T("desk.next_title")
+		s.Next.Title = phrase.T("desk.next_title")
 	} else {
-		s.Next.Service = screen.T("desk.reason_nobody")
+		s.Next.Service = phrase.T("desk.reason_nobody")
 	}
-	list := List{Title: screen.Plural("desk.emergency_list", len(free)), Empty: screen.T("desk.emergency_none")}
+	list := List{Title: phrase.Plural("desk.emergency_list", len(free)), Empty: phrase.T("desk.emergency_none")}
 	for _, p := range free {
 		shown := m.paperShown(p)
 		list.Rows = append(list.Rows, Row{
@@ -229,19 +229,19 @@ func (m Model) emergencyShown(s *Screen) {
 func (m Model) paperShown(p Paper) Person {
 	shown := Person{
 		Number: p.Number, Letter: p.Letter, Service: m.service(p.Service),
-		Waited: screen.Plural("desk.waited", m.waited(p.Issued)),
+		Waited: phrase.Plural("desk.waited", m.waited(p.Issued)),
 	}
 	if p.Favour {
-		shown.Marks = []Mark{{Glyph: "star", Text: screen.T("desk.mark_preferential")}}
+		shown.Marks = []Mark{{Glyph: "star", Text: phrase.T("desk.mark_preferential")}}
 	}
 	return shown
 }
 
 // emergencyNotice returns the notice that explains this mode. It replaces the stale-data notice.
 func (m Model) emergencyNotice() Notice {
-	n := Notice{Weight: Alarm, Glyph: "warning", Text: screen.T("desk.emergency_notice")}
+	n := Notice{Weight: Alarm, Glyph: "warning", Text: phrase.T("desk.emergency_notice")}
 	if m.contact.Current {
-		n = Notice{Weight: Info, Glyph: "check", Text: screen.T("desk.emergency_back")}
+		n = Notice{Weight: Info, Glyph: "check", Text: phrase.T("desk.emergency_back")}
 	}
 	return n
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/textmatch"
 	"okienko/office/plan"
@@ -138,13 +139,13 @@ func (m Model) doneShown() []Choice {
 	for i, id := range m.doable() {
 		s, _ := m.office.Plan.Service(id)
 		department, _ := m.office.Plan.Department(s.Department)
-		c := Choice{ID: string(id), Letter: s.Series, Text: m.service(id), Detail: screen.Words(department.Name.In(m.lang))}
+		c := Choice{ID: string(id), Letter: s.Series, Text: m.service(id), Detail: phrase.Words(department.Name.In(m.lang))}
 		count := times(done, id)
 		if c.On = count > 0; given && i == m.ask.at {
 			count = n
 		}
 		if count > 0 {
-			c.End = screen.Plural("desk.times", count)
+			c.End = phrase.Plural("desk.times", count)
 		}
 		all = append(all, c)
 	}
@@ -213,16 +214,16 @@ func (m Model) endingShown() Line {
 		return m.alongShown("desk.ask_note", t)
 	}
 	outcome, yes := m.item(Outcome), m.item(Accept)
-	outcome.Label = screen.T("desk.outcome." + outcomeKey(m.ask.end.outcome))
+	outcome.Label = phrase.T("desk.outcome." + outcomeKey(m.ask.end.outcome))
 	yes.Primary = true
 	l := Line{Field: m.field("desk.ask_done", t.Number()), Items: []screen.Item{outcome}}
 	switch {
 	case m.ask.aimed:
-		yes.Label = screen.T("desk.do.count")
+		yes.Label = phrase.T("desk.do.count")
 	case m.ask.about == correcting:
-		yes.Label = screen.T("desk.do.keep")
+		yes.Label = phrase.T("desk.do.keep")
 	default:
-		yes.Label = screen.T("desk.do.finish")
+		yes.Label = phrase.T("desk.do.finish")
 	}
 	if m.ask.about == finishing {
 		note := m.item(NoteAlong)
@@ -247,7 +248,7 @@ var outcomeGlyphs = map[queue.Outcome]string{queue.CouldBeDone: "check", queue.N
 func (m Model) recorded(t queue.Ticket) []Mark {
 	var marks []Mark
 	if t.Outcome != queue.NotRecorded {
-		marks = append(marks, Mark{Glyph: outcomeGlyphs[t.Outcome], Text: screen.T("desk.outcome." + string(t.Outcome))})
+		marks = append(marks, Mark{Glyph: outcomeGlyphs[t.Outcome], Text: phrase.T("desk.outcome." + string(t.Outcome))})
 	}
 	for _, d := range t.Done {
 		if d.Service == t.Service && d.Count == 1 {
@@ -257,7 +258,7 @@ func (m Model) recorded(t queue.Ticket) []Mark {
 		if d.Count > 1 {
 			text = decimal(d.Count) + " × " + text
 		}
-		marks = append(marks, Mark{Glyph: "plus", Text: screen.Words(text)})
+		marks = append(marks, Mark{Glyph: "plus", Text: phrase.Words(text)})
 	}
 	return marks
 }

@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )
@@ -28,7 +28,7 @@ func (m Model) showsWait() bool { return m.signedIn() && !m.covered() && !m.emer
 
 // expected returns the wait for a new ordinary ticket in this desk's department, or an empty text
 // if unknown. As in the hall, the range spans all the department's services.
-func (m Model) expected() screen.Text {
+func (m Model) expected() phrase.Text {
 	var all queue.Range
 	known := false
 	for _, id := range m.offered {
@@ -46,9 +46,9 @@ func (m Model) expected() screen.Text {
 		all, known = r, true
 	}
 	if !known {
-		return screen.Text{}
+		return phrase.Text{}
 	}
-	return screen.Wait(all.From, all.To)
+	return phrase.Wait(all.From, all.To)
 }
 
 // forecastFor returns the wait that the kiosk would show for a new ticket, or nil if it would show

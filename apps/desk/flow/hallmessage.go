@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
@@ -77,13 +78,13 @@ func (m Model) hallsShown() []Choice {
 	var all []Choice
 	for _, h := range m.office.Plan.Halls {
 		c := Choice{
-			ID: string(h.ID), Glyph: "screen", Text: screen.Words(h.Name.In(m.lang)), Detail: screen.T("desk.shows_nothing"),
+			ID: string(h.ID), Glyph: "screen", Text: phrase.Words(h.Name.In(m.lang)), Detail: phrase.T("desk.shows_nothing"),
 			On: slices.Contains(m.ask.tell.halls, h.ID),
 		}
 		if shown, ok := m.office.Message(h.ID, m.now); ok {
-			c.Detail = screen.Words(shown.Text.In(m.lang))
-			if c.End = screen.T("desk.until_taken_back"); shown.Until != 0 {
-				c.End = screen.T("desk.parked_until", "Time", m.clock(shown.Until))
+			c.Detail = phrase.Words(shown.Text.In(m.lang))
+			if c.End = phrase.T("desk.until_taken_back"); shown.Until != 0 {
+				c.End = phrase.T("desk.parked_until", "Time", m.clock(shown.Until))
 			}
 		}
 		all = append(all, c)
@@ -154,12 +155,12 @@ func (m Model) takeBack() (Model, []Intent) {
 // messageShown returns the prompt for a hall message.
 func (m Model) messageShown() Line {
 	back, yes := m.item(TakeBack), m.item(Accept)
-	yes.Primary, yes.Label = true, screen.T("desk.do.show")
+	yes.Primary, yes.Label = true, phrase.T("desk.do.show")
 	if m.ask.aimed {
-		yes.Label = screen.T("desk.do.tick")
+		yes.Label = phrase.T("desk.do.tick")
 	}
 	other := m.item(InOther)
-	other.Label = screen.T("desk.message_in." + messageLanguages[(m.ask.tell.lang+1)%len(messageLanguages)])
+	other.Label = phrase.T("desk.message_in." + messageLanguages[(m.ask.tell.lang+1)%len(messageLanguages)])
 	text := m.ask.message()
 	other.On = text.EN != "" || text.UK != ""
 	ask := "desk.ask_message"

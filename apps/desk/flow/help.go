@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/helpcall"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -61,9 +62,9 @@ func (m Model) helpItem() screen.Item {
 	switch h, ok := m.helpCall(); {
 	case !ok:
 	case m.concerns(h):
-		it.Label = screen.T("desk.do.help_end")
+		it.Label = phrase.T("desk.do.help_end")
 	default:
-		it.Label = screen.T("desk.do.help_accept")
+		it.Label = phrase.T("desk.do.help_accept")
 	}
 	return it
 }
@@ -84,17 +85,17 @@ func (m Model) helpNotices() []Notice {
 
 // helpText describes a call: who raised it, where, and who is coming. The caller is shown whether
 // anybody can see it.
-func (m Model) helpText(h queue.HelpCall) screen.Text {
+func (m Model) helpText(h queue.HelpCall) phrase.Text {
 	by, _ := m.office.Plan.Desk(h.By)
 	switch others := m.staffed(); {
 	case h.Desk != m.seat.desk:
 		return helpcall.Text(&m.office.Plan, h, m.lang)
 	case h.Accepted():
-		return screen.T("desk.help.comes", "ByDesk", decimal(by.Number), "ByClerk", h.ByClerk)
+		return phrase.T("desk.help.comes", "ByDesk", decimal(by.Number), "ByClerk", h.ByClerk)
 	case others == 0:
-		return screen.T("desk.help.called_alone")
+		return phrase.T("desk.help.called_alone")
 	default:
-		return screen.Plural("desk.help.called", others)
+		return phrase.Plural("desk.help.called", others)
 	}
 }
 

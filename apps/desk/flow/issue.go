@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/internal/textmatch"
@@ -36,13 +37,13 @@ func (m Model) issuable() []plan.Service {
 func (m Model) issuableShown() []Choice {
 	var all []Choice
 	for _, s := range m.issuable() {
-		c := Choice{ID: string(s.ID), Letter: s.Series, Text: m.service(s.ID), Detail: screen.Words(m.departmentOf(s.ID))}
+		c := Choice{ID: string(s.ID), Letter: s.Series, Text: m.service(s.ID), Detail: phrase.Words(m.departmentOf(s.ID))}
 		offer := m.office.OfferAtDesk(s.ID, m.now)
 		switch {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
 		case m.office.Offer(s.ID, m.now).Refusal != nil:
-			c.Detail, c.End = screen.T("desk.only_here"), ahead(offer.Waiting)
+			c.Detail, c.End = phrase.T("desk.only_here"), ahead(offer.Waiting)
 		default:
 			c.End = ahead(offer.Waiting)
 		}
@@ -85,11 +86,11 @@ func (m Model) issue() (Model, []Intent) {
 }
 
 // ahead returns the text for n people ahead in the queue.
-func ahead(n int) screen.Text {
+func ahead(n int) phrase.Text {
 	if n == 0 {
-		return screen.T("desk.ahead_nobody")
+		return phrase.T("desk.ahead_nobody")
 	}
-	return screen.Plural("desk.ahead", n)
+	return phrase.Plural("desk.ahead", n)
 }
 
 // gave shows the number of a ticket issued here.
@@ -155,10 +156,10 @@ func (m Model) issuingShown() Line {
 	}
 	favour, needs, paper, yes := m.item(Favour), m.item(Needs), m.item(OnPaper), m.item(Accept)
 	favour.On, needs.On, paper.On = m.ask.class != "", len(m.ask.needs) > 0, m.prints()
-	yes.Primary, yes.Label = m.ready(), screen.T("desk.do.issue")
+	yes.Primary, yes.Label = m.ready(), phrase.T("desk.do.issue")
 	l := Line{Field: m.field("desk.ask_issue", ""), Items: []screen.Item{favour, m.hourItem(), needs}}
 	if m.printer("") != "" {
-		paper.Label = screen.T("desk.do.paper")
+		paper.Label = phrase.T("desk.do.paper")
 		l.Items = append(l.Items, paper)
 	}
 	l.Items = append(l.Items, yes, m.cancelItem())
@@ -168,8 +169,8 @@ func (m Model) issuingShown() Line {
 // issuedShown returns the prompt to read out the number.
 func (m Model) issuedShown() Line {
 	done := m.item(Accept)
-	done.Primary, done.Label = true, screen.T("desk.do.told")
-	l := Line{Text: screen.T("desk.tell", "Number", m.ask.gave.Number), Items: []screen.Item{done}}
+	done.Primary, done.Label = true, phrase.T("desk.do.told")
+	l := Line{Text: phrase.T("desk.tell", "Number", m.ask.gave.Number), Items: []screen.Item{done}}
 	if m.mayPaper() {
 		l.Items = []screen.Item{m.item(OnPaper), done}
 	}
@@ -184,16 +185,16 @@ func (m Model) givenShown() Given {
 	}
 	given := Given{
 		Number: e.Number, Service: m.service(e.Service),
-		Ahead: ahead(e.Ahead), Wait: screen.Wait(e.Wait.From, e.Wait.To),
+		Ahead: ahead(e.Ahead), Wait: phrase.Wait(e.Wait.From, e.Wait.To),
 	}
 	if t, _ := m.office.Ticket(e.Ticket); t.Told != nil {
-		given.Wait = screen.Wait(t.Told.From, t.Told.To)
+		given.Wait = phrase.Wait(t.Told.From, t.Told.To)
 	}
 	if e.Class == queue.Preferential { // it overtakes most of those who are ahead now
-		given.Ahead = screen.T("kiosk.favour_short")
+		given.Ahead = phrase.T("kiosk.favour_short")
 	}
 	if e.Unserved {
-		given.Wait = screen.T("desk.nobody_there")
+		given.Wait = phrase.T("desk.nobody_there")
 	}
 	return given
 }

@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -286,7 +287,7 @@ func TestAPriorityTicketShowsItsOwnWait(t *testing.T) {
 	if told == nil || ordinary == nil || told.To >= ordinary.To {
 		t.Fatalf("with priority %v, without %v", told, ordinary)
 	}
-	if shown.Ahead.Key != "kiosk.favour_short" || !reflect.DeepEqual(shown.Wait, screen.Wait(told.From, told.To)) {
+	if shown.Ahead.Key != "kiosk.favour_short" || !reflect.DeepEqual(shown.Wait, phrase.Wait(told.From, told.To)) {
 		t.Errorf("%v is shown as %+v", told, shown)
 	}
 }

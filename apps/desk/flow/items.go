@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -14,7 +15,7 @@ func decimal(n int) string { return strconv.Itoa(n) }
 func (m Model) item(a Action) screen.Item {
 	it := screen.Item{
 		ID: string(a), Role: screen.Button, Glyph: specs[a].icon,
-		Label: screen.T("desk.do." + string(a)), Primary: a == m.usual(),
+		Label: phrase.T("desk.do." + string(a)), Primary: a == m.usual(),
 	}
 	why, ok := m.allows(a)
 	switch {
@@ -22,7 +23,7 @@ func (m Model) item(a Action) screen.Item {
 		// Answers usually arrive at once, so leave the row of keys unchanged until one is late.
 		_, ok = m.atRest().allows(a)
 	case !ok && !why.Empty():
-		it.Detail = []screen.Text{why}
+		it.Detail = []phrase.Text{why}
 	}
 	it.Off = !ok
 	if it.Off {
@@ -32,9 +33,9 @@ func (m Model) item(a Action) screen.Item {
 	case a == Undo && ok:
 		it.Detail = m.undoShown()
 	case a == Next && ok && m.onBreak():
-		it.Detail = []screen.Text{screen.T("desk.ends_break")}
+		it.Detail = []phrase.Text{phrase.T("desk.ends_break")}
 	case a == RowFavour && m.otherClass(m.ask.ticket) == queue.Ordinary:
-		it.Label = screen.T("desk.do.row_ordinary")
+		it.Label = phrase.T("desk.do.row_ordinary")
 	}
 	return it
 }
@@ -66,17 +67,17 @@ func (m Model) usual() Action {
 }
 
 // undoShown returns texts for the move to be undone and the time left to do so.
-func (m Model) undoShown() []screen.Text {
+func (m Model) undoShown() []phrase.Text {
 	if m.mayUndoIssue() {
-		return []screen.Text{screen.T("desk.undo.issue", "Number", m.ask.gave.Number)}
+		return []phrase.Text{phrase.T("desk.undo.issue", "Number", m.ask.gave.Number)}
 	}
 	last, _ := m.undoable()
-	what := []screen.Text{screen.T("desk.undo."+last.What, "Number", last.Before.Number())}
+	what := []phrase.Text{phrase.T("desk.undo."+last.What, "Number", last.Before.Number())}
 	left := last.At.Add(m.office.Plan.Rules.UndoFor()).Add(-undoMargin).Since(m.now)
 	if left < 0 { // the start of serving can be undone without a time limit
 		return what
 	}
-	return append(what, screen.Plural("desk.undo_left", int(left.Seconds())+1))
+	return append(what, phrase.Plural("desk.undo_left", int(left.Seconds())+1))
 }
 
 // lineShown returns the status line above the row of keys.
@@ -85,7 +86,7 @@ func (m Model) lineShown() Line {
 	case m.covered() || m.asksWho() && m.pending.none():
 		return m.authLine()
 	case m.running() || m.emergency.asked != "":
-		return Line{Text: screen.T("desk.line_running")}
+		return Line{Text: phrase.T("desk.line_running")}
 	case m.ask.about != nothing:
 		return m.askShown()
 	case !m.line.text.Empty():
@@ -99,9 +100,9 @@ func (m Model) lineShown() Line {
 }
 
 // hint returns a hint on the next step, for new clerks.
-func (m Model) hint() screen.Text {
+func (m Model) hint() phrase.Text {
 	if !m.signedIn() {
-		return screen.Text{}
+		return phrase.Text{}
 	}
 	if t, ok := m.focused(); ok {
 		return m.focusHint(t)
@@ -112,11 +113,11 @@ func (m Model) hint() screen.Text {
 	}
 	if _, ok := m.atRest().allows(a); !ok {
 		if _, ok = m.allows(Keys); !ok {
-			return screen.Text{}
+			return phrase.Text{}
 		}
-		return screen.T("desk.hint.keys", "Key", Shortcut(Keys))
+		return phrase.T("desk.hint.keys", "Key", Shortcut(Keys))
 	}
-	return screen.T("desk.hint."+string(a), "Key", Shortcut(a))
+	return phrase.T("desk.hint."+string(a), "Key", Shortcut(a))
 }
 
 // askShown returns the open question with its answers.
@@ -131,7 +132,7 @@ func (m Model) askShown() Line {
 	case noting:
 		t, _ := m.office.Ticket(m.ask.ticket)
 		yes := m.item(Accept)
-		yes.Primary, yes.Label = true, screen.T("desk.do.keep")
+		yes.Primary, yes.Label = true, phrase.T("desk.do.keep")
 		return Line{Field: m.field("desk.ask_note", t.Number()), Items: []screen.Item{yes, m.cancelItem()}}
 	case rowMenu:
 		return m.menuShown()
@@ -141,7 +142,7 @@ func (m Model) askShown() Line {
 		return m.typedShown("desk.ask_continue", Continue)
 	case breaking:
 		l := m.typedShown("desk.ask_break", Break)
-		l.Items[0].Label = screen.T("desk.do.break_begin")
+		l.Items[0].Label = phrase.T("desk.do.break_begin")
 		if m.offersLastings() {
 			l.Items = slices.Insert(l.Items, 0, m.lastingItem())
 		}
@@ -164,12 +165,12 @@ func (m Model) askShown() Line {
 		return m.parkShown()
 	case emergencyStart:
 		yes := m.item(Start)
-		yes.Primary, yes.Label = true, screen.T("desk.do.start_yes")
-		return Line{Weight: Warning, Text: screen.T("desk.ask_emergency"), Items: []screen.Item{yes, m.cancelItem()}}
+		yes.Primary, yes.Label = true, phrase.T("desk.do.start_yes")
+		return Line{Weight: Warning, Text: phrase.T("desk.ask_emergency"), Items: []screen.Item{yes, m.cancelItem()}}
 	case openingDay:
 		yes := m.item(Open)
 		yes.Primary = true
-		return Line{Text: screen.T("desk.ask_open", "Time", m.clock(m.opening().Closes)), Items: []screen.Item{yes, m.cancelItem()}}
+		return Line{Text: phrase.T("desk.ask_open", "Time", m.clock(m.opening().Closes)), Items: []screen.Item{yes, m.cancelItem()}}
 	}
 	return m.switchShown(stay)
 }
@@ -177,7 +178,7 @@ func (m Model) askShown() Line {
 // cancelItem returns a question's Cancel button.
 func (m Model) cancelItem() screen.Item {
 	stay := m.item(Stay)
-	stay.Label = screen.T("desk.do.cancel")
+	stay.Label = phrase.T("desk.do.cancel")
 	return stay
 }
 
@@ -194,21 +195,21 @@ func (m Model) switchShown(stay screen.Item) Line {
 	}
 	yes := m.item(Next)
 	yes.Primary, yes.Detail = true, nil
-	yes.Label = screen.T("desk.do.switch."+phase+"_"+whom, "Number", other.Number())
-	return Line{Text: screen.T("desk.ask_switch."+phase, "Number", t.Number()), Items: []screen.Item{yes, stay}}
+	yes.Label = phrase.T("desk.do.switch."+phase+"_"+whom, "Number", other.Number())
+	return Line{Text: phrase.T("desk.ask_switch."+phase, "Number", t.Number()), Items: []screen.Item{yes, stay}}
 }
 
 // typedShown returns a prompt whose field searches the choices.
 func (m Model) typedShown(label string, a Action) Line {
 	t, _ := m.hand()
 	yes := m.item(Accept)
-	yes.Primary, yes.Label = m.ready(), screen.T("desk.do."+string(a))
+	yes.Primary, yes.Label = m.ready(), phrase.T("desk.do."+string(a))
 	return Line{Field: m.field(label, t.Number()), Items: []screen.Item{yes, m.cancelItem()}}
 }
 
 // field returns the open question's input field.
 func (m Model) field(label, number string) Field {
-	f := Field{Label: screen.T(label, "Number", number), Text: m.ask.typed}
+	f := Field{Label: phrase.T(label, "Number", number), Text: m.ask.typed}
 	if !m.line.text.Empty() {
 		f.Label = m.line.text // a validation error or refusal
 	}
@@ -224,9 +225,9 @@ func (m Model) focused() (queue.Ticket, bool) {
 }
 
 // focusHint returns the keyboard hint for the focused ticket.
-func (m Model) focusHint(t queue.Ticket) screen.Text {
+func (m Model) focusHint(t queue.Ticket) phrase.Text {
 	if m.callable(t.ID) {
-		return screen.T("desk.hint.row", "Number", t.Number())
+		return phrase.T("desk.hint.row", "Number", t.Number())
 	}
-	return screen.T("desk.hint.row_more", "Number", t.Number())
+	return phrase.T("desk.hint.row_more", "Number", t.Number())
 }

@@ -2,7 +2,7 @@ package flow
 
 import (
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
 )
 
@@ -27,8 +27,8 @@ func (m Model) keyShown(a Action) Choice {
 		}
 	}
 	return Choice{
-		ID: string(a), Glyph: keyGlyph(a), Text: screen.T(label),
-		Detail: screen.T("desk.key." + string(a)), End: screen.Words(Shortcut(a)),
+		ID: string(a), Glyph: keyGlyph(a), Text: phrase.T(label),
+		Detail: phrase.T("desk.key." + string(a)), End: phrase.Words(Shortcut(a)),
 	}
 }
 

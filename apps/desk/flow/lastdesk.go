@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -38,14 +38,14 @@ func (m Model) servedElsewhere(id plan.ServiceID) bool {
 }
 
 // leaveText returns the question about leaving, with a warning if people would be left unserved.
-func (m Model) leaveText() (screen.Text, Weight) {
+func (m Model) leaveText() (phrase.Text, Weight) {
 	if why, busy := m.busy(); busy {
 		return why, Info
 	}
 	if _, waiting := m.onlyHere(); waiting > 0 {
-		return screen.Plural("desk.ask_leave_alone", waiting), Warning
+		return phrase.Plural("desk.ask_leave_alone", waiting), Warning
 	}
-	return screen.T("desk.ask_leave"), Info
+	return phrase.T("desk.ask_leave"), Info
 }
 
 // stopAndLeave leaves the desk and stops issuing today for the services left unstaffed.
@@ -62,10 +62,10 @@ func (m Model) stopAndLeave() (Model, []Intent) {
 
 // mayStopAndLeave reports whether StopLeave is offered: the clerk is leaving and some service
 // would be left unstaffed.
-func (m Model) mayStopAndLeave() (screen.Text, bool) {
+func (m Model) mayStopAndLeave() (phrase.Text, bool) {
 	services, _ := m.onlyHere()
 	if m.ask.about != leaving || len(services) == 0 {
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	}
 	return m.mayLeave()
 }

@@ -5,7 +5,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -54,7 +54,7 @@ func (m Model) handleLateAnswer(a feed.Answered) (Model, []Intent) {
 		}
 	}
 	if !m.line.text.Empty() {
-		m.line = status{weight: Warning, text: screen.T("desk.late", "Time", m.clock(done.since), "What", i18n.Say(m.lang, m.line.text))}
+		m.line = status{weight: Warning, text: phrase.T("desk.late", "Time", m.clock(done.since), "What", i18n.Say(m.lang, m.line.text))}
 	}
 	return m, do
 }
@@ -67,6 +67,6 @@ func (m Model) lateNotice() []Notice {
 	}
 	return []Notice{{
 		Weight: Alarm, Glyph: "warning", Item: m.item(Undo),
-		Text: screen.T("desk.late_call", "Time", m.clock(m.late.given), "Number", m.late.number),
+		Text: phrase.T("desk.late_call", "Time", m.clock(m.late.given), "Number", m.late.number),
 	}}
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/signin"
 )
@@ -110,12 +111,12 @@ func (m Model) actedCovered(a Action) (Model, []Intent) {
 // coverShown fills in the lock screen, which hides the desk's contents.
 func (m Model) coverShown(s *Screen) {
 	place, _ := m.office.Plan.Desk(m.seat.desk)
-	s.Name, s.Title = Covered, screen.T("desk.title_locked", "Number", decimal(place.Number))
+	s.Name, s.Title = Covered, phrase.T("desk.title_locked", "Number", decimal(place.Number))
 	if m.cover == changing {
-		s.Title = screen.T("desk.title_change")
+		s.Title = phrase.T("desk.title_change")
 	}
-	s.Under = screen.Words(m.seat.clerk)
-	s.Form = Form{NameLabel: screen.T("desk.form_name")}
+	s.Under = phrase.Words(m.seat.clerk)
+	s.Form = Form{NameLabel: phrase.T("desk.form_name")}
 	m.fillSignInForm(&s.Form)
 	s.Items = append(append(s.Items, m.helpItem()), m.signInItems()...)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/textmatch"
 	"okienko/office/queue"
@@ -41,7 +42,7 @@ func (m Model) needsFound() []queue.Need {
 	})
 }
 
-func needText(n queue.Need) screen.Text { return screen.T("desk.need." + string(n)) }
+func needText(n queue.Need) phrase.Text { return phrase.T("desk.need." + string(n)) }
 
 func (m Model) needsShown() []Choice {
 	var all []Choice
@@ -97,9 +98,9 @@ func (m Model) sayNeeds() (Model, []Intent) {
 // needingShown returns the prompt for assistance needs.
 func (m Model) needingShown() Line {
 	yes, field := m.item(Accept), m.field("desk.ask_needs_new", "")
-	yes.Primary, yes.Label = true, screen.T("desk.do.keep")
+	yes.Primary, yes.Label = true, phrase.T("desk.do.keep")
 	if m.ask.aimed {
-		yes.Label = screen.T("desk.do.tick")
+		yes.Label = phrase.T("desk.do.tick")
 	}
 	if t, known := m.office.Ticket(m.ask.ticket); known {
 		field = m.field("desk.ask_needs", t.Number())

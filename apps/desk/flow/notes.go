@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -110,16 +111,16 @@ func (m Model) alongShown(label string, t queue.Ticket) Line {
 }
 
 // noteOf formats a note with its author and time.
-func (m Model) noteOf(n queue.Note) screen.Text {
+func (m Model) noteOf(n queue.Note) phrase.Text {
 	if len(n.Text) == 0 {
-		return screen.T("desk.note_closed", "Clerk", n.By, "Time", m.clock(n.At))
+		return phrase.T("desk.note_closed", "Clerk", n.By, "Time", m.clock(n.At))
 	}
-	return screen.T("desk.note", "Clerk", n.By, "Time", m.clock(n.At), "Text", string(n.Text))
+	return phrase.T("desk.note", "Clerk", n.By, "Time", m.clock(n.At), "Text", string(n.Text))
 }
 
 // noteLines returns a ticket's notes, newest first.
-func (m Model) noteLines(t queue.Ticket) []screen.Text {
-	var all []screen.Text
+func (m Model) noteLines(t queue.Ticket) []phrase.Text {
+	var all []phrase.Text
 	if !m.mayDo(plan.SeeNotes) {
 		return nil
 	}
@@ -136,8 +137,8 @@ func (m Model) notesShown() []Choice {
 	for i := len(t.Notes) - 1; i >= 0; i-- {
 		n := t.Notes[i]
 		all = append(all, Choice{
-			ID: decimal(i), Glyph: "document", Text: screen.Words(string(n.Text)),
-			Detail: screen.Words(n.By), End: screen.Words(m.clock(n.At)), Off: true,
+			ID: decimal(i), Glyph: "document", Text: phrase.Words(string(n.Text)),
+			Detail: phrase.Words(n.By), End: phrase.Words(m.clock(n.At)), Off: true,
 		})
 	}
 	return all
@@ -145,12 +146,12 @@ func (m Model) notesShown() []Choice {
 
 // needInstructions returns instructions for calling and meeting a ticket's holder. They never state the
 // reason.
-func (m Model) needInstructions(t queue.Ticket) []screen.Text {
-	var all []screen.Text
+func (m Model) needInstructions(t queue.Ticket) []phrase.Text {
+	var all []phrase.Text
 	for _, n := range t.Needs {
-		how := screen.T("desk.how." + string(n))
+		how := phrase.T("desk.how." + string(n))
 		if n == queue.TimeToWalk {
-			how = screen.Plural("desk.how.time_to_walk", max(1, m.office.Plan.Rules.AbsentPauseSlow))
+			how = phrase.Plural("desk.how.time_to_walk", max(1, m.office.Plan.Rules.AbsentPauseSlow))
 		}
 		all = append(all, how)
 	}

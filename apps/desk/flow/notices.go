@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -53,15 +53,15 @@ func (m Model) atDesk() []Notice {
 
 // mute returns the informational notice that calls for help make no sound here.
 func mute() Notice {
-	return Notice{Weight: Info, Glyph: "info", Text: screen.T("desk.no_sound"), Also: screen.T("desk.no_sound_do")}
+	return Notice{Weight: Info, Glyph: "info", Text: phrase.T("desk.no_sound"), Also: phrase.T("desk.no_sound_do")}
 }
 
 // troubleNotice returns the notice for this computer's fault. It is an alarm only if the fault prevents
 // work.
 func (m Model) troubleNotice() Notice {
-	n := Notice{Weight: Alarm, Glyph: "warning", Text: screen.T("trouble." + string(m.contact.Trouble))}
+	n := Notice{Weight: Alarm, Glyph: "warning", Text: phrase.T("trouble." + string(m.contact.Trouble))}
 	if m.contact.ViaOtherMembers() {
-		n.Weight, n.Also = Warning, screen.T("desk.carried")
+		n.Weight, n.Also = Warning, phrase.T("desk.carried")
 	}
 	if !m.contact.Trouble.Hinders() {
 		n.Weight = Warning
@@ -82,38 +82,38 @@ func (m Model) stale() Notice {
 	case m.mayStart():
 		n.Item = m.item(Start)
 	case m.signedIn() && !m.mayDo(plan.Emergency):
-		n.Also = screen.T("desk.emergency_who")
+		n.Also = phrase.T("desk.emergency_who")
 	}
 	return n
 }
 
 // noContact returns a text stating when contact was lost, if there was any in this run, and which
 // computers must be on.
-func (m Model) noContact() screen.Text {
+func (m Model) noContact() phrase.Text {
 	names, since := strings.Join(m.keepers, ", "), m.clock(m.contact.Since)
 	switch answered := m.contact.Since > 0; {
 	case answered && names != "":
-		return screen.T("desk.stale_names", "Time", since, "Names", names)
+		return phrase.T("desk.stale_names", "Time", since, "Names", names)
 	case answered:
-		return screen.T("desk.stale_since", "Time", since)
+		return phrase.T("desk.stale_since", "Time", since)
 	case names != "":
-		return screen.T("desk.no_contact_names", "Names", names)
+		return phrase.T("desk.no_contact_names", "Names", names)
 	}
-	return screen.T("desk.no_contact")
+	return phrase.T("desk.no_contact")
 }
 
 func (m Model) clockOff() Notice {
 	off := max(m.contact.ClockOff, -m.contact.ClockOff)
 	return Notice{
 		Weight: Warning, Glyph: "clock",
-		Text: screen.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())),
+		Text: phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())),
 	}
 }
 
 func (m Model) closed() Notice {
-	n := Notice{Weight: Warning, Glyph: "clock", Text: screen.T("desk.closed_soon")}
+	n := Notice{Weight: Warning, Glyph: "clock", Text: phrase.T("desk.closed_soon")}
 	if m.mayOpen() {
-		n.Text, n.Item = screen.T("desk.closed"), m.item(Open)
+		n.Text, n.Item = phrase.T("desk.closed"), m.item(Open)
 	}
 	return n
 }
@@ -126,7 +126,7 @@ func (m Model) unequipped() []Notice {
 	var all []Notice
 	for _, k := range m.office.Plan.Kiosks {
 		if m.lacksPrinter(k.ID) {
-			all = append(all, Notice{Weight: Info, Glyph: "printer-off", Where: k.Name.In(m.lang), Text: screen.T("printer.no_printer")})
+			all = append(all, Notice{Weight: Info, Glyph: "printer-off", Where: k.Name.In(m.lang), Text: phrase.T("printer.no_printer")})
 		}
 	}
 	return all
@@ -150,7 +150,7 @@ func (m Model) printers() []Notice {
 		}
 		condition := strings.ReplaceAll(p.Condition, "-", "_")
 		all = append(all, Notice{
-			Weight: Warning, Glyph: "printer-off", Where: m.placeName(p.Place), Text: screen.T("printer." + condition),
+			Weight: Warning, Glyph: "printer-off", Where: m.placeName(p.Place), Text: phrase.T("printer." + condition),
 		})
 	}
 	return all
@@ -184,6 +184,6 @@ func (m Model) unprintedNotice() []Notice {
 	}
 	return []Notice{{
 		Weight: Warning, Glyph: "printer-off", Item: m.item(Print),
-		Text: screen.Plural("desk.unprinted", len(list), "Number", list[0].Number()),
+		Text: phrase.Plural("desk.unprinted", len(list), "Number", list[0].Number()),
 	}}
 }

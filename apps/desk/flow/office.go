@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -38,11 +39,11 @@ func (m Model) queues() []Queue {
 func (m Model) formShown() Form {
 	f := Form{
 		Name:      m.form.name,
-		NameLabel: screen.T("desk.form_name"),
-		DeskLabel: screen.T("desk.form_desk"),
+		NameLabel: phrase.T("desk.form_name"),
+		DeskLabel: phrase.T("desk.form_desk"),
 	}
 	if m.office.Plan.Revision == 0 {
-		f.Hint = screen.T("desk.no_plan")
+		f.Hint = phrase.T("desk.no_plan")
 	}
 	if m.auth.Asks() {
 		m.fillSignInForm(&f)
@@ -61,14 +62,14 @@ func (m Model) deskShown(place plan.Desk) Desk {
 	department, _ := m.office.Plan.Department(place.Department)
 	shown := Desk{Number: decimal(place.Number), Item: screen.Item{
 		ID: string(place.ID), Role: screen.Toggle, On: place.ID == m.wanted(),
-		Label: screen.Words(department.Name.In(m.lang)),
+		Label: phrase.Words(department.Name.In(m.lang)),
 	}}
 	if place.Room != "" {
-		shown.Room = screen.T("desk.room", "Room", place.Room)
+		shown.Room = phrase.T("desk.room", "Room", place.Room)
 	}
 	if d.Taken() {
 		shown.Item.Off = m.takenByOther(d) && !m.mayFree(d)
-		shown.Taken = screen.T("desk.taken", "Clerk", d.Clerk)
+		shown.Taken = phrase.T("desk.taken", "Clerk", d.Clerk)
 	}
 	return shown
 }

@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -25,12 +26,12 @@ func (m Model) nextWhy() Model {
 }
 
 // whyText returns the text of a parking reason. The default reasons are in the catalogue.
-func (m Model) whyText(id string) (screen.Text, bool) {
+func (m Model) whyText(id string) (phrase.Text, bool) {
 	r, known := m.office.Plan.ParkReason(plan.ReasonID(id))
 	if known && r.Name == (plan.Names{}) {
-		return screen.T("desk.why." + id), true
+		return phrase.T("desk.why." + id), true
 	}
-	return screen.Words(r.Name.In(m.lang)), known
+	return phrase.Words(r.Name.In(m.lang)), known
 }
 
 // whysShown returns the reasons as choices, or nil in the bar.
@@ -64,7 +65,7 @@ func (m Model) tickWhy() Model {
 // options.
 func (m Model) parkShown() Line {
 	t, _ := m.office.Ticket(m.ask.hand)
-	l := Line{Text: screen.T("desk.ask_park", "Number", t.Number())}
+	l := Line{Text: phrase.T("desk.ask_park", "Number", t.Number())}
 	for _, a := range []Action{Park5, Park15, Park30, Park60} {
 		it := m.item(a)
 		it.Label = minutesText(int(parkings[a].Minutes()))

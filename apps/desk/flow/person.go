@@ -3,7 +3,7 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -12,14 +12,14 @@ import (
 func (m Model) person(t queue.Ticket) Person {
 	return Person{
 		Number: t.Number(), Letter: t.Series, Service: m.service(t.Service),
-		Waited: screen.Plural("desk.waited", m.waited(t.Reference)),
+		Waited: phrase.Plural("desk.waited", m.waited(t.Reference)),
 		Marks:  m.marks(t), Notes: m.noteLines(t),
 	}
 }
 
-func (m Model) service(id plan.ServiceID) screen.Text {
+func (m Model) service(id plan.ServiceID) phrase.Text {
 	s, _ := m.office.Plan.Service(id)
-	return screen.Words(s.Name.In(m.lang))
+	return phrase.Words(s.Name.In(m.lang))
 }
 
 // handShown returns the panel for the ticket in hand.
@@ -29,9 +29,9 @@ func (m Model) handShown() Hand {
 		return m.restShown(b)
 	}
 	if !busy {
-		h := Hand{State: screen.T("desk.hand_empty")}
+		h := Hand{State: phrase.T("desk.hand_empty")}
 		if !m.office.Day.Open {
-			h.State = screen.T("desk.hand_closed")
+			h.State = phrase.T("desk.hand_closed")
 		}
 		return h
 	}
@@ -39,15 +39,15 @@ func (m Model) handShown() Hand {
 	// The wait ended with the first call; the time since then is shown separately.
 	if t.Phase == queue.Serving {
 		h.Lit, h.Marks = false, m.needMarks(t)
-		h.Waited = screen.Text{}
-		h.State = screen.T("desk.hand_serving", "Ago", m.ago(m.now.Add(-t.Served(m.now))))
+		h.Waited = phrase.Text{}
+		h.State = phrase.T("desk.hand_serving", "Ago", m.ago(m.now.Add(-t.Served(m.now))))
 		return h
 	}
 	h.Marks = m.instructionMarks(t)
-	h.Waited = screen.Plural("desk.had_waited", int(max(0, t.CalledAt.Since(t.Reference)).Minutes()))
-	h.State = screen.T("desk.hand_called", "Ago", m.ago(t.CalledAt))
+	h.Waited = phrase.Plural("desk.had_waited", int(max(0, t.CalledAt.Since(t.Reference)).Minutes()))
+	h.State = phrase.T("desk.hand_called", "Ago", m.ago(t.CalledAt))
 	if t.Calls > 1 {
-		h.State = screen.T("desk.hand_called_again", "Ago", m.ago(t.CalledAt), "Times", decimal(t.Calls))
+		h.State = phrase.T("desk.hand_called_again", "Ago", m.ago(t.CalledAt), "Times", decimal(t.Calls))
 	}
 	h.Shown = m.shown(t)
 	return h
@@ -68,16 +68,16 @@ func (m Model) shown(t queue.Ticket) Mark {
 	}
 	for _, s := range call.Shown {
 		if s.Sounded {
-			return Mark{Glyph: "check", Text: screen.T("desk.shown_sounded")}
+			return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}
 		}
 	}
 	switch {
 	case len(call.Shown) > 0:
-		return Mark{Glyph: "check", Text: screen.T("desk.shown_silent")}
+		return Mark{Glyph: "check", Text: phrase.T("desk.shown_silent")}
 	case m.now.Since(call.At) < shownWithin:
-		return Mark{Glyph: "clock", Text: screen.T("desk.shown_soon")}
+		return Mark{Glyph: "clock", Text: phrase.T("desk.shown_soon")}
 	}
-	return Mark{Glyph: "warning", Text: screen.T("desk.shown_not"), Warn: true}
+	return Mark{Glyph: "warning", Text: phrase.T("desk.shown_not"), Warn: true}
 }
 
 func (m Model) newestCall(id queue.TicketID) (queue.Call, bool) {
@@ -94,14 +94,14 @@ func (m Model) nextShown() Person {
 	t, ok := m.office.Next(m.seat.desk, m.now)
 	if ok {
 		p := m.person(t)
-		p.Title, p.Marks = screen.T("desk.next_title"), m.instructionMarks(t)
+		p.Title, p.Marks = phrase.T("desk.next_title"), m.instructionMarks(t)
 		return p
 	}
 	why, _ := m.mayCallNext()
 	if why.Empty() {
-		why = screen.T("desk.reason_nobody")
+		why = phrase.T("desk.reason_nobody")
 	}
-	return Person{Title: screen.T("desk.next_title"), Service: why}
+	return Person{Title: phrase.T("desk.next_title"), Service: why}
 }
 
 // needGlyphs are the icons of the needs.
@@ -114,7 +114,7 @@ var needGlyphs = map[queue.Need]string{
 func (m Model) marks(t queue.Ticket) []Mark {
 	marks := append(m.aside(t), m.needMarks(t)...)
 	if len(t.Notes) > 0 {
-		marks = append(marks, Mark{Glyph: "document", Text: screen.T("desk.mark_note")})
+		marks = append(marks, Mark{Glyph: "document", Text: phrase.T("desk.mark_note")})
 	}
 	return marks
 }
@@ -123,7 +123,7 @@ func (m Model) marks(t queue.Ticket) []Mark {
 func (m Model) needMarks(t queue.Ticket) []Mark {
 	marks := m.positionMarks(t)
 	for _, n := range t.Needs {
-		marks = append(marks, Mark{Glyph: needGlyphs[n], Text: screen.T("desk.need." + string(n))})
+		marks = append(marks, Mark{Glyph: needGlyphs[n], Text: phrase.T("desk.need." + string(n))})
 	}
 	return marks
 }
@@ -141,15 +141,15 @@ func (m Model) instructionMarks(t queue.Ticket) []Mark {
 // positionMarks returns the marks about a ticket's position in the queue.
 func (m Model) positionMarks(t queue.Ticket) []Mark {
 	var marks []Mark
-	add := func(glyph string, text screen.Text) { marks = append(marks, Mark{Glyph: glyph, Text: text}) }
+	add := func(glyph string, text phrase.Text) { marks = append(marks, Mark{Glyph: glyph, Text: text}) }
 	switch t.Class {
 	case queue.Preferential:
-		add("star", screen.T("desk.mark_preferential"))
+		add("star", phrase.T("desk.mark_preferential"))
 	case queue.Booked:
-		add("clock", screen.T("desk.mark_booked"))
+		add("clock", phrase.T("desk.mark_booked"))
 	}
 	if t.BackFirst {
-		add("undo", screen.T("desk.mark_back"))
+		add("undo", phrase.T("desk.mark_back"))
 	}
 	if t.Phase == queue.Waiting && t.AbsentAt != 0 {
 		add("pause", m.absence(t))
@@ -158,9 +158,9 @@ func (m Model) positionMarks(t queue.Ticket) []Mark {
 }
 
 // absence returns a text stating when a no-show is offered again.
-func (m Model) absence(t queue.Ticket) screen.Text {
+func (m Model) absence(t queue.Ticket) phrase.Text {
 	if again := m.office.OfferedAgain(t); again > m.now {
-		return screen.Plural("desk.mark_absent_again", minutesUp(again.Since(m.now)))
+		return phrase.Plural("desk.mark_absent_again", minutesUp(again.Since(m.now)))
 	}
-	return screen.T("desk.mark_absent")
+	return phrase.T("desk.mark_absent")
 }

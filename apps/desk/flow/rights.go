@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -27,18 +27,18 @@ func (m Model) forbidden(a Action) *queue.Refusal {
 }
 
 // inBrief returns a refusal's reason, short enough for a button.
-func inBrief(r *queue.Refusal) screen.Text {
+func inBrief(r *queue.Refusal) phrase.Text {
 	switch r.Code {
 	case office.NotSignedIn:
-		return screen.T("desk.reason_sign_in")
+		return phrase.T("desk.reason_sign_in")
 	case office.NotYourDesk:
-		return screen.T("desk.reason_other_desk")
+		return phrase.T("desk.reason_other_desk")
 	}
-	return screen.T("desk.reason_no_right")
+	return phrase.T("desk.reason_no_right")
 }
 
 // inFull expands a reason from inBrief to a full sentence. Other reasons are unchanged.
-func (m Model) inFull(a Action, why screen.Text) screen.Text {
+func (m Model) inFull(a Action, why phrase.Text) phrase.Text {
 	if r := m.forbidden(a); r != nil && why.Key == inBrief(r).Key {
 		return refusal.Text(r)
 	}
@@ -51,8 +51,8 @@ func (m Model) mayDo(r plan.Right) bool {
 }
 
 // forbiddenInMenu returns why some of the menu's actions are forbidden.
-func (m Model) forbiddenInMenu(actions []Action) []screen.Text {
-	var all []screen.Text
+func (m Model) forbiddenInMenu(actions []Action) []phrase.Text {
+	var all []phrase.Text
 	said := make(map[string]bool)
 	for _, a := range actions {
 		if r := m.forbidden(a); r != nil && !said[refusal.Text(r).Key] {
@@ -61,7 +61,7 @@ func (m Model) forbiddenInMenu(actions []Action) []screen.Text {
 		}
 	}
 	if len(all) > 1 {
-		return []screen.Text{screen.T("desk.menu_forbidden")}
+		return []phrase.Text{phrase.T("desk.menu_forbidden")}
 	}
 	return all
 }

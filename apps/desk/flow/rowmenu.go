@@ -3,7 +3,7 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -47,7 +47,7 @@ func (m Model) menu(id queue.TicketID) (Model, []Intent) {
 	case !ok:
 		return m.explain(why), nil
 	case len(m.rowActions(id)) == 0:
-		return m.explain(screen.T("desk.reason_gone")), nil
+		return m.explain(phrase.T("desk.reason_gone")), nil
 	}
 	return m.askAbout(rowMenu, id)
 }
@@ -89,7 +89,7 @@ func (m Model) otherClass(id queue.TicketID) queue.Class {
 func (m Model) menuShown() Line {
 	t, _ := m.office.Ticket(m.ask.ticket)
 	l := Line{
-		Text: screen.T("desk.ask_row", "Number", t.Number(), "Service", m.service(t.Service).Words),
+		Text: phrase.T("desk.ask_row", "Number", t.Number(), "Service", m.service(t.Service).Words),
 		Also: m.noteLines(t),
 	}
 	if t.Live() || t.Phase == queue.Missed {
@@ -110,9 +110,9 @@ func (m Model) menuShown() Line {
 func hasNeedsOrNotes(t queue.Ticket) bool { return len(t.Needs) > 0 || len(t.Notes) > 0 }
 
 // whyNot returns a brief reason why a search result cannot be called here.
-func (m Model) whyNot(t queue.Ticket) screen.Text {
+func (m Model) whyNot(t queue.Ticket) phrase.Text {
 	if t.Live() && !m.serves(t.Service) {
-		return screen.T("desk.not_here")
+		return phrase.T("desk.not_here")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }

@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -17,20 +17,20 @@ func (m Model) row(t queue.Ticket) Row {
 }
 
 // rowEnd returns a row's last column: a wait, time, desk or phase.
-func (m Model) rowEnd(t queue.Ticket) screen.Text {
+func (m Model) rowEnd(t queue.Ticket) phrase.Text {
 	switch t.Phase {
 	case queue.Called, queue.Serving:
 		place, _ := m.office.Plan.Desk(t.Desk)
-		return screen.T("desk.row."+string(t.Phase), "Desk", decimal(place.Number))
+		return phrase.T("desk.row."+string(t.Phase), "Desk", decimal(place.Number))
 	case queue.Parked:
 		if t.ParkedUntil == 0 {
-			return screen.T("desk.parked_until_back")
+			return phrase.T("desk.parked_until_back")
 		}
-		return screen.T("desk.parked_until", "Time", m.clock(t.ParkedUntil))
+		return phrase.T("desk.parked_until", "Time", m.clock(t.ParkedUntil))
 	case queue.Missed, queue.Cancelled, queue.Left:
-		return screen.T("desk.row." + string(t.Phase))
+		return phrase.T("desk.row." + string(t.Phase))
 	case queue.Finished:
-		return screen.Words(m.clock(t.EndedAt))
+		return phrase.Words(m.clock(t.EndedAt))
 	}
 	return minutesText(m.waited(t.Reference))
 }

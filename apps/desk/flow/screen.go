@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -20,7 +21,7 @@ type Screen struct {
 	Lang        string
 	Languages   []string
 	Clock       string
-	Under       screen.Text // below the title: who works here
+	Under       phrase.Text // below the title: who works here
 	Notices     []Notice
 	Form        Form
 	Hand        Hand
@@ -28,12 +29,12 @@ type Screen struct {
 	Tabs        []screen.Item // the lists; Value is how many are on each
 	List        List          // the one that is open
 	Choices     []Choice      // of the open question; replace the lists
-	NoChoice    screen.Text   // shown if nothing matches the typed text
+	NoChoice    phrase.Text   // shown if nothing matches the typed text
 	Given       Given         // a ticket just issued here; replaces the lists
-	QueuesTitle screen.Text
+	QueuesTitle phrase.Text
 	Queues      []Queue
-	WaitTitle   screen.Text
-	Wait        screen.Text // for a new ticket in this department; may be empty
+	WaitTitle   phrase.Text
+	Wait        phrase.Text // for a new ticket in this department; may be empty
 	Line        Line
 	Thin        bool // as the bar
 	Emergency   bool // offline calling; must look unmistakably different
@@ -45,28 +46,28 @@ type Notice struct {
 	Weight Weight
 	Glyph  string
 	Where  string // the place it is about; may be empty
-	Text   screen.Text
-	Also   screen.Text // a second sentence; may be empty
+	Text   phrase.Text
+	Also   phrase.Text // a second sentence; may be empty
 	Item   screen.Item
 }
 
 // Form is the sign-in.
 type Form struct {
 	Name      string
-	NameLabel screen.Text
-	DeskLabel screen.Text
+	NameLabel phrase.Text
+	DeskLabel phrase.Text
 	Desks     []Desk
-	Hint      screen.Text
+	Hint      phrase.Text
 
 	Asks   bool        // the person is chosen from the plan's staff
 	People []Choice    // to choose from
-	Who    screen.Text // the chosen one
+	Who    phrase.Text // the chosen one
 	PIN    PIN
 }
 
 // PIN is the PIN field. It is hidden if Label is empty.
 type PIN struct {
-	Label screen.Text
+	Label phrase.Text
 	Typed int // number of digits
 }
 
@@ -74,8 +75,8 @@ type PIN struct {
 type Desk struct {
 	Item   screen.Item // ID is the desk's; On is chosen; Off is taken
 	Number string
-	Room   screen.Text // empty where the plan names none
-	Taken  screen.Text // by whom; empty while it is free
+	Room   phrase.Text // empty where the plan names none
+	Taken  phrase.Text // by whom; empty while it is free
 }
 
 // Hand is the ticket in hand. Without one Number is empty and State says so.
@@ -83,41 +84,41 @@ type Hand struct {
 	Person
 	Lit   bool        // called, and not yet there
 	Rests bool        // nobody is called: the desk has a break
-	State screen.Text // since when
+	State phrase.Text // since when
 	Shown Mark        // whether the hall has shown the call
 }
 
 // Person holds the details that a clerk needs before meeting a ticket's holder.
 type Person struct {
-	Title   screen.Text
+	Title   phrase.Text
 	Number  string
 	Letter  string
-	Service screen.Text
-	Waited  screen.Text
+	Service phrase.Text
+	Waited  phrase.Text
 	Marks   []Mark
-	Notes   []screen.Text // the newest first
+	Notes   []phrase.Text // the newest first
 }
 
 // Given is a newly issued ticket whose number the clerk reads out. It is hidden if Number is
 // empty.
 type Given struct {
 	Number  string
-	Service screen.Text
-	Ahead   screen.Text
-	Wait    screen.Text
+	Service phrase.Text
+	Ahead   phrase.Text
+	Wait    phrase.Text
 }
 
 // Mark is an attribute of a ticket, shown as an icon with a label.
 type Mark struct {
 	Glyph string
-	Text  screen.Text
+	Text  phrase.Text
 	Warn  bool
 }
 
 // List is a list of tickets from which the clerk can call one.
 type List struct {
-	Title screen.Text // where there are no tabs
-	Empty screen.Text
+	Title phrase.Text // where there are no tabs
+	Empty phrase.Text
 	Rows  []Row
 }
 
@@ -126,8 +127,8 @@ type Row struct {
 	ID      queue.TicketID
 	Letter  string
 	Number  string
-	Service screen.Text
-	End     screen.Text // how long it waits, until when, or where it is
+	Service phrase.Text
+	End     phrase.Text // how long it waits, until when, or where it is
 	Marks   []Mark
 }
 
@@ -143,8 +144,8 @@ type Queue struct {
 // shift.
 type Line struct {
 	Weight Weight
-	Text   screen.Text
-	Also   []screen.Text // further details
+	Text   phrase.Text
+	Also   []phrase.Text // further details
 	Field  Field         // of a question that is answered by typing
 	Items  []screen.Item // the answers of a question
 	Quiet  bool          // only a hint
@@ -152,7 +153,7 @@ type Line struct {
 
 // Field is a question's input field. It is hidden if Label is empty.
 type Field struct {
-	Label screen.Text
+	Label phrase.Text
 	Text  string
 }
 
@@ -166,14 +167,14 @@ func (m Model) Screen() Screen {
 	switch {
 	case m.office == nil:
 		s.Name, s.Clock = Connecting, ""
-		s.Title = screen.T("desk.title_connecting")
+		s.Title = phrase.T("desk.title_connecting")
 	case !m.signedIn():
 		s.Name = SigningIn
-		s.Title = screen.T("desk.title_sign_in")
+		s.Title = phrase.T("desk.title_sign_in")
 		if only, clear := m.soleFreeDesk(); clear {
-			s.Title = screen.T("desk.title_desk", "Number", decimal(only.Number))
+			s.Title = phrase.T("desk.title_desk", "Number", decimal(only.Number))
 		}
-		s.Under = screen.Words(m.office.Plan.Name.In(m.lang))
+		s.Under = phrase.Words(m.office.Plan.Name.In(m.lang))
 		s.Form = m.formShown()
 		if m.auth.Asks() {
 			s.Items = append(s.Items, m.signInItems()...)
@@ -192,8 +193,8 @@ func (m Model) working(s *Screen) {
 	s.Thin = m.thin && m.fitsBar(s)
 	place, _ := m.office.Plan.Desk(m.seat.desk)
 	s.Name = Working
-	s.Title = screen.T("desk.title_desk", "Number", decimal(place.Number))
-	s.Under = screen.Words(m.seat.clerk)
+	s.Title = phrase.T("desk.title_desk", "Number", decimal(place.Number))
+	s.Under = phrase.Words(m.seat.clerk)
 	s.Items = append(s.Items, m.item(Leave), m.helpItem(), m.breakItem(), m.item(Note), m.item(Continue), m.item(FinishAs), m.item(Needs), m.item(WalkIn), m.item(Message), m.barItem(), m.item(Keys))
 	for _, a := range KeyRow() {
 		s.Items = append(s.Items, m.item(a))
@@ -205,10 +206,10 @@ func (m Model) working(s *Screen) {
 	s.Hand, s.Next = m.handShown(), m.nextShown()
 	s.Tabs, s.List, s.Choices = m.tabsShown(), m.listShown(), m.choices()
 	if m.ask.chooses() && m.ask.about != parkUntil && len(s.Choices) == 0 {
-		s.NoChoice = screen.T("desk.no_choice")
+		s.NoChoice = phrase.T("desk.no_choice")
 	}
 	s.Given = m.givenShown()
 	s.Queues = m.queues()
-	s.QueuesTitle = screen.T("desk.queues")
-	s.WaitTitle, s.Wait = screen.T("desk.taken_now"), m.expected()
+	s.QueuesTitle = phrase.T("desk.queues")
+	s.WaitTitle, s.Wait = phrase.T("desk.taken_now"), m.expected()
 }

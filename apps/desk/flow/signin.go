@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -9,9 +9,9 @@ import (
 )
 
 // maySignIn reports whether the sign-in can be submitted and, if not, what is missing.
-func (m Model) maySignIn() (screen.Text, bool) {
+func (m Model) maySignIn() (phrase.Text, bool) {
 	if m.signedIn() {
-		return screen.Text{}, false
+		return phrase.Text{}, false
 	}
 	if why, ok := m.mayReach(); !ok {
 		return why, false
@@ -19,13 +19,13 @@ func (m Model) maySignIn() (screen.Text, bool) {
 	d, ok := m.office.Desk(m.wanted())
 	switch {
 	case m.name() == "":
-		return screen.T("desk.reason_no_name"), false
+		return phrase.T("desk.reason_no_name"), false
 	case !ok:
-		return screen.T("desk.reason_no_desk"), false
+		return phrase.T("desk.reason_no_desk"), false
 	case m.takenByOther(d):
-		return screen.T("desk.reason_taken", "Clerk", d.Clerk), false
+		return phrase.T("desk.reason_taken", "Clerk", d.Clerk), false
 	}
-	return screen.Text{}, true
+	return phrase.Text{}, true
 }
 
 // signIn takes the desk. Without contact it defers the request, since clerks press Enter before a
@@ -38,7 +38,7 @@ func (m Model) signIn() (Model, []Intent) {
 	}
 	if other, sits := m.sitsElsewhere(); sits && !m.form.moves {
 		m.form.moves = true
-		m.line = status{weight: Warning, text: screen.T("desk.ask_move", "Clerk", m.name(), "Desk", decimal(other.Number))}
+		m.line = status{weight: Warning, text: phrase.T("desk.ask_move", "Clerk", m.name(), "Desk", decimal(other.Number))}
 		return m, nil
 	}
 	return m.send(queue.TakeDesk{Desk: m.wanted(), Clerk: m.name()})

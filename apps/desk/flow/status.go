@@ -1,8 +1,8 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office/queue"
 )
 
@@ -19,12 +19,12 @@ const (
 // status is the message about the clerk's last action.
 type status struct {
 	weight Weight
-	text   screen.Text
+	text   phrase.Text
 	until  queue.Moment // expiry; 0 means at the next action
 }
 
-func note(key string) status { return status{weight: Info, text: screen.T(key)} }
-func warn(key string) status { return status{weight: Warning, text: screen.T(key)} }
+func note(key string) status { return status{weight: Info, text: phrase.T(key)} }
+func warn(key string) status { return status{weight: Warning, text: phrase.T(key)} }
 
 // ourWords overrides the refusal texts that are written for residents and mean something else to a
 // clerk.

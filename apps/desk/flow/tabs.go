@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -21,7 +22,7 @@ func (m Model) tabsShown() []screen.Item {
 	var all []screen.Item
 	for _, a := range Tabs() {
 		all = append(all, screen.Item{
-			ID: string(a), Role: screen.Toggle, Label: screen.T("desk.tab." + string(a)),
+			ID: string(a), Role: screen.Toggle, Label: phrase.T("desk.tab." + string(a)),
 			Value: decimal(len(m.listed(a))), On: a == m.list(),
 		})
 	}
@@ -30,7 +31,7 @@ func (m Model) tabsShown() []screen.Item {
 
 // listShown returns the rows of the open list.
 func (m Model) listShown() List {
-	l := List{Empty: screen.T("desk.empty." + string(m.list()))}
+	l := List{Empty: phrase.T("desk.empty." + string(m.list()))}
 	for _, t := range m.listed(m.list()) {
 		l.Rows = append(l.Rows, m.row(t))
 	}

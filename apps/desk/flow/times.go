@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
 // clock formats a time of day in the office's zone: "10:42".
 func (m Model) clock(at queue.Moment) string {
-	return screen.Clock(at.Time().In(m.cfg.Zone))
+	return phrase.Clock(at.Time().In(m.cfg.Zone))
 }
 
 // ago formats an elapsed time: "0:35".
@@ -28,4 +28,4 @@ func minutesUp(d time.Duration) int {
 	return int((max(0, d) + time.Minute - time.Millisecond) / time.Minute)
 }
 
-func minutesText(n int) screen.Text { return screen.Plural("common.minutes", n) }
+func minutesText(n int) phrase.Text { return phrase.Plural("common.minutes", n) }

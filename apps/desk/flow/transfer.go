@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/destination"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/textmatch"
 	"okienko/office/plan"
@@ -88,15 +89,15 @@ func (m Model) destinationShown(d destination.Place) Choice {
 	case d.Desk != "":
 		place, _ := m.office.Plan.Desk(d.Desk)
 		desk, _ := m.office.Desk(d.Desk)
-		c.Text, c.Glyph = screen.T("desk.title_desk", "Number", decimal(place.Number)), "screen"
-		c.Detail, c.End = m.service(d.Service), screen.Words(desk.Clerk)
+		c.Text, c.Glyph = phrase.T("desk.title_desk", "Number", decimal(place.Number)), "screen"
+		c.Detail, c.End = m.service(d.Service), phrase.Words(desk.Clerk)
 	case d.Person != "":
 		p, _ := m.office.Plan.Person(d.Person)
-		c.Text, c.Glyph, c.Detail = screen.Words(p.Name), "people", m.service(d.Service)
+		c.Text, c.Glyph, c.Detail = phrase.Words(p.Name), "people", m.service(d.Service)
 	default:
-		c.Detail = screen.Words(m.departmentOf(d.Service))
+		c.Detail = phrase.Words(m.departmentOf(d.Service))
 		if len(m.openFor(d.Service)) == 0 {
-			c.End = screen.T("desk.nobody_there")
+			c.End = phrase.T("desk.nobody_there")
 		}
 	}
 	return c
@@ -136,9 +137,9 @@ func (m Model) transferShown() Line {
 		return m.alongShown("desk.ask_send_note", t)
 	}
 	where, back, note, yes := m.item(SendWhere), m.item(SendBack), m.item(NoteAlong), m.item(Accept)
-	where.Label = screen.T("desk.where." + string(how.place()))
+	where.Label = phrase.T("desk.where." + string(how.place()))
 	back.On, note.On = how.back, m.ask.note != ""
-	yes.Primary, yes.Label = m.ready(), screen.T("desk.do.transfer")
+	yes.Primary, yes.Label = m.ready(), phrase.T("desk.do.transfer")
 	return Line{Field: m.field("desk.ask_send", t.Number()), Items: []screen.Item{where, back, note, yes, m.cancelItem()}}
 }
 

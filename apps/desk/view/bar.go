@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/widgets"
 )
 
@@ -190,7 +190,7 @@ func onBar(s flow.Screen) flow.Screen {
 	if s.Hand.Number != "" && !s.Hand.Lit {
 		text = texts[2]
 	}
-	s.Line.Text, s.Line.Also = screen.Words(text), nil
+	s.Line.Text, s.Line.Also = phrase.Words(text), nil
 	return s
 }
 

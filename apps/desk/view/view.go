@@ -20,6 +20,7 @@ import (
 
 	"okienko/apps/desk/flow"
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/widgets"
 )
@@ -112,7 +113,7 @@ func (v *View) click(a flow.Action) func() {
 }
 
 // say translates a text into the screen's language.
-func say(s flow.Screen, t screen.Text) string { return i18n.Say(s.Lang, t) }
+func say(s flow.Screen, t phrase.Text) string { return i18n.Say(s.Lang, t) }
 
 func details(s flow.Screen, it screen.Item) string {
 	all := ""
@@ -137,7 +138,7 @@ func signs(s flow.Screen, marks []flow.Mark) []widgets.SignView {
 }
 
 // notes translates a ticket's notes, one per line.
-func notes(s flow.Screen, list []screen.Text) string {
+func notes(s flow.Screen, list []phrase.Text) string {
 	var all []string
 	for _, t := range list {
 		all = append(all, say(s, t))

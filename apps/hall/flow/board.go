@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/hours"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -37,10 +37,10 @@ type Board struct {
 
 	Newest  Call
 	With    []Call      // announced with Newest, newest first; short desks, as in Last
-	Caption screen.Text // above Newest; empty for the default
+	Caption phrase.Text // above Newest; empty for the default
 	Last    []Call      // those before the newest one, newest first; their desks in short, "→ 3"
 	Queues  []Queue
-	Part    screen.Text // page indicator; empty if all queues fit
+	Part    phrase.Text // page indicator; empty if all queues fit
 	Comers  []Upcoming  // who comes next, in place of the queues
 	Greet   Greeting
 	Stale   Stale
@@ -55,8 +55,8 @@ type Board struct {
 type Call struct {
 	No        uint64
 	Number    string
-	Desk      screen.Text // or, for a no-show, what happens next
-	Place     screen.Text // how to get there, or what to do; may be empty
+	Desk      phrase.Text // or, for a no-show, what happens next
+	Place     phrase.Text // how to get there, or what to do; may be empty
 	Lit       bool        // the number is highlighted
 	Awaited   bool        // at the desk; shown with an arrow
 	Withdrawn bool        // the call was undone
@@ -67,29 +67,29 @@ type Queue struct {
 	Letters string
 	Name    string
 	Waiting int
-	Wait    screen.Text // empty if unknown
+	Wait    phrase.Text // empty if unknown
 }
 
 // Upcoming is a ticket that will be called soon.
 type Upcoming struct {
 	Number     string
 	Department string
-	Wait       screen.Text // empty if unknown
+	Wait       phrase.Text // empty if unknown
 }
 
 // Greeting is what the display says when there are no numbers to show.
 type Greeting struct {
-	Title screen.Text
-	Lines []screen.Text
+	Title phrase.Text
+	Lines []phrase.Text
 	Opens time.Time    // the next opening, if later than tomorrow
 	Week  [7]hours.Day // from today on; of a closed hall only
 }
 
 // Stale is the warning that the board may be out of date.
 type Stale struct {
-	Title  screen.Text // empty when the board is current
-	Advice screen.Text // what to do meanwhile; empty early in an outage
-	AsOf   screen.Text // when the numbers were last current
+	Title  phrase.Text // empty when the board is current
+	Advice phrase.Text // what to do meanwhile; empty early in an outage
+	AsOf   phrase.Text // when the numbers were last current
 }
 
 // On reports whether the board is stale.
@@ -98,7 +98,7 @@ func (s Stale) On() bool { return !s.Title.Empty() }
 // Status is an indicator for staff in the corner of the display.
 type Status struct {
 	Good bool
-	Text screen.Text
+	Text phrase.Text
 }
 
 // Board returns the display's current content.
@@ -195,7 +195,7 @@ func (m Model) settled() bool {
 func (m Model) calls() (newest Call, with, last []Call) {
 	short := func(c call) Call {
 		v := m.view(c)
-		v.Desk = screen.Words("→ " + itoa(c.desk))
+		v.Desk = phrase.Words("→ " + itoa(c.desk))
 		return v
 	}
 	newest = m.view(m.shown[0])
@@ -206,7 +206,7 @@ func (m Model) calls() (newest Call, with, last []Call) {
 			with = append(with, short(c))
 		case c.waits: // otherwise a person who missed the call would think their turn lost
 			again := m.view(c)
-			again.Desk = screen.T("hall.keep_waiting")
+			again.Desk = phrase.T("hall.keep_waiting")
 			last = append(last, again)
 		case c.after == "": // no desk awaits the others any more
 			last = append(last, short(c))
@@ -222,11 +222,11 @@ func (m Model) invites(c call) bool {
 }
 
 // caption returns the heading of a call that is over. It must not read like a final warning.
-func (c call) caption() screen.Text {
+func (c call) caption() phrase.Text {
 	if c.serving {
-		return screen.T("hall.serving")
+		return phrase.T("hall.serving")
 	}
-	return screen.T("hall.previous")
+	return phrase.T("hall.previous")
 }
 
 // view formats a call. It is lit while it is announced and then while the resident is awaited.
@@ -236,26 +236,26 @@ func (m Model) view(c call) Call {
 		No: c.no, Number: c.number, Withdrawn: c.withdrawn,
 		Lit:     !c.withdrawn && (announced && !m.announcer.dark(c.no, m.now) || !announced && c.stands && m.current()),
 		Awaited: !c.withdrawn && (announced || c.stands),
-		Desk:    screen.T("hall.desk", "Number", itoa(c.desk)),
+		Desk:    phrase.T("hall.desk", "Number", itoa(c.desk)),
 		Place:   m.place(c.room, c.floor),
 	}
 	switch {
 	case announced:
 	case c.after == queue.Waiting:
-		v.Desk, v.Place = screen.T("hall.again"), screen.T("hall.again_advice")
+		v.Desk, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
 	case c.after == queue.Missed:
-		v.Desk, v.Place = screen.T("hall.missed"), screen.T("hall.missed_advice")
+		v.Desk, v.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
 	}
 	return v
 }
 
-func (m Model) place(room string, names plan.Names) screen.Text {
+func (m Model) place(room string, names plan.Names) phrase.Text {
 	floor := names.In(m.config.Lang)
 	switch {
 	case room == "":
-		return screen.Words(floor)
+		return phrase.Words(floor)
 	case floor == "":
-		return screen.T("hall.room", "Room", room)
+		return phrase.T("hall.room", "Room", room)
 	}
-	return screen.T("hall.room_floor", "Room", room, "Floor", floor)
+	return phrase.T("hall.room_floor", "Room", room, "Floor", floor)
 }

@@ -8,7 +8,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -63,14 +63,14 @@ func TestClosedSaysWhenItOpens(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		now   queue.Moment
-		lines []screen.Text
+		lines []phrase.Text
 		opens time.Time
 	}{
-		{"this morning", at(24, 7), []screen.Text{screen.T("hall.opens_today", "Time", "8:00")}, time.Time{}},
-		{"tomorrow", at(23, 20), []screen.Text{screen.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
+		{"this morning", at(24, 7), []phrase.Text{phrase.T("hall.opens_today", "Time", "8:00")}, time.Time{}},
+		{"tomorrow", at(23, 20), []phrase.Text{phrase.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
 		{"after the weekend", at(28, 12), nil, time.Date(2026, 11, 30, 9, 30, 0, 0, warsaw)},
-		{"a holiday", at(11, 12), []screen.Text{screen.T("holiday.independence_day"), screen.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
-		{"closed this once", at(26, 12), []screen.Text{screen.Words("Awaria wody"), screen.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
+		{"a holiday", at(11, 12), []phrase.Text{phrase.T("holiday.independence_day"), phrase.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
+		{"closed this once", at(26, 12), []phrase.Text{phrase.Words("Awaria wody"), phrase.T("hall.opens_tomorrow", "Time", "8:00")}, time.Time{}},
 	} {
 		s := newTown(t)
 		s.mustApply(queue.CloseDay{})
@@ -106,7 +106,7 @@ func TestClosedSaysTheHoursOfItsBuilding(t *testing.T) {
 	s.now = queue.At(time.Date(2026, 11, 23, 20, 0, 0, 0, warsaw))
 	s.news()
 	g := s.m.Board().Greet
-	if want := []screen.Text{screen.T("hall.opens_tomorrow", "Time", "10:00")}; !reflect.DeepEqual(g.Lines, want) {
+	if want := []phrase.Text{phrase.T("hall.opens_tomorrow", "Time", "10:00")}; !reflect.DeepEqual(g.Lines, want) {
 		t.Errorf("%+v", g.Lines)
 	}
 	if g.Week[0].Span != "" || g.Week[1].Span != "10:00–12:00" {

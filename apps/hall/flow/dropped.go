@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -32,13 +32,13 @@ func (m Model) droppedIn(s *queue.State) dropped {
 }
 
 // says returns the dropped numbers and advice for their holders.
-func (d dropped) says(now queue.Moment) []screen.Text {
+func (d dropped) says(now queue.Moment) []phrase.Text {
 	if len(d.numbers) == 0 || now.Since(d.since) >= tellDropped {
 		return nil
 	}
-	who := screen.T("hall.dropped", "Numbers", strings.Join(d.numbers, ", "))
+	who := phrase.T("hall.dropped", "Numbers", strings.Join(d.numbers, ", "))
 	if len(d.numbers) > mostDropped {
-		who = screen.T("hall.dropped_all")
+		who = phrase.T("hall.dropped_all")
 	}
-	return []screen.Text{who, screen.T("hall.dropped_advice")}
+	return []phrase.Text{who, phrase.T("hall.dropped_advice")}
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )
@@ -32,7 +32,7 @@ func TestForecastsAreThrottled(t *testing.T) {
 	s.pass(2 * time.Second)
 	f := forecast.Of(&s.state.Queue, s.state.Queue.Now)
 	want, _ := f.Service("a2")
-	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, screen.Wait(want.Ordinary.From, want.Ordinary.To)) || reflect.DeepEqual(got, shown) {
+	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, phrase.Wait(want.Ordinary.From, want.Ordinary.To)) || reflect.DeepEqual(got, shown) {
 		t.Errorf("after the rush it was foretold %d times, and says %v, before %v, want %v", times, got, shown, want.Ordinary)
 	}
 	if !reflect.DeepEqual(before.Board().Queues[0].Wait, shown) {

@@ -2,7 +2,7 @@ package flow
 
 import (
 	"okienko/internal/hours"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 )
 
@@ -12,39 +12,39 @@ func (m Model) greeting(scene Scene) Greeting {
 	case Closed:
 		return m.closedGreeting()
 	case Welcome:
-		take := screen.T("hall.welcome_take")
+		take := phrase.T("hall.welcome_take")
 		if m.ticketsOver() {
-			take = screen.T("hall.welcome_over")
+			take = phrase.T("hall.welcome_over")
 		}
 		return Greeting{
-			Title: screen.T("hall.welcome"),
-			Lines: []screen.Text{take, screen.T("hall.welcome_wait")},
+			Title: phrase.T("hall.welcome"),
+			Lines: []phrase.Text{take, phrase.T("hall.welcome_wait")},
 		}
 	}
 	return Greeting{
-		Title: screen.T("hall.starting"),
-		Lines: []screen.Text{screen.T("hall.stale_advice")},
+		Title: phrase.T("hall.starting"),
+		Lines: []phrase.Text{phrase.T("hall.stale_advice")},
 	}
 }
 
 // closedGreeting returns the next opening and the reason for any exceptional closure today.
 func (m Model) closedGreeting() Greeting {
-	g := Greeting{Title: screen.T("hall.closed"), Week: hours.Week(m.hours, m.changed, m.now.Time(), m.config.Zone)}
+	g := Greeting{Title: phrase.T("hall.closed"), Week: hours.Week(m.hours, m.changed, m.now.Time(), m.config.Zone)}
 	today := calendar.DateOf(m.now.Time(), m.config.Zone)
 	if day := m.hours.Hours(today); !day.Open && !hours.Why(day).Empty() {
 		g.Lines = append(g.Lines, hours.Why(day))
 	}
 	if at := m.changed.ClosedAt(m.now.Time(), m.config.Zone); at != "" {
-		g.Lines = append(g.Lines, screen.T("hall.closed_at", "Time", at))
+		g.Lines = append(g.Lines, phrase.T("hall.closed_at", "Time", at))
 	}
 	g.Lines = append(g.Lines, m.dropped.says(m.now)...)
 	opens, ok := hours.Next(m.hours, m.day, m.now, m.config.Zone)
 	switch date := calendar.DateOf(opens, m.config.Zone); {
 	case !ok:
 	case date == today:
-		g.Lines = append(g.Lines, screen.T("hall.opens_today", "Time", screen.Clock(opens)))
+		g.Lines = append(g.Lines, phrase.T("hall.opens_today", "Time", phrase.Clock(opens)))
 	case date == today.AddDays(1):
-		g.Lines = append(g.Lines, screen.T("hall.opens_tomorrow", "Time", screen.Clock(opens)))
+		g.Lines = append(g.Lines, phrase.T("hall.opens_tomorrow", "Time", phrase.Clock(opens)))
 	default:
 		g.Opens = opens
 	}

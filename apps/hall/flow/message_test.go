@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -71,7 +71,7 @@ func TestAMessageRotatesItsLanguages(t *testing.T) {
 // A department is shown as on a break when all its desks are.
 func TestABreakIsShown(t *testing.T) {
 	s := newTown(t)
-	waits := func() screen.Text {
+	waits := func() phrase.Text {
 		s.news()
 		return s.m.Board().Queues[0].Wait
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -52,13 +52,13 @@ func (m Model) oneNumber(b Board) Board {
 	switch {
 	case b.Scene == Starting || b.Scene == Closed:
 	case m.announcer.phase != resting:
-		b.Caption = screen.Words(m.shown[0].served.In(m.config.Lang))
+		b.Caption = phrase.Words(m.shown[0].served.In(m.config.Lang))
 	case !ok:
 		b.Scene, b.Newest = Welcome, Call{}
 		b.Greet = m.greeting(Welcome)
 	default:
 		b.Scene, b.Newest = Calling, m.view(one)
-		b.Caption = screen.Words(one.served.In(m.config.Lang))
+		b.Caption = phrase.Words(one.served.In(m.config.Lang))
 	}
 	return b
 }

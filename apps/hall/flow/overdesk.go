@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -38,10 +38,10 @@ func (m Model) overDesk(b Board) Board {
 	if b.Scene == Starting {
 		return b
 	}
-	desk, department := screen.T("hall.desk", "Number", itoa(m.post.number)), screen.Words(m.post.department.In(m.config.Lang))
+	desk, department := phrase.T("hall.desk", "Number", itoa(m.post.number)), phrase.Words(m.post.department.In(m.config.Lang))
 	if m.post.ticket == "" {
 		b.Scene, b.Newest = Welcome, Call{}
-		b.Greet = Greeting{Title: desk, Lines: []screen.Text{department, screen.T(m.post.says())}}
+		b.Greet = Greeting{Title: desk, Lines: []phrase.Text{department, phrase.T(m.post.says())}}
 		return b
 	}
 	b.Scene = Calling
@@ -49,9 +49,9 @@ func (m Model) overDesk(b Board) Board {
 		Number: m.post.ticket, Desk: desk, Place: department,
 		Lit: m.post.phase == queue.Called && m.current(),
 	}
-	b.Caption = screen.T("hall.serving")
+	b.Caption = phrase.T("hall.serving")
 	if m.post.phase == queue.Called {
-		b.Caption = screen.T("hall.now")
+		b.Caption = phrase.T("hall.now")
 	}
 	return b
 }

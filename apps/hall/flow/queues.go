@@ -4,20 +4,20 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // mostQueues is how many queues are legible on one board. More are shown on rotating pages.
 const mostQueues = 12
 
 // queuePage returns the current page of queues and its page indicator.
-func (m Model) queuePage() (list []Queue, part screen.Text) {
+func (m Model) queuePage() (list []Queue, part phrase.Text) {
 	queues := m.queues
 	if parts := (len(queues) + mostQueues - 1) / mostQueues; parts > 1 {
 		each := (len(queues) + parts - 1) / parts
 		turn := int(m.now.Since(0)/rotation) % parts
 		queues = queues[turn*each : min(len(queues), (turn+1)*each)]
-		part = screen.T("hall.part", "Part", itoa(turn+1), "Parts", itoa(parts))
+		part = phrase.T("hall.part", "Part", itoa(turn+1), "Parts", itoa(parts))
 	}
 	for _, l := range queues {
 		list = append(list, Queue{
@@ -31,28 +31,28 @@ func (m Model) queuePage() (list []Queue, part screen.Text) {
 }
 
 // waitIn returns the text for a queue's wait. It gives no forecast unless a desk is open.
-func (m Model) waitIn(l departmentQueue) screen.Text {
+func (m Model) waitIn(l departmentQueue) phrase.Text {
 	wait, known := l.wait()
 	switch {
 	case m.now >= l.closes && (l.open || l.waiting == 0): // people still waiting must see that no desk is open
-		return screen.T("hall.not_today")
+		return phrase.T("hall.not_today")
 	case !l.open:
 		return m.idle(l)
 	case !known:
-		return screen.Text{}
+		return phrase.Text{}
 	}
-	return screen.Wait(wait.From, wait.To)
+	return phrase.Wait(wait.From, wait.To)
 }
 
 // idle returns why none of a queue's desks is calling.
-func (m Model) idle(l departmentQueue) screen.Text {
+func (m Model) idle(l departmentQueue) phrase.Text {
 	if l.back > m.now {
-		return screen.T("hall.break_until", "Time", screen.Clock(l.back.Time().In(m.config.Zone)))
+		return phrase.T("hall.break_until", "Time", phrase.Clock(l.back.Time().In(m.config.Zone)))
 	}
 	if l.resting {
-		return screen.T("hall.break")
+		return phrase.T("hall.break")
 	}
-	return screen.T("hall.nobody_serves")
+	return phrase.T("hall.nobody_serves")
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }

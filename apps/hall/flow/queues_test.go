@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -44,7 +44,7 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	back := s.now.Add(30 * time.Minute)
 	s.mustApply(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
 	s.news()
-	if says := s.m.Board().Queues[0].Wait; says.With["Time"] != screen.Clock(back.Time().In(warsaw)) {
+	if says := s.m.Board().Queues[0].Wait; says.With["Time"] != phrase.Clock(back.Time().In(warsaw)) {
 		t.Errorf("on a break it says %+v", says)
 	}
 	s.mustApply(queue.LeaveDesk{Desk: "d1"})

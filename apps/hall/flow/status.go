@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // Lost contact is not shown until unnoticed has passed, since a leader change takes a second.
@@ -39,12 +39,12 @@ func (m Model) stale(scene Scene) Stale {
 	if m.current() || scene == Starting || night {
 		return Stale{}
 	}
-	s := Stale{Title: screen.T("hall.reconnecting")}
+	s := Stale{Title: phrase.T("hall.reconnecting")}
 	if m.contact.Since > 0 {
-		s.AsOf = screen.T("hall.as_of", "Time", screen.Clock(m.contact.Since.Time().In(m.config.Zone)))
+		s.AsOf = phrase.T("hall.as_of", "Time", phrase.Clock(m.contact.Since.Time().In(m.config.Zone)))
 	}
 	if m.now.Since(m.lost) >= aloud {
-		s.Title, s.Advice = screen.T("hall.aloud"), screen.T("hall.aloud_advice")
+		s.Title, s.Advice = phrase.T("hall.aloud"), phrase.T("hall.aloud_advice")
 	}
 	return s
 }
@@ -56,17 +56,17 @@ func (m Model) status() []Status {
 		list = append(list, either(!m.silent, "hall.sound_on", "hall.sound_off"))
 	}
 	if m.contact.ClockIsWrong() {
-		list = append(list, Status{Text: screen.T("hall.clock_wrong")})
+		list = append(list, Status{Text: phrase.T("hall.clock_wrong")})
 	}
 	if m.contact.Trouble.Hinders() {
-		list = append(list, Status{Text: screen.T("trouble." + string(m.contact.Trouble))})
+		list = append(list, Status{Text: phrase.T("trouble." + string(m.contact.Trouble))})
 	}
 	return list
 }
 
 func either(good bool, yes, no string) Status {
 	if good {
-		return Status{Good: true, Text: screen.T(yes)}
+		return Status{Good: true, Text: phrase.T(yes)}
 	}
-	return Status{Text: screen.T(no)}
+	return Status{Text: phrase.T(no)}
 }

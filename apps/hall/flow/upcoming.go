@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -18,7 +18,7 @@ type waitingTicket struct {
 	ticket     queue.TicketID
 	number     string
 	department plan.Names
-	idle       screen.Text // why no desk of the department calls people; empty when one does
+	idle       phrase.Text // why no desk of the department calls people; empty when one does
 	reference  queue.Moment
 }
 
@@ -66,7 +66,7 @@ func (m Model) comers() []Upcoming {
 		case !c.idle.Empty():
 			one.Wait = c.idle
 		case known:
-			one.Wait = screen.Wait(w.From, w.To)
+			one.Wait = phrase.Wait(w.From, w.To)
 		}
 		shown = append(shown, one)
 	}

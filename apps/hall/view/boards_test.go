@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/hours"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -17,17 +17,17 @@ var departments = []struct {
 	letters string
 	names   plan.Names
 	waiting int
-	wait    screen.Text
+	wait    phrase.Text
 }{
-	{"A", plan.Names{PL: "Urząd Stanu Cywilnego", EN: "Civil registry", UK: "Відділ реєстрації цивільного стану"}, 3, screen.Wait(5, 15)},
-	{"B", plan.Names{PL: "Sprawy obywatelskie i dowody", EN: "Citizens and identity cards", UK: "Громадянські справи і посвідчення"}, 14, screen.Wait(35, 50)},
-	{"C", plan.Names{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"}, 8, screen.Wait(20, 35)},
-	{"D E", plan.Names{PL: "Geodezja i nieruchomości", EN: "Land survey and real estate", UK: "Геодезія і нерухомість"}, 0, screen.T("common.at_once")},
-	{"F", plan.Names{PL: "Ochrona środowiska i rolnictwo", EN: "Environment and farming", UK: "Довкілля і сільське господарство"}, 1, screen.Wait(0, 10)},
-	{"G", plan.Names{PL: "Planowanie przestrzenne", EN: "Town planning", UK: "Просторове планування"}, 2, screen.Wait(10, 25)},
-	{"H", plan.Names{PL: "Drogi i mosty", EN: "Roads and bridges", UK: "Дороги і мости"}, 0, screen.T("hall.break")},
-	{"I", plan.Names{PL: "Fundusze zewnętrzne", EN: "External funds", UK: "Зовнішні кошти"}, 0, screen.T("common.at_once")},
-	{"K", plan.Names{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, 22, screen.Wait(100, 145)},
+	{"A", plan.Names{PL: "Urząd Stanu Cywilnego", EN: "Civil registry", UK: "Відділ реєстрації цивільного стану"}, 3, phrase.Wait(5, 15)},
+	{"B", plan.Names{PL: "Sprawy obywatelskie i dowody", EN: "Citizens and identity cards", UK: "Громадянські справи і посвідчення"}, 14, phrase.Wait(35, 50)},
+	{"C", plan.Names{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"}, 8, phrase.Wait(20, 35)},
+	{"D E", plan.Names{PL: "Geodezja i nieruchomości", EN: "Land survey and real estate", UK: "Геодезія і нерухомість"}, 0, phrase.T("common.at_once")},
+	{"F", plan.Names{PL: "Ochrona środowiska i rolnictwo", EN: "Environment and farming", UK: "Довкілля і сільське господарство"}, 1, phrase.Wait(0, 10)},
+	{"G", plan.Names{PL: "Planowanie przestrzenne", EN: "Town planning", UK: "Просторове планування"}, 2, phrase.Wait(10, 25)},
+	{"H", plan.Names{PL: "Drogi i mosty", EN: "Roads and bridges", UK: "Дороги і мости"}, 0, phrase.T("hall.break")},
+	{"I", plan.Names{PL: "Fundusze zewnętrzne", EN: "External funds", UK: "Зовнішні кошти"}, 0, phrase.T("common.at_once")},
+	{"K", plan.Names{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, 22, phrase.Wait(100, 145)},
 }
 
 // sample is a board of a usual morning in a language.
@@ -38,7 +38,7 @@ func sample(lang string) flow.Board {
 		Office: plan.Names{PL: "Urząd Gminy Lesznowola", EN: "Lesznowola Commune Office", UK: "Управління ґміни Лєшноволя"}.In(lang),
 		Hall:   plan.Names{PL: "Sala obsługi mieszkańców, parter", EN: "Service hall, ground floor", UK: "Зала обслуговування, перший поверх"}.In(lang),
 		Newest: call(lang, 31, "B027", 3), Legible: 221,
-		Status: []flow.Status{{Good: true, Text: screen.T("hall.connected")}, {Good: true, Text: screen.T("hall.sound_on")}},
+		Status: []flow.Status{{Good: true, Text: phrase.T("hall.connected")}, {Good: true, Text: phrase.T("hall.sound_on")}},
 	}
 	b.Newest.Lit = true
 	for _, d := range departments {
@@ -50,8 +50,8 @@ func sample(lang string) flow.Board {
 func call(lang string, no uint64, number string, desk int) flow.Call {
 	floor := plan.Names{PL: "parter", EN: "ground floor", UK: "перший поверх"}.In(lang)
 	return flow.Call{
-		No: no, Number: number, Awaited: true, Desk: screen.T("hall.desk", "Number", fmt.Sprint(desk)),
-		Place: screen.T("hall.room_floor", "Room", fmt.Sprint(desk+2), "Floor", floor),
+		No: no, Number: number, Awaited: true, Desk: phrase.T("hall.desk", "Number", fmt.Sprint(desk)),
+		Place: phrase.T("hall.room_floor", "Room", fmt.Sprint(desk+2), "Floor", floor),
 	}
 }
 
@@ -63,7 +63,7 @@ func busy(lang string) flow.Board {
 		call(lang, 25, "B025", 3), call(lang, 24, "C018", 7), call(lang, 23, "K103", 12),
 	}
 	for i := range b.Last {
-		b.Last[i].Desk = screen.Words("→ " + b.Last[i].Desk.With["Number"])
+		b.Last[i].Desk = phrase.Words("→ " + b.Last[i].Desk.With["Number"])
 	}
 	b.Last[0].Lit = true
 	return b
@@ -76,7 +76,7 @@ func rush(lang string, together int) flow.Board {
 	for i := range b.With {
 		b.With[i].Lit = true
 	}
-	b.Newest.Desk = screen.Words("→ " + b.Newest.Desk.With["Number"])
+	b.Newest.Desk = phrase.Words("→ " + b.Newest.Desk.With["Number"])
 	return b
 }
 
@@ -86,7 +86,7 @@ func rushOfThree(lang string) flow.Board { return rush(lang, 3) }
 func welcome(lang string) flow.Board {
 	b := sample(lang)
 	b.Scene, b.Newest = flow.Welcome, flow.Call{}
-	b.Greet = flow.Greeting{Title: screen.T("hall.welcome"), Lines: []screen.Text{screen.T("hall.welcome_take"), screen.T("hall.welcome_wait")}}
+	b.Greet = flow.Greeting{Title: phrase.T("hall.welcome"), Lines: []phrase.Text{phrase.T("hall.welcome_take"), phrase.T("hall.welcome_wait")}}
 	return b
 }
 
@@ -98,8 +98,8 @@ func closed(lang string) flow.Board {
 		time.Monday: "9:30-17:30", time.Tuesday: "8:00-16:00", time.Wednesday: "8:00-16:00", time.Thursday: "8:00-16:00", time.Friday: "8:00-16:00",
 	})
 	b.Greet = flow.Greeting{
-		Title: screen.T("hall.closed"),
-		Lines: []screen.Text{screen.T("holiday.christmas_eve")},
+		Title: phrase.T("hall.closed"),
+		Lines: []phrase.Text{phrase.T("holiday.christmas_eve")},
 		Opens: time.Date(2026, 12, 28, 9, 30, 0, 0, time.UTC),
 		Week:  hours.Week(calendar.Calendar{Week: usual}, hours.Today{}, b.Minute, time.UTC),
 	}
@@ -110,7 +110,7 @@ func closed(lang string) flow.Board {
 func many(lang string) flow.Board {
 	b := busy(lang)
 	b.Queues = append(b.Queues, b.Queues[:3]...)
-	b.Part = screen.T("hall.part", "Part", "2", "Parts", "2")
+	b.Part = phrase.T("hall.part", "Part", "2", "Parts", "2")
 	return b
 }
 
@@ -118,16 +118,16 @@ func stale(lang string) flow.Board {
 	b := busy(lang)
 	b.Newest.Lit, b.Last[0].Lit = false, false
 	b.Stale = flow.Stale{
-		Title: screen.T("hall.aloud"), Advice: screen.T("hall.aloud_advice"), AsOf: screen.T("hall.as_of", "Time", "9:41"),
+		Title: phrase.T("hall.aloud"), Advice: phrase.T("hall.aloud_advice"), AsOf: phrase.T("hall.as_of", "Time", "9:41"),
 	}
-	b.Status[0] = flow.Status{Text: screen.T("hall.not_connected")}
+	b.Status[0] = flow.Status{Text: phrase.T("hall.not_connected")}
 	return b
 }
 
 // reconnecting is the board after 5 to 30 seconds without contact.
 func reconnecting(lang string) flow.Board {
 	b := stale(lang)
-	b.Stale.Title, b.Stale.Advice = screen.T("hall.reconnecting"), screen.Text{}
+	b.Stale.Title, b.Stale.Advice = phrase.T("hall.reconnecting"), phrase.Text{}
 	return b
 }
 
@@ -141,39 +141,39 @@ func withdrawn(lang string) flow.Board {
 // absent is a board after somebody did not come.
 func absent(lang string) flow.Board {
 	b := busy(lang)
-	b.Caption = screen.T("hall.previous")
+	b.Caption = phrase.T("hall.previous")
 	b.Newest.Lit, b.Newest.Awaited = false, false
-	b.Newest.Desk, b.Newest.Place = screen.T("hall.again"), screen.T("hall.again_advice")
-	b.Last[1].Desk, b.Last[1].Lit, b.Last[1].Awaited = screen.T("hall.keep_waiting"), false, false
-	b.Queues[0].Wait = screen.T("hall.break_until", "Time", "12:30")
+	b.Newest.Desk, b.Newest.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
+	b.Last[1].Desk, b.Last[1].Lit, b.Last[1].Awaited = phrase.T("hall.keep_waiting"), false, false
+	b.Queues[0].Wait = phrase.T("hall.break_until", "Time", "12:30")
 	return b
 }
 
 // missed is a board after a repeated no-show.
 func missed(lang string) flow.Board {
 	b := absent(lang)
-	b.Newest.Desk, b.Newest.Place = screen.T("hall.missed"), screen.T("hall.missed_advice")
+	b.Newest.Desk, b.Newest.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
 	return b
 }
 
 // dropped is a closed hall in which people were still waiting.
 func dropped(lang string) flow.Board {
 	b := closed(lang)
-	b.Greet.Lines = []screen.Text{
-		screen.T("hall.dropped", "Numbers", "A014, B028, B029, B030, C021, E003, K107, K108, K109"), screen.T("hall.dropped_advice"),
+	b.Greet.Lines = []phrase.Text{
+		phrase.T("hall.dropped", "Numbers", "A014, B028, B029, B030, C021, E003, K107, K108, K109"), phrase.T("hall.dropped_advice"),
 	}
 	return b
 }
 
 func soundless(lang string) flow.Board {
 	b := busy(lang)
-	b.Status[1] = flow.Status{Text: screen.T("hall.sound_off")}
+	b.Status[1] = flow.Status{Text: phrase.T("hall.sound_off")}
 	return b
 }
 
 func starting(lang string) flow.Board {
 	b := flow.Board{Scene: flow.Starting, Lang: lang, Minute: sample(lang).Minute, Status: stale(lang).Status}
-	b.Greet = flow.Greeting{Title: screen.T("hall.starting"), Lines: []screen.Text{screen.T("hall.stale_advice")}}
+	b.Greet = flow.Greeting{Title: phrase.T("hall.starting"), Lines: []phrase.Text{phrase.T("hall.stale_advice")}}
 	return b
 }
 
@@ -208,25 +208,25 @@ func withLongMessage(lang string) flow.Board {
 func oneNumber(lang string) flow.Board {
 	b := sample(lang)
 	b.Layout, b.Queues = flow.OneNumber, nil
-	b.Caption = screen.Words(departments[1].names.In(lang))
+	b.Caption = phrase.Words(departments[1].names.In(lang))
 	return b
 }
 
 // overDesk is a display over a desk that has called somebody.
 func overDesk(lang string) flow.Board {
 	b := oneNumber(lang)
-	b.Layout, b.Caption, b.Status = flow.OverDesk, screen.T("hall.now"), b.Status[:1]
-	b.Newest.Place = screen.Words(departments[1].names.In(lang))
+	b.Layout, b.Caption, b.Status = flow.OverDesk, phrase.T("hall.now"), b.Status[:1]
+	b.Newest.Place = phrase.Words(departments[1].names.In(lang))
 	return b
 }
 
 // onBreak is a display over a desk whose clerk is on a break.
 func onBreak(lang string) flow.Board {
 	b := overDesk(lang)
-	b.Scene, b.Newest, b.Caption = flow.Welcome, flow.Call{}, screen.Text{}
+	b.Scene, b.Newest, b.Caption = flow.Welcome, flow.Call{}, phrase.Text{}
 	b.Greet = flow.Greeting{
-		Title: screen.T("hall.desk", "Number", "3"),
-		Lines: []screen.Text{screen.Words(departments[1].names.In(lang)), screen.T("hall.desk_break")},
+		Title: phrase.T("hall.desk", "Number", "3"),
+		Lines: []phrase.Text{phrase.Words(departments[1].names.In(lang)), phrase.T("hall.desk_break")},
 	}
 	return b
 }
@@ -237,9 +237,9 @@ func nextTen(lang string) flow.Board {
 	b.Layout = flow.NextTen
 	for i, number := range []string{"A012", "B028", "K105", "C020", "G004", "B029", "K106", "A013", "E002", "H001"} {
 		d := departments[i%len(departments)]
-		b.Comers = append(b.Comers, flow.Upcoming{Number: number, Department: d.names.In(lang), Wait: screen.Wait(5*i, 5*i+10)})
+		b.Comers = append(b.Comers, flow.Upcoming{Number: number, Department: d.names.In(lang), Wait: phrase.Wait(5*i, 5*i+10)})
 	}
-	b.Comers[0].Wait, b.Comers[9].Wait = screen.T("common.at_once"), screen.T("hall.break")
+	b.Comers[0].Wait, b.Comers[9].Wait = phrase.T("common.at_once"), phrase.T("hall.break")
 	return b
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/widgets"
 )
 
@@ -42,7 +42,7 @@ func (g *greeting) set(b flow.Board) {
 	}
 	if at := b.Greet.Opens; !at.IsZero() {
 		add(text(b, "hall.opens"))
-		add(i18n.ShortDate(b.Lang, at) + ", " + screen.Clock(at))
+		add(i18n.ShortDate(b.Lang, at) + ", " + phrase.Clock(at))
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/widgets"
 )
 
@@ -67,7 +67,7 @@ func fitting(said string, set widgets.TextStyle, r rect) widgets.TextStyle {
 	return set
 }
 
-func say(b flow.Board, t screen.Text) string { return i18n.Say(b.Lang, t) }
+func say(b flow.Board, t phrase.Text) string { return i18n.Say(b.Lang, t) }
 
 // text returns a catalogue text that has no parameters.
-func text(b flow.Board, key string) string { return say(b, screen.T(key)) }
+func text(b flow.Board, key string) string { return say(b, phrase.T(key)) }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -15,7 +16,7 @@ const longWait = 30 // minutes
 // before builds the screen shown before a ticket is taken.
 func (f *frame) before() {
 	e, _ := find(f.m.menu(), f.m.visit.service)
-	title := screen.Words(e.name.In(f.m.visit.lang))
+	title := phrase.Words(e.name.In(f.m.visit.lang))
 	if f.g.large {
 		f.g.header.H = 0 // free the space; the office's name has been seen already
 	}
@@ -35,7 +36,7 @@ func (f *frame) before() {
 	f.heading(title, e.letter)
 	f.add(f.beside(body, left, right)...)
 	f.actions(pagingButtons(part, parts, backButton(), screen.Item{
-		ID: idTake, Label: screen.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour,
+		ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour,
 	}))
 }
 
@@ -59,7 +60,7 @@ func (f *frame) beside(body screen.Rect, left, right []block) []screen.Item {
 // titleLines returns the number of lines that a service's name takes next to its letter.
 func (f *frame) titleLines(e entry) int {
 	size := f.g.titleText()
-	return min(3, f.lines(screen.Words(e.name.In(f.m.visit.lang)), size, f.g.inner()-size*2.6))
+	return min(3, f.lines(phrase.Words(e.name.In(f.m.visit.lang)), size, f.g.inner()-size*2.6))
 }
 
 // about returns a service's facts, notices and priority toggle, as two columns for landscape. If
@@ -71,32 +72,32 @@ func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []bloc
 	}
 	left = f.queueing(e, width, brief)
 	if f.m.issuesOffline() {
-		left = []block{f.notice(screen.Item{ID: "own", Glyph: "info", Label: screen.T("kiosk.own_before")}, width)}
+		left = []block{f.notice(screen.Item{ID: "own", Glyph: "info", Label: phrase.T("kiosk.own_before")}, width)}
 	} else if e.favour {
-		left = append(left, f.notice(screen.Item{ID: "late", Glyph: "clock", Label: screen.T("kiosk.only_favour")}, width))
+		left = append(left, f.notice(screen.Item{ID: "late", Glyph: "clock", Label: phrase.T("kiosk.only_favour")}, width))
 	} else if e.served && isLong(e.expected(f.m.visit.favour)) {
-		left = append(left, f.notice(screen.Item{ID: "long", Glyph: "clock", Label: screen.T("kiosk.long_wait")}, width))
+		left = append(left, f.notice(screen.Item{ID: "long", Glyph: "clock", Label: phrase.T("kiosk.long_wait")}, width))
 	}
 	if where := whereTo(e.where, f.m.visit.lang); len(where) > 0 {
-		left = append(left, f.fact(screen.Item{ID: "where", Glyph: "door", Label: screen.T("kiosk.where"), Detail: where}, width))
+		left = append(left, f.fact(screen.Item{ID: "where", Glyph: "door", Label: phrase.T("kiosk.where"), Detail: where}, width))
 	}
 	if len(e.bring) > 0 {
 		bring := names(e.bring, f.m.visit.lang)
-		all := screen.Item{ID: "bring", Glyph: "document", Label: screen.T("kiosk.bring"), Detail: bring}
+		all := screen.Item{ID: "bring", Glyph: "document", Label: phrase.T("kiosk.bring"), Detail: bring}
 		if f.g.large { // a long list continues on the next screen
 			for i := range bring[1:] {
 				all.Detail = bring[i : i+1]
 				right = append(right, f.fact(all, width))
-				all.ID, all.Label = "bring:"+strconv.Itoa(i+1), screen.Text{}
+				all.ID, all.Label = "bring:"+strconv.Itoa(i+1), phrase.Text{}
 			}
 			all.Detail = bring[len(bring)-1:]
 		}
 		right = append(right, f.fact(all, width))
 	}
 	if cannotPrint(f.m.printer) {
-		says := screen.T("kiosk.no_paper")
+		says := phrase.T("kiosk.no_paper")
 		if f.m.printer == noPrinter {
-			says = screen.T("kiosk.on_screen")
+			says = phrase.T("kiosk.on_screen")
 		}
 		paper := f.notice(screen.Item{ID: "paper", Glyph: "printer-off", Label: says}, width)
 		if brief {
@@ -125,7 +126,7 @@ func (f *frame) queueing(e entry, width float32, brief bool) []block {
 	wait := e.waits(e.expected(f.m.visit.favour))
 	says, ask := f.wait(wait, width), !e.served && !e.resting && len(f.m.facts.staff) > 0
 	if ask {
-		where := append([]screen.Text{whole(wait), screen.T("kiosk.ask_here")}, f.m.frontOfficeDirections()...)
+		where := append([]phrase.Text{whole(wait), phrase.T("kiosk.ask_here")}, f.m.frontOfficeDirections()...)
 		says = f.fact(screen.Item{ID: "wait", Glyph: "clock", Detail: where}, width)
 	}
 	switch {
@@ -145,27 +146,27 @@ var sentences = map[string]string{
 }
 
 // whole returns a wait as a full sentence, if it has such a form.
-func whole(says screen.Text) screen.Text {
+func whole(says phrase.Text) phrase.Text {
 	if sentence, ok := sentences[says.Key]; ok {
-		return screen.T(sentence)
+		return phrase.T(sentence)
 	}
 	return says
 }
 
 // wait returns the block for the expected wait.
-func (f *frame) wait(says screen.Text, width float32) block {
-	it := screen.Item{ID: "wait", Glyph: "clock", Label: screen.T("kiosk.wait"), Detail: []screen.Text{whole(says)}}
+func (f *frame) wait(says phrase.Text, width float32) block {
+	it := screen.Item{ID: "wait", Glyph: "clock", Label: phrase.T("kiosk.wait"), Detail: []phrase.Text{whole(says)}}
 	if it.Detail[0].Key != says.Key {
-		it.Label = screen.Text{}
+		it.Label = phrase.Text{}
 	}
 	return f.fact(it, width)
 }
 
 // ahead returns the block for the number of people ahead, optionally with the wait.
-func (f *frame) ahead(n int, width float32, wait ...screen.Text) block {
-	it := screen.Item{ID: "ahead", Glyph: "people", Label: screen.T("kiosk.ahead"), Detail: []screen.Text{screen.Plural("common.people", n)}}
+func (f *frame) ahead(n int, width float32, wait ...phrase.Text) block {
+	it := screen.Item{ID: "ahead", Glyph: "people", Label: phrase.T("kiosk.ahead"), Detail: []phrase.Text{phrase.Plural("common.people", n)}}
 	if n == 0 {
-		it.Label, it.Detail[0] = screen.Text{}, screen.T("kiosk.nobody")
+		it.Label, it.Detail[0] = phrase.Text{}, phrase.T("kiosk.nobody")
 	}
 	for _, says := range wait {
 		it.Detail = append(it.Detail, whole(says))
@@ -176,33 +177,33 @@ func (f *frame) ahead(n int, width float32, wait ...screen.Text) block {
 // favour returns the toggle for statutory priority, with a line on who is eligible.
 func (f *frame) favour(width float32) block {
 	text := f.g.pick(f.g.text, f.g.least)
-	high := text * (1.25*float32(f.lines(screen.T("kiosk.favour_who"), text, width-text*9.5)) + 2.4)
+	high := text * (1.25*float32(f.lines(phrase.T("kiosk.favour_who"), text, width-text*9.5)) + 2.4)
 	return block{high: high, most: high * 1.2, item: screen.Item{
-		ID: idFavour, Role: screen.Toggle, Label: screen.T("kiosk.favour"), Glyph: "star",
-		Detail: append(onOff(f.m.visit.favour), screen.T("kiosk.favour_who")), On: f.m.visit.favour,
+		ID: idFavour, Role: screen.Toggle, Label: phrase.T("kiosk.favour"), Glyph: "star",
+		Detail: append(onOff(f.m.visit.favour), phrase.T("kiosk.favour_who")), On: f.m.visit.favour,
 	}}
 }
 
 // waits formats an expected wait, or the reason why no desk is calling.
-func (e entry) waits(r queue.Range) screen.Text {
+func (e entry) waits(r queue.Range) phrase.Text {
 	switch {
 	case e.served:
-		return screen.Wait(r.From, r.To)
+		return phrase.Wait(r.From, r.To)
 	case e.resting:
-		return screen.T("kiosk.on_break")
+		return phrase.T("kiosk.on_break")
 	}
-	return screen.T("kiosk.nobody_serves")
+	return phrase.T("kiosk.nobody_serves")
 }
 
 // unserved returns a sentence stating that no desk is calling for the service.
-func (e entry) unserved() screen.Text {
-	return screen.T(sentences[e.waits(queue.Range{}).Key])
+func (e entry) unserved() phrase.Text {
+	return phrase.T(sentences[e.waits(queue.Range{}).Key])
 }
 
 // whereTo returns one line per floor, such as "pokój 5, parter", followed by the building if there
 // are several.
-func whereTo(places []place, lang string) []screen.Text {
-	list := make([]screen.Text, 0, len(places))
+func whereTo(places []place, lang string) []phrase.Text {
+	list := make([]phrase.Text, 0, len(places))
 	for _, p := range places {
 		floor := p.floor.In(lang)
 		if floor != p.floor.PL {
@@ -210,10 +211,10 @@ func whereTo(places []place, lang string) []screen.Text {
 		}
 		rooms, floor := strings.Join(p.rooms, ", "), strings.Trim(floor+", "+p.site.In(lang), ", ")
 		if len(p.rooms) > 0 && digits(p.rooms) {
-			list = append(list, screen.T(roomKey(len(p.rooms) > 1, floor != ""), "Rooms", rooms, "Floor", floor))
+			list = append(list, phrase.T(roomKey(len(p.rooms) > 1, floor != ""), "Rooms", rooms, "Floor", floor))
 			continue
 		}
-		list = append(list, screen.Words(strings.Trim(rooms+", "+floor, ", ")))
+		list = append(list, phrase.Words(strings.Trim(rooms+", "+floor, ", ")))
 	}
 	return list
 }
@@ -240,10 +241,10 @@ func digits(rooms []string) bool {
 	return true
 }
 
-func names(list []plan.Names, lang string) []screen.Text {
-	texts := make([]screen.Text, len(list))
+func names(list []plan.Names, lang string) []phrase.Text {
+	texts := make([]phrase.Text, len(list))
 	for i, n := range list {
-		texts[i] = screen.Words(n.In(lang))
+		texts[i] = phrase.Words(n.In(lang))
 	}
 	return texts
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -22,7 +22,7 @@ func annexed() *office.State {
 }
 
 // containsWord reports whether any of texts contains word.
-func containsWord(texts []screen.Text, word string) bool {
+func containsWord(texts []phrase.Text, word string) bool {
 	for _, text := range texts {
 		if strings.Contains(text.Words+text.With["Floor"]+text.With["Where"], word) {
 			return true

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"okienko/internal/feed"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/typeset"
 )
@@ -79,7 +80,7 @@ type frame struct {
 	m     Model
 	g     grid
 	page  page
-	title screen.Text
+	title phrase.Text
 	items []screen.Item // the title and the body
 	row   []screen.Item
 }
@@ -96,7 +97,7 @@ func (f *frame) screen() screen.Screen {
 }
 
 // heading adds the screen's title, with the service's letter if any.
-func (f *frame) heading(title screen.Text, letter string) {
+func (f *frame) heading(title phrase.Text, letter string) {
 	f.title = title
 	r := f.g.title
 	f.add(screen.Item{ID: "title", Role: screen.Heading, Label: title, Glyph: letter, Rect: r})
@@ -108,24 +109,24 @@ func (f *frame) idleWarning(rest float32) {
 	if f.g.large && f.page == pageTicket {
 		f.g.header.H = 0 // as on the ticket's own screen
 	}
-	f.g.titled(min(2, f.lines(screen.T("kiosk.still_there"), f.g.titleText(), f.g.inner())))
+	f.g.titled(min(2, f.lines(phrase.T("kiosk.still_there"), f.g.titleText(), f.g.inner())))
 	high, bar := f.g.text*4, max(8, f.g.mm*2)
 	blocks := []block{
-		{high: high, most: high * 1.3, sink: f.g.wide && f.page == pageTicket, item: screen.Item{ID: idStay, Role: screen.Button, Glyph: "hand", Label: screen.T("kiosk.more_time"), Primary: true}},
-		{high: bar, firm: true, item: screen.Item{ID: "countdown", Role: screen.Timer, Alt: screen.T("kiosk.time_left"), Value: share(rest)}},
+		{high: high, most: high * 1.3, sink: f.g.wide && f.page == pageTicket, item: screen.Item{ID: idStay, Role: screen.Button, Glyph: "hand", Label: phrase.T("kiosk.more_time"), Primary: true}},
+		{high: bar, firm: true, item: screen.Item{ID: "countdown", Role: screen.Timer, Alt: phrase.T("kiosk.time_left"), Value: share(rest)}},
 	}
 	left, right := blocks, []block(nil)
 	if f.page == pageTicket {
 		left, right = f.number(f.m.visit.ticket, f.column())[:1], blocks
 		// Often the holder has left, and the next person stands here.
-		f.actions(screen.Item{}, screen.Item{ID: idDone, Label: screen.T("kiosk.new_ticket"), Glyph: "ticket"})
+		f.actions(screen.Item{}, screen.Item{ID: idDone, Label: phrase.T("kiosk.new_ticket"), Glyph: "ticket"})
 	}
 	body := f.lowered(left, right)
 	if f.page != pageTicket {
 		above := (body.H - high*1.3 - bar) * 0.4
 		body.Y, body.H = body.Y+above, body.H-above
 	}
-	f.heading(screen.T("kiosk.still_there"), "")
+	f.heading(phrase.T("kiosk.still_there"), "")
 	f.add(f.beside(body, left, right)...)
 }
 
@@ -136,12 +137,12 @@ func (f *frame) header() []screen.Item {
 		return nil
 	}
 	cells := columns(r, f.g.gap, 3, 1)
-	name := screen.Words(f.m.facts.office.In(f.m.visit.lang))
+	name := phrase.Words(f.m.facts.office.In(f.m.visit.lang))
 	items := []screen.Item{{ID: "mark", Role: screen.Banner, Label: name, Rect: cells[0]}}
 	if f.m.now > 0 {
 		now := f.m.now.Time().In(f.m.cfg.Zone)
 		items = append(items, screen.Item{
-			ID: "clock", Role: screen.Time, Label: screen.Words(screen.Clock(now)), Value: now.Format("2006-01-02"), Rect: cells[1],
+			ID: "clock", Role: screen.Time, Label: phrase.Words(phrase.Clock(now)), Value: now.Format("2006-01-02"), Rect: cells[1],
 		})
 	}
 	return items
@@ -156,12 +157,12 @@ func (f *frame) strip() []screen.Item {
 	items := f.languages(locked)
 	modes := columns(f.g.modes, f.g.gap, 1, 1, 1, helpShare)
 	items = append(items,
-		mode(idContrast, "contrast", screen.T("kiosk.contrast"), v.contrast, locked, modes[0]),
-		mode(idLarge, "text-size", screen.T("kiosk.large"), v.large, locked, modes[1]),
-		mode(idLow, "wheelchair", screen.T("kiosk.low"), v.low, locked, modes[2]),
+		mode(idContrast, "contrast", phrase.T("kiosk.contrast"), v.contrast, locked, modes[0]),
+		mode(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked, modes[1]),
+		mode(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked, modes[2]),
 	)
 	if helps(f.page) {
-		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: screen.T("kiosk.help"), Value: "?", Rect: modes[3]})
+		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: modes[3]})
 	}
 	return items
 }
@@ -178,29 +179,29 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 	for i, l := range f.m.cfg.Languages {
 		on := l.Code == f.m.visit.lang
 		items = append(items, screen.Item{
-			ID: langPrefix + l.Code, Role: screen.Toggle, Label: screen.Words(l.Name), Detail: chosen(on), On: on, Off: locked, Rect: cells[i],
+			ID: langPrefix + l.Code, Role: screen.Toggle, Label: phrase.Words(l.Name), Detail: chosen(on), On: on, Off: locked, Rect: cells[i],
 		})
 	}
 	return items
 }
 
-func mode(id, icon string, label screen.Text, on, off bool, r screen.Rect) screen.Item {
+func mode(id, icon string, label phrase.Text, on, off bool, r screen.Rect) screen.Item {
 	return screen.Item{ID: id, Role: screen.Toggle, Label: label, Glyph: icon, Detail: onOff(on), On: on, Off: off, Rect: r}
 }
 
-func onOff(on bool) []screen.Text {
+func onOff(on bool) []phrase.Text {
 	if on {
-		return []screen.Text{screen.T("kiosk.on")}
+		return []phrase.Text{phrase.T("kiosk.on")}
 	}
-	return []screen.Text{screen.T("kiosk.off")}
+	return []phrase.Text{phrase.T("kiosk.off")}
 }
 
 // chosen returns the state text of a language button.
-func chosen(on bool) []screen.Text {
+func chosen(on bool) []phrase.Text {
 	if on {
-		return []screen.Text{screen.T("kiosk.chosen")}
+		return []phrase.Text{phrase.T("kiosk.chosen")}
 	}
-	return []screen.Text{screen.T("kiosk.not_chosen")}
+	return []phrase.Text{phrase.T("kiosk.not_chosen")}
 }
 
 // actions adds the row with Back on the left and the main action on the right. Each keeps its
@@ -224,18 +225,18 @@ func (f *frame) actions(left, right screen.Item) {
 // last keeps on; the other buttons turn the page.
 func pagingButtons(part, parts int, back, on screen.Item) (left, right screen.Item) {
 	if part > 0 {
-		back = screen.Item{ID: idPrevious, Label: screen.T("kiosk.previous", "Part", strconv.Itoa(part), "Parts", strconv.Itoa(parts)), Glyph: "arrow-left", Value: strconv.Itoa(part - 1)}
+		back = screen.Item{ID: idPrevious, Label: phrase.T("kiosk.previous", "Part", strconv.Itoa(part), "Parts", strconv.Itoa(parts)), Glyph: "arrow-left", Value: strconv.Itoa(part - 1)}
 	}
 	if part < parts-1 {
-		on = screen.Item{ID: idMore, Label: screen.T("kiosk.more", "Part", strconv.Itoa(part+2), "Parts", strconv.Itoa(parts)), Glyph: "arrow-right", Value: strconv.Itoa(part + 1), Primary: on.Primary}
+		on = screen.Item{ID: idMore, Label: phrase.T("kiosk.more", "Part", strconv.Itoa(part+2), "Parts", strconv.Itoa(parts)), Glyph: "arrow-right", Value: strconv.Itoa(part + 1), Primary: on.Primary}
 	}
 	return back, on
 }
 
 func backButton() screen.Item {
-	return screen.Item{ID: idBack, Label: screen.T("kiosk.back"), Glyph: "arrow-left"}
+	return screen.Item{ID: idBack, Label: phrase.T("kiosk.back"), Glyph: "arrow-left"}
 }
 
 func homeButton() screen.Item {
-	return screen.Item{ID: idHome, Label: screen.T("kiosk.home"), Glyph: "arrow-left"}
+	return screen.Item{ID: idHome, Label: phrase.T("kiosk.home"), Glyph: "arrow-left"}
 }

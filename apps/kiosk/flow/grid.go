@@ -2,6 +2,7 @@ package flow
 
 import (
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/typeset"
 )
@@ -62,7 +63,7 @@ func (m Model) grid() grid {
 func (m Model) widestMode() (width float32) {
 	for _, l := range m.cfg.Languages {
 		for _, key := range []string{"kiosk.contrast", "kiosk.large", "kiosk.low"} {
-			width = max(width, typeset.Width(i18n.Say(l.Code, screen.T(key)), 1))
+			width = max(width, typeset.Width(i18n.Say(l.Code, phrase.T(key)), 1))
 		}
 	}
 	return width

@@ -3,7 +3,7 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -67,15 +67,15 @@ type Face struct {
 	Lang     string
 	Office   string
 	Number   string
-	Priority screen.Text // empty for an ordinary ticket
+	Priority phrase.Text // empty for an ordinary ticket
 	Service  string
-	Call     screen.Text // how the holder will be called
-	Where    []screen.Text
-	Ahead    screen.Text
-	Wait     screen.Text
-	ScanHint screen.Text
+	Call     phrase.Text // how the holder will be called
+	Where    []phrase.Text
+	Ahead    phrase.Text
+	Wait     phrase.Text
+	ScanHint phrase.Text
 	Address  string // what the QR code holds
-	CodeHint screen.Text
+	CodeHint phrase.Text
 	Code     string
 	Issued   time.Time // in the office's zone
 }

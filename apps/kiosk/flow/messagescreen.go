@@ -2,6 +2,7 @@ package flow
 
 import (
 	"okienko/internal/hours"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
 )
@@ -32,34 +33,34 @@ func (f *frame) message() {
 	f.notes(note)
 }
 
-func (f *frame) says() (screen.Text, screen.Item) {
+func (f *frame) says() (phrase.Text, screen.Item) {
 	note := screen.Item{ID: "message", Glyph: "info"}
 	switch f.page {
 	case pageWhy:
 		e, _ := find(f.m.menu(), f.m.visit.service)
 		note.Label, note.Detail = f.m.why(e)
-		return screen.Words(e.name.In(f.m.visit.lang)), note
+		return phrase.Words(e.name.In(f.m.visit.lang)), note
 	case pageSorry:
 		e, _ := find(f.m.menu(), f.m.visit.service)
 		e.refused = f.m.visit.refused
 		note.Glyph = "warning"
 		note.Label, note.Detail = f.m.why(e)
-		return screen.T("kiosk.no_ticket"), note
+		return phrase.T("kiosk.no_ticket"), note
 	case pageHelp:
-		note.Glyph, note.Label = "hand", screen.T("kiosk.help_staff")
-		note.Detail = append(f.m.frontOfficeDirections(), screen.T("kiosk.help_choose"), screen.T("kiosk.help_modes"))
-		return screen.T("kiosk.help"), note
+		note.Glyph, note.Label = "hand", phrase.T("kiosk.help_staff")
+		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("kiosk.help_choose"), phrase.T("kiosk.help_modes"))
+		return phrase.T("kiosk.help"), note
 	case pageTrouble:
-		note.Glyph, note.Label = "warning", screen.T("kiosk.ask_staff")
-		note.Detail = append(f.m.frontOfficeDirections(), screen.T("trouble."+string(f.m.trouble)))
-		return screen.T("kiosk.out_of_order"), note
+		note.Glyph, note.Label = "warning", phrase.T("kiosk.ask_staff")
+		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("trouble."+string(f.m.trouble)))
+		return phrase.T("kiosk.out_of_order"), note
 	case pageContact:
-		note.Glyph, note.Label = "pause", screen.T("kiosk.no_contact")
-		note.Detail = append(append([]screen.Text{screen.T("kiosk.ask_staff")}, f.m.frontOfficeDirections()...), screen.T("kiosk.back_soon"))
-		return screen.T("kiosk.sorry"), note
+		note.Glyph, note.Label = "pause", phrase.T("kiosk.no_contact")
+		note.Detail = append(append([]phrase.Text{phrase.T("kiosk.ask_staff")}, f.m.frontOfficeDirections()...), phrase.T("kiosk.back_soon"))
+		return phrase.T("kiosk.sorry"), note
 	}
-	note.Glyph, note.Label = "clock", screen.T("kiosk.starting")
-	return screen.T("kiosk.moment"), note
+	note.Glyph, note.Label = "clock", phrase.T("kiosk.starting")
+	return phrase.T("kiosk.moment"), note
 }
 
 // notes adds a message that fills the body.
@@ -73,10 +74,10 @@ func (f *frame) notes(note screen.Item) {
 func (f *frame) closed() {
 	f.g.titled(1)
 	f.g.lower(f.g.text * weekNeeds)
-	f.heading(screen.T("kiosk.closed"), "")
+	f.heading(phrase.T("kiosk.closed"), "")
 	next := screen.Item{ID: "message", Role: screen.Message, Glyph: "clock", Label: f.m.opens()}
 	if at := f.m.facts.today.ClosedAt(f.m.now.Time(), f.m.cfg.Zone); at != "" {
-		next.Detail = []screen.Text{screen.T("kiosk.closed_at", "Time", at)}
+		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
 	body := f.g.body(f.g.wide || !f.g.large)
 	next.Rect = body
@@ -133,7 +134,7 @@ var (
 )
 
 // opens returns a text stating when the office next opens.
-func (m Model) opens() screen.Text {
+func (m Model) opens() phrase.Text {
 	now := m.now.Time().In(m.cfg.Zone)
 	next, ok := hours.Next(m.facts.hours, m.facts.day, m.now, m.cfg.Zone)
 	days := 0
@@ -142,31 +143,31 @@ func (m Model) opens() screen.Text {
 	}
 	switch {
 	case !ok:
-		return screen.T("kiosk.ask_staff")
+		return phrase.T("kiosk.ask_staff")
 	case days == 0:
-		return screen.T("kiosk.opens_today", "Time", screen.Clock(next))
+		return phrase.T("kiosk.opens_today", "Time", phrase.Clock(next))
 	case days == 1:
-		return screen.T("kiosk.opens_tomorrow", "Time", screen.Clock(next))
+		return phrase.T("kiosk.opens_tomorrow", "Time", phrase.Clock(next))
 	case days < 7:
-		return screen.T(opensOn[next.Weekday()], "Time", screen.Clock(next))
+		return phrase.T(opensOn[next.Weekday()], "Time", phrase.Clock(next))
 	}
-	return screen.T("kiosk.opens_date", "Date", next.Format("2.01.2006"), "Time", screen.Clock(next))
+	return phrase.T("kiosk.opens_date", "Date", next.Format("2.01.2006"), "Time", phrase.Clock(next))
 }
 
 // week returns the coming days, each with its date, its hours and the reason for any exception.
 func (m Model) week() []screen.Item {
 	var items []screen.Item
 	for i, day := range hours.Week(m.facts.hours, m.facts.today, m.now.Time(), m.cfg.Zone) {
-		span := screen.Words(day.Span)
+		span := phrase.Words(day.Span)
 		if day.Span == "" {
-			span = screen.T("kiosk.closed_day")
+			span = phrase.T("kiosk.closed_day")
 		}
-		detail := []screen.Text{screen.Words(day.Date.Format("2.01")), span}
+		detail := []phrase.Text{phrase.Words(day.Date.Format("2.01")), span}
 		if !day.Why.Empty() {
 			detail = append(detail, day.Why)
 		}
 		items = append(items, screen.Item{
-			Role: screen.Row, Label: screen.T(weekdays[day.Date.Weekday()]), Detail: detail, Primary: i == 0,
+			Role: screen.Row, Label: phrase.T(weekdays[day.Date.Weekday()]), Detail: detail, Primary: i == 0,
 		})
 	}
 	return items

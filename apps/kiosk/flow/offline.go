@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -132,5 +133,5 @@ func (m *Model) asked(id queue.TicketID) (*pending, bool) {
 
 // offlineNote returns the notice shown with an offline ticket.
 func offlineNote() screen.Item {
-	return screen.Item{ID: "own", Glyph: "info", Label: screen.T("kiosk.own_ask")}
+	return screen.Item{ID: "own", Glyph: "info", Label: phrase.T("kiosk.own_ask")}
 }

@@ -5,7 +5,7 @@ import (
 
 	"okienko/internal/i18n"
 	pages "okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -14,33 +14,33 @@ import (
 func (m Model) face(t ticket, lang string) Face {
 	f := Face{
 		Lang: lang, Office: m.facts.office.In(lang), Number: t.number, Service: t.entry.name.In(lang),
-		Call: screen.T("kiosk.until_called"), Where: whereTo(t.entry.where, lang), Ahead: screen.Plural("kiosk.paper_ahead", t.ahead),
-		Wait:     screen.T("kiosk.paper_at_once"),
-		ScanHint: screen.T("kiosk.paper_scan"), Address: m.facts.status + queue.StatusCode(t.id),
-		CodeHint: screen.T("kiosk.paper_code"), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
+		Call: phrase.T("kiosk.until_called"), Where: whereTo(t.entry.where, lang), Ahead: phrase.Plural("kiosk.paper_ahead", t.ahead),
+		Wait:     phrase.T("kiosk.paper_at_once"),
+		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + queue.StatusCode(t.id),
+		CodeHint: phrase.T("kiosk.paper_code"), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
 	}
 	switch {
 	case !t.entry.served: // a desk may be open by the time the ticket is read
-		f.Wait = screen.T("kiosk.paper_unknown")
+		f.Wait = phrase.T("kiosk.paper_unknown")
 	case !t.wait.AtOnce():
 		f.Wait = t.entry.waits(t.wait)
 	}
 	if hall := t.entry.hall.In(lang); hall != "" {
-		f.Call = screen.T("kiosk.paper_watch", "Hall", hall)
+		f.Call = phrase.T("kiosk.paper_watch", "Hall", hall)
 	}
 	if t.favour || !t.entry.served && t.ahead == 0 { // the count would mislead
-		f.Ahead = screen.Text{}
+		f.Ahead = phrase.Text{}
 	}
 	if t.offline {
-		f.Call, f.Ahead, f.Wait = screen.Text{}, screen.T("kiosk.own_ask"), screen.Text{}
+		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), phrase.Text{}
 	} else if len(f.Where) > 0 {
-		f.Where[0] = screen.T("kiosk.paper_then", "Where", i18n.Say(lang, f.Where[0]))
+		f.Where[0] = phrase.T("kiosk.paper_then", "Where", i18n.Say(lang, f.Where[0]))
 	}
 	if !m.hasStatusPage(t) {
-		f.ScanHint, f.Address, f.CodeHint, f.Code = screen.Text{}, "", screen.Text{}, ""
+		f.ScanHint, f.Address, f.CodeHint, f.Code = phrase.Text{}, "", phrase.Text{}, ""
 	}
 	if t.favour {
-		f.Priority = screen.T("kiosk.favour_short")
+		f.Priority = phrase.T("kiosk.favour_short")
 	}
 	return f
 }
@@ -60,7 +60,7 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 
 // Words returns the face translated into its holder's language.
 func (f Face) Words() pages.Face {
-	say := func(t screen.Text) string {
+	say := func(t phrase.Text) string {
 		if t.Empty() {
 			return ""
 		}
@@ -70,7 +70,7 @@ func (f Face) Words() pages.Face {
 		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
 		Ahead: say(f.Ahead), Wait: say(f.Wait),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,
-		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + screen.Clock(f.Issued),
+		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + phrase.Clock(f.Issued),
 	}
 	for _, t := range f.Where {
 		words.Where = append(words.Where, say(t))

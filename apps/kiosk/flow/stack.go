@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/typeset"
 )
@@ -147,12 +148,12 @@ func (f *frame) fact(it screen.Item, width float32) block {
 }
 
 // takes returns the height of a wrapped text.
-func (f *frame) takes(t screen.Text, size, width float32) float32 {
+func (f *frame) takes(t phrase.Text, size, width float32) float32 {
 	return 1.3 * size * float32(f.lines(t, size, width))
 }
 
 // lines returns how many lines a text takes in the language of the visit.
-func (f *frame) lines(t screen.Text, size, width float32) int {
+func (f *frame) lines(t phrase.Text, size, width float32) int {
 	return max(1, typeset.Lines(i18n.Say(f.m.visit.lang, t), size, width))
 }
 

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -34,16 +35,16 @@ func (f *frame) ticket() {
 		}
 	}
 	body := f.lowered(left, right)
-	f.heading(screen.T("kiosk.your_number"), "")
+	f.heading(phrase.T("kiosk.your_number"), "")
 	if items := f.beside(body, left, right); follows {
 		f.split(items)
 	} else {
 		f.add(items...)
 	}
-	done := screen.Item{ID: idDone, Label: screen.T("kiosk.done"), Glyph: "check", Primary: true}
+	done := screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true}
 	again := screen.Item{}
 	if t.print == queue.NotPrinted && !cannotPrint(f.m.printer) {
-		again = screen.Item{ID: idAgain, Label: screen.T("kiosk.print_again"), Glyph: "printer"}
+		again = screen.Item{ID: idAgain, Label: phrase.T("kiosk.print_again"), Glyph: "printer"}
 	}
 	f.actions(pagingButtons(part, parts, again, done))
 }
@@ -55,7 +56,7 @@ func (m Model) hasStatusPage(t ticket) bool { return !t.offline && m.facts.statu
 // number returns the blocks for the number, where to wait and the print status. With large text
 // the number does not shrink, and a normal print is not mentioned.
 func (f *frame) number(t ticket, width float32) []block {
-	window := screen.Item{ID: "number", Role: screen.Number, Label: screen.Words(t.number), Value: t.number}
+	window := screen.Item{ID: "number", Role: screen.Number, Label: phrase.Words(t.number), Value: t.number}
 	high := f.g.text * 7
 	list := []block{{item: window, high: high, most: max(high, width*0.52)}}
 	if f.g.large {
@@ -72,23 +73,23 @@ func (f *frame) number(t ticket, width float32) []block {
 
 // waiting returns the block that says to wait for a call, and in which hall.
 func (f *frame) waiting(e entry, width float32) block {
-	it := screen.Item{ID: "watch", Glyph: "people", Detail: []screen.Text{screen.T("kiosk.until_called")}}
+	it := screen.Item{ID: "watch", Glyph: "people", Detail: []phrase.Text{phrase.T("kiosk.until_called")}}
 	if hall := e.hall.In(f.m.visit.lang); hall != "" {
-		it.Glyph, it.Label, it.Detail[0] = "screen", screen.T("kiosk.watch"), screen.Words(hall)
+		it.Glyph, it.Label, it.Detail[0] = "screen", phrase.T("kiosk.watch"), phrase.Words(hall)
 	}
 	return f.fact(it, width)
 }
 
 // printNotice returns the notice for a print state.
 func printNotice(p queue.PrintState) screen.Item {
-	it := screen.Item{ID: "print", Glyph: "printer", Label: screen.T("kiosk.printing")}
+	it := screen.Item{ID: "print", Glyph: "printer", Label: phrase.T("kiosk.printing")}
 	switch p {
 	case queue.Printed:
-		it.Glyph, it.Label = "check", screen.T("kiosk.take_paper")
+		it.Glyph, it.Label = "check", phrase.T("kiosk.take_paper")
 	case queue.NoPaper:
-		it.Glyph, it.Label = "ticket", screen.T("kiosk.remember")
+		it.Glyph, it.Label = "ticket", phrase.T("kiosk.remember")
 	case queue.NotPrinted:
-		it.Glyph, it.Label = "printer-off", screen.T("kiosk.print_failed")
+		it.Glyph, it.Label = "printer-off", phrase.T("kiosk.print_failed")
 	}
 	return it
 }
@@ -97,9 +98,9 @@ func printNotice(p queue.PrintState) screen.Item {
 func (f *frame) going(t ticket, width float32) []block {
 	var list []block
 	if where := whereTo(t.entry.where, f.m.visit.lang); len(where) > 0 {
-		label := screen.T("kiosk.then")
+		label := phrase.T("kiosk.then")
 		if t.offline {
-			label = screen.T("kiosk.where")
+			label = phrase.T("kiosk.where")
 		}
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "door", Label: label, Detail: where}, width))
 	}
@@ -110,7 +111,7 @@ func (f *frame) going(t ticket, width float32) []block {
 		return list
 	case t.favour: // the queue length would be meaningless
 		return append(list, f.fact(screen.Item{
-			ID: "priority", Glyph: "star", Label: screen.T("kiosk.favour_short"), Detail: []screen.Text{whole(wait)},
+			ID: "priority", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Detail: []phrase.Text{whole(wait)},
 		}, width))
 	case t.ahead == 0: // "nobody" and then minutes would contradict each other
 		return append(list, f.wait(wait, width))
@@ -126,7 +127,7 @@ const codeShare = 0.1 * 41 / 33
 func (f *frame) code(t ticket) block {
 	high := f.m.cfg.DistanceMM * codeShare * f.g.mm
 	return block{high: high, most: high * 1.15, firm: true, item: screen.Item{
-		ID: "code", Role: screen.Picture, Alt: screen.T("kiosk.code_alt"), Value: f.m.facts.status + queue.StatusCode(t.id),
+		ID: "code", Role: screen.Picture, Alt: phrase.T("kiosk.code_alt"), Value: f.m.facts.status + queue.StatusCode(t.id),
 	}}
 }
 
@@ -141,20 +142,20 @@ func (f *frame) split(items []screen.Item) {
 	hint.X += code.Rect.W + 2*f.g.gap
 	hint.W -= code.Rect.W + 2*f.g.gap
 	hint.H = code.Rect.H
-	letters := []screen.Text{screen.T("kiosk.paper_code"), screen.Words(queue.ShortCode(f.m.visit.ticket.id))}
+	letters := []phrase.Text{phrase.T("kiosk.paper_code"), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
 	f.add(items[:last]...)
-	f.add(code, screen.Item{ID: "hint", Role: screen.Body, Label: screen.T("kiosk.scan"), Detail: letters, Rect: hint})
+	f.add(code, screen.Item{ID: "hint", Role: screen.Body, Label: phrase.T("kiosk.scan"), Detail: letters, Rect: hint})
 }
 
 // issuing builds the waiting screen. It accepts no input until the answer arrives or is overdue.
 func (f *frame) issuing() {
 	f.g.titled(f.titleLines(f.m.pending.entry))
 	f.g.lower(f.g.text * posterNeeds)
-	f.heading(screen.Words(f.m.pending.entry.name.In(f.m.visit.lang)), f.m.pending.entry.letter)
-	note := screen.Item{ID: "message", Glyph: "ticket", Label: screen.T("kiosk.preparing")}
+	f.heading(phrase.Words(f.m.pending.entry.name.In(f.m.visit.lang)), f.m.pending.entry.letter)
+	note := screen.Item{ID: "message", Glyph: "ticket", Label: phrase.T("kiosk.preparing")}
 	if f.m.late() {
-		note.Glyph, note.Label = "clock", screen.T("kiosk.late")
-		note.Detail = append([]screen.Text{screen.T("kiosk.late_wait"), screen.T("kiosk.ask_staff")}, f.m.frontOfficeDirections()...)
+		note.Glyph, note.Label = "clock", phrase.T("kiosk.late")
+		note.Detail = append([]phrase.Text{phrase.T("kiosk.late_wait"), phrase.T("kiosk.ask_staff")}, f.m.frontOfficeDirections()...)
 		f.actions(homeButton(), screen.Item{})
 	}
 	f.notes(note)

@@ -3,6 +3,7 @@ package flow
 import (
 	"strconv"
 
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -10,9 +11,9 @@ import (
 // tiles builds a menu page, titled with the opening question or the group's name.
 func (f *frame) tiles() {
 	entries, _ := f.m.group()
-	title := screen.T("kiosk.question")
+	title := phrase.T("kiosk.question")
 	if name, ok := f.m.groupName(); ok {
-		title = screen.Words(name)
+		title = phrase.Words(name)
 	}
 	rows := 1
 	if f.page == pageGroup {
@@ -128,26 +129,26 @@ func (g grid) cells(r screen.Rect, cols, n int) []screen.Rect {
 // shows only the essentials.
 func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 	it := screen.Item{
-		ID: tilePrefix + strconv.Itoa(at), Role: screen.Tile, Label: screen.Words(e.name.In(m.visit.lang)),
+		ID: tilePrefix + strconv.Itoa(at), Role: screen.Tile, Label: phrase.Words(e.name.In(m.visit.lang)),
 		Glyph: e.letter, Rect: r,
 	}
 	switch {
 	case e.service == "" && !large:
-		it.Detail = []screen.Text{screen.Plural("kiosk.matters", e.serviceCount())}
+		it.Detail = []phrase.Text{phrase.Plural("kiosk.matters", e.serviceCount())}
 	case e.service == "":
 	case e.refused != "":
 		it.Off = true
-		it.Detail = []screen.Text{m.reason(e)}
+		it.Detail = []phrase.Text{m.reason(e)}
 	case e.favour:
-		it.Detail = []screen.Text{screen.T("kiosk.off_favour")}
+		it.Detail = []phrase.Text{phrase.T("kiosk.off_favour")}
 	case m.issuesOffline():
 	case !e.served:
-		it.Detail = []screen.Text{e.unserved()}
+		it.Detail = []phrase.Text{e.unserved()}
 	case large:
 	case e.waiting == 0:
-		it.Detail = []screen.Text{screen.T("kiosk.nobody_waits")}
+		it.Detail = []phrase.Text{phrase.T("kiosk.nobody_waits")}
 	default:
-		it.Detail = []screen.Text{screen.Plural("kiosk.waiting", e.waiting)}
+		it.Detail = []phrase.Text{phrase.Plural("kiosk.waiting", e.waiting)}
 	}
 	if e.service == "" {
 		it.Value = "group"
@@ -157,32 +158,32 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 
 // reason returns why a tile is disabled, in two or three words. Touching the tile shows details
 // and advice.
-func (m Model) reason(e entry) screen.Text {
+func (m Model) reason(e entry) phrase.Text {
 	switch e.refused {
 	case queue.ServiceIsClosed:
 		if from, to, later := m.later(e); later {
-			return screen.T("kiosk.off_hours", "From", from, "To", to)
+			return phrase.T("kiosk.off_hours", "From", from, "To", to)
 		}
-		return screen.T("kiosk.off_today")
+		return phrase.T("kiosk.off_today")
 	case queue.NoDesk:
-		return screen.T("kiosk.off_no_desk")
+		return phrase.T("kiosk.off_no_desk")
 	case queue.ServiceIsStopped:
 		if e.stop.Until == 0 { // for the rest of the day
-			return screen.T("kiosk.off_today")
+			return phrase.T("kiosk.off_today")
 		}
-		return screen.T("kiosk.off_stopped")
+		return phrase.T("kiosk.off_stopped")
 	case queue.QuotaUsed:
-		return screen.T("kiosk.off_quota_used")
+		return phrase.T("kiosk.off_quota_used")
 	case queue.TooLate:
-		return screen.T("kiosk.off_too_late")
+		return phrase.T("kiosk.off_too_late")
 	case ownUsedUp:
-		return screen.T("kiosk.off_own")
+		return phrase.T("kiosk.off_own")
 	}
-	return screen.T("kiosk.off_now")
+	return phrase.T("kiosk.off_now")
 }
 
 // later returns a service's hours and reports whether it opens later today.
 func (m Model) later(e entry) (from, to string, later bool) {
-	wall := func(at queue.Moment) string { return screen.Clock(at.Time().In(m.cfg.Zone)) }
+	wall := func(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
 	return wall(e.opens), wall(e.closes), e.opens < e.closes && m.now < e.opens
 }

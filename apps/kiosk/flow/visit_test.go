@@ -10,7 +10,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/feed"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
@@ -442,7 +442,7 @@ func TestRefusedAfterAll(t *testing.T) {
 func TestClosedEarly(t *testing.T) {
 	k := newKiosk()
 	kiosktest.Do(k.Office, queue.CloseDay{}, k.Now)
-	at := screen.Clock(k.Now.Time().In(k.Config().Zone))
+	at := phrase.Clock(k.Now.Time().In(k.Config().Zone))
 	k.TellEvents()
 	k.Wait(5 * time.Hour)
 	shows(t, k, "closed")
@@ -493,7 +493,7 @@ func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 		if !strings.HasSuffix(scene.Name, "-unserved") {
 			continue
 		}
-		k, got, want := scene.Play(panel, "pl"), screen.Text{}, "kiosk.nobody_serves_now"
+		k, got, want := scene.Play(panel, "pl"), phrase.Text{}, "kiosk.nobody_serves_now"
 		if it, before := k.Screen().Item("wait"); before {
 			got = it.Detail[0]
 		} else { // it is read later

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -19,25 +19,25 @@ var notToday = map[queue.Code]string{
 }
 
 // why returns why a service issues no ticket, and what to do instead.
-func (m Model) why(e entry) (screen.Text, []screen.Text) {
+func (m Model) why(e entry) (phrase.Text, []phrase.Text) {
 	from, to, later := m.later(e)
 	switch {
 	case e.refused == "": // it became available meanwhile
-		return screen.T("kiosk.free_again"), nil
+		return phrase.T("kiosk.free_again"), nil
 	case e.refused == queue.ServiceIsClosed && later:
-		return screen.T("kiosk.service_hours", "From", from, "To", to), nil
+		return phrase.T("kiosk.service_hours", "From", from, "To", to), nil
 	case notToday[e.refused] != "":
 		if day, ok := m.comeOn(e.service); ok {
-			return day, []screen.Text{screen.T(notToday[e.refused])}
+			return day, []phrase.Text{phrase.T(notToday[e.refused])}
 		}
 	case e.refused == queue.ServiceIsStopped:
 		return m.stopped(e)
 	case e.refused == queue.NoDesk && len(e.where) > 0:
-		return screen.T("kiosk.no_desk"), whereTo(e.where, m.visit.lang)
+		return phrase.T("kiosk.no_desk"), whereTo(e.where, m.visit.lang)
 	}
 	says := refusal(e.refused)
 	if says.Key == "kiosk.refused" {
-		return says, append([]screen.Text{screen.T("kiosk.ask_staff")}, m.frontOfficeDirections()...)
+		return says, append([]phrase.Text{phrase.T("kiosk.ask_staff")}, m.frontOfficeDirections()...)
 	}
 	if slices.Contains(sendToStaff, e.refused) {
 		return says, m.frontOfficeDirections()
@@ -46,14 +46,14 @@ func (m Model) why(e entry) (screen.Text, []screen.Text) {
 }
 
 // stopped returns the staff's reason for stopping a service, and until when.
-func (m Model) stopped(e entry) (screen.Text, []screen.Text) {
-	says, more := refusal(e.refused), []screen.Text(nil)
+func (m Model) stopped(e entry) (phrase.Text, []phrase.Text) {
+	says, more := refusal(e.refused), []phrase.Text(nil)
 	if e.stop.Reason.PL != "" {
-		says, more = screen.Words(e.stop.Reason.In(m.visit.lang)), []screen.Text{says}
+		says, more = phrase.Words(e.stop.Reason.In(m.visit.lang)), []phrase.Text{says}
 	}
 	more = append(more, m.frontOfficeDirections()...)
 	if e.stop.Until > 0 {
-		more = append(more, screen.T("kiosk.again_at", "Time", screen.Clock(e.stop.Until.Time().In(m.cfg.Zone))))
+		more = append(more, phrase.T("kiosk.again_at", "Time", phrase.Clock(e.stop.Until.Time().In(m.cfg.Zone))))
 	}
 	return says, more
 }
@@ -67,7 +67,7 @@ var comeOn = [...]string{
 const farthest = 31
 
 // comeOn returns the next day on which a service is open, with its hours.
-func (m Model) comeOn(id plan.ServiceID) (screen.Text, bool) {
+func (m Model) comeOn(id plan.ServiceID) (phrase.Text, bool) {
 	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
 	for days := 1; days <= farthest; days++ {
 		day, _ := queue.PlannedDay(&m.facts.plan, today.AddDays(days), m.cfg.Zone)
@@ -80,16 +80,16 @@ func (m Model) comeOn(id plan.ServiceID) (screen.Text, bool) {
 		}
 		from, to := opens.Time().In(m.cfg.Zone), closes.Time().In(m.cfg.Zone)
 		date := strconv.Itoa(from.Day()) + " " + i18n.Month(m.visit.lang, from.Month())
-		return screen.T(comeOn[from.Weekday()], "Date", date, "From", screen.Clock(from), "To", screen.Clock(to)), true
+		return phrase.T(comeOn[from.Weekday()], "Date", date, "From", phrase.Clock(from), "To", phrase.Clock(to)), true
 	}
-	return screen.Text{}, false
+	return phrase.Text{}, false
 }
 
 // frontOfficeDirections returns directions to the front office, for people who need help.
-func (m Model) frontOfficeDirections() []screen.Text {
+func (m Model) frontOfficeDirections() []phrase.Text {
 	where := whereTo(m.facts.staff, m.visit.lang)
 	if name := m.facts.front.In(m.visit.lang); name != "" {
-		where = append([]screen.Text{screen.Words(name)}, where...)
+		where = append([]phrase.Text{phrase.Words(name)}, where...)
 	}
 	return where
 }
@@ -105,12 +105,12 @@ var refusals = []queue.Code{
 
 // refusal returns a refusal's text for residents. Codes that only a bug can cause get a generic
 // text.
-func refusal(code queue.Code) screen.Text {
+func refusal(code queue.Code) phrase.Text {
 	if code == ownUsedUp {
-		return screen.T("kiosk.own_used_up")
+		return phrase.T("kiosk.own_used_up")
 	}
 	if slices.Contains(refusals, code) {
-		return screen.T("refusal." + string(code))
+		return phrase.T("refusal." + string(code))
 	}
-	return screen.T("kiosk.refused")
+	return phrase.T("kiosk.refused")
 }

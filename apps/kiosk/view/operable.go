@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/widgets"
 )
@@ -131,4 +132,4 @@ func (p *togglePiece) show(v *View, it screen.Item) {
 }
 
 // say translates a text into the screen's language.
-func (v *View) say(t screen.Text) string { return i18n.Say(v.lang, t) }
+func (v *View) say(t phrase.Text) string { return i18n.Say(v.lang, t) }

@@ -8,12 +8,13 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/widgets"
 )
 
 // lines translates texts and joins them with newlines.
-func (v *View) lines(list []screen.Text) string {
+func (v *View) lines(list []phrase.Text) string {
 	said := make([]string, len(list))
 	for i, t := range list {
 		said[i] = v.say(t)
@@ -40,7 +41,7 @@ func (p *factPiece) show(v *View, it screen.Item) {
 	case it.ID == "hint":
 		view.Size, view.Quiet = text*1.8, text*1.15
 		last := len(it.Detail) - 1
-		view.Caption, view.Text = v.lines(append([]screen.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
+		view.Caption, view.Text = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
 		view.Caption = strings.ReplaceAll(view.Caption, ". ", ".\n") // one instruction per line
 	case v.look.Large:
 		view.Size, view.Quiet = text*flow.LargeFact, max(v.look.Least, text*flow.LargeCaption)

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -61,7 +61,7 @@ func (m Model) askHall() Model {
 func (m Model) halls() page.Page {
 	return page.Page{
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.which_hall")},
+			{Kind: page.Lead, Text: phrase.T("settings.which_hall")},
 			{Kind: page.List, ID: hallsID, Rows: m.rows(m.office.halls, "door", string(m.draft.Hall))},
 		},
 		Buttons: m.buttons(),
@@ -74,7 +74,7 @@ func (m Model) rows(all []named, glyph, chosen string) []page.Row {
 	for _, n := range all {
 		rows = append(rows, page.Row{
 			ID: n.id, Glyph: glyph, On: n.id == chosen,
-			Text: screen.Words(n.name.In(m.look.Lang)), Detail: screen.Words(n.site.In(m.look.Lang)),
+			Text: phrase.Words(n.name.In(m.look.Lang)), Detail: phrase.Words(n.site.In(m.look.Lang)),
 		})
 	}
 	return rows
@@ -88,10 +88,10 @@ func (m Model) pickHall(row string) (Model, []Intent) {
 func (m Model) showing() page.Page {
 	p := page.Page{Focus: nextID, Buttons: m.buttons(onward("settings.do_finish", "check"))}
 	if m.cfg.Said.Layout == "" {
-		p.Left = []page.Block{{Kind: page.Lead, Text: screen.T("settings.which_layout")}, m.layouts()}
+		p.Left = []page.Block{{Kind: page.Lead, Text: phrase.T("settings.which_layout")}, m.layouts()}
 	}
 	if m.cfg.Said.Inches == 0 {
-		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: inchesID, Text: screen.T("settings.field_inches"), Value: m.inches()})
+		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inches()})
 	}
 	return p
 }
@@ -101,7 +101,7 @@ func (m Model) layouts() page.Block {
 	for _, l := range Layouts {
 		list.Rows = append(list.Rows, page.Row{
 			ID: l, Glyph: layoutGlyphs[l], On: l == m.draft.Layout,
-			Text: screen.T("settings.layout." + l), Detail: screen.T("settings.layout_detail." + l),
+			Text: phrase.T("settings.layout." + l), Detail: phrase.T("settings.layout_detail." + l),
 		})
 	}
 	return list
@@ -149,12 +149,12 @@ func (m Model) desks() page.Page {
 		number := strconv.Itoa(d.number)
 		rows = append(rows, page.Row{
 			ID: number, Glyph: "desk", On: d.number == m.draft.Desk,
-			Text: screen.T("hall.desk", "Number", number), Detail: screen.Words(d.department.In(m.look.Lang)),
+			Text: phrase.T("hall.desk", "Number", number), Detail: phrase.Words(d.department.In(m.look.Lang)),
 		})
 	}
 	return page.Page{
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.which_desk")}, {Kind: page.List, ID: desksID, Rows: rows},
+			{Kind: page.Lead, Text: phrase.T("settings.which_desk")}, {Kind: page.List, ID: desksID, Rows: rows},
 		},
 		Buttons: m.buttons(),
 	}

@@ -2,7 +2,7 @@ package flow
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -42,7 +42,7 @@ func (m Model) ownKiosk(said plan.KioskID) (id plan.KioskID, sure bool) {
 func (m Model) kiosks() page.Page {
 	return page.Page{
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.which_kiosk")},
+			{Kind: page.Lead, Text: phrase.T("settings.which_kiosk")},
 			{Kind: page.List, ID: kiosksID, Rows: m.rows(m.office.kiosks, "ticket", string(m.draft.Kiosk))},
 		},
 		Buttons: m.buttons(),

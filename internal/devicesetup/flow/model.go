@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 )
@@ -257,9 +258,9 @@ func (m Model) Page() page.Page {
 	p := show(m)
 	p.Name, p.Line = cmp.Or(p.Name, string(m.at)), m.line
 	if p.Title.Empty() {
-		p.Title = screen.T("welcome.program." + m.cfg.Role)
+		p.Title = phrase.T("welcome.program." + m.cfg.Role)
 	}
-	p.Under = screen.Words(m.office.name.In(m.look.Lang))
+	p.Under = phrase.Words(m.office.name.In(m.look.Lang))
 	return m.look.On(p)
 }
 
@@ -274,7 +275,7 @@ func (m Model) buttons(on ...screen.Item) []screen.Item {
 	if m.before() == none && !m.begun {
 		return on
 	}
-	b := page.Back(backID, screen.T("welcome.do_back"), "arrow-left")
+	b := page.Back(backID, phrase.T("welcome.do_back"), "arrow-left")
 	return append([]screen.Item{b}, on...)
 }
 
@@ -302,5 +303,5 @@ func (m Model) back() Model {
 }
 
 func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, screen.T(key), glyph)
+	return page.Forward(nextID, phrase.T(key), glyph)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -25,13 +26,13 @@ type test struct {
 
 // paper returns the page that asks for the paper width and offers a test print.
 func (m Model) paper() page.Page {
-	try := page.Button(testID, screen.T("settings.do_test"), "ticket")
+	try := page.Button(testID, phrase.T("settings.do_test"), "ticket")
 	try.Off = m.test.runs
 	p := page.Page{
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.which_paper")},
-			{Kind: page.Choice, ID: paperID, Bare: true, Text: screen.T("settings.field_paper"), Chosen: slices.Index(papers, m.draft.Paper), Options: []screen.Text{
-				screen.T("settings.paper_80"), screen.T("settings.paper_58"),
+			{Kind: page.Lead, Text: phrase.T("settings.which_paper")},
+			{Kind: page.Choice, ID: paperID, Bare: true, Text: phrase.T("settings.field_paper"), Chosen: slices.Index(papers, m.draft.Paper), Options: []phrase.Text{
+				phrase.T("settings.paper_80"), phrase.T("settings.paper_58"),
 			}},
 			{Kind: page.Actions, Items: []screen.Item{try}},
 		},
@@ -39,15 +40,15 @@ func (m Model) paper() page.Page {
 	}
 	switch {
 	case m.test.runs:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("kiosk.printing")})
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("kiosk.printing")})
 	case m.test.said == "ok" || m.test.said == "paper-low":
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: screen.T("settings.test_done")})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("settings.test_done")})
 		p.Name, p.Focus = "paper-tried", nextID // Enter continues instead of printing again
 	case m.test.said != "":
 		p.Left = append(p.Left,
-			page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("settings.test_failed")},
+			page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("settings.test_failed")},
 			page.Block{Kind: page.Facts, Rows: []page.Row{{
-				Text: screen.T("settings.test_why"), End: screen.T("printer." + strings.ReplaceAll(m.test.said, "-", "_")),
+				Text: phrase.T("settings.test_why"), End: phrase.T("printer." + strings.ReplaceAll(m.test.said, "-", "_")),
 			}}},
 		)
 	}

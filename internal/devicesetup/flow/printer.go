@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // The list, the field and the buttons of the page for the printer.
@@ -30,27 +30,27 @@ func (m Model) askPrinter() (Model, []Intent) {
 func (m Model) printers() page.Page {
 	typed := page.Block{Kind: page.Actions, ID: "keys"}
 	for _, r := range "1234567890." {
-		typed.Items = append(typed.Items, page.Button(keyID+string(r), screen.Words(string(r)), ""))
+		typed.Items = append(typed.Items, page.Button(keyID+string(r), phrase.Words(string(r)), ""))
 	}
-	typed.Items = append(typed.Items, page.Button(keyID+eraseKey, screen.T("welcome.do_erase"), "arrow-left"))
+	typed.Items = append(typed.Items, page.Button(keyID+eraseKey, phrase.T("welcome.do_erase"), "arrow-left"))
 	next := onward("welcome.do_next", "arrow-right")
 	next.Off = m.address() == ""
-	search := page.Button(searchID, screen.T("settings.do_search"), "repeat")
+	search := page.Button(searchID, phrase.T("settings.do_search"), "repeat")
 	search.Value, search.Off = searchKey, m.searching
 	p := page.Page{
 		Focus: printersID, Share: 0.56,
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.which_printer")},
+			{Kind: page.Lead, Text: phrase.T("settings.which_printer")},
 			{Kind: page.List, ID: printersID, Whole: true, Rows: m.printerRows()},
 		},
 		Right: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.or_address")},
-			{Kind: page.Field, ID: addressID, Text: screen.T("settings.field_address"), Value: m.fields[addressID]}, typed,
+			{Kind: page.Lead, Text: phrase.T("settings.or_address")},
+			{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]}, typed,
 		},
 		Buttons: m.buttons(search, next),
 	}
 	if m.searching {
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("welcome.listening")})
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
 	}
 	return p
 }
@@ -58,17 +58,17 @@ func (m Model) printers() page.Page {
 func (m Model) printerRows() []page.Row {
 	var rows []page.Row
 	for _, p := range m.found {
-		r := page.Row{ID: p.Config, Glyph: "printer", Text: screen.Words(p.Name), Detail: screen.T("settings.by_cable"), On: p.Config == m.draft.Printer}
+		r := page.Row{ID: p.Config, Glyph: "printer", Text: phrase.Words(p.Name), Detail: phrase.T("settings.by_cable"), On: p.Config == m.draft.Printer}
 		if p.inNetwork() {
-			r.Detail = screen.T("settings.by_network")
+			r.Detail = phrase.T("settings.by_network")
 		}
 		if p.Locked {
-			r.Detail, r.Off = screen.T("settings.locked"), true
+			r.Detail, r.Off = phrase.T("settings.locked"), true
 		}
 		rows = append(rows, r)
 	}
 	none := page.Row{
-		ID: NoPrinter, Glyph: "printer-off", Text: screen.T("settings.no_printer"), Detail: screen.T("settings.no_printer_detail"),
+		ID: NoPrinter, Glyph: "printer-off", Text: phrase.T("settings.no_printer"), Detail: phrase.T("settings.no_printer_detail"),
 		On: m.draft.Printer == NoPrinter,
 	}
 	return append(rows, none)

@@ -2,35 +2,35 @@ package flow
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // Pages that need no input and advance automatically.
 
 func (m Model) connecting() page.Page {
 	p := page.Page{Left: []page.Block{
-		{Kind: page.Lead, Text: screen.T("welcome.joining")},
-		{Kind: page.Body, Text: screen.T("welcome.joining_wait")},
+		{Kind: page.Lead, Text: phrase.T("welcome.joining")},
+		{Kind: page.Body, Text: phrase.T("welcome.joining_wait")},
 	}}
 	if m.contact.Trouble.Hinders() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("trouble." + string(m.contact.Trouble))})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("trouble." + string(m.contact.Trouble))})
 	}
 	return p
 }
 
 func (m Model) forming() page.Page {
 	return page.Page{Left: []page.Block{
-		{Kind: page.Lead, Text: screen.T("settings.forming")},
-		{Kind: page.Body, Text: screen.T("settings.forming_where")},
-		{Kind: page.Quiet, Text: screen.T("settings.by_itself")},
+		{Kind: page.Lead, Text: phrase.T("settings.forming")},
+		{Kind: page.Body, Text: phrase.T("settings.forming_where")},
+		{Kind: page.Quiet, Text: phrase.T("settings.by_itself")},
 	}}
 }
 
 func (m Model) hallless() page.Page {
 	return page.Page{Left: []page.Block{
-		{Kind: page.Lead, Text: screen.T("settings.no_hall")},
-		{Kind: page.Body, Text: screen.T("settings.no_hall_where")},
-		{Kind: page.Quiet, Text: screen.T("settings.by_itself")},
+		{Kind: page.Lead, Text: phrase.T("settings.no_hall")},
+		{Kind: page.Body, Text: phrase.T("settings.no_hall_where")},
+		{Kind: page.Quiet, Text: phrase.T("settings.by_itself")},
 	}}
 }
 
@@ -38,7 +38,7 @@ func (m Model) hallless() page.Page {
 func (m Model) byFile() page.Page {
 	return page.Page{
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("settings.by_file")}, {Kind: page.Body, Text: screen.T("settings.by_file_how")},
+			{Kind: page.Lead, Text: phrase.T("settings.by_file")}, {Kind: page.Body, Text: phrase.T("settings.by_file_how")},
 		},
 		Buttons: m.buttons(),
 	}

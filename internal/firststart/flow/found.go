@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -25,28 +26,28 @@ const (
 
 func (m Model) naming() page.Page {
 	p := page.Page{
-		Title: screen.T("welcome.title_found"),
+		Title: phrase.T("welcome.title_found"),
 		Left: []page.Block{
-			{Kind: page.Field, ID: officeID, Text: screen.T("welcome.field_office"), Value: m.fields[officeID], Needed: true},
-			{Kind: page.Field, ID: machineID, Text: screen.T("welcome.field_machine"), Value: m.fields[machineID], Needed: true},
+			{Kind: page.Field, ID: officeID, Text: phrase.T("welcome.field_office"), Value: m.fields[officeID], Needed: true},
+			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID], Needed: true},
 			{
-				Kind: page.Choice, ID: planID, Text: screen.T("welcome.field_plan"), Chosen: m.plan,
-				Options: []screen.Text{screen.T("welcome.plan_steps"), screen.T("welcome.plan_example"), screen.T("welcome.plan_file")},
+				Kind: page.Choice, ID: planID, Text: phrase.T("welcome.field_plan"), Chosen: m.plan,
+				Options: []phrase.Text{phrase.T("welcome.plan_steps"), phrase.T("welcome.plan_example"), phrase.T("welcome.plan_file")},
 			},
 		},
 		Buttons: []screen.Item{back(), onward("welcome.do_found", "arrow-right")},
 	}
 	switch m.plan {
 	case ownFile:
-		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: fileID, Text: screen.T("welcome.field_file"), Value: m.fields[fileID]})
+		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: fileID, Text: phrase.T("welcome.field_file"), Value: m.fields[fileID]})
 	case example:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("welcome.plan_later")})
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.plan_later")})
 	default:
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("welcome.plan_then")})
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.plan_then")})
 	}
 	if len(m.heard) > 0 && m.plan != ownFile {
 		p.Top = []page.Block{{
-			Kind: page.Note, Weight: page.Warning, Text: screen.T("welcome.heard_one", "Name", m.heard[0].Name),
+			Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.heard_one", "Name", m.heard[0].Name),
 		}}
 	}
 	return p
@@ -91,8 +92,8 @@ func (m Model) field(id string) string { return strings.TrimSpace(m.fields[id]) 
 
 func (m Model) founding() page.Page {
 	return page.Page{
-		Title: screen.T("welcome.title_found"),
-		Left:  []page.Block{{Kind: page.Lead, Text: screen.T("welcome.founding")}},
+		Title: phrase.T("welcome.title_found"),
+		Left:  []page.Block{{Kind: page.Lead, Text: phrase.T("welcome.founding")}},
 	}
 }
 
@@ -100,11 +101,11 @@ func (m Model) founding() page.Page {
 // same key.
 func (m Model) keeping() page.Page {
 	p := page.Page{
-		Title: screen.T("welcome.title_key"), Under: screen.Words(m.field(officeID)), Left: m.paper.Shown(),
+		Title: phrase.T("welcome.title_key"), Under: phrase.Words(m.field(officeID)), Left: m.paper.Shown(),
 		Buttons: []screen.Item{back(), onward("welcome.do_written", "check")},
 	}
 	if m.keyReplaced {
-		p.Top = []page.Block{{Kind: page.Note, Glyph: "key", Text: screen.T("welcome.key_anew")}}
+		p.Top = []page.Block{{Kind: page.Note, Glyph: "key", Text: phrase.T("welcome.key_anew")}}
 	}
 	return p
 }
@@ -135,7 +136,7 @@ func (m Model) saved(s keypaper.Saved) Model {
 
 func (m Model) checking() page.Page {
 	return page.Page{
-		Title: screen.T("welcome.title_key"), Under: screen.Words(m.field(officeID)), Left: m.paper.Asked(),
+		Title: phrase.T("welcome.title_key"), Under: phrase.Words(m.field(officeID)), Left: m.paper.Asked(),
 		Buttons: []screen.Item{back(), onward("welcome.do_check", "check")},
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -23,12 +24,12 @@ const memberPort = "7411"
 // coding asks for the code and lists the discovered offices. Both are on one page, so that typing
 // a code and pressing Enter is usually enough.
 func (m Model) coding() page.Page {
-	offices := []page.Block{{Kind: page.Lead, Text: screen.T("welcome.offices")}}
+	offices := []page.Block{{Kind: page.Lead, Text: phrase.T("welcome.offices")}}
 	switch {
 	case !m.listed:
-		offices = append(offices, page.Block{Kind: page.Body, Text: screen.T("welcome.listening")})
+		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
 	case len(m.heard) == 0:
-		offices = append(offices, page.Block{Kind: page.Body, Text: screen.T("welcome.nobody_heard")})
+		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.nobody_heard")})
 	default:
 		offices = append(offices, page.Block{Kind: page.List, ID: officesID, Whole: m.cfg.Role == "kiosk", Rows: m.officeRows()})
 	}
@@ -36,13 +37,13 @@ func (m Model) coding() page.Page {
 		offices = append(offices, keys()...)
 	}
 	return page.Page{
-		Title: screen.T("welcome.title_join"), Share: 0.56,
+		Title: phrase.T("welcome.title_join"), Share: 0.56,
 		Left: append(m.removed(), []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.code_lead")},
-			{Kind: page.Body, Text: screen.T("welcome.code_where")},
-			{Kind: page.Field, ID: codeID, Text: screen.T("welcome.field_code"), Value: m.fields[codeID]},
-			{Kind: page.Quiet, Text: screen.T("welcome.code_text")},
-			{Kind: page.Field, ID: addressID, Text: screen.T("welcome.field_address"), Value: m.fields[addressID]},
+			{Kind: page.Lead, Text: phrase.T("welcome.code_lead")},
+			{Kind: page.Body, Text: phrase.T("welcome.code_where")},
+			{Kind: page.Field, ID: codeID, Text: phrase.T("welcome.field_code"), Value: m.fields[codeID]},
+			{Kind: page.Quiet, Text: phrase.T("welcome.code_text")},
+			{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]},
 		}...),
 		Right:   offices,
 		Buttons: []screen.Item{back(), onward("welcome.do_join", "arrow-right")},
@@ -52,9 +53,9 @@ func (m Model) coding() page.Page {
 func (m Model) officeRows() []page.Row {
 	var rows []page.Row
 	for _, o := range m.heard {
-		r := page.Row{ID: o.ID, Glyph: "people", Text: screen.Words(o.Name), On: o.ID == m.office}
+		r := page.Row{ID: o.ID, Glyph: "people", Text: phrase.Words(o.Name), On: o.ID == m.office}
 		if len(o.Addresses) > 0 {
-			r.Detail = screen.Words(hostOf(o.Addresses[0]))
+			r.Detail = phrase.Words(hostOf(o.Addresses[0]))
 		}
 		rows = append(rows, r)
 	}
@@ -112,15 +113,15 @@ func (m Model) addresses() []string {
 }
 
 func cancel() screen.Item {
-	return page.Back(backID, screen.T("welcome.do_cancel"), "cross")
+	return page.Back(backID, phrase.T("welcome.do_cancel"), "cross")
 }
 
 func (m Model) joining() page.Page {
 	return page.Page{
-		Title: screen.T("welcome.title_join"),
+		Title: phrase.T("welcome.title_join"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.joining")},
-			{Kind: page.Body, Text: screen.T("welcome.joining_wait")},
+			{Kind: page.Lead, Text: phrase.T("welcome.joining")},
+			{Kind: page.Body, Text: phrase.T("welcome.joining_wait")},
 		},
 		Buttons: []screen.Item{cancel()},
 	}
@@ -140,11 +141,11 @@ func (m Model) comparing() page.Page {
 		digits = digits[:3] + " " + digits[3:]
 	}
 	return page.Page{
-		Title: screen.T("welcome.title_compare"),
+		Title: phrase.T("welcome.title_compare"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.compare_lead")},
+			{Kind: page.Lead, Text: phrase.T("welcome.compare_lead")},
 			{Kind: page.Digits, ID: "digits", Value: digits},
-			{Kind: page.Body, Text: screen.T("welcome.compare_how")},
+			{Kind: page.Body, Text: phrase.T("welcome.compare_how")},
 		},
 		Buttons: []screen.Item{cancel()},
 	}
@@ -153,28 +154,28 @@ func (m Model) comparing() page.Page {
 // failed explains a failure and what to do about it.
 func (m Model) failed() page.Page {
 	p := page.Page{
-		Title: screen.T("welcome.title_failed"),
+		Title: phrase.T("welcome.title_failed"),
 		Left: []page.Block{
-			{Kind: page.Note, Weight: page.Alarm, Text: screen.T("welcome.failed")},
-			{Kind: page.Lead, Text: screen.T(m.why)},
+			{Kind: page.Note, Weight: page.Alarm, Text: phrase.T("welcome.failed")},
+			{Kind: page.Lead, Text: phrase.T(m.why)},
 		},
 		Buttons: []screen.Item{onward("welcome.do_again", "repeat")},
 	}
 	for i, d := range m.details {
 		text := i18n.SayAll(m.look.Lang, d.Says)
 		if d.Line > 0 {
-			text = i18n.Say(m.look.Lang, screen.T("setup.line_column", "Line", strconv.Itoa(d.Line), "Column", strconv.Itoa(d.Column))) + ": " + text
+			text = i18n.Say(m.look.Lang, phrase.T("setup.line_column", "Line", strconv.Itoa(d.Line), "Column", strconv.Itoa(d.Column))) + ": " + text
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "detail-" + strconv.Itoa(i), Weight: page.Warning, Text: screen.Words(text)})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "detail-" + strconv.Itoa(i), Weight: page.Warning, Text: phrase.Words(text)})
 	}
 	if m.forRestore() {
-		p.Left[0].Text = screen.T("welcome.not_restored")
+		p.Left[0].Text = phrase.T("welcome.not_restored")
 		return p
 	}
 	if m.otherData() {
-		aside := page.Button(keepID, screen.T("welcome.do_set_aside"), "warning")
-		p.Left[0].Text = screen.T("welcome.belongs")
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("welcome.set_aside_effect")})
+		aside := page.Button(keepID, phrase.T("welcome.do_set_aside"), "warning")
+		p.Left[0].Text = phrase.T("welcome.belongs")
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.set_aside_effect")})
 		p.Buttons = []screen.Item{back(), aside}
 	}
 	return p
@@ -203,28 +204,28 @@ func (m Model) failedDoes(id string) (Model, []Intent) {
 
 func (m Model) done() page.Page {
 	p := page.Page{
-		Title: screen.T("welcome.title_done"),
+		Title: phrase.T("welcome.title_done"),
 		Left: []page.Block{
-			{Kind: page.Note, Glyph: "check", Text: screen.T("welcome.done_joined", "Name", m.joined.Name)},
-			{Kind: page.Body, Text: screen.T("welcome.done_next")},
+			{Kind: page.Note, Glyph: "check", Text: phrase.T("welcome.done_joined", "Name", m.joined.Name)},
+			{Kind: page.Body, Text: phrase.T("welcome.done_next")},
 		},
 		Buttons: []screen.Item{onward("welcome.do_start", "arrow-right")},
 	}
 	if m.founded {
-		p.Left[0].Text = screen.T("welcome.done_founded", "Name", m.fields[officeID])
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("welcome.done_add")})
+		p.Left[0].Text = phrase.T("welcome.done_founded", "Name", m.fields[officeID])
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.done_add")})
 		if m.begun.Empty {
-			p.Left[1].Text = screen.T("welcome.done_steps")
+			p.Left[1].Text = phrase.T("welcome.done_steps")
 			p.Left = p.Left[:2]
 		}
 	}
 	if m.wasRestored {
-		p.Left[0].Text = screen.T("welcome.done_restored", "Name", m.restore.holds.name(m.look.Lang))
-		p.Left[1].Text = screen.T("welcome.done_rejoin")
+		p.Left[0].Text = phrase.T("welcome.done_restored", "Name", m.restore.holds.name(m.look.Lang))
+		p.Left[1].Text = phrase.T("welcome.done_rejoin")
 	}
 	if m.joined.Role != "" && m.joined.Role != m.cfg.Role && m.joined.Role != "admin" {
 		p.Left = append(p.Left, page.Block{
-			Kind: page.Note, Weight: page.Warning, Text: screen.T("welcome.other_role"),
+			Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.other_role"),
 		})
 	}
 	return p

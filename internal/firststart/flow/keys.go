@@ -2,7 +2,7 @@ package flow
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // A kiosk has no keyboard, so a code is entered with on-screen keys.
@@ -20,10 +20,10 @@ const (
 func keys() []page.Block {
 	b := page.Block{Kind: page.Actions, ID: "keys"}
 	for _, r := range symbols {
-		b.Items = append(b.Items, page.Button(keyID+string(r), screen.Words(string(r)), ""))
+		b.Items = append(b.Items, page.Button(keyID+string(r), phrase.Words(string(r)), ""))
 	}
-	b.Items = append(b.Items, page.Button(keyID+eraseKey, screen.T("welcome.do_erase"), "arrow-left"))
-	return []page.Block{{Kind: page.Quiet, Text: screen.T("welcome.keys")}, b}
+	b.Items = append(b.Items, page.Button(keyID+eraseKey, phrase.T("welcome.do_erase"), "arrow-left"))
+	return []page.Block{{Kind: page.Quiet, Text: phrase.T("welcome.keys")}, b}
 }
 
 // typeKey applies an on-screen key to the code field.

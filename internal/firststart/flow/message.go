@@ -3,7 +3,7 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // Msg is what Update takes: those of package page, or one of the messages below.
@@ -51,7 +51,7 @@ type Failed struct {
 // Detail is a mistake at one position in a file.
 type Detail struct {
 	Line, Column int // from 1; 0 when the file as a whole is meant
-	Says         []screen.Text
+	Says         []phrase.Text
 }
 
 // Cancel cancels the operation in progress.

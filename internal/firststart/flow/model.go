@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -211,7 +212,7 @@ func (m Model) Page() page.Page {
 	p := pages[m.at](m)
 	p.Name = string(m.at)
 	if p.Under.Empty() {
-		p.Under = screen.T("welcome.program." + m.cfg.Role)
+		p.Under = phrase.T("welcome.program." + m.cfg.Role)
 	}
 	p.Line = m.line
 	return m.look.On(p)
@@ -225,9 +226,9 @@ const (
 )
 
 func back() screen.Item {
-	return page.Back(backID, screen.T("welcome.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("welcome.do_back"), "arrow-left")
 }
 
 func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, screen.T(key), glyph)
+	return page.Forward(nextID, phrase.T(key), glyph)
 }

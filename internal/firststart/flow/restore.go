@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 )
 
@@ -28,30 +29,30 @@ type restoring struct {
 // choosing asks the user to pick a backup or type the path of a file or folder.
 func (m Model) choosing() page.Page {
 	p := page.Page{
-		Title: screen.T("welcome.title_restore"),
+		Title: phrase.T("welcome.title_restore"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.restore_lead")},
-			{Kind: page.Body, Text: screen.T("welcome.restore_when")},
-			{Kind: page.Field, ID: pathID, Text: screen.T("welcome.field_backup"), Value: m.fields[pathID]},
+			{Kind: page.Lead, Text: phrase.T("welcome.restore_lead")},
+			{Kind: page.Body, Text: phrase.T("welcome.restore_when")},
+			{Kind: page.Field, ID: pathID, Text: phrase.T("welcome.field_backup"), Value: m.fields[pathID]},
 		},
 		Buttons: []screen.Item{back(), onward("welcome.do_next", "arrow-right")},
 	}
 	var rows []page.Row
 	for _, b := range m.restore.found {
-		rows = append(rows, page.Row{ID: b.Path, Glyph: "document", Text: m.when(b.Made), Detail: screen.Words(b.Name + ", " + b.Folder)})
+		rows = append(rows, page.Row{ID: b.Path, Glyph: "document", Text: m.when(b.Made), Detail: phrase.Words(b.Name + ", " + b.Folder)})
 	}
 	switch {
 	case rows != nil:
 		p.Left = append(p.Left, page.Block{Kind: page.List, ID: backupsID, Rows: rows})
 	case m.restore.looked:
-		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: screen.T("welcome.no_backups")})
+		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.T("welcome.no_backups")})
 	}
 	return p
 }
 
 // when formats a date and time in the current language.
-func (m Model) when(t time.Time) screen.Text {
-	return screen.Words(m.cfg.LongDate(m.look.Lang, t) + ", " + screen.Clock(t))
+func (m Model) when(t time.Time) phrase.Text {
+	return phrase.Words(m.cfg.LongDate(m.look.Lang, t) + ", " + phrase.Clock(t))
 }
 
 func (m Model) choosingDoes(id string) (Model, []Intent) {
@@ -91,12 +92,12 @@ func (m Model) backups(f BackupsFound) Model {
 
 func (m Model) unlocking() page.Page {
 	return page.Page{
-		Title: screen.T("welcome.title_restore"),
+		Title: phrase.T("welcome.title_restore"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("rescue.key_lead")},
-			{Kind: page.Body, Text: screen.T("rescue.key_where")},
-			{Kind: page.Field, ID: secretID, Text: screen.T("rescue.field_key"), Value: m.fields[secretID]},
-			{Kind: page.Quiet, Text: screen.Words(m.restore.path)},
+			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
+			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
+			{Kind: page.Field, ID: secretID, Text: phrase.T("rescue.field_key"), Value: m.fields[secretID]},
+			{Kind: page.Quiet, Text: phrase.Words(m.restore.path)},
 		},
 		Buttons: []screen.Item{back(), onward("welcome.do_read_backup", "arrow-right")},
 	}
@@ -128,10 +129,10 @@ func (m Model) reading() page.Page { return m.working("welcome.reading", cancel(
 // working returns a progress page.
 func (m Model) working(key string, buttons ...screen.Item) page.Page {
 	return page.Page{
-		Title: screen.T("welcome.title_restore"),
+		Title: phrase.T("welcome.title_restore"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T(key, "Percent", strconv.Itoa(m.restore.percent))},
-			{Kind: page.Body, Text: screen.T("welcome.working_wait")},
+			{Kind: page.Lead, Text: phrase.T(key, "Percent", strconv.Itoa(m.restore.percent))},
+			{Kind: page.Body, Text: phrase.T("welcome.working_wait")},
 		},
 		Buttons: buttons,
 	}
@@ -147,26 +148,26 @@ func (m Model) readingDoes(id string) (Model, []Intent) {
 // agreeing summarises the backup and asks for confirmation. Nothing has been written yet.
 func (m Model) agreeing() page.Page {
 	h := m.restore.holds
-	fact := func(key string, end screen.Text) page.Row { return page.Row{Text: screen.T(key), End: end} }
+	fact := func(key string, end phrase.Text) page.Row { return page.Row{Text: phrase.T(key), End: end} }
 	facts := []page.Row{
-		fact("welcome.fact_office", screen.Words(h.name(m.look.Lang))),
+		fact("welcome.fact_office", phrase.Words(h.name(m.look.Lang))),
 		fact("welcome.fact_made", m.when(h.Made)),
-		fact("welcome.fact_by", screen.Words(h.By)),
-		fact("welcome.fact_tickets", screen.Words(strconv.Itoa(h.Tickets))),
-		fact("welcome.fact_days", screen.Words(strconv.Itoa(h.Days))),
+		fact("welcome.fact_by", phrase.Words(h.By)),
+		fact("welcome.fact_tickets", phrase.Words(strconv.Itoa(h.Tickets))),
+		fact("welcome.fact_days", phrase.Words(strconv.Itoa(h.Days))),
 	}
 	if h.Lacks > 0 {
-		facts = append(facts, fact("welcome.fact_lacks", screen.Words(strconv.Itoa(h.Lacks))))
+		facts = append(facts, fact("welcome.fact_lacks", phrase.Words(strconv.Itoa(h.Lacks))))
 	}
 	yes := onward("welcome.do_restore", "warning")
 	yes.Primary = false
 	return page.Page{
-		Title: screen.T("welcome.title_restore"),
+		Title: phrase.T("welcome.title_restore"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.agree_lead")},
+			{Kind: page.Lead, Text: phrase.T("welcome.agree_lead")},
 			{Kind: page.Facts, ID: aboutID, Rows: facts},
-			{Kind: page.Note, Weight: page.Warning, Text: screen.T("welcome.agree_lost")},
-			{Kind: page.Field, ID: machineID, Text: screen.T("welcome.field_machine"), Value: m.fields[machineID]},
+			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.agree_lost")},
+			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID]},
 		},
 		Buttons: []screen.Item{back(), yes},
 	}

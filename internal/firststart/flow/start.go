@@ -2,7 +2,7 @@ package flow
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // The list of the first page and its rows.
@@ -17,18 +17,18 @@ const (
 // starting asks whether to join, create or restore an office.
 func (m Model) starting() page.Page {
 	found := page.Row{
-		ID: newRow, Glyph: "plus", Text: screen.T("welcome.way_new"), Detail: screen.T("welcome.way_new_detail"),
+		ID: newRow, Glyph: "plus", Text: phrase.T("welcome.way_new"), Detail: phrase.T("welcome.way_new_detail"),
 	}
 	if !m.cfg.MayFound() {
-		found.Off, found.Detail = true, screen.T("welcome.way_new_elsewhere")
+		found.Off, found.Detail = true, phrase.T("welcome.way_new_elsewhere")
 	}
 	p := page.Page{
-		Title: screen.T("welcome.title"),
+		Title: phrase.T("welcome.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("welcome.lead")},
-			{Kind: page.Body, Text: screen.T("welcome.question")},
+			{Kind: page.Lead, Text: phrase.T("welcome.lead")},
+			{Kind: page.Body, Text: phrase.T("welcome.question")},
 			{Kind: page.List, ID: waysID, Whole: true, Rows: []page.Row{
-				{ID: joinRow, Glyph: "key", Text: screen.T("welcome.way_join"), Detail: screen.T("welcome.way_join_detail")},
+				{ID: joinRow, Glyph: "key", Text: phrase.T("welcome.way_join"), Detail: phrase.T("welcome.way_join_detail")},
 				found, m.restoreRow(),
 			}},
 		},
@@ -36,11 +36,11 @@ func (m Model) starting() page.Page {
 	if m.paper.Key != "" {
 		ways := &p.Left[len(p.Left)-1]
 		ways.Rows = append([]page.Row{{
-			ID: finishRow, Glyph: "arrow-right", Text: screen.T("welcome.way_finish", "Name", m.field(officeID)), Detail: screen.T("welcome.way_finish_detail"),
+			ID: finishRow, Glyph: "arrow-right", Text: phrase.T("welcome.way_finish", "Name", m.field(officeID)), Detail: phrase.T("welcome.way_finish_detail"),
 		}}, ways.Rows...)
 	}
 	if m.cfg.Belongs && !m.cfg.Removed {
-		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: screen.T("welcome.belongs")}}
+		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.belongs")}}
 	}
 	p.Top = append(p.Top, m.removed()...)
 	return p
@@ -49,12 +49,12 @@ func (m Model) starting() page.Page {
 // restoreRow returns the row for restoring from a backup. It is enabled only on a manager's machine
 // that holds no office's data.
 func (m Model) restoreRow() page.Row {
-	row := page.Row{ID: oldRow, Glyph: "document", Text: screen.T("welcome.way_restore"), Detail: screen.T("welcome.way_restore_detail")}
+	row := page.Row{ID: oldRow, Glyph: "document", Text: phrase.T("welcome.way_restore"), Detail: phrase.T("welcome.way_restore_detail")}
 	switch {
 	case !m.cfg.MayFound():
-		row.Off, row.Detail = true, screen.T("welcome.way_restore_elsewhere")
+		row.Off, row.Detail = true, phrase.T("welcome.way_restore_elsewhere")
 	case m.cfg.Belongs:
-		row.Off, row.Detail = true, screen.T("welcome.way_restore_empty")
+		row.Off, row.Detail = true, phrase.T("welcome.way_restore_empty")
 	}
 	return row
 }
@@ -65,8 +65,8 @@ func (m Model) removed() []page.Block {
 		return nil
 	}
 	return []page.Block{
-		{Kind: page.Note, Weight: page.Alarm, Text: screen.T("trouble.removed")},
-		{Kind: page.Body, Text: screen.T("welcome.set_aside_effect")},
+		{Kind: page.Note, Weight: page.Alarm, Text: phrase.T("trouble.removed")},
+		{Kind: page.Body, Text: phrase.T("welcome.set_aside_effect")},
 	}
 }
 

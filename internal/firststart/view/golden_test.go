@@ -13,7 +13,7 @@ import (
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
 	"okienko/internal/page/pagetest"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/test/golden"
 	"okienko/widgets"
 )
@@ -68,8 +68,8 @@ func restore(msgs ...flow.Msg) flow.Model {
 
 // badFile is the failure for an invalid office file.
 var badFile = flow.Failed{Why: "welcome.bad_file", Details: []flow.Detail{
-	{Line: 3, Column: 1, Says: []screen.Text{screen.T("mistake.unknown_key", "Key", "nmae"), screen.T("mistake.did_you_mean", "Name", "name")}},
-	{Line: 9, Column: 62, Says: []screen.Text{screen.T("mistake.found", "Written", "5 min"), screen.T("mistake.want_number")}},
+	{Line: 3, Column: 1, Says: []phrase.Text{phrase.T("mistake.unknown_key", "Key", "nmae"), phrase.T("mistake.did_you_mean", "Name", "name")}},
+	{Line: 9, Column: 62, Says: []phrase.Text{phrase.T("mistake.found", "Written", "5 min"), phrase.T("mistake.want_number")}},
 }}
 
 // unlocked returns a window at the backup's summary.

@@ -5,7 +5,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/widgets"
 )
 
@@ -44,7 +44,7 @@ func (v *View) chart(b page.Block) *piece {
 	}
 }
 
-func (v *View) sayAll(list []screen.Text) []string {
+func (v *View) sayAll(list []phrase.Text) []string {
 	all := make([]string, 0, len(list))
 	for _, t := range list {
 		all = append(all, v.say(t))

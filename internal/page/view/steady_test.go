@@ -6,15 +6,15 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // An error appears when a field loses focus, often by a click on the next one.
 func TestAFormErrorMovesNothing(t *testing.T) {
 	p := form()
 	p.Left = []page.Block{
-		{Kind: page.Field, ID: "from", Text: screen.Words("From"), Form: true},
-		{Kind: page.Field, ID: "to", Text: screen.Words("To"), Form: true},
+		{Kind: page.Field, ID: "from", Text: phrase.Words("From"), Form: true},
+		{Kind: page.Field, ID: "to", Text: phrase.Words("To"), Form: true},
 	}
 	p.Focus = "to"
 	w := open(t, p)
@@ -23,7 +23,7 @@ func TestAFormErrorMovesNothing(t *testing.T) {
 	}
 	before := at()
 	p.Left = append([]page.Block(nil), p.Left...)
-	p.Left[0].Fault = screen.Words("Write it like 8:00-16:00.")
+	p.Left[0].Fault = phrase.Words("Write it like 8:00-16:00.")
 	if w.Show(p); at() != before {
 		t.Errorf("the field moves from %v to %v", before, at())
 	}

@@ -18,6 +18,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/widgets"
 )
@@ -163,7 +164,7 @@ func (v *View) press(id string) {
 	}
 }
 
-func (v *View) say(t screen.Text) string { return i18n.Say(v.page.Lang, t) }
+func (v *View) say(t phrase.Text) string { return i18n.Say(v.page.Lang, t) }
 
 func place(o fyne.CanvasObject, x, y, w, h float32) {
 	// Round to whole pixels, or frames would be blurred or clipped.

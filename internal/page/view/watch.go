@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/widgets"
 )
 
@@ -40,4 +40,4 @@ func (v *View) watch(b page.Block) *piece {
 }
 
 // lines translates texts and joins them with newlines.
-func (v *View) lines(list []screen.Text) string { return strings.Join(v.sayAll(list), "\n") }
+func (v *View) lines(list []phrase.Text) string { return strings.Join(v.sayAll(list), "\n") }

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -8,20 +9,20 @@ import (
 // document returns the results as a table for export.
 func (m Model) document() screen.Document {
 	heads := []string{"trace.head_when", "trace.head_who", "trace.head_where", "trace.head_what", "trace.head_about", "trace.head_from", "trace.head_to"}
-	t := screen.Table{Title: screen.T("trace.title")}
+	t := screen.Table{Title: phrase.T("trace.title")}
 	for _, h := range heads {
-		t.Columns = append(t.Columns, screen.Column{Head: screen.T(h)})
+		t.Columns = append(t.Columns, screen.Column{Head: phrase.T(h)})
 	}
 	for _, e := range m.found.Entries {
 		t.Rows = append(t.Rows, m.cells(e))
 	}
 	return screen.Document{
-		Title: screen.T("trace.title"), Under: []screen.Text{screen.Words(m.plan.Name.In(m.lang))}, Tables: []screen.Table{t}, Gaps: m.gaps(),
+		Title: phrase.T("trace.title"), Under: []phrase.Text{phrase.Words(m.plan.Name.In(m.lang))}, Tables: []screen.Table{t}, Gaps: m.gaps(),
 	}
 }
 
 // gaps describes the entries left out: those over the limit, and days that could not be searched.
-func (m Model) gaps() (all []screen.Text) {
+func (m Model) gaps() (all []phrase.Text) {
 	if len(m.pages) == 0 && len(m.found.Entries) < m.found.Found {
 		all = append(all, m.foundText())
 	}
@@ -29,20 +30,20 @@ func (m Model) gaps() (all []screen.Text) {
 		all = append(all, m.olderText())
 	}
 	if m.found.Missing > 0 {
-		all = append(all, screen.Plural("trace.missing", m.found.Missing))
+		all = append(all, phrase.Plural("trace.missing", m.found.Missing))
 	}
 	return all
 }
 
-func (m Model) cells(e queue.Traced) (cells []screen.Cell) {
+func (m Model) cells(e queue.Traced) (cells []phrase.Cell) {
 	when := e.At.Time().In(m.zone)
-	cells = append(cells, screen.Moment(when))
-	for _, t := range []screen.Text{
+	cells = append(cells, phrase.Moment(when))
+	for _, t := range []phrase.Text{
 		m.who(e), m.where(e), what(e), m.about(e), m.value(e, e.From), m.value(e, e.To),
 	} {
-		c := screen.Cell{}
+		c := phrase.Cell{}
 		if !t.Empty() {
-			c = screen.Word(t)
+			c = phrase.Word(t)
 		}
 		cells = append(cells, c)
 	}
@@ -52,7 +53,7 @@ func (m Model) cells(e queue.Traced) (cells []screen.Cell) {
 // fileName returns the name of the export file, which includes the dates covered.
 func (m Model) fileName() string {
 	from, to := m.span()
-	name := m.said(screen.T("trace.file_name")) + "-" + from.String()
+	name := m.said(phrase.T("trace.file_name")) + "-" + from.String()
 	if to != from {
 		name += "-" + to.String()
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 )
 
 // partNames maps the log's names for the parts of a plan to catalogue keys.
@@ -16,9 +16,9 @@ var partNames = map[string]string{
 	"rules": "setup.part.rules", "park_reasons": "setup.part.rules", "break_reasons": "setup.part.rules", "roles": "setup.part.people", "people": "setup.part.people",
 }
 
-func partText(name string) screen.Text {
+func partText(name string) phrase.Text {
 	if key, known := partNames[name]; known {
-		return screen.T(key)
+		return phrase.T(key)
 	}
 	return fieldText(name)
 }
@@ -31,17 +31,17 @@ var fieldNames = map[string]string{
 
 // fieldText labels a field of a plan item or machine. Unless the audit trail has its own label, it
 // uses that of the set-up form, so a new field needs nothing here.
-func fieldText(name string) screen.Text {
+func fieldText(name string) phrase.Text {
 	lower := strings.ToLower(name) // calendar fields are capitalised in the log
 	return firstKnown(name, fieldNames[lower], "trace.field."+lower, "setup.field."+lower)
 }
 
-func ruleText(name string) screen.Text { return firstKnown(name, "setup.field."+"rule_"+name) }
+func ruleText(name string) phrase.Text { return firstKnown(name, "setup.field."+"rule_"+name) }
 
 // firstKnown returns the text of the first key that the catalogue has, or else name itself.
-func firstKnown(name string, keys ...string) screen.Text {
+func firstKnown(name string, keys ...string) phrase.Text {
 	if i := slices.IndexFunc(keys, i18n.Has); i >= 0 {
-		return screen.T(keys[i])
+		return phrase.T(keys[i])
 	}
-	return screen.Words(name)
+	return phrase.Words(name)
 }

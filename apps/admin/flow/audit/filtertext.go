@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/trace"
@@ -13,14 +13,14 @@ import (
 
 // lookedFor describes a recorded search with the labels of the search form. filter is in the text
 // format of trace.Filter.
-func (m Model) lookedFor(filter string) screen.Text {
+func (m Model) lookedFor(filter string) phrase.Text {
 	var said []string
 	for _, part := range parts(filter) {
 		name, value, _ := strings.Cut(part, "=")
 		label, text := m.looked(name, value)
 		said = append(said, m.said(label)+": "+text)
 	}
-	return screen.Words(strings.Join(said, " · "))
+	return phrase.Words(strings.Join(said, " · "))
 }
 
 // conditions are the keys of the key=value pairs that trace.Filter writes.
@@ -40,26 +40,26 @@ func parts(filter string) (list []string) {
 }
 
 // looked returns the label and text of one condition.
-func (m Model) looked(name, value string) (label screen.Text, text string) {
+func (m Model) looked(name, value string) (label phrase.Text, text string) {
 	switch name {
 	case "person":
-		return screen.T("trace.field_person"), m.said(m.personText(plan.PersonID(value)))
+		return phrase.T("trace.field_person"), m.said(m.personText(plan.PersonID(value)))
 	case "name":
-		return screen.T("trace.field_person"), value
+		return phrase.T("trace.field_person"), value
 	case "machine":
-		return screen.T("trace.head_where"), m.said(m.where(queue.Traced{Machine: value}))
+		return phrase.T("trace.head_where"), m.said(m.where(queue.Traced{Machine: value}))
 	case "desk":
-		return screen.T("trace.field_desk"), m.said(m.deskText(plan.DeskID(value)))
+		return phrase.T("trace.field_desk"), m.said(m.deskText(plan.DeskID(value)))
 	case "ticket":
-		return screen.T("trace.field_ticket"), value
+		return phrase.T("trace.field_ticket"), value
 	case "kind":
-		return screen.T("trace.field_kind"), m.said(kindText(trace.Kind(value)))
+		return phrase.T("trace.field_kind"), m.said(kindText(trace.Kind(value)))
 	case "what":
-		return screen.T("trace.head_what"), m.said(what(queue.Traced{What: value}))
+		return phrase.T("trace.head_what"), m.said(what(queue.Traced{What: value}))
 	case "from":
-		return screen.T("trace.field_from"), m.dayOf(value, 0)
+		return phrase.T("trace.field_from"), m.dayOf(value, 0)
 	}
-	return screen.T("trace.field_to"), m.dayOf(value, -time.Second) // the end is exclusive
+	return phrase.T("trace.field_to"), m.dayOf(value, -time.Second) // the end is exclusive
 }
 
 // dayOf returns the date of a log timestamp shifted by beside.

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/calendartext"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
@@ -37,7 +38,7 @@ type Found struct {
 	Found   int            // total, including omitted entries
 	Missing int            // days that could not be searched
 	Older   *trace.Cursor  // continues the search; nil if nothing is older
-	Why     screen.Text
+	Why     phrase.Text
 }
 
 // Save asks to write the results to a file.
@@ -165,7 +166,7 @@ func (m Model) turn(to place) Model {
 	return m
 }
 
-func (m Model) say(t screen.Text) Model {
+func (m Model) say(t phrase.Text) Model {
 	m.line = page.Line{Weight: page.Warning, Text: t}
 	return m
 }
@@ -174,7 +175,7 @@ func (m Model) say(t screen.Text) Model {
 func (m Model) begin() Model {
 	m.seq++
 	m.pending = "trace-" + strconv.Itoa(m.seq)
-	m.line = page.Line{Text: screen.T("trace.searching")}
+	m.line = page.Line{Text: phrase.T("trace.searching")}
 	return m
 }
 
@@ -206,7 +207,7 @@ func (m Model) search() (Model, []Intent) {
 	f, fault := m.asked()
 	if fault != "" {
 		m.fault = fault
-		return m.say(screen.T("trace.line_wrong_date")), nil
+		return m.say(phrase.T("trace.line_wrong_date")), nil
 	}
 	m.fault, m.filter = "", f
 	return m.ask(nil)
@@ -268,7 +269,7 @@ func (m Model) answered(a feed.Answered) (Model, []Intent) {
 	m.pending, m.line = "", page.Line{}
 	switch {
 	case a.Lost:
-		return m.say(screen.T("admin.line_lost")), nil
+		return m.say(phrase.T("admin.line_lost")), nil
 	case a.Answer.Refusal != nil:
 		return m.say(refusal.Text(a.Answer.Refusal)), nil
 	case m.exports:
@@ -281,9 +282,9 @@ func (m Model) answered(a feed.Answered) (Model, []Intent) {
 
 func (m Model) saved(s Saved) Model {
 	if s.Path == "" {
-		return m.say(screen.T("figures.line_not_saved"))
+		return m.say(phrase.T("figures.line_not_saved"))
 	}
-	m.line = page.Line{Text: screen.T("trace.line_saved", "Path", s.Path)}
+	m.line = page.Line{Text: phrase.T("trace.line_saved", "Path", s.Path)}
 	return m
 }
 

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office/plan"
@@ -49,18 +50,18 @@ func (m Model) Page(forbids refusal.Check) page.Page {
 
 // form returns the search form.
 func (m Model) form(forbids refusal.Check) page.Page {
-	next := page.Forward(nextID, screen.T("trace.do_search"), "arrow-right")
+	next := page.Forward(nextID, phrase.T("trace.do_search"), "arrow-right")
 	p := page.Page{
-		Title: screen.T("trace.title"),
-		Top:   []page.Block{{Kind: page.Note, ID: "recorded", Glyph: "info", Text: screen.T("trace.recorded")}},
+		Title: phrase.T("trace.title"),
+		Top:   []page.Block{{Kind: page.Note, ID: "recorded", Glyph: "info", Text: phrase.T("trace.recorded")}},
 		Left: []page.Block{
 			m.dateField(fromID, "trace.field_from", m.days[0]), m.dateField(toID, "trace.field_to", m.days[1]),
-			{Kind: page.Field, ID: ticketID, Half: true, Text: screen.T("trace.field_ticket"), Value: m.ticket},
+			{Kind: page.Field, ID: ticketID, Half: true, Text: phrase.T("trace.field_ticket"), Value: m.ticket},
 		},
 		Right: []page.Block{
-			{Kind: page.Opener, ID: personID, Text: screen.T("trace.field_person"), Value: m.said(m.personText(m.person))},
-			{Kind: page.Opener, ID: deskID, Text: screen.T("trace.field_desk"), Value: m.said(m.deskText(m.desk))},
-			{Kind: page.Opener, ID: kindID, Text: screen.T("trace.field_kind"), Value: m.said(kindText(m.kind))},
+			{Kind: page.Opener, ID: personID, Text: phrase.T("trace.field_person"), Value: m.said(m.personText(m.person))},
+			{Kind: page.Opener, ID: deskID, Text: phrase.T("trace.field_desk"), Value: m.said(m.deskText(m.desk))},
+			{Kind: page.Opener, ID: kindID, Text: phrase.T("trace.field_kind"), Value: m.said(kindText(m.kind))},
 		},
 	}
 	if r := forbids(trace.RecordAuditView{}); r != nil {
@@ -72,9 +73,9 @@ func (m Model) form(forbids refusal.Check) page.Page {
 }
 
 func (m Model) dateField(id, label, value string) page.Block {
-	b := page.Block{Kind: page.Field, ID: id, Half: true, Text: screen.T(label), Value: value}
+	b := page.Block{Kind: page.Field, ID: id, Half: true, Text: phrase.T(label), Value: value}
 	if m.fault == id {
-		b.Fault = screen.T("trace.fault_date")
+		b.Fault = phrase.T("trace.fault_date")
 	}
 	return b
 }
@@ -82,14 +83,14 @@ func (m Model) dateField(id, label, value string) page.Block {
 // choosing returns a page with a single list.
 func (m Model) choosing(title, id string, rows []page.Row) page.Page {
 	return page.Page{
-		Title: screen.T(title), Left: []page.Block{{Kind: page.List, ID: id, Rows: rows}}, Buttons: []screen.Item{backButton()},
+		Title: phrase.T(title), Left: []page.Block{{Kind: page.List, ID: id, Rows: rows}}, Buttons: []screen.Item{backButton()},
 	}
 }
 
 func (m Model) peopleRows() []page.Row {
 	rows := []page.Row{{ID: allRow, Glyph: "people", Text: m.personText(""), On: m.person == ""}}
 	for _, p := range m.plan.People {
-		rows = append(rows, page.Row{ID: "=" + string(p.ID), Glyph: "people", Text: screen.Words(p.Name), On: m.person == p.ID})
+		rows = append(rows, page.Row{ID: "=" + string(p.ID), Glyph: "people", Text: phrase.Words(p.Name), On: m.person == p.ID})
 	}
 	return rows
 }
@@ -99,8 +100,8 @@ func (m Model) deskRows() []page.Row {
 	for _, d := range m.plan.Desks {
 		department, _ := m.plan.Department(d.Department)
 		rows = append(rows, page.Row{
-			ID: "=" + string(d.ID), Letter: strconv.Itoa(d.Number), Text: screen.Words(department.Name.In(m.lang)),
-			End: screen.T("desk.room", "Room", d.Room), On: m.desk == d.ID,
+			ID: "=" + string(d.ID), Letter: strconv.Itoa(d.Number), Text: phrase.Words(department.Name.In(m.lang)),
+			End: phrase.T("desk.room", "Room", d.Room), On: m.desk == d.ID,
 		})
 	}
 	return rows
@@ -117,7 +118,7 @@ func (m Model) kindRows() []page.Row {
 // results returns the page of search results.
 func (m Model) results() page.Page {
 	p := page.Page{
-		Title: screen.T("trace.title"), Share: 0.58,
+		Title: phrase.T("trace.title"), Share: 0.58,
 		Top:     []page.Block{{Kind: page.Note, ID: "found", Glyph: "info", Text: m.foundText()}},
 		Buttons: []screen.Item{backButton()},
 	}
@@ -125,21 +126,21 @@ func (m Model) results() page.Page {
 		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "older_there", Glyph: "info", Text: m.olderText()})
 	}
 	if m.found.Missing > 0 {
-		p.Top = append(p.Top, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: screen.Plural("trace.missing", m.found.Missing)})
+		p.Top = append(p.Top, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "warning", Text: phrase.Plural("trace.missing", m.found.Missing)})
 	}
 	p.Buttons = append(p.Buttons, m.turningButtons()...)
 	if len(m.found.Entries) == 0 {
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("trace.nothing")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("trace.nothing")}}
 		return p
 	}
-	save := page.Button(saveID, screen.T("trace.do_save"), "save")
+	save := page.Button(saveID, phrase.T("trace.do_save"), "save")
 	save.Value = "F2"
 	p.Buttons = slices.Insert(p.Buttons, 1, save)
 	var rows []page.Row
 	for i, e := range m.found.Entries {
 		rows = append(rows, page.Row{
 			ID: strconv.Itoa(i), Glyph: kindGlyphs[trace.KindOf(e)], Text: what(e), Detail: m.inBrief(e),
-			End: screen.Words(m.moment(e.At)), On: i == m.chosen,
+			End: phrase.Words(m.moment(e.At)), On: i == m.chosen,
 		})
 	}
 	p.Left = []page.Block{{Kind: page.List, ID: listID, Rows: rows}}
@@ -156,12 +157,12 @@ const (
 // turningButtons returns the buttons for older and newer entries.
 func (m Model) turningButtons() (all []screen.Item) {
 	if len(m.pages) > 0 {
-		newer := page.Button(newerID, screen.T("trace.do_newer"), "arrow-left")
+		newer := page.Button(newerID, phrase.T("trace.do_newer"), "arrow-left")
 		newer.Value = newerKey
 		all = append(all, newer)
 	}
 	if m.found.Older != nil {
-		older := page.Button(olderID, screen.T("trace.do_older"), "arrow-right")
+		older := page.Button(olderID, phrase.T("trace.do_older"), "arrow-right")
 		older.Value = olderKey
 		all = append(all, older)
 	}
@@ -169,27 +170,27 @@ func (m Model) turningButtons() (all []screen.Item) {
 }
 
 // olderText returns the note that there may be more entries before a certain time.
-func (m Model) olderText() screen.Text {
-	return screen.T("trace.older_there", "Time", m.longMoment(m.found.Older.To))
+func (m Model) olderText() phrase.Text {
+	return phrase.T("trace.older_there", "Time", m.longMoment(m.found.Older.To))
 }
 
 // foundText describes how many entries were found and how many are shown.
-func (m Model) foundText() screen.Text {
+func (m Model) foundText() phrase.Text {
 	if len(m.pages) > 0 {
-		return screen.Plural("trace.found_older", len(m.found.Entries))
+		return phrase.Plural("trace.found_older", len(m.found.Entries))
 	}
 	if n := len(m.found.Entries); n < m.found.Found {
-		return screen.Plural("trace.found_more", m.found.Found, "Shown", strconv.Itoa(n))
+		return phrase.Plural("trace.found_more", m.found.Found, "Shown", strconv.Itoa(n))
 	}
-	return screen.Plural("trace.found", m.found.Found)
+	return phrase.Plural("trace.found", m.found.Found)
 }
 
 // details shows the selected entry in full.
 func (m Model) details() []page.Block {
 	e := m.found.Entries[min(m.chosen, len(m.found.Entries)-1)]
-	row := func(id, label string, t screen.Text) page.Row { return page.Row{ID: id, Text: screen.T(label), End: t} }
+	row := func(id, label string, t phrase.Text) page.Row { return page.Row{ID: id, Text: phrase.T(label), End: t} }
 	facts := []page.Row{
-		row("when", "trace.head_when", screen.Words(m.longMoment(e.At))),
+		row("when", "trace.head_when", phrase.Words(m.longMoment(e.At))),
 		row("who", "trace.head_who", m.who(e)),
 		row("where", "trace.head_where", m.where(e)),
 		row("about", "trace.head_about", m.about(e)),
@@ -207,7 +208,7 @@ func (m Model) details() []page.Block {
 }
 
 func backButton() screen.Item {
-	return page.Back(backID, screen.T("admin.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }
 
 func (m Model) picked(p page.Picked) Model {

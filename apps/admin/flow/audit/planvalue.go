@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/internal/calendartext"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -95,10 +95,10 @@ func (m Model) openOn(day time.Weekday, hours string) string {
 	if hours == "" || hours == m.said(closed) {
 		return ""
 	}
-	return m.said(screen.T(weekdays[day%7])) + " " + hours
+	return m.said(phrase.T(weekdays[day%7])) + " " + hours
 }
 
-var closed = screen.T("setup.closed")
+var closed = phrase.T("setup.closed")
 
 var weekdays = [7]string{"date.sunday", "date.monday", "date.tuesday", "date.wednesday", "date.thursday", "date.friday", "date.saturday"}
 
@@ -127,11 +127,11 @@ func (m Model) wordOfPlan(field, v string) string {
 			return r.Name.In(m.lang)
 		}
 		if slices.ContainsFunc(plan.UsualRoles(), func(r plan.Role) bool { return string(r.ID) == v }) {
-			return m.said(screen.T("usualrole." + v))
+			return m.said(phrase.T("usualrole." + v))
 		}
 	case "rights":
 		if slices.Contains(plan.Rights(), plan.Right(v)) {
-			return m.said(screen.T("right." + v))
+			return m.said(phrase.T("right." + v))
 		}
 	case "week", "hours":
 		if hours, err := calendar.ParseSpan(v); err == nil && hours != (calendar.Span{}) {
@@ -145,13 +145,13 @@ func (m Model) wordOfPlan(field, v string) string {
 	}
 	switch v {
 	case plan.ByScore:
-		return m.said(screen.T("setup.order_score"))
+		return m.said(phrase.T("setup.order_score"))
 	case plan.Strict:
-		return m.said(screen.T("setup.order_strict"))
+		return m.said(phrase.T("setup.order_strict"))
 	case "true":
-		return m.said(screen.T("common.yes"))
+		return m.said(phrase.T("common.yes"))
 	case "false":
-		return m.said(screen.T("common.no"))
+		return m.said(phrase.T("common.no"))
 	case "-1": // plan.None
 		return "0"
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )
@@ -28,14 +28,14 @@ func (m Model) span() (from, to calendar.Date) {
 // moment formats a time, omitting the date if the search covers a single day.
 func (m Model) moment(at queue.Moment) string {
 	if from, to := m.span(); from == to {
-		return screen.Clock(at.Time().In(m.zone))
+		return phrase.Clock(at.Time().In(m.zone))
 	}
 	return m.longMoment(at)
 }
 
 func (m Model) longMoment(at queue.Moment) string {
 	t := at.Time().In(m.zone)
-	return t.Format(dateForm) + ", " + screen.Clock(t)
+	return t.Format(dateForm) + ", " + phrase.Clock(t)
 }
 
 // ticketNumber normalises a typed ticket number to the log's form: "a12" becomes A012.

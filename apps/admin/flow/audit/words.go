@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -18,69 +18,69 @@ var kindGlyphs = map[trace.Kind]string{
 	trace.OfDays: "clock", trace.OfComputers: "screen", trace.OfLooks: "document",
 }
 
-func kindText(k trace.Kind) screen.Text {
+func kindText(k trace.Kind) phrase.Text {
 	if k == "" {
-		return screen.T("trace.all_kinds")
+		return phrase.T("trace.all_kinds")
 	}
-	return screen.T("trace.kind." + string(k))
+	return phrase.T("trace.kind." + string(k))
 }
 
-func (m Model) personText(id plan.PersonID) screen.Text {
+func (m Model) personText(id plan.PersonID) phrase.Text {
 	if id == "" {
-		return screen.T("trace.all_people")
+		return phrase.T("trace.all_people")
 	}
 	if p, known := m.plan.Person(id); known {
-		return screen.Words(p.Name)
+		return phrase.Words(p.Name)
 	}
-	return screen.Words(string(id))
+	return phrase.Words(string(id))
 }
 
-func (m Model) deskText(id plan.DeskID) screen.Text {
+func (m Model) deskText(id plan.DeskID) phrase.Text {
 	if id == "" {
-		return screen.T("trace.all_desks")
+		return phrase.T("trace.all_desks")
 	}
 	if d, known := m.plan.Desk(id); known {
-		return screen.T("desk.title_desk", "Number", decimal(d.Number))
+		return phrase.T("desk.title_desk", "Number", decimal(d.Number))
 	}
-	return screen.Words(string(id))
+	return phrase.Words(string(id))
 }
 
 // said translates t into the user's language, for embedding in another text.
-func (m Model) said(t screen.Text) string { return i18n.Say(m.lang, t) }
+func (m Model) said(t phrase.Text) string { return i18n.Say(m.lang, t) }
 
 // what returns a short description of an entry's action.
-func what(e queue.Traced) screen.Text {
+func what(e queue.Traced) phrase.Text {
 	if e.What == "sign_in" && e.To != trace.SignedIn && e.To != "" {
-		return screen.T("trace.try." + e.To)
+		return phrase.T("trace.try." + e.To)
 	}
 	if e.What == trace.Overtaken {
 		by, _, _ := strings.Cut(e.To, " ")
-		return screen.T("trace.overtaken", "Number", by)
+		return phrase.T("trace.overtaken", "Number", by)
 	}
-	return screen.T("trace.what." + e.What)
+	return phrase.T("trace.what." + e.What)
 }
 
 // WhyFirst explains why a ticket of a class was called before an earlier one.
-func WhyFirst(rail, class string) screen.Text {
+func WhyFirst(rail, class string) phrase.Text {
 	if rail == "score" || rail == "class" {
-		return screen.T("rail.by_class." + class)
+		return phrase.T("rail.by_class." + class)
 	}
-	return screen.T("rail.why." + rail)
+	return phrase.T("rail.why." + rail)
 }
 
 // who returns the author of an entry. An action without a person was automatic.
-func (m Model) who(e queue.Traced) screen.Text {
+func (m Model) who(e queue.Traced) phrase.Text {
 	switch {
 	case e.Person != "":
 		return m.personText(plan.PersonID(e.Person))
 	case e.What == "sign_in":
-		return screen.T("trace.unknown")
+		return phrase.T("trace.unknown")
 	}
-	return screen.T("trace.by_itself")
+	return phrase.T("trace.by_itself")
 }
 
 // where returns the desk and machine of an entry.
-func (m Model) where(e queue.Traced) screen.Text {
+func (m Model) where(e queue.Traced) phrase.Text {
 	place := e.Machine
 	for _, one := range m.machines {
 		if one.ID == machines.ID(e.Machine) && one.Name != "" {
@@ -89,31 +89,31 @@ func (m Model) where(e queue.Traced) screen.Text {
 	}
 	switch {
 	case e.Desk != "" && place != "":
-		return screen.Words(m.said(m.deskText(plan.DeskID(e.Desk))) + ", " + place)
+		return phrase.Words(m.said(m.deskText(plan.DeskID(e.Desk))) + ", " + place)
 	case e.Desk != "":
 		return m.deskText(plan.DeskID(e.Desk))
 	case place == "":
-		return screen.T("trace.nowhere")
+		return phrase.T("trace.nowhere")
 	}
-	return screen.Words(place)
+	return phrase.Words(place)
 }
 
 // inBrief returns an entry's subject and author on one line.
-func (m Model) inBrief(e queue.Traced) screen.Text {
+func (m Model) inBrief(e queue.Traced) phrase.Text {
 	about, who := m.said(m.about(e)), m.said(m.who(e))
 	if about == who || about == "" {
-		return screen.Words(who)
+		return phrase.Words(who)
 	}
-	return screen.Words(about + " · " + who)
+	return phrase.Words(about + " · " + who)
 }
 
 // about returns the name of the thing that an entry changed.
-func (m Model) about(e queue.Traced) screen.Text {
+func (m Model) about(e queue.Traced) phrase.Text {
 	words := strings.Split(e.About, "/")
 	rest := words[1:]
-	named := func(t screen.Text) screen.Text {
+	named := func(t phrase.Text) phrase.Text {
 		if len(rest) > 1 {
-			return screen.Words(m.said(t) + ", " + m.said(fieldText(rest[len(rest)-1])))
+			return phrase.Words(m.said(t) + ", " + m.said(fieldText(rest[len(rest)-1])))
 		}
 		return t
 	}
@@ -121,54 +121,54 @@ func (m Model) about(e queue.Traced) screen.Text {
 	case first == "plan":
 		return m.planText(rest)
 	case len(rest) == 0:
-		return screen.T("trace.about." + first)
+		return phrase.T("trace.about." + first)
 	case first == "person":
 		return m.personText(plan.PersonID(rest[0]))
 	case first == "desk":
 		return m.deskText(plan.DeskID(rest[0]))
 	case first == "ticket":
-		return screen.T("trace.about.ticket", "Number", rest[0])
+		return phrase.T("trace.about.ticket", "Number", rest[0])
 	case first == "machine":
 		return named(m.where(queue.Traced{Machine: rest[0]}))
 	case first == "service", first == "department", first == "hall":
-		return screen.Words(m.nameOf(first+"s", rest[0]))
+		return phrase.Words(m.nameOf(first+"s", rest[0]))
 	case first == "day":
-		return screen.T("trace.about.hours")
+		return phrase.T("trace.about.hours")
 	case first == "history":
-		return screen.Words(rest[0])
+		return phrase.Words(rest[0])
 	case first == "help":
-		return screen.T("trace.about.help")
+		return phrase.T("trace.about.help")
 	case first == "printer":
-		return screen.Words(m.nameOf("kiosks", rest[0]))
+		return phrase.Words(m.nameOf("kiosks", rest[0]))
 	case first == "secret":
-		return screen.T("trace.secret." + rest[0])
+		return phrase.T("trace.secret." + rest[0])
 	case first == "export":
 		return m.exportText(rest)
 	case first == "trace":
-		return screen.T("trace.about.file")
+		return phrase.T("trace.about.file")
 	case first == "office":
-		return screen.T("trace.about.office")
+		return phrase.T("trace.about.office")
 	}
-	return screen.Words(strings.Join(rest, ", "))
+	return phrase.Words(strings.Join(rest, ", "))
 }
 
 // exportText describes which figures were exported, and for which department.
-func (m Model) exportText(path []string) screen.Text {
-	said := []string{m.said(screen.T("trace.export." + path[0]))}
+func (m Model) exportText(path []string) phrase.Text {
+	said := []string{m.said(phrase.T("trace.export." + path[0]))}
 	switch of := path[1:]; {
 	case len(of) == 0: // old entries have no department
 	case of[0] == string(trace.WholeOffice):
-		said = append(said, m.said(screen.T("figures.all_departments")))
+		said = append(said, m.said(phrase.T("figures.all_departments")))
 	default:
 		said = append(said, m.nameOf("departments", of[0]))
 	}
-	return screen.Words(strings.Join(said, ": "))
+	return phrase.Words(strings.Join(said, ": "))
 }
 
 // planText formats a path in the plan: part, item and field.
-func (m Model) planText(path []string) screen.Text {
+func (m Model) planText(path []string) phrase.Text {
 	if len(path) == 0 {
-		return screen.T("trace.about.plan")
+		return phrase.T("trace.about.plan")
 	}
 	part := path[0]
 	said := []string{m.said(partText(part))}
@@ -181,7 +181,7 @@ func (m Model) planText(path []string) screen.Text {
 		}
 		said = append(said, m.said(fieldText(word)))
 	}
-	return screen.Words(strings.Join(said, ", "))
+	return phrase.Words(strings.Join(said, ", "))
 }
 
 // nameOf returns the display name of a plan item, or its ID if it no longer exists.
@@ -229,15 +229,15 @@ var valueWords = map[string]bool{
 }
 
 // value formats an entry's old or new value. Opaque fingerprints are omitted.
-func (m Model) value(e queue.Traced, v string) screen.Text {
+func (m Model) value(e queue.Traced, v string) phrase.Text {
 	if v == "" || e.What == "seal_day" || e.What == "share_secret" {
-		return screen.Text{}
+		return phrase.Text{}
 	}
 	if e.What == (trace.RecordAuditView{}).Kind() {
 		return m.lookedFor(v)
 	}
 	if part, ofPlan := strings.CutPrefix(e.About, "plan/"); ofPlan {
-		return screen.Words(m.planValue(strings.Split(part, "/"), v))
+		return phrase.Words(m.planValue(strings.Split(part, "/"), v))
 	}
 	words := strings.Split(v, " ")
 	if e.What == trace.Overtaken && len(words) == 3 {
@@ -247,14 +247,14 @@ func (m Model) value(e queue.Traced, v string) screen.Text {
 	for i, word := range words {
 		switch {
 		case state(i) && valueWords[word]:
-			words[i] = m.said(screen.T("trace.value." + word))
+			words[i] = m.said(phrase.T("trace.value." + word))
 		case state(i) && strings.HasPrefix(word, "desk/"):
 			words[i] = m.said(m.deskText(plan.DeskID(word[len("desk/"):])))
 		case moment(len(words) - 1 - i):
 			words[i] = m.moments(word)
 		}
 	}
-	return screen.Words(strings.Join(words, " "))
+	return phrase.Words(strings.Join(words, " "))
 }
 
 // generatedWords returns predicates for the words of a value that the program generated: state takes an
@@ -284,7 +284,7 @@ func (m Model) moments(word string) string {
 		if err != nil {
 			return word
 		}
-		parts[i] = screen.Clock(t.In(m.zone))
+		parts[i] = phrase.Clock(t.In(m.zone))
 		if i > 0 && parts[i] == "0:00" {
 			parts[i] = "24:00" // the end of a day
 		}

@@ -5,7 +5,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/queue"
@@ -17,10 +17,10 @@ func (m Model) toReschedule() decision {
 	d := decision{
 		glyph: "clock",
 		fields: []page.Block{
-			{Kind: page.Field, ID: opensID, Text: screen.T("now.field_opens"), Value: m.form.opens, Half: true},
-			{Kind: page.Field, ID: closesID, Text: screen.T("now.field_closes"), Value: m.form.closes, Half: true},
+			{Kind: page.Field, ID: opensID, Text: phrase.T("now.field_opens"), Value: m.form.opens, Half: true},
+			{Kind: page.Field, ID: closesID, Text: phrase.T("now.field_closes"), Value: m.form.closes, Half: true},
 		},
-		effects: []screen.Text{screen.T("now.effect.hours_now", "From", m.clock(day.Opens), "To", m.closing(day.Closes))},
+		effects: []phrase.Text{phrase.T("now.effect.hours_now", "From", m.clock(day.Opens), "To", m.closing(day.Closes))},
 	}
 	opens, okA := m.atTime(m.form.opens)
 	closes, okB := m.atTime(m.form.closes)
@@ -28,17 +28,17 @@ func (m Model) toReschedule() decision {
 	d.commands = []office.Command{change}
 	switch {
 	case !okA || !okB:
-		d.fault = screen.T("now.fault_hours")
+		d.fault = phrase.T("now.fault_hours")
 	case closes <= opens:
-		d.fault = screen.T("now.fault_hours_order")
+		d.fault = phrase.T("now.fault_hours_order")
 	case opens == day.Opens && closes == day.Closes:
-		d.fault = screen.T("now.fault_same_hours")
+		d.fault = phrase.T("now.fault_same_hours")
 	default:
 		d.effects = append(d.effects, m.effectsOf(opens, closes)...)
 	}
-	d.done = screen.T("now.done.hours", "From", m.clock(opens), "To", m.closing(closes))
+	d.done = phrase.T("now.done.hours", "From", m.clock(opens), "To", m.closing(closes))
 	d.back = []office.Command{queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: day.ByPlan}}
-	d.undone = screen.T("now.done.hours", "From", m.clock(day.Opens), "To", m.closing(day.Closes))
+	d.undone = phrase.T("now.done.hours", "From", m.clock(day.Opens), "To", m.closing(day.Closes))
 	d.holds = func(s *queue.State) bool { return s.Day.Opens == opens && s.Day.Closes == closes }
 	return d
 }
@@ -97,17 +97,17 @@ func (m Model) planned() queue.OpenDay {
 
 // effectsOf describes the effects of new hours: until when tickets are issued, and when the last
 // waiting resident will be served.
-func (m Model) effectsOf(opens, closes queue.Moment) []screen.Text {
-	effects := []screen.Text{screen.T("now.effect.hours", "From", m.clock(opens), "To", m.closing(closes))}
+func (m Model) effectsOf(opens, closes queue.Moment) []phrase.Text {
+	effects := []phrase.Text{phrase.T("now.effect.hours", "From", m.clock(opens), "To", m.closing(closes))}
 	if closes <= m.now {
-		effects = append(effects, screen.T("now.effect.hours_over"))
+		effects = append(effects, phrase.T("now.effect.hours_over"))
 	}
 	n, last := 0, queue.Moment(0)
 	for _, w := range m.seen.tickets {
 		n, last = n+1, max(last, w.Ends)
 	}
 	if n > 0 {
-		effects = append(effects, screen.Plural("now.effect.hours_waiting", n, "Time", m.clock(last)))
+		effects = append(effects, phrase.Plural("now.effect.hours_waiting", n, "Time", m.clock(last)))
 	}
 	return effects
 }
@@ -127,21 +127,21 @@ func (m Model) toClose() decision {
 		}
 	})
 	d := decision{
-		effects: []screen.Text{screen.T("now.effect.close")}, grave: true, glyph: "door", commands: []office.Command{queue.CloseDay{}},
-		done: screen.T("now.done.close"), undone: screen.T("now.done.open_again"),
+		effects: []phrase.Text{phrase.T("now.effect.close")}, grave: true, glyph: "door", commands: []office.Command{queue.CloseDay{}},
+		done: phrase.T("now.done.close"), undone: phrase.T("now.done.open_again"),
 		back:  []office.Command{queue.OpenDay{Date: s.Day.Date, Opens: s.Day.Opens, Closes: s.Day.Closes, Hours: s.Day.Hours, ByPlan: s.Day.ByPlan}},
 		holds: func(s *queue.State) bool { return !s.Day.Open },
 	}
 	if waiting > 0 {
-		d.effects = append(d.effects, screen.Plural("now.effect.close_waiting", waiting))
+		d.effects = append(d.effects, phrase.Plural("now.effect.close_waiting", waiting))
 	}
 	if others > 0 {
-		d.effects = append(d.effects, screen.Plural("now.effect.close_others", others))
+		d.effects = append(d.effects, phrase.Plural("now.effect.close_others", others))
 	}
 	if kept > 0 {
-		d.effects = append(d.effects, screen.Plural("now.effect.close_kept", kept))
+		d.effects = append(d.effects, phrase.Plural("now.effect.close_kept", kept))
 	}
-	d.effects = append(d.effects, screen.T("now.effect.close_notes"))
+	d.effects = append(d.effects, phrase.T("now.effect.close_notes"))
 	return d
 }
 
@@ -149,13 +149,13 @@ func (m Model) toClose() decision {
 func (m Model) toOpen() decision {
 	day := queue.OpenedByHand(&m.office.Queue.Plan, m.now, m.cfg.Zone)
 	d := decision{
-		effects: []screen.Text{screen.T("now.effect.open", "Time", m.closing(day.Closes))}, glyph: "door",
-		commands: []office.Command{day}, done: screen.T("now.done.open", "Time", m.closing(day.Closes)),
-		back: []office.Command{queue.CloseDay{}}, undone: screen.T("now.done.close"),
+		effects: []phrase.Text{phrase.T("now.effect.open", "Time", m.closing(day.Closes))}, glyph: "door",
+		commands: []office.Command{day}, done: phrase.T("now.done.open", "Time", m.closing(day.Closes)),
+		back: []office.Command{queue.CloseDay{}}, undone: phrase.T("now.done.close"),
 		holds: func(s *queue.State) bool { return s.Day.Open },
 	}
 	if day.Date == m.office.Queue.Day.Date {
-		d.effects = append(d.effects, screen.T("now.effect.open_again"))
+		d.effects = append(d.effects, phrase.T("now.effect.open_again"))
 	}
 	return d
 }

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office"
@@ -37,17 +38,17 @@ const (
 
 // decision describes an action in full: its effects, input fields and commands.
 type decision struct {
-	effects  []screen.Text // what will happen; the first is the headline
+	effects  []phrase.Text // what will happen; the first is the headline
 	focus    string        // initial focus; empty lets the view choose
 	grave    bool          // confirmed by a separate key, so a stray Enter is harmless
 	fields   []page.Block
 	glyph    string
-	fault    screen.Text // validation error
+	fault    phrase.Text // validation error
 	commands []office.Command
-	done     screen.Text
+	done     phrase.Text
 	back     []office.Command // undo commands, if any
 	backFor  time.Duration    // undo period; 0 means undoFor
-	undone   screen.Text
+	undone   phrase.Text
 
 	holds func(*queue.State) bool // whether the effect is still in place; nil if others cannot change it
 }
@@ -92,16 +93,16 @@ var buttonActions = map[string]offered{
 // button returns the button that starts an action.
 func (m Model) button(d actionKind) screen.Item {
 	looks := map[actionKind]screen.Item{
-		stopping:   page.Button(stopID, screen.Text{}, "pause"),
-		resuming:   page.Button(stopID, screen.Text{}, "repeat"),
-		fronting:   page.Button(frontID, screen.Text{}, "arrow-up"),
-		cancelling: page.Button(cancelID, screen.Text{}, "cross"),
-		freeing:    page.Button(leaveID, screen.Text{}, "door"),
-		shutting:   page.Button(shutID, screen.Text{}, "pause"),
-		reopening:  page.Button(shutID, screen.Text{}, "repeat"),
+		stopping:   page.Button(stopID, phrase.Text{}, "pause"),
+		resuming:   page.Button(stopID, phrase.Text{}, "repeat"),
+		fronting:   page.Button(frontID, phrase.Text{}, "arrow-up"),
+		cancelling: page.Button(cancelID, phrase.Text{}, "cross"),
+		freeing:    page.Button(leaveID, phrase.Text{}, "door"),
+		shutting:   page.Button(shutID, phrase.Text{}, "pause"),
+		reopening:  page.Button(shutID, phrase.Text{}, "repeat"),
 	}
 	b := looks[d]
-	b.Label, b.Off = screen.T("now.do."+string(d)), !m.may(d)
+	b.Label, b.Off = phrase.T("now.do."+string(d)), !m.may(d)
 	switch d {
 	case shutting, reopening:
 		b.Value = firstKey
@@ -137,13 +138,13 @@ func (m Model) with(d actionKind) Model {
 }
 
 // forbidden returns why the user may not give d's commands, or empty text.
-func (m Model) forbidden(d decision) screen.Text {
+func (m Model) forbidden(d decision) phrase.Text {
 	for _, c := range d.commands {
 		if r := m.office.Forbids(m.cfg.Self, m.client, c, m.now); r != nil {
 			return refusal.Text(r)
 		}
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 // mayAny reports whether the user may take an action in at least one hall or department.
@@ -151,7 +152,7 @@ func (m Model) mayAny(d actionKind) bool { return m.forbiddenAll(d).Empty() }
 
 // forbiddenAll returns why an action is forbidden everywhere, or empty text if it is allowed
 // somewhere.
-func (m Model) forbiddenAll(d actionKind) (why screen.Text) {
+func (m Model) forbiddenAll(d actionKind) (why phrase.Text) {
 	for _, v := range m.targetModels(d) {
 		if why = v.forbidden(decisions[d](v)); why.Empty() {
 			break
@@ -193,7 +194,7 @@ func (m Model) lineOr(deeds ...actionKind) page.Line {
 		case l.Text.Empty():
 			l.Text = why
 		default:
-			l.Text = screen.T("desk.menu_forbidden")
+			l.Text = phrase.T("desk.menu_forbidden")
 		}
 	}
 	return l
@@ -215,7 +216,7 @@ func (m Model) withReasons(p page.Page, deeds ...actionKind) page.Page {
 // decidingPage returns the confirmation page, with the action's effects and input fields.
 func (m Model) decidingPage() page.Page {
 	d := m.decision()
-	p := page.Page{Title: screen.T("now.title."+string(m.deed), m.about()...), Focus: d.focus}
+	p := page.Page{Title: phrase.T("now.title."+string(m.deed), m.about()...), Focus: d.focus}
 	for i, t := range d.effects {
 		kind := page.Body
 		if i == 0 {
@@ -226,12 +227,12 @@ func (m Model) decidingPage() page.Page {
 	p.Left = append(p.Left, d.fields...)
 	why := m.forbidden(d)
 	if why.Empty() && !m.current {
-		why = screen.T("now.reason_stale")
+		why = phrase.T("now.reason_stale")
 	}
 	if !why.Empty() {
 		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: why})
 	}
-	do := page.Primary(doID, screen.T("now.yes."+string(m.deed)), d.glyph)
+	do := page.Primary(doID, phrase.T("now.yes."+string(m.deed)), d.glyph)
 	do.Value, do.Off = page.ForwardKey, !why.Empty()
 	if d.grave {
 		do.Value, p.Focus = firstKey, backID
@@ -283,7 +284,7 @@ func (m Model) next() (Model, []Intent) {
 	m.seq++
 	c := m.rest[0]
 	m.pending, m.rest = "now-"+c.Kind()+"-"+itoa(m.seq), m.rest[1:]
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	return m, []Intent{feed.Send{Tag: m.pending, Command: c}}
 }
 
@@ -295,7 +296,7 @@ func (m Model) answered(a feed.Answered) (Model, []Intent) {
 	m.pending = ""
 	switch {
 	case a.Lost:
-		m.line = page.Line{Weight: page.Warning, Text: screen.T("admin.line_lost")}
+		m.line = page.Line{Weight: page.Warning, Text: phrase.T("admin.line_lost")}
 		return m, nil
 	case a.Answer.Refusal != nil:
 		m.line = page.Line{Weight: page.Warning, Text: refusal.Text(a.Answer.Refusal)}
@@ -361,7 +362,7 @@ func (m Model) undoButton() []screen.Item {
 	if len(m.back.back) == 0 {
 		return nil
 	}
-	b := page.Button(undoID, screen.T("now.do_undo"), "undo")
+	b := page.Button(undoID, phrase.T("now.do_undo"), "undo")
 	b.Value, b.Off = undoKey, !m.current || m.pending != ""
 	return []screen.Item{b}
 }

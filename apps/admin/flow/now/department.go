@@ -2,6 +2,7 @@ package now
 
 import (
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/forecast"
 	"okienko/office/plan"
@@ -12,12 +13,12 @@ import (
 func (m Model) withinPage() page.Page {
 	d, _ := m.office.Queue.Plan.Department(m.department)
 	v := m.viewOf(d)
-	help := page.Button(helpID, screen.T("now.do_help"), "people")
+	help := page.Button(helpID, phrase.T("now.do_help"), "people")
 	help.Value, help.Off = secondKey, !m.mayAny(helping)
 	p := page.Page{
 		Title: m.names(d.Name), Share: 0.5, Focus: waitingID, Top: []page.Block{v.note()},
-		Left:  []page.Block{{Kind: page.Lead, ID: "waiting_lead", Text: screen.Plural("now.waiting_lead", len(v.waiting))}},
-		Right: []page.Block{{Kind: page.Lead, Text: screen.T("now.desks_lead", "Open", itoa(v.open), "All", itoa(v.desks))}},
+		Left:  []page.Block{{Kind: page.Lead, ID: "waiting_lead", Text: phrase.Plural("now.waiting_lead", len(v.waiting))}},
+		Right: []page.Block{{Kind: page.Lead, Text: phrase.T("now.desks_lead", "Open", itoa(v.open), "All", itoa(v.desks))}},
 	}
 	if len(v.waiting) > 0 {
 		p.Left = append(p.Left, page.Block{Kind: page.List, ID: waitingID, Rows: m.ticketRows(v)})
@@ -26,7 +27,7 @@ func (m Model) withinPage() page.Page {
 		p.Right = append(p.Right, page.Block{Kind: page.List, ID: desksID, Rows: m.deskRows(v), Whole: true})
 	}
 	p.Right = append(p.Right,
-		page.Block{Kind: page.Lead, Text: screen.T("now.services_lead")},
+		page.Block{Kind: page.Lead, Text: phrase.T("now.services_lead")},
 		page.Block{Kind: page.List, ID: servicesID, Rows: m.serviceRows(v)})
 	p.Buttons = []screen.Item{back(), help}
 	what := []actionKind{helping}
@@ -42,7 +43,7 @@ func (m Model) withinPage() page.Page {
 func (m Model) ticketRows(v view) (rows []page.Row) {
 	for _, t := range v.waiting {
 		rows = append(rows, page.Row{
-			ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: screen.Words(m.serviceName(t.Service)),
+			ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: phrase.Words(m.serviceName(t.Service)),
 			Detail: m.standing(t), Warn: m.office.Queue.WaitsTooLong(t, m.now), End: m.minutes(t.Reference),
 		})
 	}
@@ -50,27 +51,27 @@ func (m Model) ticketRows(v view) (rows []page.Row) {
 }
 
 // standing returns a ticket's special status, if any.
-func (m Model) standing(t queue.Ticket) screen.Text {
+func (m Model) standing(t queue.Ticket) phrase.Text {
 	desk, _ := m.office.Queue.Plan.Desk(t.ForDesk)
 	switch {
 	case m.office.Queue.WaitsTooLong(t, m.now):
-		return screen.T("now.ticket_late")
+		return phrase.T("now.ticket_late")
 	case t.Held():
-		return screen.T("now.ticket_held")
+		return phrase.T("now.ticket_held")
 	case t.BackFirst || t.SentFirst:
-		return screen.T("now.ticket_first")
+		return phrase.T("now.ticket_first")
 	case t.ForDesk != "":
-		return screen.T("now.ticket_for_desk", "Desk", itoa(desk.Number))
+		return phrase.T("now.ticket_for_desk", "Desk", itoa(desk.Number))
 	case t.ForPerson != "":
-		return screen.T("now.ticket_for_person", "Person", m.personName(t.ForPerson))
+		return phrase.T("now.ticket_for_person", "Person", m.personName(t.ForPerson))
 	case t.Class == queue.Preferential:
-		return screen.T("desk.mark_preferential")
+		return phrase.T("desk.mark_preferential")
 	case t.Class == queue.Booked:
-		return screen.T("desk.mark_booked")
+		return phrase.T("desk.mark_booked")
 	case t.AbsentAt != 0:
-		return screen.T("desk.mark_absent")
+		return phrase.T("desk.mark_absent")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 func (m Model) deskRows(v view) (rows []page.Row) {
@@ -85,16 +86,16 @@ func (m Model) deskRows(v view) (rows []page.Row) {
 func (m Model) deskRow(place plan.Desk) page.Row {
 	d, _ := m.office.Queue.Desk(place.ID)
 	row := page.Row{
-		ID: string(place.ID), Glyph: "desk", Text: screen.T("figures.desk", "Number", itoa(place.Number)),
-		Detail: screen.T("now.at.nobody"), Off: !d.Taken(), End: screen.T("desk.room", "Room", place.Room),
+		ID: string(place.ID), Glyph: "desk", Text: phrase.T("figures.desk", "Number", itoa(place.Number)),
+		Detail: phrase.T("now.at.nobody"), Off: !d.Taken(), End: phrase.T("desk.room", "Room", place.Room),
 	}
 	if place.Room == "" {
-		row.End = screen.Text{}
+		row.End = phrase.Text{}
 	}
 	if d.Taken() {
 		key, pairs := m.work(d)
-		row.Text = screen.T("now.desk_of", "Number", itoa(place.Number), "Clerk", d.Clerk)
-		row.Detail = screen.T("now.at."+key, pairs...)
+		row.Text = phrase.T("now.desk_of", "Number", itoa(place.Number), "Clerk", d.Clerk)
+		row.Detail = phrase.T("now.at."+key, pairs...)
 	}
 	return row
 }
@@ -114,29 +115,29 @@ func (m Model) serviceRows(v view) (rows []page.Row) {
 
 // issues describes whether a service is issuing tickets, and reports whether that calls for a
 // warning.
-func (m Model) issues(id plan.ServiceID) (screen.Text, bool) {
+func (m Model) issues(id plan.ServiceID) (phrase.Text, bool) {
 	if stop, stopped := m.office.Queue.Stopped(id, m.now); stopped {
 		if stop.Until > 0 {
-			return screen.T("now.stopped_until", "Time", m.clock(stop.Until)), true
+			return phrase.T("now.stopped_until", "Time", m.clock(stop.Until)), true
 		}
-		return screen.T("now.stopped_for_today"), true
+		return phrase.T("now.stopped_for_today"), true
 	}
 	offer := m.seen.offers[id]
 	return offerText(offer), offer.Refusal != nil && offer.Refusal.Code == queue.NoDesk
 }
 
 // offerText says that tickets are being issued, or why they are not.
-func offerText(o forecast.Offer) screen.Text {
+func offerText(o forecast.Offer) phrase.Text {
 	if o.Refusal == nil {
-		return screen.T("now.issued")
+		return phrase.T("now.issued")
 	}
 	switch o.Refusal.Code {
 	case queue.NoDesk:
-		return screen.T("now.no_desk")
+		return phrase.T("now.no_desk")
 	case queue.QuotaUsed:
-		return screen.T("kiosk.off_quota_used")
+		return phrase.T("kiosk.off_quota_used")
 	case queue.TooLate:
-		return screen.T("kiosk.off_too_late")
+		return phrase.T("kiosk.off_too_late")
 	}
-	return screen.T("kiosk.off_now")
+	return phrase.T("kiosk.off_now")
 }

@@ -6,7 +6,7 @@ import (
 
 	"okienko/internal/destination"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -91,11 +91,11 @@ func (m Model) chose(c page.Chose) Model {
 
 // untilField returns the choice of duration.
 func (m Model) untilField() page.Block {
-	b := page.Block{Kind: page.Choice, ID: untilID, Text: screen.T("now.field_until"), Chosen: m.form.until}
+	b := page.Block{Kind: page.Choice, ID: untilID, Text: phrase.T("now.field_until"), Chosen: m.form.until}
 	for _, d := range untils {
-		option := screen.T("now.until_today")
+		option := phrase.T("now.until_today")
 		if d > 0 {
-			option = screen.Plural("common.minutes", int(d.Minutes()))
+			option = phrase.Plural("common.minutes", int(d.Minutes()))
 		}
 		b.Options = append(b.Options, option)
 	}
@@ -118,22 +118,22 @@ func (m Model) stopFields() []page.Block {
 }
 
 // stopFault returns the validation error of the stop form, if any.
-func (m Model) stopFault() screen.Text {
+func (m Model) stopFault() phrase.Text {
 	switch {
 	case !m.saidUntil():
-		return screen.T("now.fault_until")
+		return phrase.T("now.fault_until")
 	case tooLong(m.form.text):
-		return screen.T("now.fault_long")
+		return phrase.T("now.fault_long")
 	}
-	return screen.Text{}
+	return phrase.Text{}
 }
 
 // textFields returns the fields for a text shown to residents, one per language.
 func (m Model) textFields(label string) []page.Block {
 	return []page.Block{
-		{Kind: page.Field, ID: plID, Text: screen.T(label), Value: m.form.text.PL},
-		{Kind: page.Field, ID: enID, Text: screen.T("now.field_en"), Value: m.form.text.EN, Half: true},
-		{Kind: page.Field, ID: ukID, Text: screen.T("now.field_uk"), Value: m.form.text.UK, Half: true},
+		{Kind: page.Field, ID: plID, Text: phrase.T(label), Value: m.form.text.PL},
+		{Kind: page.Field, ID: enID, Text: phrase.T("now.field_en"), Value: m.form.text.EN, Half: true},
+		{Kind: page.Field, ID: ukID, Text: phrase.T("now.field_uk"), Value: m.form.text.UK, Half: true},
 	}
 }
 

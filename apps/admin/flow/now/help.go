@@ -2,6 +2,7 @@ package now
 
 import (
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
@@ -11,8 +12,8 @@ import (
 // helpersPage lists the departments that can help the current one or already do.
 func (m Model) helpersPage() page.Page {
 	p := page.Page{
-		Title: screen.T("now.title_helpers"), Under: screen.Words(m.departmentName(m.department)), Focus: helpersID,
-		Left:    []page.Block{{Kind: page.Body, Text: screen.T("now.helpers_how")}},
+		Title: phrase.T("now.title_helpers"), Under: phrase.Words(m.departmentName(m.department)), Focus: helpersID,
+		Left:    []page.Block{{Kind: page.Body, Text: phrase.T("now.helpers_how")}},
 		Buttons: []screen.Item{back()},
 	}
 	list := page.Block{Kind: page.List, ID: helpersID}
@@ -22,7 +23,7 @@ func (m Model) helpersPage() page.Page {
 		}
 	}
 	if len(list.Rows) == 0 {
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("now.helpers_none")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("now.helpers_none")}}
 		return p
 	}
 	p.Left = append(p.Left, list)
@@ -33,29 +34,29 @@ func (m Model) helpersPage() page.Page {
 func (m Model) helperRow(d plan.Department) page.Row {
 	s := &m.office.Queue
 	helped, _ := s.Plan.Department(m.department)
-	row := page.Row{ID: string(d.ID), Glyph: "people", Text: m.names(d.Name), Detail: screen.T("now.helper_could")}
+	row := page.Row{ID: string(d.ID), Glyph: "people", Text: m.names(d.Name), Detail: phrase.T("now.helper_could")}
 	open := 0
 	for _, place := range s.Plan.Desks {
 		if desk, _ := s.Desk(place.ID); place.Department == d.ID && desk.Open() {
 			open++
 		}
 	}
-	row.End = screen.Plural("now.helper_desks", open)
+	row.End = phrase.Plural("now.helper_desks", open)
 	for _, h := range d.Helps {
 		if h.Department == m.department {
-			row.Detail = screen.Plural("now.helper_by_plan", h.After)
+			row.Detail = phrase.Plural("now.helper_by_plan", h.After)
 		}
 	}
 	now, opened := m.helpsNow(d.ID)
 	switch {
 	case opened:
-		row.Detail, row.On = screen.T("now.helper_opened"), true
+		row.Detail, row.On = phrase.T("now.helper_opened"), true
 	case now:
-		row.Detail, row.On = screen.T("now.helper_now"), true
+		row.Detail, row.On = phrase.T("now.helper_now"), true
 	case d.Site != helped.Site:
-		row.Detail, row.Off = screen.T("now.helper_far"), true
+		row.Detail, row.Off = phrase.T("now.helper_far"), true
 	case !s.Plan.Heard(d.ID, m.department):
-		row.Detail, row.Off = screen.T("now.helper_unheard"), true
+		row.Detail, row.Off = phrase.T("now.helper_unheard"), true
 	}
 	return row
 }
@@ -92,17 +93,17 @@ func (m Model) overflow(on bool) []office.Command {
 // toHelp returns the decision to start overflow.
 func (m Model) toHelp() decision {
 	return decision{
-		effects: []screen.Text{screen.T("now.effect.help", m.helpPairs()...), screen.T("now.effect.help_until")}, glyph: "people",
-		commands: m.overflow(true), done: screen.T("now.done.help", m.helpPairs()...),
-		back: m.overflow(false), undone: screen.T("now.done.help_over", m.helpPairs()...),
+		effects: []phrase.Text{phrase.T("now.effect.help", m.helpPairs()...), phrase.T("now.effect.help_until")}, glyph: "people",
+		commands: m.overflow(true), done: phrase.T("now.done.help", m.helpPairs()...),
+		back: m.overflow(false), undone: phrase.T("now.done.help_over", m.helpPairs()...),
 	}
 }
 
 // toEndHelp returns the decision to stop overflow.
 func (m Model) toEndHelp() decision {
 	return decision{
-		effects: []screen.Text{screen.T("now.effect.help_over", m.helpPairs()...)}, glyph: "people",
-		commands: m.overflow(false), done: screen.T("now.done.help_over", m.helpPairs()...),
-		back: m.overflow(true), undone: screen.T("now.done.help", m.helpPairs()...),
+		effects: []phrase.Text{phrase.T("now.effect.help_over", m.helpPairs()...)}, glyph: "people",
+		commands: m.overflow(false), done: phrase.T("now.done.help_over", m.helpPairs()...),
+		back: m.overflow(true), undone: phrase.T("now.done.help", m.helpPairs()...),
 	}
 }

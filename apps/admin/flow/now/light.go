@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -69,14 +69,14 @@ func (m Model) viewOf(d plan.Department) view {
 
 // expected returns the wait for a resident who comes for a service now. It is empty without an
 // open desk, when any forecast would mislead.
-func (m Model) expected(id plan.ServiceID) screen.Text {
+func (m Model) expected(id plan.ServiceID) phrase.Text {
 	service, _ := m.office.Queue.Plan.Service(id)
 	department, known := m.office.Queue.Plan.Department(service.Department)
 	if !known || !m.seen.hasForecast(id) || !m.viewOf(department).served {
-		return screen.Text{}
+		return phrase.Text{}
 	}
 	wait := m.seen.offers[id].Wait
-	return screen.Wait(wait.From, wait.To)
+	return phrase.Wait(wait.From, wait.To)
 }
 
 func (v *view) count(t queue.Ticket) {
@@ -156,11 +156,11 @@ func (v *view) lit(open bool) (page.Light, string) {
 }
 
 // sign returns the light's short label.
-func (v *view) sign() screen.Text { return screen.T("now.light." + v.word) }
+func (v *view) sign() phrase.Text { return phrase.T("now.light." + v.word) }
 
 // note returns a sentence that explains the light.
 func (v *view) note() page.Block {
-	b := page.Block{Kind: page.Note, ID: "light", Glyph: glyphs[v.light], Text: screen.T("now.light_says." + v.word)}
+	b := page.Block{Kind: page.Note, ID: "light", Glyph: glyphs[v.light], Text: phrase.T("now.light_says." + v.word)}
 	switch v.light {
 	case page.TooLong:
 		b.Weight = page.Alarm

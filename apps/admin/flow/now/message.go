@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
@@ -34,12 +35,12 @@ func (m Model) chosen() []plan.HallID {
 }
 
 func (m Model) hallField() page.Block {
-	b := page.Block{Kind: page.Choice, ID: hallID, Text: screen.T("now.field_hall"), Chosen: m.form.hall}
+	b := page.Block{Kind: page.Choice, ID: hallID, Text: phrase.T("now.field_hall"), Chosen: m.form.hall}
 	for _, ids := range m.halls() {
 		hall, _ := m.office.Queue.Plan.Hall(ids[0])
 		name := m.names(hall.Name)
 		if len(ids) > 1 {
-			name = screen.T("now.all_halls")
+			name = phrase.T("now.all_halls")
 		}
 		b.Options = append(b.Options, name)
 	}
@@ -58,26 +59,26 @@ func (m Model) shown() (list []queue.Message) {
 
 // toTell returns the decision to show a message in halls.
 func (m Model) toTell() decision {
-	d := decision{glyph: "message", done: screen.T("now.done.message"), undone: screen.T("now.done.clear")}
+	d := decision{glyph: "message", done: phrase.T("now.done.message"), undone: phrase.T("now.done.clear")}
 	if len(m.halls()) > 1 {
 		d.fields = append(d.fields, m.hallField())
 	}
 	d.fields = append(d.fields, m.textFields("now.field_message")...)
 	d.fields = append(d.fields, m.untilField())
 	if before := m.shown(); len(before) > 0 {
-		clearing := page.Button(clearID, screen.T("now.do.clear"), "cross")
+		clearing := page.Button(clearID, phrase.T("now.do.clear"), "cross")
 		clearing.Value = secondKey
 		d.fields = append(d.fields,
-			page.Block{Kind: page.Quiet, ID: "shown", Text: screen.T("now.message_now", "Text", before[0].Text.In(m.lang))},
+			page.Block{Kind: page.Quiet, ID: "shown", Text: phrase.T("now.message_now", "Text", before[0].Text.In(m.lang))},
 			page.Block{Kind: page.Actions, Items: []screen.Item{clearing}})
-		d.undone = screen.T("now.done.message_before")
+		d.undone = phrase.T("now.done.message_before")
 	}
 	text := plan.Names{PL: strings.TrimSpace(m.form.text.PL), EN: strings.TrimSpace(m.form.text.EN), UK: strings.TrimSpace(m.form.text.UK)}
 	switch {
 	case text.PL == "":
-		d.fault = screen.T("now.fault_no_text")
+		d.fault = phrase.T("now.fault_no_text")
 	case tooLong(text):
-		d.fault = screen.T("now.fault_long")
+		d.fault = phrase.T("now.fault_long")
 	}
 	for _, id := range m.chosen() {
 		d.commands = append(d.commands, queue.ShowMessage{Hall: id, Text: text, Until: m.until()})
@@ -96,9 +97,9 @@ func (m Model) again(id plan.HallID) office.Command {
 
 // toClear returns the decision to remove messages.
 func (m Model) toClear() decision {
-	d := decision{effects: []screen.Text{screen.T("now.effect.clear")}, glyph: "cross", done: screen.T("now.done.clear"), undone: screen.T("now.done.message_before")}
+	d := decision{effects: []phrase.Text{phrase.T("now.effect.clear")}, glyph: "cross", done: phrase.T("now.done.clear"), undone: phrase.T("now.done.message_before")}
 	for _, message := range m.shown() {
-		d.effects = append(d.effects, screen.T("now.message_now", "Text", message.Text.In(m.lang)))
+		d.effects = append(d.effects, phrase.T("now.message_now", "Text", message.Text.In(m.lang)))
 		d.commands = append(d.commands, queue.ClearMessage{Hall: message.Hall})
 		d.back = append(d.back, m.again(message.Hall))
 	}

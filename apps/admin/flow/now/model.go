@@ -8,6 +8,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/forecastcache"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
@@ -131,7 +132,7 @@ func (m Model) news(n feed.News) Model {
 			to = everywhere
 		}
 		m = m.turn(to)
-		m.line = page.Line{Weight: page.Warning, Text: screen.T("now.line_gone")}
+		m.line = page.Line{Weight: page.Warning, Text: phrase.T("now.line_gone")}
 	}
 	return m
 }
@@ -289,5 +290,5 @@ func (m Model) goBack() Model {
 }
 
 func back() screen.Item {
-	return page.Back(backID, screen.T("admin.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }

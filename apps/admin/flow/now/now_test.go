@@ -11,7 +11,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/officetest"
@@ -77,7 +77,7 @@ func (w *supervisor) choose(id string, n int) {
 func (w *supervisor) pageText() string {
 	p := w.m.Page()
 	var all []string
-	add := func(list ...screen.Text) {
+	add := func(list ...phrase.Text) {
 		for _, t := range list {
 			if !t.Empty() {
 				all = append(all, i18n.Say("en", t))

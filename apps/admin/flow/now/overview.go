@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -19,32 +20,32 @@ const (
 
 // everywherePage shows all departments at once.
 func (m Model) everywherePage() page.Page {
-	p := page.Page{Title: screen.T("admin.tab_now")}
+	p := page.Page{Title: phrase.T("admin.tab_now")}
 	switch {
 	case m.office == nil:
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("admin.connecting")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("admin.connecting")}}
 		return p
 	case len(m.office.Queue.Plan.Departments) == 0:
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("now.no_plan")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("now.no_plan")}}
 		return p
 	}
 	p.Under = m.summary()
-	watch := page.Block{Kind: page.Watch, ID: departmentsID, Options: []screen.Text{
-		screen.T("now.head.light"), screen.T("now.head.department"), screen.T("now.head.waiting"), screen.T("now.head.longest"),
-		screen.T("now.head.desks"), screen.T("now.head.wait"), screen.T("now.head.who"),
+	watch := page.Block{Kind: page.Watch, ID: departmentsID, Options: []phrase.Text{
+		phrase.T("now.head.light"), phrase.T("now.head.department"), phrase.T("now.head.waiting"), phrase.T("now.head.longest"),
+		phrase.T("now.head.desks"), phrase.T("now.head.wait"), phrase.T("now.head.who"),
 	}}
 	for _, v := range m.views() {
 		watch.Watched = append(watch.Watched, m.watched(v))
 	}
 	p.Left = []page.Block{watch}
-	message := page.Primary(messageID, screen.T("now.do_message"), "message")
+	message := page.Primary(messageID, phrase.T("now.do_message"), "message")
 	message.Value = firstKey
-	hours, day := page.Button(hoursID, screen.T("now.do_hours"), "clock"), page.Button(dayID, screen.T("now.do_close"), "door")
+	hours, day := page.Button(hoursID, phrase.T("now.do_hours"), "clock"), page.Button(dayID, phrase.T("now.do_close"), "door")
 	hours.Value = secondKey
 	hours.Off = !m.office.Queue.Day.Open || !m.mayAny(rescheduling)
 	what := buttonActions[dayID].of(m)
 	if day.Off = !m.mayAny(what); what == opening {
-		day.Label, day.Glyph = screen.T("now.do_open"), "door"
+		day.Label, day.Glyph = phrase.T("now.do_open"), "door"
 	}
 	message.Off = !m.mayAny(telling)
 	message.Primary = !message.Off
@@ -54,7 +55,7 @@ func (m Model) everywherePage() page.Page {
 }
 
 // summary describes the office in one line.
-func (m Model) summary() screen.Text {
+func (m Model) summary() phrase.Text {
 	s, n := &m.office.Queue, 0
 	s.Live(func(t queue.Ticket) {
 		if t.Phase == queue.Waiting {
@@ -62,40 +63,40 @@ func (m Model) summary() screen.Text {
 		}
 	})
 	if !s.Day.Open {
-		return screen.T("now.under_closed")
+		return phrase.T("now.under_closed")
 	}
 	if m.now >= s.Day.Closes {
-		return screen.Plural("now.under_after", n, "Time", m.closing(s.Day.Closes))
+		return phrase.Plural("now.under_after", n, "Time", m.closing(s.Day.Closes))
 	}
-	return screen.Plural("now.under", n, "Time", m.closing(s.Day.Closes))
+	return phrase.Plural("now.under", n, "Time", m.closing(s.Day.Closes))
 }
 
 // watched returns a department's row in the overview.
 func (m Model) watched(v view) page.Watched {
 	w := page.Watched{
 		ID: string(v.ID), Light: v.light, Word: v.sign(), Name: m.short(v.Department), Under: m.under(v), Count: len(v.waiting),
-		Late: v.late, Open: screen.T("now.desks", "Open", itoa(v.open), "All", itoa(v.desks)), Who: m.who(v),
+		Late: v.late, Open: phrase.T("now.desks", "Open", itoa(v.open), "All", itoa(v.desks)), Who: m.who(v),
 	}
 	if v.favoured > 0 {
-		w.Kinds = append(w.Kinds, screen.T("now.favoured", "Number", itoa(v.favoured)))
+		w.Kinds = append(w.Kinds, phrase.T("now.favoured", "Number", itoa(v.favoured)))
 	}
 	if v.booked > 0 {
-		w.Kinds = append(w.Kinds, screen.T("now.booked", "Number", itoa(v.booked)))
+		w.Kinds = append(w.Kinds, phrase.T("now.booked", "Number", itoa(v.booked)))
 	}
 	if len(v.waiting) > 0 {
 		w.Longest = m.minutes(v.waiting[0].Reference)
 	}
 	if v.foretold && v.served { // a forecast needs an open desk
-		w.Wait = screen.Wait(v.wait.From, v.wait.To)
+		w.Wait = phrase.Wait(v.wait.From, v.wait.To)
 	}
 	return w
 }
 
 // under returns a department's subtitle: the number of stopped services, or else its ticket
 // letters.
-func (m Model) under(v view) screen.Text {
+func (m Model) under(v view) phrase.Text {
 	if v.stopped > 0 {
-		return screen.T("now.stopped", "Number", itoa(v.stopped))
+		return phrase.T("now.stopped", "Number", itoa(v.stopped))
 	}
 	var letters []string
 	for _, s := range m.office.Queue.Plan.Services {
@@ -103,16 +104,16 @@ func (m Model) under(v view) screen.Text {
 			letters = append(letters, s.Series)
 		}
 	}
-	return screen.Words(strings.Join(letters, " · "))
+	return phrase.Words(strings.Join(letters, " · "))
 }
 
 // who lists the clerks at a department's desks, with what each is doing and since when.
-func (m Model) who(v view) (list []screen.Text) {
+func (m Model) who(v view) (list []phrase.Text) {
 	s := &m.office.Queue
 	for _, place := range s.Plan.Desks {
 		if desk, _ := s.Desk(place.ID); place.Department == v.ID && desk.Taken() {
 			key, pairs := m.work(desk)
-			list = append(list, screen.T("now.who."+key, append(pairs, "Desk", itoa(place.Number), "Clerk", desk.Clerk)...))
+			list = append(list, phrase.T("now.who."+key, append(pairs, "Desk", itoa(place.Number), "Clerk", desk.Clerk)...))
 		}
 	}
 	return list

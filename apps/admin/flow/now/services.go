@@ -3,7 +3,7 @@ package now
 import (
 	"slices"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -12,27 +12,27 @@ import (
 // toStop returns the decision to stop issuing tickets for a service.
 func (m Model) toStop() decision {
 	id, name := m.service, m.serviceName(m.service)
-	effects := []screen.Text{screen.T("now.effect.stop", "Service", name), holders(m.waitsThere(id), m.office.Queue.Callers(m.now).Serve(id))}
+	effects := []phrase.Text{phrase.T("now.effect.stop", "Service", name), holders(m.waitsThere(id), m.office.Queue.Callers(m.now).Serve(id))}
 	if until := m.until(); until > 0 {
-		effects[0] = screen.T("now.effect.stop_until", "Service", name, "Time", m.clock(until))
+		effects[0] = phrase.T("now.effect.stop_until", "Service", name, "Time", m.clock(until))
 	} else if !m.saidUntil() {
-		effects[0] = screen.T("now.effect.stop_ask", "Service", name)
+		effects[0] = phrase.T("now.effect.stop_ask", "Service", name)
 	}
 	return decision{
 		effects: effects, fields: m.stopFields(), fault: m.stopFault(), focus: untilID, glyph: "pause",
 		commands: []office.Command{queue.StopService{Service: m.service, Reason: m.form.text, Until: m.until()}},
-		done:     screen.T("now.done.stop", "Service", name),
-		back:     []office.Command{queue.ResumeService{Service: m.service}}, undone: screen.T("now.done.resume", "Service", name),
+		done:     phrase.T("now.done.stop", "Service", name),
+		back:     []office.Command{queue.ResumeService{Service: m.service}}, undone: phrase.T("now.done.resume", "Service", name),
 		holds: func(s *queue.State) bool { return stopped(s, id) },
 	}
 }
 
 // holders describes what happens to residents who already have a ticket.
-func holders(waiting int, served bool) screen.Text {
+func holders(waiting int, served bool) phrase.Text {
 	if waiting > 0 && !served {
-		return screen.T("now.effect.stop_stranded", "Waiting", itoa(waiting))
+		return phrase.T("now.effect.stop_stranded", "Waiting", itoa(waiting))
 	}
-	return screen.Plural("now.effect.stop_waiting", waiting)
+	return phrase.Plural("now.effect.stop_waiting", waiting)
 }
 
 func stopped(s *queue.State, id plan.ServiceID) bool {
@@ -44,13 +44,13 @@ func stopped(s *queue.State, id plan.ServiceID) bool {
 func (m Model) toResume() decision {
 	id, name := m.service, m.serviceName(m.service)
 	d := decision{
-		effects: []screen.Text{screen.T("now.effect.resume", "Service", name)}, glyph: "repeat",
-		commands: []office.Command{queue.ResumeService{Service: m.service}}, done: screen.T("now.done.resume", "Service", name),
+		effects: []phrase.Text{phrase.T("now.effect.resume", "Service", name)}, glyph: "repeat",
+		commands: []office.Command{queue.ResumeService{Service: m.service}}, done: phrase.T("now.done.resume", "Service", name),
 		holds: func(s *queue.State) bool { return !stopped(s, id) },
 	}
 	if stop, stopped := m.office.Queue.Stopped(m.service, m.now); stopped {
 		d.back = []office.Command{queue.StopService{Service: m.service, Reason: stop.Reason, Until: stop.Until}}
-		d.undone = screen.T("now.done.stop", "Service", name)
+		d.undone = phrase.T("now.done.stop", "Service", name)
 	}
 	return d
 }
@@ -76,17 +76,17 @@ func (m Model) toShut() decision {
 	name := m.about()
 	department, _ := m.office.Queue.Plan.Department(m.department)
 	d := decision{
-		effects: []screen.Text{screen.T("now.effect.shut", name...)}, fields: m.stopFields(), fault: m.stopFault(), focus: untilID, glyph: "pause",
-		done: screen.T("now.done.shut", name...), undone: screen.T("now.done.reopen", name...),
+		effects: []phrase.Text{phrase.T("now.effect.shut", name...)}, fields: m.stopFields(), fault: m.stopFault(), focus: untilID, glyph: "pause",
+		done: phrase.T("now.done.shut", name...), undone: phrase.T("now.done.reopen", name...),
 	}
 	if until := m.until(); until > 0 {
-		d.effects[0] = screen.T("now.effect.shut_until", append(name, "Time", m.clock(until))...)
+		d.effects[0] = phrase.T("now.effect.shut_until", append(name, "Time", m.clock(until))...)
 	} else if !m.saidUntil() {
-		d.effects[0] = screen.T("now.effect.shut_ask")
+		d.effects[0] = phrase.T("now.effect.shut_ask")
 	}
 	v := m.viewOf(department)
 	if d.effects = append(d.effects, holders(len(v.waiting), v.served)); v.served {
-		d.effects = append(d.effects, screen.T("now.effect.shut_desks"))
+		d.effects = append(d.effects, phrase.T("now.effect.shut_desks"))
 	}
 	going, _ := m.issuing()
 	for _, id := range going {
@@ -103,8 +103,8 @@ func (m Model) toShut() decision {
 func (m Model) toReopen() decision {
 	name := m.about()
 	d := decision{
-		effects: []screen.Text{screen.T("now.effect.reopen", name...)}, glyph: "repeat",
-		done: screen.T("now.done.reopen", name...), undone: screen.T("now.done.shut", name...),
+		effects: []phrase.Text{phrase.T("now.effect.reopen", name...)}, glyph: "repeat",
+		done: phrase.T("now.done.reopen", name...), undone: phrase.T("now.done.shut", name...),
 	}
 	_, stops := m.issuing()
 	for _, stop := range stops {

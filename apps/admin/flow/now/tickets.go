@@ -3,7 +3,7 @@ package now
 import (
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -13,13 +13,13 @@ import (
 func (m Model) toFront() decision {
 	t, _ := m.office.Queue.Ticket(m.ticket)
 	return m.withUndo(t, decision{
-		effects: []screen.Text{
-			screen.T("now.effect.front", "Number", t.Number()),
-			screen.Plural("now.effect.front_others", m.office.Queue.Ahead(t.ID, m.now)),
+		effects: []phrase.Text{
+			phrase.T("now.effect.front", "Number", t.Number()),
+			phrase.Plural("now.effect.front_others", m.office.Queue.Ahead(t.ID, m.now)),
 		},
 		glyph:    "arrow-up",
 		commands: []office.Command{queue.TransferTicket{Ticket: t.ID, Service: t.Service, ToDesk: t.ForDesk, ToPerson: t.ForPerson, Where: queue.AtFront}},
-		done:     screen.T("now.done.front", "Number", t.Number()),
+		done:     phrase.T("now.done.front", "Number", t.Number()),
 	})
 }
 
@@ -27,10 +27,10 @@ func (m Model) toFront() decision {
 func (m Model) toCancel() decision {
 	t, _ := m.office.Queue.Ticket(m.ticket)
 	return m.withUndo(t, decision{
-		effects:  []screen.Text{screen.T("now.effect.cancel", "Number", t.Number()), screen.T("now.effect.cancel_tell")},
+		effects:  []phrase.Text{phrase.T("now.effect.cancel", "Number", t.Number()), phrase.T("now.effect.cancel_tell")},
 		glyph:    "cross",
 		commands: []office.Command{queue.CancelTicket{Ticket: t.ID}},
-		done:     screen.T("now.done.cancel", "Number", t.Number()),
+		done:     phrase.T("now.done.cancel", "Number", t.Number()),
 	})
 }
 
@@ -38,12 +38,12 @@ func (m Model) toCancel() decision {
 func (m Model) withUndo(t queue.Ticket, d decision) decision {
 	lasts := m.office.Queue.Plan.Rules.UndoFor()
 	if lasts <= undoMargin {
-		d.effects = append(d.effects, screen.T("now.effect.for_good"))
+		d.effects = append(d.effects, phrase.T("now.effect.for_good"))
 		return d
 	}
-	d.effects = append(d.effects, screen.Plural("now.effect.undo_for", int(lasts.Seconds())))
+	d.effects = append(d.effects, phrase.Plural("now.effect.undo_for", int(lasts.Seconds())))
 	d.back, d.backFor = []office.Command{queue.Undo{Ticket: t.ID}}, lasts-undoMargin
-	d.undone = screen.T("now.done.undone", "Number", t.Number())
+	d.undone = phrase.T("now.done.undone", "Number", t.Number())
 	return d
 }
 
@@ -59,11 +59,11 @@ func (m Model) toFree() decision {
 	t, busy := m.office.Queue.InHand(m.desk)
 	pairs := []string{"Clerk", d.Clerk, "Desk", itoa(place.Number)}
 	v := decision{
-		effects: []screen.Text{screen.T("now.effect.leave", pairs...), screen.T("now.effect.leave_others")}, grave: true, glyph: "door",
-		commands: []office.Command{queue.LeaveDesk{Desk: m.desk, LetGo: busy}}, done: screen.T("now.done.leave", pairs...),
+		effects: []phrase.Text{phrase.T("now.effect.leave", pairs...), phrase.T("now.effect.leave_others")}, grave: true, glyph: "door",
+		commands: []office.Command{queue.LeaveDesk{Desk: m.desk, LetGo: busy}}, done: phrase.T("now.done.leave", pairs...),
 	}
 	if busy {
-		v.effects = append(v.effects, screen.T("now.effect.leave_in_hand", "Number", t.Number()))
+		v.effects = append(v.effects, phrase.T("now.effect.leave_in_hand", "Number", t.Number()))
 	}
 	return v
 }

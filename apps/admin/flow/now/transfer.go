@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/destination"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/plan"
@@ -52,9 +53,9 @@ func nearFirst(all []destination.Place, id plan.ServiceID) []destination.Place {
 // sendingPage asks where to transfer a ticket.
 func (m Model) sendingPage() page.Page {
 	t, _ := m.office.Queue.Ticket(m.ticket)
-	kind := page.Block{Kind: page.Choice, ID: aimID, Text: screen.T("now.field_aim"), Chosen: m.form.aim, Bare: true}
+	kind := page.Block{Kind: page.Choice, ID: aimID, Text: phrase.T("now.field_aim"), Chosen: m.form.aim, Bare: true}
 	for _, a := range aims {
-		kind.Options = append(kind.Options, screen.T("now.aim."+string(a)))
+		kind.Options = append(kind.Options, phrase.T("now.aim."+string(a)))
 	}
 	chosen := string(aims[m.form.aim])
 	list := page.Block{Kind: page.List, ID: toID}
@@ -62,13 +63,13 @@ func (m Model) sendingPage() page.Page {
 		list.Rows = append(list.Rows, m.destinationRow(d))
 	}
 	p := page.Page{
-		Title: screen.T("now.title_send", "Number", t.Number()), Focus: toID,
-		Left:    []page.Block{kind, {Kind: page.Body, Text: screen.T("now.send_how." + chosen)}, list},
+		Title: phrase.T("now.title_send", "Number", t.Number()), Focus: toID,
+		Left:    []page.Block{kind, {Kind: page.Body, Text: phrase.T("now.send_how." + chosen)}, list},
 		Buttons: []screen.Item{back()},
 	}
 	if len(list.Rows) == 0 {
 		p.Focus = aimID
-		p.Left[1].Text = screen.T("now.send_none." + chosen)
+		p.Left[1].Text = phrase.T("now.send_none." + chosen)
 		p.Left = p.Left[:2]
 	}
 	return p
@@ -76,7 +77,7 @@ func (m Model) sendingPage() page.Page {
 
 func (m Model) destinationRow(d destination.Place) page.Row {
 	s, _ := m.office.Queue.Plan.Service(d.Service)
-	row := page.Row{ID: d.ID(), Letter: s.Series, Text: m.names(s.Name), Detail: screen.Words(m.departmentName(s.Department))}
+	row := page.Row{ID: d.ID(), Letter: s.Series, Text: m.names(s.Name), Detail: phrase.Words(m.departmentName(s.Department))}
 	switch {
 	case d.Desk != "":
 		place, _ := m.office.Queue.Plan.Desk(d.Desk)
@@ -84,9 +85,9 @@ func (m Model) destinationRow(d destination.Place) page.Row {
 		row.ID, row.End, row.Detail = d.ID(), row.Detail, m.names(s.Name)
 	case d.Person != "":
 		p, _ := m.office.Queue.Plan.Person(d.Person)
-		row.Letter, row.Glyph, row.Text, row.Detail = "", "people", screen.Words(p.Name), m.names(s.Name)
+		row.Letter, row.Glyph, row.Text, row.Detail = "", "people", phrase.Words(p.Name), m.names(s.Name)
 		if place, sits := m.seatOf(d.Person); sits {
-			row.End = screen.T("figures.desk", "Number", itoa(place.Number))
+			row.End = phrase.T("figures.desk", "Number", itoa(place.Number))
 		}
 	default:
 		row.End = m.expected(s.ID)
@@ -123,12 +124,12 @@ func (m Model) toMove() decision {
 	if m.at == ofTicket {
 		to = destination.Place{Service: t.Service} // placeholder for the rights check
 	}
-	where := page.Block{Kind: page.Choice, ID: whereID, Text: screen.T("now.field_where"), Chosen: m.form.where}
+	where := page.Block{Kind: page.Choice, ID: whereID, Text: phrase.T("now.field_where"), Chosen: m.form.where}
 	for _, w := range destination.Wheres {
-		where.Options = append(where.Options, screen.T("desk.where."+string(w)))
+		where.Options = append(where.Options, phrase.T("desk.where."+string(w)))
 	}
 	d := m.ledTo(t, to)
-	d.effects = append(d.effects, screen.T("now.effect.move_ask"))
+	d.effects = append(d.effects, phrase.T("now.effect.move_ask"))
 	d.fields, d.glyph = []page.Block{where}, "arrow-right"
 	d.commands = []office.Command{queue.TransferTicket{
 		Ticket: t.ID, Service: to.Service, ToDesk: to.Desk, ToPerson: string(to.Person), Where: destination.Wheres[m.form.where],
@@ -145,19 +146,19 @@ func (m Model) ledTo(t queue.Ticket, to destination.Place) decision {
 		"Number", t.Number(), "Service", m.serviceName(to.Service), "Desk", itoa(place.Number), "Clerk", desk.Clerk, "Person", person.Name,
 		"Department", m.departmentName(m.departmentOf(to.Service)),
 	}
-	more := []screen.Text{screen.T("now.effect.move_where", pairs...)}
+	more := []phrase.Text{phrase.T("now.effect.move_where", pairs...)}
 	switch {
 	case to.Desk != "":
 		key = "move_desk"
-		more = []screen.Text{screen.T("now.effect.move_for", pairs...), screen.T("now.effect.move_desk_only")}
+		more = []phrase.Text{phrase.T("now.effect.move_for", pairs...), phrase.T("now.effect.move_desk_only")}
 	case to.Person != "":
 		key = "move_person"
-		more = []screen.Text{screen.T("now.effect.move_for", pairs...), screen.T("now.effect.move_person_only")}
+		more = []phrase.Text{phrase.T("now.effect.move_for", pairs...), phrase.T("now.effect.move_person_only")}
 		if _, sits := m.seatOf(to.Person); !sits {
-			more[1] = screen.T("now.effect.move_person_away")
+			more[1] = phrase.T("now.effect.move_person_away")
 		}
 	}
 	return decision{
-		effects: append([]screen.Text{screen.T("now.effect."+key, pairs...)}, more...), done: screen.T("now.done."+key, pairs...),
+		effects: append([]phrase.Text{phrase.T("now.effect."+key, pairs...)}, more...), done: phrase.T("now.done."+key, pairs...),
 	}
 }

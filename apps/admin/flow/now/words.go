@@ -3,13 +3,13 @@ package now
 import (
 	"strconv"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
 // clock formats a moment as a local time of day.
-func (m Model) clock(at queue.Moment) string { return screen.Clock(at.Time().In(m.cfg.Zone)) }
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
 
 // closing formats a closing time. Midnight is "24:00", the end of this day.
 func (m Model) closing(at queue.Moment) string {
@@ -19,10 +19,10 @@ func (m Model) closing(at queue.Moment) string {
 	return "24:00"
 }
 
-func (m Model) names(n plan.Names) screen.Text { return screen.Words(n.In(m.lang)) }
+func (m Model) names(n plan.Names) phrase.Text { return phrase.Words(n.In(m.lang)) }
 
 // short returns a department's short name.
-func (m Model) short(d plan.Department) screen.Text { return screen.Words(m.shortName(d)) }
+func (m Model) short(d plan.Department) phrase.Text { return phrase.Words(m.shortName(d)) }
 
 func (m Model) shortName(d plan.Department) string {
 	if d.Short.PL != "" {
@@ -50,8 +50,8 @@ func (m Model) personName(id string) string {
 }
 
 // minutes formats the minutes elapsed since a moment.
-func (m Model) minutes(since queue.Moment) screen.Text {
-	return screen.Plural("common.minutes", int(max(0, m.now.Since(since)).Minutes()))
+func (m Model) minutes(since queue.Moment) phrase.Text {
+	return phrase.Plural("common.minutes", int(max(0, m.now.Since(since)).Minutes()))
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }

@@ -8,8 +8,8 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -61,13 +61,13 @@ func (m Model) early(p plan.Problem, fields []field) bool {
 func (m Model) apply(again bool) (Model, []Intent) {
 	switch {
 	case len(m.invalidInputs()) > 0:
-		return m.leave().turn(home).say(page.Warning, screen.T("setup.line_problems")), nil
+		return m.leave().turn(home).say(page.Warning, phrase.T("setup.line_problems")), nil
 	case !m.differs():
 		return m, nil
 	case len(m.problems()) > 0:
-		return m.turn(home).say(page.Warning, screen.T("setup.line_problems")), nil
+		return m.turn(home).say(page.Warning, phrase.T("setup.line_problems")), nil
 	case neverOpen(m.draft):
-		return m.turn(home).say(page.Warning, screen.T("setup.line_never_open")), nil
+		return m.turn(home).say(page.Warning, phrase.T("setup.line_never_open")), nil
 	}
 	for _, c := range Changes(&m.base, &m.draft, m.live, m.lang) {
 		if c.Stops {
@@ -75,10 +75,10 @@ func (m Model) apply(again bool) (Model, []Intent) {
 		}
 	}
 	if !again && slices.ContainsFunc(m.newLacks(), func(l lack) bool { return l.shut }) {
-		return m.turn(home).ask(applyID, screen.T("setup.line_apply_again")), nil
+		return m.turn(home).ask(applyID, phrase.T("setup.line_apply_again")), nil
 	}
 	m = m.ordered()
-	return m.adopt(m.draft, screen.T("setup.line_applied"))
+	return m.adopt(m.draft, phrase.T("setup.line_applied"))
 }
 
 // ordered assigns IDs to new items and sorts closures and special days.
@@ -103,10 +103,10 @@ func neverOpen(p plan.Plan) bool {
 }
 
 // adopt sends p as the office's next plan. done is shown on success.
-func (m Model) adopt(p plan.Plan, done screen.Text) (Model, []Intent) {
+func (m Model) adopt(p plan.Plan, done phrase.Text) (Model, []Intent) {
 	m.seq++
 	m.pendingTag, m.done = "setup-"+strconv.Itoa(m.seq), done
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	return m, []Intent{feed.Send{Tag: m.pendingTag, Command: m.adopting(edit.Clone(p))}}
 }
 
@@ -118,9 +118,9 @@ func (m Model) answered(a feed.Answered) Model {
 	m.pendingTag = ""
 	switch {
 	case a.Lost:
-		return m.say(page.Warning, screen.T("admin.line_lost"))
+		return m.say(page.Warning, phrase.T("admin.line_lost"))
 	case a.Answer.Refusal != nil && a.Answer.Refusal.Code == queue.OldPlan:
-		return m.say(page.Warning, screen.T("setup.line_old"))
+		return m.say(page.Warning, phrase.T("setup.line_old"))
 	case a.Answer.Refusal != nil:
 		return m.say(page.Warning, refusal.Text(a.Answer.Refusal))
 	}
@@ -135,7 +135,7 @@ func (m Model) undoingDoes(id string) (Model, []Intent) {
 	case backID:
 		return m.turn(home), nil
 	case nextID:
-		return m.adopt(m.earlier, screen.T("setup.line_undone"))
+		return m.adopt(m.earlier, phrase.T("setup.line_undone"))
 	}
 	return m, nil
 }

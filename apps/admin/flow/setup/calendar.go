@@ -7,7 +7,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -16,7 +16,7 @@ import (
 func holidaysList() list {
 	return fixedList("holidays", "holidays", 1, list{
 		row: func(*plan.Plan, int, string) page.Row {
-			return page.Row{Glyph: "star", Text: screen.T("setup.row.holidays")}
+			return page.Row{Glyph: "star", Text: phrase.T("setup.row.holidays")}
 		},
 		key:  func(*plan.Plan, int) string { return "holidays" },
 		form: func(*plan.Plan, int) []field { return nil },
@@ -33,14 +33,14 @@ func (v view) holidays() []page.Block {
 			if h.Date.Before(today) || !h.Date.Before(today.AddDays(365)) {
 				continue
 			}
-			row := page.Row{Text: screen.T(h.Key), End: screen.Words(v.date(h.Date))}
+			row := page.Row{Text: phrase.T(h.Key), End: phrase.Words(v.date(h.Date))}
 			if v.plan.Hours.Hours(h.Date).Open {
-				row.Warn, row.End = true, screen.T("setup.open_on_holiday", "Date", v.date(h.Date))
+				row.Warn, row.End = true, phrase.T("setup.open_on_holiday", "Date", v.date(h.Date))
 			}
 			facts.Rows = append(facts.Rows, row)
 		}
 	}
-	return []page.Block{{Kind: page.Body, Text: screen.T("setup.holidays_known")}, facts}
+	return []page.Block{{Kind: page.Body, Text: phrase.T("setup.holidays_known")}, facts}
 }
 
 // nextOpenings shows the resulting opening hours for the next seven days.
@@ -50,18 +50,18 @@ func (v view) nextOpenings() []page.Block {
 	for i := range 7 {
 		d := today.AddDays(i)
 		day := v.plan.Hours.Hours(d)
-		row := page.Row{Text: screen.Words(v.weekday(d)), End: screen.T("setup.closed")}
+		row := page.Row{Text: phrase.Words(v.weekday(d)), End: phrase.T("setup.closed")}
 		switch {
 		case day.Open:
-			row.End = screen.Words(calendartext.Hours(day.Hours))
+			row.End = phrase.Words(calendartext.Hours(day.Hours))
 		case day.Why == calendar.ByHoliday:
-			row.End = screen.T(day.Holiday)
+			row.End = phrase.T(day.Holiday)
 		case day.Reason != "":
-			row.End = screen.Words(day.Reason)
+			row.End = phrase.Words(day.Reason)
 		}
 		facts.Rows = append(facts.Rows, row)
 	}
-	return []page.Block{{Kind: page.Body, Text: screen.T("setup.next_days")}, facts}
+	return []page.Block{{Kind: page.Body, Text: phrase.T("setup.next_days")}, facts}
 }
 
 func closuresList() list {
@@ -83,7 +83,7 @@ func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			c := (*at(p))[i]
-			return page.Row{Text: dayName("closure", c.Date), Detail: screen.Words(c.Reason), End: screen.T("setup.closed")}
+			return page.Row{Text: dayName("closure", c.Date), Detail: phrase.Words(c.Reason), End: phrase.T("setup.closed")}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -107,7 +107,7 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 		key: func(p *plan.Plan, i int) string { return (*at(p))[i].Date.String() },
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			s := (*at(p))[i]
-			return page.Row{Text: dayName("special", s.Date), Detail: screen.Words(s.Reason), End: screen.Words(calendartext.Hours(s.Hours))}
+			return page.Row{Text: dayName("special", s.Date), Detail: phrase.Words(s.Reason), End: phrase.Words(calendartext.Hours(s.Hours))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -134,14 +134,14 @@ func specialOf(path string, at func(*plan.Plan) *[]calendar.Special) list {
 }
 
 func severalDays(view, int) []page.Block {
-	return []page.Block{{Kind: page.Quiet, Text: screen.T("setup.several_days")}}
+	return []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.several_days")}}
 }
 
-func dayName(kind string, d calendar.Date) screen.Text {
+func dayName(kind string, d calendar.Date) phrase.Text {
 	if d.IsZero() {
 		return nameOrPlaceholder(kind, "")
 	}
-	return screen.Words(calendartext.Date(d))
+	return phrase.Words(calendartext.Date(d))
 }
 
 // copiesOf returns a list.copies function, which lets one form create entries for several days.
@@ -192,12 +192,12 @@ func (v view) weekday(d calendar.Date) string {
 	return weekdayName(v.lang, d.Weekday()) + ", " + calendartext.Date(d)
 }
 
-func daysSum(at func(*plan.Plan) *[]calendar.Closure) func(*plan.Plan, string) screen.Text {
-	return func(p *plan.Plan, _ string) screen.Text { return screen.Plural("setup.days", len(*at(p))) }
+func daysSum(at func(*plan.Plan) *[]calendar.Closure) func(*plan.Plan, string) phrase.Text {
+	return func(p *plan.Plan, _ string) phrase.Text { return phrase.Plural("setup.days", len(*at(p))) }
 }
 
-func specialSum(at func(*plan.Plan) *[]calendar.Special) func(*plan.Plan, string) screen.Text {
-	return func(p *plan.Plan, _ string) screen.Text { return screen.Plural("setup.days", len(*at(p))) }
+func specialSum(at func(*plan.Plan) *[]calendar.Special) func(*plan.Plan, string) phrase.Text {
+	return func(p *plan.Plan, _ string) phrase.Text { return phrase.Plural("setup.days", len(*at(p))) }
 }
 
 // inOrder sorts a calendar's closures and special days by date.

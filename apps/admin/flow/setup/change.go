@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -12,9 +12,9 @@ import (
 // Change describes one difference between two plans.
 type Change struct {
 	Path   string      // path in the new plan
-	What   screen.Text // the item
-	Detail screen.Text // the field, or "added" or "removed"
-	End    screen.Text // old and new value
+	What   phrase.Text // the item
+	Detail phrase.Text // the field, or "added" or "removed"
+	End    phrase.Text // old and new value
 	Stops  bool        // blocks applying the plan; Detail says why
 }
 
@@ -27,7 +27,7 @@ func Changes(old, new *plan.Plan, live Live, lang string) []Change {
 		}
 	}
 	if old.Zone != new.Zone {
-		c.add(Change{What: screen.T("setup.part.office"), Detail: screen.T("setup.field.zone"), End: arrow(old.Zone, new.Zone)})
+		c.add(Change{What: phrase.T("setup.part.office"), Detail: phrase.T("setup.field.zone"), End: arrow(old.Zone, new.Zone)})
 	}
 	return c.all
 }
@@ -41,12 +41,12 @@ type comparison struct {
 
 func (c *comparison) add(one Change) { c.all = append(c.all, one) }
 
-func arrow(from, to string) screen.Text {
+func arrow(from, to string) phrase.Text {
 	if from == "" {
-		return screen.Words(to)
+		return phrase.Words(to)
 	}
 	if to == "" {
-		return screen.T("setup.change_emptied")
+		return phrase.T("setup.change_emptied")
 	}
 	text := from + " → " + to
 	if len([]rune(text)) > longestList { // leave space for the item's name
@@ -55,12 +55,12 @@ func arrow(from, to string) screen.Text {
 	if letters := []rune(text); len(letters) > longestList {
 		text = string(letters[:longestList-1]) + "…"
 	}
-	return screen.Words(text)
+	return phrase.Words(text)
 }
 
 // difference describes the names added to and removed from a selection. Several names are shown as
 // a count.
-func difference(was, is []string) screen.Text {
+func difference(was, is []string) phrase.Text {
 	only := func(sign string, list, other []string) (all []string) {
 		for _, name := range list {
 			if !slices.Contains(other, name) {
@@ -72,7 +72,7 @@ func difference(was, is []string) screen.Text {
 		}
 		return all
 	}
-	return screen.Words(strings.Join(append(only("+", is, was), only("−", was, is)...), ", "))
+	return phrase.Words(strings.Join(append(only("+", is, was), only("−", was, is)...), ", "))
 }
 
 // list compares the items of a list by key. A list without keys, such as the menu, is compared as
@@ -83,7 +83,7 @@ func (c *comparison) list(part string, l list) {
 	}
 	if l.key == nil {
 		if digest(l, c.old) != digest(l, c.new) && !(part == "menu" && c.tiles()) {
-			one := Change{Path: l.path, What: screen.T("setup.part." + part), Detail: screen.T("setup.change_changed")}
+			one := Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_changed")}
 			if was, is := l.size(c.old), l.size(c.new); was != is {
 				one.End = arrow(itoa(was), itoa(is))
 			}
@@ -96,12 +96,12 @@ func (c *comparison) list(part string, l list) {
 		if i, there := was[l.key(c.new, j)]; there {
 			c.thing(l, i, j)
 		} else {
-			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: screen.T("setup.change_added")})
+			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: phrase.T("setup.change_added")})
 		}
 	}
 	c.gone(l, is)
 	if !slices.Equal(common(l, c.old, is), common(l, c.new, was)) {
-		c.add(Change{Path: l.path, What: screen.T("setup.part." + part), Detail: screen.T("setup.change_order")})
+		c.add(Change{Path: l.path, What: phrase.T("setup.part." + part), Detail: phrase.T("setup.change_order")})
 	}
 }
 
@@ -114,17 +114,17 @@ func (c *comparison) tiles() (any bool) {
 		if had == has && slices.Equal(was, is) {
 			continue
 		}
-		one := Change{Path: "menu", What: c.named(servicesList(), c.new, i), Detail: screen.T("setup.change_no_tile")}
+		one := Change{Path: "menu", What: c.named(servicesList(), c.new, i), Detail: phrase.T("setup.change_no_tile")}
 		if has {
 			top := slices.IndexFunc(c.new.Menu, func(e plan.Entry) bool { return edit.OnMenu([]plan.Entry{e}, s.ID) })
-			one.Path, one.Detail = item("menu", top), screen.T("setup.change_tile_first")
+			one.Path, one.Detail = item("menu", top), phrase.T("setup.change_tile_first")
 		}
 		if len(is) > 0 {
 			var groups []string
 			for _, name := range is {
 				groups = append(groups, name.In(c.lang))
 			}
-			one.Detail = screen.T("setup.change_tile", "Place", strings.Join(groups, " › "))
+			one.Detail = phrase.T("setup.change_tile", "Place", strings.Join(groups, " › "))
 		}
 		c.add(one)
 		any = true
@@ -137,7 +137,7 @@ func (c *comparison) gone(l list, is map[string]int) {
 		if _, there := is[l.key(c.old, i)]; there {
 			continue
 		}
-		one := Change{Path: l.path, What: c.named(l, c.old, i), Detail: screen.T("setup.change_removed")}
+		one := Change{Path: l.path, What: c.named(l, c.old, i), Detail: phrase.T("setup.change_removed")}
 		if l.kind == "service" || l.kind == "desk" {
 			if why := l.stays(c.old, c.live, i); !why.Empty() {
 				one.Detail, one.Stops = why, true
@@ -176,20 +176,20 @@ func (c *comparison) thing(l list, i, j int) {
 	for _, o := range was {
 		name := strings.TrimPrefix(o.id, l.item(i))
 		if !slices.ContainsFunc(is, func(f field) bool { return strings.TrimPrefix(f.id, l.item(j)) == name }) && c.value(l, o, c.old, i) != "" {
-			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: screen.T("setup.field." + o.label), End: screen.T("setup.change_emptied")})
+			c.add(Change{Path: l.item(j), What: c.named(l, c.new, j), Detail: phrase.T("setup.field." + o.label), End: phrase.T("setup.change_emptied")})
 		}
 	}
 }
 
 // about names the changed field. For an occupied desk that is renumbered it names the clerk,
 // because residents are on their way to the old number.
-func (c *comparison) about(l list, i int, f field) screen.Text {
+func (c *comparison) about(l list, i int, f field) phrase.Text {
 	if l.path == "desks" && f.label == "number" {
 		if clerk := c.live.Clerk(c.old.Desks[i].ID); clerk != "" {
-			return screen.T("setup.change_used_desk", "Clerk", clerk)
+			return phrase.T("setup.change_used_desk", "Clerk", clerk)
 		}
 	}
-	return screen.T("setup.field." + f.label)
+	return phrase.T("setup.field." + f.label)
 }
 
 // value returns a field's content for comparison, including nested lists.
@@ -232,12 +232,12 @@ func digest(l list, p *plan.Plan) string {
 }
 
 // named returns an item's name together with its kind.
-func (c *comparison) named(l list, p *plan.Plan, i int) screen.Text {
+func (c *comparison) named(l list, p *plan.Plan, i int) phrase.Text {
 	row := l.row(p, i, c.lang)
 	if l.fixed || l.kind == "desk" {
 		return row.Text
 	}
-	return screen.T("setup.thing."+l.kind, "Name", say(c.lang, row.Text))
+	return phrase.T("setup.thing."+l.kind, "Name", say(c.lang, row.Text))
 }
 
 // same reports whether a list is known to be identical in both plans.

@@ -3,7 +3,7 @@ package setup
 import (
 	"okienko/internal/lists"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -17,8 +17,8 @@ func departmentsList() list {
 			d := p.Departments[i]
 			return page.Row{
 				Text: nameOrPlaceholder("department", departmentName(p, d.ID, lang)),
-				Detail: screen.Words(say(lang, screen.Plural("setup.services", servicesIn(p, d.ID))) + ", " +
-					say(lang, screen.Plural("setup.desks", desksIn(p, d.ID)))),
+				Detail: phrase.Words(say(lang, phrase.Plural("setup.services", servicesIn(p, d.ID))) + ", " +
+					say(lang, phrase.Plural("setup.desks", desksIn(p, d.ID)))),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {
@@ -29,13 +29,13 @@ func departmentsList() list {
 			f.text("room", func(p *plan.Plan) *string { return &at(p, i).Room }).half = true
 			f.numberOrNone("calls_before_missed", func(p *plan.Plan) *int { return &at(p, i).CallsBeforeMissed })
 			f.names("floor", func(p *plan.Plan) *plan.Names { return &at(p, i).Floor })
-			f.list("helps", func(p *plan.Plan, lang string) screen.Text {
+			f.list("helps", func(p *plan.Plan, lang string) phrase.Text {
 				return listed(at(p, i).Helps, func(h plan.Help) string { return departmentName(p, h.Department, lang) })
 			})
 			return f.fields
 		},
 		inner: func(name string, i int) (list, bool) { return helpsList(i), name == "helps" },
-		stays: func(p *plan.Plan, _ Live, i int) screen.Text {
+		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			id := p.Departments[i].ID
 			return counted("setup.stays_department", servicesIn(p, id)+desksIn(p, id))
 		},
@@ -55,7 +55,7 @@ func helpsList(i int) list {
 		key: func(p *plan.Plan, j int) string { return string((*at(p))[j].Department) },
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			h := (*at(p))[j]
-			return page.Row{Text: nameOrPlaceholder("help", departmentName(p, h.Department, lang)), End: screen.Plural("common.minutes", h.After)}
+			return page.Row{Text: nameOrPlaceholder("help", departmentName(p, h.Department, lang)), End: phrase.Plural("common.minutes", h.After)}
 		},
 		form: func(p *plan.Plan, j int) []field {
 			f := &form{path: item(path, j)}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -18,10 +18,10 @@ func desksList() list {
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			d := p.Desks[i]
 			row := page.Row{
-				Text: screen.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), Detail: screen.Words(departmentName(p, d.Department, lang)),
+				Text: phrase.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), Detail: phrase.Words(departmentName(p, d.Department, lang)),
 			}
 			if d.Room != "" {
-				row.End = screen.T("desk.room", "Room", d.Room)
+				row.End = phrase.T("desk.room", "Room", d.Room)
 			}
 			return row
 		},
@@ -41,11 +41,11 @@ func desksList() list {
 		inner: func(name string, i int) (list, bool) {
 			return weightsList(item("desks", i), func(p *plan.Plan) *[]plan.Weight { return &p.Desks[i].Weights }), name == "weights"
 		},
-		stays: func(p *plan.Plan, live Live, i int) screen.Text {
+		stays: func(p *plan.Plan, live Live, i int) phrase.Text {
 			if clerk := live.Clerk(p.Desks[i].ID); clerk != "" {
-				return screen.T("setup.stays_desk", "Clerk", clerk)
+				return phrase.T("setup.stays_desk", "Clerk", clerk)
 			}
-			return screen.Text{}
+			return phrase.Text{}
 		},
 		looks: func(v view, i int) []page.Block { return []page.Block{v.calls([]plan.Desk{v.plan.Desks[i]})} },
 	}, func(p *plan.Plan) *[]plan.Desk { return &p.Desks }, newDesk)
@@ -92,7 +92,7 @@ func weightsList(of string, at func(*plan.Plan) *[]plan.Weight) list {
 		key: func(p *plan.Plan, i int) string { return string((*at(p))[i].Service) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			w := (*at(p))[i]
-			return page.Row{Text: nameOrPlaceholder("weight", serviceName(p, w.Service, lang)), End: screen.T("setup.percent", "Percent", strconv.Itoa(w.Percent))}
+			return page.Row{Text: nameOrPlaceholder("weight", serviceName(p, w.Service, lang)), End: phrase.T("setup.percent", "Percent", strconv.Itoa(w.Percent))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -103,8 +103,8 @@ func weightsList(of string, at func(*plan.Plan) *[]plan.Weight) list {
 	}, at, func(*plan.Plan, string, plan.Weight) plan.Weight { return plan.Weight{Percent: 150} })
 }
 
-func weightsSum(at func(*plan.Plan) *[]plan.Weight) func(*plan.Plan, string) screen.Text {
-	return func(p *plan.Plan, lang string) screen.Text {
+func weightsSum(at func(*plan.Plan) *[]plan.Weight) func(*plan.Plan, string) phrase.Text {
+	return func(p *plan.Plan, lang string) phrase.Text {
 		return listed(*at(p), func(w plan.Weight) string { return serviceName(p, w.Service, lang) })
 	}
 }
@@ -115,7 +115,7 @@ func hallsList() list {
 		path: "halls", kind: "hall", glyph: "screen",
 		key: func(p *plan.Plan, i int) string { return string(p.Halls[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("hall", p.Halls[i].Name.In(lang)), Detail: screen.Plural("setup.desks", len(desksCalling(p, p.Halls[i].ID)))}
+			return page.Row{Text: nameOrPlaceholder("hall", p.Halls[i].Name.In(lang)), Detail: phrase.Plural("setup.desks", len(desksCalling(p, p.Halls[i].ID)))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("halls", i)}
@@ -127,7 +127,7 @@ func hallsList() list {
 			})
 			return f.fields
 		},
-		stays: func(p *plan.Plan, _ Live, i int) screen.Text {
+		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			only := 0
 			for _, d := range p.Desks {
 				if len(d.Halls) == 1 && d.Halls[0] == p.Halls[i].ID {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -88,12 +88,12 @@ func (m Model) Who() plan.PersonID { return m.who }
 
 // NotKept warns that closing the window will lose the changes, and says what to do.
 func (m Model) NotKept() Model {
-	return m.turn(home).say(page.Warning, screen.T("setup.line_not_kept"))
+	return m.turn(home).say(page.Warning, phrase.T("setup.line_not_kept"))
 }
 
 // NotApplied shows the unapplied changes before the window closes.
 func (m Model) NotApplied() Model {
-	return m.turn(home).say(page.Warning, screen.T("setup.line_not_applied"))
+	return m.turn(home).say(page.Warning, phrase.T("setup.line_not_applied"))
 }
 
 // Answered reports whether the guide has answers that have not been applied. They are not stored
@@ -104,7 +104,7 @@ func (m Model) Answered() bool {
 
 // NotOpened shows the guide with a warning that closing the window will lose the answers.
 func (m Model) NotOpened() Model {
-	return m.turn(guiding).say(page.Warning, screen.T("setup.line_not_opened"))
+	return m.turn(guiding).say(page.Warning, phrase.T("setup.line_not_opened"))
 }
 
 // restoreDraft restores the stored draft once the office's plan has reached the revision it was based on.

@@ -7,7 +7,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -265,7 +265,7 @@ func (m Model) removeThing() Model {
 		m.trail[len(m.trail)-1] = firstSpot(m.lists(len(m.trail)-1), &m.draft)
 	}
 	m.typed = slices.DeleteFunc(slices.Clone(m.typed), func(t typing) bool { return strings.HasPrefix(t.id, l.item(i)+".") })
-	return m.leave().moveTyped(&was).turn(things).say(page.Info, screen.T("setup.line_removed", "Name", name))
+	return m.leave().moveTyped(&was).turn(things).say(page.Info, phrase.T("setup.line_removed", "Name", name))
 }
 
 // moveThing swaps the selected item with a neighbour.
@@ -290,7 +290,7 @@ func (m Model) copyMonday() Model {
 			continue
 		}
 		if slices.ContainsFunc(m.invalidInputs(), func(t typing) bool { return t.id == f.id }) {
-			return m.say(page.Warning, screen.T("setup.line_problems"))
+			return m.say(page.Warning, phrase.T("setup.line_problems"))
 		}
 		for _, other := range m.fields() {
 			if day := other.label; day == "tue" || day == "wed" || day == "thu" || day == "fri" {

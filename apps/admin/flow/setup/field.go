@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/phrase"
 	"okienko/internal/plaintext"
-	"okienko/internal/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -38,7 +38,7 @@ type field struct {
 	unset   string                        // catalogue key for an empty selection with a special meaning
 	choose  func(p *plan.Plan, id string) // toggles in a multiple selection
 
-	sum    func(p *plan.Plan, lang string) screen.Text // summary shown instead of the names
+	sum    func(p *plan.Plan, lang string) phrase.Text // summary shown instead of the names
 	mirror bool                                        // also on another form, which reports its changes
 }
 
@@ -50,14 +50,14 @@ type option struct {
 	id     string
 	letter string
 	name   plan.Names
-	text   screen.Text // in place of the name
+	text   phrase.Text // in place of the name
 	detail plan.Names
-	does   screen.Text // in place of the detail
+	does   phrase.Text // in place of the detail
 }
 
-func (o option) says(lang string) screen.Text {
+func (o option) says(lang string) phrase.Text {
 	if o.text.Empty() {
-		return screen.Words(o.name.In(lang))
+		return phrase.Words(o.name.In(lang))
 	}
 	return o.text
 }
@@ -199,7 +199,7 @@ func (f *form) desks(name string, has func(*plan.Plan, *plan.Desk) bool, set fun
 				set(p, i, !has(p, &p.Desks[i]))
 			}
 		},
-		sum: func(p *plan.Plan, _ string) screen.Text {
+		sum: func(p *plan.Plan, _ string) phrase.Text {
 			var numbers []string
 			for i := range p.Desks {
 				if has(p, &p.Desks[i]) {
@@ -207,9 +207,9 @@ func (f *form) desks(name string, has func(*plan.Plan, *plan.Desk) bool, set fun
 				}
 			}
 			if numbers == nil {
-				return screen.T("setup.none")
+				return phrase.T("setup.none")
 			}
-			return screen.Words(strings.Join(numbers, ", "))
+			return phrase.Words(strings.Join(numbers, ", "))
 		},
 	})
 }
@@ -217,7 +217,7 @@ func (f *form) desks(name string, has func(*plan.Plan, *plan.Desk) bool, set fun
 func deskOptions(p *plan.Plan) (all []option) {
 	for _, d := range p.Desks {
 		all = append(all, option{
-			id: string(d.ID), text: screen.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), detail: nameOf(p, d.Department),
+			id: string(d.ID), text: phrase.T("setup.thing.desk", "Name", strconv.Itoa(d.Number)), detail: nameOf(p, d.Department),
 		})
 	}
 	return all
@@ -250,7 +250,7 @@ func (f *form) yes(name string, at func(*plan.Plan) *bool) *field {
 	return f.choice(name, yesNo, func(p *plan.Plan) string { return yesID(*at(p)) }, func(p *plan.Plan, id string) { *at(p) = id == "yes" })
 }
 
-var yesNo = []option{{id: "no", text: screen.T("common.no")}, {id: "yes", text: screen.T("common.yes")}}
+var yesNo = []option{{id: "no", text: phrase.T("common.no")}, {id: "yes", text: phrase.T("common.yes")}}
 
 func yesID(yes bool) string {
 	if yes {
@@ -260,7 +260,7 @@ func yesID(yes bool) string {
 }
 
 // list adds a field that opens a nested list.
-func (f *form) list(name string, sum func(p *plan.Plan, lang string) screen.Text) *field {
+func (f *form) list(name string, sum func(p *plan.Plan, lang string) phrase.Text) *field {
 	return f.add(name, field{kind: opens, sum: sum})
 }
 
@@ -277,13 +277,13 @@ func (o field) shows(p *plan.Plan, lang string) string {
 	}
 	names := o.names(p, lang)
 	if o.kind == several && len(names) == 0 && o.unset != "" {
-		return say(lang, screen.T(o.unset))
+		return say(lang, phrase.T(o.unset))
 	}
 	if o.kind == several && len(names) == 0 {
-		return say(lang, screen.T("setup.none_chosen"))
+		return say(lang, phrase.T("setup.none_chosen"))
 	}
 	if o.kind == several && len(names) > 1 && len(names) == len(o.options(p)) {
-		return say(lang, screen.Plural("setup.all_chosen", len(names)))
+		return say(lang, phrase.Plural("setup.all_chosen", len(names)))
 	}
 	if o.kind == several {
 		return say(lang, listed(names, func(name string) string { return name }))

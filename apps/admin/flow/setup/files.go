@@ -6,6 +6,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/lists"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -39,7 +40,7 @@ type FileRead struct {
 // Mistake is an error in a file.
 type Mistake struct {
 	Line, Column int           // from 1; 0 means the whole file
-	Says         []screen.Text // sentences: what is wrong, and what to do
+	Says         []phrase.Text // sentences: what is wrong, and what to do
 	Written      string        // text of that line
 }
 
@@ -86,9 +87,9 @@ func (m Model) handleFileResult(msg Msg) Model {
 			return m
 		}
 		if msg.Path == "" {
-			return m.say(page.Warning, screen.T("setup.line_not_written"))
+			return m.say(page.Warning, phrase.T("setup.line_not_written"))
 		}
-		return m.turn(home).say(page.Info, screen.T("setup.line_written", "Path", msg.Path))
+		return m.turn(home).say(page.Info, phrase.T("setup.line_written", "Path", msg.Path))
 	}
 	return m
 }
@@ -114,55 +115,55 @@ func (m Model) read(f FileRead) Model {
 	m.draft.Rules = m.draft.Rules.Filled()
 	m = m.turn(home)
 	if !m.differs() {
-		return m.say(page.Info, screen.T("setup.line_same"))
+		return m.say(page.Info, phrase.T("setup.line_same"))
 	}
-	return m.say(page.Info, screen.T("setup.line_read"))
+	return m.say(page.Info, phrase.T("setup.line_read"))
 }
 
 func (m Model) importingPage() page.Page {
 	p := page.Page{
-		Title: screen.T("setup.title_import"),
+		Title: phrase.T("setup.title_import"),
 		Left: []page.Block{
-			{Kind: page.Body, Text: screen.T("setup.import_how")},
-			{Kind: page.Body, Text: screen.T("setup.import_list")},
-			{Kind: page.Field, ID: pathID, Text: screen.T("setup.field.path"), Value: m.files.path},
+			{Kind: page.Body, Text: phrase.T("setup.import_how")},
+			{Kind: page.Body, Text: phrase.T("setup.import_list")},
+			{Kind: page.Field, ID: pathID, Text: phrase.T("setup.field.path"), Value: m.files.path},
 		},
 		Buttons: []screen.Item{back(), pasteButton(), onward("setup.do_read", "arrow-right")},
 	}
 	var rows []page.Row
 	for _, f := range m.files.found {
-		rows = append(rows, page.Row{ID: f.Path, Glyph: "document", Text: screen.Words(f.Name), Detail: screen.Words(f.Folder), On: f.Path == m.files.path})
+		rows = append(rows, page.Row{ID: f.Path, Glyph: "document", Text: phrase.Words(f.Name), Detail: phrase.Words(f.Folder), On: f.Path == m.files.path})
 	}
 	if rows != nil {
 		p.Left = append(p.Left, page.Block{Kind: page.List, ID: "files", Rows: rows})
 	} else if m.files.looked {
-		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: screen.T("setup.import_none")})
+		p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.T("setup.import_none")})
 	}
 	return p
 }
 
 func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, screen.T(key), glyph)
+	return page.Forward(nextID, phrase.T(key), glyph)
 }
 
 // mistakenPage lists what is wrong with a file, each with its line and column.
 func (m Model) mistakenPage() page.Page {
 	p := page.Page{
-		Title: screen.T("setup.title_import"),
+		Title: phrase.T("setup.title_import"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.Plural("setup.mistakes", len(m.files.mistakes))},
-			{Kind: page.Body, Text: screen.T("setup.mistakes_how", "Path", m.files.path)},
+			{Kind: page.Lead, Text: phrase.Plural("setup.mistakes", len(m.files.mistakes))},
+			{Kind: page.Body, Text: phrase.T("setup.mistakes_how", "Path", m.files.path)},
 		},
 		Buttons: []screen.Item{back(), onward("setup.do_read_again", "repeat")},
 	}
 	for i, one := range m.files.mistakes {
 		text := i18n.SayAll(m.lang, one.Says)
 		if one.Line > 0 {
-			text = say(m.lang, screen.T("setup.line_column", "Line", itoa(one.Line), "Column", itoa(one.Column))) + ": " + text
+			text = say(m.lang, phrase.T("setup.line_column", "Line", itoa(one.Line), "Column", itoa(one.Column))) + ": " + text
 		}
-		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "mistake-" + itoa(i), Weight: page.Warning, Text: screen.Words(text)})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "mistake-" + itoa(i), Weight: page.Warning, Text: phrase.Words(text)})
 		if one.Written != "" {
-			p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: screen.Words(one.Written)})
+			p.Left = append(p.Left, page.Block{Kind: page.Quiet, Text: phrase.Words(one.Written)})
 		}
 	}
 	return p
@@ -170,16 +171,16 @@ func (m Model) mistakenPage() page.Page {
 
 func (m Model) exportingPage() page.Page {
 	p := page.Page{
-		Title: screen.T("setup.title_export"),
+		Title: phrase.T("setup.title_export"),
 		Left: []page.Block{
-			{Kind: page.Body, Text: screen.T("setup.export_how")},
-			{Kind: page.Field, ID: pathID, Text: screen.T("setup.field.path"), Value: m.files.path},
-			{Kind: page.Quiet, Text: screen.T("setup.export_where")},
+			{Kind: page.Body, Text: phrase.T("setup.export_how")},
+			{Kind: page.Field, ID: pathID, Text: phrase.T("setup.field.path"), Value: m.files.path},
+			{Kind: page.Quiet, Text: phrase.T("setup.export_where")},
 		},
 		Buttons: []screen.Item{back(), onward("setup.do_write", "save")},
 	}
 	if m.differs() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Text: screen.T("setup.export_applied")})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Text: phrase.T("setup.export_applied")})
 	}
 	return p
 }
@@ -199,7 +200,7 @@ func (m Model) filesDo(id string) (Model, []Intent) {
 	case id != nextID:
 		return m, nil
 	case path == "":
-		return m.say(page.Warning, screen.T("setup.line_no_path")), nil
+		return m.say(page.Warning, phrase.T("setup.line_no_path")), nil
 	case m.at == exporting:
 		return m, []Intent{WriteFile{Path: path, Plan: m.base}}
 	}

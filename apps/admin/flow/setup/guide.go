@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -51,14 +52,14 @@ func newGuide(name string) guide { return guide{name: name, week: usualWeek()} }
 // beginning returns the first page for an office without a plan.
 func (m Model) beginning() page.Page {
 	return page.Page{
-		Title: screen.T("setup.title"),
+		Title: phrase.T("setup.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("setup.begin_lead")},
-			{Kind: page.Body, Text: screen.T("setup.begin_how")},
+			{Kind: page.Lead, Text: phrase.T("setup.begin_lead")},
+			{Kind: page.Body, Text: phrase.T("setup.begin_how")},
 			{Kind: page.List, ID: partsID, Whole: true, Rows: []page.Row{
-				{ID: guideID, Glyph: "arrow-right", Text: screen.T("setup.begin_guide"), Detail: screen.T("setup.begin_guide_detail")},
-				{ID: exampleID, Glyph: "tiles", Text: screen.T("setup.begin_example"), Detail: screen.T("setup.begin_example_detail")},
-				{ID: importID, Glyph: "document", Text: screen.T("setup.begin_file"), Detail: screen.T("setup.begin_file_detail")},
+				{ID: guideID, Glyph: "arrow-right", Text: phrase.T("setup.begin_guide"), Detail: phrase.T("setup.begin_guide_detail")},
+				{ID: exampleID, Glyph: "tiles", Text: phrase.T("setup.begin_example"), Detail: phrase.T("setup.begin_example_detail")},
+				{ID: importID, Glyph: "document", Text: phrase.T("setup.begin_file"), Detail: phrase.T("setup.begin_file_detail")},
 			}},
 		},
 	}
@@ -84,11 +85,11 @@ var opensOn = [...]string{
 
 // begun returns the message that the office is ready, with its next opening time if it is closed
 // now.
-func (m Model) begun(p plan.Plan) screen.Text {
+func (m Model) begun(p plan.Plan) phrase.Text {
 	now, zone := m.now.Time(), m.cfg.Zone
 	opens, ok := p.Hours.NextOpening(now, zone)
 	if !ok || p.Hours.OpenAt(now, zone) {
-		return screen.T("setup.line_open")
+		return phrase.T("setup.line_open")
 	}
 	opens = opens.In(zone)
 	today, day := calendar.DateOf(now, zone), calendar.DateOf(opens, zone)
@@ -99,13 +100,13 @@ func (m Model) begun(p plan.Plan) screen.Text {
 	case day.Before(today.AddDays(7)):
 		key = opensOn[opens.Weekday()]
 	}
-	return screen.T(key, "Date", opens.Format("2.01.2006"), "Time", screen.Clock(opens))
+	return phrase.T(key, "Date", opens.Format("2.01.2006"), "Time", phrase.Clock(opens))
 }
 
 func (m Model) guidingPage() page.Page {
 	p := [steps]func(Model) page.Page{Model.namingPage, Model.servingPage, Model.openingPage, Model.seatingPage, Model.reviewingPage}[m.guide.step](m)
-	p.Title = screen.T("setup.guide_title." + stepNames[m.guide.step])
-	p.Under = screen.T("setup.guide_step", "Step", itoa(m.guide.step+1), "Steps", itoa(steps))
+	p.Title = phrase.T("setup.guide_title." + stepNames[m.guide.step])
+	p.Under = phrase.T("setup.guide_step", "Step", itoa(m.guide.step+1), "Steps", itoa(steps))
 	if p.Buttons == nil {
 		p.Buttons = []screen.Item{back(), onward("setup.do_next", "arrow-right")}
 	}
@@ -115,34 +116,34 @@ func (m Model) guidingPage() page.Page {
 var stepNames = [steps]string{"name", "departments", "hours", "desks", "review"}
 
 func (m Model) namingPage() page.Page {
-	var kinds []screen.Text
+	var kinds []phrase.Text
 	for _, k := range presets {
-		kinds = append(kinds, screen.T("setup.preset."+k.id))
+		kinds = append(kinds, phrase.T("setup.preset."+k.id))
 	}
 	return page.Page{Left: []page.Block{
-		{Kind: page.Field, ID: nameID, Text: screen.T("setup.field.guide_name"), Value: m.guide.name, Fault: m.guide.nameFault(), Form: true},
-		{Kind: page.Choice, ID: kindID, Text: screen.T("setup.field.guide_kind"), Options: kinds, Chosen: m.guide.kind},
-		{Kind: page.Body, Text: screen.T("setup.guide_kind_how")},
+		{Kind: page.Field, ID: nameID, Text: phrase.T("setup.field.guide_name"), Value: m.guide.name, Fault: m.guide.nameFault(), Form: true},
+		{Kind: page.Choice, ID: kindID, Text: phrase.T("setup.field.guide_kind"), Options: kinds, Chosen: m.guide.kind},
+		{Kind: page.Body, Text: phrase.T("setup.guide_kind_how")},
 	}}
 }
 
 func (m Model) servingPage() page.Page {
 	var rows []page.Row
 	for _, s := range presets[m.guide.kind].departments {
-		row := page.Row{ID: s.id, Glyph: "square", Text: screen.Words(s.name.In(m.lang)), Detail: screen.Words(matterNames(s, m.lang))}
+		row := page.Row{ID: s.id, Glyph: "square", Text: phrase.Words(s.name.In(m.lang)), Detail: phrase.Words(matterNames(s, m.lang))}
 		if !slices.Contains(m.guide.left, s.id) {
 			row.Glyph, row.On = "square-check", true
 		}
 		rows = append(rows, row)
 	}
 	return page.Page{Left: []page.Block{
-		{Kind: page.Body, Text: screen.T("setup.guide_departments_how")},
+		{Kind: page.Body, Text: phrase.T("setup.guide_departments_how")},
 		{Kind: page.List, ID: "departments", Ticks: true, Rows: rows},
 	}}
 }
 
 // nameFault returns the error in the name typed so far, if any.
-func (g guide) nameFault() screen.Text {
+func (g guide) nameFault() phrase.Text {
 	p := plan.Plan{Name: plan.Names{PL: plan.Tidy(g.name)}}
 	if long := p.TooLong(); len(long) > 0 {
 		return fault(long[0])
@@ -159,13 +160,13 @@ func matterNames(s section, lang string) string {
 }
 
 func (m Model) openingPage() page.Page {
-	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: screen.T("setup.guide_hours_how")}}}
+	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: phrase.T("setup.guide_hours_how")}}}
 	for _, d := range days {
-		b := page.Block{Kind: page.Field, ID: d.name, Text: screen.T("setup.field." + d.name), Value: calendartext.Hours(m.guide.week[d.day]), Half: true, Form: true}
+		b := page.Block{Kind: page.Field, ID: d.name, Text: phrase.T("setup.field." + d.name), Value: calendartext.Hours(m.guide.week[d.day]), Half: true, Form: true}
 		if t, ok := m.guide.typing(d.name); ok {
 			b.Value = t.text
 			if m.writes != d.name {
-				b.Fault = screen.T(t.fault)
+				b.Fault = phrase.T(t.fault)
 			}
 		}
 		p.Left = append(p.Left, b)
@@ -174,11 +175,11 @@ func (m Model) openingPage() page.Page {
 }
 
 func (m Model) seatingPage() page.Page {
-	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: screen.T("setup.guide_desks_how")}}}
+	p := page.Page{Left: []page.Block{{Kind: page.Body, Text: phrase.T("setup.guide_desks_how")}}}
 	for _, s := range m.guide.sections() {
-		b := page.Block{Kind: page.Field, ID: s.id, Text: screen.Words(s.short.In(m.lang)), Value: m.guide.desksOf(s.id), Half: true, Form: true}
+		b := page.Block{Kind: page.Field, ID: s.id, Text: phrase.Words(s.short.In(m.lang)), Value: m.guide.desksOf(s.id), Half: true, Form: true}
 		if _, ok := deskCount(b.Value); !ok && m.writes != s.id {
-			b.Fault = screen.T("problem.out_of_range", "From", "1", "To", itoa(mostDesks))
+			b.Fault = phrase.T("problem.out_of_range", "From", "1", "To", itoa(mostDesks))
 		}
 		p.Left = append(p.Left, b)
 	}
@@ -196,19 +197,19 @@ func deskCount(text string) (n int, ok bool) {
 func (m Model) reviewingPage() page.Page {
 	p := m.guide.compose()
 	v := view{plan: &p, lang: m.lang, now: m.now, m: &m}
-	open := page.Forward(nextID, screen.T("setup.do_open"), "check")
+	open := page.Forward(nextID, phrase.T("setup.do_open"), "check")
 	return page.Page{
 		Left: []page.Block{
-			{Kind: page.Body, Text: screen.T("setup.guide_review_how")},
+			{Kind: page.Body, Text: phrase.T("setup.guide_review_how")},
 			{Kind: page.Facts, ID: "review", Rows: []page.Row{
-				{Text: screen.T("setup.fact_name"), End: screen.Words(p.Name.In(m.lang))},
-				{Text: screen.T("setup.part.departments"), End: screen.Words(itoa(len(p.Departments)))},
-				{Text: screen.T("setup.part.services"), End: screen.Words(itoa(len(p.Services)))},
-				{Text: screen.T("setup.part.desks"), End: screen.Words(itoa(len(p.Desks)))},
+				{Text: phrase.T("setup.fact_name"), End: phrase.Words(p.Name.In(m.lang))},
+				{Text: phrase.T("setup.part.departments"), End: phrase.Words(itoa(len(p.Departments)))},
+				{Text: phrase.T("setup.part.services"), End: phrase.Words(itoa(len(p.Services)))},
+				{Text: phrase.T("setup.part.desks"), End: phrase.Words(itoa(len(p.Desks)))},
 			}},
-			{Kind: page.Quiet, Text: screen.T("setup.guide_later")},
+			{Kind: page.Quiet, Text: phrase.T("setup.guide_later")},
 		},
-		Right:   []page.Block{{Kind: page.Quiet, Text: screen.T("setup.looks_kiosk")}, v.tiles(p.Menu)},
+		Right:   []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.looks_kiosk")}, v.tiles(p.Menu)},
 		Buttons: []screen.Item{back(), open},
 	}
 }
@@ -293,7 +294,7 @@ func (m Model) guideDoes(id string) (Model, []Intent) {
 		return m, nil
 	}
 	if why := m.guide.lacks(); why != "" {
-		return m.say(page.Warning, screen.T(why)), nil
+		return m.say(page.Warning, phrase.T(why)), nil
 	}
 	if m.guide.step == reviewing {
 		p := m.guide.compose()

@@ -6,6 +6,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/lists"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -18,7 +19,7 @@ type ReadCopied struct{}
 const pasteID = "paste"
 
 func pasteButton() screen.Item {
-	b := page.Button(pasteID, screen.T("setup.do_paste"), "document")
+	b := page.Button(pasteID, phrase.T("setup.do_paste"), "document")
 	b.Value = page.PasteKey
 	return b
 }
@@ -41,7 +42,7 @@ func (m Model) copied(l list, f FileRead) Model {
 	if l.lines != nil {
 		texts := lists.Things(f.Copied)
 		if len(texts) == 0 {
-			return m.say(page.Warning, screen.T(string(lists.Empty)))
+			return m.say(page.Warning, phrase.T(string(lists.Empty)))
 		}
 		m.draft = edit.Clone(m.draft)
 		l.lines(&m.draft, texts)
@@ -81,11 +82,11 @@ func (m Model) listingPage() page.Page {
 	add := onward("setup.do_list", "plus")
 	add.Off = n[lists.Added]+n[lists.Changed] == 0
 	return page.Page{
-		Title: screen.T("setup.title_list"),
+		Title: phrase.T("setup.title_list"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("setup.list_lead",
+			{Kind: page.Lead, Text: phrase.T("setup.list_lead",
 				"Added", itoa(n[lists.Added]), "Changed", itoa(n[lists.Changed]), "Same", itoa(n[lists.Same]), "Left", itoa(n[lists.Left]))},
-			{Kind: page.Body, Text: screen.T("setup.list_how")},
+			{Kind: page.Body, Text: phrase.T("setup.list_how")},
 			{Kind: page.List, ID: "lines", Rows: m.lineRows()},
 		},
 		Buttons: []screen.Item{back(), add},
@@ -97,15 +98,15 @@ var fateGlyphs = map[lists.Fate]string{lists.Added: "plus", lists.Changed: "repe
 // lineRows returns the rows of the preview, those with warnings first.
 func (m Model) lineRows() (rows []page.Row) {
 	for i, l := range m.files.lines {
-		row := page.Row{ID: itoa(i), Glyph: fateGlyphs[l.Fate], Text: screen.Words(l.Name), Detail: m.belongs(l), Warn: len(l.Says) > 0}
+		row := page.Row{ID: itoa(i), Glyph: fateGlyphs[l.Fate], Text: phrase.Words(l.Name), Detail: m.belongs(l), Warn: len(l.Says) > 0}
 		if row.Warn {
-			row.Detail = screen.Words(i18n.SayAll(m.lang, l.Says))
+			row.Detail = phrase.Words(i18n.SayAll(m.lang, l.Says))
 		}
 		if l.Name == "" {
-			row.Text, row.Detail = row.Detail, screen.Words(l.Sheet)
+			row.Text, row.Detail = row.Detail, phrase.Words(l.Sheet)
 		}
 		if l.Line > 0 {
-			row.End = screen.T("setup.list_line", "Line", itoa(l.Line))
+			row.End = phrase.T("setup.list_line", "Line", itoa(l.Line))
 		}
 		rows = append(rows, row)
 	}
@@ -122,15 +123,15 @@ func (m Model) lineRows() (rows []page.Row) {
 }
 
 // belongs describes where an imported item belongs and, for a person, their role.
-func (m Model) belongs(l lists.Line) screen.Text {
+func (m Model) belongs(l lists.Line) phrase.Text {
 	if l.Role == "" {
-		return screen.Words(l.Of)
+		return phrase.Words(l.Of)
 	}
 	text := say(m.lang, roleName(&m.draft, l.Role, m.lang))
 	if l.Of != "" {
 		text += ", " + l.Of
 	}
-	return screen.Words(text)
+	return phrase.Words(text)
 }
 
 func (m Model) listDoes(id string) Model {
@@ -143,10 +144,10 @@ func (m Model) listDoes(id string) Model {
 		m = m.leave().moveTyped(&was).turn(home)
 		if len(m.problems()) > 0 || len(m.invalidInputs()) > 0 {
 			m.focus = changeRows
-			return m.say(page.Warning, screen.T("setup.line_listed_mend"))
+			return m.say(page.Warning, phrase.T("setup.line_listed_mend"))
 		}
 		m.focus = applyID
-		return m.say(page.Info, screen.T("setup.line_listed"))
+		return m.say(page.Info, phrase.T("setup.line_listed"))
 	}
 	return m
 }

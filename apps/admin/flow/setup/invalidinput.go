@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -47,7 +47,7 @@ func (m Model) unreadRows() (rows []page.Row) {
 			top, _ := listNamed(p.lists, trail[0].list)
 			c := comparison{lang: m.lang}
 			rows = append(rows, page.Row{
-				ID: t.id, Glyph: "warning", Text: c.named(top, &m.draft, trail[0].i), Detail: screen.T(t.fault), End: screen.Words(t.text), Warn: true,
+				ID: t.id, Glyph: "warning", Text: c.named(top, &m.draft, trail[0].i), Detail: phrase.T(t.fault), End: phrase.Words(t.text), Warn: true,
 			})
 		}
 	}

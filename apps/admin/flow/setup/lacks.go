@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -106,7 +106,7 @@ func lackNotes(lacks []lack, path string) (notes []page.Block) {
 	for _, l := range lacks {
 		if l.path == path {
 			notes = append(notes, page.Block{
-				Kind: page.Note, ID: "lacks_" + l.what, Weight: page.Warning, Text: screen.T("setup.lack." + l.what),
+				Kind: page.Note, ID: "lacks_" + l.what, Weight: page.Warning, Text: phrase.T("setup.lack." + l.what),
 			})
 		}
 	}
@@ -117,7 +117,7 @@ func lackNotes(lacks []lack, path string) (notes []page.Block) {
 func (m Model) lackRows() (rows []page.Row) {
 	for _, l := range m.newLacks() {
 		rows = append(rows, page.Row{
-			ID: l.path + " " + l.what, Glyph: "warning", Text: m.placeOf(l.path), Detail: screen.T("setup.lack_short." + l.what), Warn: true,
+			ID: l.path + " " + l.what, Glyph: "warning", Text: m.placeOf(l.path), Detail: phrase.T("setup.lack_short." + l.what), Warn: true,
 		})
 	}
 	for _, l := range m.newOf(unseen) {
@@ -125,7 +125,7 @@ func (m Model) lackRows() (rows []page.Row) {
 	}
 	for _, l := range m.newOf(onlyPolish) {
 		rows = append(rows, page.Row{
-			ID: l.path + " " + l.what, Glyph: "globe", Text: m.placeOf(l.path), Detail: screen.T("setup.only_polish", "Text", l.what),
+			ID: l.path + " " + l.what, Glyph: "globe", Text: m.placeOf(l.path), Detail: phrase.T("setup.only_polish", "Text", l.what),
 		})
 	}
 	return rows

@@ -6,7 +6,7 @@ import (
 
 	"okienko/internal/lists"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -32,8 +32,8 @@ type list struct {
 	add    func(p *plan.Plan, beside int) // beside is the selected index, or -1
 	remove func(p *plan.Plan, i int)
 	swap   func(p *plan.Plan, i, j int)
-	stays  func(p *plan.Plan, live Live, i int) screen.Text // why it cannot be removed now
-	needed func(p *plan.Plan, i int) screen.Text            // what must be changed before it is removed
+	stays  func(p *plan.Plan, live Live, i int) phrase.Text // why it cannot be removed now
+	needed func(p *plan.Plan, i int) phrase.Text            // what must be changed before it is removed
 	inner  func(name string, i int) (list, bool)
 	pasted lists.Subject                                                  // subject of a pasted spreadsheet
 	lines  func(p *plan.Plan, texts []string)                             // appends pasted lines
@@ -43,7 +43,7 @@ type list struct {
 }
 
 // removalBlocker returns why an item cannot be removed now, or empty text if it can.
-func (l list) removalBlocker(p *plan.Plan, live Live, i int) (why screen.Text) {
+func (l list) removalBlocker(p *plan.Plan, live Live, i int) (why phrase.Text) {
 	if l.stays != nil {
 		why = l.stays(p, live, i)
 	}
@@ -65,7 +65,7 @@ func (l list) preview(v view, i int) []page.Block {
 	for k := range looks {
 		looks[k].Half = len(looks) > 1
 	}
-	return append([]page.Block{{Kind: page.Quiet, Text: screen.T("setup.looks")}}, looks...)
+	return append([]page.Block{{Kind: page.Quiet, Text: phrase.T("setup.looks")}}, looks...)
 }
 
 // view holds the inputs of a preview.
@@ -112,17 +112,17 @@ func fixedList(path, kind string, n int, l list) list {
 }
 
 // nameOrPlaceholder returns an item's name, or a placeholder if it is empty.
-func nameOrPlaceholder(kind, name string) screen.Text {
+func nameOrPlaceholder(kind, name string) phrase.Text {
 	if name == "" {
-		return screen.T("setup.unnamed." + kind)
+		return phrase.T("setup.unnamed." + kind)
 	}
-	return screen.Words(name)
+	return phrase.Words(name)
 }
 
 // counted returns the reason an item with n dependants cannot be removed, or empty text if n is 0.
-func counted(key string, n int) screen.Text {
+func counted(key string, n int) phrase.Text {
 	if n == 0 {
-		return screen.Text{}
+		return phrase.Text{}
 	}
-	return screen.Plural(key, n)
+	return phrase.Plural(key, n)
 }

@@ -2,7 +2,7 @@ package setup
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
@@ -23,7 +23,7 @@ func menuList(path string, at tilesAt) list {
 				s, _ := p.Service(e.Service)
 				return page.Row{Letter: s.Series, Text: nameOrPlaceholder("tile", s.Name.In(lang))}
 			}
-			return page.Row{Glyph: "document", Text: nameOrPlaceholder("group", e.Name.In(lang)), End: screen.Plural("setup.tiles", len(e.Entries))}
+			return page.Row{Glyph: "document", Text: nameOrPlaceholder("group", e.Name.In(lang)), End: phrase.Plural("setup.tiles", len(e.Entries))}
 		},
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item(path, i)}
@@ -33,8 +33,8 @@ func menuList(path string, at tilesAt) list {
 				return f.fields
 			}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &entry(p, i).Name })
-			f.list("entries", func(p *plan.Plan, lang string) screen.Text {
-				return screen.Plural("setup.tiles", len(entry(p, i).Entries))
+			f.list("entries", func(p *plan.Plan, lang string) phrase.Text {
+				return phrase.Plural("setup.tiles", len(entry(p, i).Entries))
 			})
 			return f.fields
 		},
@@ -46,7 +46,7 @@ func menuList(path string, at tilesAt) list {
 	return l
 }
 
-var tileKinds = []option{{id: "service", text: screen.T("setup.tile_service")}, {id: "group", text: screen.T("setup.tile_group")}}
+var tileKinds = []option{{id: "service", text: phrase.T("setup.tile_service")}, {id: "group", text: phrase.T("setup.tile_group")}}
 
 func tileKind(e plan.Entry) string {
 	if e.Service != "" || len(e.Entries) == 0 && e.Name == (plan.Names{}) {

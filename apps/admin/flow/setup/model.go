@@ -7,7 +7,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
@@ -70,7 +70,7 @@ type Model struct {
 	line       page.Line
 	asked      string // the button awaiting a second press
 	pendingTag string // tag of the command in flight
-	done       screen.Text
+	done       phrase.Text
 	seq        int
 	files      files
 	guide      guide
@@ -174,17 +174,17 @@ func (m Model) rebase(office, previous plan.Plan) Model {
 	if !m.changed() {
 		m.draft = edit.Clone(m.base)
 		if again {
-			m.line = page.Line{Text: screen.T("setup.line_again")}
+			m.line = page.Line{Text: phrase.T("setup.line_again")}
 		}
 	} else {
 		var both []string
 		m.draft, both = edit.Merge(m.began, m.draft, m.base)
-		m.line = page.Line{Text: screen.T("setup.line_merged")}
+		m.line = page.Line{Text: phrase.T("setup.line_merged")}
 		if again {
-			m.line = page.Line{Text: screen.T("setup.line_again")}
+			m.line = page.Line{Text: phrase.T("setup.line_again")}
 		}
 		if len(both) > 0 {
-			m.line = page.Line{Weight: page.Warning, Text: screen.T("setup.line_merged_both")}
+			m.line = page.Line{Weight: page.Warning, Text: phrase.T("setup.line_merged_both")}
 		}
 		if !m.pending() {
 			m.line = page.Line{}
@@ -235,13 +235,13 @@ func (m Model) turn(to place) Model {
 	return m
 }
 
-func (m Model) say(w page.Weight, t screen.Text) Model {
+func (m Model) say(w page.Weight, t phrase.Text) Model {
 	m.line = page.Line{Weight: w, Text: t}
 	return m
 }
 
 // ask shows a warning and requires button to be pressed again, with no input in between.
-func (m Model) ask(button string, t screen.Text) Model {
+func (m Model) ask(button string, t phrase.Text) Model {
 	m = m.say(page.Warning, t)
 	m.asked = button
 	return m

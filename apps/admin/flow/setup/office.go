@@ -2,7 +2,7 @@ package setup
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -12,7 +12,7 @@ func officeList() list {
 		glyph: "building",
 		key:   func(_ *plan.Plan, i int) string { return officeRows[i] },
 		row: func(_ *plan.Plan, i int, _ string) page.Row {
-			return page.Row{Glyph: []string{"building", "clock"}[i], Text: screen.T("setup.row." + officeRows[i])}
+			return page.Row{Glyph: []string{"building", "clock"}[i], Text: phrase.T("setup.row." + officeRows[i])}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: "office"}
@@ -42,7 +42,7 @@ func officeList() list {
 
 // frontOffices returns the departments to which residents can be referred.
 func frontOffices(p *plan.Plan) []option {
-	return append([]option{{text: screen.T("setup.front_office_usual")}}, departmentOptions(p)...)
+	return append([]option{{text: phrase.T("setup.front_office_usual")}}, departmentOptions(p)...)
 }
 
 var officeRows = []string{"name", "week"}
@@ -82,9 +82,9 @@ func sitesList() list {
 			}
 			return list{}, false
 		},
-		stays: func(p *plan.Plan, _ Live, i int) screen.Text {
+		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			if len(p.Sites) == 1 {
-				return screen.T("setup.stays_only_site")
+				return phrase.T("setup.stays_only_site")
 			}
 			return counted("setup.stays_site", uses(p, p.Sites[i].ID))
 		},

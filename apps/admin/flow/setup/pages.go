@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office/plan"
@@ -71,7 +72,7 @@ func (m Model) Home() bool { return m.at == home }
 func (m Model) homePage() page.Page {
 	problems := m.problems()
 	p := page.Page{
-		Title: screen.T("setup.title"), Share: 0.42,
+		Title: phrase.T("setup.title"), Share: 0.42,
 		Left: []page.Block{{Kind: page.List, ID: partsID, Rows: m.partRows(problems)}},
 	}
 	if !m.pending() {
@@ -80,15 +81,15 @@ func (m Model) homePage() page.Page {
 	}
 	p.Right = m.whatChanges(problems)
 	p.Buttons = []screen.Item{
-		page.Button(discardID, screen.T("setup.do_discard"), "cross"),
-		page.Button(exportID, screen.T("setup.do_export"), "save"),
+		page.Button(discardID, phrase.T("setup.do_discard"), "cross"),
+		page.Button(exportID, phrase.T("setup.do_export"), "save"),
 		m.applyButton(problems),
 	}
 	return p
 }
 
 func (m Model) applyButton(problems []plan.Problem) screen.Item {
-	b := page.Primary(applyID, screen.T("setup.do_apply"), "check")
+	b := page.Primary(applyID, phrase.T("setup.do_apply"), "check")
 	b.Value = applyKey
 	b.Off = len(problems) > 0 || len(m.invalidInputs()) > 0
 	return b
@@ -97,7 +98,7 @@ func (m Model) applyButton(problems []plan.Problem) screen.Item {
 // partRows lists the parts of the plan and marks those with problems.
 func (m Model) partRows(problems []plan.Problem) (rows []page.Row) {
 	for _, p := range parts() {
-		row := page.Row{ID: p.id, Glyph: p.glyph, Text: screen.T("setup.part." + p.id), Warn: len(m.unreadIn(p.lists)) > 0}
+		row := page.Row{ID: p.id, Glyph: p.glyph, Text: phrase.T("setup.part." + p.id), Warn: len(m.unreadIn(p.lists)) > 0}
 		n := 0
 		for _, l := range p.lists {
 			if !l.fixed && p.id != "office" && p.id != "rules" {
@@ -106,13 +107,13 @@ func (m Model) partRows(problems []plan.Problem) (rows []page.Row) {
 			row.Warn = row.Warn || hasProblem(problems, l.path)
 		}
 		if n > 0 {
-			row.End = screen.Words(itoa(n))
+			row.End = phrase.Words(itoa(n))
 		}
 		if p.id == "office" {
 			row.Warn = row.Warn || hasProblem(problems, "name") || hasProblem(problems, "status_address") || hasProblem(problems, "hours")
 		}
 		if row.Warn {
-			row.Detail = screen.T("setup.to_mend")
+			row.Detail = phrase.T("setup.to_mend")
 		}
 		rows = append(rows, row)
 	}
@@ -133,20 +134,20 @@ func hasProblem(problems []plan.Problem, path string) bool {
 func (m Model) about() []page.Block {
 	p := &m.base
 	facts := page.Block{Kind: page.Facts, ID: "about", Rows: []page.Row{
-		{Text: screen.T("setup.fact_name"), End: screen.Words(p.Name.In(m.lang))},
-		{Text: screen.T("setup.fact_revision"), End: screen.Words(itoa(p.Revision))},
-		{Text: screen.T("setup.part.departments"), End: screen.Words(itoa(len(p.Departments)))},
-		{Text: screen.T("setup.part.services"), End: screen.Words(itoa(len(p.Services)))},
-		{Text: screen.T("setup.part.desks"), End: screen.Words(itoa(len(p.Desks)))},
+		{Text: phrase.T("setup.fact_name"), End: phrase.Words(p.Name.In(m.lang))},
+		{Text: phrase.T("setup.fact_revision"), End: phrase.Words(itoa(p.Revision))},
+		{Text: phrase.T("setup.part.departments"), End: phrase.Words(itoa(len(p.Departments)))},
+		{Text: phrase.T("setup.part.services"), End: phrase.Words(itoa(len(p.Services)))},
+		{Text: phrase.T("setup.part.desks"), End: phrase.Words(itoa(len(p.Desks)))},
 	}}
-	undo := page.Button(undoID, screen.T("setup.do_undo"), "undo")
+	undo := page.Button(undoID, phrase.T("setup.do_undo"), "undo")
 	undo.Off = m.earlier.Revision == 0
 	return []page.Block{
-		{Kind: page.Lead, Text: screen.T("setup.about_lead")},
-		{Kind: page.Body, Text: screen.T("setup.about_how")},
+		{Kind: page.Lead, Text: phrase.T("setup.about_lead")},
+		{Kind: page.Body, Text: phrase.T("setup.about_how")},
 		facts,
 		{Kind: page.Actions, Items: []screen.Item{
-			undo, page.Button(exportID, screen.T("setup.do_export"), "save"), page.Button(importID, screen.T("setup.do_import"), "document"),
+			undo, page.Button(exportID, phrase.T("setup.do_export"), "save"), page.Button(importID, phrase.T("setup.do_import"), "document"),
 		}},
 	}
 }
@@ -162,13 +163,13 @@ func (m Model) whatChanges(problems []plan.Problem) []page.Block {
 	rows = append(append(rows, m.lackRows()...), changeRowsOf(changes)...)
 	var blocks []page.Block
 	if len(changes) > 0 {
-		blocks = append(blocks, page.Block{Kind: page.Lead, Text: screen.Plural("setup.changes_lead", len(changes))})
+		blocks = append(blocks, page.Block{Kind: page.Lead, Text: phrase.Plural("setup.changes_lead", len(changes))})
 	}
 	if wrong > 0 {
-		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("setup.changes_problems")})
+		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_problems")})
 	}
 	if m.closesToday() {
-		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("setup.changes_close_today")})
+		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_close_today")})
 	}
 	return append(blocks, page.Block{Kind: page.List, ID: changeRows, Rows: rows})
 }
@@ -209,7 +210,7 @@ func (m Model) problemRows(problems []plan.Problem) (rows []page.Row) {
 }
 
 // placeOf returns the name of the item at a path.
-func (m Model) placeOf(path string) screen.Text {
+func (m Model) placeOf(path string) phrase.Text {
 	c := comparison{lang: m.lang}
 	for _, p := range parts() {
 		for _, l := range p.lists {
@@ -219,15 +220,15 @@ func (m Model) placeOf(path string) screen.Text {
 				}
 			}
 			if path == l.path || strings.HasPrefix(path, l.path+".") {
-				return screen.T("setup.part." + p.id)
+				return phrase.T("setup.part." + p.id)
 			}
 		}
 	}
-	return screen.T("setup.part.office")
+	return phrase.T("setup.part.office")
 }
 
-func fault(p plan.Problem) screen.Text {
-	return screen.T("problem."+string(p.Fault), "From", itoa(p.From), "To", itoa(p.To))
+func fault(p plan.Problem) phrase.Text {
+	return phrase.T("problem."+string(p.Fault), "From", itoa(p.From), "To", itoa(p.To))
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }
@@ -235,12 +236,12 @@ func itoa(n int) string { return strconv.Itoa(n) }
 // thingsPage shows the items on the left and the selected item's form on the right.
 func (m Model) thingsPage() page.Page {
 	level := len(m.trail) - 1
-	p := page.Page{Title: screen.T("setup.part." + m.part), Share: 0.42}
+	p := page.Page{Title: phrase.T("setup.part." + m.part), Share: 0.42}
 	if level > 0 {
 		above, _ := m.listAt(level - 1)
 		c := comparison{lang: m.lang}
 		p.Under = c.named(above, &m.draft, m.trail[level-1].i)
-		p.Title = screen.T("setup.field." + m.trail[level].list[strings.LastIndex(m.trail[level].list, ".")+1:])
+		p.Title = phrase.T("setup.field." + m.trail[level].list[strings.LastIndex(m.trail[level].list, ".")+1:])
 	}
 	lists, problems, lacks := m.lists(level), m.visibleProblems(), lacksIn(&m.draft)
 	if l, i, ok := m.here(); ok {
@@ -259,7 +260,7 @@ func (m Model) thingsPage() page.Page {
 	if _, takes := m.copiesInto(); takes {
 		p.Buttons = append(p.Buttons, pasteButton())
 	}
-	review := page.Primary(changesID, screen.T("setup.do_changes"), "check")
+	review := page.Primary(changesID, phrase.T("setup.do_changes"), "check")
 	review.Value, review.Off = applyKey, !m.pending()
 	p.Buttons = append(p.Buttons, review)
 	return p
@@ -267,15 +268,15 @@ func (m Model) thingsPage() page.Page {
 
 // nothingYet returns the hint for an empty list.
 func (m Model) nothingYet() []page.Block {
-	says := []page.Block{{Kind: page.Lead, Text: screen.T("setup.nothing_yet")}}
+	says := []page.Block{{Kind: page.Lead, Text: phrase.T("setup.nothing_yet")}}
 	if _, takes := m.copiesInto(); takes {
-		says = append(says, page.Block{Kind: page.Body, Text: screen.T("setup.nothing_yet_paste")})
+		says = append(says, page.Block{Kind: page.Body, Text: phrase.T("setup.nothing_yet_paste")})
 	}
 	return says
 }
 
 func back() screen.Item {
-	return page.Back(backID, screen.T("admin.do_back"), "arrow-left")
+	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }
 
 func (m Model) thingRows(lists []list, problems []plan.Problem, lacks []lack) (rows []page.Row) {
@@ -292,10 +293,10 @@ func (m Model) thingRows(lists []list, problems []plan.Problem, lacks []lack) (r
 				row.Glyph = l.glyph
 			}
 			if what := lacking[row.ID]; what != "" {
-				row.Warn, row.Detail = true, screen.T("setup.lack_short."+what)
+				row.Warn, row.Detail = true, phrase.T("setup.lack_short."+what)
 			}
 			if hasProblem(problems, row.ID) || unread[spot{l.path, i}] {
-				row.Warn, row.Detail = true, screen.T("setup.to_mend")
+				row.Warn, row.Detail = true, phrase.T("setup.to_mend")
 			}
 			rows = append(rows, row)
 		}
@@ -309,7 +310,7 @@ func addButtons(lists []list) []page.Block {
 		if l.fixed {
 			continue
 		}
-		b := page.Button(addID+l.path, screen.T("setup.add."+l.kind), "plus")
+		b := page.Button(addID+l.path, phrase.T("setup.add."+l.kind), "plus")
 		if len(items) == 0 {
 			b.Value = addKey
 		}
@@ -341,12 +342,12 @@ func (m Model) formBlocks(l list, i int, problems []plan.Problem) (blocks []page
 	}
 	var items []screen.Item
 	if week {
-		items = append(items, page.Button(weekID, screen.T("setup.do_week"), "repeat"))
+		items = append(items, page.Button(weekID, phrase.T("setup.do_week"), "repeat"))
 	}
 	if !l.fixed {
-		items = append(items, page.Button(removeID, screen.T("setup.do_remove"), "cross"))
+		items = append(items, page.Button(removeID, phrase.T("setup.do_remove"), "cross"))
 		if n := l.size(&m.draft); n > 1 && !l.sorted {
-			up, down := page.Button(upID, screen.T("setup.do_up"), "arrow-up"), page.Button(downID, screen.T("setup.do_down"), "arrow-down")
+			up, down := page.Button(upID, phrase.T("setup.do_up"), "arrow-up"), page.Button(downID, phrase.T("setup.do_down"), "arrow-down")
 			up.Off, down.Off = i == 0, i == n-1
 			items = append(items, up, down)
 		}
@@ -358,7 +359,7 @@ func (m Model) formBlocks(l list, i int, problems []plan.Problem) (blocks []page
 }
 
 func (m Model) fieldBlock(f field) page.Block {
-	b := page.Block{ID: f.id, Text: screen.T("setup.field." + f.label), Half: f.half, Form: true}
+	b := page.Block{ID: f.id, Text: phrase.T("setup.field." + f.label), Half: f.half, Form: true}
 	switch f.kind {
 	case write:
 		b.Kind, b.Value = page.Field, f.get(&m.draft)
@@ -366,7 +367,7 @@ func (m Model) fieldBlock(f field) page.Block {
 			if t.id == f.id {
 				b.Value = t.text
 				if t.id != m.writes {
-					b.Fault = screen.T(t.fault)
+					b.Fault = phrase.T(t.fault)
 				}
 			}
 		}
@@ -381,22 +382,22 @@ func (m Model) fieldBlock(f field) page.Block {
 	default:
 		b.Kind, b.Value = page.Opener, f.shows(&m.draft, m.lang)
 		if slices.ContainsFunc(m.invalidInputs(), func(t typing) bool { return strings.HasPrefix(t.id, f.id+"[") }) {
-			b.Fault = screen.T("setup.to_mend")
+			b.Fault = phrase.T("setup.to_mend")
 		}
 	}
 	return b
 }
 
 // unshown returns an error that locates a character residents would not see, if text has one.
-func unshown(text string) screen.Text {
+func unshown(text string) phrase.Text {
 	before, found := plan.Unshown(text)
 	switch letters := []rune(before); {
 	case !found:
-		return screen.Text{}
+		return phrase.Text{}
 	case before == "":
-		return screen.T("setup.fault_first_sign")
+		return phrase.T("setup.fault_first_sign")
 	default:
-		return screen.T("setup.fault_sign", "Before", string(letters[max(0, len(letters)-20):]))
+		return phrase.T("setup.fault_sign", "Before", string(letters[max(0, len(letters)-20):]))
 	}
 }
 
@@ -413,12 +414,12 @@ func (m Model) choosingPage() page.Page {
 	l, i, _ := m.here()
 	c := comparison{lang: m.lang}
 	p := page.Page{
-		Title: screen.T("setup.field." + f.label), Under: c.named(l, &m.draft, i),
+		Title: phrase.T("setup.field." + f.label), Under: c.named(l, &m.draft, i),
 		Buttons: []screen.Item{back()},
 	}
 	if f.kind == several {
-		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: screen.T("setup.choose_several")})
-		done := page.Primary(backID, screen.T("setup.do_chosen"), "check")
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("setup.choose_several")})
+		done := page.Primary(backID, phrase.T("setup.do_chosen"), "check")
 		done.Value = page.BackKey
 		p.Buttons = []screen.Item{done}
 	}
@@ -437,7 +438,7 @@ func (m Model) optionRows(f field) (rows []page.Row) {
 	}
 	chosen := f.chosen(&m.draft)
 	for _, o := range f.options(&m.draft) {
-		row := page.Row{ID: o.id, Letter: o.letter, Text: o.says(m.lang), Detail: screen.Words(o.detail.In(m.lang))}
+		row := page.Row{ID: o.id, Letter: o.letter, Text: o.says(m.lang), Detail: phrase.Words(o.detail.In(m.lang))}
 		if !o.does.Empty() {
 			row.Detail = o.does
 		}
@@ -454,11 +455,11 @@ func (m Model) optionRows(f field) (rows []page.Row) {
 
 func (m Model) undoingPage() page.Page {
 	after := m.earlier
-	undo := page.Forward(nextID, screen.T("setup.do_undo_now"), "undo")
+	undo := page.Forward(nextID, phrase.T("setup.do_undo_now"), "undo")
 	return page.Page{
-		Title: screen.T("setup.title_undo"),
+		Title: phrase.T("setup.title_undo"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("setup.undo_lead")},
+			{Kind: page.Lead, Text: phrase.T("setup.undo_lead")},
 			{Kind: page.List, ID: "undone", Rows: changeRowsOf(Changes(&m.base, &after, m.live, m.lang))},
 		},
 		Buttons: []screen.Item{back(), undo},

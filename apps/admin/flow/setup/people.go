@@ -3,7 +3,7 @@ package setup
 import (
 	"okienko/internal/lists"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 )
 
@@ -21,7 +21,7 @@ func peopleList() list {
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item("people", i)}
 			f.text("name", func(p *plan.Plan) *string { return &at(p, i).Name }).label = "person_name"
-			f.list("grants", func(p *plan.Plan, lang string) screen.Text {
+			f.list("grants", func(p *plan.Plan, lang string) phrase.Text {
 				return listed(at(p, i).Grants, func(g plan.Grant) string { return say(lang, roleName(p, g.Role, lang)) })
 			})
 			some(f, "serves", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p, i).Serves }).unset = "setup.everything"
@@ -59,7 +59,7 @@ func grantsList(i int) list {
 		path: path, kind: "grant", glyph: "key",
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			g := (*at(p))[j]
-			row := page.Row{Text: roleName(p, g.Role, lang), Detail: screen.T("setup.everywhere")}
+			row := page.Row{Text: roleName(p, g.Role, lang), Detail: phrase.T("setup.everywhere")}
 			if len(g.Departments) > 0 {
 				row.Detail = listed(g.Departments, func(d plan.DepartmentID) string { return departmentName(p, d, lang) })
 			}
@@ -80,7 +80,7 @@ func rolesList() list {
 		path: "roles", kind: "role", glyph: "key",
 		key: func(p *plan.Plan, i int) string { return string(p.Roles[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("role", p.Roles[i].Name.In(lang)), Detail: screen.Plural("setup.rights", len(p.Roles[i].Rights))}
+			return page.Row{Text: nameOrPlaceholder("role", p.Roles[i].Name.In(lang)), Detail: phrase.Plural("setup.rights", len(p.Roles[i].Rights))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item("roles", i)}
@@ -88,7 +88,7 @@ func rolesList() list {
 			some(f, "rights", rightOptions, func(p *plan.Plan) *[]plan.Right { return &at(p, i).Rights })
 			return f.fields
 		},
-		stays: func(p *plan.Plan, _ Live, i int) screen.Text {
+		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			return counted("setup.stays_role", uses(p, p.Roles[i].ID))
 		},
 	}, func(p *plan.Plan) *[]plan.Role { return &p.Roles }, func(_ *plan.Plan, id string, _ plan.Role) plan.Role {
@@ -98,7 +98,7 @@ func rolesList() list {
 
 func rightOptions(*plan.Plan) (all []option) {
 	for _, r := range plan.Rights() {
-		all = append(all, option{id: string(r), text: screen.T("right." + string(r))})
+		all = append(all, option{id: string(r), text: phrase.T("right." + string(r))})
 	}
 	return all
 }
@@ -107,7 +107,7 @@ func rightOptions(*plan.Plan) (all []option) {
 func roleOptions(p *plan.Plan) (all []option) {
 	for _, r := range plan.UsualRoles() {
 		if _, own := ownRole(p, r.ID); !own {
-			all = append(all, option{id: string(r.ID), text: screen.T("usualrole." + string(r.ID)), does: screen.T("roledoes." + string(r.ID))})
+			all = append(all, option{id: string(r.ID), text: phrase.T("usualrole." + string(r.ID)), does: phrase.T("roledoes." + string(r.ID))})
 		}
 	}
 	for _, r := range p.Roles {
@@ -125,11 +125,11 @@ func ownRole(p *plan.Plan, id plan.RoleID) (plan.Role, bool) {
 	return plan.Role{}, false
 }
 
-func roleName(p *plan.Plan, id plan.RoleID, lang string) screen.Text {
+func roleName(p *plan.Plan, id plan.RoleID, lang string) phrase.Text {
 	for _, o := range roleOptions(p) {
 		if o.id == string(id) {
 			return o.says(lang)
 		}
 	}
-	return screen.Words(string(id))
+	return phrase.Words(string(id))
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan/edit"
 )
 
@@ -42,10 +42,10 @@ func (m Model) pressed(id string) (Model, []Intent) {
 // discard drops all changes, on the second press.
 func (m Model) discard(again bool) Model {
 	if !again {
-		return m.ask(discardID, screen.Plural("setup.line_discard_again", len(m.invalidInputs())+len(Changes(&m.base, &m.draft, m.live, m.lang))))
+		return m.ask(discardID, phrase.Plural("setup.line_discard_again", len(m.invalidInputs())+len(Changes(&m.base, &m.draft, m.live, m.lang))))
 	}
 	m.draft, m.typed, m.copies = edit.Clone(m.base), nil, 0
-	return m.turn(home).say(page.Info, screen.T("setup.line_discarded"))
+	return m.turn(home).say(page.Info, phrase.T("setup.line_discarded"))
 }
 
 func (m Model) homeDoes(id string) (Model, []Intent) {

@@ -5,6 +5,7 @@ import (
 
 	kiosk "okienko/apps/kiosk/flow"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 )
@@ -28,7 +29,7 @@ func (v view) paper(s plan.Service) []page.Block {
 		s.Name.PL = say(v.lang, nameOrPlaceholder("service", ""))
 	}
 	face := kiosk.Sample(v.plan, s, v.lang, v.now, v.m.cfg.Zone)
-	return []page.Block{{Kind: page.Paper, ID: "paper", Text: screen.T("setup.looks_ticket"), Face: face.Words()}}
+	return []page.Block{{Kind: page.Paper, ID: "paper", Text: phrase.T("setup.looks_ticket"), Face: face.Words()}}
 }
 
 // room formats a desk's room and floor.
@@ -37,9 +38,9 @@ func (v view) room(d plan.Desk) string {
 	case d.Room == "":
 		return floor
 	case floor == "":
-		return say(v.lang, screen.T("hall.room", "Room", d.Room))
+		return say(v.lang, phrase.T("hall.room", "Room", d.Room))
 	default:
-		return say(v.lang, screen.T("hall.room_floor", "Room", d.Room, "Floor", floor))
+		return say(v.lang, phrase.T("hall.room_floor", "Room", d.Room, "Floor", floor))
 	}
 }
 
@@ -54,7 +55,7 @@ func (v view) calls(desks []plan.Desk) page.Block {
 			n = number(series, max(1, series.First)+i)
 		}
 		b.Rows = append(b.Rows, page.Row{
-			Text: screen.T("hall.desk", "Number", itoa(d.Number)), Detail: screen.Words(v.room(d)), End: screen.Words(n),
+			Text: phrase.T("hall.desk", "Number", itoa(d.Number)), Detail: phrase.Words(v.room(d)), End: phrase.Words(n),
 		})
 	}
 	return b
@@ -63,8 +64,8 @@ func (v view) calls(desks []plan.Desk) page.Block {
 // queues returns a preview of a department's queue on the hall display.
 func (v view) queues(d plan.Department) []page.Block {
 	row := page.Row{
-		Text: nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)), End: screen.Words("3"),
-		Detail: screen.Wait(10, 15),
+		Text: nameOrPlaceholder("department", departmentName(v.plan, d.ID, v.lang)), End: phrase.Words("3"),
+		Detail: phrase.Wait(10, 15),
 	}
 	for _, s := range v.plan.Services {
 		if s.Department == d.ID {

@@ -2,7 +2,7 @@ package setup
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -14,7 +14,7 @@ func parkReasonsList() list {
 		path: "park_reasons", kind: "park_reason", glyph: "pause",
 		key: func(p *plan.Plan, i int) string { return string(p.ParkReasons[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
-			return page.Row{Text: nameOrPlaceholder("reason", p.ParkReasons[i].Name.In(lang)), Detail: screen.T("setup.reason_parks")}
+			return page.Row{Text: nameOrPlaceholder("reason", p.ParkReasons[i].Name.In(lang)), Detail: phrase.T("setup.reason_parks")}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item("park_reasons", i)}
@@ -37,7 +37,7 @@ func parkReasonsList() list {
 func usualReasons() []plan.Reason {
 	all := plan.UsualParkReasons()
 	for i, r := range all {
-		name := screen.T("desk.why." + string(r.ID))
+		name := phrase.T("desk.why." + string(r.ID))
 		all[i].Name = plan.Names{PL: say("pl", name), EN: say("en", name), UK: say("uk", name)}
 	}
 	return all
@@ -51,7 +51,7 @@ func breakReasonsList() list {
 		key: func(p *plan.Plan, i int) string { return string(p.BreakReasons[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			r := p.BreakReasons[i]
-			return page.Row{Text: nameOrPlaceholder("reason", r.Name.In(lang)), Detail: screen.T("desk.break." + breakKind(r.Work))}
+			return page.Row{Text: nameOrPlaceholder("reason", r.Name.In(lang)), Detail: phrase.T("desk.break." + breakKind(r.Work))}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: item("break_reasons", i)}
@@ -66,7 +66,7 @@ func breakReasonsList() list {
 }
 
 var breakKinds = []option{
-	{id: breakKind(false), text: screen.T("desk.break.break")}, {id: breakKind(true), text: screen.T("desk.break.back_office")},
+	{id: breakKind(false), text: phrase.T("desk.break.break")}, {id: breakKind(true), text: phrase.T("desk.break.back_office")},
 }
 
 // breakKind returns package queue's name for a kind of break.

@@ -2,14 +2,14 @@ package setup
 
 import (
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
 var ruleRows = []string{"order", "calls", "close", "bookings", "lock"}
 
-var orders = []option{{id: plan.ByScore, text: screen.T("setup.order_score")}, {id: plan.Strict, text: screen.T("setup.order_strict")}}
+var orders = []option{{id: plan.ByScore, text: phrase.T("setup.order_score")}, {id: plan.Strict, text: phrase.T("setup.order_strict")}}
 
 // orderOf returns the calling order, which defaults to plan.ByScore.
 func orderOf(r plan.Rules) string {
@@ -25,7 +25,7 @@ func rulesList() list {
 		glyph: "sliders",
 		key:   func(_ *plan.Plan, i int) string { return ruleRows[i] },
 		row: func(_ *plan.Plan, i int, _ string) page.Row {
-			return page.Row{Text: screen.T("setup.row." + ruleRows[i])}
+			return page.Row{Text: phrase.T("setup.row." + ruleRows[i])}
 		},
 		form: func(_ *plan.Plan, i int) []field {
 			f := &form{path: "rules"}
@@ -65,7 +65,7 @@ func rulesList() list {
 			return f.fields
 		},
 		more: func(view, int) []page.Block {
-			return []page.Block{{Kind: page.Quiet, Text: screen.T("setup.rules_hint")}}
+			return []page.Block{{Kind: page.Quiet, Text: phrase.T("setup.rules_hint")}}
 		},
 	})
 }

@@ -6,7 +6,7 @@ import (
 
 	"okienko/internal/lists"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
@@ -20,7 +20,7 @@ func servicesList() list {
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			s := p.Services[i]
 			return page.Row{
-				Letter: s.Series, Text: nameOrPlaceholder("service", s.Name.In(lang)), Detail: screen.Words(departmentName(p, s.Department, lang)),
+				Letter: s.Series, Text: nameOrPlaceholder("service", s.Name.In(lang)), Detail: phrase.Words(departmentName(p, s.Department, lang)),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {
@@ -40,7 +40,7 @@ func servicesList() list {
 				}
 			}).half = true
 			f.number("quota", func(p *plan.Plan) *int { return &at(p, i).Quota })
-			f.list("bring", func(p *plan.Plan, _ string) screen.Text { return countOf(len(at(p, i).Bring)) }).half = true
+			f.list("bring", func(p *plan.Plan, _ string) phrase.Text { return countOf(len(at(p, i).Bring)) }).half = true
 			f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait }).half = false
 			f.yes("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
 			narrow := func(p *plan.Plan) bool { return at(p, i).Hours != (calendar.Week{}) }
@@ -56,15 +56,15 @@ func servicesList() list {
 			return f.fields
 		},
 		inner: func(name string, i int) (list, bool) { return bringList(i), name == "bring" },
-		stays: func(p *plan.Plan, live Live, i int) screen.Text {
+		stays: func(p *plan.Plan, live Live, i int) phrase.Text {
 			return counted("setup.stays_service", live.Waiting(p.Services[i].ID))
 		},
-		needed: func(p *plan.Plan, i int) screen.Text {
+		needed: func(p *plan.Plan, i int) phrase.Text {
 			only := edit.ServeOnly(p, p.Services[i].ID)
 			if len(only) == 0 {
-				return screen.Text{}
+				return phrase.Text{}
 			}
-			return screen.T("setup.stays_served_only", "Name", only[0].Name)
+			return phrase.T("setup.stays_served_only", "Name", only[0].Name)
 		},
 		remove: func(p *plan.Plan, i int) { edit.RemoveService(p, p.Services[i].ID) },
 		looks: func(v view, i int) []page.Block {
@@ -137,8 +137,8 @@ func seriesList() list {
 		row: func(p *plan.Plan, i int, _ string) page.Row {
 			s := p.Series[i]
 			return page.Row{
-				Letter: s.Letters, Text: screen.T("setup.from_to", "First", number(s, s.First), "Last", number(s, s.Last)),
-				Detail: screen.Plural("setup.services", servicesWith(p, s.Letters)),
+				Letter: s.Letters, Text: phrase.T("setup.from_to", "First", number(s, s.First), "Last", number(s, s.Last)),
+				Detail: phrase.Plural("setup.services", servicesWith(p, s.Letters)),
 			}
 		},
 		form: func(p *plan.Plan, i int) []field {
@@ -153,7 +153,7 @@ func seriesList() list {
 			}
 			return f.fields
 		},
-		stays: func(p *plan.Plan, _ Live, i int) screen.Text {
+		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			return counted("setup.stays_series", servicesWith(p, p.Series[i].Letters))
 		},
 	}, func(p *plan.Plan) *[]plan.Series { return &p.Series }, func(p *plan.Plan, _ string, _ plan.Series) plan.Series {
@@ -184,7 +184,7 @@ func seriesOptions(p *plan.Plan) (all []option) {
 	for _, s := range p.Series {
 		all = append(all, option{
 			id: s.Letters, letter: s.Letters,
-			text: screen.T("setup.from_to", "First", number(s, s.First), "Last", number(s, s.Last)),
+			text: phrase.T("setup.from_to", "First", number(s, s.First), "Last", number(s, s.Last)),
 		})
 	}
 	return all

@@ -13,7 +13,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/lists"
 	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/officetest"
@@ -508,7 +508,7 @@ func TestAFileWithMistakesChangesNothing(t *testing.T) {
 	if w.sent[len(w.sent)-1] != (ReadFile{Path: "/office.yaml"}) {
 		t.Fatalf("sent %v", w.sent)
 	}
-	w.tell(FileRead{Path: "/office.yaml", Mistakes: []Mistake{{Line: 3, Column: 7, Says: []screen.Text{screen.T("mistake.unknown_key", "Key", "nmae"), screen.T("mistake.did_you_mean", "Name", "name")}, Written: "nmae: x"}}})
+	w.tell(FileRead{Path: "/office.yaml", Mistakes: []Mistake{{Line: 3, Column: 7, Says: []phrase.Text{phrase.T("mistake.unknown_key", "Key", "nmae"), phrase.T("mistake.did_you_mean", "Name", "name")}, Written: "nmae: x"}}})
 	if got := w.block("mistake-0").Text.Words; got != "line 3, column 7: There is no key “nmae” here. Did you mean “name”?" || w.m.Changed() {
 		t.Errorf("%q", got)
 	}
@@ -529,7 +529,7 @@ func TestAListBecomesChanges(t *testing.T) {
 	if w.sent[len(w.sent)-1] != (ReadCopied{}) {
 		t.Fatalf("sent %v", w.sent)
 	}
-	w.tell(FileRead{Mistakes: []Mistake{{Says: []screen.Text{screen.T(string(lists.Empty))}}}})
+	w.tell(FileRead{Mistakes: []Mistake{{Says: []phrase.Text{phrase.T(string(lists.Empty))}}}})
 	if w.m.at != importing || w.m.line.Text.Key != string(lists.Empty) {
 		t.Errorf("nothing was copied: %v", w.m.line)
 	}

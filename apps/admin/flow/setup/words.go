@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
 
 // say translates t, for embedding in another text.
-func say(lang string, t screen.Text) string { return i18n.Say(lang, t) }
+func say(lang string, t phrase.Text) string { return i18n.Say(lang, t) }
 
 func longDate(lang string, t time.Time) string       { return i18n.LongDate(lang, t) }
 func weekdayName(lang string, d time.Weekday) string { return i18n.Weekday(lang, d) }
@@ -22,7 +22,7 @@ func capitals(text string) string                    { return strings.ToUpper(pl
 func number(s plan.Series, n int) string             { return fmt.Sprintf("%s%03d", s.Letters, n) }
 
 // listed joins the names of items, or returns their count if the text would be too long.
-func listed[T any](all []T, name func(T) string) screen.Text {
+func listed[T any](all []T, name func(T) string) phrase.Text {
 	var names []string
 	for _, v := range all {
 		names = append(names, name(v))
@@ -31,17 +31,17 @@ func listed[T any](all []T, name func(T) string) screen.Text {
 	if len(all) == 0 || len([]rune(text)) > longestList {
 		return countOf(len(all))
 	}
-	return screen.Words(text)
+	return phrase.Words(text)
 }
 
 // longestList is the maximum length, in characters, of a list that can be read at a glance.
 const longestList = 40
 
-func countOf(n int) screen.Text {
+func countOf(n int) phrase.Text {
 	if n == 0 {
-		return screen.T("setup.none")
+		return phrase.T("setup.none")
 	}
-	return screen.Plural("setup.entries", n)
+	return phrase.Plural("setup.entries", n)
 }
 
 // derivedYesNo adds a yes/no field for a value that is derived from the plan rather than stored in it.

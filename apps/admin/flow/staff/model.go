@@ -8,8 +8,8 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
-	"okienko/internal/screen"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -142,7 +142,7 @@ func Update(m Model, msg Msg, lang string) (Model, []Intent) {
 	case Failed:
 		if msg.Tag == m.pending && m.pending != "" {
 			m.pending = ""
-			m.line = page.Line{Weight: page.Warning, Text: screen.T("pin.not_shared")}
+			m.line = page.Line{Weight: page.Warning, Text: phrase.T("pin.not_shared")}
 		}
 	case page.Picked:
 		m.chosen, m.line = plan.PersonID(msg.Row), page.Line{}
@@ -234,7 +234,7 @@ func (m Model) confirmPIN() (Model, []Intent) {
 func (m Model) giveUp() Model {
 	unsure := m.unsure
 	if m = m.turn(home); !unsure {
-		m.line = page.Line{Text: screen.T("staff.line_not_given")}
+		m.line = page.Line{Text: phrase.T("staff.line_not_given")}
 	}
 	return m
 }
@@ -248,7 +248,7 @@ func (m Model) send(c interface{ Kind() string }) (Model, []Intent) {
 func (m Model) begin() Model {
 	m.seq++
 	m.pending = "staff-" + strconv.Itoa(m.seq)
-	m.line = page.Line{Text: screen.T("admin.line_running")}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	return m
 }
 
@@ -283,4 +283,4 @@ func (m Model) person() (plan.Person, bool) {
 
 func (m Model) guarded() bool { return m.plan != nil && m.staff.Guarded(m.plan) }
 
-func (m Model) clock(at queue.Moment) string { return screen.Clock(at.Time().In(m.zone)) }
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.zone)) }

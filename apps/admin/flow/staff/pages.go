@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/refusal"
 	"okienko/internal/screen"
 	"okienko/office/people"
@@ -33,17 +34,17 @@ func (m Model) Page(forbids refusal.Check) page.Page {
 }
 
 func (m Model) home(forbids refusal.Check) page.Page {
-	p := page.Page{Title: screen.T("staff.title"), Share: 0.52, Top: []page.Block{m.state()}}
+	p := page.Page{Title: phrase.T("staff.title"), Share: 0.52, Top: []page.Block{m.state()}}
 	one, some := m.person()
 	if !some {
-		p.Left = []page.Block{{Kind: page.Body, Text: screen.T("staff.nobody")}}
+		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("staff.nobody")}}
 		return p
 	}
 	var rows []page.Row
 	for _, v := range m.plan.People {
 		says, warn := m.pinOf(v)
 		rows = append(rows, page.Row{
-			ID: string(v.ID), Glyph: "people", Text: screen.Words(v.Name), Detail: says, Warn: warn, End: m.role(v), On: v.ID == one.ID,
+			ID: string(v.ID), Glyph: "people", Text: phrase.Words(v.Name), Detail: says, Warn: warn, End: m.role(v), On: v.ID == one.ID,
 		})
 	}
 	p.Left = []page.Block{{Kind: page.List, ID: listID, Rows: rows}}
@@ -64,57 +65,57 @@ func (m Model) state() page.Block {
 	}
 	switch managers {
 	case 0:
-		b.Weight, b.Text = page.Warning, screen.T("staff.without")
+		b.Weight, b.Text = page.Warning, phrase.T("staff.without")
 	case 1:
-		b.Weight, b.Text = page.Warning, screen.T("staff.only_one", "Name", name)
+		b.Weight, b.Text = page.Warning, phrase.T("staff.only_one", "Name", name)
 	default:
-		b.Text = screen.T("staff.with")
+		b.Text = phrase.T("staff.with")
 	}
 	return b
 }
 
 // role returns the name of a person's first role.
-func (m Model) role(p plan.Person) screen.Text {
+func (m Model) role(p plan.Person) phrase.Text {
 	if len(p.Grants) == 0 {
-		return screen.T("staff.no_role")
+		return phrase.T("staff.no_role")
 	}
 	id := p.Grants[0].Role
 	for _, r := range m.plan.Roles {
 		if r.ID == id {
-			return screen.Words(r.Name.In(m.lang))
+			return phrase.Words(r.Name.In(m.lang))
 		}
 	}
-	return screen.T("usualrole." + string(id))
+	return phrase.T("usualrole." + string(id))
 }
 
 // pinOf returns the status of a person's PIN.
-func (m Model) pinOf(one plan.Person) (says screen.Text, warn bool) {
+func (m Model) pinOf(one plan.Person) (says phrase.Text, warn bool) {
 	p, has := m.staff.PIN(one.ID)
 	switch {
 	case m.guarded() && m.needsPIN(one):
-		return screen.T("staff.pin_needed"), true
+		return phrase.T("staff.pin_needed"), true
 	case !has:
-		return screen.T("staff.pin_none"), m.guarded()
+		return phrase.T("staff.pin_none"), m.guarded()
 	case m.now < p.LockedUntil:
-		return screen.T("staff.pin_locked", "Time", m.clock(p.LockedUntil)), true
+		return phrase.T("staff.pin_locked", "Time", m.clock(p.LockedUntil)), true
 	case p.Wrong > 0:
-		return screen.Plural("staff.pin_wrong", p.Wrong), false
+		return phrase.Plural("staff.pin_wrong", p.Wrong), false
 	case p.Given:
-		return screen.T("staff.pin_given"), false
+		return phrase.T("staff.pin_given"), false
 	}
-	return screen.T("staff.pin_own"), false
+	return phrase.T("staff.pin_own"), false
 }
 
 // details returns a person's facts and action buttons.
 func (m Model) details(one plan.Person, forbids refusal.Check) []page.Block {
 	says, _ := m.pinOf(one)
 	facts := []page.Row{
-		{ID: "role", Text: screen.T("staff.fact_role"), End: m.role(one)},
-		{ID: "pin", Text: screen.T("staff.fact_pin"), End: says},
-		{ID: "here", Text: screen.T("staff.fact_here"), End: m.where(one)},
+		{ID: "role", Text: phrase.T("staff.fact_role"), End: m.role(one)},
+		{ID: "pin", Text: phrase.T("staff.fact_pin"), End: says},
+		{ID: "here", Text: phrase.T("staff.fact_here"), End: m.where(one)},
 	}
 	blocks := []page.Block{
-		{Kind: page.Lead, Text: screen.Words(one.Name)},
+		{Kind: page.Lead, Text: phrase.Words(one.Name)},
 		{Kind: page.Facts, ID: "facts", Rows: facts},
 	}
 	items, why := m.actions(one, forbids)
@@ -126,32 +127,32 @@ func (m Model) details(one plan.Person, forbids refusal.Check) []page.Block {
 }
 
 // where returns the machine at which a person is signed in, or else their desk.
-func (m Model) where(p plan.Person) screen.Text {
+func (m Model) where(p plan.Person) phrase.Text {
 	for _, one := range m.machines {
 		if m.staff.Here(string(one.ID), p.ID, m.now) {
-			return screen.Words(one.Name)
+			return phrase.Words(one.Name)
 		}
 	}
 	if number, sits := m.deskOf(p); sits {
-		return screen.T("desk.row.serving", "Desk", strconv.Itoa(number))
+		return phrase.T("desk.row.serving", "Desk", strconv.Itoa(number))
 	}
-	return screen.T("staff.nowhere")
+	return phrase.T("staff.nowhere")
 }
 
 // actions returns the buttons for a person's PIN, and why any are disabled.
-func (m Model) actions(one plan.Person, forbids refusal.Check) (items []screen.Item, why screen.Text) {
+func (m Model) actions(one plan.Person, forbids refusal.Check) (items []screen.Item, why phrase.Text) {
 	pin, has := m.staff.PIN(one.ID)
-	give := page.Button(giveID, screen.T("staff.do_give"), "key")
+	give := page.Button(giveID, phrase.T("staff.do_give"), "key")
 	if has {
-		give.Label = screen.T("staff.do_give_again")
+		give.Label = phrase.T("staff.do_give_again")
 	}
 	give, why = forbids.Allow(give, people.SetPIN{Person: one.ID})
 	if !m.guarded() && !m.plan.MayEverywhere(one.ID, plan.EditPeople) {
-		give.Off, why = true, screen.T("refusal.first_pin")
+		give.Off, why = true, phrase.T("refusal.first_pin")
 	}
 	items = []screen.Item{give}
 	add := func(id, label, glyph string, c interface{ Kind() string }) {
-		it, no := forbids.Allow(page.Button(id, screen.T(label), glyph), c)
+		it, no := forbids.Allow(page.Button(id, phrase.T(label), glyph), c)
 		if !no.Empty() {
 			why = no
 		}
@@ -172,22 +173,22 @@ func (m Model) giving(refusal.Check) page.Page {
 	if m.irreplaceable(one.ID) {
 		lead, how, do = "staff.copy_first", "staff.copy_counts", onward("staff.do_show", "arrow-right")
 	}
-	blocks := []page.Block{{Kind: page.Lead, Text: screen.T(lead)}, {Kind: page.Body, Text: screen.T(how)}}
+	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T(lead)}, {Kind: page.Body, Text: phrase.T(how)}}
 	if _, has := m.staff.PIN(one.ID); has {
-		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: screen.T("staff.give_ends")})
+		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("staff.give_ends")})
 	}
 	if !m.guarded() {
 		blocks = append(blocks, m.firstPINNotes(one.ID)...)
 	}
 	return page.Page{
-		Title: screen.T("staff.title_give", "Name", one.Name), Left: blocks,
+		Title: phrase.T("staff.title_give", "Name", one.Name), Left: blocks,
 		Buttons: []screen.Item{back("admin.do_back"), do},
 	}
 }
 
 // firstPINNotes explains how issuing the first PIN affects the other staff.
 func (m Model) firstPINNotes(first plan.PersonID) []page.Block {
-	blocks := []page.Block{{Kind: page.Note, Weight: page.Warning, Text: screen.T("staff.give_first")}}
+	blocks := []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("staff.give_first")}}
 	var names []string
 	for _, p := range m.plan.People {
 		if p.ID != first && m.needsPIN(p) {
@@ -198,19 +199,19 @@ func (m Model) firstPINNotes(first plan.PersonID) []page.Block {
 		return blocks
 	}
 	return append(blocks,
-		page.Block{Kind: page.Body, Text: screen.T("staff.give_working", "Names", strings.Join(names, ", "))},
-		page.Block{Kind: page.Body, Text: screen.T("staff.give_when")},
+		page.Block{Kind: page.Body, Text: phrase.T("staff.give_working", "Names", strings.Join(names, ", "))},
+		page.Block{Kind: page.Body, Text: phrase.T("staff.give_when")},
 	)
 }
 
 func (m Model) copying(refusal.Check) page.Page {
 	one, _ := m.person()
 	return page.Page{
-		Title: screen.T("staff.title_give", "Name", one.Name),
+		Title: phrase.T("staff.title_give", "Name", one.Name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("staff.copy_lead")},
+			{Kind: page.Lead, Text: phrase.T("staff.copy_lead")},
 			{Kind: page.Digits, ID: digitsID, Value: m.drawn.Digits},
-			{Kind: page.Body, Text: screen.T("staff.copy_hint")},
+			{Kind: page.Body, Text: phrase.T("staff.copy_hint")},
 		},
 		Buttons: []screen.Item{back("admin.do_back"), onward("staff.do_type", "arrow-right")},
 	}
@@ -219,11 +220,11 @@ func (m Model) copying(refusal.Check) page.Page {
 func (m Model) proving(refusal.Check) page.Page {
 	one, _ := m.person()
 	return page.Page{
-		Title: screen.T("staff.title_give", "Name", one.Name),
+		Title: phrase.T("staff.title_give", "Name", one.Name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("staff.prove_lead")},
-			{Kind: page.Field, ID: digitsID, Text: screen.T("pin.field"), Value: m.typed, Secret: true},
-			{Kind: page.Body, Text: screen.T("staff.prove_then")},
+			{Kind: page.Lead, Text: phrase.T("staff.prove_lead")},
+			{Kind: page.Field, ID: digitsID, Text: phrase.T("pin.field"), Value: m.typed, Secret: true},
+			{Kind: page.Body, Text: phrase.T("staff.prove_then")},
 		},
 		Buttons: []screen.Item{back("admin.do_back"), onward("staff.do_give_now", "key")},
 	}
@@ -232,11 +233,11 @@ func (m Model) proving(refusal.Check) page.Page {
 func (m Model) given(refusal.Check) page.Page {
 	one, _ := m.person()
 	return page.Page{
-		Title: screen.T("staff.title_given", "Name", one.Name),
+		Title: phrase.T("staff.title_given", "Name", one.Name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("staff.given_lead")},
+			{Kind: page.Lead, Text: phrase.T("staff.given_lead")},
 			{Kind: page.Digits, ID: digitsID, Value: m.drawn.Digits},
-			{Kind: page.Body, Text: screen.T("staff.given_hint")},
+			{Kind: page.Body, Text: phrase.T("staff.given_hint")},
 		},
 		Buttons: []screen.Item{onward("staff.do_given", "check")},
 	}
@@ -247,21 +248,21 @@ func (m Model) taking(refusal.Check) page.Page {
 	take := onward("staff.do_take_now", "warning")
 	take.Primary = false
 	return page.Page{
-		Title: screen.T("staff.title_take", "Name", one.Name),
+		Title: phrase.T("staff.title_take", "Name", one.Name),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: screen.T("staff.take_lead")},
-			{Kind: page.Body, Text: screen.T("staff.take_effect")},
+			{Kind: page.Lead, Text: phrase.T("staff.take_lead")},
+			{Kind: page.Body, Text: phrase.T("staff.take_effect")},
 		},
 		Buttons: []screen.Item{back("admin.do_back"), take},
 	}
 }
 
 func back(key string) screen.Item {
-	return page.Back(backID, screen.T(key), "arrow-left")
+	return page.Back(backID, phrase.T(key), "arrow-left")
 }
 
 func onward(key, glyph string) screen.Item {
-	return page.Forward(nextID, screen.T(key), glyph)
+	return page.Forward(nextID, phrase.T(key), glyph)
 }
 
 func (m Model) pressed(id string) (Model, []Intent) {

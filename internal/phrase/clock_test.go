@@ -1,4 +1,4 @@
-package screen
+package phrase
 
 import (
 	"io/fs"
@@ -38,7 +38,7 @@ func TestNoAdHocTimeFormats(t *testing.T) {
 			text, err := os.ReadFile(path)
 			for line := range strings.Lines(string(text)) {
 				if adHocTime.MatchString(line) && !strings.Contains(line, "s/60, s%60") { // stopwatch
-					t.Errorf("%s: use screen.Clock: %s", path, strings.TrimSpace(line))
+					t.Errorf("%s: use phrase.Clock: %s", path, strings.TrimSpace(line))
 				}
 			}
 			return err
