@@ -60,8 +60,10 @@ func (d *drawing) Objects() []fyne.CanvasObject {
 func (d *drawing) Refresh() {
 	d.of.paint(paletteOf(d.of))
 	d.of.arrange(d.of.Size())
-	for _, o := range d.of.parts() {
-		o.Refresh()
+	if _, icon := d.of.(*IconImage); !icon { // refreshing an icon's image parses its SVG again
+		for _, o := range d.of.parts() {
+			o.Refresh()
+		}
 	}
 	refresh(d.of)
 }

@@ -105,6 +105,7 @@ type IconImage struct {
 	icon   Icon
 	colour Colour
 	image  *canvas.Image
+	sharp  bool // the image was rendered for a canvas, not for the toolkit's guess of its scale
 }
 
 // NewIconImage makes a glyph.
@@ -136,9 +137,12 @@ func (g *IconImage) least() fyne.Size           { return fyne.NewSquareSize(24) 
 // comparison.
 func (g *IconImage) paint(p Palette) {
 	show(g.image, g.icon != NoIcon)
-	next := g.icon.in(p[g.colour], g.stroke())
-	if now := g.image.Resource; next != nil && (now == nil || now.Name() != next.Name()) {
-		g.image.Resource = next
+	if g.icon == NoIcon || g.Size().IsZero() {
+		return
+	}
+	next, sharp := g.icon.in(p[g.colour], g.stroke()), fyne.CurrentApp().Driver().CanvasForObject(g.image) != nil
+	if now := g.image.Resource; next != nil && (now == nil || now.Name() != next.Name() || sharp && !g.sharp) {
+		g.image.Resource, g.sharp = next, sharp
 		g.image.Refresh()
 	}
 }

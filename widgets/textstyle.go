@@ -43,12 +43,6 @@ func fontFor(bold bool) fyne.Resource {
 	return regular
 }
 
-// measure returns the width of text on one line.
-func measure(text string, size float32, bold bool) float32 {
-	extent, _ := fyne.CurrentApp().Driver().RenderedTextSize(text, size, fyne.TextStyle{}, fontFor(bold))
-	return extent.Width
-}
-
 // fit returns the largest size, up to most, at which text on one line is no wider than width.
 func fit(text string, bold bool, width, most float32) float32 {
 	const probe = 100

@@ -1,0 +1,39 @@
+package widgets
+
+import (
+	"sync"
+
+	"fyne.io/fyne/v2"
+)
+
+// widths caches measured lines. The toolkit's own cache is emptied by a change of theme and by a
+// minute of disuse, after which a screen would be shaped anew at the first touch.
+var widths = struct {
+	sync.Mutex
+	of map[measuredLine]float32
+}{of: make(map[measuredLine]float32)}
+
+// maxWidths bounds the cache to about three megabytes.
+const maxWidths = 30_000
+
+type measuredLine struct {
+	text string
+	size float32
+	bold bool
+}
+
+// measure returns the width of text on one line.
+func measure(text string, size float32, bold bool) float32 {
+	widths.Lock()
+	defer widths.Unlock()
+	line := measuredLine{text, size, bold}
+	if width, known := widths.of[line]; known {
+		return width
+	}
+	if len(widths.of) >= maxWidths {
+		clear(widths.of)
+	}
+	extent, _ := fyne.CurrentApp().Driver().RenderedTextSize(text, size, fyne.TextStyle{}, fontFor(bold))
+	widths.of[line] = extent.Width
+	return extent.Width
+}
