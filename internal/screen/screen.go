@@ -15,6 +15,8 @@ const (
 	Number  Role = "number"  // a ticket number, the largest thing on a screen
 	Picture Role = "picture" // a QR code or a drawing; needs Alt
 	Notice  Role = "notice"  // something the person must know now
+	Status  Role = "status"  // how something is going, if all is well
+	Caption Role = "caption" // explains the picture beside it; the last Detail is what that encodes
 	Message Role = "message" // a screen's only message
 	Banner  Role = "banner"  // names the screen's owner
 	Time    Role = "time"    // the time of day; Value is the date

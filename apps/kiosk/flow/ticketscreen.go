@@ -65,8 +65,12 @@ func (f *frame) number(t ticket, width float32) []block {
 	if !t.offline { // without contact a hall shows no calls
 		list = append(list, f.waiting(t.entry, width))
 	}
-	if paper := printNotice(t.print); !f.g.large || t.print == queue.NotPrinted || t.print == queue.NoPaper {
-		list = append(list, f.notice(paper, width))
+	if !f.g.large || t.print == queue.NotPrinted || t.print == queue.NoPaper {
+		paper := f.notice(printNotice(t.print), width)
+		if t.print != queue.NotPrinted {
+			paper.item.Role = screen.Status
+		}
+		list = append(list, paper)
 	}
 	return list
 }
@@ -144,7 +148,7 @@ func (f *frame) split(items []screen.Item) {
 	hint.H = code.Rect.H
 	letters := []phrase.Text{phrase.T("kiosk.paper_code"), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
 	f.add(items[:last]...)
-	f.add(code, screen.Item{ID: "hint", Role: screen.Body, Label: phrase.T("kiosk.scan"), Detail: letters, Rect: hint})
+	f.add(code, screen.Item{ID: "hint", Role: screen.Caption, Label: phrase.T("kiosk.scan"), Detail: letters, Rect: hint})
 }
 
 // issuing builds the waiting screen. It accepts no input until the answer arrives or is overdue.

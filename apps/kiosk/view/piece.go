@@ -38,7 +38,7 @@ func (v *View) newPiece(it screen.Item) piece {
 		return &codePiece{q: widgets.NewQRCode("")}
 	case screen.Message:
 		return &posterPiece{p: widgets.NewPoster()}
-	case screen.Notice:
+	case screen.Notice, screen.Status:
 		return &noticePiece{n: widgets.NewNoticeBand(widgets.NoticeView{})}
 	case screen.Row:
 		return newDay()

@@ -38,7 +38,7 @@ func (p *factPiece) show(v *View, it screen.Item) {
 	view.Size = max(text, min(grown, text*1.7)) * 1.15
 	view.Quiet = view.Size * 0.66
 	switch {
-	case it.ID == "hint":
+	case it.Role == screen.Caption:
 		view.Size, view.Quiet = text*1.8, text*1.15
 		last := len(it.Detail) - 1
 		view.Caption, view.Text = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
@@ -79,7 +79,7 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	for _, more := range it.Detail {
 		view.Text += " " + v.say(more)
 	}
-	if it.ID == "print" && it.Glyph != "printer-off" {
+	if it.Role == screen.Status {
 		view.Weight = widgets.Info
 	}
 	for size := v.look.Text * 1.2; ; size = max(v.look.Least, size*0.97) {
