@@ -33,13 +33,20 @@ export GORACE ?= atexit_sleep_ms=0
 # For steps that allocate much and keep little: compiling, linting, drawing.
 LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 
-# "make lint" has vetted everything; go test would do it again for each set of build flags.
-TEST := $(GO) test -vet=off -tags $(TAGS)
+# Packages that only compute on their arguments. The race detector would make them ten times
+# slower and find nothing.
+UNWATCHED := image/... compress/... encoding/xml golang.org/x/image/... golang.org/x/crypto/... github.com/go-text/... \
+	github.com/srwiley/... github.com/fyne-io/oksvg okienko/office/forecast okienko/office/order okienko/sounds
+WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
+
+# There are two builds: with the race detector, and that of the release, which the linters share.
+# "make lint" has vetted everything; go test would do it again.
+TEST      := $(GO) test -vet=off -tags $(FINAL)
+TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
 PACKAGES = $(patsubst okienko/%,./%,$(shell PATH="$(PATH)" $(GO) list -buildvcs=false -tags $(TAGS) ./...))
 
-# Packages that compare screens. They run without cgo and without the race detector, which
-# changes no pixel and costs minutes.
+# Packages that compare screens. The race detector changes no pixel and costs minutes.
 PICTURES = ./widgets $(foreach p,$(PACKAGES),$(if $(findstring /view,$(p)),$(p)))
 
 # Pure packages start no goroutines, so they need no race detector either.
@@ -73,22 +80,22 @@ test: setup-test programs-to-test ## every test, real programs included
 # In test/e2e the race detector watches the programs, not the test, which only reads pictures.
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@CGO_ENABLED=0 $(TEST) -timeout 30m -parallel 2 ./test/e2e
-	@$(TEST) -race -timeout 30m -p 1 -parallel 3 $(ALONE)
-	@$(TEST) -race -timeout 20m -p 3 -parallel 4 $(WAITING)
+	@$(TEST) -timeout 30m -parallel 2 ./test/e2e
+	@$(TEST_RACE) -timeout 30m -p 1 -parallel 3 $(ALONE)
+	@$(TEST_RACE) -timeout 20m -p 3 -parallel 4 $(WAITING)
 
 # Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
 # first line only compiles what the real-time tests need later.
 test-background:
-	@$(LESS_GC) nice -n 19 $(GO) list -race -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
-	@CGO_ENABLED=0 $(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE)
-	@$(LESS_GC) nice -n 19 $(TEST) -race -timeout 40m $(COMPUTING)
+	@$(LESS_GC) nice -n 19 $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
+	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE)
+	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m $(COMPUTING)
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
 	@mkdir -p $(RACE)
-	@$(LESS_GC) $(GO) build -race -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
-	@for a in $(APPS); do $(LESS_GC) $(GO) build -race -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
+	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
+	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
 bench: setup-bench build ## the figures of docs/figures.md, measured here and now, etcd beside ours
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
@@ -159,7 +166,7 @@ lint: setup ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) $(filter-out ./internal/page/%,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
+	$(TEST) $(filter-out ./internal/page/%,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into the handbook

@@ -34,8 +34,8 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	hall.presses("Return")
 	hall.sees("jest właśnie ustawiany")
 
-	manager.presses("Return", "F5")
-	manager.sees("jeszcze pusty")
+	manager.presses("Return")
+	manager.sees("jeszcze pusty", "F5")
 	manager.presses("Return") // step by step
 	manager.opensAnOffice()
 	hall.sees(ownHall) // the only one, so there is no choice

@@ -3,11 +3,12 @@
 package fynecache
 
 import (
-	"image"
 	"time"
 	_ "unsafe" // for the toolkit's clock
 
 	"fyne.io/fyne/v2"
+
+	"okienko/test/golden"
 )
 
 // now is the clock of Fyne's caches. Fyne's own tests replace it too.
@@ -28,13 +29,28 @@ var clock = time.Now()
 // minute loses visible objects too, which a window never does.
 func init() { now = func() time.Time { return clock } }
 
-// Expire advances the cache clock until everything not visible on c has expired, and returns a
-// capture of c.
-func Expire(c fyne.Canvas) image.Image {
-	var seen image.Image
+// Expire advances the cache clock until everything not visible on c has expired.
+func Expire(c fyne.Canvas) {
 	for range looks {
 		clock = clock.Add(look)
-		seen = c.Capture()
+		clean(true)
+		for _, o := range append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...) {
+			keepAlive(o)
+		}
 	}
-	return seen
+}
+
+// clean drops what has expired. Fyne calls it before each frame.
+//
+//go:linkname clean fyne.io/fyne/v2/internal/cache.Clean
+func clean(canvasRefreshed bool)
+
+// keepAlive visits the visible widgets as painting does, without the cost of the pixels.
+func keepAlive(o fyne.CanvasObject) {
+	if !o.Visible() {
+		return
+	}
+	for _, child := range golden.Children(o) {
+		keepAlive(child)
+	}
 }

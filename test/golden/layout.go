@@ -34,12 +34,13 @@ func writeObject(out *strings.Builder, o fyne.CanvasObject, parent fyne.Position
 	if what := describe(o); what != "" {
 		fmt.Fprintf(out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
 	}
-	for _, child := range children(o) {
+	for _, child := range Children(o) {
 		writeObject(out, child, at)
 	}
 }
 
-func children(o fyne.CanvasObject) []fyne.CanvasObject {
+// Children returns the objects that a container or widget draws.
+func Children(o fyne.CanvasObject) []fyne.CanvasObject {
 	switch o := o.(type) {
 	case *fyne.Container:
 		return o.Objects

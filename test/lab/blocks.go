@@ -10,6 +10,7 @@ import (
 const (
 	rowGap      = 2   // between lines; an accent is closer to its letter
 	columnGap   = 10  // between columns; words of small text are closer
+	badgeGap    = 5   // after an icon; letters are closer
 	tallestSign = 130 // anything taller is a frame or a picture
 	longestBar  = 60  // a longer horizontal stroke belongs to a frame
 	smallest    = 8   // anything lower is no text
@@ -71,6 +72,9 @@ func xyCut(signs []image.Rectangle) (blocks []image.Rectangle) {
 		groups = split(signs, max(columnGap, usual*4/5), func(p image.Point) int { return p.X })
 	}
 	if len(groups) == 1 {
+		groups = splitAfterBadge(signs)
+	}
+	if len(groups) == 1 {
 		groups = splitBesideIcon(signs)
 	}
 	if len(groups) == 1 {
@@ -82,6 +86,17 @@ func xyCut(signs []image.Rectangle) (blocks []image.Rectangle) {
 	return blocks
 }
 
+// splitAfterBadge separates text from a tall icon before it. OCR scales a line by its height, and
+// would take capitals for small letters.
+func splitAfterBadge(signs []image.Rectangle) [][]image.Rectangle {
+	first := split(signs, badgeGap, func(p image.Point) int { return p.X })[0]
+	badge, rest := union(first), signs[len(first):]
+	if len(rest) == 0 || 2*badge.Dx() > 3*badge.Dy() || 2*badge.Dy() < 3*medianHeight(rest) {
+		return [][]image.Rectangle{signs}
+	}
+	return [][]image.Rectangle{first, rest}
+}
+
 // splitBesideIcon separates two lines whose gap is bridged by an icon, which it drops.
 // Descenders may reach across the gap.
 func splitBesideIcon(signs []image.Rectangle) [][]image.Rectangle {
@@ -91,7 +106,11 @@ func splitBesideIcon(signs []image.Rectangle) [][]image.Rectangle {
 		above := slices.DeleteFunc(slices.Clone(signs), func(s image.Rectangle) bool { return s.Max.Y-s.Dy()/4 > y })
 		below := slices.DeleteFunc(slices.Clone(signs), func(s image.Rectangle) bool { return s.Min.Y+s.Dy()/4 < y })
 		a, b := medianHeight(above), medianHeight(below)
-		if n := len(above) + len(below); n > kept && 2*min(a, b) > max(a, b) {
+		text := union(above).Union(union(below))
+		cutsLetter := slices.ContainsFunc(signs, func(s image.Rectangle) bool {
+			return s.Overlaps(text) && s.Max.Y-s.Dy()/4 > y && s.Min.Y+s.Dy()/4 < y
+		})
+		if n := len(above) + len(below); n > kept && 2*min(a, b) > max(a, b) && !cutsLetter {
 			best, kept = [][]image.Rectangle{above, below}, n
 		}
 	}

@@ -16,8 +16,9 @@ func TestTextIsFoundInFramesAndOnDarkBackgrounds(t *testing.T) {
 	ocr := &tesseract{dir: t.TempDir()}
 	defer ocr.stop()
 	for _, c := range []struct{ file, text, primary string }{
-		{"kiosk/view/testdata/before-pl-1080x1920.png", "Niski ekran", "Weź bilet"},
+		{"kiosk/view/testdata/before-pl-1080x1920.png", "Mam pierwszeństwo", "Weź bilet"},
 		{"desk/view/testdata/called-pl.png", "Wołaj pomoc", "Przyszła"},
+		{"desk/view/testdata/sign-in-pl.png", "Referat Podatków", "Zacznij"},
 		{"hall/view/testdata/stale-pl.png", "Wzywamy głosem", ""},
 	} {
 		all, primary, err := wordsOf(readPNG(t, "../../apps/"+c.file), ocr)

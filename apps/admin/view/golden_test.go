@@ -85,10 +85,12 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 	if len(b.Watched) != 9 {
 		t.Fatalf("%d departments", len(b.Watched))
 	}
+	var texts []string
 	for _, d := range b.Watched {
-		if !w.Reads(i18n.Say(p.Lang, d.Word)) || !w.Reads(i18n.Say(p.Lang, d.Name)) {
-			t.Errorf("%s, %v: %s is not in sight", name, w.Canvas.Size(), i18n.Say(p.Lang, d.Name))
-		}
+		texts = append(texts, i18n.Say(p.Lang, d.Word), i18n.Say(p.Lang, d.Name))
+	}
+	if missing := w.Missing(texts...); len(missing) > 0 {
+		t.Errorf("%s, %v: not in sight: %q", name, w.Canvas.Size(), missing)
 	}
 	if w.Canvas.Size().Width > 1100 && slices.Contains(widePictures, name) {
 		golden.Screen(t, name, w.Canvas, w.Picture)

@@ -3,13 +3,16 @@
 package kiosktest
 
 import (
+	"bytes"
 	"fmt"
+	"sync"
 	"time"
 
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/wire"
 )
 
 // Zone is the office's time zone. Fixed winter time suffices for the scenes and needs no zone
@@ -74,7 +77,39 @@ func Plan() plan.Plan {
 }
 
 // Office returns the test office on an ordinary morning, with clerks at work and people waiting.
-func Office() *office.State {
+func Office() *office.State { return ordinary() }
+
+// Issuing a ticket runs a forecast, so the offices that thousands of scenes begin with are built once.
+var (
+	ordinary = copies(busy)
+	crowded  = copies(func() *office.State {
+		s := busy()
+		for no := range 40 {
+			Do(s, queue.IssueTicket{Ticket: ID(3000 + no), Service: "dowody", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "k1"}, Morning)
+		}
+		return s
+	})
+)
+
+// copies builds an office once, and returns a function that copies it.
+func copies(build func() *office.State) func() *office.State {
+	snapshot := sync.OnceValue(func() []byte {
+		var b bytes.Buffer
+		if err := wire.WriteState(&b, build()); err != nil {
+			panic(err)
+		}
+		return b.Bytes()
+	})
+	return func() *office.State {
+		s, err := wire.ReadState(bytes.NewReader(snapshot()))
+		if err != nil {
+			panic(err)
+		}
+		return s
+	}
+}
+
+func busy() *office.State {
 	s := Early()
 	wait := map[plan.ServiceID]int{"dowody": 5, "usc": 2, "podatki": 7, "geodezja": 2, "drogi": 1}
 	no := 0

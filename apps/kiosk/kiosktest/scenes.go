@@ -31,7 +31,8 @@ func Scenes() []Scene {
 		}},
 		{"before-full", "before", func(k *Kiosk) {
 			k.Tell(flow.PrinterChanged{Condition: "paper-out"})
-			k.crowd("dowody", 40)
+			k.Office = crowded()
+			k.TellEvents()
 			k.find("tile:0")
 		}},
 		{"start-nobody", "start", func(k *Kiosk) { k.goHome() }},
@@ -146,14 +147,6 @@ func (k *Kiosk) find(id string) {
 		k.Touch("more")
 	}
 	panic("there is no " + id)
-}
-
-// crowd issues count more tickets for a service.
-func (k *Kiosk) crowd(service plan.ServiceID, count int) {
-	for no := range count {
-		Do(k.Office, queue.IssueTicket{Ticket: ID(3000 + no), Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "k1"}, k.Now)
-	}
-	k.Tell(feed.News{State: k.Office, Now: k.Now})
 }
 
 // goHome makes every clerk leave their desk.

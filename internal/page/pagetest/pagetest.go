@@ -5,6 +5,7 @@ package pagetest
 import (
 	"image"
 	"image/draw"
+	"slices"
 	"strings"
 	"testing"
 
@@ -158,14 +159,20 @@ func (w *Window) checkPlaces(t *testing.T, where string) {
 }
 
 // Reads reports whether the window shows text, possibly wrapped.
-func (w *Window) Reads(text string) bool {
+func (w *Window) Reads(text string) bool { return len(w.Missing(text)) == 0 }
+
+// Missing returns those of the texts that the window does not show.
+func (w *Window) Missing(texts ...string) []string {
 	var all []string
 	for _, o := range test.LaidOutObjects(w.Content()) {
 		if line, ok := o.(*canvas.Text); ok && line.Visible() {
 			all = append(all, strings.Fields(line.Text)...)
 		}
 	}
-	return strings.Contains(" "+strings.Join(all, " ")+" ", " "+strings.Join(strings.Fields(text), " ")+" ")
+	shown := " " + strings.Join(all, " ") + " "
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool {
+		return strings.Contains(shown, " "+strings.Join(strings.Fields(text), " ")+" ")
+	})
 }
 
 // Scrolls reports whether a column is too tall to fit.
