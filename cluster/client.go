@@ -131,7 +131,7 @@ func (c *Client) follow(ctx context.Context) {
 		all := machinesOf(c.callable)
 		member := all[next%len(all)]
 		began := time.Now()
-		err := c.attend(ctx, member)
+		err := c.runSession(ctx, member)
 		c.logLoss(ctx, member, next, err)
 		if c.turnedAway(ctx, err) {
 			return
@@ -170,9 +170,9 @@ func (c *Client) logLoss(ctx context.Context, member string, tries int, err erro
 	c.met = false
 }
 
-// attend connects to a member and reads until the connection closes, times out, or the member
+// runSession connects to a member and reads until the connection closes, times out, or the member
 // turns out to be isolated.
-func (c *Client) attend(ctx context.Context, member string) error {
+func (c *Client) runSession(ctx context.Context, member string) error {
 	conn, err := c.dial(ctx, member)
 	if err != nil {
 		return err

@@ -90,7 +90,7 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	go k.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: k.link.Now()} })
 	go k.printing.run(ctx)
 	go k.tellOffice(ctx)
-	go k.meetDesks(ctx, s)
+	go k.serveOfflineDesks(ctx, s)
 	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
 	appshell.EndWith(a, w, k.link.Removed(), cancel)
 	if windowed {
@@ -106,7 +106,7 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 const tick = 500 * time.Millisecond
 
 // flowConfig returns the configuration from the machine file. The kiosk's place in the plan is set
-// later by become.
+// later by applySetup.
 func flowConfig(s *appshell.Shell) flow.Config {
 	k := s.Machine.Kiosk
 	c := flow.Config{
@@ -136,7 +136,7 @@ func (k *kiosk) execute(i flow.Intent) {
 	case flow.IssueOffline:
 		k.issueOffline(i)
 	case flow.PrintTicket:
-		k.printing.take(i)
+		k.printing.enqueue(i)
 	}
 }
 

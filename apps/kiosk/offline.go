@@ -53,8 +53,8 @@ func (k *kiosk) tellOffice(ctx context.Context) {
 	}
 }
 
-// meetDesks assigns tickets to desks that are calling offline.
-func (k *kiosk) meetDesks(ctx context.Context, s *appshell.Shell) {
+// serveOfflineDesks assigns tickets to desks that are calling offline.
+func (k *kiosk) serveOfflineDesks(ctx context.Context, s *appshell.Shell) {
 	if k.offline != nil {
 		k.offline.Meet(s.Identity, s.Members()).Run(ctx)
 	}

@@ -50,8 +50,8 @@ func (d *printQueue) use(name string, paper int) error {
 	return err
 }
 
-// take queues a ticket. The queue is far larger than a kiosk normally needs.
-func (d *printQueue) take(job flow.PrintTicket) {
+// enqueue queues a ticket. The queue is far larger than a kiosk normally needs.
+func (d *printQueue) enqueue(job flow.PrintTicket) {
 	select {
 	case d.jobs <- job:
 	default:

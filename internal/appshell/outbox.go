@@ -41,11 +41,11 @@ func retryPeriod(c office.Command) time.Duration {
 type outbox struct {
 	sender
 	kept *savedCommands
-	bell chan struct{}  // signalled when commands are pending
+	wake chan struct{}  // signalled when commands are pending
 	back sync.WaitGroup // pending withdrawals
 	one  sync.Mutex     // serialises withdrawals: each polls many times a second
 
-	mu      sync.Mutex // guards letters
+	mu      sync.Mutex // guards pending
 	pending []queued
 }
 
@@ -68,7 +68,7 @@ type queued struct {
 // fact reports whether the command records something that has already happened.
 func (l queued) fact() bool { return retryPeriod(l.send.Command) == factFor }
 
-func newOutbox(kept *savedCommands) *outbox { return &outbox{kept: kept, bell: make(chan struct{}, 1)} }
+func newOutbox(kept *savedCommands) *outbox { return &outbox{kept: kept, wake: make(chan struct{}, 1)} }
 
 // push queues a command. A fact is saved immediately, any other command only when it is sent:
 // losing an unsent call does no harm.
@@ -80,12 +80,12 @@ func (o *outbox) push(s feed.Send, answered func(feed.Answered)) {
 	o.put(l)
 }
 
-func (o *outbox) put(letters ...queued) {
+func (o *outbox) put(commands ...queued) {
 	o.mu.Lock()
-	o.pending = append(o.pending, letters...)
+	o.pending = append(o.pending, commands...)
 	o.mu.Unlock()
 	select {
-	case o.bell <- struct{}{}:
+	case o.wake <- struct{}{}:
 	default:
 	}
 }
@@ -96,7 +96,7 @@ func (o *outbox) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-o.bell:
+		case <-o.wake:
 		}
 		for l, ok := o.next(); ok && ctx.Err() == nil; l, ok = o.next() {
 			o.deliver(ctx, l)

@@ -44,8 +44,20 @@ func golden(t *testing.T, path string, err error) {
 	}
 	want, _ := os.ReadFile(list)
 	if got != string(want) {
-		t.Errorf("found:\n%s\nwant:\n%s", got, want)
+		t.Errorf("%s: %s\n%s", list, firstDifference(got, string(want)), updateHint)
 	}
+}
+
+const updateHint = "If that is right, run: go test ./internal/config -update"
+
+// firstDifference shows the first line in which two different texts differ.
+func firstDifference(got, want string) string {
+	a, b := strings.Split(got+"\n(end)", "\n"), strings.Split(want+"\n(end)", "\n")
+	i := 0
+	for i < min(len(a), len(b))-1 && a[i] == b[i] {
+		i++
+	}
+	return fmt.Sprintf("line %d\n got %s\nwant %s", i+1, a[i], b[i])
 }
 
 // inAllLanguages is where each mistake is, and what is said of it. A text that the

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -95,7 +96,8 @@ func TestFullOffice(t *testing.T) {
 			Serves: []plan.ServiceID{"ask"}, Weights: []plan.Weight{{Service: "ask", Percent: 200}}}},
 	}
 	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got  %+v\nwant %+v", got, want)
+		lines := func(p plan.Plan) string { text, _ := json.MarshalIndent(p, "", " "); return string(text) }
+		t.Errorf("ok-full.yaml and the plan in this test differ in %s", firstDifference(lines(got), lines(want)))
 	}
 }
 

@@ -109,7 +109,7 @@ func TestWrittenOffice(t *testing.T) {
 			}
 		}
 		if want := docs(t, out); string(got) != want {
-			t.Errorf("%s is written as\n%s", in, got)
+			t.Errorf("%s is written as\n%s\n%s", in, got, updateHint)
 		}
 	}
 }

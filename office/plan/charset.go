@@ -20,7 +20,7 @@ type Unseen struct{ Path, Text string }
 
 // Unseen returns the plan's texts that contain characters which cannot be rendered.
 func (p *Plan) Unseen() (all []Unseen) {
-	p.read(func(path []byte, text string, _ int) {
+	p.eachText(func(path []byte, text string, _ int) {
 		if _, found := Unshown(text); found {
 			all = append(all, Unseen{string(path), text})
 		}

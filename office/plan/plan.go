@@ -27,7 +27,7 @@ type (
 type Plan struct {
 	Revision      int               `json:"revision"`
 	Name          Names             `json:"name"`
-	Zone          string            `json:"zone"`                   // IANA time zone, "Europe/Warsaw"
+	Zone          string            `json:"zone" text:"-"`          // IANA time zone, "Europe/Warsaw"
 	StatusAddress string            `json:"status_address"`         // URL prefix for a ticket's code
 	FrontOffice   DepartmentID      `json:"front_office,omitempty"` // where residents ask for help; see FrontDepartment
 	Hours         calendar.Calendar `json:"hours"`                  // local time in Zone
@@ -76,9 +76,9 @@ type Department struct {
 	ID                DepartmentID `json:"id"`
 	Site              SiteID       `json:"site"`
 	Name              Names        `json:"name"`
-	Short             Names        `json:"short"` // for the hall's board, where a full name is too long
-	Floor             Names        `json:"floor,omitzero"`
-	Room              string       `json:"room,omitempty"`
+	Short             Names        `json:"short" text:"place"` // for the hall's board, where a full name is too long
+	Floor             Names        `json:"floor,omitzero" text:"place"`
+	Room              string       `json:"room,omitempty" text:"place"`
 	CallsBeforeMissed int          `json:"calls_before_missed,omitempty"` // 0 uses Rules; None means at the first absence
 	Helps             []Help       `json:"helps,omitempty"`
 }
@@ -92,7 +92,7 @@ type Help struct {
 
 // Series is a range of ticket numbers, such as A001 to A999.
 type Series struct {
-	Letters string `json:"letters"` // one to three capital letters
+	Letters string `json:"letters" text:"-"` // one to three capital letters
 	First   int    `json:"first"`
 	Last    int    `json:"last"`
 }
@@ -102,8 +102,8 @@ type Service struct {
 	ID          ServiceID    `json:"id"`
 	Department  DepartmentID `json:"department"`
 	Name        Names        `json:"name"`
-	Series      string       `json:"series"`  // letters of the series
-	Minutes     int          `json:"minutes"` // expected length of a visit
+	Series      string       `json:"series" text:"-"` // letters of the series
+	Minutes     int          `json:"minutes"`         // expected length of a visit
 	Bring       []Names      `json:"bring,omitempty"`
 	Quota       int          `json:"quota,omitempty"`        // tickets a day; 0 is no limit
 	LongestWait int          `json:"longest_wait,omitempty"` // minutes; 0 uses Rules
@@ -117,8 +117,8 @@ type Desk struct {
 	ID         DeskID       `json:"id"`
 	Number     int          `json:"number"`
 	Department DepartmentID `json:"department"`
-	Room       string       `json:"room"`
-	Floor      Names        `json:"floor"`
+	Room       string       `json:"room" text:"place"`
+	Floor      Names        `json:"floor" text:"place"`
 	Halls      []HallID     `json:"halls"`
 	Services   []ServiceID  `json:"services"`
 	Spoken     Names        `json:"spoken,omitzero"`   // name in announcements; like "desk 3" if empty

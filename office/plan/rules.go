@@ -9,7 +9,7 @@ const None = -1
 // Rules holds an office's settings. A zero value means the default, which ends each field's
 // comment and is applied by Filled. Fields from FavouredInARow on can also be None.
 type Rules struct {
-	Order              string `json:"order,omitempty"`               // ByScore or Strict; by score
+	Order              string `json:"order,omitempty" text:"-"`      // ByScore or Strict; by score
 	WeightBooked       int    `json:"weight_booked,omitempty"`       // percent of an ordinary ticket's weight; 150
 	WeightPreferential int    `json:"weight_preferential,omitempty"` // percent; 200
 	LongestWait        int    `json:"longest_wait,omitempty"`        // minutes before a ticket goes first; 45

@@ -41,8 +41,7 @@ func TestEveryTextHasALimit(t *testing.T) {
 		switch v.Kind() {
 		case reflect.Struct:
 			for i := range v.NumField() {
-				// Zone, letters and order are enumerations.
-				if name := v.Type().Field(i).Name; !slices.Contains([]string{"Zone", "Letters", "Series", "Order"}, name) || v.Field(i).Kind() == reflect.Slice {
+				if v.Type().Field(i).Tag.Get("text") != "-" {
 					fill(v.Field(i))
 				}
 			}

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// openTime is more than any working sound service needs to answer.
+	// openTime is the timeout for the sound service.
 	openTime = 3 * time.Second
 	// tail is the silence appended to each sound. The device buffers about 100 ms, so once it has
 	// consumed the tail, the sound itself has been played.

@@ -52,7 +52,7 @@ func listedActions() []actionSpec {
 		{Absent, "F5", "cross", working(Model.hasCalled), reportAbsent, nil},
 		{Park, "F6", "pause", working(Model.isServing), parkTicket, asks(parkUntil)},
 		{Transfer, "F7", "people", working(Model.isServing), transferInHand, asksInHand(transferring)},
-		{Continue, "Shift+F7", "plus", working(Model.isServing), continueWith, asksInHand(goingOn)},
+		{Continue, "Shift+F7", "plus", working(Model.isServing), continueWith, asksInHand(continuing)},
 		{FinishAs, "Shift+F8", "check", working(Model.isServing), finishServing, Model.finishAs},
 		{Undo, "Ctrl+Z", "undo", working(Model.mayUndo), undoMove, Model.undo},
 		{Search, "Ctrl+F", "ticket", only(Model.hasSeat), nil, asks(searching)},

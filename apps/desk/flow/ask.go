@@ -19,7 +19,7 @@ const (
 	rowMenu                 // which action on this ticket?
 	noting                  // a note on this ticket
 	transferring            // where to?
-	goingOn                 // with which service?
+	continuing              // with which service?
 	breaking                // what kind of break, and why?
 	finishing               // what was done?
 	correcting              // what was done in a finished visit?
@@ -97,7 +97,7 @@ func (m Model) turnBack() Model {
 // writes reports whether the question has a field to type in.
 func (a ask) writes() bool {
 	switch a.about {
-	case searching, noting, transferring, goingOn, breaking, finishing, correcting, needing, issuing, hallMessage, keyList:
+	case searching, noting, transferring, continuing, breaking, finishing, correcting, needing, issuing, hallMessage, keyList:
 		return true
 	}
 	return false
@@ -148,7 +148,7 @@ func (m Model) stillAsked() bool {
 	switch m.ask.about {
 	case switchTo:
 		return same && (m.ask.ticket == "" || m.callable(m.ask.ticket))
-	case parkUntil, goingOn, finishing:
+	case parkUntil, continuing, finishing:
 		return same
 	case openingDay:
 		return !m.office.Day.Open
@@ -198,7 +198,7 @@ func (m Model) accept() (Model, []Intent) {
 		return m.write()
 	case transferring:
 		return m.transferSelected()
-	case goingOn:
+	case continuing:
 		return m.goOn()
 	case parkUntil:
 		return m.tickWhy(), nil

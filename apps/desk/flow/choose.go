@@ -39,7 +39,7 @@ func (m Model) choices() []Choice {
 		return m.notesShown()
 	case transferring:
 		all = m.destinationsShown()
-	case goingOn:
+	case continuing:
 		all = m.continuingShown()
 	case parkUntil:
 		all = m.whysShown()

@@ -138,7 +138,7 @@ func (m Model) askShown() Line {
 		return m.menuShown()
 	case transferring:
 		return m.transferShown()
-	case goingOn:
+	case continuing:
 		return m.typedShown("desk.ask_continue", Continue)
 	case breaking:
 		l := m.typedShown("desk.ask_break", Break)

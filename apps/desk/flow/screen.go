@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/queue"
@@ -189,15 +191,21 @@ func (m Model) Screen() Screen {
 	return s
 }
 
+// offeredElsewhere are the listed actions with items of their own, in the header, the tabs or a
+// notice. Every other one gets a plain item, which makes its key work.
+var offeredElsewhere = append([]Action{Help, Break, Bar, Language, Search, Lock, Print, Open, Start}, Tabs()...)
+
 func (m Model) working(s *Screen) {
 	s.Thin = m.thin && m.fitsBar(s)
 	place, _ := m.office.Plan.Desk(m.seat.desk)
 	s.Name = Working
 	s.Title = phrase.T("desk.title_desk", "Number", decimal(place.Number))
 	s.Under = phrase.Words(m.seat.clerk)
-	s.Items = append(s.Items, m.item(Leave), m.helpItem(), m.breakItem(), m.item(Note), m.item(Continue), m.item(FinishAs), m.item(Needs), m.item(WalkIn), m.item(Message), m.barItem(), m.item(Keys))
-	for _, a := range KeyRow() {
-		s.Items = append(s.Items, m.item(a))
+	s.Items = append(s.Items, m.helpItem(), m.breakItem(), m.barItem(), m.item(Keys))
+	for _, a := range listedKeys {
+		if !slices.Contains(offeredElsewhere, a) {
+			s.Items = append(s.Items, m.item(a))
+		}
 	}
 	if m.emergency.on {
 		m.emergencyShown(s)

@@ -3,14 +3,13 @@ package view_test
 import (
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 
 	. "okienko/apps/desk/flow"
 )
 
 // In at least one scene, each key must send something or change the window compared with an unbound
-// key. Explaining why it is disabled does not count.
+// key. A hint or an excuse in the status line does not count.
 func TestEachKeyDoesSomething(t *testing.T) {
 	idle := Actions()
 	for _, scene := range scenes() {
@@ -18,7 +17,7 @@ func TestEachKeyDoesSomething(t *testing.T) {
 			d := scene()
 			d.Press(a)
 			s := d.Screen()
-			if strings.HasPrefix(s.Line.Text.Key, "desk.reason") {
+			if len(s.Line.Items) < 2 && s.Line.Field.Label.Empty() { // no question
 				s.Line = Line{}
 			}
 			return s, len(d.Sent) + len(d.Kept)

@@ -42,7 +42,7 @@ func (m *Model) take(id queue.TicketID) []Intent {
 	return []Intent{feed.Send{Tag: issueTag + string(id), Command: ask}}
 }
 
-// late reports whether issuing has taken longer than patience.
+// late reports whether issuing has taken longer than slowIssueAfter.
 func (m Model) late() bool {
 	return m.visit.page == pageIssuing && m.spent() >= slowIssueAfter
 }

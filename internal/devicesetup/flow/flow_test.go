@@ -153,7 +153,7 @@ func TestAnswersSurviveARestart(t *testing.T) {
 	a.on("")
 }
 
-// If only one hall remains, it is chosen automatically.
+// The display asks again, unless only one hall remains.
 func TestARemovedHallIsAskedForAgain(t *testing.T) {
 	for _, cfg := range []flow.Config{{Kept: usualHall("cellar")}, {Said: flow.Answers{Hall: "cellar"}}} {
 		cfg.Role = "hall"

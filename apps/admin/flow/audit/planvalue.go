@@ -39,7 +39,7 @@ func (m Model) planValue(path []string, v string) string {
 // isTyped reports whether a path in the plan holds free text.
 func isTyped(path []string) bool {
 	last := strings.ToLower(path[len(path)-1])
-	return slices.Contains([]string{"pl", "en", "uk", "room", "reason", "status_address"}, last) || last == "name" && path[0] == "people"
+	return plan.IsTextField(last) && (last != "name" || path[0] == "people") // other names have languages
 }
 
 // partOfPlan formats the next JSON value: a scalar, an array or an object. whole is false if the

@@ -1,0 +1,89 @@
+package plan
+
+import (
+	"cmp"
+	"reflect"
+	"strconv"
+	"strings"
+)
+
+// Every field of type string is a text that people type, at most MaxText long, unless its tag says
+// otherwise: `text:"place"` for at most MaxPlace, or `text:"-"` for a keyword.
+
+// textField is a field of a struct that holds texts, itself or in its parts.
+type textField struct {
+	index int
+	name  string // as in files
+	most  int    // 0: that of the enclosing field
+}
+
+// textFields lists, for each struct of a plan, the fields that hold texts.
+var textFields = func() map[reflect.Type][]textField {
+	all := make(map[reflect.Type][]textField)
+	findTexts(reflect.TypeFor[Plan](), all)
+	return all
+}()
+
+// findTexts reports whether values of a type hold texts, and records where.
+func findTexts(t reflect.Type, all map[reflect.Type][]textField) bool {
+	switch t.Kind() {
+	case reflect.Slice:
+		return findTexts(t.Elem(), all)
+	case reflect.Struct:
+	default:
+		return t == reflect.TypeFor[string]()
+	}
+	if fields, seen := all[t]; seen {
+		return len(fields) > 0
+	}
+	all[t] = nil
+	for i := range t.NumField() {
+		f := t.Field(i)
+		if f.Tag.Get("text") == "-" || !findTexts(f.Type, all) {
+			continue
+		}
+		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+		field := textField{index: i, name: cmp.Or(name, strings.ToLower(f.Name))}
+		if f.Tag.Get("text") == "place" {
+			field.most = MaxPlace
+		}
+		all[t] = append(all[t], field)
+	}
+	return len(all[t]) > 0
+}
+
+// IsTextField reports whether some part of a plan has a typed text of this name, such as "room".
+func IsTextField(name string) bool {
+	for t, fields := range textFields {
+		for _, f := range fields {
+			if f.name == name && t.Field(f.index).Type.Kind() == reflect.String {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// textVisitor gets a text with its path and maximum length. Forms walk the plan on every keystroke,
+// so paths share one buffer, and must be copied to be retained.
+type textVisitor func(path []byte, text string, most int)
+
+// eachText visits every typed text of the plan.
+func (p *Plan) eachText(visit textVisitor) {
+	visit.walk(reflect.ValueOf(p).Elem(), make([]byte, 0, 128), MaxText)
+}
+
+func (visit textVisitor) walk(v reflect.Value, path []byte, most int) {
+	switch v.Kind() {
+	case reflect.String:
+		visit(path[1:], v.String(), most)
+	case reflect.Slice:
+		for i := range v.Len() {
+			visit.walk(v.Index(i), append(strconv.AppendInt(append(path, '['), int64(i), 10), ']'), most)
+		}
+	default:
+		for _, f := range textFields[v.Type()] {
+			visit.walk(v.Field(f.index), append(append(path, '.'), f.name...), cmp.Or(f.most, most))
+		}
+	}
+}
