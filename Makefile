@@ -34,9 +34,10 @@ export GORACE ?= atexit_sleep_ms=0
 LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 
 # Packages that only compute on their arguments. The race detector would make them ten times
-# slower and find nothing.
-UNWATCHED := image/... compress/... encoding/xml golang.org/x/image/... golang.org/x/crypto/... github.com/go-text/... \
-	github.com/srwiley/... github.com/fyne-io/oksvg okienko/office/forecast okienko/office/order okienko/sounds
+# slower and find nothing. None may use sync.Map or the like: the whole program would get its
+# unwatched copy, and report false races.
+UNWATCHED := image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
+	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds)
 WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 
 # There are two builds: with the race detector, and that of the release, which the linters share.
