@@ -1,5 +1,5 @@
 // Package sounds synthesises the sounds of a hall, such as the chime before a call, joins them and
-// measures their loudness. It neither plays nor reads audio; package device plays it.
+// measures their loudness. It also levels speech. Package device plays them.
 //
 //	call := sounds.Join(200*time.Millisecond, sounds.Chime(), ...)
 //	err := player.Play(ctx, call)

@@ -1,4 +1,4 @@
-// Package device plays sounds on this machine's loudspeaker. It is the only package that uses the
+// Package device plays sounds on this machine's loudspeaker or headphones. It is the only package that uses the
 // sound library.
 //
 //	player, err := device.Open(ctx)   // never hangs; err says why there is no sound

@@ -8,6 +8,9 @@ import (
 // errNone means that the system has no real loudspeaker, even if it offers a dummy output.
 var errNone = errors.New("the system has no loudspeaker")
 
+// HasOutput reports whether the system has a loudspeaker or headphones, without opening them.
+func HasOutput() bool { return findLoudspeaker() == nil }
+
 // isFallback reports whether sink is the silent dummy output that PulseAudio and PipeWire offer
 // when there is no loudspeaker.
 func isFallback(sink string) bool { return strings.HasPrefix(sink, "auto_null") }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"sync/atomic"
+	"time"
 
 	"github.com/ebitengine/oto/v3"
 
@@ -16,6 +17,9 @@ var taken atomic.Bool
 
 var errTaken = errors.New("the device was opened before")
 
+// bufferTime is how much sound the device holds, and so plays after an interruption.
+const bufferTime = 60 * time.Millisecond
+
 // newOto opens the default device. It returns when the device is ready or known to be missing.
 func newOto() (engine, error) {
 	if taken.Swap(true) {
@@ -25,6 +29,7 @@ func newOto() (engine, error) {
 		SampleRate:      sounds.Rate,
 		ChannelCount:    sounds.Channels,
 		Format:          oto.FormatFloat32LE,
+		BufferSize:      bufferTime,
 		ApplicationName: "Okienko",
 	})
 	if err != nil {

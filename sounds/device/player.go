@@ -12,7 +12,7 @@ import (
 const (
 	// openTime is the timeout for the sound service.
 	openTime = 3 * time.Second
-	// tail is the silence appended to each sound. The device buffers about 100 ms, so once it has
+	// tail is the silence appended to each sound. The device buffers less, so once it has
 	// consumed the tail, the sound itself has been played.
 	tail = 200 * time.Millisecond
 	// stallTimeout is how long playback may overrun a sound's duration.
@@ -60,10 +60,19 @@ func Open(ctx context.Context) (*Player, error) {
 	return open(ctx, system{findLoudspeaker, newOto})
 }
 
+// OpenLater returns a player that opens the loudspeaker when it is first used. An open device costs
+// processor time even when it is silent.
+func OpenLater() *Player { return newPlayer(system{findLoudspeaker, newOto}) }
+
 func open(ctx context.Context, s system) (*Player, error) {
+	p := newPlayer(s)
+	return p, p.ready(ctx)
+}
+
+func newPlayer(s system) *Player {
 	p := &Player{system: s, turn: make(chan struct{}, 1)}
 	p.turn <- struct{}{}
-	return p, p.ready(ctx)
+	return p
 }
 
 // ready checks for a loudspeaker and opens it when first found.

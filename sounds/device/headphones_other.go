@@ -1,0 +1,20 @@
+//go:build !linux
+
+package device
+
+import (
+	"context"
+
+	"okienko/sounds"
+)
+
+// Play plays a sound to its end on the default output.
+func (h Headphones) Play(ctx context.Context, sound sounds.PCM) error {
+	return h.Default.Play(ctx, sound)
+}
+
+// jackSensor senses nothing.
+type jackSensor struct{}
+
+func (*jackSensor) plugged() bool { return false }
+func (*jackSensor) close()        {}
