@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -15,11 +17,25 @@ import (
 //	2  confirm_recovery_key; leave_desk can release the desk's current ticket; take_desk
 //	   can confirm that its window is still running; begin_break has an end time; a
 //	   command can have a deadline; and everything guarded by AtLevel(2)
-const Level = 2
+//	3  report_speech; call_shown can say that the call was spoken; the need without_voice;
+//	   a plan can set the sound of halls and pronunciations
+const Level = 3
 
 // Needs returns the lowest feature level that supports c.
 func Needs(c Command) int {
 	switch c := c.(type) {
+	case queue.ReportSpeech:
+		return 3
+	case queue.AdoptPlan:
+		if c.Plan.SetsSound() {
+			return 3
+		}
+	case queue.IssueTicket:
+		return levelOf(c.Needs)
+	case queue.IssueOffline:
+		return levelOf(c.Needs)
+	case queue.NoteTicket:
+		return levelOf(c.Needs)
 	case machines.ConfirmRecoveryKey:
 		return 2
 	case queue.LeaveDesk:
@@ -34,6 +50,14 @@ func Needs(c Command) int {
 		if c.Until != 0 {
 			return 2
 		}
+	}
+	return 1
+}
+
+// levelOf returns the lowest feature level that knows all of a resident's needs.
+func levelOf(needs []queue.Need) int {
+	if slices.Contains(needs, queue.WithoutVoice) {
+		return 3
 	}
 	return 1
 }

@@ -38,7 +38,7 @@ func Permissions() []Permission { return permissions }
 var permissions = []Permission{
 	// Commands from residents, printers, displays and timers.
 	free[queue.PassTime](), free[queue.TicketPrinted](), free[queue.PrintFailed](), free[queue.PrintAgain](),
-	free[queue.ReportPrinter](), free[queue.CallShown](),
+	free[queue.ReportPrinter](), free[queue.ReportSpeech](), free[queue.CallShown](),
 	free[queue.LeaseNumbers](), free[queue.DropNumbers](), free[queue.IssueOffline](), free[queue.ReplayCalls](),
 	{kind[queue.IssueTicket](), []plan.Right{plan.Issue}, issuing},
 

@@ -24,7 +24,9 @@ func adopting(a permissionCheck, c Command) []need {
 	}{
 		{plan.EditPeople, func(p plan.Plan) plan.Plan { return plan.Plan{People: p.People, Roles: p.Roles} }},
 		{plan.EditHours, hours},
-		{plan.EditDisplays, func(p plan.Plan) plan.Plan { return plan.Plan{Halls: p.Halls, Kiosks: p.Kiosks} }},
+		{plan.EditDisplays, func(p plan.Plan) plan.Plan {
+			return plan.Plan{Halls: p.Halls, Kiosks: p.Kiosks, Pronunciations: p.Pronunciations}
+		}},
 		{plan.EditServices, common},
 	} {
 		if jsonText(part.of(before)) != jsonText(part.of(after)) {

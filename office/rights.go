@@ -52,7 +52,7 @@ func kioskMay(machine machines.ID, c Command) bool {
 		return c.Source == queue.FromKiosk && (c.Machine == "" || speaksFor(machine, c))
 	case queue.GiveUp:
 		return speaksFor(machine, c) // the rules check that it issued the ticket
-	case queue.TicketPrinted, queue.PrintFailed, queue.PrintAgain, queue.ReportPrinter:
+	case queue.TicketPrinted, queue.PrintFailed, queue.PrintAgain, queue.ReportPrinter, queue.ReportSpeech:
 		return true
 	}
 	return false

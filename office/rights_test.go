@@ -12,7 +12,7 @@ import (
 // decision here.
 func TestCommandsAKioskMaySend(t *testing.T) {
 	allowed := map[string]bool{
-		"ticket_printed": true, "print_failed": true, "print_again": true, "report_printer": true, "pass_time": true,
+		"ticket_printed": true, "print_failed": true, "print_again": true, "report_printer": true, "report_speech": true, "pass_time": true,
 	}
 	for _, c := range office.Commands() {
 		if may := office.May("door", machines.Kiosk, c); may != allowed[c.Kind()] {

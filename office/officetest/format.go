@@ -43,7 +43,7 @@ func tellEvent(e queue.Event) string {
 	case queue.CallWithdrawn:
 		return fmt.Sprintf("call %d of %s withdrawn", e.Call, e.Number)
 	case queue.CallAcknowledged:
-		return fmt.Sprintf("call %d of %s shown at %s%s", e.Call, e.Number, e.Display, map[bool]string{true: ", aloud"}[e.Sounded])
+		return fmt.Sprintf("call %d of %s shown at %s%s", e.Call, e.Number, e.Display, map[bool]string{true: ", aloud"}[e.Sounded]+map[bool]string{true: ", spoken"}[e.Spoken])
 	case queue.ServingStarted:
 		return fmt.Sprintf("%s served at %s", e.Number, tellDesk(e.Desk))
 	case queue.TicketFinished:
@@ -64,6 +64,8 @@ func tellEvent(e queue.Event) string {
 		return strings.TrimSpace(fmt.Sprintf("paper of %s %s %s", e.Number, e.Print.State, e.Print.Cause))
 	case queue.PrintRequested:
 		return fmt.Sprintf("%s to print %s", e.Place, e.Number)
+	case queue.SpeechReported:
+		return fmt.Sprintf("kiosk %s speaks: %t", e.Place, e.Works)
 	case queue.PrinterReported:
 		return fmt.Sprintf("printer at %s: %s", e.Place, e.Condition)
 	case queue.DeskTaken:

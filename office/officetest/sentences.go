@@ -77,9 +77,9 @@ var sentences = []sentence{
 		return c
 	}),
 
-	queueSentence("(\\S+) shows call (\\d+)( aloud)?", func(_ *Script, w []string) queue.Command {
+	queueSentence("(\\S+) shows call (\\d+)( aloud)?( and speaks it)?", func(_ *Script, w []string) queue.Command {
 		no, _ := strconv.ParseUint(w[1], 10, 64)
-		return queue.CallShown{Display: said(w[0]), Call: no, Sounded: w[2] != ""}
+		return queue.CallShown{Display: said(w[0]), Call: no, Sounded: w[2] != "", Spoken: w[3] != ""}
 	}),
 	queueSentence(aTicket+" is printed", func(s *Script, w []string) queue.Command { return queue.TicketPrinted{Ticket: s.find(w[0]).ID} }),
 	queueSentence(aTicket+" fails to print: (.+)", func(s *Script, w []string) queue.Command {
@@ -87,6 +87,9 @@ var sentences = []sentence{
 	}),
 	queueSentence("print "+aTicket+" again at (\\S+)", func(s *Script, w []string) queue.Command {
 		return queue.PrintAgain{Ticket: s.find(w[0]).ID, Place: w[1]}
+	}),
+	queueSentence("kiosk (\\S+) (speaks|is mute)", func(_ *Script, w []string) queue.Command {
+		return queue.ReportSpeech{Place: said(w[0]), Works: w[1] == "speaks"}
 	}),
 	queueSentence("printer at (\\S+) is (.+)", func(_ *Script, w []string) queue.Command {
 		return queue.ReportPrinter{Place: said(w[0]), Condition: w[1]}

@@ -69,6 +69,7 @@ func (p *Plan) Check() []Problem {
 	c.desks()
 	c.menu("menu", p.Menu)
 	c.rules()
+	c.sound()
 	c.reasons()
 	c.roles()
 	c.people()

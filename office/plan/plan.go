@@ -44,6 +44,8 @@ type Plan struct {
 	BreakReasons  []BreakReason     `json:"break_reasons,omitempty"` // in addition to a break and back-office work
 	Roles         []Role            `json:"roles,omitempty"`         // in addition to the built-in roles
 	People        []Person          `json:"people,omitempty"`        // if empty, anyone may do everything
+
+	Pronunciations []Pronunciation `json:"pronunciations,omitempty"`
 }
 
 // Names is a name in each language of the screens.
@@ -137,6 +139,10 @@ type Hall struct {
 	ID   HallID `json:"id"`
 	Site SiteID `json:"site"`
 	Name Names  `json:"name"`
+
+	Announce   Announcement  `json:"announce,omitempty"`
+	Volume     int           `json:"volume,omitempty"`     // per cent; 0 is FullVolume
+	QuietHours calendar.Span `json:"quiet_hours,omitzero"` // calls are softer and never repeated
 }
 
 // Kiosk is a machine where residents take tickets.

@@ -17,6 +17,16 @@ func StatusCode(id TicketID) string {
 	return base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(bits)
 }
 
+// TicketOfStatusURL returns the ticket whose status code ends a text.
+func TicketOfStatusURL(text string) (TicketID, bool) {
+	const letters = 26
+	bits, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(text[max(0, len(text)-letters):])
+	if err != nil || len(bits) != 16 {
+		return "", false
+	}
+	return TicketID(hex.EncodeToString(bits)), true
+}
+
 // codeLetters cannot form words or be mistaken for each other or for digits.
 const codeLetters = "BCDFGHJKMNPQRTVWXZ"
 

@@ -18,7 +18,7 @@ type Event interface {
 func Commands() []Command {
 	return []Command{
 		AdoptPlan{}, OpenDay{}, CloseDay{}, PassTime{},
-		IssueTicket{}, TicketPrinted{}, PrintFailed{}, PrintAgain{}, ReportPrinter{},
+		IssueTicket{}, TicketPrinted{}, PrintFailed{}, PrintAgain{}, ReportPrinter{}, ReportSpeech{},
 		TakeDesk{}, LeaveDesk{},
 		CallNext{}, CallTicket{}, Recall{}, CallShown{},
 		StartServing{}, FinishServing{}, ReportAbsent{}, ParkTicket{}, Undo{},
@@ -33,7 +33,7 @@ func Commands() []Command {
 func Events() []Event {
 	return []Event{
 		PlanAdopted{}, DayOpened{}, DayClosed{}, ParkedReturned{},
-		TicketIssued{}, PrintChanged{}, PrintRequested{}, PrinterReported{},
+		TicketIssued{}, PrintChanged{}, PrintRequested{}, PrinterReported{}, SpeechReported{},
 		DeskTaken{}, DeskLeft{},
 		TicketCalled{}, CallWithdrawn{}, CallAcknowledged{},
 		ServingStarted{}, TicketFinished{}, TicketAbsent{}, TicketMissed{}, TicketLeft{}, TicketParked{}, MoveUndone{},

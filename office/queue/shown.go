@@ -1,10 +1,11 @@
 package queue
 
-// Shown records that a display showed a call, and whether it played a sound.
+// Shown records that a display showed a call, and whether it chimed and spoke.
 type Shown struct {
 	Display string `json:"display"`
 	At      Moment `json:"at"`
 	Sounded bool   `json:"sounded,omitempty"`
+	Spoken  bool   `json:"spoken,omitempty"`
 }
 
 // CallShown is a display's acknowledgement that it showed a call.
@@ -12,6 +13,7 @@ type CallShown struct {
 	Call    uint64 `json:"call"`
 	Display string `json:"display"`
 	Sounded bool   `json:"sounded,omitempty"`
+	Spoken  bool   `json:"spoken,omitempty"`
 }
 
 // CallAcknowledged reports that a call reached a display.
@@ -20,6 +22,7 @@ type CallAcknowledged struct {
 	Number  string `json:"number"`
 	Display string `json:"display"`
 	Sounded bool   `json:"sounded,omitempty"`
+	Spoken  bool   `json:"spoken,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -36,22 +39,23 @@ func (c CallShown) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case call == nil:
 		return nil, refuse(UnknownCall)
 	}
+	c.Spoken = c.Spoken && s.AtLevel(3)
 	if !call.acknowledge(c, at) {
 		return nil, nil
 	}
-	return []Event{CallAcknowledged{Call: c.Call, Number: call.Number, Display: c.Display, Sounded: c.Sounded}}, nil
+	return []Event{CallAcknowledged{Call: c.Call, Number: call.Number, Display: c.Display, Sounded: c.Sounded, Spoken: c.Spoken}}, nil
 }
 
 // acknowledge records a display's acknowledgement and reports whether it was new. A display may
-// report showing a call first and sounding it later.
+// report showing a call first and sounding or speaking it later.
 func (c *Call) acknowledge(word CallShown, at Moment) bool {
 	for i := range c.Shown {
 		if s := &c.Shown[i]; s.Display == word.Display {
-			news := word.Sounded && !s.Sounded
-			s.Sounded = s.Sounded || word.Sounded
+			news := word.Sounded && !s.Sounded || word.Spoken && !s.Spoken
+			s.Sounded, s.Spoken = s.Sounded || word.Sounded, s.Spoken || word.Spoken
 			return news
 		}
 	}
-	c.Shown = append(c.Shown, Shown{Display: word.Display, At: at, Sounded: word.Sounded})
+	c.Shown = append(c.Shown, Shown{Display: word.Display, At: at, Sounded: word.Sounded, Spoken: word.Spoken})
 	return true
 }

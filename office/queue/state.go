@@ -32,6 +32,7 @@ type State struct {
 	LastHelp  uint64     `json:"last_help,omitempty"`
 	Own       []OwnMove  `json:"own,omitempty"`    // last moves of staff without a desk, oldest first
 	Traced    []Traced   `json:"traced,omitempty"` // today's audit trail of changes other than to tickets, oldest first
+	Mute      []string   `json:"mute,omitempty"`   // kiosks that cannot speak
 	Leaps     []Leap     `json:"leaps,omitempty"`  // gaps in log time, oldest and longest first
 
 	// KeepsPast makes the state retain each day until it is sealed. The office sets it before each

@@ -53,11 +53,12 @@ const (
 	GroundFloor         Need = "ground_floor"
 	FetchMe             Need = "fetch_me"
 	LargePrint          Need = "large_print"
+	WithoutVoice        Need = "without_voice" // the hall shows the call and does not speak it
 )
 
 func (n Need) known() bool {
 	switch n {
-	case WriteAndSpeakSlowly, SignLanguage, HearingLoop, TimeToWalk, GroundFloor, FetchMe, LargePrint:
+	case WriteAndSpeakSlowly, SignLanguage, HearingLoop, TimeToWalk, GroundFloor, FetchMe, LargePrint, WithoutVoice:
 		return true
 	}
 	return false

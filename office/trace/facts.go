@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -110,6 +111,14 @@ func printerFacts(o Office, place string) []Fact {
 		}
 	}
 	return []Fact{{About: "printer/" + place}}
+}
+
+func speechFacts(o Office, place string) []Fact {
+	fact := Fact{About: "speech/" + place}
+	if slices.Contains(o.Queue.Mute, place) {
+		fact.Value = "mute"
+	}
+	return []Fact{fact}
 }
 
 func numberFacts(o Office, machine string) []Fact {

@@ -30,7 +30,7 @@ func Kinds() []Kind {
 var kinds = map[string]Kind{
 	"ticket": OfTickets, "desk": OfDesks, "help": OfDesks, "plan": OfPlan,
 	"day": OfDays, "service": OfDays, "department": OfDays, "hall": OfDays, "history": OfDays,
-	"machine": OfComputers, "printer": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
+	"machine": OfComputers, "printer": OfComputers, "speech": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
 	"trace": OfLooks, "export": OfLooks,
 }
 

@@ -80,6 +80,7 @@ var rules = []Rule{
 	of(func(o Office, c queue.PrintFailed) []Fact { return paperFacts(o, c.Ticket) }),
 	of(func(o Office, c queue.PrintAgain) []Fact { return paperFacts(o, c.Ticket) }),
 	often(func(o Office, c queue.ReportPrinter) []Fact { return printerFacts(o, c.Place) }),
+	often(func(o Office, c queue.ReportSpeech) []Fact { return speechFacts(o, c.Place) }),
 	of(func(o Office, c queue.DropNumbers) []Fact { return numberFacts(o, c.Machine) }),
 
 	of(func(o Office, c history.SealDay) []Fact { return sealFacts(o, c.Date) }),

@@ -145,6 +145,9 @@ func (m maker) rules() plan.Rules {
 }
 
 func (m maker) reasons(p *plan.Plan) {
+	many(&m, "pronunciations", 0, 2, func(id string) {
+		p.Pronunciations = append(p.Pronunciations, plan.Pronunciation{Written: id, Said: m.names(id)})
+	})
 	many(&m, "park-reasons", 0, 2, func(id string) {
 		p.ParkReasons = append(p.ParkReasons, plan.Reason{ID: plan.ReasonID(id), Name: m.names(id)})
 	})

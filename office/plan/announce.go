@@ -1,0 +1,54 @@
+package plan
+
+import (
+	"fmt"
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Announcement is how a hall's calls sound.
+type Announcement string
+
+// The announcements.
+const (
+	SpokenOnce  Announcement = "" // the chime, then the call in Polish and in the ticket's language
+	SpokenTwice Announcement = "twice"
+	ChimeOnly   Announcement = "chime"
+)
+
+// FullVolume is the volume of a hall that sets none, in per cent.
+const FullVolume = 100
+
+// Pronunciation tells the voice how to say a name that it reads wrongly.
+type Pronunciation struct {
+	Written string `json:"written" text:"place"`
+	Said    Names  `json:"said"` // spelled as it sounds
+}
+
+// Quiet reports whether a time of day is in the hall's quiet hours.
+func (h Hall) Quiet(at calendar.TimeOfDay) bool {
+	return h.QuietHours.From <= at && at < h.QuietHours.To
+}
+
+// SetsSound reports whether the plan says anything about how calls sound.
+func (p *Plan) SetsSound() bool {
+	return len(p.Pronunciations) > 0 || slices.ContainsFunc(p.Halls, func(h Hall) bool {
+		return h.Announce != SpokenOnce || h.Volume != 0 || h.QuietHours != calendar.Span{}
+	})
+}
+
+func (c *checker) sound() {
+	for i, h := range c.plan.Halls {
+		path := fmt.Sprintf("halls[%d]", i)
+		c.within(path+".volume", h.Volume, 0, FullVolume, "%d is not allowed: use 1 to 100 per cent", h.Volume)
+		if h.QuietHours != (calendar.Span{}) {
+			c.span(path+".quiet_hours", h.QuietHours)
+		}
+	}
+	for i, one := range c.plan.Pronunciations {
+		path := fmt.Sprintf("pronunciations[%d]", i)
+		c.unique(path+".written", "written name", one.Written)
+		c.named(path+".said", one.Said)
+	}
+}
