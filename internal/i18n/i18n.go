@@ -40,6 +40,14 @@ var Languages = []Language{
 	{"uk", "Українська"},
 }
 
+// Codes returns the codes of Languages.
+func Codes() (all []string) {
+	for _, l := range Languages {
+		all = append(all, l.Code)
+	}
+	return all
+}
+
 //go:embed catalogue/*.toml
 var files embed.FS
 

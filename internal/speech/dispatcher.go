@@ -1,0 +1,125 @@
+package speech
+
+import (
+	"fmt"
+	"html"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/sounds"
+)
+
+// Speech Dispatcher itself plays to a device of its own choice. Its modules, since version 0.11,
+// hand over their samples, so they are run directly.
+
+var moduleFolders = []string{"/usr/lib/speech-dispatcher-modules", "/usr/libexec/speech-dispatcher-modules", "/usr/lib64/speech-dispatcher-modules"}
+
+// unusedModules are no voices, need a configuration, or are the fallback, which runs without a module.
+var unusedModules = []string{"dummy", "generic", "espeak", "espeak-ng", "espeak-ng-mbrola"}
+
+func dispatcherVoices(folders ...string) (all []Voice) {
+	for _, folder := range folders {
+		paths, _ := filepath.Glob(filepath.Join(folder, "sd_*"))
+		for _, path := range paths {
+			if v := module(path); !slices.Contains(unusedModules, v.name) {
+				all = append(all, v)
+			}
+		}
+	}
+	return all
+}
+
+func module(path string) *resident {
+	name := strings.TrimPrefix(filepath.Base(path), "sd_")
+	return &resident{
+		name: name, greet: greetModule, speak: speakWithModule,
+		args: []string{path, "/etc/speech-dispatcher/modules/" + name + ".conf"},
+	}
+}
+
+func greetModule(s *session) error {
+	voices, err := s.exchange("INIT", "AUDIO", "audio_output_method=server\n.", "LIST VOICES")
+	s.languages = make(map[string]bool)
+	for _, voice := range voices {
+		if fields := strings.Split(voice, "\t"); len(fields) > 1 { // name, language, variant
+			lang, _, _ := strings.Cut(fields[1], "-")
+			s.languages[lang] = true
+		}
+	}
+	return err
+}
+
+// Events of a module.
+const (
+	eventEnd   = "702"
+	eventAudio = "705"
+)
+
+func speakWithModule(s *session, say Sentence) (sounds.PCM, error) {
+	if !s.languages[say.Lang] {
+		return nil, errLanguage
+	}
+	text := "<speak>" + html.EscapeString(strings.Join(strings.Fields(say.Text), " ")) + "</speak>\n."
+	_, err := s.exchange("SET", fmt.Sprintf("language=%s\nrate=%d\n.", say.Lang, min(100, say.Rate)), "SPEAK", text)
+	var sound samples
+	for code := ""; err == nil && code != eventEnd; {
+		var lines []string
+		if code, lines, err = s.reply(); code == eventAudio {
+			sound.add(lines)
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return sound.speech()
+}
+
+// unescape undoes the escaping of line feeds in samples, which is that of HDLC.
+var unescape = strings.NewReplacer("\x7d\x2a", "\n", "\x7d\x5d", "\x7d")
+
+// add appends the samples of an audio event.
+func (s *samples) add(lines []string) {
+	numbers := map[string]*int{"bits": &s.bits, "num_channels": &s.channels, "sample_rate": &s.rate}
+	for _, line := range lines {
+		if data, is := strings.CutPrefix(line, "AUDIO\x00"); is {
+			s.data = append(s.data, unescape.Replace(data)...)
+		} else if name, value, _ := strings.Cut(line, "="); numbers[name] != nil {
+			*numbers[name], _ = strconv.Atoi(value)
+		}
+	}
+}
+
+// exchange sends requests in turn, and returns the lines of the last reply.
+func (s *session) exchange(requests ...string) (lines []string, err error) {
+	for _, request := range requests {
+		if _, err := fmt.Fprintln(s, request); err != nil {
+			return nil, err
+		}
+		var code string
+		if code, lines, err = s.reply(); err != nil {
+			return nil, err
+		}
+		if code[0] != '2' {
+			return nil, fmt.Errorf("it answers %s to %.20q", code, request)
+		}
+	}
+	return lines, nil
+}
+
+// reply reads lines of the form "200-text" up to the last, "200 text".
+func (s *session) reply() (code string, lines []string, err error) {
+	for {
+		line, err := s.ReadString('\n')
+		switch {
+		case err != nil:
+			return "", nil, err
+		case len(line) < 5:
+			return "", nil, fmt.Errorf("it answers %q", line)
+		case line[3] != '-':
+			return line[:3], lines, nil
+		}
+		lines = append(lines, line[4:len(line)-1])
+	}
+}

@@ -1,0 +1,59 @@
+package speech
+
+import (
+	"encoding/base64"
+	"fmt"
+	"runtime"
+	"strings"
+
+	"okienko/sounds"
+)
+
+// sapiScript answers each line "LANGUAGE RATE TEXT" with a line of samples, or "-" if Windows has
+// no voice for the language. Text and samples are in base64, which no code page changes. It has no
+// double quotes, which PowerShell's command line would lose.
+const sapiScript = `$ErrorActionPreference = 'Stop'; Add-Type -AssemblyName System.Speech;
+$s = New-Object System.Speech.Synthesis.SpeechSynthesizer;
+$format = New-Object System.Speech.AudioFormat.SpeechAudioFormatInfo 22050, 'Sixteen', 'Mono';
+while ($line = [Console]::In.ReadLine()) {
+  $lang, $rate, $text = $line.Split(' ');
+  $voice = $s.GetInstalledVoices() | Where-Object { $_.Enabled -and $_.VoiceInfo.Culture.TwoLetterISOLanguageName -eq $lang } | Select-Object -First 1;
+  if (-not $voice) { [Console]::Out.WriteLine('-'); continue };
+  $s.SelectVoice($voice.VoiceInfo.Name); $s.Rate = [int]$rate;
+  $sound = New-Object System.IO.MemoryStream; $s.SetOutputToAudioStream($sound, $format);
+  $s.Speak([Text.Encoding]::UTF8.GetString([Convert]::FromBase64String($text))); $s.SetOutputToNull();
+  [Console]::Out.WriteLine([Convert]::ToBase64String($sound.ToArray()))
+}`
+
+func windowsVoices() []Voice {
+	path, found := findProgram("powershell")
+	if runtime.GOOS != "windows" || !found {
+		return nil
+	}
+	return []Voice{sapi(path)}
+}
+
+func sapi(powershell string) *resident {
+	return &resident{name: "windows", speak: speakWithSAPI, args: []string{
+		powershell, "-NoProfile", "-NonInteractive", "-Command", strings.ReplaceAll(sapiScript, "\n", " "),
+	}}
+}
+
+func speakWithSAPI(s *session, say Sentence) (sounds.PCM, error) {
+	rate := max(-10, min(say.Rate/12, 10)) // a step is about 12 %
+	if _, err := fmt.Fprintln(s, say.Lang, rate, base64.StdEncoding.EncodeToString([]byte(say.Text+" "))); err != nil {
+		return nil, err
+	}
+	line, err := s.ReadString('\n')
+	if line = strings.TrimSpace(line); line == "-" {
+		return nil, errLanguage
+	}
+	sound := samples{channels: 1, rate: 22050, bits: 16}
+	if err == nil {
+		sound.data, err = base64.StdEncoding.DecodeString(line)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return sound.speech()
+}

@@ -1,0 +1,80 @@
+package speech
+
+import (
+	"context"
+	"sync"
+
+	"okienko/sounds"
+)
+
+// Output plays a sound to its end, or until ctx is done.
+type Output interface {
+	Play(ctx context.Context, sound sounds.PCM) error
+}
+
+// Utterance is what a speaker says in one go.
+type Utterance struct {
+	Sentences []Sentence
+	Gain      float64 // in decibels
+	To        Output
+}
+
+// Speaker says utterances one after another, and can be interrupted. Its methods never block.
+type Speaker struct {
+	voices *Voices
+	done   func(error) // gets the result of each utterance that was not interrupted
+
+	mu    sync.Mutex // guards what follows
+	stops []context.CancelFunc
+	last  chan struct{} // closed when the last utterance has ended
+}
+
+// NewSpeaker returns a silent speaker.
+func NewSpeaker(voices *Voices, done func(error)) *Speaker {
+	s := &Speaker{voices: voices, done: done, last: make(chan struct{})}
+	close(s.last)
+	return s
+}
+
+// Say says u after everything before it.
+func (s *Speaker) Say(ctx context.Context, u Utterance) {
+	ctx, stop := context.WithCancel(ctx)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	before, ended := s.last, make(chan struct{})
+	s.stops, s.last = append(s.stops, stop), ended
+	go func() {
+		defer close(ended)
+		defer stop()
+		if err := s.say(ctx, u, before); ctx.Err() == nil {
+			s.done(err)
+		}
+	}()
+}
+
+// Stop interrupts the current utterance and drops those that wait.
+func (s *Speaker) Stop() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, stop := range s.stops {
+		stop()
+	}
+	s.stops = nil
+}
+
+// say renders each sentence while the one before it is playing.
+func (s *Speaker) say(ctx context.Context, u Utterance, before <-chan struct{}) error {
+	playing := make(chan error, 1)
+	go func() { <-before; playing <- nil }()
+	for _, sentence := range u.Sentences {
+		sound, err := s.voices.Render(ctx, sentence)
+		if failed := <-playing; failed != nil {
+			return failed
+		}
+		if err != nil {
+			return err
+		}
+		go func() { playing <- u.To.Play(ctx, sound.Gain(u.Gain)) }()
+	}
+	return <-playing
+}

@@ -1,0 +1,145 @@
+// Package speech turns text into sound with the best synthesiser on this machine, and plays it.
+// Synthesisers run as separate programs, so that neither their licences nor their crashes affect
+// ours. Package spoken prepares the text.
+//
+//	voices := speech.Installed("")
+//	sound, err := voices.Render(ctx, speech.Sentence{Lang: "pl", Text: "Dzień dobry"})
+package speech
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/sounds"
+)
+
+// Sentence is a piece of speech.
+type Sentence struct {
+	Lang string
+	Text string
+	Rate int // per cent faster than usual; negative is slower
+}
+
+// Voice is a synthesiser.
+type Voice interface {
+	Name() string
+	// Render returns a sentence at sounds.SpeechLoudness. It fails for a language that the voice lacks.
+	Render(ctx context.Context, s Sentence) (sounds.PCM, error)
+}
+
+// ErrNoVoice means that no synthesiser of this machine speaks a language.
+var ErrNoVoice = errors.New("no voice: install espeak-ng, or put it beside this program")
+
+// Voices renders each language with the first voice that can. It is safe for concurrent use.
+type Voices struct {
+	all []Voice // best first
+
+	mu     sync.Mutex             // guards what follows
+	failed map[speaking]time.Time // when a voice last failed
+	cache  map[Sentence]sounds.PCM
+	cached time.Duration
+}
+
+type speaking struct {
+	voice int
+	lang  string
+}
+
+// Of returns the given voices, in order of preference.
+func Of(all ...Voice) *Voices {
+	return &Voices{all: all, failed: make(map[speaking]time.Time), cache: make(map[Sentence]sounds.PCM)}
+}
+
+// Installed returns this machine's voices, best first. The one named preferred comes before all others.
+func Installed(preferred string) *Voices {
+	var first, rest []Voice
+	for _, found := range [][]Voice{windowsVoices(), rhVoice(), dispatcherVoices(moduleFolders...), espeak()} {
+		for _, v := range found {
+			if strings.EqualFold(v.Name(), preferred) {
+				first = append(first, v)
+			} else {
+				rest = append(rest, v)
+			}
+		}
+	}
+	return Of(append(first, rest...)...)
+}
+
+const (
+	// renderTimeout stops a synthesiser that hangs.
+	renderTimeout = 10 * time.Second
+	// retryAfter is how long a voice that failed is passed over for the next best.
+	retryAfter = 10 * time.Minute
+	// cacheLength bounds the cache to 11 MB.
+	cacheLength = 30 * time.Second
+)
+
+// Render returns the sound of a sentence. The caller must not modify it.
+func (v *Voices) Render(ctx context.Context, s Sentence) (sounds.PCM, error) {
+	if sound, known := v.lookUp(s); known {
+		return sound, nil
+	}
+	var failures error
+	for i, voice := range v.all {
+		if i < len(v.all)-1 && v.hasFailed(speaking{i, s.Lang}) {
+			continue
+		}
+		limited, cancel := context.WithTimeout(ctx, renderTimeout)
+		sound, err := voice.Render(limited, s)
+		cancel()
+		switch {
+		case ctx.Err() != nil:
+			return nil, ctx.Err()
+		case err == nil:
+			v.store(s, sound)
+			return sound, nil
+		}
+		v.noteFailure(speaking{i, s.Lang})
+		failures = errors.Join(failures, fmt.Errorf("%s: %w", voice.Name(), err))
+	}
+	return nil, errors.Join(fmt.Errorf("speak %s: %w", s.Lang, ErrNoVoice), failures)
+}
+
+// Languages returns those of the languages that some voice speaks. Trying them also starts the
+// voices, so that the first sentence does not wait for that.
+func (v *Voices) Languages(ctx context.Context, wanted ...string) (spoken []string) {
+	for _, lang := range wanted {
+		if sound, _ := v.Render(ctx, Sentence{Lang: lang, Text: "1"}); len(sound) > 0 {
+			spoken = append(spoken, lang)
+		}
+	}
+	return spoken
+}
+
+func (v *Voices) lookUp(s Sentence) (sounds.PCM, bool) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	sound, known := v.cache[s]
+	return sound, known
+}
+
+func (v *Voices) store(s Sentence, sound sounds.PCM) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.cached += sound.Duration(); v.cached > cacheLength {
+		clear(v.cache)
+		v.cached = sound.Duration()
+	}
+	v.cache[s] = sound
+}
+
+func (v *Voices) hasFailed(s speaking) bool {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return time.Since(v.failed[s]) < retryAfter
+}
+
+func (v *Voices) noteFailure(s speaking) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.failed[s] = time.Now()
+}

@@ -1,0 +1,31 @@
+package spoken
+
+import "strings"
+
+var englishCardinal = table(
+	"zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen",
+	"twenty thirty forty fifty sixty seventy eighty ninety",
+	"one hundred,two hundred,three hundred,four hundred,five hundred,six hundred,seven hundred,eight hundred,nine hundred")
+
+var english = language{
+	cardinal: englishCardinal, genitive: englishCardinal,
+	thousands:     func(n int) string { return englishCardinal[0][n] + " thousand" },
+	letters:       alphabet("A,B,C,D,E,F,G,H,I,J,K,L,M,N,O,P,Q,R,S,T,U,V,W,X,Y,Z"),
+	abbreviations: map[string]string{"e.g.": "for example", "tel.": "telephone", "mm": "millimetres", "cm": "centimetres", "zł": "zlotys", "ul.": "ulica"},
+	months:        [12]string{"January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November", "December"},
+	from:          "from", to: "to",
+	clock: func(hour, minute int, _ form) string {
+		half := " in the morning"
+		if hour%24 >= 12 {
+			half = " in the afternoon"
+		}
+		return englishCardinal[0][(hour+11)%12+1] + minutes(englishCardinal, "oh", minute) + half
+	},
+	date: func(day int, month string) string {
+		return "the " + strings.Join(lastInflected(englishCardinal, englishOrdinals, day), " ") + " of " + month
+	},
+}
+
+var englishOrdinals = table(
+	"zeroth first second third fourth fifth sixth seventh eighth ninth tenth eleventh twelfth thirteenth fourteenth fifteenth sixteenth seventeenth eighteenth nineteenth",
+	"twentieth thirtieth", "")

@@ -1,0 +1,85 @@
+package spoken
+
+import (
+	"slices"
+	"strings"
+)
+
+// integer says a number that stands alone: a count, a day of the month or a row of digits.
+func (c context) integer(digits string) string {
+	n := atoi(digits)
+	switch {
+	case len(digits) > 4 || len(digits) > 1 && digits[0] == '0':
+		return c.digits(digits)
+	case n >= 1000:
+		return strings.TrimSuffix(c.thousands(n/1000)+" "+c.count(n%1000, false), " "+c.cardinal[0][0])
+	case n >= 1 && n <= 31 && slices.ContainsFunc(c.months[:], func(m string) bool { return strings.EqualFold(m, c.after) }):
+		return strings.TrimSpace(c.date(n, ""))
+	}
+	return c.count(n, slices.Contains(c.genitiveAfter, c.before))
+}
+
+// count says a number below 1000, in the gender of the noun after it.
+func (c context) count(n int, inGenitive bool) string {
+	table := c.cardinal
+	if inGenitive {
+		table = c.genitive
+	}
+	words := compose(table, n)
+	if slices.ContainsFunc(c.feminineNouns, func(stem string) bool { return strings.HasPrefix(c.after, stem) }) {
+		last := len(words) - 1
+		// Polish leaves the "jeden" of 21 as it is.
+		if other, has := c.feminine[words[last]]; has && (last == 0 || words[last] != "jeden") {
+			words[last] = other
+		}
+	}
+	return strings.Join(words, " ")
+}
+
+// compose returns the words of a number below 1000.
+func compose(table [3][]string, n int) (words []string) {
+	if n >= 100 {
+		words = append(words, table[2][n/100-1])
+	}
+	if rest := n % 100; rest >= 20 {
+		words = append(words, table[1][rest/10-2])
+		if rest%10 > 0 {
+			words = append(words, table[0][rest%10])
+		}
+	} else if rest > 0 || n == 0 {
+		words = append(words, table[0][rest])
+	}
+	return words
+}
+
+// digits says a code: its leading zeros and then the number, or each digit of a long one.
+func (l *language) digits(code string) string {
+	var words []string
+	for long := len(code) > 3; len(code) > 1 && (long || code[0] == '0'); {
+		words, code = append(words, l.cardinal[0][code[0]-'0']), code[1:]
+	}
+	return strings.Join(append(words, compose(l.cardinal, atoi(code))...), " ")
+}
+
+// minutes says the minutes of a time of day, with a space before them; nothing at a full hour.
+func minutes(cardinal [3][]string, zero string, minute int) string {
+	switch {
+	case minute == 0:
+		return ""
+	case minute < 10:
+		return " " + zero + " " + cardinal[0][minute]
+	}
+	return " " + strings.Join(compose(cardinal, minute), " ")
+}
+
+func table(ones, tens, hundreds string) [3][]string {
+	return [3][]string{strings.Fields(ones), strings.Fields(tens), strings.Split(hundreds, ",")}
+}
+
+// lastInflected returns an ordinal of a language that changes only its last word.
+func lastInflected(cardinal, ordinal [3][]string, n int) []string {
+	words := compose(cardinal, n)
+	last := len(words) - 1
+	words[last] = compose(ordinal, n)[last]
+	return words
+}

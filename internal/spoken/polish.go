@@ -1,0 +1,57 @@
+package spoken
+
+import "strings"
+
+var polishCardinal = table(
+	"zero jeden dwa trzy cztery pięć sześć siedem osiem dziewięć dziesięć jedenaście dwanaście trzynaście czternaście piętnaście szesnaście siedemnaście osiemnaście dziewiętnaście",
+	"dwadzieścia trzydzieści czterdzieści pięćdziesiąt sześćdziesiąt siedemdziesiąt osiemdziesiąt dziewięćdziesiąt",
+	"sto,dwieście,trzysta,czterysta,pięćset,sześćset,siedemset,osiemset,dziewięćset")
+
+var polish = language{
+	cardinal: polishCardinal,
+	genitive: table(
+		"zera jednego dwóch trzech czterech pięciu sześciu siedmiu ośmiu dziewięciu dziesięciu jedenastu dwunastu trzynastu czternastu piętnastu szesnastu siedemnastu osiemnastu dziewiętnastu",
+		"dwudziestu trzydziestu czterdziestu pięćdziesięciu sześćdziesięciu siedemdziesięciu osiemdziesięciu dziewięćdziesięciu",
+		"stu,dwustu,trzystu,czterystu,pięciuset,sześciuset,siedmiuset,ośmiuset,dziewięciuset"),
+	thousands: func(n int) string {
+		switch {
+		case n == 1:
+			return "tysiąc"
+		case n < 5:
+			return polishCardinal[0][n] + " tysiące"
+		}
+		return polishCardinal[0][n] + " tysięcy"
+	},
+	feminine:      map[string]string{"jeden": "jedna", "dwa": "dwie", "jednego": "jednej"},
+	feminineNouns: []string{"osob", "minut", "godzin", "spraw", "fotografi", "kopi"},
+	genitiveAfter: []string{"od", "do", "z", "około"},
+	afterRange:    map[string]string{"minuty": "minut", "godziny": "godzin"},
+	letters:       alphabet("a,be,ce,de,e,ef,gie,ha,i,jot,ka,el,em,en,o,pe,ku,er,es,te,u,fał,wu,iks,igrek,zet"),
+	abbreviations: map[string]string{
+		"ul.": "ulica", "al.": "aleja", "pl.": "plac", "nr": "numer", "pok.": "pokój", "godz.": "godzina", "tel.": "telefon",
+		"np.": "na przykład", "m.in.": "między innymi", "ds.": "do spraw", "św.": "świętego", "mm": "milimetrów", "cm": "centymetrów",
+		"zł": "złotych", "nip": "nip", "zus": "zus", "pit": "pit", "vat": "wat",
+	},
+	months:     [12]string{"stycznia", "lutego", "marca", "kwietnia", "maja", "czerwca", "lipca", "sierpnia", "września", "października", "listopada", "grudnia"},
+	floors:     [5]string{"pierwsze", "drugie", "trzecie", "czwarte", "piąte"},
+	floorNouns: []string{"piętro"},
+	from:       "od", to: "do",
+	clockForms: map[string]form{"o": locative, "godzinie": locative, "od": genitive, "do": genitive, "z": genitive},
+	clock: func(hour, minute int, f form) string {
+		ending := "ej"
+		if f == nominative {
+			ending = "a"
+		}
+		return polishOrdinal(hour, ending) + minutes(polishCardinal, "zero", minute)
+	},
+	date: func(day int, month string) string { return polishOrdinal(day, "ego") + " " + month },
+}
+
+var polishOrdinals = table(
+	"zerow pierwsz drugi trzeci czwart piąt szóst siódm ósm dziewiąt dziesiąt jedenast dwunast trzynast czternast piętnast szesnast siedemnast osiemnast dziewiętnast",
+	"dwudziest trzydziest", "")
+
+// polishOrdinal inflects every word of an ordinal.
+func polishOrdinal(n int, ending string) string {
+	return strings.ReplaceAll(strings.Join(compose(polishOrdinals, n), ending+" ")+ending, "drugia", "druga")
+}

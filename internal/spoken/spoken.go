@@ -1,0 +1,195 @@
+// Package spoken rewrites text for the ear: numbers, hours, dates, ticket numbers and abbreviations
+// become words in the grammatical form that their sentence needs. Synthesisers guess these forms
+// badly, and each differently. The tables of a language are in its own file.
+//
+//	spoken.Text("pl", "Czekają 2 osoby, do 5 minut", nil) // "Czekają dwie osoby, do pięciu minut"
+package spoken
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"okienko/office/plan"
+)
+
+// Pronunciation is an office's own spelling of a name for the voice.
+type Pronunciation struct{ Written, Said string }
+
+// Own returns an office's pronunciations in a language.
+func Own(all []plan.Pronunciation, lang string) (own []Pronunciation) {
+	for _, p := range all {
+		own = append(own, Pronunciation{p.Written, p.Said.In(lang)})
+	}
+	return own
+}
+
+// language holds the tables of one language.
+type language struct {
+	cardinal, genitive [3][]string // up to 19, tens, hundreds
+	thousands          func(n int) string
+	feminine           map[string]string // of the cardinals that have such a form
+	feminineNouns      []string          // stems
+	genitiveAfter      []string          // prepositions
+	afterRange         map[string]string // nouns in the genitive that "from 2 to 4" needs
+	letters            map[rune]string
+	abbreviations      map[string]string
+	months             [12]string // as in a date
+	floors             [5]string  // for the Roman numbers I to V
+	floorNouns         []string
+	from, to           string
+	clock              func(hour, minute int, form form) string
+	clockForms         map[string]form // by the word before a time
+	date               func(day int, month string) string
+}
+
+// form is the grammatical case of a time of day.
+type form int
+
+const (
+	nominative form = iota
+	genitive
+	locative
+)
+
+var languages = map[string]*language{"pl": &polish, "en": &english, "uk": &ukrainian}
+
+// Text returns a text as it is to be spoken. The office's pronunciations come before all other rules.
+func Text(lang, text string, own []Pronunciation) string {
+	l, known := languages[lang]
+	if !known {
+		l = &polish
+	}
+	for _, p := range own {
+		text = replaceWord(text, p.Written, p.Said)
+	}
+	words := strings.Fields(unspoken.Replace(text))
+	var said []string
+	for i := range words {
+		at := context{language: l}
+		if i > 0 {
+			at.before = strings.ToLower(words[i-1])
+		}
+		if i+1 < len(words) {
+			_, at.after, _ = trimPunctuation(strings.ToLower(words[i+1]))
+		}
+		if full, short := l.abbreviations[strings.ToLower(words[i])]; short {
+			said = append(said, full)
+			continue
+		}
+		open, word, end := trimPunctuation(words[i])
+		if other, has := l.afterRange[word]; has && strings.Contains(at.before, "–") {
+			word = other
+		}
+		said = append(said, open+at.say(word)+end)
+	}
+	return strings.Join(said, " ")
+}
+
+// unspoken replaces signs that voices would name.
+var unspoken = strings.NewReplacer("„", "", "”", "", "“", "", "«", "", "»", "", "→", "", "…", ".", " (", ", ", "(", "", ")", "", "[[", "", "]]", "", "’", "'")
+
+func trimPunctuation(word string) (open, core, end string) {
+	isMark := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	rest := strings.TrimLeftFunc(word, isMark)
+	core = strings.TrimRightFunc(rest, isMark)
+	return word[:len(word)-len(rest)], core, rest[len(core):]
+}
+
+// replaceWord replaces whole words, in any letter case.
+func replaceWord(text, written, said string) string {
+	if written == "" || said == "" || !strings.Contains(strings.ToLower(text), strings.ToLower(written)) {
+		return text
+	}
+	whole := regexp.MustCompile(`(?i)(^|[^\pL\pN])` + regexp.QuoteMeta(written) + `($|[^\pL\pN])`)
+	return whole.ReplaceAllString(text, "${1}"+strings.ReplaceAll(said, "$", "$$")+"${2}")
+}
+
+// context is a word's language and neighbours.
+type context struct {
+	*language
+	before, after string
+}
+
+// rules are tried in order on each word.
+var rules = []struct {
+	pattern *regexp.Regexp
+	say     func(c context, parts []string) string
+}{
+	{regexp.MustCompile(`^([A-Z]{1,3})(\d{3})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.digits(p[2]) }},
+	{regexp.MustCompile(`^(\d\d?):([0-5]\d)$`), func(c context, p []string) string { return c.time(p[1], p[2], c.clockForms[c.before]) }},
+	{regexp.MustCompile(`^(\d\d?):([0-5]\d)[–-](\d\d?):([0-5]\d)$`), func(c context, p []string) string {
+		return c.between(c.time(p[1], p[2], genitive), c.time(p[3], p[4], genitive))
+	}},
+	{regexp.MustCompile(`^([12]?\d|3[01])\.(0[1-9]|1[0-2])(\.\d{4})?$`), func(c context, p []string) string { return c.date(atoi(p[1]), c.months[atoi(p[2])-1]) }},
+	{regexp.MustCompile(`^(\d{1,3})–(\d{1,3})$`), func(c context, p []string) string {
+		return c.between(c.count(atoi(p[1]), true), c.count(atoi(p[2]), true))
+	}},
+	{regexp.MustCompile(`^\d+$`), func(c context, p []string) string { return c.integer(p[0]) }},
+	{regexp.MustCompile(`^(\d{1,3})([A-Za-z])$`), func(c context, p []string) string { return c.digits(p[1]) + " " + c.spell(strings.ToUpper(p[2])) }},
+	{regexp.MustCompile(`^(I|II|III|IV|V)$`), context.floor},
+	{regexp.MustCompile(`^([A-Z]{2,3}|[B-DF-HJ-NP-TV-XZ]{1,4})$`), func(c context, p []string) string { return c.initials(p[0]) }},
+	{regexp.MustCompile(`^([A-Z]{4})-([A-Z]{4})$`), func(c context, p []string) string { return c.spell(p[1]) + ", " + c.spell(p[2]) }},
+}
+
+func (c context) say(word string) string {
+	if full, short := c.abbreviations[strings.ToLower(word)]; short {
+		return full
+	}
+	for _, rule := range rules {
+		if parts := rule.pattern.FindStringSubmatch(word); parts != nil {
+			return rule.say(c, parts)
+		}
+	}
+	return word
+}
+
+// initials spells capitals, except the Polish words "W" and "Z" that begin a sentence.
+func (c context) initials(word string) string {
+	if (word == "W" || word == "Z") && c.after != "" && (c.before == "" || strings.HasSuffix(c.before, ".")) {
+		return word
+	}
+	return c.spell(word)
+}
+
+func (c context) floor(roman []string) string {
+	if !slices.Contains(c.floorNouns, c.after) {
+		return roman[0]
+	}
+	return c.floors[slices.Index([]string{"I", "II", "III", "IV", "V"}, roman[0])]
+}
+
+func (c context) time(hour, minute string, f form) string {
+	if atoi(hour) > 24 {
+		return c.digits(hour) + " " + c.digits(minute)
+	}
+	return c.clock(atoi(hour), atoi(minute), f)
+}
+
+func (l *language) between(from, to string) string {
+	return l.from + " " + from + " " + l.to + " " + to
+}
+
+func (l *language) spell(capitals string) string {
+	var names []string
+	for _, r := range capitals {
+		names = append(names, l.letters[r])
+	}
+	return strings.Join(names, " ")
+}
+
+// alphabet maps A to Z to the names of the letters, which are separated by commas.
+func alphabet(names string) map[rune]string {
+	all := make(map[rune]string)
+	for i, name := range strings.Split(names, ",") {
+		all['A'+rune(i)] = name
+	}
+	return all
+}
+
+func atoi(digits string) int {
+	n, _ := strconv.Atoi(digits)
+	return n
+}

@@ -1,0 +1,47 @@
+package spoken
+
+import "strings"
+
+var ukrainianCardinal = table(
+	"нуль один два три чотири п'ять шість сім вісім дев'ять десять одинадцять дванадцять тринадцять чотирнадцять п'ятнадцять шістнадцять сімнадцять вісімнадцять дев'ятнадцять",
+	"двадцять тридцять сорок п'ятдесят шістдесят сімдесят вісімдесят дев'яносто",
+	"сто,двісті,триста,чотириста,п'ятсот,шістсот,сімсот,вісімсот,дев'ятсот")
+
+var ukrainian = language{
+	cardinal: ukrainianCardinal,
+	genitive: table(
+		"нуля одного двох трьох чотирьох п'яти шести семи восьми дев'яти десяти одинадцяти дванадцяти тринадцяти чотирнадцяти п'ятнадцяти шістнадцяти сімнадцяти вісімнадцяти дев'ятнадцяти",
+		"двадцяти тридцяти сорока п'ятдесяти шістдесяти сімдесяти вісімдесяти дев'яноста",
+		"ста,двохсот,трьохсот,чотирьохсот,п'ятисот,шестисот,семисот,восьмисот,дев'ятисот"),
+	thousands: func(n int) string {
+		if few := []string{"тисяча", "дві тисячі", "три тисячі", "чотири тисячі"}; n <= len(few) {
+			return few[n-1]
+		}
+		return ukrainianCardinal[0][n] + " тисяч"
+	},
+	feminine:      map[string]string{"один": "одна", "два": "дві", "одного": "однієї"},
+	feminineNouns: []string{"особ", "хвилин", "годин", "справ", "копі"},
+	genitiveAfter: []string{"від", "до", "з", "із", "близько"},
+	afterRange:    map[string]string{"хвилини": "хвилин", "години": "годин"},
+	// Tickets have Latin letters, named as in mathematics.
+	letters:       alphabet("а,бе,це,де,е,еф,ґе,ха,і,йот,ка,ель,ем,ен,о,пе,ку,ер,ес,те,у,фау,ве,ікс,ігрек,зет"),
+	abbreviations: map[string]string{"вул.": "вулиця", "каб.": "кабінет", "тел.": "телефон", "напр.": "наприклад", "мм": "міліметрів", "см": "сантиметрів", "zł": "злотих", "№": "номер", "pesel": "песель"},
+	months:        [12]string{"січня", "лютого", "березня", "квітня", "травня", "червня", "липня", "серпня", "вересня", "жовтня", "листопада", "грудня"},
+	from:          "від", to: "до",
+	clockForms: map[string]form{"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive},
+	clock: func(hour, minute int, f form) string {
+		return ukrainianOrdinal(hour, [...]string{nominative: "а", genitive: "ої", locative: "ій"}[f]) + minutes(ukrainianCardinal, "нуль", minute)
+	},
+	date: func(day int, month string) string { return ukrainianOrdinal(day, "ого") + " " + month },
+}
+
+var ukrainianOrdinals = table(
+	"нульов перш друг трет четверт п'ят шост сьом восьм дев'ят десят одинадцят дванадцят тринадцят чотирнадцят п'ятнадцят шістнадцят сімнадцят вісімнадцят дев'ятнадцят",
+	"двадцят тридцят", "")
+
+// softThird corrects "third", the only ordinal with a soft stem.
+var softThird = strings.NewReplacer("трета", "третя", "трето", "третьо")
+
+func ukrainianOrdinal(n int, ending string) string {
+	return softThird.Replace(strings.Join(lastInflected(ukrainianCardinal, ukrainianOrdinals, n), " ") + ending)
+}
