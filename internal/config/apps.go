@@ -2,6 +2,7 @@ package config
 
 import (
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -19,6 +20,11 @@ type Kiosk struct {
 	Orientation     string       // Portrait or Landscape
 	MountBottomMM   int          // from the floor to the screen's lower edge
 	ViewingDistance int          // mm from the eyes to the screen
+
+	PrinterModel string // a name that package printer knows, or a file
+	RollMetres   int    // length of a new roll; 0 if unknown
+	Headphones   string // part of the name of the sound card with their socket
+	SignFilms    string // folder of films in sign language
 }
 
 // Desk is the settings of a clerk's machine.
@@ -55,7 +61,7 @@ const (
 // Printer is where tickets are printed.
 type Printer struct {
 	Kind   PrinterKind
-	Target string // a folder, host:port, or a device file; empty for None
+	Target string // a folder, host:port, a device or a queue; empty for None
 }
 
 // PrinterKind is how a printer is reached.
@@ -63,10 +69,13 @@ type PrinterKind string
 
 // The kinds of printers.
 const (
-	Folder PrinterKind = "folder" // saves each ticket as an image, for trials
-	TCP    PrinterKind = "tcp"    // a network printer
-	USB    PrinterKind = "usb"    // a locally attached printer
-	None   PrinterKind = "none"   // numbers are only shown on screen
+	Folder  PrinterKind = "folder"  // saves each ticket as an image, for trials
+	TCP     PrinterKind = "tcp"     // a network printer
+	USB     PrinterKind = "usb"     // a locally attached printer
+	Serial  PrinterKind = "serial"  // on a serial port
+	CUPS    PrinterKind = "cups"    // a raw queue of CUPS
+	Spooler PrinterKind = "windows" // a printer of the Windows spooler
+	None    PrinterKind = "none"    // numbers are only shown on screen
 )
 
 // usualKiosk and usualHall return the default settings.
@@ -86,6 +95,10 @@ func kiosk(v value) *Kiosk {
 		into("orientation", &k.Orientation, orientation),
 		into("mount_bottom_mm", &k.MountBottomMM, within(0, 2000)),
 		into("viewing_distance_mm", &k.ViewingDistance, within(200, 3000)),
+		into("printer_model", &k.PrinterModel, value.text),
+		into("roll_m", &k.RollMetres, within(5, 1000)),
+		into("headphones", &k.Headphones, value.text),
+		into("sign_films", &k.SignFilms, path),
 	)
 	return k
 }
@@ -110,7 +123,7 @@ func hall(v value) *Hall {
 	return h
 }
 
-// printer reads "folder:PATH", "tcp:HOST:PORT", "usb:DEVICE" or "none".
+// printer reads "KIND:TARGET" or "none".
 func printer(v value) Printer {
 	s := v.text()
 	if s == "" {
@@ -119,7 +132,7 @@ func printer(v value) Printer {
 	kind, target, _ := strings.Cut(s, ":")
 	p := Printer{PrinterKind(kind), strings.TrimSpace(target)}
 	switch {
-	case s == string(None), p.Kind == USB && p.Target != "":
+	case s == string(None), slices.Contains([]PrinterKind{USB, Serial, CUPS, Spooler}, p.Kind) && p.Target != "":
 	case p.Kind == Folder && p.Target != "":
 		v.wholePath(p.Target)
 	case p.Kind == TCP:

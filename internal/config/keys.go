@@ -53,7 +53,17 @@ func siteKeys(s *plan.Site) []field {
 }
 
 func hallKeys(h *plan.Hall) []field {
-	return []field{key("name", &h.Name, value.names, namesNode), key("site", &h.Site, ref[plan.SiteID], idNode)}
+	return []field{
+		key("name", &h.Name, value.names, namesNode),
+		key("site", &h.Site, ref[plan.SiteID], idNode),
+		key("announce", &h.Announce, announcement, idNode),
+		key("volume", &h.Volume, within(1, plan.FullVolume), number),
+		key("quiet_hours", &h.QuietHours, span, spanNode),
+	}
+}
+
+func pronunciationKeys(p *plan.Pronunciation) []field {
+	return []field{key("written", &p.Written, value.words, text), key("said", &p.Said, value.names, namesNode)}
 }
 
 func kioskKeys(k *plan.Kiosk) []field {

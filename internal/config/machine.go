@@ -29,6 +29,7 @@ type Machine struct {
 	// Identity is the folder for the credentials of a machine that joined by code.
 	Identity string
 	Office   string // the office file; only a member reads it
+	Voice    string // the preferred synthesiser; if empty, the best
 
 	// Members are the machines that store the log. On a member they are the initial voters of a
 	// new cluster; elsewhere they are the addresses to dial. Later voters are decided by the
@@ -104,6 +105,7 @@ func machine(v value, m *Machine) {
 		into("keys", &m.Keys, path),
 		into("office", &m.Office, path),
 		into("members", &m.Members, members),
+		into("voice", &m.Voice, value.text),
 		into("kiosk", &m.Kiosk, kiosk),
 		into("desk", &m.Desk, desk),
 		into("hall", &m.Hall, hall),
@@ -143,6 +145,12 @@ func (m *Machine) resolve(folder string) {
 	}
 	if m.Office != "" {
 		m.Office = from(m.Office)
+	}
+	if m.Kiosk != nil && m.Kiosk.SignFilms != "" {
+		m.Kiosk.SignFilms = from(m.Kiosk.SignFilms)
+	}
+	if m.Kiosk != nil && filepath.Ext(m.Kiosk.PrinterModel) != "" {
+		m.Kiosk.PrinterModel = from(m.Kiosk.PrinterModel)
 	}
 	if m.Kiosk != nil && m.Kiosk.Printer.Kind == Folder {
 		m.Kiosk.Printer.Target = from(m.Kiosk.Printer.Target)

@@ -54,6 +54,7 @@ func office(v value, p *plan.Plan) {
 		into("halls", &p.Halls, halls),
 		into("desks", &p.Desks, desks),
 		into("kiosks", &p.Kiosks, kiosks),
+		into("pronunciations", &p.Pronunciations, pronunciations),
 		into("menu", &p.Menu, menu),
 		into("rules", &p.Rules, rules),
 		into("park_reasons", &p.ParkReasons, parkReasons),

@@ -25,9 +25,6 @@ type Window struct {
 	Own func()
 }
 
-// Key opens the questions while the program shows its own screen.
-const Key = fyne.KeyF10
-
 // Questions runs the set-up questions of a kiosk or display.
 type Questions struct {
 	window  Window
@@ -121,17 +118,12 @@ func (q *Questions) draw(m flow.Model) {
 	}
 }
 
-// Keys forwards key presses to program, except the key that opens the questions.
+// Open asks the questions again.
+func (q *Questions) Open() { q.loop.Send(flow.Change{}) }
+
+// Keys gives the window's keys back to the program.
 func (q *Questions) Keys(program func(*fyne.KeyEvent)) {
-	d, ok := q.window.Window.Canvas().(desktop.Canvas)
-	if !ok {
-		return
+	if d, ok := q.window.Window.Canvas().(desktop.Canvas); ok {
+		d.SetOnKeyDown(program)
 	}
-	d.SetOnKeyDown(func(e *fyne.KeyEvent) {
-		if e.Name == Key {
-			q.loop.Send(flow.Change{})
-			return
-		}
-		program(e)
-	})
 }

@@ -60,14 +60,19 @@ const testFor = 20 * time.Second
 func (q *Questions) testTicket(ctx context.Context, t flow.TestTicket) {
 	ctx, cancel := context.WithTimeout(ctx, testFor)
 	defer cancel()
-	p, err := printer.Open(t.Printer)
+	p, err := printer.OpenModel(t.Printer, q.station.Machine.Kiosk.PrinterModel)
 	if err == nil {
-		say := func(key string) string { return i18n.Translate(t.Lang, key, 0, nil) }
-		drawn := ticket.Draw(ticket.Face{
-			Office: t.Office, Number: "TEST", Service: say("settings.test_ticket"), Where: []string{say("settings.test_reads")},
-			Issued: i18n.LongDate(t.Lang, time.Now().In(q.station.Zone)),
-		}, ticket.HeadFor(t.Paper))
+		drawn := ticket.Draw(SampleTicket(t.Office, t.Lang, time.Now().In(q.station.Zone)), ticket.HeadFor(t.Paper))
 		err = p.Print(ctx, printer.Job{ID: "test", Raster: drawn})
 	}
 	q.loop.Send(flow.Tested{Condition: string(printer.ConditionOf(err))})
+}
+
+// SampleTicket returns the content of a test print.
+func SampleTicket(office, lang string, now time.Time) ticket.Face {
+	say := func(key string) string { return i18n.Translate(lang, key, 0, nil) }
+	return ticket.Face{
+		Office: office, Number: "TEST", Service: say("settings.test_ticket"), Where: []string{say("settings.test_reads")},
+		Issued: i18n.LongDate(lang, now),
+	}
 }

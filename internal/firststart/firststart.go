@@ -53,6 +53,9 @@ func Begin(a fyne.App, args []string, role machines.Role) bool {
 	return true
 }
 
+// Restart starts this program anew. The caller must exit if it returns.
+func Restart() { again() }
+
 // AfterRemoval restarts the program, which then shows the first start, if the office has removed
 // this machine.
 func AfterRemoval(s *appshell.Shell) {

@@ -13,16 +13,11 @@ const (
 	gs  = 0x1d
 )
 
-// bandRows is the maximum number of rows per command: clones have small buffers and drop the
-// excess.
-const bandRows = 256
-
-// cutFeed is how far, in dots, the paper moves beyond the cutter before the cut.
-const cutFeed = 8
+// mostBandRows is the highest number of rows in one command.
+const mostBandRows = 256
 
 var (
 	reset = []byte{esc, '@'}
-	cut   = []byte{gs, 'V', 66, cutFeed} // feed, then leave one corner uncut
 
 	// fence is answered only after everything before it is printed, unlike the status queries in
 	// status.go, which overtake the data.
@@ -35,19 +30,19 @@ var (
 
 	// filler completes an unfinished band with white dots. A printer that is not in a band ignores
 	// it.
-	filler = make([]byte, bandRows*mostStride)
+	filler = make([]byte, mostBandRows*mostStride)
 )
 
 // mostStride is the width of the widest head in bytes.
 const mostStride = 80 * ticket.DotsPerMM / 8
 
 // encode returns the commands for a ticket: reset, bands, cut.
-func encode(r *ticket.Raster) [][]byte {
+func encode(r *ticket.Raster, m Model) [][]byte {
 	pieces := [][]byte{reset}
-	for top := 0; top < r.Height; top += bandRows {
-		pieces = append(pieces, band(r, top, min(bandRows, r.Height-top)))
+	for top := 0; top < r.Height; top += m.BandRows {
+		pieces = append(pieces, band(r, top, min(m.BandRows, r.Height-top)))
 	}
-	return append(pieces, cut)
+	return append(pieces, m.Cut)
 }
 
 // band returns a GS v 0 command: width in bytes, height in rows, dots.

@@ -20,11 +20,9 @@ const (
 	pollTime   = 100 * time.Millisecond
 )
 
-// ESCPOS is a network or USB receipt printer. It prints one job at a time.
+// ESCPOS is a network, USB or serial receipt printer. It prints one job at a time.
 type ESCPOS struct {
-	// Silent is for printers that never answer status queries. A ticket then counts as delivered
-	// once sent, and the condition is Unknown.
-	Silent bool
+	Model
 
 	address string
 	connect func(context.Context) (wire, error)
@@ -51,7 +49,7 @@ func NewESCPOS(address string) *ESCPOS {
 }
 
 func newESCPOS(address string, connect func(context.Context) (wire, error)) *ESCPOS {
-	p := &ESCPOS{address: address, connect: connect, turn: make(chan struct{}, 1)}
+	p := &ESCPOS{Model: models[usualModel], address: address, connect: connect, turn: make(chan struct{}, 1)}
 	p.turn <- struct{}{}
 	return p
 }

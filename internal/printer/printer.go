@@ -6,6 +6,9 @@
 //	tcp:192.168.1.40:9101    another port
 //	tcp:192.168.1.40,silent  a printer that never answers status queries
 //	usb:/dev/usb/lp0         ESC/POS over USB; Linux only
+//	serial:COM3,115200       ESC/POS over a serial port
+//	cups:tickets             a queue of CUPS; cups:HOST:PORT/NAME for another machine's
+//	windows:EPSON TM-T20     a printer of the Windows spooler
 //	folder:/var/tickets      images in a folder, for trials
 //	none                     no printer: numbers are only shown on screen
 //
@@ -38,26 +41,62 @@ type Printer interface {
 	Condition(ctx context.Context) Condition
 }
 
-// Open returns the printer described by config. It does not connect: a printer that is off at
-// start-up may be on by the first ticket.
-func Open(config string) (Printer, error) {
-	kind, rest, _ := strings.Cut(strings.TrimSpace(config), ":")
-	switch {
-	case kind == "none" && rest == "":
-		return None{}, nil
-	case rest == "":
-	case kind == "folder":
-		return NewFolder(rest), nil
-	case kind == "usb":
-		return NewUSB(rest), nil
-	case kind == "tcp":
-		return openTCP(config, rest)
+// Open returns the printer described by config, of the usual model. It does not connect: a printer
+// that is off at start-up may be on by the first ticket.
+func Open(config string) (Printer, error) { return OpenModel(config, "") }
+
+// OpenModel is like Open for a model that FindModel knows.
+func OpenModel(config, model string) (Printer, error) {
+	m, err := FindModel(model)
+	if err != nil {
+		return nil, err
 	}
-	return nil, fmt.Errorf("printer: %q is no printer; write tcp:HOST:PORT, usb:DEVICE, folder:PATH or none", config)
+	p, err := open(strings.TrimSpace(config), m)
+	if err != nil {
+		return nil, fmt.Errorf("printer: %q: %w", config, err)
+	}
+	return p, nil
 }
 
-func openTCP(config, rest string) (Printer, error) {
-	address, silent := strings.CutSuffix(rest, ",silent")
+var errNoPrinter = errors.New("this is no printer; write tcp:HOST:PORT, usb:DEVICE, serial:PORT, cups:NAME, windows:NAME, folder:PATH or none")
+
+func open(config string, m Model) (Printer, error) {
+	kind, target, _ := strings.Cut(config, ":")
+	switch {
+	case kind == "none" && target == "":
+		return None{}, nil
+	case target == "":
+		return nil, errNoPrinter
+	case kind == "folder":
+		return NewFolder(target), nil
+	case kind == "cups":
+		return spooled{target, m, newCUPS(target)}, nil
+	case kind == "windows":
+		queue, err := newWinspool(target)
+		return spooled{target, m, queue}, err
+	}
+	target, silent := strings.CutSuffix(target, ",silent")
+	p, err := openDirect(kind, target)
+	if err != nil {
+		return nil, err
+	}
+	p.Model, p.Silent = m, m.Silent || silent
+	return p, nil
+}
+
+func openDirect(kind, target string) (*ESCPOS, error) {
+	switch kind {
+	case "usb":
+		return NewUSB(target), nil
+	case "serial":
+		return openSerial(target)
+	case "tcp":
+		return openTCP(target)
+	}
+	return nil, errNoPrinter
+}
+
+func openTCP(address string) (*ESCPOS, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
 		host, port, err = net.SplitHostPort(net.JoinHostPort(strings.Trim(address, "[]"), defaultPort))
@@ -69,9 +108,7 @@ func openTCP(config, rest string) (Printer, error) {
 		err = errors.New("the host is missing")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("printer: %q: %w; write tcp:HOST:PORT", config, err)
+		return nil, fmt.Errorf("%w; write tcp:HOST:PORT", err)
 	}
-	p := NewESCPOS(net.JoinHostPort(host, port))
-	p.Silent = silent
-	return p, nil
+	return NewESCPOS(net.JoinHostPort(host, port)), nil
 }

@@ -96,7 +96,7 @@ func (l *session) tidy() *Error {
 	if !l.printer.torn {
 		return nil
 	}
-	rest := slices.Concat(reset, cut)
+	rest := slices.Concat(reset, l.printer.Cut)
 	if l.printer.bufferDirty { // its buffer could not be cleared
 		rest = slices.Concat(filler, rest)
 	}
@@ -110,7 +110,7 @@ func (l *session) tidy() *Error {
 // send writes the ticket's commands. If the printer stops accepting data, send queries its status,
 // because "no paper" helps more than "timeout".
 func (l *session) send(r *ticket.Raster) *Error {
-	for _, piece := range encode(r) {
+	for _, piece := range encode(r, l.printer.Model) {
 		if err := l.write(piece, bandTime); err != nil {
 			return l.failed("send", l.reason(err), err)
 		}

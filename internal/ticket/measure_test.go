@@ -77,7 +77,7 @@ func TestSillIsWiderAndThicker(t *testing.T) {
 
 // TestTextHeight sets a capital in every style and measures it.
 func TestTextHeight(t *testing.T) {
-	set := openStyles()
+	set := openStyles(false)
 	for name, s := range map[string]style{
 		"body": set.body, "heading": set.heading, "lead": set.lead,
 		"strong": set.strong, "title": set.title, "letters": set.letters,
@@ -107,7 +107,7 @@ func TestMargins(t *testing.T) {
 
 // Adjacent lines stay apart even with accents and descenders.
 func TestLinesDoNotTouch(t *testing.T) {
-	set := openStyles()
+	set := openStyles(false)
 	for _, s := range []style{set.body, set.heading, set.lead, set.strong, set.title} {
 		p := paragraph{s, []string{"Żółć ąęgjy ЩЦ", "ŚĆŹÓÉ ЇЙҐ"}, 0}
 		c := newCanvas(600, p.height())

@@ -28,6 +28,7 @@ type Face struct {
 	CodeHint string   // "lub wpisz kod"
 	Code     string   // "BKDF-GHJT", typed instead of scanning
 	Issued   string   // "poniedziałek, 23 listopada 2026, 9:41"
+	Large    bool     // large print
 }
 
 // Draw renders a ticket for a print head.
@@ -63,7 +64,7 @@ func paint(boxes []placed, width, height int) *canvas {
 // layOut returns the ticket's boxes from top to bottom: office, number, service, directions, wait,
 // status codes and time of issue.
 func layOut(f Face, head Head) []placed {
-	s := sheet{head: head, set: openStyles()}
+	s := sheet{head: head, set: openStyles(f.Large)}
 	s.text(0, s.set.heading, f.Office)
 	s.add(head.space(32), newWindow(f.Number, head))
 	s.mark(head.space(32), f.Priority)

@@ -37,13 +37,22 @@ type styles struct {
 	letters style // the code to type, widely spaced
 }
 
-func openStyles() styles {
+// largeTextCap is the height of capitals in large print: 4.5 mm, or 18 points.
+const largeTextCap = 36
+
+func openStyles(large bool) styles {
+	open := func(c cut, capHeight, leading int) style {
+		if large && capHeight < largeTextCap {
+			capHeight, leading = largeTextCap, leading*largeTextCap/capHeight
+		}
+		return style{face: c.face(capHeight), cap: capHeight, leading: leading}
+	}
 	return styles{
-		body:    style{regular.face(minTextCap), minTextCap, 44, 0},
-		heading: style{semibold.face(minTextCap), minTextCap, 44, 0},
-		lead:    style{regular.face(28), 28, 50, 0},
-		strong:  style{semibold.face(28), 28, 50, 0},
-		title:   style{semibold.face(32), 32, 58, 0},
+		body:    open(regular, minTextCap, 44),
+		heading: open(semibold, minTextCap, 44),
+		lead:    open(regular, 28, 50),
+		strong:  open(semibold, 28, 50),
+		title:   open(semibold, 32, 58),
 		letters: style{semibold.face(36), 36, 56, 6},
 	}
 }

@@ -7,7 +7,7 @@ import (
 )
 
 func TestWrap(t *testing.T) {
-	s := openStyles().body
+	s := openStyles(false).body
 	for _, c := range []struct {
 		name, text string
 		width      int
@@ -78,7 +78,7 @@ func FuzzWrap(f *testing.F) {
 	f.Add("Urząd Miasta i Gminy", 200)
 	f.Add("a - / . \u00a0 1", 60)
 	f.Add("Найвідповідальнішевнутрішньогосподарське", 100)
-	s := openStyles().body
+	s := openStyles(false).body
 	f.Fuzz(func(t *testing.T, text string, width int) {
 		width = 60 + (width%500+500)%500
 		if len(text) > 300 {

@@ -49,7 +49,7 @@ services:
     overnight: TRUE
 halls:
   one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}}
-  two: {site: west, name: {pl: Dwa, en: Dwa en, uk: Dwa uk}}
+  two: {site: west, name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, announce: twice, volume: 60, quiet_hours: 12:00-13:00}
 desks:
   12:
     department: help
@@ -100,3 +100,5 @@ people:
       - role: manager
     serves: [ask]
     weights: {ask: 200}
+pronunciations:
+  - {written: USC, said: {pl: Urząd, en: Urząd en, uk: Urząd uk}}
