@@ -1,5 +1,5 @@
-// Command okienko-hall is the hall display. It shows who is called to which desk and plays the
-// chime.
+// Command okienko-hall is the hall display. It shows who is called to which desk and announces
+// it.
 //
 //	okienko-hall [-windowed] [MACHINE-FILE]
 package main
@@ -23,6 +23,7 @@ import (
 	answers "okienko/internal/devicesetup/flow"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
+	"okienko/internal/speech"
 	"okienko/internal/wholescreen"
 	"okienko/office/machines"
 )
@@ -51,16 +52,20 @@ func main() {
 
 // hall is everything that runs behind the window.
 type hall struct {
-	loop *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
-	link *appshell.Link
-	bell *bell
-	asks *devicesetup.Questions
+	loop  *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
+	link  *appshell.Link
+	sound *loudspeaker
+	asks  *devicesetup.Questions
 }
 
 func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	h := &hall{bell: newBell()}
+	h := &hall{}
+	h.sound = &loudspeaker{
+		calls: make(chan flow.PlayChime, waitingCalls), voices: speech.Installed(s.Machine.Voice), log: s.Log,
+		tell: func(m flow.Msg) { h.loop.Send(m) },
+	}
 	contrast := s.Machine.Hall.Contrast
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
@@ -84,7 +89,7 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	go h.loop.Paint(ctx)
 	go h.loop.Dispatch(ctx, h.execute)
 	go h.clock(ctx)
-	go h.bell.run(ctx, func(m flow.Msg) { h.loop.Send(m) })
+	go h.sound.run(ctx)
 	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
 	appshell.EndWith(a, w, h.link.Removed(), cancel)
 	if windowed {
@@ -120,14 +125,17 @@ func (h *hall) execute(i flow.Intent) {
 	case feed.Send:
 		h.link.Send(i, func(a feed.Answered) { h.loop.Send(a) })
 	case flow.PlayChime:
-		h.bell.strike(i.Call)
+		h.sound.enqueue(i)
 	}
 }
 
-// key handles keys for the installer: L changes the language.
+// key handles keys for the installer: L changes the language, and F10 opens the set-up.
 func (h *hall) key(e *fyne.KeyEvent) {
-	if e.Name == fyne.KeyL {
+	switch e.Name {
+	case fyne.KeyL:
 		h.loop.Send(flow.NextLanguage{})
+	case fyne.KeyF10:
+		h.asks.Open()
 	}
 }
 

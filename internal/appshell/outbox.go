@@ -23,7 +23,7 @@ const (
 // retryPeriod returns how long a command is retried.
 func retryPeriod(c office.Command) time.Duration {
 	switch c := c.(type) {
-	case queue.TicketPrinted, queue.PrintFailed, queue.ReportPrinter, queue.CallShown, queue.IssueOffline, queue.ReplayCalls:
+	case queue.TicketPrinted, queue.PrintFailed, queue.ReportPrinter, queue.ReportSpeech, queue.CallShown, queue.IssueOffline, queue.ReplayCalls:
 		return factFor
 	case queue.IssueTicket:
 		if c.Source == queue.FromKiosk {

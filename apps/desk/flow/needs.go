@@ -13,7 +13,7 @@ import (
 // needs lists the assistance needs in display order.
 var needs = []queue.Need{
 	queue.WriteAndSpeakSlowly, queue.SignLanguage, queue.HearingLoop, queue.TimeToWalk,
-	queue.GroundFloor, queue.FetchMe, queue.LargePrint,
+	queue.GroundFloor, queue.FetchMe, queue.LargePrint, queue.WithoutVoice,
 }
 
 // askNeeds asks for a ticket's assistance needs.
@@ -38,7 +38,7 @@ func (m Model) askNeedsHere() (Model, []Intent) {
 // needsFound returns the needs that match the typed text.
 func (m Model) needsFound() []queue.Need {
 	return slices.DeleteFunc(slices.Clone(needs), func(n queue.Need) bool {
-		return !textmatch.Begins(i18n.Say(m.lang, needText(n)), m.ask.typed)
+		return !m.knows(queue.NoteTicket{Needs: []queue.Need{n}}) || !textmatch.Begins(i18n.Say(m.lang, needText(n)), m.ask.typed)
 	})
 }
 
@@ -70,7 +70,7 @@ func (m Model) tick(n queue.Need) Model {
 // tickByNumber toggles the need whose number was typed.
 func (m Model) tickByNumber() Model {
 	for i, n := range needs {
-		if m.ask.typed == decimal(i+1) {
+		if m.ask.typed == decimal(i+1) && m.knows(queue.NoteTicket{Needs: []queue.Need{n}}) {
 			return m.tick(n)
 		}
 	}

@@ -37,7 +37,7 @@ func (m Model) knows(c office.Command) bool { return m.level >= office.Needs(c) 
 func excerpt(s *queue.State, here seat) *queue.State {
 	c := &queue.State{
 		Now: s.Now, Plan: s.Plan, Day: s.Day, LastCall: s.LastCall,
-		InARow: slices.Clone(s.InARow), Printers: slices.Clone(s.Printers),
+		InARow: slices.Clone(s.InARow), Printers: slices.Clone(s.Printers), Mute: slices.Clone(s.Mute),
 		Desks: slices.Clone(s.Desks), Calls: slices.Clone(s.Calls),
 		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows),
 		Messages: slices.Clone(s.Messages), HelpCalls: slices.Clone(s.HelpCalls),

@@ -121,12 +121,15 @@ func (m Model) closed() Notice {
 // noPrinter is the condition of a kiosk that has none.
 const noPrinter = "no-printer"
 
-// unequipped returns an informational notice for each kiosk without a printer.
+// unequipped returns an informational notice for each kiosk without a printer or without speech.
 func (m Model) unequipped() []Notice {
 	var all []Notice
 	for _, k := range m.office.Plan.Kiosks {
 		if m.lacksPrinter(k.ID) {
 			all = append(all, Notice{Weight: Info, Glyph: "printer-off", Where: k.Name.In(m.lang), Text: phrase.T("printer.no_printer")})
+		}
+		if slices.Contains(m.office.Mute, string(k.ID)) {
+			all = append(all, Notice{Weight: Info, Glyph: "info", Where: k.Name.In(m.lang), Text: phrase.T("desk.kiosk_mute")})
 		}
 	}
 	return all

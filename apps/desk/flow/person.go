@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/phrase"
@@ -66,12 +67,11 @@ func (m Model) shown(t queue.Ticket) Mark {
 	if !ok {
 		return Mark{}
 	}
-	for _, s := range call.Shown {
-		if s.Sounded {
-			return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}
-		}
-	}
 	switch {
+	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Spoken }):
+		return Mark{Glyph: "check", Text: phrase.T("desk.shown_spoken")}
+	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded }):
+		return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}
 	case len(call.Shown) > 0:
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_silent")}
 	case m.now.Since(call.At) < shownWithin:
@@ -108,6 +108,7 @@ func (m Model) nextShown() Person {
 var needGlyphs = map[queue.Need]string{
 	queue.WriteAndSpeakSlowly: "document", queue.SignLanguage: "hand", queue.HearingLoop: "phone",
 	queue.TimeToWalk: "clock", queue.GroundFloor: "wheelchair", queue.FetchMe: "people", queue.LargePrint: "text-size",
+	queue.WithoutVoice: "screen",
 }
 
 // marks returns all of a ticket's marks for a list row.

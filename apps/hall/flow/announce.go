@@ -9,11 +9,12 @@ import (
 
 // The times of an announcement.
 const (
-	holdTime     = 9 * time.Second  // minimum time in large type: 8 s to read, plus drawing
-	chimeTimeout = 4 * time.Second  // timeout for a chime to be reported done
-	freshFor     = 60 * time.Second // older calls are shown without a chime
-	blinkFor     = 5 * time.Second  // then the light is steady
-	blinkTime    = time.Second      // one light and one dark half
+	holdTime        = 9 * time.Second  // minimum time in large type: 8 s to read, plus drawing
+	chimeTimeout    = 4 * time.Second  // timeout for a chime to be reported done
+	sentenceTimeout = 15 * time.Second // and for each sentence after it
+	freshFor        = 60 * time.Second // older calls are shown without a chime
+	blinkFor        = 5 * time.Second  // then the light is steady
+	blinkTime       = time.Second      // one light and one dark half
 )
 
 // together is how many calls too old for a chime are shown at once. A dozen may pile up during an
@@ -24,40 +25,49 @@ const together = 5
 type phase int
 
 const (
-	resting phase = iota // nothing to announce
-	chiming              // the call is on the board, its chime is playing
-	holding              // the call is on the board and acknowledged
+	resting  phase = iota // nothing to announce
+	chiming               // the call is on the board, its chime is playing
+	speaking              // the chime is over, the call is being spoken
+	holding               // the call is on the board and acknowledged
 )
 
 // announcer announces calls in sequence. A new call joins the one on screen if both remain
 // legible. It handles only timing; the model holds the calls.
 type announcer struct {
-	phase phase
-	calls []uint64     // which are announced, oldest first
-	last  int          // size of the latest batch
-	since queue.Moment // when that batch appeared
-	fresh bool         // they are announced, not only shown
+	phase     phase
+	calls     []uint64     // which are announced, oldest first
+	last      int          // size of the latest batch
+	since     queue.Moment // when that batch appeared
+	fresh     bool         // they are announced, not only shown
+	sentences int          // spoken after the latest chime
 }
 
 // effect is the effect of a transition.
 type effect struct {
 	show        int      // number of waiting calls to put on the board
-	chime       uint64   // play the chime for the batch ending with this call
+	chime       bool     // and play their announcement
 	acknowledge []uint64 // these calls were shown
 	heard       bool     // and heard
+	spoken      bool     // and spoken
 }
 
-// next makes one transition; the deed is nil if none is due. The parameter most limits how many
+// next makes one transition; the effect is nil if none is due. The parameter most limits how many
 // calls are announced together.
-func (a announcer) next(now queue.Moment, waiting []call, most int, sound bool, done ChimeDone) (announcer, *effect) {
+func (a announcer) next(now queue.Moment, waiting []call, most int, sound bool, msg Msg) (announcer, *effect) {
+	done, _ := msg.(ChimeDone)
+	said, _ := msg.(SpeechDone)
 	onBoard := now.Since(a.since)
 	switch {
 	case a.phase == chiming && done.Call == a.newest():
-		a.phase = holding
-		return a, &effect{acknowledge: a.latest(), heard: done.Heard}
+		return a.afterChime(), &effect{acknowledge: a.latest(), heard: done.Heard}
 	case a.phase == chiming && onBoard >= chimeTimeout:
+		return a.afterChime(), &effect{acknowledge: a.latest()}
+	case a.phase == speaking && said.Call == a.newest():
 		a.phase = holding
-		return a, &effect{acknowledge: a.latest()}
+		return a, &effect{acknowledge: slices.Compact(slices.Clone(said.Spoken)), heard: true, spoken: true}
+	case a.phase == speaking && onBoard >= chimeTimeout+time.Duration(a.sentences)*sentenceTimeout:
+		a.phase = holding
+		return a, &effect{}
 	case a.phase == holding && onBoard >= holdTime:
 		a.phase = resting
 		return a, &effect{}
@@ -67,6 +77,14 @@ func (a announcer) next(now queue.Moment, waiting []call, most int, sound bool, 
 		return begin(now, waiting, most, sound)
 	}
 	return a, nil
+}
+
+// afterChime keeps the board as it is while the calls are spoken.
+func (a announcer) afterChime() announcer {
+	if a.phase = holding; a.sentences > 0 {
+		a.phase = speaking
+	}
+	return a
 }
 
 // begin starts the next announcement, or shows a batch of old calls. Old calls for which no desk
@@ -88,7 +106,7 @@ func (a announcer) with(now queue.Moment, further []call, sound bool) (announcer
 	n := len(further)
 	a = announcer{phase: chiming, calls: append(slices.Clone(a.calls), numbers(further)...), last: n, since: now, fresh: true}
 	if sound {
-		return a, &effect{show: n, chime: a.newest()}
+		return a, &effect{show: n, chime: true}
 	}
 	a.phase = holding
 	return a, &effect{show: n, acknowledge: a.latest()}

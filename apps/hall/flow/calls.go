@@ -23,6 +23,7 @@ type call struct {
 	after     queue.Phase // the ticket's phase if no longer expected at that desk; Waiting: to be called again
 	waits     bool        // in a queue again, and at no other desk yet
 	answered  bool        // this display has acknowledged it
+	wording   wording
 }
 
 // keptCalls is how many calls the board can show: the newest one and, where
@@ -41,11 +42,12 @@ func (m Model) callsIn(s *queue.State) []call {
 			continue
 		}
 		department, _ := s.Plan.Department(desk.Department)
+		t, _ := s.Ticket(c.Ticket)
 		list = append(list, call{
 			served: shortOf(department),
 			no:     c.No, ticket: c.Ticket, number: c.Number, at: c.At, withdrawn: c.Withdrawn,
 			desk: desk.Number, room: desk.Room, floor: desk.Floor,
-			answered: m.answered(c),
+			answered: m.answered(c), wording: wordingOf(&s.Plan, desk, t),
 		}.withTicketState(s, c))
 	}
 	return list
@@ -112,7 +114,7 @@ func (m Model) acknowledgeExisting(s *queue.State) (Model, []Intent) {
 	var intents []Intent
 	for i := min(len(m.shown), together) - 1; i >= 0; i-- {
 		if c := m.shown[i]; !c.answered && !c.withdrawn {
-			intents = append(intents, m.acknowledge(c.no, false))
+			intents = append(intents, m.acknowledge(c.no, false, false))
 		}
 	}
 	return m, intents

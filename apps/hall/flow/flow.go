@@ -51,19 +51,23 @@ type Model struct {
 	contact feed.Contact
 	lost    queue.Moment // when contact was lost
 	silent  bool         // there is no sound
+	voices  []string     // languages that can be spoken
+	mute    bool         // no voice was found
 
-	office, hall plan.Names
-	message      queue.Message // of staff; its text is empty when there is none
-	hours        calendar.Calendar
-	day          queue.Day
-	changed      hours.Today
-	live         int // live tickets in this hall
-	dropped      dropped
-	queues       []departmentQueue
-	forecasts    forecastcache.Cache
-	served       []call          // of a OneNumber display: one of each department
-	post         post            // of an OverDesk display
-	waiters      []waitingTicket // of a NextTen display
+	office, hall   plan.Names
+	sound          plan.Hall // for its volume and announcements
+	pronunciations []plan.Pronunciation
+	message        queue.Message // of staff; its text is empty when there is none
+	hours          calendar.Calendar
+	day            queue.Day
+	changed        hours.Today
+	live           int // live tickets in this hall
+	dropped        dropped
+	queues         []departmentQueue
+	forecasts      forecastcache.Cache
+	served         []call          // of a OneNumber display: one of each department
+	post           post            // of an OverDesk display
+	waiters        []waitingTicket // of a NextTen display
 
 	announcer announcer
 	seen      uint64 // the newest call processed
@@ -104,6 +108,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m = m.placed(msg)
 	case SoundState:
 		m.silent = !msg.On
+	case VoicesFound:
+		m.voices, m.mute = msg.Languages, len(msg.Languages) == 0
 	case LanguageChosen:
 		m.config.Lang = New(Config{Lang: msg.Lang}).config.Lang
 	case NextLanguage:
@@ -133,28 +139,29 @@ func (m Model) NextTick() time.Duration {
 
 // announce runs the announcer's due transitions and applies their effects.
 func (m Model) announce(msg Msg) (Model, []Intent) {
-	done, _ := msg.(ChimeDone)
 	var intents []Intent
 	for {
-		next, deed := m.announcer.next(m.now, m.waiting, m.together(), !m.silent, done)
+		next, deed := m.announcer.next(m.now, m.waiting, m.together(), !m.silent, msg)
 		if deed == nil {
 			return m, intents
 		}
 		m.announcer = next
-		m.shown = show(m.shown, m.waiting[:deed.show])
-		m.waiting = m.waiting[deed.show:]
-		if deed.chime != 0 {
-			intents = append(intents, PlayChime{Call: deed.chime})
+		batch := m.waiting[:deed.show]
+		m.shown, m.waiting = show(m.shown, batch), m.waiting[deed.show:]
+		if deed.chime {
+			play := m.announcement(batch)
+			m.announcer.sentences = len(play.Speech)
+			intents = append(intents, play)
 		}
 		for _, no := range deed.acknowledge {
-			intents = append(intents, m.acknowledge(no, deed.heard))
+			intents = append(intents, m.acknowledge(no, deed.heard, deed.spoken))
 		}
 	}
 }
 
-func (m Model) acknowledge(no uint64, heard bool) Intent {
+func (m Model) acknowledge(no uint64, heard, spoken bool) Intent {
 	return feed.Send{
 		Tag:     "shown/" + strconv.FormatUint(no, 10),
-		Command: queue.CallShown{Call: no, Display: m.config.Display, Sounded: heard},
+		Command: queue.CallShown{Call: no, Display: m.config.Display, Sounded: heard, Spoken: spoken},
 	}
 }

@@ -11,6 +11,15 @@ type ChimeDone struct {
 	Heard bool
 }
 
+// SpeechDone says that the speech after a chime has ended.
+type SpeechDone struct {
+	Call   uint64   // as in PlayChime
+	Spoken []uint64 // the calls that were heard
+}
+
+// VoicesFound says which languages this machine can speak.
+type VoicesFound struct{ Languages []string }
+
 // SoundState says whether this machine has sound.
 type SoundState struct{ On bool }
 
@@ -26,5 +35,16 @@ type Resized struct{ Width, Height float32 }
 // Intent is a side effect requested by Update: a PlayChime or a feed.Send.
 type Intent any
 
-// PlayChime requests the chime. Send ChimeDone when it has ended or failed.
-type PlayChime struct{ Call uint64 }
+// PlayChime requests the chime and the speech after it. Send ChimeDone and SpeechDone when each has
+// ended or failed.
+type PlayChime struct {
+	Call   uint64  // the last of the calls that it announces
+	Gain   float64 // in decibels
+	Speech []Sentence
+}
+
+// Sentence is one call in one language, written for the ear.
+type Sentence struct {
+	Call       uint64
+	Lang, Text string
+}

@@ -44,7 +44,7 @@ func (m Model) read(s *queue.State) (Model, []Intent) {
 	m.known, m.day = true, s.Day
 	m.office = s.Plan.Name
 	hall, _ := s.Plan.Hall(m.config.Hall)
-	m.hall = hall.Name
+	m.hall, m.sound, m.pronunciations = hall.Name, hall, s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)
 	m.hours = s.Plan.HoursOf(hall.Site) // a plan is replaced and never changed
 	m.forecasts = m.forecasts.Update(s, m.now, true)

@@ -16,5 +16,6 @@ func (m Model) placed(p Placed) Model {
 	c.Hall, c.Layout, c.Desk, c.Diagonal = p.Hall, p.Layout, p.Desk, p.Diagonal
 	next := New(c)
 	next.now, next.contact, next.lost, next.silent = m.now, m.contact, m.lost, m.silent
+	next.voices, next.mute = m.voices, m.mute
 	return next
 }

@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/phrase"
+	"okienko/office/plan"
 )
 
 // Lost contact is not shown until unnoticed has passed, since a leader change takes a second.
@@ -52,7 +53,11 @@ func (m Model) stale(scene Scene) Stale {
 // status returns the indicators for staff: connection, sound and this machine's faults.
 func (m Model) status() []Status {
 	list := []Status{either(m.known && m.current(), "hall.connected", "hall.not_connected")}
-	if m.config.Layout != OverDesk { // that one never sounds
+	switch {
+	case m.config.Layout == OverDesk: // it never sounds
+	case !m.silent && m.mute && m.sound.Announce != plan.ChimeOnly:
+		list = append(list, Status{Text: phrase.T("hall.no_voice")})
+	default:
 		list = append(list, either(!m.silent, "hall.sound_on", "hall.sound_off"))
 	}
 	if m.contact.ClockIsWrong() {

@@ -138,7 +138,7 @@ func (m Model) about(e queue.Traced) phrase.Text {
 		return phrase.Words(rest[0])
 	case first == "help":
 		return phrase.T("trace.about.help")
-	case first == "printer":
+	case first == "printer", first == "speech":
 		return phrase.Words(m.nameOf("kiosks", rest[0]))
 	case first == "secret":
 		return phrase.T("trace.secret." + rest[0])

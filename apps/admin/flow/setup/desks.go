@@ -125,6 +125,7 @@ func hallsList() list {
 				d := &p.Desks[desk]
 				d.Halls = toggled(d.Halls, at(p, i).ID, hallOptions(p))
 			})
+			f.sound(func(p *plan.Plan) *plan.Hall { return at(p, i) })
 			return f.fields
 		},
 		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {

@@ -15,7 +15,7 @@ func parts() []part {
 		{"departments", "people", []list{departmentsList()}},
 		{"numbers", "ticket", []list{seriesList()}},
 		{"services", "document", []list{servicesList()}},
-		{"places", "screen", []list{hallsList(), kiosksList()}},
+		{"places", "screen", []list{hallsList(), kiosksList(), pronunciationsList()}},
 		{"desks", "desk", []list{desksList()}},
 		{"menu", "tiles", []list{menuList("menu", topMenu)}},
 		{"rules", "sliders", []list{rulesList(), parkReasonsList(), breakReasonsList()}},

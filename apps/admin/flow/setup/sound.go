@@ -1,0 +1,52 @@
+package setup
+
+import (
+	"okienko/internal/calendartext"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// sound adds the fields for how a hall's calls sound.
+func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
+	f.choice("announce", announcements, func(p *plan.Plan) string { return string(hall(p).Announce) },
+		func(p *plan.Plan, id string) { hall(p).Announce = plan.Announcement(id) })
+	f.number("volume", func(p *plan.Plan) *int { return &hall(p).Volume })
+	f.add("quiet_hours", field{
+		half: true, parseErrorKey: "problem.wrong_hours",
+		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietHours) },
+		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
+			span, ok := calendartext.ReadHours(text)
+			if ok {
+				hall(p).QuietHours = span
+			}
+			return ok
+		},
+	})
+}
+
+var announcements = []option{
+	{id: string(plan.SpokenOnce), text: phrase.T("setup.announce_once")},
+	{id: string(plan.SpokenTwice), text: phrase.T("setup.announce_twice")},
+	{id: string(plan.ChimeOnly), text: phrase.T("setup.announce_chime")},
+}
+
+// pronunciationsList returns the list of names that are spelled for the voice.
+func pronunciationsList() list {
+	at := func(p *plan.Plan) *[]plan.Pronunciation { return &p.Pronunciations }
+	return listOf(list{
+		path: "pronunciations", kind: "pronunciation", glyph: "message",
+		key: func(p *plan.Plan, i int) string { return p.Pronunciations[i].Written },
+		row: func(p *plan.Plan, i int, lang string) page.Row {
+			one := p.Pronunciations[i]
+			return page.Row{Text: nameOrPlaceholder("pronunciation", one.Written), Detail: phrase.Words(one.Said.In(lang))}
+		},
+		form: func(_ *plan.Plan, i int) []field {
+			f := &form{path: item("pronunciations", i)}
+			f.text("written", func(p *plan.Plan) *string { return &p.Pronunciations[i].Written })
+			f.names("said", func(p *plan.Plan) *plan.Names { return &p.Pronunciations[i].Said })
+			return f.fields
+		},
+	}, at, func(*plan.Plan, string, plan.Pronunciation) plan.Pronunciation { return plan.Pronunciation{} })
+}

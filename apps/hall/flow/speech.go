@@ -1,0 +1,90 @@
+package flow
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/internal/spoken"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// quietGain is how much softer calls are in the quiet hours, in decibels.
+const quietGain = -12
+
+// wording is what the voice needs to know of a call.
+type wording struct {
+	lang      string     // of the ticket
+	desk      plan.Names // the desk's own name for the voice, if any
+	sayRoom   bool       // the kiosk named several rooms
+	fetched   bool       // a clerk comes for the resident
+	voiceless bool
+}
+
+func wordingOf(p *plan.Plan, desk plan.Desk, t queue.Ticket) wording {
+	return wording{
+		lang: t.Lang, desk: desk.Spoken, fetched: t.Needing(queue.FetchMe), voiceless: t.Needing(queue.WithoutVoice),
+		sayRoom: desk.Room != "" && slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(t.Service) && d.Room != desk.Room }),
+	}
+}
+
+// announcement returns the sound of calls that appear together.
+func (m Model) announcement(calls []call) PlayChime {
+	play := PlayChime{Call: calls[len(calls)-1].no, Gain: m.gain()}
+	for _, c := range calls {
+		play.Speech = append(play.Speech, m.sentences(c)...)
+	}
+	return play
+}
+
+// gain returns the hall's volume now, in decibels. Half the per cent sounds half as loud, which is
+// 10 dB less.
+func (m Model) gain() (decibels float64) {
+	if volume := m.sound.Volume; volume > 0 {
+		decibels = 10 * math.Log2(float64(volume)/plan.FullVolume)
+	}
+	if m.quiet() {
+		decibels += quietGain
+	}
+	return decibels
+}
+
+func (m Model) quiet() bool {
+	now := m.local()
+	return m.sound.Quiet(calendar.TimeOfDay(now.Hour()*60 + now.Minute()))
+}
+
+// sentences returns a call in Polish and then in the ticket's language, as far as there are voices.
+func (m Model) sentences(c call) (all []Sentence) {
+	if c.wording.voiceless || m.sound.Announce == plan.ChimeOnly {
+		return nil
+	}
+	for _, lang := range slices.Compact([]string{languages[0], c.wording.lang}) {
+		if slices.Contains(m.voices, lang) {
+			all = append(all, Sentence{Call: c.no, Lang: lang, Text: spoken.Text(lang, c.written(lang), spoken.Own(m.pronunciations, lang))})
+		}
+	}
+	if m.sound.Announce == plan.SpokenTwice && !m.quiet() {
+		return append(all, all...)
+	}
+	return all
+}
+
+// written returns the sentence of a call, before it is rewritten for the ear.
+func (c call) written(lang string) string {
+	if c.wording.fetched {
+		return i18n.Say(lang, phrase.T("hall.say_fetched", "Number", c.number))
+	}
+	where := c.wording.desk.In(lang)
+	if where == "" {
+		where = strings.ToLower(i18n.Say(lang, phrase.T("hall.desk", "Number", itoa(c.desk))))
+		if c.wording.sayRoom {
+			where += ", " + i18n.Say(lang, phrase.T("hall.room", "Room", c.room))
+		}
+	}
+	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", where))
+}

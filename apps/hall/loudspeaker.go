@@ -1,0 +1,78 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"okienko/apps/hall/flow"
+	"okienko/internal/i18n"
+	"okienko/internal/speech"
+	"okienko/sounds"
+	"okienko/sounds/device"
+)
+
+// loudspeaker plays announcements in sequence. Without sound or a voice it reports that and
+// continues, since calls are still visible.
+type loudspeaker struct {
+	calls  chan flow.PlayChime
+	voices *speech.Voices
+	tell   func(flow.Msg)
+	log    *slog.Logger
+}
+
+// waitingCalls is far more than the flow ever leaves outstanding: it waits for
+// one announcement before it asks for the next.
+const waitingCalls = 16
+
+// checkEvery is how often sound and voices are looked for: the television that shows the board is
+// often switched on after its computer.
+const checkEvery = 30 * time.Second
+
+func (l *loudspeaker) enqueue(call flow.PlayChime) {
+	select {
+	case l.calls <- call:
+	default: // the flow goes on without it
+	}
+}
+
+// run opens the audio device and plays until ctx is done.
+func (l *loudspeaker) run(ctx context.Context) {
+	out, _ := device.Open(ctx) // on error it returns a silent player
+	chime := sounds.Chime()
+	l.tell(flow.VoicesFound{Languages: l.voices.Languages(ctx, i18n.Codes()...)})
+	check := time.NewTicker(checkEvery)
+	defer check.Stop()
+	for ctx.Err() == nil {
+		l.tell(flow.SoundState{On: out.State().On})
+		select {
+		case <-ctx.Done():
+		case <-check.C:
+		case call := <-l.calls:
+			l.announce(ctx, out, chime, call)
+		}
+	}
+}
+
+// announce starts the chime at once, and renders the speech while it sounds.
+func (l *loudspeaker) announce(ctx context.Context, out device.Output, chime sounds.PCM, call flow.PlayChime) {
+	rendered := make(chan sounds.PCM, len(call.Speech))
+	go func() {
+		for _, s := range call.Speech {
+			sound, err := l.voices.Render(ctx, speech.Sentence{Lang: s.Lang, Text: s.Text})
+			if err != nil && ctx.Err() == nil {
+				l.log.Warn("a call is not spoken", "error", err)
+			}
+			rendered <- sound
+		}
+	}()
+	err := out.Play(ctx, chime.Gain(call.Gain))
+	l.tell(flow.ChimeDone{Call: call.Call, Heard: err == nil})
+	done := flow.SpeechDone{Call: call.Call}
+	for _, s := range call.Speech {
+		if sound := <-rendered; len(sound) > 0 && out.Play(ctx, sound.Gain(call.Gain)) == nil {
+			done.Spoken = append(done.Spoken, s.Call)
+		}
+	}
+	l.tell(done)
+}
