@@ -8,6 +8,9 @@ import (
 	"flag"
 	"fmt"
 	"log/slog"
+	"maps"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -47,7 +50,10 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, err)
 	}
-	run(a, s, *windowed)
+	if restart := run(a, s, *windowed); restart {
+		firststart.Restart()
+		return
+	}
 	firststart.AfterRemoval(s)
 }
 
@@ -59,12 +65,21 @@ type kiosk struct {
 	offline  *offline.Counter // nil without a journal
 	log      *slog.Logger
 	setup    *devicesetup.Questions
+	view     *view.View
+	kept     *appshell.Kept[stored]
+	keys     keyboard
+	voice    voice
+	films    map[string]string
+	stopFilm context.CancelFunc // owned by execute
+	quit     chan struct{}      // closed when staff end the program
+	restart  atomic.Bool
+	ended    atomic.Bool
 }
 
-func run(a fyne.App, s *appshell.Shell, windowed bool) {
+func run(a fyne.App, s *appshell.Shell, windowed bool) (restart bool) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	k := &kiosk{log: s.Log}
+	k := &kiosk{log: s.Log, kept: appshell.Keep[stored](s.Machine.Data, "kiosk-staff"), films: findFilms(s), quit: make(chan struct{})}
 	s.OpenJournal("kiosk")
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
@@ -72,10 +87,12 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 		k.loop.Send(flow.Resized{W: width, H: height})
 		k.loop.Draw()
 	})
-	k.loop = apploop.New(flow.New(flowConfig(s)), flow.Update, func(m flow.Model) {
+	k.view, v.Finger = v, k.finger
+	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, func(m flow.Model) {
 		v.Show(m.Screen(), m.Lang(), m.Look())
 	})
-	k.printing = newPrintQueue(k.printed, k.printerSays)
+	k.printing = k.newPrintQueue(s)
+	k.openVoice(s)
 	k.openCounter(s)
 	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
@@ -86,13 +103,14 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	defer k.link.Close()
 	k.setup.Run(ctx)
 	go k.loop.Paint(ctx)
-	go k.loop.Dispatch(ctx, k.execute)
+	go k.loop.Dispatch(ctx, func(i flow.Intent) { k.execute(ctx, i) })
 	go k.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: k.link.Now()} })
 	go k.printing.run(ctx)
+	go k.watchSpeech(ctx)
 	go k.tellOffice(ctx)
 	go k.serveOfflineDesks(ctx, s)
 	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
-	appshell.EndWith(a, w, k.link.Removed(), cancel)
+	appshell.EndWith(a, w, either(k.link.Removed(), k.quit), func() { k.ended.Store(true); cancel() })
 	if windowed {
 		w.Resize(fyne.NewSize(540, 960))
 	} else {
@@ -100,6 +118,20 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	}
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
+	return k.restart.Load()
+}
+
+// either returns a channel that is closed when one of two is.
+func either(a, b <-chan struct{}) <-chan struct{} {
+	closed := make(chan struct{})
+	go func() {
+		select {
+		case <-a:
+		case <-b:
+		}
+		close(closed)
+	}()
+	return closed
 }
 
 // tick is the clock interval; the countdown runs in seconds.
@@ -107,11 +139,12 @@ const tick = 500 * time.Millisecond
 
 // flowConfig returns the configuration from the machine file. The kiosk's place in the plan is set
 // later by applySetup.
-func flowConfig(s *appshell.Shell) flow.Config {
-	k := s.Machine.Kiosk
+func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
+	file := s.Machine.Kiosk
 	c := flow.Config{
-		Kiosk: k.ID, Machine: s.Machine.ID, DiagonalInch: float32(k.DiagonalInch),
-		MountMM: float32(k.MountBottomMM), DistanceMM: float32(k.ViewingDistance), Zone: s.Zone,
+		Kiosk: file.ID, Machine: s.Machine.ID, DiagonalInch: float32(file.DiagonalInch),
+		MountMM: float32(file.MountBottomMM), DistanceMM: float32(file.ViewingDistance), Zone: s.Zone,
+		Settings: k.kept.Read().Settings, Films: slices.Collect(maps.Keys(k.films)),
 	}
 	for _, l := range i18n.Languages {
 		c.Languages = append(c.Languages, flow.Language(l))
@@ -129,25 +162,50 @@ func (k *kiosk) applySetup(a answers.Answers) {
 }
 
 // execute executes an intent.
-func (k *kiosk) execute(i flow.Intent) {
+func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case feed.Send:
 		k.send(i)
 	case flow.IssueOffline:
 		k.issueOffline(i)
 	case flow.PrintTicket:
-		k.printing.enqueue(i)
+		k.printing.ticket(i)
+	case flow.PrintTest:
+		k.printing.test(i)
+	case flow.NewRoll:
+		k.printing.newRoll()
+	case flow.Speak:
+		k.voice.speak(ctx, i)
+	case flow.Hush:
+		k.voice.Stop()
+	case flow.PlayFilm:
+		k.playFilm(ctx, i.Name)
+	case flow.Refresh:
+		k.link.Client().Retell()
+	case flow.HashPIN:
+		k.hashPIN(i)
+	case flow.KeepSettings:
+		k.store(func(s *stored) { s.Settings = i.Settings })
+	case flow.Log:
+		k.log.Info(i.Event)
+	case flow.OpenSetup:
+		k.setup.Open()
+	case flow.Quit:
+		if !k.ended.Swap(true) {
+			k.restart.Store(i.Restart)
+			close(k.quit)
+		}
 	}
+}
+
+func (k *kiosk) finger(phase flow.FingerPhase, at fyne.Position) {
+	k.loop.Send(flow.Finger{Phase: phase, X: at.X, Y: at.Y, Now: k.link.Now(), NewID: appshell.NewTicketID()})
 }
 
 // touched passes a touch on, with a new identifier in case it asks for a ticket.
 func (k *kiosk) touched(id string) {
 	k.loop.Send(flow.Touched{ID: id, Now: k.link.Now(), NewID: appshell.NewTicketID()})
 }
-
-func (k *kiosk) printed(done flow.PrintDone) { k.loop.Send(done) }
-
-func (k *kiosk) printerSays(condition string) { k.loop.Send(flow.PrinterChanged{Condition: condition}) }
 
 func (k *kiosk) news(n feed.News) {
 	k.loop.Send(n)

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
+	"okienko/internal/appshell"
+	"okienko/internal/devicesetup"
 	"okienko/internal/printer"
 	"okienko/internal/ticket"
 )
@@ -15,91 +17,135 @@ const (
 	printFor = 20 * time.Second
 )
 
-// printQueue prints the kiosk's tickets, one after another, and watches the
-// printer in between.
+// printQueue prints the kiosk's tickets, one after another, and watches the printer and its roll in
+// between.
 type printQueue struct {
-	jobs    chan flow.PrintTicket
-	done    func(flow.PrintDone)
-	says    func(condition string)
-	changes chan device // to another printer
+	jobs     chan printJob
+	changes  chan outlet // to another printer
+	newRolls chan struct{}
+	model    string
+	zone     *time.Location
+	tell     func(flow.Msg)
+	keepRoll func(printer.Roll)
 
 	// Owned by run.
-	device
-	last printer.Condition
+	outlet
+	roll, keptRoll printer.Roll
+	last           printer.Condition
 }
 
-// device is a printer with the width of its paper.
-type device struct {
+// outlet is a printer with the width of its paper.
+type outlet struct {
 	printer printer.Printer
 	head    ticket.Head
 }
 
-func newPrintQueue(done func(flow.PrintDone), says func(string)) *printQueue {
-	return &printQueue{
-		jobs: make(chan flow.PrintTicket, 64), changes: make(chan device, 1), done: done, says: says,
+// printJob is a ticket, and the message that reports its result.
+type printJob struct {
+	face   ticket.Face
+	result func(printer.Condition) flow.Msg
+}
+
+func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
+	q := &printQueue{
+		jobs: make(chan printJob, 64), changes: make(chan outlet, 1), newRolls: make(chan struct{}, 1),
+		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: k.kept.Read().Roll,
+		tell:     func(m flow.Msg) { k.loop.Send(m) },
+		keepRoll: func(r printer.Roll) { k.store(func(s *stored) { s.Roll = r }) },
 	}
+	if metres := s.Machine.Kiosk.RollMetres; metres > 0 {
+		q.roll.LengthMM = 1000 * metres
+	}
+	q.keptRoll = q.roll
+	return q
 }
 
 // use switches to another printer. Jobs wait until the first printer is set.
-func (d *printQueue) use(name string, paper int) error {
-	p, err := printer.Open(name)
+func (q *printQueue) use(name string, paper int) error {
+	p, err := printer.OpenModel(name, q.model)
 	if err != nil {
 		p = printer.None{} // numbers are still shown on the screen
 	}
-	d.changes <- device{p, ticket.HeadFor(paper)}
+	q.changes <- outlet{p, ticket.HeadFor(paper)}
 	return err
 }
 
-// enqueue queues a ticket. The queue is far larger than a kiosk normally needs.
-func (d *printQueue) enqueue(job flow.PrintTicket) {
+func (q *printQueue) ticket(t flow.PrintTicket) {
+	q.enqueue(printJob{ticket.Face(t.Face.Words()), func(c printer.Condition) flow.Msg {
+		if c == printer.OK {
+			return flow.PrintDone{Ticket: t.Ticket}
+		}
+		return flow.PrintDone{Ticket: t.Ticket, Err: string(c)}
+	}})
+}
+
+func (q *printQueue) test(t flow.PrintTest) {
+	q.enqueue(printJob{devicesetup.SampleTicket(t.Office, t.Lang, time.Now().In(q.zone)), func(c printer.Condition) flow.Msg {
+		return flow.TestPrinted{Condition: string(c)}
+	}})
+}
+
+// enqueue queues a job. The queue is far larger than a kiosk normally needs.
+func (q *printQueue) enqueue(job printJob) {
 	select {
-	case d.jobs <- job:
+	case q.jobs <- job:
 	default:
-		d.done(flow.PrintDone{Ticket: job.Ticket, Err: string(printer.Fault)})
+		q.tell(job.result(printer.Fault))
+	}
+}
+
+func (q *printQueue) newRoll() {
+	select {
+	case q.newRolls <- struct{}{}:
+	default:
 	}
 }
 
 // run prints jobs and polls the printer until ctx is done.
-func (d *printQueue) run(ctx context.Context) {
+func (q *printQueue) run(ctx context.Context) {
 	ask := time.NewTicker(askEvery)
 	defer ask.Stop()
 	select {
 	case <-ctx.Done():
 		return
-	case d.device = <-d.changes:
+	case q.outlet = <-q.changes:
 	}
-	d.poll(ctx)
 	for {
+		q.poll(ctx)
 		select {
 		case <-ctx.Done():
 			return
-		case d.device = <-d.changes:
-			d.last = ""
-			d.poll(ctx)
-		case job := <-d.jobs:
-			d.print(ctx, job)
+		case q.outlet = <-q.changes:
+			q.last = ""
+		case job := <-q.jobs:
+			q.print(ctx, job)
+		case <-q.newRolls:
+			q.roll = q.roll.Changed()
 		case <-ask.C:
-			d.poll(ctx)
 		}
 	}
 }
 
-func (d *printQueue) print(ctx context.Context, job flow.PrintTicket) {
-	limited, cancel := context.WithTimeout(ctx, printFor)
+func (q *printQueue) print(ctx context.Context, job printJob) {
+	ctx, cancel := context.WithTimeout(ctx, printFor)
 	defer cancel()
-	err := d.printer.Print(limited, printer.Job{ID: job.Face.Number, Raster: ticket.Draw(ticket.Face(job.Face.Words()), d.head)})
-	done := flow.PrintDone{Ticket: job.Ticket}
-	if err != nil {
-		done.Err = string(printer.ConditionOf(err))
+	raster := ticket.Draw(job.face, q.head)
+	err := q.printer.Print(ctx, printer.Job{ID: job.face.Number, Raster: raster})
+	if err == nil {
+		q.roll = q.roll.Printed(raster)
 	}
-	d.done(done)
-	d.poll(ctx)
+	q.tell(job.result(printer.ConditionOf(err)))
 }
 
-// poll polls the printer and reports a changed condition.
-func (d *printQueue) poll(ctx context.Context) {
-	if now := d.printer.Condition(ctx); now != d.last && ctx.Err() == nil {
-		d.last = now
-		d.says(string(now))
+// poll polls the printer, reports a changed condition and stores a changed roll.
+func (q *printQueue) poll(ctx context.Context) {
+	var now printer.Condition
+	if q.roll, now = q.roll.Observe(q.printer.Condition(ctx)); now != q.last && ctx.Err() == nil {
+		q.last = now
+		q.tell(flow.PrinterChanged{Condition: string(now)})
+	}
+	if q.roll != q.keptRoll {
+		q.keptRoll = q.roll
+		q.keepRoll(q.roll)
 	}
 }

@@ -101,6 +101,7 @@ type Face struct {
 	CodeHint string
 	Code     string
 	Issued   string
+	Large    bool
 }
 
 // Weight is the severity of a note.

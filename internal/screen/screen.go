@@ -14,6 +14,7 @@ const (
 	Body    Role = "body"    // text to read
 	Number  Role = "number"  // a ticket number, the largest thing on a screen
 	Picture Role = "picture" // a QR code or a drawing; needs Alt
+	Film    Role = "film"    // moving pictures; needs Alt
 	Notice  Role = "notice"  // something the person must know now
 	Status  Role = "status"  // how something is going, if all is well
 	Caption Role = "caption" // explains the picture beside it; the last Detail is what that encodes
@@ -51,6 +52,7 @@ type Item struct {
 	On      bool          // the state of a Toggle
 	Off     bool          // disabled; Detail says why and what to do instead
 	Primary bool          // the screen's main action
+	Private bool          // its state tells something about the person, and is not for a loudspeaker
 	Rect    Rect          // position; set by the layout
 }
 

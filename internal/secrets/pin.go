@@ -55,8 +55,12 @@ func (k *Keeper) key(pepper people.Secret, salt []byte, digits string) (ed25519.
 	}
 	mixed := hmac.New(sha256.New, secret)
 	mixed.Write([]byte(digits))
-	seed := argon2.IDKey(mixed.Sum(nil), salt, argonPasses, argonMemory, argonThreads, ed25519.SeedSize)
-	return ed25519.NewKeyFromSeed(seed), nil
+	return ed25519.NewKeyFromSeed(SlowHash(mixed.Sum(nil), salt)), nil
+}
+
+// SlowHash returns 32 bytes that cost one PIN guess to compute.
+func SlowHash(secret, salt []byte) []byte {
+	return argon2.IDKey(secret, salt, argonPasses, argonMemory, argonThreads, ed25519.SeedSize)
 }
 
 // RandomPIN returns a random PIN that is not easy to guess.

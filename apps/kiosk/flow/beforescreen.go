@@ -27,7 +27,7 @@ func (f *frame) before() {
 		left, right = f.about(e, body, true)
 	}
 	part, parts := 0, 1
-	if f.g.large { // overflow goes to the next screen
+	if f.g.large || f.g.crowded(body, left, right) { // overflow goes to the next screen
 		all := f.g.parts(body, append(left, right...))
 		part, parts = min(f.m.visit.part, len(all)-1), len(all)
 		left, right = all[part], nil
@@ -35,9 +35,11 @@ func (f *frame) before() {
 	body = f.lowered(left, right)
 	f.heading(title, e.letter)
 	f.add(f.beside(body, left, right)...)
-	f.actions(pagingButtons(part, parts, backButton(), screen.Item{
-		ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour,
-	}))
+	f.actions(pagingButtons(part, parts, backButton(), f.takeButton(e)))
+}
+
+func (f *frame) takeButton(e entry) screen.Item {
+	return screen.Item{ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour}
 }
 
 // column returns the width of a column as laid out by beside.
@@ -110,7 +112,7 @@ func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []bloc
 	if brief {
 		favour.firm, favour.most = true, favour.high
 	}
-	right = append(right, favour)
+	right = append(right, f.needsButton(), favour)
 	for i := range right {
 		if !strings.HasPrefix(right[i].item.ID, "bring") {
 			right[i].sink = true
@@ -180,7 +182,7 @@ func (f *frame) favour(width float32) block {
 	high := text * (1.25*float32(f.lines(phrase.T("kiosk.favour_who"), text, width-text*9.5)) + 2.4)
 	return block{high: high, most: high * 1.2, item: screen.Item{
 		ID: idFavour, Role: screen.Toggle, Label: phrase.T("kiosk.favour"), Glyph: "star",
-		Detail: append(onOff(f.m.visit.favour), phrase.T("kiosk.favour_who")), On: f.m.visit.favour,
+		Detail: append(onOff(f.m.visit.favour), phrase.T("kiosk.favour_who")), On: f.m.visit.favour, Private: true,
 	}}
 }
 

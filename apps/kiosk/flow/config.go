@@ -25,6 +25,9 @@ type Config struct {
 	DoubleTouch time.Duration // debounce interval; 0 means 300 ms, negative disables
 	IdleAfter   time.Duration // idle timeout of a visit; 0 means 40 s
 
+	Settings Settings // as last kept
+	Films    []string // the screens that have a film in sign language
+
 	Read forecastcache.Read // nil: forecast.Read
 }
 

@@ -8,6 +8,8 @@
 // No screen is a dead end: each has a way back, a timeout, or directions to staff. Other screens
 // depend on the office's state: closed, no contact, trouble.
 //
+// Speech is derived from the screen: narrate.go says what a message has changed.
+//
 // All layout is computed here (grid.go and related files), so that reach, sizes and gaps can be
 // tested without drawing.
 //

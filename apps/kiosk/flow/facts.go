@@ -23,6 +23,8 @@ type facts struct {
 	front  plan.Names  // the front office's name, if its rooms are not enough
 	staff  []place     // the front office's location
 	menu   []entry
+	level  int  // the office's feature level
+	mute   bool // the office knows that this kiosk cannot speak
 }
 
 // entry is a menu tile: a service with its current offer, or a group.
@@ -39,6 +41,7 @@ type entry struct {
 	served  bool         // an open desk serves it
 	resting bool         // a desk that serves it is on a break
 	hall    plan.Names   // in which its calls are shown
+	spoken  bool         // that hall speaks them
 	stop    queue.Stop   // why staff have stopped it, and until when
 	where   []place
 	bring   []plan.Names
@@ -116,7 +119,7 @@ func entryOf(p *plan.Plan, service plan.Service) entry {
 	}
 	if i := slices.IndexFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(service.ID) && len(d.Halls) > 0 }); i >= 0 {
 		hall, _ := p.Hall(p.Desks[i].Halls[0])
-		e.hall = hall.Name
+		e.hall, e.spoken = hall.Name, hall.Announce != plan.ChimeOnly
 	}
 	return e
 }

@@ -69,8 +69,18 @@ func (m Model) bare() screen.Screen {
 		f.ticket()
 	case pageClosed:
 		f.closed()
+	case pageNeeds:
+		f.needs()
+	case pageVoice:
+		f.voicePage()
+	case pageFilm:
+		f.film()
 	default:
-		f.message()
+		if build := staffPage(p); build != nil {
+			build(&f)
+		} else {
+			f.message()
+		}
 	}
 	return f.screen()
 }
@@ -161,7 +171,7 @@ func (f *frame) strip() []screen.Item {
 		mode(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked, modes[1]),
 		mode(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked, modes[2]),
 	)
-	if helps(f.page) {
+	if f.m.helps(f.page) {
 		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: modes[3]})
 	}
 	return items
@@ -175,12 +185,20 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 	for _, l := range f.m.cfg.Languages {
 		weights = append(weights, typeset.Width(l.Name, 1)+2.8) // with its tick and margins
 	}
+	sign := button(idSign, "", "kiosk.sign")
+	if len(f.m.cfg.Films) > 0 {
+		weights = append(weights, f.m.widest(sign.Label.Key)+2)
+	}
 	cells := columns(f.g.langs, f.g.gap, weights...)
 	for i, l := range f.m.cfg.Languages {
 		on := l.Code == f.m.visit.lang
 		items = append(items, screen.Item{
 			ID: langPrefix + l.Code, Role: screen.Toggle, Label: phrase.Words(l.Name), Detail: chosen(on), On: on, Off: locked, Rect: cells[i],
 		})
+	}
+	if len(f.m.cfg.Films) > 0 {
+		sign.Off, sign.Rect = locked || !f.m.hasFilm(f.page), cells[len(cells)-1]
+		items = append(items, sign)
 	}
 	return items
 }

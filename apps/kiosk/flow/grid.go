@@ -48,7 +48,7 @@ func (m Model) grid() grid {
 		g.reach = c.yOf(lowReach)
 	}
 	g.short = g.h < shortPanel*g.mm
-	g.strip(m.widestMode())
+	g.strip(m.widest("kiosk.contrast", "kiosk.large", "kiosk.low"))
 	nav := g.pick(3.1, 2.8) * g.text
 	g.nav = screen.Rect{X: g.margin, Y: g.langs.Y - g.space() - nav, W: g.inner(), H: nav}
 	g.header = screen.Rect{X: g.margin, Y: g.margin * 0.8, W: g.inner(), H: g.pick(2.6, 1.85) * g.text}
@@ -58,11 +58,11 @@ func (m Model) grid() grid {
 	return g
 }
 
-// widestMode returns the width of the longest mode label in ems. It covers all languages, so that
+// widest returns the width of the longest of some labels in ems. It covers all languages, so that
 // switching language moves nothing.
-func (m Model) widestMode() (width float32) {
+func (m Model) widest(keys ...string) (width float32) {
 	for _, l := range m.cfg.Languages {
-		for _, key := range []string{"kiosk.contrast", "kiosk.large", "kiosk.low"} {
+		for _, key := range keys {
 			width = max(width, typeset.Width(i18n.Say(l.Code, phrase.T(key)), 1))
 		}
 	}

@@ -5,6 +5,17 @@ import "time"
 // warnFor is how long the warning is shown before a visit times out.
 const warnFor = 20 * time.Second
 
+// idleWhileListening leaves a minute after the longest speech, or film, at the slowest rate.
+const idleWhileListening = 150 * time.Second
+
+// idleAfter returns the idle timeout of the current visit.
+func (m Model) idleAfter() time.Duration {
+	if v := m.visit; v.voice.on || v.page == pageFilm || v.staff.admitted {
+		return max(idleWhileListening, m.cfg.IdleAfter)
+	}
+	return m.cfg.IdleAfter
+}
+
 // idle returns the time since the last touch or page change. A page that appears by itself, such
 // as the ticket after a slow answer, thus gets the full timeout.
 func (m Model) idle() time.Duration {
@@ -13,7 +24,7 @@ func (m Model) idle() time.Duration {
 
 // warning reports whether the idle warning is shown, and the fraction of it that remains.
 func (m Model) warning() (float32, bool) {
-	left := m.cfg.IdleAfter - m.idle()
+	left := m.idleAfter() - m.idle()
 	if m.fresh() || left > warnFor {
 		return 0, false
 	}

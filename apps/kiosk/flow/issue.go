@@ -31,7 +31,7 @@ func (m *Model) take(id queue.TicketID) []Intent {
 	if m.pending.id != "" {
 		m.abandonedRequests = append(slices.Clone(m.abandonedRequests), m.pending)
 	}
-	m.pending = pending{id: id, lang: v.lang, entry: e, favour: v.favour, asked: m.now}
+	m.pending = pending{id: id, lang: v.lang, entry: e, favour: v.favour, needs: v.needs, large: v.large, asked: m.now}
 	m.turn(pageIssuing)
 	ask := m.pending.ask(*m)
 	if m.issuesOffline() {
@@ -120,6 +120,7 @@ func (m *Model) issued(e queue.TicketIssued) []Intent {
 
 // deliverTicket shows and prints a ticket for its requester.
 func (m *Model) deliverTicket(p pending, t ticket) []Intent {
+	t.needs, t.large = p.needs, p.large
 	if m.printer == noPrinter {
 		t.print = queue.NoPaper
 	}

@@ -1,36 +1,104 @@
 package flow
 
-import "okienko/internal/screen"
+import (
+	"slices"
+
+	"okienko/apps/kiosk/keypad"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/queue"
+)
+
+// struck gives a physical key its meaning.
+func (m *Model) struck(s Struck) []Intent {
+	if m.visit.page == pageTeach {
+		return m.teach(s.Stroke)
+	}
+	if digit, is := s.Stroke.Digit(); is && m.visit.page == pagePIN {
+		m.visit.touched = m.now
+		return m.typeDigit(digit, string(s.NewID))
+	}
+	switch key := m.settings.Keys.Key(s.Stroke); key {
+	case "":
+	case keypad.JackIn, keypad.JackOut:
+		m.keypadSeen = true
+		return m.jack(key == keypad.JackIn)
+	case keypad.Setup, keypad.Staff:
+		if key == keypad.Setup && m.settings.PINHash == "" {
+			return []Intent{OpenSetup{}}
+		}
+		m.askPIN()
+	default:
+		return m.pressed(Pressed{Key: key, NewID: s.NewID})
+	}
+	return nil
+}
 
 // pressed handles a key. The kiosk manages its own focus, which appears on the first key, moves
-// through the controls in reading order, and wraps.
+// through the controls in reading order, and wraps. The first key also starts speech.
 func (m *Model) pressed(p Pressed) []Intent {
 	_, asked := m.warning()
-	m.visit.touched = m.now
-	if asked { // any key dismisses the idle warning
-		m.visit.keyed = true
+	first, v := !m.visit.keyed, &m.visit
+	v.touched, m.keypadSeen = m.now, true
+	if p.Repeat && !asked {
 		return nil
 	}
-	if p.Repeat {
-		return nil
-	}
-	first := !m.visit.keyed
-	m.visit.keyed = true
-	focus := m.focused()
-	switch p.Key {
-	case Next, Prev:
+	v.keyed, v.voice.explored = true, ""
+	switch {
+	case m.canSpeak() && !v.voice.on && !v.voice.declined && !v.page.forStaff():
+		m.startSpeech()
+	case asked: // any key dismisses the idle warning
+	case v.voice.on:
+		return m.pressedAloud(p)
+	case p.Key == Next || p.Key == Prev:
 		m.walk(p.Key, first)
-	case Select:
-		if focus != "" && !first && !m.isDoubleTouch(focus) {
-			m.visit.focus = focus
-			return m.act(focus, p.NewID)
-		}
-	case Back:
+	case p.Key == Select && !first:
+		return m.selectItem(m.focused(), p.NewID)
+	case p.Key == Back:
 		m.goBack()
-	case Help:
+	case p.Key == Help:
 		m.help()
 	}
 	return nil
+}
+
+// pressedAloud handles a key while the kiosk speaks. Each key has stopped the speech, so each gets
+// an answer.
+func (m *Model) pressedAloud(p Pressed) []Intent {
+	switch p.Key {
+	case Next, Prev:
+		m.walk(p.Key, false)
+		m.cue.item, m.cue.screen = true, m.focused() == ""
+	case Select:
+		return m.selectAloud(m.focused(), p.NewID)
+	case Back:
+		if v := m.visit; v.page == pageStart && v.leaf == 0 {
+			m.nextLanguage()
+		}
+		m.goBack()
+		m.cue.screen = true
+	case Help:
+		m.cue.screen = true
+	default:
+		m.adjust(p.Key)
+	}
+	return nil
+}
+
+// selectAloud activates an item, and reads the screen again if that was ignored.
+func (m *Model) selectAloud(id string, newID queue.TicketID) []Intent {
+	before := m.last
+	do := m.selectItem(id, newID)
+	m.cue.screen = m.last == before || id == langPrefix+m.visit.lang
+	return do
+}
+
+func (m *Model) selectItem(id string, newID queue.TicketID) []Intent {
+	if id == "" || m.isDoubleTouch(id) {
+		return nil
+	}
+	m.visit.focus = id
+	return m.act(id, newID)
 }
 
 // goBack handles the Back key by activating whichever button leaves the screen.
@@ -45,16 +113,24 @@ func (m *Model) goBack() {
 }
 
 func (m *Model) help() {
-	if helps(m.screenPage()) {
-		m.last.id, m.last.at = idHelp, m.now
-		m.visit.from = m.visit.page
-		m.turn(pageHelp)
+	if !m.helps(m.screenPage()) {
+		return
+	}
+	m.last.id, m.last.at = idHelp, m.now
+	if m.visit.voice.on {
+		m.open(pageVoice)
+	} else {
+		m.open(pageHelp)
 	}
 }
 
-// helps reports whether a page offers help. The other pages give their own directions.
-func helps(p page) bool {
-	return p == pageStart || p == pageGroup || p == pageBefore || p == pageWhy
+// helps reports whether a page offers help. The other pages give their own directions, but a
+// listener needs the volume and rate on all.
+func (m Model) helps(p page) bool {
+	if m.visit.voice.on {
+		return p != pageVoice && p != pageIssuing
+	}
+	return slices.Contains([]page{pageStart, pageGroup, pageBefore, pageNeeds, pageWhy}, p)
 }
 
 // walk moves the focus. The first key only reveals it.
@@ -63,13 +139,17 @@ func (m *Model) walk(k Key, first bool) {
 	if len(ids) == 0 {
 		return
 	}
-	at := max(0, index(ids, m.focused()))
+	at := max(0, slices.Index(ids, m.focused()))
 	switch {
 	case first:
 	case k == Next:
-		at = (at + 1) % len(ids)
+		if at = (at + 1) % len(ids); at == 0 {
+			m.remark(phrase.T("speech.from_start"))
+		}
 	default:
-		at = (at + len(ids) - 1) % len(ids)
+		if at = (at + len(ids) - 1) % len(ids); at == len(ids)-1 {
+			m.remark(phrase.T("speech.from_end"))
+		}
 	}
 	m.visit.focus = ids[at]
 }
@@ -83,7 +163,7 @@ func focusOn(s screen.Screen, wanted string) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	if index(ids, wanted) >= 0 {
+	if slices.Contains(ids, wanted) {
 		return wanted
 	}
 	for _, it := range s.Items {
@@ -104,13 +184,4 @@ func operable(s screen.Screen) []string {
 		}
 	}
 	return ids
-}
-
-func index(ids []string, id string) int {
-	for i, v := range ids {
-		if v == id {
-			return i
-		}
-	}
-	return -1
 }

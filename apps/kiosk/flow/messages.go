@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/apps/kiosk/keypad"
 	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
@@ -27,16 +28,21 @@ type Pressed struct {
 	NewID  queue.TicketID
 }
 
-// Key is a logical key, independent of the physical one.
-type Key string
+// Struck says that a physical key was pressed by a finger.
+type Struck struct {
+	Stroke keypad.Stroke
+	Now    queue.Moment
+	NewID  queue.TicketID
+}
 
-// The keys.
+// Key is a logical key, independent of the physical one.
+type Key = keypad.Key
+
+// The keys of residents.
 const (
-	Next   Key = "next"
-	Prev   Key = "prev"
-	Select Key = "select"
-	Back   Key = "back"
-	Help   Key = "help"
+	Next, Prev, Select, Back, Help = keypad.Next, keypad.Prev, keypad.Select, keypad.Back, keypad.Help
+	Louder, Quieter, Volume        = keypad.Louder, keypad.Quieter, keypad.Volume
+	Faster, Slower                 = keypad.Faster, keypad.Slower
 )
 
 // Resized reports the size of the canvas.
@@ -51,9 +57,7 @@ type PrintDone struct {
 	Err    string // the printer's condition when it failed; empty when it did not
 }
 
-// Intent is a side effect requested by Update: PrintTicket, IssueOffline or feed.Send. Speech
-// needs no intent: the items' roles, labels, details and alternative texts are enough to read a
-// screen aloud.
+// Intent is a side effect requested by Update: feed.Send, or one of this package's intents.
 type Intent any
 
 // PrintTicket asks to print a ticket. The result is reported as PrintDone.
@@ -78,4 +82,5 @@ type Face struct {
 	CodeHint phrase.Text
 	Code     string
 	Issued   time.Time // in the office's zone
+	Large    bool      // large print
 }

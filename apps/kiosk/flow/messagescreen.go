@@ -25,7 +25,7 @@ func (f *frame) message() {
 	f.g.lower(f.g.text * posterNeeds)
 	f.heading(title, "")
 	switch f.page {
-	case pageWhy, pageHelp:
+	case pageWhy, pageHelp, pageMute, pagePlace:
 		f.actions(backButton(), screen.Item{})
 	case pageSorry:
 		f.actions(homeButton(), screen.Item{})
@@ -49,7 +49,19 @@ func (f *frame) says() (phrase.Text, screen.Item) {
 	case pageHelp:
 		note.Glyph, note.Label = "hand", phrase.T("kiosk.help_staff")
 		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("kiosk.help_choose"), phrase.T("kiosk.help_modes"))
+		switch {
+		case f.m.canSpeak():
+			note.Detail = append(note.Detail, phrase.T("kiosk.help_speech"))
+		case f.m.ready.Now != 0:
+			note.Detail = append(note.Detail, phrase.T("kiosk.mute"))
+		}
 		return phrase.T("kiosk.help"), note
+	case pageMute:
+		note.Glyph, note.Label = "warning", phrase.T("kiosk.mute")
+		note.Detail = append([]phrase.Text{phrase.T("kiosk.help_staff")}, f.m.frontOfficeDirections()...)
+		return phrase.T("kiosk.sorry"), note
+	case pagePlace:
+		return f.m.standing()
 	case pageTrouble:
 		note.Glyph, note.Label = "warning", phrase.T("kiosk.ask_staff")
 		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("trouble."+string(f.m.trouble)))

@@ -1,10 +1,12 @@
 package flow
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/feed"
 	"okienko/internal/forecastcache"
+	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -26,6 +28,16 @@ type Model struct {
 	pending           pending   // a ticket that was asked for and not answered
 	abandonedRequests []pending // earlier requests, abandoned before their answer
 	last              touch
+
+	settings   Settings
+	started    queue.Moment
+	ready      SpeechReady        // zero until the machine was checked
+	reported   queue.ReportSpeech // sent, and not yet seen in the office's state
+	headphones bool
+	keypadSeen bool
+	finger     finger
+	corners    corners
+	cue        cue // of the message being processed
 }
 
 // visit is the state for the person at the kiosk. Model.wipe resets it to that of Model.untouched.
@@ -34,18 +46,26 @@ type visit struct {
 	contrast, large, low bool
 
 	page    page
-	from    page  // where help was asked for
+	from    page  // to which an excursion returns
 	path    []int // of the groups that were entered
 	leaf    int   // which screen of tiles, if there are several
-	part    int   // which screen of pageBefore or pageTicket
+	part    int   // which screen of any other page
 	service plan.ServiceID
 	favour  bool
+	needs   []queue.Need
 	focus   string
 	keyed   bool // a key was used: the focus is shown
 	touched queue.Moment
 	since   queue.Moment // when the current page appeared
 	refused queue.Code
 	ticket  ticket
+
+	voice  voice
+	lookup lookup
+	staff  staff
+
+	signed      page // whose film is shown
+	signedTitle phrase.Text
 }
 
 // page identifies a step of a visit.
@@ -60,7 +80,17 @@ const (
 	pageSorry   page = "sorry" // the office refused
 	pageTicket  page = "ticket"
 	pageHelp    page = "help"
+	pageNeeds   page = "needs"
+	pageVoice   page = "voice" // help, while the kiosk speaks
+	pageMute    page = "mute"  // it cannot speak
+	pagePlace   page = "place" // of a scanned ticket
+	pageFilm    page = "film"
 )
+
+// excursion reports whether a page opens from others, and returns there.
+func (p page) excursion() bool {
+	return slices.Contains([]page{pageHelp, pageVoice, pageMute, pagePlace, pageFilm}, p)
+}
 
 // pending is a ticket request in flight. It outlives the visit that made it.
 type pending struct {
@@ -68,6 +98,8 @@ type pending struct {
 	lang   string
 	entry  entry
 	favour bool
+	needs  []queue.Need
+	large  bool // print
 	asked  queue.Moment
 	left   bool // the person did not wait
 	sent   bool // the office was asked
@@ -82,6 +114,8 @@ type ticket struct {
 	number  string
 	entry   entry
 	favour  bool
+	needs   []queue.Need
+	large   bool // print
 	ahead   int
 	wait    queue.Range
 	issued  queue.Moment
@@ -89,6 +123,9 @@ type ticket struct {
 	printed queue.Moment // when print last changed
 	offline bool         // issued offline, so its queue position is unknown
 }
+
+// spoken reports whether the hall will speak the ticket's call.
+func (t ticket) spoken() bool { return t.entry.spoken && !slices.Contains(t.needs, queue.WithoutVoice) }
 
 // touch records the last accepted touch, for detecting double touches.
 type touch struct {
@@ -100,7 +137,7 @@ type touch struct {
 
 // New returns the initial model.
 func New(cfg Config) Model {
-	m := Model{cfg: cfg.filled(), forecasts: forecastcache.New(cfg.Read)}
+	m := Model{cfg: cfg.filled(), forecasts: forecastcache.New(cfg.Read), settings: cfg.Settings}
 	m.visit = m.untouched()
 	return m
 }
@@ -116,7 +153,7 @@ func (m Model) untouched() visit {
 func (m Model) fresh() bool {
 	v := m.visit
 	return v.page == pageStart && v.lang == m.cfg.Languages[0].Code && v.leaf == 0 &&
-		!v.contrast && !v.large && !v.low && !v.keyed
+		!v.contrast && !v.large && !v.low && !v.keyed && !v.voice.on
 }
 
 // wipe ends the visit.
@@ -128,14 +165,29 @@ func (m *Model) wipe() {
 // turn goes to another page of the same visit.
 func (m *Model) turn(p page) {
 	m.visit.page, m.visit.since, m.visit.focus = p, m.now, ""
+	m.visit.voice.explored = ""
 	m.last.turned = true
+}
+
+// open starts an excursion.
+func (m *Model) open(p page) {
+	if !m.visit.page.excursion() {
+		m.visit.from = m.visit.page
+	}
+	m.visit.part = 0
+	m.turn(p)
+}
+
+// offers reports whether the kiosk has a language.
+func (m Model) offers(lang string) bool {
+	return slices.ContainsFunc(m.cfg.Languages, func(l Language) bool { return l.Code == lang })
 }
 
 // home goes to the first page and keeps language and modes.
 func (m *Model) home() {
 	v := m.untouched()
 	v.lang, v.contrast, v.large, v.low = m.visit.lang, m.visit.contrast, m.visit.large, m.visit.low
-	v.keyed, v.touched = m.visit.keyed, m.visit.touched
+	v.keyed, v.touched, v.voice = m.visit.keyed, m.visit.touched, m.visit.voice
 	m.visit = v
 	m.turn(pageStart)
 }
@@ -145,8 +197,11 @@ func (m *Model) home() {
 func (m *Model) at(now queue.Moment) {
 	before := m.now
 	m.now = feed.SteadyTime(before, now)
+	if before == 0 {
+		m.started = m.now
+	}
 	if m.now < before {
-		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.ticket.printed, &m.pending.asked, &m.last.at} {
+		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started} {
 			*noted = min(*noted, m.now)
 		}
 	}

@@ -72,7 +72,7 @@ func (p pending) ask(m Model) queue.IssueTicket {
 		told = &shown
 	}
 	return queue.IssueTicket{
-		Told: told, Ticket: p.id, Service: p.entry.service, Class: class, Source: queue.FromKiosk, Lang: p.lang,
+		Told: told, Ticket: p.id, Service: p.entry.service, Class: class, Source: queue.FromKiosk, Lang: p.lang, Needs: p.needs,
 		Place: m.cfg.Place, Machine: m.cfg.Machine, NoPaper: m.printer == noPrinter,
 	}
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/i18n"
@@ -19,6 +20,7 @@ func (m Model) face(t ticket, lang string) Face {
 		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + queue.StatusCode(t.id),
 		CodeHint: phrase.T("kiosk.paper_code"), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
 	}
+	f.Large = t.large || slices.Contains(t.needs, queue.LargePrint)
 	switch {
 	case !t.entry.served: // a desk may be open by the time the ticket is read
 		f.Wait = phrase.T("kiosk.paper_unknown")
@@ -70,7 +72,7 @@ func (f Face) Words() pages.Face {
 		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
 		Ahead: say(f.Ahead), Wait: say(f.Wait),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,
-		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + phrase.Clock(f.Issued),
+		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + phrase.Clock(f.Issued), Large: f.Large,
 	}
 	for _, t := range f.Where {
 		words.Where = append(words.Where, say(t))

@@ -81,7 +81,7 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 	}
 	again := ticket{
 		id: t.ID, number: t.Number(), entry: entry, favour: t.Class.Favoured(),
-		ahead: q.Ahead(t.ID, m.now), wait: entry.expected(t.Class.Favoured()), issued: t.Issued,
+		ahead: q.Ahead(t.ID, m.now), wait: entry.expected(t.Class.Favoured()), issued: t.Issued, needs: t.Needs,
 	}
 	latest := m.forecasts.Forecast()
 	if own, known := latest.Ticket(t.ID); known && !forecast.Never(own.Range) {

@@ -115,7 +115,7 @@ func (f *frame) going(t ticket, width float32) []block {
 		return list
 	case t.favour: // the queue length would be meaningless
 		return append(list, f.fact(screen.Item{
-			ID: "priority", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Detail: []phrase.Text{whole(wait)},
+			ID: "priority", Glyph: "star", Private: true, Label: phrase.T("kiosk.favour_short"), Detail: []phrase.Text{whole(wait)},
 		}, width))
 	case t.ahead == 0: // "nobody" and then minutes would contradict each other
 		return append(list, f.wait(wait, width))

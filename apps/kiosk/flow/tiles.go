@@ -125,6 +125,9 @@ func (g grid) cells(r screen.Rect, cols, n int) []screen.Rect {
 	return cells
 }
 
+// groupTile is the value of a tile that leads to more tiles.
+const groupTile = "group"
+
 // tile returns the item for a group, or for a service with its queue length. With large text it
 // shows only the essentials.
 func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
@@ -151,7 +154,7 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 		it.Detail = []phrase.Text{phrase.Plural("kiosk.waiting", e.waiting)}
 	}
 	if e.service == "" {
-		it.Value = "group"
+		it.Value = groupTile
 	}
 	return it
 }

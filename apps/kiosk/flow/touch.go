@@ -24,13 +24,24 @@ const (
 	idContrast = "contrast"
 	idLarge    = "large"
 	idLow      = "low"
+	idNeeds    = "needs"
+	idSign     = "sign"
+	idSilence  = "voice:off"
 
-	tilePrefix = "tile:"
-	langPrefix = "lang:"
+	tilePrefix  = "tile:"
+	langPrefix  = "lang:"
+	needPrefix  = "need:"
+	voicePrefix = "voice:" // and a key
+	staffPrefix = "staff:"
+	digitPrefix = "digit:"
 )
 
 // touchedItem handles a touch. IDs that the current screen does not offer are ignored.
 func (m *Model) touchedItem(t Touched) []Intent {
+	if m.visit.voice.on || m.finger.held {
+		m.finger.held = m.finger.down
+		return nil
+	}
 	echo, it := m.isDoubleTouch(t.ID), screen.Item{}
 	it, _ = m.Screen().Item(t.ID)
 	_, asked := m.warning()
@@ -103,8 +114,36 @@ func (m *Model) act(id string, newID queue.TicketID) []Intent {
 		return m.printAgain()
 	case idDone:
 		m.wipe()
+	case idNeeds:
+		v.part = 0
+		m.turn(pageNeeds)
+	case idSign:
+		m.openFilm()
+	case idSilence:
+		m.stopSpeech()
 	default:
-		m.choose(id)
+		return m.actOnKind(id, newID)
+	}
+	return nil
+}
+
+// actOnKind activates one of several items with the same prefix.
+func (m *Model) actOnKind(id string, newID queue.TicketID) []Intent {
+	kind, name, _ := strings.Cut(id, ":")
+	switch kind + ":" {
+	case langPrefix:
+		m.visit.lang = name
+	case tilePrefix:
+		m.choose(name)
+	case needPrefix:
+		m.visit.toggleNeed(queue.Need(name))
+	case voicePrefix:
+		m.adjust(Key(name))
+	case staffPrefix:
+		return m.staffAction(name)
+	case digitPrefix:
+		m.last = touch{} // a PIN may have the same digit twice
+		return m.typeDigit(name, string(newID))
 	}
 	return nil
 }
@@ -112,10 +151,10 @@ func (m *Model) act(id string, newID queue.TicketID) []Intent {
 // leafThrough shows another part of a page that does not fit on one screen.
 func (m *Model) leafThrough(to string) {
 	part, _ := strconv.Atoi(to)
-	if m.visit.page == pageBefore || m.visit.page == pageTicket {
-		m.visit.part = part
-	} else {
+	if m.visit.page == pageStart || m.visit.page == pageGroup {
 		m.visit.leaf = part
+	} else {
+		m.visit.part = part
 	}
 	m.visit.focus, m.last.turned = "", true
 }
@@ -123,13 +162,9 @@ func (m *Model) leafThrough(to string) {
 // explains reports whether an item responds while disabled, as a tile does to show why.
 func explains(id string) bool { return strings.HasPrefix(id, tilePrefix) }
 
-// choose activates a tile or a language.
-func (m *Model) choose(id string) {
-	if lang, ok := strings.CutPrefix(id, langPrefix); ok {
-		m.visit.lang = lang
-		return
-	}
-	at, err := strconv.Atoi(strings.TrimPrefix(id, tilePrefix))
+// choose activates a tile.
+func (m *Model) choose(tile string) {
+	at, err := strconv.Atoi(tile)
 	entries, _ := m.group()
 	if err != nil || at < 0 || at >= len(entries) {
 		return
@@ -144,7 +179,7 @@ func (m *Model) choose(id string) {
 		v.service = e.service
 		m.turn(pageWhy)
 	default:
-		v.service, v.favour, v.part = e.service, false, 0
+		v.service, v.favour, v.needs, v.part = e.service, false, nil, 0
 		m.turn(pageBefore)
 	}
 }
@@ -152,12 +187,18 @@ func (m *Model) choose(id string) {
 // back goes one step towards the start.
 func (m *Model) back() {
 	v := &m.visit
-	switch v.page {
-	case pageBefore, pageWhy:
-		v.service, v.favour = "", false
-	case pageGroup:
+	switch v.part = 0; {
+	case v.page == pageBefore || v.page == pageWhy:
+		v.service, v.favour, v.needs = "", false, nil
+	case v.page == pageGroup:
 		v.path, v.leaf = v.path[:max(0, len(v.path)-1)], 0
-	case pageHelp:
+	case v.page == pageNeeds:
+		m.turn(pageBefore)
+		return
+	case v.page.forStaff():
+		m.turn(pageStaff)
+		return
+	case v.page.excursion():
 		m.turn(v.from)
 		m.staleChoice()
 		return

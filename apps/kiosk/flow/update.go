@@ -1,49 +1,96 @@
 package flow
 
 import (
+	"cmp"
+	"slices"
+
 	"okienko/internal/feed"
+	"okienko/office"
 	"okienko/office/queue"
 )
 
 // Update applies a message and returns the new model and its intents.
-func Update(m Model, msg Msg) (Model, []Intent) {
-	var do []Intent
+func Update(before Model, msg Msg) (Model, []Intent) {
+	m := before
+	do := append(m.fromMachine(msg), m.fromPerson(msg)...)
+	m.checkHold()
+	m.passTime()
+	do = append(do, m.takeOffline()...)
+	m.refreshForecast()
+	do = append(do, m.reportSpeech()...)
+	do = append(do, narrate(before, m)...)
+	if m.film() != before.film() {
+		do = append(do, PlayFilm{m.film()})
+	}
+	m.cue = cue{}
+	return m, do
+}
+
+// fromPerson handles the messages of fingers, keys, plugs and scanners.
+func (m *Model) fromPerson(msg Msg) []Intent {
+	switch msg := msg.(type) {
+	case Touched:
+		m.at(msg.Now)
+		return m.touchedItem(msg)
+	case Finger:
+		m.at(msg.Now)
+		return m.fingered(msg)
+	case Interrupted:
+		return []Intent{Hush{}}
+	case Struck:
+		m.at(msg.Now)
+		return m.struck(msg)
+	case Pressed:
+		m.at(msg.Now)
+		return m.pressed(msg)
+	case Headphones:
+		m.at(msg.Now)
+		m.plug(msg.Plugged)
+	case Scanned:
+		m.at(msg.Now)
+		return m.scanned(msg)
+	}
+	return nil
+}
+
+// fromMachine handles the messages of the office and of this machine's devices.
+func (m *Model) fromMachine(msg Msg) []Intent {
 	switch msg := msg.(type) {
 	case feed.News:
-		do = m.news(msg)
+		return m.news(msg)
 	case feed.Tick:
 		m.at(msg.Now)
 	case feed.Contact:
 		m.contact(msg)
 	case feed.Answered:
-		do = m.answered(msg)
-	case Touched:
-		m.at(msg.Now)
-		do = m.touchedItem(msg)
-	case Pressed:
-		m.at(msg.Now)
-		do = m.pressed(msg)
+		return m.answered(msg)
 	case Resized:
 		if msg.W > 0 && msg.H > 0 {
 			m.cfg.W, m.cfg.H = msg.W, msg.H
 		}
 	case PrinterChanged:
-		do = m.printerSaid(msg)
+		return m.printerSaid(msg)
 	case Placed:
-		do = m.placed(msg)
+		return m.placed(msg)
 	case PrintDone:
-		do = m.printDone(msg)
+		return m.printDone(msg)
+	case TestPrinted:
+		m.testPrinted(msg)
+	case PINHashed:
+		return m.pinHashed(msg)
+	case SpeechReady:
+		m.at(msg.Now)
+		m.speechReady(msg)
+	case SpeechFailed:
+		m.speechFailed()
 	case OfflineNumbers:
 		m.offlineLeft = msg.Left
 	case OfflineIssued:
-		do = m.offlineIssued(msg)
+		return m.offlineIssued(msg)
 	case OfflineRefused:
-		do = m.offlineRefused(msg)
+		return m.offlineRefused(msg)
 	}
-	m.passTime()
-	do = append(do, m.takeOffline()...)
-	m.refreshForecast()
-	return m, do
+	return nil
 }
 
 // refreshForecast refreshes the forecast if that is due.
@@ -72,6 +119,8 @@ func (m *Model) news(n feed.News) []Intent {
 	q := &n.State.Queue
 	m.forecasts = m.forecasts.Update(q, m.now, m.showsWait() || n.Jump)
 	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, m.forecasts.Forecast(), m.cfg.Kiosk)
+	m.facts.level, m.facts.mute = cmp.Or(n.State.Machines.Level, office.Level), slices.Contains(q.Mute, m.cfg.Place)
+	m.lookUp(q)
 	var do []Intent
 	for _, event := range n.Events {
 		do = append(do, m.event(q, event)...)
@@ -100,7 +149,7 @@ func (m *Model) event(q *queue.State, event queue.Event) []Intent {
 func (m *Model) staleChoice() {
 	v := &m.visit
 	_, known := find(m.menu(), v.service)
-	lost := (v.page == pageBefore || v.page == pageWhy) && !known
+	lost := (v.page == pageBefore || v.page == pageWhy || v.page == pageNeeds) && !known
 	if _, ok := m.group(); lost || v.page == pageGroup && !ok {
 		m.home()
 	}
@@ -121,7 +170,7 @@ func (m *Model) contact(c feed.Contact) {
 // kept reports whether the page must stay regardless of the office's state.
 func (m Model) kept() bool {
 	p := m.visit.page
-	return p == pageTicket || p == pageIssuing || p == pageSorry
+	return p == pageTicket || p == pageIssuing || p == pageSorry || p.forStaff() || p.excursion() && p != pageHelp
 }
 
 // passTime applies the print and idle timeouts.
@@ -130,7 +179,7 @@ func (m *Model) passTime() {
 		m.now.Since(m.visit.ticket.printed) >= printTimeout {
 		m.visit.ticket.print = queue.NotPrinted
 	}
-	if !m.fresh() && m.idle() >= m.cfg.IdleAfter {
+	if !m.fresh() && m.idle() >= m.idleAfter() {
 		m.abandon()
 		m.wipe()
 	}

@@ -7,21 +7,17 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// ground is the background. Touching it resets the idle timer.
+// ground is the background.
 type ground struct {
 	widget.BaseWidget
 	colour *canvas.Rectangle
-	tapped func()
 }
 
-func newGround(tapped func()) *ground {
-	g := &ground{colour: canvas.NewRectangle(nil), tapped: tapped}
+func newGround() *ground {
+	g := &ground{colour: canvas.NewRectangle(nil)}
 	g.ExtendBaseWidget(g)
 	return g
 }
-
-// Tapped handles a touch outside all items.
-func (g *ground) Tapped(*fyne.PointEvent) { g.tapped() }
 
 // CreateRenderer draws one rectangle.
 func (g *ground) CreateRenderer() fyne.WidgetRenderer {

@@ -1,9 +1,11 @@
 package view
 
 import (
+	"image"
 	"strconv"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"github.com/skip2/go-qrcode"
 
 	"okienko/internal/screen"
@@ -66,5 +68,31 @@ func (p *countdownPiece) show(_ *View, it screen.Item) {
 	put(p.c, it.Rect)
 	if left, err := strconv.ParseFloat(it.Value, 32); err == nil {
 		p.c.Set(float32(left))
+	}
+}
+
+// filmPiece shows the frames of a film.
+type filmPiece struct{ image *canvas.Image }
+
+func newFilm() *filmPiece {
+	return &filmPiece{&canvas.Image{FillMode: canvas.ImageFillContain, ScaleMode: canvas.ImageScaleFastest}}
+}
+
+func (p *filmPiece) objects() []fyne.CanvasObject { return []fyne.CanvasObject{p.image} }
+func (p *filmPiece) fits() bool                   { return true }
+func (p *filmPiece) show(_ *View, it screen.Item) { put(p.image, it.Rect) }
+
+func (p *filmPiece) hide() {
+	p.image.Image = nil // or the next film would begin with this one's last frame
+	p.image.Hide()
+}
+
+// ShowFrame draws the next frame of the film on the screen.
+func (v *View) ShowFrame(frame image.Image) {
+	for _, p := range v.pieces {
+		if film, is := p.(*filmPiece); is && film.image.Visible() {
+			film.image.Image = frame
+			film.image.Refresh()
+		}
 	}
 }

@@ -40,6 +40,8 @@ func (v *View) newPiece(it screen.Item) piece {
 		return &posterPiece{p: widgets.NewPoster()}
 	case screen.Notice, screen.Status:
 		return &noticePiece{n: widgets.NewNoticeBand(widgets.NoticeView{})}
+	case screen.Film:
+		return newFilm()
 	case screen.Row:
 		return newDay()
 	}

@@ -6,6 +6,7 @@ package view
 
 import (
 	"reflect"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -17,9 +18,13 @@ import (
 
 // View is the whole window of a kiosk.
 type View struct {
+	// Finger is told where a finger is, from when it comes down until it is lifted.
+	Finger func(flow.FingerPhase, fyne.Position)
+
 	touched func(id string)
 	canvas  *fyne.Container
 	ground  *ground
+	pointer *pointer
 	pieces  map[string]piece
 	shown   screen.Screen
 	lang    string
@@ -31,8 +36,8 @@ type View struct {
 // background, and resized with the canvas size in pixels.
 func New(touched func(id string), resized func(w, h float32)) *View {
 	v := &View{touched: touched, pieces: make(map[string]piece)}
-	v.ground = newGround(func() { touched("") })
-	v.canvas = container.New(&whole{resized: resized, ground: v.ground}, v.ground)
+	v.Finger, v.ground, v.pointer = func(flow.FingerPhase, fyne.Position) {}, newGround(), newPointer(v)
+	v.canvas = container.New(&whole{resized: resized}, v.ground, v.pointer)
 	v.recolour()
 	return v
 }
@@ -51,7 +56,7 @@ func (v *View) Show(s screen.Screen, lang string, look flow.Look) {
 	v.tile = v.tileSize(s)
 	seen := make(map[string]bool, len(s.Items))
 	for _, it := range s.Items {
-		key := string(it.Role) + " " + it.ID
+		key := keyOf(it)
 		seen[key] = true
 		v.piece(key, it).show(v, it)
 	}
@@ -77,15 +82,15 @@ func (v *View) recolour() {
 	}
 }
 
+func keyOf(it screen.Item) string { return string(it.Role) + " " + it.ID }
+
 // piece finds the objects of an item, or makes them the first time.
 func (v *View) piece(key string, it screen.Item) piece {
 	p, ok := v.pieces[key]
 	if !ok {
 		p = v.newPiece(it)
 		v.pieces[key] = p
-		for _, o := range p.objects() {
-			v.canvas.Add(o)
-		}
+		v.canvas.Objects = slices.Insert(v.canvas.Objects, len(v.canvas.Objects)-1, p.objects()...) // below the pointer
 	}
 	return p
 }
@@ -103,15 +108,15 @@ func (v *View) touch(id string) func() { return func() { v.touched(id) } }
 // focused reports whether the kiosk's own focus is on an item.
 func (v *View) focused(it screen.Item) bool { return v.shown.Focus == it.ID }
 
-// whole is the window's layout. It resizes only the background; the flow positions the items.
+// whole is the window's layout. It resizes only the lowest and the highest layer; the flow positions the items.
 type whole struct {
 	resized func(w, h float32)
-	ground  fyne.CanvasObject
 	size    fyne.Size
 }
 
-func (l *whole) Layout(_ []fyne.CanvasObject, size fyne.Size) {
-	l.ground.Resize(size)
+func (l *whole) Layout(layers []fyne.CanvasObject, size fyne.Size) {
+	layers[0].Resize(size)
+	layers[len(layers)-1].Resize(size)
 	if l.size != size {
 		l.size = size
 		if l.resized != nil {

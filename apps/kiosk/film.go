@@ -1,0 +1,46 @@
+package main
+
+import (
+	"context"
+	"image"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/appshell"
+	"okienko/internal/film"
+)
+
+// findFilms returns the paths of the films in sign language, by the name of their screen.
+func findFilms(s *appshell.Shell) map[string]string {
+	if s.Machine.Kiosk.SignFilms == "" {
+		return nil
+	}
+	films, err := film.Find(s.Machine.Kiosk.SignFilms)
+	if err != nil {
+		s.Log.Warn("films in sign language are left out", "error", err)
+	}
+	return films
+}
+
+// playFilm stops the film that is playing, and starts the named one, if any.
+func (k *kiosk) playFilm(ctx context.Context, name string) {
+	if k.stopFilm != nil {
+		k.stopFilm()
+	}
+	if name == "" {
+		return
+	}
+	ctx, k.stopFilm = context.WithCancel(ctx)
+	go func() {
+		err := film.Loop(ctx, k.films[name], func(frame image.Image) {
+			fyne.DoAndWait(func() {
+				if ctx.Err() == nil {
+					k.view.ShowFrame(frame)
+				}
+			})
+		})
+		if ctx.Err() == nil {
+			k.log.Warn("a film in sign language stopped", "error", err)
+		}
+	}()
+}

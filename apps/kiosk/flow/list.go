@@ -1,0 +1,71 @@
+package flow
+
+import (
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+)
+
+// list is a page of buttons or toggles of equal size, continued on further screens if needed.
+type list struct {
+	title    phrase.Text
+	note     screen.Item // a fact above them; may be empty
+	items    []screen.Item
+	columns  int // 0: as many as suit the screen
+	back, on screen.Item
+}
+
+func (f *frame) list(l list) {
+	if f.g.large {
+		f.g.header.H = 0
+	}
+	f.g.titled(min(2, f.lines(l.title, f.g.titleText(), f.g.inner())))
+	if l.columns == 0 {
+		if l.columns = 1; f.g.wide {
+			l.columns = 2
+		}
+	}
+	least, above := f.leastControl(l.items, l.columns), float32(0)
+	if l.note.ID != "" {
+		above = f.fact(l.note, f.g.inner()).high + f.g.gap
+	}
+	f.g.lower(above + least)
+	f.heading(l.title, "")
+	body := f.g.body(true)
+	if above > 0 && above+least <= body.H {
+		l.note.Role, l.note.Rect = screen.Body, screen.Rect{X: body.X, Y: body.Y, W: body.W, H: above - f.g.gap}
+		f.add(l.note)
+		body.Y, body.H = body.Y+above, body.H-above
+	}
+	fits := max(1, int((body.H+f.g.gap)/(least+f.g.gap))) * l.columns
+	parts := max(1, (len(l.items)+fits-1)/fits)
+	part := min(f.m.visit.part, parts-1)
+	rows := float32((min(fits, len(l.items)) + l.columns - 1) / l.columns)
+	body.H = min(body.H, rows*(least*1.3+f.g.gap))
+	cells := f.g.cells(body, l.columns, min(fits, len(l.items)))
+	for i, it := range l.items[part*fits : min(len(l.items), (part+1)*fits)] {
+		it.Rect = cells[i]
+		f.add(it)
+	}
+	f.actions(pagingButtons(part, parts, l.back, l.on))
+}
+
+// leastControl returns the height that the longest label of a list needs.
+func (f *frame) leastControl(items []screen.Item, columns int) float32 {
+	width := (f.g.inner() - f.g.gap*float32(columns-1)) / float32(columns)
+	size, most := f.g.smallText(), leastTarget*f.g.mm
+	for _, it := range items {
+		frame := float32(1.1)
+		if it.Role == screen.Toggle {
+			frame = 2.35 // with its state
+		}
+		most = max(most, size*(frame+1.25*float32(f.lines(it.Label, size, width-size*4.5))))
+	}
+	return most
+}
+
+// leastTarget is the smallest side of a control, in millimetres.
+const leastTarget = 9.5
+
+func button(id, icon, key string) screen.Item {
+	return screen.Item{ID: id, Role: screen.Button, Glyph: icon, Label: phrase.T(key)}
+}

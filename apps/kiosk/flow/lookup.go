@@ -1,0 +1,105 @@
+package flow
+
+import (
+	"strconv"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Scanned reports what a scanner has read. It can do nothing but look up a ticket.
+type Scanned struct {
+	Text string
+	Now  queue.Moment
+}
+
+// Refresh asks for feed.News soon.
+type Refresh struct{}
+
+// lookup is a scanned ticket's place in the queue, as of the latest news.
+type lookup struct {
+	id     queue.TicketID // empty if the code is not a ticket's
+	done   bool
+	number string // empty if the office does not know the ticket
+	phase  queue.Phase
+	entry  entry
+	ahead  int
+	desk   int
+	where  []place
+}
+
+// scanned ends whatever the last person left on the screen, and keeps the modes and speech.
+func (m *Model) scanned(s Scanned) []Intent {
+	if m.visit.page == pageIssuing || m.visit.page.forStaff() {
+		return nil
+	}
+	m.home()
+	m.open(pagePlace)
+	id, ok := queue.TicketOfStatusURL(s.Text)
+	m.visit.touched, m.visit.lookup = m.now, lookup{id: id, done: !ok}
+	m.cue.screen = true
+	return []Intent{Refresh{}}
+}
+
+// lookUp updates the scanned ticket, and switches to its language the first time.
+func (m *Model) lookUp(q *queue.State) {
+	l := &m.visit.lookup
+	t, known := q.Ticket(l.id)
+	if m.visit.page != pagePlace || !known {
+		l.done = true
+		return
+	}
+	if !l.done && m.offers(t.Lang) {
+		m.visit.lang = t.Lang
+	}
+	service, _ := q.Plan.Service(t.Service)
+	g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
+	*l = lookup{id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
+	if l.where = l.entry.where; t.InHand() {
+		desk, _ := q.Plan.Desk(t.Desk)
+		l.desk, l.where = desk.Number, placesOf(&q.Plan, func(d plan.Desk) bool { return d.ID == t.Desk })
+	}
+}
+
+// standing returns the title and the message of a scanned ticket.
+func (m Model) standing() (phrase.Text, screen.Item) {
+	l := m.visit.lookup
+	note := screen.Item{ID: "message", Glyph: "info", Detail: append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)}
+	switch {
+	case l.id != "" && !m.current:
+		note.Label = phrase.T("kiosk.place_offline")
+		return phrase.T("kiosk.sorry"), note
+	case !l.done:
+		return phrase.T("kiosk.moment"), screen.Item{ID: "message", Glyph: "clock", Label: phrase.T("kiosk.place_checking")}
+	case l.number == "":
+		note.Label = phrase.T("kiosk.place_unknown")
+		return phrase.T("kiosk.sorry"), note
+	}
+	switch where := whereTo(l.where, m.visit.lang); l.phase {
+	case queue.Waiting:
+		note.Glyph, note.Label, note.Detail = "people", phrase.Plural("kiosk.paper_ahead", l.ahead), append(m.waitOf(l), where...)
+		if l.ahead == 0 {
+			note.Label = phrase.T("kiosk.nobody")
+		}
+	case queue.Called, queue.Serving:
+		note.Glyph, note.Label, note.Detail = "door", phrase.T("kiosk.place_called", "Desk", strconv.Itoa(l.desk)), where
+	case queue.Parked:
+		note.Glyph, note.Label, note.Detail = "pause", phrase.T("kiosk.place_parked"), where
+	case queue.Missed:
+		note.Label = phrase.T("kiosk.place_missed")
+	default:
+		note.Label, note.Detail = phrase.T("kiosk.place_ended"), nil
+	}
+	return phrase.T("kiosk.place_title", "Number", l.number), note
+}
+
+func (m Model) waitOf(l lookup) []phrase.Text {
+	own, known := m.forecasts.Forecast().Ticket(l.id)
+	if l.entry.served && (!known || forecast.Never(own.Range)) {
+		return nil
+	}
+	return []phrase.Text{whole(l.entry.waits(own.Range))}
+}

@@ -1,0 +1,115 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+)
+
+// cue is what a message asks to be said beyond the changes that it causes on the screen.
+type cue struct {
+	welcome bool // how to use the kiosk
+	screen  bool // all of it, again
+	item    bool // the focused or explored one, again
+	remarks []phrase.Text
+}
+
+func (m *Model) remark(t phrase.Text) { m.cue.remarks = append(m.cue.remarks, t) }
+
+// narrate returns the speech for the difference between two models. Nothing else speaks for a
+// resident, so no change can be forgotten.
+func narrate(before, after Model) []Intent {
+	switch was, is := before.visit.voice, after.visit.voice; {
+	case is.on:
+		return describeChange(before, after)
+	case !was.on:
+		return nil
+	case before.headphones != after.headphones || !after.canSpeak():
+		return []Intent{Hush{}}
+	}
+	s := before.script()
+	s.say(phrase.T("speech.goodbye"))
+	if after.headphones {
+		s.say(phrase.T("speech.take_headphones"))
+	}
+	return s.intents(false)
+}
+
+func describeChange(before, after Model) []Intent {
+	s, c := after.script(), after.cue
+	was, is := before.script().screen, s.screen
+	if c.welcome {
+		s.welcome()
+	}
+	if after.visit.lang != s.lang && (c.welcome || before.visit.lang != after.visit.lang) {
+		s.say(phrase.T("speech.other_language"))
+	}
+	for _, t := range c.remarks {
+		s.say(t)
+	}
+	it, _ := is.Item(after.pointedAt(is))
+	old, _ := was.Item(before.pointedAt(was))
+	switch {
+	case c.welcome || c.screen || before.scene(was) != after.scene(is):
+		s.wholeScreen()
+	case c.item || it.ID != old.ID:
+		s.item(it)
+	case it.On != old.On:
+		s.change(it)
+	}
+	interrupts := len(s.sentences) > 0
+	if !c.welcome && !c.screen && before.scene(was) == after.scene(is) {
+		s.news(was)
+	}
+	return s.intents(!interrupts)
+}
+
+// pointedAt returns the item under the finger, or else the focus.
+func (m Model) pointedAt(s screen.Screen) string {
+	if _, there := s.Item(m.visit.voice.explored); there {
+		return m.visit.voice.explored
+	}
+	return s.Focus
+}
+
+// scene identifies what is read as a whole when it appears.
+type scene struct {
+	name, lang, title string
+	leaf, part        int
+}
+
+func (m Model) scene(s screen.Screen) scene {
+	return scene{s.Name, m.visit.lang, s.Title.Key + s.Title.Words, m.visit.leaf, m.visit.part}
+}
+
+// wholeScreen reads the title, everything that is no control, and then the focus.
+func (s *script) wholeScreen() {
+	for _, it := range s.screen.Items {
+		if slices.Contains(readAtOnce, it.Role) {
+			s.item(it)
+		}
+	}
+	switch s.screen.Name {
+	case string(pageTicket):
+		s.ticket()
+	case string(pageVoice):
+		s.instructions()
+	}
+	if it, ok := s.screen.Item(s.screen.Focus); ok {
+		s.item(it)
+	}
+}
+
+// readAtOnce omits the header and the code for a phone, which are read only under a finger.
+var readAtOnce = []screen.Role{screen.Heading, screen.Body, screen.Number, screen.Notice, screen.Status, screen.Message, screen.Row}
+
+// news reads the notices that have appeared or changed, such as the result of printing.
+func (s *script) news(before screen.Screen) {
+	for _, it := range s.screen.Items {
+		old, _ := before.Item(it.ID)
+		if slices.Contains([]screen.Role{screen.Notice, screen.Status, screen.Message}, it.Role) && it.Label.Key != old.Label.Key {
+			s.item(it)
+		}
+	}
+}

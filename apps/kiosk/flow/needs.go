@@ -1,0 +1,58 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+type offeredNeed struct {
+	need queue.Need
+	icon string
+}
+
+// offeredNeeds lists what a resident can ask for. Nobody is asked why.
+var offeredNeeds = []offeredNeed{
+	{queue.FetchMe, "people"}, {queue.TimeToWalk, "clock"}, {queue.GroundFloor, "wheelchair"}, {queue.WriteAndSpeakSlowly, "document"},
+	{queue.SignLanguage, "hand"}, {queue.HearingLoop, "phone"}, {queue.LargePrint, "text-size"}, {queue.WithoutVoice, "screen"},
+}
+
+// needsButton returns the way to the page of needs, with the number of those chosen.
+func (f *frame) needsButton() block {
+	it := button(idNeeds, "hand", "kiosk.needs")
+	if n := len(f.m.visit.needs); n > 0 {
+		it.Glyph, it.Label, it.Private = "check", phrase.Plural("kiosk.needs_chosen", n), true
+	}
+	return block{item: it, high: max(leastTarget*f.g.mm, f.g.smallText()*2.2), firm: true}
+}
+
+// needs builds the page of needs, from which the ticket can be taken directly.
+func (f *frame) needs() {
+	e, _ := find(f.m.menu(), f.m.visit.service)
+	l := list{title: phrase.T("kiosk.needs_title"), back: backButton(), on: f.takeButton(e)}
+	for _, n := range f.m.availableNeeds() {
+		on := slices.Contains(f.m.visit.needs, n.need)
+		it := mode(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false, screen.Rect{})
+		it.Private = true
+		l.items = append(l.items, it)
+	}
+	f.list(l)
+}
+
+// availableNeeds omits the needs that some member of the office does not know yet.
+func (m Model) availableNeeds() []offeredNeed {
+	return slices.DeleteFunc(slices.Clone(offeredNeeds), func(n offeredNeed) bool {
+		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > m.facts.level
+	})
+}
+
+func (v *visit) toggleNeed(n queue.Need) {
+	if at := slices.Index(v.needs, n); at >= 0 {
+		v.needs = slices.Delete(slices.Clone(v.needs), at, at+1)
+	} else {
+		v.needs = append(slices.Clone(v.needs), n)
+	}
+}

@@ -1,0 +1,184 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/internal/spoken"
+)
+
+// script collects the sentences of one utterance.
+type script struct {
+	m         Model
+	lang      string
+	screen    screen.Screen // in lang
+	sentences []Sentence
+}
+
+func (m Model) script() *script {
+	m.visit.lang = m.spokenLang()
+	return &script{m: m, lang: m.visit.lang, screen: m.Screen()}
+}
+
+func (s *script) intents(after bool) []Intent {
+	if len(s.sentences) == 0 {
+		return nil
+	}
+	v := s.m.visit.voice
+	return []Intent{Speak{Sentences: s.sentences, After: after, Gain: gainOf(v.volume), Rate: v.rate, Headphones: s.m.headphones}}
+}
+
+// forTheEar replaces texts that tell people to look, write or touch.
+var forTheEar = map[string]string{
+	"kiosk.print_failed": "speech.print_failed",
+	"kiosk.remember":     "speech.remember",
+	"kiosk.no_paper":     "speech.no_paper",
+	"kiosk.on_screen":    "speech.no_printer",
+	"kiosk.still_there":  "speech.still_there",
+}
+
+// say adds one sentence of several parts.
+func (s *script) say(parts ...phrase.Text) { s.sayIn(s.lang, parts...) }
+
+func (s *script) sayIn(lang string, parts ...phrase.Text) {
+	var text string
+	for _, part := range parts {
+		if key, replaced := forTheEar[part.Key]; replaced {
+			part.Key = key
+		}
+		if words := i18n.Say(lang, part); words != "" {
+			text = ended(text, ",") + " " + words
+		}
+	}
+	if text != "" {
+		text = spoken.Text(lang, ended(text, "."), spoken.Own(s.m.facts.plan.Pronunciations, lang))
+		s.sentences = append(s.sentences, Sentence{lang, text})
+	}
+}
+
+// ended returns a text with a mark at its end, unless it has one.
+func ended(text, mark string) string {
+	if text == "" || strings.ContainsAny(text[len(text)-1:], ".,:?!") {
+		return text
+	}
+	return text + mark
+}
+
+// welcome says how to use the kiosk and, in each other language, how to reach that one.
+func (s *script) welcome() {
+	s.say(phrase.T("speech.welcome"))
+	s.instructions()
+	if s.m.visit.page != pageStart || s.m.visit.leaf > 0 || s.lang != s.m.cfg.Languages[0].Code || s.m.finger.down {
+		return
+	}
+	for i, l := range s.m.cfg.Languages[1:] {
+		if slices.Contains(s.m.ready.Languages, l.Code) {
+			s.sayIn(l.Code, phrase.Plural("speech.this_language", i+1))
+		}
+	}
+}
+
+func (s *script) instructions() {
+	if !s.m.finger.down { // else it began by a finger, most likely for lack of a keypad
+		s.say(phrase.T("speech.how_keys"))
+	}
+	if s.m.finger.down || s.m.visit.page == pageVoice || !s.m.keypadSeen {
+		s.say(phrase.T("speech.how_touch"))
+	}
+}
+
+// ticket ends the ticket's screen with what to remember.
+func (s *script) ticket() {
+	t := s.m.visit.ticket
+	if _, warns := s.screen.Item(idStay); warns {
+		return
+	}
+	if s.m.headphones {
+		for _, n := range t.needs {
+			s.say(phrase.T("speech.noted"), phrase.T("kiosk.need."+string(n)))
+		}
+	}
+	s.say(phrase.T("speech.number_again", "Number", t.number), phrase.Words(t.entry.name.In(s.lang)))
+}
+
+// item says a control as name, role, state and place, and anything else as it is written.
+func (s *script) item(it screen.Item) {
+	switch {
+	case it.Role == screen.Picture || it.Role == screen.Timer || it.Role == screen.Film:
+		s.say(it.Alt)
+	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.spoken():
+		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
+	case it.Private && !s.m.headphones && !it.Role.Operable():
+	case !it.Role.Operable():
+		s.say(append([]phrase.Text{it.Label}, it.Detail...)...)
+	default:
+		s.control(it)
+	}
+}
+
+func (s *script) control(it screen.Item) {
+	name, role, state, more := it.Label, phrase.T("speech.button"), phrase.Text{}, it.Detail
+	switch code, language := strings.CutPrefix(it.ID, langPrefix); {
+	case language:
+		if role, more = phrase.T("speech.language"), nil; it.On {
+			state = phrase.T("kiosk.chosen")
+		}
+		if slices.Contains(s.m.ready.Languages, code) {
+			s.sayIn(code, name)
+			name = phrase.Text{}
+		}
+	case it.Role == screen.Toggle:
+		role, state, more = phrase.T("speech.switch"), s.state(it), it.Detail[1:]
+	case it.Role == screen.Tile && it.Value == groupTile:
+		role = phrase.T("speech.group")
+	case it.Role == screen.Tile:
+		role = phrase.T("speech.service")
+	case it.Private && !s.m.headphones:
+		name = phrase.T("kiosk.needs")
+	}
+	if it.Off {
+		state = phrase.T("speech.unavailable")
+	}
+	s.say(name, role, state, s.place(it))
+	s.say(more...)
+}
+
+// state returns the state of a toggle, unless the loudspeaker would tell bystanders about a person.
+func (s *script) state(it screen.Item) phrase.Text {
+	switch {
+	case it.Private && !s.m.headphones:
+		return phrase.Text{}
+	case it.On:
+		return phrase.T("speech.is_on")
+	}
+	return phrase.T("speech.is_off")
+}
+
+// change confirms that a toggle was switched.
+func (s *script) change(it screen.Item) {
+	if state := s.state(it); state.Empty() {
+		s.say(phrase.T("speech.changed"))
+	} else {
+		s.say(it.Label, state)
+	}
+}
+
+// place returns "3 of 7" among the tiles of a menu, or among the controls of one kind on the screen.
+func (s *script) place(it screen.Item) phrase.Text {
+	kind := func(id string) string { return id[:strings.Index(id, ":")+1] }
+	alike := slices.DeleteFunc(operable(s.screen), func(id string) bool { return kind(id) != kind(it.ID) })
+	at, of := slices.Index(alike, it.ID), len(alike)
+	if no, isTile := strings.CutPrefix(it.ID, tilePrefix); isTile {
+		entries, _ := s.m.group()
+		at, _ = strconv.Atoi(no)
+		of = len(entries)
+	}
+	if at < 0 {
+		return phrase.Text{}
+	}
+	return phrase.T("speech.place", "At", strconv.Itoa(at+1), "Of", strconv.Itoa(of))
+}

@@ -1,0 +1,217 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// SpeechReady reports what this machine has for speaking. It is sent at the start and whenever
+// that was checked again.
+type SpeechReady struct {
+	Languages []string
+	Output    bool // there is a loudspeaker or a socket for headphones
+	Now       queue.Moment
+}
+
+// SpeechFailed reports that an utterance could not be heard.
+type SpeechFailed struct{}
+
+// Headphones reports that headphones were plugged in or pulled out.
+type Headphones struct {
+	Plugged bool
+	Now     queue.Moment
+}
+
+// Interrupted reports that some key went down. Which one is reported a moment later.
+type Interrupted struct{}
+
+// Speak asks to say sentences.
+type Speak struct {
+	Sentences  []Sentence
+	After      bool    // wait for what is being said, instead of interrupting it
+	Gain       float64 // in decibels, at most 0
+	Rate       int     // per cent faster than usual
+	Headphones bool    // nowhere else: it may be private
+}
+
+// Sentence is written for the ear.
+type Sentence struct{ Lang, Text string }
+
+// Hush asks to stop speaking.
+type Hush struct{}
+
+// voice is the speech of one visit.
+type voice struct {
+	on       bool
+	declined bool // switched off, so keys do not start it again
+	volume   int
+	rate     int
+	explored string // the item under the finger, if that is no control
+}
+
+// Volumes are steps of 3 dB: 24 dB in all, and by default 12 dB below the loudest.
+const (
+	quietest, usualVolume, loudest = 1, 5, 9
+	volumeStep                     = 3
+)
+
+// Rates are per cent faster than usual.
+const slowest, rateStep, fastest = -40, 20, 80
+
+// canSpeak reports whether anything would be heard.
+func (m Model) canSpeak() bool { return m.ready.Output && len(m.ready.Languages) > 0 }
+
+// pluggedFor is how long after a restart headphones that a keypad reported are taken to be still in.
+const pluggedFor = 10 * time.Minute
+
+func (m *Model) speechReady(r SpeechReady) {
+	first := m.ready.Now == 0
+	m.ready = r
+	if at := m.settings.PluggedAt; first && at != 0 && r.Now.Since(at) < pluggedFor {
+		m.headphones = true
+	}
+	if first && m.headphones {
+		m.askForSpeech()
+	}
+}
+
+func (m *Model) speechFailed() {
+	m.ready.Output = false
+	if m.visit.voice.on {
+		m.stopSpeech()
+		m.askForSpeech()
+	}
+}
+
+func (m *Model) plug(in bool) {
+	if m.headphones == in {
+		return
+	}
+	m.headphones, m.visit.touched = in, m.now
+	switch {
+	case !in:
+		m.stopSpeech()
+		m.visit.voice.declined = false
+	case m.ready.Now != 0:
+		m.askForSpeech()
+	}
+}
+
+// jack handles a keypad's report of its socket. It is remembered, because a keypad cannot be asked
+// after a restart.
+func (m *Model) jack(in bool) []Intent {
+	m.plug(in)
+	if m.settings.PluggedAt = 0; in {
+		m.settings.PluggedAt = m.now
+	}
+	return m.keepSettings()
+}
+
+// askForSpeech starts speech, or shows that the kiosk has none.
+func (m *Model) askForSpeech() {
+	switch {
+	case m.visit.page.forStaff():
+	case m.canSpeak():
+		m.startSpeech()
+	case m.visit.page != pageIssuing:
+		m.open(pageMute)
+	}
+}
+
+func (m *Model) startSpeech() {
+	if m.visit.page == pageMute {
+		m.back()
+	}
+	m.visit.voice = voice{on: true, volume: m.settings.volume()}
+	m.visit.keyed, m.visit.touched = true, m.now
+	m.cue.welcome = true
+}
+
+func (m *Model) stopSpeech() {
+	if m.visit.page == pageVoice {
+		m.back()
+	}
+	m.visit.voice = voice{declined: true}
+}
+
+// adjust handles the keys and buttons for volume and rate, and says the new value.
+func (m *Model) adjust(k Key) {
+	v := &m.visit.voice
+	switch k {
+	case Louder:
+		v.volume = min(loudest, v.volume+1)
+	case Quieter:
+		v.volume = max(quietest, v.volume-1)
+	case Volume:
+		v.volume = v.volume%loudest + 1
+	case Faster:
+		v.rate = min(fastest, v.rate+rateStep)
+	case Slower:
+		v.rate = max(slowest, v.rate-rateStep)
+	}
+	if k == Faster || k == Slower {
+		m.remark(v.rateText())
+	} else {
+		m.remark(volumeText(v.volume))
+	}
+}
+
+func volumeText(volume int) phrase.Text {
+	return phrase.T("speech.volume", "Step", strconv.Itoa(volume), "Steps", strconv.Itoa(loudest))
+}
+
+func (v voice) rateText() phrase.Text {
+	step := func(rate int) string { return strconv.Itoa((rate-slowest)/rateStep + 1) }
+	return phrase.T("speech.rate", "Step", step(v.rate), "Steps", step(fastest))
+}
+
+func gainOf(volume int) float64 { return float64((volume - loudest) * volumeStep) }
+
+// spokenLang returns the language of the screen, or one that has a voice.
+func (m Model) spokenLang() string {
+	if all := m.ready.Languages; len(all) > 0 && !slices.Contains(all, m.visit.lang) {
+		return all[0]
+	}
+	return m.visit.lang
+}
+
+// nextLanguage lets a listener reach their language without understanding the first.
+func (m *Model) nextLanguage() {
+	all := m.cfg.Languages
+	at := slices.IndexFunc(all, func(l Language) bool { return l.Code == m.visit.lang })
+	m.visit.lang, m.cue.welcome = all[(at+1)%len(all)].Code, true
+}
+
+// voicePage builds the help page of a kiosk that speaks.
+func (f *frame) voicePage() {
+	f.list(list{
+		title: phrase.T("kiosk.help"), back: backButton(), columns: 2,
+		note: screen.Item{ID: "staff", Glyph: "hand", Label: phrase.T("kiosk.help_staff"), Detail: f.m.frontOfficeDirections()},
+		items: []screen.Item{
+			button(voicePrefix+string(Louder), "plus", "speech.louder"), button(voicePrefix+string(Quieter), "dash", "speech.quieter"),
+			button(voicePrefix+string(Faster), "arrow-up", "speech.faster"), button(voicePrefix+string(Slower), "arrow-down", "speech.slower"),
+			button(idSilence, "cross", "speech.off"),
+		},
+	})
+}
+
+// reportSpeech tells the office when what it knows of this kiosk's speech is wrong.
+func (m *Model) reportSpeech() []Intent {
+	report := queue.ReportSpeech{Place: m.cfg.Place, Works: m.canSpeak()}
+	_, listed := m.facts.plan.Kiosk(m.cfg.Kiosk)
+	switch {
+	case !m.current || m.facts.mute != report.Works:
+		m.reported = queue.ReportSpeech{}
+	case m.reported != report && m.ready.Now != 0 && listed && m.facts.level >= office.Needs(report):
+		m.reported = report
+		return []Intent{feed.Send{Tag: "speech", Command: report}}
+	}
+	return nil
+}

@@ -1,0 +1,169 @@
+package flow
+
+import (
+	"cmp"
+	"strings"
+
+	"okienko/apps/kiosk/keypad"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/queue"
+)
+
+// Settings is what a kiosk remembers between runs. It is stored as it is.
+type Settings struct {
+	PINSalt     string        `json:"pin_salt,omitempty"`
+	PINHash     string        `json:"pin_hash,omitempty"`
+	Failures    int           `json:"failures,omitempty"`
+	LockedUntil queue.Moment  `json:"locked_until,omitempty"`
+	Volume      int           `json:"volume,omitempty"` // with which speech begins
+	Keypad      string        `json:"keypad,omitempty"` // a preset, or empty for keys that were taught
+	Keys        keypad.Layout `json:"keys,omitempty"`
+	PluggedAt   queue.Moment  `json:"plugged_at,omitempty"` // while a keypad reports headphones
+}
+
+func (s Settings) volume() int { return max(quietest, min(cmp.Or(s.Volume, usualVolume), loudest)) }
+
+// The intents of the staff menu.
+type (
+	// KeepSettings asks to store the settings.
+	KeepSettings struct{ Settings }
+	// NewRoll says that the printer has a new roll.
+	NewRoll struct{}
+	// PrintTest asks for a test ticket. The result is reported as TestPrinted.
+	PrintTest struct{ Office, Lang string }
+	// OpenSetup asks for the questions about the printer.
+	OpenSetup struct{}
+	// Quit ends the program, or starts it again.
+	Quit struct{ Restart bool }
+	// Log records an event in the machine's log.
+	Log struct{ Event string }
+)
+
+// TestPrinted reports the printer's condition after a test ticket.
+type TestPrinted struct{ Condition string }
+
+func (m Model) keepSettings() []Intent { return []Intent{KeepSettings{m.settings}} }
+
+// The pages for staff. They are never spoken.
+const (
+	pagePIN       page = "pin"
+	pageStaff     page = "staff"
+	pageLoudness  page = "loudness"
+	pageKeypad    page = "keypad"
+	pageTeach     page = "teach"
+	pageTouchTest page = "touch-test"
+)
+
+// staffPage returns the function that builds one of them, or nil.
+func staffPage(p page) func(*frame) {
+	switch p {
+	case pagePIN:
+		return (*frame).pinPage
+	case pageStaff:
+		return (*frame).staffMenu
+	case pageLoudness:
+		return (*frame).loudnessPage
+	case pageKeypad:
+		return (*frame).keypadPage
+	case pageTeach:
+		return (*frame).teachPage
+	case pageTouchTest:
+		return (*frame).touchTestPage
+	}
+	return nil
+}
+
+func (p page) forStaff() bool { return staffPage(p) != nil }
+
+// staff is the state of those pages.
+type staff struct {
+	admitted        bool
+	typed, firstPIN string
+	result          phrase.Text // of the last action
+	step            int         // of teaching or of the touch test
+	taught          keypad.Layout
+	missMM          float32 // the worst of the touch test
+}
+
+func (f *frame) staffMenu() {
+	says := f.m.visit.staff.result
+	if says.Empty() {
+		says = printerText(cmp.Or(f.m.printer, "unknown"))
+	}
+	entry := func(name, icon string) screen.Item { return button(staffPrefix+name, icon, "service.do."+name) }
+	f.list(list{
+		title: phrase.T("service.title"), columns: 2, on: button(idDone, "check", "kiosk.done"),
+		note: screen.Item{ID: "note", Glyph: "info", Detail: []phrase.Text{says}},
+		items: []screen.Item{
+			entry("paper", "repeat"), entry("test", "ticket"), entry("printer", "printer"), entry("loudness", "sliders"),
+			entry("keypad", "tiles"), entry("touch", "hand"), entry("pin", "key"), entry("restart", "undo"), entry("end", "door"),
+		},
+	})
+}
+
+func printerText(condition string) phrase.Text {
+	return phrase.T("printer." + strings.ReplaceAll(condition, "-", "_"))
+}
+
+// staffAction runs a button of the staff pages.
+func (m *Model) staffAction(name string) []Intent {
+	s := &m.visit.staff
+	*s = staff{admitted: true, step: s.step, taught: s.taught}
+	switch name {
+	case "paper":
+		s.result = phrase.T("service.paper_noted")
+		return []Intent{NewRoll{}}
+	case "test":
+		s.result = phrase.T("kiosk.printing")
+		return []Intent{PrintTest{Office: m.facts.office.In(m.visit.lang), Lang: m.visit.lang}}
+	case "printer":
+		m.wipe()
+		return []Intent{OpenSetup{}}
+	case "restart", "end":
+		return []Intent{Log{"staff chose to " + name + " the kiosk"}, Quit{Restart: name == "restart"}}
+	case "louder":
+		return m.setLoudness(+1)
+	case "quieter":
+		return m.setLoudness(-1)
+	case "skip":
+		return m.teachNext()
+	}
+	if to, opens := staffOpens[name]; opens {
+		s.step, s.taught, m.visit.part = 0, nil, 0
+		m.turn(to)
+		return nil
+	}
+	return m.usePreset(name)
+}
+
+var staffOpens = map[string]page{"loudness": pageLoudness, "keypad": pageKeypad, "teach": pageTeach, "touch": pageTouchTest, "pin": pagePIN}
+
+func (m *Model) testPrinted(t TestPrinted) {
+	if m.visit.staff.result = phrase.T("settings.test_done"); t.Condition != "ok" {
+		m.visit.staff.result = printerText(t.Condition)
+	}
+}
+
+func (f *frame) loudnessPage() {
+	note := screen.Item{ID: "note", Glyph: "sliders", Label: phrase.T("service.loudness_how"), Detail: []phrase.Text{volumeText(f.m.settings.volume())}}
+	if !f.m.canSpeak() {
+		note.Glyph, note.Label = "warning", phrase.T("service.no_voice")
+		if len(f.m.ready.Languages) > 0 {
+			note.Label = phrase.T("service.no_sound")
+		}
+	}
+	f.list(list{
+		title: phrase.T("service.do.loudness"), note: note, back: backButton(), columns: 2,
+		items: []screen.Item{button(staffPrefix+"louder", "plus", "speech.louder"), button(staffPrefix+"quieter", "dash", "speech.quieter")},
+	})
+}
+
+// setLoudness changes the volume with which speech begins, and plays a sample.
+func (m *Model) setLoudness(by int) []Intent {
+	m.settings.Volume = max(quietest, min(m.settings.volume()+by, loudest))
+	sample := m.script()
+	sample.m.visit.voice.volume = m.settings.Volume
+	sample.say(volumeText(m.settings.Volume), phrase.T("kiosk.question"))
+	return append(m.keepSettings(), sample.intents(false)...)
+}

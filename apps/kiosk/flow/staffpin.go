@@ -1,0 +1,156 @@
+package flow
+
+import (
+	"crypto/subtle"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/queue"
+)
+
+// HashPIN asks for the slow hash of a PIN, to be reported as PINHashed.
+type HashPIN struct{ Digits, Salt string }
+
+// PINHashed answers HashPIN.
+type PINHashed struct{ Salt, Hash string }
+
+const (
+	pinDigits = 6
+	pinTries  = 5
+	lockedFor = 15 * time.Minute
+	// choosePINFor is how long after the start a kiosk without a PIN accepts one. Residents cannot
+	// restart it.
+	choosePINFor = 10 * time.Minute
+)
+
+// The way in for staff is five taps in the upper corners: left, right, left, right, left.
+const (
+	cornerTaps  = 5
+	cornerShare = 0.15
+	cornerPause = 2 * time.Second
+)
+
+// corners counts those taps.
+type corners struct {
+	taps int
+	last queue.Moment
+}
+
+// staffTap handles a tap that may be meant for the touch test or for the way in.
+func (m *Model) staffTap(f Finger) {
+	if m.visit.page == pageTouchTest {
+		m.testTouch(f)
+		return
+	}
+	c, side := &m.corners, cornerShare*min(m.cfg.W, m.cfg.H)
+	left, right := f.Y < side && f.X < side, f.Y < side && f.X > m.cfg.W-side
+	if m.now.Since(c.last) > cornerPause || c.taps%2 == 0 && !left || c.taps%2 == 1 && !right {
+		c.taps = 0
+	}
+	if left || c.taps%2 == 1 {
+		c.taps, c.last = c.taps+1, m.now
+	}
+	if c.taps == cornerTaps {
+		c.taps = 0
+		m.askPIN()
+	}
+}
+
+func (m *Model) askPIN() {
+	if m.visit.page == pageIssuing || m.visit.page.forStaff() {
+		return
+	}
+	m.wipe()
+	m.visit.touched = m.now
+	m.turn(pagePIN)
+}
+
+// pinRefusal returns why no PIN can be typed now, or an empty text.
+func (m Model) pinRefusal() phrase.Text {
+	until := min(m.settings.LockedUntil, m.now.Add(lockedFor))
+	switch {
+	case m.visit.staff.admitted:
+	case m.settings.PINHash == "" && m.now.Since(m.started) > choosePINFor:
+		return phrase.T("service.no_pin")
+	case m.now < until && until == m.settings.LockedUntil: // else the clock was wrong
+		return phrase.T("service.locked", "Time", phrase.Clock(until.Time().In(m.cfg.Zone)))
+	}
+	return phrase.Text{}
+}
+
+func (m Model) choosesPIN() bool { return m.settings.PINHash == "" || m.visit.staff.admitted }
+
+func (f *frame) pinPage() {
+	s := f.m.visit.staff
+	l := list{title: phrase.T("service.pin"), back: button(idDone, "arrow-left", "kiosk.home"), columns: 3}
+	if why := f.m.pinRefusal(); !why.Empty() {
+		l.note = screen.Item{ID: "note", Glyph: "key", Detail: []phrase.Text{why}}
+		f.list(l)
+		return
+	}
+	switch {
+	case s.firstPIN != "":
+		l.title = phrase.T("service.pin_again")
+	case f.m.choosesPIN():
+		l.title = phrase.T("service.pin_choose")
+	}
+	dots := strings.Repeat("• ", len(s.typed)) + strings.Repeat("_ ", pinDigits-len(s.typed))
+	l.note = screen.Item{ID: "note", Glyph: "key", Label: s.result, Detail: []phrase.Text{phrase.Words(dots)}}
+	for n := 1; n <= 10; n++ {
+		digit := strconv.Itoa(n % 10)
+		l.items = append(l.items, screen.Item{ID: digitPrefix + digit, Role: screen.Button, Label: phrase.Words(digit)})
+	}
+	l.items = append(l.items, button(digitPrefix, "", "welcome.do_erase"))
+	if f.g.wide {
+		l.columns = 6
+	}
+	f.list(l)
+}
+
+// typeDigit adds a digit to the PIN, or erases the last if there is none. salt is for a new PIN.
+func (m *Model) typeDigit(digit, salt string) []Intent {
+	s := &m.visit.staff
+	switch {
+	case len(s.typed) == pinDigits || !m.pinRefusal().Empty():
+		return nil
+	case digit == "":
+		s.typed = s.typed[:max(0, len(s.typed)-1)]
+	}
+	if s.typed, s.result = s.typed+digit, (phrase.Text{}); len(s.typed) < pinDigits {
+		return nil
+	}
+	switch {
+	case !m.choosesPIN():
+		salt = m.settings.PINSalt
+	case s.firstPIN == "":
+		s.firstPIN, s.typed = s.typed, ""
+		return nil
+	case s.firstPIN != s.typed:
+		s.firstPIN, s.typed, s.result = "", "", phrase.T("service.pins_differ")
+		return nil
+	}
+	return []Intent{HashPIN{Digits: s.typed, Salt: salt}}
+}
+
+func (m *Model) pinHashed(h PINHashed) []Intent {
+	s, kept := &m.visit.staff, &m.settings
+	if m.visit.page != pagePIN || len(s.typed) < pinDigits {
+		return nil
+	}
+	if m.choosesPIN() {
+		kept.PINSalt, kept.PINHash = h.Salt, h.Hash
+	}
+	if subtle.ConstantTimeCompare([]byte(h.Hash), []byte(kept.PINHash)) == 1 {
+		*s, kept.Failures = staff{admitted: true}, 0
+		m.turn(pageStaff)
+		return append(m.keepSettings(), Log{"the staff menu was opened"})
+	}
+	s.typed, s.result = "", phrase.T("service.pin_wrong")
+	if kept.Failures++; kept.Failures >= pinTries {
+		kept.Failures, kept.LockedUntil = 0, m.now.Add(lockedFor)
+	}
+	return append(m.keepSettings(), Log{"a wrong PIN was typed"})
+}

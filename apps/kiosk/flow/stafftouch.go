@@ -1,0 +1,48 @@
+package flow
+
+import (
+	"math"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+)
+
+// touchTargets are the places of the touch test, as shares of the body's width and height.
+var touchTargets = [][2]float32{{0, 0}, {1, 0}, {1, 1}, {0, 1}, {0.5, 0.5}}
+
+// allowedMissMM is half of the smallest control.
+const allowedMissMM = 5
+
+const idTarget = "target"
+
+func (f *frame) touchTestPage() {
+	f.g.titled(1)
+	f.g.lower(f.g.text * posterNeeds)
+	f.heading(phrase.T("service.touch_how"), "")
+	body, side, at := f.g.body(true), 14*f.g.mm, touchTargets[f.m.visit.staff.step]
+	f.add(screen.Item{ID: idTarget, Role: screen.Button, Label: phrase.Words("+"), Primary: true, Rect: screen.Rect{
+		X: body.X + at[0]*(body.W-side), Y: body.Y + at[1]*(body.H-side), W: side, H: side,
+	}})
+	f.actions(backButton(), screen.Item{})
+}
+
+// testTouch measures how far from the target the screen reports a touch.
+func (m *Model) testTouch(f Finger) {
+	shown, s := m.bare(), &m.visit.staff
+	target, there := shown.Item(idTarget)
+	if other, hit := shown.At(f.X, f.Y); !there || hit && other.ID != idTarget {
+		return
+	}
+	r := target.Rect
+	s.missMM = max(s.missMM, m.millimetres(f.X-r.X-r.W/2, f.Y-r.Y-r.H/2))
+	if s.step++; s.step < len(touchTargets) {
+		return
+	}
+	result := phrase.T("service.touch_good")
+	if s.missMM > allowedMissMM {
+		result = phrase.Plural("service.touch_off", int(math.Round(float64(s.missMM))))
+	}
+	*s = staff{admitted: true, result: result}
+	m.finger.held = true // this tap is not for the menu
+	m.turn(pageStaff)
+}

@@ -1,0 +1,54 @@
+package keypad
+
+import "time"
+
+// A finger presses one key at a time, a scanner many in a burst. A key is therefore held back until
+// no other has followed it for one of these times. Only scanners type characters at a kiosk, apart
+// from the digits of a PIN, so slow scanners are recognised too.
+const (
+	keyPause    = 40 * time.Millisecond
+	digitPause  = 100 * time.Millisecond
+	letterPause = 200 * time.Millisecond
+)
+
+// afterScan is how long a lone key counts as the late end of a scan.
+const afterScan = time.Second
+
+// maxScan is the number of characters that are kept, from the end of a scan.
+const maxScan = 128
+
+// Filter tells single keys from scans. The zero value is ready to use.
+type Filter struct {
+	strokes int
+	last    Stroke
+	text    []byte
+	pause   time.Duration
+	scanned time.Time
+}
+
+// Add takes a key that went down, and returns after how long a silence to call Flush.
+func (f *Filter) Add(s Stroke) time.Duration {
+	f.strokes, f.last = f.strokes+1, s
+	f.pause = max(f.pause, keyPause)
+	if len(s) == 1 {
+		f.text = append(f.text[max(0, len(f.text)+1-maxScan):], s[0])
+		f.pause = max(f.pause, digitPause)
+	}
+	if _, digit := s.Digit(); len(s) == 1 && !digit || len(f.text) > 1 {
+		f.pause = letterPause
+	}
+	return f.pause
+}
+
+// Flush returns the single key since the last call, or else the characters of a scan, in capitals.
+// The other keys of a scan are dropped.
+func (f *Filter) Flush(now time.Time) (key Stroke, scan string) {
+	switch {
+	case f.strokes == 1 && now.Sub(f.scanned) >= afterScan:
+		key = f.last
+	case len(f.text) > 2:
+		scan, f.scanned = string(f.text), now
+	}
+	*f = Filter{scanned: f.scanned}
+	return key, scan
+}

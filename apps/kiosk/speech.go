@@ -1,0 +1,63 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/internal/appshell"
+	"okienko/internal/i18n"
+	"okienko/internal/speech"
+	"okienko/sounds/device"
+)
+
+// voice is the kiosk's means of speaking.
+type voice struct {
+	*speech.Speaker
+	voices      *speech.Voices
+	loudspeaker *device.Player
+	headphones  device.Headphones
+}
+
+func (k *kiosk) openVoice(s *appshell.Shell) {
+	v := &k.voice
+	v.voices, v.loudspeaker = speech.Installed(s.Machine.Voice), device.OpenLater()
+	v.headphones = device.Headphones{Name: s.Machine.Kiosk.Headphones, Default: v.loudspeaker}
+	v.Speaker = speech.NewSpeaker(v.voices, func(err error) {
+		if err != nil {
+			k.log.Warn("the kiosk cannot speak", "error", err)
+			k.loop.Send(flow.SpeechFailed{})
+		}
+	})
+}
+
+// checkSpeechEvery is how soon a loudspeaker that comes or goes is noticed.
+const checkSpeechEvery = 15 * time.Second
+
+// watchSpeech reports the voices, the loudspeaker and the headphones until ctx is done.
+func (k *kiosk) watchSpeech(ctx context.Context) {
+	go k.voice.headphones.Watch(ctx, func(plugged bool) { k.loop.Send(flow.Headphones{Plugged: plugged, Now: k.link.Now()}) })
+	languages := k.voice.voices.Languages(ctx, i18n.Codes()...)
+	if len(languages) == 0 {
+		k.log.Warn("the kiosk cannot speak", "error", speech.ErrNoVoice)
+	}
+	ready := func() flow.Msg {
+		return flow.SpeechReady{Languages: languages, Output: device.HasOutput(), Now: k.link.Now()}
+	}
+	k.loop.Send(ready())
+	k.loop.Tick(ctx, checkSpeechEvery, ready)
+}
+
+func (v *voice) speak(ctx context.Context, i flow.Speak) {
+	u := speech.Utterance{Gain: i.Gain, To: v.loudspeaker}
+	if i.Headphones {
+		u.To = v.headphones
+	}
+	for _, s := range i.Sentences {
+		u.Sentences = append(u.Sentences, speech.Sentence{Lang: s.Lang, Text: s.Text, Rate: i.Rate})
+	}
+	if !i.After {
+		v.Stop()
+	}
+	v.Say(ctx, u)
+}

@@ -1,0 +1,126 @@
+// Package film plays silent films as a series of images. It reads Motion JPEG itself, and other
+// formats through ffmpeg where that is installed.
+package film
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/background"
+)
+
+const (
+	frameTime = time.Second / 25
+	// Limits of one frame.
+	maxBytes = 4 << 20
+	maxSide  = 2048
+)
+
+const native = ".mjpeg"
+
+var converted = []string{".mp4", ".webm", ".mov", ".avi", ".mkv"}
+
+// Find returns the paths of a folder's films by their names, in lower case and without extension.
+// The error names those that it leaves out.
+func Find(folder string) (map[string]string, error) {
+	entries, err := os.ReadDir(folder)
+	films := make(map[string]string)
+	for _, e := range entries {
+		path, kind := filepath.Join(folder, e.Name()), strings.ToLower(filepath.Ext(e.Name()))
+		if _, missing := exec.LookPath("ffmpeg"); missing != nil && slices.Contains(converted, kind) {
+			err = errors.Join(err, fmt.Errorf("%s needs ffmpeg; install it, or save the film as %s", path, native))
+		} else if kind == native || slices.Contains(converted, kind) {
+			films[strings.TrimSuffix(strings.ToLower(e.Name()), kind)] = path
+		}
+	}
+	return films, err
+}
+
+// Loop shows a film again and again, at 25 frames a second, until ctx is done or the film fails.
+func Loop(ctx context.Context, path string, show func(image.Image)) error {
+	for {
+		if err := play(ctx, path, show); err != nil {
+			return fmt.Errorf("play %s: %w", path, err)
+		}
+	}
+}
+
+func play(ctx context.Context, path string, show func(image.Image)) error {
+	if strings.EqualFold(filepath.Ext(path), native) {
+		file, err := os.Open(path)
+		if err != nil {
+			return err
+		}
+		defer file.Close()
+		return playFrames(ctx, file, show)
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	cmd := background.Command(ctx, "ffmpeg", "-nostdin", "-i", "file:"+path, "-an", "-r", "25", "-vf", "scale=-2:480", "-q:v", "4", "-f", "mjpeg", "-")
+	frames, err := cmd.StdoutPipe()
+	if err = errors.Join(err, cmd.Start()); err != nil {
+		return err
+	}
+	err = playFrames(ctx, frames, show)
+	stop()
+	_ = cmd.Wait()
+	return err
+}
+
+// playFrames skips frames on a machine that is too slow, because signs depend on their pace.
+func playFrames(ctx context.Context, film io.Reader, show func(image.Image)) error {
+	frames := bufio.NewScanner(film)
+	frames.Buffer(nil, maxBytes)
+	frames.Split(splitJPEG)
+	var due time.Time
+	for frames.Scan() {
+		if due.IsZero() {
+			due = time.Now()
+		}
+		if due = due.Add(frameTime); time.Now().After(due) {
+			continue
+		}
+		frame, err := decode(frames.Bytes())
+		if err != nil {
+			return err
+		}
+		show(frame)
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(time.Until(due)):
+		}
+	}
+	if frames.Err() == nil && due.IsZero() {
+		return errors.New("it holds no pictures")
+	}
+	return errors.Join(frames.Err(), ctx.Err())
+}
+
+func decode(frame []byte) (image.Image, error) {
+	if size, err := jpeg.DecodeConfig(bytes.NewReader(frame)); err == nil && max(size.Width, size.Height) > maxSide {
+		return nil, fmt.Errorf("its pictures are larger than %d pixels", maxSide)
+	}
+	return jpeg.Decode(bytes.NewReader(frame))
+}
+
+// splitJPEG cuts after each end-of-image marker.
+func splitJPEG(data []byte, _ bool) (advance int, frame []byte, err error) {
+	end := bytes.Index(data, []byte{0xff, 0xd9})
+	if end < 0 {
+		return 0, nil, nil
+	}
+	return end + 2, data[:end+2], nil
+}
