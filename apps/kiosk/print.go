@@ -49,12 +49,13 @@ type printJob struct {
 func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
 	q := &printQueue{
 		jobs: make(chan printJob, 64), changes: make(chan outlet, 1), newRolls: make(chan struct{}, 1),
-		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: k.kept.Read().Roll,
-		tell:     func(m flow.Msg) { k.loop.Send(m) },
-		keepRoll: func(r printer.Roll) { k.store(func(s *stored) { s.Roll = r }) },
-	}
-	if metres := s.Machine.Kiosk.RollMetres; metres > 0 {
-		q.roll.LengthMM = 1000 * metres
+		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: printer.LoadRoll(s.Machine.Data, s.Machine.Kiosk.RollMetres),
+		tell: func(m flow.Msg) { k.loop.Send(m) },
+		keepRoll: func(r printer.Roll) {
+			if err := r.Save(s.Machine.Data); err != nil {
+				s.Log.Warn("the count of paper will be lost at the next start", "error", err)
+			}
+		},
 	}
 	q.keptRoll = q.roll
 	return q

@@ -87,13 +87,41 @@ id: door
 kiosk: {id: k, printer: "tcp:printer.local:9100", head: 58, diagonal_inch: 32, orientation: landscape, mount_bottom_mm: 700, viewing_distance_mm: 500}
 desk: {number: 4}
 hall: {hall: main, display: left, diagonal_inch: 55.5, viewing_distance_mm: 8000, contrast: true, layout: desk, desk: 12}`)
-	kiosk = Kiosk{"k", Printer{TCP, "printer.local:9100"}, 58, 32, Landscape, 700, 500}
+	kiosk = Kiosk{ID: "k", Printer: Printer{TCP, "printer.local:9100"}, Head: 58,
+		DiagonalInch: 32, Orientation: Landscape, MountBottomMM: 700, ViewingDistance: 500}
 	if *m.Kiosk != kiosk || *m.Desk != (Desk{Number: 4}) || *m.Hall != (Hall{"main", "left", 55.5, 8000, true, OverDesk, 12}) {
 		t.Errorf("got %+v %+v %+v", m.Kiosk, m.Desk, m.Hall)
 	}
 	m = machineOf(t, "id: door")
 	if m.Kiosk != nil || m.Desk != nil || m.Hall != nil {
 		t.Errorf("apps out of nothing: %+v", m)
+	}
+}
+
+func TestKeysForPaperAndSound(t *testing.T) {
+	beside := func(p string) string { return filepath.FromSlash("etc/okienko/" + p) }
+	m := machineOf(t, "voice: espeak-ng\nkiosk: {printer_model: clone, roll_m: 80, headphones: USB Audio, sign_films: films}")
+	if k := m.Kiosk; m.Voice != "espeak-ng" || k.PrinterModel != "clone" || k.RollMetres != 80 || k.Headphones != "USB Audio" || k.SignFilms != beside("films") {
+		t.Errorf("voice %q, kiosk %+v", m.Voice, k)
+	}
+	if k := machineOf(t, "kiosk: {printer_model: own.toml}").Kiosk; k.PrinterModel != beside("own.toml") || k.SignFilms != "" {
+		t.Errorf("%+v", k)
+	}
+}
+
+func TestKindsOfPrinters(t *testing.T) {
+	for written, want := range map[string]Printer{
+		"serial:COM3,115200":        {Serial, "COM3,115200"},
+		"serial:/dev/ttyUSB0":       {Serial, "/dev/ttyUSB0"},
+		"cups:10.0.0.4:631/tickets": {CUPS, "10.0.0.4:631/tickets"},
+		"windows:EPSON TM-T20":      {Spooler, "EPSON TM-T20"},
+	} {
+		if got := machineOf(t, "kiosk:\n  printer: "+written).Kiosk.Printer; got != want {
+			t.Errorf("%s is read as %+v", written, got)
+		}
+		if _, err := readMachine("m.yaml", []byte("kiosk:\n  printer: '"+want.Kind+":'")); err == nil {
+			t.Errorf("%s is taken without a target", want.Kind)
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"image"
@@ -116,11 +117,26 @@ func decode(frame []byte) (image.Image, error) {
 	return jpeg.Decode(bytes.NewReader(frame))
 }
 
-// splitJPEG cuts after each end-of-image marker.
+// Markers of JPEG.
+var startOfImage, endOfImage = []byte{0xff, 0xd8}, []byte{0xff, 0xd9}
+
+const startOfScan = 0xda
+
+// splitJPEG cuts out each image. It skips padding between images, and steps over the headers, where
+// a thumbnail or a table may hold the bytes of an end marker.
 func splitJPEG(data []byte, _ bool) (advance int, frame []byte, err error) {
-	end := bytes.Index(data, []byte{0xff, 0xd9})
-	if end < 0 {
+	start := bytes.Index(data, startOfImage)
+	if start < 0 {
 		return 0, nil, nil
 	}
-	return end + 2, data[:end+2], nil
+	at := start + len(startOfImage)
+	for at+4 <= len(data) && data[at] == 0xff && data[at+1] != startOfScan {
+		at += 2 + int(binary.BigEndian.Uint16(data[at+2:]))
+	}
+	length := bytes.Index(data[min(at, len(data)):], endOfImage)
+	if length < 0 {
+		return 0, nil, nil
+	}
+	end := at + length + len(endOfImage)
+	return end, data[start:end], nil
 }

@@ -3,6 +3,7 @@ package printer
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -29,6 +30,7 @@ func newCUPS(target string) cups {
 
 // States of printers and jobs (RFC 8011).
 const (
+	printerIdle    = "3"
 	printerStopped = "5"
 	jobCanceled    = "7"
 	jobAborted     = "8"
@@ -41,26 +43,41 @@ var cupsReasons = []struct {
 	is     Condition
 }{
 	{"cover-open", CoverOpen}, {"door-open", CoverOpen}, {"media-empty", PaperOut}, {"media-needed", PaperOut},
-	{"media-jam", Fault}, {"offline", NoAnswer}, {"paused", Offline}, {"media-low", PaperLow},
+	{"media-jam", Fault}, {"offline", NoAnswer}, {"media-low", PaperLow},
 }
 
 func (c cups) condition(ctx context.Context) (Condition, error) {
 	wanted := goipp.MakeAttribute("requested-attributes", goipp.TagKeyword, goipp.String("printer-state"))
 	wanted.Values.Add(goipp.TagKeyword, goipp.String("printer-state-reasons"))
+	wanted.Values.Add(goipp.TagKeyword, goipp.String("printer-is-accepting-jobs"))
 	reply, err := c.request(ctx, goipp.OpGetPrinterAttributes, nil, wanted)
 	if err != nil {
 		return NoAnswer, err
 	}
-	reasons := valueOf(reply.Printer, "printer-state-reasons")
+	is := cupsCondition(valueOf(reply.Printer, "printer-state-reasons"))
+	switch state := valueOf(reply.Printer, "printer-state"); {
+	case state == printerStopped || valueOf(reply.Printer, "printer-is-accepting-jobs") == "false":
+		if is.CanPrint() {
+			is = Offline
+		}
+		return is, errors.New("the queue is stopped or rejects jobs; run cupsenable and cupsaccept")
+	case state != printerIdle:
+		return is, nil
+	// CUPS asks a printer only while it prints. The reasons of an idle queue are left from its last
+	// job, and only another job can clear them, so they must not prevent one.
+	case is == PaperOut || is == PaperLow:
+		return PaperLow, nil
+	}
+	return Unknown, nil
+}
+
+func cupsCondition(reasons string) Condition {
 	for _, known := range cupsReasons {
 		if strings.Contains(reasons, known.reason) {
-			return known.is, nil
+			return known.is
 		}
 	}
-	if valueOf(reply.Printer, "printer-state") == printerStopped {
-		return Offline, nil
-	}
-	return Unknown, nil // CUPS asks a printer only while it prints
+	return Unknown
 }
 
 func (c cups) submit(ctx context.Context, name string, data []byte) (job int, err error) {
@@ -126,8 +143,14 @@ func (c cups) request(ctx context.Context, op goipp.Op, document []byte, attribu
 	if response.StatusCode != http.StatusOK {
 		return reply, fmt.Errorf("CUPS answers %s", response.Status)
 	}
-	if err = reply.Decode(io.LimitReader(response.Body, maxReply)); err == nil && goipp.Status(reply.Code) >= goipp.StatusErrorBadRequest {
-		err = fmt.Errorf("CUPS answers %s", goipp.Status(reply.Code))
+	if err = reply.Decode(io.LimitReader(response.Body, maxReply)); err != nil {
+		return reply, err
+	}
+	switch status := goipp.Status(reply.Code); {
+	case status == goipp.StatusErrorNotFound && op == goipp.OpGetPrinterAttributes:
+		err = errors.New("CUPS has no such queue; lpstat -e lists them")
+	case status >= goipp.StatusErrorBadRequest:
+		err = fmt.Errorf("CUPS answers %s", status)
 	}
 	return reply, err
 }

@@ -29,8 +29,10 @@ type Model struct {
 type hexBytes []byte
 
 func (h *hexBytes) UnmarshalText(text []byte) (err error) {
-	*h, err = hex.DecodeString(strings.Join(strings.Fields(string(text)), ""))
-	return err
+	if *h, err = hex.DecodeString(strings.Join(strings.Fields(string(text)), "")); err != nil {
+		return fmt.Errorf("%q is not pairs of hexadecimal digits", text)
+	}
+	return nil
 }
 
 //go:embed models.toml
@@ -72,12 +74,14 @@ func readModel(path string) (Model, error) {
 	}
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return m, err
+		return m, fmt.Errorf("%w; correct printer_model in the machine file", cmp.Or(errors.Unwrap(err), err))
 	}
-	keys, err := toml.Decode(plaintext.Decode(string(text)), &m)
+	keys, err := toml.Decode(strings.ToValidUTF8(plaintext.Decode(string(text)), "?"), &m) // comments may be in any code page
 	switch {
 	case err != nil:
-		return m, err
+		return m, fmt.Errorf(`%w; write lines like cut = "1d 56 01", band_rows = 24, silent = true`, err)
+	case len(keys.Keys()) == 0:
+		return m, errors.New("the file says nothing; the keys are cut, band_rows and silent")
 	case len(keys.Undecoded()) > 0:
 		return m, fmt.Errorf("%s is unknown; the keys are cut, band_rows and silent", keys.Undecoded()[0])
 	case m.BandRows < 8 || m.BandRows > mostBandRows:

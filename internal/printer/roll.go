@@ -1,6 +1,13 @@
 package printer
 
-import "okienko/internal/ticket"
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+
+	"okienko/internal/durable"
+	"okienko/internal/ticket"
+)
 
 // Roll counts the paper printed since the roll was changed, for printers without a sensor for its
 // end. It is stored between runs.
@@ -8,6 +15,35 @@ type Roll struct {
 	LengthMM  int       `json:"length_mm"` // of a new roll; 0 while nobody counts
 	PrintedMM int       `json:"printed_mm"`
 	Sensed    Condition `json:"sensed,omitempty"` // PaperLow or PaperOut, if the printer has said so of this roll
+}
+
+// rollFile holds nothing else, because it is rewritten after every ticket.
+const rollFile = "kiosk-roll.json"
+
+// LoadRoll returns the roll stored in a data folder; if that is missing or damaged, the count starts
+// anew. A length above 0 replaces the stored one.
+func LoadRoll(folder string, metres int) Roll {
+	var r Roll
+	text, err := durable.ReadFile(filepath.Join(folder, rollFile))
+	if err != nil || json.Unmarshal(text, &r) != nil || r.LengthMM < 0 || r.PrintedMM < 0 {
+		r = Roll{}
+	}
+	if metres > 0 {
+		r.LengthMM = 1000 * metres
+	}
+	return r
+}
+
+// Save stores the roll in a data folder.
+func (r Roll) Save(folder string) error {
+	text, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	return durable.WriteFile(filepath.Join(folder, rollFile), text, 0o600)
 }
 
 // usualRollMM is a short roll, so that a guess errs towards an early warning.

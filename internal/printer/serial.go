@@ -2,17 +2,21 @@ package printer
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
+	"sync"
+	"syscall"
 	"time"
 
 	"go.bug.st/serial"
 )
 
-// A ticket is 55 kB of dots: 5 seconds at the usual speed and 14 at the least.
-const usualBaud, leastBaud = 115200, 38400
+// usualBaud is also the least: a ticket is 70 to 150 kB of dots, which take 6 to 13 seconds, and a
+// kiosk waits little longer.
+const usualBaud = 115200
 
 // openSerial returns the printer at "PORT" or "PORT,BAUD".
 func openSerial(target string) (*ESCPOS, error) {
@@ -21,15 +25,16 @@ func openSerial(target string) (*ESCPOS, error) {
 	if !given {
 		baud, err = usualBaud, nil
 	}
-	if err != nil || baud < leastBaud {
-		return nil, fmt.Errorf("%q is no speed of at least %d; set the printer to %d and write serial:%s,%[3]d", speed, leastBaud, usualBaud, name)
+	if err != nil || baud < usualBaud {
+		return nil, fmt.Errorf("%q is no speed of at least %d; set the printer to %[2]d and write serial:%[3]s,%[2]d", speed, usualBaud, name)
 	}
 	return newESCPOS(name, func(context.Context) (wire, error) {
 		port, err := serial.Open(name, &serial.Mode{BaudRate: baud})
 		if err != nil {
 			return nil, err
 		}
-		return &serialLine{Port: port, byteTime: 10 * time.Second / time.Duration(baud)}, nil
+		_ = port.ResetInputBuffer() // a late answer would be taken for the next
+		return newSerialLine(port, baud), nil
 	}), nil
 }
 
@@ -38,6 +43,17 @@ type serialLine struct {
 	serial.Port
 	byteTime        time.Duration
 	readBy, writeBy time.Time
+
+	open    context.Context // done once closed
+	shut    func()
+	closing sync.Once
+	sending sync.Mutex
+}
+
+func newSerialLine(port serial.Port, baud int) *serialLine {
+	l := &serialLine{Port: port, byteTime: 10 * time.Second / time.Duration(baud)}
+	l.open, l.shut = context.WithCancel(context.Background())
+	return l
 }
 
 func (l *serialLine) SetReadDeadline(t time.Time) error  { l.readBy = t; return nil }
@@ -57,22 +73,65 @@ func (l *serialLine) Read(b []byte) (int, error) {
 // Write returns when the bytes have left, so that a status query does not wait behind them. Their
 // time on the line is added to the deadline.
 func (l *serialLine) Write(b []byte) (int, error) {
+	ctx, giveUp := context.WithDeadline(l.open, l.writeBy.Add(time.Duration(len(b))*l.byteTime))
+	defer giveUp()
 	done := make(chan error, 1)
-	go func() {
-		var err error
-		for rest, n := b, 0; err == nil && len(rest) > 0; rest = rest[max(0, n):] {
-			n, err = l.Port.Write(rest)
-		}
-		if err == nil {
-			err = l.Drain()
-		}
-		done <- err
-	}()
+	go func() { done <- l.send(ctx, b) }()
 	select {
 	case err := <-done:
-		return len(b), err
-	case <-time.After(time.Until(l.writeBy) + time.Duration(len(b))*l.byteTime):
-		_ = l.ResetOutputBuffer()
-		return 0, os.ErrDeadlineExceeded
+		if err == nil {
+			return len(b), nil
+		}
+		if ctx.Err() == nil {
+			return 0, err
+		}
+	case <-ctx.Done():
 	}
+	if l.open.Err() != nil {
+		return 0, os.ErrClosed
+	}
+	_ = l.ResetOutputBuffer()
+	return 0, os.ErrDeadlineExceeded
+}
+
+// serialChunk bounds what still leaves after a write was given up, since none can be interrupted.
+const serialChunk = 256
+
+func (l *serialLine) send(ctx context.Context, b []byte) error {
+	l.sending.Lock()
+	defer l.sending.Unlock()
+	for ctx.Err() == nil {
+		var n int
+		var err error
+		if len(b) > 0 {
+			n, err = l.Port.Write(b[:min(len(b), serialChunk)])
+		} else if err = l.Drain(); err == nil {
+			return nil
+		}
+		if err != nil && !errors.Is(err, syscall.EINTR) { // any signal interrupts Drain
+			return err
+		}
+		b = b[n:]
+	}
+	return ctx.Err()
+}
+
+// Close discards unsent bytes. It keeps the port until a pending write has returned, or that might
+// go to the next file that gets the same descriptor.
+func (l *serialLine) Close() (err error) {
+	l.closing.Do(func() {
+		l.shut()
+		if l.sending.TryLock() {
+			defer l.sending.Unlock()
+			err = l.Port.Close()
+			return
+		}
+		err = l.ResetOutputBuffer()
+		go func() {
+			l.sending.Lock()
+			defer l.sending.Unlock()
+			l.Port.Close()
+		}()
+	})
+	return err
 }

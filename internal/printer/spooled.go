@@ -37,16 +37,20 @@ func (p spooled) Print(ctx context.Context, job Job) error {
 	if c, err := p.queue.condition(limited); !c.CanPrint() {
 		return newError(p.name, "ask", c, err)
 	}
-	id, err := p.queue.submit(limited, "Okienko "+job.ID, slices.Concat(encode(job.Raster, p.model)...))
+	// Once sent, a job is seen through even if ctx ends: without its id it could not be cancelled.
+	regardless := context.WithoutCancel(ctx)
+	sending, stop := context.WithTimeout(regardless, dialTime)
+	defer stop()
+	id, err := p.queue.submit(sending, "Okienko "+job.ID, slices.Concat(encode(job.Raster, p.model)...))
 	if err != nil {
 		return newError(p.name, "send", NoAnswer, err)
 	}
 	if err = p.await(limited, id); err == nil {
 		return nil
 	}
-	after, stop := context.WithTimeout(context.WithoutCancel(ctx), dialTime)
+	c := p.Condition(regardless)
+	after, stop := context.WithTimeout(regardless, dialTime)
 	defer stop()
-	c, _ := p.queue.condition(after)
 	p.queue.cancel(after, id)
 	if c.CanPrint() {
 		c = Busy

@@ -16,6 +16,13 @@ import (
 // cable returns a device file, a raw terminal, that is relayed to the fake network printer.
 func cable(t *testing.T, fake *fakeprinter.Printer) string {
 	t.Helper()
+	return terminal(t, fake, true)
+}
+
+// terminal returns a pseudo-terminal that is relayed to the fake. Unless it is raw, it echoes and
+// translates line ends, as a serial port does before it is set up.
+func terminal(t *testing.T, fake *fakeprinter.Printer, isRaw bool) string {
+	t.Helper()
 	check := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -33,7 +40,9 @@ func cable(t *testing.T, fake *fakeprinter.Printer) string {
 		check(err)
 		mode, err := unix.IoctlGetTermios(int(fd), unix.TCGETS)
 		check(err)
-		mode.Iflag, mode.Oflag, mode.Lflag = 0, 0, 0
+		if isRaw {
+			mode.Iflag, mode.Oflag, mode.Lflag = 0, 0, 0
+		}
 		check(unix.IoctlSetTermios(int(fd), unix.TCSETS, mode))
 	}))
 	path := fmt.Sprint("/dev/pts/", number)

@@ -64,18 +64,18 @@ func (c *code) place(hint string, s *sheet) {
 	c.left = max(s.head.left(), quiet*c.module)
 	text := c.left + c.side() + quiet*c.module
 	room := s.head.left() + s.head.column() - text
-	if c.beside = room >= besideColumn; c.beside {
-		c.hint = paragraph{s.set.body, s.set.body.wrap(hint, room), text}
-		return
+	if room >= besideColumn {
+		if p := (paragraph{s.set.body, s.set.body.wrap(hint, room), text}); p.height() <= c.height() {
+			c.hint, c.beside = p, true
+			return
+		}
 	}
 	c.left = (s.head.Dots - c.side()) / 2
 }
 
 func (c *code) side() int { return len(c.dots) * c.module }
 
-func (c *code) height() int {
-	return max(c.side()+2*quiet*c.module, c.hint.height())
-}
+func (c *code) height() int { return c.side() + 2*quiet*c.module }
 
 func (c *code) draw(to *canvas, y int) {
 	top := y + quiet*c.module

@@ -66,7 +66,7 @@ services:
 # Where people wait and see the calls.
 halls:
   one: {name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, site: east}
-  two: {name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, site: west}
+  two: {name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, site: west, announce: twice, volume: 60, quiet_hours: '12:00-13:00'}
 
 # A desk serves all of its department, and calls into all halls of its building, unless it says otherwise.
 desks:
@@ -82,6 +82,10 @@ desks:
 # Where tickets are given.
 kiosks:
   door: {name: {pl: Drzwi, en: Drzwi en, uk: Drzwi uk}, site: east, also_for: [west]}
+
+# Names that the voice reads wrongly, spelled as they sound.
+pronunciations:
+  - {written: USC, said: {pl: Urząd, en: Urząd en, uk: Urząd uk}}
 
 # The tiles of the kiosk: at most seven on a page.
 menu:

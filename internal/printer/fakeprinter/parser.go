@@ -56,6 +56,8 @@ func (p *parser) escape(b []byte) int {
 	switch b[1] {
 	case '@':
 		return p.fixed(b, 2, '@', p.out.reset)
+	case 'i': // full cut
+		return p.fixed(b, 2, 'i', p.out.cut)
 	case 'd', 'J': // feed: blank paper, not part of the image
 		return p.fixed(b, 3, b[1], func() {})
 	}
@@ -74,6 +76,8 @@ func (p *parser) group(b []byte) int {
 		return p.fixed(b, 4, 'V', p.out.cut)
 	case b[1] == 'V' && b[2] <= 1:
 		return p.fixed(b, 3, 'V', p.out.cut)
+	case b[1] == 'e' && b[2] == 5: // eject, on Custom's presenters
+		return 3
 	case b[1] == 'r':
 		return p.fixed(b, 3, 'r', p.out.fence)
 	}

@@ -1,0 +1,70 @@
+package printer_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"okienko/internal/printer"
+	"okienko/internal/ticket"
+)
+
+// tenCentimetres takes that much paper with its cut.
+var tenCentimetres = ticket.NewRaster(576, 88*ticket.DotsPerMM)
+
+func TestPaperIsLowAtNineTenthsAcrossRestarts(t *testing.T) {
+	data := filepath.Join(t.TempDir(), "data")
+	roll := printer.LoadRoll(data, 10)
+	for n := 1; n <= 95; n++ {
+		if roll = roll.Printed(tenCentimetres); n%40 == 0 {
+			must(t, roll.Save(data))
+			roll = printer.LoadRoll(data, 10)
+		}
+		for _, own := range []printer.Condition{printer.OK, printer.Unknown} {
+			if _, got := roll.Observe(own); (got == printer.PaperLow) != (n >= 90) {
+				t.Fatalf("%s after %d tickets of 100", got, n)
+			}
+		}
+	}
+	if _, got := roll.Observe(printer.CoverOpen); got != printer.CoverOpen {
+		t.Errorf("%s hides an open cover", got)
+	}
+	if got := roll.Changed(); got != (printer.Roll{LengthMM: 10_000}) {
+		t.Errorf("a new roll is %+v", got)
+	}
+}
+
+func TestPaperThatIsBackIsANewRoll(t *testing.T) {
+	for between, wantMM := range map[printer.Condition]int{
+		printer.PaperOut: 0, printer.PaperLow: 0, printer.CoverOpen: 5000, printer.NoAnswer: 5000,
+	} {
+		data := t.TempDir()
+		roll, _ := printer.Roll{LengthMM: 10_000, PrintedMM: 5000}.Observe(between)
+		must(t, roll.Save(data)) // rolls are changed with the power off, too
+		if roll, _ = printer.LoadRoll(data, 0).Observe(printer.OK); roll != (printer.Roll{LengthMM: 10_000, PrintedMM: wantMM}) {
+			t.Errorf("after %s: %+v", between, roll)
+		}
+	}
+}
+
+func TestARollOfUnknownLengthIsCountedOnceChanged(t *testing.T) {
+	roll := printer.Roll{PrintedMM: 1_000_000}
+	if _, got := roll.Observe(printer.OK); got != printer.OK {
+		t.Errorf("condition %s", got)
+	}
+	if got := roll.Changed(); got != (printer.Roll{LengthMM: 30_000}) {
+		t.Errorf("a new roll is %+v", got)
+	}
+}
+
+func TestADamagedCountStartsAnew(t *testing.T) {
+	data := t.TempDir()
+	for _, text := range []string{"", "\x00\x00", `{"printed_mm": 70`, `{"printed_mm": 70, "sensed": 1}`, `{"printed_mm": -70}`} {
+		must(t, os.WriteFile(filepath.Join(data, "kiosk-roll.json"), []byte(text), 0o600))
+		roll := printer.LoadRoll(data, 80)
+		must(t, roll.Printed(tenCentimetres).Save(data))
+		if got := printer.LoadRoll(data, 0); got != (printer.Roll{LengthMM: 80_000, PrintedMM: 100}) {
+			t.Errorf("after %q: %+v", text, got)
+		}
+	}
+}
