@@ -25,8 +25,8 @@ type loudspeaker struct {
 // one announcement before it asks for the next.
 const waitingCalls = 16
 
-// checkEvery is how often sound and voices are looked for: the television that shows the board is
-// often switched on after its computer.
+// checkEvery is how often missing sound and voices are tried again: the television that shows the
+// board is often switched on after its computer.
 const checkEvery = 30 * time.Second
 
 func (l *loudspeaker) enqueue(call flow.PlayChime) {
@@ -40,7 +40,7 @@ func (l *loudspeaker) enqueue(call flow.PlayChime) {
 func (l *loudspeaker) run(ctx context.Context) {
 	out, _ := device.Open(ctx) // on error it returns a silent player
 	chime := sounds.Chime()
-	l.tell(flow.VoicesFound{Languages: l.voices.Languages(ctx, i18n.Codes()...)})
+	go l.watchVoices(ctx)
 	check := time.NewTicker(checkEvery)
 	defer check.Stop()
 	for ctx.Err() == nil {
@@ -50,6 +50,23 @@ func (l *loudspeaker) run(ctx context.Context) {
 		case <-check.C:
 		case call := <-l.calls:
 			l.announce(ctx, out, chime, call)
+		}
+	}
+}
+
+// watchVoices reports the languages that can be spoken until ctx is done. It runs beside the
+// announcements, because a voice may take seconds to start and no chime may wait for that.
+func (l *loudspeaker) watchVoices(ctx context.Context) {
+	for all := i18n.Codes(); ; {
+		found := l.voices.Languages(ctx, all...)
+		l.tell(flow.VoicesFound{Languages: found})
+		if len(found) == len(all) {
+			return
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(checkEvery):
 		}
 	}
 }

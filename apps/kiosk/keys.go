@@ -18,16 +18,30 @@ type keyboard struct {
 }
 
 // key handles key-down events rather than auto-repeats, so that a held key acts once. Speech stops
-// at once; the key acts when no other has followed it.
+// at once; a key that a scanner could send acts when no other has followed it.
 func (k *kiosk) key(e *fyne.KeyEvent) {
 	k.loop.Send(flow.Interrupted{})
+	stroke := keypad.StrokeOf(string(e.Name), e.Physical.ScanCode, runtime.GOOS)
+	if stroke.OnlyOnKeypads() {
+		k.strike(stroke)
+		return
+	}
 	k.keys.count++
+	pause := k.keys.filter.Add(stroke)
+	k.unlessKeyWithin(pause, func() { k.unlessKeyWithin(keyPoll, k.flushKeys) })
+}
+
+// keyPoll is long enough for the toolkit to read the keyboard. A pause may have been only a slow
+// frame, with the rest of a scan still unread.
+const keyPoll = 5 * time.Millisecond
+
+// unlessKeyWithin calls do on the toolkit's thread after a pause without keys.
+func (k *kiosk) unlessKeyWithin(pause time.Duration, do func()) {
 	count := k.keys.count
-	pause := k.keys.filter.Add(keypad.StrokeOf(string(e.Name), e.Physical.ScanCode, runtime.GOOS))
 	time.AfterFunc(pause, func() {
 		fyne.Do(func() {
 			if !k.ended.Load() && count == k.keys.count {
-				k.flushKeys()
+				do()
 			}
 		})
 	})
@@ -36,8 +50,12 @@ func (k *kiosk) key(e *fyne.KeyEvent) {
 func (k *kiosk) flushKeys() {
 	switch key, scan := k.keys.filter.Flush(time.Now()); {
 	case key != "":
-		k.loop.Send(flow.Struck{Stroke: key, Now: k.link.Now(), NewID: appshell.NewTicketID()})
+		k.strike(key)
 	case scan != "":
 		k.loop.Send(flow.Scanned{Text: scan, Now: k.link.Now()})
 	}
+}
+
+func (k *kiosk) strike(s keypad.Stroke) {
+	k.loop.Send(flow.Struck{Stroke: s, Now: k.link.Now(), NewID: appshell.NewTicketID()})
 }

@@ -37,14 +37,17 @@ const checkSpeechEvery = 15 * time.Second
 // watchSpeech reports the voices, the loudspeaker and the headphones until ctx is done.
 func (k *kiosk) watchSpeech(ctx context.Context) {
 	go k.voice.headphones.Watch(ctx, func(plugged bool) { k.loop.Send(flow.Headphones{Plugged: plugged, Now: k.link.Now()}) })
-	languages := k.voice.voices.Languages(ctx, i18n.Codes()...)
-	if len(languages) == 0 {
-		k.log.Warn("the kiosk cannot speak", "error", speech.ErrNoVoice)
-	}
+	var languages []string
 	ready := func() flow.Msg {
+		if len(languages) == 0 { // a voice may time out while the machine starts
+			languages = k.voice.voices.Languages(ctx, i18n.Codes()...)
+		}
 		return flow.SpeechReady{Languages: languages, Output: device.HasOutput(), Now: k.link.Now()}
 	}
 	k.loop.Send(ready())
+	if len(languages) == 0 {
+		k.log.Warn("the kiosk cannot speak", "error", speech.ErrNoVoice)
+	}
 	k.loop.Tick(ctx, checkSpeechEvery, ready)
 }
 

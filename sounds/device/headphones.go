@@ -9,7 +9,7 @@ import (
 // is playing. Each sound finds its device anew, since headsets come and go.
 type Headphones struct {
 	// Name is part of the name of the sound card with the headphone socket. If it is empty, the card
-	// is the one that reports headphones, or else a USB one, as in an accessible keypad.
+	// is the one that reports headphones, or else the only USB one, as in an accessible keypad.
 	Name string
 	// Default plays where the system offers no choice of devices, and switches to headphones itself.
 	Default *Player
@@ -27,7 +27,7 @@ func (h Headphones) Watch(ctx context.Context, changed func(plugged bool)) {
 	var jack jackSensor
 	defer jack.close()
 	for was := false; ; {
-		if is := jack.plugged(); is != was {
+		if is := jack.plugged(h); is != was {
 			was = is
 			changed(is)
 		}

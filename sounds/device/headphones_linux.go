@@ -16,7 +16,10 @@ import (
 // Play plays a sound to its end. If ctx is done, the sound stops at once.
 func (h Headphones) Play(ctx context.Context, sound sounds.PCM) error {
 	s, err := dialServer()
-	if err != nil {
+	switch {
+	case err != nil && h.Name != "": // the default output is then another card
+		return &Error{NoDevice, err}
+	case err != nil:
 		return h.Default.Play(ctx, sound)
 	}
 	defer s.conn.Close() // the server then drops what it has not played
@@ -25,32 +28,33 @@ func (h Headphones) Play(ctx context.Context, sound sounds.PCM) error {
 		return &Error{NoDevice, err}
 	}
 	sink := h.choose(sinks)
-	switch {
-	case sink != nil:
-		return s.play(ctx, sink.SinkIndex, sound)
-	case h.Name != "" || len(sinks) != 1:
-		return &Error{NoDevice, errors.New("no sound card has headphones")}
+	if sink == nil {
+		return &Error{NoDevice, errors.New("no sound card is known to have the headphones")}
 	}
-	return s.play(ctx, sinks[0].SinkIndex, sound)
+	return s.play(ctx, sink.SinkIndex, sound)
 }
 
-// choose returns the sink with the headphone socket, or nil.
+// choose returns the sink with the headphone socket. It returns nil rather than guess between two,
+// since one of them may be the loudspeaker.
 func (h Headphones) choose(sinks []*proto.GetSinkInfoReply) *proto.GetSinkInfoReply {
-	tests := []func(*proto.GetSinkInfoReply) bool{
-		hasHeadphones,
-		func(s *proto.GetSinkInfoReply) bool { return s.Properties["device.bus"].String() == "usb" },
+	sinks = h.named(sinks)
+	if i := slices.IndexFunc(sinks, hasHeadphones); i >= 0 {
+		return sinks[i]
 	}
-	if h.Name != "" {
-		tests = append(tests[:0], func(s *proto.GetSinkInfoReply) bool {
-			return strings.Contains(strings.ToLower(s.SinkName+"\n"+s.Device), strings.ToLower(h.Name))
-		})
+	if len(sinks) > 1 {
+		sinks = slices.DeleteFunc(sinks, func(s *proto.GetSinkInfoReply) bool { return s.Properties["device.bus"].String() != "usb" })
 	}
-	for _, test := range tests {
-		if i := slices.IndexFunc(sinks, test); i >= 0 {
-			return sinks[i]
-		}
+	if len(sinks) != 1 {
+		return nil
 	}
-	return nil
+	return sinks[0]
+}
+
+// named returns a copy of the sinks that match Name.
+func (h Headphones) named(sinks []*proto.GetSinkInfoReply) []*proto.GetSinkInfoReply {
+	return slices.DeleteFunc(slices.Clone(sinks), func(s *proto.GetSinkInfoReply) bool {
+		return !strings.Contains(strings.ToLower(s.SinkName+"\n"+s.Device), strings.ToLower(h.Name))
+	})
 }
 
 // portAvailable means that a card senses a plug in a socket.
@@ -73,7 +77,7 @@ func hasHeadphones(s *proto.GetSinkInfoReply) bool {
 // jackSensor asks the sound server, over a connection that it keeps.
 type jackSensor struct{ server *server }
 
-func (j *jackSensor) plugged() bool {
+func (j *jackSensor) plugged(h Headphones) bool {
 	if j.server == nil {
 		if j.server, _ = dialServer(); j.server == nil {
 			return false
@@ -83,7 +87,7 @@ func (j *jackSensor) plugged() bool {
 	if err != nil {
 		j.close()
 	}
-	return slices.ContainsFunc(sinks, hasHeadphones)
+	return slices.ContainsFunc(h.named(sinks), hasHeadphones)
 }
 
 func (j *jackSensor) close() {

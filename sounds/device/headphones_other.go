@@ -16,5 +16,5 @@ func (h Headphones) Play(ctx context.Context, sound sounds.PCM) error {
 // jackSensor senses nothing.
 type jackSensor struct{}
 
-func (*jackSensor) plugged() bool { return false }
-func (*jackSensor) close()        {}
+func (*jackSensor) plugged(Headphones) bool { return false }
+func (*jackSensor) close()                  {}

@@ -1,17 +1,18 @@
 package device
 
 import (
+	"os"
 	"path/filepath"
 
 	"github.com/jfreymuth/pulse"
 )
 
 // findLoudspeaker checks for a loudspeaker with the sound service, or with the kernel if there is
-// no service.
+// no service and none is named.
 func findLoudspeaker() error {
 	client, err := pulse.NewClient(pulse.ClientApplicationName("Okienko"), pulse.ClientTimeout(openTime))
 	if err != nil {
-		if outputs, _ := filepath.Glob("/dev/snd/pcmC*D*p"); len(outputs) > 0 {
+		if outputs, _ := filepath.Glob("/dev/snd/pcmC*D*p"); len(outputs) > 0 && os.Getenv("PULSE_SERVER") == "" {
 			return nil
 		}
 		return err

@@ -1,6 +1,9 @@
 package keypad
 
-import "time"
+import (
+	"strings"
+	"time"
+)
 
 // A finger presses one key at a time, a scanner many in a burst. A key is therefore held back until
 // no other has followed it for one of these times. Only scanners type characters at a kiosk, apart
@@ -16,6 +19,13 @@ const afterScan = time.Second
 
 // maxScan is the number of characters that are kept, from the end of a scan.
 const maxScan = 128
+
+// OnlyOnKeypads reports whether no scanner sends a stroke. It needs no filter, which would drop the
+// reports of a headphone socket that bounces.
+func (s Stroke) OnlyOnKeypads() bool {
+	_, known := scanCodes[s]
+	return known && !strings.HasPrefix(string(s), "KP")
+}
 
 // Filter tells single keys from scans. The zero value is ready to use.
 type Filter struct {

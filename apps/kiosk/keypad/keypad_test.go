@@ -65,3 +65,14 @@ func TestKeysAroundAScan(t *testing.T) {
 		t.Error("a key waits too long, or a slow scanner is cut off")
 	}
 }
+
+func TestOnlyKeysThatNoScannerSendsSkipTheFilter(t *testing.T) {
+	for stroke, want := range map[Stroke]bool{
+		"F15": true, "F16": true, "F20": true, "VolumeUp": true,
+		"Return": false, "Tab": false, "KP5": false, "F1": false, "A": false,
+	} {
+		if stroke.OnlyOnKeypads() != want {
+			t.Errorf("%s: want %t", stroke, want)
+		}
+	}
+}

@@ -1,0 +1,179 @@
+package flow
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// speakingTown has voices for all languages, after change has been made to its plan.
+func speakingTown(t *testing.T, change func(*plan.Plan)) *town {
+	s := newTown(t)
+	if change != nil {
+		change(&s.state.Queue.Plan)
+	}
+	s.tell(VoicesFound{Languages: languages})
+	s.news()
+	return s
+}
+
+// callIn calls a new ticket of a language to a desk.
+func (s *town) callIn(lang string, desk plan.DeskID, needs ...queue.Need) {
+	s.Helper()
+	s.next++
+	d, _ := s.state.Queue.Plan.Desk(desk)
+	s.mustApply(queue.IssueTicket{
+		Ticket: queue.TicketID(fmt.Sprintf("%032x", s.next)), Service: d.Services[0],
+		Class: queue.Ordinary, Source: queue.FromKiosk, Lang: lang, Needs: needs,
+	})
+	s.mustApply(queue.CallNext{Desk: desk})
+	s.news()
+}
+
+// hears checks the sounds and the acknowledgements since the last check.
+func (s *town) hears(want ...string) {
+	s.Helper()
+	var got []string
+	for _, i := range s.did {
+		switch i := i.(type) {
+		case PlayChime:
+			got = append(got, fmt.Sprintf("chime %.0f dB", i.Gain))
+			for _, sentence := range i.Speech {
+				got = append(got, sentence.Lang+": "+sentence.Text)
+			}
+		case feed.Send:
+			shown, how := i.Command.(queue.CallShown), "shown"
+			if shown.Sounded {
+				how = "sounded"
+			}
+			if shown.Spoken {
+				how = "spoken"
+			}
+			got = append(got, fmt.Sprint(how, " ", shown.Call))
+		}
+	}
+	if s.did = nil; !slices.Equal(got, want) {
+		s.Errorf("got  %q\nwant %q", got, want)
+	}
+}
+
+const (
+	fullChime = "chime 0 dB"
+	firstCall = "pl: Bilet a, zero zero jeden, stanowisko jeden."
+)
+
+func TestWhatIsSaid(t *testing.T) {
+	const english = "en: Ticket A, zero zero one, desk one."
+	quiet := func(from, to calendar.TimeOfDay) func(*plan.Plan) {
+		return func(p *plan.Plan) {
+			p.Halls[0].Announce, p.Halls[0].QuietHours = plan.SpokenTwice, calendar.Span{From: from, To: to}
+		}
+	}
+	const now = 9*60 + 30
+	for _, c := range []struct {
+		what, lang string
+		needs      []queue.Need
+		plan       func(*plan.Plan)
+		want       []string
+	}{
+		{what: "Polish once", lang: "pl", want: []string{fullChime, firstCall}},
+		{what: "then English", lang: "en", want: []string{fullChime, firstCall, english}},
+		{what: "then Ukrainian", lang: "uk", want: []string{fullChime, firstCall, "uk: Талон а, нуль нуль один, віконце один."}},
+		{what: "without voice", lang: "en", needs: []queue.Need{queue.WithoutVoice}, want: []string{fullChime}},
+		{what: "fetched", lang: "pl", needs: []queue.Need{queue.FetchMe}, want: []string{fullChime, "pl: Bilet a, zero zero jeden, już podchodzimy."}},
+		{what: "fetched without voice", lang: "pl", needs: []queue.Need{queue.FetchMe, queue.WithoutVoice}, want: []string{fullChime}},
+		{what: "a hall with the chime only", lang: "pl", plan: func(p *plan.Plan) { p.Halls[0].Announce = plan.ChimeOnly }, want: []string{fullChime}},
+		{what: "half the volume", lang: "pl", plan: func(p *plan.Plan) { p.Halls[0].Volume = 50 }, want: []string{"chime -10 dB", firstCall}},
+		{what: "another hall's volume", lang: "pl", plan: func(p *plan.Plan) { p.Halls[1].Volume = 50 }, want: []string{fullChime, firstCall}},
+		{what: "quiet hours begin", lang: "pl", plan: quiet(now, now+60), want: []string{"chime -12 dB", firstCall}},
+		{what: "quiet hours are over", lang: "en", plan: quiet(now-60, now), want: []string{fullChime, firstCall, english, firstCall, english}},
+		{what: "a desk of another hall", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Halls = []plan.HallID{"other"} }},
+		{
+			what: "one of several rooms", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Room = "12" },
+			want: []string{fullChime, "pl: Bilet a, zero zero jeden, stanowisko jeden, pokój dwanaście."},
+		},
+		{
+			what: "a desk's own name, spelled for the voice", lang: "pl",
+			plan: func(p *plan.Plan) {
+				p.Desks[0].Spoken = plan.Names{PL: "okienko ePUAP"}
+				p.Pronunciations = []plan.Pronunciation{{Written: "ePUAP", Said: plan.Names{PL: "e-puap"}}}
+			},
+			want: []string{fullChime, "pl: Bilet a, zero zero jeden, okienko e-puap."},
+		},
+	} {
+		t.Run(c.what, func(t *testing.T) {
+			s := speakingTown(t, c.plan)
+			s.callIn(c.lang, "d1", c.needs...)
+			s.hears(c.want...)
+		})
+	}
+}
+
+func TestTheNextCallWaitsUntilSpeechHasEnded(t *testing.T) {
+	s := speakingTown(t, nil)
+	s.m.config.Distance = 4000 // room for three calls
+	s.callIn("pl", "d1")
+	s.hears(fullChime, firstCall)
+	s.callIn("pl", "d2")
+	s.callIn("pl", "d3")
+	s.tell(ChimeDone{Call: 1, Heard: true})
+	s.pass(time.Second)
+	s.hears("sounded 1")
+	s.tell(SpeechDone{Call: 1, Spoken: []uint64{1}})
+	s.hears("spoken 1", fullChime, "pl: Bilet a, zero zero dwa, stanowisko dwa.", "pl: Bilet a, zero zero trzy, stanowisko trzy.")
+
+	s.callIn("pl", "d4")
+	s.tell(ChimeDone{Call: 3, Heard: true})
+	s.tell(SpeechDone{Call: 1, Spoken: []uint64{1}}) // duplicate
+	s.pass(2 * holdTime)
+	s.hears("sounded 2", "sounded 3")
+	s.tell(SpeechDone{Call: 3, Spoken: []uint64{3, 3}}) // the voice failed for the second call
+	s.hears("spoken 3", fullChime, "pl: Bilet a, zero zero cztery, stanowisko cztery.")
+}
+
+func TestSpeechThatFailsDoesNotStopTheCalls(t *testing.T) {
+	for what, end := range map[string]func(*town){
+		"it is not heard": func(s *town) { s.tell(SpeechDone{Call: 1}); s.pass(holdTime) },
+		"it never ends":   func(s *town) { s.pass(chimeTimeout + sentenceTimeout) },
+	} {
+		t.Run(what, func(t *testing.T) {
+			s := speakingTown(t, nil)
+			s.callIn("pl", "d1")
+			s.callIn("pl", "d2")
+			s.tell(ChimeDone{Call: 1, Heard: true})
+			end(s)
+			s.hears(fullChime, firstCall, "sounded 1", fullChime, "pl: Bilet a, zero zero dwa, stanowisko dwa.")
+		})
+	}
+}
+
+func TestALanguageWithoutAVoiceIsLeftOut(t *testing.T) {
+	s := speakingTown(t, nil)
+	s.tell(VoicesFound{Languages: []string{"pl", "en"}})
+	s.callIn("uk", "d1")
+	s.hears(fullChime, firstCall)
+}
+
+func TestWithoutAnyVoiceCallsChimeAndStaffAreTold(t *testing.T) {
+	s := speakingTown(t, nil)
+	warns := func() bool {
+		return slices.ContainsFunc(s.m.status(), func(s Status) bool { return s.Text.Key == "hall.no_voice" })
+	}
+	if warns() {
+		t.Error("a warning although there are voices")
+	}
+	s.tell(VoicesFound{})
+	s.callIn("pl", "d1")
+	s.tell(ChimeDone{Call: 1, Heard: true})
+	s.tell(SpeechDone{Call: 1})
+	s.hears(fullChime, "sounded 1")
+	if !warns() {
+		t.Error("no warning")
+	}
+}
