@@ -81,7 +81,7 @@ func (o *colleagues) callsForHelp() {
 	o.shows(o.second, "second", "Stanowisko 4")
 	began := time.Now()
 	o.check(o.desk.Key(o.ctx, "ctrl+h"))
-	o.eventually("the alarm in the recording", func() bool { return o.chimes() > 0 })
+	o.eventually("the alarm in the recording", func() bool { return len(heardIn(o.sound)) > 0 })
 	o.t.Logf("it sounded %v after the key, as the recording tells", time.Since(began).Round(10*time.Millisecond))
 	o.shows(o.second, "second", "Anna Nowak woła o pomoc")
 	o.check(o.second.Key(o.ctx, "ctrl+h"))

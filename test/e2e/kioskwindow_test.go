@@ -28,8 +28,12 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 	}
 	w := begin()
 	o.check(d.Quit(o.ctx))
-	o.check(d.Key(o.ctx, "F1")) // it responds, so it is still running
-	o.shows(d, "kiosk", "Podejdź do pracownika")
+	o.eventually("the kiosk to respond", func() bool {
+		o.check(d.Key(o.ctx, "F1")) // dropped if it arrives together with the keys before it
+		helps, err := d.Reads(o.ctx, "kiosk", "Podejdź do pracownika")
+		o.check(err)
+		return helps
+	})
 
 	o.check(d.Minimise(o.ctx, "Okienko"))
 	o.shows(d, "kiosk", "Podejdź do pracownika")

@@ -7,7 +7,6 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
-	"okienko/sounds"
 	"okienko/test/lab"
 )
 
@@ -83,7 +82,7 @@ func (o *town) calls(ticket queue.Ticket, n int) {
 		}
 		return false
 	})
-	o.eventually("the chime in the recording", func() bool { return o.chimes() >= n })
+	o.eventually("the chime in the recording", func() bool { return chimesIn(o.sound) >= n })
 }
 
 // comesAndGoes presses the clerk's keys for a visit.
@@ -149,29 +148,4 @@ func (o *town) comesBack(m *lab.Machine) {
 		}
 		return true
 	})
-}
-
-// chimes counts the chimes in the recording.
-func (o *town) chimes() int { return chimesIn(o.sound) }
-
-// chimesIn counts the chimes in a recording: sound that begins after a silence.
-func chimesIn(s *lab.Sound) int {
-	samples, err := s.Samples()
-	if err != nil {
-		return 0
-	}
-	const loud, quiet = 0.02, sounds.Rate / 2
-	count, silent := 0, quiet
-	for _, v := range samples {
-		switch {
-		case v < loud && v > -loud:
-			silent++
-		case silent >= quiet:
-			count++
-			silent = 0
-		default:
-			silent = 0
-		}
-	}
-	return count
 }

@@ -68,7 +68,8 @@ func (o *town) check(err error) {
 func open(t *testing.T) *town {
 	t.Helper()
 	o := prepare(t)
-	o.screens()
+	o.devices()
+	o.windows(nil)
 	o.begin()
 	return o
 }
@@ -148,8 +149,8 @@ func officeFile(t testing.TB) string {
 	return path
 }
 
-// screens starts the screens, the sound and the programs on them.
-func (o *town) screens() {
+// devices starts the screens and the sound.
+func (o *town) devices() {
 	o.t.Helper()
 	var err error
 	o.kiosk, err = o.Display("kiosk", kioskWidth, kioskHeight)
@@ -160,11 +161,17 @@ func (o *town) screens() {
 	o.check(err)
 	o.sound, err = o.Sound(o.ctx)
 	o.check(err)
+}
+
+// windows starts the programs. The kiosk has sound only if its environment says so.
+func (o *town) windows(kioskEnv []string) {
+	o.t.Helper()
+	var err error
 	for _, m := range o.Machines() {
 		o.members[m.ID], err = o.Member(m)
 		o.check(err)
 	}
-	_, err = o.Window("kiosk", o.FrontDoor, o.kiosk.Env())
+	_, err = o.Window("kiosk", o.FrontDoor, o.kiosk.Env(), kioskEnv)
 	o.check(err)
 	_, err = o.Window("desk", o.Clerk, o.desk.Env())
 	o.check(err)

@@ -89,6 +89,19 @@ func (d *Display) TouchTwice(ctx context.Context, x, y int) error {
 	return d.act(ctx, "mousemove", strconv.Itoa(x), strconv.Itoa(y), "click", "--repeat", "2", "--delay", "60", "1")
 }
 
+// Hold puts a finger on a point and leaves it there until Lift.
+func (d *Display) Hold(ctx context.Context, x, y int) error {
+	return d.act(ctx, "mousemove", strconv.Itoa(x), strconv.Itoa(y), "mousedown", "1")
+}
+
+// Lift ends a Hold.
+func (d *Display) Lift(ctx context.Context) error { return d.act(ctx, "mouseup", "1") }
+
+// Scan types text and Return as fast as a barcode scanner does.
+func (d *Display) Scan(ctx context.Context, text string) error {
+	return d.act(ctx, "type", "--delay", "4", text+"\n")
+}
+
 // Key presses keys by their X names, such as "F2" or "ctrl+z".
 func (d *Display) Key(ctx context.Context, names ...string) error {
 	time.Sleep(keyReactionTime - time.Since(d.responded))

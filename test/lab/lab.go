@@ -30,7 +30,7 @@ type Lab struct {
 // Missing names the programs that the lab needs and that are not installed.
 func Missing() []string {
 	var missing []string
-	for _, p := range []string{"Xvfb", "xdotool", "pulseaudio", "parec", "tesseract", "openbox", "xmessage", "setxkbmap"} {
+	for _, p := range []string{"Xvfb", "xdotool", "pulseaudio", "parec", "tesseract", "openbox", "xmessage", "setxkbmap", "espeak-ng"} {
 		if _, err := exec.LookPath(p); err != nil {
 			missing = append(missing, p)
 		}
@@ -50,7 +50,8 @@ func New(dir string) (*Lab, error) {
 	}
 	return &Lab{Dir: dir, ocr: &tesseract{dir: home}, env: append(os.Environ(),
 		"HOME="+home, "XDG_RUNTIME_DIR="+home,
-		"DBUS_SESSION_BUS_ADDRESS=disabled:", // do not start a lingering daemon
+		"DBUS_SESSION_BUS_ADDRESS=disabled:",             // do not start a lingering daemon
+		"PULSE_SERVER=unix:"+filepath.Join(home, "none"), // no sound without a Sound, whatever this machine has
 		"LIBGL_ALWAYS_SOFTWARE=1",
 	)}, nil
 }

@@ -51,7 +51,7 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 	o := &Office{Lab: l, Programs: s.Programs}
 	three := []**Machine{&o.FrontDoor, &o.Clerk, &o.Hall}
 	sections := []string{
-		"kiosk:\n  id: entrance\n  printer: " + s.Printer + "\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n",
+		"kiosk:\n  id: entrance\n  printer: " + s.Printer + "\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n  headphones: " + headphones + "\n",
 		fmt.Sprintf("desk:\n  number: %d\n", s.Desk),
 		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n",
 	}

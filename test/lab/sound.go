@@ -11,6 +11,7 @@ import (
 type Sound struct {
 	lab    *Lab
 	server string
+	sink   string
 	record *Process
 	File   string // the recording, 48 kHz mono, 16 bits
 }
@@ -24,19 +25,45 @@ func (l *Lab) Sound(ctx context.Context) (*Sound, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Sound{lab: l, server: "unix:" + socket, File: filepath.Join(l.Dir, "hall.wav")}
+	s := &Sound{lab: l, server: "unix:" + socket, sink: "hall"}
 	if err := Until(ctx, "the sound service", func() bool {
 		_, err := l.run(ctx, s.Env(), "pactl", "info")
 		return err == nil
 	}); err != nil {
 		return nil, err
 	}
-	s.record, err = l.Start("record", s.Env(), "parec", "-d", "hall.monitor",
-		"--format=s16le", "--rate=48000", "--channels=1", "--latency-msec=30", "--file-format=wav", s.File)
-	if err != nil {
-		return nil, err
+	return s, s.startRecording(ctx)
+}
+
+// headphones is the sink that a kiosk's machine file names for its headphones.
+const headphones = "headphones"
+
+// Headphones adds a second sink to the server, and records it apart from the first.
+func (s *Sound) Headphones(ctx context.Context) (*Sound, error) {
+	for _, args := range [][]string{
+		{"set-default-sink", s.sink},
+		{"load-module", "module-null-sink", "sink_name=" + headphones, "rate=48000", "channels=2"},
+	} {
+		if _, err := s.lab.run(ctx, s.Env(), "pactl", args...); err != nil {
+			return nil, err
+		}
 	}
-	return s, Until(ctx, "the recording", func() bool {
+	h := &Sound{lab: s.lab, server: s.server, sink: headphones}
+	return h, h.startRecording(ctx)
+}
+
+// parec returns the arguments for recording the sink.
+func (s *Sound) parec(more ...string) []string {
+	return append([]string{"-d", s.sink + ".monitor", "--format=s16le", "--rate=48000", "--channels=1"}, more...)
+}
+
+func (s *Sound) startRecording(ctx context.Context) (err error) {
+	s.File = filepath.Join(s.lab.Dir, s.sink+".wav")
+	s.record, err = s.lab.Start("record", s.Env(), "parec", s.parec("--latency-msec=30", "--file-format=wav", s.File)...)
+	if err != nil {
+		return err
+	}
+	return Until(ctx, "the recording", func() bool {
 		info, err := os.Stat(s.File)
 		return err == nil && info.Size() > 0
 	})

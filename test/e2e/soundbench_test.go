@@ -1,0 +1,164 @@
+package e2e
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// The times in this file begin before xdotool is started and end when the recorder has delivered
+// the sound, so they are upper bounds.
+
+// window starts a program on a screen of its own.
+func (o *benchOffice) window(app string, m *lab.Machine, width, height int, env []string) (*lab.Display, *lab.Process) {
+	d, err := o.Display(app, width, height)
+	o.check(err)
+	p, err := o.Window(app, m, d.Env(), env)
+	o.check(err)
+	return d, p
+}
+
+func (o *benchOffice) listen(s *lab.Sound) *lab.Listener {
+	l, err := s.Listen(o.ctx)
+	o.check(err)
+	return l
+}
+
+// firstSound returns when the first sound after a moment is heard.
+func (o *benchOffice) firstSound(l *lab.Listener, after time.Time) time.Time {
+	o.b.Helper()
+	for !l.Last().After(after) {
+		if time.Since(after) > patience {
+			o.b.Fatal("no sound")
+		}
+		time.Sleep(time.Millisecond)
+	}
+	return l.Last()
+}
+
+// silence waits for a second without sound.
+func (o *benchOffice) silence(l *lab.Listener) {
+	o.b.Helper()
+	ctx, cancel := context.WithTimeout(o.ctx, patience)
+	defer cancel()
+	began := time.Now()
+	o.check(lab.Until(ctx, "silence", func() bool { return min(time.Since(began), time.Since(l.Last())) > time.Second }))
+}
+
+// BenchmarkKeyToChime measures from a key in the clerk's window to the hall's loudspeaker.
+func BenchmarkKeyToChime(b *testing.B) {
+	o := newBenchOffice(b)
+	o.check(o.Watch())
+	b.Cleanup(o.Observer.Close)
+	sound, err := o.Sound(o.ctx)
+	o.check(err)
+	hall, _ := o.window("hall", o.Hall, hallWidth, hallHeight, sound.Env())
+	desk, _ := o.window("desk", o.Clerk, deskWidth, deskHeight, nil)
+	o.check(hall.Shows(o.ctx, "hall", "Lesznowola"))
+	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
+	o.do(queue.LeaveDesk{Desk: "desk-3"})
+	o.check(desk.Type(o.ctx, "Anna Nowak\n"))
+	o.check(o.Observer.Until(o.ctx, "the clerk", func(s *office.State) bool {
+		d, _ := s.Queue.Desk("desk-3")
+		return d.Taken()
+	}))
+	ear := o.listen(sound)
+	var took []time.Duration
+	for b.Loop() {
+		o.issue("identity-card")
+		o.check(desk.Shows(o.ctx, "desk", "wzywa nast"))
+		o.silence(ear)
+		began := time.Now()
+		o.check(desk.Key(o.ctx, "F2"))
+		took = append(took, o.firstSound(ear, began).Sub(began))
+		<-o.called
+		o.do(queue.StartServing{Desk: "desk-3"})
+		o.do(queue.FinishServing{Desk: "desk-3"})
+		time.Sleep(9 * time.Second) // the board holds a call that long
+	}
+	report(b, took)
+}
+
+// BenchmarkKioskSpeech measures how fast a kiosk answers and obeys a key, and what speech costs.
+func BenchmarkKioskSpeech(b *testing.B) {
+	o := newBenchOffice(b)
+	loudspeaker, err := o.Sound(o.ctx)
+	o.check(err)
+	headphones, err := loudspeaker.Headphones(o.ctx)
+	o.check(err)
+	d, kiosk := o.window("kiosk", o.FrontDoor, kioskWidth, kioskHeight, loudspeaker.Env())
+	o.check(d.Shows(o.ctx, "kiosk", words("kiosk.question")))
+	run := func(name string, part func()) {
+		b.Run(name, func(sub *testing.B) {
+			o.b = sub
+			defer func() { o.b = b }()
+			part()
+		})
+	}
+	run("off", func() { o.cost(kiosk, func() {}) })
+	for _, out := range []struct {
+		name, begin string
+		sound       *lab.Sound
+	}{{"headphones", jackIn, headphones}, {"loudspeaker", jackOut, loudspeaker}} {
+		ear := o.listen(out.sound)
+		o.check(d.Key(o.ctx, out.begin))
+		o.silence(o.listen(loudspeaker))
+		run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear) })
+		run(out.name+"/key to silence", func() { o.keyToSilence(d, ear) })
+		run(out.name+"/on", func() { o.cost(kiosk, func() { o.check(d.Key(o.ctx, "Down")) }) })
+	}
+}
+
+// idleKey means nothing to a kiosk, so it only stops speech.
+const idleKey = "F7"
+
+// keyToSpeech moves the focus, which is answered by the name of the next control.
+func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener) {
+	var took []time.Duration
+	for o.b.Loop() {
+		o.check(d.Key(o.ctx, idleKey))
+		o.silence(ear)
+		began := time.Now()
+		o.check(d.Key(o.ctx, "Down"))
+		took = append(took, o.firstSound(ear, began).Sub(began))
+	}
+	report(o.b, took)
+}
+
+func (o *benchOffice) keyToSilence(d *lab.Display, ear *lab.Listener) {
+	var took []time.Duration
+	for o.b.Loop() {
+		o.check(d.Key(o.ctx, idleKey))
+		o.silence(ear)
+		o.check(d.Key(o.ctx, "F1")) // reads the screen
+		o.firstSound(ear, time.Now())
+		time.Sleep(300 * time.Millisecond) // into the first words
+		began := time.Now()
+		o.check(d.Key(o.ctx, idleKey))
+		o.silence(ear)
+		took = append(took, ear.Last().Sub(began))
+	}
+	report(o.b, took)
+}
+
+// cost measures a program and its voices while do is called every three seconds.
+func (o *benchOffice) cost(p *lab.Process, do func()) {
+	before, err := lab.CostOf(p.Pid())
+	o.check(err)
+	began := time.Now()
+	for o.b.Loop() {
+		do()
+		time.Sleep(3 * time.Second)
+	}
+	after, err := lab.CostOf(p.Pid())
+	o.check(err)
+	percent := func(d time.Duration) float64 { return 100 * float64(d) / float64(time.Since(began)) }
+	o.b.ReportMetric(percent(after.CPU-before.CPU), "%cpu")
+	o.b.ReportMetric(percent(after.Children-before.Children), "%cpu-voice")
+	o.b.ReportMetric(float64(after.Memory)/(1<<20), "MB")
+	o.b.ReportMetric(0, "ns/op")
+}
