@@ -97,7 +97,7 @@ func kiosk(v value) *Kiosk {
 		into("viewing_distance_mm", &k.ViewingDistance, within(200, 3000)),
 		into("printer_model", &k.PrinterModel, value.text),
 		into("roll_m", &k.RollMetres, within(5, 1000)),
-		into("headphones", &k.Headphones, value.text),
+		into("headphones", &k.Headphones, deviceName),
 		into("sign_films", &k.SignFilms, path),
 	)
 	return k
@@ -144,6 +144,9 @@ func printer(v value) Printer {
 	}
 	return p
 }
+
+// deviceName has plain spaces, even if it was copied from a web page.
+func deviceName(v value) string { return strings.ReplaceAll(v.text(), "\u00a0", " ") }
 
 func head(v value) int {
 	mm, _ := strconv.Atoi(v.oneOf("80", "58"))

@@ -100,7 +100,7 @@ hall: {hall: main, display: left, diagonal_inch: 55.5, viewing_distance_mm: 8000
 
 func TestKeysForPaperAndSound(t *testing.T) {
 	beside := func(p string) string { return filepath.FromSlash("etc/okienko/" + p) }
-	m := machineOf(t, "voice: espeak-ng\nkiosk: {printer_model: clone, roll_m: 80, headphones: USB Audio, sign_films: films}")
+	m := machineOf(t, "voice: espeak-ng\nkiosk: {printer_model: clone, roll_m: 80, headphones: USB\u00a0Audio, sign_films: films}")
 	if k := m.Kiosk; m.Voice != "espeak-ng" || k.PrinterModel != "clone" || k.RollMetres != 80 || k.Headphones != "USB Audio" || k.SignFilms != beside("films") {
 		t.Errorf("voice %q, kiosk %+v", m.Voice, k)
 	}

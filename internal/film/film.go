@@ -104,7 +104,7 @@ func playFrames(ctx context.Context, film io.Reader, show func(image.Image)) err
 		case <-time.After(time.Until(due)):
 		}
 	}
-	if frames.Err() == nil && due.IsZero() {
+	if frames.Err() == nil && ctx.Err() == nil && due.IsZero() {
 		return errors.New("it holds no pictures")
 	}
 	return errors.Join(frames.Err(), ctx.Err())
