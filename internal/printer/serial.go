@@ -14,7 +14,7 @@ import (
 	"go.bug.st/serial"
 )
 
-// usualBaud is also the least: a ticket is 70 to 150 kB of dots, which take 6 to 13 seconds, and a
+// usualBaud is also the least: a ticket is 70 to 165 kB of dots, which take 6 to 14 seconds, and a
 // kiosk waits little longer.
 const usualBaud = 115200
 
