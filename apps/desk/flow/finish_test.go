@@ -128,6 +128,18 @@ func TestCorrectingWhatWasDone(t *testing.T) {
 	}
 }
 
+func TestACallWithoutVoiceIsOfferedOnceAllMembersKnowIt(t *testing.T) {
+	for level, want := range map[int]queue.Need{2: queue.LargePrint, 3: queue.WithoutVoice} {
+		d := states()["waiting"]()
+		d.Office.Machines.Level = level
+		d.Do(queue.ReportPrinter{Place: "k", Condition: "ok"}) // any news
+		d.Press(Needs)
+		if c := d.Screen().Choices; c[len(c)-1].ID != string(want) {
+			t.Errorf("level %d: %+v", level, c)
+		}
+	}
+}
+
 // Needs can be selected by number, by typing or with the arrow keys.
 func TestSelectingNeeds(t *testing.T) {
 	d := states()["waiting"]() // A002 is next, and needs somebody to fetch them

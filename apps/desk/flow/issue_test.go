@@ -240,6 +240,18 @@ func TestAnInvalidAppointmentTime(t *testing.T) {
 	}
 }
 
+func TestStaffAreToldOfAKioskThatCannotSpeak(t *testing.T) {
+	d := states()["waiting"]()
+	d.Do(queue.ReportSpeech{Place: "k"})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.Key != "desk.kiosk_mute" || n[0].Where != "Biletomat przy wejściu" {
+		t.Errorf("it says %+v", n)
+	}
+	d.Do(queue.ReportSpeech{Place: "k", Works: true})
+	if n := d.Screen().Notices; len(n) > 0 {
+		t.Errorf("it still says %+v", n)
+	}
+}
+
 // The desk mentions the missing printer when it has no other notice, and does not offer printing.
 func TestAnOfficeWithoutAPrinter(t *testing.T) {
 	d := states()["waiting"]()

@@ -18,7 +18,7 @@ func (m Model) news(n feed.News) Model {
 	before := m.aim()
 	m.office = m.decryptNotes(excerpt(&n.State.Queue, m.here()), n.State.People.DayKey)
 	m.keepers = keepers(&n.State.Machines, m.cfg.Machine)
-	m.level = n.State.Machines.Level
+	m.level = max(1, n.State.Machines.Level)
 	m.cfg.Zone = n.In(m.cfg.Zone)
 	m.auth = m.auth.In(m.cfg.Zone).Know(n.State, m.now)
 	m = m.offerDesk().checkSeat().checkProof().updateForecast(&n.State.Queue)

@@ -31,6 +31,10 @@ func TestWhetherTheHallHasShownTheCall(t *testing.T) {
 	if got := shown(); got != "desk.shown_sounded" {
 		t.Errorf("sounded: %q", got)
 	}
+	d.Do(queue.CallShown{Call: call, Display: "right", Sounded: true, Spoken: true})
+	if got := shown(); got != "desk.shown_spoken" {
+		t.Errorf("spoken: %q", got)
+	}
 	d.Press(Again)
 	h := d.Screen().Hand
 	if h.Shown.Text.Key != "desk.shown_soon" || h.State.With["Times"] != "2" {
