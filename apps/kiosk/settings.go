@@ -4,7 +4,6 @@ import (
 	"encoding/hex"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/printer"
 	"okienko/internal/secrets"
 )
 
@@ -12,7 +11,6 @@ import (
 type stored struct {
 	Format   int           `json:"format"`
 	Settings flow.Settings `json:"settings"`
-	Roll     printer.Roll  `json:"roll"`
 }
 
 const storedFormat = 1

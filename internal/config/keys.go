@@ -58,7 +58,7 @@ func hallKeys(h *plan.Hall) []field {
 		key("site", &h.Site, ref[plan.SiteID], idNode),
 		key("announce", &h.Announce, announcement, idNode),
 		key("volume", &h.Volume, within(1, plan.FullVolume), number),
-		key("quiet_hours", &h.QuietHours, span, spanNode),
+		key("quiet_hours", &h.QuietHours, quietHours, spanNode),
 	}
 }
 

@@ -3,6 +3,8 @@ package config
 import (
 	"go.yaml.in/yaml/v3"
 
+	"okienko/internal/calendartext"
+	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -15,6 +17,15 @@ func announcement(v value) plan.Announcement {
 		return plan.Announcement(s)
 	}
 	return plan.SpokenOnce
+}
+
+func quietHours(v value) calendar.Span {
+	hours, ok := calendartext.ReadHours(v.text())
+	if !ok {
+		v.bad(written(v.text()), phrase.T("problem.wrong_hours"))
+		return calendar.Span{}
+	}
+	return hours
 }
 
 func spanNode(s calendar.Span) *yaml.Node {

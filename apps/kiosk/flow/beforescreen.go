@@ -131,6 +131,7 @@ func (f *frame) queueing(e entry, width float32, brief bool) []block {
 		where := append([]phrase.Text{whole(wait), phrase.T("kiosk.ask_here")}, f.m.frontOfficeDirections()...)
 		says = f.fact(screen.Item{ID: "wait", Glyph: "clock", Detail: where}, width)
 	}
+	says.item.Private = f.m.visit.favour // the shorter wait would give it away
 	switch {
 	case f.m.visit.favour, !e.served && e.waiting == 0, ask && brief: // the queue length is meaningless or does not fit
 		return []block{says}

@@ -11,16 +11,9 @@ import (
 	"okienko/internal/screen"
 )
 
-// combinations are all ways to switch the modes on.
-func combinations() [][]string {
-	all := [][]string{nil}
-	for _, mode := range []string{"contrast", "large", "low"} {
-		for _, some := range all {
-			all = append(all, append(append([]string(nil), some...), mode))
-		}
-	}
-	return all
-}
+// combinations lists the modes that move things, alone and together. Contrast only changes colours,
+// so it is tried once.
+var combinations = [][]string{nil, {"large"}, {"low"}, {"large", "low"}, {"contrast", "large", "low"}}
 
 // reached is a kiosk on one of its screens.
 type reached struct {
@@ -33,7 +26,7 @@ type reached struct {
 // than any check, so the tests share them.
 var everyScreen = sync.OnceValue(func() (all []reached) {
 	for _, machine := range kiosktest.Machines() {
-		for _, modes := range combinations() {
+		for _, modes := range combinations {
 			for _, lang := range []string{"pl", "en", "uk"} {
 				for _, scene := range kiosktest.Scenes() {
 					k := scene.Play(machine.Config, lang, modes...)

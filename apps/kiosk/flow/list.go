@@ -31,16 +31,19 @@ func (f *frame) list(l list) {
 	f.g.lower(above + least)
 	f.heading(l.title, "")
 	body := f.g.body(true)
-	if above > 0 && above+least <= body.H {
-		l.note.Role, l.note.Rect = screen.Body, screen.Rect{X: body.X, Y: body.Y, W: body.W, H: above - f.g.gap}
-		f.add(l.note)
-		body.Y, body.H = body.Y+above, body.H-above
+	if above+least > body.H {
+		above = 0
 	}
-	fits := max(1, int((body.H+f.g.gap)/(least+f.g.gap))) * l.columns
+	fits := max(1, int((body.H-above+f.g.gap)/(least+f.g.gap))) * l.columns
 	parts := max(1, (len(l.items)+fits-1)/fits)
 	part := min(f.m.visit.part, parts-1)
 	rows := float32((min(fits, len(l.items)) + l.columns - 1) / l.columns)
-	body.H = min(body.H, rows*(least*1.3+f.g.gap))
+	high := min(body.H-above, rows*(max(least*1.2, roomyTarget*f.g.mm)+f.g.gap))
+	body.Y, body.H = body.Y+body.H-high, high // the lower edge is the easiest to reach
+	if above > 0 {
+		l.note.Role, l.note.Rect = screen.Body, screen.Rect{X: body.X, Y: body.Y - above, W: body.W, H: above - f.g.gap}
+		f.add(l.note)
+	}
 	cells := f.g.cells(body, l.columns, min(fits, len(l.items)))
 	for i, it := range l.items[part*fits : min(len(l.items), (part+1)*fits)] {
 		it.Rect = cells[i]
@@ -52,7 +55,7 @@ func (f *frame) list(l list) {
 // leastControl returns the height that the longest label of a list needs.
 func (f *frame) leastControl(items []screen.Item, columns int) float32 {
 	width := (f.g.inner() - f.g.gap*float32(columns-1)) / float32(columns)
-	size, most := f.g.smallText(), leastTarget*f.g.mm
+	size, most := f.g.pick(f.g.text, f.g.least), leastTarget*f.g.mm
 	for _, it := range items {
 		frame := float32(1.1)
 		if it.Role == screen.Toggle {
@@ -63,8 +66,8 @@ func (f *frame) leastControl(items []screen.Item, columns int) float32 {
 	return most
 }
 
-// leastTarget is the smallest side of a control, in millimetres.
-const leastTarget = 9.5
+// The smallest side of a control, and its height where there is room, in millimetres.
+const leastTarget, roomyTarget = 9.5, 24
 
 func button(id, icon, key string) screen.Item {
 	return screen.Item{ID: id, Role: screen.Button, Glyph: icon, Label: phrase.T(key)}

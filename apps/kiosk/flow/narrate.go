@@ -86,7 +86,11 @@ func (m Model) scene(s screen.Screen) scene {
 // wholeScreen reads the title, everything that is no control, and then the focus.
 func (s *script) wholeScreen() {
 	for _, it := range s.screen.Items {
-		if slices.Contains(readAtOnce, it.Role) {
+		switch {
+		case it.Role == screen.Number:
+			s.fact(s.screen.Title, it.Label)
+		case it.Role == screen.Heading && s.screen.Name == string(pageTicket): // said with the number
+		case slices.Contains(readAtOnce, it.Role):
 			s.item(it)
 		}
 	}
@@ -102,7 +106,7 @@ func (s *script) wholeScreen() {
 }
 
 // readAtOnce omits the header and the code for a phone, which are read only under a finger.
-var readAtOnce = []screen.Role{screen.Heading, screen.Body, screen.Number, screen.Notice, screen.Status, screen.Message, screen.Row}
+var readAtOnce = []screen.Role{screen.Heading, screen.Body, screen.Notice, screen.Status, screen.Message, screen.Row}
 
 // news reads the notices that have appeared or changed, such as the result of printing.
 func (s *script) news(before screen.Screen) {

@@ -26,7 +26,8 @@ func (f *frame) needsButton() block {
 	if n := len(f.m.visit.needs); n > 0 {
 		it.Glyph, it.Label, it.Private = "check", phrase.Plural("kiosk.needs_chosen", n), true
 	}
-	return block{item: it, high: max(leastTarget*f.g.mm, f.g.smallText()*2.2), firm: true}
+	high := max(leastTarget*f.g.mm, f.g.smallText()*2.2)
+	return block{item: it, high: high, most: high * 1.5, firm: true}
 }
 
 // needs builds the page of needs, from which the ticket can be taken directly.

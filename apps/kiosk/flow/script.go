@@ -51,13 +51,21 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 			part.Key = key
 		}
 		if words := i18n.Say(lang, part); words != "" {
-			text = ended(text, ",") + " " + words
+			text = ended(text, ",") + " " + s.withoutSigns(words)
 		}
 	}
 	if text != "" {
 		text = spoken.Text(lang, ended(text, "."), spoken.Own(s.m.facts.plan.Pronunciations, lang))
 		s.sentences = append(s.sentences, Sentence{lang, text})
 	}
+}
+
+// withoutSigns removes the Polish names of floors, which whereTo adds for people who read the signs.
+func (s *script) withoutSigns(words string) string {
+	for _, d := range s.m.facts.plan.Desks {
+		words = strings.Replace(words, " ("+d.Floor.PL+")", "", 1)
+	}
+	return words
 }
 
 // ended returns a text with a mark at its end, unless it has one.
@@ -113,11 +121,21 @@ func (s *script) item(it screen.Item) {
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.spoken():
 		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
 	case it.Private && !s.m.headphones && !it.Role.Operable():
+	case it.Role == screen.Body || it.Role == screen.Row:
+		s.fact(it.Label, it.Detail...)
 	case !it.Role.Operable():
 		s.say(append([]phrase.Text{it.Label}, it.Detail...)...)
 	default:
 		s.control(it)
 	}
+}
+
+// fact says a label and its value as one sentence.
+func (s *script) fact(label phrase.Text, value ...phrase.Text) {
+	if len(value) > 0 {
+		label = phrase.Words(ended(i18n.Say(s.lang, label), ":"))
+	}
+	s.say(append([]phrase.Text{label}, value...)...)
 }
 
 func (s *script) control(it screen.Item) {

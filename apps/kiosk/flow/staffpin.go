@@ -85,7 +85,7 @@ func (m Model) choosesPIN() bool { return m.settings.PINHash == "" || m.visit.st
 
 func (f *frame) pinPage() {
 	s := f.m.visit.staff
-	l := list{title: phrase.T("service.pin"), back: button(idDone, "arrow-left", "kiosk.home"), columns: 3}
+	l := list{title: phrase.T("service.pin"), back: button(idHome, "arrow-left", "kiosk.home"), columns: 3}
 	if why := f.m.pinRefusal(); !why.Empty() {
 		l.note = screen.Item{ID: "note", Glyph: "key", Detail: []phrase.Text{why}}
 		f.list(l)

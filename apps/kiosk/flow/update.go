@@ -1,11 +1,9 @@
 package flow
 
 import (
-	"cmp"
 	"slices"
 
 	"okienko/internal/feed"
-	"okienko/office"
 	"okienko/office/queue"
 )
 
@@ -119,7 +117,7 @@ func (m *Model) news(n feed.News) []Intent {
 	q := &n.State.Queue
 	m.forecasts = m.forecasts.Update(q, m.now, m.showsWait() || n.Jump)
 	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, m.forecasts.Forecast(), m.cfg.Kiosk)
-	m.facts.level, m.facts.mute = cmp.Or(n.State.Machines.Level, office.Level), slices.Contains(q.Mute, m.cfg.Place)
+	m.facts.level, m.facts.mute = max(1, n.State.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
 	m.lookUp(q)
 	var do []Intent
 	for _, event := range n.Events {

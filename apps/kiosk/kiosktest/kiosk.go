@@ -1,6 +1,7 @@
 package kiosktest
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -20,6 +21,8 @@ type Kiosk struct {
 	Prints  []flow.PrintTicket  // every ticket that went to the printer
 	Offline []flow.IssueOffline // every request for an offline ticket
 	Left    int                 // offline numbers left
+	Said    []flow.Speak        // every utterance
+	Other   []flow.Intent       // all the rest
 	due     []feed.Send
 	ids     int
 }
@@ -49,6 +52,7 @@ func Machines() []Machine {
 // NewKiosk returns a kiosk connected to an office.
 func NewKiosk(cfg flow.Config, o *office.State) *Kiosk {
 	cfg.Read = CachedForecast
+	o.Machines.Level = cmp.Or(o.Machines.Level, office.Level)
 	k := &Kiosk{Model: flow.New(cfg), Office: o, Now: Morning}
 	k.Tell(feed.Contact{Current: true})
 	k.Tell(feed.News{State: o, Now: k.Now, Jump: true})
@@ -67,6 +71,14 @@ func (k *Kiosk) Tell(msg flow.Msg) {
 			k.Prints = append(k.Prints, i)
 		case flow.IssueOffline:
 			k.issueOffline(i)
+		case flow.Speak:
+			k.Said = append(k.Said, i)
+		case flow.HashPIN:
+			k.Tell(flow.PINHashed{Salt: i.Salt, Hash: i.Salt + i.Digits})
+		case flow.Refresh:
+			k.TellEvents()
+		default:
+			k.Other = append(k.Other, i)
 		}
 	}
 }

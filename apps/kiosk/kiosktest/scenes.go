@@ -121,6 +121,37 @@ func Scenes() []Scene {
 			k.Press(flow.Next)
 			k.Press(flow.Next)
 		}},
+		{"needs", "needs", func(k *Kiosk) {
+			k.find("tile:0")
+			k.find("needs")
+			k.find("need:fetch_me")
+		}},
+		{"voice", "voice", func(k *Kiosk) {
+			k.InstallVoices("pl", "en", "uk")
+			k.Plug(true)
+			k.Choose("help")
+		}},
+		{"mute", "mute", func(k *Kiosk) {
+			k.InstallVoices()
+			k.Plug(true)
+		}},
+		{"place", "place", func(k *Kiosk) {
+			k.ticket()
+			k.Scan(k.Prints[0].Ticket)
+		}},
+		{"place-unknown", "place", func(k *Kiosk) { k.Scan(ID(9999)) }},
+		{"pin", "pin", func(k *Kiosk) {
+			k.Strike("F12")
+			k.Type("48")
+		}},
+		{"staff", "staff", func(k *Kiosk) { k.Admit() }},
+		{"loudness", "loudness", func(k *Kiosk) { k.staffPage("loudness") }},
+		{"keypad", "keypad", func(k *Kiosk) { k.staffPage("keypad") }},
+		{"teach", "teach", func(k *Kiosk) {
+			k.staffPage("keypad")
+			k.find("staff:teach")
+		}},
+		{"touch-test", "touch-test", func(k *Kiosk) { k.staffPage("touch") }},
 	}
 }
 
@@ -147,6 +178,11 @@ func (k *Kiosk) find(id string) {
 		k.Touch("more")
 	}
 	panic("there is no " + id)
+}
+
+func (k *Kiosk) staffPage(name string) {
+	k.Admit()
+	k.find("staff:" + name)
 }
 
 // goHome makes every clerk leave their desk.

@@ -118,6 +118,20 @@ var shots = []struct {
 	{"warning", "pl", "1080x1920", nil},
 	{"warning-ticket", "uk", "1080x1920", []string{"large"}},
 	{"focus", "pl", "1920x1080", []string{"contrast"}},
+	{"needs", "pl", "1080x1920", nil},
+	{"needs", "uk", "1920x1080", []string{"contrast"}},
+	{"needs", "en", "768x1366", []string{"large", "low"}},
+	{"voice", "pl", "1080x1920", nil},
+	{"mute", "en", "1280x1024", nil},
+	{"place", "uk", "1080x1920", nil},
+	{"place-unknown", "pl", "1024x768", []string{"contrast"}},
+	{"pin", "pl", "1080x1920", nil},
+	{"pin", "pl", "1024x768", nil},
+	{"staff", "pl", "1080x1920", nil},
+	{"loudness", "pl", "1920x1080", nil},
+	{"keypad", "pl", "768x1366", nil},
+	{"teach", "pl", "1280x1024", nil},
+	{"touch-test", "pl", "1920x1080", nil},
 }
 
 func TestPictures(t *testing.T) {

@@ -1,0 +1,123 @@
+package flow_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/office/queue"
+)
+
+var allNeeds = []queue.Need{
+	queue.FetchMe, queue.TimeToWalk, queue.GroundFloor, queue.WriteAndSpeakSlowly,
+	queue.SignLanguage, queue.HearingLoop, queue.LargePrint, queue.WithoutVoice,
+}
+
+// R37, R38
+func TestEachNeedTakesTwoTouches(t *testing.T) {
+	for _, need := range allNeeds {
+		k := newKiosk()
+		for _, id := range []string{"tile:0", "needs", "need:" + string(need), "take"} {
+			k.Touch(id)
+		}
+		k.Settle()
+		ticket, _ := k.Office.Queue.Ticket(k.Prints[0].Ticket)
+		if !slices.Equal(ticket.Needs, []queue.Need{need}) || k.Prints[0].Face.Large != (need == queue.LargePrint) {
+			t.Errorf("%s: the ticket needs %v, in large print: %v", need, ticket.Needs, k.Prints[0].Face.Large)
+		}
+		k.Wait(5 * time.Second)
+		for _, id := range []string{"done", "tile:0", "take"} {
+			k.Touch(id)
+		}
+		if next := sent[queue.IssueTicket](k)[1]; len(next.Needs) > 0 {
+			t.Errorf("the next person needs %v", next.Needs)
+		}
+	}
+}
+
+// R11
+func TestFiveKeysReachEveryNeedOnEveryPanel(t *testing.T) {
+	for _, machine := range kiosktest.Machines() {
+		k := kiosktest.NewKiosk(machine.Config, kiosktest.Office())
+		k.InstallVoices(languages...)
+		for _, id := range []string{"large", "tile:0", "needs"} {
+			k.Choose(id)
+		}
+		for _, need := range allNeeds {
+			k.Choose("need:" + string(need))
+		}
+		k.Choose("take")
+		if issues := sent[queue.IssueTicket](k); len(issues) != 1 || len(issues[0].Needs) != len(allNeeds) {
+			t.Errorf("%s: sent %+v", machine.Name, issues)
+		}
+	}
+}
+
+func TestANeedThatOlderMembersRefuseIsNotOffered(t *testing.T) {
+	older := kiosktest.Office()
+	older.Machines.Level = 2
+	k := kiosktest.NewKiosk(panel, older)
+	k.InstallVoices()
+	k.Touch("tile:0")
+	k.Touch("needs")
+	if label(k, "need:without_voice") != "nothing" || label(k, "need:fetch_me") == "nothing" || len(k.Sent) > 0 {
+		t.Errorf("shows %+v, sent %+v", k.Screen().Items, k.Sent)
+	}
+}
+
+// R39
+func TestAScreenWithAFilmOffersIt(t *testing.T) {
+	cfg := panel
+	cfg.Films = []string{"start"}
+	k := kiosktest.NewKiosk(cfg, kiosktest.Office())
+	title := k.Screen().Title
+	k.Touch("sign")
+	if s := k.Screen(); s.Name != "film" || s.Title.Key != title.Key {
+		t.Errorf("shows %s under %+v", s.Name, s.Title)
+	}
+	k.Touch("back")
+	if !slices.Equal(k.Other, []flow.Intent{flow.PlayFilm{Name: "start"}, flow.PlayFilm{}}) {
+		t.Errorf("did %+v", k.Other)
+	}
+	k.Touch("tile:0")
+	if it, _ := k.Screen().Item("sign"); !it.Off {
+		t.Error("a screen without a film offers one")
+	}
+}
+
+func TestAScannedTicketIsToldItsPlace(t *testing.T) {
+	k := speaking()
+	for _, id := range []string{"lang:en", "tile:0", "take"} {
+		k.Touch(id)
+	}
+	k.Settle()
+	id := k.Prints[0].Ticket
+	k.Wait(5 * time.Second)
+	k.Touch("done")
+	k.Scan(id)
+	if it, _ := k.Screen().Item("message"); k.Lang() != "en" || it.Label.Key != "kiosk.paper_ahead" || k.Heard() != "" {
+		t.Errorf("shows %+v in %s", it, k.Lang())
+	}
+	k.Plug(true)
+	if heard := k.Heard(); !strings.Contains(heard, "zero zero six") || !strings.Contains(heard, "five people") {
+		t.Error(heard)
+	}
+	k.TellEvents(kiosktest.Do(k.Office, queue.CallTicket{Desk: "d3", Ticket: id}, k.Now)...)
+	if heard := k.Heard(); !strings.Contains(heard, "desk three") {
+		t.Error(heard)
+	}
+}
+
+func TestNoOtherCodeDoesAnything(t *testing.T) {
+	for _, text := range []string{"", "5901234123457", kiosktest.PIN, "\n\t\x1b", "https://example.org/t/" + queue.StatusCode(kiosktest.ID(9999))} {
+		k := newKiosk()
+		k.Touch("tile:0")
+		k.Tell(flow.Scanned{Text: text, Now: k.Now})
+		if label(k, "message") != "kiosk.place_unknown" || len(k.Sent)+len(k.Other) > 0 {
+			t.Errorf("%q: shows %s, did %+v %+v", text, label(k, "message"), k.Sent, k.Other)
+		}
+	}
+}

@@ -1,0 +1,373 @@
+package flow_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/internal/spoken"
+	"okienko/office/queue"
+)
+
+var fiveKeys = []flow.Key{flow.Next, flow.Prev, flow.Select, flow.Back, flow.Help}
+
+// speaking returns a kiosk that has voices.
+func speaking() *kiosktest.Kiosk {
+	k := newKiosk()
+	k.InstallVoices(languages...)
+	return k
+}
+
+// listening returns a kiosk with headphones in, whose welcome is over.
+func listening() *kiosktest.Kiosk {
+	k := speaking()
+	k.Plug(true)
+	k.Heard()
+	return k
+}
+
+// aloud returns a catalogue text as it is said, without its final mark.
+func aloud(lang string, t phrase.Text) string {
+	return strings.TrimRight(spoken.Text(lang, i18n.Say(lang, t), nil), ".:")
+}
+
+func says(t *testing.T, k *kiosktest.Kiosk, keys ...string) {
+	t.Helper()
+	heard := k.Heard()
+	for _, key := range keys {
+		if want := aloud(k.Lang(), phrase.T(key)); !strings.Contains(heard, want) {
+			t.Errorf("%q is not in %q", want, heard)
+		}
+	}
+}
+
+func centre(k *kiosktest.Kiosk, id string) (x, y float32) {
+	it, _ := k.Screen().Item(id)
+	return it.Rect.X + it.Rect.W/2, it.Rect.Y + it.Rect.H/2
+}
+
+// hold rests a finger on an item until speech begins.
+func hold(k *kiosktest.Kiosk, id string) {
+	x, y := centre(k, id)
+	k.Finger(flow.FingerDown, x, y)
+	k.Wait(3 * time.Second)
+	k.Finger(flow.FingerUp, x, y)
+	k.Tap(id)
+}
+
+// R18
+func TestSpeechBeginsWithoutSight(t *testing.T) {
+	ways := map[string]func(*kiosktest.Kiosk){
+		"headphones":       func(k *kiosktest.Kiosk) { k.Plug(true) },
+		"a keypad's jack":  func(k *kiosktest.Kiosk) { k.Strike("F15") },
+		"a resting finger": func(k *kiosktest.Kiosk) { hold(k, "tile:0") },
+	}
+	for _, key := range append(fiveKeys, flow.Louder, flow.Slower) {
+		ways[string(key)] = func(k *kiosktest.Kiosk) { k.Press(key) }
+	}
+	for name, begin := range ways {
+		t.Run(name, func(t *testing.T) {
+			k := speaking()
+			begin(k)
+			says(t, k, "speech.welcome", "kiosk.question")
+			shows(t, k, "start")
+		})
+	}
+}
+
+func TestWhoOnlyTouchesIsNeverSpokenTo(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		k := speaking()
+		for range 20 {
+			r := rapid.SampledFrom(k.Screen().Items).Draw(t, "item").Rect
+			k.TapAt(r.X+r.W/2, r.Y+r.H/2)
+			k.Wait(time.Duration(rapid.IntRange(0, 30).Draw(t, "seconds")) * time.Second)
+			k.Settle()
+		}
+		if heard := k.Heard(); heard != "" {
+			t.Fatal(heard)
+		}
+	})
+}
+
+// unspeakable matches what the tables for the ear should have rewritten.
+var unspeakable = regexp.MustCompile(`[0-9{}_<>]|\b[a-z]+\.[a-z]+\b`)
+
+// R14, R23, R42: whatever happens, every key gets an answer in the screen's language, which names
+// the screen if that is new and the focus if that has moved.
+func TestEveryKeyIsAnswered(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		k := listening()
+		for range rapid.IntRange(1, 40).Draw(t, "steps") {
+			if rapid.IntRange(0, 4).Draw(t, "office") == 0 {
+				k.Settle()
+			}
+			k.Heard()
+			before := k.Screen()
+			k.Press(rapid.SampledFrom(fiveKeys).Draw(t, "key"))
+			if len(k.Said) == 0 {
+				t.Fatalf("silence after a key on %s at %s", before.Name, before.Focus)
+			}
+			last := k.Said[len(k.Said)-1].Sentences
+			heard, s := k.Heard(), k.Screen()
+			if strings.Contains(heard, aloud(last[0].Lang, phrase.T("speech.goodbye"))) {
+				return
+			}
+			if unspeakable.MatchString(heard) || last[len(last)-1].Lang != k.Lang() {
+				t.Fatalf("in %s it says %q", k.Lang(), heard)
+			}
+			if s.Name != before.Name && !strings.Contains(heard, aloud(k.Lang(), s.Title)) {
+				t.Fatalf("%s appears with %q", s.Name, heard)
+			}
+			it, _ := s.Item(s.Focus)
+			if name := aloud(k.Lang(), it.Label); s.Focus != before.Focus && !strings.HasPrefix(it.ID, "lang:") && !strings.Contains(heard, name) {
+				t.Fatalf("%q gets the focus with %q", name, heard)
+			}
+		}
+	})
+}
+
+// R16, R24: on each screen for residents, the Help key reads every message, and Next every control.
+func TestEveryScreenIsReadOut(t *testing.T) {
+	for _, scene := range kiosktest.Scenes() {
+		for _, lang := range languages {
+			k := scene.Play(panel, lang)
+			if _, warns := k.Screen().Item("stay"); warns || slices.Contains(append(staffPages, "mute"), scene.Page) {
+				continue
+			}
+			k.InstallVoices(languages...)
+			k.Plug(true)
+			k.Heard()
+			k.Press(flow.Help)
+			s := k.Screen()
+			for range s.Items {
+				k.Tell(flow.Pressed{Key: flow.Next, Now: k.Now})
+			}
+			heard := k.Heard()
+			if unspeakable.MatchString(heard) {
+				t.Errorf("%s in %s: %q", scene.Name, lang, heard)
+			}
+			for _, it := range s.Items {
+				read := it.Role == screen.Heading || it.Role == screen.Message || it.Role.Operable() && !it.Off && !strings.HasPrefix(it.ID, "lang:")
+				if want := aloud(k.Lang(), it.Label); read && !strings.Contains(heard, want) {
+					t.Errorf("%s in %s: %q is not in %q", scene.Name, lang, want, heard)
+				}
+			}
+		}
+	}
+}
+
+// R12
+func TestTheEndOfTheListIsAnnounced(t *testing.T) {
+	k := listening()
+	k.Press(flow.Prev)
+	says(t, k, "speech.from_end")
+	k.Press(flow.Next)
+	says(t, k, "speech.from_start")
+}
+
+// R17
+func TestAKeyOrFingerStopsSpeechAndHelpRepeats(t *testing.T) {
+	k := listening()
+	k.Tell(flow.Interrupted{})
+	k.Finger(flow.FingerDown, 1, 1) // on no item
+	if !slices.Equal(k.Other, []flow.Intent{flow.Hush{}, flow.Hush{}}) {
+		t.Errorf("did %+v", k.Other)
+	}
+	k.Finger(flow.FingerUp, 1, 1)
+	k.Choose("tile:0")
+	if k.Said[0].After {
+		t.Error("the answer to a key waits")
+	}
+	first := k.Heard()
+	k.Press(flow.Help)
+	if again := k.Heard(); again == "" || !strings.HasSuffix(first, again) {
+		t.Errorf("%q is repeated as %q", first, again)
+	}
+}
+
+// R21, R28
+func TestVolumeAndRateLastOneVisit(t *testing.T) {
+	k := listening()
+	after := func(key flow.Key, times int) flow.Speak {
+		for range times {
+			k.Press(key)
+		}
+		return k.Said[len(k.Said)-1]
+	}
+	usual, loudest, quietest := after(flow.Help, 1), after(flow.Louder, 12), after(flow.Quieter, 12)
+	if loudest.Gain > 0 || loudest.Gain-quietest.Gain < 18 || loudest.Gain-usual.Gain < 12 {
+		t.Errorf("from %v to %v dB, at first %v", quietest.Gain, loudest.Gain, usual.Gain)
+	}
+	if got := quietest.Sentences[0].Text; got != "Głośność jeden z dziewięciu." {
+		t.Errorf("says %q", got)
+	}
+	if slow, fast := after(flow.Slower, 9), after(flow.Faster, 9); slow.Rate >= 0 || fast.Rate <= 0 {
+		t.Errorf("rates from %d to %d", slow.Rate, fast.Rate)
+	}
+	k.Choose("help")
+	k.Choose("voice:" + string(flow.Louder))
+	if got := k.Said[len(k.Said)-1].Gain; got <= quietest.Gain {
+		t.Errorf("five keys do not change the volume: %v", got)
+	}
+	k.Plug(false)
+	k.Plug(true)
+	if next := after(flow.Help, 1); next.Gain != usual.Gain || next.Rate != 0 {
+		t.Errorf("the next person hears %+v", next)
+	}
+}
+
+// R19, R32: the loudspeaker says nothing to a person with priority and a need that it does not say
+// to others.
+func TestPrivateChoicesGoToHeadphonesAlone(t *testing.T) {
+	visit := func(plugged bool, presses int) string {
+		k := speaking()
+		k.Plug(plugged)
+		k.Press(flow.Help)
+		k.Choose("tile:0")
+		heard := ""
+		for _, id := range []string{"favour", "needs", "need:hearing_loop"} {
+			k.Focus(id)
+			for range presses {
+				k.Heard()
+				k.Press(flow.Select)
+				if id == "needs" {
+					break
+				}
+			}
+			k.Press(flow.Help)
+			for _, s := range k.Said {
+				if s.Headphones != plugged {
+					t.Errorf("with headphones %v: %+v", plugged, s)
+				}
+			}
+			heard += k.Heard()
+		}
+		return heard
+	}
+	off := visit(false, 2)
+	for sentence := range strings.SplitSeq(visit(false, 1), ".") {
+		if !strings.Contains(off, sentence) {
+			t.Errorf("the loudspeaker gives away %q", sentence)
+		}
+	}
+	if on := visit(true, 1); on == visit(true, 2) || !strings.Contains(on, "włączony") {
+		t.Errorf("the headphones say %q", on)
+	}
+}
+
+func TestPullingOutTheHeadphonesSilencesTheKiosk(t *testing.T) {
+	k := listening()
+	k.Choose("tile:0")
+	k.Heard()
+	k.Plug(false)
+	k.Wait(time.Minute)
+	if heard := k.Heard(); heard != "" || !slices.Contains(k.Other, flow.Intent(flow.Hush{})) {
+		t.Errorf("says %q, did %+v", heard, k.Other)
+	}
+}
+
+// R27
+func TestAListenerHasMoreTime(t *testing.T) {
+	k := listening()
+	k.Choose("tile:0")
+	k.Heard()
+	k.Wait(2 * time.Minute)
+	for range 10 {
+		if heard := k.Heard(); heard != "" {
+			t.Fatalf("too early: %q", heard)
+		}
+		k.Wait(10 * time.Second)
+		says(t, k, "speech.still_there")
+		k.Wait(15 * time.Second)
+		k.Press(flow.Select)
+		shows(t, k, "before")
+		k.Heard()
+		k.Wait(2 * time.Minute)
+	}
+	k.Wait(time.Minute)
+	says(t, k, "speech.goodbye", "speech.take_headphones")
+	shows(t, k, "start")
+}
+
+// R23
+func TestALanguageWithoutAVoiceIsSpokenInPolish(t *testing.T) {
+	k := newKiosk()
+	k.InstallVoices("pl", "en")
+	k.Touch("lang:uk")
+	k.Plug(true)
+	if heard := k.Heard(); !strings.Contains(heard, "Mówię po polsku") || !strings.Contains(heard, "Dowód osobisty") {
+		t.Error(heard)
+	}
+}
+
+func TestAKioskWithoutAVoiceSaysSo(t *testing.T) {
+	k := newKiosk()
+	k.InstallVoices()
+	k.Plug(true)
+	shows(t, k, "mute")
+	k.Settle()
+	if mute := k.Office.Queue.Mute; !slices.Equal(mute, []string{"k1"}) {
+		t.Errorf("staff are told of %v", mute)
+	}
+	k.InstallVoices("pl")
+	k.Settle()
+	if mute, n := k.Office.Queue.Mute, len(sent[queue.ReportSpeech](k)); len(mute) > 0 || n != 2 {
+		t.Errorf("staff are still told of %v, after %d reports", mute, n)
+	}
+}
+
+// R61
+func TestSpeechReturnsAfterARestart(t *testing.T) {
+	k := speaking()
+	k.Strike("F15")
+	restarted := kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
+	restarted.Wait(time.Minute)
+	restarted.InstallVoices(languages...)
+	if len(restarted.Said) != 1 || !restarted.Said[0].Headphones {
+		t.Errorf("says %+v", restarted.Said)
+	}
+}
+
+// R29: sliding reads, lifting does nothing, and a double tap anywhere chooses.
+func TestExploringByTouch(t *testing.T) {
+	k := speaking()
+	hold(k, "tile:0")
+	says(t, k, "speech.how_touch")
+	doubleTap := func() {
+		k.Wait(time.Second)
+		x, y := centre(k, "contrast")
+		k.TapAt(x, y)
+		k.TapAt(x, y)
+	}
+	slideTo := func(id string) {
+		k.Wait(time.Second)
+		k.Finger(flow.FingerDown, 1, 1)
+		x, y := centre(k, id)
+		k.Finger(flow.FingerMoved, x, y)
+		k.Finger(flow.FingerMoved, x+1, y)
+		k.Finger(flow.FingerUp, x+1, y)
+		k.Tap(id)
+	}
+	slideTo("tile:2")
+	if heard := k.Heard(); strings.Count(heard, "Podatki") != 1 {
+		t.Errorf("says %q", heard)
+	}
+	shows(t, k, "start")
+	doubleTap()
+	shows(t, k, "before")
+	slideTo("take")
+	doubleTap()
+	if issues := sent[queue.IssueTicket](k); len(issues) != 1 || issues[0].Service != "podatki" || k.Look().Contrast {
+		t.Errorf("sent %+v in %+v", issues, k.Look())
+	}
+}

@@ -1,0 +1,168 @@
+package flow_test
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/keypad"
+	"okienko/apps/kiosk/kiosktest"
+)
+
+var staffPages = []string{"pin", "staff", "loudness", "keypad", "teach", "touch-test"}
+
+// withSettings returns the configuration with which a kiosk would start again.
+func withSettings(k *kiosktest.Kiosk) flow.Config {
+	cfg := panel
+	for _, i := range k.Other {
+		if keep, is := i.(flow.KeepSettings); is {
+			cfg.Settings = keep.Settings
+		}
+	}
+	return cfg
+}
+
+// guarded returns a kiosk that has a PIN.
+func guarded() *kiosktest.Kiosk {
+	k := newKiosk()
+	k.Admit()
+	return kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
+}
+
+func note(k *kiosktest.Kiosk) string {
+	it, _ := k.Screen().Item("note")
+	return it.Detail[0].Key
+}
+
+func TestTheCornersAskForThePIN(t *testing.T) {
+	k := guarded()
+	for range 8 {
+		k.TapAt(2, 2)
+	}
+	shows(t, k, "start")
+	k.Wait(3 * time.Second)
+	for i := range 5 {
+		k.TapAt(2+float32(i%2)*(panel.W-4), 2)
+	}
+	for _, digit := range kiosktest.PIN {
+		k.Touch("digit:" + string(digit))
+	}
+	shows(t, k, "staff")
+	k.Wait(5 * time.Minute)
+	k.Strike("F10")
+	shows(t, k, "pin")
+}
+
+func TestWrongPINsLockTheMenuAcrossARestart(t *testing.T) {
+	k := guarded()
+	k.Strike("F12")
+	for range 5 {
+		k.Type("000000")
+	}
+	restarted := kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
+	restarted.Wait(time.Minute)
+	if restarted.Admit(); note(restarted) != "service.locked" {
+		t.Errorf("shows %+v", restarted.Screen())
+	}
+	restarted.Wait(15 * time.Minute)
+	restarted.Admit()
+	shows(t, restarted, "staff")
+}
+
+func TestAResidentCannotChooseThePIN(t *testing.T) {
+	k := newKiosk()
+	k.Wait(11 * time.Minute)
+	if k.Admit(); note(k) != "service.no_pin" || withSettings(k).Settings.PINHash != "" {
+		t.Errorf("shows %+v", k.Screen())
+	}
+}
+
+// R20
+func TestThePINIsNeitherSaidNorShown(t *testing.T) {
+	k, other := guarded(), guarded()
+	k.InstallVoices(languages...)
+	k.Plug(true)
+	k.Strike("F12")
+	other.Strike("F12")
+	k.Heard()
+	k.Type("4815")
+	other.Type("9999")
+	mine, _ := k.Screen().Item("note")
+	theirs, _ := other.Screen().Item("note")
+	if k.Type("27"); k.Heard() != "" || !reflect.DeepEqual(mine.Detail, theirs.Detail) {
+		t.Errorf("shows %+v", mine)
+	}
+	shows(t, k, "staff")
+}
+
+func TestTheStaffMenu(t *testing.T) {
+	for name, want := range map[string]flow.Intent{
+		"paper": flow.NewRoll{}, "test": flow.PrintTest{Office: "Urząd Gminy Lesznowola", Lang: "pl"},
+		"printer": flow.OpenSetup{}, "restart": flow.Quit{Restart: true}, "end": flow.Quit{},
+	} {
+		k := guarded()
+		if k.Touch("staff:" + name); len(k.Other) > 0 {
+			t.Errorf("%s without the PIN: %+v", name, k.Other)
+		}
+		k.Admit()
+		if k.Touch("staff:" + name); k.Other[len(k.Other)-1] != want {
+			t.Errorf("%s: %+v", name, k.Other)
+		}
+	}
+}
+
+func TestStaffSetTheVolumeWithWhichSpeechBegins(t *testing.T) {
+	usual := speaking()
+	usual.Plug(true)
+	k := speaking()
+	k.Admit()
+	k.Touch("staff:loudness")
+	k.Touch("staff:louder")
+	restarted := kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
+	restarted.InstallVoices(languages...)
+	restarted.Plug(true)
+	if sample, then := k.Said[0].Gain, restarted.Said[0].Gain; sample != usual.Said[0].Gain+3 || then != sample {
+		t.Errorf("the sample has %v dB, a visit %v", sample, then)
+	}
+}
+
+func TestStaffTeachAnyKeypad(t *testing.T) {
+	k := newKiosk()
+	k.Admit()
+	k.Touch("staff:keypad")
+	k.Touch("staff:teach")
+	for _, s := range []keypad.Stroke{"D", "D", "A", "S", "Q", "H"} { // the second D is refused
+		k.Strike(s)
+	}
+	for range 4 {
+		k.Touch("staff:skip")
+	}
+	shows(t, k, "staff")
+	k = kiosktest.NewKiosk(withSettings(k), kiosktest.Office())
+	var seen []string
+	for _, s := range []keypad.Stroke{"D", "D", "A", "S", "Q", "H"} {
+		k.Strike(s)
+		seen = append(seen, k.Screen().Name+" "+k.Screen().Focus)
+	}
+	if want := []string{"start tile:0", "start tile:1", "start tile:0", "before take", "start tile:0", "help back"}; !slices.Equal(seen, want) {
+		t.Errorf("got %q, want %q", seen, want)
+	}
+}
+
+func TestTheTouchTestMeasuresTheMiss(t *testing.T) {
+	for missMM, want := range map[float32]string{1: "service.touch_good", 12: "service.touch_off"} {
+		k := newKiosk()
+		k.Admit()
+		k.Touch("staff:touch")
+		for range 5 {
+			k.Wait(time.Second)
+			x, y := centre(k, "target")
+			k.TapAt(x+missMM*k.Config().PxPerMM(), y)
+		}
+		if shows(t, k, "staff"); note(k) != want {
+			t.Errorf("%v mm: %s", missMM, note(k))
+		}
+	}
+}

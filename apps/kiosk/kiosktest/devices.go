@@ -1,0 +1,100 @@
+package kiosktest
+
+import (
+	"strings"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/keypad"
+	"okienko/office/queue"
+)
+
+// PIN opens the staff menu in Admit.
+const PIN = "481527"
+
+// InstallVoices gives the kiosk a sound output, and voices for the languages.
+func (k *Kiosk) InstallVoices(languages ...string) {
+	k.Tell(flow.SpeechReady{Languages: languages, Output: true, Now: k.Now})
+}
+
+// Plug plugs headphones in, or pulls them out.
+func (k *Kiosk) Plug(in bool) { k.Tell(flow.Headphones{Plugged: in, Now: k.Now}) }
+
+// Heard returns the sentences that were said since the last call, and forgets them.
+func (k *Kiosk) Heard() string {
+	var all []string
+	for _, utterance := range k.Said {
+		for _, s := range utterance.Sentences {
+			all = append(all, s.Text)
+		}
+	}
+	k.Said = nil
+	return strings.Join(all, " ")
+}
+
+// Strike waits a second and presses a physical key.
+func (k *Kiosk) Strike(s keypad.Stroke) {
+	k.Wait(time.Second)
+	k.ids++
+	k.Tell(flow.Struck{Stroke: s, Now: k.Now, NewID: ID(k.ids)})
+}
+
+// Finger reports a finger at a point.
+func (k *Kiosk) Finger(phase flow.FingerPhase, x, y float32) {
+	k.ids++
+	k.Tell(flow.Finger{Phase: phase, X: x, Y: y, Now: k.Now, NewID: ID(k.ids)})
+}
+
+// TapAt taps a point, and reports it in all the ways that the view does.
+func (k *Kiosk) TapAt(x, y float32) {
+	it, _ := k.Screen().At(x, y)
+	k.Finger(flow.FingerDown, x, y)
+	k.Wait(100 * time.Millisecond)
+	k.Finger(flow.FingerUp, x, y)
+	k.Tap(it.ID)
+	k.Wait(100 * time.Millisecond)
+}
+
+// Scan holds the code of a ticket under the scanner.
+func (k *Kiosk) Scan(id queue.TicketID) {
+	k.Tell(flow.Scanned{Text: k.Office.Queue.Plan.StatusPage() + queue.StatusCode(id), Now: k.Now})
+}
+
+// Type presses the keys of digits.
+func (k *Kiosk) Type(digits string) {
+	for _, d := range digits {
+		k.Strike(keypad.Stroke(string(d)))
+	}
+}
+
+// Admit opens the staff menu, choosing the PIN if the kiosk has none.
+func (k *Kiosk) Admit() {
+	k.Strike("F12")
+	for range 2 {
+		if k.Screen().Name == "pin" {
+			k.Type(PIN)
+		}
+	}
+}
+
+// Focus presses Next until an item has the focus, turning to further parts of the page if needed.
+func (k *Kiosk) Focus(id string) {
+	for range 200 {
+		s := k.Screen()
+		switch _, there := s.Item(id); {
+		case s.Focus == id:
+			return
+		case !there && s.Focus == "more":
+			k.Press(flow.Select)
+		default:
+			k.Press(flow.Next)
+		}
+	}
+	panic("the keys do not reach " + id + " on " + k.Screen().Name)
+}
+
+// Choose selects an item with the keys alone.
+func (k *Kiosk) Choose(id string) {
+	k.Focus(id)
+	k.Press(flow.Select)
+}
