@@ -67,7 +67,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e,$(PA
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures walk build windows setup setup-test setup-bench clean
+.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -169,6 +169,9 @@ pictures: ## rewrite what screens are compared with, and draw them all into buil
 	@.ci/setup pictures
 	$(TEST) $(filter-out ./internal/page/%,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
+
+accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/requirements -tags $(FINAL) docs/accessibility.md
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into the handbook
 	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/e2e

@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -17,25 +18,28 @@ var (
 	testName    = regexp.MustCompile("`([a-z0-9/]+)\\.(Test\\w+)`")
 )
 
-// TestEveryRequirementHasItsTests reads the table of accessibility.md.
+// Each of the 61 requirements has tests that exist and were run, or a reason for having none.
 func TestEveryRequirementHasItsTests(t *testing.T) {
 	rows := requirement.FindAllStringSubmatch(text(t, "accessibility.md"), -1)
-	if len(rows) < 25 {
-		t.Fatalf("only %d requirements were found", len(rows))
+	if len(rows) != 61 {
+		t.Fatalf("%d requirements were found", len(rows))
 	}
 	tests := make(map[string]map[string]bool)
-	seen := make(map[string]bool)
-	for _, row := range rows {
-		if seen[row[1]] {
-			t.Errorf("%s stands twice", row[1])
+	for i, row := range rows {
+		cells := strings.Split(strings.Trim(row[0], "| "), " | ")
+		if row[1] != fmt.Sprint("R", i+1) || len(cells) != 5 || cells[2] == "" {
+			t.Fatalf("row %d is %s", i+1, row[0])
 		}
-		seen[row[1]] = true
-		names := testName.FindAllStringSubmatch(row[0], -1)
-		if len(names) == 0 {
-			t.Errorf("%s has no test", row[1])
+		listed, result := cells[3], cells[4]
+		if listed == "none" && result == "not tested" {
+			continue
 		}
-		if cell := strings.Split(row[0], " | "); strings.Count(cell[len(cell)-1], "`") != 2*len(names) {
-			t.Errorf("%s: a name is not written as package.TestName: %s", row[1], cell[len(cell)-1])
+		names := testName.FindAllStringSubmatch(listed, -1)
+		if strings.Count(listed, "`") != 2*len(names) {
+			t.Errorf("%s: a name is not written as package.TestName: %s", row[1], listed)
+		}
+		if result != fmt.Sprintf("%d of %[1]d passed", len(names)) {
+			t.Errorf("%s lists %d tests, and its result is %q: run make accessibility", row[1], len(names), result)
 		}
 		for _, name := range names {
 			if tests[name[1]] == nil {
