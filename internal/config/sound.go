@@ -20,12 +20,11 @@ func announcement(v value) plan.Announcement {
 }
 
 func quietHours(v value) calendar.Span {
-	hours, ok := calendartext.ReadHours(v.text())
-	if !ok {
-		v.bad(written(v.text()), phrase.T("problem.wrong_hours"))
-		return calendar.Span{}
+	if hours, ok := calendartext.ReadHours(v.text()); ok || hours != (calendar.Span{}) {
+		return span(v)
 	}
-	return hours
+	v.bad(written(v.text()), phrase.T("problem.wrong_hours")) // span would suggest "closed"
+	return calendar.Span{}
 }
 
 func spanNode(s calendar.Span) *yaml.Node {
