@@ -32,11 +32,12 @@ func loudness(p PCM, rate float64) float64 {
 
 // weighted returns the K-weighted power of each frame, summed over the channels.
 func weighted(p PCM, rate float64) []float64 {
+	const offset = 1e-12 // in a pause the filters would decay to denormal numbers, which are slow
 	power := make([]float64, p.Frames())
 	for channel := range Channels {
 		head, low := shelf(rate), highPass(rate)
 		for i := range power {
-			v := low.next(head.next(float64(p[i*Channels+channel])))
+			v := low.next(head.next(float64(p[i*Channels+channel]) + offset))
 			power[i] += v * v
 		}
 	}

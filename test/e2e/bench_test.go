@@ -35,7 +35,9 @@ func newBenchOffice(b *testing.B) *benchOffice {
 		b.Fatal(err)
 	}
 	b.Cleanup(l.Close)
-	o := &benchOffice{b: b, ctx: b.Context(), called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
+	ctx, cancel := context.WithTimeout(b.Context(), 8*time.Minute)
+	b.Cleanup(cancel)
+	o := &benchOffice{b: b, ctx: ctx, called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
 	o.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	o.check(err)
 	for _, m := range o.Machines() {

@@ -61,7 +61,8 @@ func BenchmarkKeyToChime(b *testing.B) {
 	o.check(hall.Shows(o.ctx, "hall", "Lesznowola"))
 	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
 	o.do(queue.LeaveDesk{Desk: "desk-3"})
-	o.check(desk.Type(o.ctx, "Anna Nowak\n"))
+	o.check(desk.Type(o.ctx, "Anna Nowak"))
+	o.check(desk.Key(o.ctx, "Return"))
 	o.check(o.Observer.Until(o.ctx, "the clerk", func(s *office.State) bool {
 		d, _ := s.Queue.Desk("desk-3")
 		return d.Taken()
@@ -107,23 +108,27 @@ func BenchmarkKioskSpeech(b *testing.B) {
 		ear := o.listen(out.sound)
 		o.check(d.Key(o.ctx, out.begin))
 		o.silence(o.listen(loudspeaker))
-		run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear) })
+		run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear, "Down") })
+		run(out.name+"/keypad to speech", func() { o.keyToSpeech(d, ear, keypadNext) })
 		run(out.name+"/key to silence", func() { o.keyToSilence(d, ear) })
 		run(out.name+"/on", func() { o.cost(kiosk, func() { o.check(d.Key(o.ctx, "Down")) }) })
 	}
 }
 
+// keypadNext is an X key code. Unlike an arrow, no scanner sends it, so it is not held back.
+const keypadNext = "197"
+
 // idleKey means nothing to a kiosk, so it only stops speech.
 const idleKey = "F7"
 
 // keyToSpeech moves the focus, which is answered by the name of the next control.
-func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener) {
+func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener, key string) {
 	var took []time.Duration
 	for o.b.Loop() {
 		o.check(d.Key(o.ctx, idleKey))
 		o.silence(ear)
 		began := time.Now()
-		o.check(d.Key(o.ctx, "Down"))
+		o.check(d.Key(o.ctx, key))
 		took = append(took, o.firstSound(ear, began).Sub(began))
 	}
 	report(o.b, took)

@@ -99,7 +99,7 @@ func (d *Display) Lift(ctx context.Context) error { return d.act(ctx, "mouseup",
 
 // Scan types text and Return as fast as a barcode scanner does.
 func (d *Display) Scan(ctx context.Context, text string) error {
-	return d.act(ctx, "type", "--delay", "4", text+"\n")
+	return d.act(ctx, "type", "--delay", "4", text+"\r")
 }
 
 // Key presses keys by their X names, such as "F2" or "ctrl+z".
