@@ -83,11 +83,17 @@ func (l *loudspeaker) announce(ctx context.Context, out device.Output, chime sou
 			rendered <- sound
 		}
 	}()
-	err := out.Play(ctx, chime.Gain(call.Gain))
-	l.tell(flow.ChimeDone{Call: call.Call, Heard: err == nil})
+	heard := func(sound sounds.PCM) bool {
+		err := out.Play(ctx, sound.Gain(call.Gain))
+		if err != nil && ctx.Err() == nil {
+			l.log.Warn("a call is not heard", "error", err)
+		}
+		return err == nil
+	}
+	l.tell(flow.ChimeDone{Call: call.Call, Heard: heard(chime)})
 	done := flow.SpeechDone{Call: call.Call}
 	for _, s := range call.Speech {
-		if sound := <-rendered; len(sound) > 0 && out.Play(ctx, sound.Gain(call.Gain)) == nil {
+		if sound := <-rendered; len(sound) > 0 && heard(sound) {
 			done.Spoken = append(done.Spoken, s.Call)
 		}
 	}

@@ -126,6 +126,8 @@ const (
 	frameBytes = 4 * sounds.Channels
 	// sinkLatency is how much sound the card holds, and so plays after an interruption.
 	sinkLatency = 40 * time.Millisecond
+	// sinkWakeUp is how long a suspended card may take to begin.
+	sinkWakeUp = 3 * time.Second
 	// streamLead is how much sound the server holds. It bridges a stall of this program.
 	streamLead = 500 * time.Millisecond
 )
@@ -149,8 +151,13 @@ func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error 
 	total := int64(len(rest))
 	ticks := time.NewTicker(2 * look)
 	defer ticks.Stop()
-	for deadline := time.Now().Add(sound.Duration() + stallTimeout); time.Now().Before(deadline); {
+	for position, moved := int64(0), time.Now(); ; {
 		played, err := s.played(stream.StreamIndex)
+		if played != position {
+			position, moved = played, time.Now()
+		} else if time.Since(moved) >= stallTimeout+sinkWakeUp {
+			return &Error{Stalled, context.DeadlineExceeded}
+		}
 		for err == nil && len(rest) > 0 && sent-played < int64(bytesIn(streamLead)) {
 			n := min(len(rest), int(bytesIn(sinkLatency)))
 			err = s.Send(stream.StreamIndex, rest[:n])
@@ -168,7 +175,6 @@ func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error 
 		case <-ticks.C:
 		}
 	}
-	return &Error{Stalled, context.DeadlineExceeded}
 }
 
 // played returns how many bytes of a stream the server has passed to the card.

@@ -17,11 +17,20 @@ var taken atomic.Bool
 
 var errTaken = errors.New("the device was opened before")
 
-// bufferTime is how much sound the device holds, and so plays after an interruption.
-const bufferTime = 60 * time.Millisecond
+// How much sound the device holds. More bridges a busy moment; less falls silent sooner after an
+// interruption.
+const (
+	steadyBuffer = 100 * time.Millisecond
+	shortBuffer  = 60 * time.Millisecond
+)
+
+// otoSystem returns the real machine.
+func otoSystem(buffer time.Duration) system {
+	return system{findLoudspeaker, func() (engine, error) { return newOto(buffer) }}
+}
 
 // newOto opens the default device. It returns when the device is ready or known to be missing.
-func newOto() (engine, error) {
+func newOto(buffer time.Duration) (engine, error) {
 	if taken.Swap(true) {
 		return nil, errTaken
 	}
@@ -29,7 +38,7 @@ func newOto() (engine, error) {
 		SampleRate:      sounds.Rate,
 		ChannelCount:    sounds.Channels,
 		Format:          oto.FormatFloat32LE,
-		BufferSize:      bufferTime,
+		BufferSize:      buffer,
 		ApplicationName: "Okienko",
 	})
 	if err != nil {
@@ -48,13 +57,27 @@ type otoEngine struct{ context *oto.Context }
 func (e otoEngine) err() error { return e.context.Err() }
 
 func (e otoEngine) start(data []byte) voice {
-	v := otoVoice{e.context.NewPlayer(bytes.NewReader(data))}
+	v := &otoVoice{data: bytes.NewReader(data)}
+	v.player = e.context.NewPlayer(v)
 	v.player.Play()
 	return v
 }
 
-type otoVoice struct{ player *oto.Player }
+type otoVoice struct {
+	player *oto.Player
+	data   *bytes.Reader
+	read   atomic.Int64
+}
 
-func (v otoVoice) playing() bool { return v.player.IsPlaying() }
+// Read gives the library the next bytes.
+func (v *otoVoice) Read(b []byte) (int, error) {
+	n, err := v.data.Read(b)
+	v.read.Add(int64(n))
+	return n, err
+}
 
-func (v otoVoice) stop() { v.player.PauseAndStopReading() }
+func (v *otoVoice) playing() bool { return v.player.IsPlaying() }
+
+func (v *otoVoice) position() int64 { return v.read.Load() - int64(v.player.BufferedSize()) }
+
+func (v *otoVoice) stop() { v.player.PauseAndStopReading() }

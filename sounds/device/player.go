@@ -15,7 +15,7 @@ const (
 	// tail is the silence appended to each sound. The device buffers less, so once it has
 	// consumed the tail, the sound itself has been played.
 	tail = 200 * time.Millisecond
-	// stallTimeout is how long playback may overrun a sound's duration.
+	// stallTimeout is how long playback may stand still.
 	stallTimeout = 2 * time.Second
 	// statePollInterval is how often Strike polls State: the television that shows the board is often
 	// switched on after its computer.
@@ -50,6 +50,7 @@ type engine interface {
 // A voice is one sound being played.
 type voice interface {
 	playing() bool
+	position() int64 // grows while the sound is played
 	stop()
 }
 
@@ -57,12 +58,12 @@ type voice interface {
 // in its own goroutine, so a hung sound service does not block the caller. The player is never
 // nil. An error is always an *Error and means that the player currently has no sound.
 func Open(ctx context.Context) (*Player, error) {
-	return open(ctx, system{findLoudspeaker, newOto})
+	return open(ctx, otoSystem(steadyBuffer))
 }
 
-// OpenLater returns a player that opens the loudspeaker when it is first used. An open device costs
-// processor time even when it is silent.
-func OpenLater() *Player { return newPlayer(system{findLoudspeaker, newOto}) }
+// OpenLater returns a player for speech that may be interrupted. It opens the loudspeaker when it is
+// first used, since an open device costs processor time even when it is silent.
+func OpenLater() *Player { return newPlayer(otoSystem(shortBuffer)) }
 
 func open(ctx context.Context, s system) (*Player, error) {
 	p := newPlayer(s)
@@ -168,25 +169,26 @@ func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
 }
 
 // play starts a sound and waits for it to end. A failed device keeps reporting that it is playing,
-// so the wait has its own timeout.
+// so the wait ends when the sound stands still. A busy machine only makes it late.
 func (p *Player) play(ctx context.Context, sound sounds.PCM) error {
 	v := p.engine.start(sound.Bytes())
 	defer v.stop()
-	deadline := time.NewTimer(sound.Duration() + stallTimeout)
-	defer deadline.Stop()
 	ticks := time.NewTicker(look)
 	defer ticks.Stop()
-	for v.playing() {
+	for position, moved := v.position(), time.Now(); v.playing(); {
+		if now := v.position(); now != position {
+			position, moved = now, time.Now()
+		} else if time.Since(moved) >= stallTimeout {
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			return p.fail(Stalled, context.DeadlineExceeded)
+		}
 		if err := p.failure(); err != nil {
 			return err
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-deadline.C:
-			p.mu.Lock()
-			defer p.mu.Unlock()
-			return p.fail(Stalled, context.DeadlineExceeded)
 		case <-ticks.C:
 		}
 	}

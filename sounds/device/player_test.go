@@ -55,6 +55,13 @@ type fakeVoice struct {
 
 func (v *fakeVoice) playing() bool { return v.engine.stuck || time.Now().Before(v.end) }
 
+func (v *fakeVoice) position() int64 {
+	if v.engine.stuck {
+		return 0
+	}
+	return -int64(time.Until(v.end))
+}
+
 func (v *fakeVoice) stop() {
 	v.engine.now.Add(-1)
 	v.engine.note("stop")
@@ -162,6 +169,24 @@ func TestADeviceThatNeverEnds(t *testing.T) {
 		wantReason(t, p.Play(t.Context(), sounds.Silence(time.Second)), Stalled)
 		if time.Since(again) != 0 || p.State() != (State{Reason: Stalled}) {
 			t.Errorf("tried again for %s, state %v", time.Since(again), p.State())
+		}
+	})
+}
+
+// late is the engine of a busy machine: every sound takes ten seconds longer than it should.
+type late struct{ *fakeEngine }
+
+func (e late) start(data []byte) voice {
+	v := e.fakeEngine.start(data).(*fakeVoice)
+	v.end = v.end.Add(10 * time.Second)
+	return v
+}
+
+func TestASoundThatIsLateIsNotCut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, _ := open(t.Context(), with(func() (engine, error) { return late{&fakeEngine{}}, nil }))
+		if err := p.Play(t.Context(), sounds.Silence(time.Second)); err != nil || !p.State().On {
+			t.Errorf("%v, state %v", err, p.State())
 		}
 	})
 }

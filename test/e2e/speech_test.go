@@ -65,31 +65,14 @@ func (o *speaking) touchesOnly() {
 		Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "en", Place: "entrance", NoPaper: true,
 	}))
 	o.paperOf(o.first, 1)
-	o.eventually("the kiosk's start screen", func() bool {
-		ctx, cancel := context.WithTimeout(o.ctx, 2*time.Second) // the button may be gone already
-		defer cancel()
-		if o.kiosk.Shows(ctx, "kiosk", words("kiosk.done")) == nil {
-			ctx, cancel := context.WithTimeout(o.ctx, 10*time.Second)
-			defer cancel()
-			_ = o.kiosk.TouchText(ctx, "kiosk", words("kiosk.done")) // ignored right after the ticket appears
-		}
-		return o.kioskReads(words("kiosk.question"))
-	})
 	o.silent("loudspeaker", o.sound)
 	o.silent("headphones", o.headphones)
-}
-
-func (o *speaking) kioskReads(text string) bool {
-	o.t.Helper()
-	there, err := o.kiosk.Reads(o.ctx, "kiosk", text)
-	o.check(err)
-	return there
 }
 
 func (o *speaking) listens() {
 	o.speaksOn("headphones", o.headphones, func() error { return o.kiosk.Key(o.ctx, jackIn) })
 	o.eventually("a ticket by keys", func() bool {
-		o.check(o.kiosk.Key(o.ctx, keypadSelect)) // the first service, then its ticket
+		o.check(o.kiosk.Key(o.ctx, keypadSelect)) // "done", the first service, its ticket
 		return o.within(time.Second, func(s *office.State) bool { return len(s.Queue.Tickets) > 2 })
 	})
 	o.speaksOn("headphones", o.headphones, func() error { return o.kiosk.Key(o.ctx, keypadRepeat) })
@@ -104,17 +87,17 @@ func (o *speaking) callsTwo() {
 	o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-4"}))
 }
 
-// scans reads the first ticket's code at the kiosk, while the hall speaks.
+// scans reads the first ticket's code at the kiosk, while the hall speaks. If the scanner's Return
+// pressed a button, the answer would not stay on the screen.
 func (o *speaking) scans() {
-	before, err := o.Observer.State(o.ctx)
+	state, err := o.Observer.State(o.ctx)
 	o.check(err)
-	o.check(o.kiosk.Scan(o.ctx, before.Queue.Plan.StatusAddress+queue.StatusCode(o.first.ID)))
-	o.shows(o.kiosk, "kiosk", "Twoja kolej")
-	after, err := o.Observer.State(o.ctx)
-	o.check(err)
-	if len(after.Queue.Tickets) != len(before.Queue.Tickets) {
-		o.t.Error("the scanner has taken a ticket")
-	}
+	o.eventually("the kiosk to say where the ticket stands", func() bool {
+		o.check(o.kiosk.Scan(o.ctx, state.Queue.Plan.StatusAddress+queue.StatusCode(o.first.ID))) // ignored while it issues
+		ctx, cancel := context.WithTimeout(o.ctx, patience/3)
+		defer cancel()
+		return o.kiosk.Shows(ctx, "kiosk", "Twoja kolej") == nil
+	})
 }
 
 func (o *speaking) heardBoth() {
