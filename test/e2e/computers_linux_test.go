@@ -179,7 +179,8 @@ func (o *computers) serves(kiosk *newcomer, matter string, hall, clerk *newcomer
 	}
 
 	clerk.sees("wzywa nast")
-	clerk.sees(words("desk.shown_spoken"), "F2")
+	clerk.sees(come.shown, "F2")
+	clerk.sees(words("desk.shown_spoken"))
 	if called := clerk.readsNumber(); called != number {
 		o.t.Errorf("%s is called, and %s has come", called, number)
 	}
