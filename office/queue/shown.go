@@ -1,5 +1,7 @@
 package queue
 
+import "slices"
+
 // Shown records that a display showed a call, and whether it chimed and spoke.
 type Shown struct {
 	Display string `json:"display"`
@@ -49,6 +51,7 @@ func (c CallShown) apply(s *State, at Moment) ([]Event, *Refusal) {
 // acknowledge records a display's acknowledgement and reports whether it was new. A display may
 // report showing a call first and sounding or speaking it later.
 func (c *Call) acknowledge(word CallShown, at Moment) bool {
+	c.Shown = slices.Clone(c.Shown) // windows draw from shallow copies of a call
 	for i := range c.Shown {
 		if s := &c.Shown[i]; s.Display == word.Display {
 			news := word.Sounded && !s.Sounded || word.Spoken && !s.Spoken

@@ -5,20 +5,36 @@ import (
 	"slices"
 	"testing"
 
+	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/office/queue"
 )
 
 // In at least one scene, each key must send something or change the window compared with an unbound
-// key. A hint or an excuse in the status line does not count.
+// key. A hint or an excuse in the status line or over a field does not count.
 func TestEachKeyDoesSomething(t *testing.T) {
 	idle := Actions()
-	for _, scene := range scenes() {
+	all := scenes()
+	all["row-unprinted"] = func() *desktest.Desk {
+		d := busy()
+		d.Do(queue.ReportPrinter{Place: "k", Condition: "ok"})
+		d.Do(queue.PrintFailed{Ticket: d.Screen().List.Rows[0].ID})
+		d.Send(Menu{Ticket: d.Screen().List.Rows[0].ID})
+		return d
+	}
+	all["row-parked"] = func() *desktest.Desk {
+		d := pressed(busy(), Next, Came, Park, Park15, ListAside)
+		d.Send(Menu{Ticket: d.Screen().List.Rows[0].ID})
+		return d
+	}
+	for _, scene := range all {
 		after := func(a Action) (Screen, int) {
 			d := scene()
 			d.Press(a)
 			s := d.Screen()
-			if len(s.Line.Items) < 2 && s.Line.Field.Label.Empty() { // no question
-				s.Line = Line{}
+			line := s.Line
+			if s.Line = (Line{}); len(line.Items) > 1 || !line.Field.Label.Empty() { // a question
+				s.Line = Line{Field: Field{Text: line.Field.Text}, Items: line.Items}
 			}
 			return s, len(d.Sent) + len(d.Kept)
 		}
