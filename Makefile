@@ -51,17 +51,20 @@ PACKAGES = $(patsubst okienko/%,./%,$(shell PATH="$(PATH)" $(GO) list -buildvcs=
 PICTURES = ./widgets $(foreach p,$(PACKAGES),$(if $(findstring /view,$(p)),$(p)))
 
 # Pure packages start no goroutines, so they need no race detector either.
-PURE = ./test/forecastaccuracy $(foreach p,$(PACKAGES),$(if $(findstring /flow,$(p))$(filter ./office%,$(p)),$(p)))
+PURE = ./sounds ./apps/kiosk/keypad ./test/forecastaccuracy ./test/requirements $(addprefix ./internal/,config lists report spoken) \
+	$(foreach p,$(PACKAGES),$(if $(findstring /flow,$(p))$(filter ./office%,$(p)),$(p)))
 
-# Packages that need the race detector and much processor time, but have no deadlines.
-COMPUTING = ./sounds ./test/lab $(addprefix ./internal/,config i18n lists report ticket)
+# Packages that take much processor time and have no deadlines. Only the tests in CONCURRENT start
+# goroutines in the code under test, and are run again with the race detector.
+COMPUTING  = ./internal/i18n ./internal/ticket
+CONCURRENT = TestLanguagesAtTheSameTime|TestSameBytes
 
 # Packages that run whole offices or record sound, one at a time: under load, members lose
 # contact and a chime has gaps.
 ALONE = ./sounds/device ./cluster/member ./test/chaos ./test/month
 
 # The rest mostly waits for timeouts.
-WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e,$(PACKAGES))
+WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./test/lab,$(PACKAGES))
 
 .DEFAULT_GOAL := help
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
@@ -89,8 +92,8 @@ test-realtime:
 # first line only compiles what the real-time tests need later.
 test-background:
 	@$(LESS_GC) nice -n 19 $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
-	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE)
-	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m $(COMPUTING)
+	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE) $(COMPUTING) ./test/lab
+	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m -run '$(CONCURRENT)' $(COMPUTING)
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
