@@ -1,11 +1,13 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
 
 	"okienko/internal/feed"
+	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -126,10 +128,10 @@ func (m Model) unequipped() []Notice {
 	var all []Notice
 	for _, k := range m.office.Plan.Kiosks {
 		if m.lacksPrinter(k.ID) {
-			all = append(all, Notice{Weight: Info, Glyph: "printer-off", Where: k.Name.In(m.lang), Text: phrase.T("printer.no_printer")})
+			all = append(all, Notice{Weight: Info, Glyph: "printer-off", Where: m.placeName(string(k.ID)), Text: phrase.T("printer.no_printer")})
 		}
 		if slices.Contains(m.office.Mute, string(k.ID)) {
-			all = append(all, Notice{Weight: Info, Glyph: "info", Where: k.Name.In(m.lang), Text: phrase.T("desk.kiosk_mute")})
+			all = append(all, Notice{Weight: Info, Glyph: "info", Where: m.placeName(string(k.ID)), Text: phrase.T("desk.kiosk_mute")})
 		}
 	}
 	return all
@@ -163,7 +165,7 @@ func (m Model) printers() []Notice {
 func (m Model) placeName(id string) string {
 	for _, k := range m.office.Plan.Kiosks {
 		if k.ID == plan.KioskID(id) {
-			return k.Name.In(m.lang)
+			return cmp.Or(k.Name.In(m.lang), i18n.Say(m.lang, phrase.T("role.kiosk")))
 		}
 	}
 	return id

@@ -195,7 +195,9 @@ func (m Model) settled() bool {
 func (m Model) calls() (newest Call, with, last []Call) {
 	short := func(c call) Call {
 		v := m.view(c)
-		v.Desk = phrase.Words("→ " + itoa(c.desk))
+		if v.Desk = phrase.Words("→ " + itoa(c.desk)); c.wording.fetched {
+			v.Desk = phrase.T("hall.keep_waiting")
+		}
 		return v
 	}
 	newest = m.view(m.shown[0])
@@ -238,6 +240,9 @@ func (m Model) view(c call) Call {
 		Awaited: !c.withdrawn && (announced || c.stands),
 		Desk:    phrase.T("hall.desk", "Number", itoa(c.desk)),
 		Place:   m.place(c.room, c.floor),
+	}
+	if c.wording.fetched {
+		v.Awaited, v.Desk, v.Place = false, phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
 	}
 	switch {
 	case announced:

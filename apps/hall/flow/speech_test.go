@@ -177,3 +177,11 @@ func TestWithoutAnyVoiceCallsChimeAndStaffAreTold(t *testing.T) {
 		t.Error("no warning")
 	}
 }
+
+func TestWhoIsFetchedIsToldToStay(t *testing.T) {
+	s := speakingTown(t, nil)
+	s.callIn("pl", "d1", queue.FetchMe)
+	if shown := s.m.Board().Newest; shown.Desk.Key != "hall.fetched" || shown.Place.Key != "hall.fetched_advice" {
+		t.Errorf("shows %+v", shown)
+	}
+}

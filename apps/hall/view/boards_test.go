@@ -149,6 +149,13 @@ func absent(lang string) flow.Board {
 	return b
 }
 
+// fetched is a board with the call of somebody whom a clerk comes for.
+func fetched(lang string) flow.Board {
+	b := busy(lang)
+	b.Newest.Awaited, b.Newest.Desk, b.Newest.Place = false, phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	return b
+}
+
 // missed is a board after a repeated no-show.
 func missed(lang string) flow.Board {
 	b := absent(lang)

@@ -63,7 +63,7 @@ func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
 // too small to be read at all.
 func TestEveryTextFits(t *testing.T) {
 	scenes := map[string]func(string) flow.Board{
-		"calls": busy, "two calls": rushOfTwo, "three calls": rushOfThree, "welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
+		"calls": busy, "two calls": rushOfTwo, "three calls": rushOfThree, "welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 	}
 	for name, scene := range scenes {

@@ -63,6 +63,7 @@ func TestPictures(t *testing.T) {
 		{"dropped-uk-portrait", dropped("uk"), 1080, 1920},
 		{"absent-pl", absent("pl"), 1920, 1080},
 		{"absent-uk-portrait", absent("uk"), 1080, 1920},
+		{"fetched-pl", fetched("pl"), 1920, 1080},
 		{"missed-en", missed("en"), 1920, 1080},
 		{"nosound-en", soundless("en"), 1920, 1080},
 		{"starting-pl", starting("pl"), 1920, 1080},

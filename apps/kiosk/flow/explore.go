@@ -10,8 +10,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Finger reports where a finger is. Touched still reports taps; while the kiosk speaks, only Finger
-// counts: sliding reads, lifting does nothing, and a double tap anywhere chooses what was last read.
+// Finger reports where a finger is. Touched still reports taps; while a listener explores, only
+// Finger counts: sliding reads, lifting does nothing, and a double tap anywhere chooses what was last read.
 type Finger struct {
 	Phase FingerPhase
 	X, Y  float32
@@ -34,6 +34,7 @@ const (
 	tapTime       = 400 * time.Millisecond // a longer touch explores
 	betweenTaps   = 600 * time.Millisecond
 	tapSlipMM     = 5
+	tapsApartMM   = 20
 )
 
 // finger is the current or last touch of the screen.
@@ -51,7 +52,7 @@ type finger struct {
 func (m *Model) fingered(f Finger) []Intent {
 	p := &m.finger
 	if f.Phase == FingerDown {
-		second := p.tapped != 0 && m.now.Since(p.tapped) < betweenTaps
+		second := p.tapped != 0 && m.now.Since(p.tapped) < betweenTaps && m.millimetres(f.X-p.x, f.Y-p.y) < tapsApartMM
 		*p = finger{down: true, x: f.X, y: f.Y, since: m.now, second: second, target: p.target}
 		if !second {
 			p.target = m.pointedAt(m.Screen())
@@ -64,7 +65,10 @@ func (m *Model) fingered(f Finger) []Intent {
 	if f.Phase == FingerUp {
 		return m.lifted(f)
 	}
-	if !m.visit.voice.on || p.held && !p.slid {
+	if v := m.visit.voice; !v.explores || p.held && !p.slid {
+		if v.on && f.Phase == FingerDown {
+			return []Intent{Hush{}}
+		}
 		return nil
 	}
 	if p.second && !p.slid {
@@ -105,7 +109,7 @@ func (m *Model) lifted(f Finger) []Intent {
 	p.down = false
 	tap := !p.slid && m.now.Since(p.since) < tapTime
 	switch {
-	case !m.visit.voice.on:
+	case !m.visit.voice.explores:
 		m.staffTap(f)
 	case tap && p.second:
 		return m.doubleTap(f.NewID)
@@ -128,7 +132,7 @@ func (m *Model) doubleTap(newID queue.TicketID) []Intent {
 
 // checkHold starts speech under a finger that rests on the screen.
 func (m *Model) checkHold() {
-	if p := &m.finger; p.down && !p.held && !m.visit.voice.on && m.now.Since(p.since) >= holdForSpeech {
+	if p := &m.finger; p.down && !p.held && !m.visit.voice.explores && m.now.Since(p.since) >= holdForSpeech {
 		p.held, p.slid, m.visit.touched = true, false, m.now
 		m.askForSpeech()
 	}

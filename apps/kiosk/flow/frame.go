@@ -148,6 +148,9 @@ func (f *frame) header() []screen.Item {
 	}
 	cells := columns(r, f.g.gap, 3, 1)
 	name := phrase.Words(f.m.facts.office.In(f.m.visit.lang))
+	if f.m.visit.voice.explores { // for a sighted person, whose touches seem to do nothing
+		name = phrase.T("kiosk.exploring")
+	}
 	items := []screen.Item{{ID: "mark", Role: screen.Banner, Label: name, Rect: cells[0]}}
 	if f.m.now > 0 {
 		now := f.m.now.Time().In(f.m.cfg.Zone)
@@ -185,7 +188,7 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 	for _, l := range f.m.cfg.Languages {
 		weights = append(weights, typeset.Width(l.Name, 1)+2.8) // with its tick and margins
 	}
-	sign := button(idSign, "", "kiosk.sign")
+	sign := screen.Item{ID: idSign, Role: screen.Button, Glyph: "hand", Label: phrase.T("kiosk.sign"), Value: screen.IconSuffices}
 	if len(f.m.cfg.Films) > 0 {
 		weights = append(weights, f.m.widest(sign.Label.Key)+2)
 	}
@@ -196,8 +199,8 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 			ID: langPrefix + l.Code, Role: screen.Toggle, Label: phrase.Words(l.Name), Detail: chosen(on), On: on, Off: locked, Rect: cells[i],
 		})
 	}
-	if len(f.m.cfg.Films) > 0 {
-		sign.Off, sign.Rect = locked || !f.m.hasFilm(f.page), cells[len(cells)-1]
+	if f.m.hasFilm(f.page) {
+		sign.Off, sign.Rect = locked, cells[len(cells)-1]
 		items = append(items, sign)
 	}
 	return items

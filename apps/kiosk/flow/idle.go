@@ -8,9 +8,15 @@ const warnFor = 20 * time.Second
 // idleWhileListening leaves a minute after the longest speech, or film, at the slowest rate.
 const idleWhileListening = 150 * time.Second
 
+// idleAtTheTicket is shorter: the listener has probably left, and the next person is waiting.
+const idleAtTheTicket = 90 * time.Second
+
 // idleAfter returns the idle timeout of the current visit.
 func (m Model) idleAfter() time.Duration {
-	if v := m.visit; v.voice.on || v.page == pageFilm || v.staff.admitted {
+	switch v := m.visit; {
+	case v.voice.on && v.page == pageTicket:
+		return max(idleAtTheTicket, m.cfg.IdleAfter)
+	case v.voice.on || v.page == pageFilm || v.staff.admitted:
 		return max(idleWhileListening, m.cfg.IdleAfter)
 	}
 	return m.cfg.IdleAfter

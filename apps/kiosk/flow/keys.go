@@ -72,7 +72,7 @@ func (m *Model) pressedAloud(p Pressed) []Intent {
 	case Select:
 		return m.selectAloud(m.focused(), p.NewID)
 	case Back:
-		if v := m.visit; v.page == pageStart && v.leaf == 0 {
+		if v := m.visit; v.page == pageStart && v.leaf == 0 && !v.voice.begun {
 			m.nextLanguage()
 		}
 		m.goBack()
@@ -88,6 +88,7 @@ func (m *Model) pressedAloud(p Pressed) []Intent {
 // selectAloud activates an item, and reads the screen again if that was ignored.
 func (m *Model) selectAloud(id string, newID queue.TicketID) []Intent {
 	before := m.last
+	m.visit.voice.begun = true
 	do := m.selectItem(id, newID)
 	m.cue.screen = m.last == before || id == langPrefix+m.visit.lang
 	return do

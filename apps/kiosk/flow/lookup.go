@@ -29,6 +29,7 @@ type lookup struct {
 	ahead  int
 	desk   int
 	where  []place
+	stays  phrase.Text // replaces where, for a person who is not to go there
 }
 
 // scanned ends whatever the last person left on the screen, and keeps the modes and speech.
@@ -58,6 +59,7 @@ func (m *Model) lookUp(q *queue.State) {
 	service, _ := q.Plan.Service(t.Service)
 	g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
 	*l = lookup{id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
+	l.stays = ticket{needs: t.Needs}.instead()
 	if l.where = l.entry.where; t.InHand() {
 		desk, _ := q.Plan.Desk(t.Desk)
 		l.desk, l.where = desk.Number, placesOf(&q.Plan, func(d plan.Desk) bool { return d.ID == t.Desk })
@@ -78,7 +80,11 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 		note.Label = phrase.T("kiosk.place_unknown")
 		return phrase.T("kiosk.sorry"), note
 	}
-	switch where := whereTo(l.where, m.visit.lang); l.phase {
+	where := whereTo(l.where, m.visit.lang)
+	if !l.stays.Empty() {
+		where = []phrase.Text{l.stays}
+	}
+	switch l.phase {
 	case queue.Waiting:
 		note.Glyph, note.Label, note.Detail = "people", phrase.Plural("kiosk.paper_ahead", l.ahead), append(m.waitOf(l), where...)
 		if l.ahead == 0 {

@@ -12,6 +12,7 @@ type cue struct {
 	welcome bool // how to use the kiosk
 	screen  bool // all of it, again
 	item    bool // the focused or explored one, again
+	quietly bool // speech ends without a goodbye
 	remarks []phrase.Text
 }
 
@@ -25,7 +26,7 @@ func narrate(before, after Model) []Intent {
 		return describeChange(before, after)
 	case !was.on:
 		return nil
-	case before.headphones != after.headphones || !after.canSpeak():
+	case before.headphones != after.headphones || !after.canSpeak() || after.cue.quietly:
 		return []Intent{Hush{}}
 	}
 	s := before.script()
@@ -89,6 +90,7 @@ func (s *script) wholeScreen() {
 		switch {
 		case it.Role == screen.Number:
 			s.fact(s.screen.Title, it.Label)
+		case it.Label.Key == "kiosk.printing": // out of date by the time it is said
 		case it.Role == screen.Heading && s.screen.Name == string(pageTicket): // said with the number
 		case slices.Contains(readAtOnce, it.Role):
 			s.item(it)
@@ -102,6 +104,9 @@ func (s *script) wholeScreen() {
 	}
 	if it, ok := s.screen.Item(s.screen.Focus); ok {
 		s.item(it)
+	}
+	if _, offers := s.screen.Item(idFavour); offers && s.screen.Focus == idTake {
+		s.say(phrase.T("speech.favour_before"))
 	}
 }
 

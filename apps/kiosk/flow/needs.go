@@ -22,7 +22,7 @@ var offeredNeeds = []offeredNeed{
 
 // needsButton returns the way to the page of needs, with the number of those chosen.
 func (f *frame) needsButton() block {
-	it := button(idNeeds, "hand", "kiosk.needs")
+	it := button(idNeeds, "people", "kiosk.needs")
 	if n := len(f.m.visit.needs); n > 0 {
 		it.Glyph, it.Label, it.Private = "check", phrase.Plural("kiosk.needs_chosen", n), true
 	}
@@ -48,6 +48,19 @@ func (m Model) availableNeeds() []offeredNeed {
 	return slices.DeleteFunc(slices.Clone(offeredNeeds), func(n offeredNeed) bool {
 		return office.Needs(queue.IssueTicket{Needs: []queue.Need{n.need}}) > m.facts.level
 	})
+}
+
+// instead returns what replaces the way to the desk for a person who is not to go there, or an
+// empty text.
+func (t ticket) instead() phrase.Text {
+	switch {
+	case t.offline: // no desk knows the needs
+	case slices.Contains(t.needs, queue.FetchMe):
+		return phrase.T("kiosk.we_come")
+	case slices.Contains(t.needs, queue.GroundFloor):
+		return phrase.T("kiosk.stay_below")
+	}
+	return phrase.Text{}
 }
 
 func (v *visit) toggleNeed(n queue.Need) {

@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
 
@@ -36,6 +37,33 @@ func TestEachNeedTakesTwoTouches(t *testing.T) {
 			t.Errorf("the next person needs %v", next.Needs)
 		}
 	}
+}
+
+func TestWhoIsFetchedIsNotSentToARoom(t *testing.T) {
+	for need, want := range map[string]string{"fetch_me": "kiosk.we_come", "ground_floor": "kiosk.stay_below"} {
+		k := newKiosk()
+		for _, id := range []string{"tile:2", "needs", "need:" + need, "take"} {
+			k.Touch(id)
+		}
+		k.Settle()
+		shown, _ := k.Screen().Item("where")
+		k.Scan(k.Prints[0].Ticket)
+		scanned, _ := k.Screen().Item("message")
+		for _, where := range [][]phrase.Text{shown.Detail, k.Prints[0].Face.Where, scanned.Detail[1:]} {
+			if len(where) != 1 || where[0].Key != want {
+				t.Errorf("%s: %+v", need, where)
+			}
+		}
+	}
+}
+
+func TestAListenerIsWarnedOfACallWithoutVoice(t *testing.T) {
+	k := speaking()
+	for _, id := range []string{"tile:0", "needs", "need:without_voice", "take"} {
+		k.Choose(id)
+	}
+	k.Settle()
+	says(t, k, "speech.call_unspoken")
 }
 
 // R11
@@ -83,7 +111,7 @@ func TestAScreenWithAFilmOffersIt(t *testing.T) {
 		t.Errorf("did %+v", k.Other)
 	}
 	k.Touch("tile:0")
-	if it, _ := k.Screen().Item("sign"); !it.Off {
+	if label(k, "sign") != "nothing" {
 		t.Error("a screen without a film offers one")
 	}
 }

@@ -35,6 +35,8 @@ func (m Model) face(t ticket, lang string) Face {
 	}
 	if t.offline {
 		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), phrase.Text{}
+	} else if instead := t.instead(); !instead.Empty() {
+		f.Where = []phrase.Text{instead}
 	} else if len(f.Where) > 0 {
 		f.Where[0] = phrase.T("kiosk.paper_then", "Where", i18n.Say(lang, f.Where[0]))
 	}

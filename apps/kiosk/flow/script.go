@@ -9,6 +9,7 @@ import (
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/internal/spoken"
+	"okienko/office/queue"
 )
 
 // script collects the sentences of one utterance.
@@ -80,11 +81,15 @@ func ended(text, mark string) string {
 func (s *script) welcome() {
 	s.say(phrase.T("speech.welcome"))
 	s.instructions()
-	if s.m.visit.page != pageStart || s.m.visit.leaf > 0 || s.lang != s.m.cfg.Languages[0].Code || s.m.finger.down {
+	if s.m.visit.page != pageStart || s.m.visit.leaf > 0 || s.lang != s.m.cfg.Languages[0].Code {
 		return
 	}
 	for i, l := range s.m.cfg.Languages[1:] {
-		if slices.Contains(s.m.ready.Languages, l.Code) {
+		switch {
+		case !slices.Contains(s.m.ready.Languages, l.Code):
+		case s.m.finger.down:
+			s.sayIn(l.Code, phrase.T("speech.this_language_touch"))
+		default:
 			s.sayIn(l.Code, phrase.Plural("speech.this_language", i+1))
 		}
 	}
@@ -94,7 +99,7 @@ func (s *script) instructions() {
 	if !s.m.finger.down { // else it began by a finger, most likely for lack of a keypad
 		s.say(phrase.T("speech.how_keys"))
 	}
-	if s.m.finger.down || s.m.visit.page == pageVoice || !s.m.keypadSeen {
+	if v := s.m.visit; v.voice.explores && (s.m.finger.down || v.page == pageVoice || !s.m.keypadSeen) {
 		s.say(phrase.T("speech.how_touch"))
 	}
 }
@@ -105,10 +110,13 @@ func (s *script) ticket() {
 	if _, warns := s.screen.Item(idStay); warns {
 		return
 	}
-	if s.m.headphones {
+	if s.m.confides() {
 		for _, n := range t.needs {
 			s.say(phrase.T("speech.noted"), phrase.T("kiosk.need."+string(n)))
 		}
+	}
+	if !t.spoken() && !slices.Contains(t.needs, queue.FetchMe) {
+		s.say(phrase.T("speech.call_unspoken"))
 	}
 	s.say(phrase.T("speech.number_again", "Number", t.number), phrase.Words(t.entry.name.In(s.lang)))
 }
@@ -120,7 +128,7 @@ func (s *script) item(it screen.Item) {
 		s.say(it.Alt)
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.spoken():
 		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
-	case it.Private && !s.m.headphones && !it.Role.Operable():
+	case it.Private && !s.m.confides() && !it.Role.Operable():
 	case it.Role == screen.Body || it.Role == screen.Row:
 		s.fact(it.Label, it.Detail...)
 	case !it.Role.Operable():
@@ -132,7 +140,7 @@ func (s *script) item(it screen.Item) {
 
 // fact says a label and its value as one sentence.
 func (s *script) fact(label phrase.Text, value ...phrase.Text) {
-	if len(value) > 0 {
+	if len(value) > 0 && !label.Empty() {
 		label = phrase.Words(ended(i18n.Say(s.lang, label), ":"))
 	}
 	s.say(append([]phrase.Text{label}, value...)...)
@@ -155,7 +163,7 @@ func (s *script) control(it screen.Item) {
 		role = phrase.T("speech.group")
 	case it.Role == screen.Tile:
 		role = phrase.T("speech.service")
-	case it.Private && !s.m.headphones:
+	case it.Private && !s.m.confides():
 		name = phrase.T("kiosk.needs")
 	}
 	if it.Off {
@@ -168,7 +176,7 @@ func (s *script) control(it screen.Item) {
 // state returns the state of a toggle, unless the loudspeaker would tell bystanders about a person.
 func (s *script) state(it screen.Item) phrase.Text {
 	switch {
-	case it.Private && !s.m.headphones:
+	case it.Private && !s.m.confides():
 		return phrase.Text{}
 	case it.On:
 		return phrase.T("speech.is_on")

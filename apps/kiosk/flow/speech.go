@@ -53,7 +53,10 @@ type voice struct {
 	declined bool // switched off, so keys do not start it again
 	volume   int
 	rate     int
+	explores bool   // a touch reads instead of choosing
 	explored string // the item under the finger, if that is no control
+	begun    bool   // something was chosen, so Back no longer changes the language
+	aloud    bool   // the listener wants private things on the loudspeaker too
 }
 
 // Volumes are steps of 3 dB: 24 dB in all, and by default 12 dB below the loudest.
@@ -129,7 +132,7 @@ func (m *Model) startSpeech() {
 	if m.visit.page == pageMute {
 		m.back()
 	}
-	m.visit.voice = voice{on: true, volume: m.settings.volume()}
+	m.visit.voice = voice{on: true, volume: m.settings.volume(), explores: m.headphones || m.finger.down}
 	m.visit.keyed, m.visit.touched = true, m.now
 	m.cue.welcome = true
 }
@@ -191,7 +194,7 @@ func (m *Model) nextLanguage() {
 
 // voicePage builds the help page of a kiosk that speaks.
 func (f *frame) voicePage() {
-	f.list(list{
+	l := list{
 		title: phrase.T("kiosk.help"), back: backButton(), columns: 2,
 		note: screen.Item{ID: "staff", Glyph: "hand", Label: phrase.T("kiosk.help_staff"), Detail: f.m.frontOfficeDirections()},
 		items: []screen.Item{
@@ -199,7 +202,22 @@ func (f *frame) voicePage() {
 			button(voicePrefix+string(Faster), "arrow-up", "speech.faster"), button(voicePrefix+string(Slower), "arrow-down", "speech.slower"),
 			button(idSilence, "cross", "speech.off"),
 		},
-	})
+	}
+	if !f.m.confides() {
+		l.items = append(l.items, button(idAloud, "message", "speech.aloud"))
+	}
+	f.list(l)
+}
+
+// confides reports whether private things may be said.
+func (m Model) confides() bool { return m.headphones || m.visit.voice.aloud }
+
+// touchedWhileSpeaking ends speech that a key has begun: the key was bumped, or the listener has
+// left. The buttons that adjust it are the exception.
+func (m *Model) touchedWhileSpeaking(id string) {
+	if m.visit.voice.on && m.visit.page != pageVoice && id != idHelp {
+		m.visit.voice, m.cue.quietly = voice{}, true
+	}
 }
 
 // reportSpeech tells the office when what it knows of this kiosk's speech is wrong.

@@ -371,3 +371,46 @@ func TestExploringByTouch(t *testing.T) {
 		t.Errorf("sent %+v in %+v", issues, k.Look())
 	}
 }
+
+func TestTapsFarApartChooseNothing(t *testing.T) {
+	k := speaking()
+	hold(k, "tile:0")
+	k.Wait(time.Second)
+	for i := range 5 {
+		k.TapAt(2+float32(i%2)*(panel.W-4), 2)
+	}
+	if shows(t, k, "start"); label(k, "mark") != "kiosk.exploring" {
+		t.Errorf("the header says %s", label(k, "mark"))
+	}
+}
+
+func TestATouchWorksAsUsualAfterABumpedKey(t *testing.T) {
+	k := speaking()
+	k.Press(flow.Select)
+	k.Heard()
+	k.Wait(time.Second)
+	k.TapAt(centre(k, "tile:1"))
+	if s, heard := k.Screen(), k.Heard(); s.Title.Words != "Urząd Stanu Cywilnego" || heard != "" {
+		t.Errorf("shows %+v, says %q", s.Title, heard)
+	}
+	k.Press(flow.Next)
+	says(t, k, "speech.welcome")
+}
+
+func TestAListenerWithoutHeadphonesCanAskToHearEverything(t *testing.T) {
+	k := speaking()
+	for _, id := range []string{"tile:0", "help", "voice:aloud", "favour"} {
+		k.Choose(id)
+	}
+	says(t, k, "speech.is_on")
+}
+
+func TestOneBackTooManyKeepsTheLanguage(t *testing.T) {
+	k := listening()
+	k.Press(flow.Back)
+	k.Choose("tile:0")
+	k.Press(flow.Back)
+	if k.Press(flow.Back); k.Lang() != "en" {
+		t.Errorf("speaks %s", k.Lang())
+	}
+}

@@ -94,12 +94,23 @@ func (f *frame) staffMenu() {
 	entry := func(name, icon string) screen.Item { return button(staffPrefix+name, icon, "service.do."+name) }
 	f.list(list{
 		title: phrase.T("service.title"), columns: 2, on: button(idDone, "check", "kiosk.done"),
-		note: screen.Item{ID: "note", Glyph: "info", Detail: []phrase.Text{says}},
+		note: screen.Item{ID: "note", Glyph: "info", Label: f.m.whyMute(), Detail: []phrase.Text{says}},
 		items: []screen.Item{
 			entry("paper", "repeat"), entry("test", "ticket"), entry("printer", "printer"), entry("loudness", "sliders"),
 			entry("keypad", "tiles"), entry("touch", "hand"), entry("pin", "key"), entry("restart", "undo"), entry("end", "door"),
 		},
 	})
+}
+
+// whyMute returns why the kiosk cannot speak, or an empty text.
+func (m Model) whyMute() phrase.Text {
+	switch {
+	case m.canSpeak():
+		return phrase.Text{}
+	case len(m.ready.Languages) > 0:
+		return phrase.T("service.no_sound")
+	}
+	return phrase.T("service.no_voice")
 }
 
 func printerText(condition string) phrase.Text {
@@ -109,7 +120,12 @@ func printerText(condition string) phrase.Text {
 // staffAction runs a button of the staff pages.
 func (m *Model) staffAction(name string) []Intent {
 	s := &m.visit.staff
+	sure := s.result.Key == "service.end_sure"
 	*s = staff{admitted: true, step: s.step, taught: s.taught}
+	if name == "end" && !sure { // only a keyboard or a restart brings the kiosk back
+		s.result = phrase.T("service.end_sure")
+		return nil
+	}
 	switch name {
 	case "paper":
 		s.result = phrase.T("service.paper_noted")
@@ -148,10 +164,7 @@ func (m *Model) testPrinted(t TestPrinted) {
 func (f *frame) loudnessPage() {
 	note := screen.Item{ID: "note", Glyph: "sliders", Label: phrase.T("service.loudness_how"), Detail: []phrase.Text{volumeText(f.m.settings.volume())}}
 	if !f.m.canSpeak() {
-		note.Glyph, note.Label = "warning", phrase.T("service.no_voice")
-		if len(f.m.ready.Languages) > 0 {
-			note.Label = phrase.T("service.no_sound")
-		}
+		note.Glyph, note.Label = "warning", f.m.whyMute()
 	}
 	f.list(list{
 		title: phrase.T("service.do.loudness"), note: note, back: backButton(), columns: 2,

@@ -79,6 +79,14 @@ func TestAResidentCannotChooseThePIN(t *testing.T) {
 	}
 }
 
+func TestAnEasyPINIsRefused(t *testing.T) {
+	k := newKiosk()
+	k.Strike("F12")
+	if k.Type("123456"); label(k, "note") != "service.pin_easy" {
+		t.Errorf("shows %s", label(k, "note"))
+	}
+}
+
 // R20
 func TestThePINIsNeitherSaidNorShown(t *testing.T) {
 	k, other := guarded(), guarded()
@@ -107,6 +115,11 @@ func TestTheStaffMenu(t *testing.T) {
 			t.Errorf("%s without the PIN: %+v", name, k.Other)
 		}
 		k.Admit()
+		if name == "end" {
+			if k.Touch("staff:end"); slices.Contains(k.Other, want) {
+				t.Error("one touch ends the kiosk")
+			}
+		}
 		if k.Touch("staff:" + name); k.Other[len(k.Other)-1] != want {
 			t.Errorf("%s: %+v", name, k.Other)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
+	"okienko/office/people"
 	"okienko/office/queue"
 )
 
@@ -125,6 +126,9 @@ func (m *Model) typeDigit(digit, salt string) []Intent {
 	switch {
 	case !m.choosesPIN():
 		salt = m.settings.PINSalt
+	case people.EasyPIN(s.typed):
+		s.typed, s.result = "", phrase.T("service.pin_easy")
+		return nil
 	case s.firstPIN == "":
 		s.firstPIN, s.typed = s.typed, ""
 		return nil

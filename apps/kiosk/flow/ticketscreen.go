@@ -101,7 +101,9 @@ func printNotice(p queue.PrintState) screen.Item {
 // going returns the blocks for where to go when called and the expected wait.
 func (f *frame) going(t ticket, width float32) []block {
 	var list []block
-	if where := whereTo(t.entry.where, f.m.visit.lang); len(where) > 0 {
+	if instead := t.instead(); !instead.Empty() {
+		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "people", Detail: []phrase.Text{instead}}, width))
+	} else if where := whereTo(t.entry.where, f.m.visit.lang); len(where) > 0 {
 		label := phrase.T("kiosk.then")
 		if t.offline {
 			label = phrase.T("kiosk.where")

@@ -27,6 +27,7 @@ const (
 	idNeeds    = "needs"
 	idSign     = "sign"
 	idSilence  = "voice:off"
+	idAloud    = "voice:aloud"
 
 	tilePrefix  = "tile:"
 	langPrefix  = "lang:"
@@ -38,7 +39,7 @@ const (
 
 // touchedItem handles a touch. IDs that the current screen does not offer are ignored.
 func (m *Model) touchedItem(t Touched) []Intent {
-	if m.visit.voice.on || m.finger.held {
+	if m.visit.voice.explores || m.finger.held {
 		m.finger.held = m.finger.down
 		return nil
 	}
@@ -55,7 +56,8 @@ func (m *Model) touchedItem(t Touched) []Intent {
 	if asked && m.visit.ticket.print == queue.Printed && strings.HasPrefix(t.ID, langPrefix) {
 		m.wipe() // a newcomer, who must not take the last person's number for their own
 	}
-	m.visit.keyed, m.visit.focus = false, ""
+	m.touchedWhileSpeaking(t.ID)
+	m.visit.keyed, m.visit.focus = m.visit.voice.on, ""
 	return m.act(t.ID, t.NewID)
 }
 
@@ -122,6 +124,9 @@ func (m *Model) act(id string, newID queue.TicketID) []Intent {
 		m.openFilm()
 	case idSilence:
 		m.stopSpeech()
+	case idAloud:
+		v.voice.aloud = true
+		m.back()
 	default:
 		return m.actOnKind(id, newID)
 	}

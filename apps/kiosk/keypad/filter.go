@@ -1,6 +1,7 @@
 package keypad
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -38,6 +39,9 @@ type Filter struct {
 
 // Add takes a key that went down, and returns after how long a silence to call Flush.
 func (f *Filter) Add(s Stroke) time.Duration {
+	if arrow := slices.Contains([]Stroke{"Up", "Down", "Left", "Right"}, s); arrow && s == f.last {
+		return f.pause // quick presses, read together after a slow frame
+	}
 	f.strokes, f.last = f.strokes+1, s
 	f.pause = max(f.pause, keyPause)
 	if len(s) == 1 {

@@ -57,7 +57,7 @@ func TestKeysAroundAScan(t *testing.T) {
 		key, scan := f.Flush(now)
 		return string(key) + "|" + scan
 	}
-	got := []string{press(0, "Down"), press(time.Second, "LeftShift", "A", "B", "7"), press(time.Second/2, "Return"), press(time.Second, "Return")}
+	got := []string{press(0, "Down", "Down"), press(time.Second, "LeftShift", "A", "B", "7"), press(time.Second/2, "Return"), press(time.Second, "Return")}
 	if want := "Down| |AB7 | Return|"; strings.Join(got, " ") != want {
 		t.Errorf("%q, want %q", got, want)
 	}

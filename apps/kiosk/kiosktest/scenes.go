@@ -126,6 +126,12 @@ func Scenes() []Scene {
 			k.find("needs")
 			k.find("need:fetch_me")
 		}},
+		{"ticket-fetched", "ticket", func(k *Kiosk) {
+			for _, id := range []string{"tile:0", "needs", "need:fetch_me", "take"} {
+				k.find(id)
+			}
+			k.Settle()
+		}},
 		{"voice", "voice", func(k *Kiosk) {
 			k.InstallVoices("pl", "en", "uk")
 			k.Plug(true)

@@ -121,6 +121,7 @@ var shots = []struct {
 	{"needs", "pl", "1080x1920", nil},
 	{"needs", "uk", "1920x1080", []string{"contrast"}},
 	{"needs", "en", "768x1366", []string{"large", "low"}},
+	{"ticket-fetched", "pl", "1080x1920", nil},
 	{"voice", "pl", "1080x1920", nil},
 	{"mute", "en", "1280x1024", nil},
 	{"place", "uk", "1080x1920", nil},
@@ -163,4 +164,14 @@ func machine(name string) kiosktest.Machine {
 		}
 	}
 	panic("no machine " + name)
+}
+
+// The button for a film shares the row of the languages, and loses its label where that is narrow.
+func TestPicturesWithAFilm(t *testing.T) {
+	for name, modes := range map[string][]string{"1080x1920": nil, "768x1366": {"large"}} {
+		cfg := machine(name).Config
+		cfg.Films = []string{"start"}
+		_, c := onCanvas(t, scene("start").Play(cfg, "pl", modes...))
+		golden.Screen(t, "start-film-"+name, c, func() *image.NRGBA { return golden.Pixels(half(c.Capture())) })
+	}
 }

@@ -8,6 +8,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
+	"okienko/internal/typeset"
 	"okienko/widgets"
 )
 
@@ -69,6 +70,9 @@ func (p *buttonPiece) show(v *View, it screen.Item) {
 	if it.Primary {
 		view.Kind = widgets.Primary
 		most = max(most*1.2, it.Rect.H*0.3)
+	}
+	if it.Value == screen.IconSuffices && typeset.Width(view.Label, most)+most*3.6 > it.Rect.W {
+		view.Label = ""
 	}
 	view.Size, p.ok = buttonSize(view, it.Rect, most, v.look.Least)
 	if !p.ok {
