@@ -92,8 +92,9 @@ test-realtime:
 # first line only compiles what the real-time tests need later.
 test-background:
 	@$(LESS_GC) nice -n 19 $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
-	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE) $(COMPUTING) ./test/lab
+	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE) $(COMPUTING)
 	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m -run '$(CONCURRENT)' $(COMPUTING)
+	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m ./test/lab
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
