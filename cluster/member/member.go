@@ -128,7 +128,7 @@ func (m *Member) start() {
 }
 
 func (m *Member) startRaft() error {
-	m.net = newTransport(m.cfg, m.directory, m.port, m.store.logs.acks, m.worthWaiting)
+	m.net = newTransport(m.cfg, m.directory, m.port, m.store.logs, m.worthWaiting)
 	logs := m.store.logs
 	err := m.bootstrap(logs)
 	if err == nil {

@@ -22,7 +22,7 @@ type streamLayer struct {
 	done      chan struct{}
 }
 
-func newTransport(cfg Config, d *directory, p *port, told *acknowledged, wanted func(raft.ServerID) bool) *retryTransport {
+func newTransport(cfg Config, d *directory, p *port, logs *guardedStore, wanted func(raft.ServerID) bool) *retryTransport {
 	var n network = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream:          &streamLayer{cfg.ID, d, p, make(chan struct{})},
 		MaxPool:         3,
@@ -30,10 +30,12 @@ func newTransport(cfg Config, d *directory, p *port, told *acknowledged, wanted 
 		Timeout:         transportFor,
 		Logger:          raftLog(cfg.Log),
 	})
-	if told.missing() != (logEnd{}) {
-		n = newVoteFilter(n, told)
+	if logs.acks.missing() != (logEnd{}) {
+		n = newVoteFilter(n, logs.acks)
 	}
-	return newRetryTransport(n, wanted)
+	idle := newIdleTransport(n)
+	logs.stores = idle.stores
+	return newRetryTransport(idle, wanted)
 }
 
 // Dial opens an authenticated connection to a member.

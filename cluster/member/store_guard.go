@@ -15,6 +15,7 @@ type guardedStore struct {
 	failed func(error)
 	hold   func() // lets tests stall the disk
 	acks   *acknowledged
+	stores func(last uint64) // if set, is told before entries are written
 }
 
 // GetLog reads one entry.
@@ -33,6 +34,9 @@ func (g *guardedStore) StoreLog(l *raft.Log) error { return g.StoreLogs([]*raft.
 func (g *guardedStore) StoreLogs(l []*raft.Log) error {
 	if g.hold != nil {
 		g.hold()
+	}
+	if g.stores != nil && len(l) > 0 {
+		g.stores(l[len(l)-1].Index)
 	}
 	err := g.watch(g.Store.StoreLogs(l))
 	if err == nil && len(l) > 0 {
