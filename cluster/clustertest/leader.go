@@ -7,6 +7,9 @@ import (
 	"okienko/cluster"
 )
 
+// pollEvery spaces the questions for the leader, each of which costs a TLS handshake.
+const pollEvery = 50 * time.Millisecond
+
 // Leader waits until the given members, by default all running ones, agree on a leader, and
 // returns it.
 func (o *Office) Leader(ids ...string) string {
@@ -14,7 +17,7 @@ func (o *Office) Leader(ids ...string) string {
 	if len(ids) == 0 {
 		ids = o.Up()
 	}
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(pollEvery) {
 		leader := o.leaderOf(ids[0])
 		agreed := leader != ""
 		for _, id := range ids[1:] {
@@ -31,7 +34,7 @@ func (o *Office) Leader(ids ...string) string {
 // Lead makes a member the leader.
 func (o *Office) Lead(id string) {
 	o.T.Helper()
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(patience); time.Now().Before(deadline); time.Sleep(pollEvery) {
 		now := o.Leader()
 		if now == id {
 			return

@@ -79,11 +79,7 @@ func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
 		t.Error("the lead goes round among disks that are all nearly full")
 	}
 	others.Store(roomy)
-	for deadline := time.Now().Add(30 * time.Second); o.Leader() == "m1"; {
-		if time.Now().After(deadline) {
-			t.Fatal("it still leads")
-		}
-	}
+	until(t, "another one leads", func() bool { return o.Leader() != "m1" })
 	until(t, "the windows of its machine hear of it", func() bool {
 		b, err := cluster.Ask(t.Context(), o.Identity("m1"), o.Members[0])
 		return err == nil && b.Ails == feed.DiskScarce

@@ -2,6 +2,7 @@ package member_test
 
 import (
 	"testing"
+	"time"
 
 	"go.uber.org/goleak"
 
@@ -10,6 +11,9 @@ import (
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// pollEvery spaces the attempts of a waiting test, most of which cost a TLS handshake.
+const pollEvery = 50 * time.Millisecond
 
 func isCurrent(c feed.Contact) bool { return c.Current }
 

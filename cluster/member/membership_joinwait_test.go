@@ -20,7 +20,7 @@ func leaf(t *testing.T, p joining.Papers) *x509.Certificate {
 // until waits for a condition that no window can observe.
 func until(t *testing.T, what string, ok func() bool) {
 	t.Helper()
-	for end := time.Now().Add(30 * time.Second); !ok(); time.Sleep(10 * time.Millisecond) {
+	for end := time.Now().Add(30 * time.Second); !ok(); time.Sleep(pollEvery) {
 		if time.Now().After(end) {
 			t.Fatalf("not within 30 s: %s", what)
 		}

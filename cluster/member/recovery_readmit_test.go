@@ -37,7 +37,7 @@ func TestALostStoreIsReloaded(t *testing.T) {
 	if err := o.TryStart("m3"); !errors.As(err, &fault) || fault.Trouble != feed.BeingRepaired {
 		t.Fatalf("it starts on an empty store with a vote: %v", err)
 	}
-	for deadline := time.Now().Add(30 * time.Second); ; {
+	for deadline := time.Now().Add(30 * time.Second); ; time.Sleep(pollEvery) {
 		err := member.Readmit(t.Context(), o.Config("m3"))
 		if err == nil {
 			break

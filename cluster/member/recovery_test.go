@@ -116,7 +116,7 @@ func incarnation(n int) func(*office.State) bool {
 // is quarantined, and the machine is readmitted.
 func comeBack(t *testing.T, o *clustertest.Office, id string) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(pollEvery) {
 		cfg := o.Config(id)
 		if _, err := member.Mend(cfg.Dir, func(order string) error { return member.DoOrder(order, cfg.Dir) }); err != nil {
 			if _, err := member.SetAside(cfg.Dir, id, err, time.Now()); err != nil {
@@ -393,11 +393,9 @@ func TestRecoveryPrefersTheNewestLog(t *testing.T) {
 	alone := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
 	o.Start("m3")
 	o.Cut("m2")
-	for deadline := time.Now().Add(time.Minute); cluster.Newest(cluster.Survey(t.Context(), o.Identity("window"), o.Members)).Machine != "m3"; {
-		if time.Now().After(deadline) {
-			t.Fatal("m3 knows more than m2, and is not the newest")
-		}
-	}
+	until(t, "m3, which knows more than m2, is the newest", func() bool {
+		return cluster.Newest(cluster.Survey(t.Context(), o.Identity("window"), o.Members)).Machine == "m3"
+	})
 	if s := alone[machines.ID("m2")]; len(alone) != 1 || cluster.HasQuorum(alone) || s.At == 0 || len(s.Voters) != 3 {
 		t.Errorf("m2 alone is %+v", alone)
 	}

@@ -102,7 +102,7 @@ func TestAnsweredCommandsSurviveARollback(t *testing.T) {
 func stored(t *testing.T, o *clustertest.Office, id string) (s cluster.Stored) {
 	t.Helper()
 	i := slices.IndexFunc(o.Members, func(m cluster.Member) bool { return m.ID == id })
-	for deadline := time.Now().Add(time.Minute); ; {
+	for deadline := time.Now().Add(time.Minute); ; time.Sleep(pollEvery) {
 		err := cluster.AskMember(t.Context(), o.Identity("window"), o.Members[i], cluster.AboutStored, nil, &s)
 		if err == nil {
 			return s
