@@ -30,14 +30,12 @@ type benchOffice struct {
 // newBenchOffice starts members and opens a day that is long enough for all tickets.
 func newBenchOffice(b *testing.B) *benchOffice {
 	dir := programs(b)
-	l, err := lab.New(folder(b))
-	if err != nil {
-		b.Fatal(err)
-	}
+	l := newLab(b)
 	b.Cleanup(l.Close)
 	ctx, cancel := context.WithTimeout(b.Context(), 8*time.Minute)
 	b.Cleanup(cancel)
 	o := &benchOffice{b: b, ctx: ctx, called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
+	var err error
 	o.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	o.check(err)
 	for _, m := range o.Machines() {

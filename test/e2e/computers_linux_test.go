@@ -39,11 +39,11 @@ func emptyComputers(t *testing.T) *computers {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Minute)
 	t.Cleanup(cancel)
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	o := &computers{t: t, ctx: ctx, lab: l, clock: newWallClock(t, l.Dir)}
 	t.Cleanup(func() { readLogs(t, l.Dir) })
 	var down func()
+	var err error
 	o.all, down, err = l.Computers("Sekretariat", "Biletomat", "Ekran", "Okienko-1", "Okienko-2")
 	must(t, err)
 	t.Cleanup(func() {

@@ -20,12 +20,10 @@ func BenchmarkIdle(b *testing.B) {
 	dir := programs(b)
 	ctx, cancel := context.WithTimeout(b.Context(), 10*time.Minute)
 	defer cancel()
-	l, err := lab.New(folder(b))
-	if err != nil {
-		b.Fatal(err)
-	}
+	l := newLab(b)
 	b.Cleanup(l.Close)
 	s := &idleOffice{b: b, ctx: ctx, pids: make(map[string]int)}
+	var err error
 	s.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	s.check(err)
 	s.start()
@@ -87,7 +85,7 @@ func (s *idleOffice) window(app string, m *lab.Machine, width, height int, env .
 }
 
 // tags are the build tags of the released programs.
-const tags = "x11,hashicorpmetrics,no_emoji,no_metadata,migrated_fynedo"
+const tags = "x11,hashicorpmetrics,no_animations,no_emoji,no_metadata,migrated_fynedo"
 
 func (s *idleOffice) bare() *lab.Display {
 	program := filepath.Join(s.Dir, "bare")

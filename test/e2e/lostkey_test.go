@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"okienko/test/lab"
 )
 
 // TestAKeyThatNobodyCopiedIsReplaced ends the window while it shows the recovery key. After a
@@ -15,8 +13,7 @@ import (
 func TestAKeyThatNobodyCopiedIsReplaced(t *testing.T) {
 	t.Parallel()
 	member := filepath.Join(programs(t), "okienko-member")
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()

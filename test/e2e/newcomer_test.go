@@ -73,7 +73,7 @@ func (n *newcomer) start() {
 	must(n.t, err)
 }
 
-func must(t *testing.T, err error) {
+func must(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)

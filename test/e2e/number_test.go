@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"image"
+	"image/color"
 	"testing"
 
 	"okienko/test/lab"
@@ -34,14 +35,14 @@ func litNumber(t *testing.T, ctx context.Context, d *lab.Display, name string) s
 }
 
 // litWindow returns the bounding box of the area in the call colour.
-func litWindow(picture image.Image) image.Rectangle {
-	want := widgets.Board[widgets.Call]
+func litWindow(picture *image.RGBA) image.Rectangle {
+	want := color.RGBA(widgets.Board[widgets.Call])
 	var found image.Rectangle
 	b := picture.Bounds()
 	for y := b.Min.Y; y < b.Max.Y; y += 4 {
 		run := 0 // an arrow is amber too, but narrow
 		for x := b.Min.X; x < b.Max.X; x++ {
-			if r, g, bl, _ := picture.At(x, y).RGBA(); uint8(r>>8) != want.R || uint8(g>>8) != want.G || uint8(bl>>8) != want.B {
+			if picture.RGBAAt(x, y) != want {
 				run = 0
 				continue
 			}

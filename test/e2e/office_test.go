@@ -87,13 +87,11 @@ func prepareFrom(t *testing.T, file string) *town {
 	dir := programs(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
-	l, err := lab.New(folder(t))
-	if err != nil {
-		t.Fatal(err)
-	}
+	l := newLab(t)
 	o := &town{t: t, ctx: ctx, members: make(map[string]*lab.Process)}
 	t.Cleanup(func() { readLogs(t, l.Dir) })
 	t.Cleanup(l.Close)
+	var err error
 	o.paper, err = fakeprinter.Start(l.Dir)
 	o.check(err)
 	t.Cleanup(func() { o.paper.Close() })
@@ -125,20 +123,18 @@ func (o *town) run(what string, part func()) {
 	}
 }
 
-// folder returns the folder for a test's screenshots and logs: the configured one, or else a
-// temporary one.
-func folder(t testing.TB) string {
-	if dir := os.Getenv("OKIENKO_E2E_DIR"); dir != "" {
-		dir = filepath.Join(dir, strings.ReplaceAll(t.Name(), "/", "-"))
-		if err := os.RemoveAll(dir); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.MkdirAll(dir, 0o700); err != nil {
-			t.Fatal(err)
-		}
-		return dir
+// newLab returns a lab for a test. Its screenshots and logs are kept if OKIENKO_E2E_DIR names a folder.
+func newLab(t testing.TB) *lab.Lab {
+	t.Helper()
+	dir, keeps := t.TempDir(), os.Getenv("OKIENKO_E2E_DIR")
+	if keeps != "" {
+		dir = filepath.Join(keeps, strings.ReplaceAll(t.Name(), "/", "-"))
+		must(t, os.RemoveAll(dir))
 	}
-	return t.TempDir()
+	l, err := lab.New(dir)
+	must(t, err)
+	l.DiscardsPictures = keeps == ""
+	return l
 }
 
 func officeFile(t testing.TB) string {

@@ -117,8 +117,7 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 func TestAPINIsLockedEverywhere(t *testing.T) {
 	t.Parallel()
 	programs(t)
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()

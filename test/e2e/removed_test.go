@@ -20,8 +20,7 @@ const removedText = "nie należy już do urzędu"
 func TestARemovedComputerRejoins(t *testing.T) {
 	t.Parallel()
 	member := filepath.Join(programs(t), "okienko-member")
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()

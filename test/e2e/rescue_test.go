@@ -22,8 +22,7 @@ const rescueX, rescueY = 150, 664
 func TestTheManagerRescuesTheOffice(t *testing.T) {
 	t.Parallel()
 	program := filepath.Join(programs(t), "okienko-member")
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()

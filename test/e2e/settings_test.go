@@ -18,8 +18,7 @@ import (
 func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	t.Parallel()
 	programs(t)
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()

@@ -19,8 +19,7 @@ import (
 func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
 	t.Parallel()
 	dir := programs(t)
-	l, err := lab.New(folder(t))
-	must(t, err)
+	l := newLab(t)
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()

@@ -62,7 +62,7 @@ func (o *speaking) touchesOnly() {
 	o.first = o.take("identity-card")
 	o.check(o.Observer.Do(o.ctx, queue.IssueTicket{ // for the second call
 		Ticket: queue.TicketID(strings.Repeat("e", 32)), Service: "identity-card",
-		Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "en", Place: "entrance", NoPaper: true,
+		Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "uk", Place: "entrance", NoPaper: true,
 	}))
 	o.paperOf(o.first, 1)
 	o.silent("loudspeaker", o.sound)
@@ -108,7 +108,7 @@ func (o *speaking) heardBoth() {
 	first := o.rendered("pl", "Bilet be, zero zero jeden, stanowisko trzy.")
 	second := slices.Concat(
 		o.rendered("pl", "Bilet be, zero zero dwa, stanowisko cztery."), make([]float64, sampleRate/4),
-		o.rendered("en", "Ticket B, zero zero two, desk four."),
+		o.rendered("uk", "Талон бе, нуль нуль два, віконце чотири."),
 	)
 	var got []passage
 	o.eventually("the end of the recording", func() bool {

@@ -34,12 +34,15 @@ func edges(picture *image.RGBA) ink {
 	const contrast = 40
 	wide, high := picture.Rect.Dx(), picture.Rect.Dy()
 	mask := ink{wide: wide, high: high, on: make([]bool, wide*high)}
-	above := make([]int, wide)
-	for y := range high {
-		for x := range wide {
+	for y := 1; y < high; y++ {
+		above, row := picture.Pix[(y-1)*picture.Stride:][:4*wide], picture.Pix[y*picture.Stride:][:4*wide]
+		for x := 1; x < wide; x++ {
+			here := [4]byte(row[4*x:])
+			if here == [4]byte(row[4*x-4:]) && here == [4]byte(above[4*x:]) {
+				continue // most of a screen
+			}
 			l := luma(picture.RGBAAt(x, y))
-			mask.on[y*wide+x] = x > 0 && y > 0 && max(abs(l-above[x]), abs(l-above[x-1])) > contrast
-			above[x] = l
+			mask.on[y*wide+x] = max(abs(l-luma(picture.RGBAAt(x, y-1))), abs(l-luma(picture.RGBAAt(x-1, y)))) > contrast
 		}
 	}
 	return mask

@@ -6,14 +6,15 @@ import (
 	"encoding/binary"
 	"fmt"
 	"image"
+	"io"
 	"os"
+	"slices"
 	"time"
 )
 
 // capture is a screen capture with cached OCR results, since polling reads the same screen
 // repeatedly.
 type capture struct {
-	memory  []byte // raw Xvfb framebuffer
 	picture *image.RGBA
 	words   []word // nil until read
 	primary []word // those on the main action's button
@@ -28,41 +29,71 @@ const settledFor = 100 * time.Millisecond
 // look captures the screen. After input it waits for the window to react, so that callers do not
 // press again too early. It returns the previous capture if nothing has changed.
 func (d *Display) look(ctx context.Context) (*capture, error) {
-	memory, err := os.ReadFile(d.memory)
-	for err == nil && d.seen != nil && bytes.Equal(memory, d.seen.memory) {
+	_, err := d.screen.update()
+	for err == nil && !d.screen.unseen {
 		if time.Since(d.acted) > answersIn {
 			return d.seen, nil
 		}
-		memory, err = d.after(ctx, settledFor)
+		_, err = d.screen.updateAfter(ctx, settledFor)
 	}
 	// Wait for the redraw to finish, but no longer than a second.
-	for range time.Second / settledFor {
-		before := memory
-		if memory, err = d.after(ctx, settledFor); err != nil {
-			return nil, err
-		}
-		if bytes.Equal(before, memory) {
-			break
-		}
+	for waited, drawing := time.Duration(0), true; err == nil && drawing && waited < time.Second; waited += settledFor {
+		drawing, err = d.screen.updateAfter(ctx, settledFor)
 	}
-	picture, err := fromDump(memory)
+	if err != nil {
+		return nil, err
+	}
+	picture, err := fromDump(d.screen.dump)
 	if err != nil {
 		return nil, fmt.Errorf("look at the screen %s: %w", d.name, err)
 	}
 	if !d.acted.IsZero() {
 		d.acted, d.responded = time.Time{}, time.Now()
 	}
-	d.seen = &capture{memory: memory, picture: picture}
+	d.seen, d.screen.unseen = &capture{picture: picture}, false
 	return d.seen, nil
 }
 
-// after waits for t and returns the framebuffer.
-func (d *Display) after(ctx context.Context, t time.Duration) ([]byte, error) {
+// framebuffer is a copy of the file in which Xvfb keeps its screen.
+type framebuffer struct {
+	path   string
+	dump   []byte
+	unseen bool // it has changed since the last capture
+}
+
+// update brings the copy up to date and reports whether it has changed. It is polled, so it reads
+// in pieces that stay in the processor's cache.
+func (f *framebuffer) update() (changed bool, err error) {
+	if f.dump == nil {
+		f.dump, err = os.ReadFile(f.path)
+		f.unseen = true
+		return true, err
+	}
+	file, err := os.Open(f.path)
+	if err != nil {
+		return false, err
+	}
+	defer file.Close()
+	piece := make([]byte, 128<<10)
+	for known := range slices.Chunk(f.dump, len(piece)) {
+		now := piece[:len(known)]
+		if _, err := io.ReadFull(file, now); err != nil {
+			return false, err
+		}
+		if !bytes.Equal(now, known) {
+			copy(known, now)
+			changed, f.unseen = true, true
+		}
+	}
+	return changed, nil
+}
+
+func (f *framebuffer) updateAfter(ctx context.Context, t time.Duration) (changed bool, err error) {
 	select {
 	case <-ctx.Done():
-		return nil, ctx.Err()
+		return false, ctx.Err()
 	case <-time.After(t):
-		return os.ReadFile(d.memory)
+		return f.update()
 	}
 }
 
@@ -86,7 +117,8 @@ func fromDump(dump []byte) (*image.RGBA, error) {
 	for y := range high {
 		from, to := dump[start+y*row:], picture.Pix[y*picture.Stride:]
 		for x := 0; x < 4*wide; x += 4 {
-			to[x], to[x+1], to[x+2], to[x+3] = from[x+2], from[x+1], from[x], 255
+			const opaque = 0xff << 24
+			binary.LittleEndian.PutUint32(to[x:], binary.BigEndian.Uint32(from[x:])>>8|opaque)
 		}
 	}
 	return picture, nil

@@ -19,8 +19,8 @@ import (
 // Display is a virtual X screen. Each window gets its own, like each machine in an office.
 type Display struct {
 	lab       *Lab
-	name      string    // ":91"
-	memory    string    // Xvfb's framebuffer file
+	name      string // ":91"
+	screen    framebuffer
 	seen      *capture  // the last capture
 	acted     time.Time // time of the last key or touch
 	responded time.Time // when the screen was seen to change after it
@@ -63,7 +63,7 @@ func (l *Lab) Display(name string, width, height int) (*Display, error) {
 		return nil, fmt.Errorf("start a screen: it gave no number: %w", err)
 	}
 	return &Display{
-		lab: l, name: ":" + strings.TrimSpace(line), memory: filepath.Join(folder, "Xvfb_screen0"), Width: width, Height: height,
+		lab: l, name: ":" + strings.TrimSpace(line), screen: framebuffer{path: filepath.Join(folder, "Xvfb_screen0")}, Width: width, Height: height,
 	}, nil
 }
 
@@ -119,11 +119,14 @@ func (d *Display) act(ctx context.Context, how ...string) error {
 	return err
 }
 
-// Picture returns a screenshot and saves it as NAME.png.
-func (d *Display) Picture(ctx context.Context, name string) (image.Image, error) {
+// Picture returns a screenshot, and saves it as NAME.png unless the lab discards them.
+func (d *Display) Picture(ctx context.Context, name string) (*image.RGBA, error) {
 	now, err := d.look(ctx)
 	if err != nil {
 		return nil, err
+	}
+	if d.lab.DiscardsPictures {
+		return now.picture, nil
 	}
 	return now.picture, keep(now.picture, filepath.Join(d.lab.Dir, name+".png"))
 }

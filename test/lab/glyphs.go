@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"image"
-	"image/color"
 	"math"
 	"slices"
 	"sync"
@@ -31,7 +30,7 @@ func (d *Display) Row(ctx context.Context, name string, count int, signs string)
 }
 
 // ReadRow is like Display.Row for part of an image.
-func ReadRow(picture image.Image, part image.Rectangle, count int, signs string) (string, error) {
+func ReadRow(picture *image.RGBA, part image.Rectangle, count int, signs string) (string, error) {
 	shapes, err := typeShapes()
 	if err != nil {
 		return "", err
@@ -111,7 +110,7 @@ func (d *Display) TypeOnScreen(ctx context.Context, name string, part image.Rect
 }
 
 // keysIn returns the centres of the on-screen keys within part.
-func keysIn(picture image.Image, part image.Rectangle, signs string) (map[rune]image.Point, error) {
+func keysIn(picture *image.RGBA, part image.Rectangle, signs string) (map[rune]image.Point, error) {
 	shapes, err := typeShapes()
 	if err != nil {
 		return nil, err
@@ -148,26 +147,23 @@ type ink struct {
 }
 
 // inkIn thresholds part of an image at half the largest difference from its corner pixel.
-func inkIn(picture image.Image, part image.Rectangle) ink { return inkFrom(picture, part, 2) }
+func inkIn(picture *image.RGBA, part image.Rectangle) ink { return inkFrom(picture, part, 2) }
 
 // inkFrom is like inkIn with a threshold of 1/share, for outlines fainter than text.
-func inkFrom(picture image.Image, part image.Rectangle, share int) ink {
+func inkFrom(picture *image.RGBA, part image.Rectangle, share int) ink {
 	i := ink{wide: part.Dx(), high: part.Dy(), on: make([]bool, part.Dx()*part.Dy())}
 	if len(i.on) == 0 {
 		return i
 	}
-	grey := func(x, y int) int {
-		return int(color.GrayModel.Convert(picture.At(x, y)).(color.Gray).Y)
+	ground, differs := luma(picture.RGBAAt(part.Min.X, part.Min.Y)), make([]byte, 0, len(i.on))
+	for y := part.Min.Y; y < part.Max.Y; y++ {
+		for x := part.Min.X; x < part.Max.X; x++ {
+			differs = append(differs, byte(abs(luma(picture.RGBAAt(x, y))-ground)))
+		}
 	}
-	ground, most := grey(part.Min.X, part.Min.Y), 0
-	differs := make([]int, len(i.on))
-	for n := range differs {
-		d := grey(part.Min.X+n%i.wide, part.Min.Y+n/i.wide) - ground
-		differs[n] = max(d, -d)
-		most = max(most, differs[n])
-	}
+	threshold := max(slices.Max(differs)/byte(share), 32)
 	for n, d := range differs {
-		i.on[n] = d > max(most/share, 32)
+		i.on[n] = d > threshold
 	}
 	return i
 }
@@ -278,7 +274,7 @@ var typeShapes = sync.OnceValues(func() (shapes, error) {
 	defer face.Close()
 	all := make(shapes)
 	for _, sign := range "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ" {
-		paper := image.NewGray(image.Rect(0, 0, 160, 160))
+		paper := image.NewRGBA(image.Rect(0, 0, 160, 160))
 		pen := font.Drawer{Dst: paper, Src: image.White, Face: face, Dot: fixed.P(20, 120)}
 		pen.DrawString(string(sign))
 		all[sign] = inkIn(paper, paper.Bounds()).components()[0].shape()

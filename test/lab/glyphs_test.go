@@ -2,33 +2,17 @@ package lab
 
 import (
 	"image"
-	"image/png"
-	"os"
 	"testing"
 )
 
 const codeSigns = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
-
-func picture(t *testing.T, path string) image.Image {
-	t.Helper()
-	f, err := os.Open(path)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer f.Close()
-	p, err := png.Decode(f)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
 
 // The inputs are the golden pictures of the screens' own tests.
 func TestGlyphsAreRead(t *testing.T) {
 	for _, c := range []struct{ picture, signs, want string }{
 		{"code-pl", codeSigns, "7KF2MQX4D"}, {"code-contrast", codeSigns, "7KF2MQX4D"}, {"compare-pl", "0123456789", "482913"},
 	} {
-		p := picture(t, "../../apps/admin/view/testdata/"+c.picture+".png")
+		p := readPNG(t, "../../apps/admin/view/testdata/"+c.picture+".png")
 		got, err := ReadRow(p, p.Bounds(), len(c.want), c.signs)
 		if err != nil || got != c.want {
 			t.Errorf("%s: %q is read as %q, %v", c.picture, c.want, got, err)
@@ -39,7 +23,7 @@ func TestGlyphsAreRead(t *testing.T) {
 // Every character of the code alphabet is found at its own key.
 func TestKeysOnTheScreenAreFound(t *testing.T) {
 	for _, look := range []string{"pl", "contrast"} {
-		keys, err := keysIn(picture(t, "../../internal/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
+		keys, err := keysIn(readPNG(t, "../../internal/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -70,7 +54,7 @@ func TestGlyphsAreDistinct(t *testing.T) {
 }
 
 func TestAnEmptyCardHasNoGlyphs(t *testing.T) {
-	card := image.NewGray(image.Rect(0, 0, 40, 20))
+	card := image.NewRGBA(image.Rect(0, 0, 40, 20))
 	if got, err := ReadRow(card, card.Bounds(), 6, codeSigns); err != nil || got != "" {
 		t.Errorf("read %q, %v", got, err)
 	}

@@ -20,6 +20,9 @@ import (
 // Lab is a set of processes with a folder of their own. Close ends them all.
 type Lab struct {
 	Dir string // pictures, logs and sounds
+	// DiscardsPictures is for a folder that nobody will look into.
+	DiscardsPictures bool
+
 	env []string
 	ocr *tesseract
 

@@ -44,10 +44,10 @@ func (d *Display) where(ctx context.Context, name, text string) (image.Rectangle
 }
 
 // alike reports whether two images are equal within part.
-func alike(a, b image.Image, part image.Rectangle) bool {
+func alike(a, b *image.RGBA, part image.Rectangle) bool {
 	for y := part.Min.Y; y < part.Max.Y; y++ {
 		for x := part.Min.X; x < part.Max.X; x++ {
-			if a.At(x, y) != b.At(x, y) {
+			if a.RGBAAt(x, y) != b.RGBAAt(x, y) {
 				return false
 			}
 		}
