@@ -10,8 +10,9 @@ export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
 
 # One set of tags everywhere: any other set recompiles the toolkit, which
 # takes minutes. x11: touch works there and not on Wayland. hashicorpmetrics:
-# raft and its store agree on one metrics module (see go.mod). The rest: smaller.
-TAGS  := x11,hashicorpmetrics,no_emoji,no_metadata
+# raft and its store agree on one metrics module (see go.mod). no_animations: a blinking
+# cursor redraws the whole window twelve times a second. The rest: smaller.
+TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
 # Release builds omit Fyne's checks for calls from the wrong thread.
 FINAL := $(TAGS),migrated_fynedo
 
@@ -36,7 +37,8 @@ LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
 # Packages that only compute on their arguments. The race detector would make them ten times
 # slower and find nothing. None may use sync.Map or the like: the whole program would get its
 # unwatched copy, and report false races.
-UNWATCHED := image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
+UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
+	crypto/ecdh $(addprefix crypto/internal/fips140/,edwards25519/field mlkem sha3 nistec/...) \
 	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds)
 WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 
@@ -63,6 +65,10 @@ CONCURRENT = TestLanguagesAtTheSameTime|TestSameBytes
 # contact and a chime has gaps.
 ALONE = ./sounds/device ./cluster/member ./test/chaos ./test/month
 
+# This test of cluster/member starts hundreds of processes that each read one store. The race detector
+# finds nothing there, and makes them slow to start.
+SEQUENTIAL = TestDamagedFiles
+
 # The rest mostly waits for timeouts.
 WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./test/lab,$(PACKAGES))
 
@@ -85,7 +91,7 @@ test: setup-test programs-to-test ## every test, real programs included
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
 	@$(TEST) -timeout 30m -parallel 2 ./test/e2e
-	@$(TEST_RACE) -timeout 30m -p 1 -parallel 3 $(ALONE)
+	@$(TEST_RACE) -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(ALONE)
 	@$(TEST_RACE) -timeout 20m -p 3 -parallel 4 $(WAITING)
 
 # Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
@@ -93,6 +99,7 @@ test-realtime:
 test-background:
 	@$(LESS_GC) nice -n 19 $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
 	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE) $(COMPUTING)
+	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m -run $(SEQUENTIAL) ./cluster/member
 	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m -run '$(CONCURRENT)' $(COMPUTING)
 	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m ./test/lab
 

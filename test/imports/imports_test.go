@@ -130,7 +130,7 @@ func reached(from string, to, forbidden []string) []string {
 // list asks the go command about every package of ours.
 func list(t *testing.T, format string) map[string][]string {
 	t.Helper()
-	cmd := exec.Command("go", "list", "-tags", "x11,hashicorpmetrics,no_emoji,no_metadata", "-f", format, "okienko/...")
+	cmd := exec.Command("go", "list", "-tags", "x11,hashicorpmetrics,no_animations,no_emoji,no_metadata", "-f", format, "okienko/...")
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // windows always need cgo
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
