@@ -48,3 +48,15 @@ func Cell(lang string, c phrase.Cell) string {
 	}
 	return nothing
 }
+
+// Floor returns an office's name for a floor. A bare number gets its noun, since "room 5, 1" is
+// understood neither by eye nor by ear.
+func Floor(lang, name string) string {
+	switch n, err := strconv.Atoi(name); {
+	case err != nil:
+		return name
+	case n == 0:
+		return Say(lang, phrase.T("common.ground_floor"))
+	}
+	return Say(lang, phrase.T("common.floor", "Number", name))
+}

@@ -24,3 +24,11 @@ func TestNumbers(t *testing.T) {
 		t.Errorf("in Ukrainian it is %q", uk)
 	}
 }
+
+func TestABareFloorGetsItsNoun(t *testing.T) {
+	for name, want := range map[string]string{"1": "piętro 1", "-1": "piętro -1", "0": "parter", "I piętro": "I piętro", "": ""} {
+		if got := i18n.Floor("pl", name); got != want {
+			t.Errorf("%q is %q, want %q", name, got, want)
+		}
+	}
+}

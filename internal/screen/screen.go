@@ -52,6 +52,7 @@ type Item struct {
 	On      bool          // the state of a Toggle
 	Off     bool          // disabled; Detail says why and what to do instead
 	Primary bool          // the screen's main action
+	Minor   bool          // a Toggle that is on every screen, set smaller than the screen's own
 	Private bool          // its state tells something about the person, and is not for a loudspeaker
 	Rect    Rect          // position; set by the layout
 }

@@ -35,7 +35,7 @@ var polish = language{
 	months:     [12]string{"stycznia", "lutego", "marca", "kwietnia", "maja", "czerwca", "lipca", "sierpnia", "września", "października", "listopada", "grudnia"},
 	floors:     [5]string{"pierwsze", "drugie", "trzecie", "czwarte", "piąte"},
 	floorNouns: []string{"piętro"},
-	from:       "od", to: "do",
+	from:       "od", to: "do", by: "na",
 	clockForms: map[string]form{"o": locative, "godzinie": locative, "od": genitive, "do": genitive, "z": genitive},
 	clock: func(hour, minute int, f form) string {
 		ending := "ej"

@@ -39,7 +39,7 @@ type language struct {
 	months             [12]string // as in a date
 	floors             [5]string  // for the Roman numbers I to V
 	floorNouns         []string
-	from, to           string
+	from, to, by       string
 	clock              func(hour, minute int, form form) string
 	clockForms         map[string]form // by the word before a time
 	date               func(day int, month string) string
@@ -127,6 +127,7 @@ var rules = []struct {
 	{regexp.MustCompile(`^(\d{1,3})–(\d{1,3})$`), func(c context, p []string) string {
 		return c.between(c.count(atoi(p[1]), true), c.count(atoi(p[2]), true))
 	}},
+	{regexp.MustCompile(`^(\d{1,3})[x×](\d{1,3})(mm|cm)?$`), context.dimensions},
 	{regexp.MustCompile(`^\d+$`), func(c context, p []string) string { return c.integer(p[0]) }},
 	{regexp.MustCompile(`^(\d{1,3})([A-Za-z])$`), func(c context, p []string) string { return c.digits(p[1]) + " " + c.spell(strings.ToUpper(p[2])) }},
 	{regexp.MustCompile(`^(I|II|III|IV|V)$`), context.floor},
@@ -152,6 +153,10 @@ func (c context) initials(word string) string {
 		return word
 	}
 	return c.spell(word)
+}
+
+func (c context) dimensions(parts []string) string {
+	return strings.TrimSpace(strings.Join([]string{c.count(atoi(parts[1]), false), c.by, c.count(atoi(parts[2]), false), c.abbreviations[parts[3]]}, " "))
 }
 
 func (c context) floor(roman []string) string {

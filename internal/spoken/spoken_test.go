@@ -27,6 +27,8 @@ func TestText(t *testing.T) {
 		{"pl", "USC, pok. 12a, ul. Gminna", "u es ce, pokój dwanaście a, ulica Gminna"},
 		{"pl", "W czym możemy pomóc?", "W czym możemy pomóc?"},
 		{"pl", "zdjęcie 35 na 45 mm, numer PESEL", "zdjęcie trzydzieści pięć na czterdzieści pięć milimetrów, numer PESEL"},
+		{"pl", "zdjęcie 35x45mm", "zdjęcie trzydzieści pięć na czterdzieści pięć milimetrów"},
+		{"en", "a photo, 35×45 mm", "a photo, thirty five by forty five millimetres"},
 		{"pl", "rok 2026, tel. 22708", "rok dwa tysiące dwadzieścia sześć, telefon dwa dwa siedem zero osiem"},
 		{"pl", "BKDF-GHJT", "be ka de ef, gie ha jot te"},
 		{"en", "Ticket B012, desk 3.", "Ticket B, zero twelve, desk three."},

@@ -27,7 +27,7 @@ var ukrainian = language{
 	letters:       alphabet("а,бе,це,де,е,еф,ґе,ха,і,йот,ка,ель,ем,ен,о,пе,ку,ер,ес,те,у,фау,ве,ікс,ігрек,зет"),
 	abbreviations: map[string]string{"вул.": "вулиця", "каб.": "кабінет", "тел.": "телефон", "напр.": "наприклад", "мм": "міліметрів", "см": "сантиметрів", "zł": "злотих", "№": "номер", "pesel": "песель"},
 	months:        [12]string{"січня", "лютого", "березня", "квітня", "травня", "червня", "липня", "серпня", "вересня", "жовтня", "листопада", "грудня"},
-	from:          "від", to: "до",
+	from:          "від", to: "до", by: "на",
 	clockForms: map[string]form{"о": locative, "об": locative, "від": genitive, "до": genitive, "з": genitive},
 	clock: func(hour, minute int, f form) string {
 		return ukrainianOrdinal(hour, [...]string{nominative: "а", genitive: "ої", locative: "ій"}[f]) + minutes(ukrainianCardinal, "нуль", minute)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/hours"
+	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -255,7 +256,7 @@ func (m Model) view(c call) Call {
 }
 
 func (m Model) place(room string, names plan.Names) phrase.Text {
-	floor := names.In(m.config.Lang)
+	floor := i18n.Floor(m.config.Lang, names.In(m.config.Lang))
 	switch {
 	case room == "":
 		return phrase.Words(floor)

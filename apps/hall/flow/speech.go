@@ -21,15 +21,22 @@ type wording struct {
 	lang      string     // of the ticket
 	desk      plan.Names // the desk's own name for the voice, if any
 	sayRoom   bool       // the kiosk named several rooms
-	fetched   bool       // a clerk comes for the resident
+	fetched   bool       // a clerk comes to the resident
 	voiceless bool
 }
 
 func wordingOf(p *plan.Plan, desk plan.Desk, t queue.Ticket) wording {
 	return wording{
-		lang: t.Lang, desk: desk.Spoken, fetched: t.Needing(queue.FetchMe), voiceless: t.Needing(queue.WithoutVoice),
+		lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice),
+		fetched: t.Needing(queue.FetchMe) || t.Needing(queue.GroundFloor) && !onGroundFloor(desk),
 		sayRoom: desk.Room != "" && slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(t.Service) && d.Room != desk.Room }),
 	}
+}
+
+// onGroundFloor reads a desk's floor, which is free text. An office that names none has one floor.
+func onGroundFloor(d plan.Desk) bool {
+	floor := strings.ToLower(d.Floor.PL)
+	return floor == "" || floor == "0" || strings.Contains(floor, "parter")
 }
 
 // announcement returns the sound of calls that appear together.
@@ -80,7 +87,7 @@ func (c call) written(lang string) string {
 		return i18n.Say(lang, phrase.T("hall.say_fetched", "Number", c.number))
 	}
 	where := c.wording.desk.In(lang)
-	if where == "" {
+	if where == "" || lang != languages[0] && where == c.wording.desk.PL { // no other voice can read Polish
 		where = strings.ToLower(i18n.Say(lang, phrase.T("hall.desk", "Number", itoa(c.desk))))
 		if c.wording.sayRoom {
 			where += ", " + i18n.Say(lang, phrase.T("hall.room", "Room", c.room))

@@ -69,7 +69,10 @@ const (
 )
 
 func TestWhatIsSaid(t *testing.T) {
-	const english = "en: Ticket A, zero zero one, desk one."
+	const english, fetched = "en: Ticket A, zero zero one, desk one.", "pl: Bilet a, zero zero jeden, już podchodzimy."
+	floor := func(name string) func(*plan.Plan) {
+		return func(p *plan.Plan) { p.Desks[0].Floor = plan.Names{PL: name} }
+	}
 	quiet := func(from, to calendar.TimeOfDay) func(*plan.Plan) {
 		return func(p *plan.Plan) {
 			p.Halls[0].Announce, p.Halls[0].QuietHours = plan.SpokenTwice, calendar.Span{From: from, To: to}
@@ -86,7 +89,9 @@ func TestWhatIsSaid(t *testing.T) {
 		{what: "then English", lang: "en", want: []string{fullChime, firstCall, english}},
 		{what: "then Ukrainian", lang: "uk", want: []string{fullChime, firstCall, "uk: Талон а, нуль нуль один, віконце один."}},
 		{what: "without voice", lang: "en", needs: []queue.Need{queue.WithoutVoice}, want: []string{fullChime}},
-		{what: "fetched", lang: "pl", needs: []queue.Need{queue.FetchMe}, want: []string{fullChime, "pl: Bilet a, zero zero jeden, już podchodzimy."}},
+		{what: "fetched", lang: "pl", needs: []queue.Need{queue.FetchMe}, want: []string{fullChime, fetched}},
+		{what: "the ground floor at a desk there", lang: "pl", needs: []queue.Need{queue.GroundFloor}, plan: floor("Parter, wejście B"), want: []string{fullChime, firstCall}},
+		{what: "the ground floor at a desk upstairs", lang: "pl", needs: []queue.Need{queue.GroundFloor}, plan: floor("I piętro"), want: []string{fullChime, fetched}},
 		{what: "fetched without voice", lang: "pl", needs: []queue.Need{queue.FetchMe, queue.WithoutVoice}, want: []string{fullChime}},
 		{what: "a hall with the chime only", lang: "pl", plan: func(p *plan.Plan) { p.Halls[0].Announce = plan.ChimeOnly }, want: []string{fullChime}},
 		{what: "half the volume", lang: "pl", plan: func(p *plan.Plan) { p.Halls[0].Volume = 50 }, want: []string{"chime -10 dB", firstCall}},
@@ -99,12 +104,12 @@ func TestWhatIsSaid(t *testing.T) {
 			want: []string{fullChime, "pl: Bilet a, zero zero jeden, stanowisko jeden, pokój dwanaście."},
 		},
 		{
-			what: "a desk's own name, spelled for the voice", lang: "pl",
+			what: "a desk's Polish name, spelled for the voice", lang: "en",
 			plan: func(p *plan.Plan) {
 				p.Desks[0].Spoken = plan.Names{PL: "okienko ePUAP"}
 				p.Pronunciations = []plan.Pronunciation{{Written: "ePUAP", Said: plan.Names{PL: "e-puap"}}}
 			},
-			want: []string{fullChime, "pl: Bilet a, zero zero jeden, okienko e-puap."},
+			want: []string{fullChime, "pl: Bilet a, zero zero jeden, okienko e-puap.", english},
 		},
 	} {
 		t.Run(c.what, func(t *testing.T) {

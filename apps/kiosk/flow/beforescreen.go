@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
@@ -208,8 +209,8 @@ func (e entry) unserved() phrase.Text {
 func whereTo(places []place, lang string) []phrase.Text {
 	list := make([]phrase.Text, 0, len(places))
 	for _, p := range places {
-		floor := p.floor.In(lang)
-		if floor != p.floor.PL {
+		floor := i18n.Floor(lang, p.floor.In(lang))
+		if p.floor.In(lang) != p.floor.PL {
 			floor += " (" + p.floor.PL + ")" // as on the signs: some languages number floors differently
 		}
 		rooms, floor := strings.Join(p.rooms, ", "), strings.Trim(floor+", "+p.site.In(lang), ", ")

@@ -93,7 +93,7 @@ func (m *Model) explore(f Finger) []Intent {
 		}
 	}
 	if f.Phase == FingerDown {
-		return []Intent{Hush{}}
+		m.remark(phrase.T("speech.nothing_here")) // silence would seem like a dead screen
 	}
 	return nil
 }

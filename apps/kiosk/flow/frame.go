@@ -174,6 +174,9 @@ func (f *frame) strip() []screen.Item {
 		mode(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked, modes[1]),
 		mode(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked, modes[2]),
 	)
+	for i, it := range items {
+		items[i].Minor = it.Role == screen.Toggle
+	}
 	if f.m.helps(f.page) {
 		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: modes[3]})
 	}

@@ -372,6 +372,12 @@ func TestExploringByTouch(t *testing.T) {
 	}
 }
 
+func TestAFingerOnEmptySpaceGetsAnAnswer(t *testing.T) {
+	k := listening()
+	k.Finger(flow.FingerDown, 1, k.Screen().Items[0].Rect.Y+500)
+	says(t, k, "speech.nothing_here")
+}
+
 func TestTapsFarApartChooseNothing(t *testing.T) {
 	k := speaking()
 	hold(k, "tile:0")

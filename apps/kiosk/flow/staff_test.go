@@ -71,6 +71,21 @@ func TestWrongPINsLockTheMenuAcrossARestart(t *testing.T) {
 	shows(t, restarted, "staff")
 }
 
+func TestAWrongPINSaysHowManyAttemptsAreLeft(t *testing.T) {
+	k := guarded()
+	k.Strike("F12")
+	k.Type("000000")
+	k.Type("12")
+	k.Tell(flow.Scanned{Text: "0000", Now: k.Now})
+	if label(k, "note") != "service.pin_too_fast" {
+		t.Errorf("after a burst of digits it shows %s", label(k, "note"))
+	}
+	k.Type("000000")
+	if it, _ := k.Screen().Item("note"); it.Label.Key != "service.pin_wrong" || it.Label.N != 3 {
+		t.Errorf("shows %+v", it.Label)
+	}
+}
+
 func TestAResidentCannotChooseThePIN(t *testing.T) {
 	k := newKiosk()
 	k.Wait(11 * time.Minute)

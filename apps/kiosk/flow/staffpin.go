@@ -152,9 +152,10 @@ func (m *Model) pinHashed(h PINHashed) []Intent {
 		m.turn(pageStaff)
 		return append(m.keepSettings(), Log{"the staff menu was opened"})
 	}
-	s.typed, s.result = "", phrase.T("service.pin_wrong")
-	if kept.Failures++; kept.Failures >= pinTries {
-		kept.Failures, kept.LockedUntil = 0, m.now.Add(lockedFor)
+	kept.Failures++
+	s.typed, s.result = "", phrase.Plural("service.pin_wrong", pinTries-kept.Failures)
+	if kept.Failures >= pinTries {
+		kept.Failures, kept.LockedUntil, s.result = 0, m.now.Add(lockedFor), phrase.Text{}
 	}
 	return append(m.keepSettings(), Log{"a wrong PIN was typed"})
 }

@@ -117,7 +117,7 @@ func (p *togglePiece) show(v *View, it screen.Item) {
 	switch {
 	case v.look.Large:
 		size = v.look.Least
-	case len(it.Detail) < 2 && !it.Private: // a mode or a language, in the strip
+	case it.Minor:
 		size *= 0.8
 	}
 	view := widgets.SettingView{

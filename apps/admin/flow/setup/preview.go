@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	kiosk "okienko/apps/kiosk/flow"
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -34,7 +35,7 @@ func (v view) paper(s plan.Service) []page.Block {
 
 // room formats a desk's room and floor.
 func (v view) room(d plan.Desk) string {
-	switch floor := d.Floor.In(v.lang); {
+	switch floor := i18n.Floor(v.lang, d.Floor.In(v.lang)); {
 	case d.Room == "":
 		return floor
 	case floor == "":

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"strings"
+
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -12,9 +14,20 @@ import (
 func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
 	f.choice("announce", announcements, func(p *plan.Plan) string { return string(hall(p).Announce) },
 		func(p *plan.Plan, id string) { hall(p).Announce = plan.Announcement(id) })
-	f.number("volume", func(p *plan.Plan) *int { return &hall(p).Volume })
+	f.add("volume", field{
+		half: true, parseErrorKey: "setup.fault_volume",
+		get: func(p *plan.Plan) string { return digits(hall(p).Volume) },
+		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
+			var volume int
+			ok := setNumber(&volume, strings.TrimRight(text, "% "), 0) && volume <= plan.FullVolume
+			if ok {
+				hall(p).Volume = volume
+			}
+			return ok
+		},
+	})
 	f.add("quiet_hours", field{
-		half: true, parseErrorKey: "problem.wrong_hours",
+		half: true, parseErrorKey: "setup.fault_quiet_hours",
 		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietHours) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 			span, ok := calendartext.ReadHours(text)
