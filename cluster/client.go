@@ -59,7 +59,7 @@ type Client struct {
 	requests  requests
 	questions questions
 	contact   contact
-	retell    atomic.Bool // set by Retell
+	refresh   atomic.Bool // set by Refresh
 	logged    logged
 
 	// Owned by the follow goroutine.
@@ -104,9 +104,9 @@ func (c *Client) Name() string { return c.name }
 // Now returns the office's time: this machine's clock, corrected by the cluster.
 func (c *Client) Now() queue.Moment { return c.contact.now() }
 
-// Retell asks for News to be called again soon, with Jump set. A window uses it when it starts to
+// Refresh asks for News to be called again soon, with Jump set. A window uses it when it starts to
 // show something else.
-func (c *Client) Retell() { c.retell.Store(true) }
+func (c *Client) Refresh() { c.refresh.Store(true) }
 
 // newName returns a unique client name.
 func newName() string {
@@ -202,7 +202,7 @@ func (c *Client) runSession(ctx context.Context, member string) error {
 			return err
 		}
 		c.publishUnless(conn.frameBuffered(FrameCommit))
-		if c.index > 0 && c.retell.Swap(false) {
+		if c.index > 0 && c.refresh.Swap(false) {
 			c.publish() // flush earlier changes
 			c.cfg.News(feed.News{State: c.state, Now: c.Now(), Jump: true})
 		}
@@ -246,7 +246,7 @@ func (c *Client) beat(f Frame) error {
 	was := c.contact.now()
 	current := c.contact.beat(b, c.index)
 	if c.contact.now().Since(was).Abs() > feed.MaxClockOff {
-		c.retell.Store(true) // earlier news used the wrong time
+		c.refresh.Store(true) // earlier news used the wrong time
 	}
 	switch {
 	case current:

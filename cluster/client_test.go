@@ -334,7 +334,7 @@ func TestNewsIsRedeliveredOnRequest(t *testing.T) {
 	one.Send(stateFrame(t, 10, office.New()), commit(t, 11, pass(5)))
 	w.Until(at(5000))
 	<-jumps
-	w.Retell()
+	w.Refresh()
 	one.beat(11)
 	if now := <-jumps; now != 5000 {
 		t.Errorf("it tells of the moment %d", now)

@@ -34,3 +34,6 @@ func (i *Identity) Live(in joining.Incarnation) { i.SetIncarnation(in) }
 
 // Deprecated: use [Identity.AdvanceIncarnation].
 func (i *Identity) LiveOn(in joining.Incarnation) { i.AdvanceIncarnation(in) }
+
+// Deprecated: use [Client.Refresh].
+func (c *Client) Retell() { c.Refresh() }

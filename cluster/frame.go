@@ -3,6 +3,7 @@ package cluster
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/json"
 	"fmt"
@@ -112,7 +113,10 @@ type Beat struct {
 	Leader  string       `json:"leader,omitempty"`
 	Index   uint64       `json:"index"`             // the last entry that it has applied
 	Stopped string       `json:"stopped,omitempty"` // the command that its version cannot apply
-	Ails    feed.Trouble `json:"ails,omitempty"`    // a problem to show at its machine
+	Trouble feed.Trouble `json:"ails,omitempty"`    // a problem to show at its machine
+
+	// Deprecated: use Trouble.
+	Ails feed.Trouble `json:"-"`
 }
 
 // BeatEvery is the heartbeat interval.
@@ -120,6 +124,7 @@ const BeatEvery = 250 * time.Millisecond
 
 // BeatFrame encodes a heartbeat.
 func BeatFrame(b Beat) Frame {
+	b.Trouble = cmp.Or(b.Trouble, b.Ails)
 	body, _ := json.Marshal(b) // plain fields: it cannot fail
 	return Frame{Kind: FrameBeat, Body: body}
 }
@@ -128,5 +133,6 @@ func BeatFrame(b Beat) Frame {
 func ReadBeat(f Frame) (Beat, error) {
 	var b Beat
 	err := json.Unmarshal(f.Body, &b)
+	b.Ails = b.Trouble
 	return b, err
 }

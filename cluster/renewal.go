@@ -82,7 +82,7 @@ func (r *Renewal) Run(ctx context.Context) {
 	var asked time.Time
 	told := feed.NoTrouble
 	for {
-		if now := r.ails(); now != told && r.Tell != nil {
+		if now := r.trouble(); now != told && r.Tell != nil {
 			told = now
 			r.Tell(now)
 		}
@@ -112,8 +112,8 @@ func (r *Renewal) Run(ctx context.Context) {
 
 func (r *Renewal) store() Credentials { return cmp.Or(r.Credentials, Credentials{Folder: r.Folder}) }
 
-// ails returns feed.CertificateEnded if the certificate has expired.
-func (r *Renewal) ails() feed.Trouble {
+// trouble returns feed.CertificateEnded if the certificate has expired.
+func (r *Renewal) trouble() feed.Trouble {
 	if r.Identity.Ended() {
 		return feed.CertificateExpired
 	}

@@ -111,7 +111,7 @@ func flowConfig(s *appshell.Shell) flow.Config {
 // show reconfigures the display from the setup answers.
 func (h *hall) show(a answers.Answers) {
 	h.loop.Send(flow.Placed{Hall: a.Hall, Layout: layouts[a.Layout], Desk: a.Desk, Diagonal: a.Inches})
-	h.link.Client().Retell()
+	h.link.Client().Refresh()
 }
 
 // layouts maps the machine file's layout names to the flow's.

@@ -158,7 +158,7 @@ func (k *kiosk) applySetup(a answers.Answers) {
 	if err := k.printing.use(a.Printer, a.Paper); err != nil {
 		k.log.Error("the kiosk prints nothing", "error", err)
 	}
-	k.link.Client().Retell()
+	k.link.Client().Refresh()
 }
 
 // execute executes an intent.
@@ -181,7 +181,7 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 	case flow.PlayFilm:
 		k.playFilm(ctx, i.Name)
 	case flow.Refresh:
-		k.link.Client().Retell()
+		k.link.Client().Refresh()
 	case flow.HashPIN:
 		k.hashPIN(i)
 	case flow.KeepSettings:

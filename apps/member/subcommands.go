@@ -111,8 +111,8 @@ func status(ctx context.Context, file string) error {
 		return err
 	}
 	fmt.Printf("member: %s\nleader: %s\ncurrent: %t\nentry: %d\n", beat.Member, beat.Leader, beat.Current, beat.Index)
-	if beat.Ails != feed.NoTrouble {
-		fmt.Println("ails:", i18n.Translate("en", "trouble."+string(beat.Ails), 0, nil))
+	if beat.Trouble != feed.NoTrouble {
+		fmt.Println("trouble:", i18n.Translate("en", "trouble."+string(beat.Trouble), 0, nil))
 	}
 	return nil
 }

@@ -98,6 +98,6 @@ func (w *clientConn) beat() cluster.Frame {
 		Leader:  leader.ID,
 		Index:   index,
 		Stopped: m.machine.tooOld(),
-		Ails:    m.currentWarning(),
+		Trouble: m.currentWarning(),
 	})
 }

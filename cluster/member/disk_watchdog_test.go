@@ -82,11 +82,11 @@ func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
 	until(t, "another one leads", func() bool { return o.Leader() != "m1" })
 	until(t, "the windows of its machine hear of it", func() bool {
 		b, err := cluster.Ask(t.Context(), o.Identity("m1"), o.Members[0])
-		return err == nil && b.Ails == feed.DiskScarce
+		return err == nil && b.Trouble == feed.DiskScarce
 	})
 	until(t, "those of another one do not", func() bool {
 		b, err := cluster.Ask(t.Context(), o.Identity("m2"), o.Members[1])
-		return err == nil && b.Ails == feed.NoTrouble
+		return err == nil && b.Trouble == feed.NoTrouble
 	})
 	w.Must(clustertest.Issue())
 }

@@ -34,9 +34,9 @@ func (p place) Dial(ctx context.Context, a string) (net.Conn, error) {
 // computer is a machine of an office formed by joining, with its own network stack.
 type computer struct {
 	*clustertest.Formed
-	host  *lan.Host
-	clock func() time.Time
-	ails  *atomic.Value // the feed.Trouble that its window reports for its certificate
+	host    *lan.Host
+	clock   func() time.Time
+	trouble *atomic.Value // the feed.Trouble that its window reports for its certificate
 }
 
 // moveTo changes the computer's address while it is off, as DHCP may do overnight.
@@ -56,7 +56,7 @@ func (c computer) watch() *clustertest.Window {
 		c.T.Fatal(err)
 	}
 	identity.Network, identity.Clock = place{c.host}, c.clock
-	r := &cluster.Renewal{Folder: c.Folder, Identity: identity, Log: slog.New(slog.DiscardHandler), Tell: func(t feed.Trouble) { c.ails.Store(t) }}
+	r := &cluster.Renewal{Folder: c.Folder, Identity: identity, Log: slog.New(slog.DiscardHandler), Tell: func(t feed.Trouble) { c.trouble.Store(t) }}
 	ctx, cancel := context.WithCancel(context.Background())
 	var renewing sync.WaitGroup
 	renewing.Go(func() { r.Run(ctx) })
@@ -71,7 +71,7 @@ func (c computer) watch() *clustertest.Window {
 type routed struct {
 	members []computer
 	clerk   *clustertest.Window
-	ails    *atomic.Value // the clerk's
+	trouble *atomic.Value // the clerk's
 	later   *atomic.Int64 // clock offset added overnight
 }
 
@@ -116,7 +116,7 @@ func newRouted(t *testing.T) routed {
 		var h cluster.Health
 		return w.Client.Ask(t.Context(), cluster.AboutHealth, nil, &h) == nil && h.Tolerated == 1
 	})
-	o := routed{all[:3], all[3].watch(), all[3].ails, later}
+	o := routed{all[:3], all[3].watch(), all[3].trouble, later}
 	o.clerk.UntilContact("the clerk's window is current", isCurrent)
 	return o
 }
@@ -181,13 +181,13 @@ func TestTheOfficeIsFoundAgain(t *testing.T) {
 			c.Stop()
 		}
 		o.later.Store(int64(400 * 24 * time.Hour)) // a long closure
-		until(t, "the clerk's window says so", func() bool { return o.ails.Load() == feed.CertificateExpired })
+		until(t, "the clerk's window says so", func() bool { return o.trouble.Load() == feed.CertificateExpired })
 		o.movedOverNight(t, 97, o.members...)
 		o.clerk.Until("all have new certificates", func(s *office.State) bool {
 			return !slices.ContainsFunc(s.Machines.Machines, func(m machines.Machine) bool {
 				return m.Expires.Time().Before(time.Now().Add(joining.MachineFor + 300*24*time.Hour))
 			})
 		})
-		until(t, "the clerk's window says so no more", func() bool { return o.ails.Load() == feed.NoTrouble })
+		until(t, "the clerk's window says so no more", func() bool { return o.trouble.Load() == feed.NoTrouble })
 	})
 }

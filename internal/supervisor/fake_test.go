@@ -119,7 +119,7 @@ func (p fakeConfig) beat(ctx context.Context, raw *tls.Conn) {
 	}
 	tick := time.NewTicker(cluster.BeatEvery)
 	defer tick.Stop()
-	for c.Send(cluster.BeatFrame(cluster.Beat{Member: p.ID, Now: queue.At(time.Now()), Current: true, Ails: p.Trouble})) == nil {
+	for c.Send(cluster.BeatFrame(cluster.Beat{Member: p.ID, Now: queue.At(time.Now()), Current: true, Trouble: p.Trouble})) == nil {
 		select {
 		case <-ctx.Done():
 			return

@@ -96,10 +96,10 @@ func (k *Keeper) monitor(ctx context.Context) bool {
 		if err != nil {
 			return heard
 		}
-		if (!heard || b.Ails != last) && ctx.Err() == nil {
-			k.Tell(b.Ails)
+		if (!heard || b.Trouble != last) && ctx.Err() == nil {
+			k.Tell(b.Trouble)
 		}
-		last = b.Ails
+		last = b.Trouble
 	}
 }
 

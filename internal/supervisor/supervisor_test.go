@@ -120,9 +120,9 @@ func TestASecondWindowGetsTheMembersTrouble(t *testing.T) {
 	if got := readStatus(note.Data).trouble; got != feed.DiskFull {
 		t.Errorf("the note says %q", got)
 	}
-	for ails, want := range map[feed.Trouble]feed.Trouble{feed.DiskFull: feed.DiskFull, feed.NoTrouble: feed.InUse} {
-		if got := TroubleOf(elsewhere(ails).(*Exit).Code); got != want {
-			t.Errorf("%q is told as %q", ails, got)
+	for trouble, want := range map[feed.Trouble]feed.Trouble{feed.DiskFull: feed.DiskFull, feed.NoTrouble: feed.InUse} {
+		if got := TroubleOf(elsewhere(trouble).(*Exit).Code); got != want {
+			t.Errorf("%q is told as %q", trouble, got)
 		}
 	}
 }
