@@ -8,6 +8,7 @@ import (
 	"okienko/internal/appshell"
 	"okienko/internal/devicesetup"
 	"okienko/internal/printer"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -73,7 +74,7 @@ func (q *printQueue) use(name string, paper int) error {
 
 func (q *printQueue) ticket(t flow.PrintTicket) {
 	q.enqueue(printJob{ticket.Face(t.Face.Words()), func(c printer.Condition) flow.Msg {
-		if c == printer.OK {
+		if c == printerstate.OK {
 			return flow.PrintDone{Ticket: t.Ticket}
 		}
 		return flow.PrintDone{Ticket: t.Ticket, Err: string(c)}
@@ -91,7 +92,7 @@ func (q *printQueue) enqueue(job printJob) {
 	select {
 	case q.jobs <- job:
 	default:
-		q.tell(job.result(printer.Fault))
+		q.tell(job.result(printerstate.Fault))
 	}
 }
 

@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/OpenPrinting/goipp"
+
+	"okienko/internal/printer/printerstate"
 )
 
 // cups is a queue of CUPS, reached by IPP.
@@ -42,8 +44,8 @@ var cupsReasons = []struct {
 	reason string
 	is     Condition
 }{
-	{"cover-open", CoverOpen}, {"door-open", CoverOpen}, {"media-empty", PaperOut}, {"media-needed", PaperOut},
-	{"media-jam", Fault}, {"offline", NoAnswer}, {"media-low", PaperLow},
+	{"cover-open", printerstate.CoverOpen}, {"door-open", printerstate.CoverOpen}, {"media-empty", printerstate.PaperOut}, {"media-needed", printerstate.PaperOut},
+	{"media-jam", printerstate.Fault}, {"offline", printerstate.NoAnswer}, {"media-low", printerstate.PaperLow},
 }
 
 func (c cups) condition(ctx context.Context) (Condition, error) {
@@ -52,23 +54,23 @@ func (c cups) condition(ctx context.Context) (Condition, error) {
 	wanted.Values.Add(goipp.TagKeyword, goipp.String("printer-is-accepting-jobs"))
 	reply, err := c.request(ctx, goipp.OpGetPrinterAttributes, nil, wanted)
 	if err != nil {
-		return NoAnswer, err
+		return printerstate.NoAnswer, err
 	}
 	is := cupsCondition(valueOf(reply.Printer, "printer-state-reasons"))
 	switch state := valueOf(reply.Printer, "printer-state"); {
 	case state == printerStopped || valueOf(reply.Printer, "printer-is-accepting-jobs") == "false":
 		if is.CanPrint() {
-			is = Offline
+			is = printerstate.Offline
 		}
 		return is, errors.New("the queue is stopped or rejects jobs; run cupsenable and cupsaccept")
 	case state != printerIdle:
 		return is, nil
 	// CUPS asks a printer only while it prints. The reasons of an idle queue are left from its last
 	// job, and only another job can clear them, so they must not prevent one.
-	case is == PaperOut || is == PaperLow:
-		return PaperLow, nil
+	case is == printerstate.PaperOut || is == printerstate.PaperLow:
+		return printerstate.PaperLow, nil
 	}
-	return Unknown, nil
+	return printerstate.Unknown, nil
 }
 
 func cupsCondition(reasons string) Condition {
@@ -77,7 +79,7 @@ func cupsCondition(reasons string) Condition {
 			return known.is
 		}
 	}
-	return Unknown
+	return printerstate.Unknown
 }
 
 func (c cups) submit(ctx context.Context, name string, data []byte) (job int, err error) {

@@ -16,6 +16,7 @@ import (
 
 	"okienko/internal/printer"
 	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/printer/printerstate"
 )
 
 // cupsBackend hands a job to the fake, as CUPS's socket backend would. It reports no paper, and
@@ -92,7 +93,7 @@ func startCUPS(t *testing.T, ctx context.Context, fake *fakeprinter.Printer) cup
 			t.Logf("%s", log)
 		}
 	})
-	awaitCondition(t, ctx, c.queue(t, "tickets"), printer.Unknown)
+	awaitCondition(t, ctx, c.queue(t, "tickets"), printerstate.Unknown)
 	return c
 }
 
@@ -149,15 +150,15 @@ func TestQueuesOfCUPSThatCannotPrint(t *testing.T) {
 			t.Errorf("%v, want %q in it", err, says)
 		}
 	}
-	check("stopped", printer.Offline, "cupsenable")
-	check("rejecting", printer.Offline, "cupsaccept")
-	check("absent", printer.NoAnswer, "no such queue")
+	check("stopped", printerstate.Offline, "cupsenable")
+	check("rejecting", printerstate.Offline, "cupsaccept")
+	check("absent", printerstate.NoAnswer, "no such queue")
 
 	must(t, os.WriteFile(cups.dir+"/broken", nil, 0o600))
-	refused(t, cups.queue(t, "tickets").Print(ctx, short()), printer.Busy, true)
+	refused(t, cups.queue(t, "tickets").Print(ctx, short()), printerstate.Busy, true)
 
 	cups.stop()
-	check("tickets", printer.NoAnswer, cups.address)
+	check("tickets", printerstate.NoAnswer, cups.address)
 }
 
 func TestCUPSDoesNotPrintAFailedTicketLater(t *testing.T) {
@@ -169,15 +170,15 @@ func TestCUPSDoesNotPrintAFailedTicketLater(t *testing.T) {
 	defer giveUp()
 	failed := make(chan error, 1)
 	go func() { failed <- p.Print(patience, sample("A012")) }()
-	awaitCondition(t, ctx, p, printer.PaperOut)
+	awaitCondition(t, ctx, p, printerstate.PaperOut)
 	giveUp()
-	refused(t, <-failed, printer.PaperOut, true)
+	refused(t, <-failed, printerstate.PaperOut, true)
 
 	// CUPS still says "no paper", and will until a job gets through.
-	awaitCondition(t, ctx, p, printer.PaperLow)
+	awaitCondition(t, ctx, p, printerstate.PaperLow)
 	must(t, os.Remove(cups.dir+"/empty"))
 	next := sample("A013")
 	must(t, p.Print(ctx, next))
 	onlyTicketIs(t, ctx, fake, next)
-	awaitCondition(t, ctx, p, printer.Unknown)
+	awaitCondition(t, ctx, p, printerstate.Unknown)
 }

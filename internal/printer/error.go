@@ -3,6 +3,8 @@ package printer
 import (
 	"errors"
 	"fmt"
+
+	"okienko/internal/printer/printerstate"
 )
 
 // Error says why a ticket was not delivered.
@@ -33,11 +35,24 @@ func newError(printer, op string, c Condition, cause error) *Error {
 // ConditionOf returns the condition in an error from Print, or OK for nil.
 func ConditionOf(err error) Condition {
 	if err == nil {
-		return OK
+		return printerstate.OK
 	}
 	var e *Error
 	if errors.As(err, &e) {
 		return e.Condition
 	}
-	return Unknown
+	return printerstate.Unknown
+}
+
+// remedies say what to do, for logs and for the person at the machine.
+var remedies = map[Condition]string{
+	printerstate.PaperLow:  "put in a new roll soon",
+	printerstate.Unknown:   "look at the printer",
+	printerstate.PaperOut:  "put in a new roll",
+	printerstate.CoverOpen: "close the cover",
+	printerstate.Offline:   "press the button that makes the printer ready",
+	printerstate.Fault:     "switch the printer off and on; if it goes on, call service",
+	printerstate.Busy:      "look for paper and close the cover; if both are well, switch the printer off and on",
+	printerstate.NoAnswer:  "check that the printer is switched on and its cable is in",
+	printerstate.NoPrinter: "connect a printer and choose it at the kiosk",
 }

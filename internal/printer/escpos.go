@@ -7,6 +7,7 @@ import (
 	"net"
 	"time"
 
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -58,7 +59,7 @@ func newESCPOS(address string, connect func(context.Context) (wire, error)) *ESC
 // the status again.
 func (p *ESCPOS) Print(ctx context.Context, job Job) error {
 	if job.Raster == nil {
-		return newError(p.address, "send", Unknown, errors.New("the job has no ticket"))
+		return newError(p.address, "send", printerstate.Unknown, errors.New("the job has no ticket"))
 	}
 	l, err := p.dial(ctx)
 	if err != nil {
@@ -79,7 +80,7 @@ func (p *ESCPOS) Print(ctx context.Context, job Job) error {
 func (p *ESCPOS) Condition(ctx context.Context) Condition {
 	l, err := p.dial(ctx)
 	if err != nil {
-		return NoAnswer
+		return printerstate.NoAnswer
 	}
 	defer l.close()
 	l.forgetOld()
@@ -96,12 +97,12 @@ func (p *ESCPOS) dial(ctx context.Context) (*session, error) {
 	select {
 	case <-p.turn:
 	case <-ctx.Done():
-		return nil, newError(p.address, "connect", Unknown, ctx.Err())
+		return nil, newError(p.address, "connect", printerstate.Unknown, ctx.Err())
 	}
 	conn, err := p.connect(ctx)
 	if err != nil {
 		p.turn <- struct{}{}
-		return nil, newError(p.address, "connect", NoAnswer, err)
+		return nil, newError(p.address, "connect", printerstate.NoAnswer, err)
 	}
 	return p.newSession(ctx, conn), nil
 }

@@ -12,6 +12,7 @@ import (
 
 	"okienko/internal/printer"
 	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -69,14 +70,14 @@ var conditions = []struct {
 	status fakeprinter.Status
 	want   printer.Condition
 }{
-	{fakeprinter.Status{}, printer.OK},
-	{fakeprinter.Status{PaperLow: true}, printer.PaperLow},
-	{fakeprinter.Status{PaperOut: true}, printer.PaperOut},
-	{fakeprinter.Status{CoverOpen: true}, printer.CoverOpen},
-	{fakeprinter.Status{CoverOpen: true, PaperOut: true}, printer.CoverOpen},
-	{fakeprinter.Status{Offline: true}, printer.Offline},
-	{fakeprinter.Status{Fault: true}, printer.Fault},
-	{fakeprinter.Status{Silent: true}, printer.Busy},
+	{fakeprinter.Status{}, printerstate.OK},
+	{fakeprinter.Status{PaperLow: true}, printerstate.PaperLow},
+	{fakeprinter.Status{PaperOut: true}, printerstate.PaperOut},
+	{fakeprinter.Status{CoverOpen: true}, printerstate.CoverOpen},
+	{fakeprinter.Status{CoverOpen: true, PaperOut: true}, printerstate.CoverOpen},
+	{fakeprinter.Status{Offline: true}, printerstate.Offline},
+	{fakeprinter.Status{Fault: true}, printerstate.Fault},
+	{fakeprinter.Status{Silent: true}, printerstate.Busy},
 }
 
 func TestConditions(t *testing.T) {
@@ -121,7 +122,7 @@ func refused(t *testing.T, err error, want printer.Condition, started bool) {
 func TestPaperEndsInTheMiddle(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.RunOutAfter(300)
-	refused(t, p.Print(ctx, sample("A012")), printer.PaperOut, true)
+	refused(t, p.Print(ctx, sample("A012")), printerstate.PaperOut, true)
 	nextIsWhole(t, ctx, fake, p)
 }
 
@@ -147,8 +148,8 @@ func TestBehindAnInterfaceBoard(t *testing.T) {
 		status fakeprinter.Status
 		want   printer.Condition
 	}{
-		"no paper":   {fakeprinter.Status{PaperOut: true}, printer.PaperOut},
-		"open cover": {fakeprinter.Status{CoverOpen: true}, printer.CoverOpen},
+		"no paper":   {fakeprinter.Status{PaperOut: true}, printerstate.PaperOut},
+		"open cover": {fakeprinter.Status{CoverOpen: true}, printerstate.CoverOpen},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fake, p, ctx := startEpson(t)
@@ -165,7 +166,7 @@ func TestBehindAnInterfaceBoard(t *testing.T) {
 func TestPaperEndsBehindAnInterfaceBoard(t *testing.T) {
 	fake, p, ctx := startEpson(t)
 	fake.RunOutAfter(300)
-	refused(t, p.Print(ctx, sample("A012")), printer.PaperOut, true)
+	refused(t, p.Print(ctx, sample("A012")), printerstate.PaperOut, true)
 	nextIsWhole(t, ctx, fake, p)
 }
 
@@ -185,7 +186,7 @@ func startEpson(t *testing.T) (*fakeprinter.Printer, printer.Printer, context.Co
 func TestAHotHead(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{Hot: true})
-	if got := p.Condition(ctx); got != printer.OK {
+	if got := p.Condition(ctx); got != printerstate.OK {
 		t.Errorf("condition %s", got)
 	}
 	printed := make(chan error, 1)
@@ -205,7 +206,7 @@ func TestPaperEndsInTheMiddleOfAClone(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Set(fakeprinter.Status{NoFence: true})
 	fake.RunOutAfter(20)
-	refused(t, p.Print(ctx, short()), printer.PaperOut, true)
+	refused(t, p.Print(ctx, short()), printerstate.PaperOut, true)
 }
 
 // The printer has accepted the whole ticket and still reports ready. Only waiting for the fence
@@ -217,7 +218,7 @@ func TestPaperEndsAfterAllWasSent(t *testing.T) {
 			fake.Set(fakeprinter.Status{NoFence: clone})
 			fake.RunOutAfter(20)
 			fake.StallFor(4 + 4) // the round before, and the first one after
-			refused(t, p.Print(ctx, short()), printer.PaperOut, true)
+			refused(t, p.Print(ctx, short()), printerstate.PaperOut, true)
 		})
 	}
 }
@@ -233,8 +234,8 @@ func TestCloneWithoutFence(t *testing.T) {
 func TestUnpluggedInTheMiddle(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.UnplugAfter(20_000)
-	refused(t, p.Print(ctx, sample("A012")), printer.NoAnswer, true)
-	if got := p.Condition(ctx); got != printer.NoAnswer {
+	refused(t, p.Print(ctx, sample("A012")), printerstate.NoAnswer, true)
+	if got := p.Condition(ctx); got != printerstate.NoAnswer {
 		t.Errorf("unplugged, but %s", got)
 	}
 	fake.PlugIn()
@@ -249,8 +250,8 @@ func TestUnpluggedInTheMiddle(t *testing.T) {
 func TestSwitchedOff(t *testing.T) {
 	fake, p, ctx := start(t)
 	fake.Close()
-	refused(t, p.Print(ctx, short()), printer.NoAnswer, false)
-	if got := p.Condition(ctx); got != printer.NoAnswer {
+	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)
+	if got := p.Condition(ctx); got != printerstate.NoAnswer {
 		t.Errorf("condition %s", got)
 	}
 }
@@ -262,7 +263,7 @@ func TestSilentPrinter(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := p.Condition(ctx); got != printer.Unknown {
+	if got := p.Condition(ctx); got != printerstate.Unknown {
 		t.Errorf("condition %s", got)
 	}
 	if err := p.Print(ctx, sample("A012")); err != nil {
@@ -303,7 +304,7 @@ func TestCancelledContext(t *testing.T) {
 	brief, cancel := context.WithTimeout(ctx, 50*time.Millisecond)
 	defer cancel()
 	err := p.Print(brief, short())
-	refused(t, err, printer.Unknown, false)
+	refused(t, err, printerstate.Unknown, false)
 	if !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("error %v hides that the time was up", err)
 	}
@@ -320,7 +321,7 @@ func TestMute(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	refused(t, printer.NewESCPOS(l.Addr().String()).Print(context.Background(), short()), printer.Busy, false)
+	refused(t, printer.NewESCPOS(l.Addr().String()).Print(context.Background(), short()), printerstate.Busy, false)
 }
 
 // Raster data that looks like a real-time command must not be executed.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"okienko/internal/durable"
+	"okienko/internal/printer/printerstate"
 )
 
 // Folder prints into a folder: one PNG per ticket, at actual size.
@@ -20,14 +21,14 @@ func NewFolder(path string) *Folder { return &Folder{path} }
 // Print writes the ticket atomically.
 func (f *Folder) Print(ctx context.Context, job Job) error {
 	if err := ctx.Err(); err != nil {
-		return f.failed(Unknown, err)
+		return f.failed(printerstate.Unknown, err)
 	}
 	name := fileName(job.ID)
 	if name == "" || job.Raster == nil {
-		return f.failed(Unknown, errors.New("the job has no ID or no ticket"))
+		return f.failed(printerstate.Unknown, errors.New("the job has no ID or no ticket"))
 	}
 	if err := f.write(name, job); err != nil {
-		return f.failed(Fault, err)
+		return f.failed(printerstate.Fault, err)
 	}
 	return nil
 }
@@ -42,21 +43,21 @@ func (f *Folder) write(name string, job Job) error {
 // Condition checks that the folder is writable.
 func (f *Folder) Condition(context.Context) Condition {
 	if err := os.MkdirAll(f.path, 0o755); err != nil {
-		return Fault
+		return printerstate.Fault
 	}
 	tmp, err := os.CreateTemp(f.path, ".ticket-*")
 	if err != nil {
-		return Fault
+		return printerstate.Fault
 	}
 	if errors.Join(tmp.Close(), os.Remove(tmp.Name())) != nil {
-		return Fault
+		return printerstate.Fault
 	}
-	return OK
+	return printerstate.OK
 }
 
 func (f *Folder) failed(c Condition, cause error) error {
 	e := newError(f.path, "write", c, cause)
-	if c == Fault {
+	if c == printerstate.Fault {
 		e.Remedy = "check that the disk has room and the folder may be written to"
 	}
 	return e

@@ -25,8 +25,12 @@ import (
 	"net"
 	"strings"
 
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
+
+// Condition is a printer's status.
+type Condition = printerstate.Condition
 
 // Job is one ticket to print.
 type Job struct {

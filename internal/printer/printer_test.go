@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"okienko/internal/printer"
+	"okienko/internal/printer/printerstate"
 )
 
 func TestOpen(t *testing.T) {
@@ -43,7 +44,7 @@ func TestFolder(t *testing.T) {
 	if err != nil || m.Bounds().Dx() != job.Raster.Width || m.Bounds().Dy() != job.Raster.Height {
 		t.Errorf("picture %v, %v", m.Bounds(), err)
 	}
-	if got := p.Condition(context.Background()); got != printer.OK {
+	if got := p.Condition(context.Background()); got != printerstate.OK {
 		t.Errorf("condition %s", got)
 	}
 	if files, _ := os.ReadDir(dir); len(files) != 1 {
@@ -75,8 +76,8 @@ func TestUnwritableFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	p := printer.NewFolder(path)
-	refused(t, p.Print(context.Background(), short()), printer.Fault, false)
-	if got := p.Condition(context.Background()); got != printer.Fault {
+	refused(t, p.Print(context.Background(), short()), printerstate.Fault, false)
+	if got := p.Condition(context.Background()); got != printerstate.Fault {
 		t.Errorf("condition %s", got)
 	}
 }
@@ -86,9 +87,9 @@ func TestConditionOf(t *testing.T) {
 		err  error
 		want printer.Condition
 	}{
-		{nil, printer.OK},
-		{errors.New("other"), printer.Unknown},
-		{&printer.Error{Condition: printer.PaperOut}, printer.PaperOut},
+		{nil, printerstate.OK},
+		{errors.New("other"), printerstate.Unknown},
+		{&printer.Error{Condition: printerstate.PaperOut}, printerstate.PaperOut},
 	} {
 		if got := printer.ConditionOf(c.err); got != c.want {
 			t.Errorf("ConditionOf(%v) = %s, want %s", c.err, got, c.want)
@@ -98,9 +99,9 @@ func TestConditionOf(t *testing.T) {
 
 func TestWhichConditionsBlockPrintingOrAlertStaff(t *testing.T) {
 	for c, want := range map[printer.Condition][2]bool{ // can print, tell staff
-		printer.OK: {true, false}, printer.PaperLow: {true, true}, printer.Unknown: {true, false},
-		printer.PaperOut: {false, true}, printer.CoverOpen: {false, true}, printer.Offline: {false, true},
-		printer.Fault: {false, true}, printer.NoAnswer: {false, true}, printer.Busy: {false, true},
+		printerstate.OK: {true, false}, printerstate.PaperLow: {true, true}, printerstate.Unknown: {true, false},
+		printerstate.PaperOut: {false, true}, printerstate.CoverOpen: {false, true}, printerstate.Offline: {false, true},
+		printerstate.Fault: {false, true}, printerstate.NoAnswer: {false, true}, printerstate.Busy: {false, true},
 	} {
 		if c.CanPrint() != want[0] || c.TellStaff() != want[1] {
 			t.Errorf("%s: can print %t, tell staff %t", c, c.CanPrint(), c.TellStaff())

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"okienko/internal/durable"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -70,13 +71,13 @@ func (r Roll) Changed() Roll {
 // out and is back counts as a new roll.
 func (r Roll) Observe(c Condition) (Roll, Condition) {
 	switch {
-	case c == PaperLow || c == PaperOut:
+	case c == printerstate.PaperLow || c == printerstate.PaperOut:
 		r.Sensed = c
-	case c == OK && r.Sensed != "":
+	case c == printerstate.OK && r.Sensed != "":
 		r = Roll{LengthMM: r.LengthMM}
 	}
-	if (c == OK || c == Unknown) && r.LengthMM > 0 && r.PrintedMM >= r.LengthMM*9/10 {
-		c = PaperLow
+	if (c == printerstate.OK || c == printerstate.Unknown) && r.LengthMM > 0 && r.PrintedMM >= r.LengthMM*9/10 {
+		c = printerstate.PaperLow
 	}
 	return r, c
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"okienko/internal/printer"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -20,13 +21,13 @@ func TestPaperIsLowAtNineTenthsAcrossRestarts(t *testing.T) {
 			must(t, roll.Save(data))
 			roll = printer.LoadRoll(data, 10)
 		}
-		for _, own := range []printer.Condition{printer.OK, printer.Unknown} {
-			if _, got := roll.Observe(own); (got == printer.PaperLow) != (n >= 90) {
+		for _, own := range []printer.Condition{printerstate.OK, printerstate.Unknown} {
+			if _, got := roll.Observe(own); (got == printerstate.PaperLow) != (n >= 90) {
 				t.Fatalf("%s after %d tickets of 100", got, n)
 			}
 		}
 	}
-	if _, got := roll.Observe(printer.CoverOpen); got != printer.CoverOpen {
+	if _, got := roll.Observe(printerstate.CoverOpen); got != printerstate.CoverOpen {
 		t.Errorf("%s hides an open cover", got)
 	}
 	if got := roll.Changed(); got != (printer.Roll{LengthMM: 10_000}) {
@@ -36,12 +37,12 @@ func TestPaperIsLowAtNineTenthsAcrossRestarts(t *testing.T) {
 
 func TestPaperThatIsBackIsANewRoll(t *testing.T) {
 	for between, wantMM := range map[printer.Condition]int{
-		printer.PaperOut: 0, printer.PaperLow: 0, printer.CoverOpen: 5000, printer.NoAnswer: 5000,
+		printerstate.PaperOut: 0, printerstate.PaperLow: 0, printerstate.CoverOpen: 5000, printerstate.NoAnswer: 5000,
 	} {
 		data := t.TempDir()
 		roll, _ := printer.Roll{LengthMM: 10_000, PrintedMM: 5000}.Observe(between)
 		must(t, roll.Save(data)) // rolls are changed with the power off, too
-		if roll, _ = printer.LoadRoll(data, 0).Observe(printer.OK); roll != (printer.Roll{LengthMM: 10_000, PrintedMM: wantMM}) {
+		if roll, _ = printer.LoadRoll(data, 0).Observe(printerstate.OK); roll != (printer.Roll{LengthMM: 10_000, PrintedMM: wantMM}) {
 			t.Errorf("after %s: %+v", between, roll)
 		}
 	}
@@ -49,7 +50,7 @@ func TestPaperThatIsBackIsANewRoll(t *testing.T) {
 
 func TestARollOfUnknownLengthIsCountedOnceChanged(t *testing.T) {
 	roll := printer.Roll{PrintedMM: 1_000_000}
-	if _, got := roll.Observe(printer.OK); got != printer.OK {
+	if _, got := roll.Observe(printerstate.OK); got != printerstate.OK {
 		t.Errorf("condition %s", got)
 	}
 	if got := roll.Changed(); got != (printer.Roll{LengthMM: 30_000}) {

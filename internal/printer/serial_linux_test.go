@@ -3,8 +3,8 @@ package printer_test
 import (
 	"testing"
 
-	"okienko/internal/printer"
 	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/printer/printerstate"
 )
 
 func TestATicketThroughASerialPort(t *testing.T) {
@@ -24,14 +24,14 @@ func TestConditionsThroughASerialPort(t *testing.T) {
 		}
 	}
 	fake.Set(fakeprinter.Status{PaperOut: true})
-	refused(t, p.Print(ctx, short()), printer.PaperOut, false)
-	refused(t, open(t, "serial:"+t.TempDir()+"/ttyUSB0", "").Print(ctx, short()), printer.NoAnswer, false)
+	refused(t, p.Print(ctx, short()), printerstate.PaperOut, false)
+	refused(t, open(t, "serial:"+t.TempDir()+"/ttyUSB0", "").Print(ctx, short()), printerstate.NoAnswer, false)
 }
 
 func TestPaperEndsOnASerialPort(t *testing.T) {
 	fake, _, ctx := start(t)
 	p := open(t, "serial:"+terminal(t, fake, false), "")
 	fake.RunOutAfter(300)
-	refused(t, p.Print(ctx, sample("A012")), printer.PaperOut, true)
+	refused(t, p.Print(ctx, sample("A012")), printerstate.PaperOut, true)
 	nextIsWhole(t, ctx, fake, p)
 }

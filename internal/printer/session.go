@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
 
@@ -119,7 +120,7 @@ func (l *session) send(r *ticket.Raster) *Error {
 }
 
 func (l *session) reason(cause error) Condition {
-	if conditionOfIOError(cause) == Busy {
+	if conditionOfIOError(cause) == printerstate.Busy {
 		l.force()
 		if c, err := l.ask(); err == nil && !c.CanPrint() {
 			return c
@@ -132,9 +133,9 @@ func (l *session) reason(cause error) Condition {
 // unplugged would not have accepted the connection.
 func conditionOfIOError(cause error) Condition {
 	if errors.Is(cause, os.ErrDeadlineExceeded) {
-		return Busy
+		return printerstate.Busy
 	}
-	return NoAnswer
+	return printerstate.NoAnswer
 }
 
 // force turns on forced transmission to a busy printer and reports whether this call turned it on.
@@ -188,16 +189,16 @@ func (l *session) pause() {
 // ask sends the four status queries in turn and returns the condition.
 func (l *session) ask() (Condition, error) {
 	if l.printer.Silent {
-		return Unknown, nil
+		return printerstate.Unknown, nil
 	}
 	var answers [questions]byte
 	for i := range answers {
 		if err := l.write(question(byte(i+1)), answerTime); err != nil {
-			return NoAnswer, err
+			return printerstate.NoAnswer, err
 		}
 		b, err := l.await(isAnswer)
 		if err != nil {
-			return NoAnswer, err
+			return printerstate.NoAnswer, err
 		}
 		answers[i] = b
 	}
@@ -213,7 +214,7 @@ func (l *session) await(isAnswer func(byte) bool) (byte, error) {
 		switch {
 		case err == nil && isAnswer(b):
 			return b, nil
-		case err != nil && (conditionOfIOError(err) != Busy || !l.force()):
+		case err != nil && (conditionOfIOError(err) != printerstate.Busy || !l.force()):
 			return b, err
 		case err != nil:
 			end = time.Now().Add(l.answerTimeout)
@@ -248,7 +249,7 @@ func (l *session) write(data []byte, within time.Duration) error {
 // only its symptom.
 func (l *session) failed(op string, c Condition, cause error) *Error {
 	if ended := l.ended(); ended != nil {
-		c, cause = Unknown, ended
+		c, cause = printerstate.Unknown, ended
 	}
 	return newError(l.printer.address, op, c, cause)
 }

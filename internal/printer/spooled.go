@@ -5,6 +5,8 @@ import (
 	"errors"
 	"slices"
 	"time"
+
+	"okienko/internal/printer/printerstate"
 )
 
 // spooler is a print queue of the operating system, which passes ESC/POS on unchanged.
@@ -30,7 +32,7 @@ const spoolTime = 12 * time.Second
 // does not come out later for someone else.
 func (p spooled) Print(ctx context.Context, job Job) error {
 	if job.Raster == nil {
-		return newError(p.name, "send", Unknown, errors.New("the job has no ticket"))
+		return newError(p.name, "send", printerstate.Unknown, errors.New("the job has no ticket"))
 	}
 	limited, stop := context.WithTimeout(ctx, spoolTime)
 	defer stop()
@@ -43,7 +45,7 @@ func (p spooled) Print(ctx context.Context, job Job) error {
 	defer stop()
 	id, err := p.queue.submit(sending, "Okienko "+job.ID, slices.Concat(encode(job.Raster, p.model)...))
 	if err != nil {
-		return newError(p.name, "send", NoAnswer, err)
+		return newError(p.name, "send", printerstate.NoAnswer, err)
 	}
 	if err = p.await(limited, id); err == nil {
 		return nil
@@ -53,7 +55,7 @@ func (p spooled) Print(ctx context.Context, job Job) error {
 	defer stop()
 	p.queue.cancel(after, id)
 	if c.CanPrint() {
-		c = Busy
+		c = printerstate.Busy
 	}
 	failed := newError(p.name, "finish", c, err)
 	failed.Started = true

@@ -1,5 +1,7 @@
 package printer
 
+import "okienko/internal/printer/printerstate"
+
 // questions is the number of DLE EOT status queries: printer, offline cause, errors and paper
 // roll.
 const questions = 4
@@ -32,17 +34,17 @@ func conditionFrom(a [questions]byte) Condition {
 	cools := coolsDown(a)
 	switch {
 	case offline&coverIsOpen != 0:
-		return CoverOpen
+		return printerstate.CoverOpen
 	case roll&rollEnded != 0 || offline&paperStopped != 0:
-		return PaperOut
+		return printerstate.PaperOut
 	case errors&anyError != 0 || offline&hasError != 0 && !cools:
-		return Fault
+		return printerstate.Fault
 	case printer&isOffline != 0 && !cools:
-		return Offline
+		return printerstate.Offline
 	case roll&nearEnd != 0:
-		return PaperLow
+		return printerstate.PaperLow
 	}
-	return OK
+	return printerstate.OK
 }
 
 // coolsDown reports whether the head is currently too hot to print.

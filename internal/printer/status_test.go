@@ -1,6 +1,10 @@
 package printer
 
-import "testing"
+import (
+	"testing"
+
+	"okienko/internal/printer/printerstate"
+)
 
 // TestConditionFrom uses answers as printers give them.
 func TestConditionFrom(t *testing.T) {
@@ -9,15 +13,15 @@ func TestConditionFrom(t *testing.T) {
 		answers [questions]byte
 		want    Condition
 	}{
-		{"healthy", [questions]byte{0x12, 0x12, 0x12, 0x12}, OK},
-		{"drawer open, nothing of ours", [questions]byte{0x16, 0x12, 0x12, 0x12}, OK},
-		{"roll nearly ended", [questions]byte{0x12, 0x12, 0x12, 0x1e}, PaperLow},
-		{"roll ended", [questions]byte{0x1a, 0x32, 0x12, 0x7e}, PaperOut},
-		{"cover open, paper not seen", [questions]byte{0x1a, 0x36, 0x12, 0x7e}, CoverOpen},
-		{"cutter stuck", [questions]byte{0x1a, 0x52, 0x1a, 0x12}, Fault},
-		{"head too hot", [questions]byte{0x1a, 0x52, 0x52, 0x12}, OK},
-		{"head too hot, cutter stuck", [questions]byte{0x1a, 0x52, 0x5a, 0x12}, Fault},
-		{"paused", [questions]byte{0x1a, 0x12, 0x12, 0x12}, Offline},
+		{"healthy", [questions]byte{0x12, 0x12, 0x12, 0x12}, printerstate.OK},
+		{"drawer open, nothing of ours", [questions]byte{0x16, 0x12, 0x12, 0x12}, printerstate.OK},
+		{"roll nearly ended", [questions]byte{0x12, 0x12, 0x12, 0x1e}, printerstate.PaperLow},
+		{"roll ended", [questions]byte{0x1a, 0x32, 0x12, 0x7e}, printerstate.PaperOut},
+		{"cover open, paper not seen", [questions]byte{0x1a, 0x36, 0x12, 0x7e}, printerstate.CoverOpen},
+		{"cutter stuck", [questions]byte{0x1a, 0x52, 0x1a, 0x12}, printerstate.Fault},
+		{"head too hot", [questions]byte{0x1a, 0x52, 0x52, 0x12}, printerstate.OK},
+		{"head too hot, cutter stuck", [questions]byte{0x1a, 0x52, 0x5a, 0x12}, printerstate.Fault},
+		{"paused", [questions]byte{0x1a, 0x12, 0x12, 0x12}, printerstate.Offline},
 	} {
 		if got := conditionFrom(c.answers); got != c.want {
 			t.Errorf("%s: %s, want %s", c.name, got, c.want)
@@ -33,7 +37,7 @@ func FuzzConditionFrom(f *testing.F) {
 	f.Add(byte(0xff), byte(0x00), byte(0xff), byte(0x00))
 	f.Fuzz(func(t *testing.T, a, b, c, d byte) {
 		got := conditionFrom([questions]byte{a, b, c, d})
-		if _, known := remedies[got]; !known && got != OK {
+		if _, known := remedies[got]; !known && got != printerstate.OK {
 			t.Errorf("no remedy for %q", got)
 		}
 		if a&isOffline != 0 && c&tooHot == 0 && got.CanPrint() {

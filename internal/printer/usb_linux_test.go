@@ -11,6 +11,7 @@ import (
 
 	"okienko/internal/printer"
 	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/printer/printerstate"
 )
 
 // cable returns a device file, a raw terminal, that is relayed to the fake network printer.
@@ -64,7 +65,7 @@ func TestAPrinterOnACable(t *testing.T) {
 		t.Fatal(err)
 	}
 	fake.Set(fakeprinter.Status{PaperLow: true})
-	if got := p.Condition(ctx); got != printer.PaperLow {
+	if got := p.Condition(ctx); got != printerstate.PaperLow {
 		t.Errorf("condition %s", got)
 	}
 	fake.Set(fakeprinter.Status{})
@@ -75,7 +76,7 @@ func TestAPrinterOnACable(t *testing.T) {
 		t.Errorf("%d tickets, %v, %q", len(tickets), err, fake.Complaints())
 	}
 	fake.Set(fakeprinter.Status{Silent: true})
-	if got := p.Condition(ctx); got != printer.Busy {
+	if got := p.Condition(ctx); got != printerstate.Busy {
 		t.Errorf("condition %s of a printer that says nothing", got)
 	}
 }
@@ -83,5 +84,5 @@ func TestAPrinterOnACable(t *testing.T) {
 func TestAPulledCable(t *testing.T) {
 	_, _, ctx := start(t)
 	p := printer.NewUSB(t.TempDir() + "/lp0")
-	refused(t, p.Print(ctx, short()), printer.NoAnswer, false)
+	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)
 }

@@ -7,6 +7,8 @@ import (
 	"unsafe"
 
 	"golang.org/x/sys/windows"
+
+	"okienko/internal/printer/printerstate"
 )
 
 var (
@@ -45,11 +47,11 @@ var statusBits = []struct {
 	bits uint32
 	is   Condition
 }{
-	{0x400000, CoverOpen},     // DOOR_OPEN
-	{0x10 | 0x40, PaperOut},   // PAPER_OUT, PAPER_PROBLEM
-	{0x2 | 0x8, Fault},        // ERROR, PAPER_JAM
-	{0x80 | 0x1000, NoAnswer}, // OFFLINE, NOT_AVAILABLE
-	{0x1, Offline},            // PAUSED
+	{0x400000, printerstate.CoverOpen},     // DOOR_OPEN
+	{0x10 | 0x40, printerstate.PaperOut},   // PAPER_OUT, PAPER_PROBLEM
+	{0x2 | 0x8, printerstate.Fault},        // ERROR, PAPER_JAM
+	{0x80 | 0x1000, printerstate.NoAnswer}, // OFFLINE, NOT_AVAILABLE
+	{0x1, printerstate.Offline},            // PAUSED
 }
 
 func (w winspool) condition(context.Context) (Condition, error) {
@@ -61,14 +63,14 @@ func (w winspool) condition(context.Context) (Condition, error) {
 		return nil
 	})
 	if err != nil {
-		return NoAnswer, err
+		return printerstate.NoAnswer, err
 	}
 	for _, known := range statusBits {
 		if status&known.bits != 0 {
 			return known.is, nil
 		}
 	}
-	return Unknown, nil // most drivers ask a printer only while it prints
+	return printerstate.Unknown, nil // most drivers ask a printer only while it prints
 }
 
 func (w winspool) submit(_ context.Context, name string, data []byte) (job int, err error) {

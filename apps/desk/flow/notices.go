@@ -9,6 +9,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
+	"okienko/internal/printer/printerstate"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -121,7 +122,7 @@ func (m Model) closed() Notice {
 }
 
 // noPrinter is the condition of a kiosk that has none.
-const noPrinter = "no-printer"
+const noPrinter = string(printerstate.NoPrinter)
 
 // unequipped returns an informational notice for each kiosk without a printer or without speech.
 func (m Model) unequipped() []Notice {
@@ -144,13 +145,15 @@ func (m Model) lacksPrinter(id plan.KioskID) bool {
 	})
 }
 
-// quietConditions holds the printer conditions that need no action from a clerk.
-var quietConditions = map[string]bool{"ok": true, "unknown": true, noPrinter: true, "": true}
+// needsClerk reports whether a printer's condition needs action from a clerk.
+func needsClerk(c string) bool {
+	return c != "" && c != noPrinter && printerstate.Condition(c).TellStaff()
+}
 
 func (m Model) printers() []Notice {
 	var all []Notice
 	for _, p := range m.office.Printers {
-		if quietConditions[p.Condition] {
+		if !needsClerk(p.Condition) {
 			continue
 		}
 		condition := strings.ReplaceAll(p.Condition, "-", "_")

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
+	"okienko/internal/printer/printerstate"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )
@@ -13,16 +14,12 @@ const printTimeout = 15 * time.Second
 
 // noPrinter is the condition of a kiosk without a printer. Its tickets are paperless, so desks are
 // not notified of a failed print for each.
-const noPrinter = "no-printer"
+const noPrinter = string(printerstate.NoPrinter)
 
 // cannotPrint reports whether a condition prevents printing. A printer that never reports its
 // status is assumed to work.
 func cannotPrint(condition string) bool {
-	switch condition {
-	case noPrinter, "paper-out", "cover-open", "offline", "fault", "busy", "no-answer":
-		return true
-	}
-	return false
+	return condition != "" && !printerstate.Condition(condition).CanPrint()
 }
 
 // printerSaid reports a changed printer condition to the office.

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/screen"
 )
 
@@ -41,7 +42,7 @@ func (m Model) paper() page.Page {
 	switch {
 	case m.test.runs:
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("kiosk.printing")})
-	case m.test.said == "ok" || m.test.said == "paper-low":
+	case m.test.said == string(printerstate.OK) || m.test.said == string(printerstate.PaperLow):
 		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("settings.test_done")})
 		p.Name, p.Focus = "paper-tried", nextID // Enter continues instead of printing again
 	case m.test.said != "":

@@ -1,4 +1,5 @@
-package printer
+// Package printerstate names the conditions of a printer. It imports nothing, so that flows can use it.
+package printerstate
 
 // Condition is a printer's status. The values are stable: windows translate them and logs store
 // them.
@@ -27,17 +28,4 @@ func (c Condition) CanPrint() bool {
 // TellStaff reports whether the printer needs attention.
 func (c Condition) TellStaff() bool {
 	return c != OK && c != Unknown
-}
-
-// remedies say what to do, for logs and for the person at the machine.
-var remedies = map[Condition]string{
-	PaperLow:  "put in a new roll soon",
-	Unknown:   "look at the printer",
-	PaperOut:  "put in a new roll",
-	CoverOpen: "close the cover",
-	Offline:   "press the button that makes the printer ready",
-	Fault:     "switch the printer off and on; if it goes on, call service",
-	Busy:      "look for paper and close the cover; if both are well, switch the printer off and on",
-	NoAnswer:  "check that the printer is switched on and its cable is in",
-	NoPrinter: "connect a printer and choose it at the kiosk",
 }
