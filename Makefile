@@ -158,8 +158,9 @@ soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an ho
 damage: setup-test ## corrupt every file of a store in every way, and kill 400 writers
 	OKIENKO_LONG=1 OKIENKO_KILLS=400 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
 
-wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, members
+wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, the spooler, members
 	.ci/wine ./internal/durable ./internal/diskerror ./internal/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
+	.ci/wine ./internal/printer -run 'Windows|Stale'
 	.ci/wine ./internal/appshell ./cluster/member -run \
 		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
 

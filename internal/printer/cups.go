@@ -8,6 +8,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
 
 	"github.com/OpenPrinting/goipp"
@@ -49,9 +50,7 @@ var cupsReasons = []struct {
 }
 
 func (c cups) condition(ctx context.Context) (Condition, error) {
-	wanted := goipp.MakeAttribute("requested-attributes", goipp.TagKeyword, goipp.String("printer-state"))
-	wanted.Values.Add(goipp.TagKeyword, goipp.String("printer-state-reasons"))
-	wanted.Values.Add(goipp.TagKeyword, goipp.String("printer-is-accepting-jobs"))
+	wanted := requested("printer-state", "printer-state-reasons", "printer-is-accepting-jobs")
 	reply, err := c.request(ctx, goipp.OpGetPrinterAttributes, nil, wanted)
 	if err != nil {
 		return printerstate.NoAnswer, err
@@ -106,6 +105,29 @@ func (c cups) finished(ctx context.Context, job int) (bool, error) {
 
 func (c cups) cancel(ctx context.Context, job int) {
 	_, _ = c.request(ctx, goipp.OpCancelJob, nil, jobID(job)) // it may have ended meanwhile
+}
+
+func (c cups) waiting(ctx context.Context) (map[int]string, error) {
+	reply, err := c.request(ctx, goipp.OpGetJobs, nil,
+		goipp.MakeAttribute("my-jobs", goipp.TagBoolean, goipp.Boolean(true)), requested("job-id", "job-name"))
+	if err != nil {
+		return nil, err
+	}
+	jobs := make(map[int]string)
+	for _, group := range reply.Groups {
+		if id, err := strconv.Atoi(valueOf(group.Attrs, "job-id")); err == nil {
+			jobs[id] = valueOf(group.Attrs, "job-name")
+		}
+	}
+	return jobs, nil
+}
+
+func requested(names ...string) goipp.Attribute {
+	wanted := goipp.Attribute{Name: "requested-attributes"}
+	for _, name := range names {
+		wanted.Values.Add(goipp.TagKeyword, goipp.String(name))
+	}
+	return wanted
 }
 
 func jobID(job int) goipp.Attribute {

@@ -182,3 +182,24 @@ func TestCUPSDoesNotPrintAFailedTicketLater(t *testing.T) {
 	onlyTicketIs(t, ctx, fake, next)
 	awaitCondition(t, ctx, p, printerstate.Unknown)
 }
+
+func TestCUPSDoesNotPrintTheTicketOfACrashedKiosk(t *testing.T) {
+	fake, _, ctx := start(t)
+	cups := startCUPS(t, ctx, fake)
+	must(t, os.WriteFile(cups.dir+"/empty", nil, 0o600))
+	crashed := cups.queue(t, "tickets")
+	dropped := make(chan error, 1)
+	go func() { dropped <- crashed.Print(ctx, sample("A012")) }()
+	awaitCondition(t, ctx, crashed, printerstate.PaperOut)
+
+	restarted := cups.queue(t, "tickets")
+	restarted.Condition(ctx)
+	if err := <-dropped; err == nil || !strings.Contains(err.Error(), "CUPS dropped job") {
+		t.Fatalf("the old job ended with %v", err)
+	}
+	awaitCondition(t, ctx, restarted, printerstate.PaperLow)
+	must(t, os.Remove(cups.dir+"/empty"))
+	next := sample("A013")
+	must(t, restarted.Print(ctx, next))
+	onlyTicketIs(t, ctx, fake, next)
+}

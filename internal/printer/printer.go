@@ -74,10 +74,10 @@ func open(config string, m Model) (Printer, error) {
 	case kind == "folder":
 		return NewFolder(target), nil
 	case kind == "cups":
-		return spooled{target, m, newCUPS(target)}, nil
+		return &spooled{name: target, model: m, queue: newCUPS(target)}, nil
 	case kind == "windows":
 		queue, err := newWinspool(target)
-		return spooled{target, m, queue}, err
+		return &spooled{name: target, model: m, queue: queue}, err
 	}
 	target, silent := strings.CutSuffix(target, ",silent")
 	p, err := openDirect(kind, target)

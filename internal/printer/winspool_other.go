@@ -7,3 +7,6 @@ import "errors"
 func newWinspool(string) (spooler, error) {
 	return nil, errors.New("only Windows has this spooler; write cups:NAME")
 }
+
+// WindowsCabled returns the names of the Windows spooler's printers that are attached by a cable.
+func WindowsCabled() []string { return nil }

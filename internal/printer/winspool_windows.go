@@ -4,96 +4,94 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"unsafe"
+	"slices"
+	"strings"
 
 	"golang.org/x/sys/windows"
 
 	"okienko/internal/printer/printerstate"
 )
 
-var (
-	winspoolDLL  = windows.NewLazySystemDLL("winspool.drv")
-	openPrinter  = winspoolDLL.NewProc("OpenPrinterW")
-	closePrinter = winspoolDLL.NewProc("ClosePrinter")
-	getPrinter   = winspoolDLL.NewProc("GetPrinterW")
-	startDoc     = winspoolDLL.NewProc("StartDocPrinterW")
-	writePrinter = winspoolDLL.NewProc("WritePrinter")
-	endDoc       = winspoolDLL.NewProc("EndDocPrinter")
-	abortPrinter = winspoolDLL.NewProc("AbortPrinter")
-	getJob       = winspoolDLL.NewProc("GetJobW")
-	setJob       = winspoolDLL.NewProc("SetJobW")
-)
-
 // winspool is a printer of the Windows spooler, which is also the way to USB printers there.
-type winspool struct{ name *uint16 }
+type winspool struct {
+	name  *uint16
+	calls chan struct{} // holds a token for each call that has not returned
+}
+
+// mostCalls bounds the threads that a hung spooler can hold.
+const mostCalls = 8
 
 func newWinspool(name string) (spooler, error) {
 	wide, err := windows.UTF16PtrFromString(name)
-	return winspool{wide}, err
+	return winspool{wide, make(chan struct{}, mostCalls)}, err
 }
 
-// with opens the printer for the duration of use.
-func (w winspool) with(use func(handle uintptr) error) error {
-	var handle uintptr
-	if ok, _, err := openPrinter.Call(uintptr(unsafe.Pointer(w.name)), uintptr(unsafe.Pointer(&handle)), 0); ok == 0 {
-		return err
+// withPrinter opens the printer for the duration of use. The spooler's calls cannot be interrupted,
+// so one that outlasts ctx is left behind.
+func withPrinter[T any](ctx context.Context, w winspool, use func(printerHandle) (T, error)) (none T, err error) {
+	select {
+	case w.calls <- struct{}{}:
+	default:
+		return none, errors.New("the spooler hangs; restart the service Print Spooler")
 	}
-	defer closePrinter.Call(handle)
-	return use(handle)
+	var result T
+	done := make(chan error, 1)
+	go func() {
+		h, err := openPrinter(w.name)
+		if err == nil {
+			result, err = use(h)
+			h.close()
+		}
+		<-w.calls
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return result, err
+	case <-ctx.Done():
+		return none, ctx.Err()
+	}
 }
 
 // statusBits maps PRINTER_STATUS flags to conditions, worst first.
 var statusBits = []struct {
 	bits uint32
 	is   Condition
+	why  error
 }{
-	{0x400000, printerstate.CoverOpen},     // DOOR_OPEN
-	{0x10 | 0x40, printerstate.PaperOut},   // PAPER_OUT, PAPER_PROBLEM
-	{0x2 | 0x8, printerstate.Fault},        // ERROR, PAPER_JAM
-	{0x80 | 0x1000, printerstate.NoAnswer}, // OFFLINE, NOT_AVAILABLE
-	{0x1, printerstate.Offline},            // PAUSED
+	{0x400000, printerstate.CoverOpen, nil},     // DOOR_OPEN
+	{0x10 | 0x40, printerstate.PaperOut, nil},   // PAPER_OUT, PAPER_PROBLEM
+	{0x2 | 0x8, printerstate.Fault, nil},        // ERROR, PAPER_JAM
+	{0x80 | 0x1000, printerstate.NoAnswer, nil}, // OFFLINE, NOT_AVAILABLE
+	{0x1, printerstate.Offline, errors.New(`the queue is paused; choose "Resume" in Windows`)},
 }
 
-func (w winspool) condition(context.Context) (Condition, error) {
-	var status, needed uint32 // status is a PRINTER_INFO_6
-	err := w.with(func(handle uintptr) error {
-		if ok, _, err := getPrinter.Call(handle, 6, uintptr(unsafe.Pointer(&status)), 4, uintptr(unsafe.Pointer(&needed))); ok == 0 {
-			return err
-		}
-		return nil
-	})
-	if err != nil {
+// workOffline is the attribute of a USB printer that is unplugged or off. Its status stays 0.
+const workOffline = 0x400
+
+func (w winspool) condition(ctx context.Context) (Condition, error) {
+	state, err := withPrinter(ctx, w, printerHandle.state)
+	switch {
+	case errors.Is(err, windows.ERROR_INVALID_PRINTER_NAME):
+		return printerstate.NoAnswer, fmt.Errorf("there is no such printer; Windows has %q", printerNames(func(string) bool { return true }))
+	case err != nil:
 		return printerstate.NoAnswer, err
+	case state.attributes&workOffline != 0:
+		return printerstate.NoAnswer, errors.New(`it is unplugged, or "Use Printer Offline" is chosen in Windows`)
 	}
 	for _, known := range statusBits {
-		if status&known.bits != 0 {
-			return known.is, nil
+		if state.status&known.bits != 0 {
+			return known.is, known.why
 		}
 	}
 	return printerstate.Unknown, nil // most drivers ask a printer only while it prints
 }
 
-func (w winspool) submit(_ context.Context, name string, data []byte) (job int, err error) {
-	title, _ := windows.UTF16PtrFromString(name)
-	document := struct{ name, file, format *uint16 }{name: title, format: windows.StringToUTF16Ptr("RAW")} // DOC_INFO_1
-	err = w.with(func(handle uintptr) error {
-		id, _, err := startDoc.Call(handle, 1, uintptr(unsafe.Pointer(&document)))
-		if job = int(uint32(id)); job == 0 {
-			return err
-		}
-		for written := uint32(0); len(data) > 0; data = data[written:] {
-			ok, _, err := writePrinter.Call(handle, uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), uintptr(unsafe.Pointer(&written)))
-			if ok == 0 || written == 0 {
-				abortPrinter.Call(handle)
-				return err
-			}
-		}
-		if ok, _, err := endDoc.Call(handle); ok == 0 {
-			return err
-		}
-		return nil
-	})
-	return job, err
+func (w winspool) submit(ctx context.Context, name string, data []byte) (int, error) {
+	// A queue set to "Print directly to the printer" takes the data only as fast as it prints.
+	ctx, stop := context.WithTimeout(context.WithoutCancel(ctx), spoolTime)
+	defer stop()
+	return withPrinter(ctx, w, func(h printerHandle) (int, error) { return h.printRaw(name, data) })
 }
 
 // JOB_STATUS flags.
@@ -102,33 +100,44 @@ const (
 	jobDone   = 0x80 | 0x1000 // PRINTED, COMPLETE
 )
 
-func (w winspool) finished(_ context.Context, job int) (done bool, err error) {
-	var info struct { // JOB_INFO_1, with room for its strings
-		id     uint32
-		texts  [6]uintptr
-		status uint32
-		rest   [8 << 10]byte
-	}
-	var needed uint32
-	err = w.with(func(handle uintptr) error {
-		ok, _, err := getJob.Call(handle, uintptr(job), 1, uintptr(unsafe.Pointer(&info)), unsafe.Sizeof(info), uintptr(unsafe.Pointer(&needed)))
+func (w winspool) finished(ctx context.Context, job int) (bool, error) {
+	return withPrinter(ctx, w, func(h printerHandle) (bool, error) {
+		status, err := h.jobStatus(job)
 		switch {
-		case ok == 0 && errors.Is(err, windows.ERROR_INVALID_PARAMETER): // it has left the queue
-			info.status = jobDone
-		case ok == 0:
-			return err
-		case info.status&jobFailed != 0:
-			return fmt.Errorf("job %d has the status %#x", job, info.status)
+		case errors.Is(err, errNoJob):
+			return true, nil
+		case status&jobFailed != 0:
+			return false, fmt.Errorf("job %d has the status %#x", job, status)
 		}
-		return nil
+		return status&jobDone != 0, err
 	})
-	return err == nil && info.status&jobDone != 0, err
 }
 
-func (w winspool) cancel(_ context.Context, job int) {
-	const remove = 5 // JOB_CONTROL_DELETE
-	_ = w.with(func(handle uintptr) error {
-		_, _, _ = setJob.Call(handle, uintptr(job), 0, 0, remove) // it may have ended meanwhile
-		return nil
+func (w winspool) cancel(ctx context.Context, job int) {
+	_, _ = withPrinter(ctx, w, func(h printerHandle) (any, error) { return nil, h.deleteJob(job) }) // it may have ended meanwhile
+}
+
+func (w winspool) waiting(ctx context.Context) (map[int]string, error) {
+	return withPrinter(ctx, w, printerHandle.jobs)
+}
+
+// cablePorts begin the names of ports with a cable. ESDPRT and TMUSB are those of Epson's drivers.
+var cablePorts = []string{"USB", "COM", "LPT", "ESDPRT", "TMUSB"}
+
+// WindowsCabled returns the names of the Windows spooler's printers that are attached by a cable.
+func WindowsCabled() []string {
+	return printerNames(func(port string) bool {
+		return slices.ContainsFunc(cablePorts, func(prefix string) bool { return strings.HasPrefix(port, prefix) })
 	})
+}
+
+// printerNames returns the printers whose port is wanted, and none if the spooler does not answer.
+func printerNames(wanted func(port string) bool) (names []string) {
+	all, _ := localPrinters()
+	for _, p := range all {
+		if wanted(windows.UTF16PtrToString(p.port)) {
+			names = append(names, windows.UTF16PtrToString(p.name))
+		}
+	}
+	return names
 }

@@ -27,6 +27,9 @@ func Cables(root string) []Found {
 		}
 		all = append(all, Found{Config: "usb:" + path, Name: name, Locked: !printer.MayUse(path)})
 	}
+	for _, name := range printer.WindowsCabled() {
+		all = append(all, Found{Config: "windows:" + name, Name: name})
+	}
 	return all
 }
 
