@@ -48,12 +48,13 @@ type printJob struct {
 }
 
 func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
+	kept := appshell.Keep[printer.Roll](s.Machine.Data, "kiosk-roll") // a file of its own: each ticket rewrites it
 	q := &printQueue{
 		jobs: make(chan printJob, 64), changes: make(chan outlet, 1), newRolls: make(chan struct{}, 1),
-		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: printer.LoadRoll(s.Machine.Data, s.Machine.Kiosk.RollMetres),
+		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: kept.Read().Restored(s.Machine.Kiosk.RollMetres),
 		tell: func(m flow.Msg) { k.loop.Send(m) },
 		keepRoll: func(r printer.Roll) {
-			if err := r.Save(s.Machine.Data); err != nil {
+			if err := kept.Change(func(stored *printer.Roll) { *stored = r }); err != nil {
 				s.Log.Warn("the count of paper will be lost at the next start", "error", err)
 			}
 		},

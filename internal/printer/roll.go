@@ -1,11 +1,6 @@
 package printer
 
 import (
-	"encoding/json"
-	"os"
-	"path/filepath"
-
-	"okienko/internal/durable"
 	"okienko/internal/printer/printerstate"
 	"okienko/internal/ticket"
 )
@@ -18,33 +13,16 @@ type Roll struct {
 	Sensed    Condition `json:"sensed,omitempty"` // PaperLow or PaperOut, if the printer has said so of this roll
 }
 
-// rollFile holds nothing else, because it is rewritten after every ticket.
-const rollFile = "kiosk-roll.json"
-
-// LoadRoll returns the roll stored in a data folder; if that is missing or damaged, the count starts
-// anew. A length above 0 replaces the stored one.
-func LoadRoll(folder string, metres int) Roll {
-	var r Roll
-	text, err := durable.ReadFile(filepath.Join(folder, rollFile))
-	if err != nil || json.Unmarshal(text, &r) != nil || r.LengthMM < 0 || r.PrintedMM < 0 {
+// Restored returns a roll that was read from a file. If it is damaged, the count starts anew. A length
+// above 0 replaces the stored one.
+func (r Roll) Restored(metres int) Roll {
+	if r.LengthMM < 0 || r.PrintedMM < 0 {
 		r = Roll{}
 	}
 	if metres > 0 {
 		r.LengthMM = 1000 * metres
 	}
 	return r
-}
-
-// Save stores the roll in a data folder.
-func (r Roll) Save(folder string) error {
-	text, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-	if err := os.MkdirAll(folder, 0o700); err != nil {
-		return err
-	}
-	return durable.WriteFile(filepath.Join(folder, rollFile), text, 0o600)
 }
 
 // usualRollMM is a short roll, so that a guess errs towards an early warning.

@@ -1,8 +1,6 @@
 package printer_test
 
 import (
-	"os"
-	"path/filepath"
 	"testing"
 
 	"okienko/internal/printer"
@@ -13,14 +11,10 @@ import (
 // tenCentimetres takes that much paper with its cut.
 var tenCentimetres = ticket.NewRaster(576, 88*ticket.DotsPerMM)
 
-func TestPaperIsLowAtNineTenthsAcrossRestarts(t *testing.T) {
-	data := filepath.Join(t.TempDir(), "data")
-	roll := printer.LoadRoll(data, 10)
+func TestPaperIsLowAtNineTenths(t *testing.T) {
+	roll := printer.Roll{}.Restored(10)
 	for n := 1; n <= 95; n++ {
-		if roll = roll.Printed(tenCentimetres); n%40 == 0 {
-			must(t, roll.Save(data))
-			roll = printer.LoadRoll(data, 10)
-		}
+		roll = roll.Printed(tenCentimetres)
 		for _, own := range []printer.Condition{printerstate.OK, printerstate.Unknown} {
 			if _, got := roll.Observe(own); (got == printerstate.PaperLow) != (n >= 90) {
 				t.Fatalf("%s after %d tickets of 100", got, n)
@@ -39,10 +33,8 @@ func TestPaperThatIsBackIsANewRoll(t *testing.T) {
 	for between, wantMM := range map[printer.Condition]int{
 		printerstate.PaperOut: 0, printerstate.PaperLow: 0, printerstate.CoverOpen: 5000, printerstate.NoAnswer: 5000,
 	} {
-		data := t.TempDir()
 		roll, _ := printer.Roll{LengthMM: 10_000, PrintedMM: 5000}.Observe(between)
-		must(t, roll.Save(data)) // rolls are changed with the power off, too
-		if roll, _ = printer.LoadRoll(data, 0).Observe(printerstate.OK); roll != (printer.Roll{LengthMM: 10_000, PrintedMM: wantMM}) {
+		if roll, _ = roll.Restored(0).Observe(printerstate.OK); roll != (printer.Roll{LengthMM: 10_000, PrintedMM: wantMM}) {
 			t.Errorf("after %s: %+v", between, roll)
 		}
 	}
@@ -55,17 +47,5 @@ func TestARollOfUnknownLengthIsCountedOnceChanged(t *testing.T) {
 	}
 	if got := roll.Changed(); got != (printer.Roll{LengthMM: 30_000}) {
 		t.Errorf("a new roll is %+v", got)
-	}
-}
-
-func TestADamagedCountStartsAnew(t *testing.T) {
-	data := t.TempDir()
-	for _, text := range []string{"", "\x00\x00", `{"printed_mm": 70`, `{"printed_mm": 70, "sensed": 1}`, `{"printed_mm": -70}`} {
-		must(t, os.WriteFile(filepath.Join(data, "kiosk-roll.json"), []byte(text), 0o600))
-		roll := printer.LoadRoll(data, 80)
-		must(t, roll.Printed(tenCentimetres).Save(data))
-		if got := printer.LoadRoll(data, 0); got != (printer.Roll{LengthMM: 80_000, PrintedMM: 100}) {
-			t.Errorf("after %q: %+v", text, got)
-		}
 	}
 }

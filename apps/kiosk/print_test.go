@@ -1,0 +1,125 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/internal/apploop"
+	"okienko/internal/appshell"
+	"okienko/internal/config"
+	"okienko/internal/feed"
+	"okienko/internal/printer/printerstate"
+	"okienko/office/queue"
+)
+
+// printingKiosk is a kiosk's flow and print queue, with a printer that has no sensor for low paper.
+type printingKiosk struct {
+	kiosk
+	t       *testing.T
+	ctx     context.Context
+	reports chan printerstate.Condition // for the desks
+	printed chan struct{}
+	stop    func()
+}
+
+func startPrinting(t *testing.T, data string, rollMetres int) *printingKiosk {
+	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
+	k := &printingKiosk{t: t, ctx: ctx, reports: make(chan printerstate.Condition, 99), printed: make(chan struct{}, 99)}
+	k.loop = apploop.New(flow.New(flow.Config{Place: "entrance", Zone: time.UTC}), flow.Update, func(flow.Model) {})
+	s := &appshell.Shell{Zone: time.UTC, Log: slog.New(slog.DiscardHandler)}
+	s.Machine.Data, s.Machine.Kiosk = data, &config.Kiosk{RollMetres: rollMetres}
+	k.printing = k.newPrintQueue(s)
+	if err := k.printing.use("folder:"+t.TempDir(), 80); err != nil {
+		t.Fatal(err)
+	}
+	go k.loop.Dispatch(ctx, k.record)
+	ended := make(chan struct{})
+	go func() { defer close(ended); k.printing.run(ctx) }()
+	k.stop = func() { cancel(); <-ended }
+	t.Cleanup(k.stop)
+	return k
+}
+
+func (k *printingKiosk) record(i flow.Intent) {
+	send, _ := i.(feed.Send)
+	switch c := send.Command.(type) {
+	case queue.ReportPrinter:
+		k.reports <- printerstate.Condition(c.Condition)
+	case queue.TicketPrinted:
+		k.printed <- struct{}{}
+	}
+}
+
+func (k *printingKiosk) printTicket() {
+	k.t.Helper()
+	k.execute(k.ctx, flow.PrintTicket{Ticket: "1", Face: flow.Face{Number: "A012"}})
+	select {
+	case <-k.printed:
+	case <-k.ctx.Done():
+		k.t.Fatal("no ticket was printed")
+	}
+}
+
+func (k *printingKiosk) awaitReport(want printerstate.Condition) {
+	k.t.Helper()
+	select {
+	case got := <-k.reports:
+		if got != want {
+			k.t.Fatalf("the desks are told %s, want %s", got, want)
+		}
+	case <-k.ctx.Done():
+		k.t.Fatalf("the desks are never told %s", want)
+	}
+}
+
+func dataWithRoll(t *testing.T, text string) string {
+	data := t.TempDir()
+	if err := os.WriteFile(filepath.Join(data, "kiosk-roll.json"), []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return data
+}
+
+func TestDesksAreToldOfLowPaperUntilTheRollIsChanged(t *testing.T) {
+	data := dataWithRoll(t, `{"length_mm":30000,"printed_mm":8999}`)
+	k := startPrinting(t, data, 10)
+	k.awaitReport(printerstate.OK)
+	k.printTicket()
+	k.awaitReport(printerstate.PaperLow)
+	k.stop()
+
+	k = startPrinting(t, data, 0)
+	k.awaitReport(printerstate.PaperLow)
+	k.execute(k.ctx, flow.NewRoll{})
+	k.awaitReport(printerstate.OK)
+	k.stop()
+	wantRoll(t, data, `{"length_mm":10000,"printed_mm":0}`)
+}
+
+func TestARollChangedWithThePowerOffIsNew(t *testing.T) {
+	k := startPrinting(t, dataWithRoll(t, `{"length_mm":10000,"printed_mm":9900,"sensed":"paper-out"}`), 0)
+	k.awaitReport(printerstate.OK)
+}
+
+func TestADamagedCountStartsAnew(t *testing.T) {
+	for _, text := range []string{"", "\x00\x00", `{"printed_mm": 70`, `{"printed_mm": 70, "sensed": 1}`, `{"printed_mm": -70}`} {
+		k := startPrinting(t, dataWithRoll(t, text), 80)
+		k.awaitReport(printerstate.OK)
+		k.stop()
+		if roll := k.printing.roll; roll.LengthMM != 80_000 || roll.PrintedMM != 0 {
+			t.Errorf("after %q: %+v", text, roll)
+		}
+	}
+}
+
+func wantRoll(t *testing.T, data, want string) {
+	t.Helper()
+	if got, err := os.ReadFile(filepath.Join(data, "kiosk-roll.json")); string(got) != want {
+		t.Errorf("the file holds %s, want %s: %v", got, want, err)
+	}
+}
