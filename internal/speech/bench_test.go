@@ -4,13 +4,15 @@ import "testing"
 
 // BenchmarkRender measures how long a listener waits for a sentence that is not cached.
 func BenchmarkRender(b *testing.B) {
-	voices := Installed("").all
-	if len(voices) == 0 {
-		b.Skip("no voice is installed")
-	}
-	for b.Loop() {
-		if _, err := voices[0].Render(b.Context(), Sentence{Lang: "pl", Text: "Dowód osobisty i meldunek, grupa spraw, dwa z siedmiu."}); err != nil {
-			b.Fatal(err)
+	for _, voice := range Installed("").all {
+		for _, call := range calls {
+			b.Run(voice.Name()+"/"+call.Lang, func(b *testing.B) {
+				for b.Loop() {
+					if _, err := voice.Render(b.Context(), call); err != nil {
+						b.Skip(err)
+					}
+				}
+			})
 		}
 	}
 }

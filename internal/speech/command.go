@@ -42,6 +42,9 @@ func (c command) run(ctx context.Context, voice string, s Sentence) (sounds.PCM,
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s", err, bytes.TrimSpace(complaint.Bytes()))
 	}
+	if len(wav) == 0 {
+		return nil, errUnreadable
+	}
 	return decodeWAV(wav)
 }
 
@@ -77,6 +80,9 @@ func rhVoice() []Voice {
 	path, found := findProgram("RHVoice-test")
 	if !found {
 		return nil
+	}
+	if target, err := filepath.EvalSymlinks(path); err == nil { // /bin is a link, and there is no /share
+		path = target
 	}
 	installed := make(map[string][]string)
 	for lang, names := range rhVoiceNames {

@@ -1,6 +1,7 @@
 package speech
 
 import (
+	"errors"
 	"fmt"
 	"html"
 	"path/filepath"
@@ -19,13 +20,15 @@ var moduleFolders = []string{"/usr/lib/speech-dispatcher-modules", "/usr/libexec
 // unusedModules are no voices, need a configuration, or are the fallback, which runs without a module.
 var unusedModules = []string{"dummy", "generic", "espeak", "espeak-ng", "espeak-ng-mbrola"}
 
-func dispatcherVoices(folders ...string) (all []Voice) {
+func dispatcherVoices(folders ...string) []Voice {
+	return slices.DeleteFunc(allModules(folders...), func(v Voice) bool { return slices.Contains(unusedModules, v.Name()) })
+}
+
+func allModules(folders ...string) (all []Voice) {
 	for _, folder := range folders {
 		paths, _ := filepath.Glob(filepath.Join(folder, "sd_*"))
 		for _, path := range paths {
-			if v := module(path); !slices.Contains(unusedModules, v.name) {
-				all = append(all, v)
-			}
+			all = append(all, module(path))
 		}
 	}
 	return all
@@ -39,8 +42,16 @@ func module(path string) *resident {
 	}
 }
 
+var errPlaysItself = errors.New("this module does not hand over its sound; for RHVoice, install the package rhvoice")
+
 func greetModule(s *session) error {
-	voices, err := s.exchange("INIT", "AUDIO", "audio_output_method=server\n.", "LIST VOICES")
+	if _, err := s.exchange("INIT", "AUDIO"); err != nil {
+		return err
+	}
+	if _, err := s.exchange("audio_output_method=server\n."); err != nil {
+		return fmt.Errorf("%w: %w", errPlaysItself, err)
+	}
+	voices, err := s.exchange("LIST VOICES")
 	s.languages = make(map[string]bool)
 	for _, voice := range voices {
 		if fields := strings.Split(voice, "\t"); len(fields) > 1 { // name, language, variant
@@ -57,11 +68,15 @@ const (
 	eventAudio = "705"
 )
 
+// noTags drops angle brackets. Escaping them is not enough: Pico's module undoes it, and Pico then
+// obeys tags of its own.
+var noTags = strings.NewReplacer("<", " ", ">", " ")
+
 func speakWithModule(s *session, say Sentence) (sounds.PCM, error) {
 	if !s.languages[say.Lang] {
 		return nil, errLanguage
 	}
-	text := "<speak>" + html.EscapeString(strings.Join(strings.Fields(say.Text), " ")) + "</speak>\n."
+	text := "<speak>" + html.EscapeString(strings.Join(strings.Fields(noTags.Replace(say.Text)), " ")) + "</speak>\n."
 	_, err := s.exchange("SET", fmt.Sprintf("language=%s\nrate=%d\n.", say.Lang, min(100, say.Rate)), "SPEAK", text)
 	var sound samples
 	for code := ""; err == nil && code != eventEnd; {

@@ -2,8 +2,10 @@ package speech
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os/exec"
 	"sync"
@@ -30,6 +32,7 @@ type session struct {
 	io.Writer
 	*bufio.Reader
 	cmd       *exec.Cmd
+	complaint *tail           // its error output; read it only after cmd.Wait
 	languages map[string]bool // as its greeting told, if it did
 }
 
@@ -75,18 +78,39 @@ func (r *resident) render(ctx context.Context, s Sentence) (sound sounds.PCM, er
 		sound, err = r.speak(r.running, s)
 	}
 	if err != nil && !errors.Is(err, errLanguage) {
-		_ = cmd.Process.Kill()
-		_ = cmd.Wait()
+		err = r.running.end(err)
 		r.running = nil
 	}
 	return sound, err
 }
 
 func launch(cmd *exec.Cmd) (*session, error) {
+	complaint := new(tail)
+	cmd.Stderr, cmd.WaitDelay = complaint, time.Second
 	in, inErr := cmd.StdinPipe()
 	out, outErr := cmd.StdoutPipe()
 	if err := errors.Join(inErr, outErr, cmd.Start()); err != nil {
 		return nil, err
 	}
-	return &session{Writer: in, Reader: bufio.NewReader(out), cmd: cmd}, nil
+	return &session{Writer: in, Reader: bufio.NewReader(out), cmd: cmd, complaint: complaint}, nil
+}
+
+// end stops a synthesiser that has failed, and adds its error output to the cause.
+func (s *session) end(cause error) error {
+	_ = s.cmd.Process.Kill()
+	_ = s.cmd.Wait()
+	if said := bytes.TrimSpace(*s.complaint); len(said) > 0 {
+		return fmt.Errorf("%w: %s", cause, said)
+	}
+	return cause
+}
+
+// tail keeps the end of what is written to it.
+type tail []byte
+
+func (t *tail) Write(p []byte) (int, error) {
+	const most = 600
+	*t = append(*t, p...)
+	*t = (*t)[max(0, len(*t)-most):]
+	return len(p), nil
 }

@@ -3,6 +3,7 @@ package speech
 import (
 	"encoding/base64"
 	"fmt"
+	"math"
 	"runtime"
 	"strings"
 
@@ -40,20 +41,31 @@ func sapi(powershell string) *resident {
 }
 
 func speakWithSAPI(s *session, say Sentence) (sounds.PCM, error) {
-	rate := max(-10, min(say.Rate/12, 10)) // a step is about 12 %
-	if _, err := fmt.Fprintln(s, say.Lang, rate, base64.StdEncoding.EncodeToString([]byte(say.Text+" "))); err != nil {
-		return nil, err
-	}
-	line, err := s.ReadString('\n')
-	if line = strings.TrimSpace(line); line == "-" {
-		return nil, errLanguage
-	}
-	sound := samples{channels: 1, rate: 22050, bits: 16}
-	if err == nil {
-		sound.data, err = base64.StdEncoding.DecodeString(line)
-	}
+	data, err := askSAPI(s, say)
 	if err != nil {
 		return nil, err
 	}
-	return sound.speech()
+	return samples{channels: 1, rate: 22050, bits: 16, data: data}.speech()
+}
+
+// askSAPI returns the script's answer to a sentence.
+func askSAPI(s *session, say Sentence) ([]byte, error) {
+	text := base64.StdEncoding.EncodeToString([]byte(say.Text + " ")) // never empty
+	if _, err := fmt.Fprintln(s, say.Lang, sapiRate(say.Rate), text); err != nil {
+		return nil, err
+	}
+	line, err := s.ReadString('\n')
+	if err != nil {
+		return nil, err
+	}
+	if line = strings.TrimSpace(line); line == "-" {
+		return nil, errLanguage
+	}
+	return base64.StdEncoding.DecodeString(line)
+}
+
+// sapiRate converts a rate to SAPI's scale, on which 10 is three times as fast and -10 a third.
+func sapiRate(percent int) int {
+	factor := max(1.0/3, min(1+float64(percent)/100, 3))
+	return int(math.Round(10 * math.Log(factor) / math.Log(3)))
 }

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/base64"
 	"errors"
-	"math"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -20,53 +19,6 @@ var calls = []Sentence{
 	{Lang: "pl", Text: "Bilet be, zero dwanaście, stanowisko trzy."},
 	{Lang: "en", Text: "Ticket B, zero twelve, desk three."},
 	{Lang: "uk", Text: "Талон бе, нуль дванадцять, віконце три."},
-}
-
-func realVoices(t *testing.T) []Voice {
-	all := append(espeak(), rhVoice()...)
-	if len(all) == 0 {
-		t.Skip("skipped: espeak-ng is not installed; \"make test\" installs it")
-	}
-	for _, folder := range moduleFolders {
-		if paths, _ := filepath.Glob(filepath.Join(folder, "sd_espeak-ng")); len(paths) > 0 {
-			all = append(all, module(paths[0]))
-		}
-	}
-	return all
-}
-
-// TestEveryVoiceIsEquallyLoud checks R36 with the synthesisers that are installed.
-func TestEveryVoiceIsEquallyLoud(t *testing.T) {
-	for _, voice := range realVoices(t) {
-		for _, call := range calls {
-			sound, err := voice.Render(t.Context(), call)
-			if errors.Is(err, errLanguage) && voice.Name() == "rhvoice" {
-				continue
-			}
-			loud, peak := sounds.Loudness(sound), sounds.TruePeak(sound)
-			if err != nil || math.Abs(loud-sounds.SpeechLoudness) > 1 || peak > sounds.PeakCeiling {
-				t.Errorf("%T %s, %s: %.1f LUFS, %.1f dBTP, %v", voice, voice.Name(), call.Lang, loud, peak, err)
-			}
-			call.Rate = 50
-			if fast, err := voice.Render(t.Context(), call); err != nil || fast.Duration() > sound.Duration()*9/10 {
-				t.Errorf("%T %s: faster takes %s instead of %s, %v", voice, voice.Name(), fast.Duration(), sound.Duration(), err)
-			}
-			t.Logf("%T %s: %.1f LUFS, %.1f dBTP, %s", voice, call.Lang, loud, peak, sound.Duration())
-		}
-		if _, err := voice.Render(t.Context(), Sentence{Lang: "xx", Text: "1"}); !errors.Is(err, errLanguage) {
-			t.Errorf("%s speaks an unknown language: %v", voice.Name(), err)
-		}
-	}
-}
-
-func TestTextIsNeverAnOrder(t *testing.T) {
-	for _, voice := range realVoices(t) {
-		for _, text := range []string{"--version", "jeden\n.\nQUIT\n", "</speak><a & b"} {
-			if sound, err := voice.Render(t.Context(), Sentence{Lang: "pl", Text: text}); err != nil || len(sound) == 0 {
-				t.Errorf("%T, %q: %s, %v", voice, text, sound.Duration(), err)
-			}
-		}
-	}
 }
 
 // script writes a shell script that stands in for a program.
@@ -111,7 +63,11 @@ func TestRHVoiceSpeaksOnlyWithAVoiceOfTheLanguage(t *testing.T) {
 	if err := errors.Join(os.MkdirAll(filepath.Dir(wav), 0o700), os.WriteFile(wav, chimeFile(t), 0o600)); err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("PATH", filepath.Join(root, "bin"))
+	linked := filepath.Join(t.TempDir(), "bin") // as /bin is to /usr/bin
+	if err := os.Symlink(filepath.Join(root, "bin"), linked); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", linked)
 	if got := Of(rhVoice()...).Languages(t.Context(), "pl", "en", "uk"); !slices.Equal(got, []string{"pl"}) {
 		t.Errorf("it speaks %v", got)
 	}

@@ -97,8 +97,9 @@ func (v *Voices) Render(ctx context.Context, s Sentence) (sounds.PCM, error) {
 		case err == nil:
 			v.store(s, sound)
 			return sound, nil
+		case !errors.Is(err, errUnreadable):
+			v.noteFailure(speaking{i, s.Lang})
 		}
-		v.noteFailure(speaking{i, s.Lang})
 		failures = errors.Join(failures, fmt.Errorf("%s: %w", voice.Name(), err))
 	}
 	return nil, errors.Join(fmt.Errorf("speak %s: %w", s.Lang, ErrNoVoice), failures)
@@ -108,11 +109,16 @@ func (v *Voices) Render(ctx context.Context, s Sentence) (sounds.PCM, error) {
 // voices, so that the first sentence does not wait for that.
 func (v *Voices) Languages(ctx context.Context, wanted ...string) (spoken []string) {
 	for _, lang := range wanted {
-		if sound, _ := v.Render(ctx, Sentence{Lang: lang, Text: "1"}); len(sound) > 0 {
+		if v.speaks(ctx, lang) {
 			spoken = append(spoken, lang)
 		}
 	}
 	return spoken
+}
+
+func (v *Voices) speaks(ctx context.Context, lang string) bool {
+	sound, _ := v.Render(ctx, Sentence{Lang: lang, Text: "1"})
+	return len(sound) > 0
 }
 
 func (v *Voices) lookUp(s Sentence) (sounds.PCM, bool) {

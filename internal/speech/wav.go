@@ -8,7 +8,11 @@ import (
 	"okienko/sounds"
 )
 
-var errLanguage = errors.New("it does not speak this language")
+var (
+	errLanguage = errors.New("it does not speak this language")
+	// errUnreadable is about one text, such as Cyrillic for RHVoice's Polish. The voice itself works.
+	errUnreadable = errors.New("it finds nothing to say in this text")
+)
 
 // decodeWAV reads a synthesiser's output. One that writes to a pipe cannot know the length, so the
 // samples reach to the end.
