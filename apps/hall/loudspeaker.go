@@ -25,7 +25,7 @@ type loudspeaker struct {
 // one announcement before it asks for the next.
 const waitingCalls = 16
 
-// checkEvery is how often missing sound and voices are tried again: the television that shows the
+// checkEvery is how often missing sound is tried again: the television that shows the
 // board is often switched on after its computer.
 const checkEvery = 30 * time.Second
 
@@ -57,17 +57,8 @@ func (l *loudspeaker) run(ctx context.Context) {
 // watchVoices reports the languages that can be spoken until ctx is done. It runs beside the
 // announcements, because a voice may take seconds to start and no chime may wait for that.
 func (l *loudspeaker) watchVoices(ctx context.Context) {
-	for all := i18n.Codes(); ; {
-		found := l.voices.Languages(ctx, all...)
+	for found := range l.voices.Watch(ctx, i18n.Codes()...) {
 		l.tell(flow.VoicesFound{Languages: found})
-		if len(found) == len(all) {
-			return
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(checkEvery):
-		}
 	}
 }
 

@@ -37,18 +37,20 @@ const checkSpeechEvery = 15 * time.Second
 // watchSpeech reports the voices, the loudspeaker and the headphones until ctx is done.
 func (k *kiosk) watchSpeech(ctx context.Context) {
 	go k.voice.headphones.Watch(ctx, func(plugged bool) { k.loop.Send(flow.Headphones{Plugged: plugged, Now: k.link.Now()}) })
-	var languages []string
-	ready := func() flow.Msg {
-		if len(languages) == 0 { // a voice may time out while the machine starts
-			languages = k.voice.voices.Languages(ctx, i18n.Codes()...)
-		}
-		return flow.SpeechReady{Languages: languages, Output: device.HasOutput(), Now: k.link.Now()}
-	}
-	k.loop.Send(ready())
-	if len(languages) == 0 {
+	found := k.voice.voices.Watch(ctx, i18n.Codes()...)
+	languages := <-found
+	if len(languages) == 0 && ctx.Err() == nil {
 		k.log.Warn("the kiosk cannot speak", "error", speech.ErrNoVoice)
 	}
-	k.loop.Tick(ctx, checkSpeechEvery, ready)
+	check := time.NewTicker(checkSpeechEvery)
+	defer check.Stop()
+	for ctx.Err() == nil {
+		k.loop.Send(flow.SpeechReady{Languages: languages, Output: device.HasOutput(), Now: k.link.Now()})
+		select {
+		case languages = <-found: // closed when ctx is done
+		case <-check.C:
+		}
+	}
 }
 
 func (v *voice) speak(ctx context.Context, i flow.Speak) {
