@@ -12,7 +12,8 @@ import (
 
 // sapiScript answers each line "LANGUAGE RATE TEXT" with a line of samples, or "-" if Windows has
 // no voice for the language. Text and samples are in base64, which no code page changes. It has no
-// double quotes, which PowerShell's command line would lose.
+// double quotes, which PowerShell's command line would lose. Speak takes a string as plain text,
+// never as SSML.
 const sapiScript = `$ErrorActionPreference = 'Stop'; Add-Type -AssemblyName System.Speech;
 $s = New-Object System.Speech.Synthesis.SpeechSynthesizer;
 $format = New-Object System.Speech.AudioFormat.SpeechAudioFormatInfo 22050, 'Sixteen', 'Mono';
