@@ -24,6 +24,7 @@ func modules(names ...string) (found []Voice) {
 
 // forEachRealVoice runs a test with each synthesiser that is installed.
 func forEachRealVoice(t *testing.T, test func(*testing.T, Voice)) {
+	need(t, "espeak-ng", espeak()) // or the test would pass with every part skipped
 	for _, kind := range []struct {
 		debian string
 		voices []Voice
