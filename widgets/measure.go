@@ -1,6 +1,8 @@
 package widgets
 
 import (
+	"math"
+	"strings"
 	"sync"
 
 	"fyne.io/fyne/v2"
@@ -18,7 +20,7 @@ const maxWidths = 30_000
 
 type measuredLine struct {
 	text string
-	size float32
+	size int // see shapedSize
 	bold bool
 }
 
@@ -26,7 +28,7 @@ type measuredLine struct {
 func measure(text string, size float32, bold bool) float32 {
 	widths.Lock()
 	defer widths.Unlock()
-	line := measuredLine{text, size, bold}
+	line := measuredLine{text, shapedSize(size), bold}
 	if width, known := widths.of[line]; known {
 		return width
 	}
@@ -34,6 +36,11 @@ func measure(text string, size float32, bold bool) float32 {
 		clear(widths.of)
 	}
 	extent, _ := fyne.CurrentApp().Driver().RenderedTextSize(text, size, fyne.TextStyle{}, fontFor(bold))
+	line.text = strings.Clone(text) // a line would keep its whole paragraph
 	widths.of[line] = extent.Width
 	return extent.Width
 }
+
+// shapedSize returns the size at which the toolkit shapes text: it drops what is below 1/64 of a
+// pixel and rounds up. A text that shrinks in small steps to fit is thus measured once a pixel.
+func shapedSize(size float32) int { return int(math.Ceil(math.Floor(float64(size)*64) / 64)) }

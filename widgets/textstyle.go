@@ -2,6 +2,7 @@ package widgets
 
 import (
 	"image/color"
+	"sort"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -99,10 +100,8 @@ func (t TextStyle) wrap(text string, width float32) []string {
 // shorten truncates a line so that it fits width with a trailing ellipsis.
 func (t TextStyle) shorten(line string, width float32) string {
 	runes := []rune(line)
-	for len(runes) > 0 && measure(string(runes)+"…", t.Size, t.Bold) > width {
-		runes = runes[:len(runes)-1]
-	}
-	return strings.TrimRight(string(runes), " \u00a0") + "…"
+	kept := sort.Search(len(runes), func(i int) bool { return measure(string(runes[:i+1])+"…", t.Size, t.Bold) > width })
+	return strings.TrimRight(string(runes[:kept]), " \u00a0") + "…"
 }
 
 // longestWord returns the widest word of a text.

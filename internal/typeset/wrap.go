@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// Wrap breaks a text into the longest lines that fit.
+// Wrap breaks a text into the longest lines that fit. If a line fits, so must its beginning.
 func Wrap(text string, fits func(line string) bool) (lines []string) {
 	if text == "" {
 		return nil
@@ -21,22 +21,26 @@ func Wrap(text string, fits func(line string) bool) (lines []string) {
 
 // fill wraps one paragraph.
 func fill(paragraph string, fits func(string) bool) []string {
-	var lines []string
-	line := ""
-	for _, word := range Words(paragraph) {
-		longer := strings.TrimPrefix(line+" "+word, " ")
-		if fits(longer) {
-			line = longer
-			continue
-		}
-		if line != "" {
-			lines = append(lines, line)
-		}
-		pieces := split(word, fits)
-		lines = append(lines, pieces[:len(pieces)-1]...)
-		line = pieces[len(pieces)-1]
+	words := Words(paragraph)
+	whole := strings.Join(words, " ")
+	if fits(whole) {
+		return []string{whole} // as most do: one measurement, not one for each word
 	}
-	return append(lines, line)
+	var lines []string
+	from, to, next := 0, 0, 0 // the line is whole[from:to], and the word begins at next
+	for _, word := range words {
+		end := next + len(word)
+		if !fits(whole[from:end]) {
+			if to > from {
+				lines = append(lines, whole[from:to])
+			}
+			pieces := split(word, fits)
+			lines = append(lines, pieces[:len(pieces)-1]...)
+			from = end - len(pieces[len(pieces)-1])
+		}
+		to, next = end, end+1
+	}
+	return append(lines, whole[from:to])
 }
 
 // Words splits a text where a line may break. Polish and Ukrainian typography leaves no
@@ -44,7 +48,7 @@ func fill(paragraph string, fits func(string) bool) []string {
 // joined by a no-break space.
 func Words(text string) []string {
 	words := strings.Fields(text)
-	var bound []string
+	bound := words[:0]
 	tie := ""
 	for i, word := range words {
 		if i+1 < len(words) && tied(word, words[i+1]) {
@@ -65,15 +69,18 @@ func tied(word, next string) bool {
 	return utf8.RuneCountInString(word) == 1
 }
 
-// split breaks a word that is wider than the line. It returns at least one piece.
+// split breaks a word if it is wider than the line. It returns at least one piece.
 func split(word string, fits func(string) bool) []string {
-	var pieces []string
-	piece := []rune{}
-	for _, r := range word {
-		if len(piece) > 0 && !fits(string(piece)+string(r)) {
-			pieces, piece = append(pieces, string(piece)), nil
-		}
-		piece = append(piece, r)
+	if fits(word) {
+		return []string{word}
 	}
-	return append(pieces, string(piece))
+	var pieces []string
+	from := 0
+	for i := range word {
+		_, size := utf8.DecodeRuneInString(word[i:])
+		if i > from && !fits(word[from:i+size]) {
+			pieces, from = append(pieces, word[from:i]), i
+		}
+	}
+	return append(pieces, word[from:])
 }
