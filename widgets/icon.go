@@ -105,7 +105,15 @@ type IconImage struct {
 	icon   Icon
 	colour Colour
 	image  *canvas.Image
-	sharp  bool // the image was rendered for a canvas, not for the toolkit's guess of its scale
+	shown  iconLook
+}
+
+// iconLook is what an icon's image was rendered from.
+type iconLook struct {
+	icon   Icon
+	colour color.NRGBA
+	stroke float32
+	sharp  bool // it was rendered for a canvas, not for the toolkit's guess of its scale
 }
 
 // NewIconImage makes a glyph.
@@ -140,14 +148,24 @@ func (g *IconImage) paint(p Palette) {
 	if g.icon == NoIcon || g.Size().IsZero() {
 		return
 	}
-	next, sharp := g.icon.in(p[g.colour], g.stroke()), fyne.CurrentApp().Driver().CanvasForObject(g.image) != nil
-	if now := g.image.Resource; next != nil && (now == nil || now.Name() != next.Name() || sharp && !g.sharp) {
-		g.image.Resource, g.sharp = next, sharp
+	sharp := fyne.CurrentApp().Driver().CanvasForObject(g.image) != nil
+	look := iconLook{g.icon, p[g.colour], g.stroke(), sharp}
+	if look == g.shown {
+		return
+	}
+	next, now := look.icon.in(look.colour, look.stroke), g.image.Resource
+	if next != nil && (now == nil || now.Name() != next.Name() || sharp && !g.shown.sharp) {
+		g.image.Resource, g.shown = next, look
 		g.image.Refresh()
 	}
 }
 
 func (g *IconImage) arrange(size fyne.Size) {
+	if size != g.image.Size() && g.image.Resource != nil {
+		// Resize would render the old drawing, only for paint to replace it: the stroke changes too.
+		g.image.Resource, g.image.Image, g.shown = nil, nil, iconLook{}
+		g.image.Refresh()
+	}
 	place(g.image, 0, 0, size.Width, size.Height)
 	g.paint(paletteOf(g))
 }
