@@ -166,15 +166,18 @@ func (v ButtonView) keyRoom() float32 {
 	return v.keyWidth() + v.size()*0.7
 }
 
-func (b *Button) least() fyne.Size {
-	size := b.view.size()
-	if b.view.Small {
-		return fyne.NewSize(max(44, measure(b.view.Shortcut, size*keyText, true)+size), max(44, size*2.5))
+func (b *Button) least() fyne.Size { return b.view.MinSize() }
+
+// MinSize returns the size that a button needs to show v.
+func (v ButtonView) MinSize() fyne.Size {
+	size := v.size()
+	if v.Small {
+		return fyne.NewSize(max(44, measure(v.Shortcut, size*keyText, true)+size), max(44, size*2.5))
 	}
-	if b.view.Stacked {
-		return fyne.NewSize(max(44, measure(b.view.Label, size, true)+size), max(44, size*2.5))
+	if v.Stacked {
+		return fyne.NewSize(max(44, measure(v.Label, size, true)+size), max(44, size*2.5))
 	}
-	width := measure(b.view.Label, size, true) + b.view.iconRoom() + b.view.keyRoom() + size*2
+	width := measure(v.Label, size, true) + v.iconRoom() + v.keyRoom() + size*2
 	return fyne.NewSize(width+1, max(44, size*2.5))
 }
 

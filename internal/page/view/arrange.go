@@ -221,16 +221,18 @@ func (v *View) arrangeHeader(x, y, width float32) {
 	place(v.mark, x, y, right-x, bar)
 }
 
-// arrangeTabs places the tabs and returns the y below them.
+// arrangeTabs sets and places the tabs, and returns the y below them.
 func (v *View) arrangeTabs(x, y, width, space float32) float32 {
 	if len(v.tabs) == 0 {
 		return y
 	}
-	v.setTabs(tabText, true)
-	if v.tabsWide() > width {
-		v.setTabs(smallTab, false)
-	}
-	for _, b := range v.tabs {
+	small := v.tabsWide() > width
+	for i, b := range v.tabs {
+		view := v.buttonView(v.page.Tabs[i], tabText)
+		if small {
+			view.Size, view.Icon = smallTab, widgets.NoIcon
+		}
+		b.Set(view)
 		wide := b.MinSize().Width
 		place(b, x, y, wide, tabHeight)
 		x += wide + gap
@@ -240,20 +242,10 @@ func (v *View) arrangeTabs(x, y, width, space float32) float32 {
 
 const tabHeight = 46
 
-// setTabs sets the tabs' text size and whether they show icons.
-func (v *View) setTabs(size float32, icons bool) {
-	for i, it := range v.page.Tabs {
-		view := v.buttonView(it, size)
-		if !icons {
-			view.Icon = widgets.NoIcon
-		}
-		v.tabs[i].Set(view)
-	}
-}
-
+// tabsWide returns the width of the tabs at full size, with their icons.
 func (v *View) tabsWide() (all float32) {
-	for _, b := range v.tabs {
-		all += b.MinSize().Width + gap
+	for _, it := range v.page.Tabs {
+		all += v.buttonView(it, tabText).MinSize().Width + gap
 	}
 	return all - gap
 }

@@ -79,7 +79,10 @@ func (v *View) Show(p page.Page) {
 	v.mark.Set(widgets.LogoView{Name: v.say(p.Title), Office: v.say(p.Under)})
 	v.clock.Set(p.Clock, "")
 	v.header = v.setButtons(p.Header, headerText)
-	v.tabs = v.setButtons(p.Tabs, tabText)
+	v.tabs = v.tabs[:0]
+	for _, it := range p.Tabs {
+		v.tabs = append(v.tabs, v.pool.button(v, it.ID)) // how they look depends on the width
+	}
 	for i, blocks := range [][]page.Block{p.Top, p.Left, p.Right} {
 		v.columns[i] = v.columns[i][:0]
 		for _, b := range blocks {
@@ -94,8 +97,7 @@ func (v *View) Show(p page.Page) {
 		v.shelves[0].top()
 		v.shelves[1].top()
 	}
-	v.arrange(v.root.Size())
-	v.root.Refresh()
+	v.root.Refresh() // arranges too
 	v.keepFocus(fresh)
 	v.started = true
 }
