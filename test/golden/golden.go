@@ -58,7 +58,19 @@ func keepFailed(t *testing.T, name string, got image.Image) string {
 // Pixels returns an NRGBA copy of img with its origin at zero.
 func Pixels(img image.Image) *image.NRGBA {
 	out := image.NewNRGBA(image.Rectangle{Max: img.Bounds().Size()})
-	draw.Draw(out, out.Bounds(), img, img.Bounds().Min, draw.Src)
+	var onto draw.Image = out
+	switch img := img.(type) {
+	case *image.NRGBA:
+		for y := range out.Rect.Dy() {
+			copy(out.Pix[y*out.Stride:][:out.Stride], img.Pix[y*img.Stride:])
+		}
+		return out
+	case interface{ Opaque() bool }:
+		if img.Opaque() { // then RGBA has the same bytes, and image/draw is fast only on that
+			onto = &image.RGBA{Pix: out.Pix, Stride: out.Stride, Rect: out.Rect}
+		}
+	}
+	draw.Draw(onto, out.Rect, img, img.Bounds().Min, draw.Src)
 	return out
 }
 

@@ -21,21 +21,46 @@ func Layout(c fyne.Canvas) string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "canvas %gx%g %s\n", c.Size().Width, c.Size().Height, hex(theme.Color(theme.ColorNameBackground)))
 	for _, o := range append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...) {
-		writeObject(&out, o, fyne.Position{})
+		eachShape(o, fyne.Position{}, func(o fyne.CanvasObject, at fyne.Position, what string) {
+			fmt.Fprintf(&out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
+		})
 	}
 	return out.String()
 }
 
-func writeObject(out *strings.Builder, o fyne.CanvasObject, parent fyne.Position) {
+// Shapes is like Layout, but positions are not rounded and rendered icons have a checksum. Equal
+// texts mean equal pixels, so two views can be compared without painting them.
+func Shapes(c fyne.Canvas) string {
+	out := fmt.Sprintln("canvas", c.Size(), c.Scale(), hex(theme.Color(theme.ColorNameBackground)))
+	for _, o := range append([]fyne.CanvasObject{c.Content()}, c.Overlays().List()...) {
+		out += ShapesOf(o)
+	}
+	return out
+}
+
+// ShapesOf returns the part of Shapes that one object draws.
+func ShapesOf(o fyne.CanvasObject) string {
+	var out strings.Builder
+	eachShape(o, fyne.Position{}, func(o fyne.CanvasObject, at fyne.Position, what string) {
+		if icon, ok := o.(*canvas.Image); ok && icon.Resource != nil {
+			what += " " + checksum(icon.Image)
+		}
+		fmt.Fprintln(&out, at, o.Size(), what)
+	})
+	return out.String()
+}
+
+// eachShape visits what o draws in the order of painting, with its position and description.
+func eachShape(o fyne.CanvasObject, parent fyne.Position, visit func(fyne.CanvasObject, fyne.Position, string)) {
 	if !o.Visible() {
 		return
 	}
 	at := parent.Add(o.Position())
 	if what := describe(o); what != "" {
-		fmt.Fprintf(out, "%g,%g %gx%g %s\n", round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), what)
+		visit(o, at, what)
 	}
 	for _, child := range Children(o) {
-		writeObject(out, child, at)
+		eachShape(child, at, visit)
 	}
 }
 

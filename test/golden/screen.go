@@ -31,7 +31,7 @@ func Screen(t *testing.T, name string, c fyne.Canvas, draw func() *image.NRGBA) 
 		t.Fatalf("%v (write it with make pictures, and look at the screen)", err)
 	}
 	if got != string(want) {
-		t.Errorf("%s differs; drawn: %s\n%s", path, keepFailed(t, name, draw()), changedLines(string(want), got))
+		t.Errorf("%s differs; drawn: %s\n%s", path, keepFailed(t, name, draw()), Changes(string(want), got))
 	}
 	if _, err := os.Stat(picturePath(name)); err == nil {
 		Picture(t, name, draw())
@@ -50,8 +50,11 @@ func program(t *testing.T) string {
 	return filepath.Base(dir)
 }
 
-// changedLines lists the lines that only one of two layouts has.
-func changedLines(want, got string) string {
+// Changes lists the lines that only one of two layouts has. It returns "" if they are equal.
+func Changes(want, got string) string {
+	if want == got {
+		return ""
+	}
 	if changed := missing("-", want, got) + missing("+", got, want); changed != "" {
 		return changed
 	}

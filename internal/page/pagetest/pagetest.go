@@ -4,7 +4,6 @@ package pagetest
 
 import (
 	"image"
-	"image/draw"
 	"slices"
 	"strings"
 	"testing"
@@ -17,6 +16,7 @@ import (
 
 	"okienko/internal/page"
 	"okienko/internal/page/view"
+	"okienko/test/golden"
 	"okienko/widgets"
 )
 
@@ -27,19 +27,15 @@ type Window struct {
 		fyne.Canvas
 		SetScale(float32)
 	}
-	Sent    []any
-	palette widgets.Palette
+	Sent []any
 }
 
 // Languages lists the languages in which every page must fit.
 var Languages = []string{"pl", "en", "uk"}
 
 // begin returns a window without a canvas.
-func begin(t testing.TB, palette widgets.Palette) *Window {
-	t.Helper()
-	app := test.NewTempApp(t)
-	app.Settings().SetTheme(widgets.NewTheme(palette))
-	w := &Window{palette: palette}
+func begin() *Window {
+	w := &Window{}
 	w.View = view.New(func(m any) { w.Sent = append(w.Sent, m) })
 	return w
 }
@@ -47,7 +43,8 @@ func begin(t testing.TB, palette widgets.Palette) *Window {
 // Open returns a window with the given palette and size.
 func Open(t testing.TB, palette widgets.Palette, width, height float32) *Window {
 	t.Helper()
-	w := begin(t, palette)
+	golden.UseApp(widgets.NewTheme(palette))
+	w := begin()
 	c := software.NewCanvas()
 	c.SetPadded(false)
 	c.SetContent(w.Content())
@@ -61,7 +58,8 @@ func Open(t testing.TB, palette widgets.Palette, width, height float32) *Window 
 // reach it as in a real program.
 func OpenAsAProgram(t *testing.T, palette widgets.Palette, width, height float32) *Window {
 	t.Helper()
-	w := begin(t, palette)
+	test.NewTempApp(t).Settings().SetTheme(widgets.NewTheme(palette))
+	w := begin()
 	inner := test.NewTempWindow(t, w.Content())
 	inner.SetPadded(false)
 	inner.Resize(fyne.NewSize(width, height))
@@ -72,18 +70,13 @@ func OpenAsAProgram(t *testing.T, palette widgets.Palette, width, height float32
 
 // Recolour gives the window another palette.
 func (w *Window) Recolour(palette widgets.Palette) {
-	w.palette = palette
 	fyne.CurrentApp().Settings().SetTheme(widgets.NewTheme(palette))
 }
 
 // Picture returns a screenshot of the window.
 func (w *Window) Picture() *image.NRGBA {
 	defer w.hideUnseen()()
-	drawn := w.Canvas.Capture()
-	out := image.NewNRGBA(drawn.Bounds())
-	draw.Draw(out, out.Bounds(), image.NewUniform(w.palette[widgets.Ground]), image.Point{}, draw.Src)
-	draw.Draw(out, out.Bounds(), drawn, drawn.Bounds().Min, draw.Over)
-	return out
+	return golden.Paint(w.Canvas)
 }
 
 // hideUnseen hides objects that are scrolled out of view and returns a function that restores

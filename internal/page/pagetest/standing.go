@@ -1,7 +1,6 @@
 package pagetest
 
 import (
-	"image"
 	"testing"
 
 	"okienko/internal/page"
@@ -17,14 +16,14 @@ func CheckAfterIdle(t *testing.T, pages []page.Page) {
 	want := turn(t, pages, func(*Window) {})
 	got := turn(t, pages, func(w *Window) { fynecache.Expire(w.Canvas) })
 	for i, p := range pages {
-		if share := golden.Difference(got[i], want[i]); share > 0 {
-			t.Errorf("page %d, %s: %.2f %% of the pixels differ", i, p.Name, share*100)
+		if changes := golden.Changes(want[i], got[i]); changes != "" {
+			t.Errorf("page %d, %s differs:\n%s", i, p.Name, changes)
 		}
 	}
 }
 
-// turn shows all pages twice and returns screenshots of the second pass, calling rest before each.
-func turn(t *testing.T, pages []page.Page, rest func(*Window)) (seen []*image.NRGBA) {
+// turn shows all pages twice and returns the shapes of the second pass, calling rest before each.
+func turn(t *testing.T, pages []page.Page, rest func(*Window)) (seen []string) {
 	t.Helper()
 	w := Open(t, widgets.Day, 1100, 720)
 	for _, p := range pages {
@@ -33,7 +32,7 @@ func turn(t *testing.T, pages []page.Page, rest func(*Window)) (seen []*image.NR
 	for _, p := range pages {
 		rest(w)
 		w.Show(p)
-		seen = append(seen, w.Picture())
+		seen = append(seen, golden.Shapes(w.Canvas))
 	}
 	return seen
 }
