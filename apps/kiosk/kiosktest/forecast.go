@@ -10,11 +10,11 @@ import (
 
 // CachedForecast is a memoised forecast.Read. The scenes show the same few offices in thousands of
 // combinations of size, language and look.
-var CachedForecast = (&memory{said: make(map[string]forecast.Forecast)}).read
+var CachedForecast = (&memory{said: make(map[string]forecast.Later)}).read
 
 type memory struct {
 	mu   sync.Mutex // guards said
-	said map[string]forecast.Forecast
+	said map[string]forecast.Later
 }
 
 // read is like forecast.Read, but caches its results.
@@ -26,15 +26,12 @@ func (m *memory) read(s *queue.State, at queue.Moment) forecast.Later {
 	if err != nil {
 		panic(err) // a state can always be encoded
 	}
-	later := forecast.Read(s, at)
-	return func() forecast.Forecast {
-		m.mu.Lock()
-		defer m.mu.Unlock()
-		f, known := m.said[string(key)]
-		if !known {
-			f = later()
-			m.said[string(key)] = f
-		}
-		return f
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	later, known := m.said[string(key)]
+	if !known {
+		later = sync.OnceValue(forecast.Read(s, at))
+		m.said[string(key)] = later
 	}
+	return later
 }

@@ -3,16 +3,15 @@
 package kiosktest
 
 import (
-	"bytes"
 	"fmt"
 	"sync"
 	"time"
 
 	"okienko/office"
 	"okienko/office/calendar"
+	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/office/wire"
 )
 
 // Zone is the office's time zone. Fixed winter time suffices for the scenes and needs no zone
@@ -93,20 +92,8 @@ var (
 
 // copies builds an office once, and returns a function that copies it.
 func copies(build func() *office.State) func() *office.State {
-	snapshot := sync.OnceValue(func() []byte {
-		var b bytes.Buffer
-		if err := wire.WriteState(&b, build()); err != nil {
-			panic(err)
-		}
-		return b.Bytes()
-	})
-	return func() *office.State {
-		s, err := wire.ReadState(bytes.NewReader(snapshot()))
-		if err != nil {
-			panic(err)
-		}
-		return s
-	}
+	original := sync.OnceValue(build)
+	return func() *office.State { return officetest.Copy(original()) }
 }
 
 func busy() *office.State {

@@ -1,0 +1,48 @@
+package officetest
+
+import (
+	"reflect"
+
+	"okienko/office"
+)
+
+// Copy returns a state that goes on independently of s. It is much faster than a snapshot.
+func Copy(s *office.State) *office.State {
+	copied := *s
+	unshare(reflect.ValueOf(&copied).Elem())
+	copied.Index()
+	return &copied
+}
+
+// unshare replaces all that v refers to with copies. It leaves out unexported fields, which are
+// indexes, and interfaces, which hold past events.
+func unshare(v reflect.Value) {
+	if !v.CanSet() {
+		return
+	}
+	switch v.Kind() {
+	case reflect.Struct:
+		for i := range v.NumField() {
+			unshare(v.Field(i))
+		}
+	case reflect.Slice:
+		if v.IsNil() {
+			return
+		}
+		v.Set(reflect.AppendSlice(reflect.MakeSlice(v.Type(), 0, v.Len()), v))
+		fallthrough
+	case reflect.Array:
+		for i := range v.Len() {
+			unshare(v.Index(i))
+		}
+	case reflect.Pointer:
+		if !v.IsNil() {
+			own := reflect.New(v.Type().Elem())
+			own.Elem().Set(v.Elem())
+			unshare(own.Elem())
+			v.Set(own)
+		}
+	case reflect.Map:
+		panic("officetest: teach unshare to copy " + v.Type().String())
+	}
+}
