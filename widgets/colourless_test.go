@@ -46,12 +46,15 @@ func TestStatesDifferWithoutColour(t *testing.T) {
 		{"light", []fyne.CanvasObject{light(NoLight), light(Calm), light(Slow), light(Long), light(TooLong)}},
 	} {
 		for palette := range palettes {
-			for i, a := range c.states {
-				for _, b := range c.states[:i] {
-					if share := golden.Difference(outlines(t, palette, a), outlines(t, palette, b)); share < 0.003 {
+			var earlier []*image.NRGBA
+			for i, state := range c.states {
+				a := outlines(t, palette, state)
+				for _, b := range earlier {
+					if share := golden.Difference(a, b); share < 0.003 {
 						t.Errorf("%s, %s: states %v differ only by colour (%.2f %% of the lines)", palette, c.name, i, share*100)
 					}
 				}
+				earlier = append(earlier, a)
 			}
 		}
 	}
@@ -69,11 +72,16 @@ func light(l Light) fyne.CanvasObject {
 func outlines(t *testing.T, palette string, o fyne.CanvasObject) *image.NRGBA {
 	img := picture(t, palette, 320, 120, spot{o, 16, 16, 288, 88})
 	out := image.NewNRGBA(img.Bounds())
-	light := func(x, y int) float64 { return Luminance(img.NRGBAAt(x, y)) }
+	var light [120][320]float64
+	for y := range light {
+		for x := range light[y] {
+			light[y][x] = Luminance(img.NRGBAAt(x, y))
+		}
+	}
 	for y := range 119 {
 		for x := range 319 {
-			here := light(x, y)
-			if dx, dy := here-light(x+1, y), here-light(x, y+1); dx*dx+dy*dy > 0.01 {
+			here := light[y][x]
+			if dx, dy := here-light[y][x+1], here-light[y+1][x]; dx*dx+dy*dy > 0.01 {
 				out.Pix[out.PixOffset(x, y)+3] = 255
 			}
 		}

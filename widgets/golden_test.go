@@ -43,5 +43,5 @@ func picture(t *testing.T, palette string, w, h float32, spots ...spot) *image.N
 	c.SetPadded(false)
 	c.SetContent(content)
 	c.Resize(fyne.NewSize(w, h))
-	return golden.Pixels(c.Capture())
+	return golden.Paint(c)
 }

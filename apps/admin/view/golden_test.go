@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -23,13 +24,14 @@ func inLanguage(m flow.Model, lang string) flow.Model {
 	return m
 }
 
-func allScenes() map[string]flow.Model {
+// allScenes are played once: a model is a value, and no test changes the map.
+var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	all := scenes()
 	maps.Copy(all, setupScenes())
 	maps.Copy(all, nowScenes())
 	maps.Copy(all, staffScenes())
 	return all
-}
+})
 
 func TestPictures(t *testing.T) {
 	for name, m := range allScenes() {
@@ -39,7 +41,15 @@ func TestPictures(t *testing.T) {
 				w.Show(inLanguage(m, lang).Page())
 				golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
 			}
-			w = pagetest.Open(t, widgets.Contrast, 1100, 720)
+		})
+	}
+}
+
+// These have a test of their own because each change of palette empties the toolkit's caches.
+func TestPicturesInContrast(t *testing.T) {
+	for name, m := range allScenes() {
+		t.Run(name, func(t *testing.T) {
+			w := pagetest.Open(t, widgets.Contrast, 1100, 720)
 			m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
 			w.Show(m.Page())
 			golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
@@ -61,7 +71,7 @@ func TestOnlyPINFieldsHaveARevealButton(t *testing.T) {
 // The overview needs no scrolling at the default window size or on the most common screen, even
 // with a status line about an action, lost contact or a disabled button.
 func TestNineDepartmentsFitOnOneScreen(t *testing.T) {
-	scenes := nowScenes()
+	scenes := allScenes()
 	for _, scene := range []string{"now", "now-done", "now-silent", "now-grey"} {
 		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1366, Height: 768}} {
 			for _, lang := range pagetest.Languages {

@@ -3,6 +3,7 @@ package view_test
 import (
 	"errors"
 	"strings"
+	"sync"
 	"testing"
 
 	"okienko/apps/admin/flow"
@@ -18,15 +19,21 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/plan"
+	"okienko/office/plan/edit"
 	"okienko/widgets"
 )
 
-// example returns the example plan with staff added.
-func example() plan.Plan {
+var exampleFile = sync.OnceValue(func() plan.Plan {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
 		panic(err)
 	}
+	return p
+})
+
+// example returns the example plan with staff added.
+func example() plan.Plan {
+	p := edit.Clone(exampleFile())
 	p.Rules = p.Rules.Filled()
 	p.Hours.Closures = []calendar.Closure{{Date: calendar.Date{Year: 2026, Month: 12, Day: 31}, Reason: "Inwentaryzacja"}}
 	p.People = []plan.Person{

@@ -2,15 +2,14 @@ package view_test
 
 import (
 	"image"
-	"image/draw"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/software"
-	"fyne.io/fyne/v2/test"
 
 	"okienko/apps/desk/flow"
 	"okienko/apps/desk/view"
+	"okienko/test/golden"
 	"okienko/widgets"
 )
 
@@ -21,8 +20,7 @@ type window struct {
 		fyne.Canvas
 		SetScale(float32)
 	}
-	sent    []flow.Msg
-	colours widgets.Palette
+	sent []flow.Msg
 }
 
 func open(t *testing.T, width, height float32) *window {
@@ -32,8 +30,8 @@ func open(t *testing.T, width, height float32) *window {
 
 func openIn(t *testing.T, colours widgets.Palette, width, height float32) *window {
 	t.Helper()
-	setPalette(colours)
-	w := &window{colours: colours}
+	golden.UseApp(widgets.NewTheme(colours))
+	w := &window{}
 	w.View = view.New(colours, func(m flow.Msg) { w.sent = append(w.sent, m) })
 	c := software.NewCanvas()
 	c.SetPadded(false)
@@ -44,24 +42,4 @@ func openIn(t *testing.T, colours widgets.Palette, width, height float32) *windo
 	return w
 }
 
-// program is shared by all windows, because a new app would measure every glyph again.
-var program fyne.App
-
-// setPalette sets the app's palette, which an earlier window's alarm may have changed.
-func setPalette(colours widgets.Palette) {
-	if program == nil {
-		program = test.NewApp()
-	}
-	worn, ours := program.Settings().Theme().(*widgets.Theme)
-	if !ours || worn.Palette() != colours {
-		program.Settings().SetTheme(widgets.NewTheme(colours))
-	}
-}
-
-func (w *window) picture() *image.NRGBA {
-	drawn := w.canvas.Capture()
-	out := image.NewRGBA(drawn.Bounds()) // drawing on RGBA is fast
-	draw.Draw(out, out.Bounds(), image.NewUniform(w.colours[widgets.Ground]), image.Point{}, draw.Src)
-	draw.Draw(out, out.Bounds(), drawn, drawn.Bounds().Min, draw.Over)
-	return &image.NRGBA{Pix: out.Pix, Stride: out.Stride, Rect: out.Rect} // same when opaque
-}
+func (w *window) picture() *image.NRGBA { return golden.Paint(w.canvas) }

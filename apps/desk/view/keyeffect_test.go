@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/office/officetest"
 	"okienko/office/queue"
 )
 
@@ -28,8 +29,12 @@ func TestEachKeyDoesSomething(t *testing.T) {
 		return d
 	}
 	for _, scene := range all {
+		played := scene()
 		after := func(a Action) (Screen, int) {
-			d := scene()
+			d := *played // the model is a value
+			if d.Office != nil {
+				d.Office = officetest.Copy(d.Office)
+			}
 			d.Press(a)
 			s := d.Screen()
 			line := s.Line

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"image"
 	"reflect"
 	"strings"
 	"testing"
@@ -135,12 +136,12 @@ func TestFocus(t *testing.T) {
 		for _, o := range l.focusables() {
 			l.canvas.Focus(o)
 			object := o.(fyne.CanvasObject)
-			at := fyne.CurrentApp().Driver().AbsolutePositionForObject(object)
+			at, _ := locate(object, l.Content())
 			if at.Y+60 < last.Y && at.X <= last.X {
 				t.Errorf("%s: the focus jumps back from %v to %v", scene, last, at)
 			}
 			last = at
-			if d := golden.Difference(plain, l.picture()); d < 0.0008 {
+			if d := l.changedAround(at, object.Size(), plain); d < 0.0008 {
 				t.Errorf("%s: the focus on %T at %v is not seen: %f", scene, o, at, d)
 			}
 			l.sent = nil
@@ -150,6 +151,28 @@ func TestFocus(t *testing.T) {
 			}
 		}
 	}
+}
+
+// changedAround returns the share of the window's pixels that differ from a picture, counting only
+// those in a rectangle or near it.
+func (l *live) changedAround(at fyne.Position, size fyne.Size, before *image.NRGBA) float64 {
+	end := at.Add(size)
+	area := image.Rect(int(at.X), int(at.Y), int(end.X), int(end.Y)).Inset(-2 * widgets.RingReach).Intersect(before.Rect)
+	share := golden.Difference(before.SubImage(area), golden.PaintPart(l.canvas, area))
+	return share * float64(area.Dx()*area.Dy()) / float64(before.Rect.Dx()*before.Rect.Dy())
+}
+
+// locate returns the position of o on the canvas of root.
+func locate(o, root fyne.CanvasObject) (at fyne.Position, found bool) {
+	if o == root {
+		return root.Position(), true
+	}
+	for _, child := range golden.Children(root) {
+		if at, found := locate(o, child); found {
+			return at.Add(root.Position()), true
+		}
+	}
+	return fyne.Position{}, false
 }
 
 // Forty people, three keys each, with the focus wherever it happens to be.

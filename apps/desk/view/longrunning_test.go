@@ -24,11 +24,11 @@ func TestLongRunningDesk(t *testing.T) {
 	for _, name := range names {
 		fynecache.Expire(w.canvas)
 		w.Show(screen(name))
-		got := w.picture()
+		got := golden.Shapes(w.canvas)
 		fresh := open(t, 1100, 720)
 		fresh.Show(screen(name))
-		if share := golden.Difference(got, fresh.picture()); share > 0 {
-			t.Errorf("%s: %.2f %% of the pixels differ", name, share*100)
+		if changes := golden.Changes(golden.Shapes(fresh.canvas), got); changes != "" {
+			t.Errorf("%s differs:\n%s", name, changes)
 		}
 	}
 }

@@ -147,10 +147,10 @@ func TestScenesFollowOneAnother(t *testing.T) {
 	v, c := onCanvas(t, order[0], 640, 360)
 	for i, b := range order {
 		v.Show(b)
-		got := picture(c)
+		got := golden.Shapes(c)
 		_, fresh := onCanvas(t, b, 640, 360)
-		if share := golden.Difference(got, picture(fresh)); share > 0 {
-			t.Errorf("scene %d (%s): %.3f %% of the pixels differ from a new view", i, b.Scene, share*100)
+		if changes := golden.Changes(golden.Shapes(fresh), got); changes != "" {
+			t.Errorf("scene %d (%s) differs from a new view:\n%s", i, b.Scene, changes)
 		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/software"
-	"fyne.io/fyne/v2/test"
 
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/view"
@@ -20,8 +19,7 @@ var large = flag.String("large", "", "folder for the same pictures in full size,
 // onCanvas returns a view of b on a canvas of the given size.
 func onCanvas(t *testing.T, b flow.Board, w, h float32) (*view.View, fyne.Canvas) {
 	t.Helper()
-	app := test.NewTempApp(t)
-	app.Settings().SetTheme(view.Theme(b.Contrast))
+	golden.UseApp(view.Theme(b.Contrast))
 	v := view.New(b.Contrast)
 	c := software.NewCanvas()
 	c.SetPadded(false)
@@ -30,8 +28,6 @@ func onCanvas(t *testing.T, b flow.Board, w, h float32) (*view.View, fyne.Canvas
 	v.Show(b)
 	return v, c
 }
-
-func picture(c fyne.Canvas) *image.NRGBA { return golden.Pixels(c.Capture()) }
 
 // The golden pictures are a third of the real size. The whole layout scales with the canvas.
 func TestPictures(t *testing.T) {
@@ -93,10 +89,10 @@ func TestPictures(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			if *large != "" {
 				_, canvas := onCanvas(t, c.board, c.w, c.h)
-				golden.Write(t, filepath.Join(*large, c.name+".png"), picture(canvas))
+				golden.Write(t, filepath.Join(*large, c.name+".png"), golden.Paint(canvas))
 			}
 			_, canvas := onCanvas(t, distant(c.board, c.board.Legible/3), c.w/3, c.h/3)
-			golden.Screen(t, c.name, canvas, func() *image.NRGBA { return picture(canvas) })
+			golden.Screen(t, c.name, canvas, func() *image.NRGBA { return golden.Paint(canvas) })
 		})
 	}
 }

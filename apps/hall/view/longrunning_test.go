@@ -27,8 +27,8 @@ func TestLongRunningDisplay(t *testing.T) {
 				v.Show(b)
 				fynecache.Expire(c)
 				_, fresh := onCanvas(t, b, 640, 360)
-				if share := golden.Difference(picture(c), picture(fresh)); share > 0 {
-					t.Errorf("board %d: %.2f %% of the pixels differ from a display that was just started", i+1, share*100)
+				if changes := golden.Changes(golden.Shapes(fresh), golden.Shapes(c)); changes != "" {
+					t.Errorf("board %d differs from a display that was just started:\n%s", i+1, changes)
 				}
 			}
 		})

@@ -10,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/golden"
 	"okienko/test/offices"
 )
 
@@ -53,7 +54,7 @@ func TestEveryOfficeIsDrawn(t *testing.T) {
 		shown(feed.Contact{Since: now})
 		now = now.Add(time.Minute)
 		shown(feed.Tick{Now: now})
-		canvas.Capture()
+		golden.Paint(canvas)
 	}
 }
 

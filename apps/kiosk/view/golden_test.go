@@ -8,45 +8,46 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/software"
-	"fyne.io/fyne/v2/test"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/test/golden"
+	"okienko/widgets"
 )
 
-// draw renders the kiosk's current screen.
-func draw(t *testing.T, k *kiosktest.Kiosk) (*View, image.Image) {
-	t.Helper()
-	v, c := onCanvas(t, k)
-	return v, c.Capture()
-}
-
-func onCanvas(t *testing.T, k *kiosktest.Kiosk) (*View, fyne.Canvas) {
-	t.Helper()
-	test.NewTempApp(t)
+// open returns an empty view on a canvas of a panel's size.
+func open(panel flow.Config) (*View, fyne.Canvas) {
+	golden.UseApp(widgets.NewTheme(widgets.Day))
 	v := New(func(string) {}, nil)
-	c := software.NewTransparentCanvas()
+	c := software.NewCanvas()
 	c.SetPadded(false)
 	c.SetContent(v.Object())
-	c.Resize(fyne.NewSize(k.Config().W, k.Config().H))
-	v.Show(k.Screen(), k.Lang(), k.Look())
-	v.Show(k.Screen(), k.Lang(), k.Look()) // a second time changes nothing
+	c.Resize(fyne.NewSize(panel.W, panel.H))
+	return v, c
+}
+
+// onCanvas returns a new view of the kiosk's current screen.
+func onCanvas(k *kiosktest.Kiosk) (*View, fyne.Canvas) {
+	v, c := open(k.Config())
+	s := k.Screen()
+	v.Show(s, k.Lang(), k.Look())
+	v.Show(s, k.Lang(), k.Look()) // a second time changes nothing
 	return v, c
 }
 
 // half is a picture of half the size: enough to see what moved, small enough to
 // keep many.
-func half(img image.Image) *image.RGBA {
+func half(img *image.NRGBA) *image.NRGBA {
 	b := img.Bounds()
-	out := image.NewRGBA(image.Rect(0, 0, b.Dx()/2, b.Dy()/2))
+	out := image.NewNRGBA(image.Rect(0, 0, b.Dx()/2, b.Dy()/2))
 	for y := range b.Dy() / 2 {
 		for x := range b.Dx() / 2 {
 			var r, g, bl uint32
 			for i := range 4 {
-				cr, cg, cb, _ := img.At(b.Min.X+2*x+i%2, b.Min.Y+2*y+i/2).RGBA()
+				cr, cg, cb, _ := img.NRGBAAt(b.Min.X+2*x+i%2, b.Min.Y+2*y+i/2).RGBA()
 				r, g, bl = r+cr, g+cg, bl+cb
 			}
-			out.SetRGBA(x, y, color.RGBA{uint8(r / 4 >> 8), uint8(g / 4 >> 8), uint8(bl / 4 >> 8), 255})
+			out.SetNRGBA(x, y, color.NRGBA{uint8(r / 4 >> 8), uint8(g / 4 >> 8), uint8(bl / 4 >> 8), 255})
 		}
 	}
 	return out
@@ -142,8 +143,8 @@ func TestPictures(t *testing.T) {
 			name += "-" + m
 		}
 		t.Run(name, func(t *testing.T) {
-			_, c := onCanvas(t, scene(s.scene).Play(machine(s.machine).Config, s.lang, s.modes...))
-			golden.Screen(t, name, c, func() *image.NRGBA { return golden.Pixels(half(c.Capture())) })
+			_, c := onCanvas(scene(s.scene).Play(machine(s.machine).Config, s.lang, s.modes...))
+			golden.Screen(t, name, c, func() *image.NRGBA { return half(golden.Paint(c)) })
 		})
 	}
 }
@@ -171,7 +172,7 @@ func TestPicturesWithAFilm(t *testing.T) {
 	for name, modes := range map[string][]string{"1080x1920": nil, "768x1366": {"large"}} {
 		cfg := machine(name).Config
 		cfg.Films = []string{"start"}
-		_, c := onCanvas(t, scene("start").Play(cfg, "pl", modes...))
-		golden.Screen(t, "start-film-"+name, c, func() *image.NRGBA { return golden.Pixels(half(c.Capture())) })
+		_, c := onCanvas(scene("start").Play(cfg, "pl", modes...))
+		golden.Screen(t, "start-film-"+name, c, func() *image.NRGBA { return half(golden.Paint(c)) })
 	}
 }

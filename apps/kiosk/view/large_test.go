@@ -1,13 +1,14 @@
 package view
 
 import (
+	"fmt"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/driver/software"
 	"fyne.io/fyne/v2/test"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/widgets/fonts"
 )
@@ -16,48 +17,33 @@ import (
 // text needed for a visit span 0.7 degrees from a standing position. The office's name in the
 // header is exempt, as the resident already knows it.
 func TestLargeLettersAreLegible(t *testing.T) {
-	test.NewTempApp(t)
-	for _, machine := range kiosktest.Machines() {
-		c := machine.Config
-		least := c.DistanceMM * 0.01222 / fonts.CapHeight * c.PxPerMM()
-		v := New(func(string) {}, nil)
-		onto := software.NewCanvas()
-		onto.SetPadded(false)
-		onto.SetContent(v.Object())
-		onto.Resize(fyne.NewSize(c.W, c.H))
-		for _, lang := range []string{"pl", "en", "uk"} {
-			for _, scene := range kiosktest.Scenes() {
-				k := scene.Play(c, lang, "large")
-				if !k.Look().Large {
-					continue // no mode can be selected yet at start-up
+	for _, fault := range everyScreen().illegible {
+		t.Error(fault)
+	}
+}
+
+// illegible returns the lines shown that are too small for large-text mode on a panel.
+func (v *View) illegible(c flow.Config) (faults []string) {
+	least := c.DistanceMM * 0.01222 / fonts.CapHeight * c.PxPerMM()
+	for key, p := range v.pieces {
+		if key == "banner mark" {
+			continue
+		}
+		for _, o := range p.objects() {
+			eachLine(o, func(line *canvas.Text) {
+				if line.Text != "" && line.TextSize < least {
+					faults = append(faults, fmt.Sprintf("%q is set in %.1f, needs %.1f", line.Text, line.TextSize, least))
 				}
-				v.Show(k.Screen(), k.Lang(), k.Look())
-				for key, p := range v.pieces {
-					if key == "banner mark" {
-						continue
-					}
-					for _, o := range p.objects() {
-						eachLine(o, func(line *canvas.Text) {
-							if line.Text != "" && line.TextSize < least {
-								t.Errorf("%s %s %s: %q is set in %.1f, needs %.1f", machine.Name, lang, scene.Name, line.Text, line.TextSize, least)
-							}
-						})
-					}
-				}
-			}
+			})
 		}
 	}
+	return faults
 }
 
 // The two modes are compared item by item.
 func TestLargeLettersMakeNothingSmaller(t *testing.T) {
-	test.NewTempApp(t)
 	for _, machine := range kiosktest.Machines() {
-		v := New(func(string) {}, nil)
-		onto := software.NewCanvas()
-		onto.SetPadded(false)
-		onto.SetContent(v.Object())
-		onto.Resize(fyne.NewSize(machine.Config.W, machine.Config.H))
+		v, _ := open(machine.Config)
 		for _, name := range []string{"start", "start-limited", "group", "before", "before-full", "ticket", "ticket-failed", "ticket-paperless", "own-ticket", "why", "help"} {
 			usual := v.letters(scene(name).Play(machine.Config, "pl"))
 			large := v.letters(scene(name).Play(machine.Config, "pl", "large"))

@@ -1,11 +1,9 @@
 package view
 
 import (
+	"slices"
+	"strings"
 	"testing"
-
-	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/driver/software"
-	"fyne.io/fyne/v2/test"
 
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/test/fynecache"
@@ -20,23 +18,29 @@ func TestLongRunningKiosk(t *testing.T) {
 		for _, name := range names {
 			played = append(played, scene(name).Play(machine("1280x1024").Config, "pl", modes...))
 		}
-		test.NewTempApp(t)
-		v := New(func(string) {}, nil)
-		c := software.NewTransparentCanvas()
-		c.SetPadded(false)
-		c.SetContent(v.Object())
-		c.Resize(fyne.NewSize(1280, 1024))
+		v, c := open(played[0].Config())
 		for _, k := range played {
 			v.Show(k.Screen(), k.Lang(), k.Look())
 		}
 		for i, k := range played {
 			fynecache.Expire(c)
 			v.Show(k.Screen(), k.Lang(), k.Look())
-			got := c.Capture()
-			_, fresh := draw(t, k)
-			if share := golden.Difference(got, fresh); share > 0 {
-				t.Errorf("%s %v: %.2f %% of the pixels differ", names[i], modes, share*100)
+			got := v.shapes()
+			fresh, _ := onCanvas(k)
+			if changes := golden.Changes(fresh.shapes(), got); changes != "" {
+				t.Errorf("%s %v differs:\n%s", names[i], modes, changes)
 			}
 		}
 	}
+}
+
+// shapes returns what the view draws. Its objects are sorted, because they lie in the order of their
+// first use; items never overlap.
+func (v *View) shapes() string {
+	var all []string
+	for _, o := range v.canvas.Objects {
+		all = append(all, golden.ShapesOf(o))
+	}
+	slices.Sort(all)
+	return strings.Join(all, "")
 }

@@ -8,6 +8,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/feed"
+	"okienko/test/golden"
 	"okienko/test/offices"
 )
 
@@ -20,7 +21,8 @@ func TestEveryOfficeIsDrawn(t *testing.T) {
 				machine.Kiosk = p.Kiosks[0].ID
 			}
 			k, any := kiosktest.NewKiosk(machine, kiosktest.EarlyIn(p)), rand.New(rand.NewPCG(1, 2))
-			v, _ := draw(t, k)
+			v, c := onCanvas(k)
+			golden.Paint(c)
 			seen := make(map[string]bool)
 			for step := range 40 {
 				items := k.Screen().Items

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"image"
 	"image/color"
+	"sync"
 	"testing"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
-	"fyne.io/fyne/v2/driver/software"
 	"fyne.io/fyne/v2/test"
 	"github.com/makiuchi-d/gozxing"
 	zxing "github.com/makiuchi-d/gozxing/qrcode"
@@ -19,29 +19,47 @@ import (
 	"okienko/widgets"
 )
 
-// TestEveryTextFits checks R4 and R40: in every screen, language, mode and panel, no text is
-// clipped or below the look's minimum size.
-func TestEveryTextFits(t *testing.T) {
-	test.NewTempApp(t)
+// findings are the faults of all screens.
+type findings struct{ clipped, illegible []string }
+
+// everyScreen shows every screen in every language, mode and panel. That takes far longer than any
+// check, so the tests share one pass.
+var everyScreen = sync.OnceValue(func() (found findings) {
 	for _, machine := range kiosktest.Machines() {
 		for _, modes := range [][]string{nil, {"large"}, {"low"}, {"large", "low"}} {
-			v := New(func(string) {}, nil)
-			c := software.NewCanvas()
-			c.SetPadded(false)
-			c.SetContent(v.Object())
-			c.Resize(fyne.NewSize(machine.Config.W, machine.Config.H))
+			v, _ := open(machine.Config)
 			for _, lang := range []string{"pl", "en", "uk"} {
 				for _, scene := range kiosktest.Scenes() {
-					k := scene.Play(machine.Config, lang, modes...)
-					v.Show(k.Screen(), k.Lang(), k.Look())
-					for _, it := range k.Screen().Items {
-						if p := v.pieces[string(it.Role)+" "+it.ID]; !p.fits() {
-							t.Errorf("%s %v %s %s: %q does not fit %+v", machine.Name, modes, lang, scene.Name, it.ID, it.Rect)
-						}
-					}
+					where := fmt.Sprintf("%s %v %s %s: ", machine.Name, modes, lang, scene.Name)
+					found.inspect(v, scene.Play(machine.Config, lang, modes...), where)
 				}
 			}
 		}
+	}
+	return found
+})
+
+// inspect shows a kiosk's screen and notes its faults.
+func (f *findings) inspect(v *View, k *kiosktest.Kiosk, where string) {
+	s, look := k.Screen(), k.Look()
+	v.Show(s, k.Lang(), look)
+	for _, it := range s.Items {
+		if !v.pieces[keyOf(it)].fits() {
+			f.clipped = append(f.clipped, fmt.Sprintf("%s%q does not fit %+v", where, it.ID, it.Rect))
+		}
+	}
+	if look.Large && !look.Low {
+		for _, fault := range v.illegible(k.Config()) {
+			f.illegible = append(f.illegible, where+fault)
+		}
+	}
+}
+
+// TestEveryTextFits checks R4 and R40: in every screen, language, mode and panel, no text is
+// clipped or below the look's minimum size.
+func TestEveryTextFits(t *testing.T) {
+	for _, fault := range everyScreen().clipped {
+		t.Error(fault)
 	}
 }
 
@@ -49,15 +67,16 @@ func TestEveryTextFits(t *testing.T) {
 func TestFocusIsSeen(t *testing.T) {
 	for _, modes := range [][]string{nil, {"contrast"}} {
 		k := scene("start").Play(machine("1280x1024").Config, "pl", modes...)
-		v, without := draw(t, k)
-		s := k.Screen()
+		v, c := onCanvas(k)
+		s, without := k.Screen(), golden.Paint(c)
 		for _, it := range s.Items {
 			if !it.Role.Operable() {
 				continue
 			}
 			s.Focus = it.ID
 			v.Show(s, k.Lang(), k.Look())
-			r, with := it.Rect, capture(v, k)
+			r := it.Rect
+			with := golden.PaintPart(c, image.Rect(int(r.X), int(r.Y), int(r.X+r.W), int(r.Y+r.H)).Inset(-ringSearch).Intersect(without.Rect))
 			for side, way := range map[string]image.Point{
 				"left": {-1, 0}, "right": {1, 0}, "top": {0, -1}, "bottom": {0, 1},
 			} {
@@ -70,10 +89,13 @@ func TestFocusIsSeen(t *testing.T) {
 	}
 }
 
+// ringSearch is how many pixels from an edge a ring is looked for.
+const ringSearch = 14
+
 // ring counts the pixels, outwards from an edge, that contrast with the unfocused picture.
 func ring(with, without image.Image, edge, way image.Point) int {
 	count := 0
-	for d := range 14 {
+	for d := range ringSearch {
 		at := edge.Add(way.Mul(d))
 		if widgets.ContrastRatio(colourAt(with, at), colourAt(without, at)) >= widgets.ShapeContrast {
 			count++
@@ -84,14 +106,6 @@ func ring(with, without image.Image, edge, way image.Point) int {
 
 func colourAt(img image.Image, at image.Point) color.NRGBA {
 	return color.NRGBAModel.Convert(img.At(at.X, at.Y)).(color.NRGBA)
-}
-
-func capture(v *View, k *kiosktest.Kiosk) image.Image {
-	c := software.NewTransparentCanvas()
-	c.SetPadded(false)
-	c.SetContent(v.Object())
-	c.Resize(fyne.NewSize(k.Config().W, k.Config().H))
-	return c.Capture()
 }
 
 // TestTouch checks R29: releasing inside an item activates it, sliding off does not, and a touch on
@@ -161,8 +175,8 @@ func TestCodeIsRead(t *testing.T) {
 	for _, modes := range [][]string{nil, {"contrast"}} {
 		for _, m := range kiosktest.Machines() {
 			k := scene("ticket").Play(m.Config, "pl", modes...)
-			_, img := draw(t, k)
-			bits, err := gozxing.NewBinaryBitmapFromImage(img)
+			_, c := onCanvas(k)
+			bits, err := gozxing.NewBinaryBitmapFromImage(golden.Paint(c))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -187,17 +201,18 @@ func TestCodeIsRead(t *testing.T) {
 // The rendered palette changes, and is reset for the next person.
 func TestContrastRecolours(t *testing.T) {
 	k := scene("start").Play(machine("1280x1024").Config, "pl")
-	v, day := draw(t, k)
+	v, c := onCanvas(k)
+	day := golden.Paint(c)
 	k.Touch("contrast")
 	v.Show(k.Screen(), k.Lang(), k.Look())
-	dark := capture(v, k)
+	dark := golden.Paint(c)
 	corner := image.Pt(2, 2)
 	if colourAt(day, corner) != widgets.Day[widgets.Ground] || colourAt(dark, corner) != widgets.Contrast[widgets.Ground] {
 		t.Error("the ground keeps its colour")
 	}
 	k.Touch("contrast")
 	v.Show(k.Screen(), k.Lang(), k.Look())
-	if d := golden.Difference(day, capture(v, k)); d > 0.002 {
+	if d := golden.Difference(day, golden.Paint(c)); d > 0.002 {
 		t.Errorf("%.2f %% differ after switching back", d*100)
 	}
 }
