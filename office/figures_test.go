@@ -311,9 +311,10 @@ func (p naiveFigures) report(q figures.Question) figures.Report {
 
 // attended returns the keys of the rows that have attendance.
 func (p naiveFigures) attended(by figures.By) (keys []string) {
+	at := p.moments()
 	for _, a := range p.day.Attended {
 		for hour := range 24 {
-			if key, some := p.keyOfHour(by, a, hour); some && p.isThere(a, hour) {
+			if key, some := p.keyOfHour(by, a, hour); some && p.isThere(a, hour, at) {
 				keys = append(keys, key)
 			}
 		}
@@ -321,12 +322,12 @@ func (p naiveFigures) attended(by figures.By) (keys []string) {
 	return keys
 }
 
-// isThere reports whether an attendance covers an hour, at a desk that the question selects.
-func (p naiveFigures) isThere(a queue.Attendance, hour int) bool {
+// isThere reports whether an attendance covers one of the moments in an hour, at a desk that the
+// question selects.
+func (p naiveFigures) isThere(a queue.Attendance, hour int, at []queue.Moment) bool {
 	if department := p.deskOf(a.Desk).Department; p.department != "" && department != p.department {
 		return false
 	}
-	at := p.moments()
 	for i := 0; i+1 < len(at); i++ {
 		if at[i] >= a.Began && at[i] < p.ends(a) && at[i].Time().Hour() == hour {
 			return true
@@ -636,12 +637,13 @@ func (p naiveFigures) awaited(seen []timeline, desk plan.DeskID, at queue.Moment
 // queue samples the queue length at every full minute of the day.
 func (p naiveFigures) queue() []figures.Quarter {
 	midnight, _ := time.Parse(time.DateOnly, p.day.Date)
+	visits := p.visits()
 	var quarters []figures.Quarter
 	for quarter := range 96 {
 		sum, most := 0, 0
 		for minute := quarter * 15; minute < quarter*15+15; minute++ {
 			n := 0
-			for _, v := range p.visits() {
+			for _, v := range visits {
 				if p.waitsAt(v, midnight, minute*60) {
 					n++
 				}

@@ -146,9 +146,14 @@ func TestAFlippedByteIsAnError(t *testing.T) {
 		flipped(t, encoded(t, e), func(b []byte) error { _, err := DecodeEnvelope(b); return err })
 	}
 	read := func(b []byte) error { _, err := ReadState(bytes.NewReader(b)); return err }
-	flipped(t, snapshot(t, s.State), read)
-	s.State.Machines = machines.State{Office: "0123456789abcdef0123456789abcdef"}
-	flipped(t, snapshot(t, s.State), read)
+	// A section is decoded before the next is read. Each has a snapshot in which the others are
+	// empty, or every flip in a later one would decode the whole queue.
+	register := machines.State{Office: "0123456789abcdef0123456789abcdef"}
+	for _, part := range []*office.State{{Queue: s.State.Queue}, {Sessions: s.State.Sessions}} {
+		flipped(t, snapshot(t, part), read)
+		part.Machines = register
+		flipped(t, snapshot(t, part), read)
+	}
 }
 
 // Trailing bytes are an error even with a valid checksum, or one command would have two encodings.
