@@ -43,8 +43,8 @@ type outlet struct {
 
 // printJob is a ticket, and the message that reports its result.
 type printJob struct {
-	face   ticket.Face
-	result func(printer.Condition) flow.Msg
+	content ticket.Content
+	result  func(printer.Condition) flow.Msg
 }
 
 func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
@@ -74,7 +74,7 @@ func (q *printQueue) use(name string, paper int) error {
 }
 
 func (q *printQueue) ticket(t flow.PrintTicket) {
-	q.enqueue(printJob{ticket.Face(t.Face.Words()), func(c printer.Condition) flow.Msg {
+	q.enqueue(printJob{ticket.Content(t.Printout.Words()), func(c printer.Condition) flow.Msg {
 		if c == printerstate.OK {
 			return flow.PrintDone{Ticket: t.Ticket}
 		}
@@ -132,8 +132,8 @@ func (q *printQueue) run(ctx context.Context) {
 func (q *printQueue) print(ctx context.Context, job printJob) {
 	ctx, cancel := context.WithTimeout(ctx, printFor)
 	defer cancel()
-	raster := ticket.Draw(job.face, q.head)
-	err := q.printer.Print(ctx, printer.Job{ID: job.face.Number, Raster: raster})
+	raster := ticket.Draw(job.content, q.head)
+	err := q.printer.Print(ctx, printer.Job{ID: job.content.Number, Raster: raster})
 	if err == nil {
 		q.roll = q.roll.Printed(raster)
 	}

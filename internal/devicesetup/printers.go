@@ -69,9 +69,9 @@ func (q *Questions) testTicket(ctx context.Context, t flow.TestTicket) {
 }
 
 // SampleTicket returns the content of a test print.
-func SampleTicket(office, lang string, now time.Time) ticket.Face {
+func SampleTicket(office, lang string, now time.Time) ticket.Content {
 	say := func(key string) string { return i18n.Translate(lang, key, 0, nil) }
-	return ticket.Face{
+	return ticket.Content{
 		Office: office, Number: "TEST", Service: say("settings.test_ticket"), Where: []string{say("settings.test_reads")},
 		Issued: i18n.LongDate(lang, now),
 	}

@@ -54,7 +54,7 @@ const (
 	Chart               // a chart; fills the remaining height
 	Opener              // a value chosen on a separate page; sends Pressed
 	Tiles               // preview of a kiosk page, from Items
-	Paper               // preview of a ticket, from Face
+	Paper               // preview of a ticket, from Ticket
 	Calls               // preview of hall calls, from Rows: destination, directions, number
 	Queues              // preview of hall queues, from Rows: letter, name, wait, count
 	Watch               // status of many places, from Watched; fills the remaining height
@@ -82,12 +82,12 @@ type Block struct {
 	Items   []screen.Item
 	Sheet   SheetData
 	Chart   screen.Chart
-	Face    Face
+	Ticket  Ticket
 	Watched []Watched
 }
 
-// Face is the content of a ticket preview, as drawn by package ticket.
-type Face struct {
+// Ticket is the content of a ticket preview, as drawn by package ticket.
+type Ticket struct {
 	Office   string
 	Number   string
 	Priority string

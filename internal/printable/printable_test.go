@@ -29,7 +29,7 @@ func TestAPanicBecomesAnError(t *testing.T) {
 
 // TestATicketTakesAnyName: paper is drawn by another library, which has no such limit.
 func TestATicketTakesAnyName(t *testing.T) {
-	r := ticket.Draw(ticket.Face{Office: "Urząd 🏛️", Number: "A012", Service: "Żłobek 👶 Dowody 𝐀"}, ticket.Head58)
+	r := ticket.Draw(ticket.Content{Office: "Urząd 🏛️", Number: "A012", Service: "Żłobek 👶 Dowody 𝐀"}, ticket.Head58)
 	if r.Height == 0 {
 		t.Error("nothing was drawn")
 	}

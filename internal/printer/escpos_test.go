@@ -37,7 +37,7 @@ func start(t *testing.T) (*fakeprinter.Printer, printer.Printer, context.Context
 
 // sample is a drawn ticket: several bands, the last one short.
 func sample(number string) printer.Job {
-	face := ticket.Face{Office: "Urząd Miasta", Number: number, Service: "Dowody osobiste", Address: "https://kolejka.leszno.pl/t/BKDF-GHJT"}
+	face := ticket.Content{Office: "Urząd Miasta", Number: number, Service: "Dowody osobiste", Address: "https://kolejka.leszno.pl/t/BKDF-GHJT"}
 	return printer.Job{ID: number, Raster: ticket.Draw(face, ticket.Head80)}
 }
 

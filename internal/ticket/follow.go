@@ -11,7 +11,7 @@ const besideColumn = 220
 
 // follow adds the section for following the queue remotely: the QR code, its hint, and a code to
 // type for those who cannot scan.
-func (s *sheet) follow(f Face) {
+func (s *sheet) follow(f Content) {
 	if code := newCode(f.Address, f.ScanHint, s); code != nil {
 		if !code.beside {
 			s.text(s.head.space(18), s.set.body, f.ScanHint)

@@ -13,7 +13,7 @@ var update = flag.Bool("update", false, "rewrite the pictures in testdata")
 
 // TestGolden compares with manually reviewed pictures.
 func TestGolden(t *testing.T) {
-	each(t, func(t *testing.T, name string, _ Face, _ Head, r *Raster) {
+	each(t, func(t *testing.T, name string, _ Content, _ Head, r *Raster) {
 		path := filepath.Join("testdata", name+".png")
 		var file bytes.Buffer
 		if err := r.WritePNG(&file); err != nil {
@@ -53,9 +53,9 @@ func pixels(t *testing.T, file []byte) []byte {
 }
 
 // each draws every face on every head.
-func each(t *testing.T, check func(t *testing.T, name string, f Face, h Head, r *Raster)) {
+func each(t *testing.T, check func(t *testing.T, name string, f Content, h Head, r *Raster)) {
 	t.Helper()
-	for lang, f := range faces {
+	for lang, f := range samples {
 		for width, h := range heads {
 			name := lang + "-" + width
 			t.Run(name, func(t *testing.T) { check(t, name, f, h, drawn(name, f, h)) })
@@ -67,7 +67,7 @@ func each(t *testing.T, check func(t *testing.T, name string, f Face, h Head, r 
 // TestSameBytes shows that once is enough.
 var drawings = map[string]*Raster{}
 
-func drawn(name string, f Face, h Head) *Raster {
+func drawn(name string, f Content, h Head) *Raster {
 	if drawings[name] == nil {
 		drawings[name] = Draw(f, h)
 	}

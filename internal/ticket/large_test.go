@@ -26,7 +26,7 @@ func TestLargePrint(t *testing.T) {
 	for _, lang := range []string{"pl", "en", "uk"} {
 		for width, head := range heads {
 			t.Run(lang+"-"+width, func(t *testing.T) {
-				f := faces[lang]
+				f := samples[lang]
 				f.Large = true
 				for _, b := range layOut(f, head) {
 					p, isText := b.box.(paragraph)

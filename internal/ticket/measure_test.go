@@ -4,7 +4,7 @@ import "testing"
 
 // TestNumberHeight measures digits on the dots themselves, inside the window.
 func TestNumberHeight(t *testing.T) {
-	each(t, func(t *testing.T, _ string, f Face, h Head, r *Raster) {
+	each(t, func(t *testing.T, _ string, f Content, h Head, r *Raster) {
 		top, bottom := windowOf(t, r, h)
 		right := h.Dots - h.left() - frameStroke - frameRound
 		tall := inkRows(r, right-3*h.column()/8, right, top+frameStroke, bottom)
@@ -60,7 +60,7 @@ func inkRows(r *Raster, left, right, top, bottom int) int {
 
 // TestSillIsWiderAndThicker checks the motif that screens and paper share.
 func TestSillIsWiderAndThicker(t *testing.T) {
-	each(t, func(t *testing.T, _ string, _ Face, h Head, r *Raster) {
+	each(t, func(t *testing.T, _ string, _ Content, h Head, r *Raster) {
 		top, bottom := windowOf(t, r, h)
 		if longestRun(r, bottom+4) <= longestRun(r, top+frameStroke/2) {
 			t.Error("the sill is not wider than the frame")
@@ -92,7 +92,7 @@ func TestTextHeight(t *testing.T) {
 
 // TestMargins: nothing reaches the edge of the head or of the cut.
 func TestMargins(t *testing.T) {
-	each(t, func(t *testing.T, _ string, _ Face, h Head, r *Raster) {
+	each(t, func(t *testing.T, _ string, _ Content, h Head, r *Raster) {
 		for y := range r.Height {
 			for x := range r.Width {
 				atSide := x < h.margin || x >= h.Dots-h.margin

@@ -11,7 +11,7 @@ import (
 // TestCodeReadsFromEverySide also shows that a ticket has no wrong way up for a
 // blind reader's telephone (EN 301 549, 8.4.3), so it needs no tactile mark.
 func TestCodeReadsFromEverySide(t *testing.T) {
-	each(t, func(t *testing.T, _ string, f Face, _ Head, r *Raster) {
+	each(t, func(t *testing.T, _ string, f Content, _ Head, r *Raster) {
 		if f.Address == "" {
 			t.Skip("no address on this ticket")
 		}
@@ -52,7 +52,7 @@ func quarterTurn(m image.Image) image.Image {
 
 // TestCodeHasItsWhiteEdge looks at the dots around the code, and at its size.
 func TestCodeHasItsWhiteEdge(t *testing.T) {
-	each(t, func(t *testing.T, _ string, f Face, h Head, r *Raster) {
+	each(t, func(t *testing.T, _ string, f Content, h Head, r *Raster) {
 		if f.Address == "" {
 			t.Skip("no address on this ticket")
 		}
@@ -76,7 +76,7 @@ func TestCodeHasItsWhiteEdge(t *testing.T) {
 }
 
 // codeOf is the code and the first row of its modules.
-func codeOf(t *testing.T, f Face, h Head) (*code, int) {
+func codeOf(t *testing.T, f Content, h Head) (*code, int) {
 	t.Helper()
 	y := endSpace
 	for _, b := range layOut(f, h) {
@@ -92,7 +92,7 @@ func codeOf(t *testing.T, f Face, h Head) (*code, int) {
 
 // TestAddressTooLong: a ticket without a code is better than none.
 func TestAddressTooLong(t *testing.T) {
-	f := faces["pl"]
+	f := samples["pl"]
 	f.Address = string(make([]byte, 5000))
 	for _, b := range layOut(f, Head80) {
 		if _, ok := b.box.(*code); ok {

@@ -1,6 +1,6 @@
 // Package ticket draws the paper ticket.
 //
-// Draw turns a Face, whose texts are already translated, into a black and white Raster that any
+// Draw turns a Content, whose texts are already translated, into a black and white Raster that any
 // thermal printer can print. Text is rendered here rather than sent as characters, because
 // printers' code pages differ and many lack Ukrainian.
 //
@@ -8,13 +8,13 @@
 // long name lengthens the ticket instead of shrinking the text. The minimum sizes are in type.go:
 // 3 mm for capitals in any text, 12 mm for the number and 25 mm for the QR code.
 //
-// The same Face and Head always give the same bytes.
+// The same Content and Head always give the same bytes.
 package ticket
 
 import "image"
 
-// Face is the translated content of a ticket. An empty field leaves no gap.
-type Face struct {
+// Content is what a ticket says, already translated. An empty field leaves no gap.
+type Content struct {
 	Office   string   // "Urząd Miasta Leszna"
 	Number   string   // "A012": the letter of the series, then digits
 	Priority string   // label of a priority ticket; otherwise empty
@@ -32,7 +32,7 @@ type Face struct {
 }
 
 // Draw renders a ticket for a print head.
-func Draw(f Face, head Head) *Raster {
+func Draw(f Content, head Head) *Raster {
 	boxes := layOut(f, head)
 	height := endSpace
 	for _, b := range boxes {
@@ -43,7 +43,7 @@ func Draw(f Face, head Head) *Raster {
 
 // Preview draws only the top square of a ticket, in greyscale. It is fast enough to run on each
 // keystroke.
-func Preview(f Face, head Head) *image.Gray {
+func Preview(f Content, head Head) *image.Gray {
 	f.ScanHint, f.Address, f.CodeHint, f.Code, f.Issued = "", "", "", "", "" // outside the preview
 	return paint(layOut(f, head), head.Dots, head.Dots).Gray
 }
@@ -63,7 +63,7 @@ func paint(boxes []placed, width, height int) *canvas {
 
 // layOut returns the ticket's boxes from top to bottom: office, number, service, directions, wait,
 // status codes and time of issue.
-func layOut(f Face, head Head) []placed {
+func layOut(f Content, head Head) []placed {
 	s := sheet{head: head, set: openStyles(f.Large)}
 	s.text(0, s.set.heading, f.Office)
 	s.add(head.space(32), newWindow(f.Number, head))

@@ -7,13 +7,13 @@ import (
 	"testing"
 )
 
-// TestSameBytes draws in several goroutines at once: fonts are shared, faces not.
+// TestSameBytes draws in several goroutines at once: fonts are shared, samples not.
 func TestSameBytes(t *testing.T) {
-	want := Draw(faces["uk"], Head80)
+	want := Draw(samples["uk"], Head80)
 	var wg sync.WaitGroup
 	for range 4 {
 		wg.Go(func() {
-			if got := Draw(faces["uk"], Head80); !bytes.Equal(got.Rows, want.Rows) {
+			if got := Draw(samples["uk"], Head80); !bytes.Equal(got.Rows, want.Rows) {
 				t.Error("two drawings of one face differ")
 			}
 		})
@@ -35,7 +35,7 @@ func TestSplit(t *testing.T) {
 // An empty face renders without a panic.
 func TestEmptyFace(t *testing.T) {
 	for _, h := range heads {
-		if r := Draw(Face{}, h); r.Width != h.Dots || r.Height == 0 {
+		if r := Draw(Content{}, h); r.Width != h.Dots || r.Height == 0 {
 			t.Errorf("a ticket of %d by %d dots", r.Width, r.Height)
 		}
 	}
@@ -43,7 +43,7 @@ func TestEmptyFace(t *testing.T) {
 
 func TestPNGKnowsItsSize(t *testing.T) {
 	var file bytes.Buffer
-	if err := Draw(faces["en"], Head58).WritePNG(&file); err != nil {
+	if err := Draw(samples["en"], Head58).WritePNG(&file); err != nil {
 		t.Fatal(err)
 	}
 	i := bytes.Index(file.Bytes(), []byte("pHYs"))

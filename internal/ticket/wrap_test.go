@@ -37,7 +37,7 @@ func TestWrap(t *testing.T) {
 
 // TestNothingIsLost reads every paragraph back and compares it with the face.
 func TestNothingIsLost(t *testing.T) {
-	each(t, func(t *testing.T, _ string, f Face, h Head, _ *Raster) {
+	each(t, func(t *testing.T, _ string, f Content, h Head, _ *Raster) {
 		var set strings.Builder
 		for _, b := range layOut(f, h) {
 			p := paragraphIn(b.box)

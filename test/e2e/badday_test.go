@@ -23,6 +23,7 @@ type badDay struct {
 // TestABadDay injects the faults of an ordinary day, one after another, into one running office. No
 // ticket may be lost, and every screen must tell its user what to do.
 func TestABadDay(t *testing.T) {
+	t.Parallel()
 	o := &badDay{town: prepare(t)}
 	o.paper.UnplugAfter(0)
 	o.startApart()

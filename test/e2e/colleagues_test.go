@@ -20,6 +20,7 @@ type colleagues struct {
 
 // TestColleagues covers the interactions between two clerks and a hall display.
 func TestColleagues(t *testing.T) {
+	t.Parallel()
 	o := &colleagues{town: prepare(t)}
 	var err error
 	o.sound, err = o.Sound(o.ctx)

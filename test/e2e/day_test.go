@@ -14,6 +14,7 @@ import (
 // During opening hours the office opens automatically. Unless the day is extended, it would close
 // in the middle of a running test.
 func TestTheDayIsExtendedAtAnyHour(t *testing.T) {
+	t.Parallel()
 	text, err := os.ReadFile(officeFile(t))
 	must(t, err)
 	zone, err := time.LoadLocation("Europe/Warsaw")

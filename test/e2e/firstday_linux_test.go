@@ -9,6 +9,7 @@ import (
 // TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
 // screens alone, with no files or terminal, and serve a resident on each of two days.
 func TestTheFirstTwoDays(t *testing.T) {
+	t.Parallel()
 	o := emptyComputers(t)
 	manager := o.sits("Sekretariat", "admin", 1100, 720)
 	kiosk := o.sits("Biletomat", "kiosk", kioskWidth, kioskHeight)

@@ -13,6 +13,7 @@ import (
 // TestFromTouchToChime covers the main path from the kiosk's screen to the hall's loudspeaker, once
 // with all machines and again after the leader is killed.
 func TestFromTouchToChime(t *testing.T) {
+	t.Parallel()
 	o := open(t)
 	o.signIn("Anna Nowak")
 

@@ -167,6 +167,7 @@ func setupScenes() map[string]flow.Model {
 		"setup-desks":       open("desks", pickIn("things", "desks[6]")),
 		"setup-serves":      open("desks", pickIn("things", "desks[6]"), press("desks[6].services")),
 		"setup-halls":       open("places"),
+		"setup-said":        open("places", press("add pronunciations"), write("pronunciations[0].written", "ePUAP"), write("pronunciations[0].said.pl", "e-puap")),
 		"setup-kiosk":       open("places", pickIn("things", "kiosks[0]")),
 		"setup-menu":        open("menu", pickIn("things", "menu[6]")),
 		"setup-group":       open("menu", pickIn("things", "menu[6]"), press("menu[6].entries")),

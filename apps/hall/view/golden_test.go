@@ -60,6 +60,8 @@ func TestPictures(t *testing.T) {
 		{"absent-pl", absent("pl"), 1920, 1080},
 		{"absent-uk-portrait", absent("uk"), 1080, 1920},
 		{"fetched-pl", fetched("pl"), 1920, 1080},
+		{"fetched-en", fetched("en"), 1920, 1080},
+		{"fetched-uk-portrait", fetched("uk"), 1080, 1920},
 		{"missed-en", missed("en"), 1920, 1080},
 		{"nosound-en", soundless("en"), 1920, 1080},
 		{"starting-pl", starting("pl"), 1920, 1080},

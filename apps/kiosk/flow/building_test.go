@@ -44,7 +44,7 @@ func TestAKioskKnowsItsBuilding(t *testing.T) {
 	}
 	k.Touch("take")
 	k.Settle()
-	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Face.Where, "Pałac Ślubów") {
+	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Printout.Where, "Pałac Ślubów") {
 		t.Errorf("the paper: %+v", k.Prints)
 	}
 }
@@ -57,7 +57,7 @@ func TestAKioskPrintsATicketOfAnotherBuilding(t *testing.T) {
 		Ticket: kiosktest.ID(500), Service: "usc", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "d2", NoPaper: true,
 	}, k.Now)
 	k.TellEvents(kiosktest.Do(o, queue.PrintAgain{Ticket: kiosktest.ID(500), Place: "k1"}, k.Now)...)
-	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Face.Where, "Pałac Ślubów") {
+	if len(k.Prints) != 1 || !containsWord(k.Prints[0].Printout.Where, "Pałac Ślubów") {
 		t.Errorf("the paper: %+v", k.Prints)
 	}
 }
@@ -72,7 +72,7 @@ func TestPaperThatADeskAsksForCountsOnlyThoseAhead(t *testing.T) {
 	}
 	second := kiosktest.ID(501)
 	k.TellEvents(kiosktest.Do(o, queue.PrintAgain{Ticket: second, Place: "k1"}, k.Now)...)
-	if got, want := k.Prints[0].Face.Ahead.N, o.Queue.Ahead(second, k.Now); got != want || want == 0 {
+	if got, want := k.Prints[0].Printout.Ahead.N, o.Queue.Ahead(second, k.Now); got != want || want == 0 {
 		t.Errorf("the paper says %d ahead, want %d", got, want)
 	}
 }

@@ -131,7 +131,7 @@ func (m *Model) deliverTicket(p pending, t ticket) []Intent {
 	if t.print == queue.NoPaper {
 		return nil
 	}
-	return []Intent{m.paper(t.id, m.face(t, p.lang))}
+	return []Intent{m.print(t.id, m.printout(t, p.lang))}
 }
 
 // claim removes and returns the pending request for a ticket.

@@ -62,12 +62,12 @@ type Intent any
 
 // PrintTicket asks to print a ticket. The result is reported as PrintDone.
 type PrintTicket struct {
-	Ticket queue.TicketID
-	Face   Face
+	Ticket   queue.TicketID
+	Printout Printout
 }
 
-// Face is the content of a printed ticket, matching what its holder was shown.
-type Face struct {
+// Printout is the content of a printed ticket, matching what its holder was shown.
+type Printout struct {
 	Lang     string
 	Office   string
 	Number   string

@@ -26,8 +26,8 @@ func TestEachNeedTakesTwoTouches(t *testing.T) {
 		}
 		k.Settle()
 		ticket, _ := k.Office.Queue.Ticket(k.Prints[0].Ticket)
-		if !slices.Equal(ticket.Needs, []queue.Need{need}) || k.Prints[0].Face.Large != (need == queue.LargePrint) {
-			t.Errorf("%s: the ticket needs %v, in large print: %v", need, ticket.Needs, k.Prints[0].Face.Large)
+		if !slices.Equal(ticket.Needs, []queue.Need{need}) || k.Prints[0].Printout.Large != (need == queue.LargePrint) {
+			t.Errorf("%s: the ticket needs %v, in large print: %v", need, ticket.Needs, k.Prints[0].Printout.Large)
 		}
 		k.Wait(5 * time.Second)
 		for _, id := range []string{"done", "tile:0", "take"} {
@@ -49,7 +49,7 @@ func TestWhoIsFetchedIsNotSentToARoom(t *testing.T) {
 		shown, _ := k.Screen().Item("where")
 		k.Scan(k.Prints[0].Ticket)
 		scanned, _ := k.Screen().Item("message")
-		for _, where := range [][]phrase.Text{shown.Detail, k.Prints[0].Face.Where, scanned.Detail[1:]} {
+		for _, where := range [][]phrase.Text{shown.Detail, k.Prints[0].Printout.Where, scanned.Detail[1:]} {
 			if len(where) != 1 || where[0].Key != want {
 				t.Errorf("%s: %+v", need, where)
 			}

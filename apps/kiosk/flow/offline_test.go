@@ -41,11 +41,11 @@ func TestTheDeadLeaderIsNotWaitedFor(t *testing.T) {
 	if len(k.Offline) != 1 || k.Offline[0].Ask.Ticket != asked.Ticket {
 		t.Fatalf("own: %+v, and the office was asked for %s", k.Offline, asked.Ticket)
 	}
-	if s := k.Screen(); s.Name != "ticket" || len(k.Prints) != 1 || k.Prints[0].Face.Number != "B950" {
+	if s := k.Screen(); s.Name != "ticket" || len(k.Prints) != 1 || k.Prints[0].Printout.Number != "B950" {
 		t.Errorf("it shows %s and prints %v", s.Name, k.Prints)
 	}
 	k.Settle() // the office answers after all, with another number
-	if s := k.Screen(); s.Name != "ticket" || len(k.Prints) != 1 || k.Prints[0].Face.Number != "B950" {
+	if s := k.Screen(); s.Name != "ticket" || len(k.Prints) != 1 || k.Prints[0].Printout.Number != "B950" {
 		t.Errorf("after the answer it shows %s and prints %v", s.Name, k.Prints)
 	}
 }
@@ -75,7 +75,7 @@ func TestALateAnswerCountsWhenNoNumberIsLeft(t *testing.T) {
 		t.Fatalf("two numbers for one person: %v", do)
 	}
 	tell(flow.OfflineRefused{Ticket: ticket})
-	if p, ok := do[0].(flow.PrintTicket); len(do) != 1 || !ok || p.Face.Number != "B006" {
+	if p, ok := do[0].(flow.PrintTicket); len(do) != 1 || !ok || p.Printout.Number != "B006" {
 		t.Errorf("what the office said is lost: %v", do)
 	}
 }
@@ -97,9 +97,9 @@ func TestOfflineTicketsPromiseNothing(t *testing.T) {
 	if len(k.Sent) != 0 || len(k.Prints) != 1 {
 		t.Fatalf("sent %v, printed %v", k.Sent, k.Prints)
 	}
-	face := k.Prints[0].Face
-	if face.Ahead.Key != "kiosk.own_ask" || !face.Wait.Empty() || face.Address != "" || labels(k, "own") != "kiosk.own_ask" {
-		t.Errorf("the paper says %+v", face)
+	printout := k.Prints[0].Printout
+	if printout.Ahead.Key != "kiosk.own_ask" || !printout.Wait.Empty() || printout.Address != "" || labels(k, "own") != "kiosk.own_ask" {
+		t.Errorf("the paper says %+v", printout)
 	}
 	k.Tell(flow.PrintDone{Ticket: k.Prints[0].Ticket, Err: "paper-jam"})
 	k.Wait(2 * time.Second)

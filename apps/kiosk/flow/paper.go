@@ -11,9 +11,9 @@ import (
 	"okienko/office/queue"
 )
 
-// face returns the content to print for a ticket.
-func (m Model) face(t ticket, lang string) Face {
-	f := Face{
+// printout returns the content to print for a ticket.
+func (m Model) printout(t ticket, lang string) Printout {
+	f := Printout{
 		Lang: lang, Office: m.facts.office.In(lang), Number: t.number, Service: t.entry.name.In(lang),
 		Call: phrase.T("kiosk.until_called"), Where: whereTo(t.entry.where, lang), Ahead: phrase.Plural("kiosk.paper_ahead", t.ahead),
 		Wait:     phrase.T("kiosk.paper_at_once"),
@@ -50,7 +50,7 @@ func (m Model) face(t ticket, lang string) Face {
 }
 
 // Sample returns an example ticket for a service, with three people ahead.
-func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zone *time.Location) Face {
+func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zone *time.Location) Printout {
 	series, _ := p.SeriesOf(service.Series)
 	first := queue.Ticket{Series: service.Series, No: max(1, series.First)}
 	m := Model{cfg: Config{Zone: zone}, facts: facts{office: p.Name, status: p.StatusPage()}}
@@ -59,18 +59,18 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 		ahead: 3, wait: queue.Range{From: 10, To: 15}, issued: at,
 	}
 	t.entry.served = p.Served(service.ID)
-	return m.face(t, lang)
+	return m.printout(t, lang)
 }
 
-// Words returns the face translated into its holder's language.
-func (f Face) Words() pages.Face {
+// Words returns the printout translated into its holder's language.
+func (f Printout) Words() pages.Ticket {
 	say := func(t phrase.Text) string {
 		if t.Empty() {
 			return ""
 		}
 		return i18n.Say(f.Lang, t)
 	}
-	words := pages.Face{
+	words := pages.Ticket{
 		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
 		Ahead: say(f.Ahead), Wait: say(f.Wait),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,

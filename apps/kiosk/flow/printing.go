@@ -52,14 +52,14 @@ func (m *Model) printChanged(id queue.TicketID, to queue.PrintState) {
 	}
 }
 
-// paper returns the intent to print a ticket. If the printer cannot print, it reports the failure
+// print returns the intent to print a ticket. If the printer cannot print, it reports the failure
 // at once, so that staff know and no stale ticket is printed after a refill.
-func (m *Model) paper(id queue.TicketID, face Face) Intent {
+func (m *Model) print(id queue.TicketID, printout Printout) Intent {
 	if cannotPrint(m.printer) {
 		m.printChanged(id, queue.NotPrinted)
 		return failed(id, m.printer)
 	}
-	return PrintTicket{Ticket: id, Face: face}
+	return PrintTicket{Ticket: id, Printout: printout}
 }
 
 // printRequested handles a print that a desk or this screen requested at this kiosk.
@@ -69,7 +69,7 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 		return nil
 	}
 	if m.visit.ticket.id == t.ID {
-		return []Intent{m.paper(t.ID, m.face(m.visit.ticket, t.Lang))}
+		return []Intent{m.print(t.ID, m.printout(m.visit.ticket, t.Lang))}
 	}
 	entry, _ := find(m.menu(), t.Service)
 	if service, known := q.Plan.Service(t.Service); known && entry.service == "" { // the menu covers only this site
@@ -84,7 +84,7 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 	if own, known := latest.Ticket(t.ID); known && !forecast.Never(own.Range) {
 		again.wait = own.Range
 	}
-	return []Intent{m.paper(t.ID, m.face(again, t.Lang))}
+	return []Intent{m.print(t.ID, m.printout(again, t.Lang))}
 }
 
 // printAgain requests a reprint through the office, so that staff see it too. Without contact, an
@@ -93,7 +93,7 @@ func (m *Model) printAgain() []Intent {
 	t := m.visit.ticket
 	m.printChanged(t.id, queue.PrintQueued)
 	if t.offline && !m.current {
-		return []Intent{m.paper(t.id, m.face(t, m.visit.lang))}
+		return []Intent{m.print(t.id, m.printout(t, m.visit.lang))}
 	}
 	return []Intent{feed.Send{Tag: "again", Command: queue.PrintAgain{Ticket: t.id, Place: m.cfg.Place}}}
 }

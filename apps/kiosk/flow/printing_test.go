@@ -49,7 +49,7 @@ func TestPaperFailsAndIsPrintedAgain(t *testing.T) {
 	if a := sent[queue.PrintAgain](k); len(a) != 1 || a[0] != (queue.PrintAgain{Ticket: id, Place: "k1"}) {
 		t.Errorf("the office heard %+v", a)
 	}
-	if len(k.Prints) != 2 || k.Prints[1].Ticket != id || k.Prints[1].Face.Number != k.Prints[0].Face.Number {
+	if len(k.Prints) != 2 || k.Prints[1].Ticket != id || k.Prints[1].Printout.Number != k.Prints[0].Printout.Number {
 		t.Errorf("%d prints, the second %+v", len(k.Prints), k.Prints[1:])
 	}
 	if got := label(k, "print"); got != "kiosk.printing" {
@@ -103,7 +103,7 @@ func TestDeskPrintsHere(t *testing.T) {
 	id := k.Office.Queue.Tickets[0].ID
 	ask := queue.PrintRequested{Ticket: id, Number: "A001", Place: "k1"}
 	k.TellEvents(ask)
-	if len(k.Prints) != 1 || k.Prints[0].Face.Number != "A001" || k.Prints[0].Face.Service == "" {
+	if len(k.Prints) != 1 || k.Prints[0].Printout.Number != "A001" || k.Prints[0].Printout.Service == "" {
 		t.Errorf("printed %+v", k.Prints)
 	}
 	ask.Place = "desk 3"
@@ -121,7 +121,7 @@ func TestATicketOfAnOfficeWithoutAPage(t *testing.T) {
 	k.Touch("tile:0")
 	k.Touch("take")
 	k.Settle()
-	if f := k.Prints[0].Face; f.Address != "" || f.Code != "" || !f.ScanHint.Empty() || f.Ahead.Empty() {
+	if f := k.Prints[0].Printout; f.Address != "" || f.Code != "" || !f.ScanHint.Empty() || f.Ahead.Empty() {
 		t.Errorf("on the paper stands %+v", f)
 	}
 	for _, it := range k.Screen().Items {

@@ -180,9 +180,10 @@ func TestAKeyOrFingerStopsSpeechAndHelpRepeats(t *testing.T) {
 	k := listening()
 	k.Tell(flow.Interrupted{})
 	k.Finger(flow.FingerDown, 1, 1) // on no item
-	if !slices.Equal(k.Other, []flow.Intent{flow.Hush{}, flow.Hush{}}) {
-		t.Errorf("did %+v", k.Other)
+	if !slices.Equal(k.Other, []flow.Intent{flow.Hush{}}) || k.Said[0].After {
+		t.Errorf("did %+v and said %+v", k.Other, k.Said)
 	}
+	says(t, k, "speech.nothing_here")
 	k.Finger(flow.FingerUp, 1, 1)
 	k.Choose("tile:0")
 	if k.Said[0].After {
@@ -370,12 +371,6 @@ func TestExploringByTouch(t *testing.T) {
 	if issues := sent[queue.IssueTicket](k); len(issues) != 1 || issues[0].Service != "podatki" || k.Look().Contrast {
 		t.Errorf("sent %+v in %+v", issues, k.Look())
 	}
-}
-
-func TestAFingerOnEmptySpaceGetsAnAnswer(t *testing.T) {
-	k := listening()
-	k.Finger(flow.FingerDown, 1, k.Screen().Items[0].Rect.Y+500)
-	says(t, k, "speech.nothing_here")
 }
 
 func TestTapsFarApartChooseNothing(t *testing.T) {

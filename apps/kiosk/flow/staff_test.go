@@ -77,12 +77,12 @@ func TestAWrongPINSaysHowManyAttemptsAreLeft(t *testing.T) {
 	k.Type("000000")
 	k.Type("12")
 	k.Tell(flow.Scanned{Text: "0000", Now: k.Now})
-	if label(k, "note") != "service.pin_too_fast" {
-		t.Errorf("after a burst of digits it shows %s", label(k, "note"))
+	if note(k) != "service.pin_too_fast" {
+		t.Errorf("after a burst of digits it shows %s", note(k))
 	}
 	k.Type("000000")
-	if it, _ := k.Screen().Item("note"); it.Label.Key != "service.pin_wrong" || it.Label.N != 3 {
-		t.Errorf("shows %+v", it.Label)
+	if it, _ := k.Screen().Item("note"); note(k) != "service.pin_wrong" || it.Detail[0].N != 3 {
+		t.Errorf("shows %+v", it.Detail)
 	}
 }
 
@@ -97,8 +97,8 @@ func TestAResidentCannotChooseThePIN(t *testing.T) {
 func TestAnEasyPINIsRefused(t *testing.T) {
 	k := newKiosk()
 	k.Strike("F12")
-	if k.Type("123456"); label(k, "note") != "service.pin_easy" {
-		t.Errorf("shows %s", label(k, "note"))
+	if k.Type("123456"); note(k) != "service.pin_easy" {
+		t.Errorf("shows %s", note(k))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 func (f *frame) keypadPage() {
-	l := list{title: phrase.T("service.do.keypad"), back: backButton()}
+	l := list{title: phrase.T("service.do.keypad"), back: backButton(), columns: 1}
 	for i, p := range keypad.Presets {
 		kept := f.m.settings
 		on := kept.Keypad == p.Name || i == 0 && kept.Keypad == "" && len(kept.Keys) == 0

@@ -64,8 +64,8 @@ func (m *Model) askPIN() {
 	if m.visit.page == pageIssuing || m.visit.page.forStaff() {
 		return
 	}
-	m.wipe()
-	m.visit.touched = m.now
+	m.home() // staff keep the language and the modes that they have chosen
+	m.visit.voice, m.visit.keyed, m.visit.touched = voice{}, false, m.now
 	m.turn(pagePIN)
 }
 
@@ -98,8 +98,11 @@ func (f *frame) pinPage() {
 	case f.m.choosesPIN():
 		l.title = phrase.T("service.pin_choose")
 	}
-	dots := strings.Repeat("• ", len(s.typed)) + strings.Repeat("_ ", pinDigits-len(s.typed))
-	l.note = screen.Item{ID: "note", Glyph: "key", Label: s.result, Detail: []phrase.Text{phrase.Words(dots)}}
+	says := s.result // until the next digit
+	if says.Empty() {
+		says = phrase.Words(strings.Repeat("• ", len(s.typed)) + strings.Repeat("_ ", pinDigits-len(s.typed)))
+	}
+	l.note = screen.Item{ID: "note", Glyph: "key", Detail: []phrase.Text{says}}
 	for n := 1; n <= 10; n++ {
 		digit := strconv.Itoa(n % 10)
 		l.items = append(l.items, screen.Item{ID: digitPrefix + digit, Role: screen.Button, Label: phrase.Words(digit)})

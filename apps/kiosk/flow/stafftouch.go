@@ -17,9 +17,10 @@ const idTarget = "target"
 
 func (f *frame) touchTestPage() {
 	f.g.titled(1)
-	f.g.lower(f.g.text * posterNeeds)
+	side := max(14*f.g.mm, 3*f.g.text)
+	f.g.lower(2 * side)
 	f.heading(phrase.T("service.touch_how"), "")
-	body, side, at := f.g.body(true), 14*f.g.mm, touchTargets[f.m.visit.staff.step]
+	body, at := f.g.body(true), touchTargets[f.m.visit.staff.step]
 	f.add(screen.Item{ID: idTarget, Role: screen.Button, Label: phrase.Words("+"), Primary: true, Rect: screen.Rect{
 		X: body.X + at[0]*(body.W-side), Y: body.Y + at[1]*(body.H-side), W: side, H: side,
 	}})

@@ -71,9 +71,9 @@ func TestTwoTouchesToATicket(t *testing.T) {
 	if code, _ := k.Screen().Item("code"); code.Value != "https://kolejka.lesznowola.pl/t/"+queue.StatusCode(want.Ticket) {
 		t.Errorf("the code leads to %q", code.Value)
 	}
-	face := k.Prints[0].Face
-	if face.Number != "B006" || face.Lang != "uk" || face.Service != "Посвідчення особи та реєстрація" || face.Ahead.N != 5 {
-		t.Errorf("on paper stands %+v", face)
+	printout := k.Prints[0].Printout
+	if printout.Number != "B006" || printout.Lang != "uk" || printout.Service != "Посвідчення особи та реєстрація" || printout.Ahead.N != 5 {
+		t.Errorf("on paper stands %+v", printout)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestPriorityIsAsked(t *testing.T) {
 	if c := sent[queue.IssueTicket](k); c[0].Class != queue.Preferential {
 		t.Errorf("sent as %s", c[0].Class)
 	}
-	if k.Prints[0].Face.Priority.Empty() {
+	if k.Prints[0].Printout.Priority.Empty() {
 		t.Error("the paper does not say so")
 	}
 	k.Wait(3 * time.Second)
@@ -497,7 +497,7 @@ func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 		if it, before := k.Screen().Item("wait"); before {
 			got = it.Detail[0]
 		} else { // it is read later
-			got, want = k.Prints[0].Face.Wait, "kiosk.paper_unknown"
+			got, want = k.Prints[0].Printout.Wait, "kiosk.paper_unknown"
 		}
 		if seen++; got.Key != want {
 			t.Errorf("%s says %+v", scene.Name, got)

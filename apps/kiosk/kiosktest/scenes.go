@@ -146,6 +146,10 @@ func Scenes() []Scene {
 			k.Scan(k.Prints[0].Ticket)
 		}},
 		{"place-unknown", "place", func(k *Kiosk) { k.Scan(ID(9999)) }},
+		{"pin-easy", "pin", func(k *Kiosk) {
+			k.Strike("F12")
+			k.Type("000000")
+		}},
 		{"pin", "pin", func(k *Kiosk) {
 			k.Strike("F12")
 			k.Type("48")

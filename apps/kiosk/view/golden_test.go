@@ -134,6 +134,14 @@ var shots = []struct {
 	{"keypad", "pl", "768x1366", nil},
 	{"teach", "pl", "1280x1024", nil},
 	{"touch-test", "pl", "1920x1080", nil},
+	{"pin-easy", "pl", "1080x1920", nil},
+	{"pin-easy", "uk", "1024x768", []string{"contrast"}},
+	{"staff", "en", "1280x1024", []string{"contrast"}},
+	{"staff", "uk", "768x1366", nil},
+	{"loudness", "uk", "1080x1920", []string{"contrast"}},
+	{"keypad", "en", "1920x1080", nil},
+	{"teach", "uk", "1024x768", nil},
+	{"touch-test", "en", "768x1366", []string{"contrast"}},
 }
 
 func TestPictures(t *testing.T) {
@@ -172,7 +180,11 @@ func TestPicturesWithAFilm(t *testing.T) {
 	for name, modes := range map[string][]string{"1080x1920": nil, "768x1366": {"large"}} {
 		cfg := machine(name).Config
 		cfg.Films = []string{"start"}
-		_, c := onCanvas(scene("start").Play(cfg, "pl", modes...))
-		golden.Screen(t, "start-film-"+name, c, func() *image.NRGBA { return half(golden.Paint(c)) })
+		k := scene("start").Play(cfg, "pl", modes...)
+		for _, page := range []string{"start-film-", "film-"} {
+			_, c := onCanvas(k)
+			golden.Screen(t, page+name, c, func() *image.NRGBA { return half(golden.Paint(c)) })
+			k.Tap("sign")
+		}
 	}
 }

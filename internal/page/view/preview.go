@@ -61,9 +61,9 @@ func layTiles(all []*widgets.Tile, x, y, width float32, put bool) float32 {
 
 // paper previews the top of a printed ticket.
 type paper struct {
-	face  ticket.Face
-	image *canvas.Image
-	sheet *image.Gray
+	content ticket.Content
+	image   *canvas.Image
+	sheet   *image.Gray
 }
 
 func newPaper() *paper {
@@ -74,11 +74,11 @@ func newPaper() *paper {
 }
 
 // set redraws the ticket if its content changed.
-func (p *paper) set(f ticket.Face) {
-	if p.sheet != nil && reflect.DeepEqual(p.face, f) {
+func (p *paper) set(f ticket.Content) {
+	if p.sheet != nil && reflect.DeepEqual(p.content, f) {
 		return
 	}
-	p.face, p.sheet, p.image.Image = f, ticket.Preview(f, ticket.Head80), nil
+	p.content, p.sheet, p.image.Image = f, ticket.Preview(f, ticket.Head80), nil
 }
 
 // crop shows as much of the ticket as fits the given aspect ratio.
@@ -100,7 +100,7 @@ const (
 
 func (v *View) paper(b page.Block) *piece {
 	t := v.pool.paper()
-	t.set(ticket.Face(b.Face))
+	t.set(ticket.Content(b.Ticket))
 	return &piece{
 		kind: b.Kind, objects: []fyne.CanvasObject{t.image},
 		height: func(float32) float32 { return paperHigh },

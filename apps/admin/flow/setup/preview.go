@@ -29,8 +29,8 @@ func (v view) paper(s plan.Service) []page.Block {
 	if s.Name.In(v.lang) == "" {
 		s.Name.PL = say(v.lang, nameOrPlaceholder("service", ""))
 	}
-	face := kiosk.Sample(v.plan, s, v.lang, v.now, v.m.cfg.Zone)
-	return []page.Block{{Kind: page.Paper, ID: "paper", Text: phrase.T("setup.looks_ticket"), Face: face.Words()}}
+	printout := kiosk.Sample(v.plan, s, v.lang, v.now, v.m.cfg.Zone)
+	return []page.Block{{Kind: page.Paper, ID: "paper", Text: phrase.T("setup.looks_ticket"), Ticket: printout.Words()}}
 }
 
 // room formats a desk's room and floor.

@@ -1,8 +1,8 @@
 package ticket
 
-// faces are the tickets that every check walks over: the three languages as an
+// samples are the tickets that every check walks over: the three languages as an
 // office would use them, and the longest names we promise to print.
-var faces = map[string]Face{
+var samples = map[string]Content{
 	"pl": {
 		Office: "Urząd Miasta i Gminy Leszno", Number: "A012", Service: "Dowody osobiste: odbiór",
 		Call:  "Czekaj na swój numer na ekranie: Główna poczekalnia",
