@@ -57,7 +57,7 @@ func (k *printingKiosk) record(i flow.Intent) {
 
 func (k *printingKiosk) printTicket() {
 	k.t.Helper()
-	k.execute(k.ctx, flow.PrintTicket{Ticket: "1", Face: flow.Printout{Number: "A012"}})
+	k.execute(k.ctx, flow.PrintTicket{Ticket: "1", Printout: flow.Printout{Number: "A012"}})
 	select {
 	case <-k.printed:
 	case <-k.ctx.Done():

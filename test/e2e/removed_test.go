@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"okienko/office/machines"
-	"okienko/test/lab"
 )
 
 // removedText is shown by a window whose machine was removed.

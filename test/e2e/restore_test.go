@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
-
-	"okienko/test/lab"
 )
 
 // TestAnOfficeIsRestoredByScreenAlone destroys an office's only computer and restores it on a fresh

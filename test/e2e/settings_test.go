@@ -9,7 +9,6 @@ import (
 
 	"okienko/internal/printer/fakeprinter"
 	"okienko/internal/printer/search"
-	"okienko/test/lab"
 )
 
 // TestAKioskAndADisplayAskOnTheirScreens starts with machine files that hold only the role, as the

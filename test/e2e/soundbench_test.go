@@ -110,7 +110,11 @@ func BenchmarkKioskSpeech(b *testing.B) {
 		o.silence(o.listen(loudspeaker))
 		run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear, "Down") })
 		run(out.name+"/keypad to speech", func() { o.keyToSpeech(d, ear, keypadNext) })
-		run(out.name+"/key to silence", func() { o.keyToSilence(d, ear) })
+		run(out.name+"/key to silence", func() { o.toSilence(d, ear, func() error { return d.Key(o.ctx, idleKey) }) })
+		if out.sound == loudspeaker { // with headphones, a finger begins new speech
+			run(out.name+"/finger to silence", func() { o.toSilence(d, ear, func() error { return d.Hold(o.ctx, 2, kioskHeight/2) }) })
+		}
+		run(out.name+"/volume", func() { o.volumeRange(d, ear, out.sound) })
 		run(out.name+"/on", func() { o.cost(kiosk, func() { o.check(d.Key(o.ctx, "Down")) }) })
 	}
 }
@@ -134,20 +138,42 @@ func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener, key string)
 	report(o.b, took)
 }
 
-func (o *benchOffice) keyToSilence(d *lab.Display, ear *lab.Listener) {
+// toSilence interrupts the kiosk in the first words of a screen.
+func (o *benchOffice) toSilence(d *lab.Display, ear *lab.Listener, interrupt func() error) {
 	var took []time.Duration
 	for o.b.Loop() {
 		o.check(d.Key(o.ctx, idleKey))
 		o.silence(ear)
 		o.check(d.Key(o.ctx, "F1")) // reads the screen
 		o.firstSound(ear, time.Now())
-		time.Sleep(300 * time.Millisecond) // into the first words
+		time.Sleep(300 * time.Millisecond)
 		began := time.Now()
-		o.check(d.Key(o.ctx, idleKey))
+		o.check(interrupt())
 		o.silence(ear)
 		took = append(took, ear.Last().Sub(began))
+		o.check(d.Lift(o.ctx))
 	}
 	report(o.b, took)
+}
+
+// volumeRange records one screen at the quietest and at the loudest setting.
+func (o *benchOffice) volumeRange(d *lab.Display, ear *lab.Listener, sink *lab.Sound) {
+	after := func(key string) float64 {
+		for range 8 {
+			o.check(d.Key(o.ctx, key))
+			o.firstSound(ear, time.Now().Add(100*time.Millisecond))
+		}
+		o.silence(ear)
+		before := len(heardIn(sink))
+		o.check(d.Key(o.ctx, "F1"))
+		o.silence(ear)
+		return lufs(heardIn(sink)[before:])
+	}
+	for o.b.Loop() {
+		quietest := after("KP_Subtract")
+		o.b.ReportMetric(after("KP_Add")-quietest, "dB")
+	}
+	o.b.ReportMetric(0, "ns/op")
 }
 
 // cost measures a program and its voices while do is called every three seconds.
