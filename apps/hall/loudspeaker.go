@@ -62,10 +62,13 @@ func (l *loudspeaker) watchVoices(ctx context.Context) {
 	}
 }
 
+// headStart keeps the synthesiser off a weak machine's processor until the chime has begun.
+const headStart = 300 * time.Millisecond
+
 // announce starts the chime at once, and renders the speech while it sounds.
 func (l *loudspeaker) announce(ctx context.Context, out device.Output, chime sounds.PCM, call flow.PlayChime) {
 	rendered := make(chan sounds.PCM, len(call.Speech))
-	go func() {
+	time.AfterFunc(headStart, func() {
 		for _, s := range call.Speech {
 			sound, err := l.voices.Render(ctx, speech.Sentence{Lang: s.Lang, Text: s.Text})
 			if err != nil && ctx.Err() == nil {
@@ -73,7 +76,7 @@ func (l *loudspeaker) announce(ctx context.Context, out device.Output, chime sou
 			}
 			rendered <- sound
 		}
-	}()
+	})
 	heard := func(sound sounds.PCM) bool {
 		err := out.Play(ctx, sound.Gain(call.Gain))
 		if err != nil && ctx.Err() == nil {

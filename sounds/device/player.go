@@ -3,6 +3,7 @@ package device
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -146,9 +147,25 @@ func (p *Player) State() State {
 // Play plays a sound to its end. Concurrent calls play in full, one after another. If ctx is done,
 // the sound stops within 0.1 s and Play returns ctx's error; any other error is an *Error.
 func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
-	if err := p.ready(ctx); err != nil {
+	if !p.opened() {
+		if err := p.ready(ctx); err != nil {
+			return err
+		}
+	}
+	if err := p.playInTurn(ctx, sound); err != nil {
 		return err
 	}
+	// Asking the sound service takes tens of milliseconds, so it comes after the sound.
+	return p.ready(context.WithoutCancel(ctx))
+}
+
+func (p *Player) opened() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.engine != nil
+}
+
+func (p *Player) playInTurn(ctx context.Context, sound sounds.PCM) error {
 	select {
 	case <-p.turn:
 		defer func() { p.turn <- struct{}{} }()
@@ -165,7 +182,7 @@ func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
 	if len(sound) == 0 {
 		return nil
 	}
-	return p.play(ctx, sounds.Join(0, sound, sounds.Silence(tail)))
+	return p.play(ctx, slices.Concat(sound, sounds.Silence(tail)))
 }
 
 // play starts a sound and waits for it to end. A failed device keeps reporting that it is playing,

@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"math"
 	"slices"
 	"testing"
 	"time"
@@ -139,7 +140,7 @@ func BenchmarkKeyToHall(b *testing.B) {
 func report(b *testing.B, took []time.Duration) {
 	slices.Sort(took)
 	at := func(part float64) float64 {
-		i := int(part * float64(len(took)-1))
+		i := int(math.Ceil(part*float64(len(took)))) - 1 // nearest rank: of few rounds, the 99th percentile is the slowest
 		return float64(took[i].Microseconds()) / 1000
 	}
 	b.ReportMetric(at(0.5), "p50-ms")

@@ -35,6 +35,10 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, phrase.Wait(want.Ordinary.From, want.Ordinary.To)) || reflect.DeepEqual(got, shown) {
 		t.Errorf("after the rush it was foretold %d times, and says %v, before %v, want %v", times, got, shown, want.Ordinary)
 	}
+	s.call("d1")
+	if times != 2 {
+		t.Error("a call has waited for the forecast")
+	}
 	if !reflect.DeepEqual(before.Board().Queues[0].Wait, shown) {
 		t.Error("the model from before has changed")
 	}
