@@ -15,14 +15,14 @@ import (
 type voice struct {
 	*speech.Speaker
 	voices      *speech.Voices
-	loudspeaker *device.Player
+	loudspeaker device.Interruptible
 	headphones  device.Headphones
 }
 
 func (k *kiosk) openVoice(s *appshell.Shell) {
 	v := &k.voice
-	v.voices, v.loudspeaker = speech.Installed(s.Machine.Voice), device.OpenLater()
-	v.headphones = device.Headphones{Name: s.Machine.Kiosk.Headphones, Default: v.loudspeaker}
+	v.voices, v.loudspeaker = speech.Installed(s.Machine.Voice), device.Interruptible{Default: device.OpenLater()}
+	v.headphones = device.Headphones{Name: s.Machine.Kiosk.Headphones, Default: v.loudspeaker.Default}
 	v.Speaker = speech.NewSpeaker(v.voices, func(err error) {
 		if err != nil {
 			k.log.Warn("the kiosk cannot speak", "error", err)

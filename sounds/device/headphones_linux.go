@@ -3,10 +3,8 @@ package device
 import (
 	"context"
 	"errors"
-	"net"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/jfreymuth/pulse/proto"
 
@@ -94,101 +92,5 @@ func (j *jackSensor) close() {
 	if j.server != nil {
 		j.server.conn.Close()
 		j.server = nil
-	}
-}
-
-// server is a connection to PulseAudio or PipeWire. It uses the library's protocol layer, because
-// its streams cannot be interrupted safely.
-type server struct {
-	*proto.Client
-	conn net.Conn
-}
-
-func dialServer() (*server, error) {
-	client, conn, err := proto.Connect("")
-	if err != nil {
-		return nil, err
-	}
-	name := proto.SetClientName{Props: proto.PropList{"application.name": proto.PropListString("Okienko")}}
-	if err := client.Request(&name, &proto.SetClientNameReply{}); err != nil {
-		conn.Close()
-		return nil, err
-	}
-	return &server{client, conn}, nil
-}
-
-func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
-	err = s.Request(&proto.GetSinkInfoList{}, &sinks)
-	return sinks, err
-}
-
-const (
-	frameBytes = 4 * sounds.Channels
-	// sinkLatency is how much sound the card holds, and so plays after an interruption.
-	sinkLatency = 40 * time.Millisecond
-	// sinkWakeUp is how long a suspended card may take to begin.
-	sinkWakeUp = 3 * time.Second
-	// streamLead is how much sound the server holds. It bridges a stall of this program.
-	streamLead = 500 * time.Millisecond
-)
-
-func bytesIn(d time.Duration) uint32 { return uint32(d*sounds.Rate/time.Second) * frameBytes }
-
-// play streams a sound to a sink and returns when it has been heard.
-func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error {
-	var stream proto.CreatePlaybackStreamReply
-	err := s.Request(&proto.CreatePlaybackStream{
-		SampleSpec: proto.SampleSpec{Format: proto.FormatFloat32LE, Channels: sounds.Channels, Rate: sounds.Rate},
-		ChannelMap: proto.ChannelMap{proto.ChannelLeft, proto.ChannelRight}, ChannelVolumes: proto.ChannelVolumes{0x100, 0x100},
-		SinkIndex: sink, NoMove: true, // not to the loudspeaker when the headset is pulled out
-		BufferMaxLength: bytesIn(4 * streamLead), BufferTargetLength: bytesIn(2 * sinkLatency), AdjustLatency: true,
-		BufferPrebufferLength: frameBytes, BufferMinimumRequest: proto.Undefined, Properties: proto.PropList{},
-	}, &stream)
-	if err != nil {
-		return &Error{NoDevice, err}
-	}
-	rest, sent := sound.Bytes(), int64(0)
-	total := int64(len(rest))
-	ticks := time.NewTicker(2 * look)
-	defer ticks.Stop()
-	for position, moved := int64(0), time.Now(); ; {
-		played, err := s.played(stream.StreamIndex)
-		if played != position {
-			position, moved = played, time.Now()
-		} else if time.Since(moved) >= stallTimeout+sinkWakeUp {
-			return &Error{Stalled, context.DeadlineExceeded}
-		}
-		for err == nil && len(rest) > 0 && sent-played < int64(bytesIn(streamLead)) {
-			n := min(len(rest), int(bytesIn(sinkLatency)))
-			err = s.Send(stream.StreamIndex, rest[:n])
-			rest, sent = rest[n:], sent+int64(n)
-		}
-		if err != nil {
-			return &Error{Lost, err}
-		}
-		if played >= total {
-			return pause(ctx, tail)
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-ticks.C:
-		}
-	}
-}
-
-// played returns how many bytes of a stream the server has passed to the card.
-func (s *server) played(stream uint32) (int64, error) {
-	var reply proto.GetPlaybackLatencyReply
-	err := s.Request(&proto.GetPlaybackLatency{StreamIndex: stream}, &reply)
-	return reply.ReadIndex, err
-}
-
-func pause(ctx context.Context, d time.Duration) error {
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-time.After(d):
-		return nil
 	}
 }
