@@ -35,7 +35,9 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, phrase.Wait(want.Ordinary.From, want.Ordinary.To)) || reflect.DeepEqual(got, shown) {
 		t.Errorf("after the rush it was foretold %d times, and says %v, before %v, want %v", times, got, shown, want.Ordinary)
 	}
+	s.now = s.now.Add(2 * time.Second)
 	s.call("d1")
+	s.news()
 	if times != 2 {
 		t.Error("a call has waited for the forecast")
 	}
