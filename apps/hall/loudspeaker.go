@@ -58,6 +58,9 @@ func (l *loudspeaker) run(ctx context.Context) {
 // announcements, because a voice may take seconds to start and no chime may wait for that.
 func (l *loudspeaker) watchVoices(ctx context.Context) {
 	for found := range l.voices.Watch(ctx, i18n.Codes()...) {
+		if len(found) == 0 {
+			l.log.Warn("calls are not spoken", "error", speech.ErrNoVoice)
+		}
 		l.tell(flow.VoicesFound{Languages: found})
 	}
 }

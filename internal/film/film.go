@@ -42,11 +42,26 @@ func Find(folder string) (map[string]string, error) {
 		path, kind := filepath.Join(folder, e.Name()), strings.ToLower(filepath.Ext(e.Name()))
 		if _, missing := exec.LookPath("ffmpeg"); missing != nil && slices.Contains(converted, kind) {
 			err = errors.Join(err, fmt.Errorf("%s needs ffmpeg; install it, or save the film as %s", path, native))
+		} else if damage := checkNative(path); damage != nil {
+			err = errors.Join(err, fmt.Errorf("%s cannot be played; convert it again: %w", path, damage))
 		} else if kind == native || slices.Contains(converted, kind) {
 			films[strings.TrimSuffix(strings.ToLower(e.Name()), kind)] = path
 		}
 	}
 	return films, err
+}
+
+// checkNative reads the first frame of a film that needs no ffmpeg.
+func checkNative(path string) error {
+	if !strings.EqualFold(filepath.Ext(path), native) {
+		return nil
+	}
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	if err := play(ctx, path, func(image.Image) { stop() }); ctx.Err() == nil {
+		return err
+	}
+	return nil
 }
 
 // Loop shows a film again and again, at 25 frames a second, until ctx is done or the film fails.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"image"
 	"image/color"
 	"image/jpeg"
@@ -106,11 +107,15 @@ func TestABrokenFilmEndsWithItsName(t *testing.T) {
 func TestWithoutFFmpegOtherFormatsAreLeftOut(t *testing.T) {
 	dir := t.TempDir()
 	t.Setenv("PATH", t.TempDir())
-	start, help := write(t, dir, "Start.MJPEG"), write(t, dir, "help.mp4")
+	start, help := write(t, dir, "Start.MJPEG", frame(t, 1)), write(t, dir, "help.mp4")
 	write(t, dir, "notes.txt")
+	junk := write(t, dir, "before.mjpeg", []byte("junk"))
 	films, err := Find(dir)
 	if !maps.Equal(films, map[string]string{"start": start}) || err == nil || !strings.Contains(err.Error(), help+" needs ffmpeg; install it") {
 		t.Errorf("films %v, %v", films, err)
+	}
+	if !strings.Contains(fmt.Sprint(err), junk+" cannot be played") {
+		t.Errorf("the damaged film: %v", err)
 	}
 	if films, err := Find(filepath.Join(dir, "gone")); len(films) > 0 || !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("films %v, %v", films, err)

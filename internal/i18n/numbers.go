@@ -50,13 +50,14 @@ func Cell(lang string, c phrase.Cell) string {
 }
 
 // Floor returns an office's name for a floor. A bare number gets its noun, since "room 5, 1" is
-// understood neither by eye nor by ear.
+// understood neither by eye nor by ear. Ukrainians call the ground floor the first, so their texts
+// count from the entrance.
 func Floor(lang, name string) string {
 	switch n, err := strconv.Atoi(name); {
-	case err != nil:
-		return name
-	case n == 0:
+	case name == "0" || name == "parter":
 		return Say(lang, phrase.T("common.ground_floor"))
+	case err != nil || n < 0:
+		return name
 	}
 	return Say(lang, phrase.T("common.floor", "Number", name))
 }

@@ -26,7 +26,7 @@ func TestNumbers(t *testing.T) {
 }
 
 func TestABareFloorGetsItsNoun(t *testing.T) {
-	for name, want := range map[string]string{"1": "piętro 1", "-1": "piętro -1", "0": "parter", "I piętro": "I piętro", "": ""} {
+	for name, want := range map[string]string{"1": "piętro 1", "-1": "-1", "0": "parter", "I piętro": "I piętro", "": ""} {
 		if got := i18n.Floor("pl", name); got != want {
 			t.Errorf("%q is %q, want %q", name, got, want)
 		}

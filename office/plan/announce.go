@@ -3,6 +3,7 @@ package plan
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"okienko/office/calendar"
 )
@@ -51,4 +52,10 @@ func (c *checker) sound() {
 		c.unique(path+".written", "written name", one.Written)
 		c.named(path+".said", one.Said)
 	}
+}
+
+// OnGroundFloor reads a desk's floor, which is free text. An office that names none has one floor.
+func (d Desk) OnGroundFloor() bool {
+	floor := strings.ToLower(d.Floor.PL)
+	return floor == "" || floor == "0" || strings.Contains(floor, "parter")
 }

@@ -174,6 +174,12 @@ func (t Ticket) Needing(n Need) bool {
 	return false
 }
 
+// AwaitsClerkOf reports whether the resident stays in the hall when called to a desk, and the clerk
+// comes to them.
+func (t Ticket) AwaitsClerkOf(d plan.Desk) bool {
+	return t.Needing(FetchMe) || t.Needing(GroundFloor) && !d.OnGroundFloor()
+}
+
 // wrongPhase returns the refusal for a move that the ticket's state does not allow.
 func (t *Ticket) wrongPhase() *Refusal {
 	return refuse(NotFromHere, "number", t.Number(), "phase", string(t.Phase))

@@ -303,3 +303,16 @@ func TestOnlyTheUsualKeyIsPrimary(t *testing.T) {
 		}
 	}
 }
+
+func TestTheClerkIsSentToWhoWasToldToStay(t *testing.T) {
+	for need, want := range map[queue.Need]string{queue.FetchMe: "desk.hint.fetch", queue.GroundFloor: "desk.hint.came"} {
+		d := desktest.New()
+		d.Issue("id", 20, queue.Ordinary, need)
+		d.SignIn("d1") // on the ground floor
+		d.Press(Next)
+		d.Wait(time.Minute)
+		if got := d.Screen().Line.Text.Key; got != want {
+			t.Errorf("%s: the clerk reads %s", need, got)
+		}
+	}
+}

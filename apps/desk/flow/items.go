@@ -117,7 +117,17 @@ func (m Model) hint() phrase.Text {
 		}
 		return phrase.T("desk.hint.keys", "Key", Shortcut(Keys))
 	}
+	if a == Came && m.goesToResident() {
+		return phrase.T("desk.hint.fetch", "Key", Shortcut(a))
+	}
 	return phrase.T("desk.hint."+string(a), "Key", Shortcut(a))
+}
+
+// goesToResident reports whether the hall has told the called person to stay where they are.
+func (m Model) goesToResident() bool {
+	t, called := m.hand()
+	desk, _ := m.office.Plan.Desk(m.seat.desk)
+	return called && t.AwaitsClerkOf(desk)
 }
 
 // askShown returns the open question with its answers.

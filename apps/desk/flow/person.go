@@ -70,6 +70,8 @@ func (m Model) shown(t queue.Ticket) Mark {
 	switch {
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Spoken }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_spoken")}
+	case m.expectsSpeech(t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded && m.now.Since(s.At) > spokenWithin }):
+		return Mark{Glyph: "warning", Text: phrase.T("desk.shown_unspoken"), Warn: true}
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}
 	case len(call.Shown) > 0:
@@ -78,6 +80,15 @@ func (m Model) shown(t queue.Ticket) Mark {
 		return Mark{Glyph: "clock", Text: phrase.T("desk.shown_soon")}
 	}
 	return Mark{Glyph: "warning", Text: phrase.T("desk.shown_not"), Warn: true}
+}
+
+// spokenWithin is how long after its chime a call may still be being spoken.
+const spokenWithin = 20 * time.Second
+
+// expectsSpeech reports whether some hall should speak a desk's call of a ticket, and can say so.
+func (m Model) expectsSpeech(t queue.Ticket, desk plan.Desk) bool {
+	return m.knows(queue.CallShown{Spoken: true}) && !t.Needing(queue.WithoutVoice) &&
+		slices.ContainsFunc(m.office.Plan.Halls, func(h plan.Hall) bool { return desk.CallsInto(h.ID) && h.Announce != plan.ChimeOnly })
 }
 
 func (m Model) newestCall(id queue.TicketID) (queue.Call, bool) {

@@ -31,6 +31,10 @@ func TestWhetherTheHallHasShownTheCall(t *testing.T) {
 	if got := shown(); got != "desk.shown_sounded" {
 		t.Errorf("sounded: %q", got)
 	}
+	d.Wait(21 * time.Second)
+	if got := shown(); got != "desk.shown_unspoken" {
+		t.Errorf("never spoken: %q", got)
+	}
 	d.Do(queue.CallShown{Call: call, Display: "right", Sounded: true, Spoken: true})
 	if got := shown(); got != "desk.shown_spoken" {
 		t.Errorf("spoken: %q", got)

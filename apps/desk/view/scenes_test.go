@@ -363,6 +363,12 @@ func scenes() map[string]func() *desktest.Desk {
 			d.Wait(4 * time.Second)
 			return d
 		},
+		"unspoken": func() *desktest.Desk {
+			d := pressed(busy(), Next)
+			d.Do(queue.CallShown{Call: d.Office.Queue.LastCall, Display: "left", Sounded: true})
+			d.Wait(25 * time.Second)
+			return d
+		},
 		"serving": func() *desktest.Desk {
 			d := pressed(busy(), Next)
 			d.Do(queue.CallShown{Call: d.Office.Queue.LastCall, Display: "left", Sounded: true})

@@ -240,10 +240,13 @@ func (m Model) view(c call) Call {
 		Lit:     !c.withdrawn && (announced && !m.announcer.dark(c.no, m.now) || !announced && c.stands && m.current()),
 		Awaited: !c.withdrawn && (announced || c.stands),
 		Desk:    phrase.T("hall.desk", "Number", itoa(c.desk)),
-		Place:   m.place(c.room, c.floor),
+		Place:   place(m.config.Lang, c.room, c.floor),
 	}
 	if c.wording.fetched {
 		v.Awaited, v.Desk, v.Place = false, phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+		if c.wording.lang != m.config.Lang { // no number says this, so it must be understood
+			v.Place = phrase.Words(i18n.Say(c.wording.lang, v.Place))
+		}
 	}
 	switch {
 	case announced:
@@ -255,8 +258,8 @@ func (m Model) view(c call) Call {
 	return v
 }
 
-func (m Model) place(room string, names plan.Names) phrase.Text {
-	floor := i18n.Floor(m.config.Lang, names.In(m.config.Lang))
+func place(lang, room string, names plan.Names) phrase.Text {
+	floor := i18n.Floor(lang, names.In(lang))
 	switch {
 	case room == "":
 		return phrase.Words(floor)

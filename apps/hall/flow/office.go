@@ -46,7 +46,7 @@ func (m Model) read(s *queue.State) (Model, []Intent) {
 	hall, _ := s.Plan.Hall(m.config.Hall)
 	m.hall, m.sound, m.pronunciations = hall.Name, hall, s.Plan.Pronunciations
 	m.message, _ = s.Message(m.config.Hall, m.now)
-	m.hours = s.Plan.HoursOf(hall.Site) // a plan is replaced and never changed
+	m.hours = s.Plan.HoursOf(hall.Site)                             // a plan is replaced and never changed
 	m.forecasts = m.forecasts.Update(s, m.now, len(m.waiting) == 0) // a call does not wait for it
 	m.queues = m.queuesIn(s)
 	m.changed = hours.Changed(s, m.now, m.config.Zone, func(id plan.DepartmentID) bool {

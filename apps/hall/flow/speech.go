@@ -27,16 +27,9 @@ type wording struct {
 
 func wordingOf(p *plan.Plan, desk plan.Desk, t queue.Ticket) wording {
 	return wording{
-		lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice),
-		fetched: t.Needing(queue.FetchMe) || t.Needing(queue.GroundFloor) && !onGroundFloor(desk),
+		lang: t.Lang, desk: desk.Spoken, fetched: t.AwaitsClerkOf(desk), voiceless: t.Needing(queue.WithoutVoice),
 		sayRoom: desk.Room != "" && slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(t.Service) && d.Room != desk.Room }),
 	}
-}
-
-// onGroundFloor reads a desk's floor, which is free text. An office that names none has one floor.
-func onGroundFloor(d plan.Desk) bool {
-	floor := strings.ToLower(d.Floor.PL)
-	return floor == "" || floor == "0" || strings.Contains(floor, "parter")
 }
 
 // announcement returns the sound of calls that appear together.
@@ -90,7 +83,7 @@ func (c call) written(lang string) string {
 	if where == "" || lang != languages[0] && where == c.wording.desk.PL { // no other voice can read Polish
 		where = strings.ToLower(i18n.Say(lang, phrase.T("hall.desk", "Number", itoa(c.desk))))
 		if c.wording.sayRoom {
-			where += ", " + i18n.Say(lang, phrase.T("hall.room", "Room", c.room))
+			where += ", " + i18n.Say(lang, place(lang, c.room, c.floor))
 		}
 	}
 	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", where))

@@ -101,7 +101,7 @@ func TestWhatIsSaid(t *testing.T) {
 		{what: "a desk of another hall", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Halls = []plan.HallID{"other"} }},
 		{
 			what: "one of several rooms", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Room = "12" },
-			want: []string{fullChime, "pl: Bilet a, zero zero jeden, stanowisko jeden, pokój dwanaście."},
+			want: []string{fullChime, "pl: Bilet a, zero zero jeden, stanowisko jeden, pokój dwanaście, parter."},
 		},
 		{
 			what: "a desk's Polish name, spelled for the voice", lang: "en",
@@ -187,6 +187,11 @@ func TestWhoIsFetchedIsToldToStay(t *testing.T) {
 	s := speakingTown(t, nil)
 	s.callIn("pl", "d1", queue.FetchMe)
 	if shown := s.m.Board().Newest; shown.Desk.Key != "hall.fetched" || shown.Place.Key != "hall.fetched_advice" {
+		t.Errorf("shows %+v", shown)
+	}
+	s = speakingTown(t, nil)
+	s.callIn("uk", "d1", queue.FetchMe)
+	if shown := s.m.Board().Newest; shown.Place.Words != "залишайтеся на місці" {
 		t.Errorf("shows %+v", shown)
 	}
 }

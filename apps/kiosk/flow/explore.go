@@ -55,13 +55,14 @@ func (m *Model) fingered(f Finger) []Intent {
 		second := p.tapped != 0 && m.now.Since(p.tapped) < betweenTaps && m.millimetres(f.X-p.x, f.Y-p.y) < tapsApartMM
 		*p = finger{down: true, x: f.X, y: f.Y, since: m.now, second: second, target: p.target}
 		if !second {
-			p.target = m.pointedAt(m.Screen())
+			p.target = m.doubleTapTarget(f)
 		}
 	}
 	if !p.down {
 		return nil
 	}
 	p.slid = p.slid || m.millimetres(f.X-p.x, f.Y-p.y) > tapSlipMM
+	m.visit.voice.slid = m.visit.voice.slid || p.slid && m.visit.voice.explores
 	if f.Phase == FingerUp {
 		return m.lifted(f)
 	}
@@ -75,6 +76,16 @@ func (m *Model) fingered(f Finger) []Intent {
 		return []Intent{Hush{}}
 	}
 	return m.explore(f)
+}
+
+// doubleTapTarget returns what was last read. Somebody who has pointed at nothing yet, as after a slow
+// press that began speech by accident, means the control under the finger.
+func (m Model) doubleTapTarget(f Finger) string {
+	s := m.Screen()
+	if under, hit := s.At(f.X, f.Y); hit && !m.visit.voice.slid && m.visit.focus == "" {
+		return under.ID
+	}
+	return m.pointedAt(s)
 }
 
 func (m Model) millimetres(dx, dy float32) float32 {

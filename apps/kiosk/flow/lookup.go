@@ -29,6 +29,7 @@ type lookup struct {
 	ahead  int
 	desk   int
 	where  []place
+	comes  bool        // the clerk comes to the person, who has been called
 	stays  phrase.Text // replaces where, for a person who is not to go there
 }
 
@@ -66,6 +67,9 @@ func (m *Model) lookUp(q *queue.State) {
 	if l.where = l.entry.where; t.InHand() {
 		desk, _ := q.Plan.Desk(t.Desk)
 		l.desk, l.where = desk.Number, placesOf(&q.Plan, func(d plan.Desk) bool { return d.ID == t.Desk })
+		if l.comes = t.AwaitsClerkOf(desk); !l.comes {
+			l.stays = phrase.Text{}
+		}
 	}
 }
 
@@ -95,6 +99,9 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 		}
 	case queue.Called, queue.Serving:
 		note.Glyph, note.Label, note.Detail = "door", phrase.T("kiosk.place_called", "Desk", strconv.Itoa(l.desk)), where
+		if l.comes {
+			note.Glyph, note.Label = "people", phrase.T("kiosk.place_stay")
+		}
 	case queue.Parked:
 		note.Glyph, note.Label, note.Detail = "pause", phrase.T("kiosk.place_parked"), where
 	case queue.Missed:

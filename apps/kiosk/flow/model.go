@@ -188,6 +188,7 @@ func (m *Model) home() {
 	v := m.untouched()
 	v.lang, v.contrast, v.large, v.low = m.visit.lang, m.visit.contrast, m.visit.large, m.visit.low
 	v.keyed, v.touched, v.voice = m.visit.keyed, m.visit.touched, m.visit.voice
+	v.voice.joined = false
 	m.visit = v
 	m.turn(pageStart)
 }

@@ -50,17 +50,17 @@ func describeChange(before, after Model) []Intent {
 		s.say(t)
 	}
 	it, _ := is.Item(after.pointedAt(is))
-	old, _ := was.Item(before.pointedAt(was))
+	old, _ := was.Item(it.ID)
 	switch {
 	case c.welcome || c.screen || before.scene(was) != after.scene(is):
 		s.wholeScreen()
-	case c.item || it.ID != old.ID:
-		s.item(it)
 	case it.On != old.On:
 		s.change(it)
+	case c.item || it.ID != before.pointedAt(was):
+		s.item(it)
 	}
 	interrupts := len(s.sentences) > 0
-	if !c.welcome && !c.screen && before.scene(was) == after.scene(is) {
+	if !c.welcome && !c.screen && !s.strangersTicket() && before.scene(was) == after.scene(is) {
 		s.news(was)
 	}
 	return s.intents(!interrupts)
@@ -86,6 +86,12 @@ func (m Model) scene(s screen.Screen) scene {
 
 // wholeScreen reads the title, everything that is no control, and then the focus.
 func (s *script) wholeScreen() {
+	if s.strangersTicket() {
+		s.say(phrase.T("speech.ticket_taken", "Number", s.m.visit.ticket.number))
+		done, _ := s.screen.Item(s.screen.Focus)
+		s.item(done)
+		return
+	}
 	for _, it := range s.screen.Items {
 		switch {
 		case it.Role == screen.Number:
@@ -108,6 +114,11 @@ func (s *script) wholeScreen() {
 	if _, offers := s.screen.Item(idFavour); offers && s.screen.Focus == idTake {
 		s.say(phrase.T("speech.favour_before"))
 	}
+}
+
+// strangersTicket reports whether the ticket on the screen may not be the listener's.
+func (s *script) strangersTicket() bool {
+	return s.m.visit.voice.joined && s.screen.Name == string(pageTicket)
 }
 
 // readAtOnce omits the header and the code for a phone, which are read only under a finger.

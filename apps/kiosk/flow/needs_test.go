@@ -149,3 +149,18 @@ func TestNoOtherCodeDoesAnything(t *testing.T) {
 		}
 	}
 }
+
+func TestAScanAgreesWithTheCall(t *testing.T) {
+	for need, want := range map[string]string{"fetch_me": "kiosk.place_stay", "ground_floor": "kiosk.place_called"} {
+		k := newKiosk()
+		for _, id := range []string{"tile:2", "needs", "need:" + need, "take"} {
+			k.Touch(id)
+		}
+		k.Settle()
+		ticket := &k.Office.Queue.Tickets[len(k.Office.Queue.Tickets)-1]
+		ticket.Phase, ticket.Desk = queue.Called, "d1" // on the ground floor
+		if k.Scan(ticket.ID); label(k, "message") != want {
+			t.Errorf("%s: %s", need, label(k, "message"))
+		}
+	}
+}

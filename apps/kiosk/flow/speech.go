@@ -56,6 +56,8 @@ type voice struct {
 	explores bool   // a touch reads instead of choosing
 	explored string // the item under the finger, if that is no control
 	begun    bool   // something was chosen, so Back no longer changes the language
+	joined   bool   // speech began at a ticket, which may be the last person's
+	slid     bool   // a finger has explored, so a double tap may land anywhere
 	aloud    bool   // the listener wants private things on the loudspeaker too
 }
 
@@ -102,6 +104,9 @@ func (m *Model) plug(in bool) {
 	case !in:
 		m.stopSpeech()
 		m.visit.voice.declined = false
+		if !m.kept() { // the listener has left, and the next must not inherit their choices
+			m.wipe()
+		}
 	case m.ready.Now != 0:
 		m.askForSpeech()
 	}
@@ -132,7 +137,7 @@ func (m *Model) startSpeech() {
 	if m.visit.page == pageMute {
 		m.back()
 	}
-	m.visit.voice = voice{on: true, volume: m.settings.volume(), explores: m.headphones || m.finger.down}
+	m.visit.voice = voice{on: true, volume: m.settings.volume(), explores: m.headphones || m.finger.down, joined: m.visit.page == pageTicket}
 	m.visit.keyed, m.visit.touched = true, m.now
 	m.cue.welcome = true
 }
@@ -216,7 +221,7 @@ func (m Model) confides() bool { return m.headphones || m.visit.voice.aloud }
 // left. The buttons that adjust it are the exception.
 func (m *Model) touchedWhileSpeaking(id string) {
 	if m.visit.voice.on && m.visit.page != pageVoice && id != idHelp {
-		m.visit.voice, m.cue.quietly = voice{}, true
+		m.visit.voice, m.cue.quietly = voice{}, m.visit.focus == "" // who has moved the focus hears a goodbye
 	}
 }
 

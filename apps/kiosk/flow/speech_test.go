@@ -141,6 +141,9 @@ func TestEveryScreenIsReadOut(t *testing.T) {
 	for _, scene := range kiosktest.Scenes() {
 		for _, lang := range languages {
 			k := scene.Play(panel, lang)
+			if scene.Page == "ticket" { // speech that begins at a ticket does not read it
+				k = scene.Listening().Play(panel, lang)
+			}
 			if _, warns := k.Screen().Item("stay"); warns || slices.Contains(append(staffPages, "mute"), scene.Page) {
 				continue
 			}
@@ -414,4 +417,66 @@ func TestOneBackTooManyKeepsTheLanguage(t *testing.T) {
 	if k.Press(flow.Back); k.Lang() != "en" {
 		t.Errorf("speaks %s", k.Lang())
 	}
+}
+
+func TestALeftTicketIsNotReadAsTheListeners(t *testing.T) {
+	k := speaking()
+	for _, id := range []string{"tile:0", "needs", "need:fetch_me", "take"} {
+		k.Touch(id)
+	}
+	k.Settle()
+	k.Wait(5 * time.Second)
+	k.Plug(true)
+	if heard := k.Heard(); !strings.Contains(heard, "ktoś już wziął") || strings.Contains(heard, "Twój numer") || strings.Contains(heard, "po Ciebie") {
+		t.Errorf("says %q", heard)
+	}
+	k.Press(flow.Select)
+	says(t, k, "kiosk.question")
+	k.Choose("tile:0")
+	k.Choose("take")
+	if k.Settle(); !strings.Contains(k.Heard(), "Twój numer") {
+		t.Error("the listener's own ticket is not read")
+	}
+}
+
+func TestAListenersChoicesLeaveWithTheHeadphones(t *testing.T) {
+	k := listening()
+	k.Choose("tile:0")
+	k.Choose("favour")
+	k.Plug(false)
+	shows(t, k, "start")
+}
+
+func TestAfterASlowPressADoubleTapMeansTheButtonUnderIt(t *testing.T) {
+	k := speaking()
+	hold(k, "tile:2")
+	for _, step := range []struct{ id, then string }{{"tile:2", "before"}, {"back", "start"}} {
+		k.Wait(time.Second)
+		x, y := centre(k, step.id)
+		k.TapAt(x, y)
+		k.TapAt(x, y)
+		shows(t, k, step.then)
+	}
+}
+
+func TestASwitchIsConfirmedWhereverTheDoubleTapLands(t *testing.T) {
+	k := speaking()
+	k.Touch("tile:2")
+	hold(k, "favour")
+	k.Wait(time.Second)
+	k.TapAt(centre(k, "favour"))
+	k.Wait(time.Second)
+	k.TapAt(centre(k, "contrast"))
+	k.Heard()
+	k.TapAt(centre(k, "contrast"))
+	says(t, k, "speech.changed")
+}
+
+func TestAKeypadsUserHearsThatATouchEndsSpeech(t *testing.T) {
+	k := speaking()
+	k.Press(flow.Next)
+	k.Press(flow.Next)
+	k.Wait(time.Second)
+	k.TapAt(centre(k, "tile:2"))
+	says(t, k, "speech.goodbye")
 }

@@ -177,6 +177,7 @@ func (m *Model) setLoudness(by int) []Intent {
 	m.settings.Volume = max(quietest, min(m.settings.volume()+by, loudest))
 	sample := m.script()
 	sample.m.visit.voice.volume = m.settings.Volume
-	sample.say(volumeText(m.settings.Volume), phrase.T("kiosk.question"))
+	sample.say(volumeText(m.settings.Volume))
+	sample.say(phrase.T("kiosk.question"))
 	return append(m.keepSettings(), sample.intents(false)...)
 }

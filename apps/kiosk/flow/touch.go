@@ -46,6 +46,7 @@ func (m *Model) touchedItem(t Touched) []Intent {
 	echo, it := m.isDoubleTouch(t.ID), screen.Item{}
 	it, _ = m.Screen().Item(t.ID)
 	_, asked := m.warning()
+	echo = echo || t.ID == idDone && m.visit.page == pageTicket && m.cfg.DoubleTouch >= 0 && m.now.Since(m.visit.touched) < tremorPause
 	m.visit.touched = m.now
 	if asked && !it.Role.Operable() { // the page reappears under the finger
 		m.last = touch{id: idStay, at: m.now, rect: screen.Rect{W: m.cfg.W, H: m.cfg.H}, turned: true}
@@ -61,12 +62,25 @@ func (m *Model) touchedItem(t Touched) []Intent {
 	return m.act(t.ID, t.NewID)
 }
 
+// done ends a visit. Whoever has only dismissed the last person's ticket goes on listening.
+func (m *Model) done() {
+	was := m.visit.voice
+	if m.wipe(); was.joined {
+		m.startSpeech()
+		m.visit.voice.explores = was.explores
+	}
+}
+
 // isDoubleTouch reports whether a touch is the second half of a double one: the same item
 // again, or whatever came under the finger when the screen changed.
 func (m Model) isDoubleTouch(id string) bool {
 	soon := m.now.Since(m.last.at) < m.cfg.DoubleTouch
 	return soon && m.last.id != "" && (m.last.id == id || m.last.turned)
 }
+
+// tremorPause is the pause that must precede "Done" at a ticket. A hand that goes on trembling after
+// "Take" would dismiss the number.
+const tremorPause = 600 * time.Millisecond
 
 // turnedFor is how long the touched area ignores touches after a screen change. A repeat caused by
 // tremor or impatience is meant for the old screen.
@@ -115,7 +129,7 @@ func (m *Model) act(id string, newID queue.TicketID) []Intent {
 	case idAgain:
 		return m.printAgain()
 	case idDone:
-		m.wipe()
+		m.done()
 	case idNeeds:
 		v.part = 0
 		m.turn(pageNeeds)

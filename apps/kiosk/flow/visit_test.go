@@ -622,3 +622,18 @@ func TestANewcomersLanguageShowsNoOldNumber(t *testing.T) {
 		t.Errorf("it speaks %s", k.Lang())
 	}
 }
+
+func TestALongTremorDoesNotDismissTheNumber(t *testing.T) {
+	k := newKiosk()
+	k.Touch("tile:2")
+	k.Touch("take")
+	k.Settle()
+	for range 10 {
+		k.Wait(400 * time.Millisecond)
+		k.Tap("done")
+	}
+	shows(t, k, "ticket")
+	k.Wait(time.Second)
+	k.Tap("done")
+	shows(t, k, "start")
+}

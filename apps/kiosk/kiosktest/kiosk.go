@@ -25,6 +25,7 @@ type Kiosk struct {
 	Other   []flow.Intent       // all the rest
 	due     []feed.Send
 	ids     int
+	byKeys  bool // Touch chooses by keys instead
 }
 
 // Machine is one kind of panel.
@@ -117,6 +118,10 @@ func (k *Kiosk) Wait(d time.Duration) {
 
 // Touch waits a second and touches an item.
 func (k *Kiosk) Touch(id string) {
+	if k.byKeys {
+		k.Choose(id)
+		return
+	}
 	k.Wait(time.Second)
 	k.Tap(id)
 }

@@ -178,6 +178,18 @@ func (s Scene) Play(cfg flow.Config, lang string, modes ...string) *Kiosk {
 	return k
 }
 
+// Listening returns the scene for somebody who has headphones in from the start, and chooses by keys.
+func (s Scene) Listening() Scene {
+	play := s.play
+	s.play = func(k *Kiosk) {
+		k.InstallVoices("pl", "en", "uk")
+		k.Plug(true)
+		k.byKeys = true
+		play(k)
+	}
+	return s
+}
+
 // find touches an item, on this or a later part of the page.
 func (k *Kiosk) find(id string) {
 	for range 8 {

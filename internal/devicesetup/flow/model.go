@@ -256,7 +256,7 @@ func (m Model) Page() page.Page {
 		return page.Page{}
 	}
 	p := show(m)
-	p.Name, p.Line = cmp.Or(p.Name, string(m.at)), m.line
+	p.Name, p.Line, p.Narrow = cmp.Or(p.Name, string(m.at)), m.line, true
 	if p.Title.Empty() {
 		p.Title = phrase.T("welcome.program." + m.cfg.Role)
 	}

@@ -16,7 +16,12 @@ type arrangement struct{ v *View }
 func (a *arrangement) Layout(_ []fyne.CanvasObject, size fyne.Size) { a.v.arrange(size) }
 
 // MinSize returns the size of a small screen at double text size. Columns scroll at that size.
-func (a *arrangement) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(900, 480) }
+func (a *arrangement) MinSize([]fyne.CanvasObject) fyne.Size {
+	if a.v.page.Narrow {
+		return fyne.NewSize(768, 480)
+	}
+	return fyne.NewSize(900, 480)
+}
 
 // Page dimensions.
 const (
