@@ -3,8 +3,6 @@ package device
 import (
 	"context"
 
-	"github.com/jfreymuth/pulse/proto"
-
 	"okienko/sounds"
 )
 
@@ -15,12 +13,9 @@ func (i Interruptible) Play(ctx context.Context, sound sounds.PCM) error {
 		return i.Default.Play(ctx, sound)
 	}
 	defer s.conn.Close() // the server then drops what it has not played
-	var sink proto.GetSinkInfoReply
-	if err = s.Request(&proto.GetSinkInfo{SinkIndex: proto.Undefined}, &sink); err == nil && isFallback(sink.SinkName) {
-		err = errNone
-	}
+	sink, err := s.defaultSink()
 	if err != nil {
 		return &Error{NoDevice, err}
 	}
-	return s.play(ctx, sink.SinkIndex, sound)
+	return s.play(ctx, sink, sound)
 }

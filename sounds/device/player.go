@@ -145,7 +145,8 @@ func (p *Player) State() State {
 }
 
 // Play plays a sound to its end. Concurrent calls play in full, one after another. If ctx is done,
-// the sound stops within 0.1 s and Play returns ctx's error; any other error is an *Error.
+// the sound stops within 0.1 s and Play returns ctx's error; any other error is an *Error. A
+// loudspeaker that was lost since the last sound is reported only after this one's length.
 func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
 	if !p.opened() {
 		if err := p.ready(ctx); err != nil {

@@ -11,7 +11,8 @@ import (
 )
 
 // server is a connection to PulseAudio or PipeWire. It uses the library's protocol layer, because
-// its streams cannot be interrupted safely.
+// its streams cannot be interrupted safely, and its client subscribes to events before it is ready
+// for them.
 type server struct {
 	*proto.Client
 	conn net.Conn
@@ -33,6 +34,16 @@ func dialServer() (*server, error) {
 func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
 	err = s.Request(&proto.GetSinkInfoList{}, &sinks)
 	return sinks, err
+}
+
+// defaultSink returns the index of the default output, or errNone if that is the silent dummy.
+func (s *server) defaultSink() (uint32, error) {
+	var sink proto.GetSinkInfoReply
+	err := s.Request(&proto.GetSinkInfo{SinkIndex: proto.Undefined}, &sink)
+	if err == nil && isFallback(sink.SinkName) {
+		err = errNone
+	}
+	return sink.SinkIndex, err
 }
 
 const (
