@@ -39,13 +39,19 @@ func TestEachNeedTakesTwoTouches(t *testing.T) {
 	}
 }
 
+// ticketWith returns a kiosk that has just issued a ticket with a need.
+func ticketWith(need string) *kiosktest.Kiosk {
+	k := newKiosk()
+	for _, id := range []string{"tile:2", "needs", "need:" + need, "take"} {
+		k.Touch(id)
+	}
+	k.Settle()
+	return k
+}
+
 func TestWhoIsFetchedIsNotSentToARoom(t *testing.T) {
 	for need, want := range map[string]string{"fetch_me": "kiosk.we_come", "ground_floor": "kiosk.stay_below"} {
-		k := newKiosk()
-		for _, id := range []string{"tile:2", "needs", "need:" + need, "take"} {
-			k.Touch(id)
-		}
-		k.Settle()
+		k := ticketWith(need)
 		shown, _ := k.Screen().Item("where")
 		k.Scan(k.Prints[0].Ticket)
 		scanned, _ := k.Screen().Item("message")
@@ -152,11 +158,7 @@ func TestNoOtherCodeDoesAnything(t *testing.T) {
 
 func TestAScanAgreesWithTheCall(t *testing.T) {
 	for need, want := range map[string]string{"fetch_me": "kiosk.place_stay", "ground_floor": "kiosk.place_called"} {
-		k := newKiosk()
-		for _, id := range []string{"tile:2", "needs", "need:" + need, "take"} {
-			k.Touch(id)
-		}
-		k.Settle()
+		k := ticketWith(need)
 		ticket := &k.Office.Queue.Tickets[len(k.Office.Queue.Tickets)-1]
 		ticket.Phase, ticket.Desk = queue.Called, "d1" // on the ground floor
 		if k.Scan(ticket.ID); label(k, "message") != want {
