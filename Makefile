@@ -16,8 +16,9 @@ TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
 # Release builds omit Fyne's checks for calls from the wrong thread.
 FINAL := $(TAGS),migrated_fynedo
 
-# The version that programs report.
-STAMP := -ldflags "-X okienko/internal/version.described=$(shell git describe --tags --always --dirty 2>/dev/null)"
+# The version that programs report. It comes from the commit alone, so that builds are reproducible.
+stamp  = -X okienko/internal/version.$(1)=$(shell git $(2) 2>/dev/null)
+STAMP := -ldflags "$(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)"
 
 # Allows building in a checkout owned by another user.
 export GOFLAGS ?= -buildvcs=false

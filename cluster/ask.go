@@ -26,10 +26,26 @@ func Ask(ctx context.Context, id *Identity, m Member) (Beat, error) {
 // AskMember sends a question to one member, whether or not it is in contact with the others, and
 // decodes the reply into told, which may be nil.
 func AskMember(ctx context.Context, id *Identity, m Member, about string, asked, told any) error {
-	question, err := QuestionFrame(1, about, asked)
+	return askAs(ctx, id, m, "", about, asked, told)
+}
+
+// AskAt is like Ask, but for one member, which may be listed with several addresses. The person who
+// is signed in at this client counts there too.
+func (c *Client) AskAt(ctx context.Context, addresses []Member, about string, asked, told any) error {
+	for _, m := range addresses {
+		if _, err := Ask(ctx, c.cfg.Identity, m); err == nil { // so that the question is sent only once
+			return askAs(ctx, c.cfg.Identity, m, c.name, about, asked, told)
+		}
+	}
+	return ErrNoAnswer
+}
+
+func askAs(ctx context.Context, id *Identity, m Member, client, about string, asked, told any) error {
+	question, err := questionFrame(about, client, asked)
 	if err != nil {
 		return err
 	}
+	question.Number = 1
 	conn, err := Dial(ctx, id, m)
 	if err != nil {
 		return fmt.Errorf("the member %s does not answer at %s: %w", m.ID, m.Address, err)

@@ -35,6 +35,8 @@ type MachineHealth struct {
 	Flush       time.Duration `json:"flush"`     // duration of a slow sync of a small write
 	Level       int           `json:"level"`
 	Version     string        `json:"version,omitempty"`
+	Started     queue.Moment  `json:"started,omitempty"` // of the member, by the office's clock
+	BackupDir   string        `json:"backup_dir,omitempty"`
 	CertEnds    queue.Moment  `json:"cert_ends,omitempty"`
 	BackupAt    queue.Moment  `json:"backup_at,omitempty"`    // newest verified backup
 	BackupFails BackupFailed  `json:"backup_fails,omitempty"` // why the last backup failed

@@ -24,6 +24,8 @@ type Wanted struct {
 	Role    machines.Role `json:"role"`
 	Keeps   bool          `json:"keeps"`    // it will store the log
 	StaysOn bool          `json:"stays_on"` // it may hold a vote
+	// Places makes it a roll-out for so many machines, which name themselves. It has no short code.
+	Places int `json:"places,omitempty"`
 }
 
 // Invited is an invitation in displayable form. Only the requester receives it; its secrets are

@@ -44,27 +44,18 @@ type Recover struct {
 // Survey asks all members for their log positions. A machine may be listed with several addresses.
 // Machines that do not answer are omitted.
 func Survey(ctx context.Context, id *Identity, members []Member) map[machines.ID]Stored {
-	addresses := make(map[string][]Member)
-	for _, m := range members {
-		addresses[m.ID] = append(addresses[m.ID], m)
-	}
 	var mu sync.Mutex // guards found
 	found := make(map[machines.ID]Stored)
-	var all sync.WaitGroup
-	for _, list := range addresses {
-		all.Go(func() {
-			for _, m := range list {
-				var s Stored
-				if AskMember(ctx, id, m, AboutStored, nil, &s) == nil && string(s.Machine) == m.ID {
-					mu.Lock()
-					found[s.Machine] = s
-					mu.Unlock()
-					return
-				}
-			}
-		})
-	}
-	all.Wait()
+	eachMember(members, func(m Member) bool {
+		var s Stored
+		if AskMember(ctx, id, m, AboutStored, nil, &s) != nil || string(s.Machine) != m.ID {
+			return false
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		found[s.Machine] = s
+		return true
+	})
 	return found
 }
 

@@ -19,11 +19,19 @@ import (
 //	   command can have a deadline; and everything guarded by AtLevel(2)
 //	3  report_speech; call_shown can say that the call was spoken; the need without_voice;
 //	   a plan can set the sound of halls and pronunciations
-const Level = 3
+//	4  an invitation can admit several machines
+const Level = 4
+
+// RollOutLevel is the feature level of invitations for several machines.
+const RollOutLevel = 4
 
 // Needs returns the lowest feature level that supports c.
 func Needs(c Command) int {
 	switch c := c.(type) {
+	case machines.InviteMachine:
+		if c.Invitation.Places > 0 {
+			return RollOutLevel
+		}
 	case queue.ReportSpeech:
 		return 3
 	case queue.AdoptPlan:

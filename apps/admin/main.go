@@ -6,6 +6,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"flag"
 	"log/slog"
 	"os"
@@ -23,6 +24,7 @@ import (
 	"okienko/examples/lesznowola"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
+	"okienko/internal/cmdline"
 	"okienko/internal/config"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
@@ -31,18 +33,25 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
+	"okienko/internal/opengl"
 	"okienko/internal/signin"
+	"okienko/internal/statefile"
 	"okienko/internal/supervisor"
 	"okienko/internal/systemscale"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
 
+//go:embed Icon.png
+var icon []byte
+
 func main() {
-	flag.Parse()
+	cmdline.Parse("okienko-admin", "[MACHINE-FILE]", "The manager's window: set-up, computers, live queues and figures.")
 	systemscale.Follow()
 	appshell.Prepare()
+	opengl.Require()
 	a := app.NewWithID("pl.okienko.admin")
+	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
 	if firststart.Begin(a, flag.Args(), machines.Admin) {
 		return
 	}
@@ -50,8 +59,9 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, err)
 	}
+	s.KeepLog("admin")
 	run(a, s)
-	firststart.AfterRemoval(s)
+	firststart.RestartIfDue(s)
 }
 
 // manager holds the components that perform the window's side effects.
@@ -63,8 +73,8 @@ type manager struct {
 	prover  *appshell.Prover
 	rescuer *rescuer
 	shelf   fileFinder
-	look    *appshell.Kept[flow.RememberLook]
-	drafts  *appshell.Kept[setup.Drafts]
+	look    *statefile.File[flow.RememberLook]
+	drafts  *statefile.File[setup.Drafts]
 	close   func() // the window
 	raise   func() // the window
 	bell    *bell.Bell
@@ -84,8 +94,8 @@ const (
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	m := &manager{app: a, shelf: newFileFinder(), look: appshell.Keep[flow.RememberLook](s.Machine.Data, "manager"),
-		drafts: appshell.Keep[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
+	m := &manager{app: a, shelf: newFileFinder(), look: statefile.Open[flow.RememberLook](s.Machine.Data, "manager"),
+		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
 		self: s.Members()[0], keeps: s.Machine.Member}
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
@@ -120,8 +130,8 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: m.link.Now()} })
 	go m.watch(ctx)
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
-	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
-	appshell.EndWith(a, w, m.link.Removed(), cancel)
+	go m.link.TakeOrders(ctx, w)
+	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.act(flow.CloseAsked{}) })
 	w.Resize(fyne.NewSize(1100, 720))
 	w.ShowAndRun()
@@ -227,7 +237,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 
 // switchOff stops this machine's member and quits.
 func (m *manager) switchOff() {
-	if !supervisor.Supervised(m.data) {
+	if !supervisor.ByWindow(m.data) {
 		m.loop.Send(flow.RunsAsService{})
 		return
 	}

@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"flag"
 	"time"
 
@@ -15,22 +16,32 @@ import (
 	"okienko/apps/desk/view"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
+	"okienko/internal/cmdline"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
 	"okienko/internal/helpcall"
 	"okienko/internal/helpcall/bell"
 	"okienko/internal/i18n"
+	"okienko/internal/opengl"
+	"okienko/internal/remote"
 	"okienko/internal/signin"
+	"okienko/internal/statefile"
 	"okienko/internal/systemscale"
+	"okienko/internal/version"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
 
+//go:embed Icon.png
+var icon []byte
+
 func main() {
-	flag.Parse()
+	cmdline.Parse("okienko-desk", "[MACHINE-FILE]", "The clerk's window for calling and serving tickets.")
 	systemscale.Follow()
 	appshell.Prepare()
+	opengl.Require()
 	a := app.NewWithID("pl.okienko.desk")
+	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
 	if firststart.Begin(a, flag.Args(), machines.Desk) {
 		return
 	}
@@ -38,15 +49,16 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, err)
 	}
+	s.KeepLog("desk")
 	run(a, s)
-	firststart.AfterRemoval(s)
+	firststart.RestartIfDue(s)
 }
 
 // desk is everything that runs behind the window.
 type desk struct {
 	loop *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	link *appshell.Link
-	last *appshell.Kept[remembered]
+	last *statefile.File[remembered]
 	bell *bell.Bell
 
 	prover *appshell.Prover
@@ -63,7 +75,7 @@ const tick = 200 * time.Millisecond
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	d := &desk{last: appshell.Keep[remembered](s.Machine.Data, "desk"), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
+	d := &desk{last: statefile.Open[remembered](s.Machine.Data, "desk"), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
 	s.OpenJournal("desk")
 	d.openCaller(s)
 	colours := appshell.Palette(s.Machine.Desk != nil && s.Machine.Desk.Contrast)
@@ -99,9 +111,12 @@ func run(a fyne.App, s *appshell.Shell) {
 	go d.loop.Dispatch(ctx, func(i flow.Intent) { d.execute(s, i) })
 	go d.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: d.link.Now()} })
 	go d.caller.run(ctx)
-	go d.bell.Run(ctx, func(on bool) { d.loop.Send(flow.SoundState{On: on}) })
-	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
-	appshell.EndWith(a, w, d.link.Removed(), cancel)
+	go d.bell.Run(ctx, func(on bool) {
+		d.loop.Send(flow.SoundState{On: on})
+		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, true) })
+	})
+	go d.link.TakeOrders(ctx, w)
+	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.act(flow.CloseAsked{}) })
 	w.Resize(wholeSize)
 	w.ShowAndRun()
@@ -114,7 +129,7 @@ func (d *desk) settings(s *appshell.Shell) flow.Config {
 	kept := d.last.Read()
 	c := flow.Config{
 		Name: kept.Name, Desk: kept.Desk, Zone: s.Zone, Thin: kept.Thin, Lang: kept.Lang,
-		Machine: s.Machine.ID, Calls: d.caller != nil, Opens: d.notes.Open, Keepers: kept.Keepers,
+		Version: version.Text(), Machine: s.Machine.ID, Calls: d.caller != nil, Opens: d.notes.Open, Keepers: kept.Keepers,
 	}
 	if s.Machine.Desk != nil && s.Machine.Desk.Number != 0 {
 		c.Desk = s.Machine.Desk.Number

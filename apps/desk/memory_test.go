@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/appshell"
+	"okienko/internal/statefile"
 )
 
 // The last user, the look and the window position are saved together under distinct names.
@@ -18,7 +18,7 @@ func TestWhatIsRemembered(t *testing.T) {
 	}
 	want.Keepers = []string{"Sekretariat"}
 	want.Places.Bar = place{X: 7, Y: 9, Width: 960, Height: 122}
-	kept := appshell.Keep[remembered](dir, "desk")
+	kept := statefile.Open[remembered](dir, "desk")
 	for _, change := range []func(*remembered){
 		func(r *remembered) { r.RememberMe = want.RememberMe },
 		func(r *remembered) { r.Places = want.Places },

@@ -7,14 +7,14 @@ import (
 	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/apps/desk/view"
-	"okienko/internal/appshell"
+	"okienko/internal/statefile"
 )
 
 // window switches the desk's window between its full form and the always-on-top bar, and remembers
 // the geometry of each. Its methods must be called on the toolkit's thread.
 type window struct {
 	fyne.Window
-	last *appshell.Kept[remembered]
+	last *statefile.File[remembered]
 	warn func(error)
 
 	shaped bool // a form has been applied
@@ -27,7 +27,7 @@ type window struct {
 // wholeSize is the default size of the full window.
 var wholeSize = fyne.NewSize(1100, 720)
 
-func newWindow(w fyne.Window, last *appshell.Kept[remembered], warn func(error)) *window {
+func newWindow(w fyne.Window, last *statefile.File[remembered], warn func(error)) *window {
 	return &window{Window: w, last: last, warn: warn, places: last.Read().Places}
 }
 

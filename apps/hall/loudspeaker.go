@@ -3,10 +3,12 @@ package main
 import (
 	"context"
 	"log/slog"
+	"sync/atomic"
 	"time"
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/i18n"
+	"okienko/internal/remote"
 	"okienko/internal/speech"
 	"okienko/sounds"
 	"okienko/sounds/device"
@@ -18,7 +20,9 @@ type loudspeaker struct {
 	calls  chan flow.PlayChime
 	voices *speech.Voices
 	tell   func(flow.Msg)
+	report func(remote.Sound)
 	log    *slog.Logger
+	mute   atomic.Bool // there is no voice
 }
 
 // waitingCalls is far more than the flow ever leaves outstanding: it waits for
@@ -44,7 +48,9 @@ func (l *loudspeaker) run(ctx context.Context) {
 	check := time.NewTicker(checkEvery)
 	defer check.Stop()
 	for ctx.Err() == nil {
-		l.tell(flow.SoundState{On: out.State().On})
+		on := out.State().On
+		l.tell(flow.SoundState{On: on})
+		l.report(remote.SoundOf(on, !l.mute.Load()))
 		select {
 		case <-ctx.Done():
 		case <-check.C:
@@ -58,7 +64,7 @@ func (l *loudspeaker) run(ctx context.Context) {
 // announcements, because a voice may take seconds to start and no chime may wait for that.
 func (l *loudspeaker) watchVoices(ctx context.Context) {
 	for found := range l.voices.Watch(ctx, i18n.Codes()...) {
-		if len(found) == 0 {
+		if l.mute.Store(len(found) == 0); len(found) == 0 {
 			l.log.Warn("calls are not spoken", "error", speech.ErrNoVoice)
 		}
 		l.tell(flow.VoicesFound{Languages: found})

@@ -6,6 +6,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"flag"
 	"fmt"
 	"time"
@@ -18,21 +19,35 @@ import (
 	"okienko/apps/hall/view"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
+	"okienko/internal/cmdline"
 	"okienko/internal/config"
 	"okienko/internal/devicesetup"
 	answers "okienko/internal/devicesetup/flow"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
+	"okienko/internal/opengl"
+	"okienko/internal/remote"
 	"okienko/internal/speech"
+	"okienko/internal/watchdog"
 	"okienko/internal/wholescreen"
 	"okienko/office/machines"
 )
 
+//go:embed Icon.png
+var icon []byte
+
 func main() {
-	windowed := flag.Bool("windowed", false, "open a window instead of taking the whole screen")
-	flag.Parse()
+	screen := wholescreen.New(960, 540)
+	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
+	cmdline.Parse("okienko-hall", "[MACHINE-FILE]", "The hall display, which shows and speaks calls.")
 	appshell.Prepare()
+	opengl.Require()
 	a := app.NewWithID("pl.okienko.hall")
+	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	if *outOfOrder {
+		appshell.OutOfOrder(a, machines.Hall, screen.Place)
+		return
+	}
 	if firststart.Begin(a, flag.Args(), machines.Hall) {
 		return
 	}
@@ -46,8 +61,9 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, err)
 	}
-	run(a, s, *windowed)
-	firststart.AfterRemoval(s)
+	s.KeepLog("hall")
+	run(a, s, screen)
+	firststart.RestartIfDue(s)
 }
 
 // hall is everything that runs behind the window.
@@ -58,13 +74,13 @@ type hall struct {
 	asks  *devicesetup.Questions
 }
 
-func run(a fyne.App, s *appshell.Shell, windowed bool) {
+func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	h := &hall{}
 	h.sound = &loudspeaker{
 		calls: make(chan flow.PlayChime, waitingCalls), voices: speech.Installed(s.Machine.Voice), log: s.Log,
-		tell: func(m flow.Msg) { h.loop.Send(m) },
+		tell: func(m flow.Msg) { h.loop.Send(m) }, report: func(sound remote.Sound) { h.link.Report(func(s *remote.Status) { s.Sound = sound }) },
 	}
 	contrast := s.Machine.Hall.Contrast
 	w := a.NewWindow("Okienko")
@@ -75,7 +91,7 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
 	}}, v.Content())
-	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Own: func() {
+	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
 		w.SetContent(board)
 		h.asks.Keys(h.key)
@@ -90,13 +106,10 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) {
 	go h.loop.Dispatch(ctx, h.execute)
 	go h.clock(ctx)
 	go h.sound.run(ctx)
-	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
-	appshell.EndWith(a, w, h.link.Removed(), cancel)
-	if windowed {
-		w.Resize(fyne.NewSize(960, 540))
-	} else {
-		wholescreen.Keep(ctx, w)
-	}
+	go h.link.TakeOrders(ctx, w)
+	go appshell.Heartbeat(ctx, w, h.loop.Ping)
+	appshell.EndWith(a, w, h.link.Ended(), cancel)
+	screen.Place(ctx, w)
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
 }

@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"flag"
 	"fmt"
 	"log/slog"
@@ -20,23 +21,38 @@ import (
 	"okienko/apps/kiosk/view"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
+	"okienko/internal/cmdline"
 	"okienko/internal/devicesetup"
 	answers "okienko/internal/devicesetup/flow"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
 	"okienko/internal/i18n"
 	"okienko/internal/offline"
+	"okienko/internal/opengl"
+	"okienko/internal/statefile"
+	"okienko/internal/version"
+	"okienko/internal/watchdog"
 	"okienko/internal/wholescreen"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/widgets"
 )
 
+//go:embed Icon.png
+var icon []byte
+
 func main() {
-	windowed := flag.Bool("windowed", false, "open a window instead of taking the whole screen")
-	flag.Parse()
+	screen := wholescreen.New(540, 960)
+	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
+	cmdline.Parse("okienko-kiosk", "[MACHINE-FILE]", "The ticket kiosk, where residents choose a service and get a ticket.")
 	appshell.Prepare()
+	opengl.Require()
 	a := app.NewWithID("pl.okienko.kiosk")
+	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	if *outOfOrder {
+		appshell.OutOfOrder(a, machines.Kiosk, screen.Place)
+		return
+	}
 	if firststart.Begin(a, flag.Args(), machines.Kiosk) {
 		return
 	}
@@ -50,11 +66,9 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, err)
 	}
-	if restart := run(a, s, *windowed); restart {
-		firststart.Restart()
-		return
-	}
-	firststart.AfterRemoval(s)
+	s.KeepLog("kiosk")
+	run(a, s, screen)
+	firststart.RestartIfDue(s)
 }
 
 // kiosk is everything that runs behind the window.
@@ -66,20 +80,18 @@ type kiosk struct {
 	log      *slog.Logger
 	setup    *devicesetup.Questions
 	view     *view.View
-	kept     *appshell.Kept[stored]
+	kept     *statefile.File[stored]
 	keys     keyboard
 	voice    voice
 	films    map[string]string
 	stopFilm context.CancelFunc // owned by execute
-	quit     chan struct{}      // closed when staff end the program
-	restart  atomic.Bool
 	ended    atomic.Bool
 }
 
-func run(a fyne.App, s *appshell.Shell, windowed bool) (restart bool) {
+func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	k := &kiosk{log: s.Log, kept: appshell.Keep[stored](s.Machine.Data, "kiosk-staff"), films: findFilms(s), quit: make(chan struct{})}
+	k := &kiosk{log: s.Log, kept: statefile.Open[stored](s.Machine.Data, "kiosk-staff"), films: findFilms(s)}
 	s.OpenJournal("kiosk")
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
@@ -94,7 +106,7 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) (restart bool) {
 	k.printing = k.newPrintQueue(s)
 	k.openVoice(s)
 	k.openCounter(s)
-	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Own: func() {
+	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 		w.SetContent(v.Object())
 		k.setup.Keys(k.key)
@@ -109,29 +121,12 @@ func run(a fyne.App, s *appshell.Shell, windowed bool) (restart bool) {
 	go k.watchSpeech(ctx)
 	go k.tellOffice(ctx)
 	go k.serveOfflineDesks(ctx, s)
-	appshell.Guard(a, func() bool { return w.Canvas().Size().Width > 1 })
-	appshell.EndWith(a, w, either(k.link.Removed(), k.quit), func() { k.ended.Store(true); cancel() })
-	if windowed {
-		w.Resize(fyne.NewSize(540, 960))
-	} else {
-		wholescreen.Keep(ctx, w)
-	}
+	go k.link.TakeOrders(ctx, w)
+	go appshell.Heartbeat(ctx, w, k.loop.Ping)
+	appshell.EndWith(a, w, k.link.Ended(), func() { k.ended.Store(true); cancel() })
+	screen.Place(ctx, w)
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
-	return k.restart.Load()
-}
-
-// either returns a channel that is closed when one of two is.
-func either(a, b <-chan struct{}) <-chan struct{} {
-	closed := make(chan struct{})
-	go func() {
-		select {
-		case <-a:
-		case <-b:
-		}
-		close(closed)
-	}()
-	return closed
 }
 
 // tick is the clock interval; the countdown runs in seconds.
@@ -143,7 +138,7 @@ func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
 	file := s.Machine.Kiosk
 	c := flow.Config{
 		Kiosk: file.ID, Machine: s.Machine.ID, DiagonalInch: float32(file.DiagonalInch),
-		MountMM: float32(file.MountBottomMM), DistanceMM: float32(file.ViewingDistance), Zone: s.Zone,
+		MountMM: float32(file.MountBottomMM), DistanceMM: float32(file.ViewingDistance), Zone: s.Zone, Version: version.Text(),
 		Settings: k.kept.Read().Settings, Films: slices.Collect(maps.Keys(k.films)),
 	}
 	for _, l := range i18n.Languages {
@@ -191,9 +186,10 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 	case flow.OpenSetup:
 		k.setup.Open()
 	case flow.Quit:
-		if !k.ended.Swap(true) {
-			k.restart.Store(i.Restart)
-			close(k.quit)
+		if i.Restart {
+			k.link.Restart()
+		} else {
+			k.link.End()
 		}
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"okienko/internal/devicesetup"
 	"okienko/internal/printer"
 	"okienko/internal/printer/printerstate"
+	"okienko/internal/remote"
+	"okienko/internal/statefile"
 	"okienko/internal/ticket"
 )
 
@@ -48,11 +50,16 @@ type printJob struct {
 }
 
 func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
-	kept := appshell.Keep[printer.Roll](s.Machine.Data, "kiosk-roll") // a file of its own: each ticket rewrites it
+	kept := statefile.Open[printer.Roll](s.Machine.Data, "kiosk-roll") // a file of its own: each ticket rewrites it
 	q := &printQueue{
 		jobs: make(chan printJob, 64), changes: make(chan outlet, 1), newRolls: make(chan struct{}, 1),
 		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: kept.Read().Restored(s.Machine.Kiosk.RollMetres),
-		tell: func(m flow.Msg) { k.loop.Send(m) },
+		tell: func(m flow.Msg) {
+			if changed, is := m.(flow.PrinterChanged); is {
+				k.link.Report(func(s *remote.Status) { s.Printer = changed.Condition })
+			}
+			k.loop.Send(m)
+		},
 		keepRoll: func(r printer.Roll) {
 			if err := kept.Change(func(stored *printer.Roll) { *stored = r }); err != nil {
 				s.Log.Warn("the count of paper will be lost at the next start", "error", err)

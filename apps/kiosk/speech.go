@@ -7,6 +7,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/internal/appshell"
 	"okienko/internal/i18n"
+	"okienko/internal/remote"
 	"okienko/internal/speech"
 	"okienko/sounds/device"
 )
@@ -45,7 +46,9 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 	check := time.NewTicker(checkSpeechEvery)
 	defer check.Stop()
 	for ctx.Err() == nil {
-		k.loop.Send(flow.SpeechReady{Languages: languages, Output: device.HasOutput(), Now: k.link.Now()})
+		output := device.HasOutput()
+		k.loop.Send(flow.SpeechReady{Languages: languages, Output: output, Now: k.link.Now()})
+		k.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(output, len(languages) > 0) })
 		select {
 		case languages = <-found: // closed when ctx is done
 		case <-check.C:

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/config"
 	"okienko/office/machines"
 )
 
@@ -17,9 +18,10 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 	name := flags.String("name", "", "what people will call the machine")
 	role := flags.String("role", string(machines.Desk), "what it is for: kiosk, desk, hall or admin")
 	keeps := flags.Bool("keeps-log", true, "it stays on and keeps the office's log")
+	places := flags.Int("places", 0, "for a roll-out: how many machines may join with it, for a day. They name themselves")
 	as := asked(flags)
 	return func(ctx context.Context, file string) error {
-		w := cluster.Wanted{Name: *name, Role: machines.Role(*role), Keeps: *keeps, StaysOn: *keeps}
+		w := cluster.Wanted{Name: *name, Role: machines.Role(*role), Keeps: *keeps, StaysOn: *keeps, Places: *places}
 		switch {
 		case w.Name == "":
 			return fmt.Errorf("give the machine a name with -name, as in -name \"front door\"")
@@ -34,6 +36,10 @@ func (v *cliClient) invite(ctx context.Context, w cluster.Wanted) error {
 	i, err := v.Invite(ctx, w)
 	if err != nil {
 		return fmt.Errorf("invite %s: %w", w.Name, refusedQuestion(err))
+	}
+	if w.Places > 0 {
+		fmt.Print(config.WriteAnswers(config.Answers{Invitation: i.Text}))
+		return nil
 	}
 	fmt.Printf("Invitation for %q, until %s:\n%s\n\nOr type at the other machine:\nCode: %s\nAt: %s\n",
 		w.Name, i.Expires.Local().Format(time.TimeOnly), i.Text, i.Code, strings.Join(i.Addresses, ","))

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"os"
 	"strings"
 
 	"okienko/cluster"
@@ -64,6 +65,9 @@ func joinWith(ctx context.Context, file string, a config.Answers) error {
 	n, err := newcomer(folder, m.Listen)
 	if err != nil {
 		return err
+	}
+	if n.Name = a.Name; n.Name == "" {
+		n.Name, _ = os.Hostname() // without one, the office uses the invitation's name
 	}
 	var papers joining.Papers
 	if a.Code != "" {

@@ -16,7 +16,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"log/slog"
 	"os"
 	_ "time/tzdata" // Windows brings no time zones
 
@@ -42,13 +41,14 @@ type subcommand struct {
 
 // subcommands returns all subcommands, in the order in which an office needs them.
 func subcommands() []subcommand {
-	return []subcommand{
+	return append([]subcommand{
 		{"discover", "list the offices that this machine hears on its network", plain(discover)},
 		{"new", "make a new office that begins with this machine", newOffice},
 		{"invite", "let another machine join, and show its code", invite},
 		{"join", "join the office that has invited this machine", join},
 		{"run", "take part in the cluster until told to end", plain(runMember)},
 		{supervisor.Supervise, "run, and start again whatever ends it; windows do this", plain(supervise)},
+		{"service", "wait until the machine has joined, then supervise; packages do this, and need not name a file", serve},
 		{"stop", "end the member that a closed window has left running", plain(stop)},
 		{"check", "read the files and the data folder and say what is wrong", plain(check)},
 		{"status", "say who leads, as this machine's member sees it", plain(status)},
@@ -61,15 +61,16 @@ func subcommands() []subcommand {
 		{"restore", "begin the office anew on this machine, from a backup", restore},
 		{"keys", "make the keys of this machine by hand, and of the office if there are none", plain(keys)},
 		{"open-day", "open the business day now, whatever the calendar says", openDay},
+		{"support", "write this machine's logs into a file for support", support},
 		{"version", "say which Okienko this program is", plain(sayVersion)},
 		{member.OrderCheck, "", storeSubcommand(member.OrderCheck)},
 		{member.OrderMend, "", storeSubcommand(member.OrderMend)},
 		{member.OrderRebuild, "", storeSubcommand(member.OrderRebuild)},
-	}
+	}, installerSteps()...)
 }
 
-// needsFile reports whether the subcommand takes a machine file.
-func (o subcommand) needsFile() bool { return o.name != "version" }
+// needsFile reports whether the subcommand must be given a machine file.
+func (o subcommand) needsFile() bool { return o.name != "version" && o.name != "service" }
 
 // plain adapts a subcommand that has no flags.
 func plain(do func(context.Context, string) error) func(*flag.FlagSet) func(context.Context, string) error {
@@ -142,12 +143,4 @@ func exitCode(err error) int {
 		return supervisor.ExitCode(feed.WrongSettings)
 	}
 	return 1
-}
-
-func newLog() *slog.Logger {
-	level := slog.LevelInfo
-	if os.Getenv("OKIENKO_LOG") == "debug" {
-		level = slog.LevelDebug
-	}
-	return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: level}))
 }

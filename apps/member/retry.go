@@ -31,9 +31,6 @@ func retryTransient(ctx context.Context, log *slog.Logger, run func() error) err
 			said = err.Error()
 			log.Warn("the member cannot run now, and tries again until it can", "error", err)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(againAfter):
-		}
+		rest(ctx, againAfter)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"os"
 	"os/signal"
 	"syscall"
 
@@ -14,6 +15,7 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/feed"
 	"okienko/internal/identity"
+	"okienko/internal/logfile"
 	"okienko/internal/supervisor"
 	"okienko/internal/version"
 	"okienko/office/plan"
@@ -94,8 +96,9 @@ func (s settings) members() []cluster.Member {
 // configure builds the configuration of this machine's member.
 func configure(file string) (settings, member.Config, error) {
 	s, err := read(file)
+	log := logfile.New(s.machine.Data, logName)
 	if wrong := (config.Mistakes)(nil); errors.As(err, &wrong) && s.identity != nil && member.HasLog(s.machine.Data) {
-		newLog().Warn("the office file is left out, and the office goes on as it is", "error", err)
+		log.Warn("the office file is left out, and the office goes on as it is; \"okienko-member check\" tells why", "mistakes", wrong.Places())
 		s.office, err = plan.Plan{}, nil
 	}
 	if err != nil {
@@ -103,7 +106,7 @@ func configure(file string) (settings, member.Config, error) {
 	}
 	c := member.Config{
 		ID: s.machine.ID, Listen: s.machine.Listen, Anywhere: s.machine.Anywhere, Dir: s.machine.Data,
-		Identity: s.identity, Members: s.members(), Plan: s.office, Log: newLog().With("member", s.machine.ID), Beacon: true,
+		Identity: s.identity, Members: s.members(), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now,
 	}
 	if s.machine.Joins {
@@ -124,7 +127,7 @@ func runMember(ctx context.Context, file string) error {
 	if supervisor.UnderSupervisor() {
 		return runOnce(ctx, file) // the window reports any failure
 	}
-	err := retryTransient(ctx, newLog(), func() error { return runOnce(ctx, file) })
+	err := retryTransient(ctx, logfile.Logger(os.Stderr), func() error { return runOnce(ctx, file) })
 	if errors.Is(err, context.Canceled) {
 		return nil // stopped during start-up: not a service failure
 	}
@@ -137,6 +140,16 @@ func runOnce(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
+	if err = runConfigured(ctx, s, c); err != nil { // main prints it, too
+		logfile.Logger(logfile.Open(s.machine.Data, logName)).Error("the member ends", "error", err)
+	}
+	return err
+}
+
+// logName is the name of the member's log.
+const logName = "member"
+
+func runConfigured(ctx context.Context, s settings, c member.Config) error {
 	log := c.Log
 	if err := mend(ctx, s.machine, log); err != nil {
 		return err
@@ -154,12 +167,15 @@ func runOnce(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	log.Info("running", "address", m.Address(), "data", s.machine.Data)
+	log.Info("running", "address", m.Address(), "data", s.machine.Data, "version", c.Version)
+	logfile.KeepCrashes(s.machine.Data, logName)
+	stopMetrics := serveMetrics(s.machine.Metrics, m, log)
 	var fault *member.Fault
 	select {
 	case <-ctx.Done():
 	case fault = <-m.Failed():
 	}
+	stopMetrics()
 	if fault != nil && fault.Trouble == feed.DiskStuck {
 		return fault // closing would wait for the disk, too
 	}

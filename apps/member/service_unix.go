@@ -16,3 +16,5 @@ func asService(do func(context.Context) error) error {
 	defer stop()
 	return do(ctx)
 }
+
+func installerSteps() []subcommand { return nil }

@@ -8,15 +8,15 @@ import (
 	"golang.org/x/sys/windows/svc"
 )
 
-// serviceName is the name under which packages install the service.
+// serviceName is ignored by Windows for a service with a process of its own.
 const serviceName = "Okienko"
 
 // handOverFor is how long Windows is asked to wait while the member transfers its leadership and
 // its vote.
 const handOverFor = 10_000 // milliseconds
 
-// service runs a subcommand until Windows stops the service or shuts down.
-type service struct {
+// windowsService runs a subcommand until Windows stops the service or shuts down.
+type windowsService struct {
 	do  func(context.Context) error
 	err error
 }
@@ -32,7 +32,7 @@ func asService(do func(context.Context) error) error {
 		defer stop()
 		return do(ctx)
 	}
-	s := &service{do: do}
+	s := &windowsService{do: do}
 	if err := svc.Run(serviceName, s); err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func asService(do func(context.Context) error) error {
 
 // Execute implements svc.Handler. It accepts pre-shutdown, which unlike shutdown leaves time for
 // the handover.
-func (s *service) Execute(_ []string, asked <-chan svc.ChangeRequest, tell chan<- svc.Status) (bool, uint32) {
+func (s *windowsService) Execute(_ []string, asked <-chan svc.ChangeRequest, tell chan<- svc.Status) (bool, uint32) {
 	const accepts = svc.AcceptStop | svc.AcceptPreShutdown
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()

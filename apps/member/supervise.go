@@ -32,7 +32,7 @@ func stop(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	if !supervisor.Supervised(m.Data) {
+	if !supervisor.ByWindow(m.Data) {
 		fmt.Println("No window has left a member running on this machine. One that runs as a service is stopped as services are.")
 		return nil
 	}

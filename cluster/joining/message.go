@@ -35,11 +35,12 @@ const (
 
 // joinRequest is a newcomer's first message.
 type joinRequest struct {
-	Request   []byte   `json:"request"`   // a signing request for its key
-	Recipient string   `json:"recipient"` // its public sealing key
-	Addresses []string `json:"addresses"` // where its member will listen
-	Level     int      `json:"level"`     // the feature level of its program
-	Version   string   `json:"version"`   // program version, for display
+	Request   []byte   `json:"request"`        // a signing request for its key
+	Recipient string   `json:"recipient"`      // its public sealing key
+	Addresses []string `json:"addresses"`      // where its member will listen
+	Level     int      `json:"level"`          // the feature level of its program
+	Version   string   `json:"version"`        // program version, for display
+	Name      string   `json:"name,omitempty"` // what it wants to be called, in a roll-out
 
 	Secret []byte `json:"secret,omitempty"` // of an invitation
 	Office string `json:"office,omitempty"` // the office to join

@@ -21,6 +21,7 @@ type Newcomer struct {
 	Addresses []string // where its member will listen; none for a machine that keeps no log
 	Level     int      // the feature level of its program
 	Version   string   // program version, for display
+	Name      string   // what it wants to be called, in a roll-out
 
 	Digits func(string)     // receives the six digits to compare
 	Clock  func() time.Time // nil means time.Now
@@ -144,7 +145,7 @@ func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...
 func (n Newcomer) asking() (joinRequest, error) {
 	request, err := newRequest(n.Key)
 	return joinRequest{
-		Request: request, Recipient: n.Recipient, Addresses: n.Addresses, Level: n.Level, Version: n.Version,
+		Request: request, Recipient: n.Recipient, Addresses: n.Addresses, Level: n.Level, Version: n.Version, Name: n.Name,
 	}, err
 }
 

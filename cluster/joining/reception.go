@@ -18,6 +18,7 @@ import (
 type Applicant struct {
 	Machine   string // derived from the key
 	Key       *ecdsa.PublicKey
+	Name      string
 	Recipient string
 	Addresses []string
 	Level     int
@@ -214,7 +215,7 @@ func (ask joinRequest) applicant() (Applicant, error) {
 	}
 	id, err := MachineID(key)
 	return Applicant{
-		Machine: id, Key: key, Recipient: ask.Recipient, Addresses: ask.Addresses, Level: ask.Level, Version: ask.Version,
+		Machine: id, Name: ask.Name, Key: key, Recipient: ask.Recipient, Addresses: ask.Addresses, Level: ask.Level, Version: ask.Version,
 	}, err
 }
 

@@ -18,9 +18,6 @@ import (
 	"okienko/office/queue"
 )
 
-// backupFolder is the default location of backups within the data folder.
-const backupFolder = "backups"
-
 // Timing of scheduled backups. Nobody waits for them, so they yield to all other work.
 const (
 	backupEvery = time.Minute // interval for checking whether one is due
@@ -30,23 +27,35 @@ const (
 
 // backups tracks this machine's backups.
 type backups struct {
-	folder backup.Folder
 	making sync.Mutex // held while one is made
 
-	mu    sync.Mutex           // guards what follows
-	at    queue.Moment         // when the newest was made
-	wrong cluster.BackupFailed // why the last attempt failed, if it did
-	again time.Time            // earliest retry
+	mu     sync.Mutex // guards what follows
+	folder backup.Folder
+	at     queue.Moment         // when the newest was made
+	wrong  cluster.BackupFailed // why the last attempt failed, if it did
+	again  time.Time            // earliest retry
 }
 
 func (b *backups) begin(cfg Config) {
-	b.folder = backup.Folder{Dir: cfg.Backups, Machine: cfg.ID, Secret: cfg.Sealing, Free: cfg.FreeSpace}
+	b.use(backup.Folder{Dir: backupDir(cfg), Machine: cfg.ID, Secret: cfg.Sealing, Free: cfg.FreeSpace})
 	b.look()
+}
+
+func (b *backups) use(f backup.Folder) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.folder = f
+}
+
+func (b *backups) place() backup.Folder {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.folder
 }
 
 // look records the time of the newest backup on disk. Only verified backups have a final name.
 func (b *backups) look() {
-	newest, _ := b.folder.Newest() // a folder that cannot be read has none
+	newest, _ := b.place().Newest() // a folder that cannot be read has none
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.at = newest.Made
@@ -148,8 +157,9 @@ func (m *Member) officeTime() time.Time {
 func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File, error) {
 	m.backups.making.Lock()
 	defer m.backups.making.Unlock()
-	now := m.officeTime()
-	file, err := m.writeBackup(ctx, now, update, pace)
+	folder, now := m.backups.place(), m.officeTime()
+	folder.Pace = pace
+	file, err := m.writeBackup(ctx, folder, now, update)
 	if ctx.Err() != nil {
 		return backup.File{}, context.Cause(ctx)
 	}
@@ -161,13 +171,13 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 	m.cfg.Log.Info("a backup was made and restored for a test", "file", file.Path)
 	var zone string
 	m.machine.withState(func(s *office.State) { zone = s.Queue.Plan.Zone })
-	if err := m.backups.folder.Prune(locationOrUTC(zone)); err != nil {
+	if err := folder.Prune(locationOrUTC(zone)); err != nil {
 		m.cfg.Log.Warn("old backups stay", "error", err)
 	}
 	return file, nil
 }
 
-func (m *Member) writeBackup(ctx context.Context, now time.Time, update bool, pace int) (backup.File, error) {
+func (m *Member) writeBackup(ctx context.Context, folder backup.Folder, now time.Time, update bool) (backup.File, error) {
 	index, state, err := m.machine.backupState()
 	if err != nil {
 		return backup.File{}, err
@@ -176,8 +186,6 @@ func (m *Member) writeBackup(ctx context.Context, now time.Time, update bool, pa
 	if err != nil {
 		return backup.File{}, err
 	}
-	folder := m.backups.folder
-	folder.Pace = pace
 	return folder.Make(ctx, backup.Header{
 		Made: queue.At(now), Index: index, Term: term, Version: m.cfg.Version, Update: update,
 	}, state, m.blobs)

@@ -29,24 +29,29 @@ type question struct {
 // questions returns the member's question handlers, by topic.
 func (m *Member) questions() map[string]question {
 	return map[string]question{
-		cluster.AboutInvitation: {managers, m.invite},
-		cluster.AboutNewcomer:   {managers, m.newcomer},
-		cluster.AboutConfirming: {managers, m.confirming},
-		cluster.AboutSelf:       {machines.Roles(), m.tellSelf},
-		cluster.AboutHealth:     {machines.Roles(), m.tellHealth},
-		cluster.AboutDiffers:    {machines.Roles(), m.tellDiffers},
-		cluster.AboutBefore:     {machines.Roles(), m.tellBefore},
-		cluster.AboutReadmit:    {machines.Roles(), m.tellReadmit},
-		cluster.AboutLeaving:    {machines.Roles(), m.tellLeaving},
-		cluster.AboutBackup:     {machines.Roles(), m.tellBackup},
-		cluster.AboutAuthority:  {managers, m.newAuthority},
-		cluster.AboutStored:     {machines.Roles(), m.tellStored},
-		cluster.AboutRecover:    {managers, m.recoverHere},
-		cluster.AboutNotices:    {mayTalk, (&noticeboard{}).exchange},
-		cluster.AboutFigures:    {figureRoles, m.tellFigures},
-		cluster.AboutPastDays:   {figureRoles, m.tellPastDays},
-		cluster.AboutPastDay:    {figureRoles, m.tellPastDay},
-		cluster.AboutTrace:      {managers, m.tellTrace},
+		cluster.AboutInvitation:   {managers, m.invite},
+		cluster.AboutNewcomer:     {managers, m.newcomer},
+		cluster.AboutConfirming:   {managers, m.confirming},
+		cluster.AboutSelf:         {machines.Roles(), m.tellSelf},
+		cluster.AboutHealth:       {machines.Roles(), m.tellHealth},
+		cluster.AboutDiffers:      {machines.Roles(), m.tellDiffers},
+		cluster.AboutBefore:       {machines.Roles(), m.tellBefore},
+		cluster.AboutReadmit:      {machines.Roles(), m.tellReadmit},
+		cluster.AboutLeaving:      {machines.Roles(), m.tellLeaving},
+		cluster.AboutBackup:       {machines.Roles(), m.tellBackup},
+		cluster.AboutAuthority:    {managers, m.newAuthority},
+		cluster.AboutStored:       {machines.Roles(), m.tellStored},
+		cluster.AboutRecover:      {managers, m.recoverHere},
+		cluster.AboutNotices:      {mayTalk, (&noticeboard{}).exchange},
+		cluster.AboutFigures:      {figureRoles, m.tellFigures},
+		cluster.AboutPastDays:     {figureRoles, m.tellPastDays},
+		cluster.AboutPastDay:      {figureRoles, m.tellPastDay},
+		cluster.AboutStatus:       {machines.Roles(), m.takeStatus},
+		cluster.AboutResult:       {machines.Roles(), m.takeResult},
+		cluster.AboutPrograms:     {managers, m.tellPrograms},
+		cluster.AboutOrder:        {managers, m.passOrder},
+		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
+		cluster.AboutTrace:        {managers, m.tellTrace},
 	}
 }
 
@@ -62,6 +67,8 @@ func (m *Member) permit(from asker, c office.Command) (person string, err error)
 	})
 	return person, err
 }
+
+var errWrongRequest = &cluster.RefusedError{Code: string(queue.WrongRequest)}
 
 // errRetry tells the client to retry, possibly at another member.
 var errRetry = errors.New("not now")

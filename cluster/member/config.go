@@ -2,12 +2,12 @@ package member
 
 import (
 	"log/slog"
-	"path/filepath"
 	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/voters"
+	"okienko/internal/diskspace"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -28,7 +28,7 @@ type Config struct {
 	Keep      func(joining.Papers) error // stores renewed credentials; nil disables renewal
 	Farewell  func(why string) error     // records the machine's removal; may be nil
 	Beacon    bool                       // announce the office on the local network
-	Backups   string                     // backup folder; empty means one in Dir
+	Backups   string                     // backup folder; empty means the manager's choice, or one in Dir
 	Plan      plan.Plan                  // of the office file; adopted when its revision is higher
 	Log       *slog.Logger
 
@@ -98,7 +98,7 @@ func (c Config) filled() Config {
 		c.Room = DefaultRoom
 	}
 	if c.FreeSpace == nil {
-		c.FreeSpace = freeSpace
+		c.FreeSpace = diskspace.Free
 	}
 	if c.Raft == (RaftTimes{}) {
 		c.Raft = Defaults
@@ -117,9 +117,6 @@ func (c Config) filled() Config {
 	}
 	if c.History == 0 {
 		c.History = historyEvery
-	}
-	if c.Backups == "" {
-		c.Backups = filepath.Join(c.Dir, backupFolder)
 	}
 	if c.BackupEvery == 0 {
 		c.BackupEvery = backupEvery

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/hex"
+	"maps"
 	"time"
 
 	"okienko/cluster"
@@ -69,10 +70,17 @@ func (m *Member) doDue(ctx context.Context) {
 		}
 		// SecretKept only means that another member was quicker.
 		if refusal := m.submitDuty(ctx, c); refusal != nil && refusal.Code != people.SecretKept {
-			m.cfg.Log.Warn("a duty was refused", "command", c.Kind(), "refusal", refusal.Code, "facts", refusal.Facts)
+			m.cfg.Log.Warn("a duty was refused", "command", c.Kind(), "refusal", refusal.Code, "facts", withoutNames(refusal.Facts))
 			m.duties.putOff[c.Kind()] = time.Now()
 		}
 	}
+}
+
+// withoutNames returns a refusal's facts without those that name people, for the log.
+func withoutNames(facts map[string]string) map[string]string {
+	facts = maps.Clone(facts)
+	maps.DeleteFunc(facts, func(key, _ string) bool { return key == "name" || key == "clerk" || key == "person" })
+	return facts
 }
 
 // due returns the commands that the state calls for. Followers too handle a new plan and

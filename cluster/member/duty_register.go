@@ -94,13 +94,14 @@ func (m *Member) reportDuty(s *machines.State) office.Command {
 	return machines.ReportMachine{Machine: entry.ID, Addresses: addresses, Recipient: key.Recipient, Level: office.Level, Version: m.cfg.Version}
 }
 
-// levelDuty returns a command that raises the feature level once every member supports it.
+// levelDuty returns a command that raises the feature level once every member supports it, and
+// every machine that has run a window: an older one would stop.
 func levelDuty(s *machines.State) office.Command {
 	if !s.Founded() || s.Level >= office.Level {
 		return nil
 	}
 	for _, entry := range s.Machines {
-		if entry.Belongs() && entry.Keeps && entry.Level < office.Level {
+		if entry.RunsProgram() && entry.Level < office.Level {
 			return nil
 		}
 	}

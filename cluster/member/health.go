@@ -93,6 +93,7 @@ func (m *Member) self() cluster.MachineHealth {
 		Level: office.Level, Version: m.cfg.Version, StateSums: m.machine.stateSums(),
 		CertEnds: queue.At(m.cfg.Identity.Proof().Pair.Leaf.NotAfter), Reachable: true,
 	}
+	h.Started, h.BackupDir = queue.At(m.officeTime().Add(-time.Since(m.started))), m.backups.place().Dir
 	h.DaysLack = int(m.missing.Load())
 	h.BackupAt, h.BackupFails = m.backups.tell()
 	if m.machine.tooOld() != "" {

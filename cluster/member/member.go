@@ -49,6 +49,8 @@ type Member struct {
 	missing   atomic.Int64 // sealed days that this member lacks
 	scarce    atomic.Bool  // disk space is low
 	backups   backups
+	programs  programs
+	started   time.Time
 
 	life   context.Context // for background goroutines and question handlers
 	cancel context.CancelFunc
@@ -66,7 +68,7 @@ type Member struct {
 func Open(cfg Config) (*Member, error) {
 	cfg = cfg.filled()
 	m := &Member{
-		cfg: cfg, incoming: make(chan submission, 4*batchCommands), failed: make(chan *Fault, 1),
+		cfg: cfg, incoming: make(chan submission, 4*batchCommands), failed: make(chan *Fault, 1), started: time.Now(),
 	}
 	m.forward.waiting = make(map[uint64]reply)
 	m.directory = newDirectory(cfg.Identity, cfg.Members)

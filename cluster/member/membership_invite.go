@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -36,11 +37,17 @@ type shown struct {
 func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
 	var w cluster.Wanted
 	if err := json.Unmarshal(asked, &w); err != nil {
-		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
+		return nil, errWrongRequest
 	}
 	person, err := m.permit(from, machines.InviteMachine{})
 	if err != nil {
 		return nil, err
+	}
+	validFor := joining.InvitationFor
+	if w.Places > 0 {
+		if validFor = machines.RollOutFor; m.level() < office.RollOutLevel {
+			return nil, &cluster.RefusedError{Code: string(machines.LevelNotReached)}
+		}
 	}
 	authority, err := m.authority()
 	if err != nil {
@@ -48,18 +55,20 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 	}
 	i := joining.Invitation{
 		Office: m.office(), Authority: joining.KeyHash(authority.Certificate), Role: string(w.Role),
-		Expires: m.cfg.Clock().Add(joining.InvitationFor).UTC().Truncate(time.Second), Addresses: m.ownAddresses(),
+		Expires: m.cfg.Clock().Add(validFor).UTC().Truncate(time.Second), Addresses: m.ownAddresses(),
 	}
 	_, _ = rand.Read(i.Secret[:]) // never fails since Go 1.24
 	answer, err := m.submitWithRetry(ctx, machines.InviteMachine{Invitation: machines.Invitation{
 		ID: i.ID(), Secret: i.Hash(), Name: w.Name, Role: w.Role, Keeps: w.Keeps, StaysOn: w.StaysOn,
-		By: from.Machine, Person: person, Expires: queue.At(i.Expires),
+		By: from.Machine, Person: person, Expires: queue.At(i.Expires), Places: w.Places,
 	}})
 	switch {
 	case err != nil:
 		return nil, err
 	case answer.Refusal != nil:
 		return nil, &cluster.RefusedError{Code: string(answer.Refusal.Code)}
+	case w.Places > 0:
+		return cluster.Invited{ID: i.ID(), Text: i.Text(), Expires: i.Expires, Addresses: i.Addresses}, nil
 	}
 	return m.show(i)
 }
@@ -127,7 +136,7 @@ func (s *shown) confirm(ctx context.Context, w joining.Waiting) bool {
 func (m *Member) newcomer(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
 	var about cluster.Inviting
 	if err := json.Unmarshal(asked, &about); err != nil {
-		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
+		return nil, errWrongRequest
 	}
 	s, err := m.shown.find(about.ID)
 	if err != nil {
@@ -150,7 +159,7 @@ func (m *Member) newcomer(ctx context.Context, _ asker, asked json.RawMessage) (
 func (m *Member) confirming(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
 	var c cluster.Confirmed
 	if err := json.Unmarshal(asked, &c); err != nil {
-		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
+		return nil, errWrongRequest
 	}
 	s, err := m.shown.find(c.ID)
 	if err != nil {

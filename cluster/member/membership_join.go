@@ -41,13 +41,16 @@ func (h host) Admit(ctx context.Context, a joining.Applicant, invitation, secret
 		return joining.Papers{}, joining.Refuse(joining.OfficeBusy, "", err)
 	}
 	i, _ := h.invitation(invitation)
+	if _, admitted := h.m.directory.machineWithKey(a.Key); admitted && i.Places > 0 {
+		return h.Renew(ctx, a) // its connection was lost, and it must not take a second place
+	}
 	cert, err := h.certify(authority, a, i.Role)
 	if err != nil {
 		return joining.Papers{}, err
 	}
 	key := joining.KeyHash(cert)
 	err = h.decide(ctx, machines.AdmitMachine{Invitation: invitation, Machine: machines.Machine{
-		ID: machines.ID(a.Machine), Role: i.Role, Key: hex.EncodeToString(key[:]), Recipient: a.Recipient, Addresses: a.Addresses,
+		ID: machines.ID(a.Machine), Name: a.Name, Role: i.Role, Key: hex.EncodeToString(key[:]), Recipient: a.Recipient, Addresses: a.Addresses,
 		Level: a.Level, Version: a.Version, Serial: cert.SerialNumber.Text(16), Expires: queue.At(cert.NotAfter),
 	}})
 	// A machine that was admitted but lost the connection retries with the same key.

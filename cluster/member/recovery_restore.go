@@ -16,6 +16,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/durable"
 	"okienko/internal/feed"
+	"okienko/internal/logfile"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -62,14 +63,14 @@ func Restore(from io.Reader, r Restoring) (backup.Header, *office.State, error) 
 	return h, s, nil
 }
 
-// onlyBackups returns an error if dir contains anything but backups.
+// onlyBackups returns an error if dir contains anything but backups and logs.
 func onlyBackups(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return storageFault(dir, err)
 	}
 	for _, e := range entries {
-		if e.Name() != backupFolder {
+		if e.Name() != backupFolder && e.Name() != logfile.Folder {
 			return fault(feed.WrongOffice, dir, fmt.Errorf("there is data in the folder: %s", e.Name()),
 				"A backup is restored into an empty data folder. Move this one aside, or name another one under \"data\". Nothing was changed.")
 		}

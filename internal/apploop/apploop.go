@@ -125,3 +125,6 @@ func (p *Loop[M, Msg, Intent]) Read(f func(M)) {
 	defer p.mu.Unlock()
 	f(p.model)
 }
+
+// Ping returns once no message is being processed.
+func (p *Loop[M, Msg, Intent]) Ping() { p.Read(func(M) {}) }

@@ -6,9 +6,11 @@ package appshell
 import (
 	"errors"
 	"fmt"
+	"log"
 	"log/slog"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"time"
 	_ "time/tzdata" // Windows brings no time zones
 
@@ -17,7 +19,10 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/localstore"
+	"okienko/internal/logfile"
+	"okienko/internal/machinefile"
 	"okienko/internal/secrets"
+	"okienko/internal/version"
 )
 
 // Shell is one machine of the office, as its files describe it.
@@ -32,6 +37,23 @@ type Shell struct {
 
 	credentials cluster.Credentials
 	seat        *os.File // lock held until the process exits
+	restart     atomic.Bool
+}
+
+// KeepLog makes the window's log, the toolkit's messages and the trace of a crash go into the data
+// folder too.
+func (s *Shell) KeepLog(window string) {
+	out := logfile.Tee(s.Machine.Data, window)
+	s.Log = logfile.Logger(out)
+	log.SetOutput(out)
+	logfile.KeepCrashes(s.Machine.Data, window)
+	s.Log.Info("started", "version", version.Text())
+}
+
+// MustRestart reports whether the program is to start anew now that its window has closed: on
+// request, or because the office has removed the machine and it has to join again.
+func (s *Shell) MustRestart() bool {
+	return s.restart.Load() || s.Machine.Joins && !identity.Belongs(s.Machine)
 }
 
 // OpenJournal opens the window's journal, which holds data that must survive a crash. A window works
@@ -56,11 +78,11 @@ const fallbackZone = "Europe/Warsaw"
 // Open reads the machine file named in args, or else the installed one. A config.Mistakes error
 // lists every mistake in the files.
 func Open(args []string) (*Shell, error) {
-	file, err := machineFile(args)
+	file, err := machinefile.Find(args)
 	if err != nil {
 		return nil, err
 	}
-	s := &Shell{File: file, Log: slog.New(slog.NewTextHandler(os.Stderr, nil))}
+	s := &Shell{File: file, Log: logfile.Logger(os.Stderr)}
 	if s.Machine, err = config.ReadMachine(file); err != nil {
 		return nil, err
 	}
@@ -113,25 +135,3 @@ func (s *Shell) loadIncarnation() error {
 // ErrNoOffice means that the machine is configured to join by code but has not joined yet. Its
 // window offers to do so.
 var ErrNoOffice = errors.New("this machine belongs to no office yet")
-
-// machineFile returns the path of the machine file: the one named in args, or else the first found
-// next to the program, in the installed location or in the user's folder.
-func machineFile(args []string) (string, error) {
-	if len(args) > 0 {
-		return args[0], nil
-	}
-	self, err := os.Executable()
-	if err != nil {
-		return "", err
-	}
-	places := []string{filepath.Join(filepath.Dir(self), "machine.yaml"), installedFile}
-	if own, err := ownFile(); err == nil {
-		places = append(places, own)
-	}
-	for _, p := range places {
-		if _, err := os.Stat(p); err == nil {
-			return p, nil
-		}
-	}
-	return "", fmt.Errorf("no machine file: name it, or put it at %s or %s", places[0], places[1])
-}

@@ -3,7 +3,6 @@ package appshell
 import (
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 	"time"
 
@@ -11,35 +10,6 @@ import (
 	"okienko/internal/config"
 	"okienko/office/machines"
 )
-
-func TestTheNamedMachineFileComesFirst(t *testing.T) {
-	if got, err := machineFile([]string{"kiosk.yaml"}); got != "kiosk.yaml" || err != nil {
-		t.Errorf("the file is %q, %v", got, err)
-	}
-}
-
-func TestTheMachineFileBesideTheProgramIsFound(t *testing.T) {
-	self, err := os.Executable()
-	if err != nil {
-		t.Fatal(err)
-	}
-	beside := filepath.Join(filepath.Dir(self), "machine.yaml")
-	write(t, beside, "")
-	defer os.Remove(beside)
-	if got, err := machineFile(nil); got != beside || err != nil {
-		t.Errorf("the file is %q, %v", got, err)
-	}
-}
-
-func TestNoMachineFileSaysWhereToPutOne(t *testing.T) {
-	if _, err := os.Stat(installedFile); err == nil {
-		t.Skip("skipped: Okienko is installed on this machine")
-	}
-	_, err := machineFile(nil)
-	if err == nil || !strings.Contains(err.Error(), "machine.yaml") || !strings.Contains(err.Error(), installedFile) {
-		t.Errorf("the error is %v", err)
-	}
-}
 
 func TestOpenListsAllMistakes(t *testing.T) {
 	dir := t.TempDir()
@@ -92,29 +62,4 @@ func write(t *testing.T, path, text string) {
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-}
-
-// An existing folder from the first release stays in use. A new machine uses the new location.
-func TestTheFolderOfTheFirstRelease(t *testing.T) {
-	local, roaming := t.TempDir(), t.TempDir()
-	put := func(dir string) {
-		t.Helper()
-		if err := os.MkdirAll(filepath.Dir(inFolder(dir)), 0o700); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(inFolder(dir), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	is := func(want string) {
-		t.Helper()
-		if got := firstThere([]string{local, roaming}); got != inFolder(want) {
-			t.Errorf("the machine file is %s, want it in %s", got, want)
-		}
-	}
-	is(local)
-	put(roaming)
-	is(roaming)
-	put(local)
-	is(local)
 }

@@ -6,13 +6,16 @@ import (
 	"syscall"
 
 	"fyne.io/fyne/v2"
+
+	"okienko/internal/watchdog"
 )
 
-// EndWith shuts the program down cleanly on a termination signal, or when removed is closed.
+// EndWith shuts the program down cleanly on a termination signal, when closing is closed, or when
+// the watchdog dismisses it.
 // However the toolkit's loop stops, ended is called first, and drawing must stop then. (The
 // toolkit's OnStopped is unreliable: it is queued while the queue is being drained, and sometimes
 // never runs.)
-func EndWith(a fyne.App, w fyne.Window, removed <-chan struct{}, ended func()) {
+func EndWith(a fyne.App, w fyne.Window, closing <-chan struct{}, ended func()) {
 	forgetStopped(a.Lifecycle())
 	w.SetOnClosed(ended)
 	asked := make(chan os.Signal, 1)
@@ -20,7 +23,8 @@ func EndWith(a fyne.App, w fyne.Window, removed <-chan struct{}, ended func()) {
 	go func() {
 		select {
 		case <-asked:
-		case <-removed:
+		case <-closing:
+		case <-watchdog.Dismissed():
 		}
 		ended()
 		fyne.Do(a.Quit)

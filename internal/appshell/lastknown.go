@@ -7,19 +7,21 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/internal/statefile"
 )
 
 // lastKnown saves the members' addresses for the window's next start, when those in the machine
 // file may be outdated or may not resolve.
 type lastKnown struct {
-	kept *Kept[[]cluster.Member]
+	kept *statefile.File[[]cluster.Member]
 	log  *slog.Logger
 	last []cluster.Member
 	next chan []cluster.Member // the newest unsaved list
 }
 
 func (s *Shell) lastKnown() *lastKnown {
-	return &lastKnown{kept: Keep[[]cluster.Member](s.Machine.Data, "members"), log: s.Log, next: make(chan []cluster.Member, 1)}
+	return &lastKnown{kept: identity.LastKnown(s.Machine), log: s.Log, next: make(chan []cluster.Member, 1)}
 }
 
 // news queues the register's member list for saving if it changed. It does not wait for the disk.

@@ -5,6 +5,7 @@ import (
 	"os"
 	"os/signal"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -12,7 +13,10 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/clock"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/internal/remote"
 	"okienko/internal/supervisor"
+	"okienko/internal/watchdog"
 	"okienko/office/queue"
 )
 
@@ -25,7 +29,14 @@ type Link struct {
 	done   sync.WaitGroup
 	asked  chan os.Signal // termination signals
 
-	removed chan struct{} // closed when the office removes this machine
+	data string // the data folder
+
+	ended   chan struct{}
+	end     func() // closes ended, once
+	restart *atomic.Bool
+
+	statusMu sync.Mutex // guards status
+	status   remote.Status
 }
 
 // commandStore returns the store for the window's pending commands, or nil without a journal.
@@ -42,9 +53,13 @@ func (s *Shell) commandStore() *savedCommands {
 func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.Contact)) *Link {
 	s.lockSlot(window)
 	ctx, cancel := context.WithCancelCause(context.Background())
-	l := &Link{cancel: cancel, removed: make(chan struct{}), asked: make(chan os.Signal, 1)}
+	l := &Link{
+		cancel: cancel, asked: make(chan os.Signal, 1), data: s.Machine.Data, ended: make(chan struct{}), restart: &s.restart,
+		status: remote.Status{Program: window},
+	}
+	l.end = sync.OnceFunc(func() { close(l.ended) })
 	signal.Notify(l.asked, os.Interrupt, syscall.SIGTERM)
-	l.health.tell = both(contact, s.watchRemoval(l.removed))
+	l.health.tell = both(contact, both(s.watchRemoval(l), l.reportClock))
 	l.outbox = newOutbox(s.commandStore())
 	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
 	known := s.lastKnown()
@@ -56,7 +71,7 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.done.Go(func() { known.run(ctx) })
 	l.done.Go(func() { renewal.Run(ctx) })
 	news = both(known.news, both(renewal.News, news))
-	news = withZone(both(s.registerSealingKey(l), news))
+	news = withZone(both(s.updateRegister(l), news))
 	heard := both(renewal.Contact, l.health.setContact)
 	l.client = cluster.Open(cluster.ClientConfig{
 		Identity: s.Identity, Members: members, News: news, Contact: heard, Log: s.Log,
@@ -96,14 +111,30 @@ func both[T any](first, second func(T)) func(T) {
 	return func(v T) { first(v); second(v) }
 }
 
-// Removed returns a channel that is closed once the office has removed this machine and the
-// removal is saved. The window then restarts as on a machine that has not joined.
-func (l *Link) Removed() <-chan struct{} { return l.removed }
+// Ended returns a channel that is closed when the window is to close: after End or Restart, or once
+// the office has removed this machine.
+func (l *Link) Ended() <-chan struct{} { return l.ended }
 
-// watchRemoval returns a contact handler that saves the machine's removal and closes noted. A
+// End closes the window at its user's wish. A watchdog then does not bring it back.
+func (l *Link) End() {
+	watchdog.Tell(watchdog.End)
+	l.end()
+}
+
+// Restart closes the window in order to start the program anew.
+func (l *Link) Restart() {
+	l.restart.Store(true)
+	l.end()
+}
+
+func (l *Link) reportClock(c feed.Contact) {
+	l.Report(func(s *remote.Status) { s.ClockOff = c.ClockOff })
+}
+
+// watchRemoval returns a contact handler that saves the machine's removal and closes the window. A
 // machine that is named in its file cannot join by code, so its window stays open and shows the
 // problem.
-func (s *Shell) watchRemoval(noted chan struct{}) func(feed.Contact) {
+func (s *Shell) watchRemoval(l *Link) func(feed.Contact) {
 	done := false
 	return func(c feed.Contact) {
 		if c.Trouble != feed.Removed || !s.Machine.Joins || done {
@@ -114,7 +145,8 @@ func (s *Shell) watchRemoval(noted chan struct{}) func(feed.Contact) {
 			return
 		}
 		done = true
-		close(noted)
+		l.StopMember()
+		l.end()
 	}
 }
 
@@ -124,8 +156,6 @@ func (l *Link) Close() {
 	signal.Stop(l.asked) // no signals arrive after this
 	select {
 	case <-l.asked:
-		l.cancel(nil)
-	case <-l.removed:
 		l.cancel(nil)
 	default:
 		l.cancel(supervisor.ErrClosed)
@@ -153,14 +183,4 @@ func (l *Link) Send(s feed.Send, answered func(feed.Answered)) { l.outbox.push(s
 func (l *Link) Client() *cluster.Client { return l.client }
 
 // Members lists the members, the one on this machine first.
-func (s *Shell) Members() []cluster.Member {
-	var list []cluster.Member
-	for _, m := range s.Machine.Members {
-		if m.ID == s.Machine.ID {
-			list = append([]cluster.Member{cluster.Member(m)}, list...)
-		} else {
-			list = append(list, cluster.Member(m))
-		}
-	}
-	return list
-}
+func (s *Shell) Members() []cluster.Member { return identity.Members(s.Machine) }

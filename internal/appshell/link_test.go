@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/internal/config"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 )
@@ -62,7 +62,7 @@ func TestAWindowNeedsNoNameServer(t *testing.T) {
 		})
 	}
 	_, l := connect()
-	for kept := Keep[[]cluster.Member](m.Data, "members"); len(kept.Read()) == 0; {
+	for kept := identity.LastKnown(m); len(kept.Read()) == 0; {
 		time.Sleep(10 * time.Millisecond)
 	}
 	l.Close()

@@ -85,6 +85,7 @@ func Explain(a fyne.App, err error) (mended bool) {
 	w := a.NewWindow("Okienko")
 	w.SetContent(container.NewStack(ground, container.NewPadded(container.NewBorder(title, nil, nil, nil, body))))
 	ctx, closed := context.WithCancel(context.Background())
+	go Heartbeat(ctx, w, nil)
 	EndWith(a, w, nil, closed)
 	if trouble == feed.DataClosed {
 		go func() {
@@ -125,19 +126,4 @@ func openable(err error) bool {
 	}
 	f, err := os.Open(refused.Path)
 	return err == nil && f.Close() == nil
-}
-
-// Guard exits the program if no window appears: a process without one would look healthy for ever
-// and never be restarted.
-func Guard(a fyne.App, shown func() bool) {
-	a.Lifecycle().SetOnStarted(func() {
-		go func() {
-			time.Sleep(5 * time.Second)
-			fyne.Do(func() {
-				if !shown() {
-					os.Exit(1)
-				}
-			})
-		}()
-	})
 }

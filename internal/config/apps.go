@@ -25,6 +25,7 @@ type Kiosk struct {
 	RollMetres   int    // length of a new roll; 0 if unknown
 	Headphones   string // part of the name of the sound card with their socket
 	SignFilms    string // folder of films in sign language
+	Monitor      int    // counted from the left; 0 lets staff choose
 }
 
 // Desk is the settings of a clerk's machine.
@@ -42,6 +43,7 @@ type Hall struct {
 	Contrast        bool        // black, white and yellow instead of the usual colours
 	Layout          string      // WholeHall, OneNumber, OverDesk or NextTen
 	Desk            int         // number of the desk that an OverDesk display hangs over
+	Monitor         int         // counted from the left; 0 lets staff choose
 }
 
 // Layouts of a hall's display.
@@ -99,6 +101,7 @@ func kiosk(v value) *Kiosk {
 		into("roll_m", &k.RollMetres, within(5, 1000)),
 		into("headphones", &k.Headphones, deviceName),
 		into("sign_films", &k.SignFilms, path),
+		into("monitor", &k.Monitor, monitor),
 	)
 	return k
 }
@@ -119,6 +122,7 @@ func hall(v value) *Hall {
 		into("contrast", &h.Contrast, value.yes),
 		into("layout", &h.Layout, layout),
 		into("desk", &h.Desk, within(1, 999)),
+		into("monitor", &h.Monitor, monitor),
 	)
 	return h
 }
@@ -152,6 +156,8 @@ func head(v value) int {
 	mm, _ := strconv.Atoi(v.oneOf("80", "58"))
 	return mm
 }
+
+func monitor(v value) int { return within(1, 16)(v) }
 
 func layout(v value) string { return v.oneOf(WholeHall, OneNumber, OverDesk, NextTen) }
 

@@ -30,6 +30,7 @@ type Machine struct {
 	Identity string
 	Office   string // the office file; only a member reads it
 	Voice    string // the preferred synthesiser; if empty, the best
+	Metrics  string // host:port on which a member serves metrics; if empty, it does not
 
 	// Members are the machines that store the log. On a member they are the initial voters of a
 	// new cluster; elsewhere they are the addresses to dial. Later voters are decided by the
@@ -96,26 +97,33 @@ func readMachine(file string, text []byte) (Machine, error) {
 }
 
 func machine(v value, m *Machine) {
-	v.fields(
+	v.fields(append([]field{
 		into("id", &m.ID, newID[string]),
 		into("member", &m.Member, value.yes),
-		into("listen", &m.Listen, address),
 		into("data", &m.Data, path),
-		into("backup", &m.Backup, path),
 		into("keys", &m.Keys, path),
 		into("office", &m.Office, path),
 		into("members", &m.Members, members),
-		into("voice", &m.Voice, value.text),
-		into("kiosk", &m.Kiosk, kiosk),
-		into("desk", &m.Desk, desk),
-		into("hall", &m.Hall, hall),
-	)
+	}, machineSettings(m)...)...)
 	_, hasMembers := v.places["members"]
 	_, hasKeys := v.places["keys"]
 	_, hasID := v.places["id"]
 	m.Joins = !hasID && !hasMembers && !hasKeys && !v.unusable("id")
 	if m.ID == "" && !m.Joins && !v.unusable("id") {
 		v.report(v.node, absent("id", "front-door")...)
+	}
+}
+
+// machineSettings returns the keys that an answer file shares with a machine file.
+func machineSettings(m *Machine) []field {
+	return []field{
+		into("listen", &m.Listen, address),
+		into("backup", &m.Backup, path),
+		into("metrics", &m.Metrics, address),
+		into("voice", &m.Voice, value.text),
+		into("kiosk", &m.Kiosk, kiosk),
+		into("desk", &m.Desk, desk),
+		into("hall", &m.Hall, hall),
 	}
 }
 

@@ -81,7 +81,7 @@ func (v value) alone(m *Machine) {
 
 // checkNonMember validates a machine that is not a member.
 func (v value) checkNonMember(m *Machine) {
-	for _, key := range []string{"listen", "office", "backup"} {
+	for _, key := range []string{"listen", "office", "backup", "metrics"} {
 		if _, written := v.places[key]; written {
 			v.reportAt(key, phrase.T("mistake.members_only", "Key", key))
 		}

@@ -49,6 +49,15 @@ func (m Mistakes) In(lang string) string {
 	return strings.Join(lines, "\n")
 }
 
+// Places lists where the mistakes are. Unlike Error it quotes nothing, which may be a person's name.
+func (m Mistakes) Places() string {
+	places := make([]string, len(m))
+	for i, one := range m {
+		places[i] = fmt.Sprintf("%s:%d", one.File, one.Line)
+	}
+	return strings.Join(places, " ")
+}
+
 // Error formats the mistakes in English, one per line.
 func (m Mistakes) Error() string { return m.In(commandLine) }
 

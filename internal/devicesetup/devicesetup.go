@@ -1,6 +1,7 @@
 package devicesetup
 
 import (
+	"cmp"
 	"context"
 
 	"fyne.io/fyne/v2"
@@ -13,6 +14,8 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	pages "okienko/internal/page/view"
+	"okienko/internal/statefile"
+	"okienko/internal/version"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -22,7 +25,14 @@ type Window struct {
 	App    fyne.App
 	Window fyne.Window
 	// Own puts the program's own screen into the window, with its colours and keys.
-	Own func()
+	Own      func()
+	Monitors Monitors
+}
+
+// Monitors moves the window between monitors, which are counted from 1.
+type Monitors interface {
+	Monitors() int
+	Choose(monitor int)
 }
 
 // Questions runs the set-up questions of a kiosk or display.
@@ -30,6 +40,7 @@ type Questions struct {
 	window  Window
 	station *appshell.Shell
 	memory  answerStore
+	monitor *statefile.File[int]
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	view    *pages.View
 	use     func(flow.Answers)
@@ -52,7 +63,11 @@ const (
 // whenever there are new settings to apply.
 func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)) *Questions {
 	q := &Questions{window: w, station: s, memory: remember(s.Machine.Data, role), use: use}
-	cfg := flow.Config{Role: string(role), Machine: s.Machine.ID, Said: fileAnswers(&s.Machine), Kept: q.memory.read()}
+	cfg := flow.Config{Role: string(role), Machine: s.Machine.ID, Said: fileAnswers(&s.Machine), Kept: q.memory.read(), Version: version.Text()}
+	q.monitor = statefile.Open[int](s.Machine.Data, string(role)+"-monitor")
+	fixed := fileMonitor(&s.Machine, role)
+	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
+	w.Monitors.Choose(cfg.Monitor)
 	for _, l := range i18n.Languages {
 		cfg.Languages = append(cfg.Languages, l.Code)
 	}
@@ -70,6 +85,7 @@ func (q *Questions) Run(ctx context.Context) {
 	q.draw(first)
 	go q.loop.Paint(ctx)
 	go q.loop.Tick(ctx, flow.WaitEvery, func() flow.Msg { return flow.Waited{} })
+	go q.loop.Tick(ctx, flow.WaitEvery, q.monitors)
 	go q.loop.Dispatch(ctx, func(i flow.Intent) { q.carry(ctx, i) })
 }
 
@@ -85,6 +101,11 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 		go q.findPrinters(ctx, i.Network)
 	case flow.TestTicket:
 		go q.testTicket(ctx, i)
+	case flow.UseMonitor:
+		q.window.Monitors.Choose(i.Number)
+		if err := q.monitor.Change(func(n *int) { *n = i.Number }); err != nil {
+			q.station.Log.Warn("the next start will not know which monitor to use", "error", err)
+		}
 	case flow.Use:
 		q.use(i.Answers)
 	case flow.Keep:
@@ -119,7 +140,12 @@ func (q *Questions) draw(m flow.Model) {
 }
 
 // Open asks the questions again.
-func (q *Questions) Open() { q.loop.Send(flow.Change{}) }
+func (q *Questions) Open() {
+	q.loop.Send(q.monitors())
+	q.loop.Send(flow.Change{})
+}
+
+func (q *Questions) monitors() flow.Msg { return flow.Monitors{Count: q.window.Monitors.Monitors()} }
 
 // Keys gives the window's keys back to the program.
 func (q *Questions) Keys(program func(*fyne.KeyEvent)) {

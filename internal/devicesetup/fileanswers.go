@@ -3,6 +3,7 @@ package devicesetup
 import (
 	"okienko/internal/config"
 	"okienko/internal/devicesetup/flow"
+	"okienko/office/machines"
 )
 
 // fileAnswers returns the answers set by the machine file.
@@ -31,4 +32,12 @@ func fileAnswers(m *config.Machine) (a flow.Answers) {
 		}
 	}
 	return a
+}
+
+// fileMonitor returns the monitor that the machine file gives a role's window, or 0.
+func fileMonitor(m *config.Machine, role machines.Role) int {
+	if role == machines.Kiosk {
+		return m.Kiosk.Monitor
+	}
+	return m.Hall.Monitor
 }

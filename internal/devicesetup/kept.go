@@ -1,8 +1,8 @@
 package devicesetup
 
 import (
-	"okienko/internal/appshell"
 	"okienko/internal/devicesetup/flow"
+	"okienko/internal/statefile"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -24,10 +24,10 @@ type stored struct {
 }
 
 // answerStore stores the answers of one kind of window across restarts and updates.
-type answerStore struct{ kept *appshell.Kept[stored] }
+type answerStore struct{ kept *statefile.File[stored] }
 
 func remember(data string, role machines.Role) answerStore {
-	return answerStore{appshell.Keep[stored](data, string(role)+"-settings")}
+	return answerStore{statefile.Open[stored](data, string(role)+"-settings")}
 }
 
 func (m answerStore) read() flow.Answers {

@@ -18,8 +18,11 @@ import (
 	"okienko/internal/firststart/flow"
 	"okienko/internal/firststart/view"
 	"okienko/internal/i18n"
+	"okienko/internal/identity"
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
+	"okienko/internal/version"
+	"okienko/internal/watchdog"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -53,15 +56,20 @@ func Begin(a fyne.App, args []string, role machines.Role) bool {
 	return true
 }
 
-// Restart starts this program anew. The caller must exit if it returns.
-func Restart() { again() }
-
-// AfterRemoval restarts the program, which then shows the first start, if the office has removed
-// this machine.
-func AfterRemoval(s *appshell.Shell) {
-	if s.Machine.Joins && !appshell.Belongs(s.Machine) {
+// RestartIfDue starts the program anew if the shell asks for it. The caller must exit if it returns.
+func RestartIfDue(s *appshell.Shell) {
+	if s.MustRestart() {
 		again()
 	}
+}
+
+// again starts the program anew, or leaves that to its watchdog.
+func again() {
+	if watchdog.Watched() {
+		watchdog.Tell(watchdog.Again)
+		return
+	}
+	replaceProcess()
 }
 
 // Explain shows why the program cannot start, then exits. If the cause is an inaccessible file,
@@ -100,8 +108,8 @@ func (s *start) run(role machines.Role) {
 	go s.loop.Paint(ctx)
 	go s.loop.Dispatch(ctx, s.carry)
 	go s.listen(ctx)
-	go s.loop.Tick(ctx, heardEvery, func() flow.Msg { return flow.MembershipChecked{Belongs: appshell.Belongs(s.machine)} })
-	appshell.Guard(s.app, func() bool { return w.Canvas().Size().Width > 1 })
+	go s.loop.Tick(ctx, heardEvery, func() flow.Msg { return flow.MembershipChecked{Belongs: identity.Belongs(s.machine)} })
+	go appshell.Heartbeat(ctx, w, s.loop.Ping)
 	appshell.EndWith(s.app, w, nil, cancel)
 	w.SetFullScreen(wholeScreen())
 	w.Resize(fyne.NewSize(1100, 720))
@@ -119,7 +127,7 @@ func wholeScreen() bool {
 }
 
 func (s *start) settings(role machines.Role) flow.Config {
-	c := flow.Config{Role: string(role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate}
+	c := flow.Config{Role: string(role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {

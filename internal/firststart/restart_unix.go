@@ -8,8 +8,8 @@ import (
 	"syscall"
 )
 
-// again restarts the program in the same process, so that a process supervisor sees no exit.
-func again() {
+// replaceProcess restarts the program in the same process, so that a process supervisor sees no exit.
+func replaceProcess() {
 	self, err := os.Executable()
 	if err == nil {
 		err = syscall.Exec(self, os.Args, os.Environ())

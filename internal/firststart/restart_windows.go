@@ -6,8 +6,8 @@ import (
 	"os/exec"
 )
 
-// again starts a new instance of the program.
-func again() {
+// replaceProcess starts a new instance of the program.
+func replaceProcess() {
 	self, err := os.Executable()
 	if err == nil {
 		err = exec.Command(self, os.Args[1:]...).Start()

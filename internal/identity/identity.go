@@ -6,6 +6,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/config"
+	"okienko/internal/statefile"
 )
 
 // Load returns the machine's identity and the store for its renewals. It completes m with what
@@ -34,4 +35,46 @@ func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, erro
 	}
 	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
 	return id, store, nil
+}
+
+// Belongs reports whether a machine that joins by a code is part of an office: one that was removed
+// is not.
+func Belongs(m config.Machine) bool {
+	f := joining.Folder(m.Identity)
+	return f.Joined() && !f.Removed()
+}
+
+// Members lists the members that a machine's files name, the one on this machine first.
+func Members(m config.Machine) []cluster.Member {
+	var list []cluster.Member
+	for _, one := range m.Members {
+		if one.ID == m.ID {
+			list = append([]cluster.Member{cluster.Member(one)}, list...)
+		} else {
+			list = append(list, cluster.Member(one))
+		}
+	}
+	return list
+}
+
+// LastKnown returns the file in which windows save the members' addresses.
+func LastKnown(m config.Machine) *statefile.File[[]cluster.Member] {
+	return statefile.Open[[]cluster.Member](m.Data, "members")
+}
+
+// Asker returns an Asker for a program that follows no log. It reads the files for each question,
+// because the machine may join or renew its certificate meanwhile.
+func Asker(machineFile func() (string, error)) cluster.Asker {
+	return cluster.AskInTurn(func() (*cluster.Identity, []cluster.Member, error) {
+		file, err := machineFile()
+		if err != nil {
+			return nil, nil, err
+		}
+		m, err := config.ReadMachine(file)
+		if err != nil {
+			return nil, nil, err
+		}
+		id, _, err := Load(&m)
+		return id, append(Members(m), LastKnown(m).Read()...), err
+	})
 }

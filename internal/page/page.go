@@ -140,6 +140,14 @@ func Warn(key string, pairs ...string) Line {
 	return Line{Weight: Warning, Text: phrase.T(key, pairs...)}
 }
 
+// Version returns the small print that names the program's version, or nothing if that is empty.
+func Version(text string) []Block {
+	if text == "" {
+		return nil
+	}
+	return []Block{{Kind: Quiet, ID: "version", Text: phrase.T("common.version", "Version", text)}}
+}
+
 // Pressed says that a button was pressed, by finger or key.
 type Pressed struct{ ID string }
 

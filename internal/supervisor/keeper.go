@@ -49,7 +49,7 @@ func (k *Keeper) Keep(ctx context.Context) {
 		k.stop(ctx)
 	}
 	k.monitorLoop(ctx)
-	if !closed(ctx) {
+	if !closed(ctx) && ByWindow(k.Data) {
 		k.stop(context.WithoutCancel(ctx))
 	}
 }

@@ -20,13 +20,16 @@ import (
 type status struct {
 	settings string
 	trouble  feed.Trouble
+	service  bool
 }
+
+const serviceMark = "service\n"
 
 func readStatus(data string) status {
 	text, _ := os.ReadFile(filepath.Join(data, noteFile)) // a missing file gives the zero status
 	settings, rest, _ := strings.Cut(string(text), "\n")
-	trouble, _, _ := strings.Cut(rest, "\n")
-	return status{settings, feed.Trouble(trouble)}
+	trouble, rest, _ := strings.Cut(rest, "\n")
+	return status{settings, feed.Trouble(trouble), rest == serviceMark}
 }
 
 // Settings returns a hash of the program's version and the files that a member reads at start-up.
@@ -56,8 +59,14 @@ func Supervised(data string) bool {
 	return errors.Is(err, lock.ErrTaken)
 }
 
-// Stop stops the supervised member of this data folder and waits for it to exit. A member that
-// runs as a service is left alone.
+// InService reports whether the supervisor of this data folder is that of an installed service.
+func InService(data string) bool { return Supervised(data) && readStatus(data).service }
+
+// ByWindow reports whether a window has started the supervisor of this data folder.
+func ByWindow(data string) bool { return Supervised(data) && !readStatus(data).service }
+
+// Stop stops the supervised member of this data folder and waits for it to exit. An installed
+// service starts it anew a second later. A member without a supervisor is left alone.
 func Stop(ctx context.Context, data string) error {
 	if !Supervised(data) {
 		return nil

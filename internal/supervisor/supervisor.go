@@ -25,6 +25,7 @@ type Supervisor struct {
 	Data     string    // the data folder
 	Settings string    // see Settings
 	Window   io.Reader // reaches EOF when the window is gone
+	Service  bool      // it is a system service, which windows leave running
 }
 
 // The supervisor's files in the data folder. lockFile is held while it runs, noteFile holds its
@@ -193,5 +194,8 @@ func stopRequested(data string) bool {
 // exiting for, and is ignored.
 func (s *Supervisor) writeStatus(t feed.Trouble) {
 	text := s.Settings + "\n" + string(t) + "\n"
+	if s.Service {
+		text += serviceMark
+	}
 	_ = durable.WriteFile(filepath.Join(s.Data, noteFile), []byte(text), 0o600)
 }

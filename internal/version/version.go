@@ -1,24 +1,72 @@
-// Package version reports the program's version.
+// Package version reports which build a program is, and orders builds.
 package version
 
-import "strings"
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
 
-// next is the upcoming release, reported by untagged builds.
-const next = "0.3-dev"
+// Series is the first two parts of the version. The third counts commits, so that every package
+// manager knows which of two builds is newer.
+const Series = "0.3"
 
-// described is the output of "git describe", set by the linker. It is empty in builds without git.
-var described string
+// Set by the linker from git; see STAMP in the Makefile. They are empty in builds without git.
+var (
+	count   string
+	commit  string
+	seconds string // of the commit, since 1970
+)
 
-// Text returns the version for display.
-func Text() string { return text(described) }
+// Build identifies a build.
+type Build struct {
+	Number string    // "0.3.523"
+	Commit string    // empty if unknown
+	Date   time.Time // of the commit; zero if unknown
+}
 
-func text(described string) string {
-	release, tagged := strings.CutPrefix(described, "v")
-	switch {
-	case described == "":
-		return next
-	case tagged:
-		return release
+// This returns the running program's build.
+func This() Build { return build(count, commit, seconds) }
+
+func build(count, commit, seconds string) Build {
+	b := Build{Number: Series + "." + cmp.Or(count, "0"), Commit: commit}
+	if n, err := strconv.ParseInt(seconds, 10, 64); err == nil {
+		b.Date = time.Unix(n, 0).UTC()
 	}
-	return next + " (" + described + ")"
+	return b
+}
+
+// String returns the build for display, as in "0.3.523 (9beb424, 2026-12-26)".
+func (b Build) String() string {
+	if b.Commit == "" {
+		return b.Number
+	}
+	return b.Number + " (" + b.Commit + ", " + b.Date.Format(time.DateOnly) + ")"
+}
+
+// Text returns the running program's build for display.
+func Text() string { return This().String() }
+
+// Short returns a version text without commit and date.
+func Short(text string) string {
+	number, _, _ := strings.Cut(text, " ")
+	return number
+}
+
+// Compare orders two version texts by their leading numbers. The first releases, which call
+// themselves "0.3-dev", come before all of 0.3.
+func Compare(a, b string) int { return slices.Compare(numbers(a), numbers(b)) }
+
+func numbers(text string) (all []int) {
+	number, _, _ := strings.Cut(Short(text), "-")
+	for part := range strings.SplitSeq(number, ".") {
+		n, err := strconv.Atoi(part)
+		if err != nil {
+			break
+		}
+		all = append(all, n)
+	}
+	return all
 }

@@ -3,8 +3,12 @@
 package wholescreen
 
 import (
+	"cmp"
 	"context"
+	"flag"
 	"image"
+	"slices"
+	"sync/atomic"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -14,13 +18,38 @@ import (
 // look is how often the window is checked.
 const look = time.Second
 
-// Keep keeps a window full screen until ctx is done. Close requests, such as Alt+F4, are ignored:
+// Placer places a program's window.
+type Placer struct {
+	windowed *bool
+	size     fyne.Size // if windowed
+	chosen   atomic.Int32
+	count    atomic.Int32
+}
+
+// New registers the flag -windowed, with which the window gets the given size.
+func New(width, height float32) *Placer {
+	return &Placer{windowed: flag.Bool("windowed", false, "open a window instead of taking the whole screen"), size: fyne.NewSize(width, height)}
+}
+
+// Monitors returns how many monitors the window can be put on.
+func (p *Placer) Monitors() int { return int(p.count.Load()) }
+
+// Choose selects a monitor, counted from the left and from 1. While that is not connected, any will
+// do.
+func (p *Placer) Choose(monitor int) { p.chosen.Store(int32(monitor)) }
+
+// Place keeps a window full screen until ctx is done. Close requests, such as Alt+F4, are ignored:
 // the program exits only on a termination signal or when the office removes the machine.
-func Keep(ctx context.Context, w fyne.Window) {
+func (p *Placer) Place(ctx context.Context, w fyne.Window) {
+	if *p.windowed {
+		w.Resize(p.size)
+		return
+	}
 	w.SetFullScreen(true)
-	w.Resize(size())
+	w.Resize(primarySize())
 	w.SetCloseIntercept(func() {})
-	k := keeper{Window: w}
+	p.count.Store(int32(len(monitors())))
+	k := keeper{Window: w, placer: p}
 	go func() {
 		ticker := time.NewTicker(look)
 		defer ticker.Stop()
@@ -39,9 +68,9 @@ func Keep(ctx context.Context, w fyne.Window) {
 	}()
 }
 
-// size returns the primary screen's size, so that the window does not appear small before going
-// full screen.
-func size() fyne.Size {
+// primarySize returns the primary screen's size, so that the window does not appear small before
+// going full screen.
+func primarySize() fyne.Size {
 	if glfw.Init() == nil { // before the toolkit's own Init; repeating it is safe
 		if s := glfw.GetPrimaryMonitor(); s != nil && s.GetVideoMode() != nil {
 			return fyne.NewSize(float32(s.GetVideoMode().Width), float32(s.GetVideoMode().Height))
@@ -50,26 +79,37 @@ func size() fyne.Size {
 	return fyne.NewSize(960, 960)
 }
 
+// monitor is a connected screen and its place on the desktop.
+type monitor struct {
+	*glfw.Monitor
+	area image.Rectangle
+}
+
+// monitors returns the screens from left to right. Those that mirror each other count once.
+func monitors() (all []monitor) {
+	for _, s := range glfw.GetMonitors() {
+		x, y := s.GetPos()
+		if mode := s.GetVideoMode(); mode != nil {
+			all = append(all, monitor{s, image.Rect(x, y, x+mode.Width, y+mode.Height)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b monitor) int {
+		return cmp.Or(cmp.Compare(a.area.Min.X, b.area.Min.X), cmp.Compare(a.area.Min.Y, b.area.Min.Y))
+	})
+	return slices.CompactFunc(all, func(a, b monitor) bool { return a.area == b.area })
+}
+
 type keeper struct {
 	fyne.Window
-	tried image.Rectangle // the window's rectangle at the last attempt to restore it
+	placer *Placer
+	tried  [2]image.Rectangle // from where to where the window was last moved
 }
 
-// restore makes the window full screen again if it was minimised or no longer matches a screen,
-// because a window manager moved it or the screen was off.
+// restore makes the window fill its monitor again, after it was minimised, a window manager moved it,
+// or a screen was off.
 func (k *keeper) restore() {
-	at := k.at()
-	if at.Empty() || fills(at) || at == k.tried { // do not fight a window manager that insists
-		return
-	}
-	k.tried = at
-	k.SetFullScreen(false)
-	k.SetFullScreen(true)
-}
-
-// at returns the window's rectangle. If the window is minimised, at restores it and returns an
-// empty rectangle.
-func (k *keeper) at() (at image.Rectangle) {
+	all := monitors()
+	k.placer.count.Store(int32(len(all)))
 	k.Window.(interface{ RunWithContext(func()) }).RunWithContext(func() {
 		g := glfw.GetCurrentContext()
 		if g.GetAttrib(glfw.Iconified) == glfw.True {
@@ -78,20 +118,28 @@ func (k *keeper) at() (at image.Rectangle) {
 		}
 		x, y := g.GetPos()
 		width, height := g.GetSize()
-		at = image.Rect(x, y, x+width, y+height)
+		at := image.Rect(x, y, x+width, y+height)
+		to, some := target(all, int(k.placer.chosen.Load()), at)
+		move := [2]image.Rectangle{at, to.area}
+		switch {
+		case !some || at.Empty() || at == to.area:
+			k.tried = [2]image.Rectangle{}
+		case move != k.tried: // do not fight a window manager that insists
+			k.tried = move
+			g.SetMonitor(nil, to.area.Min.X, to.area.Min.Y, to.area.Dx(), to.area.Dy(), 0)
+			g.SetMonitor(to.Monitor, 0, 0, to.area.Dx(), to.area.Dy(), to.GetVideoMode().RefreshRate)
+		}
 	})
-	return at
 }
 
-// fills reports whether a rectangle exactly matches a screen. It also returns true if there are no
-// screens, since nothing can be done then.
-func fills(at image.Rectangle) bool {
-	screens := glfw.GetMonitors()
-	for _, s := range screens {
-		x, y := s.GetPos()
-		if mode := s.GetVideoMode(); mode != nil && at == image.Rect(x, y, x+mode.Width, y+mode.Height) {
-			return true
-		}
+// target returns the chosen monitor, or else the one that the window fills or is mostly on.
+func target(all []monitor, chosen int, at image.Rectangle) (monitor, bool) {
+	if len(all) == 0 {
+		return monitor{}, false
 	}
-	return len(screens) == 0
+	if chosen >= 1 && chosen <= len(all) {
+		return all[chosen-1], true
+	}
+	share := func(m monitor) int { s := m.area.Intersect(at).Size(); return s.X * s.Y }
+	return slices.MaxFunc(all, func(a, b monitor) int { return cmp.Compare(share(a), share(b)) }), true
 }

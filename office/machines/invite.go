@@ -6,7 +6,7 @@ import (
 	"okienko/office/queue"
 )
 
-// Invitation lets one machine join. It holds only a hash of the secret, so only someone who was
+// Invitation lets one machine join, or several in a roll-out. It holds only a hash of the secret, so only someone who was
 // shown the code can use it.
 type Invitation struct {
 	ID      string       `json:"id"`     // 32 hexadecimal digits
@@ -19,8 +19,20 @@ type Invitation struct {
 	Person  string       `json:"person,omitempty"` // who requested it, if sign-in is in use
 	Expires queue.Moment `json:"expires"`
 	Tries   int          `json:"tries"`             // wrong codes that may still be typed
-	Machine ID           `json:"machine,omitempty"` // the machine that used it
+	Machine ID           `json:"machine,omitempty"` // the machine that used it up
+	Places  int          `json:"places,omitempty"`  // in a roll-out: how many machines may still join
 }
+
+// Open reports whether the invitation can be used.
+func (i Invitation) Open(at queue.Moment) bool {
+	return i.Machine == "" && i.Tries > 0 && at < i.Expires
+}
+
+// Limits of a roll-out.
+const (
+	MaxPlaces  = 200
+	RollOutFor = 24 * time.Hour
+)
 
 // Tries is the number of wrong codes that lock an invitation.
 const Tries = 5
@@ -42,7 +54,8 @@ type CountTry struct {
 	Invitation string `json:"invitation"`
 }
 
-// AdmitMachine redeems an invitation, which determines the machine's role and name.
+// AdmitMachine redeems an invitation, which determines the machine's role and, unless it is a
+// roll-out, its name.
 type AdmitMachine struct {
 	Invitation string  `json:"invitation"`
 	Machine    Machine `json:"machine"`
@@ -96,12 +109,21 @@ func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, wrongField("role")
 	case i.Name == "" || len(i.Name) > maxName || len(i.By) > maxName || len(i.Person) > maxName:
 		return nil, wrongField("name")
-	case i.Expires <= at || i.Expires > at.Add(longest):
+	case i.Places < 0 || i.Places > MaxPlaces || i.Places > 0 && i.Role == Admin: // those could invite others
+		return nil, wrongField("places")
+	case i.Expires <= at || i.Expires > at.Add(i.longest()):
 		return nil, wrongField("expires")
 	}
 	i.Tries, i.Machine = Tries, ""
 	s.Invitations = append(s.Invitations, i)
 	return []queue.Event{InvitationMade{Invitation: i.ID}}, nil
+}
+
+func (i Invitation) longest() time.Duration {
+	if i.Places > 0 {
+		return RollOutFor + longest
+	}
+	return longest
 }
 
 // usable returns the invitation if it can still be used, or else a refusal.
@@ -140,10 +162,17 @@ func (c AdmitMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Re
 		return nil, refusal
 	}
 	m := c.Machine
-	m.Name, m.Role, m.Keeps, m.StaysOn = i.Name, i.Role, i.Keeps, i.StaysOn
+	if i.Places == 0 || m.Name == "" {
+		m.Name = i.Name
+	}
+	m.Role, m.Keeps, m.StaysOn = i.Role, i.Keeps, i.StaysOn
 	events, refusal := s.admit(m, at)
 	if refusal != nil {
 		return nil, refusal
+	}
+	if i.Places > 1 {
+		i.Places--
+		return events, nil
 	}
 	i.Machine = m.ID
 	return append(events, InvitationEnded{Invitation: i.ID}), nil

@@ -59,6 +59,10 @@ func (m Machine) SharesSecrets() bool {
 // Belongs reports whether the machine is part of the office now.
 func (m Machine) Belongs() bool { return m.Revoked == 0 }
 
+// RunsProgram reports whether the machine is a member or has run a window, and so has a version
+// that matters. One that is used only from a terminal does not.
+func (m Machine) RunsProgram() bool { return m.Belongs() && (m.Keeps || len(m.Processes) > 0) }
+
 // Limits of what a machine may write into the register.
 const (
 	maxName      = 100

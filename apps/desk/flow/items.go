@@ -166,7 +166,7 @@ func (m Model) askShown() Line {
 	case hallMessage:
 		return m.messageShown()
 	case keyList:
-		return m.typedShown("desk.ask_keys", Accept)
+		return m.keyListShown()
 	case leaving:
 		return m.leavingShown()
 	case closing:

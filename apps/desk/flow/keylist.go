@@ -61,3 +61,12 @@ func (m Model) doListed() (Model, []Intent) {
 	m.ask = ask{}
 	return m.acted(a)
 }
+
+// keyListShown returns the prompt of the list of keys, which also names the program's version.
+func (m Model) keyListShown() Line {
+	line := m.typedShown("desk.ask_keys", Accept)
+	if m.cfg.Version != "" {
+		line.Field.Label = phrase.T("desk.ask_keys_version", "Version", m.cfg.Version)
+	}
+	return line
+}

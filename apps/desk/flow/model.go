@@ -22,6 +22,7 @@ type Config struct {
 	Lang      string             // initial language; defaults to the first of Languages
 	Zone      *time.Location     // of the office; nil is UTC
 	Machine   string             // as its certificate names it
+	Version   string             // of the program, shown with the list of keys
 	Thin      bool               // start as the bar
 	Read      forecastcache.Read // nil: forecast.Read
 	Calls     bool               // offline calling is available

@@ -13,6 +13,7 @@ type Config struct {
 	Kiosk   plan.KioskID
 	Place   string // as commands name it; the kiosk's ID when empty
 	Machine string // as its certificate names it
+	Version string // of the program, for staff
 
 	W, H         float32 // canvas in pixels
 	DiagonalInch float32 // configured, because panels often misreport it

@@ -17,6 +17,10 @@ type Config struct {
 	Machine   string   // its id in the office
 	Said      Answers  // from the machine file; takes precedence
 	Kept      Answers  // saved earlier answers
+	Version   string   // of the program
+
+	Monitor      int  // the chosen one, from 1; 0 if none is
+	FixedMonitor bool // the machine file has chosen
 }
 
 // Model is the state of the questions. It is a value: Update returns a new one.
@@ -34,6 +38,7 @@ type Model struct {
 	asksKiosk bool    // the questions include which kiosk this is
 	fields    page.Fields
 	line      page.Line
+	monitors  int
 	waits     int // Waited messages since the last input
 
 	found     []Printer
@@ -76,6 +81,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case Waited:
 		return m.wait()
+	case Monitors:
+		m.monitors = msg.Count
 	case Begin:
 		return m.begin()
 	case Change:
@@ -216,8 +223,11 @@ func (m Model) pressed(id string) (Model, []Intent) {
 		m.look = look
 		return m, nil
 	}
-	if id == backID {
+	switch id {
+	case backID:
 		return m.back(), nil
+	case monitorID:
+		return m.changeMonitor()
 	}
 	if act := acts[m.at]; act != nil {
 		return act(m, id)
@@ -260,7 +270,10 @@ func (m Model) Page() page.Page {
 	if p.Title.Empty() {
 		p.Title = phrase.T("welcome.program." + m.cfg.Role)
 	}
-	p.Under = phrase.Words(m.office.name.In(m.look.Lang))
+	p.Under, p.Buttons = phrase.Words(m.office.name.In(m.look.Lang)), m.withMonitorButton(p.Buttons)
+	if m.at == showing || m.at == byFile {
+		p.Left = append(p.Left, page.Version(m.cfg.Version)...)
+	}
 	return m.look.On(p)
 }
 

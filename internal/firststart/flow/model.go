@@ -14,6 +14,7 @@ type Config struct {
 	Languages []string // selectable languages; the first is the default
 	Role      string   // what this program is for: kiosk, desk, hall or admin
 	Machine   string   // suggested name
+	Version   string   // of the program
 	Belongs   bool     // there is another office's data on this machine
 	Removed   bool     // that office has removed the machine
 	Chance    int      // random; selects the key groups to retype

@@ -39,6 +39,7 @@ func (m Model) starting() page.Page {
 			ID: finishRow, Glyph: "arrow-right", Text: phrase.T("welcome.way_finish", "Name", m.field(officeID)), Detail: phrase.T("welcome.way_finish_detail"),
 		}}, ways.Rows...)
 	}
+	p.Left = append(p.Left, page.Version(m.cfg.Version)...)
 	if m.cfg.Belongs && !m.cfg.Removed {
 		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.belongs")}}
 	}

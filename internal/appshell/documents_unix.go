@@ -8,15 +8,6 @@ import (
 	"regexp"
 )
 
-// installedFile is where packages put the machine file.
-const installedFile = "/etc/okienko/machine.yaml"
-
-// ownFolders returns the folders that may hold a per-user machine file.
-func ownFolders() ([]string, error) {
-	dir, err := os.UserConfigDir()
-	return []string{dir}, err
-}
-
 var documentsLine = regexp.MustCompile(`(?m)^XDG_DOCUMENTS_DIR="(.+)"`)
 
 // toldDocuments returns the documents folder configured in the desktop, or "".

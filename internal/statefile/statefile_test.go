@@ -1,4 +1,4 @@
-package appshell
+package statefile
 
 import (
 	"os"
@@ -14,7 +14,7 @@ type left struct {
 // Each change preserves the other values, also across a restart. A torn file is treated as missing.
 func TestSavedWindowState(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data")
-	k := Keep[left](dir, "desk")
+	k := Open[left](dir, "desk")
 	if got := k.Read(); got != (left{}) {
 		t.Errorf("at first %+v", got)
 	}
@@ -26,10 +26,10 @@ func TestSavedWindowState(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := Keep[left](dir, "desk").Read(); got != (left{"Anna Nowak", true}) {
+	if got := Open[left](dir, "desk").Read(); got != (left{"Anna Nowak", true}) {
 		t.Errorf("kept %+v", got)
 	}
-	if got := Keep[left](dir, "manager").Read(); got != (left{}) {
+	if got := Open[left](dir, "manager").Read(); got != (left{}) {
 		t.Errorf("another window has %+v", got)
 	}
 	if err := os.WriteFile(filepath.Join(dir, "desk.json"), []byte(`{"Name":"Anna`), 0o600); err != nil {

@@ -1,9 +1,9 @@
-package member
+package diskspace
 
 import "golang.org/x/sys/windows"
 
-// freeSpace returns the bytes available in dir to an unprivileged user.
-func freeSpace(dir string) (uint64, error) {
+// Free returns the bytes available in dir to an unprivileged user.
+func Free(dir string) (uint64, error) {
 	path, err := windows.UTF16PtrFromString(dir)
 	if err != nil {
 		return 0, err

@@ -1,11 +1,11 @@
 //go:build unix
 
-package member
+package diskspace
 
 import "golang.org/x/sys/unix"
 
-// freeSpace returns the bytes available in dir to an unprivileged user.
-func freeSpace(dir string) (uint64, error) {
+// Free returns the bytes available in dir to an unprivileged user.
+func Free(dir string) (uint64, error) {
 	var s unix.Statfs_t
 	if err := unix.Statfs(dir, &s); err != nil {
 		return 0, err

@@ -1,0 +1,32 @@
+package main
+
+import (
+	"log/slog"
+	"net"
+	"net/http"
+	"time"
+
+	"okienko/cluster/member"
+)
+
+// serveMetrics serves /metrics at an address until stop is called. The member runs on without it if
+// the address is taken.
+func serveMetrics(address string, m *member.Member, log *slog.Logger) (stop func()) {
+	if address == "" {
+		return func() {}
+	}
+	listener, err := net.Listen("tcp", address)
+	if err != nil {
+		log.Warn("there are no metrics: give \"metrics\" in the machine file another address", "error", err)
+		return func() {}
+	}
+	pages := http.NewServeMux()
+	pages.HandleFunc("GET /metrics", func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+		_ = m.WriteMetrics(w) // the reader has gone
+	})
+	const patience = 10 * time.Second
+	server := &http.Server{Handler: pages, ReadTimeout: patience, WriteTimeout: patience, MaxHeaderBytes: 8 << 10}
+	go func() { _ = server.Serve(listener) }()
+	return func() { server.Close() }
+}

@@ -1,0 +1,34 @@
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"io"
+	"path/filepath"
+	"time"
+
+	"okienko/internal/config"
+	"okienko/internal/durable"
+	"okienko/internal/logfile"
+	"okienko/internal/version"
+)
+
+// support writes this machine's logs into a file for support. It needs no running member.
+func support(flags *flag.FlagSet) func(context.Context, string) error {
+	to := flags.String("to", ".", "the folder for the file")
+	return func(_ context.Context, file string) error {
+		m, err := config.ReadMachine(file)
+		if err != nil {
+			return err
+		}
+		files, now := logfile.Tails(m.Data), time.Now()
+		files["version.txt"] = version.Text() + "\n"
+		path := filepath.Join(*to, logfile.SupportName(now))
+		if err := durable.Write(path, 0o644, func(w io.Writer) error { return logfile.WriteZip(w, files, now) }); err != nil {
+			return fmt.Errorf("write the file for support: %w. Name another folder with -to", err)
+		}
+		fmt.Println(path)
+		return nil
+	}
+}

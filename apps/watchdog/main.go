@@ -1,0 +1,73 @@
+// Command okienko-watchdog runs the window of a kiosk or display, and starts it anew when it crashes
+// or its picture stands still.
+//
+//	okienko-watchdog [-windowed] kiosk|hall [MACHINE-FILE]
+//
+// It ends with the code 0 only when staff have ended the window.
+package main
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"syscall"
+
+	"okienko/cluster"
+	"okienko/internal/cmdline"
+	"okienko/internal/config"
+	"okienko/internal/identity"
+	"okienko/internal/logfile"
+	"okienko/internal/machinefile"
+	"okienko/internal/remote"
+	"okienko/internal/watchdog"
+	"okienko/office/machines"
+)
+
+func main() {
+	windowed := flag.Bool("windowed", false, "open a window instead of taking the whole screen")
+	cmdline.Parse("okienko-watchdog", "kiosk|hall [MACHINE-FILE]", "Runs a kiosk or display, and starts it anew when it crashes or its picture stands still.")
+	role := machines.Role(flag.Arg(0))
+	if role != machines.Kiosk && role != machines.Hall {
+		flag.Usage()
+		os.Exit(2)
+	}
+	program, err := beside("okienko-" + string(role))
+	if err != nil {
+		fmt.Fprintf(os.Stderr, "%v. Install the package of the %s.\n", err, role)
+		os.Exit(2)
+	}
+	files := flag.Args()[1:]
+	data := dataFolder(files)
+	d := watchdog.New(program, append([]string{fmt.Sprintf("-windowed=%t", *windowed)}, files...), logfile.New(data, remote.Watchdog))
+
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	defer stop()
+	ask := identity.Asker(func() (string, error) { return machinefile.Find(files) })
+	go (&cluster.Reporter{Ask: ask, Data: data, Status: d.Status, Restart: d.Restart}).Run(ctx)
+	if byStaff := d.Run(ctx); !byStaff {
+		os.Exit(1)
+	}
+}
+
+// beside returns the path of a program in this one's folder.
+func beside(name string) (string, error) {
+	self, err := os.Executable()
+	if err != nil {
+		return "", err
+	}
+	return exec.LookPath(filepath.Join(filepath.Dir(self), name))
+}
+
+// dataFolder returns the machine's data folder, or where its first start will put it.
+func dataFolder(args []string) string {
+	if file, err := machinefile.Find(args); err == nil {
+		if m, err := config.ReadMachine(file); err == nil {
+			return m.Data
+		}
+	}
+	return machinefile.DefaultData()
+}

@@ -1,0 +1,81 @@
+package member
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+
+	"okienko/cluster"
+	"okienko/internal/durable"
+	"okienko/office/machines"
+)
+
+// backupFolder is the default location of backups within the data folder.
+const backupFolder = "backups"
+
+// chosenFolderFile holds the path of the backup folder that the manager has chosen.
+const chosenFolderFile = "backup-folder"
+
+// backupDir returns the folder for backups: that of the machine file, the manager's, or the default.
+func backupDir(cfg Config) string {
+	if cfg.Backups != "" {
+		return cfg.Backups
+	}
+	if chosen, err := durable.ReadFile(filepath.Join(cfg.Dir, chosenFolderFile)); err == nil && len(chosen) > 0 {
+		return string(chosen)
+	}
+	return filepath.Join(cfg.Dir, backupFolder)
+}
+
+// chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.
+func (m *Member) chooseBackupFolder(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	var chosen string
+	if json.Unmarshal(asked, &chosen) != nil {
+		return nil, errWrongRequest
+	}
+	if _, err := m.permit(from, machines.RenameMachine{}); err != nil {
+		return nil, err
+	}
+	dir := chosen
+	switch {
+	case m.cfg.Backups != "":
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderInFile}
+	case chosen == "":
+		dir = filepath.Join(m.cfg.Dir, backupFolder)
+	case !isFolder(chosen): // creating it would hide a share that is not mounted
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderMissing}
+	}
+	if m.mayBackUp() != nil {
+		return nil, &cluster.RefusedError{Code: cluster.BackupNeedsKey}
+	}
+	made, err := m.moveBackups(ctx, dir, chosen)
+	if err != nil {
+		m.cfg.Log.Warn("the backup folder stays as it was", "error", err)
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderClosed}
+	}
+	return made, nil
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return filepath.IsAbs(path) && err == nil && info.IsDir()
+}
+
+// moveBackups makes a backup in dir, and then stores the choice. Earlier backups stay where they are.
+func (m *Member) moveBackups(ctx context.Context, dir, chosen string) (cluster.BackupMade, error) {
+	m.backups.making.Lock()
+	defer m.backups.making.Unlock()
+	folder, now := m.backups.place(), m.officeTime()
+	folder.Dir = dir
+	file, err := m.writeBackup(ctx, folder, now, false)
+	if err == nil {
+		err = durable.WriteFile(filepath.Join(m.cfg.Dir, chosenFolderFile), []byte(chosen), 0o600)
+	}
+	if err != nil {
+		return cluster.BackupMade{}, err
+	}
+	m.backups.use(folder)
+	m.backups.note(nil, now)
+	return cluster.BackupMade{Path: file.Path, Made: file.Made, Current: m.current()}, nil
+}

@@ -1,0 +1,188 @@
+package member
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/remote"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Limits of the reports and orders.
+const (
+	reportFor = 2*cluster.ReportEvery + time.Second // after this a program counts as gone
+	orderFor  = 8 * time.Second
+	maxStatus = 1 << 10
+)
+
+// programs holds the reports of the programs that use this member, and the orders for them.
+type programs struct {
+	mu      sync.Mutex // guards what follows
+	running map[programID]*program
+	orders  map[uint64]*order // awaiting their result
+	seq     uint64
+}
+
+type programID struct {
+	machine machines.ID
+	name    string
+}
+
+type program struct {
+	status remote.Status
+	heard  time.Time
+	bell   chan struct{} // of its newest question; an older one may be from a dead process
+}
+
+type order struct {
+	remote.Order
+	taken  bool
+	result chan remote.Result
+}
+
+var errNotRunning = &cluster.RefusedError{Code: cluster.NotRunning}
+
+// takeStatus answers AboutStatus.
+func (m *Member) takeStatus(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	var s remote.Status
+	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !isProgram(s.Program) {
+		return nil, errWrongRequest
+	}
+	s.Machine, s.Member = from.Machine, machines.ID(m.cfg.ID)
+	s.Started = queue.At(m.officeTime().Add(-s.Uptime))
+	id, bell := programID{s.Machine, s.Program}, m.programs.note(s)
+	timeout := time.NewTimer(cluster.ReportEvery)
+	defer timeout.Stop()
+	for {
+		if o, some := m.programs.take(id, bell); some {
+			return o, nil
+		}
+		select {
+		case <-bell:
+		case <-timeout.C:
+			return nil, nil
+		case <-ctx.Done():
+			return nil, errRetry
+		}
+	}
+}
+
+func isProgram(name string) bool {
+	return name == remote.Watchdog || name == remote.Service || slices.Contains(machines.Roles(), machines.Role(name))
+}
+
+// note stores a report, and returns the bell that rings when there is an order for its program.
+func (p *programs) note(s remote.Status) chan struct{} {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.running == nil {
+		p.running, p.orders = make(map[programID]*program), make(map[uint64]*order)
+	}
+	entry := &program{status: s, heard: time.Now(), bell: make(chan struct{}, 1)}
+	p.running[programID{s.Machine, s.Program}] = entry
+	return entry.bell
+}
+
+// take hands an order to the program's newest question.
+func (p *programs) take(id programID, bell chan struct{}) (remote.Order, bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if entry := p.running[id]; entry == nil || entry.bell != bell {
+		return remote.Order{}, false
+	}
+	for _, o := range p.orders {
+		if !o.taken && o.Machine == id.machine && o.Program == id.name {
+			o.taken = true
+			return o.Order, true
+		}
+	}
+	return remote.Order{}, false
+}
+
+// list returns the reports of the programs that still run.
+func (p *programs) list() (all []remote.Status) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	maps.DeleteFunc(p.running, func(_ programID, e *program) bool { return time.Since(e.heard) > reportFor })
+	for _, e := range p.running {
+		s := e.status
+		s.Age = time.Since(e.heard)
+		all = append(all, s)
+	}
+	return all
+}
+
+func (m *Member) tellPrograms(context.Context, asker, json.RawMessage) (any, error) {
+	return m.programs.list(), nil
+}
+
+// passOrder answers AboutOrder. Whoever may change the office's computers may give orders.
+func (m *Member) passOrder(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	o := &order{result: make(chan remote.Result, 1)}
+	if len(asked) > maxStatus || json.Unmarshal(asked, &o.Order) != nil {
+		return nil, errWrongRequest
+	}
+	if _, err := m.permit(from, machines.RenameMachine{}); err != nil {
+		return nil, err
+	}
+	if !m.programs.post(o) {
+		return nil, errNotRunning
+	}
+	defer m.programs.withdraw(o)
+	m.cfg.Log.Info("the manager gives an order", "from", from.Machine, "to", o.Machine, "action", o.Action)
+	ctx, cancel := context.WithTimeout(ctx, orderFor)
+	defer cancel()
+	select {
+	case r := <-o.result:
+		return r, nil
+	case <-ctx.Done():
+		return nil, errNotRunning
+	}
+}
+
+// post queues an order, and reports whether its program is known here.
+func (p *programs) post(o *order) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	entry := p.running[programID{o.Machine, o.Program}]
+	if entry == nil {
+		return false
+	}
+	p.seq++
+	o.ID, p.orders[p.seq] = p.seq, o
+	select {
+	case entry.bell <- struct{}{}:
+	default:
+	}
+	return true
+}
+
+func (p *programs) withdraw(o *order) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	delete(p.orders, o.ID)
+}
+
+// takeResult answers AboutResult. Only the machine that an order was for can answer it.
+func (m *Member) takeResult(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+	var r remote.Result
+	if json.Unmarshal(asked, &r) != nil {
+		return nil, errWrongRequest
+	}
+	p := &m.programs
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	o := p.orders[r.ID]
+	if o == nil || o.Machine != from.Machine {
+		return nil, errWrongRequest
+	}
+	delete(p.orders, r.ID)
+	o.result <- r
+	return struct{}{}, nil
+}

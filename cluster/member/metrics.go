@@ -1,0 +1,101 @@
+package member
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/printer/printerstate"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// WriteMetrics writes the member's gauges in the text format of Prometheus.
+func (m *Member) WriteMetrics(w io.Writer) error {
+	var g gauges
+	h := m.self()
+	g.begin("build_info", "The version of the member.")
+	g.sample(1, "version", h.Version)
+	g.one("start_time_seconds", "When the member started.", unixTime(h.Started))
+	g.one("current", "1 if the member is in contact with a majority.", oneIf(m.current()))
+	g.one("leader", "1 if the member leads.", oneIf(m.leads()))
+	if m.leads() {
+		g.one("failures_tolerated", "How many more members may fail. Only the leader reports it.", float64(m.view().Tolerated()))
+	}
+	g.one("log_index", "The last entry that the member has applied.", float64(h.Index))
+	g.one("disk_free_bytes", "Room on the disk of the data folder.", float64(h.DiskFree))
+	g.one("disk_flush_seconds", "Duration of a slow flush.", h.Flush.Seconds())
+	g.one("backup_time_seconds", "When the newest backup was made; 0 if there is none.", unixTime(h.BackupAt))
+	g.one("backup_failed", "1 if the last backup failed.", oneIf(h.BackupFails != ""))
+	g.one("certificate_expiry_time_seconds", "When the machine's certificate ends.", unixTime(h.CertEnds))
+	m.machine.withState(g.office)
+	g.programs(m.programs.list())
+	_, err := io.WriteString(w, g.text.String())
+	return err
+}
+
+func (g *gauges) office(s *office.State) {
+	waiting := 0
+	for i := range s.Queue.Tickets {
+		if s.Queue.Tickets[i].Phase == queue.Waiting {
+			waiting++
+		}
+	}
+	g.one("feature_level", "The feature level of the office.", float64(s.Machines.Level))
+	g.one("day_open", "1 while the business day is open.", oneIf(s.Queue.Day.Open))
+	g.one("tickets_waiting", "How many people wait.", float64(waiting))
+}
+
+func (g *gauges) programs(all []remote.Status) {
+	slices.SortFunc(all, func(a, b remote.Status) int {
+		return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
+	})
+	g.begin("program_healthy", "For each program that reports to this member: 0 if it is out of order or its printer needs attention.")
+	for _, s := range all {
+		printer := printerstate.Condition(s.Printer)
+		ailing := s.GaveUp || printer != "" && printer != printerstate.NoPrinter && printer.TellStaff()
+		g.sample(oneIf(!ailing), "machine", string(s.Machine), "program", s.Program)
+	}
+}
+
+// gauges collects metrics as text.
+type gauges struct {
+	text strings.Builder
+	name string
+}
+
+func (g *gauges) one(name, help string, value float64) {
+	g.begin(name, help)
+	g.sample(value)
+}
+
+func (g *gauges) begin(name, help string) {
+	g.name = "okienko_" + name
+	fmt.Fprintf(&g.text, "# HELP %s %s\n# TYPE %[1]s gauge\n", g.name, help)
+}
+
+// sample adds a value, with labels as pairs of name and text.
+func (g *gauges) sample(value float64, labels ...string) {
+	g.text.WriteString(g.name)
+	var pairs []string
+	for pair := range slices.Chunk(labels, 2) {
+		pairs = append(pairs, pair[0]+"="+strconv.Quote(pair[1]))
+	}
+	if pairs != nil {
+		g.text.WriteString("{" + strings.Join(pairs, ",") + "}")
+	}
+	g.text.WriteString(" " + strconv.FormatFloat(value, 'f', -1, 64) + "\n")
+}
+
+func oneIf(on bool) float64 {
+	if on {
+		return 1
+	}
+	return 0
+}
+
+func unixTime(at queue.Moment) float64 { return float64(at.Time().Unix()) }

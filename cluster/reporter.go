@@ -1,0 +1,77 @@
+package cluster
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"okienko/internal/diskspace"
+	"okienko/internal/logfile"
+	"okienko/internal/remote"
+	"okienko/internal/version"
+)
+
+// An Asker puts a question to a member, as Client.Ask does.
+type Asker func(ctx context.Context, about string, asked, told any) error
+
+// Reporter tells the office how a program is doing, and takes the manager's orders.
+type Reporter struct {
+	Ask     Asker
+	Data    string               // the machine's data folder
+	Status  func() remote.Status // what is particular to the program, with its name
+	Restart func()               // called once the order is confirmed
+	// Do carries out the other orders, except that for the logs. It may be nil.
+	Do func(context.Context, remote.Order) (data []byte, done bool)
+}
+
+// Run reports until ctx is done.
+func (r *Reporter) Run(ctx context.Context) {
+	for began := time.Now(); ctx.Err() == nil; {
+		s := r.Status()
+		s.Version, s.Uptime = version.Text(), time.Since(began)
+		s.DiskFree, _ = diskspace.Free(r.Data) // 0 means unknown
+		var order *remote.Order
+		switch err := r.Ask(ctx, AboutStatus, s, &order); {
+		case err != nil: // no contact, or a member of an older version
+			pause(ctx, ReportEvery/2)
+		case order != nil:
+			_ = r.Ask(ctx, AboutResult, r.carryOut(ctx, *order), nil) // the manager sees if it is lost
+			if order.Action == remote.Restart {
+				r.Restart()
+			}
+		}
+	}
+}
+
+func (r *Reporter) carryOut(ctx context.Context, o remote.Order) remote.Result {
+	result := remote.Result{ID: o.ID, Done: true}
+	switch {
+	case o.Action == remote.Restart:
+	case o.Action == remote.Logs:
+		result.Data, _ = json.Marshal(logfile.Tails(r.Data)) // plain texts: it cannot fail
+	case r.Do != nil:
+		result.Data, result.Done = r.Do(ctx, o)
+	default:
+		result.Done = false
+	}
+	return result
+}
+
+// AskInTurn returns an Asker for a program without a Client. It stays with a member until that
+// fails, and then takes the next. It is not safe for concurrent use.
+func AskInTurn(find func() (*Identity, []Member, error)) Asker {
+	turn := 0
+	return func(ctx context.Context, about string, asked, told any) error {
+		id, members, err := find()
+		if err != nil {
+			return err
+		}
+		if len(members) == 0 {
+			return ErrNoAnswer
+		}
+		if err = AskMember(ctx, id, members[turn%len(members)], about, asked, told); err != nil {
+			turn++
+		}
+		return err
+	}
+}

@@ -1,0 +1,31 @@
+package machinefile
+
+import (
+	"cmp"
+	"os"
+	"path/filepath"
+)
+
+// SystemFolder returns the folder that the installer shares between the service and all users.
+func SystemFolder() string {
+	return filepath.Join(cmp.Or(os.Getenv("ProgramData"), `C:\ProgramData`), "Okienko")
+}
+
+// folders returns the folder for a new machine file, and those that may have one already. Without
+// an installation it is the user's local folder: Windows copies the roaming one to other computers,
+// and two machines with one key are both refused. Only the first release used the roaming folder.
+func folders() (forNew string, earlier []string, err error) {
+	local, err := os.UserCacheDir() // %LocalAppData%
+	if err != nil {
+		return "", nil, err
+	}
+	forNew = filepath.Join(local, "okienko")
+	earlier = []string{forNew}
+	if roaming, err := os.UserConfigDir(); err == nil {
+		earlier = append(earlier, filepath.Join(roaming, "okienko"))
+	}
+	if exists(SystemFolder()) {
+		forNew = SystemFolder()
+	}
+	return forNew, earlier, nil
+}

@@ -1,0 +1,83 @@
+// Package remote holds what running programs tell the manager, and what the manager asks of them.
+// None of it is in the log: it is true only now.
+package remote
+
+import (
+	"time"
+
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// The programs that report besides the windows, which use the names of their roles.
+const (
+	Watchdog = "watchdog"
+	Service  = "service"
+)
+
+// Sound is what a program can make heard. It is empty if the program has not said.
+type Sound string
+
+// The states of sound.
+const (
+	SoundOK Sound = "ok"
+	NoVoice Sound = "no_voice"
+	NoSound Sound = "no_sound"
+)
+
+// SoundOf returns the state of a program's sound.
+func SoundOf(loudspeaker, voice bool) Sound {
+	switch {
+	case !loudspeaker:
+		return NoSound
+	case !voice:
+		return NoVoice
+	}
+	return SoundOK
+}
+
+// Status is a program's report about itself.
+type Status struct {
+	Program  string        `json:"program"`
+	Version  string        `json:"version"`
+	Uptime   time.Duration `json:"uptime"`
+	ClockOff time.Duration `json:"clock_off,omitempty"` // only windows measure it
+	DiskFree uint64        `json:"disk_free"`
+	Printer  string        `json:"printer,omitempty"` // a printerstate.Condition
+	Sound    Sound         `json:"sound,omitempty"`
+	Crashes  int           `json:"crashes,omitempty"` // of the watchdog's window, in ten minutes
+	GaveUp   bool          `json:"gave_up,omitempty"` // the watchdog shows "out of order"
+
+	// Set by the member that received the report.
+	Machine machines.ID   `json:"machine,omitempty"`
+	Member  machines.ID   `json:"member,omitempty"`
+	Started queue.Moment  `json:"started,omitempty"` // by the office's clock
+	Age     time.Duration `json:"age,omitempty"`     // of the report
+}
+
+// Action is something that a program does on request.
+type Action string
+
+// The actions.
+const (
+	Identify Action = "identify" // show the order's Text for some seconds
+	Picture  Action = "picture"  // return the screen as a JPEG; kiosks and displays only
+	Restart  Action = "restart"
+	Logs     Action = "logs" // return the machine's logs, as a JSON object by file name
+)
+
+// Order asks one program for an action.
+type Order struct {
+	ID      uint64      `json:"id,omitempty"` // set by the member
+	Machine machines.ID `json:"machine"`
+	Program string      `json:"program"`
+	Action  Action      `json:"action"`
+	Text    string      `json:"text,omitempty"`
+}
+
+// Result is a program's answer to an order.
+type Result struct {
+	ID   uint64 `json:"id"`
+	Done bool   `json:"done"`
+	Data []byte `json:"data,omitempty"`
+}
