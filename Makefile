@@ -3,7 +3,7 @@
 GO    ?= go
 BIN   := build/bin
 RACE  := build/race
-APPS  := kiosk desk hall admin
+APPS  := kiosk desk hall admin watchdog
 
 # .ci/setup puts Go into build/go when the system's is too old.
 export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
@@ -18,7 +18,8 @@ FINAL := $(TAGS),migrated_fynedo
 
 # The version that programs report. It comes from the commit alone, so that builds are reproducible.
 stamp  = -X okienko/internal/version.$(1)=$(shell git $(2) 2>/dev/null)
-STAMP := -ldflags "$(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)"
+VERSION := $(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)
+STAMP := -ldflags "$(VERSION)"
 
 # Allows building in a checkout owned by another user.
 export GOFLAGS ?= -buildvcs=false
@@ -78,7 +79,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build windows setup setup-test setup-bench clean
+.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -198,8 +199,14 @@ build: setup ## build the programs into build/bin
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	@for a in $(APPS); do echo "  $$a"; $(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-$$a ./apps/$$a || exit 1; done
 
+PACK = CGO_ENABLED=0 $(GO) run -trimpath $(STAMP) ./fyne-cross/pack -stamp "$(VERSION)" -tags $(FINAL)
+
+packages: setup ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
+	@.ci/setup packages
+	@$(PACK) -for "$(FOR)" -roles "$(ROLES)"
+
 windows: setup ## cross-build the programs for Windows, into build/windows
-	@fyne-cross/windows
+	@$(PACK) -for windows-amd64
 
 setup:
 	@.ci/setup build

@@ -1,0 +1,103 @@
+// Command pack builds Okienko's packages. The Makefile runs it from the top of the checkout:
+//
+//	make packages
+//	make packages FOR=linux-amd64 ROLES=kiosk,admin
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"okienko/fyne-cross/handbook"
+	"okienko/internal/version"
+)
+
+// builder holds what all packages of one build share.
+type builder struct {
+	build    version.Build // this program is stamped like those that it packs
+	stamp    string        // the linker flags for that
+	tags     string
+	products []product
+	work     string // folder for programs and other parts
+	out      string // folder for the packages
+}
+
+func main() {
+	b := &builder{build: version.This(), work: filepath.Join("build", "pack")}
+	flag.StringVar(&b.stamp, "stamp", "", "linker flags that set the version")
+	flag.StringVar(&b.tags, "tags", "", "build tags")
+	flag.StringVar(&b.out, "out", filepath.Join("build", "packages"), "folder for the packages")
+	platforms := flag.String("for", "", "platforms, with commas; all if empty")
+	roles := flag.String("roles", "", "packages, with commas; all if empty")
+	flag.Parse()
+	if err := b.packAll(*platforms, *roles); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+func (b *builder) packAll(platforms, roles string) error {
+	if b.build.Commit == "" {
+		return errors.New("the version is unknown: run \"make packages\" in a git clone")
+	}
+	all, err := loadProducts()
+	if err != nil {
+		return err
+	}
+	if b.products, err = choose(all, roles, func(p product) string { return p.Role }); err != nil {
+		return err
+	}
+	chosen, err := choose([]platform{linuxAMD64, linuxARM64, windowsAMD64}, platforms, platform.String)
+	if err != nil {
+		return err
+	}
+	if err := errors.Join(os.MkdirAll(b.out, 0o755), handbook.Write(b.handbook(), b.build.String())); err != nil {
+		return err
+	}
+	for _, on := range chosen {
+		pack := b.packLinux
+		if on.OS == "windows" {
+			pack = b.packWindows
+		}
+		if err := pack(on); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// handbook returns the folder of the built handbook.
+func (b *builder) handbook() string { return filepath.Join(b.work, "handbook") }
+
+// apps returns each program of the chosen packages once.
+func (b *builder) apps() (all []string) {
+	for _, p := range b.products {
+		all = append(all, p.Programs()...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+// choose returns the items named in a list with commas, or all if it is empty.
+func choose[T any](all []T, list string, name func(T) string) (chosen []T, err error) {
+	if list == "" {
+		return all, nil
+	}
+	var names []string
+	for _, one := range all {
+		names = append(names, name(one))
+	}
+	for wanted := range strings.SplitSeq(list, ",") {
+		i := slices.Index(names, wanted)
+		if i < 0 {
+			return nil, fmt.Errorf("there is no %q: choose from %s", wanted, strings.Join(names, ", "))
+		}
+		chosen = append(chosen, all[i])
+	}
+	return chosen, nil
+}

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+
+	"github.com/BurntSushi/toml"
+
+	"okienko/internal/i18n"
+)
+
+// A product is one package: everything that one kind of computer needs.
+type product struct {
+	Role    string // kiosk, hall, desk, admin or member
+	Name    string // in English: "Okienko Kiosk"
+	ID      string // "pl.okienko.kiosk"
+	Summary string
+	Icon    string // path of a PNG; the member borrows the manager's
+
+	Categories []string // of the desktop's menu
+}
+
+// loadProducts reads the windows' FyneApp.toml files, and adds the member.
+func loadProducts() ([]product, error) {
+	var all []product
+	for _, role := range []string{"kiosk", "hall", "desk", "admin"} {
+		var file struct {
+			Details     struct{ Icon, Name, ID string }
+			LinuxAndBSD struct {
+				Categories []string
+				Comment    string
+			}
+		}
+		dir := filepath.Join("apps", role)
+		if _, err := toml.DecodeFile(filepath.Join(dir, "FyneApp.toml"), &file); err != nil {
+			return nil, fmt.Errorf("read the metadata of %s: %w", role, err)
+		}
+		all = append(all, product{
+			Role: role, Name: file.Details.Name, ID: file.Details.ID, Icon: filepath.Join(dir, file.Details.Icon),
+			Summary: file.LinuxAndBSD.Comment, Categories: file.LinuxAndBSD.Categories,
+		})
+	}
+	return append(all, product{
+		Role: "member", Name: "Okienko Member", ID: "pl.okienko.member", Icon: all[len(all)-1].Icon,
+		Summary: "Keeps a copy of the office's log on a computer without a screen",
+	}), nil
+}
+
+// Package returns the name of the package, which is also that of its main program.
+func (p product) Package() string { return "okienko-" + p.Role }
+
+// HasWindow reports whether people start the product from a menu.
+func (p product) HasWindow() bool { return p.Role != "member" }
+
+// Unattended reports whether the window starts with the machine, under the watchdog.
+func (p product) Unattended() bool { return p.Role == "kiosk" || p.Role == "hall" }
+
+// Programs returns the folders under apps/ whose programs the package holds. Each package has its own
+// member, so that none depends on another.
+func (p product) Programs() []string {
+	switch {
+	case p.Unattended():
+		return []string{p.Role, "member", "watchdog"}
+	case p.HasWindow():
+		return []string{p.Role, "member"}
+	}
+	return []string{"member"}
+}
+
+// NameIn returns the name of a product with a window in a language, for menus.
+func (p product) NameIn(lang string) string {
+	return "Okienko – " + i18n.Translate(lang, "welcome.program."+p.Role, 0, nil)
+}
