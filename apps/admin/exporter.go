@@ -2,14 +2,12 @@ package main
 
 import (
 	"context"
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/cluster"
 	"okienko/internal/appshell"
 	"okienko/internal/durable"
 	"okienko/internal/i18n"
@@ -27,15 +25,7 @@ func (m *manager) count(ctx context.Context, q figures.Question) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	r, err := m.link.Client().Figures(ctx, q)
-	told := flow.Counted{Question: q, Report: r}
-	var refused *cluster.RefusedError
-	switch {
-	case errors.As(err, &refused):
-		told.Why = "refusal." + refused.Code
-	case err != nil:
-		told.Why = "figures.line_no_answer"
-	}
-	m.loop.Send(told)
+	m.loop.Send(flow.Counted{Question: q, Report: r, Why: whyNot(err, "figures.line_no_answer")})
 }
 
 // save writes a document into the folder that a person has chosen.

@@ -47,12 +47,9 @@ func (m *manager) health(ctx context.Context) (flow.Health, error) {
 func condition(h cluster.MachineHealth) flow.Condition {
 	return flow.Condition{
 		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: h.Behind,
-		DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < diskWarning,
+		DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < flow.DiskWarning,
 		BackupFails: h.BackupFails != "", BackupNoSpace: h.BackupFails == cluster.BackupNoSpace,
-		ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version,
+		ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged,
 	}
 }
-
-// diskWarning is the free space below which a warning is shown, days before the disk is full.
-const diskWarning = 1 << 30

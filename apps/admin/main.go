@@ -38,6 +38,7 @@ import (
 	"okienko/internal/statefile"
 	"okienko/internal/supervisor"
 	"okienko/internal/systemscale"
+	"okienko/internal/version"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -130,6 +131,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: m.link.Now()} })
 	go m.watch(ctx)
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
+	go m.watchPrograms(ctx)
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.act(flow.CloseAsked{}) })
@@ -144,6 +146,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 		c.Languages = append(c.Languages, l.Code)
 	}
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
+	c.Build, c.Handbook = version.This(), handbookPage("") != ""
 	c.Office = os.Getenv(firststart.OfficeName)
 	return c
 }
@@ -187,6 +190,18 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case keypaper.Open:
 		if appshell.OpenFile(m.app, i.Path) != nil {
 			m.loop.Send(keypaper.Saved(i)) // show the path instead
+		}
+	case flow.Order:
+		go m.order(ctx, i)
+	case flow.ChooseBackupFolder:
+		go m.chooseBackupFolder(ctx, i)
+	case flow.SaveAnswers:
+		go m.saveAnswers(ctx, i)
+	case flow.SaveSupport:
+		go m.saveSupport(ctx, i)
+	case flow.OpenHandbook:
+		if err := appshell.OpenFile(m.app, handbookPage(i.Lang)); err != nil {
+			m.log.Warn("the handbook does not open", "error", err)
 		}
 	case flow.SwitchOff:
 		m.switchOff()

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"net"
 	"sync"
 	"time"
@@ -55,15 +54,9 @@ func (d *pairer) invite(i flow.Invite) {
 
 // fail reports why no code was created, unless ctx was cancelled.
 func (d *pairer) fail(ctx context.Context, err error) {
-	if ctx.Err() != nil {
-		return
+	if ctx.Err() == nil {
+		d.tell(flow.InviteFailed{Why: whyNot(err, "admin.line_no_code")})
 	}
-	var refused *cluster.RefusedError
-	if errors.As(err, &refused) {
-		d.tell(flow.InviteFailed{Why: "refusal." + refused.Code})
-		return
-	}
-	d.tell(flow.InviteFailed{Why: "admin.line_no_code"})
 }
 
 // wait waits for a machine to use the code and reports it to the flow.

@@ -7,6 +7,7 @@
 package page
 
 import (
+	"image"
 	"maps"
 
 	"okienko/internal/phrase"
@@ -59,6 +60,7 @@ const (
 	Calls               // preview of hall calls, from Rows: destination, directions, number
 	Queues              // preview of hall queues, from Rows: letter, name, wait, count
 	Watch               // status of many places, from Watched; fills the remaining height
+	Photo               // Image, as large as the remaining height allows
 )
 
 // Block is one element of a column.
@@ -85,6 +87,7 @@ type Block struct {
 	Chart   screen.Chart
 	Ticket  Ticket
 	Watched []Watched
+	Image   image.Image
 }
 
 // Ticket is the content of a ticket preview, as drawn by package ticket.

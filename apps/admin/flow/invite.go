@@ -50,31 +50,36 @@ func (m Model) chose(c page.Chose) Model {
 	return m
 }
 
-func (m Model) inviting() page.Page {
-	role := page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
+// roleAndPower returns the two questions about a new machine, and what the second answer means.
+func (m Model) roleAndPower() (role, power, effect page.Block) {
+	role = page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
 	for i, r := range machines.Roles() {
 		role.Options = append(role.Options, roleText(r))
 		if r == m.invite.role {
 			role.Chosen = i
 		}
 	}
-	power := page.Block{
+	power = page.Block{
 		Kind: page.Choice, ID: powerID, Text: phrase.T("admin.field_power"),
 		Options: []phrase.Text{phrase.T("admin.power_always"), phrase.T("admin.power_sometimes")},
 	}
 	if !m.invite.staysOn {
 		power.Chosen = 1
 	}
-	effect := phrase.T("admin.invite_guest")
+	effect = page.Block{Kind: page.Body, Text: phrase.T("admin.invite_guest")}
 	if m.invite.staysOn {
-		effect = phrase.T("admin.invite_keeper")
+		effect.Text = phrase.T("admin.invite_keeper")
 	}
+	return role, power, effect
+}
+
+func (m Model) inviting() page.Page {
+	role, power, effect := m.roleAndPower()
 	return page.Page{
 		Title: phrase.T("admin.title_add"),
 		Left: []page.Block{
 			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_new_name"), Value: m.invite.name},
-			role, power,
-			{Kind: page.Body, Text: effect},
+			role, power, effect,
 		},
 		Buttons: []screen.Item{back(), onward("admin.do_code", "arrow-right")},
 	}

@@ -27,9 +27,11 @@ func (m Model) starting() bool {
 // state returns a machine's status in a few words.
 func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	c, known := m.condition(one.ID)
-	switch {
+	switch trouble := m.programState(one); {
 	case one.Copied > 0:
 		return phrase.T("admin.state_copied"), true
+	case !trouble.Empty() && (c.Reachable || !one.Keeps):
+		return trouble, true
 	case !one.Keeps:
 		return phrase.T("admin.state_guest"), false
 	case !known:
@@ -72,7 +74,7 @@ func (m Model) details(one machines.Machine) []page.Block {
 	blocks := []page.Block{
 		{Kind: page.Lead, Text: phrase.Words(nameOf(one))},
 		{Kind: page.Facts, Rows: m.facts(one)},
-		{Kind: page.Actions, Items: []screen.Item{rename, stay, remove}},
+		{Kind: page.Actions, Items: []screen.Item{page.Button(inspectID, phrase.T("admin.do_inspect"), ""), rename, stay, remove}},
 	}
 	if !why.Empty() {
 		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
@@ -88,15 +90,10 @@ func (m Model) facts(one machines.Machine) []page.Row {
 	if one.Keeps {
 		rows = append(rows, m.keeperFacts(one)...)
 	}
-	rows = append(rows,
+	return append(rows,
 		page.Row{Text: phrase.T("admin.fact_power"), End: power(one)},
 		page.Row{Text: phrase.T("admin.fact_certificate"), End: m.until(one), Warn: one.Expires > 0 && one.Expires < m.now.Add(certificateWarning)},
-		page.Row{Text: phrase.T("admin.fact_version"), End: m.version(one)},
 	)
-	if a := hosts(one.Addresses); a != "" {
-		rows = append(rows, page.Row{Text: phrase.T("admin.fact_address"), End: phrase.Words(a)})
-	}
-	return rows
 }
 
 // keeperFacts returns the extra facts about a machine that stores the office's data.
@@ -109,14 +106,15 @@ func (m Model) keeperFacts(one machines.Machine) []page.Row {
 	if c.Votes {
 		vote = phrase.T("admin.vote_yes")
 	}
+	return append([]page.Row{{Text: phrase.T("admin.fact_vote"), End: vote}}, m.clockAndDisk(c)...)
+}
+
+func (m Model) clockAndDisk(c Condition) []page.Row {
 	clock := phrase.T("admin.clock_right")
 	if wrongClock(c) {
 		clock = phrase.Plural("admin.clock_off", int(max(c.ClockOff, -c.ClockOff).Round(time.Second).Seconds()))
 	}
-	rows := []page.Row{
-		{Text: phrase.T("admin.fact_vote"), End: vote},
-		{Text: phrase.T("admin.fact_clock"), End: clock, Warn: wrongClock(c)},
-	}
+	rows := []page.Row{{Text: phrase.T("admin.fact_clock"), End: clock, Warn: wrongClock(c)}}
 	if c.DiskFree > 0 {
 		rows = append(rows, page.Row{
 			Text: phrase.T("admin.fact_disk"), Warn: c.DiskWarning,
@@ -180,5 +178,7 @@ func size(lang string, bytes uint64) string {
 
 func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
 
-// date formats a date numerically, day first, as all supported languages do.
-func (m Model) date(at queue.Moment) string { return at.Time().In(m.cfg.Zone).Format("2.01.2006") }
+// dateLayout is numerical, day first, as in all supported languages.
+const dateLayout = "2.01.2006"
+
+func (m Model) date(at queue.Moment) string { return at.Time().In(m.cfg.Zone).Format(dateLayout) }

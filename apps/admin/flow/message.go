@@ -46,7 +46,12 @@ type Condition struct {
 	BackupNoSpace bool // for lack of disk space
 	NeedsUpdate   bool // its program is too old for the office
 	Version       string
+	Started       queue.Moment // of its member; zero if unknown
+	BackupFolder  string
 }
+
+// DiskWarning is the free space below which a warning is shown, days before the disk is full.
+const DiskWarning = 1 << 30
 
 // Invite asks for a code with which a machine can join.
 type Invite struct {

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
 	"okienko/internal/signin"
+	"okienko/internal/version"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -31,6 +32,8 @@ type Config struct {
 	Office    string             // name for a new office, if given
 	Drafts    setup.Drafts       // unapplied set-up changes from the last run
 	Read      forecastcache.Read // nil: forecast.Read
+	Build     version.Build      // of this program
+	Handbook  bool               // one is installed
 }
 
 // Model is the state of the window. It is a value type: Update returns a new one.
@@ -44,6 +47,8 @@ type Model struct {
 	contact     feed.Contact
 	client      string // this window's name in the log
 	health      Health
+	programs    programs
+	shot        screenshot
 	at          place
 	chosen      machines.ID
 	typed       string // text of the page's only field
@@ -83,6 +88,8 @@ type register struct {
 	recovery    string       // the recipient of the recovery key; without one there are no backups
 	confirmed   queue.Moment // when the paper copy was last confirmed
 	waiting     int          // how many people wait
+	open        bool         // the business day is
+	level       int
 
 	departments []plan.DepartmentID
 	names       map[string]plan.Names // of departments and services, for figures
@@ -113,6 +120,12 @@ const (
 
 	more         place = "more"
 	switchingOff place = "switch_off"
+	rollingOut   place = "roll_out"
+	upgrading    place = "upgrade"
+	about        place = "about"
+
+	inspecting     place = "machine"
+	choosingFolder place = "backup_folder"
 
 	checkingKey  place = "check_key"
 	replacingKey place = "new_key"
@@ -295,6 +308,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		}
 	case Health:
 		m.health = msg
+	case Programs:
+		m = m.hearPrograms(msg)
 	case feed.Answered:
 		if msg.Tag != "" && msg.Tag == m.count.taking.tag {
 			return m.recorded(msg)
@@ -325,6 +340,12 @@ func (m Model) outside(msg Msg) Model {
 		if m.at == copyingKey {
 			m.paper, m.line = m.paper.WithSaved(msg)
 		}
+	case Ordered:
+		return m.ordered(msg)
+	case BackupFolderChosen:
+		return m.backupFolderChosen(msg)
+	case FileSaved:
+		return m.fileSaved(msg)
 	case RunsAsService:
 		return m.say("admin.line_service")
 	case Surveyed, Rescued:
@@ -360,6 +381,8 @@ func (m Model) news(n feed.News) Model {
 		recovery:    n.State.Machines.Recovery,
 		confirmed:   n.State.Machines.Confirmed,
 		waiting:     waiting(&n.State.Queue),
+		open:        n.State.Queue.Day.Open,
+		level:       n.State.Machines.Level,
 		departments: before.departments, names: before.names, revision: before.revision,
 	}
 	if sealed := n.State.History.Sealed; len(sealed) > 0 {
@@ -397,7 +420,7 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 	case overview:
 		m.chosen = machines.ID(p.Row)
 	case more:
-		return m.morePicked(p.Row), nil
+		return m.morePicked(p.Row)
 	case surveying:
 		m.rescue.from = machines.ID(p.Row)
 	case spanning, choosingDepartment, choosingBy:

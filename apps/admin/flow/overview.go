@@ -58,7 +58,8 @@ func (m Model) ownPage() page.Page {
 var pages = map[place]func(Model) page.Page{
 	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
 	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
-	more: Model.morePage, switchingOff: Model.switchingOff,
+	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
+	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
 	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
 	provingKey: Model.provingKey, keptKey: Model.keptKey,
 	lost: Model.lost, surveying: Model.surveying, keying: Model.keying, agreeing: Model.agreeing,
@@ -83,6 +84,8 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	overview: Model.overviewDoes, renaming: Model.renamingDoes, removing: Model.removingDoes,
 	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
 	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
+	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
+	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
 	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
 	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
 	keying: Model.keyingDoes, agreeing: Model.agreeingDoes, rescued: Model.rescuedDoes,
@@ -110,7 +113,7 @@ func (m Model) overview() page.Page {
 			{Kind: page.List, ID: listID, Rows: m.rows()},
 			{Kind: page.Quiet, ID: "backup", Text: m.backup()},
 		},
-		Buttons: append(append(m.rescueButton(), m.moreButton()...), add),
+		Buttons: append(m.rescueButton(), moreButton(), add),
 	}
 	if one, ok := m.machine(); ok {
 		p.Right = m.details(one)
@@ -130,6 +133,9 @@ func (m Model) overviewDoes(id string) (Model, []Intent) {
 		return m.turn(more), nil
 	case !some:
 		return m, nil
+	case id == inspectID:
+		m.chosen, m.shot = one.ID, screenshot{}
+		return m.turn(inspecting), nil
 	case id == renameID:
 		m = m.turn(renaming)
 		m.chosen, m.typed = one.ID, one.Name
@@ -222,7 +228,7 @@ const maxAlarms = 2
 
 // alarms returns the problems that need attention.
 func (m Model) alarms() []page.Block {
-	var all []page.Block
+	all := m.screenAlarm()
 	add := func(w page.Weight, glyph string, t phrase.Text) {
 		all = append(all, page.Block{Kind: page.Note, Weight: w, Glyph: glyph, Text: t})
 	}
@@ -270,6 +276,8 @@ func (m Model) alarm(one machines.Machine) phrase.Text {
 	c, known := m.condition(one.ID)
 	name := nameOf(one)
 	switch {
+	case !m.printerTrouble(one).Empty():
+		return m.printerAlarm(one)
 	case !known:
 	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
 		return phrase.T("admin.alarm_silent", "Name", name)

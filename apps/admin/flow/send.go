@@ -20,7 +20,7 @@ func (m Model) send(c office.Command, next place) (Model, []Intent) {
 
 // answered handles the result of a command.
 func (m Model) answered(a feed.Answered) Model {
-	if a.Tag != m.pending {
+	if a.Tag == "" || a.Tag != m.pending {
 		return m
 	}
 	switch {

@@ -100,6 +100,9 @@ func (m Model) shown() (p page.Page, first bool) {
 		return m.ownPage(), m.at == overview || m.at == counted
 	}
 	p.Top = append(m.offlineAlarm(), p.Top...)
+	if first {
+		p.Top = append(m.screenAlarm(), p.Top...)
+	}
 	return p, first
 }
 

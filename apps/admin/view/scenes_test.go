@@ -10,6 +10,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
+	"okienko/internal/version"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"
@@ -17,6 +18,8 @@ import (
 )
 
 var warsaw = time.FixedZone("CET", 3600)
+
+var build = version.Build{Number: "0.3.540", Commit: "9beb424", Date: time.Date(2026, 11, 20, 0, 0, 0, 0, time.UTC)}
 
 // morning is Monday, 23 November 2026, 10:42.
 var morning = queue.At(time.Date(2026, 11, 23, 10, 42, 0, 0, warsaw))
@@ -57,7 +60,7 @@ func health() flow.Health {
 
 // window returns a window that has received the office's state.
 func window(s *office.State, h flow.Health, msgs ...flow.Msg) flow.Model {
-	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", CanRescue: true})
+	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", CanRescue: true, Build: build, Handbook: true})
 	for _, msg := range append([]flow.Msg{
 		feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true}, h, press("tab_machines"),
 	}, msgs...) {

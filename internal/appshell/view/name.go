@@ -23,11 +23,20 @@ func ShowName(w fyne.Window, name string) (hide func()) {
 	b := &banner{name: name, ground: canvas.NewRectangle(widgets.Day[widgets.Call]), text: canvas.NewText(name, widgets.Day[widgets.Ink])}
 	b.text.Alignment, b.text.TextStyle.Bold = fyne.TextAlignCenter, true
 	named := container.New(b, content, b.ground, b.text)
-	w.SetContent(named)
+	setContent(w, named)
 	return func() {
 		if w.Content() == named { // and not another page by now
-			w.SetContent(content)
+			setContent(w, content)
 		}
+	}
+}
+
+// setContent keeps the focus, so that a clerk can type on.
+func setContent(w fyne.Window, content fyne.CanvasObject) {
+	focused := w.Canvas().Focused()
+	w.SetContent(content)
+	if focused != nil {
+		w.Canvas().Focus(focused)
 	}
 }
 

@@ -14,7 +14,7 @@ func OutOfOrder(role string) fyne.CanvasObject {
 	p := &notice{}
 	objects := []fyne.CanvasObject{canvas.NewRectangle(widgets.Day[widgets.Ground])}
 	for _, lang := range i18n.Codes() {
-		for _, key := range []string{"out_of_order." + role, "out_of_order." + role + "_instead"} {
+		for _, key := range []string{"broken." + role, "broken." + role + "_instead"} {
 			p.texts = append(p.texts, i18n.Translate(lang, key, 0, nil))
 			objects = append(objects, widgets.NewParagraph("", widgets.TextStyle{}))
 		}

@@ -79,6 +79,8 @@ func (v *View) widgetsOf(b page.Block) *piece {
 		return v.paper(b)
 	case page.Calls, page.Queues:
 		return v.board(b)
+	case page.Photo:
+		return v.photo(b)
 	case page.Watch:
 		return v.watch(b)
 	}

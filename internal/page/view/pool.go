@@ -2,6 +2,7 @@ package view
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 
 	"okienko/internal/page"
 	"okienko/widgets"
@@ -11,7 +12,7 @@ import (
 // after a small change each widget stays where it was.
 type pool struct {
 	words, glyphs, cards, notes, fields, choices, lists, codes, keys, sheets, charts int
-	openers, tiles, papers, boards, heads, secrets                                   int
+	openers, tiles, papers, boards, heads, secrets, photos                           int
 
 	allWords   []*widgets.Paragraph
 	allGlyphs  []*widgets.IconImage
@@ -29,6 +30,7 @@ type pool struct {
 	allTiles   []*widgets.Tile
 	allPapers  []*paper
 	allBoards  []*board
+	allPhotos  []*canvas.Image
 	allHeads   []*widgets.WatchHeads
 }
 
@@ -61,7 +63,7 @@ type (
 func (p *pool) begin() {
 	p.words, p.glyphs, p.cards, p.notes, p.fields = 0, 0, 0, 0, 0
 	p.choices, p.lists, p.codes, p.keys, p.sheets, p.charts = 0, 0, 0, 0, 0, 0
-	p.openers, p.tiles, p.papers, p.boards, p.heads, p.secrets = 0, 0, 0, 0, 0, 0
+	p.openers, p.tiles, p.papers, p.boards, p.heads, p.secrets, p.photos = 0, 0, 0, 0, 0, 0, 0
 }
 
 // take returns the next free widget, creating one if necessary.
@@ -194,3 +196,7 @@ func (p *pool) tile() *widgets.Tile {
 func (p *pool) paper() *paper { return take(&p.allPapers, &p.papers, newPaper) }
 
 func (p *pool) board() *board { return take(&p.allBoards, &p.boards, newBoard) }
+
+func (p *pool) photo() *canvas.Image {
+	return take(&p.allPhotos, &p.photos, func() *canvas.Image { return canvas.NewImageFromImage(nil) })
+}

@@ -112,6 +112,26 @@ func (v *View) paper(b page.Block) *piece {
 	}
 }
 
+// photo shows a picture at the top left of its room, with a frame: a light screen has no edge of its own.
+func (v *View) photo(b page.Block) *piece {
+	const frame = 6
+	card, shown := v.pool.card(), v.pool.photo()
+	if shown.Image != b.Image {
+		shown.Image = b.Image
+		shown.Refresh()
+	}
+	size := b.Image.Bounds().Size()
+	return &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{card, shown},
+		place: func(x, y, width, height float32) {
+			scale := min((width-2*frame)/float32(size.X), (height-2*frame)/float32(size.Y))
+			width, height = scale*float32(size.X), scale*float32(size.Y)
+			place(card, x, y, width+2*frame, height+2*frame)
+			place(shown, x+frame, y+frame, width, height)
+		},
+	}
+}
+
 // board previews part of the hall display, in that display's colours.
 type board struct {
 	ground *canvas.Rectangle

@@ -1,0 +1,147 @@
+package flow
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/printer/printerstate"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Programs is what the programs that run now have reported. It is not in the log.
+type Programs struct{ Running []remote.Status }
+
+// programs holds the last reports.
+type programs struct {
+	running []remote.Status
+	since   queue.Moment                 // reports have been arriving since then
+	seen    map[machines.ID]queue.Moment // when each machine's window last reported
+}
+
+// goneAfter is how long a window may be missing before the manager hears of it. A restart is quicker.
+const goneAfter = 30 * time.Second
+
+func (m Model) hearPrograms(p Programs) Model {
+	if m.programs.since == 0 || !m.contact.Current { // without contact, silence says nothing
+		m.programs.since = m.now
+	}
+	seen := make(map[machines.ID]queue.Moment)
+	maps.Copy(seen, m.programs.seen)
+	for _, s := range p.Running {
+		if isWindow(s) {
+			seen[s.Machine] = m.now
+		}
+	}
+	m.programs.running, m.programs.seen = p.Running, seen
+	return m
+}
+
+func isWindow(s remote.Status) bool {
+	return s.Program != remote.Watchdog && s.Program != remote.Service
+}
+
+// program returns the report of a machine's program with the first of the names that runs.
+func (m Model) program(id machines.ID, names ...string) (remote.Status, bool) {
+	for _, name := range names {
+		for _, s := range m.programs.running {
+			if s.Machine == id && s.Program == name {
+				return s, true
+			}
+		}
+	}
+	return remote.Status{}, false
+}
+
+// window returns the report of a machine's window, preferably that of its role.
+func (m Model) window(one machines.Machine) (remote.Status, bool) {
+	names := []string{string(one.Role)}
+	for _, r := range machines.Roles() {
+		names = append(names, string(r))
+	}
+	return m.program(one.ID, names...)
+}
+
+// reporter returns the program that speaks for a machine: its window, or whatever else runs.
+func (m Model) reporter(one machines.Machine) (remote.Status, bool) {
+	if s, runs := m.window(one); runs && !m.outOfOrder(one) {
+		return s, true
+	}
+	return m.program(one.ID, remote.Watchdog, remote.Service)
+}
+
+func (m Model) outOfOrder(one machines.Machine) bool {
+	s, _ := m.program(one.ID, remote.Watchdog)
+	return s.GaveUp
+}
+
+func isPublic(program string) bool {
+	return program == string(machines.Kiosk) || program == string(machines.Hall)
+}
+
+// screenIsDark reports whether a kiosk or display that has run before is missing during office hours.
+func (m Model) screenIsDark(one machines.Machine) bool {
+	ranBefore := slices.ContainsFunc(one.Processes, func(p machines.Process) bool { return strings.HasPrefix(p.Place, string(one.Role)) })
+	allReport := m.office.level >= office.RollOutLevel // older programs do not
+	return isPublic(string(one.Role)) && ranBefore && allReport && m.office.open && m.contact.Current &&
+		m.programs.since > 0 && m.now.Since(max(m.programs.since, m.programs.seen[one.ID])) > goneAfter
+}
+
+// printerTrouble returns what a machine's printer needs, if anything.
+func (m Model) printerTrouble(one machines.Machine) phrase.Text {
+	s, _ := m.program(one.ID, string(machines.Kiosk))
+	if c := printerstate.Condition(s.Printer); c == "" || c == printerstate.NoPrinter || !c.TellStaff() {
+		return phrase.Text{}
+	}
+	return printerText(s.Printer)
+}
+
+func printerText(condition string) phrase.Text {
+	return phrase.T("printer." + strings.ReplaceAll(condition, "-", "_"))
+}
+
+// programState returns the trouble of a machine's programs in a few words, if there is any.
+func (m Model) programState(one machines.Machine) phrase.Text {
+	s, _ := m.window(one)
+	switch {
+	case m.outOfOrder(one):
+		return phrase.T("admin.state_out_of_order")
+	case m.screenIsDark(one):
+		return phrase.T("admin.state_dark")
+	case !m.printerTrouble(one).Empty():
+		return phrase.T("admin.state_printer")
+	case isPublic(s.Program) && s.Sound != "" && s.Sound != remote.SoundOK:
+		return phrase.T("admin.sound." + string(s.Sound))
+	}
+	return phrase.Text{}
+}
+
+// screenAlarm returns an alarm for the first kiosk or display that residents cannot use. Every tab
+// shows it.
+func (m Model) screenAlarm() []page.Block {
+	for _, one := range m.list() {
+		key := "admin.alarm_out_of_order"
+		if !m.outOfOrder(one) {
+			if key = "admin.alarm_dark"; !m.screenIsDark(one) {
+				continue
+			}
+		}
+		return []page.Block{{Kind: page.Note, ID: "screen_alarm", Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", nameOf(one))}}
+	}
+	return nil
+}
+
+func (m Model) printerAlarm(one machines.Machine) phrase.Text {
+	trouble := m.printerTrouble(one)
+	if trouble.Empty() {
+		return trouble
+	}
+	return phrase.T("admin.alarm_printer", "Name", nameOf(one), "Trouble", i18n.Say(m.look.Lang, trouble))
+}

@@ -1,0 +1,87 @@
+package flow
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/machines"
+)
+
+// SaveAnswers asks for an invitation for several machines, and for an answer file with it. The result
+// is FileSaved.
+type SaveAnswers struct {
+	Invite
+	Places int
+}
+
+// The field and the button of the page.
+const (
+	placesID   = "places"
+	withdrawID = "withdraw"
+)
+
+func (m Model) rollingOut() page.Page {
+	role, power, effect := m.roleAndPower()
+	role.Options = role.Options[:len(role.Options)-1] // a manager's computer could invite others
+	save, _ := m.allowed(onward("admin.do_save_answers", "save"), machines.InviteMachine{})
+	p := page.Page{
+		Title: phrase.T("admin.way_roll_out"), Share: 0.6, Focus: roleID,
+		Left:    []page.Block{role, power, effect, {Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed}},
+		Right:   []page.Block{{Kind: page.Body, Text: phrase.T("admin.roll_out_how")}, {Kind: page.Body, Text: phrase.T("admin.roll_out_secret")}},
+		Buttons: []screen.Item{back(), save},
+	}
+	if open := m.openRollOuts(); len(open) > 0 {
+		places := 0
+		for _, i := range open {
+			places += i.Places
+		}
+		withdraw, _ := m.allowed(page.Button(withdrawID, phrase.T("admin.do_withdraw"), "cross"), machines.CancelInvitation{})
+		p.Right = append(p.Right,
+			page.Block{Kind: page.Note, ID: "open", Glyph: "key", Text: phrase.Plural("admin.roll_out_open", places)},
+			page.Block{Kind: page.Actions, Items: []screen.Item{withdraw}},
+		)
+	}
+	return p
+}
+
+// openRollOuts returns the invitations of answer files that still admit machines.
+func (m Model) openRollOuts() (open []machines.Invitation) {
+	for _, i := range m.office.invitations {
+		if i.Places > 0 && i.Open(m.now) {
+			open = append(open, i)
+		}
+	}
+	return open
+}
+
+func (m Model) rollingOutDoes(id string) (Model, []Intent) {
+	places, err := strconv.Atoi(strings.TrimSpace(m.typed))
+	switch i := m.invite; {
+	case id == backID:
+		return m.turn(more), nil
+	case id == withdrawID:
+		return m.withdrawRollOuts()
+	case i.asked:
+		return m, nil
+	case i.role == "":
+		return m.say("admin.line_no_role"), nil
+	case err != nil || places < 1 || places > machines.MaxPlaces:
+		return m.say("admin.line_places", "Most", strconv.Itoa(machines.MaxPlaces)), nil
+	}
+	m.invite.asked, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
+	i := m.invite
+	return m, []Intent{SaveAnswers{Invite{Name: i18n.Say(m.look.Lang, roleText(i.role)), Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn}, places}}
+}
+
+func (m Model) withdrawRollOuts() (_ Model, intents []Intent) {
+	for _, i := range m.openRollOuts() {
+		intents = append(intents, feed.Send{Command: machines.CancelInvitation{Invitation: i.ID}})
+	}
+	m.line = page.Line{}
+	return m, intents
+}

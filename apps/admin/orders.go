@@ -1,0 +1,81 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"image/jpeg"
+	"slices"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/cluster"
+	"okienko/internal/remote"
+	"okienko/office/machines"
+)
+
+// watchPrograms polls the members for the programs' reports until ctx is done.
+func (m *manager) watchPrograms(ctx context.Context) {
+	again := time.NewTicker(cluster.ReportEvery)
+	defer again.Stop()
+	for {
+		m.loop.Send(flow.Programs{Running: m.programs(ctx)})
+		select {
+		case <-ctx.Done():
+			return
+		case <-again.C:
+		}
+	}
+}
+
+func (m *manager) programs(ctx context.Context) []remote.Status {
+	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
+	defer cancel()
+	return cluster.Programs(ctx, m.rescuer.identity, m.rescuer.members())
+}
+
+// askAt puts a question to the member of one machine, and returns a catalogue key if that fails.
+func (m *manager) askAt(ctx context.Context, id machines.ID, about string, asked, told any) (why string) {
+	addresses := slices.DeleteFunc(m.rescuer.members(), func(one cluster.Member) bool { return one.ID != string(id) })
+	return whyNot(m.link.Client().AskAt(ctx, addresses, about, asked, told), "refusal."+cluster.NotRunning)
+}
+
+// whyNot returns the catalogue key for a refused question, silent for one without an answer, or "".
+func whyNot(err error, silent string) string {
+	var refused *cluster.RefusedError
+	switch {
+	case errors.As(err, &refused):
+		return "refusal." + refused.Code
+	case err != nil:
+		return silent
+	}
+	return ""
+}
+
+func (m *manager) give(ctx context.Context, o flow.Order) (data []byte, why string) {
+	var r remote.Result
+	if why = m.askAt(ctx, o.Via, cluster.AboutOrder, o.Order, &r); why == "" && !r.Done {
+		why = "refusal.failed"
+	}
+	return r.Data, why
+}
+
+func (m *manager) order(ctx context.Context, o flow.Order) {
+	data, why := m.give(ctx, o)
+	result := flow.Ordered{Machine: o.Machine, Action: o.Action, Why: why}
+	if why == "" && o.Action == remote.Picture {
+		const maxSide = 2000 // a kiosk is not trusted
+		size, err := jpeg.DecodeConfig(bytes.NewReader(data))
+		if err == nil && max(size.Width, size.Height) <= maxSide {
+			result.Picture, _ = jpeg.Decode(bytes.NewReader(data))
+		}
+		if result.Picture == nil {
+			result.Why = "refusal.failed"
+		}
+	}
+	m.loop.Send(result)
+}
+
+func (m *manager) chooseBackupFolder(ctx context.Context, c flow.ChooseBackupFolder) {
+	m.loop.Send(flow.BackupFolderChosen{Why: m.askAt(ctx, c.Machine, cluster.AboutBackupFolder, c.Folder, nil)})
+}

@@ -1,0 +1,41 @@
+package main
+
+import (
+	"context"
+	"io"
+	"slices"
+
+	"okienko/apps/admin/flow"
+	"okienko/cluster"
+	"okienko/internal/config"
+	"okienko/office/machines"
+)
+
+// exampleSettings shows, as comments, what an answer file can say besides the invitation.
+var exampleSettings = map[machines.Role]string{
+	machines.Kiosk: "# kiosk:\n#   printer: tcp:10.0.0.9:9100\n#   head: 80\n",
+	machines.Desk:  "# desk:\n#   number: 3\n",
+	machines.Hall:  "# hall:\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
+}
+
+// saveAnswers makes an invitation for a roll-out, and saves it as an answer file.
+func (m *manager) saveAnswers(ctx context.Context, s flow.SaveAnswers) {
+	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
+	defer cancel()
+	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Places: s.Places})
+	if err != nil {
+		m.loop.Send(flow.FileSaved{Why: whyNot(err, "admin.line_no_code")})
+		return
+	}
+	a := config.Answers{Invitation: made.Text, Settings: exampleSettings[s.Role]}
+	for _, one := range m.rescuer.office().Machines { // the inviting one may be off tomorrow
+		if one.SharesSecrets() {
+			a.At = append(a.At, one.Addresses...)
+		}
+	}
+	a.At = slices.DeleteFunc(a.At, func(address string) bool { return slices.Contains(made.Addresses, address) })
+	m.saveDocument("okienko-answers-"+string(s.Role)+".yaml", func(w io.Writer) error {
+		_, err := io.WriteString(w, config.WriteAnswers(a))
+		return err
+	})
+}

@@ -1,0 +1,97 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"path"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"sync"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/cluster"
+	"okienko/internal/appshell"
+	"okienko/internal/durable"
+	"okienko/internal/logfile"
+	"okienko/internal/remote"
+	"okienko/internal/version"
+	"okienko/office/machines"
+)
+
+// summary is "office.json" of a support file. It has no names, of computers either: they are often
+// called after the people who use them.
+type summary struct {
+	Version  string             `json:"version"`
+	System   string             `json:"system"`
+	MadeAt   machines.ID        `json:"made_at"`
+	Level    int                `json:"level"`
+	Machines []machines.Machine `json:"machines"`
+	Health   cluster.Health     `json:"health"`
+	Programs []remote.Status    `json:"programs"`
+}
+
+// saveSupport writes a file for support into the user's documents, with whatever can be had now.
+func (m *manager) saveSupport(ctx context.Context, s flow.SaveSupport) {
+	self := m.rescuer.identity.Machine
+	files := make(map[string]string)
+	addLogs(files, self, logfile.Tails(m.data))
+	var mu sync.Mutex // guards files
+	var all sync.WaitGroup
+	for _, o := range s.Logs {
+		all.Go(func() {
+			var logs map[string]string
+			data, _ := m.give(ctx, o) // a machine that does not answer is left out
+			_ = json.Unmarshal(data, &logs)
+			mu.Lock()
+			defer mu.Unlock()
+			addLogs(files, string(o.Machine), logs)
+		})
+	}
+	text, _ := json.MarshalIndent(m.summary(ctx), "", "  ") // plain fields: it cannot fail
+	all.Wait()
+	files["office.json"] = string(text)
+	now := time.Now()
+	m.saveDocument(logfile.SupportName(now), func(w io.Writer) error { return logfile.WriteZip(w, files, now) })
+}
+
+// logName matches the file names that another machine may put into the archive.
+var logName = regexp.MustCompile(`^[a-z-]+\.log$`)
+
+func addLogs(files map[string]string, machine string, logs map[string]string) {
+	for name, text := range logs {
+		if logName.MatchString(name) {
+			files[path.Join(machine, name)] = text
+		}
+	}
+}
+
+func (m *manager) summary(ctx context.Context) summary {
+	register := m.rescuer.office()
+	s := summary{
+		Version: version.Text(), System: runtime.GOOS + "/" + runtime.GOARCH, MadeAt: machines.ID(m.rescuer.identity.Machine),
+		Level: register.Level, Machines: register.Present(), Programs: m.programs(ctx),
+	}
+	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
+	defer cancel()
+	_ = m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &s.Health) // a silent office is worth a file, too
+	for i := range s.Machines {
+		s.Machines[i].Name = ""
+	}
+	for i := range s.Health.Machines {
+		s.Health.Machines[i].BackupDir = "" // it may lie in a user's home
+	}
+	return s
+}
+
+// saveDocument writes a new file among the user's documents, for this user alone, and tells the flow.
+func (m *manager) saveDocument(name string, fill func(io.Writer) error) {
+	saved := flow.FileSaved{Path: unusedPath(filepath.Join(appshell.Documents(), name))}
+	if err := durable.Write(saved.Path, 0o600, fill); err != nil {
+		m.log.Warn("a file is not saved", "error", err)
+		saved.Why = "admin.line_not_saved"
+	}
+	m.loop.Send(saved)
+}

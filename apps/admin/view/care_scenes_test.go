@@ -1,0 +1,68 @@
+package view_test
+
+import (
+	"image"
+	"image/jpeg"
+	"os"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// careScenes returns the pages on which computers are rolled out, inspected and upgraded.
+func careScenes() map[string]flow.Model {
+	kiosk := remote.Status{
+		Machine: "m-2", Program: "kiosk", Version: build.String(), Started: morning.Add(-290 * time.Hour), Printer: "paper-low", Sound: remote.SoundOK,
+	}
+	running := flow.Programs{Running: []remote.Status{kiosk, {Machine: "m-2", Program: remote.Watchdog, Crashes: 1}}}
+	gaveUp := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
+	h := health()
+	h.Machines[1].BackupFolder, h.Machines[1].Version = "/mnt/kopie/okienko", build.String()
+	inspect := func(p flow.Programs, more ...flow.Msg) flow.Model {
+		return window(town(), h, append([]flow.Msg{p, pick("m-2"), press("inspect")}, more...)...)
+	}
+	return map[string]flow.Model{
+		"machine":       inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"machine-down":  inspect(gaveUp, press("restart")),
+		"out-of-order":  window(town(), h, gaveUp, pick("m-2")),
+		"backup-folder": inspect(running, press("backup_folder"), write("backup_folder", "/mnt/nas"), flow.BackupFolderChosen{Why: "refusal.backup_folder_missing"}),
+		"roll-out":      rollOut(),
+		"upgrade":       upgrade(),
+		"about":         keyed(way("about")),
+	}
+}
+
+func kioskScreen() image.Image {
+	f, err := os.Open("testdata/kiosk-screen.jpg")
+	if err != nil {
+		panic(err)
+	}
+	defer f.Close()
+	picture, err := jpeg.Decode(f)
+	if err != nil {
+		panic(err)
+	}
+	return picture
+}
+
+func rollOut() flow.Model {
+	s := town()
+	s.Machines.Invitations = []machines.Invitation{{ID: code.Invitation, Places: 14, Tries: machines.Tries, Expires: morning.Add(time.Hour)}}
+	return window(s, health(), press("more"), way("roll_out"), choose("role", 1), write("places", "14"), press("next"),
+		flow.FileSaved{Path: "/home/anna/Dokumenty/okienko-answers-desk.yaml"})
+}
+
+// upgrade is an office in which the manager's computer and one desk have the new version.
+func upgrade() flow.Model {
+	s, h := town(), health()
+	s.Machines.Level = office.Level - 1
+	h.Machines[0].Version, s.Machines.Machines[3].Version = build.String(), build.String()
+	h.Machines[0].Leads, h.Machines[1].Leads = false, true
+	for i := range s.Machines.Machines {
+		s.Machines.Machines[i].Processes = []machines.Process{{Place: "desk-1"}}
+	}
+	return window(s, h, press("more"), way("upgrade"))
+}
