@@ -79,10 +79,10 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages windows setup setup-test setup-bench clean
+.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows setup setup-test setup-bench clean
 
 help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 run: $(if $(DISPLAY),,setup-test) build ## start the example office: three members, kiosk, desk and hall
 	@$(GO) run -tags $(FINAL) ./examples/morning $(if $(DISPLAY),,-headless)
@@ -202,8 +202,24 @@ build: setup ## build the programs into build/bin
 PACK = CGO_ENABLED=0 $(GO) run -trimpath $(STAMP) ./fyne-cross/pack -stamp "$(VERSION)" -tags $(FINAL)
 
 packages: setup ## deb, rpm and MSI into build/packages. Fewer: FOR=linux-amd64,windows-amd64 ROLES=kiosk,admin
-	@.ci/setup packages
+	@.ci/setup packages "$(FOR)"
 	@$(PACK) -for "$(FOR)" -roles "$(ROLES)"
+
+PREFIX ?= /usr/local
+
+install: setup ## programs, handbook and menu entries, with no services: PREFIX=/usr/local, DESTDIR=
+	@$(PACK) -install "$(PREFIX)" -destdir "$(DESTDIR)"
+
+uninstall: ## remove them again; the office's data stay
+	cd "$(DESTDIR)$(PREFIX)" && rm -rf lib/okienko/handbook && \
+		rm -f $(foreach a,$(APPS) member,bin/okienko-$(a) lib/okienko/okienko-$(a)) lib/okienko/LICENSE lib/okienko/NOTICES.txt \
+			share/applications/pl.okienko.*.desktop share/icons/hicolor/*/apps/pl.okienko.* && \
+		{ [ ! -d lib/okienko ] || rmdir --ignore-fail-on-non-empty lib/okienko; }
+
+test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
+	@.ci/setup test-packages
+	@$(MAKE) --no-print-directory packages FOR=linux-amd64,linux-arm64
+	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/packages -args -tags $(FINAL)
 
 windows: setup ## cross-build the programs for Windows, into build/windows
 	@$(PACK) -for windows-amd64

@@ -1,10 +1,71 @@
 package main
 
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+)
+
 func (b *builder) packLinux(on platform) error {
+	if err := b.compileAll(on); err != nil {
+		return err
+	}
+	nfpm, err := filepath.Abs(filepath.Join(b.work, "nfpm"))
+	if err != nil {
+		return err
+	}
+	if err := b.run(nil, "go", "-C", filepath.Join("fyne-cross", "tools"), "build", "-buildvcs=false", "-o", nfpm, "github.com/goreleaser/nfpm/v2/cmd/nfpm"); err != nil {
+		return err
+	}
+	for _, p := range b.products {
+		if err := b.packLinuxProduct(nfpm, on, packaged(p)); err != nil {
+			return fmt.Errorf("pack %s for %s: %w", p.Package(), on, err)
+		}
+	}
+	return nil
+}
+
+func (b *builder) compileAll(on platform) error {
 	for _, app := range b.apps() {
 		if err := b.compile(on, app); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (b *builder) packLinuxProduct(nfpm string, on platform, p linuxProduct) error {
+	documents, err := b.documentFiles(on, p.Folder, p.Programs())
+	if err != nil {
+		return err
+	}
+	stage := filepath.Join(b.work, on.String(), p.Role)
+	files := slices.Concat(b.programFiles(on, p, "/usr"), documents, p.systemFiles())
+	if err := os.RemoveAll(stage); err != nil {
+		return err
+	}
+	if err := writeFiles(stage, p, slices.Concat(files, scripts)); err != nil {
+		return err
+	}
+	for _, format := range []string{"deb", "rpm"} {
+		config, target := filepath.Join(stage, format+".json"), filepath.Join(b.out, b.linuxName(format, on, p.product))
+		if err := writeJSON(config, b.nfpmConfig(format, on, p, stage, files)); err != nil {
+			return err
+		}
+		fmt.Println("packing", target)
+		if err := b.run([]string{"NFPM_PASSPHRASE=" + os.Getenv(passphraseVariable)}, nfpm, "package", "--config", config, "--packager", format, "--target", target); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// linuxName returns the name of a package's file, by the custom of its format.
+func (b *builder) linuxName(format string, on platform, p product) string {
+	if format == "rpm" {
+		arch := map[string]string{"amd64": "x86_64", "arm64": "aarch64"}[on.Arch]
+		return fmt.Sprintf("%s-%s-1.%s.rpm", p.Package(), b.build.Number, arch)
+	}
+	return fmt.Sprintf("%s_%s_%s.deb", p.Package(), b.build.Number, on.Arch)
 }

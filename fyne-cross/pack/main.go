@@ -2,6 +2,7 @@
 //
 //	make packages
 //	make packages FOR=linux-amd64 ROLES=kiosk,admin
+//	make install PREFIX=/opt/okienko
 package main
 
 import (
@@ -34,8 +35,16 @@ func main() {
 	flag.StringVar(&b.out, "out", filepath.Join("build", "packages"), "folder for the packages")
 	platforms := flag.String("for", "", "platforms, with commas; all if empty")
 	roles := flag.String("roles", "", "packages, with commas; all if empty")
+	prefix := flag.String("install", "", "install under this prefix, and build no packages")
+	destdir := flag.String("destdir", "", "with -install: the folder that stands for /")
 	flag.Parse()
-	if err := b.packAll(*platforms, *roles); err != nil {
+	var err error
+	if *prefix != "" {
+		err = b.install(*prefix, *destdir)
+	} else {
+		err = b.packAll(*platforms, *roles)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
@@ -44,6 +53,9 @@ func main() {
 func (b *builder) packAll(platforms, roles string) error {
 	if b.build.Commit == "" {
 		return errors.New("the version is unknown: run \"make packages\" in a git clone")
+	}
+	if shallow, _ := output("git", "rev-parse", "--is-shallow-repository"); shallow == "true" {
+		return errors.New("the version counts commits, and this clone lacks some: run \"git fetch --unshallow\"")
 	}
 	all, err := loadProducts()
 	if err != nil {
@@ -67,8 +79,11 @@ func (b *builder) packAll(platforms, roles string) error {
 		if err := pack(on); err != nil {
 			return err
 		}
+		if err := b.writeSBOMs(on); err != nil {
+			return err
+		}
 	}
-	return nil
+	return b.writeSums()
 }
 
 // handbook returns the folder of the built handbook.

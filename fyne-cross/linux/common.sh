@@ -1,0 +1,22 @@
+#!/bin/sh
+set -e
+
+# It exists from the installation to the removal, so that an upgrade neither enables a unit nor
+# opens a port that the administrator has closed.
+enabled=/var/lib/{{.Package}}.enabled
+
+has() { command -v "$1" >/dev/null; }
+
+# booted fails while an image of a system is being prepared.
+booted() { [ -d /run/systemd/system ]; }
+
+{{- if not .System}}
+
+# for_users runs systemctl in the systemd of each user who is signed in.
+for_users() {
+    booted || return 0
+    for uid in $(systemctl list-units --state=running --plain --no-legend 'user@*' | sed 's/^user@\([0-9]*\).*/\1/'); do
+        systemctl --user --machine="$(id -nu "$uid")@" "$@" || true
+    done
+}
+{{- end}}

@@ -1,0 +1,7 @@
+<?xml version="1.0" encoding="utf-8"?>
+<service>
+  <short>{{.Name}}</short>
+  <description>The office's log, and finding the office on the network</description>
+  <port protocol="tcp" port="7411"/>
+  <port protocol="udp" port="7411"/>
+</service>

@@ -1,0 +1,70 @@
+{{template "common.sh" .}}
+{{- if .System}}
+add_user() {
+    getent group okienko >/dev/null || groupadd --system okienko
+    getent passwd okienko >/dev/null ||
+        useradd --system --gid okienko --home-dir /var/lib/okienko --no-create-home --shell /usr/sbin/nologin --comment Okienko okienko
+    for group in lp dialout audio video render; do
+        if getent group "$group" >/dev/null; then
+            usermod --append --groups "$group" okienko
+        fi
+    done
+    install -d -m 0700 -o okienko -g okienko /var/lib/okienko
+    # The invitation in it admits a machine to the office.
+    if [ -f /etc/okienko/answers.yaml ]; then
+        chown root:okienko /etc/okienko/answers.yaml
+        chmod 0640 /etc/okienko/answers.yaml
+        chmod a+x /etc/okienko
+    fi
+}
+
+start() {
+    systemctl --quiet enable {{.Units}}
+    booted || return 0
+    systemctl start okienko-member.service || true
+{{- if .Unattended}}
+    if systemctl --quiet is-active display-manager.service; then
+        echo "{{.Name}} takes the place of the desktop at the next boot. To start it now: systemctl start {{.Package}}"
+    else
+        systemctl start --no-block {{.Package}}.service
+    fi
+{{- end}}
+}
+{{- else}}
+# Without systemd a window starts the member.
+start() {
+    has systemctl || return 0
+    systemctl --quiet --global enable {{.Units}}
+    for_users start {{.Units}}
+}
+{{- end}}
+
+open_port() {
+    if has ufw && LC_ALL=C ufw status 2>/dev/null | grep -q '^Status: active'; then
+        ufw allow {{.Package}} || return
+    fi
+    if has firewall-cmd && firewall-cmd --quiet --state 2>/dev/null; then
+        firewall-cmd --quiet --reload && firewall-cmd --quiet --permanent --add-service={{.Package}} && firewall-cmd --quiet --reload
+    fi
+}
+
+[ -d /etc/okienko ] || install -d -m 0755 /etc/okienko
+update-alternatives --install /usr/bin/okienko-member okienko-member {{.Folder}}/okienko-member {{.Priority}}
+{{- if .HasWindow}} \
+    --slave /usr/share/applications/pl.okienko.handbook.desktop okienko-handbook {{.Folder}}/handbook.desktop
+{{- end}}
+{{- if .System}}
+add_user
+if booted; then
+    systemctl daemon-reload
+fi
+{{- else}}
+for_users daemon-reload
+{{- end}}
+
+# An upgrade restarts nothing: the service and the watchdog notice the new programs.
+if [ ! -e "$enabled" ]; then
+    open_port || echo "The firewall was not changed. Open TCP and UDP port 7411." >&2
+    start
+    : >"$enabled"
+fi

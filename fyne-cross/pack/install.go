@@ -1,0 +1,57 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"runtime"
+
+	"okienko/fyne-cross/handbook"
+)
+
+// install builds all programs for this machine and puts them under a prefix, with no services.
+// destdir is put before each path that is written, and appears in no file.
+func (b *builder) install(prefix, destdir string) (err error) {
+	if !path.IsAbs(prefix) {
+		return fmt.Errorf("PREFIX=%s is not a full path: write it as in PREFIX=$HOME/.local", prefix)
+	}
+	if b.products, err = loadProducts(); err != nil {
+		return err
+	}
+	on := platform{OS: runtime.GOOS, Arch: runtime.GOARCH}
+	if err := errors.Join(handbook.Write(b.handbook(), b.build.String()), b.compileAll(on)); err != nil {
+		return err
+	}
+	err = b.installFiles(on, prefix, destdir)
+	if errors.Is(err, fs.ErrPermission) {
+		return fmt.Errorf("%w\nRun it as root, or choose a folder of your own: make install PREFIX=$HOME/.local", err)
+	}
+	if err == nil {
+		fmt.Printf("Okienko %s is installed. Start %s to create an office.\n", b.build, path.Join(prefix, "bin", "okienko-admin"))
+	}
+	return err
+}
+
+func (b *builder) installFiles(on platform, prefix, destdir string) error {
+	folder := path.Join(prefix, "lib", "okienko")
+	shared, err := b.documentFiles(on, folder, b.apps())
+	if err != nil {
+		return err
+	}
+	shared = append(shared,
+		file{path: path.Join(prefix, "bin", "okienko-member"), link: path.Join(folder, "okienko-member")},
+		file{path: path.Join(prefix, "share/applications/pl.okienko.handbook.desktop"), mode: 0o644, template: "handbook.desktop"})
+	if err := os.RemoveAll(filepath.Join(destdir, folder, "handbook")); err != nil { // of an earlier version
+		return err
+	}
+	for _, one := range b.products {
+		p := linuxProduct{one, folder}
+		if err := writeFiles(destdir, p, b.programFiles(on, p, prefix)); err != nil {
+			return err
+		}
+	}
+	return writeFiles(destdir, linuxProduct{Folder: folder}, shared)
+}

@@ -1,0 +1,88 @@
+package main
+
+import "slices"
+
+// A need is one dependency under its names in the two formats. For rpm they are libraries and
+// programs where possible, since Fedora, RHEL and SUSE name their packages differently.
+type need struct{ deb, rpm string }
+
+func library(deb, soname string) need { return need{deb, soname + "()(64bit)"} }
+
+var (
+	// GLFW opens most of these at run time, so no tool finds them in the program.
+	windowNeeds = []need{
+		{"libc6 (>= 2.34)", "libc.so.6(GLIBC_2.34)(64bit)"},
+		library("libgl1", "libGL.so.1"),
+		library("libx11-6", "libX11.so.6"),
+		library("libxcursor1", "libXcursor.so.1"),
+		library("libxi6", "libXi.so.6"),
+		library("libxinerama1", "libXinerama.so.1"),
+		library("libxrandr2", "libXrandr.so.2"),
+		library("libxrender1", "libXrender.so.1"),
+		library("libxxf86vm1", "libXxf86vm.so.1"),
+		{"libgl1-mesa-dri", "(mesa-dri-drivers or Mesa-dri)"}, // draws without a graphics driver
+	}
+	// On ARM, Fyne draws with OpenGL ES.
+	armNeeds = []need{library("libegl1", "libEGL.so.1"), library("libgles2", "libGLESv2.so.2")}
+
+	systemNeeds = []need{{"systemd", "systemd"}, {"passwd", "/usr/sbin/useradd"}}
+
+	sessionNeeds = []need{
+		{"xinit", "/usr/bin/xinit"},
+		{"xauth", "/usr/bin/xauth"},
+		{"xserver-xorg-core", "/usr/bin/Xorg"},
+		{"xserver-xorg-input-libinput", "(xorg-x11-drv-libinput or xf86-input-libinput)"},
+		{"kbd", "kbd"},
+		{"login", "util-linux"},
+		{"libpam-systemd", "(systemd-pam or suse-release)"}, // SUSE has it in systemd
+		{"espeak-ng", "espeak-ng"},
+		{"pulseaudio | pipewire-pulse", "(pipewire-pulseaudio or pulseaudio)"},
+	}
+)
+
+// depends returns what the product cannot run without.
+func (p linuxProduct) depends(on platform) []need {
+	all := []need{{rpm: "/usr/sbin/update-alternatives"}} // dpkg has its own
+	if p.HasWindow() {
+		all = append(all, windowNeeds...)
+		if on.Arch == "arm64" {
+			all = append(all, armNeeds...)
+		}
+	}
+	if p.System() {
+		all = append(all, systemNeeds...)
+	}
+	if p.Unattended() {
+		all = append(all, sessionNeeds...)
+	}
+	return all
+}
+
+// recommends returns what only some of its features take.
+func (p linuxProduct) recommends() []need {
+	switch {
+	case p.Unattended():
+		return []need{{"x11-xserver-utils", "/usr/bin/xrandr"}} // to turn the screen
+	case p.HasWindow():
+		return []need{{"xdg-utils", "xdg-utils"}, {"polkitd | policykit-1", "polkit"}} // for the handbook, and to start at boot
+	}
+	return nil
+}
+
+// conflicts returns the other packages that own the user okienko and its service.
+func (p linuxProduct) conflicts() []string {
+	if !p.System() {
+		return nil
+	}
+	return slices.DeleteFunc([]string{"okienko-kiosk", "okienko-hall", "okienko-member"}, func(name string) bool { return name == p.Package() })
+}
+
+// namesIn returns the needs as a format calls them.
+func namesIn(format string, needs []need) (names []string) {
+	for _, n := range needs {
+		if name := map[string]string{"deb": n.deb, "rpm": n.rpm}[format]; name != "" {
+			names = append(names, name)
+		}
+	}
+	return names
+}

@@ -1,0 +1,129 @@
+package main
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+
+	"okienko/fyne-cross/linux"
+)
+
+// A linuxProduct is a product at its place on a Linux machine. The templates read its methods.
+type linuxProduct struct {
+	product
+	Folder string // of the programs and the handbook
+}
+
+func packaged(p product) linuxProduct { return linuxProduct{p, "/usr/lib/okienko/" + p.Role} }
+
+// System reports whether the product runs as the user okienko, and not as whoever is signed in.
+func (p linuxProduct) System() bool { return p.Unattended() || !p.HasWindow() }
+
+// Units returns the product's systemd units, with spaces.
+func (p linuxProduct) Units() string {
+	switch {
+	case p.Unattended():
+		return p.Package() + ".service okienko-member.service"
+	case p.System():
+		return "okienko-member.service"
+	}
+	return p.Package() + "-member.service"
+}
+
+// Priority decides whose member is /usr/bin/okienko-member. The member's own package comes last,
+// because the handbook's menu entry goes with the choice.
+func (p linuxProduct) Priority() int {
+	return map[string]int{"admin": 50, "desk": 40, "kiosk": 30, "hall": 20, "member": 10}[p.Role]
+}
+
+// A file is something to install. One of from, link and template says what it holds.
+type file struct {
+	path     string
+	mode     fs.FileMode
+	from     string // a path on this machine
+	link     string // the target of a symbolic link
+	template string // a name in fyne-cross/linux
+}
+
+// content returns the bytes of a file that is no link.
+func (f file) content(p linuxProduct) ([]byte, error) {
+	if f.template != "" {
+		return linux.Fill(f.template, p)
+	}
+	return os.ReadFile(f.from)
+}
+
+// programFiles returns the product's programs, their links in prefix/bin, and its menu entry.
+// The link to the member is left out: several packages offer one.
+func (b *builder) programFiles(on platform, p linuxProduct, prefix string) (all []file) {
+	for _, app := range p.Programs() {
+		name := "okienko-" + app
+		all = append(all, file{path: path.Join(p.Folder, name), mode: 0o755, from: b.program(on, app)})
+		if app != "member" {
+			all = append(all, file{path: path.Join(prefix, "bin", name), link: path.Join(p.Folder, name)})
+		}
+	}
+	if !p.HasWindow() {
+		return all
+	}
+	icons := path.Join(prefix, "share/icons/hicolor")
+	return append(all,
+		file{path: path.Join(prefix, "share/applications", p.ID+".desktop"), mode: 0o644, template: "program.desktop"},
+		file{path: path.Join(icons, "256x256/apps", p.ID+".png"), mode: 0o644, from: p.Icon},
+		file{path: path.Join(icons, "scalable/apps", p.ID+".svg"), mode: 0o644, from: filepath.Join("fyne-cross", "icons", p.Role+".svg")},
+	)
+}
+
+// documentFiles returns the handbook and the licences of the given programs, for a folder.
+func (b *builder) documentFiles(on platform, folder string, apps []string) ([]file, error) {
+	notices, err := b.notices(b.programs(on, apps)...)
+	if err != nil {
+		return nil, err
+	}
+	all := []file{
+		{path: path.Join(folder, "LICENSE"), mode: 0o644, from: "LICENSE"},
+		{path: path.Join(folder, "NOTICES.txt"), mode: 0o644, from: notices},
+	}
+	err = fs.WalkDir(os.DirFS(b.handbook()), ".", func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && !entry.IsDir() {
+			all = append(all, file{path: path.Join(folder, "handbook", name), mode: 0o644, from: filepath.Join(b.handbook(), name)})
+		}
+		return err
+	})
+	return all, err
+}
+
+// systemFiles returns what only a package installs: units, the session and firewall profiles.
+func (p linuxProduct) systemFiles() []file {
+	filled := func(path, template string) file { return file{path: path, mode: 0o644, template: template} }
+	all := []file{
+		{path: "/usr/share/doc/" + p.Package() + "/copyright", link: p.Folder + "/NOTICES.txt"},
+		filled("/etc/ufw/applications.d/"+p.Package(), "ufw.ini"),
+		filled("/usr/lib/firewalld/services/"+p.Package()+".xml", "firewalld.xml"),
+	}
+	if p.HasWindow() {
+		all = append(all, filled(p.Folder+"/handbook.desktop", "handbook.desktop"))
+	}
+	if !p.System() {
+		return append(all, filled("/usr/lib/systemd/user/"+p.Units(), "user.service"))
+	}
+	all = append(all, filled("/usr/lib/systemd/system/okienko-member.service", "member.service"))
+	if p.Unattended() {
+		all = append(all,
+			filled("/usr/lib/systemd/system/"+p.Package()+".service", "session.service"),
+			file{path: p.Folder + "/session", mode: 0o755, template: "session"})
+	}
+	if p.Role == "kiosk" {
+		all = append(all, filled("/etc/X11/okienko-kiosk.conf", "xorg.conf"))
+	}
+	return all
+}
+
+// programs returns the paths of compiled programs.
+func (b *builder) programs(on platform, apps []string) (paths []string) {
+	for _, app := range apps {
+		paths = append(paths, b.program(on, app))
+	}
+	return paths
+}

@@ -1,0 +1,70 @@
+package main
+
+import (
+	"maps"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// scripts are what dpkg and rpm run, under nfpm's names.
+var scripts = []file{
+	{path: "postinstall", mode: 0o755, template: "postinstall.sh"},
+	{path: "preremove", mode: 0o755, template: "preremove.sh"},
+	{path: "postremove", mode: 0o755, template: "postremove.sh"},
+}
+
+// object is a part of a JSON file.
+type object = map[string]any
+
+// nfpmConfig describes a package whose files and scripts lie in the folder stage.
+func (b *builder) nfpmConfig(format string, on platform, p linuxProduct, stage string, files []file) object {
+	staged := object{}
+	for _, s := range scripts {
+		staged[s.path] = filepath.Join(stage, s.path)
+	}
+	signature := object{"key_file": os.Getenv(keyVariable)}
+	return object{
+		"name": p.Package(), "arch": on.Arch, "version": b.build.Number, "mtime": b.build.Date,
+		"section": "misc", "priority": "optional", "license": "EUPL-1.2",
+		"vendor": "Okienko", "maintainer": "Okienko <packages@okienko.invalid>",
+		"description": p.Summary + "\n" + p.Name + " is a part of Okienko: queues for public offices, with no server.\nBuild " + b.build.String() + ".",
+		"depends":     namesIn(format, p.depends(on)),
+		"recommends":  namesIn(format, p.recommends()),
+		"conflicts":   p.conflicts(),
+		"contents":    nfpmContents(stage, files),
+		"scripts":     staged,
+		// Every system with our C library reads zstd, which packs several times faster than gzip.
+		"deb": object{"signature": signature, "compression": "zstd"},
+		"rpm": object{"signature": signature, "compression": "zstd", "buildhost": "okienko"}, // else this machine's name
+	}
+}
+
+func nfpmContents(stage string, files []file) (all []object) {
+	for _, dir := range ownFolders(files) {
+		all = append(all, object{"dst": dir, "type": "dir", "file_info": object{"mode": 0o755}})
+	}
+	for _, f := range files {
+		if f.link != "" {
+			// nfpm would take the mode and size of a link from its target on this machine.
+			all = append(all, object{"dst": f.path, "src": f.link, "type": "symlink", "file_info": object{"mode": 0o777}})
+		} else {
+			all = append(all, object{"dst": f.path, "src": filepath.Join(stage, f.path), "file_info": object{"mode": f.mode}})
+		}
+	}
+	return all
+}
+
+// ownFolders returns the folders above the files that are Okienko's. rpm removes only folders
+// that a package names.
+func ownFolders(files []file) []string {
+	own := map[string]bool{}
+	for _, f := range files {
+		for dir := path.Dir(f.path); strings.Contains(dir, "okienko"); dir = path.Dir(dir) {
+			own[dir] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(own))
+}

@@ -1,0 +1,51 @@
+package main
+
+import (
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+)
+
+// writeSBOMs lists, in CycloneDX, what the programs of each package are made of. One list serves
+// both the deb and the rpm.
+func (b *builder) writeSBOMs(on platform) error {
+	for _, p := range b.products {
+		modules, err := modulesIn(b.programs(on, p.Programs())...)
+		if err != nil {
+			return err
+		}
+		name := fmt.Sprintf("%s_%s_%s.cdx.json", p.Package(), b.build.Number, on)
+		if err := writeJSON(filepath.Join(b.out, name), b.sbom(on, p, modules)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sbom has no serial number, which would differ between two builds of one commit.
+func (b *builder) sbom(on platform, p product, modules []module) object {
+	var components []object
+	var refs []string
+	for _, m := range modules {
+		purl := "pkg:golang/" + m.Path + "@" + strings.ReplaceAll(strings.TrimPrefix(m.Version, "go"), "+", "%2B")
+		c := object{"type": "library", "bom-ref": purl, "purl": purl, "name": m.Path, "version": m.Version}
+		if m.Sum != "" {
+			c["properties"] = []object{{"name": "go.sum", "value": m.Sum}}
+		}
+		components, refs = append(components, c), append(refs, purl)
+	}
+	return object{
+		"bomFormat": "CycloneDX", "specVersion": "1.5", "version": 1,
+		"metadata": object{
+			"timestamp": b.build.Date.Format(time.RFC3339),
+			"component": object{
+				"type": "application", "bom-ref": p.Package(), "name": p.Package(), "version": b.build.Number, "description": p.Summary,
+				"licenses":   []object{{"license": object{"id": "EUPL-1.2"}}},
+				"properties": []object{{"name": "commit", "value": b.build.Commit}, {"name": "platform", "value": on.String()}},
+			},
+		},
+		"components":   components,
+		"dependencies": []object{{"ref": p.Package(), "dependsOn": refs}},
+	}
+}
