@@ -167,9 +167,9 @@ func runConfigured(ctx context.Context, s settings, c member.Config) error {
 	if err != nil {
 		return err
 	}
-	log.Info("running", "address", m.Address(), "data", s.machine.Data, "version", c.Version)
 	logfile.KeepCrashes(s.machine.Data, logName)
 	stopMetrics := serveMetrics(s.machine.Metrics, m, log)
+	log.Info("running", "address", m.Address(), "data", s.machine.Data, "version", c.Version)
 	var fault *member.Fault
 	select {
 	case <-ctx.Done():

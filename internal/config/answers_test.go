@@ -30,3 +30,20 @@ func FuzzReadAnswers(f *testing.F) {
 		}
 	})
 }
+
+func TestAnAnswerFileCarriesTheMachinesSettings(t *testing.T) {
+	written := WriteAnswers(Answers{Invitation: "OKIENKO:ABC", At: []string{"[fe80::1]:7411"}, Settings: "# desk:\n"})
+	a, err := readAnswers("a.yaml", []byte(written+"name: Wejście\r\nbackup: \\\\nas\\kopie\r\nkiosk:\r\n  printer: tcp:10.0.0.9:9100 # by the door\r\n  monitor: 2\r\ndesk:\r\n"))
+	if err != nil || a.Invitation != "OKIENKO:ABC" || len(a.At) != 1 || a.Name != "Wejście" {
+		t.Fatalf("%+v, %v", a, err)
+	}
+	m, err := readMachine("machine.yaml", []byte(a.Settings))
+	if err != nil || !m.Joins || m.Backup != `\\nas\kopie` || m.Desk == nil || m.Kiosk.Printer.Target != "10.0.0.9:9100" || m.Kiosk.Monitor != 2 {
+		t.Errorf("%+v, %v, from:\n%s", m, err, a.Settings)
+	}
+	for _, more := range []string{"kiosk: {head: 70}", "metrics: yes", "data: elsewhere"} {
+		if _, err := readAnswers("a.yaml", []byte(written+more)); err == nil {
+			t.Errorf("%q is taken", more)
+		}
+	}
+}

@@ -31,6 +31,7 @@ var rules = []struct {
 	{"okienko/cluster/backup", []string{"okienko/cluster/member", raft, bolt, fyne}, "a backup is nothing of the log's store"},
 	{"okienko/cluster/member", []string{fyne, "okienko/apps", "okienko/internal/screen"}, "a member has no screen"},
 	{"okienko/apps/member", []string{fyne, "okienko/internal/screen"}, "a member has no screen"},
+	{"okienko/apps/watchdog", []string{fyne, raft, bolt}, "what crashes a window or a member must not crash the watchdog"},
 	{"okienko/widgets/", []string{"okienko/office", "okienko/cluster", fyneApp}, "widgets draw plain values"},
 	{"okienko/sounds", []string{"okienko/", oto}, "sound is computed without a device"},
 	{"okienko/internal/phrase", []string{"okienko/", fyne}, "a text is plain data"},
@@ -73,7 +74,7 @@ var only = map[string][]string{
 	oto + "/v3":                             {"okienko/sounds/device"},
 	"github.com/jfreymuth/pulse":            {"okienko/sounds/device"},
 	fyneApp:                                 {"okienko/apps/kiosk", "okienko/apps/desk", "okienko/apps/hall", "okienko/apps/admin"},
-	"github.com/go-gl/glfw/v3.4/glfw":       {"okienko/apps/desk", "okienko/internal/wholescreen", "okienko/internal/systemscale"},
+	"github.com/go-gl/glfw/v3.4/glfw":       {"okienko/apps/desk", "okienko/internal/wholescreen", "okienko/internal/systemscale", "okienko/internal/opengl"},
 	"github.com/skip2/go-qrcode":            {"okienko/internal/ticket", "okienko/apps/kiosk/view", "okienko/internal/page/view"},
 	"github.com/nicksnyder/go-i18n/v2/i18n": {"okienko/internal/i18n"},
 	"go.bug.st/serial":                      {"okienko/internal/printer"},
@@ -148,7 +149,7 @@ func list(t *testing.T, format string) map[string][]string {
 
 func TestProgramsContainNoTestCode(t *testing.T) {
 	deps := list(t, "{{.ImportPath}} {{join .Deps \" \"}}")
-	for _, app := range []string{"admin", "desk", "hall", "kiosk", "member"} {
+	for _, app := range []string{"admin", "desk", "hall", "kiosk", "member", "watchdog"} {
 		program := "okienko/apps/" + app
 		if bad := reached(program, deps[program], []string{"okienko/test"}); len(bad) > 0 || len(deps[program]) == 0 {
 			t.Errorf("%s reaches %d packages, and among them %v", program, len(deps[program]), bad)

@@ -1,0 +1,121 @@
+package flow
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+var entrance = machines.Machine{ID: "k", Name: "Door", Role: machines.Kiosk, Processes: []machines.Process{{Place: "kiosk-1"}}}
+
+func running(all ...remote.Status) Programs {
+	for i := range all {
+		all[i].Machine, all[i].Member = entrance.ID, "a"
+	}
+	return Programs{all}
+}
+
+func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
+	for _, c := range []struct {
+		what   string
+		change func(*office.State)
+		after  time.Duration
+		alarm  bool
+	}{
+		{"gone for a minute", func(*office.State) {}, time.Minute, true},
+		{"only restarting", func(*office.State) {}, 10 * time.Second, false},
+		{"at night", func(s *office.State) { s.Queue.Day.Open = false }, time.Minute, false},
+		{"perhaps an older program", func(s *office.State) { s.Machines.Level = 3 }, time.Minute, false},
+		{"never started", func(s *office.State) { s.Machines.Machines[1].Processes = nil }, time.Minute, false},
+	} {
+		w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), entrance}})
+		n.State.Queue.Day.Open = true
+		c.change(n.State)
+		w.tell(n, running(remote.Status{Program: "kiosk"}), feed.Tick{Now: noon.Add(c.after)}, running(remote.Status{Program: remote.Service}))
+		for _, tab := range []tab{machinesTab, nowTab} {
+			w.press(string(tab))
+			if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: its program does not answer") != c.alarm {
+				t.Errorf("%s, %s: %q", c.what, tab, said)
+			}
+		}
+	}
+}
+
+func TestAKioskThatIsOutOfOrderIsRestartedThroughItsWatchdog(t *testing.T) {
+	w := open(t, keeper("a", "Office"), entrance)
+	w.tell(running(remote.Status{Program: "kiosk"}, remote.Status{Program: remote.Watchdog, Crashes: 5, GaveUp: true}))
+	if said := w.textOf("screen_alarm"); !strings.HasPrefix(said, "Door: out of order") {
+		t.Errorf("the alarm is %q", said)
+	}
+	w.tell(page.Picked{ID: listID, Row: "k"})
+	w.press(inspectID)
+	w.sent = nil
+	w.press("picture")
+	w.press("restart")
+	if len(w.sent) > 0 {
+		t.Fatalf("before the second press: %v", w.sent)
+	}
+	w.press("restart")
+	if o := w.last().(Order); o.Program != remote.Watchdog || o.Action != remote.Restart || o.Machine != "k" || o.Via != "a" {
+		t.Errorf("the order is %+v", o)
+	}
+}
+
+func TestAPrinterThatNeedsPaperIsNamed(t *testing.T) {
+	for condition, alarm := range map[string]bool{"paper-low": true, "no-answer": true, "ok": false, "no-printer": false} {
+		w := open(t, keeper("a", "Office"), entrance)
+		w.tell(running(remote.Status{Program: "kiosk", Printer: condition}))
+		if said := i18n.Say("en", w.m.alarm(entrance)); strings.HasPrefix(said, "Door: ") != alarm {
+			t.Errorf("%s: %q", condition, said)
+		}
+	}
+}
+
+func TestNoPictureOfAClerksScreenIsOffered(t *testing.T) {
+	desk := entrance
+	desk.Role = machines.Desk
+	w := open(t, desk)
+	w.tell(running(remote.Status{Program: "desk"}))
+	w.press(inspectID)
+	w.sent = nil
+	w.press("picture")
+	if _, offered := w.m.Page().Item("picture"); offered || len(w.sent) > 0 {
+		t.Errorf("offered: %t; sent: %v", offered, w.sent)
+	}
+}
+
+func TestAnAnswerFileIsMadeAndWithdrawn(t *testing.T) {
+	w := open(t, keeper("a", "Office"))
+	w.press(moreID)
+	w.tell(page.Picked{ID: waysID, Row: rollOutRow}, page.Chose{ID: roleID, Option: 1})
+	w.sent = nil
+	for _, bad := range []string{"", "0", "many", "201"} {
+		w.write(placesID, bad)
+		if w.press(nextID); len(w.sent) > 0 || w.m.line.Text.Key != "admin.line_places" {
+			t.Fatalf("%q: %v, %v", bad, w.sent, w.m.line)
+		}
+	}
+	w.write(placesID, " 14 ")
+	w.press(nextID)
+	w.press(nextID) // an impatient second press
+	if s := w.last().(SaveAnswers); len(w.sent) != 1 || s.Places != 14 || s.Role != machines.Desk || s.Keeps {
+		t.Errorf("it asks for %+v", w.sent)
+	}
+	w.sent = nil
+	w.hear(machines.State{Invitations: []machines.Invitation{
+		{ID: "open", Places: 9, Tries: 5, Expires: noon.Add(time.Hour)}, {ID: "over", Places: 3, Tries: 5, Expires: noon},
+		{ID: "single", Tries: 5, Expires: noon.Add(time.Hour)},
+	}})
+	w.press(withdrawID)
+	if want := []Intent{feed.Send{Command: machines.CancelInvitation{Invitation: "open"}}}; !reflect.DeepEqual(w.sent, want) {
+		t.Errorf("it withdraws with %v", w.sent)
+	}
+}

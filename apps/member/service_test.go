@@ -1,0 +1,76 @@
+package main
+
+import (
+	"archive/zip"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"okienko/internal/supervisor"
+	"okienko/test/loopback"
+)
+
+// A computer without a screen has only its service, and gets an answer file.
+func TestTheServiceJoinsByAnAnswerFile(t *testing.T) {
+	back, cellar := newComputer(t, "back office"), newComputer(t, "cellar")
+	back.must("new", "-anyway", "-empty")
+	back.says(back.start("run"), "running")
+
+	t.Setenv("OKIENKO_HOME", cellar.dir)
+	answers, metrics := filepath.Join(t.TempDir(), "answers.yaml"), loopback.Address()
+	put := func(text string) {
+		if err := os.WriteFile(answers, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	put(back.must("invite", "-name", "any", "-places", "3") + "name: Piwnica\nlisten: " + loopback.Address() + "\nmetrics: " + metrics + "\n")
+	service := cellar.start("service", "-answers", answers)
+	cellar.says(service, "msg=running")
+	if list := back.must("machines"); !strings.Contains(list, "Piwnica") {
+		t.Errorf("the office has\n%s", list)
+	}
+	if _, err := os.Stat(answers); err == nil {
+		t.Error("the invitation still lies on the disk")
+	}
+
+	data := filepath.Join(cellar.dir, "data")
+	if said := cellar.must("stop"); !supervisor.InService(data) || !strings.Contains(said, "as services are") {
+		t.Errorf("a service was stopped like a window's member: %s", said)
+	}
+	if err := supervisor.Stop(t.Context(), data); err != nil { // as a window does after a change of the files
+		t.Fatal(err)
+	}
+	cellar.says(service, "(?s)good order.*msg=running")
+
+	page, err := http.Get("http://" + metrics + "/metrics")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer page.Body.Close()
+	if text, _ := io.ReadAll(page.Body); !strings.Contains(string(text), "\nokienko_disk_free_bytes ") {
+		t.Errorf("the metrics are\n%s", text)
+	}
+
+	z, err := zip.OpenReader(filepath.Join(cellar.dir, strings.TrimSpace(cellar.must("support"))))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer z.Close()
+	if log, err := fs.ReadFile(z, "member.log"); err != nil || !strings.Contains(string(log), "msg=running") {
+		t.Errorf("the file for support has %q, %v", log, err)
+	}
+}
+
+func TestTheServiceSaysWhatIsWrongWithAnAnswerFile(t *testing.T) {
+	c := newComputer(t, "kiosk")
+	t.Setenv("OKIENKO_HOME", c.dir)
+	answers := filepath.Join(c.dir, "answers.yaml")
+	if err := os.WriteFile(answers, []byte("invitation: OKIENKO:ABC\nkiosk:\n  printr: none\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	c.says(c.start("service", "-answers", answers), `answers.yaml:3:3: .*printer`)
+}

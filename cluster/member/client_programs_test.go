@@ -1,0 +1,164 @@
+package member_test
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+)
+
+func refusalOf(err error) string {
+	var refused *cluster.RefusedError
+	if errors.As(err, &refused) {
+		return refused.Code
+	}
+	if err != nil {
+		return err.Error()
+	}
+	return ""
+}
+
+func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan())
+	manager, door := f.Window(), clustertest.Machine(t)
+	id := machines.ID(door.Join(manager.Invite("door", machines.Kiosk, false).Text).Machine)
+	kiosk, restarted := door.Window(), make(chan struct{})
+	ctx, cancel := context.WithCancel(t.Context())
+	var running sync.WaitGroup
+	defer running.Wait()
+	defer cancel()
+	running.Go(func() {
+		(&cluster.Reporter{
+			Ask: kiosk.Ask, Data: door.Dir, Restart: func() { close(restarted) },
+			Status: func() remote.Status { return remote.Status{Program: "kiosk", Printer: "paper-out", Machine: "another"} },
+			Do:     func(_ context.Context, o remote.Order) ([]byte, bool) { return []byte(o.Text), true },
+		}).Run(ctx)
+	})
+
+	identity, papers, err := cluster.LoadJoined(f.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	members := cluster.MembersOf(papers)
+	var heard []remote.Status
+	until(t, "the kiosk's report", func() bool { heard = cluster.Programs(ctx, identity, members); return len(heard) > 0 })
+	if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 {
+		t.Errorf("the report is %+v", s)
+	}
+	var metrics strings.Builder
+	if err := f.Member.WriteMetrics(&metrics); err != nil || !strings.Contains(metrics.String(), `okienko_program_healthy{machine="`+string(id)+`",program="kiosk"} 0`) {
+		t.Errorf("%v; the metrics are\n%s", err, &metrics)
+	}
+
+	var r remote.Result
+	order := remote.Order{Machine: id, Program: "kiosk", Action: remote.Identify, Text: "door"}
+	if err := manager.AskAt(ctx, members, cluster.AboutOrder, order, &r); err != nil || !r.Done || string(r.Data) != "door" {
+		t.Errorf("the result is %+v, %v", r, err)
+	}
+	for want, err := range map[string]error{
+		"not_allowed":      kiosk.Ask(ctx, cluster.AboutOrder, order, nil),
+		cluster.NotRunning: manager.Ask(ctx, cluster.AboutOrder, remote.Order{Machine: id, Program: "hall"}, nil),
+		"wrong_request":    kiosk.Ask(ctx, cluster.AboutStatus, remote.Status{Program: "one of countless"}, nil),
+	} {
+		if got := refusalOf(err); got != want {
+			t.Errorf("refused with %q, want %q", got, want)
+		}
+	}
+	order.Action = remote.Restart
+	if err := manager.Ask(ctx, cluster.AboutOrder, order, nil); err != nil {
+		t.Fatal(err)
+	}
+	<-restarted
+}
+
+func TestOnlyItsMachineAnswersAnOrder(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan())
+	manager, door := f.Window(), clustertest.Machine(t)
+	door.Join(manager.Invite("door", machines.Kiosk, false).Text)
+	kiosk, ctx := door.Window(), t.Context()
+	taken, answered := make(chan *remote.Order, 1), make(chan remote.Result, 1)
+	go func() {
+		var o *remote.Order
+		for o == nil && manager.Ask(ctx, cluster.AboutStatus, remote.Status{Program: "admin"}, &o) == nil {
+		}
+		taken <- o
+	}()
+	go func() {
+		var r remote.Result
+		order := remote.Order{Machine: machines.ID(f.Papers().Machine), Program: "admin", Action: remote.Logs}
+		for refusalOf(manager.Ask(ctx, cluster.AboutOrder, order, &r)) == cluster.NotRunning {
+		}
+		answered <- r
+	}()
+	o := <-taken
+	if err := kiosk.Ask(ctx, cluster.AboutResult, remote.Result{ID: o.ID, Data: []byte("forged")}, nil); err == nil {
+		t.Error("a kiosk has answered for another machine")
+	}
+	if err := manager.Ask(ctx, cluster.AboutResult, remote.Result{ID: o.ID, Data: []byte("true")}, nil); err != nil {
+		t.Fatal(err)
+	}
+	if r := <-answered; string(r.Data) != "true" {
+		t.Errorf("the manager gets %q", r.Data)
+	}
+}
+
+func TestTheManagerChoosesTheBackupFolder(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan())
+	w, share := f.Window(), t.TempDir()
+	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	choose := func(folder string) string {
+		return refusalOf(w.Ask(t.Context(), cluster.AboutBackupFolder, folder, nil))
+	}
+	for _, missing := range []string{filepath.Join(share, "not mounted"), "."} {
+		if got := choose(missing); got != cluster.BackupFolderMissing {
+			t.Errorf("%s: %q", missing, got)
+		}
+	}
+	if got := choose(share); got != "" {
+		t.Fatal(got)
+	}
+	if files, _ := os.ReadDir(share); len(files) != 1 {
+		t.Errorf("the folder holds %v", files)
+	}
+	f.Stop()
+	f.Start()
+	if h := healthOf(t, w); h.BackupDir != share || h.BackupAt == 0 {
+		t.Errorf("after a restart, backups go to %s, the last at %d", h.BackupDir, h.BackupAt)
+	}
+	if got := choose(""); got != "" || len(backupsOf(t, f)) != 1 {
+		t.Errorf("back to its own folder: %q, %v", got, backupsOf(t, f))
+	}
+}
+
+func TestAMachineThatAsksTwiceTakesOnePlaceOfARollOut(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan())
+	w := f.Window()
+	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	made, err := w.Client.Invite(t.Context(), cluster.Wanted{Name: "desk", Role: machines.Desk, Places: 2})
+	if err != nil || made.Code != "" {
+		t.Fatalf("%+v, %v", made, err)
+	}
+	first := clustertest.Machine(t)
+	first.Join(made.Text)
+	first.Join(made.Text)
+	clustertest.Machine(t).Join(made.Text)
+	i, _ := joining.ParseInvitation(made.Text)
+	if _, err := clustertest.Machine(t).Newcomer().ByInvitation(t.Context(), i); joining.CodeOf(err) != joining.CodeUsed {
+		t.Errorf("a third machine: %v", err)
+	}
+}
