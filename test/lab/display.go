@@ -29,8 +29,8 @@ type Display struct {
 	Height    int
 }
 
-// Display starts a virtual screen of the given size.
-func (l *Lab) Display(name string, width, height int) (*Display, error) {
+// Display starts a virtual screen of the given size, with further options for Xvfb.
+func (l *Lab) Display(name string, width, height int, options ...string) (*Display, error) {
 	read, write, err := os.Pipe()
 	if err != nil {
 		return nil, err
@@ -46,6 +46,7 @@ func (l *Lab) Display(name string, width, height int) (*Display, error) {
 	cmd := exec.Command("Xvfb", number, "-displayfd", "3", "-screen", "0", fmt.Sprintf("%dx%dx24", width, height), "-nolisten", "tcp",
 		"-fbdir", folder, "-nocursor", // keep the cursor out of screenshots
 		"-noreset") // a reset between two windows would fail the second
+	cmd.Args = append(cmd.Args, options...)
 	cmd.ExtraFiles = []*os.File{write}
 	cmd.Env = l.env
 	if err := cmd.Start(); err != nil {
