@@ -188,7 +188,7 @@ pictures: ## rewrite what screens are compared with, and draw them all into buil
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/requirements -tags $(FINAL) docs/accessibility.md
 
-walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into the handbook
+walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
 	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/e2e
 	@.ci/setup pictures
 	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet
@@ -198,6 +198,10 @@ build: setup ## build the programs into build/bin
 	@mkdir -p $(BIN)
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
 	@for a in $(APPS); do echo "  $$a"; $(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-$$a ./apps/$$a || exit 1; done
+
+.PHONY: handbook
+handbook: setup ## the handbook as static pages, into build/handbook
+	@CGO_ENABLED=0 $(GO) run $(STAMP) ./fyne-cross/handbook/write
 
 PACK = CGO_ENABLED=0 $(GO) run -trimpath $(STAMP) ./fyne-cross/pack -stamp "$(VERSION)" -tags $(FINAL)
 

@@ -1,3 +1,3 @@
-// Package docs is the handbook. There is nothing in it to import: its tests
-// hold what the handbook says to the sources.
+// Package docs is the documentation. There is nothing in it to import: its tests
+// hold what the pages say to the sources.
 package docs

@@ -1,7 +1,120 @@
-// Package handbook builds the handbook as static pages.
+// Package handbook builds the handbook in docs/handbook as static pages, which need no script and
+// no network.
+//
+// In its Markdown, **bold** is a label on the screen and nothing else, so that tests can look it up
+// in the catalogue. Pictures are the golden ones of the view tests. A language's index.md links to
+// all its pages, in the order of the menu.
 package handbook
 
-import "os"
+import (
+	"bytes"
+	"embed"
+	"html/template"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+)
+
+//go:embed pages.html style.css logo.svg
+var assets embed.FS
+
+var templates = template.Must(template.ParseFS(assets, "pages.html"))
+
+// A language is one edition of the handbook, with the few words that frame its pages.
+type language struct{ Code, Name, Handbook, Contents, Skip string }
+
+var languages = []language{
+	{"pl", "Polski", "Podręcznik", "Spis treści", "Przejdź do treści"},
+	{"en", "English", "Handbook", "Contents", "Skip to the text"},
+}
+
+// borrowed maps files of the handbook to their sources in the checkout.
+var borrowed = map[string]string{
+	"fonts/regular.ttf":  "widgets/fonts/IBMPlexSans-Regular.ttf",
+	"fonts/semibold.ttf": "widgets/fonts/IBMPlexSans-SemiBold.ttf",
+	"fonts/OFL.txt":      "widgets/fonts/OFL.txt",
+}
 
 // Write builds the handbook into dir, replacing what is there. Call it from the top of the checkout.
-func Write(dir, version string) error { return os.MkdirAll(dir, 0o755) }
+func Write(dir, version string) error {
+	files, err := build(os.DirFS("."), version)
+	if err != nil {
+		return err
+	}
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	for name, content := range files {
+		target := filepath.Join(dir, filepath.FromSlash(name))
+		if err := os.MkdirAll(filepath.Dir(target), 0o755); err != nil {
+			return err
+		}
+		if err := os.WriteFile(target, content, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// site holds the files of the built handbook by their paths.
+type site map[string][]byte
+
+// frame is what a template shows.
+type frame struct {
+	Version   string
+	Languages []language
+	Lang      language
+	Pages     []*page
+	Page      *page
+}
+
+func build(checkout fs.FS, version string) (site, error) {
+	s := site{}
+	for _, name := range []string{"style.css", "logo.svg"} {
+		if err := s.copy(name, assets, name); err != nil {
+			return nil, err
+		}
+	}
+	for name, source := range borrowed {
+		if err := s.copy(name, checkout, source); err != nil {
+			return nil, err
+		}
+	}
+	f := frame{Version: version, Languages: languages}
+	for _, f.Lang = range languages {
+		if err := s.addEdition(checkout, f); err != nil {
+			return nil, err
+		}
+	}
+	return s, s.fill("index.html", "choice", f)
+}
+
+func (s site) addEdition(checkout fs.FS, f frame) (err error) {
+	if f.Pages, err = readPages(checkout, f.Lang.Code); err != nil {
+		return err
+	}
+	for _, f.Page = range f.Pages {
+		if err := s.fill(path.Join(f.Lang.Code, f.Page.Name+".html"), "page", f); err != nil {
+			return err
+		}
+		for _, source := range f.Page.pictures {
+			if err := s.copy(pictureName(source), checkout, source); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s site) copy(name string, from fs.FS, source string) (err error) {
+	s[name], err = fs.ReadFile(from, source)
+	return err
+}
+
+func (s site) fill(name, template string, f frame) error {
+	var text bytes.Buffer
+	err := templates.ExecuteTemplate(&text, template, f)
+	s[name] = text.Bytes()
+	return err
+}

@@ -636,6 +636,7 @@ var shots = []struct {
 	{"waiting-pl", "waiting", "pl", 1100, 720},
 	{"waiting-uk-small", "waiting", "uk", 900, 600},
 	{"called-pl", "called", "pl", 1100, 720},
+	{"called-en", "called", "en", 1100, 720},
 	{"called-uk", "called", "uk", 1100, 720},
 	{"serving-pl", "serving", "pl", 1100, 720},
 	{"serving-en-small", "serving", "en", 900, 600},

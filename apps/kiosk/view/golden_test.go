@@ -60,6 +60,7 @@ var shots = []struct {
 	modes                []string
 }{
 	{"start", "pl", "1080x1920", nil},
+	{"start", "en", "1080x1920", nil},
 	{"start", "en", "1920x1080", nil},
 	{"start", "uk", "1280x1024", nil},
 	{"start", "pl", "768x1366", []string{"large"}},

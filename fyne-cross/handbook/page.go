@@ -1,0 +1,114 @@
+package handbook
+
+import (
+	"fmt"
+	"html/template"
+	"image/png"
+	"io/fs"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/yuin/goldmark"
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/text"
+)
+
+const sources = "docs/handbook"
+
+var markdown = goldmark.New(goldmark.WithExtensions(extension.Table))
+
+// A page is one Markdown file, converted.
+type page struct {
+	Name     string // of the file, without ".md"
+	Title    string
+	Body     template.HTML
+	links    []string // the names of the pages that it links to
+	pictures []string // paths in the checkout
+}
+
+// readPages returns a language's index and the pages that it links to.
+func readPages(checkout fs.FS, lang string) ([]*page, error) {
+	index, err := readPage(checkout, lang, "index")
+	if err != nil {
+		return nil, err
+	}
+	all := []*page{index}
+	for _, name := range index.links {
+		p, err := readPage(checkout, lang, name)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, p)
+	}
+	return all, nil
+}
+
+func readPage(checkout fs.FS, lang, name string) (*page, error) {
+	file := path.Join(sources, lang, name+".md")
+	source, err := fs.ReadFile(checkout, file)
+	if err != nil {
+		return nil, err
+	}
+	document := markdown.Parser().Parse(text.NewReader(source))
+	title, ok := document.FirstChild().(*ast.Heading)
+	if !ok || title.Level != 1 {
+		return nil, fmt.Errorf("%s: begin it with its title, after #", file)
+	}
+	p := &page{Name: name, Title: string(title.Lines().Value(source))}
+	err = ast.Walk(document, func(n ast.Node, entering bool) (_ ast.WalkStatus, err error) {
+		if link, ok := n.(*ast.Link); ok && entering {
+			err = p.relink(link)
+		} else if picture, ok := n.(*ast.Image); ok && entering {
+			err = p.place(picture, checkout, path.Dir(file))
+		}
+		return ast.WalkContinue, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	var body strings.Builder
+	err = markdown.Renderer().Render(&body, source, document)
+	p.Body = template.HTML(typeset(body.String(), lang))
+	return p, err
+}
+
+var pageLink = regexp.MustCompile(`^([a-z-]+)\.md$`)
+
+// relink points a link at the built page.
+func (p *page) relink(link *ast.Link) error {
+	found := pageLink.FindSubmatch(link.Destination)
+	if found == nil {
+		return fmt.Errorf("%s is no page of the handbook, and nothing else is shipped with it", link.Destination)
+	}
+	name := string(found[1])
+	p.links, link.Destination = append(p.links, name), []byte(name+".html")
+	return nil
+}
+
+// place points a picture at its copy. Its size keeps the text from jumping while it loads.
+func (p *page) place(picture *ast.Image, checkout fs.FS, folder string) error {
+	source := path.Join(folder, string(picture.Destination))
+	file, err := checkout.Open(source)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	size, err := png.DecodeConfig(file)
+	if err != nil {
+		return fmt.Errorf("%s: %w", source, err)
+	}
+	picture.SetAttributeString("width", strconv.Itoa(size.Width))
+	picture.SetAttributeString("height", strconv.Itoa(size.Height))
+	p.pictures, picture.Destination = append(p.pictures, source), []byte("../"+pictureName(source))
+	return nil
+}
+
+// pictureName returns the path of a picture's copy: apps/desk/view/testdata/a.png becomes
+// pictures/desk-a.png.
+func pictureName(source string) string {
+	owner, _, _ := strings.Cut(source, "/view/")
+	return "pictures/" + path.Base(owner) + "-" + path.Base(source)
+}

@@ -1,0 +1,20 @@
+// Command write builds the handbook into build/handbook. "make handbook" runs it.
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"okienko/fyne-cross/handbook"
+	"okienko/internal/version"
+)
+
+func main() {
+	dir := filepath.Join("build", "handbook")
+	if err := handbook.Write(dir, version.This().String()); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	fmt.Println(filepath.Join(dir, "index.html"))
+}
