@@ -42,7 +42,10 @@ type MachineHealth struct {
 	BackupFails BackupFailed  `json:"backup_fails,omitempty"` // why the last backup failed
 	DaysLack    int           `json:"days_lack,omitempty"`    // sealed days whose files it does not have yet
 	Trouble     feed.Trouble  `json:"trouble,omitempty"`
-	StateSums   []StateSum    `json:"state_sums,omitempty"`
+
+	// StateSums is not sent as "state_sums": releases up to level 3 compare those of every version,
+	// and stop the minority.
+	StateSums []StateSum `json:"checksums,omitempty"`
 
 	Listed    bool          `json:"listed"` // it is part of the cluster
 	Votes     bool          `json:"votes"`
@@ -54,7 +57,7 @@ type MachineHealth struct {
 }
 
 // StateSum is the checksum of the whole state after an entry of the log. Members
-// that differ in it have forked.
+// of one version that differ in it have forked.
 type StateSum struct {
 	Index uint64 `json:"index"`
 	Sum   string `json:"sum"` // SHA-256, hexadecimal

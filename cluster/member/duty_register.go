@@ -49,7 +49,7 @@ func (m *Member) foundDuty(s *machines.State) office.Command {
 	root := m.cfg.Identity.Proof().Roots[0]
 	return machines.FoundOffice{
 		Office: joining.Authority{Certificate: root}.Office(), Authority: machines.Authority{Certificate: root.Raw},
-		Level: office.Level, Machines: []machines.Machine{m.entry(m.cfg.Identity.Self())},
+		Level: office.Level, Machines: []machines.Machine{m.entry(m.cfg.Identity.Self(), office.Level)},
 	}
 }
 
@@ -66,13 +66,15 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 		if _, known := s.Machine(p.Machine); known {
 			continue
 		}
+		level := office.Level
 		if p.Machine != m.cfg.Identity.Self().Machine {
+			level = s.Level // its program may be older than this one, and reports a higher level itself
 			strange = append(strange, p)
 			if !m.isTrusted() {
 				continue // left to the leader or a trusted member
 			}
 		}
-		due = append(due, machines.RegisterMachine{Machine: m.entry(p)})
+		due = append(due, machines.RegisterMachine{Machine: m.entry(p, level)})
 	}
 	m.met.list = strange
 	return due
@@ -109,10 +111,10 @@ func levelDuty(s *machines.State) office.Command {
 }
 
 // entry builds a register entry from a peer's certificate.
-func (m *Member) entry(p cluster.Peer) machines.Machine {
+func (m *Member) entry(p cluster.Peer, level int) machines.Machine {
 	keeps := m.directory.seeded(string(p.Machine)) || p.Machine == m.cfg.Identity.Self().Machine
 	return machines.Machine{
 		ID: p.Machine, Name: string(p.Machine), Role: p.Role, Keeps: keeps, StaysOn: keeps,
-		Key: p.Key, Level: office.Level,
+		Key: p.Key, Level: level,
 	}
 }

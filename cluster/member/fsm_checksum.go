@@ -21,9 +21,10 @@ const (
 
 // sum checksums the state when due, and after a day is sealed, since a member that produced a
 // different file has forked. The schedule depends only on the log, so all members checksum at the
-// same entries. The caller holds mu.
+// same entries. A state that has stopped because the program is too old is behind, not wrong, and
+// gets no checksum. The caller holds mu.
 func (m *fsm) sum(index uint64, sealed bool) {
-	if index%m.sumEvery != 0 && !sealed {
+	if _, stopped := m.state.Stopped(); stopped || index%m.sumEvery != 0 && !sealed {
 		return
 	}
 	hash := sha256.New()
@@ -43,16 +44,25 @@ func (m *fsm) stateSums() []cluster.StateSum {
 	return slices.Clone(m.sums)
 }
 
-// divergent returns the machines whose state differs from the majority's. If there is no majority, all
-// machines compared are returned as undecided.
+// checkpoint identifies checksums that can be compared. Another version of the program may encode
+// the same state differently.
+type checkpoint struct {
+	index   uint64
+	level   int
+	version string
+}
+
+// divergent returns the machines whose state differs from that of the majority with their version.
+// If there is no majority, all machines compared are returned as undecided.
 func divergent(all []cluster.MachineHealth) (wrong, undecided []string) {
-	votes := make(map[uint64]map[string][]string) // index, then checksum, then machines
+	votes := make(map[checkpoint]map[string][]string) // then checksum, then machines
 	for _, h := range all {
 		for _, s := range h.StateSums {
-			if votes[s.Index] == nil {
-				votes[s.Index] = make(map[string][]string)
+			at := checkpoint{s.Index, h.Level, h.Version}
+			if votes[at] == nil {
+				votes[at] = make(map[string][]string)
 			}
-			votes[s.Index][s.Sum] = append(votes[s.Index][s.Sum], string(h.Machine))
+			votes[at][s.Sum] = append(votes[at][s.Sum], string(h.Machine))
 		}
 	}
 	for _, sums := range votes {
@@ -64,7 +74,7 @@ func divergent(all []cluster.MachineHealth) (wrong, undecided []string) {
 	return slices.Compact(wrong), slices.Compact(undecided)
 }
 
-// minority is like odd, for the checksums at one index.
+// minority is like divergent, for one checkpoint.
 func minority(sums map[string][]string) (wrong, undecided []string) {
 	if len(sums) < 2 {
 		return nil, nil
