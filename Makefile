@@ -79,7 +79,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows setup setup-test setup-bench clean
+.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -111,6 +111,23 @@ programs-to-test:
 	@mkdir -p $(RACE)
 	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
 	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
+
+# The release that an office is upgraded from, and the tests to run.
+FROM ?= bcc9c14
+RUN  ?= .
+OLD  := $(CURDIR)/build/upgrade
+BUILD_PLAIN := CGO_ENABLED=0 $(GO) build -trimpath -tags $(FINAL)
+
+# Early releases take their version from "described", later ones from "commit".
+test-upgrade: setup ## upgrade offices of real members from an earlier release, and go back: FROM=f6423a8; as root
+	rm -rf $(OLD) && mkdir -p $(OLD)/_source
+	git archive $(FROM) | tar -x -C $(OLD)/_source
+	cp -r test/upgrade/testdata/replay $(OLD)/_source
+	cd $(OLD)/_source && $(BUILD_PLAIN) -o .. -ldflags "$(foreach v,described commit,-X okienko/internal/version.$(v)=$(FROM))" ./apps/member ./replay
+	rm -r $(OLD)/_source
+	$(BUILD_PLAIN) $(STAMP) -o $(OLD)/new-member ./apps/member
+	OKIENKO_OLD_RULES=$(OLD)/replay $(TEST) -count 1 -run AsTheOldRelease ./office -rapid.checks 500
+	OKIENKO_OLD_MEMBER=$(OLD)/member OKIENKO_NEW_MEMBER=$(OLD)/new-member $(TEST) -count 1 -timeout 1h -parallel 3 -run '$(RUN)' -v ./test/upgrade
 
 bench: setup-bench build ## the figures of docs/figures.md, measured here and now, etcd beside ours
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .

@@ -1,0 +1,108 @@
+package upgrade
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/cluster"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// snapshotAfter is how many entries a member waits for before a snapshot, and keeps after one.
+const snapshotAfter = 4096
+
+func TestGoingBackBeforeTheLevelRises(t *testing.T) {
+	s := newSite(t, 3)
+	s.upgradeFollower()
+	s.upgradeFollower()
+	away := s.leader()
+	away.stop()
+	known := away.snapshots()
+	s.load.nextDay()
+	s.awaitSnapshots(s.running()...)
+
+	s.step("an old member gets a new leader's snapshot", func() { away.install(older) })
+	if !away.hasSnapshotBesides(known) {
+		t.Fatal("the old member has caught up without a snapshot")
+	}
+	back := s.follower(newer)
+	s.step("one goes back, with a snapshot and a log of the new", func() { back.install(older); s.crossChecksum() })
+	s.levelStays()
+	s.step("it is upgraded again", func() { back.install(newer) })
+	s.levelStays()
+	s.verify()
+}
+
+func TestGoingBackAfterTheLevelHasRisen(t *testing.T) {
+	s := newSite(t, 3)
+	window := s.openOldWindow()
+	s.upgradeFollower()
+	s.upgradeFollower()
+	s.leader().install(newer)
+	s.crossChecksum()
+	s.levelStays()
+	s.load.lanes[0].do(machines.ReportMachine{Machine: window, Level: office.Level})
+	s.levelRises()
+
+	back := s.follower(newer)
+	s.step("the old program starts from the log", back.needsUpdate)
+	s.load.nextDay()
+	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
+
+	s.awaitSnapshots(back)
+	s.step("the old program starts from a snapshot", back.needsUpdate)
+	s.step("it is upgraded again", func() { back.install(newer); s.crossChecksum() })
+	s.verify()
+}
+
+// openOldWindow makes the terminal, which the old program has registered, a machine that has run a
+// window.
+func (s *site) openOldWindow() machines.ID {
+	s.t.Helper()
+	window, id := *s.terminal, machines.ID(s.terminal.ID)
+	window.loadIdentity()
+	window.identity.Process = cluster.NewProcess("desk-1")
+	client := cluster.Open(cluster.ClientConfig{Identity: window.identity, Members: []cluster.Member{s.leader().Member}})
+	defer client.Close()
+	s.until("the register has the window", func() bool {
+		var entry machines.Machine
+		s.load.lanes[0].read(queue.PassTime{}, func(o *office.State) { entry, _ = o.Machines.Machine(id) })
+		return entry.RunsProgram()
+	})
+	return id
+}
+
+// needsUpdate starts the old program in an office that has outgrown it. It must say so, keep
+// running, and not be taken for damaged at the next checksum.
+func (m *machine) needsUpdate() {
+	m.site.t.Helper()
+	m.stop()
+	m.start(older)
+	m.site.until(m.name+" asks for the update", func() bool {
+		b := m.beat()
+		return b.Stopped != "" && !b.Current && slices.ContainsFunc(m.site.health().Machines, func(h cluster.MachineHealth) bool {
+			return string(h.Machine) == m.ID && h.Trouble == feed.UpdateNeeded
+		})
+	})
+	m.site.crossChecksum(m)
+}
+
+// awaitSnapshots writes enough entries for a snapshot that drops all earlier ones, and waits until
+// each of the members has written one.
+func (s *site) awaitSnapshots(members ...*machine) {
+	s.t.Helper()
+	var known []string
+	for _, m := range members {
+		known = append(known, m.snapshots()...)
+	}
+	began := s.leader().beat().Index
+	s.until("the log is long enough", func() bool { return s.leader().beat().Index > began+snapshotAfter+comparedAfter })
+	s.load.pause()
+	for _, m := range members {
+		s.until(m.name+" has written a snapshot", func() bool { return m.hasSnapshotBesides(known) })
+	}
+	s.load.resume()
+}
