@@ -79,7 +79,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows setup setup-test setup-bench clean
+.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -180,6 +180,7 @@ damage: setup-test ## corrupt every file of a store in every way, and kill 400 w
 
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, the spooler, members
 	.ci/wine ./internal/durable ./internal/diskerror ./internal/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
+	.ci/wine ./internal/machinefile ./internal/logfile ./internal/watchdog
 	.ci/wine ./internal/printer -run 'Windows|Stale'
 	.ci/wine ./internal/appshell ./cluster/member -run \
 		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
@@ -242,8 +243,24 @@ test-packages: setup ## as root: install, run, upgrade and purge the packages in
 	@$(MAKE) --no-print-directory packages FOR=linux-amd64,linux-arm64
 	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/packages -args -tags $(FINAL)
 
-windows: setup ## cross-build the programs for Windows, into build/windows
+windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
+	@.ci/setup packages windows-amd64
 	@$(PACK) -for windows-amd64
+	@mkdir -p build/windows
+	@cp build/pack/windows-amd64/shipped/*.exe build/windows
+
+# The older version is this commit under another number and date.
+OLDER := -X okienko/internal/version.count=1 -X okienko/internal/version.seconds=1700000000
+TRIAL := build/test-windows
+
+test-windows: setup-test ## install, join, serve, upgrade and remove under Wine; needs root
+	@.ci/setup packages windows-amd64
+	@.ci/wine
+	@rm -rf $(TRIAL)
+	@$(subst $(VERSION),$(VERSION) $(OLDER),$(PACK)) -for windows-amd64 -roles kiosk -out $(TRIAL)/older
+	@$(PACK) -for windows-amd64 -roles kiosk,desk,member -out $(TRIAL)/newer
+	@$(GO) build -tags $(FINAL) $(STAMP) -o $(TRIAL)/okienko-member ./apps/member
+	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/windows
 
 setup:
 	@.ci/setup build

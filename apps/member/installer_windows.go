@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"golang.org/x/sys/windows"
@@ -20,7 +21,7 @@ import (
 
 // installerSteps are the subcommands that the Windows installer runs, with the name of its service.
 func installerSteps() []subcommand {
-	return []subcommand{{"after-install", "", afterInstall}, {"before-removal", "", plain(closeFirewall)}}
+	return []subcommand{{"after-install", "", afterInstall}, {"before-removal", "", beforeRemoval}}
 }
 
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
@@ -40,9 +41,42 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	}
 }
 
+// beforeRemoval runs when the product is removed for good, not when another version replaces it.
+func beforeRemoval(flags *flag.FlagSet) func(context.Context, string) error {
+	purge := flags.Bool("purge", false, "also delete the machine's keys and data, unless another product needs them")
+	return func(ctx context.Context, service string) error {
+		err := errors.Join(closeFirewall(ctx, service), endInstalledPrograms())
+		if *purge {
+			err = errors.Join(err, purgeFolder(service))
+		}
+		return err
+	}
+}
+
+// purgeFolder deletes the shared folder, if service belongs to the last product on the machine.
+func purgeFolder(service string) error {
+	manager, err := mgr.Connect()
+	if err != nil {
+		return err
+	}
+	defer manager.Disconnect()
+	names, err := manager.ListServices()
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if strings.HasPrefix(name, serviceName+"-") && name != service {
+			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", machinefile.SystemFolder(), name)
+		}
+	}
+	return os.RemoveAll(machinefile.SystemFolder())
+}
+
 // sharedAccess lets the system and administrators do anything, and the service and whoever sits at
-// the computer change files. Users who come over the network get nothing.
-const sharedAccess = "D:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;0x1301bf;;;NS)(A;OICI;0x1301bf;;;IU)"
+// the computer change what is in the folder, but not remove the folder. Users who come over the
+// network get nothing. Administrators own it, whoever has made it: an owner can change the rights.
+const sharedAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)" +
+	"(A;;0x1201bf;;;NS)(A;OICIIO;0x1301bf;;;NS)(A;;0x1201bf;;;IU)(A;OICIIO;0x1301bf;;;IU)"
 
 func shareFolder(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
@@ -52,11 +86,41 @@ func shareFolder(dir string) error {
 	if err != nil {
 		return err
 	}
+	owner, _, err := descriptor.Owner()
+	if err != nil {
+		return err
+	}
 	list, _, err := descriptor.DACL()
 	if err != nil {
 		return err
 	}
-	return windows.SetNamedSecurityInfo(dir, windows.SE_FILE_OBJECT, windows.DACL_SECURITY_INFORMATION|windows.PROTECTED_DACL_SECURITY_INFORMATION, nil, nil, list, nil)
+	folder, err := openRealFolder(dir)
+	if err != nil {
+		return err
+	}
+	defer windows.CloseHandle(folder)
+	const parts = windows.OWNER_SECURITY_INFORMATION | windows.DACL_SECURITY_INFORMATION | windows.PROTECTED_DACL_SECURITY_INFORMATION
+	return windows.SetSecurityInfo(folder, windows.SE_FILE_OBJECT, parts, owner, nil, list, nil)
+}
+
+// openRealFolder opens a folder for changing its rights. It refuses a link: any user can make one in
+// ProgramData, and would be given whatever it leads to.
+func openRealFolder(dir string) (windows.Handle, error) {
+	folder, err := windows.CreateFile(windows.StringToUTF16Ptr(dir), windows.GENERIC_READ|windows.WRITE_DAC|windows.WRITE_OWNER,
+		windows.FILE_SHARE_READ|windows.FILE_SHARE_WRITE, nil, windows.OPEN_EXISTING,
+		windows.FILE_FLAG_BACKUP_SEMANTICS|windows.FILE_FLAG_OPEN_REPARSE_POINT, 0)
+	if err != nil {
+		return 0, err
+	}
+	var info windows.ByHandleFileInformation
+	err = windows.GetFileInformationByHandle(folder, &info)
+	if err == nil && info.FileAttributes&windows.FILE_ATTRIBUTE_REPARSE_POINT != 0 {
+		err = errors.New("it is a link: remove it, and name another folder under \"data\" in the machine file")
+	}
+	if err != nil {
+		return 0, errors.Join(err, windows.CloseHandle(folder))
+	}
+	return folder, nil
 }
 
 // copyAnswers checks the answer file first, so that a mistake fails the installation instead of
@@ -65,9 +129,10 @@ func copyAnswers(from string) error {
 	if from == "" {
 		return nil
 	}
+	mistakes := filepath.Join(machinefile.SystemFolder(), "answers-mistakes.txt") // the installer's log takes no output
+	_ = os.Remove(mistakes)
 	if _, err := config.ReadAnswers(from); err != nil {
-		_ = os.WriteFile(filepath.Join(machinefile.SystemFolder(), "answers-mistakes.txt"), []byte(err.Error()), 0o600)
-		return err
+		return errors.Join(err, durable.WriteFile(mistakes, []byte(err.Error()), 0o600))
 	}
 	text, err := durable.ReadFile(from)
 	if err != nil {

@@ -2,13 +2,15 @@ package main
 
 import (
 	"context"
+	"os"
 	"os/signal"
 	"syscall"
 
 	"golang.org/x/sys/windows/svc"
 )
 
-// serviceName is ignored by Windows for a service with a process of its own.
+// serviceName begins the name of each product's service. Windows ignores the name that a service
+// with a process of its own gives itself.
 const serviceName = "Okienko"
 
 // handOverFor is how long Windows is asked to wait while the member transfers its leadership and
@@ -23,11 +25,12 @@ type windowsService struct {
 
 // asService runs do, as a service if Windows started the program as one.
 func asService(do func(context.Context) error) error {
-	is, err := svc.IsWindowsService()
+	all, err := processes()
 	if err != nil {
 		return err
 	}
-	if !is {
+	// svc.IsWindowsService also asks for session 0, which Wine's services are not in.
+	if all[all[uint32(os.Getpid())].parent].name != "services.exe" {
 		ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 		defer stop()
 		return do(ctx)
@@ -51,7 +54,8 @@ func (s *windowsService) Execute(_ []string, asked <-chan svc.ChangeRequest, tel
 	for {
 		select {
 		case s.err = <-ended:
-			if s.err != nil {
+			// Windows restarts only a service that fails, and one whose program was replaced ends well.
+			if s.err != nil || ctx.Err() == nil {
 				return true, uint32(exitCode(s.err))
 			}
 			return false, 0

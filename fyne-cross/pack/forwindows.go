@@ -1,10 +1,90 @@
 package main
 
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+)
+
+// packWindows builds the programs, and an installer for each product.
 func (b *builder) packWindows(on platform) error {
+	signer, err := authenticodeFrom(os.Getenv)
+	if err != nil {
+		return err
+	}
+	// Copies are signed: the compiler would take a signed program for up to date.
+	shipped := filepath.Join(b.work, on.String(), "shipped")
+	if err := errors.Join(os.RemoveAll(shipped), os.MkdirAll(shipped, 0o755)); err != nil {
+		return err
+	}
 	for _, app := range b.apps() {
-		if err := b.compile(on, app); err != nil {
+		if err := b.compileWithResources(on, app); err != nil {
+			return err
+		}
+		program := b.program(on, app)
+		if err := b.shipSigned(signer, program, filepath.Join(shipped, filepath.Base(program))); err != nil {
+			return err
+		}
+	}
+	for _, p := range b.products {
+		if err := b.packInstaller(on, p, shipped, signer); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// packInstaller builds the installer of one product from the programs in shipped.
+func (b *builder) packInstaller(on platform, p product, shipped string, signer authenticode) error {
+	dir := filepath.Join(b.work, on.String(), "msi")
+	files := filepath.Join(dir, "files")
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	if err := os.CopyFS(filepath.Join(files, "handbook"), os.DirFS(b.handbook())); err != nil {
+		return err
+	}
+	var programs []string
+	for _, app := range p.Programs() {
+		programs = append(programs, b.program(on, app))
+		name := filepath.Base(b.program(on, app))
+		if err := os.Link(filepath.Join(shipped, name), filepath.Join(files, name)); err != nil {
+			return err
+		}
+	}
+	notices, err := b.notices(programs...)
+	if err == nil {
+		err = duplicate(notices, filepath.Join(files, "licences.txt"))
+	}
+	if err == nil {
+		err = b.dateFiles(files)
+	}
+	if err != nil {
+		return err
+	}
+	unsigned, err := b.writeMSI(p, files, dir)
+	if err != nil {
+		return err
+	}
+	return b.shipSigned(signer, unsigned, filepath.Join(b.out, p.Package()+"-"+b.build.Number+"-x64.msi"))
+}
+
+// dateFiles gives all files below dir the commit's date, which the installer's cabinet records.
+func (b *builder) dateFiles(dir string) error {
+	return filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		return os.Chtimes(path, b.build.Date, b.build.Date)
+	})
+}
+
+func duplicate(from, to string) error {
+	content, err := os.ReadFile(from)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(to, content, 0o644)
 }

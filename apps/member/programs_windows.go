@@ -1,0 +1,93 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"unsafe"
+
+	"golang.org/x/sys/windows"
+)
+
+// endInstalledPrograms ends all other programs of this one's folder. Windows removes the files of a
+// running program, but lets it run on.
+func endInstalledPrograms() error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	all, err := processes()
+	if err != nil {
+		return err
+	}
+	var watchdogs, others []uint32
+	for id, p := range all {
+		if int(id) == os.Getpid() || !strings.HasPrefix(p.name, "okienko-") || !strings.EqualFold(filepath.Dir(programOf(id)), filepath.Dir(self)) {
+			continue
+		}
+		others = append(others, id)
+		// After an upgrade the watchdog runs from a file that was moved away, so its window leads to it.
+		if all[p.parent].name == "okienko-watchdog.exe" {
+			watchdogs = append(watchdogs, p.parent)
+		}
+	}
+	for _, id := range append(watchdogs, others...) { // in this order, or the window would be started anew
+		err = errors.Join(err, endProcess(id))
+	}
+	return err
+}
+
+type process struct {
+	name   string // in lower case
+	parent uint32
+}
+
+// processes returns the running programs, by process ID.
+func processes() (map[uint32]process, error) {
+	snapshot, err := windows.CreateToolhelp32Snapshot(windows.TH32CS_SNAPPROCESS, 0)
+	if err != nil {
+		return nil, fmt.Errorf("list the running programs: %w", err)
+	}
+	defer windows.CloseHandle(snapshot)
+	all := map[uint32]process{}
+	entry := windows.ProcessEntry32{Size: uint32(unsafe.Sizeof(windows.ProcessEntry32{}))}
+	for err := windows.Process32First(snapshot, &entry); err == nil; err = windows.Process32Next(snapshot, &entry) {
+		all[entry.ProcessID] = process{strings.ToLower(windows.UTF16ToString(entry.ExeFile[:])), entry.ParentProcessID}
+	}
+	return all, nil
+}
+
+// programOf returns the path of a process's program, or "" if it has ended.
+func programOf(id uint32) string {
+	p, err := windows.OpenProcess(windows.PROCESS_QUERY_LIMITED_INFORMATION, false, id)
+	if err != nil {
+		return ""
+	}
+	defer windows.CloseHandle(p)
+	path := make([]uint16, windows.MAX_LONG_PATH)
+	length := uint32(len(path))
+	if windows.QueryFullProcessImageName(p, 0, &path[0], &length) != nil {
+		return ""
+	}
+	return windows.UTF16ToString(path[:length])
+}
+
+// endProcess kills a process, and waits until it has let go of its files.
+func endProcess(id uint32) error {
+	const patience = 10_000 // milliseconds
+	p, err := windows.OpenProcess(windows.PROCESS_TERMINATE|windows.SYNCHRONIZE, false, id)
+	if errors.Is(err, windows.ERROR_INVALID_PARAMETER) { // it has ended
+		return nil
+	}
+	if err != nil {
+		return fmt.Errorf("end process %d: %w", id, err)
+	}
+	defer windows.CloseHandle(p)
+	_ = windows.TerminateProcess(p, 1) // refused if it is ending already
+	if event, _ := windows.WaitForSingleObject(p, patience); event != windows.WAIT_OBJECT_0 {
+		return fmt.Errorf("process %d does not end: restart the computer", id)
+	}
+	return nil
+}

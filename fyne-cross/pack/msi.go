@@ -1,0 +1,117 @@
+package main
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"okienko/fyne-cross/windows"
+	"okienko/internal/version"
+)
+
+// An installer is what the template of an MSI package needs.
+type installer struct {
+	product
+	Build    version.Build
+	IconFile string
+	Folder   msiFolder
+}
+
+// newInstaller describes the installer that puts the folder files into Program Files.
+func newInstaller(p product, build version.Build, files, icon string) (i installer, err error) {
+	i = installer{product: p, Build: build, IconFile: icon}
+	i.Folder, err = i.readFolder(files, ".")
+	i.Folder.ID, i.Folder.Name = "ProgramFolder", p.Role
+	return i, err
+}
+
+// Service returns the name of the product's service, and of its firewall rules.
+func (i installer) Service() string { return "Okienko-" + i.Role }
+
+// HandbookName returns the handbook's name in the start menu, which all products share.
+func (i installer) HandbookName() string {
+	if !i.HasWindow() {
+		return "Okienko – podręcznik"
+	}
+	return i.NameIn("pl") + " (podręcznik)"
+}
+
+// Code returns the GUID of a part of the product. It must never change: Windows recognises
+// installed products and their files by it.
+func (i installer) Code(part string) string {
+	s := sha256.Sum256([]byte("pl.okienko." + i.Role + "\x00" + part))
+	s[6], s[8] = s[6]&0x0f|0x80, s[8]&0x3f|0x80 // a UUID of version 8
+	return fmt.Sprintf("%X-%X-%X-%X-%X", s[:4], s[4:6], s[6:8], s[8:10], s[10:16])
+}
+
+// UpgradeCode is the same in all versions.
+func (i installer) UpgradeCode() string { return i.Code("upgrade") }
+
+// ProductCode differs between builds, which makes each replace any other.
+func (i installer) ProductCode() string { return i.Code("product " + i.Build.String()) }
+
+func (i installer) packageCode() string { return i.Code("package " + i.Build.String()) }
+
+// amendments returns the queries that add what wixl cannot express.
+func (i installer) amendments() []string {
+	queries := []string{
+		// Other properties do not reach the elevated part of an installation.
+		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;AUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
+	}
+	if i.Unattended() {
+		queries = append(queries, "UPDATE `Component` SET `Condition`='AUTOSTART<>\"0\"' WHERE `Component`='Autostart'")
+	}
+	for _, f := range i.Folder.Files {
+		if strings.HasSuffix(f.Name, ".exe") { // a repair compares programs by version, and other files by hash
+			queries = append(queries,
+				fmt.Sprintf("UPDATE `File` SET `Version`='%s.0', `Language`='1033' WHERE `File`='%s'", i.Build.Number, f.ID),
+				fmt.Sprintf("DELETE FROM `MsiFileHash` WHERE `File_`='%s'", f.ID))
+		}
+	}
+	return queries
+}
+
+// writeMSI builds the unsigned installer of the folder files in dir, and returns its path.
+func (b *builder) writeMSI(p product, files, dir string) (string, error) {
+	fmt.Println("packing the installer of", p.Package())
+	in := func(name string) string { return filepath.Join(dir, name) }
+	i, err := newInstaller(p, b.build, files, in("product.ico"))
+	if err != nil {
+		return "", err
+	}
+	const codePage = "\r\n\r\n1250\t_ForceCodepage\r\n"
+	msi := in("unsigned.msi")
+	err = errors.Join(
+		writeIcon(p.Icon, i.IconFile), fillIn(in("installer.wxs"), i), os.WriteFile(in("codepage.idt"), []byte(codePage), 0o644))
+	if err == nil {
+		err = b.runMSITool("wixl", "-a", "x64", "-o", msi, in("installer.wxs"))
+	}
+	if err != nil {
+		return "", err
+	}
+	args := []string{msi, "-i", in("codepage.idt")}
+	for _, query := range i.amendments() {
+		args = append(args, "-q", query)
+	}
+	return msi, b.runMSITool("msibuild", append(args, "-s", p.Name, "Okienko", "x64;1045", "{"+i.packageCode()+"}")...)
+}
+
+// runMSITool runs a program of msitools. These ignore SOURCE_DATE_EPOCH, so their clock is stopped,
+// and crash on Polish letters unless WINDOWS_LANGUAGE selects the code page.
+func (b *builder) runMSITool(tool string, args ...string) error {
+	env := []string{"WINDOWS_LANGUAGE=pl_PL", "LC_ALL=C.UTF-8", "NO_FAKE_STAT=1"}
+	return b.run(env, "faketime", append([]string{"-f", b.build.Date.Format(time.DateTime), tool}, args...)...)
+}
+
+// fillIn writes a file from the template of the same name.
+func fillIn(path string, data any) error {
+	text, err := windows.Fill(filepath.Base(path), data)
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(path, []byte(text), 0o644)
+}

@@ -1,0 +1,40 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+)
+
+// authenticode holds the arguments with which osslsigncode signs. It is nil if nothing is signed.
+type authenticode []string
+
+// authenticodeFrom reads the signing key's whereabouts from the environment.
+func authenticodeFrom(getenv func(string) string) (authenticode, error) {
+	const prefix = "OKIENKO_AUTHENTICODE_"
+	var a authenticode
+	for _, option := range [][2]string{
+		{"CERT", "-certs"}, {"KEY", "-key"}, {"PASSWORD_FILE", "-readpass"}, {"PKCS11_MODULE", "-pkcs11module"}, {"TIMESTAMP", "-ts"},
+	} {
+		if value := getenv(prefix + option[0]); value != "" {
+			a = append(a, option[1], value)
+		}
+	}
+	if a != nil && (getenv(prefix+"CERT") == "" || getenv(prefix+"KEY") == "") {
+		return nil, fmt.Errorf("to sign for Windows, set both %sCERT and %[1]sKEY; to build unsigned, unset all that begin with %[1]s", prefix)
+	}
+	return a, nil
+}
+
+// shipSigned copies a program or an installer, and signs the copy if there is a key.
+func (b *builder) shipSigned(signer authenticode, from, to string) error {
+	if signer == nil {
+		return duplicate(from, to)
+	}
+	if err := os.Remove(to); err != nil && !errors.Is(err, fs.ErrNotExist) { // osslsigncode overwrites nothing
+		return err
+	}
+	args := append([]string{"sign", "-h", "sha256", "-n", "Okienko"}, signer...)
+	return b.run(nil, "osslsigncode", append(args, "-in", from, "-out", to)...)
+}

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"okienko/internal/version"
+)
+
+// resources is what the templates of a Windows program's resources need.
+type resources struct {
+	App, Name      string
+	Icon, Manifest string // paths
+	Build          version.Build
+}
+
+// Commas returns the version as the resource compiler wants it: "0,3,523,0".
+func (r resources) Commas() string { return strings.ReplaceAll(r.Build.Number, ".", ",") + ",0" }
+
+// compileWithResources compiles a Windows program with its icon, version and manifest.
+func (b *builder) compileWithResources(on platform, app string) error {
+	p, err := appearanceOf(app)
+	if err != nil {
+		return err
+	}
+	dir := filepath.Join(b.work, on.String())
+	script := filepath.Join(dir, "program.rc")
+	r := resources{App: app, Name: p.Name, Build: b.build, Icon: filepath.Join(dir, "program.ico"), Manifest: filepath.Join(dir, "program.manifest")}
+	if err := errors.Join(writeIcon(p.Icon, r.Icon), fillIn(r.Manifest, r), fillIn(script, r)); err != nil {
+		return err
+	}
+	object := filepath.Join("apps", app, "resources_windows_"+on.Arch+".syso") // Go links it only from there
+	defer os.Remove(object)
+	if err := b.run(nil, "x86_64-w64-mingw32-windres", "-O", "coff", "-i", script, "-o", object); err != nil {
+		return err
+	}
+	return b.compile(on, app)
+}
+
+// appearanceOf returns the name and icon of a program. The watchdog is no product, and borrows the
+// member's icon.
+func appearanceOf(app string) (product, error) {
+	all, err := loadProducts()
+	if err != nil {
+		return product{}, err
+	}
+	if i := slices.IndexFunc(all, func(p product) bool { return p.Role == app }); i >= 0 {
+		return all[i], nil
+	}
+	return product{Name: "Okienko Watchdog", Icon: all[len(all)-1].Icon}, nil
+}

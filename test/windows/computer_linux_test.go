@@ -1,0 +1,175 @@
+package windows
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/test/lab"
+)
+
+// Folders on drive C.
+const (
+	programFiles = "Program Files/Okienko"
+	programData  = "ProgramData/Okienko"
+	startMenu    = "ProgramData/Microsoft/Windows/Start Menu/Programs/Okienko"
+)
+
+// computer is a fresh Windows with a screen.
+type computer struct {
+	trial
+	name   string
+	prefix string
+	screen *lab.Display
+	env    []string
+}
+
+func (t trial) computer(name string, width, height int, env ...string) *computer {
+	t.Helper()
+	c := &computer{trial: t, name: name, prefix: filepath.Join(t.TempDir(), "prefix")}
+	t.must(exec.Command("cp", "-a", os.Getenv("WINEPREFIX"), c.prefix).Run())
+	var err error
+	c.screen, err = t.lab.Display(name, width, height)
+	t.must(err)
+	t.must(c.screen.Manage(t.step()))
+	c.env = slices.Concat(env, c.screen.Env(), []string{
+		"WINEPREFIX=" + c.prefix, "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe=", "LC_ALL=C.UTF-8",
+	})
+	t.run(name, c.env, "wineserver", "--persistent") // or the services would end with each command
+	t.Cleanup(func() {
+		off := exec.Command("wineserver", "--kill")
+		off.Env = append(os.Environ(), c.env...)
+		_ = off.Run()
+		_ = os.CopyFS(filepath.Join(t.lab.Dir, name+"-data"), os.DirFS(c.path(programData))) // with its logs
+	})
+	return c
+}
+
+// path returns where a path on drive C really is.
+func (c *computer) path(parts ...string) string {
+	return filepath.Join(append([]string{c.prefix, "drive_c"}, parts...)...)
+}
+
+func (c *computer) has(parts ...string) bool {
+	_, err := os.Stat(c.path(parts...))
+	return err == nil
+}
+
+// onDriveZ returns the name by which Wine knows a file outside the prefix.
+func onDriveZ(path string) string { return "Z:" + strings.ReplaceAll(path, "/", `\`) }
+
+func (c *computer) wine(args ...string) (string, int) {
+	c.Helper()
+	return c.run(c.name, c.env, "wine", args...)
+}
+
+// start starts a program and leaves it running.
+func (c *computer) start(args ...string) *lab.Process {
+	c.Helper()
+	p, err := c.lab.Start(c.name+"-window", c.env, "wine", args...)
+	c.must(err)
+	return p
+}
+
+// msiexec installs ("/i") or removes ("/x") silently, and returns the exit code.
+func (c *computer) msiexec(action, installer string, properties ...string) int {
+	c.Helper()
+	log := onDriveZ(c.lab.Log(c.name + "-msiexec"))
+	_, code := c.wine(append([]string{"msiexec", action, onDriveZ(installer), "/qn", "/l*v", log}, properties...)...)
+	return code
+}
+
+func (c *computer) install(version, role string, properties ...string) {
+	c.Helper()
+	if code := c.msiexec("/i", c.installer(version, role), properties...); code != 0 {
+		c.Fatalf("installing the %s %s ended with %d", version, role, code)
+	}
+	if !c.serviceRuns(role) {
+		c.Fatalf("the service of the %s %s does not run", version, role)
+	}
+	number := strings.Split(filepath.Base(c.installer(version, role)), "-")[2]
+	if said, _ := c.wine(c.program(role, role), "--version"); !strings.Contains(said, "okienko-"+role+" "+number+" (") {
+		c.Fatalf("after installing %s, the %s says %q", number, role, said)
+	}
+}
+
+// remove removes a product, and checks that nothing of it is left but data.
+func (c *computer) remove(version, role string, properties ...string) {
+	c.Helper()
+	if code := c.msiexec("/x", c.installer(version, role), properties...); code != 0 {
+		c.Fatalf("removing the %s ended with %d", role, code)
+	}
+	for what, left := range map[string]bool{
+		"folder":         c.has(programFiles, role),
+		"service":        c.hasKey(`HKLM\System\CurrentControlSet\Services\Okienko-` + role),
+		"registry value": c.hasKey(`HKLM\Software\Okienko\`+role, "/v", "Version"),
+		"autostart":      c.startsAtSignIn(role),
+		"process":        len(c.processes(`Okienko\`+role+`\`)) > 0,
+	} {
+		if left {
+			c.Errorf("the removed %s has left its %s", role, what)
+		}
+	}
+}
+
+func (c *computer) program(role, app string) string {
+	return `C:\Program Files\Okienko\` + role + `\okienko-` + app + ".exe"
+}
+
+func (c *computer) serviceRuns(role string) bool {
+	running, _ := c.wine("net", "start")
+	return strings.Contains(running, "Okienko-"+role)
+}
+
+func (c *computer) hasKey(query ...string) bool {
+	_, code := c.wine(append([]string{"reg", "query"}, query...)...)
+	return code == 0
+}
+
+func (c *computer) startsAtSignIn(role string) bool {
+	return c.hasKey(`HKLM\Software\Microsoft\Windows\CurrentVersion\Run`, "/v", "Okienko-"+role)
+}
+
+// signIn starts what Windows starts when a user signs in.
+func (c *computer) signIn() { c.start("wineboot") }
+
+func (c *computer) menu() (names []string) {
+	entries, _ := os.ReadDir(c.path(startMenu))
+	for _, e := range entries {
+		names = append(names, strings.TrimSuffix(e.Name(), ".lnk"))
+	}
+	return names
+}
+
+// processes returns the Linux IDs of this computer's processes whose program's path contains part.
+func (c *computer) processes(part string) (ids []int) {
+	entries, _ := os.ReadDir("/proc")
+	for _, e := range entries {
+		line, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "cmdline"))
+		program, _, _ := strings.Cut(string(line), "\x00")
+		if id, err := strconv.Atoi(e.Name()); err == nil && strings.Contains(program, part) {
+			if env, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "environ")); bytes.Contains(env, []byte(c.prefix)) {
+				ids = append(ids, id)
+			}
+		}
+	}
+	return ids
+}
+
+// releasePrograms parts the installed files from the processes that run them. Windows Installer
+// moves a program in use out of its way, but Wine's would wait for a restart.
+func (c *computer) releasePrograms(role string) {
+	c.Helper()
+	names, err := fs.Glob(os.DirFS(c.path(programFiles, role)), "*.exe")
+	c.must(err)
+	for _, name := range names {
+		program := c.path(programFiles, role, name)
+		c.must(exec.Command("cp", "-p", program, program+".copy").Run())
+		c.must(os.Rename(program+".copy", program))
+	}
+}
