@@ -2,7 +2,6 @@ package windows
 
 import (
 	"bytes"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,7 +16,7 @@ import (
 const (
 	programFiles = "Program Files/Okienko"
 	programData  = "ProgramData/Okienko"
-	startMenu    = "ProgramData/Microsoft/Windows/Start Menu/Programs/Okienko"
+	startMenu    = "users/root/AppData/Roaming/Microsoft/Windows/Start Menu/Programs/Okienko" // Wine ignores ALLUSERS here
 )
 
 // computer is a fresh Windows with a screen.
@@ -161,15 +160,20 @@ func (c *computer) processes(part string) (ids []int) {
 	return ids
 }
 
-// releasePrograms parts the installed files from the processes that run them. Windows Installer
-// moves a program in use out of its way, but Wine's would wait for a restart.
-func (c *computer) releasePrograms(role string) {
+// upgrade installs the newer version of the only product while it runs. It first does two things
+// that Windows Installer does and Wine's does not: it tells the older version why it is removed, and
+// moves programs in use out of the way.
+func (c *computer) upgrade(role string) {
 	c.Helper()
-	names, err := fs.Glob(os.DirFS(c.path(programFiles, role)), "*.exe")
-	c.must(err)
-	for _, name := range names {
-		program := c.path(programFiles, role, name)
+	kept, _ := filepath.Glob(c.path("windows", "Installer", "*.msi"))
+	if len(kept) != 1 {
+		c.Fatalf("want one installed product, found %q", kept)
+	}
+	c.must(exec.Command("msibuild", kept[0], "-q", "INSERT INTO `Property` (`Property`, `Value`) VALUES ('UPGRADINGPRODUCTCODE', 'newer')").Run())
+	programs, _ := filepath.Glob(c.path(programFiles, role, "*.exe"))
+	for _, program := range programs {
 		c.must(exec.Command("cp", "-p", program, program+".copy").Run())
 		c.must(os.Rename(program+".copy", program))
 	}
+	c.install("newer", role)
 }

@@ -35,10 +35,7 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	desk.remove("newer", "desk")
 
 	kiosk.windowReturnsAfter("a kill", func(window int) { t.must(syscall.Kill(window, syscall.SIGKILL)) })
-	kiosk.windowReturnsAfter("an upgrade", func(int) {
-		kiosk.releasePrograms("kiosk")
-		kiosk.install("newer", "kiosk")
-	})
+	kiosk.windowReturnsAfter("an upgrade", func(int) { kiosk.upgrade("kiosk") })
 	t.until("the upgraded kiosk's member", func() bool {
 		said, _ := kiosk.wine(kiosk.program("kiosk", "member"), "status", `C:\ProgramData\Okienko\machine.yaml`)
 		return strings.Contains(said, "current: true")
