@@ -8,6 +8,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
@@ -163,6 +164,24 @@ func TestAScanAgreesWithTheCall(t *testing.T) {
 		ticket.Phase, ticket.Desk = queue.Called, "d1" // on the ground floor
 		if k.Scan(ticket.ID); label(k, "message") != want {
 			t.Errorf("%s: %s", need, label(k, "message"))
+		}
+	}
+}
+
+func TestTheLoudspeakerDoesNotSayWhoIsFetched(t *testing.T) {
+	for plugged, want := range map[bool]string{true: "kiosk.we_come", false: "speech.wait_here"} {
+		k := speaking()
+		k.Plug(plugged)
+		k.Press(flow.Help)
+		for _, id := range []string{"tile:2", "needs", "need:fetch_me", "take"} {
+			k.Choose(id)
+		}
+		k.Settle()
+		heard := k.Heard()
+		for _, key := range []string{"kiosk.we_come", "speech.wait_here"} {
+			if strings.Contains(heard, i18n.Translate("pl", key, 0, nil)) != (key == want) {
+				t.Errorf("with headphones %t, about %s: %s", plugged, key, heard)
+			}
 		}
 	}
 }

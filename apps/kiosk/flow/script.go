@@ -51,6 +51,9 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 		if key, replaced := forTheEar[part.Key]; replaced {
 			part.Key = key
 		}
+		if (part.Key == "kiosk.we_come" || part.Key == "kiosk.stay_below") && !s.m.confides() { // they name a need
+			part.Key = "speech.wait_here"
+		}
 		if words := i18n.Say(lang, part); words != "" {
 			text = ended(text, ",") + " " + s.withoutSigns(words)
 		}
