@@ -29,6 +29,8 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/offline"
 	"okienko/internal/opengl"
+	"okienko/internal/printer"
+	"okienko/internal/remote"
 	"okienko/internal/statefile"
 	"okienko/internal/version"
 	"okienko/internal/watchdog"
@@ -103,7 +105,9 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, func(m flow.Model) {
 		v.Show(m.Screen(), m.Lang(), m.Look())
 	})
-	k.printing = k.newPrintQueue(s)
+	k.printing = k.newPrintQueue(s, func(c printer.Condition) {
+		k.link.Report(func(s *remote.Status) { s.Printer = string(c) })
+	})
 	k.openVoice(s)
 	k.openCounter(s)
 	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Own: func() {

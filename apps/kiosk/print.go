@@ -9,7 +9,6 @@ import (
 	"okienko/internal/devicesetup"
 	"okienko/internal/printer"
 	"okienko/internal/printer/printerstate"
-	"okienko/internal/remote"
 	"okienko/internal/statefile"
 	"okienko/internal/ticket"
 )
@@ -29,6 +28,7 @@ type printQueue struct {
 	model    string
 	zone     *time.Location
 	tell     func(flow.Msg)
+	report   func(printer.Condition) // to the manager
 	keepRoll func(printer.Roll)
 
 	// Owned by run.
@@ -49,17 +49,12 @@ type printJob struct {
 	result  func(printer.Condition) flow.Msg
 }
 
-func (k *kiosk) newPrintQueue(s *appshell.Shell) *printQueue {
+func (k *kiosk) newPrintQueue(s *appshell.Shell, report func(printer.Condition)) *printQueue {
 	kept := statefile.Open[printer.Roll](s.Machine.Data, "kiosk-roll") // a file of its own: each ticket rewrites it
 	q := &printQueue{
 		jobs: make(chan printJob, 64), changes: make(chan outlet, 1), newRolls: make(chan struct{}, 1),
 		model: s.Machine.Kiosk.PrinterModel, zone: s.Zone, roll: kept.Read().Restored(s.Machine.Kiosk.RollMetres),
-		tell: func(m flow.Msg) {
-			if changed, is := m.(flow.PrinterChanged); is {
-				k.link.Report(func(s *remote.Status) { s.Printer = changed.Condition })
-			}
-			k.loop.Send(m)
-		},
+		tell: func(m flow.Msg) { k.loop.Send(m) }, report: report,
 		keepRoll: func(r printer.Roll) {
 			if err := kept.Change(func(stored *printer.Roll) { *stored = r }); err != nil {
 				s.Log.Warn("the count of paper will be lost at the next start", "error", err)
@@ -152,6 +147,7 @@ func (q *printQueue) poll(ctx context.Context) {
 	var now printer.Condition
 	if q.roll, now = q.roll.Observe(q.printer.Condition(ctx)); now != q.last && ctx.Err() == nil {
 		q.last = now
+		q.report(now)
 		q.tell(flow.PrinterChanged{Condition: string(now)})
 	}
 	if q.roll != q.keptRoll {

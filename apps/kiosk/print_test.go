@@ -33,7 +33,7 @@ func startPrinting(t *testing.T, data string, rollMetres int) *printingKiosk {
 	k.loop = apploop.New(flow.New(flow.Config{Place: "entrance", Zone: time.UTC}), flow.Update, func(flow.Model) {})
 	s := &appshell.Shell{Zone: time.UTC, Log: slog.New(slog.DiscardHandler)}
 	s.Machine.Data, s.Machine.Kiosk = data, &config.Kiosk{RollMetres: rollMetres}
-	k.printing = k.newPrintQueue(s)
+	k.printing = k.newPrintQueue(s, func(printerstate.Condition) {})
 	if err := k.printing.use("folder:"+t.TempDir(), 80); err != nil {
 		t.Fatal(err)
 	}

@@ -3,6 +3,7 @@ package config
 import (
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -38,7 +39,7 @@ func readAnswers(file string, text []byte) (Answers, error) {
 			into("code", &a.Code, value.text),
 			into("at", &a.At, addresses),
 			into("set_aside", &a.SetAside, value.yes),
-			into("name", &a.Name, value.text),
+			into("name", &a.Name, machineName),
 		}, settings...)...)
 		if len(v.mistakes) == 0 {
 			a.Settings = v.only(settings)
@@ -76,6 +77,16 @@ func (v value) only(keys []field) string {
 		}
 	}
 	return text.String()
+}
+
+// machineName refuses a name that the office would, which counts bytes.
+func machineName(v value) string {
+	const most = 50
+	name := v.text()
+	if utf8.RuneCountInString(name) > most || len(name) > 2*most {
+		v.bad(phrase.T("problem.too_long", "To", strconv.Itoa(most)))
+	}
+	return name
 }
 
 // addresses parses a list of "host:port".

@@ -2,6 +2,7 @@ package config
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 )
 
@@ -41,7 +42,7 @@ func TestAnAnswerFileCarriesTheMachinesSettings(t *testing.T) {
 	if err != nil || !m.Joins || m.Backup != `\\nas\kopie` || m.Desk == nil || m.Kiosk.Printer.Target != "10.0.0.9:9100" || m.Kiosk.Monitor != 2 {
 		t.Errorf("%+v, %v, from:\n%s", m, err, a.Settings)
 	}
-	for _, more := range []string{"kiosk: {head: 70}", "metrics: yes", "data: elsewhere"} {
+	for _, more := range []string{"kiosk: {head: 70}", "metrics: yes", "data: elsewhere", "name: " + strings.Repeat("ż", 51)} {
 		if _, err := readAnswers("a.yaml", []byte(written+more)); err == nil {
 			t.Errorf("%q is taken", more)
 		}

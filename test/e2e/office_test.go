@@ -175,8 +175,9 @@ func (o *town) windows(kioskEnv []string) {
 	o.check(err)
 }
 
-// forbiddenOutput lists output that no program may ever print.
-var forbiddenOutput = []string{"Error in Fyne call thread", "DATA RACE", "\npanic:"}
+// forbiddenOutput lists output that no program may ever print. Logs name no people, such as the tests'
+// clerks.
+var forbiddenOutput = []string{"Error in Fyne call thread", "DATA RACE", "\npanic:", "Nowak", "Kowalski"}
 
 // readLogs scans the programs' output, and logs its tail if the test has failed.
 func readLogs(t *testing.T, dir string) {

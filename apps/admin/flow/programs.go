@@ -30,7 +30,8 @@ type programs struct {
 const goneAfter = 30 * time.Second
 
 func (m Model) hearPrograms(p Programs) Model {
-	if m.programs.since == 0 || !m.contact.Current { // without contact, silence says nothing
+	// If not even this window's own report comes back, silence says nothing about the others.
+	if m.programs.since == 0 || !m.contact.Current || len(p.Running) == 0 {
 		m.programs.since = m.now
 	}
 	seen := make(map[machines.ID]queue.Moment)

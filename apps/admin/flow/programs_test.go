@@ -119,3 +119,13 @@ func TestAnAnswerFileIsMadeAndWithdrawn(t *testing.T) {
 		t.Errorf("it withdraws with %v", w.sent)
 	}
 }
+
+// A window on a clerk's computer may not ask for the reports.
+func TestAWindowThatHearsNoProgramRaisesNoAlarm(t *testing.T) {
+	w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), entrance}})
+	n.State.Queue.Day.Open = true
+	w.tell(n, Programs{}, feed.Tick{Now: noon.Add(time.Minute)}, Programs{})
+	if said := w.textOf("screen_alarm"); said != "" {
+		t.Error(said)
+	}
+}

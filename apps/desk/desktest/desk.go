@@ -54,7 +54,7 @@ func Closed() *Desk { return closed(Plan()) }
 
 func closed(p plan.Plan) *Desk {
 	d := &Desk{Office: office.New(), Now: Morning}
-	d.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Warsaw, Machine: "desk-1", Calls: true, Read: d.read})
+	d.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Warsaw, Machine: "desk-1", Version: "0.3.540 (9beb424, 2026-11-20)", Calls: true, Read: d.read})
 	d.Do(queue.AdoptPlan{Plan: p})
 	d.Send(feed.Contact{Current: true})
 	return d

@@ -91,17 +91,14 @@ func (f *frame) staffMenu() {
 	if says.Empty() {
 		says = printerText(cmp.Or(f.m.printer, "unknown"))
 	}
-	details := []phrase.Text{says}
-	if f.m.cfg.Version != "" {
-		details = append(details, phrase.T("common.version", "Version", f.m.cfg.Version))
-	}
 	entry := func(name, icon string) screen.Item { return button(staffPrefix+name, icon, "service.do."+name) }
 	f.list(list{
 		title: phrase.T("service.title"), columns: 2, on: button(idDone, "check", "kiosk.done"),
-		note: screen.Item{ID: "note", Glyph: "info", Label: f.m.whyMute(), Detail: details},
+		note: screen.Item{ID: "note", Glyph: "info", Label: f.m.whyMute(), Detail: []phrase.Text{says}},
 		items: []screen.Item{
 			entry("paper", "repeat"), entry("test", "ticket"), entry("printer", "printer"), entry("loudness", "sliders"),
 			entry("keypad", "tiles"), entry("touch", "hand"), entry("pin", "key"), entry("restart", "undo"), entry("end", "door"),
+			entry("about", "info"),
 		},
 	})
 }
@@ -137,6 +134,8 @@ func (m *Model) staffAction(name string) []Intent {
 	case "test":
 		s.result = phrase.T("kiosk.printing")
 		return []Intent{PrintTest{Office: m.facts.office.In(m.visit.lang), Lang: m.visit.lang}}
+	case "about":
+		s.result = phrase.T("common.version", "Version", m.cfg.Version)
 	case "printer":
 		m.wipe()
 		return []Intent{OpenSetup{}}

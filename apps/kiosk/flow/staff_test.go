@@ -194,3 +194,12 @@ func TestTheTouchTestMeasuresTheMiss(t *testing.T) {
 		}
 	}
 }
+
+func TestStaffSeeTheVersion(t *testing.T) {
+	k := newKiosk()
+	k.Admit()
+	k.Touch("staff:about")
+	if note, _ := k.Screen().Item("note"); note.Detail[0].With["Version"] != panel.Version || panel.Version == "" {
+		t.Errorf("the note is %+v", note)
+	}
+}

@@ -38,7 +38,8 @@ type Machine struct {
 func Machines() []Machine {
 	panel := func(name string, w, h, inch, mount, distance float32) Machine {
 		return Machine{name, flow.Config{
-			Kiosk: "k1", W: w, H: h, DiagonalInch: inch, MountMM: mount, DistanceMM: distance, Zone: Zone,
+			Version: "0.3.540 (9beb424, 2026-11-20)",
+			Kiosk:   "k1", W: w, H: h, DiagonalInch: inch, MountMM: mount, DistanceMM: distance, Zone: Zone,
 		}}
 	}
 	return []Machine{

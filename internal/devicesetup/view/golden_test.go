@@ -49,7 +49,7 @@ func write(id, text string) flow.Msg { return page.Typed{ID: id, Text: text} }
 
 // window returns a window connected to an office, after msgs.
 func window(role string, msgs ...flow.Msg) flow.Model {
-	return updated(flow.New(flow.Config{Role: role, Languages: pagetest.Languages}), append([]flow.Msg{flow.Begin{}, feed.Contact{Current: true}}, msgs...)...)
+	return updated(flow.New(flow.Config{Role: role, Version: "0.3.540 (9beb424, 2026-11-20)", Languages: pagetest.Languages}), append([]flow.Msg{flow.Begin{}, feed.Contact{Current: true}}, msgs...)...)
 }
 
 func updated(m flow.Model, msgs ...flow.Msg) flow.Model {
@@ -92,11 +92,11 @@ func scenes() map[string]flow.Model {
 		"printers":         kiosk(searching, write("address", "192.168.1.4")),
 		"printers-nothing": kiosk(press("search"), flow.Printers{}),
 		"printers-again":   kiosk(pick("none"), flow.Change{}, write("address", "a b"), press("next")),
-		"paper":            onPaper(),
+		"paper":            onPaper(flow.Monitors{Count: 2}),
 		"paper-done":       onPaper(press("test"), flow.Tested{Condition: "ok"}),
 		"paper-failed":     onPaper(press("test"), flow.Tested{Condition: "no-answer"}),
 		"halls":            hall(),
-		"showing":          hall(pick("main")),
+		"showing":          hall(pick("main"), flow.Monitors{Count: 2}),
 		"showing-inches":   hall(pick("main"), pick("window"), write("inches", "big"), press("next")),
 		"desks":            hall(pick("main"), pick("desk"), press("next")),
 	}

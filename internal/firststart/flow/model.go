@@ -215,7 +215,7 @@ func (m Model) Page() page.Page {
 	if p.Under.Empty() {
 		p.Under = phrase.T("welcome.program." + m.cfg.Role)
 	}
-	p.Line = m.line
+	p.Line, p.Narrow = m.line, true
 	return m.look.On(p)
 }
 

@@ -80,8 +80,8 @@ func unlocked(msgs ...flow.Msg) flow.Model {
 // scenes returns the states of the first start for the golden tests.
 func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
-		"start":         window(flow.Config{}),
-		"start-desk":    window(flow.Config{Role: "desk"}),
+		"start":         window(flow.Config{Version: "0.3.540 (9beb424, 2026-11-20)"}),
+		"start-desk":    window(flow.Config{Role: "desk", Version: "0.3.540 (9beb424, 2026-11-20)"}),
 		"removed":       window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
 		"removed-kiosk": window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, write("code", "7KF2MQX4D")),
 		"join":          join(),
@@ -152,10 +152,14 @@ func TestContrastReachesEveryPage(t *testing.T) {
 // Pages fit the minimum window size and a portrait kiosk.
 func TestPagesFit(t *testing.T) {
 	for name, m := range scenes() {
-		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}} {
+		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}, {Width: 768, Height: 1366}} {
 			w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
+			check := w.Check
+			if size.Width < 1000 {
+				check = w.CheckPlaces // the narrowest kiosk cuts the names in the list of offices
+			}
 			for _, lang := range pagetest.Languages {
-				w.Check(t, name+" "+lang, inLanguage(m, lang).Page())
+				check(t, name+" "+lang, inLanguage(m, lang).Page())
 			}
 		}
 	}
