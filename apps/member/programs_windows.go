@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unsafe"
 
@@ -14,29 +15,38 @@ import (
 // endInstalledPrograms ends all other programs of this one's folder. Windows removes the files of a
 // running program, but lets it run on.
 func endInstalledPrograms() error {
+	const rounds = 5 // a window may start a member just before it is ended
+	for range rounds {
+		running, err := installedPrograms()
+		for _, id := range running {
+			err = errors.Join(err, endProcess(id))
+		}
+		if err != nil || len(running) == 0 {
+			return err
+		}
+	}
+	return errors.New("something starts the programs anew: sign the kiosk's user out")
+}
+
+// installedPrograms returns the other processes of this program's folder. Watchdogs come first,
+// because they would start their windows anew.
+func installedPrograms() (ids []uint32, err error) {
 	self, err := os.Executable()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	all, err := processes()
-	if err != nil {
-		return err
-	}
-	var watchdogs, others []uint32
 	for id, p := range all {
 		if int(id) == os.Getpid() || !strings.HasPrefix(p.name, "okienko-") || !strings.EqualFold(filepath.Dir(programOf(id)), filepath.Dir(self)) {
 			continue
 		}
-		others = append(others, id)
+		ids = append(ids, id)
 		// After an upgrade the watchdog runs from a file that was moved away, so its window leads to it.
 		if all[p.parent].name == "okienko-watchdog.exe" {
-			watchdogs = append(watchdogs, p.parent)
+			ids = slices.Insert(ids, 0, p.parent)
 		}
 	}
-	for _, id := range append(watchdogs, others...) { // in this order, or the window would be started anew
-		err = errors.Join(err, endProcess(id))
-	}
-	return err
+	return ids, err
 }
 
 type process struct {

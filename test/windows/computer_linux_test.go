@@ -145,13 +145,13 @@ func (c *computer) menu() (names []string) {
 	return names
 }
 
-// processes returns the Linux IDs of this computer's processes whose program's path contains part.
+// processes returns the Linux IDs of this computer's processes whose command line contains part.
 func (c *computer) processes(part string) (ids []int) {
 	entries, _ := os.ReadDir("/proc")
 	for _, e := range entries {
 		line, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "cmdline"))
-		program, _, _ := strings.Cut(string(line), "\x00")
-		if id, err := strconv.Atoi(e.Name()); err == nil && strings.Contains(program, part) {
+		command := strings.ReplaceAll(string(line), "\x00", " ")
+		if id, err := strconv.Atoi(e.Name()); err == nil && strings.Contains(command, part) {
 			if env, _ := os.ReadFile(filepath.Join("/proc", e.Name(), "environ")); bytes.Contains(env, []byte(c.prefix)) {
 				ids = append(ids, id)
 			}
@@ -170,10 +170,18 @@ func (c *computer) upgrade(role string) {
 		c.Fatalf("want one installed product, found %q", kept)
 	}
 	c.must(exec.Command("msibuild", kept[0], "-q", "INSERT INTO `Property` (`Property`, `Value`) VALUES ('UPGRADINGPRODUCTCODE', 'newer')").Run())
+	// The installer begins like this. The window then starts a member from the old program.
+	c.wine("net", "stop", "Okienko-"+role)
+	c.until("the window's own member", func() bool { return c.runsMember("supervise") && c.runsMember("run") })
 	programs, _ := filepath.Glob(c.path(programFiles, role, "*.exe"))
 	for _, program := range programs {
 		c.must(exec.Command("cp", "-p", program, program+".copy").Run())
 		c.must(os.Rename(program+".copy", program))
 	}
 	c.install("newer", role)
+	c.until("the new service to take the member over", func() bool { return !c.runsMember("supervise") && c.runsMember("run") })
+}
+
+func (c *computer) runsMember(subcommand string) bool {
+	return len(c.processes("okienko-member.exe "+subcommand)) > 0
 }

@@ -45,8 +45,8 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	}
 
 	kiosk.remove("newer", "kiosk")
-	if kiosk.has(programFiles) || kiosk.has(startMenu) {
-		t.Errorf("folders are left; the start menu has %q", kiosk.menu())
+	if left, _ := os.ReadDir(kiosk.path(programFiles)); len(left) > 0 || kiosk.has(startMenu) { // Wine keeps an empty parent folder
+		t.Errorf("left in Program Files: %v; in the start menu: %q", left, kiosk.menu())
 	}
 	if !kiosk.has(programData, "machine.yaml") {
 		t.Error("the data is gone, though nobody said PURGE=1")
