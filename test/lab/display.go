@@ -68,6 +68,12 @@ func (l *Lab) Display(name string, width, height int, options ...string) (*Displ
 	}, nil
 }
 
+// Attach returns the display of an Xvfb that the lab has not started, by its name and the file of
+// its screen.
+func (l *Lab) Attach(name, screen string, width, height int) *Display {
+	return &Display{lab: l, name: name, screen: framebuffer{path: screen}, Width: width, Height: height}
+}
+
 // Env returns the environment for opening a window on this display.
 func (d *Display) Env() []string { return []string{"DISPLAY=" + d.name} }
 

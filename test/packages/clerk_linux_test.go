@@ -1,0 +1,51 @@
+package packages
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// clerk is this test's program under another name, run on a machine of the office. It does what a
+// desk would, and prints the tickets, as in "B001 waiting".
+func clerk(data, job string) error {
+	identity, papers, err := cluster.LoadJoined(joining.Folder(data + "/identity"))
+	if err != nil {
+		return err
+	}
+	o := lab.Observe(identity, cluster.MembersOf(papers))
+	defer o.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	if err := o.UntilContact(ctx, true); err != nil {
+		return err
+	}
+	if job == "open" {
+		return (&lab.Office{Observer: o}).OpenDay(ctx)
+	}
+	for _, command := range map[string][]office.Command{
+		"issue": {queue.IssueTicket{
+			Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "3",
+		}},
+		"call": {queue.TakeDesk{Desk: "3", Clerk: "Anna"}, queue.CallNext{Desk: "3"}},
+		"list": {queue.PassTime{}}, // its answer comes after all that was before
+	}[job] {
+		if err := o.Do(ctx, command); err != nil {
+			return err
+		}
+	}
+	state, err := o.State(ctx)
+	if err != nil {
+		return err
+	}
+	for _, ticket := range state.Queue.Tickets {
+		fmt.Println(ticket.Number(), ticket.Phase)
+	}
+	return nil
+}

@@ -1,0 +1,70 @@
+package packages
+
+import (
+	"path/filepath"
+	"testing"
+)
+
+// firstRelease is the oldest commit from which an office can upgrade.
+const firstRelease = "bcc9c14"
+
+// firstPackage wraps the first release's member, which alone writes the office's data. That
+// release had no packages.
+func firstPackage(t *testing.T) string {
+	dir := t.TempDir()
+	sh(t, `mkdir -p "$1/source" "$1/root/DEBIAN"; git archive "$2" | tar -x -C "$1/source"; cd "$1"
+		CGO_ENABLED=0 go -C source build -trimpath -tags "$3" -o ../root/usr/bin/okienko-member ./apps/member
+		printf 'Package: okienko-admin\nVersion: 0.3\nArchitecture: amd64\nMaintainer: Okienko\nDescription: first release\n' >root/DEBIAN/control
+		dpkg-deb -Znone --build root first_0.3.deb`, dir, firstRelease, *tags)
+	return filepath.Join(dir, "first_0.3.deb")
+}
+
+func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
+	const (
+		home      = "/home/anna/.config/okienko"
+		file      = " " + home + "/machine.yaml"
+		asAnna    = "runuser -u anna -- "
+		clerkHere = "clerk " + home + "/data "
+		units     = "systemctl --user --machine=anna@ is-active okienko-admin-member okienko-desk-member"
+	)
+	packages(t)
+	m := newMachines(t, newLab(t), "manager")[0]
+	m.fetch(deb(t, "admin"), deb(t, "desk"), "libpam-systemd", "polkitd", "xvfb")
+	m.copyIn(firstPackage(t), "/srv/first.deb")
+	m.boot()
+	m.install("./first.deb libpam-systemd polkitd")
+	m.run("useradd -m anna; systemd-run --unit=signed-in --uid=anna -p PAMName=login sleep infinity")
+	m.found("anna", home)
+	m.run("systemd-run --unit=first --uid=anna okienko-member run" + file)
+	m.run(clerkHere + "open")
+	m.expect(clerkHere+"issue", "B001 waiting")
+	m.run("systemctl stop first")
+
+	m.install("./okienko-admin.deb ./okienko-desk.deb")
+	m.expect(units, "active\nactive")
+	m.expect(clerkHere+"list", "B001 waiting")
+	m.expect("find "+home+" -iname '*damaged*' -o -iname '*aside*'", "")
+	m.expect("readlink -f /usr/bin/okienko-member /usr/share/applications/pl.okienko.handbook.desktop",
+		"/usr/lib/okienko/admin/okienko-member\n/usr/lib/okienko/admin/handbook.desktop")
+	sh(t, `desktop-file-validate "$1"/usr/lib/okienko/*/*.desktop "$1"/usr/share/applications/pl.okienko.[ad]*`, m.root)
+
+	m.install("xvfb")
+	m.run("systemd-run --unit=screen Xvfb :1 -screen 0 1280x800x24 -fbdir /run")
+	m.until("test -S /tmp/.X11-unix/X1")
+	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")
+	screen := m.lab.Attach(":1", "/proc/"+m.init+"/root/run/Xvfb_screen0", 1280, 800)
+	must(t, screen.Shows(soon(t), "manager", "Lesznowola"))
+
+	// The member is back after a boot, with nobody signed in.
+	m.until("test -e /var/lib/systemd/linger/anna")
+	m.switchOff()
+	m.boot()
+	m.expect(clerkHere+"list", "B001 waiting")
+
+	m.run("apt-get purge -y okienko-admin; test -d /etc/okienko")
+	m.expect(clerkHere+"call", "B001 called")
+	m.run(asAnna + "okienko-member status" + file)
+	m.run("apt-get purge -y okienko-desk; test -d " + home + "/data/identity")
+	m.expect(units, "inactive\ninactive")
+	m.expect("find /etc /usr /var/lib -name '*okienko*'", "")
+}
