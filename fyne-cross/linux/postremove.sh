@@ -17,7 +17,7 @@ remove_user() {
     if getent group okienko >/dev/null; then
         groupdel okienko || true
     fi
-    # A disk that is mounted there stays, empty.
+    # It fails on the folder itself if a disk is mounted there.
     rm -rf /var/lib/okienko /run/okienko || true
 }
 
