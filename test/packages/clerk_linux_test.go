@@ -31,9 +31,9 @@ func clerk(data, job string) error {
 	}
 	for _, command := range map[string][]office.Command{
 		"issue": {queue.IssueTicket{
-			Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "3",
+			Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromClerk, Lang: "pl", Place: "desk-3",
 		}},
-		"call": {queue.TakeDesk{Desk: "3", Clerk: "Anna"}, queue.CallNext{Desk: "3"}},
+		"call": {queue.TakeDesk{Desk: "desk-3", Clerk: "Anna"}, queue.CallNext{Desk: "desk-3"}},
 		"list": {queue.PassTime{}}, // its answer comes after all that was before
 	}[job] {
 		if err := o.Do(ctx, command); err != nil {

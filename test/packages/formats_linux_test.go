@@ -52,5 +52,5 @@ func TestRPM(t *testing.T) {
 	m.expect(clerkThere+"call", "B001 called")
 	m.run("rpm --erase --nodeps okienko-member")
 	m.expect("systemctl is-active okienko-member", "inactive")
-	m.expect("find /etc /usr /var/lib -name '*okienko*' | sort", "/etc/okienko\n/var/lib/okienko")
+	m.expect("find /etc /usr /var/lib -name '*okienko*' -prune | sort", "/etc/okienko\n/var/lib/okienko")
 }

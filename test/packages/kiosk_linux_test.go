@@ -83,7 +83,7 @@ func (k kiosk) survives(signal, program string) {
 	k.t.Helper()
 	k.showsStart()
 	screen := "/proc/" + k.init + "/root/run/okienko/Xvfb_screen0"
-	old, victim := k.run(k.pidOf("okienko-kiosk")), k.run(k.pidOf(program))
+	old, victim := k.run(k.pidOf("okienko-kiosk")), k.run(k.pidOf(program)+" --oldest")
 	start := middleOf(screen)
 	began := time.Now()
 	k.run("kill -" + signal + " " + victim)
@@ -143,6 +143,7 @@ func TestKioskFromInstallationToPurge(t *testing.T) {
 	k.survives("KILL", "okienko-watchdog")
 	k.survives("KILL", "Xvfb")
 	k.survives("KILL", "xinit")
+	k.survives("KILL", "session")
 	k.upgradesUnderItsScreen()
 	k.worksOnAFullDisk()
 	server.expect(clerkThere+"list", "B001 called\nB002 waiting")

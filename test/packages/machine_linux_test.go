@@ -79,10 +79,10 @@ func (m *machine) fetch(packages ...string) {
 		"sh", "-ec", `apt-get update; apt-get install -y --download-only --no-install-recommends "$@"`, "sh"}, packages)...)
 }
 
-// install installs what was fetched.
+// install installs what was fetched. It only reads the archives, which other machines share.
 func (m *machine) install(packages string) {
 	m.t.Helper()
-	m.run("cd /srv; apt-get install -y --no-install-recommends " + packages)
+	m.run("cd /srv; apt-get -o Debug::NoLocking=1 install -y --no-install-recommends " + packages)
 }
 
 // upgrade installs a fetched package again, as a later version with newer files.
