@@ -12,11 +12,12 @@ booted() { [ -d /run/systemd/system ]; }
 
 {{- if not .System}}
 
-# for_users runs systemctl in the systemd of each user who is signed in.
+# for_users runs systemctl in the systemd of each user who is signed in. "--machine" would need
+# a session bus, which not every system has.
 for_users() {
     booted || return 0
     for uid in $(systemctl list-units --state=running --plain --no-legend 'user@*' | sed 's/^user@\([0-9]*\).*/\1/'); do
-        systemctl --user --machine="$(id -nu "$uid")@" "$@" || true
+        runuser -u "$(id -nu "$uid")" -- env XDG_RUNTIME_DIR="/run/user/$uid" systemctl --user "$@" || true
     done
 }
 {{- end}}

@@ -42,7 +42,7 @@ var (
 
 // depends returns what the product cannot run without.
 func (p linuxProduct) depends(on platform) []need {
-	all := []need{{rpm: "/usr/sbin/update-alternatives"}} // dpkg has its own
+	all := []need{{rpm: "(alternatives or update-alternatives)"}} // dpkg has its own
 	if p.HasWindow() {
 		all = append(all, windowNeeds...)
 		if on.Arch == "arm64" {
