@@ -25,7 +25,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 		file      = " " + home + "/machine.yaml"
 		asAnna    = "runuser -u anna -- "
 		clerkHere = "clerk " + home + "/data "
-		units     = "systemctl --user --machine=anna@ is-active okienko-admin-member okienko-desk-member"
+		units     = asAnna + "env XDG_RUNTIME_DIR=/run/user/$(id -u anna) systemctl --user is-active okienko-admin-member okienko-desk-member"
 	)
 	packages(t)
 	m := newMachines(t, newLab(t), "manager")[0]
@@ -53,7 +53,7 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	m.until("test -S /tmp/.X11-unix/X1")
 	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")
 	screen := m.lab.Attach(":1", "/proc/"+m.init+"/root/run/Xvfb_screen0", 1280, 800)
-	must(t, screen.Shows(soon(t), "manager", "Lesznowola"))
+	must(t, screen.Shows(soon(t), "manager", "Czeka 1 osoba"))
 
 	// The member is back after a boot, with nobody signed in.
 	m.until("test -e /var/lib/systemd/linger/anna")

@@ -187,7 +187,7 @@ func (m *machine) copyIn(from, to string) {
 // paths lists the machine's files, but for those that the system itself changes as it runs.
 func (m *machine) paths() (all []string) {
 	m.t.Helper()
-	changing := []string{"srv", "var/cache", "var/log", "var/tmp", "var/lib/dpkg/triggers", "var/lib/systemd/timers"}
+	changing := []string{"srv", "var/cache", "var/log", "var/tmp", "var/lib/apt", "var/lib/dpkg/triggers", "var/lib/systemd/timers"}
 	must(m.t, fs.WalkDir(os.DirFS(m.root), ".", func(path string, _ fs.DirEntry, err error) error {
 		if slices.Contains(changing, path) {
 			return fs.SkipDir
