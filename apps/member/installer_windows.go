@@ -21,7 +21,7 @@ import (
 
 // installerSteps are the subcommands that the Windows installer runs, with the name of its service.
 func installerSteps() []subcommand {
-	return []subcommand{{"after-install", "", afterInstall}, {"before-removal", "", beforeRemoval}}
+	return []subcommand{{"after-install", "", afterInstall}, {"before-removal", "", plain(beforeRemoval)}, {"purge-folder", "", plain(purgeFolder)}}
 }
 
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
@@ -42,19 +42,13 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 }
 
 // beforeRemoval runs when the product is removed for good, not when another version replaces it.
-func beforeRemoval(flags *flag.FlagSet) func(context.Context, string) error {
-	purge := flags.Bool("purge", false, "also delete the machine's keys and data, unless another product needs them")
-	return func(ctx context.Context, service string) error {
-		err := errors.Join(closeFirewall(ctx, service), endInstalledPrograms())
-		if *purge {
-			err = errors.Join(err, purgeFolder(service))
-		}
-		return err
-	}
+// The service still runs: once it stops, an open window would start a member of its own.
+func beforeRemoval(ctx context.Context, service string) error {
+	return errors.Join(endInstalledPrograms(), closeFirewall(ctx, service))
 }
 
 // purgeFolder deletes the shared folder, if service belongs to the last product on the machine.
-func purgeFolder(service string) error {
+func purgeFolder(_ context.Context, service string) error {
 	manager, err := mgr.Connect()
 	if err != nil {
 		return err

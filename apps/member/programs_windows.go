@@ -12,8 +12,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// endInstalledPrograms ends all other programs of this one's folder. Windows removes the files of a
-// running program, but lets it run on.
+// endInstalledPrograms ends the programs of this one's folder, except the service. Windows removes
+// the files of a running program, but lets it run on.
 func endInstalledPrograms() error {
 	const rounds = 5 // a window may start a member just before it is ended
 	for range rounds {
@@ -39,6 +39,9 @@ func installedPrograms() (ids []uint32, err error) {
 	for id, p := range all {
 		if int(id) == os.Getpid() || !strings.HasPrefix(p.name, "okienko-") || !strings.EqualFold(filepath.Dir(programOf(id)), filepath.Dir(self)) {
 			continue
+		}
+		if parent := all[p.parent]; parent.name == serviceManager || all[parent.parent].name == serviceManager {
+			continue // the service or its member, which hands over when Windows stops it
 		}
 		ids = append(ids, id)
 		// After an upgrade the watchdog runs from a file that was moved away, so its window leads to it.

@@ -13,6 +13,9 @@ import (
 // with a process of its own gives itself.
 const serviceName = "Okienko"
 
+// serviceManager is the parent of every service's process.
+const serviceManager = "services.exe"
+
 // handOverFor is how long Windows is asked to wait while the member transfers its leadership and
 // its vote.
 const handOverFor = 10_000 // milliseconds
@@ -30,7 +33,7 @@ func asService(do func(context.Context) error) error {
 		return err
 	}
 	// svc.IsWindowsService also asks for session 0, which Wine's services are not in.
-	if all[all[uint32(os.Getpid())].parent].name != "services.exe" {
+	if all[all[uint32(os.Getpid())].parent].name != serviceManager {
 		ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 		defer stop()
 		return do(ctx)
