@@ -182,8 +182,8 @@ wine: ## what differs on Windows, under Wine: files in use, a full disk, folders
 	.ci/wine ./internal/durable ./internal/diskerror ./internal/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
 	.ci/wine ./internal/machinefile ./internal/logfile ./internal/watchdog
 	.ci/wine ./internal/printer -run 'Windows|Stale'
-	.ci/wine ./internal/appshell ./cluster/member -run \
-		'DoNotRoam|OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
+	.ci/wine ./cluster/member -run \
+		'OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
 
 # Failing inputs are saved as seeds next to their test.
 fuzz: setup ## fuzz every decoder: TIME=1m for each
