@@ -103,6 +103,7 @@ func (m *machine) boot() {
 	must(m.t, m.host.Inside(func() (err error) {
 		m.nspawn, err = m.lab.Start(m.host.Name, nil, "sh", slices.Concat([]string{"-ec", ownGroup, "sh"}, nspawn, []string{
 			"--boot", "--directory", m.root, "--machine", fmt.Sprint(m.host.Name, "-", os.Getpid()), "--resolv-conf=off",
+			"--capability=CAP_NET_ADMIN", // over its own network, for a firewall
 			"--bind", archives + ":/var/cache/apt/archives"})...)
 		return err
 	}))
