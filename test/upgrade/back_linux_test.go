@@ -20,12 +20,12 @@ func TestGoingBackBeforeTheLevelRises(t *testing.T) {
 	s.upgradeFollower()
 	away := s.leader()
 	away.stop()
-	known := away.snapshots()
+	had := away.newestSnapshot()
 	s.load.nextDay()
 	s.awaitSnapshots(s.running()...)
 
 	s.step("an old member gets a new leader's snapshot", func() { away.install(older) })
-	if !away.hasSnapshotBesides(known) {
+	if away.newestSnapshot() == had {
 		t.Fatal("the old member has caught up without a snapshot")
 	}
 	back := s.follower(newer)
@@ -90,19 +90,18 @@ func (m *machine) needsUpdate() {
 	m.site.crossChecksum(m)
 }
 
-// awaitSnapshots writes enough entries for a snapshot that drops all earlier ones, and waits until
-// each of the members has written one.
+// awaitSnapshots waits until each of the members has written a snapshot that drops the log so far.
+// The load rests while only a member's timer is awaited.
 func (s *site) awaitSnapshots(members ...*machine) {
 	s.t.Helper()
-	var known []string
-	for _, m := range members {
-		known = append(known, m.snapshots()...)
-	}
 	began := s.leader().beat().Index
-	s.until("the log is long enough", func() bool { return s.leader().beat().Index > began+snapshotAfter+comparedAfter })
-	s.load.pause()
 	for _, m := range members {
-		s.until(m.name+" has written a snapshot", func() bool { return m.hasSnapshotBesides(known) })
+		for had := m.newestSnapshot(); had <= began+snapshotAfter; had = m.newestSnapshot() {
+			enough := max(began, had) + snapshotAfter + comparedAfter
+			s.until("the log is long enough", func() bool { return s.leader().beat().Index > enough })
+			s.load.pause()
+			s.until(m.name+" has written a snapshot", func() bool { return m.newestSnapshot() > had })
+			s.load.resume()
+		}
 	}
-	s.load.resume()
 }

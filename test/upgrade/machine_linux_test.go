@@ -2,11 +2,11 @@ package upgrade
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"time"
 
 	"okienko/cluster"
@@ -129,16 +129,17 @@ func (m *machine) ask(about string, told any) bool {
 	return cluster.AskMember(ctx, m.site.terminal.identity, m.Member, about, nil, told) == nil
 }
 
-// snapshots lists the member's complete snapshots.
-func (m *machine) snapshots() []string {
+// newestSnapshot returns the last entry that the member's complete snapshots cover.
+func (m *machine) newestSnapshot() (newest uint64) {
 	found, err := filepath.Glob(filepath.Join(m.data(), "snapshots", "*", "meta.crc"))
 	m.site.must(err)
-	return found
-}
-
-// hasSnapshotBesides reports whether the member has a snapshot that is not among known.
-func (m *machine) hasSnapshotBesides(known []string) bool {
-	return slices.ContainsFunc(m.snapshots(), func(path string) bool { return !slices.Contains(known, path) })
+	for _, path := range found {
+		var term, index uint64
+		_, err := fmt.Sscanf(filepath.Base(filepath.Dir(path)), "%d-%d-", &term, &index)
+		m.site.must(err)
+		newest = max(newest, index)
+	}
+	return newest
 }
 
 // hasDay reports whether the member has the intact file of a sealed day.
