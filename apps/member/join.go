@@ -40,7 +40,11 @@ func join(flags *flag.FlagSet) func(context.Context, string) error {
 		if err != nil {
 			return err
 		}
-		return joinWith(ctx, file, a)
+		if err := joinWith(ctx, file, a); err != nil {
+			return err
+		}
+		fmt.Println("Start it with \"okienko-member run\", or start its window.")
+		return nil
 	}
 }
 
@@ -81,7 +85,7 @@ func joinWith(ctx context.Context, file string, a config.Answers) error {
 	if err := folder.Keep(papers); err != nil {
 		return err
 	}
-	fmt.Printf("This machine is %q now, %s. Start it with \"okienko-member run\", or start its window.\n", papers.Name, papers.Machine)
+	fmt.Printf("This machine is %q now, %s.\n", papers.Name, papers.Machine)
 	return nil
 }
 
