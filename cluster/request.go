@@ -25,6 +25,10 @@ const (
 	retryLast = 40 * time.Millisecond
 )
 
+// ErrLevelTooLow means that a command needs a feature level that the office has not reached. Members of
+// every release reject it with this text.
+var ErrLevelTooLow = errors.New("the office's members are too old for this command: update them first")
+
 // maxAhead is how many commands a client may run ahead of its oldest unanswered one. The office
 // keeps that many answers per client; an older command would be refused as a stale duplicate.
 const maxAhead = 64
@@ -105,6 +109,8 @@ func (c *Client) sendUntilAnswered(ctx context.Context, r *request) (office.Answ
 			return office.Answer{}, err
 		case f.Kind == FrameAnswer:
 			return wire.DecodeAnswer(f.Body)
+		case f.Kind == FrameRejected && string(f.Body) == ErrLevelTooLow.Error():
+			return office.Answer{}, ErrLevelTooLow
 		case f.Kind == FrameRejected:
 			return office.Answer{}, errors.New(string(f.Body))
 		case f.Kind == FrameRetry:

@@ -61,7 +61,7 @@ func (m *Member) level() int { return max(m.cfg.Rehearsal.Level, m.machine.level
 // support, since in the log it would halt every older program.
 func (m *Member) enqueue(e office.Envelope, answer reply) {
 	if (e.Command == nil || e.Level > m.level()) && !e.MaySkip {
-		answer.reject("the office's members are too old for this command: update them first")
+		answer.reject(cluster.ErrLevelTooLow.Error())
 		return
 	}
 	if !m.mayExclude(e.Command, answer) {

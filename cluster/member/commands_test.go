@@ -2,11 +2,13 @@ package member_test
 
 import (
 	"bytes"
+	"errors"
 	"sync"
 	"testing"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/plan"
@@ -230,5 +232,15 @@ func TestACommandIsForwardedAtMostOnce(t *testing.T) {
 			t.Errorf("got frame %d of %d", f.Kind, f.Number)
 		}
 		return
+	}
+}
+
+func TestAClientLearnsThatTheLevelIsTooLow(t *testing.T) {
+	t.Parallel()
+	o := clustertest.Prepare(t, 1, officetest.Plan())
+	o.Tune("m1", func(c *member.Config) { c.Rehearsal.Idle, c.Rehearsal.Level = true, 1 }) // so no level is raised
+	o.Start("m1")
+	if _, err := o.Window().Do(t.Context(), queue.LeaveDesk{LetGo: true}); !errors.Is(err, cluster.ErrLevelTooLow) {
+		t.Errorf("the answer is %v", err)
 	}
 }

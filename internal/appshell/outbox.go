@@ -2,11 +2,14 @@ package appshell
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 
+	"okienko/cluster"
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -130,6 +133,9 @@ func (o *outbox) deliver(ctx context.Context, l queued) {
 	done := make(chan feed.Answered, 1)
 	go func() {
 		answer, err := o.post(limited, &l)
+		if errors.Is(err, cluster.ErrLevelTooLow) { // during an upgrade
+			answer, err = office.Answer{Refusal: &queue.Refusal{Code: machines.LevelNotReached}}, nil
+		}
 		if err == nil || ctx.Err() == nil { // not interrupted by shutdown
 			o.kept.drop(l.key)
 		}

@@ -246,3 +246,16 @@ func TestACommandThatCannotBeSentIsLost(t *testing.T) {
 		}
 	})
 }
+
+func TestACommandThatTheOfficeIsTooOldForIsRefused(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := startOutbox(func(context.Context, office.Command) (office.Answer, error) {
+			return office.Answer{}, cluster.ErrLevelTooLow
+		})
+		defer p.stop()
+		p.give("free", queue.LeaveDesk{LetGo: true})
+		if got := p.answers(); !slices.Equal(got, []string{"free level_not_reached"}) {
+			t.Errorf("answered were %v", got)
+		}
+	})
+}
