@@ -59,6 +59,7 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	}
 	l.end = sync.OnceFunc(func() { close(l.ended) })
 	signal.Notify(l.asked, os.Interrupt, syscall.SIGTERM)
+	l.endOnSignal(ctx)
 	l.health.tell = both(contact, both(s.watchRemoval(l), l.reportClock))
 	l.outbox = newOutbox(s.commandStore())
 	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
@@ -89,6 +90,21 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	return l
 }
 
+// endOnSignal closes the window after a signal that comes while it is still being built, which
+// EndWith would miss.
+func (l *Link) endOnSignal(ctx context.Context) {
+	early := make(chan os.Signal, 1)
+	signal.Notify(early, os.Interrupt, syscall.SIGTERM)
+	l.done.Go(func() {
+		defer signal.Stop(early)
+		select {
+		case <-early:
+			l.end()
+		case <-ctx.Done():
+		}
+	})
+}
+
 // withZone adds the office's zone to the news: a machine without an office file learns
 // it from the plan.
 func withZone(news func(feed.News)) func(feed.News) {
@@ -111,8 +127,8 @@ func both[T any](first, second func(T)) func(T) {
 	return func(v T) { first(v); second(v) }
 }
 
-// Ended returns a channel that is closed when the window is to close: after End or Restart, or once
-// the office has removed this machine.
+// Ended returns a channel that is closed when the window is to close: after End, Restart or a signal,
+// or once the office has removed this machine.
 func (l *Link) Ended() <-chan struct{} { return l.ended }
 
 // End closes the window at its user's wish. A watchdog then does not bring it back.

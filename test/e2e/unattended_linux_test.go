@@ -33,11 +33,7 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	const board = "Urzad Gminy"
 	hall.sees(board)
 
-	manager.sees("Parter")
-	manager.points("Parter")
-	manager.sees("Ekran w poczekalni")
-	manager.points(words("admin.do_inspect"))
-	manager.sees(words("admin.sound.no_sound"))
+	manager.inspects(words("admin.sound.no_sound"))
 	manager.points(words("admin.order.picture"))
 	manager.sees("Ekran o ")
 	manager.points("Który to")
@@ -94,6 +90,22 @@ func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	hall.window, err = l.Start("hall", env, filepath.Join(programs(t), "okienko-watchdog"), "hall")
 	must(t, err)
 	return hall
+}
+
+// inspects opens the page of the display whose row has a text. An alarm that comes or goes moves the
+// rows, so another page may open first.
+func (n *newcomer) inspects(row string) {
+	n.t.Helper()
+	n.sees(row)
+	for {
+		n.points(row)
+		n.points(words("admin.do_inspect"))
+		n.sees(words("admin.order.restart"))
+		if found, err := n.Reads(n.ctx, n.name, words("admin.order.picture")); found && err == nil {
+			return
+		}
+		n.presses("Escape")
+	}
 }
 
 // childOf returns the process that a watchdog runs, or 0.
