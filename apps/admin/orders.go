@@ -63,6 +63,9 @@ func (m *manager) give(ctx context.Context, o flow.Order) (data []byte, why stri
 func (m *manager) order(ctx context.Context, o flow.Order) {
 	data, why := m.give(ctx, o)
 	result := flow.Ordered{Machine: o.Machine, Action: o.Action, Why: why}
+	if why == "refusal.failed" && o.Action == remote.Picture {
+		result.Why = "admin.line_no_picture"
+	}
 	if why == "" && o.Action == remote.Picture {
 		const maxSide = 2000 // a kiosk is not trusted
 		size, err := jpeg.DecodeConfig(bytes.NewReader(data))
@@ -70,7 +73,7 @@ func (m *manager) order(ctx context.Context, o flow.Order) {
 			result.Picture, _ = jpeg.Decode(bytes.NewReader(data))
 		}
 		if result.Picture == nil {
-			result.Why = "refusal.failed"
+			result.Why = "admin.line_no_picture"
 		}
 	}
 	m.loop.Send(result)

@@ -15,7 +15,7 @@ import (
 var exampleSettings = map[machines.Role]string{
 	machines.Kiosk: "# kiosk:\n#   printer: tcp:10.0.0.9:9100\n#   head: 80\n",
 	machines.Desk:  "# desk:\n#   number: 3\n",
-	machines.Hall:  "# hall:\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
+	machines.Hall:  "# hall:\n#   hall: main\n#   layout: hall\n#   diagonal_inch: 43\n#   monitor: 1\n",
 }
 
 // saveAnswers makes an invitation for a roll-out, and saves it as an answer file.

@@ -91,7 +91,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
 	}}, v.Content())
-	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Own: func() {
+	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
 		w.SetContent(board)
 		h.asks.Keys(h.key)
@@ -166,4 +166,8 @@ func (h *hall) clock(ctx context.Context) {
 			h.loop.Send(feed.Tick{Now: h.link.Now()})
 		}
 	}
+}
+
+func (h *hall) reportSetUp(asking bool) {
+	h.link.Report(func(s *remote.Status) { s.InSetUp = asking })
 }

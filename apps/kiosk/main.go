@@ -110,7 +110,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	})
 	k.openVoice(s)
 	k.openCounter(s)
-	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Own: func() {
+	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 		w.SetContent(v.Object())
 		k.setup.Keys(k.key)
@@ -239,4 +239,8 @@ func (k *kiosk) send(i feed.Send) {
 		}
 	}
 	k.link.Send(i, func(a feed.Answered) { k.loop.Send(a) })
+}
+
+func (k *kiosk) reportSetUp(asking bool) {
+	k.link.Report(func(s *remote.Status) { s.InSetUp = asking })
 }

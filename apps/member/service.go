@@ -101,10 +101,10 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	return serviceLookEvery, s.supervise(ctx, file, m)
 }
 
-// rollOut joins with the answer file, if there is one for this user.
+// rollOut joins with the answer file, if there is one.
 func (s *installedService) rollOut(ctx context.Context) error {
 	a, err := config.ReadAnswers(s.answers)
-	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) && s.linger {
+	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {

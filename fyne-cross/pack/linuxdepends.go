@@ -51,6 +51,8 @@ func (p linuxProduct) depends(on platform) []need {
 	}
 	if p.System() {
 		all = append(all, systemNeeds...)
+	} else {
+		all = append(all, need{"polkitd | policykit-1", "polkit"}) // lets a user's member start at boot
 	}
 	if p.Unattended() {
 		all = append(all, sessionNeeds...)
@@ -64,7 +66,7 @@ func (p linuxProduct) recommends() []need {
 	case p.Unattended():
 		return []need{{"x11-xserver-utils", "/usr/bin/xrandr"}} // to turn the screen
 	case p.HasWindow():
-		return []need{{"xdg-utils", "xdg-utils"}, {"polkitd | policykit-1", "polkit"}} // for the handbook, and to start at boot
+		return []need{{"xdg-utils", "xdg-utils"}} // for the handbook
 	}
 	return nil
 }

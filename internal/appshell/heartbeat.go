@@ -37,12 +37,13 @@ func Heartbeat(ctx context.Context, w fyne.Window, ping func()) {
 }
 
 // blankCheck notices a window that has lost its content. Some graphics drivers never let a window be
-// read back, so only one that was seen with content can count as blank.
+// read back, so only one that was seen with content can count as blank. No picture, as
+// while a monitor is unplugged, proves nothing.
 type blankCheck struct{ seen, blank bool }
 
 func (b *blankCheck) look(picture image.Image) {
-	plain := picture == nil || oneColour(picture)
-	b.seen = b.seen || !plain
+	plain := picture != nil && oneColour(picture)
+	b.seen = b.seen || picture != nil && !plain
 	b.blank = b.seen && plain
 }
 

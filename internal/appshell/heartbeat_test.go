@@ -13,7 +13,7 @@ func TestOnlyAWindowThatHadAPictureCountsAsBlank(t *testing.T) {
 	for i, step := range []struct {
 		picture image.Image
 		blank   bool
-	}{{empty, false}, {empty, false}, {full, false}, {empty, true}, {empty, true}, {full, false}} {
+	}{{empty, false}, {empty, false}, {full, false}, {empty, true}, {empty, true}, {nil, false}, {full, false}} {
 		if check.look(step.picture); check.blank != step.blank {
 			t.Errorf("look %d: blank is %t", i+1, check.blank)
 		}

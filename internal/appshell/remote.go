@@ -78,10 +78,10 @@ func onToolkit(ctx context.Context, do func()) bool {
 	}
 }
 
-// capture returns what the window shows, or nil if ctx is done.
+// capture returns what the window shows, or nil.
 func capture(ctx context.Context, w fyne.Window) image.Image {
 	var picture image.Image
-	if !onToolkit(ctx, func() { picture = w.Canvas().Capture() }) {
+	if !onToolkit(ctx, func() { picture = readWindow(w) }) {
 		return nil
 	}
 	return picture
@@ -91,7 +91,7 @@ func capture(ctx context.Context, w fyne.Window) image.Image {
 const pictureSize = 640
 
 func encodePicture(screen image.Image) ([]byte, bool) {
-	if screen == nil || screen.Bounds().Empty() {
+	if screen == nil || oneColour(screen) { // more likely the driver than the screen
 		return nil, false
 	}
 	size := screen.Bounds().Size()

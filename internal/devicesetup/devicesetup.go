@@ -27,6 +27,8 @@ type Window struct {
 	// Own puts the program's own screen into the window, with its colours and keys.
 	Own      func()
 	Monitors Monitors
+	// Asking is told whether the window shows the questions.
+	Asking func(bool)
 }
 
 // Monitors moves the window between monitors, which are counted from 1.
@@ -117,6 +119,7 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 
 // draw puts a page into the window, or the program's own screen.
 func (q *Questions) draw(m flow.Model) {
+	q.window.Asking(m.Asks())
 	if !m.Asks() {
 		if q.holds != own {
 			q.holds = own

@@ -45,8 +45,9 @@ type Status struct {
 	DiskFree uint64        `json:"disk_free"`
 	Printer  string        `json:"printer,omitempty"` // a printerstate.Condition
 	Sound    Sound         `json:"sound,omitempty"`
-	Crashes  int           `json:"crashes,omitempty"` // of the watchdog's window, in ten minutes
-	GaveUp   bool          `json:"gave_up,omitempty"` // the watchdog shows "out of order"
+	InSetUp  bool          `json:"in_set_up,omitempty"` // a kiosk or display shows its questions
+	Crashes  int           `json:"crashes,omitempty"`   // of the watchdog's window, in ten minutes
+	GaveUp   bool          `json:"gave_up,omitempty"`   // the watchdog shows "out of order"
 
 	// Set by the member that received the report.
 	Machine machines.ID   `json:"machine,omitempty"`

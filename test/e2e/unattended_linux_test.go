@@ -30,12 +30,12 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	manager.foundsAnOffice("Tab", "Tab", "Right")
 	manager.sees("ma aktualne dane", "F6")
 	hall := rollOutDisplay(manager, "Parter")
-	const board = "Urzad Gminy"
-	hall.sees(board)
+	hall.seesTheBoard()
 
 	manager.inspects(words("admin.sound.no_sound"))
 	manager.points(words("admin.order.picture"))
 	manager.sees("Ekran o ")
+	manager.seesTheBoard()
 	manager.points("Który to")
 	hall.sees("Parter")
 
@@ -50,7 +50,10 @@ func TestADisplayLivesUnattended(t *testing.T) {
 	manager.points(words("admin.order.restart"))
 	manager.sees("Naciśnij jeszcze raz")
 	manager.points(words("admin.order.restart"))
-	hall.sees(board)
+	if !hall.seesGone(ctx, "Ten ekran nie działa") {
+		t.Fatal("the display stays out of order")
+	}
+	hall.seesTheBoard()
 
 	manager.presses("Escape")
 	logs := manager.savesForSupport()
@@ -79,7 +82,7 @@ func rollOutDisplay(manager *newcomer, name string) *newcomer {
 	answers := filepath.Join(manager.home, "okienko-answers-hall.yaml")
 	text, err := os.ReadFile(answers)
 	must(t, err)
-	must(t, os.WriteFile(answers, fmt.Appendf(text, "name: %s\nlisten: %s\n", name, loopback.Address()), 0o600))
+	must(t, os.WriteFile(answers, fmt.Appendf(text, "name: %s\nlisten: %s\nhall: {hall: main}\n", name, loopback.Address()), 0o600))
 
 	hall := &newcomer{t: t, ctx: manager.ctx, lab: l, name: "hall"}
 	hall.Display, err = l.Display("hall", 1100, 720)
@@ -106,6 +109,24 @@ func (n *newcomer) inspects(row string) {
 		}
 		n.presses("Escape")
 	}
+}
+
+// seesTheBoard waits until the dark blues of a display, open or closed, fill a good part of the screen.
+func (n *newcomer) seesTheBoard() {
+	n.t.Helper()
+	ctx, cancel := context.WithTimeout(n.ctx, patience)
+	defer cancel()
+	must(n.t, lab.Until(ctx, "the display's colour at "+n.name, func() bool {
+		picture, err := n.Picture(ctx, n.name+"-colour")
+		must(n.t, err)
+		count := 0
+		for p := picture.Pix; len(p) >= 4; p = p[4:] {
+			if p[0] < 0x28 && p[1] < 0x42 && p[2] > 0x38 && p[2] < 0x66 {
+				count++
+			}
+		}
+		return count > 45000 // far more than the page's letters, which are as dark
+	}))
 }
 
 // childOf returns the process that a watchdog runs, or 0.

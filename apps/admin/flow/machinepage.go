@@ -96,7 +96,7 @@ func (m Model) takesOrder(one machines.Machine, a remote.Action) (remote.Status,
 	case remote.Picture:
 		return s, runs && isPublic(s.Program)
 	}
-	return s, runs
+	return s, runs && !(s.Program == remote.Service && m.screenIsDark(one)) // a service cannot bring a window back
 }
 
 // allFacts returns what is known about a machine's health.

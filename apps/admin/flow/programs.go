@@ -116,6 +116,8 @@ func (m Model) programState(one machines.Machine) phrase.Text {
 		return phrase.T("admin.state_out_of_order")
 	case m.screenIsDark(one):
 		return phrase.T("admin.state_dark")
+	case s.InSetUp:
+		return phrase.T("admin.state_set_up")
 	case !m.printerTrouble(one).Empty():
 		return phrase.T("admin.state_printer")
 	case isPublic(s.Program) && s.Sound != "" && s.Sound != remote.SoundOK:
@@ -128,11 +130,16 @@ func (m Model) programState(one machines.Machine) phrase.Text {
 // shows it.
 func (m Model) screenAlarm() []page.Block {
 	for _, one := range m.list() {
-		key := "admin.alarm_out_of_order"
-		if !m.outOfOrder(one) {
-			if key = "admin.alarm_dark"; !m.screenIsDark(one) {
-				continue
-			}
+		var key string
+		switch _, isOn := m.reporter(one); {
+		case m.outOfOrder(one):
+			key = "admin.alarm_out_of_order"
+		case !m.screenIsDark(one):
+			continue
+		case isOn:
+			key = "admin.alarm_ended"
+		default:
+			key = "admin.alarm_dark"
 		}
 		return []page.Block{{Kind: page.Note, ID: "screen_alarm", Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", nameOf(one))}}
 	}

@@ -42,9 +42,12 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 		w.tell(n, running(remote.Status{Program: "kiosk"}), feed.Tick{Now: noon.Add(c.after)}, running(remote.Status{Program: remote.Service}))
 		for _, tab := range []tab{machinesTab, nowTab} {
 			w.press(string(tab))
-			if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: its program does not answer") != c.alarm {
+			if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: the computer is on, but") != c.alarm {
 				t.Errorf("%s, %s: %q", c.what, tab, said)
 			}
+		}
+		if _, can := w.m.takesOrder(entrance, remote.Restart); can == c.alarm && c.what != "never started" {
+			t.Errorf("%s: a restart is offered: %t", c.what, can)
 		}
 	}
 }
@@ -76,6 +79,14 @@ func TestAPrinterThatNeedsPaperIsNamed(t *testing.T) {
 		if said := i18n.Say("en", w.m.alarm(entrance)); strings.HasPrefix(said, "Door: ") != alarm {
 			t.Errorf("%s: %q", condition, said)
 		}
+	}
+}
+
+func TestAKioskThatStillAsksIsNotShownAsReady(t *testing.T) {
+	w := open(t, entrance)
+	w.tell(running(remote.Status{Program: "kiosk", InSetUp: true, Sound: remote.NoSound}))
+	if state, warn := w.m.state(entrance); state.Key != "admin.state_set_up" || !warn {
+		t.Errorf("its state is %v", state)
 	}
 }
 
