@@ -86,8 +86,12 @@ func TestABackupThatCannotBeUsed(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	mistyped := key[:len(key)-1] + "0"
+	if mistyped == key {
+		mistyped = key[:len(key)-1] + "2"
+	}
 	for _, c := range []struct{ path, key, want string }{
-		{file.Path, strange, "welcome.backup_key"}, {file.Path, key[:len(key)-1] + "0", "rescue.why_typo"},
+		{file.Path, strange, "welcome.backup_key"}, {file.Path, mistyped, "rescue.why_typo"},
 		{torn, key, "welcome.backup_damaged"}, {none, key, "welcome.backup_damaged"},
 		{filepath.Join(dir, "gone.backup"), key, "welcome.backup_unreadable"},
 	} {
