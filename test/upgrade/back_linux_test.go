@@ -8,7 +8,6 @@ import (
 	"okienko/internal/feed"
 	"okienko/office"
 	"okienko/office/machines"
-	"okienko/office/queue"
 )
 
 // snapshotAfter is how many entries a member waits for before a snapshot, and keeps after one.
@@ -69,7 +68,7 @@ func (s *site) openOldWindow() machines.ID {
 	defer client.Close()
 	s.until("the register has the window", func() bool {
 		var entry machines.Machine
-		s.load.lanes[0].read(queue.PassTime{}, func(o *office.State) { entry, _ = o.Machines.Machine(id) })
+		s.load.lanes[0].read(func(o *office.State) { entry, _ = o.Machines.Machine(id) })
 		return entry.RunsProgram()
 	})
 	return id

@@ -63,21 +63,23 @@ func (n *lane) do(c office.Command) (events []queue.Event, ok bool) {
 	return a.Events, true
 }
 
-// read sends a command, and calls f with a state that includes it.
-func (n *lane) read(c office.Command, f func(*office.State)) {
-	if _, ok := n.do(c); !ok {
-		n.load.site.t.FailNow()
-	}
-	done := make(chan struct{})
-	n.readers <- func(s *office.State) { f(s); close(done) }
+// read calls f with a state that includes every command answered so far. A member that forwards may
+// answer before it has the entry, so read waits for a state that was stamped later.
+func (n *lane) read(f func(*office.State)) {
+	asked := queue.At(time.Now())
 	n.load.site.until("the client shows its state", func() bool {
-		n.client.Refresh()
-		select {
-		case <-done:
-			return true
-		default:
-			return false
+		if _, ok := n.do(queue.PassTime{}); !ok {
+			n.load.site.t.FailNow()
 		}
+		fresh := make(chan bool, 1)
+		n.readers <- func(s *office.State) {
+			if s.Queue.Now > asked {
+				f(s)
+			}
+			fresh <- s.Queue.Now > asked
+		}
+		n.load.site.until("the client tells its news", func() bool { n.client.Refresh(); return len(fresh) > 0 })
+		return <-fresh
 	})
 }
 

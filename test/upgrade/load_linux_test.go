@@ -36,7 +36,7 @@ func startLoad(s *site) *load {
 		first := 2 * i % len(members) // spread over the members
 		n := l.newLane(p, slices.Concat(members[first:], members[:first]))
 		l.lanes = append(l.lanes, n)
-		n.read(queue.PassTime{}, func(o *office.State) { n.desk = o.Queue.Plan.Desks[i].ID })
+		n.read(func(o *office.State) { n.desk = o.Queue.Plan.Desks[i].ID })
 		n.do(queue.TakeDesk{Desk: n.desk, Clerk: "clerk " + p.series})
 	}
 	l.openDay()
@@ -74,7 +74,7 @@ func (l *load) pause() {
 func (l *load) finish() (count int) {
 	t := l.site.t
 	l.pause()
-	l.lanes[0].read(queue.PassTime{}, func(s *office.State) {
+	l.lanes[0].read(func(s *office.State) {
 		for _, n := range l.lanes {
 			count += len(n.served)
 			for _, told := range n.served {
@@ -96,7 +96,7 @@ func (l *load) nextDay() {
 	count, before := l.finish(), len(l.sealed)
 	l.lanes[0].do(queue.CloseDay{})
 	l.site.until("the day is sealed", func() bool {
-		l.lanes[0].read(queue.PassTime{}, func(s *office.State) { l.sealed = slices.Clone(s.History.Sealed) })
+		l.lanes[0].read(func(s *office.State) { l.sealed = slices.Clone(s.History.Sealed) })
 		return len(l.sealed) > before
 	})
 	if seal := l.sealed[before]; seal.Count != count {

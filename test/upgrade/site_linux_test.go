@@ -12,7 +12,6 @@ import (
 
 	"okienko/cluster"
 	"okienko/office"
-	"okienko/office/queue"
 	"okienko/test/lab"
 )
 
@@ -183,7 +182,7 @@ func (s *site) elect(r release) {
 // level returns the office's feature level after everything that was answered so far.
 func (s *site) level() (level int) {
 	s.t.Helper()
-	s.load.lanes[0].read(queue.PassTime{}, func(o *office.State) { level = o.Machines.Level })
+	s.load.lanes[0].read(func(o *office.State) { level = o.Machines.Level })
 	return level
 }
 
