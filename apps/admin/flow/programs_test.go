@@ -40,7 +40,7 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 		n.State.Queue.Day.Open = true
 		c.change(n.State)
 		w.tell(n, running(remote.Status{Program: "kiosk"}), feed.Tick{Now: noon.Add(c.after)}, running(remote.Status{Program: remote.Service}))
-		for _, tab := range []tab{machinesTab, nowTab} {
+		for _, tab := range []tab{machinesTab, figuresTab, nowTab} {
 			w.press(string(tab))
 			if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: the computer is on, but") != c.alarm {
 				t.Errorf("%s, %s: %q", c.what, tab, said)

@@ -97,7 +97,10 @@ func (m Model) shown() (p page.Page, first bool) {
 	case traceTab:
 		p, first = m.audit.Page(m.forbids), m.audit.Home()
 	default:
-		return m.ownPage(), m.at == overview || m.at == counted
+		if p = m.ownPage(); m.at == counted { // the overview has the alarm among its own
+			p.Top = append(m.screenAlarm(), p.Top...)
+		}
+		return p, m.at == overview || m.at == counted
 	}
 	p.Top = append(m.offlineAlarm(), p.Top...)
 	if first {
