@@ -162,3 +162,21 @@ func TestAMachineThatAsksTwiceTakesOnePlaceOfARollOut(t *testing.T) {
 		t.Errorf("a third machine: %v", err)
 	}
 }
+
+func TestAWithdrawnRollOutRefusesAMachineThatAsksAgain(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan())
+	w := f.Window()
+	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	made, err := w.Client.Invite(t.Context(), cluster.Wanted{Name: "desk", Role: machines.Desk, Places: 2})
+	if err != nil {
+		t.Fatal(err)
+	}
+	desk := clustertest.Machine(t)
+	desk.Join(made.Text)
+	i, _ := joining.ParseInvitation(made.Text)
+	w.Must(machines.CancelInvitation{Invitation: made.ID})
+	if _, err := desk.Newcomer().ByInvitation(t.Context(), i); joining.CodeOf(err) != joining.CodeExpired {
+		t.Errorf("after the withdrawal: %v", err)
+	}
+}

@@ -41,7 +41,7 @@ func (h host) Admit(ctx context.Context, a joining.Applicant, invitation, secret
 		return joining.Papers{}, joining.Refuse(joining.OfficeBusy, "", err)
 	}
 	i, _ := h.invitation(invitation)
-	if _, admitted := h.m.directory.machineWithKey(a.Key); admitted && i.Places > 0 {
+	if _, admitted := h.m.directory.machineWithKey(a.Key); admitted && i.Places > 0 && i.Open(queue.At(h.m.cfg.Clock())) {
 		return h.Renew(ctx, a) // its connection was lost, and it must not take a second place
 	}
 	cert, err := h.certify(authority, a, i.Role)
