@@ -3,6 +3,7 @@ package office
 import (
 	"slices"
 
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -20,7 +21,8 @@ import (
 //	3  report_speech; call_shown can say that the call was spoken; the need without_voice;
 //	   a plan can set the sound of halls and pronunciations
 //	4  an invitation can admit several machines
-const Level = 4
+//	5  appointments and mail; the role web and its commands
+const Level = 5
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4
@@ -28,13 +30,25 @@ const RollOutLevel = 4
 // Needs returns the lowest feature level that supports c.
 func Needs(c Command) int {
 	switch c := c.(type) {
+	case booking.Command, queue.GiveUpOnline, queue.Postpone, trace.RecordContactView:
+		return BookingLevel
+	case machines.RegisterMachine:
+		if c.Machine.Role == machines.Web {
+			return BookingLevel
+		}
 	case machines.InviteMachine:
+		if c.Invitation.Role == machines.Web {
+			return BookingLevel
+		}
 		if c.Invitation.Places > 0 {
 			return RollOutLevel
 		}
 	case queue.ReportSpeech:
 		return 3
 	case queue.AdoptPlan:
+		if len(c.Plan.Appointments)+len(c.Plan.Absences) > 0 {
+			return BookingLevel
+		}
 		if c.Plan.SetsSound() {
 			return 3
 		}
@@ -70,7 +84,7 @@ func levelOf(needs []queue.Need) int {
 	return 1
 }
 
-// Command is a command from package queue, machines, history, people or trace. The set is closed;
+// Command is a command from package queue, machines, history, people, booking or trace. The set is closed;
 // Commands lists it.
 type Command interface {
 	// Kind returns the command's name in the log. It never changes.
@@ -92,6 +106,9 @@ func Commands() []Command {
 	for _, c := range people.Commands() {
 		all = append(all, c)
 	}
+	for _, c := range booking.Commands() {
+		all = append(all, c)
+	}
 	for _, c := range trace.Commands() {
 		all = append(all, c)
 	}
@@ -100,7 +117,7 @@ func Commands() []Command {
 
 // Events returns a zero value of each event.
 func Events() []queue.Event {
-	return append(append(append(queue.Events(), machines.Events()...), history.Events()...), people.Events()...)
+	return slices.Concat(queue.Events(), machines.Events(), history.Events(), people.Events(), booking.Events())
 }
 
 // Envelope wraps a command for the log and identifies its sender.

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -104,6 +105,25 @@ var permissions = []Permission{
 	inHall(plan.Messages, func(c queue.ShowMessage) plan.HallID { return c.Hall }),
 	inHall(plan.Messages, func(c queue.ClearMessage) plan.HallID { return c.Hall }),
 	free[queue.CallForHelp](), free[queue.AcceptHelp](), free[queue.EndHelp](),
+
+	// Appointments. On-line, knowing a booking or a ticket is the right to change it.
+	free[queue.GiveUpOnline](), free[queue.Postpone](),
+	free[booking.Hold](), free[booking.Book](), free[booking.Confirm](), free[booking.Arrive](),
+	free[booking.WaitForEarlier](), free[booking.DeclineEarlier](), free[booking.ClaimMail](), free[booking.EndMail](),
+	inService(plan.Issue, func(c booking.BookByStaff) plan.ServiceID { return c.Service }),
+	{kind[booking.Move](), []plan.Right{plan.Issue}, func(a permissionCheck, c Command) []need {
+		return a.changingBooking(c.(booking.Move).Booking, c.(booking.Move).ByStaff)
+	}},
+	{kind[booking.Cancel](), []plan.Right{plan.Issue}, func(a permissionCheck, c Command) []need {
+		return a.changingBooking(c.(booking.Cancel).Booking, c.(booking.Cancel).ByStaff)
+	}},
+	{kind[trace.RecordContactView](), []plan.Right{plan.Issue}, func(a permissionCheck, c Command) (needs []need) {
+		for _, id := range c.(trace.RecordContactView).Bookings {
+			needs = append(needs, a.aboutBooking(id)...)
+		}
+		return needs
+	}},
+	everywhere[booking.SetZone](plan.EditHours), everywhere[booking.SetMailServer](plan.EditMachines),
 
 	// People. Package people has further rules on who may set which PIN.
 	free[people.SignIn](), free[people.SignOut](),

@@ -53,9 +53,9 @@ func (a permissionCheck) mayChangeAll() bool {
 	return true
 }
 
-// hours returns only the opening hours of p.
+// hours returns only the opening hours of p, and its times for appointments.
 func hours(p plan.Plan) plan.Plan {
-	h := plan.Plan{Hours: p.Hours}
+	h := plan.Plan{Hours: p.Hours, Appointments: p.Appointments, Absences: p.Absences}
 	for _, v := range p.Sites {
 		h.Sites = append(h.Sites, plan.Site{ID: v.ID, Hours: v.Hours})
 	}

@@ -1,6 +1,7 @@
 package office
 
 import (
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -12,6 +13,8 @@ func (s *State) react(events []queue.Event) {
 		switch e := e.(type) {
 		case queue.PlanAdopted:
 			s.People.Retain(&s.Queue.Plan)
+		case queue.DayOpened, booking.Changed:
+			s.expectAppointments()
 		case queue.DayClosed:
 			s.People.CloseDay()
 		case machines.MachineRevoked:

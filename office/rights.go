@@ -1,6 +1,7 @@
 package office
 
 import (
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/queue"
@@ -11,9 +12,17 @@ import (
 // from the sender's certificate, never from the sender's own claims.
 //
 // A kiosk is in a public place and may be stolen, so it is limited to issuing tickets, reporting
-// on printing, and giving up tickets that it issued.
+// on printing, and giving up tickets that it issued. The web program faces the internet: it sends
+// what residents do on-line, and nothing else.
 func May(machine machines.ID, role machines.Role, c Command) bool {
+	if role == machines.Web || online(c) {
+		return role == machines.Web && (online(c) || reportsItself(machine, c))
+	}
 	switch c := c.(type) {
+	case booking.Command:
+		return mayBook(machine, role, c)
+	case trace.RecordContactView:
+		return false // the member that opens a contact records it
 	case queue.PassTime:
 		return true
 	case machines.BeginIncarnation:
@@ -41,6 +50,12 @@ func May(machine machines.ID, role machines.Role, c Command) bool {
 		return true
 	}
 	return false
+}
+
+// reportsItself reports whether c only tells the register of the machine's own program.
+func reportsItself(machine machines.ID, c Command) bool {
+	report, is := c.(machines.ReportMachine)
+	return is && report.Machine == machine
 }
 
 // mayHaveKiosk reports whether a machine with this role may also run a kiosk.

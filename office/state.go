@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -18,6 +19,7 @@ type State struct {
 	Machines machines.State
 	History  history.State
 	People   people.State
+	Bookings booking.State
 	Sessions []Session // in the order of their last command, oldest first
 
 	stopped string // kind of the unknown command that could not be skipped
@@ -34,6 +36,7 @@ func New() *State {
 // whose data this program could silently lose.
 func (s *State) Index() {
 	s.Queue.Index()
+	s.Bookings.Index()
 	s.Queue.Level = s.Machines.Level
 	if s.Machines.Level > Level {
 		s.stopped = "level " + strconv.Itoa(s.Machines.Level)
@@ -121,7 +124,8 @@ func (s *State) run(c Command, step *Step) {
 	}()
 	// An office without a register predates sealed days.
 	s.Queue.KeepsPast = s.Machines.Founded()
-	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History}
+	s.Bookings.FireTimers(&s.Queue, step.At)
+	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
 	before := trace.Look(office, c)
 	switch c := c.(type) {
@@ -144,6 +148,10 @@ func (s *State) run(c Command, step *Step) {
 	case people.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
 		events, refusal := s.People.Apply(c, s.scene(step))
+		step.Answer = Answer{Events: events, Refusal: refusal}
+	case booking.Command:
+		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
+		events, refusal := s.Bookings.Apply(c, &s.Queue, step.At)
 		step.Answer = Answer{Events: events, Refusal: refusal}
 	case trace.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)

@@ -52,6 +52,8 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutOrder:        {managers, m.passOrder},
 		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
 		cluster.AboutTrace:        {managers, m.tellTrace},
+		cluster.AboutFreeTimes:    {publicRoles, m.tellFreeTimes},
+		cluster.AboutBooking:      {publicRoles, m.tellBooking},
 	}
 }
 

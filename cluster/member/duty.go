@@ -111,10 +111,13 @@ func (m *Member) due(s *office.State) []office.Command {
 	if c := sealDuty(s, now, m.zone(s.Queue.Plan.Zone)); c != nil {
 		due = append(due, c)
 	}
+	if c := zoneDuty(s, now, m.zone(s.Queue.Plan.Zone)); c != nil {
+		due = append(due, c)
+	}
 	if c := dayDuty(&s.Queue, now, m.zone(s.Queue.Plan.Zone)); c != nil {
 		due = append(due, c)
 	}
-	if at, ok := s.Queue.NextTimer(); ok && at <= queue.At(now) {
+	if at, ok := s.NextTimer(); ok && at <= queue.At(now) {
 		due = append(due, queue.PassTime{})
 	}
 	return due

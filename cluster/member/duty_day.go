@@ -6,6 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -102,4 +104,13 @@ func samePlan(a, b plan.Plan) bool {
 	one, _ := json.Marshal(a) // plain fields: it cannot fail
 	two, _ := json.Marshal(b)
 	return bytes.Equal(one, two)
+}
+
+// zoneDuty returns the command, if any, that gives the rules of appointments their time zone.
+func zoneDuty(s *office.State, now time.Time, zone *time.Location) office.Command {
+	p := &s.Queue.Plan
+	if len(p.Appointments) == 0 || zone == nil || s.Bookings.Zone.Covers(p.Zone, queue.At(now)) {
+		return nil
+	}
+	return booking.SetZone{Zone: booking.ZoneOf(zone, queue.At(now))}
 }

@@ -22,10 +22,6 @@ func plain(text string) string { return strings.Join(strings.Fields(html.Unescap
 // keysByText returns the catalogue's keys for each of a language's texts.
 func keysByText(t *testing.T, lang string) map[string][]string {
 	t.Helper()
-	var tree map[string]any
-	if _, err := toml.Decode(read(t, "internal/i18n/catalogue/"+lang+".toml"), &tree); err != nil {
-		t.Fatal(err)
-	}
 	keys := map[string][]string{}
 	var add func(key string, value any)
 	add = func(key string, value any) {
@@ -38,7 +34,14 @@ func keysByText(t *testing.T, lang string) map[string][]string {
 			}
 		}
 	}
-	add("", tree)
+	parts, _ := filepath.Glob("../../internal/i18n/catalogue/*" + lang + ".toml")
+	for _, path := range parts {
+		var tree map[string]any
+		if _, err := toml.DecodeFile(path, &tree); err != nil {
+			t.Fatal(err)
+		}
+		add("", tree)
+	}
 	return keys
 }
 

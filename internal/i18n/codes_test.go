@@ -1,10 +1,12 @@
 package i18n
 
 import (
+	"slices"
 	"testing"
 
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -16,7 +18,7 @@ import (
 func TestEveryRefusalAndTroubleHasItsText(t *testing.T) {
 	all := catalogue(t, Fallback)
 	codes := append(append(queue.Codes(), machines.Codes()...), history.Codes()...)
-	for _, code := range append(append(codes, people.Codes()...), office.Codes()...) {
+	for _, code := range slices.Concat(codes, people.Codes(), booking.Codes(), office.Codes()) {
 		if all["refusal."+string(code)] == nil {
 			t.Errorf("refusal.%s has no text", code)
 		}

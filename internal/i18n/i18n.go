@@ -1,7 +1,7 @@
 // Package i18n translates keys into text in the reader's language.
 //
-// The texts are in catalogue/, one file per language, with Polish as the reference. A new key must
-// be added to every file; this package's tests report omissions. A window may switch language at
+// The texts are in catalogue/, in LANGUAGE.toml and PART.LANGUAGE.toml, with Polish as the reference.
+// A new key must be added in every language; this package's tests report omissions. A window may switch language at
 // any time, so there is no global current language.
 //
 //	i18n.Translate("pl", "common.people", 5, nil)      // "5 osób"
@@ -13,6 +13,7 @@ package i18n
 
 import (
 	"embed"
+	"io/fs"
 	"strconv"
 	"strings"
 	"sync"
@@ -59,12 +60,19 @@ func load() (map[string]*goi18n.Localizer, error) {
 	bundle.RegisterUnmarshalFunc("toml", toml.Unmarshal)
 	by := make(map[string]*goi18n.Localizer, len(Languages))
 	for _, l := range Languages {
-		if _, err := bundle.LoadMessageFileFS(files, "catalogue/"+l.Code+".toml"); err != nil {
-			return nil, err
+		for _, path := range filesOf(l.Code) {
+			if _, err := bundle.LoadMessageFileFS(files, path); err != nil {
+				return nil, err
+			}
 		}
 		by[l.Code] = goi18n.NewLocalizer(bundle, l.Code)
 	}
 	return by, nil
+}
+
+func filesOf(lang string) []string {
+	parts, _ := fs.Glob(files, "catalogue/*."+lang+".toml") // fails only for a malformed pattern
+	return append(parts, "catalogue/"+lang+".toml")
 }
 
 // Translate returns the text of a key in a language. n selects the plural form, if any; with holds

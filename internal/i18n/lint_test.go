@@ -39,10 +39,18 @@ var abbreviations = map[string]string{
 // A message is the forms of one text: "other" alone when it has no plural.
 type message map[string]string
 
-// catalogue reads the file of a language for the tests below.
+// catalogue reads the files of a language for the tests below.
 func catalogue(t *testing.T, lang string) map[string]message {
 	t.Helper()
-	path := "catalogue/" + lang + ".toml"
+	all := make(map[string]message)
+	for _, path := range filesOf(lang) {
+		readMessages(t, path, all)
+	}
+	return all
+}
+
+func readMessages(t *testing.T, path string, all map[string]message) {
+	t.Helper()
 	text, err := files.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -51,13 +59,14 @@ func catalogue(t *testing.T, lang string) map[string]message {
 	if err != nil {
 		t.Fatalf("%s: %v", path, err)
 	}
-	all := make(map[string]message)
 	for _, m := range file.Messages {
+		if all[m.ID] != nil {
+			t.Errorf("%s: %s is in another file too", path, m.ID)
+		}
 		forms := message{"zero": m.Zero, "one": m.One, "two": m.Two, "few": m.Few, "many": m.Many, "other": m.Other}
 		maps.DeleteFunc(forms, func(_, text string) bool { return text == "" })
 		all[m.ID] = forms
 	}
-	return all
 }
 
 // eachLanguage runs a test once per file of the catalogue.
@@ -83,7 +92,7 @@ func TestEveryFileIsALanguage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(entries) != len(Languages) {
+	if len(entries) != len(Languages)*len(filesOf(Fallback)) {
 		t.Errorf("%d files, %d languages", len(entries), len(Languages))
 	}
 	for _, l := range Languages {

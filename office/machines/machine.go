@@ -15,16 +15,17 @@ const (
 	Desk  Role = "desk"  // a clerk's computer
 	Hall  Role = "hall"  // shows calls
 	Admin Role = "admin" // the office manager's computer
+	Web   Role = "web"   // serves the public pages; it gets neither the log nor the state
 )
 
-// Roles lists every role.
+// Roles lists the roles of the machines that follow the log: all but Web.
 func Roles() []Role { return []Role{Kiosk, Desk, Hall, Admin} }
 
-func (r Role) known() bool { return r == Kiosk || r == Desk || r == Hall || r == Admin }
+func (r Role) known() bool { return r == Kiosk || r == Desk || r == Hall || r == Admin || r == Web }
 
 // Trusted reports whether machines with this role may handle secrets: the authority's key and
-// traffic relayed for others. Kiosks may not, because they are in a public hall.
-func (r Role) Trusted() bool { return r.known() && r != Kiosk }
+// traffic relayed for others. Kiosks and the web program may not, because the public can reach them.
+func (r Role) Trusted() bool { return r.known() && r != Kiosk && r != Web }
 
 // Machine is one computer of the office. Its slices are replaced, never modified, so copies are
 // safe to retain.

@@ -42,13 +42,15 @@ const (
 	NotHeard     Fault = "not_heard"     // helping desks do not call into the right halls
 	NobodyRuns   Fault = "nobody_runs"   // nobody may edit people
 	TooLongText  Fault = "too_long"      // a text longer than To characters
+	WrongDates   Fault = "wrong_dates"   // days that end before they start
+	NotAtDesks   Fault = "not_at_desks"  // no desk of an offer serves the service
 )
 
 // Faults returns all faults, so that tests can check their texts.
 func Faults() []Fault {
 	return []Fault{
 		Missing, NotPolish, Repeated, Unknown, NoneListed, TooMany, Both, OutOfRange, BelowOne, NotLetters, WrongNumbers, NotAddress, WrongHours,
-		NotAnID, NotHeard, NobodyRuns, TooLongText,
+		NotAnID, NotHeard, NobodyRuns, TooLongText, WrongDates, NotAtDesks,
 	}
 }
 
@@ -67,6 +69,7 @@ func (p *Plan) Check() []Problem {
 	c.series()
 	c.services()
 	c.desks()
+	c.appointments()
 	c.menu("menu", p.Menu)
 	c.rules()
 	c.sound()

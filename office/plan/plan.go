@@ -46,6 +46,9 @@ type Plan struct {
 	People        []Person          `json:"people,omitempty"`        // if empty, anyone may do everything
 
 	Pronunciations []Pronunciation `json:"pronunciations,omitempty"`
+
+	Appointments []Offer   `json:"appointments,omitempty"`
+	Absences     []Absence `json:"absences,omitempty"`
 }
 
 // Names is a name in each language of the screens.

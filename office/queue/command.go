@@ -26,6 +26,7 @@ func Commands() []Command {
 		LeaseNumbers{}, DropNumbers{}, IssueOffline{}, ReplayCalls{},
 		ChangeHours{}, StopService{}, ResumeService{}, OpenOverflow{}, BeginBreak{}, EndBreak{},
 		ShowMessage{}, ClearMessage{}, CallForHelp{}, AcceptHelp{}, EndHelp{},
+		GiveUpOnline{}, Postpone{},
 	}
 }
 
@@ -41,6 +42,7 @@ func Events() []Event {
 		NumbersLeased{}, NumbersEnded{}, TicketRenumbered{}, TicketLate{}, CallReplayed{}, CallNotYours{}, TicketGivenBack{},
 		HoursChanged{}, ServiceStopped{}, ServiceResumed{}, OverflowChanged{}, BreakBegun{}, BreakEnded{},
 		MessageShown{}, MessageCleared{}, HelpCalled{}, HelpAccepted{}, HelpEnded{},
+		TicketPostponed{},
 	}
 }
 

@@ -280,7 +280,7 @@ func (s *State) clearDay() {
 	s.forgetToday()
 	s.Tickets, s.Counters, s.Calls, s.InARow = s.carried(), nil, nil, nil
 	s.Blocks, s.Reported = nil, nil
-	s.Attended, s.Arranged = nil, Arrangement{}
+	s.Attended, s.Arranged, s.Expected = nil, Arrangement{}, nil
 	if !s.Day.Sealed && s.Day.Date != "" {
 		s.Late, s.Traced = nil, nil // entries from before the first day or after the seal go with the next day
 	}

@@ -6,15 +6,16 @@ type PastDay struct {
 	Tickets []Ticket `json:"tickets"`
 	Late    []Late   `json:"late,omitempty"`
 
-	Attended []Attendance `json:"attended,omitempty"`
-	Arranged Arrangement  `json:"arranged,omitzero"`
-	Traced   []Traced     `json:"traced,omitempty"`
+	Attended []Attendance  `json:"attended,omitempty"`
+	Arranged Arrangement   `json:"arranged,omitzero"`
+	Traced   []Traced      `json:"traced,omitempty"`
+	Expected []Appointment `json:"expected,omitempty"`
 }
 
 // Today returns the current business day so far as a PastDay. It shares slices with s and is valid
 // only until s changes.
 func (s *State) Today() PastDay {
-	day := PastDay{Day: s.Day, Tickets: s.Tickets, Late: s.Late, Attended: s.Attended, Arranged: s.Arranged, Traced: s.Traced}
+	day := PastDay{Day: s.Day, Tickets: s.Tickets, Late: s.Late, Attended: s.Attended, Arranged: s.Arranged, Traced: s.Traced, Expected: s.Expected}
 	if !s.Day.Open {
 		day.Tickets = s.endedTickets() // overnight tickets belong to the next day
 	}
@@ -27,7 +28,7 @@ func (s *State) keepPast() {
 	if !s.KeepsPast || s.Day.Sealed || s.Day.Date == "" {
 		return
 	}
-	if day := s.Today(); len(day.Tickets)+len(day.Late)+len(day.Traced) > 0 {
+	if day := s.Today(); len(day.Tickets)+len(day.Late)+len(day.Traced)+len(day.Expected) > 0 {
 		s.Past = append(s.Past, day)
 	}
 }
@@ -55,7 +56,7 @@ func (s *State) ForgetUnsealed() {
 	}
 	s.learn()
 	s.Tickets, s.Late, s.Reported = s.carried(), nil, nil
-	s.Attended, s.Arranged, s.Traced = nil, Arrangement{}, nil
+	s.Attended, s.Arranged, s.Traced, s.Expected = nil, Arrangement{}, nil, nil
 	s.Day.Sealed = true
 	s.Index()
 }

@@ -13,47 +13,48 @@ type Code string
 
 // Refusal codes. Each has a catalogue text that includes a remedy.
 const (
-	NoPlan         Code = "no_plan"          // the office has no plan yet
-	OldPlan        Code = "old_plan"         // the plan's revision is not higher
-	WrongPlan      Code = "wrong_plan"       // the plan is invalid
-	PlanInUse      Code = "plan_in_use"      // the plan removes a service or desk in use
-	DayIsOpen      Code = "day_is_open"      // the business day is open already
-	DayIsClosed    Code = "day_is_closed"    // no business day is open
-	DayHasPassed   Code = "day_has_passed"   // that date lies before the last business day
-	WrongHours     Code = "wrong_hours"      // closing does not come after opening
-	OutOfHours     Code = "out_of_hours"     // open, but not at this hour
-	UnknownService Code = "unknown_service"  // no such service
-	UnknownDesk    Code = "unknown_desk"     // no such desk
-	UnknownTicket  Code = "unknown_ticket"   // no such ticket today
-	UnknownCall    Code = "unknown_call"     // no such call
-	WrongRequest   Code = "wrong_request"    // an invalid field value
-	TicketExists   Code = "ticket_exists"    // that identifier is taken
-	QuotaUsed      Code = "quota_used"       // the service's daily quota is exhausted
-	TooLate        Code = "too_late"         // this visit would end after closing
-	NoNumberLeft   Code = "no_number_left"   // every number of the series is in use
-	DeskTakenBy    Code = "desk_taken"       // another clerk sits there
-	BusyElsewhere  Code = "busy_elsewhere"   // the clerk has a current ticket at another desk
-	DeskEmpty      Code = "desk_empty"       // nobody has taken the desk
-	DeskBusy       Code = "desk_busy"        // the desk has a current ticket
-	NothingInHand  Code = "nothing_in_hand"  // the desk has no current ticket
-	NobodyWaiting  Code = "nobody_waiting"   // nobody to call
-	OnlyAbsent     Code = "only_absent"      // only recently absent tickets are waiting
-	TicketElse     Code = "ticket_elsewhere" // another desk holds the ticket
-	NotServedHere  Code = "not_served_here"  // the desk does not offer this service
-	NotFromHere    Code = "not_from_here"    // the move is not allowed in the ticket's phase
-	NothingToUndo  Code = "nothing_to_undo"  // no move, or too long ago
-	UnknownPerson  Code = "unknown_person"   // nobody of that name works here
-	NotServedThere Code = "not_served_there" // that desk does not serve the service
-	NotServedBy    Code = "not_served_by"    // that person does not serve the service
-	NotYourVisit   Code = "not_your_visit"   // another desk has served the ticket
-	NotesFull      Code = "notes_full"       // the ticket has the maximum number of notes
-	PrintedAlready Code = "printed_already"  // the ticket is already printed
-	NotYourNumber  Code = "not_your_number"  // the machine may not issue this number
-	NumberTaken    Code = "number_taken"     // another ticket has this number
-	HeldElsewhere  Code = "held_elsewhere"   // called offline; the result is not known yet
-	NotYours       Code = "not_yours"        // sent on behalf of another machine
-	NeedsUpdate    Code = "needs_update"     // this program is too old for the log
-	TooOld         Code = "too_old"          // the answer to this repeat is no longer kept
+	NoPlan           Code = "no_plan"           // the office has no plan yet
+	OldPlan          Code = "old_plan"          // the plan's revision is not higher
+	WrongPlan        Code = "wrong_plan"        // the plan is invalid
+	PlanInUse        Code = "plan_in_use"       // the plan removes a service or desk in use
+	DayIsOpen        Code = "day_is_open"       // the business day is open already
+	DayIsClosed      Code = "day_is_closed"     // no business day is open
+	DayHasPassed     Code = "day_has_passed"    // that date lies before the last business day
+	WrongHours       Code = "wrong_hours"       // closing does not come after opening
+	OutOfHours       Code = "out_of_hours"      // open, but not at this hour
+	UnknownService   Code = "unknown_service"   // no such service
+	UnknownDesk      Code = "unknown_desk"      // no such desk
+	UnknownTicket    Code = "unknown_ticket"    // no such ticket today
+	UnknownCall      Code = "unknown_call"      // no such call
+	WrongRequest     Code = "wrong_request"     // an invalid field value
+	TicketExists     Code = "ticket_exists"     // that identifier is taken
+	QuotaUsed        Code = "quota_used"        // the service's daily quota is exhausted
+	TooLate          Code = "too_late"          // this visit would end after closing
+	NoNumberLeft     Code = "no_number_left"    // every number of the series is in use
+	DeskTakenBy      Code = "desk_taken"        // another clerk sits there
+	BusyElsewhere    Code = "busy_elsewhere"    // the clerk has a current ticket at another desk
+	DeskEmpty        Code = "desk_empty"        // nobody has taken the desk
+	DeskBusy         Code = "desk_busy"         // the desk has a current ticket
+	NothingInHand    Code = "nothing_in_hand"   // the desk has no current ticket
+	NobodyWaiting    Code = "nobody_waiting"    // nobody to call
+	OnlyAbsent       Code = "only_absent"       // only recently absent tickets are waiting
+	TicketElse       Code = "ticket_elsewhere"  // another desk holds the ticket
+	NotServedHere    Code = "not_served_here"   // the desk does not offer this service
+	NotFromHere      Code = "not_from_here"     // the move is not allowed in the ticket's phase
+	NothingToUndo    Code = "nothing_to_undo"   // no move, or too long ago
+	UnknownPerson    Code = "unknown_person"    // nobody of that name works here
+	NotServedThere   Code = "not_served_there"  // that desk does not serve the service
+	NotServedBy      Code = "not_served_by"     // that person does not serve the service
+	NotYourVisit     Code = "not_your_visit"    // another desk has served the ticket
+	NotesFull        Code = "notes_full"        // the ticket has the maximum number of notes
+	PrintedAlready   Code = "printed_already"   // the ticket is already printed
+	NotYourNumber    Code = "not_your_number"   // the machine may not issue this number
+	NumberTaken      Code = "number_taken"      // another ticket has this number
+	HeldElsewhere    Code = "held_elsewhere"    // called offline; the result is not known yet
+	NotYours         Code = "not_yours"         // sent on behalf of another machine
+	NeedsUpdate      Code = "needs_update"      // this program is too old for the log
+	PostponedAlready Code = "postponed_already" // more time is granted once
+	TooOld           Code = "too_old"           // the answer to this repeat is no longer kept
 )
 
 // Refusal codes related to staff decisions for the day.
@@ -83,7 +84,7 @@ func Codes() []Code {
 		UnknownService, UnknownDesk, UnknownTicket, UnknownCall, WrongRequest, TicketExists, QuotaUsed, TooLate,
 		NoNumberLeft, DeskTakenBy, BusyElsewhere, DeskEmpty, DeskBusy, NothingInHand, NobodyWaiting, OnlyAbsent, TicketElse,
 		NotServedHere, NotFromHere, NothingToUndo, UnknownPerson, NotServedThere, NotServedBy, NotYourVisit, NotesFull,
-		PrintedAlready,
+		PrintedAlready, PostponedAlready,
 		NoDesk, ServiceIsClosed, ServiceIsStopped, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
 		UnknownHall, NoMessage, HelpIsOver, HelpComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,

@@ -24,6 +24,7 @@ type State struct {
 	Learned  Learned        `json:"learned,omitzero"`   // statistics of past days
 	Attended []Attendance   `json:"attended,omitempty"` // of this business day, by start time
 	Arranged Arrangement    `json:"arranged,omitzero"`  // of this business day
+	Expected []Appointment  `json:"expected,omitempty"` // of this business day, by time
 
 	Stops     []Stop     `json:"stops,omitempty"`      // services stopped by staff, oldest first
 	Overflows []Overflow `json:"overflows,omitempty"`  // opened by staff, oldest first

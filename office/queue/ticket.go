@@ -83,9 +83,10 @@ type Ticket struct {
 	Issued    Moment         `json:"issued"`
 	Reference Moment         `json:"reference"` // waiting time counts from here
 
-	Booked Moment `json:"booked,omitempty"` // the booked time, even if not kept
-	Told   *Range `json:"told,omitempty"`   // the wait shown to the resident; never modified in place
-	Nights int    `json:"nights,omitempty"` // number of times it was carried over to another day
+	Booked    Moment `json:"booked,omitempty"`    // the booked time, even if not kept
+	Told      *Range `json:"told,omitempty"`      // the wait shown to the resident; never modified in place
+	Postponed Moment `json:"postponed,omitempty"` // when the resident asked for more time
+	Nights    int    `json:"nights,omitempty"`    // number of times it was carried over to another day
 
 	// The current or final leg.
 	Desk         plan.DeskID `json:"desk,omitempty"` // the desk that holds it, or last did

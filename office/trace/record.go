@@ -60,7 +60,7 @@ func (c RecordExport) RightOf() plan.Right {
 }
 
 // Commands returns a zero value of each command, for decoding a log.
-func Commands() []Command { return []Command{RecordAuditView{}, RecordExport{}} }
+func Commands() []Command { return []Command{RecordAuditView{}, RecordExport{}, RecordContactView{}} }
 
 // Kind names the command in the log.
 func (RecordAuditView) Kind() string { return "record_audit_view" }

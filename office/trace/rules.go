@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"okienko/office/booking"
 	"okienko/office/history"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -14,6 +15,7 @@ type Office struct {
 	Machines *machines.State
 	People   *people.State
 	History  *history.State
+	Bookings *booking.State
 	Window   plan.PersonID // the person signed in to the sending window
 }
 
@@ -38,10 +40,12 @@ func Rules() []Rule { return rules }
 
 // The reasons why a command needs no entry.
 const (
-	inTickets = "the tickets' own history tells it"
-	inCalls   = "the call keeps which display has shown it"
-	inBlocks  = "the block keeps its machine and moment"
-	nothing   = "it changes nothing"
+	inTickets  = "the tickets' own history tells it"
+	inCalls    = "the call keeps which display has shown it"
+	inBlocks   = "the block keeps its machine and moment"
+	byResident = "a resident's own booking is not the office's doing"
+	automatic  = "members keep it up to date by themselves"
+	nothing    = "it changes nothing"
 )
 
 var rules = []Rule{
@@ -54,6 +58,16 @@ var rules = []Rule{
 	without[queue.ContinueWith](inTickets), without[queue.CorrectFinish](inTickets), without[queue.ReleaseParked](inTickets),
 	without[queue.WaitAgain](inTickets), without[queue.NoteTicket](inTickets), without[queue.ChangeClass](inTickets),
 	without[queue.CallShown](inCalls), without[queue.LeaseNumbers](inBlocks),
+	without[queue.GiveUpOnline](inTickets), without[queue.Postpone](inTickets), without[booking.Arrive](inTickets),
+	without[booking.Hold](byResident), without[booking.Book](byResident), without[booking.Confirm](byResident),
+	without[booking.WaitForEarlier](byResident), without[booking.DeclineEarlier](byResident),
+	without[booking.SetZone](automatic), without[booking.ClaimMail](automatic), without[booking.EndMail](automatic),
+
+	of(func(o Office, c booking.BookByStaff) []Fact { return bookingFacts(o, c.Booking, booking.ByStaff) }),
+	of(func(o Office, c booking.Move) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
+	of(func(o Office, c booking.Cancel) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
+	of(func(o Office, _ booking.SetMailServer) []Fact { return mailFacts(o) }),
+	always(func(o Office, c RecordContactView) []Fact { return c.facts(o) }),
 
 	of(func(Office, queue.AdoptPlan) []Fact { return nil }), // Compare diffs the plans
 	of(func(o Office, _ queue.OpenDay) []Fact { return dayFacts(o) }),

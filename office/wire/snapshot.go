@@ -13,14 +13,15 @@ import (
 )
 
 // snapshotMagic starts every snapshot and is followed by a version byte. The lowest version that
-// can hold the state is written: 1 without a register, 2 without sealed days, and 3 without any
-// state of package people.
+// can hold the state is written: 1 without a register, 2 without sealed days, 3 without any
+// state of package people, and 4 without appointments or mail.
 const (
 	snapshotMagic = "okienko"
 	unregistered  = 1
 	registered    = 2
 	withHistory   = 3
 	withPeople    = 4
+	withBookings  = 5
 )
 
 // maxSection is the maximum size of a section, and maxPrealloc the most that is allocated from a length
@@ -46,8 +47,8 @@ type kept struct {
 }
 
 // WriteState writes a snapshot: the magic and the version, then one section each
-// for the queue, the sessions, the register of machines, the sealed days and the
-// people, with its length and its checksum. The same state always gives the same bytes.
+// for the queue, the sessions, the register of machines, the sealed days, the
+// people and the bookings, with its length and its checksum. The same state always gives the same bytes.
 func WriteState(w io.Writer, s *office.State) error {
 	version := versionOf(s)
 	if _, err := w.Write(append([]byte(snapshotMagic), version)); err != nil {
@@ -73,6 +74,8 @@ func WriteState(w io.Writer, s *office.State) error {
 
 func versionOf(s *office.State) byte {
 	switch {
+	case !s.Bookings.Empty():
+		return withBookings
 	case !s.People.Empty():
 		return withPeople
 	case len(s.History.Sealed) > 0:
@@ -85,7 +88,7 @@ func versionOf(s *office.State) byte {
 
 // laterSections returns the sections that follow the queue and the sessions in a version.
 func laterSections(s *office.State, version byte) []any {
-	return []any{&s.Machines, &s.History, &s.People}[:version-unregistered]
+	return []any{&s.Machines, &s.History, &s.People, &s.Bookings}[:version-unregistered]
 }
 
 // ReadState reads a snapshot into a new state.
@@ -95,7 +98,7 @@ func ReadState(r io.Reader) (*office.State, error) {
 		return nil, fmt.Errorf("read snapshot: %w: %v", ErrDamaged, err)
 	}
 	version := magic[len(snapshotMagic)]
-	if string(magic[:len(snapshotMagic)]) != snapshotMagic || version < unregistered || version > withPeople {
+	if string(magic[:len(snapshotMagic)]) != snapshotMagic || version < unregistered || version > withBookings {
 		return nil, fmt.Errorf("read snapshot: this is no snapshot that this program knows")
 	}
 	s := &office.State{}

@@ -1,0 +1,26 @@
+package cluster
+
+import (
+	"context"
+
+	"okienko/office/booking"
+)
+
+// Questions about appointments, for the web program, which has no copy of the state.
+const (
+	AboutFreeTimes = "free_times"
+	AboutBooking   = "booking"
+)
+
+// FreeTimes returns the days on which a service can be booked on-line.
+func (c *Client) FreeTimes(ctx context.Context, search booking.Search) (days []booking.Day, err error) {
+	err = c.Ask(ctx, AboutFreeTimes, search, &days)
+	return days, err
+}
+
+// Booking returns what its holder may know of a booking. It is refused with booking.UnknownBooking
+// if there is none.
+func (c *Client) Booking(ctx context.Context, id booking.ID) (view booking.View, err error) {
+	err = c.Ask(ctx, AboutBooking, id, &view)
+	return view, err
+}

@@ -1,0 +1,48 @@
+package cluster
+
+import (
+	"context"
+
+	"okienko/office/booking"
+)
+
+// Questions about contact data and mail. Only members hold the keys.
+const (
+	AboutSealContact = "seal_contact"
+	AboutOpenContact = "open_contact"
+	AboutMailServer  = "mail_server"
+)
+
+// SealContact encrypts a contact for the booking of its token, with a new key.
+func (c *Client) SealContact(ctx context.Context, contact booking.Contact) (sealed booking.Sealed, err error) {
+	err = c.Ask(ctx, AboutSealContact, contact, &sealed)
+	return sealed, err
+}
+
+// OpenContacts returns the mail addresses and telephone numbers of those bookings that have any, for
+// staff with the right to issue their tickets. The audit trail records it.
+func (c *Client) OpenContacts(ctx context.Context, ids []booking.ID) (contacts map[booking.ID]booking.Contact, err error) {
+	err = c.Ask(ctx, AboutOpenContact, ids, &contacts)
+	return contacts, err
+}
+
+// MailSetup is a mail server as a manager enters it.
+type MailSetup struct {
+	Server   booking.MailServer `json:"server"`             // keeps its sealed password, unless Password is set
+	Password string             `json:"password,omitempty"` // a new one
+	TestTo   string             `json:"test_to,omitempty"`  // gets a test mail
+}
+
+// MailCheck is the result of trying a mail server.
+type MailCheck struct {
+	Server  booking.MailServer `json:"server"`            // for booking.SetMailServer, if there is no problem
+	Problem string             `json:"problem,omitempty"` // a code for the catalogue (keys "mail.problem.<code>")
+	Detail  string             `json:"detail,omitempty"`  // the server's own words
+	Offered string             `json:"offered,omitempty"` // fingerprint of a certificate that is not trusted, for Server.Trust
+}
+
+// CheckMailServer has a member try a mail server and seal its password.
+func (c *Client) CheckMailServer(ctx context.Context, setup MailSetup) (check MailCheck, err error) {
+	err = c.Ask(ctx, AboutMailServer, setup, &check)
+	return check, err
+}

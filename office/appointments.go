@@ -1,0 +1,71 @@
+package office
+
+import (
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// BookingLevel is the feature level of appointments and of the web program.
+const BookingLevel = 5
+
+// NextTimer returns when the next timer of the queue or of the appointments is due, if there is one.
+func (s *State) NextTimer() (queue.Moment, bool) {
+	next, some := s.Queue.NextTimer()
+	if other, more := s.Bookings.NextTimer(&s.Queue); more && (!some || other < next) {
+		return other, true
+	}
+	return next, some
+}
+
+// expectAppointments tells the open day's queue who is still to come.
+func (s *State) expectAppointments() {
+	if date, err := calendar.ParseDate(s.Queue.Day.Date); err == nil && s.Queue.Day.Open {
+		s.Queue.Expected = s.Bookings.Expected(date)
+	}
+}
+
+// online reports whether c is a command that residents give on the web.
+func online(c Command) bool {
+	switch c := c.(type) {
+	case queue.GiveUpOnline, queue.Postpone, booking.Hold, booking.Book, booking.Confirm, booking.WaitForEarlier, booking.DeclineEarlier:
+		return true
+	case booking.Move:
+		return c.ByStaff == booking.Online
+	case booking.Cancel:
+		return c.ByStaff == booking.Online
+	}
+	return false
+}
+
+// mayBook reports whether a machine may send a command of package booking that is not online.
+func mayBook(machine machines.ID, role machines.Role, c booking.Command) bool {
+	switch c.(type) {
+	case booking.Arrive:
+		return role == machines.Kiosk && speaksFor(machine, c) || mayHaveKiosk(role)
+	case booking.BookByStaff, booking.Move, booking.Cancel:
+		return role == machines.Desk || role == machines.Admin
+	case booking.SetMailServer, booking.SetZone:
+		return role == machines.Admin
+	}
+	return false // members send mail on their own
+}
+
+// changingBooking returns the rights to move or cancel a booking: none for its holder, and Issue for staff.
+func (a permissionCheck) changingBooking(id booking.ID, ch booking.Channel) []need {
+	if ch == booking.Online {
+		return nil
+	}
+	return a.aboutBooking(id)
+}
+
+// aboutBooking requires Issue in the department of a booking, or in any if its service is gone.
+func (a permissionCheck) aboutBooking(id booking.ID) []need {
+	b, _ := a.Bookings.Booking(id)
+	if service, known := a.Queue.Plan.Service(b.Service); known {
+		return []need{{right: plan.Issue, where: service.Department}}
+	}
+	return []need{{right: plan.Issue, where: anyDepartment}}
+}

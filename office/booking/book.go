@@ -1,0 +1,143 @@
+package booking
+
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Hold takes an on-line place for HoldFor. Holding again under the same identifier exchanges the
+// place.
+type Hold struct {
+	Booking ID             `json:"booking"`
+	Service plan.ServiceID `json:"service"`
+	At      queue.Moment   `json:"at"`
+}
+
+// Book turns a hold into a booking. With a mail address, in an office that sends mail, it is
+// Unconfirmed first. A repeat changes nothing.
+type Book struct {
+	Booking ID     `json:"booking"`
+	Lang    string `json:"lang"`
+	Contact Sealed `json:"contact,omitzero"`
+}
+
+// Confirm completes an Unconfirmed booking. A repeat changes nothing.
+type Confirm struct {
+	Booking ID     `json:"booking"`
+	Secret  string `json:"secret"` // from the link in the mail
+}
+
+// BookByStaff books in one step, for somebody who calls or is at a desk.
+type BookByStaff struct {
+	Booking ID             `json:"booking"`
+	Service plan.ServiceID `json:"service"`
+	At      queue.Moment   `json:"at"`
+	Lang    string         `json:"lang"`
+	Contact Sealed         `json:"contact,omitzero"`
+}
+
+// Kind names the command in the log.
+func (Hold) Kind() string { return "hold_place" }
+
+// Kind names the command in the log.
+func (Book) Kind() string { return "book_place" }
+
+// Kind names the command in the log.
+func (Confirm) Kind() string { return "confirm_booking" }
+
+// Kind names the command in the log.
+func (BookByStaff) Kind() string { return "book_by_staff" }
+
+func (c Hold) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if old := s.booking(c.Booking); old != nil && old.Phase != Held {
+		return nil, refuse(BookedAlready)
+	}
+	b, r := s.newBooking(q, Booking{ID: c.Booking, Service: c.Service, At: c.At}, Online, now)
+	if r != nil {
+		return nil, r
+	}
+	b.Phase, b.Until = Held, now.Add(HoldFor)
+	s.put(b)
+	return changed(b), nil
+}
+
+// newBooking places a booking that is not in the calendar yet.
+func (s *State) newBooking(q *queue.State, b Booking, ch Channel, now queue.Moment) (Booking, *queue.Refusal) {
+	switch {
+	case !isDigest(string(b.ID)):
+		return b, wrong("booking")
+	case len(s.Bookings) >= MaxBookings:
+		return b, refuse(CalendarFull)
+	}
+	return s.place(q, b, ch, now)
+}
+
+func (c Book) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	b := s.booking(c.Booking)
+	switch r := checkDetails(c.Lang, c.Contact); {
+	case r != nil:
+		return nil, r
+	case b == nil || b.Phase == Proposed:
+		return nil, refuse(HoldExpired)
+	case b.Phase != Held:
+		return changed(*b), nil
+	}
+	b.Lang, b.Contact = c.Lang, c.Contact
+	if s.mails(*b) {
+		b.Phase, b.Until = Unconfirmed, now.Add(ConfirmFor)
+		s.queueMail(*b, ConfirmMail, now)
+	} else {
+		s.complete(b, now)
+	}
+	return changed(*b), nil
+}
+
+// maxLang is the longest language tag.
+const maxLang = 12
+
+func checkDetails(lang string, contact Sealed) *queue.Refusal {
+	switch {
+	case len(lang) > maxLang:
+		return wrong("lang")
+	case !contact.valid():
+		return wrong("contact")
+	}
+	return nil
+}
+
+// complete makes a booking final, and gives it its code.
+func (s *State) complete(b *Booking, now queue.Moment) {
+	b.Phase, b.Until, b.Code = Booked, 0, s.newCode(b.ID)
+	s.announce(*b, BookedMail, now)
+}
+
+func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	b := s.booking(c.Booking)
+	switch {
+	case b == nil:
+		return nil, refuse(HoldExpired)
+	case b.Phase == Cancelled:
+		return nil, refuse(WasCancelled)
+	case b.Contact.Proof != Digest(c.Secret):
+		return nil, refuse(WrongLink)
+	case b.Phase == Unconfirmed:
+		s.complete(b, now)
+	}
+	return changed(*b), nil
+}
+
+func (c BookByStaff) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if r := checkDetails(c.Lang, c.Contact); r != nil {
+		return nil, r
+	}
+	if s.booking(c.Booking) != nil {
+		return nil, refuse(BookedAlready)
+	}
+	b, r := s.newBooking(q, Booking{ID: c.Booking, Service: c.Service, At: c.At, Lang: c.Lang, Contact: c.Contact}, ByStaff, now)
+	if r != nil {
+		return nil, r
+	}
+	s.complete(&b, now)
+	s.put(b)
+	return changed(b), nil
+}

@@ -1,0 +1,72 @@
+package booking
+
+import (
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Phase is a state in the life of a booking.
+type Phase string
+
+// The phases. A booking whose holder did not come stays Booked, so that a clock that is days ahead
+// for a while destroys nothing; see State.Missed.
+const (
+	Held        Phase = "held"        // a resident is filling in the form
+	Unconfirmed Phase = "unconfirmed" // waits for the link in a mail
+	Booked      Phase = "booked"
+	Arrived     Phase = "arrived" // has become a ticket
+	Cancelled   Phase = "cancelled"
+	Proposed    Phase = "proposed" // a place kept for somebody on the waiting list
+)
+
+// How long each stage lasts.
+const (
+	HoldFor     = 10 * time.Minute
+	ConfirmFor  = 60 * time.Minute
+	ReopenAfter = 30 * time.Minute // a cancelled place is off-line, so that it cannot be handed to a buyer
+	ProposeFor  = 3 * time.Hour
+	RemindAhead = day
+	KeepFor     = 7 * day // after its time; then the booking and its key are erased
+)
+
+// Booking is one place in the calendar.
+type Booking struct {
+	ID      ID             `json:"id"`
+	Service plan.ServiceID `json:"service"`
+	At      queue.Moment   `json:"at"`
+	Minutes int            `json:"minutes"`
+	Phase   Phase          `json:"phase"`
+	Until   queue.Moment   `json:"until,omitempty"`  // when a temporary phase ends, or a cancelled place reopens
+	Online  bool           `json:"online,omitempty"` // it takes one of the on-line places
+	Code    string         `json:"code,omitempty"`   // six digits for the kiosk, once booked
+	Lang    string         `json:"lang,omitempty"`
+	Changes int            `json:"changes,omitempty"` // moves and cancellation: a calendar entry's sequence number
+	Contact Sealed         `json:"contact,omitzero"`
+	Earlier queue.Moment   `json:"earlier,omitempty"` // when it joined the waiting list
+	For     ID             `json:"for,omitempty"`     // the booking to which this place is proposed
+	Ticket  queue.TicketID `json:"ticket,omitempty"`  // once arrived
+}
+
+// Ends returns the end of the booked slot.
+func (b Booking) Ends() queue.Moment { return b.At.Add(time.Duration(b.Minutes) * time.Minute) }
+
+// overlap returns how much of the slot lies between two moments.
+func (b Booking) overlap(from, to queue.Moment) time.Duration {
+	return max(0, min(to, b.Ends()).Since(max(from, b.At)))
+}
+
+// takesPlace reports whether the booking is in the way of a new one made through a channel.
+func (b Booking) takesPlace(ch Channel) bool {
+	return b.Phase != Cancelled || b.Until != 0 && ch == Online
+}
+
+// Channel is the way in which a place is taken.
+type Channel bool
+
+// The channels. Staff need give no notice, and may use every place.
+const (
+	Online  Channel = false
+	ByStaff Channel = true
+)

@@ -1,0 +1,87 @@
+package booking
+
+import "okienko/office/queue"
+
+// Move gives a booking another time. If that is not free, it keeps the old one. Moving to the time
+// of its Proposal accepts that.
+type Move struct {
+	Booking ID           `json:"booking"`
+	At      queue.Moment `json:"at"`
+	ByStaff Channel      `json:"by_staff,omitempty"`
+}
+
+// Cancel ends a booking or a hold. A repeat changes nothing.
+type Cancel struct {
+	Booking ID      `json:"booking"`
+	ByStaff Channel `json:"by_staff,omitempty"`
+}
+
+// Kind names the command in the log.
+func (Move) Kind() string { return "move_booking" }
+
+// Kind names the command in the log.
+func (Cancel) Kind() string { return "cancel_booking" }
+
+func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	old, r := s.upcoming(q, s.booking(c.Booking), now)
+	switch {
+	case r != nil:
+		return nil, r
+	case old.At == c.At:
+		return changed(old), nil
+	}
+	b := old
+	b.At = c.At
+	if b, r = s.place(q, b, c.ByStaff, now); r != nil {
+		return nil, r
+	}
+	b.Changes++
+	s.put(b)
+	s.announce(b, MovedMail, now)
+	s.endProposal(q, b.ID, now)
+	s.propose(q, old.At, waiter{}, now)
+	return changed(b), nil
+}
+
+// upcoming returns a booking that can still be changed or used, or why it cannot.
+func (s *State) upcoming(q *queue.State, b *Booking, now queue.Moment) (Booking, *queue.Refusal) {
+	switch {
+	case b == nil || b.Code == "" || s.Past(*b, now):
+		return Booking{}, refuse(UnknownBooking)
+	case b.Phase == Cancelled:
+		return Booking{}, refuse(WasCancelled)
+	case b.Phase == Arrived:
+		t, _ := q.Ticket(b.Ticket)
+		return Booking{}, &queue.Refusal{Code: ArrivedAlready, Facts: map[string]string{"number": t.Number()}}
+	}
+	return *b, nil
+}
+
+func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	b := s.booking(c.Booking)
+	if b != nil && b.Phase == Cancelled {
+		return changed(*b), nil
+	}
+	if b != nil && (b.Phase == Held || b.Phase == Unconfirmed) {
+		gone := *b
+		gone.Phase = Cancelled
+		s.erase(gone.ID)
+		return changed(gone), nil
+	}
+	if _, r := s.upcoming(q, b, now); r != nil {
+		return nil, r
+	}
+	b.Phase, b.Until, b.Earlier = Cancelled, now.Add(ReopenAfter), 0
+	b.Changes++
+	s.announce(*b, CancelledMail, now)
+	s.dropIdleContact(b)
+	events := changed(*b)
+	s.endProposal(q, c.Booking, now)
+	return events, nil
+}
+
+// erase removes a booking with its mail.
+func (s *State) erase(id ID) {
+	s.remove(id)
+	s.dropMail(func(m Mail) bool { return m.Booking == id })
+}

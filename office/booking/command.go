@@ -1,0 +1,46 @@
+package booking
+
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Command is a request to change the appointments. The set is closed; Commands lists it.
+type Command interface {
+	// Kind returns the command's name in the log. It never changes.
+	Kind() string
+	apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal)
+}
+
+// Commands returns a zero value of each command, for decoding a log.
+func Commands() []Command {
+	return []Command{
+		SetZone{}, Hold{}, Book{}, Confirm{}, BookByStaff{}, Move{}, Cancel{}, Arrive{},
+		WaitForEarlier{}, DeclineEarlier{}, SetMailServer{}, ClaimMail{}, EndMail{},
+	}
+}
+
+// Events returns a zero value of each event.
+func Events() []queue.Event { return []queue.Event{Changed{}} }
+
+// Changed reports the state of a booking after a command.
+type Changed struct {
+	Booking ID             `json:"booking"`
+	Service plan.ServiceID `json:"service"`
+	At      queue.Moment   `json:"at"`
+	Phase   Phase          `json:"phase"`
+	Code    string         `json:"code,omitempty"`
+}
+
+// Kind names the event in stored answers.
+func (Changed) Kind() string { return "booking_changed" }
+
+func changed(b Booking) []queue.Event {
+	return []queue.Event{Changed{Booking: b.ID, Service: b.Service, At: b.At, Phase: b.Phase, Code: b.Code}}
+}
+
+// Apply applies a command. The timers of s and q must have fired.
+func (s *State) Apply(c Command, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	defer s.Index()
+	return c.apply(s, q, now)
+}

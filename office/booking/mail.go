@@ -1,0 +1,182 @@
+package booking
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/queue"
+)
+
+// MailServer is the office's SMTP server. The zero value means that the office sends no mail.
+type MailServer struct {
+	Address  string `json:"address"` // host:port
+	From     string `json:"from"`    // the sender's mail address
+	User     string `json:"user,omitempty"`
+	Password Sealed `json:"password,omitzero"`
+	Trust    string `json:"trust,omitempty"` // SHA-256 of a certificate that no authority signed, hexadecimal
+}
+
+// MailKind is the occasion of a mail.
+type MailKind string
+
+// The kinds of mail.
+const (
+	ConfirmMail   MailKind = "confirm"
+	BookedMail    MailKind = "booked"
+	MovedMail     MailKind = "moved"
+	CancelledMail MailKind = "cancelled"
+	ReminderMail  MailKind = "reminder"
+	EarlierMail   MailKind = "earlier" // tells of the booking's Proposal
+)
+
+// Mail is a message to be written from the state of its booking, and sent.
+type Mail struct {
+	No      uint64       `json:"no"`
+	Booking ID           `json:"booking"`
+	Kind    MailKind     `json:"kind"`
+	Due     queue.Moment `json:"due"`
+	Tries   int          `json:"tries,omitempty"`
+	By      string       `json:"by,omitempty"`      // the machine that has claimed it
+	Claimed queue.Moment `json:"claimed,omitempty"` // when
+}
+
+// SetMailServer replaces the mail server. Without an address, unsent mail is dropped.
+type SetMailServer struct {
+	Server MailServer `json:"server"`
+}
+
+// ClaimMail gives its sender the sole right to send a due mail. It is sent when the server is ready
+// to take the message. A claim that is never ended is not tried again: the mail may have gone out.
+type ClaimMail struct {
+	Mail uint64 `json:"mail"`
+}
+
+// EndMail ends a claim: the mail was sent or refused for good, or is to be tried again.
+type EndMail struct {
+	Mail  uint64 `json:"mail"`
+	Again bool   `json:"again,omitempty"`
+}
+
+// ClaimFor is how long a claim keeps other machines from sending.
+const ClaimFor = 2 * time.Minute
+
+// maxTries covers about 17 hours, with pauses that double from a minute.
+const maxTries = 10
+
+// maxSetting limits each of the server's settings.
+const maxSetting = 254
+
+// Kind names the command in the log.
+func (SetMailServer) Kind() string { return "set_mail_server" }
+
+// Kind names the command in the log.
+func (ClaimMail) Kind() string { return "claim_mail" }
+
+// Kind names the command in the log.
+func (EndMail) Kind() string { return "end_mail" }
+
+func (c SetMailServer) apply(s *State, _ *queue.State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	switch v := c.Server; {
+	case v.Address == "":
+		s.Server = MailServer{}
+		s.endMail(func(Mail) bool { return true })
+	case v.From == "" || max(len(v.Address), len(v.From), len(v.User), len(v.Trust)) > maxSetting || !v.Password.valid():
+		return nil, wrong("server")
+	default:
+		s.Server = v
+	}
+	return nil, nil
+}
+
+// DueMail returns the mail that may be claimed now, oldest first.
+func (s *State) DueMail(now queue.Moment) []Mail {
+	var due []Mail
+	for _, m := range s.Outbox {
+		if m.By == "" && m.Due <= now {
+			due = append(due, m)
+		}
+	}
+	return due
+}
+
+func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	m := s.mail(c.Mail)
+	switch {
+	case m == nil || m.Due > now:
+		return nil, refuse(UnknownMail)
+	case m.By != "" || slices.ContainsFunc(s.Outbox, func(o Mail) bool { return o.By != "" && o.By != q.By.Machine && !o.abandoned(now) }):
+		return nil, refuse(MailClaimed)
+	}
+	m.By, m.Claimed = q.By.Machine, now
+	s.endMail(func(o Mail) bool { return o.abandoned(now) })
+	return nil, nil
+}
+
+func (m Mail) abandoned(now queue.Moment) bool { return m.By != "" && now.Since(m.Claimed) >= ClaimFor }
+
+func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	m := s.mail(c.Mail)
+	switch {
+	case m == nil:
+		return nil, refuse(UnknownMail)
+	case m.By != q.By.Machine:
+		return nil, refuse(MailClaimed)
+	case c.Again && m.Tries < maxTries && !s.superseded(*m):
+		m.By, m.Claimed, m.Due = "", 0, now.Add(time.Minute<<m.Tries)
+		m.Tries++
+	default:
+		s.endMail(func(o Mail) bool { return o.No == c.Mail })
+	}
+	return nil, nil
+}
+
+// superseded reports whether a mail's booking has changed while the mail was claimed.
+func (s *State) superseded(m Mail) bool {
+	b, _ := s.Booking(m.Booking)
+	return b.Phase == Arrived || slices.ContainsFunc(s.Outbox, func(o Mail) bool {
+		return o.Booking == m.Booking && o.No > m.No && o.Kind != ReminderMail && o.Kind != EarlierMail
+	})
+}
+
+func (s *State) mail(no uint64) *Mail {
+	if i := slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.No == no }); i >= 0 {
+		return &s.Outbox[i]
+	}
+	return nil
+}
+
+// mails reports whether the holder of a booking gets mail.
+func (s *State) mails(b Booking) bool { return s.Server.Address != "" && b.Contact.HasMail }
+
+func (s *State) queueMail(b Booking, kind MailKind, due queue.Moment) {
+	if s.mails(b) {
+		s.LastMail++
+		s.Outbox = append(s.Outbox, Mail{No: s.LastMail, Booking: b.ID, Kind: kind, Due: due})
+	}
+}
+
+// announce replaces a booking's unsent mail with one about its new state, and a reminder.
+func (s *State) announce(b Booking, kind MailKind, now queue.Moment) {
+	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
+	s.queueMail(b, kind, now)
+	if remind := b.At.Add(-RemindAhead); b.Phase == Booked && remind.Since(now) > time.Hour {
+		s.queueMail(b, ReminderMail, remind)
+	}
+}
+
+func (s *State) dropMail(match func(Mail) bool) { s.Outbox = slices.DeleteFunc(s.Outbox, match) }
+
+// endMail drops mail, and the contacts that were kept only for it.
+func (s *State) endMail(match func(Mail) bool) {
+	s.dropMail(match)
+	for i := range s.Bookings {
+		s.dropIdleContact(&s.Bookings[i])
+	}
+}
+
+// dropIdleContact erases the contact of a cancelled booking once nothing is left to tell.
+func (s *State) dropIdleContact(b *Booking) {
+	if b.Phase == Cancelled && !b.Contact.IsZero() && !slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.Booking == b.ID }) {
+		b.Contact = Sealed{}
+	}
+}

@@ -1,0 +1,34 @@
+package booking
+
+import "okienko/office/queue"
+
+// Refusal codes. Each has a catalogue text that includes a remedy.
+const (
+	PlaceTaken     queue.Code = "place_taken"       // that time is not free, or is not offered
+	CalendarFull   queue.Code = "calendar_full"     // the state holds MaxBookings
+	HoldExpired    queue.Code = "hold_expired"      // the place was not booked or confirmed in time
+	UnknownBooking queue.Code = "unknown_booking"   // no such booking or code, or its day is over
+	BookedAlready  queue.Code = "booked_already"    // the identifier belongs to a finished booking
+	WasCancelled   queue.Code = "booking_cancelled" // it was cancelled
+	ArrivedAlready queue.Code = "arrived_already"   // it has become the ticket "number"
+	TooEarly       queue.Code = "too_early"         // check-in opens later today, at "from"
+	OtherDay       queue.Code = "other_day"         // it is for a later day: "date", "time"
+	WrongLink      queue.Code = "wrong_link"        // not the secret of the confirmation mail
+	NeedsMail      queue.Code = "needs_mail"        // the waiting list needs an address and a mail server
+	UnknownMail    queue.Code = "unknown_mail"      // the mail is not in the outbox, or not due
+	MailClaimed    queue.Code = "mail_claimed"      // another machine is sending
+)
+
+// Codes returns all refusal codes, so that tests can check their texts.
+func Codes() []queue.Code {
+	return []queue.Code{
+		PlaceTaken, CalendarFull, HoldExpired, UnknownBooking, BookedAlready, WasCancelled, ArrivedAlready,
+		TooEarly, OtherDay, WrongLink, NeedsMail, UnknownMail, MailClaimed,
+	}
+}
+
+func refuse(code queue.Code) *queue.Refusal { return &queue.Refusal{Code: code} }
+
+func wrong(field string) *queue.Refusal {
+	return &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": field}}
+}

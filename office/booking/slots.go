@@ -1,0 +1,124 @@
+package booking
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Day is a date with the times that are free on it.
+type Day struct {
+	Date calendar.Date  `json:"date"`
+	Free []queue.Moment `json:"free"`
+}
+
+// Search asks for the free times of a service.
+type Search struct {
+	Service plan.ServiceID `json:"service"`
+	ByStaff Channel        `json:"by_staff,omitempty"`
+	Booking ID             `json:"booking,omitempty"` // the hold or booking to be moved, which is not in its own way
+}
+
+// FreeDays returns the days within the horizon that have free times.
+func (s *State) FreeDays(q *queue.State, search Search, now queue.Moment) []Day {
+	horizon := -1
+	for _, o := range q.Plan.OffersOf(search.Service) {
+		horizon = max(horizon, o.Horizon)
+	}
+	var days []Day
+	for ahead := range horizon + 1 {
+		date := s.Zone.Date(now).AddDays(ahead)
+		if free := s.Free(q, search, date, now); len(free) > 0 {
+			days = append(days, Day{date, free})
+		}
+	}
+	return days
+}
+
+// Free returns the free times of a date, in order.
+func (s *State) Free(q *queue.State, search Search, date calendar.Date, now queue.Moment) []queue.Moment {
+	var free []queue.Moment
+	d := s.schedule(&q.Plan, date, search.inTheWay)
+	for _, o := range q.Plan.OffersOf(search.Service) {
+		for _, b := range s.slots(q, o, search, date, now) {
+			if d.fits(o, b) {
+				free = append(free, b.At)
+			}
+		}
+	}
+	slices.Sort(free)
+	return slices.Compact(free)
+}
+
+func (search Search) inTheWay(b Booking) bool {
+	own := search.Booking != "" && (b.ID == search.Booking || b.For == search.Booking)
+	return b.takesPlace(search.ByStaff) && !own
+}
+
+// place returns b with the length and channel of its slot, or refuses it if its time is not free.
+func (s *State) place(q *queue.State, b Booking, ch Channel, now queue.Moment) (Booking, *queue.Refusal) {
+	search, date := Search{Service: b.Service, ByStaff: ch, Booking: b.ID}, s.Zone.Date(b.At)
+	d := s.schedule(&q.Plan, date, search.inTheWay)
+	for _, o := range q.Plan.OffersOf(b.Service) {
+		for _, slot := range s.slots(q, o, search, date, now) {
+			if slot.At == b.At && d.fits(o, slot) {
+				b.Minutes, b.Online = slot.Minutes, slot.Online
+				return b, nil
+			}
+		}
+	}
+	return b, refuse(PlaceTaken)
+}
+
+// slots returns a booking for each slot that an offer has on a date and that may be taken now,
+// whether or not it is free.
+func (s *State) slots(q *queue.State, o plan.Offer, search Search, date calendar.Date, now queue.Moment) []Booking {
+	if s.Zone.Date(now).AddDays(o.Horizon).Before(date) {
+		return nil
+	}
+	earliest := now
+	if search.ByStaff == Online {
+		earliest = now.Add(time.Duration(o.Notice) * time.Minute)
+	}
+	var list []Booking
+	hours, length := o.Hours[date.Weekday()], calendar.TimeOfDay(o.Minutes)
+	open := openHours(&q.Plan, search.Service, date)
+	for t := hours.From; t+length <= hours.To; t += length {
+		at, exists := s.Zone.Moment(date, t)
+		b := Booking{Service: search.Service, At: at, Minutes: o.Minutes, Online: search.ByStaff == Online}
+		if exists && at > earliest && open.From <= t && t+length <= open.To && !calledOff(q, b, date) {
+			list = append(list, b)
+		}
+	}
+	return list
+}
+
+func openHours(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.Span {
+	service, known := p.Service(id)
+	if !known {
+		return calendar.Span{}
+	}
+	return queue.PlannedSpan(p, service, date)
+}
+
+// calledOff reports whether staff have closed today's slot: by a stop, shorter hours or closing the day.
+func calledOff(q *queue.State, b Booking, date calendar.Date) bool {
+	if q.Day.Date != date.String() {
+		return false
+	}
+	opens, closes := q.HoursOf(b.Service)
+	_, stopped := q.Stopped(b.Service, b.At)
+	return !q.Day.Open || stopped || b.At < opens || b.Ends() > closes
+}
+
+// notice returns the longest notice of a service's offers.
+func notice(q *queue.State, id plan.ServiceID) time.Duration {
+	longest := 0
+	for _, o := range q.Plan.OffersOf(id) {
+		longest = max(longest, o.Notice)
+	}
+	return time.Duration(longest) * time.Minute
+}

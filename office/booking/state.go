@@ -1,0 +1,108 @@
+package booking
+
+import (
+	"slices"
+	"sort"
+
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// State is the office's calendar of appointments and its queue of mail.
+type State struct {
+	Zone     Zone       `json:"zone,omitzero"`
+	Bookings []Booking  `json:"bookings,omitempty"` // by time, then in the order in which they took it
+	Server   MailServer `json:"server,omitzero"`
+	Outbox   []Mail     `json:"outbox,omitempty"` // oldest first
+	LastMail uint64     `json:"last_mail,omitempty"`
+
+	expires queue.Moment // the earliest Until, or zero
+}
+
+// MaxBookings is the most bookings that the state holds, including those of the past week.
+const MaxBookings = 20_000
+
+// Empty reports whether the office has never used appointments or mail.
+func (s *State) Empty() bool {
+	return len(s.Zone.Offsets) == 0 && len(s.Bookings) == 0 && s.Server.Address == "" && s.LastMail == 0
+}
+
+// Index derives what is not stored. It must be called after decoding a state.
+func (s *State) Index() {
+	s.expires = 0
+	for i := range s.Bookings {
+		if until := s.Bookings[i].Until; until != 0 && (s.expires == 0 || until < s.expires) {
+			s.expires = until
+		}
+	}
+}
+
+// Booking returns a booking by its identifier.
+func (s *State) Booking(id ID) (Booking, bool) { return valueOf(s.booking(id)) }
+
+// ByCode returns the booking with a six-digit code.
+func (s *State) ByCode(code string) (Booking, bool) {
+	return valueOf(s.find(func(b *Booking) bool { return b.Code == code && code != "" }))
+}
+
+// Proposal returns the earlier place that is being kept for a booking.
+func (s *State) Proposal(id ID) (Booking, bool) {
+	return valueOf(s.find(func(b *Booking) bool { return b.Phase == Proposed && b.For == id }))
+}
+
+// On returns the bookings of a date, in every phase. The slice is valid until s changes.
+func (s *State) On(d calendar.Date) []Booking {
+	from := func(d calendar.Date) int {
+		return sort.Search(len(s.Bookings), func(i int) bool { return !s.Zone.Date(s.Bookings[i].At).Before(d) })
+	}
+	return s.Bookings[from(d):from(d.AddDays(1))]
+}
+
+// Past reports whether a booking's day is over. Its links no longer work.
+func (s *State) Past(b Booking, now queue.Moment) bool {
+	return s.Zone.Date(b.At).Before(s.Zone.Date(now))
+}
+
+// Missed reports whether a booking's holder did not come.
+func (s *State) Missed(b Booking, now queue.Moment) bool { return b.Phase == Booked && s.Past(b, now) }
+
+// Expected returns the appointments of a date for which nobody has checked in.
+func (s *State) Expected(d calendar.Date) []queue.Appointment {
+	var list []queue.Appointment
+	for _, b := range s.On(d) {
+		if b.Phase == Booked {
+			list = append(list, queue.Appointment{Service: b.Service, Booked: b.At})
+		}
+	}
+	return list
+}
+
+func (s *State) booking(id ID) *Booking { return s.find(func(b *Booking) bool { return b.ID == id }) }
+
+// find returns a pointer that is valid until the next insert or remove.
+func (s *State) find(match func(*Booking) bool) *Booking {
+	for i := range s.Bookings {
+		if match(&s.Bookings[i]) {
+			return &s.Bookings[i]
+		}
+	}
+	return nil
+}
+
+func valueOf(b *Booking) (Booking, bool) {
+	if b == nil {
+		return Booking{}, false
+	}
+	return *b, true
+}
+
+// put inserts a booking, in place of any with its identifier.
+func (s *State) put(b Booking) {
+	s.remove(b.ID)
+	after := sort.Search(len(s.Bookings), func(i int) bool { return s.Bookings[i].At > b.At })
+	s.Bookings = slices.Insert(s.Bookings, after, b)
+}
+
+func (s *State) remove(id ID) {
+	s.Bookings = slices.DeleteFunc(s.Bookings, func(b Booking) bool { return b.ID == id })
+}

@@ -1,0 +1,58 @@
+package booking
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+	"fmt"
+	"strings"
+)
+
+// Token is the secret in the address of a booking's page: at least 128 random bits, as from
+// crypto/rand.Text. It is never in the log in the clear.
+type Token string
+
+// ID identifies a booking in the log. It is the digest of its Token.
+type ID string
+
+// ID returns the identifier of the token's booking.
+func (t Token) ID() ID { return ID(Digest(string(t))) }
+
+// Digest returns 32 hexadecimal digits from which a secret can be recognised but not recovered.
+func Digest(secret string) string {
+	sum := sha256.Sum256([]byte(secret))
+	return hex.EncodeToString(sum[:16])
+}
+
+func isDigest(s string) bool { return len(s) == 32 && strings.Trim(s, "0123456789abcdef") == "" }
+
+// Page returns the path of the booking's page below the office's web address.
+func (t Token) Page() string { return "b/" + string(t) }
+
+// ConfirmPage returns the path of the page that confirms the booking with a Contact's secret.
+func (t Token) ConfirmPage(secret string) string { return t.Page() + "/confirm/" + secret }
+
+// CodeDigits is the length of a booking's code.
+const CodeDigits = 6
+
+// scanPrefix has only letters that every keyboard layout types alike.
+const scanPrefix = "VISIT"
+
+// ScanText returns the content of the QR code for a booking's code.
+func ScanText(code string) string { return scanPrefix + code }
+
+// CodeOfScan returns the code in a scanned text.
+func CodeOfScan(text string) (string, bool) {
+	code, found := strings.CutPrefix(strings.ToUpper(text), scanPrefix)
+	return code, found && len(code) == CodeDigits && strings.Trim(code, "0123456789") == ""
+}
+
+// newCode returns a code that no other booking has. There are far more codes than bookings.
+func (s *State) newCode(id ID) string {
+	for sum := sha256.Sum256([]byte(id)); ; sum = sha256.Sum256(sum[:]) {
+		code := fmt.Sprintf("%06d", binary.BigEndian.Uint64(sum[:])%1_000_000)
+		if _, taken := s.ByCode(code); !taken {
+			return code
+		}
+	}
+}

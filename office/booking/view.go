@@ -1,0 +1,37 @@
+package booking
+
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// View is what the holder of a booking's token may know. The web program gets no more.
+type View struct {
+	Service plan.ServiceID `json:"service"`
+	At      queue.Moment   `json:"at"`
+	Minutes int            `json:"minutes"`
+	Phase   Phase          `json:"phase"`
+	Until   queue.Moment   `json:"until,omitempty"` // end of a hold, or of the time to confirm
+	Code    string         `json:"code,omitempty"`
+	Changes int            `json:"changes,omitempty"`
+	Mails   bool           `json:"mails,omitempty"`   // its holder gets mail
+	Earlier bool           `json:"earlier,omitempty"` // it is on the waiting list
+	Ticket  queue.TicketID `json:"ticket,omitempty"`
+
+	ProposedAt    queue.Moment `json:"proposed_at,omitempty"` // an earlier time that is kept for it
+	ProposedUntil queue.Moment `json:"proposed_until,omitempty"`
+}
+
+// View returns the view of a booking, or false if there is none or its day is over.
+func (s *State) View(id ID, now queue.Moment) (View, bool) {
+	b, known := s.Booking(id)
+	expired := (b.Phase == Held || b.Phase == Unconfirmed) && b.Until <= now
+	if !known || expired || b.Phase == Proposed || s.Past(b, now) {
+		return View{}, false
+	}
+	p, _ := s.Proposal(id)
+	return View{
+		Service: b.Service, At: b.At, Minutes: b.Minutes, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
+		Mails: s.mails(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: p.At, ProposedUntil: p.Until,
+	}, true
+}

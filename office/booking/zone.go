@@ -1,0 +1,94 @@
+package booking
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// Zone is the office's time zone for some years. Machines differ in their zone tables, so the
+// leader logs this one and the rules use no other.
+type Zone struct {
+	Name    string       `json:"name"`
+	Offsets []Offset     `json:"offsets"` // oldest first
+	Until   queue.Moment `json:"until"`   // end of the last offset
+}
+
+// Offset is the difference between local time and UTC from a moment on.
+type Offset struct {
+	Since   queue.Moment `json:"since"`
+	Seconds int          `json:"seconds"`
+}
+
+const (
+	day  = 24 * time.Hour
+	year = 366 * day
+)
+
+// ZoneOf returns the offsets of loc from a year before now to two years after.
+func ZoneOf(loc *time.Location, now queue.Moment) Zone {
+	z := Zone{Name: loc.String(), Until: now.Add(2 * year)}
+	for t := now.Add(-year).Time().In(loc); !t.IsZero() && queue.At(t) < z.Until; _, t = t.ZoneBounds() {
+		_, seconds := t.Zone()
+		z.Offsets = append(z.Offsets, Offset{queue.At(t), seconds})
+	}
+	return z
+}
+
+// Covers reports whether z is the named zone and knows the coming year.
+func (z Zone) Covers(name string, now queue.Moment) bool {
+	return z.Name == name && len(z.Offsets) > 0 && z.Offsets[0].Since <= now && now.Add(year) <= z.Until
+}
+
+// wall returns what a local clock shows at m, as a time in UTC.
+func (z Zone) wall(m queue.Moment) time.Time {
+	seconds := 0
+	for i, o := range z.Offsets {
+		if i == 0 || o.Since <= m {
+			seconds = o.Seconds
+		}
+	}
+	return m.Time().Add(time.Duration(seconds) * time.Second)
+}
+
+// Date returns the local date of m.
+func (z Zone) Date(m queue.Moment) calendar.Date { return calendar.DateOf(z.wall(m), time.UTC) }
+
+// TimeOfDay returns the local time of m.
+func (z Zone) TimeOfDay(m queue.Moment) calendar.TimeOfDay {
+	hour, minute, _ := z.wall(m).Clock()
+	return calendar.TimeOfDay(60*hour + minute)
+}
+
+// Moment returns when a local clock first shows a date and time. It returns false for a time that
+// is skipped when the clocks go forward.
+func (z Zone) Moment(d calendar.Date, t calendar.TimeOfDay) (queue.Moment, bool) {
+	wall := time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, time.UTC)
+	var first queue.Moment
+	for _, o := range z.Offsets {
+		m := queue.At(wall).Add(-time.Duration(o.Seconds) * time.Second)
+		if (first == 0 || m < first) && z.wall(m).Equal(wall) {
+			first = m
+		}
+	}
+	return first, first != 0
+}
+
+// SetZone replaces the zone. The leader sends it.
+type SetZone struct {
+	Zone Zone `json:"zone"`
+}
+
+// Kind names the command in the log.
+func (SetZone) Kind() string { return "set_zone" }
+
+const maxOffsets = 32
+
+func (c SetZone) apply(s *State, q *queue.State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if n := len(c.Zone.Offsets); n == 0 || n > maxOffsets || c.Zone.Name != q.Plan.Zone {
+		return nil, wrong("zone")
+	}
+	s.Zone = c.Zone
+	return nil, nil
+}

@@ -1,0 +1,130 @@
+package plan
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"okienko/office/calendar"
+)
+
+// OfferID is the short name of an Offer in the office file.
+type OfferID string
+
+// Offer makes services bookable at a group of desks. A service may be in several offers, such as
+// one for the morning and one for the afternoon. A zero number means the default that ends its
+// comment; Filled applies it.
+type Offer struct {
+	ID       OfferID       `json:"id"`
+	Services []ServiceID   `json:"services"`
+	Desks    []DeskID      `json:"desks,omitempty"` // if empty, every desk that serves one of the services
+	Hours    calendar.Week `json:"hours"`           // narrowed by each service's opening hours
+	Minutes  int           `json:"minutes"`         // length of a slot
+
+	Places  int `json:"places,omitempty"`  // appointments at once; 1
+	Online  int `json:"online,omitempty"`  // how many of these residents may book themselves, or None; all
+	Notice  int `json:"notice,omitempty"`  // minutes between booking on-line and the visit, or None; 30
+	Horizon int `json:"horizon,omitempty"` // days ahead; 30
+	WalkIn  int `json:"walk_in,omitempty"` // percent of the desks' time in each hour kept for walk-ins, or None; 50
+}
+
+// Absence is a range of days, both inclusive, on which a desk takes no appointments.
+type Absence struct {
+	Desk DeskID        `json:"desk"`
+	From calendar.Date `json:"from"`
+	To   calendar.Date `json:"to"`
+}
+
+// MaxHorizon is the most days ahead that can be booked.
+const MaxHorizon = 180
+
+// Filled returns the offer with defaults in place of zero values, and zero in place of None. It
+// must not be applied twice.
+func (o Offer) Filled() Offer {
+	o.Places = cmp.Or(o.Places, 1)
+	o.Online = max(0, cmp.Or(o.Online, o.Places))
+	o.Notice = max(0, cmp.Or(o.Notice, 30))
+	o.Horizon = cmp.Or(o.Horizon, 30)
+	o.WalkIn = max(0, cmp.Or(o.WalkIn, 50))
+	return o
+}
+
+// OffersOf returns the filled offers that include a service.
+func (p *Plan) OffersOf(id ServiceID) []Offer {
+	var offers []Offer
+	for _, o := range p.Appointments {
+		if contains(o.Services, id) {
+			offers = append(offers, o.Filled())
+		}
+	}
+	return offers
+}
+
+// Includes reports whether a desk belongs to the offer's group.
+func (o Offer) Includes(d Desk) bool {
+	return (len(o.Desks) == 0 || contains(o.Desks, d.ID)) && slices.ContainsFunc(o.Services, d.Offers)
+}
+
+// Absent reports whether a desk takes no appointments on a date.
+func (p *Plan) Absent(id DeskID, d calendar.Date) bool {
+	return slices.ContainsFunc(p.Absences, func(a Absence) bool { return a.Desk == id && !d.Before(a.From) && !a.To.Before(d) })
+}
+
+// WebAddress returns the address of the office's web pages, ending in a slash, or "" if it has none.
+func (p *Plan) WebAddress() string {
+	root, found := strings.CutSuffix(p.StatusPage(), "/t/")
+	if !found {
+		return ""
+	}
+	return root + "/"
+}
+
+func (c *checker) appointments() {
+	desks := groupOf(c.plan.Desks, func(d Desk) string { return string(d.ID) })
+	for i, o := range c.plan.Appointments {
+		path := fmt.Sprintf("appointments[%d]", i)
+		c.id(path+".id", "offer", string(o.ID))
+		for j, d := range o.Desks {
+			c.known(fmt.Sprintf("%s.desks[%d]", path, j), "desk", string(d), desks)
+		}
+		c.offeredServices(path, o)
+		if c.week(path+".hours", o.Hours); o.Hours == (calendar.Week{}) {
+			c.bad(path+".hours", Missing, "the hours are missing: give at least one day")
+		}
+		c.offerNumbers(path, o)
+	}
+	for i, a := range c.plan.Absences {
+		path := fmt.Sprintf("absences[%d]", i)
+		c.known(path+".desk", "desk", string(a.Desk), desks)
+		switch {
+		case a.From.IsZero():
+			c.bad(path+".from", Missing, "the first day is missing, such as 2026-12-24")
+		case a.To.Before(a.From):
+			c.bad(path+".to", WrongDates, "the last day must be given, and not lie before the first")
+		}
+	}
+}
+
+func (c *checker) offeredServices(path string, o Offer) {
+	if len(o.Services) == 0 {
+		c.bad(path+".services", NoneListed, "list at least one service that can be booked")
+	}
+	for j, s := range o.Services {
+		at := fmt.Sprintf("%s.services[%d]", path, j)
+		c.known(at, "service", string(s), c.serviceIDs)
+		served := slices.ContainsFunc(c.plan.Desks, func(d Desk) bool { return o.Includes(d) && d.Offers(s) })
+		if c.serviceIDs.has[string(s)] && !served {
+			c.bad(at, NotAtDesks, "no desk of this offer serves %q: add such a desk, or remove the service", s)
+		}
+	}
+}
+
+func (c *checker) offerNumbers(path string, o Offer) {
+	c.within(path+".minutes", o.Minutes, 5, 240, "a slot must be 5 to 240 minutes long")
+	c.within(path+".places", o.Places, 0, 50, "the places at once must be 1 to 50, or left out for 1")
+	c.within(path+".online", o.Online, None, max(1, o.Places), "the places on-line must be at most the places at once, -1 for none, or left out for all")
+	c.within(path+".notice", o.Notice, None, 14*24*60, "the notice must be at most 14 days in minutes, -1 for none, or left out for 30")
+	c.within(path+".horizon", o.Horizon, 0, MaxHorizon, "the horizon must be 1 to %d days, or left out for 30", MaxHorizon)
+	c.within(path+".walk_in", o.WalkIn, None, 90, "the share for walk-ins must be 1 to 90 percent, -1 for none, or left out for 50")
+}

@@ -1,0 +1,26 @@
+package queue
+
+import (
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Appointment is a visit booked for the business day whose holder has not checked in. Those that
+// remain when the day closes did not come. Package office copies them from package booking.
+type Appointment struct {
+	Service plan.ServiceID `json:"service"`
+	Booked  Moment         `json:"booked"`
+}
+
+// PlannedSpan returns the local hours that the plan gives a service on a date. They are not valid
+// if it is closed.
+func PlannedSpan(p *plan.Plan, service plan.Service, d calendar.Date) calendar.Span {
+	department, _ := p.Department(service.Department)
+	building := p.HoursOf(department.Site)
+	span := building.Hours(d).Hours
+	if service.Hours != (calendar.Week{}) {
+		own := serviceSpan(building, service.Hours, d)
+		span = calendar.Span{From: max(span.From, own.From), To: min(span.To, own.To)}
+	}
+	return span
+}

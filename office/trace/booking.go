@@ -1,0 +1,56 @@
+package trace
+
+import (
+	"okienko/office/booking"
+)
+
+// RecordContactView records that staff were shown the contact data of bookings.
+type RecordContactView struct {
+	Bookings []booking.ID `json:"bookings"`
+}
+
+// MaxContacts is the most contacts that are shown at once.
+const MaxContacts = 200
+
+// Kind names the command in the log.
+func (RecordContactView) Kind() string { return "record_contact_view" }
+
+func (c RecordContactView) wrong() string {
+	if len(c.Bookings) == 0 || len(c.Bookings) > MaxContacts {
+		return "bookings"
+	}
+	return ""
+}
+
+func (c RecordContactView) facts(o Office) []Fact {
+	var facts []Fact
+	for _, id := range c.Bookings {
+		facts = append(facts, Fact{"contact/" + short([]byte(id)), appointment(o, id)})
+	}
+	return facts
+}
+
+// bookingFacts tells of what staff do to a booking. The trail is kept for years, so it has neither
+// the booking's identifier nor its code.
+func bookingFacts(o Office, id booking.ID, ch booking.Channel) []Fact {
+	if ch == booking.Online {
+		return nil
+	}
+	return []Fact{{"booking/" + short([]byte(id)), appointment(o, id)}}
+}
+
+// appointment returns the local date, time and service of a booking, or "" if it is cancelled or unknown.
+func appointment(o Office, id booking.ID) string {
+	b, known := o.Bookings.Booking(id)
+	if !known || b.Phase == booking.Cancelled {
+		return ""
+	}
+	return o.Bookings.Zone.Date(b.At).String() + " " + o.Bookings.Zone.TimeOfDay(b.At).String() + " " + string(b.Service)
+}
+
+func mailFacts(o Office) []Fact {
+	v := o.Bookings.Server
+	return []Fact{
+		{"mail/address", v.Address}, {"mail/from", v.From}, {"mail/user", v.User}, {"mail/trust", v.Trust}, {"mail/password", v.Password.Key},
+	}
+}
