@@ -1,0 +1,139 @@
+// Package contact tidies and checks mail addresses and telephone numbers as people type them.
+// Both are optional, so an empty text is valid and stays empty. Tidying twice changes nothing.
+package contact
+
+import (
+	"strings"
+	"unicode"
+
+	"golang.org/x/net/idna"
+)
+
+// Refusal codes (catalogue keys "refusal.<code>").
+const (
+	WrongMail       = "wrong_mail"
+	WrongPhone      = "wrong_phone"
+	TooManyBookings = "too_many_bookings" // with one address or number, on-line
+)
+
+// The longest address, and the longest part before its @ (RFC 5321).
+const (
+	MaxMail  = 254
+	maxLocal = 64
+)
+
+// Mail returns a typed address in the form in which it is used, or false if mail could not reach it.
+// It forgives what copying adds: spaces, brackets, a name, "mailto:" and a final full stop.
+func Mail(typed string) (address string, ok bool) {
+	if blank(typed) {
+		return "", true
+	}
+	local, domain, _ := strings.Cut(unwrapped(typed), "@")
+	local = strings.TrimSpace(local)
+	domain, err := idna.Lookup.ToASCII(strings.TrimSpace(domain))
+	address = local + "@" + domain
+	if err != nil || !validLocal(local) || !validDomain(domain) || len(address) > MaxMail {
+		return "", false
+	}
+	return address, true
+}
+
+func unwrapped(typed string) string {
+	s := visible(typed)
+	if _, inside, found := strings.Cut(s, "<"); found {
+		s = inside
+	}
+	return strings.TrimPrefix(strings.Trim(s, " >.,;"), "mailto:")
+}
+
+// visible drops the invisible marks that telephones add to copied text, and makes all spaces plain.
+func visible(s string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case unicode.Is(unicode.Cf, r):
+			return -1
+		case unicode.IsSpace(r):
+			return ' '
+		}
+		return r
+	}, s)
+}
+
+func blank(s string) bool { return strings.TrimSpace(visible(s)) == "" }
+
+const (
+	digits  = "0123456789"
+	letters = "abcdefghijklmnopqrstuvwxyz"
+)
+
+func only(s, allowed string) bool { return s != "" && strings.Trim(s, allowed) == "" }
+
+// validLocal leaves out % and !, with which some servers route mail onwards.
+func validLocal(local string) bool {
+	for part := range strings.SplitSeq(local, ".") {
+		if !only(part, letters+strings.ToUpper(letters)+digits+"#$&'*+-/=?^_{}~") {
+			return false
+		}
+	}
+	return len(local) <= maxLocal
+}
+
+func validDomain(domain string) bool {
+	labels := strings.Split(domain, ".")
+	for _, label := range labels {
+		if !only(label, letters+digits+"-") || len(label) > 63 {
+			return false
+		}
+	}
+	last := labels[len(labels)-1]
+	return len(labels) > 1 && len(last) > 1 && !only(last, digits)
+}
+
+// Mailbox returns one text for the spellings of a tidy address that reach the same person, for counting.
+func Mailbox(address string) string {
+	local, domain, _ := strings.Cut(strings.ToLower(address), "@")
+	local, _, _ = strings.Cut(local, "+")
+	return strings.ReplaceAll(local, ".", "") + "@" + domain
+}
+
+// poland is the country code of numbers that are typed without one.
+const poland = "48"
+
+// Phone returns a typed number in the form in which it is shown, or false if it cannot be called.
+// A Polish number becomes "601 234 567", and any other "+380501234567".
+func Phone(typed string) (number string, ok bool) {
+	if blank(typed) {
+		return "", true
+	}
+	s := strings.Map(dropSeparator, strings.Replace(visible(typed), "(0)", "", 1))
+	s, international := strings.CutPrefix(s, "+")
+	if !international {
+		s, international = strings.CutPrefix(s, "00")
+	}
+	switch {
+	case !only(s, digits):
+		return "", false
+	case strings.HasPrefix(s, poland) && (international || len(s) == 11):
+		return polish(s[len(poland):])
+	case !international:
+		return polish(s)
+	case len(s) < 8 || len(s) > 15 || s[0] == '0':
+		return "", false
+	}
+	return "+" + s, true
+}
+
+func dropSeparator(r rune) rune {
+	if strings.ContainsRune(" ()./", r) || unicode.Is(unicode.Pd, r) {
+		return -1
+	}
+	return r
+}
+
+// polish refuses a leading zero: with it, ten digits are more likely a Ukrainian number without its code.
+func polish(s string) (string, bool) {
+	if len(s) != 9 || s[0] == '0' {
+		return "", false
+	}
+	return s[:3] + " " + s[3:6] + " " + s[6:], true
+}

@@ -1,0 +1,102 @@
+// Package ical writes the calendar file of an appointment (RFC 5545). All files of one booking
+// describe the same entry, so a later one moves or cancels it, whether it was mailed or downloaded.
+package ical
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+	"time"
+
+	ics "github.com/arran4/golang-ical"
+)
+
+// Entry is an appointment in plain values.
+type Entry struct {
+	Booking   string // its identifier; the file has only a digest of it
+	Changes   int    // how often it was moved or cancelled
+	Cancelled bool
+	Start     time.Time
+	Minutes   int
+	Written   time.Time // now
+
+	Title   string // often seen by others: without the reason of the visit
+	Place   string
+	Details string
+	Link    string // the booking's page, or ""
+
+	// Mail addresses, for a file that is mailed. With them it is an invitation, which mail programs
+	// enter and update by themselves.
+	From, To string
+}
+
+// remindBefore is when the calendar reminds its owner.
+const remindBefore = "-PT1H"
+
+// ContentType returns the media type of the file.
+func (e Entry) ContentType() string {
+	return "text/calendar; method=" + string(e.method()) + "; charset=UTF-8"
+}
+
+func (e Entry) method() ics.Method {
+	switch {
+	case e.Cancelled:
+		return ics.MethodCancel
+	case e.From != "":
+		return ics.MethodRequest
+	}
+	return ics.MethodPublish
+}
+
+// File returns the calendar file. Its times are in UTC, which is unambiguous also when the clocks change.
+func (e Entry) File() []byte {
+	file := ics.NewCalendar()
+	file.SetProductId("-//Okienko//Appointments//EN")
+	file.SetMethod(e.method())
+	event := file.AddEvent(e.uid())
+	event.SetSequence(e.Changes)
+	event.SetDtStampTime(e.Written)
+	event.SetStartAt(e.Start)
+	event.SetEndAt(e.Start.Add(time.Duration(e.Minutes) * time.Minute))
+	e.describe(event)
+	if e.From != "" {
+		event.SetOrganizer(e.From)
+		event.AddAttendee(e.To, ics.ParticipationStatusAccepted, ics.WithRSVP(false))
+	}
+	if e.Cancelled {
+		event.SetStatus(ics.ObjectStatusCancelled)
+	} else {
+		event.SetStatus(ics.ObjectStatusConfirmed)
+		e.remind(event.AddAlarm())
+	}
+	return []byte(file.Serialize(ics.WithNewLineWindows))
+}
+
+// uid hides the booking's identifier, because calendars are shared.
+func (e Entry) uid() string {
+	sum := sha256.Sum256([]byte("calendar entry " + e.Booking))
+	return hex.EncodeToString(sum[:16]) + "@okienko"
+}
+
+func (e Entry) describe(event *ics.VEvent) {
+	event.SetClass(ics.ClassificationPrivate)
+	event.SetSummary(text(e.Title))
+	if e.Place != "" {
+		event.SetLocation(text(e.Place))
+	}
+	if e.Details != "" {
+		event.SetDescription(text(e.Details))
+	}
+	if e.Link != "" {
+		event.SetURL(e.Link)
+	}
+}
+
+func (e Entry) remind(alarm *ics.VAlarm) {
+	alarm.SetAction(ics.ActionDisplay)
+	alarm.SetTrigger(remindBefore)
+	alarm.SetDescription(text(e.Title))
+}
+
+// text drops carriage returns, for which the format has no escape.
+func text(s string) string { return strings.ReplaceAll(s, "\r", "") }
