@@ -53,6 +53,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
 		cluster.AboutTrace:        {managers, m.tellTrace},
 		cluster.AboutFreeTimes:    {publicRoles, m.tellFreeTimes},
+		cluster.AboutPublic:       {publicRoles, m.tellPublic},
 		cluster.AboutBooking:      {publicRoles, m.tellBooking},
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"go/parser"
 	"go/token"
 	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -18,7 +19,7 @@ import (
 var groups = []string{"common", "date", "holiday", "kiosk", "desk", "hall", "ticket", "problem"}
 
 // notKeys are endings of literals that look like keys and are file names.
-var notKeys = []string{".go", ".toml", ".yaml", ".json", ".txt", ".png", ".svg", ".wav", ".db", ".log", ".sock", ".exe", ".example"}
+var notKeys = []string{".go", ".toml", ".yaml", ".json", ".txt", ".png", ".svg", ".wav", ".db", ".log", ".sock", ".exe", ".example", ".css", ".js"}
 
 // notScreens are folders whose literals are paths in files or names of devices
 // and never texts for people.
@@ -85,6 +86,8 @@ func literals(t *testing.T, root string) map[string]string {
 			return filepath.SkipDir
 		case strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go"):
 			return literalsOf(path, found)
+		case strings.HasSuffix(path, ".html") && filepath.Base(filepath.Dir(path)) == "pages":
+			return keysOfTemplate(path, found)
 		}
 		return nil
 	})
@@ -110,4 +113,15 @@ func literalsOf(path string, found map[string]string) error {
 		return true
 	})
 	return nil
+}
+
+var translated = regexp.MustCompile(`[{( ][tn] "([^"]+)"`)
+
+// keysOfTemplate adds the keys that a web page's template translates.
+func keysOfTemplate(path string, found map[string]string) error {
+	text, err := os.ReadFile(path)
+	for _, match := range translated.FindAllSubmatch(text, -1) {
+		found[string(match[1])] = path
+	}
+	return err
 }

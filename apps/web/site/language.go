@@ -1,0 +1,86 @@
+package site
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/i18n"
+)
+
+// languageKey is the query parameter that carries the language from page to page.
+const languageKey = "lang"
+
+var languages = i18n.Codes()
+
+func languageOf(r *http.Request) string {
+	return cmp.Or(chosenLanguage(r), acceptedLanguage(r.Header.Get("Accept-Language")), i18n.Fallback)
+}
+
+// chosenLanguage returns the language that the address names, or "".
+func chosenLanguage(r *http.Request) string {
+	if lang := r.URL.Query().Get(languageKey); slices.Contains(languages, lang) {
+		return lang
+	}
+	return ""
+}
+
+// acceptedLanguage returns the language that the browser likes best among ours, or "".
+func acceptedLanguage(header string) (best string) {
+	most := 0.0
+	for item := range strings.SplitSeq(strings.ToLower(header), ",") {
+		tag, quality, weighted := strings.Cut(item, ";")
+		lang, _, _ := strings.Cut(strings.TrimSpace(tag), "-")
+		weight := 1.0
+		if weighted {
+			weight, _ = strconv.ParseFloat(strings.TrimPrefix(strings.TrimSpace(quality), "q="), 64)
+		}
+		if weight > most && slices.Contains(languages, lang) {
+			best, most = lang, weight
+		}
+	}
+	return best
+}
+
+// preferLanguage uses the language of a ticket or booking, unless the address names one.
+func (v *visit) preferLanguage(lang string) {
+	if chosenLanguage(v.r) == "" && slices.Contains(languages, lang) {
+		v.lang = lang
+	}
+}
+
+// link returns the address of a page in a language. The path is below the office's web address,
+// such as "b/TOKEN", and the query is given as name and value pairs.
+func (s *Site) link(lang, path string, query ...string) string {
+	values := url.Values{}
+	for i := 0; i+1 < len(query); i += 2 {
+		values.Add(query[i], query[i+1])
+	}
+	values.Set(languageKey, lang)
+	address := url.URL{Path: s.root() + strings.TrimLeft(path, `/\`), RawQuery: values.Encode()}
+	return address.String()
+}
+
+// translation is a link to the same page in a language.
+type translation struct {
+	i18n.Language
+	Link string
+}
+
+// translations returns the links to a page, given as its path and query, in every language.
+func (s *Site) translations(here *url.URL) []translation {
+	var query []string
+	for name, values := range here.Query() {
+		for _, value := range values {
+			query = append(query, name, value)
+		}
+	}
+	all := make([]translation, len(i18n.Languages))
+	for i, l := range i18n.Languages {
+		all[i] = translation{l, s.link(l.Code, here.Path, query...)}
+	}
+	return all
+}

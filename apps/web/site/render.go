@@ -1,0 +1,141 @@
+package site
+
+import (
+	"bytes"
+	"cmp"
+	"embed"
+	"fmt"
+	"html/template"
+	"io/fs"
+	"net/http"
+	"net/url"
+	"path"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// pageFiles holds one template for each page. Files that begin with an underscore hold what pages
+// share.
+//
+//go:embed pages/*.html
+var pageFiles embed.FS
+
+// page is what a handler gives to its template.
+type page struct {
+	Title   string      // of the window; templates usually repeat it as their heading
+	Errors  []formError // listed above the page
+	Scripts []string    // names in assets/
+	Back    string      // link to the previous step, if any
+	Here    string      // link that shows this page again, if not the request's own, as after a form
+	Indexed bool        // search engines may list it
+	Data    any
+}
+
+// formError is a mistake in the form control with the id Field.
+type formError struct{ Field, Text string }
+
+// ErrorOf returns the mistake in a field, or "".
+func (p page) ErrorOf(field string) string {
+	for _, e := range p.Errors {
+		if e.Field == field {
+			return e.Text
+		}
+	}
+	return ""
+}
+
+// document is the dot of a page's template.
+type document struct {
+	page
+	Lang         string
+	Office       *public.Office // nil until it is known
+	Phone        string
+	Translations []translation
+}
+
+// templates holds the pages by language and name.
+type templates map[[2]string]*template.Template
+
+func (s *Site) parseTemplates() templates {
+	all := templates{}
+	files, _ := fs.Glob(pageFiles, "pages/[^_]*.html") // the pattern is well formed
+	for _, lang := range languages {
+		shared := template.Must(template.New("").Funcs(s.functions(lang)).ParseFS(pageFiles, "pages/_*.html"))
+		for _, file := range files {
+			name := strings.TrimSuffix(path.Base(file), ".html")
+			all[[2]string{lang, name}] = template.Must(template.Must(shared.Clone()).ParseFS(pageFiles, file))
+		}
+	}
+	return all
+}
+
+// functions returns what templates can call:
+//
+//	{{t "site.as_of" "Time" .Time}}   {{n "common.people" 5}}   {{say .Phrase}}   {{name .Service.Name}}
+//	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}
+func (s *Site) functions(lang string) template.FuncMap {
+	return template.FuncMap{
+		"t": func(key string, pairs ...string) string { return i18n.Say(lang, phrase.T(key, pairs...)) },
+		"n": func(key string, n int, pairs ...string) string {
+			return i18n.Say(lang, phrase.Plural(key, n, pairs...))
+		},
+		"say":   func(text phrase.Text) string { return i18n.Say(lang, text) },
+		"name":  func(names plan.Names) string { return names.In(lang) },
+		"place": func(room string, floor plan.Names) string { return place(lang, room, floor) },
+		"link":  func(path string, query ...string) string { return s.link(lang, path, query...) },
+		"asset": func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
+	}
+}
+
+// place returns "room 5, ground floor", or as much of it as is known.
+func place(lang, room string, floor plan.Names) string {
+	level := i18n.Floor(lang, floor.In(lang))
+	switch {
+	case room == "":
+		return level
+	case level == "":
+		return i18n.Say(lang, phrase.T("hall.room", "Room", room))
+	}
+	return i18n.Say(lang, phrase.T("hall.room_floor", "Room", room, "Floor", level))
+}
+
+// render sends the page of pages/NAME.html.
+func (v *visit) render(status int, name string, p page) {
+	body, err := v.execute(name, "layout", v.document(p))
+	if err != nil {
+		v.site.cfg.Log.Error("a page could not be written", "page", name, "error", err)
+		http.Error(v.w, v.t("site.not_now"), http.StatusInternalServerError)
+		return
+	}
+	v.send(status, htmlType, body)
+}
+
+func (v *visit) document(p page) document {
+	here := v.r.URL
+	if given, err := url.Parse(p.Here); p.Here != "" && err == nil {
+		given.Path = strings.TrimPrefix(given.Path, v.site.root())
+		here = given
+	}
+	d := document{page: p, Lang: v.lang, Office: v.office, Phone: v.site.cfg.Statement.Phone, Translations: v.site.translations(here)}
+	for _, t := range d.Translations {
+		if t.Code == v.lang {
+			d.Here = cmp.Or(d.Here, t.Link)
+		}
+	}
+	return d
+}
+
+// execute runs one of the templates that a page's file defines or shares.
+func (v *visit) execute(name, part string, data any) ([]byte, error) {
+	t, known := v.site.templates[[2]string{v.lang, name}]
+	if !known {
+		return nil, fmt.Errorf("there is no template pages/%s.html", name)
+	}
+	var body bytes.Buffer
+	err := t.ExecuteTemplate(&body, part, data)
+	return body.Bytes(), err
+}

@@ -1,0 +1,62 @@
+package site
+
+import (
+	"bytes"
+	"compress/gzip"
+	"net/http"
+	"strconv"
+	"strings"
+	"sync"
+)
+
+const htmlType = "text/html; charset=utf-8"
+
+// content is a response body that is compressed once, when first needed.
+type content struct {
+	kind   string
+	plain  []byte
+	packed func() []byte
+}
+
+func newContent(kind string, body []byte) content {
+	return content{kind, body, sync.OnceValue(func() []byte { return pack(body) })}
+}
+
+var packers = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+
+func pack(body []byte) []byte {
+	var packed bytes.Buffer
+	z := packers.Get().(*gzip.Writer)
+	defer packers.Put(z)
+	z.Reset(&packed)
+	z.Write(body) // into memory: it cannot fail
+	z.Close()
+	return packed.Bytes()
+}
+
+func (c content) send(w http.ResponseWriter, r *http.Request, status int) {
+	body, h := c.plain, w.Header()
+	if acceptsGzip(r.Header.Get("Accept-Encoding")) {
+		body = c.packed()
+		h.Set("Content-Encoding", "gzip")
+	}
+	h.Add("Vary", "Accept-Encoding")
+	h.Set("Content-Type", c.kind)
+	h.Set("Content-Length", strconv.Itoa(len(body)))
+	w.WriteHeader(status)
+	w.Write(body) // a visitor who has left needs no answer
+}
+
+func acceptsGzip(header string) bool {
+	for item := range strings.SplitSeq(header, ",") {
+		if coding, quality, weighted := strings.Cut(item, ";"); strings.TrimSpace(coding) == "gzip" {
+			return !weighted || strings.Trim(quality, " q=0.") != ""
+		}
+	}
+	return false
+}
+
+// send answers with a body of any type.
+func (v *visit) send(status int, kind string, body []byte) {
+	newContent(kind, body).send(v.w, v.r, status)
+}

@@ -1,0 +1,107 @@
+// Package site serves the office's public pages: a ticket's page, the office now, and booking.
+// Pages are served whole, work without script, and set no cookie.
+//
+// A page is a handler that takes a visit, and a template in pages/ that defines "main".
+package site
+
+import (
+	"cmp"
+	"log/slog"
+	"net/http"
+	"net/netip"
+	"strings"
+	"sync/atomic"
+
+	"okienko/cluster"
+)
+
+// Config is what a Site needs.
+type Config struct {
+	Client         *cluster.Client
+	Log            *slog.Logger   // nil discards
+	TrustedProxies []netip.Prefix // only their X-Forwarded-For is believed
+	Statement      Statement
+}
+
+// Statement holds the office's own part of the accessibility statement. Everything is optional.
+type Statement struct {
+	Contact      string // the person or unit that takes reports
+	Email        string
+	Phone        string // also shown when the office cannot be reached
+	Published    string // when the pages were first published, as 2026-11-23
+	Reviewed     string // when the statement was last reviewed, likewise
+	Buildings    string // URL of the description of the buildings' accessibility
+	SignLanguage string // URL of information in Polish Sign Language
+	EasyToRead   string // URL of the easy-to-read text
+}
+
+// Site is the handler of all public pages.
+type Site struct {
+	cfg       Config
+	mux       *http.ServeMux
+	origins   *http.CrossOriginProtection
+	assets    assets
+	templates templates
+	latest    atomic.Pointer[snapshot] // nil until a member has answered
+}
+
+// New returns a site. It answers "not now" until Run has heard from the office.
+func New(cfg Config) *Site {
+	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	s := &Site{cfg: cfg, mux: http.NewServeMux(), origins: http.NewCrossOriginProtection(), assets: loadAssets()}
+	s.templates = s.parseTemplates()
+	s.routes()
+	return s
+}
+
+func (s *Site) routes() {
+	s.mux.HandleFunc("GET /assets/{version}/{name}", s.serveAsset)
+	s.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.visit(w, r).notFound() })
+	// Booking adds its routes here.
+}
+
+// handle adds a page. Its handler runs only once the office is known, and after a form was parsed.
+func (s *Site) handle(pattern string, page func(*visit)) {
+	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
+		v := s.visit(w, r)
+		switch {
+		case v.office == nil:
+			v.notNow(nil)
+		case s.origins.Check(r) != nil:
+			v.message(http.StatusForbidden, "site.refused", "site.refused_advice")
+		case r.Method == http.MethodPost && r.ParseForm() != nil:
+			v.message(http.StatusBadRequest, "site.refused", "site.refused_advice")
+		default:
+			page(v)
+		}
+	})
+}
+
+// maxBody is far more than any form needs.
+const maxBody = 16 << 10
+
+// ServeHTTP implements http.Handler.
+func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	protect(w.Header())
+	r.Body = http.MaxBytesReader(w, r.Body, maxBody)
+	if root := s.root(); root != "/" && strings.HasPrefix(r.URL.Path, root) { // unless a proxy has cut it off
+		http.StripPrefix(strings.TrimSuffix(root, "/"), s.mux).ServeHTTP(w, r)
+		return
+	}
+	s.mux.ServeHTTP(w, r)
+}
+
+// policy is the content security policy, up to who may frame the page.
+const policy = "default-src 'none'; style-src 'self'; script-src 'self'; font-src 'self'; img-src 'self'; " +
+	"connect-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
+
+// protect sets the headers of every response. Nothing is stored unless its handler allows it,
+// because most addresses hold a secret.
+func protect(h http.Header) {
+	h.Set("Content-Security-Policy", policy+"'none'")
+	h.Set("Strict-Transport-Security", "max-age=31536000")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Cross-Origin-Opener-Policy", "same-origin")
+	h.Set("Cache-Control", "no-store")
+}

@@ -1,0 +1,73 @@
+package site
+
+import (
+	"net/http"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/queue"
+)
+
+// visit is one request for a page, with the office as it was when the request came.
+type visit struct {
+	snapshot
+	site *Site
+	w    http.ResponseWriter
+	r    *http.Request
+	lang string
+}
+
+func (s *Site) visit(w http.ResponseWriter, r *http.Request) *visit {
+	v := &visit{site: s, w: w, r: r, lang: languageOf(r)}
+	if n := s.latest.Load(); n != nil {
+		v.snapshot = *n
+	}
+	return v
+}
+
+// t translates a key. Values are given as name and value pairs.
+func (v *visit) t(key string, pairs ...string) string { return v.say(phrase.T(key, pairs...)) }
+
+func (v *visit) say(text phrase.Text) string { return i18n.Say(v.lang, text) }
+
+// local returns a moment in the office's time zone.
+func (v *visit) local(m queue.Moment) time.Time { return m.Time().In(v.zone) }
+
+// link returns the address of a page in the visit's language; see Site.link.
+func (v *visit) link(path string, query ...string) string { return v.site.link(v.lang, path, query...) }
+
+// redirect sends the browser on to a page, so that reloading repeats no form.
+func (v *visit) redirect(path string, query ...string) {
+	v.w.Header().Set("Location", v.link(path, query...))
+	v.w.WriteHeader(http.StatusSeeOther)
+}
+
+// message shows a page with only a heading and advice, given as keys.
+func (v *visit) message(status int, title, advice string) {
+	v.render(status, "message", page{Title: v.t(title), Data: notice{Advice: v.t(advice)}})
+}
+
+// notice is the data of the template "message".
+type notice struct {
+	Advice string
+	Retry  bool // offers to load the page again, and the office's telephone
+}
+
+func (v *visit) notFound() { v.message(http.StatusNotFound, "site.not_found", "site.not_found_advice") }
+
+// notNow says that the office cannot be reached, and logs the cause if there is one. The log gets
+// the route and never the path, which may hold a secret.
+func (v *visit) notNow(cause error) {
+	if cause != nil && v.r.Context().Err() == nil {
+		v.site.cfg.Log.Warn("the office did not answer a page", "route", v.r.Pattern, "error", cause)
+	}
+	v.w.Header().Set("Retry-After", "10")
+	v.render(http.StatusServiceUnavailable, "message", page{Title: v.t("site.not_now"), Data: notice{v.t("site.not_now_advice"), true}})
+}
+
+// tooMany refuses a visitor who has reached a limit.
+func (v *visit) tooMany() {
+	v.w.Header().Set("Retry-After", "60")
+	v.render(http.StatusTooManyRequests, "message", page{Title: v.t("site.too_many"), Data: notice{v.t("site.too_many_advice"), true}})
+}

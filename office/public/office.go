@@ -1,0 +1,105 @@
+package public
+
+import (
+	"slices"
+
+	"okienko/office"
+	"okienko/office/plan"
+)
+
+// Office is the public part of the set-up. It changes seldom.
+type Office struct {
+	Name         plan.Names   `json:"name"`
+	Zone         string       `json:"zone"`
+	WebAddress   string       `json:"web_address,omitempty"` // see plan.Plan.WebAddress
+	Mails        bool         `json:"mails,omitempty"`       // it has a mail server
+	EarlyMinutes int          `json:"early_minutes"`         // how early an appointment may check in
+	LateMinutes  int          `json:"late_minutes"`          // how late it may, and keep its time
+	Sites        []Site       `json:"sites"`
+	Departments  []Department `json:"departments"`
+	Services     []Service    `json:"services"`
+}
+
+// Site is one building.
+type Site struct {
+	ID   plan.SiteID `json:"id"`
+	Name plan.Names  `json:"name"`
+}
+
+// Department says where a group of services is.
+type Department struct {
+	ID    plan.DepartmentID `json:"id"`
+	Site  plan.SiteID       `json:"site"`
+	Name  plan.Names        `json:"name"`
+	Floor plan.Names        `json:"floor,omitzero"`
+	Room  string            `json:"room,omitempty"`
+}
+
+// Service is something that a resident comes for.
+type Service struct {
+	ID         plan.ServiceID    `json:"id"`
+	Department plan.DepartmentID `json:"department"`
+	Name       plan.Names        `json:"name"`
+	Bring      []plan.Names      `json:"bring,omitempty"`
+	Minutes    int               `json:"minutes"`            // expected length of a visit
+	Bookable   bool              `json:"bookable,omitempty"` // on-line
+	ByStaff    bool              `json:"by_staff,omitempty"` // staff can book it for those who call
+	Horizon    int               `json:"horizon,omitempty"`  // days ahead that can be booked on-line
+}
+
+// OfficeOf returns the public part of the set-up.
+func OfficeOf(s *office.State) Office {
+	p := &s.Queue.Plan
+	o := Office{
+		Name: p.Name, Zone: p.Zone, WebAddress: p.WebAddress(), Mails: s.Bookings.Server.Address != "",
+		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()),
+	}
+	for _, site := range p.Sites {
+		o.Sites = append(o.Sites, Site{site.ID, site.Name})
+	}
+	for _, d := range p.Departments {
+		o.Departments = append(o.Departments, Department{d.ID, d.Site, d.Name, d.Floor, d.Room})
+	}
+	for _, service := range p.Services {
+		o.Services = append(o.Services, serviceOf(p, service))
+	}
+	return o
+}
+
+func serviceOf(p *plan.Plan, s plan.Service) Service {
+	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: slices.Clone(s.Bring), Minutes: s.Minutes}
+	for _, offer := range p.OffersOf(s.ID) {
+		service.ByStaff = true
+		if offer.Online > 0 {
+			service.Bookable, service.Horizon = true, max(service.Horizon, offer.Horizon)
+		}
+	}
+	return service
+}
+
+// Site returns a building.
+func (o *Office) Site(id plan.SiteID) (Site, bool) {
+	return find(o.Sites, func(s Site) bool { return s.ID == id })
+}
+
+// Department returns a department.
+func (o *Office) Department(id plan.DepartmentID) (Department, bool) {
+	return find(o.Departments, func(d Department) bool { return d.ID == id })
+}
+
+// Service returns a service.
+func (o *Office) Service(id plan.ServiceID) (Service, bool) {
+	return find(o.Services, func(s Service) bool { return s.ID == id })
+}
+
+// Bookable reports whether any service can be booked on-line.
+func (o *Office) Bookable() bool {
+	return slices.ContainsFunc(o.Services, func(s Service) bool { return s.Bookable })
+}
+
+func find[T any](list []T, match func(T) bool) (found T, ok bool) {
+	if i := slices.IndexFunc(list, match); i >= 0 {
+		return list[i], true
+	}
+	return found, false
+}
