@@ -1,0 +1,143 @@
+package browser
+
+import (
+	_ "embed"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+//go:embed audit.js
+var auditScript string
+
+var axeScript = sync.OnceValues(func() ([]byte, error) {
+	_, here, _, _ := runtime.Caller(0)
+	return os.ReadFile(filepath.Join(filepath.Dir(here), "../../build/axe/axe.min.js"))
+})
+
+// screen is a viewport in CSS pixels.
+type screen struct {
+	name          string
+	width, height int64
+}
+
+var (
+	phone = screen{"phone", 360, 640}
+	desk  = screen{"desk", 1280, 800}
+	// The narrowest phone, and also what is left of 1280 by 1024 pixels at 400 %.
+	zoomed = screen{"320 px", 320, 256}
+)
+
+func (s screen) set() chromedp.Action {
+	return emulation.SetDeviceMetricsOverride(s.width, s.height, 1, false)
+}
+
+// media emulates the given pairs of media feature and value, and no others.
+func media(pairs ...string) chromedp.Action {
+	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
+	for i := 0; i < len(pairs); i += 2 {
+		features = append(features, &emulation.MediaFeature{Name: pairs[i], Value: pairs[i+1]})
+	}
+	return emulation.SetEmulatedMedia().WithFeatures(features)
+}
+
+// Audit fails the test for each of the page's Faults. The name is that of its pictures.
+func (tab *Tab) Audit(name string) {
+	tab.t.Helper()
+	tab.Picture(name)
+	for _, fault := range tab.Faults() {
+		tab.t.Errorf("%s: %s", name, fault)
+	}
+}
+
+// Faults returns what keeps the page, as it is now, from meeting WCAG 2.2 AA: violations of axe-core,
+// loss of content at 320 px and 400 % and with wider text spacing, motion, and, in forced colours,
+// controls without an edge and faults of a walk with the Tab key. The walk moves the focus.
+func (tab *Tab) Faults() []string {
+	tab.t.Helper()
+	tab.Eval(auditScript, nil)
+	tab.Run(media())
+	var faults []string
+	if !tab.noScript {
+		faults = tab.axe()
+	}
+	tab.Run(zoomed.set())
+	faults = append(faults, tab.check("at 320 px", "audit.reflow()")...)
+	faults = append(faults, tab.check("with wide text spacing", "audit.spacing()")...)
+	faults = append(faults, tab.check("with reduced motion", "audit.motion()")...)
+	tab.Run(media("forced-colors", "active"))
+	faults = append(faults, tab.check("in forced colours", "audit.edges()")...)
+	faults = append(faults, tab.walk()...)
+	tab.Run(media(), phone.set())
+	return faults
+}
+
+func (tab *Tab) check(how, script string) (faults []string) {
+	tab.t.Helper()
+	tab.Eval(script, &faults)
+	for i := range faults {
+		faults[i] = how + ": " + faults[i]
+	}
+	return faults
+}
+
+func (tab *Tab) axe() []string {
+	tab.t.Helper()
+	if !tab.Is("window.axe") {
+		script, err := axeScript()
+		if err != nil {
+			tab.t.Fatalf(`%v: run ".ci/setup test"`, err)
+		}
+		tab.Eval(string(script), nil)
+	}
+	return tab.check("axe-core", "audit.axe()")
+}
+
+// FaultsInTheDark returns the page's faults of contrast for a person who prefers dark colours.
+func (tab *Tab) FaultsInTheDark() []string {
+	tab.t.Helper()
+	tab.Eval(auditScript, nil)
+	tab.Run(media("prefers-color-scheme", "dark"))
+	defer tab.Run(media())
+	return tab.axe()
+}
+
+// walk presses Tab once for each control of the page.
+func (tab *Tab) walk() []string {
+	tab.t.Helper()
+	var stops int
+	tab.Eval("audit.beginWalk()", &stops)
+	for range stops {
+		tab.Press(kb.Tab)
+		if faults := tab.check("by keyboard", "audit.step()"); len(faults) > 0 {
+			return faults
+		}
+	}
+	return nil
+}
+
+// Picture saves the whole page as NAME.phone.png and NAME.desk.png, if the flag -gallery is given.
+func (tab *Tab) Picture(name string) {
+	tab.t.Helper()
+	folder := flag.Lookup("gallery").Value.String()
+	if folder == "" {
+		return
+	}
+	if err := os.MkdirAll(folder, 0o755); err != nil {
+		tab.t.Fatal(err)
+	}
+	for _, s := range []screen{desk, phone} {
+		var png []byte
+		tab.Run(s.set(), chromedp.FullScreenshot(&png, 100))
+		if err := os.WriteFile(filepath.Join(folder, fmt.Sprintf("%s.%s.png", name, s.name)), png, 0o644); err != nil {
+			tab.t.Fatal(err)
+		}
+	}
+}

@@ -1,0 +1,88 @@
+// Package browser drives Chromium for tests, and audits pages for accessibility.
+//
+// A test package calls Main from its TestMain. Its tests share one browser, and each opens its own
+// tabs. ".ci/setup test" installs Chromium and axe-core. With -gallery FOLDER, every audited page
+// is saved as it looks on a phone and on a desk.
+package browser
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/exec"
+	"sync"
+	"testing"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/target"
+	"github.com/chromedp/chromedp"
+)
+
+var (
+	shared = sync.OnceValues(start)
+	stop   = func() {}
+)
+
+// Main is m.Run, after which it closes the browser if a test has opened it.
+func Main(m *testing.M) int {
+	if flag.Lookup("gallery") == nil { // package golden has the same
+		flag.String("gallery", "", "folder that gets pictures of every audited page, to look at")
+	}
+	defer func() { stop() }()
+	return m.Run()
+}
+
+func start() (context.Context, error) {
+	path, err := find()
+	if err != nil {
+		return nil, err
+	}
+	// The defaults switch off background networking, synchronisation and the first run.
+	options := append(chromedp.DefaultExecAllocatorOptions[:],
+		chromedp.ExecPath(path), chromedp.DisableGPU, chromedp.WSURLReadTimeout(patience),
+		chromedp.Flag("no-sandbox", os.Geteuid() == 0), // Chromium has no sandbox for root
+		chromedp.Flag("disable-quic", true),
+		chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("disable-smooth-scrolling", true),
+		chromedp.Flag("disable-back-forward-cache", true), // a restored page reports no load
+		chromedp.Flag("no-proxy-server", true),
+		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"),
+	)
+	allocator, release := chromedp.NewExecAllocator(context.Background(), options...)
+	// chromedp complains of every event that is newer than itself.
+	ctx, cancel := chromedp.NewContext(allocator, chromedp.WithErrorf(func(string, ...any) {}))
+	stop = func() {
+		_ = chromedp.Cancel(ctx) // asks first, so that the profile can be removed
+		cancel()
+		release()
+	}
+	if err := chromedp.Run(ctx); err != nil {
+		return nil, fmt.Errorf("start %s: %w", path, err)
+	}
+	return ctx, nil
+}
+
+func find() (string, error) {
+	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+		if path, err := exec.LookPath(name); err == nil {
+			return path, nil
+		}
+	}
+	return "", errors.New(`no chromium on PATH: run ".ci/setup test"`)
+}
+
+// newWindow opens a tab in a window of its own: tabs behind another are not painted.
+func newWindow() (context.Context, context.CancelFunc, error) {
+	browser, err := shared()
+	if err != nil {
+		return nil, nil, err
+	}
+	id, err := target.CreateTarget("about:blank").WithNewWindow(true).Do(cdp.WithExecutor(browser, chromedp.FromContext(browser).Browser))
+	if err != nil {
+		return nil, nil, fmt.Errorf("open a window: %w", err)
+	}
+	ctx, cancel := chromedp.NewContext(browser, chromedp.WithTargetID(id))
+	return ctx, cancel, chromedp.Run(ctx)
+}
