@@ -27,6 +27,7 @@ type duties struct {
 	client string
 	seq    uint64
 	plan   plan.Plan // from the office file; zero if there is nothing to adopt
+	waits  bool      // the log says that the plan waits for an upgrade
 	putOff map[string]time.Time
 	zones  map[string]*time.Location
 }
@@ -87,7 +88,7 @@ func withoutNames(facts map[string]string) map[string]string {
 // unregistered machines; duties such as opening the day are the leader's.
 func (m *Member) due(s *office.State) []office.Command {
 	var due []office.Command
-	if m.isTrusted() && m.planIsNew(&s.Queue) {
+	if m.isTrusted() && m.planIsNew(&s.Queue) && m.planFitsLevel(&s.Machines) {
 		due = append(due, queue.AdoptPlan{Plan: m.duties.plan})
 	}
 	due = append(due, m.registerDuties(&s.Machines)...)

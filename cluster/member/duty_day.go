@@ -9,6 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
+	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -96,6 +97,20 @@ func (m *Member) planIsNew(s *queue.State) bool {
 		m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", mine.Revision)
 	}
 	m.duties.plan = plan.Plan{} // nothing left to adopt
+	return false
+}
+
+// planFitsLevel reports whether the office's feature level allows the file's plan. A plan sent too
+// early would be refused and put off, and a new office has no level until it is founded.
+func (m *Member) planFitsLevel(s *machines.State) bool {
+	needs := office.Needs(queue.AdoptPlan{Plan: m.duties.plan})
+	if needs <= max(1, s.Level, m.cfg.Rehearsal.Level) {
+		return true
+	}
+	if s.Founded() && !m.duties.waits {
+		m.duties.waits = true
+		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded", "needs", needs, "level", s.Level)
+	}
 	return false
 }
 

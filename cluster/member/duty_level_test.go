@@ -3,15 +3,27 @@ package member_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/plan"
 )
+
+func TestAFileWithAppointmentsWaitsOnlyForTheFeatureLevel(t *testing.T) {
+	t.Parallel()
+	p := officetest.Plan()
+	p.Appointments = []plan.Offer{{ID: "all", Services: p.Desks[0].Services, Hours: calendar.Week{time.Monday: {From: 480, To: 720}}, Minutes: 15}}
+	o := clustertest.Prepare(t, 1, p)
+	o.Start("m1")
+	o.Window().Until("the plan is adopted", func(s *office.State) bool { return len(s.Queue.Plan.Appointments) == 1 })
+}
 
 // A window with keys from files is registered by the member that meets it, which cannot know its
 // version. Those of the first release never report one.

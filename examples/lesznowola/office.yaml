@@ -2,8 +2,8 @@
 #
 # The departments, their names and the opening hours are the commune's own.
 # Everything else is INVENTED: services, their own hours, minutes, what to bring,
-# number series, rooms, floors, desks, who helps whom, halls, the kiosk and the
-# address of the ticket pages.
+# number series, rooms, floors, desks, who helps whom, halls, the kiosk, the
+# appointments and the address of the ticket pages.
 #
 # docs/office-file.md explains every key.
 
@@ -354,3 +354,28 @@ menu:
       - residents-ideas
       - name: {pl: Pismo albo pytanie, en: Letter or question, uk: Лист або запитання}
         entries: [collect-letter, ask]
+
+# What can be booked. Half of the desks' time in each hour stays for people who
+# just come, unless walk_in says otherwise.
+appointments:
+  citizens:
+    services: [identity-card, residence, pesel]
+    desks: [3, 4]
+    hours: {mon: "10:00-17:00", tue: "08:30-15:30", wed: "08:30-15:30", thu: "08:30-15:30", fri: "08:30-14:00"}
+    minutes: 15
+  registry:
+    services: [birth, marriage]
+    hours: {mon: "13:00-17:00", wed: "09:00-15:00", fri: "09:00-13:00"}
+    minutes: 30
+    notice: 120
+    horizon: 60
+  taxes:
+    services: [property-tax]
+    hours: {mon: "14:00-17:00", tue: "09:00-13:00", thu: "09:00-13:00"}
+    minutes: 15
+  planning:
+    services: [local-plan, building-conditions]
+    hours: {mon: "12:00-17:00", thu: "09:00-14:00"}
+    minutes: 20
+    notice: 1440 # the clerk looks the plot up the day before
+    walk_in: 30

@@ -21,6 +21,9 @@ func (r *reader) check(p *plan.Plan) {
 // explain describes a problem in the same words as the forms, plus hints for editing a file: the
 // key to add, the allowed names and the conflicting line.
 func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
+	if p.From == plan.None { // a file says that in a word
+		p.From = 1
+	}
 	what := phrase.T("problem."+string(p.Fault), "From", strconv.Itoa(p.From), "To", strconv.Itoa(p.To))
 	if p.Fault == plan.TooLongText {
 		return []phrase.Text{what}
@@ -51,9 +54,9 @@ func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
 func listFor(path string) string {
 	path = strings.TrimRight(path, "[]0123456789")
 	switch list := path[strings.LastIndex(path, ".")+1:]; list {
-	case "site", "department", "service":
+	case "site", "department", "service", "desk":
 		return list + "s"
-	case "series", "services", "halls":
+	case "series", "services", "halls", "desks":
 		return list
 	}
 	return ""

@@ -48,6 +48,28 @@ func deskKeys(d *plan.Desk) []field {
 	}
 }
 
+func offerKeys(o *plan.Offer) []field {
+	return []field{
+		key("services", &o.Services, refs[plan.ServiceID], texts),
+		key("desks", &o.Desks, someRefs[plan.DeskID], desksInLine),
+		key("hours", &o.Hours, offerWeek, weekNode),
+		key("minutes", &o.Minutes, value.number, number),
+		key("places", &o.Places, within(1, 50), number),
+		key("online", &o.Online, noneOr(within(1, 50)), numberOrNone),
+		key("notice", &o.Notice, noneOr(within(1, 14*24*60)), numberOrNone),
+		key("horizon", &o.Horizon, within(1, plan.MaxHorizon), number),
+		key("walk_in", &o.WalkIn, noneOr(within(1, 90)), numberOrNone),
+	}
+}
+
+func absenceKeys(a *plan.Absence) []field {
+	return []field{
+		key("desk", &a.Desk, ref[plan.DeskID], deskNode),
+		key("from", &a.From, date, dateNode),
+		key("to", &a.To, date, dateNode),
+	}
+}
+
 func siteKeys(s *plan.Site) []field {
 	return []field{key("name", &s.Name, value.names, namesNode), key("hours", &s.Hours, hours, hoursNode)}
 }

@@ -26,6 +26,7 @@ func readOffice(file string, text []byte) (plan.Plan, error) {
 	r := read(file, text, func(v value) {
 		office(v, &p)
 		v.defaults(&p)
+		desksByNumber(&p)
 		v.check(&p)
 	})
 	if err := r.mistakes.err(); err != nil {
@@ -56,6 +57,8 @@ func office(v value, p *plan.Plan) {
 		into("kiosks", &p.Kiosks, kiosks),
 		into("pronunciations", &p.Pronunciations, pronunciations),
 		into("menu", &p.Menu, menu),
+		into("appointments", &p.Appointments, offers),
+		into("absences", &p.Absences, absences),
 		into("rules", &p.Rules, rules),
 		into("park_reasons", &p.ParkReasons, parkReasons),
 		into("break_reasons", &p.BreakReasons, breakReasons),

@@ -49,6 +49,7 @@ func TestFullOffice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	december := func(day int) calendar.Date { return calendar.Date{Year: 2026, Month: 12, Day: day} }
 	name := func(pl string) plan.Names { return plan.Names{PL: pl, EN: pl + " en", UK: pl + " uk"} }
 	want := plan.Plan{
 		Revision: 7, Name: name("Urząd"), Zone: "Europe/London", StatusAddress: "http://10.0.0.5/t/", FrontOffice: "help",
@@ -85,6 +86,9 @@ func TestFullOffice(t *testing.T) {
 			{ID: "desk-3", Number: 13, Department: "help", Halls: []plan.HallID{"one"}, Services: []plan.ServiceID{"ask"}}},
 		Kiosks: []plan.Kiosk{{ID: "door", Site: "east", AlsoFor: []plan.SiteID{"west"}, Name: name("Drzwi")}},
 		Menu:   []plan.Entry{{Name: name("Inne"), Entries: []plan.Entry{{Service: "ask"}}}, {Service: "ask"}},
+		Appointments: []plan.Offer{{ID: "mornings", Services: []plan.ServiceID{"ask"}, Desks: []plan.DeskID{"desk-12", "desk-3"},
+			Hours: calendar.Week{time.Monday: {From: 600, To: 720}}, Minutes: 10, Places: 2, Online: 1, Notice: plan.None, Horizon: 14, WalkIn: 40}},
+		Absences: []plan.Absence{{Desk: "desk-3", From: december(28), To: december(30)}, {Desk: "desk-12", From: december(21), To: december(21)}},
 		Rules: plan.Rules{WeightBooked: 110, WeightPreferential: 120, LongestWait: 31, FavouredInARow: 3,
 			AbsentPause: 4, AbsentPauseSlow: 6, CallsBeforeMissed: 1, UndoSeconds: 20, GraceMinutes: 15, Order: plan.Strict, EarlyMinutes: 20, LateMinutes: plan.None, LockMinutes: 5},
 		ParkReasons: []plan.Reason{{ID: "forms", Name: plan.Names{PL: "Po wniosek", EN: "For the form", UK: "По заяву"}}},

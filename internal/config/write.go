@@ -32,6 +32,8 @@ func WriteOffice(p plan.Plan) []byte {
 	file.part("kiosks", "Where tickets are given.", kiosksNode(&p))
 	file.part("pronunciations", "Names that the voice reads wrongly, spelled as they sound.", list(p.Pronunciations, pronunciationNode))
 	file.part("menu", "The tiles of the kiosk: at most seven on a page.", menuNode(p.Menu))
+	file.part("appointments", "What can be booked, when, and at which desks.", offersNode(&p))
+	file.part("absences", "Days on which a desk takes no appointments.", absencesNode(&p))
 	file.part("rules", "Only what is not usual.", rulesNode(p.Rules))
 	file.part("park_reasons", "Why somebody is put aside.", parkReasonsNode(p.ParkReasons))
 	file.part("break_reasons", "Why a desk calls nobody for a while.", breakReasonsNode(p.BreakReasons))

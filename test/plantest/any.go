@@ -51,6 +51,7 @@ func Any(t *rapid.T) plan.Plan {
 	p.Rules = m.rules()
 	m.reasons(&p)
 	m.people(&p)
+	m.appointments(&p)
 	return p
 }
 
@@ -109,6 +110,31 @@ func (m maker) desks(p *plan.Plan) {
 			d.Weights = []plan.Weight{{Service: d.Services[0], Percent: m.number(id+"-percent", 1, 1000)}}
 		}
 		p.Desks = append(p.Desks, d)
+	})
+}
+
+func (m maker) appointments(p *plan.Plan) {
+	if len(p.Desks) == 0 {
+		return
+	}
+	many(&m, "offers", 0, 2, func(id string) {
+		desks := some(m, id+"-desks", p.Desks)
+		o := plan.Offer{
+			ID: plan.OfferID(id), Services: some(m, id+"-services", desks[0].Services), Hours: m.week(id),
+			Minutes: m.number(id+"-minutes", 5, 240), Places: m.number(id+"-places", 0, 50), Notice: m.number(id+"-notice", plan.None, 2880),
+			Horizon: m.number(id+"-horizon", 0, plan.MaxHorizon), WalkIn: m.number(id+"-walk-in", plan.None, 90),
+		}
+		o.Online = m.number(id+"-online", plan.None, o.Places)
+		if m.yes(id + "-named-desks") {
+			for _, d := range desks {
+				o.Desks = append(o.Desks, d.ID)
+			}
+		}
+		p.Appointments = append(p.Appointments, o)
+	})
+	many(&m, "absences", 0, 2, func(id string) {
+		from := calendar.Date{Year: 2026, Month: 12, Day: 1}.AddDays(m.number(id+"-from", 0, 60))
+		p.Absences = append(p.Absences, plan.Absence{Desk: pick(m, "desk", p.Desks).ID, From: from, To: from.AddDays(m.number(id+"-days", 0, 30))})
 	})
 }
 

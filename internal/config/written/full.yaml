@@ -93,6 +93,25 @@ menu:
     entries: [ask]
   - ask
 
+# What can be booked, when, and at which desks.
+appointments:
+  mornings:
+    services: [ask]
+    desks: [12, 13]
+    hours:
+      mon: 10:00-12:00
+    minutes: 10
+    places: 2
+    online: 1
+    notice: none
+    horizon: 14
+    walk_in: 40
+
+# Days on which a desk takes no appointments.
+absences:
+  - {desk: 13, from: 2026-12-28, to: 2026-12-30}
+  - {desk: 12, from: 2026-12-21, to: 2026-12-21}
+
 # Only what is not usual.
 rules:
   weight_booked: 110

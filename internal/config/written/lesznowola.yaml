@@ -365,3 +365,40 @@ menu:
       - residents-ideas
       - name: {pl: Pismo albo pytanie, en: Letter or question, uk: Лист або запитання}
         entries: [collect-letter, ask]
+
+# What can be booked, when, and at which desks.
+appointments:
+  citizens:
+    services: [identity-card, residence, pesel]
+    desks: [3, 4]
+    hours:
+      mon: 10:00-17:00
+      tue: 08:30-15:30
+      wed: 08:30-15:30
+      thu: 08:30-15:30
+      fri: 08:30-14:00
+    minutes: 15
+  registry:
+    services: [birth, marriage]
+    hours:
+      mon: 13:00-17:00
+      wed: 09:00-15:00
+      fri: 09:00-13:00
+    minutes: 30
+    notice: 120
+    horizon: 60
+  taxes:
+    services: [property-tax]
+    hours:
+      mon: 14:00-17:00
+      tue: 09:00-13:00
+      thu: 09:00-13:00
+    minutes: 15
+  planning:
+    services: [local-plan, building-conditions]
+    hours:
+      mon: 12:00-17:00
+      thu: 09:00-14:00
+    minutes: 20
+    notice: 1440
+    walk_in: 30

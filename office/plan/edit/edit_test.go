@@ -3,6 +3,7 @@ package edit_test
 import (
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,6 +64,37 @@ func TestRemovalLeavesNoReferences(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestOffersStayValidWithoutADesk(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		p := plantest.Any(t)
+		if len(p.Desks) == 0 {
+			return
+		}
+		was := edit.Clone(p)
+		edit.RemoveDesk(&p, p.Desks[0].ID)
+		for _, problem := range p.Check() {
+			if strings.HasPrefix(problem.Path, "appointments") || strings.HasPrefix(problem.Path, "absences") {
+				t.Fatal(problem)
+			}
+		}
+		for _, o := range p.Appointments {
+			before := was.Appointments[slices.IndexFunc(was.Appointments, func(b plan.Offer) bool { return b.ID == o.ID })]
+			if len(o.Desks) == 0 && len(before.Desks) > 0 {
+				t.Fatalf("%s has spread to all desks", o.ID)
+			}
+		}
+	})
+}
+
+func TestAbsencesOfTwoEditorsAreBothKept(t *testing.T) {
+	began := officetest.Plan()
+	mine, theirs := edit.Clone(began), edit.Clone(began)
+	mine.Absences, theirs.Absences = []plan.Absence{{Desk: began.Desks[0].ID}}, []plan.Absence{{Desk: began.Desks[1].ID}}
+	if got, both := edit.Merge(began, mine, theirs); len(got.Absences) != 2 || len(both) > 0 {
+		t.Errorf("%v, conflicts %v", got.Absences, both)
+	}
 }
 
 func TestARightIsRemovedWithItsOnlyScope(t *testing.T) {

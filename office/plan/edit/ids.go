@@ -79,6 +79,9 @@ func Name(p *plan.Plan) {
 	for _, d := range p.Desks {
 		called(string(d.ID), "desk-"+strconv.Itoa(d.Number), "desk")
 	}
+	for _, o := range p.Appointments {
+		called(string(o.ID), "", "offer")
+	}
 	eachID(p, func(_ reflect.Type, id string) string {
 		if name, ok := names[id]; ok {
 			return name
@@ -169,4 +172,5 @@ var kinds = map[reflect.Type]bool{
 	reflect.TypeFor[plan.SiteID](): true, reflect.TypeFor[plan.DepartmentID](): true, reflect.TypeFor[plan.ServiceID](): true,
 	reflect.TypeFor[plan.DeskID](): true, reflect.TypeFor[plan.HallID](): true, reflect.TypeFor[plan.KioskID](): true,
 	reflect.TypeFor[plan.PersonID](): true, reflect.TypeFor[plan.RoleID](): true, reflect.TypeFor[plan.ReasonID](): true,
+	reflect.TypeFor[plan.OfferID](): true,
 }

@@ -104,6 +104,9 @@ func find(list reflect.Value, key func(reflect.Value) string, wanted string) (re
 
 // keyOf returns the key function for elements of type t, or nil if they have no key.
 func keyOf(t reflect.Type) func(reflect.Value) string {
+	if t == reflect.TypeFor[plan.Absence]() { // it has no identity besides its content
+		return func(v reflect.Value) string { return fmt.Sprint(v.Interface()) }
+	}
 	for _, name := range []string{"ID", "Letters", "Date", "Service", "Department"} {
 		if t.Kind() == reflect.Struct && t != reflect.TypeFor[plan.Entry]() {
 			if _, ok := t.FieldByName(name); ok {

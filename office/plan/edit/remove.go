@@ -2,13 +2,14 @@ package edit
 
 import (
 	"reflect"
+	"slices"
 
 	"okienko/office/plan"
 )
 
-// RemoveService removes a service from the plan and from desks, tiles and people. Groups left
-// empty are removed, and a desk left without services gets the rest of its department's. The
-// people returned by ServeOnly would become unrestricted, so the caller should reassign them
+// RemoveService removes a service from the plan and from desks, tiles, offers and people. Groups and
+// offers left empty are removed, and a desk left without services gets the rest of its department's.
+// The people returned by ServeOnly would become unrestricted, so the caller should reassign them
 // first.
 func RemoveService(p *plan.Plan, id plan.ServiceID) {
 	p.Services = without(p.Services, func(s plan.Service) bool { return s.ID == id })
@@ -26,6 +27,29 @@ func RemoveService(p *plan.Plan, id plan.ServiceID) {
 		one.Serves, one.Weights = without(one.Serves, same), without(one.Weights, weighs)
 	}
 	p.Menu = withoutTile(p.Menu, id)
+	withdraw(p, func(_ plan.Offer, s plan.ServiceID) bool { return s == id })
+}
+
+// RemoveDesk removes a desk from the plan, with its absences. An offer loses the services that none
+// of its other desks serves.
+func RemoveDesk(p *plan.Plan, id plan.DeskID) {
+	p.Desks = without(p.Desks, func(d plan.Desk) bool { return d.ID == id })
+	p.Absences = without(p.Absences, func(a plan.Absence) bool { return a.Desk == id })
+	withdraw(p, func(o plan.Offer, s plan.ServiceID) bool { // first, because no desks would mean all
+		return !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return o.Includes(d) && d.Offers(s) })
+	})
+	for i := range p.Appointments {
+		o := &p.Appointments[i]
+		o.Desks = without(o.Desks, func(d plan.DeskID) bool { return d == id })
+	}
+}
+
+// withdraw removes the matching services from offers, and the offers that are left without any.
+func withdraw(p *plan.Plan, gone func(plan.Offer, plan.ServiceID) bool) {
+	for i, o := range p.Appointments {
+		p.Appointments[i].Services = without(o.Services, func(s plan.ServiceID) bool { return gone(o, s) })
+	}
+	p.Appointments = without(p.Appointments, func(o plan.Offer) bool { return len(o.Services) == 0 })
 }
 
 // ServeOnly returns the people restricted to this one service.

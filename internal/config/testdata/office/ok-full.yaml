@@ -66,6 +66,20 @@ menu:
   - name: {pl: Inne, en: Inne en, uk: Inne uk}
     entries: [ask]
   - ask
+appointments:
+  mornings:
+    services: [ask]
+    desks: [12, desk-3]
+    hours: {mon: 10-12}
+    minutes: 10
+    places: 2
+    online: 1
+    notice: none
+    horizon: 14
+    walk_in: 40
+absences:
+  - {desk: 13, from: 2026-12-28, to: 30.12.2026}
+  - {desk: 12, from: 2026-12-21}
 rules:
   weight_booked: 110
   weight_preferential: 120
