@@ -24,7 +24,8 @@ type ClientConfig struct {
 
 	// News is called after each change or batch of changes, one call at a time. The state belongs
 	// to the client and may be read only during the call. News blocks receiving, so it must return
-	// quickly; it must not call Close or Do.
+	// quickly; it must not call Close or Do. For the web program, the state holds only an outline
+	// of the register.
 	News func(feed.News)
 	// Contact is called when the contact with the office changes, one call at a time but
 	// concurrently with News. The same restrictions apply. Both may call Now.
@@ -51,7 +52,8 @@ func (c ClientConfig) filled() ClientConfig {
 	return c
 }
 
-// Client keeps a copy of the office and sends it commands.
+// Client keeps a copy of the office and sends it commands. With the web program's identity it has
+// no copy, and asks questions instead.
 type Client struct {
 	cfg  ClientConfig
 	name string // identifies retries; new for each run
@@ -228,6 +230,8 @@ func (c *Client) take(f Frame) error {
 		return c.load(f.Number, UnpackState(f.Body))
 	case FrameCommit:
 		return c.advance(f)
+	case FrameOutline:
+		return c.takeOutline(f)
 	case FrameAnswer, FrameRetry, FrameRejected:
 		c.requests.answered(f)
 	case FrameReply:

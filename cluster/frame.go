@@ -39,6 +39,7 @@ const (
 	FramePong     FrameKind = 13 // to a member: reply to ping Number
 	FramePacked   FrameKind = 14 // from a member: a compressed FrameState, if the client supports it
 	FrameSoon     FrameKind = 15 // from a member: the state is being prepared; older clients ignore it
+	FrameOutline  FrameKind = 16 // from a member: what the web program may know of the register
 )
 
 // Frame is one message of the window protocol.

@@ -273,6 +273,9 @@ func (i *Identity) HasAddress(at netip.Addr) bool {
 // incarnation. The dialling side passes the expected member.
 func (i *Identity) verify(c tls.ConnectionState, member string, usage x509.ExtKeyUsage) error {
 	p, err := peerIn(c)
+	if err == nil && member != "" && p.Role == machines.Web {
+		err = fmt.Errorf("%s runs the web program, which cannot be a member", p.Machine)
+	}
 	if err == nil {
 		err = i.verifyChain(c.PeerCertificates, p, member, usage)
 	}

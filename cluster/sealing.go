@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/cluster/joining"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -26,7 +27,7 @@ func (i *Identity) SealingKey() string {
 // reports whether the register still needs it.
 func (i *Identity) SealingReport(s *machines.State) (machines.ReportMachine, bool) {
 	entry, known := s.Machine(machines.ID(i.Machine))
-	if !known || !entry.Belongs() || entry.Recipient != "" || s.Level < SealingLevel {
+	if !known || !entry.Belongs() || entry.Recipient != "" || s.Level < SealingLevel || entry.Role == machines.Web {
 		return machines.ReportMachine{}, false
 	}
 	recipient := joining.RecipientOf(i.SealingKey())
@@ -34,4 +35,13 @@ func (i *Identity) SealingReport(s *machines.State) (machines.ReportMachine, boo
 		Machine: entry.ID, Recipient: recipient,
 		Addresses: slices.Clone(entry.Addresses), Level: entry.Level, Version: entry.Version,
 	}, recipient != ""
+}
+
+// Report returns the command that tells the register the version and the sealing key of a machine
+// without a member, and reports whether the register needs it.
+func (i *Identity) Report(s *machines.State, version string) (c machines.ReportMachine, needed bool) {
+	entry, known := s.Machine(machines.ID(i.Machine))
+	key, keyMissing := i.SealingReport(s)
+	c = machines.ReportMachine{Machine: entry.ID, Recipient: key.Recipient, Addresses: entry.Addresses, Level: office.Level, Version: version}
+	return c, known && entry.Belongs() && (keyMissing || entry.Level != c.Level || entry.Version != c.Version)
 }

@@ -71,7 +71,7 @@ func PrepareRoles(t testing.TB, p plan.Plan, roles ...machines.Role) *Office {
 	o.Keys = filepath.Join(o.dir, "keys")
 	named := []cluster.Named{
 		{ID: "window", Role: machines.Admin}, {ID: "door", Role: machines.Kiosk},
-		{ID: "clerk", Role: machines.Desk}, {ID: "board", Role: machines.Hall},
+		{ID: "clerk", Role: machines.Desk}, {ID: "board", Role: machines.Hall}, {ID: "web", Role: machines.Web},
 	}
 	for i, role := range roles {
 		id := fmt.Sprintf("m%d", i+1)
@@ -118,8 +118,8 @@ func (o *Office) Config(id string) member.Config {
 	return c
 }
 
-// Identity returns a machine's identity. Four machines are not members: "window" is the manager's,
-// "door" a kiosk, "clerk" a desk and "board" a hall display.
+// Identity returns a machine's identity. Five machines are not members: "window" is the manager's,
+// "door" a kiosk, "clerk" a desk, "board" a hall display and "web" the web program.
 func (o *Office) Identity(machine string) *cluster.Identity {
 	o.T.Helper()
 	identity, err := cluster.LoadIdentity(o.Keys, machine)

@@ -34,6 +34,18 @@ type Window struct {
 // given. It is closed when the test ends.
 func (o *Office) Window(ids ...string) *Window {
 	o.T.Helper()
+	return o.open("window", ids)
+}
+
+// Web is like Window but opens a client of the web program. Its state holds only an outline of the
+// register.
+func (o *Office) Web(ids ...string) *Window {
+	o.T.Helper()
+	return o.open("web", ids)
+}
+
+func (o *Office) open(machine string, ids []string) *Window {
+	o.T.Helper()
 	members := o.Members
 	if len(ids) > 0 {
 		members = nil
@@ -41,7 +53,7 @@ func (o *Office) Window(ids ...string) *Window {
 			members = append(members, cluster.Member{ID: id, Address: o.Address(id)})
 		}
 	}
-	return Watch(o.T, cluster.ClientConfig{Identity: o.Identity("window"), Members: members})
+	return Watch(o.T, cluster.ClientConfig{Identity: o.Identity(machine), Members: members})
 }
 
 // oneAddress is a network in which only one machine can be reached.

@@ -261,9 +261,16 @@ func (n Newcomer) pinned(state tls.ConnectionState, authority [32]byte) error {
 	return err
 }
 
+// webRole is the role of a machine that faces the internet. It must not learn an invitation by
+// posing as a member.
+const webRole = "web"
+
 func (n Newcomer) verify(chain []*x509.Certificate, roots *x509.CertPool) (*x509.Certificate, error) {
 	if len(chain) == 0 {
 		return nil, Refuse(OtherOffice, "", errors.New("it shows no certificate"))
+	}
+	if slices.Contains(chain[0].Subject.OrganizationalUnit, webRole) {
+		return nil, Refuse(OtherOffice, "", errors.New("it is the web program, which admits nobody"))
 	}
 	others := x509.NewCertPool()
 	for _, c := range chain[1:] {

@@ -22,6 +22,8 @@ func (m *Member) tellFreeTimes(_ context.Context, _ asker, asked json.RawMessage
 	if !m.current() {
 		return nil, errRetry
 	}
+	m.searching.Lock() // one at a time, so that a crowd of them cannot keep the log from the state
+	defer m.searching.Unlock()
 	var days []booking.Day
 	now := queue.At(m.officeTime())
 	m.machine.withState(func(s *office.State) { days = s.Bookings.FreeDays(&s.Queue, search, now) })

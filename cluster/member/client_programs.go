@@ -51,7 +51,7 @@ var errNotRunning = &cluster.RefusedError{Code: cluster.NotRunning}
 // takeStatus answers AboutStatus.
 func (m *Member) takeStatus(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
 	var s remote.Status
-	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !isProgram(s.Program) {
+	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !mayRun(from.Role, s.Program) {
 		return nil, errWrongRequest
 	}
 	s.Machine, s.Member = from.Machine, machines.ID(m.cfg.ID)
@@ -73,7 +73,14 @@ func (m *Member) takeStatus(ctx context.Context, from asker, asked json.RawMessa
 	}
 }
 
-func isProgram(name string) bool {
+// reporters lists the roles whose programs report and take orders.
+var reporters = append(machines.Roles(), machines.Web)
+
+// mayRun reports whether a machine in this role has a program of that name.
+func mayRun(role machines.Role, name string) bool {
+	if role == machines.Web {
+		return name == string(machines.Web)
+	}
 	return name == remote.Watchdog || name == remote.Service || slices.Contains(machines.Roles(), machines.Role(name))
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/office/machines"
 )
 
 // Per-connection limits. Further commands wait in the network, so a client that does not read its
@@ -24,6 +25,8 @@ type clientConn struct {
 	process    cluster.Process
 	unpacks    bool // it accepts compressed states
 	knocks     pingState
+	web        *allowance // nil unless the peer is the web program
+	outlined   outlined   // owned by the writer
 
 	slots   chan struct{}      // one is taken for each command
 	out     chan cluster.Frame // buffers one answer per slot
@@ -42,10 +45,19 @@ func (m *Member) serveWindow(c *tls.Conn) {
 	if err != nil || first.Kind != cluster.FrameFollow {
 		return
 	}
-	w.forwarding = first.Number == followNothing && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
 	w.process, w.unpacks = cluster.ReadProcess(first), cluster.Unpacks(first)
 	m.meet(w.peer)
-	go func() { defer close(w.written); w.write(first.Number) }()
+	if w.peer.Role == machines.Web {
+		w.serveWeb()
+		return
+	}
+	w.forwarding = first.Number == followNothing && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
+	w.serve(first.Number)
+}
+
+// serve sends the log after an index, and takes requests, until the connection ends.
+func (w *clientConn) serve(after uint64) {
+	go func() { defer close(w.written); w.write(after) }()
 	w.read()
 	close(w.gone)
 	<-w.written
@@ -56,7 +68,7 @@ func (w *clientConn) read() {
 	defer w.conn.Close()
 	for {
 		f, err := w.conn.Receive(false)
-		if err != nil {
+		if err != nil || !w.pace(f) {
 			return
 		}
 		if f.Kind == cluster.FramePong {
@@ -87,7 +99,7 @@ func (w *clientConn) write(index uint64) {
 	defer w.conn.Close()
 	beat := time.NewTicker(cluster.BeatEvery)
 	defer beat.Stop()
-	frames := append(w.ping(), w.beat())
+	frames := append(append(w.ping(), w.beat()), w.outline()...)
 	for {
 		next, bell, err := w.catchUp(index)
 		if err != nil {
@@ -109,6 +121,7 @@ func (w *clientConn) write(index uint64) {
 		case <-beat.C:
 			frames = append(frames, w.beat())
 			frames = append(frames, w.ping()...)
+			frames = append(frames, w.outline()...)
 		}
 	}
 }

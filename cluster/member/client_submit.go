@@ -42,6 +42,9 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 			return
 		}
 	}
+	if from.web != nil && !from.confine(&e, len(body), answer) {
+		return
+	}
 	switch {
 	case m.leads():
 		m.enqueue(e, answer)

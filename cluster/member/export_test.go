@@ -3,6 +3,8 @@ package member
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 
 	"github.com/hashicorp/raft"
 
@@ -106,3 +108,6 @@ func RecoverInSteps(c Config, in joining.Incarnation, step func(string)) error {
 	_, err := carryOut(c.filled(), in, step)
 	return err
 }
+
+// Topics returns what the member can be asked about.
+func (m *Member) Topics() []string { return slices.Collect(maps.Keys(m.about)) }

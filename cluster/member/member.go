@@ -58,6 +58,9 @@ type Member struct {
 	flying sync.WaitGroup // entries submitted to raft
 	asked  sync.WaitGroup // questions that are being answered
 
+	allowances allowances
+	searching  sync.Mutex // held while free times are looked for
+
 	failing atomic.Bool
 	failed  chan *Fault
 
@@ -67,6 +70,10 @@ type Member struct {
 // Open starts a member. Its error is a *Fault, which includes a remedy.
 func Open(cfg Config) (*Member, error) {
 	cfg = cfg.filled()
+	if cfg.Identity.Self().Role == machines.Web {
+		return nil, fault(feed.WrongSettings, cfg.ID, errors.New("the web program's machine cannot keep the log"),
+			"Start okienko-web here, and give the member a machine file and a data folder of its own.")
+	}
 	m := &Member{
 		cfg: cfg, incoming: make(chan submission, 4*batchCommands), failed: make(chan *Fault, 1), started: time.Now(),
 	}

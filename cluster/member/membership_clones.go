@@ -48,6 +48,9 @@ func (w *clientConn) answered(number uint64) {
 	if !w.knocks.open.CompareAndSwap(int64(number)+1, 0) {
 		return // unsolicited
 	}
+	if w.web != nil && !w.web.commands.Allow() {
+		return // it is pinged again
+	}
 	m := w.m
 	see := machines.SeeProcess{
 		Machine: w.peer.Machine, Place: w.process.Place, Life: w.process.Life, After: int(number),

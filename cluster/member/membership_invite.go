@@ -43,11 +43,12 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 	if err != nil {
 		return nil, err
 	}
+	if m.level() < office.Needs(machines.InviteMachine{Invitation: machines.Invitation{Role: w.Role, Places: w.Places}}) {
+		return nil, &cluster.RefusedError{Code: string(machines.LevelNotReached)}
+	}
 	validFor := joining.InvitationFor
 	if w.Places > 0 {
-		if validFor = machines.RollOutFor; m.level() < office.RollOutLevel {
-			return nil, &cluster.RefusedError{Code: string(machines.LevelNotReached)}
-		}
+		validFor = machines.RollOutFor
 	}
 	authority, err := m.authority()
 	if err != nil {

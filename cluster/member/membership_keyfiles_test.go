@@ -38,17 +38,17 @@ func fromKeyFiles(t *testing.T, n int, tune func(*member.Config)) (*clustertest.
 		})
 		o.Start(m.ID)
 	}
-	w := renewingWindow(t, o)
+	w := renewing(t, o, "window")
 	w.Until("all are registered and the office's key is in the log", func(s *office.State) bool {
 		return len(s.Machines.Machines) == n+1 && len(joining.SealedTo(s.Machines.SealedKey())) == n
 	})
 	return o, w
 }
 
-// renewingWindow opens a window on a machine without a member.
-func renewingWindow(t *testing.T, o *clustertest.Office) *clustertest.Window {
-	identity := o.Identity("window")
-	store, err := cluster.LoadRenewed(identity, o.Dir("window"), false)
+// renewing opens a client on a machine without a member.
+func renewing(t *testing.T, o *clustertest.Office, machine string) *clustertest.Window {
+	identity := o.Identity(machine)
+	store, err := cluster.LoadRenewed(identity, o.Dir(machine), false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +111,7 @@ func TestKeyFilesFollowAChangeOfAuthority(t *testing.T) {
 	for _, m := range o.Members {
 		o.Start(m.ID)
 	}
-	renewingWindow(t, o).UntilContact("the office works after a restart", isCurrent)
+	renewing(t, o, "window").UntilContact("the office works after a restart", isCurrent)
 }
 
 func TestKeyFilesAreRenewedBeforeTheyExpire(t *testing.T) {

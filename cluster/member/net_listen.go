@@ -165,17 +165,18 @@ func (p *port) dispatch(raw net.Conn) {
 	err := conn.HandshakeContext(ctx)
 	cancel()
 	protocol, peer := conn.ConnectionState().NegotiatedProtocol, cluster.PeerOf(conn)
-	if err == nil && p.member(string(peer.Machine)) {
+	member := err == nil && peer.Role != machines.Web && p.member(string(peer.Machine)) // even if a file lists it
+	if member {
 		p.called(string(peer.Machine), raw.RemoteAddr())
 	}
 	switch {
 	case err != nil || !p.name(raw, peer.Machine):
 	case protocol == cluster.ProtocolWindow && p.removalReason(string(peer.Machine)) != feed.NoTrouble:
 		cluster.NewConnection(conn).SendRemoved(p.removalReason(string(peer.Machine)))
-	case protocol == cluster.ProtocolRaft && p.member(string(peer.Machine)) && p.acceptRaft(peer.Incarnation):
+	case protocol == cluster.ProtocolRaft && member && p.acceptRaft(peer.Incarnation):
 		p.raft <- tracked{conn, func() { p.forget(raw) }}
 		return
-	case protocol == cluster.ProtocolBlob && p.member(string(peer.Machine)) && p.sameIncarnation(peer.Incarnation):
+	case protocol == cluster.ProtocolBlob && member && p.sameIncarnation(peer.Incarnation):
 		p.blobs(conn)
 	case protocol == cluster.ProtocolWindow:
 		p.window(conn)

@@ -107,6 +107,8 @@ func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, wrongField("secret")
 	case !i.Role.known():
 		return nil, wrongField("role")
+	case i.Role == Web && i.Keeps:
+		return nil, wrongField("keeps")
 	case i.Name == "" || len(i.Name) > maxName || len(i.By) > maxName || len(i.Person) > maxName:
 		return nil, wrongField("name")
 	case i.Places < 0 || i.Places > MaxPlaces || i.Places > 0 && i.Role == Admin: // those could invite others

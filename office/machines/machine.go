@@ -78,6 +78,8 @@ func (m Machine) invalidField() string {
 		return "id"
 	case !m.Role.known():
 		return "role"
+	case m.Role == Web && m.Keeps:
+		return "keeps"
 	case len(m.Name) > maxName || len(m.Version) > maxName || len(m.Recipient) > maxName || len(m.Serial) > maxName:
 		return "name"
 	case !hexadecimal(m.Key, 64):

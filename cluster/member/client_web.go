@@ -1,0 +1,147 @@
+package member
+
+import (
+	"bytes"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// What one web machine may ask of one member. The program faces the internet, so these hold even
+// if somebody has taken it over. An honest one stays far below them.
+const (
+	webConnections = 16
+	webBytes       = 4 << 20 // received per second; beyond that the member reads more slowly
+	webFrameCost   = 1 << 10 // bytes that the smallest frame counts for
+	webCommandSize = 4 << 10
+	webCommands    = 50 // per second; beyond that they are to be retried
+	webBurst       = 500
+	webClientName  = 32 // bytes
+	webClients     = 64 // names in use; the state keeps each one's answers for a day
+	webClientEvery = time.Minute
+)
+
+// allowance is what a web machine has left of its limits. Its connections share it, and it outlives
+// them.
+type allowance struct {
+	received, commands, newClients *rate.Limiter
+
+	mu          sync.Mutex // guards what follows
+	connections int
+	clients     []string // newest last
+}
+
+// allowances holds the allowance of each web machine that has connected.
+type allowances struct {
+	mu sync.Mutex // guards by
+	by map[machines.ID]*allowance
+}
+
+func (all *allowances) of(machine machines.ID) *allowance {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.by == nil {
+		all.by = make(map[machines.ID]*allowance)
+	}
+	if all.by[machine] == nil {
+		all.by[machine] = &allowance{
+			received: rate.NewLimiter(webBytes, 2*webBytes), commands: rate.NewLimiter(webCommands, webBurst),
+			newClients: rate.NewLimiter(rate.Every(webClientEvery), webClients),
+		}
+	}
+	return all.by[machine]
+}
+
+// connect counts a connection, unless there are too many.
+func (a *allowance) connect() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.connections == webConnections {
+		return false
+	}
+	a.connections++
+	return true
+}
+
+func (a *allowance) disconnect() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.connections--
+}
+
+// admits reports whether a client's name is in use already, or may come into use now.
+func (a *allowance) admits(client string) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if slices.Contains(a.clients, client) {
+		return true
+	}
+	if !a.newClients.Allow() {
+		return false
+	}
+	a.clients = append(a.clients[max(0, len(a.clients)-webClients+1):], client)
+	return true
+}
+
+// serveWeb serves the web program, which gets answers, heartbeats and the outline of the register,
+// whatever it asked to follow.
+func (w *clientConn) serveWeb() {
+	w.web = w.m.allowances.of(w.peer.Machine)
+	if !w.web.connect() {
+		return
+	}
+	defer w.web.disconnect()
+	w.serve(followNothing)
+}
+
+// pace delays the web program's next frame while it sends too much. It reports whether to go on.
+func (w *clientConn) pace(f cluster.Frame) bool {
+	return w.web == nil || w.web.received.WaitN(w.m.life, max(len(f.Body), webFrameCost)) == nil
+}
+
+// confine leaves the web program no say in an envelope beyond its command and its number. It
+// reports whether the envelope may go on; if not, answer has been called.
+func (w *clientConn) confine(e *office.Envelope, size int, answer reply) bool {
+	switch {
+	case size > webCommandSize || len(e.Client) > webClientName:
+		answer.reject("the command is larger than the web program may send")
+		return false
+	case !w.web.admits(e.Client) || !w.web.commands.Allow():
+		answer.retry()
+		return false
+	}
+	e.Client = string(w.peer.Machine) + "/" + e.Client // so that it cannot read or displace another client's answers
+	e.Level, e.MaySkip = max(e.Level, office.Needs(e.Command)), false
+	return true
+}
+
+// outline returns the outline of the register for the web program, if it has changed.
+func (w *clientConn) outline() []cluster.Frame {
+	if w.web == nil {
+		return nil
+	}
+	changed := w.m.directory.changed()
+	if changed == w.outlined.at {
+		return nil
+	}
+	var f cluster.Frame
+	w.m.machine.withState(func(s *office.State) { f = cluster.OutlineFrame(&s.Machines, w.peer.Machine) })
+	same := bytes.Equal(f.Body, w.outlined.body)
+	w.outlined = outlined{changed, f.Body}
+	if same {
+		return nil
+	}
+	return []cluster.Frame{f}
+}
+
+// outlined is the outline that a connection has last sent.
+type outlined struct {
+	at   <-chan struct{} // the directory's bell at that time
+	body []byte
+}

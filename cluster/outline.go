@@ -1,0 +1,45 @@
+package cluster
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// OutlineFrame encodes what the web program gets instead of the log: where the members are, which
+// authorities sign, the feature level, and what the program last reported about itself.
+func OutlineFrame(s *machines.State, reader machines.ID) Frame {
+	outline := machines.State{Office: s.Office, Level: s.Level}
+	for _, a := range s.Authorities {
+		outline.Authorities = append(outline.Authorities, machines.Authority{Certificate: a.Certificate})
+	}
+	for _, m := range s.Machines {
+		switch {
+		case m.ID == reader:
+			outline.Machines = append(outline.Machines, machines.Machine{ID: m.ID, Role: m.Role, Level: m.Level, Version: m.Version})
+		case m.Keeps && m.Belongs():
+			outline.Machines = append(outline.Machines, machines.Machine{ID: m.ID, Role: m.Role, Keeps: true, Addresses: m.Addresses})
+		}
+	}
+	body, _ := json.Marshal(outline) // plain fields: it cannot fail
+	return Frame{Kind: FrameOutline, Body: body}
+}
+
+// takeOutline publishes an outline as an otherwise empty state, so that whatever follows the
+// register in a window also serves the web program.
+func (c *Client) takeOutline(f Frame) error {
+	if c.cfg.Identity.Self().Role != machines.Web {
+		return nil // a window keeps its whole state
+	}
+	state := office.New()
+	if err := json.Unmarshal(f.Body, &state.Machines); err != nil {
+		return fmt.Errorf("read the outline of the office: %w", err)
+	}
+	c.logged.note(state)
+	c.callable = callable(c.cfg.Members, &state.Machines)
+	c.cfg.News(feed.News{State: state, Now: c.Now(), Jump: true})
+	return nil
+}
