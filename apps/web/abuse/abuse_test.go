@@ -1,0 +1,157 @@
+package abuse
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/office/booking"
+)
+
+var noon = time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+
+func address(n int) netip.Addr { return netip.AddrFrom4([4]byte{10, 0, byte(n >> 8), byte(n)}) }
+
+func TestLimiter(t *testing.T) {
+	l := NewLimiter(5, time.Second)
+	allowed := func(at time.Time) (n int) {
+		for n < 100 && l.Allow(address(0), at) {
+			n++
+		}
+		return n
+	}
+	for _, c := range []struct {
+		after time.Duration
+		want  int
+	}{{0, 5}, {2 * time.Second, 2}, {time.Hour, 5}, {time.Hour - time.Millisecond, 0}, {0, 5}} {
+		if got := allowed(noon.Add(c.after)); got != c.want {
+			t.Errorf("after %v, %d requests are allowed, want %d", c.after, got, c.want)
+		}
+	}
+	others := 0
+	for n := range 100 {
+		if l.Allow(address(n+1), noon) {
+			others++
+		}
+	}
+	if others < 97 { // a few may share the bucket
+		t.Errorf("only %d of 100 other addresses are allowed", others)
+	}
+}
+
+func TestProof(t *testing.T) {
+	p := Prover{[]byte("key")}
+	challenge := p.Challenge("token", noon)
+	proof := Solve(challenge)
+	if !p.Proves(proof, "token", noon.Add(time.Hour)) {
+		t.Fatalf("%s is refused", proof)
+	}
+	_, rest, _ := strings.Cut(proof, ".")
+	for what, accepted := range map[string]bool{
+		"for another booking": p.Proves(proof, "other", noon),
+		"too late":            p.Proves(proof, "token", noon.Add(challengeLasts)),
+		"by another program":  NewProver().Proves(proof, "token", noon),
+		"with a later expiry": p.Proves("9999999999."+rest, "token", noon),
+		"without work":        p.Proves(challenge+".0", "token", noon),
+		"without a number":    p.Proves(challenge, "token", noon),
+		"with a tail":         p.Proves(proof+".1", "token", noon),
+		"that is empty":       p.Proves("", "token", noon),
+	} {
+		if accepted {
+			t.Errorf("a proof is accepted %s", what)
+		}
+	}
+}
+
+func claim(n, from int, proved bool) Claim {
+	return Claim{Booking: booking.ID(fmt.Sprint(n)), Address: address(from), Proved: proved, Calendar: "civil", Budget: Budget(20)}
+}
+
+func hold(l *Ledger, c Claim, at time.Time) error {
+	return l.Hold(context.Background(), c, at, func() bool { return true })
+}
+
+func TestLedgerLimits(t *testing.T) {
+	for name, c := range map[string]struct {
+		claim  func(n int) Claim
+		places int
+		err    error
+	}{
+		"one address":                 {func(n int) Claim { return claim(n, 0, true) }, 8, ErrAddress},
+		"one address without proof":   {func(n int) Claim { return claim(n, 0, false) }, 3, ErrAddress},
+		"many addresses":              {func(n int) Claim { return claim(n, n, true) }, 40, ErrBudget},
+		"many addresses, none proved": {func(n int) Claim { return claim(n, n, false) }, 10, ErrBudget},
+	} {
+		var l Ledger
+		for n := range c.places {
+			if err := hold(&l, c.claim(n), noon); err != nil {
+				t.Fatalf("%s: place %d: %v", name, n, err)
+			}
+		}
+		if err := hold(&l, c.claim(c.places), noon); !errors.Is(err, c.err) {
+			t.Errorf("%s: one place more gives %v", name, err)
+		}
+		if err := hold(&l, c.claim(0), noon); err != nil {
+			t.Errorf("%s: exchanging a place gives %v", name, err)
+		}
+		other := claim(999, 999, true)
+		if other.Calendar = "tax"; hold(&l, other, noon) != nil {
+			t.Errorf("%s: another calendar is closed too", name)
+		}
+		if other.Calendar = "civil"; hold(&l, other, noon) == nil {
+			t.Errorf("%s: a place is carried over from another calendar", name)
+		}
+	}
+}
+
+func TestHoldsCountForMinutesAndBookingsForADay(t *testing.T) {
+	var l Ledger
+	for n := range 2 * PerAddress {
+		at := noon.Add(time.Duration(n/PerAddress) * booking.HoldFor)
+		if err := hold(&l, claim(n, 0, true), at); err != nil {
+			t.Fatalf("place %d: %v", n, err)
+		}
+		if n >= PerAddress {
+			l.Book(claim(n, 0, true).Booking, at)
+		}
+	}
+	if hold(&l, claim(100, 0, true), noon.Add(23*time.Hour)) == nil {
+		t.Error("bookings are forgotten within a day")
+	}
+	if err := hold(&l, claim(100, 0, true), noon.Add(25*time.Hour)); err != nil || len(l.entries) != 1 {
+		t.Errorf("after a day: %v, with %d entries", err, len(l.entries))
+	}
+	for try := 1; try <= maxTries+1; try++ {
+		if got := l.Book("100", noon); got != (try <= maxTries) {
+			t.Errorf("try %d to book one place: %v", try, got)
+		}
+	}
+}
+
+func TestCrowdIsCountedByWhatItGets(t *testing.T) {
+	for free, want := range map[int32]int32{1: 0, 200: 160} {
+		synctest.Test(t, func(t *testing.T) {
+			var l Ledger
+			var asked, refused atomic.Int32
+			var crowd sync.WaitGroup
+			for n := range 200 {
+				crowd.Go(func() {
+					slowly := func() bool { time.Sleep(time.Second); return asked.Add(1) <= free }
+					if l.Hold(t.Context(), claim(n, n, true), noon, slowly) != nil {
+						refused.Add(1)
+					}
+				})
+			}
+			if crowd.Wait(); refused.Load() != want {
+				t.Errorf("with %d free places, %d of 200 are refused, want %d", free, refused.Load(), want)
+			}
+		})
+	}
+}

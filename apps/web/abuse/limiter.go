@@ -1,0 +1,42 @@
+package abuse
+
+import (
+	"hash/maphash"
+	"net/netip"
+	"sync"
+	"time"
+)
+
+// buckets fixes a Limiter's memory at half a megabyte. Addresses that fall into one bucket share
+// their allowance; the seed is random, so nobody can aim at another's.
+const buckets = 1 << 16
+
+// Limiter allows each address a burst of requests, and then a steady rate.
+type Limiter struct {
+	every, burst time.Duration
+	seed         maphash.Seed
+
+	mu   sync.Mutex     // guards full
+	full [buckets]int64 // when each bucket is full again, in Unix nanoseconds
+}
+
+// NewLimiter returns a limiter that allows burst requests at once, and one more after each interval.
+func NewLimiter(burst int, every time.Duration) *Limiter {
+	return &Limiter{every: every, burst: time.Duration(burst) * every, seed: maphash.MakeSeed()}
+}
+
+// Allow counts a request, unless it is one too many.
+func (l *Limiter) Allow(a netip.Addr, now time.Time) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	full := &l.full[maphash.Comparable(l.seed, a)%buckets]
+	debt := time.Duration(*full - now.UnixNano())
+	if debt < 0 || debt > 2*l.burst { // the latter only if the clock was set back
+		debt = 0
+	}
+	if debt+l.every > l.burst {
+		return false
+	}
+	*full = now.Add(debt + l.every).UnixNano()
+	return true
+}
