@@ -40,6 +40,7 @@ type Machine struct {
 	Kiosk *Kiosk // nil if this machine is not a kiosk
 	Desk  *Desk  // nil when no clerk works here
 	Hall  *Hall  // nil if this machine is not a hall display
+	Web   *Web   // nil if this machine serves no web pages
 
 	name   string             // display name, once joined
 	places map[string]Mistake // positions of identifiers, for Check
@@ -56,6 +57,8 @@ type Member struct {
 // privileged of their roles.
 func (m Machine) Role() machines.Role {
 	switch {
+	case m.Web != nil:
+		return machines.Web
 	case m.Desk != nil:
 		return machines.Desk
 	case m.Kiosk != nil:
@@ -104,6 +107,7 @@ func machine(v value, m *Machine) {
 		into("keys", &m.Keys, path),
 		into("office", &m.Office, path),
 		into("members", &m.Members, members),
+		into("web", &m.Web, web),
 	}, machineSettings(m)...)...)
 	_, hasMembers := v.places["members"]
 	_, hasKeys := v.places["keys"]
@@ -162,6 +166,9 @@ func (m *Machine) resolve(folder string) {
 	}
 	if m.Kiosk != nil && m.Kiosk.Printer.Kind == Folder {
 		m.Kiosk.Printer.Target = from(m.Kiosk.Printer.Target)
+	}
+	if m.Web != nil && m.Web.Certificate != "" {
+		m.Web.Certificate, m.Web.Key = from(m.Web.Certificate), from(m.Web.Key)
 	}
 	m.nameScreens()
 }

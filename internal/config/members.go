@@ -37,6 +37,9 @@ func (v value) membership(m *Machine) {
 	if v.unusable("member") || v.unusable("members") || v.unusable("listen") || v.unusable("id") {
 		return
 	}
+	if m.Web != nil && !v.webAlone(m) {
+		return
+	}
 	if m.Joins {
 		v.joins(m)
 		return

@@ -4,3 +4,4 @@ quux: 1
 kiosk: {printer: folder:out, quux: 1}
 desk: {quux: 1}
 hall: {hall: main, quux: 1}
+web: {quux: 1, statement: {quux: 1}}

@@ -1,0 +1,1 @@
+web: {listen: "0.0.0.0:443", certificate: chain.pem}
