@@ -17,21 +17,18 @@ import (
 	"okienko/internal/clock"
 	"okienko/internal/config"
 	"okienko/internal/durable"
+	"okienko/internal/enrol"
 	"okienko/internal/feed"
 	"okienko/internal/supervisor"
 	"okienko/internal/version"
 )
-
-// listenFor is how long this machine listens for offices before it creates one. Members broadcast
-// every two seconds.
-const listenFor = 5 * time.Second
 
 // discover lists the offices that broadcast on the network.
 func discover(ctx context.Context, file string) error {
 	if _, err := config.ReadMachine(file); err != nil {
 		return err
 	}
-	found := joining.Look(ctx, listenFor, nil)
+	found := joining.Look(ctx, enrol.ListenFor, nil)
 	if len(found) == 0 {
 		fmt.Println("No office is heard. Many networks pass no broadcasts: an address can be typed all the same.")
 	}
@@ -121,7 +118,7 @@ func others(ctx context.Context, anyway bool) []joining.Seen {
 	if anyway {
 		return nil
 	}
-	return joining.Look(ctx, listenFor, nil)
+	return joining.Look(ctx, enrol.ListenFor, nil)
 }
 
 // outputRecoveryKey prints the recovery key or writes it to the file paper. The key is stored nowhere else.

@@ -17,6 +17,7 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/durable"
 	"okienko/internal/machinefile"
+	"okienko/internal/service"
 )
 
 // installerSteps are the subcommands that the Windows installer runs, with the name of its service.
@@ -26,7 +27,7 @@ func installerSteps() []subcommand {
 
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	answers := flags.String("answers", "", "an answer file to copy")
-	return func(ctx context.Context, service string) error {
+	return func(ctx context.Context, name string) error {
 		if err := shareFolder(machinefile.SystemFolder()); err != nil {
 			return fmt.Errorf("prepare %s: %w", machinefile.SystemFolder(), err)
 		}
@@ -34,7 +35,7 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 			return err
 		}
 		// An office whose firewall or services are ruled by policy still gets its programs.
-		if err := errors.Join(restartOnFailure(service), openFirewall(ctx, service)); err != nil {
+		if err := errors.Join(restartOnFailure(name), openFirewall(ctx, name)); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 		}
 		return nil
@@ -43,12 +44,12 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 
 // beforeRemoval runs when the product is removed for good, not when another version replaces it.
 // The service still runs: once it stops, an open window would start a member of its own.
-func beforeRemoval(ctx context.Context, service string) error {
-	return errors.Join(endInstalledPrograms(), closeFirewall(ctx, service))
+func beforeRemoval(ctx context.Context, name string) error {
+	return errors.Join(endInstalledPrograms(), closeFirewall(ctx, name))
 }
 
-// purgeFolder deletes the shared folder, if service belongs to the last product on the machine.
-func purgeFolder(_ context.Context, service string) error {
+// purgeFolder deletes the shared folder, if the service own belongs to the last product on the machine.
+func purgeFolder(_ context.Context, own string) error {
 	manager, err := mgr.Connect()
 	if err != nil {
 		return err
@@ -59,7 +60,7 @@ func purgeFolder(_ context.Context, service string) error {
 		return err
 	}
 	for _, name := range names {
-		if strings.HasPrefix(name, serviceName+"-") && name != service {
+		if strings.HasPrefix(name, service.Name+"-") && name != own {
 			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", machinefile.SystemFolder(), name)
 		}
 	}
@@ -141,15 +142,15 @@ func restartOnFailure(name string) error {
 		return err
 	}
 	defer manager.Disconnect()
-	service, err := manager.OpenService(name)
+	installed, err := manager.OpenService(name)
 	if err != nil {
 		return err
 	}
-	defer service.Close()
+	defer installed.Close()
 	const forgetAfter = 60 // seconds
 	return errors.Join(
-		service.SetRecoveryActions([]mgr.RecoveryAction{{Type: mgr.ServiceRestart, Delay: 2 * time.Second}}, forgetAfter),
-		service.SetRecoveryActionsOnNonCrashFailures(true),
+		installed.SetRecoveryActions([]mgr.RecoveryAction{{Type: mgr.ServiceRestart, Delay: 2 * time.Second}}, forgetAfter),
+		installed.SetRecoveryActionsOnNonCrashFailures(true),
 	)
 }
 

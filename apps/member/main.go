@@ -22,11 +22,12 @@ import (
 	"okienko/cluster/member"
 	"okienko/internal/config"
 	"okienko/internal/feed"
+	"okienko/internal/service"
 	"okienko/internal/supervisor"
 )
 
 func main() {
-	if err := asService(func(ctx context.Context) error { return run(ctx, os.Args[1:]) }); err != nil {
+	if err := service.Run(func(ctx context.Context) error { return run(ctx, os.Args[1:]) }, exitCode); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(exitCode(err))
 	}

@@ -7,9 +7,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unsafe"
 
 	"golang.org/x/sys/windows"
+
+	"okienko/internal/service"
 )
 
 // endInstalledPrograms ends the programs of this one's folder, except the service. Windows removes
@@ -35,41 +36,21 @@ func installedPrograms() (ids []uint32, err error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := processes()
+	all, err := service.Processes()
 	for id, p := range all {
-		if int(id) == os.Getpid() || !strings.HasPrefix(p.name, "okienko-") || !strings.EqualFold(filepath.Dir(programOf(id)), filepath.Dir(self)) {
+		if int(id) == os.Getpid() || !strings.HasPrefix(p.Name, "okienko-") || !strings.EqualFold(filepath.Dir(programOf(id)), filepath.Dir(self)) {
 			continue
 		}
-		if parent := all[p.parent]; parent.name == serviceManager || all[parent.parent].name == serviceManager {
+		if parent := all[p.Parent]; parent.Name == service.Manager || all[parent.Parent].Name == service.Manager {
 			continue // the service or its member, which hands over when Windows stops it
 		}
 		ids = append(ids, id)
 		// After an upgrade the watchdog runs from a file that was moved away, so its window leads to it.
-		if all[p.parent].name == "okienko-watchdog.exe" {
-			ids = slices.Insert(ids, 0, p.parent)
+		if all[p.Parent].Name == "okienko-watchdog.exe" {
+			ids = slices.Insert(ids, 0, p.Parent)
 		}
 	}
 	return ids, err
-}
-
-type process struct {
-	name   string // in lower case
-	parent uint32
-}
-
-// processes returns the running programs, by process ID.
-func processes() (map[uint32]process, error) {
-	snapshot, err := windows.CreateToolhelp32Snapshot(windows.TH32CS_SNAPPROCESS, 0)
-	if err != nil {
-		return nil, fmt.Errorf("list the running programs: %w", err)
-	}
-	defer windows.CloseHandle(snapshot)
-	all := map[uint32]process{}
-	entry := windows.ProcessEntry32{Size: uint32(unsafe.Sizeof(windows.ProcessEntry32{}))}
-	for err := windows.Process32First(snapshot, &entry); err == nil; err = windows.Process32Next(snapshot, &entry) {
-		all[entry.ProcessID] = process{strings.ToLower(windows.UTF16ToString(entry.ExeFile[:])), entry.ParentProcessID}
-	}
-	return all, nil
 }
 
 // programOf returns the path of a process's program, or "" if it has ended.

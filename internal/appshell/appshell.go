@@ -15,7 +15,6 @@ import (
 	_ "time/tzdata" // Windows brings no time zones
 
 	"okienko/cluster"
-	"okienko/cluster/joining"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/localstore"
@@ -111,25 +110,9 @@ func Open(args []string) (*Shell, error) {
 	return s, s.loadIncarnation()
 }
 
-// loadIncarnation loads the newest incarnation of the office known to this machine, and arranges for newer
-// ones to be saved.
 func (s *Shell) loadIncarnation() error {
-	known, err := joining.Known(s.Machine.Data)
-	if err != nil {
-		return err
-	}
-	s.Identity.SetIncarnation(known)
-	s.Identity.Heard = func(i joining.Incarnation) {
-		s.Identity.AdvanceIncarnation(i)
-		err := os.MkdirAll(s.Machine.Data, 0o700)
-		if err == nil {
-			err = joining.Hear(s.Machine.Data, i)
-		}
-		if err != nil {
-			s.Log.Warn("the next start will not know of the office's present life", "error", err)
-		}
-	}
-	return nil
+	warn := func(msg string, args ...any) { s.Log.Warn(msg, args...) } // KeepLog replaces the log later
+	return identity.KeepIncarnation(s.Identity, s.Machine.Data, warn)
 }
 
 // ErrNoOffice means that the machine is configured to join by code but has not joined yet. Its

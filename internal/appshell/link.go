@@ -51,7 +51,7 @@ func (s *Shell) commandStore() *savedCommands {
 // member if it is not running. The news and contact callbacks run on other goroutines, possibly
 // before Connect returns; calls to each are serialised. They may call Now and Send, but not Close.
 func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.Contact)) *Link {
-	s.lockSlot(window)
+	s.seat = identity.TakeSeat(s.Identity, s.Machine.Data, window)
 	ctx, cancel := context.WithCancelCause(context.Background())
 	l := &Link{
 		cancel: cancel, asked: make(chan os.Signal, 1), data: s.Machine.Data, ended: make(chan struct{}), restart: &s.restart,
@@ -63,15 +63,15 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.health.tell = both(contact, both(s.watchRemoval(l), l.reportClock))
 	l.outbox = newOutbox(s.commandStore())
 	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
-	known := s.lastKnown()
-	members := append(s.Members(), known.kept.Read()...)
+	known := identity.NewAddressKeeper(s.Machine, s.Log)
+	members := append(s.Members(), identity.LastKnown(s.Machine).Read()...)
 	renewal := &cluster.Renewal{Credentials: s.credentials, Seeds: members, Identity: s.Identity, Log: s.Log}
 	if !s.Machine.Member {
 		renewal.Tell = l.health.setTrouble
 	}
-	l.done.Go(func() { known.run(ctx) })
+	l.done.Go(func() { known.Run(ctx) })
 	l.done.Go(func() { renewal.Run(ctx) })
-	news = both(known.news, both(renewal.News, news))
+	news = both(known.News, both(renewal.News, news))
 	news = withZone(both(s.updateRegister(l), news))
 	heard := both(renewal.Contact, l.health.setContact)
 	l.client = cluster.Open(cluster.ClientConfig{

@@ -5,8 +5,6 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/internal/version"
-	"okienko/office"
-	"okienko/office/machines"
 )
 
 // updateRegister returns a news handler that tells the register this machine's version and sealing
@@ -17,7 +15,7 @@ func (s *Shell) updateRegister(l *Link) func(feed.News) {
 		if s.Machine.Member {
 			return
 		}
-		c, needed := s.report(&n.State.Machines)
+		c, needed := s.Identity.Report(&n.State.Machines, version.Text())
 		sent := &versionSent
 		if c.Recipient != "" {
 			sent = &keySent
@@ -26,11 +24,4 @@ func (s *Shell) updateRegister(l *Link) func(feed.News) {
 			l.Send(feed.Send{Command: c}, func(a feed.Answered) { sent.Store(!a.Lost) })
 		}
 	}
-}
-
-func (s *Shell) report(register *machines.State) (c machines.ReportMachine, needed bool) {
-	entry, known := register.Machine(machines.ID(s.Identity.Machine))
-	key, keyMissing := s.Identity.SealingReport(register)
-	c = machines.ReportMachine{Machine: entry.ID, Recipient: key.Recipient, Addresses: entry.Addresses, Level: office.Level, Version: version.Text()}
-	return c, known && entry.Belongs() && (keyMissing || entry.Level != c.Level || entry.Version != c.Version)
 }

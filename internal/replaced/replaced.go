@@ -1,7 +1,11 @@
 // Package replaced notices that an upgrade has replaced a program's file.
 package replaced
 
-import "os"
+import (
+	"context"
+	"os"
+	"time"
+)
 
 // File remembers how a file looked.
 type File struct {
@@ -27,4 +31,20 @@ func (f *File) Replaced() bool {
 
 func same(a, b os.FileInfo) bool {
 	return a != nil && b != nil && a.Size() == b.Size() && a.ModTime().Equal(b.ModTime())
+}
+
+// Until returns a context that is also done once a program's file was replaced. A service then ends,
+// and the system starts the new program.
+func Until(ctx context.Context, program string) context.Context {
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		defer cancel()
+		for file := Watch(program); ctx.Err() == nil && !file.Replaced(); {
+			select {
+			case <-ctx.Done():
+			case <-time.After(time.Second):
+			}
+		}
+	}()
+	return ctx
 }

@@ -1,4 +1,4 @@
-package appshell
+package identity
 
 import (
 	"context"
@@ -6,26 +6,27 @@ import (
 	"slices"
 
 	"okienko/cluster"
+	"okienko/internal/config"
 	"okienko/internal/feed"
-	"okienko/internal/identity"
 	"okienko/internal/statefile"
 )
 
-// lastKnown saves the members' addresses for the window's next start, when those in the machine
+// AddressKeeper saves the members' addresses for the program's next start, when those in the machine
 // file may be outdated or may not resolve.
-type lastKnown struct {
+type AddressKeeper struct {
 	kept *statefile.File[[]cluster.Member]
 	log  *slog.Logger
 	last []cluster.Member
 	next chan []cluster.Member // the newest unsaved list
 }
 
-func (s *Shell) lastKnown() *lastKnown {
-	return &lastKnown{kept: identity.LastKnown(s.Machine), log: s.Log, next: make(chan []cluster.Member, 1)}
+// NewAddressKeeper returns the keeper of a machine's LastKnown file.
+func NewAddressKeeper(m config.Machine, log *slog.Logger) *AddressKeeper {
+	return &AddressKeeper{kept: LastKnown(m), log: log, next: make(chan []cluster.Member, 1)}
 }
 
-// news queues the register's member list for saving if it changed. It does not wait for the disk.
-func (k *lastKnown) news(n feed.News) {
+// News queues the register's member list for saving if it changed. It does not wait for the disk.
+func (k *AddressKeeper) News(n feed.News) {
 	now := cluster.MembersIn(&n.State.Machines)
 	if len(now) == 0 || slices.Equal(now, k.last) {
 		return
@@ -38,8 +39,8 @@ func (k *lastKnown) news(n feed.News) {
 	k.next <- now
 }
 
-// run saves queued lists until ctx is done.
-func (k *lastKnown) run(ctx context.Context) {
+// Run saves queued lists until ctx is done.
+func (k *AddressKeeper) Run(ctx context.Context) {
 	for {
 		select {
 		case <-ctx.Done():

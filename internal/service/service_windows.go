@@ -1,4 +1,4 @@
-package main
+package service
 
 import (
 	"context"
@@ -9,37 +9,39 @@ import (
 	"golang.org/x/sys/windows/svc"
 )
 
-// serviceName begins the name of each product's service. Windows ignores the name that a service
+// Name begins the name of each product's service. Windows ignores the name that a service
 // with a process of its own gives itself.
-const serviceName = "Okienko"
+const Name = "Okienko"
 
-// serviceManager is the parent of every service's process.
-const serviceManager = "services.exe"
+// Manager is the parent of every service's process.
+const Manager = "services.exe"
 
 // handOverFor is how long Windows is asked to wait while the member transfers its leadership and
 // its vote.
 const handOverFor = 10_000 // milliseconds
 
-// windowsService runs a subcommand until Windows stops the service or shuts down.
+// windowsService runs a program until Windows stops the service or shuts down.
 type windowsService struct {
-	do  func(context.Context) error
-	err error
+	do       func(context.Context) error
+	exitCode func(error) int
+	err      error
 }
 
-// asService runs do, as a service if Windows started the program as one.
-func asService(do func(context.Context) error) error {
-	all, err := processes()
+// Run runs do, as a service if Windows started the program as one. Windows is told the exit code of
+// its error.
+func Run(do func(context.Context) error, exitCode func(error) int) error {
+	all, err := Processes()
 	if err != nil {
 		return err
 	}
 	// svc.IsWindowsService also asks for session 0, which Wine's services are not in.
-	if all[all[uint32(os.Getpid())].parent].name != serviceManager {
+	if all[all[uint32(os.Getpid())].Parent].Name != Manager {
 		ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGINT, syscall.SIGTERM)
 		defer stop()
 		return do(ctx)
 	}
-	s := &windowsService{do: do}
-	if err := svc.Run(serviceName, s); err != nil {
+	s := &windowsService{do: do, exitCode: exitCode}
+	if err := svc.Run(Name, s); err != nil {
 		return err
 	}
 	return s.err
@@ -59,7 +61,7 @@ func (s *windowsService) Execute(_ []string, asked <-chan svc.ChangeRequest, tel
 		case s.err = <-ended:
 			// Windows restarts only a service that fails, and one whose program was replaced ends well.
 			if s.err != nil || ctx.Err() == nil {
-				return true, uint32(exitCode(s.err))
+				return true, uint32(s.exitCode(s.err))
 			}
 			return false, 0
 		case c := <-asked:
