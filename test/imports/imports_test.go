@@ -32,6 +32,7 @@ var rules = []struct {
 	{"okienko/cluster/member", []string{fyne, "okienko/apps", "okienko/internal/screen"}, "a member has no screen"},
 	{"okienko/apps/member", []string{fyne, "okienko/internal/screen"}, "a member has no screen"},
 	{"okienko/apps/watchdog", []string{fyne, raft, bolt}, "what crashes a window or a member must not crash the watchdog"},
+	{"okienko/apps/web/", []string{fyne, "okienko/cluster/member", "okienko/cluster/vault", raft, bolt}, "what faces the internet has no screen, no log and no keys"},
 	{"okienko/widgets/", []string{"okienko/office", "okienko/cluster", fyneApp}, "widgets draw plain values"},
 	{"okienko/sounds", []string{"okienko/", oto}, "sound is computed without a device"},
 	{"okienko/internal/phrase", []string{"okienko/", fyne}, "a text is plain data"},
@@ -149,7 +150,7 @@ func list(t *testing.T, format string) map[string][]string {
 
 func TestProgramsContainNoTestCode(t *testing.T) {
 	deps := list(t, "{{.ImportPath}} {{join .Deps \" \"}}")
-	for _, app := range []string{"admin", "desk", "hall", "kiosk", "member", "watchdog"} {
+	for _, app := range []string{"admin", "desk", "hall", "kiosk", "member", "watchdog", "web"} {
 		program := "okienko/apps/" + app
 		if bad := reached(program, deps[program], []string{"okienko/test"}); len(bad) > 0 || len(deps[program]) == 0 {
 			t.Errorf("%s reaches %d packages, and among them %v", program, len(deps[program]), bad)

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"crypto/tls"
+	"fmt"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/time/rate"
+)
+
+// renewBy is how long before its end a certificate is complained about.
+const renewBy = 14 * 24 * time.Hour
+
+// certificate is the one for HTTPS. Its files are read again while visitors come, so that a renewal
+// needs no restart.
+type certificate struct {
+	chainFile, keyFile string
+	log                *slog.Logger
+	inUse              atomic.Pointer[tls.Certificate]
+
+	look, unreadable, ending rate.Sometimes
+}
+
+func loadCertificate(chainFile, keyFile string, log *slog.Logger) (*certificate, error) {
+	c := &certificate{
+		chainFile: chainFile, keyFile: keyFile, log: log, look: rate.Sometimes{Interval: time.Second},
+		unreadable: rate.Sometimes{Interval: time.Hour}, ending: rate.Sometimes{Interval: 24 * time.Hour},
+	}
+	return c, c.read()
+}
+
+func (c *certificate) read() error {
+	pair, err := tls.LoadX509KeyPair(c.chainFile, c.keyFile)
+	if err != nil {
+		return fmt.Errorf("read the certificate %s and its key %s: %w. They must be PEM files that belong together, without a password, and readable by this user",
+			c.chainFile, c.keyFile, err)
+	}
+	if old := c.inUse.Swap(&pair); old == nil || !old.Leaf.Equal(pair.Leaf) {
+		c.log.Info("the certificate for HTTPS was read", "names", pair.Leaf.DNSNames, "until", pair.Leaf.NotAfter)
+	}
+	if time.Until(pair.Leaf.NotAfter) < renewBy {
+		c.ending.Do(func() {
+			c.log.Warn("renew the certificate for HTTPS", "file", c.chainFile, "until", pair.Leaf.NotAfter)
+		})
+	}
+	return nil
+}
+
+// get returns the newest certificate that could be read. During a renewal the two files may not match.
+func (c *certificate) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+	c.look.Do(func() {
+		if err := c.read(); err != nil {
+			c.unreadable.Do(func() { c.log.Warn("the earlier certificate for HTTPS stays in use", "error", err) })
+		}
+	})
+	return c.inUse.Load(), nil
+}

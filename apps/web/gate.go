@@ -1,0 +1,92 @@
+package main
+
+import (
+	"log/slog"
+	"net"
+	"net/netip"
+	"slices"
+	"sync"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"okienko/internal/config"
+)
+
+// maxPerVisitor is the number of connections that one address may hold. The phones in a waiting
+// room may share one.
+const maxPerVisitor = 500
+
+// gate is a listener that gives plain HTTP only to the proxies, and no other address all the
+// connections.
+type gate struct {
+	net.Listener
+	web       *config.Web
+	log       *slog.Logger
+	most      int
+	complaint rate.Sometimes
+
+	mu   sync.Mutex // guards open
+	open map[netip.Prefix]int
+}
+
+func newGate(l net.Listener, w *config.Web, log *slog.Logger) *gate {
+	return &gate{
+		Listener: l, web: w, log: log, most: maxPerVisitor,
+		complaint: rate.Sometimes{Interval: time.Hour}, open: make(map[netip.Prefix]int),
+	}
+}
+
+// Accept returns the next connection that is let in.
+func (g *gate) Accept() (net.Conn, error) {
+	for {
+		c, err := g.Listener.Accept()
+		if err != nil {
+			return nil, err
+		}
+		if admitted := g.admit(c); admitted != nil {
+			return admitted, nil
+		}
+		c.Close()
+	}
+}
+
+func (g *gate) admit(c net.Conn) net.Conn {
+	from := c.RemoteAddr().(*net.TCPAddr).AddrPort().Addr().Unmap().WithZone("")
+	if slices.ContainsFunc(g.web.Proxies, func(p netip.Prefix) bool { return p.Contains(from) }) {
+		return c
+	}
+	if g.web.Certificate == "" {
+		g.complaint.Do(func() {
+			g.log.Warn(`plain HTTP was refused. If this is the reverse proxy, list it under "proxies"`, "from", from)
+		})
+		return nil
+	}
+	visitor, _ := from.Prefix(min(from.BitLen(), 64)) // one IPv6 subscriber has a whole network
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.open[visitor] == g.most {
+		return nil
+	}
+	g.open[visitor]++
+	return counted{c, sync.OnceFunc(func() { g.leave(visitor) })}
+}
+
+func (g *gate) leave(visitor netip.Prefix) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.open[visitor]--; g.open[visitor] == 0 {
+		delete(g.open, visitor)
+	}
+}
+
+// counted is a connection that gives its place back.
+type counted struct {
+	net.Conn
+	leave func()
+}
+
+func (c counted) Close() error {
+	c.leave()
+	return c.Conn.Close()
+}

@@ -1,0 +1,117 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"strings"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/config"
+	"okienko/internal/enrol"
+	"okienko/internal/identity"
+)
+
+// How often a waiting program looks whether its machine has joined, and tries the answer file.
+const (
+	lookEvery = 500 * time.Millisecond
+	tryEvery  = 10 * time.Second
+)
+
+// longestCode tells a short code, however it is spaced, from the text of an invitation.
+const longestCode = 20
+
+// joinByHand joins with what was typed.
+func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
+	m, err := readMachine(file)
+	if err != nil {
+		return err
+	}
+	a := config.Answers{Invitation: typed, SetAside: aside}
+	if len(typed) <= longestCode {
+		a.Invitation, a.Code = "", typed
+	}
+	if at != "" {
+		a.At = strings.Split(at, ",")
+	}
+	return join(ctx, m, a)
+}
+
+// awaitJoining returns once the machine belongs to an office, by the answer file or by -join.
+func awaitJoining(ctx context.Context, m config.Machine, answers string, log *slog.Logger) error {
+	var tried time.Time
+	for said := ""; m.Joins && !identity.Belongs(m); {
+		if time.Since(tried) > tryEvery {
+			err := joinByAnswers(ctx, m, answers)
+			if tried = time.Now(); err != nil && err.Error() != said {
+				said = err.Error()
+				log.Warn("this machine belongs to no office, and waits", "error", err)
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-time.After(lookEvery):
+		}
+	}
+	return nil
+}
+
+func joinByAnswers(ctx context.Context, m config.Machine, file string) error {
+	a, err := config.ReadAnswers(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("run okienko-web -join with the manager's code, or put an answer file at %s", file)
+	}
+	if err == nil {
+		err = join(ctx, m, a)
+	}
+	if err == nil {
+		_ = os.Remove(file) // on Linux only root can
+	}
+	return err
+}
+
+func join(ctx context.Context, m config.Machine, a config.Answers) error {
+	request, err := enrol.Read(a)
+	switch {
+	case err != nil:
+		return err
+	case !m.Joins:
+		return errors.New("this machine has its keys from files: to join by a code, take id, members and keys out of its machine file")
+	case request.Role() != "" && request.Role() != program:
+		return fmt.Errorf("the invitation is for the role %s: ask the manager for one for the web pages", request.Role())
+	}
+	if err := leave(m, a.SetAside); err != nil {
+		return err
+	}
+	papers, err := request.Send(ctx, m)
+	if err != nil {
+		return err
+	}
+	if papers.Role != program { // its key must not stay on a machine that faces the internet
+		return errors.Join(fmt.Errorf("the code was for the role %s: have the manager remove %q, and ask for a code for the web pages",
+			papers.Role, papers.Name), os.RemoveAll(m.Identity))
+	}
+	return enrol.Keep(m, papers)
+}
+
+// leave sets the data of an earlier office aside, if that was asked for or the office has removed
+// the machine.
+func leave(m config.Machine, asked bool) error {
+	if !joining.Belongs(m.Data) {
+		return nil
+	}
+	if !asked && !joining.Folder(m.Identity).Removed() {
+		return fmt.Errorf("%s holds the data of an office: to leave it, add -set-aside. Nothing was changed", m.Data)
+	}
+	kept, err := joining.SetAside(m.Data, time.Now())
+	if err != nil {
+		return fmt.Errorf("%w. Is the program still running? End it first", err)
+	}
+	fmt.Printf("The old data is kept in %s.\n", kept)
+	return nil
+}

@@ -1,0 +1,128 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"okienko/apps/web/site"
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/clock"
+	"okienko/internal/config"
+	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/internal/logfile"
+	"okienko/internal/remote"
+	"okienko/internal/version"
+	"okienko/office/machines"
+)
+
+// link is the program's connection to the office, with the pages that use it.
+type link struct {
+	pages *site.Site
+
+	machine     config.Machine
+	log         *slog.Logger
+	identity    *cluster.Identity
+	credentials cluster.Credentials
+	seat        *os.File
+	client      *cluster.Client
+	end         context.CancelCauseFunc // ends the program's run
+
+	due      atomic.Pointer[machines.ReportMachine] // nil while the register is up to date
+	clockOff atomic.Int64
+
+	cancel context.CancelFunc
+	done   sync.WaitGroup
+}
+
+// connect starts the client, and what keeps its certificate, addresses and reports up to date.
+func connect(ctx context.Context, m config.Machine, log *slog.Logger, end context.CancelCauseFunc) (*link, error) {
+	l := &link{machine: m, log: log, end: end}
+	if err := l.loadIdentity(); err != nil {
+		return nil, err
+	}
+	members := append(identity.Members(l.machine), identity.LastKnown(m).Read()...)
+	addresses := identity.NewAddressKeeper(m, log)
+	renewal := &cluster.Renewal{Credentials: l.credentials, Seeds: members, Identity: l.identity, Log: log}
+	l.client = cluster.Open(cluster.ClientConfig{
+		Identity: l.identity, Members: members, Log: log, Beacon: true, Clock: clock.Now,
+		News:    func(n feed.News) { addresses.News(n); renewal.News(n); l.news(n) },
+		Contact: func(c feed.Contact) { renewal.Contact(c); l.contact(c) },
+	})
+	l.pages = site.New(site.Config{Client: l.client, Log: log, TrustedProxies: m.Web.Proxies, Statement: site.Statement(m.Web.Statement)})
+	reporter := &cluster.Reporter{Ask: l.client.Ask, Data: m.Data, Status: l.status, Restart: func() { end(errRestart) }}
+	ctx, l.cancel = context.WithCancel(ctx)
+	for _, run := range []func(context.Context){addresses.Run, renewal.Run, reporter.Run, l.reportVersion, l.pages.Run} {
+		l.done.Go(func() { run(ctx) })
+	}
+	return l, nil
+}
+
+func (l *link) loadIdentity() (err error) {
+	if l.identity, l.credentials, err = identity.Load(&l.machine); err != nil {
+		return fmt.Errorf("%w. Make the keys with \"okienko-member keys\" where office.key is, or join by a code", err)
+	}
+	if role := l.identity.Self().Role; role != machines.Web {
+		return fmt.Errorf("the certificate of %s has the role %s, which may read the whole office: give the web program one of its own", l.machine.ID, role)
+	}
+	if err := identity.KeepIncarnation(l.identity, l.machine.Data, l.log.Warn); err != nil {
+		return err
+	}
+	logfile.KeepCrashes(l.machine.Data, program) // only now: Windows cannot set a folder aside that has an open file
+	l.seat = identity.TakeSeat(l.identity, l.machine.Data, program)
+	return nil
+}
+
+func (l *link) close() {
+	l.cancel()
+	l.client.Close()
+	l.done.Wait()
+	_ = l.seat.Close() // nil without a seat
+}
+
+func (l *link) news(n feed.News) {
+	if report, needed := l.identity.Report(&n.State.Machines, version.Text()); needed {
+		l.due.Store(&report)
+	} else {
+		l.due.Store(nil)
+	}
+}
+
+// reportVersion tells the register this program's version, for which the feature level waits.
+func (l *link) reportVersion(ctx context.Context) {
+	for {
+		if report := l.due.Load(); report != nil {
+			_, _ = l.client.Do(ctx, *report) // it stays due until the register has it
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(time.Second):
+		}
+	}
+}
+
+var errRemoved = errors.New("the office has removed this machine. To serve pages again, join with a new code or make new keys")
+
+func (l *link) contact(c feed.Contact) {
+	l.clockOff.Store(int64(c.ClockOff))
+	if c.Trouble != feed.Removed {
+		return
+	}
+	var err error
+	if l.machine.Joins {
+		err = l.credentials.SaveRemoval(joining.ReasonRemoved)
+	}
+	l.end(errors.Join(errRemoved, err))
+}
+
+func (l *link) status() remote.Status {
+	return remote.Status{Program: program, ClockOff: time.Duration(l.clockOff.Load())}
+}

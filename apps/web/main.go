@@ -1,0 +1,109 @@
+// Command okienko-web serves the office's public pages: a ticket's page, the office now, and
+// appointments. It is a client of the office that gets only what is public.
+//
+//	okienko-web -join 123-456-789 -at 10.0.0.5:7411 [MACHINE-FILE]
+//	okienko-web [MACHINE-FILE]
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"log/slog"
+	"os"
+	_ "time/tzdata" // Windows brings no time zones
+
+	"okienko/internal/cmdline"
+	"okienko/internal/config"
+	"okienko/internal/logfile"
+	"okienko/internal/machinefile"
+	"okienko/internal/replaced"
+	"okienko/internal/service"
+	"okienko/internal/version"
+	"okienko/office/machines"
+)
+
+// program names the log, the seat and the reports to the manager.
+const program = string(machines.Web)
+
+func main() {
+	code := flag.String("join", "", "join the office with the manager's short code or invitation, and end")
+	at := flag.String("at", "", "with -join: where the office answers, host:port; several with commas")
+	aside := flag.Bool("set-aside", false, "with -join: leave the present office; its data is kept")
+	installed := flag.Bool("service", false, "end when an upgrade replaces the program, so that the system starts the new one")
+	cmdline.Parse("okienko-web", "[MACHINE-FILE]", "Serves the office's public web pages. Without a file it reads "+machinefile.Web()+".")
+	if flag.NArg() > 1 {
+		flag.Usage()
+		os.Exit(2)
+	}
+	file := cmp.Or(flag.Arg(0), machinefile.Web())
+	err := service.Run(func(ctx context.Context) error {
+		if *code != "" {
+			return joinByHand(ctx, file, *code, *at, *aside)
+		}
+		if self, err := os.Executable(); *installed && err == nil {
+			ctx = replaced.Until(ctx, self)
+		}
+		return run(ctx, file)
+	}, func(error) int { return 1 })
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+// errRestart ends a run on the manager's order.
+var errRestart = errors.New("the manager has ordered a restart")
+
+// run serves until ctx is done. A restart reads the machine file again.
+func run(ctx context.Context, file string) error {
+	for {
+		m, err := readMachine(file)
+		if err != nil {
+			// A Windows service has no standard error.
+			logfile.Logger(logfile.Open(machinefile.DataBeside(file), program)).Error("cannot start", "error", err)
+			return err
+		}
+		if err := os.MkdirAll(m.Data, 0o700); err != nil {
+			return fmt.Errorf("make the data folder: %w. Name one that this user may write under \"data\" in %s", err, file)
+		}
+		log := logfile.New(m.Data, program)
+		log.Info("started", "version", version.Text())
+		switch err := runOnce(ctx, file, m, log); {
+		case ctx.Err() != nil:
+			return nil
+		case !errors.Is(err, errRestart):
+			logfile.Logger(logfile.Open(m.Data, program)).Error("cannot serve", "error", err)
+			return err
+		}
+	}
+}
+
+func runOnce(ctx context.Context, file string, m config.Machine, log *slog.Logger) error {
+	s, err := listen(m.Web, log) // before joining, so that a mistake in it shows at once
+	if err != nil {
+		return err
+	}
+	defer s.close()
+	ctx, end := context.WithCancelCause(ctx)
+	defer end(nil)
+	if err := awaitJoining(ctx, m, machinefile.AnswersBeside(file), log); err != nil {
+		return err
+	}
+	l, err := connect(ctx, m, log, end)
+	if err != nil {
+		return err
+	}
+	defer l.close()
+	return s.serve(ctx, l.pages)
+}
+
+func readMachine(file string) (config.Machine, error) {
+	m, err := config.ReadMachine(file)
+	if err == nil && m.Web == nil {
+		err = fmt.Errorf("%s has no section \"web\": give the web program a machine file of its own, with \"web: {}\" at least", file)
+	}
+	return m, err
+}

@@ -1,0 +1,96 @@
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"fmt"
+	"log"
+	"log/slog"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"golang.org/x/net/netutil"
+
+	"okienko/internal/config"
+)
+
+// Limits against slow and greedy visitors. A live page extends its own write deadline.
+const (
+	headerFor   = 10 * time.Second // also for the TLS handshake
+	requestFor  = 20 * time.Second
+	responseFor = time.Minute
+	idleFor     = time.Minute
+	maxHeader   = 16 << 10
+	maxVisitors = 10_000 // connections; more wait to be accepted
+)
+
+// finishFor is how long requests may take to finish when the program ends. Live pages never do;
+// they reconnect.
+const finishFor = 2 * time.Second
+
+// server is the public port.
+type server struct {
+	listener net.Listener
+	http     *http.Server
+	log      *slog.Logger
+}
+
+// listen opens the port. Nothing is answered before serve.
+func listen(w *config.Web, logger *slog.Logger) (*server, error) {
+	s := &server{log: logger, http: &http.Server{
+		ReadHeaderTimeout: headerFor, ReadTimeout: requestFor, WriteTimeout: responseFor, IdleTimeout: idleFor,
+		MaxHeaderBytes: maxHeader, ErrorLog: log.New(faultsOnly{logger}, "", 0),
+	}}
+	if w.Certificate != "" {
+		c, err := loadCertificate(w.Certificate, w.Key, logger)
+		if err != nil {
+			return nil, err
+		}
+		s.http.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.get}
+	}
+	listener, err := net.Listen("tcp", w.Listen)
+	if err != nil {
+		return nil, fmt.Errorf("%w. End the program that uses this port, or write another address under \"listen\" in the section \"web\"", err)
+	}
+	s.listener = netutil.LimitListener(newGate(listener, w, logger), maxVisitors)
+	return s, nil
+}
+
+// serve answers requests until ctx is done, and returns its cause.
+func (s *server) serve(ctx context.Context, pages http.Handler) error {
+	s.http.Handler = pages
+	scheme, accept := "http", s.http.Serve
+	if s.http.TLSConfig != nil {
+		scheme, accept = "https", func(l net.Listener) error { return s.http.ServeTLS(l, "", "") }
+	}
+	s.log.Info("the pages are served", "address", scheme+"://"+s.listener.Addr().String()+"/")
+	failed := make(chan error, 1)
+	go func() { failed <- accept(s.listener) }()
+	select {
+	case err := <-failed:
+		return fmt.Errorf("serve the pages: %w", err)
+	case <-ctx.Done():
+	}
+	finishing, cancel := context.WithTimeout(context.Background(), finishFor)
+	defer cancel()
+	_ = s.http.Shutdown(finishing) // what is left is cut off
+	_ = s.http.Close()
+	return context.Cause(ctx)
+}
+
+func (s *server) close() { _ = s.listener.Close() }
+
+// faultsOnly logs the HTTP server's messages about visitors only for debugging: they hold addresses,
+// and anybody could fill the log with them.
+type faultsOnly struct{ log *slog.Logger }
+
+func (f faultsOnly) Write(line []byte) (int, error) {
+	level, text := slog.LevelDebug, strings.TrimSpace(string(line))
+	if strings.Contains(text, ": panic serving") || strings.HasPrefix(text, "http: Accept error") {
+		level = slog.LevelError
+	}
+	f.log.Log(context.Background(), level, text)
+	return len(line), nil
+}
