@@ -3,7 +3,7 @@
 GO    ?= go
 BIN   := build/bin
 RACE  := build/race
-APPS  := kiosk desk hall admin watchdog
+APPS  := kiosk desk hall admin watchdog web
 
 # .ci/setup puts Go into build/go when the system's is too old.
 export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
@@ -73,7 +73,7 @@ ALONE = ./sounds/device ./cluster/member ./test/chaos ./test/month
 SEQUENTIAL = TestDamagedFiles
 
 # The rest mostly waits for timeouts.
-WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./test/lab,$(PACKAGES))
+WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./test/browser ./test/lab,$(PACKAGES))
 
 .DEFAULT_GOAL := help
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
@@ -84,16 +84,17 @@ endif
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: $(if $(DISPLAY),,setup-test) build ## start the example office: three members, kiosk, desk and hall
+run: $(if $(DISPLAY),,setup-test) build ## start the example office: three members, kiosk, desk, hall and web pages
 	@$(GO) run -tags $(FINAL) ./examples/morning $(if $(DISPLAY),,-headless)
 
 test: setup-test programs-to-test ## every test, real programs included
 	@$(MAKE) --no-print-directory -j2 test-realtime test-background
 
-# In test/e2e the race detector watches the programs, not the test, which only reads pictures.
+# In test/e2e the race detector watches the programs, not the test, which only reads pictures. In
+# test/browser the work is Chromium's, which misses its deadlines at a low priority.
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@$(TEST) -timeout 30m -parallel 2 ./test/e2e
+	@$(TEST) -timeout 30m -p 1 -parallel 2 ./test/e2e ./test/browser
 	@$(TEST_RACE) -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(ALONE)
 	@$(TEST_RACE) -timeout 20m -p 3 -parallel 4 $(WAITING)
 

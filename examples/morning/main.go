@@ -1,6 +1,6 @@
 // Command morning runs the example office on one machine: three members, each with its own data
-// folder and address, and three windows. With a display it runs until stopped. Without one it
-// simulates a short morning and saves screenshots, tickets and sound.
+// folder and address, three windows and the web program. With a display it runs until stopped.
+// Without one it simulates a short morning and saves screenshots, tickets, sound and a ticket's page.
 //
 //	go run ./examples/morning [-headless]
 package main
@@ -25,6 +25,7 @@ const (
 	officeFile = "examples/lesznowola/office.yaml"
 	runFolder  = "build/run"
 	demoFolder = "build/demo"
+	ticketPage = "ticket.html" // in demoFolder
 )
 
 func main() {
@@ -59,7 +60,7 @@ func prepare(folder string, open func(string) (*lab.Lab, error)) (*lab.Lab, *lab
 	if err != nil {
 		return nil, nil, err
 	}
-	o, err := l.Office(lab.Settings{Programs: paths[0], OfficeFile: paths[1], Printer: "folder:tickets", Desk: 3})
+	o, err := l.Office(lab.Settings{Programs: paths[0], OfficeFile: paths[1], Printer: "folder:tickets", Desk: 3, Web: true})
 	return l, o, err
 }
 
@@ -81,7 +82,10 @@ func onScreen(ctx context.Context) error {
 	if err := o.OpenDay(ctx); err != nil {
 		return err
 	}
-	fmt.Printf("The office is open. Tickets are printed to %s/tickets.\n", runFolder)
+	if _, err := o.StartWeb(ctx); err != nil {
+		return fmt.Errorf("%w\nWhat the web program said is in %s/web.log", err, runFolder)
+	}
+	fmt.Printf("The office is open. Tickets are printed to %s/tickets.\nIts web pages are at %s\n", runFolder, o.WebURL())
 	fmt.Println("Close the windows, or press Ctrl+C here, to end it.")
 	return untilClosed(ctx, windows)
 }
@@ -140,6 +144,7 @@ func withoutScreen(ctx context.Context) error {
 	if err := paste(demoFolder); err != nil {
 		return err
 	}
-	fmt.Printf("Pictures: %s/*.png\nTickets:  %s/tickets/*.png\nSound:    %s/hall.wav\n", demoFolder, demoFolder, demoFolder)
+	fmt.Printf("Pictures: %s/*.png\nTickets:  %s/tickets/*.png\nSound:    %s/hall.wav\nPage:     %s/%s\n",
+		demoFolder, demoFolder, demoFolder, demoFolder, ticketPage)
 	return nil
 }

@@ -4,6 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
 
 	"okienko/office"
 	"okienko/office/plan"
@@ -30,6 +33,7 @@ func (m *morning) play(ctx context.Context) error {
 		{"The office opens", m.opens},
 		{"A clerk signs in", m.signIn},
 		{"Residents take tickets", m.residents},
+		{"A resident follows a ticket on the web", m.follows},
 		{"The clerk calls", m.calls},
 		{"In English, in Ukrainian, with contrast and large letters", m.looks},
 		{"The leader loses its power, and the office goes on", m.leaderDies},
@@ -138,6 +142,28 @@ func (m *morning) residents(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// follows starts the web program, and saves the page to which the newest ticket's code leads.
+func (m *morning) follows(ctx context.Context) error {
+	if _, err := m.StartWeb(ctx); err != nil {
+		return err
+	}
+	state, err := m.Observer.State(ctx)
+	if err != nil {
+		return err
+	}
+	ticket := state.Queue.Tickets[len(state.Queue.Tickets)-1]
+	url := state.Queue.Plan.StatusPage() + queue.StatusCode(ticket.ID)
+	var page string
+	if err := lab.Until(ctx, "the page of "+ticket.Number(), func() bool {
+		page, err = lab.Page(ctx, url)
+		return err == nil && strings.Contains(page, ticket.Number())
+	}); err != nil {
+		return err
+	}
+	fmt.Printf("  %s shows %s\n", url, ticket.Number())
+	return os.WriteFile(filepath.Join(m.Dir, ticketPage), []byte(page), 0o600)
 }
 
 func (m *morning) calls(ctx context.Context) error {

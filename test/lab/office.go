@@ -34,6 +34,7 @@ type Office struct {
 	*Lab
 	Programs               string // folder of the programs
 	FrontDoor, Clerk, Hall *Machine
+	Web                    *Machine // nil without Settings.Web; it has no member
 	Observer               *Observer
 }
 
@@ -43,6 +44,7 @@ type Settings struct {
 	OfficeFile string
 	Printer    string // of the kiosk, as in its machine file
 	Desk       int    // number of the clerk's desk
+	Web        bool   // add a machine for StartWeb, to which the tickets lead
 }
 
 // Office writes the files of an office of three machines and makes their keys.
@@ -63,6 +65,16 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 		}
 		fmt.Fprintf(&members, "  %s: %s\n", id, address)
 	}
+	if s.Web {
+		var err error
+		if s.OfficeFile, err = o.prepareWeb(s.OfficeFile); err != nil {
+			return nil, err
+		}
+		text := fmt.Sprintf("id: web\ndata: %s\nkeys: %s\nmembers:\n%sweb:\n  listen: %s\n", o.Web.Data, o.keys(), members.String(), o.Web.Address)
+		if err := os.WriteFile(o.Web.File, []byte(text), 0o600); err != nil {
+			return nil, err
+		}
+	}
 	for i, m := range three {
 		text := fmt.Sprintf("id: %s\noffice: %s\ndata: %s\nkeys: %s\nmembers:\n%s%s",
 			(*m).ID, s.OfficeFile, (*m).Data, o.keys(), members.String(), sections[i])
@@ -72,7 +84,7 @@ func (l *Lab) Office(s Settings) (*Office, error) {
 	}
 	return o, cluster.MakeKeys(o.keys(), []cluster.Named{
 		{ID: "front-door", Role: machines.Kiosk}, {ID: "office-1", Role: machines.Desk}, {ID: "hall", Role: machines.Hall},
-		{ID: observer, Role: machines.Admin},
+		{ID: observer, Role: machines.Admin}, {ID: "web", Role: machines.Web},
 	}, time.Now())
 }
 
