@@ -1,9 +1,11 @@
 package office_test
 
 import (
+	"slices"
 	"testing"
 
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -80,5 +82,28 @@ func TestOnlyTheManagerChangesTheOffice(t *testing.T) {
 	}
 	if office.May("a", "stranger", queue.CallNext{}) {
 		t.Error("a role that nobody knows calls")
+	}
+}
+
+// The web program faces the internet, so each new command needs a decision here.
+func TestCommandsTheWebMaySend(t *testing.T) {
+	allowed := []string{
+		"give_up_online", "postpone", "hold_place", "book_place", "confirm_booking", "move_booking", "cancel_booking", "wait_for_earlier", "decline_earlier",
+	}
+	for _, c := range office.Commands() {
+		listed := slices.Contains(allowed, c.Kind())
+		if may := office.May("web", machines.Web, c); may != listed {
+			t.Errorf("the web may give %s: %v", c.Kind(), may)
+		}
+		for _, role := range machines.Roles() {
+			if listed && office.May("a", role, c) {
+				t.Errorf("a %s gives %s as a resident, which needs no right", role, c.Kind())
+			}
+		}
+	}
+	for _, c := range []office.Command{booking.Move{ByStaff: true}, booking.Cancel{ByStaff: true}, booking.Arrive{Machine: "web"}} {
+		if office.May("web", machines.Web, c) || !office.May("web", machines.Desk, c) {
+			t.Errorf("%#v is not for desks alone", c)
+		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 
 // Version is the first byte of every encoded summary. A summary of another version is rebuilt from
 // its day.
-const Version = 2
+const Version = 3
 
 // ErrVersion indicates that a summary has a different version.
 var ErrVersion = errors.New("the summary is of another version")
@@ -45,6 +45,10 @@ func (s Summary) Encode() []byte {
 	w.number(len(s.Done))
 	for _, d := range s.Done {
 		w.numbers(d.Visit, d.Service, d.Department, d.Count)
+	}
+	w.number(len(s.Appointments))
+	for _, a := range s.Appointments {
+		w.numbers(a.Service, a.Department, a.Source, a.Hour, int(a.Turnout))
 	}
 	return w
 }
@@ -119,6 +123,9 @@ func (s *Summary) Decode(b []byte) error {
 	})
 	s.Done = list(&r, s.Done, func(d *Done) {
 		d.Visit, d.Service, d.Department, d.Count = r.below(len(s.Visits)), r.word(), r.word(), r.number()
+	})
+	s.Appointments = list(&r, s.Appointments, func(a *Appointment) {
+		a.Service, a.Department, a.Source, a.Hour, a.Turnout = r.word(), r.word(), r.word(), r.below(24), Turnout(r.below(int(turnouts)))
 	})
 	if r.bad || r.left() > 0 {
 		return fmt.Errorf("read the summary of a day: %w", errShort)

@@ -63,6 +63,11 @@ func (f *Fold) Add(s *Summary) {
 			d.orRest(d.ofDone(&s.Visits[one.Visit], one)).Did(one)
 		}
 	}
+	for _, a := range s.Appointments {
+		if d.asked(a.Department) {
+			d.orRest(d.ofAppointment(a)).Appointment(a)
+		}
+	}
 	f.queue.add(&d.length)
 }
 

@@ -42,6 +42,7 @@ var recalled = queue.Recall{}.Kind()
 // remarks lists the kinds of move that do not affect the figures.
 var remarks = map[string]bool{
 	queue.TicketNoted{}.Kind(): true, queue.FinishCorrected{}.Kind(): true, queue.TicketFavoured{}.Kind(): true, queue.FavourEnded{}.Kind(): true,
+	queue.TicketPostponed{}.Kind(): true,
 }
 
 // begins lists the kinds of move that start a ticket's next leg. If the ticket had only been

@@ -17,6 +17,8 @@ type Summary struct {
 	Presence []Presence
 	Done     []Done
 
+	Appointments []Appointment
+
 	Departments, Services, Desks []Name
 }
 
@@ -104,5 +106,6 @@ func Summarize(d history.Day, zone *time.Location, now queue.Moment) Summary {
 	}
 	b.overtakings(d.Tickets)
 	b.presence(d)
+	b.appointments(d)
 	return b.sum
 }

@@ -31,6 +31,11 @@ type Counts struct {
 	Done        int `json:"done,omitempty"`
 	NotPossible int `json:"not_possible,omitempty"`
 	Services    int `json:"services,omitempty"` // services of any kind done in all visits
+
+	// Appointments, by turnout.
+	OnTime  int `json:"on_time,omitempty"`
+	Late    int `json:"late,omitempty"`
+	NoShows int `json:"no_shows,omitempty"`
 }
 
 // NotRecorded returns the number of served visits without a recorded outcome.
@@ -155,6 +160,9 @@ func (c *Counts) merge(o Counts) {
 	c.Done += o.Done
 	c.NotPossible += o.NotPossible
 	c.Services += o.Services
+	c.OnTime += o.OnTime
+	c.Late += o.Late
+	c.NoShows += o.NoShows
 }
 
 // Figures holds the results of a tally. Durations are in seconds.

@@ -74,7 +74,7 @@ func (v Service) tooLate(class queue.Class, at, last queue.Moment) bool {
 	return ends > last && at.Add(v.plenty) > last
 }
 
-// load is the planned minutes of all live tickets, by service.
+// load is the planned minutes of all live tickets and coming appointments, by service.
 type load map[plan.ServiceID]int
 
 func expected(s *queue.State) load {
@@ -83,6 +83,9 @@ func expected(s *queue.State) load {
 		minutes[s.Plan.Services[i].ID] = s.Plan.Services[i].Minutes
 	}
 	s.Live(func(t queue.Ticket) { here[t.Service] += minutes[t.Service] })
+	for _, a := range s.Expected {
+		here[a.Service] += minutes[a.Service]
+	}
 	return here
 }
 

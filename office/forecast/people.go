@@ -20,6 +20,7 @@ func (m *model) readPeople(s *queue.State) {
 			m.place(len(m.people)-1, &t)
 		}
 	})
+	m.readAppointments(s)
 	for i := range m.lines {
 		m.inOrder(m.lines[i].people)
 	}
@@ -27,7 +28,7 @@ func (m *model) readPeople(s *queue.State) {
 
 func (m *model) read(s *queue.State, t *queue.Ticket) person {
 	absent := *t
-	absent.AbsentAt = 1
+	absent.AbsentAt, absent.Postponed = 1, 0
 	return person{
 		Candidate: s.Candidate(t), id: t.ID, calls: t.Calls, pause: int64(s.OfferedAgain(absent)), target: -1,
 		seed: m.seed.with(uint64(t.Issued)).with(uint64(t.No)),
@@ -135,6 +136,9 @@ func (m *model) estimateArrivals(s *queue.State) {
 		seen := s.Learned.Service(v.ID)
 		before := [classes]int{order.Booked: seen.Booked, order.Preferential: seen.Preferential}
 		for _, class := range []order.Class{order.Booked, order.Preferential} {
+			if class == order.Booked && len(s.Plan.OffersOf(v.ID)) > 0 {
+				continue // the calendar says who comes
+			}
 			if came := int64(before[class]) + sixteenths*today[i*classes+int(class)]; came > 0 {
 				m.line(i, class).every = (sixteenths*open + minutes(int(s.Learned.Open))) / came
 			}

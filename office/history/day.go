@@ -18,6 +18,8 @@ type Day struct {
 	Arranged queue.Arrangement  `json:"arranged,omitzero"`
 	Traced   []queue.Traced     `json:"traced,omitempty"` // audit trail of changes other than to tickets, oldest first
 
+	NoShows []queue.Appointment `json:"no_shows,omitempty"` // known once the day is closed
+
 	Tickets []Ticket `json:"-"` // encoded one per line
 }
 
@@ -69,6 +71,9 @@ func Of(p queue.PastDay) Day {
 	d := Day{
 		Date: p.Day.Date, Opens: p.Day.Opens, Closes: p.Day.Closes, Count: len(p.Tickets), Late: p.Late,
 		Attended: p.Attended, Arranged: p.Arranged, Traced: p.Traced,
+	}
+	if !p.Day.Open {
+		d.NoShows = p.Expected
 	}
 	for _, t := range p.Tickets {
 		d.count(t.Needs)

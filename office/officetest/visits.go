@@ -24,6 +24,12 @@ var visits = []sentence{
 	queueSentence(aTicket+` gives up at (.+)`, func(s *Script, w []string) queue.Command {
 		return queue.GiveUp{Ticket: s.find(w[0]).ID, Place: w[1]}
 	}),
+	queueSentence(aTicket+` gives up on its page`, func(s *Script, w []string) queue.Command {
+		return queue.GiveUpOnline{Ticket: s.find(w[0]).ID}
+	}),
+	queueSentence(aTicket+` asks for more time`, func(s *Script, w []string) queue.Command {
+		return queue.Postpone{Ticket: s.find(w[0]).ID}
+	}),
 	from(`gives `+aTicket+` up`, func(s *Script, w []string) queue.Command {
 		return queue.GiveUp{Ticket: s.find(w[1]).ID, Place: "kiosk", Machine: w[0]}
 	}),
@@ -208,6 +214,8 @@ func tellVisit(e queue.Event) string {
 		return e.Number + " corrected"
 	case queue.TicketWaitsAgain:
 		return fmt.Sprintf("%s waits again, %s", e.Number, e.Where)
+	case queue.TicketPostponed:
+		return fmt.Sprintf("%s is not called before %s", e.Number, e.Until.Time().Format("15:04"))
 	case queue.TicketNoted:
 		return e.Number + " noted"
 	case queue.TicketFavoured:

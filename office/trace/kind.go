@@ -28,10 +28,10 @@ func Kinds() []Kind {
 
 // kinds maps the first path element of About to a kind.
 var kinds = map[string]Kind{
-	"ticket": OfTickets, "desk": OfDesks, "help": OfDesks, "plan": OfPlan,
+	"ticket": OfTickets, "booking": OfTickets, "mail": OfPlan, "desk": OfDesks, "help": OfDesks, "plan": OfPlan,
 	"day": OfDays, "service": OfDays, "department": OfDays, "hall": OfDays, "history": OfDays,
 	"machine": OfComputers, "printer": OfComputers, "speech": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
-	"trace": OfLooks, "export": OfLooks,
+	"trace": OfLooks, "export": OfLooks, "contact": OfLooks,
 }
 
 // KindOf returns the category of an entry. Unknown entries count as OfComputers, so that they can

@@ -32,6 +32,7 @@ type day struct {
 	pace   float64
 	people map[queue.TicketID]*resident
 	desks  []*clerk
+	wishes []wish
 	start  queue.Moment // midnight
 }
 
@@ -61,6 +62,7 @@ func (o *Office) Day(pace float64, eyes Hooks) {
 	for i := range o.services {
 		d.arrivals(&o.services[i])
 	}
+	d.bookWishes()
 	d.agenda.run()
 	for _, c := range d.desks {
 		d.do(queue.LeaveDesk{Desk: c.id}, o.State.Now)

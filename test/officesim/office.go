@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"time"
 
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -14,6 +15,7 @@ type Office struct {
 	Setting
 	State *queue.State // as the rules know it
 
+	bookings booking.State
 	rand     *rand.Rand
 	services []service
 	clerks   []float64 // multiplier for visit durations, by desk
@@ -48,6 +50,9 @@ func NewOffice(seed uint64, s Setting) *Office {
 	}
 	for i := range s.Departments {
 		o.department(&p, i)
+	}
+	if s.WouldBook > 0 {
+		o.offerAppointments(&p)
 	}
 	o.must(queue.AdoptPlan{Plan: p}, queue.At(o.date))
 	return o

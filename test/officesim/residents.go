@@ -16,6 +16,10 @@ func (d *day) arrivals(s *service) {
 			if t += time.Duration(d.rand.ExpFloat64() / rate); t >= from+time.Hour {
 				break
 			}
+			if d.WouldBook > 0 && d.rand.Float64() < d.WouldBook {
+				d.wishes = append(d.wishes, wish{s, d.at(t)})
+				continue
+			}
 			d.agenda.schedule(d.at(t), func(at queue.Moment) { d.arrive(s, at) })
 		}
 	}
@@ -23,8 +27,7 @@ func (d *day) arrivals(s *service) {
 
 // arrive simulates a resident at the kiosk.
 func (d *day) arrive(s *service, at queue.Moment) {
-	d.made++
-	id := queue.TicketID(fmt.Sprintf("%032x", d.made))
+	id := d.newTicket()
 	ask := queue.IssueTicket{Ticket: id, Service: s.ID, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "kiosk"}
 	switch dice := d.rand.Float64(); {
 	case dice < d.Preferential:
@@ -35,10 +38,19 @@ func (d *day) arrive(s *service, at queue.Moment) {
 	if ask.Class == queue.Ordinary && d.rand.Float64() < d.balkProbability(s, at) {
 		return // sees how many wait, and comes another day
 	}
-	if _, ok := d.do(ask, at); !ok {
-		return
+	if _, ok := d.do(ask, at); ok {
+		d.admit(s, id, at, at)
 	}
-	r := &resident{service: s, gone: d.rand.Float64() < d.NoShow, since: at}
+}
+
+func (d *day) newTicket() queue.TicketID {
+	d.made++
+	return queue.TicketID(fmt.Sprintf("%032x", d.made))
+}
+
+// admit lets the holder of a new ticket wait, counted from since.
+func (d *day) admit(s *service, id queue.TicketID, since, at queue.Moment) {
+	r := &resident{service: s, gone: d.rand.Float64() < d.NoShow, since: since}
 	r.back = r.gone && d.rand.Float64() < 0.4
 	d.people[id] = r
 	if d.eyes.Issued != nil {

@@ -7,7 +7,9 @@ type Setting struct {
 	Load         float64 // demand as a fraction of clerks' time
 	Pace         float64 // multiplier for visit durations on the measured day
 	Preferential float64 // fraction of arrivals
-	Booked       float64 // fraction of arrivals
+	Booked       float64 // fraction of arrivals with an appointment made elsewhere
+	WouldBook    float64 // fraction of residents who book through the calendar if it has a place
+	WalkIn       int     // plan.Offer.WalkIn
 	NoShow       float64 // fraction absent at the first call
 }
 

@@ -1,0 +1,112 @@
+package booking_test
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/wire"
+)
+
+// randomCommand favours collisions: few people, and few times.
+func (s *scene) randomCommand(t *rapid.T) office.Command {
+	name := rapid.SampledFrom([]string{"a", "b", "c", "d", "e", "f"}).Draw(t, "who")
+	when := fmt.Sprint(rapid.IntRange(23, 25).Draw(t, "day"), " ", rapid.SampledFrom([]string{"09:00", "09:30"}).Draw(t, "time"))
+	ch := booking.Channel(rapid.Bool().Draw(t, "by staff"))
+	mail := s.Bookings.LastMail - uint64(rapid.IntRange(0, 2).Draw(t, "mail"))
+	return rapid.SampledFrom([]office.Command{
+		byStaff(name, "id-card", when), byStaff(name, "passport", when), hold(name, when),
+		booking.WaitForEarlier{Booking: id(name), Wanted: true}, booking.WaitForEarlier{Booking: id(name), Wanted: bool(ch)},
+		booking.Move{Booking: id(name), At: at(when), ByStaff: ch}, booking.Cancel{Booking: id(name), ByStaff: ch},
+		booking.Book{Booking: id(name), Contact: contact(name)}, booking.Book{Booking: id(name)}, booking.Confirm{Booking: id(name), Secret: name},
+		booking.DeclineEarlier{Booking: id(name)}, s.arrive(name), queue.PassTime{},
+		booking.ClaimMail{Mail: mail}, booking.EndMail{Mail: mail, Again: bool(ch)},
+	}).Draw(t, "command")
+}
+
+func walk(t *rapid.T, check func(*scene)) *scene {
+	s := newScene(t, twoAtOnce, func(p *plan.Plan) { p.Desks[1].Services = []plan.ServiceID{"id-card"} }).withMail()
+	s.open()
+	for range rapid.IntRange(20, 120).Draw(t, "steps") {
+		s.now = s.now.Add(time.Duration(rapid.SampledFrom([]int{0, 0, 0, 0, 1, 9, 31, 200}).Draw(t, "minutes")) * time.Minute)
+		s.do(s.randomCommand(t))
+		check(s)
+	}
+	return s
+}
+
+func TestNeverTwoOnOnePlace(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		walk(t, func(s *scene) {
+			taken := map[string]int{}
+			for _, b := range s.Bookings.Bookings {
+				if b.Phase == booking.Cancelled {
+					continue
+				}
+				taken[fmt.Sprint(b.At)]++
+				taken[fmt.Sprint(b.At, b.Service)]++
+				if taken[fmt.Sprint(b.At)] > 2 || taken[fmt.Sprint(b.At, plan.ServiceID("passport"))] > 1 {
+					t.Fatalf("too many at %v", b.At.Time())
+				}
+				if holder, _ := s.Bookings.Booking(b.For); b.Phase == booking.Proposed && (holder.Phase != booking.Booked || holder.At <= b.At) {
+					t.Fatalf("a place is kept for %+v", holder)
+				}
+			}
+			for _, m := range s.Bookings.Outbox {
+				if b, known := s.Bookings.Booking(m.Booking); !known || b.Contact.IsZero() {
+					t.Fatalf("%+v has no address", m)
+				}
+			}
+			s.want("expected", s.Queue.Expected, s.Bookings.Expected(date(at("23 00:00"))))
+		})
+	})
+}
+
+func TestWhatIsShownFreeCanBeHeldAndNothingElse(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := walk(t, func(*scene) {})
+		for _, when := range []string{"23 09:30", "24 09:00", "25 09:00", "25 09:30"} {
+			shown := slices.Contains(s.Bookings.Free(&s.Queue, booking.Search{Service: "id-card"}, date(at(when)), s.now), at(when))
+			s.want(when, s.do(hold(when, when)).Refusal == nil, shown)
+		}
+	})
+}
+
+// The second machine also gets ticks between the commands, as when the leader fires timers sooner.
+func TestSnapshotsAndTicksChangeNothing(t *testing.T) {
+	encoded := func(t *rapid.T, s *office.State) []byte {
+		var b bytes.Buffer
+		if err := wire.WriteState(&b, s); err != nil {
+			t.Fatal(err)
+		}
+		return b.Bytes()
+	}
+	rapid.Check(t, func(t *rapid.T) {
+		s, other := walk(t, func(*scene) {}), office.New()
+		cut := rapid.IntRange(0, len(s.log)-1).Draw(t, "snapshot")
+		for i, e := range s.log {
+			if due, some := other.NextTimer(); some && due < e.At {
+				other.Apply(office.Envelope{At: due, Client: "leader", Seq: uint64(i), Level: office.Level, Command: queue.PassTime{}})
+			}
+			frame, err := wire.EncodeEnvelope(e)
+			if err == nil {
+				e, err = wire.DecodeEnvelope(frame)
+			}
+			if other.Apply(e); err == nil && i == cut {
+				other, err = wire.ReadState(bytes.NewReader(encoded(t, other)))
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+		s.want("state", fmt.Sprintf("%+v", other.Bookings), fmt.Sprintf("%+v", s.Bookings))
+	})
+}

@@ -1,0 +1,76 @@
+package figures
+
+import (
+	"okienko/office/history"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Appointment is a booked visit, and whether it was kept.
+type Appointment struct {
+	Service, Department, Source int // words
+	Hour                        int // of the booked time
+	Turnout                     Turnout
+}
+
+// Turnout is whether and when the holder of an appointment came.
+type Turnout uint8
+
+// The turnouts.
+const (
+	OnTime Turnout = iota
+	Late           // and so got an ordinary ticket
+	NoShow
+	turnouts
+)
+
+func (b *builder) appointments(d history.Day) {
+	add := func(service plan.ServiceID, source queue.Source, booked queue.Moment, turnout Turnout) {
+		b.sum.Appointments = append(b.sum.Appointments, Appointment{
+			Service: b.word(string(service)), Department: b.ofService[service], Source: b.word(string(source)),
+			Hour: max(0, b.second(booked)/3600) % 24, Turnout: turnout,
+		})
+	}
+	for i := range d.Tickets {
+		switch t := &d.Tickets[i]; {
+		case t.Booked == 0 || len(t.Legs) == 0:
+		case t.Issued > t.Booked && t.Class == queue.Ordinary:
+			add(t.Legs[0].Service, t.Source, t.Booked, Late)
+		default:
+			add(t.Legs[0].Service, t.Source, t.Booked, OnTime)
+		}
+	}
+	for _, a := range d.NoShows {
+		add(a.Service, queue.FromBooking, a.Booked, NoShow)
+	}
+}
+
+// ofAppointment returns the row for an appointment, or nil if there is none.
+func (d *dayFold) ofAppointment(a Appointment) *Tally {
+	switch d.fold.question.By {
+	case ByDepartment:
+		return d.word(a.Department)
+	case ByService:
+		return d.word(a.Service)
+	case BySource:
+		return d.word(a.Source)
+	case ByHour:
+		return d.hour(a.Hour)
+	}
+	return d.single
+}
+
+// Appointment adds an appointment.
+func (t *Tally) Appointment(a Appointment) {
+	switch a.Turnout {
+	case OnTime:
+		t.counts.OnTime++
+	case Late:
+		t.counts.Late++
+	default:
+		t.counts.NoShows++
+	}
+}
+
+// Appointments returns the number of appointments, kept or not.
+func (c Counts) Appointments() int { return c.OnTime + c.Late + c.NoShows }
