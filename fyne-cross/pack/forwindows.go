@@ -46,10 +46,9 @@ func (b *builder) packInstaller(on platform, p product, shipped string, signer a
 	if err := os.CopyFS(filepath.Join(files, "handbook"), os.DirFS(b.handbook())); err != nil {
 		return err
 	}
-	var programs []string
-	for _, app := range p.Programs() {
-		programs = append(programs, b.program(on, app))
-		name := filepath.Base(b.program(on, app))
+	programs := b.programs(on, p.Programs())
+	for _, program := range programs {
+		name := filepath.Base(program)
 		if err := os.Link(filepath.Join(shipped, name), filepath.Join(files, name)); err != nil {
 			return err
 		}
