@@ -258,7 +258,7 @@ test-windows: setup-test ## install, join, serve, upgrade and remove under Wine;
 	@.ci/wine
 	@rm -rf $(TRIAL)
 	@$(subst $(VERSION),$(VERSION) $(OLDER),$(PACK)) -for windows-amd64 -roles kiosk -out $(TRIAL)/older
-	@$(PACK) -for windows-amd64 -roles kiosk,desk,member -out $(TRIAL)/newer
+	@$(PACK) -for windows-amd64 -out $(TRIAL)/newer
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(TRIAL)/okienko-member ./apps/member
 	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/windows
 

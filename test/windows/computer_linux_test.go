@@ -137,6 +137,10 @@ func (c *computer) startsAtSignIn(role string) bool {
 // signIn starts what Windows starts when a user signs in.
 func (c *computer) signIn() { c.start("wineboot") }
 
+func (c *computer) openFromMenu(role string) {
+	c.start("start", "/unix", c.path(startMenu, "Okienko – "+polish("welcome.program."+role)+".lnk"))
+}
+
 func (c *computer) menu() (names []string) {
 	entries, _ := os.ReadDir(c.path(startMenu))
 	for _, e := range entries {

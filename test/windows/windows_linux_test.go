@@ -16,6 +16,8 @@ import (
 const kioskSettings = `kiosk: {id: entrance, printer: "folder:tickets", head: 80, diagonal_inch: 21.5, orientation: portrait, mount_bottom_mm: 800}
 `
 
+func polish(key string) string { return i18n.Translate("pl", key, 0, nil) }
+
 // TestFromRollOutToRemoval follows a kiosk through its life, with a desk that calls its ticket.
 func TestFromRollOutToRemoval(test *testing.T) {
 	t := begin(test)
@@ -30,7 +32,7 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	desk := t.computer("desk", 1100, 720)
 	desk.install("newer", "desk", o.answers("desk", "desk: {number: 3}\n", "-keeps-log=false"))
 	desk.joins()
-	desk.start("start", "/unix", desk.path(startMenu, "Okienko – Stanowisko pracy.lnk"))
+	desk.openFromMenu("desk")
 	o.call(desk, first)
 	desk.remove("newer", "desk")
 
@@ -45,11 +47,16 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	}
 
 	kiosk.remove("newer", "kiosk")
-	if left, _ := os.ReadDir(kiosk.path(programFiles)); len(left) > 0 || kiosk.has(startMenu) { // Wine keeps an empty parent folder
-		t.Errorf("left in Program Files: %v; in the start menu: %q", left, kiosk.menu())
-	}
+	kiosk.hasNoProduct()
 	if !kiosk.has(programData, "machine.yaml") {
 		t.Error("the data is gone, though nobody said PURGE=1")
+	}
+}
+
+func (c *computer) hasNoProduct() {
+	c.Helper()
+	if left, _ := os.ReadDir(c.path(programFiles)); len(left) > 0 || c.has(startMenu) { // Wine keeps an empty parent folder
+		c.Errorf("left in Program Files: %v; in the start menu: %q", left, c.menu())
 	}
 }
 
@@ -71,7 +78,7 @@ func (c *computer) windowReturnsAfter(what string, disturb func(window int)) {
 		now := c.processes("okienko-kiosk.exe")
 		return len(now) == 1 && now[0] != before[0]
 	})
-	c.must(c.screen.Shows(c.step(), "kiosk after "+what, i18n.Translate("pl", "kiosk.question", 0, nil)))
+	c.must(c.screen.Shows(c.step(), "kiosk after "+what, polish("kiosk.question")))
 }
 
 func (o *town) take(kiosk *computer) queue.Ticket {
@@ -98,6 +105,26 @@ func (o *town) call(desk *computer, ticket queue.Ticket) {
 		return now.Phase == queue.Called
 	}))
 	o.must(desk.screen.Shows(o.step(), "desk", "Wezwana"))
+}
+
+func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {
+	c := begin(test).computer("new", 1280, 720)
+	for _, product := range []struct {
+		role string
+		open func()
+	}{{"hall", c.signIn}, {"admin", func() { c.openFromMenu("admin") }}} {
+		c.install("newer", product.role)
+		product.open()
+		c.must(c.screen.Shows(c.step(), product.role, polish("welcome.way_join")))
+		if n := len(c.processes("okienko-" + product.role + ".exe")); n != 1 {
+			c.Errorf("%d windows of the %s run", n, product.role)
+		}
+		c.remove("newer", product.role, "PURGE=1")
+		c.hasNoProduct()
+		if c.has(programData) {
+			c.Errorf("purging the %s has left the data", product.role)
+		}
+	}
 }
 
 func TestProductsShareAComputer(test *testing.T) {
