@@ -24,7 +24,7 @@ func opensWindow(t *testing.T, l *lab.Lab, program string, args ...string) {
 	must(t, c.Shows(soon(t), "welcome", polish("welcome.way_join")))
 }
 
-func TestARM64(t *testing.T) {
+func TestARM64Window(t *testing.T) {
 	l, dir := newLab(t), t.TempDir()
 	sh(t, `dpkg-deb -x "$1" "$2"`, built(t, "okienko-admin_*_arm64.deb"), dir)
 	programs := filepath.Join(dir, "usr/lib/okienko/admin")
@@ -35,6 +35,35 @@ func TestARM64(t *testing.T) {
 		}
 	}
 	opensWindow(t, l, "qemu-aarch64-static", filepath.Join(programs, "okienko-admin"))
+}
+
+// The kernel is not told about the emulator, so one ARM program cannot start another: the unit
+// runs the member without the service around it.
+const emulatedMember = `[Unit]
+ConditionPathExists=/var/lib/okienko/machine.yaml
+[Service]
+ExecStart=
+ExecStart=/usr/local/bin/okienko-member run /var/lib/okienko/machine.yaml
+`
+
+func TestARM64Member(t *testing.T) {
+	m := newMachines(t, newLab(t), "board")[0]
+	sh(t, `dpkg --root="$1" --add-architecture arm64`, m.root)
+	m.fetch(built(t, "okienko-member_*_arm64.deb"))
+	m.copyIn(sh(t, "command -v qemu-aarch64-static"), "/usr/local/bin/qemu")
+	m.write("/usr/local/bin/okienko-member", "#!/bin/sh\nexec qemu /usr/bin/okienko-member \"$@\"\n")
+	m.write("/etc/systemd/system/okienko-member.service.d/emulated.conf", emulatedMember)
+	m.boot()
+	m.run("chmod +x /usr/local/bin/okienko-member")
+	m.install("./okienko-member.deb")
+	m.found("okienko", "/var/lib/okienko")
+	m.run("systemctl start okienko-member; " + clerkThere + "open")
+	m.expect(clerkThere+"issue", "B001 waiting")
+	m.run("systemctl restart okienko-member")
+	m.expect(clerkThere+"call", "B001 called")
+	m.run("apt-get purge -y okienko-member:arm64; rm -r /usr/local/bin/okienko-member /etc/systemd/system/okienko-member.service.d")
+	m.expect("systemctl is-active okienko-member", "inactive")
+	m.expect("find /etc /usr /var/lib -name '*okienko*'", "")
 }
 
 // Debian's rpm runs the scripts as any other does, but cannot resolve the dependencies.
