@@ -30,6 +30,7 @@ var (
 	sessionNeeds = []need{
 		{"xinit", "/usr/bin/xinit"},
 		{"xauth", "/usr/bin/xauth"},
+		{"x11-xkb-utils", "/usr/bin/setxkbmap"},
 		{"xserver-xorg-core", "/usr/bin/Xorg"},
 		{"xserver-xorg-input-libinput", "(xorg-x11-drv-libinput or xf86-input-libinput)"},
 		{"kbd", "kbd"},

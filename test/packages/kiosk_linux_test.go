@@ -94,6 +94,7 @@ func (k kiosk) survives(signal, program string) {
 	k.t.Logf("SIG%s to %s: the picture is back after %.1f s", signal, program, time.Since(began).Seconds())
 	k.expect("test -e /proc/"+old+"/exe && echo the old window lives", "")
 	k.expect(k.pidOf("okienko-watchdog")+" | wc -l", "1")
+	k.expect(k.pidOf("Xvfb")+" | wc -l", "1")
 }
 
 // middleOf returns some rows of pixels from the file of a screen, or "" while there is none.
@@ -142,6 +143,7 @@ func TestKioskFromInstallationToPurge(t *testing.T) {
 	k.survives("STOP", "okienko-kiosk")
 	k.survives("KILL", "okienko-watchdog")
 	k.survives("KILL", "Xvfb")
+	k.survives("STOP", "Xvfb")
 	k.survives("KILL", "xinit")
 	k.survives("KILL", "session")
 	k.upgradesUnderItsScreen()
