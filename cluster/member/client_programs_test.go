@@ -12,6 +12,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
+	"okienko/cluster/member"
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
@@ -141,6 +142,36 @@ func TestTheManagerChoosesTheBackupFolder(t *testing.T) {
 	}
 	if got := choose(""); got != "" || len(backupsOf(t, f)) != 1 {
 		t.Errorf("back to its own folder: %q, %v", got, backupsOf(t, f))
+	}
+}
+
+func TestARefusedBackupFolderChangesNothing(t *testing.T) {
+	t.Parallel()
+	for want, open := range map[string]func(*testing.T) *clustertest.Window{
+		cluster.BackupFolderInFile: func(t *testing.T) *clustertest.Window {
+			f, _ := clustertest.FoundTuned(t, officetest.Plan(), func(c *member.Config) { c.Backups = filepath.Join(c.Dir, "by file") })
+			return f.Window()
+		},
+		cluster.BackupNeedsKey: func(t *testing.T) *clustertest.Window {
+			_, w := fromKeyFiles(t, 1, func(*member.Config) {}) // it has no recovery key
+			return w
+		},
+	} {
+		t.Run(want, func(t *testing.T) {
+			t.Parallel()
+			refusesBackupFolder(t, open(t), t.TempDir(), want)
+		})
+	}
+}
+
+func refusesBackupFolder(t *testing.T, w *clustertest.Window, folder, want string) {
+	t.Helper()
+	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	if got := refusalOf(w.Ask(t.Context(), cluster.AboutBackupFolder, folder, nil)); got != want {
+		t.Errorf("refused with %q, want %q", got, want)
+	}
+	if files, _ := os.ReadDir(folder); len(files) > 0 || healthOf(t, w).BackupDir == folder {
+		t.Errorf("the folder is in use, and holds %v", files)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/internal/remote"
 	"okienko/internal/secrets"
 	"okienko/office"
 	"okienko/office/machines"
@@ -124,8 +125,8 @@ func TestPINsOutliveTheMachines(t *testing.T) {
 	}
 }
 
-// An invitation requires someone with permission to change computers to be signed in at the
-// requesting window.
+// An invitation, an order and a backup folder require someone with permission to change computers to be
+// signed in at the requesting window.
 func TestInvitingRequiresPermission(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople))
@@ -149,6 +150,7 @@ func TestInvitingRequiresPermission(t *testing.T) {
 		}
 		w.Must(c)
 	}
+	order := remote.Order{Machine: machines.ID(self), Program: "hall", Action: remote.Restart}
 	refused := func(want queue.Code) {
 		t.Helper()
 		var why *cluster.RefusedError
@@ -156,8 +158,14 @@ func TestInvitingRequiresPermission(t *testing.T) {
 		if !errors.As(err, &why) || why.Code != string(want) {
 			t.Errorf("not %s but %v", want, err)
 		}
-		if err := w.Ask(t.Context(), cluster.AboutAuthority, nil, nil); !errors.As(err, &why) || why.Code != string(want) {
-			t.Errorf("another authority: not %s but %v", want, err)
+		for about, err := range map[string]error{
+			"another authority": w.Ask(t.Context(), cluster.AboutAuthority, nil, nil),
+			"an order":          w.Ask(t.Context(), cluster.AboutOrder, order, nil),
+			"a backup folder":   w.Ask(t.Context(), cluster.AboutBackupFolder, t.TempDir(), nil),
+		} {
+			if refusalOf(err) != string(want) {
+				t.Errorf("%s: not %s but %v", about, want, err)
+			}
 		}
 	}
 	give("zofia", "735281")
@@ -167,6 +175,9 @@ func TestInvitingRequiresPermission(t *testing.T) {
 	i := w.Invite("hall", machines.Hall, false)
 	if made, _ := w.State().Machines.Invitation(i.ID); made.Person != "zofia" {
 		t.Errorf("the invitation is by %q", made.Person)
+	}
+	if err := w.Ask(t.Context(), cluster.AboutOrder, order, nil); refusalOf(err) != cluster.NotRunning {
+		t.Errorf("her order does not get as far as the missing program: %v", err)
 	}
 	signIn("ewa", "504030")
 	refused(office.NoRight)
