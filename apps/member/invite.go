@@ -27,6 +27,10 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 			return fmt.Errorf("give the machine a name with -name, as in -name \"front door\"")
 		case !slices.Contains(machines.Roles(), w.Role):
 			return fmt.Errorf("there is no role %q: write kiosk, desk, hall or admin", w.Role)
+		case w.Places < 0 || w.Places > machines.MaxPlaces:
+			return fmt.Errorf("-places is %d: write a number from 1 to %d, and make another file for more machines", w.Places, machines.MaxPlaces)
+		case w.Places > 0 && w.Role == machines.Admin:
+			return fmt.Errorf("a manager's computer cannot join with -places, because it could invite others: leave -places out, and invite each by itself")
 		}
 		return withSignedInClient(ctx, file, *as, func(v *cliClient, ctx context.Context) error { return v.invite(ctx, w) })
 	}
