@@ -119,7 +119,7 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 
 // draw puts a page into the window, or the program's own screen.
 func (q *Questions) draw(m flow.Model) {
-	q.window.Asking(m.Asks())
+	q.window.Asking(m.NeedsSetUp())
 	if !m.Asks() {
 		if q.holds != own {
 			q.holds = own

@@ -58,6 +58,9 @@ func (a *device) on(want string) {
 	if got := a.m.Page().Name; got != want || a.m.Asks() != (want != "") {
 		a.t.Errorf("on page %q, want %q", got, want)
 	}
+	if waits := want == "" || want == "connecting" || want == "forming"; a.m.NeedsSetUp() == waits {
+		a.t.Errorf("on page %q the manager is told that it needs setting up: %t", want, waits)
+	}
 }
 
 // wantAnswers checks the answers in effect.

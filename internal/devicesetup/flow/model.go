@@ -72,6 +72,10 @@ func New(cfg Config) Model {
 // Asks reports whether there is a page to show, in place of the program's own screen.
 func (m Model) Asks() bool { return m.at != none }
 
+// NeedsSetUp reports whether the page is one that somebody has to act on, unlike those that only wait
+// for the office.
+func (m Model) NeedsSetUp() bool { return m.Asks() && m.at != connecting && m.at != forming }
+
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	switch msg.(type) {
