@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -40,9 +41,8 @@ const visitFor = 30 * time.Second
 // visit opens a client, which the caller must close.
 func visit(s settings) *cliClient {
 	v := &cliClient{changed: make(chan struct{})}
-	members := s.members()
 	v.Client = cluster.Open(cluster.ClientConfig{
-		Identity: s.identity, Members: members, Log: slog.New(slog.DiscardHandler),
+		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Log: slog.New(slog.DiscardHandler),
 		Contact: func(feed.Contact) {}, News: v.news,
 	})
 	return v

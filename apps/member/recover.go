@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
 	"okienko/internal/supervisor"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -77,7 +78,7 @@ func look(ctx context.Context, s settings, c member.Config) (member.Knowledge, m
 	if err != nil {
 		return known, nil, err
 	}
-	found := cluster.Survey(ctx, s.identity, append(cluster.MembersIn(&known.State.Machines), s.members()...))
+	found := cluster.Survey(ctx, s.identity, append(cluster.MembersIn(&known.State.Machines), identity.MembersAsListed(s.machine)...))
 	found[known.Machine] = known.Stored
 	tell(known, found)
 	return known, found, nil

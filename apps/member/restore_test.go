@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
 	"okienko/internal/config"
+	"okienko/internal/identity"
 	"okienko/office"
 	"okienko/office/history"
 	"okienko/office/manifest"
@@ -39,7 +40,7 @@ func (c *computer) window() *clustertest.Window {
 	if err := errors.Join(err, s.loadIdentity()); err != nil {
 		c.t.Fatal(err)
 	}
-	return clustertest.Watch(c.t, cluster.ClientConfig{Identity: s.identity, Members: s.members()})
+	return clustertest.Watch(c.t, cluster.ClientConfig{Identity: s.identity, Members: identity.MembersAsListed(s.machine)})
 }
 
 // openOn opens the given day regardless of the time.

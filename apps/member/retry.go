@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster/member"
 	"okienko/internal/feed"
+	"okienko/internal/supervisor"
 )
 
 // againAfter is how long a member without a supervisor waits before it tries again.
@@ -31,6 +32,6 @@ func retryTransient(ctx context.Context, log *slog.Logger, run func() error) err
 			said = err.Error()
 			log.Warn("the member cannot run now, and tries again until it can", "error", err)
 		}
-		rest(ctx, againAfter)
+		supervisor.Sleep(ctx, againAfter)
 	}
 }

@@ -85,14 +85,6 @@ func identityFault(m config.Machine, folder joining.Folder, err error) error {
 	return f
 }
 
-func (s settings) members() []cluster.Member {
-	var list []cluster.Member
-	for _, m := range s.machine.Members {
-		list = append(list, cluster.Member(m))
-	}
-	return list
-}
-
 // configure builds the configuration of this machine's member.
 func configure(file string) (settings, member.Config, error) {
 	s, err := read(file)
@@ -106,7 +98,7 @@ func configure(file string) (settings, member.Config, error) {
 	}
 	c := member.Config{
 		ID: s.machine.ID, Listen: s.machine.Listen, Anywhere: s.machine.Anywhere, Dir: s.machine.Data,
-		Identity: s.identity, Members: s.members(), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
+		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now,
 	}
 	if s.machine.Joins {

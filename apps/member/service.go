@@ -2,9 +2,7 @@ package main
 
 import (
 	"context"
-	"errors"
 	"flag"
-	"io/fs"
 	"log/slog"
 	"os"
 	"os/exec"
@@ -61,7 +59,7 @@ func untilReplaced(ctx context.Context, program string) context.Context {
 	go func() {
 		defer cancel()
 		for file := replaced.Watch(program); ctx.Err() == nil && !file.Replaced(); {
-			rest(ctx, serviceLookEvery)
+			supervisor.Sleep(ctx, serviceLookEvery)
 		}
 	}()
 	return ctx
@@ -77,7 +75,7 @@ func (s *installedService) run(ctx context.Context) {
 				s.log.Warn("the service waits, and tries again", "error", err)
 			}
 		}
-		rest(ctx, pause)
+		supervisor.Sleep(ctx, pause)
 	}
 }
 
@@ -101,30 +99,6 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	return serviceLookEvery, s.supervise(ctx, file, m)
 }
 
-// rollOut joins with the answer file, if there is one.
-func (s *installedService) rollOut(ctx context.Context) error {
-	a, err := config.ReadAnswers(s.answers)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		_ = os.MkdirAll(machinefile.DefaultData(), 0o700) // so that the mistakes reach the log
-		return err
-	}
-	file, err := machinefile.Find(s.args)
-	if own, _ := machinefile.Default(); err != nil || file == own { // a file that IT staff wrote stays
-		if file, err = machinefile.Create(a.Settings); err != nil {
-			return err
-		}
-	}
-	if err := joinWith(ctx, file, a); err != nil {
-		return err
-	}
-	s.log.Info("the machine has joined with the answer file")
-	_ = os.Remove(s.answers) // on Linux only root can
-	return nil
-}
-
 // supervise runs the member until ctx is done or something stops it, such as the manager's order.
 func (s *installedService) supervise(ctx context.Context, file string, m config.Machine) error {
 	if err := supervisor.Stop(ctx, m.Data); err != nil { // a window was quicker
@@ -145,11 +119,4 @@ func (s *installedService) supervise(ctx context.Context, file string, m config.
 		Program: s.self, File: file, Data: m.Data, Settings: supervisor.Settings(file, m.Office),
 		Window: strings.NewReader(""), Service: true,
 	}).Run(ctx)
-}
-
-func rest(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
-	}
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"errors"
 	"io"
 	"io/fs"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/internal/machinefile"
 	"okienko/internal/supervisor"
 	"okienko/test/loopback"
 )
@@ -73,4 +75,32 @@ func TestTheServiceSaysWhatIsWrongWithAnAnswerFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.says(c.start("service", "-answers", answers), `answers.yaml:3:3: .*printer`)
+}
+
+func TestTheServiceTellsTheWindowsWhyItDoesNotJoin(t *testing.T) {
+	c := newComputer(t, "kiosk")
+	t.Setenv("OKIENKO_HOME", t.TempDir())
+	s := &installedService{args: []string{c.file}, answers: filepath.Join(c.dir, "answers.yaml")}
+	write := func(text string) func() error {
+		return func() error { return os.WriteFile(s.answers, []byte(text), 0o600) }
+	}
+	for _, step := range []struct {
+		put  func() error
+		want string
+	}{
+		{func() error { return os.Mkdir(s.answers, 0o700) }, "answers.yaml: This is a folder"},
+		{write("invitation: \x00\x00\x00\x01\x02"), "answers.yaml: The file is not in UTF-8"},
+		{write("invitation: OKIENKO:ABC\nnmae: door\n"), "answers.yaml:2:1: "},
+		{write("invitation: OKIENKO:ABC\n"), "answers.yaml: A part of the invitation text is missing"},
+		{func() error { return nil }, ""},
+	} {
+		if err := errors.Join(os.RemoveAll(s.answers), step.put()); err != nil {
+			t.Fatal(err)
+		}
+		err := s.rollOut(t.Context())
+		told := machinefile.AnswersFailure(machinefile.Data(s.args)).Read().Error()
+		if !strings.Contains(told, step.want) || (told == "") != (step.want == "") || (told == "") != (err == nil) {
+			t.Errorf("after %v the windows are told %q, want %q", err, told, step.want)
+		}
+	}
 }

@@ -11,18 +11,16 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"os/signal"
-	"path/filepath"
 	"syscall"
 
 	"okienko/cluster"
 	"okienko/internal/cmdline"
-	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/logfile"
 	"okienko/internal/machinefile"
 	"okienko/internal/remote"
+	"okienko/internal/supervisor"
 	"okienko/internal/watchdog"
 	"okienko/office/machines"
 )
@@ -35,13 +33,13 @@ func main() {
 		flag.Usage()
 		os.Exit(2)
 	}
-	program, err := beside("okienko-" + string(role))
+	program, err := supervisor.Beside("okienko-" + string(role))
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "%v. Install the package of the %s.\n", err, role)
 		os.Exit(2)
 	}
 	files := flag.Args()[1:]
-	data := dataFolder(files)
+	data := machinefile.Data(files)
 	d := watchdog.New(program, append([]string{fmt.Sprintf("-windowed=%t", *windowed)}, files...), logfile.New(data, remote.Watchdog))
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
@@ -51,23 +49,4 @@ func main() {
 	if byStaff := d.Run(ctx); !byStaff {
 		os.Exit(1)
 	}
-}
-
-// beside returns the path of a program in this one's folder.
-func beside(name string) (string, error) {
-	self, err := os.Executable()
-	if err != nil {
-		return "", err
-	}
-	return exec.LookPath(filepath.Join(filepath.Dir(self), name))
-}
-
-// dataFolder returns the machine's data folder, or where its first start will put it.
-func dataFolder(args []string) string {
-	if file, err := machinefile.Find(args); err == nil {
-		if m, err := config.ReadMachine(file); err == nil {
-			return m.Data
-		}
-	}
-	return machinefile.DefaultData()
 }

@@ -44,14 +44,24 @@ func Belongs(m config.Machine) bool {
 	return f.Joined() && !f.Removed()
 }
 
+// MembersAsListed lists the members that a machine's files name, in their order. Members start the log
+// with this list, so it must be the same on each.
+func MembersAsListed(m config.Machine) []cluster.Member {
+	var list []cluster.Member
+	for _, one := range m.Members {
+		list = append(list, cluster.Member(one))
+	}
+	return list
+}
+
 // Members lists the members that a machine's files name, the one on this machine first.
 func Members(m config.Machine) []cluster.Member {
 	var list []cluster.Member
-	for _, one := range m.Members {
+	for _, one := range MembersAsListed(m) {
 		if one.ID == m.ID {
-			list = append([]cluster.Member{cluster.Member(one)}, list...)
+			list = append([]cluster.Member{one}, list...)
 		} else {
-			list = append(list, cluster.Member(one))
+			list = append(list, one)
 		}
 	}
 	return list

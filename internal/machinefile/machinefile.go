@@ -6,7 +6,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"okienko/internal/config"
 	"okienko/internal/durable"
+	"okienko/internal/statefile"
 )
 
 const name = "machine.yaml"
@@ -60,6 +62,16 @@ func DefaultData() string {
 	return filepath.Join(filepath.Dir(file), "data")
 }
 
+// Data returns the machine's data folder, or where its first start will put it. args are as for Find.
+func Data(args []string) string {
+	if file, err := Find(args); err == nil {
+		if m, err := config.ReadMachine(file); err == nil {
+			return m.Data
+		}
+	}
+	return DefaultData()
+}
+
 // Create writes the default machine file with the given settings, and returns its path.
 func Create(settings string) (string, error) {
 	file, err := Default()
@@ -77,6 +89,12 @@ func Create(settings string) (string, error) {
 
 // Answers returns where a silent roll-out puts the answer file.
 func Answers() string { return filepath.Join(SystemFolder(), "answers.yaml") }
+
+// AnswersFailure returns the file in which the service tells the windows why the machine has not joined
+// with the answer file. They cannot find out themselves: the service may have other rights.
+func AnswersFailure(data string) *statefile.File[config.Mistakes] {
+	return statefile.Open[config.Mistakes](data, "answers-failure")
+}
 
 func exists(path string) bool {
 	_, err := os.Stat(path)

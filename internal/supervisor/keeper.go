@@ -71,7 +71,7 @@ func (k *Keeper) monitorLoop(ctx context.Context) {
 		if time.Since(began) > healthy {
 			pause, k.broke = firstPause, 0
 		}
-		sleep(ctx, pause)
+		Sleep(ctx, pause)
 		pause = min(2*pause, longPause)
 	}
 }
@@ -136,7 +136,7 @@ func (k *Keeper) run(ctx context.Context) {
 // watch monitors a newly started member once it answers.
 func (k *Keeper) watch(ctx context.Context) {
 	for ctx.Err() == nil && !k.monitor(ctx) {
-		sleep(ctx, firstPause)
+		Sleep(ctx, firstPause)
 	}
 }
 
@@ -163,7 +163,7 @@ func (k *Keeper) explain(ctx context.Context, t feed.Trouble) {
 // another waits for a member started by another process, monitors it, and reports whether there
 // was one.
 func (k *Keeper) another(ctx context.Context) bool {
-	for until := time.Now().Add(conflictGrace); ctx.Err() == nil && time.Now().Before(until); sleep(ctx, firstPause) {
+	for until := time.Now().Add(conflictGrace); ctx.Err() == nil && time.Now().Before(until); Sleep(ctx, firstPause) {
 		if k.monitor(ctx) {
 			return true
 		}
@@ -171,7 +171,8 @@ func (k *Keeper) another(ctx context.Context) bool {
 	return false
 }
 
-func sleep(ctx context.Context, d time.Duration) {
+// Sleep waits for d, or until ctx is done.
+func Sleep(ctx context.Context, d time.Duration) {
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {

@@ -74,9 +74,14 @@ func (k *Keeper) program() (string, error) {
 	if k.Program != "" {
 		return k.Program, nil
 	}
+	return Beside(Program)
+}
+
+// Beside returns the path of a program in this one's folder.
+func Beside(name string) (string, error) {
 	self, err := os.Executable()
 	if err != nil {
 		return "", err
 	}
-	return exec.LookPath(filepath.Join(filepath.Dir(self), Program))
+	return exec.LookPath(filepath.Join(filepath.Dir(self), name))
 }

@@ -81,7 +81,7 @@ func Stop(ctx context.Context, data string) error {
 		if ctx.Err() != nil {
 			return errors.New("the member was asked to end, and runs on")
 		}
-		sleep(ctx, lookEvery/5)
+		Sleep(ctx, lookEvery/5)
 	}
 	if err := os.Remove(wish); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("the member has ended: %w", err)

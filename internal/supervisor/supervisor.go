@@ -130,7 +130,7 @@ func (s *Supervisor) repeat(ctx context.Context, alone <-chan struct{}) error {
 		if time.Since(began) > healthy {
 			pause = firstPause
 		}
-		sleep(ctx, pause)
+		Sleep(ctx, pause)
 	}
 }
 
@@ -180,7 +180,7 @@ func (s *Supervisor) watch(ctx context.Context, end func()) {
 		if err == nil && !os.SameFile(folder, now) || stopRequested(s.Data) {
 			break
 		}
-		sleep(ctx, lookEvery)
+		Sleep(ctx, lookEvery)
 	}
 	end()
 }

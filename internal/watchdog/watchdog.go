@@ -9,6 +9,7 @@ import (
 
 	"okienko/internal/remote"
 	"okienko/internal/replaced"
+	"okienko/internal/supervisor"
 )
 
 // So many crashes within crashSpan put up the page "out of order". It stays until the first of them
@@ -51,10 +52,7 @@ func (d *Watchdog) Run(ctx context.Context) (byStaff bool) {
 		case how == crashed:
 			d.noteCrash(why)
 		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(pause):
-		}
+		supervisor.Sleep(ctx, pause)
 	}
 	return false
 }

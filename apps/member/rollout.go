@@ -1,0 +1,58 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+
+	"okienko/cluster/joining"
+	"okienko/internal/config"
+	"okienko/internal/machinefile"
+	"okienko/internal/phrase"
+)
+
+// rollOut joins with the answer file, if there is one, and tells the windows if that fails.
+func (s *installedService) rollOut(ctx context.Context) error {
+	err := s.joinByAnswers(ctx)
+	now, told := s.asMistakes(err), machinefile.AnswersFailure(machinefile.Data(s.args))
+	if ctx.Err() == nil && now.Error() != told.Read().Error() {
+		// This also creates the data folder, without which the error would reach no log.
+		return errors.Join(err, told.Change(func(m *config.Mistakes) { *m = now }))
+	}
+	return err
+}
+
+func (s *installedService) joinByAnswers(ctx context.Context) error {
+	a, err := config.ReadAnswers(s.answers)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	file, err := machinefile.Find(s.args)
+	if own, _ := machinefile.Default(); err != nil || file == own { // a file that IT staff wrote stays
+		if file, err = machinefile.Create(a.Settings); err != nil {
+			return err
+		}
+	}
+	if err := joinWith(ctx, file, a); err != nil {
+		return err
+	}
+	s.log.Info("the machine has joined with the answer file")
+	_ = os.Remove(s.answers) // on Linux only root can
+	return nil
+}
+
+// asMistakes returns a failure to join in a form that a window can translate.
+func (s *installedService) asMistakes(err error) (mistakes config.Mistakes) {
+	if err == nil || errors.As(err, &mistakes) {
+		return mistakes
+	}
+	says := phrase.Words(err.Error())
+	if refusal := (*joining.Refusal)(nil); errors.As(err, &refusal) {
+		says = phrase.T("joining." + string(refusal.Code))
+	}
+	return config.Mistakes{{File: s.answers, Says: []phrase.Text{says}}}
+}
