@@ -58,7 +58,7 @@ func main() {
 	}
 	s, err := appshell.Open(flag.Args())
 	if err != nil {
-		firststart.Explain(a, err)
+		firststart.Explain(a, flag.Args(), machines.Admin, err)
 	}
 	s.KeepLog("admin")
 	run(a, s)

@@ -47,7 +47,7 @@ func main() {
 	}
 	s, err := appshell.Open(flag.Args())
 	if err != nil {
-		firststart.Explain(a, err)
+		firststart.Explain(a, flag.Args(), machines.Desk, err)
 	}
 	s.KeepLog("desk")
 	run(a, s)

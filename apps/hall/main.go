@@ -26,6 +26,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
 	"okienko/internal/opengl"
+	"okienko/internal/outoforder"
 	"okienko/internal/remote"
 	"okienko/internal/speech"
 	"okienko/internal/watchdog"
@@ -45,7 +46,7 @@ func main() {
 	a := app.NewWithID("pl.okienko.hall")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
 	if *outOfOrder {
-		appshell.OutOfOrder(a, machines.Hall, screen.Place)
+		outoforder.Show(a, machines.Hall, screen.Place)
 		return
 	}
 	if firststart.Begin(a, flag.Args(), machines.Hall) {
@@ -59,7 +60,7 @@ func main() {
 		err = fmt.Errorf("%s: this machine is no display: give it a section \"hall\"", s.File)
 	}
 	if err != nil {
-		firststart.Explain(a, err)
+		firststart.Explain(a, flag.Args(), machines.Hall, err)
 	}
 	s.KeepLog("hall")
 	run(a, s, screen)

@@ -29,6 +29,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/offline"
 	"okienko/internal/opengl"
+	"okienko/internal/outoforder"
 	"okienko/internal/printer"
 	"okienko/internal/remote"
 	"okienko/internal/statefile"
@@ -52,7 +53,7 @@ func main() {
 	a := app.NewWithID("pl.okienko.kiosk")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
 	if *outOfOrder {
-		appshell.OutOfOrder(a, machines.Kiosk, screen.Place)
+		outoforder.Show(a, machines.Kiosk, screen.Place)
 		return
 	}
 	if firststart.Begin(a, flag.Args(), machines.Kiosk) {
@@ -66,7 +67,7 @@ func main() {
 		err = fmt.Errorf("%s: this machine is no kiosk: give it a section \"kiosk\"", s.File)
 	}
 	if err != nil {
-		firststart.Explain(a, err)
+		firststart.Explain(a, flag.Args(), machines.Kiosk, err)
 	}
 	s.KeepLog("kiosk")
 	run(a, s, screen)

@@ -50,6 +50,16 @@ func (s *Shell) KeepLog(window string) {
 	s.Log.Info("started", "version", version.Text())
 }
 
+// LogFailure notes in a window's log why it cannot start. args are as for Open.
+func LogFailure(args []string, window string, err error) {
+	log := logfile.Logger(logfile.Open(machinefile.Data(args), window))
+	if wrong := (config.Mistakes)(nil); errors.As(err, &wrong) {
+		log.Error("cannot start", "version", version.Text(), "mistakes", wrong.Places())
+		return
+	}
+	log.Error("cannot start", "version", version.Text(), "error", err)
+}
+
 // MustRestart reports whether the program is to start anew now that its window has closed: on
 // request, or because the office has removed the machine and it has to join again.
 func (s *Shell) MustRestart() bool {

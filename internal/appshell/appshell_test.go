@@ -3,6 +3,7 @@ package appshell
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,6 +25,23 @@ func TestOpenListsAllMistakes(t *testing.T) {
 	for _, m := range mistakes[:2] {
 		if filepath.Base(m.File) != "office.yaml" || m.Line == 0 {
 			t.Errorf("this mistake has no place: %v", m)
+		}
+	}
+}
+
+func TestAFailureToOpenIsLoggedWithoutQuotingFiles(t *testing.T) {
+	dir := t.TempDir()
+	args, data := []string{filepath.Join(dir, "machine.yaml")}, t.TempDir()
+	write(t, filepath.Join(dir, "office.yaml"), "revision: Kowalska\n")
+	for settings, want := range map[string]string{
+		"id: one\n":                "office.yaml:1",
+		"id: two\nmember: false\n": "lost-keys",
+	} {
+		write(t, args[0], settings+"keys: lost-keys\ndata: "+data+"\nmembers:\n  one: 127.0.0.1:7411\n")
+		_, err := Open(args)
+		LogFailure(args, "desk", err)
+		if log, _ := os.ReadFile(filepath.Join(data, "logs", "desk.log")); !strings.Contains(string(log), want) || strings.Contains(string(log), "Kowalska") {
+			t.Errorf("after %v the log is %q", err, log)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package appshell
 import (
 	"context"
 	"image"
+	"log/slog"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -43,7 +44,13 @@ type blankCheck struct{ seen, blank bool }
 
 func (b *blankCheck) look(picture image.Image) {
 	plain := picture != nil && oneColour(picture)
-	b.seen = b.seen || picture != nil && !plain
+	switch {
+	case !b.seen && picture != nil && !plain:
+		b.seen = true
+		slog.Info("the picture can be read back, and is watched")
+	case b.seen && plain && !b.blank:
+		slog.Warn("the picture has become one colour")
+	}
 	b.blank = b.seen && plain
 }
 

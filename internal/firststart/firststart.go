@@ -21,6 +21,7 @@ import (
 	"okienko/internal/identity"
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
+	"okienko/internal/machinefile"
 	"okienko/internal/version"
 	"okienko/internal/watchdog"
 	"okienko/office/machines"
@@ -72,9 +73,10 @@ func again() {
 	replaceProcess()
 }
 
-// Explain shows why the program cannot start, then exits. If the cause is an inaccessible file,
+// Explain logs and shows why the program cannot start, then exits. If the cause is an inaccessible file,
 // the program restarts once the file can be opened, since the machine may be unattended.
-func Explain(a fyne.App, err error) {
+func Explain(a fyne.App, args []string, role machines.Role, err error) {
+	appshell.LogFailure(args, string(role), err)
 	fmt.Fprintln(os.Stderr, err)
 	if appshell.Explain(a, err) {
 		again()
@@ -109,6 +111,7 @@ func (s *start) run(role machines.Role) {
 	go s.loop.Dispatch(ctx, s.carry)
 	go s.listen(ctx)
 	go s.loop.Tick(ctx, heardEvery, func() flow.Msg { return flow.MembershipChecked{Belongs: identity.Belongs(s.machine)} })
+	go s.loop.Tick(ctx, heardEvery, s.checkAnswers)
 	go appshell.Heartbeat(ctx, w, s.loop.Ping)
 	appshell.EndWith(s.app, w, nil, cancel)
 	w.SetFullScreen(wholeScreen())
@@ -117,6 +120,15 @@ func (s *start) run(role machines.Role) {
 	cancel()
 	s.cancel()
 	s.orders.Wait()
+}
+
+// checkAnswers reads what the service says about the answer file.
+func (s *start) checkAnswers() flow.Msg {
+	mistakes := machinefile.AnswersFailure(s.machine.Data).Read()
+	if len(mistakes) == 0 {
+		return flow.AnswersChecked{}
+	}
+	return flow.AnswersChecked{File: mistakes[0].File, First: badFile(mistakes).Details[0]}
 }
 
 // wholeScreen reports whether the program will run full screen. If so, the first start does too,

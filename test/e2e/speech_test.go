@@ -106,10 +106,10 @@ func (o *speaking) heardBoth() {
 	o.until("both calls to be spoken", func(s *office.State) bool {
 		return len(s.Queue.Calls) == 2 && slices.ContainsFunc(s.Queue.Calls[1].Shown, func(s queue.Shown) bool { return s.Spoken })
 	})
-	first := o.rendered("pl", "Bilet be, zero zero jeden, stanowisko trzy.")
+	first := rendered(o.t, "pl", "Bilet be, zero zero jeden, stanowisko trzy.")
 	second := slices.Concat(
-		o.rendered("pl", "Bilet be, zero zero dwa, stanowisko cztery."), make([]float64, sampleRate/4),
-		o.rendered("uk", "Талон бе, нуль нуль два, віконце чотири."),
+		rendered(o.t, "pl", "Bilet be, zero zero dwa, stanowisko cztery."), make([]float64, sampleRate/4),
+		rendered(o.t, "uk", "Талон бе, нуль нуль два, віконце чотири."),
 	)
 	var got []passage
 	o.eventually("the end of the recording", func() bool {
@@ -147,10 +147,10 @@ func (o *speaking) isCall(chime, said passage, want []float64) {
 }
 
 // rendered returns the samples of a sentence.
-func (o *speaking) rendered(lang, text string) []float64 {
-	o.t.Helper()
-	sound, err := speech.Installed("").Render(o.ctx, speech.Sentence{Lang: lang, Text: text})
-	o.check(err)
+func rendered(t *testing.T, lang, text string) []float64 {
+	t.Helper()
+	sound, err := speech.Installed("").Render(t.Context(), speech.Sentence{Lang: lang, Text: text})
+	must(t, err)
 	mono := make([]float64, sound.Frames())
 	for i := range mono {
 		mono[i] = float64(sound[2*i])

@@ -14,12 +14,18 @@ func OutOfOrder(role string) fyne.CanvasObject {
 	p := &notice{}
 	objects := []fyne.CanvasObject{canvas.NewRectangle(widgets.Day[widgets.Ground])}
 	for _, lang := range i18n.Codes() {
-		for _, key := range []string{"broken." + role, "broken." + role + "_instead"} {
-			p.texts = append(p.texts, i18n.Translate(lang, key, 0, nil))
-			objects = append(objects, widgets.NewParagraph("", widgets.TextStyle{}))
-		}
+		headline, advice := OutOfOrderText(lang, role)
+		p.texts = append(p.texts, headline, advice)
+	}
+	for range p.texts {
+		objects = append(objects, widgets.NewParagraph("", widgets.TextStyle{}))
 	}
 	return container.New(p, objects...)
+}
+
+// OutOfOrderText returns what that page says in one language.
+func OutOfOrderText(lang, role string) (headline, advice string) {
+	return i18n.Translate(lang, "broken."+role, 0, nil), i18n.Translate(lang, "broken."+role+"_instead", 0, nil)
 }
 
 // notice lays out pairs of headline and advice, in letters that grow with the screen.

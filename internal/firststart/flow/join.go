@@ -151,6 +151,15 @@ func (m Model) comparing() page.Page {
 	}
 }
 
+// detail words a mistake with its position.
+func (m Model) detail(d Detail) phrase.Text {
+	text := i18n.SayAll(m.look.Lang, d.Says)
+	if d.Line > 0 {
+		text = i18n.Say(m.look.Lang, phrase.T("setup.line_column", "Line", strconv.Itoa(d.Line), "Column", strconv.Itoa(d.Column))) + ": " + text
+	}
+	return phrase.Words(text)
+}
+
 // failed explains a failure and what to do about it.
 func (m Model) failed() page.Page {
 	p := page.Page{
@@ -162,11 +171,7 @@ func (m Model) failed() page.Page {
 		Buttons: []screen.Item{onward("welcome.do_again", "repeat")},
 	}
 	for i, d := range m.details {
-		text := i18n.SayAll(m.look.Lang, d.Says)
-		if d.Line > 0 {
-			text = i18n.Say(m.look.Lang, phrase.T("setup.line_column", "Line", strconv.Itoa(d.Line), "Column", strconv.Itoa(d.Column))) + ": " + text
-		}
-		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "detail-" + strconv.Itoa(i), Weight: page.Warning, Text: phrase.Words(text)})
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "detail-" + strconv.Itoa(i), Weight: page.Warning, Text: m.detail(d)})
 	}
 	if m.forRestore() {
 		p.Left[0].Text = phrase.T("welcome.not_restored")

@@ -26,6 +26,12 @@ type Discovered struct{ Offices []Office }
 // same machine may have joined.
 type MembershipChecked struct{ Belongs bool }
 
+// AnswersChecked says why the machine has not joined with an answer file. It is zero if nothing has failed.
+type AnswersChecked struct {
+	File  string
+	First Detail // the page has room for one
+}
+
 // Join asks to join with a code or with the text of an invitation.
 type Join struct {
 	Code      string   // as it was typed or pasted

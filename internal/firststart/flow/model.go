@@ -41,6 +41,7 @@ type Model struct {
 	fields      page.Fields
 	digits      string
 	joined      Joined
+	answers     AnswersChecked
 	why         string         // catalogue key of the failure
 	details     []Detail       // of the failure
 	from        place          // page to return to after a failure
@@ -113,6 +114,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m.plan, m.line = msg.Option, page.Line{}
 	case Discovered:
 		return m.hear(msg), nil
+	case AnswersChecked:
+		m.answers = msg
 	case MembershipChecked:
 		if msg.Belongs && m.asks() {
 			return m, []Intent{Start{}}

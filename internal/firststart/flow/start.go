@@ -44,6 +44,11 @@ func (m Model) starting() page.Page {
 		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.belongs")}}
 	}
 	p.Top = append(p.Top, m.removed()...)
+	if m.answers.File != "" {
+		p.Top = append(p.Top,
+			page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.answers_failed", "File", m.answers.File)},
+			page.Block{Kind: page.Body, Text: m.detail(m.answers.First)})
+	}
 	return p
 }
 
