@@ -47,9 +47,12 @@ func Programs(ctx context.Context, id *Identity, members []Member) []remote.Stat
 		}
 		return true
 	})
-	return slices.SortedFunc(maps.Values(newest), func(a, b remote.Status) int {
-		return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
-	})
+	return slices.SortedFunc(maps.Values(newest), ComparePrograms)
+}
+
+// ComparePrograms orders reports by machine, and then by program.
+func ComparePrograms(a, b remote.Status) int {
+	return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
 }
 
 // eachMember calls ask for all members at once, and for each one's addresses in turn until it

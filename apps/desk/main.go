@@ -91,11 +91,13 @@ func run(a fyne.App, s *appshell.Shell) {
 		v.Show(shown)
 		forms.shape(shown.Thin)
 	})
+	running := &programs{shell: s}
 	d.link = s.Connect("desk",
 		func(n feed.News) {
 			d.notes.Learn(n.State)
 			d.loop.Send(n)
 			d.caller.news(n)
+			running.news(n)
 		},
 		func(c feed.Contact) {
 			d.loop.Send(c)
@@ -110,6 +112,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go d.loop.Paint(ctx)
 	go d.loop.Dispatch(ctx, func(i flow.Intent) { d.execute(s, i) })
 	go d.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: d.link.Now()} })
+	go d.loop.Tick(ctx, programsEvery, func() flow.Msg { return running.ask(ctx) })
 	go d.caller.run(ctx)
 	go d.bell.Run(ctx, func(on bool) {
 		d.loop.Send(flow.SoundState{On: on})

@@ -1,13 +1,13 @@
 package member
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
 
+	"okienko/cluster"
 	"okienko/internal/printer/printerstate"
 	"okienko/internal/remote"
 	"okienko/office"
@@ -51,9 +51,7 @@ func (g *gauges) office(s *office.State) {
 }
 
 func (g *gauges) programs(all []remote.Status) {
-	slices.SortFunc(all, func(a, b remote.Status) int {
-		return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
-	})
+	slices.SortFunc(all, cluster.ComparePrograms)
 	g.begin("program_healthy", "For each program that reports to this member: 0 if it is out of order or its printer needs attention.")
 	for _, s := range all {
 		printer := printerstate.Condition(s.Printer)

@@ -156,7 +156,7 @@ func (m Model) chartOf(i int) screen.Chart {
 	default:
 		rows = m.drawnFirst(rows, t.drawn[len(t.drawn)-1])
 		if len(rows) > mostBars {
-			c.Note = phrase.Plural("figures.more_lines", len(rows)-mostBars)
+			c.Note = phrase.T("figures.more_lines") // without a number: a low chart draws even fewer
 			rows = rows[:mostBars]
 		}
 	}

@@ -56,8 +56,9 @@ func (m Model) inspecting() page.Page {
 	if !isPublic(string(one.Role)) {
 		actions = slices.Delete(actions, 1, 2)
 	}
+	purpose, _ := m.purpose(one)
 	p := page.Page{
-		Title: phrase.Words(nameOf(one)), Under: roleText(one.Role),
+		Title: phrase.Words(nameOf(one)), Under: purpose,
 		Left:    []page.Block{{Kind: page.Facts, ID: "facts", Rows: m.allFacts(one)}},
 		Right:   []page.Block{{Kind: page.Actions, Items: actions}},
 		Buttons: []screen.Item{back()},

@@ -1,10 +1,12 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"okienko/internal/feed"
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/office/machines"
@@ -155,9 +157,10 @@ func (m Model) rows() []page.Row {
 	var rows []page.Row
 	for _, one := range m.list() {
 		state, warn := m.state(one)
+		purpose, glyph := m.purpose(one)
 		rows = append(rows, page.Row{
-			ID: string(one.ID), Glyph: glyphs[one.Role], Text: phrase.Words(nameOf(one)),
-			Detail: state, Warn: warn, End: roleText(one.Role), On: one.ID == chosen.ID,
+			ID: string(one.ID), Glyph: glyph, Text: phrase.Words(nameOf(one)),
+			Detail: state, Warn: warn, End: purpose, On: one.ID == chosen.ID,
 		})
 	}
 	return rows
@@ -166,6 +169,16 @@ func (m Model) rows() []page.Row {
 // glyphs are the icons of the machine roles.
 var glyphs = map[machines.Role]string{
 	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document",
+}
+
+// purpose returns what a machine is for, and its icon. A member without a screen joins as a desk,
+// and differs from one only in that no window has ever run on it.
+func (m Model) purpose(one machines.Machine) (_ phrase.Text, glyph string) {
+	_, hasWindow := m.window(one)
+	if one.Role == machines.Desk && one.Keeps && !hasWindow && !slices.ContainsFunc(machines.Roles(), one.HasRun) {
+		return phrase.T("admin.no_screen"), "building"
+	}
+	return roleText(one.Role), glyphs[one.Role]
 }
 
 func roleText(r machines.Role) phrase.Text { return phrase.T("role." + string(r)) }
@@ -275,9 +288,9 @@ func (m Model) weight() page.Weight {
 func (m Model) alarm(one machines.Machine) phrase.Text {
 	c, known := m.condition(one.ID)
 	name := nameOf(one)
-	switch {
-	case !m.printerTrouble(one).Empty():
-		return m.printerAlarm(one)
+	switch printer := m.printerTrouble(one); {
+	case !printer.Empty():
+		return phrase.T("admin.alarm_printer", "Name", name, "Trouble", i18n.Say(m.look.Lang, printer))
 	case !known:
 	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
 		return phrase.T("admin.alarm_silent", "Name", name)

@@ -1,19 +1,14 @@
 package flow
 
 import (
-	"maps"
-	"slices"
 	"strings"
-	"time"
 
-	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/printer/printerstate"
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
-	"okienko/office/queue"
 )
 
 // Programs is what the programs that run now have reported. It is not in the log.
@@ -22,26 +17,18 @@ type Programs struct{ Running []remote.Status }
 // programs holds the last reports.
 type programs struct {
 	running []remote.Status
-	since   queue.Moment                 // reports have been arriving since then
-	seen    map[machines.ID]queue.Moment // when each machine's window last reported
+	seen    machines.Sightings
 }
 
-// goneAfter is how long a window may be missing before the manager hears of it. A restart is quicker.
-const goneAfter = 30 * time.Second
-
 func (m Model) hearPrograms(p Programs) Model {
-	// If not even this window's own report comes back, silence says nothing about the others.
-	if m.programs.since == 0 || !m.contact.Current || len(p.Running) == 0 {
-		m.programs.since = m.now
-	}
-	seen := make(map[machines.ID]queue.Moment)
-	maps.Copy(seen, m.programs.seen)
+	var reporting []machines.ID
 	for _, s := range p.Running {
 		if isWindow(s) {
-			seen[s.Machine] = m.now
+			reporting = append(reporting, s.Machine)
 		}
 	}
-	m.programs.running, m.programs.seen = p.Running, seen
+	cutOff := !m.contact.Current || len(p.Running) == 0 // not even this window's own report came back
+	m.programs = programs{p.Running, m.programs.seen.With(reporting, cutOff, m.now)}
 	return m
 }
 
@@ -89,10 +76,8 @@ func isPublic(program string) bool {
 
 // screenIsDark reports whether a kiosk or display that has run before is missing during office hours.
 func (m Model) screenIsDark(one machines.Machine) bool {
-	ranBefore := slices.ContainsFunc(one.Processes, func(p machines.Process) bool { return strings.HasPrefix(p.Place, string(one.Role)) })
 	allReport := m.office.level >= office.RollOutLevel // older programs do not
-	return isPublic(string(one.Role)) && ranBefore && allReport && m.office.open && m.contact.Current &&
-		m.programs.since > 0 && m.now.Since(max(m.programs.since, m.programs.seen[one.ID])) > goneAfter
+	return isPublic(string(one.Role)) && allReport && m.office.open && m.contact.Current && m.programs.seen.Misses(one, m.now)
 }
 
 // printerTrouble returns what a machine's printer needs, if anything.
@@ -144,12 +129,4 @@ func (m Model) screenAlarm() []page.Block {
 		return []page.Block{{Kind: page.Note, ID: "screen_alarm", Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", nameOf(one))}}
 	}
 	return nil
-}
-
-func (m Model) printerAlarm(one machines.Machine) phrase.Text {
-	trouble := m.printerTrouble(one)
-	if trouble.Empty() {
-		return trouble
-	}
-	return phrase.T("admin.alarm_printer", "Name", nameOf(one), "Trouble", i18n.Say(m.look.Lang, trouble))
 }

@@ -12,6 +12,7 @@ import (
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 var entrance = machines.Machine{ID: "k", Name: "Door", Role: machines.Kiosk, Processes: []machines.Process{{Place: "kiosk-1"}}}
@@ -126,8 +127,17 @@ func TestAnAnswerFileIsMadeAndWithdrawn(t *testing.T) {
 		{ID: "single", Tries: 5, Expires: noon.Add(time.Hour)},
 	}})
 	w.press(withdrawID)
-	if want := []Intent{feed.Send{Command: machines.CancelInvitation{Invitation: "open"}}}; !reflect.DeepEqual(w.sent, want) {
+	if want := []Intent{feed.Send{Tag: "withdraw-open", Command: machines.CancelInvitation{Invitation: "open"}}}; !reflect.DeepEqual(w.sent, want) {
 		t.Errorf("it withdraws with %v", w.sent)
+	}
+	if w.tell(feed.Answered{Tag: "withdraw-open"}); w.m.line.Text.Key != "admin.line_withdrawn" {
+		t.Errorf("after a withdrawal it says %v", w.m.line)
+	}
+	w.press(withdrawID)
+	refused := office.Answer{Refusal: &queue.Refusal{Code: queue.WrongRequest}}
+	w.tell(feed.Answered{Tag: "withdraw-open", Answer: refused}, feed.Answered{Tag: "withdraw-other"})
+	if l := w.m.Page().Line; l.Weight != page.Warning || !strings.HasPrefix(l.Text.Key, "refusal.") {
+		t.Errorf("after a refusal it says %v", l)
 	}
 }
 
@@ -138,5 +148,29 @@ func TestAWindowThatHearsNoProgramRaisesNoAlarm(t *testing.T) {
 	w.tell(n, Programs{}, feed.Tick{Now: noon.Add(time.Minute)}, Programs{})
 	if said := w.textOf("screen_alarm"); said != "" {
 		t.Error(said)
+	}
+}
+
+func TestRemovingTheOnlyKioskWarnsOfNoTickets(t *testing.T) {
+	second := machines.Machine{ID: "k2", Role: machines.Kiosk}
+	removed := machines.Machine{ID: "k2", Role: machines.Kiosk, Revoked: noon}
+	for only, other := range map[bool]machines.Machine{false: second, true: removed} {
+		w := open(t, keeper("a", "Office"), entrance, other)
+		w.tell(page.Picked{ID: listID, Row: "k"})
+		w.press(removeID)
+		warning, after := w.textOf("last_kiosk"), w.textOf("after")
+		if strings.Contains(warning, "no tickets") != only || strings.Contains(after, "as before") == only {
+			t.Errorf("the only one: %t; it says %q and %q", only, warning, after)
+		}
+	}
+}
+
+func TestAMemberWithoutAScreenIsNotCalledADesk(t *testing.T) {
+	for place, want := range map[string]string{"member": "admin.no_screen", "desk-1": "role.desk"} {
+		w := open(t, machines.Machine{ID: "s", Role: machines.Desk, Keeps: true, Processes: []machines.Process{{Place: place}}})
+		listed := w.m.rows()[0].End.Key
+		if w.press(inspectID); listed != want || w.m.Page().Under.Key != want {
+			t.Errorf("with %s it is listed as %s, and its page says %v", place, listed, w.m.Page().Under)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/page"
@@ -15,17 +16,28 @@ func (m Model) removing() page.Page {
 	one, _ := m.machine()
 	remove := onward("admin.do_remove_now", "warning")
 	remove.Primary = false
+	blocks := []page.Block{
+		{Kind: page.Lead, Text: phrase.T("admin.remove_lead")},
+		{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
+		{Kind: page.Body, Text: phrase.T("admin.remove_for_good")},
+	}
+	if m.isOnlyKiosk(one) {
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "last_kiosk", Weight: page.Alarm, Text: phrase.T("admin.remove_last_kiosk")})
+	}
+	if one.Keeps || !m.isOnlyKiosk(one) { // otherwise it would say that nothing changes
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "after", Weight: page.Warning, Text: m.afterRemoval(one)})
+	}
 	return page.Page{
-		Title: phrase.T("admin.title_remove", "Name", nameOf(one)),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("admin.remove_lead")},
-			{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
-			{Kind: page.Body, Text: phrase.T("admin.remove_for_good")},
-			{Kind: page.Note, Weight: page.Warning, Text: m.afterRemoval(one)},
-			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", nameOf(one)), Value: m.typed},
-		},
+		Title:   phrase.T("admin.title_remove", "Name", nameOf(one)),
+		Left:    append(blocks, page.Block{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", nameOf(one)), Value: m.typed}),
 		Buttons: []screen.Item{back(), remove},
 	}
+}
+
+func (m Model) isOnlyKiosk(one machines.Machine) bool {
+	return one.Role == machines.Kiosk && !slices.ContainsFunc(m.list(), func(other machines.Machine) bool {
+		return other.Role == machines.Kiosk && other.ID != one.ID
+	})
 }
 
 // afterRemoval says what the office loses.

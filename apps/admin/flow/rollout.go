@@ -80,8 +80,22 @@ func (m Model) rollingOutDoes(id string) (Model, []Intent) {
 
 func (m Model) withdrawRollOuts() (_ Model, intents []Intent) {
 	for _, i := range m.openRollOuts() {
-		intents = append(intents, feed.Send{Command: machines.CancelInvitation{Invitation: i.ID}})
+		intents = append(intents, feed.Send{Tag: withdrawTag + i.ID, Command: machines.CancelInvitation{Invitation: i.ID}})
 	}
-	m.line = page.Line{}
+	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	return m, intents
+}
+
+// withdrawTag begins the tags of withdrawals. Several may be in flight, one for each file.
+const withdrawTag = "withdraw-"
+
+// withdrawn reports the result of a withdrawal. One file's success does not hide another's failure.
+func (m Model) withdrawn(a feed.Answered) Model {
+	switch why := failure(a); {
+	case !why.Empty():
+		m.line = page.Line{Weight: page.Warning, Text: why}
+	case m.at == rollingOut && m.line.Text.Key == "admin.line_running":
+		m.line = page.Line{Text: phrase.T("admin.line_withdrawn")}
+	}
+	return m
 }

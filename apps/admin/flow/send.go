@@ -2,6 +2,7 @@ package flow
 
 import (
 	"strconv"
+	"strings"
 
 	"okienko/internal/feed"
 	"okienko/internal/page"
@@ -20,17 +21,25 @@ func (m Model) send(c office.Command, next place) (Model, []Intent) {
 
 // answered handles the result of a command.
 func (m Model) answered(a feed.Answered) Model {
-	if a.Tag == "" || a.Tag != m.pending {
+	switch why := failure(a); {
+	case strings.HasPrefix(a.Tag, withdrawTag):
+		return m.withdrawn(a)
+	case a.Tag == "" || a.Tag != m.pending:
 		return m
-	}
-	switch {
-	case a.Lost:
-		m.pending = ""
-		return m.say("admin.line_lost")
-	case a.Answer.Refusal != nil:
-		m.pending = ""
-		m.line = page.Line{Weight: page.Warning, Text: refusal.Text(a.Answer.Refusal)}
+	case !why.Empty():
+		m.pending, m.line = "", page.Line{Weight: page.Warning, Text: why}
 		return m
 	}
 	return m.turn(m.next)
+}
+
+// failure says why a command has not succeeded. It is empty if it has.
+func failure(a feed.Answered) phrase.Text {
+	switch {
+	case a.Lost:
+		return phrase.T("admin.line_lost")
+	case a.Answer.Refusal != nil:
+		return refusal.Text(a.Answer.Refusal)
+	}
+	return phrase.Text{}
 }

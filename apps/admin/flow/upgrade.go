@@ -103,11 +103,23 @@ func (m Model) upgradeAdvice(due []machines.Machine) page.Block {
 	return b
 }
 
+// upgradeState speaks of a machine's program, unless its state bears on the upgrade: here "up to
+// date" would be read as its version.
+func (m Model) upgradeState(one machines.Machine, due bool) (_ phrase.Text, warn bool) {
+	switch state, warn := m.state(one); {
+	case state.Key != "admin.state_current" && state.Key != "admin.state_guest":
+		return state, warn
+	case due:
+		return phrase.T("admin.upgrade_due"), false
+	}
+	return phrase.T("admin.upgrade_installed"), false
+}
+
 func (m Model) upgrading() page.Page {
 	done, due := m.upgradeOrder()
 	var rows []page.Row
 	for i, one := range append(due, done...) {
-		state, warn := m.state(one)
+		state, warn := m.upgradeState(one, i < len(due))
 		row := page.Row{
 			ID: string(one.ID), Glyph: "check", Text: phrase.Words(nameOf(one)), Detail: state, Warn: warn,
 			End: phrase.Words(version.Short(m.oldestVersion(one))),

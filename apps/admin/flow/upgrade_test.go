@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"maps"
 	"testing"
 
 	"okienko/internal/page"
@@ -46,5 +47,21 @@ func TestTheUpgradeIsLedStepByStep(t *testing.T) {
 		if w.tell(h); w.textOf("advice") != step.want {
 			t.Fatalf("it says %q, want %q", w.textOf("advice"), step.want)
 		}
+	}
+}
+
+func TestTheUpgradeCallsNoOldProgramUpToDate(t *testing.T) {
+	w := open(t, keeper("a", "Office"), keeper("b", "Back"), keeper("c", "Off"))
+	w.tell(Health{Known: true, Machines: []Condition{
+		{ID: "a", Reachable: true, Version: newVersion}, {ID: "b", Reachable: true, Version: oldVersion}, {ID: "c", Version: oldVersion},
+	}})
+	want := map[string]string{"a": "admin.upgrade_installed", "b": "admin.upgrade_due", "c": "admin.state_silent"}
+	order, _ := w.m.upgrading().Block("order")
+	got := make(map[string]string)
+	for _, row := range order.Rows {
+		got[row.ID] = row.Detail.Key
+	}
+	if !maps.Equal(got, want) {
+		t.Errorf("it says %v", got)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/internal/feed"
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
@@ -19,20 +20,38 @@ func careScenes() map[string]flow.Model {
 	}
 	running := flow.Programs{Running: []remote.Status{kiosk, {Machine: "m-2", Program: remote.Watchdog, Crashes: 1}}}
 	gaveUp := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, Crashes: 5, GaveUp: true, Started: kiosk.Started}}}
+	asking := kiosk
+	asking.InSetUp, asking.Printer = true, ""
 	h := health()
 	h.Machines[1].BackupFolder, h.Machines[1].Version = "/mnt/kopie/okienko", build.String()
 	inspect := func(p flow.Programs, more ...flow.Msg) flow.Model {
 		return window(town(), h, append([]flow.Msg{p, pick("m-2"), press("inspect")}, more...)...)
 	}
+	ended, aMinuteLater := endedKiosk()
 	return map[string]flow.Model{
-		"machine":       inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
-		"machine-down":  inspect(gaveUp, press("restart")),
-		"out-of-order":  window(town(), h, gaveUp, pick("m-2")),
-		"backup-folder": inspect(running, press("backup_folder"), write("backup_folder", "/mnt/nas"), flow.BackupFolderChosen{Why: "refusal.backup_folder_missing"}),
-		"roll-out":      rollOut(),
-		"upgrade":       upgrade(),
-		"about":         keyed(way("about")),
+		"machine":            inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"machine-down":       inspect(gaveUp, press("restart")),
+		"out-of-order":       window(town(), h, gaveUp, pick("m-2")),
+		"backup-folder":      inspect(running, press("backup_folder"), write("backup_folder", "/mnt/nas"), flow.BackupFolderChosen{Why: "refusal.backup_folder_missing"}),
+		"machine-set-up":     inspect(flow.Programs{Running: []remote.Status{asking}}),
+		"machine-no-picture": inspect(running, flow.Ordered{Machine: "m-2", Action: remote.Picture, Why: "admin.line_no_picture"}),
+		"ended":              window(ended, health(), append(aMinuteLater, pick("m-2"))...),
+		"ended-figures":      countedIn(ended, aMinuteLater...),
+		"roll-out":           rollOut(),
+		"upgrade":            upgrade(),
+		"about":              keyed(way("about")),
 	}
+}
+
+// endedKiosk returns an open office, with a member without a screen, and a minute in which its
+// kiosk's window does not report.
+func endedKiosk() (*office.State, []flow.Msg) {
+	s := town()
+	s.Queue.Day.Open, s.Machines.Level = true, office.Level
+	s.Machines.Machines[1].Processes = []machines.Process{{Place: "kiosk-1"}}
+	s.Machines.Machines[2] = machine("m-3", "Serwerownia", machines.Desk, true)
+	service := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Service}}}
+	return s, []flow.Msg{service, feed.Tick{Now: morning.Add(time.Minute)}, service}
 }
 
 func kioskScreen() image.Image {

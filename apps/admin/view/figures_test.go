@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"okienko/apps/admin/flow"
+	"okienko/office"
 	"okienko/office/figures"
 	"okienko/office/history"
 	"okienko/office/plan"
@@ -61,8 +62,9 @@ func figuresReply(q figures.Question) flow.Counted {
 }
 
 // counted returns a window with November's figures, after msgs.
-func counted(msgs ...flow.Msg) flow.Model {
-	s := town()
+func counted(msgs ...flow.Msg) flow.Model { return countedIn(town(), msgs...) }
+
+func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
 	s.History.Sealed = []history.Seal{{Date: "2026-03-02"}}
 	s.Queue.Plan.Departments = []plan.Department{{ID: "civil", Name: plan.Names{PL: "Sprawy obywatelskie", EN: "Civil affairs", UK: "Громадянські справи"}}}
 	for i, names := range services {

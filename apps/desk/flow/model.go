@@ -40,7 +40,8 @@ type Model struct {
 	begun     queue.Moment // when the first tick came
 	office    *queue.State // private copy; nil until the first news
 	contact   feed.Contact
-	keepers   []string     // names of the other computers that host the office
+	keepers   []string // names of the other computers that host the office
+	kiosks    kiosks
 	away      queue.Moment // when contact was lost
 	form      form
 	seat      seat
@@ -156,6 +157,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m.auth = m.auth.Named(msg.Client)
 	case feed.Contact:
 		return m.updateContact(msg)
+	case Programs:
+		m = m.hearPrograms(msg)
 	case SoundState:
 		m.silent = !msg.On
 	case Papers:

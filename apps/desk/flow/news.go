@@ -18,6 +18,7 @@ func (m Model) news(n feed.News) Model {
 	before := m.aim()
 	m.office = m.decryptNotes(excerpt(&n.State.Queue, m.here()), n.State.People.DayKey)
 	m.keepers = keepers(&n.State.Machines, m.cfg.Machine)
+	m.kiosks.machines = kiosksIn(&n.State.Machines)
 	m.level = max(1, n.State.Machines.Level)
 	m.cfg.Zone = n.In(m.cfg.Zone)
 	m.auth = m.auth.In(m.cfg.Zone).Know(n.State, m.now)

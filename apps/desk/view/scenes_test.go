@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	"okienko/internal/feed"
+	"okienko/internal/remote"
 	"okienko/internal/signin"
 	"okienko/office"
 	"okienko/office/machines"
@@ -308,6 +309,13 @@ func scenes() map[string]func() *desktest.Desk {
 			d := pressed(busy(), Bar, Next, Came)
 			d.Do(queue.ReportPrinter{Place: "k", Condition: "paper-out"})
 			d.Do(queue.PrintFailed{Ticket: d.Office.Queue.Tickets[3].ID, Cause: "paper-out"})
+			return d
+		},
+		"kiosk-dead": func() *desktest.Desk {
+			d := pressed(busy(), Next, Came)
+			d.Office.Machines.Machines = []machines.Machine{{ID: "door", Name: "Biletomat przy wejściu", Role: machines.Kiosk}}
+			d.Send(feed.News{State: d.Office, Now: d.Now})
+			d.Send(Programs{Running: []remote.Status{{Machine: "door", Program: remote.Watchdog, GaveUp: true}}})
 			return d
 		},
 		"bar-refusal": func() *desktest.Desk { return pressed(busy(), Bar, Next, Finish) },
@@ -657,6 +665,9 @@ var shots = []struct {
 	{"emergency-called-en", "emergency-called", "en", 1100, 720},
 	{"emergency-called-uk-small", "emergency-called", "uk", 900, 600},
 	{"emergency-empty-pl", "emergency-empty", "pl", 1100, 720},
+	{"kiosk-dead-pl", "kiosk-dead", "pl", 1100, 720},
+	{"kiosk-dead-en", "kiosk-dead", "en", 900, 600},
+	{"kiosk-dead-uk", "kiosk-dead", "uk", 900, 600},
 	{"troubles-pl", "troubles", "pl", 1100, 720},
 	{"troubles-uk-small", "troubles", "uk", 900, 600},
 	{"ailing-pl", "ailing", "pl", 1100, 720},
@@ -788,7 +799,7 @@ var shots = []struct {
 }
 
 // contrasts lists the scenes that also have high-contrast golden files.
-var contrasts = []string{
+var contrasts = []string{"kiosk-dead",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
 	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own",
 }

@@ -1,0 +1,56 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/internal/phrase"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// Programs is what the office's running programs have reported. It is not in the log.
+type Programs struct{ Running []remote.Status }
+
+// kiosks is what the desk knows about the kiosks' computers.
+type kiosks struct {
+	machines []machines.Machine
+	seen     machines.Sightings
+	gaveUp   []machines.ID // their watchdogs show "out of order"
+}
+
+func kiosksIn(s *machines.State) []machines.Machine {
+	return slices.DeleteFunc(slices.Clone(s.Machines), func(one machines.Machine) bool {
+		return !one.Belongs() || one.Role != machines.Kiosk
+	})
+}
+
+func (m Model) hearPrograms(p Programs) Model {
+	var reporting, gaveUp []machines.ID
+	for _, s := range p.Running {
+		switch {
+		case s.GaveUp:
+			gaveUp = append(gaveUp, s.Machine)
+		case s.Program == string(machines.Kiosk):
+			reporting = append(reporting, s.Machine)
+		}
+	}
+	cutOff := !m.contact.Current || len(p.Running) == 0 // not even this window's own report came back
+	m.kiosks.seen, m.kiosks.gaveUp = m.kiosks.seen.With(reporting, cutOff, m.now), gaveUp
+	return m
+}
+
+// deadKiosks returns a notice for each kiosk that gives no tickets.
+func (m Model) deadKiosks() (all []Notice) {
+	if !m.contact.Current {
+		return nil
+	}
+	expected := m.office.Day.Open && m.level >= office.RollOutLevel // older programs do not report
+	for _, one := range m.kiosks.machines {
+		if slices.Contains(m.kiosks.gaveUp, one.ID) || expected && m.kiosks.seen.Misses(one, m.now) {
+			all = append(all, Notice{Weight: Warning, Glyph: "warning", Where: cmp.Or(one.Name, string(one.ID)), Text: phrase.T("desk.kiosk_dead")})
+		}
+	}
+	return all
+}

@@ -1,0 +1,76 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/internal/remote"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+var (
+	ownReport   = remote.Status{Machine: "here", Program: "desk"}
+	kioskReport = remote.Status{Machine: "door", Program: "kiosk"}
+)
+
+func deskWithKiosk(change func(*office.State)) *desktest.Desk {
+	d := states()["waiting"]()
+	d.Office.Machines.Level = office.Level
+	d.Office.Machines.Machines = []machines.Machine{{ID: "door", Name: "Door", Role: machines.Kiosk, Processes: []machines.Process{{Place: "kiosk-1"}}}}
+	change(d.Office)
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	hears(d, 0, ownReport, kioskReport)
+	return d
+}
+
+// hears lets time pass and delivers reports. It returns the kiosk that the desk then calls dead.
+func hears(d *desktest.Desk, after time.Duration, running ...remote.Status) string {
+	d.Now = d.Now.Add(after)
+	d.Send(feed.Tick{Now: d.Now})
+	d.Send(Programs{Running: running})
+	for _, n := range d.Screen().Notices {
+		if n.Text.Key == "desk.kiosk_dead" {
+			return n.Where
+		}
+	}
+	return ""
+}
+
+func TestADeadKioskIsShownUntilItIsBack(t *testing.T) {
+	d := deskWithKiosk(func(*office.State) {})
+	gaveUp := remote.Status{Machine: "door", Program: remote.Watchdog, GaveUp: true}
+	for _, step := range []struct {
+		what    string
+		after   time.Duration
+		running []remote.Status
+		dead    string
+	}{
+		{"restarting", 20 * time.Second, []remote.Status{ownReport}, ""},
+		{"silent", 20 * time.Second, []remote.Status{ownReport}, "Door"},
+		{"back", time.Second, []remote.Status{ownReport, kioskReport}, ""},
+		{"out of order", time.Second, []remote.Status{ownReport, kioskReport, gaveUp}, "Door"},
+		{"restarted", time.Second, []remote.Status{ownReport, kioskReport}, ""},
+		{"no member tells", time.Minute, nil, ""},
+	} {
+		if dead := hears(d, step.after, step.running...); dead != step.dead {
+			t.Errorf("%s: dead is %q", step.what, dead)
+		}
+	}
+}
+
+func TestAKioskThatNeedNotReportIsNotCalledDead(t *testing.T) {
+	for what, change := range map[string]func(*office.State){
+		"at night":         func(s *office.State) { s.Queue.Day.Open = false },
+		"an older program": func(s *office.State) { s.Machines.Level = office.RollOutLevel - 1 },
+		"never started":    func(s *office.State) { s.Machines.Machines[0].Processes = nil },
+		"removed":          func(s *office.State) { s.Machines.Machines[0].Revoked = 1 },
+	} {
+		if dead := hears(deskWithKiosk(change), time.Minute, ownReport); dead != "" {
+			t.Errorf("%s: dead is %q", what, dead)
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package main
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"okienko/apps/desk/flow"
+	"okienko/cluster"
+	"okienko/internal/appshell"
+	"okienko/internal/feed"
+)
+
+// A desk asks less often than the manager's window, because there are many desks.
+const (
+	programsEvery = 2 * cluster.ReportEvery
+	programsFor   = 4 * time.Second
+)
+
+// programs asks the members which programs run, so that the desk learns of a dead kiosk.
+type programs struct {
+	shell   *appshell.Shell
+	members atomic.Pointer[[]cluster.Member] // nil until the first news
+}
+
+func (p *programs) news(n feed.News) {
+	members := append(p.shell.Members(), cluster.MembersIn(&n.State.Machines)...)
+	p.members.Store(&members)
+}
+
+func (p *programs) ask(ctx context.Context) flow.Programs {
+	members := p.members.Load()
+	if members == nil {
+		return flow.Programs{}
+	}
+	ctx, cancel := context.WithTimeout(ctx, programsFor)
+	defer cancel()
+	return flow.Programs{Running: cluster.Programs(ctx, p.shell.Identity, *members)}
+}

@@ -1,0 +1,53 @@
+package machines
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/office/queue"
+)
+
+// HasRun reports whether the window of a role has ever run on the machine.
+func (m Machine) HasRun(window Role) bool {
+	return slices.ContainsFunc(m.Processes, func(p Process) bool { return strings.HasPrefix(p.Place, string(window)) })
+}
+
+// Sightings is when an observer last heard from each machine's window. It is not in the log. It is
+// a value: With returns a new one.
+type Sightings struct {
+	since queue.Moment // reports have been arriving since then
+	seen  []sighting
+}
+
+type sighting struct {
+	machine ID
+	at      queue.Moment
+}
+
+// goneAfter is how long a window may be missing before staff hear of it. A restart is quicker.
+const goneAfter = 30 * time.Second
+
+// With records the machines whose windows report now. If the observer is cut off, silence says
+// nothing about the others, and their time begins anew.
+func (s Sightings) With(reporting []ID, cutOff bool, now queue.Moment) Sightings {
+	if s.since == 0 || cutOff {
+		s.since = now
+	}
+	s.seen = slices.DeleteFunc(slices.Clone(s.seen), func(old sighting) bool { return slices.Contains(reporting, old.machine) })
+	for _, id := range reporting {
+		s.seen = append(s.seen, sighting{id, now})
+	}
+	return s
+}
+
+// Misses reports whether a machine's own window has run before and has been silent for too long.
+func (s Sightings) Misses(m Machine, now queue.Moment) bool {
+	last := s.since
+	for _, one := range s.seen {
+		if one.machine == m.ID {
+			last = max(last, one.at)
+		}
+	}
+	return m.HasRun(m.Role) && s.since > 0 && now.Since(last) > goneAfter
+}
