@@ -146,6 +146,25 @@ func TestARemovedMachineRejoins(t *testing.T) {
 	}
 }
 
+func TestARemovedKioskSpeaksToResidentsFirst(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk", Belongs: true, Removed: true})
+	p.on(closed)
+	p.press(nextID)
+	p.on(coding)
+	p.press(backID)
+	p.on(closed)
+	p.press(nextID)
+	for range 2 {
+		p.press(keyID + "7")
+		for range idleChecks - 1 {
+			p.tell(MembershipChecked{})
+		}
+		p.on(coding)
+	}
+	p.tell(MembershipChecked{})
+	p.on(closed)
+}
+
 // If two windows on one machine ask for a code, the second must not set aside the data from the
 // first one's join.
 func TestAnotherWindowHasJoined(t *testing.T) {

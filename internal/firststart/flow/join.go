@@ -75,6 +75,8 @@ func (m Model) codingDoes(id string) (Model, []Intent) {
 		return m.typeKey(strings.TrimPrefix(id, keyID)), nil
 	}
 	switch {
+	case id == backID && m.cfg.facesResidents():
+		return m.turn(closed), nil
 	case id == backID:
 		return m.turn(starting), nil
 	case id != nextID:

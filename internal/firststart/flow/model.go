@@ -52,6 +52,8 @@ type Model struct {
 	begun       Found          // the pending office, if created in this run
 	keyReplaced bool           // a key shown earlier is now invalid
 
+	idle int // MembershipChecked since the last input or page
+
 	restore     restoring
 	founded     bool // the office was created here
 	wasRestored bool // the office was restored
@@ -63,6 +65,7 @@ type place string
 // The pages.
 const (
 	starting  place = "start"
+	closed    place = "closed"
 	coding    place = "join"
 	joining   place = "joining"
 	comparing place = "digits"
@@ -98,6 +101,9 @@ func New(cfg Config) Model {
 		// A removed machine goes straight to joining. Its old data is no longer usable.
 		m.at, m.aside = coding, true
 	}
+	if cfg.facesResidents() {
+		m.at = closed
+	}
 	return m
 }
 
@@ -120,6 +126,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		if msg.Belongs && m.asks() {
 			return m, []Intent{Start{}}
 		}
+		return m.closeIfIdle(), nil
 	case Compare:
 		if m.at == joining {
 			m = m.turn(comparing)
@@ -170,7 +177,7 @@ func (m Model) busy() bool {
 }
 
 func (m Model) turn(to place) Model {
-	m.at, m.line = to, page.Line{}
+	m.at, m.line, m.idle = to, page.Line{}, 0
 	return m
 }
 
@@ -180,7 +187,7 @@ func (m Model) say(key string, pairs ...string) Model {
 }
 
 func (m Model) write(t page.Typed) Model {
-	m.paper, m.fields, m.line = m.paper.Write(t), m.fields.With(t), page.Line{}
+	m.paper, m.fields, m.line, m.idle = m.paper.Write(t), m.fields.With(t), page.Line{}, 0
 	return m
 }
 
@@ -200,7 +207,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.joiningDoes,
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
-	agreeing: Model.agreeingDoes,
+	agreeing: Model.agreeingDoes, closed: Model.closedDoes,
 }
 
 // pages holds the function that builds each page.
@@ -208,7 +215,7 @@ var pages = map[place]func(Model) page.Page{
 	starting: Model.starting, coding: Model.coding, joining: Model.joining, comparing: Model.comparing,
 	failed: Model.failed, naming: Model.naming, founding: Model.founding, finishing: Model.founding, keeping: Model.keeping,
 	checking: Model.checking, done: Model.done, choosing: Model.choosing, unlocking: Model.unlocking,
-	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding,
+	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding, closed: Model.closed,
 }
 
 // Page describes what the window shows now.
