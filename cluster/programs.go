@@ -12,8 +12,8 @@ import (
 )
 
 // Topics of questions about running programs. A program reports to any one member, which keeps the
-// report in memory and passes orders back. The manager's window asks every member itself, so no
-// member has to trust another's word.
+// report in memory and passes orders back. The manager's window and the desks ask every member
+// themselves, so no member has to trust another's word.
 const (
 	AboutStatus   = "status"   // takes remote.Status, waits for an order, returns *remote.Order
 	AboutResult   = "result"   // takes remote.Result

@@ -58,6 +58,14 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 	if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 {
 		t.Errorf("the report is %+v", s)
 	}
+	room := clustertest.Machine(t)
+	room.Join(manager.Invite("room", machines.Desk, false).Text)
+	if err := room.Window().Ask(ctx, cluster.AboutPrograms, nil, &heard); err != nil || len(heard) != 1 {
+		t.Errorf("a desk hears %+v, %v", heard, err)
+	}
+	if got := refusalOf(kiosk.Ask(ctx, cluster.AboutPrograms, nil, nil)); got != "not_allowed" {
+		t.Errorf("a kiosk that asks for the reports gets %q", got)
+	}
 	var metrics strings.Builder
 	if err := f.Member.WriteMetrics(&metrics); err != nil || !strings.Contains(metrics.String(), `okienko_program_healthy{machine="`+string(id)+`",program="kiosk"} 0`) {
 		t.Errorf("%v; the metrics are\n%s", err, &metrics)

@@ -48,7 +48,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutPastDay:      {figureRoles, m.tellPastDay},
 		cluster.AboutStatus:       {machines.Roles(), m.takeStatus},
 		cluster.AboutResult:       {machines.Roles(), m.takeResult},
-		cluster.AboutPrograms:     {managers, m.tellPrograms},
+		cluster.AboutPrograms:     {[]machines.Role{machines.Admin, machines.Desk}, m.tellPrograms},
 		cluster.AboutOrder:        {managers, m.passOrder},
 		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
 		cluster.AboutTrace:        {managers, m.tellTrace},

@@ -39,23 +39,16 @@ func (m *Member) WriteMetrics(w io.Writer) error {
 }
 
 func (g *gauges) office(s *office.State) {
-	waiting := 0
-	for i := range s.Queue.Tickets {
-		if s.Queue.Tickets[i].Phase == queue.Waiting {
-			waiting++
-		}
-	}
 	g.one("feature_level", "The feature level of the office.", float64(s.Machines.Level))
 	g.one("day_open", "1 while the business day is open.", oneIf(s.Queue.Day.Open))
-	g.one("tickets_waiting", "How many people wait.", float64(waiting))
+	g.one("tickets_waiting", "How many people wait.", float64(s.Queue.CountWaiting()))
 }
 
 func (g *gauges) programs(all []remote.Status) {
 	slices.SortFunc(all, cluster.ComparePrograms)
 	g.begin("program_healthy", "For each program that reports to this member: 0 if it is out of order or its printer needs attention.")
 	for _, s := range all {
-		printer := printerstate.Condition(s.Printer)
-		ailing := s.GaveUp || printer != "" && printer != printerstate.NoPrinter && printer.TellStaff()
+		ailing := s.GaveUp || printerstate.Condition(s.Printer).InTrouble()
 		g.sample(oneIf(!ailing), "machine", string(s.Machine), "program", s.Program)
 	}
 }

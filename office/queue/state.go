@@ -119,6 +119,16 @@ func (s *State) InHand(id plan.DeskID) (Ticket, bool) {
 	return s.Ticket(d.Ticket)
 }
 
+// CountWaiting returns how many tickets wait in the whole office.
+func (s *State) CountWaiting() (n int) {
+	for i := range s.Tickets {
+		if s.Tickets[i].Phase == Waiting {
+			n++
+		}
+	}
+	return n
+}
+
 // Live calls f for each live ticket, in order of issue.
 func (s *State) Live(f func(Ticket)) {
 	for _, i := range s.live {

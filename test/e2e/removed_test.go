@@ -47,6 +47,7 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	manager.start()
 	manager.sees("ma aktualne dane", "F6")
 	code := manager.asksForCode("Kiosk", machines.Kiosk)
+	kiosk.presses("Return") // from the page for residents to the form
 	kiosk.typesCode(code, manager.address)
 	manager.compares(kiosk)
 	kiosk.sees("Nazywa się: Kiosk")

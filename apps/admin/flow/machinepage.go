@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/remote"
 	"okienko/internal/screen"
 	"okienko/office/machines"
@@ -125,7 +126,7 @@ func (m Model) allFacts(one machines.Machine) []page.Row {
 		rows = append(rows, m.clockAndDisk(c)...)
 	}
 	if s.Printer != "" {
-		add("admin.fact_printer", printerText(s.Printer), !m.printerTrouble(one).Empty())
+		add("admin.fact_printer", phrase.T(printerstate.Condition(s.Printer).Key()), !m.printerTrouble(one).Empty())
 	}
 	if s.Sound != "" {
 		add("admin.fact_sound", phrase.T("admin.sound."+string(s.Sound)), s.Sound != remote.SoundOK)

@@ -380,7 +380,7 @@ func (m Model) news(n feed.News) Model {
 		keyInLog:    len(n.State.Machines.SealedKey()) > 0,
 		recovery:    n.State.Machines.Recovery,
 		confirmed:   n.State.Machines.Confirmed,
-		waiting:     waiting(&n.State.Queue),
+		waiting:     n.State.Queue.CountWaiting(),
 		open:        n.State.Queue.Day.Open,
 		level:       n.State.Machines.Level,
 		departments: before.departments, names: before.names, revision: before.revision,

@@ -1,8 +1,6 @@
 package flow
 
 import (
-	"strings"
-
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/printer/printerstate"
@@ -83,14 +81,10 @@ func (m Model) screenIsDark(one machines.Machine) bool {
 // printerTrouble returns what a machine's printer needs, if anything.
 func (m Model) printerTrouble(one machines.Machine) phrase.Text {
 	s, _ := m.program(one.ID, string(machines.Kiosk))
-	if c := printerstate.Condition(s.Printer); c == "" || c == printerstate.NoPrinter || !c.TellStaff() {
-		return phrase.Text{}
+	if c := printerstate.Condition(s.Printer); c.InTrouble() {
+		return phrase.T(c.Key())
 	}
-	return printerText(s.Printer)
-}
-
-func printerText(condition string) phrase.Text {
-	return phrase.T("printer." + strings.ReplaceAll(condition, "-", "_"))
+	return phrase.Text{}
 }
 
 // programState returns the trouble of a machine's programs in a few words, if there is any.

@@ -141,7 +141,7 @@ func TestAnAnswerFileIsMadeAndWithdrawn(t *testing.T) {
 	}
 }
 
-// A window on a clerk's computer may not ask for the reports.
+// Older members refuse the reports to a window on a clerk's computer.
 func TestAWindowThatHearsNoProgramRaisesNoAlarm(t *testing.T) {
 	w, n := open(t), news(machines.State{Level: office.Level, Machines: []machines.Machine{keeper("a", "Office"), entrance}})
 	n.State.Queue.Day.Open = true

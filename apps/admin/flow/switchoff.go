@@ -4,7 +4,6 @@ import (
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
-	"okienko/office/queue"
 )
 
 // Closing the window leaves this machine's member running. This page stops the member too, after
@@ -51,14 +50,4 @@ func (m Model) switchingOffDoes(id string) (Model, []Intent) {
 		return m, append(keep, SwitchOff{})
 	}
 	return m, nil
-}
-
-// waiting counts the waiting tickets.
-func waiting(s *queue.State) (n int) {
-	for _, t := range s.Tickets {
-		if t.Phase == queue.Waiting {
-			n++
-		}
-	}
-	return n
 }

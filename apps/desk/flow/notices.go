@@ -145,20 +145,15 @@ func (m Model) lacksPrinter(id plan.KioskID) bool {
 	})
 }
 
-// needsClerk reports whether a printer's condition needs action from a clerk.
-func needsClerk(c string) bool {
-	return c != "" && c != noPrinter && printerstate.Condition(c).TellStaff()
-}
-
 func (m Model) printers() []Notice {
 	var all []Notice
 	for _, p := range m.office.Printers {
-		if !needsClerk(p.Condition) {
+		condition := printerstate.Condition(p.Condition)
+		if !condition.InTrouble() {
 			continue
 		}
-		condition := strings.ReplaceAll(p.Condition, "-", "_")
 		all = append(all, Notice{
-			Weight: Warning, Glyph: "printer-off", Where: m.placeName(p.Place), Text: phrase.T("printer." + condition),
+			Weight: Warning, Glyph: "printer-off", Where: m.placeName(p.Place), Text: phrase.T(condition.Key()),
 		})
 	}
 	return all

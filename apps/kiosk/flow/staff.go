@@ -2,10 +2,10 @@ package flow
 
 import (
 	"cmp"
-	"strings"
 
 	"okienko/apps/kiosk/keypad"
 	"okienko/internal/phrase"
+	"okienko/internal/printer/printerstate"
 	"okienko/internal/screen"
 	"okienko/office/queue"
 )
@@ -89,7 +89,7 @@ type staff struct {
 func (f *frame) staffMenu() {
 	says := f.m.visit.staff.result
 	if says.Empty() {
-		says = printerText(cmp.Or(f.m.printer, "unknown"))
+		says = phrase.T(cmp.Or(printerstate.Condition(f.m.printer), printerstate.Unknown).Key())
 	}
 	entry := func(name, icon string) screen.Item { return button(staffPrefix+name, icon, "service.do."+name) }
 	f.list(list{
@@ -112,10 +112,6 @@ func (m Model) whyMute() phrase.Text {
 		return phrase.T("service.no_sound")
 	}
 	return phrase.T("service.no_voice")
-}
-
-func printerText(condition string) phrase.Text {
-	return phrase.T("printer." + strings.ReplaceAll(condition, "-", "_"))
 }
 
 // staffAction runs a button of the staff pages.
@@ -160,7 +156,7 @@ var staffOpens = map[string]page{"loudness": pageLoudness, "keypad": pageKeypad,
 
 func (m *Model) testPrinted(t TestPrinted) {
 	if m.visit.staff.result = phrase.T("settings.test_done"); t.Condition != "ok" {
-		m.visit.staff.result = printerText(t.Condition)
+		m.visit.staff.result = phrase.T(printerstate.Condition(t.Condition).Key())
 	}
 }
 

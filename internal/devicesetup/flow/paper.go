@@ -2,7 +2,6 @@ package flow
 
 import (
 	"slices"
-	"strings"
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -49,7 +48,7 @@ func (m Model) paper() page.Page {
 		p.Left = append(p.Left,
 			page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("settings.test_failed")},
 			page.Block{Kind: page.Facts, Rows: []page.Row{{
-				Text: phrase.T("settings.test_why"), End: phrase.T("printer." + strings.ReplaceAll(m.test.said, "-", "_")),
+				Text: phrase.T("settings.test_why"), End: phrase.T(printerstate.Condition(m.test.said).Key()),
 			}}},
 		)
 	}

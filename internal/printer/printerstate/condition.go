@@ -1,5 +1,7 @@
-// Package printerstate names the conditions of a printer. It imports nothing, so that flows can use it.
+// Package printerstate names the conditions of a printer. It touches no device, so that flows can use it.
 package printerstate
+
+import "strings"
 
 // Condition is a printer's status. The values are stable: windows translate them and logs store
 // them.
@@ -28,4 +30,14 @@ func (c Condition) CanPrint() bool {
 // TellStaff reports whether the printer needs attention.
 func (c Condition) TellStaff() bool {
 	return c != OK && c != Unknown
+}
+
+// InTrouble reports whether there is a printer, and it is known to need attention.
+func (c Condition) InTrouble() bool {
+	return c != "" && c != NoPrinter && c.TellStaff()
+}
+
+// Key returns the catalogue key of the condition's text.
+func (c Condition) Key() string {
+	return "printer." + strings.ReplaceAll(string(c), "-", "_")
 }
