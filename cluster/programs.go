@@ -12,8 +12,8 @@ import (
 )
 
 // Topics of questions about running programs. A program reports to any one member, which keeps the
-// report in memory and passes orders back. The manager's window asks every member itself, so no
-// member has to trust another's word.
+// report in memory and passes orders back. The manager's window and the desks ask every member
+// themselves, so no member has to trust another's word.
 const (
 	AboutStatus   = "status"   // takes remote.Status, waits for an order, returns *remote.Order
 	AboutResult   = "result"   // takes remote.Result
@@ -47,9 +47,12 @@ func Programs(ctx context.Context, id *Identity, members []Member) []remote.Stat
 		}
 		return true
 	})
-	return slices.SortedFunc(maps.Values(newest), func(a, b remote.Status) int {
-		return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
-	})
+	return slices.SortedFunc(maps.Values(newest), ComparePrograms)
+}
+
+// ComparePrograms orders reports by machine, and then by program.
+func ComparePrograms(a, b remote.Status) int {
+	return cmp.Or(cmp.Compare(a.Machine, b.Machine), cmp.Compare(a.Program, b.Program))
 }
 
 // eachMember calls ask for all members at once, and for each one's addresses in turn until it

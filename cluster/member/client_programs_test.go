@@ -12,6 +12,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
+	"okienko/cluster/member"
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
@@ -56,6 +57,14 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 	until(t, "the kiosk's report", func() bool { heard = cluster.Programs(ctx, identity, members); return len(heard) > 0 })
 	if s := heard[0]; s.Machine != id || string(s.Member) != papers.Machine || s.Printer != "paper-out" || s.DiskFree == 0 || s.Started == 0 {
 		t.Errorf("the report is %+v", s)
+	}
+	room := clustertest.Machine(t)
+	room.Join(manager.Invite("room", machines.Desk, false).Text)
+	if err := room.Window().Ask(ctx, cluster.AboutPrograms, nil, &heard); err != nil || len(heard) != 1 {
+		t.Errorf("a desk hears %+v, %v", heard, err)
+	}
+	if got := refusalOf(kiosk.Ask(ctx, cluster.AboutPrograms, nil, nil)); got != "not_allowed" {
+		t.Errorf("a kiosk that asks for the reports gets %q", got)
 	}
 	var metrics strings.Builder
 	if err := f.Member.WriteMetrics(&metrics); err != nil || !strings.Contains(metrics.String(), `okienko_program_healthy{machine="`+string(id)+`",program="kiosk"} 0`) {
@@ -141,6 +150,36 @@ func TestTheManagerChoosesTheBackupFolder(t *testing.T) {
 	}
 	if got := choose(""); got != "" || len(backupsOf(t, f)) != 1 {
 		t.Errorf("back to its own folder: %q, %v", got, backupsOf(t, f))
+	}
+}
+
+func TestARefusedBackupFolderChangesNothing(t *testing.T) {
+	t.Parallel()
+	for want, open := range map[string]func(*testing.T) *clustertest.Window{
+		cluster.BackupFolderInFile: func(t *testing.T) *clustertest.Window {
+			f, _ := clustertest.FoundTuned(t, officetest.Plan(), func(c *member.Config) { c.Backups = filepath.Join(c.Dir, "by file") })
+			return f.Window()
+		},
+		cluster.BackupNeedsKey: func(t *testing.T) *clustertest.Window {
+			_, w := fromKeyFiles(t, 1, func(*member.Config) {}) // it has no recovery key
+			return w
+		},
+	} {
+		t.Run(want, func(t *testing.T) {
+			t.Parallel()
+			refusesBackupFolder(t, open(t), t.TempDir(), want)
+		})
+	}
+}
+
+func refusesBackupFolder(t *testing.T, w *clustertest.Window, folder, want string) {
+	t.Helper()
+	w.Until("the office", func(s *office.State) bool { return s.Machines.Founded() })
+	if got := refusalOf(w.Ask(t.Context(), cluster.AboutBackupFolder, folder, nil)); got != want {
+		t.Errorf("refused with %q, want %q", got, want)
+	}
+	if files, _ := os.ReadDir(folder); len(files) > 0 || healthOf(t, w).BackupDir == folder {
+		t.Errorf("the folder is in use, and holds %v", files)
 	}
 }
 
