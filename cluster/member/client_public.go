@@ -3,16 +3,214 @@ package member
 import (
 	"context"
 	"encoding/json"
+	"sync"
+	"time"
 
+	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/figures"
+	"okienko/office/forecast"
+	"okienko/office/manifest"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
-func (m *Member) tellPublic(context.Context, asker, json.RawMessage) (any, error) {
-	if !m.current() {
-		return nil, errRetry
+// The public view is computed only while somebody asks, and once for all who do.
+const (
+	liveLasts    = 5 * time.Second // without a command; opening hours and postponements end by the clock
+	setupLasts   = time.Minute     // summaries of past days arrive in the background
+	liveRest     = 20 * time.Millisecond
+	forecastRest = time.Second
+	restFactor   = 4 // in a large office each computation is followed by a rest this many times as long
+)
+
+// publisher answers the question for the public view.
+type publisher struct {
+	m *Member
+
+	computing sync.Mutex // guards what follows
+	setup     publicPart[setupBasis]
+	live      publicPart[liveBasis]
+	rested    time.Time // when the live part may be computed again
+
+	mu          sync.Mutex // guards what follows
+	forecast    *forecast.Forecast
+	forecastOf  uint64 // index of the log at which the latest forecast was begun
+	forecasting bool
+	bell        chan struct{} // closed when a forecast is ready, and when the next may begin
+}
+
+// publicPart is an encoded part of the view, with what it was computed from.
+type publicPart[Basis comparable] struct {
+	basis   Basis
+	expires time.Time
+	body    json.RawMessage
+	version string
+}
+
+type setupBasis struct {
+	revision, sealed int
+	mails            bool
+}
+
+type liveBasis struct {
+	index    uint64
+	forecast *forecast.Forecast
+}
+
+// publicReply is cluster.Public with its parts already encoded.
+type publicReply struct {
+	cluster.Public
+	Setup json.RawMessage `json:"setup,omitempty"`
+	Live  json.RawMessage `json:"live,omitempty"`
+}
+
+func newPublisher(m *Member) *publisher {
+	return &publisher{m: m, forecast: &forecast.Forecast{}, bell: make(chan struct{})}
+}
+
+// tell answers as soon as the view differs from the version that the asker has.
+func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+	var known cluster.PublicVersion
+	if json.Unmarshal(asked, &known) != nil {
+		return nil, errWrongRequest
 	}
-	var o public.Office
-	m.machine.withState(func(s *office.State) { o = public.OfficeOf(s) })
-	return o, nil
+	timeout := time.After(cluster.PublicPoll)
+	for over := false; ; {
+		_, _, applied := p.m.machine.stream.after(0, 0)
+		f, forecasted := p.latestForecast()
+		if !p.m.current() {
+			return nil, errRetry
+		}
+		reply, planned := p.reply(known, f)
+		if !planned {
+			return nil, errRetry
+		}
+		if over || reply.Version != known {
+			return reply, nil
+		}
+		select {
+		case <-applied:
+		case <-forecasted:
+		case <-timeout:
+			over = true
+		case <-ctx.Done():
+			return nil, errRetry
+		}
+	}
+}
+
+// reply brings the view up to date. It returns false while the office has no plan.
+func (p *publisher) reply(known cluster.PublicVersion, f *forecast.Forecast) (r publicReply, planned bool) {
+	p.computing.Lock()
+	defer p.computing.Unlock()
+	p.updateLive(f)
+	p.updateSetup() // afterwards, so that it knows every service of the live part
+	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: p.live.version}, queue.At(p.m.officeTime())
+	if known.Setup != p.setup.version {
+		r.Setup = p.setup.body
+	}
+	if known.Live != p.live.version {
+		r.Live = p.live.body
+	}
+	return r, p.setup.basis.revision > 0
+}
+
+func (part *publicPart[Basis]) holds(basis Basis) bool {
+	return part.basis == basis && time.Now().Before(part.expires)
+}
+
+func (part *publicPart[Basis]) set(basis Basis, value any, lasts time.Duration) {
+	body, _ := json.Marshal(value) // plain data: it cannot fail
+	*part = publicPart[Basis]{basis, time.Now().Add(lasts), body, booking.Digest(string(body))}
+}
+
+func (p *publisher) updateLive(f *forecast.Forecast) {
+	index, _ := p.m.machine.applied()
+	if p.live.holds(liveBasis{index, f}) {
+		return
+	}
+	time.Sleep(time.Until(p.rested))
+	began, now := time.Now(), queue.At(p.m.officeTime())
+	var reading public.Reading
+	p.m.machine.withState(func(s *office.State) {
+		index, reading = p.m.machine.index, public.Read(s, max(now, s.Queue.Now))
+	})
+	p.live.set(liveBasis{index, f}, reading.With(f), liveLasts)
+	p.rested = time.Now().Add(min(max(liveRest, restFactor*time.Since(began)), cluster.PublicPoll/4))
+}
+
+func (p *publisher) updateSetup() {
+	var basis setupBasis
+	var setup *public.Setup
+	var days []manifest.Sum
+	p.m.machine.withState(func(s *office.State) {
+		sealed := s.History.Sealed
+		if basis = (setupBasis{s.Queue.Plan.Revision, len(sealed), s.Bookings.Server.Address != ""}); p.setup.holds(basis) {
+			return
+		}
+		setup = &public.Setup{Office: public.OfficeOf(s)}
+		for _, seal := range sealed[max(0, len(sealed)-public.UsualDays):] {
+			if a, err := manifest.ParseSum(seal.Sum); err == nil {
+				days = append(days, a)
+			}
+		}
+	})
+	if setup != nil {
+		setup.Usual = p.usual(days)
+		p.setup.set(basis, setup, setupLasts)
+	}
+}
+
+// usual returns the usual waits on those of the days whose summaries are here.
+func (p *publisher) usual(days []manifest.Sum) []public.Hour {
+	var week public.Week
+	var sum figures.Summary
+	p.m.summaries.Each(days, func(b []byte) bool {
+		if sum.Decode(b) == nil {
+			week.Add(&sum)
+		}
+		return true
+	})
+	return week.Hours()
+}
+
+// latestForecast returns the forecast at hand and begins a newer one if that is due, so that a call
+// never waits for it. The channel is closed when it is worth asking again.
+func (p *publisher) latestForecast() (*forecast.Forecast, <-chan struct{}) {
+	index, _ := p.m.machine.applied()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.forecasting && p.forecastOf != index {
+		p.forecasting, p.forecastOf = true, index
+		p.m.asked.Go(p.makeForecast)
+	}
+	return p.forecast, p.bell
+}
+
+func (p *publisher) makeForecast() {
+	began := time.Now()
+	later := forecast.Later(func() (none forecast.Forecast) { return none })
+	p.m.machine.withState(func(s *office.State) {
+		if s.Queue.Day.Open {
+			later = forecast.Read(&s.Queue, s.Queue.Now) // as the windows do, so that all screens agree
+		}
+	})
+	f := later()
+	p.ring(func() { p.forecast = &f })
+	select {
+	case <-p.m.life.Done():
+	case <-time.After(max(forecastRest, restFactor*time.Since(began))):
+	}
+	p.ring(func() { p.forecasting = false })
+}
+
+// ring makes a change and wakes the askers.
+func (p *publisher) ring(change func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	change()
+	close(p.bell)
+	p.bell = make(chan struct{})
 }

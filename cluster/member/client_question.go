@@ -53,7 +53,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
 		cluster.AboutTrace:        {managers, m.tellTrace},
 		cluster.AboutFreeTimes:    {publicRoles, m.tellFreeTimes},
-		cluster.AboutPublic:       {publicRoles, m.tellPublic},
+		cluster.AboutPublic:       {publicRoles, newPublisher(m).tell},
 		cluster.AboutBooking:      {publicRoles, m.tellBooking},
 	}
 }

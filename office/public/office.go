@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/office"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 )
 
@@ -22,8 +23,9 @@ type Office struct {
 
 // Site is one building.
 type Site struct {
-	ID   plan.SiteID `json:"id"`
-	Name plan.Names  `json:"name"`
+	ID    plan.SiteID       `json:"id"`
+	Name  plan.Names        `json:"name"`
+	Hours calendar.Calendar `json:"hours"`
 }
 
 // Department says where a group of services is.
@@ -47,7 +49,8 @@ type Service struct {
 	Horizon    int               `json:"horizon,omitempty"`  // days ahead that can be booked on-line
 }
 
-// OfficeOf returns the public part of the set-up.
+// OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
+// and never changed.
 func OfficeOf(s *office.State) Office {
 	p := &s.Queue.Plan
 	o := Office{
@@ -55,7 +58,7 @@ func OfficeOf(s *office.State) Office {
 		EarlyMinutes: int(p.Rules.Early().Minutes()), LateMinutes: int(p.Rules.Late().Minutes()),
 	}
 	for _, site := range p.Sites {
-		o.Sites = append(o.Sites, Site{site.ID, site.Name})
+		o.Sites = append(o.Sites, Site{site.ID, site.Name, p.HoursOf(site.ID)})
 	}
 	for _, d := range p.Departments {
 		o.Departments = append(o.Departments, Department{d.ID, d.Site, d.Name, d.Floor, d.Room})
@@ -67,7 +70,7 @@ func OfficeOf(s *office.State) Office {
 }
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {
-	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: slices.Clone(s.Bring), Minutes: s.Minutes}
+	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes}
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
 		if offer.Online > 0 {

@@ -3,27 +3,56 @@ package site
 import (
 	"context"
 	"net/url"
+	"sync"
 	"time"
 
+	"okienko/cluster"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
-// snapshot is the office as last heard. It is never modified.
+// snapshot is the office as last heard. It is replaced, never modified.
 type snapshot struct {
 	office *public.Office
+	usual  []public.Hour
 	zone   *time.Location
 	root   string // path of the office's web address, with a slash at both ends
+
+	live    *public.Live
+	tickets map[public.Key]*public.Ticket // by both keys
+	asOf    queue.Moment                  // the minute of the last answer
+	stale   bool                          // no member has answered since
+
+	cache    *sync.Map     // what was rendered from it for everybody; see cached
+	replaced chan struct{} // closed when there is a newer one
 }
 
-// Run follows the office until ctx ends.
+const (
+	// silence is how long no member may answer before pages say that they are not current. It
+	// outlasts an election.
+	silence  = cluster.PublicPoll + 4*time.Second
+	askAgain = time.Second
+)
+
+// Run follows the office until ctx ends, and then ends the streams of all open pages.
 func (s *Site) Run(ctx context.Context) {
+	defer s.stop()
+	var known cluster.Public
 	for ctx.Err() == nil {
-		if o, err := s.cfg.Client.Public(ctx); err == nil {
-			s.latest.Store(newSnapshot(&o))
+		asking, cancel := context.WithTimeout(ctx, silence)
+		told, err := s.cfg.Client.Public(asking, known)
+		cancel()
+		if err == nil {
+			s.hear(known, told)
+			known = told
+			continue
+		}
+		if ctx.Err() == nil {
+			s.lose(err)
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(200 * time.Millisecond):
+		case <-time.After(askAgain):
 		}
 	}
 }
@@ -31,15 +60,60 @@ func (s *Site) Run(ctx context.Context) {
 // Ready reports whether the site has heard from the office.
 func (s *Site) Ready() bool { return s.latest.Load() != nil }
 
-func newSnapshot(o *public.Office) *snapshot {
-	n := &snapshot{office: o, zone: time.UTC, root: "/"}
-	if zone, err := time.LoadLocation(o.Zone); err == nil {
+func (s *Site) hear(known, told cluster.Public) {
+	var n snapshot
+	if last := s.latest.Load(); last != nil {
+		n = *last
+	}
+	minute := queue.At(told.At.Time().Truncate(time.Minute))
+	if told.Version == known.Version && minute == n.asOf && !n.stale {
+		return
+	}
+	if n.stale {
+		s.cfg.Log.Info("the pages are current again")
+	}
+	if told.Setup != known.Setup {
+		n.setSetup(told.Setup)
+	}
+	if told.Live != known.Live {
+		n.setLive(told.Live)
+	}
+	n.asOf, n.stale = minute, false
+	s.publish(n)
+}
+
+func (s *Site) lose(cause error) {
+	if last := s.latest.Load(); last != nil && !last.stale {
+		s.cfg.Log.Warn("no member answers, so the pages say that they are not current", "error", cause)
+		n := *last
+		n.stale = true
+		s.publish(n)
+	}
+}
+
+func (s *Site) publish(n snapshot) {
+	n.cache, n.replaced = new(sync.Map), make(chan struct{})
+	if last := s.latest.Swap(&n); last != nil {
+		close(last.replaced)
+	}
+}
+
+func (n *snapshot) setSetup(setup *public.Setup) {
+	n.office, n.usual, n.zone, n.root = &setup.Office, setup.Usual, time.UTC, "/"
+	if zone, err := time.LoadLocation(n.office.Zone); err == nil {
 		n.zone = zone
 	}
-	if address, err := url.Parse(o.WebAddress); err == nil && address.Path != "" {
+	if address, err := url.Parse(n.office.WebAddress); err == nil && address.Path != "" {
 		n.root = address.Path
 	}
-	return n
+}
+
+func (n *snapshot) setLive(live *public.Live) {
+	n.live, n.tickets = live, make(map[public.Key]*public.Ticket, 2*len(live.Tickets))
+	for i := range live.Tickets {
+		t := &live.Tickets[i]
+		n.tickets[t.Key], n.tickets[t.ShortKey] = t, t
+	}
 }
 
 // root returns the path under which the pages are published.
@@ -48,4 +122,18 @@ func (s *Site) root() string {
 		return n.root
 	}
 	return "/"
+}
+
+// refresh moves the visit on to the newest snapshot.
+func (v *visit) refresh() { v.snapshot = *v.site.latest.Load() }
+
+// cached returns what is the same for every visitor in one language. It is made once for each
+// snapshot, however many ask at a time.
+func cached[T any](v *visit, name string, render func() (T, error)) (T, error) {
+	key := [2]string{v.lang, name}
+	once, known := v.cache.Load(key)
+	if !known {
+		once, _ = v.cache.LoadOrStore(key, sync.OnceValues(render))
+	}
+	return once.(func() (T, error))()
 }

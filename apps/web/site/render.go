@@ -51,6 +51,7 @@ func (p page) ErrorOf(field string) string {
 // document is the dot of a page's template.
 type document struct {
 	page
+	FullTitle    string
 	Lang         string
 	Office       *public.Office // nil until it is known
 	Phone        string
@@ -107,11 +108,23 @@ func place(lang, room string, floor plan.Names) string {
 func (v *visit) render(status int, name string, p page) {
 	body, err := v.execute(name, "layout", v.document(p))
 	if err != nil {
-		v.site.cfg.Log.Error("a page could not be written", "page", name, "error", err)
-		http.Error(v.w, v.t("site.not_now"), http.StatusInternalServerError)
+		v.failed(name, err)
 		return
 	}
 	v.send(status, htmlType, body)
+}
+
+func (v *visit) failed(name string, err error) {
+	v.site.cfg.Log.Error("a page could not be written", "page", name, "error", err)
+	http.Error(v.w, v.t("site.not_now"), http.StatusInternalServerError)
+}
+
+// fullTitle adds the office's name to a page's title.
+func (v *visit) fullTitle(title string) string {
+	if v.office == nil {
+		return title
+	}
+	return title + " – " + v.office.Name.In(v.lang)
 }
 
 func (v *visit) document(p page) document {
@@ -120,7 +133,7 @@ func (v *visit) document(p page) document {
 		given.Path = strings.TrimPrefix(given.Path, v.site.root())
 		here = given
 	}
-	d := document{page: p, Lang: v.lang, Office: v.office, Phone: v.site.cfg.Statement.Phone, Translations: v.site.translations(here)}
+	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Phone: v.site.cfg.Statement.Phone, Translations: v.site.translations(here)}
 	for _, t := range d.Translations {
 		if t.Code == v.lang {
 			d.Here = cmp.Or(d.Here, t.Link)

@@ -9,7 +9,10 @@ import (
 	"sync"
 )
 
-const htmlType = "text/html; charset=utf-8"
+const (
+	htmlType = "text/html; charset=utf-8"
+	jsonType = "application/json"
+)
 
 // content is a response body that is compressed once, when first needed.
 type content struct {

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"net/netip"
 	"strings"
+	"sync"
 	"sync/atomic"
 
 	"okienko/cluster"
@@ -43,12 +44,21 @@ type Site struct {
 	assets    assets
 	templates templates
 	latest    atomic.Pointer[snapshot] // nil until a member has answered
+
+	streams openStreams
+	limits  streamLimits
+	times   streamTimes
+	misses  misses
+	stopped chan struct{} // closed by stop when Run ends
+	stop    func()
 }
 
 // New returns a site. It answers "not now" until Run has heard from the office.
 func New(cfg Config) *Site {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), origins: http.NewCrossOriginProtection(), assets: loadAssets()}
+	s.limits, s.times, s.stopped = defaultStreamLimits, defaultStreamTimes, make(chan struct{})
+	s.stop = sync.OnceFunc(func() { close(s.stopped) })
 	s.templates = s.parseTemplates()
 	s.routes()
 	return s
@@ -57,6 +67,19 @@ func New(cfg Config) *Site {
 func (s *Site) routes() {
 	s.mux.HandleFunc("GET /assets/{version}/{name}", s.serveAsset)
 	s.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.visit(w, r).notFound() })
+	s.mux.HandleFunc("GET /robots.txt", s.serveRobots)
+	s.mux.HandleFunc("GET /accessibility", s.showStatement)
+	s.mux.HandleFunc("GET /now.json", s.serveJSON)
+	s.handle("GET /{$}", showNow)
+	s.handle("GET /events", queuesOf("now").follow)
+	s.handle("GET /embed", showEmbed)
+	s.handle("GET /embed/events", queuesOf("embed").follow)
+	s.handle("GET /t/{$}", findTicket)
+	s.handle("GET /t/{code}", withTicket(showTicket))
+	s.handle("GET /T/{code}", withTicket(showTicket))
+	s.handle("POST /t/{code}", withTicket(changeTicket))
+	s.handle("GET /t/{code}/events", withTicket(followTicket))
+	s.handle("GET /t/{code}/give-up", withTicket(askToGiveUp))
 	// Booking adds its routes here.
 }
 

@@ -34,6 +34,9 @@ func (v *visit) say(text phrase.Text) string { return i18n.Say(v.lang, text) }
 // local returns a moment in the office's time zone.
 func (v *visit) local(m queue.Moment) time.Time { return m.Time().In(v.zone) }
 
+// clock returns the local time of day of a moment.
+func (v *visit) clock(m queue.Moment) string { return phrase.Clock(v.local(m)) }
+
 // link returns the address of a page in the visit's language; see Site.link.
 func (v *visit) link(path string, query ...string) string { return v.site.link(v.lang, path, query...) }
 

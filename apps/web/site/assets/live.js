@@ -1,0 +1,135 @@
+// Keeps a page current from the stream named in #contact. The server sends finished HTML (stream.go).
+"use strict";
+(() => {
+  if (!window.EventSource) return;
+  const byId = (id) => document.getElementById(id);
+  const contact = byId("contact"), sound = byId("sound"), follow = byId("follow");
+  const silence = 50000; // more than two pings
+  let source, timer, audio;
+  let since = contact.dataset.since;
+  let call = sound ? byId("number").dataset.call : "";
+  let failures = 0, ended = false;
+
+  // Unchanged parts are left alone: they keep the focus, and a screen reader does not repeat them.
+  function replace(element, html) {
+    const next = document.createElement("div");
+    next.innerHTML = html;
+    if (next.innerHTML === element.innerHTML) return;
+    const focused = element.contains(document.activeElement) && document.activeElement;
+    element.innerHTML = html;
+    if (focused) (byId(focused.id) || byId("main")).focus({ preventScroll: true });
+  }
+
+  function showStale(stale) {
+    const notice = document.createElement("p");
+    notice.className = "notice";
+    notice.textContent = since;
+    replace(contact, stale ? notice.outerHTML : "");
+  }
+
+  function apply(update) {
+    since = update.since;
+    showStale(update.stale);
+    byId("reload").hidden = true;
+    if (!update.parts) return;
+    for (const id in update.parts) replace(byId(id), update.parts[id]);
+    if (!sound) return;
+    document.title = update.title;
+    showAlarm();
+    if (update.call && update.call !== call && sound.checked) ring();
+    call = update.call;
+  }
+
+  function disconnect() {
+    clearTimeout(timer);
+    if (source) source.close();
+  }
+
+  function connect() {
+    disconnect();
+    if (ended || (follow && !follow.checked)) return;
+    timer = setTimeout(retry, silence);
+    source = new EventSource(contact.dataset.events);
+    source.onerror = retry;
+    source.onmessage = (event) => {
+      const update = JSON.parse(event.data);
+      failures = 0;
+      ended = update.end;
+      clearTimeout(timer);
+      timer = setTimeout(retry, silence);
+      apply(update);
+      if (ended) disconnect();
+    };
+  }
+
+  // The browser's own retry gives up at a proxy's error page. Chance spreads a whole hall's phones.
+  function retry() {
+    disconnect();
+    if (++failures > 1) {
+      showStale(true);
+      byId("reload").hidden = false;
+    }
+    timer = setTimeout(connect, Math.min(failures, 10) * 1000 * (0.5 + Math.random()));
+  }
+
+  function showAlarm() {
+    byId("alarm").hidden = !document.querySelector("[data-live]");
+  }
+
+  function chime(times) {
+    if (!audio) return;
+    audio.resume();
+    for (let i = 0; i < 2 * times; i++) {
+      const tone = audio.createOscillator(), volume = audio.createGain();
+      const start = audio.currentTime + i * 0.45;
+      tone.frequency.value = i % 2 ? 659 : 880;
+      volume.gain.setValueAtTime(0.6, start);
+      volume.gain.exponentialRampToValueAtTime(0.001, start + 0.8);
+      tone.connect(volume).connect(audio.destination);
+      tone.start(start);
+      tone.stop(start + 0.8);
+    }
+  }
+
+  function ring(times = 3) {
+    chime(times);
+    if (navigator.vibrate) navigator.vibrate(Array(2 * times - 1).fill(400));
+  }
+
+  // A phone with a dark screen stops the page, and would not ring.
+  let awake;
+  function keepAwake() {
+    if (awake) awake.then((lock) => lock && lock.release());
+    awake = sound && sound.checked && navigator.wakeLock && navigator.wakeLock.request("screen").catch(() => {});
+  }
+
+  if (sound) {
+    sound.checked = false; // browsers restore the tick, but not the permission to play
+    showAlarm();
+    sound.onchange = () => {
+      const Audio = window.AudioContext || window.webkitAudioContext;
+      if (sound.checked) {
+        audio = audio || (Audio && new Audio());
+        ring(1); // shows how loud it is
+      }
+      keepAwake();
+    };
+  }
+  if (follow) {
+    follow.closest("p").hidden = false;
+    follow.onchange = () => {
+      connect();
+      showStale(!follow.checked);
+    };
+  }
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) {
+      if (!sound) disconnect(); // nobody looks, and nothing rings
+      return;
+    }
+    connect();
+    keepAwake();
+  });
+  addEventListener("online", connect);
+  connect();
+})();

@@ -1,0 +1,179 @@
+package site
+
+import (
+	"net/http"
+
+	"okienko/internal/hours"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// nowPage is the data of pages/now.html and pages/embed.html.
+type nowPage struct {
+	following
+	Buildings []building
+	Several   bool // there is more than one building
+	Usual     []usualDay
+}
+
+// building is one site of the office now.
+type building struct {
+	Name        string
+	Closed      bool // it issues no tickets, and nobody waits
+	Opens       string
+	Departments []department
+	Days        []openingDay
+}
+
+type department struct {
+	Name, Where string
+	Open        bool
+	Status      string
+	Waiting     int
+	Wait        string
+	Notes       []string
+}
+
+type openingDay struct{ Date, Hours, Why string }
+
+func showNow(v *visit) {
+	v.sendCached("now", page{Title: v.t("site.now"), Here: v.link(""), Indexed: true}, "layout", "", "events")
+}
+
+// showEmbed serves the only page that other sites may frame. It has no form to lure anybody into.
+func showEmbed(v *visit) {
+	v.w.Header().Set("Content-Security-Policy", policy+"*")
+	v.sendCached("embed", page{Title: v.t("site.now")}, "embedded", "embed", "embed/events")
+}
+
+func (v *visit) sendCached(name string, p page, layout, path, events string) {
+	c, err := cached(v, name, func() (content, error) {
+		data := v.nowPage()
+		data.following, data.Usual = v.following(path, events), v.usualDays()
+		p.Data, p.Scripts = data, []string{"live.js"}
+		body, err := v.execute(name, layout, v.document(p))
+		return newContent(htmlType, body), err
+	})
+	if err != nil {
+		v.failed(name, err)
+		return
+	}
+	v.w.Header().Set("Cache-Control", "no-cache")
+	v.w.Header().Set("Vary", "Accept-Language")
+	c.send(v.w, v.r, http.StatusOK)
+}
+
+// queuesOf is a page whose element "queues" follows the office.
+type queuesOf string
+
+func (name queuesOf) follow(v *visit) { v.stream(name, v.officeQuotas()...) }
+
+func (name queuesOf) state(v *visit) (urgent, rest any) {
+	u, _ := name.update(v) // an error shows when it is sent
+	return nil, u.Parts["queues"]
+}
+
+func (name queuesOf) update(v *visit) (update, error) {
+	return cached(v, string(name)+" update", func() (update, error) {
+		parts, err := v.parts(string(name), v.nowPage(), "queues")
+		return update{Parts: parts}, err
+	})
+}
+
+func (v *visit) nowPage() nowPage {
+	var p nowPage
+	for _, site := range v.office.Sites {
+		b := building{Name: site.Name.In(v.lang), Closed: true, Days: v.comingDays(site.Hours)}
+		issues := false
+		for _, q := range v.live.Queues {
+			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
+				b.Departments = append(b.Departments, v.department(d, q))
+				issues = issues || q.Status == public.Open || q.From != 0
+				b.Closed = b.Closed && q.Status == public.Closed && q.Waiting == 0
+			}
+		}
+		if !issues {
+			b.Opens = v.nextOpening(site.Hours)
+		}
+		if len(b.Departments) > 0 {
+			p.Buildings = append(p.Buildings, b)
+		}
+	}
+	p.Several = len(p.Buildings) > 1
+	return p
+}
+
+func (v *visit) department(d public.Department, q public.Queue) department {
+	row := department{
+		Name: d.Name.In(v.lang), Where: place(v.lang, d.Room, d.Floor),
+		Open: q.Status == public.Open, Status: v.status(q.Offer), Waiting: q.Waiting,
+	}
+	if q.Wait.Known {
+		row.Wait = v.say(phrase.Wait(q.Wait.From, q.Wait.To))
+	} else if !q.Staffed && (row.Open || q.Waiting > 0) {
+		row.Wait = v.t("kiosk.nobody_serves")
+	}
+	if q.Sooner != 0 {
+		row.Notes = append(row.Notes, v.t("site.sooner", "Time", v.clock(q.Sooner)))
+	}
+	for _, o := range q.Services {
+		service, _ := v.office.Service(o.Service)
+		if status := v.status(o.Offer); status != row.Status || o.Reason != (plan.Names{}) {
+			note := service.Name.In(v.lang) + ": " + status
+			if why := o.Reason.In(v.lang); why != "" {
+				note += " (" + why + ")"
+			}
+			row.Notes = append(row.Notes, note)
+		}
+	}
+	return row
+}
+
+func (v *visit) status(o public.Offer) string {
+	switch o.Status {
+	case public.Open:
+		return v.t("site.tickets_until", "Time", v.clock(o.Until))
+	case public.Paused, public.NotYet:
+		return v.t("site.tickets_from", "Time", v.clock(o.From))
+	case public.TooLate:
+		return v.t("kiosk.off_too_late")
+	case public.SoldOut:
+		return v.t("kiosk.off_quota_used")
+	}
+	return v.t("site.no_tickets")
+}
+
+func (v *visit) nextOpening(c calendar.Calendar) string {
+	day := v.live.Day
+	day.Opens = 0 // if this building were still to open today, its queues would say so
+	next, opens := hours.Next(c, day, v.asOf, v.zone)
+	today, date, at := calendar.DateOf(v.asOf.Time(), v.zone), calendar.DateOf(next, v.zone), phrase.Clock(next)
+	switch {
+	case !opens:
+		return ""
+	case date == today:
+		return v.t("kiosk.opens_today", "Time", at)
+	case date == today.AddDays(1):
+		return v.t("kiosk.opens_tomorrow", "Time", at)
+	}
+	return v.t("site.opens_on", "Date", i18n.ShortDate(v.lang, next), "Time", at)
+}
+
+// comingDays returns the hours of the next seven days. Today's are those of the queues.
+func (v *visit) comingDays(c calendar.Calendar) []openingDay {
+	if c.Week == (calendar.Week{}) {
+		return nil
+	}
+	var days []openingDay
+	for _, d := range hours.Week(c, hours.Today{}, v.local(v.asOf).AddDate(0, 0, 1), v.zone) {
+		day := openingDay{Date: i18n.ShortDate(v.lang, d.Date), Hours: d.Span, Why: v.say(d.Why)}
+		if d.Span == "" {
+			day.Hours = v.t("kiosk.closed_day")
+		}
+		days = append(days, day)
+	}
+	return days
+}

@@ -1,0 +1,127 @@
+package site
+
+import (
+	"encoding/json"
+	"net/http"
+	"strings"
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// These types are the published format of docs/web-pages.md. They are separate from package public
+// so that it can change while they stay.
+
+type officeJSON struct {
+	Name        string           `json:"name"`
+	AsOf        time.Time        `json:"as_of"`
+	Current     bool             `json:"current"`
+	Departments []departmentJSON `json:"departments"`
+	Usual       []usualJSON      `json:"usual_waits"`
+}
+
+type departmentJSON struct {
+	ID       plan.DepartmentID `json:"id"`
+	Name     string            `json:"name"`
+	Building string            `json:"building"`
+	Where    string            `json:"where,omitempty"`
+	Waiting  int               `json:"waiting"`
+	offerJSON
+	Services []serviceJSON `json:"services"`
+}
+
+type serviceJSON struct {
+	ID   plan.ServiceID `json:"id"`
+	Name string         `json:"name"`
+	offerJSON
+	Reason   string `json:"reason,omitempty"`
+	Bookable bool   `json:"bookable"`
+}
+
+type offerJSON struct {
+	Status  public.Status `json:"status"`
+	Staffed bool          `json:"staffed"`
+	Wait    *waitJSON     `json:"wait_minutes,omitempty"`
+	From    time.Time     `json:"tickets_from,omitzero"`
+	Until   time.Time     `json:"tickets_until,omitzero"`
+	Sooner  time.Time     `json:"tickets_likely_until,omitzero"`
+}
+
+type waitJSON struct {
+	From int `json:"from"`
+	To   int `json:"to"`
+}
+
+type usualJSON struct {
+	Weekday string `json:"weekday"`
+	Hour    int    `json:"hour"`
+	Minutes int    `json:"minutes"`
+}
+
+// serveJSON is not added with handle, since a program wants no page when the office is away.
+func (s *Site) serveJSON(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Access-Control-Allow-Origin", "*")
+	v := s.visit(w, r)
+	if v.office == nil {
+		w.Header().Set("Retry-After", "10")
+		v.send(http.StatusServiceUnavailable, jsonType, []byte(`{"current":false}`))
+		return
+	}
+	c, err := cached(v, "json", func() (content, error) {
+		body, err := json.Marshal(v.officeJSON())
+		return newContent(jsonType, body), err
+	})
+	if err != nil {
+		v.failed("json", err)
+		return
+	}
+	w.Header().Set("Cache-Control", "public, max-age=5")
+	w.Header().Set("Vary", "Accept-Language")
+	c.send(w, r, http.StatusOK)
+}
+
+func (v *visit) officeJSON() officeJSON {
+	o := officeJSON{
+		Name: v.office.Name.In(v.lang), AsOf: v.local(v.asOf), Current: !v.stale,
+		Departments: []departmentJSON{}, Usual: []usualJSON{},
+	}
+	for _, q := range v.live.Queues {
+		o.Departments = append(o.Departments, v.departmentJSON(q))
+	}
+	for _, h := range v.usual {
+		o.Usual = append(o.Usual, usualJSON{strings.ToLower(h.Weekday.String()), h.Hour, h.Minutes})
+	}
+	return o
+}
+
+func (v *visit) departmentJSON(q public.Queue) departmentJSON {
+	d, _ := v.office.Department(q.Department)
+	site, _ := v.office.Site(d.Site)
+	j := departmentJSON{
+		ID: q.Department, Name: d.Name.In(v.lang), Building: site.Name.In(v.lang), Where: place(v.lang, d.Room, d.Floor),
+		Waiting: q.Waiting, offerJSON: v.offerJSON(q.Offer),
+	}
+	for _, o := range q.Services {
+		service, _ := v.office.Service(o.Service)
+		j.Services = append(j.Services, serviceJSON{o.Service, service.Name.In(v.lang), v.offerJSON(o.Offer), o.Reason.In(v.lang), service.Bookable})
+	}
+	return j
+}
+
+func (v *visit) offerJSON(o public.Offer) offerJSON {
+	j := offerJSON{Status: o.Status, Staffed: o.Staffed, From: v.optionalTime(o.From), Until: v.optionalTime(o.Until), Sooner: v.optionalTime(o.Sooner)}
+	if o.Wait.Known {
+		j.Wait = &waitJSON{o.Wait.From, o.Wait.To}
+	}
+	return j
+}
+
+// optionalTime returns the local time of a moment, or the zero time for none.
+func (v *visit) optionalTime(m queue.Moment) time.Time {
+	if m == 0 {
+		return time.Time{}
+	}
+	return v.local(m).Truncate(time.Second)
+}

@@ -1,0 +1,82 @@
+package site
+
+import (
+	"net/netip"
+	"sync"
+
+	"okienko/office/public"
+)
+
+// streamLimits bound the open streams. Those of the office now have limits of their own: anybody
+// can open them, and they must not crowd out the tickets.
+type streamLimits struct {
+	tickets, ticketsOfAddress, ofTicket int
+	office, officeOfAddress             int
+}
+
+// A hall on its Wi-Fi, or a mobile network, is one address. A ticket may be open on several phones,
+// and a lost connection counts until a write fails.
+var defaultStreamLimits = streamLimits{tickets: 10_000, ticketsOfAddress: 1000, ofTicket: 16, office: 4000, officeOfAddress: 200}
+
+// quota limits one group of streams.
+type quota struct {
+	group streamGroup
+	most  int
+}
+
+type streamGroup struct {
+	page    string
+	address netip.Addr
+	ticket  public.Key
+}
+
+func (v *visit) ticketQuotas(key public.Key) []quota {
+	l := v.site.limits
+	return []quota{
+		{streamGroup{page: "ticket"}, l.tickets},
+		{streamGroup{page: "ticket of address", address: v.address()}, l.ticketsOfAddress},
+		{streamGroup{ticket: key}, l.ofTicket},
+	}
+}
+
+func (v *visit) officeQuotas() []quota {
+	l := v.site.limits
+	return []quota{
+		{streamGroup{page: "office"}, l.office},
+		{streamGroup{page: "office of address", address: v.address()}, l.officeOfAddress},
+	}
+}
+
+// openStreams counts streams by group. The zero value is empty.
+type openStreams struct {
+	mu   sync.Mutex
+	open map[streamGroup]int
+}
+
+// take counts a stream in all its groups, or returns false if one is full.
+func (o *openStreams) take(quotas []quota) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, q := range quotas {
+		if o.open[q.group] >= q.most {
+			return false
+		}
+	}
+	if o.open == nil {
+		o.open = make(map[streamGroup]int)
+	}
+	for _, q := range quotas {
+		o.open[q.group]++
+	}
+	return true
+}
+
+func (o *openStreams) release(quotas []quota) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, q := range quotas {
+		if o.open[q.group]--; o.open[q.group] == 0 {
+			delete(o.open, q.group)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package site
+
+import (
+	"net/http"
+	"net/netip"
+	"regexp"
+	"strings"
+	"sync"
+	"time"
+)
+
+var shortCode = regexp.MustCompile(`^\s*([A-Z]{4})[\s–-]*([A-Z]{4})\s*$`)
+
+// parseShortCode returns a typed queue.ShortCode as it is printed.
+func parseShortCode(typed string) (string, bool) {
+	halves := shortCode.FindStringSubmatch(strings.ToUpper(typed))
+	if halves == nil {
+		return "", false
+	}
+	return halves[1] + "-" + halves[2], true
+}
+
+// findTicket shows the form for the code under the paper's QR code, and follows a code that was typed.
+func findTicket(v *visit) {
+	typed, sent := v.r.URL.Query().Get("code"), v.r.URL.Query().Has("code")
+	h, ok := holderOf(strings.TrimSpace(typed))
+	known := v.tickets[h.key] != nil
+	p, status := page{Title: v.t("site.find"), Back: v.link(""), Here: v.link("t/"), Data: typed}, http.StatusOK
+	switch {
+	case !sent:
+	case !ok:
+		status, p.Errors = http.StatusBadRequest, []formError{{"code", v.t("site.code_wrong")}}
+	case !v.mayGuess(known):
+		v.tooMany()
+		return
+	case known || v.stale:
+		v.redirect(h.path)
+		return
+	default:
+		status, p.Errors = http.StatusNotFound, []formError{{"code", v.t("kiosk.place_unknown")}}
+	}
+	v.render(status, "find", p)
+}
+
+// There are eleven thousand million short codes. At this rate one address needs decades to find one
+// of a hundred tickets, while a hall that shares an address can afford its typing mistakes.
+const (
+	maxMisses    = 30
+	missesFor    = 10 * time.Minute
+	maxAddresses = 100_000
+)
+
+// misses counts short codes that matched no ticket, by address. The zero value is empty.
+type misses struct {
+	mu    sync.Mutex
+	since time.Time
+	count map[netip.Addr]int
+}
+
+// mayGuess counts a short code that was tried, and reports whether the visitor may learn the result.
+func (v *visit) mayGuess(right bool) bool { return v.site.misses.allow(v.address(), right, time.Now()) }
+
+func (m *misses) allow(from netip.Addr, right bool, now time.Time) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if now.Sub(m.since) >= missesFor {
+		m.since, m.count = now, make(map[netip.Addr]int)
+	}
+	if m.count[from] >= maxMisses || len(m.count) >= maxAddresses {
+		return false
+	}
+	if !right {
+		m.count[from]++
+	}
+	return true
+}

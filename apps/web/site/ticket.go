@@ -1,0 +1,190 @@
+package site
+
+import (
+	"net/http"
+	"strconv"
+	"strings"
+
+	"okienko/internal/phrase"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// holder is somebody who has shown one of a ticket's codes.
+type holder struct {
+	key  public.Key
+	id   queue.TicketID // empty for the short code, which lets its holder look but not act
+	path string         // of the ticket's page
+}
+
+// holderOf reads a queue.StatusCode or a queue.ShortCode, in any letter case.
+func holderOf(code string) (holder, bool) {
+	code = strings.ToUpper(code)
+	if id, ok := queue.TicketOfStatusURL(code); ok && queue.StatusCode(id) == code {
+		return holder{public.KeyOf(id), id, "t/" + code}, true
+	}
+	code, ok := parseShortCode(code)
+	return holder{key: public.KeyOfShortCode(code), path: "t/" + code}, ok
+}
+
+// withTicket runs a handler for the ticket whose code is in the path, in the ticket's language.
+func withTicket(handler func(*visit, holder)) func(*visit) {
+	return func(v *visit) {
+		h, ok := holderOf(v.r.PathValue("code"))
+		t := v.tickets[h.key]
+		switch {
+		case !ok:
+			v.notFound()
+		case h.id == "" && !v.mayGuess(t != nil):
+			v.tooMany()
+		case t == nil && v.stale:
+			v.notNow(nil)
+		case t == nil:
+			v.message(http.StatusNotFound, "kiosk.place_ended", "site.gone_advice")
+		default:
+			v.preferLanguage(t.Lang)
+			handler(v, h)
+		}
+	}
+}
+
+// ticketPage is the data of pages/ticket.html.
+type ticketPage struct {
+	public.Ticket
+	following
+	standing
+	Matter     public.Service
+	Department public.Department
+	Building   *public.Site // if the office has several
+	Link       string
+	GiveUp     string // link to the confirming step
+	Lit        bool
+	Live       bool // it has not ended
+	ReadOnly   bool
+}
+
+func (v *visit) ticketPage(h holder) ticketPage {
+	p := ticketPage{following: v.following(h.path, h.path+"/events"), ReadOnly: h.id == ""}
+	p.Link, p.GiveUp = p.Reload, v.link(h.path+"/give-up")
+	t := v.tickets[h.key]
+	if t == nil {
+		p.standing = standing{Headline: v.t("kiosk.place_ended"), Lines: []string{v.t("site.gone_advice")}}
+		return p
+	}
+	p.Ticket, p.standing, p.Lit, p.Live = *t, v.standing(t), t.Phase == queue.Called, t.Phase.Live()
+	p.Matter, _ = v.office.Service(t.Service)
+	p.Department, _ = v.office.Department(p.Matter.Department)
+	if site, known := v.office.Site(p.Department.Site); known && len(v.office.Sites) > 1 {
+		p.Building = &site
+	}
+	if p.ReadOnly || v.stale {
+		p.MayGiveUp, p.MayPutOff = false, false
+	}
+	return p
+}
+
+// title puts the ticket's standing into the browser's tab.
+func (p ticketPage) title() string {
+	if p.Number == "" {
+		return p.Headline
+	}
+	return p.Number + ": " + p.Headline
+}
+
+// CallMark differs with every call, and is empty unless the ticket is called.
+func (p ticketPage) CallMark() string {
+	if !p.Lit {
+		return ""
+	}
+	return strconv.FormatInt(int64(p.Call.At), 10)
+}
+
+func showTicket(v *visit, h holder) { v.renderTicket(http.StatusOK, h) }
+
+func (v *visit) renderTicket(status int, h holder, errors ...formError) {
+	p := v.ticketPage(h)
+	v.render(status, "ticket", page{Title: p.title(), Errors: errors, Here: p.Link, Scripts: []string{"live.js"}, Data: p})
+}
+
+func followTicket(v *visit, h holder) { v.stream(h, v.ticketQuotas(h.key)...) }
+
+func (h holder) state(v *visit) (urgent, rest any) {
+	t := v.tickets[h.key]
+	if t == nil {
+		return nil, nil
+	}
+	return t.Call, *t
+}
+
+func (h holder) update(v *visit) (update, error) {
+	p := v.ticketPage(h)
+	parts, err := v.parts("ticket", p, "number", "standing", "choices", "about")
+	return update{Title: v.fullTitle(p.title()), Parts: parts, Call: p.CallMark(), End: p.Number == ""}, err
+}
+
+// standing says in words where a ticket stands.
+type standing struct {
+	Headline string
+	Lines    []string
+}
+
+func (v *visit) standing(t *public.Ticket) standing {
+	say := func(headline, advice string) standing { return standing{v.t(headline), []string{v.t(advice)}} }
+	switch t.Phase {
+	case queue.Waiting:
+		return v.waiting(t)
+	case queue.Called:
+		return v.called(t.Call)
+	case queue.Serving:
+		return standing{Headline: v.t("site.serving", "Desk", strconv.Itoa(t.Call.Desk))}
+	case queue.Parked:
+		return say("site.on_hold", "site.on_hold_advice")
+	case queue.Missed:
+		return say("kiosk.place_missed", "site.missed_advice")
+	case queue.Finished:
+		return say("site.finished", "site.finished_advice")
+	case queue.Left:
+		return say("site.left", "site.left_advice")
+	}
+	return say("site.cancelled", "kiosk.help_staff")
+}
+
+func (v *visit) called(c public.Call) standing {
+	if c.Stay {
+		return standing{v.t("kiosk.place_stay"), []string{v.t("kiosk.we_come")}}
+	}
+	s := standing{Headline: v.t("kiosk.place_called", "Desk", strconv.Itoa(c.Desk))}
+	if where := place(v.lang, c.Room, c.Floor); where != "" {
+		s.Lines = []string{v.t("site.where", "Where", where)}
+	}
+	return s
+}
+
+func (v *visit) waiting(t *public.Ticket) standing {
+	s := standing{Headline: v.say(phrase.Plural("kiosk.paper_ahead", t.Ahead))}
+	if t.Ahead == 0 {
+		s.Headline = v.t("kiosk.nobody")
+	}
+	add := func(key string, pairs ...string) { s.Lines = append(s.Lines, v.t(key, pairs...)) }
+	switch {
+	case t.KeptToNext:
+		add("site.kept")
+	case t.Postponed != 0:
+		add("site.postponed", "Time", v.clock(t.Postponed))
+	case t.Unstaffed:
+		add("site.unstaffed")
+	case !t.Wait.Known:
+		add("kiosk.paper_unknown")
+	case t.Wait.AtOnce():
+		add("kiosk.paper_at_once")
+	default:
+		add("site.expected", "Wait", v.say(phrase.Wait(t.Wait.From, t.Wait.To)))
+	}
+	if t.Absent {
+		add("site.absent")
+	}
+	if t.Booked != 0 {
+		add("site.booked", "Time", v.clock(t.Booked))
+	}
+	return s
+}

@@ -1,0 +1,64 @@
+package public
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/figures"
+	"okienko/office/queue"
+)
+
+// Hour is the usual wait of those who come in one hour of the week.
+type Hour struct {
+	Weekday time.Weekday `json:"weekday"`
+	Hour    int          `json:"hour"`
+	Minutes int          `json:"minutes"` // the mean
+}
+
+// UsualDays is how many of the latest business days show the usual waits: about eight weeks.
+const UsualDays = 40
+
+// An hour is told only if it rests on this much, so that no odd day or single visit speaks for it.
+const (
+	leastDays   = 2
+	leastVisits = 4
+)
+
+// Week collects the waits of past days by the hour of the week. The zero value is empty.
+type Week [7][24]struct{ days, visits, seconds int }
+
+// Add counts the ordinary tickets of a day that were called.
+func (w *Week) Add(s *figures.Summary) {
+	date, err := calendar.ParseDate(s.Date)
+	if err != nil {
+		return
+	}
+	var seen [24]bool
+	for _, v := range s.Visits {
+		hour := v.Began / 3600
+		if !v.First || !v.Called || v.Flag || v.Began < 0 || hour > 23 || s.Words[v.Class] != string(queue.Ordinary) {
+			continue
+		}
+		cell := &w[date.Weekday()][hour]
+		cell.visits++
+		cell.seconds += v.Wait
+		if !seen[hour] {
+			seen[hour] = true
+			cell.days++
+		}
+	}
+}
+
+// Hours returns the hours of which enough is known, from Monday morning on.
+func (w *Week) Hours() []Hour {
+	var all []Hour
+	for i := range w {
+		day := time.Weekday((i + 1) % 7)
+		for hour, cell := range w[day] {
+			if cell.days >= leastDays && cell.visits >= leastVisits {
+				all = append(all, Hour{day, hour, (cell.seconds/cell.visits + 30) / 60})
+			}
+		}
+	}
+	return all
+}

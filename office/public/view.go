@@ -1,0 +1,57 @@
+package public
+
+import (
+	"okienko/office"
+	"okienko/office/forecast"
+	"okienko/office/queue"
+)
+
+// Setup is the part of the public view that changes seldom.
+type Setup struct {
+	Office Office `json:"office"`
+	Usual  []Hour `json:"usual,omitempty"`
+}
+
+// Live is the part of the public view that changes with every ticket.
+type Live struct {
+	Day     queue.Day `json:"day"`
+	Queues  []Queue   `json:"queues"`
+	Tickets []Ticket  `json:"tickets"`
+}
+
+// Reading is a copy of the state's public facts, still without expected waits. It holds no
+// reference to the state.
+type Reading struct {
+	at      queue.Moment
+	day     queue.Day
+	queues  []queueReading
+	tickets []ticketReading
+}
+
+// Read copies the public facts, which is the smaller part of the work.
+func Read(s *office.State, at queue.Moment) Reading {
+	q := &s.Queue
+	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes}}
+	staffed := staffedServices(q, at)
+	r.queues, r.tickets = readQueues(q, staffed, at), readTickets(q, staffed, at)
+	return r
+}
+
+// With completes the reading with a forecast, which may be a little older, so that a call need not
+// wait for the next one.
+func (r Reading) With(f *forecast.Forecast) Live {
+	live := Live{Day: r.day, Queues: make([]Queue, len(r.queues)), Tickets: make([]Ticket, len(r.tickets))}
+	for i, q := range r.queues {
+		live.Queues[i] = q.with(f, r.at)
+	}
+	for i, t := range r.tickets {
+		live.Tickets[i] = t.with(f)
+	}
+	return live
+}
+
+// Wait is an expected wait, if there is one.
+type Wait struct {
+	Known bool `json:"known,omitempty"`
+	queue.Range
+}
