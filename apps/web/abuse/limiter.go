@@ -26,7 +26,10 @@ func NewLimiter(burst int, every time.Duration) *Limiter {
 }
 
 // Allow counts a request, unless it is one too many.
-func (l *Limiter) Allow(a netip.Addr, now time.Time) bool {
+func (l *Limiter) Allow(a netip.Addr, now time.Time) bool { return l.AllowN(a, now, 1) }
+
+// AllowN is like Allow, but counts the request n times. With 0 it only asks.
+func (l *Limiter) AllowN(a netip.Addr, now time.Time, n int) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	full := &l.full[maphash.Comparable(l.seed, a)%buckets]
@@ -37,6 +40,6 @@ func (l *Limiter) Allow(a netip.Addr, now time.Time) bool {
 	if debt+l.every > l.burst {
 		return false
 	}
-	*full = now.Add(debt + l.every).UnixNano()
+	*full = now.Add(debt + time.Duration(n)*l.every).UnixNano()
 	return true
 }

@@ -2,10 +2,8 @@ package site
 
 import (
 	"net/http"
-	"net/netip"
 	"regexp"
 	"strings"
-	"sync"
 	"time"
 )
 
@@ -45,32 +43,15 @@ func findTicket(v *visit) {
 // There are eleven thousand million short codes. At this rate one address needs decades to find one
 // of a hundred tickets, while a hall that shares an address can afford its typing mistakes.
 const (
-	maxMisses    = 30
-	missesFor    = 10 * time.Minute
-	maxAddresses = 100_000
+	missBurst = 30
+	missEvery = 20 * time.Second
 )
 
-// misses counts short codes that matched no ticket, by address. The zero value is empty.
-type misses struct {
-	mu    sync.Mutex
-	since time.Time
-	count map[netip.Addr]int
-}
-
-// mayGuess counts a short code that was tried, and reports whether the visitor may learn the result.
-func (v *visit) mayGuess(right bool) bool { return v.site.misses.allow(v.address(), right, time.Now()) }
-
-func (m *misses) allow(from netip.Addr, right bool, now time.Time) bool {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if now.Sub(m.since) >= missesFor {
-		m.since, m.count = now, make(map[netip.Addr]int)
+// mayGuess counts a short code that matched no ticket, and reports whether the visitor may learn the
+// result. A right code is refused too once the limit is reached, or the refusal would give it away.
+func (v *visit) mayGuess(right bool) bool {
+	if right {
+		return v.site.misses.AllowN(v.address(), time.Now(), 0)
 	}
-	if m.count[from] >= maxMisses || len(m.count) >= maxAddresses {
-		return false
-	}
-	if !right {
-		m.count[from]++
-	}
-	return true
+	return v.site.misses.Allow(v.address(), time.Now())
 }

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"okienko/apps/web/abuse"
 	"okienko/cluster"
 )
 
@@ -48,8 +49,8 @@ type Site struct {
 	streams openStreams
 	limits  streamLimits
 	times   streamTimes
-	misses  misses
-	stopped chan struct{} // closed by stop when Run ends
+	misses  *abuse.Limiter // short codes that matched no ticket
+	stopped chan struct{}  // closed by stop when Run ends
 	stop    func()
 }
 
@@ -58,6 +59,7 @@ func New(cfg Config) *Site {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), origins: http.NewCrossOriginProtection(), assets: loadAssets()}
 	s.limits, s.times, s.stopped = defaultStreamLimits, defaultStreamTimes, make(chan struct{})
+	s.misses = abuse.NewLimiter(missBurst, missEvery)
 	s.stop = sync.OnceFunc(func() { close(s.stopped) })
 	s.templates = s.parseTemplates()
 	s.routes()

@@ -1,0 +1,107 @@
+package site
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
+	t.Parallel()
+	s := newStage(t, 1, stagePlan())
+	desk, frame := s.listen("/events?lang=en"), s.listen("/embed/events?lang=en")
+	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+	s.issue()
+	s.issue()
+	desk.tells("queues", "2 people")
+	frame.tells("queues", "2 people waiting")
+	s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
+	s.shows("/?lang=en", "Paszport: No more tickets today (Breakdown)").
+		is(http.StatusOK, "Sprawy obywatelskie", "Tickets today until", "no one is serving now").lacks("A001", "Anna", "Book an appointment")
+	s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
+
+	p := s.shows("/now.json", "wait_minutes")
+	var o officeJSON
+	if err := json.Unmarshal([]byte(p.body), &o); err != nil {
+		t.Fatal(err)
+	}
+	if d := o.Departments[0]; !o.Current || d.ID != "civil" || d.Waiting != 2 || d.Status != public.Open || d.Until.IsZero() || d.Services[1].Reason != "Awaria" {
+		t.Errorf("the JSON is %s", p.body)
+	}
+	if p.Header.Get("Access-Control-Allow-Origin") != "*" {
+		t.Error("other sites cannot read the JSON")
+	}
+	s.staff.Must(queue.CloseDay{})
+	desk.tells("queues", "Closed now")
+}
+
+func TestPagesLiveUnderTheOfficesWebAddress(t *testing.T) {
+	t.Parallel()
+	s := newStage(t, 1, stagePlan(func(p *plan.Plan) { p.StatusAddress = "https://town.example/queue/t/" }))
+	_, path := s.issue()
+	for _, prefix := range []string{"/queue", ""} { // a proxy may cut it off
+		s.get(prefix+path).is(http.StatusOK, `href="/queue/assets/`, `href="/queue`+path+`?lang=uk"`, `action="/queue`+path+`?lang=en"`)
+	}
+	s.do("/queue"+path, "postpone").is(http.StatusOK, "Please be back by")
+	s.get("/robots.txt").is(http.StatusOK, "Disallow: /queue/t/\n", "Disallow: /queue/b/\n")
+}
+
+// fridayEvening returns a page of a site that has heard of an office after its hours.
+func fridayEvening(t *testing.T, path string, usual ...public.Hour) served {
+	var week calendar.Week
+	for day := time.Monday; day <= time.Friday; day++ {
+		week[day] = calendar.Span{From: 8 * 60, To: 16 * 60}
+	}
+	site := New(Config{})
+	site.hear(cluster.Public{}, cluster.Public{
+		At: queue.At(time.Date(2026, time.November, 6, 17, 30, 0, 0, time.UTC)),
+		Setup: &public.Setup{Usual: usual, Office: public.Office{
+			Zone: "Europe/Warsaw", Sites: []public.Site{{ID: "house", Hours: calendar.Calendar{Week: week}}},
+			Departments: []public.Department{{ID: "tax", Site: "house"}}, Services: []public.Service{{ID: "tax", Bookable: true}},
+		}},
+		Live: &public.Live{Day: queue.Day{Date: "2026-11-06"}, Queues: []public.Queue{{Department: "tax", Offer: public.Offer{Status: public.Closed}}}},
+	})
+	return recorded(t, site, httptest.NewRequest(http.MethodGet, path, nil))
+}
+
+func recorded(t *testing.T, site *Site, r *http.Request) served {
+	w := httptest.NewRecorder()
+	site.ServeHTTP(w, r)
+	p := served{w.Result(), t, w.Body.String()}
+	p.Request = r
+	return p
+}
+
+func TestAClosedOfficeSaysWhenToCome(t *testing.T) {
+	t.Parallel()
+	hour := func(day time.Weekday, hour, minutes int) public.Hour {
+		return public.Hour{Weekday: day, Hour: hour, Minutes: minutes}
+	}
+	fridayEvening(t, "/?lang=en", hour(1, 8, 9), hour(1, 9, 25), hour(1, 10, 4), hour(2, 8, 5), hour(2, 9, 6)).is(http.StatusOK,
+		"As of 18:30", "We open on Monday, 9 November at 8:00.", "Independence Day", `href="/book?lang=en"`,
+		"Shortest 10:00–11:00: 4 minutes", "Longest 9:00–10:00: 25 minutes", "Much the same all day: 6 minutes")
+	fridayEvening(t, "/?lang=en").lacks("The best time to come")
+}
+
+func TestOnlyTheEmbedMayBeFramed(t *testing.T) {
+	t.Parallel()
+	for path, want := range map[string]string{"/embed": "*", "/": "'none'", "/t/": "'none'", "/accessibility": "'none'", "/nothing": "'none'"} {
+		p := fridayEvening(t, path)
+		if got := p.Header.Get("Content-Security-Policy"); !strings.HasSuffix(got, "frame-ancestors "+want) {
+			t.Errorf("%s: %s", path, got)
+		}
+		if !p.has(`href="/accessibility?lang=pl"`) || p.Header.Get("Set-Cookie") != "" {
+			t.Errorf("%s lacks the statement, or sets a cookie", path)
+		}
+	}
+	fridayEvening(t, "/embed").lacks("<form")
+}
