@@ -43,6 +43,12 @@ func (s *State) storedAnswer(client string, seq uint64) (Answer, bool) {
 	return Answer{}, false
 }
 
+// Answered reports whether the state has applied a client's command.
+func (s *State) Answered(client string, seq uint64) bool {
+	_, known := s.storedAnswer(client, seq)
+	return known
+}
+
 // storeAnswer stores an answer and drops expired sessions.
 func (s *State) storeAnswer(client string, seq uint64, at queue.Moment, a Answer) {
 	session := Session{Client: client}

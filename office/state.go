@@ -81,6 +81,9 @@ func (s *State) Apply(e Envelope) Step {
 // actor returns the sender of a command. Automatic commands have no person.
 func (s *State) actor(e Envelope, at queue.Moment) queue.Actor {
 	by := queue.Actor{Machine: e.Origin}
+	if view, is := e.Command.(trace.RecordContactView); is && view.Client != "" {
+		e.Client = view.Client
+	}
 	if !e.Own {
 		by.Person = string(s.People.Who(e.Origin, e.Client, at))
 	}

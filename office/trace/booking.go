@@ -7,6 +7,7 @@ import (
 // RecordContactView records that staff were shown the contact data of bookings.
 type RecordContactView struct {
 	Bookings []booking.ID `json:"bookings"`
+	Client   string       `json:"client,omitempty"` // the window that asked; a member sends the command for it
 }
 
 // MaxContacts is the most contacts that are shown at once.
