@@ -45,12 +45,17 @@ func askAs(ctx context.Context, id *Identity, m Member, client, about string, as
 	if err != nil {
 		return err
 	}
-	question.Number = 1
 	conn, err := Dial(ctx, id, m)
 	if err != nil {
 		return fmt.Errorf("the member %s does not answer at %s: %w", m.ID, m.Address, err)
 	}
 	defer conn.Close()
+	return askOn(ctx, id, conn, question, about, told)
+}
+
+// askOn sends the only question of a new connection.
+func askOn(ctx context.Context, id *Identity, conn *Connection, question Frame, about string, told any) error {
+	question.Number = 1
 	stop := context.AfterFunc(ctx, conn.Close)
 	defer stop()
 	if err := conn.Send(FollowFrame(FollowNothing, id.Process), question); err != nil {

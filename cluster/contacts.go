@@ -2,8 +2,11 @@ package cluster
 
 import (
 	"context"
+	"slices"
+	"time"
 
 	"okienko/office/booking"
+	"okienko/office/trace"
 )
 
 // Questions about contact data and mail. Only members hold the keys.
@@ -13,17 +16,23 @@ const (
 	AboutMailServer  = "mail_server"
 )
 
-// SealContact encrypts a contact for the booking of its token, with a new key.
+// SealContact encrypts a contact for the booking of its token, with a new key. Without an address
+// or a number the result is zero. Package internal/contact has the codes of its refusals.
 func (c *Client) SealContact(ctx context.Context, contact booking.Contact) (sealed booking.Sealed, err error) {
-	err = c.Ask(ctx, AboutSealContact, contact, &sealed)
+	err = c.askHolder(ctx, AboutSealContact, contact, &sealed)
 	return sealed, err
 }
 
 // OpenContacts returns the mail addresses and telephone numbers of those bookings that have any, for
 // staff with the right to issue their tickets. The audit trail records it.
 func (c *Client) OpenContacts(ctx context.Context, ids []booking.ID) (contacts map[booking.ID]booking.Contact, err error) {
-	err = c.Ask(ctx, AboutOpenContact, ids, &contacts)
-	return contacts, err
+	contacts = make(map[booking.ID]booking.Contact)
+	for some := range slices.Chunk(ids, trace.MaxContacts) {
+		if err := c.askHolder(ctx, AboutOpenContact, some, &contacts); err != nil {
+			return nil, err
+		}
+	}
+	return contacts, nil
 }
 
 // MailSetup is a mail server as a manager enters it.
@@ -31,6 +40,7 @@ type MailSetup struct {
 	Server   booking.MailServer `json:"server"`             // keeps its sealed password, unless Password is set
 	Password string             `json:"password,omitempty"` // a new one
 	TestTo   string             `json:"test_to,omitempty"`  // gets a test mail
+	Lang     string             `json:"lang,omitempty"`     // of the test mail
 }
 
 // MailCheck is the result of trying a mail server.
@@ -41,8 +51,13 @@ type MailCheck struct {
 	Offered string             `json:"offered,omitempty"` // fingerprint of a certificate that is not trusted, for Server.Trust
 }
 
+// MailCheckFor is the longest that a member tries a mail server.
+const MailCheckFor = 20 * time.Second
+
 // CheckMailServer has a member try a mail server and seal its password.
 func (c *Client) CheckMailServer(ctx context.Context, setup MailSetup) (check MailCheck, err error) {
-	err = c.Ask(ctx, AboutMailServer, setup, &check)
+	ctx, cancel := withTimeout(ctx, MailCheckFor+answerFor)
+	defer cancel()
+	err = c.askHolder(ctx, AboutMailServer, setup, &check)
 	return check, err
 }

@@ -45,17 +45,27 @@ type questions struct {
 // Ask sends a question to the connected member and decodes the reply into told, which may be nil.
 // If ctx has no deadline, the timeout is ten seconds.
 func (c *Client) Ask(ctx context.Context, about string, asked, told any) error {
-	if _, bounded := ctx.Deadline(); !bounded {
-		limited, cancel := context.WithTimeoutCause(ctx, answerFor, ErrNoAnswer)
-		defer cancel()
-		ctx = limited
+	ctx, cancel := withTimeout(ctx, answerFor)
+	defer cancel()
+	return c.ask(ctx, about, asked, told, false)
+}
+
+// withTimeout limits a context that has no deadline.
+func withTimeout(ctx context.Context, d time.Duration) (context.Context, context.CancelFunc) {
+	if _, bounded := ctx.Deadline(); bounded {
+		return ctx, func() {}
 	}
+	return context.WithTimeoutCause(ctx, d, ErrNoAnswer)
+}
+
+// ask asks until there is an answer. A private question is sent only to a trusted member.
+func (c *Client) ask(ctx context.Context, about string, asked, told any, private bool) error {
 	question, err := questionFrame(about, c.name, asked)
 	if err != nil {
 		return err
 	}
 	for {
-		r, err := c.questions.ask(ctx, c.closed, question)
+		r, err := c.questions.ask(ctx, c.closed, question, private)
 		switch {
 		case err != nil:
 			return err
@@ -72,7 +82,7 @@ func (c *Client) Ask(ctx context.Context, about string, asked, told any) error {
 }
 
 // ask sends one question and waits for its reply. A lost connection yields a Retry reply.
-func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Frame) (Reply, error) {
+func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Frame, private bool) (Reply, error) {
 	number, reply, conn := q.expect()
 	defer q.forget(number)
 	if conn == nil {
@@ -82,6 +92,9 @@ func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Fr
 		default:
 			return Reply{Retry: true}, context.Cause(ctx)
 		}
+	}
+	if private && !conn.peer.Role.Trusted() {
+		return Reply{}, errNoHolder
 	}
 	if conn.Send(Frame{Kind: FrameQuestion, Number: number, Body: question.Body}) != nil {
 		conn.Close()

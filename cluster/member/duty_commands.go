@@ -33,10 +33,34 @@ func newOrders(id string) orders {
 // submitWithRetry submits a command and retries until it is answered or ctx is done. The command takes
 // effect only once.
 func (m *Member) submitWithRetry(ctx context.Context, c office.Command) (office.Answer, error) {
+	return m.submitOrder(ctx, m.order(c))
+}
+
+// order numbers a command of this member.
+func (m *Member) order(c office.Command) office.Envelope {
 	m.orders.mu.Lock()
+	defer m.orders.mu.Unlock()
 	m.orders.seq++
-	e := office.Envelope{Origin: m.cfg.ID, Client: m.orders.client, Seq: m.orders.seq, Level: office.Needs(c), Own: true, Command: c}
-	m.orders.mu.Unlock()
+	return office.Envelope{Origin: m.cfg.ID, Client: m.orders.client, Seq: m.orders.seq, Level: office.Needs(c), Own: true, Command: c}
+}
+
+// submitAndApply is like submitOrder, but also waits until this member's state has the command.
+func (m *Member) submitAndApply(ctx context.Context, e office.Envelope) (office.Answer, error) {
+	answer, err := m.submitOrder(ctx, e)
+	for err == nil && !m.hasApplied(e) {
+		wait(ctx, m.cfg.Raft.Commit)
+		err = context.Cause(ctx)
+	}
+	return answer, err
+}
+
+func (m *Member) hasApplied(e office.Envelope) (applied bool) {
+	m.machine.withState(func(s *office.State) { applied = s.Answered(e.Client, e.Seq) })
+	return applied
+}
+
+// submitOrder sends an envelope until it is answered or ctx is done.
+func (m *Member) submitOrder(ctx context.Context, e office.Envelope) (office.Answer, error) {
 	for {
 		f, err := m.once(ctx, e)
 		switch {

@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/blob"
 	"okienko/cluster/joining"
 	"okienko/cluster/summary"
+	"okienko/cluster/vault"
 	"okienko/internal/feed"
 	"okienko/office/machines"
 )
@@ -45,6 +46,8 @@ type Member struct {
 	pulse     diskLatency
 	blobs     *blob.Store
 	summaries *summary.Store
+	vault     *vault.Vault
+	contacts  contactUses
 	counting  sync.Mutex   // held while computing figures or reading a past day
 	missing   atomic.Int64 // sealed days that this member lacks
 	scarce    atomic.Bool  // disk space is low
@@ -96,6 +99,10 @@ func Open(cfg Config) (*Member, error) {
 		m.store.close()
 		return nil, err
 	}
+	if m.vault, err = vault.Open(cfg.Dir); err != nil {
+		m.store.close()
+		return nil, storageFault(cfg.Dir, err)
+	}
 	if m.summaries, err = openSummaries(cfg); err != nil {
 		m.store.close()
 		return nil, err
@@ -130,6 +137,7 @@ func (m *Member) start() {
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
+		m.keepVault,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()

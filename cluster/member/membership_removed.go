@@ -21,6 +21,9 @@ func (m *Member) watchRemoval(ctx context.Context) {
 		changed := m.directory.changed()
 		if why := m.turnedAway(ctx); why != nil {
 			m.saveRemoval(why)
+			if why.Trouble == feed.Removed {
+				m.eraseVault()
+			}
 			m.fail(why)
 			return
 		}

@@ -1,0 +1,60 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+)
+
+// AboutKeyHolders asks a member for the members that hold the keys of contact data.
+const AboutKeyHolders = "key_holders"
+
+// errNoHolder means that a question was not sent, because the member is a kiosk's.
+var errNoHolder = errors.New("the member holds no keys")
+
+// askHolder is like Ask, for what a kiosk must never see. A client that follows a kiosk's member,
+// as it may while that one leads, asks another.
+func (c *Client) askHolder(ctx context.Context, about string, asked, told any) error {
+	ctx, cancel := withTimeout(ctx, answerFor)
+	defer cancel()
+	for {
+		err := c.ask(ctx, about, asked, told, true)
+		if errors.Is(err, errNoHolder) {
+			err = c.askOtherHolder(ctx, about, asked, told)
+		}
+		if !errors.Is(err, errNoHolder) {
+			return err
+		}
+		pause(ctx, askAgain)
+	}
+}
+
+func (c *Client) askOtherHolder(ctx context.Context, about string, asked, told any) error {
+	question, err := questionFrame(about, c.name, asked)
+	if err != nil {
+		return err
+	}
+	var holders []Member
+	if err := c.Ask(ctx, AboutKeyHolders, nil, &holders); err != nil {
+		return err
+	}
+	for _, m := range holders {
+		var refused *RefusedError
+		if err := c.askIfTrusted(ctx, m, question, about, told); err == nil || errors.As(err, &refused) {
+			return err
+		}
+	}
+	return errNoHolder
+}
+
+// askIfTrusted goes by the member's certificate, since its name came from a kiosk.
+func (c *Client) askIfTrusted(ctx context.Context, m Member, question Frame, about string, told any) error {
+	conn, err := Dial(ctx, c.cfg.Identity, m)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	if !conn.peer.Role.Trusted() {
+		return errNoHolder
+	}
+	return askOn(ctx, c.cfg.Identity, conn, question, about, told)
+}

@@ -1,0 +1,90 @@
+package member
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"okienko/cluster/vault"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// holdsKeys reports whether this member may have keys of contact data. Unlike isTrusted, it is
+// false for a kiosk that leads.
+func (m *Member) holdsKeys() bool { return m.cfg.Identity.Self().Role.Trusted() }
+
+// slowestFetch is the longest pause between searches for keys that nobody had, in checks.
+const slowestFetch = 300
+
+// keepVault makes the vault follow the state: it destroys spent keys and fetches missing ones.
+func (m *Member) keepVault(ctx context.Context) {
+	every := m.cfg.Rehearsal.DutyEvery
+	fetching := backoff{first: every, longest: slowestFetch * every}
+	destroying := fetching
+	for ; m.holdsKeys() && ctx.Err() == nil; wait(ctx, every) {
+		if !m.current() {
+			continue
+		}
+		m.contacts.forget(m.officeTime())
+		review := m.reviewVault()
+		if len(review.Spent) > 0 && destroying.over() {
+			destroying.after(m.destroyKeys(ctx, review.Spent))
+		}
+		if len(review.Missing) > 0 && fetching.over() {
+			m.fetchKeys(ctx, review.Missing)
+			fetching.after(len(m.reviewVault().Missing) < len(review.Missing))
+		}
+	}
+}
+
+func (m *Member) reviewVault() vault.Review {
+	var needed []string
+	m.machine.withState(func(s *office.State) { needed = s.Bookings.Keys() })
+	return m.vault.Review(needed, m.officeTime())
+}
+
+// destroyKeys destroys those keys that are still spent once this member has applied a command sent
+// after it found them so. Being current is not enough: a new leader is, before it has applied its log.
+func (m *Member) destroyKeys(ctx context.Context, spent []string) (done bool) {
+	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	defer cancel()
+	if _, err := m.submitAndApply(ctx, m.order(queue.PassTime{})); err != nil {
+		return false
+	}
+	slices.Sort(spent)
+	err := m.vault.Destroy(slices.DeleteFunc(m.reviewVault().Spent, func(name string) bool {
+		_, found := slices.BinarySearch(spent, name)
+		return !found
+	}))
+	if err != nil {
+		m.cfg.Log.Error("contact data stays readable until its key can be removed; check the folder's permissions", "error", err)
+	}
+	return err == nil
+}
+
+// eraseVault destroys all keys, when the machine has been removed from the office.
+func (m *Member) eraseVault() {
+	if err := vault.Erase(m.cfg.Dir); err != nil {
+		m.cfg.Log.Error("keys of contact data are left; delete the folder "+vault.Folder, "error", err)
+	}
+}
+
+// backoff spaces the attempts at something that keeps failing.
+type backoff struct {
+	first, longest time.Duration
+
+	pause time.Duration
+	until time.Time
+}
+
+func (b *backoff) over() bool { return !time.Now().Before(b.until) }
+
+// after notes the result of an attempt.
+func (b *backoff) after(success bool) {
+	b.pause = min(max(2*b.pause, b.first), b.longest)
+	if success {
+		b.pause = 0
+	}
+	b.until = time.Now().Add(b.pause)
+}

@@ -1,0 +1,133 @@
+package vault
+
+import (
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"sync"
+	"time"
+)
+
+// Grace is how long a new key waits for the command that uses it. It outlasts a booking's hold.
+const Grace = 15 * time.Minute
+
+// Vault is the keys of one data folder. Any goroutine may use it.
+type Vault struct {
+	dir string
+
+	writing sync.Mutex // held while files change
+	mu      sync.Mutex // guards keys
+	keys    map[string]*kept
+}
+
+// kept is a file of the vault. If it is damaged or unreadable, its Key is not valid.
+type kept struct {
+	Key
+	used bool // it has been needed since the vault was opened
+}
+
+// Open reads the vault of a data folder. Its own folder is created with the first key.
+func Open(data string) (*Vault, error) {
+	v := &Vault{dir: filepath.Join(data, Folder), keys: make(map[string]*kept)}
+	names, err := fileNames(v.dir)
+	for _, name := range names {
+		v.keys[name] = &kept{Key: readKey(v.dir, name)}
+	}
+	return v, err
+}
+
+// Put stores a key, flushed to the disk. It reports whether the key is new here.
+func (v *Vault) Put(k Key) (added bool, err error) {
+	if !k.valid() {
+		return false, errors.New("store a key: it has the wrong length")
+	}
+	v.writing.Lock()
+	defer v.writing.Unlock()
+	if _, has := v.Get(k.Name()); has {
+		return false, nil
+	}
+	if err := writeKey(v.dir, k); err != nil {
+		return false, fmt.Errorf("store a key in %s: %w", v.dir, err)
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.keys[k.Name()] = &kept{Key: k}
+	return true, nil
+}
+
+// Get returns a key by its name.
+func (v *Vault) Get(name string) (Key, bool) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if k := v.keys[name]; k != nil && k.valid() {
+		return k.Key, true
+	}
+	return Key{}, false
+}
+
+// Marked returns the keys that have a mark.
+func (v *Vault) Marked(mark string) []Key {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	var found []Key
+	for _, k := range v.keys {
+		if slices.Contains(k.Marks, mark) {
+			found = append(found, k.Key)
+		}
+	}
+	return found
+}
+
+// Review is a comparison of the vault with the keys that are needed.
+type Review struct {
+	Missing []string // needed, and not here
+	Spent   []string // needed no longer, or never within Grace
+	Waiting int      // not needed yet
+}
+
+// Review compares the vault with the names of the keys that are needed now. It changes no file.
+func (v *Vault) Review(needed []string, now time.Time) Review {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	var r Review
+	listed := make(map[string]bool, len(needed))
+	for _, name := range needed {
+		listed[name] = true
+		if k := v.keys[name]; k == nil || !k.valid() {
+			r.Missing = append(r.Missing, name)
+		}
+	}
+	for name, k := range v.keys {
+		switch {
+		case listed[name]:
+			k.used = true
+		case k.used || now.Sub(k.Made).Abs() > Grace: // a wrong clock may have dated it ahead
+			r.Spent = append(r.Spent, name)
+		default:
+			r.Waiting++
+		}
+	}
+	return r
+}
+
+// Destroy overwrites and removes keys. One that resists stays in the vault, to be tried again.
+func (v *Vault) Destroy(names []string) error {
+	var all error
+	for _, name := range names {
+		all = errors.Join(all, v.destroy(name))
+	}
+	return all
+}
+
+func (v *Vault) destroy(name string) error {
+	v.writing.Lock()
+	defer v.writing.Unlock()
+	if err := shred(filepath.Join(v.dir, name)); err != nil {
+		return err
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	delete(v.keys, name)
+	return nil
+}
