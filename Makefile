@@ -79,7 +79,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -140,6 +140,9 @@ bench: setup-bench build ## the figures of docs/figures.md, measured here and no
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
+
+walkins: setup ## what walk-ins wait with and without appointments, on simulated weeks. WRITE=1 keeps the table
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/walkins $(if $(WRITE),-write docs/appointments.md)
 
 # Duration, seed (0: from the clock) and number of members. ONLY selects faults by their names in
 # docs/figures.md, separated by commas.

@@ -21,9 +21,10 @@ func (o *Office) offerAppointments(p *plan.Plan) {
 	for _, s := range o.services {
 		p.Appointments = append(p.Appointments, plan.Offer{
 			ID: plan.OfferID(s.ID), Services: []plan.ServiceID{s.ID}, Hours: p.Hours.Week,
-			Minutes: max(5, int(math.Round(s.visits.mean+way+gap))), Places: 2, WalkIn: o.WalkIn,
+			Minutes: max(5, int(math.Round(s.visits.mean+way+gap))), Places: 2,
 		})
 	}
+	p.Rules.WeightBooked = o.BookedWeight
 	o.bookings.Zone = booking.ZoneOf(time.UTC, queue.At(o.date))
 }
 

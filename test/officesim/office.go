@@ -127,6 +127,10 @@ func (o *Office) must(c queue.Command, at queue.Moment) []queue.Event {
 	return events
 }
 
+// Reseed makes the next day's pace, shifts and arrivals depend on the seed alone, so that settings
+// can be compared on the same days.
+func (o *Office) Reseed(seed uint64) { o.rand = rand.New(rand.NewPCG(seed, 2)) }
+
 // Mean returns a service's true mean visit duration in minutes.
 func (o *Office) Mean(id plan.ServiceID) float64 {
 	for _, s := range o.services {

@@ -16,7 +16,8 @@ func (d *day) arrivals(s *service) {
 			if t += time.Duration(d.rand.ExpFloat64() / rate); t >= from+time.Hour {
 				break
 			}
-			if d.WouldBook > 0 && d.rand.Float64() < d.WouldBook {
+			// The nanoseconds decide, so that the same people come whatever share books.
+			if float64(t%1000) < 1000*d.WouldBook {
 				d.wishes = append(d.wishes, wish{s, d.at(t)})
 				continue
 			}
@@ -35,7 +36,7 @@ func (d *day) arrive(s *service, at queue.Moment) {
 	case dice < d.Preferential+d.Booked:
 		ask.Class, ask.Source, ask.Booked = queue.Booked, queue.FromBooking, d.hour(at)
 	}
-	if ask.Class == queue.Ordinary && d.rand.Float64() < d.balkProbability(s, at) {
+	if ask.Class == queue.Ordinary && d.rand.Float64() < d.balkProbability(s, at) && !d.Patient {
 		return // sees how many wait, and comes another day
 	}
 	if _, ok := d.do(ask, at); ok {

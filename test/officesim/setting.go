@@ -9,7 +9,8 @@ type Setting struct {
 	Preferential float64 // fraction of arrivals
 	Booked       float64 // fraction of arrivals with an appointment made elsewhere
 	WouldBook    float64 // fraction of residents who book through the calendar if it has a place
-	WalkIn       int     // plan.Offer.WalkIn
+	BookedWeight int     // plan.Rules.WeightBooked
+	Patient      bool    // nobody leaves on seeing the queue
 	NoShow       float64 // fraction absent at the first call
 }
 

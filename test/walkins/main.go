@@ -15,7 +15,6 @@ import (
 	"strings"
 	"time"
 
-	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/officesim"
 	"okienko/test/results"
@@ -41,28 +40,28 @@ func main() {
 
 func table(offices int) string {
 	var b strings.Builder
-	b.WriteString("| load | would book | kept for walk-ins | had an appointment | walk-ins: mean | 90th percentile | booked: mean |\n")
+	b.WriteString("| load | would book | weight_booked | had an appointment | walk-ins: mean | 90th percentile | booked: mean |\n")
 	b.WriteString("| --- | --- | --- | --- | --- | --- | --- |\n")
-	for _, load := range []float64{0.6, 0.85, 0.95} {
+	for _, load := range []float64{0.6, 0.75, 0.9} {
 		for _, c := range []struct {
 			wish   float64
-			walkIn int
-		}{{0, 0}, {0.3, 50}, {0.7, 50}, {0.7, plan.None}} {
-			w := measure(setting(load, c.wish, c.walkIn), offices)
-			kept, booked := "", ""
+			weight int
+		}{{0, 0}, {0.3, 150}, {0.3, 115}, {0.7, 115}} {
+			w := measure(setting(load, c.wish, c.weight), offices)
+			weight, booked := "", ""
 			if c.wish > 0 {
-				kept, booked = fmt.Sprintf("%d %%", max(0, c.walkIn)), fmt.Sprintf("%.1f", mean(w.booked))
+				weight, booked = fmt.Sprintf("%d %%", c.weight), fmt.Sprintf("%.1f", mean(w.booked))
 			}
-			fmt.Fprintf(&b, "| %.2f | %.0f %% | %s | %.0f %% | %.1f | %.1f | %s |\n", load, 100*c.wish, kept,
+			fmt.Fprintf(&b, "| %.2f | %.0f %% | %s | %.0f %% | %.1f | %.1f | %s |\n", load, 100*c.wish, weight,
 				100*float64(len(w.booked))/float64(w.all), mean(w.walkIns), w.walkIns[len(w.walkIns)*9/10], booked)
 		}
 	}
 	return b.String()
 }
 
-func setting(load, wish float64, walkIn int) officesim.Setting {
+func setting(load, wish float64, weight int) officesim.Setting {
 	s := officesim.Usual("", 1, load)
-	s.Booked, s.WouldBook, s.WalkIn = 0, wish, walkIn
+	s.Booked, s.WouldBook, s.BookedWeight, s.Patient = 0, wish, weight, true
 	return s
 }
 
@@ -77,7 +76,8 @@ func measure(s officesim.Setting, offices int) waits {
 	var w waits
 	for seed := range offices {
 		o := officesim.NewOffice(uint64(seed), s)
-		for range days {
+		for day := range days {
+			o.Reseed(uint64(seed*days + day))
 			o.Day(1, officesim.Hooks{Called: func(id queue.TicketID, wait time.Duration) {
 				w.all++
 				switch t, _ := o.State.Ticket(id); {
