@@ -12,7 +12,7 @@ var exampleInDocs = regexp.MustCompile("(?s)```yaml (\\w+)\n(.*?)```")
 // What the documentation shows can be copied.
 func TestExamplesInDocs(t *testing.T) {
 	seen := make(map[string]int)
-	for _, path := range []string{"../../docs/office-file.md", "../../docs/machine-file.md"} {
+	for _, path := range []string{"../../docs/office-file.md", "../../docs/machine-file.md", "../../docs/web.md"} {
 		for _, m := range exampleInDocs.FindAllStringSubmatch(docs(t, path), -1) {
 			seen[m[1]]++
 			if err := readExample(t, m[1], m[2]); err != nil {
@@ -20,7 +20,7 @@ func TestExamplesInDocs(t *testing.T) {
 			}
 		}
 	}
-	if seen["office"] != 1 || seen["machine"] != 3 || seen["hours"] != 1 || seen["menu"] != 1 || seen["people"] != 1 || seen["break_reasons"] != 1 {
+	if seen["office"] != 1 || seen["machine"] != 5 || seen["hours"] != 1 || seen["menu"] != 1 || seen["people"] != 1 || seen["break_reasons"] != 1 {
 		t.Errorf("examples: %v", seen)
 	}
 }
