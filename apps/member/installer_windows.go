@@ -28,10 +28,11 @@ func installerSteps() []subcommand {
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	answers := flags.String("answers", "", "an answer file to copy")
 	return func(ctx context.Context, name string) error {
-		if err := shareFolder(machinefile.SystemFolder()); err != nil {
-			return fmt.Errorf("prepare %s: %w", machinefile.SystemFolder(), err)
+		folder := folderOf(name)
+		if err := prepareFolder(name); err != nil {
+			return fmt.Errorf("prepare %s: %w", folder, err)
 		}
-		if err := copyAnswers(*answers); err != nil {
+		if err := copyAnswers(*answers, folder); err != nil {
 			return err
 		}
 		// An office whose firewall or services are ruled by policy still gets its programs.
@@ -42,13 +43,37 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	}
 }
 
+// webService has a folder and an account of its own.
+const webService = service.Name + "-web"
+
+func folderOf(name string) string {
+	if name == webService {
+		return filepath.Dir(machinefile.Web())
+	}
+	return machinefile.SystemFolder()
+}
+
+// prepareFolder makes a service's folder. The web program's gets a machine file, unless it has one.
+func prepareFolder(name string) error {
+	if name != webService {
+		return shareFolder(folderOf(name), sharedAccess)
+	}
+	if err := shareFolder(folderOf(name), webAccess); err != nil {
+		return err
+	}
+	if _, err := os.Stat(machinefile.Web()); err == nil {
+		return nil
+	}
+	return durable.WriteFile(machinefile.Web(), []byte("web:\r\n  listen: 127.0.0.1:8411\r\n"), 0o600)
+}
+
 // beforeRemoval runs when the product is removed for good, not when another version replaces it.
 // The service still runs: once it stops, an open window would start a member of its own.
 func beforeRemoval(ctx context.Context, name string) error {
 	return errors.Join(endInstalledPrograms(), closeFirewall(ctx, name))
 }
 
-// purgeFolder deletes the shared folder, if the service own belongs to the last product on the machine.
+// purgeFolder deletes the folder of a service, unless another product's service uses it.
 func purgeFolder(_ context.Context, own string) error {
 	manager, err := mgr.Connect()
 	if err != nil {
@@ -60,11 +85,11 @@ func purgeFolder(_ context.Context, own string) error {
 		return err
 	}
 	for _, name := range names {
-		if strings.HasPrefix(name, service.Name+"-") && name != own {
-			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", machinefile.SystemFolder(), name)
+		if strings.HasPrefix(name, service.Name+"-") && name != own && folderOf(name) == folderOf(own) {
+			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", folderOf(own), name)
 		}
 	}
-	return os.RemoveAll(machinefile.SystemFolder())
+	return os.RemoveAll(folderOf(own))
 }
 
 // sharedAccess lets the system and administrators do anything, and the service and whoever sits at
@@ -73,11 +98,14 @@ func purgeFolder(_ context.Context, own string) error {
 const sharedAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)" +
 	"(A;;0x1201bf;;;NS)(A;OICIIO;0x1301bf;;;NS)(A;;0x1201bf;;;IU)(A;OICIIO;0x1301bf;;;IU)"
 
-func shareFolder(dir string) error {
+// webAccess is like sharedAccess, for the web program's service and no user.
+const webAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;;0x1201bf;;;LS)(A;OICIIO;0x1301bf;;;LS)"
+
+func shareFolder(dir, access string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
-	descriptor, err := windows.SecurityDescriptorFromString(sharedAccess)
+	descriptor, err := windows.SecurityDescriptorFromString(access)
 	if err != nil {
 		return err
 	}
@@ -120,11 +148,11 @@ func openRealFolder(dir string) (windows.Handle, error) {
 
 // copyAnswers checks the answer file first, so that a mistake fails the installation instead of
 // leaving a machine that never joins.
-func copyAnswers(from string) error {
+func copyAnswers(from, folder string) error {
 	if from == "" {
 		return nil
 	}
-	mistakes := filepath.Join(machinefile.SystemFolder(), "answers-mistakes.txt") // the installer's log takes no output
+	mistakes := filepath.Join(folder, "answers-mistakes.txt") // the installer's log takes no output
 	_ = os.Remove(mistakes)
 	if _, err := config.ReadAnswers(from); err != nil {
 		return errors.Join(err, durable.WriteFile(mistakes, []byte(err.Error()), 0o600))
@@ -133,7 +161,7 @@ func copyAnswers(from string) error {
 	if err != nil {
 		return err
 	}
-	return durable.WriteFile(machinefile.Answers(), text, 0o600)
+	return durable.WriteFile(machinefile.AnswersIn(folder), text, 0o600)
 }
 
 func restartOnFailure(name string) error {
@@ -154,18 +182,22 @@ func restartOnFailure(name string) error {
 	)
 }
 
-// openFirewall lets the programs of this folder be reached: the member by the others, and windows by
-// the beacons with which they find the office.
+// openFirewall lets the programs of this folder be reached: the service by the others or by visitors,
+// and windows by the beacons with which they find the office.
 func openFirewall(ctx context.Context, rule string) error {
 	_ = closeFirewall(ctx, rule) // a repair would add the rules twice
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
+	serving := self
+	if rule == webService {
+		serving = filepath.Join(filepath.Dir(self), "okienko-web.exe")
+	}
 	programs, err := filepath.Glob(filepath.Join(filepath.Dir(self), "okienko-*.exe"))
 	for _, program := range programs {
 		args := []string{"add", "rule", "name=" + rule, "dir=in", "action=allow", "program=" + program}
-		if program != self {
+		if program != serving {
 			args = append(args, "protocol=UDP")
 		}
 		err = errors.Join(err, firewall(ctx, args...))

@@ -47,22 +47,9 @@ func serve(flags *flag.FlagSet) func(context.Context, string) error {
 		if s.self, err = os.Executable(); err != nil {
 			return err
 		}
-		s.run(untilReplaced(ctx, s.self))
+		s.run(replaced.Until(ctx, s.self))
 		return nil
 	}
-}
-
-// untilReplaced returns a context that is also done after an upgrade. The system then starts the
-// new program.
-func untilReplaced(ctx context.Context, program string) context.Context {
-	ctx, cancel := context.WithCancel(ctx)
-	go func() {
-		defer cancel()
-		for file := replaced.Watch(program); ctx.Err() == nil && !file.Replaced(); {
-			supervisor.Sleep(ctx, serviceLookEvery)
-		}
-	}()
-	return ctx
 }
 
 func (s *installedService) run(ctx context.Context) {

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
+	"os/user"
 	"strings"
 	"time"
 
@@ -14,6 +15,8 @@ import (
 	"okienko/internal/config"
 	"okienko/internal/enrol"
 	"okienko/internal/identity"
+	"okienko/internal/machinefile"
+	"okienko/internal/supervisor"
 )
 
 // How often a waiting program looks whether its machine has joined, and tries the answer file.
@@ -25,8 +28,14 @@ const (
 // longestCode tells a short code, however it is spaced, from the text of an invitation.
 const longestCode = 20
 
+// serviceUser runs the program that a Linux package has installed.
+const serviceUser = "okienko-web"
+
 // joinByHand joins with what was typed.
 func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
+	if _, err := user.Lookup(serviceUser); err == nil && os.Geteuid() == 0 && file == machinefile.Web() {
+		return fmt.Errorf("the service could not read keys that root has made: put \"sudo -u %s\" before the command", serviceUser)
+	}
 	m, err := readMachine(file)
 	if err != nil {
 		return err
@@ -44,7 +53,7 @@ func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
 // awaitJoining returns once the machine belongs to an office, by the answer file or by -join.
 func awaitJoining(ctx context.Context, m config.Machine, answers string, log *slog.Logger) error {
 	var tried time.Time
-	for said := ""; m.Joins && !identity.Belongs(m); {
+	for said := ""; ctx.Err() == nil && m.Joins && !identity.Belongs(m); {
 		if time.Since(tried) > tryEvery {
 			err := joinByAnswers(ctx, m, answers)
 			if tried = time.Now(); err != nil && err.Error() != said {
@@ -52,13 +61,9 @@ func awaitJoining(ctx context.Context, m config.Machine, answers string, log *sl
 				log.Warn("this machine belongs to no office, and waits", "error", err)
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(lookEvery):
-		}
+		supervisor.Sleep(ctx, lookEvery)
 	}
-	return nil
+	return context.Cause(ctx)
 }
 
 func joinByAnswers(ctx context.Context, m config.Machine, file string) error {

@@ -19,6 +19,7 @@ import (
 	"okienko/internal/identity"
 	"okienko/internal/logfile"
 	"okienko/internal/remote"
+	"okienko/internal/supervisor"
 	"okienko/internal/version"
 	"okienko/office/machines"
 )
@@ -97,15 +98,11 @@ func (l *link) news(n feed.News) {
 
 // reportVersion tells the register this program's version, for which the feature level waits.
 func (l *link) reportVersion(ctx context.Context) {
-	for {
+	for ctx.Err() == nil {
 		if report := l.due.Load(); report != nil {
 			_, _ = l.client.Do(ctx, *report) // it stays due until the register has it
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(time.Second):
-		}
+		supervisor.Sleep(ctx, time.Second)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"path/filepath"
 	_ "time/tzdata" // Windows brings no time zones
 
 	"okienko/internal/cmdline"
@@ -89,7 +90,7 @@ func runOnce(ctx context.Context, file string, m config.Machine, log *slog.Logge
 	defer s.close()
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	if err := awaitJoining(ctx, m, machinefile.AnswersBeside(file), log); err != nil {
+	if err := awaitJoining(ctx, m, machinefile.AnswersIn(filepath.Dir(file)), log); err != nil {
 		return err
 	}
 	l, err := connect(ctx, m, log, end)

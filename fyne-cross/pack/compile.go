@@ -35,11 +35,11 @@ func (b *builder) program(on platform, app string) string {
 func (b *builder) compile(on platform, app string) error {
 	fmt.Println("compiling", b.program(on, app))
 	link := "-s -w " + b.stamp
-	if on.OS == "windows" && app != "member" {
+	if on.OS == "windows" && app != "member" && app != "web" {
 		link += " -H windowsgui"
 	}
 	cgo := "CGO_ENABLED=1"
-	if app == "member" || app == "watchdog" { // these then run with any C library
+	if app == "member" || app == "watchdog" || app == "web" { // these then run with any C library
 		cgo = "CGO_ENABLED=0"
 	}
 	env := append([]string{"GOOS=" + on.OS, "GOARCH=" + on.Arch, cgo}, on.env...)

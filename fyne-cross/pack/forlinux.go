@@ -45,7 +45,7 @@ func (b *builder) packLinuxProduct(nfpm string, on platform, p linuxProduct) err
 	if err := os.RemoveAll(stage); err != nil {
 		return err
 	}
-	if err := writeFiles(stage, p, slices.Concat(files, scripts)); err != nil {
+	if err := writeFiles(stage, p, slices.Concat(files, p.scripts())); err != nil {
 		return err
 	}
 	for _, format := range []string{"deb", "rpm"} {

@@ -70,7 +70,7 @@ func TestScriptsAndUnitsNameWhatThePackageHolds(t *testing.T) {
 				t.Errorf("%s enables %s, and does not hold it", p.Package(), unit)
 			}
 		}
-		for _, f := range slices.Concat(b.programFiles(linuxAMD64, p, "/usr"), p.systemFiles(), scripts) {
+		for _, f := range slices.Concat(b.programFiles(linuxAMD64, p, "/usr"), p.systemFiles(), p.scripts()) {
 			if f.template == "" {
 				continue
 			}

@@ -74,7 +74,7 @@ func (p linuxProduct) recommends() []need {
 
 // conflicts returns the other packages that own the user okienko and its service.
 func (p linuxProduct) conflicts() []string {
-	if !p.System() {
+	if !p.System() || p.Web() {
 		return nil
 	}
 	return slices.DeleteFunc([]string{"okienko-kiosk", "okienko-hall", "okienko-member"}, func(name string) bool { return name == p.Package() })

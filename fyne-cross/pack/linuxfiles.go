@@ -17,12 +17,14 @@ type linuxProduct struct {
 
 func packaged(p product) linuxProduct { return linuxProduct{p, "/usr/lib/okienko/" + p.Role} }
 
-// System reports whether the product runs as the user okienko, and not as whoever is signed in.
+// System reports whether the product runs as a user of its own, and not as whoever is signed in.
 func (p linuxProduct) System() bool { return p.Unattended() || !p.HasWindow() }
 
 // Units returns the product's systemd units, with spaces.
 func (p linuxProduct) Units() string {
 	switch {
+	case p.Web():
+		return "okienko-web.service"
 	case p.Unattended():
 		return p.Package() + ".service okienko-member.service"
 	case p.System():
@@ -97,8 +99,12 @@ func (b *builder) documentFiles(on platform, folder string, apps []string) ([]fi
 // systemFiles returns what only a package installs: units, the session and firewall profiles.
 func (p linuxProduct) systemFiles() []file {
 	filled := func(path, template string) file { return file{path: path, mode: 0o644, template: template} }
+	copyright := file{path: "/usr/share/doc/" + p.Package() + "/copyright", link: p.Folder + "/NOTICES.txt"}
+	if p.Web() {
+		return []file{copyright, filled("/usr/lib/systemd/system/"+p.Units(), "web.service")}
+	}
 	all := []file{
-		{path: "/usr/share/doc/" + p.Package() + "/copyright", link: p.Folder + "/NOTICES.txt"},
+		copyright,
 		filled("/etc/ufw/applications.d/"+p.Package(), "ufw.ini"),
 		filled("/usr/lib/firewalld/services/"+p.Package()+".xml", "firewalld.xml"),
 	}

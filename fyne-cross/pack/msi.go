@@ -34,7 +34,10 @@ func (i installer) Service() string { return "Okienko-" + i.Role }
 
 // HandbookName returns the handbook's name in the start menu, which all products share.
 func (i installer) HandbookName() string {
-	if !i.HasWindow() {
+	switch {
+	case i.Web():
+		return "Okienko – strony WWW (podręcznik)"
+	case !i.HasWindow():
 		return "Okienko – podręcznik"
 	}
 	return i.NameIn("pl") + " (podręcznik)"

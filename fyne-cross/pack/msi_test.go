@@ -72,7 +72,7 @@ func parseWXS(t *testing.T, i installer) (root wxsElement) {
 
 func TestInstallersAreWholeAndShareNoComponent(t *testing.T) {
 	owner := map[string]string{}
-	for _, role := range []string{"kiosk", "hall", "desk", "admin", "member"} {
+	for _, role := range []string{"kiosk", "hall", "desk", "admin", "member", "web"} {
 		i := sampleInstaller(t, role, "0.3.7")
 		root := parseWXS(t, i)
 		if has, installs := root.values("Component", "Id"), root.values("ComponentRef", "Id"); !slices.Equal(has, installs) {
@@ -83,6 +83,9 @@ func TestInstallersAreWholeAndShareNoComponent(t *testing.T) {
 		}
 		if got := root.values("ServiceInstall", "Name"); !slices.Equal(got, []string{"Okienko-" + role}) {
 			t.Errorf("%s has the services %q", role, got)
+		}
+		if apart := root.values("ServiceInstall", "Account")[0] == `NT AUTHORITY\LocalService`; apart != (role == "web") {
+			t.Errorf("%s runs under an account of its own: %t", role, apart)
 		}
 		if starts := slices.Contains(root.values("RegistryValue", "Value"), `"[ProgramFolder]okienko-watchdog.exe" `+role); starts != i.Unattended() {
 			t.Errorf("%s starts at sign-in: %t", role, starts)

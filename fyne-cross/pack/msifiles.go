@@ -17,7 +17,19 @@ type msiFolder struct {
 // An msiFile is a file, and the component that holds it alone.
 type msiFile struct {
 	ID, Code, Name, Source string
-	Service                string // that runs this program, if any
+	Service                *msiService // that runs this program, if any
+}
+
+// An msiService is a Windows service.
+type msiService struct{ Name, Description, Account, Arguments string }
+
+// service returns the product's service, and the file of its program. The web program runs under an
+// account that cannot read the other products' folder.
+func (i installer) service() (s msiService, program string) {
+	if i.Web() {
+		return msiService{i.Service(), "Udostępnia strony internetowe kolejki urzędu.", `NT AUTHORITY\LocalService`, "-service"}, "okienko-web.exe"
+	}
+	return msiService{i.Service(), "Przechowuje kopię kolejki urzędu i dołącza komputer do urzędu.", `NT AUTHORITY\NetworkService`, "service"}, "okienko-member.exe"
 }
 
 // readFolder lists the folder below root, with identifiers that depend only on role and path.
@@ -40,8 +52,8 @@ func (i installer) readFolder(root, below string) (msiFolder, error) {
 		}
 		code := i.Code("file " + name)
 		file := msiFile{ID: id(code), Code: code, Name: e.Name(), Source: filepath.Join(root, name)}
-		if name == "okienko-member.exe" {
-			file.Service = i.Service()
+		if service, program := i.service(); name == program {
+			file.Service = &service
 		}
 		folder.Files = append(folder.Files, file)
 	}

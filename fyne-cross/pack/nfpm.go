@@ -9,11 +9,16 @@ import (
 	"strings"
 )
 
-// scripts are what dpkg and rpm run, under nfpm's names.
-var scripts = []file{
-	{path: "postinstall", mode: 0o755, template: "postinstall.sh"},
-	{path: "preremove", mode: 0o755, template: "preremove.sh"},
-	{path: "postremove", mode: 0o755, template: "postremove.sh"},
+// scripts returns what dpkg and rpm run, under nfpm's names.
+func (p linuxProduct) scripts() (all []file) {
+	prefix := ""
+	if p.Web() {
+		prefix = "web-"
+	}
+	for _, name := range []string{"postinstall", "preremove", "postremove"} {
+		all = append(all, file{path: name, mode: 0o755, template: prefix + name + ".sh"})
+	}
+	return all
 }
 
 // object is a part of a JSON file.
@@ -22,7 +27,7 @@ type object = map[string]any
 // nfpmConfig describes a package whose files and scripts lie in the folder stage.
 func (b *builder) nfpmConfig(format string, on platform, p linuxProduct, stage string, files []file) object {
 	staged := object{}
-	for _, s := range scripts {
+	for _, s := range p.scripts() {
 		staged[s.path] = filepath.Join(stage, s.path)
 	}
 	signature := object{"key_file": os.Getenv(keyVariable)}

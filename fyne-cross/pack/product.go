@@ -11,16 +11,16 @@ import (
 
 // A product is one package: everything that one kind of computer needs.
 type product struct {
-	Role    string // kiosk, hall, desk, admin or member
+	Role    string // kiosk, hall, desk, admin, member or web
 	Name    string // in English: "Okienko Kiosk"
 	ID      string // "pl.okienko.kiosk"
 	Summary string
-	Icon    string // path of a PNG; the member borrows the manager's
+	Icon    string // path of a PNG; those without a window borrow the manager's
 
 	Categories []string // of the desktop's menu
 }
 
-// loadProducts reads the windows' FyneApp.toml files, and adds the member.
+// loadProducts reads the windows' FyneApp.toml files, and adds the member and the web program.
 func loadProducts() ([]product, error) {
 	var all []product
 	for _, role := range []string{"kiosk", "hall", "desk", "admin"} {
@@ -43,6 +43,9 @@ func loadProducts() ([]product, error) {
 	return append(all, product{
 		Role: "member", Name: "Okienko Member", ID: "pl.okienko.member", Icon: all[len(all)-1].Icon,
 		Summary: "Keeps a copy of the office's log on a computer without a screen",
+	}, product{
+		Role: "web", Name: "Okienko Web", ID: "pl.okienko.web", Icon: all[len(all)-1].Icon,
+		Summary: "Serves the office's public pages: tickets, the queue and appointments",
 	}), nil
 }
 
@@ -50,7 +53,11 @@ func loadProducts() ([]product, error) {
 func (p product) Package() string { return "okienko-" + p.Role }
 
 // HasWindow reports whether people start the product from a menu.
-func (p product) HasWindow() bool { return p.Role != "member" }
+func (p product) HasWindow() bool { return p.Role != "member" && !p.Web() }
+
+// Web reports whether the product faces the internet. It then shares no user, folder or service with
+// the others.
+func (p product) Web() bool { return p.Role == "web" }
 
 // Unattended reports whether the window starts with the machine, under the watchdog.
 func (p product) Unattended() bool { return p.Role == "kiosk" || p.Role == "hall" }
@@ -61,7 +68,7 @@ func (p product) Programs() []string {
 	switch {
 	case p.Unattended():
 		return []string{p.Role, "member", "watchdog"}
-	case p.HasWindow():
+	case p.HasWindow(), p.Web(): // the web program's only makes keys, writes the file for support and helps the installer
 		return []string{p.Role, "member"}
 	}
 	return []string{"member"}

@@ -6,10 +6,8 @@ import "path/filepath"
 // programs', whose data it must not be able to read.
 func Web() string { return filepath.Join(SystemFolder()+"-web", name) }
 
-// AnswersBeside returns the answer file in the folder of a machine file.
-func AnswersBeside(file string) string {
-	return filepath.Join(filepath.Dir(file), filepath.Base(Answers()))
-}
+// AnswersIn returns the answer file in a folder.
+func AnswersIn(folder string) string { return filepath.Join(folder, filepath.Base(Answers())) }
 
 // DataBeside returns the data folder of a machine file that names none.
 func DataBeside(file string) string { return filepath.Join(filepath.Dir(file), "data") }

@@ -1,0 +1,14 @@
+{{template "common.sh" .}}
+if booted; then
+    systemctl daemon-reload
+fi
+if [ "$1" = purge ]; then
+    if getent passwd okienko-web >/dev/null; then
+        userdel okienko-web || echo "The user okienko-web stays. Remove it with: userdel okienko-web" >&2
+    fi
+    if getent group okienko-web >/dev/null; then
+        groupdel okienko-web || true
+    fi
+    # It fails on the folder itself if a disk is mounted there.
+    rm -rf /var/lib/okienko-web /etc/okienko-web || true
+fi
