@@ -15,8 +15,9 @@ type streamLimits struct {
 }
 
 // A hall on its Wi-Fi, or a mobile network, is one address. A ticket may be open on several phones,
-// and a lost connection counts until a write fails.
-var defaultStreamLimits = streamLimits{tickets: 10_000, ticketsOfAddress: 1000, ofTicket: 16, office: 4000, officeOfAddress: 200}
+// and a lost connection counts until a write fails. The sums stay below the program's limits of
+// connections, so that pages can still be loaded.
+var defaultStreamLimits = streamLimits{tickets: 6000, ticketsOfAddress: 400, ofTicket: 16, office: 2000, officeOfAddress: 50}
 
 // quota limits one group of streams.
 type quota struct {
