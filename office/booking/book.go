@@ -13,8 +13,8 @@ type Hold struct {
 	At      queue.Moment   `json:"at"`
 }
 
-// Book turns a hold into a booking. With a mail address, in an office that sends mail, it is
-// Unconfirmed first. A repeat changes nothing.
+// Book turns a hold into a booking. With a mail address, in an office that sends mail and has a
+// web address for the link, it is Unconfirmed first. A repeat changes nothing.
 type Book struct {
 	Booking ID     `json:"booking"`
 	Lang    string `json:"lang"`
@@ -72,7 +72,7 @@ func (s *State) newBooking(q *queue.State, b Booking, ch Channel, now queue.Mome
 	return s.place(q, b, ch, now)
 }
 
-func (c Book) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	b := s.booking(c.Booking)
 	switch r := checkDetails(c.Lang, c.Contact); {
 	case r != nil:
@@ -83,7 +83,7 @@ func (c Book) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Event, 
 		return changed(*b), nil
 	}
 	b.Lang, b.Contact = c.Lang, c.Contact
-	if s.mails(*b) {
+	if s.mails(*b) && q.Plan.WebAddress() != "" {
 		b.Phase, b.Until = Unconfirmed, now.Add(ConfirmFor)
 		s.queueMail(*b, ConfirmMail, now)
 	} else {

@@ -104,12 +104,17 @@ func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Ev
 	switch {
 	case m == nil || m.Due > now:
 		return nil, refuse(UnknownMail)
-	case m.By != "" || slices.ContainsFunc(s.Outbox, func(o Mail) bool { return o.By != "" && o.By != q.By.Machine && !o.abandoned(now) }):
+	case m.By != "" || s.OtherSending(q.By.Machine, now):
 		return nil, refuse(MailClaimed)
 	}
 	m.By, m.Claimed = q.By.Machine, now
 	s.endMail(func(o Mail) bool { return o.abandoned(now) })
 	return nil, nil
+}
+
+// OtherSending reports whether the claim of another machine keeps this one from sending.
+func (s *State) OtherSending(machine string, now queue.Moment) bool {
+	return slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.By != "" && m.By != machine && !m.abandoned(now) })
 }
 
 func (m Mail) abandoned(now queue.Moment) bool { return m.By != "" && now.Since(m.Claimed) >= ClaimFor }
