@@ -54,6 +54,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutSealContact:  {bookingRoles, m.sealContact},
 		cluster.AboutOpenContact:  {staffRoles, m.tellContacts},
 		cluster.AboutKeyHolders:   {bookingRoles, m.tellKeyHolders},
+		cluster.AboutMailServer:   {managers, m.checkMailServer},
 		aboutNewKey:               {holderRoles, m.takeKey},
 		aboutKeys:                 {holderRoles, m.tellKeys},
 		cluster.AboutTrace:        {managers, m.tellTrace},

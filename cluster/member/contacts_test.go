@@ -2,6 +2,7 @@ package member_test
 
 import (
 	"crypto/rand"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"maps"
@@ -13,6 +14,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/vault"
 	"okienko/internal/contact"
@@ -292,4 +294,48 @@ func TestAMemberThatIsBehindKeepsItsKeys(t *testing.T) {
 	b.loseKeys("m1")
 	b.Start("m3")
 	wantContacts(t, b.Reaching("m1"), []booking.ID{token.ID()}, token.ID())
+}
+
+func TestUnusedKeysAreBounded(t *testing.T) {
+	t.Parallel()
+	b := startBooked(t, nil, machines.Admin)
+	b.Stop("m1")
+	b.seedKeys("m1", 999)
+	b.Start("m1")
+	one := booking.Contact{Phone: residentPhone, Token: newToken()}
+	b.seal(b.web, one)
+	if _, err := b.web.SealContact(t.Context(), one); !refusedWith(err, "vault_full") {
+		t.Errorf("the web adds a key to a thousand unused ones: %v", err)
+	}
+	b.seal(b.admin, one)
+}
+
+// seedKeys writes new keys into a stopped member's vault, without the time that flushing takes.
+func (b *booked) seedKeys(id string, n int) {
+	b.t.Helper()
+	dir := filepath.Join(b.Dir(id), vault.Folder)
+	err := os.MkdirAll(dir, 0o700)
+	for ; n > 0 && err == nil; n-- {
+		k := vault.NewKey("nobody", b.clock.now())
+		text, _ := json.Marshal(k)
+		err = os.WriteFile(filepath.Join(dir, k.Name()), text, 0o600)
+	}
+	if err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+func TestAComputerThatLeavesKeepsNoKeys(t *testing.T) {
+	t.Parallel()
+	b := startBooked(t, nil, threeAdmins...)
+	b.bookAtDesk(b.admin, residentMail)
+	b.untilKeys(1, "m1", "m2", "m3")
+	b.admin.Until("it is registered", func(s *office.State) bool { _, known := s.Machines.Machine("m3"); return known })
+	b.admin.Must(machines.RevokeMachine{Machine: "m3"})
+	b.untilKeys(0, "m3")
+	b.Drop("m2")
+	kept, err := joining.SetAside(b.Dir("m2"), time.Now())
+	if left := b.keyFiles(filepath.Base(kept)); err != nil || len(left) > 0 {
+		t.Errorf("%v, and the folder that was set aside has %v", err, left)
+	}
 }

@@ -44,9 +44,11 @@ func (m *Member) order(c office.Command) office.Envelope {
 	return office.Envelope{Origin: m.cfg.ID, Client: m.orders.client, Seq: m.orders.seq, Level: office.Needs(c), Own: true, Command: c}
 }
 
-// submitAndApply is like submitOrder, but also waits until this member's state has the command.
+// submitAndApply is like submitOrder, but also waits up to dutyFor until this member's state has the command.
 func (m *Member) submitAndApply(ctx context.Context, e office.Envelope) (office.Answer, error) {
 	answer, err := m.submitOrder(ctx, e)
+	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	defer cancel()
 	for err == nil && !m.hasApplied(e) {
 		wait(ctx, m.cfg.Raft.Commit)
 		err = context.Cause(ctx)

@@ -111,3 +111,6 @@ func RecoverInSteps(c Config, in joining.Incarnation, step func(string)) error {
 
 // Topics returns what the member can be asked about.
 func (m *Member) Topics() []string { return slices.Collect(maps.Keys(m.about)) }
+
+// ClaimsClosed reports whether the member has begun to shut down, and claims no more mail.
+func (m *Member) ClaimsClosed() bool { return m.claims.closing.Load() }

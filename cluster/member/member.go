@@ -48,6 +48,7 @@ type Member struct {
 	summaries *summary.Store
 	vault     *vault.Vault
 	contacts  contactUses
+	claims    claims
 	counting  sync.Mutex   // held while computing figures or reading a past day
 	missing   atomic.Int64 // sealed days that this member lacks
 	scarce    atomic.Bool  // disk space is low
@@ -137,7 +138,7 @@ func (m *Member) start() {
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
-		m.keepVault,
+		m.keepVault, m.sendMail,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()
@@ -203,6 +204,7 @@ func (m *Member) bootstrap(logs *guardedStore) error {
 // timeout, and then its vote, if a stand-by can take it.
 func (m *Member) Close() {
 	if !m.failing.Load() {
+		m.claims.close()
 		m.depart()
 	}
 	m.end()

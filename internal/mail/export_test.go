@@ -1,0 +1,4 @@
+package mail
+
+// ConnectTo lets a test choose TLS from the first byte on any port.
+var ConnectTo = connect

@@ -1,0 +1,97 @@
+package mail
+
+import (
+	"time"
+
+	qrcode "github.com/skip2/go-qrcode"
+
+	"okienko/internal/ical"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Letter is what a mail of the outbox is written from. It stays valid when the state changes.
+type Letter struct {
+	Kind     booking.MailKind
+	Booking  booking.Booking
+	Proposal booking.Booking // zero if there is none
+	Plan     plan.Plan
+	Zone     booking.Zone
+	From     string
+	Now      queue.Moment
+}
+
+// LetterOf collects what a mail needs from the state.
+func LetterOf(m booking.Mail, s *booking.State, p *plan.Plan, now queue.Moment) Letter {
+	l := Letter{Kind: m.Kind, Plan: *p, Zone: s.Zone, From: s.Server.From, Now: now}
+	l.Booking, _ = s.Booking(m.Booking)
+	if m.Kind == booking.EarlierMail {
+		l.Proposal, _ = s.Proposal(m.Booking)
+	}
+	return l
+}
+
+// Stale reports whether the letter would no longer be true, or would come too late to be of use.
+func (l Letter) Stale() bool {
+	b := l.Booking
+	switch {
+	case l.Now >= b.Ends():
+		return true
+	case l.Kind == booking.ConfirmMail:
+		return b.Phase != booking.Unconfirmed || l.Now >= b.Until || l.Plan.WebAddress() == ""
+	case l.Kind == booking.CancelledMail:
+		return b.Phase != booking.Cancelled
+	case l.Kind == booking.EarlierMail && l.Now >= l.Proposal.Until:
+		return true
+	}
+	return b.Phase != booking.Booked
+}
+
+// Write returns the message to a contact, in the language of the booking.
+func (l Letter) Write(to booking.Contact) Message {
+	w := writer{Letter: l, to: to, lang: language(l.Booking.Lang)}
+	m := Message{Office: w.office(), To: to.Mail, Lang: w.lang, Subject: w.subject(), Text: w.text(), Written: l.Now.Time()}
+	switch l.Kind {
+	case booking.BookedMail, booking.MovedMail:
+		m.Attachments = append(w.calendarFile(), w.codePicture()...)
+	case booking.CancelledMail:
+		m.Attachments = w.calendarFile()
+	case booking.ReminderMail:
+		m.Attachments = w.codePicture()
+	}
+	return m
+}
+
+// Test returns the message with which a manager tries a server.
+func Test(p *plan.Plan, to, lang string, now time.Time) Message {
+	w := writer{Letter: Letter{Plan: *p}, lang: language(lang)}
+	return Message{
+		Office: w.office(), To: to, Lang: w.lang, Written: now,
+		Subject: w.say("mail.test_subject"), Text: paragraphs(w.say("mail.test_text"), w.office()) + "\n",
+	}
+}
+
+func (w writer) calendarFile() []Attachment {
+	b := w.Booking
+	e := ical.Entry{
+		Booking: string(b.ID), Changes: b.Changes, Cancelled: w.Kind == booking.CancelledMail,
+		Start: b.At.Time(), Minutes: b.Minutes, Written: w.Now.Time(),
+		Title: w.say("mail.entry", "Office", w.office()), Place: w.place(), From: w.From, To: w.to.Mail,
+	}
+	if !e.Cancelled {
+		e.Details, e.Link = paragraphs(w.code(), w.arriving(), w.bring(), w.changing()), w.link(w.to.Token.Page())
+	}
+	return []Attachment{{w.say("mail.file") + ".ics", e.ContentType(), e.File()}}
+}
+
+// qrPixels is the width of a square of the QR code.
+const qrPixels = 12
+
+func (w writer) codePicture() []Attachment {
+	picture, err := qrcode.Encode(booking.ScanText(w.Booking.Code), qrcode.High, -qrPixels)
+	if err != nil {
+		return nil // the text has the digits
+	}
+	return []Attachment{{w.say("mail.file") + "-qr.png", "image/png", picture}}
+}

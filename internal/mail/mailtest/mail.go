@@ -1,0 +1,104 @@
+package mailtest
+
+import (
+	"bytes"
+	"encoding/base64"
+	"errors"
+	"io"
+	"mime"
+	"mime/multipart"
+	"mime/quotedprintable"
+	netmail "net/mail"
+	"net/textproto"
+	"regexp"
+	"strings"
+
+	"github.com/emersion/go-ical"
+)
+
+// Mail is a caught mail, read by other libraries than those that wrote it.
+type Mail struct {
+	To      string // whom the server was told to deliver it to
+	Header  netmail.Header
+	Subject string
+	Text    string      // with \n between lines
+	Picture []byte      // the QR code, if any
+	Method  string      // of the calendar file, if any
+	Event   *ical.Event // its entry
+}
+
+var link = regexp.MustCompile(`https?://\S+`)
+
+// Links returns the links in the text.
+func (m Mail) Links() []string { return link.FindAllString(m.Text, -1) }
+
+func parse(to string, raw []byte) (Mail, error) {
+	msg, err := netmail.ReadMessage(bytes.NewReader(raw))
+	if err != nil {
+		return Mail{}, err
+	}
+	m := Mail{To: to, Header: msg.Header}
+	if m.Subject, err = new(mime.WordDecoder).DecodeHeader(msg.Header.Get("Subject")); err != nil {
+		return m, err
+	}
+	err = m.readPart(textproto.MIMEHeader(msg.Header), msg.Body)
+	return m, err
+}
+
+func (m *Mail) readPart(header textproto.MIMEHeader, body io.Reader) error {
+	kind, parameters, err := mime.ParseMediaType(header.Get("Content-Type"))
+	if err != nil {
+		return err
+	}
+	if strings.HasPrefix(kind, "multipart/") {
+		return m.readParts(multipart.NewReader(body, parameters["boundary"]))
+	}
+	content, err := io.ReadAll(decoded(header, body))
+	switch {
+	case err != nil:
+		return err
+	case kind == "text/plain":
+		m.Text = strings.ReplaceAll(string(content), "\r\n", "\n")
+	case kind == "image/png":
+		m.Picture = content
+	case kind == ical.MIMEType:
+		return m.readCalendar(content, parameters["method"])
+	}
+	return nil
+}
+
+func (m *Mail) readParts(parts *multipart.Reader) error {
+	for {
+		part, err := parts.NextRawPart()
+		if err == nil {
+			err = m.readPart(part.Header, part)
+		}
+		if errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+	}
+}
+
+func decoded(header textproto.MIMEHeader, body io.Reader) io.Reader {
+	switch header.Get("Content-Transfer-Encoding") {
+	case "base64":
+		return base64.NewDecoder(base64.StdEncoding, body)
+	case "quoted-printable":
+		return quotedprintable.NewReader(body)
+	}
+	return body
+}
+
+func (m *Mail) readCalendar(content []byte, method string) error {
+	file, err := ical.NewDecoder(bytes.NewReader(content)).Decode()
+	if err != nil {
+		return err
+	}
+	if m.Method, err = file.Props.Text(ical.PropMethod); err != nil || m.Method != method || len(file.Events()) != 1 {
+		return errors.New("the calendar file needs one entry, and the method of its media type")
+	}
+	m.Event = &file.Events()[0]
+	return nil
+}

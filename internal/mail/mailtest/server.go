@@ -1,0 +1,142 @@
+// Package mailtest runs an SMTP server inside a test, and parses the mail that it catches.
+//
+//	server := mailtest.Start(t)
+//	check, err := client.CheckMailServer(ctx, cluster.MailSetup{Server: server.Settings(), Password: mailtest.Password})
+//	caught := server.Await(1)
+package mailtest
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"net"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/emersion/go-smtp"
+
+	"okienko/internal/mail"
+	"okienko/office/booking"
+)
+
+// The account that the server expects.
+const (
+	From     = "office@office.example"
+	User     = "office"
+	Password = "correct horse"
+)
+
+// patience is how long Await waits before it fails the test.
+const patience = 30 * time.Second
+
+// Encryption is how a server offers TLS.
+type Encryption int
+
+// The kinds of encryption.
+const (
+	StartTLS Encryption = iota
+	TLSFirst
+	Unencrypted // it would even take a password
+)
+
+// Step is a point of the conversation at which a test can interfere.
+type Step int
+
+// The steps, and the value that comes with each.
+const (
+	Hello     Step = iota // ""
+	SignIn                // the password
+	Sender                // the address
+	Recipient             // the address
+	Taken                 // the recipient; the mail has been caught, and the server is about to say so
+)
+
+// Server is an SMTP server on the loopback address, with a certificate that no authority signed.
+type Server struct {
+	t           testing.TB
+	address     string
+	fingerprint string
+
+	mu     sync.Mutex // guards what follows
+	caught []Mail
+	hook   func(Step, string) error
+}
+
+// Start starts a server that offers STARTTLS. It stops when the test ends.
+func Start(t testing.TB) *Server { return StartWith(t, StartTLS) }
+
+// StartWith is like Start, with a choice of encryption.
+func StartWith(t testing.TB, e Encryption) *Server {
+	t.Helper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cert := certificate(t)
+	s := &Server{t: t, address: listener.Addr().String(), fingerprint: mail.Fingerprint(cert.Certificate[0])}
+	server := smtp.NewServer(smtp.BackendFunc(s.newSession))
+	server.Domain, server.ErrorLog, server.AllowInsecureAuth = "office.example", silent{}, e == Unencrypted
+	switch config := (&tls.Config{Certificates: []tls.Certificate{cert}}); e {
+	case StartTLS:
+		server.TLSConfig = config
+	case TLSFirst:
+		listener = tls.NewListener(listener, config)
+	}
+	var serving sync.WaitGroup
+	serving.Go(func() { _ = server.Serve(listener) })
+	t.Cleanup(func() { server.Close(); listener.Close(); serving.Wait() })
+	return s
+}
+
+func certificate(t testing.TB) tls.Certificate {
+	t.Helper()
+	public, private, _ := ed25519.GenerateKey(nil) // never fails since Go 1.24
+	template := &x509.Certificate{NotAfter: time.Now().AddDate(1, 0, 0), IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tls.Certificate{Certificate: [][]byte{der}, PrivateKey: private}
+}
+
+type silent struct{}
+
+// Printf drops the server's complaints about connections that tests break on purpose.
+func (silent) Printf(string, ...any) {}
+
+// Println is like Printf.
+func (silent) Println(...any) {}
+
+// Settings returns what an office needs to use the server, apart from Password.
+func (s *Server) Settings() booking.MailServer {
+	return booking.MailServer{Address: s.address, From: From, User: User, Trust: s.fingerprint}
+}
+
+// Interfere has the server call hook at each step, and answer with its error: a Reply, or ErrHangUp.
+// The hook may block. Nil removes it.
+func (s *Server) Interfere(hook func(step Step, value string) error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.hook = hook
+}
+
+// Caught returns the mail so far, oldest first.
+func (s *Server) Caught() []Mail {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.caught)
+}
+
+// Await waits until at least n mails have been caught, and returns all.
+func (s *Server) Await(n int) []Mail {
+	s.t.Helper()
+	for deadline := time.Now().Add(patience); len(s.Caught()) < n; time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			s.t.Fatalf("waited in vain for mail %d: %d came", n, len(s.Caught()))
+		}
+	}
+	return s.Caught()
+}

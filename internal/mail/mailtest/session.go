@@ -1,0 +1,96 @@
+package mailtest
+
+import (
+	"errors"
+	"io"
+
+	"github.com/emersion/go-sasl"
+	"github.com/emersion/go-smtp"
+)
+
+// ErrHangUp makes the server close the connection without a reply.
+var ErrHangUp = errors.New("hang up")
+
+// Reply returns a refusal, such as 550 with "5.1.1 no such user".
+func Reply(status int, text string) error {
+	return &smtp.SMTPError{Code: status, EnhancedCode: smtp.NoEnhancedCode, Message: text}
+}
+
+// session is one connection. It implements smtp.AuthSession.
+type session struct {
+	server   *Server
+	conn     *smtp.Conn
+	signedIn bool
+	to       string
+}
+
+func (s *Server) newSession(conn *smtp.Conn) (smtp.Session, error) {
+	c := &session{server: s, conn: conn}
+	return c, c.at(Hello, "")
+}
+
+func (c *session) at(step Step, value string) error {
+	c.server.mu.Lock()
+	hook := c.server.hook
+	c.server.mu.Unlock()
+	if hook == nil {
+		return nil
+	}
+	err := hook(step, value)
+	if errors.Is(err, ErrHangUp) {
+		c.conn.Conn().Close()
+	}
+	return err
+}
+
+// AuthMechanisms offers a plain password.
+func (c *session) AuthMechanisms() []string { return []string{sasl.Plain} }
+
+// Auth accepts User with Password.
+func (c *session) Auth(string) (sasl.Server, error) {
+	return sasl.NewPlainServer(func(_, user, password string) error {
+		if err := c.at(SignIn, password); err != nil {
+			return err
+		}
+		if c.signedIn = user == User && password == Password; !c.signedIn {
+			return smtp.ErrAuthFailed
+		}
+		return nil
+	}), nil
+}
+
+// Mail accepts a sender who has signed in.
+func (c *session) Mail(from string, _ *smtp.MailOptions) error {
+	if !c.signedIn {
+		return Reply(530, "5.7.0 sign in first")
+	}
+	return c.at(Sender, from)
+}
+
+// Rcpt notes the recipient.
+func (c *session) Rcpt(to string, _ *smtp.RcptOptions) error {
+	c.to = to
+	return c.at(Recipient, to)
+}
+
+// Data catches a mail.
+func (c *session) Data(r io.Reader) error {
+	raw, err := io.ReadAll(r)
+	if err != nil {
+		return err
+	}
+	m, err := parse(c.to, raw)
+	if err != nil {
+		c.server.t.Errorf("a mail cannot be read: %v\n%s", err, raw)
+	}
+	c.server.mu.Lock()
+	c.server.caught = append(c.server.caught, m)
+	c.server.mu.Unlock()
+	return c.at(Taken, c.to)
+}
+
+// Reset forgets the recipient.
+func (c *session) Reset() { c.to = "" }
+
+// Logout has nothing to release.
+func (c *session) Logout() error { return nil }

@@ -1,0 +1,45 @@
+package mail
+
+import (
+	"bytes"
+	"crypto/rand"
+	netmail "net/mail"
+	"time"
+
+	gomail "github.com/wneessen/go-mail"
+)
+
+// Message is a mail, ready to be sent. Its text is complete without the attachments.
+type Message struct {
+	Office      string // the sender's name
+	To          string
+	Lang        string
+	Subject     string
+	Text        string
+	Written     time.Time
+	Attachments []Attachment
+}
+
+// Attachment is a file in a message.
+type Attachment struct {
+	Name, ContentType string
+	Content           []byte
+}
+
+func (m Message) encode(from string) ([]byte, error) {
+	msg := gomail.NewMsg(gomail.WithNoDefaultUserAgent())
+	msg.FromMailAddress(&netmail.Address{Name: m.Office, Address: from})
+	msg.ToMailAddress(&netmail.Address{Address: m.To})
+	msg.Subject(m.Subject)
+	msg.SetDateWithValue(m.Written)
+	msg.SetMessageIDWithValue(rand.Text() + "@" + domainOf(from))
+	msg.SetGenHeader(gomail.HeaderContentLang, m.Lang)
+	msg.SetGenHeader("Auto-Submitted", "auto-generated") // no holiday replies
+	msg.SetBodyString(gomail.TypeTextPlain, m.Text)
+	for _, a := range m.Attachments {
+		msg.AttachReadSeeker(a.Name, bytes.NewReader(a.Content), gomail.WithFileContentType(gomail.ContentType(a.ContentType)))
+	}
+	var text bytes.Buffer
+	_, err := msg.WriteTo(&text)
+	return text.Bytes(), err
+}

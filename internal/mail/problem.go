@@ -1,0 +1,71 @@
+package mail
+
+import (
+	"errors"
+	"fmt"
+	"net/textproto"
+	"strings"
+)
+
+// Codes of problems. Each has a catalogue text with a remedy, "mail.problem.<code>".
+const (
+	WrongServer    = "wrong_server"    // not a host with a port
+	WrongSender    = "wrong_sender"    // not a mail address
+	WrongRecipient = "wrong_recipient" // not a mail address
+	WrongTrust     = "wrong_trust"     // not a fingerprint
+	PasswordNeeded = "password_needed" // there is none for this server and user
+	Unreachable    = "unreachable"
+	NoTLS          = "no_tls"
+	Certificate    = "certificate" // not trusted; see Problem.Offered
+	NoLogin        = "no_login"    // the server takes no password
+	Login          = "login"       // it refused the user or the password
+	Sender         = "sender"      // it refused the office's address
+	Recipient      = "recipient"
+	Refused        = "refused" // it refused the message
+	Broken         = "broken"  // the connection ended, or the server fell silent
+)
+
+// Problem is why a server could not be used, or did not take a message.
+type Problem struct {
+	Code    string
+	Status  int    // of the server's reply, if it gave one
+	Detail  string // the server's or the system's words; they may quote a recipient
+	Offered string // fingerprint of a certificate that is not trusted
+
+	// Again means that the message has certainly not gone out, and that a later attempt may succeed.
+	Again bool
+}
+
+// Error leaves out the detail, so that it can be logged.
+func (p *Problem) Error() string {
+	if p.Status != 0 {
+		return fmt.Sprintf("%s (reply %d)", p.Code, p.Status)
+	}
+	return p.Code
+}
+
+// maxDetail limits the server's words, in characters.
+const maxDetail = 300
+
+// failure describes an error at a step before the server could have accepted a message.
+func failure(code string, err error) *Problem {
+	p := &Problem{Code: code, Detail: fmt.Sprintf("%.*s", maxDetail, strings.Join(strings.Fields(err.Error()), " ")), Again: true}
+	if reply, is := errors.AsType[*textproto.Error](err); is {
+		p.Status, p.Again = reply.Code, reply.Code < 500 || aboutPolicy(reply)
+	}
+	return p
+}
+
+// refusal is like failure for a step at which an error without a reply means a broken connection.
+func refusal(code string, err error) *Problem {
+	p := failure(code, err)
+	if p.Status == 0 {
+		p.Code = Broken
+	}
+	return p
+}
+
+// aboutPolicy reports whether a refusal, such as "relaying denied", can be mended at the server.
+func aboutPolicy(reply *textproto.Error) bool {
+	return reply.Code == 530 || strings.HasPrefix(reply.Msg, "5.7.")
+}

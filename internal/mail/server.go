@@ -1,0 +1,78 @@
+package mail
+
+import (
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/hex"
+	"net"
+	"strconv"
+	"strings"
+
+	"okienko/internal/contact"
+	"okienko/office/booking"
+)
+
+const (
+	usualPort = "587"
+	tlsPort   = "465" // TLS from the first byte; all others use STARTTLS
+)
+
+// Tidy returns a server's settings as they are stored, or the problem with what was typed.
+func Tidy(s booking.MailServer) (booking.MailServer, *Problem) {
+	address, addressOK := tidyAddress(s.Address)
+	from, _ := contact.Mail(s.From)
+	trust := strings.ToLower(strings.NewReplacer(":", "", " ", "").Replace(s.Trust))
+	switch sum, err := hex.DecodeString(trust); {
+	case !addressOK:
+		return s, &Problem{Code: WrongServer}
+	case from == "":
+		return s, &Problem{Code: WrongSender}
+	case err != nil || trust != "" && len(sum) != sha256.Size:
+		return s, &Problem{Code: WrongTrust}
+	}
+	s.Address, s.From, s.Trust, s.User = address, from, trust, strings.TrimSpace(s.User)
+	return s, nil
+}
+
+func tidyAddress(typed string) (string, bool) {
+	address := strings.ToLower(strings.TrimSpace(typed))
+	if !strings.Contains(address, ":") {
+		address += ":" + usualPort
+	}
+	host, port, err := net.SplitHostPort(address)
+	number, wrongPort := strconv.ParseUint(port, 10, 16)
+	return address, err == nil && wrongPort == nil && number > 0 && host != "" && !strings.ContainsAny(host, " /@")
+}
+
+// Fingerprint returns the text by which MailServer.Trust names a certificate.
+func Fingerprint(der []byte) string {
+	sum := sha256.Sum256(der)
+	return hex.EncodeToString(sum[:])
+}
+
+// tlsConfig accepts the pinned certificate, and any that the system trusts for the host.
+func tlsConfig(host, trust string) *tls.Config {
+	return &tls.Config{
+		ServerName: host, MinVersion: tls.VersionTLS12,
+		InsecureSkipVerify: true, // VerifyConnection replaces it
+		VerifyConnection:   func(s tls.ConnectionState) error { return verify(s.PeerCertificates, host, trust) },
+	}
+}
+
+func verify(chain []*x509.Certificate, host, trust string) error {
+	offered := Fingerprint(chain[0].Raw)
+	if offered == trust {
+		return nil
+	}
+	options := x509.VerifyOptions{DNSName: host, Intermediates: x509.NewCertPool()}
+	for _, c := range chain[1:] {
+		options.Intermediates.AddCert(c)
+	}
+	if _, err := chain[0].Verify(options); err != nil {
+		p := failure(Certificate, err)
+		p.Offered = offered
+		return p
+	}
+	return nil
+}

@@ -1,0 +1,175 @@
+package mail
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/wneessen/go-mail/smtp"
+
+	"okienko/office/booking"
+)
+
+const (
+	dialFor = 7 * time.Second
+	stepFor = booking.ClaimFor / 4 // so that a message ends well within its claim
+	quitFor = time.Second
+)
+
+// Session is an encrypted connection to a server. Each message takes Ready, and then Send.
+type Session struct {
+	from   string
+	conn   net.Conn
+	client *smtp.Client
+	used   bool        // a message was begun
+	unhook func() bool // from the context
+}
+
+// Connect connects and signs in, if the server has a user. The session ends with ctx at the latest.
+func Connect(ctx context.Context, server booking.MailServer, password string) (*Session, *Problem) {
+	_, port, _ := net.SplitHostPort(server.Address)
+	return connect(ctx, server, password, port == tlsPort)
+}
+
+func connect(ctx context.Context, server booking.MailServer, password string, tlsFirst bool) (*Session, *Problem) {
+	conn, err := (&net.Dialer{Timeout: dialFor}).DialContext(ctx, "tcp", server.Address)
+	if err != nil {
+		return nil, failure(Unreachable, err)
+	}
+	s := &Session{from: server.From, conn: conn, unhook: context.AfterFunc(ctx, func() { conn.Close() })}
+	s.allow(stepFor)
+	host, _, _ := net.SplitHostPort(server.Address)
+	p := s.encrypt(tlsConfig(host, server.Trust), tlsFirst)
+	if p == nil && server.User != "" {
+		p = s.signIn(host, server.User, password)
+	}
+	if p != nil {
+		s.hangUp()
+		return nil, p
+	}
+	return s, nil
+}
+
+func (s *Session) allow(d time.Duration) { _ = s.conn.SetDeadline(time.Now().Add(d)) }
+
+func (s *Session) encrypt(config *tls.Config, tlsFirst bool) *Problem {
+	conn := s.conn
+	if tlsFirst {
+		secure := tls.Client(conn, config)
+		if err := secure.Handshake(); err != nil {
+			return tlsProblem(err)
+		}
+		conn = secure
+	}
+	if err := s.greet(conn, config.ServerName); err != nil {
+		return failure(Unreachable, err)
+	}
+	if tlsFirst {
+		return nil
+	}
+	if offered, _ := s.client.Extension("STARTTLS"); !offered {
+		return &Problem{Code: NoTLS}
+	}
+	return tlsProblem(s.client.StartTLS(config))
+}
+
+// greet names the sender's domain, since the computer's own name would end up in every mail.
+func (s *Session) greet(conn net.Conn, host string) (err error) {
+	if s.client, err = smtp.NewClient(conn, host); err != nil {
+		return err
+	}
+	s.client.SkipSMTPUTF8(true) // addresses are ASCII, and the flag stops mail at servers without it
+	return s.client.Hello(domainOf(s.from))
+}
+
+func domainOf(address string) string {
+	_, domain, _ := strings.Cut(address, "@")
+	return domain
+}
+
+func tlsProblem(err error) *Problem {
+	if p, is := errors.AsType[*Problem](err); is || err == nil {
+		return p
+	}
+	return failure(NoTLS, err)
+}
+
+func (s *Session) signIn(host, user, password string) *Problem {
+	var auth smtp.Auth
+	_, offered := s.client.Extension("AUTH")
+	switch ways := strings.Fields(strings.ToUpper(offered)); {
+	case slices.Contains(ways, "PLAIN"):
+		auth = smtp.PlainAuth("", user, password, host, false)
+	case slices.Contains(ways, "LOGIN"):
+		auth = smtp.LoginAuth(user, password, host, false)
+	case slices.Contains(ways, "CRAM-MD5"):
+		auth = smtp.CRAMMD5Auth(user, password)
+	default:
+		return &Problem{Code: NoLogin, Detail: offered}
+	}
+	if err := s.client.Auth(auth); err != nil {
+		return refusal(Login, err)
+	}
+	return nil
+}
+
+// Ready begins a message. After a problem the session is of no more use.
+func (s *Session) Ready() *Problem {
+	s.allow(stepFor)
+	if s.used {
+		if err := s.client.Reset(); err != nil {
+			return failure(Broken, err)
+		}
+	}
+	s.used = true
+	if err := s.client.Mail("<" + s.from + ">"); err != nil {
+		return refusal(Sender, err)
+	}
+	return nil
+}
+
+// Send hands a message to the server.
+func (s *Session) Send(m Message) *Problem {
+	text, err := m.encode(s.from)
+	if err != nil {
+		return &Problem{Code: Refused, Detail: err.Error()}
+	}
+	s.allow(stepFor)
+	if err := s.client.Rcpt("<" + m.To + ">"); err != nil {
+		return refusal(Recipient, err)
+	}
+	return s.transmit(text)
+}
+
+func (s *Session) transmit(text []byte) *Problem {
+	body, err := s.client.Data()
+	if err == nil {
+		_, err = body.Write(text)
+	}
+	if err != nil {
+		return refusal(Refused, err)
+	}
+	s.allow(2 * stepFor) // servers scan a message before they answer
+	if err := body.Close(); err != nil {
+		p := refusal(Refused, err)
+		p.Again = p.Again && p.Status != 0 // without a reply, it may have gone out
+		return p
+	}
+	return nil
+}
+
+// Close ends the session.
+func (s *Session) Close() {
+	s.allow(quitFor)
+	_ = s.client.Quit() // what was accepted stays accepted
+	s.hangUp()
+}
+
+func (s *Session) hangUp() {
+	s.unhook()
+	s.conn.Close()
+}

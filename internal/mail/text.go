@@ -1,0 +1,159 @@
+package mail
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// writer words a letter for one person.
+type writer struct {
+	Letter
+	to   booking.Contact
+	lang string
+}
+
+func language(code string) string {
+	if slices.Contains(i18n.Codes(), code) {
+		return code
+	}
+	return i18n.Fallback
+}
+
+// say translates a key with pairs of names and values.
+func (w writer) say(key string, pairs ...string) string {
+	with := make(map[string]string)
+	for pair := range slices.Chunk(pairs, 2) {
+		with[pair[0]] = pair[1]
+	}
+	return i18n.Translate(w.lang, key, 0, with)
+}
+
+func join(between string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), between)
+}
+
+func lines(all ...string) string { return join("\n", all...) }
+
+func paragraphs(all ...string) string { return join("\n\n", all...) }
+
+func (w writer) office() string { return w.Plan.Name.In(w.lang) }
+
+func (w writer) clock(at queue.Moment) string { return w.Zone.TimeOfDay(at).String() }
+
+func (w writer) when(at queue.Moment, format func(string, time.Time) string) string {
+	d := w.Zone.Date(at)
+	return w.say("mail.when", "Date", format(w.lang, time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC)), "Time", w.clock(at))
+}
+
+// subject shows on locked telephones, so it never names the service.
+func (w writer) subject() string {
+	at := w.Booking.At
+	if w.Kind == booking.EarlierMail {
+		at = w.Proposal.At
+	}
+	return w.say("mail.subject."+string(w.Kind), "When", w.when(at, i18n.ShortDate))
+}
+
+func (w writer) text() string {
+	return paragraphs(w.say("mail.greeting"), w.say("mail.news."+string(w.Kind)), w.body(), lines(w.office(), w.say("mail.automatic"))) + "\n"
+}
+
+func (w writer) body() string {
+	switch w.Kind {
+	case booking.ConfirmMail:
+		// The address may be mistyped, so the stranger who gets this is not told the service.
+		confirm := lines(w.say("mail.confirm", "Time", w.clock(w.Booking.Until)), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
+		return paragraphs(w.time(), confirm, w.say("mail.not_you"))
+	case booking.CancelledMail:
+		return paragraphs(w.facts(), w.linkOrCall("mail.book_again", "", "mail.book_by_call"))
+	case booking.EarlierMail:
+		return w.proposal()
+	}
+	return paragraphs(lines(w.code(), w.facts()), w.arriving(), w.bring(), w.changing())
+}
+
+func (w writer) code() string { return w.say("mail.code", "Code", w.Booking.Code) }
+
+func (w writer) time() string { return w.say("mail.time", "When", w.when(w.Booking.At, i18n.LongDate)) }
+
+func (w writer) facts() string {
+	service := ""
+	if s, known := w.Plan.Service(w.Booking.Service); known {
+		service = w.say("mail.service", "Service", s.Name.In(w.lang))
+	}
+	return lines(w.time(), service, w.say("mail.place", "Place", w.place()))
+}
+
+func (w writer) place() string {
+	service, _ := w.Plan.Service(w.Booking.Service)
+	d, _ := w.Plan.Department(service.Department)
+	parts := []string{w.office()}
+	if site, _ := w.Plan.Site(d.Site); site.Name.In(w.lang) != w.office() {
+		parts = append(parts, site.Name.In(w.lang))
+	}
+	if d.Room != "" {
+		parts = append(parts, w.say("hall.room", "Room", d.Room))
+	}
+	return join(", ", append(parts, i18n.Floor(w.lang, d.Floor.In(w.lang)))...)
+}
+
+// comeBefore leaves time for the kiosk and the stairs.
+const comeBefore = 5 * time.Minute
+
+func (w writer) arriving() string {
+	at, rules := w.Booking.At, w.Plan.Rules
+	return lines(
+		w.say("mail.come", "Time", w.clock(at.Add(-min(comeBefore, rules.Early())))),
+		w.say("mail.late", "Time", w.clock(at.Add(rules.Late()))),
+	)
+}
+
+func (w writer) bring() string {
+	service, _ := w.Plan.Service(w.Booking.Service)
+	if len(service.Bring) == 0 {
+		return ""
+	}
+	list := []string{w.say("mail.bring")}
+	for _, thing := range service.Bring {
+		list = append(list, "- "+thing.In(w.lang))
+	}
+	return lines(list...)
+}
+
+func (w writer) changing() string {
+	return w.linkOrCall("mail.change", w.to.Token.Page(), "mail.change_by_call")
+}
+
+func (w writer) proposal() string {
+	p := w.Proposal
+	return paragraphs(
+		lines(
+			w.say("mail.earlier_time", "When", w.when(p.At, i18n.LongDate)),
+			w.say("mail.present_time", "When", w.when(w.Booking.At, i18n.LongDate)),
+			w.say("mail.answer_by", "When", w.when(p.Until, i18n.ShortDate)),
+			w.code(),
+		),
+		w.linkOrCall("mail.accept", w.to.Token.Page(), "mail.accept_by_call"), w.say("mail.stays"),
+	)
+}
+
+// link returns the address of a page, or "" if the office has no web pages.
+func (w writer) link(page string) string {
+	if root := w.Plan.WebAddress(); root != "" {
+		return root + page
+	}
+	return ""
+}
+
+// linkOrCall puts a link on a line of its own, below the words that say what it is for.
+func (w writer) linkOrCall(withLink, page, without string) string {
+	if link := w.link(page); link != "" {
+		return lines(w.say(withLink), link)
+	}
+	return w.say(without)
+}
