@@ -83,16 +83,16 @@ func run(ctx context.Context, file string) error {
 }
 
 func runOnce(ctx context.Context, file string, m config.Machine, log *slog.Logger) error {
-	s, err := listen(m.Web, log) // before joining, so that a mistake in it shows at once
+	if err := awaitJoining(ctx, m, machinefile.AnswersIn(filepath.Dir(file)), log); err != nil {
+		return err
+	}
+	s, err := listen(m.Web, log)
 	if err != nil {
 		return err
 	}
 	defer s.close()
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	if err := awaitJoining(ctx, m, machinefile.AnswersIn(filepath.Dir(file)), log); err != nil {
-		return err
-	}
 	l, err := connect(ctx, m, log, end)
 	if err != nil {
 		return err

@@ -112,7 +112,10 @@ func TestTheWebProgramGetsNoLog(t *testing.T) {
 func TestTheWebProgramAsksOnlyPublicQuestions(t *testing.T) {
 	t.Parallel()
 	o, _, web := withWeb(t, 1)
-	public := []string{cluster.AboutPublic, cluster.AboutFreeTimes, cluster.AboutBooking, cluster.AboutStatus, cluster.AboutResult}
+	public := []string{
+		cluster.AboutPublic, cluster.AboutFreeTimes, cluster.AboutBooking, cluster.AboutSealContact, cluster.AboutKeyHolders,
+		cluster.AboutStatus, cluster.AboutResult,
+	}
 	for _, about := range o.Running("m1").Topics() {
 		err := web.Ask(t.Context(), about, 7, nil)
 		if refusedWith(err, "not_allowed") == slices.Contains(public, about) {
