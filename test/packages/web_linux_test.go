@@ -22,14 +22,14 @@ func TestWebFromInstallationToPurge(t *testing.T) {
 		t.Errorf("joining as root: %q, %v", said, err)
 	}
 	m.write("/etc/okienko-web/answers.yaml", server.run(asOkienko+"okienko-member invite -name pages -role web -places 1"+machineFile))
-	m.until("curl -s http://127.0.0.1:8411/ | grep Lesznowol")
+	m.until("curl -sf http://127.0.0.1:8411/ | grep Lesznowol")
 
 	m.run(`cd /etc/okienko-web
 		openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=localhost -keyout privkey.pem -out fullchain.pem
 		chmod 0640 privkey.pem
 		sed -i -e '/8411/d' -e 's/# \(listen\|certificate\|key\):/\1:/' machine.yaml
 		systemctl restart okienko-web`)
-	const page = "curl -s --cacert /etc/okienko-web/fullchain.pem https://localhost/ | grep Lesznowol"
+	const page = "curl -sf --cacert /etc/okienko-web/fullchain.pem https://localhost/ | grep Lesznowol"
 	m.until(page)
 
 	before := m.run("systemctl show --value -p MainPID okienko-web")
