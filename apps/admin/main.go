@@ -17,6 +17,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
 	"okienko/apps/admin/view"
@@ -169,6 +170,10 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.search(ctx, i)
 	case audit.Save:
 		go m.saveTrace(i)
+	case displaced.OpenContacts:
+		go m.openContacts(ctx, i)
+	case flow.CheckMail:
+		go m.checkMail(ctx, i)
 	case feed.Send:
 		m.link.Send(i, func(a feed.Answered) { m.loop.Send(a) })
 		if c, ok := i.Command.(machines.ConfirmRecoveryKey); ok && c.Recovery != m.rescuer.office().Recovery {

@@ -51,7 +51,7 @@ func (m Model) document() screen.Document {
 		},
 	}
 	for i, t := range topics {
-		if i != queueTopic {
+		if i != queueTopic && (i != appointmentsTopic || r.All.Appointments() > 0) {
 			table := m.table(t, false)
 			if anyNumber(table.Rows) {
 				table.Chart = m.chartOf(i)

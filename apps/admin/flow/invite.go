@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -39,10 +40,10 @@ func newInvite() invite { return invite{staysOn: true} }
 func (m Model) chose(c page.Chose) Model {
 	m.line = page.Line{}
 	switch {
-	case c.ID == roleID && c.Option < len(machines.Roles()):
-		m.invite.role = machines.Roles()[c.Option]
+	case c.ID == roleID && c.Option < len(m.roles()):
+		m.invite.role = m.roles()[c.Option]
 		m.invite.staysOn = staysOnByDefault[m.invite.role]
-	case c.ID == powerID:
+	case c.ID == powerID && m.invite.role != machines.Web:
 		m.invite.staysOn = c.Option == 0
 	default:
 		return m.countChose(c)
@@ -50,37 +51,43 @@ func (m Model) chose(c page.Chose) Model {
 	return m
 }
 
-// roleAndPower returns the two questions about a new machine, and what the second answer means.
-func (m Model) roleAndPower() (role, power, effect page.Block) {
-	role = page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
-	for i, r := range machines.Roles() {
+// roles returns the roles that the current page offers. An answer file admits no manager's computer,
+// which could invite others.
+func (m Model) roles() []machines.Role {
+	return slices.DeleteFunc(append(machines.Roles(), machines.Web), func(r machines.Role) bool { return r == machines.Admin && m.at == rollingOut })
+}
+
+// roleAndPower returns the two questions about a new machine, and what the second answer means. The
+// web program never keeps the office's data, so it has only the first.
+func (m Model) roleAndPower() []page.Block {
+	role := page.Block{Kind: page.Choice, ID: roleID, Text: phrase.T("admin.field_role"), Chosen: -1}
+	for i, r := range m.roles() {
 		role.Options = append(role.Options, roleText(r))
 		if r == m.invite.role {
 			role.Chosen = i
 		}
 	}
-	power = page.Block{
+	if m.invite.role == machines.Web {
+		return []page.Block{role, {Kind: page.Body, Text: phrase.T("admin.invite_web")}}
+	}
+	power := page.Block{
 		Kind: page.Choice, ID: powerID, Text: phrase.T("admin.field_power"),
 		Options: []phrase.Text{phrase.T("admin.power_always"), phrase.T("admin.power_sometimes")},
 	}
 	if !m.invite.staysOn {
 		power.Chosen = 1
 	}
-	effect = page.Block{Kind: page.Body, Text: phrase.T("admin.invite_guest")}
+	effect := page.Block{Kind: page.Body, Text: phrase.T("admin.invite_guest")}
 	if m.invite.staysOn {
 		effect.Text = phrase.T("admin.invite_keeper")
 	}
-	return role, power, effect
+	return []page.Block{role, power, effect}
 }
 
 func (m Model) inviting() page.Page {
-	role, power, effect := m.roleAndPower()
 	return page.Page{
-		Title: phrase.T("admin.title_add"),
-		Left: []page.Block{
-			{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_new_name"), Value: m.invite.name},
-			role, power, effect,
-		},
+		Title:   phrase.T("admin.title_add"),
+		Left:    append([]page.Block{{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_new_name"), Value: m.invite.name}}, m.roleAndPower()...),
 		Buttons: []screen.Item{back(), onward("admin.do_code", "arrow-right")},
 	}
 }
@@ -131,6 +138,9 @@ func (m Model) showing() page.Page {
 	i := m.invite
 	share := page.Button(copyID, phrase.T("admin.do_copy"), "document")
 	cancel := page.Back(backID, phrase.T("admin.do_cancel"), "cross")
+	if i.role == machines.Web {
+		return page.Page{Title: phrase.T("admin.title_code", "Name", i.name), Left: m.webCode(), Buttons: []screen.Item{cancel}}
+	}
 	left := []page.Block{
 		{Kind: page.Lead, Text: phrase.T("admin.code_lead")},
 		{Kind: page.Body, Text: phrase.T("admin.code_how", "Program", "okienko-"+string(i.role))},
@@ -236,6 +246,8 @@ func (m Model) welcoming() page.Page {
 	hint := phrase.T("admin.welcome_guest")
 	if one.Keeps {
 		hint = phrase.T("admin.welcome_keeper")
+	} else if one.Role == machines.Web {
+		hint = phrase.T("admin.welcome_web")
 	}
 	return page.Page{
 		Title: phrase.T("admin.title_welcome"),

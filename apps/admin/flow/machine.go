@@ -30,6 +30,8 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	switch trouble := m.programState(one); {
 	case one.Copied > 0:
 		return phrase.T("admin.state_copied"), true
+	case one.Role == machines.Web:
+		return m.webState(one)
 	case !trouble.Empty() && (c.Reachable || !one.Keeps):
 		return trouble, true
 	case !one.Keeps:
@@ -71,10 +73,14 @@ func (m Model) details(one machines.Machine) []page.Block {
 	rename, _ = m.allowed(rename, machines.RenameMachine{})
 	stay, _ = m.allowed(stay, machines.MarkStaysOn{})
 	remove, why := m.allowed(remove, machines.RevokeMachine{})
+	actions := []screen.Item{page.Button(inspectID, phrase.T("admin.do_inspect"), ""), rename}
+	if one.Role != machines.Web {
+		actions = append(actions, stay)
+	}
 	blocks := []page.Block{
 		{Kind: page.Lead, Text: phrase.Words(nameOf(one))},
 		{Kind: page.Facts, Rows: m.facts(one)},
-		{Kind: page.Actions, Items: []screen.Item{page.Button(inspectID, phrase.T("admin.do_inspect"), ""), rename, stay, remove}},
+		{Kind: page.Actions, Items: append(actions, remove)},
 	}
 	if !why.Empty() {
 		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
@@ -90,8 +96,10 @@ func (m Model) facts(one machines.Machine) []page.Row {
 	if one.Keeps {
 		rows = append(rows, m.keeperFacts(one)...)
 	}
+	if one.Role != machines.Web {
+		rows = append(rows, page.Row{Text: phrase.T("admin.fact_power"), End: power(one)})
+	}
 	return append(rows,
-		page.Row{Text: phrase.T("admin.fact_power"), End: power(one)},
 		page.Row{Text: phrase.T("admin.fact_certificate"), End: m.until(one), Warn: one.Expires > 0 && one.Expires < m.now.Add(certificateWarning)},
 	)
 }

@@ -54,7 +54,10 @@ func (m Model) inspecting() page.Page {
 	actions := []screen.Item{
 		m.orderButton(one, remote.Identify, "hand"), m.orderButton(one, remote.Picture, "screen"), m.orderButton(one, remote.Restart, "undo"),
 	}
-	if !isPublic(string(one.Role)) {
+	switch {
+	case one.Role == machines.Web: // it has no screen
+		actions = slices.Delete(actions, 0, 2)
+	case !isPublic(string(one.Role)):
 		actions = slices.Delete(actions, 1, 2)
 	}
 	purpose, _ := m.purpose(one)

@@ -133,6 +133,11 @@ var (
 	notRecorded = measure{"figures.not_recorded", pieces, always(func(f *figures.Figures) int { return f.NotRecorded() })}
 	didServices = measure{"figures.did_services", pieces, always(func(f *figures.Figures) int { return f.Services })}
 
+	booked   = measure{"figures.appointments", pieces, always(func(f *figures.Figures) int { return f.Appointments() })}
+	onTime   = measure{"figures.on_time", pieces, always(func(f *figures.Figures) int { return f.OnTime })}
+	cameLate = measure{"figures.came_late", pieces, always(func(f *figures.Figures) int { return f.Late })}
+	noShows  = measure{"figures.no_shows", pieces, always(func(f *figures.Figures) int { return f.NoShows })}
+
 	waitMean    = measure{"figures.wait_mean", minutesUnit, spread(wait, meanOf)}
 	waitMedian  = measure{"figures.wait_median", minutesUnit, spread(wait, medianOf)}
 	waitNinth   = measure{"figures.wait_ninetieth", minutesUnit, spread(wait, ninthOf)}
@@ -170,6 +175,7 @@ var allMeasures = []measure{
 	waitMean, waitMedian, waitNinth, waitLongest, wayMean, wayNinth,
 	servingMean, servingMedian, servingNinth, servingLongest, parkedCount, parkedMean, stayMean, stayNinth,
 	deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak, told, toldError, toldBias, toldWithin, toldUnder, toldIn,
+	booked, onTime, cameLate, noShows,
 }
 
 // topic defines one page of figures: its columns, and which of them are charted.
@@ -189,7 +195,11 @@ var topics = []topic{
 	{"figures.topic.desks", "figures.chart.desks", []measure{deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak}, []measure{deskBusy, deskPresent}},
 	{"figures.topic.queue", "figures.chart.queue", nil, nil},
 	{"figures.topic.estimate", "figures.chart.estimate", []measure{toldError, toldBias, toldWithin, toldUnder, toldIn}, []measure{toldWithin}},
+	{"figures.topic.appointments", "figures.chart.appointments", []measure{booked, onTime, cameLate, noShows}, []measure{noShows, booked}},
 }
 
 // queueTopic is the index in topics of the queue length over the day.
 const queueTopic = 5
+
+// appointmentsTopic is the index in topics of the appointments.
+const appointmentsTopic = 7

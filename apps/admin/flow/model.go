@@ -13,6 +13,7 @@ import (
 	"okienko/internal/forecastcache"
 	"okienko/internal/keypaper"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/internal/signin"
 	"okienko/internal/version"
 	"okienko/office/machines"
@@ -53,8 +54,9 @@ type Model struct {
 	chosen      machines.ID
 	typed       string // text of the page's only field
 	line        page.Line
-	pending     string // tag of the command in flight
-	next        place  // page to show when it succeeds
+	pending     string      // tag of the command in flight
+	next        place       // page to show when it succeeds
+	done        phrase.Text // said then
 	seq         int
 	invite      invite
 	rescue      rescue
@@ -74,6 +76,8 @@ type Model struct {
 	audit       audit.Model
 	auth        authState
 	help        helpCalls
+	calls       callList
+	mail        mailState
 
 	aboutSelf bool // the account page is shown
 }
@@ -123,6 +127,8 @@ const (
 	rollingOut   place = "roll_out"
 	upgrading    place = "upgrade"
 	about        place = "about"
+	mailing      place = "mail"
+	trusting     place = "mail_trust"
 
 	inspecting     place = "machine"
 	choosingFolder place = "backup_folder"
@@ -167,7 +173,7 @@ func (m Model) applyLanguage() (Model, []Intent) {
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, intents := take(m, msg)
-	m = m.ownDraft()
+	m = m.ownDraft().forgetPrivate()
 	m.watch = m.watch.Shown(m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf)
 	return m, intents
 }
@@ -217,6 +223,11 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	case isPress && pressed.ID == selfID && m.auth.Guarded():
 		m.aboutSelf = true
 		return m, nil
+	case m.calls.shown:
+		return m.updateCalls(msg)
+	case isPress && pressed.ID == strandedID:
+		m.calls.shown = true
+		return m, nil
 	}
 	if isPress {
 		if m, intents, turned := m.turnTab(pressed.ID); turned {
@@ -251,7 +262,7 @@ func (m Model) handleEvent(msg Msg) (Model, []Intent) {
 // handlersFor returns the handlers that receive msg in addition to Model.update.
 func (m Model) handlersFor(msg Msg) (all []func(Model, Msg) (Model, []Intent)) {
 	if isBroadcast(msg) {
-		all = append(all, Model.updateSetup, Model.updateWatch, Model.updateStaff, Model.updateTrace)
+		all = append(all, Model.updateSetup, Model.updateWatch, Model.updateStaff, Model.updateTrace, Model.updateCalls)
 	}
 	switch msg := msg.(type) {
 	case staff.Drawn, staff.Failed:
@@ -323,6 +334,8 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		return m.picked(msg)
 	case page.Pressed:
 		return m.pressed(msg.ID)
+	case MailChecked:
+		return m.mailChecked(msg)
 	case Key:
 		return m.gotKey(msg)
 	default:
@@ -371,6 +384,7 @@ func (m Model) news(n feed.News) Model {
 	}
 	m.known, m.empty = true, n.State.Queue.Plan.Revision == 0
 	m.count.stale = m.count.stale || n.Jump || len(n.Events) > 0
+	m.mail = m.mail.hear(&n.State.Bookings)
 	before := m.office
 	m.office = register{
 		name:        n.State.Queue.Plan.Name,
@@ -400,6 +414,8 @@ func (m Model) news(n feed.News) Model {
 func (m Model) write(t page.Typed) Model {
 	m.line, m.paper = page.Line{}, m.paper.Write(t)
 	switch {
+	case m.at == mailing:
+		m.mail = m.mail.write(t)
 	case m.at == inviting:
 		m.invite.name = t.Text
 	case t.ID == folderID:

@@ -61,6 +61,7 @@ var pages = map[place]func(Model) page.Page{
 	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
 	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
 	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
+	mailing: Model.mailPage, trusting: Model.trustPage,
 	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
 	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
 	provingKey: Model.provingKey, keptKey: Model.keptKey,
@@ -87,6 +88,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
 	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
 	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
+	mailing: Model.mailDoes, trusting: Model.trustDoes,
 	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
 	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
 	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
@@ -168,7 +170,7 @@ func (m Model) rows() []page.Row {
 
 // glyphs are the icons of the machine roles.
 var glyphs = map[machines.Role]string{
-	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document",
+	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document", machines.Web: "globe",
 }
 
 // purpose returns what a machine is for, and its icon. A member without a screen joins as a desk,
@@ -267,6 +269,7 @@ func (m Model) alarms() []page.Block {
 			add(page.Warning, "warning", t)
 		}
 	}
+	all = append(all, m.mailAlarm()...)
 	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper()} {
 		if !t.Empty() {
 			add(page.Warning, "warning", t)
@@ -291,6 +294,8 @@ func (m Model) alarm(one machines.Machine) phrase.Text {
 	switch printer := m.printerTrouble(one); {
 	case !printer.Empty():
 		return phrase.T("admin.alarm_printer", "Name", name, "Trouble", i18n.Say(m.look.Lang, printer))
+	case m.webIsDown(one):
+		return phrase.T("admin.alarm_web", "Name", name)
 	case !known:
 	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
 		return phrase.T("admin.alarm_silent", "Name", name)

@@ -26,12 +26,10 @@ const (
 )
 
 func (m Model) rollingOut() page.Page {
-	role, power, effect := m.roleAndPower()
-	role.Options = role.Options[:len(role.Options)-1] // a manager's computer could invite others
 	save, _ := m.allowed(onward("admin.do_save_answers", "save"), machines.InviteMachine{})
 	p := page.Page{
 		Title: phrase.T("admin.way_roll_out"), Share: 0.6, Focus: roleID,
-		Left:    []page.Block{role, power, effect, {Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed}},
+		Left:    append(m.roleAndPower(), page.Block{Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed}),
 		Right:   []page.Block{{Kind: page.Body, Text: phrase.T("admin.roll_out_how")}, {Kind: page.Body, Text: phrase.T("admin.roll_out_secret")}},
 		Buttons: []screen.Item{back(), save},
 	}

@@ -13,6 +13,12 @@ import (
 
 // send sends a command to the office. next is the page to show if it succeeds.
 func (m Model) send(c office.Command, next place) (Model, []Intent) {
+	return m.sendSaying(c, next, phrase.Text{})
+}
+
+// sendSaying is like send, with a status message for success.
+func (m Model) sendSaying(c office.Command, next place, done phrase.Text) (Model, []Intent) {
+	m.done = done
 	m.seq++
 	m.pending, m.next = c.Kind()+"-"+strconv.Itoa(m.seq), next
 	m.line = page.Line{Text: phrase.T("admin.line_running")}
@@ -30,7 +36,9 @@ func (m Model) answered(a feed.Answered) Model {
 		m.pending, m.line = "", page.Line{Weight: page.Warning, Text: why}
 		return m
 	}
-	return m.turn(m.next)
+	m = m.turn(m.next)
+	m.line.Text = m.done
+	return m
 }
 
 // failure says why a command has not succeeded. It is empty if it has.

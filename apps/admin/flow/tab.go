@@ -1,10 +1,12 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/displaced"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
@@ -75,6 +77,10 @@ func (m Model) tabPage() page.Page {
 		return m.signInPage()
 	case m.aboutSelf:
 		return m.selfPage()
+	case m.calls.shown:
+		p := m.calls.Page(m.stranded(), m.forbids)
+		p.Top = m.offlineAlarm()
+		return p
 	}
 	p, first := m.shown()
 	if first {
@@ -87,10 +93,15 @@ func (m Model) tabPage() page.Page {
 func (m Model) shown() (p page.Page, first bool) {
 	switch m.tab {
 	case nowTab:
-		p, first = m.watch.Page(), m.watch.Home()
+		if p, first = m.watch.Page(), m.watch.Home(); first {
+			p.Top = slices.Concat(m.mailAlarm(), m.strandedNote(), p.Top)
+		}
 	case officeTab:
 		if p, first = m.setup.Page(m.forbids), m.setup.Home(); first {
 			p.Top = append(append(m.onlyRead(), m.nextStep()...), p.Top...)
+			if !m.setup.Changed() {
+				p.Top = append(m.strandedNote(), p.Top...)
+			}
 		}
 	case staffTab:
 		p, first = m.staff.Page(m.forbids), m.staff.Home()
@@ -202,7 +213,7 @@ func (m Model) guardTrace() Model {
 // isBroadcast reports whether every tab must receive msg, even while hidden.
 func isBroadcast(msg Msg) bool {
 	switch msg.(type) {
-	case feed.News, feed.Tick, feed.Contact, feed.Answered, setup.FilesFound, setup.FileRead, setup.FileWritten:
+	case feed.News, feed.Tick, feed.Contact, feed.Answered, setup.FilesFound, setup.FileRead, setup.FileWritten, displaced.Contacts:
 		return true
 	}
 	return false

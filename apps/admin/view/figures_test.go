@@ -29,7 +29,7 @@ func figuresOf(n int) figures.Figures {
 		return figures.Spread{Count: n, Mean: seconds, Median: seconds * 4 / 5, Ninetieth: seconds * 9 / 4, Longest: seconds * 4}
 	}
 	f := figures.Figures{
-		Counts: figures.Counts{Issued: n, People: n * 17 / 20, Visits: n + n/20, Served: n * 9 / 10, Missed: n / 25, Cancelled: n / 90, Left: n / 30, Flagged: 1, Overtaken: n / 9, Done: n * 7 / 10, NotPossible: n / 12, Services: n * 8 / 10},
+		Counts: figures.Counts{Issued: n, People: n * 17 / 20, Visits: n + n/20, Served: n * 9 / 10, Missed: n / 25, Cancelled: n / 90, Left: n / 30, Flagged: 1, Overtaken: n / 9, Done: n * 7 / 10, NotPossible: n / 12, Services: n * 8 / 10, OnTime: n / 6, Late: n / 70, NoShows: n / 45},
 		Wait:   spread(240 + 3*n), Way: spread(45), Serving: spread(400 + n), Parked: spread(800), Stay: spread(900 + 4*n), LongestOver: 1380,
 		Desks:    figures.Desks{Present: 36_000 + 90*n, Busy: 22_000 + 60*n, Idle: 3_000, Empty: 8_000 + 20*n, Break: 3_000 + 10*n},
 		Estimate: figures.Estimate{Count: n, Error: 260, Bias: -40, Within: n * 4 / 5, Under: n / 20, Covered: n * 3 / 4},

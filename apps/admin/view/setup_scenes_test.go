@@ -198,7 +198,7 @@ func setupScenes() map[string]flow.Model {
 func TestFormErrorsMoveNothing(t *testing.T) {
 	const half, whole = 255, 560
 	found := make(map[string]bool)
-	for _, part := range []string{"office", "calendar", "departments", "numbers", "services", "places", "desks", "menu", "rules", "people"} {
+	for _, part := range []string{"office", "calendar", "departments", "numbers", "services", "places", "desks", "menu", "appointments", "rules", "people"} {
 		first := open(part)
 		list, _ := first.Page().Block("things")
 		for _, row := range list.Rows[:min(4, len(list.Rows))] {

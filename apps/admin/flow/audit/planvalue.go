@@ -113,7 +113,7 @@ func (m Model) labelled(field, said string) string {
 // listsOf maps each field that holds an ID to the plan list that it refers to.
 var listsOf = map[string]string{
 	"department": "departments", "front_office": "departments", "departments": "departments", "service": "services", "services": "services", "serves": "services",
-	"site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls", "desks": "desks", "people": "people", "kiosks": "kiosks", "menu": "services",
+	"site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls", "desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "menu": "services",
 }
 
 // wordOfPlan formats a scalar value of a field.
@@ -138,7 +138,7 @@ func (m Model) wordOfPlan(field, v string) string {
 			return calendartext.Hours(hours)
 		}
 		return m.said(closed)
-	case "date":
+	case "date", "from", "to":
 		if day, err := calendar.ParseDate(v); err == nil {
 			return calendartext.Date(day)
 		}

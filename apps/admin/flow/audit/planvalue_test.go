@@ -27,6 +27,7 @@ func TestValuesOfThePlanAreToldInWords(t *testing.T) {
 		{"plan/people/anna/name", `{"x"}`, "People and roles, Anna, name", `{"x"}`},
 		{"plan/people/anna/grants", `[{"departments":["tax"],"role":"clerk"}]`, "People and roles, Anna, Roles", "In which departments: Podatki; Role: Clerk"},
 		{"plan/rules/undo_seconds", "-1", "Rules of the queue, For how many seconds one can undo", "0"},
+		{"plan/absences", `[{"desk":"d1","from":"2026-12-28","to":"2026-12-30"}]`, "Absences of desks", "Desk: Desk 1; from: 28.12.2026; to: 30.12.2026"},
 		{"plan/rules/order", "strict", "Rules of the queue, Who goes earlier?", "Priority first"},
 		{"plan/services", "tax, gone", "Services", "Podatek, gone"},
 		{"plan/departments/tax/room", "012", "Departments, Podatki, Room", "012"},

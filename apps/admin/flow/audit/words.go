@@ -75,6 +75,8 @@ func (m Model) who(e queue.Traced) phrase.Text {
 		return m.personText(plan.PersonID(e.Person))
 	case e.What == "sign_in":
 		return phrase.T("trace.unknown")
+	case m.byResident(e):
+		return phrase.T("trace.by_resident")
 	}
 	return phrase.T("trace.by_itself")
 }
@@ -142,6 +144,10 @@ func (m Model) about(e queue.Traced) phrase.Text {
 		return phrase.Words(m.nameOf("kiosks", rest[0]))
 	case first == "secret":
 		return phrase.T("trace.secret." + rest[0])
+	case first == "booking", first == "contact":
+		return phrase.T("trace.about.appointment")
+	case first == "mail":
+		return phrase.T("trace.mail." + rest[0])
 	case first == "export":
 		return m.exportText(rest)
 	case first == "trace":
@@ -213,6 +219,12 @@ func (m Model) nameOf(part, id string) string {
 				return v.Name.In(m.lang)
 			}
 		}
+	case "appointments":
+		for _, o := range p.Appointments {
+			if o.ID == plan.OfferID(id) && len(o.Services) > 0 {
+				return m.nameOf("services", string(o.Services[0]))
+			}
+		}
 	case "rules":
 		return m.said(ruleText(id))
 	}
@@ -230,7 +242,7 @@ var valueWords = map[string]bool{
 
 // value formats an entry's old or new value. Opaque fingerprints are omitted.
 func (m Model) value(e queue.Traced, v string) phrase.Text {
-	if v == "" || e.What == "seal_day" || e.What == "share_secret" {
+	if v == "" || e.What == "seal_day" || e.What == "share_secret" || e.About == "mail/password" {
 		return phrase.Text{}
 	}
 	if e.What == (trace.RecordAuditView{}).Kind() {
@@ -238,6 +250,9 @@ func (m Model) value(e queue.Traced, v string) phrase.Text {
 	}
 	if part, ofPlan := strings.CutPrefix(e.About, "plan/"); ofPlan {
 		return phrase.Words(m.planValue(strings.Split(part, "/"), v))
+	}
+	if of, _, _ := strings.Cut(e.About, "/"); of == "booking" || of == "contact" {
+		return m.appointment(v)
 	}
 	words := strings.Split(v, " ")
 	if e.What == trace.Overtaken && len(words) == 3 {
@@ -264,7 +279,7 @@ func generatedWords(about string) (state, moment func(i int) bool) {
 	all, none, first := func(int) bool { return true }, func(int) bool { return false }, func(i int) bool { return i == 0 }
 	path := strings.Split(about, "/")
 	switch of, what := path[0], path[len(path)-1]; {
-	case of == "plan", of == "machine" && what == "name":
+	case of == "plan", of == "mail", of == "machine" && what == "name":
 		return none, none
 	case of == "hall" && what == "message":
 		return none, first

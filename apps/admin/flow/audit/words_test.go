@@ -22,7 +22,7 @@ var warsaw = time.FixedZone("CET", 3600)
 func knowing() Model {
 	s := office.New()
 	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
-	s.Machines.Machines = []machines.Machine{{ID: "pc1", Name: "Pokój 12"}}
+	s.Machines.Machines = []machines.Machine{{ID: "pc1", Name: "Pokój 12"}, {ID: "www", Name: "Strony", Role: machines.Web}}
 	m, _ := Update(New(warsaw), feed.News{State: s, Now: queue.At(time.Date(2026, 11, 23, 9, 42, 0, 0, time.UTC))}, "en")
 	return m
 }
@@ -33,7 +33,7 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 		"ticket_issued", "ticket_late", "ticket_called", "call_replayed", "serving_started", "ticket_finished", "finish_corrected",
 		"visit_continued", "ticket_sent_back", "ticket_waits_again", "ticket_given_back", "ticket_kept", "ticket_renumbered", "ticket_absent",
 		"ticket_missed", "ticket_parked", "parked_returned", "ticket_transferred", "ticket_cancelled", "ticket_left", "ticket_noted", "ticket_favoured", "favour_ended",
-		"move_undone", "day_opened",
+		"move_undone", "day_opened", "ticket_postponed",
 	}
 	for _, r := range trace.Rules() {
 		if r.Because == "" {
@@ -87,6 +87,14 @@ func TestEntriesAreToldInPlainWords(t *testing.T) {
 			"A message in the hall|h1|Zofia|not known|closed|break at 2026-11-23T07:00:00Z yes 14:00"},
 		{queue.Traced{What: "stop_service", About: "service/tax/stopped", Person: "zofia", To: "yes the printer is closed 2026-11-23T13:00:00Z"},
 			"A service was stopped|Podatek|Zofia|not known||yes the printer is closed 14:00"},
+		{queue.Traced{What: "move_booking", About: "booking/1a2b", Person: "zofia", From: "2026-11-24 09:00 tax", To: "2026-11-25 10:15 tax"},
+			"An appointment was moved|An appointment|Zofia|not known|24.11.2026 9:00, Podatek|25.11.2026 10:15, Podatek"},
+		{queue.Traced{What: "record_contact_view", About: "contact/1a2b", Person: "zofia", To: "2026-11-24 09:00 tax"},
+			"A resident’s contact was shown|An appointment|Zofia|not known||24.11.2026 9:00, Podatek"},
+		{queue.Traced{What: "set_mail_server", About: "mail/user", Person: "zofia", To: "open"}, "The mail server was changed|Mail, user|Zofia|not known||open"},
+		{queue.Traced{What: "set_mail_server", About: "mail/password", Person: "zofia", To: "0123"}, "The mail server was changed|Mail, password|Zofia|not known||"},
+		{queue.Traced{What: "ticket_postponed", About: "ticket/A012", Machine: "www", From: "waiting", To: "waiting"},
+			"More time was asked for|Ticket A012|the resident, on-line|Strony|waits|waits"},
 		{queue.Traced{What: "begin_break", About: "desk/d1/break", Person: "zofia", To: "back_office left for the open day"},
 			"A break began|Desk 1|Zofia|not known||work without residents left for the open day"},
 	} {

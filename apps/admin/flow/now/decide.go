@@ -225,6 +225,9 @@ func (m Model) decidingPage() page.Page {
 		p.Left = append(p.Left, page.Block{Kind: kind, Text: t})
 	}
 	p.Left = append(p.Left, d.fields...)
+	if d.fault.Empty() {
+		p.Right = m.calendar.Summary(m.calendar.ByCommands(d.commands, m.now), m.lang)
+	}
 	why := m.forbidden(d)
 	if why.Empty() && !m.current {
 		why = phrase.T("now.reason_stale")

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/destination"
 	"okienko/internal/feed"
 	"okienko/internal/forecastcache"
@@ -52,6 +53,7 @@ type Model struct {
 	lang      string
 	office    *office.State // an excerpt; nil until a state is received
 	seen      prospects
+	calendar  displaced.Calendar
 	forecasts forecastcache.Cache
 	hidden    bool // another tab or the sign-in page is shown
 	current   bool // connected to the office
@@ -122,7 +124,7 @@ func (m Model) news(n feed.News) Model {
 	if n.State == nil {
 		return m
 	}
-	m.office = excerpt(n.State)
+	m.office, m.calendar = excerpt(n.State), m.calendar.Hear(n.State, m.now)
 	m = m.dropStaleUndo()
 	m.forecasts = m.forecasts.Update(&n.State.Queue, m.now, !m.hidden)
 	m.seen = newProspects(&n.State.Queue, m.forecasts.Forecast())
@@ -179,6 +181,9 @@ func (m Model) turn(to place) Model {
 	m.turns++
 	return m
 }
+
+// Calendar returns the appointments as last heard.
+func (m Model) Calendar() displaced.Calendar { return m.calendar }
 
 // Home reports whether the top-level page, which has the window's tabs, is shown.
 func (m Model) Home() bool { return m.at == everywhere }

@@ -77,11 +77,10 @@ func (m Model) apply(again bool) (Model, []Intent) {
 	if !again && slices.ContainsFunc(m.newLacks(), func(l lack) bool { return l.shut }) {
 		return m.turn(home).ask(applyID, phrase.T("setup.line_apply_again")), nil
 	}
-	m = m.ordered()
-	return m.adopt(m.draft, phrase.T("setup.line_applied"))
+	return m.save()
 }
 
-// ordered assigns IDs to new items and sorts closures and special days.
+// ordered assigns IDs to new items and sorts closures, special days and absences.
 func (m Model) ordered() Model {
 	m.draft = edit.Clone(m.draft)
 	edit.Name(&m.draft)
@@ -89,6 +88,7 @@ func (m Model) ordered() Model {
 	for i := range m.draft.Sites {
 		inOrder(&m.draft.Sites[i].Hours)
 	}
+	slices.SortStableFunc(m.draft.Absences, func(a, b plan.Absence) int { return before(a.From, b.From) })
 	return m
 }
 
@@ -124,7 +124,7 @@ func (m Model) answered(a feed.Answered) Model {
 	case a.Answer.Refusal != nil:
 		return m.say(page.Warning, refusal.Text(a.Answer.Refusal))
 	}
-	if m.at == undoing || m.at == guiding {
+	if m.at == undoing || m.at == guiding || m.at == displacing {
 		m = m.turn(home)
 	}
 	return m.say(page.Info, m.done)
@@ -135,7 +135,7 @@ func (m Model) undoingDoes(id string) (Model, []Intent) {
 	case backID:
 		return m.turn(home), nil
 	case nextID:
-		return m.adopt(m.earlier, phrase.T("setup.line_undone"))
+		return m.save()
 	}
 	return m, nil
 }

@@ -234,7 +234,7 @@ func digest(l list, p *plan.Plan) string {
 // named returns an item's name together with its kind.
 func (c *comparison) named(l list, p *plan.Plan, i int) phrase.Text {
 	row := l.row(p, i, c.lang)
-	if l.fixed || l.kind == "desk" {
+	if l.fixed || l.kind == "desk" || l.kind == "absence" {
 		return row.Text
 	}
 	return phrase.T("setup.thing."+l.kind, "Name", say(c.lang, row.Text))

@@ -47,7 +47,8 @@ func desksList() list {
 			}
 			return phrase.Text{}
 		},
-		looks: func(v view, i int) []page.Block { return []page.Block{v.calls([]plan.Desk{v.plan.Desks[i]})} },
+		remove: func(p *plan.Plan, i int) { edit.RemoveDesk(p, p.Desks[i].ID) },
+		looks:  func(v view, i int) []page.Block { return []page.Block{v.calls([]plan.Desk{v.plan.Desks[i]})} },
 	}, func(p *plan.Plan) *[]plan.Desk { return &p.Desks }, newDesk)
 }
 

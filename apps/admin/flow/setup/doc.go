@@ -1,6 +1,6 @@
 // Package setup implements the pages for configuring an office, as a pure function: general
 // details, calendar, departments, services, ticket numbers, desks, halls, kiosks and their tiles,
-// rules and people.
+// appointments, rules and people.
 //
 // The user edits a draft, a plan that is not yet in force. Each part of a plan is a list of items,
 // and each item has a form of fields. Both are declared as tables, one file per part, from which

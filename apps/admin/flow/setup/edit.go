@@ -136,6 +136,8 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 		return m.goTo(p.Row), nil
 	case m.at == things:
 		return m.pickThing(p.Row), nil
+	case m.at == displacing:
+		return m.updateCalls(p)
 	case m.at == choosing:
 		return m.pickOption(p.Row), nil
 	case m.at == importing:
@@ -239,6 +241,9 @@ func (m Model) addThing(path string) Model {
 	m.fresh = l.item(n)
 	if all := l.form(&m.draft, n); len(all) > 0 {
 		m.focus = all[0].id
+	}
+	if l.asks != "" {
+		return m.openField(l.item(n) + "." + l.asks)
 	}
 	return m
 }

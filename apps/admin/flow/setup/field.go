@@ -33,6 +33,8 @@ type field struct {
 	set           setter                    // stores valid text
 	parseErrorKey string                    // catalogue key of the error for invalid text
 
+	usual func(p *plan.Plan) string // the default, shown while the field is empty
+
 	options func(p *plan.Plan) []option
 	chosen  func(p *plan.Plan) []string
 	unset   string                        // catalogue key for an empty selection with a special meaning
@@ -268,6 +270,9 @@ func (f *form) list(name string, sum func(p *plan.Plan, lang string) phrase.Text
 func (o field) shows(p *plan.Plan, lang string) string {
 	switch o.kind {
 	case write:
+		if o.get(p) == "" && o.usual != nil {
+			return o.usual(p)
+		}
 		return o.get(p)
 	case opens:
 		return say(lang, o.sum(p, lang))

@@ -53,7 +53,7 @@ func lacksIn(p *plan.Plan) (all []lack) {
 			add(item("halls", i), string(h.ID), "calls", false)
 		}
 	}
-	return all
+	return append(all, offerLacks(p)...)
 }
 
 // onlyPolish returns the texts for residents that lack a translation.

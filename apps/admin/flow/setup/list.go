@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 
@@ -19,8 +20,10 @@ type list struct {
 	path   string
 	kind   string // item type in catalogue keys, e.g. "service"
 	glyph  string
-	fixed  bool // items cannot be added or removed
-	sorted bool // by date, not manually
+	fixed  bool   // items cannot be added or removed
+	sorted bool   // by date, not manually
+	asks   string // the field whose options open as soon as an item is added
+	title  string // catalogue key of the preview's heading, if it is not what residents see
 
 	size func(p *plan.Plan) int
 	row  func(p *plan.Plan, i int, lang string) page.Row
@@ -65,7 +68,7 @@ func (l list) preview(v view, i int) []page.Block {
 	for k := range looks {
 		looks[k].Half = len(looks) > 1
 	}
-	return append([]page.Block{{Kind: page.Quiet, Text: phrase.T("setup.looks")}}, looks...)
+	return append([]page.Block{{Kind: page.Quiet, Text: phrase.T(cmp.Or(l.title, "setup.looks"))}}, looks...)
 }
 
 // view holds the inputs of a preview.

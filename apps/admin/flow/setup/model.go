@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/feed"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -33,28 +34,30 @@ type place string
 
 // The pages.
 const (
-	home      place = "home"
-	things    place = "things"
-	choosing  place = "choosing"
-	undoing   place = "undoing"
-	importing place = "importing"
-	mistaken  place = "mistaken"
-	listing   place = "listing"
-	exporting place = "exporting"
-	guiding   place = "guiding"
+	home       place = "home"
+	things     place = "things"
+	choosing   place = "choosing"
+	undoing    place = "undoing"
+	importing  place = "importing"
+	mistaken   place = "mistaken"
+	listing    place = "listing"
+	exporting  place = "exporting"
+	guiding    place = "guiding"
+	displacing place = "displacing" // whom the plan leaves without a place
 )
 
 // Model is the state of the set-up. It is a value type: Update returns a new one.
 type Model struct {
-	cfg     Config
-	now     queue.Moment
-	known   bool
-	lang    string
-	base    plan.Plan // the plan in force
-	earlier plan.Plan // the previous plan; revision 0 if none
-	began   plan.Plan // the plan that the draft is based on
-	draft   plan.Plan
-	live    Live
+	cfg      Config
+	now      queue.Moment
+	known    bool
+	lang     string
+	base     plan.Plan // the plan in force
+	earlier  plan.Plan // the previous plan; revision 0 if none
+	began    plan.Plan // the plan that the draft is based on
+	draft    plan.Plan
+	live     Live
+	calendar displaced.Calendar
 
 	at         place
 	part       string
@@ -74,6 +77,8 @@ type Model struct {
 	seq        int
 	files      files
 	guide      guide
+	calls      displaced.Model
+	undoes     bool // the list of the displaced is about an undo
 
 	who    plan.PersonID // whose draft it is
 	left   Draft         // their stored draft, until the plan catches up
@@ -124,6 +129,8 @@ func Update(m Model, msg Msg, lang string) (Model, []Intent) {
 		m.writes, m.passed = "", append(slices.Clone(m.passed), msg.ID)
 	case FilesFound, FileRead, FileWritten:
 		return m.handleFileResult(msg), nil
+	case displaced.Contacts:
+		return m.updateCalls(msg)
 	}
 	return m, nil
 }
@@ -154,7 +161,7 @@ func (m Model) news(n feed.News) Model {
 	if n.State == nil {
 		return m
 	}
-	m.live = LiveIn(&n.State.Queue)
+	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.Hear(n.State, n.Now)
 	return m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 
@@ -167,6 +174,9 @@ func (m Model) rebase(office, previous plan.Plan) Model {
 	first := !m.known
 	m.known, m.asked = true, ""
 	if first && office.Revision > 0 && m.at == guiding {
+		m = m.turn(home)
+	}
+	if m.at == displacing && m.pendingTag == "" { // what was agreed to is not what would be saved
 		m = m.turn(home)
 	}
 	was := m.draft
@@ -231,6 +241,7 @@ func (m Model) lastSize() int {
 // turn goes to a page.
 func (m Model) turn(to place) Model {
 	m.at, m.line, m.focus, m.field = to, page.Line{}, "", ""
+	m.calls = displaced.Model{}
 	m.turns++
 	return m
 }

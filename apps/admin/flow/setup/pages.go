@@ -23,6 +23,9 @@ func (m Model) Page(forbids refusal.Check) page.Page {
 	if m.known && m.base.Revision == 0 && m.at == home {
 		return m.finish(m.beginning())
 	}
+	if m.at == displacing {
+		return m.disableForbidden(forbids, m.finish(m.displacingPage(forbids)))
+	}
 	return m.disableForbidden(forbids, m.finish(map[place]func(Model) page.Page{
 		home: Model.homePage, things: Model.thingsPage, choosing: Model.choosingPage, undoing: Model.undoingPage,
 		importing: Model.importingPage, mistaken: Model.mistakenPage, listing: Model.listingPage, exporting: Model.exportingPage, guiding: Model.guidingPage,
@@ -33,14 +36,11 @@ func (m Model) Page(forbids refusal.Check) page.Page {
 // adds a note that says why.
 func (m Model) disableForbidden(forbids refusal.Check, p page.Page) page.Page {
 	for i, b := range p.Buttons {
-		next := m.draft
-		switch {
-		case m.at == undoing && b.ID == nextID:
-			next = m.earlier
-		case b.ID != applyID && b.ID != changesID || b.Off:
+		saves := b.ID == applyID || b.ID == anywayID || m.at == undoing && b.ID == nextID
+		if !saves && b.ID != changesID || b.Off {
 			continue
 		}
-		allowed, why := forbids.Allow(b, m.adopting(next))
+		allowed, why := forbids.Allow(b, m.adopting(m.coming()))
 		if b.ID != changesID { // reviewing needs no right
 			p.Buttons[i] = allowed
 		}
@@ -114,6 +114,8 @@ func (m Model) partRows(problems []plan.Problem) (rows []page.Row) {
 		}
 		if row.Warn {
 			row.Detail = phrase.T("setup.to_mend")
+		} else if lacks := offerLacks(&m.draft); p.id == "appointments" && len(lacks) > 0 {
+			row.Warn, row.Detail = true, phrase.T("setup.lack_short."+lacks[0].what)
 		}
 		rows = append(rows, row)
 	}
@@ -167,6 +169,9 @@ func (m Model) whatChanges(problems []plan.Problem) []page.Block {
 	}
 	if wrong > 0 {
 		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_problems")})
+	}
+	if wrong == 0 {
+		blocks = append(blocks, m.displacementNote()...)
 	}
 	if m.closesToday() {
 		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("setup.changes_close_today")})
@@ -227,8 +232,9 @@ func (m Model) placeOf(path string) phrase.Text {
 	return phrase.T("setup.part.office")
 }
 
+// fault words a problem. In a form, plan.None is typed as 0.
 func fault(p plan.Problem) phrase.Text {
-	return phrase.T("problem."+string(p.Fault), "From", itoa(p.From), "To", itoa(p.To))
+	return phrase.T("problem."+string(p.Fault), "From", itoa(max(0, p.From)), "To", itoa(p.To))
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }
@@ -269,6 +275,9 @@ func (m Model) thingsPage() page.Page {
 // nothingYet returns the hint for an empty list.
 func (m Model) nothingYet() []page.Block {
 	says := []page.Block{{Kind: page.Lead, Text: phrase.T("setup.nothing_yet")}}
+	if m.part == "appointments" {
+		says = append(says, page.Block{Kind: page.Body, Text: phrase.T("setup.nothing_yet_offers")})
+	}
 	if _, takes := m.copiesInto(); takes {
 		says = append(says, page.Block{Kind: page.Body, Text: phrase.T("setup.nothing_yet_paste")})
 	}
@@ -362,7 +371,7 @@ func (m Model) fieldBlock(f field) page.Block {
 	b := page.Block{ID: f.id, Text: phrase.T("setup.field." + f.label), Half: f.half, Form: true}
 	switch f.kind {
 	case write:
-		b.Kind, b.Value = page.Field, f.get(&m.draft)
+		b.Kind, b.Value = page.Field, f.shows(&m.draft, m.lang)
 		for _, t := range m.typed {
 			if t.id == f.id {
 				b.Value = t.text
@@ -458,10 +467,10 @@ func (m Model) undoingPage() page.Page {
 	undo := page.Forward(nextID, phrase.T("setup.do_undo_now"), "undo")
 	return page.Page{
 		Title: phrase.T("setup.title_undo"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("setup.undo_lead")},
-			{Kind: page.List, ID: "undone", Rows: changeRowsOf(Changes(&m.base, &after, m.live, m.lang))},
-		},
+		Left: append(m.displacementNote(),
+			page.Block{Kind: page.Lead, Text: phrase.T("setup.undo_lead")},
+			page.Block{Kind: page.List, ID: "undone", Rows: changeRowsOf(Changes(&m.base, &after, m.live, m.lang))},
+		),
 		Buttons: []screen.Item{back(), undo},
 	}
 }

@@ -18,6 +18,7 @@ func parts() []part {
 		{"places", "screen", []list{hallsList(), kiosksList(), pronunciationsList()}},
 		{"desks", "desk", []list{desksList()}},
 		{"menu", "tiles", []list{menuList("menu", topMenu)}},
+		{"appointments", "clock", []list{offersList(), absencesList()}},
 		{"rules", "sliders", []list{rulesList(), parkReasonsList(), breakReasonsList()}},
 		{"people", "key", []list{peopleList(), rolesList()}},
 	}

@@ -33,6 +33,8 @@ func (m Model) pressed(id string) (Model, []Intent) {
 		return m.thingsDo(id), nil
 	case undoing:
 		return m.undoingDoes(id)
+	case displacing:
+		return m.displacingDoes(id)
 	case guiding:
 		return m.guideDoes(id)
 	}

@@ -1,0 +1,35 @@
+package audit
+
+import (
+	"strings"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// appointment formats the log's "date time service".
+func (m Model) appointment(logged string) phrase.Text {
+	words := strings.Split(logged, " ")
+	if len(words) != 3 {
+		return phrase.Words(logged)
+	}
+	date, dateErr := calendar.ParseDate(words[0])
+	at, timeErr := calendar.ParseTimeOfDay(words[1])
+	if dateErr != nil || timeErr != nil {
+		return phrase.Words(logged)
+	}
+	return phrase.Words(calendartext.Date(date) + " " + calendartext.Time(at) + ", " + m.nameOf("services", words[2]))
+}
+
+// byResident reports whether an entry comes from the web program.
+func (m Model) byResident(e queue.Traced) bool {
+	for _, one := range m.machines {
+		if one.ID == machines.ID(e.Machine) {
+			return one.Role == machines.Web && strings.HasPrefix(e.About, "ticket/")
+		}
+	}
+	return false
+}

@@ -1,0 +1,85 @@
+package displaced
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Calendar is a copy of an office's appointments, with the hours that decide about their places. It
+// is a value type.
+type Calendar struct {
+	bookings booking.State
+	queue    queue.State       // the plans, the day and the stops
+	byPlan   []booking.Booking // displaced by the plan in force
+}
+
+// Hear returns the calendar of a newer state. Most news leaves bookings and plan as they were, and
+// then they are neither copied nor matched again.
+func (c Calendar) Hear(s *office.State, now queue.Moment) Calendar {
+	q, revision := &s.Queue, c.queue.Plan.Revision
+	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops)}
+	c.bookings.Zone = s.Bookings.Zone
+	if revision != q.Plan.Revision || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, sameState) {
+		c.bookings.Bookings = slices.Clone(s.Bookings.Bookings)
+		c.byPlan = c.bookings.Displaced(&q.Plan, now)
+	}
+	return c
+}
+
+func sameState(a, b booking.Booking) bool {
+	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until
+}
+
+// Stranded returns those who are without a place now, by time.
+func (c Calendar) Stranded(now queue.Moment) []booking.Booking {
+	list := append(except(c.bookings.CalledOff(&c.queue, now), c.byPlan), c.byPlan...)
+	slices.SortStableFunc(list, func(a, b booking.Booking) int { return cmp.Compare(a.At, b.At) })
+	return slices.DeleteFunc(list, func(b booking.Booking) bool { return b.At < now })
+}
+
+// ByPlan returns those whom another plan would leave without a place, besides the stranded.
+func (c Calendar) ByPlan(p *plan.Plan, now queue.Moment) []booking.Booking {
+	return except(c.bookings.Displaced(p, now), c.Stranded(now))
+}
+
+// ByCommands returns those whom commands about today's hours and stops would leave without a place,
+// besides the stranded.
+func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []booking.Booking {
+	after := c.queue
+	for _, command := range commands {
+		switch command := command.(type) {
+		case queue.CloseDay:
+			after.Day.Open = false
+		case queue.ChangeHours:
+			after.Day.Opens, after.Day.Closes, after.Day.Hours = command.Opens, command.Closes, command.Hours
+		case queue.StopService:
+			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until}}, after.Stops...)
+		}
+	}
+	return except(c.bookings.CalledOff(&after, now), c.Stranded(now))
+}
+
+func except(list, others []booking.Booking) []booking.Booking {
+	known := make(map[booking.ID]bool, len(others))
+	for _, b := range others {
+		known[b.ID] = true
+	}
+	return slices.DeleteFunc(list, func(b booking.Booking) bool { return known[b.ID] })
+}
+
+// mostTimes is how many free times are offered for a move.
+const mostTimes = 200
+
+// freeTimes returns the first times to which staff can move a booking.
+func (c Calendar) freeTimes(b booking.Booking, now queue.Moment) (times []queue.Moment) {
+	search := booking.Search{Service: b.Service, ByStaff: booking.ByStaff, Booking: b.ID}
+	for _, day := range c.bookings.FreeDays(&c.queue, search, now) {
+		times = append(times, day.Free...)
+	}
+	return times[:min(len(times), mostTimes)]
+}

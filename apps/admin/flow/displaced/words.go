@@ -1,0 +1,81 @@
+package displaced
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Day names a date with its weekday.
+func Day(lang string, d calendar.Date) string {
+	return i18n.ShortDate(lang, time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC))
+}
+
+func (c Calendar) clock(at queue.Moment) string {
+	return calendartext.Time(c.bookings.Zone.TimeOfDay(at))
+}
+
+func (c Calendar) when(at queue.Moment, lang string) string {
+	return Day(lang, c.bookings.Zone.Date(at)) + ", " + c.clock(at)
+}
+
+// service names a service, also one that the last change has removed.
+func (c Calendar) service(id plan.ServiceID, lang string) string {
+	for _, p := range []*plan.Plan{&c.queue.Plan, &c.queue.Previous} {
+		if s, known := p.Service(id); known {
+			return s.Name.In(lang)
+		}
+	}
+	return string(id)
+}
+
+func code(b booking.Booking) phrase.Text {
+	if b.Code == "" {
+		return phrase.T("displaced.unconfirmed")
+	}
+	return phrase.T("displaced.code", "Code", b.Code)
+}
+
+// mostNamed is how many people Summary names.
+const mostNamed = 4
+
+// Summary warns that today's appointments will lose their place, and names the first of them.
+func (c Calendar) Summary(list []booking.Booking, lang string) []page.Block {
+	if len(list) == 0 {
+		return nil
+	}
+	facts := page.Block{Kind: page.Facts, ID: "displaced"}
+	for _, b := range list[:min(len(list), mostNamed)] {
+		facts.Rows = append(facts.Rows, page.Row{Text: phrase.Words(c.clock(b.At) + " " + c.service(b.Service, lang)), End: code(b)})
+	}
+	return []page.Block{Warning(list), facts, {Kind: page.Quiet, Text: phrase.T("displaced.list_later")}}
+}
+
+// Warning says how many people a change leaves without a place.
+func Warning(list []booking.Booking) page.Block {
+	return page.Block{Kind: page.Note, ID: "displaces", Weight: page.Warning, Text: phrase.Plural("displaced.will", len(list))}
+}
+
+// reach says how a person can be reached, as far as that is known.
+func (m Model) reach(b booking.Booking) phrase.Text {
+	c, asked := m.contacts[b.ID]
+	given := slices.DeleteFunc([]string{c.Phone, c.Mail}, func(s string) bool { return s == "" })
+	switch {
+	case b.Contact.IsZero():
+		return phrase.T("displaced.no_contact")
+	case !asked:
+		return phrase.T("displaced.has_contact")
+	case len(given) == 0:
+		return phrase.T("displaced.lost_contact")
+	}
+	return phrase.Words(strings.Join(given, " · "))
+}

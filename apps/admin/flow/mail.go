@@ -1,0 +1,289 @@
+package flow
+
+import (
+	"net"
+	"strings"
+	"time"
+
+	"okienko/internal/contact"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// CheckMail asks a member to try a mail server, and to seal a new password. The result is
+// MailChecked.
+type CheckMail struct {
+	Server   booking.MailServer
+	Password string
+	TestTo   string
+	Lang     string
+}
+
+// MailChecked is the result of CheckMail. Without Why, Server is ready to be set.
+type MailChecked struct {
+	Server  booking.MailServer
+	Why     string // a catalogue key
+	Detail  string // the server's own words
+	Offered string // fingerprint of a certificate that is not trusted
+}
+
+// mailState is the office's mail server, the state of its queue, and the form that changes it.
+type mailState struct {
+	server  booking.MailServer
+	oldest  queue.Moment // when the first unclaimed mail is due; zero if there is none
+	failing bool         // a mail has been tried several times
+	form    mailForm
+}
+
+type mailForm struct {
+	address, from, user, password, testTo string
+
+	trust    string // the fingerprint that the manager has accepted for this address
+	checking bool
+	failed   MailChecked
+	warned   bool // the next press turns mail off
+}
+
+// The fields and buttons of the page.
+const (
+	addressID  = "address"
+	senderID   = "sender"
+	userID     = "user"
+	passwordID = "password"
+	testToID   = "test_to"
+	mailOffID  = "mail_off"
+	trustID    = "trust"
+)
+
+// Mail is stuck once it is this late, or has failed this often.
+const (
+	mailLate  = 15 * time.Minute
+	mailTries = 3
+)
+
+// submissionPort is where servers take mail unless the address names another port.
+const submissionPort = "587"
+
+func (s mailState) hear(b *booking.State) mailState {
+	s.server, s.oldest, s.failing = b.Server, 0, false
+	for _, one := range b.Outbox {
+		s.failing = s.failing || one.Tries >= mailTries
+		if one.By == "" && (s.oldest == 0 || one.Due < s.oldest) {
+			s.oldest = one.Due
+		}
+	}
+	return s
+}
+
+// mailAlarm returns a warning while mail to residents is stuck.
+func (m Model) mailAlarm() []page.Block {
+	if !m.contact.Current || !m.mailIsStuck() {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "mail_alarm", Weight: page.Warning, Glyph: "warning", Text: phrase.T("admin.alarm_mail")}}
+}
+
+func (m Model) mailIsStuck() bool {
+	return m.mail.failing || m.mail.oldest != 0 && m.now.Since(m.mail.oldest) > mailLate
+}
+
+func (s mailState) newForm() mailForm {
+	return mailForm{address: s.server.Address, from: s.server.From, user: s.server.User, trust: s.server.Trust}
+}
+
+func (s mailState) write(t page.Typed) mailState {
+	f := &s.form
+	f.warned, f.checking = false, false // an answer would be about other settings
+	switch t.ID {
+	case addressID:
+		f.address, f.trust = t.Text, ""
+		if s.typed().Address == s.server.Address {
+			f.trust = s.server.Trust
+		}
+	case senderID:
+		f.from = t.Text
+	case userID:
+		f.user = t.Text
+	case passwordID:
+		f.password = t.Text
+	case testToID:
+		f.testTo = t.Text
+	}
+	return s
+}
+
+// typed returns the server of the form. The stored password is never sent to another server or user.
+func (s mailState) typed() booking.MailServer {
+	f := s.form
+	v := booking.MailServer{Address: strings.TrimSpace(f.address), From: strings.TrimSpace(f.from), User: strings.TrimSpace(f.user), Trust: f.trust}
+	if _, _, err := net.SplitHostPort(v.Address); err != nil && v.Address != "" {
+		v.Address = net.JoinHostPort(v.Address, submissionPort)
+	}
+	if v.Address == s.server.Address && v.User == s.server.User {
+		v.Password = s.server.Password
+	}
+	return v
+}
+
+// fault returns the catalogue key of what is wrong in the form, or "".
+func (s mailState) fault() string {
+	v := s.typed()
+	_, fromOK := contact.Mail(v.From)
+	_, testOK := contact.Mail(s.form.testTo)
+	switch {
+	case v.Address == "":
+		return "admin.line_mail_address"
+	case v.From == "" || !fromOK:
+		return "admin.line_mail_sender"
+	case v.User != "" && v.Password.IsZero() && s.form.password == "":
+		return "admin.line_mail_password"
+	case !testOK:
+		return "admin.line_mail_test_to"
+	}
+	return ""
+}
+
+func (m Model) mailPage() page.Page {
+	f := m.mail.form
+	field := func(id, label, value string, half bool) page.Block {
+		return page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: value, Half: half, Secret: id == passwordID}
+	}
+	save, why := m.allowed(onward("admin.do_mail_save", "check"), booking.SetMailServer{})
+	p := page.Page{
+		Title: phrase.T("admin.way_mail"), Share: 0.58,
+		Left: []page.Block{
+			field(addressID, "admin.field_mail_address", f.address, false), field(senderID, "admin.field_mail_sender", f.from, false),
+			field(userID, "admin.field_mail_user", f.user, true), field(passwordID, "admin.field_mail_password", f.password, true),
+			field(testToID, "admin.field_mail_test_to", f.testTo, false),
+		},
+		Right:   m.aboutMail(why),
+		Buttons: []screen.Item{back()},
+	}
+	if m.mail.server.Address != "" {
+		off, _ := m.allowed(page.Button(mailOffID, phrase.T("admin.do_mail_off"), "cross"), booking.SetMailServer{})
+		p.Buttons = append(p.Buttons, off)
+	}
+	p.Buttons = append(p.Buttons, save)
+	return p
+}
+
+// aboutMail says whether mail works, and why the last check failed or none is allowed.
+func (m Model) aboutMail(forbidden phrase.Text) []page.Block {
+	state := page.Block{Kind: page.Note, ID: "mail_state", Text: phrase.T("admin.mail_is_off")}
+	switch failed := m.mail.form.failed; {
+	case !forbidden.Empty():
+		state.Weight, state.Glyph, state.Text = page.Warning, "key", forbidden
+	case failed.Why != "":
+		state.Weight, state.Text = page.Warning, phrase.T(failed.Why)
+		if failed.Detail != "" {
+			return []page.Block{state, {Kind: page.Quiet, ID: "detail", Text: phrase.T("admin.mail_detail", "Detail", failed.Detail)}}
+		}
+	case m.mailIsStuck():
+		state.Weight, state.Text = page.Warning, phrase.T("admin.mail_is_stuck")
+	case m.mail.server.Address != "":
+		state.Glyph, state.Text = "check", phrase.T("admin.mail_is_on", "Sender", m.mail.server.From)
+	}
+	blocks := []page.Block{state, {Kind: page.Body, Text: phrase.T("admin.mail_how")}}
+	if !m.mail.typed().Password.IsZero() {
+		blocks = append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("admin.mail_password_kept")})
+	}
+	return blocks
+}
+
+func (m Model) mailDoes(id string) (Model, []Intent) {
+	again := m.mail.form.warned
+	m.mail.form.warned = false
+	switch {
+	case id == backID:
+		m.mail.form = mailForm{}
+		return m.turn(more), nil
+	case m.mail.form.checking || m.forbids(booking.SetMailServer{}) != nil:
+		return m, nil
+	case id == mailOffID && !again:
+		m.mail.form.warned = true
+		return m.say("admin.line_mail_off_again"), nil
+	case id == mailOffID:
+		m.mail.form = mailForm{}
+		return m.sendSaying(booking.SetMailServer{}, mailing, phrase.T("admin.line_mail_off"))
+	case id == nextID:
+		return m.checkMail()
+	}
+	return m, nil
+}
+
+func (m Model) checkMail() (Model, []Intent) {
+	if fault := m.mail.fault(); fault != "" {
+		return m.say(fault), nil
+	}
+	f := &m.mail.form
+	f.checking, f.failed, m.line = true, MailChecked{}, page.Line{Text: phrase.T("admin.line_mail_checking")}
+	return m, []Intent{CheckMail{Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.look.Lang}}
+}
+
+// mailChecked saves a server that works, and otherwise shows what is wrong.
+func (m Model) mailChecked(c MailChecked) (Model, []Intent) {
+	f := &m.mail.form
+	if m.at != mailing || !f.checking {
+		return m, nil
+	}
+	f.checking, f.failed, m.line = false, c, page.Line{}
+	switch {
+	case c.Offered != "":
+		return m.turn(trusting), nil
+	case c.Why != "":
+		return m.say("admin.line_mail_not_saved"), nil
+	}
+	done := phrase.T("admin.line_mail_saved")
+	if to := strings.TrimSpace(f.testTo); to != "" {
+		done = phrase.T("admin.line_mail_tested", "To", to)
+	}
+	f.password = ""
+	return m.sendSaying(booking.SetMailServer{Server: c.Server}, mailing, done)
+}
+
+// trustPage shows the fingerprint of a certificate that no authority has signed. Neither button is
+// the default: Enter must not answer for the user.
+func (m Model) trustPage() page.Page {
+	lead := "admin.trust_lead"
+	if m.mail.form.trust != "" {
+		lead = "admin.trust_changed"
+	}
+	return page.Page{
+		Title: phrase.T("admin.title_trust"), Under: phrase.Words(m.mail.typed().Address), Focus: backID,
+		Left: []page.Block{
+			{Kind: page.Note, Weight: page.Warning, Text: phrase.T(lead)},
+			{Kind: page.Body, Text: phrase.T("admin.trust_how")},
+			{Kind: page.Lead, ID: "fingerprint", Text: phrase.Words(fingerprint(m.mail.form.failed.Offered))},
+		},
+		Buttons: []screen.Item{back(), page.Button(trustID, phrase.T("admin.do_trust"), "check")},
+	}
+}
+
+// fingerprint writes hexadecimal digits in pairs, as servers show them, sixteen to a line.
+func fingerprint(digits string) string {
+	var b strings.Builder
+	for i, r := range strings.ToUpper(digits) {
+		switch {
+		case i > 0 && i%32 == 0:
+			b.WriteByte('\n')
+		case i > 0 && i%2 == 0:
+			b.WriteByte(':')
+		}
+		b.WriteRune(r)
+	}
+	return b.String()
+}
+
+func (m Model) trustDoes(id string) (Model, []Intent) {
+	switch id {
+	case backID:
+		return m.turn(mailing), nil
+	case trustID:
+		m.mail.form.trust = m.mail.form.failed.Offered
+		return m.turn(mailing).checkMail()
+	}
+	return m, nil
+}

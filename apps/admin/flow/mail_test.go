@@ -1,0 +1,124 @@
+package flow
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/office/booking"
+	"okienko/office/machines"
+)
+
+var relay = booking.MailServer{
+	Address: "smtp.example.pl:587", From: "wizyty@example.pl", User: "wizyty", Trust: strings.Repeat("ab", 32),
+	Password: booking.Sealed{Key: booking.Digest("key"), Box: []byte("box")},
+}
+
+// atMail is a manager's window on the page of the mail server.
+func atMail(t *testing.T, server booking.MailServer) *guarded {
+	t.Helper()
+	g := guard(t)
+	g.give(booking.SetMailServer{Server: server})
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.signInAs("zofia", pins["zofia"])
+	g.press(string(machinesTab))
+	g.press(moreID)
+	g.tell(page.Picked{ID: waysID, Row: mailRow})
+	g.sent = nil
+	return g
+}
+
+func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
+	g := atMail(t, booking.MailServer{})
+	for _, f := range [][3]string{
+		{"address of the mail server", addressID, " smtp.example.pl "}, {"sender’s address", senderID, relay.From},
+	} {
+		g.press(nextID)
+		g.shows(f[0])
+		g.write(f[1], f[2])
+	}
+	g.write(userID, relay.User)
+	g.write(passwordID, " tajne ")
+	g.write(testToID, "zofia@example.pl")
+	g.press(nextID)
+	want := CheckMail{Server: booking.MailServer{Address: relay.Address, From: relay.From, User: relay.User}, Password: " tajne ", TestTo: "zofia@example.pl", Lang: "en"}
+	if !reflect.DeepEqual(g.sent, []Intent{want}) {
+		t.Fatalf("asked for %+v", g.sent)
+	}
+	g.tell(MailChecked{Why: "admin.mail_no_answer", Offered: relay.Trust})
+	g.shows("AB:AB:AB")
+	g.press(nextID)
+	g.on(trusting)
+	g.press(trustID)
+	if want.Server.Trust = relay.Trust; !reflect.DeepEqual(g.last(), want) {
+		t.Fatalf("asked again for %+v", g.last())
+	}
+	g.sent = nil
+	g.tell(MailChecked{Server: relay})
+	g.runIntents()
+	g.shows("A test has gone to zofia@example.pl.")
+	if field, _ := g.m.Page().Block(passwordID); !reflect.DeepEqual(g.s.Bookings.Server, relay) || field.Value != "" {
+		t.Errorf("the office has %+v, and the field %q", g.s.Bookings.Server, field.Value)
+	}
+}
+
+func TestAServerThatFailsIsNotSaved(t *testing.T) {
+	g := atMail(t, relay)
+	g.write(senderID, "inny@example.pl")
+	g.press(nextID)
+	if c := g.last().(CheckMail); c.Server.Password.IsZero() || c.Server.Trust != relay.Trust {
+		t.Errorf("the same server is tried as %+v", c.Server)
+	}
+	g.tell(MailChecked{Why: "admin.mail_no_answer", Detail: "550 no"})
+	g.shows("For your technician: 550 no")
+	if len(g.sent) != 1 {
+		t.Errorf("asked for %+v", g.sent)
+	}
+}
+
+func TestAnotherServerGetsNeitherPasswordNorTrust(t *testing.T) {
+	g := atMail(t, relay)
+	g.write(addressID, "smtp.other.example")
+	g.press(nextID)
+	g.shows("Write this user’s password.")
+	g.write(passwordID, "nowe")
+	g.press(nextID)
+	if c := g.last().(CheckMail); !c.Server.Password.IsZero() || c.Server.Trust != "" {
+		t.Errorf("it is tried as %+v", c.Server)
+	}
+}
+
+func TestMailIsTurnedOffByTheSecondPress(t *testing.T) {
+	g := atMail(t, relay)
+	for _, want := range []string{relay.Address, ""} {
+		if g.does(mailOffID); g.s.Bookings.Server.Address != want {
+			t.Fatalf("the server is %q, want %q", g.s.Bookings.Server.Address, want)
+		}
+	}
+	g.shows("The office sends no mail.")
+}
+
+func TestStuckMailRaisesAnAlarm(t *testing.T) {
+	for name, c := range map[string]struct {
+		mail  booking.Mail
+		stuck bool
+	}{
+		"just due":   {booking.Mail{Due: noon.Add(-time.Minute)}, false},
+		"a reminder": {booking.Mail{Due: noon.Add(time.Hour)}, false},
+		"overdue":    {booking.Mail{Due: noon.Add(-time.Hour)}, true},
+		"failing":    {booking.Mail{Due: noon.Add(time.Hour), Tries: 3}, true},
+	} {
+		w, n := open(t), news(machines.State{})
+		n.State.Bookings.Outbox = []booking.Mail{c.mail}
+		w.tell(n)
+		for _, tab := range []tab{nowTab, machinesTab} {
+			w.press(string(tab))
+			if _, alarm := w.m.Page().Block("mail_alarm"); alarm != c.stuck {
+				t.Errorf("%s: alarm on %s: %t", name, tab, alarm)
+			}
+		}
+	}
+}

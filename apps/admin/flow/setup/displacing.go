@@ -1,0 +1,81 @@
+package setup
+
+import (
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/refusal"
+	"okienko/office/booking"
+	"okienko/office/plan"
+)
+
+// anywayID is the button that saves a plan although it displaces people.
+const anywayID = "anyway"
+
+// coming returns the plan that the current page would put in force.
+func (m Model) coming() plan.Plan {
+	if m.at == undoing || m.at == displacing && m.undoes {
+		return m.earlier
+	}
+	return m.draft
+}
+
+// losers returns the appointments that the coming plan leaves without a place.
+func (m Model) losers() []booking.Booking {
+	p := m.coming()
+	return m.calendar.ByPlan(&p, m.now)
+}
+
+func (m Model) callList() displaced.List {
+	return displaced.List{Calendar: m.calendar, People: m.losers(), Now: m.now, Lang: m.lang}
+}
+
+// displacementNote warns that the coming plan displaces people.
+func (m Model) displacementNote() []page.Block {
+	losers := m.losers()
+	if len(losers) == 0 {
+		return nil
+	}
+	return []page.Block{displaced.Warning(losers), {Kind: page.Quiet, Text: phrase.T("displaced.list_first")}}
+}
+
+// save adopts the coming plan, but first shows whom it displaces.
+func (m Model) save() (Model, []Intent) {
+	undoes := m.at == undoing || m.at == displacing && m.undoes
+	switch {
+	case m.at != displacing && len(m.losers()) > 0:
+		m.undoes = undoes
+		return m.turn(displacing), nil
+	case undoes:
+		return m.adopt(m.earlier, phrase.T("setup.line_undone"))
+	}
+	m = m.ordered()
+	return m.adopt(m.draft, phrase.T("setup.line_applied"))
+}
+
+func (m Model) displacingPage(forbids refusal.Check) page.Page {
+	p := m.calls.Preview(m.callList(), forbids)
+	anyway := page.Primary(anywayID, phrase.T("displaced.do_anyway"), "check")
+	anyway.Value = applyKey
+	p.Buttons = append(p.Buttons, anyway)
+	return p
+}
+
+func (m Model) displacingDoes(id string) (Model, []Intent) {
+	switch {
+	case id == anywayID:
+		return m.save()
+	case id == displaced.BackID && m.undoes:
+		return m.turn(undoing), nil
+	case id == displaced.BackID:
+		return m.turn(home), nil
+	}
+	return m.updateCalls(page.Pressed{ID: id})
+}
+
+func (m Model) updateCalls(msg Msg) (_ Model, intents []Intent) {
+	if m.at == displacing {
+		m.calls, intents = m.calls.Update(msg, m.callList())
+	}
+	return m, intents
+}

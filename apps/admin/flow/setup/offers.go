@@ -1,0 +1,170 @@
+package setup
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+)
+
+func offersList() list {
+	return listOf(list{
+		path: "appointments", kind: "offer", glyph: "calendar", asks: "services",
+		key: func(p *plan.Plan, i int) string { return string(p.Appointments[i].ID) },
+		row: func(p *plan.Plan, i int, lang string) page.Row {
+			o := p.Appointments[i]
+			row := page.Row{Text: nameOrPlaceholder("offer", ""), Detail: phrase.T("setup.offer_desks", "Desks", deskNumbers(p, o))}
+			if len(o.Services) == 0 {
+				return page.Row{Text: row.Text}
+			}
+			row.Text = nameOrPlaceholder("service", serviceName(p, o.Services[0], lang))
+			if len(o.Services) > 1 {
+				row.Text = phrase.Words(say(lang, row.Text) + " + " + itoa(len(o.Services)-1))
+			}
+			return row
+		},
+		form:  offerForm,
+		looks: func(v view, i int) []page.Block { return v.comingDays(i) },
+		title: "setup.looks_room",
+		more: func(v view, i int) []page.Block {
+			return append(v.firstTimes(i), page.Block{Kind: page.Quiet, Text: phrase.T("setup.offer_hint")})
+		},
+	}, func(p *plan.Plan) *[]plan.Offer { return &p.Appointments }, func(p *plan.Plan, id string, _ plan.Offer) plan.Offer {
+		return plan.Offer{ID: plan.OfferID(id), Hours: p.Hours.Week, Minutes: slotFor(p, nil)}
+	})
+}
+
+func offerForm(_ *plan.Plan, i int) []field {
+	at := func(p *plan.Plan) *plan.Offer { return &p.Appointments[i] }
+	f := &form{path: item("appointments", i)}
+	services := some(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
+	services.label = "bookable"
+	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
+	desks := some(f, "desks", func(p *plan.Plan) []option { return desksFor(p, *at(p)) }, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
+	desks.unset, desks.half = "setup.all_desks", true
+	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).label = "slot"
+	number := func(add func(string, func(*plan.Plan) *int) *field, name string, of func(*plan.Offer) *int) {
+		add(name, func(p *plan.Plan) *int { return of(at(p)) }).usual = func(p *plan.Plan) string {
+			filled := at(p).Filled()
+			return itoa(*of(&filled))
+		}
+	}
+	number(f.number, "places", func(o *plan.Offer) *int { return &o.Places })
+	number(f.numberOrNone, "online", func(o *plan.Offer) *int { return &o.Online })
+	number(f.numberOrNone, "walk_in", func(o *plan.Offer) *int { return &o.WalkIn })
+	number(f.number, "horizon", func(o *plan.Offer) *int { return &o.Horizon })
+	number(f.numberOrNone, "notice", func(o *plan.Offer) *int { return &o.Notice })
+	f.fields[len(f.fields)-1].half = false
+	monday := len(f.fields)
+	f.hours("hours", func(p *plan.Plan) *calendar.Week { return &at(p).Hours })
+	f.fields[monday].path = f.path + ".hours" // where a week without any hours is reported
+	return f.fields
+}
+
+// toggleService adds a service to an offer or removes it. The slots of a new offer follow its
+// longest service, until somebody types their length.
+func toggleService(p *plan.Plan, o *plan.Offer, id plan.ServiceID) {
+	follows := edit.IsNew(string(o.ID)) && o.Minutes == slotFor(p, o.Services)
+	o.Services = toggled(o.Services, id, serviceOptions(p))
+	if follows {
+		o.Minutes = slotFor(p, o.Services)
+	}
+}
+
+// slotFor returns the round number of minutes in which each of the services is done.
+func slotFor(p *plan.Plan, services []plan.ServiceID) int {
+	const step = 5
+	return (max(step, longestOf(p, services)) + step - 1) / step * step
+}
+
+func longestOf(p *plan.Plan, services []plan.ServiceID) (minutes int) {
+	for _, id := range services {
+		s, _ := p.Service(id)
+		minutes = max(minutes, s.Minutes)
+	}
+	return minutes
+}
+
+// desksFor returns the desks that serve one of an offer's services, or that it names.
+func desksFor(p *plan.Plan, o plan.Offer) []option {
+	return slices.DeleteFunc(deskOptions(p), func(one option) bool {
+		d, _ := p.Desk(plan.DeskID(one.id))
+		return !slices.Contains(o.Desks, d.ID) && !slices.ContainsFunc(o.Services, d.Offers)
+	})
+}
+
+func deskNumbers(p *plan.Plan, o plan.Offer) string {
+	var numbers []string
+	for _, d := range p.Desks {
+		if o.Includes(d) {
+			numbers = append(numbers, itoa(d.Number))
+		}
+	}
+	return strings.Join(numbers, ", ")
+}
+
+// offerLacks returns what the offers of a plan need in order to work well.
+func offerLacks(p *plan.Plan) (all []lack) {
+	for i, o := range p.Appointments {
+		add := func(what string) {
+			all = append(all, lack{item("appointments", i), string(o.ID) + " " + what, what, false})
+		}
+		if o.Minutes < longestOf(p, o.Services) {
+			add("slot")
+		}
+		if o.Online != plan.None && p.WebAddress() == "" {
+			add("web")
+		}
+	}
+	return all
+}
+
+func absencesList() list {
+	at := func(p *plan.Plan, i int) *plan.Absence { return &p.Absences[i] }
+	return listOf(list{
+		path: "absences", kind: "absence", glyph: "pause", sorted: true,
+		key: func(p *plan.Plan, i int) string { return string(at(p, i).Desk) + " " + at(p, i).From.String() },
+		row: func(p *plan.Plan, i int, _ string) page.Row {
+			d, known := p.Desk(at(p, i).Desk)
+			if !known {
+				return page.Row{Text: nameOrPlaceholder("absence", "")}
+			}
+			return page.Row{Text: phrase.T("setup.absent_desk", "Number", itoa(d.Number)), Detail: phrase.Words(daysOf(*at(p, i)))}
+		},
+		asks: "desk",
+		form: func(_ *plan.Plan, i int) []field {
+			f := &form{path: item("absences", i)}
+			f.one("desk", deskOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Desk) })
+			f.add("from", field{
+				label: "absent", parseErrorKey: "setup.fault_date",
+				get: func(p *plan.Plan) string { return daysOf(*at(p, i)) },
+				set: func(p *plan.Plan, text string, today calendar.Date) bool {
+					days := calendartext.ReadDays(text, today)
+					if days != nil {
+						at(p, i).From, at(p, i).To = days[0], days[len(days)-1]
+					}
+					return days != nil
+				},
+			})
+			return f.fields
+		},
+		more: func(v view, i int) []page.Block {
+			return append(severalDays(v, i), page.Block{Kind: page.Quiet, Text: phrase.T("setup.absence_hint")})
+		},
+	}, func(p *plan.Plan) *[]plan.Absence { return &p.Absences }, func(*plan.Plan, string, plan.Absence) plan.Absence { return plan.Absence{} })
+}
+
+func daysOf(a plan.Absence) string {
+	switch {
+	case a.From.IsZero():
+		return ""
+	case a.From == a.To:
+		return calendartext.Date(a.From)
+	}
+	return calendartext.Date(a.From) + "–" + calendartext.Date(a.To)
+}

@@ -1,0 +1,203 @@
+package setup
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+var nextMonday = calendar.Date{Year: 2026, Month: 11, Day: 30}
+
+// offering is the town with identity cards on offer at its first desk, on Monday mornings.
+func offering() plan.Plan {
+	p := town()
+	p.Appointments = []plan.Offer{{
+		ID: "cards", Services: []plan.ServiceID{"id-card"}, Desks: []plan.DeskID{p.Desks[0].ID}, Minutes: 15,
+		Hours: calendar.Week{time.Monday: {From: 9 * 60, To: 12 * 60}},
+	}}
+	return p
+}
+
+// book books identity cards on the next Monday, at full hours.
+func (w *manager) book(hours ...calendar.TimeOfDay) {
+	w.t.Helper()
+	zone := booking.ZoneOf(warsaw, morning)
+	zone.Name = w.office.Queue.Plan.Zone
+	w.give(booking.SetZone{Zone: zone})
+	for _, hour := range hours {
+		at, _ := zone.Moment(nextMonday, hour*60)
+		contact := booking.Sealed{Key: booking.Digest("key" + hour.String()), Box: []byte("box")}
+		w.give(booking.BookByStaff{Booking: booking.Token(hour.String()).ID(), Service: "id-card", At: at, Lang: "pl", Contact: contact})
+	}
+	w.hear()
+}
+
+func (w *manager) reads(id string) string {
+	w.t.Helper()
+	b := w.block(id)
+	texts := []string{i18n.Say("en", b.Text)}
+	for _, r := range b.Rows {
+		texts = append(texts, i18n.Say("en", r.Text), i18n.Say("en", r.Detail), i18n.Say("en", r.End))
+	}
+	return strings.Join(strings.Fields(strings.Join(texts, " ")), " ")
+}
+
+func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
+	w := sit(t, town())
+	w.pick(partsID, "appointments")
+	w.press(addID + "appointments")
+	w.pick(optionsID, "passport")
+	w.press(backID)
+	if got := w.reads("room"); !strings.HasPrefix(got, "Monday, 30 November 8:00–16:00, 32 people") {
+		t.Errorf("the preview says %q", got)
+	}
+	w.apply()
+	want := []plan.Offer{{ID: "offer", Services: []plan.ServiceID{"passport"}, Hours: town().Hours.Week, Minutes: 15}}
+	if got := w.office.Queue.Plan.Appointments; !reflect.DeepEqual(got, want) {
+		t.Errorf("the office offers %+v", got)
+	}
+}
+
+func TestThePreviewFollowsTheFormAndSaysWhyNobodyFits(t *testing.T) {
+	for _, c := range []struct{ field, text, block, want string }{
+		{"minutes", "15", "room", "9:00–12:00, 6 people"},
+		{"walk_in", "0", "room", "9:00–12:00, 12 people"},
+		{"hours.mon", "7-9", "room", "8:00–9:00, 2 people"},
+		{"minutes", "60", "no_room", "too much time is kept for walk-ins"},
+		{"hours.mon", "16-18", "no_room", "no slot lies within the opening hours"},
+	} {
+		w := sit(t, offering())
+		w.pick(partsID, "appointments")
+		w.write("appointments[0]."+c.field, c.text)
+		if got := w.reads(c.block); !strings.Contains(got, c.want) {
+			t.Errorf("with %s %s the preview says %q", c.field, c.text, got)
+		}
+	}
+}
+
+func TestAnAbsenceTakesTheDaysOfAnOffer(t *testing.T) {
+	p := offering()
+	w := sit(t, p)
+	w.pick(partsID, "appointments")
+	w.press(addID + "absences")
+	w.pick(optionsID, string(p.Desks[0].ID))
+	w.write("absences[0].from", "24.11-31.12")
+	w.pick(thingsID, "appointments[0]")
+	if got := w.reads("no_room"); !strings.Contains(got, "these desks are absent") {
+		t.Errorf("the preview says %q", got)
+	}
+	w.pick(thingsID, "absences[0]")
+	w.write("absences[0].from", w.block("absences[0].from").Value) // what it shows, it reads
+	w.apply()
+	want := []plan.Absence{{Desk: p.Desks[0].ID, From: nextMonday.AddDays(-6), To: nextMonday.AddDays(31)}}
+	if got := w.office.Queue.Plan.Absences; !reflect.DeepEqual(got, want) {
+		t.Errorf("absent: %+v", got)
+	}
+}
+
+func TestOffersWithoutAWebAddressAreMarked(t *testing.T) {
+	p := offering()
+	p.StatusAddress = plan.PageToCome
+	w := sit(t, p)
+	if got := w.reads(partsID); !strings.Contains(got, "Appointments no web address") {
+		t.Errorf("the parts: %q", got)
+	}
+	w.pick(partsID, "appointments")
+	w.block("lacks_web")
+	w.write("appointments[0].online", "0")
+	if _, marked := w.page().Block("lacks_web"); marked {
+		t.Error("an offer that only clerks book needs a web address")
+	}
+}
+
+func TestAnOfferGoesWithItsOnlyDesk(t *testing.T) {
+	w := sit(t, offering())
+	w.pick(partsID, "desks")
+	w.press(removeID, changesID)
+	if got := w.reads(changeRows); !strings.Contains(got, "Appointments: Dowód osobisty will be gone") {
+		t.Errorf("the changes: %q", got)
+	}
+	w.apply()
+}
+
+// Each way to a new plan shows the displaced before it sends anything.
+func TestNoPlanIsSavedBeforeTheDisplacedAreShown(t *testing.T) {
+	shorter := offering()
+	shorter.Hours.Week[time.Monday].To = 10 * 60
+	for name, change := range map[string]func(*manager){
+		"hours": func(w *manager) {
+			w.pick(partsID, "office")
+			w.pick(thingsID, "office[1]")
+			w.write("office.hours.mon", "8-10")
+			w.press(changesID)
+		},
+		"file": func(w *manager) {
+			w.press(importID)
+			w.tell(FileRead{Path: "office.yaml", Plan: shorter})
+		},
+		"undo": func(w *manager) { w.press(undoID) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, longer := sit(t, shorter), offering()
+			longer.Revision++
+			w.give(queue.AdoptPlan{Plan: longer})
+			w.book(9, 10, 11)
+			change(w)
+			if got := w.reads("displaces"); got != "This change leaves 2 people without a place." {
+				t.Errorf("the warning: %q", got)
+			}
+			w.sent = nil
+			w.press(w.page().Buttons[len(w.page().Buttons)-1].ID)
+			code := w.office.Bookings.Bookings[1].Code
+			if got := w.reads("displaced"); len(w.sent) > 0 || !strings.HasPrefix(got, "Monday, 30 November, 10:00 · Dowód osobisty contact hidden code "+code) {
+				t.Fatalf("sent %v, and the list is %q", w.sent, got)
+			}
+			w.press(anywayID)
+			w.carry(0)
+			if p := w.office.Queue.Plan; p.Revision != 3 || p.Hours.Week != shorter.Hours.Week || !w.m.Home() {
+				t.Errorf("revision %d with %v, on %s", p.Revision, p.Hours.Week, w.page().Name)
+			}
+		})
+	}
+}
+
+func TestContactsAreShownOnRequestAndForgottenWithTheList(t *testing.T) {
+	w := sit(t, offering())
+	w.book(11)
+	w.pick(partsID, "appointments")
+	w.write("appointments[0].hours.mon", "9-11")
+	w.press(changesID, applyID, "contacts")
+	asked := w.sent[0].(displaced.OpenContacts).Bookings
+	w.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600100200"}}})
+	if got := w.reads("displaced"); !strings.Contains(got, "600100200") {
+		t.Errorf("the list: %q", got)
+	}
+	w.press(backID, applyID)
+	if got := w.reads("displaced"); strings.Contains(got, "600100200") {
+		t.Errorf("the list, opened again: %q", got)
+	}
+}
+
+func TestThoseAlreadyWithoutAPlaceHoldUpNoOtherChange(t *testing.T) {
+	w, closed := sit(t, offering()), offering()
+	w.book(9)
+	closed.Revision, closed.Hours.Closures = 2, []calendar.Closure{{Date: nextMonday}}
+	w.give(queue.AdoptPlan{Plan: closed})
+	w.hear()
+	w.pick(partsID, "services")
+	w.tell(page.Typed{ID: "services[0].minutes", Text: "7"})
+	w.press(changesID, applyID)
+	if _, sent := w.sent[0].(feed.Send); !sent {
+		t.Errorf("on %s", w.page().Name)
+	}
+}

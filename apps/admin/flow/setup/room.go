@@ -1,0 +1,95 @@
+package setup
+
+import (
+	"strings"
+
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/calendartext"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// daysShown is how many days with appointments an offer's preview has.
+const daysShown = 3
+
+// roomOn is what an offer has on one date.
+type roomOn struct {
+	date   calendar.Date
+	times  []calendar.TimeOfDay
+	people int
+}
+
+// roomOf returns the first days after today on which an offer has places, at most n.
+func (v view) roomOf(p *plan.Plan, o plan.Offer, n int) (days []roomOn) {
+	zone := booking.ZoneOf(v.m.cfg.Zone, v.now)
+	for ahead := 1; ahead <= max(7, o.Filled().Horizon) && len(days) < n; ahead++ {
+		day := roomOn{date: v.m.today().AddDays(ahead)}
+		if day.times, day.people = booking.Room(p, o, zone, day.date); day.people > 0 {
+			days = append(days, day)
+		}
+	}
+	return days
+}
+
+func (v view) validOffer(i int) bool { return !hasProblem(v.m.problems(), item("appointments", i)) }
+
+// comingDays shows how many people an offer takes on the coming days, or why it takes none.
+func (v view) comingDays(i int) []page.Block {
+	if !v.validOffer(i) {
+		return nil
+	}
+	o := v.plan.Appointments[i]
+	facts := page.Block{Kind: page.Facts, ID: "room"}
+	for _, day := range v.roomOf(v.plan, o, daysShown) {
+		hours := calendar.Span{From: day.times[0], To: day.times[len(day.times)-1] + calendar.TimeOfDay(o.Minutes)}
+		facts.Rows = append(facts.Rows, page.Row{
+			Text: phrase.Words(displaced.Day(v.lang, day.date)), End: phrase.Plural("setup.room_people", day.people, "Hours", calendartext.Hours(hours)),
+		})
+	}
+	if facts.Rows == nil {
+		return []page.Block{{Kind: page.Note, ID: "no_room", Weight: page.Warning, Text: v.whyNoRoom(o)}}
+	}
+	return []page.Block{facts}
+}
+
+// whyNoRoom lifts one limit after another, and names the one without which an offer has places.
+func (v view) whyNoRoom(o plan.Offer) phrase.Text {
+	p := *v.plan
+	if o.WalkIn = plan.None; v.roomOf(&p, o, 1) != nil {
+		return phrase.T("setup.no_room_share")
+	}
+	if p.Absences = nil; v.roomOf(&p, o, 1) != nil {
+		return phrase.T("setup.no_room_absent")
+	}
+	return phrase.T("setup.no_room_hours")
+}
+
+// firstTimes lists the times of an offer's next day.
+func (v view) firstTimes(i int) (blocks []page.Block) {
+	if !v.validOffer(i) {
+		return nil
+	}
+	for _, day := range v.roomOf(v.plan, v.plan.Appointments[i], 1) {
+		times := make([]string, len(day.times))
+		for k, t := range day.times {
+			times[k] = calendartext.Time(t)
+		}
+		blocks = append(blocks, page.Block{Kind: page.Body, ID: "times", Text: phrase.Words(displaced.Day(v.lang, day.date) + ": " + strings.Join(times, ", "))})
+	}
+	return blocks
+}
+
+// webAddress explains the address of the office's pages, and shows where it leads residents.
+func (v view) webAddress() []page.Block {
+	says := phrase.T("setup.web_at", "Address", v.plan.WebAddress())
+	switch {
+	case v.plan.StatusPage() == "":
+		says = phrase.T("setup.web_none")
+	case v.plan.WebAddress() == "":
+		says = phrase.T("setup.web_ending")
+	}
+	return []page.Block{{Kind: page.Body, ID: "web", Text: says}, {Kind: page.Quiet, Text: phrase.T("setup.web_how")}}
+}

@@ -1,0 +1,114 @@
+package flow
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// withAppointments is a manager's window on an open day, with appointments in one and in two hours.
+func withAppointments(t *testing.T) *guarded {
+	t.Helper()
+	g := guard(t)
+	g.replan(func(p *plan.Plan) {
+		for day := range p.Hours.Week {
+			p.Hours.Week[day] = calendar.Span{From: 6 * 60, To: 16 * 60}
+		}
+		p.Appointments = []plan.Offer{{ID: "cards", Services: []plan.ServiceID{"id-card"}, Hours: p.Hours.Week, Minutes: 15}}
+	})
+	zone := booking.ZoneOf(time.UTC, noon)
+	zone.Name = g.s.Queue.Plan.Zone
+	g.give(booking.SetZone{Zone: zone})
+	day, _ := queue.PlannedDay(&g.s.Queue.Plan, zone.Date(noon), time.UTC)
+	g.give(day)
+	for _, after := range []time.Duration{time.Hour, 2 * time.Hour} {
+		contact := booking.Sealed{Key: booking.Digest(after.String()), Box: []byte("box")}
+		g.give(booking.BookByStaff{Booking: booking.Token(after.String()).ID(), Service: "id-card", At: noon.Add(after), Lang: "pl", Contact: contact})
+	}
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.signInAs("zofia", pins["zofia"])
+	g.press(string(nowTab))
+	return g
+}
+
+func (g *guarded) replan(change func(*plan.Plan)) {
+	p := edit.Clone(g.s.Queue.Plan)
+	p.Revision++
+	change(&p)
+	g.give(queue.AdoptPlan{Plan: p})
+	g.tell(feed.News{State: g.s, Now: g.now})
+}
+
+func (g *guarded) withdrawToday() {
+	g.replan(func(p *plan.Plan) { p.Appointments[0].Hours[noon.Time().Weekday()] = calendar.Span{} })
+}
+
+func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
+	g := withAppointments(t)
+	if _, noted := g.m.Page().Block("stranded_note"); noted {
+		t.Fatal("somebody is without a place before any change")
+	}
+	g.withdrawToday()
+	g.shows("2 people with an appointment have no place.")
+	g.press(strandedID)
+	g.does("move")
+	g.does("move_to")
+	g.shows("First choose a time")
+	tomorrow := noon.Add(24 * time.Hour)
+	g.tell(page.Picked{ID: "times", Row: strconv.FormatInt(int64(tomorrow), 10)})
+	g.does("move_to")
+	g.shows("The new time is Saturday, 16 January, 8:00.")
+	g.does("cancel")
+	if b := g.s.Bookings.Bookings[0]; b.Phase != booking.Booked {
+		t.Fatalf("one press has made it %s", b.Phase)
+	}
+	g.does("cancel")
+	g.shows("Everybody with an appointment has a place.")
+	if all := g.s.Bookings.Bookings; all[0].Phase != booking.Cancelled || all[1].At != tomorrow {
+		t.Errorf("the bookings are %+v", all)
+	}
+	g.press(backID)
+	if _, noted := g.m.Page().Block("stranded_note"); noted || len(g.m.Page().Tabs) == 0 {
+		t.Errorf("on %s, noted: %t", g.m.Page().Name, noted)
+	}
+}
+
+func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
+	g := withAppointments(t)
+	g.press("hours")
+	g.write("closes", "9:30")
+	g.shows("This change leaves one person without a place.")
+	g.shows("code " + g.s.Bookings.Bookings[1].Code)
+	g.does("do")
+	g.shows("One person with an appointment has no place.")
+}
+
+func TestALockedWindowForgetsContacts(t *testing.T) {
+	g := withAppointments(t)
+	g.withdrawToday()
+	g.press(strandedID)
+	g.press("contacts")
+	asked := g.last().(displaced.OpenContacts).Bookings
+	g.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600100200", Mail: "ola@example.pl"}}})
+	g.shows("600100200 · ola@example.pl")
+	g.shows("the contact can no longer be read")
+	g.sent = nil
+	g.press(selfID)
+	g.press(coverID)
+	g.write(pinID, pins["zofia"])
+	g.does(nextID)
+	g.press(strandedID)
+	if g.shows("contact hidden"); strings.Contains(g.all(), "600100200") {
+		t.Errorf("after the lock: %s", g.all())
+	}
+}

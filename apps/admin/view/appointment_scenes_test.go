@@ -1,0 +1,94 @@
+package view_test
+
+import (
+	"strconv"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/displaced"
+	"okienko/internal/feed"
+	"okienko/internal/remote"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// tomorrow returns a time on the day after that of the scenes.
+func tomorrow(hour, minute int) queue.Moment { return today(hour, minute).Add(24 * time.Hour) }
+
+// bookedMorning is aMorning with appointments for this afternoon and for tomorrow.
+func bookedMorning() day {
+	d := aMorning()
+	d.Bookings.Zone = booking.ZoneOf(warsaw, morning)
+	for i, b := range []booking.Booking{
+		{Service: "marriage", At: today(15, 0)}, {Service: "property-tax", At: today(16, 15)},
+		{Service: "identity-card", At: tomorrow(9, 0)}, {Service: "property-tax", At: tomorrow(11, 30)}, {Service: "pesel", At: tomorrow(14, 15)},
+	} {
+		b.ID, b.Code, b.Minutes, b.Phase = booking.ID(strconv.Itoa(i)), strconv.Itoa(184_263+i*130_711), 15, booking.Booked
+		if i != 3 {
+			b.Contact = booking.Sealed{Key: "key"}
+		}
+		d.Bookings.Bookings = append(d.Bookings.Bookings, b)
+	}
+	return d
+}
+
+var contacts = displaced.Contacts{Asked: []booking.ID{"2", "4"}, Found: map[booking.ID]booking.Contact{
+	"2": {Phone: "+48600100200", Mail: "mieszkaniec@poczta.example"}, "4": {Phone: "+48500300400"},
+}}
+
+// closingTomorrow is a draft that closes the office tomorrow.
+func closingTomorrow(more ...flow.Msg) flow.Model {
+	return watching(bookedMorning(), append([]flow.Msg{
+		press("tab_office"), pickIn("parts", "calendar"), press("add hours.closures"), write("hours.closures[1].date", "24.11"), press("changes"),
+	}, more...)...)
+}
+
+// closedTomorrow is the overview once that is in force.
+func closedTomorrow(msgs ...flow.Msg) flow.Model {
+	d := bookedMorning()
+	d.Queue.Plan.Hours.Closures = []calendar.Closure{{Date: d.Bookings.Zone.Date(tomorrow(9, 0))}}
+	return watching(d, msgs...)
+}
+
+func mailing(outbox []booking.Mail, server booking.MailServer, msgs ...flow.Msg) flow.Model {
+	s := town()
+	s.Bookings.Server, s.Bookings.Outbox = server, outbox
+	return window(s, health(), append([]flow.Msg{press("more"), way("mail")}, msgs...)...)
+}
+
+func withWeb(msgs ...flow.Msg) flow.Model {
+	s := town()
+	s.Machines.Machines[3] = machine("m-4", "Serwer WWW", machines.Web, false)
+	return window(s, health(), append([]flow.Msg{flow.Programs{Running: []remote.Status{{Machine: "m-4", Program: "web"}}}, pick("m-4")}, msgs...)...)
+}
+
+// appointmentScenes returns the pages about offers, displaced people, mail and the web program.
+func appointmentScenes() map[string]flow.Model {
+	bare, unreachable := example(), example()
+	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
+	server := booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
+	untrusted := flow.MailChecked{Offered: booking.Digest("a") + booking.Digest("b")}
+	inviteWeb := []flow.Msg{press("add"), write("name", "Serwer WWW"), choose("role", 4)}
+	return map[string]flow.Model{
+		"setup-offer":         open("appointments"),
+		"setup-offer-none":    setting(bare, pickIn("parts", "appointments")),
+		"setup-offer-no-room": setting(unreachable, pickIn("parts", "appointments"), pickIn("things", "appointments[2]"), write("appointments[2].minutes", "60")),
+		"setup-absence":       open("appointments", press("add absences"), pickIn("options", "desk-3"), write("absences[0].from", "21-31.12")),
+		"setup-displaces":     closingTomorrow(),
+		"setup-displaced":     closingTomorrow(press("apply")),
+		"now-stranded":        closedTomorrow(),
+		"now-displaces":       watching(bookedMorning(), press("hours"), write("closes", "14:00")),
+		"stranded":            closedTomorrow(press("stranded"), press("contacts"), contacts),
+		"stranded-move":       closedTomorrow(press("stranded"), press("contacts"), contacts, press("move")),
+		"mail":                mailing(nil, booking.MailServer{}),
+		"mail-stuck":          mailing([]booking.Mail{{Tries: 4}}, server, feed.Tick{Now: morning}),
+		"mail-trust":          mailing(nil, server, press("next"), untrusted),
+		"web":                 withWeb(),
+		"web-invite":          window(town(), health(), inviteWeb...),
+		"web-code":            window(town(), health(), append(inviteWeb, press("next"), code)...),
+		"figures-booked":      counted(choose("topic", 7)),
+	}
+}
