@@ -12,6 +12,8 @@ type Arrive struct {
 	Place   string         `json:"place"`             // the kiosk or desk
 	Machine string         `json:"machine,omitempty"` // set by a kiosk
 	NoPaper bool           `json:"no_paper,omitempty"`
+
+	Priority bool `json:"priority,omitempty"` // by law; it counts only for somebody who is late
 }
 
 // Kind names the command in the log.
@@ -45,8 +47,12 @@ func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	if r != nil {
 		return nil, r
 	}
+	class := queue.Booked
+	if c.Priority && !q.OnTime(b.At, now) {
+		class = queue.Preferential
+	}
 	_, events, r := q.Apply(queue.IssueTicket{
-		Ticket: c.Ticket, Service: b.Service, Class: queue.Booked, Source: queue.FromBooking, Booked: b.At,
+		Ticket: c.Ticket, Service: b.Service, Class: class, Source: queue.FromBooking, Booked: b.At,
 		Needs: c.Needs, Lang: c.Lang, Place: c.Place, Machine: c.Machine, NoPaper: c.NoPaper,
 	}, now)
 	if r != nil {
