@@ -9,6 +9,7 @@ import (
 	"okienko/cluster"
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -32,7 +33,7 @@ func retryPeriod(c office.Command) time.Duration {
 		if c.Source == queue.FromKiosk {
 			return awaitFor
 		}
-	case queue.CallForHelp:
+	case queue.CallForHelp, booking.Arrive:
 		return awaitFor
 	}
 	return answerFor

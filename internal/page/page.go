@@ -100,6 +100,7 @@ type Ticket struct {
 	Where    []string
 	Ahead    string
 	Wait     string
+	Note     string
 	ScanHint string
 	Address  string
 	CodeHint string

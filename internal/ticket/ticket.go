@@ -23,6 +23,7 @@ type Content struct {
 	Where    []string // "Potem: pokój 5, parter"
 	Ahead    string   // "Przed Tobą: 4 osoby"
 	Wait     string   // "Około 10–25 minut", empty when there is no forecast
+	Note     string   // "Wizyta była na 9:15, dlatego czekasz w kolejce."
 	ScanHint string   // "Stan kolejki w telefonie: zeskanuj kod"
 	Address  string   // what the QR code holds
 	CodeHint string   // "lub wpisz kod"
@@ -76,6 +77,7 @@ func layOut(f Content, head Head) []placed {
 	s.rule(head.space(28))
 	s.text(head.space(22), s.set.strong, f.Ahead)
 	s.text(4, s.set.lead, f.Wait)
+	s.text(10, s.set.body, f.Note)
 	s.rule(head.space(28))
 	s.follow(f)
 	s.rule(head.space(28))

@@ -16,7 +16,7 @@ const longWait = 30 // minutes
 
 // before builds the screen shown before a ticket is taken.
 func (f *frame) before() {
-	e, _ := find(f.m.menu(), f.m.visit.service)
+	e, _ := f.m.service()
 	title := phrase.Words(e.name.In(f.m.visit.lang))
 	if f.g.large {
 		f.g.header.H = 0 // free the space; the office's name has been seen already
@@ -40,7 +40,7 @@ func (f *frame) before() {
 }
 
 func (f *frame) takeButton(e entry) screen.Item {
-	return screen.Item{ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour}
+	return screen.Item{ID: idTake, Label: phrase.T("kiosk.take"), Glyph: "ticket", Primary: true, Off: e.favour && !f.m.visit.favour && !f.m.arriving()}
 }
 
 // column returns the width of a column as laid out by beside.
@@ -74,7 +74,9 @@ func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []bloc
 		width = body.W
 	}
 	left = f.queueing(e, width, brief)
-	if f.m.issuesOffline() {
+	if f.m.arriving() {
+		left = f.beforeArrival(e, width)
+	} else if f.m.issuesOffline() {
 		left = []block{f.notice(screen.Item{ID: "own", Glyph: "info", Label: phrase.T("kiosk.own_before")}, width)}
 	} else if e.favour {
 		left = append(left, f.notice(screen.Item{ID: "late", Glyph: "clock", Label: phrase.T("kiosk.only_favour")}, width))
@@ -113,7 +115,9 @@ func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []bloc
 	if brief {
 		favour.firm, favour.most = true, favour.high
 	}
-	right = append(right, f.needsButton(), favour)
+	if right = append(right, f.needsButton()); !f.m.keepsHour() {
+		right = append(right, favour)
+	}
 	for i := range right {
 		if !strings.HasPrefix(right[i].item.ID, "bring") {
 			right[i].sink = true

@@ -10,8 +10,10 @@ import (
 
 	hall "okienko/apps/hall/flow"
 	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/keypad"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/feed"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -105,6 +107,63 @@ func TestABlindPersonsVisit(t *testing.T) {
 			compareText(t, "testdata/blind-visit-"+lang+".txt", c.String())
 		})
 	}
+}
+
+// The same with an appointment: the code is chosen digit by digit, with a mistake, and then typed
+// on a number pad.
+func TestABlindPersonsAppointment(t *testing.T) {
+	for backs, lang := range languages {
+		t.Run(lang, func(t *testing.T) {
+			c := &transcript{Kiosk: bookedKiosk()}
+			c.InstallVoices(languages...)
+			c.Strike("F15")
+			for range backs {
+				c.Heard()
+				c.Press(flow.Back)
+			}
+			c.did("headphones in, language chosen")
+			c.enterCode(t, c.Code(kiosktest.OnTime))
+			c.press(flow.Select)
+			c.press(flow.Select)
+			c.Settle()
+			c.did("the office answers")
+			c.Tell(flow.PrintDone{Ticket: c.Prints[0].Ticket})
+			c.did("the ticket is printed")
+			for _, token := range []booking.Token{kiosktest.OnTime, kiosktest.TooEarly, kiosktest.Friday, kiosktest.Late} {
+				c.Wait(3 * time.Second)
+				c.Show(token)
+				c.did("scan of the appointment " + string(token))
+			}
+			if ticket, _ := c.Office.Queue.Ticket(c.Prints[0].Ticket); ticket.Class != queue.Booked || ticket.Lang != lang {
+				t.Errorf("the ticket is %+v after %+v", ticket, c.Sent)
+			}
+			compareText(t, "testdata/blind-appointment-"+lang+".txt", c.String())
+		})
+	}
+}
+
+// enterCode chooses three digits with the five keys and types the rest.
+func (c *transcript) enterCode(t *testing.T, code string) {
+	c.skipTo("arrive")
+	c.press(flow.Select)
+	c.choose(t, "code:2", flow.Next)
+	c.press(flow.Back)
+	for _, digit := range code[:3] {
+		c.skipTo("code:" + string(digit))
+		c.press(flow.Select)
+	}
+	c.press(flow.Help)
+	for _, digit := range code[3:] {
+		c.Strike(keypad.Stroke("KP" + string(digit)))
+		c.did("number pad " + string(digit))
+	}
+}
+
+// skipTo moves the focus, and records only the last thing said.
+func (c *transcript) skipTo(id string) {
+	c.Focus(id)
+	c.Said = c.Said[max(0, len(c.Said)-1):]
+	c.did("key next, until")
 }
 
 func compareText(t *testing.T, path, got string) {

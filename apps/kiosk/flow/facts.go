@@ -25,6 +25,9 @@ type facts struct {
 	menu   []entry
 	level  int  // the office's feature level
 	mute   bool // the office knows that this kiosk cannot speak
+
+	books        bool                   // the office has offers or bookings
+	appointments map[string]appointment // today's, by code
 }
 
 // entry is a menu tile: a service with its current offer, or a group.

@@ -29,7 +29,7 @@ func (m Model) screenPage() page {
 		return pageStarting
 	case !m.current && !m.issuesOffline():
 		return pageContact
-	case !m.facts.open(m.now):
+	case !m.facts.open(m.now) && !m.visit.arrival.begun:
 		return pageClosed
 	}
 	return m.visit.page
@@ -73,6 +73,8 @@ func (m Model) bare() screen.Screen {
 		f.needs()
 	case pageVoice:
 		f.voicePage()
+	case pageCode:
+		f.codePage()
 	case pageFilm:
 		f.film()
 	default:

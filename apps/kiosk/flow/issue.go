@@ -23,7 +23,7 @@ const (
 
 // take asks the office for a ticket.
 func (m *Model) take(id queue.TicketID) []Intent {
-	e, ok := find(m.menu(), m.visit.service)
+	e, ok := m.service()
 	if !ok || id == "" || m.pending.id != "" && !m.pending.left {
 		return nil
 	}
@@ -32,6 +32,9 @@ func (m *Model) take(id queue.TicketID) []Intent {
 		m.abandonedRequests = append(slices.Clone(m.abandonedRequests), m.pending)
 	}
 	m.pending = pending{id: id, lang: v.lang, entry: e, favour: v.favour, needs: v.needs, large: v.large, asked: m.now}
+	if m.arriving() {
+		m.pending.code, m.pending.appointment = v.arrival.code, v.arrival.appointment
+	}
 	m.turn(pageIssuing)
 	ask := m.pending.ask(*m)
 	if m.issuesOffline() {
@@ -39,6 +42,9 @@ func (m *Model) take(id queue.TicketID) []Intent {
 		return []Intent{IssueOffline{Ask: ask}}
 	}
 	m.pending.sent = true
+	if m.arriving() {
+		return []Intent{feed.Send{Tag: issueTag + string(id), Command: m.pending.arrive(*m)}}
+	}
 	return []Intent{feed.Send{Tag: issueTag + string(id), Command: ask}}
 }
 
@@ -82,7 +88,11 @@ func (m *Model) refused(id queue.TicketID, code queue.Code) {
 	}
 	left := m.pending.left
 	m.pending = pending{}
-	if !left {
+	switch {
+	case left:
+	case m.arriving() && (outcomes[code] != checking || code == queue.DayIsClosed): // it changed meanwhile
+		m.submit(m.visit.arrival.code)
+	default:
 		m.visit.refused = code
 		m.turn(pageSorry)
 	}
@@ -109,18 +119,18 @@ func (m *Model) issued(e queue.TicketIssued) []Intent {
 		return nil
 	}
 	wait := p.entry.expected(p.favour) // as on the previous screen; the event's wait is only rough
-	if forecast.Never(wait) {
+	if forecast.Never(wait) || p.code != "" && p.entry.offer.Refusal != nil {
 		wait = e.Wait
 	}
 	return m.deliverTicket(p, ticket{
-		id: e.Ticket, number: e.Number, entry: p.entry, favour: p.favour,
+		id: e.Ticket, number: e.Number, entry: p.entry, favour: p.favour, onTime: e.Class == queue.Booked,
 		ahead: e.Ahead, wait: wait, issued: e.At, print: queue.PrintQueued, printed: m.now,
 	})
 }
 
 // deliverTicket shows and prints a ticket for its requester.
 func (m *Model) deliverTicket(p pending, t ticket) []Intent {
-	t.needs, t.large = p.needs, p.large
+	t.needs, t.large, t.booked = p.needs, p.large, p.appointment.at
 	if m.printer == noPrinter {
 		t.print = queue.NoPaper
 	}

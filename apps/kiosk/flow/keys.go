@@ -18,6 +18,9 @@ func (m *Model) struck(s Struck) []Intent {
 		m.visit.touched = m.now
 		return m.typeDigit(digit, string(s.NewID))
 	}
+	if m.screenPage() == pageCode && m.codeKey(s) {
+		return nil
+	}
 	switch key := m.settings.Keys.Key(s.Stroke); key {
 	case "":
 	case keypad.JackIn, keypad.JackOut:
@@ -72,6 +75,10 @@ func (m *Model) pressedAloud(p Pressed) []Intent {
 	case Select:
 		return m.selectAloud(m.focused(), p.NewID)
 	case Back:
+		if m.erasesOnBack() {
+			m.eraseDigit()
+			break
+		}
 		if v := m.visit; v.page == pageStart && v.leaf == 0 && !v.voice.begun {
 			m.nextLanguage()
 		}

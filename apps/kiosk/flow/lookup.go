@@ -5,12 +5,13 @@ import (
 
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
+	"okienko/office/booking"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// Scanned reports what a scanner has read. It can do nothing but look up a ticket.
+// Scanned reports what a scanner has read. It can do nothing but look up a ticket or an appointment.
 type Scanned struct {
 	Text string
 	Now  queue.Moment
@@ -27,6 +28,7 @@ type lookup struct {
 	phase  queue.Phase
 	entry  entry
 	ahead  int
+	booked queue.Moment // the time from which it waits, if it kept an appointment
 	desk   int
 	where  []place
 	comes  bool        // the clerk comes to the person, who has been called
@@ -38,7 +40,11 @@ func (m *Model) scanned(s Scanned) []Intent {
 	if m.visit.page == pagePIN { // or digits that were typed as fast
 		m.visit.staff.typed, m.visit.staff.result = "", phrase.T("service.pin_too_fast")
 	}
-	if m.visit.page == pageIssuing || m.visit.page.forStaff() {
+	if m.visit.page == pageIssuing || m.visit.page.forStaff() || m.typedFast(s.Text) {
+		return nil
+	}
+	if code, ok := booking.CodeOfScan(s.Text); ok && (m.facts.books || !m.facts.known) {
+		m.scannedCode(code)
 		return nil
 	}
 	m.home()
@@ -53,7 +59,7 @@ func (m *Model) scanned(s Scanned) []Intent {
 func (m *Model) lookUp(q *queue.State) {
 	l := &m.visit.lookup
 	t, known := q.Ticket(l.id)
-	if m.visit.page != pagePlace || !known {
+	if m.visit.page != pagePlace && m.visit.page != pageAppointment || !known {
 		l.done = true
 		return
 	}
@@ -63,6 +69,9 @@ func (m *Model) lookUp(q *queue.State) {
 	service, _ := q.Plan.Service(t.Service)
 	g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
 	*l = lookup{id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
+	if t.Class == queue.Booked {
+		l.booked = t.Booked
+	}
 	l.stays = ticket{needs: t.Needs}.instead()
 	if l.where = l.entry.where; t.InHand() {
 		desk, _ := q.Plan.Desk(t.Desk)
@@ -94,6 +103,10 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 	switch l.phase {
 	case queue.Waiting:
 		note.Glyph, note.Label, note.Detail = "people", phrase.Plural("kiosk.paper_ahead", l.ahead), append(m.waitOf(l), where...)
+		if l.booked != 0 {
+			hour, call := m.bookedCall(l.booked, m.now)
+			note.Detail = append([]phrase.Text{hour, call}, where...)
+		}
 		if l.ahead == 0 {
 			note.Label = phrase.T("kiosk.nobody")
 		}

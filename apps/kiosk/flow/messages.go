@@ -77,6 +77,7 @@ type Printout struct {
 	Where    []phrase.Text
 	Ahead    phrase.Text
 	Wait     phrase.Text
+	Note     phrase.Text // why an appointment got an ordinary ticket
 	ScanHint phrase.Text
 	Address  string // what the QR code holds
 	CodeHint phrase.Text

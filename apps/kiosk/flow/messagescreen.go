@@ -27,6 +27,8 @@ func (f *frame) message() {
 	switch f.page {
 	case pageWhy, pageHelp, pageMute, pagePlace:
 		f.actions(backButton(), screen.Item{})
+	case pageAppointment:
+		f.answerActions()
 	case pageSorry:
 		f.actions(homeButton(), screen.Item{})
 	}
@@ -62,6 +64,8 @@ func (f *frame) says() (phrase.Text, screen.Item) {
 		return phrase.T("kiosk.sorry"), note
 	case pagePlace:
 		return f.m.standing()
+	case pageAppointment:
+		return f.m.answer()
 	case pageTrouble:
 		note.Glyph, note.Label = "warning", phrase.T("kiosk.ask_staff")
 		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("trouble."+string(f.m.trouble)))
@@ -91,9 +95,13 @@ func (f *frame) closed() {
 	if at := f.m.facts.today.ClosedAt(f.m.now.Time(), f.m.cfg.Zone); at != "" {
 		next.Detail = []phrase.Text{phrase.T("kiosk.closed_at", "Time", at)}
 	}
-	body := f.g.body(f.g.wide || !f.g.large)
+	arrivals := f.m.offersArrival()
+	if arrivals {
+		f.arrivalButton(screen.Item{})
+	}
+	body := f.g.body(f.g.wide || !f.g.large || arrivals)
 	next.Rect = body
-	if f.g.short && f.g.large { // no room for the week
+	if f.g.large && (f.g.short || arrivals) { // no room for the week
 		f.add(next)
 		return
 	}

@@ -28,6 +28,8 @@ type Model struct {
 	pending           pending   // a ticket that was asked for and not answered
 	abandonedRequests []pending // earlier requests, abandoned before their answer
 	last              touch
+	misses            misses
+	arrivedOffline    []appointment // today's, that got an offline ticket here
 
 	settings   Settings
 	started    queue.Moment
@@ -60,9 +62,10 @@ type visit struct {
 	refused queue.Code
 	ticket  ticket
 
-	voice  voice
-	lookup lookup
-	staff  staff
+	arrival arrival
+	voice   voice
+	lookup  lookup
+	staff   staff
 
 	signed      page // whose film is shown
 	signedTitle phrase.Text
@@ -85,6 +88,9 @@ const (
 	pageMute    page = "mute"  // it cannot speak
 	pagePlace   page = "place" // of a scanned ticket
 	pageFilm    page = "film"
+
+	pageCode        page = "code"        // of an appointment
+	pageAppointment page = "appointment" // why a code gives no ticket now
 )
 
 // excursion reports whether a page opens from others, and returns there.
@@ -104,6 +110,9 @@ type pending struct {
 	left   bool // the person did not wait
 	sent   bool // the office was asked
 
+	code        string // of the appointment, if it is for one
+	appointment appointment
+
 	offline, offlineRefused bool               // an offline number was requested; was refused
 	heard                   queue.TicketIssued // the office's answer, if it arrived meanwhile
 }
@@ -122,6 +131,8 @@ type ticket struct {
 	print   queue.PrintState
 	printed queue.Moment // when print last changed
 	offline bool         // issued offline, so its queue position is unknown
+	booked  queue.Moment // the time of its appointment, if any
+	onTime  bool         // it waits from that time
 }
 
 // spoken reports whether the hall will speak the ticket's call.
@@ -202,7 +213,7 @@ func (m *Model) at(now queue.Moment) {
 		m.started = m.now
 	}
 	if m.now < before {
-		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started} {
+		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started, &m.misses.last, &m.visit.arrival.scanned} {
 			*noted = min(*noted, m.now)
 		}
 	}

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -12,6 +13,7 @@ type cue struct {
 	welcome bool // how to use the kiosk
 	screen  bool // all of it, again
 	item    bool // the focused or explored one, again
+	stays   bool // the focus has moved, but the remarks say enough
 	quietly bool // speech ends without a goodbye
 	remarks []phrase.Text
 }
@@ -56,7 +58,7 @@ func describeChange(before, after Model) []Intent {
 		s.wholeScreen()
 	case it.On != old.On:
 		s.change(it)
-	case c.item || it.ID != before.pointedAt(was):
+	case c.item || it.ID != before.pointedAt(was) && !c.stays:
 		s.item(it)
 	}
 	interrupts := len(s.sentences) > 0
@@ -107,12 +109,30 @@ func (s *script) wholeScreen() {
 		s.ticket()
 	case string(pageVoice):
 		s.instructions()
+	case string(pageCode):
+		s.say(phrase.T("arrival.how"))
+		if a := s.m.visit.arrival; a.typed != "" {
+			s.say(a.spoken())
+		}
 	}
 	if it, ok := s.screen.Item(s.screen.Focus); ok {
 		s.item(it)
 	}
-	if _, offers := s.screen.Item(idFavour); offers && s.screen.Focus == idTake {
+	s.pointOut()
+}
+
+// pointOut names the controls that a listener would pass by unawares.
+func (s *script) pointOut() {
+	offers := func(id string) bool { _, there := s.screen.Item(id); return there }
+	switch focus := s.screen.Focus; {
+	case offers(idFavour) && focus == idTake:
 		s.say(phrase.T("speech.favour_before"))
+	case offers(idNeeds) && focus == idTake && s.m.arriving():
+		s.say(phrase.T("arrival.needs_before"))
+	case offers(idOrdinary) && focus == idBack:
+		s.say(phrase.T("arrival.ordinary_next"))
+	case offers(idArrive) && strings.HasPrefix(focus, tilePrefix):
+		s.say(phrase.T("arrival.after_services"))
 	}
 }
 

@@ -32,7 +32,7 @@ func (f *frame) needsButton() block {
 
 // needs builds the page of needs, from which the ticket can be taken directly.
 func (f *frame) needs() {
-	e, _ := find(f.m.menu(), f.m.visit.service)
+	e, _ := f.m.service()
 	l := list{title: phrase.T("kiosk.needs_title"), back: backButton(), on: f.takeButton(e)}
 	for _, n := range f.m.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)

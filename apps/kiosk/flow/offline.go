@@ -93,6 +93,9 @@ func (m *Model) offlineIssued(o OfflineIssued) []Intent {
 	if !ok {
 		return nil
 	}
+	if p.code != "" {
+		m.noteOfflineArrival(p.appointment, o)
+	}
 	return m.deliverTicket(p, ticket{
 		id: o.Ticket, number: o.Number, entry: p.entry, favour: p.favour, issued: o.At,
 		print: queue.PrintQueued, printed: m.now, offline: true,

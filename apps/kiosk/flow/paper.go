@@ -33,6 +33,9 @@ func (m Model) printout(t ticket, lang string) Printout {
 	if t.favour || !t.entry.served && t.ahead == 0 { // the count would mislead
 		f.Ahead = phrase.Text{}
 	}
+	if f.Note = m.lostHour(t); t.onTime {
+		f.Ahead, f.Wait = m.bookedCall(t.booked, t.issued)
+	}
 	if t.offline {
 		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), phrase.Text{}
 	} else if instead := t.instead(); !instead.Empty() {
@@ -43,7 +46,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 	if !m.hasStatusPage(t) {
 		f.ScanHint, f.Address, f.CodeHint, f.Code = phrase.Text{}, "", phrase.Text{}, ""
 	}
-	if t.favour {
+	if t.favour && !t.onTime {
 		f.Priority = phrase.T("kiosk.favour_short")
 	}
 	return f
@@ -72,7 +75,7 @@ func (f Printout) Words() pages.Ticket {
 	}
 	words := pages.Ticket{
 		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
-		Ahead: say(f.Ahead), Wait: say(f.Wait),
+		Ahead: say(f.Ahead), Wait: say(f.Wait), Note: say(f.Note),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,
 		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + phrase.Clock(f.Issued), Large: f.Large,
 	}

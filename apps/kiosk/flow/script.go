@@ -129,6 +129,10 @@ func (s *script) item(it screen.Item) {
 	switch {
 	case it.Role == screen.Picture || it.Role == screen.Timer || it.Role == screen.Film:
 		s.say(it.Alt)
+	case it.ID == idTyped:
+		s.say(s.m.visit.arrival.spoken())
+	case strings.HasPrefix(it.ID, codePrefix): // its place among the digits would sound like more digits
+		s.say(it.Label, phrase.T("speech.button"))
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.spoken():
 		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
 	case it.Private && !s.m.confides() && !it.Role.Operable():

@@ -107,6 +107,11 @@ var unspeakable = regexp.MustCompile(`[0-9{}_<>]|\b[a-z]+\.[a-z]+\b`)
 func TestEveryKeyIsAnswered(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		k := listening()
+		if rapid.Bool().Draw(t, "appointment") {
+			k.Office = kiosktest.Booked()
+			k.TellEvents()
+			k.Choose("arrive")
+		}
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			if rapid.IntRange(0, 4).Draw(t, "office") == 0 {
 				k.Settle()

@@ -110,7 +110,12 @@ func (f *frame) going(t ticket, width float32) []block {
 		}
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "door", Label: label, Detail: where}, width))
 	}
+	if why := f.m.lostHour(t); !why.Empty() && !f.g.large { // large text has said it on the screen before
+		list = append(list, f.notice(screen.Item{ID: "arrival", Glyph: "calendar", Label: why}, width))
+	}
 	switch wait := t.entry.waits(t.wait); {
+	case t.onTime:
+		return append(list, f.bookedHour(t.booked, width))
 	case t.offline:
 		return append(list, f.notice(offlineNote(), width))
 	case f.g.large && !t.favour:

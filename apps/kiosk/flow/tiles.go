@@ -47,7 +47,8 @@ func (m Model) groupName() (string, bool) {
 // are shown in parts, and a button leads to the next part.
 func (f *frame) place(entries []entry) {
 	deeper := f.page == pageGroup
-	body := f.g.body(deeper)
+	arrivals := !deeper && f.m.offersArrival()
+	body := f.g.body(deeper || arrivals)
 	cols := 1
 	if f.g.wide && len(entries) > 1 && !f.g.large {
 		cols = 2
@@ -69,7 +70,12 @@ func (f *frame) place(entries []entry) {
 	if deeper {
 		back = backButton()
 	}
-	f.actions(pagingButtons(leaf, leaves, back, screen.Item{}))
+	back, on := pagingButtons(leaf, leaves, back, screen.Item{})
+	if arrivals && leaf == 0 {
+		f.arrivalButton(on)
+	} else {
+		f.actions(back, on)
+	}
 }
 
 // leastTile returns the tile height needed by the page's longest name, at least 20 mm.
@@ -187,6 +193,5 @@ func (m Model) reason(e entry) phrase.Text {
 
 // later returns a service's hours and reports whether it opens later today.
 func (m Model) later(e entry) (from, to string, later bool) {
-	wall := func(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
-	return wall(e.opens), wall(e.closes), e.opens < e.closes && m.now < e.opens
+	return m.clock(e.opens), m.clock(e.closes), e.opens < e.closes && m.now < e.opens
 }

@@ -28,13 +28,19 @@ const (
 	idSign     = "sign"
 	idSilence  = "voice:off"
 	idAloud    = "voice:aloud"
+	idArrive   = "arrive"
+	idErase    = "erase"
+	idCheck    = "check"
+	idOrdinary = "ordinary"
+	idTyped    = "typed" // no control
 
 	tilePrefix  = "tile:"
 	langPrefix  = "lang:"
 	needPrefix  = "need:"
 	voicePrefix = "voice:" // and a key
 	staffPrefix = "staff:"
-	digitPrefix = "digit:"
+	digitPrefix = "digit:" // of the PIN
+	codePrefix  = "code:"  // and a digit
 )
 
 // touchedItem handles a touch. IDs that the current screen does not offer are ignored.
@@ -159,13 +165,31 @@ func (m *Model) actOnKind(id string, newID queue.TicketID) []Intent {
 		m.visit.toggleNeed(queue.Need(name))
 	case voicePrefix:
 		m.adjust(Key(name))
+	case codePrefix:
+		m.typeCode(name)
 	case staffPrefix:
 		return m.staffAction(name)
 	case digitPrefix:
 		m.last = touch{} // a PIN may have the same digit twice
 		return m.typeDigit(name, string(newID))
+	default:
+		m.actOnArrival(id)
 	}
 	return nil
+}
+
+// actOnArrival activates a button that only people with an appointment use.
+func (m *Model) actOnArrival(id string) {
+	switch id {
+	case idArrive:
+		m.openCode("")
+	case idErase:
+		m.eraseDigit()
+	case idCheck:
+		m.submitTyped()
+	case idOrdinary:
+		m.queueInstead()
+	}
 }
 
 // leafThrough shows another part of a page that does not fit on one screen.
@@ -208,6 +232,9 @@ func (m *Model) choose(tile string) {
 func (m *Model) back() {
 	v := &m.visit
 	switch v.part = 0; {
+	case v.page == pageCode || v.page == pageAppointment || v.page == pageBefore && m.arriving():
+		m.leaveArrival()
+		return
 	case v.page == pageBefore || v.page == pageWhy:
 		v.service, v.favour, v.needs = "", false, nil
 	case v.page == pageGroup:

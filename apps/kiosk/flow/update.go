@@ -14,9 +14,11 @@ func Update(before Model, msg Msg) (Model, []Intent) {
 	m.checkHold()
 	m.passTime()
 	do = append(do, m.takeOffline()...)
+	refresh := m.checkCode()
 	m.refreshForecast()
 	do = append(do, m.reportSpeech()...)
 	do = append(do, narrate(before, m)...)
+	do = append(do, refresh...)
 	if m.film() != before.film() {
 		do = append(do, PlayFilm{m.film()})
 	}
@@ -118,6 +120,8 @@ func (m *Model) news(n feed.News) []Intent {
 	m.forecasts = m.forecasts.Update(q, m.now, m.showsWait() || n.Jump)
 	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, m.forecasts.Forecast(), m.cfg.Kiosk)
 	m.facts.level, m.facts.mute = max(1, n.State.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
+	m.facts.books, m.facts.appointments = takesAppointments(n.State), appointmentsOn(n.State, m.now)
+	m.findAppointment(n.State)
 	m.lookUp(q)
 	var do []Intent
 	for _, event := range n.Events {
@@ -125,7 +129,7 @@ func (m *Model) news(n feed.News) []Intent {
 	}
 	if t, ok := q.Ticket(m.pending.id); n.Jump && ok {
 		e, _ := find(m.menu(), t.Service)
-		do = append(do, m.issued(queue.TicketIssued{Ticket: t.ID, Number: t.Number(), At: t.Issued, Ahead: q.Ahead(t.ID, m.now), Wait: e.expected(t.Class.Favoured())})...)
+		do = append(do, m.issued(queue.TicketIssued{Ticket: t.ID, Number: t.Number(), Class: t.Class, At: t.Issued, Ahead: q.Ahead(t.ID, m.now), Wait: e.expected(t.Class.Favoured())})...)
 	}
 	m.staleChoice()
 	return do
@@ -146,7 +150,7 @@ func (m *Model) event(q *queue.State, event queue.Event) []Intent {
 // staleChoice returns to the first page if a new plan has removed the visit's service or group.
 func (m *Model) staleChoice() {
 	v := &m.visit
-	_, known := find(m.menu(), v.service)
+	_, known := m.service()
 	lost := (v.page == pageBefore || v.page == pageWhy || v.page == pageNeeds) && !known
 	if _, ok := m.group(); lost || v.page == pageGroup && !ok {
 		m.home()
@@ -168,7 +172,7 @@ func (m *Model) contact(c feed.Contact) {
 // kept reports whether the page must stay regardless of the office's state.
 func (m Model) kept() bool {
 	p := m.visit.page
-	return p == pageTicket || p == pageIssuing || p == pageSorry || p.forStaff() || p.excursion() && p != pageHelp
+	return p == pageTicket || p == pageIssuing || p == pageSorry || p == pageAppointment || p.forStaff() || p.excursion() && p != pageHelp
 }
 
 // passTime applies the print and idle timeouts.

@@ -2,6 +2,7 @@ package flow_test
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 	"time"
 
@@ -10,6 +11,8 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -19,16 +22,17 @@ import (
 func TestRandomWalks(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		machine := rapid.SampledFrom(kiosktest.Machines()).Draw(t, "machine")
-		k := kiosktest.NewKiosk(machine.Config, kiosktest.Office())
+		k := kiosktest.NewKiosk(machine.Config, anyOffice(t))
 		visits := 1
 		for range rapid.IntRange(1, 60).Draw(t, "steps") {
 			before := k.Screen().Name
+			scanned := maybeScan(t, k)
 			step(t, k)
 			s := k.Screen()
 			if s.Title.Empty() || len(s.Items) == 0 {
 				t.Fatalf("nothing to see after %s", before)
 			}
-			if s.Name == "start" && before != "start" {
+			if s.Name == "start" && before != "start" || scanned {
 				visits++
 			}
 			if n := len(asked(k)); n > visits {
@@ -39,6 +43,9 @@ func TestRandomWalks(t *testing.T) {
 		k.Settle()
 		if done := len(k.Prints) + len(sent[queue.PrintFailed](k)); done < len(sent[queue.IssueTicket](k)) {
 			t.Fatalf("%d tickets, %d printed or reported", len(sent[queue.IssueTicket](k)), done)
+		}
+		if arrived, printed := arrivals(k); printed != arrived {
+			t.Fatalf("%d appointments became tickets, %d were printed or reported", arrived, printed)
 		}
 		k.Wait(90 * time.Second)
 		fresh := kiosktest.NewKiosk(machine.Config, k.Office)
@@ -55,10 +62,51 @@ func asked(k *kiosktest.Kiosk) map[queue.TicketID]bool {
 	for _, c := range sent[queue.IssueTicket](k) {
 		ids[c.Ticket] = true
 	}
+	for _, c := range sent[booking.Arrive](k) {
+		ids[c.Ticket] = true
+	}
 	for _, i := range k.Offline {
 		ids[i.Ask.Ticket] = true
 	}
 	return ids
+}
+
+// arrivals counts the tickets of appointments, and those of them that were printed or reported.
+func arrivals(k *kiosktest.Kiosk) (arrived, printed int) {
+	for _, b := range k.Office.Bookings.Bookings {
+		if b.Phase != booking.Arrived {
+			continue
+		}
+		arrived++
+		if slices.ContainsFunc(k.Prints, func(p flow.PrintTicket) bool { return p.Ticket == b.Ticket }) ||
+			slices.ContainsFunc(sent[queue.PrintFailed](k), func(c queue.PrintFailed) bool { return c.Ticket == b.Ticket }) {
+			printed++
+		}
+	}
+	return arrived, printed
+}
+
+func anyOffice(t *rapid.T) *office.State {
+	if rapid.Bool().Draw(t, "appointments") {
+		return kiosktest.Booked()
+	}
+	return kiosktest.Office()
+}
+
+// maybeScan sometimes scans an appointment's code, which begins a visit and must send nothing.
+func maybeScan(t *rapid.T, k *kiosktest.Kiosk) bool {
+	if k.Code(kiosktest.OnTime) == "" || rapid.IntRange(0, 5).Draw(t, "scans") != 0 {
+		return false
+	}
+	before := len(asked(k))
+	k.ScanCode(rapid.SampledFrom([]booking.Token{kiosktest.OnTime, kiosktest.Late, kiosktest.TooEarly, kiosktest.Cancelled, "none"}).Draw(t, "code"))
+	if len(asked(k)) != before {
+		t.Fatal("a scan took a ticket")
+	}
+	if rapid.Bool().Draw(t, "takes") {
+		k.Touch("take")
+	}
+	return true
 }
 
 // step performs one random step. Touches can come at any speed.

@@ -96,8 +96,10 @@ func copies(build func() *office.State) func() *office.State {
 	return func() *office.State { return officetest.Copy(original()) }
 }
 
-func busy() *office.State {
-	s := Early()
+func busy() *office.State { return crowd(Early()) }
+
+// crowd lets people take tickets.
+func crowd(s *office.State) *office.State {
 	wait := map[plan.ServiceID]int{"dowody": 5, "usc": 2, "podatki": 7, "geodezja": 2, "drogi": 1}
 	no := 0
 	for _, service := range s.Queue.Plan.Services {
@@ -115,9 +117,13 @@ func Early() *office.State { return EarlyIn(Plan()) }
 // EarlyIn is like Early for the given plan.
 func EarlyIn(p plan.Plan) *office.State {
 	s := office.New()
-	day := time.Date(2026, time.November, 24, 0, 0, 0, 0, Zone)
 	Do(s, queue.AdoptPlan{Plan: p}, Morning-3_600_000)
-	Do(s, queue.OpenDay{Date: "2026-11-24", Opens: queue.At(day.Add(8 * time.Hour)), Closes: queue.At(day.Add(16 * time.Hour))}, Morning-3_500_000)
+	return openIn(s)
+}
+
+// openIn opens the day, and seats the clerks.
+func openIn(s *office.State) *office.State {
+	Do(s, queue.OpenDay{Date: "2026-11-24", Opens: At(8, 0), Closes: At(16, 0)}, Morning-3_500_000)
 	for _, d := range s.Queue.Plan.Desks {
 		Do(s, queue.TakeDesk{Desk: d.ID, Clerk: "clerk " + string(d.ID)}, Morning-3_000_000)
 	}

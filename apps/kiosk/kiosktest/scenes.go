@@ -21,7 +21,7 @@ type Scene struct {
 
 // Scenes returns all kiosk screens and their visually distinct variants.
 func Scenes() []Scene {
-	return []Scene{
+	return append([]Scene{
 		{"start", "start", func(*Kiosk) {}},
 		{"group", "group", func(k *Kiosk) { k.find("tile:5") }},
 		{"before", "before", func(k *Kiosk) { k.find("tile:0") }},
@@ -162,7 +162,7 @@ func Scenes() []Scene {
 			k.find("staff:teach")
 		}},
 		{"touch-test", "touch-test", func(k *Kiosk) { k.staffPage("touch") }},
-	}
+	}, arrivalScenes()...)
 }
 
 // Play returns a new kiosk at the scene, with the language and modes selected first.

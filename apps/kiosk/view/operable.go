@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"okienko/apps/kiosk/flow"
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -70,6 +71,9 @@ func (p *buttonPiece) show(v *View, it screen.Item) {
 	if it.Primary {
 		view.Kind = widgets.Primary
 		most = max(most*1.2, it.Rect.H*0.3)
+	}
+	if it.Value == flow.Prominent {
+		most = max(most, min(it.Rect.H, it.Rect.W)*0.48)
 	}
 	if it.Value == screen.IconSuffices && typeset.Width(view.Label, most)+most*3.6 > it.Rect.W {
 		view.Label = ""

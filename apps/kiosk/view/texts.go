@@ -40,6 +40,9 @@ func (p *factPiece) show(v *View, it screen.Item) {
 	switch {
 	case it.Role == screen.Caption:
 		view.Size, view.Quiet = text*1.8, text*1.15
+		if it.Value == flow.Prominent {
+			view.Size = max(view.Size, min(it.Rect.H*0.4, it.Rect.W/8))
+		}
 		last := len(it.Detail) - 1
 		view.Caption, view.Text = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
 		view.Caption = strings.ReplaceAll(view.Caption, ". ", ".\n") // one instruction per line

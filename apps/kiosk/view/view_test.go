@@ -14,6 +14,7 @@ import (
 	zxing "github.com/makiuchi-d/gozxing/qrcode"
 
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/ticket"
 	"okienko/office/queue"
 	"okienko/test/golden"
 	"okienko/widgets"
@@ -176,11 +177,7 @@ func TestCodeIsRead(t *testing.T) {
 		for _, m := range kiosktest.Machines() {
 			k := scene("ticket").Play(m.Config, "pl", modes...)
 			_, c := onCanvas(k)
-			bits, err := gozxing.NewBinaryBitmapFromImage(golden.Paint(c))
-			if err != nil {
-				t.Fatal(err)
-			}
-			read, err := zxing.NewQRCodeReader().Decode(bits, map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true})
+			read, err := decode(golden.Paint(c))
 			if m.Name == "1024x768" { // 15 inches: the code is on the paper only
 				if err == nil {
 					t.Errorf("%s %v: a code takes the room of the directions", m.Name, modes)
@@ -191,10 +188,51 @@ func TestCodeIsRead(t *testing.T) {
 				t.Errorf("%s %v: %v", m.Name, modes, err)
 				continue
 			}
-			if want := kiosktest.Plan().StatusAddress + queue.StatusCode(k.Prints[0].Ticket); read.GetText() != want {
-				t.Errorf("the code says %q", read.GetText())
+			if want := kiosktest.Plan().StatusAddress + queue.StatusCode(k.Prints[0].Ticket); read != want {
+				t.Errorf("the code says %q", read)
 			}
 		}
+	}
+}
+
+func decode(picture image.Image) (string, error) {
+	bits, err := gozxing.NewBinaryBitmapFromImage(picture)
+	if err != nil {
+		return "", err
+	}
+	read, err := zxing.NewQRCodeReader().Decode(bits, map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true})
+	if err != nil {
+		return "", err
+	}
+	return read.GetText(), nil
+}
+
+func TestPaperAndScreenLeadToTheTicketsPage(t *testing.T) {
+	for _, address := range []string{"https://kolejka.lesznowola.pl/t/", ""} {
+		k := kiosktest.NewKiosk(machine("768x1366").Config, kiosktest.Booked())
+		k.Office.Queue.Plan.StatusAddress = address
+		k.ScanCode(kiosktest.OnTime)
+		k.Touch("take")
+		k.Settle()
+		want, paper := "", ticket.Content(k.Prints[0].Printout.Words())
+		if address != "" {
+			want = k.Office.Queue.Plan.WebAddress() + "t/" + queue.StatusCode(k.Prints[0].Ticket)
+		}
+		_, c := onCanvas(k)
+		for name, picture := range map[string]image.Image{
+			"screen": golden.Paint(c), "80 mm": ticket.Draw(paper, ticket.Head80).Image(), "58 mm": ticket.Draw(paper, ticket.Head58).Image(),
+		} {
+			if got, err := decode(picture); got != want {
+				t.Errorf("%s: the code says %q, want %q: %v", name, got, want, err)
+			}
+		}
+	}
+}
+
+func TestPaperOfAppointments(t *testing.T) {
+	for name, lang := range map[string]string{"ticket-booked": "pl", "ticket-late": "uk", "ticket-booked-offline": "en"} {
+		k := scene(name).Play(machine("1080x1920").Config, lang)
+		golden.Picture(t, "paper-"+name+"-"+lang, ticket.Draw(ticket.Content(k.Prints[0].Printout.Words()), ticket.Head58).Image())
 	}
 }
 

@@ -1,0 +1,382 @@
+package flow_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/keypad"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+func bookedKiosk() *kiosktest.Kiosk { return kiosktest.NewKiosk(panel, kiosktest.Booked()) }
+
+// written returns all text on the screen, in English.
+func written(k *kiosktest.Kiosk) string {
+	var all []string
+	for _, it := range k.Screen().Items {
+		for _, text := range append([]phrase.Text{it.Label}, it.Detail...) {
+			all = append(all, i18n.Say("en", text))
+		}
+	}
+	return strings.Join(all, "|")
+}
+
+func reads(t *testing.T, k *kiosktest.Kiosk, page string, texts ...string) {
+	t.Helper()
+	shows(t, k, page)
+	for _, want := range texts {
+		if got := written(k); !strings.Contains(got, want) {
+			t.Errorf("%q is not in %s", want, got)
+		}
+	}
+}
+
+func offers(k *kiosktest.Kiosk, id string) bool {
+	_, there := k.Screen().Item(id)
+	return there
+}
+
+// checkIn takes the ticket that the screen offers, and returns it and its paper in English.
+func checkIn(t *testing.T, k *kiosktest.Kiosk) (queue.Ticket, string) {
+	t.Helper()
+	k.Touch("take")
+	k.Settle()
+	if len(k.Prints) != 1 {
+		t.Fatalf("%d tickets were printed; the screen says %s", len(k.Prints), written(k))
+	}
+	ticket, _ := k.Office.Queue.Ticket(k.Prints[0].Ticket)
+	return ticket, paperOf(k.Prints[0])
+}
+
+func paperOf(p flow.PrintTicket) string {
+	p.Printout.Lang = "en"
+	return fmt.Sprint(p.Printout.Words())
+}
+
+func jumpTo(k *kiosktest.Kiosk, at queue.Moment) {
+	k.Now = at
+	k.TellEvents()
+}
+
+func TestOnlyAnOfficeWithAppointmentsAsksForThem(t *testing.T) {
+	k := newKiosk()
+	if offers(k, "arrive") {
+		t.Error("an office without appointments has the button")
+	}
+	k.Tell(flow.Scanned{Text: booking.ScanText("123456"), Now: k.Now})
+	shows(t, k, "place")
+
+	k = bookedKiosk()
+	k.Office.Queue.Plan.Appointments = nil
+	if k.TellEvents(); !offers(k, "arrive") {
+		t.Error("the offers have ended, and those who booked before cannot arrive")
+	}
+}
+
+func TestAScannedAppointmentKeepsItsHourLanguageAndNeeds(t *testing.T) {
+	o := kiosktest.BookedIn(kiosktest.Plan(), "uk")
+	kiosktest.Do(o, queue.OpenDay{Date: "2026-11-24", Opens: kiosktest.At(8, 0), Closes: kiosktest.At(16, 0)}, kiosktest.At(7, 40))
+	k := kiosktest.NewKiosk(panel, o)
+	k.Touch("tile:2") // left by the last person
+	k.ScanCode(kiosktest.OnTime)
+	reads(t, k, "before", "today at 10:00")
+	if len(k.Sent) > 0 || offers(k, "favour") {
+		t.Errorf("a scan alone sent %v, or priority is offered in vain", k.Sent)
+	}
+	k.Touch("needs")
+	k.Touch("need:hearing_loop")
+	k.Wait(5 * time.Second)
+	k.ScanCode(kiosktest.OnTime) // the phone has passed the scanner again
+	ticket, paper := checkIn(t, k)
+	if ticket.Class != queue.Booked || ticket.Lang != "uk" || !slices.Equal(ticket.Needs, []queue.Need{queue.HearingLoop}) {
+		t.Errorf("the ticket is %+v", ticket)
+	}
+	reads(t, k, "ticket", "today at 10:00")
+	if !strings.Contains(paper, "Appointment at 10:00") || offers(k, "wait") || offers(k, "ahead") || strings.Contains(paper, "Priority") {
+		t.Errorf("the paper says %s, and the screen %s", paper, written(k))
+	}
+
+	k.Tell(flow.PrintDone{Ticket: ticket.ID, Err: "paper-jam"})
+	k.Settle()
+	k.Wait(time.Minute)
+	k.TellEvents(kiosktest.Do(o, queue.PrintAgain{Ticket: ticket.ID, Place: "k1"}, k.Now)...)
+	if again := paperOf(k.Prints[1]); again != paper {
+		t.Errorf("a clerk's reprint says %s, the first %s", again, paper)
+	}
+}
+
+func TestACodeIsTouchedAndCorrected(t *testing.T) {
+	k := bookedKiosk()
+	code := k.Code(kiosktest.OnTime)
+	k.Touch("lang:en")
+	k.Enter(code[:5])
+	k.Touch("check")
+	reads(t, k, "code", "The code has six digits")
+	k.Touch("code:" + string('0'+(code[5]-'0'+1)%10))
+	k.Touch("code:7") // a seventh digit
+	k.Touch("check")
+	reads(t, k, "appointment", "Unknown code")
+	for _, id := range []string{"back", "erase", "code:" + code[5:], "check"} {
+		k.Touch(id)
+	}
+	if ticket, _ := checkIn(t, k); ticket.Booked != kiosktest.At(10, 0) || ticket.Lang != "en" {
+		t.Errorf("the ticket is %+v", ticket)
+	}
+}
+
+func TestACodeIsTypedInSilence(t *testing.T) {
+	for row, erase := range map[string]keypad.Stroke{"": "BackSpace", "KP": "KP*"} {
+		k := bookedKiosk()
+		k.InstallVoices(languages...)
+		k.Touch("arrive")
+		for i, d := range "0" + k.Code(kiosktest.OnTime) {
+			if k.Strike(keypad.Stroke(row + string(d))); i == 0 {
+				k.Strike(erase)
+			}
+		}
+		k.Strike("KP_Enter")
+		reads(t, k, "before", "today at 10:00")
+		if heard := k.Heard(); heard != "" {
+			t.Errorf("everybody hears %q", heard)
+		}
+	}
+}
+
+func TestDigitsTypedAsFastAsAScanCount(t *testing.T) {
+	k := bookedKiosk()
+	k.Touch("arrive")
+	k.Tell(flow.Scanned{Text: "481", Now: k.Now})
+	reads(t, k, "code", "4 8 1 · _ _ _")
+}
+
+func TestATaughtNumberPadStillMovesTheFocus(t *testing.T) {
+	cfg := panel
+	cfg.Settings.Keys = keypad.Layout{"KP2": flow.Next, "KP5": flow.Select}
+	k := kiosktest.NewKiosk(cfg, kiosktest.Booked())
+	k.Choose("arrive")
+	for _, s := range []keypad.Stroke{"KP2", "KP2", "KP5"} {
+		k.Strike(s)
+	}
+	reads(t, k, "code", "3 _ _ · _ _ _")
+}
+
+func TestCodesThatGiveNoTicketNow(t *testing.T) {
+	for token, want := range map[booking.Token]string{
+		kiosktest.TooEarly:  "Come back for your ticket from 12:30.|Your appointment is today at 13:00.",
+		kiosktest.Tomorrow:  "tomorrow at 11:00",
+		kiosktest.Friday:    "Friday, 27 November, at 11:30",
+		kiosktest.Cancelled: "was cancelled",
+	} {
+		k := bookedKiosk()
+		k.Touch("lang:en")
+		k.Enter(k.Code(token))
+		k.Touch("check")
+		reads(t, k, "appointment", want)
+		before, _ := k.Office.Bookings.Booking(token.ID())
+		k.Touch("ordinary")
+		ticket, paper := checkIn(t, k)
+		after, _ := k.Office.Bookings.Booking(token.ID())
+		if ticket.Class != queue.Ordinary || ticket.Service != "dowody" || after.Phase != before.Phase || strings.Contains(paper, "It is past") {
+			t.Errorf("%s: the ticket is %+v, the booking %s, the paper %s", token, ticket, after.Phase, paper)
+		}
+	}
+}
+
+func TestSomebodyLateJoinsTheQueue(t *testing.T) {
+	for _, class := range []queue.Class{queue.Ordinary, queue.Preferential} {
+		k := bookedKiosk()
+		k.ScanCode(kiosktest.Late)
+		reads(t, k, "before", "Your appointment was at 9:15", "5 people")
+		if class == queue.Preferential {
+			k.Touch("favour")
+		}
+		ticket, paper := checkIn(t, k)
+		reads(t, k, "ticket", "It is past 9:15")
+		if ticket.Class != class || ticket.Source != queue.FromBooking || !strings.Contains(paper, "It is past 9:15") {
+			t.Errorf("the ticket is %+v, the paper %s", ticket, paper)
+		}
+	}
+}
+
+func TestSomebodyLateIsNotLostAfterHours(t *testing.T) {
+	k := bookedKiosk()
+	jumpTo(k, kiosktest.At(16, 2))
+	shows(t, k, "closed")
+	k.Enter(k.Code(kiosktest.TooEarly))
+	k.Touch("check")
+	k.Touch("needs")
+	if _, paper := checkIn(t, k); !strings.Contains(paper, "Ahead of you: 5") || strings.Contains(paper, "shortly") {
+		t.Errorf("the paper says %s", paper)
+	}
+
+	k.TellEvents(kiosktest.Do(k.Office, queue.CloseDay{}, k.Now)...)
+	if k.Wait(time.Minute); offers(k, "arrive") {
+		t.Error("the day is closed, and the button is still there")
+	}
+	k.ScanCode(kiosktest.Late)
+	reads(t, k, "appointment", "We have closed for today")
+}
+
+func TestTheFirstAppointmentArrivesBeforeOpening(t *testing.T) {
+	k := kiosktest.NewKiosk(panel, kiosktest.BookedIn(kiosktest.Plan(), "pl"))
+	jumpTo(k, kiosktest.At(7, 39).Add(50*time.Second))
+	k.ScanCode(kiosktest.First)
+	reads(t, k, "appointment", "shortly before we open", "today at 8:00")
+	k.Wait(10 * time.Second)
+	k.TellEvents(kiosktest.Do(k.Office, queue.OpenDay{Date: "2026-11-24", Opens: kiosktest.At(8, 0), Closes: kiosktest.At(16, 0)}, k.Now)...)
+	if ticket, _ := checkIn(t, k); ticket.Class != queue.Booked {
+		t.Errorf("the ticket is %+v", ticket)
+	}
+}
+
+func TestAnAppointmentGivesOneTicket(t *testing.T) {
+	k := bookedKiosk()
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("take")
+	k.Tap("take")
+	k.ScanCode(kiosktest.OnTime)
+	k.Settle()
+	for range 4 { // the phone lies under the scanner
+		k.Wait(time.Second)
+		k.ScanCode(kiosktest.OnTime)
+	}
+	shows(t, k, "ticket")
+	if n := len(sent[booking.Arrive](k)); n != 1 {
+		t.Errorf("it arrived %d times", n)
+	}
+
+	k = kiosktest.NewKiosk(panel, k.Office) // after a crash
+	k.ScanCode(kiosktest.OnTime)
+	reads(t, k, "appointment", "You are B006 already", "Ahead of you: 5", "Appointment at 10:00")
+	if offers(k, "take") || offers(k, "ordinary") {
+		t.Error("a second ticket is offered")
+	}
+}
+
+func TestAnAppointmentChangesWhileItIsOnTheScreen(t *testing.T) {
+	k := bookedKiosk()
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("take")
+	kiosktest.Do(k.Office, booking.Arrive{Code: k.Code(kiosktest.OnTime), Ticket: kiosktest.ID(700), Place: "d2"}, k.Now)
+	k.Settle()
+	reads(t, k, "appointment", "You are B006 already")
+
+	k.ScanCode(kiosktest.Wedding)
+	k.TellEvents(kiosktest.Do(k.Office, booking.Cancel{Booking: kiosktest.Wedding.ID()}, k.Now)...)
+	reads(t, k, "appointment", "was cancelled")
+}
+
+func TestAnAppointmentInAnotherBuilding(t *testing.T) {
+	k := bookedKiosk()
+	k.MoveRegistry()
+	k.ScanCode(kiosktest.Wedding)
+	reads(t, k, "appointment", "Another building", "Pałac Ślubów", "today at 10:00")
+
+	k.Office.Queue.Plan.Kiosks = k.Office.Queue.Plan.Kiosks[:1]
+	k.TellEvents()
+	if _, paper := checkIn(t, k); !strings.Contains(paper, "Pałac Ślubów") {
+		t.Errorf("that building has no kiosk, and the paper says %s", paper)
+	}
+}
+
+func TestGuessingIsSlowedDown(t *testing.T) {
+	k := bookedKiosk()
+	answeredIn := func(code string) time.Duration {
+		began := k.Now
+		k.Tell(flow.Scanned{Text: booking.ScanText(code), Now: k.Now})
+		for strings.Contains(written(k), "We are checking") {
+			k.Wait(time.Second)
+		}
+		return k.Now.Since(began) / time.Second
+	}
+	var waits []time.Duration
+	for n := range 7 {
+		waits = append(waits, answeredIn(fmt.Sprintf("%06d", n)))
+		k.TellEvents()
+	}
+	waits = append(waits, answeredIn(k.Code(kiosktest.OnTime)))
+	shows(t, k, "before")
+	k.Wait(3 * time.Minute)
+	waits = append(waits, answeredIn("000008"), answeredIn("000009"))
+	if want := []time.Duration{0, 0, 0, 5, 10, 15, 15, 15, 0, 0}; !slices.Equal(waits, want) {
+		t.Errorf("the answers took %d seconds, want %d", waits, want)
+	}
+}
+
+func TestArrivingWithoutContact(t *testing.T) {
+	k := bookedKiosk()
+	k.Numbers(5, "B")
+	k.Tell(feed.Contact{})
+	for token, want := range map[booking.Token]string{
+		kiosktest.TooEarly: "from 12:30", kiosktest.Cancelled: "was cancelled",
+		kiosktest.Friday: "take an ordinary ticket", kiosktest.Wedding: "member of staff",
+	} {
+		k.ScanCode(token)
+		reads(t, k, "appointment", want)
+	}
+	k.ScanCode(kiosktest.OnTime)
+	reads(t, k, "before", "you get an ordinary ticket")
+	_, paper := checkIn(t, k)
+	if ask := k.Offline[0].Ask; ask.Service != "dowody" || ask.Class != queue.Ordinary || !strings.Contains(paper, "you booked for 10:00") {
+		t.Errorf("it asked for %+v, and the paper says %s", ask, paper)
+	}
+	for _, contact := range []bool{false, true} {
+		k.Tell(feed.Contact{Current: contact})
+		k.Wait(time.Minute)
+		k.ScanCode(kiosktest.OnTime)
+		reads(t, k, "appointment", "You are B950 already")
+	}
+}
+
+func TestAKioskThatStartedWithoutContactSendsAnAppointmentToTheStaff(t *testing.T) {
+	k := bookedKiosk()
+	k.Model = flow.New(panel)
+	k.Tell(feed.Contact{})
+	k.ScanCode(kiosktest.OnTime)
+	reads(t, k, "appointment", "member of staff")
+}
+
+func TestAnUnansweredArrivalGetsAnOfflineNumberForTheSameTicket(t *testing.T) {
+	k := bookedKiosk()
+	k.Numbers(5, "B")
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("take")
+	k.Wait(2 * time.Second)
+	k.Settle()
+	reads(t, k, "ticket", "B950")
+	if len(k.Prints) != 1 || k.Prints[0].Ticket != sent[booking.Arrive](k)[0].Ticket {
+		t.Errorf("it sent %+v and printed %+v", k.Sent, k.Prints)
+	}
+}
+
+func TestTheNextPersonFindsNoCode(t *testing.T) {
+	k := bookedKiosk()
+	k.Enter("4815")
+	k.Wait(41 * time.Second)
+	k.Touch("arrive")
+	reads(t, k, "code", "_ _ _ · _ _ _")
+
+	k.ScanCode(kiosktest.OnTime)
+	k.Wait(41 * time.Second)
+	k.Touch("tile:0")
+	if ticket, _ := checkIn(t, k); ticket.Source != queue.FromKiosk {
+		t.Errorf("the next person's ticket is %+v", ticket)
+	}
+}
+
+func TestTheButtonForAppointmentsIsOnTheFirstScreenInEveryMode(t *testing.T) {
+	for _, r := range everyScreen() {
+		if _, there := r.screen.Item("arrive"); there != (strings.HasSuffix(r.name, "start-booked") || strings.HasSuffix(r.name, "closed-booked")) {
+			t.Errorf("%s has the button: %v", r.name, there)
+		}
+	}
+}

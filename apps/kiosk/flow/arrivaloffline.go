@@ -1,0 +1,55 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// Without contact the kiosk recognises the day's codes as it last knew them, and gives an ordinary
+// offline ticket for the booked service.
+
+// takesAppointments reports whether anybody can have a code.
+func takesAppointments(s *office.State) bool {
+	return len(s.Queue.Plan.Appointments)+len(s.Bookings.Bookings) > 0
+}
+
+// appointmentsOn returns the appointments of a moment's date, by code.
+func appointmentsOn(s *office.State, now queue.Moment) map[string]appointment {
+	if len(s.Bookings.Bookings) == 0 {
+		return nil
+	}
+	phases := map[booking.Phase]outcome{booking.Booked: due, booking.Arrived: arrived, booking.Cancelled: cancelled}
+	all := make(map[string]appointment)
+	for _, b := range s.Bookings.On(s.Bookings.Zone.Date(now)) {
+		a := appointmentOf(&s.Queue, b)
+		if a.outcome = phases[b.Phase]; b.Code != "" {
+			all[b.Code] = a
+		}
+	}
+	return all
+}
+
+// recall answers a code from the last news.
+func (m Model) recall(code string) appointment {
+	a, known := m.facts.appointments[code]
+	service, exists := m.facts.plan.Service(a.entry.service)
+	if !known || !exists || m.date(a.at) != m.date(m.now) {
+		return appointment{outcome: unchecked}
+	}
+	a.entry = entryOf(&m.facts.plan, service)
+	if a.outcome == due && m.now < m.checkInOpens(a) {
+		a.outcome = tooEarly
+	}
+	return a
+}
+
+// noteOfflineArrival remembers an offline ticket, because the office will not link it to the
+// appointment, and a second scan must not give a second ticket.
+func (m *Model) noteOfflineArrival(a appointment, o OfflineIssued) {
+	a.outcome, a.ticket, a.number = arrived, o.Ticket, o.Number
+	today := slices.DeleteFunc(slices.Clone(m.arrivedOffline), func(old appointment) bool { return m.date(old.at) != m.date(a.at) })
+	m.arrivedOffline = append(today, a)
+}

@@ -1,0 +1,148 @@
+package flow
+
+import (
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// offersArrival reports whether the first screen has the button for appointments. It is there
+// outside the hours too, for the first appointment of the day and for somebody late for the last.
+func (m Model) offersArrival() bool { return m.facts.books && m.facts.day.Open }
+
+// arrivalButton adds that button: across the row, or in the place of Back if the row has another.
+func (f *frame) arrivalButton(other screen.Item) {
+	f.actions(button(idArrive, "calendar", "arrival.button"), other)
+	if other.ID == "" {
+		f.row[0].Rect, f.row[0].Value = f.g.nav, Prominent
+	}
+}
+
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.cfg.Zone)) }
+
+func (m Model) date(at queue.Moment) calendar.Date { return calendar.DateOf(at.Time(), m.cfg.Zone) }
+
+func (m Model) checkInOpens(a appointment) queue.Moment { return a.at.Add(-m.facts.plan.Rules.Early()) }
+
+// answer returns the title and the message for a code that gives no ticket now.
+func (m Model) answer() (phrase.Text, screen.Item) {
+	a := m.visit.arrival.appointment
+	today := phrase.T("arrival.is_today", "Time", m.clock(a.at))
+	where := whereTo(a.entry.where, m.visit.lang)
+	staff := append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
+	switch a.outcome {
+	case tooEarly:
+		return poster("arrival.early_title", "clock", phrase.T("arrival.come_back", "Time", m.clock(m.checkInOpens(a))), today)
+	case otherDay:
+		return poster("arrival.other_day_title", "calendar", m.laterDay(a.at), phrase.Words(a.entry.name.In(m.visit.lang)))
+	case elsewhere:
+		return poster("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere"), append(where, today)...)
+	case arrived:
+		return m.arrivedAlready()
+	case cancelled:
+		return poster("arrival.cancelled_title", "cross", phrase.T("arrival.cancelled"), phrase.T("arrival.book_again"))
+	case unknownCode:
+		return poster("arrival.unknown_title", "warning", phrase.T("arrival.unknown"), staff...)
+	case notServed:
+		return m.notServed(today, staff)
+	case unchecked, noNumber:
+		return m.withoutContact()
+	}
+	if m.delaysCheck() {
+		return poster("kiosk.moment", "clock", phrase.T("arrival.checking"), phrase.T("arrival.delayed"))
+	}
+	return poster("kiosk.moment", "clock", phrase.T("arrival.checking"))
+}
+
+func poster(title, icon string, says phrase.Text, more ...phrase.Text) (phrase.Text, screen.Item) {
+	return phrase.T(title), screen.Item{ID: "message", Glyph: icon, Label: says, Detail: more}
+}
+
+// laterDay says when an appointment after today is.
+func (m Model) laterDay(at queue.Moment) phrase.Text {
+	if m.date(at) == m.date(m.now).AddDays(1) {
+		return phrase.T("arrival.is_tomorrow", "Time", m.clock(at))
+	}
+	return phrase.T("arrival.is_on", "Date", i18n.ShortDate(m.visit.lang, at.Time().In(m.cfg.Zone)), "Time", m.clock(at))
+}
+
+// arrivedAlready names the appointment's ticket, and its place in the queue if that is known.
+func (m Model) arrivedAlready() (phrase.Text, screen.Item) {
+	note := screen.Item{ID: "message", Glyph: "people", Label: phrase.T("kiosk.until_called")}
+	if m.current && m.visit.lookup.number != "" {
+		_, note = m.standing()
+	}
+	return phrase.T("arrival.already", "Number", m.visit.arrival.number), note
+}
+
+func (m Model) notServed(today phrase.Text, staff []phrase.Text) (phrase.Text, screen.Item) {
+	switch a := m.visit.arrival; {
+	case a.refusal != queue.DayIsClosed:
+		return poster("kiosk.sorry", "warning", phrase.T("kiosk.refused"), staff...)
+	case m.now < a.at && m.facts.day.Date != m.date(m.now).String():
+		return poster("arrival.early_title", "clock", phrase.T("arrival.not_open_yet"), today)
+	}
+	return poster("kiosk.closed", "clock", phrase.T("arrival.day_over"), phrase.T("arrival.book_again"))
+}
+
+func (m Model) withoutContact() (phrase.Text, screen.Item) {
+	if m.visit.arrival.outcome == unchecked && m.issuesOffline() && m.facts.open(m.now) {
+		return poster("kiosk.sorry", "pause", phrase.T("arrival.unchecked"), phrase.T("arrival.choose_service"))
+	}
+	return poster("kiosk.sorry", "pause", phrase.T("kiosk.no_contact"), append([]phrase.Text{phrase.T("kiosk.ask_staff")}, m.frontOfficeDirections()...)...)
+}
+
+// answerActions adds the row of pageAppointment.
+func (f *frame) answerActions() {
+	var ordinary screen.Item
+	if f.m.offersOrdinary() {
+		ordinary = button(idOrdinary, "ticket", "arrival.ordinary")
+	}
+	f.actions(backButton(), ordinary)
+}
+
+// beforeArrival returns the blocks that open the screen before an appointment's ticket.
+func (f *frame) beforeArrival(e entry, width float32) []block {
+	notice := func(icon string, says phrase.Text) block {
+		return f.notice(screen.Item{ID: "arrival", Glyph: icon, Label: says}, width)
+	}
+	switch at := f.m.visit.arrival.at; {
+	case f.m.keepsHour():
+		confirm := notice("ticket", phrase.T("arrival.confirm"))
+		confirm.item.Role = screen.Status
+		return []block{f.bookedHour(at, width), confirm}
+	case f.m.issuesOffline():
+		return []block{notice("info", phrase.T("arrival.offline", "Time", f.m.clock(at)))}
+	case e.offer.Refusal != nil: // there is no forecast for a ticket that others cannot take
+		return []block{notice("clock", phrase.T("arrival.late", "Time", f.m.clock(at)))}
+	default:
+		return append([]block{notice("clock", phrase.T("arrival.late", "Time", f.m.clock(at)))}, f.queueing(e, width, true)...)
+	}
+}
+
+func (f *frame) bookedHour(at queue.Moment, width float32) block {
+	return f.fact(screen.Item{
+		ID: "booked", Glyph: "calendar", Label: phrase.T("arrival.yours"), Detail: []phrase.Text{phrase.T("arrival.today_at", "Time", f.m.clock(at))},
+	}, width)
+}
+
+// bookedCall returns the hour of a ticket that keeps it, and when to expect the call as seen at a moment.
+func (m Model) bookedCall(booked, now queue.Moment) (hour, call phrase.Text) {
+	if call = phrase.T("arrival.call_around"); now >= booked {
+		call = phrase.T("arrival.call_soon")
+	}
+	return phrase.T("arrival.paper_hour", "Time", m.clock(booked)), call
+}
+
+// lostHour explains why the ticket of an appointment is an ordinary one. It is empty for all others.
+func (m Model) lostHour(t ticket) phrase.Text {
+	switch {
+	case t.booked == 0 || t.onTime:
+		return phrase.Text{}
+	case t.offline:
+		return phrase.T("arrival.ticket_offline", "Time", m.clock(t.booked))
+	}
+	return phrase.T("arrival.ticket_late", "Time", m.clock(t.booked))
+}

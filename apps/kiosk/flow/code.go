@@ -1,0 +1,108 @@
+package flow
+
+import (
+	"strings"
+
+	"okienko/apps/kiosk/keypad"
+	"okienko/internal/phrase"
+	"okienko/office/booking"
+)
+
+// openCode shows the page on which the code of an appointment is typed.
+func (m *Model) openCode(typed string) {
+	m.visit.arrival = arrival{begun: true, typed: typed}
+	m.turn(pageCode)
+	m.visit.focus = codePrefix + "1"
+	if typed != "" {
+		m.visit.focus = idErase
+	}
+}
+
+// typeCode adds a digit. After the last one the whole code is said, so that it can be checked.
+func (m *Model) typeCode(digit string) {
+	a := &m.visit.arrival
+	if len(a.typed) < booking.CodeDigits {
+		a.typed, a.short = a.typed+digit, false
+		m.remark(phrase.T("arrival.typed", "Digit", digit))
+	}
+	if len(a.typed) == booking.CodeDigits {
+		m.remark(a.spoken())
+		m.visit.focus, m.cue.item = idCheck, true
+	}
+}
+
+// eraseDigit removes the last digit.
+func (m *Model) eraseDigit() {
+	a := &m.visit.arrival
+	if last := len(a.typed) - 1; last >= 0 {
+		m.remark(phrase.T("arrival.erased", "Digit", a.typed[last:]))
+		a.typed, a.short = a.typed[:last], false
+	}
+	m.remark(a.spoken())
+	if m.visit.focus == idCheck && m.visit.voice.on { // the way back to the digits is long
+		m.visit.focus = codePrefix + "1"
+	}
+}
+
+// erasesOnBack reports whether the Back key removes a digit instead of leaving the page.
+func (m Model) erasesOnBack() bool { return m.screenPage() == pageCode && m.visit.arrival.typed != "" }
+
+// submitTyped looks the typed code up, if it is complete.
+func (m *Model) submitTyped() {
+	a := &m.visit.arrival
+	if a.short = len(a.typed) < booking.CodeDigits; a.short {
+		m.remark(phrase.T("arrival.too_short"))
+		m.remark(a.spoken())
+		return
+	}
+	m.submit(a.typed)
+}
+
+// spoken returns the typed digits for the ear.
+func (a arrival) spoken() phrase.Text {
+	digits := strings.Join(strings.Split(a.typed, ""), ", ")
+	switch len(a.typed) {
+	case 0:
+		return phrase.T("arrival.nothing_typed")
+	case booking.CodeDigits:
+		return phrase.T("arrival.whole_code", "Digits", digits)
+	}
+	return phrase.T("arrival.so_far", "Digits", digits)
+}
+
+// codeKey handles a key that edits the code, and reports whether it was one. A number pad types
+// here instead of moving the focus, unless staff have taught its keys. These keys start no speech.
+func (m *Model) codeKey(s Struck) (handled bool) {
+	key, v := m.settings.Keys.Key(s.Stroke), &m.visit
+	digit, isDigit := s.Stroke.Digit()
+	untaught := m.settings.Keys[s.Stroke] == ""
+	switch {
+	case isDigit && untaught:
+		m.typeCode(digit)
+		v.focus, m.cue.stays = idCheck, !m.cue.item
+	case s.Stroke == eraseKey && untaught && v.arrival.typed == "":
+		m.leaveArrival()
+	case s.Stroke == eraseKey && untaught, key == Back && m.erasesOnBack() && !v.voice.on:
+		m.eraseDigit()
+	case key == Select && v.focus == idCheck && !v.voice.on:
+		m.act(idCheck, "")
+	default:
+		return false
+	}
+	v.touched, v.keyed, v.voice.explored, m.keypadSeen = m.now, true, "", true
+	return true
+}
+
+// eraseKey stands in for Back on a number pad, whose zero is a digit here.
+const eraseKey keypad.Stroke = "KP*"
+
+// typedFast takes digits that followed each other as fast as a scanner's, and reports whether it did.
+func (m *Model) typedFast(text string) bool {
+	if m.screenPage() != pageCode || len(text) > booking.CodeDigits || strings.Trim(text, "0123456789") != "" {
+		return false
+	}
+	for _, digit := range text {
+		m.codeKey(Struck{Stroke: keypad.Stroke(digit)})
+	}
+	return true
+}

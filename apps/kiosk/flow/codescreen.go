@@ -1,0 +1,92 @@
+package flow
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/booking"
+)
+
+// Prominent is the value of a button or caption whose text grows with its height.
+const Prominent = "prominent"
+
+// The heights of a key in millimetres: the least for a telephone's layout, and where there is room.
+const leastKey, roomyKey = 16, 34
+
+// codePage builds the page of the code: the digits so far, and a keypad that is never split.
+func (f *frame) codePage() {
+	g := &f.g
+	if g.large {
+		g.header.H = 0
+	}
+	g.titled(1)
+	typed, shown := f.m.typedCode(), g.text*g.pick(5.4, 3.9)
+	keys := 4 * (roomyKey*g.mm + g.gap)
+	if g.wide {
+		g.lower(keys)
+	} else {
+		g.lower(shown + keys)
+	}
+	f.heading(phrase.T("arrival.code_title"), "")
+	body := g.body(true)
+	pad := below(body, g.reach)
+	if g.wide && !g.large && g.holdsFourRows(pad) {
+		cells := columns(body, g.gap*1.6, 1, 1)
+		typed.Rect, pad = cells[0], below(cells[1], g.reach)
+		typed.Rect.H = min(body.H, shown*1.6)
+	} else {
+		pad = below(pad, max(body.Y+shown+g.gap, body.Y+body.H-keys))
+		typed.Rect = screen.Rect{X: body.X, Y: max(body.Y, pad.Y-g.gap-shown*2), W: body.W}
+		typed.Rect.H = pad.Y - g.gap - typed.Rect.Y
+	}
+	f.add(typed)
+	f.add(g.keypad(pad)...)
+	complete := len(f.m.visit.arrival.typed) == booking.CodeDigits
+	f.actions(backButton(), screen.Item{ID: idCheck, Label: phrase.T("arrival.check"), Glyph: "arrow-right", Primary: complete})
+}
+
+// typedCode returns the item that shows the digits, in two groups of three.
+func (m Model) typedCode() screen.Item {
+	a := m.visit.arrival
+	places := strings.Split(a.typed+strings.Repeat("_", booking.CodeDigits-len(a.typed)), "")
+	half := len(places) / 2
+	it := screen.Item{ID: idTyped, Role: screen.Caption, Value: Prominent, Label: phrase.T("arrival.code_hint"), Detail: []phrase.Text{
+		phrase.Words(strings.Join(places[:half], " ") + " · " + strings.Join(places[half:], " ")),
+	}}
+	if a.short {
+		it.Glyph, it.Label = "warning", phrase.T("arrival.too_short")
+	}
+	return it
+}
+
+// below returns the part of a rectangle below a line.
+func below(r screen.Rect, y float32) screen.Rect {
+	if y > r.Y {
+		r.Y, r.H = y, r.Y+r.H-y
+	}
+	return r
+}
+
+func (g grid) holdsFourRows(r screen.Rect) bool { return r.H >= 4*leastKey*g.mm+3*g.gap }
+
+// keypad lays the digits out as on a telephone, or in two rows where that is too high.
+func (g grid) keypad(r screen.Rect) []screen.Item {
+	phone := g.holdsFourRows(r)
+	cells := g.cells(r, 6, 12)
+	if phone {
+		cells = g.cells(r, 3, 12)
+		cells = append(cells[:9], cells[10:]...) // zero stands in the middle
+	} else {
+		cells[10].W = cells[11].X + cells[11].W - cells[10].X
+	}
+	var items []screen.Item
+	for i := range 10 {
+		digit := strconv.Itoa((i + 1) % 10)
+		items = append(items, screen.Item{ID: codePrefix + digit, Role: screen.Button, Label: phrase.Words(digit), Value: Prominent, Rect: cells[i]})
+	}
+	erase := button(idErase, "undo", "arrival.erase")
+	erase.Rect = cells[10]
+	return append(items, erase)
+}

@@ -1,0 +1,163 @@
+package kiosktest
+
+import (
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+	"okienko/office/queue"
+)
+
+// The appointments of Booked, named for how they stand at Morning. All are for identity cards but
+// the last, which is for the civil registry.
+const (
+	OnTime    booking.Token = "at 10:00"
+	Late      booking.Token = "at 9:15"
+	TooEarly  booking.Token = "at 13:00"
+	First     booking.Token = "at 8:00"
+	Tomorrow  booking.Token = "on Wednesday at 11:00"
+	Friday    booking.Token = "on Friday at 11:30"
+	Cancelled booking.Token = "at 10:30"
+	Wedding   booking.Token = "at 10:00 too"
+)
+
+// At returns a time of the day on which the scenes play.
+func At(hour, minute int) queue.Moment {
+	return queue.At(time.Date(2026, time.November, 24, hour, minute, 0, 0, Zone))
+}
+
+// Booked is like Office, with appointments.
+func Booked() *office.State { return booked() }
+
+var booked = copies(func() *office.State { return crowd(openIn(BookedIn(Plan(), "pl"))) })
+
+// BookedIn returns an office at 7:00, before its day is opened, with appointments booked in a language.
+func BookedIn(p plan.Plan, lang string) *office.State {
+	s, now := office.New(), At(7, 0)
+	p.Appointments = []plan.Offer{{ID: "visits", Services: []plan.ServiceID{"dowody", "usc"}, Hours: p.Hours.Week, Minutes: 15, Places: 2}}
+	Do(s, queue.AdoptPlan{Plan: p}, now)
+	zone := booking.ZoneOf(Zone, now)
+	zone.Name = p.Zone
+	Do(s, booking.SetZone{Zone: zone}, now)
+	book := func(t booking.Token, service plan.ServiceID, at queue.Moment) {
+		Do(s, booking.BookByStaff{Booking: t.ID(), Service: service, At: at, Lang: lang}, now)
+	}
+	book(OnTime, "dowody", At(10, 0))
+	book(Late, "dowody", At(9, 15))
+	book(TooEarly, "dowody", At(13, 0))
+	book(First, "dowody", At(8, 0))
+	book(Tomorrow, "dowody", At(24+11, 0))
+	book(Friday, "dowody", At(72+11, 30))
+	book(Cancelled, "dowody", At(10, 30))
+	book(Wedding, "usc", At(10, 0))
+	Do(s, booking.Cancel{Booking: Cancelled.ID(), ByStaff: booking.ByStaff}, now)
+	return s
+}
+
+// Code returns the six digits of an appointment.
+func (k *Kiosk) Code(t booking.Token) string {
+	b, _ := k.Office.Bookings.Booking(t.ID())
+	return b.Code
+}
+
+// ScanCode holds the code of an appointment under the scanner.
+func (k *Kiosk) ScanCode(t booking.Token) {
+	k.Tell(flow.Scanned{Text: booking.ScanText(k.Code(t)), Now: k.Now})
+}
+
+// Enter opens the page of the code, and touches digits.
+func (k *Kiosk) Enter(digits string) {
+	k.Touch("arrive")
+	for _, d := range digits {
+		k.Touch("code:" + string(d))
+	}
+}
+
+// MoveRegistry moves the civil registry to a second building, which has the kiosk k2.
+func (k *Kiosk) MoveRegistry() {
+	p := edit.Clone(k.Office.Queue.Plan)
+	p.Revision++
+	p.Sites = append(p.Sites, plan.Site{ID: "palace", Name: n("Pałac Ślubów", "Wedding Palace", "Палац одружень")})
+	p.Halls = append(p.Halls, plan.Hall{ID: "h2", Site: "palace", Name: p.Sites[1].Name})
+	p.Departments[0].Site, p.Desks[0].Halls = "palace", []plan.HallID{"h2"}
+	p.Kiosks = append(p.Kiosks, plan.Kiosk{ID: "k2", Site: "palace", Name: p.Sites[1].Name})
+	k.TellEvents(Do(k.Office, queue.AdoptPlan{Plan: p}, k.Now)...)
+}
+
+// arrivalScenes returns the screens of people with an appointment.
+func arrivalScenes() []Scene {
+	scenes := []Scene{
+		{"start-booked", "start", func(*Kiosk) {}},
+		{"closed-booked", "closed", func(k *Kiosk) {
+			d := k.Office.Queue.Day
+			k.TellEvents(Do(k.Office, queue.ChangeHours{Date: d.Date, Opens: d.Opens, Closes: At(9, 30)}, k.Now)...)
+		}},
+		{"code", "code", func(k *Kiosk) { k.Enter("48") }},
+		{"code-short", "code", func(k *Kiosk) { k.submit("4") }},
+		{"arrival", "before", func(k *Kiosk) { k.Show(OnTime) }},
+		{"arrival-late", "before", func(k *Kiosk) { k.Show(Late) }},
+		{"arrival-offline", "before", func(k *Kiosk) {
+			k.cutOff()
+			k.Show(OnTime)
+		}},
+		{"ticket-booked", "ticket", func(k *Kiosk) { k.arrive(OnTime) }},
+		{"ticket-late", "ticket", func(k *Kiosk) { k.arrive(Late) }},
+		{"ticket-booked-offline", "ticket", func(k *Kiosk) {
+			k.cutOff()
+			k.arrive(OnTime)
+		}},
+		{"too-early", "appointment", func(k *Kiosk) { k.Show(TooEarly) }},
+		{"other-day", "appointment", func(k *Kiosk) { k.Show(Friday) }},
+		{"cancelled", "appointment", func(k *Kiosk) { k.Show(Cancelled) }},
+		{"already", "appointment", func(k *Kiosk) {
+			k.arrive(OnTime)
+			k.Wait(3 * time.Second)
+			k.Show(OnTime)
+		}},
+		{"elsewhere", "appointment", func(k *Kiosk) {
+			k.MoveRegistry()
+			k.Show(Wedding)
+		}},
+		{"unknown-code", "appointment", func(k *Kiosk) { k.Tell(flow.Scanned{Text: booking.ScanText("000000"), Now: k.Now}) }},
+		{"unchecked", "appointment", func(k *Kiosk) {
+			k.cutOff()
+			k.Show(Friday)
+		}},
+	}
+	for i, s := range scenes {
+		scenes[i].play = func(k *Kiosk) {
+			level := k.Office.Machines.Level
+			k.Office = Booked()
+			k.Office.Machines.Level = level
+			k.Tell(feed.News{State: k.Office, Now: k.Now, Jump: true})
+			s.play(k)
+		}
+	}
+	return scenes
+}
+
+func (k *Kiosk) submit(digits string) {
+	k.Enter(digits)
+	k.Touch("check")
+}
+
+// Show scans an appointment that was booked in the language on the screen.
+func (k *Kiosk) Show(t booking.Token) {
+	for i := range k.Office.Bookings.Bookings {
+		k.Office.Bookings.Bookings[i].Lang = k.Lang()
+	}
+	if k.Left > 0 { // cut off: the kiosk answers from the last news
+		k.TellEvents()
+	}
+	k.ScanCode(t)
+}
+
+func (k *Kiosk) arrive(t booking.Token) {
+	k.Show(t)
+	k.find("take")
+	k.Settle()
+}
