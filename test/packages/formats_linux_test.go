@@ -37,8 +37,8 @@ func TestARM64Window(t *testing.T) {
 	opensWindow(t, l, "qemu-aarch64-static", filepath.Join(programs, "okienko-admin"))
 }
 
-// The kernel is not told about the emulator, so one ARM program cannot start another: the unit
-// runs the member without the service around it.
+// The kernel is not told about the emulator, so one ARM program cannot start another. So the unit
+// runs the member without the service around it, and only once: a second start checks the store in a child.
 const emulatedMember = `[Unit]
 ConditionPathExists=/var/lib/okienko/machine.yaml
 [Service]
@@ -59,7 +59,6 @@ func TestARM64Member(t *testing.T) {
 	m.found("okienko", "/var/lib/okienko")
 	m.run("systemctl start okienko-member; " + clerkThere + "open")
 	m.expect(clerkThere+"issue", "B001 waiting")
-	m.run("systemctl restart okienko-member")
 	m.expect(clerkThere+"call", "B001 called")
 	m.run("apt-get purge -y okienko-member:arm64; rm -r /usr/local/bin/okienko-member /etc/systemd/system/okienko-member.service.d")
 	m.expect("systemctl is-active okienko-member", "inactive")
