@@ -18,7 +18,7 @@ func TestHallStartsAtOnceAndJoinsUnderItsFirstPage(t *testing.T) {
 	m.write("/etc/systemd/system/okienko-hall.service.d/screen.conf", strings.Replace(virtualScreen, "540x960", "1280x720", 1))
 	m.boot()
 	m.install("./okienko-hall.deb xvfb")
-	m.until("test -s /run/okienko/Xvfb_screen0")
+	m.until("grep -qx okienko-hall /proc/*/comm") // X has written its whole screen by then
 	screen := m.lab.Attach(":7", "/proc/"+m.init+"/root/run/okienko/Xvfb_screen0", 1280, 720)
 	must(t, screen.Shows(soon(t), "welcome", polish("welcome.way_join")))
 
