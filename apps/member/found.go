@@ -14,6 +14,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
+	"okienko/cluster/vault"
 	"okienko/internal/clock"
 	"okienko/internal/config"
 	"okienko/internal/durable"
@@ -164,7 +165,7 @@ func unjoined(ctx context.Context, file string, aside bool) (config.Machine, err
 		return m, fmt.Errorf("%w. Is a member or a window still running? End it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", kept)
-	return m, nil
+	return m, vault.Erase(kept) // nothing would erase residents' contact data there
 }
 
 func portIsFree(address string) error {

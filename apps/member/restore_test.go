@@ -13,6 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/vault"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/office"
@@ -182,7 +183,14 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if old.ProcessState.Success() || !strings.Contains(old.text(), "incarnation 1") {
 		t.Errorf("it ended with:\n%s", old.text())
 	}
+	keys, err := vault.Open(filepath.Join(hall.dir, "data"))
+	if err == nil {
+		_, err = keys.Put(vault.NewKey("a booking", time.Now()))
+	}
 	fresh.letIn(hall, "hall", "-set-aside")
+	if left, _ := filepath.Glob(filepath.Join(hall.dir, "data*", vault.Folder, "*")); err != nil || len(left) > 0 {
+		t.Errorf("%v; keys of contact data were set aside: %v", err, left)
+	}
 	hall.window().Until("all tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 && s.Machines.Incarnation == 1 })
 }
 

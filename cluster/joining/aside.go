@@ -8,7 +8,6 @@ import (
 	"path/filepath"
 	"time"
 
-	"okienko/cluster/vault"
 	"okienko/internal/durable"
 )
 
@@ -23,8 +22,7 @@ func Belongs(data string) bool {
 }
 
 // SetAside renames a data folder, appending the date, so that the machine can join an office
-// again. The old log stays, since it may be needed later. The keys of contact data are destroyed,
-// because nothing would do so in the renamed folder.
+// again. Nothing is deleted, since the old log may be needed later.
 func SetAside(dir string, now time.Time) (kept string, err error) {
 	dir = filepath.Clean(dir)
 	name := dir + "-aside-" + now.Format("2006-01-02")
@@ -42,5 +40,5 @@ func SetAside(dir string, now time.Time) (kept string, err error) {
 	if err := durable.Rename(dir, kept); err != nil {
 		return "", fmt.Errorf("set %s aside: %w", dir, err)
 	}
-	return kept, vault.Erase(kept)
+	return kept, nil
 }

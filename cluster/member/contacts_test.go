@@ -14,7 +14,6 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/vault"
 	"okienko/internal/contact"
@@ -325,7 +324,7 @@ func (b *booked) seedKeys(id string, n int) {
 	}
 }
 
-func TestAComputerThatLeavesKeepsNoKeys(t *testing.T) {
+func TestARemovedComputerKeepsNoKeys(t *testing.T) {
 	t.Parallel()
 	b := startBooked(t, nil, threeAdmins...)
 	b.bookAtDesk(b.admin, residentMail)
@@ -333,9 +332,4 @@ func TestAComputerThatLeavesKeepsNoKeys(t *testing.T) {
 	b.admin.Until("it is registered", func(s *office.State) bool { _, known := s.Machines.Machine("m3"); return known })
 	b.admin.Must(machines.RevokeMachine{Machine: "m3"})
 	b.untilKeys(0, "m3")
-	b.Drop("m2")
-	kept, err := joining.SetAside(b.Dir("m2"), time.Now())
-	if left := b.keyFiles(filepath.Base(kept)); err != nil || len(left) > 0 {
-		t.Errorf("%v, and the folder that was set aside has %v", err, left)
-	}
 }
