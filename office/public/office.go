@@ -1,6 +1,7 @@
 package public
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/office"
@@ -47,6 +48,9 @@ type Service struct {
 	Bookable   bool              `json:"bookable,omitempty"` // on-line
 	ByStaff    bool              `json:"by_staff,omitempty"` // staff can book it for those who call
 	Horizon    int               `json:"horizon,omitempty"`  // days ahead that can be booked on-line
+
+	Offer  plan.OfferID `json:"offer,omitempty"`  // the first with places on-line; services that share it share places
+	Places int          `json:"places,omitempty"` // on-line, at most, on the busiest day of the week
 }
 
 // OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
@@ -75,9 +79,17 @@ func serviceOf(p *plan.Plan, s plan.Service) Service {
 		service.ByStaff = true
 		if offer.Online > 0 {
 			service.Bookable, service.Horizon = true, max(service.Horizon, offer.Horizon)
+			service.Offer, service.Places = cmp.Or(service.Offer, offer.ID), service.Places+placesADay(offer)
 		}
 	}
 	return service
+}
+
+func placesADay(o plan.Offer) (most int) {
+	for _, hours := range o.Hours {
+		most = max(most, o.Online*(int(hours.To-hours.From)/o.Minutes))
+	}
+	return most
 }
 
 // Site returns a building.

@@ -114,7 +114,7 @@ func TestLedgerLimits(t *testing.T) {
 func TestHoldsCountForMinutesAndBookingsForADay(t *testing.T) {
 	var l Ledger
 	for n := range 2 * PerAddress {
-		at := noon.Add(time.Duration(n/PerAddress) * booking.HoldFor)
+		at := noon.Add(time.Duration(n/PerAddress) * holdCountsFor)
 		if err := hold(&l, claim(n, 0, true), at); err != nil {
 			t.Fatalf("place %d: %v", n, err)
 		}

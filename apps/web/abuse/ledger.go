@@ -20,8 +20,9 @@ const (
 	leastBudget   = 24 // so that a few addresses cannot use up that of a small calendar
 	unprovedShare = 4  // one in so many may be without proof, so cheap robots do not lock out everybody
 
-	countsFor = 24 * time.Hour
-	maxTries  = 5 // to book one place: each may send a mail
+	holdCountsFor = booking.HoldFor + time.Minute // the office starts its clock a little later
+	countsFor     = 24 * time.Hour
+	maxTries      = 5 // to book one place: each may send a mail
 )
 
 // Why a place is refused.
@@ -148,7 +149,7 @@ func (l *Ledger) settle(c Claim, now time.Time, held bool) {
 	defer l.mu.Unlock()
 	e := l.entries[c.Booking]
 	e.pending = false
-	if until := now.Add(booking.HoldFor); held && until.After(e.until) {
+	if until := now.Add(holdCountsFor); held && until.After(e.until) {
 		e.until = until
 	}
 	l.entries[c.Booking] = e // if it never held a place, it has run out already

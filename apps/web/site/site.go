@@ -44,6 +44,7 @@ type Site struct {
 	origins   *http.CrossOriginProtection
 	assets    assets
 	templates templates
+	booker    *booker
 	latest    atomic.Pointer[snapshot] // nil until a member has answered
 
 	streams openStreams
@@ -82,7 +83,7 @@ func (s *Site) routes() {
 	s.handle("POST /t/{code}", withTicket(changeTicket))
 	s.handle("GET /t/{code}/events", withTicket(followTicket))
 	s.handle("GET /t/{code}/give-up", withTicket(askToGiveUp))
-	// Booking adds its routes here.
+	s.bookingRoutes()
 }
 
 // handle adds a page. Its handler runs only once the office is known, and after a form was parsed.

@@ -1,0 +1,163 @@
+package site
+
+import (
+	"context"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/time/rate"
+
+	"okienko/apps/web/abuse"
+	"okienko/office/booking"
+)
+
+// booker is what the booking pages share. docs/web-booking.md describes them.
+type booker struct {
+	office   bookingOffice
+	patience time.Duration // for the office, in one request
+
+	pages, forms *abuse.Limiter
+	prover       abuse.Prover
+	ledger       abuse.Ledger
+	warning      rate.Sometimes // of a budget that is used up
+
+	drafts   drafts
+	calendar freeTimes
+}
+
+func newBooker(office bookingOffice) *booker {
+	return &booker{
+		office: office, patience: 10 * time.Second,
+		pages: abuse.NewLimiter(200, 500*time.Millisecond), forms: abuse.NewLimiter(60, 10*time.Second),
+		prover: abuse.NewProver(), warning: rate.Sometimes{Interval: time.Hour},
+	}
+}
+
+// bookingVisit is a request for a booking page.
+type bookingVisit struct {
+	*visit
+	booker *booker
+	ctx    context.Context
+	token  booking.Token // from the address, or from the form that holds the first place
+}
+
+func (s *Site) bookingRoutes() {
+	s.booker = newBooker(s.cfg.Client)
+	for pattern, page := range map[string]func(*bookingVisit){
+		"GET /book": (*bookingVisit).services,
+
+		"GET /book/{service}":        (*bookingVisit).chooseFirst,
+		"GET /book/{service}/{date}": (*bookingVisit).chooseFirst,
+		"POST /book/{service}":       (*bookingVisit).holdFirst,
+		"GET /b/{token}/time":        (*bookingVisit).chooseAgain,
+		"GET /b/{token}/time/{date}": (*bookingVisit).chooseAgain,
+		"POST /b/{token}/time":       (*bookingVisit).holdAgain,
+		"GET /b/{token}/move":        (*bookingVisit).chooseToMove,
+		"GET /b/{token}/move/{date}": (*bookingVisit).chooseToMove,
+		"POST /b/{token}/move":       (*bookingVisit).move,
+
+		"GET /b/{token}/contact":           (*bookingVisit).contact,
+		"POST /b/{token}/contact":          (*bookingVisit).saveContact,
+		"GET /b/{token}/check":             (*bookingVisit).check,
+		"POST /b/{token}/check":            (*bookingVisit).book,
+		"GET /b/{token}/confirm/{secret}":  (*bookingVisit).askToConfirm,
+		"POST /b/{token}/confirm/{secret}": (*bookingVisit).confirm,
+
+		"GET /b/{token}":           (*bookingVisit).appointment,
+		"POST /b/{token}":          (*bookingVisit).change,
+		"GET /b/{token}/cancel":    (*bookingVisit).askToCancel,
+		"POST /b/{token}/cancel":   (*bookingVisit).cancel,
+		"GET /b/{token}/visit.ics": (*bookingVisit).calendarFile,
+	} {
+		s.handle(pattern, func(v *visit) { s.booker.serve(v, page) })
+	}
+}
+
+func (b *booker) serve(v *visit, page func(*bookingVisit)) {
+	// A second click abandons the first request. Its command must still be accounted for.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), b.patience)
+	defer cancel()
+	bv := &bookingVisit{visit: v, booker: b, ctx: ctx, token: booking.Token(v.r.PathValue("token"))}
+	limiter := b.pages
+	if v.r.Method == http.MethodPost {
+		limiter = b.forms
+	}
+	switch {
+	case !limiter.Allow(v.address(), time.Now()):
+		v.tooMany()
+	case bv.token != "" && !wellFormed(bv.token):
+		bv.gone()
+	default:
+		page(bv)
+	}
+}
+
+// wellFormed reports whether a token can be from rand.Text.
+func wellFormed(t booking.Token) bool {
+	return len(t) >= 26 && len(t) <= 64 && strings.Trim(string(t), "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567") == ""
+}
+
+// field returns a value of the form. It never looks at the address, where contact data must not be.
+func (v *bookingVisit) field(name string) string { return v.r.PostForm.Get(name) }
+
+// The steps of booking.
+const (
+	stepService = iota + 1
+	stepDay
+	stepTime
+	stepContact
+	stepCheck
+)
+
+// bookingHead is the top of a page.
+type bookingHead struct {
+	Caption string // the step and the service
+	Heading string
+	Notice  string
+}
+
+// head returns the top of a page and the title of its window. Step 0 is outside the five steps.
+func (v *bookingVisit) head(step int, heading, service string) (head bookingHead, title string) {
+	var parts []string
+	if step > 0 {
+		parts = append(parts, v.t("book.step", "Step", strconv.Itoa(step), "Steps", strconv.Itoa(stepCheck)))
+	}
+	if service != "" {
+		parts = append(parts, service)
+	}
+	head = bookingHead{Caption: strings.Join(parts, " – "), Heading: heading, Notice: v.note()}
+	return head, strings.Join(append([]string{heading}, parts...), " – ")
+}
+
+// bookingNotes are what a redirect can have the next page say, by the value of "note" in its address.
+var bookingNotes = map[string]string{
+	"already": "book.note_already", "changed": "book.note_changed", "moved": "book.note_moved", "dropped": "book.note_dropped",
+}
+
+func (v *bookingVisit) note() string {
+	if key, known := bookingNotes[v.r.URL.Query().Get("note")]; known {
+		return v.t(key)
+	}
+	return ""
+}
+
+// bookingStop is a page on which booking cannot go on. It says why, and where to go.
+type bookingStop struct {
+	Advice      string
+	Link, Label string
+}
+
+func (v *bookingVisit) stop(status int, title, advice, path, label string) {
+	v.render(status, "booking_stop", page{Title: v.t(title), Data: bookingStop{v.t(advice), v.link(path), v.t(label)}})
+}
+
+func (v *bookingVisit) gone() {
+	v.stop(http.StatusNotFound, "book.gone", "book.gone_advice", "book", "book.start")
+}
+
+// callUs refuses a visitor for whom on-line booking has reached a limit.
+func (v *bookingVisit) callUs(advice string) {
+	v.stop(http.StatusTooManyRequests, "book.call", advice, "", "site.now")
+}

@@ -1,0 +1,163 @@
+package site
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	qrcode "github.com/skip2/go-qrcode"
+
+	"okienko/internal/i18n"
+	"okienko/internal/ical"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// appointmentFacts is a booking in the visit's language, under the names that the office has now.
+type appointmentFacts struct {
+	booking.View
+	Page    string // the path of its page
+	Service string
+	When    string
+	Where   []string
+	Bring   []plan.Names
+	Until   string // the end of a hold or of the time to confirm
+}
+
+func (v *bookingVisit) facts(view booking.View) appointmentFacts {
+	service, _ := v.office.Service(view.Service)
+	department, _ := v.office.Department(service.Department)
+	building, _ := v.office.Site(department.Site)
+	where := []string{building.Name.In(v.lang), department.Name.In(v.lang), place(v.lang, department.Room, department.Floor)}
+	return appointmentFacts{
+		View: view, Page: v.token.Page(), Service: service.Name.In(v.lang), Bring: service.Bring,
+		When:  i18n.LongDate(v.lang, v.local(view.At)) + ", " + v.clock(view.At),
+		Where: slices.DeleteFunc(where, func(s string) bool { return s == "" }), Until: v.clock(view.Until),
+	}
+}
+
+type appointmentPage struct {
+	bookingHead
+	appointmentFacts
+	SentTo     string // the mail address, while it is not confirmed
+	TicketLink string
+
+	QR          qrPicture
+	From, To    string // when checking in keeps the time
+	Late        bool
+	CanWait     bool // for an earlier day
+	Proposal    string
+	ProposalEnd string
+}
+
+// appointment is the page of a token, whatever has become of its booking.
+func (v *bookingVisit) appointment() {
+	view, ok := v.look()
+	_, drafted := v.booker.drafts.get(v.token.ID())
+	if view.Code != "" {
+		v.booker.drafts.erase(v.token.ID())
+	}
+	switch {
+	case !ok:
+	case view.Phase == noBooking && drafted:
+		v.redirect(v.token.Page() + "/time")
+	case view.Phase == noBooking:
+		v.gone()
+	case view.Phase == booking.Held:
+		v.redirect(v.token.Page() + "/contact")
+	case view.Phase == booking.Unconfirmed:
+		v.showAppointment(http.StatusOK, "booking_mail", "book.mail_heading", view, "")
+	case view.Phase == booking.Cancelled:
+		v.showAppointment(http.StatusOK, "booking_over", "book.cancelled_heading", view, "")
+	case view.Phase == booking.Arrived:
+		v.showAppointment(http.StatusOK, "booking_over", "book.arrived_heading", view, "")
+	default:
+		v.showAppointment(http.StatusOK, "booking_booked", "book.booked_heading", view, "")
+	}
+}
+
+// showAppointment renders a page about a booking. The heading and the notice, if any, are keys.
+func (v *bookingVisit) showAppointment(status int, name, heading string, view booking.View, notice string) {
+	data, p := appointmentPage{appointmentFacts: v.facts(view)}, page{}
+	data.bookingHead, p.Title = v.head(0, v.t(heading), "")
+	if notice != "" {
+		data.Notice = v.t(notice)
+	}
+	if d, drafted := v.booker.drafts.get(v.token.ID()); drafted {
+		data.SentTo = d.Mail
+	}
+	if view.Ticket != "" {
+		data.TicketLink = v.link("t/" + queue.StatusCode(view.Ticket))
+	}
+	if name == "booking_booked" {
+		v.addArrival(&data)
+		p.Scripts = []string{"booking.js"}
+	}
+	p.Data = data
+	v.render(status, name, p)
+}
+
+func (v *bookingVisit) addArrival(data *appointmentPage) {
+	now := v.booker.office.Now()
+	last := data.At.Add(time.Duration(v.office.LateMinutes) * time.Minute)
+	data.QR = qrOf(booking.ScanText(data.Code))
+	data.From, data.To = v.clock(data.At.Add(-time.Duration(v.office.EarlyMinutes)*time.Minute)), v.clock(last)
+	data.Late = now > last
+	data.CanWait = data.Mails && calendar.DateOf(now.Time(), v.zone).Before(calendar.DateOf(data.At.Time(), v.zone))
+	if data.ProposedAt != 0 && now < data.ProposedUntil {
+		data.Proposal, data.ProposalEnd = v.when(data.ProposedAt), v.clock(data.ProposedUntil)
+	}
+}
+
+// qrPicture is a QR code with its margin, as an SVG path of lines one unit thick.
+type qrPicture struct {
+	Size int
+	Path string
+}
+
+func qrOf(text string) qrPicture {
+	code, err := qrcode.New(text, qrcode.High)
+	if err != nil {
+		return qrPicture{} // the digits serve as well
+	}
+	var path strings.Builder
+	dots := code.Bitmap()
+	for y, row := range dots {
+		for x := 0; x < len(row); x++ {
+			if row[x] {
+				run := slices.Index(row[x:], false) // the margin ends every run
+				fmt.Fprintf(&path, "M%d %d.5h%d", x, y, run)
+				x += run
+			}
+		}
+	}
+	return qrPicture{len(dots), path.String()}
+}
+
+// calendarFile sends the entry for the resident's calendar. That of a cancelled booking removes it.
+func (v *bookingVisit) calendarFile() {
+	view, ok := v.look()
+	if !ok {
+		return
+	}
+	if view.Code == "" {
+		v.redirect(v.token.Page())
+		return
+	}
+	facts := v.facts(view)
+	entry := ical.Entry{
+		Booking: string(v.token.ID()), Changes: view.Changes, Cancelled: view.Phase == booking.Cancelled,
+		Start: view.At.Time(), Minutes: view.Minutes, Written: v.booker.office.Now().Time(),
+		Title: v.t("book.entry", "Office", v.office.Name.In(v.lang)), Place: strings.Join(facts.Where, ", "),
+		Details: v.t("book.code") + ": " + view.Code,
+	}
+	if v.office.WebAddress != "" {
+		entry.Link = v.office.WebAddress + v.token.Page()
+	}
+	v.w.Header().Set("Content-Disposition", `attachment; filename="visit.ics"`)
+	v.send(http.StatusOK, entry.ContentType(), entry.File())
+}

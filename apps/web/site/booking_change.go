@@ -1,0 +1,113 @@
+package site
+
+import (
+	"net/http"
+	"strconv"
+
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+func (v *bookingVisit) moveChooser() (c chooser, ok bool) {
+	if c.own, ok = v.lookIn(booking.Booked); !ok {
+		return c, false
+	}
+	c.path, c.back = v.token.Page()+"/move", v.token.Page()
+	if c.service, _ = v.office.Service(c.own.Service); !c.service.Bookable {
+		v.stop(http.StatusConflict, "book.cannot_move", "book.cannot_move_advice", v.token.Page(), "book.look")
+	}
+	return c, c.service.Bookable
+}
+
+func (v *bookingVisit) chooseToMove() {
+	if c, ok := v.moveChooser(); ok {
+		v.choose(c)
+	}
+}
+
+func (v *bookingVisit) move() {
+	c, ok := v.moveChooser()
+	if !ok {
+		return
+	}
+	at, ok := v.chosenTime(c)
+	if !ok {
+		return
+	}
+	if err := v.moveTo(at); refusalOf(err) == booking.PlaceTaken {
+		v.showTaken(c, at)
+	} else {
+		v.finish(err, "note", "moved")
+	}
+}
+
+func (v *bookingVisit) moveTo(at queue.Moment) error {
+	return v.give(booking.Move{Booking: v.token.ID(), At: at}, func(view booking.View) bool { return view.At == at })
+}
+
+// change handles the buttons on a booking's own page.
+func (v *bookingVisit) change() {
+	view, ok := v.look()
+	if !ok {
+		return
+	}
+	switch do := v.field("do"); do {
+	case "correct":
+		v.correctMail(view)
+	case "wait", "leave":
+		wanted := do == "wait"
+		v.finish(v.give(booking.WaitForEarlier{Booking: v.token.ID(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
+	case "accept", "decline":
+		v.answerProposal(view, do == "accept")
+	default:
+		v.redirect(v.token.Page())
+	}
+}
+
+// answerProposal is about the time that the page showed, which need not be the one proposed now.
+func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
+	shown, _ := strconv.ParseInt(v.field("at"), 10, 64)
+	switch at := queue.Moment(shown); {
+	case accepted:
+		if err := v.moveTo(at); refusalOf(err) == booking.PlaceTaken {
+			v.showAppointment(http.StatusConflict, "booking_booked", "book.booked_heading", view, "book.proposal_gone")
+		} else {
+			v.finish(err, "note", "moved")
+		}
+	case at != 0 && at == view.ProposedAt:
+		v.finish(v.give(booking.DeclineEarlier{Booking: v.token.ID()}, func(view booking.View) bool { return view.ProposedAt != at }))
+	default:
+		v.redirect(v.token.Page())
+	}
+}
+
+func (v *bookingVisit) askToCancel() {
+	view, ok := v.look()
+	switch {
+	case !ok:
+	case view.Phase == booking.Held || view.Phase == booking.Unconfirmed || view.Phase == booking.Booked:
+		v.showAppointment(http.StatusOK, "booking_cancel", "book.cancel_heading", view, "")
+	default:
+		v.redirect(v.token.Page())
+	}
+}
+
+func (v *bookingVisit) cancel() {
+	view, ok := v.look()
+	if !ok {
+		return
+	}
+	err := v.withdraw()
+	if view.Code != "" || err != nil && refusalOf(err) != booking.UnknownBooking {
+		v.finish(err)
+		return
+	}
+	v.booker.drafts.erase(v.token.ID()) // it was not final, so nothing of it is left to show
+	v.redirect("book", "note", "dropped")
+}
+
+func (v *bookingVisit) withdraw() error {
+	return v.give(booking.Cancel{Booking: v.token.ID()}, func(view booking.View) bool {
+		return view.Phase == noBooking || view.Phase == booking.Cancelled
+	})
+}

@@ -1,0 +1,65 @@
+package site
+
+import (
+	"sync"
+	"time"
+
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// draft is what a resident has chosen and typed before the booking is final. It outlives the hold,
+// and exists only in this program's memory.
+type draft struct {
+	Service     plan.ServiceID
+	At          queue.Moment
+	Mail, Phone string
+}
+
+// draftLasts, after the last change, is longer than a hold and the time to confirm.
+const draftLasts = 2 * time.Hour
+
+// drafts are made only for tokens that hold a place, so the ledger's budgets bound their number.
+type drafts struct {
+	mu sync.Mutex // guards by
+	by map[booking.ID]keptDraft
+}
+
+type keptDraft struct {
+	draft
+	eraser *time.Timer
+}
+
+func (all *drafts) get(id booking.ID) (draft, bool) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	kept, known := all.by[id]
+	return kept.draft, known
+}
+
+// edit changes a draft, which it makes if there is none.
+func (all *drafts) edit(id booking.ID, change func(*draft)) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.by == nil {
+		all.by = make(map[booking.ID]keptDraft)
+	}
+	kept, known := all.by[id]
+	if known {
+		kept.eraser.Reset(draftLasts)
+	} else {
+		kept.eraser = time.AfterFunc(draftLasts, func() { all.erase(id) })
+	}
+	change(&kept.draft)
+	all.by[id] = kept
+}
+
+func (all *drafts) erase(id booking.ID) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if kept, known := all.by[id]; known {
+		kept.eraser.Stop()
+		delete(all.by, id)
+	}
+}

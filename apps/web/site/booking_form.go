@@ -1,0 +1,205 @@
+package site
+
+import (
+	"net/http"
+	"strconv"
+	"strings"
+
+	"okienko/internal/contact"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// formPage is the data of the steps between a hold and its booking.
+type formPage struct {
+	bookingHead
+	appointmentFacts
+	Mail, Phone string
+}
+
+// lookAtHold returns the token's hold. If it has none, its page says what became of it.
+func (v *bookingVisit) lookAtHold() (booking.View, bool) {
+	view, ok := v.lookIn(booking.Held)
+	if ok {
+		_, ok = v.bookable(view.Service)
+	}
+	return view, ok
+}
+
+func (v *bookingVisit) showForm(status, step int, view booking.View, d draft, mistakes []formError) {
+	name, heading, back := "contact", "book.contact_heading", "time"
+	if step == stepCheck {
+		name, heading, back = "check", "book.check_heading", "contact"
+	}
+	data := formPage{appointmentFacts: v.facts(view), Mail: d.Mail, Phone: d.Phone}
+	p := page{Errors: mistakes, Back: v.link(v.token.Page() + "/" + back), Here: v.link(v.token.Page() + "/" + name)}
+	data.bookingHead, p.Title = v.head(step, v.t(heading), data.Service)
+	p.Data = data
+	v.render(status, "booking_"+name, p)
+}
+
+func (v *bookingVisit) contact() {
+	if view, ok := v.lookAtHold(); ok {
+		d, _ := v.booker.drafts.get(v.token.ID())
+		v.showForm(http.StatusOK, stepContact, view, d, nil)
+	}
+}
+
+// maxTyped is more than any address or number, with what copying adds to it.
+const maxTyped = 2 * contact.MaxMail
+
+// typedContact returns the form's fields and the hold, like lookAtHold. It drafts them first, so
+// that they are not lost if the hold has run out or the office is away.
+func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) {
+	short := func(s string) string { return strings.Clone(s[:min(len(s), maxTyped)]) }
+	typed = draft{Mail: short(v.field("mail")), Phone: short(v.field("phone"))}
+	keep := func(d *draft) { d.Mail, d.Phone = typed.Mail, typed.Phone }
+	if _, drafted := v.booker.drafts.get(v.token.ID()); drafted {
+		v.booker.drafts.edit(v.token.ID(), keep)
+	}
+	if view, ok = v.lookAtHold(); ok { // after a restart it has no draft
+		v.booker.drafts.edit(v.token.ID(), func(d *draft) { keep(d); d.Service, d.At = view.Service, view.At })
+	}
+	return typed, view, ok
+}
+
+// tidy returns a draft's contact as it will be used, or shows its mistakes and returns false.
+func (v *bookingVisit) tidy(view booking.View, typed draft) (d draft, ok bool) {
+	var mistakes []formError
+	if v.office.Mails {
+		if d.Mail, ok = contact.Mail(typed.Mail); !ok {
+			mistakes = append(mistakes, formError{"mail", v.t("refusal." + contact.WrongMail)})
+		}
+	}
+	if d.Phone, ok = contact.Phone(typed.Phone); !ok {
+		mistakes = append(mistakes, formError{"phone", v.t("refusal." + contact.WrongPhone)})
+	}
+	if mistakes != nil {
+		v.showForm(http.StatusUnprocessableEntity, stepContact, view, typed, mistakes)
+	}
+	return d, mistakes == nil
+}
+
+func (v *bookingVisit) saveContact() {
+	typed, view, ok := v.typedContact()
+	if !ok {
+		return
+	}
+	if _, ok := v.tidy(view, typed); ok {
+		v.redirect(v.token.Page() + "/check")
+	}
+}
+
+func (v *bookingVisit) check() {
+	view, ok := v.lookAtHold()
+	if !ok {
+		return
+	}
+	typed, _ := v.booker.drafts.get(v.token.ID())
+	if d, ok := v.tidy(view, typed); ok {
+		v.showForm(http.StatusOK, stepCheck, view, d, nil)
+	}
+}
+
+// book books what the check page showed: its form repeats the time and the contact.
+func (v *bookingVisit) book() {
+	typed, view, ok := v.typedContact()
+	if !ok {
+		return
+	}
+	if v.field("at") != strconv.FormatInt(int64(view.At), 10) {
+		v.redirect(v.token.Page()+"/check", "note", "changed")
+		return
+	}
+	d, ok := v.tidy(view, typed)
+	if !ok {
+		return
+	}
+	if sealed, ok := v.seal(view, d); ok {
+		v.bookSealed(view, sealed)
+	}
+}
+
+// seal has a member encrypt the contact, if there is one, or says why not and returns false.
+func (v *bookingVisit) seal(view booking.View, d draft) (booking.Sealed, bool) {
+	if d.Mail == "" && d.Phone == "" {
+		return booking.Sealed{}, true
+	}
+	sealed, err := v.booker.office.SealContact(v.ctx, booking.Contact{Mail: d.Mail, Phone: d.Phone, Token: v.token})
+	field := "phone"
+	switch code := refusalOf(err); code {
+	case contact.WrongMail, contact.TooManyBookings, vaultFull:
+		if d.Mail != "" {
+			field = "mail"
+		}
+		fallthrough
+	case contact.WrongPhone:
+		if _, held := v.lookIn(booking.Held); held { // unless a second click has booked it
+			v.showForm(http.StatusUnprocessableEntity, stepContact, view, d, []formError{{field, v.t("refusal." + string(code))}})
+		}
+	default:
+		if err != nil {
+			v.notNow(err)
+		}
+	}
+	return sealed, err == nil
+}
+
+// vaultFull means that members accept no more contacts for a while.
+const vaultFull queue.Code = "vault_full"
+
+func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed) {
+	id := v.token.ID()
+	if !v.booker.ledger.Book(id, v.booker.office.Now().Time()) {
+		v.callUs("book.call_address")
+		return
+	}
+	err := v.give(booking.Book{Booking: id, Lang: v.lang, Contact: sealed}, func(view booking.View) bool { return view.Phase != booking.Held })
+	if refusalOf(err) != booking.PlaceTaken {
+		v.finish(err)
+	} else if c, ok := v.againChooser(); ok { // the office has withdrawn the time
+		v.showTaken(c, view.At)
+	}
+}
+
+// askToConfirm only shows a button, because mail scanners open links.
+func (v *bookingVisit) askToConfirm() {
+	view, ok := v.look()
+	switch {
+	case !ok:
+	case view.Phase == booking.Unconfirmed || view.Phase == booking.Held: // a lagging member still says Held
+		v.showAppointment(http.StatusOK, "booking_confirm", "book.confirm_heading", view, "")
+	default:
+		v.redirect(v.token.Page())
+	}
+}
+
+func (v *bookingVisit) confirm() {
+	if _, ok := v.look(); !ok {
+		return
+	}
+	err := v.give(booking.Confirm{Booking: v.token.ID(), Secret: v.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
+	if refusalOf(err) == booking.WrongLink {
+		v.stop(http.StatusNotFound, "book.wrong_link", "refusal.wrong_link", v.token.Page(), "book.look")
+		return
+	}
+	v.finish(err)
+}
+
+// correctMail withdraws a booking that waits for its mail, and holds the same time again.
+func (v *bookingVisit) correctMail(view booking.View) {
+	if view.Phase != booking.Unconfirmed {
+		v.redirect(v.token.Page())
+		return
+	}
+	service, ok := v.bookable(view.Service)
+	if !ok {
+		return
+	}
+	v.booker.drafts.edit(v.token.ID(), func(d *draft) { d.Service, d.At = view.Service, view.At })
+	if err := v.withdraw(); err != nil {
+		v.finish(err)
+		return
+	}
+	v.holdTime(chooser{service: service, path: v.token.Page() + "/time", back: "book"}, view.At)
+}

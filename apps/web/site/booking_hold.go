@@ -1,0 +1,132 @@
+package site
+
+import (
+	"crypto/rand"
+	"errors"
+	"net/http"
+
+	"okienko/apps/web/abuse"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// firstChooser is for the service in the address.
+func (v *bookingVisit) firstChooser() (chooser, bool) {
+	s, ok := v.bookable(plan.ServiceID(v.r.PathValue("service")))
+	return chooser{service: s, path: "book/" + string(s.ID), back: "book"}, ok
+}
+
+// chooseFirst puts a new token into the form, so that sending it twice holds one place. It is not
+// in the address, which people pass on.
+func (v *bookingVisit) chooseFirst() {
+	v.token = booking.Token(rand.Text())
+	if c, ok := v.firstChooser(); ok {
+		v.choose(c)
+	}
+}
+
+func (v *bookingVisit) holdFirst() {
+	if v.token = booking.Token(v.field("token")); !wellFormed(v.token) {
+		v.message(http.StatusBadRequest, "site.refused", "site.refused_advice")
+		return
+	}
+	c, ok := v.firstChooser()
+	if !ok {
+		return
+	}
+	if c.own, ok = v.look(); ok {
+		v.hold(c)
+	}
+}
+
+// againChooser is for a token that holds a place, or did.
+func (v *bookingVisit) againChooser() (c chooser, ok bool) {
+	if c.own, ok = v.look(); !ok {
+		return c, false
+	}
+	service := c.own.Service
+	switch d, drafted := v.booker.drafts.get(v.token.ID()); {
+	case c.own.Phase == booking.Held:
+		c.back = v.token.Page() + "/contact"
+	case c.own.Phase != noBooking:
+		v.redirect(v.token.Page(), "note", "already")
+		return c, false
+	case drafted:
+		service, c.lapsed, c.back = d.Service, d.At, "book"
+	default:
+		v.gone()
+		return c, false
+	}
+	c.path = v.token.Page() + "/time"
+	c.service, ok = v.bookable(service)
+	return c, ok
+}
+
+func (v *bookingVisit) chooseAgain() {
+	if c, ok := v.againChooser(); ok {
+		v.choose(c)
+	}
+}
+
+func (v *bookingVisit) holdAgain() {
+	if c, ok := v.againChooser(); ok {
+		v.hold(c)
+	}
+}
+
+// honeypot is a field that people cannot see, and simple robots fill in.
+const honeypot = "homepage"
+
+func (v *bookingVisit) hold(c chooser) {
+	if c.own.Phase != noBooking && c.own.Phase != booking.Held {
+		v.redirect(v.token.Page(), "note", "already")
+		return
+	}
+	if v.field(honeypot) != "" {
+		v.callUs("book.call_robot")
+		return
+	}
+	if at, ok := v.chosenTime(c); ok {
+		v.holdTime(c, at)
+	}
+}
+
+func (v *bookingVisit) holdTime(c chooser, at queue.Moment) {
+	switch err := v.takePlace(c, at); {
+	case err == nil:
+		v.redirect(v.token.Page() + "/contact")
+	case errors.Is(err, abuse.ErrAddress):
+		v.callUs("book.call_address")
+	case errors.Is(err, abuse.ErrBudget):
+		v.booker.warning.Do(func() {
+			v.site.cfg.Log.Warn("on-line booking has reached its daily limit and residents are told to call; look for false appointments", "service", c.service.ID)
+		})
+		v.callUs("book.call_budget")
+	case refusalOf(err) == booking.CalendarFull:
+		v.callUs("book.call_budget")
+	case refusalOf(err) == booking.PlaceTaken:
+		v.showTaken(c, at)
+	case refusalOf(err) == booking.BookedAlready:
+		v.redirect(v.token.Page(), "note", "already")
+	default:
+		v.notNow(err) // a hold that nobody knows of runs out by itself
+	}
+}
+
+// takePlace holds a place within the limits against abuse, and drafts its booking.
+func (v *bookingVisit) takePlace(c chooser, at queue.Moment) (err error) {
+	id, now := v.token.ID(), v.booker.office.Now().Time()
+	claim := abuse.Claim{
+		Booking: id, Address: v.address(), Proved: v.booker.prover.Proves(v.field("proof"), string(v.token), now),
+		Calendar: string(c.service.Offer), Budget: abuse.Budget(c.service.Places),
+	}
+	limit := v.booker.ledger.Hold(v.ctx, claim, now, func() bool {
+		err = v.give(booking.Hold{Booking: id, Service: c.service.ID, At: at}, func(view booking.View) bool { return view.At == at })
+		return refusalOf(err) == ""
+	})
+	if err = errors.Join(limit, err); err == nil {
+		v.booker.drafts.edit(id, func(d *draft) { d.Service, d.At = c.service.ID, at })
+	}
+	return err
+}

@@ -1,0 +1,140 @@
+package site
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// bookingOffice is the part of cluster.Client that booking uses.
+type bookingOffice interface {
+	Now() queue.Moment
+	FreeTimes(context.Context, booking.Search) ([]booking.Day, error)
+	Booking(context.Context, booking.ID) (booking.View, error)
+	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
+	Order(context.Context, office.Command, func([]byte) error) (office.Answer, error)
+}
+
+// noBooking is the phase of a token that has no place: not yet, or no longer.
+const noBooking booking.Phase = ""
+
+func (v *bookingVisit) ask() (booking.View, error) {
+	view, err := v.booker.office.Booking(v.ctx, v.token.ID())
+	if refusalOf(err) == booking.UnknownBooking {
+		return booking.View{}, nil
+	}
+	return view, err
+}
+
+// look returns the token's booking, or answers "not now" and returns false. Only a member that has
+// a majority replies, so looking first keeps commands from an office that could not answer them.
+func (v *bookingVisit) look() (booking.View, bool) {
+	view, err := v.ask()
+	if err != nil {
+		v.notNow(err)
+	}
+	return view, err == nil
+}
+
+// lookIn is like look, but sends the visitor to the booking's page unless it is in the given phase.
+func (v *bookingVisit) lookIn(phase booking.Phase) (booking.View, bool) {
+	view, ok := v.look()
+	if ok && view.Phase != phase {
+		v.redirect(v.token.Page())
+		return view, false
+	}
+	return view, ok
+}
+
+// refusalOf returns the code with which a question or a command was refused, or "".
+func refusalOf(err error) queue.Code {
+	if refused, is := errors.AsType[*cluster.RefusedError](err); is {
+		return queue.Code(refused.Code)
+	}
+	return ""
+}
+
+// give sends a command, and then waits until the member's replies show it, as told by shown. They
+// may lag a moment behind its answer, and the next page must not show the state before.
+// If the error is no refusal, the command may have taken effect.
+func (v *bookingVisit) give(c booking.Command, shown func(booking.View) bool) error {
+	answer, err := v.booker.office.Order(v.ctx, c, func([]byte) error { return nil })
+	if err != nil {
+		return err
+	}
+	if answer.Refusal != nil {
+		return &cluster.RefusedError{Code: string(answer.Refusal.Code)}
+	}
+	defer v.booker.calendar.forget()
+	for pause := 5 * time.Millisecond; ; pause = min(2*pause, 200*time.Millisecond) {
+		if view, err := v.ask(); err != nil || shown(view) {
+			return err
+		}
+		select {
+		case <-time.After(pause):
+		case <-v.ctx.Done():
+			return v.ctx.Err()
+		}
+	}
+}
+
+// finish answers a command about an existing booking. Its page explains the refusals that mean
+// that it has changed meanwhile.
+func (v *bookingVisit) finish(err error, query ...string) {
+	switch refusalOf(err) {
+	case "":
+		if err != nil {
+			v.site.cfg.Log.Warn("the office did not answer a booking's command", "route", v.r.Pattern, "error", err)
+			v.stop(http.StatusServiceUnavailable, "book.unsure", "book.unsure_advice", v.token.Page(), "book.look")
+			return
+		}
+		v.redirect(v.token.Page(), query...)
+	case booking.HoldExpired, booking.UnknownBooking, booking.WasCancelled, booking.ArrivedAlready, booking.NeedsMail:
+		v.redirect(v.token.Page())
+	default:
+		v.notNow(err)
+	}
+}
+
+// freeTimes shares one question among all who look at a service within a second, so that a crowd
+// costs the members no more than one visitor.
+type freeTimes struct {
+	mu sync.Mutex // guards by
+	by map[plan.ServiceID]*freeTimesReply
+}
+
+type freeTimesReply struct {
+	asked time.Time
+	get   func() ([]booking.Day, error) // the days must not be modified
+}
+
+func (f *freeTimes) of(ctx context.Context, o bookingOffice, search booking.Search) ([]booking.Day, error) {
+	if search.Booking != "" {
+		return o.FreeTimes(ctx, search)
+	}
+	f.mu.Lock()
+	reply := f.by[search.Service]
+	if reply == nil || time.Since(reply.asked) > time.Second {
+		reply = &freeTimesReply{time.Now(), sync.OnceValues(func() ([]booking.Day, error) { return o.FreeTimes(ctx, search) })}
+		if f.by == nil {
+			f.by = make(map[plan.ServiceID]*freeTimesReply)
+		}
+		f.by[search.Service] = reply
+	}
+	f.mu.Unlock()
+	return reply.get()
+}
+
+func (f *freeTimes) forget() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	clear(f.by)
+}
