@@ -81,6 +81,8 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		return nil, refuse(HoldExpired)
 	case b.Phase != Held:
 		return changed(*b), nil
+	case s.withdrawn(q, *b):
+		return nil, refuse(PlaceTaken)
 	}
 	b.Lang, b.Contact = c.Lang, c.Contact
 	if s.mails(*b) && q.Plan.WebAddress() != "" {
@@ -90,6 +92,12 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		s.complete(b, now)
 	}
 	return changed(*b), nil
+}
+
+// withdrawn reports whether the office has stopped offering the time of a hold since it was taken.
+func (s *State) withdrawn(q *queue.State, b Booking) bool {
+	date := s.Zone.Date(b.At)
+	return calledOff(q, b, date) || len(s.schedule(&q.Plan, date, func(Booking) bool { return false }).visit(b).desks) == 0
 }
 
 // maxLang is the longest language tag.
