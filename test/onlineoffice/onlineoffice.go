@@ -1,0 +1,143 @@
+// Package onlineoffice runs the example office for tests of the booking pages: real members, a mail
+// server, and a clock that starts on Monday, 23 November 2026, at 10:00 and can be put forward.
+package onlineoffice
+
+import (
+	"crypto/rand"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+	_ "time/tzdata" // a bare system has none
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/member"
+	"okienko/examples/lesznowola"
+	"okienko/internal/config"
+	"okienko/internal/mail/mailtest"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Service can be booked every quarter of an hour on working days, one at a time. Its offer is the
+// plan's first.
+const Service = "identity-card"
+
+var warsaw, _ = time.LoadLocation("Europe/Warsaw")
+
+// At reads a time in November 2026, such as "24 09:15".
+func At(text string) queue.Moment {
+	t, err := time.ParseInLocation("2006-01-02 15:04", "2026-11-"+text, warsaw)
+	if err != nil {
+		panic(err)
+	}
+	return queue.At(t)
+}
+
+// Office is a running office in which anybody may do everything.
+type Office struct {
+	*clustertest.Office
+	Staff *clustertest.Window
+	Mail  *mailtest.Server // nil before SendMail
+
+	ahead atomic.Int64 // of the real clock, as a time.Duration
+}
+
+// Start starts the office with changes to its plan, and waits for its day to open.
+func Start(t testing.TB, members int, changes ...func(*plan.Plan)) *Office {
+	t.Helper()
+	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.People = nil
+	for _, change := range changes {
+		change(&p)
+	}
+	o := &Office{Office: clustertest.Prepare(t, members, p)}
+	o.ahead.Store(int64(time.Until(At("23 10:00").Time())))
+	for _, m := range o.Members {
+		o.Tune(m.ID, func(c *member.Config) {
+			c.Clock, c.Rehearsal = o.now, member.Rehearsal{OwnTime: true, DutyEvery: 50 * time.Millisecond}
+		})
+		o.Start(m.ID)
+	}
+	o.Staff = o.Window()
+	o.Staff.Until("appointments can be booked", func(s *office.State) bool {
+		return s.Queue.Day.Open && s.Bookings.Zone.Name != "" && s.Machines.Level >= office.BookingLevel
+	})
+	return o
+}
+
+func (o *Office) now() time.Time { return time.Now().Add(time.Duration(o.ahead.Load())) }
+
+// Pass puts the clock forward.
+func (o *Office) Pass(d time.Duration) { o.ahead.Add(int64(d)) }
+
+// Until waits until ok returns true.
+func (o *Office) Until(what string, ok func() bool) {
+	o.T.Helper()
+	for deadline := time.Now().Add(time.Minute); !ok(); time.Sleep(10 * time.Millisecond) {
+		if time.Now().After(deadline) {
+			o.T.Fatalf("it never happened that %s", what)
+		}
+	}
+}
+
+// Change adopts a changed plan.
+func (o *Office) Change(change func(*plan.Plan)) {
+	o.T.Helper()
+	p := o.Staff.State().Queue.Plan
+	p.Revision++
+	change(&p)
+	o.Staff.Must(queue.AdoptPlan{Plan: p})
+	o.Staff.Until("the plan is adopted", func(s *office.State) bool { return s.Queue.Plan.Revision == p.Revision })
+}
+
+// SendMail gives the office a mail server.
+func (o *Office) SendMail() {
+	o.T.Helper()
+	o.Mail = mailtest.Start(o.T)
+	check, err := o.Staff.CheckMailServer(o.T.Context(), cluster.MailSetup{Server: o.Mail.Settings(), Password: mailtest.Password})
+	if err != nil || check.Problem != "" {
+		o.T.Fatalf("the mail server is refused: %v, %+v", err, check)
+	}
+	o.Staff.Must(booking.SetMailServer{Server: check.Server})
+}
+
+// ConfirmPath waits for the mail that asks to confirm a booking, and returns the path of its link.
+func (o *Office) ConfirmPath(token booking.Token) (path string) {
+	o.T.Helper()
+	o.Until("the mail to confirm came", func() bool {
+		for _, m := range o.Mail.Caught() {
+			for _, link := range m.Links() {
+				if i := strings.Index(link, "/"+token.ConfirmPage("")); i >= 0 {
+					path, _, _ = strings.Cut(link[i:], "?")
+				}
+			}
+		}
+		return path != ""
+	})
+	return path
+}
+
+// Book has staff book a time, and returns the booking's token.
+func (o *Office) Book(at queue.Moment) booking.Token {
+	o.T.Helper()
+	token := booking.Token(rand.Text())
+	o.Staff.Must(booking.BookByStaff{Booking: token.ID(), Service: Service, At: at, Lang: "pl"})
+	o.Staff.Until("it is booked", func(s *office.State) bool { _, known := s.Bookings.Booking(token.ID()); return known })
+	return token
+}
+
+// Arrive checks a booking in, and returns its ticket.
+func (o *Office) Arrive(token booking.Token) queue.TicketID {
+	o.T.Helper()
+	b, _ := o.Staff.State().Bookings.Booking(token.ID())
+	ticket := clustertest.NewTicket()
+	o.Staff.Must(booking.Arrive{Code: b.Code, Ticket: ticket, Lang: "pl", Place: string(o.Plan.Kiosks[0].ID)})
+	return ticket
+}
