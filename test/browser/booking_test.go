@@ -101,7 +101,7 @@ func TestEveryBookingPage(t *testing.T) {
 func (b *booker) auditChoosing() {
 	b.open("/book")
 	b.audit("services", "book.service_heading")
-	b.open("/book?q=podat")
+	b.open("/book?q=dowod")
 	b.audit("search", "book.just_come")
 	b.open("/book?q=zzz")
 	b.audit("search-empty", "book.not_found")
@@ -206,7 +206,8 @@ func TestBookingByKeyboard(t *testing.T) {
 
 func TestBookingWithoutScriptOnASlowLine(t *testing.T) {
 	b := newBooker(t, "uk")
-	b.WithoutScript().open("/book")
+	b.WithoutScript()
+	b.open("/book")
 	b.OnSlowLine()
 	for _, selector := range []string{`a[href^="` + cards + `"]`, submit, submit, submit} {
 		if status := b.Follow(selector); status != http.StatusOK {

@@ -69,10 +69,10 @@ func (w *town) calendarIs(want ...string) {
 
 // resident is a browser with an address of its own, in English.
 type resident struct {
-	t        *testing.T
-	site     *Site
-	address  string
-	noScript bool
+	t       *testing.T
+	site    *Site
+	address string
+	proves  bool // its work, as the script does
 }
 
 func (w *town) resident() *resident {
@@ -131,7 +131,7 @@ func (p seen) send(fields ...string) seen {
 	for _, input := range hiddenInput.FindAllStringSubmatch(form[0], -1) {
 		values.Set(input[1], html.UnescapeString(input[2]))
 	}
-	if values.Has("proof") && !p.by.noScript {
+	if values.Has("proof") && p.by.proves {
 		values.Set("proof", abuse.Solve(values.Get("proof")))
 	}
 	for i := 0; i < len(fields); i += 2 {

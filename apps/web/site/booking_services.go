@@ -31,32 +31,38 @@ func (v *bookingVisit) services() {
 		return
 	}
 	data := servicesPage{Search: len(v.office.Services) >= searchFrom, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
-	for _, d := range v.office.Departments {
-		group := serviceGroup{Name: d.Name}
-		for _, s := range v.office.Services {
-			if s.Department == d.ID && listed(data.Query, s, d) {
-				group.Services = append(group.Services, s)
-			}
-		}
-		if len(group.Services) > 0 {
-			data.Groups = append(data.Groups, group)
-		}
-	}
+	data.Groups = v.search(data.Query)
 	p := page{Indexed: data.Query == ""}
 	data.bookingHead, p.Title = v.head(stepService, v.t("book.service_heading"), "")
 	p.Data = data
 	v.render(http.StatusOK, "booking_services", p)
 }
 
-func listed(query string, s public.Service, d public.Department) bool {
+// search looks at the names of services in every language, and failing that at their departments'.
+func (v *bookingVisit) search(query string) []serviceGroup {
 	if query == "" {
-		return s.Bookable
+		return v.groups(func(s public.Service, _ public.Department) bool { return s.Bookable })
 	}
-	var names []string
-	for _, lang := range languages {
-		names = append(names, s.Name.In(lang), d.Name.In(lang))
+	matches := func(n plan.Names) bool { return textmatch.Begins(n.PL+" "+n.EN+" "+n.UK, query) }
+	if found := v.groups(func(s public.Service, _ public.Department) bool { return matches(s.Name) }); found != nil {
+		return found
 	}
-	return textmatch.Begins(strings.Join(names, " "), query)
+	return v.groups(func(_ public.Service, d public.Department) bool { return matches(d.Name) })
+}
+
+func (v *bookingVisit) groups(listed func(public.Service, public.Department) bool) (groups []serviceGroup) {
+	for _, d := range v.office.Departments {
+		group := serviceGroup{Name: d.Name}
+		for _, s := range v.office.Services {
+			if s.Department == d.ID && listed(s, d) {
+				group.Services = append(group.Services, s)
+			}
+		}
+		if len(group.Services) > 0 {
+			groups = append(groups, group)
+		}
+	}
+	return groups
 }
 
 // bookable returns a service, or says that it cannot be booked on-line and returns false.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -29,6 +28,7 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 	r := w.resident()
 	r.open("/book").says(200, "Step 1 of 5", `href="`+cardPath+`?lang=en"`)
 	r.open("/book?q=DOWOD").says(200, "Identity card").lacks("PESEL")
+	r.open("/book?q=citizens").says(200, "PESEL", "No appointment is needed")
 	r.open("/book?q=%3Cb%3Ezzz").says(200, "We found no such service", `value="<b>zzz"`)
 	r.open(cardPath).says(200, "Step 2 of 5 – Identity card", "Choose Monday, 23 November, 10:45", "One passport photo", "Later days")
 	r.open(cardPath+"?from=2026-12-21").says(200, "Earlier days", "23 December").lacks("Later days", "24 November")
@@ -147,7 +147,7 @@ func TestHoldThatRanOutKeepsWhatWasTyped(t *testing.T) {
 		pick(novemberAt("24 09:00")).says(200, `value="601234567"`)
 	offer := unlucky.send().says(200, "The time to book ran out", "Choose Tuesday, 24 November, 10:15")
 	offer.lacks("24 November, 10:00")
-	offer.pick(novemberAt("24 10:15")).says(200, `value="602000000"`)
+	offer.pick(novemberAt("24 10:15")).says(200, `value="602 000 000"`)
 }
 
 func TestDraftsAreErased(t *testing.T) {
@@ -244,7 +244,7 @@ func TestTwoHundredWantTheLastPlace(t *testing.T) {
 	var crowd sync.WaitGroup
 	for i := range pages {
 		r := w.resident()
-		r.site, r.noScript = sites[i%3], true
+		r.site = sites[i%3]
 		day := r.open(cardPath+"/2026-11-24").says(200, ">9:00<")
 		crowd.Go(func() {
 			<-start
@@ -349,7 +349,7 @@ func TestRobotThatWantsEverySlot(t *testing.T) {
 		}
 	}
 	lazy, busy, subscriber := w.resident(), w.resident(), 0
-	lazy.noScript = true
+	busy.proves = true
 	got := []int{
 		grab(func() *resident { return lazy }, "your network"),
 		grab(func() *resident {
@@ -357,8 +357,8 @@ func TestRobotThatWantsEverySlot(t *testing.T) {
 			busy.address = fmt.Sprintf("[2001:db8::%x]:1", subscriber)
 			return busy
 		}, "your network"),
-		grab(func() *resident { r := w.resident(); r.noScript = true; return r }, "Unusually many"),
 		grab(w.resident, "Unusually many"),
+		grab(func() *resident { r := w.resident(); r.proves = true; return r }, "Unusually many"),
 	}
 	if want := []int{abuse.PerAddressUnproved, abuse.PerAddress, 3, 10}; !slices.Equal(got, want) {
 		t.Errorf("the robot got %v places, want %v: 24 of 60 in all", got, want)
@@ -368,8 +368,13 @@ func TestRobotThatWantsEverySlot(t *testing.T) {
 	}
 	w.Staff.Must(booking.BookByStaff{Booking: booking.Token("caller").ID(), Service: onlineoffice.Service, At: novemberAt("24 09:00").Add(21 * 24 * time.Hour)})
 
-	w.Until("a flood of forms is refused", func() bool { return lazy.request(http.MethodPost, cardPath, url.Values{}).has("Too many attempts") })
-	w.Until("a flood of pages is refused", func() bool { return lazy.open("/book").has("Too many attempts") })
+	for _, method := range []string{http.MethodPost, http.MethodGet} {
+		for n := 0; lazy.request(method, "/b/unknown", nil).StatusCode != http.StatusTooManyRequests; n++ {
+			if n == 1000 {
+				t.Fatalf("a flood of %s is served", method)
+			}
+		}
+	}
 }
 
 func TestBookingScriptIsSmall(t *testing.T) {
