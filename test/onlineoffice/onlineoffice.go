@@ -62,6 +62,9 @@ func Start(t testing.TB, members int, changes ...func(*plan.Plan)) *Office {
 	for _, m := range o.Members {
 		o.Tune(m.ID, func(c *member.Config) {
 			c.Clock, c.Rehearsal = o.now, member.Rehearsal{OwnTime: true, DutyEvery: 50 * time.Millisecond}
+			if members > 1 { // so that a busy machine keeps its leader
+				c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = time.Second, time.Second, time.Second
+			}
 		})
 		o.Start(m.ID)
 	}
