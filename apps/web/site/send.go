@@ -25,7 +25,11 @@ func newContent(kind string, body []byte) content {
 	return content{kind, body, sync.OnceValue(func() []byte { return pack(body) })}
 }
 
-var packers = sync.Pool{New: func() any { return gzip.NewWriter(nil) }}
+// Most pages are compressed for one visitor, so speed counts more than the last few per cent.
+var packers = sync.Pool{New: func() any {
+	z, _ := gzip.NewWriterLevel(nil, gzip.BestSpeed) // the level is valid
+	return z
+}}
 
 func pack(body []byte) []byte {
 	var packed bytes.Buffer

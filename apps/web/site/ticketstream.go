@@ -1,0 +1,43 @@
+package site
+
+import "okienko/office/public"
+
+// ticketStream is a ticket's page on one phone.
+type ticketStream struct {
+	holder
+	sent ticketFrame
+}
+
+// ticketFrame is all that the page shows apart from the place and the wait. Those change for a
+// whole queue at every call, and the rest seldom does.
+type ticketFrame struct {
+	ticket public.Ticket
+	office *public.Office
+	stale  bool
+}
+
+func followTicket(v *visit, h holder) { v.stream(&ticketStream{holder: h}, v.ticketQuotas(h.key)...) }
+
+func (s *ticketStream) frame(v *visit) ticketFrame {
+	f := ticketFrame{office: v.office, stale: v.stale}
+	if t := v.tickets[s.key]; t != nil {
+		f.ticket = *t
+	}
+	return f
+}
+
+func (s *ticketStream) state(v *visit) (urgent, rest any) {
+	f := s.frame(v)
+	return f.ticket.Call, f
+}
+
+func (s *ticketStream) update(v *visit) (update, error) {
+	f, ids := s.frame(v), []string{"standing"}
+	f.ticket.Ahead, f.ticket.Wait = 0, public.Wait{}
+	if f != s.sent {
+		s.sent, ids = f, append(ids, "number", "choices", "about")
+	}
+	p := v.ticketPage(s.holder)
+	parts, err := v.parts("ticket", p, ids...)
+	return update{Title: v.fullTitle(p.title()), Parts: parts, Call: p.CallMark(), End: p.Number == ""}, err
+}
