@@ -260,6 +260,8 @@ func TestTicketPageByKeyboardWithoutScriptOnASlowLine(t *testing.T) {
 	id := l.issue("identity-card")
 	address := l.await(pageOfTicket(id, "en"), "B002")
 	tab.Go(l.server.URL + "/?lang=en")
+	tab.TabTo("#find")
+	tab.Submit()
 	tab.TabTo("#code")
 	tab.Press(strings.ToLower(queue.ShortCode(id)))
 	if tab.Submit(); !strings.Contains(tab.Text("#standing"), "Ahead of you: 1 person") || tab.Has("#give-up") {

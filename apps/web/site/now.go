@@ -31,6 +31,7 @@ type building struct {
 type department struct {
 	Name, Where string
 	Open        bool
+	Unstaffed   bool
 	Status      string
 	Waiting     int
 	Wait        string
@@ -113,9 +114,8 @@ func (v *visit) department(d public.Department, q public.Queue) department {
 	}
 	if q.Wait.Known {
 		row.Wait = v.say(phrase.Wait(q.Wait.From, q.Wait.To))
-	} else if !q.Staffed && (row.Open || q.Waiting > 0) {
-		row.Wait = v.t("kiosk.nobody_serves")
 	}
+	row.Unstaffed = !q.Staffed && (row.Open || q.Waiting > 0)
 	if q.Sooner != 0 {
 		row.Notes = append(row.Notes, v.t("site.sooner", "Time", v.clock(q.Sooner)))
 	}
@@ -162,13 +162,18 @@ func (v *visit) nextOpening(c calendar.Calendar) string {
 	return v.t("site.opens_on", "Date", i18n.ShortDate(v.lang, next), "Time", at)
 }
 
-// comingDays returns the hours of the next seven days. Today's are those of the queues.
+// comingDays returns the hours of seven days. Once today has begun its hours are those of the
+// queues, which staff may change.
 func (v *visit) comingDays(c calendar.Calendar) []openingDay {
 	if c.Week == (calendar.Week{}) {
 		return nil
 	}
+	first := v.local(v.asOf)
+	if calendar.DateOf(first, v.zone).String() == v.live.Day.Date {
+		first = first.AddDate(0, 0, 1)
+	}
 	var days []openingDay
-	for _, d := range hours.Week(c, hours.Today{}, v.local(v.asOf).AddDate(0, 0, 1), v.zone) {
+	for _, d := range hours.Week(c, hours.Today{}, first, v.zone) {
 		day := openingDay{Date: i18n.ShortDate(v.lang, d.Date), Hours: d.Span, Why: v.say(d.Why)}
 		if d.Span == "" {
 			day.Hours = v.t("kiosk.closed_day")

@@ -26,7 +26,7 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 	frame.tells("queues", "2 people waiting")
 	s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
 	s.shows("/?lang=en", "Paszport: No more tickets today (Breakdown)").
-		is(http.StatusOK, "Sprawy obywatelskie", "Tickets today until", "no one is serving now").lacks("A001", "Anna", "Book an appointment")
+		is(http.StatusOK, "Sprawy obywatelskie", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Book an appointment")
 	s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
 
 	p := s.shows("/now.json", "wait_minutes")

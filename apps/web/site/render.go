@@ -14,6 +14,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
+	"okienko/internal/typeset"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -77,18 +78,19 @@ func (s *Site) parseTemplates() templates {
 // functions returns what templates can call:
 //
 //	{{t "site.as_of" "Time" .Time}}   {{n "common.people" 5}}   {{say .Phrase}}   {{name .Service.Name}}
-//	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}
+//	{{link "b/TOKEN" "day" .Day}}     {{asset "live.js"}}       {{place .Room .Floor}}   {{typeset .Text}}
 func (s *Site) functions(lang string) template.FuncMap {
 	return template.FuncMap{
 		"t": func(key string, pairs ...string) string { return i18n.Say(lang, phrase.T(key, pairs...)) },
 		"n": func(key string, n int, pairs ...string) string {
 			return i18n.Say(lang, phrase.Plural(key, n, pairs...))
 		},
-		"say":   func(text phrase.Text) string { return i18n.Say(lang, text) },
-		"name":  func(names plan.Names) string { return names.In(lang) },
-		"place": func(room string, floor plan.Names) string { return place(lang, room, floor) },
-		"link":  func(path string, query ...string) string { return s.link(lang, path, query...) },
-		"asset": func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
+		"say":     func(text phrase.Text) string { return i18n.Say(lang, text) },
+		"name":    func(names plan.Names) string { return names.In(lang) },
+		"typeset": func(text string) string { return strings.Join(typeset.Words(text), " ") },
+		"place":   func(room string, floor plan.Names) string { return place(lang, room, floor) },
+		"link":    func(path string, query ...string) string { return s.link(lang, path, query...) },
+		"asset":   func(name string) string { return s.root() + "assets/" + s.assets.version + "/" + name },
 	}
 }
 

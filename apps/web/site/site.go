@@ -81,7 +81,7 @@ func (s *Site) routes() {
 	s.handle("GET /t/{code}", withTicket(showTicket))
 	s.handle("GET /T/{code}", withTicket(showTicket))
 	s.handle("POST /t/{code}", withTicket(changeTicket))
-	s.handle("GET /t/{code}/events", withTicket(followTicket))
+	s.handle("GET /t/{code}/events", withCode(followTicket))
 	s.handle("GET /t/{code}/give-up", withTicket(askToGiveUp))
 	s.bookingRoutes()
 }

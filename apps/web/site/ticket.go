@@ -28,6 +28,17 @@ func holderOf(code string) (holder, bool) {
 
 // withTicket runs a handler for the ticket whose code is in the path, in the ticket's language.
 func withTicket(handler func(*visit, holder)) func(*visit) {
+	return withCode(func(v *visit, h holder) {
+		if v.tickets[h.key] == nil {
+			v.message(http.StatusNotFound, "kiosk.place_ended", "site.gone_advice")
+			return
+		}
+		handler(v, h)
+	})
+}
+
+// withCode is like withTicket, but also for a ticket that is gone.
+func withCode(handler func(*visit, holder)) func(*visit) {
 	return func(v *visit) {
 		h, ok := holderOf(v.r.PathValue("code"))
 		t := v.tickets[h.key]
@@ -38,10 +49,10 @@ func withTicket(handler func(*visit, holder)) func(*visit) {
 			v.tooMany()
 		case t == nil && v.stale:
 			v.notNow(nil)
-		case t == nil:
-			v.message(http.StatusNotFound, "kiosk.place_ended", "site.gone_advice")
 		default:
-			v.preferLanguage(t.Lang)
+			if t != nil {
+				v.preferLanguage(t.Lang)
+			}
 			handler(v, h)
 		}
 	}

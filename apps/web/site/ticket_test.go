@@ -16,7 +16,7 @@ func TestTicketPageFollowsAVisit(t *testing.T) {
 	s := newStage(t, 1, stagePlan())
 	s.issue()
 	_, path := s.issue()
-	p := s.get(path).is(http.StatusOK, `lang="en"`, "A002", "Ahead of you: 1 person", "No one is serving", "A photograph", "Refresh")
+	p := s.get(path).is(http.StatusOK, `lang="en"`, "A002", "Ahead of you: 1 person", "No one is serving", "photograph", "Refresh")
 	p.lacks("A001")
 	if strings.Contains(p.body, "<b>3") {
 		t.Error("what the office typed became markup")
@@ -61,6 +61,7 @@ func TestTicketPageFollowsAVisit(t *testing.T) {
 	if _, err := phone.next(); err != io.EOF {
 		t.Errorf("after the end: %v", err)
 	}
+	s.listen(path+"/events").until("it is gone, to a phone that slept through the close", func(u update) bool { return u.End })
 	s.get(path+"?lang=en").is(http.StatusNotFound, "no longer valid").lacks("A002")
 }
 

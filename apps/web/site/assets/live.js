@@ -30,7 +30,7 @@
   function apply(update) {
     since = update.since;
     showStale(update.stale);
-    byId("reload").hidden = true;
+    byId("reload").hidden = byId("as-of").hidden = true;
     if (!update.parts) return;
     for (const id in update.parts) replace(byId(id), update.parts[id]);
     if (!sound) return;
