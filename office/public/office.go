@@ -65,12 +65,29 @@ func OfficeOf(s *office.State) Office {
 		o.Sites = append(o.Sites, Site{site.ID, site.Name, p.HoursOf(site.ID)})
 	}
 	for _, d := range p.Departments {
-		o.Departments = append(o.Departments, Department{d.ID, d.Site, d.Name, d.Floor, d.Room})
+		o.Departments = append(o.Departments, departmentOf(p, d))
 	}
 	for _, service := range p.Services {
 		o.Services = append(o.Services, serviceOf(p, service))
 	}
 	return o
+}
+
+// departmentOf takes the room and floor from the desks, where they agree, unless the plan gives them.
+func departmentOf(p *plan.Plan, d plan.Department) Department {
+	department := Department{d.ID, d.Site, d.Name, d.Floor, d.Room}
+	first, _ := find(p.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID })
+	differ := func(differs func(plan.Desk) bool) bool {
+		return slices.ContainsFunc(p.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID && differs(desk) })
+	}
+	if d.Room != "" || d.Floor != (plan.Names{}) || differ(func(desk plan.Desk) bool { return desk.Floor != first.Floor }) {
+		return department
+	}
+	department.Floor = first.Floor
+	if !differ(func(desk plan.Desk) bool { return desk.Room != first.Room }) {
+		department.Room = first.Room
+	}
+	return department
 }
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {

@@ -195,6 +195,15 @@ func TestOfficeSaysWhatCanBeBooked(t *testing.T) {
 	}
 }
 
+func TestADepartmentIsWhereItsDesksAgree(t *testing.T) {
+	d := open(t, nil, func(p *plan.Plan) { p.Desks[1].Room, p.Departments[2].Room = "13", "hall" })
+	for i, department := range public.OfficeOf(d.state).Departments {
+		if want := []string{"", "12", "hall"}[i]; department.Room != want {
+			t.Errorf("%s is in %q, not %q", department.ID, department.Room, want)
+		}
+	}
+}
+
 func TestUsualWaitsRestOnSeveralDaysOfOrdinaryTickets(t *testing.T) {
 	visit := func(hour, minutes, class int) figures.Visit {
 		return figures.Visit{Began: hour*3600 + 5, Wait: 60 * minutes, Class: class, First: true, Called: true}
