@@ -19,7 +19,7 @@ import (
 var groups = []string{"common", "date", "holiday", "kiosk", "desk", "hall", "ticket", "problem"}
 
 // notKeys are endings of literals that look like keys and are file names.
-var notKeys = []string{".go", ".toml", ".yaml", ".json", ".txt", ".png", ".svg", ".wav", ".db", ".log", ".sock", ".exe", ".example", ".css", ".js"}
+var notKeys = []string{".go", ".toml", ".yaml", ".json", ".txt", ".png", ".svg", ".wav", ".db", ".log", ".sock", ".exe", ".example", ".css", ".js", ".html"}
 
 // notScreens are folders whose literals are paths in files or names of devices
 // and never texts for people.
