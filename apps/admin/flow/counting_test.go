@@ -2,12 +2,14 @@ package flow
 
 import (
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/figures"
 	"okienko/office/history"
@@ -230,6 +232,27 @@ func TestExportsMatchTheScreen(t *testing.T) {
 }
 
 // Exported days are sortable, and a figure that exists only as a total takes a single row.
+func TestAppointmentsHaveATopicAndATableOnlyWhereThereAreAny(t *testing.T) {
+	for _, noShows := range []int{0, 3} {
+		w, r := countingWindow(t), report()
+		r.All.OnTime, r.All.Late, r.All.NoShows = 4*noShows, 2*noShows, noShows
+		w.answered(r)
+		choice, _ := w.m.Page().Block(topicID)
+		i := slices.IndexFunc(w.m.document().Tables, func(one screen.Table) bool { return one.Title.Key == "figures.chart.appointments" })
+		if some := noShows > 0; (len(choice.Options) > appointmentsTopic) != some || (i >= 0) != some {
+			t.Fatalf("with %d: %d topics, and table %d", noShows, len(choice.Options), i)
+		}
+		if i < 0 {
+			continue
+		}
+		for k, want := range []int{21, 12, 6, 3} {
+			if got := w.m.document().Tables[i].Total[k+1].Number; got != want {
+				t.Errorf("column %d is %d, want %d", k+1, got, want)
+			}
+		}
+	}
+}
+
 func TestFilesHaveTimesAndNoLinesOfDashes(t *testing.T) {
 	w := countingWindow(t)
 	r := report()

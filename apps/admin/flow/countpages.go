@@ -36,11 +36,19 @@ func backButton() screen.Item {
 	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
 }
 
+// topics returns the topics on offer. An office that has no appointments is spared the last.
+func (m Model) topics() []topic {
+	if m.office.books || m.count.topic == appointmentsTopic || m.count.report.All.Appointments() > 0 {
+		return topics
+	}
+	return topics[:appointmentsTopic]
+}
+
 // countedPage shows one topic as a table and as a chart.
 func (m Model) countedPage() page.Page {
 	t := topics[m.count.topic]
 	names := make([]phrase.Text, 0, len(topics))
-	for _, one := range topics {
+	for _, one := range m.topics() {
 		names = append(names, phrase.T(one.name))
 	}
 	save := page.Primary(saveID, phrase.T("figures.do_save"), "document")

@@ -94,6 +94,7 @@ type register struct {
 	waiting     int          // how many people wait
 	open        bool         // the business day is
 	level       int
+	books       bool // it offers appointments
 
 	departments []plan.DepartmentID
 	names       map[string]plan.Names // of departments and services, for figures
@@ -397,6 +398,7 @@ func (m Model) news(n feed.News) Model {
 		waiting:     n.State.Queue.CountWaiting(),
 		open:        n.State.Queue.Day.Open,
 		level:       n.State.Machines.Level,
+		books:       len(n.State.Queue.Plan.Appointments) > 0,
 		departments: before.departments, names: before.names, revision: before.revision,
 	}
 	if sealed := n.State.History.Sealed; len(sealed) > 0 {

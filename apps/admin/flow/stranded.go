@@ -28,8 +28,8 @@ func (m Model) strandedNote() []page.Block {
 		return nil
 	}
 	return []page.Block{
-		{Kind: page.Note, ID: "stranded_note", Half: true, Weight: page.Warning, Text: phrase.Plural("displaced.are", n)},
-		{Kind: page.Actions, Half: true, Items: []screen.Item{page.Button(strandedID, phrase.T("displaced.do_open"), "phone")}},
+		{Kind: page.Note, ID: "stranded_note", Weight: page.Warning, Text: phrase.Plural("displaced.are", n)},
+		{Kind: page.Actions, Items: []screen.Item{page.Button(strandedID, phrase.T("displaced.do_open"), "phone")}},
 	}
 }
 

@@ -65,6 +65,10 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 	g.does("move_to")
 	g.shows("First choose a time")
 	tomorrow := noon.Add(24 * time.Hour)
+	g.tell(page.Picked{ID: "days", Row: "2027-01-16"})
+	if times, _ := g.m.Page().Block("times"); times.Rows[0].Text.Words != "6:00" {
+		t.Errorf("tomorrow begins at %s", times.Rows[0].Text.Words)
+	}
 	g.tell(page.Picked{ID: "times", Row: strconv.FormatInt(int64(tomorrow), 10)})
 	g.does("move_to")
 	g.shows("The new time is Saturday, 16 January, 8:00.")

@@ -30,6 +30,7 @@ func (m Model) webCode() []page.Block {
 		{Kind: page.Lead, Text: phrase.T("admin.web_code_lead")},
 		{Kind: page.Body, Text: phrase.T("admin.web_code_how")},
 		{Kind: page.Lead, ID: "command", Text: phrase.Words(m.webCommand())},
+		{Kind: page.Body, Text: phrase.T("admin.web_code_user")},
 		{Kind: page.Quiet, Text: m.remaining()},
 		{Kind: page.Body, Text: phrase.T("admin.web_code_then")},
 	}

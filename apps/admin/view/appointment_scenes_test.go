@@ -71,6 +71,8 @@ func appointmentScenes() map[string]flow.Model {
 	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
 	server := booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
 	untrusted := flow.MailChecked{Offered: booking.Digest("a") + booking.Digest("b")}
+	offering := town()
+	offering.Queue.Plan.Appointments = []plan.Offer{{ID: "all"}}
 	inviteWeb := []flow.Msg{press("add"), write("name", "Serwer WWW"), choose("role", 4)}
 	return map[string]flow.Model{
 		"setup-offer":         open("appointments"),
@@ -89,6 +91,6 @@ func appointmentScenes() map[string]flow.Model {
 		"web":                 withWeb(),
 		"web-invite":          window(town(), health(), inviteWeb...),
 		"web-code":            window(town(), health(), append(inviteWeb, press("next"), code)...),
-		"figures-booked":      counted(choose("topic", 7)),
+		"figures-booked":      countedIn(offering, choose("topic", 7)),
 	}
 }

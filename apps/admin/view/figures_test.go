@@ -29,7 +29,7 @@ func figuresOf(n int) figures.Figures {
 		return figures.Spread{Count: n, Mean: seconds, Median: seconds * 4 / 5, Ninetieth: seconds * 9 / 4, Longest: seconds * 4}
 	}
 	f := figures.Figures{
-		Counts: figures.Counts{Issued: n, People: n * 17 / 20, Visits: n + n/20, Served: n * 9 / 10, Missed: n / 25, Cancelled: n / 90, Left: n / 30, Flagged: 1, Overtaken: n / 9, Done: n * 7 / 10, NotPossible: n / 12, Services: n * 8 / 10, OnTime: n / 6, Late: n / 70, NoShows: n / 45},
+		Counts: figures.Counts{Issued: n, People: n * 17 / 20, Visits: n + n/20, Served: n * 9 / 10, Missed: n / 25, Cancelled: n / 90, Left: n / 30, Flagged: 1, Overtaken: n / 9, Done: n * 7 / 10, NotPossible: n / 12, Services: n * 8 / 10},
 		Wait:   spread(240 + 3*n), Way: spread(45), Serving: spread(400 + n), Parked: spread(800), Stay: spread(900 + 4*n), LongestOver: 1380,
 		Desks:    figures.Desks{Present: 36_000 + 90*n, Busy: 22_000 + 60*n, Idle: 3_000, Empty: 8_000 + 20*n, Break: 3_000 + 10*n},
 		Estimate: figures.Estimate{Count: n, Error: 260, Bias: -40, Within: n * 4 / 5, Under: n / 20, Covered: n * 3 / 4},
@@ -38,7 +38,7 @@ func figuresOf(n int) figures.Figures {
 }
 
 // figuresReply returns sample figures in answer to q.
-func figuresReply(q figures.Question) flow.Counted {
+func figuresReply(q figures.Question, booked bool) flow.Counted {
 	r := figures.Report{Question: q, Days: 15, Today: true, All: figuresOf(1204)}
 	for i := range services {
 		row := figures.Row{Key: fmt.Sprint("s", i), Figures: figuresOf(310 / (i + 1))}
@@ -46,6 +46,13 @@ func figuresReply(q figures.Question) flow.Counted {
 			row = figures.Row{Key: fmt.Sprintf("%02d", 8+i), Figures: figuresOf(60 + 30*(i%5))}
 		}
 		r.Rows = append(r.Rows, row)
+	}
+	if booked {
+		for i := range r.Rows {
+			f := &r.Rows[i].Figures
+			f.OnTime, f.Late, f.NoShows = f.Issued/6, f.Issued/70, f.Issued/45
+			r.All.OnTime, r.All.Late, r.All.NoShows = r.All.OnTime+f.OnTime, r.All.Late+f.Late, r.All.NoShows+f.NoShows
+		}
 	}
 	for i := range 36 {
 		r.Queue = append(r.Queue, figures.Quarter{Minute: 480 + 15*i, Mean: 150 + 90*(i%12), Most: 4 + i%12*3/2})
@@ -76,7 +83,7 @@ func countedIn(s *office.State, msgs ...flow.Msg) flow.Model {
 		m, intents = flow.Update(m, msg)
 		for _, i := range intents {
 			if ask, is := i.(flow.Count); is {
-				m, _ = flow.Update(m, figuresReply(ask.Question))
+				m, _ = flow.Update(m, figuresReply(ask.Question, len(s.Queue.Plan.Appointments) > 0))
 			}
 		}
 	}

@@ -72,14 +72,7 @@ func except(list, others []booking.Booking) []booking.Booking {
 	return slices.DeleteFunc(list, func(b booking.Booking) bool { return known[b.ID] })
 }
 
-// mostTimes is how many free times are offered for a move.
-const mostTimes = 200
-
-// freeTimes returns the first times to which staff can move a booking.
-func (c Calendar) freeTimes(b booking.Booking, now queue.Moment) (times []queue.Moment) {
-	search := booking.Search{Service: b.Service, ByStaff: booking.ByStaff, Booking: b.ID}
-	for _, day := range c.bookings.FreeDays(&c.queue, search, now) {
-		times = append(times, day.Free...)
-	}
-	return times[:min(len(times), mostTimes)]
+// freeDays returns the days to which staff can move a booking.
+func (c Calendar) freeDays(b booking.Booking, now queue.Moment) []booking.Day {
+	return c.bookings.FreeDays(&c.queue, booking.Search{Service: b.Service, ByStaff: booking.ByStaff, Booking: b.ID}, now)
 }

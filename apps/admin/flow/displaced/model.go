@@ -40,7 +40,8 @@ type Model struct {
 	contacts map[booking.ID]booking.Contact // has an entry for each that was asked for
 	asking   bool                           // for contacts
 	moving   bool                           // the page of free times is shown
-	times    []queue.Moment
+	days     []booking.Day
+	day      int // index in days
 	to       queue.Moment
 	warned   booking.ID // the next press cancels this one
 	pending  string     // tag of the command in flight
@@ -53,6 +54,7 @@ const (
 	BackID = "back" // on the first page, its owner handles it
 
 	peopleID   = "displaced"
+	daysID     = "days"
 	timesID    = "times"
 	contactsID = "contacts"
 	moveID     = "move"
@@ -88,9 +90,13 @@ func (m Model) person(l List) (booking.Booking, bool) {
 
 func (m Model) picked(p page.Picked) Model {
 	m.line, m.warned = page.Line{}, ""
-	if p.ID == peopleID {
+	switch p.ID {
+	case peopleID:
 		m.chosen = booking.ID(p.Row)
-	} else if at, err := strconv.ParseInt(p.Row, 10, 64); err == nil {
+	case daysID:
+		m.day, m.to = max(0, slices.IndexFunc(m.days, func(d booking.Day) bool { return d.Date.String() == p.Row })), 0
+	case timesID:
+		at, _ := strconv.ParseInt(p.Row, 10, 64) // zero is no time
 		m.to = queue.Moment(at)
 	}
 	return m
@@ -112,7 +118,7 @@ func (m Model) pressed(id string, l List) (Model, []any) {
 		m.asking, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
 		return m, []any{OpenContacts{m.unopened(l)}}
 	case id == moveID:
-		m.chosen, m.moving, m.times, m.to = b.ID, true, l.freeTimes(b, l.Now), 0
+		m.chosen, m.moving, m.days, m.day, m.to = b.ID, true, l.freeDays(b, l.Now), 0, 0
 	case id == cancelID && !again:
 		m.warned, m.line = b.ID, page.Warn("displaced.line_cancel_again", "When", l.when(b.At, l.Lang))
 	case id == cancelID:
@@ -166,7 +172,8 @@ func (m Model) answered(a feed.Answered, l List) Model {
 	case a.Answer.Refusal != nil:
 		m.line = page.Line{Weight: page.Warning, Text: refusal.Text(a.Answer.Refusal)}
 		if b, known := l.bookings.Booking(m.chosen); known && m.moving {
-			m.times, m.to = l.freeTimes(b, l.Now), 0
+			m.days, m.to = l.freeDays(b, l.Now), 0
+			m.day = max(0, min(m.day, len(m.days)-1))
 		}
 	default:
 		m.moving, m.line = false, page.Line{Text: m.done}

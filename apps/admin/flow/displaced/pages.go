@@ -3,6 +3,7 @@ package displaced
 import (
 	"strconv"
 
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/refusal"
@@ -55,7 +56,7 @@ func (m Model) listPage(l List, forbids refusal.Check) page.Page {
 	chosen, _ := m.person(l)
 	for _, b := range l.People {
 		list.Rows = append(list.Rows, page.Row{
-			ID: string(b.ID), Text: phrase.Words(l.when(b.At, l.Lang) + " · " + l.service(b.Service, l.Lang)),
+			ID: string(b.ID), Glyph: "people", Text: phrase.Words(l.when(b.At, l.Lang) + " · " + l.service(b.Service, l.Lang)),
 			Detail: m.reach(b), End: code(b), On: b.ID == chosen.ID,
 		})
 	}
@@ -81,29 +82,30 @@ func (m Model) aboutContacts(l List, forbids refusal.Check) []page.Block {
 	return []page.Block{{Kind: page.Actions, ID: "show", Items: []screen.Item{show}}, {Kind: page.Quiet, Text: note}}
 }
 
-// timesPage lists the times to which the chosen booking can be moved.
+// timesPage lists the days and times to which the chosen booking can be moved.
 func (m Model) timesPage(l List) page.Page {
 	b, _ := l.bookings.Booking(m.chosen)
 	p := page.Page{
-		Name: "displaced-move", Title: phrase.T("displaced.title_move"), Focus: timesID, Line: m.line,
-		Right: []page.Block{
-			{Kind: page.Lead, Text: phrase.Words(l.service(b.Service, l.Lang))},
-			{Kind: page.Body, Text: phrase.T("displaced.was", "When", l.when(b.At, l.Lang))},
-			{Kind: page.Body, Text: m.reach(b)},
+		Name: "displaced-move", Title: phrase.T("displaced.title_move"), Under: phrase.Words(l.service(b.Service, l.Lang)), Focus: daysID, Line: m.line,
+		Top: []page.Block{
+			{Kind: page.Body, Text: phrase.T("displaced.was", "When", l.when(b.At, l.Lang), "Contact", i18n.Say(l.Lang, m.reach(b)))},
 			{Kind: page.Quiet, Text: phrase.T("displaced.move_how")},
 		},
 		Buttons: []screen.Item{page.Back(stayID, phrase.T("admin.do_back"), "arrow-left")},
 	}
-	if len(m.times) == 0 {
+	if len(m.days) == 0 {
 		p.Left = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("displaced.no_times")}}
 		return p
 	}
-	list := page.Block{Kind: page.List, ID: timesID}
-	for _, at := range m.times {
-		list.Rows = append(list.Rows, page.Row{ID: strconv.FormatInt(int64(at), 10), Text: phrase.Words(l.when(at, l.Lang)), On: at == m.to})
+	days, times := page.Block{Kind: page.List, ID: daysID}, page.Block{Kind: page.List, ID: timesID}
+	for i, d := range m.days {
+		days.Rows = append(days.Rows, page.Row{ID: d.Date.String(), Glyph: "calendar", Text: phrase.Words(day(l.Lang, d.Date)), On: i == m.day})
+	}
+	for _, at := range m.days[m.day].Free {
+		times.Rows = append(times.Rows, page.Row{ID: strconv.FormatInt(int64(at), 10), Glyph: "clock", Text: phrase.Words(l.clock(at)), On: at == m.to})
 	}
 	move := page.Primary(moveToID, phrase.T("displaced.do_move"), "check")
 	move.Value = moveKey
-	p.Left, p.Buttons = []page.Block{list}, append(p.Buttons, move)
+	p.Left, p.Right, p.Buttons = []page.Block{days}, []page.Block{times}, append(p.Buttons, move)
 	return p
 }

@@ -15,8 +15,8 @@ import (
 	"okienko/office/queue"
 )
 
-// Day names a date with its weekday.
-func Day(lang string, d calendar.Date) string {
+// day names a date with its weekday.
+func day(lang string, d calendar.Date) string {
 	return i18n.ShortDate(lang, time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC))
 }
 
@@ -25,7 +25,7 @@ func (c Calendar) clock(at queue.Moment) string {
 }
 
 func (c Calendar) when(at queue.Moment, lang string) string {
-	return Day(lang, c.bookings.Zone.Date(at)) + ", " + c.clock(at)
+	return day(lang, c.bookings.Zone.Date(at)) + ", " + c.clock(at)
 }
 
 // service names a service, also one that the last change has removed.
@@ -55,7 +55,7 @@ func (c Calendar) Summary(list []booking.Booking, lang string) []page.Block {
 	}
 	facts := page.Block{Kind: page.Facts, ID: "displaced"}
 	for _, b := range list[:min(len(list), mostNamed)] {
-		facts.Rows = append(facts.Rows, page.Row{Text: phrase.Words(c.clock(b.At) + " " + c.service(b.Service, lang)), End: code(b)})
+		facts.Rows = append(facts.Rows, page.Row{Text: code(b), End: phrase.Words(c.clock(b.At) + " " + c.service(b.Service, lang))})
 	}
 	return []page.Block{Warning(list), facts, {Kind: page.Quiet, Text: phrase.T("displaced.list_later")}}
 }

@@ -226,7 +226,7 @@ func (m Model) decidingPage() page.Page {
 	}
 	p.Left = append(p.Left, d.fields...)
 	if d.fault.Empty() {
-		p.Right = m.calendar.Summary(m.calendar.ByCommands(d.commands, m.now), m.lang)
+		p.Left = append(p.Left, m.calendar.Summary(m.calendar.ByCommands(d.commands, m.now), m.lang)...)
 	}
 	why := m.forbidden(d)
 	if why.Empty() && !m.current {

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/plaintext"
 	"okienko/office/calendar"
@@ -33,6 +34,7 @@ type field struct {
 	set           setter                    // stores valid text
 	parseErrorKey string                    // catalogue key of the error for invalid text
 
+	about func(v view) []page.Block // explanation below the field
 	usual func(p *plan.Plan) string // the default, shown while the field is empty
 
 	options func(p *plan.Plan) []option

@@ -46,7 +46,13 @@ func offerForm(_ *plan.Plan, i int) []field {
 	services.label = "bookable"
 	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
 	desks := some(f, "desks", func(p *plan.Plan) []option { return desksFor(p, *at(p)) }, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
-	desks.unset, desks.half = "setup.all_desks", true
+	desks.half = true
+	desks.sum = func(p *plan.Plan, _ string) phrase.Text {
+		if len(at(p).Desks) == 0 {
+			return phrase.T("setup.all_desks")
+		}
+		return phrase.Words(deskNumbers(p, *at(p)))
+	}
 	f.number("minutes", func(p *plan.Plan) *int { return &at(p).Minutes }).label = "slot"
 	number := func(add func(string, func(*plan.Plan) *int) *field, name string, of func(*plan.Offer) *int) {
 		add(name, func(p *plan.Plan) *int { return of(at(p)) }).usual = func(p *plan.Plan) string {

@@ -58,7 +58,7 @@ func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
 	w.press(addID + "appointments")
 	w.pick(optionsID, "passport")
 	w.press(backID)
-	if got := w.reads("room"); !strings.HasPrefix(got, "Monday, 30 November 8:00–16:00, 32 people") {
+	if got := w.reads("room"); !strings.HasPrefix(got, "Monday, 30.11 8:00–16:00, 32 people") {
 		t.Errorf("the preview says %q", got)
 	}
 	w.apply()

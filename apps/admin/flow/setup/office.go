@@ -20,8 +20,8 @@ func officeList() list {
 				f.hours("hours", wholeOffice)
 			} else {
 				f.names("name", func(p *plan.Plan) *plan.Names { return &p.Name })
+				f.text("status_address", func(p *plan.Plan) *string { return &p.StatusAddress }).about = view.webAddress
 				f.one("front_office", frontOffices, func(p *plan.Plan) *string { return (*string)(&p.FrontOffice) })
-				f.text("status_address", func(p *plan.Plan) *string { return &p.StatusAddress })
 			}
 			return atTop(f.fields)
 		},
@@ -35,7 +35,7 @@ func officeList() list {
 			if i == 1 {
 				return v.nextOpenings()
 			}
-			return v.webAddress()
+			return nil
 		},
 	})
 }

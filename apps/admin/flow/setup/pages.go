@@ -255,7 +255,7 @@ func (m Model) thingsPage() page.Page {
 		p.Top = lackNotes(lacks, l.item(i))
 		p.Left = append([]page.Block{{Kind: page.List, ID: thingsID, Rows: m.thingRows(lists, problems, lacks)}}, addButtons(lists)...)
 		p.Left = append(p.Left, l.preview(v, i)...)
-		p.Right = m.formBlocks(l, i, problems)
+		p.Right = m.formBlocks(v, l, i, problems)
 		if l.more != nil {
 			p.Right = append(p.Right, l.more(v, i)...)
 		}
@@ -332,7 +332,7 @@ func addButtons(lists []list) []page.Block {
 }
 
 // formBlocks returns an item's fields with their errors, followed by its action buttons.
-func (m Model) formBlocks(l list, i int, problems []plan.Problem) (blocks []page.Block) {
+func (m Model) formBlocks(v view, l list, i int, problems []plan.Problem) (blocks []page.Block) {
 	week := false
 	for _, f := range l.form(&m.draft, i) {
 		b := m.fieldBlock(f)
@@ -348,6 +348,9 @@ func (m Model) formBlocks(l list, i int, problems []plan.Problem) (blocks []page
 		}
 		week = week || f.label == "mon"
 		blocks = append(blocks, b)
+		if f.about != nil {
+			blocks = append(blocks, f.about(v)...)
+		}
 	}
 	var items []screen.Item
 	if week {

@@ -3,7 +3,6 @@ package setup
 import (
 	"strings"
 
-	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/calendartext"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -34,6 +33,10 @@ func (v view) roomOf(p *plan.Plan, o plan.Offer, n int) (days []roomOn) {
 	return days
 }
 
+func (v view) shortDay(d calendar.Date) string {
+	return strings.TrimSuffix(v.weekday(d), "."+itoa(d.Year))
+}
+
 func (v view) validOffer(i int) bool { return !hasProblem(v.m.problems(), item("appointments", i)) }
 
 // comingDays shows how many people an offer takes on the coming days, or why it takes none.
@@ -46,7 +49,7 @@ func (v view) comingDays(i int) []page.Block {
 	for _, day := range v.roomOf(v.plan, o, daysShown) {
 		hours := calendar.Span{From: day.times[0], To: day.times[len(day.times)-1] + calendar.TimeOfDay(o.Minutes)}
 		facts.Rows = append(facts.Rows, page.Row{
-			Text: phrase.Words(displaced.Day(v.lang, day.date)), End: phrase.Plural("setup.room_people", day.people, "Hours", calendartext.Hours(hours)),
+			Text: phrase.Words(v.shortDay(day.date)), End: phrase.Plural("setup.room_people", day.people, "Hours", calendartext.Hours(hours)),
 		})
 	}
 	if facts.Rows == nil {
@@ -77,7 +80,7 @@ func (v view) firstTimes(i int) (blocks []page.Block) {
 		for k, t := range day.times {
 			times[k] = calendartext.Time(t)
 		}
-		blocks = append(blocks, page.Block{Kind: page.Body, ID: "times", Text: phrase.Words(displaced.Day(v.lang, day.date) + ": " + strings.Join(times, ", "))})
+		blocks = append(blocks, page.Block{Kind: page.Body, ID: "times", Text: phrase.Words(v.weekday(day.date) + ": " + strings.Join(times, ", "))})
 	}
 	return blocks
 }
@@ -91,5 +94,5 @@ func (v view) webAddress() []page.Block {
 	case v.plan.WebAddress() == "":
 		says = phrase.T("setup.web_ending")
 	}
-	return []page.Block{{Kind: page.Body, ID: "web", Text: says}, {Kind: page.Quiet, Text: phrase.T("setup.web_how")}}
+	return []page.Block{{Kind: page.Quiet, ID: "web", Text: phrase.Words(say(v.lang, says) + " " + say(v.lang, phrase.T("setup.web_how")))}}
 }
