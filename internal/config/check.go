@@ -11,7 +11,12 @@ import (
 // check reports the problems found by plan.Check at their lines in the file. It omits those caused
 // by unreadable values, which are already reported.
 func (r *reader) check(p *plan.Plan) {
+	wrongDesks := false // then their services may be missing too
 	for _, problem := range append(p.Check(), p.TooLong()...) {
+		wrongDesks = wrongDesks || strings.HasPrefix(problem.Path, "desks") || strings.HasPrefix(problem.Path, "services")
+		if problem.Fault == plan.NotAtDesks && wrongDesks {
+			continue
+		}
 		if !r.unusable(problem.Path) && !r.invalid[listFor(problem.Path)] {
 			r.report(r.place(problem.Path), r.explain(problem)...)
 		}

@@ -12,10 +12,17 @@ const (
 	clerkThere  = "clerk /var/lib/okienko/data "
 )
 
+func exampleOffice() string { return filepath.Join(checkout, "examples", "lesznowola", "office.yaml") }
+
 // found creates the example office in a folder of a user.
 func (m *machine) found(user, folder string) {
 	m.t.Helper()
-	m.copyIn(filepath.Join(checkout, "examples", "lesznowola", "office.yaml"), "/srv/office.yaml")
+	m.foundFrom(user, folder, exampleOffice())
+}
+
+func (m *machine) foundFrom(user, folder, officeFile string) {
+	m.t.Helper()
+	m.copyIn(officeFile, "/srv/office.yaml")
 	m.run("runuser -u " + user + " -- sh -ec 'mkdir -p " + folder + "; cd " + folder + `
 		cp /srv/office.yaml .; echo data: data >machine.yaml; okienko-member new -anyway machine.yaml'`)
 }
