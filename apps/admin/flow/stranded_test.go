@@ -62,6 +62,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 	g.shows("2 people with an appointment have no place.")
 	g.press(strandedID)
 	g.does("move")
+	g.shows("Now: Friday, 15 January, 9:00")
 	g.does("move_to")
 	g.shows("First choose a time")
 	tomorrow := noon.Add(24 * time.Hour)

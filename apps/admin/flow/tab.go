@@ -79,7 +79,7 @@ func (m Model) tabPage() page.Page {
 		return m.selfPage()
 	case m.calls.shown:
 		p := m.calls.Page(m.stranded(), m.forbids)
-		p.Top = m.offlineAlarm()
+		p.Top = append(m.offlineAlarm(), p.Top...)
 		return p
 	}
 	p, first := m.shown()
