@@ -48,7 +48,7 @@ func start() (context.Context, error) {
 		chromedp.Flag("disable-smooth-scrolling", true),
 		chromedp.Flag("disable-back-forward-cache", true), // a restored page reports no load
 		chromedp.Flag("no-proxy-server", true),
-		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost"),
+		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost"),
 	)
 	allocator, release := chromedp.NewExecAllocator(context.Background(), options...)
 	// chromedp complains of every event that is newer than itself.

@@ -243,12 +243,19 @@ func ordinary(d calendar.Date) bool {
 func (c *wallClock) nextMorning() { c.day = c.day.AddDays(1); c.set() }
 
 // set sets the clock to 08:10.
-func (c *wallClock) set() {
+func (c *wallClock) set() { c.setTo(c.at(8, 10)) }
+
+// at returns a local time of the clock's day.
+func (c *wallClock) at(hour, minute int) time.Time {
 	c.t.Helper()
 	zone, err := time.LoadLocation("Europe/Warsaw")
 	must(c.t, err)
-	morning := time.Date(c.day.Year, c.day.Month, c.day.Day, 8, 10, 0, 0, zone)
-	must(c.t, os.WriteFile(c.file, []byte(time.Until(morning).String()), 0o600))
+	return time.Date(c.day.Year, c.day.Month, c.day.Day, hour, minute, 0, 0, zone)
+}
+
+func (c *wallClock) setTo(then time.Time) {
+	c.t.Helper()
+	must(c.t, os.WriteFile(c.file, []byte(time.Until(then).String()), 0o600))
 }
 
 func (c *wallClock) env() string { return "OKIENKO_CLOCK=" + c.file }

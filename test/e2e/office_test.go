@@ -84,6 +84,11 @@ func prepare(t *testing.T) *town {
 // prepareFrom is prepare with another office file.
 func prepareFrom(t *testing.T, file string) *town {
 	t.Helper()
+	return prepareWith(t, lab.Settings{OfficeFile: file})
+}
+
+func prepareWith(t *testing.T, s lab.Settings) *town {
+	t.Helper()
 	dir := programs(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	t.Cleanup(cancel)
@@ -95,9 +100,8 @@ func prepareFrom(t *testing.T, file string) *town {
 	o.paper, err = fakeprinter.Start(l.Dir)
 	o.check(err)
 	t.Cleanup(func() { o.paper.Close() })
-	o.Office, err = l.Office(lab.Settings{
-		Programs: dir, OfficeFile: file, Printer: o.paper.Config(), Desk: 3,
-	})
+	s.Programs, s.Printer, s.Desk = dir, o.paper.Config(), 3
+	o.Office, err = l.Office(s)
 	o.check(err)
 	return o
 }

@@ -49,6 +49,9 @@ func (o *Observer) Do(ctx context.Context, c office.Command) error {
 	return nil
 }
 
+// Client returns the observer's client, for questions.
+func (o *Observer) Client() *cluster.Client { return o.client }
+
 // Now returns the office's time.
 func (o *Observer) Now() queue.Moment { return o.client.Now() }
 

@@ -36,6 +36,7 @@ type Office struct {
 	FrontDoor, Clerk, Hall *Machine
 	Web                    *Machine // nil without Settings.Web; it has no member
 	Observer               *Observer
+	MemberEnv              []string // added to the environment of members
 }
 
 // Settings configures a lab office.
@@ -114,7 +115,7 @@ func (o *Office) Watch() error {
 
 // Member starts the member of a machine as a process of its own.
 func (o *Office) Member(m *Machine) (*Process, error) {
-	return o.Start("member-"+m.ID, nil, filepath.Join(o.Programs, "okienko-member"), "run", m.File)
+	return o.Start("member-"+m.ID, o.MemberEnv, filepath.Join(o.Programs, "okienko-member"), "run", m.File)
 }
 
 // Window starts a machine's window on a screen. It starts the member as well,
