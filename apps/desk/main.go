@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	_ "embed"
 	"flag"
 	"time"
@@ -28,6 +29,7 @@ import (
 	"okienko/internal/statefile"
 	"okienko/internal/systemscale"
 	"okienko/internal/version"
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -143,16 +145,16 @@ func (d *desk) settings(s *appshell.Shell) flow.Config {
 	return c
 }
 
-// act forwards user input to the flow, with the current time and an ID for any ticket that it
-// issues.
+// act forwards user input to the flow, with the current time and secrets for any ticket or
+// booking that it makes.
 func (d *desk) act(m flow.Msg) {
 	d.loop.Send(feed.Tick{Now: d.link.Now()})
 	switch k := m.(type) {
 	case flow.Acted:
-		k.NewID = appshell.NewTicketID()
+		k.NewID, k.NewToken = appshell.NewTicketID(), booking.Token(rand.Text())
 		m = k
 	case flow.Chose:
-		k.NewID = appshell.NewTicketID()
+		k.NewID, k.NewToken = appshell.NewTicketID(), booking.Token(rand.Text())
 		m = k
 	}
 	d.loop.Send(m)
@@ -181,6 +183,10 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		}
 		i.Command = c
 		d.link.Send(i, func(a feed.Answered) { d.loop.Send(a) })
+	case flow.SealContact: // beside the other intents, so that a call for help never waits
+		go func() { d.loop.Send(sealContact(d.link.Client(), s.Log, i)) }()
+	case flow.OpenContact:
+		go func() { d.loop.Send(openContact(d.link.Client(), s.Log, i)) }()
 	case flow.CloseWindow:
 		d.close()
 	case helpcall.Ring:

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/flow"
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -29,8 +30,11 @@ type Desk struct {
 	Foretold     bool         // forecast waits; costs some milliseconds per update
 	Foretellings int          // number of forecasts computed
 
+	Contacts map[booking.ID]booking.Contact // that were sealed
+
 	seq     uint64
 	tickets int
+	tokens  int
 }
 
 // Warsaw is the office's time zone in winter.
@@ -79,10 +83,10 @@ func (d *Desk) apply(e office.Envelope) office.Answer {
 func (d *Desk) Send(msg flow.Msg) {
 	switch m := msg.(type) {
 	case flow.Acted:
-		m.NewID = d.newID()
+		m.NewID, m.NewToken = d.newID(), d.newToken()
 		msg = m
 	case flow.Chose:
-		m.NewID = d.newID()
+		m.NewID, m.NewToken = d.newID(), d.newToken()
 		msg = m
 	}
 	var intents []flow.Intent
@@ -91,6 +95,9 @@ func (d *Desk) Send(msg flow.Msg) {
 		send, ok := d.proven(i)
 		if !ok {
 			d.Kept = append(d.Kept, i)
+			if answer := d.memberAnswers(i); answer != nil {
+				d.Send(answer)
+			}
 			continue
 		}
 		d.Sent, d.Way = append(d.Sent, send), append(d.Way, send)

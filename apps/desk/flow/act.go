@@ -49,8 +49,7 @@ func (m Model) always(a Action) (next Model, do []Intent, done bool) {
 		next, do = m.stepBack()
 		return next, do, true
 	case a == Stay:
-		m.ask, m.line, m.form.soon = ask{}, status{}, false
-		return m, nil, true
+		return m.dismiss(), nil, true
 	case a == Bar && m.signedIn() && !m.covered():
 		next, do = m.switchForm()
 		return next, do, true

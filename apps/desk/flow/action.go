@@ -40,6 +40,9 @@ const (
 	NewPIN   Action = "new_pin"   // choose another PIN
 	Erase    Action = "erase"     // delete the last digit of a PIN
 
+	Agenda Action = "agenda" // list the day's appointments
+	Book   Action = "book"   // book an appointment; asks for which service
+
 	CloseOnly Action = "close_only" // close the window and keep the desk
 	StopLeave Action = "stop_leave" // leave the desk and stop issuing for services left unstaffed
 )
@@ -79,6 +82,15 @@ const (
 	Lasting  Action = "lasting"   // duration of a message or break
 	TakeBack Action = "take_back" // clear the hall message
 	InOther  Action = "in_other"  // the message in another language
+
+	DayBefore Action = "day_before" // an earlier day of appointments or free times
+	DayAfter  Action = "day_after"  // a later one
+	OtherTime Action = "other_time" // back to the free times
+	Tongue    Action = "tongue"     // the language of the person who books
+	CheckIn   Action = "check_in"   // turn the open booking into a ticket
+	Rebook    Action = "rebook"     // move it; asks where to
+	CallOff   Action = "call_off"   // cancel it; asks first
+	Reveal    Action = "reveal"     // show or hide its contact
 
 	RowCall    Action = "row_call"
 	RowSend    Action = "row_send"

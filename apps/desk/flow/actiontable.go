@@ -34,7 +34,7 @@ var (
 
 // The handlers look actions up, so plain initialisers would be a cycle.
 func init() {
-	for _, s := range slices.Concat(answerActions(), rowMenuActions(), listedActions(), unlistedActions()) {
+	for _, s := range slices.Concat(answerActions(), rowMenuActions(), appointmentActions(), listedActions(), unlistedActions()) {
 		specs[s.id], allActions = s, append(allActions, s.id)
 	}
 	for _, s := range listedActions() {
@@ -64,6 +64,8 @@ func listedActions() []actionSpec {
 		tab(ListAside, "Ctrl+3"),
 		tab(ListMissed, "Ctrl+4"),
 		tab(ListDone, "Ctrl+5"),
+		{Agenda, "Ctrl+6", "calendar", only(Model.hasAppointments), nil, edits(Model.openAgenda)},
+		{Book, "Ctrl+U", "calendar", Model.mayBook, Model.someBooking, asks(arranging)},
 		{Help, "Ctrl+H", "warning", Model.mayCallHelp, nil, Model.help},
 		{Break, "Ctrl+B", "pause", Model.mayLeave, beginBreak, Model.toggleBreak},
 		{Message, "Ctrl+M", "screen", Model.maySend, Model.someMessage, Model.askMessage},
@@ -128,6 +130,20 @@ func rowMenuActions() []actionSpec {
 		inMenu(RowCorrect, "1", "check", correctRow, onRow(Model.correct)),
 		inMenu(RowNeeds, "9", "info", setRowNeeds, onRow(Model.askNeeds)),
 		inMenu(RowFavour, "8", "star", changeRowClass, nil),
+	}
+}
+
+// appointmentActions returns the answers to the questions about appointments.
+func appointmentActions() []actionSpec {
+	return []actionSpec{
+		{DayBefore, "Ctrl+J", "", only(Model.showsDays), nil, turnsDay(-1)},
+		{DayAfter, "Ctrl+K", "", only(Model.showsDays), nil, turnsDay(1)},
+		{OtherTime, "Ctrl+J", "", only(Model.askingContact), nil, edits(Model.otherTime)},
+		{Tongue, "Ctrl+K", "", only(Model.askingContact), nil, edits(Model.nextTongue)},
+		{CheckIn, "1", "", inBookingMenu(Model.mayCheckIn), nil, Model.checkIn},
+		{Rebook, "2", "", inBookingMenu(Model.isUpcoming), changeOpened, edits(Model.askRebook)},
+		{CallOff, "3", "", inBookingMenu(Model.mayCallOff), changeOpened, edits(Model.askCallOff)},
+		{Reveal, "4", "", inBookingMenu(Model.hasContact), changeOpened, Model.toggleContact},
 	}
 }
 

@@ -93,13 +93,21 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 		return phrase.Text{}, true
 	}
 	if t, ok := m.paused(); ok {
+		if m.askedForTime(t) {
+			return phrase.T("desk.reason_postponed", "Number", t.Number(), "Time", m.clock(t.PostponedUntil())), false
+		}
 		again := minutesUp(m.office.OfferedAgain(t).Since(m.now))
 		return phrase.Plural("desk.reason_absent", again, "Number", t.Number()), false
 	}
 	return phrase.T("desk.reason_nobody"), false
 }
 
-// paused returns the recent no-show that will be offered again first.
+// askedForTime reports whether a paused ticket is held back by its holder's wish, not by an absence.
+func (m Model) askedForTime(t queue.Ticket) bool {
+	return t.Postponed != 0 && t.PostponedUntil() == m.office.OfferedAgain(t)
+}
+
+// paused returns the absent or postponed ticket that will be offered again first.
 func (m Model) paused() (first queue.Ticket, found bool) {
 	for _, t := range m.office.InOrder(m.seat.desk, m.now) {
 		if !found || m.office.OfferedAgain(t) < m.office.OfferedAgain(first) {
@@ -133,10 +141,10 @@ func (m Model) mayUndo() (phrase.Text, bool) {
 }
 
 // mayUndoIssue reports whether the ticket just issued here can be withdrawn: its number is still
-// shown and it is still waiting.
+// shown and it is still waiting. Withdrawing a check-in would not bring the appointment back.
 func (m Model) mayUndoIssue() bool {
 	t, known := m.office.Ticket(m.ask.gave.Ticket)
-	return m.ask.about == issued && known && t.Phase == queue.Waiting
+	return m.ask.about == issued && known && t.Phase == queue.Waiting && t.Source != queue.FromBooking
 }
 
 // undoMargin is how long before its deadline an undo stops being offered.

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -30,6 +32,14 @@ const (
 	keyList                 // which key does what?
 	leaving                 // leave, or only lock the window?
 	closing                 // leave the desk as well as closing the window?
+
+	// The questions about appointments come last.
+	agenda      // which appointment?
+	bookingMenu // which action on this appointment?
+	rebooking   // move it to when?
+	callingOff  // confirmation
+	arranging   // an appointment for which service, when, and for whom?
+	arranged    // shows the appointment's code
 )
 
 // ask is the state of an open question.
@@ -54,6 +64,7 @@ type ask struct {
 	booked        queue.Moment // appointment time
 	gave          queue.TicketIssued
 	tell          telling
+	visit         visit
 	lasts         int // index in lastings: duration of the message or break
 }
 
@@ -61,10 +72,12 @@ type ask struct {
 type page int
 
 const (
-	mainPage  page = iota // the question itself
-	notePage              // an attached note
-	needsPage             // assistance needs
-	hourPage              // the appointment time
+	mainPage    page = iota // the question itself
+	notePage                // an attached note
+	needsPage               // assistance needs
+	hourPage                // the appointment time
+	timePage                // the free times
+	contactPage             // how to reach the person who books
 )
 
 // mainField is the saved text and selection of a question's main page.
@@ -97,7 +110,8 @@ func (m Model) turnBack() Model {
 // writes reports whether the question has a field to type in.
 func (a ask) writes() bool {
 	switch a.about {
-	case searching, noting, transferring, continuing, breaking, finishing, correcting, needing, issuing, hallMessage, keyList:
+	case searching, noting, transferring, continuing, breaking, finishing, correcting, needing, issuing, hallMessage, keyList,
+		agenda, rebooking, arranging:
 		return true
 	}
 	return false
@@ -105,7 +119,7 @@ func (a ask) writes() bool {
 
 // chooses reports whether the answer is one of a list.
 func (a ask) chooses() bool {
-	return a.about == parkUntil || a.writes() && a.about != noting && a.page != notePage && a.page != hourPage
+	return a.about == parkUntil || a.writes() && a.about != noting && !slices.Contains([]page{notePage, hourPage, contactPage}, a.page)
 }
 
 // picks reports whether Enter requires a selected choice.
@@ -130,12 +144,17 @@ func (a ask) hasInput() bool {
 		return a.typed != ""
 	case hallMessage:
 		return a.message() != (plan.Names{})
+	case arranging, rebooking:
+		return a.page != mainPage
 	}
 	return a.note != "" || a.page == notePage && a.typed != "" || a.end.said || len(a.needs) > 0 || a.booked != 0
 }
 
 // stillAsked reports whether the open question still makes sense.
 func (m Model) stillAsked() bool {
+	if m.ask.aboutAppointments() { // the news of a new booking may come after its answer
+		return m.ask.about == arranged || m.opened().ID == m.ask.visit.booking
+	}
 	switch m.ask.about {
 	case openingDay, emergencyStart, hallMessage, keyList, leaving, closing:
 	default:
@@ -184,6 +203,9 @@ func (m Model) accept() (Model, []Intent) {
 	}
 	if n := len(m.choices()); n > 0 && m.ask.picks() && !m.ask.hasSelection(n) {
 		return m.chooseFirst(), nil
+	}
+	if m.ask.aboutAppointments() {
+		return m.acceptAppointment()
 	}
 	switch m.ask.about {
 	case switchTo:

@@ -27,7 +27,7 @@ func (m Model) barItem() screen.Item {
 // fitsBar reports whether the screen can be shown in the bar.
 func (m Model) fitsBar(s *Screen) bool {
 	switch m.ask.about {
-	case rowMenu, issued:
+	case rowMenu, issued, bookingMenu, callingOff, arranged:
 		return false
 	case nothing:
 		return true

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
+	"okienko/office/calendar"
 	"okienko/office/queue"
 )
 
@@ -25,6 +26,9 @@ type Choice struct {
 
 // choices returns the options of the open question.
 func (m Model) choices() []Choice {
+	if m.ask.aboutAppointments() {
+		return m.appointmentChoices()
+	}
 	var all []Choice
 	switch m.ask.page {
 	case notePage, hourPage:
@@ -128,8 +132,13 @@ func (m Model) wrote(text string) (Model, []Intent) {
 			m.ask.at, m.ask.aimed = 0, aims(text)
 		}
 	}
-	if m.ask.page == needsPage {
+	switch {
+	case m.ask.page == needsPage:
 		return m.tickByNumber(), nil
+	case m.ask.page == timePage: // the first time that suits the text
+		m.ask.visit.day, m.ask.aimed = calendar.Date{}, true
+	case m.ask.about == searching:
+		return m.findCode(), nil
 	}
 	return m, nil
 }
@@ -153,6 +162,12 @@ func (m Model) picked(id string) (Model, []Intent) {
 	at := slices.IndexFunc(m.choices(), func(c Choice) bool { return c.ID == id && !c.Off })
 	if at < 0 {
 		return m, nil
+	}
+	if m.ask.aboutAppointments() { // the second half of a double click would choose on the next page
+		if m.now.Since(m.clicked.at) < doubleClick {
+			return m, nil
+		}
+		m.clicked = strike{Accept, m.now}
 	}
 	m.ask.at, m.ask.aimed, m.ask.selectionLost = at, true, false
 	return m.accept()

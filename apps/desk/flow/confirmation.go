@@ -8,6 +8,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -111,6 +112,8 @@ func (m Model) didText(done sent) phrase.Text {
 		return about("print")
 	case queue.Undo:
 		return about("undo")
+	case booking.Cancel:
+		return phrase.T("agenda.called_off")
 	case queue.ShowMessage:
 		return phrase.T("desk.did.message")
 	case queue.ClearMessage:

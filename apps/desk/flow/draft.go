@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -13,7 +14,7 @@ import (
 
 // saveDraft saves an unfinished answer as the draft, before another question replaces it.
 func (m Model) saveDraft() Model {
-	if m.ask.hasInput() && m.ask.about != issuing { // the next walk-in is a different person
+	if m.ask.hasInput() && m.ask.resumable() {
 		m.draft = m.ask
 	}
 	return m
@@ -36,17 +37,21 @@ func (m Model) turnTo(fresh ask) Model {
 	return m
 }
 
+// resumable reports whether the question may return as a draft. The next walk-in or move is for a
+// different person.
+func (a ask) resumable() bool { return a.about != issuing && a.about != rebooking }
+
 // resumes reports whether fresh is the same question about the same ticket.
 func (a ask) resumes(fresh ask) bool {
 	same := a.about == fresh.about && a.ticket == fresh.ticket
-	return same && a.about != issuing && (a.about != finishing || a.hand == fresh.hand)
+	return same && a.resumable() && (a.about != finishing || a.hand == fresh.hand)
 }
 
 // resumed returns the question reopened with its earlier input.
 func (a ask) resumed(fresh ask) ask {
 	a.hand, a.phase, a.selectionLost = fresh.hand, fresh.phase, false
 	switch a.about {
-	case breaking: // the selection is part of the answer
+	case breaking, arranging: // the selection is part of the answer
 	case hallMessage:
 		a.at, a.aimed = 0, false
 	default:
@@ -72,6 +77,10 @@ func (a ask) answers(c office.Command) bool {
 		return a.about == issuing
 	case queue.ShowMessage:
 		return a.about == hallMessage
+	case booking.BookByStaff:
+		return a.about == arranging
+	case booking.Move:
+		return a.about == rebooking
 	}
 	return !a.hasInput()
 }

@@ -130,6 +130,9 @@ func (m Model) mayPaper() bool {
 	switch m.ask.about {
 	case issuing:
 		return m.ask.page == mainPage && m.printer("") != ""
+	case bookingMenu:
+		_, comes := m.mayCheckIn()
+		return comes && m.printer("") != ""
 	case issued:
 		t, _ := m.office.Ticket(m.ask.gave.Ticket)
 		return t.Print.State == queue.NoPaper && m.printer("") != ""
@@ -139,7 +142,7 @@ func (m Model) mayPaper() bool {
 
 // paper toggles printing, or prints the ticket if it is already issued.
 func (m Model) paper() (Model, []Intent) {
-	if m.ask.about == issuing {
+	if m.ask.about != issued {
 		m.onPaper = !m.onPaper
 		return m, nil
 	}
@@ -177,9 +180,12 @@ func (m Model) issuedShown() Line {
 	return l
 }
 
-// givenShown returns the ticket just issued, if any.
+// givenShown returns the ticket just issued or the appointment just booked, if any.
 func (m Model) givenShown() Given {
 	e := m.ask.gave
+	if m.ask.about == arranged {
+		return m.codeShown()
+	}
 	if m.ask.about != issued {
 		return Given{}
 	}

@@ -136,6 +136,9 @@ func (m Model) askShown() Line {
 	if m.ask.page == needsPage {
 		return m.needingShown()
 	}
+	if m.ask.aboutAppointments() {
+		return m.appointmentLine()
+	}
 	switch m.ask.about {
 	case searching:
 		return Line{Field: m.field("desk.ask_search", ""), Items: []screen.Item{m.cancelItem()}}

@@ -10,6 +10,9 @@ import (
 func (m Model) keysFound() []Action {
 	var all []Action
 	for _, a := range listedKeys {
+		if (a == Agenda || a == Book) && !m.hasAppointments() {
+			continue
+		}
 		c := m.keyShown(a)
 		if textmatch.Begins(i18n.Say(m.lang, c.Text)+" "+i18n.Say(m.lang, c.Detail)+" "+c.End.Words, m.ask.typed) {
 			all = append(all, a)

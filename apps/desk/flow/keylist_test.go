@@ -13,11 +13,12 @@ import (
 var unlistedActions = []Action{
 	Accept, Stay, SignIn, NewPIN, CloseOnly, StopLeave, Erase, Keys, Park5, Park15, Park30, Park60, ParkBack, ParkMine, ParkWhy,
 	SendWhere, SendBack, NoteAlong, Outcome, Favour, Hour, OnPaper, Lasting, TakeBack, InOther,
+	DayBefore, DayAfter, OtherTime, Tongue, CheckIn, Rebook, CallOff, Reveal,
 	RowCall, RowSend, RowNote, RowPrint, RowCancel, RowBack, RowLast, RowArrival, RowCorrect, RowNeeds, RowFavour,
 }
 
 func TestTheListOfKeysIsComplete(t *testing.T) {
-	d := states()["waiting"]()
+	d := offering()
 	d.Press(Keys)
 	var told []string
 	for _, c := range d.Screen().Choices {

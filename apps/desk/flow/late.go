@@ -7,6 +7,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -23,11 +24,16 @@ func (m Model) noAnswer() Model {
 	lost := m.pending
 	m.lost, m.pending = append(slices.Clone(m.lost), lost), sent{}
 	m.line = warn("desk.line_lost")
+	if lost.asked.about == arranging || lost.asked.about == rebooking {
+		m.line = warn("agenda.lost")
+	}
 	return m.askAgain(lost.asked)
 }
 
 // outcomeUnknown reports whether the status line says that a command's outcome is unknown.
-func (m Model) outcomeUnknown() bool { return m.line.text.Key == "desk.line_lost" }
+func (m Model) outcomeUnknown() bool {
+	return m.line.text.Key == "desk.line_lost" || m.line.text.Key == "agenda.lost"
+}
 
 // handleLateAnswer shows the outcome of a command that had timed out.
 func (m Model) handleLateAnswer(a feed.Answered) (Model, []Intent) {
@@ -42,6 +48,9 @@ func (m Model) handleLateAnswer(a feed.Answered) (Model, []Intent) {
 		return m, nil // the clerk assumed so and has moved on
 	case r != nil:
 		return m.showRefusal(r), nil
+	}
+	if c, books := done.command.(booking.BookByStaff); books {
+		return m.bookedLate(c.Booking), nil
 	}
 	m.line = status{}
 	m = m.settle(done.asked)

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -10,15 +11,16 @@ import (
 type Msg any
 
 // Intent is a side effect requested by Update: feed.Send, helpcall.Ring, RememberMe, RememberLook,
-// RememberKeepers, CloseWindow, or an emergency-calling intent.
+// RememberKeepers, CloseWindow, SealContact, OpenContact, or an emergency-calling intent.
 type Intent any
 
 // Acted reports that the clerk pressed a button or its key. NewID is used if the action issues a
-// ticket.
+// ticket, and NewToken if it books an appointment.
 type Acted struct {
-	Action  Action
-	Clicked bool // by pointer rather than by key
-	NewID   queue.TicketID
+	Action   Action
+	Clicked  bool // by pointer rather than by key
+	NewID    queue.TicketID
+	NewToken booking.Token
 }
 
 // Typed carries the text of the name field.
@@ -47,8 +49,9 @@ type Moved struct{ By int }
 
 // Chose takes one of the choices of the open question.
 type Chose struct {
-	ID    string
-	NewID queue.TicketID // used if the choice issues a ticket
+	ID       string
+	NewID    queue.TicketID // used if the choice issues a ticket
+	NewToken booking.Token  // used if it books an appointment
 }
 
 // SoundState says whether this machine has sound.

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/forecastcache"
 	"okienko/internal/helpcall"
 	"okienko/internal/signin"
+	"okienko/office/booking"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -42,6 +43,8 @@ type Model struct {
 	contact   feed.Contact
 	keepers   []string // names of the other computers that host the office
 	kiosks    kiosks
+	diary     diary
+	times     freeTimes
 	away      queue.Moment // when contact was lost
 	form      form
 	seat      seat
@@ -62,6 +65,7 @@ type Model struct {
 	forecasts forecastcache.Cache
 	offered   []plan.ServiceID // services that are issuing tickets
 	newID     queue.TicketID   // that came with the last key
+	newToken  booking.Token    // likewise
 	thin      bool             // the clerk wants the bar
 	onPaper   bool             // tickets issued here are printed
 	auth      signin.Model     // sign-in state
@@ -71,7 +75,8 @@ type Model struct {
 	level     int  // the feature level of the office
 	closes    bool // the window is closed when the desk has been left
 
-	emergency emergency
+	emergency   emergency
+	lateBooking booking.ID // made after its command had timed out
 
 	helpPressed, helpBefore queue.Moment // the last two presses of the key for help
 }
@@ -120,7 +125,7 @@ func New(cfg Config) Model {
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, do := update(m, msg)
-	return m.refreshForecast(), do
+	return m.refreshFreeTimes().refreshForecast(), do
 }
 
 func update(m Model, msg Msg) (Model, []Intent) {
@@ -165,6 +170,10 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		return m.reached(msg)
 	case NotEncrypted:
 		return m.notSealed(msg), nil
+	case ContactSealed:
+		return m.contactSealed(msg)
+	case ContactOpened:
+		return m.contactOpened(msg), nil
 	case feed.Answered:
 		m, intents := m.answered(msg)
 		m, more := m.updateAuth(msg)
@@ -174,7 +183,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m.line = status{}
 		return m.updateAuth(msg)
 	case Acted:
-		m.newID = msg.NewID
+		m.newID, m.newToken = msg.NewID, msg.NewToken
 		if msg.Clicked {
 			if m.clickedTwice(msg.Action) {
 				return m, nil
@@ -204,7 +213,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		}
 		return m.moved(msg.By)
 	case Chose:
-		m.newID = msg.NewID
+		m.newID, m.newToken = msg.NewID, msg.NewToken
 		return m.picked(msg.ID)
 	case Typed:
 		m.line = status{}

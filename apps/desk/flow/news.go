@@ -17,6 +17,7 @@ func (m Model) news(n feed.News) Model {
 	}
 	before := m.aim()
 	m.office = m.decryptNotes(excerpt(&n.State.Queue, m.here()), n.State.People.DayKey)
+	m.diary = m.diary.updated(n.State)
 	m.keepers = keepers(&n.State.Machines, m.cfg.Machine)
 	m.kiosks.machines = kiosksIn(&n.State.Machines)
 	m.level = max(1, n.State.Machines.Level)
@@ -51,12 +52,25 @@ func excerpt(s *queue.State, here seat) *queue.State {
 	}
 	for _, t := range s.Tickets {
 		if here.wants(t) || undoable(s, t.ID) {
-			t.Moves = nil
+			t.Moves = farewell(t)
 			c.Tickets = append(c.Tickets, t)
 		}
 	}
 	c.Index()
 	return c
+}
+
+// farewell returns the only move that the desk shows: the one by which a person gave up.
+func farewell(t queue.Ticket) []queue.Move {
+	if t.Phase != queue.Left {
+		return nil
+	}
+	for _, move := range slices.Backward(t.Moves) {
+		if move.What == (queue.TicketLeft{}).Kind() {
+			return []queue.Move{move}
+		}
+	}
+	return nil
 }
 
 // here returns the current seat, or the one about to be taken.

@@ -109,6 +109,9 @@ func (m Model) nextShown() Person {
 		return p
 	}
 	why, _ := m.mayCallNext()
+	if t, ok := m.paused(); ok && m.askedForTime(t) {
+		why = phrase.T("desk.next_postponed", "Number", t.Number(), "Time", m.clock(t.PostponedUntil()))
+	}
 	if why.Empty() {
 		why = phrase.T("desk.reason_nobody")
 	}
@@ -162,6 +165,9 @@ func (m Model) positionMarks(t queue.Ticket) []Mark {
 	}
 	if t.BackFirst {
 		add("undo", phrase.T("desk.mark_back"))
+	}
+	if t.Phase == queue.Waiting && t.PostponedUntil() > m.now {
+		add("globe", phrase.T("desk.mark_postponed", "Time", m.clock(t.PostponedUntil())))
 	}
 	if t.Phase == queue.Waiting && t.AbsentAt != 0 {
 		add("pause", m.absence(t))

@@ -43,9 +43,14 @@ func TestTheJobsTakeAsManyKeysAsTheHandbookSays(t *testing.T) {
 			return len(d.Screen().Next.Marks) == 3
 		}},
 		{"a break", "waiting", strokes{Break, Moved{1}, Accept}, func(d *desktest.Desk) bool { b, _ := d.Office.Queue.Desk("d1"); return b.OnBreak() }},
+		{"an appointment at the first free time", "offering", strokes{Book, 'm', Accept, Accept, Accept}, func(d *desktest.Desk) bool {
+			return len(d.Office.Bookings.Bookings) == 1
+		}},
 		{"a call for help", "serving", strokes{Help}, func(d *desktest.Desk) bool { return len(d.Office.Queue.HelpCalls) == 1 }},
 	} {
-		d := states()[c.state]()
+		all := states()
+		all["offering"] = offering
+		d := all[c.state]()
 		for _, k := range c.keys {
 			switch k := k.(type) {
 			case Action:

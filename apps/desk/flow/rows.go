@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/phrase"
 	"okienko/office/queue"
 )
@@ -12,6 +14,9 @@ func (m Model) row(t queue.Ticket) Row {
 		r.Marks = m.marks(t) // irrelevant once the holder has left
 	} else {
 		r.Marks = m.recorded(t)
+	}
+	if slices.ContainsFunc(t.Moves, func(move queue.Move) bool { return move.Place == queue.Online }) {
+		r.Marks = append(r.Marks, Mark{Glyph: "globe", Text: phrase.T("desk.mark_left_online")})
 	}
 	return r
 }

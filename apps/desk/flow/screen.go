@@ -30,6 +30,7 @@ type Screen struct {
 	Next        Person
 	Tabs        []screen.Item // the lists; Value is how many are on each
 	List        List          // the one that is open
+	Heading     phrase.Text   // of the choices; replaces the tabs
 	Choices     []Choice      // of the open question; replace the lists
 	NoChoice    phrase.Text   // shown if nothing matches the typed text
 	Given       Given         // a ticket just issued here; replaces the lists
@@ -37,6 +38,7 @@ type Screen struct {
 	Queues      []Queue
 	WaitTitle   phrase.Text
 	Wait        phrase.Text // for a new ticket in this department; may be empty
+	Appointment phrase.Text // the next one for this desk; may be empty
 	Line        Line
 	Thin        bool // as the bar
 	Emergency   bool // offline calling; must look unmistakably different
@@ -101,13 +103,14 @@ type Person struct {
 	Notes   []phrase.Text // the newest first
 }
 
-// Given is a newly issued ticket whose number the clerk reads out. It is hidden if Number is
-// empty.
+// Given is a new ticket's number or an appointment's code, which the clerk reads out. It is hidden if
+// Number is empty.
 type Given struct {
 	Number  string
 	Service phrase.Text
 	Ahead   phrase.Text
 	Wait    phrase.Text
+	When    phrase.Text // of an appointment; replaces Ahead and Wait
 }
 
 // Mark is an attribute of a ticket, shown as an icon with a label.
@@ -193,7 +196,7 @@ func (m Model) Screen() Screen {
 
 // offeredElsewhere are the listed actions with items of their own, in the header, the tabs or a
 // notice. Every other one gets a plain item, which makes its key work.
-var offeredElsewhere = append([]Action{Help, Break, Bar, Language, Search, Lock, Print, Open, Start}, Tabs()...)
+var offeredElsewhere = append([]Action{Help, Break, Bar, Language, Search, Lock, Print, Open, Start, Agenda, Book}, Tabs()...)
 
 func (m Model) working(s *Screen) {
 	s.Thin = m.thin && m.fitsBar(s)
@@ -217,6 +220,7 @@ func (m Model) working(s *Screen) {
 		s.NoChoice = phrase.T("desk.no_choice")
 	}
 	s.Given = m.givenShown()
+	m.appointmentsShown(s)
 	s.Queues = m.queues()
 	s.QueuesTitle = phrase.T("desk.queues")
 	s.WaitTitle, s.Wait = phrase.T("desk.taken_now"), m.expected()

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
@@ -91,7 +92,10 @@ func (m Model) answered(a feed.Answered) (Model, []Intent) {
 
 // handleResult applies a command's result and sends any follow-up.
 func (m Model) handleResult(done sent, a office.Answer) (Model, []Intent) {
-	if a.Refusal != nil {
+	switch {
+	case a.Refusal != nil && done.asked.aboutAppointments():
+		return m.bookingRefused(done.asked, a.Refusal), nil
+	case a.Refusal != nil:
 		return m.showRefusal(a.Refusal).askAgain(done.asked), nil
 	}
 	if _, left := done.command.(queue.LeaveDesk); left && m.signedIn() {
@@ -105,8 +109,12 @@ func (m Model) handleResult(done sent, a office.Answer) (Model, []Intent) {
 		m.line = m.confirmation(done, a.Events)
 	}
 	switch c := done.command.(type) {
-	case queue.IssueTicket:
+	case queue.IssueTicket, booking.Arrive:
 		m = m.gave(a)
+	case booking.BookByStaff:
+		m = m.showCode(c.Booking, false)
+	case booking.Move:
+		m = m.showCode(c.Booking, true)
 	case queue.TakeDesk:
 		return m.seated(c)
 	}

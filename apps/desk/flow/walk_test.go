@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"strconv"
 	"testing"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -72,6 +74,43 @@ func TestRandomWalk(t *testing.T) {
 			w.checkInvariants()
 		}
 	})
+}
+
+// TestRandomWalkAmongAppointments checks the same while the clerk and others change the calendar.
+func TestRandomWalkAmongAppointments(t *testing.T) {
+	keys := []Action{Agenda, Book, Accept, Accept, Accept, Stay, DayBefore, DayAfter, OtherTime, Tongue, CheckIn, Rebook, CallOff, Reveal, OnPaper, Next, Undo}
+	rapid.Check(t, func(t *rapid.T) {
+		w := walker{t, offering()}
+		w.d.Book("id", desktest.At(0, 11, 0))
+		w.d.Press(rapid.SampledFrom([]Action{Agenda, Book}).Draw(t, "first"))
+		for range rapid.IntRange(20, 80).Draw(t, "steps") {
+			switch rapid.IntRange(0, 9).Draw(t, "who") {
+			case 9:
+				w.other()
+			case 8:
+				w.otherBooks()
+			case 7:
+				w.d.Wait(time.Duration(rapid.IntRange(0, 40).Draw(t, "minutes")) * time.Minute)
+			case 6:
+				w.d.Send(Wrote{rapid.SampledFrom([]string{"", "d", "14", "wt 9", "24.11", "601234567", "@"}).Draw(t, "text")})
+				w.d.Send(Moved{rapid.IntRange(-1, 2).Draw(t, "by")})
+			default:
+				w.d.Press(rapid.SampledFrom(keys).Draw(t, "key"))
+			}
+			w.checkInvariants()
+		}
+	})
+}
+
+// otherBooks applies a random change of the calendar from elsewhere.
+func (w walker) otherBooks() {
+	at := desktest.At(0, 11, 20*rapid.IntRange(0, 5).Draw(w.T, "slot"))
+	fresh := booking.Digest(strconv.Itoa(len(w.d.Office.Bookings.Bookings)))
+	b := rapid.SampledFrom(w.d.Office.Bookings.Bookings).Draw(w.T, "booking")
+	w.d.Do(rapid.SampledFrom([]booking.Command{
+		booking.BookByStaff{Booking: booking.ID(fresh), Service: "id", At: at}, booking.Move{Booking: b.ID, At: at}, booking.Cancel{Booking: b.ID},
+		booking.Arrive{Code: b.Code, Ticket: queue.TicketID(b.ID), Lang: "pl", Place: "k"},
+	}).Draw(w.T, "change"))
 }
 
 func (w walker) arrives() {

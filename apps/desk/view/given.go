@@ -1,13 +1,15 @@
 package view
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
 	"okienko/widgets"
 )
 
-// given shows the number of a ticket issued here, large enough to be read across the desk.
+// given shows the number of a ticket issued here or the code of an appointment, large enough to be read across the desk.
 type given struct {
 	window         *widgets.NumberFrame
 	service, ahead *widgets.Paragraph
@@ -34,7 +36,7 @@ func (g *given) show(s flow.Screen) {
 	}
 	g.window.Set(widgets.NumberFrameView{Number: s.Given.Number, Lit: true})
 	g.service.Set(say(s, s.Given.Service))
-	g.ahead.Set(capital(say(s, s.Given.Ahead) + ", " + say(s, s.Given.Wait)))
+	g.ahead.Set(capital(cmp.Or(say(s, s.Given.When), say(s, s.Given.Ahead)+", "+say(s, s.Given.Wait))))
 }
 
 // place gives the number the space that the texts leave.

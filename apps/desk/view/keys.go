@@ -157,3 +157,17 @@ func (v *View) followField() {
 	}
 	v.typing = v.line.types
 }
+
+// followPage takes the focus from the row or button that led to another page of appointments, so
+// that typing and Enter work as they do after a key.
+func (v *View) followPage(before flow.Screen) {
+	s := v.screen
+	if v.canvas == nil || s.Heading.Empty() || before.Line.Field.Label.Key == s.Line.Field.Label.Key && before.Line.Text.Key == s.Line.Text.Key {
+		return
+	}
+	if v.line.types {
+		v.canvas.Focus(v.line.field.Focus())
+	} else {
+		v.canvas.Unfocus()
+	}
+}

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -17,6 +18,7 @@ type lists struct {
 	tabs         *widgets.ListTabs
 	title, empty *widgets.Paragraph
 	queues       *widgets.Paragraph
+	appointment  *widgets.Paragraph
 	open         *widgets.QueueList
 	choices      *widgets.QueueList
 	given        *given
@@ -34,6 +36,7 @@ func newLists(v *View) *lists {
 	}
 	l.open.Twice = true // a click that brings the window to the front calls nobody
 	l.given = newGiven()
+	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: 16.5, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
 	l.open.Moved = func(id string) { v.send(flow.Focused{Ticket: queue.TicketID(id)}) }
 	l.open.Menu = func(id string) { v.send(flow.Menu{Ticket: queue.TicketID(id)}) }
 	l.tabs.Keys, l.open.Keys, l.choices.Keys = v.pressed, v.pressed, v.pressed
@@ -43,14 +46,14 @@ func newLists(v *View) *lists {
 
 func (l *lists) objects() []fyne.CanvasObject {
 	all := []fyne.CanvasObject{l.tabs, l.title, l.empty, l.open, l.choices}
-	return append(append(all, l.given.objects()...), l.queues)
+	return append(append(all, l.given.objects()...), l.appointment, l.queues)
 }
 
 func (l *lists) show(s flow.Screen) {
 	here, none := s.Name == flow.Working, !s.NoChoice.Empty()
 	asks := none || len(s.Choices) > 0 || s.Given.Number != ""
-	l.titled = len(s.Tabs) == 0
-	visible(here, l.queues)
+	l.titled = len(s.Tabs) == 0 || !s.Heading.Empty()
+	visible(here, l.queues, l.appointment)
 	visible(here && !l.titled, l.tabs)
 	visible(here && l.titled, l.title)
 	visible(here && len(s.Choices) > 0, l.choices)
@@ -61,7 +64,8 @@ func (l *lists) show(s flow.Screen) {
 		return
 	}
 	l.tabs.Set(tabs(s))
-	l.title.Set(say(s, s.List.Title))
+	l.title.Set(cmp.Or(capital(say(s, s.Heading)), say(s, s.List.Title)))
+	l.appointment.Set(say(s, s.Appointment))
 	l.empty.Set(say(s, s.List.Empty))
 	if none {
 		l.empty.Set(say(s, s.NoChoice))
@@ -138,17 +142,19 @@ func queues(s flow.Screen) string {
 // tabsHigh is the height of the tabs plus the margin below.
 const tabsHigh = 50 + 10
 
-// place gives the tickets the remaining space. A short window omits the queue lengths.
+// place gives the tickets the remaining space. A short window omits the lines below them.
 func (l *lists) place(x, y, width, height float32) {
 	bottom := y + height
-	queues := l.queues.HeightFor(width)
-	if height < 240 {
-		queues = 0
-	}
-	visible(queues > 0, l.queues)
-	place(l.queues, x, bottom-queues, width, queues)
-	if queues > 0 {
-		bottom -= queues + 8
+	for _, line := range []*widgets.Paragraph{l.queues, l.appointment} {
+		high := line.HeightFor(width)
+		if height < 240 {
+			high = 0
+		}
+		visible(high > 0, line)
+		place(line, x, bottom-high, width, high)
+		if high > 0 {
+			bottom -= high + 8
+		}
 	}
 	place(l.tabs, x, y, width, tabsHigh-10)
 	place(l.title, x, y, width, 30)

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"maps"
 	"testing"
 	"time"
 
@@ -137,6 +138,12 @@ func unansweredCall(d *desktest.Desk) *desktest.Desk {
 
 // scenes returns the states of the desk for the golden tests.
 func scenes() map[string]func() *desktest.Desk {
+	all := queueScenes()
+	maps.Copy(all, appointmentScenes())
+	return all
+}
+
+func queueScenes() map[string]func() *desktest.Desk {
 	return map[string]func() *desktest.Desk{
 		"sign-in": func() *desktest.Desk {
 			d := desktest.New()
@@ -796,12 +803,28 @@ var shots = []struct {
 	{"row-pl-200-percent", "row", "pl", 880, 480},
 	{"search-uk-200-percent", "search", "uk", 880, 480},
 	{"called-pl-200-percent", "called", "pl", 960, 500},
+	{"next-appointment-pl", "next-appointment", "pl", 1100, 720},
+	{"next-appointment-uk-200-percent", "next-appointment", "uk", 880, 480},
+	{"agenda-pl", "agenda", "pl", 1100, 720},
+	{"agenda-uk-200-percent", "agenda", "uk", 880, 480},
+	{"agenda-code-en-small", "agenda-code", "en", 900, 600},
+	{"appointment-pl", "appointment", "pl", 1100, 720},
+	{"appointment-displaced-uk-200-percent", "appointment-displaced", "uk", 880, 480},
+	{"call-off-en-small", "call-off", "en", 900, 600},
+	{"book-time-pl", "book-time", "pl", 1100, 720},
+	{"book-taken-uk-200-percent", "book-taken", "uk", 880, 480},
+	{"book-contact-en", "book-contact", "en", 1100, 720},
+	{"book-not-now-pl-small", "book-not-now", "pl", 900, 600},
+	{"book-code-pl", "book-code", "pl", 1100, 720},
+	{"book-code-uk-200-percent", "book-code", "uk", 880, 480},
+	{"booked-after-all-en-small", "booked-after-all", "en", 900, 600},
+	{"postponed-pl", "postponed", "pl", 1100, 720},
 }
 
 // contrasts lists the scenes that also have high-contrast golden files.
 var contrasts = []string{"kiosk-dead",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
-	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own",
+	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code",
 }
 
 // barContrasts lists the bar scenes that have high-contrast golden files.

@@ -19,6 +19,7 @@ type statusBar struct {
 	field       *widgets.LineField
 	buttons     [9]*widgets.DeskButton
 	actions     [9]flow.Action
+	agenda      *widgets.DeskButton // at the right end, while no question is open
 	count       int
 	asks, types bool
 }
@@ -31,6 +32,8 @@ func newStatusBar(v *View) *statusBar {
 		card:  widgets.NewCard(),
 		field: widgets.NewLineField(func(text string) { v.send(flow.Wrote{Text: text}) }, v.act(flow.Accept)),
 	}
+	l.agenda = widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Agenda))
+	l.agenda.Keys, l.agenda.Types = v.pressed, v.typed
 	l.field.OnKey(v.pressed)
 	l.field.OnMove(v.moved)
 	for i := range l.buttons {
@@ -45,7 +48,7 @@ func (l *statusBar) objects() []fyne.CanvasObject {
 	for _, b := range l.buttons {
 		all = append(all, b)
 	}
-	return all
+	return append(all, l.agenda)
 }
 
 func (l *statusBar) show(s flow.Screen) {
@@ -57,6 +60,9 @@ func (l *statusBar) show(s flow.Screen) {
 	visible(!s.Line.Quiet && !l.asks, l.band)
 	visible(l.asks, l.card, l.words)
 	visible(l.types, l.field)
+	agenda, offered := s.Item(string(flow.Agenda))
+	visible(offered && !l.asks && !s.Thin, l.agenda)
+	l.agenda.Set(widgets.ButtonView{Icon: widgets.Icon(agenda.Glyph), Label: say(s, agenda.Label), Shortcut: flow.Shortcut(flow.Agenda), Size: headerText})
 	l.hint.SetIn(text, hintIn(s.Thin))
 	if l.types {
 		text = say(s, s.Line.Field.Label)
@@ -109,7 +115,7 @@ const (
 func (l *statusBar) heightFor(width, usual float32) float32 {
 	switch {
 	case !l.asks && l.band.Visible():
-		return max(usual, l.band.HeightFor(width))
+		return max(usual, l.band.HeightFor(l.textWide(width)))
 	case !l.asks || l.beside(width):
 		return usual
 	}
@@ -118,6 +124,14 @@ func (l *statusBar) heightFor(width, usual float32) float32 {
 	}
 	rows := float32(len(l.breaks(width)))
 	return l.wordsHigh(width) + rows*(lineButton+lineBetween) + lineBetween
+}
+
+// textWide returns the width that the button for appointments leaves to a hint or a message.
+func (l *statusBar) textWide(width float32) float32 {
+	if !l.agenda.Visible() {
+		return width
+	}
+	return width - l.agenda.MinSize().Width - gap
 }
 
 // wordsHigh returns the height of the question or its field at full width.
@@ -200,8 +214,10 @@ func (l *statusBar) wide(i int) float32 { return l.buttons[i].MinSize().Width }
 
 // place right-aligns the answers and puts the question next to or above them.
 func (l *statusBar) place(x, y, width, height float32) {
-	place(l.hint, x, y, width, height)
-	place(l.band, x, y, width, height)
+	text := l.textWide(width)
+	place(l.hint, x, y, text, height)
+	place(l.band, x, y, text, height)
+	place(l.agenda, x+text+gap, y+(height-lineButton)/2, width-text-gap, lineButton)
 	place(l.card, x, y, width, height)
 	if !l.asks {
 		return

@@ -100,6 +100,7 @@ func (v *View) Show(s flow.Screen) {
 		v.root.Refresh()
 	}
 	v.keepFocus(before.Name != s.Name || stageOf(before) != stageOf(s) || !v.started)
+	v.followPage(before)
 	v.started = true
 }
 

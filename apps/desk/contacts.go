@@ -1,0 +1,36 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"okienko/apps/desk/flow"
+	"okienko/cluster"
+	"okienko/office/booking"
+)
+
+// contactFor is how long the window waits for a member to seal or open a contact.
+const contactFor = 5 * time.Second
+
+func sealContact(c *cluster.Client, log *slog.Logger, i flow.SealContact) flow.ContactSealed {
+	ctx, cancel := context.WithTimeout(context.Background(), contactFor)
+	defer cancel()
+	sealed, err := c.SealContact(ctx, i.Contact)
+	if err != nil {
+		log.Warn("a booking is not sent: its contact is not sealed", "error", err)
+		return flow.ContactSealed{Tag: i.Tag}
+	}
+	return flow.ContactSealed{Tag: i.Tag, Sealed: sealed}
+}
+
+func openContact(c *cluster.Client, log *slog.Logger, i flow.OpenContact) flow.ContactOpened {
+	ctx, cancel := context.WithTimeout(context.Background(), contactFor)
+	defer cancel()
+	contacts, err := c.OpenContacts(ctx, []booking.ID{i.Booking})
+	if err != nil {
+		log.Warn("a booking's contact is not shown", "error", err)
+		return flow.ContactOpened{Booking: i.Booking}
+	}
+	return flow.ContactOpened{Booking: i.Booking, Contact: contacts[i.Booking]}
+}

@@ -1,0 +1,76 @@
+package desktest
+
+import (
+	"fmt"
+	"time"
+
+	"okienko/apps/desk/flow"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Offer makes three services bookable for two weeks ahead: "id" and "move" for 20 minutes at desks 1
+// and 2, and "tax" for 30 minutes at desk 3.
+func (d *Desk) Offer() *Desk {
+	d.Office.Machines.Level = office.Level
+	p := d.Office.Queue.Plan
+	p.Revision++
+	p.Appointments = []plan.Offer{
+		{ID: "people", Services: []plan.ServiceID{"id", "move"}, Desks: []plan.DeskID{"d1", "d2"}, Hours: p.Hours.Week, Minutes: 20, Places: 2, Horizon: 14, WalkIn: plan.None},
+		{ID: "taxes", Services: []plan.ServiceID{"tax"}, Hours: p.Hours.Week, Minutes: 30, Horizon: 14, WalkIn: plan.None},
+	}
+	d.must(queue.AdoptPlan{Plan: p})
+	zone := booking.ZoneOf(Warsaw, d.Now)
+	zone.Name = p.Zone
+	d.must(booking.SetZone{Zone: zone})
+	return d
+}
+
+func (d *Desk) must(c office.Command) {
+	if r := d.Do(c).Refusal; r != nil {
+		panic(fmt.Sprintf("%s is refused: %+v", c.Kind(), *r))
+	}
+}
+
+// At returns a time of day, some days after Morning.
+func At(days, hour, minute int) queue.Moment {
+	return queue.At(time.Date(2026, 11, 23+days, hour, minute, 0, 0, Warsaw))
+}
+
+// Book has a colleague book an appointment for somebody with a telephone and mail.
+func (d *Desk) Book(s plan.ServiceID, at queue.Moment) booking.Booking {
+	c := booking.Contact{Token: d.newToken(), Phone: "601 234 567", Mail: "mieszkanka@example.org"}
+	d.must(booking.BookByStaff{Booking: c.Token.ID(), Service: s, At: at, Lang: "uk", Contact: d.seal(c)})
+	b, _ := d.Office.Bookings.Booking(c.Token.ID())
+	return b
+}
+
+func (d *Desk) newToken() booking.Token {
+	d.tokens++
+	return booking.Token(fmt.Sprintf("%026d", d.tokens))
+}
+
+// seal keeps a contact in Contacts, as a member keeps its key.
+func (d *Desk) seal(c booking.Contact) booking.Sealed {
+	if d.Contacts == nil {
+		d.Contacts = make(map[booking.ID]booking.Contact)
+	}
+	d.Contacts[c.Token.ID()] = booking.Contact{Mail: c.Mail, Phone: c.Phone}
+	return booking.Sealed{Key: booking.Digest("key" + string(c.Token)), Box: []byte("box"), HasMail: c.Mail != ""}
+}
+
+// memberAnswers returns a member's answer to an intent about a contact, or nil.
+func (d *Desk) memberAnswers(i flow.Intent) flow.Msg {
+	if d.Held {
+		return nil
+	}
+	switch i := i.(type) {
+	case flow.SealContact:
+		return flow.ContactSealed{Tag: i.Tag, Sealed: d.seal(i.Contact)}
+	case flow.OpenContact:
+		return flow.ContactOpened{Booking: i.Booking, Contact: d.Contacts[i.Booking]}
+	}
+	return nil
+}

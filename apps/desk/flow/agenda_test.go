@@ -1,0 +1,291 @@
+package flow_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// offering is Anna at desk 1 at 10:42, in an office with appointments.
+func offering() *desktest.Desk {
+	d := desktest.New().Offer()
+	d.SignIn("d1")
+	return d
+}
+
+func english(t phrase.Text) string { return strings.ReplaceAll(i18n.Say("en", t), "\u00a0", " ") }
+
+func inEnglish(d *desktest.Desk) *desktest.Desk {
+	d.Send(LanguageChosen{"en"})
+	return d
+}
+
+// listedTimes returns the time and the detail of each choice.
+func listedTimes(d *desktest.Desk) (all []string) {
+	for _, c := range d.Screen().Choices {
+		all = append(all, strings.TrimSpace(c.Number+" "+english(c.Detail)))
+	}
+	return all
+}
+
+// selection returns the heading and the time of the selected choice.
+func selection(d *desktest.Desk) string {
+	s := d.Screen()
+	for _, c := range s.Choices {
+		if c.On {
+			return english(s.Heading) + " " + c.Number
+		}
+	}
+	return ""
+}
+
+func wantSelection(t *testing.T, d *desktest.Desk, suffix string) {
+	t.Helper()
+	if got := selection(d); !strings.HasSuffix(got, suffix) {
+		t.Fatalf("selected is %q, want %q", got, suffix)
+	}
+}
+
+// openByCode types a code into the main window, and presses Enter.
+func openByCode(d *desktest.Desk, b booking.Booking) {
+	for _, r := range b.Code {
+		d.Send(Struck{r})
+	}
+	d.Press(Accept)
+}
+
+func mentions(d *desktest.Desk, text string) bool {
+	return strings.Contains(fmt.Sprintf("%+v", d.Screen()), text)
+}
+
+func TestAnOfficeWithoutAppointmentsShowsNothingOfThem(t *testing.T) {
+	d := states()["waiting"]()
+	d.Press(Keys)
+	for _, a := range []Action{Agenda, Book} {
+		_, offered := d.Screen().Item(string(a))
+		if offered || slices.ContainsFunc(d.Screen().Choices, func(c Choice) bool { return c.ID == string(a) }) {
+			t.Errorf("%s is offered", a)
+		}
+	}
+	d.Press(Search)
+	write(d, "123456")
+	if s := d.Screen(); !s.Heading.Empty() || s.Line.Field.Label.Key != "desk.ask_search" {
+		t.Errorf("six digits open %+v", s.Line)
+	}
+}
+
+func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
+	d := inEnglish(offering())
+	d.Book("id", desktest.At(0, 11, 0))
+	came := d.Book("id", desktest.At(0, 11, 0))
+	d.Book("move", desktest.At(0, 11, 20))
+	d.Book("id", desktest.At(0, 12, 0))
+	d.Book("tax", desktest.At(0, 12, 0)) // another department's
+	d.Book("id", desktest.At(0, 17, 0))
+	d.Do(booking.SetMailServer{Server: booking.MailServer{Address: "mail:587", From: "urzad@example.org"}})
+	online := booking.Token("online").ID()
+	d.Do(booking.Hold{Booking: online, Service: "id", At: desktest.At(0, 13, 0)})
+	d.Do(booking.Book{Booking: online, Contact: came.Contact})
+	d.Do(booking.Arrive{Code: came.Code, Ticket: queue.TicketID(strings.Repeat("c", 32)), Lang: "pl", Place: "k"})
+	for _, c := range []queue.Command{queue.TakeDesk{Desk: "d2", Clerk: "Jan"}, queue.CallNext{Desk: "d2"}, queue.StartServing{Desk: "d2"}, queue.FinishServing{Desk: "d2"}} {
+		d.Do(c)
+	}
+	p := d.Office.Queue.Plan
+	p.Revision++
+	p.Appointments = slices.Clone(p.Appointments)
+	p.Appointments[0].Hours[time.Monday] = calendar.Span{From: 8 * 60, To: 16 * 60}
+	d.Do(queue.AdoptPlan{Plan: p})
+	d.Wait(40 * time.Minute)
+	if got := english(d.Screen().Appointment); got != "Next appointment: 11:20, Registration of residence" {
+		t.Errorf("the main window says %q", got)
+	}
+	d.Press(Agenda)
+	want := []string{
+		"11:00 did not come · your desk", "11:20 late · your desk", "12:00 expected · your desk", "13:00 not confirmed · your desk",
+		"17:00 without a place: call them", "11:00 here as A001 · desk 2",
+	}
+	if got := listedTimes(d); !slices.Equal(got, want) {
+		t.Errorf("listed %q", got)
+	}
+	wantSelection(t, d, "11:20")
+}
+
+func TestOtherDaysAndCodesAreFound(t *testing.T) {
+	d := inEnglish(offering())
+	d.Book("id", desktest.At(2, 9, 0))
+	d.Book("move", desktest.At(7, 10, 0))
+	far := d.Book("tax", desktest.At(3, 8, 30))
+	d.Press(Agenda)
+	for _, step := range []struct {
+		key  Action
+		want string
+	}{{DayAfter, "25 November 9:00"}, {DayAfter, "30 November 10:00"}, {DayAfter, "30 November 10:00"}, {DayBefore, "25 November 9:00"}} {
+		d.Press(step.key)
+		wantSelection(t, d, step.want)
+	}
+	for typed, want := range map[string]string{
+		"30.11": "30 November 10:00", "ident": "25 November 9:00", far.Code[:3] + " " + far.Code[3:]: "code 8:30", booking.ScanText(far.Code): "code 8:30",
+	} {
+		write(d, typed)
+		wantSelection(t, d, want)
+	}
+	write(d, "0000000")
+	if got := d.Screen().NoChoice.Key; got != "agenda.no_such_code" {
+		t.Errorf("a wrong code says %q", got)
+	}
+}
+
+func TestCheckingInAtTheDesk(t *testing.T) {
+	for _, paper := range []bool{false, true} {
+		d := offering()
+		b := d.Book("id", desktest.At(0, 11, 0))
+		openByCode(d, b)
+		if paper {
+			d.Press(OnPaper)
+		}
+		d.Press(Accept)
+		d.Send(Acted{Action: Accept}) // a bouncing key leaves the number on the screen
+		ticket := d.Office.Queue.Tickets[0]
+		if ticket.Booked != b.At || ticket.Lang != "uk" || (ticket.Print.State != queue.NoPaper) != paper || d.Screen().Given.Number != ticket.Number() {
+			t.Errorf("with paper %v: %+v, shown %+v", paper, ticket, d.Screen().Given)
+		}
+		if undo, _ := d.Screen().Item(string(Undo)); !undo.Off {
+			t.Error("undoing would spend the appointment")
+		}
+	}
+}
+
+func TestWhoCannotCheckInIsToldWhy(t *testing.T) {
+	d := offering()
+	cancelled := d.Book("id", desktest.At(0, 11, 0))
+	d.Do(booking.Cancel{Booking: cancelled.ID})
+	for want, b := range map[string]booking.Booking{
+		"Check in from 11:30.":                    d.Book("id", desktest.At(0, 12, 0)),
+		"Check in on the day of the appointment.": d.Book("id", desktest.At(1, 11, 0)),
+		"This appointment is cancelled.":          cancelled,
+	} {
+		openByCode(d, b)
+		d.Press(CheckIn)
+		if got := english(d.Screen().Line.Text); got != want || len(d.Office.Queue.Tickets) > 0 || len(d.Refusals) > 0 {
+			t.Errorf("%q, want %q; refused %v", got, want, d.Refusals)
+		}
+	}
+}
+
+func TestMovingKeepsTheCode(t *testing.T) {
+	d := offering()
+	b := d.Book("id", desktest.At(0, 12, 0))
+	openByCode(d, b)
+	d.Press(Rebook)
+	write(d, "25.11 14")
+	d.Press(Accept)
+	moved, _ := d.Office.Bookings.Booking(b.ID)
+	if s := d.Screen(); moved.At != desktest.At(2, 14, 0) || s.Line.Text.Key != "agenda.tell_moved" || s.Given.When.Words != "środa, 25 listopada, 14:00" {
+		t.Errorf("it is at %v, and the window says %+v", moved.At.Time(), s.Given)
+	}
+}
+
+func TestCancellingAsksFirst(t *testing.T) {
+	d := offering()
+	b := d.Book("id", desktest.At(1, 12, 0))
+	phase := func() booking.Phase { now, _ := d.Office.Bookings.Booking(b.ID); return now.Phase }
+	openByCode(d, b)
+	d.Press(CallOff)
+	d.Press(Stay)
+	if phase() != booking.Booked {
+		t.Fatal("cancelled without a yes")
+	}
+	d.Press(CallOff)
+	d.Press(Accept)
+	if got := d.Screen().Line.Text.Key; phase() != booking.Cancelled || got != "agenda.called_off" {
+		t.Errorf("it is %s, and the window says %q", phase(), got)
+	}
+}
+
+func TestTheContactIsShownOnRequestAndNotForLong(t *testing.T) {
+	const phone = "601 234 567"
+	for name, away := range map[string]func(*desktest.Desk){
+		"back and again":  func(d *desktest.Desk) { d.Press(Stay); d.Press(Accept) },
+		"asked to cancel": func(d *desktest.Desk) { d.Press(CallOff) },
+		"locked":          func(d *desktest.Desk) { d.Press(Lock); d.Type(desktest.PINs["anna"]) },
+	} {
+		d := desktest.Guarded().Offer()
+		d.Prove("anna", "d1")
+		b := d.Book("id", desktest.At(1, 12, 0))
+		if openByCode(d, b); mentions(d, phone) {
+			t.Fatal("shown unasked")
+		}
+		if d.Press(Reveal); !mentions(d, phone) {
+			t.Fatalf("not shown: %+v", d.Screen().Choices)
+		}
+		away(d)
+		d.Send(ContactOpened{b.ID, d.Contacts[b.ID]}) // a slow answer
+		if d.Screen().Name != Working || len(d.Screen().Choices) != 1 || mentions(d, phone) {
+			t.Errorf("%s: %s shows %+v", name, d.Screen().Name, d.Screen().Choices)
+		}
+	}
+}
+
+func TestAppointmentsOfAnotherDepartmentNeedItsRight(t *testing.T) {
+	d := desktest.Guarded().Offer()
+	d.Prove("anna", "d1")
+	openByCode(d, d.Book("tax", desktest.At(1, 12, 0)))
+	for _, a := range []Action{Rebook, CallOff, Reveal} {
+		if d.Press(a); d.Screen().Line.Text.Key != "forbidden."+string(plan.Issue) {
+			t.Errorf("%s says %+v", a, d.Screen().Line.Text)
+		}
+	}
+	d.Press(Book)
+	if c := d.Screen().Choices; len(c) != 2 || c[0].ID != "id" || c[1].ID != "move" {
+		t.Errorf("she may book %+v", c)
+	}
+}
+
+func TestTheDayCanBeReadWithoutContact(t *testing.T) {
+	d := offering()
+	b := d.Book("id", desktest.At(0, 11, 0))
+	d.Send(feed.Contact{Since: d.Now})
+	sent := len(d.Sent)
+	openByCode(d, b)
+	for _, a := range []Action{CheckIn, Rebook, CallOff, Reveal} {
+		if d.Press(a); d.Screen().Line.Text.Key != "agenda.not_now" || len(d.Sent) > sent {
+			t.Errorf("%s says %+v", a, d.Screen().Line.Text)
+		}
+	}
+}
+
+func TestWhatResidentsDoOnTheWebIsNamed(t *testing.T) {
+	d := offering()
+	id := d.Issue("id", 5, queue.Ordinary)
+	d.Do(queue.Postpone{Ticket: id})
+	s := d.Screen()
+	if marks := s.List.Rows[0].Marks; len(marks) != 1 || english(marks[0].Text) != "asked for more time, until 10:52" {
+		t.Errorf("the list says %+v", marks)
+	}
+	if got := english(s.Next.Service); got != "A001 needs time until 10:52" {
+		t.Errorf("instead of the next person: %q", got)
+	}
+	d.Wait(queue.PostponeFor)
+	if s := d.Screen(); s.Next.Number != "A001" || len(s.Next.Marks) > 0 {
+		t.Errorf("after the ten minutes: %+v", s.Next)
+	}
+	d.Do(queue.GiveUp{Ticket: d.Issue("id", 0, queue.Ordinary), Place: "k"})
+	d.Wait(time.Second)
+	d.Do(queue.GiveUpOnline{Ticket: id})
+	d.Press(ListMissed)
+	if rows := d.Screen().List.Rows; len(rows[0].Marks) != 1 || rows[0].Marks[0].Text.Key != "desk.mark_left_online" || len(rows[1].Marks) > 0 {
+		t.Errorf("who gave up: %+v", rows)
+	}
+}

@@ -1,0 +1,234 @@
+package flow_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// atTimes is a clerk who has chosen the property tax, which has one place at a time.
+func atTimes(d *desktest.Desk) *desktest.Desk {
+	inEnglish(d).Press(Book)
+	write(d, "property")
+	d.Press(Accept)
+	return d
+}
+
+// atContact has gone on with the first free time, and has typed a contact.
+func atContact(typed string) *desktest.Desk {
+	d := atTimes(offering())
+	d.Press(Accept)
+	write(d, typed)
+	return d
+}
+
+func TestBookingWithAContactAndALanguage(t *testing.T) {
+	d := atContact("+48 601-234-567, Ola@Example.org")
+	d.Press(Tongue)
+	d.Press(Accept)
+	b := d.Office.Bookings.Bookings[0]
+	if b.At != desktest.At(0, 11, 0) || b.Service != "tax" || b.Lang != "en" || !b.Contact.HasMail {
+		t.Errorf("booked %+v", b)
+	}
+	if got := d.Contacts[b.ID]; got != (booking.Contact{Phone: "601 234 567", Mail: "Ola@example.org"}) {
+		t.Errorf("sealed %+v", got)
+	}
+	if sent := fmt.Sprintf("%+v", d.Sent); strings.Contains(sent, "234 567") || strings.Contains(sent, "Ola") {
+		t.Errorf("a command holds the contact: %s", sent)
+	}
+	if got := d.Screen().Given.Number; got != b.Code[:3]+"\u00a0"+b.Code[3:] {
+		t.Errorf("the code %s is shown as %q", b.Code, got)
+	}
+	d.Press(Accept)
+	atTimes(d).Press(Accept)
+	d.Press(Accept)
+	if all := d.Office.Bookings.Bookings; len(all) != 2 || !all[1].Contact.IsZero() || all[1].Lang != "pl" {
+		t.Errorf("the next caller gets %+v", all)
+	}
+}
+
+func TestBookingBeforeTheDayIsOpen(t *testing.T) {
+	d := desktest.Closed().Offer()
+	d.SignIn("d1")
+	atTimes(d).Do(queue.PassTime{})
+	d.Press(Accept)
+	d.Press(Accept)
+	if d.Screen().Given.Number == "" {
+		t.Errorf("the window says %+v", d.Screen().Line)
+	}
+}
+
+func TestAWrongContactBooksNothing(t *testing.T) {
+	for typed, want := range map[string]string{
+		"601 234": "agenda.wrong_phone", "ola@example": "agenda.wrong_mail", "ola nowak@example.org": "agenda.wrong_mail",
+		"601234567 Ola": "agenda.wrong_mail", "a@example.org b@example.org": "agenda.wrong_mail",
+	} {
+		d := atContact(typed)
+		d.Press(Accept)
+		if f := d.Screen().Line.Field; f.Label.Key != want || f.Text != typed || len(d.Office.Bookings.Bookings) > 0 {
+			t.Errorf("%q: %+v", typed, f)
+		}
+	}
+}
+
+func TestTypingFindsADayAndAnHour(t *testing.T) {
+	d := atTimes(offering())
+	for typed, want := range map[string]string{
+		"": "23 November 11:00", "14": "23 November 14:00", "14:10": "23 November 14:30", "10.30": "23 November 11:00",
+		"fri": "27 November 8:00", "fri 1530": "27 November 15:30", "28.11": "30 November 8:00", "1.12 9": "1 December 9:00",
+		"2 december": "2 December 8:00",
+	} {
+		write(d, typed)
+		wantSelection(t, d, want)
+	}
+	write(d, "17")
+	d.Press(DayAfter) // only Mondays are that long
+	wantSelection(t, d, "30 November 17:00")
+	d.Press(DayBefore)
+	wantSelection(t, d, "23 November 17:00")
+	write(d, "sunday")
+	d.Press(Accept)
+	if got := d.Screen().NoChoice.Key; got != "agenda.no_such_time" {
+		t.Errorf("Sunday says %q", got)
+	}
+}
+
+func TestFreeTimesAreFoundOnlyAfterAChange(t *testing.T) {
+	d := atTimes(offering())
+	found := &d.Model.FreeDays()[0]
+	write(d, "14")
+	d.Issue("id", 0, queue.Ordinary)
+	d.Wait(time.Second)
+	if &d.Model.FreeDays()[0] != found {
+		t.Error("a key, a ticket or a tick has computed them again")
+	}
+	write(d, "")
+	d.Book("tax", desktest.At(0, 11, 0))
+	d.Press(Accept)
+	if s := d.Screen(); s.Choices[0].Number != "11:30" || s.Line.Field.Label.Key != "desk.line_changed" {
+		t.Errorf("Enter after the selected time was taken: %+v", s.Line.Field)
+	}
+	d.Wait(time.Hour)
+	if got := d.Screen().Choices[0].Number; got != "12:00" {
+		t.Errorf("at 11:42 the first is %s", got)
+	}
+}
+
+func TestATakenPlaceOffersTheNextAndKeepsTheContact(t *testing.T) {
+	for name, lose := range map[string]func(*desktest.Desk){
+		"while typing": func(d *desktest.Desk) { d.Book("tax", desktest.At(0, 11, 0)); d.Press(Accept) },
+		"on the way": func(d *desktest.Desk) {
+			d.Held = true
+			d.Press(Accept)
+			seal := d.Kept[len(d.Kept)-1].(SealContact)
+			other := d.Book("tax", desktest.At(0, 11, 0))
+			d.Held = false
+			d.Send(ContactSealed{seal.Tag, other.Contact})
+		},
+	} {
+		d := atContact("601234567")
+		d.Press(Tongue)
+		lose(d)
+		if got := d.Screen().Line.Field.Label.Key; got != "agenda.taken" {
+			t.Errorf("%s: it says %q", name, got)
+		}
+		wantSelection(t, d, "11:30")
+		d.Press(Accept)
+		d.Press(Accept)
+		if b := d.Office.Bookings.Bookings[1]; b.At != desktest.At(0, 11, 30) || b.Lang != "en" || d.Contacts[b.ID].Phone == "" {
+			t.Errorf("%s: booked %+v", name, b)
+		}
+	}
+}
+
+func TestWithoutContactNothingIsPromisedOrBookedLater(t *testing.T) {
+	for name, d := range map[string]*desktest.Desk{"at the start": offering(), "at the times": atTimes(offering()), "at the end": atContact("")} {
+		d.Send(feed.Contact{Since: d.Now})
+		d.Press(Accept)
+		d.Press(Book)
+		if !mentions(d, "agenda.not_now") || selection(d) != "" {
+			t.Errorf("%s: %+v", name, d.Screen().Line)
+		}
+		d.Send(feed.Contact{Current: true})
+		d.Wait(time.Minute)
+		if len(d.Office.Bookings.Bookings) > 0 {
+			t.Errorf("%s: booked", name)
+		}
+	}
+}
+
+func TestAContactThatCannotBeSealedIsKept(t *testing.T) {
+	d := atContact("601234567")
+	d.Held = true
+	d.Press(Accept)
+	d.Send(ContactSealed{Tag: d.Kept[len(d.Kept)-1].(SealContact).Tag})
+	if f := d.Screen().Line.Field; f.Label.Key != "agenda.not_sealed" || f.Text != "601234567" || len(d.Way) > 0 {
+		t.Errorf("%+v, sent %v", f, d.Way)
+	}
+}
+
+// unanswered is a booking that is still on its way when the window gives up.
+func unanswered(t *testing.T) *desktest.Desk {
+	d := atContact("")
+	d.Held = true
+	d.Press(Accept)
+	d.Send(feed.Answered{Tag: d.Way[0].Tag, Lost: true})
+	if s := d.Screen(); s.Line.Field.Label.Key != "agenda.lost" || s.Given.Number != "" {
+		t.Fatalf("%+v", s.Line)
+	}
+	return d
+}
+
+func TestASecondTryBooksOnce(t *testing.T) {
+	d := unanswered(t)
+	d.Press(Accept)
+	d.Answer()
+	if s := d.Screen(); len(d.Office.Bookings.Bookings) != 1 || s.Given.Number == "" || len(s.Notices) > 0 {
+		t.Errorf("%d bookings, and the window says %+v", len(d.Office.Bookings.Bookings), s.Line)
+	}
+}
+
+func TestABookingThatWasMadeAfterAllIsAnnounced(t *testing.T) {
+	d := unanswered(t)
+	d.Press(Stay)
+	d.Answer()
+	d.Wait(time.Hour)
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.Key != "agenda.booked_late" {
+		t.Fatalf("%+v", n)
+	}
+	d.Press(Agenda)
+	if s := d.Screen(); len(s.Notices) > 0 || len(s.Choices) != 1 || s.Choices[0].Number != "11:00" {
+		t.Errorf("opened %+v", s.Choices)
+	}
+}
+
+func TestCallingSomebodyDoesNotLoseABooking(t *testing.T) {
+	d := atContact("601 23")
+	d.Issue("id", 0, queue.Ordinary)
+	d.Press(Next)
+	d.Press(Book)
+	if s := d.Screen(); s.Hand.Number != "A001" || s.Line.Field.Text != "601 23" || s.Choices[0].Number != "11:00" {
+		t.Errorf("%+v", s.Line)
+	}
+}
+
+func TestADoubleClickOnAServiceChoosesNoTime(t *testing.T) {
+	d := offering()
+	d.Press(Book)
+	d.Send(Chose{ID: "tax"})
+	later := Chose{ID: d.Screen().Choices[2].ID}
+	d.Send(later)
+	wantSelection(t, d, "11:00")
+	d.Wait(time.Second)
+	d.Send(later)
+	if s := d.Screen(); s.Line.Field.Label.Key != "agenda.ask_contact" || s.Choices[0].Number != "12:00" {
+		t.Errorf("a click leads to %+v", s.Choices)
+	}
+}

@@ -1,0 +1,75 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// diary is the window's copy of the office's appointments.
+type diary struct {
+	booking.State
+	numbers map[queue.TicketID]string // of those who have come today, whoever has served them
+	mails   bool                      // the office sends mail
+	edition int                       // counts the changes of the bookings
+}
+
+// updated returns a diary that matches s. The bookings are many, so they are copied only after a
+// change.
+func (d diary) updated(s *office.State) diary {
+	d.Zone, d.mails = s.Bookings.Zone, s.Bookings.Server.Address != ""
+	if slices.EqualFunc(d.Bookings, s.Bookings.Bookings, sameBooking) {
+		return d
+	}
+	d.Bookings, d.numbers = slices.Clone(s.Bookings.Bookings), make(map[queue.TicketID]string)
+	d.edition++
+	for _, t := range s.Queue.Tickets {
+		if t.Source == queue.FromBooking {
+			d.numbers[t.ID] = t.Number()
+		}
+	}
+	return d
+}
+
+func sameBooking(a, b booking.Booking) bool {
+	return a.ID == b.ID && a.At == b.At && a.Service == b.Service && a.Phase == b.Phase && a.Contact.Key == b.Contact.Key
+}
+
+// hasAppointments reports whether the office uses appointments. If not, the window shows nothing
+// of them.
+func (m Model) hasAppointments() bool {
+	return m.hasSeat() && (len(m.office.Plan.Appointments) > 0 || len(m.diary.Bookings) > 0)
+}
+
+func (m Model) today() calendar.Date { return m.diary.Zone.Date(m.now) }
+
+// dayName formats a date: "poniedziałek, 23 listopada".
+func (m Model) dayName(d calendar.Date) string {
+	return i18n.ShortDate(m.lang, time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC))
+}
+
+// when formats a day and a time: "poniedziałek, 23 listopada, 10:30".
+func (m Model) when(at queue.Moment) string {
+	return m.dayName(m.diary.Zone.Date(at)) + ", " + m.clock(at)
+}
+
+// grouped formats a booking's code for reading out: "123 456".
+func grouped(code string) string {
+	if len(code) != booking.CodeDigits {
+		return code
+	}
+	return code[:3] + "\u00a0" + code[3:]
+}
+
+func (m Model) dayHeading(d calendar.Date) phrase.Text {
+	if d == m.today() {
+		return phrase.T("agenda.today", "Date", m.dayName(d))
+	}
+	return phrase.Words(m.dayName(d))
+}

@@ -1,0 +1,6 @@
+package flow
+
+import "okienko/office/booking"
+
+// FreeDays returns the cached free times.
+func (m Model) FreeDays() []booking.Day { return m.times.days }

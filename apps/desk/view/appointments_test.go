@@ -1,0 +1,139 @@
+package view_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// withAppointments is a busy office at 11:22, with appointments in several states.
+func withAppointments() *desktest.Desk {
+	d := busy().Offer()
+	d.Book("id", desktest.At(0, 11, 0))
+	came := d.Book("move", desktest.At(0, 11, 0))
+	d.Book("id", desktest.At(0, 11, 20))
+	d.Book("move", desktest.At(0, 12, 40))
+	d.Book("id", desktest.At(0, 17, 0))
+	d.Do(booking.Arrive{Code: came.Code, Ticket: queue.TicketID(strings.Repeat("c", 32)), Lang: "pl", Place: "k"})
+	p := d.Office.Queue.Plan
+	p.Revision++
+	p.Appointments = slices.Clone(p.Appointments)
+	p.Appointments[0].Hours[time.Monday] = calendar.Span{From: 8 * 60, To: 16 * 60}
+	d.Do(queue.AdoptPlan{Plan: p})
+	d.Wait(40 * time.Minute)
+	return d
+}
+
+func wrote(d *desktest.Desk, text string) *desktest.Desk {
+	d.Send(Wrote{Text: text})
+	return d
+}
+
+func appointmentScenes() map[string]func() *desktest.Desk {
+	opened := func() *desktest.Desk { return pressed(withAppointments(), Agenda, Accept) }
+	times := func() *desktest.Desk { return pressed(moved(pressed(withAppointments(), Book), 1), Accept) }
+	contact := func() *desktest.Desk { return wrote(pressed(times(), Accept), "601234567 mieszkanka@example.org") }
+	lost := func() *desktest.Desk {
+		d := pressed(times(), Accept)
+		d.Held = true
+		d.Press(Accept)
+		d.Send(feed.Answered{Tag: d.Way[0].Tag, Lost: true})
+		return d
+	}
+	return map[string]func() *desktest.Desk{
+		"next-appointment":         withAppointments,
+		"next-appointment-called":  func() *desktest.Desk { return pressed(withAppointments(), Next, Next, Stay) },
+		"next-appointment-message": func() *desktest.Desk { return pressed(withAppointments(), Next, Absent) },
+		"bar-next-appointment":     func() *desktest.Desk { return pressed(withAppointments(), Bar) },
+		"agenda":                   func() *desktest.Desk { return pressed(withAppointments(), Agenda) },
+		"agenda-code": func() *desktest.Desk {
+			d := pressed(withAppointments(), Agenda)
+			return wrote(d, d.Book("tax", desktest.At(3, 9, 0)).Code)
+		},
+		"appointment":           func() *desktest.Desk { return pressed(opened(), Reveal) },
+		"appointment-displaced": func() *desktest.Desk { return pressed(moved(pressed(withAppointments(), Agenda), 2), Accept, Reveal) },
+		"call-off":              func() *desktest.Desk { return pressed(opened(), CallOff) },
+		"rebook":                func() *desktest.Desk { return pressed(opened(), Rebook, DayAfter) },
+		"book-service":          func() *desktest.Desk { return pressed(withAppointments(), Book) },
+		"book-time":             times,
+		"book-no-time":          func() *desktest.Desk { return wrote(times(), "23") },
+		"book-contact":          contact,
+		"book-code":             func() *desktest.Desk { return pressed(contact(), Accept) },
+		"book-lost":             lost,
+		"book-taken": func() *desktest.Desk {
+			d := contact()
+			d.Book("id", desktest.At(0, 11, 40))
+			d.Book("id", desktest.At(0, 11, 40))
+			return pressed(d, Accept)
+		},
+		"book-not-now": func() *desktest.Desk {
+			d := times()
+			d.Send(feed.Contact{Since: d.Now})
+			return d
+		},
+		"booked-after-all": func() *desktest.Desk {
+			d := pressed(lost(), Stay)
+			d.Answer()
+			return d
+		},
+		"postponed": func() *desktest.Desk {
+			d := desktest.New().Offer()
+			d.SignIn("d1")
+			d.Do(queue.Postpone{Ticket: d.Issue("id", 12, queue.Ordinary)})
+			return d
+		},
+	}
+}
+
+// The keys for appointments share their caps with others, and must reach the right action.
+func TestKeysForAppointments(t *testing.T) {
+	all, w := scenes(), open(t, 1100, 720)
+	for _, c := range []struct {
+		scene    string
+		key      fyne.KeyName
+		modifier fyne.KeyModifier
+		want     Action
+	}{
+		{"next-appointment", fyne.Key6, fyne.KeyModifierControl, Agenda},
+		{"bar-next-appointment", fyne.KeyU, fyne.KeyModifierControl, Book},
+		{"waiting", fyne.Key6, fyne.KeyModifierControl, ""},
+		{"agenda", fyne.KeyK, fyne.KeyModifierControl, DayAfter},
+		{"agenda", fyne.Key1, fyne.KeyModifierControl, ListWaiting},
+		{"appointment", fyne.Key3, 0, CallOff},
+		{"appointment", fyne.KeyP, fyne.KeyModifierControl, OnPaper},
+		{"book-contact", fyne.KeyK, fyne.KeyModifierControl, Tongue},
+		{"book-contact", fyne.KeyJ, fyne.KeyModifierControl, OtherTime},
+		{"book-code", fyne.KeyReturn, 0, Accept},
+	} {
+		w.Show(all[c.scene]().Screen())
+		w.sent = []Msg{Acted{}}
+		w.Key(c.key, c.modifier)
+		if got := w.sent[len(w.sent)-1]; got != (Acted{Action: c.want}) {
+			t.Errorf("%s: %s sends %+v, want %q", c.scene, c.key, got, c.want)
+		}
+	}
+}
+
+func TestTheFieldGetsTheFocusBackOnTheNextPage(t *testing.T) {
+	all, w := scenes(), open(t, 1100, 720)
+	w.Show(all["book-time"]().Screen())
+	field := w.canvas.Focused()
+	w.canvas.FocusPrevious()
+	if field == nil || w.canvas.Focused() == field {
+		t.Fatal("the focus has not left the field")
+	}
+	w.Show(all["book-contact"]().Screen())
+	if got := w.canvas.Focused(); got != field {
+		t.Errorf("the focus is on %T", got)
+	}
+}
