@@ -1,6 +1,10 @@
 package e2e
 
 import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -18,7 +22,7 @@ type colleagues struct {
 	second *lab.Display
 }
 
-// TestColleagues covers the interactions between two clerks and a hall display.
+// TestColleagues covers the interactions between two clerks, a hall display and a kiosk that dies.
 func TestColleagues(t *testing.T) {
 	t.Parallel()
 	o := &colleagues{town: prepare(t)}
@@ -34,6 +38,9 @@ func TestColleagues(t *testing.T) {
 	o.second = o.startWithSound("second-pc", "desk:\n  number: 4\n")
 	o.hall = o.window("hall", "hall-pc", hallWidth, hallHeight,
 		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
+	o.kiosk, err = o.Display("kiosk", kioskWidth, kioskHeight)
+	o.check(err)
+	o.startKiosk().Kill() // now, so that the other parts fill the time until the desks notice
 	o.sits(o.desk, "desk", "Anna Nowak", "desk-3")
 	o.sits(o.second, "second", "Jan Lis", "desk-4")
 	for _, part := range []struct {
@@ -44,6 +51,8 @@ func TestColleagues(t *testing.T) {
 		{"a break", o.takesABreak},
 		{"a message to the hall", o.tellsTheHall},
 		{"a transfer", o.transfers},
+		{"a booking by telephone", o.books},
+		{"a dead kiosk", o.missesTheKiosk},
 	} {
 		o.run(part.what, part.do)
 	}
@@ -161,4 +170,62 @@ func (o *colleagues) transfers() {
 	o.check(err)
 	number := ticket(state).Number()
 	o.eventually("the hall to show "+number, func() bool { return o.numberInHall() == number })
+}
+
+// books books the first free time with a telephone number, which the colleague then looks up. No
+// file holds the number.
+func (o *colleagues) books() {
+	o.asks("ctrl+u", "Nowa wizyta")
+	o.check(o.desk.Type(o.ctx, "pesel"))
+	o.check(o.desk.Key(o.ctx, "Return"))
+	o.shows(o.desk, "desk", "pierwszy wolny termin")
+	o.check(o.desk.Key(o.ctx, "ctrl+k")) // a later day, because today's first time may pass
+	o.check(o.desk.Key(o.ctx, "Return"))
+	o.shows(o.desk, "desk", "Inny termin")
+	o.check(o.desk.Type(o.ctx, "601234567"))
+	o.check(o.desk.Key(o.ctx, "Return"))
+	o.shows(o.desk, "desk", "Kod wizyty")
+	var code string
+	o.until("the booking", func(s *office.State) bool {
+		for _, b := range s.Bookings.Bookings {
+			code = b.Code
+		}
+		return code != ""
+	})
+	o.check(o.second.Key(o.ctx, "ctrl+6"))
+	o.shows(o.second, "second", "Zamknij")
+	o.check(o.second.Type(o.ctx, code))
+	o.shows(o.second, "second", "Wizyty z tym kodem")
+	o.check(o.second.Key(o.ctx, "Return"))
+	o.shows(o.second, "second", "w dniu wizyty")
+	o.check(o.second.Key(o.ctx, "4"))
+	o.shows(o.second, "second", "601 234 567")
+	o.check(filepath.WalkDir(o.Dir, func(path string, entry fs.DirEntry, _ error) error {
+		if entry == nil || !entry.Type().IsRegular() || !strings.HasPrefix(path, filepath.Join(o.Dir, "data")) && filepath.Ext(path) != ".log" {
+			return nil
+		}
+		if text, _ := os.ReadFile(path); bytes.Contains(text, []byte("601 234 567")) {
+			o.t.Errorf("%s holds the number", path)
+		}
+		return nil
+	}))
+}
+
+func (o *colleagues) startKiosk() *lab.Process {
+	o.t.Helper()
+	w, err := o.Window("kiosk", o.FrontDoor, o.kiosk.Env())
+	o.check(err)
+	o.shows(o.kiosk, "kiosk", "W czym możemy")
+	return w
+}
+
+func (o *colleagues) missesTheKiosk() {
+	const notice = "wydawaj bilety tutaj"
+	o.shows(o.desk, "desk", notice)
+	o.startKiosk()
+	o.eventually("the notice to go", func() bool {
+		stays, err := o.desk.Reads(o.ctx, "desk", notice)
+		o.check(err)
+		return !stays
+	})
 }
