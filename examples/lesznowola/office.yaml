@@ -379,3 +379,6 @@ appointments:
     minutes: 20
     notice: 1440 # the clerk looks the plot up the day before
     walk_in: 30
+
+rules:
+  weight_booked: 115 # so that walk-ins wait no longer because others have booked

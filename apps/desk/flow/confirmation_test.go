@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -124,6 +125,17 @@ func TestASearchSaysWhatHasBecomeOfATicket(t *testing.T) {
 	d.Press(Search)
 	write(d, number)
 	if c := d.Screen().Choices; len(c) == 0 || c[0].Detail.Key != "desk.state.finished" {
+		t.Errorf("it finds %+v", c)
+	}
+}
+
+func TestASearchFindsTheLettersOnThePaper(t *testing.T) {
+	d := states()["serving"]()
+	var served queue.Ticket
+	d.Office.Queue.Live(func(t queue.Ticket) { served = t })
+	d.Press(Search)
+	write(d, strings.ToLower(queue.ShortCode(served.ID)))
+	if c := d.Screen().Choices; len(c) != 1 || c[0].ID != string(served.ID) {
 		t.Errorf("it finds %+v", c)
 	}
 }

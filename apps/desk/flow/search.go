@@ -10,9 +10,9 @@ import (
 	"okienko/office/queue"
 )
 
-// A search matches a whole or partial ticket number, or the start of a word in the service's name.
-// It covers all tickets that the window knows, not only the open list. Enter calls the selected
-// result.
+// A search matches a whole or partial ticket number, the eight letters on the paper, or the start of
+// a word in the service's name. It covers all tickets that the window knows, not only the open list.
+// Enter calls the selected result.
 
 // found returns the tickets that match the typed text, best match first.
 func (m Model) found() []queue.Ticket {
@@ -43,6 +43,9 @@ type hit struct {
 // fits reports whether a ticket matches typed. Exact numbers rank before partial ones, and among
 // equal matches waiting tickets come first.
 func (m Model) fits(t queue.Ticket, typed string) (rank int, ok bool) {
+	if fitsShortCode(t, typed) {
+		return 0, true
+	}
 	if rank, ok = fitsNumber(t, typed); !ok {
 		rank, ok = 3, textmatch.Begins(m.service(t.Service).Words, typed)
 	}
@@ -54,6 +57,11 @@ func (m Model) fits(t queue.Ticket, typed string) (rank int, ok bool) {
 		rank++
 	}
 	return rank, ok
+}
+
+func fitsShortCode(t queue.Ticket, typed string) bool {
+	letters, digits := split(strings.ReplaceAll(typed, "-", ""))
+	return len(letters) == 8 && digits == "" && letters[:4]+"-"+letters[4:] == queue.ShortCode(t.ID)
 }
 
 func fitsNumber(t queue.Ticket, typed string) (rank int, ok bool) {

@@ -35,8 +35,20 @@ func offersList() list {
 			return append(v.firstTimes(i), page.Block{Kind: page.Quiet, Text: phrase.T("setup.offer_hint")})
 		},
 	}, func(p *plan.Plan) *[]plan.Offer { return &p.Appointments }, func(p *plan.Plan, id string, _ plan.Offer) plan.Offer {
+		spareWalkIns(p)
 		return plan.Offer{ID: plan.OfferID(id), Hours: p.Hours.Week, Minutes: slotFor(p, nil)}
 	})
+}
+
+// fairWeight is the weight of booked tickets at which walk-ins wait no longer than without
+// appointments; see docs/appointments.md.
+const fairWeight = 115
+
+// spareWalkIns lowers the default weight of booked tickets before an office's first offer.
+func spareWalkIns(p *plan.Plan) {
+	if len(p.Appointments) == 0 && p.Rules.Filled().WeightBooked == (plan.Rules{}).Filled().WeightBooked {
+		p.Rules.WeightBooked = fairWeight
+	}
 }
 
 func offerForm(_ *plan.Plan, i int) []field {

@@ -66,6 +66,9 @@ func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
 	if got := w.office.Queue.Plan.Appointments; !reflect.DeepEqual(got, want) {
 		t.Errorf("the office offers %+v", got)
 	}
+	if got := w.office.Queue.Plan.Rules.WeightBooked; got != fairWeight {
+		t.Errorf("booked tickets weigh %d %%", got)
+	}
 }
 
 func TestThePreviewFollowsTheFormAndSaysWhyNobodyFits(t *testing.T) {
