@@ -127,7 +127,7 @@ func protect(h http.Header) {
 	h.Set("Content-Security-Policy", policy+"'none'")
 	h.Set("Strict-Transport-Security", "max-age=31536000")
 	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Referrer-Policy", "strict-origin") // with no-referrer, old browsers post from the origin "null" and are refused
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
 }

@@ -20,7 +20,7 @@ func TestBeforeTheOfficeIsKnown(t *testing.T) {
 	get("/accessibility").is(http.StatusOK, "22 100 20 30")
 	p := get("/t/AAAAAAAAAAAAAAAAAAAAAAAAAA")
 	for name, want := range map[string]string{
-		"Cache-Control": "no-store", "Referrer-Policy": "no-referrer", "X-Content-Type-Options": "nosniff",
+		"Cache-Control": "no-store", "Referrer-Policy": "strict-origin", "X-Content-Type-Options": "nosniff",
 		"Strict-Transport-Security": "max-age=31536000", "Content-Security-Policy": "default-src 'none'",
 	} {
 		if got := p.Header.Get(name); !strings.HasPrefix(got, want) {
