@@ -64,8 +64,9 @@ func start() (context.Context, error) {
 	return ctx, nil
 }
 
+// find prefers the headless shell, which does not spend most of its time on drawing a window.
 func find() (string, error) {
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+	for _, name := range []string{"chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"} {
 		if path, err := exec.LookPath(name); err == nil {
 			return path, nil
 		}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
@@ -145,7 +146,14 @@ func (tab *Tab) Fill(selector, text string) {
 // Press types on the keyboard.
 func (tab *Tab) Press(keys string) {
 	tab.t.Helper()
-	tab.Run(chromedp.KeyEvent(keys))
+	if keys != Enter {
+		tab.Run(chromedp.KeyEvent(keys))
+		return
+	}
+	// KeyEvent sends the character apart from the key, so it would also reach where a link has moved the focus.
+	for _, kind := range []input.KeyType{input.KeyDown, input.KeyUp} {
+		tab.Run(input.DispatchKeyEvent(kind).WithKey("Enter").WithCode("Enter").WithText(Enter).WithWindowsVirtualKeyCode('\r'))
+	}
 }
 
 // Submit presses Enter, and returns the HTTP status of the page to which that leads.
