@@ -402,3 +402,7 @@ appointments:
     minutes: 20
     notice: 1440
     walk_in: 30
+
+# Only what is not usual.
+rules:
+  weight_booked: 115
