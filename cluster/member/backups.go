@@ -127,7 +127,7 @@ var errKeyTooNew = errors.New("the new recovery key is not in use yet: try again
 func (m *Member) mayBackUp() (err error) {
 	m.machine.withState(func(s *office.State) {
 		switch {
-		case !s.Machines.Founded():
+		case !s.Machines.Founded(), s.Queue.Plan.Revision == 0 && m.cfg.Plan.Revision > 0: // the office file is still to be adopted
 			err = errNotBegun
 		case s.Machines.Recovery == "":
 			err = backup.ErrNoRecoveryKey
