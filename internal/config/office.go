@@ -2,6 +2,7 @@ package config
 
 import (
 	"net/url"
+	"strings"
 	"time"
 	_ "time/tzdata" // Windows has no time zones of its own
 
@@ -89,6 +90,8 @@ func statusAddress(v value) string {
 	u, err := url.Parse(s)
 	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
 		v.bad(written(s), phrase.T("problem.not_address"))
+	} else if u.Path == "" && !strings.ContainsAny(s, "?#") {
+		return s + "/t/" // or a ticket's code would become part of the host's name
 	}
 	return s
 }

@@ -224,3 +224,10 @@ func TestRoomInQuotesOfWordProcessors(t *testing.T) {
 		}
 	}
 }
+
+func TestABareWebAddressGetsThePathOfTickets(t *testing.T) {
+	p, err := readOffice("office.yaml", []byte(strings.Replace(docs(t, "testdata/office/ok.yaml"), "/t/\n", "\n", 1)))
+	if err != nil || p.StatusAddress != "https://queue.example.pl/t/" {
+		t.Errorf("the address is %q: %v", p.StatusAddress, err)
+	}
+}

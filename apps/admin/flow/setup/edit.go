@@ -187,8 +187,10 @@ func (m Model) chosen() Model {
 	return m
 }
 
-// goTo opens the item or field at a plan path.
-func (m Model) goTo(path string) Model {
+// goTo opens the item or field at a plan path. What follows a space only makes a row's ID unique.
+func (m Model) goTo(row string) Model {
+	path, _, _ := strings.Cut(row, " ")
+	path = officeField(&m.draft, path)
 	for _, p := range parts() {
 		if trail := trailTo(p.lists, &m.draft, path); trail != nil {
 			m = m.open(p.id)

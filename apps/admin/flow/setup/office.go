@@ -20,7 +20,7 @@ func officeList() list {
 				f.hours("hours", wholeOffice)
 			} else {
 				f.names("name", func(p *plan.Plan) *plan.Names { return &p.Name })
-				f.text("status_address", func(p *plan.Plan) *string { return &p.StatusAddress }).about = view.webAddress
+				f.add("status_address", webAddressField())
 				f.one("front_office", frontOffices, func(p *plan.Plan) *string { return (*string)(&p.FrontOffice) })
 			}
 			return atTop(f.fields)
@@ -53,6 +53,18 @@ func atTop(fields []field) []field {
 		fields[i].path = fields[i].path[len("office."):]
 	}
 	return fields
+}
+
+// officeField returns the ID of the office's field at a top-level path, and any other path as it is.
+func officeField(p *plan.Plan, path string) string {
+	for i := range officeRows {
+		for _, f := range officeList().form(p, i) {
+			if f.at(path) {
+				return f.id
+			}
+		}
+	}
+	return path
 }
 
 func sitesList() list {

@@ -84,15 +84,3 @@ func (v view) firstTimes(i int) (blocks []page.Block) {
 	}
 	return blocks
 }
-
-// webAddress explains the address of the office's pages, and shows where it leads residents.
-func (v view) webAddress() []page.Block {
-	says := phrase.T("setup.web_at", "Address", v.plan.WebAddress())
-	switch {
-	case v.plan.StatusPage() == "":
-		says = phrase.T("setup.web_none")
-	case v.plan.WebAddress() == "":
-		says = phrase.T("setup.web_ending")
-	}
-	return []page.Block{{Kind: page.Quiet, ID: "web", Text: phrase.Words(say(v.lang, says) + " " + say(v.lang, phrase.T("setup.web_how")))}}
-}
