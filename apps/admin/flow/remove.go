@@ -21,10 +21,11 @@ func (m Model) removing() page.Page {
 		{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
 		{Kind: page.Body, Text: phrase.T("admin.remove_for_good")},
 	}
-	if m.isOnlyKiosk(one) {
-		blocks = append(blocks, page.Block{Kind: page.Note, ID: "last_kiosk", Weight: page.Alarm, Text: phrase.T("admin.remove_last_kiosk")})
+	loss := m.residentsLose(one)
+	if loss != "" {
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "last_" + string(one.Role), Weight: page.Alarm, Text: phrase.T(loss)})
 	}
-	if one.Keeps || !m.isOnlyKiosk(one) { // otherwise it would say that nothing changes
+	if one.Keeps || loss == "" { // otherwise it would say that nothing changes
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "after", Weight: page.Warning, Text: m.afterRemoval(one)})
 	}
 	return page.Page{
@@ -34,10 +35,12 @@ func (m Model) removing() page.Page {
 	}
 }
 
-func (m Model) isOnlyKiosk(one machines.Machine) bool {
-	return one.Role == machines.Kiosk && !slices.ContainsFunc(m.list(), func(other machines.Machine) bool {
-		return other.Role == machines.Kiosk && other.ID != one.ID
-	})
+// residentsLose returns the catalogue key of what residents lose with the last machine of a role, or "".
+func (m Model) residentsLose(one machines.Machine) string {
+	if slices.ContainsFunc(m.list(), func(other machines.Machine) bool { return other.Role == one.Role && other.ID != one.ID }) {
+		return ""
+	}
+	return map[machines.Role]string{machines.Kiosk: "admin.remove_last_kiosk", machines.Web: "admin.remove_last_web"}[one.Role]
 }
 
 // afterRemoval says what the office loses.

@@ -94,7 +94,7 @@ func (m Model) shown() (p page.Page, first bool) {
 	switch m.tab {
 	case nowTab:
 		if p, first = m.watch.Page(), m.watch.Home(); first {
-			p.Top = slices.Concat(m.mailAlarm(), m.strandedNote(), p.Top)
+			p.Top = slices.Concat(m.webAlarm(), m.mailAlarm(), m.strandedNote(), p.Top)
 		}
 	case officeTab:
 		if p, first = m.setup.Page(m.forbids), m.setup.Home(); first {

@@ -24,6 +24,16 @@ func (m Model) webIsDown(one machines.Machine) bool {
 	return one.Role == machines.Web && m.contact.Current && m.programs.seen.Misses(one, m.now)
 }
 
+// webAlarm returns a warning while residents cannot reach a computer with the office's pages.
+func (m Model) webAlarm() []page.Block {
+	for _, one := range m.list() {
+		if m.webIsDown(one) {
+			return []page.Block{{Kind: page.Note, ID: "web_alarm", Weight: page.Warning, Glyph: "warning", Text: m.alarm(one)}}
+		}
+	}
+	return nil
+}
+
 // webCode shows the command by which the web program joins.
 func (m Model) webCode() []page.Block {
 	return []page.Block{

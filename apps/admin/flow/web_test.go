@@ -55,4 +55,17 @@ func TestASilentWebProgramRaisesAnAlarm(t *testing.T) {
 	if got := said(); !strings.Contains(got, "Pages: the web pages are down.") {
 		t.Errorf("a minute later: %q", got)
 	}
+	w.press(string(nowTab))
+	if got := said(); !strings.Contains(got, "Pages: the web pages are down.") {
+		t.Errorf("on the page that a manager keeps open: %q", got)
+	}
+}
+
+func TestRemovingTheOnlyWebComputerWarnsOfDeadLinks(t *testing.T) {
+	w := open(t, keeper("a", "Office"), machines.Machine{ID: "w", Name: "Pages", Role: machines.Web})
+	w.tell(page.Picked{ID: listID, Row: "w"})
+	w.press(removeID)
+	if warning, after := w.textOf("last_web"), w.textOf("after"); !strings.Contains(warning, "will stop working") || after != "" {
+		t.Errorf("it says %q and %q", warning, after)
+	}
 }
