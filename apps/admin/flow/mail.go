@@ -162,6 +162,9 @@ func (m Model) mailPage() page.Page {
 		Right:   m.aboutMail(why),
 		Buttons: []screen.Item{back()},
 	}
+	if f.password != "" { // back from the certificate: a password typed again must not replace the address
+		p.Focus = passwordID
+	}
 	if m.mail.server.Address != "" {
 		off, _ := m.allowed(page.Button(mailOffID, phrase.T("admin.do_mail_off"), "cross"), booking.SetMailServer{})
 		p.Buttons = append(p.Buttons, off)

@@ -56,6 +56,9 @@ func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	if want.Server.Trust = relay.Trust; !reflect.DeepEqual(g.last(), want) {
 		t.Fatalf("asked again for %+v", g.last())
 	}
+	if got := g.m.Page().Focus; got != passwordID {
+		t.Errorf("a password typed again would go to the field %q", got)
+	}
 	g.sent = nil
 	g.tell(MailChecked{Server: relay})
 	g.runIntents()
