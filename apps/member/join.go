@@ -4,7 +4,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"strings"
 
 	"okienko/cluster/joining"
 	"okienko/internal/config"
@@ -19,10 +18,7 @@ func join(flags *flag.FlagSet) func(context.Context, string) error {
 	answers := flags.String("answers", "", "a file with these answers")
 	aside := flags.Bool("set-aside", false, "set data of another office on this machine aside; it is kept")
 	return func(ctx context.Context, file string) error {
-		a := config.Answers{Invitation: *text, Code: *code, SetAside: *aside}
-		if *at != "" {
-			a.At = strings.Split(*at, ",")
-		}
+		a := config.Answers{Invitation: *text, Code: *code, At: config.TypedAddresses(*at), SetAside: *aside}
 		var err error
 		switch {
 		case *answers != "":

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"os"
 	"os/user"
-	"strings"
 	"time"
 
 	"okienko/cluster/joining"
@@ -40,12 +39,9 @@ func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
 	if err != nil {
 		return err
 	}
-	a := config.Answers{Invitation: typed, SetAside: aside}
+	a := config.Answers{Invitation: typed, At: config.TypedAddresses(at), SetAside: aside}
 	if len(typed) <= longestCode {
 		a.Invitation, a.Code = "", typed
-	}
-	if at != "" {
-		a.At = strings.Split(at, ",")
 	}
 	return join(ctx, m, a)
 }

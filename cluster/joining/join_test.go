@@ -53,6 +53,15 @@ func TestJoiningWithAShortCode(t *testing.T) {
 	expect(t, "used twice", err, WrongCode)
 }
 
+func TestAWrongClockIsNamedAfterAShortCode(t *testing.T) {
+	for _, years := range []int{-3, 3} {
+		o, n := newOffice(t), newcomer()
+		n.Clock = func() time.Time { return time.Now().AddDate(years, 0, 0) }
+		_, err := n.ByCode(t.Context(), o.show(func(Waiting) bool { return true }), o.address)
+		expect(t, "a clock that is years off", err, ClockIsWrong)
+	}
+}
+
 // A person may need longer than any network.
 func TestAPersonMayTakeItsTime(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -154,10 +154,19 @@ func (n Newcomer) papers(c net.Conn) (Papers, error) {
 	if _, err := receive(c, kindPapers, &p); err != nil {
 		return Papers{}, err
 	}
-	if err := p.check(&n.Key.PublicKey, n.now()); err != nil {
+	switch err := p.check(&n.Key.PublicKey, n.now()); {
+	case outOfDate(err):
+		return Papers{}, Refuse(ClockIsWrong, "", err)
+	case err != nil:
 		return Papers{}, Refuse(Misunderstood, "", err)
 	}
 	return p, nil
+}
+
+// outOfDate reports whether err says that a certificate has expired or is not yet valid.
+func outOfDate(err error) bool {
+	var invalid x509.CertificateInvalidError
+	return errors.As(err, &invalid) && invalid.Reason == x509.Expired
 }
 
 // firstOf runs talk with the first address to answer, then with the others in turn until one
@@ -277,8 +286,7 @@ func (n Newcomer) verify(chain []*x509.Certificate, roots *x509.CertPool) (*x509
 		others.AddCert(c)
 	}
 	_, err := chain[0].Verify(x509.VerifyOptions{Roots: roots, Intermediates: others, CurrentTime: n.now()})
-	var invalid x509.CertificateInvalidError
-	if errors.As(err, &invalid) && invalid.Reason == x509.Expired {
+	if outOfDate(err) {
 		return nil, Refuse(ClockIsWrong, "", err)
 	}
 	if err != nil {

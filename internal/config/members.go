@@ -127,6 +127,17 @@ func address(v value) string {
 	return s
 }
 
+// TypedAddresses splits members' addresses at commas, and adds the default port where there is none.
+func TypedAddresses(text string) (all []string) {
+	for _, one := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+		if _, _, err := net.SplitHostPort(one); err != nil {
+			one = net.JoinHostPort(strings.Trim(one, "[]"), port)
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
 // reachable parses an address that another machine can dial.
 func reachable(v value) string {
 	s := address(v)
