@@ -7,6 +7,7 @@ import (
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // Programs is what the programs that run now have reported. It is not in the log.
@@ -16,6 +17,7 @@ type Programs struct{ Running []remote.Status }
 type programs struct {
 	running []remote.Status
 	seen    machines.Sightings
+	at      queue.Moment
 }
 
 func (m Model) hearPrograms(p Programs) Model {
@@ -26,7 +28,10 @@ func (m Model) hearPrograms(p Programs) Model {
 		}
 	}
 	cutOff := !m.contact.Current || len(p.Running) == 0 // not even this window's own report came back
-	m.programs = programs{p.Running, m.programs.seen.With(reporting, cutOff, m.now)}
+	if m.now < m.programs.at {                          // the office's time has replaced a fast clock of this computer
+		m.programs.seen = machines.Sightings{}
+	}
+	m.programs = programs{p.Running, m.programs.seen.With(reporting, cutOff, m.now), m.now}
 	return m
 }
 

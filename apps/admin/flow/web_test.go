@@ -69,3 +69,13 @@ func TestRemovingTheOnlyWebComputerWarnsOfDeadLinks(t *testing.T) {
 		t.Errorf("it says %q and %q", warning, after)
 	}
 }
+
+func TestAFastClockAtTheStartDelaysNoAlarm(t *testing.T) {
+	w := open(t, keeper("a", "Office"), machines.Machine{ID: "w", Name: "Pages", Role: machines.Web, Processes: []machines.Process{{Place: "web"}}})
+	for _, after := range []time.Duration{time.Hour, 0, time.Minute} {
+		w.tell(feed.Tick{Now: noon.Add(after)}, Programs{Running: []remote.Status{{Machine: "a", Program: "admin"}}})
+	}
+	if w.m.webAlarm() == nil {
+		t.Error("no alarm after a minute of silence")
+	}
+}
