@@ -113,6 +113,17 @@ func TestLettersOfAnOfficeWithoutWebPagesOrTheService(t *testing.T) {
 	}
 }
 
+func TestALetterNamesTheRoomOfTheDesks(t *testing.T) {
+	l := letter(t, booking.CancelledMail, "en")
+	l.Plan.Departments[0].Room, l.Plan.Departments[0].Floor = "", plan.Names{}
+	for i := range l.Plan.Desks {
+		l.Plan.Desks[i].Room = "104"
+	}
+	if text := l.Write(holder).Text; !strings.Contains(text, "104") {
+		t.Errorf("no room in:\n%s", text)
+	}
+}
+
 func TestStaleLetters(t *testing.T) {
 	for _, kind := range kinds {
 		l := letter(t, kind, "pl")

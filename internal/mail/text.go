@@ -7,6 +7,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/office/booking"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -91,7 +92,8 @@ func (w writer) facts() string {
 
 func (w writer) place() string {
 	service, _ := w.Plan.Service(w.Booking.Service)
-	d, _ := w.Plan.Department(service.Department)
+	planned, _ := w.Plan.Department(service.Department)
+	d := public.DepartmentOf(&w.Plan, planned)
 	parts := []string{w.office()}
 	if site, _ := w.Plan.Site(d.Site); site.Name.In(w.lang) != w.office() {
 		parts = append(parts, site.Name.In(w.lang))

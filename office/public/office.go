@@ -65,7 +65,7 @@ func OfficeOf(s *office.State) Office {
 		o.Sites = append(o.Sites, Site{site.ID, site.Name, p.HoursOf(site.ID)})
 	}
 	for _, d := range p.Departments {
-		o.Departments = append(o.Departments, departmentOf(p, d))
+		o.Departments = append(o.Departments, DepartmentOf(p, d))
 	}
 	for _, service := range p.Services {
 		o.Services = append(o.Services, serviceOf(p, service))
@@ -73,8 +73,8 @@ func OfficeOf(s *office.State) Office {
 	return o
 }
 
-// departmentOf takes the room and floor from the desks, where they agree, unless the plan gives them.
-func departmentOf(p *plan.Plan, d plan.Department) Department {
+// DepartmentOf takes the room and floor from the desks, where they agree, unless the plan gives them.
+func DepartmentOf(p *plan.Plan, d plan.Department) Department {
 	department := Department{d.ID, d.Site, d.Name, d.Floor, d.Room}
 	first, _ := find(p.Desks, func(desk plan.Desk) bool { return desk.Department == d.ID })
 	differ := func(differs func(plan.Desk) bool) bool {
@@ -88,6 +88,15 @@ func departmentOf(p *plan.Plan, d plan.Department) Department {
 		department.Room = first.Room
 	}
 	return department
+}
+
+// Located returns a desk with its department's room and floor, unless it has a place of its own.
+func Located(p *plan.Plan, desk plan.Desk) plan.Desk {
+	d, _ := p.Department(desk.Department)
+	if desk.Room == "" && (desk.Floor == plan.Names{} || desk.Floor == d.Floor) {
+		desk.Room, desk.Floor = d.Room, d.Floor
+	}
+	return desk
 }
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {

@@ -204,6 +204,17 @@ func TestADepartmentIsWhereItsDesksAgree(t *testing.T) {
 	}
 }
 
+func TestACallNamesTheDepartmentsRoomIfTheDeskHasNone(t *testing.T) {
+	for own, want := range map[string]string{"": "4", "7": "7"} {
+		d := open(t, nil, func(p *plan.Plan) { p.Departments[0].Room, p.Desks[0].Room = "4", own })
+		d.issue("id-card", queue.Ordinary)
+		d.must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"}, queue.CallNext{Desk: "d1"})
+		if got := d.live().Tickets[0].Call.Room; got != want {
+			t.Errorf("a desk in %q calls to %q, want %q", own, got, want)
+		}
+	}
+}
+
 func TestUsualWaitsRestOnSeveralDaysOfOrdinaryTickets(t *testing.T) {
 	visit := func(hour, minutes, class int) figures.Visit {
 		return figures.Visit{Began: hour*3600 + 5, Wait: 60 * minutes, Class: class, First: true, Called: true}

@@ -68,6 +68,7 @@ func readTickets(s *queue.State, staffed map[plan.ServiceID]bool, at queue.Momen
 		switch {
 		case t.InHand():
 			desk, _ := s.Plan.Desk(t.Desk)
+			desk = Located(&s.Plan, desk)
 			r.Call = Call{At: t.CalledAt, Desk: desk.Number, Room: desk.Room, Floor: desk.Floor}
 			r.Call.Stay = t.Phase == queue.Called && t.AwaitsClerkOf(desk)
 		case t.Phase == queue.Waiting:

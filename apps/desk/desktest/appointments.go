@@ -2,6 +2,7 @@ package desktest
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"okienko/apps/desk/flow"
@@ -73,4 +74,16 @@ func (d *Desk) memberAnswers(i flow.Intent) flow.Msg {
 		return flow.ContactOpened{Booking: i.Booking, Contact: d.Contacts[i.Booking]}
 	}
 	return nil
+}
+
+// AskToBring gives the identity card a list of things to bring.
+func (d *Desk) AskToBring() {
+	p := d.Office.Queue.Plan
+	p.Revision++
+	p.Services = slices.Clone(p.Services)
+	p.Services[0].Bring = []plan.Names{
+		names("Stary dowód osobisty albo paszport.", "Your old identity card or passport.", "Старе посвідчення особи або паспорт."),
+		names("Jedno zdjęcie jak do paszportu.", "One passport photo.", "Одна фотографія як на паспорт."),
+	}
+	d.must(queue.AdoptPlan{Plan: p})
 }

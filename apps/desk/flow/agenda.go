@@ -15,7 +15,8 @@ import (
 	"okienko/office/queue"
 )
 
-// The agenda lists a day's appointments. Its field takes a code, a date, or a word of a service.
+// The agenda lists a day's appointments. Its field takes a code, or a day or a word of a service
+// followed by a time.
 
 // visit is the input of the questions about appointments.
 type visit struct {
@@ -85,27 +86,59 @@ func (m Model) findCode() Model {
 // keptDays is how far back a date without a year may lie.
 const keptDays = 7
 
-// agendaDay returns the day that is listed, and the words that narrow it.
-func (m Model) agendaDay() (day calendar.Date, words string) {
-	if typed, ok := calendartext.ReadDate(m.ask.typed, m.today().AddDays(-keptDays)); ok {
-		return typed, ""
+// agendaSearch is what the agenda lists.
+type agendaSearch struct {
+	day   calendar.Date
+	words string             // of a service
+	from  calendar.TimeOfDay // zero unless a time was typed
+}
+
+func (m Model) agendaSearch() agendaSearch {
+	first := m.today().AddDays(-keptDays)
+	text, from, timed := cutHour(m.ask.typed)
+	if day, ok := calendartext.ReadDate(m.ask.typed, first); ok && (!timed || !day.Before(first)) { // "25.11 14" has no year
+		return agendaSearch{day: day}
 	}
-	if strings.ContainsAny(m.ask.typed, "0123456789") { // an unfinished code or date
-		return m.ask.visit.day, ""
+	if day, ok := calendartext.ReadDate(text, first); ok {
+		return agendaSearch{day: day, from: from}
 	}
-	return m.ask.visit.day, m.ask.typed
+	if day, ok := m.comingDay(text); ok {
+		return agendaSearch{day: day, from: from}
+	}
+	if strings.ContainsAny(text, "0123456789") { // an unfinished code or date
+		text = ""
+	}
+	return agendaSearch{m.ask.visit.day, text, from}
+}
+
+// comingDay returns the day within a week that words name, unless they fit a service.
+func (m Model) comingDay(words string) (calendar.Date, bool) {
+	fits := func(s plan.Service) bool { return textmatch.Begins(s.Name.In(m.lang), words) }
+	if strings.ContainsAny(words, "0123456789") || slices.ContainsFunc(m.office.Plan.Services, fits) {
+		return calendar.Date{}, false
+	}
+	for ahead := range 7 {
+		if day := m.today().AddDays(ahead); m.namesDay(words, day) {
+			return day, true
+		}
+	}
+	return calendar.Date{}, false
 }
 
 // seatsListed returns the agenda's rows: this desk's, those without a place, then the rest of the
-// department's.
+// department's. After a typed time they go by time alone, so that the first is the one meant.
 func (m Model) seatsListed() []booking.Seat {
 	if digits, ok := m.searchedCode(); ok {
 		return m.seatsByCode(digits)
 	}
-	day, words := m.agendaDay()
-	seats := slices.DeleteFunc(m.diary.Seats(&m.office.Plan, day), func(s booking.Seat) bool {
-		return !m.isOurs(s.Booking) || !textmatch.Begins(m.service(s.Service).Words, words)
+	search := m.agendaSearch()
+	seats := slices.DeleteFunc(m.diary.Seats(&m.office.Plan, search.day), func(s booking.Seat) bool {
+		return !m.isOurs(s.Booking) || !textmatch.Begins(m.service(s.Service).Words, search.words) || m.diary.Zone.TimeOfDay(s.At) < search.from
 	})
+	if search.from != 0 {
+		slices.SortStableFunc(seats, func(a, b booking.Seat) int { return cmp.Compare(a.At, b.At) })
+		return seats
+	}
 	rank := func(s booking.Seat) int {
 		switch {
 		case s.Desk == m.seat.desk:
@@ -154,8 +187,7 @@ func (m Model) otherAgendaDay(direction int) (calendar.Date, bool) {
 			days, last = append(days, m.diary.Zone.Date(b.At)), b.At
 		}
 	}
-	shown, _ := m.agendaDay()
-	return nearest(days, shown, direction)
+	return nearest(days, m.agendaSearch().day, direction)
 }
 
 // nearest returns the first of the days after from, or the last before it if direction is negative.
@@ -197,11 +229,15 @@ func (m Model) displaced(s booking.Seat) bool {
 
 // standing returns the state of an appointment.
 func (m Model) standing(s booking.Seat) Mark {
-	switch number := m.diary.numbers[s.Ticket]; {
+	switch t := m.diary.tickets[s.Ticket]; {
 	case s.Phase == booking.Cancelled:
 		return Mark{Glyph: "dash", Text: phrase.T("agenda.state.cancelled")}
-	case s.Phase == booking.Arrived && number != "":
-		return Mark{Glyph: "ticket", Text: phrase.T("agenda.state.here", "Number", number)}
+	case t.phase == queue.Finished:
+		return Mark{Glyph: "ticket", Text: phrase.T("agenda.state.served", "Number", t.number)}
+	case t.phase == queue.Missed, t.phase == queue.Left, t.phase == queue.Cancelled:
+		return Mark{Glyph: "dash", Text: phrase.T("agenda.state.gone", "Number", t.number)}
+	case t.number != "":
+		return Mark{Glyph: "ticket", Text: phrase.T("agenda.state.here", "Number", t.number)}
 	case s.Phase == booking.Arrived:
 		return Mark{Glyph: "ticket", Text: phrase.T("agenda.state.came")}
 	case m.displaced(s):

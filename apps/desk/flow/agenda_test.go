@@ -114,7 +114,7 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	d.Press(Agenda)
 	want := []string{
 		"11:00 did not come · your desk", "11:20 late · your desk", "12:00 expected · your desk", "13:00 not confirmed · your desk",
-		"17:00 without a place: call them", "11:00 here as A001 · desk 2",
+		"17:00 without a place: call them", "11:00 served as A001 · desk 2",
 	}
 	if got := listedTimes(d); !slices.Equal(got, want) {
 		t.Errorf("listed %q", got)
@@ -144,6 +144,35 @@ func TestOtherDaysAndCodesAreFound(t *testing.T) {
 	write(d, "0000000")
 	if got := d.Screen().NoChoice.Key; got != "agenda.no_such_code" {
 		t.Errorf("a wrong code says %q", got)
+	}
+}
+
+func TestSomebodyWithoutTheCodeIsFoundByDayAndTime(t *testing.T) {
+	d := inEnglish(offering())
+	for _, at := range []queue.Moment{
+		desktest.At(0, 11, 0), desktest.At(0, 12, 20), desktest.At(1, 9, 0), desktest.At(1, 10, 0), desktest.At(4, 9, 0), desktest.At(4, 14, 0),
+	} {
+		d.Book("id", at)
+	}
+	d.Press(Agenda)
+	for typed, want := range map[string]string{
+		"12:20": "23 November 12:20", "12.20": "23 November 12:20", "12": "23 November 12:20", "ident 12": "23 November 12:20",
+		"tomorrow": "24 November 9:00", "tomorrow 10": "24 November 10:00", "fri 14:00": "27 November 14:00", "27.11 14": "27 November 14:00",
+	} {
+		write(d, typed)
+		wantSelection(t, d, want)
+	}
+}
+
+func TestTheDayFollowsTheTicket(t *testing.T) {
+	d, id := inEnglish(offering()), queue.TicketID(strings.Repeat("c", 32))
+	d.Do(booking.Arrive{Code: d.Book("id", desktest.At(0, 11, 0)).Code, Ticket: id, Lang: "pl", Place: "k"})
+	d.Press(Agenda)
+	got := listedTimes(d)
+	d.Do(queue.GiveUpOnline{Ticket: id})
+	got = append(got, listedTimes(d)...)
+	if want := []string{"11:00 here as A001 · your desk", "11:00 A001 no longer waits · your desk"}; !slices.Equal(got, want) {
+		t.Errorf("listed %q", got)
 	}
 }
 

@@ -18,8 +18,7 @@ func (m Model) headingShown(s *Screen) {
 	case m.ask.about == agenda && byCode:
 		s.Heading, empty = phrase.T("agenda.by_code"), phrase.T("agenda.no_such_code")
 	case m.ask.about == agenda:
-		day, _ := m.agendaDay()
-		s.Heading, empty = m.dayHeading(day), phrase.T("agenda.none")
+		s.Heading, empty = m.dayHeading(m.agendaSearch().day), phrase.T("agenda.none")
 	case m.ask.page == timePage:
 		s.Heading, empty = m.timesHeading()
 	case m.ask.page == contactPage:

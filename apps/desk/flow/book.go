@@ -241,7 +241,20 @@ func (m Model) askContactShown() Line {
 // codeShown returns the code of the booking that was just made or moved.
 func (m Model) codeShown() Given {
 	b := m.opened()
-	return Given{Number: grouped(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At))}
+	return Given{Number: grouped(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At)), Bring: m.toBring(b.Service)}
+}
+
+// toBring lists what to bring. A caller without a mail address learns it only from the clerk.
+func (m Model) toBring(id plan.ServiceID) phrase.Text {
+	service, _ := m.office.Plan.Service(id)
+	var things []phrase.Text
+	for _, thing := range service.Bring {
+		things = append(things, phrase.Words(thing.In(m.lang)))
+	}
+	if len(things) == 0 {
+		return phrase.Text{}
+	}
+	return phrase.T("agenda.bring", "Things", m.joined(things...).Words)
 }
 
 func (m Model) arrangedShown() Line {

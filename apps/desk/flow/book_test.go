@@ -83,7 +83,7 @@ func TestTypingFindsADayAndAnHour(t *testing.T) {
 	for typed, want := range map[string]string{
 		"": "23 November 11:00", "14": "23 November 14:00", "14:10": "23 November 14:30", "10.30": "23 November 11:00",
 		"fri": "27 November 8:00", "fri 1530": "27 November 15:30", "28.11": "30 November 8:00", "1.12 9": "1 December 9:00",
-		"2 december": "2 December 8:00",
+		"2 december": "2 December 8:00", "today 14": "23 November 14:00", "tomorrow": "24 November 8:00", "tom 10": "24 November 10:00",
 	} {
 		write(d, typed)
 		wantSelection(t, d, want)

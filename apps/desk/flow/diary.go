@@ -2,10 +2,13 @@ package flow
 
 import (
 	"slices"
+	"strings"
 	"time"
 
+	"okienko/internal/calendartext"
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
+	"okienko/internal/textmatch"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -15,23 +18,29 @@ import (
 // diary is the window's copy of the office's appointments.
 type diary struct {
 	booking.State
-	numbers map[queue.TicketID]string // of those who have come today, whoever has served them
-	mails   bool                      // the office sends mail
-	edition int                       // counts the changes of the bookings
+	tickets map[queue.TicketID]arrival // of those who have come today, whoever has served them
+	mails   bool                       // the office sends mail
+	edition int                        // counts the changes of the bookings
+}
+
+// arrival is what has become of an appointment's ticket.
+type arrival struct {
+	number string
+	phase  queue.Phase
 }
 
 // updated returns a diary that matches s. The bookings are many, so they are copied only after a
 // change.
 func (d diary) updated(s *office.State) diary {
 	d.Zone, d.mails = s.Bookings.Zone, s.Bookings.Server.Address != ""
-	if slices.EqualFunc(d.Bookings, s.Bookings.Bookings, sameBooking) {
-		return d
+	if !slices.EqualFunc(d.Bookings, s.Bookings.Bookings, sameBooking) {
+		d.Bookings = slices.Clone(s.Bookings.Bookings)
+		d.edition++
 	}
-	d.Bookings, d.numbers = slices.Clone(s.Bookings.Bookings), make(map[queue.TicketID]string)
-	d.edition++
-	for _, t := range s.Queue.Tickets {
-		if t.Source == queue.FromBooking {
-			d.numbers[t.ID] = t.Number()
+	d.tickets = make(map[queue.TicketID]arrival)
+	for i := range s.Queue.Tickets {
+		if t := &s.Queue.Tickets[i]; t.Source == queue.FromBooking {
+			d.tickets[t.ID] = arrival{t.Number(), t.Phase}
 		}
 	}
 	return d
@@ -52,6 +61,28 @@ func (m Model) today() calendar.Date { return m.diary.Zone.Date(m.now) }
 // dayName formats a date: "poniedziałek, 23 listopada".
 func (m Model) dayName(d calendar.Date) string {
 	return i18n.ShortDate(m.lang, time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC))
+}
+
+// namesDay reports whether typed words fit a date's name, or call it today or tomorrow.
+func (m Model) namesDay(typed string, d calendar.Date) bool {
+	name := m.dayName(d)
+	switch d {
+	case m.today():
+		name += " " + i18n.Say(m.lang, phrase.T("agenda.typed_today"))
+	case m.today().AddDays(1):
+		name += " " + i18n.Say(m.lang, phrase.T("agenda.typed_tomorrow"))
+	}
+	return textmatch.Begins(name, typed)
+}
+
+// cutHour splits typed text that ends with a time of day.
+func cutHour(typed string) (before string, hour calendar.TimeOfDay, found bool) {
+	if words := strings.Fields(typed); len(words) > 0 {
+		if hour, found = calendartext.ReadTime(words[len(words)-1]); found {
+			return strings.Join(words[:len(words)-1], " "), hour, true
+		}
+	}
+	return typed, 0, false
 }
 
 // when formats a day and a time: "poniedziałek, 23 listopada, 10:30".

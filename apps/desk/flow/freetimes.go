@@ -8,7 +8,6 @@ import (
 	"okienko/internal/calendartext"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
-	"okienko/internal/textmatch"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/queue"
@@ -87,18 +86,17 @@ func (m Model) otherTime() Model {
 }
 
 // wantedDays returns the free times that suit the typed text: a date from which to look, or a
-// weekday, followed by the earliest hour. Either part may be missing.
+// day's name, followed by the earliest hour. Either part may be missing.
 func (m Model) wantedDays() []booking.Day {
-	words := strings.Fields(m.ask.typed)
-	if days := m.daysNamed(m.ask.typed); len(days) > 0 || len(words) == 0 {
+	if days := m.daysNamed(m.ask.typed); len(days) > 0 {
 		return days
 	}
-	hour, ok := calendartext.ReadTime(words[len(words)-1])
+	day, hour, ok := cutHour(m.ask.typed)
 	if !ok {
 		return nil
 	}
 	var days []booking.Day
-	for _, d := range m.daysNamed(strings.Join(words[:len(words)-1], " ")) {
+	for _, d := range m.daysNamed(day) {
 		if i := slices.IndexFunc(d.Free, func(at queue.Moment) bool { return m.diary.Zone.TimeOfDay(at) >= hour }); i >= 0 {
 			days = append(days, booking.Day{Date: d.Date, Free: d.Free[i:]})
 		}
@@ -116,7 +114,7 @@ func (m Model) daysNamed(text string) []booking.Day {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(m.times.days), func(d booking.Day) bool {
-		return dated && d.Date.Before(from) || !dated && !textmatch.Begins(m.dayName(d.Date), text)
+		return dated && d.Date.Before(from) || !dated && !m.namesDay(text, d.Date)
 	})
 }
 

@@ -111,6 +111,7 @@ type Given struct {
 	Ahead   phrase.Text
 	Wait    phrase.Text
 	When    phrase.Text // of an appointment; replaces Ahead and Wait
+	Bring   phrase.Text // to an appointment
 }
 
 // Mark is an attribute of a ticket, shown as an icon with a label.

@@ -68,8 +68,12 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 		"book-time":             times,
 		"book-no-time":          func() *desktest.Desk { return wrote(times(), "23") },
 		"book-contact":          contact,
-		"book-code":             func() *desktest.Desk { return pressed(contact(), Accept) },
-		"book-lost":             lost,
+		"book-code": func() *desktest.Desk {
+			d := contact()
+			d.AskToBring()
+			return pressed(d, Accept)
+		},
+		"book-lost": lost,
 		"book-taken": func() *desktest.Desk {
 			d := contact()
 			d.Book("id", desktest.At(0, 11, 40))

@@ -196,11 +196,17 @@ func (m Model) service() (entry, bool) {
 	return m.visit.arrival.entry, true
 }
 
+// codeSpent reports whether the appointment's ticket has ended. Staff can still call a missed one.
+func (m Model) codeSpent() bool {
+	l := m.visit.lookup
+	return m.visit.arrival.outcome == arrived && l.number != "" && !l.phase.Live() && l.phase != queue.Missed
+}
+
 // offersOrdinary reports whether somebody whose appointment is not due can queue for its service now.
 func (m Model) offersOrdinary() bool {
 	a := m.visit.arrival
 	e, listed := find(m.menu(), a.entry.service)
-	return slices.Contains([]outcome{tooEarly, otherDay, cancelled}, a.outcome) &&
+	return (slices.Contains([]outcome{tooEarly, otherDay, cancelled}, a.outcome) || m.codeSpent()) &&
 		listed && e.refused == "" && m.facts.open(m.now) && (m.current || m.issuesOffline())
 }
 

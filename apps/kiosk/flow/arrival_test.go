@@ -14,6 +14,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -259,6 +260,35 @@ func TestAnAppointmentGivesOneTicket(t *testing.T) {
 	reads(t, k, "appointment", "You are B006 already", "Ahead of you: 5", "Appointment at 10:00")
 	if offers(k, "take") || offers(k, "ordinary") {
 		t.Error("a second ticket is offered")
+	}
+}
+
+func TestASpentCodeLeadsToAnOrdinaryTicket(t *testing.T) {
+	k := bookedKiosk()
+	kiosktest.Do(k.Office, booking.Arrive{Code: k.Code(kiosktest.OnTime), Ticket: kiosktest.ID(700), Place: "d2"}, k.Now)
+	k.TellEvents(kiosktest.Do(k.Office, queue.GiveUpOnline{Ticket: kiosktest.ID(700)}, k.Now)...)
+	k.ScanCode(kiosktest.OnTime)
+	reads(t, k, "appointment", "Code already used", "B006 is no longer valid")
+	k.Touch("ordinary")
+	if ticket, _ := checkIn(t, k); ticket.Class != queue.Ordinary || ticket.Service != "dowody" {
+		t.Errorf("the new ticket is %+v", ticket)
+	}
+}
+
+func TestThePaperNamesTheDepartmentsRoomIfItsDesksHaveNone(t *testing.T) {
+	k := bookedKiosk()
+	p := &k.Office.Queue.Plan
+	p.Desks, p.Departments = slices.Clone(p.Desks), slices.Clone(p.Departments)
+	for i := range p.Desks {
+		p.Desks[i].Room, p.Desks[i].Floor = "", plan.Names{}
+	}
+	for i := range p.Departments {
+		p.Departments[i].Room = "417"
+	}
+	k.TellEvents()
+	k.ScanCode(kiosktest.OnTime)
+	if _, paper := checkIn(t, k); !strings.Contains(paper, "417") {
+		t.Errorf("the paper says %s", paper)
 	}
 }
 

@@ -70,6 +70,9 @@ func (m Model) laterDay(at queue.Moment) phrase.Text {
 
 // arrivedAlready names the appointment's ticket, and its place in the queue if that is known.
 func (m Model) arrivedAlready() (phrase.Text, screen.Item) {
+	if m.codeSpent() {
+		return poster("arrival.spent_title", "info", phrase.T("arrival.spent", "Number", m.visit.arrival.number), phrase.T("kiosk.help_staff"))
+	}
 	note := screen.Item{ID: "message", Glyph: "people", Label: phrase.T("kiosk.until_called")}
 	if m.current && m.visit.lookup.number != "" {
 		_, note = m.standing()

@@ -8,6 +8,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -209,6 +210,7 @@ func frontOffice(p *plan.Plan) (name plan.Names, where []place) {
 func placesOf(p *plan.Plan, some func(plan.Desk) bool) []place {
 	var list []place
 	for _, d := range p.Desks {
+		d = public.Located(p, d)
 		site := building(p, d.Department)
 		if !some(d) || d.Room == "" && site == (plan.Names{}) {
 			continue

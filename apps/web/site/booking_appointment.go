@@ -14,6 +14,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -45,6 +46,7 @@ type appointmentPage struct {
 	appointmentFacts
 	SentTo     string // the mail address, while it is not confirmed
 	TicketLink string
+	Ended      bool // its ticket has
 
 	QR          qrPicture
 	From, To    string // when checking in keeps the time
@@ -73,11 +75,19 @@ func (v *bookingVisit) appointment() {
 		v.showAppointment(http.StatusOK, "booking_mail", "book.mail_heading", view, "")
 	case view.Phase == booking.Cancelled:
 		v.showAppointment(http.StatusOK, "booking_over", "book.cancelled_heading", view, "")
+	case view.Phase == booking.Arrived && v.ticketEnded(view):
+		v.showAppointment(http.StatusOK, "booking_over", "book.ended_heading", view, "")
 	case view.Phase == booking.Arrived:
 		v.showAppointment(http.StatusOK, "booking_over", "book.arrived_heading", view, "")
 	default:
 		v.showAppointment(http.StatusOK, "booking_booked", "book.booked_heading", view, "")
 	}
+}
+
+// ticketEnded reports whether the booking's ticket is over. Staff can still call a missed one.
+func (v *bookingVisit) ticketEnded(view booking.View) bool {
+	t := v.tickets[public.KeyOf(view.Ticket)]
+	return t != nil && !t.Phase.Live() && t.Phase != queue.Missed
 }
 
 // showAppointment renders a page about a booking. The heading and the notice, if any, are keys.
@@ -91,7 +101,7 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 		data.SentTo = d.Mail
 	}
 	if view.Ticket != "" {
-		data.TicketLink = v.link("t/" + queue.StatusCode(view.Ticket))
+		data.TicketLink, data.Ended = v.link("t/"+queue.StatusCode(view.Ticket)), v.ticketEnded(view)
 	}
 	if name == "booking_booked" {
 		v.addArrival(&data)

@@ -216,6 +216,9 @@ func TestDayOfTheAppointment(t *testing.T) {
 	w.Until("the page says that it is late", func() bool { return r.open("/" + token.Page()).has("Your time has passed") })
 	ticket := w.Arrive(token)
 	r.open("/"+token.Page()+"/cancel").says(200, "You have a ticket", `href="/t/`+queue.StatusCode(ticket))
+	w.Staff.Must(queue.CancelTicket{Ticket: ticket})
+	w.Until("the page says that the ticket has ended", func() bool { return r.open("/" + token.Page()).has("no longer valid") })
+	r.open("/"+token.Page()).says(200, "Book another").lacks("See your place")
 	w.Pass(24 * time.Hour)
 	r.open("/"+token.Page()).says(404, "Its day is over")
 }
