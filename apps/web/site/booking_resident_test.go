@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"okienko/apps/web/abuse"
 	"okienko/office"
@@ -49,6 +50,14 @@ func (w *town) siteAt(members ...string) *Site {
 	go s.Run(w.t.Context())
 	w.Until("the site is ready", s.Ready)
 	return s
+}
+
+// pass puts the clock forward, and waits until the site has heard of it. Its commands would
+// otherwise carry a deadline that is already over.
+func (w *town) pass(d time.Duration) {
+	then := w.site.booker.office.Now().Add(d - time.Minute)
+	w.Pass(d)
+	w.Until("the site knows the time", func() bool { return w.site.booker.office.Now() >= then })
 }
 
 func (w *town) withMail() *town {

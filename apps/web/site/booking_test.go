@@ -139,7 +139,7 @@ func TestHoldThatRanOutKeepsWhatWasTyped(t *testing.T) {
 	patient, unlucky, leaving := w.resident().hold("24 09:00"), w.resident().hold("24 10:00").send("phone", "602000000"), w.resident().hold("24 11:00")
 	leaving.below("/cancel").send().says(200, "We released the time")
 	leaving.below("").says(404, "There is no such appointment")
-	w.Pass(booking.HoldFor)
+	w.pass(booking.HoldFor)
 	w.calendarIs()
 	w.resident().hold("24 10:00")
 
@@ -212,14 +212,14 @@ func TestDayOfTheAppointment(t *testing.T) {
 	w := newTown(t, 1)
 	r, token := w.resident(), w.Book(novemberAt("23 10:15"))
 	r.open("/"+token.Page()).says(200, isBooked).lacks("Your time has passed")
-	w.Pass(30 * time.Minute)
+	w.pass(30 * time.Minute)
 	w.Until("the page says that it is late", func() bool { return r.open("/" + token.Page()).has("Your time has passed") })
 	ticket := w.Arrive(token)
 	r.open("/"+token.Page()+"/cancel").says(200, "You have a ticket", `href="/t/`+queue.StatusCode(ticket))
 	w.Staff.Must(queue.CancelTicket{Ticket: ticket})
 	w.Until("the page says that the ticket has ended", func() bool { return r.open("/" + token.Page()).has("no longer valid") })
 	r.open("/"+token.Page()).says(200, "Book another").lacks("See your place")
-	w.Pass(24 * time.Hour)
+	w.pass(24 * time.Hour)
 	r.open("/"+token.Page()).says(404, "Its day is over")
 }
 
