@@ -118,6 +118,11 @@ func arrivalScenes() []Scene {
 			k.Wait(3 * time.Second)
 			k.Show(OnTime)
 		}},
+		{"spent", "appointment", func(k *Kiosk) {
+			Do(k.Office, booking.Arrive{Code: k.Code(OnTime), Ticket: ID(700), Place: "d2"}, k.Now)
+			k.TellEvents(Do(k.Office, queue.GiveUpOnline{Ticket: ID(700)}, k.Now)...)
+			k.Show(OnTime)
+		}},
 		{"elsewhere", "appointment", func(k *Kiosk) {
 			k.MoveRegistry()
 			k.Show(Wedding)

@@ -174,6 +174,7 @@ var shots = []struct {
 	{"cancelled", "en", "768x1366", nil},
 	{"already", "pl", "1920x1080", nil},
 	{"already", "uk", "768x1366", []string{"large"}},
+	{"spent", "uk", "768x1366", []string{"large"}},
 	{"elsewhere", "en", "1080x1920", []string{"contrast"}},
 	{"unknown-code", "uk", "1280x1024", nil},
 	{"unchecked", "pl", "1080x1920", []string{"large"}},
