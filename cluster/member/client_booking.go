@@ -41,7 +41,7 @@ func (m *Member) tellBooking(_ context.Context, _ asker, asked json.RawMessage) 
 	var view booking.View
 	var known bool
 	now := queue.At(m.officeTime())
-	m.machine.withState(func(s *office.State) { view, known = s.Bookings.View(id, now) })
+	m.machine.withState(func(s *office.State) { view, known = s.Bookings.View(&s.Queue, id, now) })
 	if !known {
 		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/history"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -69,8 +70,8 @@ func (m *Member) doDue(ctx context.Context) {
 		if time.Since(m.duties.putOff[c.Kind()]) < putOffFor {
 			continue
 		}
-		// SecretKept only means that another member was quicker.
-		if refusal := m.submitDuty(ctx, c); refusal != nil && refusal.Code != people.SecretKept {
+		// SecretKept and DayIsAnother only mean that another command was quicker.
+		if refusal := m.submitDuty(ctx, c); refusal != nil && refusal.Code != people.SecretKept && refusal.Code != history.DayIsAnother {
 			m.cfg.Log.Warn("a duty was refused", "command", c.Kind(), "refusal", refusal.Code, "facts", withoutNames(refusal.Facts))
 			m.duties.putOff[c.Kind()] = time.Now()
 		}

@@ -25,7 +25,7 @@ func TestAHoldThatRanOutCannotBeBooked(t *testing.T) {
 	next, _ := s.NextTimer()
 	s.want("timer", next, at("23 07:10"))
 	s.now = next
-	_, shown := s.Bookings.View(id("a"), s.now)
+	_, shown := s.Bookings.View(&s.Queue, id("a"), s.now)
 	s.want("shown before the timer has fired", shown, false)
 	s.refused(booking.HoldExpired, booking.Book{Booking: id("a")})
 	s.must(hold("b", "24 09:00"))
@@ -100,7 +100,7 @@ func TestLinksDieWithTheDayAndTheRestAWeekLater(t *testing.T) {
 	s := newScene(t)
 	s.must(byStaff("a", "id-card", "24 09:00"))
 	s.until("25 00:00")
-	_, shown := s.Bookings.View(id("a"), s.now)
+	_, shown := s.Bookings.View(&s.Queue, id("a"), s.now)
 	s.want("next day", []any{shown, s.Bookings.Missed(s.get("a"), s.now)}, "[false true]")
 	s.refused(booking.UnknownBooking, booking.Cancel{Booking: id("a")})
 	s.until("2026-12-01 08:59")

@@ -1,6 +1,8 @@
 package booking
 
 import (
+	"slices"
+
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -18,12 +20,14 @@ type View struct {
 	Earlier bool           `json:"earlier,omitempty"` // it is on the waiting list
 	Ticket  queue.TicketID `json:"ticket,omitempty"`
 
+	Displaced bool `json:"displaced,omitempty"` // the office has since given up that time
+
 	ProposedAt    queue.Moment `json:"proposed_at,omitempty"` // an earlier time that is kept for it
 	ProposedUntil queue.Moment `json:"proposed_until,omitempty"`
 }
 
 // View returns the view of a booking, or false if there is none or its day is over.
-func (s *State) View(id ID, now queue.Moment) (View, bool) {
+func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	b, known := s.Booking(id)
 	expired := (b.Phase == Held || b.Phase == Unconfirmed) && b.Until <= now
 	if !known || expired || b.Phase == Proposed || s.Past(b, now) {
@@ -33,5 +37,12 @@ func (s *State) View(id ID, now queue.Moment) (View, bool) {
 	return View{
 		Service: b.Service, At: b.At, Minutes: b.Minutes, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
 		Mails: s.mails(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: p.At, ProposedUntil: p.Until,
+		Displaced: s.isDisplaced(q, b, now),
 	}, true
+}
+
+func (s *State) isDisplaced(q *queue.State, b Booking, now queue.Moment) bool {
+	date := s.Zone.Date(b.At)
+	unseated := func(seat Seat) bool { return seat.ID == b.ID && seat.Desk == "" }
+	return b.Phase == Booked && b.At >= now && (calledOff(q, b, date) || slices.ContainsFunc(s.Seats(&q.Plan, date), unseated))
 }

@@ -49,7 +49,7 @@ func TestAnEarlierPlaceIsProposedToOneAfterAnother(t *testing.T) {
 
 func TestAcceptingAProposalMovesTheBooking(t *testing.T) {
 	s := waiting(t)
-	view, _ := s.Bookings.View(id("a"), s.now)
+	view, _ := s.Bookings.View(&s.Queue, id("a"), s.now)
 	s.must(booking.Move{Booking: id("a"), At: view.ProposedAt})
 	s.want("moved", []any{s.get("a").At, s.proposed(), s.send()}, []any{at("24 09:00"), "[]", "moved"})
 }

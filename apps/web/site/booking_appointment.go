@@ -79,6 +79,8 @@ func (v *bookingVisit) appointment() {
 		v.showAppointment(http.StatusOK, "booking_over", "book.ended_heading", view, "")
 	case view.Phase == booking.Arrived:
 		v.showAppointment(http.StatusOK, "booking_over", "book.arrived_heading", view, "")
+	case view.Displaced:
+		v.showAppointment(http.StatusOK, "booking_booked", "book.displaced_heading", view, "book.displaced")
 	default:
 		v.showAppointment(http.StatusOK, "booking_booked", "book.booked_heading", view, "")
 	}

@@ -176,12 +176,14 @@ func TestOfficeChangesBetweenTwoPages(t *testing.T) {
 		p.Services[slices.IndexFunc(p.Services, func(s plan.Service) bool { return s.ID == onlineoffice.Service })].Name.EN = "New card"
 	})
 	w.Until("the site has the new name", func() bool { return booked.below("").has("New card") })
+	booked.below("").says(200, "is booked")
 	check.send().says(409, "no longer free", "New card", "Choose Wednesday, 25 November, 8:30")
 
 	w.Change(func(p *plan.Plan) { p.Appointments = nil })
 	w.Until("the site offers nothing", func() bool { return day.by.open("/book").has("We take no appointments on-line") })
 	day.pick(novemberAt("27 09:00")).says(404, "cannot be booked on-line now", "22 000 00 00")
 	other.send().says(404, "cannot be booked on-line now")
+	booked.below("").says(200, "This time is no longer available", "Move the appointment, or call")
 	booked.below("/move").says(409, "Your time has not changed")
 	booked.below("/cancel").send().says(200, "The appointment is cancelled")
 }
