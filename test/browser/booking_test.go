@@ -10,6 +10,7 @@ import (
 
 	"okienko/apps/web/abuse"
 	"okienko/apps/web/site"
+	"okienko/cluster"
 	"okienko/internal/i18n"
 	"okienko/office"
 	"okienko/office/booking"
@@ -29,6 +30,7 @@ type booker struct {
 	*browser.Tab
 	t      *testing.T
 	office *onlineoffice.Office
+	web    *cluster.Client
 	url    string
 	lang   string
 }
@@ -37,12 +39,13 @@ func newBooker(t *testing.T, lang string, changes ...func(*plan.Plan)) *booker {
 	t.Parallel()
 	o := onlineoffice.Start(t, 1, changes...)
 	o.SendMail()
-	pages := site.New(site.Config{Client: o.Web().Client, Statement: site.Statement{Phone: "22 000 00 00"}})
+	web := o.Web().Client
+	pages := site.New(site.Config{Client: web, Statement: site.Statement{Phone: "22 000 00 00"}})
 	go pages.Run(t.Context())
 	o.Until("the site is ready", pages.Ready)
 	server := httptest.NewServer(pages)
 	t.Cleanup(server.Close)
-	return &booker{browser.Open(t), t, o, server.URL, lang}
+	return &booker{browser.Open(t), t, o, web, server.URL, lang}
 }
 
 func (b *booker) open(path string) int {
@@ -127,7 +130,7 @@ func (b *booker) auditForm() {
 	b.audit("contact-error", "refusal.wrong_mail")
 	b.Fill("#mail", "a.resident.with.a.rather.long.address@example.org")
 	b.Fill("#phone", "601234567")
-	b.office.Pass(booking.HoldFor)
+	b.office.Pass(booking.HoldFor, b.web)
 	b.Follow(submit)
 	b.audit("lapsed", "book.lapsed")
 	b.Follow(submit)
@@ -159,7 +162,7 @@ func (b *booker) auditChanges() {
 
 func (b *booker) auditEnds() {
 	token := b.office.Book(onlineoffice.At("23 10:30"))
-	b.office.Pass(time.Hour)
+	b.office.Pass(time.Hour, b.web)
 	b.office.Until("the page says that it is late", func() bool { b.open("/" + token.Page()); return b.Has(".notice") })
 	b.audit("late", "book.late")
 	b.office.Arrive(token)

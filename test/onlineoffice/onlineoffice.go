@@ -77,8 +77,14 @@ func Start(t testing.TB, members int, changes ...func(*plan.Plan)) *Office {
 
 func (o *Office) now() time.Time { return time.Now().Add(time.Duration(o.ahead.Load())) }
 
-// Pass puts the clock forward.
-func (o *Office) Pass(d time.Duration) { o.ahead.Add(int64(d)) }
+// Pass puts the clock forward, and waits until a client has heard of it. Its commands would
+// otherwise carry a deadline that is already over.
+func (o *Office) Pass(d time.Duration, client interface{ Now() queue.Moment }) {
+	o.T.Helper()
+	then := client.Now().Add(d - time.Minute)
+	o.ahead.Add(int64(d))
+	o.Until("the client knows the time", func() bool { return client.Now() >= then })
+}
 
 // Until waits until ok returns true.
 func (o *Office) Until(what string, ok func() bool) {

@@ -52,13 +52,7 @@ func (w *town) siteAt(members ...string) *Site {
 	return s
 }
 
-// pass puts the clock forward, and waits until the site has heard of it. Its commands would
-// otherwise carry a deadline that is already over.
-func (w *town) pass(d time.Duration) {
-	then := w.site.booker.office.Now().Add(d - time.Minute)
-	w.Pass(d)
-	w.Until("the site knows the time", func() bool { return w.site.booker.office.Now() >= then })
-}
+func (w *town) pass(d time.Duration) { w.Pass(d, w.site.booker.office) }
 
 func (w *town) withMail() *town {
 	w.SendMail()
