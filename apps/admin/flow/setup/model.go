@@ -171,9 +171,8 @@ func (m Model) rebase(office, previous plan.Plan) Model {
 	if m.known && office.Revision == m.base.Revision && !again {
 		return m
 	}
-	first := !m.known
 	m.known, m.asked = true, ""
-	if first && office.Revision > 0 && m.at == guiding {
+	if m.base.Revision == 0 && office.Revision > 0 && m.at == guiding && m.pendingTag == "" { // from a file, which may take a moment
 		m = m.turn(home)
 	}
 	if m.at == displacing && m.pendingTag == "" { // what was agreed to is not what would be saved

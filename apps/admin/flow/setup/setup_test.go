@@ -405,6 +405,17 @@ func TestTheGuideOpensAnOffice(t *testing.T) {
 	}
 }
 
+// A file with appointments is adopted only once the new office has its feature level.
+func TestTheGuideGivesWayToAnOfficeFile(t *testing.T) {
+	w := sit(t, plan.Plan{})
+	w.pick(partsID, guideID)
+	w.give(queue.AdoptPlan{Plan: town()})
+	w.hear()
+	if w.m.at != home {
+		t.Errorf("the page is %s", w.m.at)
+	}
+}
+
 // Whatever is chosen in the guide is an office.
 func TestEveryGuideIsAnOffice(t *testing.T) {
 	for k, kind := range presets {
