@@ -170,6 +170,16 @@ func (b *booker) auditEnds() {
 	b.audit("arrived", "book.arrived_heading")
 	b.open("/b/UNKNOWN") // every page on which booking cannot go on has this one's template
 	b.audit("gone", "book.gone")
+
+	token = b.office.Book(onlineoffice.At("26 09:00"))
+	b.office.Change(func(p *plan.Plan) { p.Appointments = nil })
+	b.open("/" + token.Page())
+	b.audit("displaced", "book.displaced")
+
+	unheard := httptest.NewServer(site.New(site.Config{Client: b.web})) // it never follows the office
+	defer unheard.Close()
+	b.Go(unheard.URL + "/book?lang=" + b.lang)
+	b.audit("not-now", "site.not_now")
 }
 
 func TestBookingByKeyboard(t *testing.T) {

@@ -212,6 +212,14 @@ func TestTicketPageIsAccessibleInEveryState(t *testing.T) {
 		l.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
 		l.serve()
 		audit("done", "site.finished")
+
+		id = l.issue("identity-card")
+		tab.Go(l.await(pageOfTicket(id, lang), `id="give-up"`))
+		for range 3 {
+			l.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
+			l.staff.Must(queue.ReportAbsent{Desk: citizensDesk})
+		}
+		audit("missed", "site.missed_advice")
 	}
 	l.staff.Must(queue.CloseDay{})
 	tab.UntilText(inLanguage("uk", "site.gone_advice"))

@@ -111,11 +111,21 @@ func (tab *Tab) load(action chromedp.Action) int {
 	tab.t.Helper()
 	ctx, cancel := context.WithTimeout(tab.ctx, patience)
 	defer cancel()
-	response, err := chromedp.RunResponse(ctx, action)
+	response, err := chromedp.RunResponse(ctx, leaving(action))
 	if err != nil || response == nil {
 		tab.t.Fatalf("browser: no page was loaded: %v", err)
 	}
 	return int(response.Status)
+}
+
+// leaving lets an action lose its reply, as it does when the next page is there first.
+func leaving(action chromedp.Action) chromedp.ActionFunc {
+	return func(ctx context.Context) error {
+		if err := action.Do(ctx); err != nil && !strings.Contains(err.Error(), "target navigated or closed") {
+			return err
+		}
+		return nil
+	}
 }
 
 // Go loads an address and returns the HTTP status.
