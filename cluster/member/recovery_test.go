@@ -476,7 +476,7 @@ func TestAnOrderIsCarriedOutAtTheNextStart(t *testing.T) {
 	}
 	w := o.Window("m3")
 	w.Until("the office", hasTickets(given))
-	register := w.State().Machines
+	register := wholeRegister(o, w)
 	authority, err := cluster.OpenOffice(&register, officeKey(t, o))
 	if err != nil {
 		t.Fatal(err)
@@ -530,8 +530,7 @@ func TestAWindowRescuesTheOffice(t *testing.T) {
 	t.Parallel()
 	o, given := busy(t)
 	w := o.Window("m3")
-	w.Until("the office", hasTickets(given))
-	register := w.State().Machines
+	register := wholeRegister(o, w)
 	kept := make(chan struct{})
 	go func() {
 		defer close(kept)
@@ -681,4 +680,12 @@ func TestTwoRecoveriesMeet(t *testing.T) {
 	comeBack(t, o, earlier)
 	w.Until("it is as on the other one", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given)(s) })
 	o.Window(later).Must(clustertest.Issue())
+}
+
+// wholeRegister waits until a new window has caught up with the register, which may be younger than the tickets.
+func wholeRegister(o *clustertest.Office, w *clustertest.Window) machines.State {
+	for _, m := range o.Members {
+		w.Until(registered(machines.ID(m.ID)))
+	}
+	return w.State().Machines
 }
