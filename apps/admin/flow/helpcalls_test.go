@@ -30,7 +30,7 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	const calls = "Desk 1, room 12: Anna Kowalska calls for help!"
 	reads(calls) // before sign-in
 	g.signInAs("zofia", pins["zofia"])
-	for _, tab := range tabs {
+	for _, tab := range sections() {
 		g.press(string(tab.tab))
 		reads(calls)
 	}

@@ -3,10 +3,7 @@ package flow
 import (
 	"slices"
 	"strings"
-	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/office/machines"
@@ -28,74 +25,6 @@ const addKey = "F2"
 
 // listID is the list of machines.
 const listID = "machines"
-
-// Page describes what the window shows now.
-func (m Model) Page() page.Page {
-	p := m.tabPage()
-	if p.Under.Empty() {
-		p.Under = phrase.Words(m.office.name.In(m.look.Lang))
-	}
-	if m.known {
-		p.Clock = m.clock(m.now)
-	}
-	p.Header = append(p.Header, m.selfButton()...)
-	p.Top = append(m.helpNotes(), p.Top...)
-	return m.look.On(p)
-}
-
-// ownPage returns the current machines or figures page.
-func (m Model) ownPage() page.Page {
-	if !m.known && (m.at == overview || m.at == counted) {
-		return m.connecting()
-	}
-	p := pages[m.at](m)
-	p.Name = string(m.at)
-	if p.Line.Text.Empty() {
-		p.Line = m.line
-	}
-	return p
-}
-
-// pages maps each page to the function that builds it.
-var pages = map[place]func(Model) page.Page{
-	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
-	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
-	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
-	mailing: Model.mailPage, trusting: Model.trustPage,
-	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
-	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
-	provingKey: Model.provingKey, keptKey: Model.keptKey,
-	lost: Model.lost, surveying: Model.surveying, keying: Model.keying, agreeing: Model.agreeing,
-	rescuing: Model.rescuing, rescued: Model.rescuedPage,
-	counted: Model.countedPage, spanning: Model.spanningPage, choosingDepartment: Model.choosingDepartmentPage,
-	choosingBy: Model.choosingByPage, fairly: Model.fairPage, saving: Model.savingPage,
-}
-
-// pressed handles a button press.
-func (m Model) pressed(id string) (Model, []Intent) {
-	if m.pending != "" {
-		return m, nil // busy, as the status message says
-	}
-	if act := acts[m.at]; act != nil {
-		return act(m, id)
-	}
-	return m, nil
-}
-
-// acts maps each page to its button handler.
-var acts = map[place]func(Model, string) (Model, []Intent){
-	overview: Model.overviewDoes, renaming: Model.renamingDoes, removing: Model.removingDoes,
-	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
-	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
-	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
-	mailing: Model.mailDoes, trusting: Model.trustDoes,
-	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
-	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
-	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
-	keying: Model.keyingDoes, agreeing: Model.agreeingDoes, rescued: Model.rescuedDoes,
-	counted: Model.countedDoes, spanning: Model.spanningDoes, choosingDepartment: Model.toCounted,
-	choosingBy: Model.toCounted, fairly: Model.toCounted, saving: Model.savingDoes,
-}
 
 func (m Model) connecting() page.Page {
 	return page.Page{
@@ -236,83 +165,4 @@ func (m Model) steady() int {
 		}
 	}
 	return n
-}
-
-// maxAlarms is the number of alarms that fit on the page. The most severe come first.
-const maxAlarms = 2
-
-// alarms returns the problems that need attention.
-func (m Model) alarms() []page.Block {
-	all := m.screenAlarm()
-	add := func(w page.Weight, glyph string, t phrase.Text) {
-		all = append(all, page.Block{Kind: page.Note, Weight: w, Glyph: glyph, Text: t})
-	}
-	for _, one := range m.list() {
-		if one.Copied > 0 {
-			add(page.Alarm, "warning", phrase.T("admin.alarm_copied", "Name", nameOf(one)))
-		}
-	}
-	if m.contact.Trouble != feed.NoTrouble {
-		add(m.weight(), "warning", phrase.T("trouble."+string(m.contact.Trouble)))
-	}
-	switch {
-	case m.contact.Current || m.starting():
-	default:
-		add(page.Alarm, "warning", m.noContact())
-	}
-	if m.contact.ClockIsWrong() {
-		off := max(m.contact.ClockOff, -m.contact.ClockOff)
-		add(page.Warning, "clock", phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())))
-	}
-	for _, one := range m.list() {
-		if t := m.alarm(one); !t.Empty() {
-			add(page.Warning, "warning", t)
-		}
-	}
-	all = append(all, m.mailAlarm()...)
-	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper()} {
-		if !t.Empty() {
-			add(page.Warning, "warning", t)
-		}
-	}
-	return all[:min(len(all), maxAlarms)]
-}
-
-// weight returns the severity of this machine's trouble: only a warning while the window still
-// works.
-func (m Model) weight() page.Weight {
-	if m.contact.ViaOtherMembers() || !m.contact.Trouble.Hinders() {
-		return page.Warning
-	}
-	return page.Alarm
-}
-
-// alarm returns a machine's problem and its remedy, if any.
-func (m Model) alarm(one machines.Machine) phrase.Text {
-	c, known := m.condition(one.ID)
-	name := nameOf(one)
-	switch printer := m.printerTrouble(one); {
-	case !printer.Empty():
-		return phrase.T("admin.alarm_printer", "Name", name, "Trouble", i18n.Say(m.look.Lang, printer))
-	case m.webIsDown(one):
-		return phrase.T("admin.alarm_web", "Name", name)
-	case !known:
-	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
-		return phrase.T("admin.alarm_silent", "Name", name)
-	case c.NeedsUpdate:
-		return phrase.T("admin.alarm_update", "Name", name)
-	case c.Reachable && c.DiskWarning && !(one.ID == m.cfg.Self && m.contact.Trouble != feed.NoTrouble):
-		return phrase.T("admin.alarm_disk", "Name", name)
-	case c.Reachable && wrongClock(c) && !(one.ID == m.cfg.Self && m.contact.ClockIsWrong()): // alarms shows it
-		return phrase.T("admin.alarm_clock", "Name", name)
-	case one.Expires > 0 && one.Expires < m.now && !(one.ID == m.cfg.Self && m.contact.Trouble == feed.CertificateExpired): // alarms shows it
-		return phrase.T("admin.alarm_certificate_ended", "Name", name)
-	case one.Expires > m.now && one.Expires < m.now.Add(certificateWarning):
-		return phrase.T("admin.alarm_certificate", "Name", name)
-	case c.Reachable && c.BackupNoSpace:
-		return phrase.T("admin.alarm_backup_space", "Name", name)
-	case c.Reachable && c.BackupFails:
-		return phrase.T("admin.alarm_backup_failed", "Name", name)
-	}
-	return phrase.Text{}
 }

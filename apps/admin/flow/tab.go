@@ -2,25 +2,17 @@ package flow
 
 import (
 	"slices"
-	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/audit"
-	"okienko/apps/admin/flow/displaced"
-	"okienko/apps/admin/flow/now"
-	"okienko/apps/admin/flow/setup"
-	"okienko/apps/admin/flow/staff"
-	"okienko/internal/feed"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
-	"okienko/office/machines"
 )
 
 // tab is a section of the window with its own pages. It receives messages even while hidden.
 type tab string
 
-// The tabs, in display order.
+// The tabs.
 const (
 	nowTab      tab = "tab_now"
 	figuresTab  tab = "tab_figures"
@@ -30,22 +22,50 @@ const (
 	traceTab    tab = "tab_trace"
 )
 
-// tabs holds each tab's label, icon and shortcut key.
-var tabs = []struct {
+// section describes a tab. A tab with a flow of its own needs a row in sections, a field in Model,
+// and its two functions in subflows.go.
+type section struct {
 	tab
 	label, glyph, key string
-}{
-	{nowTab, "admin.tab_now", "clock", "F3"},
-	{figuresTab, "figures.title", "document", "F4"},
-	{officeTab, "admin.tab_office", "building", "F5"},
-	{machinesTab, "admin.tab_machines", "screen", "F6"},
-	{staffTab, "admin.tab_staff", "key", "F10"},
-	{traceTab, "admin.tab_trace", "document", "F12"},
+
+	// Both are nil for the tabs whose pages are in this package.
+	update func(Model, Msg) (Model, []Intent) // gets every event, and user input while shown
+	page   func(Model) (_ page.Page, first bool)
+}
+
+// sections returns the tabs in display order.
+func sections() []section {
+	return []section{
+		{nowTab, "admin.tab_now", "clock", "F3", Model.updateWatch, Model.watchPage},
+		{figuresTab, "figures.title", "document", "F4", nil, nil},
+		{officeTab, "admin.tab_office", "building", "F5", Model.updateSetup, Model.setupPage},
+		{machinesTab, "admin.tab_machines", "screen", "F6", nil, nil},
+		{staffTab, "admin.tab_staff", "key", "F10", Model.updateStaff, Model.staffPage},
+		{traceTab, "admin.tab_trace", "document", "F12", Model.updateTrace, Model.tracePage},
+	}
+}
+
+// section returns the current tab.
+func (m Model) section() section {
+	all := sections()
+	return all[slices.IndexFunc(all, func(s section) bool { return s.tab == m.tab })]
+}
+
+// updateTabs passes a message, and with it the language, to every tab that has a flow of its own.
+func (m Model) updateTabs(msg Msg) (_ Model, all []Intent) {
+	for _, s := range sections() {
+		if s.update != nil {
+			var more []Intent
+			m, more = s.update(m, msg)
+			all = append(all, more...)
+		}
+	}
+	return m, all
 }
 
 // tabItems returns the tab buttons.
 func (m Model) tabItems() (items []screen.Item) {
-	for _, t := range tabs {
+	for _, t := range sections() {
 		items = append(items, screen.Item{
 			ID: string(t.tab), Role: screen.Tab, Label: phrase.T(t.label), Glyph: t.glyph, Value: t.key, On: t.tab == m.tab,
 		})
@@ -56,7 +76,7 @@ func (m Model) tabItems() (items []screen.Item) {
 // turnTab switches tabs if id is a tab button, and reports whether it is. Only top-level pages
 // have these buttons, so a tab opens on its top-level page.
 func (m Model) turnTab(id string) (Model, []Intent, bool) {
-	for _, t := range tabs {
+	for _, t := range sections() {
 		if string(t.tab) != id {
 			continue
 		}
@@ -68,6 +88,20 @@ func (m Model) turnTab(id string) (Model, []Intent, bool) {
 		return m.turn(overview), nil, true
 	}
 	return m, nil, false
+}
+
+// Page describes what the window shows now.
+func (m Model) Page() page.Page {
+	p := m.tabPage()
+	if p.Under.Empty() {
+		p.Under = phrase.Words(m.office.name.In(m.look.Lang))
+	}
+	if m.known {
+		p.Clock = m.clock(m.now)
+	}
+	p.Header = append(p.Header, m.selfButton()...)
+	p.Top = append(m.helpNotes(), p.Top...)
+	return m.look.On(p)
 }
 
 // tabPage returns the current page, with the tab buttons if it is a top-level page.
@@ -91,28 +125,14 @@ func (m Model) tabPage() page.Page {
 
 // shown returns the current tab's page and whether it is the top-level one.
 func (m Model) shown() (p page.Page, first bool) {
-	switch m.tab {
-	case nowTab:
-		if p, first = m.watch.Page(), m.watch.Home(); first {
-			p.Top = slices.Concat(m.webAlarm(), m.mailAlarm(), m.strandedNote(), p.Top)
-		}
-	case officeTab:
-		if p, first = m.setup.Page(m.forbids), m.setup.Home(); first {
-			p.Top = append(append(m.onlyRead(), m.nextStep()...), p.Top...)
-			if !m.setup.Changed() {
-				p.Top = append(m.strandedNote(), p.Top...)
-			}
-		}
-	case staffTab:
-		p, first = m.staff.Page(m.forbids), m.staff.Home()
-	case traceTab:
-		p, first = m.audit.Page(m.forbids), m.audit.Home()
-	default:
+	build := m.section().page
+	if build == nil {
 		if p = m.ownPage(); m.at == counted { // the overview has the alarm among its own
 			p.Top = append(m.screenAlarm(), p.Top...)
 		}
 		return p, m.at == overview || m.at == counted
 	}
+	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)
 	if first {
 		p.Top = append(m.screenAlarm(), p.Top...)
@@ -138,83 +158,3 @@ func (m Model) selectInitialTab() Model {
 
 // leadAfter is how long to wait for a plan before treating the office as empty.
 const leadAfter = 4 * time.Second
-
-// nextStep returns a hint to add more machines once the first is set up.
-func (m Model) nextStep() []page.Block {
-	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.forbids(machines.InviteMachine{}) != nil {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step")}}
-}
-
-// offlineAlarm returns an alarm while the office is unreachable.
-func (m Model) offlineAlarm() []page.Block {
-	if m.contact.Current || m.starting() {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, Weight: page.Alarm, Text: m.noContact()}}
-}
-
-// noContact says since when the office has been unreachable, if it was ever reached in this run,
-// and which machines must be on.
-func (m Model) noContact() phrase.Text {
-	var names []string
-	for _, one := range m.list() {
-		if one.Keeps && one.StaysOn && one.ID != m.cfg.Self {
-			names = append(names, nameOf(one))
-		}
-	}
-	all, since := strings.Join(names, ", "), m.clock(m.contact.Since)
-	switch answered := m.contact.Since > 0; {
-	case answered && all != "":
-		return phrase.T("admin.stale_names", "Time", since, "Names", all)
-	case answered:
-		return phrase.T("admin.stale_since", "Time", since)
-	case all != "":
-		return phrase.T("admin.no_contact_names", "Names", all)
-	}
-	return phrase.T("admin.no_contact")
-}
-
-// updateSetup passes a message to the set-up pages.
-func (m Model) updateSetup(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.setup, intents = setup.Update(m.setup, msg, m.look.Lang)
-	return m, intents
-}
-
-// updateWatch passes a message to the live overview.
-func (m Model) updateWatch(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.watch, intents = now.Update(m.watch, msg, m.look.Lang)
-	return m, intents
-}
-
-// updateStaff passes a message to the staff pages.
-func (m Model) updateStaff(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.staff, intents = staff.Update(m.staff, msg, m.look.Lang)
-	return m, intents
-}
-
-// updateTrace passes a message to the audit trail pages.
-func (m Model) updateTrace(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	m.audit, intents = audit.Update(m.audit, msg, m.look.Lang)
-	return m, intents
-}
-
-// guardTrace clears the audit search results when the user changes or loses the right to them.
-func (m Model) guardTrace() Model {
-	m.audit = m.audit.ForReader(m.auth.Present(), m.forbids)
-	return m
-}
-
-// isBroadcast reports whether every tab must receive msg, even while hidden.
-func isBroadcast(msg Msg) bool {
-	switch msg.(type) {
-	case feed.News, feed.Tick, feed.Contact, feed.Answered, setup.FilesFound, setup.FileRead, setup.FileWritten, displaced.Contacts:
-		return true
-	}
-	return false
-}

@@ -1,0 +1,120 @@
+package flow
+
+import (
+	"strings"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/machines"
+)
+
+// maxAlarms is the number of alarms that fit on the page. The most severe come first.
+const maxAlarms = 2
+
+// alarms returns the problems that need attention.
+func (m Model) alarms() []page.Block {
+	all := m.screenAlarm()
+	add := func(w page.Weight, glyph string, t phrase.Text) {
+		all = append(all, page.Block{Kind: page.Note, Weight: w, Glyph: glyph, Text: t})
+	}
+	for _, one := range m.list() {
+		if one.Copied > 0 {
+			add(page.Alarm, "warning", phrase.T("admin.alarm_copied", "Name", nameOf(one)))
+		}
+	}
+	if m.contact.Trouble != feed.NoTrouble {
+		add(m.weight(), "warning", phrase.T("trouble."+string(m.contact.Trouble)))
+	}
+	switch {
+	case m.contact.Current || m.starting():
+	default:
+		add(page.Alarm, "warning", m.noContact())
+	}
+	if m.contact.ClockIsWrong() {
+		off := max(m.contact.ClockOff, -m.contact.ClockOff)
+		add(page.Warning, "clock", phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())))
+	}
+	for _, one := range m.list() {
+		if t := m.alarm(one); !t.Empty() {
+			add(page.Warning, "warning", t)
+		}
+	}
+	all = append(all, m.mailAlarm()...)
+	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper()} {
+		if !t.Empty() {
+			add(page.Warning, "warning", t)
+		}
+	}
+	return all[:min(len(all), maxAlarms)]
+}
+
+// weight returns the severity of this machine's trouble: only a warning while the window still
+// works.
+func (m Model) weight() page.Weight {
+	if m.contact.ViaOtherMembers() || !m.contact.Trouble.Hinders() {
+		return page.Warning
+	}
+	return page.Alarm
+}
+
+// alarm returns a machine's problem and its remedy, if any.
+func (m Model) alarm(one machines.Machine) phrase.Text {
+	c, known := m.condition(one.ID)
+	name := nameOf(one)
+	switch printer := m.printerTrouble(one); {
+	case !printer.Empty():
+		return phrase.T("admin.alarm_printer", "Name", name, "Trouble", i18n.Say(m.look.Lang, printer))
+	case m.webIsDown(one):
+		return phrase.T("admin.alarm_web", "Name", name)
+	case !known:
+	case m.isSilent(one) && m.health.Failures > 0: // otherwise protection shows it
+		return phrase.T("admin.alarm_silent", "Name", name)
+	case c.NeedsUpdate:
+		return phrase.T("admin.alarm_update", "Name", name)
+	case c.Reachable && c.DiskWarning && !(one.ID == m.cfg.Self && m.contact.Trouble != feed.NoTrouble):
+		return phrase.T("admin.alarm_disk", "Name", name)
+	case c.Reachable && wrongClock(c) && !(one.ID == m.cfg.Self && m.contact.ClockIsWrong()): // alarms shows it
+		return phrase.T("admin.alarm_clock", "Name", name)
+	case one.Expires > 0 && one.Expires < m.now && !(one.ID == m.cfg.Self && m.contact.Trouble == feed.CertificateExpired): // alarms shows it
+		return phrase.T("admin.alarm_certificate_ended", "Name", name)
+	case one.Expires > m.now && one.Expires < m.now.Add(certificateWarning):
+		return phrase.T("admin.alarm_certificate", "Name", name)
+	case c.Reachable && c.BackupNoSpace:
+		return phrase.T("admin.alarm_backup_space", "Name", name)
+	case c.Reachable && c.BackupFails:
+		return phrase.T("admin.alarm_backup_failed", "Name", name)
+	}
+	return phrase.Text{}
+}
+
+// offlineAlarm returns an alarm while the office is unreachable.
+func (m Model) offlineAlarm() []page.Block {
+	if m.contact.Current || m.starting() {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, Weight: page.Alarm, Text: m.noContact()}}
+}
+
+// noContact says since when the office has been unreachable, if it was ever reached in this run,
+// and which machines must be on.
+func (m Model) noContact() phrase.Text {
+	var names []string
+	for _, one := range m.list() {
+		if one.Keeps && one.StaysOn && one.ID != m.cfg.Self {
+			names = append(names, nameOf(one))
+		}
+	}
+	all, since := strings.Join(names, ", "), m.clock(m.contact.Since)
+	switch answered := m.contact.Since > 0; {
+	case answered && all != "":
+		return phrase.T("admin.stale_names", "Time", since, "Names", all)
+	case answered:
+		return phrase.T("admin.stale_since", "Time", since)
+	case all != "":
+		return phrase.T("admin.no_contact_names", "Names", all)
+	}
+	return phrase.T("admin.no_contact")
+}

@@ -1,0 +1,226 @@
+package flow
+
+import (
+	"okienko/internal/feed"
+	"okienko/internal/keypaper"
+	"okienko/internal/page"
+	"okienko/office/machines"
+)
+
+// place identifies a page.
+type place string
+
+// The pages.
+const (
+	overview  place = "machines"
+	renaming  place = "rename"
+	removing  place = "remove"
+	inviting  place = "invite"
+	showing   place = "code"
+	comparing place = "compare"
+	welcoming place = "welcomed"
+	lost      place = "lost"
+	surveying place = "survey"
+	keying    place = "key"
+	agreeing  place = "agree"
+	rescuing  place = "rescuing"
+	rescued   place = "rescued"
+
+	more         place = "more"
+	switchingOff place = "switch_off"
+	rollingOut   place = "roll_out"
+	upgrading    place = "upgrade"
+	about        place = "about"
+	mailing      place = "mail"
+	trusting     place = "mail_trust"
+
+	inspecting     place = "machine"
+	choosingFolder place = "backup_folder"
+
+	checkingKey  place = "check_key"
+	replacingKey place = "new_key"
+	copyingKey   place = "new_key_shown"
+	provingKey   place = "new_key_check"
+	keptKey      place = "key_kept"
+
+	counted            place = "figures"
+	spanning           place = "figures_days"
+	choosingDepartment place = "figures_department"
+	choosingBy         place = "figures_by"
+	fairly             place = "figures_fair"
+	saving             place = "figures_save"
+)
+
+// ownPage returns the current machines or figures page.
+func (m Model) ownPage() page.Page {
+	if !m.known && (m.at == overview || m.at == counted) {
+		return m.connecting()
+	}
+	p := pages[m.at](m)
+	p.Name = string(m.at)
+	if p.Line.Text.Empty() {
+		p.Line = m.line
+	}
+	return p
+}
+
+// pages maps each page to the function that builds it.
+var pages = map[place]func(Model) page.Page{
+	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
+	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
+	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
+	mailing: Model.mailPage, trusting: Model.trustPage,
+	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
+	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
+	provingKey: Model.provingKey, keptKey: Model.keptKey,
+	lost: Model.lost, surveying: Model.surveying, keying: Model.keying, agreeing: Model.agreeing,
+	rescuing: Model.rescuing, rescued: Model.rescuedPage,
+	counted: Model.countedPage, spanning: Model.spanningPage, choosingDepartment: Model.choosingDepartmentPage,
+	choosingBy: Model.choosingByPage, fairly: Model.fairPage, saving: Model.savingPage,
+}
+
+// pressed handles a button press.
+func (m Model) pressed(id string) (Model, []Intent) {
+	if m.pending != "" {
+		return m, nil // busy, as the status message says
+	}
+	if act := acts[m.at]; act != nil {
+		return act(m, id)
+	}
+	return m, nil
+}
+
+// acts maps each page to its button handler.
+var acts = map[place]func(Model, string) (Model, []Intent){
+	overview: Model.overviewDoes, renaming: Model.renamingDoes, removing: Model.removingDoes,
+	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
+	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
+	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
+	mailing: Model.mailDoes, trusting: Model.trustDoes,
+	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
+	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
+	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
+	keying: Model.keyingDoes, agreeing: Model.agreeingDoes, rescued: Model.rescuedDoes,
+	counted: Model.countedDoes, spanning: Model.spanningDoes, choosingDepartment: Model.toCounted,
+	choosingBy: Model.toCounted, fairly: Model.toCounted, saving: Model.savingDoes,
+}
+
+// update applies a message to the machines and figures pages.
+func (m Model) update(msg Msg) (Model, []Intent) {
+	switch msg := msg.(type) {
+	case feed.News:
+		return m.news(msg), nil
+	case feed.Tick:
+		m.now = msg.Now
+		if m.begun == 0 {
+			m.begun = msg.Now
+		}
+		return m.selectInitialTab().tick().follow()
+	case feed.Contact:
+		m.contact = msg
+		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection
+			m.line = page.Line{}
+		}
+	case Health:
+		m.health = msg
+	case Programs:
+		m = m.hearPrograms(msg)
+	case feed.Answered:
+		if msg.Tag != "" && msg.Tag == m.count.taking.tag {
+			return m.recorded(msg)
+		}
+		return m.answered(msg), nil
+	case page.Typed:
+		m = m.write(msg)
+	case page.Chose:
+		m = m.chose(msg)
+	case page.Picked:
+		return m.picked(msg)
+	case page.Pressed:
+		return m.pressed(msg.ID)
+	case MailChecked:
+		return m.mailChecked(msg)
+	case Key:
+		return m.gotKey(msg)
+	default:
+		return m.outside(msg), nil
+	}
+	return m, nil
+}
+
+// outside handles results and notices from package main.
+func (m Model) outside(msg Msg) Model {
+	switch msg := msg.(type) {
+	case Invited, InviteFailed, Arrived, Left:
+		return m.invited(msg)
+	case keypaper.Saved:
+		if m.at == copyingKey {
+			m.paper, m.line = m.paper.WithSaved(msg)
+		}
+	case Ordered:
+		return m.ordered(msg)
+	case BackupFolderChosen:
+		return m.backupFolderChosen(msg)
+	case FileSaved:
+		return m.fileSaved(msg)
+	case RunsAsService:
+		return m.say("admin.line_service")
+	case Surveyed, Rescued:
+		return m.surveyed(msg)
+	case Named:
+		m.client, m.watch = msg.Client, m.watch.Named(msg.Client)
+	case Counted:
+		m.count = m.count.hear(msg)
+		return m.withhold()
+	case Saved:
+		if m.count.written = msg.Path; msg.Why != "" {
+			return m.say(msg.Why)
+		}
+	}
+	return m
+}
+
+func (m Model) write(t page.Typed) Model {
+	m.line, m.paper = page.Line{}, m.paper.Write(t)
+	switch {
+	case m.at == mailing:
+		m.mail = m.mail.write(t)
+	case m.at == inviting:
+		m.invite.name = t.Text
+	case t.ID == folderID:
+		m.count.folder = t.Text
+	case t.ID == fromID:
+		m.days[0] = t.Text
+	case t.ID == toID:
+		m.days[1] = t.Text
+	default:
+		m.typed = t.Text
+	}
+	return m
+}
+
+func (m Model) picked(p page.Picked) (Model, []Intent) {
+	m.line = page.Line{}
+	switch m.at {
+	case overview:
+		m.chosen = machines.ID(p.Row)
+	case more:
+		return m.morePicked(p.Row)
+	case surveying:
+		m.rescue.from = machines.ID(p.Row)
+	case spanning, choosingDepartment, choosingBy:
+		return m.countPicked(p)
+	}
+	return m, nil
+}
+
+// turn switches to another page.
+func (m Model) turn(to place) Model {
+	m.at, m.line, m.typed, m.pending = to, page.Line{}, "", ""
+	return m
+}
+
+func (m Model) say(key string, pairs ...string) Model {
+	m.line = page.Warn(key, pairs...)
+	return m
+}

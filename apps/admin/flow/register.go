@@ -1,0 +1,115 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/feed"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// register is a copy of the parts of the office's state that the window needs.
+type register struct {
+	name        plan.Names
+	machines    []machines.Machine
+	invitations []machines.Invitation
+	founded     bool
+	keyInLog    bool         // the log holds a key for a recovery key to decrypt
+	recovery    string       // the recipient of the recovery key; without one there are no backups
+	confirmed   queue.Moment // when the paper copy was last confirmed
+	waiting     int          // how many people wait
+	open        bool         // the business day is
+	level       int
+	books       bool // it offers appointments
+
+	departments []plan.DepartmentID
+	names       map[string]plan.Names // of departments and services, for figures
+	revision    int                   // plan revision that names came from
+	firstDay    string                // first day with history; empty if none
+
+	noFigures, noPersons refusals // why the user may not see figures
+}
+
+// news copies the parts of the office's state that the window needs.
+func (m Model) news(n feed.News) Model {
+	m.now, m.cfg.Zone = n.Now, n.In(m.cfg.Zone)
+	if n.State == nil {
+		return m
+	}
+	m.known, m.empty = true, n.State.Queue.Plan.Revision == 0
+	m.count.stale = m.count.stale || n.Jump || len(n.Events) > 0
+	m.mail = m.mail.hear(&n.State.Bookings)
+	before := m.office
+	m.office = register{
+		name:        n.State.Queue.Plan.Name,
+		machines:    slices.Clone(n.State.Machines.Machines),
+		invitations: slices.Clone(n.State.Machines.Invitations),
+		founded:     len(n.State.Machines.Authorities) > 0,
+		keyInLog:    len(n.State.Machines.SealedKey()) > 0,
+		recovery:    n.State.Machines.Recovery,
+		confirmed:   n.State.Machines.Confirmed,
+		waiting:     n.State.Queue.CountWaiting(),
+		open:        n.State.Queue.Day.Open,
+		level:       n.State.Machines.Level,
+		books:       len(n.State.Queue.Plan.Appointments) > 0,
+		departments: before.departments, names: before.names, revision: before.revision,
+	}
+	if sealed := n.State.History.Sealed; len(sealed) > 0 {
+		m.office.firstDay = sealed[0].Date
+	}
+	if p := &n.State.Queue.Plan; before.names == nil || p.Revision != before.revision {
+		m.office.names, m.office.revision, m.office.departments = namesIn(p), p.Revision, nil
+		for _, d := range p.Departments {
+			m.office.departments = append(m.office.departments, d.ID)
+		}
+	}
+	return m.checkInvitation().selectInitialTab().guardFigures(n.State)
+}
+
+// machine returns the selected machine, defaulting to this one and then to the first.
+func (m Model) machine() (machines.Machine, bool) {
+	list := m.list()
+	for _, id := range []machines.ID{m.chosen, m.cfg.Self} {
+		for _, one := range list {
+			if one.ID == id {
+				return one, true
+			}
+		}
+	}
+	if len(list) > 0 {
+		return list[0], true
+	}
+	return machines.Machine{}, false
+}
+
+// list returns the office's machines, those that store its data first.
+func (m Model) list() []machines.Machine {
+	var list []machines.Machine
+	for _, keeps := range []bool{true, false} {
+		for _, one := range m.office.machines {
+			if one.Belongs() && one.Keeps == keeps {
+				list = append(list, one)
+			}
+		}
+	}
+	return list
+}
+
+func (m Model) condition(id machines.ID) (Condition, bool) {
+	for _, c := range m.health.Machines {
+		if c.ID == id {
+			return c, true
+		}
+	}
+	return Condition{}, false
+}
+
+// nameOf returns a machine's name, or its ID if it has none.
+func nameOf(m machines.Machine) string {
+	if strings.TrimSpace(m.Name) != "" {
+		return m.Name
+	}
+	return string(m.ID)
+}

@@ -1,0 +1,78 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/now"
+	"okienko/apps/admin/flow/setup"
+	"okienko/apps/admin/flow/staff"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/machines"
+)
+
+// updateSetup passes a message to the set-up pages.
+func (m Model) updateSetup(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.setup, intents = setup.Update(m.setup, msg, m.look.Lang)
+	return m, intents
+}
+
+func (m Model) setupPage() (page.Page, bool) {
+	p, first := m.setup.Page(m.forbids), m.setup.Home()
+	if first {
+		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
+		if !m.setup.Changed() {
+			p.Top = append(m.strandedNote(), p.Top...)
+		}
+	}
+	return p, first
+}
+
+// nextStep returns a hint to add more machines once the first is set up.
+func (m Model) nextStep() []page.Block {
+	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.forbids(machines.InviteMachine{}) != nil {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step")}}
+}
+
+// updateWatch passes a message to the live overview.
+func (m Model) updateWatch(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.watch, intents = now.Update(m.watch, msg, m.look.Lang)
+	return m, intents
+}
+
+func (m Model) watchPage() (page.Page, bool) {
+	p, first := m.watch.Page(), m.watch.Home()
+	if first {
+		p.Top = slices.Concat(m.webAlarm(), m.mailAlarm(), m.strandedNote(), p.Top)
+	}
+	return p, first
+}
+
+// updateStaff passes a message to the staff pages.
+func (m Model) updateStaff(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.staff, intents = staff.Update(m.staff, msg, m.look.Lang)
+	return m, intents
+}
+
+func (m Model) staffPage() (page.Page, bool) { return m.staff.Page(m.forbids), m.staff.Home() }
+
+// updateTrace passes a message to the audit trail pages.
+func (m Model) updateTrace(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.audit, intents = audit.Update(m.audit, msg, m.look.Lang)
+	return m, intents
+}
+
+func (m Model) tracePage() (page.Page, bool) { return m.audit.Page(m.forbids), m.audit.Home() }
+
+// guardTrace clears the audit search results when the user changes or loses the right to them.
+func (m Model) guardTrace() Model {
+	m.audit = m.audit.ForReader(m.auth.Present(), m.forbids)
+	return m
+}

@@ -1,0 +1,117 @@
+package flow
+
+import (
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/internal/signin"
+)
+
+// Update applies a message and returns the next model and its intents.
+func Update(m Model, msg Msg) (Model, []Intent) {
+	m, intents := take(m, msg)
+	m = m.ownDraft().forgetPrivate()
+	m.watch = m.watch.Shown(m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf)
+	return m, intents
+}
+
+// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes.
+func (m Model) ownDraft() Model {
+	next := m.setup.For(m.auth.who)
+	if next.Who() != m.setup.Who() && next.Changed() {
+		m.tab = officeTab
+	}
+	m.setup = next
+	return m
+}
+
+func take(m Model, msg Msg) (Model, []Intent) {
+	if pressed, ok := msg.(page.Pressed); ok {
+		if look, changed := m.look.Pressed(pressed.ID); changed {
+			m.look = look
+			m, intents := m.updateTabs(nil)
+			return m, append(intents, RememberLook{Lang: look.Lang, Contrast: look.Contrast})
+		}
+	}
+	switch msg := msg.(type) {
+	case CloseAsked:
+		return m.closeAsked()
+	case DraftKept:
+		return m.draftKept(msg)
+	}
+	if isUserInput(msg) {
+		m.acted, m.warned, m.auth.touched = true, false, m.now
+		return m.handleInput(msg)
+	}
+	return m.handleEvent(msg)
+}
+
+// handleInput routes user input to the current page.
+func (m Model) handleInput(msg Msg) (Model, []Intent) {
+	if m.needsSignIn() {
+		return m.barredDoes(msg)
+	}
+	pressed, isPress := msg.(page.Pressed)
+	switch {
+	case isPress && m.aboutSelf:
+		return m.selfDoes(pressed.ID)
+	case m.aboutSelf:
+		return m, nil
+	case isPress && pressed.ID == selfID && m.auth.Guarded():
+		m.aboutSelf = true
+		return m, nil
+	case m.calls.shown:
+		return m.updateCalls(msg)
+	case isPress && pressed.ID == strandedID:
+		m.calls.shown = true
+		return m, nil
+	}
+	if isPress {
+		if m, intents, turned := m.turnTab(pressed.ID); turned {
+			return m, intents
+		}
+	}
+	if update := m.section().update; update != nil && m.known {
+		return update(m, msg)
+	}
+	return m.update(msg)
+}
+
+// handleEvent passes a message that is not user input to every part of the window, visible or not.
+// Each ignores what does not concern it.
+func (m Model) handleEvent(msg Msg) (Model, []Intent) {
+	var all []Intent
+	for _, update := range []func(Model, Msg) (Model, []Intent){Model.updateTabs, Model.updateCalls, Model.updateSession, Model.update} {
+		var more []Intent
+		m, more = update(m, msg)
+		all = append(all, more...)
+	}
+	return m.checkSession().guardTrace(), all
+}
+
+// updateSession passes an event to the sign-in and to the calls for help, which no tab owns.
+func (m Model) updateSession(msg Msg) (Model, []Intent) {
+	switch msg := msg.(type) {
+	case feed.Answered, signin.Unable, signin.Checked:
+		return m.updateSignIn(msg)
+	case feed.News:
+		if msg.State != nil {
+			m.auth.Model = m.auth.In(msg.In(m.cfg.Zone)).Know(msg.State, msg.Now)
+			return m.hearHelp(&msg.State.Queue, msg.Now)
+		}
+	case feed.Tick:
+		m.auth.Model = m.auth.Tick(msg.Now, m.contact.Current)
+		return m.ringHelp(msg.Now)
+	case Named:
+		m.auth.Model = m.auth.Named(msg.Client)
+	}
+	return m, nil
+}
+
+// isUserInput reports whether msg is user input.
+func isUserInput(msg Msg) bool {
+	switch msg.(type) {
+	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked:
+		return true
+	}
+	return false
+}
