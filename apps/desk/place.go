@@ -34,3 +34,31 @@ func barAt(screens []area, width, height, scale float32) place {
 	}
 	return p
 }
+
+// resize is a request for a size, followed until the window has kept that size for a few checks.
+type resize struct {
+	place
+	checks int // still to pass in a row
+	tries  int // left; a tiling window manager never complies
+}
+
+const (
+	resizeChecks = 3
+	resizeTries  = 25
+)
+
+func resizeTo(p place) resize { return resize{place: p, checks: resizeChecks, tries: resizeTries} }
+
+func (r *resize) pending() bool { return r.checks > 0 && r.tries > 0 }
+
+// missed records the window's real size, and reports whether the request has to be repeated.
+func (r *resize) missed(width, height float32) bool {
+	near := func(a, b float32) bool { return max(a-b, b-a) < 2 } // pixels are rounded
+	if r.Maximized || near(width, r.Width) && near(height, r.Height) {
+		r.checks--
+		return false
+	}
+	r.checks = resizeChecks
+	r.tries--
+	return true
+}

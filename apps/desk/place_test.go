@@ -34,3 +34,31 @@ func TestTheBarBeginsAtTheTop(t *testing.T) {
 		t.Errorf("on a small screen: %+v", got)
 	}
 }
+
+func TestAResizeThatIsUndoneIsRepeated(t *testing.T) {
+	r := resizeTo(place{Width: 900, Height: 140})
+	for i, seen := range []struct {
+		height float32
+		again  bool
+	}{{140, false}, {720, true}, {140, false}, {141, false}, {140, false}} {
+		if !r.pending() {
+			t.Fatalf("check %d: the request was dropped too early", i)
+		}
+		if again := r.missed(900, seen.height); again != seen.again {
+			t.Fatalf("check %d, height %v: repeated is %v", i, seen.height, again)
+		}
+	}
+	if r.pending() {
+		t.Error("the size has held, and the clerk still cannot change it")
+	}
+}
+
+func TestARefusedResizeIsGivenUp(t *testing.T) {
+	r := resizeTo(place{Width: 900, Height: 140})
+	for range resizeTries {
+		r.missed(1920, 1080)
+	}
+	if r.pending() {
+		t.Error("the request is repeated for ever")
+	}
+}

@@ -21,7 +21,7 @@ type window struct {
 	thin   bool
 	places places
 	looked place
-	redraw int // redraws still due; see put
+	asked  resize
 }
 
 // wholeSize is the default size of the full window.
@@ -41,10 +41,11 @@ func (w *window) shape(thin bool) {
 		w.pollGeometry()
 		return
 	}
-	if w.shaped {
-		if now, ok := w.geometry(); ok {
-			w.keep(now)
+	if now, ok := w.geometry(); ok && w.shaped {
+		if w.asked.pending() {
+			now.Width, now.Height = w.asked.Width, w.asked.Height
 		}
+		w.keep(now)
 	}
 	w.thin = thin
 	if !w.shaped && !thin && w.places.Whole == (place{}) {
@@ -130,9 +131,19 @@ func (w *window) put(p place) {
 	if p.Maximized {
 		w.native(func(g *glfw.Window) { g.Maximize() })
 	}
-	// The toolkit draws before the system has resized the window and not afterwards, which leaves
-	// the content clipped. Force some redraws.
-	w.looked, w.redraw = place{}, 3
+	w.looked, w.asked = place{}, resizeTo(p)
+}
+
+// settle repeats a resize until it holds. The toolkit undoes one when a late report of the old size
+// reaches it. It also draws only before the system has resized the window, which clips the content.
+func (w *window) settle() {
+	var width, height int
+	w.native(func(g *glfw.Window) { width, height = g.GetSize() })
+	scale := w.Canvas().Scale()
+	if w.asked.missed(float32(width)/scale, float32(height)/scale) {
+		w.Resize(fyne.NewSize(w.asked.Width, w.asked.Height))
+	}
+	w.Content().Refresh()
 }
 
 func attribute(on bool) int {
@@ -145,9 +156,9 @@ func attribute(on bool) int {
 // pollGeometry stores the geometry once it is the same in two successive checks, to skip positions during
 // a drag.
 func (w *window) pollGeometry() {
-	if w.redraw > 0 {
-		w.redraw--
-		w.Content().Refresh()
+	if w.asked.pending() {
+		w.settle()
+		return
 	}
 	now, ok := w.geometry()
 	if !ok {
