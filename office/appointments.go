@@ -11,15 +11,6 @@ import (
 // BookingLevel is the feature level of appointments and of the web program.
 const BookingLevel = 5
 
-// NextTimer returns when the next timer of the queue or of the appointments is due, if there is one.
-func (s *State) NextTimer() (queue.Moment, bool) {
-	next, some := s.Queue.NextTimer()
-	if other, more := s.Bookings.NextTimer(&s.Queue); more && (!some || other < next) {
-		return other, true
-	}
-	return next, some
-}
-
 // expectAppointments tells the open day's queue who is still to come.
 func (s *State) expectAppointments() {
 	if date, err := calendar.ParseDate(s.Queue.Day.Date); err == nil && s.Queue.Day.Open {

@@ -91,3 +91,16 @@ func (c correction) moment(v reflect.Value) {
 		*m = min(*m, c.since-c.ahead)
 	}
 }
+
+// NextTimer returns when the next timer of any part of the office is due, if there is one.
+func (s *State) NextTimer() (next queue.Moment, some bool) {
+	consider := func(m queue.Moment, is bool) {
+		if is && (!some || m < next) {
+			next, some = m, true
+		}
+	}
+	consider(s.Queue.NextTimer())
+	consider(s.Bookings.NextTimer(&s.Queue))
+	consider(s.Signage.NextTimer())
+	return next, some
+}

@@ -8,6 +8,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/trace"
 )
 
@@ -22,7 +23,8 @@ import (
 //	   a plan can set the sound of halls and pronunciations
 //	4  an invitation can admit several machines
 //	5  appointments and mail; the role web and its commands
-const Level = 5
+//	6  information screens; units, and the rights and roles for content and alerts
+const Level = 6
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4
@@ -30,6 +32,8 @@ const RollOutLevel = 4
 // Needs returns the lowest feature level that supports c.
 func Needs(c Command) int {
 	switch c := c.(type) {
+	case signage.Command:
+		return SignageLevel
 	case booking.Command, queue.GiveUpOnline, queue.Postpone, trace.RecordContactView:
 		return BookingLevel
 	case machines.RegisterMachine:
@@ -46,6 +50,9 @@ func Needs(c Command) int {
 	case queue.ReportSpeech:
 		return 3
 	case queue.AdoptPlan:
+		if c.Plan.UsesScreens() {
+			return SignageLevel
+		}
 		if len(c.Plan.Appointments)+len(c.Plan.Absences) > 0 {
 			return BookingLevel
 		}
@@ -84,7 +91,7 @@ func levelOf(needs []queue.Need) int {
 	return 1
 }
 
-// Command is a command from package queue, machines, history, people, booking or trace. The set is closed;
+// Command is a command from package queue, machines, history, people, booking, signage or trace. The set is closed;
 // Commands lists it.
 type Command interface {
 	// Kind returns the command's name in the log. It never changes.
@@ -107,6 +114,9 @@ func Commands() []Command {
 		all = append(all, c)
 	}
 	for _, c := range booking.Commands() {
+		all = append(all, c)
+	}
+	for _, c := range signage.Commands() {
 		all = append(all, c)
 	}
 	for _, c := range trace.Commands() {

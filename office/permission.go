@@ -7,6 +7,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/trace"
 )
 
@@ -31,6 +32,7 @@ type need struct {
 	right plan.Right
 	where plan.DepartmentID // "" for all departments, anyDepartment for at least one
 	desk  plan.DeskID       // the person has to sit there
+	unit  *plan.UnitID      // if set, the right is needed in this unit and where is ignored
 }
 
 // Permissions returns the permissions of all commands. See also docs/rights.md.
@@ -124,6 +126,30 @@ var permissions = []Permission{
 		return needs
 	}},
 	everywhere[booking.SetZone](plan.EditHours), everywhere[booking.SetMailServer](plan.EditMachines),
+
+	// Information screens.
+	free[signage.ReportScreen](), free[signage.AlertShown](), free[signage.ReportPlays](),
+	free[signage.LeaseSources](), free[signage.ReportSource](),
+	{kind[signage.SetScreen](), []plan.Right{plan.EditDisplays}, settingScreen},
+	{kind[signage.SaveItem](), contentRights, savingItem},
+	{kind[signage.ApproveItem](), []plan.Right{plan.PublishContent}, approvingItem},
+	inItemsUnit[signage.ReturnItem](), inItemsUnit[signage.WithdrawItem](), inItemsUnit[signage.EndConsent](),
+	{kind[signage.DeleteItem](), contentRights, deletingItem},
+	{kind[signage.UndoItem](), contentRights, undoingItem},
+	{kind[signage.SetSource](), sourceRights, func(a permissionCheck, c Command) []need {
+		o := c.(signage.SetSource).Origin
+		return append(changingSource(o), a.changingKnownSource(o.ID)...)
+	}},
+	{kind[signage.RemoveSource](), sourceRights, func(a permissionCheck, c Command) []need {
+		return a.changingKnownSource(c.(signage.RemoveSource).Source)
+	}},
+	{kind[signage.RaiseAlert](), []plan.Right{plan.RaiseAlerts}, func(a permissionCheck, c Command) []need {
+		return a.inAudience(plan.RaiseAlerts, c.(signage.RaiseAlert).Audience)
+	}},
+	{kind[signage.EndAlert](), []plan.Right{plan.RaiseAlerts}, func(a permissionCheck, c Command) []need {
+		alert, _ := a.Signage.Alert(c.(signage.EndAlert).Alert)
+		return a.inAudience(plan.RaiseAlerts, alert.Audience)
+	}},
 
 	// People. Package people has further rules on who may set which PIN.
 	free[people.SignIn](), free[people.SignOut](),

@@ -51,6 +51,9 @@ func (s *State) forbidden(c Command, by plan.PersonID, at queue.Moment) *queue.R
 }
 
 func (s *State) has(by plan.PersonID, n need) bool {
+	if n.unit != nil {
+		return s.Queue.Plan.MayInUnit(by, n.right, *n.unit)
+	}
 	switch n.where {
 	case "":
 		return s.Queue.Plan.MayEverywhere(by, n.right)

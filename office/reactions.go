@@ -4,6 +4,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // react applies the events of one part of the office to the others: removing a machine
@@ -19,6 +20,7 @@ func (s *State) react(events []queue.Event) {
 			s.People.CloseDay()
 		case machines.MachineRevoked:
 			s.evict(e.Machine)
+			s.Signage.RemoveScreen(signage.ScreenID(e.Machine))
 		case machines.MachineCopied:
 			s.evict(e.Machine)
 		}

@@ -5,6 +5,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/trace"
 )
 
@@ -21,6 +22,8 @@ func May(machine machines.ID, role machines.Role, c Command) bool {
 	switch c := c.(type) {
 	case booking.Command:
 		return mayBook(machine, role, c)
+	case signage.Command:
+		return maySignage(machine, role, c)
 	case trace.RecordContactView:
 		return false // the member that opens a contact records it
 	case queue.PassTime:

@@ -10,6 +10,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/trace"
 )
 
@@ -20,6 +21,7 @@ type State struct {
 	History  history.State
 	People   people.State
 	Bookings booking.State
+	Signage  signage.State
 	Sessions []Session // in the order of their last command, oldest first
 
 	stopped string // kind of the unknown command that could not be skipped
@@ -37,6 +39,7 @@ func New() *State {
 func (s *State) Index() {
 	s.Queue.Index()
 	s.Bookings.Index()
+	s.Signage.Index()
 	s.Queue.Level = s.Machines.Level
 	if s.Machines.Level > Level {
 		s.stopped = "level " + strconv.Itoa(s.Machines.Level)
@@ -128,7 +131,8 @@ func (s *State) run(c Command, step *Step) {
 	// An office without a register predates sealed days.
 	s.Queue.KeepsPast = s.Machines.Founded()
 	s.Bookings.FireTimers(&s.Queue, step.At)
-	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings}
+	s.Signage.FireTimers(step.At)
+	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings, Signage: &s.Signage}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
 	before := trace.Look(office, c)
 	switch c := c.(type) {
@@ -156,6 +160,9 @@ func (s *State) run(c Command, step *Step) {
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
 		events, refusal := s.Bookings.Apply(c, &s.Queue, step.At)
 		step.Answer = Answer{Events: events, Refusal: refusal}
+	case signage.Command:
+		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
+		step.Answer = Answer{Refusal: s.Signage.Apply(c, &s.Queue, step.At)}
 	case trace.Command:
 		step.Woken, _, _ = s.Queue.Apply(queue.PassTime{}, step.At)
 		step.Answer = Answer{Refusal: trace.Apply(c)}

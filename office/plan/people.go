@@ -22,13 +22,17 @@ const (
 	Messages      Right = "messages"       // show a message in a hall
 	Emergency     Right = "emergency"      // call tickets while offline
 	Audit         Right = "audit"          // read the audit trail
+
+	WriteContent   Right = "write_content"   // write for the screens of a unit, and submit it
+	PublishContent Right = "publish_content" // publish, approve, return and withdraw it
+	RaiseAlerts    Right = "raise_alerts"    // raise and end an emergency alert
 )
 
 // Rights returns all rights in display order.
 func Rights() []Right {
 	return []Right{
 		Serve, CherryPick, RecallMissed, Transfer, SeeNotes, Issue, SeeStatistics, SeePersons, EditServices, EditHours,
-		EditPeople, EditDisplays, EditMachines, StopIssuing, Messages, Emergency, Audit,
+		EditPeople, EditDisplays, EditMachines, StopIssuing, Messages, Emergency, Audit, WriteContent, PublishContent, RaiseAlerts,
 	}
 }
 
@@ -44,6 +48,11 @@ const (
 	Clerk      RoleID = "clerk"
 	Supervisor RoleID = "supervisor"
 	Manager    RoleID = "manager"
+	Author     RoleID = "author"
+	Editor     RoleID = "editor"
+	Approver   RoleID = "approver"
+	Crisis     RoleID = "crisis"
+	Technician RoleID = "technician"
 )
 
 // usualRoles defines the built-in roles. Their names are in the catalogue.
@@ -53,6 +62,11 @@ var usualRoles = []Role{
 		Serve, CherryPick, RecallMissed, Transfer, SeeNotes, Issue, SeeStatistics, StopIssuing, Messages, Emergency,
 	}},
 	{ID: Manager, Rights: Rights()},
+	{ID: Author, Rights: []Right{WriteContent}},
+	{ID: Editor, Rights: []Right{WriteContent, PublishContent}},
+	{ID: Approver, Rights: []Right{PublishContent}},
+	{ID: Crisis, Rights: []Right{RaiseAlerts}},
+	{ID: Technician, Rights: []Right{EditDisplays}},
 }
 
 // UsualRoles returns the built-in roles.
@@ -71,6 +85,7 @@ type Person struct {
 type Grant struct {
 	Role        RoleID         `json:"role"`
 	Departments []DepartmentID `json:"departments,omitempty"` // if empty, all departments
+	Units       []UnitID       `json:"units,omitempty"`       // for rights over screens; see MayInUnit
 }
 
 // Role returns a role of the plan or a built-in role.

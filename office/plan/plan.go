@@ -20,6 +20,7 @@ type (
 	PersonID     string
 	RoleID       string
 	ReasonID     string
+	UnitID       string
 )
 
 // Plan is the whole set-up of an office. A plan replaces the one before it only
@@ -49,6 +50,8 @@ type Plan struct {
 
 	Appointments []Offer   `json:"appointments,omitempty"`
 	Absences     []Absence `json:"absences,omitempty"`
+
+	Units []Unit `json:"units,omitempty"`
 }
 
 // Names is a name in each language of the screens.

@@ -18,12 +18,13 @@ const (
 	OfPlan      Kind = "plan"
 	OfDays      Kind = "days"     // opening, closing, hours, stops and messages
 	OfComputers Kind = "machines" // computers, printers, certificates, shared secrets
+	OfScreens   Kind = "screens"  // content, sources, alerts
 	OfLooks     Kind = "looks"    // searches and exports
 )
 
 // Kinds returns all kinds in display order.
 func Kinds() []Kind {
-	return []Kind{OfTickets, OfDesks, OfSignIns, OfPINs, OfPlan, OfDays, OfComputers, OfLooks}
+	return []Kind{OfTickets, OfDesks, OfSignIns, OfPINs, OfPlan, OfDays, OfComputers, OfScreens, OfLooks}
 }
 
 // kinds maps the first path element of About to a kind.
@@ -31,6 +32,7 @@ var kinds = map[string]Kind{
 	"ticket": OfTickets, "booking": OfTickets, "mail": OfPlan, "desk": OfDesks, "help": OfDesks, "plan": OfPlan,
 	"day": OfDays, "service": OfDays, "department": OfDays, "hall": OfDays, "history": OfDays,
 	"machine": OfComputers, "printer": OfComputers, "speech": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
+	"item": OfScreens, "screen": OfScreens, "source": OfScreens, "alert": OfScreens,
 	"trace": OfLooks, "export": OfLooks, "contact": OfLooks,
 }
 

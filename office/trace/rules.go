@@ -7,6 +7,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Office holds the parts of the state that are audited.
@@ -16,6 +17,7 @@ type Office struct {
 	People   *people.State
 	History  *history.State
 	Bookings *booking.State
+	Signage  *signage.State
 	Window   plan.PersonID // the person signed in to the sending window
 }
 
@@ -45,6 +47,7 @@ const (
 	inBlocks   = "the block keeps its machine and moment"
 	byResident = "a resident's own booking is not the office's doing"
 	automatic  = "members keep it up to date by themselves"
+	ownRecord  = "the screen's own reports are the record"
 	nothing    = "it changes nothing"
 )
 
@@ -68,6 +71,16 @@ var rules = []Rule{
 	of(func(o Office, c booking.Cancel) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
 	of(func(o Office, _ booking.SetMailServer) []Fact { return mailFacts(o) }),
 	always(func(o Office, c RecordContactView) []Fact { return c.facts(o) }),
+
+	without[signage.LeaseSources](automatic), without[signage.ReportSource](automatic),
+	without[signage.ReportScreen](ownRecord), without[signage.AlertShown](ownRecord), without[signage.ReportPlays](ownRecord),
+	ofItem[signage.SaveItem](), ofItem[signage.ApproveItem](), ofItem[signage.ReturnItem](), ofItem[signage.WithdrawItem](),
+	ofItem[signage.DeleteItem](), ofItem[signage.UndoItem](), ofItem[signage.EndConsent](),
+	of(func(o Office, c signage.SetScreen) []Fact { return screenFacts(o, c.Screen) }),
+	of(func(o Office, c signage.SetSource) []Fact { return sourceFacts(o, c.Origin.ID) }),
+	of(func(o Office, c signage.RemoveSource) []Fact { return sourceFacts(o, c.Source) }),
+	of(func(o Office, c signage.RaiseAlert) []Fact { return alertFacts(o, c.Alert) }),
+	of(func(o Office, c signage.EndAlert) []Fact { return alertFacts(o, c.Alert) }),
 
 	of(func(Office, queue.AdoptPlan) []Fact { return nil }), // Compare diffs the plans
 	of(func(o Office, _ queue.OpenDay) []Fact { return dayFacts(o) }),

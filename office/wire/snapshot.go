@@ -14,7 +14,7 @@ import (
 
 // snapshotMagic starts every snapshot and is followed by a version byte. The lowest version that
 // can hold the state is written: 1 without a register, 2 without sealed days, 3 without any
-// state of package people, and 4 without appointments or mail.
+// state of package people, 4 without appointments or mail, and 5 without information screens.
 const (
 	snapshotMagic = "okienko"
 	unregistered  = 1
@@ -22,6 +22,7 @@ const (
 	withHistory   = 3
 	withPeople    = 4
 	withBookings  = 5
+	withSignage   = 6
 )
 
 // maxSection is the maximum size of a section, and maxPrealloc the most that is allocated from a length
@@ -48,7 +49,7 @@ type kept struct {
 
 // WriteState writes a snapshot: the magic and the version, then one section each
 // for the queue, the sessions, the register of machines, the sealed days, the
-// people and the bookings, with its length and its checksum. The same state always gives the same bytes.
+// people, the bookings and the screens, with its length and its checksum. The same state always gives the same bytes.
 func WriteState(w io.Writer, s *office.State) error {
 	version := versionOf(s)
 	if _, err := w.Write(append([]byte(snapshotMagic), version)); err != nil {
@@ -74,6 +75,8 @@ func WriteState(w io.Writer, s *office.State) error {
 
 func versionOf(s *office.State) byte {
 	switch {
+	case !s.Signage.Empty():
+		return withSignage
 	case !s.Bookings.Empty():
 		return withBookings
 	case !s.People.Empty():
@@ -88,7 +91,7 @@ func versionOf(s *office.State) byte {
 
 // laterSections returns the sections that follow the queue and the sessions in a version.
 func laterSections(s *office.State, version byte) []any {
-	return []any{&s.Machines, &s.History, &s.People, &s.Bookings}[:version-unregistered]
+	return []any{&s.Machines, &s.History, &s.People, &s.Bookings, &s.Signage}[:version-unregistered]
 }
 
 // ReadState reads a snapshot into a new state.
@@ -98,7 +101,7 @@ func ReadState(r io.Reader) (*office.State, error) {
 		return nil, fmt.Errorf("read snapshot: %w: %v", ErrDamaged, err)
 	}
 	version := magic[len(snapshotMagic)]
-	if string(magic[:len(snapshotMagic)]) != snapshotMagic || version < unregistered || version > withBookings {
+	if string(magic[:len(snapshotMagic)]) != snapshotMagic || version < unregistered || version > withSignage {
 		return nil, fmt.Errorf("read snapshot: this is no snapshot that this program knows")
 	}
 	s := &office.State{}

@@ -1,0 +1,77 @@
+package plan
+
+import (
+	"slices"
+
+	"okienko/office/calendar"
+)
+
+// Unit is an institution with information screens and editors of its own, such as a culture centre.
+// The office itself is the unit "", which is not listed.
+type Unit struct {
+	ID     UnitID            `json:"id"`
+	Name   Names             `json:"name"`
+	Colour Colour            `json:"colour,omitempty" text:"-"`
+	Site   SiteID            `json:"site,omitempty"` // the building whose hours it keeps; if empty, the office's
+	Hours  calendar.Calendar `json:"hours,omitzero"` // if set, its own
+}
+
+// AllUnits stands for every unit, and AnyUnit for at least one.
+const (
+	AllUnits UnitID = "*"
+	AnyUnit  UnitID = "?"
+)
+
+// Colour names the colour of a unit's slides. The shades are the templates', so that any is legible.
+type Colour string
+
+// Colours returns the colours. A unit without one has the first.
+func Colours() []Colour { return []Colour{"blue", "green", "teal", "purple", "claret", "brown"} }
+
+// Unit returns a unit of the plan, or the office itself for "".
+func (p *Plan) Unit(id UnitID) (Unit, bool) {
+	if id == "" {
+		return Unit{Name: p.Name}, true
+	}
+	return find(p.Units, func(u Unit) bool { return u.ID == id })
+}
+
+// HasUnit reports whether id is the office itself or one of its units.
+func (p *Plan) HasUnit(id UnitID) bool {
+	_, known := p.Unit(id)
+	return known
+}
+
+// HoursOfUnit returns a unit's own hours, or else those of its building or of the office.
+func (p *Plan) HoursOfUnit(id UnitID) calendar.Calendar {
+	u, _ := p.Unit(id)
+	if (Site{Hours: u.Hours}).HasHours() {
+		return u.Hours
+	}
+	return p.HoursOf(u.Site)
+}
+
+// MayInUnit reports whether a person has a right in a unit. A grant that names neither units nor
+// departments holds in all units.
+func (p *Plan) MayInUnit(id PersonID, r Right, u UnitID) bool {
+	if len(p.People) == 0 {
+		return true
+	}
+	person, _ := p.Person(id)
+	return slices.ContainsFunc(person.Grants, func(g Grant) bool {
+		role, _ := p.Role(g.Role)
+		return contains(role.Rights, r) && (len(g.Units)+len(g.Departments) == 0 || contains(g.Units, u) || u == AnyUnit && len(g.Units) > 0)
+	})
+}
+
+// UsesScreens reports whether the plan names anything that came with information screens.
+func (p *Plan) UsesScreens() bool {
+	newRight := func(r Right) bool { return r == WriteContent || r == PublishContent || r == RaiseAlerts }
+	newGrant := func(g Grant) bool {
+		_, own := find(p.Roles, func(r Role) bool { return r.ID == g.Role })
+		return len(g.Units) > 0 || !own && contains([]RoleID{Author, Editor, Approver, Crisis, Technician}, g.Role)
+	}
+	return len(p.Units) > 0 ||
+		slices.ContainsFunc(p.Roles, func(r Role) bool { return slices.ContainsFunc(r.Rights, newRight) }) ||
+		slices.ContainsFunc(p.People, func(v Person) bool { return slices.ContainsFunc(v.Grants, newGrant) })
+}

@@ -1,0 +1,131 @@
+package office
+
+import (
+	"reflect"
+
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// SignageLevel is the feature level of information screens.
+const SignageLevel = 6
+
+// maySignage reports whether a machine may send a command of package signage.
+func maySignage(machine machines.ID, role machines.Role, c signage.Command) bool {
+	switch c.(type) {
+	case signage.ReportScreen, signage.AlertShown, signage.ReportPlays:
+		return (role == machines.Hall || role == machines.Desk || role == machines.Admin) && speaksFor(machine, c)
+	case signage.LeaseSources, signage.ReportSource:
+		return false // members ask the sources on their own
+	}
+	return role == machines.Admin
+}
+
+var (
+	contentRights = []plan.Right{plan.WriteContent, plan.PublishContent}
+	sourceRights  = []plan.Right{plan.PublishContent, plan.RaiseAlerts}
+)
+
+func inUnits(r plan.Right, units ...plan.UnitID) []need {
+	var needs []need
+	for _, u := range units {
+		needs = append(needs, need{right: r, unit: &u})
+	}
+	return needs
+}
+
+// inAudience requires a right in every unit whose screens are reached.
+func (a permissionCheck) inAudience(r plan.Right, audience signage.Audience) []need {
+	return inUnits(r, a.Signage.UnitsOf(audience)...)
+}
+
+// hanging returns the rights to put a post of a unit on its screens.
+func (a permissionCheck) hanging(unit plan.UnitID, p *signage.Post) []need {
+	needs := inUnits(plan.PublishContent, unit)
+	if p != nil {
+		needs = append(needs, a.inAudience(plan.PublishContent, p.Audience)...)
+	}
+	return needs
+}
+
+// item returns the item that a command is about. The rules refuse an unknown one.
+func (a permissionCheck) item(c Command) (signage.Item, bool) {
+	return a.Signage.Item(c.(interface{ Target() signage.ItemID }).Target())
+}
+
+// inItemsUnit returns a permission that requires PublishContent in the unit of the command's item.
+func inItemsUnit[C Command]() Permission {
+	return Permission{kind[C](), []plan.Right{plan.PublishContent}, func(a permissionCheck, c Command) []need {
+		if item, known := a.item(c); known {
+			return inUnits(plan.PublishContent, item.Unit)
+		}
+		return nil
+	}}
+}
+
+func settingScreen(a permissionCheck, c Command) []need {
+	set := c.(signage.SetScreen)
+	screen, _ := a.Signage.Screen(set.Screen)
+	return inUnits(plan.EditDisplays, screen.Settings.Unit, set.Settings.Unit)
+}
+
+func savingItem(a permissionCheck, c Command) []need {
+	save := c.(signage.SaveItem)
+	if item, known := a.item(c); known {
+		save.Unit = item.Unit
+	}
+	needs := inUnits(plan.WriteContent, save.Unit)
+	if save.Phase == signage.Published {
+		needs = append(needs, a.hanging(save.Unit, &save.Post)...)
+	}
+	return needs
+}
+
+func approvingItem(a permissionCheck, c Command) []need {
+	if item, known := a.item(c); known {
+		return a.hanging(item.Unit, item.Post())
+	}
+	return nil
+}
+
+func deletingItem(a permissionCheck, c Command) []need {
+	item, known := a.item(c)
+	switch {
+	case !known:
+		return nil
+	case item.Live != nil:
+		return inUnits(plan.PublishContent, item.Unit)
+	}
+	return inUnits(plan.WriteContent, item.Unit)
+}
+
+// undoingItem requires the right to publish if the screens would change. Otherwise either right will do.
+func undoingItem(a permissionCheck, c Command) []need {
+	item, known := a.item(c)
+	switch {
+	case !known:
+		return nil
+	case !reflect.DeepEqual(item.Live, item.Before.Live):
+		return a.hanging(item.Unit, item.Before.Live)
+	case a.Queue.Plan.MayInUnit(a.by, plan.PublishContent, item.Unit):
+		return inUnits(plan.PublishContent, item.Unit)
+	}
+	return inUnits(plan.WriteContent, item.Unit)
+}
+
+// changingSource returns the rights over a source. Its alerts reach every screen.
+func changingSource(o signage.Origin) []need {
+	needs := inUnits(plan.PublishContent, o.Unit)
+	if o.AlertFrom != signage.Advice {
+		needs = append(needs, inUnits(plan.RaiseAlerts, plan.AllUnits)...)
+	}
+	return needs
+}
+
+func (a permissionCheck) changingKnownSource(id signage.SourceID) []need {
+	if source, known := a.Signage.Source(id); known {
+		return changingSource(source.Origin)
+	}
+	return nil
+}

@@ -1,0 +1,215 @@
+package signage
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/office/queue"
+)
+
+// AlertID identifies an alert. The window that raises it chooses it at random.
+type AlertID string
+
+// Alert is an emergency message.
+type Alert struct {
+	ID       AlertID      `json:"id"`
+	Title    Words        `json:"title"`
+	Text     Words        `json:"text,omitzero"`
+	Level    Level        `json:"level,omitempty"`
+	Drill    bool         `json:"drill,omitempty"`
+	Sound    bool         `json:"sound,omitempty"` // screens that can also chime and say it
+	Audience Audience     `json:"audience"`
+	From     queue.Moment `json:"from"`
+	Until    queue.Moment `json:"until"`
+	Ended    queue.Moment `json:"ended,omitempty"` // before Until, by hand or by cancellation
+	By       string       `json:"by,omitempty"`    // the person who raised it, or the issuer of a warning
+	Source   SourceID     `json:"source,omitempty"`
+	Lit      []Lit        `json:"lit,omitempty"`
+}
+
+// Lit records that a screen has shown an alert.
+type Lit struct {
+	Screen ScreenID     `json:"screen"`
+	At     queue.Moment `json:"at"`
+}
+
+const (
+	// MaxAlertTime is the longest that an alert lasts.
+	MaxAlertTime = 3 * day
+
+	// An official warning is raised ahead of its time. It may last for days in which the hall must
+	// still call people, so it fills the screen only at first, and then stays as a band.
+	warningLead  = 2 * time.Hour
+	warningFills = 2 * time.Minute
+)
+
+// InForce reports whether the alert is shown at a moment.
+func (a Alert) InForce(at queue.Moment) bool { return a.From <= at && at < earlier(a.Until, a.Ended) }
+
+// HasLit reports whether a screen has shown the alert.
+func (a Alert) HasLit(id ScreenID) bool {
+	return slices.ContainsFunc(a.Lit, func(l Lit) bool { return l.Screen == id })
+}
+
+// Alert returns an alert, which may have ended.
+func (s *State) Alert(id AlertID) (Alert, bool) { return find(s.Alerts, id) }
+
+// Unlit returns the screens that should show an alert and have not said that they do.
+func (s *State) Unlit(a Alert) []Screen {
+	return without(s.Reached(a.Audience), func(v Screen) bool { return a.HasLit(v.ID) })
+}
+
+// alertsOn returns the alerts in force on a screen, the most urgent first, and how many of them
+// want the whole screen.
+func (s *State) alertsOn(screen Screen, w *window) (alerts []Alert, whole int) {
+	var bands []Alert
+	for _, a := range s.Alerts {
+		switch {
+		case !a.Audience.Includes(screen) || w.passed(earlier(a.Until, a.Ended)) || !w.passed(a.From):
+		case a.Source != "" && w.passed(a.From.Add(warningFills)):
+			bands = append(bands, a)
+		default:
+			alerts = append(alerts, a)
+		}
+	}
+	slices.SortStableFunc(alerts, byUrgency)
+	slices.SortStableFunc(bands, byUrgency)
+	return append(alerts, bands...), len(alerts)
+}
+
+// byUrgency puts real alerts before drills, then people's before official warnings, then the higher and the newer first.
+func byUrgency(a, b Alert) int {
+	last := func(is bool) int {
+		if is {
+			return 1
+		}
+		return 0
+	}
+	return cmp.Or(last(a.Drill)-last(b.Drill), last(a.Source != "")-last(b.Source != ""), cmp.Compare(b.Level, a.Level), cmp.Compare(b.From, a.From))
+}
+
+// followWarnings raises an alert for each new warning that is severe enough, and ends the alerts
+// of those that the source no longer tells. One that has ended is not raised again.
+func (s *State) followWarnings(source Source, now queue.Moment) {
+	var told []AlertID
+	for _, v := range source.Data.Warnings {
+		if source.AlertFrom == Advice || v.Level < source.AlertFrom || v.Until != 0 && v.Until <= now {
+			continue
+		}
+		id := AlertID(string(source.ID) + "/" + v.ID)
+		told = append(told, id)
+		if _, known := s.Alert(id); !known {
+			from := max(now, v.From.Add(-warningLead))
+			s.addAlert(Alert{
+				ID: id, Title: v.Title, Text: v.Text, Level: v.Level, Drill: v.Drill, Audience: Audience{Everywhere: true},
+				From: from, Until: earlier(v.Until, from.Add(MaxAlertTime)), By: v.Issuer, Source: source.ID,
+			}, now)
+		}
+	}
+	for _, a := range s.Alerts {
+		if a.Source == source.ID && !slices.Contains(told, a.ID) {
+			s.endAlert(a, now)
+		}
+	}
+}
+
+// addAlert makes room by forgetting the oldest alert that is over. It reports whether there was room.
+// Warnings leave half of the list to people.
+func (s *State) addAlert(a Alert, now queue.Moment) bool {
+	over := func(v Alert) bool { return earlier(v.Until, v.Ended) <= now }
+	open := len(without(s.Alerts, over))
+	if open >= MaxAlerts || a.Source != "" && open >= MaxAlerts/2 {
+		return false
+	}
+	if len(s.Alerts) >= MaxAlerts {
+		s.Alerts = remove(s.Alerts, s.Alerts[slices.IndexFunc(s.Alerts, over)].ID)
+	}
+	s.Alerts = put(s.Alerts, a)
+	return true
+}
+
+func (s *State) endAlert(a Alert, now queue.Moment) {
+	if a.Ended == 0 && now < a.Until {
+		a.Ended = now
+		s.Alerts = put(s.Alerts, a)
+	}
+}
+
+// RaiseAlert puts a message on the screens at once.
+type RaiseAlert struct {
+	Alert    AlertID  `json:"alert"`
+	Title    Words    `json:"title"`
+	Text     Words    `json:"text,omitzero"`
+	Level    Level    `json:"level,omitempty"`
+	Drill    bool     `json:"drill,omitempty"`
+	Sound    bool     `json:"sound,omitempty"`
+	Audience Audience `json:"audience"`
+	Minutes  int      `json:"minutes"`
+}
+
+// Kind names the command in the log.
+func (RaiseAlert) Kind() string { return "raise_alert" }
+
+func (c RaiseAlert) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	_, known := s.Alert(c.Alert)
+	var k checker
+	k.that("alert", !known)
+	k.raised(c)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	a := Alert{
+		ID: c.Alert, Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience,
+		From: now, Until: now.Add(time.Duration(c.Minutes) * time.Minute), By: q.By.Person,
+	}
+	if !s.addAlert(a, now) {
+		return refuse(SignageFull, "limit", strconv.Itoa(MaxAlerts))
+	}
+	return nil
+}
+
+// EndAlert ends an alert before its time.
+type EndAlert struct {
+	Alert AlertID `json:"alert"`
+}
+
+// Kind names the command in the log.
+func (EndAlert) Kind() string { return "end_alert" }
+
+func (c EndAlert) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	a, known := s.Alert(c.Alert)
+	if !known {
+		return refuse(UnknownAlert)
+	}
+	s.endAlert(a, now)
+	return nil
+}
+
+// AlertShown is sent by a screen once it has drawn an alert.
+type AlertShown struct {
+	Machine ScreenID `json:"machine"`
+	Alert   AlertID  `json:"alert"`
+}
+
+// Kind names the command in the log.
+func (AlertShown) Kind() string { return "alert_shown" }
+
+// From returns the only machine that may send the command.
+func (c AlertShown) From() string { return string(c.Machine) }
+
+func (c AlertShown) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	a, known := s.Alert(c.Alert)
+	if !known {
+		return refuse(UnknownAlert)
+	}
+	if _, known := s.Screen(c.Machine); !known {
+		return refuse(UnknownScreen)
+	}
+	if !a.HasLit(c.Machine) {
+		a.Lit = append(slices.Clip(a.Lit), Lit{c.Machine, now})
+		s.Alerts = put(s.Alerts, a)
+	}
+	return nil
+}

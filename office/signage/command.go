@@ -1,0 +1,26 @@
+package signage
+
+import "okienko/office/queue"
+
+// Command is a request to change the screens or what they show. The set is closed; Commands lists it.
+type Command interface {
+	// Kind returns the command's name in the log. It never changes.
+	Kind() string
+	apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal
+}
+
+// Commands returns a zero value of each command, for decoding a log.
+func Commands() []Command {
+	return []Command{
+		ReportScreen{}, SetScreen{},
+		SaveItem{}, ApproveItem{}, ReturnItem{}, WithdrawItem{}, DeleteItem{}, UndoItem{}, EndConsent{},
+		SetSource{}, RemoveSource{}, LeaseSources{}, ReportSource{},
+		RaiseAlert{}, EndAlert{}, AlertShown{}, ReportPlays{},
+	}
+}
+
+// Apply applies a command. The timers must have fired.
+func (s *State) Apply(c Command, q *queue.State, now queue.Moment) *queue.Refusal {
+	defer s.Index()
+	return c.apply(s, q, now)
+}

@@ -1,0 +1,137 @@
+package signage
+
+import (
+	"time"
+
+	"okienko/office/queue"
+)
+
+// Kind selects the template of an item.
+type Kind string
+
+// The kinds, and the fields of Content that each uses besides Title, Text and Link.
+const (
+	Notice    Kind = "notice"    // optionally one picture, At and Place
+	Picture   Kind = "picture"   // one picture
+	Gallery   Kind = "gallery"   // pictures with captions, a slide each
+	Document  Kind = "document"  // the pages of a PDF as pictures, a slide each
+	Film      Kind = "film"      // the film, and optionally a still
+	Table     Kind = "table"     // Data.Table
+	Chart     Kind = "chart"     // Data.Table and Shape
+	Events    Kind = "events"    // Data.Events
+	Contacts  Kind = "contacts"  // Data.Contacts
+	Hours     Kind = "hours"     // none: the hours are those of the item's unit in the plan
+	Map       Kind = "map"       // one picture, and Marks
+	Countdown Kind = "countdown" // At; it is not shown after it
+	News      Kind = "news"      // Data.News, a slide each
+	Warnings  Kind = "warnings"  // Data.Warnings, a slide each
+	Weather   Kind = "weather"   // Data.Weather
+	Air       Kind = "air"       // Data.Air
+)
+
+// Kinds returns all kinds in display order.
+func Kinds() []Kind {
+	return []Kind{Notice, Picture, Gallery, Document, Film, Table, Chart, Events, Contacts, Hours, Map, Countdown, News, Warnings, Weather, Air}
+}
+
+// Content is what an editor writes and chooses. It has no styling.
+type Content struct {
+	Kind   Kind         `json:"kind"`
+	Title  Words        `json:"title"`
+	Text   Words        `json:"text,omitzero"`
+	Link   string       `json:"link,omitempty"` // shown as a QR code
+	At     queue.Moment `json:"at,omitempty"`   // of the event that is announced
+	Place  string       `json:"place,omitempty"`
+	Media  []Media      `json:"media,omitempty"`
+	Marks  []Mark       `json:"marks,omitempty"`
+	Shape  Shape        `json:"shape,omitempty"`
+	Source SourceID     `json:"source,omitempty"`
+	Data   Data         `json:"data,omitzero"` // typed by hand; with a source, shown while that has nothing fresh
+}
+
+// Variant is a language, or plain Polish.
+type Variant string
+
+// The variants.
+const (
+	Polish    Variant = "pl"
+	English   Variant = "en"
+	Ukrainian Variant = "uk"
+	Easy      Variant = "easy"
+)
+
+// Variants returns all variants in the order in which they are shown.
+func Variants() []Variant { return []Variant{Polish, Easy, English, Ukrainian} }
+
+// Language returns the language of a template's own words in this variant.
+func (v Variant) Language() string {
+	if v == Easy || v == "" {
+		return string(Polish)
+	}
+	return string(v)
+}
+
+// Words is a text in its variants. Only Polish is required.
+type Words struct {
+	PL   string `json:"pl,omitempty"`
+	EN   string `json:"en,omitempty"`
+	UK   string `json:"uk,omitempty"`
+	Easy string `json:"easy,omitempty"`
+}
+
+// Own returns the text written for a variant, or "".
+func (w Words) Own(v Variant) string {
+	switch v {
+	case English:
+		return w.EN
+	case Ukrainian:
+		return w.UK
+	case Easy:
+		return w.Easy
+	}
+	return w.PL
+}
+
+// In returns the text of a variant, or else the Polish one.
+func (w Words) In(v Variant) string {
+	if own := w.Own(v); own != "" {
+		return own
+	}
+	return w.PL
+}
+
+// File names a file beside the log.
+type File struct {
+	Sum  string `json:"sum"` // its address, a manifest.Sum
+	Size int64  `json:"size"`
+}
+
+// Media is a picture or a film, already converted to a format that every screen reads.
+type Media struct {
+	File    File  `json:"file"`
+	Width   int   `json:"width"`
+	Height  int   `json:"height"`
+	Millis  int   `json:"millis,omitempty"` // length of a film
+	Caption Words `json:"caption,omitzero"`
+}
+
+// Length returns how long a film plays.
+func (m Media) Length() time.Duration { return time.Duration(m.Millis) * time.Millisecond }
+
+// Mark is a point on a map, in thousandths of its width and height.
+type Mark struct {
+	X      int      `json:"x"`
+	Y      int      `json:"y"`
+	Label  Words    `json:"label,omitzero"`
+	Screen ScreenID `json:"screen,omitempty"` // "you are here" on that screen, and hidden on the others
+}
+
+// Shape is the form of a chart. The first column of its table holds labels, the others numbers.
+type Shape string
+
+// The shapes.
+const (
+	Bars   Shape = ""
+	Line   Shape = "line"
+	Shares Shape = "shares"
+)

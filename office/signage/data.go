@@ -1,0 +1,145 @@
+package signage
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/queue"
+)
+
+// Data is what an outside source tells, or an editor types in its place.
+type Data struct {
+	Table    Grid           `json:"table,omitzero"`
+	Events   []Event        `json:"events,omitempty"` // by their beginning
+	Contacts []Contact      `json:"contacts,omitempty"`
+	News     []Story        `json:"news,omitempty"` // newest first
+	Warnings []Warning      `json:"warnings,omitempty"`
+	Weather  *WeatherReport `json:"weather,omitempty"`
+	Air      *AirReport     `json:"air,omitempty"`
+}
+
+// Grid is a table. Every row has as many cells as Header. A number is written as Go writes it, with
+// a decimal point and no separators; templates show it as the language does.
+type Grid struct {
+	Header []string   `json:"header,omitempty"`
+	Rows   [][]string `json:"rows,omitempty"`
+}
+
+// Event is one occurrence in a calendar.
+type Event struct {
+	Title  string       `json:"title"`
+	Place  string       `json:"place,omitempty"`
+	From   queue.Moment `json:"from"`
+	Until  queue.Moment `json:"until"`
+	AllDay bool         `json:"all_day,omitempty"` // From and Until are local midnights
+}
+
+// Contact is a line of a directory.
+type Contact struct {
+	Name  string `json:"name"`
+	Role  string `json:"role,omitempty"`
+	Phone string `json:"phone,omitempty"`
+	Mail  string `json:"mail,omitempty"`
+	Room  string `json:"room,omitempty"`
+}
+
+// Story is an item of a news feed, as plain text.
+type Story struct {
+	Title string       `json:"title"`
+	Text  string       `json:"text,omitempty"`
+	Link  string       `json:"link,omitempty"`
+	At    queue.Moment `json:"at,omitempty"` // zero if the feed gives no date
+}
+
+// Level is the severity of a warning, as IMGW counts it.
+type Level int
+
+// The levels.
+const (
+	Advice Level = iota // an official message without a level
+	Yellow
+	Orange
+	Red
+)
+
+// Warning is an official warning.
+type Warning struct {
+	ID     string       `json:"id"` // the same in each answer of its source
+	Title  Words        `json:"title"`
+	Text   Words        `json:"text,omitzero"`
+	Level  Level        `json:"level,omitempty"`
+	From   queue.Moment `json:"from"`
+	Until  queue.Moment `json:"until,omitempty"` // zero: until called off
+	Issuer string       `json:"issuer,omitempty"`
+	Drill  bool         `json:"drill,omitempty"`
+}
+
+// WeatherReport is a measurement. A value that was not measured is nil.
+type WeatherReport struct {
+	Station  string       `json:"station,omitempty"`
+	At       queue.Moment `json:"at"`
+	Celsius  *float64     `json:"celsius,omitempty"`
+	Wind     *float64     `json:"wind,omitempty"`     // m/s
+	Humidity *float64     `json:"humidity,omitempty"` // per cent
+	Rain     *float64     `json:"rain,omitempty"`     // mm
+	Pressure *float64     `json:"pressure,omitempty"` // hPa
+}
+
+// AirReport is the Polish air quality index.
+type AirReport struct {
+	Station    string       `json:"station,omitempty"`
+	At         queue.Moment `json:"at"`
+	Index      int          `json:"index"` // 0, very good, to WorstAir
+	Pollutants []Pollutant  `json:"pollutants,omitempty"`
+}
+
+// Pollutant is the index of one substance.
+type Pollutant struct {
+	Name  string `json:"name"`
+	Index int    `json:"index"`
+}
+
+// WorstAir is the index "very bad".
+const WorstAir = 5
+
+// How long a measurement is shown. One typed by hand lasts as long as its item.
+const (
+	weatherLasts = 3 * time.Hour // IMGW publishes an hour's values up to an hour later
+	airLasts     = 3 * time.Hour
+)
+
+// current returns the part of d that a kind shows and that has not ended. It narrows the window to the
+// time in which that stays so.
+func (d Data) current(k Kind, measured bool, w *window) (out Data, some bool) {
+	switch k {
+	case Table, Chart:
+		return Data{Table: d.Table}, len(d.Table.Rows) > 0
+	case Contacts:
+		return Data{Contacts: d.Contacts}, len(d.Contacts) > 0
+	case News:
+		return Data{News: d.News}, len(d.News) > 0
+	case Events:
+		out.Events = without(d.Events, func(e Event) bool { return w.passed(e.Until) })
+		out.Events = out.Events[:min(len(out.Events), eventsShown)]
+		return out, len(out.Events) > 0
+	case Warnings:
+		out.Warnings = without(d.Warnings, func(v Warning) bool { return w.passed(v.Until) })
+		return out, len(out.Warnings) > 0
+	case Weather:
+		return Data{Weather: d.Weather}, d.Weather != nil && !(measured && w.passed(d.Weather.At.Add(weatherLasts)))
+	case Air:
+		return Data{Air: d.Air}, d.Air != nil && !(measured && w.passed(d.Air.At.Add(airLasts)))
+	}
+	return Data{}, true
+}
+
+// eventsShown is how many of the coming events a calendar shows.
+const eventsShown = 12
+
+// without returns a copy of list without the matching elements.
+func without[T any](list []T, match func(T) bool) []T {
+	if out := slices.DeleteFunc(slices.Clone(list), match); len(out) > 0 {
+		return out
+	}
+	return nil
+}

@@ -1,0 +1,198 @@
+package signage
+
+import (
+	"reflect"
+	"strconv"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Ref names an item as its sender last saw it. A command is refused if it has changed since, so
+// nobody approves or overwrites what they have not read.
+type Ref struct {
+	Item     ItemID `json:"item"`
+	Revision int    `json:"revision"` // 0 for a new item
+}
+
+// Ref returns the reference to the item as it is.
+func (i Item) Ref() Ref { return Ref{i.ID, i.Revision} }
+
+// Target returns the item that a command is about.
+func (r Ref) Target() ItemID { return r.Item }
+
+// edit replaces the version of an existing item by what change makes of it, if that is allowed.
+func (s *State) edit(r Ref, q *queue.State, now queue.Moment, change func(Item) (v Version, allowed bool)) *queue.Refusal {
+	item, known := s.Item(r.Item)
+	switch {
+	case !known:
+		return refuse(UnknownItem)
+	case item.Revision != r.Revision:
+		return refuse(ItemChanged)
+	}
+	next, allowed := change(item)
+	if !allowed {
+		return refuse(WrongPhase)
+	}
+	s.store(item, next, q, now)
+	return nil
+}
+
+func (s *State) store(item Item, next Version, q *queue.State, now queue.Moment) {
+	if !reflect.DeepEqual(item.Live, next.Live) {
+		item.Switched = now
+	}
+	before := item.Version
+	if item.Revision == 0 {
+		before = Version{Phase: Draft, Draft: next.Post()}
+	}
+	item.Version, item.Before = next, &before
+	item.Revision, item.Changed, item.By = item.Revision+1, now, q.By.Person
+	s.Items = put(s.Items, item)
+}
+
+// SaveItem creates an item or a new edition of one.
+type SaveItem struct {
+	Ref
+	Unit  plan.UnitID `json:"unit,omitempty"` // of a new item; it never changes
+	Post  Post        `json:"post"`
+	Phase Phase       `json:"phase"` // Draft, Submitted or Published
+}
+
+// Kind names the command in the log.
+func (SaveItem) Kind() string { return "save_item" }
+
+func (c SaveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	if r := c.check(s, q, now); r != nil {
+		return r
+	}
+	saved := func(item Item) (Version, bool) {
+		if c.Phase == Published {
+			return Version{Phase: Published, Live: &c.Post}, true
+		}
+		return Version{Phase: c.Phase, Live: item.Live, Draft: &c.Post}, true
+	}
+	if _, known := s.Item(c.Item); known || c.Revision != 0 {
+		return s.edit(c.Ref, q, now, saved)
+	}
+	if len(s.Items) >= MaxItems {
+		return refuse(SignageFull, "limit", strconv.Itoa(MaxItems))
+	}
+	item := Item{ID: c.Item, Unit: c.Unit}
+	first, _ := saved(item)
+	s.store(item, first, q, now)
+	return nil
+}
+
+func (c SaveItem) check(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	var k checker
+	k.id("item", string(c.Item))
+	k.that("unit", c.Revision != 0 || q.Plan.HasUnit(c.Unit))
+	k.that("phase", c.Phase == Draft || c.Phase == Submitted || c.Phase == Published)
+	k.post(c.Post)
+	if c.Phase != Draft {
+		k.complete(c.Post)
+	}
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	if until := c.Post.Consent.Until; until != 0 && until <= now {
+		return refuse(ConsentOver)
+	}
+	if id := c.Post.Content.Source; id != "" {
+		if source, known := s.Source(id); !known || !source.Format.Feeds(c.Post.Content.Kind) {
+			return refuse(UnknownSource)
+		}
+	}
+	return nil
+}
+
+// ApproveItem publishes a submitted edition, or a withdrawn one again.
+type ApproveItem struct{ Ref }
+
+// Kind names the command in the log.
+func (ApproveItem) Kind() string { return "approve_item" }
+
+func (c ApproveItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
+		return Version{Phase: Published, Live: i.Draft}, (i.Phase == Submitted || i.Phase == Withdrawn) && i.Draft.Missing() == ""
+	})
+}
+
+// ReturnItem sends a submitted edition back to its author.
+type ReturnItem struct {
+	Ref
+	Note string `json:"note"`
+}
+
+// Kind names the command in the log.
+func (ReturnItem) Kind() string { return "return_item" }
+
+func (c ReturnItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	var k checker
+	k.that("note", c.Note != "")
+	k.text("note", c.Note, MaxText)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
+		return Version{Phase: Returned, Live: i.Live, Draft: i.Draft, Note: c.Note}, i.Phase == Submitted
+	})
+}
+
+// WithdrawItem takes an item off all screens.
+type WithdrawItem struct{ Ref }
+
+// Kind names the command in the log.
+func (WithdrawItem) Kind() string { return "withdraw_item" }
+
+func (c WithdrawItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
+		return Version{Phase: Withdrawn, Draft: i.Post()}, i.Live != nil
+	})
+}
+
+// DeleteItem deletes an item, and takes it off the screens if it hangs.
+type DeleteItem struct{ Ref }
+
+// Kind names the command in the log.
+func (DeleteItem) Kind() string { return "delete_item" }
+
+func (c DeleteItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) {
+		return Version{Phase: Deleted, Draft: i.Post()}, i.Phase != Deleted
+	})
+}
+
+// UndoItem reverts the last change of an item. A second one restores that change.
+type UndoItem struct{ Ref }
+
+// Kind names the command in the log.
+func (UndoItem) Kind() string { return "undo_item" }
+
+func (c UndoItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) { return *i.Before, true })
+}
+
+// EndConsent erases an item that needed consent, and every item that has one of its files. It cannot be undone.
+type EndConsent struct {
+	Item ItemID `json:"item"`
+}
+
+// Kind names the command in the log.
+func (EndConsent) Kind() string { return "end_consent" }
+
+// Target returns the item that the command is about.
+func (c EndConsent) Target() ItemID { return c.Item }
+
+func (c EndConsent) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refusal {
+	item, known := s.Item(c.Item)
+	switch {
+	case !known:
+		return refuse(UnknownItem)
+	case item.consentEnds() == 0:
+		return refuse(WrongPhase)
+	}
+	s.erase(item)
+	return nil
+}

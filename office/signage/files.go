@@ -1,0 +1,71 @@
+package signage
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// LookAhead is how long a screen can go on without the office.
+const LookAhead = 7 * day
+
+// Files returns the files that the content shows.
+func (c Content) Files() []File {
+	var files []File
+	for _, m := range c.Media {
+		files = append(files, m.File)
+	}
+	return files
+}
+
+func (i Item) files() []File {
+	var files []File
+	for _, p := range i.posts() {
+		files = append(files, p.Content.Files()...)
+	}
+	return files
+}
+
+// Files returns the files of all editions of all items, each once. Members keep these.
+func (s *State) Files() []File {
+	var files []File
+	for _, i := range s.Items {
+		files = append(files, i.files()...)
+	}
+	return unique(files)
+}
+
+// FilesFor returns the files that a screen may need from now until LookAhead has passed, each
+// once, the soonest first.
+func (s *State) FilesFor(screen Screen, now queue.Moment) []File {
+	var files []File
+	for _, i := range s.coming(screen, now) {
+		if i.Live.Schedule.From < now.Add(LookAhead) {
+			files = append(files, i.Live.Content.Files()...)
+		}
+	}
+	return unique(files)
+}
+
+// coming returns the published items for a screen that have not ended, by their beginning.
+func (s *State) coming(screen Screen, now queue.Moment) []Item {
+	items := without(s.Items, func(i Item) bool {
+		if i.Live == nil || screen.Settings.Layout == QueueAlone || !i.Live.Audience.Includes(screen) {
+			return true
+		}
+		end := earlier(i.Live.Schedule.Until, i.Live.Consent.Until)
+		return end != 0 && end <= now
+	})
+	slices.SortStableFunc(items, func(a, b Item) int { return cmp.Compare(a.Live.Schedule.From, b.Live.Schedule.From) })
+	return items
+}
+
+func unique(files []File) []File {
+	seen := make(map[File]bool, len(files))
+	return without(files, func(f File) bool {
+		again := seen[f]
+		seen[f] = true
+		return again
+	})
+}

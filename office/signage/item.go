@@ -1,0 +1,134 @@
+package signage
+
+import (
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// ItemID identifies an item. The editor chooses it at random.
+type ItemID string
+
+// Post is one edition of an item: what it says, and where and when it hangs.
+type Post struct {
+	Content  Content  `json:"content"`
+	Audience Audience `json:"audience"`
+	Schedule Schedule `json:"schedule,omitzero"`
+	Class    Class    `json:"class,omitempty"`
+	Priority int      `json:"priority,omitempty"` // 0 to MaxPriority; only the highest that is on is shown
+	Seconds  int      `json:"seconds,omitempty"`  // for each slide, if that is longer than reading it takes
+	Consent  Consent  `json:"consent,omitzero"`
+}
+
+// Class orders items of one priority.
+type Class string
+
+// The classes.
+const (
+	Ordinary Class = ""
+	Campaign Class = "campaign" // hides the ordinary ones
+	Fallback Class = "fallback" // shown when there is nothing else; it has no priority
+)
+
+// rank orders posts: a screen shows only those of the highest rank among those that are on.
+func (p *Post) rank() int {
+	switch p.Class {
+	case Fallback:
+		return 0
+	case Campaign:
+		return 2*p.Priority + 2
+	}
+	return 2*p.Priority + 1
+}
+
+// Consent is the permission to show works or pictures of children. When it ends, the item and its
+// files are erased.
+type Consent struct {
+	Record string       `json:"record"` // where the signed forms are kept
+	Until  queue.Moment `json:"until"`
+}
+
+// Label returns the title for records that outlive the item. One that needs consent may name a child,
+// and has none.
+func (p *Post) Label() string {
+	if p.Consent.Until != 0 {
+		return ""
+	}
+	return p.Content.Title.PL
+}
+
+// Shifted returns a copy of p whose dates are some days later, at the same local times. The consent
+// is not extended.
+func (p Post) Shifted(days int, loc *time.Location) Post {
+	later := func(m *queue.Moment) {
+		if *m != 0 {
+			*m = queue.At(m.Time().In(loc).AddDate(0, 0, days))
+		}
+	}
+	later(&p.Content.At)
+	later(&p.Schedule.From)
+	later(&p.Schedule.Until)
+	p.Schedule.Except = nil
+	p.Content.Data.Events = append([]Event(nil), p.Content.Data.Events...)
+	for i := range p.Content.Data.Events {
+		later(&p.Content.Data.Events[i].From)
+		later(&p.Content.Data.Events[i].Until)
+	}
+	return p
+}
+
+// Phase is how far the newest edition of an item has come.
+type Phase string
+
+// The phases.
+const (
+	Draft     Phase = "draft"
+	Submitted Phase = "submitted"
+	Returned  Phase = "returned"
+	Published Phase = "published"
+	Withdrawn Phase = "withdrawn"
+	Deleted   Phase = "deleted" // kept for a week, for undo
+)
+
+// Item is something that hangs, or is to hang, on screens. While a new edition awaits approval, the
+// published one stays.
+type Item struct {
+	ID       ItemID      `json:"id"`
+	Unit     plan.UnitID `json:"unit,omitempty"`
+	Revision int         `json:"revision"` // counts every change
+	Version
+	Before *Version `json:"before,omitempty"` // what UndoItem returns to
+
+	Changed  queue.Moment `json:"changed"`
+	By       string       `json:"by,omitempty"`       // who changed it last, if sign-in is in use
+	Switched queue.Moment `json:"switched,omitempty"` // when Live last changed
+}
+
+// Version is the part of an item that undo restores.
+type Version struct {
+	Phase Phase  `json:"phase"`
+	Live  *Post  `json:"live,omitempty"`  // what screens show
+	Draft *Post  `json:"draft,omitempty"` // the newest edition, unless that is Live
+	Note  string `json:"note,omitempty"`  // why it was returned
+}
+
+// Post returns the newest edition, which must not be modified.
+func (v Version) Post() *Post {
+	if v.Draft != nil {
+		return v.Draft
+	}
+	return v.Live
+}
+
+// posts returns all editions that the item holds.
+func (i Item) posts() []*Post {
+	all := []*Post{i.Live, i.Draft}
+	if i.Before != nil {
+		all = append(all, i.Before.Live, i.Before.Draft)
+	}
+	return without(all, func(p *Post) bool { return p == nil })
+}
+
+// Item returns an item in any phase.
+func (s *State) Item(id ItemID) (Item, bool) { return find(s.Items, id) }

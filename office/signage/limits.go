@@ -1,0 +1,28 @@
+package signage
+
+// Limits on what the log holds. Texts are counted in characters.
+const (
+	MaxItems   = 2000
+	MaxSources = 50
+	MaxAlerts  = 200
+	MaxPlays   = 500 // in one report
+
+	MaxTitle = 120
+	MaxText  = 600
+	MaxCell  = 120 // also places, names and labels
+	MaxLink  = 500
+
+	MaxMedia    = 40
+	MaxFile     = 256 << 20 // bytes
+	MaxMarks    = 40
+	MaxRows     = 60
+	MaxColumns  = 6
+	MaxEntries  = 60 // events, contacts, stories or warnings
+	MaxPriority = 3
+	MaxSeconds  = 600
+
+	maxID     = 100
+	maxList   = 200 // units, screens, tags and dates
+	maxParts  = 8
+	maxPixels = 16384
+)

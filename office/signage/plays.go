@@ -1,0 +1,152 @@
+package signage
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Edition names what was shown in the proof of play, which outlives the item.
+type Edition struct {
+	Item     ItemID       `json:"item"`
+	Unit     plan.UnitID  `json:"unit,omitempty"`
+	Switched queue.Moment `json:"switched"`        // when it was published
+	Label    string       `json:"label,omitempty"` // see Post.Label
+}
+
+// Tally sums up plays. One play is one slide.
+type Tally struct {
+	Times   int `json:"n"`
+	Seconds int `json:"s"`
+	Cut     int `json:"c,omitempty"` // plays that an alert or a change ended early
+}
+
+// Plus returns the sum of two tallies.
+func (t Tally) Plus(o Tally) Tally {
+	return Tally{t.Times + o.Times, t.Seconds + o.Seconds, t.Cut + o.Cut}
+}
+
+// Record is the proof of play of one edition.
+type Record struct {
+	Edition Edition `json:"edition"`
+	Counts  []Count `json:"counts"`
+}
+
+// Count is the tally of one screen in a day, "2026-12-24", or for older plays in a month, "2026-12".
+type Count struct {
+	Period string   `json:"p"`
+	Screen ScreenID `json:"on"`
+	Tally
+}
+
+// How long the proof of play is kept.
+const (
+	KeepDays   = 35
+	KeepMonths = 25
+	maxCounts  = 100_000 // beyond it, the records that began first go
+)
+
+// Play is what a screen showed of one edition on a date, since its last report.
+type Play struct {
+	Edition Edition       `json:"edition"`
+	Date    calendar.Date `json:"date"`
+	Tally   Tally         `json:"tally"`
+}
+
+// ReportPlays adds to the proof of play. A screen repeats a batch until it is accepted, and only then
+// sends the next. A play that makes no sense is skipped, so that it cannot block the others.
+type ReportPlays struct {
+	Machine ScreenID `json:"machine"`
+	Batch   string   `json:"batch"` // random
+	Plays   []Play   `json:"plays"` // at most MaxPlays
+}
+
+// Kind names the command in the log.
+func (ReportPlays) Kind() string { return "report_plays" }
+
+// From returns the only machine that may send the command.
+func (c ReportPlays) From() string { return string(c.Machine) }
+
+func (c ReportPlays) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	screen, known := s.Screen(c.Machine)
+	if !known {
+		return refuse(UnknownScreen)
+	}
+	var k checker
+	k.id("batch", c.Batch)
+	k.that("plays", len(c.Plays) <= MaxPlays)
+	if r := k.refusal(); r != nil || c.Batch == screen.Batch {
+		return r
+	}
+	screen.Batch = c.Batch
+	s.Screens = put(s.Screens, screen)
+	today := calendar.DateOf(now.Time(), time.UTC)
+	records := slices.Clone(s.Plays)
+	for _, p := range c.Plays {
+		if p.plausible(today) {
+			records = addPlay(records, p, c.Machine)
+		}
+	}
+	s.Plays = aged(records, today)
+	return nil
+}
+
+func (p Play) plausible(today calendar.Date) bool {
+	const longestDay = 25 * 3600
+	var k checker
+	k.id("item", string(p.Edition.Item))
+	k.text("unit", string(p.Edition.Unit), maxID)
+	k.text("label", p.Edition.Label, MaxTitle)
+	k.that("date", !p.Date.IsZero() && p.Date.Before(today.AddDays(2)))
+	k.between("times", p.Tally.Times, 1, longestDay)
+	k.between("seconds", p.Tally.Seconds, 0, longestDay)
+	k.between("cut", p.Tally.Cut, 0, p.Tally.Times)
+	return k.field == ""
+}
+
+func addPlay(records []Record, p Play, screen ScreenID) []Record {
+	i := slices.IndexFunc(records, func(r Record) bool { return r.Edition == p.Edition })
+	if i < 0 {
+		i, records = len(records), append(records, Record{Edition: p.Edition})
+	}
+	records[i].Counts = addCount(slices.Clone(records[i].Counts), Count{p.Date.String(), screen, p.Tally})
+	return records
+}
+
+func addCount(counts []Count, c Count) []Count {
+	i := slices.IndexFunc(counts, func(v Count) bool { return v.Period == c.Period && v.Screen == c.Screen })
+	if i < 0 {
+		return append(counts, c)
+	}
+	counts[i].Tally = counts[i].Plus(c.Tally)
+	return counts
+}
+
+const monthLength = len("2026-12")
+
+// aged sums old days into months, and drops old months.
+func aged(records []Record, today calendar.Date) []Record {
+	firstDay := today.AddDays(-KeepDays).String()
+	firstMonth := time.Date(today.Year, today.Month-KeepMonths, 1, 0, 0, 0, 0, time.UTC).Format("2006-01")
+	old := func(c Count) bool { return c.Period < firstMonth || len(c.Period) > monthLength && c.Period < firstDay }
+	total := 0
+	for i := len(records) - 1; i >= 0; i-- {
+		counts := records[i].Counts
+		if slices.ContainsFunc(counts, old) {
+			records[i].Counts = without(counts, old)
+			for _, c := range counts {
+				if old(c) && c.Period >= firstMonth {
+					c.Period = c.Period[:monthLength]
+					records[i].Counts = addCount(records[i].Counts, c)
+				}
+			}
+		}
+		if total += len(records[i].Counts); total > maxCounts {
+			records[i].Counts = nil
+		}
+	}
+	return without(records, func(r Record) bool { return len(r.Counts) == 0 })
+}

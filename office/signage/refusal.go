@@ -1,0 +1,36 @@
+package signage
+
+import "okienko/office/queue"
+
+// Refusal codes. Each has a catalogue text that includes a remedy.
+const (
+	UnknownScreen queue.Code = "unknown_screen"   // no such screen
+	UnknownItem   queue.Code = "unknown_item"     // no such item
+	UnknownSource queue.Code = "unknown_source"   // no such source, or its address has changed
+	UnknownAlert  queue.Code = "unknown_alert"    // no such alert
+	ItemChanged   queue.Code = "item_changed"     // somebody else has changed it meanwhile
+	WrongPhase    queue.Code = "item_wrong_phase" // that cannot be done with it now
+	ConsentOver   queue.Code = "consent_over"     // the consent has already ended
+	SourceInUse   queue.Code = "source_in_use"    // the item "title" shows it
+	LeaseTaken    queue.Code = "lease_taken"      // another machine asks the sources
+	SignageFull   queue.Code = "signage_full"     // there are "limit" items, sources or alerts
+)
+
+// Codes returns all refusal codes, so that tests can check their texts.
+func Codes() []queue.Code {
+	return []queue.Code{
+		UnknownScreen, UnknownItem, UnknownSource, UnknownAlert, ItemChanged, WrongPhase, ConsentOver, SourceInUse, LeaseTaken, SignageFull,
+	}
+}
+
+// refuse returns a refusal with facts, given as names and values in turn.
+func refuse(code queue.Code, facts ...string) *queue.Refusal {
+	r := &queue.Refusal{Code: code}
+	if len(facts) > 0 {
+		r.Facts = map[string]string{}
+	}
+	for i := 0; i+1 < len(facts); i += 2 {
+		r.Facts[facts[i]] = facts[i+1]
+	}
+	return r
+}

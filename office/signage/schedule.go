@@ -1,0 +1,128 @@
+package signage
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// Schedule says when something is on. The zero Schedule is always on. Days and hours follow the
+// wall clock: an hour that the clocks skip is not played, and one that they repeat is played twice.
+type Schedule struct {
+	From  queue.Moment `json:"from,omitempty"`
+	Until queue.Moment `json:"until,omitempty"` // exclusive
+
+	Parts       []DayPart       `json:"parts,omitempty"`         // if empty, the whole day
+	Weekdays    []time.Weekday  `json:"weekdays,omitempty"`      // if empty, all
+	EveryWeeks  int             `json:"every_weeks,omitempty"`   // counted from the week of From
+	WeekOfMonth int             `json:"week_of_month,omitempty"` // 1 to 4, or LastWeek: "the first Tuesday"
+	WorkingDays bool            `json:"working_days,omitempty"`  // Monday to Friday, except Polish public holidays
+	Except      []calendar.Date `json:"except,omitempty"`
+}
+
+// LastWeek selects the last seven days of a month.
+const LastWeek = -1
+
+// DayPart is a time of day. If To is not after From, it goes on overnight and belongs to the day on
+// which it begins.
+type DayPart struct {
+	From calendar.TimeOfDay `json:"from"`
+	To   calendar.TimeOfDay `json:"to"` // exclusive
+}
+
+const (
+	day        = 24 * time.Hour
+	endOfDay   = calendar.TimeOfDay(24 * 60)
+	daysInWeek = 7
+)
+
+// verdict returns Shown if the schedule is on, or why it is not.
+func (s Schedule) verdict(loc *time.Location, w *window) Verdict {
+	switch {
+	case s.From != 0 && !w.passed(s.From):
+		return NotYet
+	case w.passed(s.Until):
+		return Expired
+	}
+	c := wallClockAt(w, loc)
+	today, yesterday := s.onDate(c.date, loc), s.onDate(c.date.AddDays(-1), loc)
+	if len(s.Parts) == 0 {
+		return today
+	}
+	on := false
+	for _, p := range s.Parts {
+		begun, ended := c.passed(p.From), c.passed(p.To)
+		if p.To > p.From {
+			on = on || today == Shown && begun && !ended
+		} else {
+			on = on || today == Shown && begun || yesterday == Shown && !ended
+		}
+	}
+	switch {
+	case on:
+		return Shown
+	case today == Shown:
+		return OtherHours
+	}
+	return today
+}
+
+// onDate returns Shown if the schedule's day parts begin on a date, or why they do not.
+func (s Schedule) onDate(d calendar.Date, loc *time.Location) Verdict {
+	_, holiday := calendar.HolidayOn(d)
+	switch weekday := d.Weekday(); {
+	case slices.Contains(s.Except, d):
+		return Excluded
+	case len(s.Weekdays) > 0 && !slices.Contains(s.Weekdays, weekday), !s.inWeekOfMonth(d):
+		return OtherDay
+	case s.EveryWeeks > 1 && (weekOf(d)-weekOf(calendar.DateOf(s.From.Time(), loc)))%s.EveryWeeks != 0:
+		return OtherDay
+	case s.WorkingDays && (holiday || weekday == time.Saturday || weekday == time.Sunday):
+		return DayOff
+	}
+	return Shown
+}
+
+func (s Schedule) inWeekOfMonth(d calendar.Date) bool {
+	if s.WeekOfMonth == LastWeek {
+		return d.AddDays(daysInWeek).Month != d.Month
+	}
+	return s.WeekOfMonth == 0 || (d.Day-1)/daysInWeek+1 == s.WeekOfMonth
+}
+
+// weekOf numbers the weeks, which begin on Monday.
+func weekOf(d calendar.Date) int {
+	const mondayBeforeEpoch = 3
+	days := time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC).Unix() / int64(day/time.Second)
+	return int(days+mondayBeforeEpoch) / daysInWeek
+}
+
+// wallClock compares a moment with times of day, under the zone's offset at that moment.
+type wallClock struct {
+	w        *window
+	date     calendar.Date
+	midnight queue.Moment
+}
+
+// wallClockAt narrows w to the local day, and to the time in which the zone's offset is the same.
+func wallClockAt(w *window, loc *time.Location) wallClock {
+	t := w.at.Time().In(loc)
+	_, offset := t.Zone()
+	c := wallClock{w: w, date: calendar.DateOf(t, loc)}
+	c.midnight = queue.At(time.Date(c.date.Year, c.date.Month, c.date.Day, 0, 0, -offset, 0, time.UTC))
+	c.passed(0)
+	c.passed(endOfDay)
+	start, end := t.ZoneBounds()
+	for _, change := range []time.Time{start, end} {
+		if !change.IsZero() {
+			w.passed(queue.At(change))
+		}
+	}
+	return c
+}
+
+func (c wallClock) passed(t calendar.TimeOfDay) bool {
+	return c.w.passed(c.midnight.Add(time.Duration(t) * time.Minute))
+}

@@ -1,0 +1,177 @@
+package signage
+
+import (
+	"math"
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// ScreenID is the machine that drives a screen.
+type ScreenID string
+
+// Screen is a display: what it reports about itself, and what a technician has set.
+type Screen struct {
+	ID       ScreenID `json:"id"`
+	Panel    Panel    `json:"panel"`
+	Settings Settings `json:"settings"`
+	Batch    string   `json:"batch,omitempty"` // the last ReportPlays that was counted
+}
+
+// Panel is the size of a screen, and how far away its readers are.
+type Panel struct {
+	Width    int `json:"width"` // pixels
+	Height   int `json:"height"`
+	Diagonal int `json:"diagonal"` // millimetres
+	Distance int `json:"distance"` // millimetres to the farthest seat
+}
+
+// UsualPanel is a 55-inch screen read from five metres, for previews in an office that has none yet.
+var UsualPanel = Panel{Width: 1920, Height: 1080, Diagonal: 1397, Distance: 5000}
+
+// Portrait reports whether the screen hangs upright.
+func (p Panel) Portrait() bool { return p.Height > p.Width }
+
+// SmallestText returns the smallest font size, in pixels, that can be read from the farthest seat.
+func (p Panel) SmallestText() float64 {
+	const (
+		distancePerCapital = 250
+		capitalPerEm       = 0.698 // IBM Plex Sans
+	)
+	pixelsPerMillimetre := math.Hypot(float64(p.Width), float64(p.Height)) / float64(p.Diagonal)
+	return float64(p.Distance) / distancePerCapital / capitalPerEm * pixelsPerMillimetre
+}
+
+// Layout is how a screen divides its area.
+type Layout string
+
+// The layouts. Alerts are shown in all.
+const (
+	QueueAlone   Layout = ""
+	Beside       Layout = "beside"  // content beside the queue, or above it on an upright screen
+	ContentAlone Layout = "content" // a call, if the screen is in a hall, covers it while it is announced
+)
+
+// Settings are what a technician sets for a screen.
+type Settings struct {
+	Unit       plan.UnitID `json:"unit,omitempty"`
+	Layout     Layout      `json:"layout,omitempty"`
+	Tags       []string    `json:"tags,omitempty"`
+	Variants   []Variant   `json:"variants,omitempty"`   // if empty, all that an item has
+	Lit        Schedule    `json:"lit,omitzero"`         // at other times it is dark
+	Brightness int         `json:"brightness,omitempty"` // per cent; 0 is full
+	Volume     int         `json:"volume,omitempty"`     // of films, per cent; 0 is silent
+	Contrast   bool        `json:"contrast,omitempty"`
+	Still      bool        `json:"still,omitempty"` // slides change without fading
+}
+
+// Zone returns the size of the area for content, in pixels.
+func (s Screen) Zone() (width, height int) {
+	const besidePercent = 60
+	switch {
+	case s.Settings.Layout != Beside:
+		return s.Panel.Width, s.Panel.Height
+	case s.Panel.Portrait():
+		return s.Panel.Width, s.Panel.Height * besidePercent / 100
+	}
+	return s.Panel.Width * besidePercent / 100, s.Panel.Height
+}
+
+// Audience selects screens.
+type Audience struct {
+	Everywhere bool          `json:"everywhere,omitempty"`
+	Units      []plan.UnitID `json:"units,omitempty"`
+	Screens    []ScreenID    `json:"screens,omitempty"`
+	Tags       []string      `json:"tags,omitempty"` // of the screens above, only those that have all of these
+}
+
+// Includes reports whether a screen is in the audience.
+func (a Audience) Includes(s Screen) bool {
+	lacks := func(tag string) bool { return !slices.Contains(s.Settings.Tags, tag) }
+	return (a.Everywhere || slices.Contains(a.Units, s.Settings.Unit) || slices.Contains(a.Screens, s.ID)) && !slices.ContainsFunc(a.Tags, lacks)
+}
+
+// Screen returns a screen by its machine.
+func (s *State) Screen(id ScreenID) (Screen, bool) { return find(s.Screens, id) }
+
+// Reached returns the screens in an audience.
+func (s *State) Reached(a Audience) []Screen {
+	return without(s.Screens, func(v Screen) bool { return !a.Includes(v) })
+}
+
+// UnitsOf returns the units whose screens an audience reaches, or plan.AllUnits.
+func (s *State) UnitsOf(a Audience) []plan.UnitID {
+	if a.Everywhere {
+		return []plan.UnitID{plan.AllUnits}
+	}
+	units := slices.Clone(a.Units)
+	for _, id := range a.Screens {
+		screen, _ := s.Screen(id)
+		units = append(units, screen.Settings.Unit)
+	}
+	return units
+}
+
+// RemoveScreen forgets the screen of a machine that has left the office. Its plays stay.
+func (s *State) RemoveScreen(id ScreenID) { s.Screens = remove(s.Screens, id) }
+
+// ReportScreen is sent by a display when it is new or its panel has changed.
+type ReportScreen struct {
+	Machine ScreenID `json:"machine"`
+	Panel   Panel    `json:"panel"`
+	// What was chosen when it was installed. It counts only in the first report.
+	Unit   plan.UnitID `json:"unit,omitempty"`
+	Layout Layout      `json:"layout,omitempty"`
+}
+
+// Kind names the command in the log.
+func (ReportScreen) Kind() string { return "report_screen" }
+
+// From returns the only machine that may send the command.
+func (c ReportScreen) From() string { return string(c.Machine) }
+
+func (c ReportScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusal {
+	screen, known := s.Screen(c.Machine)
+	if !known {
+		screen = Screen{ID: c.Machine, Settings: Settings{Layout: c.Layout}}
+		if q.Plan.HasUnit(c.Unit) {
+			screen.Settings.Unit = c.Unit
+		}
+	}
+	screen.Panel = c.Panel
+	var k checker
+	k.id("machine", string(c.Machine))
+	k.panel(c.Panel)
+	k.settings(screen.Settings)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	s.Screens = put(s.Screens, screen)
+	return nil
+}
+
+// SetScreen changes the settings of a screen.
+type SetScreen struct {
+	Screen   ScreenID `json:"screen"`
+	Settings Settings `json:"settings"`
+}
+
+// Kind names the command in the log.
+func (SetScreen) Kind() string { return "set_screen" }
+
+func (c SetScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusal {
+	screen, known := s.Screen(c.Screen)
+	if !known {
+		return refuse(UnknownScreen)
+	}
+	var k checker
+	k.that("unit", q.Plan.HasUnit(c.Settings.Unit))
+	k.settings(c.Settings)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	screen.Settings = c.Settings
+	s.Screens = put(s.Screens, screen)
+	return nil
+}

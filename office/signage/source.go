@@ -1,0 +1,258 @@
+package signage
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// SourceID identifies a source. The editor chooses it at random.
+type SourceID string
+
+// Format is the kind of answer that a source gives.
+type Format string
+
+// The formats.
+const (
+	Feed         Format = "feed"      // RSS or Atom
+	ICalendar    Format = "icalendar" // RFC 5545
+	Spreadsheet  Format = "table"     // CSV or XLSX
+	CAP          Format = "cap"       // a CAP message, or Meteoalarm's list of them
+	IMGWWarnings Format = "imgw_warnings"
+	RSO          Format = "rso"
+	IMGWWeather  Format = "imgw_weather"
+	GIOSAir      Format = "gios_air"
+)
+
+// Formats returns all formats in display order.
+func Formats() []Format {
+	return []Format{Feed, ICalendar, Spreadsheet, IMGWWarnings, RSO, CAP, IMGWWeather, GIOSAir}
+}
+
+// formats holds what each format feeds, how often it is asked, and how long an answer is shown.
+var formats = map[Format]struct {
+	kind         Kind
+	every, lasts time.Duration
+}{
+	Feed:         {News, 30 * time.Minute, LookAhead},
+	ICalendar:    {Events, 30 * time.Minute, LookAhead},
+	Spreadsheet:  {Table, time.Hour, LookAhead},
+	CAP:          {Warnings, 5 * time.Minute, LookAhead},
+	IMGWWarnings: {Warnings, 5 * time.Minute, LookAhead},
+	RSO:          {Warnings, 5 * time.Minute, LookAhead},
+	IMGWWeather:  {Weather, 15 * time.Minute, weatherLasts},
+	GIOSAir:      {Air, 20 * time.Minute, airLasts},
+}
+
+// Feeds reports whether a source of this format can fill an item of kind k.
+func (f Format) Feeds(k Kind) bool { return formats[f].kind == k || f == Spreadsheet && k == Chart }
+
+// Every returns how often a source of this format is asked.
+func (f Format) Every() time.Duration { return formats[f].every }
+
+// Origin is what an editor sets for a source.
+type Origin struct {
+	ID      SourceID    `json:"id"`
+	Unit    plan.UnitID `json:"unit,omitempty"`
+	Name    string      `json:"name"` // credited on the screen
+	Format  Format      `json:"format"`
+	Address string      `json:"address"`
+	Area    Area        `json:"area,omitzero"`
+	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
+
+	AlertFrom Level `json:"alert_from,omitempty"` // warnings of this level and above raise an alert; Advice: none does
+}
+
+// Area selects the warnings, or the station, of one place. The zero Area takes all.
+type Area struct {
+	Code      string  `json:"code,omitempty"` // TERYT of a county or commune; for weather, a station's number or name
+	Latitude  float64 `json:"latitude,omitempty"`
+	Longitude float64 `json:"longitude,omitempty"`
+}
+
+// Source is an address outside the office, with its last good answer.
+type Source struct {
+	Origin
+	Data     Data         `json:"data,omitzero"`
+	Changed  queue.Moment `json:"changed,omitempty"`  // when Data last changed
+	Answered queue.Moment `json:"answered,omitempty"` // the last good answer
+	Failing  queue.Moment `json:"failing,omitempty"`  // the first failure since then
+	Tries    []Try        `json:"tries,omitempty"`    // the newest last
+}
+
+// Try is one attempt to ask a source.
+type Try struct {
+	At      queue.Moment `json:"at"`
+	Failure Failure      `json:"failure,omitempty"`
+}
+
+// Failure is why a source gave no data.
+type Failure string
+
+// The failures.
+const (
+	Unreachable Failure = "unreachable" // no connection, or no valid certificate
+	TooSlow     Failure = "too_slow"
+	Declined    Failure = "declined" // an HTTP error
+	TooLarge    Failure = "too_large"
+	Unreadable  Failure = "unreadable" // empty, or not in the source's format
+	Forbidden   Failure = "forbidden"  // an address that members do not ask
+)
+
+// Failures returns all failures.
+func Failures() []Failure {
+	return []Failure{Unreachable, TooSlow, Declined, TooLarge, Unreadable, Forbidden}
+}
+
+// Source returns a source.
+func (s *State) Source(id SourceID) (Source, bool) { return find(s.Sources, id) }
+
+// Due returns when the source should next be asked.
+func (s Source) Due() queue.Moment {
+	const retry = 5 * time.Minute
+	switch {
+	case len(s.Tries) == 0:
+		return 0
+	case s.Failing != 0:
+		return s.Tries[len(s.Tries)-1].At.Add(retry)
+	}
+	return s.Answered.Add(s.Format.Every())
+}
+
+// SetSource adds or changes a source.
+type SetSource struct {
+	Origin Origin `json:"origin"`
+}
+
+// Kind names the command in the log.
+func (SetSource) Kind() string { return "set_source" }
+
+func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
+	o := c.Origin
+	old, known := s.Source(o.ID)
+	var k checker
+	k.origin(o)
+	k.that("unit", known && o.Unit == old.Unit || !known && q.Plan.HasUnit(o.Unit))
+	k.that("format", !known || o.Format == old.Format)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	if !known && len(s.Sources) >= MaxSources {
+		return refuse(SignageFull, "limit", strconv.Itoa(MaxSources))
+	}
+	next := Source{Origin: o, Changed: now}
+	if o.Address == old.Address && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) {
+		next = old
+		next.Origin = o
+	}
+	s.Sources = put(s.Sources, next)
+	s.followWarnings(next, now)
+	return nil
+}
+
+// RemoveSource removes a source that no published item shows, and ends its alerts.
+type RemoveSource struct {
+	Source SourceID `json:"source"`
+}
+
+// Kind names the command in the log.
+func (RemoveSource) Kind() string { return "remove_source" }
+
+func (c RemoveSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	if _, known := s.Source(c.Source); !known {
+		return refuse(UnknownSource)
+	}
+	for _, i := range s.Items {
+		if i.Live != nil && i.Live.Content.Source == c.Source {
+			return refuse(SourceInUse, "title", i.Live.Content.Title.PL)
+		}
+	}
+	s.Sources = remove(s.Sources, c.Source)
+	s.followWarnings(Source{Origin: Origin{ID: c.Source}}, now)
+	return nil
+}
+
+// Lease names the one member that asks the sources.
+type Lease struct {
+	Machine string       `json:"machine"`
+	Until   queue.Moment `json:"until"`
+}
+
+// LeaseTime is how long a lease lasts. It covers one round of questions.
+const LeaseTime = 2 * time.Minute
+
+// LeaseSources takes or renews the lease.
+type LeaseSources struct {
+	Machine string `json:"machine"`
+}
+
+// Kind names the command in the log.
+func (LeaseSources) Kind() string { return "lease_sources" }
+
+// From returns the only machine that may send the command.
+func (c LeaseSources) From() string { return c.Machine }
+
+func (c LeaseSources) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	var k checker
+	k.id("machine", c.Machine)
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	// A lease that ends too far ahead was taken under a wrong clock.
+	if s.Lease.Machine != c.Machine && now < s.Lease.Until && s.Lease.Until <= now.Add(LeaseTime) {
+		return refuse(LeaseTaken)
+	}
+	s.Lease = Lease{c.Machine, now.Add(LeaseTime)}
+	return nil
+}
+
+// ReportSource tells the result of asking a source.
+type ReportSource struct {
+	Machine string   `json:"machine"`
+	Source  SourceID `json:"source"`
+	Address string   `json:"address"` // that was asked
+	Failure Failure  `json:"failure,omitempty"`
+	Data    *Data    `json:"data,omitempty"` // nil after a failure, or if nothing has changed
+}
+
+// Kind names the command in the log.
+func (ReportSource) Kind() string { return "report_source" }
+
+// From returns the only machine that may send the command.
+func (c ReportSource) From() string { return c.Machine }
+
+const triesKept = 12
+
+func (c ReportSource) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+	source, known := s.Source(c.Source)
+	switch {
+	case !known || source.Address != c.Address:
+		return refuse(UnknownSource)
+	case s.Lease.Machine != c.Machine:
+		return refuse(LeaseTaken)
+	}
+	var k checker
+	k.that("failure", c.Failure == "" || c.Data == nil && slices.Contains(Failures(), c.Failure))
+	if c.Data != nil {
+		k.data(*c.Data)
+	}
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	source.Tries = append(slices.Clone(source.Tries[max(0, len(source.Tries)-triesKept+1):]), Try{now, c.Failure})
+	if c.Failure != "" {
+		source.Failing = earlier(source.Failing, now)
+	} else {
+		source.Answered, source.Failing = now, 0
+	}
+	if c.Data != nil && !reflect.DeepEqual(*c.Data, source.Data) {
+		source.Data, source.Changed = *c.Data, now
+	}
+	s.Sources = put(s.Sources, source)
+	s.followWarnings(source, now)
+	return nil
+}

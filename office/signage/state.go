@@ -1,0 +1,58 @@
+package signage
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// State is everything about the office's information screens. Lists are in order of creation.
+type State struct {
+	Screens []Screen `json:"screens,omitempty"`
+	Items   []Item   `json:"items,omitempty"`
+	Sources []Source `json:"sources,omitempty"`
+	Lease   Lease    `json:"lease,omitzero"`
+	Alerts  []Alert  `json:"alerts,omitempty"`
+	Plays   []Record `json:"plays,omitempty"`
+
+	due queue.Moment // when something is next removed, or zero
+}
+
+// Empty reports whether there is nothing to store.
+func (s *State) Empty() bool {
+	return len(s.Screens)+len(s.Items)+len(s.Sources)+len(s.Alerts)+len(s.Plays) == 0 && s.Lease == Lease{}
+}
+
+// keyed is an element of one of the state's lists.
+type keyed[K comparable] interface{ key() K }
+
+func (s Screen) key() ScreenID { return s.ID }
+func (i Item) key() ItemID     { return i.ID }
+func (s Source) key() SourceID { return s.ID }
+func (a Alert) key() AlertID   { return a.ID }
+
+func index[T keyed[K], K comparable](list []T, id K) int {
+	return slices.IndexFunc(list, func(v T) bool { return v.key() == id })
+}
+
+func find[T keyed[K], K comparable](list []T, id K) (v T, known bool) {
+	if i := index(list, id); i >= 0 {
+		return list[i], true
+	}
+	return v, false
+}
+
+// put returns a copy of list in which v replaces the element with its key, or is the last.
+func put[T keyed[K], K comparable](list []T, v T) []T {
+	i := index(list, v.key())
+	if i < 0 {
+		return append(slices.Clip(list), v)
+	}
+	list = slices.Clone(list)
+	list[i] = v
+	return list
+}
+
+func remove[T keyed[K], K comparable](list []T, id K) []T {
+	return without(list, func(v T) bool { return v.key() == id })
+}

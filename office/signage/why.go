@@ -1,0 +1,156 @@
+package signage
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// Verdict says whether an item takes its turn on a screen, or the first reason why it does not.
+type Verdict string
+
+// The verdicts.
+const (
+	Shown        Verdict = "shown"
+	NotPublished Verdict = "not_published"
+	OtherScreens Verdict = "other_screens"
+	ConsentEnded Verdict = "consent_ended"
+	NotYet       Verdict = "not_yet"
+	Expired      Verdict = "expired"
+	Excluded     Verdict = "excluded" // this date is left out
+	OtherDay     Verdict = "other_day"
+	DayOff       Verdict = "day_off"
+	OtherHours   Verdict = "other_hours"
+	NoData       Verdict = "no_data" // its events are over, or its source has nothing fresh
+	FileMissing  Verdict = "file_missing"
+	Outranked    Verdict = "outranked" // an item of a higher rank is on
+	Covered      Verdict = "covered"   // the screen is dark, or shows an emergency or only the queue
+)
+
+// Verdicts returns all verdicts.
+func Verdicts() []Verdict {
+	return []Verdict{
+		Shown, NotPublished, OtherScreens, ConsentEnded, NotYet, Expired, Excluded, OtherDay, DayOff, OtherHours, NoData, FileMissing, Outranked, Covered,
+	}
+}
+
+// candidate is an item that has been tested for a screen and a moment.
+type candidate struct {
+	item    Item
+	verdict Verdict
+	window  window // in which the verdict and the data hold
+	data    Data
+	credit  Credit
+}
+
+// judge tests the conditions of an item, but not its rank.
+func (s *State) judge(item Item, q Query) candidate {
+	c := candidate{item: item, window: windowAt(q.At)}
+	c.verdict = s.test(&c, q)
+	return c
+}
+
+func (s *State) test(c *candidate, q Query) Verdict {
+	p, w := c.item.Live, &c.window
+	hung := c.item.Before != nil && c.item.Before.Live != nil && c.item.Before.Live.Audience.Includes(q.Screen)
+	hangs := p != nil && p.Audience.Includes(q.Screen)
+	if hung || hangs {
+		w.passed(c.item.Switched)
+	}
+	switch {
+	case p == nil:
+		return NotPublished
+	case !hangs:
+		return OtherScreens
+	case w.passed(p.Consent.Until):
+		return ConsentEnded
+	case p.Content.Kind == Countdown && w.passed(p.Content.At):
+		return Expired
+	}
+	if v := p.Schedule.verdict(q.Zone, w); v != Shown {
+		return v
+	}
+	switch {
+	case !s.fill(c):
+		return NoData
+	case q.Has != nil && slices.ContainsFunc(p.Content.Files(), func(f File) bool { return !q.Has(f) }):
+		return FileMissing
+	}
+	return Shown
+}
+
+// fill finds the data of an item: its source's while that is fresh, or else what was typed. It
+// reports whether there is anything to show.
+func (s *State) fill(c *candidate) (some bool) {
+	content, w := c.item.Live.Content, &c.window
+	source, fed := s.Source(content.Source)
+	if fed {
+		w.passed(source.Changed)
+		if source.Answered != 0 && !w.passed(source.Answered.Add(formats[source.Format].lasts)) {
+			c.data, some = source.Data.current(content.Kind, true, w)
+		}
+	}
+	if !some {
+		if c.data, some = content.Data.current(content.Kind, false, w); some || !fed || content.Kind != Warnings {
+			return some
+		}
+	}
+	// With no warnings to show, "there are none" and "we could not ask" are both worth saying.
+	c.credit = source.credit(w)
+	return true
+}
+
+// Explanation says why a screen shows what it does.
+type Explanation struct {
+	Reason Reason
+	Items  []ItemVerdict // of all items, in the state's order
+}
+
+// ItemVerdict is the verdict on one item.
+type ItemVerdict struct {
+	Item    ItemID
+	Verdict Verdict
+}
+
+// Why explains the answer of What.
+func (s *State) Why(q Query) Explanation {
+	r := s.rotation(q)
+	e := Explanation{Reason: r.reason}
+	if q.Calling && r.reason != Emergency {
+		e.Reason = Call
+	}
+	for _, c := range r.judged {
+		if c.verdict == Shown && len(r.on) == 0 {
+			c.verdict = Covered
+		}
+		e.Items = append(e.Items, ItemVerdict{c.item.ID, c.verdict})
+	}
+	return e
+}
+
+// Period is a time in which the same items take turns on a screen.
+type Period struct {
+	From, Until queue.Moment
+	Reason      Reason
+	Items       []ItemID
+}
+
+// Timeline returns what hangs on a screen from q.At until a later moment, without gaps.
+func (s *State) Timeline(q Query, until queue.Moment) []Period {
+	relevant := State{Items: s.coming(q.Screen, q.At), Sources: s.Sources, Alerts: s.Alerts}
+	var periods []Period
+	for q.At < until {
+		r := relevant.rotation(q)
+		p := Period{From: q.At, Until: min(r.until, until), Reason: r.reason}
+		for _, c := range r.on {
+			p.Items = append(p.Items, c.item.ID)
+		}
+		if last := len(periods) - 1; last >= 0 && periods[last].Reason == p.Reason && slices.Equal(periods[last].Items, p.Items) {
+			periods[last].Until = p.Until
+		} else {
+			periods = append(periods, p)
+		}
+		q.At = p.Until
+	}
+	return periods
+}

@@ -1,0 +1,56 @@
+package trace
+
+import (
+	"encoding/json"
+
+	"okienko/office/signage"
+)
+
+// ofItem returns the rule of a command that changes an item.
+func ofItem[C interface {
+	kinded
+	Target() signage.ItemID
+}]() Rule {
+	return of(func(o Office, c C) []Fact { return itemFacts(o, c.Target()) })
+}
+
+// itemFacts returns an item's phase, revision and title.
+func itemFacts(o Office, id signage.ItemID) []Fact {
+	f := Fact{About: "item/" + short([]byte(id))}
+	if item, known := o.Signage.Item(id); known {
+		f.Value = words(string(item.Phase), number(item.Revision), item.Post().Label())
+	}
+	return []Fact{f}
+}
+
+func screenFacts(o Office, id signage.ScreenID) []Fact {
+	screen, _ := o.Signage.Screen(id)
+	s, path := screen.Settings, "screen/"+string(id)
+	return []Fact{
+		{path + "/unit", string(s.Unit)}, {path + "/layout", string(s.Layout)}, {path + "/brightness", number(s.Brightness)},
+		{path + "/volume", number(s.Volume)}, {path + "/other", digest([]any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still})},
+	}
+}
+
+// sourceFacts leaves out the address, which may hold the secret of a private calendar.
+func sourceFacts(o Office, id signage.SourceID) []Fact {
+	f := Fact{About: "source/" + short([]byte(id))}
+	if source, known := o.Signage.Source(id); known {
+		f.Value = words(digest(source.Origin), source.Name)
+	}
+	return []Fact{f}
+}
+
+func alertFacts(o Office, id signage.AlertID) []Fact {
+	f := Fact{About: "alert/" + short([]byte(id))}
+	if a, known := o.Signage.Alert(id); known && a.Ended == 0 {
+		f.Value = words(map[bool]string{false: "alert", true: "drill"}[a.Drill], moment(a.Until), a.Title.PL)
+	}
+	return []Fact{f}
+}
+
+// digest returns a short hash of a value, which shows that it changed.
+func digest(v any) string {
+	text, _ := json.Marshal(v) // plain data: it cannot fail
+	return short(text)
+}
