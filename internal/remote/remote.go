@@ -7,6 +7,7 @@ import (
 
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // The programs that report besides the windows, which use the names of their roles.
@@ -48,6 +49,12 @@ type Status struct {
 	InSetUp  bool          `json:"in_set_up,omitempty"` // a kiosk or display shows its questions
 	Crashes  int           `json:"crashes,omitempty"`   // of the watchdog's window, in ten minutes
 	GaveUp   bool          `json:"gave_up,omitempty"`   // the watchdog shows "out of order"
+
+	// Of a display.
+	Showing      string         `json:"showing,omitempty"` // the label of the item on the screen
+	Reason       signage.Reason `json:"reason,omitempty"`
+	FilesMissing int            `json:"files_missing,omitempty"` // of those that it needs in the next days
+	Broken       string         `json:"broken,omitempty"`        // the label of an item that cannot be shown
 
 	// Set by the member that received the report.
 	Machine machines.ID   `json:"machine,omitempty"`
