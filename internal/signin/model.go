@@ -10,6 +10,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Step is what the person is asked for.
@@ -29,6 +30,7 @@ type Model struct {
 	zone            *time.Location
 	plan            *plan.Plan // nil until the office is known
 	staff           people.State
+	screens         signage.State
 	now             queue.Moment
 	current         bool // the office is reachable
 
@@ -68,10 +70,10 @@ func (m Model) Named(client string) Model {
 	return m
 }
 
-// Know returns m with a copy of the office's plan and staff state.
+// Know returns m with a copy of what rights depend on: the plan, the staff and the screens.
 func (m Model) Know(s *office.State, now queue.Moment) Model {
 	p := s.Queue.Plan // replaced as a whole, and never changed
-	m.plan, m.now = &p, now
+	m.plan, m.screens, m.now = &p, s.Signage, now
 	m.staff = people.State{
 		Pepper: s.People.Pepper, DayKey: s.People.DayKey,
 		PINs: slices.Clone(s.People.PINs), SignedIn: slices.Clone(s.People.SignedIn),
@@ -172,6 +174,11 @@ func (m Model) MayAny(rights ...plan.Right) bool {
 	return slices.ContainsFunc(rights, func(r plan.Right) bool { return m.plan.May(m.Present(), r, "") })
 }
 
+// Rights returns the rights that the person in this window has anywhere.
+func (m Model) Rights() []plan.Right {
+	return slices.DeleteFunc(plan.Rights(), func(r plan.Right) bool { return !m.MayAny(r) })
+}
+
 // Shown returns the typed digits, for a masked field.
 func (m Model) Shown() string { return m.digits }
 
@@ -184,7 +191,7 @@ func (m Model) Forbids(q *queue.State, c office.Command) *queue.Refusal {
 	case q == nil:
 		q = &queue.State{Plan: *m.plan}
 	}
-	s := office.State{Queue: *q, People: m.staff}
+	s := office.State{Queue: *q, People: m.staff, Signage: m.screens}
 	return s.Forbids(m.machine, m.client, c, m.now)
 }
 

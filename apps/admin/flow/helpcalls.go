@@ -25,7 +25,7 @@ func (m Model) hearHelp(s *queue.State, now queue.Moment) (Model, []Intent) {
 
 func (m Model) ringHelp(now queue.Moment) (Model, []Intent) {
 	rang, due := m.help.rang.Due(m.help.open, now)
-	if !due {
+	if !due || !m.runsOffice() {
 		return m, nil
 	}
 	ring := rang.After(m.help.rang)

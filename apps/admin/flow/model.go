@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
@@ -70,6 +71,7 @@ type Model struct {
 	closes      bool // close once the draft is saved
 	setup       setup.Model
 	watch       now.Model
+	content     content.Model
 	staff       staff.Model
 	audit       audit.Model
 	auth        authState

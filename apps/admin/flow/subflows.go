@@ -53,6 +53,11 @@ func (m Model) watchPage() (page.Page, bool) {
 	return p, first
 }
 
+// updateContent passes a message to the editor of the screens' content.
+func (m Model) updateContent(Msg) (Model, []Intent) { return m, nil }
+
+func (m Model) contentPage() (page.Page, bool) { return m.content.Page(), true }
+
 // updateStaff passes a message to the staff pages.
 func (m Model) updateStaff(msg Msg) (Model, []Intent) {
 	var intents []Intent

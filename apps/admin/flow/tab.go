@@ -16,6 +16,7 @@ type tab string
 const (
 	nowTab      tab = "tab_now"
 	figuresTab  tab = "tab_figures"
+	contentTab  tab = "tab_content"
 	officeTab   tab = "tab_office"
 	machinesTab tab = "tab_machines"
 	staffTab    tab = "tab_staff"
@@ -27,6 +28,7 @@ const (
 type section struct {
 	tab
 	label, glyph, key string
+	offered           func(Model) bool // to the person at the window
 
 	// Both are nil for the tabs whose pages are in this package.
 	update func(Model, Msg) (Model, []Intent) // gets every event, and user input while shown
@@ -36,13 +38,27 @@ type section struct {
 // sections returns the tabs in display order.
 func sections() []section {
 	return []section{
-		{nowTab, "admin.tab_now", "clock", "F3", Model.updateWatch, Model.watchPage},
-		{figuresTab, "figures.title", "document", "F4", nil, nil},
-		{officeTab, "admin.tab_office", "building", "F5", Model.updateSetup, Model.setupPage},
-		{machinesTab, "admin.tab_machines", "screen", "F6", nil, nil},
-		{staffTab, "admin.tab_staff", "key", "F10", Model.updateStaff, Model.staffPage},
-		{traceTab, "admin.tab_trace", "document", "F12", Model.updateTrace, Model.tracePage},
+		{nowTab, "admin.tab_now", "clock", "F3", Model.runsOffice, Model.updateWatch, Model.watchPage},
+		{figuresTab, "figures.title", "document", "F4", Model.runsOffice, nil, nil},
+		{contentTab, "editor.title", "message", "F1", Model.editsContent, Model.updateContent, Model.contentPage},
+		{officeTab, "admin.tab_office", "building", "F5", Model.runsOffice, Model.updateSetup, Model.setupPage},
+		{machinesTab, "admin.tab_machines", "screen", "F6", Model.runsOffice, nil, nil},
+		{staffTab, "admin.tab_staff", "key", "F10", Model.runsOffice, Model.updateStaff, Model.staffPage},
+		{traceTab, "admin.tab_trace", "document", "F12", Model.runsOffice, Model.updateTrace, Model.tracePage},
 	}
+}
+
+// offeredSections returns the tabs that the person at the window can use.
+func (m Model) offeredSections() []section {
+	return slices.DeleteFunc(sections(), func(s section) bool { return !s.offered(m) })
+}
+
+// leaveUnofferedTab turns to the person's first tab if the current one is not theirs.
+func (m Model) leaveUnofferedTab() Model {
+	if !m.needsSignIn() && !m.section().offered(m) {
+		m.tab = m.offeredSections()[0].tab
+	}
+	return m
 }
 
 // section returns the current tab.
@@ -63,9 +79,13 @@ func (m Model) updateTabs(msg Msg) (_ Model, all []Intent) {
 	return m, all
 }
 
-// tabItems returns the tab buttons.
+// tabItems returns the tab buttons, or none if there is nothing to choose from.
 func (m Model) tabItems() (items []screen.Item) {
-	for _, t := range sections() {
+	offered := m.offeredSections()
+	if len(offered) == 1 {
+		return nil
+	}
+	for _, t := range offered {
 		items = append(items, screen.Item{
 			ID: string(t.tab), Role: screen.Tab, Label: phrase.T(t.label), Glyph: t.glyph, Value: t.key, On: t.tab == m.tab,
 		})
@@ -76,7 +96,7 @@ func (m Model) tabItems() (items []screen.Item) {
 // turnTab switches tabs if id is a tab button, and reports whether it is. Only top-level pages
 // have these buttons, so a tab opens on its top-level page.
 func (m Model) turnTab(id string) (Model, []Intent, bool) {
-	for _, t := range sections() {
+	for _, t := range m.offeredSections() {
 		if string(t.tab) != id {
 			continue
 		}
@@ -100,7 +120,9 @@ func (m Model) Page() page.Page {
 		p.Clock = m.clock(m.now)
 	}
 	p.Header = append(p.Header, m.selfButton()...)
-	p.Top = append(m.helpNotes(), p.Top...)
+	if m.runsOffice() {
+		p.Top = append(m.helpNotes(), p.Top...)
+	}
 	return m.look.On(p)
 }
 
@@ -134,7 +156,7 @@ func (m Model) shown() (p page.Page, first bool) {
 	}
 	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)
-	if first {
+	if first && m.runsOffice() {
 		p.Top = append(m.screenAlarm(), p.Top...)
 	}
 	return p, first

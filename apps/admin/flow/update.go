@@ -9,7 +9,7 @@ import (
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, intents := take(m, msg)
-	m = m.ownDraft().forgetPrivate()
+	m = m.ownDraft().leaveUnofferedTab().forgetPrivate()
 	m.watch = m.watch.Shown(m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf)
 	return m, intents
 }

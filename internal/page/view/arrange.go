@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/page"
+	"okienko/internal/screen"
 	"okienko/widgets"
 )
 
@@ -231,13 +232,12 @@ func (v *View) arrangeTabs(x, y, width, space float32) float32 {
 	if len(v.tabs) == 0 {
 		return y
 	}
-	small := v.tabsWide() > width
+	form := fullTabs
+	for form < bareTabs && v.tabsWide(form) > width {
+		form++
+	}
 	for i, b := range v.tabs {
-		view := v.buttonView(v.page.Tabs[i], tabText)
-		if small {
-			view.Size, view.Icon = smallTab, widgets.NoIcon
-		}
-		b.Set(view)
+		b.Set(v.tabView(v.page.Tabs[i], form))
 		wide := b.MinSize().Width
 		place(b, x, y, wide, tabHeight)
 		x += wide + gap
@@ -247,10 +247,30 @@ func (v *View) arrangeTabs(x, y, width, space float32) float32 {
 
 const tabHeight = 46
 
-// tabsWide returns the width of the tabs at full size, with their icons.
-func (v *View) tabsWide() (all float32) {
+// tabForm is how much the tabs give up in order to fit.
+type tabForm int
+
+const (
+	fullTabs  tabForm = iota
+	smallTabs         // without icons
+	bareTabs          // nor key caps; the keys still work
+)
+
+func (v *View) tabView(it screen.Item, form tabForm) widgets.ButtonView {
+	view := v.buttonView(it, tabText)
+	if form >= smallTabs {
+		view.Size, view.Icon = smallTab, widgets.NoIcon
+	}
+	if form == bareTabs {
+		view.Shortcut = ""
+	}
+	return view
+}
+
+// tabsWide returns the width of the tabs in a form.
+func (v *View) tabsWide(form tabForm) (all float32) {
 	for _, it := range v.page.Tabs {
-		all += v.buttonView(it, tabText).MinSize().Width + gap
+		all += v.tabView(it, form).MinSize().Width + gap
 	}
 	return all - gap
 }
