@@ -63,6 +63,7 @@ type Client struct {
 	contact   contact
 	refresh   atomic.Bool // set by Refresh
 	logged    logged
+	routes    routes
 
 	// Owned by the follow goroutine.
 	state       *office.State
@@ -86,6 +87,7 @@ func Open(cfg ClientConfig) *Client {
 	c := &Client{cfg: cfg, name: newName(), cancel: cancel, closed: ctx.Done(), state: office.New(), callable: cfg.Members, book: NewAddressBook()}
 	c.questions.waiting = make(map[uint64]chan Reply)
 	c.requests.waiting, c.requests.ended = make(map[uint64]*request), make(chan struct{})
+	c.routes.learn(cfg.Members, nil)
 	c.contact.tell, c.contact.clock = cfg.Contact, cfg.Clock
 	for _, run := range []func(context.Context){c.follow, c.contact.watch, c.listenForBeacons} {
 		c.done.Go(func() { run(ctx) })

@@ -26,6 +26,8 @@ const (
 	ProtocolWindow = "okienko/window/1" // clients, and members that forward commands
 	ProtocolRaft   = "okienko/raft/1"   // members among themselves
 	ProtocolBlob   = "okienko/blob/1"   // members that fetch sealed days from each other
+	ProtocolFiles  = "okienko/files/1"  // machines that fetch pictures and films
+	ProtocolUpload = "okienko/upload/1" // a manager's window that hands in a picture or film
 )
 
 // Identity holds a machine's certificate and key and the office roots that it trusts. Both may be
@@ -178,6 +180,11 @@ func (i *Identity) Signed(c *x509.Certificate) bool {
 // Accepting returns the TLS configuration for a member's port. Both sides must present a
 // certificate of the office.
 func (i *Identity) Accepting() *tls.Config {
+	return i.AcceptingOnly(ProtocolWindow, ProtocolRaft, ProtocolBlob, ProtocolFiles, ProtocolUpload)
+}
+
+// AcceptingOnly is like Accepting, for a port with other protocols.
+func (i *Identity) AcceptingOnly(protocols ...string) *tls.Config {
 	return &tls.Config{
 		GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) {
 			p := i.proof.Load()
@@ -186,7 +193,7 @@ func (i *Identity) Accepting() *tls.Config {
 				Certificates:     []tls.Certificate{i.shown()},
 				ClientAuth:       tls.RequireAnyClientCert, // checked by verify
 				ClientCAs:        p.pool(),
-				NextProtos:       []string{ProtocolWindow, ProtocolRaft, ProtocolBlob},
+				NextProtos:       protocols,
 				VerifyConnection: func(c tls.ConnectionState) error { return i.verify(c, "", x509.ExtKeyUsageClientAuth) },
 				// A resumed session would not present its certificate again.
 				SessionTicketsDisabled: true,

@@ -40,6 +40,12 @@ func callable(seeds []Member, s *machines.State) []Member {
 	return append(list, public...)
 }
 
+// learnMembers follows a change of the register.
+func (c *Client) learnMembers() {
+	c.callable = callable(c.cfg.Members, &c.state.Machines)
+	c.routes.learn(c.callable, c.state.Machines.Machines)
+}
+
 // machinesOf returns the distinct IDs in a list, which has one item per address.
 func machinesOf(list []Member) []string {
 	var ids []string
@@ -67,6 +73,7 @@ func (c *Client) dial(ctx context.Context, member string) (*Connection, error) {
 		return nil, err
 	}
 	c.book.Answered(member, at)
+	c.routes.follow(Member{ID: member, Address: at})
 	return Attend(conn), nil
 }
 

@@ -30,7 +30,7 @@ func (c *Client) load(index uint64, encoded io.Reader) error {
 	c.publish() // flush the changes before the jump
 	c.state, c.life, c.index = state, life, index
 	c.logged.note(state)
-	c.callable = callable(c.cfg.Members, &state.Machines)
+	c.learnMembers()
 	if _, stopped := state.Stopped(); stopped {
 		c.contact.trouble(feed.UpdateNeeded)
 	}
@@ -57,7 +57,7 @@ func (c *Client) advance(f Frame) error {
 	c.index = f.Number
 	c.logged.note(c.state)
 	if registered {
-		c.callable = callable(c.cfg.Members, &c.state.Machines)
+		c.learnMembers()
 	}
 	if _, stopped := c.state.Stopped(); stopped {
 		c.contact.trouble(feed.UpdateNeeded)

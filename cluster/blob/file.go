@@ -32,6 +32,12 @@ func pack(chunk []byte) []byte {
 	return b.Bytes()
 }
 
+// packChunk compresses one chunk of a whole file.
+func packChunk(m manifest.Manifest, chunk int, file []byte) []byte {
+	from := chunk * manifest.ChunkSize
+	return pack(file[from : from+m.Length(chunk)])
+}
+
 // unpack decompresses a chunk and verifies it against the manifest.
 func unpack(m manifest.Manifest, chunk int, packed []byte) ([]byte, error) {
 	r := flate.NewReader(bytes.NewReader(packed))

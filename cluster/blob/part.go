@@ -11,6 +11,9 @@ import (
 	"okienko/office/manifest"
 )
 
+// syncEvery is the number of chunks between flushes. One flush of a whole film would hold up the log.
+const syncEvery = 16
+
 // part is a partially fetched file.
 type part struct {
 	store    *Store
@@ -65,7 +68,10 @@ func (p *part) begin(b []byte) error {
 	if err != nil || m.Address() != p.address {
 		return fmt.Errorf("the manifest: %w", ErrDamaged)
 	}
-	if err := p.store.room(m.Size); err != nil {
+	if largest := p.store.Largest; largest > 0 && m.Size > largest {
+		return fmt.Errorf("it has %d bytes, and at most %d are allowed", m.Size, largest)
+	}
+	if err := p.store.Room(m.Size); err != nil {
 		return err
 	}
 	if err := writeBlock(p.file, b); err != nil {
@@ -80,13 +86,15 @@ func (p *part) add(packed []byte) error {
 	if _, err := unpack(p.manifest, p.next, packed); err != nil {
 		return err
 	}
-	if err := p.store.room(uint64(len(packed))); err != nil {
+	if err := p.store.Room(uint64(len(packed))); err != nil {
 		return err
 	}
 	if err := writeBlock(p.file, packed); err != nil {
 		return err
 	}
-	p.next++
+	if p.next++; p.next%syncEvery == 0 {
+		return p.file.Sync()
+	}
 	return nil
 }
 

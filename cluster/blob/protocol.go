@@ -27,11 +27,16 @@ const answerFor = 10 * time.Second
 var ErrMissing = errors.New("the other machine does not have the blob")
 
 // Serve answers requests until the peer closes the connection. It sends at most pace bytes per
-// second; zero means unlimited.
+// second; zero means unlimited. Of a partial file it gives what there is. A file that it finds
+// damaged is removed, so that it can be fetched again.
 func (s *Store) Serve(ctx context.Context, conn net.Conn, pace int) error {
-	defer context.AfterFunc(ctx, func() { conn.Close() })()
-	var open opened
+	open := opened{store: s}
 	defer open.close()
+	return serve(ctx, conn, pace, open.answer)
+}
+
+func serve(ctx context.Context, conn net.Conn, pace int, answer func(address manifest.Sum, want uint32) []byte) error {
+	defer context.AfterFunc(ctx, func() { conn.Close() })()
 	for {
 		var request [requestSize]byte
 		_ = conn.SetReadDeadline(time.Now().Add(answerFor))
@@ -41,7 +46,7 @@ func (s *Store) Serve(ctx context.Context, conn net.Conn, pace int) error {
 			}
 			return err
 		}
-		b := open.answer(s, manifest.Sum(request[:len(manifest.Sum{})]), binary.BigEndian.Uint32(request[len(manifest.Sum{}):]))
+		b := answer(manifest.Sum(request[:len(manifest.Sum{})]), binary.BigEndian.Uint32(request[len(manifest.Sum{}):]))
 		_ = conn.SetWriteDeadline(time.Now().Add(answerFor))
 		if err := writeBlock(conn, b); err != nil {
 			return err
@@ -69,52 +74,58 @@ func rest(ctx context.Context, bytes, pace int) error {
 
 // opened caches the last requested file, since chunks are requested in sequence.
 type opened struct {
-	address manifest.Sum
-	file    *os.File // nil while there is none
-	chunks  int
-	next    int
+	store    *Store
+	address  manifest.Sum
+	file     *os.File // nil while there is none
+	manifest manifest.Manifest
+	next     int
 }
 
-// answer returns the requested block, or nil. Chunks are verified by the receiver.
-func (o *opened) answer(s *Store, address manifest.Sum, want uint32) []byte {
-	if o.file == nil || o.address != address || want == wantManifest || int(want) < o.next {
-		if b := o.open(s, address); want == wantManifest {
-			return b
-		}
-	}
-	if o.file == nil || int64(want) >= int64(o.chunks) {
-		return nil
-	}
-	for {
-		b, err := readBlock(o.file, maxPacked)
-		if err != nil {
-			o.close()
-			return nil
-		}
-		if o.next++; o.next > int(want) {
-			return b
-		}
-	}
-}
-
-// open opens a file at its start and returns its manifest.
-func (o *opened) open(s *Store, address manifest.Sum) []byte {
-	o.close()
-	f, err := os.Open(s.path(address))
+// answer returns the requested block, or nil.
+func (o *opened) answer(address manifest.Sum, want uint32) []byte {
+	b, err := o.read(address, want)
 	if err != nil {
+		o.close()
+		_ = o.store.Check(address) // removes it if the whole file is there and damaged
 		return nil
+	}
+	return b
+}
+
+func (o *opened) read(address manifest.Sum, want uint32) (b []byte, err error) {
+	if o.file == nil || o.address != address || want == wantManifest || int(want) < o.next {
+		if err := o.open(address); err != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case want == wantManifest:
+		return o.manifest.Bytes(), nil
+	case int64(want) >= int64(len(o.manifest.Chunks)):
+		return nil, nil
+	}
+	for ; o.next <= int(want); o.next++ {
+		if b, err = readBlock(o.file, maxPacked); err != nil {
+			return nil, err
+		}
+	}
+	_, err = unpack(o.manifest, int(want), b)
+	return b, err
+}
+
+// open opens a file and reads its manifest.
+func (o *opened) open(address manifest.Sum) error {
+	o.close()
+	f, err := os.Open(o.store.path(address))
+	if errors.Is(err, os.ErrNotExist) {
+		f, err = os.Open(o.store.part(address))
+	}
+	if err != nil {
+		return err
 	}
 	o.file, o.address, o.next = f, address, 0
-	b, err := readBlock(f, maxManifest)
-	if err == nil {
-		var m manifest.Manifest
-		if m, err = manifest.Read(b); err == nil {
-			o.chunks = len(m.Chunks)
-			return b
-		}
-	}
-	o.close()
-	return nil
+	o.manifest, err = readManifest(f, address)
+	return err
 }
 
 func (o *opened) close() {
@@ -127,6 +138,12 @@ func (o *opened) close() {
 // Fetch downloads a file from the peer at no more than pace bytes per second. If it is
 // interrupted, the data received so far is kept.
 func (s *Store) Fetch(ctx context.Context, conn net.Conn, address manifest.Sum, pace int) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	if !s.begin(address, stop) {
+		return fmt.Errorf("fetch the blob %s: %w", address, ErrBusy)
+	}
+	defer s.end(address)
 	if s.Has(address) {
 		return nil
 	}
@@ -143,6 +160,23 @@ func (s *Store) Fetch(ctx context.Context, conn net.Conn, address manifest.Sum, 
 		return fmt.Errorf("fetch the blob %s: %w", address, err)
 	}
 	return nil
+}
+
+// begin records a fetch, unless the file is being fetched already.
+func (s *Store) begin(address manifest.Sum, stop context.CancelFunc) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	_, busy := s.fetching[address]
+	if !busy {
+		s.fetching[address] = stop
+	}
+	return !busy
+}
+
+func (s *Store) end(address manifest.Sum) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	delete(s.fetching, address)
 }
 
 func (p *part) fetch(ctx context.Context, conn net.Conn, pace int) error {

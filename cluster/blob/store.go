@@ -2,6 +2,8 @@ package blob
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -10,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"okienko/internal/durable"
 	"okienko/office/manifest"
@@ -21,11 +24,21 @@ const leastFree = 300 << 20
 // ErrNoSpace means that a fetch would fill the disk.
 var ErrNoSpace = errors.New("too little space is left on the disk")
 
-// Store is a folder of files. Several goroutines may use it, but only one may
-// fetch the same file at a time.
+// ErrBusy means that the file is already being fetched.
+var ErrBusy = errors.New("the blob is already on its way")
+
+// Store is a folder of files. Several goroutines may use it.
 type Store struct {
+	// Spare is the disk space that a fetch leaves free. Change it only before the first use.
+	Spare uint64
+	// Largest is the size of the largest file that is fetched, or zero for any. The same applies.
+	Largest uint64
+
 	dir  string
 	free func(dir string) (uint64, error) // nil skips the check
+
+	mu       sync.Mutex // guards fetching
+	fetching map[manifest.Sum]context.CancelFunc
 }
 
 // Open opens the store in dir, creating the folder if needed.
@@ -33,7 +46,7 @@ func Open(dir string, free func(dir string) (uint64, error)) (*Store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("open the folder of blobs: %w", err)
 	}
-	return &Store{dir, free}, nil
+	return &Store{Spare: leastFree, dir: dir, free: free, fetching: make(map[manifest.Sum]context.CancelFunc)}, nil
 }
 
 // Put stores a file, unless it is already present, and returns its address.
@@ -48,8 +61,7 @@ func (s *Store) Put(file []byte) (manifest.Sum, error) {
 			return err
 		}
 		for i := range m.Chunks {
-			from := i * manifest.ChunkSize
-			if err := writeBlock(w, pack(file[from:from+m.Length(i)])); err != nil {
+			if err := writeBlock(w, packChunk(m, i, file)); err != nil {
 				return err
 			}
 		}
@@ -98,7 +110,29 @@ func (s *Store) read(address manifest.Sum, to io.Writer) error {
 }
 
 // List returns the sorted addresses of all complete files.
-func (s *Store) List() ([]manifest.Sum, error) {
+func (s *Store) List() ([]manifest.Sum, error) { return s.list(suffix) }
+
+// Unwanted returns the addresses of the complete and partial files that are not among wanted.
+func (s *Store) Unwanted(wanted []manifest.Sum) ([]manifest.Sum, error) {
+	whole, err := s.list(suffix)
+	begun, also := s.list(partSuffix)
+	keep := make(map[manifest.Sum]bool, len(wanted))
+	for _, a := range wanted {
+		keep[a] = true
+	}
+	return slices.DeleteFunc(append(whole, begun...), func(a manifest.Sum) bool { return keep[a] }), cmp.Or(err, also)
+}
+
+// Held returns how many bytes of a partial file are on the disk.
+func (s *Store) Held(address manifest.Sum) int64 {
+	info, err := os.Stat(s.part(address))
+	if err != nil {
+		return 0
+	}
+	return info.Size()
+}
+
+func (s *Store) list(suffix string) ([]manifest.Sum, error) {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil {
 		return nil, fmt.Errorf("list the blobs: %w", err)
@@ -114,7 +148,7 @@ func (s *Store) List() ([]manifest.Sum, error) {
 	return list, nil
 }
 
-const suffix = ".blob"
+const suffix, partSuffix = ".blob", ".part"
 
 func (s *Store) path(address manifest.Sum) string {
 	return filepath.Join(s.dir, address.String()+suffix)
@@ -122,23 +156,28 @@ func (s *Store) path(address manifest.Sum) string {
 
 // part returns the path of a file while it is being fetched.
 func (s *Store) part(address manifest.Sum) string {
-	return filepath.Join(s.dir, address.String()+".part")
+	return filepath.Join(s.dir, address.String()+partSuffix)
 }
 
-// room returns ErrNoSpace if writing size bytes would leave too little disk space.
-func (s *Store) room(size uint64) error {
+// Room returns ErrNoSpace if writing size bytes would leave too little disk space.
+func (s *Store) Room(size uint64) error {
 	if s.free == nil {
 		return nil
 	}
 	free, err := s.free(s.dir)
-	if err == nil && free < size+leastFree {
+	if err == nil && free < size+s.Spare {
 		return fmt.Errorf("%w: %d MB, and the file has %d MB", ErrNoSpace, free>>20, size>>20)
 	}
 	return nil
 }
 
-// Drop removes a file, complete or partial.
+// Drop removes a file, complete or partial, and stops its fetch.
 func (s *Store) Drop(address manifest.Sum) error {
+	s.mu.Lock()
+	if stop, busy := s.fetching[address]; busy {
+		stop()
+	}
+	s.mu.Unlock()
 	for _, path := range []string{s.path(address), s.part(address)} {
 		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("drop the blob %s: %w", address, err)

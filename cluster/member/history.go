@@ -120,7 +120,7 @@ func (m *Member) fetchDay(ctx context.Context, a manifest.Sum) bool {
 		if id == m.cfg.ID || ctx.Err() != nil {
 			continue
 		}
-		err := m.fetchFrom(ctx, id, a)
+		err := m.fetchDayFrom(ctx, id, a)
 		if err == nil {
 			m.cfg.Log.Info("a sealed day was fetched", "from", id, "blob", a.String())
 			return true
@@ -130,7 +130,7 @@ func (m *Member) fetchDay(ctx context.Context, a manifest.Sum) bool {
 	return false
 }
 
-func (m *Member) fetchFrom(ctx context.Context, id string, a manifest.Sum) error {
+func (m *Member) fetchDayFrom(ctx context.Context, id string, a manifest.Sum) error {
 	ctx, cancel := context.WithTimeout(ctx, fetchFor)
 	defer cancel()
 	conn, err := m.directory.dial(ctx, id, cluster.ProtocolBlob)

@@ -45,6 +45,7 @@ type Member struct {
 	control   *control
 	pulse     diskLatency
 	blobs     *blob.Store
+	files     *fileStore
 	summaries *summary.Store
 	vault     *vault.Vault
 	contacts  contactUses
@@ -54,6 +55,7 @@ type Member struct {
 	scarce    atomic.Bool  // disk space is low
 	backups   backups
 	programs  programs
+	screens   screenBoard
 	started   time.Time
 
 	life   context.Context // for background goroutines and question handlers
@@ -100,6 +102,10 @@ func Open(cfg Config) (*Member, error) {
 		m.store.close()
 		return nil, err
 	}
+	if m.files, err = openFiles(cfg); err != nil {
+		m.store.close()
+		return nil, storageFault(cfg.Dir, err)
+	}
 	if m.vault, err = vault.Open(cfg.Dir); err != nil {
 		m.store.close()
 		return nil, storageFault(cfg.Dir, err)
@@ -127,6 +133,7 @@ func Open(cfg Config) (*Member, error) {
 	// Serve only once raft runs: serving a window needs to know the leader.
 	m.port.newcomer, m.port.chain = m.serveNewcomer, m.chain
 	m.port.blobs, m.port.removalReason, m.port.called = m.serveBlobs, m.removalReason, m.directory.calledFrom
+	m.port.files, m.port.upload = m.serveFiles, m.takeUpload
 	m.port.serve(m.serveWindow, m.isMember)
 	m.start()
 	return m, nil
@@ -136,7 +143,7 @@ func Open(cfg Config) (*Member, error) {
 func (m *Member) start() {
 	for _, run := range []func(context.Context){
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
-		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory,
+		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
 		m.keepVault, m.sendMail,
 	} {

@@ -23,6 +23,7 @@ func (m *Member) watchRemoval(ctx context.Context) {
 			m.saveRemoval(why)
 			if why.Trouble == feed.Removed {
 				m.eraseVault()
+				m.eraseFiles()
 			}
 			m.fail(why)
 			return

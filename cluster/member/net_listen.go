@@ -27,6 +27,8 @@ type port struct {
 	raft          chan net.Conn // accepted for raft's transport
 	window        func(*tls.Conn)
 	blobs         func(*tls.Conn)
+	files         func(*tls.Conn)
+	upload        func(*tls.Conn)
 	newcomer      func(*tls.Conn)
 	chain         func() (tls.Certificate, error) // presented to newcomers
 	member        func(machine string) bool
@@ -178,6 +180,10 @@ func (p *port) dispatch(raw net.Conn) {
 		return
 	case protocol == cluster.ProtocolBlob && member && p.sameIncarnation(peer.Incarnation):
 		p.blobs(conn)
+	case protocol == cluster.ProtocolFiles:
+		p.files(conn)
+	case protocol == cluster.ProtocolUpload:
+		p.upload(conn)
 	case protocol == cluster.ProtocolWindow:
 		p.window(conn)
 	case protocol == joining.Protocol:

@@ -43,6 +43,10 @@ func (m *Member) keyHolders() []string {
 	})
 }
 
+func (m *Member) otherHolders() []string {
+	return slices.DeleteFunc(m.keyHolders(), func(id string) bool { return id == m.cfg.ID })
+}
+
 // tellKeyHolders tells a client of a kiosk's member where to ask instead.
 func (m *Member) tellKeyHolders(context.Context, asker, json.RawMessage) (any, error) {
 	var holders []cluster.Member
@@ -62,7 +66,7 @@ type holderReply struct {
 
 // askHolders asks all other holders at once. It returns their number and their replies as they come.
 func (m *Member) askHolders(about string, asked any) (int, <-chan holderReply) {
-	others := slices.DeleteFunc(m.keyHolders(), func(id string) bool { return id == m.cfg.ID })
+	others := m.otherHolders()
 	replies := make(chan holderReply, len(others))
 	for _, id := range others {
 		m.asked.Go(func() { replies <- m.askHolder(id, about, asked) })

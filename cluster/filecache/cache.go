@@ -1,0 +1,228 @@
+package filecache
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+	"okienko/internal/diskspace"
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+const (
+	spare        = 1 << 30 // disk space that stays free
+	recheckEvery = time.Minute
+
+	// Pauses before what is missing is looked for again.
+	firstPause   = 250 * time.Millisecond
+	longestPause = 8 * time.Second
+)
+
+// Cache is a folder of files. Several goroutines may use it.
+type Cache struct {
+	store  *blob.Store
+	client *cluster.Client
+	near   *neighbourhood
+
+	tellNoSpace sync.Once
+
+	mu       sync.Mutex // guards what follows
+	wanted   []signage.File
+	told     bool                 // Want has been called; until then, all that is on the disk stays
+	borrowed map[manifest.Sum]int // by calls of Fetch
+	wake     chan struct{}        // tells the fetcher of a change
+	sweep    chan struct{}        // tells the sweeper
+}
+
+// Open opens the cache in dir, creating the folder if needed. Only one program may use a folder.
+func Open(dir string, c *cluster.Client) (*Cache, error) { return open(dir, c, diskspace.Free) }
+
+func open(dir string, c *cluster.Client, free func(string) (uint64, error)) (*Cache, error) {
+	store, err := blob.Open(dir, free)
+	if err != nil {
+		return nil, err
+	}
+	store.Spare, store.Largest = spare, signage.MaxFile
+	return &Cache{
+		store: store, client: c, near: newNeighbourhood(c, store),
+		borrowed: make(map[manifest.Sum]int), wake: make(chan struct{}, 1), sweep: make(chan struct{}, 1),
+	}, nil
+}
+
+// Want makes Run fetch these files, in this order, and drop all others. It does not block.
+func (c *Cache) Want(files []signage.File) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.told && slices.Equal(c.wanted, files) {
+		return
+	}
+	c.wanted, c.told = slices.Clone(files), true
+	ring(c.wake)
+	ring(c.sweep)
+}
+
+func ring(bell chan<- struct{}) {
+	select {
+	case bell <- struct{}{}:
+	default:
+	}
+}
+
+func (c *Cache) wants() []signage.File {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.wanted
+}
+
+// Has reports whether the whole file is on the disk.
+func (c *Cache) Has(f signage.File) bool {
+	a, err := manifest.ParseSum(f.Sum)
+	return err == nil && c.store.Has(a)
+}
+
+// Get reads a file from the disk and verifies it. One that is damaged is fetched anew.
+func (c *Cache) Get(f signage.File) ([]byte, error) {
+	a, err := manifest.ParseSum(f.Sum)
+	if err != nil {
+		return nil, err
+	}
+	data, err := c.store.Get(a)
+	if errors.Is(err, blob.ErrDamaged) {
+		err = errors.Join(err, c.store.Drop(a))
+		ring(c.wake)
+	}
+	return data, err
+}
+
+// Fetch returns a file now, from the disk or else from the office. It stays on the disk only if it
+// is wanted, so that no preview outlasts a consent. Fetch works without Run.
+func (c *Cache) Fetch(ctx context.Context, f signage.File) ([]byte, error) {
+	a, err := manifest.ParseSum(f.Sum)
+	if err != nil {
+		return nil, err
+	}
+	if data, err := c.Get(f); err == nil {
+		return data, nil
+	}
+	defer c.borrow(f, a)()
+	for err = c.fromOffice(ctx, a); errors.Is(err, blob.ErrBusy) && ctx.Err() == nil; err = c.fromOffice(ctx, a) {
+		sleep(ctx, firstPause, nil)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("fetch a file from the office: %w", err)
+	}
+	return c.Get(f)
+}
+
+// borrow keeps a file until the returned function is called.
+func (c *Cache) borrow(f signage.File, a manifest.Sum) (giveBack func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.borrowed[a]++
+	return func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if c.borrowed[a]--; c.borrowed[a] > 0 {
+			return
+		}
+		delete(c.borrowed, a)
+		if !slices.Contains(c.wanted, f) {
+			_ = c.store.Drop(a) // or else the next sweep does
+		}
+	}
+}
+
+// Run keeps the folder as Want says until ctx is done. It calls changed, one call at a time, when a
+// wanted file has come or gone.
+func (c *Cache) Run(ctx context.Context, changed func()) {
+	var others sync.WaitGroup
+	defer others.Wait()
+	others.Go(func() { c.keepSwept(ctx) })
+	var had []signage.File
+	tell := func() {
+		has := slices.DeleteFunc(slices.Clone(c.wants()), func(f signage.File) bool { return !c.Has(f) })
+		if !slices.Equal(has, had) {
+			had = has
+			changed()
+		}
+	}
+	var sharing sync.Once // a display that shows only the queue opens no port
+	for pause := firstPause; ctx.Err() == nil; {
+		if len(c.wants()) > 0 {
+			sharing.Do(func() {
+				if l := c.near.listen(); l != nil {
+					others.Go(func() { c.near.serve(ctx, l) })
+					others.Go(func() { c.near.stayListed(ctx) })
+				}
+			})
+		}
+		tell()
+		if c.fetchMissing(ctx, tell) {
+			pause = firstPause
+			sleep(ctx, recheckEvery, c.wake)
+		} else if sleep(ctx, pause, c.wake) {
+			pause = min(2*pause, longestPause)
+		} else {
+			pause = firstPause
+		}
+	}
+}
+
+// keepSwept drops what is not wanted, also in the middle of a transfer, and verifies the rest in rotation.
+func (c *Cache) keepSwept(ctx context.Context) {
+	for next := 0; ctx.Err() == nil; {
+		if err := c.dropUnwanted(); err != nil {
+			c.client.Log().Warn("pictures and films that are no longer needed stay for now", "error", err)
+		}
+		if !sleep(ctx, recheckEvery, c.sweep) {
+			continue
+		}
+		if all := cluster.AddressesOf(c.wants()); len(all) > 0 && errors.Is(c.store.Check(all[next%len(all)]), blob.ErrDamaged) {
+			ring(c.wake)
+		}
+		next++
+	}
+}
+
+func (c *Cache) dropUnwanted() error {
+	c.mu.Lock()
+	told, keep := c.told, cluster.AddressesOf(c.wanted)
+	c.mu.Unlock()
+	if !told {
+		return nil
+	}
+	unwanted, err := c.store.Unwanted(keep)
+	for _, a := range unwanted {
+		if !c.needs(a) {
+			err = errors.Join(err, c.store.Drop(a))
+		}
+	}
+	return err
+}
+
+// needs reports whether a file is wanted or borrowed at this moment.
+func (c *Cache) needs(a manifest.Sum) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	sum := a.String()
+	return c.borrowed[a] > 0 || slices.ContainsFunc(c.wanted, func(f signage.File) bool { return f.Sum == sum })
+}
+
+// sleep reports whether the whole time has passed.
+func sleep(ctx context.Context, d time.Duration, bell <-chan struct{}) bool {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-timer.C:
+		return true
+	case <-bell:
+	case <-ctx.Done():
+	}
+	return false
+}

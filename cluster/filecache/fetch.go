@@ -1,0 +1,121 @@
+package filecache
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+// fetchMissing tries each missing file once, in order, and reports whether none is left.
+func (c *Cache) fetchMissing(ctx context.Context, arrived func()) (complete bool) {
+	missing := slices.DeleteFunc(slices.Clone(c.wants()), c.Has)
+	if len(missing) == 0 {
+		return true
+	}
+	around := c.near.survey(ctx)
+	for _, f := range missing {
+		err := c.fetch(ctx, f, around)
+		if err == nil {
+			arrived()
+		} else if errors.Is(err, blob.ErrNoSpace) {
+			c.tellNoSpace.Do(func() {
+				c.client.Log().Warn("a picture or film is not fetched; free some disk space", "error", err)
+			})
+		}
+		if ctx.Err() != nil || len(c.wake) > 0 || errors.Is(err, errNoOffice) && !anyHas(around, missing) {
+			break
+		}
+	}
+	return !slices.ContainsFunc(c.wants(), func(f signage.File) bool { return !c.Has(f) })
+}
+
+var (
+	errLeftToNeighbour = errors.New("a neighbour is fetching the file")
+	errNoOffice        = errors.New("no member answers")
+)
+
+// fetch gets one file from a neighbour, or from the office if no neighbour is doing so.
+func (c *Cache) fetch(ctx context.Context, f signage.File, around []report) error {
+	a, err := manifest.ParseSum(f.Sum)
+	if err != nil || !c.needs(a) {
+		return err
+	}
+	defer ring(c.sweep) // it may have become unwanted meanwhile
+	if err := c.store.Room(uint64(max(f.Size-c.store.Held(a), 0))); err != nil {
+		return err
+	}
+	if c.fromNeighbours(ctx, a, around, false) {
+		return nil
+	}
+	if slices.ContainsFunc(around, func(r report) bool { return c.near.awaits(r, f.Sum) }) {
+		return errLeftToNeighbour
+	}
+	defer c.near.release()
+	around, won := c.near.claim(ctx, a)
+	if !won {
+		return errLeftToNeighbour
+	}
+	if c.fromNeighbours(ctx, a, around, true) {
+		return nil
+	}
+	return c.fromOffice(ctx, a)
+}
+
+// fromNeighbours reports whether a neighbour gave the whole file. With parts, it also takes over
+// what one of them got before it was cut off.
+func (c *Cache) fromNeighbours(ctx context.Context, a manifest.Sum, around []report, parts bool) bool {
+	sum := a.String()
+	for _, r := range around {
+		if !slices.Contains(r.Whole, sum) && (!parts || r.Begun[sum] <= c.store.Held(a)) {
+			continue
+		}
+		if conn, err := c.client.DialFiles(ctx, r.from, cluster.ProtocolFiles); err == nil && c.take(ctx, conn, a) == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// inFlight is the receive buffer towards the office. It bounds what a film queues up on a slow line,
+// ahead of heartbeats and alerts.
+const inFlight = 64 << 10
+
+// fromOffice asks one member after another.
+func (c *Cache) fromOffice(ctx context.Context, a manifest.Sum) error {
+	var failed, unreachable error
+	for _, m := range c.client.FileHolders() {
+		conn, err := c.client.DialFiles(ctx, m, cluster.ProtocolFiles)
+		if err != nil {
+			unreachable = errors.Join(unreachable, err)
+			continue
+		}
+		if tcp, is := conn.NetConn().(*net.TCPConn); is {
+			_ = tcp.SetReadBuffer(inFlight) // without it the line is only busier
+		}
+		failed = c.take(ctx, conn, a)
+		if failed == nil || errors.Is(failed, blob.ErrBusy) || errors.Is(failed, blob.ErrNoSpace) || !c.needs(a) {
+			return failed
+		}
+	}
+	return cmp.Or(failed, errors.Join(errNoOffice, unreachable))
+}
+
+func (c *Cache) take(ctx context.Context, conn *tls.Conn, a manifest.Sum) error {
+	defer conn.NetConn().Close()
+	return c.store.Fetch(ctx, conn, a, 0)
+}
+
+// anyHas reports whether a neighbour has any of the files.
+func anyHas(around []report, files []signage.File) bool {
+	return slices.ContainsFunc(around, func(r report) bool {
+		return slices.ContainsFunc(files, func(f signage.File) bool { return slices.Contains(r.Whole, f.Sum) })
+	})
+}

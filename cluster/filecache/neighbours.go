@@ -1,0 +1,167 @@
+package filecache
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"math/rand/v2"
+	"net"
+	"net/netip"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+)
+
+const (
+	listEvery   = 30 * time.Second // how often a screen tells the office where it listens
+	askFor      = 3 * time.Second  // one question to the office or to a neighbour
+	rememberFor = 24 * time.Hour   // a neighbour that the office no longer lists
+	maxReport   = 8 << 20
+	maxCards    = 8
+)
+
+// neighbourhood is a screen's dealings with the other screens in its network.
+type neighbourhood struct {
+	client *cluster.Client
+	store  *blob.Store
+	port   atomic.Uint32 // zero while it does not listen
+	own    atomic.Pointer[claim]
+
+	// Owned by the fetcher.
+	seen     map[string]progress
+	patience time.Duration
+
+	mu    sync.Mutex // guards known
+	known map[string]neighbour
+}
+
+// neighbour is a screen with an address in one of this machine's networks. Another building may use
+// the same numbers; then nobody with its certificate answers here.
+type neighbour struct {
+	address netip.AddrPort
+	listed  time.Time
+}
+
+func newNeighbourhood(c *cluster.Client, store *blob.Store) *neighbourhood {
+	n := &neighbourhood{client: c, store: store, patience: stuckAfter, known: make(map[string]neighbour)}
+	n.release()
+	return n
+}
+
+// networks returns this machine's addresses on its local networks. Tunnels have no broadcast.
+func (n *neighbourhood) networks() (all []netip.Prefix) {
+	if n.client.OnThisMachine() {
+		return []netip.Prefix{netip.PrefixFrom(loopback, 8)}
+	}
+	n.client.Identity().Beside(func() {
+		cards, _ := net.Interfaces() // without any there are no neighbours
+		for _, card := range cards {
+			if card.Flags&net.FlagUp == 0 || card.Flags&net.FlagBroadcast == 0 {
+				continue
+			}
+			addresses, _ := card.Addrs()
+			for _, a := range addresses {
+				if p, err := netip.ParsePrefix(a.String()); err == nil && p.Addr().Is4() && len(all) < maxCards {
+					all = append(all, p)
+				}
+			}
+		}
+	})
+	return all
+}
+
+var loopback = netip.AddrFrom4([4]byte{127, 0, 0, 1})
+
+// stayListed keeps this screen on the office's list.
+func (n *neighbourhood) stayListed(ctx context.Context) {
+	for ; ctx.Err() == nil; sleep(ctx, listEvery, nil) {
+		n.exchange(ctx)
+	}
+}
+
+// exchange tells the office where this screen listens, and returns its neighbours. During a cut they
+// are those that it knew before.
+func (n *neighbourhood) exchange(ctx context.Context) []cluster.Member {
+	networks := n.networks()
+	var own cluster.Neighbour
+	if port := uint16(n.port.Load()); port != 0 {
+		for _, p := range networks {
+			own.Addresses = append(own.Addresses, netip.AddrPortFrom(p.Addr(), port))
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, askFor)
+	defer cancel()
+	var listed []cluster.Neighbour
+	_ = n.client.Ask(ctx, cluster.AboutNeighbours, own, &listed)
+	return n.learn(listed, networks)
+}
+
+func (n *neighbourhood) learn(listed []cluster.Neighbour, networks []netip.Prefix) (all []cluster.Member) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, screen := range listed {
+		for _, at := range screen.Addresses {
+			if isNear(at.Addr(), networks) {
+				n.known[screen.Machine] = neighbour{at, time.Now()}
+				break
+			}
+		}
+	}
+	for id, v := range n.known {
+		if time.Since(v.listed) > rememberFor {
+			delete(n.known, id)
+		} else {
+			all = append(all, cluster.Member{ID: id, Address: v.address.String()})
+		}
+	}
+	return all
+}
+
+// isNear reports whether an address is another machine's in one of the networks. Virtual cards have
+// the same address on every machine.
+func isNear(at netip.Addr, networks []netip.Prefix) bool {
+	return slices.ContainsFunc(networks, func(p netip.Prefix) bool { return p.Contains(at) && (p.Addr() != at || at.IsLoopback()) })
+}
+
+// A report is what a screen has and is fetching.
+type report struct {
+	Claim claim            `json:"claim,omitzero"`
+	Whole []string         `json:"whole,omitempty"`
+	Begun map[string]int64 `json:"begun,omitempty"` // bytes
+
+	from cluster.Member
+}
+
+// survey asks all neighbours at once. The order of their reports is random, to spread the load.
+func (n *neighbourhood) survey(ctx context.Context) []report {
+	all := n.exchange(ctx)
+	reports := make([]report, len(all))
+	var asked sync.WaitGroup
+	for i, m := range all {
+		asked.Go(func() { reports[i] = n.ask(ctx, m) })
+	}
+	asked.Wait()
+	reports = slices.DeleteFunc(reports, func(r report) bool { return r.from.ID == "" })
+	rand.Shuffle(len(reports), func(i, j int) { reports[i], reports[j] = reports[j], reports[i] })
+	n.noteProgress(reports)
+	return reports
+}
+
+// ask returns a neighbour's report, or the zero value.
+func (n *neighbourhood) ask(ctx context.Context, m cluster.Member) report {
+	conn, err := n.client.DialFiles(ctx, m, protocolReport)
+	if err != nil {
+		return report{}
+	}
+	defer conn.NetConn().Close()
+	_ = conn.SetDeadline(time.Now().Add(askFor))
+	r := report{from: m}
+	if json.NewDecoder(io.LimitReader(conn, maxReport)).Decode(&r) != nil {
+		return report{}
+	}
+	return r
+}

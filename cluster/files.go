@@ -1,0 +1,137 @@
+package cluster
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net/netip"
+	"time"
+
+	"okienko/cluster/blob"
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+// Topics of questions about pictures and films.
+const (
+	AboutUpload     = "upload"     // takes signage.File, returns Upload
+	AboutNeighbours = "neighbours" // takes the asker's Neighbour, returns the others'
+)
+
+// Refusals of a file.
+const (
+	FileTooLarge = "file_too_large"
+	FileEmpty    = "file_empty"
+	FileNoSpace  = "file_no_space"
+)
+
+// Upload is how far a file has come at a member. One that is not stored is expected over ProtocolUpload.
+type Upload struct {
+	Stored bool `json:"stored,omitempty"` // there, and at a second member if any can take it
+}
+
+// Neighbour is a screen that passes its files on.
+type Neighbour struct {
+	Machine   string           `json:"machine"`
+	Addresses []netip.AddrPort `json:"addresses,omitempty"`
+}
+
+// maxSends is how often a file is sent to one member before the next is tried. Each attempt goes on
+// where the last one broke off.
+const maxSends = 3
+
+// PutFile stores a picture or film in the office, and returns its name for a SaveItem. It returns once
+// two members have it, or one if no other can take it now. A file that no item names within a day is
+// dropped. A *RefusedError has a text for the user.
+func (c *Client) PutFile(ctx context.Context, data []byte) (signage.File, error) {
+	if code := RefuseSize(int64(len(data))); code != "" {
+		return signage.File{}, &RefusedError{code}
+	}
+	m := manifest.Of(data)
+	file := signage.File{Sum: m.Address().String(), Size: int64(len(data))}
+	failed := ErrNoAnswer
+	for _, holder := range c.FileHolders() {
+		var refused *RefusedError
+		switch err := c.putAt(ctx, holder, file, m, data); {
+		case err == nil:
+			return file, nil
+		case ctx.Err() != nil:
+			return signage.File{}, context.Cause(ctx)
+		case !errors.As(err, &refused):
+			c.cfg.Log.Info("a file was not handed in", "member", holder.ID, "error", err)
+		case refused.Code != FileNoSpace:
+			return signage.File{}, err
+		default:
+			failed = err // another member may have room
+		}
+	}
+	return signage.File{}, fmt.Errorf("store a file in the office: %w", failed)
+}
+
+// RefuseSize returns why a file of this size is not taken, or "".
+func RefuseSize(size int64) string {
+	switch {
+	case size <= 0:
+		return FileEmpty
+	case size > signage.MaxFile:
+		return FileTooLarge
+	}
+	return ""
+}
+
+func (c *Client) putAt(ctx context.Context, holder Member, file signage.File, m manifest.Manifest, data []byte) error {
+	var broke error
+	for sent := 0; ; sent++ {
+		var told Upload
+		if err := askAs(ctx, c.cfg.Identity, holder, c.name, AboutUpload, file, &told); err != nil || told.Stored {
+			return err
+		}
+		if sent == maxSends {
+			return errors.Join(errors.New("the file does not arrive"), broke)
+		}
+		broke = c.send(ctx, holder, m, data)
+	}
+}
+
+// send names a file to a member, and lets it fetch what it lacks.
+func (c *Client) send(ctx context.Context, holder Member, m manifest.Manifest, data []byte) error {
+	conn, err := c.DialFiles(ctx, holder, ProtocolUpload)
+	if err != nil {
+		return err
+	}
+	defer conn.NetConn().Close()
+	address := m.Address()
+	if _, err := conn.Write(address[:]); err != nil {
+		return err
+	}
+	return blob.ServeBytes(ctx, conn, m, data)
+}
+
+// dialFilesFor is longer than dialFor: the line may be busy with another file.
+const dialFilesFor = 2 * time.Second
+
+// DialFiles connects to a machine that may have pictures and films.
+func (c *Client) DialFiles(ctx context.Context, m Member, protocol string) (*tls.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialFilesFor)
+	defer cancel()
+	conn, err := c.cfg.Identity.DialTLS(ctx, m.Address, m.ID, protocol)
+	if err != nil {
+		return nil, fmt.Errorf("%s does not answer at %s: %w", m.ID, m.Address, err)
+	}
+	if !c.SharesFiles(PeerOf(conn)) {
+		return nil, errors.Join(fmt.Errorf("%s keeps no files", m.ID), conn.NetConn().Close())
+	}
+	return conn, nil
+}
+
+// AddressesOf returns the addresses of files. The rules admit none that is malformed.
+func AddressesOf(files []signage.File) []manifest.Sum {
+	list := make([]manifest.Sum, 0, len(files))
+	for _, f := range files {
+		if a, err := manifest.ParseSum(f.Sum); err == nil {
+			list = append(list, a)
+		}
+	}
+	return list
+}

@@ -1,0 +1,80 @@
+package member
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+)
+
+// Limits of the list of screens that pass files on.
+const (
+	neighbourFor          = 2 * time.Minute
+	maxNeighbourAddresses = 8
+)
+
+// screenBoard holds where screens listen. It is only a hint, and so stays out of the log.
+type screenBoard struct {
+	mu      sync.Mutex // guards screens
+	screens []listedScreen
+}
+
+type listedScreen struct {
+	cluster.Neighbour
+	at time.Time
+}
+
+// exchange lists a screen if it listens, and returns the others.
+func (b *screenBoard) exchange(own cluster.Neighbour, now time.Time) []cluster.Neighbour {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	listens := len(own.Addresses) > 0
+	b.screens = slices.DeleteFunc(b.screens, func(s listedScreen) bool {
+		return now.Sub(s.at) > neighbourFor || listens && s.Machine == own.Machine
+	})
+	var others []cluster.Neighbour
+	for _, s := range b.screens {
+		if s.Machine != own.Machine {
+			others = append(others, s.Neighbour)
+		}
+	}
+	if listens {
+		b.screens = append(b.screens, listedScreen{own, now})
+	}
+	return others
+}
+
+// neighbourAsked is what a member that passes the question on adds to it.
+type neighbourAsked struct {
+	cluster.Neighbour
+	PassedOn bool `json:"passed_on,omitempty"`
+}
+
+// tellNeighbours answers AboutNeighbours. The screens of one building may follow different members,
+// so the leader's list counts.
+func (m *Member) tellNeighbours(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	var q neighbourAsked
+	switch {
+	case json.Unmarshal(asked, &q) != nil || len(q.Addresses) > maxNeighbourAddresses:
+		return nil, errWrongRequest
+	case !q.PassedOn || !m.isMember(string(from.Machine)):
+		q.Machine = string(from.Machine)
+	}
+	others := m.screens.exchange(q.Neighbour, time.Now())
+	leader, known := m.leader()
+	if q.PassedOn || !known || leader.ID == m.cfg.ID {
+		return others, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, shareFor)
+	defer cancel()
+	peer := peerConn{id: leader.ID}
+	defer peer.close()
+	var all []cluster.Neighbour
+	if peer.ask(ctx, m.directory, cluster.AboutNeighbours, neighbourAsked{q.Neighbour, true}, &all) != nil {
+		return others, nil
+	}
+	return all, nil
+}

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"log/slog"
+	"slices"
+	"sync"
+
+	"okienko/office/machines"
+)
+
+// routes is what the client knows of other machines, for connections beside the one it follows.
+type routes struct {
+	mu       sync.Mutex // guards what follows
+	followed Member     // at the address that answered; zero before the first contact
+	callable []Member
+	register []machines.Machine
+}
+
+func (r *routes) learn(callable []Member, register []machines.Machine) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.callable, r.register = callable, slices.Clone(register)
+}
+
+func (r *routes) follow(m Member) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.followed = m
+}
+
+// entry returns a machine as it is registered. The caller holds mu.
+func (r *routes) entry(id machines.ID) (machines.Machine, bool) {
+	return (&machines.State{Machines: r.register}).Machine(id)
+}
+
+// FileHolders returns the members that keep pictures and films, one item for each address. The one
+// that the client follows is first: from another building it may be the only one within reach.
+func (c *Client) FileHolders() []Member {
+	r := &c.routes
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	var list []Member
+	for _, m := range append([]Member{r.followed}, r.callable...) {
+		entry, known := r.entry(machines.ID(m.ID))
+		if m.ID != "" && (!known || entry.Role.Trusted()) && !slices.Contains(list, m) {
+			list = append(list, m)
+		}
+	}
+	return list
+}
+
+// SharesFiles reports whether pictures and films may go to a peer that has a certificate of the
+// office: it is neither a kiosk nor the web program, and has not been removed.
+func (c *Client) SharesFiles(p Peer) bool {
+	c.routes.mu.Lock()
+	defer c.routes.mu.Unlock()
+	entry, known := c.routes.entry(p.Machine)
+	return p.Role.Trusted() && (!known || entry.Belongs() && entry.Key == p.Key)
+}
+
+// Identity returns the machine that the client speaks for.
+func (c *Client) Identity() *Identity { return c.cfg.Identity }
+
+// Log returns the client's log.
+func (c *Client) Log() *slog.Logger { return c.cfg.Log }
+
+// OnThisMachine reports whether the whole office runs on this machine, so that the network need not be used.
+func (c *Client) OnThisMachine() bool { return onThisMachine(c.cfg.Members) }
