@@ -14,6 +14,7 @@ func (s *State) react(events []queue.Event) {
 		switch e := e.(type) {
 		case queue.PlanAdopted:
 			s.People.Retain(&s.Queue.Plan)
+			s.Signage.Retain(&s.Queue.Plan)
 		case queue.DayOpened, booking.Changed:
 			s.expectAppointments()
 		case queue.DayClosed:

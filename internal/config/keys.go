@@ -74,6 +74,15 @@ func siteKeys(s *plan.Site) []field {
 	return []field{key("name", &s.Name, value.names, namesNode), key("hours", &s.Hours, hours, hoursNode)}
 }
 
+func unitKeys(u *plan.Unit) []field {
+	return []field{
+		key("name", &u.Name, value.names, namesNode),
+		key("colour", &u.Colour, colour, idNode),
+		key("site", &u.Site, ref[plan.SiteID], idNode),
+		key("hours", &u.Hours, hours, hoursNode),
+	}
+}
+
 func hallKeys(h *plan.Hall) []field {
 	return []field{
 		key("name", &h.Name, value.names, namesNode),
@@ -121,6 +130,7 @@ func grantKeys(g *plan.Grant) []field {
 	return []field{
 		key("role", &g.Role, ref[plan.RoleID], idNode),
 		key("departments", &g.Departments, someRefs[plan.DepartmentID], texts),
+		key("units", &g.Units, someRefs[plan.UnitID], texts),
 	}
 }
 

@@ -56,6 +56,7 @@ func office(v value, p *plan.Plan) {
 		into("halls", &p.Halls, halls),
 		into("desks", &p.Desks, desks),
 		into("kiosks", &p.Kiosks, kiosks),
+		into("units", &p.Units, units),
 		into("pronunciations", &p.Pronunciations, pronunciations),
 		into("menu", &p.Menu, menu),
 		into("appointments", &p.Appointments, offers),

@@ -85,7 +85,12 @@ func TestFullOffice(t *testing.T) {
 			Weights: []plan.Weight{{Service: "ask", Percent: 150}}},
 			{ID: "desk-3", Number: 13, Department: "help", Halls: []plan.HallID{"one"}, Services: []plan.ServiceID{"ask"}}},
 		Kiosks: []plan.Kiosk{{ID: "door", Site: "east", AlsoFor: []plan.SiteID{"west"}, Name: name("Drzwi")}},
-		Menu:   []plan.Entry{{Name: name("Inne"), Entries: []plan.Entry{{Service: "ask"}}}, {Service: "ask"}},
+		Units: []plan.Unit{{ID: "library", Name: name("Biblioteka"), Colour: "green", Site: "west", Hours: calendar.Calendar{
+			Week:     calendar.Week{time.Tuesday: {From: 12 * 60, To: 19 * 60}},
+			Closures: []calendar.Closure{{Date: december(29), Reason: "Spis"}},
+			Special:  []calendar.Special{{Date: december(28), Hours: calendar.Span{From: 10 * 60, To: 12 * 60}, Reason: "Kiermasz"}},
+		}}},
+		Menu: []plan.Entry{{Name: name("Inne"), Entries: []plan.Entry{{Service: "ask"}}}, {Service: "ask"}},
 		Appointments: []plan.Offer{{ID: "mornings", Services: []plan.ServiceID{"ask"}, Desks: []plan.DeskID{"desk-12", "desk-3"},
 			Hours: calendar.Week{time.Monday: {From: 600, To: 720}}, Minutes: 10, Places: 2, Online: 1, Notice: plan.None, Horizon: 14, WalkIn: 40}},
 		Absences: []plan.Absence{{Desk: "desk-3", From: december(28), To: december(30)}, {Desk: "desk-12", From: december(21), To: december(21)}},
@@ -98,7 +103,10 @@ func TestFullOffice(t *testing.T) {
 		Roles: []plan.Role{{ID: "hostess", Name: plan.Names{PL: "Hostessa", EN: "Hostess", UK: "Адміністраторка"},
 			Rights: []plan.Right{plan.Issue, plan.CherryPick}}},
 		People: []plan.Person{{ID: "anna", Name: "Anna Kowalska",
-			Grants: []plan.Grant{{Role: plan.Clerk, Departments: []plan.DepartmentID{"help"}}, {Role: "hostess"}, {Role: plan.Manager}},
+			Grants: []plan.Grant{
+				{Role: plan.Clerk, Departments: []plan.DepartmentID{"help"}}, {Role: "hostess"},
+				{Role: plan.Editor, Units: []plan.UnitID{"library"}}, {Role: plan.Manager},
+			},
 			Serves: []plan.ServiceID{"ask"}, Weights: []plan.Weight{{Service: "ask", Percent: 200}}}},
 	}
 	if !reflect.DeepEqual(got, want) {

@@ -30,6 +30,7 @@ func WriteOffice(p plan.Plan) []byte {
 	file.part("halls", "Where people wait and see the calls.", hallsNode(&p))
 	file.part("desks", "A desk serves all of its department, and calls into all halls of its building, unless it says otherwise.", desksNode(&p))
 	file.part("kiosks", "Where tickets are given.", kiosksNode(&p))
+	file.part("units", "Institutions with information screens and editors of their own.", unitsNode(p.Units))
 	file.part("pronunciations", "Names that the voice reads wrongly, spelled as they sound.", list(p.Pronunciations, pronunciationNode))
 	file.part("menu", "The tiles of the kiosk: at most seven on a page.", menuNode(p.Menu))
 	file.part("appointments", "What can be booked, when, and at which desks.", offersNode(&p))

@@ -12,13 +12,14 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Every refusal and trouble has a message with a remedy.
 func TestEveryRefusalAndTroubleHasItsText(t *testing.T) {
 	all := catalogue(t, Fallback)
 	codes := append(append(queue.Codes(), machines.Codes()...), history.Codes()...)
-	for _, code := range slices.Concat(codes, people.Codes(), booking.Codes(), office.Codes()) {
+	for _, code := range slices.Concat(codes, people.Codes(), booking.Codes(), signage.Codes(), office.Codes()) {
 		if all["refusal."+string(code)] == nil {
 			t.Errorf("refusal.%s has no text", code)
 		}

@@ -61,11 +61,13 @@ func (p *Plan) Check() []Problem {
 		plan: p, seen: make(map[string]string),
 		siteIDs:       groupOf(p.Sites, func(s Site) string { return string(s.ID) }),
 		departmentIDs: groupOf(p.Departments, func(d Department) string { return string(d.ID) }),
+		unitIDs:       groupOf(p.Units, func(u Unit) string { return string(u.ID) }),
 		serviceIDs:    groupOf(p.Services, func(s Service) string { return string(s.ID) }),
 	}
 	c.office()
 	c.hours("hours", p.Hours)
 	c.places()
+	c.units()
 	c.series()
 	c.services()
 	c.desks()
@@ -84,7 +86,7 @@ type checker struct {
 	seen     map[string]string // "desk d1" -> path of its first occurrence
 	problems []Problem
 
-	siteIDs, departmentIDs, serviceIDs group
+	siteIDs, departmentIDs, serviceIDs, unitIDs group
 }
 
 // group is a set of valid identifiers, in plan order.

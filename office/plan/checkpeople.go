@@ -89,6 +89,9 @@ func (c *checker) grant(path string, g Grant, roles group) {
 	for i, d := range g.Departments {
 		c.known(fmt.Sprintf("%s.departments[%d]", path, i), "department", string(d), c.departmentIDs)
 	}
+	for i, u := range g.Units {
+		c.known(fmt.Sprintf("%s.units[%d]", path, i), "unit", string(u), c.unitIDs)
+	}
 }
 
 // somebodyEditsPeople reports whether anyone may edit people in all departments.

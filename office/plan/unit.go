@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"fmt"
 	"slices"
 
 	"okienko/office/calendar"
@@ -42,10 +43,13 @@ func (p *Plan) HasUnit(id UnitID) bool {
 	return known
 }
 
+// HasHours reports whether the unit has hours of its own.
+func (u Unit) HasHours() bool { return Site{Hours: u.Hours}.HasHours() }
+
 // HoursOfUnit returns a unit's own hours, or else those of its building or of the office.
 func (p *Plan) HoursOfUnit(id UnitID) calendar.Calendar {
 	u, _ := p.Unit(id)
-	if (Site{Hours: u.Hours}).HasHours() {
+	if u.HasHours() {
 		return u.Hours
 	}
 	return p.HoursOf(u.Site)
@@ -74,4 +78,20 @@ func (p *Plan) UsesScreens() bool {
 	return len(p.Units) > 0 ||
 		slices.ContainsFunc(p.Roles, func(r Role) bool { return slices.ContainsFunc(r.Rights, newRight) }) ||
 		slices.ContainsFunc(p.People, func(v Person) bool { return slices.ContainsFunc(v.Grants, newGrant) })
+}
+
+func (c *checker) units() {
+	colours := groupOf(Colours(), func(c Colour) string { return string(c) })
+	for i, u := range c.plan.Units {
+		path := fmt.Sprintf("units[%d]", i)
+		c.id(path+".id", "unit", string(u.ID))
+		c.named(path+".name", u.Name)
+		c.hours(path+".hours", u.Hours)
+		if u.Colour != "" {
+			c.known(path+".colour", "colour", string(u.Colour), colours)
+		}
+		if u.Site != "" {
+			c.known(path+".site", "site", string(u.Site), c.siteIDs)
+		}
+	}
 }

@@ -28,7 +28,7 @@ func screenFacts(o Office, id signage.ScreenID) []Fact {
 	s, path := screen.Settings, "screen/"+string(id)
 	return []Fact{
 		{path + "/unit", string(s.Unit)}, {path + "/layout", string(s.Layout)}, {path + "/brightness", number(s.Brightness)},
-		{path + "/volume", number(s.Volume)}, {path + "/other", digest([]any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still})},
+		{path + "/volume", number(s.Volume)}, {path + "/more", digest([]any{s.Tags, s.Variants, s.Lit, s.Contrast, s.Still})},
 	}
 }
 

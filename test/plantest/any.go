@@ -35,6 +35,9 @@ func Any(t *rapid.T) plan.Plan {
 		}
 		p.Kiosks = append(p.Kiosks, k)
 	})
+	many(&m, "units", 0, 2, func(id string) {
+		p.Units = append(p.Units, plan.Unit{ID: plan.UnitID(id), Name: m.names(id), Colour: pick(m, id+"-colour", plan.Colours())})
+	})
 	many(&m, "series", 1, 4, func(id string) {
 		letters := string(rune('A'+len(p.Series))) + m.oneOf(id, "", "A", "BC")
 		first := m.number(id+"-first", 1, 999)
@@ -194,6 +197,9 @@ func (m maker) people(p *plan.Plan) {
 			g := plan.Grant{Role: r.ID}
 			if m.yes(id + "-somewhere") {
 				g.Departments = []plan.DepartmentID{pick(m, "department", p.Departments).ID}
+			}
+			if len(p.Units) > 0 && m.yes(id+"-in-unit") {
+				g.Units = []plan.UnitID{pick(m, "unit", p.Units).ID}
 			}
 			one.Grants = append(one.Grants, g)
 		}

@@ -83,6 +83,19 @@ desks:
 kiosks:
   door: {name: {pl: Drzwi, en: Drzwi en, uk: Drzwi uk}, site: east, also_for: [west]}
 
+# Institutions with information screens and editors of their own.
+units:
+  library:
+    name: {pl: Biblioteka, en: Biblioteka en, uk: Biblioteka uk}
+    colour: green
+    site: west
+    hours:
+      tue: 12:00-19:00
+      closures:
+        - {date: 2026-12-29, reason: Spis}
+      special:
+        - {date: 2026-12-28, hours: '10:00-12:00', reason: Kiermasz}
+
 # Names that the voice reads wrongly, spelled as they sound.
 pronunciations:
   - {written: USC, said: {pl: Urząd, en: Urząd en, uk: Urząd uk}}
@@ -150,6 +163,7 @@ people:
     grants:
       - {role: clerk, departments: [help]}
       - {role: hostess}
+      - {role: editor, units: [library]}
       - {role: manager}
     serves: [ask]
     weights: {ask: 200}

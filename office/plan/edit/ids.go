@@ -64,6 +64,9 @@ func Name(p *plan.Plan) {
 	for _, k := range p.Kiosks {
 		called(string(k.ID), k.Name.PL, "kiosk")
 	}
+	for _, u := range p.Units {
+		called(string(u.ID), u.Name.PL, "unit")
+	}
 	for _, r := range p.Roles {
 		called(string(r.ID), r.Name.PL, "role")
 	}
@@ -172,5 +175,5 @@ var kinds = map[reflect.Type]bool{
 	reflect.TypeFor[plan.SiteID](): true, reflect.TypeFor[plan.DepartmentID](): true, reflect.TypeFor[plan.ServiceID](): true,
 	reflect.TypeFor[plan.DeskID](): true, reflect.TypeFor[plan.HallID](): true, reflect.TypeFor[plan.KioskID](): true,
 	reflect.TypeFor[plan.PersonID](): true, reflect.TypeFor[plan.RoleID](): true, reflect.TypeFor[plan.ReasonID](): true,
-	reflect.TypeFor[plan.OfferID](): true,
+	reflect.TypeFor[plan.OfferID](): true, reflect.TypeFor[plan.UnitID](): true,
 }

@@ -14,7 +14,7 @@ var partNames = map[string]string{
 	"sites": "setup.field.site", "departments": "setup.part.departments", "series": "setup.part.numbers", "services": "setup.part.services",
 	"desks": "setup.part.desks", "halls": "setup.part.places", "kiosks": "setup.part.places", "pronunciations": "setup.part.places", "menu": "setup.part.menu",
 	"rules": "setup.part.rules", "park_reasons": "setup.part.rules", "break_reasons": "setup.part.rules", "roles": "setup.part.people", "people": "setup.part.people",
-	"appointments": "setup.part.appointments", "absences": "trace.absences",
+	"appointments": "setup.part.appointments", "absences": "trace.absences", "units": "trace.units",
 }
 
 func partText(name string) phrase.Text {

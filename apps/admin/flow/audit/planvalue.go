@@ -113,7 +113,7 @@ func (m Model) labelled(field, said string) string {
 // listsOf maps each field that holds an ID to the plan list that it refers to.
 var listsOf = map[string]string{
 	"department": "departments", "front_office": "departments", "departments": "departments", "service": "services", "services": "services", "serves": "services",
-	"site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls", "desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "menu": "services",
+	"site": "sites", "sites": "sites", "also_for": "sites", "halls": "halls", "desks": "desks", "desk": "desks", "people": "people", "kiosks": "kiosks", "units": "units", "menu": "services",
 }
 
 // wordOfPlan formats a scalar value of a field.
@@ -128,6 +128,10 @@ func (m Model) wordOfPlan(field, v string) string {
 		}
 		if slices.ContainsFunc(plan.UsualRoles(), func(r plan.Role) bool { return string(r.ID) == v }) {
 			return m.said(phrase.T("usualrole." + v))
+		}
+	case "colour":
+		if slices.Contains(plan.Colours(), plan.Colour(v)) {
+			return m.said(phrase.T("setup.colour." + v))
 		}
 	case "rights":
 		if slices.Contains(plan.Rights(), plan.Right(v)) {

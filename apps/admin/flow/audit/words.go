@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -9,13 +10,14 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 	"okienko/office/trace"
 )
 
 // kindGlyphs are the icons of the kinds.
 var kindGlyphs = map[trace.Kind]string{
 	trace.OfTickets: "ticket", trace.OfDesks: "desk", trace.OfSignIns: "people", trace.OfPINs: "key", trace.OfPlan: "sliders",
-	trace.OfDays: "clock", trace.OfComputers: "screen", trace.OfLooks: "document",
+	trace.OfDays: "clock", trace.OfComputers: "screen", trace.OfScreens: "screen", trace.OfLooks: "document",
 }
 
 func kindText(k trace.Kind) phrase.Text {
@@ -130,7 +132,9 @@ func (m Model) about(e queue.Traced) phrase.Text {
 		return m.deskText(plan.DeskID(rest[0]))
 	case first == "ticket":
 		return phrase.T("trace.about.ticket", "Number", rest[0])
-	case first == "machine":
+	case first == "item", first == "source", first == "alert":
+		return phrase.T("trace.about." + first)
+	case first == "machine", first == "screen":
 		return named(m.where(queue.Traced{Machine: rest[0]}))
 	case first == "service", first == "department", first == "hall":
 		return phrase.Words(m.nameOf(first+"s", rest[0]))
@@ -209,6 +213,10 @@ func (m Model) nameOf(part, id string) string {
 		if v, ok := p.Site(plan.SiteID(id)); ok {
 			return v.Name.In(m.lang)
 		}
+	case "units":
+		if v, ok := p.Unit(plan.UnitID(id)); ok {
+			return v.Name.In(m.lang)
+		}
 	case "desks":
 		return m.said(m.deskText(plan.DeskID(id)))
 	case "people":
@@ -238,11 +246,14 @@ var valueWords = map[string]bool{
 	string(queue.Waiting): true, string(queue.Called): true, string(queue.Serving): true, string(queue.Parked): true,
 	string(queue.Missed): true, string(queue.Cancelled): true, string(queue.Left): true, string(queue.Finished): true,
 	string(queue.Printed): true, string(queue.NotPrinted): true,
+	string(signage.Draft): true, string(signage.Submitted): true, string(signage.Returned): true, string(signage.Published): true,
+	string(signage.Withdrawn): true, string(signage.Deleted): true, string(signage.Beside): true, string(signage.ContentAlone): true,
+	"alert": true, "drill": true,
 }
 
 // value formats an entry's old or new value. Opaque fingerprints are omitted.
 func (m Model) value(e queue.Traced, v string) phrase.Text {
-	if v == "" || e.What == "seal_day" || e.What == "share_secret" || e.About == "mail/password" {
+	if v == "" || e.What == "seal_day" || e.What == "share_secret" || e.About == "mail/password" || e.What == "set_screen" && strings.HasSuffix(e.About, "/more") {
 		return phrase.Text{}
 	}
 	if e.What == (trace.RecordAuditView{}).Kind() {
@@ -255,6 +266,16 @@ func (m Model) value(e queue.Traced, v string) phrase.Text {
 		return m.appointment(v)
 	}
 	words := strings.Split(v, " ")
+	switch of, _, _ := strings.Cut(e.About, "/"); {
+	case of == "source":
+		return phrase.Words(strings.Join(words[1:], " ")) // after a fingerprint
+	case of == "item" && len(words) > 1:
+		words = slices.Delete(words, 1, 2) // the revision
+	case of == "alert" && len(words) > 1:
+		words[1] = m.moments(words[1])
+	case of == "screen" && strings.HasSuffix(e.About, "/unit"):
+		return phrase.Words(m.nameOf("units", v))
+	}
 	if e.What == trace.Overtaken && len(words) == 3 {
 		return WhyFirst(words[1], words[2])
 	}
@@ -285,7 +306,7 @@ func generatedWords(about string) (state, moment func(i int) bool) {
 		return none, first
 	case of == "service" && what == "stopped":
 		return first, first
-	case of == "desk" && what == "break", of == "ticket":
+	case of == "desk" && what == "break", of == "ticket", of == "item", of == "alert":
 		return first, none
 	}
 	return all, all

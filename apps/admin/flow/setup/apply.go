@@ -88,6 +88,9 @@ func (m Model) ordered() Model {
 	for i := range m.draft.Sites {
 		inOrder(&m.draft.Sites[i].Hours)
 	}
+	for i := range m.draft.Units {
+		inOrder(&m.draft.Units[i].Hours)
+	}
 	slices.SortStableFunc(m.draft.Absences, func(a, b plan.Absence) int { return before(a.From, b.From) })
 	return m
 }

@@ -68,14 +68,6 @@ func closuresList() list {
 	return closuresOf("hours.closures", func(p *plan.Plan) *[]calendar.Closure { return &p.Hours.Closures })
 }
 
-func siteClosures(i int) func(*plan.Plan) *[]calendar.Closure {
-	return func(p *plan.Plan) *[]calendar.Closure { return &p.Sites[i].Hours.Closures }
-}
-
-func siteSpecial(i int) func(*plan.Plan) *[]calendar.Special {
-	return func(p *plan.Plan) *[]calendar.Special { return &p.Sites[i].Hours.Special }
-}
-
 // closuresOf returns the list of a calendar's closed days.
 func closuresOf(path string, at func(*plan.Plan) *[]calendar.Closure) list {
 	return listOf(list{
@@ -207,11 +199,3 @@ func inOrder(c *calendar.Calendar) {
 }
 
 func before(a, b calendar.Date) int { return strings.Compare(a.String(), b.String()) }
-
-// setOwnHours gives a site its own hours, initially the office's, or removes them.
-func setOwnHours(p *plan.Plan, i int, own bool) {
-	p.Sites[i].Hours = calendar.Calendar{}
-	if own {
-		p.Sites[i].Hours.Week = p.Hours.Week
-	}
-}

@@ -13,10 +13,6 @@ type week func(p *plan.Plan) *calendar.Week
 
 func wholeOffice(p *plan.Plan) *calendar.Week { return &p.Hours.Week }
 
-func siteWeek(i int) week {
-	return func(p *plan.Plan) *calendar.Week { return &p.Sites[i].Hours.Week }
-}
-
 // days lists the weekdays from Monday, with their names in plan paths.
 var days = []struct {
 	day  time.Weekday

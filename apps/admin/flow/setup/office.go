@@ -77,23 +77,10 @@ func sitesList() list {
 		form: func(p *plan.Plan, i int) []field {
 			f := &form{path: item("sites", i)}
 			f.names("name", func(p *plan.Plan) *plan.Names { return &p.Sites[i].Name })
-			f.derivedYesNo("own_hours", func(p *plan.Plan) bool { return p.Sites[i].HasHours() }, func(p *plan.Plan, own bool) { setOwnHours(p, i, own) })
-			if p.Sites[i].HasHours() {
-				f.ownHours(p, siteWeek(i))
-				f.list("closures", daysSum(siteClosures(i)))
-				f.list("special", specialSum(siteSpecial(i)))
-			}
+			f.ownCalendar(p, siteHours(i))
 			return f.fields
 		},
-		inner: func(name string, i int) (list, bool) {
-			switch name {
-			case "closures":
-				return closuresOf(item("sites", i)+".closures", siteClosures(i)), true
-			case "special":
-				return specialOf(item("sites", i)+".special", siteSpecial(i)), true
-			}
-			return list{}, false
-		},
+		inner: func(name string, i int) (list, bool) { return siteHours(i).list(item("sites", i), name) },
 		stays: func(p *plan.Plan, _ Live, i int) phrase.Text {
 			if len(p.Sites) == 1 {
 				return phrase.T("setup.stays_only_site")

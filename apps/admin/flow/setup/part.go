@@ -10,7 +10,7 @@ type part struct {
 // parts returns the parts of a plan, in set-up order.
 func parts() []part {
 	return []part{
-		{"office", "building", []list{officeList(), sitesList()}},
+		{"office", "building", []list{officeList(), sitesList(), unitsList()}},
 		{"calendar", "calendar", []list{holidaysList(), closuresList(), specialList()}},
 		{"departments", "people", []list{departmentsList()}},
 		{"numbers", "ticket", []list{seriesList()}},

@@ -60,15 +60,28 @@ func grantsList(i int) list {
 		row: func(p *plan.Plan, j int, lang string) page.Row {
 			g := (*at(p))[j]
 			row := page.Row{Text: roleName(p, g.Role, lang), Detail: phrase.T("setup.everywhere")}
-			if len(g.Departments) > 0 {
+			switch {
+			case len(g.Departments) > 0:
 				row.Detail = listed(g.Departments, func(d plan.DepartmentID) string { return departmentName(p, d, lang) })
+			case len(g.Units) > 0:
+				row.Detail = listed(g.Units, func(id plan.UnitID) string {
+					unit, _ := p.Unit(id)
+					return unit.Name.In(lang)
+				})
+			case forScreens(p, g.Role):
+				row.Detail = phrase.T("setup.all_units")
 			}
 			return row
 		},
-		form: func(_ *plan.Plan, j int) []field {
-			f := &form{path: item(path, j)}
+		form: func(p *plan.Plan, j int) []field {
+			f, g := &form{path: item(path, j)}, (*at(p))[j]
 			f.one("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&(*at(p))[j].Role) })
-			some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &(*at(p))[j].Departments }).unset = "setup.everywhere"
+			if !forScreens(p, g.Role) || len(g.Departments) > 0 {
+				some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &(*at(p))[j].Departments }).unset = "setup.everywhere"
+			}
+			if forScreens(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
+				some(f, "units", unitOptions, func(p *plan.Plan) *[]plan.UnitID { return &(*at(p))[j].Units }).unset = "setup.all_units"
+			}
 			return f.fields
 		},
 	}, at, func(*plan.Plan, string, plan.Grant) plan.Grant { return plan.Grant{Role: plan.Clerk} })

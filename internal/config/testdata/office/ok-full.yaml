@@ -62,6 +62,17 @@ desks:
   13: {id: desk-3, department: help}
 kiosks:
   door: {site: east, also_for: [west], name: {pl: Drzwi, en: Drzwi en, uk: Drzwi uk}}
+units:
+  library:
+    name: {pl: Biblioteka, en: Biblioteka en, uk: Biblioteka uk}
+    colour: green
+    site: west
+    hours:
+      tue: 12:00-19:00
+      closures:
+        - {date: 2026-12-29, reason: Spis}
+      special:
+        - {date: 2026-12-28, hours: 10:00-12:00, reason: Kiermasz}
 menu:
   - name: {pl: Inne, en: Inne en, uk: Inne uk}
     entries: [ask]
@@ -111,6 +122,7 @@ people:
     grants:
       - {role: clerk, departments: [help]}
       - role: hostess
+      - {role: editor, units: [library]}
       - role: manager
     serves: [ask]
     weights: {ask: 200}

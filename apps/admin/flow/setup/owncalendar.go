@@ -1,0 +1,47 @@
+package setup
+
+import (
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// ownCalendar locates the hours of a building or unit, which replace the office's if there are any.
+type ownCalendar func(p *plan.Plan) *calendar.Calendar
+
+func siteHours(i int) ownCalendar {
+	return func(p *plan.Plan) *calendar.Calendar { return &p.Sites[i].Hours }
+}
+
+func (at ownCalendar) week(p *plan.Plan) *calendar.Week          { return &at(p).Week }
+func (at ownCalendar) closures(p *plan.Plan) *[]calendar.Closure { return &at(p).Closures }
+func (at ownCalendar) special(p *plan.Plan) *[]calendar.Special  { return &at(p).Special }
+func (at ownCalendar) used(p *plan.Plan) bool                    { return plan.Site{Hours: *at(p)}.HasHours() }
+
+// use starts with the office's week, or removes the calendar.
+func (at ownCalendar) use(p *plan.Plan, own bool) {
+	*at(p) = calendar.Calendar{}
+	if own {
+		at(p).Week = p.Hours.Week
+	}
+}
+
+// list returns the nested list of closures or special days, under the path of their owner.
+func (at ownCalendar) list(path, name string) (list, bool) {
+	switch name {
+	case "closures":
+		return closuresOf(path+".closures", at.closures), true
+	case "special":
+		return specialOf(path+".special", at.special), true
+	}
+	return list{}, false
+}
+
+// ownCalendar asks whether there are own hours, and if so adds their fields.
+func (f *form) ownCalendar(p *plan.Plan, at ownCalendar) {
+	f.derivedYesNo("own_hours", at.used, at.use)
+	if at.used(p) {
+		f.ownHours(p, at.week)
+		f.list("closures", daysSum(at.closures))
+		f.list("special", specialSum(at.special))
+	}
+}

@@ -1,0 +1,27 @@
+package config
+
+import (
+	"go.yaml.in/yaml/v3"
+
+	"okienko/office/plan"
+)
+
+func units(v value) []plan.Unit {
+	return each(v, func(e named) plan.Unit {
+		u := plan.Unit{ID: newID[plan.UnitID](e.id)}
+		e.body.fields(unitKeys(&u)...)
+		return u
+	})
+}
+
+func colour(v value) plan.Colour {
+	return plan.Colour(v.oneOf(names(plan.Colours(), func(c plan.Colour) string { return string(c) })...))
+}
+
+func unitsNode(all []plan.Unit) *yaml.Node {
+	b := mapping()
+	for _, u := range all {
+		b.put(string(u.ID), mappingOf(unitKeys(&u)).short())
+	}
+	return b.some()
+}

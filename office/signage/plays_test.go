@@ -1,0 +1,38 @@
+package signage_test
+
+import (
+	"fmt"
+	"testing"
+
+	"okienko/office/calendar"
+	"okienko/office/signage"
+)
+
+func TestTheProofOfPlayOutlivesItsItem(t *testing.T) {
+	s := newScene(t)
+	s.publish("Koncert")
+	edition := s.shows("23 07:00", "Koncert").Slide.Edition
+	play := func(day, times int) signage.Play {
+		return signage.Play{Edition: edition, Date: calendar.Date{Year: 2026, Month: 11, Day: day}, Tally: signage.Tally{Times: times, Seconds: 8 * times}}
+	}
+	counts := func(want string) {
+		t.Helper()
+		if got := fmt.Sprint(s.Signage.Plays[0].Edition.Label, s.Signage.Plays[0].Counts); got != want {
+			t.Errorf("the record is %s, want %s", got, want)
+		}
+	}
+	s.must(signage.DeleteItem{Ref: s.ref("Koncert")})
+	s.wait("2026-12-02 09:00")
+	late := signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: []signage.Play{play(23, 10), play(23, -5), play(24, 3)}}
+	s.must(late)
+	s.must(late)
+	s.must(signage.ReportPlays{Machine: "foyer", Batch: "2", Plays: []signage.Play{play(24, 1)}})
+	counts("Koncert[{2026-11-23 foyer {10 80 0}} {2026-11-24 foyer {4 32 0}}]")
+	s.wait("2027-02-01 09:00")
+	s.must(signage.ReportPlays{Machine: "foyer", Batch: "3"})
+	counts("Koncert[{2026-11 foyer {14 112 0}}]")
+	s.wait("2029-02-01 09:00")
+	if s.must(signage.ReportPlays{Machine: "foyer", Batch: "4"}); len(s.Signage.Plays) != 0 {
+		t.Errorf("after 27 months there is still %v", s.Signage.Plays)
+	}
+}

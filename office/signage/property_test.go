@@ -1,0 +1,132 @@
+package signage_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+	"okienko/office/signage"
+	"okienko/office/wire"
+)
+
+func pick[T any](t *rapid.T, from ...T) T { return rapid.SampledFrom(from).Draw(t, "pick") }
+
+// soon returns a moment in the next three days, or zero.
+func soon(t *rapid.T, now queue.Moment) queue.Moment {
+	return pick(t, 0, now.Add(time.Duration(rapid.IntRange(1, 3*86400).Draw(t, "seconds"))*time.Second))
+}
+
+func anyPost(t *rapid.T, now queue.Moment) signage.Post {
+	p := notice("a", priority(pick(t, 0, 0, 1)), class(pick(t, signage.Ordinary, signage.Campaign, signage.Fallback)), picture(pick(t, "a", "b", "c")))
+	p.Content.Title.EN = pick(t, "", "a")
+	p.Consent = pick(t, signage.Consent{}, signage.Consent{}, signage.Consent{Record: "r", Until: soon(t, now)})
+	p.Schedule = signage.Schedule{From: pick(t, 0, soon(t, now)), Until: soon(t, now), WorkingDays: pick(t, false, false, true)}
+	for range pick(t, 0, 0, 1, 2) {
+		hour := func() calendar.TimeOfDay { return calendar.TimeOfDay(30 * rapid.IntRange(0, 47).Draw(t, "half hours")) }
+		p.Schedule.Parts = append(p.Schedule.Parts, signage.DayPart{From: hour(), To: hour()})
+	}
+	return p
+}
+
+func (s *scene) anyCommand(t *rapid.T) office.Command {
+	ref, alert := s.ref(pick(t, "a", "b", "c", "d")), pick[signage.AlertID](t, "x", "y")
+	if pick(t, true, false) {
+		return signage.SaveItem{Ref: ref, Post: anyPost(t, s.now), Phase: pick(t, signage.Published, signage.Published, signage.Submitted, signage.Draft)}
+	}
+	play := signage.Play{Edition: signage.Edition{Item: ref.Item}, Date: calendar.DateOf(s.now.Time(), warsaw), Tally: signage.Tally{Times: 1}}
+	return pick[office.Command](t,
+		signage.ApproveItem{Ref: ref}, signage.ReturnItem{Ref: ref, Note: "no"}, signage.WithdrawItem{Ref: ref}, signage.DeleteItem{Ref: ref},
+		signage.UndoItem{Ref: ref}, signage.EndConsent{Item: ref.Item},
+		signage.RaiseAlert{Alert: alert, Title: signage.Words{PL: "!"}, Audience: signage.Audience{Everywhere: true}, Minutes: 90},
+		signage.EndAlert{Alert: alert}, signage.AlertShown{Machine: "foyer", Alert: alert},
+		signage.ReportPlays{Machine: "foyer", Batch: string(alert), Plays: []signage.Play{play}},
+	)
+}
+
+// anyScene returns an office after random commands, shortly before the clocks change or an ordinary day.
+func anyScene(t *rapid.T, check func(*scene, office.Command)) *scene {
+	s := newScene(t)
+	s.wait(pick(t, "23 07:00", "2027-03-27 07:00", "2027-10-30 07:00"))
+	for range rapid.IntRange(1, 15).Draw(t, "commands") {
+		s.now = s.now.Add(pick(t, 0, 7*time.Second, 2*time.Hour))
+		check(s, s.anyCommand(t))
+	}
+	return s
+}
+
+func text(v any) string {
+	b, _ := json.Marshal(v)
+	return string(b)
+}
+
+func TestWhatIsShownHoldsUntilItsEndAndHasNotExpired(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		s := anyScene(t, func(s *scene, c office.Command) { s.do(c) })
+		periods := s.Signage.Timeline(s.query("foyer", s.now), s.now.Add(80*time.Hour))
+		for i, p := range periods {
+			if i > 0 && p.From != periods[i-1].Until {
+				t.Fatalf("a gap before %+v", p)
+			}
+			for _, m := range []queue.Moment{p.From, (p.From + p.Until) / 2, p.Until - 1} {
+				s.checkMoment(m, p)
+			}
+		}
+	})
+}
+
+func (s *scene) checkMoment(m queue.Moment, p signage.Period) {
+	q := s.query("foyer", m)
+	now := s.Signage.What(q)
+	last := s.Signage.What(s.query("foyer", now.Until-1))
+	switch {
+	case now.Until <= m || text(last.Slide) != text(now.Slide) || last.Reason != now.Reason:
+		s.t.Fatalf("at %v: %s changes before its end, to %s", m.Time(), text(now), text(last))
+	case now.Reason != p.Reason || (now.Slide == nil) != (len(p.Items) == 0):
+		s.t.Fatalf("at %v: %s, but the calendar has %+v", m.Time(), text(now), p)
+	}
+	for _, item := range s.Signage.Items {
+		shown := slices.Contains(p.Items, item.ID)
+		if shown != (s.verdict(q, string(item.ID)) == signage.Shown) || !shown && now.Slide != nil && now.Slide.Edition.Item == item.ID {
+			s.t.Fatalf("at %v: the calendar, the screen and the explanation differ on %s", m.Time(), item.ID)
+		}
+		if !shown {
+			continue
+		}
+		for _, end := range []queue.Moment{item.Live.Schedule.Until, item.Live.Consent.Until} {
+			if end != 0 && now.Until > end || m < item.Live.Schedule.From {
+				s.t.Fatalf("at %v: %s is shown outside its time", m.Time(), item.ID)
+			}
+		}
+	}
+}
+
+func TestSnapshotsAndCopiesStayTrue(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		anyScene(t, func(s *scene, c office.Command) {
+			var snapshot bytes.Buffer
+			if err := wire.WriteState(&snapshot, s.State); err != nil {
+				t.Fatal(err)
+			}
+			restored, err := wire.ReadState(&snapshot)
+			if err != nil {
+				t.Fatal(err)
+			}
+			kept, was := s.Signage, text(s.Signage)
+			s.do(c)
+			restored.Apply(s.log[len(s.log)-1])
+			if text(kept) != was {
+				t.Fatalf("%s changed a copy of the state", c.Kind())
+			}
+			if text(restored.Signage) != text(s.Signage) || text(restored.Queue.Traced) != text(s.Queue.Traced) {
+				t.Fatalf("%s does something else after a snapshot", c.Kind())
+			}
+		})
+	})
+}

@@ -1,0 +1,112 @@
+package signage_test
+
+import (
+	"testing"
+
+	"okienko/office/signage"
+)
+
+const address = "https://warnings.example/api"
+
+// withSource adds the source "imgw", and an item that shows it.
+func (s *scene) withSource(f signage.Format, k signage.Kind, alertFrom signage.Level, changes ...change) *scene {
+	s.must(signage.SetSource{Origin: signage.Origin{ID: "imgw", Name: "IMGW-PIB", Format: f, Address: address, AlertFrom: alertFrom}})
+	s.publish("fed", append(changes, func(p *signage.Post) { p.Content.Kind, p.Content.Source = k, "imgw" })...)
+	return s
+}
+
+func (s *scene) answer(moment string, failure signage.Failure, d *signage.Data) {
+	s.t.Helper()
+	s.now = at(moment)
+	s.must(signage.LeaseSources{Machine: "m1"})
+	s.must(signage.ReportSource{Machine: "m1", Source: "imgw", Address: address, Failure: failure, Data: d})
+}
+
+func TestNoWarningsIsNotTheSameAsNoAnswer(t *testing.T) {
+	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Advice)
+	says := func(moment string, want signage.Credit) {
+		t.Helper()
+		if want.Name = "IMGW-PIB"; s.shows(moment, "fed").Slide.Credit != want {
+			t.Errorf("%s: %+v, want %+v", moment, s.shows(moment, "fed").Slide.Credit, want)
+		}
+	}
+	says("23 07:00", signage.Credit{Silent: at("23 07:00")})
+	s.answer("23 09:05", "", &signage.Data{})
+	says("23 09:06", signage.Credit{Answered: at("23 09:05")})
+	says("23 09:20", signage.Credit{Answered: at("23 09:05"), Silent: at("23 09:05")}) // on a screen that is cut off
+	s.answer("23 09:10", signage.TooSlow, nil)
+	s.answer("23 09:15", signage.Declined, nil)
+	says("23 09:16", signage.Credit{Answered: at("23 09:05"), Silent: at("23 09:10")})
+	s.answer("23 10:42", "", nil)
+	says("23 10:43", signage.Credit{Answered: at("23 10:42")})
+}
+
+func TestWhatWasTypedStandsInForAStaleSource(t *testing.T) {
+	s := newScene(t).withSource(signage.GIOSAir, signage.Air, signage.Advice, func(p *signage.Post) { p.Content.Data.Air = &signage.AirReport{Index: 1} })
+	s.answer("23 08:30", "", &signage.Data{Air: &signage.AirReport{At: at("23 08:00"), Index: 4}})
+	for moment, want := range map[string]int{"23 10:59": 4, "23 11:00": 1} {
+		if slide := s.shows(moment, "fed").Slide; slide.Content.Data.Air.Index != want || (slide.Credit.Name != "") != (want == 4) {
+			t.Errorf("%s: index %d, credited to %q", moment, slide.Content.Data.Air.Index, slide.Credit.Name)
+		}
+	}
+	s.refused(signage.RemoveSource{Source: "imgw"}, signage.SourceInUse)
+}
+
+func TestOneMachineAsksAtATime(t *testing.T) {
+	s := newScene(t).withSource(signage.Feed, signage.News, signage.Advice)
+	s.must(signage.LeaseSources{Machine: "m1"})
+	s.refused(signage.LeaseSources{Machine: "m2"}, signage.LeaseTaken)
+	s.now = s.now.Add(signage.LeaseTime)
+	s.must(signage.LeaseSources{Machine: "m2"})
+	s.refused(signage.ReportSource{Machine: "m1", Source: "imgw", Address: address}, signage.LeaseTaken)
+	s.refused(signage.ReportSource{Machine: "m2", Source: "imgw", Address: address + "/old"}, signage.UnknownSource)
+}
+
+func warnings(levels ...signage.Level) *signage.Data {
+	d := &signage.Data{}
+	for _, l := range levels {
+		d.Warnings = append(d.Warnings, signage.Warning{ID: string(rune('a' + l)), Title: signage.Words{PL: "Burze"}, Level: l, From: at("23 14:00"), Until: at("23 22:00")})
+	}
+	return d
+}
+
+func TestAStormIsOnTheScreensBeforeTheFirstDrop(t *testing.T) {
+	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Orange)
+	s.answer("23 08:00", "", warnings(signage.Yellow, signage.Orange))
+	if len(s.Signage.Alerts) != 1 || len(s.shows("23 11:59", "fed").Alerts) != 0 {
+		t.Fatalf("the alerts are %+v", s.Signage.Alerts)
+	}
+	s.shows("23 12:00", "emergency")
+	s.answer("23 12:05", signage.Unreachable, nil)
+	if band := s.shows("23 12:10", "fed").Alerts; len(band) != 1 {
+		t.Errorf("the band has %v", band)
+	}
+	s.answer("23 13:00", "", warnings(signage.Yellow))
+	if band := s.shows("23 13:00", "fed").Alerts; len(band) != 0 {
+		t.Errorf("it was called off, and the band has %v", band)
+	}
+}
+
+func TestAWarningThatWasEndedByHandStaysEnded(t *testing.T) {
+	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Yellow)
+	s.answer("23 15:00", "", warnings(signage.Red))
+	s.must(signage.EndAlert{Alert: s.Signage.Alerts[0].ID})
+	s.answer("23 15:01", "", warnings(signage.Red))
+	s.shows("23 15:01", "fed")
+}
+
+func TestScreensThatHaveNotShownAnAlertAreNamed(t *testing.T) {
+	s := newScene(t)
+	everywhere := signage.Audience{Everywhere: true}
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: everywhere, Minutes: 30})
+	s.must(signage.RaiseAlert{Alert: "drill", Title: signage.Words{PL: "Próba"}, Level: signage.Red, Drill: true, Audience: everywhere, Minutes: 30})
+	if first := s.shows("23 07:00", "emergency").Alerts[0]; first.Drill {
+		t.Error("a drill hides a fire")
+	}
+	s.must(signage.AlertShown{Machine: "hall", Alert: "fire"})
+	s.must(signage.AlertShown{Machine: "hall", Alert: "fire"})
+	fire, _ := s.Signage.Alert("fire")
+	if unlit := s.Signage.Unlit(fire); len(fire.Lit) != 1 || len(unlit) != 1 || unlit[0].ID != "foyer" {
+		t.Errorf("lit are %v, and not %v", fire.Lit, unlit)
+	}
+}
