@@ -53,12 +53,39 @@ func TestJoiningWithAShortCode(t *testing.T) {
 	expect(t, "used twice", err, WrongCode)
 }
 
-func TestAWrongClockIsNamedAfterAShortCode(t *testing.T) {
-	for _, years := range []int{-3, 3} {
-		o, n := newOffice(t), newcomer()
-		n.Clock = func() time.Time { return time.Now().AddDate(years, 0, 0) }
-		_, err := n.ByCode(t.Context(), o.show(func(Waiting) bool { return true }), o.address)
-		expect(t, "a clock that is years off", err, ClockIsWrong)
+func TestAWrongClockSpendsNoCodeAndAdmitsNobody(t *testing.T) {
+	for _, c := range []struct {
+		days  int
+		typed bool
+	}{{-3, true}, {-1000, true}, {1000, true}, {-3, false}} {
+		// The office is older than the error, so its own certificates look valid.
+		began := time.Now().AddDate(0, -1, 0)
+		a := must(NewAuthority(officeID, began))
+		o, n := closedOffice(t), newcomer()
+		o.authority, o.known = a, [][]byte{a.Certificate.Raw}
+		key := newKey()
+		leaf := must(a.Issue(&key.PublicKey, Subject{Machine: "m-0", Role: "desk", Office: officeID}, began))
+		own := Accepting(tls.Certificate{Certificate: must(Chain(leaf.Raw, o.known)), PrivateKey: key})
+		n.Dial = func(context.Context, string) (net.Conn, error) {
+			left, right := net.Pipe()
+			go o.serve(t.Context(), tls.Server(right, own))
+			return left, nil
+		}
+		code, invitation := o.show(func(Waiting) bool { return true }), o.invite()
+		join := func() (Papers, error) { return n.ByInvitation(t.Context(), invitation) }
+		if c.typed {
+			join = func() (Papers, error) { return n.ByCode(t.Context(), code, o.address) }
+		}
+		n.Clock = func() time.Time { return time.Now().AddDate(0, 0, c.days) }
+		_, err := join()
+		expect(t, "a clock that is days off", err, ClockIsWrong)
+		if o.usedBy != "" {
+			t.Errorf("%+v: the office has admitted it", c)
+		}
+		n.Clock = nil
+		if _, err := join(); err != nil {
+			t.Errorf("%+v: with the clock set right: %v", c, err)
+		}
 	}
 }
 

@@ -42,6 +42,8 @@ type joinRequest struct {
 	Version   string   `json:"version"`        // program version, for display
 	Name      string   `json:"name,omitempty"` // what it wants to be called, in a roll-out
 
+	Now time.Time `json:"now,omitzero"` // by its clock; older programs do not say
+
 	Secret []byte `json:"secret,omitempty"` // of an invitation
 	Office string `json:"office,omitempty"` // the office to join
 

@@ -146,6 +146,7 @@ func (n Newcomer) asking() (joinRequest, error) {
 	request, err := newRequest(n.Key)
 	return joinRequest{
 		Request: request, Recipient: n.Recipient, Addresses: n.Addresses, Level: n.Level, Version: n.Version, Name: n.Name,
+		Now: n.now().UTC(),
 	}, err
 }
 

@@ -219,10 +219,22 @@ func (ask joinRequest) applicant() (Applicant, error) {
 	}, err
 }
 
+// checkClock refuses a newcomer that would take a new certificate for out of date. Admitting it
+// would spend the code, and list a machine that never starts.
+func (r *Reception) checkClock(ask joinRequest) error {
+	if ahead := ask.Now.Sub(r.now()); !ask.Now.IsZero() && (ahead < -beforeNow || ahead > MachineFor) {
+		return Refuse(ClockIsWrong, "", nil)
+	}
+	return nil
+}
+
 func (r *Reception) invited(ctx context.Context, ask joinRequest, a Applicant) (Papers, error) {
 	var i Invitation
 	if copy(i.Secret[:], ask.Secret) != len(i.Secret) || len(ask.Secret) != len(i.Secret) {
 		return Papers{}, Refuse(Misunderstood, "", errors.New("the secret has another length"))
+	}
+	if err := r.checkClock(ask); err != nil {
+		return Papers{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, decideFor)
 	defer cancel()
@@ -251,6 +263,9 @@ func (r *Reception) typed(ctx context.Context, c *tls.Conn, ask joinRequest, a A
 		return Papers{}, Refuse(CodeExpired, "", nil)
 	case len(ask.Commit) != sha256.Size:
 		return Papers{}, Refuse(Misunderstood, "", errors.New("the commitment has another length"))
+	}
+	if err := r.checkClock(ask); err != nil {
+		return Papers{}, err
 	}
 	key, nonce, err := r.agree(c, o, ask, theirs)
 	if err != nil {
