@@ -18,6 +18,7 @@ type ChartView struct {
 	Digits int                // decimal places of the values
 	Format func(v int) string // formats a value in the user's language
 	Note   string             // footnote, e.g. on omitted rows
+	Cut    string             // the footnote instead, if the chart is too low for all its bars
 }
 
 // ChartForm is how a chart is drawn.
@@ -113,24 +114,33 @@ func (c *Chart) arrange(size fyne.Size) {
 	if len(c.view.Series) > 1 {
 		y = c.legend(chartPad, y, width) + 8
 	}
-	bottom := size.Height - chartPad
-	if c.view.Note != "" {
-		quiet := TextStyle{Size: chartLeast, Colour: Soft, Lines: 2}
-		high := quiet.wrappedHeight(c.view.Note, width)
-		c.note.SetIn(c.view.Note, quiet)
-		place(c.note, chartPad, bottom-high, width, high)
-		bottom -= high + 6
-	} else {
-		c.note.Set("")
+	whole := area{chartPad, y, width, size.Height - chartPad - y}
+	plot := c.footnote(c.view.Note, whole)
+	if c.view.Cut != "" && c.view.Form == Lying && c.rowsIn(plot) < len(c.view.Labels) {
+		plot = c.footnote(c.view.Cut, whole)
 	}
-	c.plot(area{chartPad, y, width, bottom - y})
+	c.plot(plot)
+}
+
+// footnote puts a note at the bottom of an area, and returns what is left above it.
+func (c *Chart) footnote(note string, a area) area {
+	quiet := TextStyle{Size: chartLeast, Colour: Soft, Lines: 2}
+	c.note.SetIn(note, quiet)
+	if note != "" {
+		high := quiet.wrappedHeight(note, a.w)
+		place(c.note, a.x, a.y+a.h-high, a.w, high)
+		a.h -= high + 6
+	}
+	return a
 }
 
 // area is a rectangle within a chart.
 type area struct{ x, y, w, h float32 }
 
+func (a area) tooSmall() bool { return a.h < 40 || a.w < 60 }
+
 func (c *Chart) plot(a area) {
-	if len(c.view.Labels) == 0 || len(c.view.Series) == 0 || a.h < 40 || a.w < 60 {
+	if len(c.view.Labels) == 0 || len(c.view.Series) == 0 || a.tooSmall() {
 		return
 	}
 	if c.view.Form == Lying {

@@ -77,6 +77,22 @@ func TestRedrawingAChartLeavesNoTrace(t *testing.T) {
 	}
 }
 
+func TestALowChartSaysThatBarsAreLeftOut(t *testing.T) {
+	for high, says := range map[float32]bool{200: true, 600: false} {
+		draw := func(cut string) *Chart {
+			view, c := services(), NewChart()
+			view.Note, view.Cut = "", cut
+			c.Set(view)
+			return c
+		}
+		with := picture(t, "day", 500, 600, spot{draw("Pozostałe wiersze są w tabeli."), 0, 0, 500, high})
+		without := picture(t, "day", 500, 600, spot{draw(""), 0, 0, 500, high})
+		if differs := golden.Difference(with, without) > 0; differs != says {
+			t.Errorf("%v high: has a note: %t", high, differs)
+		}
+	}
+}
+
 // Charts render with any data, however small their area.
 func TestChartsOfAnything(t *testing.T) {
 	for _, view := range []ChartView{services(), hours(), years(), {}, {Labels: []string{"a"}, Series: []ChartSeries{{}}}, {Form: Standing, Labels: []string{"a"}, Series: []ChartSeries{{Values: []int{NoValue}}}}} {

@@ -9,9 +9,17 @@ const (
 	rowLeast   = 24
 )
 
+// rowsIn returns how many categories fit into an area.
+func (c *Chart) rowsIn(a area) int {
+	if a.tooSmall() {
+		return 0
+	}
+	return min(len(c.view.Labels), int(a.h/rowLeast))
+}
+
 // drawHorizontal draws a horizontal bar chart: a row with name, bars and values for each category that fits.
 func (c *Chart) drawHorizontal(a area) {
-	rows := min(len(c.view.Labels), max(1, int(a.h/rowLeast)))
+	rows := c.rowsIn(a)
 	pitch := min(rowMost, a.h/float32(rows))
 	size := max(chartLeast, min(chartText, pitch*0.42))
 	label := a.w * labelShare

@@ -31,7 +31,7 @@ func (v *View) chart(b page.Block) *piece {
 	c, lang := v.pool.chart(), v.page.Lang
 	view := widgets.ChartView{
 		Title: v.say(b.Text), Form: widgets.ChartForm(b.Chart.Form), Labels: v.sayAll(b.Chart.Labels), Axis: v.say(b.Chart.Axis),
-		Digits: b.Chart.Digits, Note: v.say(b.Chart.Note),
+		Digits: b.Chart.Digits, Note: v.say(b.Chart.Note), Cut: v.say(phrase.T("figures.more_lines")),
 		Format: func(n int) string { return i18n.Number(lang, n, b.Chart.Digits) },
 	}
 	for _, s := range b.Chart.Series {
