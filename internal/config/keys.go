@@ -127,7 +127,7 @@ func grantKeys(g *plan.Grant) []field {
 func ruleKeys(r *plan.Rules) []field {
 	usual, percent := plan.Rules{}.Filled(), within(100, 1000)
 	return []field{
-		key("weight_booked", &r.WeightBooked, percent, unless(usual.WeightBooked)),
+		key("weight_booked", &r.WeightBooked, percent, number),
 		key("weight_preferential", &r.WeightPreferential, percent, unless(usual.WeightPreferential)),
 		key("longest_wait", &r.LongestWait, within(1, 1440), unless(usual.LongestWait)),
 		key("favoured_in_a_row", &r.FavouredInARow, noneOr(within(1, 100)), unless(usual.FavouredInARow)),

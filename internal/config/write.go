@@ -34,7 +34,7 @@ func WriteOffice(p plan.Plan) []byte {
 	file.part("menu", "The tiles of the kiosk: at most seven on a page.", menuNode(p.Menu))
 	file.part("appointments", "What can be booked, when, and at which desks.", offersNode(&p))
 	file.part("absences", "Days on which a desk takes no appointments.", absencesNode(&p))
-	file.part("rules", "Only what is not usual.", rulesNode(p.Rules))
+	file.part("rules", "Only what is not usual.", rulesNode(&p))
 	file.part("park_reasons", "Why somebody is put aside.", parkReasonsNode(p.ParkReasons))
 	file.part("break_reasons", "Why a desk calls nobody for a while.", breakReasonsNode(p.BreakReasons))
 	file.part("roles", "Rights under a name, besides the roles that every office has.", rolesNode(p.Roles))
@@ -68,8 +68,14 @@ func spaceSections(text []byte) []byte {
 	return out.Bytes()
 }
 
-// rulesNode omits default values and writes plan.None as a word.
-func rulesNode(r plan.Rules) *yaml.Node {
+// rulesNode omits default values and writes plan.None as a word. The weight of booked tickets is
+// always written beside offers, where a file has another default.
+func rulesNode(p *plan.Plan) *yaml.Node {
+	r := p.Rules
+	r.WeightBooked = r.Filled().WeightBooked
+	if len(p.Appointments) == 0 && r.WeightBooked == (plan.Rules{}).Filled().WeightBooked {
+		r.WeightBooked = 0
+	}
 	return mappingOf(ruleKeys(&r)).some()
 }
 

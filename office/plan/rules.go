@@ -37,6 +37,11 @@ var defaults = Rules{
 	EarlyMinutes: 30, LateMinutes: 10, LockMinutes: 10,
 }
 
+// FairWeightBooked is the weight of booked tickets at which walk-ins wait no longer than without
+// appointments; see docs/appointments.md. It is no default of Filled, so that old logs replay as
+// they were: the office file and the set-up write it into a plan with offers.
+const FairWeightBooked = 115
+
 // Filled returns the rules with defaults in place of zero values.
 func (r Rules) Filled() Rules {
 	fill := func(v *int, d int) {
