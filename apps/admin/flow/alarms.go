@@ -2,7 +2,6 @@ package flow
 
 import (
 	"strings"
-	"time"
 
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
@@ -34,8 +33,7 @@ func (m Model) alarms() []page.Block {
 		add(page.Alarm, "warning", m.noContact())
 	}
 	if m.contact.ClockIsWrong() {
-		off := max(m.contact.ClockOff, -m.contact.ClockOff)
-		add(page.Warning, "clock", phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())))
+		add(page.Warning, "clock", phrase.T("desk.clock_off", "By", i18n.Say(m.look.Lang, phrase.Difference(m.contact.ClockOff))))
 	}
 	for _, one := range m.list() {
 		if t := m.alarm(one); !t.Empty() {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -59,7 +60,7 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 const behind = 100
 
 func wrongClock(c Condition) bool {
-	return c.ClockOff > feed.MaxClockOff || c.ClockOff < -feed.MaxClockOff
+	return c.ClockOff.Abs() > feed.MaxClockOff
 }
 
 // details returns a machine's facts and action buttons.
@@ -120,7 +121,7 @@ func (m Model) keeperFacts(one machines.Machine) []page.Row {
 func (m Model) clockAndDisk(c Condition) []page.Row {
 	clock := phrase.T("admin.clock_right")
 	if wrongClock(c) {
-		clock = phrase.Plural("admin.clock_off", int(max(c.ClockOff, -c.ClockOff).Round(time.Second).Seconds()))
+		clock = phrase.T("admin.clock_off", "By", i18n.Say(m.look.Lang, phrase.Difference(c.ClockOff)))
 	}
 	rows := []page.Row{{Text: phrase.T("admin.fact_clock"), End: clock, Warn: wrongClock(c)}}
 	if c.DiskFree > 0 {

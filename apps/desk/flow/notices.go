@@ -106,10 +106,9 @@ func (m Model) noContact() phrase.Text {
 }
 
 func (m Model) clockOff() Notice {
-	off := max(m.contact.ClockOff, -m.contact.ClockOff)
 	return Notice{
 		Weight: Warning, Glyph: "clock",
-		Text: phrase.Plural("desk.clock_off", int(off.Round(time.Second).Seconds())),
+		Text: phrase.T("desk.clock_off", "By", i18n.Say(m.lang, phrase.Difference(m.contact.ClockOff))),
 	}
 }
 

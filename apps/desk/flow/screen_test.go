@@ -114,7 +114,7 @@ func TestNotices(t *testing.T) {
 			t.Errorf("%q, want %q", n[i].Text.Key, key)
 		}
 	}
-	if n[3].Where != "Biletomat przy wejściu" || n[2].Text.N != 4 {
+	if n[3].Where != "Biletomat przy wejściu" || n[2].Text.With["By"] != "4 sekundy" {
 		t.Errorf("%+v", n)
 	}
 }
