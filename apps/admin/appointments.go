@@ -24,7 +24,7 @@ func (m *manager) openContacts(ctx context.Context, o displaced.OpenContacts) {
 // checkMail has a member try a mail server.
 func (m *manager) checkMail(ctx context.Context, c flow.CheckMail) {
 	check, err := m.link.Client().CheckMailServer(ctx, cluster.MailSetup{Server: c.Server, Password: c.Password, TestTo: c.TestTo, Lang: c.Lang})
-	told := flow.MailChecked{Server: check.Server, Why: whyNot(err, "admin.mail_no_answer"), Detail: check.Detail, Offered: check.Offered}
+	told := flow.MailChecked{Tag: c.Tag, Server: check.Server, Why: whyNot(err, "admin.mail_no_answer"), Detail: check.Detail, Offered: check.Offered}
 	if check.Problem != "" {
 		told.Why = "mail.problem." + check.Problem
 	}

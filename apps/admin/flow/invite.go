@@ -174,6 +174,9 @@ func (m Model) remaining() phrase.Text {
 
 func (m Model) showingDoes(id string) (Model, []Intent) {
 	switch id {
+	case copyCommandID:
+		m.line = page.Line{Text: phrase.T("admin.line_command_copied")}
+		return m, []Intent{Copy{Text: m.webCommand()}}
 	case copyID:
 		m.line = page.Line{Text: phrase.T("admin.line_copied")}
 		return m, []Intent{Copy{Text: m.invite.code.Text}}
@@ -192,20 +195,12 @@ func (m Model) comparing() page.Page {
 		Title: phrase.T("admin.title_compare", "Name", m.invite.name),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("admin.compare_lead")},
-			{Kind: page.Digits, ID: "digits", Value: spaced(m.invite.door.Digits)},
+			{Kind: page.Digits, ID: "digits", Value: phrase.InThrees(m.invite.door.Digits)},
 			{Kind: page.Body, Text: phrase.T("admin.compare_how")},
 			{Kind: page.Quiet, Text: phrase.T("admin.compare_from", "Address", m.invite.door.Address)},
 		},
 		Buttons: []screen.Item{refuse, page.Button(nextID, phrase.T("admin.do_same"), "check")},
 	}
-}
-
-// spaced splits six digits into two groups for readability.
-func spaced(digits string) string {
-	if len(digits) != 6 {
-		return digits
-	}
-	return digits[:3] + " " + digits[3:]
 }
 
 func (m Model) comparingDoes(id string) (Model, []Intent) {

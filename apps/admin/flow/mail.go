@@ -16,6 +16,7 @@ import (
 // CheckMail asks a member to try a mail server, and to seal a new password. The result is
 // MailChecked.
 type CheckMail struct {
+	Tag      int
 	Server   booking.MailServer
 	Password string
 	TestTo   string
@@ -24,6 +25,7 @@ type CheckMail struct {
 
 // MailChecked is the result of CheckMail. Without Why, Server is ready to be set.
 type MailChecked struct {
+	Tag     int
 	Server  booking.MailServer
 	Why     string // a catalogue key
 	Detail  string // the server's own words
@@ -42,7 +44,7 @@ type mailForm struct {
 	address, from, user, password, testTo string
 
 	trust    string // the fingerprint that the manager has accepted for this address
-	checking bool
+	checking int    // tag of the check whose answer counts; zero if there is none
 	failed   MailChecked
 	warned   bool // the next press turns mail off
 }
@@ -96,7 +98,7 @@ func (s mailState) newForm() mailForm {
 
 func (s mailState) write(t page.Typed) mailState {
 	f := &s.form
-	f.warned, f.checking = false, false // an answer would be about other settings
+	f.warned, f.checking = false, 0 // an answer would be about other settings
 	switch t.ID {
 	case addressID:
 		f.address, f.trust = t.Text, ""
@@ -203,7 +205,7 @@ func (m Model) mailDoes(id string) (Model, []Intent) {
 	case id == backID:
 		m.mail.form = mailForm{}
 		return m.turn(more), nil
-	case m.mail.form.checking || m.forbids(booking.SetMailServer{}) != nil:
+	case m.mail.form.checking != 0 || m.forbids(booking.SetMailServer{}) != nil:
 		return m, nil
 	case id == mailOffID && !again:
 		m.mail.form.warned = true
@@ -222,17 +224,18 @@ func (m Model) checkMail() (Model, []Intent) {
 		return m.say(fault), nil
 	}
 	f := &m.mail.form
-	f.checking, f.failed, m.line = true, MailChecked{}, page.Line{Text: phrase.T("admin.line_mail_checking")}
-	return m, []Intent{CheckMail{Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.look.Lang}}
+	m.seq++
+	f.checking, f.failed, m.line = m.seq, MailChecked{}, page.Line{Text: phrase.T("admin.line_mail_checking")}
+	return m, []Intent{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.look.Lang}}
 }
 
 // mailChecked saves a server that works, and otherwise shows what is wrong.
 func (m Model) mailChecked(c MailChecked) (Model, []Intent) {
 	f := &m.mail.form
-	if m.at != mailing || !f.checking {
+	if m.at != mailing || c.Tag != f.checking {
 		return m, nil
 	}
-	f.checking, f.failed, m.line = false, c, page.Line{}
+	f.checking, f.failed, m.line = 0, c, page.Line{}
 	switch {
 	case c.Offered != "":
 		return m.turn(trusting), nil

@@ -44,23 +44,23 @@ func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	g.write(passwordID, " tajne ")
 	g.write(testToID, "zofia@example.pl")
 	g.press(nextID)
-	want := CheckMail{Server: booking.MailServer{Address: relay.Address, From: relay.From, User: relay.User}, Password: " tajne ", TestTo: "zofia@example.pl", Lang: "en"}
+	want := CheckMail{Tag: 1, Server: booking.MailServer{Address: relay.Address, From: relay.From, User: relay.User}, Password: " tajne ", TestTo: "zofia@example.pl", Lang: "en"}
 	if !reflect.DeepEqual(g.sent, []Intent{want}) {
 		t.Fatalf("asked for %+v", g.sent)
 	}
-	g.tell(MailChecked{Why: "admin.mail_no_answer", Offered: relay.Trust})
+	g.tell(MailChecked{Tag: 1, Why: "admin.mail_no_answer", Offered: relay.Trust})
 	g.shows("AB:AB:AB")
 	g.press(nextID)
 	g.on(trusting)
 	g.press(trustID)
-	if want.Server.Trust = relay.Trust; !reflect.DeepEqual(g.last(), want) {
+	if want.Tag, want.Server.Trust = 2, relay.Trust; !reflect.DeepEqual(g.last(), want) {
 		t.Fatalf("asked again for %+v", g.last())
 	}
 	if got := g.m.Page().Focus; got != passwordID {
 		t.Errorf("a password typed again would go to the field %q", got)
 	}
 	g.sent = nil
-	g.tell(MailChecked{Server: relay})
+	g.tell(MailChecked{Tag: 2, Server: relay})
 	g.runIntents()
 	g.shows("A test has gone to zofia@example.pl.")
 	if field, _ := g.m.Page().Block(passwordID); !reflect.DeepEqual(g.s.Bookings.Server, relay) || field.Value != "" {
@@ -75,11 +75,24 @@ func TestAServerThatFailsIsNotSaved(t *testing.T) {
 	if c := g.last().(CheckMail); c.Server.Password.IsZero() || c.Server.Trust != relay.Trust {
 		t.Errorf("the same server is tried as %+v", c.Server)
 	}
-	g.tell(MailChecked{Why: "admin.mail_no_answer", Detail: "550 no"})
+	g.tell(MailChecked{Tag: 1, Why: "admin.mail_no_answer", Detail: "550 no"})
 	g.shows("For your technician: 550 no")
 	if len(g.sent) != 1 {
 		t.Errorf("asked for %+v", g.sent)
 	}
+}
+
+func TestALateAnswerAboutOtherSettingsSavesNothing(t *testing.T) {
+	g := atMail(t, relay)
+	g.press(nextID)
+	first := g.last().(CheckMail)
+	g.write(senderID, "inny@example.pl")
+	g.press(nextID)
+	g.sent = nil
+	if g.tell(MailChecked{Tag: first.Tag, Server: first.Server}); len(g.sent) > 0 {
+		t.Errorf("asked for %+v", g.sent)
+	}
+	g.shows("Trying the server.")
 }
 
 func TestAnotherServerGetsNeitherPasswordNorTrust(t *testing.T) {

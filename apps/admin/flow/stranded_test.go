@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -62,7 +63,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 	g.shows("2 people with an appointment have no place.")
 	g.press(strandedID)
 	g.does("move")
-	g.shows("Now: Friday, 15 January, 9:00")
+	g.shows("Booked for: Friday, 15 January, 9:00")
 	g.does("move_to")
 	g.shows("First choose a time")
 	tomorrow := noon.Add(24 * time.Hour)
@@ -93,7 +94,7 @@ func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
 	g.press("hours")
 	g.write("closes", "9:30")
 	g.shows("This change leaves one person without a place.")
-	g.shows("code " + g.s.Bookings.Bookings[1].Code)
+	g.shows("code " + phrase.InThrees(g.s.Bookings.Bookings[1].Code))
 	g.does("do")
 	g.shows("One person with an appointment has no place.")
 }
@@ -116,4 +117,40 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 	if g.shows("contact hidden"); strings.Contains(g.all(), "600100200") {
 		t.Errorf("after the lock: %s", g.all())
 	}
+}
+
+func TestALockedWindowForgetsContactsInTheSetUp(t *testing.T) {
+	g := withAppointments(t)
+	g.press(string(officeTab))
+	g.tell(page.Picked{ID: "parts", Row: "appointments"})
+	g.write("appointments[0].hours.fri", "6-7")
+	for _, id := range []string{"changes", "apply", "contacts"} {
+		g.press(id)
+	}
+	asked := g.last().(displaced.OpenContacts).Bookings
+	g.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600 100 200"}}})
+	g.shows("600 100 200")
+	g.sent = nil
+	g.press(selfID)
+	g.press(coverID)
+	g.write(pinID, pins["zofia"])
+	g.does(nextID)
+	if g.shows("contact hidden"); strings.Contains(g.all(), "600 100 200") {
+		t.Errorf("after the lock: %s", g.all())
+	}
+}
+
+func TestAMoveIsFirstOfferedNoEarlierThanTheOldTime(t *testing.T) {
+	g := withAppointments(t)
+	g.give(booking.BookByStaff{Booking: booking.Token("later").ID(), Service: "id-card", At: noon.Add(48 * time.Hour), Lang: "pl"})
+	g.replan(func(p *plan.Plan) { p.Appointments[0].Hours[time.Sunday] = calendar.Span{} })
+	g.press(strandedID)
+	g.press("move")
+	days, _ := g.m.Page().Block("days")
+	for _, day := range days.Rows {
+		if day.On != (day.ID == "2027-01-18") {
+			t.Errorf("%s is chosen: %t", day.ID, day.On)
+		}
+	}
+	g.shows("Monday, 18 January")
 }

@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
+	"okienko/internal/screen"
 	"okienko/office/machines"
 )
 
@@ -34,15 +35,19 @@ func (m Model) webAlarm() []page.Block {
 	return nil
 }
 
+const copyCommandID = "copy_command"
+
 // webCode shows the command by which the web program joins.
 func (m Model) webCode() []page.Block {
 	return []page.Block{
 		{Kind: page.Lead, Text: phrase.T("admin.web_code_lead")},
 		{Kind: page.Body, Text: phrase.T("admin.web_code_how")},
 		{Kind: page.Lead, ID: "command", Text: phrase.Words(m.webCommand())},
-		{Kind: page.Body, Text: phrase.T("admin.web_code_user")},
+		{Kind: page.Actions, Items: []screen.Item{page.Button(copyCommandID, phrase.T("admin.do_copy_command"), "document")}},
 		{Kind: page.Quiet, Text: m.remaining()},
+		{Kind: page.Body, Text: phrase.T("admin.web_code_user")},
 		{Kind: page.Body, Text: phrase.T("admin.web_code_then")},
+		{Kind: page.Quiet, Text: phrase.T("admin.web_code_file")},
 	}
 }
 

@@ -25,6 +25,9 @@ func TestTheWebProgramIsInvitedWithoutTheOfficesData(t *testing.T) {
 	if got := w.textOf("command"); got != "okienko-web -join K7M-4QX-9TD -at 10.0.0.5:7411" {
 		t.Errorf("the command is %q", got)
 	}
+	if w.press(copyCommandID); w.last() != (Copy{Text: w.textOf("command")}) {
+		t.Errorf("asked for %+v", w.last())
+	}
 }
 
 func TestAnAnswerFileCanBeForTheWebProgram(t *testing.T) {

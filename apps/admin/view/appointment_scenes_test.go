@@ -36,7 +36,7 @@ func bookedMorning() day {
 }
 
 var contacts = displaced.Contacts{Asked: []booking.ID{"2", "4"}, Found: map[booking.ID]booking.Contact{
-	"2": {Phone: "+48600100200", Mail: "mieszkaniec@poczta.example"}, "4": {Phone: "+48500300400"},
+	"2": {Phone: "600 100 200", Mail: "mieszkaniec@poczta.example"}, "4": {Phone: "500 300 400"},
 }}
 
 // closingTomorrow is a draft that closes the office tomorrow.
@@ -70,7 +70,7 @@ func appointmentScenes() map[string]flow.Model {
 	bare, unreachable := example(), example()
 	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
 	server := booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
-	untrusted := flow.MailChecked{Offered: booking.Digest("a") + booking.Digest("b")}
+	untrusted := flow.MailChecked{Tag: 1, Offered: booking.Digest("a") + booking.Digest("b")}
 	offering := town()
 	offering.Queue.Plan.Appointments = []plan.Offer{{ID: "all"}}
 	inviteWeb := []flow.Msg{press("add"), write("name", "Serwer WWW"), choose("role", 4)}

@@ -138,15 +138,11 @@ func (m Model) joiningDoes(id string) (Model, []Intent) {
 
 // comparing shows the digits, which the user at the inviting machine confirms.
 func (m Model) comparing() page.Page {
-	digits := m.digits
-	if len(digits) == 6 {
-		digits = digits[:3] + " " + digits[3:]
-	}
 	return page.Page{
 		Title: phrase.T("welcome.title_compare"),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("welcome.compare_lead")},
-			{Kind: page.Digits, ID: "digits", Value: digits},
+			{Kind: page.Digits, ID: "digits", Value: phrase.InThrees(m.digits)},
 			{Kind: page.Body, Text: phrase.T("welcome.compare_how")},
 		},
 		Buttons: []screen.Item{cancel()},

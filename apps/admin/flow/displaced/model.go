@@ -118,13 +118,25 @@ func (m Model) pressed(id string, l List) (Model, []any) {
 		m.asking, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
 		return m, []any{OpenContacts{m.unopened(l)}}
 	case id == moveID:
-		m.chosen, m.moving, m.days, m.day, m.to = b.ID, true, l.freeDays(b, l.Now), 0, 0
+		m.chosen, m.moving, m.days, m.to = b.ID, true, l.freeDays(b, l.Now), 0
+		m.day = nearest(m.days, b.At)
 	case id == cancelID && !again:
 		m.warned, m.line = b.ID, page.Warn("displaced.line_cancel_again", "When", l.when(b.At, l.Lang))
 	case id == cancelID:
 		return m.send(booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff}, l, phrase.T("displaced.line_cancelled", "When", l.when(b.At, l.Lang)))
 	}
 	return m, nil
+}
+
+// nearest returns the first day with a free time that is not before at, or else the last day.
+// Whoever has booked for next week can seldom come today.
+func nearest(days []booking.Day, at queue.Moment) int {
+	for i, d := range days {
+		if slices.ContainsFunc(d.Free, func(free queue.Moment) bool { return free >= at }) {
+			return i
+		}
+	}
+	return max(0, len(days)-1)
 }
 
 // unopened returns the bookings whose contacts are not shown yet, as many as one question may have.

@@ -40,6 +40,9 @@ func (m Model) Page(l List, forbids refusal.Check) page.Page {
 		return p
 	}
 	p.Right = append([]page.Block{{Kind: page.Body, Text: phrase.T("displaced.how")}}, p.Right...)
+	if phone := m.contacts[b.ID].Phone; phone != "" { // large enough to dial from
+		p.Right = append(p.Right, page.Block{Kind: page.Lead, ID: "phone", Text: phrase.Words(phone)})
+	}
 	cancel, move := page.Button(cancelID, phrase.T("displaced.do_cancel"), "cross"), page.Primary(moveID, phrase.T("displaced.do_move"), "calendar")
 	cancel.Value, move.Value, move.Off = cancelKey, moveKey, b.Code == ""
 	cancel, _ = forbids.Allow(cancel, booking.Cancel{Booking: b.ID, ByStaff: booking.ByStaff})

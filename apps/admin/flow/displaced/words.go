@@ -42,7 +42,7 @@ func code(b booking.Booking) phrase.Text {
 	if b.Code == "" {
 		return phrase.T("displaced.unconfirmed")
 	}
-	return phrase.T("displaced.code", "Code", b.Code)
+	return phrase.T("displaced.code", "Code", phrase.InThrees(b.Code))
 }
 
 // mostNamed is how many people Summary names.

@@ -12,9 +12,12 @@ import (
 // anywayID is the button that saves a plan although it displaces people.
 const anywayID = "anyway"
 
+// isUndo reports whether the current page is on the way back to the earlier plan.
+func (m Model) isUndo() bool { return m.at == undoing || m.at == displacing && m.undoes }
+
 // coming returns the plan that the current page would put in force.
 func (m Model) coming() plan.Plan {
-	if m.at == undoing || m.at == displacing && m.undoes {
+	if m.isUndo() {
 		return m.earlier
 	}
 	return m.draft
@@ -41,12 +44,11 @@ func (m Model) displacementNote() []page.Block {
 
 // save adopts the coming plan, but first shows whom it displaces.
 func (m Model) save() (Model, []Intent) {
-	undoes := m.at == undoing || m.at == displacing && m.undoes
 	switch {
 	case m.at != displacing && len(m.losers()) > 0:
-		m.undoes = undoes
+		m.undoes = m.isUndo()
 		return m.turn(displacing), nil
-	case undoes:
+	case m.isUndo():
 		return m.adopt(m.earlier, phrase.T("setup.line_undone"))
 	}
 	m = m.ordered()
@@ -78,4 +80,10 @@ func (m Model) updateCalls(msg Msg) (_ Model, intents []Intent) {
 		m.calls, intents = m.calls.Update(msg, m.callList())
 	}
 	return m, intents
+}
+
+// WithoutContacts hides the contacts of the displaced again.
+func (m Model) WithoutContacts() Model {
+	m.calls = displaced.Model{}
+	return m
 }

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/calendartext"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/office/calendar"
@@ -18,13 +17,9 @@ func offersList() list {
 		key: func(p *plan.Plan, i int) string { return string(p.Appointments[i].ID) },
 		row: func(p *plan.Plan, i int, lang string) page.Row {
 			o := p.Appointments[i]
-			row := page.Row{Text: nameOrPlaceholder("offer", ""), Detail: phrase.T("setup.offer_desks", "Desks", deskNumbers(p, o))}
-			if len(o.Services) == 0 {
-				return page.Row{Text: row.Text}
-			}
-			row.Text = nameOrPlaceholder("service", serviceName(p, o.Services[0], lang))
-			if len(o.Services) > 1 {
-				row.Text = phrase.Words(say(lang, row.Text) + " + " + itoa(len(o.Services)-1))
+			row := page.Row{Text: offerName(p, o, lang)}
+			if numbers := deskNumbers(p, o); len(o.Services) > 0 && numbers != "" {
+				row.Detail = phrase.T("setup.offer_desks", "Desks", numbers)
 			}
 			return row
 		},
@@ -40,14 +35,22 @@ func offersList() list {
 	})
 }
 
-// fairWeight is the weight of booked tickets at which walk-ins wait no longer than without
-// appointments; see docs/appointments.md.
-const fairWeight = 115
+// offerName names an offer's first service, and counts the others.
+func offerName(p *plan.Plan, o plan.Offer, lang string) phrase.Text {
+	if len(o.Services) == 0 {
+		return nameOrPlaceholder("offer", "")
+	}
+	first := nameOrPlaceholder("service", serviceName(p, o.Services[0], lang))
+	if len(o.Services) == 1 {
+		return first
+	}
+	return phrase.Words(say(lang, first) + " + " + itoa(len(o.Services)-1))
+}
 
 // spareWalkIns lowers the default weight of booked tickets before an office's first offer.
 func spareWalkIns(p *plan.Plan) {
 	if len(p.Appointments) == 0 && p.Rules.Filled().WeightBooked == (plan.Rules{}).Filled().WeightBooked {
-		p.Rules.WeightBooked = fairWeight
+		p.Rules.WeightBooked = plan.FairWeightBooked
 	}
 }
 
@@ -56,6 +59,7 @@ func offerForm(_ *plan.Plan, i int) []field {
 	f := &form{path: item("appointments", i)}
 	services := some(f, "services", serviceOptions, func(p *plan.Plan) *[]plan.ServiceID { return &at(p).Services })
 	services.label = "bookable"
+	services.sum = func(p *plan.Plan, lang string) phrase.Text { return offerName(p, *at(p), lang) }
 	services.choose = func(p *plan.Plan, id string) { toggleService(p, at(p), plan.ServiceID(id)) }
 	desks := some(f, "desks", func(p *plan.Plan) []option { return desksFor(p, *at(p)) }, func(p *plan.Plan) *[]plan.DeskID { return &at(p).Desks })
 	desks.half = true
@@ -140,49 +144,4 @@ func offerLacks(p *plan.Plan) (all []lack) {
 		}
 	}
 	return all
-}
-
-func absencesList() list {
-	at := func(p *plan.Plan, i int) *plan.Absence { return &p.Absences[i] }
-	return listOf(list{
-		path: "absences", kind: "absence", glyph: "pause", sorted: true,
-		key: func(p *plan.Plan, i int) string { return string(at(p, i).Desk) + " " + at(p, i).From.String() },
-		row: func(p *plan.Plan, i int, _ string) page.Row {
-			d, known := p.Desk(at(p, i).Desk)
-			if !known {
-				return page.Row{Text: nameOrPlaceholder("absence", "")}
-			}
-			return page.Row{Text: phrase.T("setup.absent_desk", "Number", itoa(d.Number)), Detail: phrase.Words(daysOf(*at(p, i)))}
-		},
-		asks: "desk",
-		form: func(_ *plan.Plan, i int) []field {
-			f := &form{path: item("absences", i)}
-			f.one("desk", deskOptions, func(p *plan.Plan) *string { return (*string)(&at(p, i).Desk) })
-			f.add("from", field{
-				label: "absent", parseErrorKey: "setup.fault_date",
-				get: func(p *plan.Plan) string { return daysOf(*at(p, i)) },
-				set: func(p *plan.Plan, text string, today calendar.Date) bool {
-					days := calendartext.ReadDays(text, today)
-					if days != nil {
-						at(p, i).From, at(p, i).To = days[0], days[len(days)-1]
-					}
-					return days != nil
-				},
-			})
-			return f.fields
-		},
-		more: func(v view, i int) []page.Block {
-			return append(severalDays(v, i), page.Block{Kind: page.Quiet, Text: phrase.T("setup.absence_hint")})
-		},
-	}, func(p *plan.Plan) *[]plan.Absence { return &p.Absences }, func(*plan.Plan, string, plan.Absence) plan.Absence { return plan.Absence{} })
-}
-
-func daysOf(a plan.Absence) string {
-	switch {
-	case a.From.IsZero():
-		return ""
-	case a.From == a.To:
-		return calendartext.Date(a.From)
-	}
-	return calendartext.Date(a.From) + "–" + calendartext.Date(a.To)
 }

@@ -10,6 +10,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -66,7 +67,7 @@ func TestAFirstOfferNeedsOnlyItsService(t *testing.T) {
 	if got := w.office.Queue.Plan.Appointments; !reflect.DeepEqual(got, want) {
 		t.Errorf("the office offers %+v", got)
 	}
-	if got := w.office.Queue.Plan.Rules.WeightBooked; got != fairWeight {
+	if got := w.office.Queue.Plan.Rules.WeightBooked; got != plan.FairWeightBooked {
 		t.Errorf("booked tickets weigh %d %%", got)
 	}
 }
@@ -161,7 +162,7 @@ func TestNoPlanIsSavedBeforeTheDisplacedAreShown(t *testing.T) {
 			}
 			w.sent = nil
 			w.press(w.page().Buttons[len(w.page().Buttons)-1].ID)
-			code := w.office.Bookings.Bookings[1].Code
+			code := phrase.InThrees(w.office.Bookings.Bookings[1].Code)
 			if got := w.reads("displaced"); len(w.sent) > 0 || !strings.HasPrefix(got, "Monday, 30 November, 10:00 · Dowód osobisty contact hidden code "+code) {
 				t.Fatalf("sent %v, and the list is %q", w.sent, got)
 			}
