@@ -321,7 +321,7 @@ func TestAnEarlierTimeIsMailed(t *testing.T) {
 	m.server.Await(1)
 	m.admin.Must(booking.Cancel{Booking: tuesday, ByStaff: true})
 	m.clock.set("2026-11-23 12:45")
-	if got := m.server.Await(2)[1].Subject; got != "An earlier time is free: Tuesday, 24 November, at 09:15" {
+	if got := m.server.Await(2)[1].Subject; got != "An earlier time is free: Tuesday, 24 November, at 9:15" {
 		t.Error(got)
 	}
 }

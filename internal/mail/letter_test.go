@@ -107,7 +107,7 @@ func TestLettersOfAnOfficeWithoutWebPagesOrTheService(t *testing.T) {
 		l := letter(t, kind, "de")
 		l.Plan.StatusAddress, l.Booking.Service = "", "gone"
 		m := l.Write(holder)
-		if !strings.Contains(strings.ToLower(m.Text), "zadzwoń") || strings.Contains(m.Text, "TOKEN") || strings.Contains(m.Text, ":\n") || m.Lang != "pl" {
+		if !strings.Contains(strings.ToLower(m.Text), "kontaktuj się z urzędem") || strings.Contains(m.Text, "TOKEN") || strings.Contains(m.Text, ":\n") || m.Lang != "pl" {
 			t.Errorf("%s:\n%s", kind, m.Text)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/office/booking"
 	"okienko/office/public"
 	"okienko/office/queue"
@@ -44,7 +45,10 @@ func paragraphs(all ...string) string { return join("\n\n", all...) }
 
 func (w writer) office() string { return w.Plan.Name.In(w.lang) }
 
-func (w writer) clock(at queue.Moment) string { return w.Zone.TimeOfDay(at).String() }
+func (w writer) clock(at queue.Moment) string {
+	minutes := int(w.Zone.TimeOfDay(at))
+	return phrase.HourMinute(minutes/60, minutes%60)
+}
 
 func (w writer) when(at queue.Moment, format func(string, time.Time) string) string {
 	d := w.Zone.Date(at)
@@ -78,7 +82,7 @@ func (w writer) body() string {
 	return paragraphs(lines(w.code(), w.facts()), w.arriving(), w.bring(), w.changing())
 }
 
-func (w writer) code() string { return w.say("mail.code", "Code", w.Booking.Code) }
+func (w writer) code() string { return w.say("mail.code", "Code", phrase.Code(w.Booking.Code)) }
 
 func (w writer) time() string { return w.say("mail.time", "When", w.when(w.Booking.At, i18n.LongDate)) }
 

@@ -257,7 +257,7 @@ func (m Model) seatShown(s booking.Seat, dated bool) Choice {
 	state := m.standing(s)
 	c := Choice{
 		ID: string(s.ID), Glyph: state.Glyph, Number: m.clock(s.At), Detail: state.Text,
-		Text: phrase.Words(cmp.Or(m.service(s.Service).Words, string(s.Service))), End: phrase.Words(grouped(s.Code)),
+		Text: phrase.Words(cmp.Or(m.service(s.Service).Words, string(s.Service))), End: phrase.Words(phrase.Code(s.Code)),
 	}
 	switch desk, planned := m.office.Plan.Desk(s.Desk); {
 	case dated:

@@ -207,7 +207,7 @@ func (m Model) lateBookingNotice() []Notice {
 	}
 	show := m.item(Agenda)
 	show.Label = phrase.T("agenda.open")
-	return []Notice{{Weight: Alarm, Glyph: "warning", Item: show, Text: phrase.T("agenda.booked_late", "Code", grouped(b.Code))}}
+	return []Notice{{Weight: Alarm, Glyph: "warning", Item: show, Text: phrase.T("agenda.booked_late", "Code", phrase.Code(b.Code))}}
 }
 
 // summaryShown returns what is about to be booked, for the clerk to read back.
@@ -241,7 +241,7 @@ func (m Model) askContactShown() Line {
 // codeShown returns the code of the booking that was just made or moved.
 func (m Model) codeShown() Given {
 	b := m.opened()
-	return Given{Number: grouped(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At)), Bring: m.toBring(b.Service)}
+	return Given{Number: phrase.Code(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At)), Bring: m.toBring(b.Service)}
 }
 
 // toBring lists what to bring. A caller without a mail address learns it only from the clerk.
@@ -262,5 +262,5 @@ func (m Model) arrangedShown() Line {
 	if m.ask.visit.moved {
 		text = "agenda.tell_moved"
 	}
-	return Line{Text: phrase.T(text, "Code", grouped(m.opened().Code)), Items: []screen.Item{m.acceptItem("desk.do.told")}}
+	return Line{Text: phrase.T(text, "Code", phrase.Code(m.opened().Code)), Items: []screen.Item{m.acceptItem("desk.do.told")}}
 }

@@ -217,7 +217,7 @@ func (m Model) bookingAdvice() phrase.Text {
 	case m.stayedAway(b):
 		return phrase.T("agenda.advice_late")
 	}
-	return phrase.T("agenda.advice", "Code", grouped(b.Code))
+	return phrase.T("agenda.advice", "Code", phrase.Code(b.Code))
 }
 
 func (m Model) callingOffShown() Line {

@@ -90,14 +90,6 @@ func (m Model) when(at queue.Moment) string {
 	return m.dayName(m.diary.Zone.Date(at)) + ", " + m.clock(at)
 }
 
-// grouped formats a booking's code for reading out: "123 456".
-func grouped(code string) string {
-	if len(code) != booking.CodeDigits {
-		return code
-	}
-	return code[:3] + "\u00a0" + code[3:]
-}
-
 func (m Model) dayHeading(d calendar.Date) phrase.Text {
 	if d == m.today() {
 		return phrase.T("agenda.today", "Date", m.dayName(d))
