@@ -11,6 +11,7 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/ical"
+	"okienko/internal/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -165,7 +166,7 @@ func (v *bookingVisit) calendarFile() {
 		Booking: string(v.token.ID()), Changes: view.Changes, Cancelled: view.Phase == booking.Cancelled,
 		Start: view.At.Time(), Minutes: view.Minutes, Written: v.booker.office.Now().Time(),
 		Title: v.t("book.entry", "Office", v.office.Name.In(v.lang)), Place: strings.Join(facts.Where, ", "),
-		Details: v.t("book.code") + ": " + view.Code,
+		Details: v.t("book.code") + ": " + phrase.Code(view.Code),
 	}
 	if v.office.WebAddress != "" {
 		entry.Link = v.office.WebAddress + v.token.Page()

@@ -70,6 +70,9 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 	switch at := queue.Moment(shown); {
 	case accepted:
 		if err := v.moveTo(at); refusalOf(err) == booking.PlaceTaken {
+			if view.ProposedAt == at {
+				view.ProposedAt = 0
+			}
 			v.showAppointment(http.StatusConflict, "booking_booked", "book.booked_heading", view, "book.proposal_gone")
 		} else {
 			v.finish(err, "note", "moved")

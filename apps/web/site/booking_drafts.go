@@ -15,6 +15,13 @@ type draft struct {
 	Service     plan.ServiceID
 	At          queue.Moment
 	Mail, Phone string
+	Refusals    []fieldRefusal // of Mail and Phone as they are
+}
+
+// fieldRefusal is why the text in a field was not accepted.
+type fieldRefusal struct {
+	field string
+	code  queue.Code
 }
 
 // draftLasts, after the last change, is longer than a hold and the time to confirm.

@@ -39,10 +39,23 @@ func (v *bookingVisit) showForm(status, step int, view booking.View, d draft, mi
 }
 
 func (v *bookingVisit) contact() {
-	if view, ok := v.lookAtHold(); ok {
-		d, _ := v.booker.drafts.get(v.token.ID())
-		v.showForm(http.StatusOK, stepContact, view, d, nil)
+	view, ok := v.lookAtHold()
+	if !ok {
+		return
 	}
+	d, _ := v.booker.drafts.get(v.token.ID())
+	status, mistakes := http.StatusOK, []formError(nil)
+	for _, r := range d.Refusals {
+		status, mistakes = http.StatusUnprocessableEntity, append(mistakes, formError{r.field, v.t("refusal." + string(r.code))})
+	}
+	v.showForm(status, stepContact, view, d, mistakes)
+}
+
+// refuseContact returns to the form. It redirects because the browser may keep the answer to a
+// form, but not what was typed.
+func (v *bookingVisit) refuseContact(refusals ...fieldRefusal) {
+	v.booker.drafts.edit(v.token.ID(), func(d *draft) { d.Refusals = refusals })
+	v.redirect(v.token.Page() + "/contact")
 }
 
 // maxTyped is more than any address or number, with what copying adds to it.
@@ -53,7 +66,7 @@ const maxTyped = 2 * contact.MaxMail
 func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) {
 	short := func(s string) string { return strings.Clone(s[:min(len(s), maxTyped)]) }
 	typed = draft{Mail: short(v.field("mail")), Phone: short(v.field("phone"))}
-	keep := func(d *draft) { d.Mail, d.Phone = typed.Mail, typed.Phone }
+	keep := func(d *draft) { d.Mail, d.Phone, d.Refusals = typed.Mail, typed.Phone, nil }
 	if _, drafted := v.booker.drafts.get(v.token.ID()); drafted {
 		v.booker.drafts.edit(v.token.ID(), keep)
 	}
@@ -64,28 +77,28 @@ func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) 
 }
 
 // tidy returns a draft's contact as it will be used, or shows its mistakes and returns false.
-func (v *bookingVisit) tidy(view booking.View, typed draft) (d draft, ok bool) {
-	var mistakes []formError
+func (v *bookingVisit) tidy(typed draft) (d draft, ok bool) {
+	var mistakes []fieldRefusal
 	if v.office.Mails {
 		if d.Mail, ok = contact.Mail(typed.Mail); !ok {
-			mistakes = append(mistakes, formError{"mail", v.t("refusal." + contact.WrongMail)})
+			mistakes = append(mistakes, fieldRefusal{"mail", contact.WrongMail})
 		}
 	}
 	if d.Phone, ok = contact.Phone(typed.Phone); !ok {
-		mistakes = append(mistakes, formError{"phone", v.t("refusal." + contact.WrongPhone)})
+		mistakes = append(mistakes, fieldRefusal{"phone", contact.WrongPhone})
 	}
 	if mistakes != nil {
-		v.showForm(http.StatusUnprocessableEntity, stepContact, view, typed, mistakes)
+		v.refuseContact(mistakes...)
 	}
 	return d, mistakes == nil
 }
 
 func (v *bookingVisit) saveContact() {
-	typed, view, ok := v.typedContact()
+	typed, _, ok := v.typedContact()
 	if !ok {
 		return
 	}
-	if _, ok := v.tidy(view, typed); ok {
+	if _, ok := v.tidy(typed); ok {
 		v.redirect(v.token.Page() + "/check")
 	}
 }
@@ -96,7 +109,7 @@ func (v *bookingVisit) check() {
 		return
 	}
 	typed, _ := v.booker.drafts.get(v.token.ID())
-	if d, ok := v.tidy(view, typed); ok {
+	if d, ok := v.tidy(typed); ok {
 		v.showForm(http.StatusOK, stepCheck, view, d, nil)
 	}
 }
@@ -111,17 +124,17 @@ func (v *bookingVisit) book() {
 		v.redirect(v.token.Page()+"/check", "note", "changed")
 		return
 	}
-	d, ok := v.tidy(view, typed)
+	d, ok := v.tidy(typed)
 	if !ok {
 		return
 	}
-	if sealed, ok := v.seal(view, d); ok {
+	if sealed, ok := v.seal(d); ok {
 		v.bookSealed(view, sealed)
 	}
 }
 
 // seal has a member encrypt the contact, if there is one, or says why not and returns false.
-func (v *bookingVisit) seal(view booking.View, d draft) (booking.Sealed, bool) {
+func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	if d.Mail == "" && d.Phone == "" {
 		return booking.Sealed{}, true
 	}
@@ -135,7 +148,7 @@ func (v *bookingVisit) seal(view booking.View, d draft) (booking.Sealed, bool) {
 		fallthrough
 	case contact.WrongPhone:
 		if _, held := v.lookIn(booking.Held); held { // unless a second click has booked it
-			v.showForm(http.StatusUnprocessableEntity, stepContact, view, d, []formError{{field, v.t("refusal." + string(code))}})
+			v.refuseContact(fieldRefusal{field, code})
 		}
 	default:
 		if err != nil {

@@ -84,7 +84,7 @@ func (v *bookingVisit) hold(c chooser) {
 		return
 	}
 	if v.field(honeypot) != "" {
-		v.callUs("book.call_robot")
+		v.stop(http.StatusTooManyRequests, "book.call", "book.call_robot", "book", "site.try_again")
 		return
 	}
 	if at, ok := v.chosenTime(c); ok {
@@ -100,7 +100,7 @@ func (v *bookingVisit) holdTime(c chooser, at queue.Moment) {
 		v.callUs("book.call_address")
 	case errors.Is(err, abuse.ErrBudget):
 		v.booker.warning.Do(func() {
-			v.site.cfg.Log.Warn("on-line booking has reached its daily limit and residents are told to call; look for false appointments", "service", c.service.ID)
+			v.site.cfg.Log.Warn("on-line booking has reached its daily limit and residents are turned away; look for false appointments", "service", c.service.ID)
 		})
 		v.callUs("book.call_budget")
 	case refusalOf(err) == booking.CalendarFull:

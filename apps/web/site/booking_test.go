@@ -13,6 +13,7 @@ import (
 
 	"okienko/apps/web/abuse"
 	"okienko/cluster"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -39,7 +40,7 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 	w.calendarIs("24 09:00 booked")
 	code := w.Staff.State().Bookings.Bookings[0].Code
 	booked.says(200, isBooked, code[:3]+"</span> <span>"+code[3:], qrOf(booking.ScanText(code)).Path, "from 8:30 to 9:10").lacks("waiting list")
-	booked.below("/visit.ics").says(200, "DTSTART:20261124T080000Z", "SEQUENCE:0", code)
+	booked.below("/visit.ics").says(200, "DTSTART:20261124T080000Z", "SEQUENCE:0", phrase.Code(code))
 
 	w.Book(novemberAt("25 12:00"))
 	move := booked.below("/move/2026-11-24").says(200, "Your time now is Tuesday, 24 November, 9:00")
@@ -65,7 +66,10 @@ func TestBookingWithMail(t *testing.T) {
 	if strings.Contains(wrong.body, "<i>") {
 		t.Error("what was typed became markup")
 	}
-	waiting := wrong.send("mail", "typo@example.org", "phone", "+48601234567").says(200, "601 234 567", "within 14 days").send()
+	if got := wrong.Header.Get("Cache-Control"); got != "no-store" {
+		t.Errorf("the browser may keep what was typed: %s", got)
+	}
+	waiting := wrong.send("mail", "typo@example.org", "phone", "+48601234567").says(200, "601 234 567", "7 days after").send()
 	waiting.says(200, "Look in your mail", "typo@example.org")
 	old := w.ConfirmPath(waiting.token())
 	waiting.send("do", "correct").says(200, `value="typo@example.org"`).send("mail", "resident@example.org").send().says(200, "resident@example.org")
@@ -87,7 +91,8 @@ func TestFourthBookingOfOneContact(t *testing.T) {
 	for _, at := range []string{"24 09:00", "24 09:15", "24 09:30"} {
 		w.resident().book(at, "phone", "601234567").says(200, isBooked)
 	}
-	w.resident().book("24 09:45", "phone", "601 234 567").says(422, `href="#phone"`, `value="601 234 567"`, "Call")
+	w.resident().book("24 09:45", "phone", "601 234 567").says(422, `href="#phone"`, `value="601 234 567"`, "Book without it").
+		send("phone", "").below("/contact").says(200)
 	w.calendarIs("24 09:00 booked", "24 09:15 booked", "24 09:30 booked", "24 09:45 held")
 }
 
@@ -183,7 +188,7 @@ func TestOfficeChangesBetweenTwoPages(t *testing.T) {
 	w.Until("the site offers nothing", func() bool { return day.by.open("/book").has("We take no appointments on-line") })
 	day.pick(novemberAt("27 09:00")).says(404, "cannot be booked on-line now", "22 000 00 00")
 	other.send().says(404, "cannot be booked on-line now")
-	booked.below("").says(200, "This time is no longer available", "Move the appointment, or call")
+	booked.below("").says(200, "This time is no longer available", "Please move the appointment", "22 000 00 00")
 	booked.below("/move").says(409, "Your time has not changed")
 	booked.below("/cancel").send().says(200, "The appointment is cancelled")
 }
@@ -239,6 +244,19 @@ func TestNoFreeTimes(t *testing.T) {
 	w.resident().hold("24 09:00")
 	for status, p := range map[int]seen{200: w.resident().open(cardPath), 409: days.pick(novemberAt("24 09:00"))} {
 		p.says(status, "There are no free times now", "We book 3 days ahead", "22 000 00 00", "take a ticket")
+	}
+}
+
+func TestNobodyIsToldToCallWithoutANumber(t *testing.T) {
+	w := newTown(t, 1, onlyOn(time.Sunday, "09:00-09:15", 3))
+	r := w.resident()
+	r.site = New(Config{Client: w.site.cfg.Client})
+	go r.site.Run(t.Context())
+	w.Until("the site is ready", r.site.Ready)
+	for _, p := range []seen{
+		r.open(cardPath).says(200, "no free times"), r.open("/book/nothing").says(404), r.open("/book/birth").send(honeypot, "x").says(429),
+	} {
+		p.lacks("Call", "call")
 	}
 }
 
@@ -346,7 +364,7 @@ func TestRobotThatWantsEverySlot(t *testing.T) {
 			days := next().open(cardPath)
 			p := days.send("at", offeredTime.FindStringSubmatch(days.body)[1])
 			if p.StatusCode != http.StatusOK {
-				p.says(429, "Please call us to book", refusal, "22 000 00 00")
+				p.says(429, "We cannot take your booking on-line now", refusal, "22 000 00 00")
 				return got
 			}
 			p.send().send().says(200, isBooked)

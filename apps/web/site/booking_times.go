@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 
 	"okienko/apps/web/abuse"
 	"okienko/internal/i18n"
@@ -62,12 +63,11 @@ type dayPart struct {
 	Times []timeOption
 }
 
-// when returns "Monday, 23 November, 9:40".
+// when returns "Monday, 23 November, 9:40", where a line can break only after the weekday.
 func (v *bookingVisit) when(at queue.Moment) string {
-	return i18n.ShortDate(v.lang, v.local(at)) + ", " + v.clock(at)
+	weekday, rest, _ := strings.Cut(i18n.ShortDate(v.lang, v.local(at))+", "+v.clock(at), " ")
+	return weekday + " " + unbroken(rest)
 }
-
-func (v *bookingVisit) clock(at queue.Moment) string { return phrase.Clock(v.local(at)) }
 
 // freeDays returns the free times, or answers "not now" and returns false.
 func (v *bookingVisit) freeDays(c chooser) ([]booking.Day, bool) {
@@ -111,8 +111,7 @@ func (v *bookingVisit) choose(c chooser) {
 	if !ok {
 		return
 	}
-	// The back button then shows this very form, with its token, and so takes no second place.
-	v.w.Header().Set("Cache-Control", "private, no-cache")
+	v.keepForBack() // with its token, so that it takes no second place
 	switch date := v.r.PathValue("date"); {
 	case date != "":
 		v.showDay(http.StatusOK, c, days, date, nil)

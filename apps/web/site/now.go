@@ -67,19 +67,23 @@ func (v *visit) sendCached(name string, p page, layout, path, events string) {
 	c.send(v.w, v.r, http.StatusOK)
 }
 
-// queuesOf is a page whose element "queues" follows the office.
+// queuesOf is a page whose queues, and coming days if it has them, follow the office.
 type queuesOf string
 
 func (name queuesOf) follow(v *visit) { v.stream(name, v.officeQuotas()...) }
 
 func (name queuesOf) state(v *visit) (urgent, rest any) {
 	u, _ := name.update(v) // an error shows when it is sent
-	return nil, u.Parts["queues"]
+	return nil, [2]string{u.Parts["queues"], u.Parts["week"]}
 }
 
 func (name queuesOf) update(v *visit) (update, error) {
 	return cached(v, string(name)+" update", func() (update, error) {
-		parts, err := v.parts(string(name), v.nowPage(), "queues")
+		ids := []string{"queues"}
+		if name == "now" {
+			ids = append(ids, "week")
+		}
+		parts, err := v.parts(string(name), v.nowPage(), ids...)
 		return update{Parts: parts}, err
 	})
 }

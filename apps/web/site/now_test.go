@@ -55,22 +55,42 @@ func TestPagesLiveUnderTheOfficesWebAddress(t *testing.T) {
 	s.get("/robots.txt").is(http.StatusOK, "Disallow: /queue/t/\n", "Disallow: /queue/b/\n")
 }
 
-// fridayEvening returns a page of a site that has heard of an office after its hours.
-func fridayEvening(t *testing.T, path string, usual ...public.Hour) served {
+// closedOnFriday is an office after its hours.
+func closedOnFriday(usual ...public.Hour) cluster.Public {
 	var week calendar.Week
 	for day := time.Monday; day <= time.Friday; day++ {
 		week[day] = calendar.Span{From: 8 * 60, To: 16 * 60}
 	}
-	site := New(Config{})
-	site.hear(cluster.Public{}, cluster.Public{
+	return cluster.Public{
 		At: queue.At(time.Date(2026, time.November, 6, 17, 30, 0, 0, time.UTC)),
 		Setup: &public.Setup{Usual: usual, Office: public.Office{
 			Zone: "Europe/Warsaw", Sites: []public.Site{{ID: "house", Hours: calendar.Calendar{Week: week}}},
 			Departments: []public.Department{{ID: "tax", Site: "house"}}, Services: []public.Service{{ID: "tax", Bookable: true}},
 		}},
 		Live: &public.Live{Day: queue.Day{Date: "2026-11-06"}, Queues: []public.Queue{{Department: "tax", Offer: public.Offer{Status: public.Closed}}}},
-	})
+	}
+}
+
+func fridayEvening(t *testing.T, path string, usual ...public.Hour) served {
+	site := New(Config{})
+	site.hear(cluster.Public{}, closedOnFriday(usual...))
 	return recorded(t, site, httptest.NewRequest(http.MethodGet, path, nil))
+}
+
+func TestAPageLeftOpenOvernightDropsYesterday(t *testing.T) {
+	t.Parallel()
+	site, friday := New(Config{}), closedOnFriday()
+	site.hear(cluster.Public{}, friday)
+	server := httptest.NewServer(site)
+	t.Cleanup(server.Close)
+	page := (&stage{t: t, url: server.URL, client: server.Client()}).listen("/events?lang=en")
+	page.tells("week", "Saturday, 7 November")
+	sunday := friday
+	sunday.At = friday.At.Add(36 * time.Hour)
+	site.hear(friday, sunday)
+	if week := page.tells("week", "Saturday, 14 November").Parts["week"]; strings.Contains(week, "Saturday, 7 November") {
+		t.Errorf("on Sunday the days are %s", week)
+	}
 }
 
 func recorded(t *testing.T, site *Site, r *http.Request) served {

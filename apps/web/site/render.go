@@ -135,7 +135,7 @@ func (v *visit) document(p page) document {
 		given.Path = strings.TrimPrefix(given.Path, v.site.root())
 		here = given
 	}
-	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Phone: v.site.cfg.Statement.Phone, Translations: v.site.translations(here)}
+	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Phone: unbroken(v.site.cfg.Statement.Phone), Translations: v.site.translations(here)}
 	for _, t := range d.Translations {
 		if t.Code == v.lang {
 			d.Here = cmp.Or(d.Here, t.Link)
@@ -143,6 +143,9 @@ func (v *visit) document(p page) document {
 	}
 	return d
 }
+
+// unbroken keeps a text on one line.
+func unbroken(text string) string { return strings.ReplaceAll(text, " ", "\u00a0") }
 
 // execute runs one of the templates that a page's file defines or shares.
 func (v *visit) execute(name, part string, data any) ([]byte, error) {

@@ -6,6 +6,7 @@ package site
 
 import (
 	"cmp"
+	"context"
 	"log/slog"
 	"net/http"
 	"net/netip"
@@ -15,11 +16,19 @@ import (
 
 	"okienko/apps/web/abuse"
 	"okienko/cluster"
+	"okienko/office"
 )
+
+// Client is the part of cluster.Client that the pages use.
+type Client interface {
+	bookingOffice
+	Public(ctx context.Context, known cluster.Public) (cluster.Public, error)
+	Do(context.Context, office.Command) (office.Answer, error)
+}
 
 // Config is what a Site needs.
 type Config struct {
-	Client         *cluster.Client
+	Client         Client
 	Log            *slog.Logger   // nil discards
 	TrustedProxies []netip.Prefix // only their X-Forwarded-For is believed
 	Statement      Statement
@@ -29,7 +38,7 @@ type Config struct {
 type Statement struct {
 	Contact      string // the person or unit that takes reports
 	Email        string
-	Phone        string // also shown when the office cannot be reached
+	Phone        string // also offered where the pages cannot help
 	Published    string // when the pages were first published, as 2026-11-23
 	Reviewed     string // when the statement was last reviewed, likewise
 	Buildings    string // URL of the description of the buildings' accessibility
@@ -90,6 +99,9 @@ func (s *Site) routes() {
 func (s *Site) handle(pattern string, page func(*visit)) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		v := s.visit(w, r)
+		if r.Method == http.MethodPost {
+			v.keepForBack()
+		}
 		switch {
 		case v.office == nil:
 			v.notNow(nil)

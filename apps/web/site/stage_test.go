@@ -164,7 +164,10 @@ func (s *stage) shows(path, text string) served {
 	}
 }
 
-func (p served) has(text string) bool { return strings.Contains(html.UnescapeString(p.body), text) }
+// has takes a space that does not break for any other.
+func (p served) has(text string) bool {
+	return strings.Contains(unbroken(html.UnescapeString(p.body)), unbroken(text))
+}
 
 func (p served) is(status int, texts ...string) served {
 	p.t.Helper()

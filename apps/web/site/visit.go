@@ -46,6 +46,10 @@ func (v *visit) redirect(path string, query ...string) {
 	v.w.WriteHeader(http.StatusSeeOther)
 }
 
+// keepForBack lets the browser keep the page for its back button, which otherwise loads the page
+// anew, or shows an error if it answered a form. Such a page must hold no contact data.
+func (v *visit) keepForBack() { v.w.Header().Set("Cache-Control", "private, no-cache") }
+
 // message shows a page with only a heading and advice, given as keys.
 func (v *visit) message(status int, title, advice string) {
 	v.render(status, "message", page{Title: v.t(title), Data: notice{Advice: v.t(advice)}})
