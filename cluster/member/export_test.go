@@ -114,3 +114,14 @@ func (m *Member) Topics() []string { return slices.Collect(maps.Keys(m.about)) }
 
 // ClaimsClosed reports whether the member has begun to shut down, and claims no more mail.
 func (m *Member) ClaimsClosed() bool { return m.claims.closing.Load() }
+
+// ForgetATicket removes a ticket from the state, if it has any, outside the log.
+func (m *Member) ForgetATicket() {
+	m.machine.withState(func(s *office.State) { s.Queue.Tickets = s.Queue.Tickets[:max(0, len(s.Queue.Tickets)-1)] })
+}
+
+// SealedDays returns the number of sealed days in the member's own state.
+func (m *Member) SealedDays() (n int) {
+	m.machine.withState(func(s *office.State) { n = len(s.History.Sealed) })
+	return n
+}

@@ -2,8 +2,11 @@ package member_test
 
 import (
 	"bytes"
+	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -85,4 +88,36 @@ func TestADayBecomesHistory(t *testing.T) {
 	c.set("2026-11-24 09:00")
 	w.Until(dayIs("2026-11-24", true))
 	w.Must(clustertest.Issue())
+}
+
+// The day changes while each of the first seals is on its way to the disk.
+func TestAnOvertakenSealIsNotPutOff(t *testing.T) {
+	t.Parallel()
+	var c clock
+	var changing atomic.Pointer[member.Member]
+	logs := &record{}
+	c.set("2026-11-23 12:00")
+	o := clustertest.Prepare(t, 1, officetest.Plan(nineToFive))
+	o.Tune("m1", func(cfg *member.Config) {
+		cfg.Clock, cfg.Rehearsal.OwnTime, cfg.Log = c.now, true, slog.New(slog.NewTextHandler(logs, nil))
+		cfg.Rehearsal.DutyEvery = 20 * time.Millisecond
+		member.HoldWrites(cfg, func() {
+			if m := changing.Load(); m != nil {
+				m.ForgetATicket()
+			}
+		})
+	})
+	o.Start("m1")
+	w := o.Window()
+	w.Until(dayIs("2026-11-23", true))
+	for range 5 {
+		w.Must(clustertest.Issue())
+	}
+	w.Must(queue.CloseDay{})
+	changing.Store(o.Running("m1"))
+	c.set("2026-11-24 03:00")
+	until(t, "the emptied day is sealed", func() bool { return o.Running("m1").SealedDays() == 1 })
+	if strings.Contains(logs.text(), string(history.DayIsAnother)) {
+		t.Error("a seal was put off")
+	}
 }
