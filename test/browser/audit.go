@@ -1,12 +1,12 @@
 package browser
 
 import (
+	"cmp"
 	_ "embed"
-	"flag"
-	"fmt"
+	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"sync"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -17,9 +17,16 @@ import (
 //go:embed audit.js
 var auditScript string
 
+// axeScript looks above the working folder, which in a test is that of its package.
 var axeScript = sync.OnceValues(func() ([]byte, error) {
-	_, here, _, _ := runtime.Caller(0)
-	return os.ReadFile(filepath.Join(filepath.Dir(here), "../../build/axe/axe.min.js"))
+	const file = "build/axe/axe.min.js"
+	folder, err := os.Getwd()
+	for ; err == nil && folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+		if script, err := os.ReadFile(filepath.Join(folder, file)); !errors.Is(err, fs.ErrNotExist) {
+			return script, err
+		}
+	}
+	return nil, cmp.Or(err, errors.New("the repository has no "+file))
 })
 
 // screen is a viewport in CSS pixels.
@@ -121,23 +128,4 @@ func (tab *Tab) walk() []string {
 		}
 	}
 	return nil
-}
-
-// Picture saves the whole page as NAME.phone.png and NAME.desk.png, if the flag -gallery is given.
-func (tab *Tab) Picture(name string) {
-	tab.t.Helper()
-	folder := flag.Lookup("gallery").Value.String()
-	if folder == "" {
-		return
-	}
-	if err := os.MkdirAll(folder, 0o755); err != nil {
-		tab.t.Fatal(err)
-	}
-	for _, s := range []screen{desk, phone} {
-		var png []byte
-		tab.Run(s.set(), chromedp.FullScreenshot(&png, 100))
-		if err := os.WriteFile(filepath.Join(folder, fmt.Sprintf("%s.%s.png", name, s.name)), png, 0o644); err != nil {
-			tab.t.Fatal(err)
-		}
-	}
 }

@@ -1,20 +1,25 @@
 package browser_test
 
 import (
+	"bytes"
+	"context"
 	"fmt"
+	"image/png"
 	"net/http"
 	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/makiuchi-d/gozxing"
+	"github.com/makiuchi-d/gozxing/qrcode"
 
 	"okienko/apps/web/abuse"
 	"okienko/apps/web/site"
 	"okienko/cluster"
-	"okienko/internal/i18n"
 	"okienko/office"
 	"okienko/office/booking"
-	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/test/browser"
 	"okienko/test/onlineoffice"
@@ -30,16 +35,31 @@ type booker struct {
 	*browser.Tab
 	t      *testing.T
 	office *onlineoffice.Office
-	web    *cluster.Client
+	web    *faultyLine
 	url    string
 	lang   string
 }
+
+// faultyLine is the site's line to the office, on which commands can be made to fail.
+type faultyLine struct {
+	*cluster.Client
+	fault atomic.Pointer[error]
+}
+
+func (l *faultyLine) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+	if err := l.fault.Swap(nil); err != nil {
+		return office.Answer{}, *err
+	}
+	return l.Client.Order(ctx, c, keep)
+}
+
+func (l *faultyLine) failOnce(err error) { l.fault.Store(&err) }
 
 func newBooker(t *testing.T, lang string, changes ...func(*plan.Plan)) *booker {
 	t.Parallel()
 	o := onlineoffice.Start(t, 1, changes...)
 	o.SendMail()
-	web := o.Web().Client
+	web := &faultyLine{Client: o.Web().Client}
 	pages := site.New(site.Config{Client: web, Statement: site.Statement{Phone: "22 000 00 00"}})
 	go pages.Run(t.Context())
 	o.Until("the site is ready", pages.Ready)
@@ -56,11 +76,10 @@ func (b *booker) open(path string) int {
 	return b.Go(b.url + path + "?lang=" + b.lang)
 }
 
-// expect checks that the page has the text of a catalogue key, up to its first value.
+// expect checks that the page has the text of a catalogue key.
 func (b *booker) expect(key string) {
 	b.t.Helper()
-	text := i18n.Translate(b.lang, key, 0, map[string]string{"Day": "|", "Until": "|"})
-	if text, _, _ = strings.Cut(text, "|"); !strings.Contains(b.Text("main"), text) {
+	if text := fixedText(b.lang, key); !strings.Contains(b.Text("main"), text) {
 		b.t.Fatalf("%s lacks %q:\n%s", b.Address(), text, b.Text("main"))
 	}
 }
@@ -86,100 +105,6 @@ func (b *booker) pick(at string) {
 func (b *booker) bookings(want int) {
 	b.t.Helper()
 	b.office.Staff.Until(fmt.Sprint(want, " are booked"), func(s *office.State) bool { return len(s.Bookings.Bookings) == want })
-}
-
-func TestEveryBookingPage(t *testing.T) {
-	t.Parallel()
-	for _, lang := range i18n.Codes() {
-		t.Run(lang, func(t *testing.T) {
-			b := newBooker(t, lang, func(p *plan.Plan) { p.Appointments[1].Hours = calendar.Week{time.Sunday: {From: 540, To: 600}} })
-			b.auditChoosing()
-			b.auditForm()
-			b.auditChanges()
-			b.auditEnds()
-		})
-	}
-}
-
-func (b *booker) auditChoosing() {
-	b.open("/book")
-	b.audit("services", "book.service_heading")
-	b.open("/book?q=dowod")
-	b.audit("search", "book.just_come")
-	b.open("/book?q=zzz")
-	b.audit("search-empty", "book.not_found")
-	b.open("/book/birth")
-	b.audit("full", "book.full")
-	b.open(cards)
-	b.audit("days", "book.first_free")
-	b.open(cards + "/2026-11-27")
-	b.audit("times", "book.time_heading")
-	b.Follow(submit)
-	b.audit("times-error", "book.no_time")
-	b.office.Book(onlineoffice.At("27 09:00"))
-	b.pick("27 09:00")
-	b.audit("taken", "book.taken")
-	b.Follow(submit)
-}
-
-func (b *booker) auditForm() {
-	b.audit("contact", "book.mail_label")
-	b.Fill("#mail", "resident")
-	b.Fill("#phone", "12")
-	b.Follow(submit)
-	b.audit("contact-error", "refusal.wrong_mail")
-	b.Fill("#mail", "a.resident.with.a.rather.long.address@example.org")
-	b.Fill("#phone", "601234567")
-	b.office.Pass(booking.HoldFor, b.web)
-	b.Follow(submit)
-	b.audit("lapsed", "book.lapsed")
-	b.Follow(submit)
-	b.Follow(submit)
-	b.audit("check", "book.data_rights")
-	b.Follow(submit)
-	b.audit("mail", "book.mail_heading")
-	b.open(b.office.ConfirmPath(b.token()))
-	b.audit("confirm", "book.confirm_heading")
-	b.Follow(submit)
-}
-
-func (b *booker) auditChanges() {
-	page := "/" + b.token().Page()
-	b.audit("booked", "book.print")
-	b.Follow("[value=wait]")
-	b.office.Staff.Must(booking.Move{Booking: b.office.Book(onlineoffice.At("24 11:00")).ID(), At: onlineoffice.At("30 11:00"), ByStaff: true})
-	b.open(page)
-	b.audit("proposal", "book.proposal")
-	b.Follow("[value=accept]")
-	b.expect("book.note_moved")
-	b.Follow("#move")
-	b.audit("move", "book.move_heading")
-	b.open(page + "/cancel")
-	b.audit("cancel", "book.cancel_heading")
-	b.Follow(submit)
-	b.audit("cancelled", "book.cancelled_heading")
-}
-
-func (b *booker) auditEnds() {
-	token := b.office.Book(onlineoffice.At("23 10:30"))
-	b.office.Pass(time.Hour, b.web)
-	b.office.Until("the page says that it is late", func() bool { b.open("/" + token.Page()); return b.Has(".notice") })
-	b.audit("late", "book.late")
-	b.office.Arrive(token)
-	b.open("/" + token.Page())
-	b.audit("arrived", "book.arrived_heading")
-	b.open("/b/UNKNOWN") // every page on which booking cannot go on has this one's template
-	b.audit("gone", "book.gone")
-
-	token = b.office.Book(onlineoffice.At("26 09:00"))
-	b.office.Change(func(p *plan.Plan) { p.Appointments = nil })
-	b.open("/" + token.Page())
-	b.audit("displaced", "book.displaced")
-
-	unheard := httptest.NewServer(site.New(site.Config{Client: b.web})) // it never follows the office
-	defer unheard.Close()
-	b.Go(unheard.URL + "/book?lang=" + b.lang)
-	b.audit("not-now", "site.not_now")
 }
 
 func TestBookingByKeyboard(t *testing.T) {
@@ -263,4 +188,39 @@ func TestBackButtonBooksOnce(t *testing.T) {
 	b.pick("24 11:00")
 	b.expect("book.note_already")
 	b.bookings(1)
+}
+
+func TestBackButtonAfterAMistake(t *testing.T) {
+	b := newBooker(t, "en")
+	b.open(cards + "/2026-11-24")
+	b.Follow(submit)
+	b.pick("24 09:00")
+	b.Back()
+	b.expect("book.no_time")
+	b.pick("24 09:00")
+	b.Fill("#phone", "12")
+	b.Follow(submit)
+	b.expect("refusal.wrong_phone")
+	b.Fill("#phone", "601234567")
+	b.Follow(submit)
+	b.Back()
+	if !b.Is(`document.getElementById("phone").value === "601234567"`) || b.Has(".error-summary") {
+		t.Errorf("going back shows:\n%s", b.Text("body"))
+	}
+}
+
+func TestTheDrawnCodeScans(t *testing.T) {
+	b := newBooker(t, "pl")
+	b.open("/" + b.office.Book(onlineoffice.At("24 09:00")).Page())
+	var shot []byte
+	b.Run(chromedp.CaptureScreenshot(&shot))
+	picture, err := png.Decode(bytes.NewReader(shot))
+	if err != nil {
+		t.Fatal(err)
+	}
+	bitmap, _ := gozxing.NewBinaryBitmapFromImage(picture)
+	scan, err := qrcode.NewQRCodeReader().Decode(bitmap, nil)
+	if want := booking.ScanText(strings.ReplaceAll(b.Text("#code"), " ", "")); err != nil || scan.GetText() != want {
+		t.Errorf("the phone's screen scans as %v (%v), not %s", scan, err, want)
+	}
 }

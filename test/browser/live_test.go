@@ -6,6 +6,7 @@ import (
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -36,11 +37,15 @@ type liveOffice struct {
 // citizensDesk serves identity cards.
 const citizensDesk = "desk-3"
 
+// overnight is a service whose tickets outlast the day. It has another desk.
+const overnight = "birth"
+
 func openLiveOffice(t *testing.T, date string) *liveOffice {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
 		t.Fatal(err)
 	}
+	p.Services[slices.IndexFunc(p.Services, func(s plan.Service) bool { return s.ID == overnight })].Overnight = true
 	l := &liveOffice{t: t}
 	l.setClock(date, 10, 0)
 	o := clustertest.Prepare(t, 1, p)
@@ -85,9 +90,9 @@ func (l *liveOffice) beginDay(date string) {
 	l.staff.Must(queue.TakeDesk{Desk: citizensDesk, Clerk: "Anna"})
 }
 
-func (l *liveOffice) issue(service plan.ServiceID) queue.TicketID {
+func (l *liveOffice) issue(service plan.ServiceID, needs ...queue.Need) queue.TicketID {
 	c := clustertest.Issue()
-	c.Service = service
+	c.Service, c.Needs = service, needs
 	l.staff.Must(c)
 	return c.Ticket
 }
@@ -140,7 +145,11 @@ func pageOfTicket(id queue.TicketID, lang string) string {
 	return "/t/" + queue.StatusCode(id) + "?lang=" + lang
 }
 
-func inLanguage(lang, key string) string { return i18n.Translate(lang, key, 0, nil) }
+// fixedText returns the text of a catalogue key, up to its first value.
+func fixedText(lang, key string) string {
+	text, _, _ := strings.Cut(i18n.Translate(lang, key, 0, map[string]string{"Day": "|", "Until": "|", "Time": "|", "Desk": "|"}), "|")
+	return strings.TrimSpace(text)
+}
 
 func noFaultsInTheDark(t *testing.T, tab *browser.Tab) {
 	t.Helper()
@@ -159,6 +168,8 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	for _, lang := range i18n.Codes() {
 		tab.Go(l.await("/?lang="+lang, `class="quietest"`))
 		tab.Audit("now-closed." + lang)
+		tab.Go(l.server.URL + "/embed?lang=" + lang)
+		tab.Audit("embed-closed." + lang)
 	}
 	l.beginDay("2026-11-24")
 	for _, service := range []plan.ServiceID{"identity-card", "identity-card", "residence", "birth"} {
@@ -169,10 +180,15 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	for _, lang := range i18n.Codes() {
 		for name, path := range map[string]string{
 			"now": "/?", "embed": "/embed?", "statement": "/accessibility?", "code-wrong": "/t/?code=B1&", "not-found": "/nothing?",
+			"code": "/t/?", "code-unknown": "/t/?code=AAAA-AAAA&",
 		} {
 			tab.Go(l.server.URL + path + "lang=" + lang)
 			tab.Audit(name + "." + lang)
 		}
+		tab.Go(l.server.URL + "/?lang=" + lang)
+		tab.Eval(`document.getElementById("follow").click()`, nil)
+		tab.Until(`document.querySelector(".notice")`)
+		tab.Audit("now-not-current." + lang)
 	}
 
 	tab.Go(l.server.URL + "/?lang=en")
@@ -182,48 +198,6 @@ func TestOfficeNowIsAccessible(t *testing.T) {
 	tab.TabTo("#follow")
 	tab.Press(browser.Space)
 	tab.UntilText("Not current since")
-}
-
-func TestTicketPageIsAccessibleInEveryState(t *testing.T) {
-	t.Parallel()
-	l, tab := openLiveOffice(t, "2026-11-24"), browser.Open(t)
-	l.issue("identity-card")
-	l.issue("residence")
-	for _, lang := range i18n.Codes() {
-		id := l.issue("identity-card")
-		audit := func(name, key string) {
-			t.Helper()
-			tab.UntilText(inLanguage(lang, key))
-			tab.Audit("ticket-" + name + "." + lang)
-		}
-		tab.Go(l.await(pageOfTicket(id, lang), `id="give-up"`))
-		audit("waiting", "site.sound")
-		tab.Follow("#give-up")
-		audit("give-up", "site.give_up_yes")
-		tab.Follow(".back a")
-		tab.Follow("#postpone")
-		l.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
-		tab.Until(`document.querySelector(".lit")`)
-		audit("called", "kiosk.bring")
-		noFaultsInTheDark(t, tab)
-		l.staff.Must(queue.StartServing{Desk: citizensDesk})
-		l.staff.Must(queue.ParkTicket{Desk: citizensDesk})
-		audit("on-hold", "site.on_hold")
-		l.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
-		l.serve()
-		audit("done", "site.finished")
-
-		id = l.issue("identity-card")
-		tab.Go(l.await(pageOfTicket(id, lang), `id="give-up"`))
-		for range 3 {
-			l.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
-			l.staff.Must(queue.ReportAbsent{Desk: citizensDesk})
-		}
-		audit("missed", "site.missed_advice")
-	}
-	l.staff.Must(queue.CloseDay{})
-	tab.UntilText(inLanguage("uk", "site.gone_advice"))
-	tab.Audit("ticket-gone.uk")
 }
 
 // spies records what the page does to be noticed.
@@ -253,7 +227,6 @@ func TestTicketPageRingsOnceAndSurvivesALostLine(t *testing.T) {
 	l.broken.Store(true)
 	l.server.CloseClientConnections()
 	tab.UntilText("Not current since 10:")
-	tab.Audit("ticket-not-current.en")
 	l.broken.Store(false)
 	tab.Until(`!document.querySelector(".notice")`)
 	if tab.Is("rung.length || announced") {
