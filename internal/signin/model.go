@@ -7,6 +7,7 @@ import (
 	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -29,6 +30,7 @@ type Model struct {
 	zone            *time.Location
 	plan            *plan.Plan // nil until the office is known
 	staff           people.State
+	bookings        []booking.Booking // their services decide who may change them
 	now             queue.Moment
 	current         bool // the office is reachable
 
@@ -68,7 +70,7 @@ func (m Model) Named(client string) Model {
 	return m
 }
 
-// Know returns m with a copy of the office's plan and staff state.
+// Know returns m with a copy of what decides people's rights.
 func (m Model) Know(s *office.State, now queue.Moment) Model {
 	p := s.Queue.Plan // replaced as a whole, and never changed
 	m.plan, m.now = &p, now
@@ -76,12 +78,17 @@ func (m Model) Know(s *office.State, now queue.Moment) Model {
 		Pepper: s.People.Pepper, DayKey: s.People.DayKey,
 		PINs: slices.Clone(s.People.PINs), SignedIn: slices.Clone(s.People.SignedIn),
 	}
+	if m.Guarded() && !slices.EqualFunc(m.bookings, s.Bookings.Bookings, sameService) { // they are many
+		m.bookings = slices.Clone(s.Bookings.Bookings)
+	}
 	if _, known := p.Person(m.who); !known && m.who != "" {
 		m = m.Begin("")
 	}
 	m.at = max(0, min(m.at, len(m.Names())-1))
 	return m.clearStaleMessage()
 }
+
+func sameService(a, b booking.Booking) bool { return a.ID == b.ID && a.Service == b.Service }
 
 // Tick updates the time and whether the office is reachable.
 func (m Model) Tick(now queue.Moment, current bool) Model {
@@ -176,7 +183,7 @@ func (m Model) MayAny(rights ...plan.Right) bool {
 func (m Model) Shown() string { return m.digits }
 
 // Forbids returns why the signed-in person may not give a command, or nil. q need only hold the
-// state that the command concerns; if it is nil, only the plan is used.
+// state that the command concerns; if it is nil, the plan stands in for it.
 func (m Model) Forbids(q *queue.State, c office.Command) *queue.Refusal {
 	switch {
 	case !m.Guarded():
@@ -184,7 +191,7 @@ func (m Model) Forbids(q *queue.State, c office.Command) *queue.Refusal {
 	case q == nil:
 		q = &queue.State{Plan: *m.plan}
 	}
-	s := office.State{Queue: *q, People: m.staff}
+	s := office.State{Queue: *q, People: m.staff, Bookings: booking.State{Bookings: m.bookings}}
 	return s.Forbids(m.machine, m.client, c, m.now)
 }
 

@@ -7,6 +7,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/signin"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -128,5 +129,20 @@ func TestOutdatedMessagesAreCleared(t *testing.T) {
 func TestNobodyHasToGuessAPINThatWasNeverGiven(t *testing.T) {
 	if says := window("zofia").Begin("anna").Says(); len(says.Texts) != 2 || says.Texts[0].Key != "pin.none" {
 		t.Errorf("it says %+v", says)
+	}
+}
+
+func TestTheRightToABookingGoesByItsDepartment(t *testing.T) {
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	s.People.PINs = []people.PIN{{Person: "zofia"}}
+	s.Bookings.Bookings = []booking.Booking{{ID: "card", Service: "id-card"}}
+	m := window()
+	for person, may := range map[plan.PersonID]bool{"anna": true, "jan": false} {
+		s.People.SignedIn = []people.Presence{{Person: person, Machine: "pc1", Client: "w", Since: noon}}
+		m = m.Know(s, noon)
+		if r := m.Forbids(nil, booking.Cancel{Booking: "card", ByStaff: booking.ByStaff}); (r == nil) != may {
+			t.Errorf("%s cancels an identity card: %+v", person, r)
+		}
 	}
 }

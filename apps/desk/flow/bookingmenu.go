@@ -44,13 +44,10 @@ func (m Model) opened() booking.Booking {
 	return b
 }
 
-// changeOpened returns a sample command that needs the same right as moving or cancelling the open
-// booking, or seeing its contact. Rights are checked without the calendar, so it names the service.
+// changeOpened returns a sample command for the right to move or cancel the open booking, or to see
+// its contact. With none open, that right in any department will do.
 func changeOpened(m Model) office.Command {
-	if s, known := m.office.Plan.Service(m.opened().Service); known {
-		return booking.BookByStaff{Service: s.ID}
-	}
-	return booking.Cancel{ByStaff: booking.ByStaff}
+	return booking.Cancel{Booking: m.ask.visit.booking, ByStaff: booking.ByStaff}
 }
 
 // inBookingMenu returns a condition that also requires an open booking and a reachable office.
