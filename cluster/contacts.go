@@ -13,6 +13,7 @@ import (
 const (
 	AboutSealContact = "seal_contact"
 	AboutOpenContact = "open_contact"
+	AboutFindPhone   = "find_phone"
 	AboutMailServer  = "mail_server"
 )
 
@@ -33,6 +34,13 @@ func (c *Client) OpenContacts(ctx context.Context, ids []booking.ID) (contacts m
 		}
 	}
 	return contacts, nil
+}
+
+// FindPhone returns the bookings with a telephone number, among those whose contacts the asker may
+// open. The audit trail records them as opened.
+func (c *Client) FindPhone(ctx context.Context, number string) (ids []booking.ID, err error) {
+	err = c.askHolder(ctx, AboutFindPhone, number, &ids)
+	return ids, err
 }
 
 // MailSetup is a mail server as a manager enters it.

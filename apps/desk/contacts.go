@@ -10,7 +10,7 @@ import (
 	"okienko/office/booking"
 )
 
-// contactFor is how long the window waits for a member to seal or open a contact.
+// contactFor is how long the window waits for a member to seal, open or find a contact.
 const contactFor = 5 * time.Second
 
 func sealContact(c *cluster.Client, log *slog.Logger, i flow.SealContact) flow.ContactSealed {
@@ -33,4 +33,14 @@ func openContact(c *cluster.Client, log *slog.Logger, i flow.OpenContact) flow.C
 		return flow.ContactOpened{Booking: i.Booking}
 	}
 	return flow.ContactOpened{Booking: i.Booking, Contact: contacts[i.Booking]}
+}
+
+func findPhone(c *cluster.Client, log *slog.Logger, i flow.FindPhone) flow.PhoneFound {
+	ctx, cancel := context.WithTimeout(context.Background(), contactFor)
+	defer cancel()
+	ids, err := c.FindPhone(ctx, i.Number)
+	if err != nil {
+		log.Warn("appointments are not searched by telephone", "error", err)
+	}
+	return flow.PhoneFound{Number: i.Number, Bookings: ids, Failed: err != nil}
 }

@@ -187,6 +187,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		go func() { d.loop.Send(sealContact(d.link.Client(), s.Log, i)) }()
 	case flow.OpenContact:
 		go func() { d.loop.Send(openContact(d.link.Client(), s.Log, i)) }()
+	case flow.FindPhone:
+		go func() { d.loop.Send(findPhone(d.link.Client(), s.Log, i)) }()
 	case flow.CloseWindow:
 		d.close()
 	case helpcall.Ring:

@@ -53,6 +53,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutBackupFolder: {managers, m.chooseBackupFolder},
 		cluster.AboutSealContact:  {bookingRoles, m.sealContact},
 		cluster.AboutOpenContact:  {staffRoles, m.tellContacts},
+		cluster.AboutFindPhone:    {staffRoles, m.findPhone},
 		cluster.AboutKeyHolders:   {bookingRoles, m.tellKeyHolders},
 		cluster.AboutMailServer:   {managers, m.checkMailServer},
 		aboutNewKey:               {holderRoles, m.takeKey},

@@ -88,6 +88,54 @@ func (m *Member) tellContacts(ctx context.Context, from asker, asked json.RawMes
 	return contacts, m.recordContactView(ctx, from, slices.Sorted(maps.Keys(contacts)))
 }
 
+// findPhone tells staff which bookings have a telephone number. That gives their contact away, so it
+// takes the same right and leaves the same record as tellContacts.
+func (m *Member) findPhone(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	var typed string
+	if json.Unmarshal(asked, &typed) != nil {
+		return nil, errWrongRequest
+	}
+	number, _ := contact.Phone(typed)
+	if number == "" {
+		return nil, &cluster.RefusedError{Code: contact.WrongPhone}
+	}
+	if err := m.readyForKeys(); err != nil {
+		return nil, err
+	}
+	mayOpen := func(id booking.ID) error {
+		_, err := m.permit(from, trace.RecordContactView{Bookings: []booking.ID{id}})
+		return err
+	}
+	if err := mayOpen(""); err != nil { // in any department
+		return nil, err
+	}
+	ids := slices.DeleteFunc(m.bookingsWith(number), func(id booking.ID) bool { return mayOpen(id) != nil })
+	if len(ids) == 0 {
+		return ids, nil
+	}
+	ids = ids[max(0, len(ids)-trace.MaxContacts):]
+	return ids, m.recordContactView(ctx, from, ids)
+}
+
+// bookingsWith returns the bookings that have a tidy telephone number, earliest first.
+func (m *Member) bookingsWith(number string) (ids []booking.ID) {
+	marked := make(map[string]bool)
+	for _, k := range m.vault.Marked(phoneMark + booking.Digest(number)) {
+		marked[k.Name()] = true
+	}
+	m.machine.withState(func(s *office.State) {
+		for _, b := range s.Bookings.Bookings {
+			if !marked[b.Contact.Key] {
+				continue
+			}
+			if _, own := m.openContact(b); own {
+				ids = append(ids, b.ID)
+			}
+		}
+	})
+	return ids
+}
+
 // contactsOf returns the addresses and numbers of those bookings that have any, and whose key is not lost.
 func (m *Member) contactsOf(ctx context.Context, ids []booking.ID) map[booking.ID]booking.Contact {
 	var sealed []booking.Booking

@@ -149,6 +149,13 @@ func wantContacts(t *testing.T, w *clustertest.Window, ask []booking.ID, want ..
 	}
 }
 
+func wantFound(t *testing.T, w *clustertest.Window, number string, want ...booking.ID) {
+	t.Helper()
+	if got, err := w.FindPhone(t.Context(), number); err != nil || !slices.Equal(got, want) {
+		t.Errorf("%s finds %v (%v), not %v", number, got, err, want)
+	}
+}
+
 func TestAContactOpensOnlyForItsBookingAndForStaff(t *testing.T) {
 	t.Parallel()
 	b := startBooked(t, nil, machines.Admin)
@@ -161,10 +168,15 @@ func TestAContactOpensOnlyForItsBookingAndForStaff(t *testing.T) {
 	copied := newToken().ID()
 	b.admin.Must(booking.BookByStaff{Booking: copied, Service: "id-card", At: b.slot(), Contact: first.Contact})
 	wantContacts(t, b.admin, []booking.ID{id, copied, "unknown"}, id)
+	wantFound(t, b.admin, "+48 601-234-567", id)
+	wantFound(t, b.admin, "601234568")
 	door := clustertest.Watch(t, cluster.ClientConfig{Identity: b.Identity("door"), Members: b.Members})
 	for name, w := range map[string]*clustertest.Window{"the web": b.web, "a kiosk": door, "a manager's window": b.admin} {
 		if _, err := w.OpenContacts(t.Context(), []booking.ID{id}); w != b.admin && !refusedWith(err, "not_allowed") {
 			t.Errorf("%s opens a contact: %v", name, err)
+		}
+		if _, err := w.FindPhone(t.Context(), residentPhone); w != b.admin && !refusedWith(err, "not_allowed") {
+			t.Errorf("%s searches for a number: %v", name, err)
 		}
 		if err := w.Ask(t.Context(), "keys", []string{first.Contact.Key}, nil); !refusedWith(err, "not_allowed") {
 			t.Errorf("%s fetches a key: %v", name, err)
@@ -180,27 +192,62 @@ func TestAContactOpensOnlyForItsBookingAndForStaff(t *testing.T) {
 	}
 }
 
-func TestAContactViewNeedsTheRightAndIsRecorded(t *testing.T) {
-	t.Parallel()
+// guarded is an office with one booking, in which PINs have come into use and nobody is signed in.
+type guarded struct {
+	*clustertest.Window
+	self    string
+	booking booking.ID
+	keeper  *secrets.Keeper
+}
+
+const staffPIN = "735281"
+
+func startGuarded(t *testing.T) guarded {
 	b := &booked{t: t}
 	b.clock.set("2026-11-23 12:00")
 	first, _ := clustertest.FoundTuned(t, officetest.Plan(withOffer, officetest.WithPeople), b.tune)
 	b.admin = first.Window()
-	w := b.admin
-	w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() && takesBookings(s) })
-	id := b.bookAtDesk(w, residentMail)
-	keeper, self, pepper := secrets.New(first.Keys.Sealing), first.Papers().Machine, w.State().People.Pepper
-	set, _ := keeper.SetPIN("zofia", pepper, "735281")
-	w.Must(set)
-	if _, err := w.OpenContacts(t.Context(), []booking.ID{id}); !refusedWith(err, string(office.NotSignedIn)) {
+	b.admin.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() && takesBookings(s) })
+	g := guarded{b.admin, first.Papers().Machine, b.bookAtDesk(b.admin, residentMail), secrets.New(first.Keys.Sealing)}
+	g.setPIN("zofia")
+	return g
+}
+
+func (g guarded) setPIN(person plan.PersonID) {
+	set, _ := g.keeper.SetPIN(person, g.State().People.Pepper, staffPIN)
+	g.Must(set)
+	g.Until("the PIN", func(s *office.State) bool { _, known := s.People.PIN(person); return known })
+}
+
+func (g guarded) signIn(person plan.PersonID) {
+	pin, _ := g.State().People.PIN(person)
+	proof, _ := g.keeper.SignIn(pin, g.State().People.Pepper, staffPIN, g.self, g.Name())
+	g.Must(proof)
+}
+
+func TestAContactViewNeedsTheRightAndIsRecorded(t *testing.T) {
+	t.Parallel()
+	g := startGuarded(t)
+	if _, err := g.OpenContacts(t.Context(), []booking.ID{g.booking}); !refusedWith(err, string(office.NotSignedIn)) {
 		t.Errorf("nobody is signed in: %v", err)
 	}
-	w.Until("the PIN", func(s *office.State) bool { _, known := s.People.PIN("zofia"); return known })
-	pin, _ := w.State().People.PIN("zofia")
-	proof, _ := keeper.SignIn(pin, pepper, "735281", self, w.Name())
-	w.Must(proof)
-	wantContacts(t, w, []booking.ID{id}, id)
-	w.Until("the view is recorded", viewedBy(self, "zofia"))
+	g.signIn("zofia")
+	wantContacts(t, g.Window, []booking.ID{g.booking}, g.booking)
+	g.Until("the view is recorded", viewedBy(g.self, "zofia"))
+}
+
+func TestASearchByTelephoneNeedsTheRightAndIsRecorded(t *testing.T) {
+	t.Parallel()
+	g := startGuarded(t)
+	if _, err := g.FindPhone(t.Context(), residentPhone); !refusedWith(err, string(office.NotSignedIn)) {
+		t.Errorf("nobody is signed in: %v", err)
+	}
+	g.signIn("zofia")
+	wantFound(t, g.Window, residentPhone, g.booking)
+	g.Until("the search is recorded", viewedBy(g.self, "zofia"))
+	g.setPIN("jan") // of another department
+	g.signIn("jan")
+	wantFound(t, g.Window, residentPhone)
 }
 
 func viewedBy(machine, person string) func(*office.State) bool {

@@ -72,6 +72,14 @@ func (d *Desk) memberAnswers(i flow.Intent) flow.Msg {
 		return flow.ContactSealed{Tag: i.Tag, Sealed: d.seal(i.Contact)}
 	case flow.OpenContact:
 		return flow.ContactOpened{Booking: i.Booking, Contact: d.Contacts[i.Booking]}
+	case flow.FindPhone:
+		found := flow.PhoneFound{Number: i.Number}
+		for id, c := range d.Contacts {
+			if c.Phone == i.Number {
+				found.Bookings = append(found.Bookings, id)
+			}
+		}
+		return found
 	}
 	return nil
 }

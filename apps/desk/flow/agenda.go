@@ -15,12 +15,13 @@ import (
 	"okienko/office/queue"
 )
 
-// The agenda lists a day's appointments. Its field takes a code, or a day or a word of a service
-// followed by a time.
+// The agenda lists a day's appointments. Its field takes a code, a telephone number, or a day or a
+// word of a service followed by a time.
 
 // visit is the input of the questions about appointments.
 type visit struct {
 	day     calendar.Date // shown in the agenda, or among the free times
+	phone   phoneSearch   // in the agenda
 	booking booking.ID    // the one that is open
 	contact shownContact  // of that booking
 
@@ -44,10 +45,14 @@ func (m Model) openAgenda() Model {
 	return m.showDay(m.today(), "")
 }
 
-// showDay opens a day with the selection on a booking, or else on the first that is still to come.
 func (m Model) showDay(day calendar.Date, selected booking.ID) Model {
 	m, _ = m.askAbout(agenda, "")
 	m.ask.visit.day = day
+	return m.selectSeat(selected)
+}
+
+// selectSeat puts the selection on a booking, or else on the first that is still to come.
+func (m Model) selectSeat(selected booking.ID) Model {
 	seats := m.seatsListed()
 	at := slices.IndexFunc(seats, func(s booking.Seat) bool { return s.ID == selected })
 	if at < 0 {
@@ -75,9 +80,11 @@ func (m Model) searchedCode() (string, bool) {
 	return digits, ok && len(digits) >= shortestCode
 }
 
-// findCode turns a search for a ticket into one for an appointment once a whole code is typed.
+// findCode turns a search for a ticket into one for an appointment once a whole code or
+// telephone number is typed.
 func (m Model) findCode() Model {
-	if digits, ok := typedCode(m.ask.typed); ok && len(digits) == booking.CodeDigits && m.hasAppointments() {
+	digits, ok := typedCode(m.ask.typed)
+	if (ok && len(digits) == booking.CodeDigits || m.typedPhone() != "") && m.hasAppointments() {
 		m.ask.about, m.ask.visit.day = agenda, m.today()
 	}
 	return m
@@ -128,8 +135,11 @@ func (m Model) comingDay(words string) (calendar.Date, bool) {
 // seatsListed returns the agenda's rows: this desk's, those without a place, then the rest of the
 // department's. After a typed time they go by time alone, so that the first is the one meant.
 func (m Model) seatsListed() []booking.Seat {
+	if m.searchesPhone() {
+		return m.seatsByPhone()
+	}
 	if digits, ok := m.searchedCode(); ok {
-		return m.seatsByCode(digits)
+		return m.seatsWhere(func(b booking.Booking) bool { return strings.HasPrefix(b.Code, digits) })
 	}
 	search := m.agendaSearch()
 	seats := slices.DeleteFunc(m.diary.Seats(&m.office.Plan, search.day), func(s booking.Seat) bool {
@@ -159,10 +169,10 @@ func (m Model) isOurs(b booking.Booking) bool {
 	return !known || service.Department == m.place().Department || m.place().Offers(b.Service)
 }
 
-// seatsByCode searches all days and departments.
-func (m Model) seatsByCode(digits string) (found []booking.Seat) {
+// seatsWhere searches all days and departments.
+func (m Model) seatsWhere(fits func(booking.Booking) bool) (found []booking.Seat) {
 	for _, b := range m.diary.Bookings {
-		if strings.HasPrefix(b.Code, digits) {
+		if fits(b) {
 			found = append(found, m.seatOf(b))
 		}
 	}
@@ -261,7 +271,7 @@ func (m Model) seatShown(s booking.Seat, dated bool) Choice {
 	}
 	switch desk, planned := m.office.Plan.Desk(s.Desk); {
 	case dated:
-		c.Detail = m.joined(state.Text, phrase.Words(calendartext.Date(m.diary.Zone.Date(s.At))))
+		c.Detail = m.joined(phrase.Words(calendartext.Date(m.diary.Zone.Date(s.At))), state.Text)
 	case s.Desk == m.seat.desk:
 		c.Detail = m.joined(state.Text, phrase.T("agenda.your_desk"))
 	case planned:
@@ -271,9 +281,9 @@ func (m Model) seatShown(s booking.Seat, dated bool) Choice {
 }
 
 func (m Model) seatsShown() (all []Choice) {
-	_, dated := m.searchedCode()
+	_, byCode := m.searchedCode()
 	for _, s := range m.seatsListed() {
-		all = append(all, m.seatShown(s, dated))
+		all = append(all, m.seatShown(s, byCode || m.searchesPhone()))
 	}
 	return all
 }

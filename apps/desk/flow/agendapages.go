@@ -15,6 +15,8 @@ func (m Model) headingShown(s *Screen) {
 	var empty phrase.Text
 	_, byCode := m.searchedCode()
 	switch v := m.ask.visit; {
+	case m.searchesPhone():
+		s.Heading, empty = phrase.T("agenda.by_phone", "Number", v.phone.Number), m.nothingByPhone()
 	case m.ask.about == agenda && byCode:
 		s.Heading, empty = phrase.T("agenda.by_code"), phrase.T("agenda.no_such_code")
 	case m.ask.about == agenda:
@@ -71,6 +73,8 @@ func (m Model) appointmentLine() Line {
 
 func (m Model) acceptAppointment() (Model, []Intent) {
 	switch {
+	case m.ask.visit.phone.Failed:
+		return m.findPhone()
 	case m.ask.about == agenda:
 		return m.openSelected(), nil
 	case m.ask.about == arranged:

@@ -118,6 +118,10 @@ func readContact(typed string) (c booking.Contact, mistake string) {
 
 // book sends the booking, or first has its contact sealed.
 func (m Model) book() (Model, []Intent) {
+	if b, made := m.diary.Booking(m.ask.visit.token.ID()); made { // an earlier try took the time
+		m.ask = ask{}
+		return m.showCode(b.ID, false), nil
+	}
 	c, mistake := readContact(m.ask.typed)
 	if mistake != "" {
 		m.line = warn(mistake)
@@ -214,6 +218,9 @@ func (m Model) lateBookingNotice() []Notice {
 func (m Model) summaryShown() []Choice {
 	time := m.timeShown(m.ask.visit.at)
 	time.Off, time.Detail = true, phrase.T("agenda.not_yet")
+	if m.outcomeUnknown() {
+		time.Detail = phrase.T("agenda.maybe_booked")
+	}
 	c, _ := readContact(m.ask.typed)
 	reach := contactShown(c)
 	switch {
@@ -249,7 +256,7 @@ func (m Model) toBring(id plan.ServiceID) phrase.Text {
 	service, _ := m.office.Plan.Service(id)
 	var things []phrase.Text
 	for _, thing := range service.Bring {
-		things = append(things, phrase.Words(thing.In(m.lang)))
+		things = append(things, phrase.Words(strings.TrimSuffix(thing.In(m.lang), ".")))
 	}
 	if len(things) == 0 {
 		return phrase.Text{}

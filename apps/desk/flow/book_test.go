@@ -81,9 +81,9 @@ func TestAWrongContactBooksNothing(t *testing.T) {
 func TestTypingFindsADayAndAnHour(t *testing.T) {
 	d := atTimes(offering())
 	for typed, want := range map[string]string{
-		"": "23 November 11:00", "14": "23 November 14:00", "14:10": "23 November 14:30", "10.30": "23 November 11:00",
+		"": "Free today 11:00", "14": "Free today 14:00", "14:10": "Free today 14:30", "10.30": "Free today 11:00",
 		"fri": "27 November 8:00", "fri 1530": "27 November 15:30", "28.11": "30 November 8:00", "1.12 9": "1 December 9:00",
-		"2 december": "2 December 8:00", "today 14": "23 November 14:00", "tomorrow": "24 November 8:00", "tom 10": "24 November 10:00",
+		"2 december": "2 December 8:00", "today 14": "Free today 14:00", "tomorrow": "24 November 8:00", "tom 10": "24 November 10:00",
 	} {
 		write(d, typed)
 		wantSelection(t, d, want)
@@ -92,7 +92,7 @@ func TestTypingFindsADayAndAnHour(t *testing.T) {
 	d.Press(DayAfter) // only Mondays are that long
 	wantSelection(t, d, "30 November 17:00")
 	d.Press(DayBefore)
-	wantSelection(t, d, "23 November 17:00")
+	wantSelection(t, d, "Free today 17:00")
 	write(d, "sunday")
 	d.Press(Accept)
 	if got := d.Screen().NoChoice.Key; got != "agenda.no_such_time" {
@@ -180,7 +180,7 @@ func unanswered(t *testing.T) *desktest.Desk {
 	d.Held = true
 	d.Press(Accept)
 	d.Send(feed.Answered{Tag: d.Way[0].Tag, Lost: true})
-	if s := d.Screen(); s.Line.Field.Label.Key != "agenda.lost" || s.Given.Number != "" {
+	if s := d.Screen(); s.Line.Field.Label.Key != "agenda.lost" || s.Choices[0].Detail.Key != "agenda.maybe_booked" || s.Given.Number != "" {
 		t.Fatalf("%+v", s.Line)
 	}
 	return d
@@ -192,6 +192,19 @@ func TestASecondTryBooksOnce(t *testing.T) {
 	d.Answer()
 	if s := d.Screen(); len(d.Office.Bookings.Bookings) != 1 || s.Given.Number == "" || len(s.Notices) > 0 {
 		t.Errorf("%d bookings, and the window says %+v", len(d.Office.Bookings.Bookings), s.Line)
+	}
+}
+
+func TestASecondTryDoesNotCallItsOwnTimeTaken(t *testing.T) {
+	d := unanswered(t)
+	d.Do(d.Way[0].Command) // its news comes, and its answer does not
+	d.Way, d.Held = nil, false
+	if d.Press(Accept); d.Screen().Given.Number == "" {
+		t.Fatalf("the window says %+v", d.Screen().Line.Field)
+	}
+	d.Press(Accept)
+	if d.Press(Book); d.Screen().Line.Field.Label.Key != "agenda.ask_service" {
+		t.Errorf("the next caller begins at %+v", d.Screen().Line.Field)
 	}
 }
 

@@ -138,9 +138,9 @@ func (m Model) wrote(text string) (Model, []Intent) {
 	case m.ask.page == timePage: // the first time that suits the text
 		m.ask.visit.day, m.ask.aimed = calendar.Date{}, true
 	case m.ask.about == searching:
-		return m.findCode(), nil
+		m = m.findCode()
 	}
-	return m, nil
+	return m.followPhone()
 }
 
 // moved moves the selection.

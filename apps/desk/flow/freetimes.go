@@ -148,8 +148,10 @@ func (m Model) turnFreeDay(direction int) Model {
 
 func (m Model) timesHeading() (heading, empty phrase.Text) {
 	switch day, some := m.freeDay(); {
+	case some && day.Date == m.today():
+		return phrase.T("agenda.free_today"), phrase.Text{}
 	case some:
-		return m.dayHeading(day.Date), phrase.Text{}
+		return phrase.T("agenda.free_on", "Date", m.dayName(day.Date)), phrase.Text{}
 	case !m.contact.Current:
 		empty = phrase.T("agenda.not_now")
 	case len(m.times.days) > 0:

@@ -59,7 +59,7 @@ func (m Model) mayCover() bool { return m.signedIn() && m.auth.Guarded() && m.se
 
 func (m Model) lock() Model {
 	m.cover, m.auth, m.line = locked, m.auth.Begin(m.seat.person), status{}
-	m.ask.visit.contact = shownContact{}
+	m.ask = m.ask.withoutContacts()
 	return m
 }
 

@@ -11,7 +11,7 @@ import (
 type Msg any
 
 // Intent is a side effect requested by Update: feed.Send, helpcall.Ring, RememberMe, RememberLook,
-// RememberKeepers, CloseWindow, SealContact, OpenContact, or an emergency-calling intent.
+// RememberKeepers, CloseWindow, SealContact, OpenContact, FindPhone, or an emergency-calling intent.
 type Intent any
 
 // Acted reports that the clerk pressed a button or its key. NewID is used if the action issues a

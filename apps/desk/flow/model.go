@@ -174,6 +174,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		return m.contactSealed(msg)
 	case ContactOpened:
 		return m.contactOpened(msg), nil
+	case PhoneFound:
+		return m.phoneFound(msg), nil
 	case feed.Answered:
 		m, intents := m.answered(msg)
 		m, more := m.updateAuth(msg)

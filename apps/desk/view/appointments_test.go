@@ -60,6 +60,8 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 			d := pressed(withAppointments(), Agenda)
 			return wrote(d, d.Book("tax", desktest.At(3, 9, 0)).Code)
 		},
+		"agenda-phone":          func() *desktest.Desk { return wrote(pressed(withAppointments(), Agenda), "601234567") },
+		"agenda-no-phone":       func() *desktest.Desk { return wrote(pressed(withAppointments(), Agenda), "+380501234567") },
 		"appointment":           func() *desktest.Desk { return pressed(opened(), Reveal) },
 		"appointment-displaced": func() *desktest.Desk { return pressed(moved(pressed(withAppointments(), Agenda), 2), Accept, Reveal) },
 		"call-off":              func() *desktest.Desk { return pressed(opened(), CallOff) },

@@ -808,6 +808,7 @@ var shots = []struct {
 	{"agenda-pl", "agenda", "pl", 1100, 720},
 	{"agenda-uk-200-percent", "agenda", "uk", 880, 480},
 	{"agenda-code-en-small", "agenda-code", "en", 900, 600},
+	{"agenda-phone-pl", "agenda-phone", "pl", 1100, 720},
 	{"appointment-pl", "appointment", "pl", 1100, 720},
 	{"appointment-displaced-uk-200-percent", "appointment-displaced", "uk", 880, 480},
 	{"call-off-en-small", "call-off", "en", 900, 600},

@@ -1,0 +1,88 @@
+package flow_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office/booking"
+)
+
+func searches(d *desktest.Desk) (numbers []string) {
+	for _, i := range d.Kept {
+		if f, is := i.(FindPhone); is {
+			numbers = append(numbers, f.Number)
+		}
+	}
+	return numbers
+}
+
+func TestACallerIsFoundByTelephone(t *testing.T) {
+	d := inEnglish(offering())
+	d.Book("id", desktest.At(0, 11, 0))
+	coming := d.Book("tax", desktest.At(3, 9, 0))
+	d.Contacts[d.Book("id", desktest.At(1, 9, 0)).ID] = booking.Contact{Phone: "602 000 000"}
+	d.Wait(desktest.At(0, 12, 0).Since(d.Now))
+	for _, r := range "601 234 567 " { // into the main window
+		d.Send(Struck{r})
+	}
+	if got := listedTimes(d); len(got) != 2 || !slices.Equal(searches(d), []string{"601 234 567"}) {
+		t.Fatalf("searched for %q, and listed %q", searches(d), got)
+	}
+	wantSelection(t, d, "Appointments for 601 234 567 9:00")
+	if d.Press(Accept); d.Screen().Choices[0].ID != string(coming.ID) || mentions(d, "601 234 567") {
+		t.Errorf("opened %+v", d.Screen())
+	}
+}
+
+func TestOnlyAWholeNumberIsSearchedFor(t *testing.T) {
+	d := offering()
+	d.Press(Agenda)
+	for _, typed := range []string{"60123456", "24.11.2026 9", "+48 22 123-10-10", "+380501234567"} {
+		write(d, typed)
+	}
+	if got := searches(d); !slices.Equal(got, []string{"221 231 010", "+380501234567"}) || d.Screen().NoChoice.Key != "agenda.no_such_phone" {
+		t.Errorf("searched for %q, and says %+v", got, d.Screen().NoChoice)
+	}
+}
+
+func TestASearchThatFailedIsNotTakenForNoAppointment(t *testing.T) {
+	d := offering()
+	b := d.Book("id", desktest.At(1, 9, 0))
+	d.Press(Agenda)
+	says := func(want string) {
+		t.Helper()
+		if s := d.Screen(); s.NoChoice.Key != want || len(s.Choices) > 0 {
+			t.Fatalf("says %+v and lists %+v, want %s", s.NoChoice, s.Choices, want)
+		}
+	}
+	d.Held = true
+	write(d, "601234567")
+	d.Send(PhoneFound{Number: "602 000 000", Bookings: []booking.ID{b.ID}}) // of an earlier search
+	says("desk.line_running")
+	d.Send(PhoneFound{Number: "601 234 567", Failed: true})
+	says("agenda.not_searched")
+	d.Held = false
+	d.Send(feed.Contact{Since: d.Now})
+	d.Press(Accept)
+	says("agenda.not_searched")
+	d.Send(feed.Contact{Current: true})
+	d.Press(Accept)
+	wantSelection(t, d, "9:00")
+}
+
+func TestLockingForgetsTheSearchByTelephone(t *testing.T) {
+	d := desktest.Guarded().Offer()
+	d.Prove("anna", "d1")
+	d.Book("id", desktest.At(1, 9, 0))
+	d.Press(Agenda)
+	write(d, "601 234 567")
+	wantSelection(t, d, "9:00")
+	d.Press(Lock)
+	d.Type(desktest.PINs["anna"])
+	if s := d.Screen(); s.Name != Working || len(s.Choices) > 0 || mentions(d, "601 234 567") {
+		t.Errorf("shown is %+v", s)
+	}
+}
