@@ -52,21 +52,30 @@ func TestAnAppointmentFromTheSofaUntilItIsForgotten(t *testing.T) {
 	v.isForgotten()
 }
 
-// openForVisits starts the example office at 08:10 on a coming day, other than a Monday, when it opens later.
+// morning sets the members' clocks to 08:10 on a coming day, other than a Monday, when the office opens later.
+func (o *town) morning() *wallClock {
+	clock := &wallClock{t: o.t, file: filepath.Join(o.Dir, "clock"), day: calendar.DateOf(time.Now(), time.UTC).AddDays(2)}
+	for !ordinary(clock.day) || clock.day.Weekday() == time.Monday {
+		clock.day = clock.day.AddDays(1)
+	}
+	clock.set()
+	o.MemberEnv = []string{clock.env()}
+	return clock
+}
+
+// watchCalendar connects the observer, and waits until appointments can be booked.
+func (o *town) watchCalendar() {
+	o.check(o.Watch())
+	o.t.Cleanup(o.Observer.Close)
+	o.until("the day and the calendar", func(s *office.State) bool { return s.Queue.Day.Open && !s.Bookings.Empty() })
+}
+
 func openForVisits(t *testing.T) *visit {
 	o := prepareWith(t, lab.Settings{OfficeFile: officeFile(t), Web: true})
-	v := &visit{town: o, mail: mailtest.Start(t)}
-	v.clock = &wallClock{t: t, file: filepath.Join(o.Dir, "clock"), day: calendar.DateOf(time.Now(), time.UTC).AddDays(2)}
-	for !ordinary(v.clock.day) || v.clock.day.Weekday() == time.Monday {
-		v.clock.day = v.clock.day.AddDays(1)
-	}
-	v.clock.set()
-	o.MemberEnv = []string{v.clock.env()}
+	v := &visit{town: o, mail: mailtest.Start(t), clock: o.morning()}
 	o.devices()
 	o.windows(nil)
-	o.check(o.Watch())
-	t.Cleanup(o.Observer.Close)
-	o.until("the day and the calendar", func(s *office.State) bool { return s.Queue.Day.Open && !s.Bookings.Empty() })
+	o.watchCalendar()
 	check, err := o.Observer.Client().CheckMailServer(o.ctx, cluster.MailSetup{Server: v.mail.Settings(), Password: mailtest.Password})
 	o.check(err)
 	o.check(o.Observer.Do(o.ctx, booking.SetMailServer{Server: check.Server}))
@@ -177,16 +186,21 @@ func (v *visit) isForgotten() {
 	}
 	v.setClocks(13, 8, 10)
 	v.eventually("the key to be destroyed", func() bool { return len(holders()) == 0 })
-	v.check(filepath.WalkDir(v.Dir, func(path string, entry fs.DirEntry, _ error) error {
+	name, _, _ := strings.Cut(residentsMail, "@")
+	v.noFileHolds(name)
+	if n := len(v.mail.Caught()); n != 3 {
+		v.t.Errorf("%d mails, want three: confirm, booked, moved", n)
+	}
+}
+
+func (o *town) noFileHolds(text string) {
+	o.check(filepath.WalkDir(o.Dir, func(path string, entry fs.DirEntry, _ error) error {
 		if entry != nil && entry.Type().IsRegular() {
 			content, _ := os.ReadFile(path) // the programs go on replacing their files
-			if name, _, _ := strings.Cut(residentsMail, "@"); bytes.Contains(content, []byte(name)) {
-				v.t.Errorf("%s holds the address", path)
+			if bytes.Contains(content, []byte(text)) {
+				o.t.Errorf("%s holds %q", path, text)
 			}
 		}
 		return nil
 	}))
-	if n := len(v.mail.Caught()); n != 3 {
-		v.t.Errorf("%d mails, want three: confirm, booked, moved", n)
-	}
 }

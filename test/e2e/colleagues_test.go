@@ -1,10 +1,6 @@
 package e2e
 
 import (
-	"bytes"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -51,7 +47,6 @@ func TestColleagues(t *testing.T) {
 		{"a break", o.takesABreak},
 		{"a message to the hall", o.tellsTheHall},
 		{"a transfer", o.transfers},
-		{"a booking by telephone", o.books},
 		{"a dead kiosk", o.missesTheKiosk},
 	} {
 		o.run(part.what, part.do)
@@ -71,7 +66,7 @@ func (o *colleagues) startWithSound(id, section string) *lab.Display {
 }
 
 // sits signs a clerk in at the desk named in the machine file.
-func (o *colleagues) sits(d *lab.Display, window, clerk string, desk plan.DeskID) {
+func (o *town) sits(d *lab.Display, window, clerk string, desk plan.DeskID) {
 	o.t.Helper()
 	o.shows(d, window, "Kancelaria")
 	o.check(d.Type(o.ctx, clerk))
@@ -108,7 +103,7 @@ func (o *colleagues) callsForHelp() {
 
 // asks presses a key until its prompt appears. The window ignores keys while it waits for an
 // answer.
-func (o *colleagues) asks(key, want string) {
+func (o *town) asks(key, want string) {
 	o.t.Helper()
 	o.eventually("the question with "+want, func() bool {
 		o.check(o.desk.Key(o.ctx, key))
@@ -170,45 +165,6 @@ func (o *colleagues) transfers() {
 	o.check(err)
 	number := ticket(state).Number()
 	o.eventually("the hall to show "+number, func() bool { return o.numberInHall() == number })
-}
-
-// books books the first free time with a telephone number, which the colleague then looks up. No
-// file holds the number.
-func (o *colleagues) books() {
-	o.asks("ctrl+u", "Nowa wizyta")
-	o.check(o.desk.Type(o.ctx, "pesel"))
-	o.check(o.desk.Key(o.ctx, "Return"))
-	o.shows(o.desk, "desk", "pierwszy wolny termin")
-	o.check(o.desk.Key(o.ctx, "ctrl+k")) // a later day, because today's first time may pass
-	o.check(o.desk.Key(o.ctx, "Return"))
-	o.shows(o.desk, "desk", "Inny termin")
-	o.check(o.desk.Type(o.ctx, "601234567"))
-	o.check(o.desk.Key(o.ctx, "Return"))
-	o.shows(o.desk, "desk", "Kod wizyty")
-	var code string
-	o.until("the booking", func(s *office.State) bool {
-		for _, b := range s.Bookings.Bookings {
-			code = b.Code
-		}
-		return code != ""
-	})
-	o.check(o.second.Key(o.ctx, "ctrl+6"))
-	o.shows(o.second, "second", "Zamknij")
-	o.check(o.second.Type(o.ctx, code))
-	o.shows(o.second, "second", "Wizyty z tym kodem")
-	o.check(o.second.Key(o.ctx, "Return"))
-	o.shows(o.second, "second", "w dniu wizyty")
-	o.check(o.second.Key(o.ctx, "4"))
-	o.shows(o.second, "second", "601 234 567")
-	o.check(filepath.WalkDir(o.Dir, func(path string, entry fs.DirEntry, _ error) error {
-		if entry == nil || !entry.Type().IsRegular() || !strings.HasPrefix(path, filepath.Join(o.Dir, "data")) && filepath.Ext(path) != ".log" {
-			return nil
-		}
-		if text, _ := os.ReadFile(path); bytes.Contains(text, []byte("601 234 567")) {
-			o.t.Errorf("%s holds the number", path)
-		}
-		return nil
-	}))
 }
 
 func (o *colleagues) startKiosk() *lab.Process {

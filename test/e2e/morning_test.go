@@ -41,15 +41,7 @@ func TestFromTouchToChime(t *testing.T) {
 // signIn types a name at the desk. The desk's number comes from the machine file.
 func (o *town) signIn(name string) {
 	o.t.Helper()
-	o.shows(o.desk, "desk", "Kancelaria")
-	o.check(o.desk.Type(o.ctx, name))
-	o.eventually("the clerk at the desk", func() bool {
-		o.check(o.desk.Key(o.ctx, "Return")) // retried if the office did not answer
-		return o.within(3*time.Second, func(s *office.State) bool {
-			d, ok := s.Queue.Desk("desk-3")
-			return ok && d.Clerk == name
-		})
-	})
+	o.sits(o.desk, "desk", name, "desk-3")
 }
 
 // paperOf waits for the n-th printout and reads its QR code.

@@ -1,0 +1,83 @@
+package e2e
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+const callersPhone = "601 234 567"
+
+// A clerk books for a caller, finds the appointment by the telephone number, moves it to today and
+// checks the person in. Then she cancels another by its code.
+func TestAppointmentsAtTheDesk(t *testing.T) {
+	t.Parallel()
+	o := prepare(t)
+	clock := o.morning()
+	for _, m := range o.Machines() {
+		_, err := o.Member(m)
+		o.check(err)
+	}
+	o.desk = o.window("desk", "desk-pc", deskWidth, deskHeight, "desk:\n  number: 3\n")
+	o.watchCalendar()
+	other := booking.Token("other").ID()
+	o.check(o.Observer.Do(o.ctx, booking.BookByStaff{Booking: other, Service: "residence", At: queue.At(clock.at(12, 0)), Lang: "pl"}))
+	o.signIn("Anna Nowak")
+
+	o.answers("Następna wizyta", "", "ctrl+u")
+	o.answers(words("agenda.new"), "pesel", "Return")
+	o.answers(words("agenda.first_free"), "", "ctrl+k", "Return")
+	o.answers(words("desk.do.other_time"), callersPhone, "Return")
+	called := o.untilBooking("booked for a later day", func(b booking.Booking) bool { return b.At > queue.At(clock.at(23, 0)) })
+
+	o.answers(words("agenda.code"), "", "ctrl+6")
+	o.answers(words("agenda.close"), callersPhone)
+	o.until("the search in the audit trail", func(s *office.State) bool {
+		return slices.ContainsFunc(s.Queue.Traced, func(e queue.Traced) bool { return e.What == trace.RecordContactView{}.Kind() })
+	})
+	o.answers("Numer PESEL", "", "Return")
+	o.answers(words("agenda.why.other_day"), "", "4")
+	o.answers(callersPhone, "", "2")
+	o.answers(words("agenda.first_free"), "", "Return")
+	o.untilBooking("moved", func(b booking.Booking) bool { return b.Code == called.Code && b.At == queue.At(clock.at(8, 30)) })
+
+	o.answers(words("agenda.code"), "", "ctrl+6")
+	o.answers(words("agenda.close"), called.Code, "Return")
+	o.answers("Wizyta "+called.Code, "", "1")
+	o.untilBooking("checked in", func(b booking.Booking) bool { return b.ID == called.ID && b.Phase == booking.Arrived })
+
+	o.answers(words("desk.do.told"), "", "ctrl+6")
+	o.answers(words("agenda.close"), o.untilBooking("the other", func(b booking.Booking) bool { return b.ID == other }).Code, "Return")
+	o.answers(words("agenda.back"), "", "3")
+	o.answers("Tego nie", "", "Return")
+	o.untilBooking("cancelled", func(b booking.Booking) bool { return b.ID == other && b.Phase == booking.Cancelled })
+	o.noFileHolds(callersPhone)
+}
+
+// answers waits until the desk shows a text, then types and presses keys.
+func (o *town) answers(shown, typed string, keys ...string) {
+	o.t.Helper()
+	o.shows(o.desk, "desk", shown)
+	if typed != "" {
+		o.check(o.desk.Type(o.ctx, typed))
+	}
+	for _, key := range keys {
+		o.check(o.desk.Key(o.ctx, key))
+	}
+}
+
+func (o *town) untilBooking(what string, fits func(booking.Booking) bool) (found booking.Booking) {
+	o.t.Helper()
+	o.until("an appointment: "+what, func(s *office.State) bool {
+		at := slices.IndexFunc(s.Bookings.Bookings, fits)
+		if at >= 0 {
+			found = s.Bookings.Bookings[at]
+		}
+		return at >= 0
+	})
+	return found
+}
