@@ -37,7 +37,7 @@ func (k *kiosk) issueOffline(i flow.IssueOffline) {
 		k.loop.Send(flow.OfflineRefused{Ticket: i.Ask.Ticket})
 		return
 	}
-	p, err := k.offline.Issue(k.link.Now(), i.Ask)
+	p, err := k.offline.Issue(k.link.Now(), i.Ask, i.Code)
 	if err != nil {
 		k.log.Warn("no number of the kiosk's own", "error", err)
 		k.loop.Send(flow.OfflineRefused{Ticket: i.Ask.Ticket})

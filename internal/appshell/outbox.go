@@ -33,7 +33,12 @@ func retryPeriod(c office.Command) time.Duration {
 		if c.Source == queue.FromKiosk {
 			return awaitFor
 		}
-	case queue.CallForHelp, booking.Arrive:
+	case booking.Arrive:
+		if c.Offline {
+			return factFor
+		}
+		return awaitFor
+	case queue.CallForHelp:
 		return awaitFor
 	}
 	return answerFor

@@ -10,6 +10,7 @@ import (
 
 	"okienko/internal/localstore"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -38,6 +39,7 @@ type Book struct {
 // Paper is a ticket that the kiosk issued offline.
 type Paper struct {
 	Issue   queue.IssueOffline `json:"issue"`
+	Code    string             `json:"code,omitempty"` // of the appointment for which it was given
 	Printed bool               `json:"printed,omitempty"`
 	Failed  string             `json:"failed,omitempty"` // why printing failed
 	Closed  bool               `json:"closed,omitempty"` // being reported; can no longer be handed to a desk
@@ -152,8 +154,9 @@ func (b *Book) gave(series string, no int) bool {
 	})
 }
 
-// Issue issues a ticket offline. It is safe to print once Issue returns.
-func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket) (Paper, error) {
+// Issue issues a ticket offline, for the appointment with a code if there is one. It is safe to
+// print once Issue returns.
+func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket, code string) (Paper, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	series := b.series[ask.Service]
@@ -164,7 +167,7 @@ func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket) (Paper, error) {
 	for _, p := range b.papers {
 		now = max(now, p.Issue.Issued+1) // a clock that steps back does not change the order
 	}
-	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Issue: queue.IssueOffline{
+	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Issue: queue.IssueOffline{
 		Machine: b.machine, Date: b.date, Ticket: ask.Ticket, Series: series, No: b.free[series][i], Service: ask.Service,
 		Class: ask.Class, Needs: ask.Needs, Lang: ask.Lang, Place: ask.Place, Issued: max(now, b.seen+1),
 	}}
@@ -239,6 +242,9 @@ func (b *Book) Report() []office.Command {
 		}
 		p = b.paper(id) // reload: it may just have been handed to a desk
 		all = append(all, p.Issue)
+		if p.Code != "" {
+			all = append(all, booking.Arrive{Code: p.Code, Ticket: id, Machine: b.machine, Offline: true})
+		}
 		switch {
 		case p.Printed:
 			all = append(all, queue.TicketPrinted{Ticket: id})

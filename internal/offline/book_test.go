@@ -12,6 +12,7 @@ import (
 
 	"okienko/internal/localstore"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 )
@@ -91,7 +92,7 @@ func (k *kiosk) ask() {
 func (k *kiosk) give() (Paper, error) {
 	k.made++
 	k.now++
-	return k.Issue(k.now, queue.IssueTicket{Ticket: officetest.ID(k.made), Service: "id-card", Class: queue.Ordinary, Lang: "pl", Place: "kiosk"})
+	return k.Issue(k.now, queue.IssueTicket{Ticket: officetest.ID(k.made), Service: "id-card", Class: queue.Ordinary, Lang: "pl", Place: "kiosk"}, "")
 }
 
 func (k *kiosk) must() Paper {
@@ -300,4 +301,21 @@ func TestABookThatIsKilledAnywhere(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestAnAppointmentIsReportedAfterItsTicket(t *testing.T) {
+	k := newKiosk(t, t.TempDir())
+	k.sync()
+	if _, err := k.Issue(k.now, queue.IssueTicket{Ticket: officetest.ID(1), Service: "id-card"}, "481516"); err != nil {
+		t.Fatal(err)
+	}
+	k.crash()
+	defer k.log.Close()
+	got := k.Report()
+	if len(got) != 2 {
+		t.Fatalf("it reports %+v", got)
+	}
+	if link, _ := got[1].(booking.Arrive); link.Code != "481516" || link.Ticket != officetest.ID(1) || link.Machine != "k1" || !link.Offline {
+		t.Errorf("it reports %+v", got)
+	}
 }

@@ -143,9 +143,9 @@ func (c *Counter) answered(id queue.TicketID, answered bool) {
 	delete(c.telling, id)
 }
 
-// Issue issues a ticket offline.
-func (c *Counter) Issue(now queue.Moment, ask queue.IssueTicket) (Paper, error) {
-	p, err := c.Book.Issue(now, ask)
+// Issue is like Book.Issue, and sees to the report.
+func (c *Counter) Issue(now queue.Moment, ask queue.IssueTicket, code string) (Paper, error) {
+	p, err := c.Book.Issue(now, ask, code)
 	c.count()
 	c.ring()
 	return p, err

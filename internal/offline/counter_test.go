@@ -98,7 +98,7 @@ func (p *program) hasNumbers() bool {
 
 func (p *program) give() Paper {
 	p.t.Helper()
-	paper, err := p.counter.Issue(p.window.Now(), clustertest.Issue())
+	paper, err := p.counter.Issue(p.window.Now(), clustertest.Issue(), "")
 	if err != nil {
 		p.t.Fatal(err)
 	}

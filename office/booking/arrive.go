@@ -1,6 +1,9 @@
 package booking
 
-import "okienko/office/queue"
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
 
 // Arrive turns today's booking into a ticket, and is answered like queue.IssueTicket. Whoever is
 // late gets an ordinary ticket, even if the kiosk issues no more.
@@ -13,7 +16,11 @@ type Arrive struct {
 	Machine string         `json:"machine,omitempty"` // set by a kiosk
 	NoPaper bool           `json:"no_paper,omitempty"`
 
-	Priority bool `json:"priority,omitempty"` // by law; it counts only for somebody who is late
+	Priority bool `json:"priority,omitempty"` // by law
+
+	// Offline means that Machine gave Ticket without contact, and has reported it since. The booking
+	// is only linked to it.
+	Offline bool `json:"offline,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -43,14 +50,14 @@ func (s *State) CheckIn(q *queue.State, code string, now queue.Moment) (Booking,
 }
 
 func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if c.Offline {
+		return c.link(s, q, now)
+	}
 	b, r := s.CheckIn(q, c.Code, now)
 	if r != nil {
 		return nil, r
 	}
-	class := queue.Booked
-	if c.Priority && !q.OnTime(b.At, now) {
-		class = queue.Preferential
-	}
+	class := c.class(q, b, now)
 	_, events, r := q.Apply(queue.IssueTicket{
 		Ticket: c.Ticket, Service: b.Service, Class: class, Source: queue.FromBooking, Booked: b.At,
 		Needs: c.Needs, Lang: c.Lang, Place: c.Place, Machine: c.Machine, NoPaper: c.NoPaper,
@@ -58,9 +65,45 @@ func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	if r != nil {
 		return nil, r
 	}
-	b.Phase, b.Ticket, b.Earlier = Arrived, c.Ticket, 0
+	if class == queue.Preferential {
+		q.KeepHour(c.Ticket, b.At)
+	}
+	return append(events, s.arrived(q, b, c.Ticket, now)...), nil
+}
+
+// class returns the class to ask for. Claiming priority must not cost anything, and an office may
+// give an appointment the greater weight.
+func (c Arrive) class(q *queue.State, b Booking, now queue.Moment) queue.Class {
+	rules := q.Plan.Rules
+	bookedIsBetter := q.OnTime(b.At, now) && rules.Order != plan.Strict && rules.WeightBooked > rules.WeightPreferential
+	if c.Priority && !bookedIsBetter {
+		return queue.Preferential
+	}
+	return queue.Booked
+}
+
+// link checks a booking in as of the moment at which its offline ticket was given. One that was
+// used, cancelled or moved away meanwhile stays as it is.
+func (c Arrive) link(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	t, _ := q.Ticket(c.Ticket)
+	b, r := s.CheckIn(q, c.Code, t.Issued)
+	switch {
+	case !t.Offline || t.Machine != c.Machine:
+		return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "ticket"}}
+	case r != nil:
+		return nil, r
+	case t.Booked != 0 || t.AllLegs()[0].Service != b.Service:
+		return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "code"}}
+	}
+	q.KeepHour(t.ID, b.At)
+	return s.arrived(q, b, t.ID, now), nil
+}
+
+// arrived records a booking's ticket, and drops what was meant for before the visit.
+func (s *State) arrived(q *queue.State, b Booking, ticket queue.TicketID, now queue.Moment) []queue.Event {
+	b.Phase, b.Ticket, b.Earlier = Arrived, ticket, 0
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
 	*s.booking(b.ID) = b
 	s.endProposal(q, b.ID, now)
-	return append(events, changed(b)...), nil
+	return changed(b)
 }

@@ -1,6 +1,7 @@
 package booking_test
 
 import (
+	"slices"
 	"testing"
 
 	"okienko/office/booking"
@@ -14,6 +15,18 @@ import (
 
 func (s *scene) arrive(name string) booking.Arrive {
 	return booking.Arrive{Code: s.get(name).Code, Ticket: officetest.ID(len(s.log)), Lang: "pl", Place: "kiosk"}
+}
+
+// turnout returns how many appointments the figures count as on time, late and not kept.
+func (s *scene) turnout() []int {
+	var sum figures.Summary
+	if err := sum.Decode(figures.Summarize(history.Of(s.Queue.Today()), warsaw, s.now).Encode()); err != nil {
+		s.t.Fatalf("%v", err)
+	}
+	fold := figures.NewFold(figures.Question{From: sum.Date, To: sum.Date, By: figures.ByService})
+	fold.Add(&sum)
+	c := fold.Report().Rows[0].Counts
+	return []int{c.OnTime, c.Late, c.NoShows}
 }
 
 func TestArriving(t *testing.T) {
@@ -36,6 +49,66 @@ func TestArriving(t *testing.T) {
 		s.want(c.when, []any{ticket.Class, ticket.Reference, ticket.Source}, []any{c.class, at(c.reference), queue.FromBooking})
 		s.want("second scan", s.refused(booking.ArrivedAlready, s.arrive("a"))["number"], "A001")
 	}
+}
+
+func TestClaimingPriorityCostsNothing(t *testing.T) {
+	for _, c := range []struct {
+		when               string
+		weightBooked       int
+		class              queue.Class
+		reference, turnout string
+	}{
+		{"23 09:40", 150, queue.Preferential, "23 09:40", "[1 0 0]"},
+		{"23 10:10", 150, queue.Preferential, "23 10:00", "[1 0 0]"},
+		{"23 10:11", 150, queue.Preferential, "23 10:11", "[0 1 0]"},
+		{"23 10:10", 300, queue.Booked, "23 10:00", "[1 0 0]"},
+		{"23 10:11", 300, queue.Preferential, "23 10:11", "[0 1 0]"},
+	} {
+		s := newScene(t, func(p *plan.Plan) { p.Rules.WeightBooked = c.weightBooked })
+		s.book("a", "23 10:00")
+		s.open()
+		s.until(c.when)
+		arrive := s.arrive("a")
+		arrive.Priority = true
+		s.must(arrive)
+		ticket, _ := s.Queue.Ticket(arrive.Ticket)
+		s.want(c.when, []any{ticket.Class, ticket.Reference, s.turnout()}, []any{c.class, at(c.reference), c.turnout})
+	}
+}
+
+func TestAnOfflineTicketIsLinkedToItsAppointment(t *testing.T) {
+	s := newScene(t)
+	for _, when := range []string{"23 09:00", "23 09:30", "23 10:00", "23 10:30"} {
+		s.book(when, when)
+	}
+	s.open()
+	s.must(queue.LeaseNumbers{Machine: s.from})
+	series, _ := s.Queue.Plan.Service("id-card")
+	blocks := s.Queue.BlocksOf(s.from)
+	block := blocks[slices.IndexFunc(blocks, func(b queue.Block) bool { return b.Series == series.Series })]
+	s.until("23 10:40")
+	report := func(name, issued string) booking.Arrive {
+		link := s.arrive(name)
+		link.Offline, link.Machine = true, s.from
+		s.refused(queue.WrongRequest, link) // it never issues a ticket
+		s.must(queue.IssueOffline{
+			Machine: s.from, Date: s.Queue.Day.Date, Ticket: link.Ticket, Series: block.Series, No: s.Queue.FreeNumbers(block)[0],
+			Service: "id-card", Class: queue.Ordinary, Issued: at(issued),
+		})
+		return link
+	}
+	for _, c := range [][3]string{{"23 09:00", "23 09:20", "23 09:20"}, {"23 09:30", "23 09:35", "23 09:30"}} {
+		link := report(c[0], c[1])
+		s.must(link)
+		s.refused(booking.ArrivedAlready, link)
+		ticket, _ := s.Queue.Ticket(s.get(c[0]).Ticket)
+		s.want(c[0], []any{ticket.ID, ticket.Class, ticket.Reference}, []any{link.Ticket, queue.Ordinary, at(c[2])})
+		link.Code = s.get("23 10:00").Code
+		s.do(link) // a second appointment for one ticket
+	}
+	s.refused(booking.TooEarly, report("23 10:30", "23 09:50")) // as if it had been moved meanwhile
+	s.must(queue.CloseDay{})
+	s.want("figures", s.turnout(), "[1 1 2]")
 }
 
 func TestWhoIsTooEarlyIsToldWhenToCome(t *testing.T) {
@@ -62,23 +135,13 @@ func TestFiguresCountWhoCameAndWhoDidNot(t *testing.T) {
 	s.must(s.arrive("on time"))
 	s.until("23 11:00")
 	s.must(s.arrive("late"))
-	turnout := func() []int {
-		var sum figures.Summary
-		if err := sum.Decode(figures.Summarize(history.Of(s.Queue.Today()), warsaw, s.now).Encode()); err != nil {
-			t.Fatal(err)
-		}
-		fold := figures.NewFold(figures.Question{From: sum.Date, To: sum.Date, By: figures.ByService})
-		fold.Add(&sum)
-		c := fold.Report().Rows[0].Counts
-		return []int{c.OnTime, c.Late, c.NoShows}
-	}
-	s.want("while open", turnout(), "[1 1 0]")
+	s.want("while open", s.turnout(), "[1 1 0]")
 	s.must(queue.CloseDay{})
-	s.want("closed", turnout(), "[1 1 1]")
+	s.want("closed", s.turnout(), "[1 1 1]")
 	s.open() // it was closed by mistake
 	s.must(s.arrive("absent"))
 	s.must(queue.CloseDay{})
-	s.want("opened again", turnout(), "[1 2 0]")
+	s.want("opened again", s.turnout(), "[1 2 0]")
 }
 
 func TestTheForecastKnowsWhoIsComing(t *testing.T) {

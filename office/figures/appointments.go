@@ -19,7 +19,7 @@ type Turnout uint8
 // The turnouts.
 const (
 	OnTime Turnout = iota
-	Late           // and so got no booked ticket
+	Late           // and so waited from arrival
 	NoShow
 	turnouts
 )
@@ -34,7 +34,7 @@ func (b *builder) appointments(d history.Day) {
 	for i := range d.Tickets {
 		switch t := &d.Tickets[i]; {
 		case t.Booked == 0 || len(t.Legs) == 0:
-		case t.Issued > t.Booked && t.Class != queue.Booked:
+		case t.Issued > t.Booked && t.Class != queue.Booked && t.Legs[0].Reference != t.Booked:
 			add(t.Legs[0].Service, t.Source, t.Booked, Late)
 		default:
 			add(t.Legs[0].Service, t.Source, t.Booked, OnTime)

@@ -16,3 +16,17 @@ func (s *State) checkIn(c IssueTicket, at Moment) (Class, Moment) {
 func (s *State) OnTime(booked, at Moment) bool {
 	return booked.Since(at) <= s.Plan.Rules.Early() && at.Since(booked) <= s.Plan.Rules.Late()
 }
+
+// KeepHour gives an appointment to a ticket that is not of class Booked. If it was issued on time,
+// it waits from its issue or from the appointment, whichever is earlier.
+func (s *State) KeepHour(id TicketID, booked Moment) {
+	keep := func(t *Ticket) {
+		if t.Booked = booked; len(t.Legs) == 0 && s.OnTime(booked, t.Issued) {
+			t.Reference = min(t.Reference, booked)
+		}
+	}
+	if t := s.ticket(id); t != nil {
+		keep(t)
+		s.eachBefore(id, keep)
+	}
+}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -62,11 +63,18 @@ var outcomes = map[queue.Code]outcome{
 // sameScan is how long a repeated scan is ignored: scanners read a code for as long as they see it.
 const sameScan = 2 * time.Second
 
+// justChosen is how long before a scan a language counts as the scanning person's choice. An older
+// one may be the last person's, unless somebody is still listening.
+const justChosen = 15 * time.Second
+
 // scannedCode begins an arrival, unless this one is under way.
 func (m *Model) scannedCode(code string) {
 	v := &m.visit
 	choosing := v.page == pageBefore || v.page == pageNeeds
 	if code != v.arrival.code || !choosing && m.now.Since(max(v.arrival.scanned, v.since)) >= sameScan {
+		if m.now.Since(v.langChosen) > justChosen && !v.voice.on && v.page != pageCode {
+			v.langChosen = 0
+		}
 		m.home()
 		m.submit(code)
 	}
@@ -112,10 +120,7 @@ func (m *Model) findAppointment(s *office.State) {
 		found.entry = g.service(service)
 	}
 	if found.outcome = due; refusal != nil {
-		found.outcome, found.refusal = outcomes[refusal.Code], refusal.Code
-		if found.outcome == checking {
-			found.outcome = notServed
-		}
+		found.outcome, found.refusal = cmp.Or(outcomes[refusal.Code], notServed), refusal.Code
 	}
 	m.learn(found)
 }
@@ -135,7 +140,7 @@ func (m *Model) learn(found appointment) {
 	if v.arrival.outcome == checking {
 		if found.outcome == unknownCode || found.outcome == unchecked {
 			m.misses.add(m.now)
-		} else if v.arrival.scanned != 0 && m.offers(found.lang) {
+		} else if v.langChosen == 0 && m.offers(found.lang) {
 			v.lang = found.lang
 		}
 	}
@@ -183,9 +188,14 @@ func (m Model) inOtherBuilding(id plan.ServiceID) bool {
 // arriving reports whether the ticket that the visit is about to take is for an appointment.
 func (m Model) arriving() bool { return m.visit.arrival.outcome == due }
 
-// keepsHour reports whether that ticket would wait from the booked time.
+// keepsHour reports whether that ticket would wait from the booked time, or with priority from before it.
 func (m Model) keepsHour() bool {
-	return m.arriving() && !m.issuesOffline() && m.now.Since(m.visit.arrival.at) <= m.facts.plan.Rules.Late()
+	return m.arriving() && !m.issuesOffline() && !m.tooLate(m.visit.arrival.at, m.now)
+}
+
+// tooLate reports whether somebody who comes at a moment has lost the booked time.
+func (m Model) tooLate(booked, at queue.Moment) bool {
+	return at.Since(booked) > m.facts.plan.Rules.Late()
 }
 
 // service returns the visit's service. That of an appointment need not be on the menu.
@@ -218,10 +228,12 @@ func (m *Model) queueInstead() {
 	m.turn(pageBefore)
 }
 
+func (a arrival) mistyped() bool { return a.outcome == unknownCode && a.typed != "" }
+
 // leaveArrival handles Back. A mistyped code can be corrected.
 func (m *Model) leaveArrival() {
 	a := m.visit.arrival
-	if m.home(); a.outcome == unknownCode && a.typed != "" {
+	if m.home(); a.mistyped() {
 		m.openCode(a.typed)
 	}
 }

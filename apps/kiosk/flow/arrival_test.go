@@ -90,8 +90,8 @@ func TestAScannedAppointmentKeepsItsHourLanguageAndNeeds(t *testing.T) {
 	k.Touch("tile:2") // left by the last person
 	k.ScanCode(kiosktest.OnTime)
 	reads(t, k, "before", "today at 10:00")
-	if len(k.Sent) > 0 || offers(k, "favour") {
-		t.Errorf("a scan alone sent %v, or priority is offered in vain", k.Sent)
+	if len(k.Sent) > 0 {
+		t.Errorf("a scan alone sent %v", k.Sent)
 	}
 	k.Touch("needs")
 	k.Touch("need:hearing_loop")
@@ -115,17 +115,61 @@ func TestAScannedAppointmentKeepsItsHourLanguageAndNeeds(t *testing.T) {
 	}
 }
 
+func TestACodeBringsItsLanguageUnlessOneWasJustChosen(t *testing.T) {
+	for _, c := range []struct {
+		chosen string
+		ago    time.Duration
+		typed  bool
+		want   string
+	}{
+		{"", 0, true, "uk"},
+		{"pl", 0, true, "pl"},
+		{"en", 30 * time.Second, true, "en"},
+		{"en", 5 * time.Second, false, "en"},
+		{"en", 30 * time.Second, false, "uk"}, // the last person's
+	} {
+		k := bookedKiosk()
+		for i := range k.Office.Bookings.Bookings {
+			k.Office.Bookings.Bookings[i].Lang = "uk"
+		}
+		if c.chosen != "" {
+			k.Touch("lang:" + c.chosen)
+		}
+		if k.Wait(c.ago); c.typed {
+			k.Press(flow.Next) // still there
+			k.Enter(k.Code(kiosktest.OnTime))
+			k.Touch("check")
+		} else {
+			k.ScanCode(kiosktest.OnTime)
+		}
+		if ticket, _ := checkIn(t, k); ticket.Lang != c.want {
+			t.Errorf("%+v: the ticket is in %s", c, ticket.Lang)
+		}
+	}
+}
+
+func TestSomebodyOnTimeClaimsPriority(t *testing.T) {
+	k := bookedKiosk()
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("favour")
+	ticket, paper := checkIn(t, k)
+	reads(t, k, "ticket", "Priority")
+	if all := paper + written(k); ticket.Class != queue.Preferential || !strings.Contains(paper, "Priority") || strings.Contains(all, "10:00") {
+		t.Errorf("the ticket is %+v, and says %s", ticket, all)
+	}
+}
+
 func TestACodeIsTouchedAndCorrected(t *testing.T) {
 	k := bookedKiosk()
 	code := k.Code(kiosktest.OnTime)
 	k.Touch("lang:en")
 	k.Enter(code[:5])
 	k.Touch("check")
-	reads(t, k, "code", "The code has six digits")
+	reads(t, k, "code", "Too few digits")
 	k.Touch("code:" + string('0'+(code[5]-'0'+1)%10))
 	k.Touch("code:7") // a seventh digit
 	k.Touch("check")
-	reads(t, k, "appointment", "Unknown code")
+	reads(t, k, "appointment", "Unknown code", "Correct it")
 	for _, id := range []string{"back", "erase", "code:" + code[5:], "check"} {
 		k.Touch(id)
 	}
@@ -257,7 +301,7 @@ func TestAnAppointmentGivesOneTicket(t *testing.T) {
 
 	k = kiosktest.NewKiosk(panel, k.Office) // after a crash
 	k.ScanCode(kiosktest.OnTime)
-	reads(t, k, "appointment", "You are B006 already", "Ahead of you: 5", "Appointment at 10:00")
+	reads(t, k, "appointment", "You are B006 already", "Appointment at 10:00")
 	if offers(k, "take") || offers(k, "ordinary") {
 		t.Error("a second ticket is offered")
 	}
@@ -309,7 +353,7 @@ func TestAnAppointmentInAnotherBuilding(t *testing.T) {
 	k := bookedKiosk()
 	k.MoveRegistry()
 	k.ScanCode(kiosktest.Wedding)
-	reads(t, k, "appointment", "Another building", "Pałac Ślubów", "today at 10:00")
+	reads(t, k, "appointment", "Another building", "at: Pałac Ślubów", "today at 10:00")
 
 	k.Office.Queue.Plan.Kiosks = k.Office.Queue.Plan.Kiosks[:1]
 	k.TellEvents()
@@ -356,7 +400,8 @@ func TestArrivingWithoutContact(t *testing.T) {
 	k.ScanCode(kiosktest.OnTime)
 	reads(t, k, "before", "you get an ordinary ticket")
 	_, paper := checkIn(t, k)
-	if ask := k.Offline[0].Ask; ask.Service != "dowody" || ask.Class != queue.Ordinary || !strings.Contains(paper, "you booked for 10:00") {
+	if ask := k.Offline[0].Ask; ask.Service != "dowody" || ask.Class != queue.Ordinary || k.Offline[0].Code != k.Code(kiosktest.OnTime) ||
+		!strings.Contains(paper, "you booked for 10:00") {
 		t.Errorf("it asked for %+v, and the paper says %s", ask, paper)
 	}
 	for _, contact := range []bool{false, true} {
@@ -383,7 +428,7 @@ func TestAnUnansweredArrivalGetsAnOfflineNumberForTheSameTicket(t *testing.T) {
 	k.Wait(2 * time.Second)
 	k.Settle()
 	reads(t, k, "ticket", "B950")
-	if len(k.Prints) != 1 || k.Prints[0].Ticket != sent[booking.Arrive](k)[0].Ticket {
+	if len(k.Prints) != 1 || k.Prints[0].Ticket != sent[booking.Arrive](k)[0].Ticket || k.Offline[0].Code == "" {
 		t.Errorf("it sent %+v and printed %+v", k.Sent, k.Prints)
 	}
 }

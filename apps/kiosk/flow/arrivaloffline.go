@@ -9,7 +9,7 @@ import (
 )
 
 // Without contact the kiosk recognises the day's codes as it last knew them, and gives an ordinary
-// offline ticket for the booked service.
+// offline ticket for the booked service. The office links the two when the ticket is reported.
 
 // takesAppointments reports whether anybody can have a code.
 func takesAppointments(s *office.State) bool {
@@ -46,8 +46,8 @@ func (m Model) recall(code string) appointment {
 	return a
 }
 
-// noteOfflineArrival remembers an offline ticket, because the office will not link it to the
-// appointment, and a second scan must not give a second ticket.
+// noteOfflineArrival remembers an offline ticket, so that a second scan gives no second ticket
+// before the office has heard of the first.
 func (m *Model) noteOfflineArrival(a appointment, o OfflineIssued) {
 	a.outcome, a.ticket, a.number = arrived, o.Ticket, o.Number
 	today := slices.DeleteFunc(slices.Clone(m.arrivedOffline), func(old appointment) bool { return m.date(old.at) != m.date(a.at) })

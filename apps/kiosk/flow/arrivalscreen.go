@@ -30,7 +30,6 @@ func (m Model) checkInOpens(a appointment) queue.Moment { return a.at.Add(-m.fac
 func (m Model) answer() (phrase.Text, screen.Item) {
 	a := m.visit.arrival.appointment
 	today := phrase.T("arrival.is_today", "Time", m.clock(a.at))
-	where := whereTo(a.entry.where, m.visit.lang)
 	staff := append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	switch a.outcome {
 	case tooEarly:
@@ -38,7 +37,9 @@ func (m Model) answer() (phrase.Text, screen.Item) {
 	case otherDay:
 		return poster("arrival.other_day_title", "calendar", m.laterDay(a.at), phrase.Words(a.entry.name.In(m.visit.lang)))
 	case elsewhere:
-		return poster("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere"), append(where, today)...)
+		service, _ := m.facts.plan.Service(a.entry.service)
+		there := building(&m.facts.plan, service.Department).In(m.visit.lang)
+		return poster("arrival.elsewhere_title", "building", phrase.T("arrival.elsewhere", "Building", there), today)
 	case arrived:
 		return m.arrivedAlready()
 	case cancelled:
@@ -103,7 +104,11 @@ func (f *frame) answerActions() {
 	if f.m.offersOrdinary() {
 		ordinary = button(idOrdinary, "ticket", "arrival.ordinary")
 	}
-	f.actions(backButton(), ordinary)
+	back := backButton()
+	if f.m.visit.arrival.mistyped() {
+		back.Label = phrase.T("arrival.correct")
+	}
+	f.actions(back, ordinary)
 }
 
 // beforeArrival returns the blocks that open the screen before an appointment's ticket.
@@ -111,18 +116,20 @@ func (f *frame) beforeArrival(e entry, width float32) []block {
 	notice := func(icon string, says phrase.Text) block {
 		return f.notice(screen.Item{ID: "arrival", Glyph: icon, Label: says}, width)
 	}
-	switch at := f.m.visit.arrival.at; {
+	at := f.m.visit.arrival.at
+	switch {
 	case f.m.keepsHour():
 		confirm := notice("ticket", phrase.T("arrival.confirm"))
 		confirm.item.Role = screen.Status
 		return []block{f.bookedHour(at, width), confirm}
 	case f.m.issuesOffline():
 		return []block{notice("info", phrase.T("arrival.offline", "Time", f.m.clock(at)))}
-	case e.offer.Refusal != nil: // there is no forecast for a ticket that others cannot take
-		return []block{notice("clock", phrase.T("arrival.late", "Time", f.m.clock(at)))}
-	default:
-		return append([]block{notice("clock", phrase.T("arrival.late", "Time", f.m.clock(at)))}, f.queueing(e, width, true)...)
 	}
+	late := []block{notice("clock", phrase.T("arrival.late", "Time", f.m.clock(at)))}
+	if e.offer.Refusal != nil { // there is no forecast for a ticket that others cannot take
+		return late
+	}
+	return append(late, f.queueing(e, width, true)...)
 }
 
 func (f *frame) bookedHour(at queue.Moment, width float32) block {
@@ -143,9 +150,10 @@ func (m Model) bookedCall(booked, now queue.Moment) (hour, call phrase.Text) {
 func (m Model) lostHour(t ticket) phrase.Text {
 	switch {
 	case t.booked == 0 || t.onTime:
-		return phrase.Text{}
 	case t.offline:
 		return phrase.T("arrival.ticket_offline", "Time", m.clock(t.booked))
+	case m.tooLate(t.booked, t.issued):
+		return phrase.T("arrival.ticket_late", "Time", m.clock(t.booked))
 	}
-	return phrase.T("arrival.ticket_late", "Time", m.clock(t.booked))
+	return phrase.Text{}
 }

@@ -115,9 +115,7 @@ func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []bloc
 	if brief {
 		favour.firm, favour.most = true, favour.high
 	}
-	if right = append(right, f.needsButton()); !f.m.keepsHour() {
-		right = append(right, favour)
-	}
+	right = append(right, f.needsButton(), favour)
 	for i := range right {
 		if !strings.HasPrefix(right[i].item.ID, "bring") {
 			right[i].sink = true

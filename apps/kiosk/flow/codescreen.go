@@ -29,7 +29,11 @@ func (f *frame) codePage() {
 	} else {
 		g.lower(shown + keys)
 	}
-	f.heading(phrase.T("arrival.code_title"), "")
+	title := "arrival.code_title"
+	if f.m.visit.arrival.short {
+		title = "arrival.too_short"
+	}
+	f.heading(phrase.T(title), "")
 	body := g.body(true)
 	pad := below(body, g.reach)
 	if g.wide && !g.large && g.holdsFourRows(pad) {
@@ -52,13 +56,9 @@ func (m Model) typedCode() screen.Item {
 	a := m.visit.arrival
 	places := strings.Split(a.typed+strings.Repeat("_", booking.CodeDigits-len(a.typed)), "")
 	half := len(places) / 2
-	it := screen.Item{ID: idTyped, Role: screen.Caption, Value: Prominent, Label: phrase.T("arrival.code_hint"), Detail: []phrase.Text{
+	return screen.Item{ID: idTyped, Role: screen.Caption, Value: Prominent, Label: phrase.T("arrival.code_hint"), Detail: []phrase.Text{
 		phrase.Words(strings.Join(places[:half], " ") + " · " + strings.Join(places[half:], " ")),
 	}}
-	if a.short {
-		it.Glyph, it.Label = "warning", phrase.T("arrival.too_short")
-	}
-	return it
 }
 
 // below returns the part of a rectangle below a line.

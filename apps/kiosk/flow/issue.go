@@ -39,7 +39,7 @@ func (m *Model) take(id queue.TicketID) []Intent {
 	ask := m.pending.ask(*m)
 	if m.issuesOffline() {
 		m.pending.offline = true
-		return []Intent{IssueOffline{Ask: ask}}
+		return []Intent{IssueOffline{Ask: ask, Code: m.pending.code}}
 	}
 	m.pending.sent = true
 	if m.arriving() {

@@ -103,11 +103,10 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 	switch l.phase {
 	case queue.Waiting:
 		note.Glyph, note.Label, note.Detail = "people", phrase.Plural("kiosk.paper_ahead", l.ahead), append(m.waitOf(l), where...)
-		if l.booked != 0 {
+		if l.booked != 0 { // as on its paper: the count would mislead
 			hour, call := m.bookedCall(l.booked, m.now)
-			note.Detail = append([]phrase.Text{hour, call}, where...)
-		}
-		if l.ahead == 0 {
+			note.Glyph, note.Label, note.Detail = "calendar", hour, append([]phrase.Text{call}, where...)
+		} else if l.ahead == 0 {
 			note.Label = phrase.T("kiosk.nobody")
 		}
 	case queue.Called, queue.Serving:

@@ -45,6 +45,7 @@ type Model struct {
 // visit is the state for the person at the kiosk. Model.wipe resets it to that of Model.untouched.
 type visit struct {
 	lang                 string
+	langChosen           queue.Moment // when, if the person did
 	contrast, large, low bool
 
 	page    page
@@ -198,7 +199,7 @@ func (m Model) offers(lang string) bool {
 func (m *Model) home() {
 	v := m.untouched()
 	v.lang, v.contrast, v.large, v.low = m.visit.lang, m.visit.contrast, m.visit.large, m.visit.low
-	v.keyed, v.touched, v.voice = m.visit.keyed, m.visit.touched, m.visit.voice
+	v.langChosen, v.keyed, v.touched, v.voice = m.visit.langChosen, m.visit.keyed, m.visit.touched, m.visit.voice
 	v.voice.joined = false
 	m.visit = v
 	m.turn(pageStart)

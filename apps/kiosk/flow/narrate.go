@@ -83,6 +83,9 @@ type scene struct {
 }
 
 func (m Model) scene(s screen.Screen) scene {
+	if s.Name == string(pageCode) { // its title changes while the listener is among the digits
+		s.Title = phrase.Text{}
+	}
 	return scene{s.Name, m.visit.lang, s.Title.Key + s.Title.Words, m.visit.leaf, m.visit.part}
 }
 
@@ -127,8 +130,6 @@ func (s *script) pointOut() {
 	switch focus := s.screen.Focus; {
 	case offers(idFavour) && focus == idTake:
 		s.say(phrase.T("speech.favour_before"))
-	case offers(idNeeds) && focus == idTake && s.m.arriving():
-		s.say(phrase.T("arrival.needs_before"))
 	case offers(idOrdinary) && focus == idBack:
 		s.say(phrase.T("arrival.ordinary_next"))
 	case offers(idArrive) && strings.HasPrefix(focus, tilePrefix):

@@ -33,7 +33,10 @@ type OfflineRefused struct{ Ticket queue.TicketID }
 
 // IssueOffline requests an offline number. The same ticket may also have been requested from the
 // office; the printed number prevails.
-type IssueOffline struct{ Ask queue.IssueTicket }
+type IssueOffline struct {
+	Ask  queue.IssueTicket
+	Code string // of the appointment, if it is for one
+}
 
 // issuesOffline reports whether the kiosk is issuing offline.
 func (m Model) issuesOffline() bool {
@@ -84,7 +87,7 @@ func (m *Model) takeOffline() []Intent {
 		return nil
 	}
 	p.offline = true
-	return []Intent{IssueOffline{Ask: p.ask(*m)}}
+	return []Intent{IssueOffline{Ask: p.ask(*m), Code: p.code}}
 }
 
 // offlineIssued shows and prints an offline ticket.

@@ -81,9 +81,6 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 		ahead: q.Ahead(t.ID, m.now), wait: entry.expected(t.Class.Favoured()), issued: t.Issued, needs: t.Needs,
 		booked: t.Booked, onTime: t.Class == queue.Booked && t.Booked != 0,
 	}
-	if again.booked > t.Issued && !again.onTime { // a clerk let somebody queue who was too early
-		again.booked = 0
-	}
 	latest := m.forecasts.Forecast()
 	if own, known := latest.Ticket(t.ID); known && !forecast.Never(own.Range) {
 		again.wait = own.Range

@@ -194,7 +194,7 @@ func (m Model) spokenLang() string {
 func (m *Model) nextLanguage() {
 	all := m.cfg.Languages
 	at := slices.IndexFunc(all, func(l Language) bool { return l.Code == m.visit.lang })
-	m.visit.lang, m.cue.welcome = all[(at+1)%len(all)].Code, true
+	m.visit.lang, m.visit.langChosen, m.cue.welcome = all[(at+1)%len(all)].Code, m.now, true
 }
 
 // voicePage builds the help page of a kiosk that speaks.

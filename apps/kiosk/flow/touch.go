@@ -158,7 +158,7 @@ func (m *Model) actOnKind(id string, newID queue.TicketID) []Intent {
 	kind, name, _ := strings.Cut(id, ":")
 	switch kind + ":" {
 	case langPrefix:
-		m.visit.lang = name
+		m.visit.lang, m.visit.langChosen = name, m.now
 	case tilePrefix:
 		m.choose(name)
 	case needPrefix:

@@ -127,7 +127,7 @@ func arrivalScenes() []Scene {
 			k.MoveRegistry()
 			k.Show(Wedding)
 		}},
-		{"unknown-code", "appointment", func(k *Kiosk) { k.Tell(flow.Scanned{Text: booking.ScanText("000000"), Now: k.Now}) }},
+		{"unknown-code", "appointment", func(k *Kiosk) { k.submit("000000") }},
 		{"unchecked", "appointment", func(k *Kiosk) {
 			k.cutOff()
 			k.Show(Friday)
