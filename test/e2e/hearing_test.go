@@ -37,6 +37,42 @@ func withoutPauses(samples []float64) (rest []float64) {
 	return rest
 }
 
+// endsInSilence reports whether the last second of a recording is empty. It is the recording's own
+// second, however far that lags behind.
+func endsInSilence(s *lab.Sound) bool {
+	samples, _ := s.Samples() // none yet
+	return len(samples) > sampleRate && len(withoutPauses(samples[len(samples)-sampleRate:])) == 0
+}
+
+// likeness returns how well the rise and fall of a sentence matches any stretch of a recording, at
+// any volume: their highest correlation, at most 1.
+func likeness(recording, sentence []float64) (best float64) {
+	got, want := envelope(recording), envelope(sentence)
+	for from := 0; from+len(want) <= len(got); from++ {
+		var x, y, xx, yy, xy float64
+		for i, w := range want {
+			g := got[from+i]
+			x, y, xx, yy, xy = x+g, y+w, xx+g*g, yy+w*w, xy+g*w
+		}
+		n := float64(len(want))
+		best = max(best, (n*xy-x*y)/math.Sqrt((n*xx-x*x)*(n*yy-y*y)))
+	}
+	return best
+}
+
+// envelope returns the level of samples over 20 ms, every 5 ms.
+func envelope(samples []float64) (levels []float64) {
+	const window = sampleRate / 50
+	for from := 0; from+window <= len(samples); from += window / 4 {
+		var sum float64
+		for _, v := range samples[from : from+window] {
+			sum += v * v
+		}
+		levels = append(levels, math.Sqrt(sum))
+	}
+	return levels
+}
+
 // passage is a stretch of a recording: the chime alone, or anything else.
 type passage struct {
 	chime   bool

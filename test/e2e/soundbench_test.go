@@ -119,9 +119,6 @@ func BenchmarkKioskSpeech(b *testing.B) {
 	}
 }
 
-// keypadNext is an X key code. Unlike an arrow, no scanner sends it, so it is not held back.
-const keypadNext = "197"
-
 // idleKey means nothing to a kiosk, so it only stops speech.
 const idleKey = "F7"
 

@@ -4,25 +4,28 @@ import (
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
 	"okienko/internal/speech"
 	"okienko/office"
+	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/lab"
 )
 
 // The X key codes of an accessible keypad, which reports its headphone socket as keys too.
-const jackIn, jackOut, keypadRepeat, keypadSelect = "193", "194", "195", "198"
+// Unlike arrows, no scanner sends them, so they are not held back.
+const (
+	jackIn, jackOut                                        = "193", "194"
+	keypadRepeat, keypadPrevious, keypadNext, keypadSelect = "195", "196", "197", "198"
+)
 
 // speaking is an office whose kiosk and hall share one loudspeaker, so that its recording holds all
 // that bystanders hear.
 type speaking struct {
 	*town
 	headphones *lab.Sound
-	first      queue.Ticket
 }
 
 // TestSpeech listens to the loudspeaker and to the kiosk's headphones.
@@ -36,6 +39,7 @@ func TestSpeech(t *testing.T) {
 	o.windows(o.sound.Env())
 	o.begin()
 	o.signIn("Anna Nowak")
+	o.issuesTwo()
 	o.run("who only touches is not spoken to", o.touchesOnly)
 	o.run("a ticket by keys and headphones", o.listens)
 	o.run("two calls at once", o.callsTwo)
@@ -59,13 +63,22 @@ func (o *speaking) speaksOn(name string, s *lab.Sound, do func() error) {
 	o.eventually("speech on the "+name, func() bool { return len(heardIn(s)) > before+sampleRate/2 })
 }
 
+// firstCalled is the first of the two tickets that the hall calls.
+var firstCalled = officetest.ID(1)
+
+// issuesTwo issues the tickets to be called. Their numbers must be known, and a kiosk that waits
+// too long for the office gives one of its own.
+func (o *speaking) issuesTwo() {
+	for i, lang := range []string{"pl", "uk"} {
+		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
+			Ticket: officetest.ID(1 + i), Service: "identity-card",
+			Class: queue.Ordinary, Source: queue.FromKiosk, Lang: lang, Place: "entrance", NoPaper: true,
+		}))
+	}
+}
+
 func (o *speaking) touchesOnly() {
-	o.first = o.take("identity-card")
-	o.check(o.Observer.Do(o.ctx, queue.IssueTicket{ // for the second call
-		Ticket: queue.TicketID(strings.Repeat("e", 32)), Service: "identity-card",
-		Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "uk", Place: "entrance", NoPaper: true,
-	}))
-	o.paperOf(o.first, 1)
+	o.paperOf(o.take("identity-card"), 1)
 	o.silent("loudspeaker", o.sound)
 	o.silent("headphones", o.headphones)
 }
@@ -74,7 +87,7 @@ func (o *speaking) listens() {
 	o.speaksOn("headphones", o.headphones, func() error { return o.kiosk.Key(o.ctx, jackIn) })
 	o.eventually("a ticket by keys", func() bool {
 		o.check(o.kiosk.Key(o.ctx, keypadSelect)) // "done", the first service, its ticket
-		return o.within(time.Second, func(s *office.State) bool { return len(s.Queue.Tickets) > 2 })
+		return o.within(time.Second, func(s *office.State) bool { return len(s.Queue.Tickets) > 3 })
 	})
 	o.speaksOn("headphones", o.headphones, func() error { return o.kiosk.Key(o.ctx, keypadRepeat) })
 	o.silent("loudspeaker", o.sound)
@@ -83,7 +96,8 @@ func (o *speaking) listens() {
 // callsTwo makes the second call as soon as the first is heard.
 func (o *speaking) callsTwo() {
 	o.check(o.Observer.Do(o.ctx, queue.TakeDesk{Desk: "desk-4", Clerk: "Jan Lis"}))
-	o.steps(o.desk, "desk", o.first.ID, step{"wzywa nast", "F2", queue.Called})
+	o.shows(o.desk, "desk", "wzywa nast")
+	o.check(o.desk.Key(o.ctx, "F2")) // once: a second press, after a slow answer, would be a further step
 	o.eventually("the chime", func() bool { return len(heardIn(o.sound)) > 0 })
 	o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-4"}))
 }
@@ -94,7 +108,7 @@ func (o *speaking) scans() {
 	state, err := o.Observer.State(o.ctx)
 	o.check(err)
 	o.eventually("the kiosk to say where the ticket stands", func() bool {
-		o.check(o.kiosk.Scan(o.ctx, state.Queue.Plan.StatusAddress+queue.StatusCode(o.first.ID))) // ignored while it issues
+		o.check(o.kiosk.Scan(o.ctx, state.Queue.Plan.StatusAddress+queue.StatusCode(firstCalled))) // ignored while it issues
 		ctx, cancel := context.WithTimeout(o.ctx, patience/3)
 		defer cancel()
 		return o.kiosk.Shows(ctx, "kiosk", "Twoja kolej") == nil
@@ -112,9 +126,10 @@ func (o *speaking) heardBoth() {
 		rendered(o.t, "uk", "Талон бе, нуль нуль два, віконце чотири."),
 	)
 	var got []passage
-	o.eventually("the end of the recording", func() bool {
+	o.eventually("the end of the recording", func() bool { // a passage that is still growing can look like two
+		ended := endsInSilence(o.sound)
 		got = passagesIn(o.sound)
-		return len(got) > 4 || len(got) == 4 && seconds(got[3].samples) > seconds(withoutPauses(second))-tolerance
+		return ended && (len(got) > 4 || len(got) == 4 && seconds(got[3].samples) > seconds(withoutPauses(second))-tolerance)
 	})
 	if len(got) != 4 {
 		o.t.Fatalf("%d passages, want chime, speech, chime, speech", len(got))
