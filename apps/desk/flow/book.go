@@ -118,6 +118,10 @@ func readContact(typed string) (c booking.Contact, mistake string) {
 
 // book sends the booking, or first has its contact sealed.
 func (m Model) book() (Model, []Intent) {
+	if b, made := m.diary.Booking(m.ask.visit.token.ID()); made { // an earlier try took the time
+		m.ask = ask{}
+		return m.showCode(b.ID, false), nil
+	}
 	c, mistake := readContact(m.ask.typed)
 	if mistake != "" {
 		m.line = warn(mistake)
@@ -207,13 +211,16 @@ func (m Model) lateBookingNotice() []Notice {
 	}
 	show := m.item(Agenda)
 	show.Label = phrase.T("agenda.open")
-	return []Notice{{Weight: Alarm, Glyph: "warning", Item: show, Text: phrase.T("agenda.booked_late", "Code", grouped(b.Code))}}
+	return []Notice{{Weight: Alarm, Glyph: "warning", Item: show, Text: phrase.T("agenda.booked_late", "Code", phrase.Code(b.Code))}}
 }
 
 // summaryShown returns what is about to be booked, for the clerk to read back.
 func (m Model) summaryShown() []Choice {
 	time := m.timeShown(m.ask.visit.at)
 	time.Off, time.Detail = true, phrase.T("agenda.not_yet")
+	if m.outcomeUnknown() {
+		time.Detail = phrase.T("agenda.maybe_booked")
+	}
 	c, _ := readContact(m.ask.typed)
 	reach := contactShown(c)
 	switch {
@@ -241,7 +248,7 @@ func (m Model) askContactShown() Line {
 // codeShown returns the code of the booking that was just made or moved.
 func (m Model) codeShown() Given {
 	b := m.opened()
-	return Given{Number: grouped(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At)), Bring: m.toBring(b.Service)}
+	return Given{Number: phrase.Code(b.Code), Service: m.service(b.Service), When: phrase.Words(m.when(b.At)), Bring: m.toBring(b.Service)}
 }
 
 // toBring lists what to bring. A caller without a mail address learns it only from the clerk.
@@ -249,7 +256,7 @@ func (m Model) toBring(id plan.ServiceID) phrase.Text {
 	service, _ := m.office.Plan.Service(id)
 	var things []phrase.Text
 	for _, thing := range service.Bring {
-		things = append(things, phrase.Words(thing.In(m.lang)))
+		things = append(things, phrase.Words(strings.TrimSuffix(thing.In(m.lang), ".")))
 	}
 	if len(things) == 0 {
 		return phrase.Text{}
@@ -262,5 +269,5 @@ func (m Model) arrangedShown() Line {
 	if m.ask.visit.moved {
 		text = "agenda.tell_moved"
 	}
-	return Line{Text: phrase.T(text, "Code", grouped(m.opened().Code)), Items: []screen.Item{m.acceptItem("desk.do.told")}}
+	return Line{Text: phrase.T(text, "Code", phrase.Code(m.opened().Code)), Items: []screen.Item{m.acceptItem("desk.do.told")}}
 }
