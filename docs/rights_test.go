@@ -52,7 +52,7 @@ func TestRightsOfRoles(t *testing.T) {
 		if rows[i][1] != string(right) {
 			t.Errorf("line %d tells of %s and not of %s", i+1, rows[i][1], right)
 		}
-		for j, role := range plan.UsualRoles() {
+		for j, role := range plan.UsualRoles()[:3] { // the roles for screens are told in words
 			has := false
 			for _, r := range role.Rights {
 				has = has || r == right

@@ -39,7 +39,7 @@ func unitForm(p *plan.Plan, i int) []field {
 	colour.about = func(view) []page.Block {
 		return []page.Block{{Kind: page.Quiet, ID: "unit-hint", Text: phrase.T("setup.unit_hint")}}
 	}
-	if len(p.Sites) > 1 && !p.Units[i].HasHours() {
+	if u := p.Units[i]; u.Site != "" || len(p.Sites) > 1 && !u.HasHours() {
 		site := f.one("site", siteOptions, func(p *plan.Plan) *string { return (*string)(&p.Units[i].Site) })
 		site.label, site.unset = "unit_site", "setup.hours_of_office"
 	}
