@@ -11,7 +11,7 @@ func TestAUnitGetsAnIdentifierAndAColour(t *testing.T) {
 	w := sit(t, town())
 	w.pick(partsID, "office")
 	w.press(addID + "units")
-	w.write("units[0].name", "Dom Kultury")
+	w.write("units[0].name.pl", "Dom Kultury")
 	w.apply()
 	if got := w.office.Queue.Plan.Units; len(got) != 1 || got[0].ID != "dom-kultury" || got[0].Colour != "green" {
 		t.Errorf("the office has %+v", got)
