@@ -1,0 +1,107 @@
+// Package convert turns the files that people have into what screens show: pictures, pages, films,
+// tables, events and contacts. It recognises a file by its content. docs/screen-media.md lists formats
+// and limits.
+package convert
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"okienko/internal/phrase"
+	"okienko/internal/table"
+	"okienko/office/signage"
+)
+
+// Imported is what a file holds, within the limits of package signage.
+type Imported struct {
+	Kind  signage.Kind
+	Title string      // from the file's name
+	Files []Converted // a picture, the pages of a document, or a film and its still
+	Data  signage.Data
+	Notes []phrase.Text // what was left out
+}
+
+// Converted is a file that package media reads.
+type Converted struct {
+	Bytes         []byte
+	Width, Height int
+	Millis        int // length of a film
+}
+
+// maxBytes limits every file but a film, which is not read into memory.
+const maxBytes = 200 << 20
+
+// Import reads a file, which may take minutes. It calls progress, if not nil, on the same goroutine.
+// Explain puts its errors into words.
+func Import(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
+	if progress == nil {
+		progress = func(int, int) {}
+	}
+	name := filepath.Base(path)
+	imported, err := read(ctx, path, progress)
+	if ctx.Err() != nil {
+		err = ctx.Err()
+	}
+	if err != nil {
+		return Imported{}, &fileError{name, err}
+	}
+	imported.Title = table.Cell(strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), "_", " "))
+	return imported, nil
+}
+
+func read(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
+	head, size, err := readHead(path)
+	if err != nil {
+		return Imported{}, err
+	}
+	format, err := recognise(head)
+	switch {
+	case err != nil:
+		return Imported{}, err
+	case format == filmFormat:
+		return readFilm(ctx, path, progress)
+	case size > maxBytes:
+		return Imported{}, tooLarge
+	}
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return Imported{}, err
+	}
+	switch format {
+	case pictureFormat:
+		return readPicture(data)
+	}
+	return readTable(data)
+}
+
+// readHead returns enough of a file to recognise it.
+func readHead(path string) (head []byte, size int64, err error) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return nil, 0, err
+	case !info.Mode().IsRegular():
+		return nil, 0, notAFile
+	case info.Size() == 0:
+		return nil, 0, emptyFile
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, 0, err
+	}
+	defer file.Close()
+	head, err = io.ReadAll(io.LimitReader(file, 1024))
+	return head, info.Size(), err
+}
+
+func readTable(data []byte) (Imported, error) {
+	grid, cut, err := table.Read(data, nil)
+	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: grid}}
+	if cut {
+		imported.Notes = append(imported.Notes, limited("convert.note_table"))
+	}
+	return imported, err
+}

@@ -1,0 +1,91 @@
+package convert
+
+import (
+	"bytes"
+	"encoding/binary"
+)
+
+// tags is what a picture's file says beside its pixels.
+type tags struct {
+	orientation int  // as in EXIF; 0 if none is given
+	more        bool // further frames or pages follow
+}
+
+func readTags(data []byte) tags {
+	begins := func(mark string) bool { return bytes.HasPrefix(data, []byte(mark)) }
+	switch {
+	case begins("\xff\xd8"):
+		return tags{orientation: readTIFF(jpegEXIF(data)).orientation}
+	case begins("\x89PNG"):
+		return tags{orientation: readTIFF(pngChunk(data, "eXIf")).orientation, more: pngChunk(data, "acTL") != nil}
+	case begins("RIFF"):
+		return tags{orientation: readTIFF(bytes.TrimPrefix(webpChunk(data, "EXIF"), exifMark)).orientation}
+	case begins("GIF"):
+		return tags{more: bytes.Count(data, []byte("\x21\xf9\x04")) > 1} // each frame's delay
+	}
+	return readTIFF(data)
+}
+
+var exifMark = []byte("Exif\x00\x00")
+
+// from returns data from an offset on, or nothing if it is shorter.
+func from(data []byte, offset int64) []byte { return data[min(offset, int64(len(data))):] }
+
+func jpegEXIF(data []byte) []byte {
+	const application1, startOfScan = 0xe1, 0xda
+	for data = from(data, 2); len(data) >= 4 && data[0] == 0xff && data[1] != startOfScan; {
+		if exif, ok := bytes.CutPrefix(data[4:], exifMark); ok && data[1] == application1 {
+			return exif
+		}
+		data = from(data, 2+int64(binary.BigEndian.Uint16(data[2:])))
+	}
+	return nil
+}
+
+// pngChunk returns the data from the content of a chunk on, or nil.
+func pngChunk(data []byte, name string) []byte {
+	for data = from(data, 8); len(data) >= 8; data = from(data, 12+int64(binary.BigEndian.Uint32(data))) {
+		if string(data[4:8]) == name {
+			return data[8:]
+		}
+	}
+	return nil
+}
+
+// webpChunk is like pngChunk. Chunks are padded to an even length.
+func webpChunk(data []byte, name string) []byte {
+	for data = from(data, 12); len(data) >= 8; data = from(data, 8+(int64(binary.LittleEndian.Uint32(data[4:]))+1)&^1) {
+		if string(data[:4]) == name {
+			return data[8:]
+		}
+	}
+	return nil
+}
+
+// readTIFF reads the first directory of a TIFF file, which is also the form of EXIF.
+func readTIFF(data []byte) (t tags) {
+	const orientationTag, entryBytes = 0x112, 12
+	var order binary.ByteOrder
+	switch {
+	case len(data) < 8:
+		return t
+	case data[0] == 'I':
+		order = binary.LittleEndian
+	case data[0] == 'M':
+		order = binary.BigEndian
+	default:
+		return t
+	}
+	directory := from(data, int64(order.Uint32(data[4:])))
+	if len(directory) < 2 {
+		return t
+	}
+	entries := directory[2:]
+	for n := order.Uint16(directory); n > 0 && len(entries) >= entryBytes; n, entries = n-1, entries[entryBytes:] {
+		if order.Uint16(entries) == orientationTag {
+			t.orientation = int(order.Uint16(entries[8:]))
+		}
+	}
+	t.more = len(entries) >= 4 && order.Uint32(entries) != 0
+	return t
+}

@@ -1,0 +1,193 @@
+package media
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"image"
+	"io"
+	"runtime/debug"
+	"slices"
+	"time"
+
+	"github.com/gen2brain/mpeg"
+)
+
+// The format of films.
+const (
+	FrameTime = time.Second / 25
+	// A film fits these in either orientation.
+	FilmLongSide, FilmShortSide = 1280, 720
+)
+
+// filmMark begins a film's file. The length of the video follows in four bytes, then the video, then
+// the sound. Unlike interleaved streams, each can be read from any position without the other.
+const filmMark = "okienko film 1\n"
+
+// ErrDamagedFilm means that a file is not a film as JoinFilm makes them.
+var ErrDamagedFilm = errors.New("the film is damaged")
+
+// Start codes of MPEG-1.
+var sequenceStart, pictureStart = []byte{0, 0, 1, 0xb3}, []byte{0, 0, 1, 0}
+
+// JoinFilm returns a film's file. The video is an MPEG-1 stream without B-frames. The sound is empty, or
+// a stereo MP2 stream at sounds.Rate and SoundBitRate.
+func JoinFilm(video, sound []byte) []byte {
+	return slices.Concat([]byte(filmMark), binary.BigEndian.AppendUint32(nil, uint32(len(video))), video, sound)
+}
+
+// Film gives frames and sound by their position, and has no clock. A player asks
+//
+//	frame, err := film.Frame(elapsed)
+//
+// once every FrameTime. It pauses by not asking, seeks by asking for another position, and drops
+// frames by asking late. Frame is for one goroutine at a time; Sound is for any.
+type Film struct {
+	Width, Height int
+	Length        time.Duration
+
+	video, sound []byte
+	keys         []keyFrame
+	decoder      *mpeg.Video
+	fed          int // bytes of video that the decoder has been given
+	next         int // the frame that it gives next
+	frame        *image.RGBA
+}
+
+// keyFrame is a frame that needs no earlier one.
+type keyFrame struct{ number, offset int }
+
+// OpenFilm reads a film from data, which it keeps and does not modify.
+func OpenFilm(data []byte) (*Film, error) {
+	data, marked := bytes.CutPrefix(data, []byte(filmMark))
+	if !marked || len(data) < 4 || int64(binary.BigEndian.Uint32(data)) > int64(len(data)-4) {
+		return nil, ErrDamagedFilm
+	}
+	end := 4 + int(binary.BigEndian.Uint32(data))
+	f := &Film{video: data[4:end], sound: data[end:]}
+	if !f.readSize() || !f.index() {
+		return nil, ErrDamagedFilm
+	}
+	input, err := mpeg.NewBuffer(nil)
+	if err != nil {
+		return nil, err
+	}
+	input.SetLoadCallback(f.feed)
+	f.decoder = mpeg.NewVideo(input)
+	f.decoder.SetNoDelay(true)
+	f.frame = image.NewRGBA(image.Rect(0, 0, f.Width, f.Height))
+	return f, nil
+}
+
+// readSize checks the size before the decoder allocates for it.
+func (f *Film) readSize() bool {
+	header, ok := bytes.CutPrefix(f.video, sequenceStart)
+	if !ok || len(header) < 4 {
+		return false
+	}
+	bits := binary.BigEndian.Uint32(header)
+	f.Width, f.Height = int(bits>>20), int(bits>>8&0xfff)
+	long, short := max(f.Width, f.Height), min(f.Width, f.Height)
+	return 0 < short && short <= FilmShortSide && long <= FilmLongSide && f.Width%2 == 0 && f.Height%2 == 0
+}
+
+// index finds the key frames and the length.
+func (f *Film) index() bool {
+	const intra, headerBytes = 1, 6
+	frames := 0
+	for at := 0; ; at += headerBytes {
+		skipped := bytes.Index(f.video[at:], pictureStart)
+		if at += skipped; skipped < 0 || at+headerBytes > len(f.video) {
+			break
+		}
+		if f.video[at+headerBytes-1]>>3&7 == intra {
+			f.keys = append(f.keys, keyFrame{frames, at})
+		}
+		frames++
+	}
+	f.Length = time.Duration(frames) * FrameTime
+	return len(f.keys) > 0 && f.keys[0].number == 0
+}
+
+// feed gives the decoder more of the video. It decodes a frame only when it sees the next one begin,
+// so the last is followed by a start code, and by padding for its reading ahead.
+func (f *Film) feed(input *mpeg.Buffer) {
+	const piece, padding = 16 << 10, 256
+	if f.fed == len(f.video) {
+		return
+	}
+	f.fed += input.Write(f.video[f.fed:min(f.fed+piece, len(f.video))])
+	if f.fed == len(f.video) {
+		input.Write(pictureStart)
+		input.Write(make([]byte, padding))
+	}
+}
+
+// Frame returns the frame that is due at a position, or io.EOF from Length on. The image is the same
+// each time, and the next call overwrites it.
+func (f *Film) Frame(at time.Duration) (frame *image.RGBA, err error) {
+	if at >= f.Length {
+		return nil, io.EOF
+	}
+	wanted := int(max(at, 0) / FrameTime)
+	if wanted == f.next-1 {
+		return f.frame, nil
+	}
+	// The decoder trusts its input, also in its assembly.
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer func() {
+		if cause := recover(); cause != nil || err != nil {
+			f.seek(f.keys[0])
+			frame, err = nil, fmt.Errorf("%w at %v", ErrDamagedFilm, at)
+		}
+	}()
+	after, _ := slices.BinarySearchFunc(f.keys, wanted+1, func(k keyFrame, n int) int { return k.number - n })
+	if key := f.keys[after-1]; wanted < f.next || key.number > f.next {
+		f.seek(key)
+	}
+	var decoded *mpeg.Frame
+	for ; f.next <= wanted; f.next++ {
+		if decoded = f.decoder.Decode(); decoded == nil {
+			return nil, ErrDamagedFilm
+		}
+	}
+	toRGBA(f.frame, decoded.YCbCr())
+	return f.frame, nil
+}
+
+func (f *Film) seek(key keyFrame) {
+	f.decoder.Rewind()
+	f.fed, f.next = key.offset, key.number
+}
+
+// toRGBA converts a frame of even size. Package image/draw is slower, and takes luma to run from 0 to
+// 255, while in video (ITU-R BT.601) it runs from 16 to 235.
+func toRGBA(to *image.RGBA, from *image.YCbCr) {
+	width, height := to.Rect.Dx(), to.Rect.Dy()
+	for y := 0; y < height; y += 2 {
+		upper, lower := from.Y[y*from.YStride:][:width], from.Y[(y+1)*from.YStride:][:width]
+		blues, reds := from.Cb[y/2*from.CStride:][:width/2], from.Cr[y/2*from.CStride:][:width/2]
+		above, below := to.Pix[y*to.Stride:][:4*width], to.Pix[(y+1)*to.Stride:][:4*width]
+		for x := range blues {
+			cb, cr := int32(blues[x])-128, int32(reds[x])-128
+			r, g, b := 409*cr, -100*cb-208*cr, 516*cb
+			binary.LittleEndian.PutUint64(above[8*x:], pixel(upper[2*x], r, g, b)|pixel(upper[2*x+1], r, g, b)<<32)
+			binary.LittleEndian.PutUint64(below[8*x:], pixel(lower[2*x], r, g, b)|pixel(lower[2*x+1], r, g, b)<<32)
+		}
+	}
+}
+
+// pixel adds luma to the colour differences, which are in 256ths.
+func pixel(luma uint8, r, g, b int32) uint64 {
+	y := 298*(int32(luma)-16) + 128
+	return uint64(clamped[(y+r)>>8&1023]) | uint64(clamped[(y+g)>>8&1023])<<8 | uint64(clamped[(y+b)>>8&1023])<<16 | 0xff<<24
+}
+
+// clamped limits a value from -384 to 639, modulo 1024, to a byte.
+var clamped = func() (table [1024]uint8) {
+	for v := range 640 {
+		table[v] = uint8(min(v, 255))
+	}
+	return table
+}()

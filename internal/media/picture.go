@@ -1,0 +1,34 @@
+package media
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"image"
+	_ "image/jpeg" // the two formats that package convert writes
+	_ "image/png"
+)
+
+// MaxPixels is the size of the largest picture that is decoded.
+const MaxPixels = 50_000_000
+
+// ErrTooManyPixels means that a picture has more than MaxPixels.
+var ErrTooManyPixels = errors.New("the picture has more than 50 million pixels")
+
+// DecodePicture decodes a picture. One that is too large is refused by its header.
+func DecodePicture(data []byte) (image.Image, error) {
+	size, _, err := image.DecodeConfig(bytes.NewReader(data))
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("read a picture's header: %w", err)
+	case size.Width <= 0 || size.Height <= 0:
+		return nil, errors.New("the picture is empty")
+	case size.Width > MaxPixels/size.Height:
+		return nil, ErrTooManyPixels
+	}
+	picture, _, err := image.Decode(bytes.NewReader(data))
+	if err != nil {
+		return nil, fmt.Errorf("decode a picture: %w", err)
+	}
+	return picture, nil
+}
