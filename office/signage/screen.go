@@ -43,6 +43,13 @@ func (p Panel) SmallestText() float64 {
 	return float64(p.Distance) / distancePerCapital / capitalPerEm * pixelsPerMillimetre
 }
 
+// UsualText returns the font size of a template's small text: SmallestText, but not lost on a screen
+// that is read from near by, and not so large that no template could hold it.
+func (p Panel) UsualText() float64 {
+	side := float64(min(p.Width, p.Height))
+	return max(side/26, min(p.SmallestText(), side/14))
+}
+
 // Layout is how a screen divides its area.
 type Layout string
 

@@ -91,11 +91,11 @@ func (c Content) pages(screen Screen) []Content {
 	case Warnings:
 		return split(c, 1, func(c *Content) *[]Warning { return &c.Data.Warnings })
 	case Table:
-		return split(c, screen.rows(tableRow), func(c *Content) *[][]string { return &c.Data.Table.Rows })
+		return split(c, c.rowsOn(screen), func(c *Content) *[][]string { return &c.Data.Table.Rows })
 	case Events:
-		return split(c, screen.rows(listRow), func(c *Content) *[]Event { return &c.Data.Events })
+		return split(c, c.rowsOn(screen), func(c *Content) *[]Event { return &c.Data.Events })
 	case Contacts:
-		return split(c, screen.rows(listRow), func(c *Content) *[]Contact { return &c.Data.Contacts })
+		return split(c, c.rowsOn(screen), func(c *Content) *[]Contact { return &c.Data.Contacts })
 	}
 	return []Content{c}
 }
@@ -109,20 +109,6 @@ func split[T any](c Content, most int, list func(*Content) *[]T) []Content {
 		*list(&pages[i]) = all[i*len(all)/len(pages) : (i+1)*len(all)/len(pages)]
 	}
 	return pages
-}
-
-// Heights in a template, in multiples of the smallest legible font size.
-const (
-	tableRow = 1.9
-	listRow  = 3.6
-	frame    = 9.0 // heading, table header, footer and margins
-)
-
-// rows returns how many rows of a height fit on the screen.
-func (s Screen) rows(height float64) int {
-	const most = 12 // more are not read in passing
-	_, zone := s.Zone()
-	return max(1, min(most, int((float64(zone)/s.Panel.SmallestText()-frame)/height)))
 }
 
 // readingTime returns how long a page stays: 2.5 words a second, and longer in plain words.

@@ -1,0 +1,127 @@
+package slide
+
+import (
+	"image"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/office/signage"
+)
+
+// Alert returns an alert in the size of the whole panel.
+func Alert(a signage.Alert, l Look) *image.RGBA { return composeAlert(a, l).paint(nil) }
+
+// composeAlert keeps the title in every language. If all texts would not be legible, it keeps the
+// Polish one. That is never cut short: it may be an instruction.
+func composeAlert(a signage.Alert, l Look) (p *page) {
+	for _, translated := range []bool{true, false} {
+		p = newPage(signage.Slide{}, l, l.Screen.Panel.Width, l.Screen.Panel.Height)
+		if p.alert(a, translated); !p.crowded() {
+			break
+		}
+	}
+	return p
+}
+
+func (p *page) alert(a signage.Alert, translated bool) {
+	c := levelSignal(a.Level)
+	if p.look.Screen.Settings.Contrast {
+		c = signal{black, contrast.accent}
+	}
+	p.ground = c.ground
+	issuer := ""
+	if a.Source != "" { // otherwise By is a person, whom the public need not know
+		issuer = a.By
+	}
+	p.footer(c.ground, c.ink, joined(p.say("slide.valid_until", "When", p.moment(a.Until)), issuer), "")
+	if a.Drill {
+		p.drillStrip()
+	}
+	p.indent()
+	sign, level := levelSign(a.Level).in(c.ink), bold(1, c.ink).text(strings.ToUpper(p.alertName(a)))
+	var parts []block
+	for _, v := range []signage.Variant{signage.Polish, signage.English, signage.Ukrainian} {
+		title, text := bold(1.5, c.ink).text(a.Title.Own(v)), light(0.9, c.ink).text(a.Text.Own(v))
+		if v == signage.Polish {
+			title, text = bold(2.6, c.ink).text(a.Title.PL), light(1.15, c.ink).text(a.Text.PL)
+		} else if !translated {
+			text = nil
+		}
+		parts = append(parts, stack(0.15, title, text))
+	}
+	message := ruled(c.ink, 0.5, parts...)
+	if p.wide() {
+		side := 0.17 * p.free.w
+		message = beside(sign, func(s sizes) float64 { return min(side, 6*s.step) }, 1.2, start, stack(0.1, level, message))
+	} else {
+		message = stack(0.6, beside(sign, steps(4), 0.8, middle, level), message)
+	}
+	p.set(message, p.free, 0.08*p.whole.h/p.unit, optical)
+}
+
+// alertName is an official warning's level, or else a word for how grave an alert is.
+func (p *page) alertName(a signage.Alert) string {
+	switch {
+	case a.Source != "" || a.Level == signage.Advice:
+		return p.levelName(a.Level)
+	case a.Level == signage.Red:
+		return p.say("slide.alarm")
+	}
+	return p.say("slide.attention")
+}
+
+// drillStrip says in every language that this is a drill, so that nobody is frightened.
+func (p *page) drillStrip() {
+	var words []string
+	for _, lang := range i18n.Codes() {
+		words = append(words, i18n.Translate(lang, "slide.drill", 0, nil))
+	}
+	c := signal{black, white}
+	if p.ground == black {
+		c = plain
+	}
+	area := p.free.inset(p.margin(), 0)
+	laid := p.fit(bold(1.4, c.ink).aligned(middle).text(joined(words...)), rect{w: area.w, h: 2.6 * p.unit}, 1.2)
+	height := math.Round(laid.height + 0.6*p.unit)
+	p.add(filled(rect{0, 0, p.whole.w, height}, c.ground, 0))
+	p.put(laid, area.x, 0.3*p.unit)
+	p.free.y, p.free.h = height, p.free.h-height
+}
+
+// BandHeight returns the height of Band.
+func BandHeight(s signage.Screen) int { return int(3.2 * s.Panel.UsualText()) }
+
+// Band returns alerts as a strip as wide as the panel. Those that find no room are counted.
+func Band(alerts []signage.Alert, l Look) *image.RGBA { return composeBand(alerts, l).paint(nil) }
+
+func composeBand(alerts []signage.Alert, l Look) *page {
+	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
+	shown := alerts[:min(len(alerts), max(1, int(p.whole.w/(20*p.unit))))]
+	for i, a := range shown {
+		c, width := levelSignal(a.Level), p.whole.w/float64(len(shown))
+		cell := rect{float64(i) * width, 0, width, p.whole.h}
+		p.add(filled(cell, c.ground, 0))
+		if i > 0 {
+			p.add(filled(rect{cell.x, 0, p.unit / 8, cell.h}, black, 0))
+		}
+		row := p.bandRow(a, c)
+		if more := "+" + strconv.Itoa(len(alerts)-len(shown)); i == len(shown)-1 && len(alerts) > len(shown) {
+			row = ending(row, 0.5, middle, bold(1.2, c.ink).line(more), bold(1.2, c.ink).widest(more))
+		}
+		p.set(row, cell.inset(0.7*p.unit, 0.1*p.unit), 1, middle)
+	}
+	return p
+}
+
+func (p *page) bandRow(a signage.Alert, c signal) block {
+	titles := slices.Compact([]string{a.Title.PL, a.Title.EN, a.Title.UK})
+	if a.Drill {
+		titles[0] = p.say("slide.drill") + ": " + titles[0]
+	}
+	until := p.say("slide.until", "When", p.moment(a.Until))
+	words := stack(0, bold(1.2, c.ink).longest(joined(titles...), titles[0]), light(1, c.ink).longest(joined(p.alertName(a), until), capital(until)))
+	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
+}

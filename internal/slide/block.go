@@ -1,0 +1,172 @@
+package slide
+
+import (
+	"image/color"
+	"math"
+	"slices"
+)
+
+// A block is a part of a template. It lays itself out in a width, at a scale. nil is an empty block.
+type block func(width float64, s sizes) box
+
+func (b block) in(width float64, s sizes) box {
+	if b == nil {
+		return box{}
+	}
+	return b(width, s)
+}
+
+// box is a block that has been laid out, with its corner at the origin.
+type box struct {
+	height   float64
+	elements []element
+}
+
+// tooWide is the box of a block that cannot be laid out in its width.
+var tooWide = box{height: math.Inf(1)}
+
+func (b *box) add(elements ...element) { b.elements = append(b.elements, elements...) }
+
+// put copies another box into b, which grows to hold it.
+func (b *box) put(other box, x, y float64) {
+	for _, e := range other.elements {
+		e.x, e.y = e.x+x, e.y+y
+		b.add(e)
+	}
+	b.height = max(b.height, y+other.height)
+}
+
+// sizes is a scale of type. Spaces and text are multiples of its step.
+type sizes struct{ step, legible float64 }
+
+// squeezed is the least step, as a share of the legible size, at which all text is still legible.
+// Down to it only headings and spaces shrink.
+const squeezed = 0.6
+
+// of returns the font size of a text of some steps.
+func (s sizes) of(steps float64) float64 { return max(steps*s.step, min(s.legible, s.step/squeezed)) }
+
+func present(blocks []block) []block {
+	return slices.DeleteFunc(slices.Clone(blocks), func(b block) bool { return b == nil })
+}
+
+// stack sets blocks below each other, some steps apart.
+func stack(gap float64, blocks ...block) block {
+	if blocks = present(blocks); len(blocks) == 0 {
+		return nil
+	}
+	return func(width float64, s sizes) (out box) {
+		y := 0.0
+		for _, b := range blocks {
+			out.put(b(width, s), 0, y)
+			y = out.height + gap*s.step
+		}
+		return out
+	}
+}
+
+// measure is a width that depends on the scale.
+type measure func(s sizes) float64
+
+func steps(n float64) measure { return func(s sizes) float64 { return s.of(n) } }
+
+// beside sets a block of a given width to the left of another, aligned vertically.
+func beside(left block, width measure, gap, align float64, right block) block {
+	return func(whole float64, s sizes) box {
+		return columns(s, []float64{width(s), whole - width(s) - gap*s.step}, gap*s.step, align, left, right)
+	}
+}
+
+// ending sets a block of a given width to the right of another.
+func ending(left block, gap, align float64, right block, width measure) block {
+	return func(whole float64, s sizes) box {
+		return columns(s, []float64{whole - width(s) - gap*s.step, width(s)}, gap*s.step, align, left, right)
+	}
+}
+
+func columns(s sizes, widths []float64, gap, align float64, blocks ...block) (out box) {
+	boxes := make([]box, len(blocks))
+	for i, b := range blocks {
+		if widths[i] < 0 {
+			return tooWide
+		}
+		boxes[i] = b.in(widths[i], s)
+		out.height = max(out.height, boxes[i].height)
+	}
+	if out.height == tooWide.height {
+		return tooWide
+	}
+	x := 0.0
+	for i, b := range boxes {
+		out.put(b, x, (out.height-b.height)*align)
+		x += widths[i] + gap
+	}
+	return out
+}
+
+// padded surrounds a block with some steps of space.
+func padded(x, y float64, b block) block {
+	return func(width float64, s sizes) (out box) {
+		out.put(b.in(width-2*x*s.step, s), x*s.step, y*s.step)
+		out.height += y * s.step
+		return out
+	}
+}
+
+// tile sets a block on a rounded ground.
+func tile(ground color.RGBA, x, y float64, b block) block {
+	return func(width float64, s sizes) (out box) {
+		inner := padded(x, y, b)(width, s)
+		out.add(filled(rect{0, 0, width, inner.height}, ground, 0.3*s.step))
+		out.put(inner, 0, 0)
+		return out
+	}
+}
+
+func rule(c color.RGBA, steps float64) block {
+	return func(width float64, s sizes) box {
+		h := math.Ceil(steps * s.step)
+		return box{h, []element{filled(rect{0, 0, width, h}, c, 0)}}
+	}
+}
+
+// ruled stacks rows with a line between them.
+func ruled(c color.RGBA, gap float64, rows ...block) block {
+	var all []block
+	for i, row := range present(rows) {
+		if i > 0 {
+			all = append(all, rule(c, 0.04))
+		}
+		all = append(all, row)
+	}
+	return stack(gap, all...)
+}
+
+// fitted lays a block out at the largest step, up to most, at which it fits an area.
+func fitted(b block, area rect, most, legible float64) box {
+	var best box
+	fits := func(step float64) bool {
+		laid := b(area.w, sizes{step, legible})
+		if laid.height <= area.h {
+			best = laid
+		}
+		return laid.height <= area.h
+	}
+	if b == nil || fits(most) {
+		return best
+	}
+	least := 0.1
+	if floor := squeezed * legible; floor < most && fits(floor) {
+		least = floor
+	} else {
+		most = min(most, floor)
+	}
+	for most > 1.02*least {
+		if step := math.Sqrt(least * most); fits(step) {
+			least = step
+		} else {
+			most = step
+		}
+	}
+	return best
+}

@@ -1,0 +1,113 @@
+package slide
+
+import (
+	"image"
+	"image/color"
+	"math"
+
+	"okienko/office/signage"
+)
+
+type point struct{ x, y float64 }
+
+// rect is an area in pixels.
+type rect struct{ x, y, w, h float64 }
+
+func (r rect) right() float64  { return r.x + r.w }
+func (r rect) bottom() float64 { return r.y + r.h }
+
+func (r rect) inset(dx, dy float64) rect { return rect{r.x + dx, r.y + dy, r.w - 2*dx, r.h - 2*dy} }
+
+func (r rect) overlaps(o rect) bool {
+	return r.x < o.right() && o.x < r.right() && r.y < o.bottom() && o.y < r.bottom()
+}
+
+// within returns r moved by as little as brings it into o.
+func (r rect) within(o rect) rect {
+	r.x, r.y = max(o.x, min(r.x, o.right()-r.w)), max(o.y, min(r.y, o.bottom()-r.h))
+	return r
+}
+
+func (r rect) pixels() image.Rectangle {
+	round := func(v float64) int { return int(math.Round(v)) }
+	return image.Rect(round(r.x), round(r.y), round(r.right()), round(r.bottom()))
+}
+
+// contain returns the largest area of a picture's shape in the middle of r.
+func (r rect) contain(m signage.Media) rect {
+	w, h := float64(max(1, m.Width)), float64(max(1, m.Height))
+	k := max(0, min(r.w/w, r.h/h))
+	return r.inset((r.w-k*w)/2, (r.h-k*h)/2)
+}
+
+// element is one thing to paint: a line of text, a shape, a picture, a QR code, or else a filled
+// rectangle. Templates produce only elements, so a slide can be judged without painting it.
+type element struct {
+	rect
+	colour color.RGBA
+	radius float64 // of a rectangle's corners
+
+	text  string
+	face  *face
+	size  float64
+	align float64
+
+	outlines [][]point // relative to the corner; all clockwise
+	picture  *signage.Media
+	code     [][]bool // with its quiet zone
+}
+
+// Alignments: the share of the spare room that lies before a thing.
+const (
+	start  = 0.0
+	middle = 0.5
+	end    = 1.0
+)
+
+func filled(r rect, c color.RGBA, radius float64) element {
+	return element{rect: r, colour: c, radius: min(radius, r.w/2, r.h/2)}
+}
+
+func disc(at point, radius float64, c color.RGBA) element {
+	return filled(rect{at.x - radius, at.y - radius, 2 * radius, 2 * radius}, c, radius)
+}
+
+// shape returns the union of outlines.
+func shape(c color.RGBA, outlines ...[]point) element {
+	least, most := outlines[0][0], outlines[0][0]
+	for _, outline := range outlines {
+		for _, p := range outline {
+			least, most = point{min(least.x, p.x), min(least.y, p.y)}, point{max(most.x, p.x), max(most.y, p.y)}
+		}
+	}
+	for _, outline := range outlines {
+		for i, p := range outline {
+			outline[i] = point{p.x - least.x, p.y - least.y}
+		}
+	}
+	return element{rect: rect{least.x, least.y, most.x - least.x, most.y - least.y}, colour: c, outlines: outlines}
+}
+
+// stroke returns lines through points, with round ends and corners.
+func stroke(c color.RGBA, width float64, lines ...[]point) element {
+	var outlines [][]point
+	for _, line := range lines {
+		for i, to := range line {
+			from := line[max(0, i-1)]
+			across := math.Atan2(to.y-from.y, to.x-from.x)*180/math.Pi - 90
+			outlines = append(outlines, append(arc(to, width/2, across, across+180), arc(from, width/2, across+180, across+360)...))
+		}
+	}
+	return shape(c, outlines...)
+}
+
+// arc returns points of a circle, clockwise between two angles in degrees; 0 is to the right.
+func arc(centre point, radius, from, to float64) []point {
+	steps := int((to-from)/8) + 1
+	points := make([]point, steps+1)
+	for i := range points {
+		sin, cos := math.Sincos((from + (to-from)*float64(i)/float64(steps)) * math.Pi / 180)
+		points[i] = point{centre.x + radius*cos, centre.y + radius*sin}
+	}
+	return points
+}

@@ -1,0 +1,148 @@
+package slide
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// axis is a range of round values.
+type axis struct {
+	least, step float64
+	texts       []string
+}
+
+func (p *page) axisFor(all []series) axis {
+	least, most := extent(all)
+	power := math.Floor(math.Log10((most - least) / 4))
+	step := math.Pow(10, power)
+	for _, k := range []float64{1, 2, 5, 10} {
+		if (most-least)/(k*step) <= 4 {
+			step *= k
+			break
+		}
+	}
+	from, to := math.Floor(least/step), math.Ceil(most/step)
+	a := axis{least: from * step, step: step}
+	decimals := max(0, -int(math.Floor(math.Log10(step)+1e-9)))
+	for i := from; i <= to; i++ {
+		a.texts = append(a.texts, written(p.lang, strconv.FormatFloat(i*step+0, 'f', decimals, 64), 0, max(most, -least) >= 10_000))
+	}
+	return a
+}
+
+// y returns where a value lies in a plot.
+func (a axis) y(v float64, plot rect) float64 {
+	return plot.bottom() - plot.h*(v-a.least)/(a.step*float64(len(a.texts)-1))
+}
+
+// last returns the index of the last value that is a number.
+func (s series) last() int {
+	i := len(s.values) - 1
+	for math.IsNaN(s.values[i]) {
+		i--
+	}
+	return i
+}
+
+// lines draws each series as a line that ends in its last value and its name.
+func (p *page) lines(labels []string, all []series, height float64) block {
+	a, small := p.axisFor(all), light(1, p.soft)
+	var ends []string
+	for _, s := range all {
+		ends = append(ends, s.texts[s.last()])
+		if len(all) > 1 {
+			ends = append(ends, strings.Fields(s.name)...)
+		}
+	}
+	return func(width float64, s sizes) box {
+		size := s.of(1)
+		left, right := small.widest(a.texts...)(s)+0.6*size, min(bold(1, p.ink).widest(ends...)(s), 0.35*width)
+		plot := rect{left, 0.7 * size, width - left - right - 0.6*size, height - 2.7*size}
+		if plot.w < 0.3*width || plot.h < 1.3*size*float64(len(a.texts)-1) {
+			return tooWide
+		}
+		out := box{height: height}
+		for i, text := range a.texts {
+			y := a.y(a.least+float64(i)*a.step, plot)
+			out.add(filled(rect{plot.x, y, plot.w, math.Ceil(size / 24)}, p.surface, 0))
+			out.add(small.aligned(end).at(text, rect{0, y - 0.635*size, left - 0.6*size, 0}, size))
+		}
+		for n, one := range all {
+			out.add(p.curve(n, one, a, plot, size)...)
+		}
+		out.add(ticks(labels, small, plot, width, size)...)
+		out.put(p.lineEnds(all, a, plot)(right, s), width-right, 0)
+		return out
+	}
+}
+
+// curve returns a series' line, broken where a value is missing.
+func (p *page) curve(n int, s series, a axis, plot rect, size float64) (all []element) {
+	var before []point
+	for i, v := range s.values {
+		if math.IsNaN(v) {
+			before = nil
+			continue
+		}
+		at := point{plot.x + plot.w*float64(i)/float64(len(s.values)-1), a.y(v, plot)}
+		all, before = append(all, stroke(p.series(n), 0.17*size, append(before, at))), []point{at}
+		if len(s.values) <= 16 || i == s.last() {
+			all = append(all, disc(at, 0.22*size, p.series(n)))
+		}
+	}
+	return all
+}
+
+// ticks returns as many labels under a plot as have room, at even steps back from the last.
+func ticks(labels []string, t style, plot rect, width, size float64) (all []element) {
+	for every := 1; ; every++ {
+		all = nil
+		apart := true
+		for i := len(labels) - 1; i >= 0 && apart; i -= every {
+			text := strings.Join(strings.Fields(legibleSigns(labels[i])), " ")
+			if most := 0.45 * width / size; t.face.width(text) > most {
+				text = t.face.shortened(text, most)
+			}
+			e := t.aligned(middle).at(text, rect{x: plot.x + plot.w*float64(i)/float64(len(labels)-1), y: plot.bottom() + 0.7*size}, size)
+			e.x = max(0, min(e.x, width-e.w))
+			apart = len(all) == 0 || e.right()+0.6*size < all[len(all)-1].x
+			all = append(all, e)
+		}
+		if apart {
+			return all
+		}
+	}
+}
+
+// lineEnds sets the label of each line as near to its end as the others allow.
+func (p *page) lineEnds(all []series, a axis, plot rect) block {
+	type label struct {
+		box
+		y float64
+	}
+	return func(width float64, s sizes) (out box) {
+		var labels []label
+		needed := 0.0
+		for n, one := range all {
+			b := bold(1, p.series(n)).line(one.texts[one.last()])
+			if len(all) > 1 {
+				b = stack(0, b, light(1, p.series(n)).atMost(2).text(one.name))
+			}
+			laid := b(width, s)
+			labels, needed = append(labels, label{laid, a.y(one.values[one.last()], plot) - 0.635*s.of(1)}), needed+laid.height
+		}
+		floor := plot.bottom() + 0.65*s.of(1)
+		if needed > floor {
+			return tooWide
+		}
+		slices.SortStableFunc(labels, func(a, b label) int { return cmp.Compare(a.y, b.y) })
+		for _, l := range labels {
+			out.put(l.box, 0, max(out.height, min(l.y, floor-needed)))
+			needed -= l.height
+		}
+		return out
+	}
+}

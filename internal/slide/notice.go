@@ -1,0 +1,121 @@
+package slide
+
+import (
+	"regexp"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/signage"
+)
+
+// optical is the alignment at which a short text seems to stand in the middle.
+const optical = 0.4
+
+var sentenceEnd = regexp.MustCompile(`(\pL{4}[.!?]|\d[.!?]) +(\p{Lu})`) // not after "ul." or "św."
+
+func (p *page) notice() {
+	p.announce(stack(0.8, bold(2, p.ink).text(p.title()), p.prose(p.words()), p.whenAndWhere()))
+}
+
+// prose sets the main text. In plain words each sentence begins a paragraph.
+func (p *page) prose(text string) block {
+	if p.Variant == signage.Easy {
+		text = sentenceEnd.ReplaceAllString(text, "$1\n\n$2")
+	}
+	return light(1, p.ink).atMost(p.brief).text(text)
+}
+
+func (p *page) whenAndWhere() block {
+	t, when := bold(1, p.accent), ""
+	if p.Content.At != 0 {
+		when = p.date(p.Content.At)
+	}
+	return stack(0.25, calendarSign.labelled(t, when), placeSign.labelled(t, p.Content.Place))
+}
+
+// announce sets a message with the content's picture and link, if it has them.
+func (p *page) announce(message block) {
+	p.indent()
+	most := 1.75
+	switch c := p.Content; {
+	case len(c.Media) == 0:
+		p.linked(c.Link)
+	case p.wide():
+		p.pictureAside(c.Media[0])
+		most = 1.4
+	default:
+		p.linked(c.Link)
+		p.pictureAbove(c.Media[0], message)
+	}
+	p.set(message, p.free, most, optical)
+}
+
+// pictureAside sets a picture in a column. The link goes below it if there is room, or else below the text.
+func (p *page) pictureAside(m signage.Media) {
+	column := p.aside(max(0.25*p.free.w, rect{w: 0.44 * p.free.w, h: p.free.h}.contain(m).w))
+	link := p.linkRow(p.Content.Link)
+	if laid := p.fit(link, column, 1); link != nil && column.contain(m).h+laid.height < 1.1*column.h && m.Width > m.Height {
+		p.put(laid, column.x, column.bottom()-laid.height)
+		column.h -= laid.height + 0.7*p.unit
+		at := column.contain(m)
+		p.hang(m, rect{column.x, column.y, at.w, at.h})
+		return
+	}
+	p.below(link, 0.6, 1)
+	p.hang(m, column.contain(m))
+}
+
+// pictureAbove gives a picture the height that a message can spare.
+func (p *page) pictureAbove(m signage.Media, message block) {
+	needed := p.fit(message, p.free, 0.95).height + 0.7*p.unit
+	at := rect{w: p.free.w, h: max(0.22*p.free.h, min(0.62*p.free.h, p.free.h-needed))}.contain(m)
+	p.hang(m, rect{p.free.x, p.free.y, at.w, at.h})
+	p.free.y, p.free.h = p.free.y+at.h+0.7*p.unit, p.free.h-at.h-0.7*p.unit
+}
+
+func (p *page) countdown() {
+	left := bold(3.6, p.accent).line(i18n.Say(p.lang, p.timeLeft()))
+	p.announce(stack(0.6, stack(0.1, bold(1.6, p.ink).text(p.title()), left), p.prose(p.words()), p.whenAndWhere()))
+}
+
+// timeLeft counts days as a calendar does, and on the last day hours and then minutes.
+func (p *page) timeLeft() phrase.Text {
+	at := p.local(p.Content.At)
+	left, days := at.Sub(p.now), p.daysTo(at)
+	switch {
+	case left < time.Minute:
+		return phrase.T("slide.now")
+	case left < 2*time.Hour:
+		return phrase.Plural("slide.in_minutes", int(left/time.Minute))
+	case days == 0:
+		return phrase.Plural("slide.in_hours", int(left/time.Hour))
+	case days == 1:
+		return phrase.T("slide.tomorrow")
+	}
+	return phrase.Plural("slide.in_days", days)
+}
+
+func (p *page) news() {
+	p.indent()
+	story := first(p.Content.Data.News)
+	day := ""
+	if story.At != 0 {
+		day = i18n.DayOfMonth(p.lang, p.local(story.At))
+	}
+	link := story.Link
+	if link == "" {
+		link = p.Content.Link
+	}
+	p.credited("")
+	p.linked(link)
+	label := bold(0.8, p.accent).text(joined(p.title(), day))
+	p.set(stack(0.55, label, bold(1.7, p.ink).text(story.Title), p.prose(story.Text)), p.free, 1.4, optical)
+}
+
+func first[T any](list []T) (v T) {
+	if len(list) > 0 {
+		return list[0]
+	}
+	return v
+}

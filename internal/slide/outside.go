@@ -1,0 +1,182 @@
+package slide
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+var levelNames = [...]string{"slide.level_advice", "slide.level_yellow", "slide.level_orange", "slide.level_red"}
+
+func (p *page) levelName(l signage.Level) string {
+	return p.say(levelNames[max(signage.Advice, min(l, signage.Red))])
+}
+
+func levelSign(l signage.Level) pictogram {
+	if l == signage.Advice {
+		return infoSign
+	}
+	return warningSign
+}
+
+func (p *page) warnings() {
+	p.indent()
+	if len(p.Content.Data.Warnings) == 0 {
+		p.noWarnings()
+		return
+	}
+	w := p.Content.Data.Warnings[0]
+	if p.Credit.Name == "" {
+		p.Credit.Name = w.Issuer
+	}
+	p.credited(p.asked())
+	p.linked(p.Content.Link)
+	c, level := levelSignal(w.Level), p.levelName(w.Level)
+	if w.Drill {
+		level = joined(p.say("slide.drill"), level)
+	}
+	p.set(stack(0.6,
+		levelSign(w.Level).banner(c, 2, bold(1.2, c.ink).text(level)),
+		stack(0.15, bold(2, p.ink).text(w.Title.In(p.Variant)), bold(1, p.accent).text(p.validity(w))),
+		p.prose(w.Text.In(p.Variant)),
+	), p.free, 1.35, start)
+}
+
+func (p *page) validity(w signage.Warning) string {
+	switch begun := w.From <= queue.At(p.now); {
+	case w.Until == 0 && begun:
+		return p.say("slide.until_called_off")
+	case w.Until == 0:
+		return p.say("slide.from", "When", p.moment(w.From))
+	case begun:
+		return p.say("slide.valid_until", "When", p.moment(w.Until))
+	}
+	return p.say("slide.from_until", "From", p.moment(w.From), "Until", p.moment(w.Until))
+}
+
+// asked says when the source last answered, or since when it has not.
+func (p *page) asked() string {
+	switch c := p.Credit; {
+	case c.Silent != 0:
+		return p.say("slide.could_not_ask", "When", p.moment(c.Silent))
+	case c.Answered != 0:
+		return p.say("slide.asked", "When", p.moment(c.Answered))
+	}
+	return ""
+}
+
+// noWarnings says that there are none only if the source has just said so.
+func (p *page) noWarnings() {
+	sign, colour, words := checkSign, good.ground, p.say("slide.no_warnings")
+	if p.Credit.Silent != 0 || p.Credit.Answered == 0 {
+		sign, colour, words = unknownSign, p.ink, p.say("slide.warnings_unknown")
+	}
+	asked := p.asked()
+	p.Credit.Silent = 0 // said below, in large letters
+	p.credited("")
+	p.linked(p.Content.Link)
+	p.above(p.heading(), 0.4, 1)
+	p.set(p.signedWith(sign.in(colour), stack(0.3, bold(2, p.ink).text(words), light(1, p.ink).text(asked))), p.free, 1.4, optical)
+}
+
+// signedWith sets a large pictogram before words, or above them on an upright page.
+func (p *page) signedWith(sign, words block) block {
+	if p.wide() {
+		return beside(sign, steps(4.5), 1.1, middle, words)
+	}
+	return stack(0.7, beside(sign, steps(4.5), 0, start, nil), words)
+}
+
+// measured sets the frame of a measurement.
+func (p *page) measured(station string, at queue.Moment) {
+	p.indent()
+	when := ""
+	if at != 0 {
+		when = p.say("slide.measured", "When", p.moment(at))
+	}
+	p.credited(joined(station, when))
+	p.linked(p.Content.Link)
+}
+
+// reading sets a measurement's main value and its details: side by side, if there is room.
+func (p *page) reading(main, details block) {
+	if details != nil && p.free.w > 1.6*p.free.h {
+		p.above(p.heading(), 0.4, 1.1)
+		p.set(details, p.aside(0.44*p.free.w), 1.25, middle)
+		p.set(main, p.free, 1.4, middle)
+		return
+	}
+	p.set(stack(1, p.heading(), main, details), p.free, 1.4, optical)
+}
+
+func (p *page) fact(name, value string) block {
+	t := bold(1, p.ink).aligned(end)
+	return ending(light(1, p.soft).text(name), 0.6, start, t.line(value), t.widest(value))
+}
+
+func (p *page) weather() {
+	w := p.Content.Data.Weather
+	if w == nil {
+		w = &signage.WeatherReport{}
+	}
+	p.measured(w.Station, w.At)
+	amount := func(v float64, decimals int) string {
+		text := strings.TrimSuffix(strconv.FormatFloat(v, 'f', decimals, 64), ".0")
+		if text == "-0" {
+			text = "0"
+		}
+		return written(p.lang, text, 0, false)
+	}
+	var facts []block
+	add := func(name, unit string, v *float64, factor float64, decimals int) {
+		if v != nil {
+			facts = append(facts, p.fact(p.say(name), p.say(unit, "Value", amount(*v*factor, decimals))))
+		}
+	}
+	add("slide.wind", "slide.speed", w.Wind, 3.6, 0)
+	add("slide.rain", "slide.millimetres", w.Rain, 1, 1)
+	add("slide.humidity", "slide.percent", w.Humidity, 1, 0)
+	add("slide.pressure", "slide.hectopascals", w.Pressure, 1, 0)
+	var degrees block
+	if w.Celsius != nil {
+		degrees = bold(6, p.accent).line(amount(*w.Celsius, 0) + "°C")
+	}
+	p.reading(degrees, ruled(p.surface, 0.4, facts...))
+}
+
+func (p *page) air() {
+	a := p.Content.Data.Air
+	if a == nil {
+		p.notice()
+		return
+	}
+	p.measured(a.Station, a.At)
+	name := func(index int) string { return i18n.Translate(p.lang, "slide.air."+strconv.Itoa(index), 0, nil) }
+	index := max(0, min(a.Index, signage.WorstAir))
+	c := airIndex[index]
+	var facts []block
+	for _, one := range a.Pollutants {
+		if p.brief == 0 || len(facts) < p.brief-1 {
+			facts = append(facts, p.fact(one.Name, name(one.Index)))
+		}
+	}
+	face := faceSign(1 - 2*float64(index)/signage.WorstAir)
+	advice := light(1, p.ink).text(p.say("slide.air_advice." + strconv.Itoa(index)))
+	p.reading(stack(0.5, face.banner(c, 2.8, bold(1.6, c.ink).text(capital(name(index)))), p.airScale(index), advice), ruled(p.surface, 0.3, facts...))
+}
+
+// airScale shows where an index stands between the best and the worst.
+func (p *page) airScale(index int) block {
+	return func(width float64, s sizes) box {
+		out, each := box{height: 1.05 * s.step}, (width+0.15*s.step)/float64(len(airIndex))
+		for i, c := range airIndex {
+			out.add(filled(rect{float64(i) * each, 0.6 * s.step, each - 0.15*s.step, 0.45 * s.step}, c.ground, 0.1*s.step))
+		}
+		x := (float64(index)+0.5)*each - 0.075*s.step
+		out.add(shape(p.ink, []point{{x - 0.35*s.step, 0}, {x + 0.35*s.step, 0}, {x, 0.45 * s.step}}))
+		return out
+	}
+}

@@ -1,0 +1,162 @@
+package slide
+
+import (
+	"image"
+	"image/color"
+	"image/draw"
+	"math"
+
+	"golang.org/x/image/font"
+	"golang.org/x/image/font/sfnt"
+	"golang.org/x/image/math/fixed"
+	"golang.org/x/image/vector"
+
+	"okienko/widgets/fonts"
+)
+
+// painter turns the elements of one page into pixels.
+type painter struct {
+	to      *image.RGBA
+	raster  vector.Rasterizer
+	buf     sfnt.Buffer
+	letters map[letter]*image.Alpha
+}
+
+// letter is a glyph as it is painted.
+type letter struct {
+	face    *face
+	index   sfnt.GlyphIndex
+	size    float64
+	quarter int // of a pixel, to the right
+}
+
+// paint draws the page. picture is that of its one element which has one, or nil for black.
+func (p *page) paint(picture image.Image) *image.RGBA {
+	t := painter{to: image.NewRGBA(p.whole.pixels()), letters: map[letter]*image.Alpha{}}
+	t.fill(t.to.Rect, p.ground)
+	for _, e := range p.elements {
+		switch {
+		case e.face != nil:
+			t.text(e)
+		case e.outlines != nil:
+			t.shape(e)
+		case e.code != nil:
+			t.code(e)
+		case e.picture != nil && picture != nil:
+			scale(t.to, e.pixels().Intersect(t.to.Rect), picture)
+		default:
+			t.rectangle(e)
+		}
+	}
+	return t.to
+}
+
+func (t *painter) fill(r image.Rectangle, c color.RGBA) {
+	draw.Draw(t.to, r, image.NewUniform(c), image.Point{}, draw.Src)
+}
+
+func (t *painter) rectangle(e element) {
+	r, n := e.pixels(), int(e.radius)
+	t.fill(image.Rect(r.Min.X+n, r.Min.Y, r.Max.X-n, r.Max.Y), e.colour)
+	if n == 0 {
+		return
+	}
+	t.fill(image.Rect(r.Min.X, r.Min.Y+n, r.Max.X, r.Max.Y-n), e.colour)
+	for _, x := range []int{r.Min.X + n, r.Max.X - n} {
+		for _, y := range []int{r.Min.Y + n, r.Max.Y - n} {
+			t.shape(shape(e.colour, arc(point{float64(x), float64(y)}, float64(n), 0, 360)))
+		}
+	}
+}
+
+func (t *painter) shape(e element) {
+	left, top := math.Floor(e.x), math.Floor(e.y)
+	r := image.Rect(int(left), int(top), int(e.right())+1, int(e.bottom())+1)
+	t.raster.Reset(r.Dx(), r.Dy())
+	for _, outline := range e.outlines {
+		to := t.raster.MoveTo
+		for _, p := range outline {
+			to(float32(p.x+e.x-left), float32(p.y+e.y-top))
+			to = t.raster.LineTo
+		}
+		t.raster.ClosePath()
+	}
+	t.through(t.mask(r), image.Point{}, e.colour)
+}
+
+// mask returns what has been rasterised, as lying at r.
+func (t *painter) mask(r image.Rectangle) *image.Alpha {
+	m := image.NewAlpha(r.Sub(r.Min))
+	t.raster.DrawOp = draw.Src
+	t.raster.Draw(m, m.Rect, image.Opaque, image.Point{})
+	m.Rect = r
+	return m
+}
+
+func (t *painter) through(m *image.Alpha, at image.Point, c color.RGBA) {
+	draw.DrawMask(t.to, m.Rect.Add(at), image.NewUniform(c), image.Point{}, m, m.Rect.Min, draw.Over)
+}
+
+func (t *painter) text(e element) {
+	type placed struct {
+		index sfnt.GlyphIndex
+		x     float64
+	}
+	var line []placed
+	width := 0.0
+	for _, r := range e.text {
+		index, advance := e.face.glyph(r)
+		if len(line) > 0 {
+			kern, _ := e.face.font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(em), font.HintingNone)
+			width += min(0, float64(kern)/64/em) * e.size // never wider than it was measured
+		}
+		line = append(line, placed{index, width})
+		width += advance * e.size
+	}
+	baseline := int(math.Round(e.y + (e.h+fonts.CapHeight*e.size)/2))
+	for _, g := range line {
+		quarters := int((e.x + (e.w-width)*e.align + g.x) * 4)
+		t.through(t.letter(letter{e.face, g.index, e.size, quarters % 4}), image.Pt(quarters/4, baseline), e.colour)
+	}
+}
+
+func (t *painter) letter(l letter) *image.Alpha {
+	if m, known := t.letters[l]; known {
+		return m
+	}
+	segments, _ := l.face.font.LoadGlyph(&t.buf, l.index, fixed.Int26_6(l.size*64), nil) // none for a space
+	bounds := segments.Bounds()
+	r := image.Rect(bounds.Min.X.Floor(), bounds.Min.Y.Floor(), bounds.Max.X.Ceil()+1, bounds.Max.Y.Ceil()+1)
+	t.raster.Reset(r.Dx(), r.Dy())
+	for _, s := range segments {
+		var x, y [3]float32
+		for i, p := range s.Args {
+			x[i], y[i] = float32(p.X)/64-float32(r.Min.X)+float32(l.quarter)/4, float32(p.Y)/64-float32(r.Min.Y)
+		}
+		switch s.Op {
+		case sfnt.SegmentOpMoveTo:
+			t.raster.MoveTo(x[0], y[0])
+		case sfnt.SegmentOpLineTo:
+			t.raster.LineTo(x[0], y[0])
+		default: // TrueType has no cubic curves
+			t.raster.QuadTo(x[0], y[0], x[1], y[1])
+		}
+	}
+	t.letters[l] = t.mask(r)
+	return t.letters[l]
+}
+
+// code paints modules of whole pixels, black on white in every theme.
+func (t *painter) code(e element) {
+	t.rectangle(filled(e.rect, white, e.w/30))
+	r := e.pixels()
+	module := r.Dx() / len(e.code)
+	spare := (r.Dx() - module*len(e.code)) / 2
+	for y, row := range e.code {
+		for x, dark := range row {
+			if dark {
+				t.fill(image.Rect(0, 0, module, module).Add(r.Min).Add(image.Pt(spare+x*module, spare+y*module)), black)
+			}
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package slide
+
+import "image/color"
+
+// pictogram is a drawing in strokes on a grid of 24, like the icons of package widgets.
+type pictogram [][]point
+
+var (
+	ring         = arc(point{12, 12}, 10, 0, 360)
+	warningSign  = pictogram{{{12, 2.5}, {22.5, 21}, {1.5, 21}, {12, 2.5}}, {{12, 9.5}, {12, 14}}, {{12, 17.4}, {12, 17.6}}}
+	infoSign     = pictogram{ring, {{12, 11.5}, {12, 17}}, {{12, 7.4}, {12, 7.6}}}
+	checkSign    = pictogram{ring, {{7.5, 12.5}, {10.7, 15.7}, {16.5, 9}}}
+	closedSign   = pictogram{ring, {{7, 12}, {17, 12}}}
+	unknownSign  = pictogram{ring, append(arc(point{12, 9.5}, 3, 190, 420), point{12, 13.5}), {{12, 17.1}, {12, 17.3}}}
+	calendarSign = pictogram{{{3.5, 5}, {20.5, 5}, {20.5, 21}, {3.5, 21}, {3.5, 5}}, {{3.5, 10.5}, {20.5, 10.5}}, {{8, 2.5}, {8, 6.5}}, {{16, 2.5}, {16, 6.5}}}
+	placeSign    = pictogram{append(append([]point{{12, 22}}, arc(point{12, 9.5}, 7.5, 145, 395)...), point{12, 22}), arc(point{12, 9.5}, 2.4, 0, 360)}
+)
+
+// faceSign smiles for a mood of 1 and frowns for -1.
+func faceSign(mood float64) pictogram {
+	var mouth []point
+	for x := -1.0; x <= 1; x += 0.125 {
+		mouth = append(mouth, point{12 + 4.2*x, 15.5 + mood*(1.2-2.4*x*x)})
+	}
+	return pictogram{ring, {{8.5, 9}, {8.5, 10}}, {{15.5, 9}, {15.5, 10}}, mouth}
+}
+
+// in returns the pictogram as a square as wide as its block.
+func (g pictogram) in(c color.RGBA) block {
+	return func(width float64, _ sizes) box {
+		k := width / 24
+		lines := make([][]point, len(g))
+		for i, line := range g {
+			for _, p := range line {
+				lines[i] = append(lines[i], point{p.x * k, p.y * k})
+			}
+		}
+		return box{width, []element{stroke(c, 2*k, lines...)}}
+	}
+}
+
+// labelled sets the pictogram before the first line of a text.
+func (g pictogram) labelled(t style, text string) block {
+	if text == "" {
+		return nil
+	}
+	size := func(s sizes) float64 { return 1.05 * s.of(t.steps) }
+	return beside(padded(0, 0.1*t.steps, g.in(t.colour)), size, 0.45, start, t.text(text))
+}
+
+// banner sets the pictogram and some words on a signal's colour.
+func (g pictogram) banner(c signal, size float64, words block) block {
+	return tile(c.ground, 0.6, 0.45, beside(g.in(c.ink), steps(size), 0.6, middle, words))
+}

@@ -1,0 +1,73 @@
+package slide
+
+import (
+	"image"
+	"image/draw"
+	"math"
+)
+
+// scale paints a picture into an area, on white where it is transparent. It averages all pixels, so
+// that small print stays clean, and is several times faster than x/image's kernels.
+func scale(to *image.RGBA, area image.Rectangle, picture image.Image) {
+	if area.Empty() || picture.Bounds().Empty() {
+		return
+	}
+	from, is := picture.(*image.RGBA)
+	if !is {
+		from = image.NewRGBA(picture.Bounds())
+		draw.Draw(from, from.Rect, picture, from.Rect.Min, draw.Src)
+	}
+	columns := taps(from.Rect.Dx(), area.Dx())
+	sums := make([]uint32, 4*from.Rect.Dx())
+	for y, row := range taps(from.Rect.Dy(), area.Dy()) {
+		clear(sums)
+		for i, weight := range row.weights {
+			for x, v := range from.Pix[(row.first+i)*from.Stride:][:len(sums)] {
+				sums[x] += uint32(v) * weight
+			}
+		}
+		out := to.Pix[to.PixOffset(area.Min.X, area.Min.Y+y):]
+		for x, column := range columns {
+			var r, g, b, a uint32
+			for i, weight := range column.weights {
+				s := sums[4*(column.first+i):][:4]
+				r, g, b, a = r+s[0]*weight, g+s[1]*weight, b+s[2]*weight, a+s[3]*weight
+			}
+			const shift = 2 * weightBits
+			paper, o := 255-a>>shift, out[4*x:][:4]
+			o[0], o[1], o[2], o[3] = uint8(r>>shift+paper), uint8(g>>shift+paper), uint8(b>>shift+paper), 255
+		}
+	}
+}
+
+const weightBits = 12
+
+// tap says which pixels of a picture's row or column make one of the screen's.
+type tap struct {
+	first   int
+	weights []uint32 // their sum is 1<<weightBits
+}
+
+// taps returns a triangle filter.
+func taps(from, to int) []tap {
+	step := float64(from) / float64(to)
+	reach := max(1, step)
+	all := make([]tap, to)
+	for i := range all {
+		centre := (float64(i)+0.5)*step - 0.5
+		first, last := max(0, int(math.Floor(centre-reach))+1), min(from-1, int(math.Ceil(centre+reach))-1)
+		weight := func(at int) float64 { return reach - math.Abs(float64(at)-centre) }
+		total := 0.0
+		for at := first; at <= last; at++ {
+			total += weight(at)
+		}
+		all[i] = tap{first, make([]uint32, 0, last-first+1)}
+		sum, given := 0.0, uint32(0)
+		for at := first; at <= last; at++ {
+			sum += weight(at)
+			upTo := uint32(math.Round(sum / total * (1 << weightBits)))
+			all[i].weights, given = append(all[i].weights, upTo-given), upTo
+		}
+	}
+	return all
+}
