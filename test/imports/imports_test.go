@@ -81,6 +81,8 @@ var only = map[string][]string{
 	"github.com/nicksnyder/go-i18n/v2/i18n": {"okienko/internal/i18n"},
 	"github.com/wneessen/go-mail":           {"okienko/internal/mail"},
 	"github.com/arran4/golang-ical":         {"okienko/internal/ical"},
+	"github.com/mmcdole/gofeed":             {"okienko/internal/source"},
+	"github.com/teambition/rrule-go":        {"okienko/internal/source"},
 	"go.bug.st/serial":                      {"okienko/internal/printer"},
 	"github.com/OpenPrinting/goipp":         {"okienko/internal/printer"},
 	"go.yaml.in/yaml/v3":                    {"okienko/internal/config"},

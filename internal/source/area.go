@@ -1,0 +1,104 @@
+package source
+
+import (
+	"errors"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"okienko/office/signage"
+)
+
+var errNoTERYT = errors.New("the area needs the TERYT code of a county or commune, such as 1418")
+
+var terytCode = regexp.MustCompile(`^(\d\d){1,3}$|^\d{7}$`)
+
+// teryt returns the digits of the code of a province, county or commune, or "" if it is none.
+func teryt(code string) string {
+	return terytCode.FindString(strings.TrimPrefix(slug(code), "pl"))
+}
+
+// overlap reports whether one TERYT code is, or lies in, the other.
+func overlap(a, b string) bool {
+	return a != "" && b != "" && (strings.HasPrefix(a, b) || strings.HasPrefix(b, a))
+}
+
+// province is a voivodeship, with the town whose stations stand for it.
+type province struct{ slug, town string }
+
+var provinces = map[string]province{
+	"02": {"dolnoslaskie", "Wrocław"},
+	"04": {"kujawsko-pomorskie", "Toruń"},
+	"06": {"lubelskie", "Lublin"},
+	"08": {"lubuskie", "Zielona Góra"},
+	"10": {"lodzkie", "Łódź"},
+	"12": {"malopolskie", "Kraków"},
+	"14": {"mazowieckie", "Warszawa"},
+	"16": {"opolskie", "Opole"},
+	"18": {"podkarpackie", "Rzeszów"},
+	"20": {"podlaskie", "Białystok"},
+	"22": {"pomorskie", "Gdańsk"},
+	"24": {"slaskie", "Katowice"},
+	"26": {"swietokrzyskie", "Kielce"},
+	"28": {"warminsko-mazurskie", "Olsztyn"},
+	"30": {"wielkopolskie", "Poznań"},
+	"32": {"zachodniopomorskie", "Szczecin"},
+}
+
+func provinceOf(a signage.Area) (province, bool) {
+	code := teryt(a.Code)
+	p, known := provinces[code[:min(len(code), 2)]]
+	return p, known
+}
+
+func (p province) is(name string) bool { return p.slug != "" && slug(name) == slug(p.slug) }
+
+func everywhere(a signage.Area) bool { return a == signage.Area{} }
+
+// point is a place in degrees.
+type point struct{ latitude, longitude float64 }
+
+func pointOf(a signage.Area) (p point, given bool) {
+	p = point{a.Latitude, a.Longitude}
+	return p, p != point{}
+}
+
+// parsePoint reads "latitude,longitude".
+func parsePoint(text string) (point, bool) {
+	north, east, _ := strings.Cut(text, ",")
+	latitude, err1 := strconv.ParseFloat(north, 64)
+	longitude, err2 := strconv.ParseFloat(east, 64)
+	return point{latitude, longitude}, err1 == nil && err2 == nil && math.Abs(latitude) <= 90 && math.Abs(longitude) <= 180
+}
+
+func (p point) kilometresTo(q point) float64 {
+	const radian, earthDiameter = math.Pi / 180, 12742
+	north, east := math.Sin((q.latitude-p.latitude)*radian/2), math.Sin((q.longitude-p.longitude)*radian/2)
+	return earthDiameter * math.Asin(min(1, math.Sqrt(north*north+math.Cos(p.latitude*radian)*math.Cos(q.latitude*radian)*east*east)))
+}
+
+// inPolygon counts the edges that lie to the east. A polygon that cannot be read may hold any point.
+func (p point) inPolygon(polygon string) (inside bool) {
+	corners := strings.Fields(polygon)
+	for i := range corners {
+		a, read := parsePoint(corners[i])
+		if !read {
+			return true
+		}
+		b, _ := parsePoint(corners[(i+1)%len(corners)])
+		if (a.latitude > p.latitude) != (b.latitude > p.latitude) &&
+			p.longitude < a.longitude+(p.latitude-a.latitude)/(b.latitude-a.latitude)*(b.longitude-a.longitude) {
+			inside = !inside
+		}
+	}
+	return inside
+}
+
+// inCircle takes "latitude,longitude kilometres". A circle that cannot be read may hold any point.
+func (p point) inCircle(circle string) bool {
+	at, kilometres, _ := strings.Cut(strings.Join(strings.Fields(circle), " "), " ")
+	centre, read := parsePoint(at)
+	radius, err := strconv.ParseFloat(kilometres, 64)
+	return !read || err != nil || p.kilometresTo(centre) <= radius
+}

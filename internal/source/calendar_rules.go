@@ -1,0 +1,79 @@
+package source
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/teambition/rrule-go"
+)
+
+// workDays is how many days the rules of one calendar may walk through together.
+const workDays = 10_000_000
+
+// The library seeks a day that never comes, such as 30 February, until the year 9999. Weekdays and
+// leap years repeat every 400 years, so it is asked about a time much nearer to that end.
+const (
+	yearsAhead = 19 * 400
+	daysToEnd  = 400 * 366
+)
+
+var errTooMuchWork = errors.New("the calendar has too many repeating events: publish one with fewer")
+
+// repeat calls visit with the wall time of each occurrence of a rule, until that returns false.
+func (c *calendar) repeat(rule string, start stamp, visit func(wall time.Time) bool) error {
+	options, until, err := c.parseRule(rule, start)
+	count := options.Count
+	options.Count, options.Dtstart = 0, start.wall.AddDate(yearsAhead, 0, 0)
+	var r *rrule.RRule
+	if err == nil {
+		r, err = rrule.NewRRule(options)
+	}
+	if err != nil {
+		return fmt.Errorf("the rule %q is not understood: %w", clean(rule, 80), err)
+	}
+	next, before := r.Iterator(), start.wall
+	for n := 1; c.worked <= workDays; n++ {
+		wall, more := next()
+		if !more {
+			c.worked += daysToEnd
+			return nil
+		}
+		wall = wall.AddDate(-yearsAhead, 0, 0)
+		c.worked += 3 + int(wall.Sub(before)/day) // an occurrence takes as long as a few empty days
+		if !until.IsZero() && wall.After(until) || !visit(wall) || n == count {
+			return nil
+		}
+		before = wall
+	}
+	return errTooMuchWork
+}
+
+// parseRule returns a rule, and apart from it the wall time at which it ends.
+func (c *calendar) parseRule(rule string, start stamp) (o rrule.ROption, until time.Time, err error) {
+	var parts []string
+	for part := range strings.SplitSeq(strings.ToUpper(strings.ReplaceAll(rule, " ", "")), ";") {
+		if value, is := strings.CutPrefix(part, "UNTIL="); is {
+			end, err := c.stamp(property{}, value, start.zone)
+			if err != nil {
+				return o, until, err
+			}
+			if until = wallOf(end.instant(), start.zone); end.date {
+				until = end.wall.Add(day - time.Second)
+			}
+		} else if part != "" && !strings.HasPrefix(part, "X-") {
+			parts = append(parts, part)
+		}
+	}
+	parsed, err := rrule.StrToROption(strings.Join(parts, ";"))
+	if err != nil {
+		return o, until, err
+	}
+	o = *parsed
+	perDay := max(1, len(o.Byhour)) * max(1, len(o.Byminute)) * max(1, len(o.Bysecond))
+	if o.Freq > rrule.DAILY || perDay > 24 || o.Interval > 1000 || len(o.Bysetpos) > 10 || len(rule) > 300 {
+		return o, until, errors.New("it repeats too often, or is too intricate")
+	}
+	return o, until, nil
+}

@@ -1,0 +1,178 @@
+package source
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/office/signage"
+)
+
+// openEndLasts is how long an event without an end stays listed after it has begun.
+const openEndLasts = time.Hour
+
+// series is an event with all that decides on its occurrences. Its times are wall times in the
+// zone of its start, so that 18:00 stays 18:00 when the clocks change.
+type series struct {
+	form
+	dates    []time.Time // the start, and those listed beside the rule
+	skipped  map[time.Time]bool
+	skipDays map[time.Time]bool
+	later    []change // by their beginning
+}
+
+// form is what the occurrences have in common.
+type form struct {
+	title, place string
+	start        stamp
+	length       time.Duration // on the wall clock
+}
+
+// change alters all occurrences from one on.
+type change struct {
+	form
+	from  time.Time
+	shown bool
+}
+
+func (c *calendar) seriesOf(e component) (s series, err error) {
+	if s.form, err = c.formOf(e); err != nil {
+		return s, err
+	}
+	s.dates, s.skipped, s.skipDays = []time.Time{s.start.wall}, make(map[time.Time]bool), make(map[time.Time]bool)
+	if e.has("RECURRENCE-ID") {
+		return s, nil
+	}
+	if err := c.eachStamp(e["RDATE"], s.start, func(at stamp) { s.dates = append(s.dates, s.wallOf(at)) }); err != nil {
+		return s, err
+	}
+	if err := c.eachStamp(e["EXDATE"], s.start, s.skip); err != nil {
+		return s, err
+	}
+	uid := e.text("UID")
+	changes := c.changes[uid]
+	delete(c.changes, uid) // bounds the work on a file that gives all events one UID
+	for _, changed := range changes {
+		if err := c.eachStamp(changed["RECURRENCE-ID"][:1], s.start, func(at stamp) { s.skip(at); c.changeLater(&s, changed, at) }); err != nil {
+			return s, err
+		}
+	}
+	slices.SortFunc(s.later, func(a, b change) int { return a.from.Compare(b.from) })
+	return s, nil
+}
+
+func (c *calendar) changeLater(s *series, changed component, at stamp) {
+	if !strings.EqualFold(changed.first("RECURRENCE-ID").parameters["RANGE"], "THISANDFUTURE") {
+		return
+	}
+	if f, err := c.formOf(changed); err == nil { // otherwise it is reported as an event of its own
+		s.later = append(s.later, change{f, s.wallOf(at), changed.isShown()})
+	}
+}
+
+func (c *calendar) eachStamp(list []property, start stamp, use func(stamp)) error {
+	for _, p := range list {
+		for value := range strings.FieldsFuncSeq(p.value, func(r rune) bool { return r == ',' }) {
+			value, _, _ = strings.Cut(value, "/") // of a period
+			at, err := c.stamp(p, value, start.zone)
+			if err != nil {
+				return err
+			}
+			use(at)
+		}
+	}
+	return nil
+}
+
+// wallOf returns the occurrence that a stamp means. Exchange names a whole day by its midnight.
+func (s *series) wallOf(at stamp) time.Time {
+	switch {
+	case at.date:
+		return at.wall.Add(s.start.wall.Sub(s.start.wall.Truncate(day)))
+	case s.start.date && at.zone != time.UTC:
+		return at.wall.Truncate(day)
+	case s.start.date:
+		return wallOf(at.instant(), s.start.zone).Truncate(day)
+	case at.zone == s.start.zone:
+		return at.wall
+	}
+	return wallOf(at.instant(), s.start.zone)
+}
+
+func (s *series) skip(at stamp) {
+	if at.date {
+		s.skipDays[at.wall] = true
+	} else {
+		s.skipped[s.wallOf(at)] = true
+	}
+}
+
+func (c *calendar) formOf(e component) (f form, err error) {
+	f.title, f.place = e.label("SUMMARY"), e.label("LOCATION")
+	if f.start, err = c.stamp(e.first("DTSTART"), e.first("DTSTART").value, c.office); err != nil {
+		return f, fmt.Errorf("its start: %w", err)
+	}
+	if f.length, err = c.lengthOf(e, f.start); err != nil {
+		return f, fmt.Errorf("its end: %w", err)
+	}
+	// Many programs write a whole day as midnight to midnight, or to some time after 23:00.
+	fromMidnight := f.start.wall.Equal(f.start.wall.Truncate(day)) && f.start.zone != time.UTC
+	if f.start.date || fromMidnight && f.length > 0 && (f.length%day == 0 || f.length%day >= 23*time.Hour) {
+		f.start.date, f.start.zone = true, c.office
+		f.length = max(day, (f.length + time.Hour).Truncate(day))
+	}
+	if f.length <= 0 {
+		f.length = openEndLasts
+	}
+	return f, nil
+}
+
+var duration = regexp.MustCompile(`^\+?P(?:(\d{1,3})W)?(?:(\d{1,4})D)?(?:T(?:(\d{1,5})H)?(?:(\d{1,7})M)?(?:(\d{1,9})S)?)?$`)
+
+func (c *calendar) lengthOf(e component, start stamp) (length time.Duration, err error) {
+	if p := e.first("DTEND"); p.value != "" {
+		end, err := c.stamp(p, p.value, start.zone)
+		if err != nil {
+			return 0, err
+		}
+		return min(wallOf(end.instant(), start.zone).Sub(start.wall), 100*366*day), nil
+	}
+	if !e.has("DURATION") {
+		return 0, nil
+	}
+	part := duration.FindStringSubmatch(e.text("DURATION"))
+	if part == nil {
+		return 0, fmt.Errorf("%q is not a duration", e.label("DURATION"))
+	}
+	for i, unit := range []time.Duration{7 * day, day, time.Hour, time.Minute, time.Second} {
+		n, _ := strconv.Atoi(part[i+1])
+		length += time.Duration(n) * unit
+	}
+	return length, nil
+}
+
+// occurrence returns the event that the series has at a wall time, unless it is left out or over.
+func (s *series) occurrence(wall, now time.Time) (e signage.Event, comes bool) {
+	if s.skipped[wall] || s.skipDays[wall.Truncate(day)] {
+		return e, false
+	}
+	f := s.form
+	if n, _ := slices.BinarySearchFunc(s.later, wall, func(c change, t time.Time) int { return c.from.Compare(t) }); n > 0 {
+		last := s.later[n-1]
+		if !last.shown {
+			return e, false
+		}
+		f, wall = last.form, last.start.wall.Add(wall.Sub(last.from))
+	}
+	if wall.Add(f.length + day).Before(now) { // in any zone
+		return e, false
+	}
+	from, _ := instants(wall, f.start.zone)
+	until, _ := instants(wall.Add(f.length), f.start.zone)
+	e = signage.Event{Title: f.title, Place: f.place, From: moment(from), Until: moment(until), AllDay: f.start.date}
+	e.Until = max(e.From, e.Until)
+	return e, e.From != 0 && e.Until.Time().After(now)
+}

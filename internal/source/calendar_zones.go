@@ -1,0 +1,147 @@
+package source
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+)
+
+// windowsZones holds the zones that Outlook names, for Europe and the larger ones elsewhere. Any
+// other is known by the offsets that the file gives.
+var windowsZones = map[string]string{
+	"Central European Standard Time": "Europe/Warsaw",
+	"Central Europe Standard Time":   "Europe/Budapest",
+	"W. Europe Standard Time":        "Europe/Berlin",
+	"Romance Standard Time":          "Europe/Paris",
+	"GMT Standard Time":              "Europe/London",
+	"Greenwich Standard Time":        "Atlantic/Reykjavik",
+	"FLE Standard Time":              "Europe/Kyiv",
+	"GTB Standard Time":              "Europe/Bucharest",
+	"E. Europe Standard Time":        "Europe/Chisinau",
+	"Belarus Standard Time":          "Europe/Minsk",
+	"Turkey Standard Time":           "Europe/Istanbul",
+	"Russian Standard Time":          "Europe/Moscow",
+	"Eastern Standard Time":          "America/New_York",
+	"Central Standard Time":          "America/Chicago",
+	"Mountain Standard Time":         "America/Denver",
+	"US Mountain Standard Time":      "America/Phoenix",
+	"Pacific Standard Time":          "America/Los_Angeles",
+	"India Standard Time":            "Asia/Kolkata",
+	"China Standard Time":            "Asia/Shanghai",
+	"Tokyo Standard Time":            "Asia/Tokyo",
+	"AUS Eastern Standard Time":      "Australia/Sydney",
+}
+
+// zoneOffsets holds a zone's offsets as a file writes them, such as "+0100".
+type zoneOffsets struct{ standard, daylight string }
+
+func (z zoneOffsets) with(block, offset string) zoneOffsets {
+	if block == "DAYLIGHT" {
+		z.daylight = offset
+	} else {
+		z.standard = offset
+	}
+	return z
+}
+
+// zones finds the zones of one calendar.
+type zones struct {
+	office  *time.Location
+	year    int
+	defined map[string]zoneOffsets
+	found   map[string]*time.Location
+}
+
+// named returns the office's zone for no name.
+func (z zones) named(name string) (*time.Location, error) {
+	if name == "" {
+		return z.office, nil
+	}
+	loc, sought := z.found[name]
+	if !sought {
+		if loc = zoneByName(name); loc == nil {
+			loc = z.byOffsets(z.defined[name])
+		}
+		z.found[name] = loc
+	}
+	if loc == nil {
+		return nil, fmt.Errorf("the time zone %q is unknown", clean(name, 60))
+	}
+	return loc, nil
+}
+
+// zoneByName also takes a name behind a prefix, such as "/mozilla.org/20050126_1/Europe/Warsaw".
+func zoneByName(name string) *time.Location {
+	if usual, known := windowsZones[name]; known {
+		name = usual
+	}
+	parts := strings.Split(name, "/")
+	for i := max(0, len(parts)-3); i < len(parts); i++ {
+		if tail := strings.Join(parts[i:], "/"); tail != "" && tail != "Local" {
+			if loc, err := time.LoadLocation(tail); err == nil {
+				return loc
+			}
+		}
+	}
+	return nil
+}
+
+func (z zones) byOffsets(o zoneOffsets) *time.Location {
+	standard, err := time.Parse("-0700", o.standard)
+	if err != nil {
+		return nil
+	}
+	if o.daylight == "" || o.daylight == o.standard {
+		_, seconds := standard.Zone()
+		return time.FixedZone(o.standard, seconds)
+	}
+	fits := func(loc *time.Location) bool {
+		in := func(m time.Month) string { return time.Date(z.year, m, 1, 0, 0, 0, 0, loc).Format("-0700") }
+		return o == zoneOffsets{in(time.January), in(time.July)} || o == zoneOffsets{in(time.July), in(time.January)}
+	}
+	if fits(z.office) {
+		return z.office
+	}
+	for _, name := range slices.Sorted(maps.Keys(windowsZones)) {
+		if loc, err := z.named(name); err == nil && fits(loc) {
+			return loc
+		}
+	}
+	return nil
+}
+
+// stamp is a date or a time as a calendar writes it.
+type stamp struct {
+	wall time.Time // what the clock shows, as a time in UTC
+	zone *time.Location
+	date bool
+}
+
+func (s stamp) instant() time.Time {
+	first, _ := instants(s.wall, s.zone)
+	return first
+}
+
+// stamp reads one value of a property. A date, or a time that names no zone, is in floating.
+func (z zones) stamp(p property, value string, floating *time.Location) (s stamp, err error) {
+	bare, utc := strings.CutSuffix(strings.NewReplacer("-", "", ":", "").Replace(strings.TrimSpace(value)), "Z")
+	if p.parameters["VALUE"] == "DATE" {
+		bare, _, _ = strings.Cut(bare, "T")
+	}
+	s.zone = floating
+	if s.wall, err = time.Parse("20060102", bare); err == nil {
+		s.date = true
+		return s, nil
+	}
+	if s.wall, err = time.Parse("20060102T150405", bare); err != nil {
+		return s, fmt.Errorf("%q is not a date", clean(value, 40))
+	}
+	if utc {
+		s.zone = time.UTC
+	} else if name := p.parameters["TZID"]; name != "" {
+		s.zone, err = z.named(name)
+	}
+	return s, err
+}

@@ -1,0 +1,253 @@
+package source
+
+import (
+	"cmp"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/office/signage"
+)
+
+// capAlert is a message of the Common Alerting Protocol, in XML or in Meteoalarm's JSON.
+type capAlert struct {
+	Identifier scalar    `xml:"identifier"`
+	Sender     scalar    `xml:"sender"`
+	Sent       scalar    `xml:"sent"`
+	Status     scalar    `xml:"status"`
+	MsgType    scalar    `xml:"msgType"`
+	Scope      scalar    `xml:"scope"`
+	References string    `xml:"references"`
+	Info       []capInfo `xml:"info"`
+}
+
+// capInfo is one warning in one language.
+type capInfo struct {
+	Language     scalar     `xml:"language"`
+	Event        scalar     `xml:"event"`
+	ResponseType []scalar   `xml:"responseType"`
+	Severity     scalar     `xml:"severity"`
+	Effective    scalar     `xml:"effective"`
+	Onset        scalar     `xml:"onset"`
+	Expires      scalar     `xml:"expires"`
+	SenderName   scalar     `xml:"senderName"`
+	Headline     scalar     `xml:"headline"`
+	Description  string     `xml:"description"`
+	Instruction  string     `xml:"instruction"`
+	Parameter    []capValue `xml:"parameter"`
+	Area         []capArea  `xml:"area"`
+}
+
+type capArea struct {
+	Polygon []string   `xml:"polygon"`
+	Circle  []string   `xml:"circle"`
+	Geocode []capValue `xml:"geocode"`
+}
+
+type capValue struct {
+	ValueName scalar `xml:"valueName"`
+	Value     scalar `xml:"value"`
+}
+
+func (s scalar) is(word string) bool { return strings.EqualFold(s.String(), word) }
+
+// readCAP returns the public warnings for an area that no other message replaces or calls off.
+func readCAP(text string, area signage.Area, loc *time.Location) (warnings []signage.Warning, err error) {
+	alerts, err := capAlerts(text)
+	if err != nil {
+		return nil, err
+	}
+	replaced := replacedAlerts(alerts)
+	for _, a := range alerts {
+		if a.Identifier == "" || a.Status == "" || a.MsgType == "" {
+			return nil, errors.New("a message in the answer is not CAP: it lacks its identifier, status or type")
+		}
+		if !a.isWarning() || replaced[a.key(a.Sender.String(), a.Identifier.String())] {
+			continue
+		}
+		some, err := a.warnings(area, loc)
+		if err != nil {
+			return nil, err
+		}
+		warnings = append(warnings, some...)
+	}
+	return warnings, nil
+}
+
+func capAlerts(text string) ([]capAlert, error) {
+	if isJSON(text) {
+		return meteoalarmJSON(text)
+	}
+	var root struct {
+		XMLName xml.Name
+		capAlert
+		Entries []atomEntry `xml:"entry"`
+	}
+	switch err := fromXML(text, &root); {
+	case err != nil:
+		return nil, err
+	case root.XMLName.Local == "alert":
+		return []capAlert{root.capAlert}, nil
+	case root.XMLName.Local == "feed":
+		return atomAlerts(root.Entries), nil
+	}
+	return nil, fmt.Errorf("the answer is <%s>, and neither a CAP message nor Meteoalarm's list", root.XMLName.Local)
+}
+
+// key names a message as a sees it: a test or an exercise calls off nothing real.
+func (a capAlert) key(sender, identifier string) string {
+	return strings.ToLower(a.Status.String()) + "," + sender + "," + identifier
+}
+
+func replacedAlerts(alerts []capAlert) map[string]bool {
+	replaced := make(map[string]bool)
+	for _, a := range alerts {
+		if !a.MsgType.is("Update") && !a.MsgType.is("Cancel") {
+			continue
+		}
+		for reference := range strings.FieldsSeq(a.References) {
+			part := strings.Split(reference, ",") // sender, identifier, time
+			if len(part) >= 2 && (part[1] != a.Identifier.String() || a.MsgType.is("Cancel")) {
+				replaced[a.key(part[0], part[1])] = true
+			}
+		}
+	}
+	return replaced
+}
+
+func (a capAlert) isWarning() bool {
+	return (a.Status.is("Actual") || a.Status.is("Exercise")) && (a.MsgType.is("Alert") || a.MsgType.is("Update")) && (a.Scope.is("Public") || a.Scope.is(""))
+}
+
+func (i capInfo) language() string {
+	language, _, _ := strings.Cut(strings.ToLower(cmp.Or(i.Language.String(), "en")), "-")
+	return language
+}
+
+// warnings returns one warning for each block in the best language. The blocks of the other
+// languages are their translations, if there are as many.
+func (a capAlert) warnings(area signage.Area, loc *time.Location) (warnings []signage.Warning, err error) {
+	if len(a.Info) == 0 {
+		return nil, nil
+	}
+	blocks := make(map[string][]capInfo)
+	for _, info := range a.Info {
+		blocks[info.language()] = append(blocks[info.language()], info)
+	}
+	var best []capInfo
+	for _, language := range []string{a.Info[0].language(), "en", "pl"} {
+		if blocks[language] != nil {
+			best = blocks[language]
+		}
+	}
+	for n, info := range best {
+		covers, err := info.covers(area)
+		if err != nil {
+			return nil, err
+		}
+		if !covers || info.isAllClear() {
+			continue
+		}
+		w := a.warning(info, loc)
+		if english := blocks["en"]; len(english) == len(best) {
+			w.Title.EN, w.Text.EN = english[n].words()
+		}
+		if ukrainian := blocks["uk"]; len(ukrainian) == len(best) {
+			w.Title.UK, w.Text.UK = ukrainian[n].words()
+		}
+		warnings = append(warnings, w)
+	}
+	return warnings, nil
+}
+
+func (a capAlert) warning(info capInfo, loc *time.Location) signage.Warning {
+	w := signage.Warning{
+		ID:     a.key(a.Sender.String(), a.Identifier.String()),
+		Level:  info.level(),
+		From:   firstTime(loc, info.Onset, info.Effective, a.Sent),
+		Issuer: cmp.Or(info.SenderName.String(), a.Sender.String()),
+		Drill:  a.Status.is("Exercise"),
+	}
+	w.Title.PL, w.Text.PL = info.words()
+	if _, w.Until = isoTime(info.Expires.String(), loc); w.Until == 0 && w.From != 0 {
+		w.Until = max(w.From, firstTime(loc, a.Sent)).Add(unboundedLasts)
+	}
+	return w
+}
+
+func (i capInfo) words() (title, text string) {
+	title = cmp.Or(i.Headline.String(), i.Event.String())
+	if i.colour() != "" { // Meteoalarm's headline only adds country, province and county
+		title = cmp.Or(i.Event.String(), title)
+	}
+	if scalar(i.Instruction).is("None") {
+		i.Instruction = ""
+	}
+	// What to do matters most, so a long description makes room for it.
+	instruction := clean(i.Instruction, signage.MaxText*2/3)
+	return title, sentences(clean(i.Description, signage.MaxText-len([]rune(instruction))-len(". ")), instruction)
+}
+
+// colour returns the colour in Meteoalarm's "2; yellow; Moderate", or "".
+func (i capInfo) colour() string {
+	for _, p := range i.Parameter {
+		if part := strings.Split(p.Value.String(), ";"); p.ValueName.is("awareness_level") && len(part) > 1 {
+			return slug(part[1])
+		}
+	}
+	return ""
+}
+
+var capLevels = map[string]signage.Level{
+	"yellow": signage.Yellow, "orange": signage.Orange, "red": signage.Red,
+	"minor": signage.Advice, "moderate": signage.Yellow, "severe": signage.Orange, "extreme": signage.Red,
+}
+
+func (i capInfo) level() signage.Level {
+	for _, word := range []string{i.colour(), slug(i.Severity.String())} {
+		if level, known := capLevels[word]; known {
+			return level
+		}
+	}
+	return signage.Yellow // unknown is not harmless
+}
+
+func (i capInfo) isAllClear() bool {
+	return i.colour() == "green" || slices.ContainsFunc(i.ResponseType, func(r scalar) bool { return r.is("AllClear") })
+}
+
+func (i capInfo) covers(area signage.Area) (covers bool, err error) {
+	covers = everywhere(area) || len(i.Area) == 0
+	for _, a := range i.Area {
+		if covers {
+			break
+		}
+		if len(a.Geocode) > 0 && !a.hasShape() && area.Code == "" {
+			return false, errNoTERYT // or the warnings of the whole country would be shown
+		}
+		covers = a.covers(area)
+	}
+	return covers, nil
+}
+
+func (a capArea) hasShape() bool {
+	return strings.TrimSpace(strings.Join(a.Polygon, "")+strings.Join(a.Circle, "")) != ""
+}
+
+// covers is also true if the two have nothing to compare: a warning too many does less harm than one too few.
+func (a capArea) covers(area signage.Area) bool {
+	here, located := pointOf(area)
+	byShape, byCode := located && a.hasShape(), area.Code != "" && len(a.Geocode) > 0
+	inCircle := func(circle string) bool { return strings.TrimSpace(circle) != "" && here.inCircle(circle) }
+	return !byShape && !byCode ||
+		byShape && (slices.ContainsFunc(a.Polygon, here.inPolygon) || slices.ContainsFunc(a.Circle, inCircle)) ||
+		byCode && slices.ContainsFunc(a.Geocode, func(g capValue) bool { return g.names(area.Code) })
+}
+
+func (g capValue) names(code string) bool {
+	polish := g.ValueName.is("EMMA_ID") || g.ValueName.is("TERYT") || g.ValueName.is("TERC")
+	return g.Value.is(strings.TrimSpace(code)) || polish && overlap(teryt(g.Value.String()), teryt(code))
+}

@@ -1,0 +1,45 @@
+package source
+
+import (
+	"cmp"
+	"errors"
+)
+
+func meteoalarmJSON(text string) (alerts []capAlert, err error) {
+	var list struct{ Warnings []struct{ Alert capAlert } }
+	if err := fromJSON(text, &list); err != nil {
+		return nil, err
+	}
+	if list.Warnings == nil {
+		return nil, errors.New("the answer is not Meteoalarm's list of warnings")
+	}
+	for _, w := range list.Warnings {
+		alerts = append(alerts, w.Alert)
+	}
+	return alerts, nil
+}
+
+// atomEntry holds a whole message or, as Meteoalarm writes it, the main fields of one for one area.
+type atomEntry struct {
+	Whole *capAlert `xml:"content>alert"`
+
+	capAlert
+	capInfo
+	capArea
+	Type     scalar `xml:"message_type"`
+	AreaName string `xml:"areaDesc"`
+}
+
+func atomAlerts(entries []atomEntry) (alerts []capAlert) {
+	for _, e := range entries {
+		if e.Whole != nil {
+			alerts = append(alerts, *e.Whole)
+			continue
+		}
+		e.MsgType, e.Description = cmp.Or(e.MsgType, e.Type), cmp.Or(e.Description, e.AreaName)
+		e.Area = []capArea{e.capArea}
+		e.Info = []capInfo{e.capInfo}
+		alerts = append(alerts, e.capAlert)
+	}
+	return alerts
+}

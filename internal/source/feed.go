@@ -1,0 +1,131 @@
+package source
+
+import (
+	"cmp"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/mmcdole/gofeed"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+const storiesKept = 5
+
+// readFeed returns the newest stories of an RSS or Atom feed. Those without a date keep their order.
+func readFeed(text, address string, loc *time.Location) (stories []signage.Story, err error) {
+	if nestedTooDeeply(text) {
+		return nil, errors.New("the feed's elements are nested too deeply")
+	}
+	feed, err := gofeed.NewParser().ParseString(text)
+	switch {
+	case errors.Is(err, gofeed.ErrFeedTypeNotDetected) || err == nil && feed.FeedType == "json" && feed.FeedVersion == "":
+		return nil, errors.New("the answer is neither RSS nor Atom")
+	case err != nil:
+		return nil, fmt.Errorf("the feed is damaged: %w", err)
+	}
+	for _, item := range feed.Items {
+		if s := storyOf(item, address, loc); s.Title != "" {
+			stories = append(stories, s)
+		}
+	}
+	slices.SortStableFunc(stories, func(a, b signage.Story) int { return cmp.Compare(b.At, a.At) })
+	stories = slices.Compact(stories)
+	return stories[:min(len(stories), storiesKept)], nil
+}
+
+// nestedTooDeeply protects the stack: the parser of feeds calls itself for each level.
+func nestedTooDeeply(text string) bool {
+	const deepest = 10_000 // tags that HTML leaves open count too
+	d := xml.NewDecoder(strings.NewReader(text))
+	d.Strict = false
+	for depth := 0; depth < deepest; {
+		token, err := d.RawToken()
+		if err != nil {
+			return false
+		}
+		switch token.(type) {
+		case xml.StartElement:
+			depth++
+		case xml.EndElement:
+			depth = max(0, depth-1)
+		}
+	}
+	return true
+}
+
+func storyOf(item *gofeed.Item, address string, loc *time.Location) signage.Story {
+	s := signage.Story{
+		Title: clean(withoutHTML(item.Title), signage.MaxTitle),
+		Text:  clean(withoutHTML(item.Description), signage.MaxText),
+		Link:  webLink(item.Link, address),
+		At:    cmp.Or(storyTime(item.Published, item.PublishedParsed, loc), storyTime(item.Updated, item.UpdatedParsed, loc)),
+	}
+	if s.Text == "" {
+		s.Text = clean(withoutHTML(item.Content), signage.MaxText)
+	}
+	if s.Title == "" {
+		s.Title = clean(s.Text, signage.MaxTitle)
+	}
+	if s.Text == s.Title {
+		s.Text = ""
+	}
+	return s
+}
+
+// webLink returns a link as a whole web address, or "". It becomes a public QR code, so it takes
+// only the host from the feed's address, whose other parts may be secret.
+func webLink(link, address string) string {
+	u, err := url.Parse(strings.TrimSpace(link))
+	if err != nil || u.Host+u.Path == "" {
+		return ""
+	}
+	if base, err := url.Parse(address); err == nil {
+		u = (&url.URL{Scheme: base.Scheme, Host: base.Host}).ResolveReference(u)
+	}
+	link = strings.ReplaceAll(u.String(), " ", "%20")
+	if u.Scheme != "http" && u.Scheme != "https" || strings.Contains(clean(link, signage.MaxLink), " ") || clean(link, signage.MaxLink) != link {
+		return ""
+	}
+	return link
+}
+
+// writtenDate matches RFC 822 in any language, and the Polish "31.12.2026 18:00".
+var writtenDate = regexp.MustCompile(`(?:^|[\s,])(\d\d?)[ .]+(\pL+|\d\d?)[ .]+(\d{4})(?: ?r\.)?(?:,? +(\d\d?:\d\d)(:\d\d)?)? *(\S*)$`)
+
+// monthNames holds how the months' names begin in English, Polish, Ukrainian, German and Italian.
+var monthNames = [12]string{
+	"jan sty січ gen", "feb lut лют", "mar бер", "apr kwi кві", "may maj тра mai mag", "jun cze чер giu",
+	"jul lip лип lug", "aug sie сер ago", "sep wrz вер set", "oct paz жов okt ott", "nov lis лис", "dec gru гру dez dic",
+}
+
+// storyTime reads the dates that the library takes for UTC or does not know, and otherwise trusts it.
+func storyTime(text string, parsed *time.Time, loc *time.Location) queue.Moment {
+	at := firstTime(loc, text, writtenAsISO(strings.TrimSpace(text)))
+	if at == 0 && parsed != nil {
+		return moment(*parsed)
+	}
+	return at
+}
+
+func writtenAsISO(text string) string {
+	part := writtenDate.FindStringSubmatch(text)
+	if part == nil {
+		return ""
+	}
+	month, name := part[2], slug(part[2])
+	for i, names := range monthNames {
+		if slices.ContainsFunc(strings.Fields(names), func(start string) bool { return strings.HasPrefix(name, start) }) {
+			month = fmt.Sprint(i + 1)
+		}
+	}
+	zone := cmp.Or(map[string]string{"GMT": "Z", "UT": "Z", "UTC": "Z", "CET": "+0100", "CEST": "+0200"}[part[6]], part[6])
+	return fmt.Sprintf("%s-%02s-%02sT%05s%s%s", part[3], month, part[1], cmp.Or(part[4], "00:00"), cmp.Or(part[5], ":00"), zone)
+}

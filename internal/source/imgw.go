@@ -1,0 +1,127 @@
+package source
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/office/signage"
+)
+
+// imgwWarning is a row of warningsmeteo or of warningshydro, which name their fields differently.
+type imgwWarning struct {
+	Published scalar `json:"opublikowano"`
+	Office    scalar `json:"biuro"`
+
+	ID       scalar   `json:"id"`
+	Event    scalar   `json:"nazwa_zdarzenia"`
+	Level    scalar   `json:"stopien"`
+	From     scalar   `json:"obowiazuje_od"`
+	Until    scalar   `json:"obowiazuje_do"`
+	Text     scalar   `json:"tresc"`
+	Counties []scalar `json:"teryt"`
+
+	Number     scalar `json:"numer"`
+	HydroEvent scalar `json:"zdarzenie"`
+	HydroLevel scalar `json:"stopień"`
+	HydroFrom  scalar `json:"data_od"`
+	HydroUntil scalar `json:"data_do"`
+	HydroText  scalar `json:"przebieg"`
+	Basins     []struct {
+		Province scalar   `json:"wojewodztwo"`
+		Name     scalar   `json:"opis"`
+		Codes    []scalar `json:"kod_zlewni"`
+	} `json:"obszary"`
+}
+
+// saysNoWarnings recognises the object that IMGW sends, with status 404, in place of an empty list.
+func saysNoWarnings(text string) bool {
+	var answer struct{ Message string }
+	if fromJSON(text, &answer) != nil {
+		return false
+	}
+	message := strings.ToLower(answer.Message)
+	return strings.HasPrefix(message, "no products were found") || strings.HasPrefix(message, "brak ostrzeżeń")
+}
+
+func readIMGWWarnings(text string, area signage.Area) (warnings []signage.Warning, err error) {
+	if _, known := provinceOf(area); !known && !everywhere(area) && !strings.Contains(area.Code, "_") {
+		return nil, errNoTERYT
+	}
+	if saysNoWarnings(text) {
+		return nil, nil
+	}
+	var rows []imgwWarning
+	if err := fromJSON(text, &rows); err != nil {
+		return nil, err
+	}
+	if rows == nil {
+		return nil, errors.New("the answer is not a list of IMGW's warnings")
+	}
+	for i, row := range rows {
+		if row.Event+row.HydroEvent == "" || row.Counties == nil && row.Basins == nil {
+			return nil, fmt.Errorf("row %d of the answer is not a warning of IMGW: it lacks the event or the area", i+1)
+		}
+		inCounty := slices.ContainsFunc(row.Counties, func(c scalar) bool { return overlap(fmt.Sprintf("%04s", c), teryt(area.Code)) })
+		if basins := row.basinsIn(area); everywhere(area) || inCounty || len(basins) > 0 {
+			warnings = append(warnings, row.warning(basins))
+		}
+	}
+	return warnings, nil
+}
+
+// basinsIn names the river basins in an area's province, or the one whose code the area has.
+func (r imgwWarning) basinsIn(area signage.Area) (names []string) {
+	p, _ := provinceOf(area)
+	for _, b := range r.Basins {
+		if everywhere(area) || p.is(b.Province.String()) || slices.Contains(b.Codes, scalar(area.Code)) {
+			names = append(names, b.Name.String())
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (r imgwWarning) warning(basins []string) signage.Warning {
+	event, until := cmp.Or(r.Event, r.HydroEvent).String(), cmp.Or(r.Until, r.HydroUntil).String()
+	w := signage.Warning{
+		ID:     cmp.Or(r.ID, r.Number+r.Office).String(),
+		Title:  imgwEvents[slug(event)],
+		Text:   signage.Words{PL: sentences(cmp.Or(r.Text, r.HydroText).String(), strings.Join(basins, "; "))},
+		Level:  signage.Yellow,
+		From:   firstTime(poland(), r.From, r.HydroFrom, r.Published),
+		Issuer: "IMGW-PIB",
+	}
+	w.Title.PL = event
+	if level, err := strconv.Atoi(cmp.Or(r.Level, r.HydroLevel).String()); err == nil {
+		w.Level = min(max(signage.Level(level), signage.Advice), signage.Red) // a drought is -1
+	}
+	_, w.Until = isoTime(until, poland()) // zero for the year 9999, and it then lasts while it is listed
+	return w
+}
+
+// imgwEvents translates IMGW's usual events, which it names only in Polish.
+var imgwEvents = map[string]signage.Words{
+	"burze":                      {EN: "Thunderstorms", UK: "Грози"},
+	"burzezgradem":               {EN: "Thunderstorms with hail", UK: "Грози з градом"},
+	"gestamgla":                  {EN: "Dense fog", UK: "Густий туман"},
+	"intensywneopadydeszczu":     {EN: "Heavy rain", UK: "Сильний дощ"},
+	"intensywneopadysniegu":      {EN: "Heavy snow", UK: "Сильний снігопад"},
+	"oblodzenie":                 {EN: "Icy roads", UK: "Ожеледиця"},
+	"opadymarznace":              {EN: "Freezing rain", UK: "Крижаний дощ"},
+	"opadysniegu":                {EN: "Snow", UK: "Снігопад"},
+	"przymrozki":                 {EN: "Ground frost", UK: "Заморозки"},
+	"roztopy":                    {EN: "Thaw", UK: "Відлига"},
+	"silnydeszczzburzami":        {EN: "Heavy rain with thunderstorms", UK: "Сильний дощ із грозами"},
+	"silnymroz":                  {EN: "Severe frost", UK: "Сильний мороз"},
+	"silnywiatr":                 {EN: "Strong wind", UK: "Сильний вітер"},
+	"upal":                       {EN: "Heat", UK: "Спека"},
+	"zawiejezamieciesniezne":     {EN: "Blizzards", UK: "Хуртовини"},
+	"suszahydrologiczna":         {EN: "Drought: low rivers", UK: "Посуха: маловоддя"},
+	"gwaltownewzrostystanowwody": {EN: "Rapidly rising water", UK: "Різкий підйом рівня води"},
+	"wezbraniezprzekroczeniemstanowostrzegawczych": {EN: "Rivers above warning levels", UK: "Вода вище попереджувального рівня"},
+	"wezbraniezprzekroczeniemstanowalarmowych":     {EN: "Rivers above alarm levels", UK: "Вода вище небезпечного рівня"},
+}

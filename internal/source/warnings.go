@@ -1,0 +1,40 @@
+package source
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// unboundedLasts is how long a warning is shown that should have an end and has none.
+const unboundedLasts = day
+
+// current returns the warnings that have not ended, fit for the log, the most severe first.
+//
+// An alert keeps what its warning said when it was raised. So the ID covers all that a warning
+// says, and one that is changed under its old number replaces its alert.
+func current(all []signage.Warning, now queue.Moment) (kept []signage.Warning) {
+	for _, w := range all {
+		if w.Until != 0 && w.Until <= now {
+			continue
+		}
+		w.Title, w.Text = cleanWords(w.Title, signage.MaxTitle), cleanWords(w.Text, signage.MaxText)
+		w.Issuer = clean(w.Issuer, signage.MaxCell)
+		sum := sha256.Sum256(fmt.Appendln(nil, w.ID, w.Title.PL, w.Text.PL, int(w.Level), int64(w.From), int64(w.Until), w.Drill))
+		w.ID = fmt.Sprintf("%x", sum[:10])
+		kept = append(kept, w)
+	}
+	slices.SortFunc(kept, func(a, b signage.Warning) int {
+		return cmp.Or(cmp.Compare(b.Level, a.Level), cmp.Compare(a.From, b.From), cmp.Compare(a.ID, b.ID))
+	})
+	kept = slices.CompactFunc(kept, func(a, b signage.Warning) bool { return a.ID == b.ID })
+	return kept[:min(len(kept), signage.MaxEntries)]
+}
+
+func cleanWords(w signage.Words, most int) signage.Words {
+	return signage.Words{PL: clean(w.PL, most), EN: clean(w.EN, most), UK: clean(w.UK, most)}
+}

@@ -1,0 +1,67 @@
+package source
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/office/signage"
+)
+
+// synop is the last measurement of one of IMGW's stations.
+type synop struct {
+	ID       scalar `json:"id_stacji"`
+	Station  scalar `json:"stacja"`
+	Date     scalar `json:"data_pomiaru"`
+	Hour     scalar `json:"godzina_pomiaru"` // in UTC
+	Celsius  scalar `json:"temperatura"`
+	Wind     scalar `json:"predkosc_wiatru"`
+	Humidity scalar `json:"wilgotnosc_wzgledna"`
+	Rain     scalar `json:"suma_opadu"`
+	Pressure scalar `json:"cisnienie"`
+}
+
+// readWeather reads the answer about one station, or finds the area's in the list of all.
+func readWeather(text string, area signage.Area) (*signage.WeatherReport, error) {
+	if strings.HasPrefix(text, "{") {
+		text, area = "["+text+"]", signage.Area{}
+	}
+	var stations []synop
+	if err := fromJSON(text, &stations); err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(stations, func(s synop) bool { return slug(area.Code) == slug(s.Station.String()) || area.Code == s.ID.String() })
+	switch {
+	case len(stations) == 0 || stations[0].Station == "":
+		return nil, errors.New("the answer has no weather station of IMGW")
+	case area.Code == "" && len(stations) == 1:
+		return stations[0].report()
+	case area.Code == "" || i < 0:
+		return nil, fmt.Errorf("IMGW has no weather station %q: give the area a station's name or number, such as %s", area.Code, stations[0].Station)
+	}
+	return stations[i].report()
+}
+
+func (s synop) report() (*signage.WeatherReport, error) {
+	at, err := time.Parse("2006-01-02 15", s.Date.String()+" "+s.Hour.String())
+	r := signage.WeatherReport{
+		Station: clean(s.Station.String(), signage.MaxCell), At: moment(at),
+		Celsius: s.Celsius.within(-90, 60), Wind: s.Wind.within(0, 120), Humidity: s.Humidity.within(0, 100),
+		Rain: s.Rain.within(0, 900), Pressure: s.Pressure.within(500, 1100),
+	}
+	if err != nil || r.At == 0 || r.Celsius == nil && r.Wind == nil && r.Pressure == nil {
+		return nil, fmt.Errorf("the station %s has no measurement", r.Station)
+	}
+	return &r, nil
+}
+
+// within returns the number, or nil if there is none or it cannot be true.
+func (s scalar) within(least, most float64) *float64 {
+	if n, err := strconv.ParseFloat(strings.Replace(s.String(), ",", ".", 1), 64); err == nil && least <= n && n <= most {
+		return &n
+	}
+	return nil
+}
