@@ -32,7 +32,7 @@ type Sheet struct {
 	About  Subject           // subject to assume without headings; optional
 	Beside plan.DepartmentID // default department of new services; optional
 
-	commas bool // split at commas, which are part of the text if there are no headings
+	Commas bool // split at commas, which are part of the text if there are no headings
 }
 
 // Subject is what a list is about.
@@ -66,14 +66,15 @@ func (f Fault) Error() string { return string(f) }
 
 // LooksLikeList reports whether a file looks like a list rather than like an office file.
 func LooksLikeList(data []byte) bool {
-	if isWorkbook(data) {
+	if IsWorkbook(data) {
 		return true
 	}
-	first, _, _ := strings.Cut(strings.TrimSpace(decode(data[:min(len(data), 4096)])), "\n")
+	first, _, _ := strings.Cut(strings.TrimSpace(Decode(data[:min(len(data), 4096)])), "\n")
 	return !strings.Contains(first, ": ") && !strings.HasPrefix(first, "#") && strings.ContainsAny(first, separators)
 }
 
-func isWorkbook(data []byte) bool {
+// IsWorkbook reports whether a file is packed as workbooks are, and so is no text.
+func IsWorkbook(data []byte) bool {
 	return bytes.HasPrefix(data, []byte("PK\x03\x04")) || bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0"))
 }
 
@@ -82,10 +83,10 @@ func Read(data []byte) (all []Sheet, err error) {
 	switch {
 	case len(data) > MostBytes:
 		return nil, TooLarge
-	case isWorkbook(data):
+	case IsWorkbook(data):
 		all, err = workbook(data)
 	default:
-		all, err = separated(decode(data))
+		all, err = separated(Decode(data))
 	}
 	if err == nil && len(all) == 0 {
 		err = Empty
@@ -178,7 +179,7 @@ func separated(text string) ([]Sheet, error) {
 		}
 		if alike > most {
 			best, most = s, alike
-			best.commas = r == ','
+			best.Commas = r == ','
 		}
 	}
 	if len(best.Rows) == 0 {
@@ -213,9 +214,9 @@ func split(text string, separator rune, before int) (s Sheet, alike int, err err
 	return s, alike, nil
 }
 
-// decode guesses the encoding of data and converts it to UTF-8. Excel in Poland saves
+// Decode guesses the encoding of data and converts it to UTF-8. Excel in Poland saves
 // Windows-1250, and old lists use ISO 8859-2 or the DOS code page.
-func decode(data []byte) string {
+func Decode(data []byte) string {
 	text := plaintext.Decode(string(data))
 	if utf8.ValidString(text) {
 		return text

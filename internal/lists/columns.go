@@ -145,7 +145,7 @@ func unheaded(s Sheet) (t table, ok bool) {
 			continue
 		case is == person && !strings.Contains(texts[0], " ") && len(texts) > 1: // first and last name
 			called, texts = texts[0]+" "+texts[1], texts[2:]
-		case s.commas:
+		case s.Commas:
 			called, texts = strings.Join(texts, ", "), nil
 		default:
 			called, texts = texts[0], texts[1:]

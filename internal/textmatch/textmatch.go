@@ -10,14 +10,17 @@ import (
 // Begins reports whether each word of typed is a prefix of a word in text. It ignores case and
 // Polish diacritics, since people type in a hurry.
 func Begins(text, typed string) bool {
-	words := strings.FieldsFunc(plain.Replace(strings.ToLower(text)), notInWord)
-	for _, part := range strings.FieldsFunc(plain.Replace(strings.ToLower(typed)), notInWord) {
+	words := strings.FieldsFunc(Fold(text), notInWord)
+	for _, part := range strings.FieldsFunc(Fold(typed), notInWord) {
 		if !slices.ContainsFunc(words, func(w string) bool { return strings.HasPrefix(w, part) }) {
 			return false
 		}
 	}
 	return true
 }
+
+// Fold returns a text in lower case and without Polish diacritics.
+func Fold(text string) string { return plain.Replace(strings.ToLower(text)) }
 
 // InWord reports whether a character belongs to a word or a number.
 func InWord(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

@@ -40,6 +40,7 @@ var rules = []struct {
 	{"okienko/internal/screen", []string{"okienko/office", "okienko/cluster", "okienko/widgets", "okienko/internal/i18n", fyne}, "a screen is plain data"},
 	{"okienko/internal/ticket", []string{fyne, "okienko/office", "okienko/cluster"}, "a ticket is drawn from plain words"},
 	{"okienko/internal/slide", []string{fyne, "okienko/cluster"}, "a slide is drawn in software, from plain data"},
+	{"okienko/internal/media", []string{fyne, "okienko/office", "okienko/cluster", "okienko/internal/media/convert"}, "a screen only decodes"},
 	{"okienko/apps/kiosk/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/desk/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/hall/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
@@ -86,7 +87,9 @@ var only = map[string][]string{
 	"go.bug.st/serial":                      {"okienko/internal/printer"},
 	"github.com/OpenPrinting/goipp":         {"okienko/internal/printer"},
 	"go.yaml.in/yaml/v3":                    {"okienko/internal/config"},
-	"github.com/xuri/excelize/v2":           {"okienko/internal/report", "okienko/internal/lists"},
+	"github.com/xuri/excelize/v2":           {"okienko/internal/report", "okienko/internal/lists", "okienko/internal/table"},
+	"github.com/gen2brain/mpeg":             {"okienko/internal/media"},
+	"github.com/klippa-app/go-pdfium":       {"okienko/internal/media/convert"},
 	"github.com/go-pdf/fpdf":                {"okienko/internal/report", "okienko/internal/keysheet"},
 }
 

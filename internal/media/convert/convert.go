@@ -73,6 +73,10 @@ func read(ctx context.Context, path string, progress func(done, total int)) (Imp
 	switch format {
 	case pictureFormat:
 		return readPicture(data)
+	case pdfFormat:
+		return readPDF(ctx, data, progress)
+	case contactsFormat:
+		return readContacts(data)
 	}
 	return readTable(data)
 }
@@ -98,10 +102,17 @@ func readHead(path string) (head []byte, size int64, err error) {
 }
 
 func readTable(data []byte) (Imported, error) {
-	grid, cut, err := table.Read(data, nil)
-	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: grid}}
-	if cut {
+	found, err := table.Parse(data, nil)
+	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: found.Grid}}
+	if found.Cut {
 		imported.Notes = append(imported.Notes, limited("convert.note_table"))
+	}
+	if g := found.Guess; g != nil {
+		key := "convert.note_thousands"
+		if strings.Contains(g.Read, ".") {
+			key = "convert.note_fraction"
+		}
+		imported.Notes = append(imported.Notes, phrase.T(key, "Number", g.Written))
 	}
 	return imported, err
 }
