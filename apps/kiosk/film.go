@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/appshell"
-	"okienko/internal/film"
+	"okienko/internal/media"
 )
 
 // findFilms returns the paths of the films in sign language, by the name of their screen.
@@ -15,7 +15,7 @@ func findFilms(s *appshell.Shell) map[string]string {
 	if s.Machine.Kiosk.SignFilms == "" {
 		return nil
 	}
-	films, err := film.Find(s.Machine.Kiosk.SignFilms)
+	films, err := media.FindSignFilms(s.Machine.Kiosk.SignFilms)
 	if err != nil {
 		s.Log.Warn("films in sign language are left out", "error", err)
 	}
@@ -32,7 +32,7 @@ func (k *kiosk) playFilm(ctx context.Context, name string) {
 	}
 	ctx, k.stopFilm = context.WithCancel(ctx)
 	go func() {
-		err := film.Loop(ctx, k.films[name], func(frame image.Image) {
+		err := media.LoopSignFilm(ctx, k.films[name], func(frame image.Image) {
 			fyne.DoAndWait(func() {
 				if ctx.Err() == nil {
 					k.view.ShowFrame(frame)

@@ -25,6 +25,8 @@ var (
 	// On ARM, Fyne draws with OpenGL ES.
 	armNeeds = []need{library("libegl1", "libEGL.so.1"), library("libgles2", "libGLESv2.so.2")}
 
+	handbookNeed = need{"xdg-utils", "xdg-utils"}
+
 	systemNeeds = []need{{"systemd", "systemd"}, {"passwd", "/usr/sbin/useradd"}}
 
 	sessionNeeds = []need{
@@ -66,8 +68,10 @@ func (p linuxProduct) recommends() []need {
 	switch {
 	case p.Unattended():
 		return []need{{"x11-xserver-utils", "/usr/bin/xrandr"}} // to turn the screen
+	case p.Role == "admin":
+		return []need{handbookNeed, {"ffmpeg", "/usr/bin/ffmpeg"}} // to convert films for screens
 	case p.HasWindow():
-		return []need{{"xdg-utils", "xdg-utils"}} // for the handbook
+		return []need{handbookNeed}
 	}
 	return nil
 }

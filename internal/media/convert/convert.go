@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"okienko/internal/phrase"
 	"okienko/internal/table"
@@ -75,6 +76,8 @@ func read(ctx context.Context, path string, progress func(done, total int)) (Imp
 		return readPicture(data)
 	case pdfFormat:
 		return readPDF(ctx, data, progress)
+	case calendarFormat:
+		return readCalendar(data, time.Now())
 	case contactsFormat:
 		return readContacts(data)
 	}

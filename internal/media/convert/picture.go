@@ -30,6 +30,9 @@ func readPicture(data []byte) (Imported, error) {
 	} else if err != nil {
 		return Imported{}, fmt.Errorf("%w: %w", damagedPicture, err)
 	}
+	if bytes.HasPrefix(data, []byte("RIFF")) {
+		widenRange(source)
+	}
 	tags := readTags(data)
 	_, photograph := source.(*image.YCbCr)
 	file, err := encode(upright(shrink(source, fit(source.Bounds().Size())), tags.orientation), photograph)
@@ -38,6 +41,24 @@ func readPicture(data []byte) (Imported, error) {
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_first_picture"))
 	}
 	return imported, err
+}
+
+// widenRange mends a lossy WebP, whose white would be grey: its luma runs from 16 to 235, as in video, but
+// the decoder returns it as that of a JPEG.
+func widenRange(picture image.Image) {
+	if transparent, ok := picture.(*image.NYCbCrA); ok {
+		picture = &transparent.YCbCr
+	}
+	stretch := func(plane []uint8, from, to, span float32) {
+		for i, v := range plane {
+			plane[i] = uint8(max(0, min(255, (float32(v)-from)*255/span+to+0.5)))
+		}
+	}
+	if planes, ok := picture.(*image.YCbCr); ok {
+		stretch(planes.Y, 16, 0, 219)
+		stretch(planes.Cb, 128, 128, 224)
+		stretch(planes.Cr, 128, 128, 224)
+	}
 }
 
 // fit returns the size of a picture that is made no larger than a screen.

@@ -1,4 +1,4 @@
-package film
+package media
 
 import (
 	"bytes"
@@ -44,7 +44,7 @@ func write(t *testing.T, folder, name string, parts ...[]byte) string {
 func watch(t *testing.T, path string, n int, showing time.Duration) (widths []int, err error) {
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	err = Loop(ctx, path, func(frame image.Image) {
+	err = LoopSignFilm(ctx, path, func(frame image.Image) {
 		if widths = append(widths, frame.Bounds().Dx()); len(widths) == n {
 			stop()
 		}
@@ -110,28 +110,28 @@ func TestWithoutFFmpegOtherFormatsAreLeftOut(t *testing.T) {
 	start, help := write(t, dir, "Start.MJPEG", frame(t, 1)), write(t, dir, "help.mp4")
 	write(t, dir, "notes.txt")
 	junk := write(t, dir, "before.mjpeg", []byte("junk"))
-	films, err := Find(dir)
+	films, err := FindSignFilms(dir)
 	if !maps.Equal(films, map[string]string{"start": start}) || err == nil || !strings.Contains(err.Error(), help+" needs ffmpeg; install it") {
 		t.Errorf("films %v, %v", films, err)
 	}
 	if !strings.Contains(fmt.Sprint(err), junk+" cannot be played") {
 		t.Errorf("the damaged film: %v", err)
 	}
-	if films, err := Find(filepath.Join(dir, "gone")); len(films) > 0 || !errors.Is(err, os.ErrNotExist) {
+	if films, err := FindSignFilms(filepath.Join(dir, "gone")); len(films) > 0 || !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("films %v, %v", films, err)
 	}
 }
 
-// The stand-in for ffmpeg never ends by itself, so Loop returns only if it ends it.
+// The stand-in for ffmpeg never ends by itself, so LoopSignFilm returns only if it ends it.
 func TestOtherFormatsPlayThroughFFmpeg(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the stand-in is a shell script")
 	}
 	dir := t.TempDir()
-	write(t, dir, "ffmpeg", []byte("#!/bin/sh\ncat \"${3#file:}\"\nexec sleep 3600\n"))
+	write(t, dir, "ffmpeg", []byte("#!/bin/sh\ncat \"${8#file:}\"\nexec sleep 3600\n"))
 	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
 	write(t, dir, "help.mp4", frame(t, 7))
-	films, err := Find(dir)
+	films, err := FindSignFilms(dir)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,4 @@
-// Package film plays silent films as a series of images. It reads Motion JPEG itself, and other
-// formats through ffmpeg where that is installed.
-package film
+package media
 
 import (
 	"bufio"
@@ -13,18 +11,17 @@ import (
 	"image/jpeg"
 	"io"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
-
-	"okienko/internal/background"
 )
 
+// The kiosk's films in sign language are silent, and are played from a folder as the office put them
+// there: Motion JPEG directly, and other formats through ffmpeg.
+
+// Limits of one frame.
 const (
-	frameTime = time.Second / 25
-	// Limits of one frame.
 	maxBytes = 4 << 20
 	maxSide  = 2048
 )
@@ -33,14 +30,14 @@ const native = ".mjpeg"
 
 var converted = []string{".mp4", ".webm", ".mov", ".avi", ".mkv"}
 
-// Find returns the paths of a folder's films by their names, in lower case and without extension.
+// FindSignFilms returns the paths of a folder's films by their names, in lower case and without extension.
 // The error names those that it leaves out.
-func Find(folder string) (map[string]string, error) {
+func FindSignFilms(folder string) (map[string]string, error) {
 	entries, err := os.ReadDir(folder)
 	films := make(map[string]string)
 	for _, e := range entries {
 		path, kind := filepath.Join(folder, e.Name()), strings.ToLower(filepath.Ext(e.Name()))
-		if _, missing := exec.LookPath("ffmpeg"); missing != nil && slices.Contains(converted, kind) {
+		if _, missing := findFFmpeg(); missing != nil && slices.Contains(converted, kind) {
 			err = errors.Join(err, fmt.Errorf("%s needs ffmpeg; install it, or save the film as %s", path, native))
 		} else if damage := checkNative(path); damage != nil {
 			err = errors.Join(err, fmt.Errorf("%s cannot be played; convert it again: %w", path, damage))
@@ -64,8 +61,8 @@ func checkNative(path string) error {
 	return nil
 }
 
-// Loop shows a film again and again, at 25 frames a second, until ctx is done or the film fails.
-func Loop(ctx context.Context, path string, show func(image.Image)) error {
+// LoopSignFilm shows a film again and again, at 25 frames a second, until ctx is done or the film fails.
+func LoopSignFilm(ctx context.Context, path string, show func(image.Image)) error {
 	for {
 		if err := play(ctx, path, show); err != nil {
 			return fmt.Errorf("play %s: %w", path, err)
@@ -84,7 +81,10 @@ func play(ctx context.Context, path string, show func(image.Image)) error {
 	}
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	cmd := background.Command(ctx, "ffmpeg", "-nostdin", "-i", "file:"+path, "-an", "-r", "25", "-vf", "scale=-2:480", "-q:v", "4", "-f", "mjpeg", "-")
+	cmd, err := FFmpeg(ctx, path, "-an", "-r", "25", "-vf", "scale=-2:480", "-q:v", "4", "-f", "mjpeg", "-")
+	if err != nil {
+		return err
+	}
 	frames, err := cmd.StdoutPipe()
 	if err = errors.Join(err, cmd.Start()); err != nil {
 		return err
@@ -105,10 +105,10 @@ func playFrames(ctx context.Context, film io.Reader, show func(image.Image)) err
 		if due.IsZero() {
 			due = time.Now()
 		}
-		if due = due.Add(frameTime); time.Now().After(due) {
+		if due = due.Add(FrameTime); time.Now().After(due) {
 			continue
 		}
-		frame, err := decode(frames.Bytes())
+		frame, err := decodeFrame(frames.Bytes())
 		if err != nil {
 			return err
 		}
@@ -125,7 +125,7 @@ func playFrames(ctx context.Context, film io.Reader, show func(image.Image)) err
 	return errors.Join(frames.Err(), ctx.Err())
 }
 
-func decode(frame []byte) (image.Image, error) {
+func decodeFrame(frame []byte) (image.Image, error) {
 	if size, err := jpeg.DecodeConfig(bytes.NewReader(frame)); err == nil && max(size.Width, size.Height) > maxSide {
 		return nil, fmt.Errorf("its pictures are larger than %d pixels", maxSide)
 	}
