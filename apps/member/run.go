@@ -99,7 +99,7 @@ func configure(file string) (settings, member.Config, error) {
 	c := member.Config{
 		ID: s.machine.ID, Listen: s.machine.Listen, Anywhere: s.machine.Anywhere, Dir: s.machine.Data,
 		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
-		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now,
+		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now, LocalSources: s.machine.LocalSources,
 	}
 	if s.machine.Joins {
 		err = c.FromFolder(joining.Folder(s.machine.Identity))

@@ -32,6 +32,8 @@ type Config struct {
 	Plan      plan.Plan                  // of the office file; adopted when its revision is higher
 	Log       *slog.Logger
 
+	LocalSources bool // the sources of screens may be servers on this machine
+
 	Version     string        // program version, for display
 	Voters      voters.Times  // delays for changing voters; zero means voters.Defaults
 	History     time.Duration // interval for fetching missing sealed days; zero means ten seconds

@@ -145,7 +145,7 @@ func (m *Member) start() {
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
-		m.keepVault, m.sendMail,
+		m.keepVault, m.sendMail, m.askSources,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()

@@ -31,6 +31,8 @@ type Machine struct {
 	Office   string // the office file; only a member reads it
 	Voice    string // the preferred synthesiser; if empty, the best
 	Metrics  string // host:port on which a member serves metrics; if empty, it does not
+	// LocalSources lets a member ask servers on its own machine as sources of screens.
+	LocalSources bool
 
 	// Members are the machines that store the log. On a member they are the initial voters of a
 	// new cluster; elsewhere they are the addresses to dial. Later voters are decided by the
@@ -124,6 +126,7 @@ func machineSettings(m *Machine) []field {
 		into("listen", &m.Listen, address),
 		into("backup", &m.Backup, path),
 		into("metrics", &m.Metrics, address),
+		into("local_sources", &m.LocalSources, value.yes),
 		into("voice", &m.Voice, value.text),
 		into("kiosk", &m.Kiosk, kiosk),
 		into("desk", &m.Desk, desk),

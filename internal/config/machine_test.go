@@ -29,6 +29,8 @@ func TestMachineDefaults(t *testing.T) {
 	}{
 		{"one line", "id: door", Machine{ID: "door", Member: true, Listen: "127.0.0.1:7411", Members: alone,
 			Data: path("data"), Keys: path("data/keys"), Office: path("office.yaml")}},
+		{"sources on this machine", "id: door\nlocal_sources: true", Machine{ID: "door", Member: true, Listen: "127.0.0.1:7411", Members: alone,
+			Data: path("data"), Keys: path("data/keys"), Office: path("office.yaml"), LocalSources: true}},
 		{"paths", "id: door\ndata: /var/lib/okienko\nkeys: ../keys\noffice: ../o.yaml\nbackup: ../nas",
 			Machine{ID: "door", Member: true, Listen: "127.0.0.1:7411", Members: alone,
 				Data: "/var/lib/okienko", Keys: filepath.FromSlash("etc/keys"), Office: filepath.FromSlash("etc/o.yaml"), Backup: filepath.FromSlash("etc/nas")}},

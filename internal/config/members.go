@@ -84,7 +84,7 @@ func (v value) alone(m *Machine) {
 
 // checkNonMember validates a machine that is not a member.
 func (v value) checkNonMember(m *Machine) {
-	for _, key := range []string{"listen", "office", "backup", "metrics"} {
+	for _, key := range []string{"listen", "office", "backup", "metrics", "local_sources"} {
 		if _, written := v.places[key]; written {
 			v.reportAt(key, phrase.T("mistake.members_only", "Key", key))
 		}

@@ -185,9 +185,13 @@ type Lease struct {
 // LeaseTime is how long a lease lasts. It covers one round of questions.
 const LeaseTime = 2 * time.Minute
 
-// LeaseSources takes or renews the lease.
+// Held reports whether the lease is in force. One that ends too far ahead was taken under a wrong clock.
+func (l Lease) Held(now queue.Moment) bool { return now < l.Until && l.Until <= now.Add(2*LeaseTime) }
+
+// LeaseSources takes or renews the lease, or hands it back.
 type LeaseSources struct {
 	Machine string `json:"machine"`
+	Release bool   `json:"release,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -202,11 +206,13 @@ func (c LeaseSources) apply(s *State, _ *queue.State, now queue.Moment) *queue.R
 	if r := k.refusal(); r != nil {
 		return r
 	}
-	// A lease that ends too far ahead was taken under a wrong clock.
-	if s.Lease.Machine != c.Machine && now < s.Lease.Until && s.Lease.Until <= now.Add(LeaseTime) {
+	if s.Lease.Machine != c.Machine && s.Lease.Held(now) {
 		return refuse(LeaseTaken)
 	}
 	s.Lease = Lease{c.Machine, now.Add(LeaseTime)}
+	if c.Release {
+		s.Lease.Until = 0
+	}
 	return nil
 }
 

@@ -60,6 +60,9 @@ func TestOneMachineAsksAtATime(t *testing.T) {
 	s.must(signage.LeaseSources{Machine: "m2"})
 	s.refused(signage.ReportSource{Machine: "m1", Source: "imgw", Address: address}, signage.LeaseTaken)
 	s.refused(signage.ReportSource{Machine: "m2", Source: "imgw", Address: address + "/old"}, signage.UnknownSource)
+	s.refused(signage.LeaseSources{Machine: "m1", Release: true}, signage.LeaseTaken)
+	s.must(signage.LeaseSources{Machine: "m2", Release: true})
+	s.must(signage.LeaseSources{Machine: "m1"})
 }
 
 func warnings(levels ...signage.Level) *signage.Data {

@@ -1,0 +1,223 @@
+package member
+
+import (
+	"context"
+	"maps"
+	"reflect"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"okienko/internal/source"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Counted in checks (a second each).
+const (
+	sourceTurn      = 2   // for which the lease must lie unused before the next member takes it
+	longestWithheld = 120 // after which a failure is told, although not all members have tried
+)
+
+// asker asks the outside sources. Only askSources uses it.
+//
+// A member tells a failure only after the others have had their turn: it may be the one machine
+// without a way to the internet. Until then the source stays due, and it hands the lease back.
+type asker struct {
+	*Member
+	fetcher *source.Fetcher
+	results chan attempt
+	flying  sync.WaitGroup
+
+	attempts map[signage.SourceID]attempt // in flight, or not yet told
+	logged   map[signage.SourceID]string  // the last trouble
+	unused   int                          // checks since a source is due and the lease free
+}
+
+// attempt is one question to a source, as the state had it then.
+type attempt struct {
+	source.Result
+	of     signage.Source
+	ended  bool
+	waited int // checks
+}
+
+// sourcesView is what the asker needs of the state.
+type sourcesView struct {
+	due   []signage.Source
+	lease signage.Lease
+	now   queue.Moment
+	zone  string
+}
+
+// askSources asks the sources that are due, each by itself. An office below the feature level of
+// screens has none.
+func (m *Member) askSources(ctx context.Context) {
+	if m.cfg.Rehearsal.Idle {
+		return
+	}
+	a := asker{
+		Member: m, fetcher: source.NewFetcher(m.cfg.LocalSources), results: make(chan attempt),
+		attempts: make(map[signage.SourceID]attempt), logged: make(map[signage.SourceID]string),
+	}
+	defer a.flying.Wait()
+	ticker := time.NewTicker(m.cfg.Rehearsal.DutyEvery)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case one := <-a.results:
+			a.attempts[one.of.ID] = one
+			a.logTrouble(ctx, one)
+		case <-ticker.C:
+			a.count()
+		}
+		if m.current() {
+			a.work(ctx)
+		}
+	}
+}
+
+func (a *asker) view() (v sourcesView) {
+	v.now = queue.At(a.officeTime())
+	a.machine.withState(func(s *office.State) {
+		v.lease, v.zone = s.Signage.Lease, s.Queue.Plan.Zone
+		for _, one := range s.Signage.Sources {
+			if one.Due() <= v.now {
+				v.due = append(v.due, one)
+			}
+		}
+	})
+	return v
+}
+
+// count notes that a check has passed.
+func (a *asker) count() {
+	v := a.view()
+	if a.unused++; len(v.due) == 0 || v.lease.Held(v.now) || !a.current() {
+		a.unused = 0
+	}
+	for id, one := range a.attempts {
+		one.waited++
+		a.attempts[id] = one
+	}
+}
+
+func (a *asker) work(ctx context.Context) {
+	v := a.view()
+	maps.DeleteFunc(a.attempts, func(_ signage.SourceID, one attempt) bool { return one.ended && !slices.ContainsFunc(v.due, one.isAbout) })
+	holds := v.lease.Machine == a.cfg.ID && v.lease.Held(v.now)
+	if len(v.due) == 0 && !holds {
+		return
+	}
+	turn, turns := a.turn(v.lease)
+	ask, tell := a.pending(v.due, a.unused > (turns+1)*sourceTurn)
+	if len(ask)+len(tell) > 0 {
+		if !holds && (v.lease.Held(v.now) || a.unused < turn*sourceTurn) {
+			return
+		}
+		if fresh := holds && v.lease.Until.Since(v.now) > signage.LeaseTime/2; !fresh && !a.send(ctx, signage.LeaseSources{Machine: a.cfg.ID}) {
+			return
+		}
+		holds, a.unused = true, 0
+	}
+	for _, one := range ask {
+		a.ask(ctx, one, v)
+	}
+	for _, one := range tell {
+		a.tell(ctx, one)
+	}
+	if holds && !a.isAsking() {
+		a.send(ctx, signage.LeaseSources{Machine: a.cfg.ID, Release: true})
+	}
+}
+
+// isAbout reports whether a source is still as it was asked, and nobody has told a result since.
+func (one attempt) isAbout(s signage.Source) bool {
+	return reflect.DeepEqual(one.of.Origin, s.Origin) && slices.Equal(one.of.Tries, s.Tries)
+}
+
+func (a *asker) isAsking() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(a.attempts)), func(one attempt) bool { return !one.ended })
+}
+
+// turn returns how many members come before this one, of how many. The one that asked last, and so
+// found a way out, is the first.
+func (a *asker) turn(last signage.Lease) (turn, turns int) {
+	members := a.raft.GetConfiguration().Configuration().Servers
+	if last.Machine == a.cfg.ID || last.Machine == "" && a.leads() {
+		return 0, len(members)
+	}
+	i := slices.IndexFunc(members, func(s raft.Server) bool { return string(s.ID) == a.cfg.ID })
+	if i < 0 {
+		i = len(members)
+	}
+	return 1 + i, len(members)
+}
+
+// pending returns the sources that this member has yet to ask, and the results that it should tell.
+func (a *asker) pending(due []signage.Source, othersHaveTried bool) (ask []signage.Source, tell []attempt) {
+	for _, s := range due {
+		switch one, asked := a.attempts[s.ID]; {
+		case !asked:
+			ask = append(ask, s)
+		case one.ended && (one.Failure == "" || othersHaveTried || one.waited > longestWithheld):
+			tell = append(tell, one)
+		}
+	}
+	return ask, tell
+}
+
+func (a *asker) ask(ctx context.Context, s signage.Source, v sourcesView) {
+	a.attempts[s.ID] = attempt{of: s}
+	a.flying.Go(func() {
+		zone, _ := time.LoadLocation(v.zone) // the rules have checked it
+		select {
+		case a.results <- attempt{Result: a.fetcher.Ask(ctx, s.Origin, v.now, zone), of: s, ended: true}:
+		case <-ctx.Done():
+		}
+	})
+}
+
+// tell reports a result once. If that fails, the source is still due, and is asked anew.
+func (a *asker) tell(ctx context.Context, one attempt) {
+	delete(a.attempts, one.of.ID)
+	report := signage.ReportSource{Machine: a.cfg.ID, Source: one.of.ID, Address: one.of.Address, Failure: one.Failure}
+	if one.Failure == "" && !reflect.DeepEqual(one.Data, one.of.Data) {
+		report.Data = &one.Data
+	}
+	a.send(ctx, report)
+}
+
+// send reports whether a command took effect. Refusals are no news: another member, or an editor, was quicker.
+func (a *asker) send(ctx context.Context, c office.Command) bool {
+	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	defer cancel()
+	answer, err := a.submitAndApply(ctx, a.order(c))
+	return err == nil && answer.Refusal == nil
+}
+
+// logTrouble writes one line when a source's trouble begins, changes its kind or ends.
+func (a *asker) logTrouble(ctx context.Context, one attempt) {
+	trouble := string(one.Failure)
+	if trouble == "" {
+		trouble = one.Detail
+	}
+	if trouble == a.logged[one.of.ID] || ctx.Err() != nil {
+		return
+	}
+	a.logged[one.of.ID] = trouble
+	log := a.cfg.Log.With("source", one.of.Name, "host", source.Host(one.of.Address))
+	switch {
+	case one.Failure != "":
+		log.Warn("this computer gets no answer from a source", "failure", one.Failure, "why", one.Detail)
+	case one.Detail != "":
+		log.Warn("a part of a source is left out", "why", one.Detail)
+	default:
+		log.Info("a source answers again")
+	}
+}

@@ -1,0 +1,221 @@
+package source
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+const (
+	askFor       = 30 * time.Second // for all of one source, from looking up its name to the last byte
+	lookUpFor    = 3 * time.Second
+	maxRedirects = 5
+	keptBytes    = 16 << 20 // of all answers together
+)
+
+// Fetcher asks sources. It is safe for concurrent use.
+type Fetcher struct {
+	client http.Client
+	askFor time.Duration
+
+	mu   sync.Mutex
+	kept map[string]answer // by address
+}
+
+// answer is kept whole, and read again when the server says that it has not changed: which events
+// are coming and which warnings are over changes all the same.
+type answer struct {
+	body          []byte
+	tag, modified string
+}
+
+// NewFetcher returns a fetcher that uses the environment's proxy. It asks the machine that it runs
+// on only if local is set, and never a link-local address.
+func NewFetcher(local bool) *Fetcher {
+	return &Fetcher{
+		client: http.Client{Transport: newGuard(local), CheckRedirect: checkRedirect},
+		askFor: askFor, kept: make(map[string]answer),
+	}
+}
+
+// Result is what came of asking a source.
+type Result struct {
+	Data    signage.Data
+	Failure signage.Failure
+	Detail  string // of the failure, or of what was left out; for a log, so without the address's secrets
+}
+
+// failure is an error that knows its kind.
+type failure struct {
+	kind signage.Failure
+	error
+}
+
+func (f failure) Unwrap() error { return f.error }
+
+// Ask fetches a source and reads its answer.
+func (f *Fetcher) Ask(ctx context.Context, o signage.Origin, now queue.Moment, loc *time.Location) Result {
+	ctx, cancel := context.WithTimeout(ctx, f.askFor)
+	defer cancel()
+	var r Result
+	body, err := f.get(ctx, o.Address, o.Format)
+	switch {
+	case err != nil:
+	case o.Format == signage.GIOSAir && strings.Contains(o.Address, stationsPath):
+		r.Data, err = f.askStations(ctx, o, body, now)
+	default:
+		r.Data, err = Read(o, body, now, loc)
+	}
+	if err == nil {
+		return r
+	}
+	r.Detail = clean(anyAddress.ReplaceAllString(err.Error(), "(an address)"), signage.MaxText)
+	if !errors.Is(err, ErrPartial) {
+		failed := failure{kind: signage.Unreadable}
+		errors.As(err, &failed)
+		r.Failure = failed.kind
+		f.keep(o.Address, answer{})
+	}
+	return r
+}
+
+// anyAddress matches the addresses that errors quote, such as that of a redirect.
+var anyAddress = regexp.MustCompile(`\w+://\S*|"/[^"]*"`)
+
+// Host returns the part of an address that may be logged. A calendar's path is often its password.
+func Host(address string) string {
+	u, err := url.Parse(address)
+	if err != nil {
+		return ""
+	}
+	return u.Host
+}
+
+// askStations returns the index of the best station for the area that has one.
+func (f *Fetcher) askStations(ctx context.Context, o signage.Origin, list []byte, now queue.Moment) (signage.Data, error) {
+	stations, err := airStations(decode(list), o.Area)
+	base, _, _ := strings.Cut(o.Address, stationsPath)
+	for _, s := range stations {
+		var body []byte
+		var d signage.Data
+		if body, err = f.get(ctx, base+indexPath+strconv.Itoa(s.ID), o.Format); err == nil {
+			d, err = Read(o, body, now, poland())
+		}
+		if err == nil {
+			d.Air.Station = clean(s.Name, signage.MaxCell)
+			return d, nil
+		}
+	}
+	return signage.Data{}, err
+}
+
+func (f *Fetcher) get(ctx context.Context, address string, format signage.Format) ([]byte, error) {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return nil, failure{signage.Forbidden, errors.New("the address is not a web address")}
+	}
+	request.Header.Set("Accept", "*/*") // Meteoalarm refuses anything narrower
+	request.Header.Set("User-Agent", "Okienko")
+	old := f.keptFor(address)
+	if old.tag != "" {
+		request.Header.Set("If-None-Match", old.tag)
+	} else if old.modified != "" {
+		request.Header.Set("If-Modified-Since", old.modified)
+	}
+	response, err := f.client.Do(request)
+	if err != nil {
+		return nil, networkFailure(ctx, err)
+	}
+	defer response.Body.Close()
+	switch status := response.StatusCode; {
+	case status == http.StatusNotModified && old.body != nil:
+		return old.body, nil
+	case status == http.StatusNotFound && format == signage.IMGWWarnings:
+		if body, _ := readBody(ctx, response); saysNoWarnings(decode(body)) {
+			return body, nil
+		}
+	case status == http.StatusOK:
+		body, err := readBody(ctx, response)
+		f.keep(address, answer{body, response.Header.Get("ETag"), response.Header.Get("Last-Modified")})
+		return body, err
+	}
+	return nil, failure{signage.Declined, fmt.Errorf("the server answered %d %s", response.StatusCode, http.StatusText(response.StatusCode))}
+}
+
+// readBody counts the bytes after the transport has decompressed them.
+func readBody(ctx context.Context, response *http.Response) ([]byte, error) {
+	if response.ContentLength > MaxAnswer {
+		return nil, failure{signage.TooLarge, errTooLarge}
+	}
+	body, err := io.ReadAll(io.LimitReader(response.Body, MaxAnswer+1))
+	switch {
+	case err != nil:
+		return nil, networkFailure(ctx, fmt.Errorf("the answer broke off: %w", err))
+	case len(body) > MaxAnswer:
+		return nil, failure{signage.TooLarge, errTooLarge}
+	}
+	return body, nil
+}
+
+func networkFailure(ctx context.Context, err error) error {
+	if withAddress := (*url.Error)(nil); errors.As(err, &withAddress) {
+		err = withAddress.Err
+	}
+	switch {
+	case errors.As(err, new(failure)):
+		return err
+	case errors.Is(err, errForbidden):
+		return failure{signage.Forbidden, err}
+	case ctx.Err() != nil:
+		return failure{signage.TooSlow, errors.New("the answer did not come in time")}
+	}
+	return failure{signage.Unreachable, err}
+}
+
+func checkRedirect(next *http.Request, before []*http.Request) error {
+	next.Header.Del("Referer") // it would tell the address to another server
+	switch {
+	case len(before) > maxRedirects:
+		return failure{signage.Declined, fmt.Errorf("the server redirects more than %d times", maxRedirects)}
+	case next.URL.Scheme != "https" && (next.URL.Scheme != "http" || before[len(before)-1].URL.Scheme == "https"):
+		return failure{signage.Forbidden, errors.New("the server redirects to an address that is less secure")}
+	}
+	return nil
+}
+
+func (f *Fetcher) keptFor(address string) answer {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.kept[address]
+}
+
+// keep remembers an answer that can be asked about. When the room is used up, it forgets all others,
+// and with them those of sources that are gone.
+func (f *Fetcher) keep(address string, a answer) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	delete(f.kept, address)
+	if a.body == nil || cmp.Or(a.tag, a.modified) == "" {
+		return
+	}
+	size := len(a.body)
+	for _, other := range f.kept {
+		size += len(other.body)
+	}
+	if size > keptBytes {
+		clear(f.kept)
+	}
+	f.kept[address] = a
+}

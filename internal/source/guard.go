@@ -1,0 +1,91 @@
+package source
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"slices"
+	"syscall"
+)
+
+var errForbidden = errors.New("members do not ask this address")
+
+var thisNetwork = netip.MustParsePrefix("0.0.0.0/8")
+
+// allowed reports whether a machine with the given addresses may ask a. The office's network is
+// allowed: its intranet has calendars and tables.
+func allowed(a netip.Addr, own []netip.Addr, local bool) bool {
+	a = a.WithZone("").Unmap()
+	if a.IsLoopback() {
+		return local
+	}
+	return a.IsGlobalUnicast() && !thisNetwork.Contains(a) && (local || !slices.Contains(own, a))
+}
+
+func ownAddresses() (own []netip.Addr) {
+	list, _ := net.InterfaceAddrs() // without them, loopback is still refused
+	for _, a := range list {
+		if prefix, err := netip.ParsePrefix(a.String()); err == nil {
+			own = append(own, prefix.Addr())
+		}
+	}
+	return own
+}
+
+// guard keeps the address that an editor types from being a way into the member's own machine.
+type guard struct {
+	allows func(netip.AddrPort) bool
+	proxy  func(*http.Request) (*url.URL, error)
+	lookUp func(ctx context.Context, network, host string) ([]netip.Addr, error)
+
+	direct, proxied http.Transport
+}
+
+func newGuard(local bool) *guard {
+	g := &guard{
+		allows: func(to netip.AddrPort) bool { return allowed(to.Addr(), ownAddresses(), local) },
+		proxy:  http.ProxyFromEnvironment,
+		lookUp: net.DefaultResolver.LookupNetIP,
+	}
+	// The check comes after the name is resolved, so no answer of a name server gets round it.
+	dialer := net.Dialer{Control: func(_, address string, _ syscall.RawConn) error {
+		to, _ := netip.ParseAddrPort(address)
+		return g.check(to)
+	}}
+	g.direct.DialContext = dialer.DialContext
+	g.proxied.Proxy = func(r *http.Request) (*url.URL, error) { return g.proxy(r) }
+	for _, t := range []*http.Transport{&g.direct, &g.proxied} {
+		t.DisableKeepAlives, t.MaxResponseHeaderBytes = true, 64<<10 // questions are minutes apart
+	}
+	return g
+}
+
+func (g *guard) check(to netip.AddrPort) error {
+	if !g.allows(to) {
+		return fmt.Errorf("%w: %s is this machine, or link-local", errForbidden, to.Addr())
+	}
+	return nil
+}
+
+// RoundTrip sends one request. The proxy, which IT has chosen, may be on this machine; so it is
+// not checked, but what it is asked for is, as far as this machine can resolve it.
+func (g *guard) RoundTrip(r *http.Request) (*http.Response, error) {
+	if proxy, err := g.proxy(r); err != nil {
+		return nil, errors.New("the proxy in HTTPS_PROXY or HTTP_PROXY is not an address") // err would tell its password
+	} else if proxy == nil {
+		return g.direct.RoundTrip(r)
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), lookUpFor)
+	defer cancel()
+	addresses, _ := g.lookUp(ctx, "ip", r.URL.Hostname()) // often only the proxy knows outside names
+	for _, a := range addresses {
+		if err := g.check(netip.AddrPortFrom(a, 0)); err != nil {
+			return nil, err
+		}
+	}
+	return g.proxied.RoundTrip(r)
+}
