@@ -18,15 +18,16 @@ import (
 
 // Counted in checks (a second each).
 const (
-	sourceTurn      = 2   // for which the lease must lie unused before the next member takes it
-	longestWithheld = 120 // after which a failure is told, although not all members have tried
+	sourceTurn      = 2                   // for which the lease must lie unused before the next member takes it
+	longestWithheld = 120                 // after which a failure is told, although not all members have tried
+	staleAfter      = 2 * longestWithheld // after which a result is not told any more
 )
 
-// asker asks the outside sources. Only askSources uses it.
+// sourceDuty asks the outside sources. Only askSources uses it.
 //
 // A member tells a failure only after the others have had their turn: it may be the one machine
 // without a way to the internet. Until then the source stays due, and it hands the lease back.
-type asker struct {
+type sourceDuty struct {
 	*Member
 	fetcher *source.Fetcher
 	results chan attempt
@@ -35,6 +36,7 @@ type asker struct {
 	attempts map[signage.SourceID]attempt // in flight, or not yet told
 	logged   map[signage.SourceID]string  // the last trouble
 	unused   int                          // checks since a source is due and the lease free
+	holder   string                       // of the lease, at the last check
 }
 
 // attempt is one question to a source, as the state had it then.
@@ -45,7 +47,7 @@ type attempt struct {
 	waited int // checks
 }
 
-// sourcesView is what the asker needs of the state.
+// sourcesView is what the duty needs of the state.
 type sourcesView struct {
 	due   []signage.Source
 	lease signage.Lease
@@ -59,32 +61,32 @@ func (m *Member) askSources(ctx context.Context) {
 	if m.cfg.Rehearsal.Idle {
 		return
 	}
-	a := asker{
+	d := sourceDuty{
 		Member: m, fetcher: source.NewFetcher(m.cfg.LocalSources), results: make(chan attempt),
 		attempts: make(map[signage.SourceID]attempt), logged: make(map[signage.SourceID]string),
 	}
-	defer a.flying.Wait()
+	defer d.flying.Wait()
 	ticker := time.NewTicker(m.cfg.Rehearsal.DutyEvery)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case one := <-a.results:
-			a.attempts[one.of.ID] = one
-			a.logTrouble(ctx, one)
+		case one := <-d.results:
+			d.attempts[one.of.ID] = one
+			d.logTrouble(ctx, one)
 		case <-ticker.C:
-			a.count()
+			d.count()
 		}
 		if m.current() {
-			a.work(ctx)
+			d.work(ctx)
 		}
 	}
 }
 
-func (a *asker) view() (v sourcesView) {
-	v.now = queue.At(a.officeTime())
-	a.machine.withState(func(s *office.State) {
+func (d *sourceDuty) view() (v sourcesView) {
+	v.now = queue.At(d.officeTime())
+	d.machine.withState(func(s *office.State) {
 		v.lease, v.zone = s.Signage.Lease, s.Queue.Plan.Zone
 		for _, one := range s.Signage.Sources {
 			if one.Due() <= v.now {
@@ -96,44 +98,55 @@ func (a *asker) view() (v sourcesView) {
 }
 
 // count notes that a check has passed.
-func (a *asker) count() {
-	v := a.view()
-	if a.unused++; len(v.due) == 0 || v.lease.Held(v.now) || !a.current() {
-		a.unused = 0
+func (d *sourceDuty) count() {
+	v := d.view()
+	if d.unused++; len(v.due) == 0 || v.lease.Held(v.now) || v.lease.Machine != d.holder || !d.current() {
+		d.unused = 0
 	}
-	for id, one := range a.attempts {
+	d.holder = v.lease.Machine
+	for id, one := range d.attempts {
 		one.waited++
-		a.attempts[id] = one
+		d.attempts[id] = one
 	}
 }
 
-func (a *asker) work(ctx context.Context) {
-	v := a.view()
-	maps.DeleteFunc(a.attempts, func(_ signage.SourceID, one attempt) bool { return one.ended && !slices.ContainsFunc(v.due, one.isAbout) })
-	holds := v.lease.Machine == a.cfg.ID && v.lease.Held(v.now)
+func (d *sourceDuty) work(ctx context.Context) {
+	v := d.view()
+	maps.DeleteFunc(d.attempts, func(_ signage.SourceID, one attempt) bool {
+		return one.ended && (one.waited > staleAfter || !slices.ContainsFunc(v.due, one.isAbout))
+	})
+	holds := v.lease.Machine == d.cfg.ID && v.lease.Held(v.now)
 	if len(v.due) == 0 && !holds {
 		return
 	}
-	turn, turns := a.turn(v.lease)
-	ask, tell := a.pending(v.due, a.unused > (turns+1)*sourceTurn)
+	turn, turns := d.turn(v.lease)
+	ask, tell := d.pending(v.due, d.unused > (turns+1)*sourceTurn)
 	if len(ask)+len(tell) > 0 {
-		if !holds && (v.lease.Held(v.now) || a.unused < turn*sourceTurn) {
+		if !d.takeLease(ctx, v, turn) {
 			return
 		}
-		if fresh := holds && v.lease.Until.Since(v.now) > signage.LeaseTime/2; !fresh && !a.send(ctx, signage.LeaseSources{Machine: a.cfg.ID}) {
-			return
-		}
-		holds, a.unused = true, 0
+		holds, d.unused = true, 0
 	}
 	for _, one := range ask {
-		a.ask(ctx, one, v)
+		d.ask(ctx, one, v)
 	}
 	for _, one := range tell {
-		a.tell(ctx, one)
+		d.tell(ctx, one)
 	}
-	if holds && !a.isAsking() {
-		a.send(ctx, signage.LeaseSources{Machine: a.cfg.ID, Release: true})
+	if holds && !d.isAsking() {
+		d.send(ctx, signage.LeaseSources{Machine: d.cfg.ID, Release: true})
 	}
+}
+
+// takeLease reports whether this member has the lease for long enough to ask.
+func (d *sourceDuty) takeLease(ctx context.Context, v sourcesView, turn int) bool {
+	switch held := v.lease.Held(v.now); {
+	case held && v.lease.Machine != d.cfg.ID, !held && d.unused < turn*sourceTurn:
+		return false
+	case held && v.lease.Until.Since(v.now) > signage.LeaseTime/2:
+		return true
+	}
+	return d.send(ctx, signage.LeaseSources{Machine: d.cfg.ID})
 }
 
 // isAbout reports whether a source is still as it was asked, and nobody has told a result since.
@@ -141,18 +154,18 @@ func (one attempt) isAbout(s signage.Source) bool {
 	return reflect.DeepEqual(one.of.Origin, s.Origin) && slices.Equal(one.of.Tries, s.Tries)
 }
 
-func (a *asker) isAsking() bool {
-	return slices.ContainsFunc(slices.Collect(maps.Values(a.attempts)), func(one attempt) bool { return !one.ended })
+func (d *sourceDuty) isAsking() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(d.attempts)), func(one attempt) bool { return !one.ended })
 }
 
 // turn returns how many members come before this one, of how many. The one that asked last, and so
 // found a way out, is the first.
-func (a *asker) turn(last signage.Lease) (turn, turns int) {
-	members := a.raft.GetConfiguration().Configuration().Servers
-	if last.Machine == a.cfg.ID || last.Machine == "" && a.leads() {
+func (d *sourceDuty) turn(last signage.Lease) (turn, turns int) {
+	members := d.raft.GetConfiguration().Configuration().Servers
+	if last.Machine == d.cfg.ID || last.Machine == "" && d.leads() {
 		return 0, len(members)
 	}
-	i := slices.IndexFunc(members, func(s raft.Server) bool { return string(s.ID) == a.cfg.ID })
+	i := slices.IndexFunc(members, func(s raft.Server) bool { return string(s.ID) == d.cfg.ID })
 	if i < 0 {
 		i = len(members)
 	}
@@ -160,9 +173,9 @@ func (a *asker) turn(last signage.Lease) (turn, turns int) {
 }
 
 // pending returns the sources that this member has yet to ask, and the results that it should tell.
-func (a *asker) pending(due []signage.Source, othersHaveTried bool) (ask []signage.Source, tell []attempt) {
+func (d *sourceDuty) pending(due []signage.Source, othersHaveTried bool) (ask []signage.Source, tell []attempt) {
 	for _, s := range due {
-		switch one, asked := a.attempts[s.ID]; {
+		switch one, asked := d.attempts[s.ID]; {
 		case !asked:
 			ask = append(ask, s)
 		case one.ended && (one.Failure == "" || othersHaveTried || one.waited > longestWithheld):
@@ -172,46 +185,46 @@ func (a *asker) pending(due []signage.Source, othersHaveTried bool) (ask []signa
 	return ask, tell
 }
 
-func (a *asker) ask(ctx context.Context, s signage.Source, v sourcesView) {
-	a.attempts[s.ID] = attempt{of: s}
-	a.flying.Go(func() {
+func (d *sourceDuty) ask(ctx context.Context, s signage.Source, v sourcesView) {
+	d.attempts[s.ID] = attempt{of: s}
+	d.flying.Go(func() {
 		zone, _ := time.LoadLocation(v.zone) // the rules have checked it
 		select {
-		case a.results <- attempt{Result: a.fetcher.Ask(ctx, s.Origin, v.now, zone), of: s, ended: true}:
+		case d.results <- attempt{Result: d.fetcher.Ask(ctx, s.Origin, v.now, zone), of: s, ended: true}:
 		case <-ctx.Done():
 		}
 	})
 }
 
 // tell reports a result once. If that fails, the source is still due, and is asked anew.
-func (a *asker) tell(ctx context.Context, one attempt) {
-	delete(a.attempts, one.of.ID)
-	report := signage.ReportSource{Machine: a.cfg.ID, Source: one.of.ID, Address: one.of.Address, Failure: one.Failure}
+func (d *sourceDuty) tell(ctx context.Context, one attempt) {
+	delete(d.attempts, one.of.ID)
+	report := signage.ReportSource{Machine: d.cfg.ID, Source: one.of.ID, Address: one.of.Address, Failure: one.Failure}
 	if one.Failure == "" && !reflect.DeepEqual(one.Data, one.of.Data) {
 		report.Data = &one.Data
 	}
-	a.send(ctx, report)
+	d.send(ctx, report)
 }
 
 // send reports whether a command took effect. Refusals are no news: another member, or an editor, was quicker.
-func (a *asker) send(ctx context.Context, c office.Command) bool {
+func (d *sourceDuty) send(ctx context.Context, c office.Command) bool {
 	ctx, cancel := context.WithTimeout(ctx, dutyFor)
 	defer cancel()
-	answer, err := a.submitAndApply(ctx, a.order(c))
+	answer, err := d.submitAndApply(ctx, d.order(c))
 	return err == nil && answer.Refusal == nil
 }
 
 // logTrouble writes one line when a source's trouble begins, changes its kind or ends.
-func (a *asker) logTrouble(ctx context.Context, one attempt) {
+func (d *sourceDuty) logTrouble(ctx context.Context, one attempt) {
 	trouble := string(one.Failure)
 	if trouble == "" {
 		trouble = one.Detail
 	}
-	if trouble == a.logged[one.of.ID] || ctx.Err() != nil {
+	if trouble == d.logged[one.of.ID] || ctx.Err() != nil {
 		return
 	}
-	a.logged[one.of.ID] = trouble
-	log := a.cfg.Log.With("source", one.of.Name, "host", source.Host(one.of.Address))
+	d.logged[one.of.ID] = trouble
+	log := d.cfg.Log.With("source", one.of.Name, "host", source.Host(one.of.Address))
 	switch {
 	case one.Failure != "":
 		log.Warn("this computer gets no answer from a source", "failure", one.Failure, "why", one.Detail)

@@ -11,9 +11,10 @@ import (
 // component is a block of an iCalendar file, such as an event, with its properties by name.
 type component map[string][]property
 
+// property is a value with those of its parameters that matter.
 type property struct {
-	parameters map[string]string
-	value      string
+	value, zone     string
+	date, andFuture bool
 }
 
 func (c component) first(name string) property {
@@ -82,7 +83,7 @@ var zoneAndTime = regexp.MustCompile(`^([A-Z-]+);TZID="?([^";]*):(\d{8}T\d{6})"?
 
 func parseProperty(line string) (name string, p property) {
 	if part := zoneAndTime.FindStringSubmatch(line); part != nil {
-		return part[1], property{map[string]string{"TZID": part[2]}, part[3]}
+		return part[1], property{zone: part[2], value: part[3]}
 	}
 	quoted, start := false, 0
 	for i, r := range line {
@@ -92,12 +93,15 @@ func parseProperty(line string) (name string, p property) {
 		if quoted || r != ';' && r != ':' {
 			continue
 		}
-		if key, value, _ := strings.Cut(line[start:i], "="); start == 0 {
+		switch key, value, _ := strings.Cut(line[start:i], "="); {
+		case start == 0:
 			name = strings.ToUpper(key)
-		} else if p.parameters == nil {
-			p.parameters = map[string]string{strings.ToUpper(key): strings.Trim(value, `"`)}
-		} else {
-			p.parameters[strings.ToUpper(key)] = strings.Trim(value, `"`)
+		case strings.EqualFold(key, "TZID"):
+			p.zone = strings.Trim(value, `"`)
+		case strings.EqualFold(line[start:i], "VALUE=DATE"):
+			p.date = true
+		case strings.EqualFold(line[start:i], "RANGE=THISANDFUTURE"):
+			p.andFuture = true
 		}
 		if start = i + 1; r == ':' {
 			p.value = strings.TrimSpace(line[start:])

@@ -3,6 +3,7 @@ package source
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,6 +75,10 @@ func (c *calendar) parseRule(rule string, start stamp) (o rrule.ROption, until t
 	perDay := max(1, len(o.Byhour)) * max(1, len(o.Byminute)) * max(1, len(o.Bysecond))
 	if o.Freq > rrule.DAILY || perDay > 24 || o.Interval > 1000 || len(o.Bysetpos) > 10 || len(rule) > 300 {
 		return o, until, errors.New("it repeats too often, or is too intricate")
+	}
+	inMonth := o.Freq == rrule.MONTHLY || len(o.Bymonth) > 0
+	if slices.ContainsFunc(o.Byweekday, func(d rrule.Weekday) bool { return inMonth && max(d.N(), -d.N()) > 5 }) {
+		return o, until, errors.New("no month has so many weeks")
 	}
 	return o, until, nil
 }

@@ -65,7 +65,7 @@ func (c *calendar) seriesOf(e component) (s series, err error) {
 }
 
 func (c *calendar) changeLater(s *series, changed component, at stamp) {
-	if !strings.EqualFold(changed.first("RECURRENCE-ID").parameters["RANGE"], "THISANDFUTURE") {
+	if !changed.first("RECURRENCE-ID").andFuture {
 		return
 	}
 	if f, err := c.formOf(changed); err == nil { // otherwise it is reported as an event of its own

@@ -54,11 +54,7 @@ type zones struct {
 	found   map[string]*time.Location
 }
 
-// named returns the office's zone for no name.
 func (z zones) named(name string) (*time.Location, error) {
-	if name == "" {
-		return z.office, nil
-	}
 	loc, sought := z.found[name]
 	if !sought {
 		if loc = zoneByName(name); loc == nil {
@@ -127,7 +123,7 @@ func (s stamp) instant() time.Time {
 // stamp reads one value of a property. A date, or a time that names no zone, is in floating.
 func (z zones) stamp(p property, value string, floating *time.Location) (s stamp, err error) {
 	bare, utc := strings.CutSuffix(strings.NewReplacer("-", "", ":", "").Replace(strings.TrimSpace(value)), "Z")
-	if p.parameters["VALUE"] == "DATE" {
+	if p.date {
 		bare, _, _ = strings.Cut(bare, "T")
 	}
 	s.zone = floating
@@ -140,8 +136,8 @@ func (z zones) stamp(p property, value string, floating *time.Location) (s stamp
 	}
 	if utc {
 		s.zone = time.UTC
-	} else if name := p.parameters["TZID"]; name != "" {
-		s.zone, err = z.named(name)
+	} else if p.zone != "" {
+		s.zone, err = z.named(p.zone)
 	}
 	return s, err
 }

@@ -12,6 +12,9 @@ import (
 	"okienko/office/signage"
 )
 
+// unboundedLasts is how long a warning without an expiry is shown.
+const unboundedLasts = day
+
 // capAlert is a message of the Common Alerting Protocol, in XML or in Meteoalarm's JSON.
 type capAlert struct {
 	Identifier scalar    `xml:"identifier"`

@@ -98,13 +98,15 @@ func webLink(link, address string) string {
 }
 
 // writtenDate matches RFC 822 in any language, and the Polish "31.12.2026 18:00".
-var writtenDate = regexp.MustCompile(`(?:^|[\s,])(\d\d?)[ .]+(\pL+|\d\d?)[ .]+(\d{4})(?: ?r\.)?(?:,? +(\d\d?:\d\d)(:\d\d)?)? *(\S*)$`)
+var writtenDate = regexp.MustCompile(`(?:^|[\s,])(\d\d?)[ .]+(\pL+|\d\d?)[ .]+(\d\d)?(\d\d)(?: ?r\.)?(?:,? +(\d\d?:\d\d)(:\d\d)?)? *(\S*)$`)
 
 // monthNames holds how the months' names begin in English, Polish, Ukrainian, German and Italian.
 var monthNames = [12]string{
 	"jan sty січ gen", "feb lut лют", "mar бер", "apr kwi кві", "may maj тра mai mag", "jun cze чер giu",
 	"jul lip лип lug", "aug sie сер ago", "sep wrz вер set", "oct paz жов okt ott", "nov lis лис", "dec gru гру dez dic",
 }
+
+var zoneNames = map[string]string{"GMT": "Z", "UT": "Z", "UTC": "Z", "CET": "+0100", "CEST": "+0200"}
 
 // storyTime reads the dates that the library takes for UTC or does not know, and otherwise trusts it.
 func storyTime(text string, parsed *time.Time, loc *time.Location) queue.Moment {
@@ -126,6 +128,6 @@ func writtenAsISO(text string) string {
 			month = fmt.Sprint(i + 1)
 		}
 	}
-	zone := cmp.Or(map[string]string{"GMT": "Z", "UT": "Z", "UTC": "Z", "CET": "+0100", "CEST": "+0200"}[part[6]], part[6])
-	return fmt.Sprintf("%s-%02s-%02sT%05s%s%s", part[3], month, part[1], cmp.Or(part[4], "00:00"), cmp.Or(part[5], ":00"), zone)
+	century, year, hour, second, zone := cmp.Or(part[3], "20"), part[4], cmp.Or(part[5], "00:00"), cmp.Or(part[6], ":00"), part[7]
+	return fmt.Sprintf("%s%s-%02s-%02sT%05s%s%s", century, year, month, part[1], hour, second, cmp.Or(zoneNames[zone], zone))
 }

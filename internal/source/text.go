@@ -45,7 +45,7 @@ func sentences(parts ...string) string {
 		if strings.Contains(text, part) {
 			continue
 		}
-		if text != "" && !strings.ContainsAny(text[len(text)-1:], ".!?:") {
+		if text != "" && strings.TrimRight(text, ".!?:…") == text {
 			text += "."
 		}
 		text += " " + part

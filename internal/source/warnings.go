@@ -10,9 +10,6 @@ import (
 	"okienko/office/signage"
 )
 
-// unboundedLasts is how long a warning is shown that should have an end and has none.
-const unboundedLasts = day
-
 // current returns the warnings that have not ended, fit for the log, the most severe first.
 //
 // An alert keeps what its warning said when it was raised. So the ID covers all that a warning

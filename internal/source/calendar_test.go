@@ -1,0 +1,85 @@
+package source
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"okienko/office/signage"
+)
+
+func ics(events ...string) string {
+	return "BEGIN:VCALENDAR\nBEGIN:VTIMEZONE\nTZID:Własna\nBEGIN:STANDARD\nTZOFFSETTO:+0100\nEND:STANDARD\nBEGIN:DAYLIGHT\nTZOFFSETTO:+0200\nEND:DAYLIGHT\nEND:VTIMEZONE\n" +
+		"BEGIN:VEVENT\n" + strings.Join(events, "\nEND:VEVENT\nBEGIN:VEVENT\n") + "\nEND:VEVENT\nEND:VCALENDAR\n"
+}
+
+func TestTheSameEveningInEverySpelling(t *testing.T) {
+	for _, start := range []string{
+		":20261026T180000", ":20261026T170000Z", ";TZID=Europe/Kiev:20261026T190000", ";TZID=Pacific Standard Time:20261026T100000",
+		`;TZID="W. Europe Standard Time:20261026T180000"`, ";TZID=/mozilla.org/20050126_1/Europe/London:20261026T170000",
+		`;VALUE=DATE-TIME;TZID="Własna":20261026T18` + "\n 0000",
+	} {
+		wantRead(t, signage.ICalendar, ics("SUMMARY:A\nDTSTART"+start+"\nBEGIN:VALARM\nDURATION:PT5M\nEND:VALARM"), "26.10 18:00 CET to 26.10 19:00 CET A")
+	}
+}
+
+func TestOccurrences(t *testing.T) {
+	const daily = "UID:1\nSUMMARY:A\nDTSTART;TZID=Europe/Warsaw:20261024T180000\nRRULE:FREQ=DAILY;UNTIL=20261026T170000Z"
+	const saturday, sunday, monday = "24.10 18:00 CEST to 24.10 19:00 CEST A", "25.10 18:00 CET to 25.10 19:00 CET A", "26.10 18:00 CET to 26.10 19:00 CET A"
+	const wholeSunday = "25.10 00:00 CEST to 26.10 00:00 CET A (all day)"
+	for name, c := range map[string]struct{ events, want []string }{
+		"excluded":      {[]string{daily + "\nEXDATE:20261024T160000Z\nEXDATE;VALUE=DATE:20261026"}, []string{sunday}},
+		"added":         {[]string{"SUMMARY:A\nDTSTART:20261024T180000\nRDATE:20261026T180000,20261025T180000"}, []string{saturday, sunday, monday}},
+		"one cancelled": {[]string{daily, "UID:1\nRECURRENCE-ID:20261025T170000Z\nSTATUS:CANCELLED"}, []string{saturday, monday}},
+		"one moved":     {[]string{"UID:1\nRECURRENCE-ID:20261025T170000Z\nDTSTART:20261027T100000", daily}, []string{saturday, monday, "27.10 10:00 CET to 27.10 11:00 CET A"}},
+		"the rest moved": {
+			[]string{daily, "UID:1\nSUMMARY:B\nRECURRENCE-ID;RANGE=THISANDFUTURE:20261025T170000Z\nDTSTART:20261025T200000"},
+			[]string{saturday, "25.10 20:00 CET to 25.10 21:00 CET B", "26.10 20:00 CET to 26.10 21:00 CET B"},
+		},
+		"a newer version":    {[]string{daily, "UID:1\nSEQUENCE:1\nSUMMARY:A\nDTSTART:20261026T180000"}, []string{monday}},
+		"private":            {[]string{daily + "\nCLASS:PRIVATE", "UID:1\nRECURRENCE-ID:20261025T170000Z\nDTSTART:20261027T100000"}, nil},
+		"a day of 25 hours":  {[]string{"SUMMARY:A\nDTSTART;VALUE=DATE:20261025"}, []string{wholeSunday}},
+		"a day by its hours": {[]string{"SUMMARY:A\nDTSTART:20261025T000000\nDTEND:20261025T235959"}, []string{wholeSunday}},
+		"days of Exchange": {
+			[]string{"SUMMARY:A\nDTSTART;VALUE=DATE:20261024\nRRULE:FREQ=DAILY;UNTIL=20261024T220000Z\nEXDATE;TZID=W. Europe Standard Time:20261024T000000"},
+			[]string{wholeSunday},
+		},
+		"running and over": {
+			[]string{"SUMMARY:A\nDTSTART:20261023T110000\nDTEND:20261023T120100", "SUMMARY:B\nDTSTART:20261023T110000\nDTEND:20261023T120000"},
+			[]string{"23.10 11:00 CEST to 23.10 12:01 CEST A"},
+		},
+		"the last Monday":            {[]string{"SUMMARY:A\nDTSTART:19990125T180000\nRRULE:FREQ=MONTHLY;BYDAY=-1MO;UNTIL=20261026;"}, []string{monday}},
+		"a day that never comes":     {[]string{"SUMMARY:A\nDTSTART:20261024T180000\nRRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30"}, []string{saturday}},
+		"the hour that spring skips": {[]string{"SUMMARY:A\nDTSTART:20270328T023000\nDTEND:20270328T050000"}, []string{"28.03 03:30 CEST to 28.03 05:00 CEST A"}},
+	} {
+		t.Run(name, func(t *testing.T) { wantRead(t, signage.ICalendar, ics(c.events...), c.want...) })
+	}
+}
+
+func TestEndlessSeriesGiveTheFirstEvents(t *testing.T) {
+	var events []string
+	for hour := 13; hour < 19; hour++ {
+		events = append(events, fmt.Sprintf("SUMMARY:A\nDTSTART:20200101T%d0000\nRRULE:FREQ=DAILY", hour))
+	}
+	d, err := read(signage.ICalendar, lesznowola, ics(events...))
+	if err != nil || len(d.Events) != signage.MaxEntries || clock(d.Events[signage.MaxEntries-1].From) != "01.11 18:00 CET" {
+		t.Errorf("%v, %v", lines(d), err)
+	}
+}
+
+func TestAnUnreadableEventIsNamedAndSpoilsNoOther(t *testing.T) {
+	for _, bad := range []string{"DTSTART:jutro", "DTSTART;TZID=Mars:20261026T180000", "DTSTART:20200101T100000\nRRULE:FREQ=SECONDLY", "DTSTART:20200101T100000\nRRULE:FREQ=MONTHLY;BYDAY=53MO"} {
+		d, err := read(signage.ICalendar, lesznowola, ics("SUMMARY:Bal\n"+bad, "SUMMARY:A\nDTSTART:20261026T180000"))
+		if !errors.Is(err, ErrPartial) || !strings.Contains(err.Error(), `"Bal"`) || len(d.Events) != 1 {
+			t.Errorf("%s: %v, %v", bad, lines(d), err)
+		}
+	}
+}
+
+func TestTheWorkOnACalendarIsBounded(t *testing.T) {
+	never := "SUMMARY:A\nDTSTART:20200101T100000\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30\nEND:VEVENT\nBEGIN:VEVENT\n"
+	if _, err := read(signage.ICalendar, lesznowola, ics(strings.Repeat(never, 1000))); !errors.Is(err, errTooMuchWork) {
+		t.Error(err)
+	}
+}

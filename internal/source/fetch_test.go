@@ -1,0 +1,194 @@
+package source
+
+import (
+	"compress/gzip"
+	"context"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/netip"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"okienko/office/signage"
+)
+
+func serve(t *testing.T, h http.HandlerFunc) string {
+	server := httptest.NewServer(h)
+	t.Cleanup(server.Close)
+	return server.URL
+}
+
+func saying(status int, body string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(status)
+		fmt.Fprint(w, body)
+	}
+}
+
+// ask expects a failure, or "". It adds a secret to the address, and checks that it is not told.
+func ask(t *testing.T, f *Fetcher, format signage.Format, address string, want signage.Failure) Result {
+	t.Helper()
+	r := f.Ask(t.Context(), signage.Origin{Format: format, Address: address + "/secret?key=secret", Area: lesznowola}, friday, poland())
+	if r.Failure != want || (r.Detail == "") != (want == "") || strings.Contains(r.Detail, "secret") {
+		t.Errorf("%s: %q (%s), not %q", format, r.Failure, r.Detail, want)
+	}
+	return r
+}
+
+func TestEveryFormatAtAFaultyServer(t *testing.T) {
+	for _, format := range signage.Formats() {
+		body := examples[format].body
+		wantLines(t, ask(t, NewFetcher(true), format, serve(t, saying(200, body)), "").Data, examples[format].want...)
+		for name, c := range map[string]struct {
+			server http.HandlerFunc
+			want   signage.Failure
+		}{
+			"empty":      {saying(200, ""), signage.Unreadable},
+			"a web page": {saying(200, "<!DOCTYPE html><p>Zaloguj się"), signage.Unreadable},
+			"500":        {saying(500, body), signage.Declined},
+			"404":        {saying(404, `{"status":false,"message":"Not found"}`), signage.Declined},
+			"304":        {saying(304, ""), signage.Declined},
+			"huge":       {func(w http.ResponseWriter, _ *http.Request) { w.Header().Set("Content-Length", "10485760") }, signage.TooLarge},
+			"hangs up":   {func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }, signage.Unreachable},
+			"breaks off": {func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("Content-Length", fmt.Sprint(len(body)))
+				fmt.Fprint(w, body[:len(body)/2])
+			}, signage.Unreachable},
+			"circles": {func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, r.URL.Path, http.StatusFound) }, signage.Declined},
+			"bad redirect": {func(w http.ResponseWriter, _ *http.Request) {
+				w.Header().Set("Location", "/secret%zz")
+				w.WriteHeader(302)
+			}, signage.Unreachable},
+		} {
+			t.Run(name, func(t *testing.T) { ask(t, NewFetcher(true), format, serve(t, c.server), c.want) })
+		}
+		if format != signage.Spreadsheet { // half a table is a table
+			ask(t, NewFetcher(true), format, serve(t, saying(200, body[:len(body)*3/4])), signage.Unreadable)
+			ask(t, NewFetcher(true), format, serve(t, saying(200, examples[signage.Spreadsheet].body)), signage.Unreadable)
+		}
+	}
+}
+
+func TestIMGWsNotFoundMeansNoWarnings(t *testing.T) {
+	wantLines(t, ask(t, NewFetcher(true), signage.IMGWWarnings, serve(t, saying(404, noWarning)), "").Data)
+	ask(t, NewFetcher(true), signage.IMGWWeather, serve(t, saying(404, noWarning)), signage.Declined)
+}
+
+func TestAnAnswerThatDripsForEverIsTooSlow(t *testing.T) {
+	f := NewFetcher(true)
+	f.askFor = 50 * time.Millisecond
+	ask(t, f, signage.Feed, serve(t, func(w http.ResponseWriter, r *http.Request) {
+		for ; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
+			fmt.Fprint(w, " ")
+			w.(http.Flusher).Flush()
+		}
+	}), signage.TooSlow)
+}
+
+func TestSizeIsCountedAfterDecompression(t *testing.T) {
+	ask(t, NewFetcher(true), signage.Feed, serve(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Encoding", "gzip")
+		z, _ := gzip.NewWriterLevel(w, gzip.BestSpeed)
+		_, _ = z.Write(make([]byte, MaxAnswer+1))
+		z.Close()
+	}), signage.TooLarge)
+}
+
+func TestComingEventsMoveOnThoughTheFileDoesNot(t *testing.T) {
+	for header, condition := range map[string]string{"ETag": "If-None-Match", "Last-Modified": "If-Modified-Since"} {
+		var sent atomic.Int32
+		o := signage.Origin{Format: signage.ICalendar, Address: serve(t, func(w http.ResponseWriter, r *http.Request) {
+			if r.Header.Get(condition) == "v1" {
+				w.WriteHeader(http.StatusNotModified)
+				return
+			}
+			sent.Add(1)
+			w.Header().Set(header, "v1")
+			fmt.Fprint(w, examples[signage.ICalendar].body)
+		})}
+		f, want := NewFetcher(true), examples[signage.ICalendar].want
+		wantLines(t, f.Ask(t.Context(), o, friday, poland()).Data, want...)
+		wantLines(t, f.Ask(t.Context(), o, friday.Add(2*day), poland()).Data, want[1:]...)
+		if sent.Load() != 1 {
+			t.Errorf("with %s the file was sent %d times", header, sent.Load())
+		}
+	}
+}
+
+func TestAirIsThatOfTheNearestStationWithAnIndex(t *testing.T) {
+	station := func(id int, name, latitude string) string {
+		return fmt.Sprintf(`{"Identyfikator stacji":%d,"Nazwa stacji":%q,"Nazwa miasta":%[2]q,"WGS84 φ N":%q,"WGS84 λ E":"21.0"}`, id, name, latitude)
+	}
+	server := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/rest" + stationsPath:
+			fmt.Fprintf(w, `{"Lista stacji pomiarowych":%s}`, list(station(1, "Warszawa", "52.3"), station(2, "Piaseczno", "52.08"), station(3, "Ursynów", "52.16")))
+		case "/rest" + indexPath + "2":
+			fmt.Fprint(w, `{"AqIndex":{"Wartość indeksu":null}}`)
+		default:
+			fmt.Fprint(w, airIndex)
+		}
+	})
+	for area, want := range map[signage.Area]string{lesznowola: "Ursynów", {Code: "warszawa"}: "Warszawa", {Code: "3"}: "Ursynów", {Code: "2"}: "", {Latitude: 50, Longitude: 20}: ""} {
+		r := NewFetcher(true).Ask(t.Context(), signage.Origin{Format: signage.GIOSAir, Address: server + "/rest" + stationsPath + "?size=500", Area: area}, friday, poland())
+		if (r.Failure != "") != (want == "") || r.Failure == "" && r.Data.Air.Station != want {
+			t.Errorf("%v: %v, %s", area, lines(r.Data), r.Detail)
+		}
+	}
+}
+
+func TestWhichAddressesAreAllowed(t *testing.T) {
+	own := []netip.Addr{netip.MustParseAddr("10.0.0.5")}
+	for _, c := range []struct {
+		addresses      string
+		usual, ifLocal bool
+	}{
+		{"192.0.2.1 2001:db8::1 10.0.0.6", true, true},
+		{"127.0.0.1 127.8.8.8 ::1 ::ffff:127.0.0.1 10.0.0.5 ::ffff:10.0.0.5", false, true},
+		{"169.254.1.1 ::ffff:169.254.1.1 fe80::1%eth0 0.0.0.0 0.1.2.3 :: 224.0.0.1 255.255.255.255", false, false},
+	} {
+		for text := range strings.FieldsSeq(c.addresses) {
+			if a := netip.MustParseAddr(text); allowed(a, own, false) != c.usual || allowed(a, own, true) != c.ifLocal {
+				t.Errorf("%s: %v, and with local sources %v", a, allowed(a, own, false), allowed(a, own, true))
+			}
+		}
+	}
+}
+
+func TestTheOwnMachineIsNotAskedEvenAfterARedirect(t *testing.T) {
+	inner := serve(t, func(http.ResponseWriter, *http.Request) { t.Error("it was asked") })
+	ask(t, NewFetcher(false), signage.Feed, inner, signage.Forbidden)
+
+	outer := serve(t, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, inner, http.StatusFound) })
+	f := NewFetcher(false)
+	g := f.client.Transport.(*guard)
+	usual := g.allows
+	g.allows = func(to netip.AddrPort) bool { return to.String() == Host(outer) || usual(to) }
+	ask(t, f, signage.Feed, outer, signage.Forbidden)
+}
+
+func TestARedirectDoesNotTellTheAddress(t *testing.T) {
+	second := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.Referer() != "" || r.Header.Get("Accept") != "*/*" {
+			t.Errorf("the headers are %v", r.Header)
+		}
+		fmt.Fprint(w, "[]")
+	})
+	ask(t, NewFetcher(true), signage.IMGWWarnings, serve(t, func(w http.ResponseWriter, r *http.Request) { http.Redirect(w, r, second, http.StatusFound) }), "")
+}
+
+func TestAProxyMayBeLocalButIsNoWayRound(t *testing.T) {
+	proxy, _ := url.Parse(serve(t, saying(200, "[]")))
+	f := NewFetcher(false)
+	g := f.client.Transport.(*guard)
+	g.proxy = http.ProxyURL(proxy)
+	g.lookUp = func(_ context.Context, _, host string) ([]netip.Addr, error) {
+		return map[string][]netip.Addr{"inner.example": {netip.IPv6Loopback()}}[host], nil
+	}
+	ask(t, f, signage.IMGWWarnings, "http://outer.example", "")
+	ask(t, f, signage.IMGWWarnings, "http://inner.example", signage.Forbidden)
+}
