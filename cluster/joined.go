@@ -29,11 +29,16 @@ func LoadJoined(folder joining.Folder) (*Identity, joining.Papers, error) {
 	return identity, papers, nil
 }
 
-// MembersOf returns the members listed in the credentials.
+// MembersOf returns the members listed in the credentials, one item for each address.
 func MembersOf(p joining.Papers) []Member {
 	var list []Member
 	for _, m := range p.Members {
 		list = append(list, Member{ID: m.Machine, Address: m.Address})
+	}
+	if p.Via != "" {
+		for _, id := range machinesOf(list) {
+			list = append(list, Member{ID: id, Address: p.Via})
+		}
 	}
 	return list
 }

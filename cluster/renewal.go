@@ -176,6 +176,7 @@ func (r *Renewal) renew(ctx context.Context, p joining.Papers) error {
 	if err != nil {
 		return err
 	}
+	next.Via = p.Via
 	if err := r.store().Keep(next); err != nil {
 		return err
 	}

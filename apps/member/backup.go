@@ -15,7 +15,6 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/internal/config"
-	"okienko/internal/durable"
 	"okienko/office"
 )
 
@@ -66,22 +65,19 @@ func copyBackup(s settings, path, to string) error {
 	if to == "" {
 		return nil
 	}
-	in, err := os.Open(path)
-	if err != nil {
-		return fmt.Errorf("the backup was made, and was not copied: %w", err)
-	}
-	defer in.Close()
-	copied := filepath.Join(to, filepath.Base(path))
-	err = durable.Write(copied, 0o600, func(w io.Writer) error {
-		_, err := io.Copy(w, in)
-		return err
-	})
+	copied, err := backup.Copy(path, to)
+	var h backup.Header
 	if err == nil {
-		_, _, err = readBackup(s.machine, copied, "")
+		h, _, err = readBackup(copied, s.identity.SealingKey())
+	}
+	if err == nil {
+		err = backup.CopyMedia(filepath.Dir(path), to, h)
 	}
 	if err != nil {
 		return fmt.Errorf("the backup was made, and was not copied: %w", err)
 	}
+	lacks, _ := backup.ReadMedia(to, h, s.identity.SealingKey(), nil) // only storing can fail
+	fmt.Print(mediaLine(h, lacks))
 	fmt.Printf("The copy is proven, too:\n%s\n", copied)
 	return nil
 }
@@ -92,20 +88,20 @@ func verifyBackup(file, path, key string) error {
 	if err != nil {
 		return err
 	}
-	h, s, err := readBackup(m, path, key)
+	secret, err := keyFor(m, key)
 	if err != nil {
 		return err
 	}
-	fmt.Printf("The backup is whole.\n%s", contents(h, s))
+	h, s, err := readBackup(path, secret)
+	if err != nil {
+		return err
+	}
+	lacks, _ := backup.ReadMedia(filepath.Dir(path), h, secret, nil) // only storing can fail
+	fmt.Printf("The backup is whole.\n%s", contents(h, s, lacks))
 	return nil
 }
 
-// readBackup reads a backup with a recovery key, or with the key of this machine.
-func readBackup(m config.Machine, path, key string) (backup.Header, *office.State, error) {
-	secret, err := keyFor(m, key)
-	if err != nil {
-		return backup.Header{}, nil, err
-	}
+func readBackup(path, secret string) (backup.Header, *office.State, error) {
 	in, err := os.Open(path)
 	if err != nil {
 		return backup.Header{}, nil, err
@@ -128,6 +124,7 @@ func explained(path string, err error) error {
 	return nil
 }
 
+// keyFor returns the recovery key from where key says, or else the key of this machine.
 func keyFor(m config.Machine, key string) (string, error) {
 	if key != "" {
 		return recoveryKey(key)
@@ -177,7 +174,7 @@ func wholeKey(text string) bool {
 }
 
 // contents returns a short summary of a backup.
-func contents(h backup.Header, s *office.State) string {
+func contents(h backup.Header, s *office.State, mediaLacks int) string {
 	name := s.Queue.Plan.Name.In("en")
 	if name == "" {
 		name = h.Office
@@ -186,6 +183,18 @@ func contents(h backup.Header, s *office.State) string {
 		name, h.Made.Time().Local().Format(time.DateTime), h.MachineName(s), len(s.Queue.Tickets), len(h.Days))
 	if h.Lacks > 0 {
 		text += fmt.Sprintf("Earlier days that are not in it, because that machine did not have them: %d\n", h.Lacks)
+	}
+	return text + mediaLine(h, mediaLacks)
+}
+
+// mediaLine says how many of a backup's pictures and films were found beside it.
+func mediaLine(h backup.Header, lacks int) string {
+	if len(h.Media) == 0 {
+		return ""
+	}
+	text := fmt.Sprintf("Pictures and films: %d of %d\n", len(h.Media)-lacks, len(h.Media))
+	if lacks > 0 {
+		text += "They belong in the folder whose name ends with \"-media\", beside the backup.\n"
 	}
 	return text
 }

@@ -183,7 +183,8 @@ func restartOnFailure(name string) error {
 }
 
 // openFirewall lets the programs of this folder be reached: the service by the others or by visitors,
-// and windows by the beacons with which they find the office.
+// a display by its neighbours, which fetch films from it, and windows by the beacons with which they
+// find the office.
 func openFirewall(ctx context.Context, rule string) error {
 	_ = closeFirewall(ctx, rule) // a repair would add the rules twice
 	self, err := os.Executable()
@@ -197,7 +198,7 @@ func openFirewall(ctx context.Context, rule string) error {
 	programs, err := filepath.Glob(filepath.Join(filepath.Dir(self), "okienko-*.exe"))
 	for _, program := range programs {
 		args := []string{"add", "rule", "name=" + rule, "dir=in", "action=allow", "program=" + program}
-		if program != serving {
+		if program != serving && filepath.Base(program) != "okienko-hall.exe" {
 			args = append(args, "protocol=UDP")
 		}
 		err = errors.Join(err, firewall(ctx, args...))

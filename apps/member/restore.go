@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"time"
 
 	"okienko/cluster"
@@ -57,14 +58,16 @@ func restoreFrom(m config.Machine, from, key, name string) error {
 		return err
 	}
 	defer in.Close()
+	lacks := 0
 	h, s, err := member.Restore(backup.Watched(in, sayRead), member.Restoring{
 		Dir: m.Data, Key: typed, Machine: name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(), Now: time.Now(),
+		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files },
 	})
 	if err != nil {
 		return explained(from, err)
 	}
 	fmt.Printf("The office is restored on this machine.\n%s\n"+
 		"What was done after that is lost. Start this machine with \"okienko-member run\". Then let the other machines join\n"+
-		"anew, those that had joined before with -set-aside, and remove the old ones from the list.\n", contents(h, s))
+		"anew, those that had joined before with -set-aside, and remove the old ones from the list.\n", contents(h, s, lacks))
 	return nil
 }

@@ -10,6 +10,9 @@
 // state in the format of package wire, and the files of the sealed days as package blob stores
 // them. Read verifies every byte; on failure it returns only an error.
 //
+// Pictures and films lie in a folder beside the backups, encrypted alike, each once. ReadMedia reads
+// those that a backup names.
+//
 // Due and Superfluous decide when a machine makes its next backup and which old ones it deletes.
 // Both depend only on times.
 package backup

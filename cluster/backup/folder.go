@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -23,6 +24,7 @@ type Folder struct {
 	Secret  string                           // this machine's age sealing key
 	Free    func(dir string) (uint64, error) // returns the free space; nil skips the check
 	Pace    int                              // bytes per second; zero means unlimited
+	Media   *blob.Store                      // this machine's pictures and films; may be nil
 
 	written func(path string) // lets tests corrupt the file just written
 }
@@ -38,12 +40,13 @@ const leastFree = 300 << 20
 
 // Make writes a backup of a state and its sealed days, and test-restores it before giving it its
 // final name. It fills in the fields of about that describe the content. A failure leaves older
-// backups intact.
+// backups intact. If only pictures or films could not be copied, it returns both the backup and an
+// error.
 func (f Folder) Make(ctx context.Context, about Header, state []byte, blobs *blob.Store) (File, error) {
 	about.Machine = f.Machine
 	file, err := f.make(ctx, about, state, blobs)
 	if err != nil {
-		return File{}, fmt.Errorf("make a backup in %s: %w", f.Dir, err)
+		return file, fmt.Errorf("make a backup in %s: %w", f.Dir, err)
 	}
 	return file, nil
 }
@@ -67,37 +70,41 @@ func (f Folder) make(ctx context.Context, about Header, raw []byte, blobs *blob.
 	if err := f.room(c.size()); err != nil {
 		return File{}, err
 	}
-	return f.store(ctx, c, s.Machines.Recovery)
-}
-
-// store writes a backup under a temporary name, verifies it and renames it.
-func (f Folder) store(ctx context.Context, c content, recovery string) (File, error) {
-	own, err := age.ParseX25519Identity(f.Secret)
-	if err != nil {
-		return File{}, fmt.Errorf("the sealing key of this machine: %w", err)
-	}
 	made := File{Made: c.header.Made, Update: c.header.Update}
 	made.Path = f.path(made)
+	prove := func(written string) error { return f.testRestore(written, c.header) }
+	if err := f.seal(ctx, made.Path, s.Machines.Recovery, c.encode, prove); err != nil {
+		return File{}, err
+	}
+	return made, f.storeMedia(ctx, &s.Signage, s.Machines.Recovery, made.Made.Time())
+}
+
+// seal writes an encrypted file under a temporary name, verifies it and renames it to path.
+func (f Folder) seal(ctx context.Context, path, recovery string, encode func(io.Writer) error, prove func(written string) error) error {
+	own, err := age.ParseX25519Identity(f.Secret)
+	if err != nil {
+		return fmt.Errorf("the sealing key of this machine: %w", err)
+	}
 	temporary := filepath.Join(f.Dir, f.unproven()+"0")
 	defer os.Remove(temporary) // fails harmlessly after the rename
 	out, err := os.OpenFile(temporary, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
-		return File{}, err
+		return err
 	}
 	w := &throttledWriter{ctx: ctx, file: out, pace: f.Pace}
-	if err := errors.Join(c.write(w, recovery, own.Recipient().String()), out.Sync(), out.Close()); err != nil {
-		return File{}, err
+	if err := errors.Join(encrypt(w, encode, recovery, own.Recipient().String()), out.Sync(), out.Close()); err != nil {
+		return err
 	}
 	if f.written != nil {
 		f.written(temporary)
 	}
-	if err := f.testRestore(temporary, c.header); err != nil {
-		return File{}, fmt.Errorf("restore it for a test: %w", err)
+	if err := prove(temporary); err != nil {
+		return fmt.Errorf("restore it for a test: %w", err)
 	}
-	if err := durable.Rename(temporary, made.Path); err != nil {
-		return File{}, err
+	if err := durable.Rename(temporary, path); err != nil {
+		return err
 	}
-	return made, durable.SyncFolder(f.Dir)
+	return durable.SyncFolder(filepath.Dir(path))
 }
 
 // testRestore test-restores a backup. Its state must match the one written, also after being decoded and

@@ -26,6 +26,8 @@ type Header struct {
 	StateSum string `json:"state_sum"` // SHA-256 of the state before it was compressed
 	Days     []Part `json:"days,omitempty"`
 	Lacks    int    `json:"lacks,omitempty"` // sealed days whose files the machine did not have
+
+	Media []string `json:"media,omitempty"` // names of the pictures and films in the folder beside it
 }
 
 // Part describes one part of a backup, as stored.

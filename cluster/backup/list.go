@@ -104,13 +104,14 @@ func (f Folder) Newest() (File, bool) {
 	return list[len(list)-1], true
 }
 
-// Prune removes this machine's backups that are no longer needed.
+// Prune removes this machine's backups that are no longer needed, and the pictures and films that only
+// they named.
 func (f Folder) Prune(zone *time.Location) error {
 	list, err := f.List()
 	for _, old := range Superfluous(list, zone) {
 		err = errors.Join(err, os.Remove(old.Path))
 	}
-	if err != nil {
+	if err = errors.Join(err, f.pruneMedia()); err != nil {
 		return fmt.Errorf("remove old backups: %w", err)
 	}
 	return nil

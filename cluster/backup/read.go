@@ -35,23 +35,31 @@ const (
 // verified. Since keep is called before the rest is verified, its output must not be used if Read
 // fails.
 func Read(r io.Reader, secret string, keep func(stored io.Reader, address manifest.Sum) error) (Header, *office.State, error) {
-	key, err := age.ParseX25519Identity(secret)
+	plain, err := decrypt(r, secret)
 	if err != nil {
-		return Header{}, nil, fmt.Errorf("read the backup: the key: %w", err)
-	}
-	plain, err := age.Decrypt(r, key)
-	var stranger *age.NoIdentityMatchError
-	switch {
-	case errors.As(err, &stranger):
-		return Header{}, nil, fmt.Errorf("read the backup: %w", ErrKey)
-	case err != nil:
-		return Header{}, nil, fmt.Errorf("read the backup: %w: %v", ErrDamaged, err)
+		return Header{}, nil, fmt.Errorf("read the backup: %w", err)
 	}
 	h, s, err := decode(plain, keep)
 	if err != nil {
 		return Header{}, nil, fmt.Errorf("read the backup: %w", err)
 	}
 	return h, s, nil
+}
+
+func decrypt(r io.Reader, secret string) (io.Reader, error) {
+	key, err := age.ParseX25519Identity(secret)
+	if err != nil {
+		return nil, fmt.Errorf("the key: %w", err)
+	}
+	plain, err := age.Decrypt(r, key)
+	var stranger *age.NoIdentityMatchError
+	switch {
+	case errors.As(err, &stranger):
+		return nil, ErrKey
+	case err != nil:
+		return nil, fmt.Errorf("%w: %v", ErrDamaged, err)
+	}
+	return plain, nil
 }
 
 // decode reads the decrypted content of a backup.

@@ -40,7 +40,10 @@ func gather(about Header, raw []byte, s *office.State, blobs *blob.Store) (conte
 	h := about
 	h.Office, h.Incarnation = s.Machines.Office, s.Machines.Incarnation
 	h.State, h.StateSum = Part{"state", int64(len(packed)), sum(packed)}, sum(raw)
-	h.Days, h.Lacks = nil, 0
+	h.Days, h.Lacks, h.Media = nil, 0, nil
+	for _, file := range s.Signage.Files() {
+		h.Media = append(h.Media, mediaName(file, s.Machines.Recovery))
+	}
 	days, err := addresses(s)
 	if err != nil {
 		return content{}, err
@@ -82,8 +85,8 @@ func (c content) size() uint64 {
 	return n
 }
 
-// write writes the backup to w, encrypted to recipients.
-func (c content) write(w io.Writer, recipients ...string) error {
+// encrypt writes what encode gives to w, encrypted to recipients.
+func encrypt(w io.Writer, encode func(io.Writer) error, recipients ...string) error {
 	var to []age.Recipient
 	for _, r := range recipients {
 		one, err := age.ParseX25519Recipient(r)
@@ -96,7 +99,7 @@ func (c content) write(w io.Writer, recipients ...string) error {
 	if err != nil {
 		return fmt.Errorf("seal: %w", err)
 	}
-	if err := c.encode(sealed); err != nil {
+	if err := encode(sealed); err != nil {
 		return err
 	}
 	return sealed.Close()

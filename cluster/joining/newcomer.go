@@ -184,7 +184,7 @@ func (n Newcomer) firstOf(ctx context.Context, addresses []string, trust func(tl
 		} else {
 			p, err := n.talkOn(ctx, line, talk)
 			if err == nil {
-				return p, nil
+				return p.reachedAt(at), nil
 			}
 			failed = []error{err}
 			left = slices.DeleteFunc(left, func(a string) bool { return a == at })

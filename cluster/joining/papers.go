@@ -24,12 +24,25 @@ type Papers struct {
 	Certificate []byte    `json:"certificate"` // DER
 	Authorities [][]byte  `json:"authorities"` // DER, all trusted ones
 	Members     []Address `json:"members"`     // members to dial
+
+	// Via is where the machine reached the office when it joined, if no member has that address: a
+	// forwarded port, which may lead to any member.
+	Via string `json:"via,omitempty"`
 }
 
 // Address is where a member listens.
 type Address struct {
 	Machine string `json:"machine"`
 	Address string `json:"address"` // host:port
+}
+
+// reachedAt returns the papers of a machine that got them at an address.
+func (p Papers) reachedAt(address string) Papers {
+	p.Via = ""
+	if !p.Keeps && !slices.ContainsFunc(p.Members, func(m Address) bool { return m.Address == address }) {
+		p.Via = address
+	}
+	return p
 }
 
 // MachineID derives a machine's ID from its key, so that a newcomer knows its ID even if the

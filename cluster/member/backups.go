@@ -13,9 +13,11 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/backup"
+	"okienko/cluster/blob"
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Timing of scheduled backups. Nobody waits for them, so they yield to all other work.
@@ -27,7 +29,8 @@ const (
 
 // backups tracks this machine's backups.
 type backups struct {
-	making sync.Mutex // held while one is made
+	making  sync.Mutex // held while one is made; guards unswept
+	unswept bool       // followConsents has failed, and has said so
 
 	mu     sync.Mutex // guards what follows
 	folder backup.Folder
@@ -36,8 +39,8 @@ type backups struct {
 	again  time.Time            // earliest retry
 }
 
-func (b *backups) begin(cfg Config) {
-	b.use(backup.Folder{Dir: backupDir(cfg), Machine: cfg.ID, Secret: cfg.Sealing, Free: cfg.FreeSpace})
+func (b *backups) begin(cfg Config, media *blob.Store) {
+	b.use(backup.Folder{Dir: backupDir(cfg), Machine: cfg.ID, Secret: cfg.Sealing, Free: cfg.FreeSpace, Media: media})
 	b.look()
 }
 
@@ -96,6 +99,9 @@ func (m *Member) keepBackups(ctx context.Context) {
 	defer ticker.Stop()
 	for {
 		m.backups.look()
+		if m.current() {
+			m.followConsents()
+		}
 		if m.current() && m.backupDue() {
 			_, _ = m.backUp(ctx, false, backupPace) // it logs its errors
 		}
@@ -105,6 +111,19 @@ func (m *Member) keepBackups(ctx context.Context) {
 		case <-ticker.C:
 		}
 	}
+}
+
+// followConsents takes pictures out of the backups when their consent ends.
+func (m *Member) followConsents() {
+	m.backups.making.Lock()
+	defer m.backups.making.Unlock()
+	var named, covered []signage.File
+	m.machine.withState(func(s *office.State) { named, covered = s.Signage.Files(), s.Signage.FilesUnderConsent() })
+	err := m.backups.place().FollowConsents(named, covered)
+	if err != nil && !m.backups.unswept {
+		m.cfg.Log.Warn("the backup folder may hold pictures whose consent has ended", "error", err)
+	}
+	m.backups.unswept = err != nil
 }
 
 // backupDue reports whether it is time for the night's backup.
@@ -164,17 +183,21 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 		return backup.File{}, context.Cause(ctx)
 	}
 	m.backups.note(err, now)
-	if err != nil {
+	switch {
+	case file.Path == "":
 		m.cfg.Log.Error("there is no new backup; the older ones are kept", "error", err)
-		return backup.File{}, err
+		return file, err
+	case err != nil:
+		m.cfg.Log.Error("the new backup lacks pictures or films", "file", file.Path, "error", err)
+	default:
+		m.cfg.Log.Info("a backup was made and restored for a test", "file", file.Path)
 	}
-	m.cfg.Log.Info("a backup was made and restored for a test", "file", file.Path)
 	var zone string
 	m.machine.withState(func(s *office.State) { zone = s.Queue.Plan.Zone })
 	if err := folder.Prune(locationOrUTC(zone)); err != nil {
 		m.cfg.Log.Warn("old backups stay", "error", err)
 	}
-	return file, nil
+	return file, err
 }
 
 func (m *Member) writeBackup(ctx context.Context, folder backup.Folder, now time.Time, update bool) (backup.File, error) {

@@ -115,7 +115,7 @@ func Open(cfg Config) (*Member, error) {
 		return nil, err
 	}
 	m.machine.blobs = m.blobs
-	m.backups.begin(cfg)
+	m.backups.begin(cfg, m.files.Store)
 	if m.port, err = openPort(cfg); err != nil {
 		m.summaries.Close()
 		m.store.close()

@@ -23,14 +23,6 @@ import (
 	"okienko/test/chaos/lan"
 )
 
-// place is one computer's view of the network.
-type place struct{ *lan.Host }
-
-func (p place) Listen(a string) (net.Listener, error) { return p.Host.Listen("tcp", a) }
-func (p place) Dial(ctx context.Context, a string) (net.Conn, error) {
-	return p.Host.Dial(ctx, "tcp", a)
-}
-
 // computer is a machine of an office formed by joining, with its own network stack.
 type computer struct {
 	*clustertest.Formed
@@ -55,7 +47,7 @@ func (c computer) watch() *clustertest.Window {
 	if err != nil {
 		c.T.Fatal(err)
 	}
-	identity.Network, identity.Clock = place{c.host}, c.clock
+	identity.Network, identity.Clock = clustertest.Place{Host: c.host}, c.clock
 	r := &cluster.Renewal{Folder: c.Folder, Identity: identity, Log: slog.New(slog.DiscardHandler), Tell: func(t feed.Trouble) { c.trouble.Store(t) }}
 	ctx, cancel := context.WithCancel(context.Background())
 	var renewing sync.WaitGroup
@@ -93,7 +85,7 @@ func newRouted(t *testing.T) routed {
 		c := computer{clustertest.Machine(t), net.Host(name), clock, new(atomic.Value)}
 		c.moveTo(i + 1)
 		c.Tune = func(cfg *member.Config) {
-			cfg.Identity.Network, cfg.Beacon, cfg.Plan = place{c.host}, true, officetest.Plan()
+			cfg.Identity.Network, cfg.Beacon, cfg.Plan = clustertest.Place{Host: c.host}, true, officetest.Plan()
 			cfg.Clock, cfg.Identity.Clock = clock, clock
 			cfg.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
 			cfg.Voters = voters.Times{Settle: time.Millisecond, Silent: time.Hour, Healthy: time.Millisecond}
@@ -132,7 +124,7 @@ func (c computer) join(w *clustertest.Window, name string, keeps bool) {
 		return known
 	})
 	n := c.Newcomer()
-	n.Dial = place{c.host}.Dial
+	n.Dial = clustertest.Place{Host: c.host}.Dial
 	p, err := n.ByInvitation(c.T.Context(), i)
 	if err == nil {
 		err = c.Folder.Keep(p)

@@ -45,7 +45,7 @@ func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		i.Network = place{wires.Host(name)}
+		i.Network = clustertest.Place{Host: wires.Host(name)}
 		return i
 	}
 	start := func(m cluster.Member, dir string) *member.Member {

@@ -30,6 +30,9 @@ type Restoring struct {
 	Addresses []string
 	Version   string // program version, for display
 	Now       time.Time
+
+	Beside string          // the folder that the backup lies in, where its pictures and films are
+	Lacks  func(files int) // told how many of those are missing; may be nil
 }
 
 // Restore creates a new machine's data folder from a backup. The office continues there in its
@@ -96,6 +99,9 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 	if err != nil {
 		return h, nil, err
 	}
+	if err := r.restoreMedia(next, h, secret); err != nil {
+		return h, nil, err
+	}
 	folder := joining.FolderIn(next)
 	keys, err := folder.Keys()
 	if err != nil {
@@ -119,6 +125,18 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 		return h, nil, err
 	}
 	return h, s, folder.Keep(papers)
+}
+
+func (r Restoring) restoreMedia(next string, h backup.Header, secret string) error {
+	files, err := blob.Open(filepath.Join(next, filesFolder), nil)
+	if err != nil {
+		return err
+	}
+	lacks, err := backup.ReadMedia(r.Beside, h, secret, files)
+	if r.Lacks != nil {
+		r.Lacks(lacks)
+	}
+	return err
 }
 
 // admit creates this machine's credentials, registers it, and re-encrypts to it the secrets that

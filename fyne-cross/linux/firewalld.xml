@@ -4,4 +4,7 @@
   <description>The office's log, and finding the office on the network</description>
   <port protocol="tcp" port="7411"/>
   <port protocol="udp" port="7411"/>
+{{- if eq .Role "hall"}}
+  <port protocol="tcp" port="7410"/>
+{{- end}}
 </service>

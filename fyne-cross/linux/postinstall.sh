@@ -67,4 +67,8 @@ if [ ! -e "$enabled" ]; then
     open_port || echo "The firewall was not changed. Open TCP and UDP port 7411." >&2
     start
     : >"$enabled"
+{{- if eq .Role "hall"}}
+elif has ufw; then
+    ufw app update {{.Package}} >/dev/null || true # earlier profiles lack port 7410
+{{- end}}
 fi

@@ -36,6 +36,25 @@ func (s *State) Files() []File {
 	return unique(files)
 }
 
+// FilesUnderConsent returns the files that go when a consent ends, each once.
+func (s *State) FilesUnderConsent() []File {
+	var files []File
+	for _, i := range s.Items {
+		files = append(files, i.filesUnderConsent()...)
+	}
+	return unique(files)
+}
+
+func (i Item) filesUnderConsent() []File {
+	var files []File
+	for _, p := range i.posts() {
+		if p.Consent.Until != 0 {
+			files = append(files, p.Content.Files()...)
+		}
+	}
+	return files
+}
+
 // FilesFor returns the files that a screen may need from now until LookAhead has passed, each
 // once, the soonest first.
 func (s *State) FilesFor(screen Screen, now queue.Moment) []File {

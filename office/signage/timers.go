@@ -82,12 +82,7 @@ func (a Alert) forgotten() queue.Moment { return a.Until.Add(keepAlerts) }
 
 // erase removes an item, and all that share a file which its consent covers.
 func (s *State) erase(item Item) {
-	var covered []File
-	for _, p := range item.posts() {
-		if p.Consent.Until != 0 {
-			covered = append(covered, p.Content.Files()...)
-		}
-	}
+	covered := item.filesUnderConsent()
 	s.Items = without(s.Items, func(i Item) bool {
 		return i.ID == item.ID || slices.ContainsFunc(i.files(), func(f File) bool { return slices.Contains(covered, f) })
 	})

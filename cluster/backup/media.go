@@ -1,0 +1,192 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/cluster/blob"
+	"okienko/internal/durable"
+	"okienko/office/manifest"
+	"okienko/office/signage"
+)
+
+// Pictures and films are not in a backup but in a folder beside it, each once for all backups of a
+// machine: "okienko-front-door-media/ADDRESS.KEY.media". KEY stands for the recovery key that opens
+// the copy. It ends in ".consent" if the file has to go when a consent ends.
+const (
+	mediaFolder   = "-media"
+	mediaSuffix   = ".media"
+	consentSuffix = ".consent"
+)
+
+// mediaMagic starts the plaintext of a copy. It is followed by the file as package blob stores it.
+const mediaMagic = "okienko media 1\n"
+
+// proveEvery is the number of days in which every copy is read back once.
+const proveEvery = 7
+
+func (f Folder) mediaDir() string { return filepath.Join(f.Dir, prefix+f.Machine+mediaFolder) }
+
+// mediaName returns the name of a file's copy, without its suffix.
+func mediaName(file signage.File, recovery string) string {
+	return file.Sum + "." + sum([]byte(recovery))[:8]
+}
+
+// mediaCopy is a file in a media folder.
+type mediaCopy struct {
+	path    string
+	name    string // as mediaName returns it
+	sum     string
+	consent bool
+}
+
+// mediaIn lists the copies in a media folder, which need not exist.
+func mediaIn(dir string) ([]mediaCopy, error) {
+	entries, err := os.ReadDir(dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	var list []mediaCopy
+	for _, e := range entries {
+		if ext := filepath.Ext(e.Name()); ext == mediaSuffix || ext == consentSuffix {
+			name := strings.TrimSuffix(e.Name(), ext)
+			sum, _, _ := strings.Cut(name, ".")
+			list = append(list, mediaCopy{filepath.Join(dir, e.Name()), name, sum, ext == consentSuffix})
+		}
+	}
+	return list, err
+}
+
+// storeMedia copies the files that have no sound copy yet. Those that this machine lacks are left to
+// the others, and to its next backup.
+func (f Folder) storeMedia(ctx context.Context, s *signage.State, recovery string, now time.Time) error {
+	have, err := mediaIn(f.mediaDir())
+	if err != nil || f.Media == nil {
+		return err
+	}
+	covered := s.FilesUnderConsent()
+	for _, file := range s.Files() {
+		a, _ := manifest.ParseSum(file.Sum) // the rules have checked it
+		name := mediaName(file, recovery)
+		path := filepath.Join(f.mediaDir(), name+mediaSuffix)
+		if slices.Contains(covered, file) {
+			path = filepath.Join(f.mediaDir(), name+consentSuffix)
+		}
+		if i := slices.IndexFunc(have, func(c mediaCopy) bool { return c.name == name }); i >= 0 {
+			path = have[i].path
+			if due := (int(a[0])+now.YearDay())%proveEvery == 0; !due || readMedia(path, f.Secret, a, blob.Prove) == nil {
+				continue
+			}
+		}
+		if f.Media.Check(a) != nil {
+			continue
+		}
+		if err := f.writeMedia(ctx, path, a, recovery); err != nil {
+			return fmt.Errorf("copy a picture or film: %w", err)
+		}
+	}
+	return nil
+}
+
+// writeMedia writes one copy, and reads it back before giving it its name.
+func (f Folder) writeMedia(ctx context.Context, path string, a manifest.Sum, recovery string) error {
+	stored, size, err := f.Media.Stored(a)
+	if err != nil {
+		return err
+	}
+	defer stored.Close()
+	if err := errors.Join(f.room(uint64(size)), os.MkdirAll(f.mediaDir(), 0o700)); err != nil {
+		return err
+	}
+	write := func(w io.Writer) error {
+		_, err := io.Copy(w, io.MultiReader(strings.NewReader(mediaMagic), stored))
+		return err
+	}
+	return f.seal(ctx, path, recovery, write, func(written string) error { return readMedia(written, f.Secret, a, blob.Prove) })
+}
+
+// readMedia decrypts a copy and passes it to keep, which verifies it.
+func readMedia(path, secret string, a manifest.Sum, keep func(io.Reader, manifest.Sum) error) error {
+	in, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	plain, err := decrypt(in, secret)
+	if err != nil {
+		return err
+	}
+	begin := make([]byte, len(mediaMagic))
+	if _, err := io.ReadFull(plain, begin); err != nil || string(begin) != mediaMagic {
+		return ErrUnknown
+	}
+	return keep(plain, a)
+}
+
+// FollowConsents removes every copy of the files whose consent has ended, whichever backups name
+// them. named and covered are the present state's Files and FilesUnderConsent.
+func (f Folder) FollowConsents(named, covered []signage.File) error {
+	copies, err := mediaIn(f.mediaDir())
+	for _, c := range copies {
+		is := func(file signage.File) bool { return file.Sum == c.sum }
+		switch {
+		case c.consent && !slices.ContainsFunc(named, is):
+			err = errors.Join(err, os.Remove(c.path))
+		case !c.consent && slices.ContainsFunc(covered, is):
+			err = errors.Join(err, durable.Rename(c.path, filepath.Join(f.mediaDir(), c.name+consentSuffix)))
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("remove pictures without consent from the backups: %w", err)
+	}
+	return nil
+}
+
+// pruneMedia removes the copies that none of this machine's backups names.
+func (f Folder) pruneMedia() error {
+	copies, err := mediaIn(f.mediaDir())
+	if err != nil || len(copies) == 0 {
+		return err
+	}
+	backups, err := f.List()
+	if err != nil {
+		return err
+	}
+	named := make(map[string]bool)
+	for _, b := range backups {
+		h, err := f.headOf(b)
+		if err != nil {
+			return err // it may be readable tomorrow
+		}
+		for _, name := range h.Media {
+			named[name] = true
+		}
+	}
+	for _, c := range copies {
+		if !named[c.name] {
+			err = errors.Join(err, os.Remove(c.path))
+		}
+	}
+	return err
+}
+
+func (f Folder) headOf(b File) (Header, error) {
+	in, err := os.Open(b.Path)
+	if err != nil {
+		return Header{}, err
+	}
+	defer in.Close()
+	plain, err := decrypt(in, f.Secret)
+	if err != nil {
+		return Header{}, fmt.Errorf("%s: %w", b.Path, err)
+	}
+	return readHead(plain)
+}
