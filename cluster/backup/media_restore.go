@@ -27,6 +27,15 @@ func mediaBeside(dir string, h Header) (list []mediaCopy) {
 	return list
 }
 
+// MediaLacking returns how many pictures and films of a backup in dir have no copy there. It reads none.
+func MediaLacking(dir string, h Header) int {
+	found := make(map[string]bool)
+	for _, c := range mediaBeside(dir, h) {
+		found[c.name] = true
+	}
+	return len(h.Media) - len(found)
+}
+
 // ReadMedia verifies the pictures and films of a backup that lies in dir, and stores them in into,
 // unless that is nil. It returns how many are missing or damaged: they do not hold up a restore.
 func ReadMedia(dir string, h Header, secret string, into *blob.Store) (lacks int, err error) {

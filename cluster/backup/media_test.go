@@ -95,6 +95,9 @@ func TestAPictureIsCopiedOnceAndStaysWhileABackupNamesIt(t *testing.T) {
 	}
 	wantLacking(t, m.Dir, first, m.recovery, 1)
 	stick := t.TempDir()
+	if n := backup.MediaLacking(stick, second); n != 1 {
+		t.Errorf("an empty folder lacks %d files", n)
+	}
 	if err := backup.CopyMedia(m.Dir, stick, second); err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,9 @@ package filecache
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
+	"maps"
 	"math/rand/v2"
 	"net"
 	"net/netip"
@@ -33,6 +35,7 @@ type neighbourhood struct {
 
 	// Owned by the fetcher.
 	seen     map[string]progress
+	silent   map[cluster.Member]time.Time // left out for a while, or each file would wait for them
 	patience time.Duration
 
 	mu    sync.Mutex // guards known
@@ -47,7 +50,10 @@ type neighbour struct {
 }
 
 func newNeighbourhood(c *cluster.Client, store *blob.Store) *neighbourhood {
-	n := &neighbourhood{client: c, store: store, patience: stuckAfter, known: make(map[string]neighbour)}
+	n := &neighbourhood{
+		client: c, store: store, patience: stuckAfter,
+		known: make(map[string]neighbour), silent: make(map[cluster.Member]time.Time),
+	}
 	n.release()
 	return n
 }
@@ -138,30 +144,35 @@ type report struct {
 
 // survey asks all neighbours at once. The order of their reports is random, to spread the load.
 func (n *neighbourhood) survey(ctx context.Context) []report {
-	all := n.exchange(ctx)
-	reports := make([]report, len(all))
+	maps.DeleteFunc(n.silent, func(_ cluster.Member, at time.Time) bool { return time.Since(at) > listEvery })
+	all := slices.DeleteFunc(n.exchange(ctx), func(m cluster.Member) bool { return !n.silent[m].IsZero() })
+	reports, failed := make([]report, len(all)), make([]error, len(all))
 	var asked sync.WaitGroup
 	for i, m := range all {
-		asked.Go(func() { reports[i] = n.ask(ctx, m) })
+		asked.Go(func() { reports[i], failed[i] = n.ask(ctx, m) })
 	}
 	asked.Wait()
+	for i, err := range failed {
+		if slow := net.Error(nil); errors.As(err, &slow) && slow.Timeout() {
+			n.silent[all[i]] = time.Now()
+		}
+	}
 	reports = slices.DeleteFunc(reports, func(r report) bool { return r.from.ID == "" })
 	rand.Shuffle(len(reports), func(i, j int) { reports[i], reports[j] = reports[j], reports[i] })
 	n.noteProgress(reports)
 	return reports
 }
 
-// ask returns a neighbour's report, or the zero value.
-func (n *neighbourhood) ask(ctx context.Context, m cluster.Member) report {
+func (n *neighbourhood) ask(ctx context.Context, m cluster.Member) (report, error) {
 	conn, err := n.client.DialFiles(ctx, m, protocolReport)
 	if err != nil {
-		return report{}
+		return report{}, err
 	}
 	defer conn.NetConn().Close()
 	_ = conn.SetDeadline(time.Now().Add(askFor))
 	r := report{from: m}
-	if json.NewDecoder(io.LimitReader(conn, maxReport)).Decode(&r) != nil {
-		return report{}
+	if err := json.NewDecoder(io.LimitReader(conn, maxReport)).Decode(&r); err != nil {
+		return report{}, err
 	}
-	return r
+	return r, nil
 }

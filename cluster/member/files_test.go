@@ -130,6 +130,7 @@ func TestWhoGetsAndGivesFiles(t *testing.T) {
 	t.Parallel()
 	o := officeWithFiles(t, machines.Kiosk, machines.Admin, machines.Hall)
 	w := o.Window("m1") // a kiosk's member
+	until(t, "it knows the others", func() bool { return len(w.FileHolders()) == 2 && w.FileHolders()[0].ID != "m1" })
 	file := w.Put([]byte("a poster"))
 	w.Must(clustertest.Hang("poster", file))
 	if holders(o, file) != 2 || exists(storedAt(o.Dir("m1"), file)) {

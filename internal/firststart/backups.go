@@ -135,7 +135,7 @@ func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
 	case why != "":
 		s.loop.Send(flow.Failed{Why: why})
 	default:
-		s.loop.Send(holds(h, state))
+		s.loop.Send(holds(o.Path, h, state))
 	}
 }
 
@@ -167,7 +167,7 @@ func (s *start) readBackup(ctx context.Context, o flow.OpenBackup) (h backup.Hea
 }
 
 // holds summarises a backup.
-func holds(h backup.Header, s *office.State) flow.BackupSummary {
+func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 	names := s.Queue.Plan.Name
 	if names == (plan.Names{}) {
 		names.PL = h.Office
@@ -175,6 +175,7 @@ func holds(h backup.Header, s *office.State) flow.BackupSummary {
 	return flow.BackupSummary{
 		Office: map[string]string{"pl": names.PL, "en": names.EN, "uk": names.UK},
 		Made:   h.Made.Time().Local(), By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
+		MediaLacks: backup.MediaLacking(filepath.Dir(path), h),
 	}
 }
 

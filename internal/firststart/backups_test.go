@@ -64,7 +64,7 @@ func TestABackupsContentsAreReported(t *testing.T) {
 	if why != "" {
 		t.Fatal(why)
 	}
-	got := holds(h, state)
+	got := holds("", h, state)
 	if got.Office["en"] != "Town Hall" || !got.Made.Equal(evening.Time()) || got.By != "front-door" {
 		t.Errorf("it holds %+v", got)
 	}

@@ -28,6 +28,7 @@ var rules = []struct {
 	{"okienko/cluster", []string{"okienko/cluster/member", raft, bolt, fyne, "okienko/internal/screen"}, "a client knows nothing of raft or screens"},
 	{"okienko/cluster/joining", []string{"okienko/cluster/member", "okienko/office", raft, bolt, fyne}, "how to join is nothing of the log"},
 	{"okienko/cluster/blob", []string{"okienko/cluster/member", raft, bolt, fyne}, "files know nothing of the log"},
+	{"okienko/cluster/filecache", []string{"okienko/cluster/member", raft, bolt, fyne}, "a screen's files know nothing of raft or drawing"},
 	{"okienko/cluster/backup", []string{"okienko/cluster/member", raft, bolt, fyne}, "a backup is nothing of the log's store"},
 	{"okienko/cluster/member", []string{fyne, "okienko/apps", "okienko/internal/screen"}, "a member has no screen"},
 	{"okienko/apps/member", []string{fyne, "okienko/internal/screen"}, "a member has no screen"},

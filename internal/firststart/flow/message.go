@@ -116,6 +116,8 @@ type BackupSummary struct {
 	Tickets int    // of the last day
 	Days    int    // earlier days included
 	Lacks   int    // earlier days missing
+
+	MediaLacks int // pictures and films that are not beside it
 }
 
 // Restore asks to restore the office from a backup on this machine.

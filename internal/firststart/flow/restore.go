@@ -156,6 +156,9 @@ func (m Model) agreeing() page.Page {
 		fact("welcome.fact_tickets", phrase.Words(strconv.Itoa(h.Tickets))),
 		fact("welcome.fact_days", phrase.Words(strconv.Itoa(h.Days))),
 	}
+	if h.MediaLacks > 0 {
+		facts = append(facts, fact("welcome.fact_media_lacks", phrase.Words(strconv.Itoa(h.MediaLacks))))
+	}
 	if h.Lacks > 0 {
 		facts = append(facts, fact("welcome.fact_lacks", phrase.Words(strconv.Itoa(h.Lacks))))
 	}

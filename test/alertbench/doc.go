@@ -1,0 +1,2 @@
+// Package alertbench measures how soon an emergency is on all screens. It has only a benchmark.
+package alertbench
