@@ -2,7 +2,6 @@ package member_test
 
 import (
 	"bytes"
-	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -150,9 +149,22 @@ func TestWhoGetsAndGivesFiles(t *testing.T) {
 
 func wantRefusal(t *testing.T, err error, code string) {
 	t.Helper()
-	if refused := (*cluster.RefusedError)(nil); !errors.As(err, &refused) || refused.Code != code {
+	if !refusedWith(err, code) {
 		t.Errorf("%v, and not %s", err, code)
 	}
+}
+
+func TestAnUploadNeedsTheRightToWriteContent(t *testing.T) {
+	t.Parallel()
+	g := startGuarded(t)
+	_, err := g.PutFile(t.Context(), []byte("a poster"))
+	wantRefusal(t, err, string(office.NotSignedIn))
+	g.signIn("zofia")
+	g.Put([]byte("a poster"))
+	g.setPIN("jan") // a clerk
+	g.signIn("jan")
+	_, err = g.PutFile(t.Context(), []byte("a poster"))
+	wantRefusal(t, err, string(office.NoRight))
 }
 
 func TestAFileThatDoesNotFitIsRefused(t *testing.T) {
