@@ -3,7 +3,6 @@ package slide
 import (
 	"image"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -59,7 +58,7 @@ func (p *page) alert(a signage.Alert, translated bool) {
 	} else {
 		message = stack(0.6, beside(sign, steps(4), 0.8, middle, level), message)
 	}
-	p.set(message, p.free, 0.08*p.whole.h/p.unit, optical)
+	p.set(message, p.free, 0.07*min(p.whole.w, p.whole.h)/p.unit, optical)
 }
 
 // alertName is an official warning's level, or else a word for how grave an alert is.
@@ -99,7 +98,7 @@ func Band(alerts []signage.Alert, l Look) *image.RGBA { return composeBand(alert
 
 func composeBand(alerts []signage.Alert, l Look) *page {
 	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
-	shown := alerts[:min(len(alerts), max(1, int(p.whole.w/(20*p.unit))))]
+	shown := alerts[:p.roomFor(alerts)]
 	for i, a := range shown {
 		c, width := levelSignal(a.Level), p.whole.w/float64(len(shown))
 		cell := rect{float64(i) * width, 0, width, p.whole.h}
@@ -116,12 +115,29 @@ func composeBand(alerts []signage.Alert, l Look) *page {
 	return p
 }
 
-func (p *page) bandRow(a signage.Alert, c signal) block {
-	titles := slices.Compact([]string{a.Title.PL, a.Title.EN, a.Title.UK})
-	if a.Drill {
-		titles[0] = p.say("slide.drill") + ": " + titles[0]
+// roomFor returns how many alerts stand side by side without a title being cut.
+func (p *page) roomFor(alerts []signage.Alert) int {
+	const sign, words = 6.5, 14 // units
+	width := words * p.unit
+	for i, a := range alerts {
+		width = max(width, bold(1.2, black).widest(p.bandTitle(a))(sizes{step: p.unit}))
+		if i > 0 && float64(i+1)*(width+sign*p.unit) > p.whole.w {
+			return i
+		}
 	}
+	return len(alerts)
+}
+
+func (p *page) bandTitle(a signage.Alert) string {
+	if a.Drill {
+		return p.say("slide.drill") + ": " + a.Title.PL
+	}
+	return a.Title.PL
+}
+
+func (p *page) bandRow(a signage.Alert, c signal) block {
+	title := p.bandTitle(a)
 	until := p.say("slide.until", "When", p.moment(a.Until))
-	words := stack(0, bold(1.2, c.ink).longest(joined(titles...), titles[0]), light(1, c.ink).longest(joined(p.alertName(a), until), capital(until)))
+	words := stack(0, bold(1.2, c.ink).longest(joined(title, a.Title.EN, a.Title.UK), title), light(1, c.ink).longest(joined(p.alertName(a), until), capital(until)))
 	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
 }

@@ -37,7 +37,10 @@ func (b *box) put(other box, x, y float64) {
 }
 
 // sizes is a scale of type. Spaces and text are multiples of its step.
-type sizes struct{ step, legible float64 }
+type sizes struct {
+	step, legible float64
+	air           float64 // 0 to 1: how far rows spread into height that is left over
+}
 
 // squeezed is the least step, as a share of the legible size, at which all text is still legible.
 // Down to it only headings and spaces shrink.
@@ -139,24 +142,43 @@ func ruled(c color.RGBA, gap float64, rows ...block) block {
 		}
 		all = append(all, row)
 	}
-	return stack(gap, all...)
+	return airy(gap, 0.4, all...)
+}
+
+// airy is a stack whose gaps grow by up to some steps where there is room.
+func airy(gap, more float64, blocks ...block) block {
+	if len(present(blocks)) == 0 {
+		return nil
+	}
+	return func(width float64, s sizes) box { return stack(gap+more*s.air, blocks...)(width, s) }
 }
 
 // fitted lays a block out at the largest step, up to most, at which it fits an area.
 func fitted(b block, area rect, most, legible float64) box {
-	var best box
-	fits := func(step float64) bool {
-		laid := b(area.w, sizes{step, legible})
-		if laid.height <= area.h {
-			best = laid
-		}
-		return laid.height <= area.h
+	s := sizes{legible: legible}
+	s.step = largest(most, squeezed*legible, func(step float64) bool {
+		return b.in(area.w, sizes{step: step, legible: legible}).height <= area.h
+	})
+	tight := b.in(area.w, s)
+	if tight.height > area.h {
+		return box{} // an area of a few pixels
 	}
-	if b == nil || fits(most) {
-		return best
+	s.air = 1
+	loose := b.in(area.w, s)
+	if loose.height <= area.h {
+		return loose
+	}
+	s.air = 0.95 * (area.h - tight.height) / (loose.height - tight.height)
+	return b.in(area.w, s)
+}
+
+// largest searches for the largest step that fits. It is never below floor if that fits.
+func largest(most, floor float64, fits func(step float64) bool) float64 {
+	if fits(most) {
+		return most
 	}
 	least := 0.1
-	if floor := squeezed * legible; floor < most && fits(floor) {
+	if floor < most && fits(floor) {
 		least = floor
 	} else {
 		most = min(most, floor)
@@ -168,5 +190,5 @@ func fitted(b block, area rect, most, legible float64) box {
 			most = step
 		}
 	}
-	return best
+	return least
 }

@@ -67,62 +67,84 @@ func (p *page) chart() {
 	heading := stack(0.1, p.heading(), measured)
 	switch least, _ := extent(all[:1]); {
 	case p.Content.Shape == signage.Line && len(labels) > 1:
-		p.above(heading, 0.4, 1)
-		p.set(p.lines(labels, all, p.free.h), p.free, 1, start)
+		p.above(heading, 0.4, 1.15)
+		p.set(p.lines(labels, all, min(p.free.h, 1.3*p.free.w)), p.free, 1, optical)
 	case p.Content.Shape == signage.Shares && least == 0:
-		p.set(stack(0.8, heading, p.shares(labels, all[0])), p.free, 1.3, start)
+		p.headed(heading, p.shares(labels, all[0]), 1.3)
 	default:
-		p.set(stack(0.8, heading, p.bars(labels, all)), p.free, 1.3, start)
+		p.headed(heading, p.bars(labels, all), 1.3)
 	}
 }
 
-// bars lie, so that labels and values are read as text. On a narrow page a label stands above its bar.
+// bars lie, so that labels and values are read as text.
 func (p *page) bars(labels []string, all []series) block {
-	least, most := extent(all)
-	value, label := bold(1, p.ink), light(1, p.ink).atMost(p.brief)
-	text := func(s series, i int) string {
-		if len(all) > 1 {
-			return joined(s.texts[i], s.name)
-		}
-		return s.texts[i]
-	}
-	var texts []string
-	for _, s := range all {
-		for i := range labels {
-			texts = append(texts, text(s, i))
-		}
-	}
-	reserved := value.widest(texts...)
-	bar := func(n, i int) block {
-		return func(width float64, s sizes) (out box) {
-			room, v := width-reserved(s)-0.4*s.step, all[n].values[i]
-			if room < 0.3*width {
-				return tooWide
+	label := light(1, p.ink).atMost(p.brief)
+	widest := label.widest(labels...)
+	var inLine, stacked []block
+	for i, name := range labels {
+		var valued, captioned []block
+		for n, s := range all {
+			valued = append(valued, p.barWithValue(all, n, i))
+			caption := name
+			if len(all) > 1 {
+				caption = joined(name, s.name)
 			}
-			if math.IsNaN(v) {
-				v = 0
-			}
-			from, to := room*(min(v, 0)-least)/(most-least), room*(max(v, 0)-least)/(most-least)
-			out.put(value.line(text(all[n], i))(width, s), to+0.4*s.step, 0)
-			out.add(filled(rect{from, 0.08 * out.height, max(to-from, 0.05*s.step), 0.84 * out.height}, p.series(n), 0.1*s.step))
-			return out
+			value := bold(1, p.ink).aligned(end)
+			captioned = append(captioned, stack(0.1, ending(label.text(caption), 0.6, end, value.line(s.texts[i]), value.widest(s.texts[i])), p.bareBar(all, n, i)))
 		}
+		inLine = append(inLine, func(width float64, s sizes) box {
+			return beside(label.text(name), func(sizes) float64 { return min(widest(s), 0.42*width) }, 0.7, middle, airy(0, 0.1, valued...))(width, s)
+		})
+		stacked = append(stacked, stack(0.2, captioned...))
 	}
-	labelWidth := label.widest(labels...)
 	return func(width float64, s sizes) box {
-		var rows []block
-		for i, name := range labels {
-			var group []block
-			for n := range all {
-				group = append(group, bar(n, i))
-			}
-			if labelWidth(s) > 0.4*width && !p.wide() {
-				rows = append(rows, stack(0.05, label.text(name), stack(0, group...)))
-			} else {
-				rows = append(rows, beside(label.text(name), func(sizes) float64 { return min(labelWidth(s), 0.42*width) }, 0.7, middle, stack(0, group...)))
-			}
+		if p.wide() || len(all) > 1 && widest(s) < 0.25*width || len(labels) > 7 && widest(s) < 0.4*width {
+			return airy(0.2, 0.6, inLine...).in(width, s)
 		}
-		return stack(0.4, rows...)(width, s)
+		return airy(0.4, 0.9, stacked...).in(width, s)
+	}
+}
+
+// barIn returns the bar of a series in a row, on a scale that fills an area.
+func (p *page) barIn(all []series, n, row int, area rect) element {
+	least, most := extent(all)
+	v := all[n].values[row]
+	if math.IsNaN(v) {
+		v = 0
+	}
+	from, to := area.w*(min(v, 0)-least)/(most-least), area.w*(max(v, 0)-least)/(most-least)
+	return filled(rect{from, area.y, max(to-from, area.h/20), area.h}, p.series(n), area.h/10)
+}
+
+func (p *page) bareBar(all []series, n, row int) block {
+	return func(width float64, s sizes) box {
+		h := (0.45 + 0.6*s.air) * s.step
+		return box{h, []element{p.barIn(all, n, row, rect{0, 0, width, h})}}
+	}
+}
+
+// barWithValue ends a bar in its value, and in the name of its series if there are several.
+func (p *page) barWithValue(all []series, n, row int) block {
+	value, name := bold(1, p.ink), light(1, p.soft)
+	var texts, names []string
+	for _, s := range all {
+		texts, names = append(texts, s.texts...), append(names, s.name)
+	}
+	words, widestValue, widestName := value.line(all[n].texts[row]), value.widest(texts...), name.widest()
+	if len(all) > 1 {
+		words, widestName = beside(words, value.widest(all[n].texts[row]), 0.5, start, name.line(all[n].name)), name.widest(names...)
+	}
+	return func(width float64, s sizes) (out box) {
+		room := width - widestValue(s) - widestName(s) - s.step
+		if room < 0.3*width {
+			return tooWide
+		}
+		laid, more := words(width, s), 0.4*s.air*s.step
+		bar := p.barIn(all, n, row, rect{0, 0.08 * laid.height, room, 0.84*laid.height + more})
+		out.add(bar)
+		out.put(laid, bar.right()+0.4*s.step, more/2)
+		out.height = laid.height + more
+		return out
 	}
 }
 
@@ -167,27 +189,28 @@ func (p *page) shares(labels []string, of series) block {
 		} else {
 			label = stack(0, label, light(1, p.soft).line(part.text))
 		}
-		rows = append(rows, padded(0, 0.28, beside(percent.line(text), percent.widest("00%", text), 0.6, middle, label)))
+		rows = append(rows, padded(0.45, 0.25, beside(percent.line(text), percent.widest("00%", text), 0.6, middle, label)))
 	}
 	return func(width float64, s sizes) (out box) {
-		solid, reach := 0.11*width, 0.19*width
+		solid, reach := 0.1*width, 0.18*width
+		var words box
 		tops := []float64{0}
 		for _, row := range rows {
-			out.put(row(width-reach-0.3*s.step, s), reach+0.3*s.step, out.height)
-			tops = append(tops, out.height)
+			words.put(padded(0, 0.6*s.air, row)(width-reach, s), reach, words.height)
+			tops = append(tops, words.height)
 		}
-		if out.height == tooWide.height {
+		if words.height == tooWide.height {
 			return tooWide
 		}
-		y, gap := 0.0, 0.06*s.step
+		y, gap := 0.0, 0.08*s.step
 		for i, part := range parts {
-			h := out.height * part.value / total
-			edge := min(gap, h/3)
-			out.add(shape(p.surface, []point{{solid, y + edge}, {reach, tops[i] + gap}, {width, tops[i] + gap}, {width, tops[i+1] - gap}, {reach, tops[i+1] - gap}, {solid, y + h - edge}}))
+			h := words.height * part.value / total
+			edge, top, bottom := min(gap, h/3), tops[i]+gap, tops[i+1]-gap
+			out.add(shape(p.surface, []point{{solid, y + edge}, {reach, top}, {width, top}, {width, bottom}, {reach, bottom}, {solid, y + h - edge}}))
 			out.add(filled(rect{0, y + edge, solid + 1, h - 2*edge}, p.accent, 0))
 			y += h
 		}
-		slices.SortStableFunc(out.elements, func(a, b element) int { return cmp.Compare(min(1, len(a.text)), min(1, len(b.text))) })
+		out.put(words, 0, 0)
 		return out
 	}
 }

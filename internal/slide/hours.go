@@ -20,15 +20,15 @@ func (p *page) openingHours() {
 		p.set(stack(0.6, bold(2, p.ink).text(p.title()), p.prose(p.words())), p.free, 1.75, optical)
 		return
 	}
-	head := stack(0.8, p.heading(), p.openNow(c))
+	head := airy(0.6, 0.4, p.heading(), p.openNow(c))
 	if !p.wide() {
 		p.linked(p.Content.Link)
-		p.set(stack(0.8, head, p.week(c), p.exceptions(c)), p.free, 1.35, optical)
+		p.set(airy(0.6, 0.4, head, p.week(c), p.exceptions(c)), p.free, 1.35, start)
 		return
 	}
-	p.set(p.week(c), p.aside(0.5*p.free.w), 1.3, optical)
+	p.set(p.week(c), p.aside(0.5*p.free.w), 1.3, start)
 	p.below(p.linkRow(p.Content.Link), 0.6, 1)
-	p.set(stack(0.8, head, p.exceptions(c)), p.free, 1.2, optical)
+	p.set(airy(0.7, 0.6, head, p.exceptions(c)), p.free, 1.1, start)
 }
 
 func (p *page) openNow(c calendar.Calendar) block {
@@ -85,12 +85,11 @@ func (p *page) exceptions(c calendar.Calendar) block {
 		date := calendar.DateOf(p.now, p.look.Zone).AddDays(i)
 		if day := c.Hours(date); day.Hours != c.Week[date.Weekday()] {
 			name := i18n.DayOfMonth(p.lang, time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, time.UTC))
-			text := joined(name+": "+cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed")), i18n.Say(p.lang, hours.Why(day)))
-			rows = append(rows, light(0.8, p.ink).atMost(2).text(text))
+			rows = append(rows, p.fact(name, cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed"))))
 		}
 	}
 	if len(rows) == 0 {
 		return nil
 	}
-	return stack(0.15, bold(0.8, p.accent).text(p.say("slide.exceptions")), stack(0.15, rows...))
+	return padded(0.6, 0, stack(0.15, bold(1, p.accent).text(p.say("slide.exceptions")), stack(0.1, rows...)))
 }

@@ -14,12 +14,13 @@ type axis struct {
 	texts       []string
 }
 
-func (p *page) axisFor(all []series) axis {
+// axisFor returns an axis of about so many steps.
+func (p *page) axisFor(all []series, lines float64) axis {
 	least, most := extent(all)
-	power := math.Floor(math.Log10((most - least) / 4))
+	power := math.Floor(math.Log10((most - least) / lines))
 	step := math.Pow(10, power)
 	for _, k := range []float64{1, 2, 5, 10} {
-		if (most-least)/(k*step) <= 4 {
+		if (most-least)/(k*step) <= lines {
 			step *= k
 			break
 		}
@@ -28,7 +29,7 @@ func (p *page) axisFor(all []series) axis {
 	a := axis{least: from * step, step: step}
 	decimals := max(0, -int(math.Floor(math.Log10(step)+1e-9)))
 	for i := from; i <= to; i++ {
-		a.texts = append(a.texts, written(p.lang, strconv.FormatFloat(i*step+0, 'f', decimals, 64), 0, max(most, -least) >= 10_000))
+		a.texts = append(a.texts, written(p.lang, strconv.FormatFloat(i*step, 'f', decimals, 64), 0, max(most, -least) >= 10_000))
 	}
 	return a
 }
@@ -49,7 +50,7 @@ func (s series) last() int {
 
 // lines draws each series as a line that ends in its last value and its name.
 func (p *page) lines(labels []string, all []series, height float64) block {
-	a, small := p.axisFor(all), light(1, p.soft)
+	a, small := p.axisFor(all, max(2, min(5, math.Floor(height/p.unit/2.8)))), light(1, p.soft)
 	var ends []string
 	for _, s := range all {
 		ends = append(ends, s.texts[s.last()])
@@ -67,7 +68,7 @@ func (p *page) lines(labels []string, all []series, height float64) block {
 		out := box{height: height}
 		for i, text := range a.texts {
 			y := a.y(a.least+float64(i)*a.step, plot)
-			out.add(filled(rect{plot.x, y, plot.w, math.Ceil(size / 24)}, p.surface, 0))
+			out.add(filled(rect{plot.x, y, plot.w, math.Ceil(size / 16)}, p.surface, 0))
 			out.add(small.aligned(end).at(text, rect{0, y - 0.635*size, left - 0.6*size, 0}, size))
 		}
 		for n, one := range all {
@@ -88,9 +89,9 @@ func (p *page) curve(n int, s series, a axis, plot rect, size float64) (all []el
 			continue
 		}
 		at := point{plot.x + plot.w*float64(i)/float64(len(s.values)-1), a.y(v, plot)}
-		all, before = append(all, stroke(p.series(n), 0.17*size, append(before, at))), []point{at}
+		all, before = append(all, stroke(p.series(n), 0.22*size, append(before, at))), []point{at}
 		if len(s.values) <= 16 || i == s.last() {
-			all = append(all, disc(at, 0.22*size, p.series(n)))
+			all = append(all, disc(at, 0.28*size, p.series(n)))
 		}
 	}
 	return all

@@ -77,7 +77,7 @@ func (p *page) linked(link string) {
 	case p.wide():
 		site, path := shortAddress(link)
 		_, side := p.code(link)
-		s := sizes{p.unit, p.unit}
+		s := sizes{step: p.unit}
 		width := max(side(s), min(bold(1, p.accent).widest(site, path)(s), 0.3*p.free.w))
 		p.set(p.linkColumn(link), p.aside(width), 1, end)
 	default:

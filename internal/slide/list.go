@@ -11,7 +11,7 @@ import (
 
 func (p *page) list(rows []block) {
 	p.listed()
-	p.set(stack(0.9, p.heading(), ruled(p.surface, 0.38, rows...)), p.free, 1.25, start)
+	p.headed(p.heading(), ruled(p.surface, 0.38, rows...), 1.3)
 }
 
 func (p *page) events() {
@@ -59,7 +59,7 @@ func (p *page) contacts() {
 		if room != "" && '0' <= room[0] && room[0] <= '9' {
 			room = p.say("slide.room", "Number", room)
 		}
-		who := stack(0, name.text(c.Name), detail.text(joined(c.Role, room)))
+		who := stack(0, name.text(c.Name), detail.text(capital(joined(c.Role, room))))
 		rows = append(rows, func(width float64, s sizes) box {
 			if reach(s) > 0.45*width {
 				return stack(0, who, phone.text(c.Phone), detail.text(c.Mail)).in(width, s)

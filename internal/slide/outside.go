@@ -38,11 +38,11 @@ func (p *page) warnings() {
 	if w.Drill {
 		level = joined(p.say("slide.drill"), level)
 	}
-	p.set(stack(0.6,
+	p.set(airy(0.5, 0.5,
 		levelSign(w.Level).banner(c, 2, bold(1.2, c.ink).text(level)),
 		stack(0.15, bold(2, p.ink).text(w.Title.In(p.Variant)), bold(1, p.accent).text(p.validity(w))),
 		p.prose(w.Text.In(p.Variant)),
-	), p.free, 1.35, start)
+	), p.free, 1.55, start)
 }
 
 func (p *page) validity(w signage.Warning) string {
@@ -78,7 +78,7 @@ func (p *page) noWarnings() {
 	p.Credit.Silent = 0 // said below, in large letters
 	p.credited("")
 	p.linked(p.Content.Link)
-	p.above(p.heading(), 0.4, 1)
+	p.above(p.heading(), 0.4, 1.15)
 	p.set(p.signedWith(sign.in(colour), stack(0.3, bold(2, p.ink).text(words), light(1, p.ink).text(asked))), p.free, 1.4, optical)
 }
 
@@ -104,12 +104,12 @@ func (p *page) measured(station string, at queue.Moment) {
 // reading sets a measurement's main value and its details: side by side, if there is room.
 func (p *page) reading(main, details block) {
 	if details != nil && p.free.w > 1.6*p.free.h {
-		p.above(p.heading(), 0.4, 1.1)
+		p.above(p.heading(), 0.4, 1.15)
 		p.set(details, p.aside(0.44*p.free.w), 1.25, middle)
 		p.set(main, p.free, 1.4, middle)
 		return
 	}
-	p.set(stack(1, p.heading(), main, details), p.free, 1.4, optical)
+	p.headed(p.heading(), airy(0.7, 0.8, main, details), 1.4)
 }
 
 func (p *page) fact(name, value string) block {

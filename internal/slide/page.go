@@ -84,7 +84,7 @@ func (p *page) below(b block, share, most float64) {
 	if b != nil {
 		laid := p.fit(b, rect{w: p.free.w, h: share * p.free.h}, most)
 		p.put(laid, p.free.x, p.free.bottom()-laid.height)
-		p.free.h -= laid.height + 0.5*p.unit
+		p.free.h -= laid.height + 0.7*p.unit
 	}
 }
 
@@ -152,6 +152,18 @@ func (p *page) words() string { return p.Content.Text.In(p.Variant) }
 // heading is the title and text above a table, a list or a chart.
 func (p *page) heading() block {
 	return stack(0.25, bold(1.8, p.ink).text(p.title()), light(0.9, p.soft).text(p.words()))
+}
+
+// headed fills the free area with the heading and a body. Headings are alike from slide to slide,
+// unless the body needs the room.
+func (p *page) headed(heading, body block, most float64) {
+	before := *p
+	p.above(heading, 0.5, 1.15)
+	p.set(body, p.free.inset(0, 0.1*p.unit), most, start)
+	if p.crowded() {
+		*p = before
+		p.set(stack(0.7, heading, body), p.free, 1.15, start)
+	}
 }
 
 // smallest returns the size of the smallest text.

@@ -16,7 +16,7 @@ func (p *page) listed() {
 
 func (p *page) table() {
 	p.listed()
-	p.set(stack(0.8, p.heading(), p.grid()), p.free, 1.25, start)
+	p.headed(p.heading(), p.grid(), 1.3)
 }
 
 // column is a column of a table, ready to be set.
@@ -74,7 +74,7 @@ func (p *page) grid() block {
 		for i := range g.Rows {
 			rows = append(rows, row(i+1, start))
 		}
-		return stack(0.28, row(0, end), rule(p.accent, 0.07), ruled(p.surface, 0.28, rows...))(width, s)
+		return airy(0.28, 0.4, stack(0.28, row(0, end), rule(p.accent, 0.07)), ruled(p.surface, 0.28, rows...))(width, s)
 	}
 }
 
@@ -115,6 +115,9 @@ func localised(lang string, rows [][]string, n int) (cells []string, numbers boo
 	}
 	if count <= other {
 		return cells, false
+	}
+	if digits > 4 && decimals == 1 {
+		decimals = 2 // money, whose last zero a spreadsheet has dropped
 	}
 	for i, cell := range cells {
 		cells[i] = written(lang, cell, decimals, digits > 4)
