@@ -58,7 +58,7 @@ func (p *page) alert(a signage.Alert, translated bool) {
 	} else {
 		message = stack(0.6, beside(sign, steps(4), 0.8, middle, level), message)
 	}
-	p.set(message, p.free, 0.07*min(p.whole.w, p.whole.h)/p.unit, optical)
+	p.set(message, p.free, 0.06*min(p.whole.w, p.whole.h)/p.unit, optical)
 }
 
 // alertName is an official warning's level, or else a word for how grave an alert is.
@@ -138,6 +138,6 @@ func (p *page) bandTitle(a signage.Alert) string {
 func (p *page) bandRow(a signage.Alert, c signal) block {
 	title := p.bandTitle(a)
 	until := p.say("slide.until", "When", p.moment(a.Until))
-	words := stack(0, bold(1.2, c.ink).longest(joined(title, a.Title.EN, a.Title.UK), title), light(1, c.ink).longest(joined(p.alertName(a), until), capital(until)))
+	words := stack(0, bold(1.2, c.ink).longest(joined(title, a.Title.EN, a.Title.UK), title), light(1, c.ink).longest(joined(p.alertName(a), until), p.alertName(a)))
 	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
 }

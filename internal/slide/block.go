@@ -73,6 +73,11 @@ type measure func(s sizes) float64
 
 func steps(n float64) measure { return func(s sizes) float64 { return s.of(n) } }
 
+// smalls measures in the size of small text, which shrinks later than the step does.
+func smalls(n float64) measure { return func(s sizes) float64 { return n * s.of(1) } }
+
+func sum(a, b measure) measure { return func(s sizes) float64 { return a(s) + b(s) } }
+
 // beside sets a block of a given width to the left of another, aligned vertically.
 func beside(left block, width measure, gap, align float64, right block) block {
 	return func(whole float64, s sizes) box {
@@ -178,9 +183,9 @@ func largest(most, floor float64, fits func(step float64) bool) float64 {
 		return most
 	}
 	least := 0.1
-	if floor < most && fits(floor) {
+	if least < floor && floor < most && fits(floor) {
 		least = floor
-	} else {
+	} else if least < floor {
 		most = min(most, floor)
 	}
 	for most > 1.02*least {

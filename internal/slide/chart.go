@@ -98,7 +98,7 @@ func (p *page) bars(labels []string, all []series) block {
 		stacked = append(stacked, stack(0.2, captioned...))
 	}
 	return func(width float64, s sizes) box {
-		if p.wide() || len(all) > 1 && widest(s) < 0.25*width || len(labels) > 7 && widest(s) < 0.4*width {
+		if p.wide() || float64(len(all)*len(labels))*2.6*p.unit > p.free.h && widest(s) < 0.4*width {
 			return airy(0.2, 0.6, inLine...).in(width, s)
 		}
 		return airy(0.4, 0.9, stacked...).in(width, s)
@@ -183,11 +183,13 @@ func (p *page) shares(labels []string, of series) block {
 		if text == "0%" && part.value > 0 {
 			text = "<1%"
 		}
-		label := light(1, p.ink).atMost(p.brief).text(part.label)
-		if p.wide() {
-			label = ending(label, 0.7, middle, value.line(part.text), value.widest(of.texts...))
-		} else {
-			label = stack(0, label, light(1, p.soft).line(part.text))
+		name := light(1, p.ink).atMost(p.brief)
+		inLine := sum(name.widest(labels...), value.widest(of.texts...))
+		label := func(width float64, s sizes) box {
+			if p.wide() || inLine(s)+0.5*s.step <= width {
+				return ending(name.text(part.label), 0.5, middle, value.line(part.text), value.widest(of.texts...))(width, s)
+			}
+			return stack(0, name.text(part.label), light(1, p.soft).line(part.text))(width, s)
 		}
 		rows = append(rows, padded(0.45, 0.25, beside(percent.line(text), percent.widest("00%", text), 0.6, middle, label)))
 	}

@@ -1,8 +1,6 @@
 package slide
 
 import (
-	"image"
-	"image/color"
 	"math"
 	"slices"
 	"sort"
@@ -158,51 +156,4 @@ func (p *page) poorPicture() []Problem {
 		}
 	}
 	return nil
-}
-
-// smallPrint reports whether a page has many lines of print that are not legible. A poster has few.
-// A page that cannot be seen is taken for a letter.
-func (p *page) smallPrint(e element) bool {
-	const many, strips = 6, 4
-	if p.look.Picture == nil {
-		return true
-	}
-	picture, err := p.look.Picture(e.picture.File)
-	if err != nil {
-		return true
-	}
-	b := picture.Bounds()
-	legible := 0.6 * p.legible * float64(b.Dy()) / e.h // a line's ink is lower than its font size
-	for i := range strips {                            // columns of print need not be level with each other
-		strip := image.Rect(b.Min.X+i*b.Dx()/strips, b.Min.Y, b.Min.X+(i+1)*b.Dx()/strips, b.Max.Y)
-		if linesLowerThan(legible, picture, strip) >= many {
-			return true
-		}
-	}
-	return false
-}
-
-// linesLowerThan counts the low runs of rows in which light and dark alternate as they do in print.
-func linesLowerThan(height float64, picture image.Image, r image.Rectangle) (lines int) {
-	const sharp, leastEdges, leastRows = 80, 6, 3
-	run := 0
-	for y := r.Min.Y; y < r.Max.Y; y++ {
-		edges, before := 0, 0
-		for x := r.Min.X; x < r.Max.X; x += 2 {
-			grey := int(color.GrayModel.Convert(picture.At(x, y)).(color.Gray).Y)
-			if x > r.Min.X && max(grey-before, before-grey) > sharp {
-				edges++
-			}
-			before = grey
-		}
-		if edges >= leastEdges {
-			run++
-			continue
-		}
-		if run >= leastRows && float64(run) < height {
-			lines++
-		}
-		run = 0
-	}
-	return lines
 }

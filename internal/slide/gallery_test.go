@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"bytes"
 	"flag"
 	"image"
 	"image/png"
@@ -13,7 +14,39 @@ import (
 	"okienko/office/signage"
 )
 
-var gallery = flag.String("gallery", "", "folder that gets a picture of every template, to look at")
+var (
+	gallery = flag.String("gallery", "", "folder that gets a picture of every template, to look at")
+	update  = flag.Bool("update", false, "rewrite the pictures in testdata")
+)
+
+// TestGolden compares with pictures that have been looked at. Processors round edges differently.
+func TestGolden(t *testing.T) {
+	l := lookAt(screen(640, 360, 55, 5, signage.ContentAlone))
+	all := map[string]*image.RGBA{"alert": Alert(alerts()["drill"], l)}
+	for _, name := range []string{"invitation", "hours", "line"} {
+		all[name] = mustDraw(t, sampleNamed(name).first(signage.Polish), l)
+	}
+	for name, got := range all {
+		path := filepath.Join("testdata", name+".png")
+		if *update {
+			save(t, path, got)
+		}
+		file, _ := os.ReadFile(path)
+		want, err := png.Decode(bytes.NewReader(file))
+		if err != nil {
+			t.Fatal(path, err)
+		}
+		wrong := 0
+		for i := 1; i < len(got.Pix); i += 4 {
+			if _, green, _, _ := want.At(i/4%640, i/4/640).RGBA(); distance(int(green>>8), int(got.Pix[i])) > 48 {
+				wrong++
+			}
+		}
+		if wrong > 20 {
+			t.Errorf("%d pixels differ from %s; look at it, then run with -update", wrong, path)
+		}
+	}
+}
 
 // TestGallery has a subtest for each screen and variant, so that -run can choose among them.
 func TestGallery(t *testing.T) {

@@ -11,6 +11,12 @@ import (
 	"okienko/office/calendar"
 )
 
+// A crowded page keeps page.brief days; with more room it adds their reasons, and then exceptions.
+const (
+	daysShown   = 7
+	withReasons = daysShown + 1
+)
+
 // openingHours shows the next seven days as they will really be, and exceptions after them.
 func (p *page) openingHours() {
 	c := p.look.Plan.HoursOfUnit(p.Edition.Unit)
@@ -35,13 +41,16 @@ func (p *page) openNow(c calendar.Calendar) block {
 	sign, colour, state := closedSign, plain, p.say("slide.closed_now")
 	next, _ := c.NextOpening(p.now, p.look.Zone)
 	day := p.weekday(next)
-	if p.daysTo(next) >= 7 {
+	if p.daysTo(next) >= daysShown {
 		day = i18n.DayOfMonth(p.lang, next)
 	}
 	detail := p.say("slide.opens", "Day", day, "Time", phrase.Clock(next))
 	if c.OpenAt(p.now, p.look.Zone) {
 		closes := c.Hours(calendar.DateOf(p.now, p.look.Zone)).Hours.To
 		sign, colour, state, detail = checkSign, good, p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
+	}
+	if p.brief > 0 && !p.wide() {
+		return sign.banner(colour, 1.3, bold(1, colour.ink).text(joined(state, detail)))
 	}
 	return sign.banner(colour, 2, stack(0, bold(1.2, colour.ink).text(state), light(0.9, colour.ink).text(detail)))
 }
@@ -53,15 +62,12 @@ func (p *page) week(c calendar.Calendar) block {
 		if day.Span == "" {
 			name, span = light(1, p.soft), light(1, p.soft)
 		}
-		if i == 0 {
-			name, span, why = bold(1, p.ink), bold(1, p.ink), light(0.8, p.ink)
-		}
 		label, text := i18n.Weekday(p.lang, day.Date.Weekday()), cmp.Or(day.Span, p.say("slide.closed"))
 		if i == 0 {
-			label = p.weekday(day.Date)
+			label, name, span = p.weekday(day.Date), bold(1, p.ink), bold(1, p.ink)
 		}
 		row := ending(name.line(capital(label)), 0.5, start, span.aligned(end).line(text), span.widest(text))
-		if p.brief == 0 || p.brief > 7 {
+		if p.brief == 0 || p.brief >= withReasons {
 			row = stack(0, row, why.atMost(1).text(i18n.Say(p.lang, day.Why)))
 		}
 		if i == 0 {
@@ -74,22 +80,39 @@ func (p *page) week(c calendar.Calendar) block {
 }
 
 // exceptions lists the first days after this week, within a month, that differ from the usual ones.
+// On a crowded page they share a line.
 func (p *page) exceptions(c calendar.Calendar) block {
 	const ahead, most = 31, 3
-	room := most
-	if p.brief > 0 {
-		room = min(most, p.brief-8)
-	}
 	var rows []block
-	for i := 7; i <= ahead && len(rows) < room; i++ {
+	var names, spans []string
+	for i := daysShown; i <= ahead && len(rows) < most; i++ {
 		date := calendar.DateOf(p.now, p.look.Zone).AddDays(i)
 		if day := c.Hours(date); day.Hours != c.Week[date.Weekday()] {
 			name := i18n.DayOfMonth(p.lang, time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, time.UTC))
-			rows = append(rows, p.fact(name, cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed"))))
+			span := cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed"))
+			rows, names, spans = append(rows, p.fact(name, span)), append(names, name), append(spans, span)
 		}
 	}
-	if len(rows) == 0 {
+	switch {
+	case len(rows) == 0 || p.brief > 0 && p.brief <= withReasons:
 		return nil
+	case p.brief > 0:
+		return padded(0.6, 0, bold(1, p.accent).text(inOneLine(names[:min(len(names), p.brief-withReasons)], spans)))
 	}
 	return padded(0.6, 0, stack(0.15, bold(1, p.accent).text(p.say("slide.exceptions")), stack(0.1, rows...)))
+}
+
+// inOneLine names the hours once for days in a row that share them.
+func inOneLine(days, spans []string) (line string) {
+	for i, day := range days {
+		switch {
+		case i == len(days)-1:
+			line += day + ": " + spans[i]
+		case spans[i+1] == spans[i]:
+			line += day + ", "
+		default:
+			line += day + ": " + spans[i] + " · "
+		}
+	}
+	return line
 }

@@ -70,16 +70,19 @@ func (p *page) linkColumn(link string) block {
 	return stack(0.4, code, p.address(link))
 }
 
+func (p *page) linkWidth(link string) float64 {
+	site, path := shortAddress(link)
+	_, side := p.code(link)
+	s := sizes{step: p.unit}
+	return max(side(s), min(bold(1, p.accent).widest(site, path)(s), 9*p.unit, 0.42*p.free.w))
+}
+
 // linked sets a link in a column of its own if the page is wide, or else at the bottom.
 func (p *page) linked(link string) {
 	switch {
 	case link == "":
 	case p.wide():
-		site, path := shortAddress(link)
-		_, side := p.code(link)
-		s := sizes{step: p.unit}
-		width := max(side(s), min(bold(1, p.accent).widest(site, path)(s), 0.3*p.free.w))
-		p.set(p.linkColumn(link), p.aside(width), 1, end)
+		p.set(p.linkColumn(link), p.aside(p.linkWidth(link)), 1, end)
 	default:
 		p.below(p.linkRow(link), 0.6, 1)
 	}

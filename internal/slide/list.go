@@ -18,7 +18,7 @@ func (p *page) events() {
 	var rows []block
 	for _, e := range p.Content.Data.Events {
 		words := stack(0, bold(1.15, p.ink).atMost(p.brief).text(e.Title), light(0.9, p.soft).atMost(p.brief).text(joined(capital(p.hoursOf(e)), e.Place)))
-		rows = append(rows, beside(p.leaf(p.local(e.From)), func(s sizes) float64 { return 2.9 * s.of(1) }, 0.8, middle, words))
+		rows = append(rows, beside(p.leaf(p.local(e.From)), smalls(2.9), 0.8, middle, words))
 	}
 	p.list(rows)
 }
@@ -46,25 +46,33 @@ func (p *page) hoursOf(e signage.Event) string {
 	return day + ", " + phrase.Clock(from)
 }
 
+// contacts have two lines each: name and telephone, then role and mail.
 func (p *page) contacts() {
-	name, detail, phone := bold(1.15, p.ink), light(0.9, p.soft), bold(1.15, p.accent)
-	var phones, mails []string
-	for _, c := range p.Content.Data.Contacts {
-		phones, mails = append(phones, c.Phone), append(mails, c.Mail)
-	}
-	reach := func(s sizes) float64 { return max(phone.widest(phones...)(s), detail.widest(mails...)(s)) }
-	var rows []block
+	var names, phones, roles, mails []string
 	for _, c := range p.Content.Data.Contacts {
 		room := c.Room
 		if room != "" && '0' <= room[0] && room[0] <= '9' {
 			room = p.say("slide.room", "Number", room)
 		}
-		who := stack(0, name.text(c.Name), detail.text(capital(joined(c.Role, room))))
+		names, phones = append(names, c.Name), append(phones, c.Phone)
+		roles, mails = append(roles, capital(joined(c.Role, room))), append(mails, c.Mail)
+	}
+	name, phone, detail := bold(1.15, p.ink), bold(1.15, p.accent), light(0.9, p.soft)
+	upper := sum(name.widest(names...), phone.widest(phones...))
+	var rows []block
+	for i := range names {
+		who, about := name.text(names[i]), detail.text(roles[i])
+		lower := sum(detail.widest(roles[i]), detail.widest(mails[i]))
 		rows = append(rows, func(width float64, s sizes) box {
-			if reach(s) > 0.45*width {
-				return stack(0, who, phone.text(c.Phone), detail.text(c.Mail)).in(width, s)
+			if upper(s)+0.5*s.step > width {
+				return stack(0, who, about, phone.text(phones[i]), detail.text(mails[i])).in(width, s)
 			}
-			return ending(who, 1, start, stack(0, phone.aligned(end).text(c.Phone), detail.aligned(end).text(c.Mail)), reach)(width, s)
+			mail := detail.aligned(end).text(mails[i])
+			second := stack(0, about, mail)
+			if lower(s)+0.5*s.step <= width {
+				second = ending(about, 0.5, start, mail, detail.widest(mails[i]))
+			}
+			return stack(0, ending(who, 0.5, start, phone.aligned(end).text(phones[i]), phone.widest(phones...)), second)(width, s)
 		})
 	}
 	p.list(rows)

@@ -45,8 +45,8 @@ func (p *page) announce(message block) {
 		p.pictureAside(c.Media[0])
 		most = 1.4
 	default:
-		p.linked(c.Link)
 		p.pictureAbove(c.Media[0], message)
+		most = 1.4
 	}
 	p.set(message, p.free, most, optical)
 }
@@ -66,12 +66,24 @@ func (p *page) pictureAside(m signage.Media) {
 	p.hang(m, column.contain(m))
 }
 
-// pictureAbove gives a picture the height that a message can spare.
+// pictureAbove gives a picture the height that a message can spare. The link stands beside the
+// picture, unless that can have the whole width of a tall page.
 func (p *page) pictureAbove(m signage.Media, message block) {
-	needed := p.fit(message, p.free, 0.95).height + 0.7*p.unit
-	at := rect{w: p.free.w, h: max(0.22*p.free.h, min(0.62*p.free.h, p.free.h-needed))}.contain(m)
+	link, width := p.Content.Link, p.free.w
+	var code box
+	if link != "" && (m.Width < m.Height || p.free.h < signage.WideZone*p.free.w) {
+		width -= p.linkWidth(link) + p.unit
+		code = p.fit(p.linkColumn(link), rect{w: p.linkWidth(link), h: 0.6 * p.free.h}, 1)
+	} else {
+		p.linked(link)
+	}
+	gap := 0.8 * p.unit
+	needed := p.fit(message, p.free, 0.85).height + gap
+	at := rect{w: width, h: max(0.25*p.free.h, code.height, min(0.62*p.free.h, p.free.h-needed))}.contain(m)
+	height := max(at.h, code.height)
 	p.hang(m, rect{p.free.x, p.free.y, at.w, at.h})
-	p.free.y, p.free.h = p.free.y+at.h+0.7*p.unit, p.free.h-at.h-0.7*p.unit
+	p.put(code, p.free.x+at.w+p.unit, p.free.y+height-code.height)
+	p.free.y, p.free.h = p.free.y+height+gap, p.free.h-height-gap
 }
 
 func (p *page) countdown() {

@@ -103,7 +103,7 @@ func (p *page) measured(station string, at queue.Moment) {
 
 // reading sets a measurement's main value and its details: side by side, if there is room.
 func (p *page) reading(main, details block) {
-	if details != nil && p.free.w > 1.6*p.free.h {
+	if details != nil && p.wide() {
 		p.above(p.heading(), 0.4, 1.15)
 		p.set(details, p.aside(0.44*p.free.w), 1.25, middle)
 		p.set(main, p.free, 1.4, middle)

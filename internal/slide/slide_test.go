@@ -78,6 +78,12 @@ func TestWhatSlidesSay(t *testing.T) {
 	}
 }
 
+func TestClosuresAreToldBesideTheQueueToo(t *testing.T) {
+	if got := said(composeIdle(lookAt(usual["beside"]))); !strings.Contains(got, "Niedziela zamknięte 24 grudnia, 25 grudnia, 31 grudnia: zamknięte") {
+		t.Error(got)
+	}
+}
+
 func TestAlertsAreLargeAndInEveryLanguage(t *testing.T) {
 	for name, on := range usual {
 		p := composeAlert(alerts()["drill"], lookAt(on))

@@ -76,7 +76,7 @@ func (t style) text(text string) block {
 		blank := false
 		for _, line := range t.wrap(text, width/size*1.0001, longest) {
 			if line != "" {
-				e := t.at(line, rect{0, out.height, width, 0}, size)
+				e := t.at(strings.TrimPrefix(line, "·\u00a0"), rect{0, out.height, width, 0}, size)
 				out.add(e)
 				out.height += e.h
 			} else if !blank {
@@ -96,7 +96,8 @@ func (t style) longestWord(text string) (ems float64) {
 	return ems
 }
 
-// wrap breaks a text at a width in ems. The lines of a heading are evened out.
+// wrap breaks a text at a width in ems. The lines of a heading are evened out, and so are those
+// that would leave a word alone on the last.
 func (t style) wrap(text string, width, longestWord float64) []string {
 	at := func(width float64) []string {
 		return typeset.Wrap(text, func(line string) bool { return t.face.width(line) <= width })
@@ -105,7 +106,7 @@ func (t style) wrap(text string, width, longestWord float64) []string {
 	if t.lines > 0 && len(lines) > t.lines {
 		return append(lines[:t.lines-1], t.face.shortened(lines[t.lines-1], width))
 	}
-	for t.heading() && len(lines) > 1 && 0.92*width > longestWord {
+	for len(lines) > 1 && (t.heading() || !strings.Contains(lines[len(lines)-1], " ")) && 0.92*width > longestWord {
 		width *= 0.92
 		narrower := at(width)
 		if len(narrower) > len(lines) {

@@ -14,7 +14,7 @@ const (
 	margins    = 3.4  // left and right
 	frame      = 5.6  // footer, margins and the space below the heading
 	textLine   = 1.3  // height
-	letter     = 0.56 // width
+	letter     = 0.53 // width
 	rowSpace   = 0.55 // between the rows of a table; twice as much in a list
 	linkColumn = 10.5
 	linkRow    = 6.5
@@ -39,38 +39,52 @@ func (c Content) rowsOn(s Screen) int {
 		heading = max(heading, 1.3*textHeight(width/1.3, c.Title.Own(v))+textHeight(width, c.Text.Own(v)))
 	}
 	header, row := c.rowHeights(width)
-	return int(max(1, min(most, (height-heading-header)/row)))
+	return int(max(1, min(most, (height-heading-header+rowSpace)/row)))
 }
 
 // rowHeights returns the height of a table's header, and that of the mean row.
 func (c Content) rowHeights(width float64) (header, row float64) {
-	d, sum := c.Data, 0.0
 	switch c.Kind {
 	case Events:
-		for _, e := range d.Events {
-			sum += textHeight(width-dateLeaf, e.Title) + textHeight(width-dateLeaf, "Wednesday, 18:00 · "+e.Place)
-		}
-		return 0, max(textLine, sum/float64(max(1, len(d.Events)))) + 2*rowSpace
+		return 0, meanRow(c.Data.Events, func(e Event) float64 {
+			return textHeight(width-dateLeaf, e.Title, "Wednesday, 18:00 · "+e.Place)
+		})
 	case Contacts:
-		for _, p := range d.Contacts {
-			if reach := max(textWidth(p.Phone), textWidth(p.Mail)); reach > 0.4*width {
-				sum += textHeight(width, p.Name, p.Role+" · room "+p.Room, p.Phone, p.Mail)
-			} else {
-				sum += textHeight(0.55*width, p.Name, p.Role+" · room "+p.Room)
-			}
-		}
-		return 0, max(textLine, sum/float64(max(1, len(d.Contacts)))) + 2*rowSpace
+		return 0, contactRow(c.Data.Contacts, width)
 	}
 	wanted := 0.0
-	for i, name := range d.Table.Header {
+	for i, name := range c.Data.Table.Header {
 		widest := textWidth(name)
-		for _, cells := range d.Table.Rows {
+		for _, cells := range c.Data.Table.Rows {
 			widest = max(widest, textWidth(cells[i]))
 		}
 		wanted += widest + 1
 	}
 	row = textLine*max(1, math.Ceil(wanted/max(1, width))) + rowSpace
 	return row, row
+}
+
+// contactRow counts a telephone beside each name if all have room there.
+func contactRow(all []Contact, width float64) float64 {
+	var name, phone float64
+	for _, p := range all {
+		name, phone = max(name, textWidth(p.Name)), max(phone, textWidth(p.Phone))
+	}
+	return meanRow(all, func(p Contact) float64 {
+		about := p.Role + " · room " + p.Room
+		if name+phone+2 < width {
+			return textLine + textHeight(width, about+" "+p.Mail)
+		}
+		return textHeight(width, p.Name, about, p.Phone, p.Mail)
+	})
+}
+
+func meanRow[T any](list []T, height func(T) float64) float64 {
+	sum := 0.0
+	for _, v := range list {
+		sum += height(v)
+	}
+	return max(textLine, sum/float64(max(1, len(list)))) + 2*rowSpace
 }
 
 func textWidth(text string) float64 { return letter * float64(utf8.RuneCountInString(text)) }

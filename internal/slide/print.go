@@ -1,0 +1,57 @@
+package slide
+
+import (
+	"image"
+	"image/color"
+)
+
+// smallPrint reports whether a page has many lines of print that are not legible. A poster has few.
+// A page that cannot be seen is taken for a letter.
+func (p *page) smallPrint(e element) bool {
+	const many, strips = 6, 4 // columns of print need not be level with each other
+	if p.look.Picture == nil {
+		return true
+	}
+	picture, err := p.look.Picture(e.picture.File)
+	if err != nil {
+		return true
+	}
+	b := picture.Bounds()
+	legible := 0.6 * p.legible * float64(b.Dy()) / e.h // a line's ink is lower than its font size
+	for i := range strips {
+		strip := image.Rect(b.Min.X+i*b.Dx()/strips, b.Min.Y, b.Min.X+(i+1)*b.Dx()/strips, b.Max.Y)
+		if linesLowerThan(legible, picture, strip) >= many {
+			return true
+		}
+	}
+	return false
+}
+
+// linesLowerThan counts low runs of rows in which light and dark alternate, between rows in which
+// nothing changes. Print has those, and a photograph has not.
+func linesLowerThan(height float64, picture image.Image, r image.Rectangle) (lines int) {
+	const sharp, faint, leastEdges, leastRows = 80, 24, 6, 4
+	above := make([]int, r.Dx())
+	run, printed := 0, false
+	for y := r.Min.Y; y < r.Max.Y; y++ {
+		edges, changed := 0, false
+		for x := 0; x < len(above); x += 2 {
+			grey := int(color.GrayModel.Convert(picture.At(r.Min.X+x, y)).(color.Gray).Y)
+			changed = changed || distance(grey, above[x]) > faint
+			if above[x] = grey; x > 0 && distance(grey, above[x-2]) > sharp {
+				edges++
+			}
+		}
+		if changed || edges >= leastEdges {
+			run, printed = run+1, printed || edges >= leastEdges
+			continue
+		}
+		if printed && run >= leastRows && float64(run) < height {
+			lines++
+		}
+		run, printed = 0, false
+	}
+	return lines
+}
+
+func distance(a, b int) int { return max(a-b, b-a) }
