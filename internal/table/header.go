@@ -14,17 +14,17 @@ type column struct {
 
 // findColumns returns the table among a sheet's titles and footnotes, or nothing if it has no rows.
 func findColumns(rows []row, names []string) []column {
-	least := leastCells(rows)
+	usual := usualCells(rows)
 	top := slices.IndexFunc(rows, func(r row) bool { return len(names) > 1 && r.names(names) })
 	depth := 1
 	if top < 0 {
-		if top = findHeader(rows, least); top < 0 {
+		if top = findHeader(rows, usual); top < 0 {
 			return nil
 		}
 		depth = headerDepth(rows[top:])
 	}
 	header, body := rows[top:top+depth], rows[top+depth:]
-	body = slices.DeleteFunc(slices.Clone(withoutFootnotes(body, least)), func(r row) bool {
+	body = slices.DeleteFunc(slices.Clone(withoutFootnotes(body, usual)), func(r row) bool {
 		return slices.Equal(r.cells, header[0].cells) // repeated on each printed page
 	})
 	if len(body) == 0 {
@@ -66,11 +66,9 @@ func (r row) names(names []string) bool {
 	})
 }
 
-// leastCells returns how many cells a full row has at least: most of those of the rows that hold the
-// most between them.
-func leastCells(rows []row) int {
+// usualCells returns the number of cells of those rows that hold the most between them.
+func usualCells(rows []row) (usual int) {
 	var held [maxColumns + 1]int
-	usual := 0
 	for _, r := range rows {
 		if n := count(r.cells, cell.own); n > 1 {
 			if held[n] += n; held[n] > held[usual] {
@@ -78,18 +76,21 @@ func leastCells(rows []row) int {
 			}
 		}
 	}
-	return max(2, (3*usual+4)/5)
+	return usual
 }
 
+// isFull reports whether so many cells are most of a row.
+func isFull(cells, usual int) bool { return cells >= 2 && 5*cells >= 3*usual }
+
 // findHeader returns the first full row that is not a line such as "Stan na:;1.10.2026", or -1.
-func findHeader(rows []row, least int) int {
+func findHeader(rows []row, usual int) int {
 	for i, r := range rows[:max(len(rows)-1, 0)] {
 		own, next := count(r.cells, cell.own), rows[i+1]
-		if own < 2 && !r.isCorner(next) || own >= 2 && count(r.cells, cell.filled) < least {
+		if own < 2 && !r.isCorner(next) || own >= 2 && !isFull(count(r.cells, cell.filled), usual) {
 			continue
 		}
 		labelled := own == 2 && strings.HasSuffix(r.at(0).text, ":") && !strings.HasSuffix(r.at(1).text, ":")
-		outdone := len(next.cells) > len(r.cells) && (next.isWords() || next.line > r.line+1)
+		outdone := own < usual && len(next.cells) > len(r.cells) && (next.isWords() || next.line > r.line+1)
 		if !labelled && !outdone {
 			return i
 		}
@@ -145,14 +146,16 @@ func heading(header []row, column int) string {
 	return strings.Join(slices.Compact(parts), " ")
 }
 
-// withoutFootnotes ends the body at the first lone cell that follows an empty line and all full rows.
-func withoutFootnotes(body []row, least int) []row {
+// withoutFootnotes ends the body at the first lone cell that follows an empty line, all full rows and
+// all figures.
+func withoutFootnotes(body []row, usual int) []row {
 	end, left := len(body), 0
 	if len(body) > 0 {
 		left = max(0, slices.IndexFunc(body[0].cells, cell.filled)) // footnotes have their marks in the margin
 	}
 	for i := len(body) - 1; i > 0; i-- {
-		if count(body[i].cells[min(left, len(body[i].cells)):], cell.own) >= least {
+		cells := body[i].cells[min(left, len(body[i].cells)):]
+		if isFull(count(cells, cell.own), usual) || len(cells) > 1 && slices.ContainsFunc(cells[1:], cell.isNumber) {
 			break
 		}
 		if count(body[i].cells, cell.own) == 1 && body[i].line > body[i-1].line+1 {

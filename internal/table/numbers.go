@@ -21,8 +21,8 @@ const (
 const units = `%|zł|PLN|EUR|USD|€|\$|£`
 
 var (
-	// amount matches a sign, a unit, a sign, digits with their separators, an exponent and a unit.
-	amount      = regexp.MustCompile(`^([-−–(]?) ?(` + units + `)? ?(-?)([\d.,](?:[\d.,'’ ]*\d)?)([eE][-+]?\d\d?)?\)? ?(` + units + `)?\)?$`)
+	// amount matches a sign, a unit, a sign, digits with their separators, an exponent, a sign and a unit.
+	amount      = regexp.MustCompile(`^([-−–(]?) ?(` + units + `)? ?(-?)([\d.,](?:[\d.,'’ ]*\d)?)([eE][-+]?\d\d?)?(-?)\)? ?(` + units + `)?\)?$`)
 	pointDigits = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ ,'’]\d{3})+|\.\d+$)(\.\d+)?$`)
 	commaDigits = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ .'’]\d{3})+)(,\d+)?$`)
 
@@ -44,7 +44,7 @@ func (c cell) number() (n number, ok bool) {
 	if found == nil || code.MatchString(found[4]) || strings.Contains(c.text, "(") != strings.Contains(c.text, ")") {
 		return n, false
 	}
-	n = number{negative: found[1]+found[3] != "", digits: found[4], exponent: found[5], unit: found[2] + found[6]}
+	n = number{negative: found[1]+found[3]+found[6] != "", digits: found[4], exponent: found[5], unit: found[2] + found[7]}
 	if pointDigits.MatchString(n.digits) {
 		n.styles |= decimalPoint
 	}

@@ -1,0 +1,64 @@
+package convert
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/go-pdf/fpdf"
+
+	"okienko/office/signage"
+)
+
+// document returns narrow pages, which are drawn quickly, with red at the top and a black letter below.
+func document(pages int, prepare func(*fpdf.Fpdf)) []byte {
+	pdf := fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: fpdf.SizeType{Wd: 20, Ht: 640}})
+	prepare(pdf)
+	pdf.SetFont("Helvetica", "B", 40)
+	for range pages {
+		pdf.AddPage()
+		pdf.SetFillColor(255, 0, 0)
+		pdf.Rect(0, 0, 20, 20, "F")
+		pdf.Text(4.5, 100, "I")
+	}
+	var file bytes.Buffer
+	return must(&file, pdf.Output(&file)).Bytes()
+}
+
+func plain(*fpdf.Fpdf) {}
+
+func TestPagesBecomePictures(t *testing.T) {
+	var last string
+	data := document(signage.MaxMedia+1, func(pdf *fpdf.Fpdf) { pdf.SetProtection(0, "", "owner") })
+	got, err := Import(t.Context(), save(t, "plakat", data), func(done, total int) { last = fmt.Sprint(done, "/", total) })
+	if err != nil || got.Kind != signage.Document || len(got.Files) != signage.MaxMedia || notes(got) != "pages" || last != "40/40" {
+		t.Fatalf("%d pages, notes %q, progress %s, %v", len(got.Files), notes(got), last, err)
+	}
+	page := decoded(t, got.Files[signage.MaxMedia-1])
+	if page.Bounds().Dy() != pageSide || !near(page.At(40, 40), red) || !near(page.At(40, 350), black) || !near(page.At(40, 2000), white) {
+		t.Errorf("%v with %v, %v and %v", page.Bounds(), page.At(40, 40), page.At(40, 350), page.At(40, 2000))
+	}
+}
+
+func TestARotatedPageIsShownAsInAReader(t *testing.T) {
+	data := bytes.Replace(document(1, plain), []byte("/Type /Page\n"), []byte("/Type /Page /Rotate 90\n"), 1)
+	got := imported(t, data)
+	if page := decoded(t, got.Files[0]); page.Bounds().Dx() != pageSide || !near(page.At(pageSide-40, 40), red) || notes(got) != "" {
+		t.Errorf("%v, notes %q", page.Bounds(), notes(got))
+	}
+}
+
+func TestDocumentsThatCannotBeDrawn(t *testing.T) {
+	for want, data := range map[fault][]byte{
+		lockedPDF:  document(1, func(pdf *fpdf.Fpdf) { pdf.SetProtection(0, "secret", "owner") }),
+		damagedPDF: document(1, plain)[:60],
+	} {
+		_, err := Import(t.Context(), save(t, "a.pdf", data), nil)
+		refused(t, err, "a.pdf", want)
+	}
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	_, err := Import(ctx, save(t, "a.pdf", document(signage.MaxMedia, plain)), func(int, int) { stop() })
+	refused(t, err, "a.pdf", "convert.cancelled")
+}

@@ -1,0 +1,180 @@
+package table
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"okienko/office/signage"
+)
+
+// shown writes a grid with | between cells and / between rows.
+func shown(g signage.Grid) string {
+	rows := []string{strings.Join(g.Header, "|")}
+	for _, r := range g.Rows {
+		rows = append(rows, strings.Join(r, "|"))
+	}
+	return strings.Join(rows, " / ")
+}
+
+var layouts = map[string]struct{ file, want string }{
+	"titles":          {"Budżet gminy\nStan na:;1.10.2026\n\nDział;Plan\nOświata;5\n", "Dział|Plan / Oświata|5"},
+	"title in two":    {"Budżet;2026\nDział;Plan;Wykonanie\nOświata;5;4\n", "Dział|Plan|Wykonanie / Oświata|5|4"},
+	"margins":         {";;;\n;Dział;;Plan\n;;;\n;Oświata;;5\n", "Dział|Plan / Oświata|5"},
+	"no corner":       {";2025;2026\nZgony;5;6\nŚluby;7;8", "|2025|2026 / Zgony|5|6 / Śluby|7|8"},
+	"two and corner":  {";2026\nZgony;5\nŚluby;7", "|2026 / Zgony|5 / Śluby|7"},
+	"words only":      {";Sala;Kto\nTaniec;duża;dzieci\nChór;mała;dorośli", "|Sala|Kto / Taniec|duża|dzieci / Chór|mała|dorośli"},
+	"stacked":         {";Plan;Plan\nDział;stary;nowy\nDrogi;5;6", "Dział|Plan stary|Plan nowy / Drogi|5|6"},
+	"stray remark":    {"A;B\n\nx;y;uwaga\nx;1\nz;2", "A|B| / x|y|uwaga / x|1| / z|2|"},
+	"thin end":        {"A;B;C;D\nx;1;2;3\n\nSport\ny;4", "A|B|C|D / x|1|2|3 / Sport||| / y|4||"},
+	"groups and sums": {"Dział;Plan;Stan\nOświata\nSzkoły;5;4\n\nRazem;;4\n\nŹródło: GUS\nBez dotacji", "Dział|Plan|Stan / Oświata|| / Szkoły|5|4 / Razem||4"},
+	"header again":    {"A;B\nx;1\nA;B\ny;2", "A|B / x|1 / y|2"},
+	"Windows-1250":    {"Wie\x9c;Ile\r\r\n\xa3azy;1\r\r\nMagdalenka\r\r\n", "Wieś|Ile / Łazy|1 / Magdalenka|"},
+	"two lines":       {"A,B\r\"raz\rdwa\",1\r", "A|B / raz dwa|1"},
+}
+
+func TestTheTableIsFound(t *testing.T) {
+	for name, c := range layouts {
+		if got, cut, err := Read([]byte(c.file), nil); shown(got) != c.want || cut || err != nil {
+			t.Errorf("%s: got %q, cut %v, %v; want %q", name, shown(got), cut, err, c.want)
+		}
+	}
+}
+
+func TestNumbers(t *testing.T) {
+	// A heading and the cells below it, and what becomes of them.
+	for written, want := range map[string]string{
+		"Ile|1 234,50|-0,5|− 7|(12)|3-":    "Ile|1234.50|-0.5|-7|-12|-3",
+		"Ile|1\u00a0234|1'000|1,2E+03":     "Ile|1234|1000|1200",
+		"Ile|1.234|1.234.567":              "Ile|1234|1234567",
+		"Ile|1,234|1,234.5|.5":             "Ile|1234|1234.5|0.5",
+		"Ile|1.234|0.125":                  "Ile|1.234|0.125",
+		"Ile|1.613|379":                    "Ile|1613|379?",
+		"Ile|1,613|379":                    "Ile|1.613|379?",
+		"Ile|1 200,50 zł|-3 zł|0":          "Ile (zł)|1200.50|-3|0",
+		"Udział %|12,5%|7 %":               "Udział %|12.5|7",
+		"Ile|12,5%|7 zł":                   "Ile|12,5%|7 zł",
+		"Ile|1,5|.|****|#DZIEL/0!|brak":    "Ile|1.5||||brak",
+		`Agent|007|1 234|="010"`:           "Agent|007|1 234|010",
+		"Telefon|601 234 567|22 708 91 01": "Telefon|601 234 567|22 708 91 01",
+		"Kiedy|1.10.2026|8:30|05-506":      "Kiedy|1.10.2026|8:30|05-506",
+		"Gdzie|parter|piętro|3,4":          "Gdzie|parter|piętro|3,4",
+	} {
+		var file string
+		for i, text := range strings.Split(written, "|") {
+			file += fmt.Sprintf("w%d;%s\n", i, text)
+		}
+		found, err := Parse([]byte(file), nil)
+		if err != nil {
+			t.Fatal(written, err)
+		}
+		got := found.Grid.Header[1]
+		for _, r := range found.Grid.Rows {
+			got += "|" + r[1]
+		}
+		if found.Guess != nil {
+			got += "?"
+		}
+		if got != want {
+			t.Errorf("%s became %s, want %s", written, got, want)
+		}
+	}
+}
+
+func TestOtherColumnsSettleADoubt(t *testing.T) {
+	found, err := Parse([]byte("A;B;C\nx;1.613;2.5\n"), []string{"b"})
+	if shown(found.Grid) != "B / 1.613" || found.Guess != nil || err != nil {
+		t.Errorf("got %+v, %v", found, err)
+	}
+}
+
+func TestColumnsAreChosenByName(t *testing.T) {
+	file := []byte("a;b;c;d;e;f;Województwo;liczba_zgonow\n1;2;3;4;5;6;łódzkie;7\n")
+	if got, cut, err := Read(file, []string{"Liczba zgonów", "wojewodztwo"}); shown(got) != "liczba_zgonow|Województwo / 7|łódzkie" || cut || err != nil {
+		t.Errorf("got %q, cut %v, %v", shown(got), cut, err)
+	}
+	_, _, err := Read(file, []string{"a", "powiat"})
+	if missing, ok := errors.AsType[*MissingColumn](err); !ok || missing.Name != "powiat" || len(missing.Header) != 8 {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestWhatIsPastTheLimitsIsCut(t *testing.T) {
+	for name, file := range map[string]string{
+		"rows":    "a;b\n" + strings.Repeat("x;1\n", signage.MaxRows+1),
+		"many":    "a;b\n" + strings.Repeat("x;1\n", 50_000),
+		"columns": "a;b;c;d;e;f;g\n1;2;3;4;5;6;7",
+		"letters": "a;b\n1;" + strings.Repeat("ż", signage.MaxCell+1),
+	} {
+		if got, cut, err := Read([]byte(file), nil); !cut || err != nil || (signage.Data{Table: got}).Wrong() != "" {
+			t.Errorf("%s: cut %v, %v", name, cut, err)
+		}
+	}
+}
+
+func TestWhatIsNoTable(t *testing.T) {
+	for file, want := range map[string]error{
+		"": ErrNoTable, "a;b\n": ErrNoTable, "raz\ndwa\n": ErrNoTable, "{\"a\":1,\n\"b\":2,\n\"c\":3}": ErrNoTable, "a;b\n\x00;1": ErrNoTable,
+		"PK\x03\x04torn": ErrWorkbook, strings.Repeat("a", maxBytes+1): ErrTooLarge,
+	} {
+		if _, _, err := Read([]byte(file), nil); !errors.Is(err, want) {
+			t.Errorf("%.20q: %v, want %v", file, err, want)
+		}
+	}
+}
+
+func workbook(t testing.TB) []byte {
+	const name = "Dane"
+	book, from1904 := excelize.NewFile(), true
+	_, err := book.NewSheet(name)
+	errs := []error{err, book.SetWorkbookProps(&excelize.WorkbookPropsOptions{Date1904: &from1904}), book.SetCellValue("Sheet1", "A1", "Okładka")}
+	for i, r := range [][]any{
+		{"Wydatki"},
+		{"Dział", "Dzień", "2026", nil, "Tajne", "Konto", "Kurs"},
+		{nil, nil, "Plan", "Udział"},
+		{"Oświata", 39082, 1234567.891, 0.125, "x", 7, 1.613},
+		{nil, 39083, "1 200,5", 1, "x", 12, 2},
+		{"Ukryty", 39084, 1, 1, "x", 1, 1},
+	} {
+		errs = append(errs, book.SetSheetRow(name, fmt.Sprint("A", i+1), &r))
+	}
+	code := "000"
+	for column, style := range map[string]excelize.Style{"B": {NumFmt: 14}, "C": {NumFmt: 4}, "D": {NumFmt: 10}, "F": {CustomNumFmt: &code}} {
+		id, err := book.NewStyle(&style)
+		errs = append(errs, err, book.SetCellStyle(name, column+"4", column+"5", id))
+	}
+	for _, r := range []string{"A1:G1", "A2:A3", "C2:D2", "A4:A5"} {
+		errs = append(errs, book.MergeCell(name, r[:2], r[3:]))
+	}
+	errs = append(errs, book.SetColVisible(name, "E", false), book.SetRowVisible(name, 6, false))
+	file, err := book.WriteToBuffer()
+	if err := errors.Join(append(errs, err)...); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
+}
+
+func TestAWorkbookIsReadAsExcelShowsIt(t *testing.T) {
+	found, err := Parse(workbook(t), nil)
+	want := "Dział|Dzień|2026 Plan|2026 Udział (%)|Konto|Kurs / Oświata|01.01.2011|1234567.89|12.50|007|1.613 / Oświata|02.01.2011|1200.5|100.00|012|2"
+	if got := shown(found.Grid); got != want || found.Guess != nil || err != nil {
+		t.Errorf("got  %s, %v\nwant %s", got, err, want)
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	for _, c := range layouts {
+		f.Add([]byte(c.file), "")
+	}
+	f.Add([]byte("a;b\n-1 234,5 zł;(1.2e3)"), "b a")
+	f.Add(workbook(f), "")
+	f.Fuzz(func(t *testing.T, data []byte, columns string) {
+		grid, _, err := Read(data, strings.Fields(columns))
+		if (signage.Data{Table: grid}).Wrong() != "" || (err == nil) != (len(grid.Rows) > 0) {
+			t.Errorf("got %q, %v", grid, err)
+		}
+	})
+}
