@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/widget"
 )
 
-// Field is a single-line text input with a label above and an optional error message below.
+// Field is a text input with a label above and an optional error message below.
 type Field struct {
 	coloured
 	label, fault *Paragraph
@@ -65,6 +65,9 @@ func (e *entry) KeyDown(k *fyne.KeyEvent) {
 		e.keys(k)
 	}
 }
+
+// AcceptsTab lets Tab leave a field of several lines too.
+func (e *entry) AcceptsTab() bool { return false }
 
 // edits is the set of keys that form editing shortcuts with Ctrl.
 var edits = map[fyne.KeyName]bool{
@@ -148,6 +151,7 @@ const (
 	fieldLabel = 24            // whole pixels, so that the frame below is sharp
 	fieldGap   = RingReach + 5 // keeps the ring clear of the label
 	fieldEntry = 52
+	fieldArea  = 104 // an entry of several lines
 	fieldFault = fieldText * fontLineHeight
 )
 
@@ -172,6 +176,13 @@ func NewField(label string, enter func()) *Field {
 	}
 	f.ring.Hide()
 	f.ExtendBaseWidget(f)
+	return f
+}
+
+// NewTextArea makes a field of several lines. Enter begins a new one.
+func NewTextArea(label string) *Field {
+	f := NewField(label, nil)
+	f.entry.MultiLine, f.entry.Wrapping, f.entry.Scroll, f.entry.OnSubmitted = true, fyne.TextWrapWord, fyne.ScrollVerticalOnly, nil
 	return f
 }
 
@@ -255,18 +266,25 @@ func (f *Field) paint(p Palette) {
 	show(f.sign, f.fault.Text() != "")
 }
 
+func (f *Field) entryHeight() float32 {
+	if f.entry.MultiLine {
+		return fieldArea
+	}
+	return fieldEntry
+}
+
 func (f *Field) least() fyne.Size {
-	return fyne.NewSize(220, fieldLabel+fieldGap+fieldEntry+RingReach+fieldFault)
+	return fyne.NewSize(220, fieldLabel+fieldGap+f.entryHeight()+RingReach+fieldFault)
 }
 
 func (f *Field) arrange(size fyne.Size) {
 	place(f.label, 0, 0, size.Width, fieldLabel)
-	y := float32(fieldLabel + fieldGap)
-	place(f.entry, 0, y, size.Width, fieldEntry)
-	place(f.wheel, 0, y, size.Width, fieldEntry)
+	y, high := float32(fieldLabel+fieldGap), f.entryHeight()
+	place(f.entry, 0, y, size.Width, high)
+	place(f.wheel, 0, y, size.Width, high)
 	f.ring.CornerRadius, f.ring.StrokeWidth = 8+ringGap, ringWidth
-	place(f.ring, -RingReach, y-RingReach, size.Width+2*RingReach, fieldEntry+2*RingReach)
-	y += fieldEntry + RingReach
+	place(f.ring, -RingReach, y-RingReach, size.Width+2*RingReach, high+2*RingReach)
+	y += high + RingReach
 	place(f.sign, 0, y+1, 20, 20)
 	place(f.fault, 26, y, size.Width-26, fieldFault)
 }

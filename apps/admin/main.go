@@ -74,6 +74,7 @@ type manager struct {
 	door    *pairer
 	prover  *appshell.Prover
 	rescuer *rescuer
+	editor  *editor
 	shelf   fileFinder
 	look    *statefile.File[flow.RememberLook]
 	drafts  *statefile.File[setup.Drafts]
@@ -100,6 +101,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
 		self: s.Members()[0], keeps: s.Machine.Member}
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}
+	m.editor = newEditor(s, m.shelf.folders, func(msg flow.Msg) { m.loop.Send(msg) })
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
@@ -127,6 +129,8 @@ func run(a fyne.App, s *appshell.Shell) {
 	m.loop.Read(func(model flow.Model) { v.Show(model.Page()) })
 	w.SetContent(v.Content())
 	v.Attach(w.Canvas())
+	m.editor.start(ctx, m.link.Client())
+	w.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { m.act(dropped(files)) })
 	go m.loop.Paint(ctx)
 	go m.loop.Dispatch(ctx, func(i flow.Intent) { m.perform(ctx, i) })
 	go m.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: m.link.Now()} })
@@ -148,7 +152,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	}
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.Build, c.Handbook = version.This(), handbookPage("") != ""
-	c.Office = os.Getenv(firststart.OfficeName)
+	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
 	return c
 }
 
@@ -160,7 +164,7 @@ func (m *manager) act(msg flow.Msg) {
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) {
+	if m.prover.Carry(i) || m.editor.carry(ctx, i) {
 		return
 	}
 	switch i := i.(type) {

@@ -45,7 +45,7 @@ const (
 	Note                // a banner with an icon: information, warning or alarm
 	Facts               // rows of label and value
 	List                // selectable rows; fills the remaining height
-	Field               // one line of text to type
+	Field               // text to type
 	Choice              // one of a few options
 	Digits              // six very large digits to compare
 	Code                // something to type elsewhere or to write down
@@ -61,6 +61,8 @@ const (
 	Queues              // preview of hall queues, from Rows: letter, name, wait, count
 	Watch               // status of many places, from Watched; fills the remaining height
 	Photo               // Image, as large as the remaining height allows
+	Spot                // Image with a point to place on it; sends Pointed; fills the remaining height
+	Week                // what fills the hours of some days, from Days; sends Picked; fills the remaining height
 )
 
 // Block is one element of a column.
@@ -73,12 +75,13 @@ type Block struct {
 	Half    bool        // two such blocks share a row
 	Bare    bool        // a choice whose label is obvious, so announced but not drawn
 	Secret  bool        // input is masked
+	Long    bool        // a field of several lines
 	Form    bool        // part of a form: reserves space for Fault, sends Left on losing focus
 	Needed  bool        // required: while it is empty, Enter in another field focuses it
 	Weight  Weight
 	Glyph   string
 	Rows    []Row
-	Whole   bool // a list tall enough for all its rows
+	Whole   bool // a list tall enough for all its rows; a photo only as tall as its width requires
 	Ticks   bool // a multi-select list: Space toggles, Enter continues
 	Options []phrase.Text
 	Chosen  int // -1 is none
@@ -88,6 +91,8 @@ type Block struct {
 	Ticket  Ticket
 	Watched []Watched
 	Image   image.Image
+	Point   image.Point // on Image, in thousandths of its width and height
+	Days    []Day
 }
 
 // Ticket is the content of a ticket preview, as drawn by package ticket.
@@ -180,6 +185,12 @@ type Chose struct {
 
 // Picked reports which row of a list was picked.
 type Picked struct{ ID, Row string }
+
+// Pointed reports where the point of a Spot was put.
+type Pointed struct {
+	ID    string
+	Point image.Point
+}
 
 // Button returns a button with a label and an icon.
 func Button(id string, label phrase.Text, glyph string) screen.Item {

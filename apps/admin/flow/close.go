@@ -8,8 +8,8 @@ type CloseAsked struct{}
 // CloseWindow asks to close the window.
 type CloseWindow struct{}
 
-// DraftKept is the result of setup.KeepDrafts.
-type DraftKept struct{ Failed bool }
+// DraftKept is the result of setup.KeepDrafts, or of content.Keep if Content is set.
+type DraftKept struct{ Failed, Content bool }
 
 // closeAsked handles a request to close the window. It first warns about unapplied changes or
 // answers in the set-up guide, which the user might think are in effect. Drafts are saved before
@@ -40,6 +40,12 @@ func (m Model) warn(of setup.Model) Model {
 // draftKept closes a window that was waiting for its draft to be saved. If saving failed, the
 // window stays open and shows a warning.
 func (m Model) draftKept(msg DraftKept) (Model, []Intent) {
+	if msg.Failed && msg.Content {
+		if m.content = m.content.NotKept(); m.closes {
+			m.tab, m.closes, m.closeFailed = contentTab, false, true
+		}
+		return m, nil
+	}
 	if !m.closes {
 		if msg.Failed {
 			m.setup = m.setup.KeepAgain()
@@ -55,7 +61,10 @@ func (m Model) draftKept(msg DraftKept) (Model, []Intent) {
 }
 
 func (m Model) keepDraft() (Model, []Intent) {
-	var keep []Intent
+	var keep, more []Intent
 	m.setup, keep = m.setup.Keep()
-	return m, keep
+	if !m.closeFailed {
+		m.content, more = m.content.Keep()
+	}
+	return m, append(keep, more...)
 }

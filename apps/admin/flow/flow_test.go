@@ -462,7 +462,7 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 func TestSwitchingTabs(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.press(string(officeTab))
-	if p := w.m.Page(); p.Title.Key != "setup.title" || len(p.Tabs) != len(sections()) || !p.Tabs[2].On {
+	if p := w.m.Page(); p.Title.Key != "setup.title" || len(p.Tabs) != len(w.m.offeredSections()) || !p.Tabs[2].On {
 		t.Errorf("the page is %s with %v", p.Title.Key, p.Tabs)
 	}
 	w.press(string(machinesTab))

@@ -31,6 +31,7 @@ type Config struct {
 	Example   plan.Plan          // example plan for a new office
 	Office    string             // name for a new office, if given
 	Drafts    setup.Drafts       // unapplied set-up changes from the last run
+	Writings  content.Drafts     // unsaved content from the last run
 	Read      forecastcache.Read // nil: forecast.Read
 	Build     version.Build      // of this program
 	Handbook  bool               // one is installed
@@ -69,6 +70,7 @@ type Model struct {
 	acted       bool // there has been user input
 	warned      bool // about unapplied set-up changes
 	closes      bool // close once the draft is saved
+	closeFailed bool // unsaved content could not be stored; the next request closes all the same
 	setup       setup.Model
 	watch       now.Model
 	content     content.Model
@@ -89,9 +91,10 @@ func New(cfg Config) Model {
 	}
 	m := Model{
 		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), at: overview, next: overview, tab: machinesTab,
-		setup: setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
-		watch: now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
-		staff: staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
+		setup:   setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
+		content: content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
+		watch:   now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
+		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}
 	m, _ = m.updateTabs(nil) // tells them the language
 	return m

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
@@ -54,9 +55,30 @@ func (m Model) watchPage() (page.Page, bool) {
 }
 
 // updateContent passes a message to the editor of the screens' content.
-func (m Model) updateContent(Msg) (Model, []Intent) { return m, nil }
+func (m Model) updateContent(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.content, intents = content.Update(m.content, msg, m.writer())
+	return m, intents
+}
 
-func (m Model) contentPage() (page.Page, bool) { return m.content.Page(), true }
+func (m Model) contentPage() (page.Page, bool) { return m.content.Page(m.writer()), m.content.Home() }
+
+func (m Model) writer() content.User {
+	u := content.User{Lang: m.look.Lang, Forbids: m.forbids}
+	if m.auth.Guarded() {
+		u.Who = m.auth.who
+	}
+	return u
+}
+
+// dropped turns to the content for files dropped on the window, unless another tab is in the middle of a task.
+func (m Model) dropped(files content.Dropped) (Model, []Intent) {
+	if _, first := m.shown(); !m.editsContent() || !first && m.tab != contentTab {
+		return m, nil
+	}
+	m.tab = contentTab
+	return m.updateContent(files)
+}
 
 // updateStaff passes a message to the staff pages.
 func (m Model) updateStaff(msg Msg) (Model, []Intent) {

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/apps/admin/flow/content"
 	"okienko/internal/feed"
 	"okienko/internal/page"
 	"okienko/internal/signin"
@@ -65,6 +66,9 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		m.calls.shown = true
 		return m, nil
 	}
+	if files, ok := msg.(content.Dropped); ok {
+		return m.dropped(files)
+	}
 	if isPress {
 		if m, intents, turned := m.turnTab(pressed.ID); turned {
 			return m, intents
@@ -110,7 +114,7 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 // isUserInput reports whether msg is user input.
 func isUserInput(msg Msg) bool {
 	switch msg.(type) {
-	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked:
+	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, content.Dropped:
 		return true
 	}
 	return false

@@ -81,6 +81,10 @@ func (v *View) widgetsOf(b page.Block) *piece {
 		return v.board(b)
 	case page.Photo:
 		return v.photo(b)
+	case page.Spot:
+		return v.spot(b)
+	case page.Week:
+		return v.week(b)
 	case page.Watch:
 		return v.watch(b)
 	}
@@ -144,7 +148,7 @@ func (v *View) list(b page.Block) *piece {
 const wholeLine = 64
 
 func (v *View) field(b page.Block) *piece {
-	f := v.pool.field(v, b.ID, b.Secret)
+	f := v.pool.field(v, b)
 	f.SetLabel(v.say(b.Text))
 	f.form = b.Form
 	if f.Text() != b.Value {

@@ -12,7 +12,7 @@ import (
 // after a small change each widget stays where it was.
 type pool struct {
 	words, glyphs, cards, notes, fields, choices, lists, codes, keys, sheets, charts int
-	openers, tiles, papers, boards, heads, secrets, photos                           int
+	openers, tiles, papers, boards, heads, secrets, photos, areas, spots, weeks      int
 
 	allWords   []*widgets.Paragraph
 	allGlyphs  []*widgets.IconImage
@@ -20,6 +20,9 @@ type pool struct {
 	allNotes   []*widgets.NoticeBand
 	allFields  []*field
 	allSecrets []*field // separate: the reveal button is fixed at creation
+	allAreas   []*field // and so are several lines
+	allSpots   []*spot
+	allWeeks   []*week
 	allChoices []*choice
 	allLists   []*list
 	allCodes   []*widgets.QRCode
@@ -64,6 +67,7 @@ func (p *pool) begin() {
 	p.words, p.glyphs, p.cards, p.notes, p.fields = 0, 0, 0, 0, 0
 	p.choices, p.lists, p.codes, p.keys, p.sheets, p.charts = 0, 0, 0, 0, 0, 0
 	p.openers, p.tiles, p.papers, p.boards, p.heads, p.secrets, p.photos = 0, 0, 0, 0, 0, 0, 0
+	p.areas, p.spots, p.weeks = 0, 0, 0
 }
 
 // take returns the next free widget, creating one if necessary.
@@ -120,19 +124,26 @@ func (p *pool) button(v *View, id string) *widgets.DeskButton {
 	return k.DeskButton
 }
 
-func (p *pool) field(v *View, id string, secret bool) *field {
+func (p *pool) field(v *View, b page.Block) *field {
 	all, used := &p.allFields, &p.fields
-	if secret {
+	switch {
+	case b.Secret:
 		all, used = &p.allSecrets, &p.secrets
+	case b.Long:
+		all, used = &p.allAreas, &p.areas
 	}
-	f := take(all, used, func() *field { return newField(v, secret) })
-	f.id = id
+	f := take(all, used, func() *field { return newField(v, b.Secret, b.Long) })
+	f.id = b.ID
 	return f
 }
 
-func newField(v *View, secret bool) *field {
+func newField(v *View, secret, long bool) *field {
 	f := &field{}
-	f.Field = widgets.NewField("", func() { v.enter(f) })
+	if long {
+		f.Field = widgets.NewTextArea("")
+	} else {
+		f.Field = widgets.NewField("", func() { v.enter(f) })
+	}
 	f.SetSecret(secret)
 	f.OnTyped(func(text string) {
 		if !f.setting {
@@ -142,7 +153,7 @@ func newField(v *View, secret bool) *field {
 	f.OnKey(v.Key)
 	f.OnLines(func() bool { return v.pressKey(page.PasteKey) })
 	f.OnReached(func() {
-		if v.reached != f.Field { // not when the window regains focus mid-word
+		if v.reached != f.Field && !long { // not when the window regains focus mid-word, nor a whole paragraph
 			f.SelectAll()
 		}
 		v.reveal(f.Field)

@@ -121,7 +121,7 @@ func (v *View) photo(b page.Block) *piece {
 		shown.Refresh()
 	}
 	size := b.Image.Bounds().Size()
-	return &piece{
+	p := &piece{
 		kind: b.Kind, objects: []fyne.CanvasObject{card, shown},
 		place: func(x, y, width, height float32) {
 			scale := min((width-2*frame)/float32(size.X), (height-2*frame)/float32(size.Y))
@@ -130,7 +130,16 @@ func (v *View) photo(b page.Block) *piece {
 			place(shown, x+frame, y+frame, width, height)
 		},
 	}
+	if b.Whole {
+		p.height = func(width float32) float32 {
+			return min(wholePhoto*width, (width-2*frame)*float32(size.Y)/float32(size.X)+2*frame)
+		}
+	}
+	return p
 }
+
+// wholePhoto is the greatest height of a photo with Whole set, as a share of its column's width.
+const wholePhoto = 0.62
 
 // board previews part of the hall display, in that display's colours.
 type board struct {

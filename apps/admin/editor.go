@@ -1,0 +1,165 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
+	"okienko/cluster"
+	"okienko/cluster/filecache"
+	"okienko/internal/appshell"
+	"okienko/internal/media/convert"
+	"okienko/internal/phrase"
+	"okienko/internal/statefile"
+	"okienko/office/signage"
+)
+
+// editor performs the side effects of the tab for content.
+type editor struct {
+	log     *slog.Logger
+	data    string   // the machine's data folder
+	folders []string // where people usually keep files
+	tell    func(flow.Msg)
+	drafts  *statefile.File[content.Drafts]
+
+	client     *cluster.Client
+	cache      *filecache.Cache // has the files of unsaved work; nil if its folder cannot be used
+	previews   *previewer
+	stopImport context.CancelFunc
+}
+
+func newEditor(s *appshell.Shell, folders []string, tell func(flow.Msg)) *editor {
+	return &editor{
+		log: s.Log, data: s.Machine.Data, folders: withPictures(folders), tell: tell,
+		drafts: statefile.Open[content.Drafts](s.Machine.Data, "manager-content"), stopImport: func() {},
+	}
+}
+
+// start begins the work in the background. It must be called before carry.
+func (e *editor) start(ctx context.Context, c *cluster.Client) {
+	e.client = c
+	cache, err := filecache.Open(filepath.Join(e.data, "manager-files"), c)
+	fetch := func(context.Context, signage.File) ([]byte, error) { return nil, err }
+	if err != nil {
+		e.log.Warn("previews have no pictures", "error", err)
+	} else {
+		e.cache, fetch = cache, cache.Fetch
+		cache.Want(e.drafts.Read().Files())
+		go cache.Run(ctx, func() {})
+		go e.renewFiles(ctx)
+	}
+	e.previews = newPreviewer(fetch)
+	go e.previews.run(ctx, func(d content.Drawn) { e.tell(d) })
+}
+
+// carry performs an intent of the tab, and reports whether it was one.
+func (e *editor) carry(ctx context.Context, i flow.Intent) bool {
+	switch i := i.(type) {
+	case content.Keep:
+		e.keep(i.Drafts)
+	case content.Draw:
+		e.previews.ask(i)
+	case content.ListFolder:
+		go func() { e.tell(listFolder(i.Path, e.folders)) }()
+	case content.Import:
+		e.stopImport()
+		ctx, e.stopImport = context.WithCancel(ctx)
+		go importFiles(ctx, i, e.client.PutFile, e.tell)
+	case content.StopImport:
+		e.stopImport()
+	default:
+		return false
+	}
+	return true
+}
+
+func (e *editor) keep(drafts content.Drafts) {
+	err := e.drafts.Change(func(d *content.Drafts) { *d = drafts })
+	if err != nil {
+		e.log.Warn("unsaved content is not kept", "error", err)
+	}
+	if e.cache != nil {
+		e.cache.Want(drafts.Files())
+	}
+	e.tell(flow.DraftKept{Failed: err != nil, Content: true})
+}
+
+// renewFiles hands the files of unsaved work to the office again and again, because members drop
+// a file that no item names within a day.
+func (e *editor) renewFiles(ctx context.Context) {
+	const usually, afterFailure = 6 * time.Hour, 10 * time.Second
+	for {
+		pause := usually
+		for _, f := range e.drafts.Read().Files() {
+			if data, err := e.cache.Get(f); err == nil {
+				var refused *cluster.RefusedError
+				if _, err := e.client.PutFile(ctx, data); err != nil && !errors.As(err, &refused) {
+					pause = afterFailure
+				}
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+func dropped(files []fyne.URI) (d content.Dropped) {
+	for _, f := range files {
+		d.Paths = append(d.Paths, filepath.FromSlash(f.Path()))
+	}
+	return d
+}
+
+// putFile hands a picture or film to the office.
+type putFile func(context.Context, []byte) (signage.File, error)
+
+func importFiles(ctx context.Context, i content.Import, put putFile, tell func(flow.Msg)) {
+	done := content.Imported{Tag: i.Tag}
+	for n, path := range i.Paths {
+		progress := func(percent int) {
+			tell(content.Progress{Tag: i.Tag, Name: filepath.Base(path), Percent: (100*n + percent) / len(i.Paths)})
+		}
+		done.Files = append(done.Files, importFile(ctx, path, put, progress))
+		if ctx.Err() != nil {
+			return
+		}
+	}
+	tell(done)
+}
+
+func importFile(ctx context.Context, path string, put putFile, progress func(percent int)) content.File {
+	const converting = 80 // per cent of the work; the rest is handing over
+	name := filepath.Base(path)
+	progress(0)
+	read, err := convert.Import(ctx, path, func(done, total int) { progress(converting * done / max(1, total)) })
+	if err != nil {
+		return content.File{Name: name, Remarks: []phrase.Text{convert.Explain(err)}}
+	}
+	file := content.File{Name: name, Kind: read.Kind, Title: read.Title, Data: read.Data, Remarks: read.Notes}
+	for n, c := range read.Files {
+		progress(converting + (100-converting)*n/len(read.Files))
+		stored, err := put(ctx, c.Bytes)
+		if err != nil {
+			return content.File{Name: name, Remarks: []phrase.Text{notUploaded(err)}}
+		}
+		file.Media = append(file.Media, signage.Media{File: stored, Width: c.Width, Height: c.Height, Millis: c.Millis})
+	}
+	return file
+}
+
+func notUploaded(err error) phrase.Text {
+	var refused *cluster.RefusedError
+	if errors.As(err, &refused) {
+		return phrase.T("refusal." + refused.Code)
+	}
+	return phrase.T("editor.not_uploaded")
+}

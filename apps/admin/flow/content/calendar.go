@@ -1,0 +1,187 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+const daysShown = 7
+
+// week is what hangs on a screen on seven days.
+type week struct {
+	ahead int // weeks after the one that begins today
+	of    weekKey
+	days  [daysShown][]signage.Period
+}
+
+type weekKey struct {
+	screen  signage.ScreenID
+	from    queue.Moment
+	version int
+}
+
+// ownScreens returns all screens, first those that show the content of the user's units.
+func (m *Model) ownScreens() []signage.Screen {
+	rank := func(v signage.Screen) int {
+		switch u := v.Settings.Unit; {
+		case v.Settings.Layout == signage.QueueAlone:
+			return 2
+		case m.may(plan.WriteContent, u) || m.may(plan.PublishContent, u):
+			return 0
+		}
+		return 1
+	}
+	return slices.SortedStableFunc(slices.Values(m.signage.Screens), func(a, b signage.Screen) int { return rank(a) - rank(b) })
+}
+
+func (m *Model) firstDay() calendar.Date { return m.dateOf(m.now).AddDays(daysShown * m.week.ahead) }
+
+// planWeek computes the week anew if it may have changed. The past is left out: the rules know only
+// today's items.
+func (m *Model) planWeek() {
+	screens := m.ownScreens()
+	if len(screens) == 0 {
+		return
+	}
+	v, first := m.chosenAmong(screens), m.firstDay()
+	key := weekKey{v.ID, max(m.minute(), m.momentOn(first, 0)), m.version}
+	if key == m.week.of {
+		return
+	}
+	m.week.of = key
+	for i := range m.week.days {
+		q := signage.Query{Screen: v, At: max(key.from, m.momentOn(first.AddDays(i), 0)), Zone: m.zone}
+		m.week.days[i] = m.signage.Timeline(q, m.momentOn(first.AddDays(i+1), 0))
+	}
+}
+
+// noScreens fills a page about screens in an office that has none, and reports whether it did.
+func (s *sheet) noScreens() bool {
+	s.backButton()
+	if len(s.signage.Screens) == 0 {
+		s.add(page.Block{Kind: page.Body, Text: phrase.T("editor.no_screens")})
+	}
+	return len(s.signage.Screens) == 0
+}
+
+func (s *sheet) calendarPage() {
+	if s.noScreens() {
+		return
+	}
+	s.Page.Share = 0.64
+	var days []page.Day
+	var rows []page.Row
+	for i, periods := range s.week.days {
+		date := s.firstDay().AddDays(i)
+		name := s.weekdayName(date.Weekday()) + " " + i18n.DayOfMonth(s.user.Lang, s.local(s.momentOn(date, 0)))
+		day := page.Day{Name: phrase.Words(strings.Replace(name, " ", "\n", 1))}
+		for _, p := range periods {
+			span := s.span(p)
+			day.Spans = append(day.Spans, span)
+			hours := calendartext.Hours(calendar.Span{From: calendar.TimeOfDay(span.From), To: calendar.TimeOfDay(span.To)})
+			rows = append(rows, page.Row{ID: span.ID, Text: phrase.Words(s.weekdayName(date.Weekday()) + " " + hours), Detail: span.Text, Warn: span.Fill == page.Vacant})
+		}
+		days = append(days, day)
+	}
+	explain := func(row string) {
+		at, _ := strconv.ParseInt(row, 10, 64)
+		s.moment = calendartext.Date(s.dateOf(queue.Moment(at))) + " " + phrase.Clock(s.local(queue.Moment(at)))
+		s.open(asking)
+	}
+	on(s, "week", func(p page.Picked) { explain(p.Row) })
+	s.add(page.Block{Kind: page.Week, ID: "week", Days: days})
+	s.right()
+	s.opener("screen", s.screenOptions(s.ownScreens()))
+	s.list("periods", rows, explain)
+	if s.week.ahead > 0 {
+		s.foot(s.button("week_before", "arrow-up", func() { s.week.ahead-- }), "")
+	}
+	s.foot(s.button("why_now", "info", func() {
+		s.moment = ""
+		s.open(asking)
+	}), otherKey)
+	s.foot(s.button("week_after", "arrow-down", func() { s.week.ahead++ }), "")
+}
+
+// span returns a period of one day by the wall clock.
+func (m *Model) span(p signage.Period) page.Span {
+	const wholeDay = 24 * 60
+	minutes := func(at queue.Moment) int { return m.local(at).Hour()*60 + m.local(at).Minute() }
+	span := page.Span{ID: strconv.FormatInt(int64(p.From), 10), From: minutes(p.From), To: minutes(p.Until), Text: phrase.Words(m.titles(p.Items))}
+	if m.midnight(p.Until) {
+		span.To = wholeDay
+	}
+	if len(p.Items) == 0 {
+		span.Text = phrase.T("editor.instead." + string(p.Reason))
+		span.Fill = map[signage.Reason]page.Fill{signage.Nothing: page.Vacant, signage.Dark: page.Unused, signage.QueueOnly: page.Unused}[p.Reason]
+	}
+	return span
+}
+
+// askAbout asks why an item is shown or not, now and on one of its screens.
+func (m *Model) askAbout(item signage.Item) {
+	m.moment, m.preview.screen = "", m.chosenAmong(m.screensFor(item)).ID
+	m.open(asking)
+}
+
+func (s *sheet) whyPage() {
+	if s.noScreens() {
+		return
+	}
+	s.Page.Share, s.Page.Focus = 0.4, "verdicts"
+	screens := s.ownScreens()
+	s.opener("screen", s.screenOptions(screens))
+	at, ok := s.readMoment(s.moment, dayStart)
+	field := s.query("moment", &s.moment)
+	if s.right(); !ok {
+		field.Fault = phrase.T("editor.fault.date")
+		s.quiet(phrase.T("editor.why_unread"))
+		return
+	}
+	why := s.signage.Why(signage.Query{Screen: s.chosenAmong(screens), At: cmp.Or(at, s.now), Zone: s.zone})
+	s.verdicts(why)
+	s.column = &s.Page.Left
+	for _, v := range why.Items {
+		if v.Item == s.chosen && slices.Contains(s.trail, viewing) {
+			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(verdictText(v.Verdict)))})
+		}
+	}
+	s.add(page.Block{Kind: page.Body, ID: "reason", Text: phrase.T("editor.reason." + string(why.Reason))})
+}
+
+func verdictText(v signage.Verdict) phrase.Text { return phrase.T("editor.verdict." + string(v)) }
+
+// verdicts lists the items: those that are shown, then those that come nearest to it.
+func (s *sheet) verdicts(why signage.Explanation) {
+	nearness := func(v signage.ItemVerdict) int {
+		if v.Verdict == signage.Shown {
+			return len(signage.Verdicts())
+		}
+		return slices.Index(signage.Verdicts(), v.Verdict)
+	}
+	var rows []page.Row
+	for _, v := range slices.SortedStableFunc(slices.Values(why.Items), func(a, b signage.ItemVerdict) int { return nearness(b) - nearness(a) }) {
+		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted && len(rows) < mostCards {
+			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(item.Post()), Detail: verdictText(v.Verdict)}
+			if v.Verdict == signage.Shown {
+				row.Glyph = "circle-check"
+			}
+			rows = append(rows, row)
+		}
+	}
+	if len(rows) == 0 {
+		s.quiet(phrase.T("editor.empty"))
+	}
+	s.list("verdicts", rows, func(row string) { s.view(signage.ItemID(row)) })
+}

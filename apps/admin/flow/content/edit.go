@@ -1,0 +1,312 @@
+package content
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strconv"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// part is a tab of the editor.
+type part string
+
+// The parts.
+const (
+	contentPart  part = "content"
+	languagePart part = "languages"
+	wherePart    part = "where"
+	whenPart     part = "when"
+	morePart     part = "more"
+)
+
+func (s *sheet) editPage() {
+	w := &s.work
+	s.Page.Name += "_" + string(w.Part)
+	s.Page.Title, s.Page.Under, s.Page.Share = kindName(w.Post.Content.Kind), phrase.Words(s.unitName(w.Unit)), 0.54
+	s.conflict()
+	for _, p := range []struct {
+		part
+		glyph string
+		form  func()
+	}{
+		{contentPart, "document", s.contentForm}, {languagePart, "globe", s.languageForm}, {wherePart, "screen", s.whereForm},
+		{whenPart, "calendar", s.whenForm}, {morePart, "sliders", s.moreForm},
+	} {
+		tab := s.labelled("part_"+string(p.part), phrase.T("editor.part."+string(p.part)), p.glyph, func() {
+			w.Part = p.part
+			s.turn(s.trail)
+			s.showVariant()
+		})
+		tab.Role, tab.On = screen.Tab, p.part == w.Part
+		s.Page.Tabs = append(s.Page.Tabs, tab)
+		if tab.On {
+			p.form()
+		}
+	}
+	s.right()
+	s.previewColumn(w.item())
+	s.cautions(w.item())
+	s.add(page.Block{Kind: page.Quiet, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(w.Post.Schedule))})
+	s.editButtons()
+}
+
+func (s *sheet) editButtons() {
+	_, unsaved := s.unsaved(s.work.Item)
+	s.foot(s.button("back", "arrow-left", func() {
+		if s.goHome(); unsaved {
+			s.tell(phrase.T("editor.line_kept"))
+		}
+	}), page.BackKey)
+	if unsaved {
+		s.foot(s.button("discard", "cross", s.discard), "")
+	}
+	s.foot(s.button("save", "save", func() { s.save(signage.Draft) }), saveKey)
+	if s.user.Forbids(s.saving(signage.Published)) == nil {
+		s.lead(s.button("publish", "check", func() { s.save(signage.Published) }), doKey)
+	} else {
+		s.lead(s.button("submit", "arrow-right", func() { s.save(signage.Submitted) }), doKey)
+	}
+}
+
+func (m *Model) discard() {
+	w := m.work
+	m.stopImport()
+	m.forget(m.owner, w.Item)
+	m.goHome()
+	m.undo = undoable{discarded: &w}
+	m.tell(phrase.T("editor.line_discarded"))
+}
+
+// conflict offers the ways out when somebody else has changed the item meanwhile. It also repeats
+// the note with which the item was returned.
+func (s *sheet) conflict() {
+	item, overtaken := s.overtaken()
+	if item.Phase == signage.Returned {
+		s.caution(phrase.T("editor.returned_with", "Note", item.Note))
+	}
+	if !overtaken {
+		return
+	}
+	s.caution(phrase.T("editor.overtaken", "Change", s.changeText(item)))
+	s.actions("conflict",
+		s.button("see_theirs", "screen", func() { s.view(item.ID) }),
+		s.button("keep_mine", "check", func() {
+			s.work.Ref = item.Ref()
+			s.changed()
+		}),
+		s.button("keep_both", "plus", func() {
+			s.forget(s.owner, item.ID)
+			s.work.Ref = signage.Ref{Item: s.newID()}
+			s.changed()
+		}),
+	)
+}
+
+func (s *sheet) contentForm() {
+	c := &s.work.Post.Content
+	s.Page.Focus = "title"
+	s.text("title", &c.Title.PL, signage.MaxTitle)
+	switch c.Kind {
+	case signage.Notice, signage.Countdown:
+		s.paragraph("text", &c.Text.PL)
+		s.date("at", c.At, dayStart, s.setEvent)
+		s.text("place", &c.Place, signage.MaxCell).Half = true
+		s.fileButtons()
+	default:
+		s.fileButtons()
+		s.kindForm()
+		s.paragraph("text", &c.Text.PL)
+	}
+	s.link("link", &c.Link)
+}
+
+// kindForm adds what is particular to a kind.
+func (s *sheet) kindForm() {
+	c := &s.work.Post.Content
+	if c.Kind == signage.Table || c.Kind == signage.Chart {
+		s.shapeChoice()
+	}
+	s.sourceChoice()
+	switch c.Kind {
+	case signage.Hours:
+		s.quiet(phrase.T("editor.hours_hint"))
+	case signage.Weather:
+		s.weatherForm()
+	case signage.Air:
+		s.airForm()
+	}
+	for _, l := range s.listings() {
+		s.rows(l)
+	}
+}
+
+// setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that day.
+func (m *Model) setEvent(at queue.Moment) {
+	endOf := func(at queue.Moment) queue.Moment {
+		if at == 0 {
+			return 0
+		}
+		return m.momentOn(m.dateOf(at).AddDays(1), 0)
+	}
+	p := &m.work.Post
+	if p.Schedule.Until == endOf(p.Content.At) && m.work.Typed["until"].Text == "" {
+		p.Schedule.Until = endOf(at)
+		delete(m.work.Typed, "until")
+	}
+	p.Content.At = at
+}
+
+// shapeChoice offers the same numbers as a table or as a chart.
+func (s *sheet) shapeChoice() {
+	type look struct {
+		kind  signage.Kind
+		shape signage.Shape
+	}
+	c := &s.work.Post.Content
+	name := func(l look) phrase.Text {
+		if l.kind == signage.Table {
+			return kindName(l.kind)
+		}
+		return phrase.T("editor.shape." + cmp.Or(string(l.shape), "bars"))
+	}
+	s.choice("shape", among(s, look{c.Kind, c.Shape}, func(l look) { c.Kind, c.Shape = l.kind, l.shape }, name,
+		look{kind: signage.Table}, look{signage.Chart, signage.Bars}, look{signage.Chart, signage.Line}, look{signage.Chart, signage.Shares})).Bare = true
+}
+
+func (s *sheet) sourceChoice() {
+	c := &s.work.Post.Content
+	ids := []signage.SourceID{""}
+	for _, source := range s.signage.Sources {
+		if source.Format.Feeds(c.Kind) {
+			ids = append(ids, source.ID)
+		}
+	}
+	if len(ids) == 1 && c.Source == "" {
+		return
+	}
+	s.opener("source", among(s, c.Source, into(&c.Source), func(id signage.SourceID) phrase.Text {
+		if source, known := s.signage.Source(id); known {
+			return phrase.Words(source.Name)
+		}
+		return phrase.T("editor.by_hand")
+	}, ids...))
+	if c.Source != "" {
+		s.quiet(phrase.T("editor.source_hint"))
+	}
+}
+
+func (s *sheet) weatherForm() {
+	d := &s.work.Post.Content.Data
+	r := cmp.Or(d.Weather, &signage.WeatherReport{})
+	for _, f := range []struct {
+		id          string
+		value       **float64
+		least, most float64
+	}{{"celsius", &r.Celsius, -60, 60}, {"wind", &r.Wind, 0, 100}, {"humidity", &r.Humidity, 0, 100}, {"rain", &r.Rain, 0, 500}, {"pressure", &r.Pressure, 800, 1100}} {
+		s.number(f.id, *f.value, f.least, f.most, func(v *float64) {
+			*f.value, r.At, d.Weather = v, s.now, r
+			if cmp.Or(r.Celsius, r.Wind, r.Humidity, r.Rain, r.Pressure) == nil {
+				d.Weather = nil
+			}
+		})
+	}
+	if d.Weather != nil {
+		s.text("station", &r.Station, signage.MaxCell).Half = true
+	}
+}
+
+func (s *sheet) airForm() {
+	d := &s.work.Post.Content.Data
+	r := cmp.Or(d.Air, &signage.AirReport{Index: -1})
+	s.opener("air", s.airOptions(r.Index, func(index int) { r.Index, r.At, d.Air = index, s.now, r })).Half = true
+	if d.Air != nil {
+		s.text("station", &r.Station, signage.MaxCell).Half = true
+	}
+}
+
+var airName = numbered[int]("editor.air.")
+
+func (s *sheet) airOptions(now int, set func(int)) []option {
+	return among(s, now, set, airName, upTo(signage.WorstAir)...)
+}
+
+// upTo returns the numbers from zero to last.
+func upTo[T ~int](last T) (all []T) {
+	for n := range last + 1 {
+		all = append(all, n)
+	}
+	return all
+}
+
+// languageForm shows a field for each Polish text of the item, in another variant.
+func (s *sheet) languageForm() {
+	c, v := &s.work.Post.Content, cmp.Or(s.work.Variant, signage.English)
+	var options []option
+	for _, other := range []signage.Variant{signage.English, signage.Ukrainian, signage.Easy} {
+		options = append(options, option{label: variantName(other), chosen: other == v, choose: func() {
+			s.work.Variant = other
+			s.showVariant()
+		}})
+	}
+	s.choice("variant", options).Bare = true
+	suffix := ":" + string(v)
+	s.text("title"+suffix, variantOf(&c.Title, v), signage.MaxTitle)
+	s.paragraph("text"+suffix, variantOf(&c.Text, v))
+	s.quiet(phrase.T("editor.variant_hint"))
+	translate := func(id string, w *signage.Words, most int) {
+		if w.PL != "" {
+			s.quiet(phrase.Words(w.PL))
+			s.text("translated"+suffix+id, variantOf(w, v), most)
+		}
+	}
+	for i := range c.Media {
+		translate("caption"+strconv.Itoa(i), &c.Media[i].Caption, signage.MaxCell)
+	}
+	for i := range c.Marks {
+		translate("mark"+strconv.Itoa(i), &c.Marks[i].Label, signage.MaxCell)
+	}
+	for i := range c.Data.Warnings {
+		translate("warning"+strconv.Itoa(i), &c.Data.Warnings[i].Title, signage.MaxTitle)
+		translate("advice"+strconv.Itoa(i), &c.Data.Warnings[i].Text, signage.MaxText)
+	}
+}
+
+func (s *sheet) moreForm() {
+	p := &s.work.Post
+	if own := s.writable(); len(own) > 1 && s.work.Revision == 0 {
+		s.opener("owner", among(s, s.work.Unit, s.setOwner, func(u plan.UnitID) phrase.Text { return phrase.Words(s.unitName(u)) }, own...))
+	}
+	s.opener("class", among(s, p.Class, into(&p.Class), className, signage.Ordinary, signage.Campaign, signage.Fallback)).Half = true
+	if p.Class != signage.Fallback {
+		s.opener("priority", among(s, p.Priority, into(&p.Priority), priorityName, upTo(signage.MaxPriority)...)).Half = true
+	}
+	var seconds *float64
+	if n := float64(p.Seconds); n > 0 {
+		seconds = &n
+	}
+	s.number("seconds", seconds, 0, signage.MaxSeconds, func(n *float64) { p.Seconds = int(math.Round(*cmp.Or(n, new(float64)))) }).Half = p.Class == signage.Fallback
+	s.add(page.Block{Kind: page.Body, Text: phrase.T("editor.consent_hint")})
+	s.text("consent", &p.Consent.Record, signage.MaxCell).Half = true
+	s.date("consent_until", p.Consent.Until, dayEnd, into(&p.Consent.Until))
+}
+
+func className(c signage.Class) phrase.Text {
+	return phrase.T("editor.class." + cmp.Or(string(c), "ordinary"))
+}
+
+var priorityName = numbered[int]("editor.priority.")
+
+// setOwner moves a new item to another unit, and with it to that unit's screens.
+func (m *Model) setOwner(u plan.UnitID) {
+	if a := &m.work.Post.Audience; slices.Equal(a.Units, []plan.UnitID{m.work.Unit}) {
+		a.Units = []plan.UnitID{u}
+	}
+	m.work.Unit = u
+}

@@ -1,0 +1,152 @@
+package content
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// field adds a field of the work in the editor. set puts a text into the post, or returns why it
+// cannot. The text stays as it was typed either way. A part of the ID after a colon tells fields
+// with one label apart.
+func (s *sheet) field(id, value string, set func(text string) (fault phrase.Text)) *page.Block {
+	name, _, _ := strings.Cut(id, ":")
+	b := page.Block{Kind: page.Field, ID: id, Text: phrase.T("editor.field." + name), Value: value, Form: true}
+	if typed, found := s.work.Typed[id]; found {
+		b.Value = typed.Text
+		if id != s.typing || typed.Fault.Key == tooLong { // half a date is no mistake yet
+			b.Fault = typed.Fault
+		}
+	}
+	on(s, id, func(t page.Typed) {
+		s.work.Fresh = false
+		s.work.Typed[id] = Typing{t.Text, set(tidyLines(t.Text)), s.work.Position}
+		s.typing = id
+		s.changed()
+	})
+	return s.add(b)
+}
+
+const tooLong = "editor.fault.too_long"
+
+func setText(to *string, text string, most int) phrase.Text {
+	if over := utf8.RuneCountInString(text) - most; over > 0 {
+		return phrase.Plural(tooLong, over)
+	}
+	*to = text
+	return phrase.Text{}
+}
+
+func (s *sheet) text(id string, to *string, most int) *page.Block {
+	return s.field(id, *to, func(text string) phrase.Text { return setText(to, text, most) })
+}
+
+// paragraph adds a field of several lines.
+func (s *sheet) paragraph(id string, to *string) *page.Block {
+	b := s.field(id, *to, func(text string) phrase.Text { return setText(to, text, signage.MaxText) })
+	b.Long = true
+	return b
+}
+
+func tidyLines(text string) string {
+	return strings.TrimSpace(strings.Join(mapped(strings.Split(text, "\n"), plan.Tidy), "\n"))
+}
+
+func (s *sheet) link(id string, to *string) *page.Block {
+	return s.field(id, *to, func(text string) phrase.Text {
+		if text != "" && !strings.Contains(text, "://") {
+			text = "https://" + text
+		}
+		if text != "" && !webAddress.MatchString(text) {
+			return phrase.T("editor.fault.link")
+		}
+		return setText(to, text, signage.MaxLink)
+	})
+}
+
+var webAddress = regexp.MustCompile(`^https?://[^\s\pZ/.]+\.[^\s\pZ]+$`)
+
+// date adds a field for a day with an optional time. set gets zero for no text.
+func (s *sheet) date(id string, at queue.Moment, e edge, set func(queue.Moment)) *page.Block {
+	b := s.field(id, s.typedMoment(at, e), func(text string) phrase.Text {
+		at, ok := s.readMoment(text, e)
+		if !ok {
+			return phrase.T("editor.fault.date")
+		}
+		set(at)
+		return phrase.Text{}
+	})
+	b.Half = true
+	return b
+}
+
+func into[T any](to *T) func(T) { return func(v T) { *to = v } }
+
+// number adds a field for a number within bounds. set gets nil for no text.
+func (s *sheet) number(id string, value *float64, least, most float64, set func(*float64)) *page.Block {
+	var text string
+	if value != nil {
+		text = strings.Replace(strconv.FormatFloat(*value, 'f', -1, 64), ".", i18n.Point(s.user.Lang), 1)
+	}
+	b := s.field(id, text, func(text string) phrase.Text {
+		n, err := strconv.ParseFloat(plainNumber(text), 64)
+		switch {
+		case text == "":
+			set(nil)
+		case err == nil && least <= n && n <= most:
+			set(&n)
+		default:
+			return phrase.T("editor.fault.between", "Least", strconv.Itoa(int(least)), "Most", strconv.Itoa(int(most)))
+		}
+		return phrase.Text{}
+	})
+	b.Half = true
+	return b
+}
+
+var typedNumber = regexp.MustCompile(`^[-−]?(\d+|\d{1,3}(\pZ\d{3})+)([.,]\d+)?$`)
+
+// plainNumber writes "1 234,5" as the rules do, "1234.5". It returns "" for anything but a number.
+func plainNumber(text string) string {
+	if !typedNumber.MatchString(text) {
+		return ""
+	}
+	return strings.NewReplacer(",", ".", "−", "-").Replace(strings.Join(strings.Fields(text), ""))
+}
+
+// among returns options that set a value of the work.
+func among[T comparable](s *sheet, now T, set func(T), name func(T) phrase.Text, values ...T) (options []option) {
+	for _, v := range values {
+		options = append(options, option{label: name(v), chosen: v == now, choose: func() {
+			set(v)
+			s.changed()
+		}})
+	}
+	return options
+}
+
+// numbered returns a function that names small numbers by the catalogue's keys.
+func numbered[T ~int](prefix string) func(T) phrase.Text {
+	return func(n T) phrase.Text { return phrase.T(prefix + strconv.Itoa(int(n))) }
+}
+
+// variantOf returns the text of a variant, for writing.
+func variantOf(w *signage.Words, v signage.Variant) *string {
+	switch v {
+	case signage.English:
+		return &w.EN
+	case signage.Ukrainian:
+		return &w.UK
+	case signage.Easy:
+		return &w.Easy
+	}
+	return &w.PL
+}

@@ -1,0 +1,230 @@
+package content
+
+import (
+	"cmp"
+	"image"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// listings returns the lists of the work's kind.
+func (s *sheet) listings() []listing {
+	c := &s.work.Post.Content
+	switch c.Kind {
+	case signage.Gallery, signage.Document:
+		return []listing{s.media()}
+	case signage.Table, signage.Chart:
+		if len(c.Data.Table.Header) == 0 {
+			return []listing{s.columns()}
+		}
+		return []listing{s.columns(), s.tableRows()}
+	case signage.Events:
+		return []listing{s.events()}
+	case signage.Contacts:
+		return []listing{s.contacts()}
+	case signage.News:
+		return []listing{s.news()}
+	case signage.Warnings:
+		return []listing{s.warnings()}
+	}
+	switch {
+	case c.Kind == signage.Map && len(c.Media) > 0:
+		return []listing{s.marks()}
+	case c.Kind == signage.Air && c.Data.Air != nil:
+		return []listing{s.pollutants()}
+	}
+	return nil
+}
+
+func (s *sheet) media() listing {
+	all := &s.work.Post.Content.Media
+	l := listingOf("media", all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) { s.text("caption", &m.Caption.PL, signage.MaxCell) })
+	l.add, l.row = nil, func(i int) page.Row {
+		return page.Row{Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(*all))), Detail: phrase.Words((*all)[i].Caption.PL)}
+	}
+	return l
+}
+
+// columns lists a table's header. Whatever happens to a column happens to its cells.
+func (s *sheet) columns() listing {
+	g := &s.work.Post.Content.Data.Table
+	l := listingOf("columns", &g.Header, signage.MaxColumns, "",
+		func(name string) page.Row { return page.Row{Glyph: "tiles", Text: orUntitled(name)} },
+		func(name *string) { s.text("column", name, signage.MaxCell) })
+	each := func(change func(cells []string) []string) {
+		g.Header = change(g.Header)
+		for i, cells := range g.Rows {
+			g.Rows[i] = change(cells)
+		}
+		if len(g.Header) == 0 {
+			g.Rows = nil
+		}
+	}
+	l.add = func() { each(func(cells []string) []string { return append(cells, "") }) }
+	l.remove = func(i int) { each(func(cells []string) []string { return slices.Delete(cells, i, i+1) }) }
+	l.swap = func(i, j int) {
+		each(func(cells []string) []string {
+			cells[i], cells[j] = cells[j], cells[i]
+			return cells
+		})
+	}
+	return l
+}
+
+func (s *sheet) tableRows() listing {
+	c := &s.work.Post.Content
+	g := &c.Data.Table
+	row := func(cells []string) page.Row {
+		return page.Row{Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
+	}
+	return listingOf("rows", &g.Rows, signage.MaxRows, make([]string, len(g.Header)), row, func(cells *[]string) {
+		for i, head := range g.Header {
+			cell, numeric := &(*cells)[i], c.Kind == signage.Chart && i > 0
+			b := s.field("cell:"+strconv.Itoa(i), *cell, func(text string) phrase.Text {
+				switch n := plainNumber(text); {
+				case numeric && n == "" && text != "":
+					return phrase.T("editor.fault.number")
+				case numeric || n != "" && strings.Contains(text, ","): // "600 100 200" may be a telephone
+					text = n
+				}
+				return setText(cell, text, signage.MaxCell)
+			})
+			if b.Half = true; head != "" {
+				b.Text = phrase.Words(head)
+			}
+		}
+	})
+}
+
+func (s *sheet) events() listing {
+	all, today := &s.work.Post.Content.Data.Events, s.dateOf(s.now)
+	fresh := signage.Event{From: s.momentOn(today, 0), Until: s.momentOn(today.AddDays(1), 0), AllDay: true}
+	l := listingOf("events", all, signage.MaxEntries, fresh,
+		func(e signage.Event) page.Row {
+			return page.Row{Glyph: "calendar", Text: orUntitled(e.Title), Detail: dotted(s.saidMoment(e.From, dayStart), e.Place)}
+		},
+		func(e *signage.Event) {
+			s.text("name", &e.Title, signage.MaxCell)
+			s.date("begins", e.From, dayStart, func(at queue.Moment) { s.setEventTimes(e, cmp.Or(at, e.From), 0) })
+			s.date("ends", e.Until, dayEnd, func(at queue.Moment) { s.setEventTimes(e, e.From, at) })
+			s.text("place:row", &e.Place, signage.MaxCell)
+		})
+	l.swap, l.sort = nil, func() {
+		slices.SortStableFunc(*all, func(a, b signage.Event) int { return cmp.Compare(a.From, b.From) })
+	}
+	return l
+}
+
+// setEventTimes sets an event's times. Without a later end, it lasts its day or two hours; an end
+// typed as a time alone is on the event's day.
+func (m *Model) setEventTimes(e *signage.Event, from, until queue.Moment) {
+	const usual = 2 * time.Hour
+	if until == 0 {
+		delete(m.work.Typed, "ends")
+	} else if until <= from && !m.midnight(until) {
+		until = m.momentOn(m.dateOf(from), 0).Add(until.Since(m.momentOn(m.dateOf(until), 0)))
+	}
+	switch {
+	case until > from:
+	case m.midnight(from):
+		until = m.momentOn(m.dateOf(from).AddDays(1), 0)
+	default:
+		until = from.Add(usual)
+	}
+	e.From, e.Until, e.AllDay = from, until, m.midnight(from) && m.midnight(until)
+}
+
+func (s *sheet) contacts() listing {
+	return listingOf("contacts", &s.work.Post.Content.Data.Contacts, signage.MaxEntries, signage.Contact{},
+		func(c signage.Contact) page.Row {
+			return page.Row{Glyph: "people", Text: orUntitled(c.Name), Detail: dotted(c.Role, c.Phone, c.Room)}
+		},
+		func(c *signage.Contact) {
+			s.text("person", &c.Name, signage.MaxCell)
+			s.text("role", &c.Role, signage.MaxCell).Half = true
+			s.text("room", &c.Room, signage.MaxCell).Half = true
+			s.text("phone", &c.Phone, signage.MaxCell).Half = true
+			s.text("mail", &c.Mail, signage.MaxCell).Half = true
+		})
+}
+
+func (s *sheet) news() listing {
+	all := &s.work.Post.Content.Data.News
+	return listingOf("news", all, signage.MaxEntries, signage.Story{At: s.momentOn(s.dateOf(s.now), 0)},
+		func(n signage.Story) page.Row {
+			return page.Row{Glyph: "message", Text: orUntitled(n.Title), Detail: phrase.Words(s.typedMoment(n.At, dayStart))}
+		},
+		func(n *signage.Story) {
+			s.text("title:row", &n.Title, signage.MaxTitle)
+			s.paragraph("text:row", &n.Text)
+			s.date("day", n.At, dayStart, into(&n.At))
+			s.link("link:row", &n.Link).Half = true
+		})
+}
+
+func (s *sheet) warnings() listing {
+	level := numbered[signage.Level]("editor.level.")
+	fresh := signage.Warning{ID: strconv.FormatInt(int64(s.now), 10), From: s.minute(), Level: signage.Yellow}
+	return listingOf("warnings", &s.work.Post.Content.Data.Warnings, signage.MaxEntries, fresh,
+		func(w signage.Warning) page.Row {
+			return page.Row{Glyph: "warning", Text: orUntitled(w.Title.PL), Detail: level(w.Level)}
+		},
+		func(w *signage.Warning) {
+			s.text("title:row", &w.Title.PL, signage.MaxTitle)
+			s.paragraph("text:row", &w.Text.PL)
+			s.date("begins", w.From, dayStart, func(at queue.Moment) { w.From = cmp.Or(at, s.minute()) })
+			s.date("ends", w.Until, dayEnd, into(&w.Until))
+			s.opener("level", among(s, w.Level, into(&w.Level), level, upTo(signage.Red)...)).Half = true
+			s.text("issuer", &w.Issuer, signage.MaxCell).Half = true
+		})
+}
+
+func (s *sheet) pollutants() listing {
+	return listingOf("pollutants", &s.work.Post.Content.Data.Air.Pollutants, signage.MaxColumns, signage.Pollutant{},
+		func(p signage.Pollutant) page.Row {
+			return page.Row{Text: orUntitled(p.Name), Detail: airName(p.Index)}
+		},
+		func(p *signage.Pollutant) {
+			s.text("name", &p.Name, signage.MaxCell).Half = true
+			s.opener("air", s.airOptions(p.Index, into(&p.Index))).Half = true
+		})
+}
+
+func (s *sheet) marks() listing {
+	const middle = 500
+	meaning := func(id signage.ScreenID) phrase.Text {
+		if id == "" {
+			return phrase.T("editor.plain_mark")
+		}
+		return phrase.T("editor.here_on", "Screen", s.screenName(signage.Screen{ID: id}))
+	}
+	ids := []signage.ScreenID{""}
+	for _, screen := range s.reached(s.work.Post.Audience) {
+		ids = append(ids, screen.ID)
+	}
+	return listingOf("marks", &s.work.Post.Content.Marks, signage.MaxMarks, signage.Mark{X: middle, Y: middle},
+		func(m signage.Mark) page.Row {
+			if m.Label.PL == "" {
+				return page.Row{Glyph: "circle-dot", Text: meaning(m.Screen)}
+			}
+			return page.Row{Glyph: "circle-dot", Text: phrase.Words(m.Label.PL), Detail: meaning(m.Screen)}
+		},
+		func(m *signage.Mark) {
+			s.text("label", &m.Label.PL, signage.MaxCell)
+			s.opener("mark", among(s, m.Screen, into(&m.Screen), meaning, ids...))
+			s.quiet(phrase.T("editor.mark_hint"))
+			on(s, "spot", func(p page.Pointed) {
+				m.X, m.Y = p.Point.X, p.Point.Y
+				s.changed()
+			})
+			s.Page.Share = 0.36
+			s.Page.Right = []page.Block{{Kind: page.Spot, ID: "spot", Text: phrase.T("editor.mark_hint"), Image: s.previewImage(), Point: image.Pt(m.X, m.Y)}}
+		})
+}

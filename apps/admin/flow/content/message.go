@@ -1,0 +1,106 @@
+package content
+
+import (
+	"image"
+	"time"
+
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Msg is an input to Update: a message of package feed or page, or one of the types below.
+type Msg = any
+
+// Intent is a side effect that Update requests: feed.Send, Keep, ListFolder, Import, StopImport or Draw.
+type Intent = any
+
+// Keep asks to store unsaved work on this computer, for Config at the next start.
+type Keep struct{ Drafts Drafts }
+
+// ListFolder asks for the folders and usable files at a typed path. The empty path stands for the
+// newest files of the usual folders. The result is Listed.
+type ListFolder struct{ Path string }
+
+// Listed is the content of a folder, or the one file that the path names.
+type Listed struct {
+	Asked   string
+	Parent  string // empty at the top
+	Entries []Entry
+	Failed  bool
+}
+
+// Entry is a file or a folder.
+type Entry struct {
+	Path, Name string
+	Folder     bool
+	Changed    queue.Moment
+}
+
+// Dropped reports files that were dropped on the window.
+type Dropped struct{ Paths []string }
+
+// Import asks to convert files and hand their pictures to the office. It ends an earlier one.
+// The results are any number of Progress, then Imported.
+type Import struct {
+	Tag   int
+	Paths []string
+}
+
+// StopImport ends the Import under way.
+type StopImport struct{}
+
+// Progress reports how far an Import has come with one file.
+type Progress struct {
+	Tag     int
+	Name    string
+	Percent int
+}
+
+// Imported is the result of Import.
+type Imported struct {
+	Tag   int
+	Files []File
+}
+
+// File is what one file holds, or why it was refused.
+type File struct {
+	Name    string
+	Kind    signage.Kind // empty if it was refused
+	Title   string
+	Media   []signage.Media
+	Data    signage.Data
+	Remarks []phrase.Text
+}
+
+// Draw asks for a preview. Only the newest request matters. The result is Drawn.
+type Draw struct {
+	Tag    int
+	Plan   *plan.Plan
+	Zone   *time.Location
+	Now    queue.Moment
+	Screen signage.Screen
+	Slide  *signage.Slide // nil with Plain
+	Plain  signage.File   // a picture to show as it is
+	Checks []Hanging
+}
+
+// Hanging is an item's slides on a screen.
+type Hanging struct {
+	Screen signage.Screen
+	Slides []signage.Slide
+}
+
+// Drawn is the result of Draw.
+type Drawn struct {
+	Tag      int
+	Image    image.Image // nil if a picture cannot be had
+	Problems []Problem
+}
+
+// Problem is something that would not be legible on a screen.
+type Problem struct {
+	Screen signage.ScreenID
+	Text   phrase.Text
+}

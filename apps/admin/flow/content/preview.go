@@ -1,0 +1,206 @@
+package content
+
+import (
+	"cmp"
+	"fmt"
+	"image"
+	"reflect"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// preview is the picture of an item on one screen.
+type preview struct {
+	screen signage.ScreenID // that the user has chosen
+	slide  int
+	item   signage.ItemID
+	asked  Draw
+	since  int // the first request about this subject; earlier pictures show something else
+	drawn  Drawn
+}
+
+// subject returns the item that the page shows a picture of.
+func (m *Model) subject() (signage.Item, bool) {
+	switch m.at() {
+	case editing, editingRow:
+		return m.work.item(), true
+	case viewing:
+		return m.item(), true
+	}
+	return signage.Item{}, false
+}
+
+func (m *Model) minute() queue.Moment { return queue.At(m.now.Time().Truncate(time.Minute)) }
+
+// previewTime returns a moment at which an item hangs: now, or its beginning, or when it was written.
+func (m *Model) previewTime(item signage.Item) queue.Moment {
+	if p := item.Post(); m.ended(p) && item.Changed != 0 {
+		return max(p.Schedule.From, item.Changed)
+	}
+	return max(m.minute(), item.Post().Schedule.From)
+}
+
+// screensFor returns the screens that show an item, or a usual one if none does.
+func (m *Model) screensFor(item signage.Item) []signage.Screen {
+	if screens := m.reached(item.Post().Audience); len(screens) > 0 {
+		return screens
+	}
+	return []signage.Screen{{Panel: signage.UsualPanel, Settings: signage.Settings{Unit: item.Unit, Layout: signage.ContentAlone}}}
+}
+
+// chosenAmong returns the screen that the user has chosen, or else the first.
+func (m *Model) chosenAmong(screens []signage.Screen) signage.Screen {
+	return screens[max(0, slices.IndexFunc(screens, func(v signage.Screen) bool { return v.ID == m.preview.screen }))]
+}
+
+func (m *Model) slidesOn(item signage.Item, v signage.Screen) []signage.Slide {
+	return m.signage.Preview(item, v, m.previewTime(item))
+}
+
+// slides returns an item's slides on the chosen screen, and which of them is shown.
+func (m *Model) slides(item signage.Item) (all []signage.Slide, shown int) {
+	all = m.slidesOn(item, m.chosenAmong(m.screensFor(item)))
+	shown = m.preview.slide
+	if kind := item.Post().Content.Kind; m.at() == editingRow && slices.Contains([]signage.Kind{signage.Gallery, signage.Document, signage.News, signage.Warnings}, kind) {
+		shown = m.work.Row // a slide for each row
+	}
+	return all, min(shown, len(all)-1)
+}
+
+// showVariant turns the preview to the variant that is being written.
+func (m *Model) showVariant() {
+	wanted := signage.Polish
+	if m.work.Part == languagePart {
+		wanted = cmp.Or(m.work.Variant, signage.English)
+	}
+	all, shown := m.slides(m.work.item())
+	if all[shown].Variant != wanted {
+		m.preview.slide = max(0, slices.IndexFunc(all, func(s signage.Slide) bool { return s.Variant == wanted }))
+	}
+}
+
+// redraw asks for a new picture if the page's would differ from the last one asked for.
+func (m *Model) redraw() {
+	item, shown := m.subject()
+	if !shown {
+		return
+	}
+	p := &m.preview
+	if item.ID != p.item {
+		p.slide = 0
+	}
+	if m.at() == editing && m.work.Part == languagePart && m.typing != "" {
+		m.showVariant() // its first letter makes its slides
+	}
+	want := m.drawing(item)
+	if want.Tag = p.asked.Tag; reflect.DeepEqual(want, p.asked) {
+		return
+	}
+	want.Tag++
+	if item.ID != p.item || want.Plain != p.asked.Plain {
+		p.item, p.since, p.drawn = item.ID, want.Tag, Drawn{}
+	}
+	p.asked = want
+	m.ask(want)
+}
+
+func (m *Model) drawing(item signage.Item) Draw {
+	if media := item.Post().Content.Media; m.at() == editingRow && m.work.List == "marks" && len(media) > 0 {
+		return Draw{Plain: media[0].File}
+	}
+	screens := m.screensFor(item)
+	all, shown := m.slides(item)
+	d := Draw{Plan: m.plan, Zone: m.zone, Now: m.previewTime(item), Screen: m.chosenAmong(screens), Slide: &all[shown]}
+	for _, v := range screens {
+		if !slices.ContainsFunc(d.Checks, func(h Hanging) bool { return alike(h.Screen, v) }) {
+			d.Checks = append(d.Checks, Hanging{v, m.slidesOn(item, v)})
+		}
+	}
+	return d
+}
+
+// alike reports whether what is legible on one screen is legible on the other.
+func alike(a, b signage.Screen) bool {
+	return a.Panel == b.Panel && a.Settings.Layout == b.Settings.Layout && slices.Equal(a.Settings.Variants, b.Settings.Variants)
+}
+
+func (m *Model) drawn(d Drawn) {
+	if d.Tag >= m.preview.since && d.Tag > m.preview.drawn.Tag {
+		m.preview.drawn = d
+	}
+}
+
+// noPicture keeps a preview's room until it is drawn.
+var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
+
+func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
+
+// previewColumn adds an item's picture, and the buttons for its other slides and screens.
+func (s *sheet) previewColumn(item signage.Item) {
+	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
+	var buttons []screen.Item
+	if all, shown := s.slides(item); len(all) > 1 {
+		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
+		if all[0].Variant != all[len(all)-1].Variant {
+			label = phrase.Words(fmt.Sprintf("%d/%d · %s", shown+1, len(all), s.say(variantName(all[shown].Variant))))
+		}
+		buttons = append(buttons, s.labelled("next_slide", label, "arrow-right", func() { s.preview.slide, s.typing = (shown+1)%len(all), "" }))
+	}
+	if screens := s.screensFor(item); len(screens) > 1 {
+		name := phrase.Words(s.screenName(s.chosenAmong(screens)))
+		buttons = append(buttons, s.labelled("screen", name, "screen", s.offer("screen", s.screenOptions(screens))))
+	}
+	s.actions("previewing", buttons...)
+}
+
+func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
+	chosen := m.chosenAmong(screens)
+	for _, v := range screens {
+		options = append(options, option{phrase.Words(m.screenName(v)), m.screenDetail(v), v.ID == chosen.ID, func() { m.preview.screen = v.ID }})
+	}
+	return options
+}
+
+// cautions adds what would keep people from reading an item, each with its remedy.
+func (s *sheet) cautions(item signage.Item) {
+	d := s.preview.drawn
+	if d.Tag > 0 && d.Image == nil {
+		s.caution(phrase.T("editor.no_picture"))
+	}
+	screens := s.screensFor(item)
+	var texts []string
+	troubled := map[string][]string{}
+	for _, p := range d.Problems {
+		text := s.say(p.Text)
+		if _, seen := troubled[text]; !seen {
+			texts = append(texts, text)
+		}
+		checked, _ := s.signage.Screen(p.Screen)
+		names := troubled[text]
+		for _, v := range screens {
+			if name := s.screenName(v); alike(v, checked) && !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+		troubled[text] = names
+	}
+	for _, text := range texts {
+		if names := troubled[text]; 0 < len(names) && len(names) < len(screens) {
+			text = s.few(names) + ": " + text
+		}
+		s.caution(phrase.Words(text))
+	}
+	if ids := s.rivals.above; len(ids) > 0 {
+		s.caution(phrase.T("editor.outranked", "Titles", s.titles(ids)))
+	}
+	if ids := s.rivals.below; len(ids) > 0 {
+		s.caution(phrase.T("editor.hides", "Titles", s.titles(ids)))
+	}
+}

@@ -1,0 +1,71 @@
+package content
+
+import (
+	"slices"
+	"time"
+
+	"okienko/office/signage"
+)
+
+// rivals are the published items that would hide an item, and those that it would hide.
+type rivals struct {
+	of           string // the question that this answers
+	version      int
+	above, below []signage.ItemID
+}
+
+// rivalTime is for how long after an item's beginning its rivals are sought.
+const rivalTime = 31 * 24 * time.Hour
+
+// findRivals compares what hangs with and without an item.
+func (m *Model) findRivals(item signage.Item) {
+	post := *item.Post()
+	post.Content = signage.Content{Kind: signage.Notice} // so that it hangs even while it is empty, and typing changes nothing
+	question := string(item.ID) + string(encoded(&post))
+	if question == m.rivals.of && m.version == m.rivals.version {
+		return
+	}
+	m.rivals = rivals{of: question, version: m.version}
+	others := m.signage
+	others.Alerts, others.Items = nil, slices.DeleteFunc(slices.Clone(others.Items), func(i signage.Item) bool {
+		return i.ID == item.ID || i.Live == nil || i.Live.Class == signage.Fallback || i.Live.Class == post.Class && i.Live.Priority == post.Priority
+	})
+	if len(others.Items) == 0 || post.Class == signage.Fallback {
+		return
+	}
+	item.Version = signage.Version{Phase: signage.Published, Live: &post}
+	alone, both := signage.State{Items: []signage.Item{item}}, others
+	both.Items = append(slices.Clip(others.Items), item)
+	for _, v := range m.reached(post.Audience) {
+		q := signage.Query{Screen: v, At: max(m.now, post.Schedule.From), Zone: m.zone}
+		for _, on := range alone.Timeline(q, q.At.Add(rivalTime)) {
+			if q.At = on.From; len(on.Items) > 0 {
+				m.rivals.compare(item.ID, both.Timeline(q, on.Until), others.Timeline(q, on.Until))
+			}
+		}
+	}
+}
+
+// compare takes two timelines of a time in which an item's own conditions hold.
+func (r *rivals) compare(id signage.ItemID, with, without []signage.Period) {
+	for _, p := range with {
+		if !slices.Contains(p.Items, id) {
+			r.above = union(r.above, p.Items)
+			continue
+		}
+		for _, was := range without {
+			if was.From < p.Until && p.From < was.Until {
+				r.below = union(r.below, slices.DeleteFunc(slices.Clone(was.Items), func(i signage.ItemID) bool { return slices.Contains(p.Items, i) }))
+			}
+		}
+	}
+}
+
+func union(all, more []signage.ItemID) []signage.ItemID {
+	for _, id := range more {
+		if !slices.Contains(all, id) {
+			all = append(all, id)
+		}
+	}
+	return all
+}

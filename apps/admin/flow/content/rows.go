@@ -1,0 +1,152 @@
+package content
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+)
+
+// listing is a list within a post, such as the rows of a table. Each row has a page of its own.
+type listing struct {
+	id          string
+	count, most int
+	row         func(i int) page.Row
+	form        func(i int)
+	add         func() // nil if rows come from files
+	remove      func(i int)
+	swap        func(i, j int) // nil if the order is not the user's
+	sort        func()         // may be nil
+}
+
+// listingOf returns the listing of a slice.
+func listingOf[T any](id string, all *[]T, most int, fresh T, row func(T) page.Row, form func(*T)) listing {
+	return listing{
+		id: id, count: len(*all), most: most,
+		row:    func(i int) page.Row { return row((*all)[i]) },
+		form:   func(i int) { form(&(*all)[i]) },
+		add:    func() { *all = append(*all, fresh) },
+		remove: func(i int) { *all = slices.Delete(*all, i, i+1) },
+		swap:   func(i, j int) { (*all)[i], (*all)[j] = (*all)[j], (*all)[i] },
+	}
+}
+
+// rows adds a listing to the editor.
+func (s *sheet) rows(l listing) {
+	if l.add != nil && l.count < l.most {
+		s.actions("adding_"+l.id, s.labelled("add_"+l.id, phrase.T("editor.add."+l.id), "plus", func() { s.addRow(l) }))
+	}
+	if l.count == 0 {
+		return
+	}
+	rows := make([]page.Row, l.count)
+	for i := range rows {
+		rows[i] = l.row(i)
+		rows[i].ID = strconv.Itoa(i)
+	}
+	const wholeUpTo = 3
+	s.list(l.id, rows, func(row string) {
+		i, _ := strconv.Atoi(row)
+		s.openRow(l, i)
+	}).Whole = l.count <= wholeUpTo
+}
+
+func (m *Model) addRow(l listing) {
+	l.add()
+	m.openRow(l, l.count)
+	m.work.Fresh = true
+}
+
+func (m *Model) openRow(l listing, i int) {
+	m.work.List, m.work.Row = l.id, i
+	m.open(editingRow)
+	m.turns++
+}
+
+// listing returns the listing whose row is open.
+func (s *sheet) listing() (listing, bool) {
+	all := s.listings()
+	if i := slices.IndexFunc(all, func(l listing) bool { return l.id == s.work.List && s.work.Row < l.count }); i >= 0 {
+		return all[i], true
+	}
+	return listing{}, false
+}
+
+func (s *sheet) rowPage() {
+	l, found := s.listing()
+	if !found {
+		s.foot(s.button("back", "arrow-left", s.closeRow), page.BackKey)
+		return
+	}
+	i := s.work.Row
+	s.Page.Title, s.Page.Share = phrase.T("editor.row."+l.id), 0.54
+	s.Page.Under = phrase.T("editor.row_of", "Row", strconv.Itoa(i+1), "Rows", strconv.Itoa(l.count))
+	l.form(i)
+	s.actions("order", s.moves(l, i)...)
+	if s.right(); len(s.Page.Right) == 0 {
+		s.previewColumn(s.work.item())
+	}
+	s.foot(s.button("back", "arrow-left", func() { s.finishRow(l) }), page.BackKey)
+	s.foot(s.button("remove_row", "cross", func() {
+		l.remove(i)
+		s.closeRow()
+		s.changed()
+	}), "")
+	if l.add != nil && l.count < l.most {
+		s.foot(s.labelled("add_next", phrase.T("editor.add."+l.id), "plus", func() {
+			if !s.work.Fresh && s.finishRow(l) {
+				s.addRow(l)
+			}
+		}), newKey)
+	}
+	s.lead(s.button("done", "check", func() { s.finishRow(l) }), doKey)
+}
+
+func (s *sheet) moves(l listing, i int) (items []screen.Item) {
+	move := func(id, glyph string, to int) {
+		if l.swap != nil && 0 <= to && to < l.count {
+			items = append(items, s.button(id, glyph, func() {
+				l.swap(i, to)
+				s.work.Row = to
+				s.changed()
+			}))
+		}
+	}
+	move("earlier", "arrow-up", i-1)
+	move("later", "arrow-down", i+1)
+	return items
+}
+
+// finishRow returns to the editor, unless a field of the row must be mended. A new row that
+// nobody has touched goes.
+func (m *Model) finishRow(l listing) bool {
+	for _, t := range m.work.Typed {
+		if t.List != "" && !t.Fault.Empty() {
+			m.typing, m.line = "", page.Warn("editor.line_mend_row")
+			return false
+		}
+	}
+	if m.work.Fresh {
+		l.remove(m.work.Row)
+	} else if l.sort != nil {
+		l.sort()
+	}
+	m.closeRow()
+	return true
+}
+
+// closeRow forgets how the row's fields were typed, and the translations: their rows may have moved.
+func (m *Model) closeRow() {
+	maps.DeleteFunc(m.work.Typed, func(id string, t Typing) bool { return t.List != "" || strings.HasPrefix(id, "translated") })
+	list := m.work.List
+	m.work.List, m.work.Row, m.work.Fresh = "", 0, false
+	if _, unsaved := m.unsaved(m.work.Item); unsaved {
+		m.changed()
+	}
+	m.open(editing)
+	m.focus = "adding_" + list
+}

@@ -1,0 +1,169 @@
+package content
+
+import (
+	"strconv"
+
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/refusal"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// sent is the command whose answer is awaited.
+type sent struct {
+	tag     string
+	command signage.Command
+	by      plan.PersonID
+	item    signage.Ref
+	done    phrase.Text
+}
+
+func (s sent) waiting() bool { return s.tag != "" }
+
+// undoable is the user's last action: a change of an item, or work that was thrown away.
+type undoable struct {
+	item      signage.Ref // as the change has left it
+	discarded *Work
+}
+
+// send sends a command about an item. done is said when it has succeeded.
+func (m *Model) send(c signage.Command, item signage.Ref, done phrase.Text) {
+	switch {
+	case !m.current:
+		m.line = page.Warn("editor.line_offline")
+	case m.sent.waiting():
+		m.line = page.Warn("editor.line_waiting")
+	default:
+		m.seq++
+		m.sent = sent{"content-" + strconv.Itoa(m.seq), c, m.owner, item, done}
+		m.tell(phrase.T("admin.line_running"))
+		m.keep()
+		m.ask(feed.Send{Tag: m.sent.tag, Command: c})
+	}
+}
+
+func (m *Model) answered(a feed.Answered) {
+	s := m.sent
+	if !s.waiting() || a.Tag != s.tag {
+		return
+	}
+	if a.Lost { // the outcome follows
+		m.line = page.Warn("editor.line_waiting")
+		return
+	}
+	m.sent = sent{}
+	if r := a.Answer.Refusal; r != nil {
+		m.warn(refusal.Text(r))
+		return
+	}
+	s.item.Revision++
+	finished := m.chosen == s.item.Item || m.at() == home
+	if save, ok := s.command.(signage.SaveItem); ok {
+		finished = m.saved(s, &save.Post)
+	}
+	if s.by != m.owner {
+		return
+	}
+	if finished {
+		m.goHome()
+		m.shelf, m.search = allShelves, ""
+	}
+	m.undo = undoable{item: s.item}
+	m.tell(s.done)
+}
+
+// saved forgets work that the office now has, and reports whether the editor shows it. What was
+// typed while the command was under way stays, as a change of the new revision.
+func (m *Model) saved(s sent, post *signage.Post) (shown bool) {
+	shown = s.by == m.owner && m.work.Item == s.item.Item
+	w, found := m.drafts.find(s.by, s.item.Item)
+	if _, faulty := w.fault(); !found || !faulty && samePost(&w.Post, post) {
+		m.forget(s.by, s.item.Item)
+		return shown
+	}
+	w.Ref = s.item
+	m.store(s.by, w)
+	if shown {
+		m.work.Ref = s.item
+	}
+	return false
+}
+
+// overtaken returns the item of the work in the editor if somebody has changed it meanwhile.
+func (m *Model) overtaken() (signage.Item, bool) {
+	item, known := m.signage.Item(m.work.Item)
+	mine := m.sent.waiting() && m.sent.item.Item == item.ID
+	return item, known && !mine && item.Revision > m.work.Revision && !samePost(item.Post(), &m.work.Post)
+}
+
+// saving returns the command that saves the work in the editor.
+func (m *Model) saving(phase signage.Phase) signage.SaveItem {
+	c := signage.SaveItem{Ref: m.work.Ref, Unit: m.work.Unit, Post: m.work.Post, Phase: phase}
+	if item, known := m.signage.Item(c.Item); known {
+		c.Revision = max(c.Revision, item.Revision)
+	} else {
+		c.Revision = 0 // also if it was deleted long ago
+	}
+	return c
+}
+
+// save sends the work to the office, or shows what must be mended first.
+func (m *Model) save(phase signage.Phase) {
+	p := &m.work.Post
+	if id, found := m.work.fault(); found {
+		m.point(m.work.Typed[id].Position, id, phrase.T("editor.line_mend"))
+		return
+	}
+	_, overtaken := m.overtaken()
+	wrong := p.Wrong()
+	if wrong == "" && phase != signage.Draft {
+		if wrong = p.Missing(); wrong == "" && m.ended(p) {
+			wrong = "ended"
+		}
+	}
+	switch {
+	case m.importing.running():
+		m.line = page.Warn("editor.line_importing")
+	case overtaken:
+		m.line = page.Warn("editor.line_overtaken")
+	case wrong != "":
+		m.pointAt(wrong)
+	default:
+		c := m.saving(phase)
+		m.send(c, c.Ref, m.doneText(string(phase), p))
+	}
+}
+
+func (m *Model) doneText(what string, p *signage.Post) phrase.Text {
+	return phrase.T("editor.done."+what, "Title", m.say(titleOf(p)))
+}
+
+// lacks says where a field is that the rules name.
+var lacks = map[string]struct {
+	part  part
+	focus string
+}{
+	"title": {contentPart, "title"}, "media": {contentPart, "files"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
+	"audience": {wherePart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
+	"consent": {morePart, "consent"},
+}
+
+func (m *Model) pointAt(field string) {
+	where, known := lacks[field]
+	if !known {
+		m.line = page.Warn("editor.line_too_much")
+		return
+	}
+	m.point(Position{Part: where.part}, where.focus, phrase.T("editor.lacks."+field))
+}
+
+// point turns the editor to a field.
+func (m *Model) point(at Position, id string, why phrase.Text) {
+	m.work.Position = at
+	m.write(m.work)
+	m.focus = id
+	m.turns++
+	m.warn(why)
+}

@@ -1,0 +1,167 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/calendar"
+	"okienko/office/signage"
+)
+
+var weekdays = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Thursday, time.Friday, time.Saturday, time.Sunday}
+
+func (s *sheet) whenForm() {
+	when := &s.work.Post.Schedule
+	s.add(page.Block{Kind: page.Body, Text: s.whenText(*when)})
+	s.date("from", when.From, dayStart, into(&when.From))
+	s.date("until", when.Until, dayEnd, into(&when.Until))
+	s.field("parts", partsText(when.Parts), func(text string) phrase.Text {
+		return setRead(when, "editor.fault.parts", func(next *signage.Schedule) (ok bool) {
+			next.Parts, ok = readParts(text)
+			return ok
+		})
+	}).Half = true
+	s.opener("repeat", s.repeatOptions(when)).Half = true
+	var days []screen.Item
+	tick := func(id string, label phrase.Text, ticked bool, toggle func()) {
+		days = append(days, s.labelled(id, label, tickGlyph(ticked), func() {
+			toggle()
+			s.changed()
+		}))
+	}
+	for _, d := range weekdays {
+		tick("weekday_"+strconv.Itoa(int(d)), phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = toggled(when.Weekdays, d) })
+	}
+	tick("working_days", phrase.T("editor.working_days"), when.WorkingDays, func() { when.WorkingDays = !when.WorkingDays })
+	s.actions("weekdays", days...)
+	s.field("except", datesText(when.Except), func(text string) phrase.Text {
+		return setRead(when, "editor.fault.except", func(next *signage.Schedule) (ok bool) {
+			next.Except, ok = readDates(text, s.dateOf(s.now))
+			return ok
+		})
+	})
+}
+
+// setRead changes a schedule's list if its text can be read and the rules take a list that long.
+func setRead(when *signage.Schedule, fault string, read func(*signage.Schedule) bool) phrase.Text {
+	var alone signage.Schedule
+	if !read(&alone) || (signage.Post{Content: signage.Content{Kind: signage.Notice}, Schedule: alone}).Wrong() != "" {
+		return phrase.T(fault)
+	}
+	read(when)
+	return phrase.Text{}
+}
+
+func listed(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ';' })
+}
+
+// readParts reads "8-12, 16-20". A part such as "22-6" goes on overnight.
+func readParts(text string) (parts []signage.DayPart, ok bool) {
+	for _, one := range listed(text) {
+		span, _ := calendartext.ReadHours(one)
+		if span.From == span.To {
+			return nil, false
+		}
+		parts = append(parts, signage.DayPart(span))
+	}
+	return parts, true
+}
+
+func partsText(parts []signage.DayPart) string {
+	return strings.Join(mapped(parts, func(p signage.DayPart) string { return calendartext.Hours(calendar.Span(p)) }), ", ")
+}
+
+// readDates reads "11.11, 24-26 grudnia".
+func readDates(text string, today calendar.Date) (dates []calendar.Date, ok bool) {
+	for _, one := range listed(text) {
+		days := calendartext.ReadDays(one, today)
+		if days == nil {
+			return nil, false
+		}
+		dates = append(dates, days...)
+	}
+	return dates, true
+}
+
+func datesText(dates []calendar.Date) string {
+	return strings.Join(mapped(dates, calendartext.Date), ", ")
+}
+
+// repeat is in which weeks something hangs.
+type repeat struct{ every, ofMonth int }
+
+func repeatOf(when signage.Schedule) repeat { return repeat{max(1, when.EveryWeeks), when.WeekOfMonth} }
+
+func (r repeat) name() phrase.Text {
+	switch {
+	case r.ofMonth == signage.LastWeek:
+		return phrase.T("editor.week.last")
+	case r.ofMonth > 0:
+		return numbered[int]("editor.week.")(r.ofMonth)
+	case r.every > 1:
+		return phrase.Plural("editor.every_weeks", r.every)
+	}
+	return phrase.T("editor.every_week")
+}
+
+func (s *sheet) repeatOptions(when *signage.Schedule) []option {
+	all := []repeat{{1, 0}, {2, 0}, {3, 0}, {4, 0}, {6, 0}, {8, 0}, {1, 1}, {1, 2}, {1, 3}, {1, 4}, {1, signage.LastWeek}}
+	if !slices.Contains(all, repeatOf(*when)) {
+		all = append(all, repeatOf(*when))
+	}
+	return among(s, repeatOf(*when), func(r repeat) {
+		when.EveryWeeks, when.WeekOfMonth = 0, r.ofMonth
+		if r.every > 1 { // the weeks are counted from the beginning
+			when.EveryWeeks, when.From = r.every, cmp.Or(when.From, s.momentOn(s.dateOf(s.now), 0))
+			delete(s.work.Typed, "from")
+		}
+	}, repeat.name, all...)
+}
+
+func (m *Model) weekdayName(d time.Weekday) string { return i18n.Weekday(m.user.Lang, d) }
+
+// spanText says from when until when something hangs.
+func (m *Model) spanText(when signage.Schedule) phrase.Text {
+	from, until := m.saidMoment(when.From, dayStart), m.saidMoment(when.Until, dayEnd)
+	switch {
+	case when.From == 0 && when.Until == 0:
+		return phrase.T("editor.when.always")
+	case when.From == 0:
+		return phrase.T("editor.when.until", "Until", until)
+	case when.Until == 0:
+		return phrase.T("editor.when.from", "From", from)
+	}
+	return phrase.T("editor.when.between", "From", from, "Until", until)
+}
+
+// whenText says a whole schedule.
+func (m *Model) whenText(when signage.Schedule) phrase.Text {
+	all := []phrase.Text{m.spanText(when)}
+	add := func(holds bool, key, what string) {
+		if holds {
+			all = append(all, phrase.T(key, "What", what))
+		}
+	}
+	days := slices.DeleteFunc(slices.Clone(weekdays), func(d time.Weekday) bool { return !slices.Contains(when.Weekdays, d) })
+	add(len(days) > 0, "editor.when.weekdays", strings.Join(mapped(days, m.weekdayName), ", "))
+	add(repeatOf(when) != repeat{every: 1}, "editor.when.repeat", m.say(repeatOf(when).name()))
+	add(when.WorkingDays, "editor.when.working_days", "")
+	add(len(when.Parts) > 0, "editor.when.parts", partsText(when.Parts))
+	add(len(when.Except) > 0, "editor.when.except", m.few(mapped(when.Except, calendartext.Date)))
+	return m.sentences(all...)
+}
+
+// ended reports whether a post's time is over.
+func (m *Model) ended(p *signage.Post) bool {
+	until := p.Schedule.Until
+	return until != 0 && until <= m.now || p.Content.Kind == signage.Countdown && p.Content.At != 0 && p.Content.At <= m.now
+}

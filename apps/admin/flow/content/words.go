@@ -1,0 +1,143 @@
+package content
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/calendartext"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// say translates t, for embedding in another text.
+func (m *Model) say(t phrase.Text) string { return i18n.Say(m.user.Lang, t) }
+
+func sayPolish(t phrase.Text) string { return i18n.Say(string(signage.Polish), t) }
+
+// sentences joins texts into one.
+func (m *Model) sentences(all ...phrase.Text) phrase.Text {
+	return phrase.Words(i18n.SayAll(m.user.Lang, slices.DeleteFunc(all, phrase.Text.Empty)))
+}
+
+// dotted joins the parts of a row's detail.
+func dotted(parts ...string) phrase.Text {
+	return phrase.Words(strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · "))
+}
+
+func mapped[T any](all []T, name func(T) string) (names []string) {
+	for _, v := range all {
+		names = append(names, name(v))
+	}
+	return names
+}
+
+// few lists names; of many, only the first.
+func (m *Model) few(names []string) string {
+	const most = 4
+	if len(names) <= most {
+		return strings.Join(names, ", ")
+	}
+	return m.say(phrase.T("editor.and_more", "Names", strings.Join(names[:most-1], ", "), "More", strconv.Itoa(len(names)-most+1)))
+}
+
+func kindName(k signage.Kind) phrase.Text { return phrase.T("editor.kind." + string(k)) }
+
+func variantName(v signage.Variant) phrase.Text { return phrase.T("editor.variant." + string(v)) }
+
+func titleOf(p *signage.Post) phrase.Text { return orUntitled(p.Content.Title.PL) }
+
+func orUntitled(title string) phrase.Text {
+	if title == "" {
+		return phrase.T("editor.untitled")
+	}
+	return phrase.Words(title)
+}
+
+func (m *Model) titles(ids []signage.ItemID) string {
+	return m.few(mapped(ids, func(id signage.ItemID) string {
+		item, _ := m.signage.Item(id)
+		return m.say(titleOf(item.Live))
+	}))
+}
+
+func (m *Model) unitName(id plan.UnitID) string {
+	u, _ := m.plan.Unit(id)
+	return cmp.Or(u.Name.In(m.user.Lang), string(id), m.say(phrase.T("editor.office")))
+}
+
+func (m *Model) screenName(s signage.Screen) string {
+	return cmp.Or(m.names[s.ID], string(s.ID), m.say(phrase.T("editor.usual_screen")))
+}
+
+func (m *Model) personName(id string) string {
+	p, _ := m.plan.Person(plan.PersonID(id))
+	return cmp.Or(p.Name, id)
+}
+
+func (m *Model) local(at queue.Moment) time.Time { return at.Time().In(m.zone) }
+
+func (m *Model) dateOf(at queue.Moment) calendar.Date { return calendar.DateOf(at.Time(), m.zone) }
+
+func (m *Model) momentOn(d calendar.Date, t calendar.TimeOfDay) queue.Moment {
+	return queue.At(time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, m.zone))
+}
+
+func (m *Model) midnight(at queue.Moment) bool { return at == m.momentOn(m.dateOf(at), 0) }
+
+// edge says which end of a day a date without a time means.
+type edge int
+
+const (
+	dayStart edge = iota
+	dayEnd
+)
+
+// written returns the day of a moment and its time, which is empty at the edge of a day.
+func (m *Model) written(at queue.Moment, e edge) (day calendar.Date, clock string) {
+	if !m.midnight(at) {
+		return m.dateOf(at), phrase.Clock(m.local(at))
+	}
+	return m.dateOf(at).AddDays(-int(e)), ""
+}
+
+// typedMoment formats a moment as it would be typed.
+func (m *Model) typedMoment(at queue.Moment, e edge) string {
+	if at == 0 {
+		return ""
+	}
+	day, clock := m.written(at, e)
+	return strings.TrimSpace(calendartext.Date(day) + " " + clock)
+}
+
+// readMoment is the reverse of typedMoment.
+func (m *Model) readMoment(text string, e edge) (at queue.Moment, ok bool) {
+	if strings.TrimSpace(text) == "" {
+		return 0, true
+	}
+	const firstYear, lastYear = 2000, 2200
+	read, ok := calendartext.ReadMoment(text, m.dateOf(m.now))
+	if !read.Timed {
+		read.Date = read.Date.AddDays(int(e))
+	}
+	return m.momentOn(read.Date, read.Time), ok && firstYear <= read.Date.Year && read.Date.Year < lastYear
+}
+
+// saidMoment formats a moment for a sentence: "24 grudnia, 18:00".
+func (m *Model) saidMoment(at queue.Moment, e edge) string {
+	day, clock := m.written(at, e)
+	text := i18n.DayOfMonth(m.user.Lang, m.local(m.momentOn(day, 0)))
+	if day.Year != m.dateOf(m.now).Year {
+		text += " " + strconv.Itoa(day.Year)
+	}
+	if clock != "" {
+		text += ", " + clock
+	}
+	return text
+}

@@ -1,0 +1,232 @@
+package content
+
+import (
+	"bytes"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// Work is an edition that the office does not have yet.
+type Work struct {
+	signage.Ref
+	Unit  plan.UnitID
+	Post  signage.Post
+	Typed map[string]Typing // by field
+	Position
+}
+
+// Position is where in the editor somebody is.
+type Position struct {
+	Part    part
+	Variant signage.Variant // of the part for languages
+	List    string          // whose row is open, if any
+	Row     int
+	Fresh   bool // the row has been added and not touched
+}
+
+// Typing is the text of a field as it was typed.
+type Typing struct {
+	Text  string
+	Fault phrase.Text // why the post does not have it
+	Position
+}
+
+// Drafts holds each person's unsaved work. In an office without PINs the key is "".
+type Drafts map[plan.PersonID][]Work
+
+// Files returns the pictures and films of all unsaved work.
+func (d Drafts) Files() (files []signage.File) {
+	for _, who := range slices.Sorted(maps.Keys(d)) {
+		for _, w := range d[who] {
+			files = append(files, w.Post.Content.Files()...)
+		}
+	}
+	return files
+}
+
+// keepEvery is the autosave interval, which limits the work lost in a crash.
+const keepEvery = 2 * time.Second
+
+// encoded returns a post as the log stores it, in which an empty list and none are the same.
+func encoded(p *signage.Post) []byte {
+	text, _ := json.Marshal(p) // fails only for a number that no field accepts
+	return text
+}
+
+func samePost(a, b *signage.Post) bool { return bytes.Equal(encoded(a), encoded(b)) }
+
+func clonePost(p *signage.Post) (clone signage.Post) {
+	if json.Unmarshal(encoded(p), &clone) != nil {
+		return *p
+	}
+	return clone
+}
+
+func (w Work) clone() Work {
+	typed := map[string]Typing{}
+	maps.Copy(typed, w.Typed)
+	w.Post, w.Typed = clonePost(&w.Post), typed
+	return w
+}
+
+// item returns the work as the item that it would be.
+func (w Work) item() signage.Item {
+	return signage.Item{ID: w.Item, Unit: w.Unit, Version: signage.Version{Phase: signage.Draft, Draft: &w.Post}}
+}
+
+// fault returns the first field whose text was not understood.
+func (w Work) fault() (id string, found bool) {
+	for _, id := range slices.Sorted(maps.Keys(w.Typed)) {
+		if !w.Typed[id].Fault.Empty() {
+			return id, true
+		}
+	}
+	return "", false
+}
+
+func (m *Model) newID() signage.ItemID {
+	const base = 36
+	m.seq++
+	return signage.ItemID(strconv.FormatInt(int64(m.now), base) + "-" + strconv.Itoa(m.seq) + "-" + m.self)
+}
+
+// write opens the editor.
+func (m *Model) write(w Work) {
+	m.work = w.clone()
+	if m.work.Part == "" {
+		m.work.Part = contentPart
+	}
+	m.turn([]place{editing})
+	if w.List != "" {
+		m.open(editingRow)
+	}
+}
+
+// begin opens the editor with a new item for the screens of the user's unit.
+func (m *Model) begin(k signage.Kind) {
+	unit := m.homeUnit(m.unit)
+	post := signage.Post{Content: signage.Content{Kind: k}, Audience: signage.Audience{Units: []plan.UnitID{unit}}}
+	if k == signage.Hours || k == signage.Weather || k == signage.Air || k == signage.Warnings {
+		post.Content.Title.PL = sayPolish(kindName(k))
+	}
+	m.write(Work{Ref: signage.Ref{Item: m.newID()}, Unit: unit, Post: post})
+}
+
+// homeUnit returns the wanted unit if the user may write for it, or else the first for which they may.
+func (m *Model) homeUnit(wanted plan.UnitID) plan.UnitID {
+	own := m.writable()
+	if len(own) == 0 || slices.Contains(own, wanted) {
+		return wanted
+	}
+	return own[0]
+}
+
+// edit opens an item in the editor, with the user's unsaved changes if there are any.
+func (m *Model) edit(item signage.Item) {
+	w, found := m.unsaved(item.ID)
+	if !found {
+		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post()}
+	}
+	m.write(w)
+}
+
+// duplicate opens a post as a new item.
+func (m *Model) duplicate(unit plan.UnitID, p signage.Post) {
+	own := m.homeUnit(unit)
+	if own != unit {
+		p.Audience = signage.Audience{Units: []plan.UnitID{own}}
+	}
+	m.write(Work{Ref: signage.Ref{Item: m.newID()}, Unit: own, Post: p})
+	m.changed()
+}
+
+func (m *Model) unsaved(id signage.ItemID) (Work, bool) { return m.drafts.find(m.owner, id) }
+
+func (d Drafts) find(who plan.PersonID, id signage.ItemID) (Work, bool) {
+	if i := slices.IndexFunc(d[who], func(w Work) bool { return w.Item == id }); i >= 0 {
+		return d[who][i], true
+	}
+	return Work{}, false
+}
+
+// changed records that the work in the editor differs from what the office has.
+func (m *Model) changed() {
+	m.work.Fresh = false
+	m.store(m.owner, m.work)
+	if !m.sent.waiting() {
+		m.line = page.Line{}
+	}
+}
+
+func (m *Model) store(who plan.PersonID, w Work) {
+	m.forget(who, w.Item)
+	m.setDrafts(who, append([]Work{w}, m.drafts[who]...))
+}
+
+func (m *Model) forget(who plan.PersonID, id signage.ItemID) {
+	if _, found := m.drafts.find(who, id); found {
+		m.setDrafts(who, slices.DeleteFunc(slices.Clone(m.drafts[who]), func(w Work) bool { return w.Item == id }))
+	}
+}
+
+func (m *Model) setDrafts(who plan.PersonID, works []Work) {
+	all := Drafts{}
+	maps.Copy(all, m.drafts)
+	if all[who] = works; len(works) == 0 {
+		delete(all, who)
+	}
+	m.drafts, m.unkept = all, true
+}
+
+// inherit gives what was written before anybody had a PIN to the first writer who signs in.
+func (m *Model) inherit() {
+	if early := m.drafts[""]; len(early) > 0 && len(m.writable()) > 0 {
+		m.setDrafts(m.owner, slices.Concat(m.drafts[m.owner], early))
+		m.setDrafts("", nil)
+	}
+}
+
+// dropErased forgets unsaved editions of the items that the end of a consent has erased.
+func (m *Model) dropErased(before *signage.State) {
+	erased := func(w Work) bool {
+		was, known := before.Item(w.Item)
+		_, stays := m.signage.Item(w.Item)
+		return known && !stays && was.Post().Consent.Until != 0
+	}
+	for who, works := range m.drafts {
+		if slices.ContainsFunc(works, erased) {
+			m.setDrafts(who, slices.DeleteFunc(slices.Clone(works), erased))
+		}
+	}
+	if erased(m.work) {
+		m.goHome()
+		m.line = page.Warn("editor.line_gone")
+	}
+}
+
+func (m *Model) keep() {
+	if m.unkept {
+		m.unkept, m.keptAt = false, m.now
+		m.ask(Keep{m.drafts})
+	}
+}
+
+// Keep asks to store unsaved work at once, if it has changed since the last request.
+func (m Model) Keep() (Model, []Intent) {
+	m.keep()
+	return m.flush()
+}
+
+// NotKept takes note that Keep has failed. It is tried again.
+func (m Model) NotKept() Model {
+	m.unkept, m.line = true, page.Warn("editor.line_not_kept")
+	return m
+}

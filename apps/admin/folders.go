@@ -1,0 +1,96 @@
+package main
+
+import (
+	"cmp"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"okienko/apps/admin/flow/content"
+	"okienko/internal/appshell"
+	"okienko/office/queue"
+)
+
+// contentEndings are those of the files that are listed. Office documents are among them, so that
+// choosing one explains how to make a PDF of it.
+var contentEndings = strings.Fields(`.jpg .jpeg .png .gif .webp .bmp .tif .tiff .heic .pdf .mp4 .m4v .mov .webm .mkv .avi .mpg .wmv
+	.csv .tsv .xlsx .xlsm .xls .ods .ics .vcf .doc .docx .odt .ppt .pptx`)
+
+const (
+	newestFiles = 30
+	mostEntries = 1000
+)
+
+// withPictures adds the user's folders of pictures and films, if they exist.
+func withPictures(folders []string) []string {
+	home, _ := os.UserHomeDir()
+	for _, name := range []string{"Pictures", "Obrazy", "Videos", "Wideo"} {
+		if info, err := os.Stat(filepath.Join(home, name)); err == nil && info.IsDir() {
+			folders = append(slices.Clip(folders), filepath.Join(home, name))
+		}
+	}
+	return folders
+}
+
+// listFolder answers content.ListFolder.
+func listFolder(typed string, usual []string) content.Listed {
+	listed := content.Listed{Asked: typed}
+	if strings.TrimSpace(typed) == "" {
+		listed.Entries = newest(usual)
+		return listed
+	}
+	path := appshell.TypedPath(typed)
+	if parent := filepath.Dir(path); parent != path {
+		listed.Parent = parent
+	}
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+	case info.IsDir():
+		listed.Entries, err = entriesOf(path)
+	default:
+		listed.Entries = []content.Entry{entry(path, info)}
+	}
+	listed.Failed = err != nil
+	return listed
+}
+
+func entry(path string, info fs.FileInfo) content.Entry {
+	return content.Entry{Path: path, Name: filepath.Base(path), Folder: info.IsDir(), Changed: queue.At(info.ModTime())}
+}
+
+// entriesOf returns a folder's folders by name, then its files, the newest first.
+func entriesOf(folder string) ([]content.Entry, error) {
+	there, err := os.ReadDir(folder)
+	var folders, files []content.Entry
+	for _, one := range there {
+		path := filepath.Join(folder, one.Name())
+		info, err := os.Stat(path) // follows links
+		switch {
+		case err != nil || strings.HasPrefix(one.Name(), "."):
+		case info.IsDir():
+			folders = append(folders, entry(path, info))
+		case hasEnding(path, contentEndings...):
+			files = append(files, entry(path, info))
+		}
+	}
+	slices.SortStableFunc(files, newerFirst)
+	all := append(folders, files...)
+	return all[:min(len(all), mostEntries)], err
+}
+
+func newerFirst(a, b content.Entry) int { return cmp.Compare(b.Changed, a.Changed) }
+
+// newest returns the newest files of some folders, and then those folders.
+func newest(folders []string) []content.Entry {
+	var files, places []content.Entry
+	for _, folder := range slices.Compact(slices.Sorted(slices.Values(folders))) {
+		all, _ := entriesOf(folder)
+		files = append(files, slices.DeleteFunc(all, func(e content.Entry) bool { return e.Folder })...)
+		places = append(places, content.Entry{Path: folder, Name: folder, Folder: true})
+	}
+	slices.SortStableFunc(files, newerFirst)
+	return append(files[:min(len(files), newestFiles)], places...)
+}
