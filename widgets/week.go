@@ -56,7 +56,7 @@ const (
 	weekHead     = 24
 	weekGap      = 4
 	weekPad      = 6
-	weekLabelled = 40 // a narrower span has no text
+	weekLabelled = 64 // a narrower span has no text
 	weekHourStep = 3
 	dayMinutes   = 24 * 60
 )

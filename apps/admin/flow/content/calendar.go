@@ -90,7 +90,7 @@ func (s *sheet) calendarPage() {
 			span := s.span(p)
 			day.Spans = append(day.Spans, span)
 			hours := calendartext.Hours(calendar.Span{From: calendar.TimeOfDay(span.From), To: calendar.TimeOfDay(span.To)})
-			rows = append(rows, page.Row{ID: span.ID, Text: phrase.Words(s.weekdayName(date.Weekday()) + " " + hours), Detail: span.Text, Warn: span.Fill == page.Vacant})
+			rows = append(rows, page.Row{ID: span.ID, Glyph: "clock", Text: phrase.Words(s.weekdayName(date.Weekday()) + " " + hours), Detail: span.Text, Warn: span.Fill == page.Vacant})
 		}
 		days = append(days, day)
 	}

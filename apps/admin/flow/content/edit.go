@@ -51,9 +51,9 @@ func (s *sheet) editPage() {
 		}
 	}
 	s.right()
-	s.previewColumn(w.item())
+	s.previewColumn(w.item(), s.fileButtons()...)
 	s.cautions(w.item())
-	s.add(page.Block{Kind: page.Quiet, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(w.Post.Schedule))})
+	s.add(page.Block{Kind: page.Body, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(w.Post.Schedule))})
 	s.editButtons()
 }
 
@@ -118,9 +118,7 @@ func (s *sheet) contentForm() {
 		s.paragraph("text", &c.Text.PL)
 		s.date("at", c.At, dayStart, s.setEvent)
 		s.text("place", &c.Place, signage.MaxCell).Half = true
-		s.fileButtons()
 	default:
-		s.fileButtons()
 		s.kindForm()
 		s.paragraph("text", &c.Text.PL)
 	}
@@ -280,6 +278,7 @@ func (s *sheet) languageForm() {
 
 func (s *sheet) moreForm() {
 	p := &s.work.Post
+	s.Page.Focus = "class"
 	if own := s.writable(); len(own) > 1 && s.work.Revision == 0 {
 		s.opener("owner", among(s, s.work.Unit, s.setOwner, func(u plan.UnitID) phrase.Text { return phrase.Words(s.unitName(u)) }, own...))
 	}

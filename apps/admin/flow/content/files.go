@@ -3,7 +3,9 @@ package content
 import (
 	"slices"
 	"strconv"
+	"strings"
 
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -86,11 +88,11 @@ var fileKinds = map[signage.Kind]string{
 	signage.Film: "film", signage.Table: "table", signage.Chart: "table", signage.Events: "events", signage.Contacts: "contacts",
 }
 
-func (s *sheet) fileButtons() {
+func (s *sheet) fileButtons() []screen.Item {
 	c := &s.work.Post.Content
 	name, takes := fileKinds[c.Kind]
-	if !takes {
-		return
+	if !takes || s.work.Part != contentPart {
+		return nil
 	}
 	choose := s.labelled("choose_file", phrase.T("editor.choose."+name), "plus", s.browse)
 	choose.Value = otherKey
@@ -101,7 +103,7 @@ func (s *sheet) fileButtons() {
 			s.changed()
 		}))
 	}
-	s.actions("files", buttons...)
+	return buttons
 }
 
 // importing is the import under way.
@@ -171,8 +173,12 @@ func (m *Model) imported(done Imported) {
 	typing := m.typing
 	var remarks []page.Block
 	for _, f := range done.Files {
-		if len(f.Remarks) > 0 {
-			remarks = append(remarks, caution(phrase.Words(f.Name+": "+m.sentences(f.Remarks...).Words)))
+		text := i18n.SayAll(m.user.Lang, f.Remarks)
+		if text != "" && !strings.Contains(text, f.Name) {
+			text = f.Name + ": " + text
+		}
+		if text != "" {
+			remarks = append(remarks, caution(phrase.Words(text)))
 		}
 	}
 	for _, f := range gathered(done.Files) {
@@ -188,6 +194,9 @@ func (m *Model) imported(done Imported) {
 		if c := &m.work.Post.Content; c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
 			setText(&c.Title.PL, f.Title, signage.MaxTitle)
 			delete(m.work.Typed, "title")
+		}
+		if k := m.work.Post.Content.Kind; m.work.List != "" && k != signage.Gallery && k != signage.Map { // the open row has been replaced
+			m.closeRow()
 		}
 		m.changed()
 	}

@@ -24,7 +24,7 @@ func (s *sheet) listings() []listing {
 		if len(c.Data.Table.Header) == 0 {
 			return []listing{s.columns()}
 		}
-		return []listing{s.columns(), s.tableRows()}
+		return []listing{s.tableRows(), s.columns()}
 	case signage.Events:
 		return []listing{s.events()}
 	case signage.Contacts:
@@ -47,7 +47,7 @@ func (s *sheet) media() listing {
 	all := &s.work.Post.Content.Media
 	l := listingOf("media", all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) { s.text("caption", &m.Caption.PL, signage.MaxCell) })
 	l.add, l.row = nil, func(i int) page.Row {
-		return page.Row{Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(*all))), Detail: phrase.Words((*all)[i].Caption.PL)}
+		return page.Row{Glyph: "document", Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(*all))), Detail: phrase.Words((*all)[i].Caption.PL)}
 	}
 	return l
 }
@@ -82,7 +82,7 @@ func (s *sheet) tableRows() listing {
 	c := &s.work.Post.Content
 	g := &c.Data.Table
 	row := func(cells []string) page.Row {
-		return page.Row{Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
+		return page.Row{Glyph: "dash", Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
 	}
 	return listingOf("rows", &g.Rows, signage.MaxRows, make([]string, len(g.Header)), row, func(cells *[]string) {
 		for i, head := range g.Header {
@@ -189,7 +189,7 @@ func (s *sheet) warnings() listing {
 func (s *sheet) pollutants() listing {
 	return listingOf("pollutants", &s.work.Post.Content.Data.Air.Pollutants, signage.MaxColumns, signage.Pollutant{},
 		func(p signage.Pollutant) page.Row {
-			return page.Row{Text: orUntitled(p.Name), Detail: airName(p.Index)}
+			return page.Row{Glyph: "circle", Text: orUntitled(p.Name), Detail: airName(p.Index)}
 		},
 		func(p *signage.Pollutant) {
 			s.text("name", &p.Name, signage.MaxCell).Half = true

@@ -142,10 +142,9 @@ var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
 
-// previewColumn adds an item's picture, and the buttons for its other slides and screens.
-func (s *sheet) previewColumn(item signage.Item) {
+// previewColumn adds an item's picture, some buttons, and those for its other slides and screens.
+func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
 	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
-	var buttons []screen.Item
 	if all, shown := s.slides(item); len(all) > 1 {
 		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
 		if all[0].Variant != all[len(all)-1].Variant {
@@ -163,7 +162,9 @@ func (s *sheet) previewColumn(item signage.Item) {
 func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
 	chosen := m.chosenAmong(screens)
 	for _, v := range screens {
-		options = append(options, option{phrase.Words(m.screenName(v)), m.screenDetail(v), v.ID == chosen.ID, func() { m.preview.screen = v.ID }})
+		options = append(options, option{
+			label: phrase.Words(m.screenName(v)), detail: m.screenDetail(v), chosen: v.ID == chosen.ID, choose: func() { m.preview.screen = v.ID },
+		})
 	}
 	return options
 }

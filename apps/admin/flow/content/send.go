@@ -145,7 +145,7 @@ var lacks = map[string]struct {
 	part  part
 	focus string
 }{
-	"title": {contentPart, "title"}, "media": {contentPart, "files"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
+	"title": {contentPart, "title"}, "media": {contentPart, "previewing"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
 	"audience": {wherePart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
 	"consent": {morePart, "consent"},
 }

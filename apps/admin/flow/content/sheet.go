@@ -148,10 +148,11 @@ func (s *sheet) query(id string, text *string) *page.Block {
 
 // option is one answer of a choice.
 type option struct {
-	label  phrase.Text
-	detail phrase.Text
-	chosen bool
-	choose func()
+	label   phrase.Text
+	detail  phrase.Text
+	chosen  bool
+	several bool // it is ticked, and the others stay as they are
+	choose  func()
 }
 
 // choice adds a choice of a few options.
@@ -204,19 +205,30 @@ func (s *sheet) pickPage() {
 	var rows []page.Row
 	for i, o := range options {
 		row := page.Row{ID: strconv.Itoa(i), Glyph: "circle", Text: o.label, Detail: o.detail, On: o.chosen}
-		if o.chosen {
+		if o.several {
+			row.Glyph = tickGlyph(o.chosen)
+		} else if o.chosen {
 			row.Glyph = "circle-dot"
 		}
 		rows = append(rows, row)
 	}
-	s.add(page.Block{Kind: page.Lead, Text: phrase.T("editor.field." + id)})
-	s.list("options", rows, func(row string) {
-		i, _ := strconv.Atoi(row)
+	several := len(options) > 0 && options[0].several
+	done := func() {
 		s.back()
 		s.focus = id
+	}
+	s.Page.Title = phrase.T("editor.field." + id)
+	s.list("options", rows, func(row string) {
+		i, _ := strconv.Atoi(row)
+		if !options[i].several {
+			done()
+		}
 		options[i].choose()
-	})
-	s.backButton()
+	}).Ticks = several
+	s.foot(s.button("back", "arrow-left", done), page.BackKey)
+	if several {
+		s.lead(s.button("done", "check", done), page.ForwardKey)
+	}
 }
 
 // toggled returns a copy of list with v added, or removed if it is there.

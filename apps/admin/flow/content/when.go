@@ -3,15 +3,12 @@ package content
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"okienko/internal/calendartext"
 	"okienko/internal/i18n"
-	"okienko/internal/page"
 	"okienko/internal/phrase"
-	"okienko/internal/screen"
 	"okienko/office/calendar"
 	"okienko/office/signage"
 )
@@ -20,7 +17,6 @@ var weekdays = []time.Weekday{time.Monday, time.Tuesday, time.Wednesday, time.Th
 
 func (s *sheet) whenForm() {
 	when := &s.work.Post.Schedule
-	s.add(page.Block{Kind: page.Body, Text: s.whenText(*when)})
 	s.date("from", when.From, dayStart, into(&when.From))
 	s.date("until", when.Until, dayEnd, into(&when.Until))
 	s.field("parts", partsText(when.Parts), func(text string) phrase.Text {
@@ -29,25 +25,35 @@ func (s *sheet) whenForm() {
 			return ok
 		})
 	}).Half = true
+	s.daysOpener(when)
 	s.opener("repeat", s.repeatOptions(when)).Half = true
-	var days []screen.Item
-	tick := func(id string, label phrase.Text, ticked bool, toggle func()) {
-		days = append(days, s.labelled(id, label, tickGlyph(ticked), func() {
-			toggle()
-			s.changed()
-		}))
-	}
-	for _, d := range weekdays {
-		tick("weekday_"+strconv.Itoa(int(d)), phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = toggled(when.Weekdays, d) })
-	}
-	tick("working_days", phrase.T("editor.working_days"), when.WorkingDays, func() { when.WorkingDays = !when.WorkingDays })
-	s.actions("weekdays", days...)
 	s.field("except", datesText(when.Except), func(text string) phrase.Text {
 		return setRead(when, "editor.fault.except", func(next *signage.Schedule) (ok bool) {
 			next.Except, ok = readDates(text, s.dateOf(s.now))
 			return ok
 		})
-	})
+	}).Half = true
+	s.quiet(phrase.T("editor.when_hint"))
+}
+
+func (s *sheet) daysOpener(when *signage.Schedule) {
+	var options []option
+	var ticked []string
+	tick := func(label phrase.Text, on bool, toggle func()) {
+		options = append(options, option{label: label, chosen: on, several: true, choose: func() {
+			toggle()
+			s.changed()
+		}})
+		if on {
+			ticked = append(ticked, s.say(label))
+		}
+	}
+	for _, d := range weekdays {
+		tick(phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = toggled(when.Weekdays, d) })
+	}
+	tick(phrase.T("editor.working_days"), when.WorkingDays, func() { when.WorkingDays = !when.WorkingDays })
+	b := s.opener("days", options)
+	b.Value, b.Half = cmp.Or(strings.Join(ticked, ", "), s.say(phrase.T("editor.every_day"))), true
 }
 
 // setRead changes a schedule's list if its text can be read and the rules take a list that long.

@@ -33,7 +33,6 @@ func (s *sheet) whereForm() {
 		tick("tag:"+tag, phrase.T("editor.only_tagged", "Tag", tag), count(signage.Audience{Everywhere: true, Tags: []string{tag}}),
 			slices.Contains(a.Tags, tag), func() { a.Tags = toggled(a.Tags, tag) })
 	}
-	s.add(page.Block{Kind: page.Body, Text: s.whereText(*a)})
 	s.list("audience", rows, func(row string) {
 		toggles[row]()
 		s.changed()

@@ -1,0 +1,427 @@
+package content_test
+
+import (
+	"encoding/json"
+	"image"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+type window = contenttest.Window
+
+func as(t *testing.T, who plan.PersonID) *window {
+	t.Helper()
+	w := contenttest.Open(t, true)
+	w.SignIn(who)
+	return w
+}
+
+func begin(w *window, k signage.Kind) {
+	w.Press("other_kind")
+	list := "kinds"
+	if slices.Index(signage.Kinds(), k) >= len(signage.Kinds())/2 {
+		list = "more_kinds"
+	}
+	w.Pick(list, string(k))
+}
+
+func publish(w *window, title string, pairs ...string) {
+	w.Press("new")
+	w.Type(append([]string{"title", title}, pairs...)...)
+	w.Press("publish")
+}
+
+func drop(w *window, paths ...string) { w.Tell(content.Dropped{Paths: paths}) }
+
+func at(month time.Month, day, hour int) queue.Moment {
+	return queue.At(time.Date(2026, month, day, hour, 0, 0, 0, contenttest.Zone))
+}
+
+func equal[T any](t *testing.T, what string, got, want T) {
+	t.Helper()
+	if !reflect.DeepEqual(got, want) {
+		t.Fatalf("%s: %+v, want %+v", what, got, want)
+	}
+}
+
+func TestANoticeWithAPictureTakesUnderTenTouches(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	if p := w.Model.Page(); len(p.Top) > 0 || slices.ContainsFunc(p.Items(), func(it screen.Item) bool { return it.ID == "tab_now" }) {
+		t.Errorf("she is shown %v and %v", p.Top, p.Tabs)
+	}
+	w.Press("new")
+	w.Type("title", "Koncert kolęd", "text", "Wstęp wolny.")
+	w.Press("choose_file")
+	w.Pick("files", "koncert.jpg")
+	w.Press("publish")
+	equal(t, "touches, with signing in", w.Touches, 9)
+	equal(t, "screens", []string{w.Shown("foyer"), w.Shown("library"), w.Shown("pool")}, []string{"Koncert kolęd", "Koncert kolęd", ""})
+	equal(t, "pictures", len(w.Item("Koncert kolęd").Live.Content.Media), 1)
+	w.Says("Opublikowano")
+	w.Press("undo")
+	equal(t, "after undo", w.Shown("foyer"), "")
+}
+
+func TestAnOfficeWithoutUnitsOrPINs(t *testing.T) {
+	w := contenttest.Bare(t)
+	drop(w, "Plakat.jpg") // on another tab
+	w.Says("na żadnym ekranie")
+	w.Press("publish")
+	equal(t, "audience", w.Item("Plakat").Live.Audience.Includes(signage.Screen{}), true)
+	w.Press("calendar")
+	w.Says("nie ma jeszcze ekranów")
+}
+
+func TestEveryKindCanBePublishedByHand(t *testing.T) {
+	row := func(list string, pairs ...string) func(*window) {
+		return func(w *window) {
+			w.Press("add_" + list)
+			w.Type(pairs...)
+			w.Press("done")
+		}
+	}
+	file := func(names ...string) func(*window) { return func(w *window) { drop(w, names...) } }
+	table := func(w *window) {
+		row("columns", "column", "Rok")(w)
+		row("columns", "column", "Kwota")(w)
+		row("rows", "cell:0", "2025", "cell:1", "1 234,5")(w)
+	}
+	fill := map[signage.Kind]func(*window){
+		signage.Picture: file("a.jpg"), signage.Gallery: file("a.jpg", "b.jpg"), signage.Document: file("a.pdf"), signage.Film: file("a.mp4"),
+		signage.Map: file("a.jpg"), signage.Table: table, signage.Chart: table,
+		signage.Events:    row("events", "name", "Jarmark", "begins", "5.12 10:00", "ends", "16:00"),
+		signage.Contacts:  row("contacts", "person", "Kasa", "phone", "22 000 00 00"),
+		signage.News:      row("news", "title:row", "Nowa pracownia"),
+		signage.Warnings:  row("warnings", "title:row", "Brak wody"),
+		signage.Countdown: func(w *window) { w.Type("at", "31.12 23:59") },
+		signage.Weather:   func(w *window) { w.Type("celsius", "-3,5") },
+		signage.Air:       func(w *window) { w.Choose("air", "Dobra") },
+	}
+	w := as(t, contenttest.Editor)
+	for _, k := range signage.Kinds() {
+		begin(w, k)
+		w.Type("title", string(k))
+		if fill[k] != nil {
+			w.Press("publish")
+			equal(t, "items while "+string(k)+" is incomplete", w.Model.Page().Line.Weight, page.Warning)
+			fill[k](w)
+		}
+		w.Press("publish")
+		equal(t, "kind", w.Item(string(k)).Live.Content.Kind, k)
+	}
+	equal(t, "cells", w.Item("chart").Live.Content.Data.Table.Rows, [][]string{{"2025", "1234.5"}})
+	equal(t, "event", w.Item("events").Live.Content.Data.Events, []signage.Event{{Title: "Jarmark", From: at(12, 5, 10), Until: at(12, 5, 16)}})
+}
+
+func TestDroppedFilesMakeTheRightKind(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg", "list.odt", "b.jpg", "Wyniki.csv")
+	w.Says("Tabela", "list.odt: ")
+	w.Press("publish")
+	w.Pick("items", "a")
+	drop(w, "c.jpg")
+	w.Press("publish")
+	equal(t, "gallery", len(w.Item("a").Live.Content.Media), 3)
+	equal(t, "table", w.Item("Wyniki").Live.Content.Kind, signage.Table)
+}
+
+func TestPublishingWaitsForAFile(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Slow = true
+	drop(w, "a.jpg")
+	w.Type("title", "Koncert")
+	w.Press("publish")
+	w.Says("jeszcze wczytywany")
+	w.Finish()
+	w.Press("publish")
+	equal(t, "pictures", len(w.Item("Koncert").Live.Content.Media), 1)
+}
+
+func TestTheScheduleIsTypedAndSaidBack(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Joga", "at", "w sobotę o 18", "link", "gok.example/joga")
+	w.Says("Od razu do 28 listopada.")
+	w.Press("part_when")
+	w.Choose("days", "wtorek")
+	w.Press("done")
+	w.Type("until", "31.12", "parts", "8-12, 22-6", "except", "8 grudnia; kiedyś")
+	w.Choose("repeat", "co 2")
+	w.Press("part_content")
+	w.Type("at", "29.11")
+	w.Press("publish")
+	w.Says("Popraw zaznaczone pole", "8 grudnia; kiedyś")
+	w.Type("except", "8 grudnia")
+	w.Says("Od 23 listopada do 31 grudnia. Dni: wtorek. Tylko co 2 tygodnie. W godzinach 8:00–12:00, 22:00–6:00. Z wyjątkiem: 8.12.2026.")
+	w.Press("publish")
+	p := w.Item("Joga").Live
+	equal(t, "end", p.Schedule.Until, at(12, 32, 0))
+	equal(t, "link", p.Content.Link, "https://gok.example/joga")
+}
+
+func TestSubmitReturnApprove(t *testing.T) {
+	w := as(t, contenttest.Author)
+	w.Press("new")
+	w.Type("title", "Ceramika")
+	equal(t, "an author may publish", w.Offers("publish"), false)
+	w.Press("submit")
+	w.SignIn(contenttest.Approver)
+	equal(t, "an approver may write", w.Offers("new"), false)
+	w.Pick("items", "Ceramika")
+	w.Press("return", "return")
+	w.Says("Napisz, co trzeba poprawić")
+	w.Type("note", "Brak terminu.")
+	w.Press("return")
+	w.SignIn(contenttest.Author)
+	w.Says("Brak terminu.")
+	w.Pick("items", "Ceramika")
+	w.Press("edit")
+	w.Type("at", "jutro")
+	w.Press("submit")
+	equal(t, "before approval", w.Shown("foyer"), "")
+	w.SignIn(contenttest.Approver)
+	w.Pick("items", "Ceramika")
+	equal(t, "the preview", w.Draws[len(w.Draws)-1].Slide.Content.At, at(11, 24, 0))
+	w.Press("approve")
+	equal(t, "after approval", w.Shown("foyer"), "Ceramika")
+	for _, step := range [][2]string{{"withdraw", ""}, {"hang_again", "Ceramika"}, {"delete", ""}, {"undo", "Ceramika"}} {
+		w.Pick("items", "Ceramika")
+		w.Press(step[0])
+		equal(t, step[0], w.Shown("foyer"), step[1])
+	}
+}
+
+func TestOtherUnitsScreensNeedApproval(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new", "part_where")
+	w.Pick("audience", "screen:pool")
+	w.Says("Na 3 ekranach: Foyer, Biblioteka, Pływalnia.")
+	equal(t, "publish, submit", []bool{w.Offers("publish"), w.Offers("submit")}, []bool{false, true})
+}
+
+func TestNothingTypedIsLost(t *testing.T) {
+	long := strings.Repeat("x", signage.MaxText+2)
+	for name, mishap := range map[string]func(*window){
+		"back":    func(w *window) { w.Press("back") },
+		"discard": func(w *window) { w.Press("discard", "undo", "back") },
+		"somebody else": func(w *window) {
+			w.SignIn(contenttest.Author)
+			w.Wait(time.Second)
+			equal(t, "the other sees it", strings.Contains(w.Text(), "Koncert"), false)
+			w.SignIn(contenttest.Editor)
+		},
+		"closing": func(w *window) {
+			w.Tell(flow.CloseAsked{})
+			equal(t, "closed", w.Closed, true)
+			stored, _ := json.Marshal(w.Kept)
+			if w.Kept = nil; json.Unmarshal(stored, &w.Kept) != nil {
+				t.Fatalf("unreadable: %s", stored)
+			}
+			w.Restart()
+			w.SignIn(contenttest.Editor)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := as(t, contenttest.Editor)
+			w.Press("new")
+			w.Type("title", "Koncert", "text", long, "at", "po świętach")
+			mishap(w)
+			w.Pick("items", "Koncert")
+			w.Says(long, "Skróć o 2 znaki", "po świętach")
+		})
+	}
+}
+
+func TestAFullDiskWarnsBeforeClosing(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Koncert")
+	w.Slow = true
+	w.Tell(flow.CloseAsked{}, flow.DraftKept{Failed: true, Content: true})
+	w.Says("Zapisz szkic przed zamknięciem")
+	equal(t, "closing", slices.Contains(mapKinds(w.Waiting()), "CloseWindow"), false)
+	w.Tell(flow.CloseAsked{})
+	equal(t, "closing at the second request", slices.Contains(mapKinds(w.Waiting()), "CloseWindow"), true)
+}
+
+func mapKinds(intents []flow.Intent) (names []string) {
+	for _, i := range intents {
+		names = append(names, reflect.TypeOf(i).Name())
+	}
+	return names
+}
+
+func TestLostContact(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Koncert")
+	w.Tell(feed.Contact{})
+	w.Press("publish")
+	w.Says("Nic nie przepadło")
+	w.Tell(feed.Contact{Current: true})
+	w.Slow = true
+	w.Press("publish")
+	w.Tell(feed.Answered{Tag: w.Waiting()[len(w.Waiting())-1].(feed.Send).Tag, Lost: true})
+	w.Type("text", "Dopisane w tym czasie.")
+	w.Press("publish")
+	w.Finish()
+	equal(t, "revision", w.Item("Koncert").Revision, 1)
+	w.Press("publish")
+	equal(t, "text", w.Item("Koncert").Live.Content.Text.PL, "Dopisane w tym czasie.")
+}
+
+func TestAChangeMeanwhile(t *testing.T) {
+	for way, items := range map[string]int{"keep_mine": 1, "keep_both": 2} {
+		w := as(t, contenttest.Editor)
+		publish(w, "Koncert")
+		w.Pick("items", "Koncert")
+		w.Press("edit")
+		w.Type("title", "Mój")
+		theirs := *w.Item("Koncert").Live
+		theirs.Content.Title.PL = "Cudzy"
+		w.Give(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Post: theirs, Phase: signage.Published})
+		w.Press("publish")
+		equal(t, "before she has chosen", w.Shown("foyer"), "Cudzy")
+		w.Press("see_theirs")
+		w.Says("Cudzy")
+		w.Press("back", way, "publish")
+		equal(t, way, []int{len(w.State.Signage.Items), w.Item("Mój").Revision}, []int{items, 5 - 2*items})
+	}
+}
+
+func TestCopyFromLastYear(t *testing.T) {
+	w := contenttest.Open(t, false)
+	w.Press("tab_content")
+	publish(w, "Mikołajki", "at", "6.12 16:00")
+	w.Wait(350 * 24 * time.Hour)
+	w.Pick("shelves", "ended")
+	w.Pick("items", "Mikołajki")
+	w.Press("copy_year")
+	w.Says("6.12.2027 16:00", "Od razu do 6 grudnia.")
+	w.Press("publish")
+	equal(t, "items", len(w.State.Signage.Items), 2)
+}
+
+func TestWithdrawnConsentErasesUnsavedWorkToo(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Rysunki.jpg")
+	w.Press("part_more")
+	w.Type("consent", "Segregator 4")
+	w.Press("save")
+	w.Says("do kiedy są ważne")
+	w.Type("consent_until", "30.06")
+	w.Press("publish")
+	w.Pick("items", "Rysunki")
+	w.Press("edit")
+	w.Type("text", "Klasa druga")
+	w.Press("back")
+	w.Pick("items", string(w.Item("Rysunki").ID))
+	w.Press("consent_withdrawn", "erase")
+	w.Says("są usuwane")
+	w.Wait(time.Minute)
+	equal(t, "items and unsaved work", len(w.State.Signage.Items)+len(w.Kept), 0)
+}
+
+func TestMarksAndVariantsInThePreview(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Map)
+	drop(w, "Parter.jpg")
+	w.Press("add_marks", "back", "add_marks")
+	w.Tell(page.Pointed{ID: "spot", Point: image.Pt(120, 800)})
+	w.Choose("mark", "„Tu jesteś” na ekranie Biblioteka")
+	w.Press("done", "part_languages")
+	w.Type("title:en", "Ground floor")
+	w.Choose("screen", "Biblioteka")
+	last := w.Draws[len(w.Draws)-1]
+	equal(t, "preview", []any{last.Screen.ID, last.Slide.Variant, len(last.Checks)}, []any{signage.ScreenID("library"), signage.English, 2})
+	equal(t, "marks", last.Slide.Content.Marks, []signage.Mark{{X: 120, Y: 800, Screen: "library"}})
+	drawn := len(w.Draws)
+	w.Wait(time.Second)
+	equal(t, "drawings while nothing changes", len(w.Draws), drawn)
+	w.Tell(content.Drawn{Tag: last.Tag + 1, Image: image.Black, Problems: []content.Problem{{Screen: "library", Text: phrase.Words("Za długi.")}}})
+	w.Says("Biblioteka: Za długi.")
+}
+
+func TestRanksCalendarAndWhy(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Zapisy")
+	w.Press("part_when")
+	w.Type("parts", "8-16")
+	w.Press("publish", "new")
+	w.Type("title", "Festiwal")
+	w.Press("part_more")
+	w.Choose("class", "Kampania")
+	w.Says("zasłoni inne: Zapisy")
+	w.Press("part_when")
+	w.Type("parts", "16-18")
+	equal(t, "a warning for other hours", strings.Contains(w.Text(), "zasłoni"), false)
+	w.Type("parts", "12-18")
+	w.Press("publish")
+	w.Pick("items", "Zapisy")
+	w.Says("zasłonią ważniejsze: Festiwal")
+	w.Press("why")
+	w.Says("„Zapisy”: Wisi na tym ekranie")
+	w.Type("moment", "jutro 13:00")
+	w.Says("„Zapisy”: Zasłania je", "Trwa kampania")
+	w.Press("back", "back", "calendar")
+	w.Says("wtorek 0:00–8:00 Pusto", "wtorek 8:00–12:00 Zapisy", "wtorek 12:00–18:00 Festiwal")
+	w.Pick("periods", "wtorek 18:00")
+	w.Says("Nic nie wisi", "Wisi w innych godzinach")
+}
+
+// Whatever is pressed and typed, the office refuses nothing that the tab sends, every text has its
+// words, and no earlier model changes.
+func TestAnyInput(t *testing.T) {
+	texts := []string{"", "7", "Żółw", "jutro 18:00", "8-16", "a.pl", "1,5", "\x00\t", strings.Repeat("y", 700)}
+	files := []string{"a.jpg", "b.pdf", "c.mp4", "d.csv", "e.odt"}
+	for seed := range uint64(6) {
+		w, r := as(t, contenttest.Editor), rand.New(rand.NewPCG(seed, 1))
+		for range 250 {
+			before := w.Model
+			was := before.Page()
+			inputs := []flow.Msg{content.Dropped{Paths: []string{files[r.IntN(len(files))]}}}
+			for _, it := range was.Items()[len(was.Header):] {
+				if !strings.HasPrefix(it.ID, "tab_") {
+					inputs = append(inputs, page.Pressed{ID: it.ID})
+				}
+			}
+			for _, b := range was.Blocks() {
+				switch {
+				case b.Kind == page.Field:
+					inputs = append(inputs, page.Typed{ID: b.ID, Text: texts[r.IntN(len(texts))]})
+				case b.Kind == page.Opener:
+					inputs = append(inputs, page.Pressed{ID: b.ID})
+				case b.Kind == page.Choice:
+					inputs = append(inputs, page.Chose{ID: b.ID, Option: r.IntN(len(b.Options))})
+				case b.Kind == page.List && len(b.Rows) > 0:
+					inputs = append(inputs, page.Picked{ID: b.ID, Row: b.Rows[r.IntN(len(b.Rows))].ID})
+				}
+			}
+			input := inputs[r.IntN(len(inputs))]
+			w.Tell(input)
+			if line := w.Model.Page().Line.Text.Key; strings.HasPrefix(line, "refusal.") || line == "editor.line_too_much" || strings.Contains(w.Text(), "editor.") {
+				t.Fatalf("seed %d, after %v: %s", seed, input, w.Text())
+			}
+			if !reflect.DeepEqual(before.Page(), was) {
+				t.Fatalf("seed %d: %v has changed the earlier model", seed, input)
+			}
+		}
+	}
+}

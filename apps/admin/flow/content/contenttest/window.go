@@ -1,0 +1,331 @@
+// Package contenttest runs the manager's window against the real rules of a small office with
+// screens, for tests of the tab for content.
+package contenttest
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"image"
+	"path"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/signin"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Zone is the office's.
+var Zone = time.FixedZone("CET", 3600)
+
+// Morning is when the window opens: Monday, 23 November 2026, 10:42.
+var Morning = queue.At(time.Date(2026, 11, 23, 10, 42, 0, 0, Zone))
+
+// The people of the culture centre, named after their roles.
+const (
+	Editor   plan.PersonID = "editor"
+	Author   plan.PersonID = "author"
+	Approver plan.PersonID = "approver"
+)
+
+const pin = "735281"
+
+// Window is a manager's window with its office.
+type Window struct {
+	Model   flow.Model
+	State   *office.State
+	Now     queue.Moment
+	Touches int            // every press, pick and filled field
+	Kept    content.Drafts // what is on the disk
+	Draws   []content.Draw
+	Closed  bool
+
+	Slow bool // intents wait for Finish
+
+	t       testing.TB
+	seq     uint64
+	waiting []flow.Intent
+}
+
+// Open returns a window of an office that has a culture centre with two screens and a sports centre
+// with one. If guarded, its people have PINs.
+func Open(t testing.TB, guarded bool) *Window {
+	w := Bare(t)
+	p := officetest.Plan(officetest.WithPeople)
+	p.Units = []plan.Unit{
+		{ID: "gok", Name: plan.Names{PL: "Gminny Ośrodek Kultury", EN: "Culture Centre", UK: "Центр культури"}, Colour: "purple"},
+		{ID: "cs", Name: plan.Names{PL: "Centrum Sportu", EN: "Sports Centre", UK: "Центр спорту"}, Colour: "green"},
+	}
+	names := map[plan.PersonID]string{Editor: "Redakcja", Author: "Pracownia", Approver: "Dyrekcja"}
+	for _, id := range []plan.PersonID{Editor, Author, Approver} {
+		p.People = append(p.People, plan.Person{ID: id, Name: names[id], Grants: []plan.Grant{{Role: plan.RoleID(id), Units: []plan.UnitID{"gok"}}}})
+	}
+	w.State = office.New()
+	w.Give(queue.AdoptPlan{Plan: p})
+	w.addScreen("foyer", "Foyer", "gok", signage.UsualPanel)
+	w.addScreen("library", "Biblioteka", "gok", signage.Panel{Width: 1080, Height: 1920, Diagonal: 1092, Distance: 4000})
+	w.addScreen("pool", "Pływalnia", "cs", signage.UsualPanel)
+	if guarded {
+		w.Give(people.ShareSecret{For: people.ForPINs, Secret: people.Secret{ID: strings.Repeat("a", 32), To: []string{"age"}, Box: []byte("box")}})
+		for _, id := range []plan.PersonID{"zofia", Editor, Author, Approver} {
+			w.Give(officetest.SetPIN(id, w.State.People.Pepper.ID, pin))
+		}
+		for i := range w.State.People.PINs {
+			w.State.People.PINs[i].Given = false
+		}
+	}
+	w.Restart()
+	return w
+}
+
+// Bare returns a window of an office without units, screens or people.
+func Bare(t testing.TB) *Window {
+	w := &Window{t: t, State: office.New(), Now: Morning}
+	w.Give(queue.AdoptPlan{Plan: officetest.Plan()})
+	w.Restart()
+	return w
+}
+
+func (w *Window) addScreen(id signage.ScreenID, name string, unit plan.UnitID, panel signage.Panel) {
+	w.State.Machines.Machines = append(w.State.Machines.Machines, machines.Machine{ID: machines.ID(id), Name: name, Role: machines.Hall})
+	w.State.Signage.Screens = append(w.State.Signage.Screens, signage.Screen{ID: id, Panel: panel, Settings: signage.Settings{Unit: unit, Layout: signage.ContentAlone}})
+}
+
+// Restart starts the window anew, with what it has kept.
+func (w *Window) Restart() {
+	w.State.Machines.Level, w.State.People.SignedIn, w.Closed = office.Level, nil, false
+	if len(w.State.Machines.Machines) == 0 || w.State.Machines.Machines[0].ID != "a" {
+		w.State.Machines.Machines = append([]machines.Machine{{ID: "a", Name: "Biuro", Role: machines.Admin, Keeps: true}}, w.State.Machines.Machines...)
+	}
+	w.Model = flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: Zone, Self: "a", Writings: w.Kept})
+	w.Tell(feed.Tick{Now: w.Now}, feed.Contact{Current: true}, flow.Named{Client: "w"}, feed.News{State: w.State, Now: w.Now})
+}
+
+// Give applies a command of somebody else, and tells the window.
+func (w *Window) Give(c office.Command) {
+	w.t.Helper()
+	if r := w.apply(office.Envelope{Client: "member", Own: true, Command: c}).Refusal; r != nil {
+		w.t.Fatalf("%s is refused: %v", c.Kind(), r)
+	}
+}
+
+func (w *Window) apply(e office.Envelope) office.Answer {
+	w.seq++
+	e.At, e.Seq, e.Level = w.Now, w.seq, office.Level
+	a := w.State.Apply(e).Answer
+	if w.State.Machines.Level != 0 {
+		w.Tell(feed.News{State: w.State, Now: w.Now})
+	}
+	return a
+}
+
+// Tell passes messages to the window and performs its intents.
+func (w *Window) Tell(msgs ...flow.Msg) {
+	for _, msg := range msgs {
+		var intents []flow.Intent
+		w.Model, intents = flow.Update(w.Model, msg)
+		if w.waiting = append(w.waiting, intents...); !w.Slow {
+			w.Finish()
+		}
+	}
+}
+
+// Finish performs the intents that wait.
+func (w *Window) Finish() {
+	for w.Slow = false; len(w.waiting) > 0; {
+		i := w.waiting[0]
+		w.waiting = w.waiting[1:]
+		w.perform(i)
+	}
+}
+
+// Waiting returns the intents that Slow holds back.
+func (w *Window) Waiting() []flow.Intent { return w.waiting }
+
+func (w *Window) perform(i flow.Intent) {
+	send := func(tag string, c office.Command) {
+		w.Tell(feed.Answered{Tag: tag, Answer: w.apply(office.Envelope{Origin: "a", Client: "w", Command: c})})
+	}
+	switch i := i.(type) {
+	case feed.Send:
+		send(i.Tag, i.Command)
+	case signin.Prove:
+		send(i.Tag, officetest.SignIn(i.PIN, i.PIN.Person, "a", "w", i.Digits))
+	case content.Keep:
+		w.Kept = i.Drafts
+		w.Tell(flow.DraftKept{Content: true})
+	case content.Draw:
+		w.Draws = append(w.Draws, i)
+		w.Tell(content.Drawn{Tag: i.Tag, Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+	case content.ListFolder:
+		w.Tell(content.Listed{Asked: i.Path, Entries: []content.Entry{
+			{Path: "/koncert.jpg", Name: "koncert.jpg", Changed: w.Now}, {Path: "/plakat.pdf", Name: "plakat.pdf", Changed: Morning.Add(-time.Hour)},
+			{Path: "/Zdjęcia", Name: "Zdjęcia", Folder: true},
+		}})
+	case content.Import:
+		done := content.Imported{Tag: i.Tag}
+		for _, p := range i.Paths {
+			done.Files = append(done.Files, read(path.Base(p)))
+		}
+		w.Tell(done)
+	case flow.CloseWindow:
+		w.Closed = true
+	}
+}
+
+// read makes up a file's content from its name.
+func read(name string) content.File {
+	title, ending, _ := strings.Cut(name, ".")
+	picture := func(of string) signage.Media {
+		return signage.Media{File: signage.File{Sum: fmt.Sprintf("%x", sha256.Sum256([]byte(of))), Size: 1000}, Width: 1600, Height: 1000}
+	}
+	f := content.File{Name: name, Title: title}
+	switch ending {
+	case "jpg":
+		f.Kind, f.Media = signage.Picture, []signage.Media{picture(name)}
+	case "pdf":
+		f.Kind, f.Media = signage.Document, []signage.Media{picture(name + "1"), picture(name + "2")}
+	case "mp4":
+		f.Kind, f.Media = signage.Film, []signage.Media{picture(name), picture(name + "still")}
+		f.Media[0].Millis = 5000
+	case "csv":
+		f.Kind, f.Data.Table = signage.Table, signage.Grid{Header: []string{"Sekcja", "Osoby"}, Rows: [][]string{{"Chór", "24"}, {"Ceramika", "18"}, {"Teatr", "31"}}}
+	default:
+		f.Remarks = []phrase.Text{phrase.T("editor.not_uploaded")}
+	}
+	return f
+}
+
+// Wait lets time pass.
+func (w *Window) Wait(d time.Duration) {
+	w.Now = w.Now.Add(d)
+	w.Tell(feed.Tick{Now: w.Now})
+}
+
+func (w *Window) touch(msg flow.Msg) {
+	w.Touches++
+	w.Tell(msg)
+}
+
+// Offers reports whether the page has a button or a block.
+func (w *Window) Offers(id string) bool {
+	p := w.Model.Page()
+	_, button := p.Item(id)
+	_, block := p.Block(id)
+	return button || block
+}
+
+func (w *Window) must(id string) {
+	w.t.Helper()
+	if !w.Offers(id) {
+		w.t.Fatalf("page %s has no %q; it says: %s", w.Model.Page().Name, id, w.Text())
+	}
+}
+
+// Press presses buttons.
+func (w *Window) Press(ids ...string) {
+	w.t.Helper()
+	for _, id := range ids {
+		w.must(id)
+		w.touch(page.Pressed{ID: id})
+	}
+}
+
+// Type fills fields, given as IDs and texts in turn.
+func (w *Window) Type(pairs ...string) {
+	w.t.Helper()
+	for i := 0; i < len(pairs); i += 2 {
+		w.must(pairs[i])
+		w.touch(page.Typed{ID: pairs[i], Text: pairs[i+1]})
+	}
+}
+
+// Pick picks the row of a list that has this ID, or whose text begins so.
+func (w *Window) Pick(list, row string) {
+	w.t.Helper()
+	p := w.Model.Page()
+	b, _ := p.Block(list)
+	for _, r := range b.Rows {
+		if r.ID == row || strings.HasPrefix(i18n.Say(p.Lang, r.Text), row) {
+			w.touch(page.Picked{ID: list, Row: r.ID})
+			return
+		}
+	}
+	w.t.Fatalf("list %q has no %q; the page says: %s", list, row, w.Text())
+}
+
+// Choose opens a control's options and picks one.
+func (w *Window) Choose(id, option string) {
+	w.t.Helper()
+	w.Press(id)
+	w.Pick("options", option)
+}
+
+// SignIn signs a person in, after signing out whoever is there.
+func (w *Window) SignIn(who plan.PersonID) {
+	w.t.Helper()
+	if w.Offers("self") {
+		w.Press("self", "next")
+	}
+	if w.Offers("names") {
+		w.Pick("names", string(who))
+	}
+	w.Type("pin", pin)
+	w.Press("next")
+}
+
+// Text returns all that the page says.
+func (w *Window) Text() string {
+	p := w.Model.Page()
+	all := []phrase.Text{p.Title, p.Line.Text}
+	for _, b := range p.Blocks() {
+		all = append(all, b.Text, phrase.Words(b.Value), b.Fault)
+		for _, r := range b.Rows {
+			all = append(all, r.Text, r.Detail, r.End)
+		}
+	}
+	return i18n.SayAll(p.Lang, all)
+}
+
+// Says checks that the page says each of some texts.
+func (w *Window) Says(texts ...string) {
+	w.t.Helper()
+	for _, text := range texts {
+		if !strings.Contains(w.Text(), text) {
+			w.t.Fatalf("page %s does not say %q, but: %s", w.Model.Page().Name, text, w.Text())
+		}
+	}
+}
+
+// Item returns the item whose newest edition has a title.
+func (w *Window) Item(title string) signage.Item {
+	w.t.Helper()
+	for _, i := range w.State.Signage.Items {
+		if i.Post().Content.Title.PL == title {
+			return i
+		}
+	}
+	w.t.Fatalf("the office has no %q; the page says: %s", title, w.Text())
+	return signage.Item{}
+}
+
+// Shown returns the title that a screen shows now, or "".
+func (w *Window) Shown(id signage.ScreenID) string {
+	screen, _ := w.State.Signage.Screen(id)
+	if s := w.State.Signage.What(signage.Query{Screen: screen, At: w.Now, Zone: Zone}).Slide; s != nil {
+		return s.Content.Title.PL
+	}
+	return ""
+}

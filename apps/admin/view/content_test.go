@@ -1,0 +1,108 @@
+package view_test
+
+import (
+	"maps"
+	"slices"
+	"testing"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/page"
+	"okienko/internal/page/pagetest"
+	"okienko/test/golden"
+	"okienko/widgets"
+)
+
+// contentScenes walks through the tab for content as the culture centre's people would.
+func contentScenes(t *testing.T) map[string]flow.Model {
+	w, all := contenttest.Open(t, true), map[string]flow.Model{}
+	scene := func(name string) { all[name] = w.Model }
+	w.SignIn(contenttest.Editor)
+	scene("empty")
+	w.Press("other_kind")
+	scene("kinds")
+	w.Pick("kinds", "notice")
+	w.Type("title", "Koncert kolęd", "text", "Śpiewa chór gminny.\nWstęp wolny.", "at", "19.12 18:00", "place", "Sala widowiskowa", "link", "gok.example/koncert")
+	w.Press("choose_file")
+	scene("files")
+	w.Pick("files", "koncert.jpg")
+	scene("notice")
+	w.Press("part_languages")
+	w.Type("title:en", "Carol concert")
+	scene("languages")
+	w.Press("part_where")
+	scene("where")
+	w.Press("part_when")
+	w.Choose("days", "tylko dni")
+	scene("days")
+	w.Press("done")
+	w.Type("parts", "8-20", "except", "pojutrze?")
+	w.Tell(page.Left{ID: "except"})
+	scene("when")
+	w.Type("except", "")
+	w.Press("part_more")
+	scene("more")
+	w.Press("publish")
+	w.Tell(content.Dropped{Paths: []string{"Zapisy na zajęcia.csv", "list.odt"}})
+	scene("table")
+	w.Pick("rows", "Chór")
+	scene("row")
+	w.Press("done", "part_when")
+	w.Type("parts", "16-22")
+	w.Press("publish", "other_kind")
+	w.Pick("more_kinds", "map")
+	w.Tell(content.Dropped{Paths: []string{"Parter.jpg"}})
+	w.Press("add_marks")
+	w.Type("label", "Szatnia")
+	scene("mark")
+	w.Press("done", "back")
+	w.SignIn(contenttest.Author)
+	w.Press("new")
+	w.Type("title", "Warsztaty ceramiczne", "text", "Dla dzieci od siedmiu lat.")
+	w.Press("submit")
+	w.SignIn(contenttest.Editor)
+	scene("list")
+	w.Pick("items", "Warsztaty")
+	scene("approve")
+	w.Press("why")
+	scene("why")
+	w.Press("back", "back", "calendar")
+	scene("calendar")
+	w.Press("back")
+	w.SignIn("zofia")
+	scene("manager")
+	return all
+}
+
+// contentGoldens are the scenes whose layout is kept. The others only have to fit.
+var contentGoldens = []string{"list", "notice", "when", "mark", "approve", "calendar"}
+
+func TestContentPages(t *testing.T) {
+	scenes := contentScenes(t)
+	w := pagetest.Open(t, widgets.Day, 1100, 720)
+	for _, name := range slices.Sorted(maps.Keys(scenes)) {
+		for _, lang := range pagetest.Languages {
+			w.Check(t, name+" "+lang, inLanguage(scenes[name], lang).Page())
+		}
+	}
+	for _, name := range contentGoldens {
+		w = pagetest.Open(t, widgets.Day, 1100, 720)
+		w.Show(scenes[name].Page())
+		golden.Screen(t, "content-"+name+"-pl", w.Canvas, w.Picture)
+	}
+	w = pagetest.Open(t, widgets.Contrast, 1100, 720)
+	m, _ := flow.Update(scenes["calendar"], page.Pressed{ID: page.ContrastID})
+	w.Show(m.Page())
+	golden.Screen(t, "content-calendar-contrast", w.Canvas, w.Picture)
+}
+
+// A manager has every tab, and they fit the narrowest window.
+func TestAllTabsFit(t *testing.T) {
+	office := contenttest.Open(t, false)
+	w := pagetest.Open(t, widgets.Day, 900, 720)
+	office.Press("tab_content")
+	for _, lang := range pagetest.Languages {
+		w.CheckPlaces(t, lang, inLanguage(office.Model, lang).Page())
+	}
+}
