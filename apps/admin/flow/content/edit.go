@@ -52,7 +52,6 @@ func (s *sheet) editPage() {
 	}
 	s.right()
 	s.previewColumn(w.item(), s.fileButtons()...)
-	s.cautions(w.item())
 	s.add(page.Block{Kind: page.Body, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(w.Post.Schedule))})
 	s.editButtons()
 }
@@ -64,10 +63,10 @@ func (s *sheet) editButtons() {
 			s.tell(phrase.T("editor.line_kept"))
 		}
 	}), page.BackKey)
+	s.foot(s.button("save", "save", func() { s.save(signage.Draft) }), saveKey)
 	if unsaved {
 		s.foot(s.button("discard", "cross", s.discard), "")
 	}
-	s.foot(s.button("save", "save", func() { s.save(signage.Draft) }), saveKey)
 	if s.user.Forbids(s.saving(signage.Published)) == nil {
 		s.lead(s.button("publish", "check", func() { s.save(signage.Published) }), doKey)
 	} else {

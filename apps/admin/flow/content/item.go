@@ -35,7 +35,6 @@ func (s *sheet) itemPage() {
 	s.actions("item_actions", s.itemActions(item)...)
 	s.right()
 	s.previewColumn(item)
-	s.cautions(item)
 	s.backButton()
 	s.itemButtons(item)
 }

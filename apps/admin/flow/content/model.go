@@ -61,7 +61,7 @@ type Model struct {
 
 	trail   []place // the pages above home, the shown one last
 	line    page.Line
-	remarks []page.Block // on the last import
+	remarks []File // of the last import, those with remarks
 	focus   string
 	turns   int // changes the page's name, and so applies focus
 	seq     int

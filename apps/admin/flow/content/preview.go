@@ -142,9 +142,11 @@ var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
 
-// previewColumn adds an item's picture, some buttons, and those for its other slides and screens.
+// previewColumn adds an item's picture, some buttons, those for its other slides and screens, and the
+// cautions, for which the picture makes room.
 func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
-	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: true})
+	cautions := s.cautions(item)
+	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: len(cautions) == 0 || s.at() == viewing})
 	if all, shown := s.slides(item); len(all) > 1 {
 		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
 		if all[0].Variant != all[len(all)-1].Variant {
@@ -157,6 +159,9 @@ func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
 		buttons = append(buttons, s.labelled("screen", name, "screen", s.offer("screen", s.screenOptions(screens))))
 	}
 	s.actions("previewing", buttons...)
+	for _, text := range cautions {
+		s.caution(text)
+	}
 }
 
 func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
@@ -169,39 +174,39 @@ func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
 	return options
 }
 
-// cautions adds what would keep people from reading an item, each with its remedy.
-func (s *sheet) cautions(item signage.Item) {
-	d := s.preview.drawn
-	if d.Tag > 0 && d.Image == nil {
-		s.caution(phrase.T("editor.no_picture"))
+// cautions returns what would keep people from reading an item, each with its remedy.
+func (m *Model) cautions(item signage.Item) (all []phrase.Text) {
+	if d := m.preview.drawn; d.Tag > 0 && d.Image == nil {
+		all = append(all, phrase.T("editor.no_picture"))
 	}
-	screens := s.screensFor(item)
-	var texts []string
-	troubled := map[string][]string{}
-	for _, p := range d.Problems {
-		text := s.say(p.Text)
-		if _, seen := troubled[text]; !seen {
-			texts = append(texts, text)
+	all = append(all, m.illegible(m.screensFor(item))...)
+	if ids := m.rivals.above; len(ids) > 0 {
+		all = append(all, phrase.T("editor.outranked", "Titles", m.titles(ids)))
+	}
+	if ids := m.rivals.below; len(ids) > 0 {
+		all = append(all, phrase.T("editor.hides", "Titles", m.titles(ids)))
+	}
+	return all
+}
+
+// illegible says each problem once, and names its screens unless all have it.
+func (m *Model) illegible(screens []signage.Screen) (all []phrase.Text) {
+	problems := m.preview.drawn.Problems
+	for i, p := range problems {
+		similar := func(other Problem) bool { return reflect.DeepEqual(other.Text, p.Text) }
+		if slices.IndexFunc(problems, similar) < i {
+			continue
 		}
-		checked, _ := s.signage.Screen(p.Screen)
-		names := troubled[text]
-		for _, v := range screens {
-			if name := s.screenName(v); alike(v, checked) && !slices.Contains(names, name) {
-				names = append(names, name)
-			}
+		troubled := slices.DeleteFunc(slices.Clone(screens), func(v signage.Screen) bool {
+			return !slices.ContainsFunc(problems, func(other Problem) bool {
+				checked, _ := m.signage.Screen(other.Screen)
+				return alike(v, checked) && similar(other)
+			})
+		})
+		if 0 < len(troubled) && len(troubled) < len(screens) {
+			p.Text = phrase.Words(m.few(mapped(troubled, m.screenName)) + ": " + m.say(p.Text))
 		}
-		troubled[text] = names
+		all = append(all, p.Text)
 	}
-	for _, text := range texts {
-		if names := troubled[text]; 0 < len(names) && len(names) < len(screens) {
-			text = s.few(names) + ": " + text
-		}
-		s.caution(phrase.Words(text))
-	}
-	if ids := s.rivals.above; len(ids) > 0 {
-		s.caution(phrase.T("editor.outranked", "Titles", s.titles(ids)))
-	}
-	if ids := s.rivals.below; len(ids) > 0 {
-		s.caution(phrase.T("editor.hides", "Titles", s.titles(ids)))
-	}
+	return all
 }

@@ -34,7 +34,7 @@ func (m *Model) sheet() *sheet {
 	if m.focus != "" {
 		s.Page.Focus = m.focus
 	}
-	s.Page.Top = append(s.Page.Top, m.remarks...)
+	s.remark()
 	s.progress()
 	return s
 }

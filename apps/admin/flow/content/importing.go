@@ -1,0 +1,177 @@
+package content
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/signage"
+)
+
+// importing is the import under way.
+type importing struct {
+	Progress
+	into signage.ItemID // the work that was open, if any
+}
+
+func (i importing) running() bool { return i.Tag != 0 }
+
+func (m *Model) beginImport(paths []string) {
+	if m.at() == browsing {
+		m.back()
+	}
+	switch {
+	case len(paths) == 0:
+	case len(m.writable()) == 0:
+		m.line = page.Warn("editor.line_may_not_write")
+	case m.importing.running():
+		m.line = page.Warn("editor.line_importing")
+	case len(paths) > signage.MaxMedia:
+		m.line = page.Warn("editor.line_many_files", "Most", strconv.Itoa(signage.MaxMedia))
+	default:
+		m.seq++
+		m.importing, m.line, m.remarks = importing{Progress: Progress{Tag: m.seq}}, page.Line{}, nil
+		if slices.Contains(m.trail, editing) {
+			m.importing.into = m.work.Item
+		}
+		m.ask(Import{m.seq, paths})
+	}
+}
+
+func (m *Model) stopImport() {
+	if m.importing.running() {
+		m.importing = importing{}
+		m.ask(StopImport{})
+	}
+}
+
+func (m *Model) progressed(p Progress) {
+	if p.Tag == m.importing.Tag {
+		m.importing.Progress = p
+	}
+}
+
+// progress shows the import under way. The user may go on writing meanwhile.
+func (s *sheet) progress() {
+	if !s.importing.running() {
+		return
+	}
+	if s.Page.Line.Text.Empty() {
+		s.Page.Line.Text = phrase.T("editor.line_progress", "Name", s.importing.Name, "Percent", strconv.Itoa(s.importing.Percent))
+	}
+	s.Page.Header = append(s.Page.Header, s.button("stop", "cross", s.stopImport))
+}
+
+// imported puts the first file into the work that was open if it fits, and makes new items of the others.
+func (m *Model) imported(done Imported) {
+	if done.Tag != m.importing.Tag {
+		return
+	}
+	target, open := m.unsaved(m.importing.into)
+	if m.work.Item != "" && m.work.Item == m.importing.into {
+		target, open = m.work, true
+	}
+	m.importing = importing{}
+	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
+	for i, f := range gathered(done.Files) {
+		if i == 0 && open && takes(&target.Post.Content, f) {
+			m.write(target)
+		} else {
+			m.begin(f.Kind)
+		}
+		if m.take(f) > 0 {
+			remarks = append(remarks, File{Remarks: []phrase.Text{phrase.T("editor.left_out", "Most", strconv.Itoa(signage.MaxMedia))}})
+		}
+	}
+	m.line, m.remarks = page.Line{}, remarks
+}
+
+// take puts a file into the work in the editor, and returns for how many pictures there was no room.
+func (m *Model) take(f File) (left int) {
+	c := &m.work.Post.Content
+	left = fill(c, f)
+	if c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
+		setText(&c.Title.PL, f.Title, signage.MaxTitle)
+		delete(m.work.Typed, "title")
+	}
+	if m.work.List != "" && c.Kind != signage.Gallery && c.Kind != signage.Map { // the open row has been replaced
+		m.closeRow()
+	}
+	m.changed()
+	return left
+}
+
+// remark shows what the last import has refused or left out.
+func (s *sheet) remark() {
+	const most = 3
+	for i, f := range s.remarks {
+		if i == most-1 && len(s.remarks) > most {
+			s.Page.Top = append(s.Page.Top, caution(phrase.T("editor.more_remarks", "More", strconv.Itoa(len(s.remarks)-i))))
+			return
+		}
+		text := i18n.SayAll(s.user.Lang, f.Remarks)
+		if !strings.Contains(text, f.Name) {
+			text = f.Name + ": " + text
+		}
+		s.Page.Top = append(s.Page.Top, caution(phrase.Words(text)))
+	}
+}
+
+// gathered returns the files that were read, with all pictures as one gallery if there are several.
+func gathered(files []File) (all []File) {
+	gallery := -1
+	for _, f := range files {
+		switch {
+		case f.Kind == "":
+		case f.Kind == signage.Picture && gallery >= 0:
+			all[gallery].Kind, all[gallery].Media = signage.Gallery, slices.Concat(all[gallery].Media, f.Media)
+		case f.Kind == signage.Picture:
+			gallery = len(all)
+			fallthrough
+		default:
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// fits reports whether a kind can show a file as it is.
+func fits(k signage.Kind, f File) bool {
+	still := f.Kind != signage.Film && len(f.Media) > 0
+	switch k {
+	case signage.Notice, signage.Picture, signage.Map:
+		return still && (len(f.Media) == 1 || k == signage.Map)
+	case signage.Gallery:
+		return still
+	case signage.Chart:
+		return f.Kind == signage.Table
+	}
+	return k == f.Kind
+}
+
+// takes reports whether a file can go into some content without anything being lost: it fits, or the
+// content has only words and can change its kind.
+func takes(c *signage.Content, f File) bool {
+	return fits(c.Kind, f) || len(c.Media) == 0 && (c.Kind == signage.Notice || c.Kind == signage.Picture || c.Kind == signage.Document)
+}
+
+// fill puts a file into content that takes it, and returns for how many pictures there was no room.
+func fill(c *signage.Content, f File) (left int) {
+	if !fits(c.Kind, f) {
+		c.Kind = f.Kind
+	}
+	switch c.Kind {
+	case signage.Gallery:
+		c.Media = append(c.Media, f.Media...)
+	case signage.Map:
+		c.Media = f.Media[:1]
+	default:
+		c.Media, c.Data = f.Media, f.Data
+	}
+	left = len(c.Media) - signage.MaxMedia
+	c.Media = c.Media[:min(len(c.Media), signage.MaxMedia)]
+	return left
+}
