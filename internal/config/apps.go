@@ -41,17 +41,20 @@ type Hall struct {
 	DiagonalInch    float64     // of the screen
 	ViewingDistance int         // mm from the farthest seat to the screen
 	Contrast        bool        // black, white and yellow instead of the usual colours
-	Layout          string      // WholeHall, OneNumber, OverDesk or NextTen
+	Layout          string      // one of the layouts below
 	Desk            int         // number of the desk that an OverDesk display hangs over
 	Monitor         int         // counted from the left; 0 lets staff choose
+	Unit            plan.UnitID // whose information it shows; if empty, the office's
 }
 
 // Layouts of a hall's display.
 const (
-	WholeHall = "hall"     // the newest call, those before it, and the queues
-	OneNumber = "window"   // one large number, department by department
-	OverDesk  = "desk"     // what happens at one desk
-	NextTen   = "overflow" // the newest call, and who comes next
+	WholeHall   = "hall"        // the newest call, those before it, and the queues
+	OneNumber   = "window"      // one large number, department by department
+	OverDesk    = "desk"        // what happens at one desk
+	NextTen     = "overflow"    // the newest call, and who comes next
+	Mixed       = "mixed"       // the whole hall, and information beside it
+	Information = "information" // information alone; it needs no hall
 )
 
 // Orientations of a kiosk's screen.
@@ -121,6 +124,7 @@ func hall(v value) *Hall {
 		into("viewing_distance_mm", &h.ViewingDistance, within(500, 30000)),
 		into("contrast", &h.Contrast, value.yes),
 		into("layout", &h.Layout, layout),
+		into("unit", &h.Unit, ref[plan.UnitID]),
 		into("desk", &h.Desk, within(1, 999)),
 		into("monitor", &h.Monitor, monitor),
 	)
@@ -159,7 +163,9 @@ func head(v value) int {
 
 func monitor(v value) int { return within(1, 16)(v) }
 
-func layout(v value) string { return v.oneOf(WholeHall, OneNumber, OverDesk, NextTen) }
+func layout(v value) string {
+	return v.oneOf(WholeHall, OneNumber, OverDesk, NextTen, Mixed, Information)
+}
 
 func orientation(v value) string { return v.oneOf(Portrait, Landscape) }
 

@@ -11,7 +11,7 @@ import (
 // marks returns the positions of the identifiers that can only be checked against a plan.
 func (r *reader) marks() map[string]Mistake {
 	kept := make(map[string]Mistake)
-	for _, path := range []string{"id", "kiosk.id", "desk.number", "hall.hall", "hall.desk"} {
+	for _, path := range []string{"id", "kiosk.id", "desk.number", "hall.hall", "hall.desk", "hall.unit"} {
 		n := r.place(path)
 		kept[path] = Mistake{File: r.file, Line: n.Line, Column: n.Column}
 	}
@@ -51,6 +51,9 @@ func (m *Machine) Check(p plan.Plan) error {
 	}
 	if m.Hall != nil && m.Hall.Hall != "" {
 		known("hall.hall", "mistake.no_hall", string(m.Hall.Hall), names(p.Halls, func(h plan.Hall) string { return string(h.ID) }))
+	}
+	if m.Hall != nil && m.Hall.Unit != "" {
+		known("hall.unit", "mistake.no_unit", string(m.Hall.Unit), names(p.Units, func(u plan.Unit) string { return string(u.ID) }))
 	}
 	return found.err()
 }

@@ -81,7 +81,7 @@ func TestApps(t *testing.T) {
 	m := machineOf(t, "id: door\nkiosk: {printer: folder:out}\ndesk:\nhall: {hall: main}")
 	kiosk := Kiosk{ID: "door", Printer: Printer{Folder, filepath.FromSlash("etc/okienko/out")}, Head: 80,
 		DiagonalInch: 21.5, Orientation: Portrait, MountBottomMM: 800, ViewingDistance: 600}
-	if *m.Kiosk != kiosk || *m.Desk != (Desk{}) || *m.Hall != (Hall{"main", "door", 43, 5000, false, WholeHall, 0, 0}) {
+	if *m.Kiosk != kiosk || *m.Desk != (Desk{}) || *m.Hall != (Hall{"main", "door", 43, 5000, false, WholeHall, 0, 0, ""}) {
 		t.Errorf("got %+v %+v %+v", m.Kiosk, m.Desk, m.Hall)
 	}
 	m = machineOf(t, `
@@ -91,7 +91,7 @@ desk: {number: 4}
 hall: {hall: main, display: left, diagonal_inch: 55.5, viewing_distance_mm: 8000, contrast: true, layout: desk, desk: 12}`)
 	kiosk = Kiosk{ID: "k", Printer: Printer{TCP, "printer.local:9100"}, Head: 58,
 		DiagonalInch: 32, Orientation: Landscape, MountBottomMM: 700, ViewingDistance: 500}
-	if *m.Kiosk != kiosk || *m.Desk != (Desk{Number: 4}) || *m.Hall != (Hall{"main", "left", 55.5, 8000, true, OverDesk, 12, 0}) {
+	if *m.Kiosk != kiosk || *m.Desk != (Desk{Number: 4}) || *m.Hall != (Hall{"main", "left", 55.5, 8000, true, OverDesk, 12, 0, ""}) {
 		t.Errorf("got %+v %+v %+v", m.Kiosk, m.Desk, m.Hall)
 	}
 	m = machineOf(t, "id: door")

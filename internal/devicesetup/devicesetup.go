@@ -148,6 +148,9 @@ func (q *Questions) Open() {
 	q.loop.Send(flow.Change{})
 }
 
+// GiveWay shows the program's own screen in place of any question, or the question again.
+func (q *Questions) GiveWay(on bool) { q.loop.Send(flow.GiveWay{On: on}) }
+
 func (q *Questions) monitors() flow.Msg { return flow.Monitors{Count: q.window.Monitors.Monitors()} }
 
 // Keys gives the window's keys back to the program.

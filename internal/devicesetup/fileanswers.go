@@ -23,7 +23,7 @@ func fileAnswers(m *config.Machine) (a flow.Answers) {
 		}
 	}
 	if h := m.Hall; h != nil {
-		a.Hall, a.Desk = h.Hall, h.Desk
+		a.Hall, a.Desk, a.Unit = h.Hall, h.Desk, h.Unit
 		if m.HasKey("hall", "layout") {
 			a.Layout = h.Layout
 		}

@@ -20,6 +20,7 @@ type stored struct {
 	Hall    string  `json:"hall,omitempty"`
 	Layout  string  `json:"layout,omitempty"`
 	Desk    int     `json:"desk,omitempty"`
+	Unit    string  `json:"unit,omitempty"`
 	Inches  float64 `json:"diagonal_inch,omitempty"`
 }
 
@@ -37,7 +38,7 @@ func (m answerStore) read() flow.Answers {
 	}
 	return flow.Answers{
 		Kiosk: plan.KioskID(s.Kiosk), Printer: s.Printer, Paper: s.Paper,
-		Hall: plan.HallID(s.Hall), Layout: s.Layout, Desk: s.Desk, Inches: s.Inches,
+		Hall: plan.HallID(s.Hall), Layout: s.Layout, Desk: s.Desk, Unit: plan.UnitID(s.Unit), Inches: s.Inches,
 	}
 }
 
@@ -45,7 +46,7 @@ func (m answerStore) write(a flow.Answers) error {
 	return m.kept.Change(func(s *stored) {
 		*s = stored{
 			Format: format, Kiosk: string(a.Kiosk), Printer: a.Printer, Paper: a.Paper,
-			Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Inches: a.Inches,
+			Hall: string(a.Hall), Layout: a.Layout, Desk: a.Desk, Unit: string(a.Unit), Inches: a.Inches,
 		}
 	})
 }

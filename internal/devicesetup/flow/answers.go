@@ -13,8 +13,9 @@ type Answers struct {
 	Paper   int          // its width in millimetres
 
 	Hall   plan.HallID
-	Layout string // one of Layouts
-	Desk   int    // number of the desk that the display hangs over
+	Layout string      // one of Layouts
+	Desk   int         // number of the desk that the display hangs over
+	Unit   plan.UnitID // whose information it shows
 	Inches float64
 }
 
@@ -23,9 +24,16 @@ const NoPrinter = "none"
 
 // Layouts lists a display's layouts, as named in a machine file, in the order offered. The first
 // is the default.
-var Layouts = []string{"hall", "window", overDesk, "overflow"}
+var Layouts = []string{"hall", "window", overDesk, "overflow", mixed, information}
 
-const overDesk = "desk"
+const (
+	overDesk    = "desk"
+	mixed       = "mixed"
+	information = "information"
+)
+
+// informs reports whether the display shows information.
+func (a Answers) informs() bool { return a.Layout == mixed || a.Layout == information }
 
 // Defaults.
 const (
@@ -37,7 +45,8 @@ const (
 func (a Answers) or(b Answers) Answers {
 	return Answers{
 		Kiosk: first(a.Kiosk, b.Kiosk), Printer: first(a.Printer, b.Printer), Paper: first(a.Paper, b.Paper),
-		Hall: first(a.Hall, b.Hall), Layout: first(a.Layout, b.Layout), Desk: first(a.Desk, b.Desk), Inches: first(a.Inches, b.Inches),
+		Hall: first(a.Hall, b.Hall), Layout: first(a.Layout, b.Layout), Desk: first(a.Desk, b.Desk),
+		Unit: first(a.Unit, b.Unit), Inches: first(a.Inches, b.Inches),
 	}
 }
 
@@ -62,10 +71,11 @@ type office struct {
 	begun  bool // it has a plan
 	kiosks []named
 	halls  []named
+	units  []named
 	desks  []desk
 }
 
-// named is a kiosk or a hall, with its building where there are several.
+// named is a kiosk, a hall or a unit, with its building where there are several.
 type named struct {
 	id   string
 	name plan.Names
@@ -84,6 +94,9 @@ func officeOf(p *plan.Plan) office {
 	}
 	for _, h := range p.Halls {
 		o.halls = append(o.halls, named{string(h.ID), h.Name, siteOf(p, h.Site)})
+	}
+	for _, u := range p.Units {
+		o.units = append(o.units, named{string(u.ID), u.Name, siteOf(p, u.Site)})
 	}
 	for _, d := range p.Desks {
 		department, _ := p.Department(d.Department)

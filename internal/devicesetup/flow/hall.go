@@ -14,11 +14,18 @@ const (
 	hallsID   = "halls"
 	layoutsID = "layouts"
 	desksID   = "desks"
+	unitsID   = "units"
 	inchesID  = "inches"
 )
 
-// decideHall uses the configured or saved settings if they match the plan, or else the only hall.
-// Otherwise it asks.
+// Rows that no id of the plan can be.
+const (
+	noHallRow = "(none)"
+	officeRow = "(office)"
+)
+
+// decideHall uses the configured or saved settings if they match the plan, or else the only hall,
+// unless there are units whose screen it may be. Otherwise it asks.
 func (m Model) decideHall() (Model, []Intent) {
 	for _, a := range []Answers{m.cfg.Said.or(m.kept), m.kept.or(m.cfg.Said)} {
 		if a = a.withDefaults(); m.fits(a) {
@@ -31,7 +38,7 @@ func (m Model) decideHall() (Model, []Intent) {
 		return m.turn(desks), nil
 	case len(m.office.halls) == 0:
 		return m.turn(hallless), nil
-	case len(m.office.halls) == 1:
+	case len(m.office.halls) == 1 && (len(m.office.units) == 0 || m.cfg.Said.Layout != ""):
 		m.draft.Hall = plan.HallID(m.office.halls[0].id)
 		return m.finish()
 	}
@@ -40,8 +47,11 @@ func (m Model) decideHall() (Model, []Intent) {
 
 // fits reports whether the plan has the desk or hall named in a.
 func (m Model) fits(a Answers) bool {
-	if a.Layout == overDesk {
+	switch a.Layout {
+	case overDesk:
 		return m.office.hasDesk(a.Desk)
+	case information:
+		return true
 	}
 	return has(m.office.halls, a.Hall)
 }
@@ -49,7 +59,13 @@ func (m Model) fits(a Answers) bool {
 // hallSaid reports whether the machine file names a hall that the office has.
 func (m Model) hallSaid() bool { return has(m.office.halls, m.cfg.Said.Hall) }
 
-func (m Model) asksHall() bool { return len(m.office.halls) > 1 && !m.hallSaid() }
+func (m Model) asksHall() bool {
+	return len(m.office.halls) > 1 && !m.hallSaid() && m.cfg.Said.Layout != information
+}
+
+func (m Model) asksUnit() bool {
+	return len(m.office.units) > 0 && m.cfg.Said.Unit == "" && m.draft.informs()
+}
 
 func (m Model) askHall() Model {
 	if m.asksHall() {
@@ -59,16 +75,23 @@ func (m Model) askHall() Model {
 }
 
 func (m Model) halls() page.Page {
+	rows := m.rows(m.office.halls, "door", string(m.draft.Hall))
+	if m.cfg.Said.Layout == "" {
+		rows = append(rows, page.Row{
+			ID: noHallRow, Glyph: layoutGlyphs[information], On: m.draft.Layout == information,
+			Text: phrase.T("viewer.no_hall"), Detail: phrase.T("settings.layout." + information),
+		})
+	}
 	return page.Page{
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("settings.which_hall")},
-			{Kind: page.List, ID: hallsID, Rows: m.rows(m.office.halls, "door", string(m.draft.Hall))},
+			{Kind: page.List, ID: hallsID, Rows: rows},
 		},
 		Buttons: m.buttons(),
 	}
 }
 
-// rows returns list rows for kiosks or halls, with their buildings.
+// rows returns list rows for kiosks, halls or units, with their buildings.
 func (m Model) rows(all []named, glyph, chosen string) []page.Row {
 	var rows []page.Row
 	for _, n := range all {
@@ -81,7 +104,17 @@ func (m Model) rows(all []named, glyph, chosen string) []page.Row {
 }
 
 func (m Model) pickHall(row string) (Model, []Intent) {
-	m.draft.Hall = plan.HallID(row)
+	if row == noHallRow {
+		return m.withoutHall()
+	}
+	if m.draft.Hall = plan.HallID(row); m.draft.Layout == information {
+		m.draft.Layout = Layouts[0]
+	}
+	return m.turn(showing), nil
+}
+
+func (m Model) withoutHall() (Model, []Intent) {
+	m.draft.Layout = information
 	return m.turn(showing), nil
 }
 
@@ -90,8 +123,16 @@ func (m Model) showing() page.Page {
 	if m.cfg.Said.Layout == "" {
 		p.Left = []page.Block{{Kind: page.Lead, Text: phrase.T("settings.which_layout")}, m.layouts()}
 	}
+	if m.asksUnit() {
+		p.Buttons = m.buttons(onward("welcome.do_next", "arrow-right"))
+	}
 	if m.cfg.Said.Inches == 0 {
-		p.Left = append(p.Left, page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inches()})
+		size := page.Block{Kind: page.Field, ID: inchesID, Text: phrase.T("settings.field_inches"), Value: m.inches()}
+		if p.Left == nil {
+			p.Left = []page.Block{size}
+		} else { // below the list it would be scrolled away
+			p.Right = []page.Block{size}
+		}
 	}
 	return p
 }
@@ -99,6 +140,9 @@ func (m Model) showing() page.Page {
 func (m Model) layouts() page.Block {
 	list := page.Block{Kind: page.List, ID: layoutsID, Whole: true}
 	for _, l := range Layouts {
+		if len(m.office.halls) == 0 && l != information && l != overDesk {
+			continue
+		}
 		list.Rows = append(list.Rows, page.Row{
 			ID: l, Glyph: layoutGlyphs[l], On: l == m.draft.Layout,
 			Text: phrase.T("settings.layout." + l), Detail: phrase.T("settings.layout_detail." + l),
@@ -107,7 +151,9 @@ func (m Model) layouts() page.Block {
 	return list
 }
 
-var layoutGlyphs = map[string]string{"hall": "screen", "window": "ticket", overDesk: "desk", "overflow": "people"}
+var layoutGlyphs = map[string]string{
+	"hall": "screen", "window": "ticket", overDesk: "desk", "overflow": "people", mixed: "tiles", information: "info",
+}
 
 // inches returns the field's text: what was typed, or else the current value.
 func (m Model) inches() string {
@@ -137,8 +183,34 @@ func (m Model) showingDoes(id string) (Model, []Intent) {
 		return m.say("settings.line_inches"), nil
 	}
 	m.draft.Inches = inches
-	if m.draft.Layout == overDesk {
+	if len(m.office.halls) == 1 {
+		m.draft.Hall = plan.HallID(m.office.halls[0].id)
+	}
+	switch {
+	case m.draft.Layout == overDesk:
 		return m.turn(desks), nil
+	case !m.fits(m.draft) && m.asksHall():
+		return m.turn(halls), nil
+	case m.asksUnit():
+		return m.turn(units), nil
+	}
+	return m.finish()
+}
+
+func (m Model) units() page.Page {
+	all := append([]named{{id: officeRow, name: m.office.name}}, m.office.units...)
+	return page.Page{
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("viewer.which_unit")},
+			{Kind: page.List, ID: unitsID, Rows: m.rows(all, "building", first(string(m.draft.Unit), officeRow))},
+		},
+		Buttons: m.buttons(),
+	}
+}
+
+func (m Model) pickUnit(row string) (Model, []Intent) {
+	if m.draft.Unit = plan.UnitID(row); row == officeRow {
+		m.draft.Unit = ""
 	}
 	return m.finish()
 }

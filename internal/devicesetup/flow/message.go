@@ -15,6 +15,9 @@ type Begin struct{}
 // Change reports that staff pressed the key that reopens the questions.
 type Change struct{}
 
+// GiveWay says whether the program needs the screen for an emergency. An open question waits meanwhile.
+type GiveWay struct{ On bool }
+
 // Waited says that another WaitEvery has passed.
 type Waited struct{}
 

@@ -39,6 +39,7 @@ type Model struct {
 	fields    page.Fields
 	line      page.Line
 	monitors  int
+	givesWay  bool
 	waits     int // Waited messages since the last input
 
 	found     []Printer
@@ -62,6 +63,7 @@ const (
 	halls      place = "halls"
 	showing    place = "showing"
 	desks      place = "desks"
+	units      place = "units"
 )
 
 // New returns the initial model, on the connecting page.
@@ -70,7 +72,7 @@ func New(cfg Config) Model {
 }
 
 // Asks reports whether there is a page to show, in place of the program's own screen.
-func (m Model) Asks() bool { return m.at != none }
+func (m Model) Asks() bool { return m.at != none && !m.givesWay }
 
 // NeedsSetUp reports whether the page is one that somebody has to act on, unlike those that only wait
 // for the office.
@@ -87,6 +89,8 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		return m.wait()
 	case Monitors:
 		m.monitors = msg.Count
+	case GiveWay:
+		m.givesWay = msg.On
 	case Begin:
 		return m.begin()
 	case Change:
@@ -130,11 +134,14 @@ func (m Model) whole(a Answers) bool {
 	if m.cfg.Role == "kiosk" {
 		return a.Printer != ""
 	}
-	return a.Layout == overDesk && a.Desk != 0 || a.Layout != overDesk && a.Hall != ""
+	return a.Layout == information || a.Layout == overDesk && a.Desk != 0 || a.Layout != overDesk && a.Hall != ""
 }
 
 func (m Model) use(a Answers) (Model, []Intent) {
 	m = m.turn(none)
+	if a.Layout == information { // only its file can give it a hall
+		a.Hall = m.cfg.Said.Hall
+	}
 	if m.begun && a == m.used {
 		return m, nil
 	}
@@ -212,7 +219,7 @@ func (m Model) decided() bool {
 	if m.cfg.Role == "kiosk" {
 		return m.cfg.Said.Printer != ""
 	}
-	return m.hallSaid() && m.cfg.Said.Layout != ""
+	return (m.hallSaid() || m.cfg.Said.Layout == information) && m.cfg.Said.Layout != "" && !m.asksUnit()
 }
 
 // finish saves and applies the answers.
@@ -249,10 +256,11 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 // acts and picks hold each page's button and list handlers.
 var (
 	acts = map[place]func(Model, string) (Model, []Intent){
-		printers: Model.printersDo, paper: Model.paperDoes, showing: Model.showingDoes,
+		printers: Model.printersDo, paper: Model.paperDoes, showing: Model.showingDoes, hallless: Model.halllessDoes,
 	}
 	picks = map[place]func(Model, string) (Model, []Intent){
 		kiosks: Model.pickKiosk, printers: Model.pickPrinter, halls: Model.pickHall, showing: Model.pickLayout, desks: Model.pickDesk,
+		units: Model.pickUnit,
 	}
 )
 
@@ -260,7 +268,7 @@ var (
 var pages = map[place]func(Model) page.Page{
 	connecting: Model.connecting, forming: Model.forming, hallless: Model.hallless, byFile: Model.byFile,
 	kiosks: Model.kiosks, printers: Model.printers, paper: Model.paper,
-	halls: Model.halls, showing: Model.showing, desks: Model.desks,
+	halls: Model.halls, showing: Model.showing, desks: Model.desks, units: Model.units,
 }
 
 // Page returns the current page, or the zero Page if there is none.
@@ -301,7 +309,7 @@ func (m Model) before() place {
 	switch {
 	case m.at == paper:
 		return printers
-	case m.at == desks:
+	case m.at == desks || m.at == units:
 		return showing
 	case m.at == printers && m.asksKiosk:
 		return kiosks

@@ -27,11 +27,22 @@ func (m Model) forming() page.Page {
 }
 
 func (m Model) hallless() page.Page {
-	return page.Page{Left: []page.Block{
+	p := page.Page{Left: []page.Block{
 		{Kind: page.Lead, Text: phrase.T("settings.no_hall")},
 		{Kind: page.Body, Text: phrase.T("settings.no_hall_where")},
 		{Kind: page.Quiet, Text: phrase.T("settings.by_itself")},
 	}}
+	if m.cfg.Said.Layout == "" {
+		p.Buttons = append(p.Buttons, onward("settings.layout."+information, layoutGlyphs[information]))
+	}
+	return p
+}
+
+func (m Model) halllessDoes(id string) (Model, []Intent) {
+	if id != nextID {
+		return m, nil
+	}
+	return m.withoutHall()
 }
 
 // byFile says why there is nothing to choose.

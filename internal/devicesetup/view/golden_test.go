@@ -78,6 +78,11 @@ func scenes() map[string]flow.Model {
 	onPaper := func(msgs ...flow.Msg) flow.Model {
 		return kiosk(append([]flow.Msg{found, pick("usb:/dev/usb/lp0")}, msgs...)...)
 	}
+	withUnits := city
+	withUnits.Units = []plan.Unit{
+		{ID: "gok", Name: n("Gminny Ośrodek Kultury", "Culture Centre", "Центр культури")},
+		{ID: "cs", Site: "annex", Name: n("Centrum Sportu", "Sports Centre", "Спортивний центр")},
+	}
 	noHall := city
 	noHall.Halls = nil
 	byFile := flow.New(flow.Config{Role: "hall", Languages: pagetest.Languages, Said: flow.Answers{Hall: "main", Layout: "hall"}})
@@ -95,6 +100,7 @@ func scenes() map[string]flow.Model {
 		"paper":            onPaper(flow.Monitors{Count: 2}),
 		"paper-done":       onPaper(press("test"), flow.Tested{Condition: "ok"}),
 		"paper-failed":     onPaper(press("test"), flow.Tested{Condition: "no-answer"}),
+		"units":            window("hall", planUpdate(withUnits), pick("(none)"), press("next")),
 		"halls":            hall(),
 		"showing":          hall(pick("main"), flow.Monitors{Count: 2}),
 		"showing-inches":   hall(pick("main"), pick("window"), write("inches", "big"), press("next")),
