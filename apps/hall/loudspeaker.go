@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"log/slog"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -23,6 +24,13 @@ type loudspeaker struct {
 	report func(remote.Sound)
 	log    *slog.Logger
 	mute   atomic.Bool // there is no voice
+
+	alarms chan alarm
+	hush   context.CancelFunc
+	placed chan bool // whether the display has a queue; without one, missing sound is no fault
+
+	open sync.Once
+	out  *device.Player
 }
 
 // waitingCalls is far more than the flow ever leaves outstanding: it waits for
@@ -40,22 +48,29 @@ func (l *loudspeaker) enqueue(call flow.PlayChime) {
 	}
 }
 
-// run opens the audio device and plays until ctx is done.
+// run plays until ctx is done.
 func (l *loudspeaker) run(ctx context.Context) {
-	out, _ := device.Open(ctx) // on error it returns a silent player
 	chime := sounds.Chime()
-	go l.watchVoices(ctx)
+	watchVoices := sync.OnceFunc(func() { go l.watchVoices(ctx) })
 	check := time.NewTicker(checkEvery)
 	defer check.Stop()
-	for ctx.Err() == nil {
-		on := out.State().On
-		l.tell(flow.SoundState{On: on})
-		l.report(remote.SoundOf(on, !l.mute.Load()))
+	for hasQueue := false; ctx.Err() == nil; {
+		var sound remote.Sound
+		if hasQueue {
+			watchVoices()
+			on := l.output(ctx).State().On
+			l.tell(flow.SoundState{On: on})
+			sound = remote.SoundOf(on, !l.mute.Load())
+		}
+		l.report(sound)
 		select {
 		case <-ctx.Done():
 		case <-check.C:
+		case hasQueue = <-l.placed:
 		case call := <-l.calls:
-			l.announce(ctx, out, chime, call)
+			l.announce(ctx, l.output(ctx), chime, call)
+		case a := <-l.alarms:
+			l.speakAlert(ctx, chime, a)
 		}
 	}
 }

@@ -1,5 +1,5 @@
 // Command okienko-hall is the hall display. It shows who is called to which desk and announces
-// it.
+// it. It is also the viewer of information screens.
 //
 //	okienko-hall [-windowed] [MACHINE-FILE]
 package main
@@ -9,6 +9,9 @@ import (
 	_ "embed"
 	"flag"
 	"fmt"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -16,6 +19,8 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/hall/flow"
+	"okienko/apps/hall/flow/player"
+	"okienko/apps/hall/playout"
 	"okienko/apps/hall/view"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
@@ -32,6 +37,7 @@ import (
 	"okienko/internal/watchdog"
 	"okienko/internal/wholescreen"
 	"okienko/office/machines"
+	"okienko/office/signage"
 )
 
 //go:embed Icon.png
@@ -40,7 +46,7 @@ var icon []byte
 func main() {
 	screen := wholescreen.New(960, 540)
 	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
-	cmdline.Parse("okienko-hall", "[MACHINE-FILE]", "The hall display, which shows and speaks calls.")
+	cmdline.Parse("okienko-hall", "[MACHINE-FILE]", "The hall display, which shows and speaks calls, and shows information.")
 	appshell.Prepare()
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.hall")
@@ -69,32 +75,67 @@ func main() {
 
 // hall is everything that runs behind the window.
 type hall struct {
-	loop  *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
-	link  *appshell.Link
-	sound *loudspeaker
-	asks  *devicesetup.Questions
+	loop    *apploop.Loop[flow.Display, flow.Msg, flow.Intent]
+	link    *appshell.Link
+	sound   *loudspeaker
+	asks    *devicesetup.Questions
+	playout *playout.Playout
+	files   *files
+	disk    *disk
+	power   chan bool
+	sooner  chan struct{} // the next tick may be due earlier
+	memory  int64         // the collector's limit without content
+	asking  atomic.Bool
+	moved   time.Time // when the model's time last moved; guarded by the loop
 }
 
-func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	h := &hall{}
+func newHall(s *appshell.Shell, board *view.View) *hall {
+	h := &hall{disk: openDisk(s.Machine.Data, s.Log), power: make(chan bool, 1), sooner: make(chan struct{}, 1), memory: debug.SetMemoryLimit(-1)}
 	h.sound = &loudspeaker{
-		calls: make(chan flow.PlayChime, waitingCalls), voices: speech.Installed(s.Machine.Voice), log: s.Log,
+		calls: make(chan flow.PlayChime, waitingCalls), alarms: make(chan alarm, 1), placed: make(chan bool, 1),
+		voices: speech.Installed(s.Machine.Voice), log: s.Log,
 		tell: func(m flow.Msg) { h.loop.Send(m) }, report: func(sound remote.Sound) { h.link.Report(func(s *remote.Status) { s.Sound = sound }) },
 	}
+	first := flow.Display{Queue: flow.New(flowConfig(s)), Player: player.New(playerConfig(s, h.disk))}
+	h.loop = apploop.New(first, h.update, func(d flow.Display) {
+		if d.Player.Frame().Board != player.Hidden {
+			board.Show(d.Queue.Board())
+		}
+	})
+	return h
+}
+
+// update passes each frame on at once, so that drawing begins while the toolkit may still be busy.
+func (h *hall) update(before flow.Display, msg flow.Msg) (flow.Display, []flow.Intent) {
+	d, intents := flow.UpdateDisplay(before, msg)
+	switch msg.(type) {
+	case feed.Tick, feed.News:
+		h.moved = time.Now()
+	}
+	h.playout.Set(d.Player.Frame(), h.moved)
+	if _, tick := msg.(feed.Tick); !tick && d.Player.NextTick() < before.Player.NextTick() {
+		apploop.Replace(h.sooner, struct{}{})
+	}
+	return d, intents
+}
+
+func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
 	contrast := s.Machine.Hall.Contrast
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
-	v := view.New(contrast)
-	h.loop = apploop.New(flow.New(flowConfig(s)), flow.Update, func(m flow.Model) { v.Show(m.Board()) })
-	board := container.New(&appshell.Fill{Resized: func(width, height float32) {
+	board := view.New(contrast)
+	screen := view.NewScreen(board.Content())
+	h := newHall(s, board)
+	h.playout = h.newPlayout(ctx, s, screen)
+	content := container.New(&appshell.Fill{Resized: func(width, height float32) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
-	}}, v.Content())
-	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Asking: h.reportSetUp, Own: func() {
+	}}, screen.Content())
+	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
-		w.SetContent(board)
+		w.SetContent(content)
 		h.asks.Keys(h.key)
 	}}, s, machines.Hall, h.show)
 	h.link = s.Connect("hall",
@@ -102,17 +143,26 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 		func(c feed.Contact) { h.loop.Send(c); h.asks.Contact(c) },
 	)
 	defer h.link.Close()
+	h.files = openFiles(s, h.link.Client())
+	h.loop.Send(feed.Tick{Now: h.link.Now()})
 	h.asks.Run(ctx)
+	var ending sync.WaitGroup
+	ending.Go(func() { h.disk.run(ctx, h.send, h.lastLedger) })
 	go h.loop.Paint(ctx)
-	go h.loop.Dispatch(ctx, h.execute)
+	go h.loop.Dispatch(ctx, func(i flow.Intent) { h.execute(ctx, i) })
 	go h.clock(ctx)
 	go h.sound.run(ctx)
+	go h.playout.Run(ctx)
+	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
 	go h.link.TakeOrders(ctx, w)
-	go appshell.Heartbeat(ctx, w, h.loop.Ping)
+	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)
-	screen.Place(ctx, w)
+	if placer.Place(ctx, w); !placer.Windowed() {
+		ending.Go(func() { switchPanel(ctx, h.power) })
+	}
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
+	ending.Wait()
 }
 
 // flowConfig returns the configuration from the machine file. The hall and layout are set later by
@@ -124,7 +174,12 @@ func flowConfig(s *appshell.Shell) flow.Config {
 
 // show reconfigures the display from the setup answers.
 func (h *hall) show(a answers.Answers) {
-	h.loop.Send(flow.Placed{Hall: a.Hall, Layout: layouts[a.Layout], Desk: a.Desk, Diagonal: a.Inches})
+	installed := flow.Installed{
+		Placed: flow.Placed{Hall: a.Hall, Layout: layouts[a.Layout], Desk: a.Desk, Diagonal: a.Inches},
+		Unit:   a.Unit, Content: contentLayouts[a.Layout],
+	}
+	h.loop.Send(installed)
+	apploop.Replace(h.sound.placed, installed.HasQueue())
 	h.link.Client().Refresh()
 }
 
@@ -133,15 +188,38 @@ var layouts = map[string]flow.Layout{
 	config.WholeHall: flow.WholeHall, config.OneNumber: flow.OneNumber, config.OverDesk: flow.OverDesk, config.NextTen: flow.NextTen,
 }
 
+// contentLayouts holds those that show information. Their board is that of the whole hall.
+var contentLayouts = map[string]signage.Layout{config.Mixed: signage.Beside, config.Information: signage.ContentAlone}
+
 // execute executes an intent.
-func (h *hall) execute(i flow.Intent) {
+func (h *hall) execute(ctx context.Context, i flow.Intent) {
 	switch i := i.(type) {
 	case feed.Send:
-		h.link.Send(i, func(a feed.Answered) { h.loop.Send(a) })
+		h.send(i)
 	case flow.PlayChime:
 		h.sound.enqueue(i)
+	case player.Speak:
+		h.sound.raise(ctx, i.Sentences)
+	case player.Hush:
+		h.sound.raise(ctx, nil)
+	case player.KeepStock:
+		apploop.Replace(h.disk.stocks, i)
+	case player.KeepLedger:
+		apploop.Replace(h.disk.ledgers, i)
+	case player.Want:
+		allowMemory(h.memory, h.frame().Screen.Panel, i.Files)
+		h.files.want(i.Files)
+	case player.Power:
+		apploop.Replace(h.power, i.On || h.asking.Load())
+	case player.Status:
+		h.asks.GiveWay(i.Reason == signage.Emergency)
+		h.link.Report(func(s *remote.Status) {
+			s.Showing, s.Reason, s.FilesMissing, s.Broken = i.Showing, i.Reason, i.FilesMissing, i.Broken
+		})
 	}
 }
+
+func (h *hall) send(s feed.Send) { h.link.Send(s, func(a feed.Answered) { h.loop.Send(a) }) }
 
 // key handles keys for the installer: L changes the language, and F10 opens the set-up.
 func (h *hall) key(e *fyne.KeyEvent) {
@@ -157,18 +235,21 @@ func (h *hall) key(e *fyne.KeyEvent) {
 func (h *hall) clock(ctx context.Context) {
 	for {
 		var next time.Duration
-		h.loop.Read(func(m flow.Model) { next = m.NextTick() })
+		h.loop.Read(func(d flow.Display) { next = d.NextTick() })
 		t := time.NewTimer(next)
 		select {
 		case <-ctx.Done():
 			t.Stop()
 			return
 		case <-t.C:
-			h.loop.Send(feed.Tick{Now: h.link.Now()})
+		case <-h.sooner:
+			t.Stop()
 		}
+		h.loop.Send(feed.Tick{Now: h.link.Now()})
 	}
 }
 
 func (h *hall) reportSetUp(asking bool) {
+	h.asking.Store(asking)
 	h.link.Report(func(s *remote.Status) { s.InSetUp = asking })
 }

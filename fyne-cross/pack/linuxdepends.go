@@ -15,6 +15,7 @@ var (
 		library("libgl1", "libGL.so.1"),
 		library("libx11-6", "libX11.so.6"),
 		library("libxcursor1", "libXcursor.so.1"),
+		library("libxext6", "libXext.so.6"),
 		library("libxi6", "libXi.so.6"),
 		library("libxinerama1", "libXinerama.so.1"),
 		library("libxrandr2", "libXrandr.so.2"),

@@ -54,6 +54,16 @@ func signal(bell chan struct{}) {
 	}
 }
 
+// Replace sends v to a channel with room for one value, in place of any that has not been received. It
+// does not block, provided that the channel has one sender.
+func Replace[T any](c chan T, v T) {
+	select {
+	case <-c:
+	default:
+	}
+	c <- v
+}
+
 // Paint draws the newest model on the toolkit's thread until ctx is done. Messages that arrive
 // during a redraw share the next one, so the toolkit's queue never holds more than one redraw.
 func (p *Loop[M, Msg, Intent]) Paint(ctx context.Context) {

@@ -17,6 +17,16 @@ const lookEvery = 15
 // Heartbeat tells the watchdog, if there is one, that the picture lives: ping returns, the toolkit's
 // thread runs, and the window has not gone blank. ping may be nil.
 func Heartbeat(ctx context.Context, w fyne.Window, ping func()) {
+	HeartbeatPlain(ctx, w, func() bool {
+		if ping != nil {
+			ping()
+		}
+		return false
+	})
+}
+
+// HeartbeatPlain is like Heartbeat for a window that is at times of one colour by design. Its ping says when.
+func HeartbeatPlain(ctx context.Context, w fyne.Window, ping func() (plain bool)) {
 	if !watchdog.Watched() {
 		return
 	}
@@ -24,10 +34,9 @@ func Heartbeat(ctx context.Context, w fyne.Window, ping func()) {
 	ticker := time.NewTicker(watchdog.BeatEvery)
 	defer ticker.Stop()
 	for beat := 1; onToolkit(ctx, func() {}); beat++ {
-		if ping != nil {
-			ping()
-		}
-		if beat%lookEvery == 0 || picture.blank {
+		if ping() {
+			picture.blank = false
+		} else if beat%lookEvery == 0 || picture.blank {
 			picture.look(capture(ctx, w))
 		}
 		if !picture.blank {

@@ -97,7 +97,10 @@ func (p *page) footer(ground, ink color.RGBA, words, count string) {
 	if count != "" {
 		left = ending(left, 0.8, middle, light(1, ink).line(count), light(1, ink).widest(count))
 	}
-	row := ending(left, 0.8, middle, clock.line(phrase.Clock(p.now)), clock.widest("00:00"))
+	row := left
+	if p.look.Now != 0 {
+		row = ending(left, 0.8, middle, clock.line(phrase.Clock(p.now)), clock.widest("00:00"))
+	}
 	area := p.free.inset(p.margin(), 0)
 	laid := p.fit(row, rect{w: area.w, h: 2.6 * p.unit}, 1)
 	height := math.Round(laid.height + 0.8*p.unit)

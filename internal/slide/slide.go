@@ -20,7 +20,7 @@ type Look struct {
 	Plan    *plan.Plan
 	Screen  signage.Screen
 	Zone    *time.Location
-	Now     queue.Moment // only its minute counts
+	Now     queue.Moment // only its minute counts; zero if unknown, and then no time is shown
 	Picture func(signage.File) (image.Image, error)
 }
 
@@ -54,7 +54,10 @@ func Idle(l Look) *image.RGBA { return composeIdle(l).paint(nil) }
 func composeIdle(l Look) *page {
 	s := signage.Slide{Edition: signage.Edition{Unit: l.Screen.Settings.Unit}, Variant: first(l.Screen.Settings.Variants)}
 	return briefEnough(s, l, func(p *page) {
-		p.Content.Title.PL = p.unitName()
+		if p.Content.Title.PL = p.unitName(); l.Now == 0 {
+			p.set(p.heading(), p.free.inset(p.margin(), p.margin()), 1, middle)
+			return
+		}
 		p.footer(p.bar, p.ink, capital(i18n.ShortDate(p.lang, p.now)), "")
 		p.openingHours()
 	})

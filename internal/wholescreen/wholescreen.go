@@ -31,6 +31,9 @@ func New(width, height float32) *Placer {
 	return &Placer{windowed: flag.Bool("windowed", false, "open a window instead of taking the whole screen"), size: fyne.NewSize(width, height)}
 }
 
+// Windowed reports whether the window shares the screen with others.
+func (p *Placer) Windowed() bool { return *p.windowed }
+
 // Monitors returns how many monitors the window can be put on.
 func (p *Placer) Monitors() int { return int(p.count.Load()) }
 

@@ -127,9 +127,10 @@ func (s *State) RemoveScreen(id ScreenID) { s.Screens = remove(s.Screens, id) }
 type ReportScreen struct {
 	Machine ScreenID `json:"machine"`
 	Panel   Panel    `json:"panel"`
-	// What was chosen when it was installed. It counts only in the first report.
+	// What was chosen when it was installed. It counts only in the first report, or if it was chosen anew.
 	Unit   plan.UnitID `json:"unit,omitempty"`
 	Layout Layout      `json:"layout,omitempty"`
+	Anew   bool        `json:"anew,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -140,8 +141,8 @@ func (c ReportScreen) From() string { return string(c.Machine) }
 
 func (c ReportScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusal {
 	screen, known := s.Screen(c.Machine)
-	if !known {
-		screen = Screen{ID: c.Machine, Settings: Settings{Layout: c.Layout}}
+	if !known || c.Anew {
+		screen.ID, screen.Settings.Layout = c.Machine, c.Layout
 		if q.Plan.HasUnit(c.Unit) {
 			screen.Settings.Unit = c.Unit
 		}

@@ -1,8 +1,8 @@
 package device
 
 import (
-	"bytes"
 	"errors"
+	"io"
 	"sync/atomic"
 	"time"
 
@@ -56,8 +56,8 @@ type otoEngine struct{ context *oto.Context }
 
 func (e otoEngine) err() error { return e.context.Err() }
 
-func (e otoEngine) start(data []byte) voice {
-	v := &otoVoice{data: bytes.NewReader(data)}
+func (e otoEngine) start(data io.Reader) voice {
+	v := &otoVoice{data: data}
 	v.player = e.context.NewPlayer(v)
 	v.player.Play()
 	return v
@@ -65,7 +65,7 @@ func (e otoEngine) start(data []byte) voice {
 
 type otoVoice struct {
 	player *oto.Player
-	data   *bytes.Reader
+	data   io.Reader
 	read   atomic.Int64
 }
 

@@ -1,8 +1,10 @@
 package device
 
 import (
+	"bytes"
 	"context"
 	"errors"
+	"io"
 	"slices"
 	"sync"
 	"time"
@@ -44,7 +46,7 @@ type system struct {
 
 // An engine is Player's interface to the library. Tests use one that stalls.
 type engine interface {
-	start(data []byte) voice
+	start(data io.Reader) voice
 	err() error // non-nil if the device has failed
 }
 
@@ -160,6 +162,15 @@ func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
 	return p.ready(context.WithoutCancel(ctx))
 }
 
+// Stream is like Play for a long sound that is read as it plays, in the form of sounds.PCM.Bytes.
+// It does not wait its turn, and nothing waits for it.
+func (p *Player) Stream(ctx context.Context, data io.Reader) error {
+	if err := p.ready(ctx); err != nil {
+		return err
+	}
+	return p.play(ctx, data)
+}
+
 func (p *Player) opened() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -183,13 +194,13 @@ func (p *Player) playInTurn(ctx context.Context, sound sounds.PCM) error {
 	if len(sound) == 0 {
 		return nil
 	}
-	return p.play(ctx, slices.Concat(sound, sounds.Silence(tail)))
+	return p.play(ctx, bytes.NewReader(slices.Concat(sound, sounds.Silence(tail)).Bytes()))
 }
 
 // play starts a sound and waits for it to end. A failed device keeps reporting that it is playing,
 // so the wait ends when the sound stands still. A busy machine only makes it late.
-func (p *Player) play(ctx context.Context, sound sounds.PCM) error {
-	v := p.engine.start(sound.Bytes())
+func (p *Player) play(ctx context.Context, data io.Reader) error {
+	v := p.engine.start(data)
 	defer v.stop()
 	ticks := time.NewTicker(look)
 	defer ticks.Stop()

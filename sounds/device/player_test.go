@@ -3,6 +3,7 @@ package device
 import (
 	"context"
 	"errors"
+	"io"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -41,7 +42,8 @@ func (e *fakeEngine) note(what string) {
 	e.events = append(e.events, what)
 }
 
-func (e *fakeEngine) start(data []byte) voice {
+func (e *fakeEngine) start(r io.Reader) voice {
+	data, _ := io.ReadAll(r)
 	e.note("start")
 	e.now.Add(1)
 	length := time.Duration(len(data)/8) * time.Second / sounds.Rate
@@ -176,7 +178,7 @@ func TestADeviceThatNeverEnds(t *testing.T) {
 // late is the engine of a busy machine: every sound takes ten seconds longer than it should.
 type late struct{ *fakeEngine }
 
-func (e late) start(data []byte) voice {
+func (e late) start(data io.Reader) voice {
 	v := e.fakeEngine.start(data).(*fakeVoice)
 	v.end = v.end.Add(10 * time.Second)
 	return v

@@ -45,6 +45,7 @@ var rules = []struct {
 	{"okienko/apps/kiosk/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/desk/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/hall/flow", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
+	{"okienko/apps/hall/flow/player", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/kiosk/view", []string{fyneApp, "okienko/cluster"}, "a view only draws"},
 	{"okienko/apps/desk/view", []string{fyneApp, "okienko/cluster"}, "a view only draws"},
 	{"okienko/internal/report", []string{fyne, "okienko/office", "okienko/cluster"}, "what is written is plain tables"},

@@ -29,6 +29,7 @@ type Board struct {
 	Layout   Layout
 	Lang     string
 	Contrast bool
+	Zoned    bool      // it stands beside content
 	Minute   time.Time // the office's time to the minute, in its zone; zero when unknown
 
 	Office string
@@ -105,7 +106,7 @@ type Status struct {
 // Board returns the display's current content.
 func (m Model) Board() Board {
 	b := Board{
-		Scene: m.scene(), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast,
+		Scene: m.scene(), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
 		Office: m.office.In(m.config.Lang), Hall: m.hall.In(m.config.Lang),
 		Message: m.messageText(), Status: m.status(), Legible: m.config.legible(),
 	}

@@ -38,6 +38,8 @@ type Config struct {
 	Distance float64 // from the screen to the farthest bench, in millimetres
 	Width    float32 // of the canvas, in pixels
 	Height   float32
+	Zoned    bool    // the board shares the canvas with content
+	Area     Resized // the part of the canvas that calls are shown in; if zero, all
 
 	Read forecastcache.Read // nil: forecast.Read
 }

@@ -1,6 +1,9 @@
 package flow
 
-import "math"
+import (
+	"cmp"
+	"math"
+)
 
 const (
 	// capShare is the typeface's cap height as a fraction of the text size.
@@ -25,7 +28,7 @@ const MostTogether = 3
 
 // StackedTextSize gives the minimum text size of n stacked numbers, in 1080ths of the canvas. A test of
 // the view checks it.
-var StackedTextSize = [MostTogether + 1]float32{2: 180, 3: 125}
+var StackedTextSize = [MostTogether + 1]float32{1: 320, 2: 180, 3: 125}
 
 // together returns how many calls can be announced at once and stay legible from the farthest
 // bench. A hall message reduces the height available.
@@ -34,16 +37,21 @@ func (m Model) together() int {
 	if c.Layout.Alone() {
 		return 1
 	}
-	unit := c.Height / 1080
-	if c.Height > c.Width {
-		unit = min(c.Width/1080, c.Height/1920)
+	n := MostTogether
+	for n > 1 && !m.legibleIn(cmp.Or(c.Area, Resized{c.Width, c.Height}), n) {
+		n--
+	}
+	return n
+}
+
+// legibleIn reports whether n stacked numbers in an area can be read from the farthest bench.
+func (m Model) legibleIn(area Resized, n int) bool {
+	unit := area.Height / 1080
+	if area.Height > area.Width {
+		unit = min(area.Width/1080, area.Height/1920)
 	}
 	if m.messageText() != "" {
 		unit *= 0.88
 	}
-	n := MostTogether
-	for n > 1 && c.legible() > StackedTextSize[n]*unit {
-		n--
-	}
-	return n
+	return m.config.legible() <= StackedTextSize[n]*unit
 }

@@ -8,12 +8,15 @@ import (
 )
 
 // mostQueues is how many queues are legible on one board. More are shown on rotating pages.
-const mostQueues = 12
+const mostQueues, mostQueuesInZone = 12, 4
 
 // queuePage returns the current page of queues and its page indicator.
 func (m Model) queuePage() (list []Queue, part phrase.Text) {
-	queues := m.queues
-	if parts := (len(queues) + mostQueues - 1) / mostQueues; parts > 1 {
+	queues, most := m.queues, mostQueues
+	if m.config.Zoned {
+		most = mostQueuesInZone
+	}
+	if parts := (len(queues) + most - 1) / most; parts > 1 {
 		each := (len(queues) + parts - 1) / parts
 		turn := int(m.now.Since(0)/rotation) % parts
 		queues = queues[turn*each : min(len(queues), (turn+1)*each)]

@@ -60,6 +60,9 @@ func (m Model) comers() []Upcoming {
 		return cmp.Or(cmp.Compare(middle(a), middle(b)), cmp.Compare(a.reference, b.reference), cmp.Compare(a.number, b.number))
 	})
 	var shown []Upcoming
+	if m.config.Zoned {
+		list = list[:min(len(list), mostQueuesInZone)]
+	}
 	for _, c := range list[:min(len(list), mostComers)] {
 		one := Upcoming{Number: c.number, Department: c.department.In(m.config.Lang)}
 		switch w, known := said.Ticket(c.ticket); {

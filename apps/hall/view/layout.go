@@ -14,6 +14,7 @@ func (r rect) inset(by float32) rect { return rect{r.x + by, r.y + by, r.w - 2*b
 // newest number.
 type places struct {
 	unit              float32 // the layout unit: a 1080th of the canvas
+	listUnit          float32 // of the queues, if larger
 	dark, paper, edge rect
 	stage             rect    // the newest call: caption, window, desk
 	caption           float32 // its heights from top to bottom
@@ -60,6 +61,8 @@ type need struct {
 	least  float32 // its minimum text size
 	queues int
 	alone  bool // the number has the whole display
+	zoned  bool // content stands beside the board
+	closed bool
 }
 
 // computeLayout lays out a canvas.
@@ -68,6 +71,12 @@ func computeLayout(size fyne.Size, n need) places {
 	switch {
 	case n.alone:
 		return alone(area, n)
+	case n.zoned && area.h > area.w:
+		return column(area, n)
+	case n.zoned && n.closed:
+		return side(area)
+	case n.zoned:
+		return strip(area)
 	case area.h > area.w:
 		return portrait(area)
 	case side(area).numberTextSize(n.widest) >= n.least:
@@ -154,6 +163,45 @@ func portrait(a rect) places {
 	p.clock = rect{in.x, p.paper.y + 24*u, in.w, 84 * u}
 	p.status = rect{in.x, a.y + a.h - 62*u, in.w, 36 * u}
 	p.list = rect{in.x, p.paper.y + 120*u, in.w, p.paper.h - 120*u - 74*u}
+	return p
+}
+
+// column returns the layout beside content. It leaves out the office's name and has fewer, larger queues.
+func column(a rect, n need) places {
+	u := min(a.w/1080, a.h/1500)
+	p := places{unit: u, listUnit: 1.3 * u, columns: 1, abreast: true}
+	high := a.h * 0.61
+	if n.closed { // the week needs the room
+		high = a.h * 0.44
+	}
+	p.dark = rect{a.x, a.y, a.w, high}
+	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
+	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
+	p.dark.h += (markHigh + 30) * u
+	p.fillDark(u)
+	p.dark.h, p.mark = high, rect{}
+	p.words = p.dark.inset(margin * u)
+	in := p.paper.inset(margin * u)
+	p.clock = rect{in.x, p.paper.y + 12*u, in.w, 80 * u}
+	p.status = rect{in.x, a.y + a.h - 48*u, in.w, 34 * u}
+	p.list = rect{in.x, p.paper.y + 100*u, in.w, p.paper.h - 100*u - 56*u}
+	return p
+}
+
+// strip is like column, below content.
+func strip(a rect) places {
+	u := min(a.w/1400, a.h/1080)
+	p := places{unit: u, listUnit: 1.2 * u, columns: 2, wide: true, abreast: true, caption: 60 * u, window: 370 * u, desk: 108 * u}
+	p.dark = rect{a.x, a.y, a.w, 770 * u}
+	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
+	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
+	in := a.inset(margin * u)
+	p.stage = rect{in.x, a.y + 14*u, in.w, 546 * u}
+	p.past = rect{in.x, a.y + 566*u, in.w, 196 * u}
+	p.words = rect{in.x, in.y, in.w, p.dark.h - 2*margin*u}
+	p.list = rect{in.x, p.paper.y + 12*u, in.w, p.paper.h - 84*u}
+	p.status = rect{in.x, a.y + a.h - 52*u, in.w * 0.5, 34 * u}
+	p.clock = rect{in.x + in.w*0.52, a.y + a.h - 68*u, in.w * 0.48, 62 * u}
 	return p
 }
 

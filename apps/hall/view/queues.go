@@ -81,7 +81,7 @@ func (q *queues) set(b flow.Board) {
 }
 
 func (q *queues) arrange(p places) {
-	u, r := p.unit, p.list
+	u, r := max(p.unit, p.listUnit), p.list
 	head := 40 * u
 	inColumn := max(1, (q.shown+p.columns-1)/p.columns)
 	space := 36 * u

@@ -114,7 +114,6 @@ func (v *View) Show(b flow.Board) {
 	v.together.set(b)
 	v.past.set(b)
 	v.greeting.set(b)
-	show(v.mark, b.Office != "")
 	v.mark.Set(widgets.LogoView{Name: b.Office, Office: b.Hall})
 	v.clock.set(b)
 	v.queues.set(b)
@@ -138,6 +137,8 @@ func (v *View) arrange(size fyne.Size) {
 		least:  v.board.Legible * (size.Height - top) / size.Height,
 		queues: len(v.board.Queues),
 		alone:  v.board.Layout.Alone(),
+		zoned:  v.board.Zoned,
+		closed: v.board.Scene == flow.Closed,
 	})
 	put(v.ground, p.dark)
 	put(v.sheet, p.paper)
@@ -146,6 +147,7 @@ func (v *View) arrange(size fyne.Size) {
 	v.together.arrange(p)
 	v.past.arrange(p)
 	v.greeting.arrange(p)
+	show(v.mark, v.board.Office != "" && p.mark.h > 0)
 	put(v.mark, p.mark)
 	v.clock.arrange(p)
 	v.queues.arrange(p)

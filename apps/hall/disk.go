@@ -1,0 +1,68 @@
+package main
+
+import (
+	"context"
+	"log/slog"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/feed"
+	"okienko/internal/statefile"
+)
+
+// format is the version of the viewer's files. One in another version counts as empty.
+const format = 1
+
+type numbered[T any] struct {
+	Format int `json:"format"`
+	Kept   T   `json:"kept"`
+}
+
+func read[T any](f *statefile.File[numbered[T]]) (kept T) {
+	if stored := f.Read(); stored.Format == format {
+		kept = stored.Kept
+	}
+	return kept
+}
+
+func write[T any](f *statefile.File[numbered[T]], kept T, log *slog.Logger) {
+	if err := f.Change(func(stored *numbered[T]) { *stored = numbered[T]{format, kept} }); err != nil {
+		log.Warn("the screen will not go on from here after a restart", "error", err)
+	}
+}
+
+// disk keeps what the player needs after a restart. It writes in the background, so that no call waits for it.
+type disk struct {
+	stock   *statefile.File[numbered[player.Stock]]
+	ledger  *statefile.File[numbered[player.Ledger]]
+	stocks  chan player.KeepStock
+	ledgers chan player.KeepLedger
+	log     *slog.Logger
+}
+
+func openDisk(data string, log *slog.Logger) *disk {
+	return &disk{
+		stock:  statefile.Open[numbered[player.Stock]](data, "hall-content"),
+		ledger: statefile.Open[numbered[player.Ledger]](data, "hall-plays"),
+		stocks: make(chan player.KeepStock, 1), ledgers: make(chan player.KeepLedger, 1), log: log,
+	}
+}
+
+// run writes until ctx is done, and then the ledger that last returns.
+func (d *disk) run(ctx context.Context, send func(feed.Send), last func() player.Ledger) {
+	for {
+		select {
+		case k := <-d.stocks:
+			write(d.stock, k.Stock, d.log)
+		case k := <-d.ledgers:
+			if write(d.ledger, k.Ledger, d.log); k.Report != nil {
+				send(feed.Send{Tag: "plays", Command: *k.Report})
+			}
+		case <-ctx.Done():
+			if len(d.stocks) > 0 {
+				write(d.stock, (<-d.stocks).Stock, d.log)
+			}
+			write(d.ledger, last(), d.log)
+			return
+		}
+	}
+}

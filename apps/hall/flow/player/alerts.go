@@ -1,0 +1,84 @@
+package player
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/internal/spoken"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+func (m Model) drawn(d Drawn) Model {
+	m.play.drawn = m.play.drawn || d.Turn != 0 && d.Turn == m.play.turn
+	for _, id := range d.Alerts {
+		if !slices.Contains(m.lit, id) {
+			m.lit, m.told.alerts = append(slices.Clip(m.lit), id), 0
+		}
+	}
+	return m
+}
+
+// reportAlerts tells the office which alerts have been on the screen, until it knows.
+func (m Model) reportAlerts() (Model, []Intent) {
+	m.lit = slices.DeleteFunc(slices.Clone(m.lit), func(id signage.AlertID) bool {
+		a, known := m.stock.Signage.Alert(id)
+		return !known || a.HasLit(m.config.Machine)
+	})
+	if _, listed := m.stock.Signage.Screen(m.config.Machine); len(m.lit) == 0 || !listed || !m.heard() || !m.every(askAgain, m.told.alerts) {
+		return m, nil
+	}
+	m.told.alerts = m.clock.now
+	var intents []Intent
+	for _, id := range m.lit {
+		intents = append(intents, feed.Send{Tag: "alert/" + string(id), Command: signage.AlertShown{Machine: m.config.Machine, Alert: id}})
+	}
+	return m, intents
+}
+
+// speakEvery is the silence before an alert is spoken again, for those who have just come in.
+const speakEvery = time.Minute
+
+// voice is the alert that is being spoken.
+type voice struct {
+	alert signage.AlertID
+	again queue.Moment // zero while it sounds
+}
+
+func (m Model) speak() (Model, []Intent) {
+	var a signage.Alert
+	if main := m.frame.Main; main.Kind == OfAlert && main.Alerts[0].Sound && !m.place.Silent {
+		a = main.Alerts[0]
+	}
+	if a.ID == m.voice.alert && (a.ID == "" || m.voice.again == 0 || m.clock.now < m.voice.again) {
+		return m, nil
+	}
+	if m.voice = (voice{alert: a.ID}); a.ID == "" {
+		return m, []Intent{Hush{}}
+	}
+	return m, []Intent{Speak{m.sentences(a)}}
+}
+
+// sentenceEnd does not match after an abbreviation that a small letter or a number follows.
+var sentenceEnd = regexp.MustCompile(`(\pL{4}[.!?])\s+(\p{Lu})`)
+
+// sentences returns an alert in each language in which it was written.
+func (m Model) sentences(a signage.Alert) (all []Sentence) {
+	for _, v := range []signage.Variant{signage.Polish, signage.English, signage.Ukrainian} {
+		lang, written := v.Language(), a.Title.Own(v)+"\n"+sentenceEnd.ReplaceAllString(a.Text.Own(v), "$1\n$2")
+		if a.Drill && written != "\n" {
+			written = i18n.Say(lang, phrase.T("viewer.drill")) + "\n" + written
+		}
+		for line := range strings.Lines(written) {
+			if line = strings.TrimSpace(line); line != "" {
+				all = append(all, Sentence{lang, spoken.Text(lang, line, spoken.Own(m.stock.Plan.Pronunciations, lang))})
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,229 @@
+package player
+
+import (
+	"cmp"
+	"image"
+	"math"
+	"slices"
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Frame is everything that the screen shows at one moment, besides the board's content.
+type Frame struct {
+	Reason signage.Reason
+	Screen signage.Screen // without the band's height
+	Board  Board
+	Main   Picture // beside the board, under it, or alone
+	Band   Picture // below all else
+	Next   Picture // the coming Main, to be drawn ahead of time
+
+	Turn    int           // counts the plays; zero without a slide
+	Elapsed time.Duration // of the slide
+	Paused  bool
+	Fades   bool // from the slide before
+	Shift   image.Point
+}
+
+// Board is where the queue's board stands.
+type Board int
+
+// The places of the board.
+const (
+	Whole Board = iota
+	InZone
+	Hidden
+)
+
+// Picture says what to draw. Equal pictures look the same.
+type Picture struct {
+	Kind   Kind
+	Slide  signage.Slide
+	Alerts []signage.Alert
+	Plan   *plan.Plan
+	Screen signage.Screen
+	Zone   *time.Location
+	Minute queue.Moment // zero if the clock is wrong
+}
+
+// Kind is the kind of a picture.
+type Kind int
+
+// The kinds.
+const (
+	None Kind = iota
+	OfIdle
+	OfSlide
+	OfAlert
+	OfBand
+)
+
+// IsFilm reports whether the picture is the surround of a film.
+func (p Picture) IsFilm() bool {
+	return p.Slide.Content.Kind == signage.Film && len(p.Slide.Content.Media) > 0
+}
+
+// MayBePlain reports whether a screen of one colour can be right.
+func (f Frame) MayBePlain() bool {
+	return f.Reason == signage.Dark || f.Board == Hidden && len(f.Main.Slide.Content.Media) > 0
+}
+
+// BoardSize returns the size of the board's zone, which is the screen's unless content stands beside it.
+func (f Frame) BoardSize() image.Point {
+	size := image.Pt(f.Screen.Panel.Width, f.Screen.Panel.Height)
+	width, height := f.Screen.Zone()
+	if width < size.X {
+		size.X -= width
+	} else if height < size.Y {
+		size.Y -= height
+	}
+	return size
+}
+
+// awakeFor is how long a call keeps a dark screen lit. A television takes longer to wake than a
+// call is announced.
+const awakeFor = 10 * time.Minute
+
+// decide asks the rules what to show now, and what comes after it.
+func (m Model) decide() Model {
+	state, now := m.playable(), m.clock.now
+	showing, screen := m.ask(&state, now)
+	if m.pause.Rotation != showing.Rotation {
+		m.pause = signage.Pause{Rotation: showing.Rotation}
+	}
+	m = m.follow(showing)
+	m.frame = Frame{
+		Reason: showing.Reason, Screen: screen, Board: m.board(showing, screen),
+		Turn: m.play.turn, Elapsed: showing.Elapsed, Paused: showing.Reason == signage.Call,
+		Fades: m.fades && m.play.turn != 0 && !screen.Settings.Still,
+	}
+	m.frame.Main, m.frame.Band = m.pictures(showing, screen, now)
+	m.due = min(showing.Until, minuteOf(now).Add(time.Minute))
+	if screen.Settings.Layout != signage.QueueAlone {
+		m.frame.Shift = shiftAt(now)
+	}
+	if showing.Until < math.MaxInt64 && !m.calling {
+		next, screen := m.ask(&state, showing.Until)
+		m.frame.Next, _ = m.pictures(next, screen, showing.Until)
+	}
+	return m
+}
+
+// ask returns what is shown at a moment, and the screen that is left for it.
+func (m Model) ask(s *signage.State, at queue.Moment) (signage.Showing, signage.Screen) {
+	q := signage.Query{Screen: m.screen(), At: at, Zone: m.config.Zone, Paused: m.pause, Has: func(f signage.File) bool { return m.held[f] }}
+	showing := s.What(q)
+	first := q.Screen
+	awake := showing.Reason == signage.Dark && (m.calling || at < m.awakeUntil || m.clock.wrong)
+	if awake {
+		q.Screen.Settings.Lit = signage.Schedule{}
+	} else if showing.Reason == signage.Dark {
+		return showing, q.Screen
+	}
+	if len(bandOf(showing)) > 0 {
+		q.Screen = above(m.config.BandHeight(q.Screen), q.Screen)
+	}
+	if q.Calling = m.calling; q.Calling || awake || q.Screen.Panel != first.Panel {
+		showing = s.What(q)
+	}
+	return showing, q.Screen
+}
+
+// above returns the part of a screen above a strip, so that the band covers nothing.
+func above(strip int, s signage.Screen) signage.Screen {
+	p := &s.Panel
+	whole := math.Hypot(float64(p.Width), float64(p.Height))
+	p.Height = max(1, p.Height-strip)
+	p.Diagonal = max(1, int(float64(p.Diagonal)*math.Hypot(float64(p.Width), float64(p.Height))/whole))
+	return s
+}
+
+func bandOf(s signage.Showing) []signage.Alert {
+	switch s.Reason {
+	case signage.Dark:
+		return nil
+	case signage.Emergency:
+		return s.Alerts[1:]
+	}
+	return s.Alerts
+}
+
+func (m Model) board(s signage.Showing, screen signage.Screen) Board {
+	switch layout := screen.Settings.Layout; {
+	case s.Reason == signage.Emergency || s.Reason == signage.Dark:
+		return Hidden
+	case layout == signage.QueueAlone || s.Reason == signage.Call && (layout == signage.ContentAlone || m.needsRoom):
+		return Whole
+	case layout == signage.Beside:
+		return InZone
+	}
+	return Hidden
+}
+
+func (m Model) pictures(s signage.Showing, screen signage.Screen, at queue.Moment) (main, band Picture) {
+	look := Picture{Plan: cmp.Or(m.stock.Plan, noPlan), Screen: screen, Zone: m.config.Zone}
+	if !m.clock.wrong {
+		look.Minute = minuteOf(at)
+	}
+	if alerts := bandOf(s); len(alerts) > 0 {
+		band = look
+		band.Kind, band.Alerts, band.Screen.Panel = OfBand, unlit(alerts), m.panel()
+	}
+	switch {
+	case s.Reason == signage.Dark || s.Reason != signage.Emergency && screen.Settings.Layout == signage.QueueAlone:
+		return Picture{}, band
+	case s.Reason == signage.Emergency:
+		look.Kind, look.Alerts = OfAlert, unlit(s.Alerts[:1])
+	case s.Slide != nil:
+		look.Kind, look.Slide = OfSlide, *s.Slide
+	default:
+		look.Kind = OfIdle
+	}
+	return look, band
+}
+
+var noPlan = &plan.Plan{}
+
+// unlit returns alerts without the acknowledgement, which changes no picture.
+func unlit(alerts []signage.Alert) []signage.Alert {
+	alerts = slices.Clone(alerts)
+	for i := range alerts {
+		alerts[i].Lit = nil
+	}
+	return alerts
+}
+
+func minuteOf(at queue.Moment) queue.Moment { return queue.At(at.Time().Truncate(time.Minute)) }
+
+// Against burn-in the picture goes round this path, in pixels, a step every shiftEvery.
+var shifts = []image.Point{{0, 0}, {2, 0}, {4, 2}, {2, 4}, {0, 2}, {-2, 4}, {-4, 2}, {-2, 0}, {-4, -2}, {-2, -4}, {0, -2}, {2, -4}, {4, -2}, {2, -2}}
+
+const shiftEvery = 5 * time.Minute
+
+func shiftAt(at queue.Moment) image.Point {
+	return shifts[int(max(0, at.Since(0))/shiftEvery)%len(shifts)]
+}
+
+// power switches the panel when that changes. Off is repeated, since a touch or another program wakes it.
+func (m Model) power() (Model, []Intent) {
+	dark := m.frame.Reason == signage.Dark
+	if m.told.power != 0 && dark == m.told.dark && !(dark && m.every(time.Minute, m.told.power)) {
+		return m, nil
+	}
+	m.told.dark, m.told.power = dark, m.clock.now
+	return m, []Intent{Power{On: !dark}}
+}
+
+// Drawn returns the message to send once the frame is on the screen.
+func (f Frame) Drawn() (d Drawn) {
+	if f.Board != Whole {
+		d.Turn = f.Turn
+	}
+	for _, a := range slices.Concat(f.Main.Alerts, f.Band.Alerts) {
+		d.Alerts = append(d.Alerts, a.ID)
+	}
+	return d
+}

@@ -1,0 +1,84 @@
+package player
+
+import (
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// Msg is an input to Update: feed.News, feed.Tick, feed.Contact, or one of the messages below.
+// Others are ignored.
+type Msg = any
+
+// Placed says what was chosen when the screen was installed.
+type Placed struct {
+	Choice
+	Diagonal int  // in millimetres
+	Queue    bool // it has a hall or a desk
+	Silent   bool // it never sounds
+}
+
+// Choice is the part of a screen's settings that its installer gives.
+type Choice struct {
+	Unit   plan.UnitID    `json:"unit,omitempty"`
+	Layout signage.Layout `json:"layout,omitempty"`
+}
+
+// Resized reports the canvas's size, in pixels.
+type Resized struct{ Width, Height int }
+
+// Calling says whether a ticket is being announced.
+type Calling struct {
+	On        bool
+	NeedsRoom bool // the board's zone is too small for its number
+}
+
+// Held says which of the wanted files are on the disk.
+type Held struct{ Files map[signage.File]bool }
+
+// Drawn says that a frame has reached the screen.
+type Drawn struct {
+	Turn   int // zero if no slide is visible
+	Alerts []signage.AlertID
+}
+
+// Failed says that a slide cannot be drawn or played.
+type Failed struct{ Edition signage.Edition }
+
+// Spoken says that a Speak has ended, whether or not it was heard.
+type Spoken struct{}
+
+// Intent is a side effect that Update requests: a feed.Send, or one of those below.
+type Intent = any
+
+// KeepStock asks to store the stock for the next start.
+type KeepStock struct{ Stock Stock }
+
+// KeepLedger asks to store the ledger for the next start, and only then to send Report, if there is
+// one. Otherwise a power cut could have plays counted twice.
+type KeepLedger struct {
+	Ledger Ledger
+	Report *signage.ReportPlays
+}
+
+// Want asks to keep exactly these files on the disk. Send Held, now and whenever that changes.
+type Want struct{ Files []signage.File }
+
+// Power asks to switch the panel on or off.
+type Power struct{ On bool }
+
+// Speak asks for the sound of an alert, in place of any earlier one. Send Spoken after it.
+type Speak struct{ Sentences []Sentence }
+
+// Sentence is a part of an alert, written for the ear. Calls are spoken between sentences.
+type Sentence struct{ Lang, Text string }
+
+// Hush asks to break off a Speak.
+type Hush struct{}
+
+// Status is what the manager is told.
+type Status struct {
+	Showing      string
+	Reason       signage.Reason
+	FilesMissing int
+	Broken       string
+}

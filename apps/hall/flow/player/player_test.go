@@ -1,0 +1,248 @@
+package player_test
+
+import (
+	"bytes"
+	"image"
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+func TestSlidesTakeTurnsAndTheNextIsKnownAhead(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.shows("nothing")
+	r.publish("old")
+	r.pass(time.Second)
+	r.publish("new")
+	r.shows("new")
+	next := r.m.Frame().Next
+	r.pass(8 * time.Second)
+	if f := r.m.Frame(); !reflect.DeepEqual(f.Main, next) || !f.Fades || r.status.Showing != "old" {
+		t.Errorf("after %+v comes %+v, with status %+v", next, f, r.status)
+	}
+	r.set(func(s *signage.Settings) { s.Still = true })
+	if r.pass(8 * time.Second); r.m.Frame().Fades {
+		t.Error("a still screen fades")
+	}
+}
+
+func TestACallPausesTheContent(t *testing.T) {
+	for _, c := range []struct {
+		layout       signage.Layout
+		needsRoom    bool
+		during, then player.Board
+	}{
+		{signage.ContentAlone, false, player.Whole, player.Hidden},
+		{signage.Beside, false, player.InZone, player.InZone},
+		{signage.Beside, true, player.Whole, player.InZone},
+	} {
+		r := newRig(t, c.layout)
+		r.publish("a")
+		r.publish("b")
+		r.pass(3 * time.Second)
+		before := r.m.Frame()
+		r.tell(player.Calling{On: true, NeedsRoom: c.needsRoom})
+		r.pass(21 * time.Second)
+		during := r.m.Frame()
+		r.tell(player.Calling{})
+		after := r.m.Frame()
+		if during.Board != c.during || !during.Paused || after.Board != c.then || after.Turn != before.Turn || after.Elapsed != 3*time.Second {
+			t.Errorf("%+v: during the call %+v, after it %+v", c, during, after)
+		}
+	}
+}
+
+func TestAScreenIsReportedWhenNewOrChanged(t *testing.T) {
+	r := newRig(t, signage.Beside)
+	r.set(func(s *signage.Settings) { s.Layout = signage.ContentAlone })
+	r.start()
+	r.pass(time.Minute)
+	if s, _ := r.state.Signage.Screen("s"); len(r.sent) != 1 || s.Settings.Layout != signage.ContentAlone {
+		t.Fatalf("it sent %+v, and is %+v", r.sent, s)
+	}
+	r.tell(player.Resized{Width: 1080, Height: 1920})
+	if s, _ := r.state.Signage.Screen("s"); !s.Panel.Portrait() || s.Settings.Layout != signage.ContentAlone {
+		t.Errorf("turned upright it is %+v", s)
+	}
+	r.place.Unit = "gok"
+	r.tell(r.place)
+	r.pass(time.Minute)
+	if s, _ := r.state.Signage.Screen("s"); len(r.sent) != 3 || s.Settings.Unit != "gok" || s.Settings.Layout != signage.Beside {
+		t.Errorf("installed anew it sent %+v, and is %+v", r.sent, s)
+	}
+	r.state.Machines.Level, r.state.Signage, r.sent = office.SignageLevel-1, signage.State{}, nil
+	r.start()
+	if r.pass(time.Minute); len(r.sent) > 0 {
+		t.Errorf("an office that is not upgraded gets %+v", r.sent)
+	}
+}
+
+func TestAnAlertIsConfirmedOnlyOnceDrawn(t *testing.T) {
+	r := newRig(t, signage.QueueAlone)
+	r.blind = true
+	r.raise("fire", false)
+	r.pass(time.Minute)
+	if a, _ := r.state.Signage.Alert("fire"); a.HasLit("s") || r.m.Frame().Board != player.Hidden || r.m.Frame().Main.Kind != player.OfAlert {
+		t.Fatalf("%+v is shown as %+v", a, r.m.Frame())
+	}
+	r.connect(false)
+	r.draw()
+	r.connect(true)
+	if a, _ := r.state.Signage.Alert("fire"); !a.HasLit("s") || len(taken[player.Speak](r)) > 0 {
+		t.Errorf("a silent alert that was drawn is %+v", a)
+	}
+	r.pass(4 * time.Minute)
+	r.shows("queue")
+}
+
+func TestAnAlertIsSpokenAgainUntilItEnds(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.raise("fire", true)
+	r.pass(2 * time.Minute)
+	said := taken[player.Speak](r)
+	if len(said) != 1 || len(said[0].Sentences) != 4 || said[0].Sentences[3] != (player.Sentence{Lang: "en", Text: "Fire"}) {
+		t.Fatalf("it says %+v", said)
+	}
+	r.tell(player.Spoken{})
+	if r.pass(time.Minute); len(taken[player.Speak](r)) != 1 {
+		t.Error("it is not repeated")
+	}
+	if r.do(signage.EndAlert{Alert: "fire"}); len(taken[player.Hush](r)) != 1 {
+		t.Error("it goes on speaking")
+	}
+}
+
+func TestAWarningGoesOnAsABandThatCoversNothing(t *testing.T) {
+	r := newRig(t, signage.Beside)
+	r.publish("a")
+	r.state.Signage.Alerts = []signage.Alert{{ID: "storm", Source: "imgw", Audience: signage.Audience{Everywhere: true}, From: r.now, Until: r.now.Add(time.Hour)}}
+	r.news()
+	r.shows("emergency")
+	r.pass(2 * time.Minute)
+	r.shows("a")
+	if f := r.m.Frame(); f.Band.Kind != player.OfBand || f.BoardSize() != image.Pt(768, 1080-bandHeight) || f.Main.Screen.Panel.Height != 1080-bandHeight {
+		t.Errorf("it is %+v", f)
+	}
+}
+
+func TestADarkScreenIsOffUntilItIsNeeded(t *testing.T) {
+	r := newRig(t, signage.Beside)
+	r.publish("a")
+	r.did = nil
+	r.set(func(s *signage.Settings) { s.Lit.Parts = []signage.DayPart{{From: 12 * 60, To: 16 * 60}} })
+	r.pass(90 * time.Second)
+	r.shows("dark")
+	r.raise("fire", false)
+	r.do(signage.EndAlert{Alert: "fire"})
+	r.tell(player.Calling{On: true})
+	r.pass(10 * time.Second)
+	r.tell(player.Calling{})
+	r.pass(9 * time.Minute)
+	r.shows("a")
+	r.pass(time.Minute)
+	if got, want := taken[player.Power](r), []player.Power{{}, {}, {On: true}, {}, {On: true}, {}}; !slices.Equal(got, want) {
+		t.Errorf("the panel is switched %v, want %v", got, want)
+	}
+}
+
+func TestMissingAndBrokenFilesSkipTheirItem(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.missing = map[signage.File]bool{file(1): true}
+	r.publish("text")
+	r.pass(time.Second)
+	r.publish("poster", withPicture(1))
+	if r.shows("text"); r.status.FilesMissing != 1 {
+		t.Errorf("the status is %+v", r.status)
+	}
+	r.missing = nil
+	r.hold()
+	r.shows("poster")
+	r.tell(player.Failed{Edition: r.m.Frame().Main.Slide.Edition})
+	if want := (player.Status{Showing: "text", Reason: signage.ByList, Broken: "poster"}); r.status != want {
+		t.Errorf("the status is %+v", r.status)
+	}
+	if r.pass(time.Hour); r.status.Broken != "" {
+		t.Error("it is not tried again")
+	}
+}
+
+func TestFilesAreWantedAWeekAhead(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("ends", withPicture(1), until(r.now.Add(time.Minute)))
+	r.publish("comes", withPicture(2), func(p *signage.Post) { p.Schedule.From = r.now.Add(signage.LookAhead + time.Minute) })
+	first := r.wanted
+	if r.pass(2 * time.Minute); !slices.Equal(first, []signage.File{file(1)}) || !slices.Equal(r.wanted, []signage.File{file(2)}) {
+		t.Errorf("it wants %v, then %v", first, r.wanted)
+	}
+}
+
+func TestItGoesOnAloneAndErasesWhatItMayNotKeep(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("Zosia", withPicture(1), func(p *signage.Post) { p.Consent = signage.Consent{Record: "x", Until: r.now.Add(6 * 24 * time.Hour)} })
+	r.line, r.now = false, r.now.Add(6*24*time.Hour-time.Minute)
+	r.start()
+	r.tell(feed.News{State: office.New(), Now: r.now}) // from a member that knows nothing yet
+	r.shows("Zosia")
+	r.pass(time.Minute)
+	if r.shows("nothing"); bytes.Contains(r.stock, []byte("Zosia")) || len(r.wanted) > 0 {
+		t.Errorf("it keeps %s and %v", r.stock, r.wanted)
+	}
+}
+
+func TestAWrongClockShowsNothingDated(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("always", func(p *signage.Post) { p.Class = signage.Fallback })
+	r.publish("dated", until(r.now.Add(24*time.Hour)))
+	r.pass(2 * time.Minute)
+	r.line, r.off = false, -10*time.Minute
+	r.start()
+	r.shows("always")
+	r.pass(20 * time.Minute) // passing the last known time does not make it right
+	r.start()
+	if r.shows("always"); r.m.Frame().Main.Minute != 0 {
+		t.Error("it shows the time")
+	}
+	r.off = 0
+	r.pass(time.Second)
+	r.shows("dated")
+}
+
+func TestPlaysAreSentInBatches(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("a")
+	r.pass(4 * time.Second)
+	r.raise("fire", false)
+	r.do(signage.EndAlert{Alert: "fire"})
+	r.sent = nil
+	r.pass(31 * time.Minute)
+	if got, want := r.counted(), (signage.Tally{Times: 226, Seconds: 1800, Cut: 1}); got != want || len(r.sent) != 2 {
+		t.Errorf("%d reports count %+v, want %+v", len(r.sent), got, want)
+	}
+}
+
+func TestWhatWasNotDrawnIsNotCounted(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.blind = true
+	r.publish("a")
+	if r.pass(20 * time.Minute); r.counted() != (signage.Tally{}) {
+		t.Errorf("it counts %+v", r.counted())
+	}
+}
+
+func TestABatchIsCountedOnceThroughAPowerCut(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("a")
+	r.pass(15 * time.Minute)
+	counted := r.counted()
+	r.stock = nil // so it cannot know that the office has the batch
+	r.start()
+	if r.pass(2 * time.Minute); counted.Times == 0 || r.counted() != counted {
+		t.Errorf("%+v became %+v", counted, r.counted())
+	}
+}

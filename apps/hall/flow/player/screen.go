@@ -1,0 +1,72 @@
+package player
+
+import (
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+// unlisted returns the screen as it is until the office has listed it.
+func (m Model) unlisted() signage.Screen {
+	return signage.Screen{ID: m.config.Machine, Settings: signage.Settings{Unit: m.place.Unit, Layout: m.place.Layout}}
+}
+
+// screen returns the office's settings with the panel as it is now.
+func (m Model) screen() signage.Screen {
+	s, listed := m.stock.Signage.Screen(m.config.Machine)
+	if !listed {
+		s = m.unlisted()
+	}
+	s.Batch, s.Panel = "", m.panel()
+	s.Settings.Contrast = s.Settings.Contrast || m.config.Contrast
+	if !m.place.Queue {
+		s.Settings.Layout = signage.ContentAlone
+	}
+	return s
+}
+
+func (m Model) panel() signage.Panel {
+	return signage.Panel{Width: m.size.Width, Height: m.size.Height, Diagonal: m.place.Diagonal, Distance: m.config.Distance}
+}
+
+const (
+	askAgain = 15 * time.Second // the wait for a command to show in the state
+	resizing = 2 * time.Second  // between reports, while a window's corner is dragged
+)
+
+// heard reports whether the office can take this screen's commands.
+func (m Model) heard() bool { return m.current && m.level >= office.SignageLevel }
+
+// reportScreen tells the office of a new screen, a changed panel, or a new choice of its installer.
+func (m Model) reportScreen() (Model, []Intent) {
+	listed, known := m.stock.Signage.Screen(m.config.Machine)
+	choice := m.place.Choice
+	anew := known && m.stock.Chosen != nil && *m.stock.Chosen != choice
+	if !m.heard() || known && !anew && listed.Panel == m.panel() {
+		return m, nil
+	}
+	report := signage.ReportScreen{Machine: m.config.Machine, Panel: m.panel(), Unit: choice.Unit, Layout: choice.Layout, Anew: anew}
+	if !m.every(resizing, m.told.screen) || report == m.told.report && !m.every(askAgain, m.told.screen) {
+		return m, nil
+	}
+	m.told.report, m.told.screen = report, m.clock.now
+	return m, []Intent{feed.Send{Tag: "screen", Command: report}}
+}
+
+// keepChoice notes that the office has taken the installer's choice, as far as it can. From then on
+// the office's settings hold.
+func (m Model) keepChoice() (Model, []Intent) {
+	listed, known := m.stock.Signage.Screen(m.config.Machine)
+	stock, choice := m.stock, m.place.Choice
+	if !known || stock.Chosen != nil && *stock.Chosen == choice {
+		return m, nil
+	}
+	taken := listed.Settings.Layout == choice.Layout && (listed.Settings.Unit == choice.Unit || !stock.Plan.HasUnit(choice.Unit))
+	if stock.Chosen != nil && !taken {
+		return m, nil
+	}
+	stock.Chosen = &choice
+	return m.restock(stock)
+}

@@ -1,0 +1,176 @@
+package player
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"time"
+
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Stock is the part of the office that one screen needs in order to go on alone.
+type Stock struct {
+	Plan    *plan.Plan    `json:"plan"` // nil before the first contact
+	Signage signage.State `json:"signage"`
+	Chosen  *Choice       `json:"chosen,omitempty"` // what the office was last told of the installer's choice
+}
+
+// stockOf takes this screen's part of the state, without what changes often and shows nowhere. The
+// rules replace what they change, so the two may share lists.
+func (m Model) stockOf(s *office.State) *Stock {
+	p := s.Queue.Plan
+	p.People, p.Roles = nil, nil
+	stock := &Stock{Plan: &p}
+	if reflect.DeepEqual(stock.Plan, m.stock.Plan) {
+		stock.Plan = m.stock.Plan
+	}
+	screen, known := s.Signage.Screen(m.config.Machine)
+	if known {
+		stock.Signage.Screens = []signage.Screen{screen}
+	} else {
+		screen = m.unlisted()
+	}
+	stock.Signage.Items = itemsOn(screen, s.Signage.Items)
+	stock.Signage.Sources = sourcesOf(stock.Signage.Items, s.Signage.Sources)
+	stock.Signage.Alerts = alertsOn(screen, s.Signage.Alerts)
+	stock.Signage.Index()
+	return stock
+}
+
+// itemsOn also keeps the items that have left the screen, because the rotation began anew when they did.
+func itemsOn(screen signage.Screen, all []signage.Item) (items []signage.Item) {
+	hangs := func(p *signage.Post) bool { return p != nil && p.Audience.Includes(screen) }
+	for _, i := range all {
+		if hangs(i.Live) || i.Before != nil && hangs(i.Before.Live) {
+			items = append(items, i)
+		}
+	}
+	return items
+}
+
+func sourcesOf(items []signage.Item, all []signage.Source) (sources []signage.Source) {
+	for _, s := range all {
+		if slices.ContainsFunc(items, func(i signage.Item) bool { return i.Live != nil && i.Live.Content.Source == s.ID }) {
+			s.Tries = nil
+			sources = append(sources, s)
+		}
+	}
+	return sources
+}
+
+func alertsOn(screen signage.Screen, all []signage.Alert) (alerts []signage.Alert) {
+	for _, a := range all {
+		if !a.Audience.Includes(screen) {
+			continue
+		}
+		lit := a.HasLit(screen.ID)
+		if a.Lit = nil; lit {
+			a.Lit = []signage.Lit{{Screen: screen.ID}}
+		}
+		alerts = append(alerts, a)
+	}
+	return alerts
+}
+
+// adopt takes the newest state once its member is current. One that is catching up after a power cut
+// may know less than the screen has kept.
+func (m Model) adopt() (Model, []Intent) {
+	if m.offered == nil || !m.current && m.stock.Plan != nil {
+		return m, nil
+	}
+	stock := *m.offered
+	stock.Chosen, m.offered = m.stock.Chosen, nil
+	return m.restock(stock)
+}
+
+func (m Model) restock(stock Stock) (Model, []Intent) {
+	if reflect.DeepEqual(stock, m.stock) {
+		return m, nil
+	}
+	m.stock, m.told.files = stock, 0
+	return m, []Intent{KeepStock{stock}}
+}
+
+// forget erases what the office would have, such as works whose consent has ended, while that cannot be reached.
+func (m Model) forget() (Model, []Intent) {
+	if due, some := m.stock.Signage.NextTimer(); m.current || !some || m.clock.now < due {
+		return m, nil
+	}
+	stock := m.stock
+	stock.Signage.FireTimers(m.clock.now)
+	return m.restock(stock)
+}
+
+// wantFiles follows the coming week as it moves on.
+func (m Model) wantFiles() (Model, []Intent) {
+	if m.stock.Plan == nil || !m.every(time.Minute, m.told.files) {
+		return m, nil
+	}
+	files := m.stock.Signage.FilesFor(m.screen(), m.clock.now)
+	m.told.files = m.clock.now
+	if m.wanted != nil && slices.Equal(files, m.wanted) {
+		return m, nil
+	}
+	m.wanted = append([]signage.File{}, files...)
+	return m, []Intent{Want{files}}
+}
+
+// fault is an edition that could not be shown. It is tried again later: the disk may only have been busy.
+type fault struct {
+	edition signage.Edition
+	at      queue.Moment
+}
+
+const retryBroken = time.Hour
+
+func (m Model) failed(f Failed) Model {
+	m.broken = append(m.faults(), fault{f.Edition, m.clock.now})
+	return m
+}
+
+// faults returns those that still count: they are recent, and their edition still hangs.
+func (m Model) faults() []fault {
+	return slices.DeleteFunc(slices.Clone(m.broken), func(f fault) bool {
+		item, _ := m.stock.Signage.Item(f.edition.Item)
+		return item.Switched != f.edition.Switched || m.every(retryBroken, f.at)
+	})
+}
+
+// playable returns the stock without what is broken, and under a wrong clock without all that is dated.
+func (m Model) playable() signage.State {
+	s, faults := m.stock.Signage, m.faults()
+	if len(faults) == 0 && !m.clock.wrong {
+		return s
+	}
+	s.Items = slices.DeleteFunc(slices.Clone(s.Items), func(i signage.Item) bool {
+		return m.clock.wrong && i.Live != nil && dated(i.Live) || slices.ContainsFunc(faults, func(f fault) bool { return f.edition.Item == i.ID })
+	})
+	if m.clock.wrong {
+		s.Alerts = nil
+	}
+	return s
+}
+
+func (m Model) reportStatus() (Model, []Intent) {
+	s := Status{Reason: m.frame.Reason}
+	if m.frame.Main.Kind == OfSlide {
+		s.Showing = m.frame.Main.Slide.Edition.Label
+	}
+	for _, f := range m.wanted {
+		if !m.held[f] {
+			s.FilesMissing++
+		}
+	}
+	if faults := m.faults(); len(faults) > 0 {
+		s.Broken = cmp.Or(faults[0].edition.Label, "?") // the title of a child's work is not told
+	}
+	if s == m.told.status {
+		return m, nil
+	}
+	m.told.status = s
+	return m, []Intent{s}
+}

@@ -1,0 +1,61 @@
+package main
+
+import (
+	"context"
+	"io"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/apploop"
+	"okienko/internal/speech"
+	"okienko/sounds"
+	"okienko/sounds/device"
+)
+
+// alarm is an alert that is to be spoken until its context is done.
+type alarm struct {
+	ctx       context.Context
+	sentences []player.Sentence
+}
+
+// raise breaks off the alert that is being spoken, and begins another unless it has no sentences.
+// Calls must not overlap.
+func (l *loudspeaker) raise(ctx context.Context, sentences []player.Sentence) {
+	if l.hush != nil {
+		l.hush()
+	}
+	if len(sentences) > 0 {
+		ctx, l.hush = context.WithCancel(ctx)
+		apploop.Replace(l.alarms, alarm{ctx, sentences})
+	}
+}
+
+// speakAlert sounds the alarm and speaks. Calls go on between its sentences.
+func (l *loudspeaker) speakAlert(ctx context.Context, chime sounds.PCM, a alarm) {
+	out := l.output(ctx)
+	err := out.Play(a.ctx, sounds.Alarm())
+	for _, s := range a.sentences {
+		for len(l.calls) > 0 {
+			l.announce(ctx, out, chime, <-l.calls)
+		}
+		if err != nil {
+			break
+		}
+		if sound, unspoken := l.voices.Render(a.ctx, speech.Sentence{Lang: s.Lang, Text: s.Text}); unspoken == nil {
+			err = out.Play(a.ctx, sound)
+		}
+	}
+	if a.ctx.Err() == nil {
+		l.tell(player.Spoken{})
+	}
+}
+
+// stream plays the sound of a film. Without a loudspeaker the film is silent.
+func (l *loudspeaker) stream(ctx context.Context, data io.Reader) {
+	_ = l.output(ctx).Stream(ctx, data)
+}
+
+// output returns the device, which is opened on first use: even a silent one costs processor time.
+func (l *loudspeaker) output(ctx context.Context) *device.Player {
+	l.open.Do(func() { l.out, _ = device.Open(context.WithoutCancel(ctx)) }) // on error it returns a silent player
+	return l.out
+}

@@ -1,0 +1,103 @@
+package playout
+
+import (
+	"fmt"
+	"image"
+	"reflect"
+	"slices"
+	"sync/atomic"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/media"
+	"okienko/internal/slide"
+	"okienko/office/signage"
+)
+
+// drawing is a picture that has been begun.
+type drawing struct {
+	of     player.Picture
+	pixels *image.RGBA // once done; nil if it cannot be drawn
+	done   atomic.Bool
+}
+
+// drawing returns the drawing of a picture, and begins it if need be. Each has a goroutine of its
+// own, so that an alert waits for no slide.
+func (p *Playout) drawing(of player.Picture) *drawing {
+	if of.Kind == player.None {
+		return nil
+	}
+	if i := slices.IndexFunc(p.drawings, func(d *drawing) bool { return reflect.DeepEqual(d.of, of) }); i >= 0 {
+		return p.drawings[i]
+	}
+	d := &drawing{of: of}
+	p.drawings = append(p.drawings, d)
+	go func() {
+		err := survive(func() (err error) {
+			d.pixels, err = p.draw(of)
+			return err
+		})
+		if err != nil {
+			p.fail(of.Slide.Edition, err)
+		}
+		d.done.Store(true)
+		p.wake()
+	}()
+	return d
+}
+
+// sort lets go of the drawings and films that a frame has no use for.
+func (p *Playout) sort(f player.Frame) {
+	p.drawings = slices.DeleteFunc(p.drawings, func(d *drawing) bool {
+		return !reflect.DeepEqual(d.of, f.Main) && !reflect.DeepEqual(d.of, f.Next) && !reflect.DeepEqual(d.of, f.Band)
+	})
+	p.reels = slices.DeleteFunc(p.reels, func(r *reel) bool {
+		needed := r.plays(f.Main, f.Turn) || r.plays(f.Main, 0) || r.plays(f.Next, 0)
+		if !needed {
+			r.close()
+		}
+		return !needed
+	})
+}
+
+// survive turns a panic into an error: a decoder that trips over a file must not take the calls with it.
+func survive(do func() error) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = fmt.Errorf("panic: %v", r)
+		}
+	}()
+	return do()
+}
+
+func (p *Playout) fail(e signage.Edition, err error) {
+	p.Log.Warn("an item cannot be shown, and is skipped", "item", e.Item, "error", err)
+	if e.Item != "" {
+		p.Tell(player.Failed{Edition: e})
+	}
+}
+
+func (p *Playout) draw(of player.Picture) (*image.RGBA, error) {
+	l := lookOf(of)
+	l.Picture = func(f signage.File) (image.Image, error) {
+		data, err := p.File(f)
+		if err != nil {
+			return nil, err
+		}
+		return media.DecodePicture(data)
+	}
+	switch of.Kind {
+	case player.OfSlide:
+		return slide.Draw(of.Slide, l)
+	case player.OfAlert:
+		return slide.Alert(of.Alerts[0], l), nil
+	case player.OfBand:
+		return slide.Band(of.Alerts, l), nil
+	}
+	return slide.Idle(l), nil
+}
+
+func lookOf(p player.Picture) slide.Look {
+	return slide.Look{Plan: p.Plan, Screen: p.Screen, Zone: p.Zone, Now: p.Minute}
+}
+
+func filmArea(p player.Picture) image.Rectangle { return slide.FilmArea(p.Slide, lookOf(p)) }

@@ -1,0 +1,200 @@
+// Package playout turns the player's frames into pixels. It draws slides and decodes films off the
+// toolkit's thread, the next one ahead of time, and gives the view only finished layers. What is on
+// the screen stays until its successor is ready, so nothing flashes.
+package playout
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"io"
+	"log/slog"
+	"reflect"
+	"time"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/apps/hall/view"
+	"okienko/internal/apploop"
+	"okienko/office/signage"
+)
+
+// Devices are what a playout works with. All are called from its own goroutines.
+type Devices struct {
+	File  func(signage.File) ([]byte, error)
+	Show  func(l view.Layers, painted func()) // as view.Screen.Show
+	Sound func(context.Context, io.Reader)    // plays until the data or the context ends
+	Tell  func(player.Msg)
+	Log   *slog.Logger
+}
+
+// Playout shows frames.
+type Playout struct {
+	Devices
+	frames  chan timed
+	painted chan int
+	ready   chan struct{} // a picture or a film's frame is finished
+
+	// Owned by Run.
+	frame    timed
+	shown    player.Frame // the one that layers belong to
+	layers   view.Layers
+	shows    int  // counts the calls of Show
+	awaited  bool // the layers are not painted yet
+	told     player.Drawn
+	drawings []*drawing
+	reels    []*reel
+	fade     fade
+}
+
+// timed is a frame, and when it held.
+type timed struct {
+	player.Frame
+	at time.Time
+}
+
+// position returns how far the slide has come by now.
+func (t timed) position() time.Duration {
+	if t.Paused {
+		return t.Elapsed
+	}
+	return t.Elapsed + time.Since(t.at)
+}
+
+// New returns a playout that waits for Run.
+func New(d Devices) *Playout {
+	return &Playout{Devices: d, frames: make(chan timed, 1), painted: make(chan int, 1), ready: make(chan struct{}, 1)}
+}
+
+// Set gives the playout the frame that held at a time. It never blocks. Calls must not overlap.
+func (p *Playout) Set(f player.Frame, at time.Time) { apploop.Replace(p.frames, timed{f, at}) }
+
+// Run works until ctx is done.
+func (p *Playout) Run(ctx context.Context) {
+	timer := time.NewTimer(time.Hour)
+	defer timer.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case p.frame = <-p.frames:
+		case n := <-p.painted:
+			p.awaited = p.awaited && n != p.shows
+		case <-p.ready:
+		case <-timer.C:
+		}
+		timer.Stop()
+		if p.frame.Reason == "" {
+			continue
+		}
+		if wait := p.step(ctx); wait > 0 {
+			timer.Reset(wait)
+		}
+	}
+}
+
+func (p *Playout) wake() {
+	select {
+	case p.ready <- struct{}{}:
+	default:
+	}
+}
+
+// step shows the newest frame if it is ready. It returns when a fade or a film needs the next step, or zero.
+func (p *Playout) step(ctx context.Context) (wait time.Duration) {
+	f := p.frame.Frame
+	p.confirm()
+	p.sort(f)
+	l, ready := p.stills(f)
+	if f.Main.IsFilm() {
+		r := p.reel(ctx, f.Main, f.Turn, p.frame.position())
+		wait = r.follow(p.frame, p.awaited)
+		if l.Film = r.shown.picture; l.Film != nil {
+			l.FilmArea = fit(l.Film, filmArea(f.Main))
+		}
+		ready = ready && (l.Film != nil || f.Board == player.Whole)
+	}
+	if !ready {
+		if p.shows == 0 { // rather a moment of nothing than a queue that this screen does not have
+			p.show(view.Layers{Board: player.Hidden})
+		}
+		return wait
+	}
+	if l = p.faded(l); l.Before != nil {
+		wait = fadeStep
+	}
+	if len(f.Band.Alerts) > 1 { // one that is only counted has not been shown
+		f.Band.Alerts = f.Band.Alerts[:1]
+	}
+	if p.shown = f; l != p.layers || p.shows == 0 {
+		p.show(l)
+	}
+	if p.confirm(); l.Before == nil && reflect.DeepEqual(p.told, f.Drawn()) {
+		p.prepare(ctx, f.Next)
+	}
+	return wait
+}
+
+// faded adds the picture that is going. Films come and go by a cut.
+func (p *Playout) faded(l view.Layers) view.Layers {
+	if before := p.layers; before.Main != l.Main {
+		p.fade.before = nil
+		if p.frame.Fades && p.frame.Turn != p.shown.Turn && before.Film == nil && l.Film == nil && before.Board == l.Board && before.Band == l.Band {
+			p.fade.begin(before.Main)
+		}
+	}
+	l.Before, l.Faded = p.fade.step(p.awaited)
+	return l
+}
+
+// confirm tells the player what is on the screen, once that is painted.
+func (p *Playout) confirm() {
+	if drawn := p.shown.Drawn(); !p.awaited && !reflect.DeepEqual(drawn, p.told) {
+		p.told = drawn
+		p.Tell(drawn)
+	}
+}
+
+func (p *Playout) show(l view.Layers) {
+	p.shows++
+	n := p.shows
+	p.layers, p.awaited = l, true
+	p.Show(l, func() { apploop.Replace(p.painted, n) })
+}
+
+// stills returns the layers of a frame that do not move, and whether all that it shows are drawn.
+func (p *Playout) stills(f player.Frame) (l view.Layers, ready bool) {
+	l = view.Layers{Board: f.Board, Shift: f.Shift}
+	if brightness := f.Screen.Settings.Brightness; f.Reason == signage.Dark {
+		return view.Layers{Board: player.Hidden, Dimming: 100}, true
+	} else if brightness > 0 && f.Reason != signage.Emergency {
+		l.Dimming = 100 - max(brightness, leastBrightness)
+	}
+	l.Main, l.Band = p.picture(f.Main, p.layers.Main), p.picture(f.Band, p.layers.Band)
+	if l.Main == nil && f.Turn != 0 && f.Turn == p.shown.Turn && f.Screen.Panel == p.shown.Screen.Panel && f.Board == p.shown.Board {
+		l.Main = p.layers.Main // a film does not wait for the new minute
+	}
+	hasMain := l.Main != nil || f.Main.Kind == player.None || f.Board == player.Whole
+	return l, hasMain && (l.Band != nil || f.Band.Kind == player.None)
+}
+
+// leastBrightness keeps a screen from being dimmed until nobody can read it.
+const leastBrightness = 20
+
+// picture returns a picture, or nil while it is being drawn. One that looks like the shown one is
+// that one, so that the screen is not painted again.
+func (p *Playout) picture(wanted player.Picture, shown *image.RGBA) *image.RGBA {
+	d := p.drawing(wanted)
+	if d == nil || !d.done.Load() {
+		return nil
+	}
+	if d.pixels != nil && shown != nil && d.pixels != shown && d.pixels.Rect == shown.Rect && bytes.Equal(d.pixels.Pix, shown.Pix) {
+		d.pixels = shown
+	}
+	return d.pixels
+}
+
+func (p *Playout) prepare(ctx context.Context, next player.Picture) {
+	if p.drawing(next); next.IsFilm() {
+		p.reel(ctx, next, 0, 0)
+	}
+}

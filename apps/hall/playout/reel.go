@@ -1,0 +1,164 @@
+package playout
+
+import (
+	"context"
+	"image"
+	"io"
+	"math"
+	"slices"
+	"time"
+
+	"okienko/apps/hall/flow/player"
+	"okienko/internal/media"
+	"okienko/office/signage"
+)
+
+// reel is one showing of a film. Its decoder works one frame ahead of the screen, and skips those
+// for which the screen is too slow.
+type reel struct {
+	file signage.File
+	turn int // zero while it waits for one
+
+	ctx    context.Context
+	close  context.CancelFunc
+	asks   chan time.Duration
+	frames chan decoded
+	sound  func(context.Context, io.Reader)
+
+	shown, next decoded
+	volume      int // that is playing
+	hush        context.CancelFunc
+}
+
+type decoded struct {
+	film    *media.Film
+	picture *image.RGBA
+	at      time.Duration
+}
+
+func (r *reel) plays(p player.Picture, turn int) bool {
+	return p.IsFilm() && r.turn == turn && r.file == p.Slide.Content.Media[0].File
+}
+
+// reel returns the reel of a film's turn. One that is not at hand is opened at a position.
+func (p *Playout) reel(ctx context.Context, of player.Picture, turn int, at time.Duration) *reel {
+	for _, its := range []int{turn, 0} {
+		if i := slices.IndexFunc(p.reels, func(r *reel) bool { return r.plays(of, its) }); i >= 0 {
+			p.reels[i].turn = turn
+			return p.reels[i]
+		}
+	}
+	r := &reel{file: of.Slide.Content.Media[0].File, turn: turn, asks: make(chan time.Duration, 1), frames: make(chan decoded, 1), sound: p.Sound}
+	r.ctx, r.close = context.WithCancel(ctx)
+	r.asks <- at
+	p.reels = append(p.reels, r)
+	go func() {
+		if err := survive(func() error { return p.decode(r) }); err != nil {
+			p.fail(of.Slide.Edition, err)
+		}
+	}()
+	return r
+}
+
+// decode answers what a reel asks until it is closed, or its last frame is given.
+func (p *Playout) decode(r *reel) error {
+	data, err := p.File(r.file)
+	if err != nil {
+		return err
+	}
+	film, err := media.OpenFilm(data)
+	if err != nil {
+		return err
+	}
+	var pictures [3]image.RGBA // the one that is going, the one that is shown, and the next
+	for n, last := 0, film.Length-media.FrameTime; ; n++ {
+		var at time.Duration
+		select {
+		case <-r.ctx.Done():
+			return nil
+		case at = <-r.asks:
+		}
+		frame, err := film.Frame(min(at, last))
+		if err != nil {
+			return err
+		}
+		own := &pictures[n%len(pictures)]
+		own.Pix, own.Stride, own.Rect = append(own.Pix[:0], frame.Pix...), frame.Stride, frame.Rect
+		r.frames <- decoded{film, own, at}
+		if p.wake(); at >= last {
+			return nil
+		}
+	}
+}
+
+// follow moves on to the frame that is due, unless the screen is busy with the last. It returns how
+// long the next has to wait, or zero.
+func (r *reel) follow(f timed, busy bool) time.Duration {
+	select {
+	case r.next = <-r.frames:
+	default:
+	}
+	at := f.position()
+	if r.next.picture != nil && (r.shown.picture == nil || !busy && !f.Paused && at >= r.next.at) {
+		r.shown, r.next = r.next, decoded{}
+		r.asks <- max(at, r.shown.at).Truncate(media.FrameTime) + media.FrameTime
+	}
+	if f.Paused {
+		r.setVolume(0, at)
+		return 0
+	}
+	r.setVolume(f.Screen.Settings.Volume, at)
+	if r.next.picture == nil {
+		return 0
+	}
+	return max(0, r.next.at-at)
+}
+
+// soundLead is about how long sound takes to reach the loudspeaker.
+const soundLead = 100 * time.Millisecond
+
+func (r *reel) setVolume(percent int, at time.Duration) {
+	if r.shown.film == nil || !r.shown.film.HasSound() || percent == r.volume {
+		return
+	}
+	if r.volume > 0 {
+		r.hush()
+	}
+	if r.volume = percent; percent > 0 {
+		var ctx context.Context
+		ctx, r.hush = context.WithCancel(r.ctx)
+		go r.sound(ctx, &track{film: r.shown.film, at: at + soundLead, gain: 10 * math.Log2(float64(percent)/100)}) // half sounds half as loud
+	}
+}
+
+// track reads a film's sound piece by piece.
+type track struct {
+	film *media.Film
+	at   time.Duration
+	gain float64 // in decibels
+	rest []byte
+}
+
+func (t *track) Read(b []byte) (int, error) {
+	const piece = 500 * time.Millisecond
+	if len(t.rest) == 0 {
+		t.rest = t.film.Sound(t.at, t.at+piece).Gain(t.gain).Bytes()
+		t.at += piece
+	}
+	if len(t.rest) == 0 {
+		return 0, io.EOF
+	}
+	n := copy(b, t.rest)
+	t.rest = t.rest[n:]
+	return n, nil
+}
+
+// fit returns the largest part of an area, in its middle, that has a picture's proportions.
+func fit(picture *image.RGBA, area image.Rectangle) image.Rectangle {
+	size, room := picture.Rect.Size(), area.Size()
+	fitted := image.Pt(room.X, room.X*size.Y/size.X)
+	if fitted.Y > room.Y {
+		fitted = image.Pt(room.Y*size.X/size.Y, room.Y)
+	}
+	return image.Rectangle{Max: fitted}.Add(area.Min.Add(room.Sub(fitted).Div(2)))
+}

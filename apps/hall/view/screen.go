@@ -1,0 +1,159 @@
+package view
+
+import (
+	"image"
+	"image/color"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"okienko/apps/hall/flow/player"
+)
+
+// Layers are the finished pictures of a screen and their places. A picture must not change while it
+// is shown; a nil one is left out. Equal layers look the same.
+type Layers struct {
+	Board player.Board
+
+	Main   *image.RGBA
+	Before *image.RGBA // the picture that Main is replacing
+	Faded  float64     // how far that has come, from 0 to 1
+
+	Film     *image.RGBA
+	FilmArea image.Rectangle // within Main
+	Band     *image.RGBA
+
+	Shift   image.Point
+	Dimming int // per cent; at 100 the screen is black
+}
+
+// Screen is the whole display: the board, and permanent layers for content and alerts.
+type Screen struct {
+	layers  Layers
+	root    *fyne.Container
+	shifted *fyne.Container
+	board   fyne.CanvasObject
+	slides  [2]*canvas.Image // they take turns, so that a fade uploads one picture once
+	film    *canvas.Image
+	band    *canvas.Image
+	veil    *canvas.Rectangle
+
+	witness *canvas.Raster // the toolkit asks it for pixels while it paints
+	painted func()
+}
+
+// NewScreen returns a screen that shows only the board, until Show.
+func NewScreen(board fyne.CanvasObject) *Screen {
+	s := &Screen{
+		board: board, slides: [2]*canvas.Image{newLayer(canvas.ImageScalePixels), newLayer(canvas.ImageScalePixels)},
+		film: newLayer(canvas.ImageScaleFastest), band: newLayer(canvas.ImageScalePixels), veil: canvas.NewRectangle(color.Black),
+	}
+	s.veil.Hide()
+	transparent := image.NewRGBA(image.Rect(0, 0, 1, 1))
+	s.witness = canvas.NewRaster(func(int, int) image.Image {
+		if painted := s.painted; painted != nil {
+			s.painted = nil
+			painted()
+		}
+		return transparent
+	})
+	s.witness.Resize(fyne.NewSize(1, 1))
+	s.shifted = container.NewWithoutLayout(board, s.slides[0], s.slides[1], s.film, s.band)
+	s.root = container.New(&fixedLayout{s.arrange}, s.shifted, s.veil, s.witness)
+	return s
+}
+
+func newLayer(scale canvas.ImageScale) *canvas.Image {
+	l := &canvas.Image{ScaleMode: scale}
+	l.Hide()
+	return l
+}
+
+// Content returns the window's root object.
+func (s *Screen) Content() fyne.CanvasObject { return s.root }
+
+// Show sets the layers. It calls painted on the toolkit's thread while that paints them: never, if the
+// window shows something else or other layers come first.
+func (s *Screen) Show(l Layers, painted func()) {
+	s.layers, s.painted = l, painted
+	show(s.shifted, l.Dimming < 100)
+	show(s.board, l.Board != player.Hidden)
+	if l.Board == player.Whole {
+		l.Main, l.Before, l.Film = nil, nil, nil
+	}
+	s.setSlides(l)
+	setLayer(s.film, l.Film)
+	setLayer(s.band, l.Band)
+	if veil := (color.NRGBA{A: uint8(l.Dimming * 255 / 100)}); s.veil.FillColor != color.Color(veil) {
+		s.veil.FillColor = veil
+		show(s.veil, l.Dimming > 0)
+	}
+	s.arrange(s.root.Size())
+	s.witness.Refresh()
+}
+
+// setSlides leaves a picture on the layer that has it. The upper layer fades in or out.
+func (s *Screen) setSlides(l Layers) {
+	lower, upper, opacity := l.Before, l.Main, l.Faded
+	if holds(s.slides[0], l.Main) || holds(s.slides[1], l.Before) {
+		lower, upper, opacity = l.Main, l.Before, 1-l.Faded
+	}
+	if l.Before == nil {
+		opacity = 1
+	}
+	setLayer(s.slides[0], lower)
+	setLayer(s.slides[1], upper)
+	s.slides[1].Translucency = 1 - opacity
+	if l.Film != nil && l.Main != nil && l.FilmArea == l.Main.Rect { // painting what is covered costs as much
+		s.slides[0].Hide()
+		s.slides[1].Hide()
+	}
+}
+
+func holds(layer *canvas.Image, picture *image.RGBA) bool {
+	return picture != nil && layer.Image == image.Image(picture)
+}
+
+// setLayer uploads a picture if it is new, and lets go of one that is no longer shown.
+func setLayer(layer *canvas.Image, picture *image.RGBA) {
+	show(layer, picture != nil)
+	switch {
+	case picture == nil && layer.Image != nil:
+		layer.Image = nil
+		layer.Refresh()
+	case picture != nil && !holds(layer, picture):
+		layer.Image = picture
+		layer.Refresh()
+	}
+}
+
+// arrange puts the content at the top right and the band at the bottom. The board has the rest.
+func (s *Screen) arrange(size fyne.Size) {
+	l := s.layers
+	put(s.veil, rect{0, 0, size.Width, size.Height})
+	s.shifted.Move(fyne.NewPos(float32(l.Shift.X), float32(l.Shift.Y)))
+	band, main := sizeOf(l.Band), sizeOf(l.Main)
+	board := rect{0, 0, size.Width, size.Height - band.Height}
+	put(s.band, rect{0, board.h, band.Width, band.Height})
+	zone := rect{size.Width - main.Width, 0, main.Width, main.Height}
+	put(s.slides[0], zone)
+	put(s.slides[1], zone)
+	put(s.film, rect{zone.x + float32(l.FilmArea.Min.X), float32(l.FilmArea.Min.Y), float32(l.FilmArea.Dx()), float32(l.FilmArea.Dy())})
+	switch {
+	case l.Board == player.Hidden:
+		return
+	case l.Board == player.InZone && zone.x > 0:
+		board.w = zone.x
+	case l.Board == player.InZone:
+		board.y, board.h = zone.h, board.h-zone.h
+	}
+	put(s.board, board)
+}
+
+func sizeOf(picture *image.RGBA) fyne.Size {
+	if picture == nil {
+		return fyne.Size{}
+	}
+	return fyne.NewSize(float32(picture.Rect.Dx()), float32(picture.Rect.Dy()))
+}

@@ -1,0 +1,6 @@
+//go:build !windows && !(linux && cgo)
+
+package panelpower
+
+// Set does nothing.
+func Set(bool) {}
