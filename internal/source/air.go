@@ -16,8 +16,6 @@ const (
 	indexPath    = "/aqindex/getIndex/"
 )
 
-var errNoIndex = errors.New("the station has no index of air quality now")
-
 // readAir reads the index of one station. Its keys are sentences, some with commas, which tags cannot hold.
 func readAir(text string) (*signage.AirReport, error) {
 	var answer struct{ AqIndex map[string]scalar }
@@ -29,9 +27,13 @@ func readAir(text string) (*signage.AirReport, error) {
 	}
 	values := answer.AqIndex
 	index := values["Wartość indeksu"].within(0, signage.WorstAir)
-	at := firstTime(poland(), values["Data danych źródłowych, z których policzono wartość indeksu dla wskaźnika st"], values["Data wykonania obliczeń indeksu"])
-	if index == nil || at == 0 {
-		return nil, errNoIndex
+	computed := values["Data wykonania obliczeń indeksu"]
+	at := firstTime(poland(), values["Data danych źródłowych, z których policzono wartość indeksu dla wskaźnika st"], computed)
+	switch {
+	case index == nil:
+		return nil, errors.New("the station has no index of air quality now")
+	case at == 0:
+		return nil, notATime(computed.String())
 	}
 	r := signage.AirReport{At: at, Index: int(*index)}
 	for _, name := range []string{"PM2.5", "PM10", "O3", "NO2", "SO2"} {

@@ -40,7 +40,7 @@ type calendarFile struct {
 	zones  map[string]zoneOffsets // by TZID
 }
 
-var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "")
+var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "", "\r ", "", "\r\t", "")
 
 // parseCalendar splits a file by hand: the libraries give up a whole file for one line that Exchange
 // or a web site's plug-in wrote wrongly.

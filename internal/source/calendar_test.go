@@ -18,7 +18,7 @@ func TestTheSameEveningInEverySpelling(t *testing.T) {
 	for _, start := range []string{
 		":20261026T180000", ":20261026T170000Z", ";TZID=Europe/Kiev:20261026T190000", ";TZID=Pacific Standard Time:20261026T100000",
 		`;TZID="W. Europe Standard Time:20261026T180000"`, ";TZID=/mozilla.org/20050126_1/Europe/London:20261026T170000",
-		`;VALUE=DATE-TIME;TZID="Własna":20261026T18` + "\n 0000",
+		`;VALUE=DATE-TIME;TZID="Własna":20261026T18` + "\n 0000", ":20261026T18 \r 0000",
 	} {
 		wantRead(t, signage.ICalendar, ics("SUMMARY:A\nDTSTART"+start+"\nBEGIN:VALARM\nDURATION:PT5M\nEND:VALARM"), "26.10 18:00 CET to 26.10 19:00 CET A")
 	}

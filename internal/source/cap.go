@@ -154,7 +154,10 @@ func (a capAlert) warnings(area signage.Area, loc *time.Location) (warnings []si
 		if !covers || info.isAllClear() {
 			continue
 		}
-		w := a.warning(info, loc)
+		w, err := a.warning(info, loc)
+		if err != nil {
+			return nil, err
+		}
 		if english := blocks["en"]; len(english) == len(best) {
 			w.Title.EN, w.Text.EN = english[n].words()
 		}
@@ -166,8 +169,8 @@ func (a capAlert) warnings(area signage.Area, loc *time.Location) (warnings []si
 	return warnings, nil
 }
 
-func (a capAlert) warning(info capInfo, loc *time.Location) signage.Warning {
-	w := signage.Warning{
+func (a capAlert) warning(info capInfo, loc *time.Location) (w signage.Warning, err error) {
+	w = signage.Warning{
 		ID:     a.key(a.Sender.String(), a.Identifier.String()),
 		Level:  info.level(),
 		From:   firstTime(loc, info.Onset, info.Effective, a.Sent),
@@ -175,10 +178,10 @@ func (a capAlert) warning(info capInfo, loc *time.Location) signage.Warning {
 		Drill:  a.Status.is("Exercise"),
 	}
 	w.Title.PL, w.Text.PL = info.words()
-	if _, w.Until = isoTime(info.Expires.String(), loc); w.Until == 0 && w.From != 0 {
+	if w.Until, err = endTime(info.Expires.String(), loc); w.Until == 0 && w.From != 0 {
 		w.Until = max(w.From, firstTime(loc, a.Sent)).Add(unboundedLasts)
 	}
-	return w
+	return w, err
 }
 
 func (i capInfo) words() (title, text string) {

@@ -74,8 +74,11 @@ func encodingOf(text, declaration string) encoding.Encoding {
 func isJSON(text string) bool { return strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") }
 
 func fromJSON(text string, into any) error {
-	if err := json.Unmarshal([]byte(text), into); err != nil {
-		return fmt.Errorf("the answer is not the expected JSON: %w", err)
+	switch err := json.Unmarshal([]byte(text), into); {
+	case errors.As(err, new(*json.UnmarshalTypeError)):
+		return errors.New("the answer is JSON, but not of this format: check the source's address and format")
+	case err != nil:
+		return fmt.Errorf("the answer is not valid JSON: %w", err)
 	}
 	return nil
 }

@@ -1,7 +1,6 @@
 package source
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -207,7 +206,7 @@ func (f *Fetcher) keep(address string, a answer) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	delete(f.kept, address)
-	if a.body == nil || cmp.Or(a.tag, a.modified) == "" {
+	if a.body == nil || a.tag+a.modified == "" {
 		return
 	}
 	size := len(a.body)

@@ -67,7 +67,11 @@ func readIMGWWarnings(text string, area signage.Area) (warnings []signage.Warnin
 		}
 		inCounty := slices.ContainsFunc(row.Counties, func(c scalar) bool { return overlap(fmt.Sprintf("%04s", c), teryt(area.Code)) })
 		if basins := row.basinsIn(area); everywhere(area) || inCounty || len(basins) > 0 {
-			warnings = append(warnings, row.warning(basins))
+			w, err := row.warning(basins)
+			if err != nil {
+				return nil, err
+			}
+			warnings = append(warnings, w)
 		}
 	}
 	return warnings, nil
@@ -85,9 +89,9 @@ func (r imgwWarning) basinsIn(area signage.Area) (names []string) {
 	return names
 }
 
-func (r imgwWarning) warning(basins []string) signage.Warning {
+func (r imgwWarning) warning(basins []string) (w signage.Warning, err error) {
 	event, until := cmp.Or(r.Event, r.HydroEvent).String(), cmp.Or(r.Until, r.HydroUntil).String()
-	w := signage.Warning{
+	w = signage.Warning{
 		ID:     cmp.Or(r.ID, r.Number+r.Office).String(),
 		Title:  imgwEvents[slug(event)],
 		Text:   signage.Words{PL: sentences(cmp.Or(r.Text, r.HydroText).String(), strings.Join(basins, "; "))},
@@ -99,8 +103,8 @@ func (r imgwWarning) warning(basins []string) signage.Warning {
 	if level, err := strconv.Atoi(cmp.Or(r.Level, r.HydroLevel).String()); err == nil {
 		w.Level = min(max(signage.Level(level), signage.Advice), signage.Red) // a drought is -1
 	}
-	_, w.Until = isoTime(until, poland()) // zero for the year 9999, and it then lasts while it is listed
-	return w
+	w.Until, err = endTime(until, poland())
+	return w, err
 }
 
 // imgwEvents translates IMGW's usual events, which it names only in Polish.

@@ -7,6 +7,7 @@ import "okienko/office/signage"
 // coordinates. The caller adds ID, Unit and AlertFrom.
 func Presets(area signage.Area) []signage.Origin {
 	const imgw = "https://danepubliczne.imgw.pl/api/data/"
+	const processed = " (dane przetworzone)" // IMGW's terms ask for it: texts are cut, and titles translated
 	p, known := provinceOf(area)
 	if !known {
 		p.slug = "wszystkie"
@@ -16,8 +17,8 @@ func Presets(area signage.Area) []signage.Origin {
 		air.Code = p.town
 	}
 	return []signage.Origin{
-		{Name: "IMGW-PIB", Format: signage.IMGWWarnings, Address: imgw + "warningsmeteo", Area: area},
-		{Name: "IMGW-PIB (hydrologia)", Format: signage.IMGWWarnings, Address: imgw + "warningshydro", Area: area},
+		{Name: "IMGW-PIB" + processed, Format: signage.IMGWWarnings, Address: imgw + "warningsmeteo", Area: area},
+		{Name: "IMGW-PIB, hydrologia" + processed, Format: signage.IMGWWarnings, Address: imgw + "warningshydro", Area: area},
 		{Name: "Regionalny System Ostrzegania", Format: signage.RSO, Address: "https://komunikaty.tvp.pl/komunikatyxml/" + p.slug + "/ogolne/0?_format=xml", Area: area},
 		{Name: "MeteoAlarm, IMGW-PIB", Format: signage.CAP, Address: "https://feeds.meteoalarm.org/api/v1/warnings/feeds-poland", Area: area},
 		{Name: "IMGW-PIB", Format: signage.IMGWWeather, Address: imgw + "synop", Area: signage.Area{Code: p.town}},

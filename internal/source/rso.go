@@ -39,7 +39,11 @@ func readRSO(text string, area signage.Area) (warnings []signage.Warning, err er
 	}
 	for _, m := range page.News {
 		if everywhere(area) || len(m.Provinces) == 0 || slices.ContainsFunc(m.Provinces, p.is) {
-			warnings = append(warnings, m.warning())
+			w := m.warning()
+			if w.Until, err = endTime(m.Until, poland()); err != nil {
+				return nil, err
+			}
+			warnings = append(warnings, w)
 		}
 	}
 	return warnings, nil
@@ -54,7 +58,6 @@ func (m rsoMessage) warning() signage.Warning {
 		From:   firstTime(poland(), m.From, m.Created),
 		Issuer: "Regionalny System Ostrzegania",
 	}
-	_, w.Until = isoTime(m.Until, poland())
 	// The mark is not documented as a scale, so none of its values counts for more.
 	if alarm := m.Alarm.String(); alarm != "" && alarm != "0" {
 		w.Level = signage.Yellow

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"fmt"
 	"strings"
 	"sync"
 	"time"
@@ -63,6 +64,21 @@ func isoTime(text string, loc *time.Location) (first, last queue.Moment) {
 		}
 	}
 	return 0, 0
+}
+
+// endTime reads when a warning ends: the later moment if that is ambiguous, and zero for no text or
+// the year 9999.
+func endTime(text string, loc *time.Location) (queue.Moment, error) {
+	text = strings.TrimSpace(text)
+	_, end := isoTime(text, loc)
+	if end == 0 && text != "" && !strings.HasPrefix(text, "9999-") {
+		return 0, notATime(text)
+	}
+	return end, nil
+}
+
+func notATime(text string) error {
+	return fmt.Errorf("the time %q is not written as in 2026-12-31 18:00:00", clean(text, 40))
 }
 
 // firstTime returns the first of the texts that is a time, or zero.

@@ -52,8 +52,11 @@ func (s synop) report() (*signage.WeatherReport, error) {
 		Celsius: s.Celsius.within(-90, 60), Wind: s.Wind.within(0, 120), Humidity: s.Humidity.within(0, 100),
 		Rain: s.Rain.within(0, 900), Pressure: s.Pressure.within(500, 1100),
 	}
-	if err != nil || r.At == 0 || r.Celsius == nil && r.Wind == nil && r.Pressure == nil {
+	switch {
+	case r.Celsius == nil && r.Wind == nil && r.Pressure == nil:
 		return nil, fmt.Errorf("the station %s has no measurement", r.Station)
+	case err != nil:
+		return nil, notATime(s.Date.String() + " " + s.Hour.String())
 	}
 	return &r, nil
 }
