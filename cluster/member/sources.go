@@ -112,28 +112,19 @@ func (d *sourceDuty) count() {
 
 func (d *sourceDuty) work(ctx context.Context) {
 	v := d.view()
-	maps.DeleteFunc(d.attempts, func(_ signage.SourceID, one attempt) bool {
-		return one.ended && (one.waited > staleAfter || !slices.ContainsFunc(v.due, one.isAbout))
-	})
-	holds := v.lease.Machine == d.cfg.ID && v.lease.Held(v.now)
-	if len(v.due) == 0 && !holds {
-		return
-	}
 	turn, turns := d.turn(v.lease)
-	ask, tell := d.pending(v.due, d.unused > (turns+1)*sourceTurn)
-	if len(ask)+len(tell) > 0 {
-		if !d.takeLease(ctx, v, turn) {
-			return
+	othersHaveTried := d.unused > (turns+1)*sourceTurn
+	if ask, tell := d.pending(v.due, othersHaveTried); len(ask)+len(tell) > 0 && d.takeLease(ctx, v, turn) {
+		v, d.unused = d.view(), 0 // the holder before may just have told what this member was about to
+		ask, tell = d.pending(v.due, othersHaveTried)
+		for _, one := range ask {
+			d.ask(ctx, one, v)
 		}
-		holds, d.unused = true, 0
+		for _, one := range tell {
+			d.tell(ctx, one)
+		}
 	}
-	for _, one := range ask {
-		d.ask(ctx, one, v)
-	}
-	for _, one := range tell {
-		d.tell(ctx, one)
-	}
-	if holds && !d.isAsking() {
+	if v.lease.Machine == d.cfg.ID && v.lease.Held(v.now) && !d.isAsking() {
 		d.send(ctx, signage.LeaseSources{Machine: d.cfg.ID, Release: true})
 	}
 }
@@ -173,7 +164,11 @@ func (d *sourceDuty) turn(last signage.Lease) (turn, turns int) {
 }
 
 // pending returns the sources that this member has yet to ask, and the results that it should tell.
+// It forgets the results that are out of date.
 func (d *sourceDuty) pending(due []signage.Source, othersHaveTried bool) (ask []signage.Source, tell []attempt) {
+	maps.DeleteFunc(d.attempts, func(_ signage.SourceID, one attempt) bool {
+		return one.ended && (one.waited > staleAfter || !slices.ContainsFunc(due, one.isAbout))
+	})
 	for _, s := range due {
 		switch one, asked := d.attempts[s.ID]; {
 		case !asked:
