@@ -50,6 +50,9 @@ func makeBackup(ctx context.Context, file, to string) error {
 	if err := cluster.AskMember(ctx, s.identity, own, cluster.AboutBackup, nil, &made); err != nil {
 		return silent(err)
 	}
+	if made.Problem != "" && made.Path != "" {
+		return fmt.Errorf("the new backup %s lacks pictures or films: %s", made.Path, made.Problem)
+	}
 	if made.Problem != "" {
 		return errors.New("there is no new backup: " + made.Problem)
 	}

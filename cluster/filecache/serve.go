@@ -92,7 +92,7 @@ func (n *neighbourhood) answer(ctx context.Context, raw net.Conn) {
 // report reads the claim before the folder, so that a file which is just arriving is in one of them.
 func (n *neighbourhood) report() report {
 	r := report{Claim: *n.own.Load(), Begun: make(map[string]int64)}
-	all, _ := n.store.Unwanted(nil) // a folder that cannot be read has nothing to give
+	all, _ := n.store.Unwanted(nil) // all of them; an unreadable folder has nothing to give
 	for _, a := range all {
 		if n.store.Has(a) {
 			r.Whole = append(r.Whole, a.String())

@@ -257,7 +257,7 @@ func (m *Member) tellBackup(ctx context.Context, from asker, _ json.RawMessage) 
 		return nil, errRetry
 	}
 	if err != nil {
-		return cluster.BackupMade{Problem: err.Error()}, nil
+		return cluster.BackupMade{Path: file.Path, Problem: err.Error()}, nil
 	}
 	return cluster.BackupMade{Path: file.Path, Made: file.Made, Current: current}, nil
 }
