@@ -84,7 +84,9 @@ func read(ctx context.Context, path string, progress func(done, total int)) (Imp
 	return readTable(data)
 }
 
-// readHead returns enough of a file to recognise it.
+// headBytes are enough of a file to recognise it.
+const headBytes = 1024
+
 func readHead(path string) (head []byte, size int64, err error) {
 	info, err := os.Stat(path)
 	switch {
@@ -100,7 +102,7 @@ func readHead(path string) (head []byte, size int64, err error) {
 		return nil, 0, err
 	}
 	defer file.Close()
-	head, err = io.ReadAll(io.LimitReader(file, 1024))
+	head, err = io.ReadAll(io.LimitReader(file, headBytes))
 	return head, info.Size(), err
 }
 

@@ -89,6 +89,15 @@ func TestFilmsKeepTheirShapeAndColour(t *testing.T) {
 	}
 }
 
+func TestContainersAreRecognised(t *testing.T) {
+	for _, container := range [][]string{{"mp4"}, {"avi"}, {"asf"}, {"mpeg"}, {"flv"}, {"mpegts"}, {"mpegts", "-mpegts_m2ts_mode", "1"}} {
+		path := made(t, append([]string{"-filter_complex", "testsrc=s=64x48:d=0.2", "-f"}, container...)...)
+		if got, err := recognise(must(os.ReadFile(path))[:headBytes]); got != filmFormat || err != nil {
+			t.Errorf("%s is taken for %v, %v", container, got, err)
+		}
+	}
+}
+
 func TestSoundIsLevelledAndKeepsItsPlace(t *testing.T) {
 	film, _ := opened(t, filmed(t, "color=s=32x32:d=4;sine=d=3,volume=6,adelay=1000"))
 	before, tone := film.Sound(0, 950*time.Millisecond), film.Sound(1050*time.Millisecond, time.Hour)

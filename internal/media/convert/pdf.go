@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/internal/background"
+	"okienko/internal/phrase"
 	"okienko/office/signage"
 )
 
@@ -17,9 +18,10 @@ const maxPDFWork = 5 * time.Minute
 
 // pageReport is what the drawing process says: a page, or why there is none.
 type pageReport struct {
-	Pages int // of the whole document
-	Page  Converted
-	Fault fault
+	Pages  int // of the whole document
+	Page   Converted
+	Unsure bool // letters may be missing on the page
+	Fault  fault
 }
 
 // readPDF has a copy of this program draw the pages. PDFium cannot be interrupted, and while it runs it
@@ -47,7 +49,7 @@ func readPDF(ctx context.Context, data []byte, progress func(done, total int)) (
 }
 
 func collectPages(reports *gob.Decoder, progress func(done, total int)) (Imported, error) {
-	imported := Imported{Kind: signage.Document}
+	imported, unsure := Imported{Kind: signage.Document}, false
 	for {
 		var r pageReport
 		if err := reports.Decode(&r); err != nil {
@@ -56,7 +58,7 @@ func collectPages(reports *gob.Decoder, progress func(done, total int)) (Importe
 		if r.Fault != "" {
 			return Imported{}, r.Fault
 		}
-		imported.Files = append(imported.Files, r.Page)
+		imported.Files, unsure = append(imported.Files, r.Page), unsure || r.Unsure
 		total := min(r.Pages, signage.MaxMedia)
 		progress(len(imported.Files), total)
 		if len(imported.Files) < total {
@@ -64,6 +66,9 @@ func collectPages(reports *gob.Decoder, progress func(done, total int)) (Importe
 		}
 		if r.Pages > total {
 			imported.Notes = append(imported.Notes, limited("convert.note_pages"))
+		}
+		if unsure {
+			imported.Notes = append(imported.Notes, phrase.T("convert.note_fonts"))
 		}
 		return imported, nil
 	}

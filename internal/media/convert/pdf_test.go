@@ -20,7 +20,7 @@ func document(pages int, prepare func(*fpdf.Fpdf)) []byte {
 		pdf.AddPage()
 		pdf.SetFillColor(255, 0, 0)
 		pdf.Rect(0, 0, 20, 20, "F")
-		pdf.Text(4.5, 100, "I")
+		pdf.Text(4.5, 100, "Iz")
 	}
 	var file bytes.Buffer
 	return must(&file, pdf.Output(&file)).Bytes()
@@ -46,6 +46,13 @@ func TestARotatedPageIsShownAsInAReader(t *testing.T) {
 	got := imported(t, data)
 	if page := decoded(t, got.Files[0]); page.Bounds().Dx() != pageSide || !near(page.At(pageSide-40, 40), red) || notes(got) != "" {
 		t.Errorf("%v, notes %q", page.Bounds(), notes(got))
+	}
+}
+
+func TestLettersWithoutTheirFontAreNoted(t *testing.T) {
+	data := bytes.Replace(document(1, plain), []byte("/WinAnsiEncoding"), []byte("<</Differences[122/zdotaccent]>>"), 1)
+	if got := imported(t, data); notes(got) != "fonts" {
+		t.Errorf("notes %q", notes(got))
 	}
 }
 

@@ -7,13 +7,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"time"
+	"unicode"
 
 	"github.com/klippa-app/go-pdfium"
 	"github.com/klippa-app/go-pdfium/enums"
 	pdferrors "github.com/klippa-app/go-pdfium/errors"
-	"github.com/klippa-app/go-pdfium/references"
 	"github.com/klippa-app/go-pdfium/requests"
 	"github.com/klippa-app/go-pdfium/webassembly"
 	"github.com/tetratelabs/wazero"
@@ -63,46 +62,79 @@ func drawPages(input io.Reader, reports *gob.Encoder) error {
 		return err
 	}
 	for i := range min(count.PageCount, signage.MaxMedia) {
-		page, err := drawPage(engine, opened.Document, i)
+		page := requests.Page{ByIndex: &requests.PageByIndex{Document: opened.Document, Index: i}}
+		picture, err := drawPage(engine, page)
 		if err != nil {
 			return err
 		}
-		if err := reports.Encode(pageReport{Pages: count.PageCount, Page: page}); err != nil {
+		if err := reports.Encode(pageReport{Pages: count.PageCount, Page: picture, Unsure: lacksFonts(engine, page)}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func drawPage(engine pdfium.Pdfium, document references.FPDF_DOCUMENT, index int) (Converted, error) {
+func drawPage(engine pdfium.Pdfium, page requests.Page) (Converted, error) {
 	drawn, err := engine.RenderPageInPixels(&requests.RenderPageInPixels{
-		Page:  requests.Page{ByIndex: &requests.PageByIndex{Document: document, Index: index}},
+		Page:  page,
 		Width: pageSide, Height: pageSide,
-		RenderFlags: enums.FPDF_RENDER_FLAG_ANNOT, // stamps and signatures
-		RenderForm:  true, Document: &document,    // what was typed into fields
+		RenderFlags: enums.FPDF_RENDER_FLAG_ANNOT,           // stamps and signatures
+		RenderForm:  true, Document: &page.ByIndex.Document, // what was typed into fields
 	})
 	if err != nil {
 		return Converted{}, err
 	}
 	defer drawn.Cleanup()
 	// PDFium's alpha is not premultiplied.
-	page := &image.NRGBA{Pix: drawn.Result.Image.Pix, Stride: drawn.Result.Image.Stride, Rect: drawn.Result.Image.Rect}
-	return encode(shrink(page, fit(page.Rect.Size())), false)
+	picture := &image.NRGBA{Pix: drawn.Result.Image.Pix, Stride: drawn.Result.Image.Stride, Rect: drawn.Result.Image.Rect}
+	return encode(shrink(picture, fit(picture.Rect.Size())), false)
 }
 
-// startPDFium lets PDFium see no file but the system's fonts, which documents may name without holding
-// them. Compiling it takes seconds, so the result is kept for the next time.
-func startPDFium() (pdfium.Pdfium, error) {
-	const memoryPage, fontsInside = 64 << 10, "/usr/share/fonts"
-	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(pdfMemory / memoryPage)
-	fonts := fontsInside
-	if runtime.GOOS == "windows" {
-		fonts = filepath.Join(os.Getenv("SystemRoot"), "Fonts")
+// lacksFonts reports whether a page has letters such as ż in a font that the document does not hold.
+// PDFium's substitutes leave gaps for them.
+func lacksFonts(engine pdfium.Pdfium, page requests.Page) bool {
+	text, err := engine.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
+	if err != nil {
+		return false
 	}
+	defer engine.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: text.TextPage})
+	count, err := engine.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: text.TextPage})
+	if err != nil {
+		return false
+	}
+	for i := range count.Count {
+		letter, err := engine.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: text.TextPage, Index: i})
+		if err != nil || letter.Unicode <= unicode.MaxLatin1 || !unicode.IsLetter(rune(letter.Unicode)) {
+			continue
+		}
+		if isSubstituted(engine, &requests.FPDFText_GetTextObject{TextPage: text.TextPage, Index: i}) {
+			return true
+		}
+	}
+	return false
+}
+
+func isSubstituted(engine pdfium.Pdfium, letter *requests.FPDFText_GetTextObject) bool {
+	object, err := engine.FPDFText_GetTextObject(letter)
+	if err != nil {
+		return false
+	}
+	font, err := engine.FPDFTextObj_GetFont(&requests.FPDFTextObj_GetFont{PageObject: object.TextObject})
+	if err != nil {
+		return false
+	}
+	held, err := engine.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
+	return err == nil && !held.IsEmbedded
+}
+
+// startPDFium lets PDFium see no file. Compiling it takes seconds, so the result is kept for the next time.
+func startPDFium() (pdfium.Pdfium, error) {
+	const memoryPage = 64 << 10
+	config := wazero.NewRuntimeConfig().WithMemoryLimitPages(pdfMemory / memoryPage)
 	start := func(config wazero.RuntimeConfig) (pdfium.Pool, error) {
 		return webassembly.Init(webassembly.Config{
 			MaxTotal: 1, RuntimeConfig: config, Stdout: io.Discard, Stderr: io.Discard,
-			FSConfig: wazero.NewFSConfig().WithReadOnlyDirMount(fonts, fontsInside),
+			FSConfig: wazero.NewFSConfig(),
 		})
 	}
 	pool, err := start(cached(config))

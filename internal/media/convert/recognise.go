@@ -30,7 +30,7 @@ var signatures = []struct {
 	{pattern: begins(`....ftypcrx |8BPS|....jP  |....JXL |\xff\x0a|%!PS|\xc5\xd0\xd3\xc6|RIFF....CDR|\s*<.*<svg|\s*<svg`), refusal: otherPicture},
 	{pattern: begins(`ID3[\x02-\x04]|fLaC|RIFF....WAVE|....ftypM4A `), refusal: soundOnly},
 	{pattern: begins(`....(ftyp|moov)|\x00...(mdat|wide|free)|\x1a\x45\xdf\xa3|RIFF....AVI |\x30\x26\xb2\x75|\x00\x00\x01[\xba\xb3]|OggS|FLV\x01`), format: filmFormat},
-	{pattern: begins(`(G[\x00-\x1f\x40].{186}){3}|(....G[\x00-\x1f\x40].{186}){3}`), format: filmFormat}, // from a camcorder
+	{pattern: begins(`G@.{186}(G.{187}){3}|....G@.{190}(G.{191}){3}`), format: filmFormat}, // from a camcorder
 	{pattern: begins(`PK\x03\x04|\xd0\xcf\x11\xe0`), format: tableFormat},
 	{pattern: begins(`.*%PDF-\d`), format: pdfFormat},
 	{pattern: begins(`\{\\rtf`), refusal: officeDocument},
