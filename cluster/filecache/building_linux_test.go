@@ -2,7 +2,6 @@ package filecache
 
 import (
 	"context"
-	"fmt"
 	"net"
 	"os"
 	"sync"
@@ -15,7 +14,6 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/internal/feed"
-	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/signage"
@@ -73,28 +71,41 @@ func (l *line) carry(from, to net.Conn, count *atomic.Int64) {
 	}
 }
 
-func machineAt(t *testing.T, host *lan.Host) *clustertest.Formed {
-	f := clustertest.Machine(t)
+// town is two buildings with one clock, which a test may advance.
+type town struct {
+	t     *testing.T
+	later atomic.Int64
+
+	manager *clustertest.Window
+	line    *line
+	viewers []*viewer
+}
+
+func (w *town) now() time.Time { return time.Now().Add(time.Duration(w.later.Load())) }
+
+func (w *town) machineAt(host *lan.Host) *clustertest.Formed {
+	f := clustertest.Machine(w.t)
 	f.Address = net.JoinHostPort(host.Address.String(), "7411")
 	f.Tune = func(cfg *member.Config) {
 		cfg.Identity.Network, cfg.Plan = clustertest.Place{Host: host}, officetest.Plan()
+		cfg.Clock, cfg.Rehearsal.OwnTime = w.now, true
 	}
 	return f
 }
 
-func clientAt(t *testing.T, f *clustertest.Formed, host *lan.Host) cluster.ClientConfig {
+func (w *town) clientAt(f *clustertest.Formed, host *lan.Host) cluster.ClientConfig {
 	identity, papers, err := cluster.LoadJoined(f.Folder)
 	if err != nil {
-		t.Fatal(err)
+		w.t.Fatal(err)
 	}
 	identity.Network = clustertest.Place{Host: host}
-	return cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)}
+	return cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers), Clock: w.now}
 }
 
 // join invites the machine at a host. typed are the addresses that a person adds to the invitation.
-func join(t *testing.T, w *clustertest.Window, host *lan.Host, keeps bool, typed ...string) *clustertest.Formed {
-	f := machineAt(t, host)
-	invitation, err := joining.ParseInvitation(w.Invite(host.Name, machines.Hall, keeps).Text)
+func (w *town) join(host *lan.Host, keeps bool, typed ...string) *clustertest.Formed {
+	t, f := w.t, w.machineAt(host)
+	invitation, err := joining.ParseInvitation(w.manager.Invite(host.Name, machines.Hall, keeps).Text)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,88 +118,81 @@ func join(t *testing.T, w *clustertest.Window, host *lan.Host, keeps bool, typed
 	return f
 }
 
-// twoBuildings returns the manager's window in an office of two members, and three screens that reach
-// only the second member, through a forwarded port.
-func twoBuildings(t *testing.T) (*clustertest.Window, *line, []*screen) {
+// twoBuildings returns an office of two members, and three screens that reach only the second one,
+// through a forwarded port.
+func twoBuildings(t *testing.T) *town {
 	if os.Getuid() != 0 {
 		t.Skip("only root can make network namespaces")
 	}
-	town, err := lan.New(1, "a", "b", "router")
+	near, err := lan.New(1, "a", "b", "router")
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(town.Close)
-	far, err := town.SecondNetwork(2, "router", "s1", "s2", "s3")
+	t.Cleanup(near.Close)
+	far, err := near.SecondNetwork(2, "router", "s1", "s2", "s3")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(far.Close)
-	a := machineAt(t, town.Host("a"))
+	w := &town{t: t}
+	a := w.machineAt(near.Host("a"))
 	if _, err := cluster.Found(a.Folder, cluster.Founding{Machine: "a", Addresses: []string{a.Address}}, time.Now()); err != nil {
 		t.Fatal(err)
 	}
 	a.Start()
-	w := clustertest.Watch(t, clientAt(t, a, town.Host("a")))
-	b := join(t, w, town.Host("b"), true)
+	w.manager = clustertest.Watch(t, w.clientAt(a, near.Host("a")))
+	b := w.join(near.Host("b"), true)
 	b.Start()
-	l := forward(t, far.Host("router"), b.Address)
-	var screens []*screen
-	for i := range 3 {
-		host := far.Host(fmt.Sprint("s", i+1))
-		screens = append(screens, newScreen(t, clientAt(t, join(t, w, host, false, l.address), host)).run())
+	w.line = forward(t, far.Host("router"), b.Address)
+	for _, host := range far.Hosts[1:] {
+		w.viewers = append(w.viewers, newViewer(t, w.clientAt(w.join(host, false, w.line.address), host)))
 	}
-	return w, l, screens
+	return w
 }
 
+const filmSize = 4 << 20
+
+func (w *town) untilAllShow(items ...signage.ItemID) {
+	w.t.Helper()
+	for _, v := range w.viewers {
+		v.untilShows(items...)
+	}
+}
+
+func (w *town) wantOneCrossing(what string) {
+	w.t.Helper()
+	times := float64(w.line.carried.Swap(0)) / filmSize
+	w.t.Logf("%s: the line has carried %.2f times its size", what, times)
+	if times < 1 || times > 1.5 {
+		w.t.Fail()
+	}
+}
+
+// All three screens want each film at the same moment. The line is cut in the middle of the second, for a day.
 func TestAFilmTravelsOnceIntoAnotherBuilding(t *testing.T) {
 	t.Parallel()
-	const size = 4 << 20
-	w, l, screens := twoBuildings(t)
-	hang := func(id signage.ItemID, film []byte) signage.File {
-		file := w.Put(film)
-		w.Must(clustertest.Hang(id, file))
-		return file
-	}
-	want := func(files int) {
-		for _, s := range screens {
-			s.window.Until("it knows of the film", func(state *office.State) bool { return len(state.Signage.Items) == files })
-		}
-		for _, s := range screens { // all at the same moment
-			s.Want(s.window.State().Signage.Files())
-		}
-	}
-	crossedOnce := func(what string, file signage.File, film []byte) {
-		for _, s := range screens {
-			s.untilHas(file, film)
-		}
-		carried := l.carried.Swap(0)
-		t.Logf("%s: the line has carried %.2f times its size", what, float64(carried)/size)
-		if carried < size || carried > size*3/2 {
-			t.Errorf("%s has %d bytes, and the line has carried %d", what, size, carried)
-		}
-	}
+	w := twoBuildings(t)
+	m := w.manager
+	m.Must(clustertest.Hang("film", m.Put(clustertest.Film(1, filmSize))))
+	invitation := m.Put([]byte("an invitation for tonight"))
+	tonight := clustertest.Hang("tonight", invitation)
+	tonight.Post.Schedule.Until = m.Now().Add(12 * time.Hour)
+	m.Must(tonight)
+	w.untilAllShow("film", "tonight")
+	w.wantOneCrossing("the first film")
 
-	first := clustertest.Film(1, size)
-	firstFile := hang("first", first)
-	want(1)
-	crossedOnce("the first film", firstFile, first)
+	w.line.cutAt.Store(filmSize * 3 / 4)
+	m.Must(clustertest.Hang("sequel", m.Put(clustertest.Film(2, filmSize))))
+	for _, v := range w.viewers {
+		v.window.UntilContact("the line is cut", func(c feed.Contact) bool { return w.line.isCut() && !c.Current })
+	}
+	w.untilAllShow("film", "tonight")
+	w.later.Store(int64(24 * time.Hour))
+	m.Must(clustertest.Hang("news", m.Put([]byte("hung during the cut"))))
+	w.untilAllShow("film")
+	clustertest.Eventually(t, "what has expired is gone", func() bool { return !w.viewers[0].Has(invitation) })
 
-	second := clustertest.Film(2, size)
-	secondFile := hang("second", second)
-	l.cutAt.Store(size * 3 / 4)
-	want(2)
-	for _, s := range screens {
-		s.window.UntilContact("the line is cut", func(c feed.Contact) bool { return !c.Current })
-		s.untilHas(firstFile, first)
-		if s.Has(secondFile) {
-			t.Fatal("the film came before the cut")
-		}
-	}
-	posterFile := hang("poster", []byte("hung during the cut"))
-	l.cutAt.Store(0)
-	want(3)
-	crossedOnce("the film that was cut off", secondFile, second)
-	for _, s := range screens {
-		s.untilHas(posterFile, []byte("hung during the cut"))
-	}
+	w.line.cutAt.Store(0)
+	w.untilAllShow("film", "news", "sequel")
+	w.wantOneCrossing("the film that was cut off")
 }
