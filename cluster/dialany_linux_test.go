@@ -10,17 +10,10 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/clustertest"
 	"okienko/office/machines"
 	"okienko/test/chaos/lan"
 )
-
-// place is one computer's view of the network.
-type place struct{ *lan.Host }
-
-func (p place) Listen(a string) (net.Listener, error) { return p.Host.Listen("tcp", a) }
-func (p place) Dial(ctx context.Context, a string) (net.Conn, error) {
-	return p.Host.Dial(ctx, "tcp", a)
-}
 
 // Only a live host refuses a connection. A dial to an unused address hangs for seconds, and there
 // may be many such addresses.
@@ -42,7 +35,7 @@ func TestASilentAddressHidesNoOther(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		i.Network = place{wires.Host(id)}
+		i.Network = clustertest.Place{Host: wires.Host(id)}
 		return i
 	}
 	b := identity("b")
