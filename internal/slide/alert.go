@@ -96,6 +96,11 @@ func BandHeight(s signage.Screen) int { return int(3.2 * s.Panel.UsualText()) }
 // Band returns alerts as a strip as wide as the panel. Those that find no room are counted.
 func Band(alerts []signage.Alert, l Look) *image.RGBA { return composeBand(alerts, l).paint(nil) }
 
+// InBand returns how many of the alerts Band names.
+func InBand(alerts []signage.Alert, l Look) int {
+	return newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen)).roomFor(alerts)
+}
+
 func composeBand(alerts []signage.Alert, l Look) *page {
 	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
 	shown := alerts[:p.roomFor(alerts)]

@@ -15,6 +15,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
 	"okienko/internal/apploop"
+	"okienko/internal/slide"
 	"okienko/office/signage"
 )
 
@@ -123,7 +124,7 @@ func (p *Playout) step(ctx context.Context) (wait time.Duration) {
 		wait = fadeStep
 	}
 	if len(f.Band.Alerts) > 1 { // one that is only counted has not been shown
-		f.Band.Alerts = f.Band.Alerts[:1]
+		f.Band.Alerts = f.Band.Alerts[:slide.InBand(f.Band.Alerts, lookOf(f.Band))]
 	}
 	if p.shown = f; l != p.layers || p.shows == 0 {
 		p.show(l)

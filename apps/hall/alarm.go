@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"io"
+	"sync"
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/apploop"
@@ -10,6 +11,8 @@ import (
 	"okienko/sounds"
 	"okienko/sounds/device"
 )
+
+var alarmSound = sync.OnceValue(sounds.Alarm)
 
 // alarm is an alert that is to be spoken until its context is done.
 type alarm struct {
@@ -32,7 +35,7 @@ func (l *loudspeaker) raise(ctx context.Context, sentences []player.Sentence) {
 // speakAlert sounds the alarm and speaks. Calls go on between its sentences.
 func (l *loudspeaker) speakAlert(ctx context.Context, chime sounds.PCM, a alarm) {
 	out := l.output(ctx)
-	err := out.Play(a.ctx, sounds.Alarm())
+	err := out.Play(a.ctx, alarmSound())
 	for _, s := range a.sentences {
 		for len(l.calls) > 0 {
 			l.announce(ctx, out, chime, <-l.calls)
