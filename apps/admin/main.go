@@ -18,6 +18,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
 	"okienko/apps/admin/view"
@@ -36,6 +37,8 @@ import (
 	"okienko/internal/keysheet"
 	"okienko/internal/opengl"
 	"okienko/internal/signin"
+	"okienko/internal/slide"
+	"okienko/internal/source"
 	"okienko/internal/statefile"
 	"okienko/internal/supervisor"
 	"okienko/internal/systemscale"
@@ -153,6 +156,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.Build, c.Handbook = version.This(), handbookPage("") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
+	c.Presets = source.Presets
 	return c
 }
 
@@ -202,6 +206,9 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		}
 	case flow.Order:
 		go m.order(ctx, i)
+	case screens.Draw:
+		look := slide.Look{Plan: i.Plan, Screen: i.Screen, Zone: i.Zone, Now: i.Alert.From}
+		go func() { m.loop.Send(screens.Drawn{Image: slide.Alert(i.Alert, look)}) }()
 	case flow.ChooseBackupFolder:
 		go m.chooseBackupFolder(ctx, i)
 	case flow.SaveAnswers:

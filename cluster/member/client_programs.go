@@ -10,8 +10,10 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/remote"
+	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Limits of the reports and orders.
@@ -129,13 +131,29 @@ func (m *Member) tellPrograms(context.Context, asker, json.RawMessage) (any, err
 	return m.programs.list(), nil
 }
 
-// passOrder answers AboutOrder. Whoever may change the office's computers may give orders.
+// permitOrder lets whoever may change the office's computers give any order. Whoever may set up a
+// screen may look after it, but not read its logs.
+func (m *Member) permitOrder(from asker, o remote.Order) error {
+	_, err := m.permit(from, machines.RenameMachine{})
+	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
+		return err
+	}
+	var screen signage.Screen
+	var isScreen bool
+	m.machine.withState(func(s *office.State) { screen, isScreen = s.Signage.Screen(signage.ScreenID(o.Machine)) })
+	if isScreen && (o.Program == string(machines.Hall) || o.Program == remote.Watchdog) {
+		_, err = m.permit(from, signage.SetScreen{Screen: screen.ID, Settings: screen.Settings})
+	}
+	return err
+}
+
+// passOrder answers AboutOrder.
 func (m *Member) passOrder(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
 	o := &order{result: make(chan remote.Result, 1)}
 	if len(asked) > maxStatus || json.Unmarshal(asked, &o.Order) != nil {
 		return nil, errWrongRequest
 	}
-	if _, err := m.permit(from, machines.RenameMachine{}); err != nil {
+	if err := m.permitOrder(from, o.Order); err != nil {
 		return nil, err
 	}
 	if !m.programs.post(o) {

@@ -14,9 +14,12 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/internal/remote"
+	"okienko/internal/secrets"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/plan"
+	"okienko/office/signage"
 )
 
 func refusalOf(err error) string {
@@ -90,6 +93,38 @@ func TestTheManagerHearsProgramsAndGivesOrders(t *testing.T) {
 		t.Fatal(err)
 	}
 	<-restarted
+}
+
+func TestATechnicianGivesOrdersOnlyToScreens(t *testing.T) {
+	t.Parallel()
+	f, _ := clustertest.Found(t, officetest.Plan(officetest.WithPeople, func(p *plan.Plan) { p.People[0].Grants = []plan.Grant{{Role: plan.Technician}} }))
+	w, keeper, self := f.Window(), secrets.New(f.Keys.Sealing), f.Papers().Machine
+	w.Until("the secret", func(s *office.State) bool { return s.People.Pepper.Shared() && s.Machines.Level >= office.SignageLevel })
+	w.Must(signage.ReportScreen{Machine: signage.ScreenID(self), Panel: signage.UsualPanel})
+	pepper := w.State().People.Pepper
+	for _, who := range []plan.PersonID{"zofia", "anna"} {
+		set, err := keeper.SetPIN(who, pepper, "735281")
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.Must(set)
+		known, _ := w.State().People.PIN(who)
+		proof, err := keeper.SignIn(known, pepper, "735281", self, w.Name())
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.Must(proof)
+	}
+	for order, want := range map[remote.Order]string{
+		{Machine: machines.ID(self), Program: "hall", Action: remote.Restart}:  cluster.NotRunning,
+		{Machine: machines.ID(self), Program: "hall", Action: remote.Logs}:     string(office.NoRight),
+		{Machine: machines.ID(self), Program: "kiosk", Action: remote.Picture}: string(office.NoRight),
+		{Machine: "another", Program: "hall", Action: remote.Restart}:          string(office.NoRight),
+	} {
+		if got := refusalOf(w.Ask(t.Context(), cluster.AboutOrder, order, nil)); got != want {
+			t.Errorf("%+v: %q, want %q", order, got, want)
+		}
+	}
 }
 
 func TestOnlyItsMachineAnswersAnOrder(t *testing.T) {

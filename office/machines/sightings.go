@@ -41,13 +41,17 @@ func (s Sightings) With(reporting []ID, cutOff bool, now queue.Moment) Sightings
 	return s
 }
 
-// Misses reports whether a machine's own window has run before and has been silent for too long.
-func (s Sightings) Misses(m Machine, now queue.Moment) bool {
-	last := s.since
+// Last returns when a machine's window last reported, or zero if the observer has never heard it.
+func (s Sightings) Last(id ID) queue.Moment {
 	for _, one := range s.seen {
-		if one.machine == m.ID {
-			last = max(last, one.at)
+		if one.machine == id {
+			return one.at
 		}
 	}
-	return m.HasRun(m.Role) && s.since > 0 && now.Since(last) > goneAfter
+	return 0
+}
+
+// Misses reports whether a machine's own window has run before and has been silent for too long.
+func (s Sightings) Misses(m Machine, now queue.Moment) bool {
+	return m.HasRun(m.Role) && s.since > 0 && now.Since(max(s.since, s.Last(m.ID))) > goneAfter
 }

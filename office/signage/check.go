@@ -225,9 +225,12 @@ func (k *checker) audience(a Audience) {
 func (k *checker) schedule(s Schedule) {
 	k.moments("until", s.From, s.Until)
 	k.that("until", s.Until == 0 || s.From < s.Until)
-	k.that("parts", len(s.Parts) <= maxParts)
-	for _, p := range s.Parts {
-		k.that("parts", 0 <= p.From && p.From < endOfDay && 0 <= p.To && p.To <= endOfDay)
+	k.that("week", len(s.Week) == 0 || len(s.Week) == daysInWeek && len(s.Parts) == 0)
+	for _, parts := range append([][]DayPart{s.Parts}, s.Week...) {
+		k.that("parts", len(parts) <= maxParts)
+		for _, p := range parts {
+			k.that("parts", 0 <= p.From && p.From < endOfDay && 0 <= p.To && p.To <= endOfDay)
+		}
 	}
 	k.that("weekdays", len(s.Weekdays) <= daysInWeek)
 	for _, d := range s.Weekdays {

@@ -1,6 +1,7 @@
 package signage
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -15,6 +16,7 @@ type Schedule struct {
 	Until queue.Moment `json:"until,omitempty"` // exclusive
 
 	Parts       []DayPart       `json:"parts,omitempty"`         // if empty, the whole day
+	Week        [][]DayPart     `json:"week,omitempty"`          // in place of Parts: those of each weekday, from Sunday; a day without any is off
 	Weekdays    []time.Weekday  `json:"weekdays,omitempty"`      // if empty, all
 	EveryWeeks  int             `json:"every_weeks,omitempty"`   // counted from the week of From
 	WeekOfMonth int             `json:"week_of_month,omitempty"` // 1 to 4, or LastWeek: "the first Tuesday"
@@ -30,6 +32,25 @@ const LastWeek = -1
 type DayPart struct {
 	From calendar.TimeOfDay `json:"from"`
 	To   calendar.TimeOfDay `json:"to"` // exclusive
+}
+
+func (p DayPart) overnight() bool { return p.To <= p.From }
+
+// PartsOn returns the day parts that begin on a weekday.
+func (s Schedule) PartsOn(d time.Weekday) []DayPart {
+	if len(s.Week) == daysInWeek {
+		return s.Week[d]
+	}
+	return s.Parts
+}
+
+// AlwaysLit reports whether the screen has no lit hours.
+func (s Settings) AlwaysLit() bool { return reflect.ValueOf(s.Lit).IsZero() }
+
+// IsLit reports whether a moment is within the screen's lit hours.
+func (s Screen) IsLit(at queue.Moment, loc *time.Location) bool {
+	w := windowAt(at)
+	return s.Settings.Lit.verdict(loc, &w) == Shown
 }
 
 const (
@@ -48,17 +69,16 @@ func (s Schedule) verdict(loc *time.Location, w *window) Verdict {
 	}
 	c := wallClockAt(w, loc)
 	today, yesterday := s.onDate(c.date, loc), s.onDate(c.date.AddDays(-1), loc)
-	if len(s.Parts) == 0 {
+	if len(s.Parts)+len(s.Week) == 0 {
 		return today
 	}
 	on := false
-	for _, p := range s.Parts {
+	for _, p := range s.PartsOn(c.date.Weekday()) {
 		begun, ended := c.passed(p.From), c.passed(p.To)
-		if p.To > p.From {
-			on = on || today == Shown && begun && !ended
-		} else {
-			on = on || today == Shown && begun || yesterday == Shown && !ended
-		}
+		on = on || today == Shown && begun && (p.overnight() || !ended)
+	}
+	for _, p := range s.PartsOn(c.date.AddDays(-1).Weekday()) {
+		on = p.overnight() && !c.passed(p.To) && yesterday == Shown || on
 	}
 	switch {
 	case on:

@@ -34,6 +34,13 @@ func TestSchedules(t *testing.T) {
 			signage.Schedule{Parts: parts(22*60, 2*60), Weekdays: friday},
 			verdicts{"27 01:00": signage.OtherHours, "27 22:00": signage.Shown, "28 01:59": signage.Shown, "28 02:00": signage.OtherDay, "28 22:30": signage.OtherDay},
 		},
+		"other hours on each weekday": {
+			signage.Schedule{Week: [][]signage.DayPart{time.Friday: parts(18*60, 60), time.Saturday: parts(9*60, 12*60)}},
+			verdicts{
+				"27 00:30": signage.OtherHours, "27 10:00": signage.OtherHours, "27 18:00": signage.Shown, "28 00:30": signage.Shown,
+				"28 01:00": signage.OtherHours, "28 10:00": signage.Shown, "28 18:00": signage.OtherHours, "29 10:00": signage.OtherHours,
+			},
+		},
 		"an excluded date takes its night along": {
 			signage.Schedule{Parts: parts(22*60, 2*60), Except: []calendar.Date{{Year: 2026, Month: 11, Day: 27}}},
 			verdicts{"27 01:00": signage.Shown, "27 23:00": signage.Excluded, "28 01:00": signage.OtherHours, "28 23:00": signage.Shown},

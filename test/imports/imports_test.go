@@ -56,6 +56,7 @@ var rules = []struct {
 	{"okienko/apps/admin/flow/setup", []string{fyne, "okienko/cluster", "okienko/widgets", "okienko/internal/config"}, "a flow is pure"},
 	{"okienko/apps/admin/flow/staff", []string{fyne, "okienko/cluster", "okienko/widgets", "okienko/internal/secrets"}, "a flow is pure"},
 	{"okienko/apps/admin/flow/content", []string{fyne, "okienko/cluster", "okienko/widgets", "okienko/internal/slide", "okienko/internal/media"}, "a flow is pure"},
+	{"okienko/apps/admin/flow/screens", []string{fyne, "okienko/cluster", "okienko/widgets", "okienko/internal/source"}, "a flow is pure"},
 	{"okienko/apps/admin/flow/audit", []string{fyne, "okienko/cluster", "okienko/widgets"}, "a flow is pure"},
 	{"okienko/apps/admin/view", []string{fyneApp, "okienko/cluster"}, "a view only draws"},
 	{"okienko/internal/firststart/flow", []string{fyne, "okienko/cluster", "okienko/office", "okienko/widgets"}, "a flow is pure"},

@@ -1,12 +1,14 @@
 package flow
 
 import (
+	"image"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/feed"
 	"okienko/internal/helpcall"
@@ -83,6 +85,9 @@ func (g *guarded) runIntents() {
 			found := g.s.Queue.Traced
 			g.tell(audit.Found{Tag: i.Tag, Entries: found, Found: len(found)})
 			continue
+		case screens.Draw:
+			g.tell(screens.Drawn{Image: image.NewGray(image.Rect(0, 0, 16, 9))})
+			continue
 		case helpcall.Ring:
 			continue
 		default:
@@ -116,7 +121,7 @@ func (g *guarded) all() string {
 	p := g.m.Page()
 	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text)}
 	for _, b := range p.Blocks() {
-		said = append(said, i18n.Say("en", b.Text), b.Value)
+		said = append(said, i18n.Say("en", b.Text), b.Value, i18n.Say("en", b.Fault))
 		for _, r := range b.Rows {
 			said = append(said, i18n.Say("en", r.Text), i18n.Say("en", r.Detail), i18n.Say("en", r.End))
 		}

@@ -152,7 +152,7 @@ func (m Model) dayAndTime(at queue.Moment) phrase.Text {
 func (m Model) inspectingDoes(id string) (Model, []Intent) {
 	one, _ := m.machine()
 	action := remote.Action(id)
-	s, can := m.takesOrder(one, action)
+	_, can := m.takesOrder(one, action)
 	switch {
 	case id == backID:
 		return m.turn(overview), nil
@@ -164,7 +164,12 @@ func (m Model) inspectingDoes(id string) (Model, []Intent) {
 		return m.say("admin.line_restart_sure"), nil
 	}
 	m.line = page.Line{Text: phrase.T("admin.line_running")}
-	return m, []Intent{Order{remote.Order{Machine: one.ID, Program: s.Program, Action: action, Text: nameOf(one)}, s.Member}}
+	return m, []Intent{m.order(one, action)}
+}
+
+func (m Model) order(one machines.Machine, a remote.Action) Order {
+	s, _ := m.takesOrder(one, a)
+	return Order{remote.Order{Machine: one.ID, Program: s.Program, Action: a, Text: nameOf(one)}, s.Member}
 }
 
 func (m Model) ordered(o Ordered) Model {

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
+	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/feed"
@@ -18,6 +19,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Config is the window's initial configuration.
@@ -35,6 +37,8 @@ type Config struct {
 	Read      forecastcache.Read // nil: forecast.Read
 	Build     version.Build      // of this program
 	Handbook  bool               // one is installed
+
+	Presets func(signage.Area) []signage.Origin // public services that screens can take data from
 }
 
 // Model is the state of the window. It is a value type: Update returns a new one.
@@ -74,6 +78,8 @@ type Model struct {
 	setup       setup.Model
 	watch       now.Model
 	content     content.Model
+	screens     screens.Model
+	greeted     plan.PersonID // whose the pages about screens are
 	staff       staff.Model
 	audit       audit.Model
 	auth        authState
@@ -93,6 +99,7 @@ func New(cfg Config) Model {
 		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), at: overview, next: overview, tab: machinesTab,
 		setup:   setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
 		content: content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
+		screens: screens.New(),
 		watch:   now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
 		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}

@@ -20,9 +20,18 @@ func (m Model) editsContent() bool {
 	return m.hasScreens() && m.mayAny(plan.WriteContent, plan.PublishContent)
 }
 
-// runsOffice is false for somebody who is here only for the screens' content, such as the head of a
+// tendsScreens reports whether the person at the window has a use for the tab about screens.
+func (m Model) tendsScreens() bool {
+	return m.hasScreens() && m.mayAny(plan.EditDisplays, plan.RaiseAlerts, plan.PublishContent)
+}
+
+// hasOnly reports whether the person who has signed in has no rights but some of these.
+func (m Model) hasOnly(rights ...plan.Right) bool {
+	return m.auth.Guarded() && !slices.ContainsFunc(m.auth.Rights(), func(r plan.Right) bool { return !slices.Contains(rights, r) })
+}
+
+// runsOffice is false for somebody who is here only for what the screens show, such as the head of a
 // culture centre. She is spared the tabs and alarms of the queues.
 func (m Model) runsOffice() bool {
-	other := func(r plan.Right) bool { return r != plan.WriteContent && r != plan.PublishContent }
-	return !m.auth.Guarded() || !m.editsContent() || slices.ContainsFunc(m.auth.Rights(), other)
+	return !m.editsContent() && !m.tendsScreens() || !m.hasOnly(plan.WriteContent, plan.PublishContent, plan.RaiseAlerts)
 }

@@ -173,6 +173,9 @@ func (m Model) outside(msg Msg) Model {
 		m.count = m.count.hear(msg)
 		return m.withhold()
 	case Saved:
+		if m.tab == screensTab { // its proof of play
+			break
+		}
 		if m.count.written = msg.Path; msg.Why != "" {
 			return m.say(msg.Why)
 		}

@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Programs is what the programs that run now have reported. It is not in the log.
@@ -77,10 +78,21 @@ func isPublic(program string) bool {
 	return program == string(machines.Kiosk) || program == string(machines.Hall)
 }
 
-// screenIsDark reports whether a kiosk or display that has run before is missing during office hours.
+// screenIsDark reports whether a kiosk or display that has run before is missing while it is needed.
 func (m Model) screenIsDark(one machines.Machine) bool {
 	allReport := m.office.level >= office.RollOutLevel // older programs do not
-	return isPublic(string(one.Role)) && allReport && m.office.open && m.contact.Current && m.programs.seen.Misses(one, m.now)
+	return isPublic(string(one.Role)) && allReport && m.isNeeded(one) && m.contact.Current && m.programs.seen.Misses(one, m.now)
+}
+
+// isNeeded reports whether a kiosk or display should be on: in its lit hours if it has some or
+// shows content, and otherwise in office hours.
+func (m Model) isNeeded(one machines.Machine) bool {
+	for _, s := range m.office.screens {
+		if s.ID == signage.ScreenID(one.ID) && (s.Settings.Layout != signage.QueueAlone || !s.Settings.AlwaysLit()) {
+			return s.IsLit(m.now, m.cfg.Zone)
+		}
+	}
+	return m.office.open
 }
 
 // printerTrouble returns what a machine's printer needs, if anything.

@@ -8,6 +8,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // register is a copy of the parts of the office's state that the window needs.
@@ -22,7 +23,8 @@ type register struct {
 	waiting     int          // how many people wait
 	open        bool         // the business day is
 	level       int
-	books       bool // it offers appointments
+	screens     []signage.Screen // replaced as a whole, and never changed
+	books       bool             // it offers appointments
 
 	departments []plan.DepartmentID
 	names       map[string]plan.Names // of departments and services, for figures
@@ -53,6 +55,7 @@ func (m Model) news(n feed.News) Model {
 		waiting:     n.State.Queue.CountWaiting(),
 		open:        n.State.Queue.Day.Open,
 		level:       n.State.Machines.Level,
+		screens:     n.State.Signage.Screens,
 		books:       len(n.State.Queue.Plan.Appointments) > 0,
 		departments: before.departments, names: before.names, revision: before.revision,
 	}

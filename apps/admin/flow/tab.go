@@ -17,6 +17,7 @@ const (
 	nowTab      tab = "tab_now"
 	figuresTab  tab = "tab_figures"
 	contentTab  tab = "tab_content"
+	screensTab  tab = "tab_screens"
 	officeTab   tab = "tab_office"
 	machinesTab tab = "tab_machines"
 	staffTab    tab = "tab_staff"
@@ -24,7 +25,7 @@ const (
 )
 
 // section describes a tab. A tab with a flow of its own needs a row in sections, a field in Model,
-// and its two functions in subflows.go.
+// and its two functions, as in subflows.go.
 type section struct {
 	tab
 	label, glyph, key string
@@ -40,7 +41,8 @@ func sections() []section {
 	return []section{
 		{nowTab, "admin.tab_now", "clock", "F3", Model.runsOffice, Model.updateWatch, Model.watchPage},
 		{figuresTab, "figures.title", "document", "F4", Model.runsOffice, nil, nil},
-		{contentTab, "editor.title", "message", "F1", Model.editsContent, Model.updateContent, Model.contentPage},
+		{contentTab, "editor.title", "message", "Ctrl+T", Model.editsContent, Model.updateContent, Model.contentPage},
+		{screensTab, "screens.title", "tiles", "Ctrl+E", Model.tendsScreens, Model.updateScreens, Model.screensPage},
 		{officeTab, "admin.tab_office", "building", "F5", Model.runsOffice, Model.updateSetup, Model.setupPage},
 		{machinesTab, "admin.tab_machines", "screen", "F6", Model.runsOffice, nil, nil},
 		{staffTab, "admin.tab_staff", "key", "F10", Model.runsOffice, Model.updateStaff, Model.staffPage},
@@ -119,11 +121,13 @@ func (m Model) Page() page.Page {
 	if m.known {
 		p.Clock = m.clock(m.now)
 	}
-	p.Header = append(p.Header, m.selfButton()...)
+	if !m.screens.Alerting() {
+		p.Header = append(p.Header, m.selfButton()...)
+	}
 	if m.runsOffice() {
 		p.Top = append(m.helpNotes(), p.Top...)
 	}
-	return m.look.On(p)
+	return m.withAlerts(m.look.On(p))
 }
 
 // tabPage returns the current page, with the tab buttons if it is a top-level page.
@@ -131,6 +135,10 @@ func (m Model) tabPage() page.Page {
 	switch {
 	case m.needsSignIn():
 		return m.signInPage()
+	case m.screens.Alerting():
+		p := m.screens.Page(m.forScreens())
+		p.Top = append(m.offlineAlarm(), p.Top...)
+		return p
 	case m.aboutSelf:
 		return m.selfPage()
 	case m.calls.shown:

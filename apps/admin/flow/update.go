@@ -10,7 +10,7 @@ import (
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, intents := take(m, msg)
-	m = m.ownDraft().leaveUnofferedTab().forgetPrivate()
+	m = m.greet().ownDraft().leaveUnofferedTab().forgetPrivate()
 	m.watch = m.watch.Shown(m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf)
 	return m, intents
 }
@@ -48,11 +48,15 @@ func take(m Model, msg Msg) (Model, []Intent) {
 
 // handleInput routes user input to the current page.
 func (m Model) handleInput(msg Msg) (Model, []Intent) {
-	if m.needsSignIn() {
-		return m.barredDoes(msg)
-	}
 	pressed, isPress := msg.(page.Pressed)
 	switch {
+	case isPress && pressed.ID == alertID && m.offersAlert():
+		m.screens = m.screens.OpenAlert()
+		return m, nil
+	case m.needsSignIn():
+		return m.barredDoes(msg)
+	case m.screens.Alerting():
+		return m.updateScreens(msg)
 	case isPress && m.aboutSelf:
 		return m.selfDoes(pressed.ID)
 	case m.aboutSelf:

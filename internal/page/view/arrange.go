@@ -219,12 +219,28 @@ func (v *View) arrangeHeader(x, y, width float32) {
 		place(v.clock, right-bar*2, y, bar*2, bar)
 		right -= bar*2 + gap
 	}
+	v.fitHeader(right - x)
 	for i := len(v.header) - 1; i >= 0; i-- {
 		wide := v.header[i].MinSize().Width
 		place(v.header[i], right-wide, y+(bar-44)/2, wide, 44)
 		right -= wide + gap
 	}
 	place(v.mark, x, y, right-x, bar)
+}
+
+// fitHeader takes the icons, and then the key caps, from a crowded header's buttons until the title has room.
+func (v *View) fitHeader(width float32) {
+	const usualButtons, titleRoom = 3, 330
+	for form := fullTabs; form <= bareTabs && len(v.header) > usualButtons; form++ {
+		left := width
+		for i, b := range v.header {
+			b.Set(form.of(v.buttonView(v.page.Header[i], headerText)))
+			left -= b.MinSize().Width + gap
+		}
+		if left >= titleRoom {
+			return
+		}
+	}
 }
 
 // arrangeTabs sets and places the tabs, and returns the y below them.
@@ -247,7 +263,7 @@ func (v *View) arrangeTabs(x, y, width, space float32) float32 {
 
 const tabHeight = 46
 
-// tabForm is how much the tabs give up in order to fit.
+// tabForm is how much the tabs, or the buttons of the header, give up in order to fit.
 type tabForm int
 
 const (
@@ -257,7 +273,10 @@ const (
 )
 
 func (v *View) tabView(it screen.Item, form tabForm) widgets.ButtonView {
-	view := v.buttonView(it, tabText)
+	return form.of(v.buttonView(it, tabText))
+}
+
+func (form tabForm) of(view widgets.ButtonView) widgets.ButtonView {
 	if form >= smallTabs {
 		view.Size, view.Icon = smallTab, widgets.NoIcon
 	}

@@ -1,0 +1,66 @@
+// Package screenform holds what the forms about information screens share: choosing an audience,
+// and typing lists and hours.
+package screenform
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/calendartext"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// Units returns the office itself and its units.
+func Units(p *plan.Plan) []plan.UnitID {
+	all := []plan.UnitID{""}
+	for _, u := range p.Units {
+		all = append(all, u.ID)
+	}
+	return all
+}
+
+// UnitName returns a unit's name, or its identifier once it has been removed.
+func UnitName(p *plan.Plan, id plan.UnitID, lang string) string {
+	if u, known := p.Unit(id); known {
+		return u.Name.In(lang)
+	}
+	return string(id)
+}
+
+// Listed splits text at commas and semicolons.
+func Listed(text string) []string { return Split(text, ",;") }
+
+// Split splits text at any of the separators, and drops empty and repeated items.
+func Split(text, separators string) (all []string) {
+	for _, one := range strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(separators, r) }) {
+		if one = plan.Tidy(one); one != "" && !slices.Contains(all, one) {
+			all = append(all, one)
+		}
+	}
+	return all
+}
+
+// ReadParts reads "8-12, 16-20". A part such as "22-6" goes on overnight.
+func ReadParts(text string) (parts []signage.DayPart, ok bool) {
+	const endOfDay = 24 * 60
+	for _, one := range Listed(text) {
+		switch span, valid := calendartext.ReadHours(one); {
+		case span.From != span.To && span.From < endOfDay:
+			parts = append(parts, signage.DayPart(span))
+		case !valid: // and not a word for "closed"
+			return nil, false
+		}
+	}
+	return parts, true
+}
+
+// PartsText is the reverse of ReadParts.
+func PartsText(parts []signage.DayPart) string {
+	var spans []string
+	for _, p := range parts {
+		spans = append(spans, calendartext.Hours(calendar.Span(p)))
+	}
+	return strings.Join(spans, ", ")
+}

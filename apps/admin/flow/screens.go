@@ -1,0 +1,120 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/screens"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/remote"
+	"okienko/internal/screen"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// The button that opens the pages for an emergency, from every page.
+const (
+	alertID  = "alert"
+	alertKey = "F1"
+)
+
+func (m Model) forScreens() screens.Window {
+	return screens.Window{
+		Lang: m.look.Lang, Zone: m.cfg.Zone, Now: m.now, Current: m.contact.Current, Client: m.client, Folder: m.cfg.Folder,
+		Forbids: m.forbids, Device: m.device, Presets: m.cfg.Presets,
+	}
+}
+
+// updateScreens passes a message to the pages about screens. Their orders and files take the same
+// way as those of the machines and the figures.
+func (m Model) updateScreens(msg Msg) (Model, []Intent) {
+	switch result := msg.(type) {
+	case Ordered:
+		order := screens.Order{Screen: signage.ScreenID(result.Machine), Action: result.Action}
+		msg = screens.Ordered{Order: order, Picture: result.Picture, Why: result.Why}
+	case Saved:
+		msg = screens.Saved(result)
+	}
+	var intents []Intent
+	m.screens, intents = screens.Update(m.screens, msg, m.forScreens())
+	for n, i := range intents {
+		switch i := i.(type) {
+		case screens.Order:
+			intents[n] = m.order(m.machineOf(i.Screen), i.Action)
+		case screens.Save:
+			intents[n] = Save{Document: i.Document, Lang: m.look.Lang, Folder: i.Folder, Name: i.Name, Format: "csv"}
+		case screens.Open:
+			intents[n] = OpenSaved(i)
+		}
+	}
+	return m, intents
+}
+
+func (m Model) screensPage() (page.Page, bool) {
+	return m.screens.Page(m.forScreens()), m.screens.Home()
+}
+
+// machineOf returns the machine of a screen, which may have left the office.
+func (m Model) machineOf(id signage.ScreenID) machines.Machine {
+	if i := slices.IndexFunc(m.office.machines, func(one machines.Machine) bool { return one.ID == machines.ID(id) }); i >= 0 {
+		return m.office.machines[i]
+	}
+	return machines.Machine{ID: machines.ID(id)}
+}
+
+func (m Model) device(id signage.ScreenID) screens.Device {
+	one := m.machineOf(id)
+	d := screens.Device{Name: nameOf(one), Heard: m.programs.seen.Last(one.ID), Missed: m.screenIsDark(one) || m.outOfOrder(one)}
+	if d.Status, d.Runs = m.program(one.ID, string(machines.Hall)); d.Status.InSetUp {
+		d.Trouble = phrase.T("admin.state_set_up")
+	}
+	d.Facts = func() []page.Row { return m.allFacts(one)[1:] } // the first is the state
+	for _, a := range []remote.Action{remote.Identify, remote.Picture, remote.Restart} {
+		if _, can := m.takesOrder(one, a); can {
+			d.Takes = append(d.Takes, a)
+		}
+	}
+	return d
+}
+
+// offersAlert reports whether the window has the button for an emergency. A locked one has it too,
+// and asks for the PIN first.
+func (m Model) offersAlert() bool {
+	return len(m.office.screens) > 0 && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
+}
+
+// withAlerts adds the button for an emergency, and the note about an alert in force.
+func (m Model) withAlerts(p page.Page) page.Page {
+	switch alerting := m.screens.Alerting(); {
+	case alerting && !m.needsSignIn():
+		return p
+	case alerting:
+		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
+	}
+	if m.offersAlert() {
+		button := page.Button(alertID, phrase.T("alert.do_open"), "warning")
+		button.Value = alertKey
+		p.Header = append([]screen.Item{button}, p.Header...)
+	}
+	p.Top = append(m.screens.Banner(m.forScreens()), p.Top...)
+	return p
+}
+
+// greet gives a person who has signed in fresh pages about screens, and turns to them if they are
+// all that person's work. An emergency that was opened at the locked window stays open.
+func (m Model) greet() Model {
+	who := m.auth.Present()
+	if who == m.greeted {
+		return m
+	}
+	wanted := m.screens.Choosing() && who != ""
+	m.greeted, m.screens = who, m.screens.Reset()
+	if wanted {
+		m.screens = m.screens.OpenAlert()
+	}
+	if who != "" && m.tendsScreens() && m.hasOnly(plan.EditDisplays, plan.RaiseAlerts) {
+		m.tab = screensTab
+	}
+	return m
+}

@@ -1,0 +1,74 @@
+package screens
+
+import (
+	"image"
+	"reflect"
+	"time"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Draw asks for the picture of an alert on a screen. The result is Drawn.
+type Draw struct {
+	Alert  signage.Alert
+	Screen signage.Screen
+	Plan   *plan.Plan
+	Zone   *time.Location
+}
+
+// Drawn is the result of Draw.
+type Drawn struct{ Image image.Image }
+
+// preview is the picture of the draft. One is drawn at a time, so typing makes no backlog.
+type preview struct {
+	asked   Draw
+	drawing bool
+	image   image.Image
+}
+
+func (p preview) drawn(d Drawn) preview {
+	p.drawing, p.image = false, d.Image
+	return p
+}
+
+// drafted returns the alert that the draft would become, to the minute.
+func (m Model) drafted() signage.Alert {
+	c, from := m.command(), queue.At(m.win.Now.Time().Truncate(time.Minute))
+	return signage.Alert{
+		Title: c.Title, Text: c.Text, Level: c.Level, Drill: c.Drill, Sound: c.Sound, Audience: c.Audience,
+		From: from, Until: from.Add(time.Duration(c.Minutes) * time.Minute),
+	}
+}
+
+func (m Model) minutesToMidnight() int {
+	d := m.today()
+	midnight := time.Date(d.Year, d.Month, d.Day+1, 0, 0, 0, 0, m.win.Zone)
+	return int(midnight.Sub(m.win.Now.Time().Truncate(time.Minute)) / time.Minute)
+}
+
+func (m Model) askForPreview() (Model, []Intent) {
+	if m.preview.drawing || m.over != wording && m.over != preparing && m.over != confirming {
+		return m, nil
+	}
+	want := Draw{Alert: m.drafted(), Screen: signage.Screen{Panel: signage.UsualPanel}, Plan: m.plan, Zone: m.win.Zone}
+	if reached := m.state.Reached(want.Alert.Audience); len(reached) > 0 {
+		want.Screen = reached[0]
+	}
+	if had := m.preview.asked; reflect.DeepEqual(had.Alert, want.Alert) && had.Screen.ID == want.Screen.ID {
+		return m, nil
+	}
+	m.preview.asked, m.preview.drawing = want, true
+	return m, []Intent{want}
+}
+
+func (m Model) previewBlocks() []page.Block {
+	about := phrase.T("alert.preview")
+	if m.preview.image == nil {
+		return []page.Block{quiet(about)}
+	}
+	return []page.Block{quiet(about), {Kind: page.Photo, ID: "preview", Text: about, Image: m.preview.image, Whole: true}}
+}

@@ -1,0 +1,385 @@
+package flow
+
+import (
+	"bytes"
+	"image"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/remote"
+	files "okienko/internal/report"
+	"okienko/internal/screen"
+	"okienko/internal/source"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// withScreens returns an office with a screen of its own and two in a culture centre, in which Anna
+// has only these grants. Nobody has signed in.
+func withScreens(t *testing.T, grants ...plan.Grant) *guarded {
+	t.Helper()
+	g := guard(t)
+	g.m.cfg.Presets, g.m.cfg.Folder = source.Presets, "/documents"
+	p := &g.s.Queue.Plan
+	p.Units, p.People[0].Grants = []plan.Unit{{ID: "gok", Name: plan.Names{PL: "GOK"}}}, grants
+	g.s.Machines.Level = office.Level
+	for _, id := range []machines.ID{"foyer", "stairs", "gate"} {
+		g.s.Machines.Machines = append(g.s.Machines.Machines, machines.Machine{ID: id, Role: machines.Hall, Processes: []machines.Process{{Place: "hall-1"}}})
+		unit := plan.UnitID("gok")
+		if id == "gate" {
+			unit = ""
+		}
+		g.screenSays(signage.ReportScreen{Machine: signage.ScreenID(id), Panel: signage.UsualPanel, Unit: unit, Layout: signage.ContentAlone})
+	}
+	return g
+}
+
+func managingScreens(t *testing.T) *guarded {
+	t.Helper()
+	g := withScreens(t)
+	g.signInAs("zofia", pins["zofia"])
+	g.press(string(screensTab))
+	return g
+}
+
+// screenSays applies a command of a screen or a member.
+func (g *guarded) screenSays(c signage.Command) {
+	g.t.Helper()
+	if r := g.s.Signage.Apply(c, &g.s.Queue, g.now); r != nil {
+		g.t.Fatalf("%T: %v", c, r)
+	}
+	g.tell(feed.News{State: g.s, Now: g.now})
+}
+
+func (g *guarded) picks(list, row string) {
+	g.t.Helper()
+	g.tell(page.Picked{ID: list, Row: row})
+	g.runIntents()
+}
+
+func (g *guarded) reads(texts ...string) {
+	g.t.Helper()
+	for _, text := range texts {
+		if !strings.Contains(g.all(), text) {
+			g.t.Errorf("%s lacks %q:\n%s", g.m.Page().Name, text, g.all())
+		}
+	}
+}
+
+func (g *guarded) rowsOf(list string) (ids []string) {
+	b, _ := g.m.Page().Block(list)
+	for _, r := range b.Rows {
+		ids = append(ids, r.ID)
+	}
+	return ids
+}
+
+func (g *guarded) confirmEvacuation() {
+	g.t.Helper()
+	g.press(alertID)
+	g.picks("ready", "evacuation")
+	g.does(nextID)
+}
+
+func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
+	g := managingScreens(t)
+	g.press(string(nowTab))
+	g.confirmEvacuation()
+	if _, drawn := g.m.Page().Block("preview"); !drawn || len(g.s.Signage.Alerts) > 0 {
+		t.Fatalf("before the confirmation: preview %v, alerts %v", drawn, g.s.Signage.Alerts)
+	}
+	if slices.ContainsFunc(g.m.Page().Items(), func(it screen.Item) bool { return it.Primary || it.Value == page.ForwardKey }) {
+		t.Error("Enter confirms the alert")
+	}
+	g.does("raise")
+	a := g.s.Signage.Alerts[0]
+	if a.Title.PL != "Ewakuacja" || a.Text.UK == "" || a.Text.EN == "" || !a.Sound || !a.Audience.Everywhere || a.Until != g.now.Add(time.Hour) {
+		t.Errorf("raised %+v", a)
+	}
+	g.wait(400 * time.Millisecond)
+	g.screenSays(signage.AlertShown{Machine: "foyer", Alert: a.ID})
+	g.screenSays(signage.AlertShown{Machine: "gate", Alert: a.ID})
+	g.reads("Screens lit: 2 of 3", "after 0.4 s", "Zofia")
+	if unlit := g.rowsOf("unlit"); !slices.Equal(unlit, []string{"stairs"}) {
+		t.Errorf("not lit: %v", unlit)
+	}
+
+	g.press(backID)
+	if g.m.tab != nowTab || g.m.screens.Alerting() {
+		t.Errorf("back leads to %s", g.m.Page().Name)
+	}
+	for _, s := range sections() {
+		g.m.tab = s.tab
+		g.reads("Alert in force: Evacuation")
+	}
+
+	g.press(alertID)
+	g.picks("alerts", string(a.ID))
+	if g.does("end"); g.s.Signage.Alerts[0].Ended != 0 {
+		t.Error("one press ends the alert")
+	}
+	g.does("end")
+	if g.press(backID); strings.Contains(g.all(), "Alert in force") {
+		t.Error("the alert has not ended")
+	}
+	g.m.tab = screensTab
+	g.press("alerts")
+	g.picks("alerts", string(a.ID))
+	g.reads("did not show the alert", "stairs")
+}
+
+func TestAnAlertIsNeverSentLater(t *testing.T) {
+	g := managingScreens(t)
+	g.confirmEvacuation()
+	g.tell(feed.Contact{Since: g.now})
+	g.does("raise")
+	g.reads("The alert was NOT sent")
+	g.tell(feed.Contact{Current: true})
+	g.wait(time.Second)
+	if g.runIntents(); len(g.s.Signage.Alerts) > 0 {
+		t.Error("it was sent when the office came back")
+	}
+}
+
+func TestAnAlertWhoseAnswerIsLostIsRaisedOnce(t *testing.T) {
+	g := managingScreens(t)
+	g.confirmEvacuation()
+	g.press("raise")
+	first := g.sent[0].(feed.Send)
+	g.sent = nil
+	g.tell(feed.Answered{Tag: first.Tag, Lost: true})
+	g.reads("do NOT show it")
+	g.press("raise")
+	g.screenSays(first.Command.(signage.Command))
+	g.runIntents()
+	if g.reads("Screens lit: 0 of 3"); len(g.s.Signage.Alerts) != 1 || !g.m.Page().Line.Text.Empty() {
+		t.Errorf("%d alerts, and the line says %v", len(g.s.Signage.Alerts), g.m.Page().Line)
+	}
+}
+
+func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
+	g := withScreens(t, plan.Grant{Role: plan.Crisis, Units: []plan.UnitID{"gok"}})
+	g.press(alertID)
+	g.reads("Sign in to raise an alert")
+	g.signInAs("anna", pins["anna"])
+	g.picks("ready", "own")
+	g.does(nextID)
+	g.reads("Type what is happening.")
+	g.write("title_pl", "  Próba ")
+	g.does(nextID)
+	g.does("drill")
+	g.tell(page.Chose{ID: "duration", Option: 4})
+	g.does("alert_audience")
+	g.picks("audience", "screen:gate")
+	g.reads("You may not")
+	g.picks("audience", "screen:gate")
+	g.does(nextID)
+	g.does(nextID)
+	g.does("raise")
+	a := g.s.Signage.Alerts[0]
+	if !a.Drill || a.Title != (signage.Words{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
+		t.Errorf("raised %+v", a)
+	}
+	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.Page().Tabs) > 0 {
+		t.Errorf("she lands on %s, among %v", g.m.Page().Name, g.m.Page().Tabs)
+	}
+}
+
+func TestATechnicianLooksAfterAScreen(t *testing.T) {
+	g := withScreens(t, plan.Grant{Role: plan.Technician})
+	g.signInAs("anna", pins["anna"])
+	if _, offered := g.m.Page().Item(alertID); offered || g.m.Page().Name != "screens" {
+		t.Fatalf("she lands on %s; alert offered: %v", g.m.Page().Name, offered)
+	}
+	g.tell(Programs{Running: []remote.Status{
+		{Machine: "foyer", Program: "hall", Member: "a", Reason: signage.ByList, Showing: "Concert"},
+		{Machine: "gate", Program: "hall", FilesMissing: 2},
+	}})
+	g.reads("2 of 3 running", "shows: Concert", "2 files missing", "silent")
+	g.picks("screens", "foyer")
+	g.press("restart")
+	g.press("picture")
+	g.press("restart")
+	if want := (Order{remote.Order{Machine: "foyer", Program: "hall", Action: remote.Picture, Text: "foyer"}, "a"}); len(g.sent) != 1 || g.sent[0] != want {
+		t.Errorf("ordered %v", g.sent)
+	}
+	g.tell(Ordered{Machine: "foyer", Action: remote.Picture, Picture: image.NewGray(image.Rect(0, 0, 2, 1))})
+	if _, shown := g.m.Page().Block("picture"); !shown {
+		t.Error("no picture")
+	}
+}
+
+func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
+	g := managingScreens(t)
+	hour := calendar.TimeOfDay(g.now.Time().UTC().Hour() * 60)
+	lit := signage.Schedule{Parts: []signage.DayPart{{From: hour, To: hour + 60}}}
+	g.screenSays(signage.SetScreen{Screen: "gate", Settings: signage.Settings{Lit: lit}})
+	others := []remote.Status{{Machine: "foyer", Program: "hall"}, {Machine: "stairs", Program: "hall"}}
+	g.tell(Programs{Running: append(others, remote.Status{Machine: "gate", Program: "hall"})})
+	since := g.m.clock(g.now)
+	g.wait(time.Minute)
+	g.tell(Programs{Running: others})
+	if g.reads("silent since " + since); len(g.m.screenAlarm()) != 1 {
+		t.Error("no alarm in its hours")
+	}
+	g.wait(time.Hour)
+	if g.tell(Programs{Running: others}); len(g.m.screenAlarm()) > 0 {
+		t.Error("an alarm after its hours")
+	}
+}
+
+func TestSettingsGoToAWholeUnit(t *testing.T) {
+	g := managingScreens(t)
+	g.picks("screens", "foyer")
+	g.press("screen_settings")
+	g.write("tags", "door, door; hall")
+	g.tell(page.Chose{ID: "layout", Option: 1}, page.Chose{ID: "brightness", Option: 1}, page.Chose{ID: "volume", Option: 2})
+	g.press("easy")
+	g.press("still")
+	g.press("screen_hours")
+	g.write("Monday", "7-12, 15-20")
+	g.press("like_monday")
+	g.write("Saturday", "late")
+	g.write("Sunday", "")
+	g.press(nextID)
+	g.reads("Type hours like this")
+	g.write("Saturday", "18-2")
+	g.press(nextID)
+	if g.does("same"); g.s.Signage.Screens[1].Settings.Still {
+		t.Error("one press changes the unit")
+	}
+	g.does("same")
+	day := []signage.DayPart{{From: 7 * 60, To: 12 * 60}, {From: 15 * 60, To: 20 * 60}}
+	foyer := signage.Settings{
+		Unit: "gok", Layout: signage.Beside, Tags: []string{"door", "hall"}, Variants: []signage.Variant{"pl", "en", "uk"}, Brightness: 50, Volume: 100, Still: true,
+		Lit: signage.Schedule{Week: [][]signage.DayPart{nil, day, day, day, day, day, {{From: 18 * 60, To: 2 * 60}}}},
+	}
+	stairs := foyer
+	stairs.Layout, stairs.Tags = signage.ContentAlone, nil
+	for i, want := range []signage.Settings{foyer, stairs, {Layout: signage.ContentAlone}} {
+		if got := g.s.Signage.Screens[i]; !reflect.DeepEqual(got.Settings, want) {
+			t.Errorf("%s has %+v, want %+v", got.ID, got.Settings, want)
+		}
+	}
+	g.reads("The settings are saved.")
+}
+
+func TestASourceFromAPresetTellsItsState(t *testing.T) {
+	g := managingScreens(t)
+	g.press("sources")
+	g.press("source_add")
+	g.picks("presets", "0")
+	g.reads("such as 1418032")
+	g.write("code", "1418032")
+	g.write("point", "52,08 20,93")
+	g.picks("presets", "0")
+	g.tell(page.Chose{ID: "alert_from", Option: 2})
+	g.does(nextID)
+	s := g.s.Signage.Sources[0]
+	if s.Format != signage.IMGWWarnings || s.Area != (signage.Area{Code: "1418032", Latitude: 52.08, Longitude: 20.93}) || s.AlertFrom != signage.Orange {
+		t.Errorf("saved %+v", s.Origin)
+	}
+	g.picks("source_list", string(s.ID))
+	g.screenSays(signage.LeaseSources{Machine: "a"})
+	told := signage.ReportSource{Machine: "a", Source: s.ID, Address: s.Address}
+	g.screenSays(told)
+	g.reads("Answered at " + g.m.clock(g.now) + ": no warnings.")
+	for _, told.Failure = range signage.Failures() {
+		if g.screenSays(told); strings.Contains(g.all(), "screens.") {
+			t.Errorf("%s has no text:\n%s", told.Failure, g.all())
+		}
+	}
+	g.reads("Could not ask since", "Give a public address")
+
+	told.Failure, told.Data = "", &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Words{PL: "Burze"}, Level: signage.Red, From: g.now}}}
+	g.screenSays(told)
+	g.reads("Warning: Burze")
+	g.press(alertID)
+	g.picks("alerts", string(s.ID)+"/1")
+	g.does("end")
+	if g.does("end"); g.s.Signage.Alerts[0].Ended == 0 {
+		t.Error("the warning has not ended")
+	}
+	g.press(backID)
+	g.does("remove")
+	if g.does("remove"); len(g.s.Signage.Sources) > 0 || g.m.Page().Name != "sources" {
+		t.Errorf("%v remains, on the page %s", g.s.Signage.Sources, g.m.Page().Name)
+	}
+}
+
+func TestAnEditorAddsASourceInHerUnit(t *testing.T) {
+	g := withScreens(t, plan.Grant{Role: plan.Editor, Units: []plan.UnitID{"gok"}})
+	g.signInAs("anna", pins["anna"])
+	g.press(string(screensTab))
+	g.press("sources")
+	g.press("source_add")
+	g.picks("formats", "icalendar")
+	g.write("address", "ftp://gok.example/events")
+	g.does(nextID)
+	g.reads("Type a name.", "Paste an address")
+	g.write("name", "GOK")
+	g.write("address", " webcal://gok.example/events.ics ")
+	g.does(nextID)
+	if s := g.s.Signage.Sources[0]; s.Unit != "gok" || s.Address != "https://gok.example/events.ics" {
+		t.Errorf("saved %+v", s.Origin)
+	}
+}
+
+func TestProofOfPlayAsFiguresAndCSV(t *testing.T) {
+	g := managingScreens(t)
+	today := calendar.DateOf(g.now.Time(), time.UTC)
+	old := today.AddDays(-100)
+	old.Day = 10
+	sum := signage.Edition{Item: "1", Unit: "gok", Label: "=SUM(A1)"}
+	g.screenSays(signage.ReportPlays{Machine: "foyer", Batch: "1", Plays: []signage.Play{
+		{Edition: sum, Date: today, Tally: signage.Tally{Times: 10, Seconds: 90, Cut: 1}},
+		{Edition: sum, Date: old, Tally: signage.Tally{Times: 500, Seconds: 6000}},
+	}})
+	g.press("plays")
+	g.screenSays(signage.ReportPlays{Machine: "gate", Batch: "2", Plays: []signage.Play{
+		{Edition: signage.Edition{Item: "2"}, Date: today, Tally: signage.Tally{Times: 3, Seconds: 30}},
+	}})
+	shows := func(want string) {
+		t.Helper()
+		var cells []string
+		b, _ := g.m.Page().Block("table")
+		for _, r := range b.Sheet.Rows {
+			for _, c := range r.Cells {
+				cells = append(cells, i18n.Cell("en", c))
+			}
+		}
+		if got := strings.Join(cells, " "); !strings.HasSuffix(got, want) {
+			t.Errorf("the table is %q, want %q", got, want)
+		}
+	}
+	shows("13 2.0 1 =SUM(A1) 10 1.5 1 Children’s work 3 0.5 0")
+	g.tell(page.Chose{ID: "by", Option: 1}, page.Chose{ID: "period", Option: 3})
+	g.write("from", old.String())
+	shows("13 2.0 1 foyer 10 1.5 1 gate 3 0.5 0")
+	g.reads("Choose whole months")
+	g.write("from", old.AddDays(-9).String())
+	shows("513 102.0 1 foyer 510 101.5 1 gate 3 0.5 0")
+
+	g.press("plays_save")
+	g.press(nextID)
+	save := g.sent[0].(Save)
+	var file bytes.Buffer
+	if err := files.CSV(&file, save.Document, "pl", func(t phrase.Text) string { return i18n.Say("pl", t) }); err != nil {
+		t.Fatal(err)
+	}
+	if want := today.String() + ";'=SUM(A1);foyer;GOK;10;1,5;1\r\n"; save.Folder != "/documents" || save.Format != "csv" || !strings.Contains(file.String(), want) {
+		t.Errorf("%s in %s lacks %q:\n%s", save.Format, save.Folder, want, &file)
+	}
+	g.tell(Saved{Path: "/documents/plays.csv"})
+	g.reads("/documents/plays.csv")
+}

@@ -1,0 +1,135 @@
+package view_test
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/screens"
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/internal/page/pagetest"
+	"okienko/internal/remote"
+	"okienko/internal/slide"
+	"okienko/internal/source"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/signage"
+	"okienko/test/golden"
+	"okienko/widgets"
+)
+
+// townWithScreens has five screens in three units, a source that fails, and a week of plays.
+func townWithScreens() *office.State {
+	s := town()
+	s.Machines.Level = office.Level
+	s.Queue.Plan.Units = []plan.Unit{
+		{ID: "gok", Name: plan.Names{PL: "Gminny Ośrodek Kultury", EN: "Culture Centre", UK: "Будинок культури"}},
+		{ID: "cs", Name: plan.Names{PL: "Centrum Sportu", EN: "Sports Centre", UK: "Спортивний центр"}},
+	}
+	add := func(id machines.ID, name string, unit plan.UnitID) {
+		one := machine(id, name, machines.Hall, false)
+		one.Processes = []machines.Process{{Place: "hall-1"}}
+		s.Machines.Machines = append(s.Machines.Machines, one)
+		s.Signage.Screens = append(s.Signage.Screens, signage.Screen{
+			ID: signage.ScreenID(id), Panel: signage.UsualPanel, Settings: signage.Settings{Unit: unit, Layout: signage.ContentAlone},
+		})
+	}
+	add("s-1", "Wejście główne", "")
+	add("s-2", "Foyer", "gok")
+	add("s-3", "Biblioteka", "gok")
+	add("s-4", "Pływalnia", "cs")
+	add("s-5", "Hala sportowa", "cs")
+	for i, o := range source.Presets(signage.Area{Code: "1418032"})[1:3] {
+		o.ID = signage.SourceID(o.Format)
+		at := morning.Add(-2 * time.Minute)
+		one := signage.Source{Origin: o, Answered: at, Tries: []signage.Try{{At: at}}}
+		if i == 1 {
+			one.Answered, one.Failing = at.Add(-10*time.Minute), at.Add(-5*time.Minute)
+			one.Tries = []signage.Try{{At: one.Answered}, {At: one.Failing, Failure: signage.TooSlow}, {At: at, Failure: signage.Unreachable}}
+		}
+		s.Signage.Sources = append(s.Signage.Sources, one)
+	}
+	for i, label := range []string{"Koncert andrzejkowy", "Budżet obywatelski 2027: głosowanie trwa do końca listopada", ""} {
+		s.Signage.Plays = append(s.Signage.Plays, signage.Record{
+			Edition: signage.Edition{Item: signage.ItemID(label), Unit: "gok", Label: label},
+			Counts: []signage.Count{{
+				Period: calendar.DateOf(morning.Time(), warsaw).String(), Screen: "s-2", Tally: signage.Tally{Times: 1240 - 300*i, Seconds: 14903 - 3000*i, Cut: 2 * i},
+			}},
+		})
+	}
+	return s
+}
+
+// amongScreens returns a window on the tab about screens, one of which fell silent a minute ago.
+func amongScreens(s *office.State, msgs ...flow.Msg) flow.Model {
+	running := []remote.Status{
+		{Machine: "s-1", Program: "hall", Reason: signage.ByList, Showing: "Godziny pracy urzędu"},
+		{Machine: "s-2", Program: "hall", Reason: signage.ByList, Showing: "Koncert andrzejkowy", Started: morning.Add(-50 * time.Hour), Sound: remote.SoundOK},
+		{Machine: "s-3", Program: "hall", Reason: signage.Nothing, FilesMissing: 2},
+		{Machine: "s-4", Program: "hall", Reason: signage.Dark},
+		{Machine: "s-5", Program: "hall"},
+	}
+	m := flow.New(flow.Config{Languages: pagetest.Languages, Zone: warsaw, Self: "m-1", Presets: source.Presets, Folder: "/home/anna/Dokumenty"})
+	msgs = append([]flow.Msg{
+		feed.News{State: s, Now: morning.Add(-time.Minute)}, feed.Contact{Current: true}, health(), flow.Programs{Running: running},
+		feed.Tick{Now: morning}, flow.Programs{Running: running[:4]}, press("tab_screens"),
+	}, msgs...)
+	for _, msg := range msgs {
+		var intents []flow.Intent
+		m, intents = flow.Update(m, msg)
+		for _, i := range intents {
+			if d, ok := i.(screens.Draw); ok {
+				m, _ = flow.Update(m, screens.Drawn{Image: slide.Alert(d.Alert, slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From})})
+			}
+		}
+	}
+	return m
+}
+
+func screensScenes() map[string]flow.Model {
+	calm, alerted := townWithScreens(), townWithScreens()
+	from := morning.Add(-12 * time.Second)
+	alerted.Signage.Alerts = []signage.Alert{{
+		ID: "a", Title: signage.Words{PL: "Ewakuacja", EN: "Evacuation", UK: "Евакуація"}, Audience: signage.Audience{Everywhere: true}, From: from, Until: from.Add(time.Hour),
+		Lit: []signage.Lit{{Screen: "s-1", At: from + 110}, {Screen: "s-3", At: from + 180}, {Screen: "s-2", At: from + 240}, {Screen: "s-4", At: from + 620}},
+	}}
+	row := func(list, id string) flow.Msg { return page.Picked{ID: list, Row: id} }
+	foyer, evacuation := row("screens", "s-2"), row("ready", "evacuation")
+	return map[string]flow.Model{
+		"screens":         amongScreens(calm),
+		"screens-alerted": amongScreens(alerted),
+		"screen":          amongScreens(calm, foyer, flow.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
+		"screen-settings": amongScreens(calm, foyer, press("screen_settings")),
+		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), press("screen_hours"), write("Friday", "do 20"), press("next")),
+		"alert-choose":    amongScreens(alerted, press("alert")),
+		"alert-words":     amongScreens(calm, press("alert"), evacuation, press("alert_words")),
+		"alert-prepare":   amongScreens(calm, press("alert"), evacuation),
+		"alert-audience":  amongScreens(calm, press("alert"), evacuation, press("alert_audience"), row("audience", "all"), row("audience", "unit:gok")),
+		"alert-not-sent":  amongScreens(calm, press("alert"), evacuation, press("next"), feed.Contact{Since: morning}, press("raise")),
+		"alert-proof":     amongScreens(alerted, press("alerts"), row("alerts", "a")),
+		"sources":         amongScreens(calm, press("sources")),
+		"source":          amongScreens(calm, press("sources"), row("source_list", "rso")),
+		"source-add":      amongScreens(calm, press("sources"), press("source_add")),
+		"source-form":     amongScreens(calm, press("sources"), press("source_add"), row("presets", "0")),
+		"plays":           amongScreens(calm, press("plays"), choose("period", 3)),
+	}
+}
+
+// Every page about screens fits in each language. Only a few have golden files, which are slow.
+func TestPagesAboutScreens(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 1000, 680)
+	for name, m := range screensScenes() {
+		for _, lang := range pagetest.Languages {
+			w.Check(t, name+" "+lang, inLanguage(m, lang).Page())
+		}
+		if slices.Contains([]string{"screens", "alert-proof", "source"}, name) {
+			w := pagetest.Open(t, widgets.Day, 1100, 720)
+			w.Show(m.Page())
+			golden.Screen(t, name+"-pl", w.Canvas, w.Picture)
+		}
+	}
+}
