@@ -104,7 +104,7 @@ func TestSoundIsLevelledAndKeepsItsPlace(t *testing.T) {
 	if loudness := sounds.Loudness(tone); slices.Max(before) > 0.001 || math.Abs(loudness+23) > 2 || slices.Max(tone[:200]) < 0.02 {
 		t.Errorf("a peak of %v before the tone, which has %.1f LUFS", slices.Max(before), loudness)
 	}
-	const cut = 2345 * time.Millisecond
+	const cut = 2330 * time.Millisecond // early in a block
 	whole, pieces := film.Sound(2*time.Second, 3*time.Second), slices.Concat(film.Sound(2*time.Second, cut), film.Sound(cut, 3*time.Second))
 	if whole.Duration() != time.Second || !slices.EqualFunc(whole, pieces, func(a, b float32) bool { return max(a-b, b-a) < 1e-4 }) {
 		t.Errorf("pieces of %v differ from the whole of %v", pieces.Duration(), whole.Duration())
