@@ -37,7 +37,6 @@ import (
 	"okienko/internal/keysheet"
 	"okienko/internal/opengl"
 	"okienko/internal/signin"
-	"okienko/internal/slide"
 	"okienko/internal/source"
 	"okienko/internal/statefile"
 	"okienko/internal/supervisor"
@@ -207,8 +206,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case flow.Order:
 		go m.order(ctx, i)
 	case screens.Draw:
-		look := slide.Look{Plan: i.Plan, Screen: i.Screen, Zone: i.Zone, Now: i.Alert.From}
-		go func() { m.loop.Send(screens.Drawn{Image: slide.Alert(i.Alert, look)}) }()
+		go func() { m.loop.Send(drawAlert(i)) }()
 	case flow.ChooseBackupFolder:
 		go m.chooseBackupFolder(ctx, i)
 	case flow.SaveAnswers:

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/image/draw"
 
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/screens"
 	"okienko/internal/media"
 	"okienko/internal/slide"
 	"okienko/office/signage"
@@ -72,6 +73,11 @@ func (p *previewer) draw(ctx context.Context, d content.Draw) content.Drawn {
 		}
 	}
 	return drawn
+}
+
+// drawAlert does not wait its turn behind previews, which may be fetching pictures.
+func drawAlert(d screens.Draw) screens.Drawn {
+	return screens.Drawn{Image: reduced(slide.Alert(d.Alert, slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From}))}
 }
 
 // loader returns the source of one preview's pictures. It forgets those that the preview does not use.

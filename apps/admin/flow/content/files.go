@@ -3,6 +3,7 @@ package content
 import (
 	"slices"
 
+	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -65,7 +66,7 @@ func (s *sheet) filesPage() {
 		case !slices.ContainsFunc(b.listed.Entries, func(e Entry) bool { return e.Path == path && !e.Folder }):
 			s.listFolder(path)
 		case several:
-			b.ticked = toggled(b.ticked, path)
+			b.ticked = screenform.Toggled(b.ticked, path)
 		default:
 			s.beginImport([]string{path})
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/textmatch"
@@ -114,7 +115,7 @@ func (s *sheet) unitOptions() (options []option) {
 	}
 	add(plan.AnyUnit, phrase.T("editor.my_units"))
 	add(plan.AllUnits, phrase.T("editor.all_units"))
-	for _, u := range s.units() {
+	for _, u := range screenform.Units(s.plan) {
 		add(u, phrase.Words(s.unitName(u)))
 	}
 	return options

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/feed"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -238,16 +239,7 @@ func (m *Model) may(r plan.Right, u plan.UnitID) bool {
 	return m.user.Who == "" || m.plan.MayInUnit(m.user.Who, r, u)
 }
 
-// units returns the office itself and its units.
-func (m *Model) units() []plan.UnitID {
-	all := []plan.UnitID{""}
-	for _, u := range m.plan.Units {
-		all = append(all, u.ID)
-	}
-	return all
-}
-
 // writable returns the units for which the user may write.
 func (m *Model) writable() []plan.UnitID {
-	return slices.DeleteFunc(m.units(), func(u plan.UnitID) bool { return !m.may(plan.WriteContent, u) })
+	return slices.DeleteFunc(screenform.Units(m.plan), func(u plan.UnitID) bool { return !m.may(plan.WriteContent, u) })
 }

@@ -231,14 +231,6 @@ func (s *sheet) pickPage() {
 	}
 }
 
-// toggled returns a copy of list with v added, or removed if it is there.
-func toggled[T comparable](list []T, v T) []T {
-	if i := slices.Index(list, v); i >= 0 {
-		return slices.Delete(slices.Clone(list), i, i+1)
-	}
-	return append(slices.Clip(list), v)
-}
-
 func tickGlyph(ticked bool) string {
 	if ticked {
 		return "square-check"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/screenform"
 	"okienko/internal/calendartext"
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
@@ -19,9 +20,9 @@ func (s *sheet) whenForm() {
 	when := &s.work.Post.Schedule
 	s.date("from", when.From, dayStart, into(&when.From))
 	s.date("until", when.Until, dayEnd, into(&when.Until))
-	s.field("parts", partsText(when.Parts), func(text string) phrase.Text {
+	s.field("parts", screenform.PartsText(when.Parts), func(text string) phrase.Text {
 		return setRead(when, "editor.fault.parts", func(next *signage.Schedule) (ok bool) {
-			next.Parts, ok = readParts(text)
+			next.Parts, ok = screenform.ReadParts(text)
 			return ok
 		})
 	}).Half = true
@@ -49,7 +50,7 @@ func (s *sheet) daysOpener(when *signage.Schedule) {
 		}
 	}
 	for _, d := range weekdays {
-		tick(phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = toggled(when.Weekdays, d) })
+		tick(phrase.Words(s.weekdayName(d)), slices.Contains(when.Weekdays, d), func() { when.Weekdays = screenform.Toggled(when.Weekdays, d) })
 	}
 	tick(phrase.T("editor.working_days"), when.WorkingDays, func() { when.WorkingDays = !when.WorkingDays })
 	b := s.opener("days", options)
@@ -66,29 +67,9 @@ func setRead(when *signage.Schedule, fault string, read func(*signage.Schedule) 
 	return phrase.Text{}
 }
 
-func listed(text string) []string {
-	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ';' })
-}
-
-// readParts reads "8-12, 16-20". A part such as "22-6" goes on overnight.
-func readParts(text string) (parts []signage.DayPart, ok bool) {
-	for _, one := range listed(text) {
-		span, _ := calendartext.ReadHours(one)
-		if span.From == span.To {
-			return nil, false
-		}
-		parts = append(parts, signage.DayPart(span))
-	}
-	return parts, true
-}
-
-func partsText(parts []signage.DayPart) string {
-	return strings.Join(mapped(parts, func(p signage.DayPart) string { return calendartext.Hours(calendar.Span(p)) }), ", ")
-}
-
 // readDates reads "11.11, 24-26 grudnia".
 func readDates(text string, today calendar.Date) (dates []calendar.Date, ok bool) {
-	for _, one := range listed(text) {
+	for _, one := range screenform.Listed(text) {
 		days := calendartext.ReadDays(one, today)
 		if days == nil {
 			return nil, false
@@ -161,7 +142,7 @@ func (m *Model) whenText(when signage.Schedule) phrase.Text {
 	add(len(days) > 0, "editor.when.weekdays", strings.Join(mapped(days, m.weekdayName), ", "))
 	add(repeatOf(when) != repeat{every: 1}, "editor.when.repeat", m.say(repeatOf(when).name()))
 	add(when.WorkingDays, "editor.when.working_days", "")
-	add(len(when.Parts) > 0, "editor.when.parts", partsText(when.Parts))
+	add(len(when.Parts) > 0, "editor.when.parts", screenform.PartsText(when.Parts))
 	add(len(when.Except) > 0, "editor.when.except", m.few(mapped(when.Except, calendartext.Date)))
 	return m.sentences(all...)
 }

@@ -147,7 +147,7 @@ func (m Model) wordsPage() page.Page {
 	for _, f := range wordFields() {
 		p.Left = append(p.Left, page.Block{
 			Kind: page.Field, ID: f.id(), Text: phrase.T("alert.field." + f.id()), Value: m.draft.typed[f.id()], Fault: m.draft.faults[f.id()],
-			Half: f.variant != signage.Polish,
+			Half: f.variant != signage.Polish, Long: f.id() == "text_pl",
 		})
 	}
 	return p
