@@ -158,7 +158,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)
 	if placer.Place(ctx, w); !placer.Windowed() {
-		ending.Go(func() { switchPanel(ctx, h.power) })
+		ending.Go(func() { switchPanel(ctx, h.power, placer.Monitors) })
 	}
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment

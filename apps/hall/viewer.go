@@ -131,14 +131,17 @@ func allowMemory(base int64, panel signage.Panel, wanted []signage.File) {
 	debug.SetMemoryLimit(base + 3*largest + int64(pictures*bytesPerPixel*panel.Width*panel.Height))
 }
 
-// switchPanel switches the panel as asked until ctx is done, and then on.
-func switchPanel(ctx context.Context, asked <-chan bool) {
+// switchPanel switches the panel as asked until ctx is done, and then on. Monitors can only be switched
+// all together, and another may be a kiosk's or a clerk's.
+func switchPanel(ctx context.Context, asked <-chan bool, monitors func() int) {
 	dark := false
 	for {
 		select {
 		case on := <-asked:
-			dark = !on
-			panelpower.Set(on)
+			if monitors() <= 1 || dark && on {
+				dark = !on
+				panelpower.Set(on)
+			}
 		case <-ctx.Done():
 			if dark {
 				panelpower.Set(true)

@@ -39,6 +39,10 @@ func (p *Playout) drawing(of player.Picture) *drawing {
 		if err != nil {
 			p.fail(of.Slide.Edition, err)
 		}
+		if err != nil && of.Kind == player.OfIdle { // what it replaces may have expired
+			width, height := of.Screen.Zone()
+			d.pixels = image.NewRGBA(image.Rect(0, 0, width, height))
+		}
 		d.done.Store(true)
 		p.wake()
 	}()
