@@ -14,6 +14,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/filecache"
 	"okienko/internal/appshell"
+	"okienko/internal/keysheet"
 	"okienko/internal/media/convert"
 	"okienko/internal/phrase"
 	"okienko/internal/statefile"
@@ -22,11 +23,10 @@ import (
 
 // editor performs the side effects of the tab for content.
 type editor struct {
-	log     *slog.Logger
-	data    string   // the machine's data folder
-	folders []string // where people usually keep files
-	tell    func(flow.Msg)
-	drafts  *statefile.File[content.Drafts]
+	log    *slog.Logger
+	data   string // the machine's data folder
+	tell   func(flow.Msg)
+	drafts *statefile.File[content.Drafts]
 
 	client     *cluster.Client
 	cache      *filecache.Cache // has the files of unsaved work; nil if its folder cannot be used
@@ -34,9 +34,9 @@ type editor struct {
 	stopImport context.CancelFunc
 }
 
-func newEditor(s *appshell.Shell, folders []string, tell func(flow.Msg)) *editor {
+func newEditor(s *appshell.Shell, tell func(flow.Msg)) *editor {
 	return &editor{
-		log: s.Log, data: s.Machine.Data, folders: withPictures(folders), tell: tell,
+		log: s.Log, data: s.Machine.Data, tell: tell,
 		drafts: statefile.Open[content.Drafts](s.Machine.Data, "manager-content"), stopImport: func() {},
 	}
 }
@@ -66,7 +66,7 @@ func (e *editor) carry(ctx context.Context, i flow.Intent) bool {
 	case content.Draw:
 		e.previews.ask(i)
 	case content.ListFolder:
-		go func() { e.tell(listFolder(i.Path, e.folders)) }()
+		go func() { e.tell(listFolder(i.Path, usualFolders())) }()
 	case content.Import:
 		e.stopImport()
 		ctx, e.stopImport = context.WithCancel(ctx)
@@ -93,21 +93,21 @@ func (e *editor) keep(drafts content.Drafts) {
 // renewFiles hands the files of unsaved work to the office again and again, because members drop
 // a file that no item names within a day.
 func (e *editor) renewFiles(ctx context.Context) {
-	const usually, afterFailure = 6 * time.Hour, 10 * time.Second
-	for {
-		pause := usually
-		for _, f := range e.drafts.Read().Files() {
-			if data, err := e.cache.Get(f); err == nil {
-				var refused *cluster.RefusedError
-				if _, err := e.client.PutFile(ctx, data); err != nil && !errors.As(err, &refused) {
-					pause = afterFailure
-				}
-			}
-		}
+	const usually, soon = 6 * time.Hour, 10 * time.Second
+	for pause := soon; ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-time.After(pause):
+		}
+		pause = usually
+		for _, f := range e.drafts.Read().Files() {
+			if data, err := e.cache.Get(f); err == nil {
+				var refused *cluster.RefusedError
+				if _, err := e.client.PutFile(ctx, data); err != nil && !errors.As(err, &refused) {
+					pause = soon
+				}
+			}
 		}
 	}
 }
@@ -139,6 +139,9 @@ func importFiles(ctx context.Context, i content.Import, put putFile, tell func(f
 func importFile(ctx context.Context, path string, put putFile, progress func(percent int)) content.File {
 	const converting = 80 // per cent of the work; the rest is handing over
 	name := filepath.Base(path)
+	if keysheet.IsSheet(path) {
+		return content.File{Name: name, Remarks: []phrase.Text{phrase.T("editor.key_sheet")}}
+	}
 	progress(0)
 	read, err := convert.Import(ctx, path, func(done, total int) { progress(converting * done / max(1, total)) })
 	if err != nil {

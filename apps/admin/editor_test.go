@@ -42,7 +42,7 @@ func folderWith(t *testing.T, data []byte, names ...string) (folder string, path
 }
 
 func TestFoldersListUsableFilesNewestFirst(t *testing.T) {
-	folder, paths := folderWith(t, nil, "a.jpg", "b.PDF", ".hidden.png", "notes.exe")
+	folder, paths := folderWith(t, nil, "a.jpg", "b.PDF", ".hidden.png", "notes.exe", "Klucz odzyskiwania Gmina.pdf")
 	for typed, want := range map[string][]string{
 		"": {"b.PDF", "a.jpg", folder}, folder: {"b.PDF", "a.jpg"}, `"` + paths[3] + `"`: {"notes.exe"}, filepath.Join(folder, "gone"): nil,
 	} {
@@ -58,7 +58,7 @@ func TestFoldersListUsableFilesNewestFirst(t *testing.T) {
 }
 
 func TestOneRefusedFileDoesNotStopTheOthers(t *testing.T) {
-	folder, paths := folderWith(t, picture(t, 800, 600), "full.png", "poster.png")
+	folder, paths := folderWith(t, picture(t, 800, 600), "full.png", "Recovery key Town.pdf", "poster.png")
 	answers := []error{&cluster.RefusedError{Code: cluster.FileNoSpace}, nil}
 	put := func(context.Context, []byte) (file signage.File, err error) {
 		err, answers = answers[0], answers[1:]
@@ -68,15 +68,15 @@ func TestOneRefusedFileDoesNotStopTheOthers(t *testing.T) {
 	importFiles(t.Context(), content.Import{Tag: 7, Paths: append([]string{filepath.Join(folder, "gone.png")}, paths...)}, put, func(msg flow.Msg) {
 		done, _ = msg.(content.Imported)
 	})
-	if done.Tag != 7 || len(done.Files) != 3 {
+	if done.Tag != 7 || len(done.Files) != 4 {
 		t.Fatalf("the last message is %+v", done)
 	}
-	for i, key := range []string{"convert.gone", "refusal.file_no_space"} {
+	for i, key := range []string{"convert.gone", "refusal.file_no_space", "editor.key_sheet"} {
 		if f := done.Files[i]; f.Kind != "" || f.Remarks[0].Key != key {
 			t.Errorf("file %d is %+v, want %s", i, f, key)
 		}
 	}
-	if f := done.Files[2]; f.Kind != signage.Picture || f.Media[0].File.Sum != "stored" || f.Media[0].Width != 800 {
+	if f := done.Files[3]; f.Kind != signage.Picture || f.Media[0].File.Sum != "stored" || f.Media[0].Width != 800 {
 		t.Errorf("the poster is %+v", f)
 	}
 }

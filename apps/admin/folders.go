@@ -10,6 +10,7 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/internal/appshell"
+	"okienko/internal/keysheet"
 	"okienko/office/queue"
 )
 
@@ -23,12 +24,13 @@ const (
 	mostEntries = 1000
 )
 
-// withPictures adds the user's folders of pictures and films, if they exist.
-func withPictures(folders []string) []string {
+// usualFolders returns where the user keeps files now: a drive may have been plugged in since the start.
+func usualFolders() []string {
+	folders := newFileFinder().folders
 	home, _ := os.UserHomeDir()
 	for _, name := range []string{"Pictures", "Obrazy", "Videos", "Wideo"} {
 		if info, err := os.Stat(filepath.Join(home, name)); err == nil && info.IsDir() {
-			folders = append(slices.Clip(folders), filepath.Join(home, name))
+			folders = append(folders, filepath.Join(home, name))
 		}
 	}
 	return folders
@@ -72,7 +74,7 @@ func entriesOf(folder string) ([]content.Entry, error) {
 		case err != nil || strings.HasPrefix(one.Name(), "."):
 		case info.IsDir():
 			folders = append(folders, entry(path, info))
-		case hasEnding(path, contentEndings...):
+		case hasEnding(path, contentEndings...) && !keysheet.IsSheet(path):
 			files = append(files, entry(path, info))
 		}
 	}

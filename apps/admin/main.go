@@ -103,7 +103,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
 		self: s.Members()[0], keeps: s.Machine.Member}
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}
-	m.editor = newEditor(s, m.shelf.folders, func(msg flow.Msg) { m.loop.Send(msg) })
+	m.editor = newEditor(s, func(msg flow.Msg) { m.loop.Send(msg) })
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -34,6 +35,13 @@ func Save(k keypaper.Save, now time.Time) keypaper.Saved {
 		return keypaper.Saved{}
 	}
 	return keypaper.Saved{Path: path}
+}
+
+// IsSheet reports whether a file is named as Save names the sheets of recovery keys.
+func IsSheet(path string) bool {
+	return slices.ContainsFunc(i18n.Codes(), func(lang string) bool {
+		return strings.HasPrefix(filepath.Base(path), i18n.Translate(lang, "welcome.sheet_title", 0, nil))
+	})
 }
 
 // longest is the maximum length of a file name's stem, in characters.

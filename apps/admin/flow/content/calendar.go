@@ -172,7 +172,10 @@ func (s *sheet) verdicts(why signage.Explanation) {
 	}
 	var rows []page.Row
 	for _, v := range slices.SortedStableFunc(slices.Values(why.Items), func(a, b signage.ItemVerdict) int { return nearness(b) - nearness(a) }) {
-		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted && len(rows) < mostCards {
+		if len(rows) == mostCards {
+			break
+		}
+		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted {
 			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(item.Post()), Detail: verdictText(v.Verdict)}
 			if v.Verdict == signage.Shown {
 				row.Glyph = "circle-check"

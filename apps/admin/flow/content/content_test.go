@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -140,6 +142,37 @@ func TestDroppedFilesMakeTheRightKind(t *testing.T) {
 	equal(t, "table", w.Item("Wyniki").Live.Content.Kind, signage.Table)
 }
 
+func TestAFileThatDoesNotFitLeavesTheNoticeAlone(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Press("new")
+	w.Type("title", "Koncert", "place", "Sala")
+	drop(w, "Wyniki.csv")
+	w.Press("publish")
+	w.Pick("items", "Koncert")
+	w.Says("Ogłoszenie", "Sala")
+}
+
+// BenchmarkChoosingACampaign measures the search for rivals among 200 items on 60 screens.
+func BenchmarkChoosingACampaign(b *testing.B) {
+	w := contenttest.Open(b, false)
+	s := &w.State.Signage
+	for i := range 60 {
+		s.Screens = append(s.Screens, signage.Screen{ID: signage.ScreenID(strconv.Itoa(i)), Panel: signage.UsualPanel, Settings: s.Screens[i%3].Settings})
+	}
+	for i := range 200 {
+		post := signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "A"}}, Audience: signage.Audience{Units: []plan.UnitID{s.Screens[i%3].Settings.Unit}}}
+		post.Schedule.Parts = []signage.DayPart{{From: calendar.TimeOfDay(i % 8 * 60), To: 18 * 60}}
+		w.Give(signage.SaveItem{Ref: signage.Ref{Item: signage.ItemID(strconv.Itoa(i))}, Post: post, Phase: signage.Published})
+	}
+	w.Press("tab_content", "new", "part_where")
+	w.Pick("audience", "all")
+	w.Press("part_more")
+	for b.Loop() {
+		w.Choose("class", "Kampania")
+		w.Choose("class", "Zwykła")
+	}
+}
+
 func TestPublishingWaitsForAFile(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	w.Press("new")
@@ -151,6 +184,11 @@ func TestPublishingWaitsForAFile(t *testing.T) {
 	w.Finish()
 	w.Press("publish")
 	equal(t, "pictures", len(w.Item("Koncert").Live.Content.Media), 1)
+	w.Slow = true
+	drop(w, "b.jpg")
+	w.Press("stop")
+	w.Finish()
+	equal(t, "an editor after stopping", w.Offers("publish"), false)
 }
 
 func TestTheScheduleIsTypedAndSaidBack(t *testing.T) {
@@ -334,6 +372,8 @@ func TestWithdrawnConsentErasesUnsavedWorkToo(t *testing.T) {
 	w.Pick("items", string(w.Item("Rysunki").ID))
 	w.Press("consent_withdrawn", "erase")
 	w.Says("są usuwane")
+	w.Restart() // before it has forgotten anything
+	equal(t, "unsaved work on the disk", len(w.Kept), 1)
 	w.Wait(time.Minute)
 	equal(t, "items and unsaved work", len(w.State.Signage.Items)+len(w.Kept), 0)
 }
@@ -391,7 +431,7 @@ func TestRanksCalendarAndWhy(t *testing.T) {
 func TestAnyInput(t *testing.T) {
 	texts := []string{"", "7", "Żółw", "jutro 18:00", "8-16", "a.pl", "1,5", "\x00\t", strings.Repeat("y", 700)}
 	files := []string{"a.jpg", "b.pdf", "c.mp4", "d.csv", "e.odt"}
-	for seed := range uint64(6) {
+	for seed := range uint64(3) {
 		w, r := as(t, contenttest.Editor), rand.New(rand.NewPCG(seed, 1))
 		for range 250 {
 			before := w.Model

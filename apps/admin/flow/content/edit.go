@@ -102,7 +102,7 @@ func (s *sheet) conflict() {
 		}),
 		s.button("keep_both", "plus", func() {
 			s.forget(s.owner, item.ID)
-			s.work.Ref = signage.Ref{Item: s.newID()}
+			s.work.Ref, s.work.Consented = signage.Ref{Item: s.newID()}, false
 			s.changed()
 		}),
 	)
@@ -211,6 +211,7 @@ func (s *sheet) weatherForm() {
 			*f.value, r.At, d.Weather = v, s.now, r
 			if cmp.Or(r.Celsius, r.Wind, r.Humidity, r.Rain, r.Pressure) == nil {
 				d.Weather = nil
+				delete(s.work.Typed, "station")
 			}
 		})
 	}

@@ -12,7 +12,8 @@ import (
 
 // browser is the page on which files are chosen.
 type browser struct {
-	path   string // as typed
+	path   string
+	typed  bool // the path; the focus stays in its field
 	listed Listed
 	ticked []string
 }
@@ -24,13 +25,16 @@ func (m *Model) browse() {
 }
 
 func (m *Model) listFolder(path string) {
-	m.browser.path = path
+	m.browser.path, m.browser.typed = path, false
 	m.ask(ListFolder{path})
 }
 
 func (m *Model) listed(l Listed) {
-	if l.Asked == m.browser.path {
-		m.browser.listed = l
+	if l.Asked != m.browser.path {
+		return
+	}
+	if m.browser.listed = l; !m.browser.typed && m.at() == browsing {
+		m.turns++
 	}
 }
 
@@ -40,7 +44,10 @@ func (s *sheet) filesPage() {
 	several := slices.Contains(s.trail, editing) && s.work.Post.Content.Kind == signage.Gallery
 	s.Page.Focus = "files"
 	s.query("path", &b.path)
-	on(s, "path", func(t page.Typed) { s.listFolder(t.Text) })
+	on(s, "path", func(t page.Typed) {
+		s.listFolder(t.Text)
+		b.typed = true
+	})
 	switch {
 	case b.listed.Failed:
 		s.quiet(phrase.T("editor.no_folder"))
@@ -94,7 +101,7 @@ func (s *sheet) fileButtons() []screen.Item {
 	}
 	choose := s.labelled("choose_file", phrase.T("editor.choose."+name), "plus", s.browse)
 	choose.Value = otherKey
-	buttons := []screen.Item{choose}
+	buttons := []screen.Item{s.orStop(choose)}
 	if c.Kind == signage.Notice && len(c.Media) > 0 {
 		buttons = append(buttons, s.button("remove_picture", "cross", func() {
 			c.Media = nil

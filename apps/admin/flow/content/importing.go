@@ -8,6 +8,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
+	"okienko/internal/screen"
 	"okienko/office/signage"
 )
 
@@ -22,6 +23,7 @@ func (i importing) running() bool { return i.Tag != 0 }
 func (m *Model) beginImport(paths []string) {
 	if m.at() == browsing {
 		m.back()
+		m.focus = "previewing" // in the title, the next key would replace all of it
 	}
 	switch {
 	case len(paths) == 0:
@@ -56,13 +58,17 @@ func (m *Model) progressed(p Progress) {
 
 // progress shows the import under way. The user may go on writing meanwhile.
 func (s *sheet) progress() {
-	if !s.importing.running() {
-		return
-	}
-	if s.Page.Line.Text.Empty() {
+	if s.importing.running() && s.Page.Line.Text.Empty() {
 		s.Page.Line.Text = phrase.T("editor.line_progress", "Name", s.importing.Name, "Percent", strconv.Itoa(s.importing.Percent))
 	}
-	s.Page.Header = append(s.Page.Header, s.button("stop", "cross", s.stopImport))
+}
+
+// orStop returns a button that chooses a file, or in its place one that ends the import under way.
+func (s *sheet) orStop(choose screen.Item) screen.Item {
+	if s.importing.running() {
+		return s.button("stop", "cross", s.stopImport)
+	}
+	return choose
 }
 
 // imported puts the first file into the work that was open if it fits, and makes new items of the others.
@@ -77,7 +83,7 @@ func (m *Model) imported(done Imported) {
 	m.importing = importing{}
 	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
 	for i, f := range gathered(done.Files) {
-		if i == 0 && open && takes(&target.Post.Content, f) {
+		if i == 0 && open && target.takes(f) {
 			m.write(target)
 		} else {
 			m.begin(f.Kind)
@@ -152,10 +158,12 @@ func fits(k signage.Kind, f File) bool {
 	return k == f.Kind
 }
 
-// takes reports whether a file can go into some content without anything being lost: it fits, or the
-// content has only words and can change its kind.
-func takes(c *signage.Content, f File) bool {
-	return fits(c.Kind, f) || len(c.Media) == 0 && (c.Kind == signage.Notice || c.Kind == signage.Picture || c.Kind == signage.Document)
+// takes reports whether a file can go into the work without anything being lost: it fits, or the
+// work has only words that every kind shows.
+func (w Work) takes(f File) bool {
+	c := &w.Post.Content
+	plain := len(c.Media) == 0 && c.At == 0 && c.Place+w.Typed["at"].Text+w.Typed["place"].Text == ""
+	return fits(c.Kind, f) || plain && (c.Kind == signage.Notice || c.Kind == signage.Picture || c.Kind == signage.Document)
 }
 
 // fill puts a file into content that takes it, and returns for how many pictures there was no room.

@@ -88,8 +88,7 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 	if item.Phase != signage.Deleted {
 		all = append(all, s.command("delete", "cross", item, signage.DeleteItem{Ref: ref})...)
 	}
-	consented := p.Consent.Until != 0 || item.Live != nil && item.Live.Consent.Until != 0
-	if consented && s.user.Forbids(signage.EndConsent{Item: item.ID}) == nil {
+	if consented(item) && s.user.Forbids(signage.EndConsent{Item: item.ID}) == nil {
 		all = append(all, s.button("consent_withdrawn", "warning", func() { s.open(erasing) }))
 	}
 	return all

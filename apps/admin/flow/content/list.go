@@ -166,7 +166,7 @@ func (s *sheet) listButtons() {
 		return
 	}
 	s.foot(s.button("other_kind", "tiles", func() { s.open(kinds) }), "")
-	s.foot(s.button("from_file", "document", s.browse), "")
+	s.foot(s.orStop(s.button("from_file", "document", s.browse)), "")
 	s.lead(s.button("new", "plus", func() { s.begin(signage.Notice) }), newKey)
 }
 

@@ -114,7 +114,7 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 		m.hear(msg)
 	case feed.Tick:
 		m.now = msg.Now
-		if m.now.Since(m.keptAt) >= keepEvery {
+		if m.dropErased(); m.now.Since(m.keptAt) >= keepEvery {
 			m.keep()
 		}
 	case feed.Contact:
@@ -171,7 +171,6 @@ func (m *Model) hear(n feed.News) {
 	m.signage = s
 	if !same(s.Items, before.Items) || !same(s.Screens, before.Screens) || !same(s.Sources, before.Sources) || !same(s.Alerts, before.Alerts) {
 		m.version++
-		m.dropErased(&before)
 	}
 	m.names = make(map[signage.ScreenID]string, len(s.Screens))
 	for _, one := range n.State.Machines.Machines {

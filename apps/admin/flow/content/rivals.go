@@ -1,6 +1,7 @@
 package content
 
 import (
+	"reflect"
 	"slices"
 	"time"
 
@@ -28,7 +29,8 @@ func (m *Model) findRivals(item signage.Item) {
 	m.rivals = rivals{of: question, version: m.version}
 	others := m.signage
 	others.Alerts, others.Items = nil, slices.DeleteFunc(slices.Clone(others.Items), func(i signage.Item) bool {
-		return i.ID == item.ID || i.Live == nil || i.Live.Class == signage.Fallback || i.Live.Class == post.Class && i.Live.Priority == post.Priority
+		return i.ID == item.ID || i.Live == nil || m.ended(i.Live) || i.Live.Class == signage.Fallback ||
+			i.Live.Class == post.Class && i.Live.Priority == post.Priority
 	})
 	if len(others.Items) == 0 || post.Class == signage.Fallback {
 		return
@@ -36,7 +38,7 @@ func (m *Model) findRivals(item signage.Item) {
 	item.Version = signage.Version{Phase: signage.Published, Live: &post}
 	alone, both := signage.State{Items: []signage.Item{item}}, others
 	both.Items = append(slices.Clip(others.Items), item)
-	for _, v := range m.reached(post.Audience) {
+	for _, v := range distinct(m.reached(post.Audience), others.Items) {
 		q := signage.Query{Screen: v, At: max(m.now, post.Schedule.From), Zone: m.zone}
 		for _, on := range alone.Timeline(q, q.At.Add(rivalTime)) {
 			if q.At = on.From; len(on.Items) > 0 {
@@ -44,6 +46,20 @@ func (m *Model) findRivals(item signage.Item) {
 			}
 		}
 	}
+}
+
+// distinct returns one of each group of screens that are lit at the same times and get the same items.
+func distinct(screens []signage.Screen, items []signage.Item) (all []signage.Screen) {
+	for _, v := range screens {
+		twin := func(other signage.Screen) bool {
+			differs := func(i signage.Item) bool { return i.Live.Audience.Includes(v) != i.Live.Audience.Includes(other) }
+			return !slices.ContainsFunc(items, differs) && reflect.DeepEqual(v.Settings.Lit, other.Settings.Lit)
+		}
+		if !slices.ContainsFunc(all, twin) {
+			all = append(all, v)
+		}
+	}
+	return all
 }
 
 // compare takes two timelines of a time in which an item's own conditions hold.

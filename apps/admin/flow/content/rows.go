@@ -103,7 +103,7 @@ func (s *sheet) rowPage() {
 			}
 		}), newKey)
 	}
-	s.lead(s.button("done", "check", func() { s.finishRow(l) }), doKey)
+	s.lead(s.button("done", "check", func() { s.finishRow(l) }), page.ForwardKey)
 }
 
 func (s *sheet) moves(l listing, i int) (items []screen.Item) {

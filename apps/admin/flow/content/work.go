@@ -21,6 +21,8 @@ type Work struct {
 	Post  signage.Post
 	Typed map[string]Typing // by field
 	Position
+
+	Consented bool // the office's item needs consent, so this must go when that is erased
 }
 
 // Position is where in the editor somebody is.
@@ -133,8 +135,10 @@ func (m *Model) homeUnit(wanted plan.UnitID) plan.UnitID {
 func (m *Model) edit(item signage.Item) {
 	w, found := m.unsaved(item.ID)
 	if !found {
-		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post()}
+		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), Consented: consented(item)}
 	}
+	w = w.clone()
+	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.Fault.Empty() }) // "tomorrow" may be another day by now
 	m.write(w)
 }
 
@@ -194,12 +198,22 @@ func (m *Model) inherit() {
 	}
 }
 
-// dropErased forgets unsaved editions of the items that the end of a consent has erased.
-func (m *Model) dropErased(before *signage.State) {
+func consented(i signage.Item) bool {
+	return i.Post().Consent.Until != 0 || i.Live != nil && i.Live.Consent.Until != 0
+}
+
+// dropErased forgets unsaved editions of the items that the end of a consent has erased, also while
+// the window was closed.
+func (m *Model) dropErased() {
+	if !m.current || m.plan.Revision == 0 {
+		return
+	}
 	erased := func(w Work) bool {
-		was, known := before.Item(w.Item)
+		if !w.Consented {
+			return false
+		}
 		_, stays := m.signage.Item(w.Item)
-		return known && !stays && was.Post().Consent.Until != 0
+		return !stays
 	}
 	for who, works := range m.drafts {
 		if slices.ContainsFunc(works, erased) {
