@@ -258,6 +258,13 @@ func TestNothingTypedIsLost(t *testing.T) {
 	for name, mishap := range map[string]func(*window){
 		"back":    func(w *window) { w.Press("back") },
 		"discard": func(w *window) { w.Press("discard", "undo", "back") },
+		"idle": func(w *window) {
+			w.Wait(3 * time.Hour)
+			w.Tell(feed.News{State: w.State, Now: w.Now})
+			equal(t, "the locked window shows it", strings.Contains(w.Text(), "Koncert"), false)
+			w.SignIn(contenttest.Editor)
+			w.Press("back")
+		},
 		"somebody else": func(w *window) {
 			w.SignIn(contenttest.Author)
 			w.Wait(time.Second)
