@@ -68,9 +68,19 @@ func (b *builder) notices(programs ...string) (path string, err error) {
 				return "", err
 			}
 		}
+		text.WriteString(bundled[m.Path])
 	}
 	path = programs[0] + ".licences.txt"
 	return path, os.WriteFile(path, text.Bytes(), 0o644)
+}
+
+// bundled credits the compiled code that a module carries without its licences.
+var bundled = map[string]string{
+	"github.com/klippa-app/go-pdfium": `This module holds PDFium, copyright The PDFium Authors (BSD 3-Clause and Apache 2.0), with the
+libraries that PDFium bundles. It is based in part on the work of the FreeType Team and of the
+Independent JPEG Group. Their licences: https://pdfium.googlesource.com/pdfium/, in LICENSE and third_party.
+
+`,
 }
 
 func appendLicence(to *bytes.Buffer, title, file string) error {
