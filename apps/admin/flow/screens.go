@@ -55,12 +55,15 @@ func (m Model) screensPage() (page.Page, bool) {
 	return m.screens.Page(m.forScreens()), m.screens.Home()
 }
 
-// machineOf returns the machine of a screen, which may have left the office.
+// machineOf returns the machine of a screen, which may have left the office. It is taken for a
+// display even if a clerk works at it too, so that orders go to the display's program.
 func (m Model) machineOf(id signage.ScreenID) machines.Machine {
-	if i := slices.IndexFunc(m.office.machines, func(one machines.Machine) bool { return one.ID == machines.ID(id) }); i >= 0 {
-		return m.office.machines[i]
+	one := machines.Machine{ID: machines.ID(id)}
+	if i := slices.IndexFunc(m.office.machines, func(v machines.Machine) bool { return v.ID == one.ID }); i >= 0 {
+		one = m.office.machines[i]
 	}
-	return machines.Machine{ID: machines.ID(id)}
+	one.Role = machines.Hall
+	return one
 }
 
 func (m Model) device(id signage.ScreenID) screens.Device {
@@ -71,7 +74,7 @@ func (m Model) device(id signage.ScreenID) screens.Device {
 	}
 	d.Facts = func() []page.Row { return m.allFacts(one)[1:] } // the first is the state
 	for _, a := range []remote.Action{remote.Identify, remote.Picture, remote.Restart} {
-		if _, can := m.takesOrder(one, a); can {
+		if s, can := m.takesOrder(one, a); can && (s.Program == string(machines.Hall) || s.Program == remote.Watchdog) {
 			d.Takes = append(d.Takes, a)
 		}
 	}

@@ -201,7 +201,9 @@ func TestATechnicianLooksAfterAScreen(t *testing.T) {
 	if _, offered := g.m.Page().Item(alertID); offered || g.m.Page().Name != "screens" {
 		t.Fatalf("she lands on %s; alert offered: %v", g.m.Page().Name, offered)
 	}
-	g.tell(Programs{Running: []remote.Status{
+	g.s.Machines.Machines[1].Role = machines.Desk // a clerk's computer drives it
+	g.tell(feed.News{State: g.s, Now: g.now}, Programs{Running: []remote.Status{
+		{Machine: "foyer", Program: "desk"},
 		{Machine: "foyer", Program: "hall", Member: "a", Reason: signage.ByList, Showing: "Concert"},
 		{Machine: "gate", Program: "hall", FilesMissing: 2},
 	}})

@@ -41,8 +41,10 @@ func (m Model) sourcesTakes(msg Msg) (Model, []Intent) {
 			return m.turn(oneSource), nil
 		}
 	case page.Pressed:
-		m.origin = originForm{typed: areaFields(m.knownArea())}
-		return m.turn(adding), nil
+		if msg.ID == string(adding) {
+			m.origin = originForm{typed: areaFields(m.knownArea())}
+			return m.turn(adding), nil
+		}
 	}
 	return m, nil
 }
