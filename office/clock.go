@@ -30,6 +30,7 @@ func (s *State) correct(since, ahead queue.Moment) {
 	c := correction{since, ahead}
 	c.fields(reflect.ValueOf(&s.Queue).Elem())
 	c.fields(reflect.ValueOf(&s.People).Elem())
+	s.Signage.TurnBack(s.Queue.Now, func(m *queue.Moment) { c.moment(reflect.ValueOf(m).Elem()) })
 	for i := range s.Sessions {
 		c.moment(reflect.ValueOf(&s.Sessions[i].Last).Elem())
 	}

@@ -23,8 +23,9 @@ type Alert struct {
 	Audience Audience     `json:"audience"`
 	From     queue.Moment `json:"from"`
 	Until    queue.Moment `json:"until"`
-	Ended    queue.Moment `json:"ended,omitempty"` // before Until, by hand or by cancellation
-	By       string       `json:"by,omitempty"`    // the person who raised it, or the issuer of a warning
+	Ended    queue.Moment `json:"ended,omitempty"`    // before Until, by hand or by cancellation
+	Unlisted bool         `json:"unlisted,omitempty"` // its source ended it, and may list it again
+	By       string       `json:"by,omitempty"`       // the person who raised it, or the issuer of a warning
 	Source   SourceID     `json:"source,omitempty"`
 	Lit      []Lit        `json:"lit,omitempty"`
 }
@@ -91,7 +92,7 @@ func byUrgency(a, b Alert) int {
 }
 
 // followWarnings raises an alert for each new warning that is severe enough, and ends the alerts
-// of those that the source no longer tells. One that has ended is not raised again.
+// of those that the source no longer tells. One that a person has ended is not raised again.
 func (s *State) followWarnings(source Source, now queue.Moment) {
 	var told []AlertID
 	for _, v := range source.Data.Warnings {
@@ -100,7 +101,7 @@ func (s *State) followWarnings(source Source, now queue.Moment) {
 		}
 		id := AlertID(string(source.ID) + "/" + v.ID)
 		told = append(told, id)
-		if _, known := s.Alert(id); !known {
+		if old, known := s.Alert(id); !known || old.Unlisted {
 			from := max(now, v.From.Add(-warningLead))
 			s.addAlert(Alert{
 				ID: id, Title: v.Title, Text: v.Text, Level: v.Level, Drill: v.Drill, Audience: Audience{Everywhere: true},
@@ -110,6 +111,7 @@ func (s *State) followWarnings(source Source, now queue.Moment) {
 	}
 	for _, a := range s.Alerts {
 		if a.Source == source.ID && !slices.Contains(told, a.ID) {
+			a.Unlisted = true
 			s.endAlert(a, now)
 		}
 	}

@@ -99,6 +99,9 @@ func (c SaveItem) check(s *State, q *queue.State, now queue.Moment) *queue.Refus
 	if until := c.Post.Consent.Until; until != 0 && until <= now {
 		return refuse(ConsentOver)
 	}
+	if other, found := s.endangered(c.Item, &c.Post); found {
+		return refuse(FileShared, "title", other.Live.Content.Title.PL)
+	}
 	if id := c.Post.Content.Source; id != "" {
 		if source, known := s.Source(id); !known || !source.Format.Feeds(c.Post.Content.Kind) {
 			return refuse(UnknownSource)
@@ -172,27 +175,4 @@ func (UndoItem) Kind() string { return "undo_item" }
 
 func (c UndoItem) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	return s.edit(c.Ref, q, now, func(i Item) (Version, bool) { return *i.Before, true })
-}
-
-// EndConsent erases an item that needed consent, and every item that has one of its files. It cannot be undone.
-type EndConsent struct {
-	Item ItemID `json:"item"`
-}
-
-// Kind names the command in the log.
-func (EndConsent) Kind() string { return "end_consent" }
-
-// Target returns the item that the command is about.
-func (c EndConsent) Target() ItemID { return c.Item }
-
-func (c EndConsent) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refusal {
-	item, known := s.Item(c.Item)
-	switch {
-	case !known:
-		return refuse(UnknownItem)
-	case item.consentEnds() == 0:
-		return refuse(WrongPhase)
-	}
-	s.erase(item)
-	return nil
 }

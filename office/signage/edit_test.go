@@ -135,3 +135,42 @@ func TestWhatARemovedUnitHadPassesToTheOffice(t *testing.T) {
 		t.Errorf("they still belong to %q and %q", foyer.Settings.Unit, s.Signage.Items[0].Unit)
 	}
 }
+
+func consentUntil(moment string) change {
+	return func(p *signage.Post) { p.Consent = signage.Consent{Record: "teczka 4", Until: at(moment)} }
+}
+
+func (s *scene) draft(id string, changes ...change) signage.SaveItem {
+	return signage.SaveItem{Ref: s.ref(id), Unit: "culture", Post: notice("draft", changes...), Phase: signage.Draft}
+}
+
+func TestTheEndOfADraftsConsentLeavesWhatHangs(t *testing.T) {
+	s := newScene(t)
+	s.publish("own consent", picture("a"))
+	s.publish("borrowed picture", picture("b"))
+	s.publish("Zosia", picture("c"), consentUntil("23 08:00"))
+	s.must(s.draft("own consent", picture("a"), picture("d"), consentUntil("23 08:00")))
+	s.must(s.draft("borrowed picture", picture("c")))
+	read := s.ref("own consent")
+	s.wait("23 08:00")
+	if files := s.Signage.Files(); len(s.Signage.Items) != 2 || len(files) != 2 || files[0] != file("a") || files[1] != file("b") {
+		t.Fatalf("%d items are left, with %v", len(s.Signage.Items), files)
+	}
+	if _, waits := s.Signage.NextTimer(); waits || s.ref("own consent") == read || s.Signage.Items[0].Phase != signage.Published {
+		t.Errorf("the item is %+v", s.Signage.Items[0])
+	}
+}
+
+func TestAConsentIsNotPutOnWhatAnotherItemShows(t *testing.T) {
+	s := newScene(t)
+	s.publish("crest", picture("a"))
+	s.refused(s.draft("new", picture("a"), consentUntil("23 08:00")), signage.FileShared)
+
+	s.publish("Zosia", picture("b"), consentUntil("25 12:00"))
+	s.must(s.draft("copy", picture("b"), consentUntil("25 12:00")))
+	s.refused(s.draft("copy", consentUntil("23 08:00")), signage.FileShared) // undo still has the picture
+
+	s.must(signage.DeleteItem{Ref: s.ref("copy")})
+	s.publish("a later copy without the consent", picture("b"))
+	s.publish("Zosia", picture("b"), consentUntil("25 12:00"), priority(1))
+}

@@ -10,6 +10,7 @@ const (
 	UnknownAlert  queue.Code = "unknown_alert"    // no such alert
 	ItemChanged   queue.Code = "item_changed"     // somebody else has changed it meanwhile
 	WrongPhase    queue.Code = "item_wrong_phase" // that cannot be done with it now
+	FileShared    queue.Code = "file_shared"      // the end of the consent would erase the published item "title"
 	ConsentOver   queue.Code = "consent_over"     // the consent has already ended
 	SourceInUse   queue.Code = "source_in_use"    // the item "title" shows it
 	LeaseTaken    queue.Code = "lease_taken"      // another machine asks the sources
@@ -19,7 +20,7 @@ const (
 // Codes returns all refusal codes, so that tests can check their texts.
 func Codes() []queue.Code {
 	return []queue.Code{
-		UnknownScreen, UnknownItem, UnknownSource, UnknownAlert, ItemChanged, WrongPhase, ConsentOver, SourceInUse, LeaseTaken, SignageFull,
+		UnknownScreen, UnknownItem, UnknownSource, UnknownAlert, ItemChanged, WrongPhase, FileShared, ConsentOver, SourceInUse, LeaseTaken, SignageFull,
 	}
 }
 

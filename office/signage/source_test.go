@@ -113,3 +113,26 @@ func TestScreensThatHaveNotShownAnAlertAreNamed(t *testing.T) {
 		t.Errorf("lit are %v, and not %v", fire.Lit, unlit)
 	}
 }
+
+func TestAWarningThatOneAnswerLackedComesBack(t *testing.T) {
+	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Yellow)
+	s.answer("23 15:00", "", warnings(signage.Red))
+	s.answer("23 15:05", "", warnings())
+	s.answer("23 15:10", "", warnings(signage.Red))
+	s.shows("23 15:10", "emergency")
+}
+
+func TestAClockThatRanAheadStopsNeitherAlertsNorSources(t *testing.T) {
+	s := newScene(t).withSource(signage.IMGWWarnings, signage.Warnings, signage.Yellow)
+	storm := &signage.Data{Warnings: []signage.Warning{{ID: "a", Level: signage.Red, From: at("23 08:00"), Until: at("25 00:00")}}}
+	s.answer("24 07:00", "", storm)
+	s.must(signage.RaiseAlert{Alert: "fire", Title: signage.Words{PL: "Pożar"}, Audience: signage.Audience{Everywhere: true}, Minutes: 30})
+	s.wait("23 07:01")
+	if alerts := s.shows("23 07:01", "emergency").Alerts; len(alerts) != 2 || alerts[1].Until != at("25 00:00") {
+		t.Errorf("the alerts are %+v", alerts)
+	}
+	if due := s.Signage.Sources[0].Due(); due != at("23 07:06") {
+		t.Errorf("the source is next asked at %v", due.Time())
+	}
+	s.shows("23 07:31", "fed")
+}

@@ -35,7 +35,7 @@ func (s *State) FireTimers(now queue.Moment) {
 	}
 	for _, i := range s.Items {
 		if due(i.consentEnds()) {
-			s.erase(i)
+			s.erase(i.ID, i.expiringFiles())
 		}
 	}
 	s.Items = without(s.Items, func(i Item) bool { return due(i.forgotten()) })
@@ -49,20 +49,6 @@ func earlier(a, b queue.Moment) queue.Moment {
 		return max(a, b)
 	}
 	return min(a, b)
-}
-
-// consentEnds returns when the consent of the item ends, or zero. The published edition decides,
-// so that an author alone cannot extend it.
-func (i Item) consentEnds() queue.Moment {
-	if i.Live != nil && i.Live.Consent.Until != 0 {
-		return i.Live.Consent.Until
-	}
-	for _, p := range i.posts() {
-		if p.Consent.Until != 0 {
-			return p.Consent.Until
-		}
-	}
-	return 0
 }
 
 // forgotten returns when the item leaves the state, or zero while it may still hang.
@@ -80,10 +66,30 @@ func (i Item) forgotten() queue.Moment {
 
 func (a Alert) forgotten() queue.Moment { return a.Until.Add(keepAlerts) }
 
-// erase removes an item, and all that share a file which its consent covers.
-func (s *State) erase(item Item) {
-	covered := item.filesUnderConsent()
-	s.Items = without(s.Items, func(i Item) bool {
-		return i.ID == item.ID || slices.ContainsFunc(i.files(), func(f File) bool { return slices.Contains(covered, f) })
-	})
+// TurnBack corrects what was stamped by a clock that ran ahead and read now. Without it no source
+// would be asked, and no alert raised meanwhile shown, until that time had really come.
+func (s *State) TurnBack(now queue.Moment, correct func(*queue.Moment)) {
+	s.Sources, s.Alerts = slices.Clone(s.Sources), slices.Clone(s.Alerts)
+	for i := range s.Sources {
+		v := &s.Sources[i]
+		correct(&v.Changed)
+		correct(&v.Answered)
+		correct(&v.Failing)
+		v.Tries = slices.Clone(v.Tries)
+		for j := range v.Tries {
+			correct(&v.Tries[j].At)
+		}
+	}
+	for i := range s.Alerts {
+		a := &s.Alerts[i]
+		length := a.Until.Since(a.From)
+		if a.From <= now {
+			correct(&a.From)
+		}
+		if a.Source == "" { // a warning ends when its issuer says
+			a.Until = a.From.Add(length)
+		}
+		correct(&a.Ended)
+	}
+	s.Index()
 }
