@@ -32,6 +32,15 @@ func (c clock) read(reading queue.Moment, sure bool) (clock, time.Duration) {
 	return next, step(c.now, next.now)
 }
 
+// timeOf returns the time of news. The log's may be a little ahead of the office's clock, and an
+// alert that bears it must not wait for that to catch up.
+func timeOf(n feed.News) queue.Moment {
+	if logged := n.State.Queue.Now; logged.Since(n.Now) < queue.ClockTolerance {
+		return max(n.Now, logged)
+	}
+	return n.Now
+}
+
 func step(from, to queue.Moment) time.Duration {
 	if d := to.Since(from); d > 0 && d <= longestStep {
 		return d
@@ -42,7 +51,7 @@ func step(from, to queue.Moment) time.Duration {
 // dated reports whether it takes a right clock to show a post.
 func dated(p *signage.Post) bool {
 	s, c := p.Schedule, p.Content
-	return s.Until != 0 || len(s.Parts)+len(s.Weekdays)+len(s.Except) > 0 || s.EveryWeeks > 1 || s.WeekOfMonth != 0 || s.WorkingDays ||
+	return s.Until != 0 || len(s.Parts)+len(s.Week)+len(s.Weekdays)+len(s.Except) > 0 || s.EveryWeeks > 1 || s.WeekOfMonth != 0 || s.WorkingDays ||
 		p.Consent.Until != 0 || c.At != 0 || c.Source != "" || c.Kind == signage.Hours ||
 		len(c.Data.Events)+len(c.Data.Warnings) > 0 || c.Data.Weather != nil || c.Data.Air != nil
 }

@@ -87,7 +87,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case feed.News:
 		m.config.Zone, m.level = msg.In(m.config.Zone), msg.State.Machines.Level
 		m.offered = m.stockOf(msg.State)
-		m, intents = m.at(msg.Now).adopt()
+		m, intents = m.at(timeOf(msg)).adopt()
 	case feed.Contact:
 		m.current = msg.Current
 		m, intents = m.adopt()

@@ -246,3 +246,24 @@ func TestABatchIsCountedOnceThroughAPowerCut(t *testing.T) {
 		t.Errorf("%+v became %+v", counted, r.counted())
 	}
 }
+
+func TestAnAlertDoesNotWaitForAClockThatIsBehindTheLog(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.line, r.now = false, monday.Add(40*time.Second)
+	r.state.Queue.Now = r.now
+	r.raise("fire", false)
+	r.line, r.now = true, monday
+	r.news()
+	r.pass(time.Second)
+	r.shows("emergency")
+}
+
+func TestAWrongClockShowsNothingWithHoursByWeekday(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("on Mondays", func(p *signage.Post) { p.Schedule.Week = [][]signage.DayPart{time.Monday: {{}}, time.Saturday: nil} })
+	r.pass(2 * time.Minute)
+	r.shows("on Mondays")
+	r.line, r.off = false, -10*time.Minute
+	r.start()
+	r.shows("nothing")
+}
