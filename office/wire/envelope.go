@@ -9,6 +9,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 const (
@@ -80,7 +81,8 @@ func flags(e office.Envelope) (b byte) {
 }
 
 func limitOf(kind string) int {
-	if kind == (queue.AdoptPlan{}).Kind() || kind == deadlineKind {
+	switch kind {
+	case deadlineKind, queue.AdoptPlan{}.Kind(), signage.SaveItem{}.Kind(), signage.ReportSource{}.Kind(), signage.ReportPlays{}.Kind():
 		return MaxPlanEnvelope
 	}
 	return MaxEnvelope

@@ -13,7 +13,8 @@ import (
 // is a mistake or an attack.
 const MaxEnvelope = 64 << 10
 
-// MaxPlanEnvelope is the limit for AdoptPlan, which carries a whole plan.
+// MaxPlanEnvelope is the limit for AdoptPlan, which carries a whole plan, and for the long lists
+// of information screens.
 const MaxPlanEnvelope = 4 << 20
 
 // ErrDamaged is wrapped by every error about corrupt data.
