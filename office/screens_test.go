@@ -27,6 +27,8 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		return signage.SaveItem{Ref: signage.Ref{Item: item}, Unit: "culture", Phase: phase, Post: signage.Post{Audience: a}}
 	}
 	hangs, waits := signage.Ref{Item: "hangs"}, signage.Ref{Item: "waits"}
+	withoutUnits := queue.AdoptPlan{Plan: s.Queue.Plan}
+	withoutUnits.Plan.Units = nil
 	in := func(r plan.RoleID, units ...plan.UnitID) plan.Grant { return plan.Grant{Role: r, Units: units} }
 	for _, c := range []struct {
 		grant       plan.Grant
@@ -48,9 +50,11 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		{in(plan.Approver), []office.Command{signage.ApproveItem{Ref: waits}, signage.ReturnItem{Ref: waits}}, []office.Command{save("new", signage.Draft, own)}},
 		{in(plan.Crisis, "sport"), []office.Command{signage.RaiseAlert{Audience: other}}, []office.Command{signage.RaiseAlert{Audience: own}}},
 		{in(plan.Technician), []office.Command{signage.SetScreen{Screen: "gym"}}, []office.Command{signage.WithdrawItem{Ref: hangs}}},
+		{in(plan.Technician, "sport"), []office.Command{signage.SetScreen{Screen: "gym", Settings: signage.Settings{Unit: "sport"}}}, []office.Command{withoutUnits}},
+		{in(plan.Manager, "sport"), []office.Command{save("theirs", signage.Draft, own)}, []office.Command{queue.CloseDay{}, machines.RenameMachine{}}},
 		{plan.Grant{Role: plan.Manager, Departments: []plan.DepartmentID{"civil"}}, nil, []office.Command{save("new", signage.Draft, own)}},
 	} {
-		s.Queue.Plan.People[0].Grants = []plan.Grant{c.grant}
+		s.Queue.Plan.People[0].Grants = []plan.Grant{c.grant} // also in withoutUnits
 		for i, command := range append(c.may, c.mayNot...) {
 			if why := s.Forbids("pc1", "pc1", command, s.Queue.Now); (why == nil) != (i < len(c.may)) {
 				t.Errorf("%v, %+v: %v", c.grant, command, why)

@@ -98,7 +98,7 @@ func (c *checker) grant(path string, g Grant, roles group) {
 func (p *Plan) somebodyEditsPeople() bool {
 	for _, person := range p.People {
 		for _, g := range person.Grants {
-			if role, _ := p.Role(g.Role); len(g.Departments) == 0 && contains(role.Rights, EditPeople) {
+			if role, _ := p.Role(g.Role); len(g.Departments)+len(g.Units) == 0 && contains(role.Rights, EditPeople) {
 				return true
 			}
 		}

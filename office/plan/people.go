@@ -114,11 +114,20 @@ func (p *Plan) May(id PersonID, r Right, d DepartmentID) bool {
 	}
 	for _, g := range person.Grants {
 		role, _ := p.Role(g.Role)
-		if contains(role.Rights, r) && (d == "" || len(g.Departments) == 0 || contains(g.Departments, d)) {
+		if contains(role.Rights, r) && g.holds(r, d) {
 			return true
 		}
 	}
 	return false
+}
+
+// holds reports whether a right of the grant's role holds in department d, or anywhere if d is "".
+// One that names only units holds in no department.
+func (g Grant) holds(r Right, d DepartmentID) bool {
+	if len(g.Units) > 0 && len(g.Departments) == 0 {
+		return d == "" && r.ByUnit()
+	}
+	return d == "" || len(g.Departments) == 0 || contains(g.Departments, d)
 }
 
 // MayEverywhere reports whether a person has a right in every department.

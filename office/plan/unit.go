@@ -55,6 +55,11 @@ func (p *Plan) HoursOfUnit(id UnitID) calendar.Calendar {
 	return p.HoursOf(u.Site)
 }
 
+// ByUnit reports whether the right can be held in a unit.
+func (r Right) ByUnit() bool {
+	return r == WriteContent || r == PublishContent || r == RaiseAlerts || r == EditDisplays
+}
+
 // MayInUnit reports whether a person has a right in a unit. A grant that names neither units nor
 // departments holds in all units.
 func (p *Plan) MayInUnit(id PersonID, r Right, u UnitID) bool {

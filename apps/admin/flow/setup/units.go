@@ -67,7 +67,6 @@ func unitOptions(p *plan.Plan) (all []option) {
 
 // forScreens reports whether a role has only rights that are held by unit.
 func forScreens(p *plan.Plan, id plan.RoleID) bool {
-	byUnit := []plan.Right{plan.WriteContent, plan.PublishContent, plan.RaiseAlerts, plan.EditDisplays}
 	role, _ := p.Role(id)
-	return len(role.Rights) > 0 && !slices.ContainsFunc(role.Rights, func(r plan.Right) bool { return !slices.Contains(byUnit, r) })
+	return len(role.Rights) > 0 && !slices.ContainsFunc(role.Rights, func(r plan.Right) bool { return !r.ByUnit() })
 }
