@@ -149,6 +149,13 @@ func TestPeople(t *testing.T) {
 	}
 }
 
+func TestAJobTitleGivesNoRoleForScreens(t *testing.T) {
+	p, _ := read(t, []byte("Imię i nazwisko;Referat;Rola\nJan Nowak;USC;opiekun\nOla Kot;USC;Redaktor\nEwa Lis;-;Zarządzający\n"))
+	if a, b := p.People[0].Grants[0].Role, p.People[1].Grants[0].Role; a != plan.Clerk || b != plan.Clerk {
+		t.Errorf("they have the roles %s and %s", a, b)
+	}
+}
+
 func TestDepartments(t *testing.T) {
 	p, _ := read(t, []byte("Назва підрозділу\tКабінет\tНазва англійською\nПодатки\t12\tTaxes\n"))
 	if d := p.Departments[1]; d.Name != (plan.Names{PL: "Податки", EN: "Taxes"}) || d.Room != "12" || d.Site != "main" {

@@ -67,11 +67,11 @@ func (in *into) role(text string) plan.RoleID {
 			return r.ID
 		}
 	}
-	for _, r := range plan.UsualRoles() {
+	for _, id := range []plan.RoleID{plan.Clerk, plan.Supervisor, plan.Manager} { // a list names no units for the others
 		for _, l := range i18n.Languages {
-			says := folded(i18n.Say(l.Code, phrase.T("usualrole."+string(r.ID))))
+			says := folded(i18n.Say(l.Code, phrase.T("usualrole."+string(id))))
 			if first, _, _ := strings.Cut(says, " "); folded(text) == says || folded(text) == first {
-				return r.ID
+				return id
 			}
 		}
 	}
