@@ -23,6 +23,8 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 		{ID: "theirs", Unit: "sport", Version: signage.Version{Draft: &signage.Post{}}, Before: &signage.Version{}},
 	}
 	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{ID: "storms", Unit: "culture", AlertFrom: signage.Orange}}}
+	replaced := signage.Audience{Screens: []signage.ScreenID{"removed"}}
+	s.Signage.Alerts = []signage.Alert{{ID: "fire", Audience: replaced}}
 	save := func(item signage.ItemID, phase signage.Phase, a signage.Audience) office.Command {
 		return signage.SaveItem{Ref: signage.Ref{Item: item}, Unit: "culture", Phase: phase, Post: signage.Post{Audience: a}}
 	}
@@ -47,6 +49,9 @@ func TestRightsOverScreensHoldByUnit(t *testing.T) {
 				signage.UndoItem{Ref: hangs}, signage.RaiseAlert{Audience: own}, signage.SetSource{Origin: signage.Origin{ID: "storms", Unit: "culture"}},
 			},
 		},
+		{in(plan.Editor, "culture"), []office.Command{save("hangs", signage.Published, replaced)}, nil},
+		{in(plan.Crisis, "culture"), []office.Command{signage.EndAlert{Alert: "fire"}}, nil},
+		{in(plan.Editor), nil, []office.Command{signage.EndAlert{Alert: "fire"}}},
 		{in(plan.Approver), []office.Command{signage.ApproveItem{Ref: waits}, signage.ReturnItem{Ref: waits}}, []office.Command{save("new", signage.Draft, own)}},
 		{in(plan.Crisis, "sport"), []office.Command{signage.RaiseAlert{Audience: other}}, []office.Command{signage.RaiseAlert{Audience: own}}},
 		{in(plan.Technician), []office.Command{signage.SetScreen{Screen: "gym"}}, []office.Command{signage.WithdrawItem{Ref: hangs}}},

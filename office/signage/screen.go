@@ -107,15 +107,19 @@ func (s *State) Reached(a Audience) []Screen {
 	return without(s.Screens, func(v Screen) bool { return !a.Includes(v) })
 }
 
-// UnitsOf returns the units whose screens an audience reaches, or plan.AllUnits.
+// UnitsOf returns the units whose screens an audience reaches, or plan.AllUnits. A screen that has
+// been removed counts as plan.AnyUnit, so that it locks nobody out of their item or alert.
 func (s *State) UnitsOf(a Audience) []plan.UnitID {
 	if a.Everywhere {
 		return []plan.UnitID{plan.AllUnits}
 	}
 	units := slices.Clone(a.Units)
 	for _, id := range a.Screens {
-		screen, _ := s.Screen(id)
-		units = append(units, screen.Settings.Unit)
+		unit := plan.AnyUnit
+		if screen, known := s.Screen(id); known {
+			unit = screen.Settings.Unit
+		}
+		units = append(units, unit)
 	}
 	return units
 }
