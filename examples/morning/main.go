@@ -1,6 +1,7 @@
 // Command morning runs the example office on one machine: three members, each with its own data
-// folder and address, three windows and the web program. With a display it runs until stopped.
-// Without one it simulates a short morning and saves screenshots, tickets, sound and a ticket's page.
+// folder and address, three windows and the web program. The hall's display shows a week of
+// content beside the queue. With a display it runs until stopped. Without one it simulates a short
+// morning and saves screenshots, tickets, sound and a ticket's page.
 //
 //	go run ./examples/morning [-headless]
 package main
@@ -13,16 +14,18 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
+	"okienko/examples/lesznowola"
+	"okienko/examples/lesznowola/screens"
 	"okienko/test/lab"
 )
 
 // Paths relative to the repository root.
 const (
 	programs   = "build/bin"
-	officeFile = "examples/lesznowola/office.yaml"
 	runFolder  = "build/run"
 	demoFolder = "build/demo"
 	ticketPage = "ticket.html" // in demoFolder
@@ -48,19 +51,19 @@ func prepare(folder string, open func(string) (*lab.Lab, error)) (*lab.Lab, *lab
 	if err := os.RemoveAll(folder); err != nil {
 		return nil, nil, err
 	}
-	paths := []string{programs, officeFile}
-	for i, p := range paths {
-		abs, err := filepath.Abs(p)
-		if err != nil {
-			return nil, nil, err
-		}
-		paths[i] = abs
+	bin, err := filepath.Abs(programs)
+	if err != nil {
+		return nil, nil, err
 	}
 	l, err := open(folder)
 	if err != nil {
 		return nil, nil, err
 	}
-	o, err := l.Office(lab.Settings{Programs: paths[0], OfficeFile: paths[1], Printer: "folder:tickets", Desk: 3, Web: true})
+	officeFile := filepath.Join(l.Dir, "office.yaml")
+	if err := os.WriteFile(officeFile, slices.Concat(lesznowola.Office, screens.Units), 0o600); err != nil {
+		return nil, nil, err
+	}
+	o, err := l.Office(lab.Settings{Programs: bin, OfficeFile: officeFile, Printer: "folder:tickets", Desk: 3, Web: true})
 	return l, o, err
 }
 
@@ -80,6 +83,9 @@ func onScreen(ctx context.Context) error {
 	}
 	defer o.Observer.Close()
 	if err := o.OpenDay(ctx); err != nil {
+		return err
+	}
+	if err := hangUp(ctx, o); err != nil {
 		return err
 	}
 	if _, err := o.StartWeb(ctx); err != nil {

@@ -34,7 +34,9 @@ func (m *morning) play(ctx context.Context) error {
 		{"A clerk signs in", m.signIn},
 		{"Residents take tickets", m.residents},
 		{"A resident follows a ticket on the web", m.follows},
+		{"A week of content is published", m.publishes},
 		{"The clerk calls", m.calls},
+		{"The screens of four units", m.units},
 		{"In English, in Ukrainian, with contrast and large letters", m.looks},
 		{"The leader loses its power, and the office goes on", m.leaderDies},
 	} {

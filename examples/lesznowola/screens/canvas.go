@@ -1,0 +1,76 @@
+package screens
+
+import (
+	"image"
+	"image/color"
+	"math"
+
+	"golang.org/x/image/vector"
+)
+
+// A picture's size in the units that it is drawn in, and the pixels of one unit.
+const (
+	width, height = 480, 320
+	scale         = 3
+)
+
+// colour is 0xRRGGBB.
+type colour uint32
+
+// canvas draws flat shapes. Points are given as x, y, x, y and so on.
+type canvas struct{ *image.RGBA }
+
+func newCanvas() *canvas {
+	return &canvas{image.NewRGBA(image.Rect(0, 0, width*scale, height*scale))}
+}
+
+func (c *canvas) polygon(fill colour, points ...float64) {
+	var box image.Rectangle
+	for i := 0; i < len(points); i += 2 {
+		x, y := int(points[i]*scale), int(points[i+1]*scale)
+		box = box.Union(image.Rect(x-1, y-1, x+1, y+1))
+	}
+	if box = box.Intersect(c.Rect); box.Empty() {
+		return
+	}
+	r := vector.NewRasterizer(box.Dx(), box.Dy())
+	to := r.MoveTo
+	for i := 0; i < len(points); i += 2 {
+		to(float32(points[i]*scale)-float32(box.Min.X), float32(points[i+1]*scale)-float32(box.Min.Y))
+		to = r.LineTo
+	}
+	r.ClosePath()
+	r.Draw(c.RGBA, box, image.NewUniform(color.RGBA{uint8(fill >> 16), uint8(fill >> 8), uint8(fill), 0xFF}), image.Point{})
+}
+
+// arc returns points of an ellipse. Degrees run clockwise from three o'clock.
+func arc(x, y, rx, ry, from, to float64) (points []float64) {
+	const steps = 64
+	for i := range steps + 1 {
+		sin, cos := math.Sincos((from + (to-from)*float64(i)/steps) * math.Pi / 180)
+		points = append(points, x+rx*cos, y+ry*sin)
+	}
+	return points
+}
+
+func (c *canvas) ellipse(fill colour, x, y, rx, ry float64) {
+	c.polygon(fill, arc(x, y, rx, ry, 0, 360)...)
+}
+
+func (c *canvas) disc(fill colour, x, y, r float64) { c.ellipse(fill, x, y, r, r) }
+
+func (c *canvas) rect(fill colour, x, y, w, h float64) {
+	c.polygon(fill, x, y, x+w, y, x+w, y+h, x, y+h)
+}
+
+func (c *canvas) ground(fill colour) { c.rect(fill, 0, 0, width, height) }
+
+// line joins points with a round pen.
+func (c *canvas) line(ink colour, thickness float64, points ...float64) {
+	r := thickness / 2
+	for i := 2; i < len(points); i += 2 {
+		x0, y0, x1, y1 := points[i-2], points[i-1], points[i], points[i+1]
+		heading := math.Atan2(y1-y0, x1-x0) * 180 / math.Pi
+		c.polygon(ink, append(arc(x0, y0, r, r, heading+90, heading+270), arc(x1, y1, r, r, heading-90, heading+90)...)...)
+	}
+}

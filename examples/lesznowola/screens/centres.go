@@ -1,0 +1,105 @@
+package screens
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/office/signage"
+)
+
+func (w *Week) cultureCentre() []signage.SaveItem {
+	return []signage.SaveItem{
+		published(CultureCentre, "concert", invitation(signage.Content{
+			Title: signage.Words{PL: "Wieczór z muzyką", EN: "An evening of music", UK: "Вечір музики"},
+			Text:  signage.Words{PL: "Recital. Wstęp wolny.", EN: "Piano recital. Free entry.", UK: "Концерт. Вхід вільний."},
+			At:    w.next(time.Friday, 18), Place: "Duża sala", Media: w.illustration(stage),
+		})),
+		published(CultureCentre, "drawings", signage.Post{
+			Consent: signage.Consent{Record: "Sekretariat, segregator „Zgody” (przykład)", Until: w.at(30, 0)},
+			Content: signage.Content{
+				Kind:  signage.Gallery,
+				Title: signage.Words{PL: "Dzieci rysują gminę"},
+				Media: []signage.Media{
+					w.picture(drawnHouse, signage.Words{PL: "„Mój dom”, grupa pięciolatków"}),
+					w.picture(drawnBus, signage.Words{PL: "„Jadę do szkoły”, klasa pierwsza"}),
+					w.picture(drawnCat, signage.Words{PL: "„Kot sąsiadów”, klasa druga"}),
+				},
+			},
+		}),
+		published(CultureCentre, "events", signage.Post{Content: signage.Content{
+			Kind:  signage.Events,
+			Title: signage.Words{PL: "Wkrótce w GOK"},
+			Data:  signage.Data{Events: w.events()},
+		}}),
+		hours(CultureCentre),
+	}
+}
+
+func (w *Week) events() []signage.Event {
+	event := func(day time.Weekday, hour int, title, place string) signage.Event {
+		return signage.Event{Title: title, Place: place, From: w.next(day, hour), Until: w.next(day, hour+2)}
+	}
+	return slices.SortedFunc(slices.Values([]signage.Event{
+		event(time.Tuesday, 17, "Warsztaty ceramiki", "Pracownia"),
+		event(time.Wednesday, 18, "Klub książki", "Biblioteka"),
+		event(time.Thursday, 17, "Otwarta próba chóru", "Sala prób"),
+		event(time.Friday, 18, "Wieczór z muzyką", "Duża sala"),
+		event(time.Saturday, 11, "Teatrzyk dla dzieci", "Duża sala"),
+		event(time.Saturday, 15, "Planszówki dla rodzin", "Biblioteka"),
+	}), func(a, b signage.Event) int { return cmp.Compare(a.From, b.From) })
+}
+
+func (w *Week) sportsCentre() []signage.SaveItem {
+	return []signage.SaveItem{
+		published(SportsCentre, "swimming", invitation(signage.Content{
+			Title: signage.Words{PL: "Rodzinne pływanie", EN: "Family swim", UK: "Сімейне плавання"},
+			Text:  signage.Words{PL: "Dzieci wchodzą bezpłatnie.", EN: "Children swim for free.", UK: "Для дітей безкоштовно."},
+			At:    w.next(time.Saturday, 10), Place: "Pływalnia", Media: w.illustration(pool),
+		})),
+		published(SportsCentre, "league", signage.Post{Content: signage.Content{
+			Kind:  signage.Table,
+			Title: signage.Words{PL: "Gminna liga siatkówki"},
+			Data: signage.Data{Table: signage.Grid{
+				Header: []string{"Drużyna", "Mecze", "Punkty"},
+				Rows:   [][]string{{"Żurawie", "8", "21"}, {"Bobry", "8", "16"}, {"Rysie", "8", "12"}, {"Jeże", "8", "7"}, {"Sowy", "8", "4"}},
+			}},
+		}}),
+		hours(SportsCentre),
+	}
+}
+
+func (w *Week) socialCare() []signage.SaveItem {
+	return []signage.SaveItem{
+		published(SocialCare, "seniors", invitation(signage.Content{
+			Title: signage.Words{PL: "Herbatka seniora", EN: "Tea for seniors", UK: "Чай для старших"},
+			Text: signage.Words{
+				PL: "Zapewniamy dojazd.", Easy: "Możemy Cię przywieźć.", EN: "We can give you a lift.", UK: "Можемо вас підвезти.",
+			},
+			At: w.next(time.Thursday, 11), Place: "Klub seniora", Media: w.illustration(tea),
+		})),
+		published(SocialCare, "contacts", signage.Post{Content: signage.Content{
+			Kind:  signage.Contacts,
+			Title: signage.Words{PL: "Kto Ci pomoże"},
+			Data: signage.Data{Contacts: []signage.Contact{
+				{Name: "Pracownik socjalny", Room: "2", Phone: "wewn. 102"},
+				{Name: "Świadczenia rodzinne", Room: "4", Phone: "wewn. 104"},
+				{Name: "Psycholog", Room: "6", Phone: "wewn. 106"},
+			}},
+		}}),
+		published(SocialCare, "sign-language", signage.Post{
+			Schedule: signage.Schedule{WorkingDays: true},
+			Content: signage.Content{
+				Kind:  signage.Notice,
+				Title: signage.Words{PL: "Potrzebujesz tłumacza?", EN: "Need an interpreter?", UK: "Потрібен перекладач?"},
+				Text: signage.Words{
+					PL:   "Połączymy Cię z tłumaczem, także języka migowego. To nic nie kosztuje.",
+					Easy: "Powiedz nam o tym. Tłumacz jest za darmo.",
+					EN:   "We will call one for you, also for sign language. It is free.",
+					UK:   "Ми з’єднаємо вас із перекладачем, також жестової мови. Це безкоштовно.",
+				},
+			},
+		}),
+		hours(SocialCare),
+	}
+}

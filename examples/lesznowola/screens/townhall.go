@@ -1,0 +1,104 @@
+package screens
+
+import (
+	"time"
+
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+func (w *Week) townHall() []signage.SaveItem {
+	return []signage.SaveItem{
+		published(TownHall, "picnic", invitation(signage.Content{
+			Title: signage.Words{PL: "Dzień sąsiada", EN: "Neighbours’ Day", UK: "День сусідів"},
+			Text: signage.Words{
+				PL: "Gry, muzyka i wspólny stół.", Easy: "Przyjdź i poznaj sąsiadów.",
+				EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл.",
+			},
+			At: w.next(time.Sunday, 12), Place: "Park gminny", Media: w.illustration(park),
+		})),
+		published(TownHall, "floor-plan", signage.Post{Content: w.floorPlan()}),
+		published(TownHall, "waste", signage.Post{
+			Schedule: signage.Schedule{Until: w.at(7, 0)},
+			Content: signage.Content{
+				Kind:  signage.Notice,
+				Title: signage.Words{PL: "Odbiór odpadów", Easy: "Odbiór śmieci", EN: "Waste collection", UK: "Вивезення сміття"},
+				Text: signage.Words{
+					PL: "Pojemniki wystaw przed posesję do godziny 6:00.", Easy: "Wystaw kosze przed dom. Zrób to wieczorem.",
+					EN: "Put your bins out by 6:00 in the morning.", UK: "Виставте контейнери до 6:00 ранку.",
+				},
+				Media: w.illustration(bins),
+			},
+		}),
+		published(TownHall, "budget", signage.Post{Content: signage.Content{
+			Kind:  signage.Chart,
+			Title: signage.Words{PL: "Budżet gminy"},
+			Data: signage.Data{Table: signage.Grid{
+				Header: []string{"Dział", "Wydatki w mln zł"},
+				Rows:   [][]string{{"Oświata", "42"}, {"Drogi", "19"}, {"Pomoc rodzinom", "14"}, {"Kultura i sport", "9"}, {"Pozostałe", "16"}},
+			}},
+		}}),
+		published(TownHall, "vote", signage.Post{Audience: everywhere, Content: signage.Content{
+			Kind:  signage.Countdown,
+			Title: signage.Words{PL: "Budżet obywatelski: koniec głosowania", EN: "Citizens’ budget: voting ends", UK: "Бюджет участі: кінець голосування"},
+			At:    w.at(9, 20), Link: "https://gmina.example/glosuj",
+		}}),
+		published(TownHall, "water", signage.Post{
+			Audience: everywhere,
+			Schedule: signage.Schedule{From: w.at(w.daysTo(time.Wednesday)-3, 0), Until: w.next(time.Wednesday, 13)},
+			Content: signage.Content{
+				Kind:  signage.Notice,
+				Title: signage.Words{PL: "Przerwa w dostawie wody", Easy: "Nie będzie wody", EN: "Water will be cut off", UK: "Не буде води"},
+				Text: signage.Words{
+					PL: "Wymieniamy zawory. Prace potrwają cztery godziny.", Easy: "Naprawiamy rury. Nalej wodę wcześniej.",
+					EN: "We are replacing valves. It will take four hours.", UK: "Замінюємо крани. Роботи триватимуть чотири години.",
+				},
+				At: w.next(time.Wednesday, 9), Place: "ulica Przykładowa",
+			},
+		}),
+		hours(TownHall),
+		published(TownHall, "weather", w.measured(signage.Weather, "Pogoda", signage.Data{Weather: w.weather()})),
+		published(TownHall, "air", w.measured(signage.Air, "Jakość powietrza", signage.Data{Air: &signage.AirReport{
+			Station: station, At: w.at(0, w.Now.Hour()), Index: 1,
+			Pollutants: []signage.Pollutant{{Name: "PM10", Index: 1}, {Name: "PM2,5"}},
+		}})),
+	}
+}
+
+func (w *Week) floorPlan() signage.Content {
+	mark := func(x, y float64, label signage.Words) signage.Mark {
+		return signage.Mark{X: int(1000 * x / width), Y: int(1000 * y / height), Label: label}
+	}
+	here := mark(240, 215, signage.Words{})
+	here.Screen = w.Hall
+	return signage.Content{
+		Kind:  signage.Map,
+		Title: signage.Words{PL: "Parter", EN: "Ground floor", UK: "Поверх 0 (parter)"},
+		Media: w.illustration(groundFloor),
+		Marks: []signage.Mark{
+			mark(80, 250, signage.Words{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}),
+			mark(80, 80, signage.Words{PL: "Dowody", EN: "ID cards", UK: "Документи"}),
+			mark(325, 80, signage.Words{PL: "Podatki", EN: "Taxes", UK: "Податки"}),
+			mark(425, 70, signage.Words{PL: "Toaleta", EN: "Toilet", UK: "Туалет"}),
+			here,
+		},
+	}
+}
+
+const station = "Dane przykładowe"
+
+// measured is a measurement typed by hand, which hangs for a day.
+func (w *Week) measured(kind signage.Kind, title string, data signage.Data) signage.Post {
+	return signage.Post{
+		Content:  signage.Content{Kind: kind, Title: signage.Words{PL: title}, Data: data},
+		Audience: everywhere,
+		Schedule: signage.Schedule{Until: queue.At(w.Now.AddDate(0, 0, 1))},
+	}
+}
+
+// weather suits the month.
+func (w *Week) weather() *signage.WeatherReport {
+	celsius := [...]float64{-1, 1, 6, 12, 17, 21, 23, 22, 17, 11, 5, 1}[w.Now.Month()-1]
+	wind, humidity, pressure := 3.0, 68.0, 1016.0
+	return &signage.WeatherReport{Station: station, At: w.at(0, w.Now.Hour()), Celsius: &celsius, Wind: &wind, Humidity: &humidity, Pressure: &pressure}
+}

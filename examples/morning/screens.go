@@ -1,0 +1,85 @@
+package main
+
+import (
+	"context"
+	"time"
+
+	"okienko/examples/lesznowola/screens"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/signage"
+	"okienko/test/lab"
+)
+
+// hangUp publishes the week's content, and shows it beside the queue on the hall's display.
+func hangUp(ctx context.Context, o *lab.Office) error {
+	hall, zoneName := signage.ScreenID(o.Hall.ID), ""
+	if err := o.Observer.Until(ctx, "the display to report its size", func(s *office.State) bool {
+		_, reported := s.Signage.Screen(hall)
+		zoneName = s.Queue.Plan.Zone
+		return reported
+	}); err != nil {
+		return err
+	}
+	zone, err := time.LoadLocation(zoneName)
+	if err != nil {
+		return err
+	}
+	put := func(file []byte) (signage.File, error) { return o.Observer.Client().PutFile(ctx, file) }
+	items, err := screens.Week{Now: o.Observer.Now().Time().In(zone), Hall: hall, Put: put}.Items()
+	if err != nil {
+		return err
+	}
+	for _, item := range items {
+		if err := o.Observer.Do(ctx, item); err != nil {
+			return err
+		}
+	}
+	return o.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: signage.Settings{Unit: screens.TownHall, Layout: signage.Beside}})
+}
+
+func (m *morning) publishes(ctx context.Context) error {
+	if err := hangUp(ctx, m.Office); err != nil {
+		return err
+	}
+	return m.pose(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic")
+}
+
+// units lets the hall's display stand in for a screen of each unit.
+func (m *morning) units(ctx context.Context) error {
+	for _, screen := range []struct {
+		unit plan.UnitID
+		item signage.ItemID
+	}{
+		{screens.TownHall, "floor-plan"}, {screens.SocialCare, "seniors"}, {screens.SportsCentre, "swimming"}, {screens.CultureCentre, "concert"},
+	} {
+		if err := m.pose(ctx, "screen-"+string(screen.unit), signage.ContentAlone, screen.unit, screen.item); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// pose keeps one slide on the display, so that no slow machine misses it, and takes its picture.
+func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, unit plan.UnitID, id signage.ItemID) error {
+	state, err := m.Observer.State(ctx)
+	if err != nil {
+		return err
+	}
+	item, _ := state.Signage.Item(id)
+	post := *item.Live
+	post.Priority, post.Audience = 1, signage.Audience{Everywhere: true, Tags: []string{name}}
+	settings := signage.Settings{Unit: unit, Layout: layout, Tags: []string{name}, Variants: []signage.Variant{signage.Polish}, Still: true}
+	for _, c := range []office.Command{
+		signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published},
+		signage.SetScreen{Screen: signage.ScreenID(m.Hall.ID), Settings: settings},
+	} {
+		if err := m.Observer.Do(ctx, c); err != nil {
+			return err
+		}
+	}
+	if err := m.hall.Shows(ctx, name, post.Content.Title.PL); err != nil {
+		return err
+	}
+	return m.hall.WaitStable(ctx, name)
+}
