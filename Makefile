@@ -56,7 +56,7 @@ PACKAGES = $(patsubst okienko/%,./%,$(shell PATH="$(PATH)" $(GO) list -buildvcs=
 PICTURES = ./widgets $(foreach p,$(PACKAGES),$(if $(findstring /view,$(p)),$(p)))
 
 # Pure packages start no goroutines, so they need no race detector either.
-PURE = ./sounds ./apps/kiosk/keypad ./test/forecastaccuracy ./test/requirements $(addprefix ./internal/,config lists media/convert report spoken table) \
+PURE = ./sounds ./examples/lesznowola/screens ./apps/kiosk/keypad ./test/forecastaccuracy ./test/requirements $(addprefix ./internal/,config lists media/convert report spoken table) \
 	$(foreach p,$(PACKAGES),$(if $(findstring /flow,$(p))$(filter ./office%,$(p)),$(p)))
 
 # Packages that take much processor time and have no deadlines. Only the tests in CONCURRENT start

@@ -11,17 +11,20 @@ import (
 func (p *page) floorPlan() {
 	var marks, here []signage.Mark
 	var legend []block
+	var labels []string
 	for _, m := range p.Content.Marks {
 		switch m.Screen {
 		case "":
-			marks = append(marks, m)
+			marks, labels = append(marks, m), append(labels, m.Label.In(p.Variant))
 			number := numbered(len(marks), signal{p.accent, p.bar})
 			legend = append(legend, beside(number, smalls(1.45), 0.45, middle, light(1, p.ink).text(m.Label.In(p.Variant))))
 		case p.look.Screen.ID:
 			here = append(here, m)
 		}
 	}
-	at := p.display(stack(0.6, stack(0.25, bold(1.5, p.ink).text(p.title()), light(1, p.soft).text(p.words())), inColumns(legend)))
+	widest := light(1, p.ink).widest(labels...)
+	column := func(s sizes) float64 { return min(10*s.of(1), widest(s)+3*s.of(1)) } // with the number and the gaps
+	at := p.display(stack(0.6, stack(0.25, bold(1.5, p.ink).text(p.title()), light(1, p.soft).text(p.words())), inColumns(legend, column)))
 	if at.w > 0 {
 		p.pin(marks, here, at)
 	}
@@ -45,12 +48,12 @@ func (p *page) pin(marks, here []signage.Mark, at rect) {
 }
 
 // inColumns sets a list in as many columns as its width allows.
-func inColumns(rows []block) block {
+func inColumns(rows []block, column measure) block {
 	if rows = present(rows); len(rows) == 0 {
 		return nil
 	}
 	return func(width float64, s sizes) box {
-		n := max(1, min(len(rows), int(width/(10*s.of(1)))))
+		n := max(1, min(len(rows), int(width/column(s))))
 		each := (len(rows) + n - 1) / n
 		var blocks []block
 		var widths []float64

@@ -34,7 +34,9 @@ func (c *canvas) meadow(sunX float64) {
 	c.scribble(green, 8, 282, 464, 28)
 	c.disc(yellow, sunX, 72, 24)
 	for turn := 0.0; turn < 360; turn += 36 {
-		c.crayon(orange, append(arc(sunX, 72, 31, 31, turn, 0)[:2], arc(sunX, 72, 46, 46, turn+3, 0)[:2]...)...)
+		x0, y0 := around(sunX, 72, 31, 31, turn)
+		x1, y1 := around(sunX, 72, 46, 46, turn+3)
+		c.crayon(orange, x0, y0, x1, y1)
 	}
 }
 
@@ -48,11 +50,7 @@ func (c *canvas) drawnFace(x, y, r float64) {
 
 func (c *canvas) drawnFlower(petals colour, x, y float64) {
 	c.crayon(forest, x, 286, x+2, y)
-	for turn := 0.0; turn < 360; turn += 72 {
-		at := arc(x+2, y, 11, 11, turn, 0)
-		c.disc(petals, at[0], at[1], 7.5)
-	}
-	c.disc(yellow, x+2, y, 6)
+	c.blossom(petals, x+2, y, 11)
 }
 
 func drawnHouse(c *canvas) {

@@ -36,6 +36,14 @@ func (c *canvas) tree(leaves colour, x, y, h float64) {
 	c.line(brown, 0.035*h, x, y-0.36*h, x+0.12*h, y-0.5*h)
 }
 
+func (c *canvas) blossom(petals colour, x, y, r float64) {
+	for turn := 0.0; turn < 360; turn += 72 {
+		px, py := around(x, y, r, r, turn)
+		c.disc(petals, px, py, 0.65*r)
+	}
+	c.disc(yellow, x, y, 0.55*r)
+}
+
 // house stands on x, y with its left corner.
 func (c *canvas) house(roof colour, x, y, w float64) {
 	c.rect(cream, x, y-0.6*w, w, 0.6*w)
@@ -67,8 +75,8 @@ func park(c *canvas) {
 	c.line(navy, 1.5, arc(240, -30, 290, 82, 20, 160)...)
 	for i := range 13 {
 		from := 33 + 9*float64(i)
-		top := arc(240, -30, 290, 82, from, from+6)
-		x0, y0, x1, y1 := top[0], top[1], top[len(top)-2], top[len(top)-1]
+		x0, y0 := around(240, -30, 290, 82, from)
+		x1, y1 := around(240, -30, 290, 82, from+6)
 		c.polygon([]colour{red, yellow, blue, white}[i%4], x0, y0, x1, y1, (x0+x1)/2, (y0+y1)/2+28)
 	}
 	c.line(navy, 1, 368, 250, 378, 172)
@@ -98,8 +106,10 @@ func bins(c *canvas) {
 		c.line(shades[1], 5, x-14, 166, x-12, 155, x+12, 155, x+14, 166)
 		for turn := 0.0; turn < 360; turn += 120 { // three arrows in a ring
 			c.line(white, 4, arc(x, 224, 16, 16, turn, turn+65)...)
-			out, in, tip := arc(x, 224, 23, 23, turn+65, 0), arc(x, 224, 9, 9, turn+65, 0), arc(x, 224, 17, 17, turn+100, 0)
-			c.polygon(white, out[0], out[1], in[0], in[1], tip[0], tip[1])
+			outX, outY := around(x, 224, 23, 23, turn+65)
+			inX, inY := around(x, 224, 9, 9, turn+65)
+			tipX, tipY := around(x, 224, 17, 17, turn+100)
+			c.polygon(white, outX, outY, inX, inY, tipX, tipY)
 		}
 	}
 }
@@ -190,11 +200,7 @@ func tea(c *canvas) {
 	c.disc(yellow, 240, 118, 10)
 	c.ellipse(0x1F7A70, 240, 140, 38, 16)
 	c.polygon(teal, arc(240, 200, 76, 64, 125, 415)...)
-	for turn := 0.0; turn < 360; turn += 60 {
-		petal := arc(240, 198, 17, 17, turn, 0)
-		c.disc(white, petal[0], petal[1], 9)
-	}
-	c.disc(yellow, 240, 198, 10)
+	c.blossom(white, 240, 198, 16)
 	for _, x := range []float64{76, 400} {
 		c.ellipse(navy, x, 278, 54, 8)
 		c.line(red, 7, arc(x+40, 240, 15, 14, -100, 120)...)

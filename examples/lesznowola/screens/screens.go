@@ -94,7 +94,7 @@ func (w *Week) picture(draw func(*canvas), caption signage.Words) signage.Media 
 	c := newCanvas()
 	draw(c)
 	var data bytes.Buffer
-	_ = png.Encode(&data, c.RGBA) // a buffer takes everything
+	_ = (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&data, c.RGBA) // a buffer takes everything
 	m := signage.Media{Width: c.Rect.Dx(), Height: c.Rect.Dy(), Caption: caption}
 	if w.failed == nil {
 		m.File, w.failed = w.Put(data.Bytes())

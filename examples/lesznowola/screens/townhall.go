@@ -24,7 +24,7 @@ func (w *Week) townHall() []signage.SaveItem {
 				Kind:  signage.Notice,
 				Title: signage.Words{PL: "Odbiór odpadów", Easy: "Odbiór śmieci", EN: "Waste collection", UK: "Вивезення сміття"},
 				Text: signage.Words{
-					PL: "Pojemniki wystaw przed posesję do godziny 6:00.", Easy: "Wystaw kosze przed dom. Zrób to wieczorem.",
+					PL: "Pojemniki wystaw przed posesję do godziny 6:00.", Easy: "Wystaw kosze. Zrób to wieczorem.",
 					EN: "Put your bins out by 6:00 in the morning.", UK: "Виставте контейнери до 6:00 ранку.",
 				},
 				Media: w.illustration(bins),
