@@ -1,0 +1,81 @@
+package e2e
+
+import (
+	"context"
+	"image"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/test/lab"
+)
+
+// What is written and raised in the manager's window reaches a display on another computer.
+func TestFromTheManagersWindowToAScreen(t *testing.T) {
+	t.Parallel()
+	programs(t)
+	l := newLab(t)
+	t.Cleanup(func() { readLogs(t, l.Dir) })
+	t.Cleanup(l.Close)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
+	office, err := os.ReadFile(officeFile(t))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
+	downloads := filepath.Join(l.Dir, "home", "Downloads")
+	must(t, os.MkdirAll(downloads, 0o700))
+	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), greenPoster(), 0o600))
+	manager.order("new", "-anyway", "-name", "Sekretariat")
+	manager.start()
+	manager.sees("Zmiany")
+	foyer := at(t, ctx, l, "hall", "foyer", "hall: {layout: information}\n", 1280, 720)
+	manager.invites(foyer, "Foyer")
+	foyer.start()
+
+	manager.sees(words("editor.do.new"), "ctrl+t")
+	manager.presses("F2")
+	manager.sees(words("editor.choose.picture"))
+	manager.types("Koncert")
+	manager.presses("F11")
+	manager.points("plakat")
+	manager.sees(words("editor.do.remove_picture"))
+	manager.presses("F7")
+	manager.sees("Opublikowano")
+	foyer.seesPoster()
+	foyer.sees("Koncert")
+
+	manager.presses("F1")
+	manager.points(words("alert.name.evacuation"))
+	manager.sees(words("alert.field_duration"))
+	manager.presses("Return")
+	manager.sees(words("alert.sure"))
+	manager.presses("F7")
+	foyer.sees("ALARM")
+	manager.sees(words("alert.all_lit"))
+	manager.presses("F11")
+	manager.sees("Naciśnij jeszcze raz")
+	manager.presses("F11")
+	foyer.seesPoster()
+}
+
+// seesPoster waits until greenPoster covers a twentieth of the screen or more.
+func (n *newcomer) seesPoster() {
+	n.t.Helper()
+	must(n.t, lab.Until(n.ctx, n.name+" to show the poster", func() bool {
+		picture, err := n.Picture(n.ctx, n.name)
+		return err == nil && greenPixels(picture) > n.Width*n.Height/20
+	}))
+}
+
+// greenPixels allows for the loss in converting a picture.
+func greenPixels(picture *image.RGBA) (count int) {
+	near := func(a, b uint8) bool { return max(a, b)-min(a, b) < 8 }
+	for p := picture.Pix; len(p) > 0; p = p[4:] {
+		if near(p[0], posterGreen.R) && near(p[1], posterGreen.G) && near(p[2], posterGreen.B) {
+			count++
+		}
+	}
+	return count
+}
