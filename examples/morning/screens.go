@@ -78,7 +78,7 @@ func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, 
 			return err
 		}
 	}
-	if err := m.hall.Shows(ctx, name, post.Content.Title.PL); err != nil {
+	if err := m.UntilShowing(ctx, post.Label()); err != nil {
 		return err
 	}
 	return m.hall.WaitStable(ctx, name)

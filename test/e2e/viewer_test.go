@@ -8,14 +8,11 @@ import (
 	"image/draw"
 	"image/png"
 	"os/exec"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"okienko/cluster"
 	"okienko/internal/media"
-	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -139,24 +136,14 @@ func BenchmarkViewer(b *testing.B) {
 	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
 
 	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
-	s.showing("Koncert")
+	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, s.pids["hall"]) })
 	b.Run("alert", s.alerts)
 	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: s.film(), Priority: 1})))
-	s.showing("Film")
+	s.check(s.UntilShowing(ctx, "Film"))
 	b.Run("film", func(b *testing.B) { watch(b, s.pids["hall"]) })
 	_, err = screen.Picture(ctx, "film")
 	s.check(err)
-}
-
-// showing waits until the manager would be told that the screen shows an item.
-func (s *idleOffice) showing(label string) {
-	identity, err := s.Identity()
-	s.check(err)
-	members := []cluster.Member{{ID: s.Hall.ID, Address: s.Hall.Address}, {ID: s.Clerk.ID, Address: s.Clerk.Address}, {ID: s.FrontDoor.ID, Address: s.FrontDoor.Address}}
-	s.check(lab.Until(s.ctx, label, func() bool {
-		return slices.ContainsFunc(cluster.Programs(s.ctx, identity, members), func(p remote.Status) bool { return p.Showing == label })
-	}))
 }
 
 func (s *idleOffice) alerts(b *testing.B) {

@@ -6,10 +6,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/machines"
@@ -105,12 +107,26 @@ func (o *Office) Watch() error {
 	if err != nil {
 		return err
 	}
-	var members []cluster.Member
+	o.Observer = Observe(identity, o.addresses())
+	return nil
+}
+
+func (o *Office) addresses() (members []cluster.Member) {
 	for _, m := range o.Machines() {
 		members = append(members, cluster.Member{ID: m.ID, Address: m.Address})
 	}
-	o.Observer = Observe(identity, members)
-	return nil
+	return members
+}
+
+// UntilShowing waits until the manager would be told that a screen shows an item.
+func (o *Office) UntilShowing(ctx context.Context, label string) error {
+	identity, err := o.Identity()
+	if err != nil {
+		return err
+	}
+	return Until(ctx, "a screen to show "+label, func() bool {
+		return slices.ContainsFunc(cluster.Programs(ctx, identity, o.addresses()), func(p remote.Status) bool { return p.Showing == label })
+	})
 }
 
 // Member starts the member of a machine as a process of its own.
