@@ -91,6 +91,9 @@ func TestContentPages(t *testing.T) {
 		w.Show(scenes[name].Page())
 		golden.Screen(t, "content-"+name+"-pl", w.Canvas, w.Picture)
 	}
+	w = pagetest.Open(t, widgets.Day, 1100, 720)
+	w.Show(inLanguage(scenes["notice"], "en").Page())
+	golden.Screen(t, "content-notice-en", w.Canvas, w.Picture) // for the handbook
 	w = pagetest.Open(t, widgets.Contrast, 1100, 720)
 	m, _ := flow.Update(scenes["calendar"], page.Pressed{ID: page.ContrastID})
 	w.Show(m.Page())

@@ -130,6 +130,10 @@ func TestPagesAboutScreens(t *testing.T) {
 			w := pagetest.Open(t, widgets.Day, 1100, 720)
 			w.Show(m.Page())
 			golden.Screen(t, name+"-pl", w.Canvas, w.Picture)
+			if name == "alert-proof" { // for the handbook
+				w.Show(inLanguage(m, "en").Page())
+				golden.Screen(t, name+"-en", w.Canvas, w.Picture)
+			}
 		}
 	}
 }
