@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/examples/lesznowola/screens"
+	"okienko/internal/slide"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -81,5 +82,21 @@ func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, 
 	if err := m.UntilShowing(ctx, post.Label()); err != nil {
 		return err
 	}
+	screen, _ := state.Signage.Screen(signage.ScreenID(m.Hall.ID))
+	screen.Settings = settings
+	if err := m.painted(ctx, name, slide.Look{Plan: &state.Queue.Plan, Screen: screen, Zone: time.UTC, Now: m.Observer.Now()}); err != nil {
+		return err
+	}
 	return m.hall.WaitStable(ctx, name)
+}
+
+// painted waits until the footer begins with the unit's colour. A display names its slide sooner.
+func (m *morning) painted(ctx context.Context, name string, look slide.Look) error {
+	const inset = 20
+	idle := slide.Idle(look)
+	y := idle.Rect.Dy() - inset
+	return lab.Until(ctx, name+" to be painted", func() bool {
+		picture, err := m.hall.Picture(ctx, name)
+		return err == nil && picture.RGBAAt(m.hall.Width-idle.Rect.Dx()+inset, y) == idle.RGBAAt(inset, y)
+	})
 }
