@@ -85,9 +85,11 @@ func onScreen(ctx context.Context) error {
 	if err := o.OpenDay(ctx); err != nil {
 		return err
 	}
-	if err := hangUp(ctx, o); err != nil {
-		return err
-	}
+	go func() { // it waits for the hall's window, whose failure untilClosed must still report
+		if err := hangUp(ctx, o); err != nil && ctx.Err() == nil {
+			fmt.Fprintln(os.Stderr, "The display got no content:", err)
+		}
+	}()
 	if _, err := o.StartWeb(ctx); err != nil {
 		return fmt.Errorf("%w\nWhat the web program said is in %s/web.log", err, runFolder)
 	}

@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"image"
 	"maps"
 	"slices"
 	"testing"
@@ -8,8 +9,12 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/examples/lesznowola/screens"
+	"okienko/internal/media"
 	"okienko/internal/page"
 	"okienko/internal/page/pagetest"
+	"okienko/internal/slide"
+	"okienko/office/signage"
 	"okienko/test/golden"
 	"okienko/widgets"
 )
@@ -27,6 +32,7 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Press("choose_file")
 	scene("files")
 	w.Pick("files", "koncert.jpg")
+	drawPreview(t, w)
 	scene("notice")
 	w.Press("part_languages")
 	w.Type("title:en", "Carol concert")
@@ -73,6 +79,28 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.SignIn("zofia")
 	scene("manager")
 	return all
+}
+
+// drawPreview replaces the blank preview by the real slide, for the handbook. Its
+// picture is that of the example office's concert.
+func drawPreview(t *testing.T, w *contenttest.Window) {
+	var files [][]byte
+	items, _ := screens.Week{Put: func(file []byte) (signage.File, error) {
+		files = append(files, file)
+		return signage.File{Size: int64(len(files) - 1)}, nil
+	}}.Items()
+	concert := items[slices.IndexFunc(items, func(i signage.SaveItem) bool { return i.Item == "concert" })].Post.Content.Media
+	d := w.Draws[len(w.Draws)-1]
+	s := *d.Slide
+	s.Content.Media = concert
+	picture, err := slide.Draw(s, slide.Look{
+		Plan: &w.State.Queue.Plan, Screen: d.Screen, Zone: contenttest.Zone, Now: w.Now,
+		Picture: func(f signage.File) (image.Image, error) { return media.DecodePicture(files[f.Size]) },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Tell(content.Drawn{Tag: d.Tag + 1, Image: picture})
 }
 
 // contentGoldens are the scenes whose layout is kept. The others only have to fit.
