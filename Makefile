@@ -61,8 +61,8 @@ PURE = ./sounds ./examples/lesznowola/screens ./apps/kiosk/keypad ./test/forecas
 
 # Packages that take much processor time and have no deadlines. Only the tests in CONCURRENT start
 # goroutines in the code under test, and are run again with the race detector.
-COMPUTING  = ./internal/i18n ./internal/ticket
-CONCURRENT = TestLanguagesAtTheSameTime|TestSameBytes
+COMPUTING  = ./internal/i18n ./internal/ticket ./internal/slide
+CONCURRENT = TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
 
 # Packages that run whole offices or record sound, one at a time: under load, members lose
 # contact and a chime has gaps.

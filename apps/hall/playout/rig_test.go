@@ -166,7 +166,10 @@ func (r *rig) news() {
 // pass lets time pass in steps of at most a second, or of step if that is given.
 func (r *rig) pass(d time.Duration, step ...time.Duration) {
 	for end := time.Now().Add(d); time.Now().Before(end); {
-		time.Sleep(min(time.Until(end), append(step, r.display.NextTick())[0]))
+		r.mu.Lock() // also orders all that the test has read before what a timer sets off
+		tick := append(step, r.display.NextTick())[0]
+		r.mu.Unlock()
+		time.Sleep(min(time.Until(end), tick))
 		r.tell(nil)
 		r.settle()
 	}
