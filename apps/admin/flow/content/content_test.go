@@ -363,6 +363,26 @@ func TestCopyFromLastYear(t *testing.T) {
 	equal(t, "items", len(w.State.Signage.Items), 2)
 }
 
+func TestTheEndOfACorrectionsConsentErasesUnsavedWorkToo(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Rysunki.jpg")
+	w.Press("publish")
+	id := string(w.Item("Rysunki").ID)
+	w.Pick("items", id)
+	w.Press("edit", "part_more")
+	w.Type("consent", "Segregator 4", "consent_until", "jutro")
+	w.Press("save")
+	w.Pick("items", id)
+	w.Press("edit")
+	w.Type("text", "Klasa druga")
+	w.Press("back")
+	w.Wait(72 * time.Hour)
+	w.Give(queue.PassTime{})
+	w.Wait(time.Minute)
+	equal(t, "items", len(w.State.Signage.Items), 1)
+	equal(t, "unsaved work", len(w.Kept), 0)
+}
+
 func TestWithdrawnConsentErasesUnsavedWorkToo(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	drop(w, "Rysunki.jpg")

@@ -212,8 +212,9 @@ func (m *Model) dropErased() {
 		if !w.Consented {
 			return false
 		}
-		_, stays := m.signage.Item(w.Item)
-		return !stays
+		item, stays := m.signage.Item(w.Item)
+		until := w.Post.Consent.Until
+		return !stays || !consented(item) && until != 0 && until <= m.now // only its correction was erased
 	}
 	for who, works := range m.drafts {
 		if slices.ContainsFunc(works, erased) {
