@@ -9,6 +9,7 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/screens"
+	"okienko/internal/apploop"
 	"okienko/internal/media"
 	"okienko/internal/slide"
 	"okienko/office/signage"
@@ -32,13 +33,7 @@ func newPreviewer(fetch func(context.Context, signage.File) ([]byte, error)) *pr
 }
 
 // ask replaces the waiting request. Only one goroutine may call it.
-func (p *previewer) ask(d content.Draw) {
-	select {
-	case <-p.asked:
-	default:
-	}
-	p.asked <- d
-}
+func (p *previewer) ask(d content.Draw) { apploop.Replace(p.asked, d) }
 
 func (p *previewer) run(ctx context.Context, tell func(content.Drawn)) {
 	for {

@@ -46,9 +46,6 @@ const (
 	warningFills = 2 * time.Minute
 )
 
-// InForce reports whether the alert is shown at a moment.
-func (a Alert) InForce(at queue.Moment) bool { return a.From <= at && at < earlier(a.Until, a.Ended) }
-
 // HasLit reports whether a screen has shown the alert.
 func (a Alert) HasLit(id ScreenID) bool {
 	return slices.ContainsFunc(a.Lit, func(l Lit) bool { return l.Screen == id })
