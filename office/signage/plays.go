@@ -46,7 +46,7 @@ type Count struct {
 const (
 	KeepDays   = 35
 	KeepMonths = 25
-	maxCounts  = 100_000 // beyond it, the records that began first go
+	maxCounts  = 100_000 // beyond it, the oldest months go
 )
 
 // Play is what a screen showed of one edition on a date, since its last report.
@@ -127,26 +127,41 @@ func addCount(counts []Count, c Count) []Count {
 
 const monthLength = len("2026-12")
 
-// aged sums old days into months, and drops old months.
+// aged sums old days into months, and drops old months: more of them if there are too many sums.
 func aged(records []Record, today calendar.Date) []Record {
-	firstDay := today.AddDays(-KeepDays).String()
-	firstMonth := time.Date(today.Year, today.Month-KeepMonths, 1, 0, 0, 0, 0, time.UTC).Format("2006-01")
-	old := func(c Count) bool { return c.Period < firstMonth || len(c.Period) > monthLength && c.Period < firstDay }
-	total := 0
-	for i := len(records) - 1; i >= 0; i-- {
-		counts := records[i].Counts
-		if slices.ContainsFunc(counts, old) {
-			records[i].Counts = without(counts, old)
-			for _, c := range counts {
-				if old(c) && c.Period >= firstMonth {
-					c.Period = c.Period[:monthLength]
-					records[i].Counts = addCount(records[i].Counts, c)
-				}
-			}
+	for months := KeepMonths; months >= 0; months-- {
+		first := time.Date(today.Year, today.Month-time.Month(months), 1, 0, 0, 0, 0, time.UTC)
+		if records = since(records, first.Format("2006-01"), today.AddDays(-KeepDays).String()); sums(records) <= maxCounts {
+			return records
 		}
-		if total += len(records[i].Counts); total > maxCounts {
-			records[i].Counts = nil
+	}
+	for over := sums(records) - maxCounts; over > 0; records = records[1:] {
+		over -= len(records[0].Counts)
+	}
+	return records
+}
+
+// since keeps what was played from a month on, and by day only from a date on.
+func since(records []Record, firstMonth, firstDay string) []Record {
+	old := func(c Count) bool { return c.Period < firstMonth || len(c.Period) > monthLength && c.Period < firstDay }
+	for i, r := range records {
+		if !slices.ContainsFunc(r.Counts, old) {
+			continue
+		}
+		records[i].Counts = without(r.Counts, old)
+		for _, c := range r.Counts {
+			if old(c) && c.Period >= firstMonth {
+				c.Period = c.Period[:monthLength]
+				records[i].Counts = addCount(records[i].Counts, c)
+			}
 		}
 	}
 	return without(records, func(r Record) bool { return len(r.Counts) == 0 })
+}
+
+func sums(records []Record) (n int) {
+	for _, r := range records {
+		n += len(r.Counts)
+	}
+	return n
 }

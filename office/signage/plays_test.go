@@ -2,6 +2,7 @@ package signage_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"okienko/office/calendar"
@@ -34,5 +35,18 @@ func TestTheProofOfPlayOutlivesItsItem(t *testing.T) {
 	s.wait("2029-02-01 09:00")
 	if s.must(signage.ReportPlays{Machine: "foyer", Batch: "4"}); len(s.Signage.Plays) != 0 {
 		t.Errorf("after 27 months there is still %v", s.Signage.Plays)
+	}
+}
+
+func TestAFullProofOfPlayLosesItsOldestMonthFirst(t *testing.T) {
+	s := newScene(t)
+	record := signage.Record{Edition: signage.Edition{Item: "hangs for years"}}
+	for _, month := range []string{"2026-07", "2026-08", "2026-09"} {
+		record.Counts = append(record.Counts, slices.Repeat([]signage.Count{{Period: month}}, 40_000)...)
+	}
+	s.Signage.Plays = []signage.Record{record}
+	s.must(signage.ReportPlays{Machine: "foyer", Batch: "1"})
+	if left := s.Signage.Plays; len(left) != 1 || len(left[0].Counts) != 80_000 || left[0].Counts[0].Period != "2026-08" {
+		t.Errorf("%d records are left", len(left))
 	}
 }
