@@ -128,7 +128,7 @@ func importFiles(ctx context.Context, i content.Import, put putFile, tell func(f
 		progress := func(percent int) {
 			tell(content.Progress{Tag: i.Tag, Name: filepath.Base(path), Percent: (100*n + percent) / len(i.Paths)})
 		}
-		done.Files = append(done.Files, importFile(ctx, path, put, progress))
+		done.Files = append(done.Files, importFile(ctx, path, i.Zone, put, progress))
 		if ctx.Err() != nil {
 			return
 		}
@@ -136,14 +136,14 @@ func importFiles(ctx context.Context, i content.Import, put putFile, tell func(f
 	tell(done)
 }
 
-func importFile(ctx context.Context, path string, put putFile, progress func(percent int)) content.File {
+func importFile(ctx context.Context, path string, zone *time.Location, put putFile, progress func(percent int)) content.File {
 	const converting = 80 // per cent of the work; the rest is handing over
 	name := filepath.Base(path)
 	if keysheet.IsSheet(path) {
 		return content.File{Name: name, Remarks: []phrase.Text{phrase.T("editor.key_sheet")}}
 	}
 	progress(0)
-	read, err := convert.Import(ctx, path, func(done, total int) { progress(converting * done / max(1, total)) })
+	read, err := convert.Import(ctx, path, zone, func(done, total int) { progress(converting * done / max(1, total)) })
 	if err != nil {
 		return content.File{Name: name, Remarks: []phrase.Text{convert.Explain(err)}}
 	}

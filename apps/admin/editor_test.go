@@ -65,7 +65,7 @@ func TestOneRefusedFileDoesNotStopTheOthers(t *testing.T) {
 		return signage.File{Sum: "stored"}, err
 	}
 	var done content.Imported
-	importFiles(t.Context(), content.Import{Tag: 7, Paths: append([]string{filepath.Join(folder, "gone.png")}, paths...)}, put, func(msg flow.Msg) {
+	importFiles(t.Context(), content.Import{Tag: 7, Zone: time.UTC, Paths: append([]string{filepath.Join(folder, "gone.png")}, paths...)}, put, func(msg flow.Msg) {
 		done, _ = msg.(content.Imported)
 	})
 	if done.Tag != 7 || len(done.Files) != 4 {

@@ -53,7 +53,7 @@ func listFolder(typed string, usual []string) content.Listed {
 	case info.IsDir():
 		listed.Entries, err = entriesOf(path)
 	default:
-		listed.Entries = []content.Entry{entry(path, info)}
+		listed.Parent, listed.Entries = "", []content.Entry{entry(path, info)} // alone, so that Enter takes it
 	}
 	listed.Failed = err != nil
 	return listed

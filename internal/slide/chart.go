@@ -23,7 +23,7 @@ func (p *page) allSeries() (labels []string, all []series) {
 	}
 	for n := 1; n < len(g.Header); n++ {
 		s := series{name: g.Header[n]}
-		s.texts, _ = localised(p.lang, g.Rows, n)
+		s.texts, _ = localised(p.lang, g, n)
 		for i, row := range g.Rows {
 			v, _ := strconv.ParseFloat(row[n], 64)
 			if !number.MatchString(row[n]) {

@@ -286,3 +286,15 @@ func BenchmarkAlert(b *testing.B) {
 		Alert(a, l)
 	}
 }
+
+func TestAHeadingSaysWhatDigitsMean(t *testing.T) {
+	g := signage.Grid{
+		Header: []string{"Nr telefonu", "Godzina", "Opłata (zł)", "Długość", "Mieszkańcy"},
+		Rows:   [][]string{{"227579340", "9.30", "12.5", "12.5", "31200"}},
+	}
+	for n, want := range []string{"227579340", "9.30", "12,50", "12,5", "31\u00a0200"} {
+		if cells, _ := localised("pl", g, n); cells[0] != want {
+			t.Errorf("%s: %q, want %q", g.Header[n], cells[0], want)
+		}
+	}
+}

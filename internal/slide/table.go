@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
+	"okienko/internal/table/headings"
+	"okienko/office/signage"
 )
 
 // listed sets the frame of a table, a list or a chart: margins, credit and link.
@@ -28,7 +30,7 @@ type column struct {
 
 func (p *page) column(n int) column {
 	g := p.Content.Data.Table
-	texts, numbers := localised(p.lang, g.Rows, n)
+	texts, numbers := localised(p.lang, g, n)
 	c := column{numbers: numbers && n > 0}
 	for i, text := range append([]string{g.Header[n]}, texts...) {
 		t := light(1, p.ink).atMost(p.brief)
@@ -102,10 +104,10 @@ var number = regexp.MustCompile(`^(-?)(0|[1-9]\d{0,17})(?:\.(\d+))?$`)
 
 // localised returns a column with its numbers as a language writes them, and whether most cells are
 // numbers. They get the same decimals; thousands are grouped only if one has five digits, which
-// spares years.
-func localised(lang string, rows [][]string, n int) (cells []string, numbers bool) {
+// spares years. Telephone numbers and codes stay as they are.
+func localised(lang string, g signage.Grid, n int) (cells []string, numbers bool) {
 	var count, other, digits, decimals int
-	for _, row := range rows {
+	for _, row := range g.Rows {
 		cells = append(cells, row[n])
 		if parts := number.FindStringSubmatch(row[n]); parts != nil {
 			count, digits, decimals = count+1, max(digits, len(parts[2])), max(decimals, len(parts[3]))
@@ -113,10 +115,10 @@ func localised(lang string, rows [][]string, n int) (cells []string, numbers boo
 			other++
 		}
 	}
-	if count <= other {
+	if count <= other || headings.OfCodes(g.Header[n]) {
 		return cells, false
 	}
-	if digits > 4 && decimals == 1 {
+	if decimals == 1 && (digits > 4 || headings.OfMoney(g.Header[n])) {
 		decimals = 2 // money, whose last zero a spreadsheet has dropped
 	}
 	for i, cell := range cells {

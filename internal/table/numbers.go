@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/textmatch"
+	"okienko/internal/table/headings"
 )
 
 // style is a set of ways to write numbers.
@@ -26,10 +26,8 @@ var (
 	pointDigits = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ ,'’]\d{3})+|\.\d+$)(\.\d+)?$`)
 	commaDigits = regexp.MustCompile(`^(\d+|[1-9]\d{0,2}([ .'’]\d{3})+)(,\d+)?$`)
 
-	code = regexp.MustCompile(`^0\d`)
-	// codeHeading matches folded headings of columns whose digits are no amounts.
-	codeHeading = regexp.MustCompile(`^(nr|numer|kod|code|id|tel|telefon|phone|telephone|mobile|komorka|faks|fax|kontakt|contact|nip|regon|pesel|teryt|pokoj|pokoje|room|godzina|data|date|телефон|код|номер)($|[^\pL])`)
-	noValue     = regexp.MustCompile(`^(\.+|\*+|…|#[A-ZĄ-Ż/0]+[!?]?)$`)
+	code    = regexp.MustCompile(`^0\d`)
+	noValue = regexp.MustCompile(`^(\.+|\*+|…|#[A-ZĄ-Ż/0]+[!?]?)$`)
 )
 
 // number is a cell that holds an amount.
@@ -81,7 +79,7 @@ func (c column) holdsAmounts() bool {
 	isCode := func(c cell) bool { return code.MatchString(c.text) && strings.Trim(c.text, "0123456789 ") == "" }
 	values := count(c.cells, func(c cell) bool { return len([]rune(c.text)) > 1 && !noValue.MatchString(c.text) && !c.isNumber() })
 	numbers := count(c.cells, cell.isNumber)
-	return numbers >= values && !slices.ContainsFunc(c.cells, isCode) && !codeHeading.MatchString(textmatch.Fold(c.name))
+	return numbers >= values && !slices.ContainsFunc(c.cells, isCode) && !headings.OfCodes(c.name)
 }
 
 // styleOf returns the styles that some number in the columns proves.

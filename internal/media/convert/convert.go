@@ -8,8 +8,11 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"okienko/internal/phrase"
 	"okienko/internal/table"
@@ -19,7 +22,7 @@ import (
 // Imported is what a file holds, within the limits of package signage.
 type Imported struct {
 	Kind  signage.Kind
-	Title string      // from the file's name
+	Title string      // from the file's name, unless a device has made that up
 	Files []Converted // a picture, the pages of a document, or a film and its still
 	Data  signage.Data
 	Notes []phrase.Text // what was left out
@@ -36,24 +39,37 @@ type Converted struct {
 const maxBytes = 200 << 20
 
 // Import reads a file, which may take minutes. It calls progress, if not nil, on the same goroutine.
-// Explain puts its errors into words.
-func Import(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
+// A calendar's times without a zone are in the given one. Explain puts its errors into words.
+func Import(ctx context.Context, path string, zone *time.Location, progress func(done, total int)) (Imported, error) {
 	if progress == nil {
 		progress = func(int, int) {}
 	}
 	name := filepath.Base(path)
-	imported, err := read(ctx, path, progress)
+	imported, err := read(ctx, path, zone, progress)
 	if ctx.Err() != nil {
 		err = ctx.Err()
 	}
 	if err != nil {
 		return Imported{}, &fileError{name, err}
 	}
-	imported.Title = table.Cell(strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), "_", " "))
+	imported.Title = titleOf(name)
 	return imported, nil
 }
 
-func read(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
+// deviceName matches what cameras, telephones and scanners call their files.
+var deviceName = regexp.MustCompile(`(?i)^(img|dsc[nf]?|pxl|vid|mov|p|scan|skan|image|received|screenshot|zrzut ekranu|whatsapp (image|video))?[ -]?\d{4}([\d .()-]|wa|at|o)*$`)
+
+// titleOf makes a title of a file's name. It returns "" for a name that would tell a reader nothing.
+func titleOf(name string) string {
+	title := table.Cell(strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), "_", " "))
+	if title == "" || deviceName.MatchString(title) {
+		return ""
+	}
+	first, size := utf8.DecodeRuneInString(title)
+	return string(unicode.ToUpper(first)) + title[size:]
+}
+
+func read(ctx context.Context, path string, zone *time.Location, progress func(done, total int)) (Imported, error) {
 	head, size, err := readHead(path)
 	if err != nil {
 		return Imported{}, err
@@ -77,7 +93,7 @@ func read(ctx context.Context, path string, progress func(done, total int)) (Imp
 	case pdfFormat:
 		return readPDF(ctx, data, progress)
 	case calendarFormat:
-		return readCalendar(data, time.Now())
+		return readCalendar(data, time.Now().In(zone))
 	case contactsFormat:
 		return readContacts(data)
 	}

@@ -37,7 +37,7 @@ func save(t testing.TB, name string, data []byte) string {
 // imported reads data under a name that says nothing about it.
 func imported(t *testing.T, data []byte) Imported {
 	t.Helper()
-	got, err := Import(t.Context(), save(t, "plik.txt", data), nil)
+	got, err := Import(t.Context(), save(t, "plik.txt", data), time.UTC, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -115,7 +115,7 @@ func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 		"past.ics":    {event("DTSTART:20010101T100000"), noEvents},
 		"torn.ics":    {event("DTSTART:jutro"), damagedCalendar},
 	} {
-		_, err := Import(t.Context(), save(t, name, []byte(c.data)), nil)
+		_, err := Import(t.Context(), save(t, name, []byte(c.data)), time.UTC, nil)
 		refused(t, err, name, c.want)
 	}
 }
@@ -127,17 +127,17 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 	}
 	folder := filepath.Dir(large)
 	for path, want := range map[string]fault{large: tooLarge, folder: notAFile, filepath.Join(folder, "gone.pdf"): "convert.gone"} {
-		_, err := Import(t.Context(), path, nil)
+		_, err := Import(t.Context(), path, time.UTC, nil)
 		refused(t, err, filepath.Base(path), want)
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
-	_, err := Import(ctx, save(t, "a.csv", []byte("a;b\n1;2")), nil)
+	_, err := Import(ctx, save(t, "a.csv", []byte("a;b\n1;2")), time.UTC, nil)
 	refused(t, err, "a.csv", "convert.cancelled")
 }
 
 func TestATableIsNamedAfterItsFile(t *testing.T) {
-	got := must(Import(t.Context(), save(t, "Budżet_2027.v2.csv", []byte("BMI;Kwota\n"+strings.Repeat("a;1.613\n", 61))), nil))
+	got := must(Import(t.Context(), save(t, "Budżet_2027.v2.csv", []byte("BMI;Kwota\n"+strings.Repeat("a;1.613\n", 61))), time.UTC, nil))
 	if got.Kind != signage.Table || got.Title != "Budżet 2027.v2" || got.Data.Table.Rows[0][1] != "1613" || notes(got) != "table thousands" {
 		t.Errorf("got %+v", got)
 	}
@@ -195,4 +195,25 @@ func FuzzContacts(f *testing.F) {
 			t.Errorf("past the limits: %+v", got.Data)
 		}
 	})
+}
+
+func TestACalendarWithoutAZoneIsInTheGivenOne(t *testing.T) {
+	zone := time.FixedZone("office", 5*3600+1800)
+	day := time.Now().AddDate(0, 0, 7).Format("20060102")
+	text := "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:1\nSUMMARY:Koncert\nDTSTART:" + day + "T180000\nEND:VEVENT\nEND:VCALENDAR\n"
+	got := must(Import(t.Context(), save(t, "a.ics", []byte(text)), zone, nil))
+	if at := got.Data.Events[0].From.Time().In(zone).Format("15:04"); at != "18:00" {
+		t.Errorf("it begins at %s", at)
+	}
+}
+
+func TestTitles(t *testing.T) {
+	for name, want := range map[string]string{
+		"święto_plonów.pdf": "Święto plonów", "2027 ferie.pdf": "2027 ferie", "Skansen 2027.jpg": "Skansen 2027", ".jpg": "",
+		"IMG_2034.JPG": "", "20261224_181500.jpg": "", "IMG-20261224-WA0003.jpg": "", "Zrzut ekranu 2026-12-24 181500.png": "",
+	} {
+		if got := titleOf(name); got != want {
+			t.Errorf("%s: %q, want %q", name, got, want)
+		}
+	}
 }

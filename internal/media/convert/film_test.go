@@ -40,7 +40,7 @@ func filmed(t testing.TB, filters string) string {
 
 func opened(t testing.TB, path string) (*media.Film, Imported) {
 	t.Helper()
-	got, err := Import(t.Context(), path, nil)
+	got, err := Import(t.Context(), path, time.UTC, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -121,11 +121,11 @@ func TestFilmsThatAreRefused(t *testing.T) {
 		filmed(t, "sine=d=0.1"):                            soundOnly,
 		save(t, "torn.mp4", must(os.ReadFile(whole))[:40]): damagedFilm,
 	} {
-		_, err := Import(t.Context(), path, nil)
+		_, err := Import(t.Context(), path, time.UTC, nil)
 		refused(t, err, filepath.Base(path), want)
 	}
 	t.Setenv("PATH", t.TempDir())
-	_, err := Import(t.Context(), whole, nil)
+	_, err := Import(t.Context(), whole, time.UTC, nil)
 	refused(t, err, filepath.Base(whole), "convert.no_ffmpeg")
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/go-pdf/fpdf"
 
@@ -31,7 +32,7 @@ func plain(*fpdf.Fpdf) {}
 func TestPagesBecomePictures(t *testing.T) {
 	var last string
 	data := document(signage.MaxMedia+1, func(pdf *fpdf.Fpdf) { pdf.SetProtection(0, "", "owner") })
-	got, err := Import(t.Context(), save(t, "plakat", data), func(done, total int) { last = fmt.Sprint(done, "/", total) })
+	got, err := Import(t.Context(), save(t, "plakat", data), time.UTC, func(done, total int) { last = fmt.Sprint(done, "/", total) })
 	if err != nil || got.Kind != signage.Document || len(got.Files) != signage.MaxMedia || notes(got) != "pages" || last != "40/40" {
 		t.Fatalf("%d pages, notes %q, progress %s, %v", len(got.Files), notes(got), last, err)
 	}
@@ -61,11 +62,11 @@ func TestDocumentsThatCannotBeDrawn(t *testing.T) {
 		lockedPDF:  document(1, func(pdf *fpdf.Fpdf) { pdf.SetProtection(0, "secret", "owner") }),
 		damagedPDF: document(1, plain)[:60],
 	} {
-		_, err := Import(t.Context(), save(t, "a.pdf", data), nil)
+		_, err := Import(t.Context(), save(t, "a.pdf", data), time.UTC, nil)
 		refused(t, err, "a.pdf", want)
 	}
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	_, err := Import(ctx, save(t, "a.pdf", document(signage.MaxMedia, plain)), func(int, int) { stop() })
+	_, err := Import(ctx, save(t, "a.pdf", document(signage.MaxMedia, plain)), time.UTC, func(int, int) { stop() })
 	refused(t, err, "a.pdf", "convert.cancelled")
 }

@@ -154,13 +154,19 @@ func (s *sheet) whyPage() {
 	s.column = &s.Page.Left
 	for _, v := range why.Items {
 		if v.Item == s.chosen && slices.Contains(s.trail, viewing) {
-			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(verdictText(v.Verdict)))})
+			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(verdictText(v.Verdict, s.item())))})
 		}
 	}
 	s.add(page.Block{Kind: page.Body, ID: "reason", Text: phrase.T("editor.reason." + string(why.Reason))})
 }
 
-func verdictText(v signage.Verdict) phrase.Text { return phrase.T("editor.verdict." + string(v)) }
+// verdictText also says what an item that is not published waits for.
+func verdictText(v signage.Verdict, item signage.Item) phrase.Text {
+	if item.Live == nil && slices.Contains([]signage.Phase{signage.Submitted, signage.Returned, signage.Withdrawn}, item.Phase) {
+		return phrase.T("editor.verdict." + string(item.Phase))
+	}
+	return phrase.T("editor.verdict." + string(v))
+}
 
 // verdicts lists the items: those that are shown, then those that come nearest to it.
 func (s *sheet) verdicts(why signage.Explanation) {
@@ -176,7 +182,7 @@ func (s *sheet) verdicts(why signage.Explanation) {
 			break
 		}
 		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted {
-			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(item.Post()), Detail: verdictText(v.Verdict)}
+			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(item.Post()), Detail: verdictText(v.Verdict, item)}
 			if v.Verdict == signage.Shown {
 				row.Glyph = "circle-check"
 			}

@@ -147,6 +147,7 @@ func TestAFileThatDoesNotFitLeavesTheNoticeAlone(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Koncert", "place", "Sala")
 	drop(w, "Wyniki.csv")
+	w.Says("„Koncert” czeka na liście")
 	w.Press("publish")
 	w.Pick("items", "Koncert")
 	w.Says("Ogłoszenie", "Sala")
@@ -222,7 +223,9 @@ func TestSubmitReturnApprove(t *testing.T) {
 	w.SignIn(contenttest.Approver)
 	equal(t, "an approver may write", w.Offers("new"), false)
 	w.Pick("items", "Ceramika")
-	w.Press("return", "return")
+	w.Press("why")
+	w.Says("„Ceramika”: Czeka na zatwierdzenie.")
+	w.Press("back", "return", "return")
 	w.Says("Napisz, co trzeba poprawić")
 	w.Type("note", "Brak terminu.")
 	w.Press("return")
@@ -403,6 +406,61 @@ func TestWithdrawnConsentErasesUnsavedWorkToo(t *testing.T) {
 	equal(t, "unsaved work on the disk", len(w.Kept), 1)
 	w.Wait(time.Minute)
 	equal(t, "items and unsaved work", len(w.State.Signage.Items)+len(w.Kept), 0)
+}
+
+func TestWithdrawnConsentErasesWhatHasTheSamePicture(t *testing.T) {
+	for name, c := range map[string]struct {
+		write func(*window)
+		stays bool
+	}{
+		"a copy":                      {func(w *window) { w.Press("copy") }, false},
+		"the same file again":         {func(w *window) { drop(w, "Rysunki.jpg") }, false},
+		"a copy with another picture": {func(w *window) { w.Press("copy"); drop(w, "Inne.jpg") }, true},
+	} {
+		w := as(t, contenttest.Editor)
+		drop(w, "Rysunki.jpg")
+		w.Press("part_more")
+		w.Type("consent", "Segregator 4", "consent_until", "30.06")
+		w.Says("Od razu do 30 czerwca 2027.")
+		w.Press("publish")
+		w.Pick("items", "Rysunki")
+		c.write(w)
+		w.Give(signage.EndConsent{Item: w.Item("Rysunki").ID})
+		w.Wait(time.Minute)
+		equal(t, name+" stays open, and on the disk", []bool{w.Offers("publish"), len(w.Kept) > 0}, []bool{c.stays, c.stays})
+	}
+}
+
+func TestAWrongYearIsMendedWhereItWasTyped(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Koncert", "at", "6.01.2026 17:00")
+	equal(t, "focus", w.Model.Page().Focus, "at")
+	w.Type("at", "6.01.2027 17:00")
+	w.Press("add_link")
+	equal(t, "focus", w.Model.Page().Focus, "link")
+	w.Press("publish")
+	equal(t, "screen", w.Shown("foyer"), "Koncert")
+}
+
+func TestNextYearsInvitationWaitsForItsMonth(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Mikołajki", "at", "6.12 16:00")
+	w.Pick("items", "Mikołajki")
+	w.Press("copy_year")
+	w.Says("Od 6 listopada 2027 do 6 grudnia 2027.")
+}
+
+func TestChoosingASource(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Events)
+	equal(t, "a choice without sources", w.Offers("source"), false)
+	w.Give(signage.SetSource{Origin: signage.Origin{ID: "imprezy", Unit: "gok", Name: "Imprezy", Format: signage.ICalendar, Address: "https://gok.example/a.ics"}})
+	w.Type("title", "Wkrótce")
+	w.Choose("source", "Imprezy")
+	w.Press("publish")
+	equal(t, "source", w.Item("Wkrótce").Live.Content.Source, "imprezy")
+	begin(w, signage.Weather)
+	equal(t, "a calendar as weather", w.Offers("source"), false)
 }
 
 func TestMarksAndVariantsInThePreview(t *testing.T) {

@@ -52,7 +52,7 @@ func (s *sheet) editPage() {
 	}
 	s.right()
 	s.previewColumn(w.item(), s.fileButtons()...)
-	s.add(page.Block{Kind: page.Body, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(w.Post.Schedule))})
+	s.add(page.Block{Kind: page.Body, ID: "summary", Text: s.sentences(s.whereText(w.Post.Audience), s.whenText(withinConsent(&w.Post)))})
 	s.editButtons()
 }
 
@@ -102,7 +102,7 @@ func (s *sheet) conflict() {
 		}),
 		s.button("keep_both", "plus", func() {
 			s.forget(s.owner, item.ID)
-			s.work.Ref, s.work.Consented = signage.Ref{Item: s.newID()}, false
+			s.work.Ref = signage.Ref{Item: s.newID()}
 			s.changed()
 		}),
 	)
@@ -146,18 +146,20 @@ func (s *sheet) kindForm() {
 
 // setEvent sets the time of what is announced. Unless it has an end of its own, the item ends with that day.
 func (m *Model) setEvent(at queue.Moment) {
-	endOf := func(at queue.Moment) queue.Moment {
-		if at == 0 {
-			return 0
-		}
-		return m.momentOn(m.dateOf(at).AddDays(1), 0)
-	}
 	p := &m.work.Post
-	if p.Schedule.Until == endOf(p.Content.At) && m.work.Typed["until"].Text == "" {
-		p.Schedule.Until = endOf(at)
+	if p.Schedule.Until == m.endOfDay(p.Content.At) && m.work.Typed["until"].Text == "" {
+		p.Schedule.Until = m.endOfDay(at)
 		delete(m.work.Typed, "until")
 	}
 	p.Content.At = at
+}
+
+// endOfDay returns the midnight after a moment, or zero for none.
+func (m *Model) endOfDay(at queue.Moment) queue.Moment {
+	if at == 0 {
+		return 0
+	}
+	return m.momentOn(m.dateOf(at).AddDays(1), 0)
 }
 
 // shapeChoice offers the same numbers as a table or as a chart.

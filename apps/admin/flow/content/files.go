@@ -108,5 +108,11 @@ func (s *sheet) fileButtons() []screen.Item {
 			s.changed()
 		}))
 	}
+	if c.Kind == signage.Notice && c.Link == "" { // in a small window its field is out of sight
+		buttons = append(buttons, s.button("add_link", "plus", func() {
+			s.focus = "link"
+			s.turns++
+		}))
+	}
 	return buttons
 }

@@ -39,7 +39,7 @@ func (m *Model) beginImport(paths []string) {
 		if slices.Contains(m.trail, editing) {
 			m.importing.into = m.work.Item
 		}
-		m.ask(Import{m.seq, paths})
+		m.ask(Import{m.seq, paths, m.zone})
 	}
 }
 
@@ -82,17 +82,21 @@ func (m *Model) imported(done Imported) {
 	}
 	m.importing = importing{}
 	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
+	var line page.Line
 	for i, f := range gathered(done.Files) {
 		if i == 0 && open && target.takes(f) {
 			m.write(target)
 		} else {
+			if _, waits := m.unsaved(target.Item); i == 0 && open && waits {
+				line.Text = phrase.T("editor.line_set_aside", "Title", m.say(titleOf(&target.Post)))
+			}
 			m.begin(f.Kind)
 		}
 		if m.take(f) > 0 {
 			remarks = append(remarks, File{Remarks: []phrase.Text{phrase.T("editor.left_out", "Most", strconv.Itoa(signage.MaxMedia))}})
 		}
 	}
-	m.line, m.remarks = page.Line{}, remarks
+	m.line, m.remarks = line, remarks
 }
 
 // take puts a file into the work in the editor, and returns for how many pictures there was no room.

@@ -49,7 +49,7 @@ func (s *sheet) facts(item signage.Item) {
 	}
 	fact(true, "editor.fact.status", s.status(item))
 	fact(true, "editor.part.where", s.whereText(p.Audience))
-	fact(true, "editor.part.when", s.whenText(p.Schedule))
+	fact(true, "editor.part.when", s.whenText(withinConsent(p)))
 	fact(p.Class != signage.Ordinary, "editor.field.class", className(p.Class))
 	fact(p.Priority > 0 && p.Class != signage.Fallback, "editor.field.priority", priorityName(p.Priority))
 	fact(p.Content.Link != "", "editor.fact.link", phrase.Words(p.Content.Link))
@@ -77,7 +77,7 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 		all = append(all, s.button("copy", "plus", func() { s.duplicate(item.Unit, *p) }))
 		if days := s.daysToNextYear(p); days > 0 {
 			all = append(all, s.button("copy_year", "calendar", func() {
-				s.duplicate(item.Unit, p.Shifted(days, s.zone))
+				s.duplicate(item.Unit, s.notTooEarly(p.Shifted(days, s.zone)))
 				s.tell(phrase.T("editor.line_shifted"))
 			}))
 		}
@@ -139,6 +139,18 @@ func (m *Model) daysToNextYear(p *signage.Post) int {
 	}
 	const day = 24 * time.Hour
 	return int(next.Sub(was).Round(day) / day)
+}
+
+// notTooEarly keeps an invitation without a beginning from hanging for months before its event.
+func (m *Model) notTooEarly(p signage.Post) signage.Post {
+	const daysAhead = 30
+	if p.Content.Kind != signage.Notice || p.Content.At == 0 || p.Schedule.From != 0 {
+		return p
+	}
+	if from := m.momentOn(m.dateOf(p.Content.At).AddDays(-daysAhead), 0); from > m.now && (p.Schedule.Until == 0 || from < p.Schedule.Until) {
+		p.Schedule.From = from
+	}
+	return p
 }
 
 func (s *sheet) returnPage() {

@@ -140,7 +140,7 @@ func (s *sheet) itemList(cards []card) {
 		p := c.Post()
 		row := page.Row{
 			ID: string(c.ID), Glyph: kindGlyphs[p.Content.Kind], Text: titleOf(p), End: s.status(c.Item),
-			Detail: dotted(s.say(kindName(p.Content.Kind)), s.say(s.spanText(p.Schedule))),
+			Detail: dotted(s.say(kindName(p.Content.Kind)), s.say(s.spanText(withinConsent(p)))),
 		}
 		open := func() { s.view(c.ID) }
 		switch {

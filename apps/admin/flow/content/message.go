@@ -46,6 +46,7 @@ type Dropped struct{ Paths []string }
 type Import struct {
 	Tag   int
 	Paths []string
+	Zone  *time.Location // the office's
 }
 
 // StopImport ends the Import under way.

@@ -120,7 +120,7 @@ func (m *Model) save(phase signage.Phase) {
 	wrong := p.Wrong()
 	if wrong == "" && phase != signage.Draft {
 		if wrong = p.Missing(); wrong == "" && m.ended(p) {
-			wrong = "ended"
+			wrong = m.endedBy(p)
 		}
 	}
 	switch {
@@ -136,6 +136,15 @@ func (m *Model) save(phase signage.Phase) {
 	}
 }
 
+// endedBy names the date to mend in a post whose time is over. If the end only follows from the
+// event, mending the end would hang up an invitation with the wrong date.
+func (m *Model) endedBy(p *signage.Post) string {
+	if at := p.Content.At; at != 0 && at <= m.now && (p.Content.Kind == signage.Countdown || p.Schedule.Until == m.endOfDay(at)) {
+		return "past"
+	}
+	return "ended"
+}
+
 func (m *Model) doneText(what string, p *signage.Post) phrase.Text {
 	return phrase.T("editor.done."+what, "Title", m.say(titleOf(p)))
 }
@@ -147,7 +156,7 @@ var lacks = map[string]struct {
 }{
 	"title": {contentPart, "title"}, "media": {contentPart, "previewing"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
 	"audience": {wherePart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
-	"consent": {morePart, "consent"},
+	"consent": {morePart, "consent"}, "past": {contentPart, "at"},
 }
 
 func (m *Model) pointAt(field string) {

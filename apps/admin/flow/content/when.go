@@ -116,6 +116,15 @@ func (s *sheet) repeatOptions(when *signage.Schedule) []option {
 
 func (m *Model) weekdayName(d time.Weekday) string { return i18n.Weekday(m.user.Lang, d) }
 
+// withinConsent returns a post's schedule, cut short by the end of its consent.
+func withinConsent(p *signage.Post) signage.Schedule {
+	when := p.Schedule
+	if end := p.Consent.Until; end != 0 && (when.Until == 0 || end < when.Until) {
+		when.Until = end
+	}
+	return when
+}
+
 // spanText says from when until when something hangs.
 func (m *Model) spanText(when signage.Schedule) phrase.Text {
 	from, until := m.saidMoment(when.From, dayStart), m.saidMoment(when.Until, dayEnd)

@@ -22,7 +22,7 @@ type Work struct {
 	Typed map[string]Typing // by field
 	Position
 
-	Consented bool // the office's item needs consent, so this must go when that is erased
+	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file
 }
 
 // Position is where in the editor somebody is.
@@ -135,7 +135,8 @@ func (m *Model) homeUnit(wanted plan.UnitID) plan.UnitID {
 func (m *Model) edit(item signage.Item) {
 	w, found := m.unsaved(item.ID)
 	if !found {
-		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post(), Consented: consented(item)}
+		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post()}
+		w.ErasedWith = m.erasedWith(w)
 	}
 	w = w.clone()
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.Fault.Empty() }) // "tomorrow" may be another day by now
@@ -163,7 +164,7 @@ func (d Drafts) find(who plan.PersonID, id signage.ItemID) (Work, bool) {
 
 // changed records that the work in the editor differs from what the office has.
 func (m *Model) changed() {
-	m.work.Fresh = false
+	m.work.Fresh, m.work.ErasedWith = false, m.erasedWith(m.work)
 	m.store(m.owner, m.work)
 	if !m.sent.waiting() {
 		m.line = page.Line{}
@@ -202,19 +203,37 @@ func consented(i signage.Item) bool {
 	return i.Post().Consent.Until != 0 || i.Live != nil && i.Live.Consent.Until != 0
 }
 
-// dropErased forgets unsaved editions of the items that the end of a consent has erased, also while
-// the window was closed.
+// erasedWith returns the items whose end of consent must take some work along, and those that have
+// ended already.
+func (m *Model) erasedWith(w Work) []signage.ItemID {
+	ids := slices.DeleteFunc(slices.Clone(w.ErasedWith), func(id signage.ItemID) bool {
+		_, stays := m.signage.Item(id)
+		return stays
+	})
+	files := w.Post.Content.Files()
+	shares := func(p *signage.Post) bool {
+		return p != nil && slices.ContainsFunc(p.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
+	}
+	for _, item := range m.signage.Items {
+		if consented(item) && (item.ID == w.Item || shares(item.Live) || shares(item.Draft)) {
+			ids = append(ids, item.ID)
+		}
+	}
+	return ids
+}
+
+// dropErased forgets unsaved editions and copies of the items that the end of a consent has erased,
+// also while the window was closed.
 func (m *Model) dropErased() {
 	if !m.current || m.plan.Revision == 0 {
 		return
 	}
 	erased := func(w Work) bool {
-		if !w.Consented {
-			return false
-		}
-		item, stays := m.signage.Item(w.Item)
-		until := w.Post.Consent.Until
-		return !stays || !consented(item) && until != 0 && until <= m.now // only its correction was erased
+		return slices.ContainsFunc(w.ErasedWith, func(id signage.ItemID) bool {
+			item, stays := m.signage.Item(id)
+			until := w.Post.Consent.Until
+			return !stays || !consented(item) && until != 0 && until <= m.now // only its correction was erased
+		})
 	}
 	for who, works := range m.drafts {
 		if slices.ContainsFunc(works, erased) {

@@ -110,6 +110,7 @@ func (m Model) partRows(problems []plan.Problem) (rows []page.Row) {
 			row.End = phrase.Words(itoa(n))
 		}
 		if p.id == "office" {
+			row.Detail = phrase.T("setup.with_units")
 			row.Warn = row.Warn || hasProblem(problems, "name") || hasProblem(problems, "status_address") || hasProblem(problems, "hours")
 		}
 		if row.Warn {
