@@ -125,3 +125,9 @@ func (m *Member) SealedDays() (n int) {
 	m.machine.withState(func(s *office.State) { n = len(s.History.Sealed) })
 	return n
 }
+
+// HearOwnIncarnation tells the member of its incarnation as if that were new, and reports whether it fails.
+func (m *Member) HearOwnIncarnation() (fails bool) {
+	m.onNewerIncarnation(m.cfg.Identity.Incarnation())
+	return m.failing.Load()
+}

@@ -55,6 +55,8 @@ func (m *Member) onNewerIncarnation(in joining.Incarnation) {
 	switch {
 	case adopted || m.failing.Load():
 		return
+	case m.cfg.Identity.Incarnation().Compare(in) >= 0: // another connection told of it at the same time
+		return
 	case err == nil:
 		err = joining.Hear(m.cfg.Dir, in)
 	}

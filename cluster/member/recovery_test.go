@@ -689,3 +689,13 @@ func wholeRegister(o *clustertest.Office, w *clustertest.Window) machines.State 
 	}
 	return w.State().Machines
 }
+
+// Two connections can both tell a newcomer of the office's incarnation, and the log can begin to
+// arrive between them.
+func TestAnIncarnationThatIsToldTwiceStopsNobody(t *testing.T) {
+	t.Parallel()
+	o := clustertest.New(t, 1, officetest.Plan())
+	if o.Running(o.Leader()).HearOwnIncarnation() {
+		t.Error("the member has stopped")
+	}
+}
