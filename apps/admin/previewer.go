@@ -72,7 +72,15 @@ func (p *previewer) draw(ctx context.Context, d content.Draw) content.Drawn {
 
 // drawAlert does not wait its turn behind previews, which may be fetching pictures.
 func drawAlert(d screens.Draw) screens.Drawn {
-	return screens.Drawn{Image: reduced(slide.Alert(d.Alert, slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From}))}
+	look := slide.Look{Plan: d.Plan, Screen: d.Screen, Zone: d.Zone, Now: d.Alert.From}
+	drawn := screens.Drawn{Image: reduced(slide.Alert(d.Alert, look)), Caution: slide.CheckAlert(d.Alert, look)}
+	checked := map[signage.Panel]bool{d.Screen.Panel: true}
+	for _, look.Screen = range d.Others {
+		if panel := look.Screen.Panel; drawn.Caution.Empty() && !checked[panel] {
+			drawn.Caution, checked[panel] = slide.CheckAlert(d.Alert, look), true
+		}
+	}
+	return drawn
 }
 
 // loader returns the source of one preview's pictures. It forgets those that the preview does not use.

@@ -3,6 +3,7 @@
 package hours
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/calendartext"
@@ -44,6 +45,44 @@ func Changed(s *queue.State, now queue.Moment, zone *time.Location, here func(pl
 		today.hours = calendar.Span{From: timeOfDay(opens, date, zone), To: timeOfDay(closes, date, zone)}
 	}
 	return today
+}
+
+// AsChanged returns the plan with staff's changes to the current day written into the hours of the
+// office and of its buildings. Units that have hours of their own keep them.
+func AsChanged(s *queue.State, now queue.Moment, zone *time.Location) plan.Plan {
+	p := s.Plan
+	changed := func(c calendar.Calendar, at func(plan.Site) bool) calendar.Calendar {
+		here := func(id plan.DepartmentID) bool {
+			d, _ := s.Plan.Department(id)
+			site, _ := s.Plan.Site(d.Site)
+			return at(site)
+		}
+		if !slices.ContainsFunc(p.Departments, func(d plan.Department) bool { return here(d.ID) }) {
+			return c
+		}
+		return Changed(s, now, zone, here).in(c)
+	}
+	p.Hours, p.Sites = changed(p.Hours, func(v plan.Site) bool { return !v.HasHours() }), slices.Clone(p.Sites)
+	for i, site := range p.Sites {
+		if site.HasHours() {
+			p.Sites[i].Hours = changed(site.Hours, func(v plan.Site) bool { return v.ID == site.ID })
+		}
+	}
+	return p
+}
+
+// in returns a calendar in which the day has these hours.
+func (t Today) in(c calendar.Calendar) calendar.Calendar {
+	if t != (Today{}) && c.Hours(t.date).Hours != t.hours {
+		c.Closures = slices.DeleteFunc(slices.Clone(c.Closures), func(v calendar.Closure) bool { return v.Date == t.date })
+		c.Special = slices.DeleteFunc(slices.Clone(c.Special), func(v calendar.Special) bool { return v.Date == t.date })
+		if t.hours.Valid() {
+			c.Special = append(c.Special, calendar.Special{Date: t.date, Hours: t.hours})
+		} else {
+			c.Closures = append(c.Closures, calendar.Closure{Date: t.date})
+		}
+	}
+	return c
 }
 
 // timeOfDay returns the local time of day of m, or 24:00 if m is after day.

@@ -7,35 +7,53 @@ import (
 	"strings"
 
 	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/office/signage"
 )
 
 // Alert returns an alert in the size of the whole panel.
 func Alert(a signage.Alert, l Look) *image.RGBA { return composeAlert(a, l).paint(nil) }
 
-// composeAlert keeps the title in every language. If all texts would not be legible, it keeps the
-// Polish one. That is never cut short: it may be an instruction.
-func composeAlert(a signage.Alert, l Look) (p *page) {
-	for _, translated := range []bool{true, false} {
-		p = newPage(signage.Slide{}, l, l.Screen.Panel.Width, l.Screen.Panel.Height)
-		if p.alert(a, translated); !p.crowded() {
-			break
-		}
-	}
+// detail is how much of an alert is shown, besides its titles and the Polish text.
+type detail struct{ translations, footer bool }
+
+// composeAlert keeps the title in every language and the Polish text, which is never cut short: it may
+// be an instruction. The other texts count for more than the footer, unless that credits a source.
+func composeAlert(a signage.Alert, l Look) *page {
+	p, _ := fittedAlert(a, l)
 	return p
 }
 
-func (p *page) alert(a signage.Alert, translated bool) {
+func fittedAlert(a signage.Alert, l Look) (p *page, d detail) {
+	for _, d = range []detail{{true, true}, {true, a.Source != ""}, {false, true}} {
+		p = newPage(signage.Slide{}, l, l.Screen.Panel.Width, l.Screen.Panel.Height)
+		if p.alert(a, d); !p.crowded() {
+			break
+		}
+	}
+	return p, d
+}
+
+// CheckAlert says what of an alert would be lost or illegible on a screen, or nothing.
+func CheckAlert(a signage.Alert, l Look) phrase.Text {
+	switch p, d := fittedAlert(a, l); {
+	case p.crowded():
+		return problem(l, "text", "slide.check.alert", 0).Text
+	case !d.translations && a.Text.EN+a.Text.UK != "":
+		return problem(l, "text", "slide.check.alert_translations", 0).Text
+	}
+	return phrase.Text{}
+}
+
+func (p *page) alert(a signage.Alert, d detail) {
 	c := levelSignal(a.Level)
 	if p.look.Screen.Settings.Contrast {
 		c = signal{black, contrast.accent}
 	}
 	p.ground = c.ground
-	issuer := ""
-	if a.Source != "" { // otherwise By is a person, whom the public need not know
-		issuer = a.By
+	if d.footer {
+		p.footer(c.ground, c.ink, p.alertEnd(a), "")
 	}
-	p.footer(c.ground, c.ink, joined(p.say("slide.valid_until", "When", p.moment(a.Until)), issuer), "")
 	if a.Drill {
 		p.drillStrip()
 	}
@@ -46,7 +64,7 @@ func (p *page) alert(a signage.Alert, translated bool) {
 		title, text := bold(1.5, c.ink).text(a.Title.Own(v)), light(0.9, c.ink).text(a.Text.Own(v))
 		if v == signage.Polish {
 			title, text = bold(2.6, c.ink).text(a.Title.PL), light(1.15, c.ink).text(a.Text.PL)
-		} else if !translated {
+		} else if !d.translations {
 			text = nil
 		}
 		parts = append(parts, stack(0.15, title, text))
@@ -59,6 +77,28 @@ func (p *page) alert(a signage.Alert, translated bool) {
 		message = stack(0.6, beside(sign, steps(4), 0.8, middle, level), message)
 	}
 	p.set(message, p.free, 0.06*min(p.whole.w, p.whole.h)/p.unit, optical)
+}
+
+// alertEnd says until when, in the languages of the title: "Do / Until / До 11:30". Of a warning it
+// also names the issuer; a person's name the public need not know.
+func (p *page) alertEnd(a signage.Alert) string {
+	var words []string
+	for _, v := range []signage.Variant{signage.Polish, signage.English, signage.Ukrainian} {
+		if a.Title.Own(v) != "" {
+			words = append(words, strings.TrimSpace(i18n.Say(v.Language(), phrase.T("slide.until", "When", ""))))
+		}
+	}
+	end := p.say("slide.valid_until", "When", p.moment(a.Until))
+	if until := p.local(a.Until); len(words) > 1 {
+		end = capital(strings.Join(words, " / ")) + " " + phrase.Clock(until)
+		if p.daysTo(until) != 0 {
+			end += until.Format(" (2.01)")
+		}
+	}
+	if a.Source == "" {
+		return end
+	}
+	return joined(end, a.By)
 }
 
 // alertName is an official warning's level, or else a word for how grave an alert is.
@@ -95,6 +135,14 @@ func BandHeight(s signage.Screen) int { return int(3.2 * s.Panel.UsualText()) }
 
 // Band returns alerts as a strip as wide as the panel. Those that find no room are counted.
 func Band(alerts []signage.Alert, l Look) *image.RGBA { return composeBand(alerts, l).paint(nil) }
+
+// Call returns a strip like Band that says who is called, for the time in which an alert hides the board.
+func Call(words string, l Look) *image.RGBA {
+	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
+	p.ground = black
+	p.set(bold(2.4, white).aligned(middle).text(words), p.whole.inset(0.7*p.unit, 0.1*p.unit), 1, middle)
+	return p.paint(nil)
+}
 
 // InBand returns how many of the alerts Band names.
 func InBand(alerts []signage.Alert, l Look) int {

@@ -87,7 +87,7 @@ func TestClosuresAreToldBesideTheQueueToo(t *testing.T) {
 func TestAlertsAreLargeAndInEveryLanguage(t *testing.T) {
 	for name, on := range usual {
 		p := composeAlert(alerts()["drill"], lookAt(on))
-		for _, want := range []string{"ĆWICZENIE", "Opuść budynek", "Nie używaj windy.", "Leave the building", "Залиште будівлю", "do 11:30"} {
+		for _, want := range []string{"ĆWICZENIE", "Opuść budynek", "Nie używaj windy.", "Leave the building", "Залиште будівлю"} {
 			if !strings.Contains(said(p), want) || strings.Contains(said(p), "anna") || p.crowded() {
 				t.Errorf("%s: want %q, legible and without a person's name: %s", name, want, said(p))
 			}
@@ -96,6 +96,20 @@ func TestAlertsAreLargeAndInEveryLanguage(t *testing.T) {
 		title := p.elements[slices.IndexFunc(p.elements, func(e element) bool { return strings.HasPrefix(e.text, "Opuść") })]
 		if share := title.size * fonts.CapHeight / min(p.whole.w, p.whole.h); share < 0.08 {
 			t.Errorf("%s: capitals of %.1f %%", name, 100*share)
+		}
+	}
+}
+
+func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
+	a, l := alerts()["fire"], lookAt(usual["portrait"])
+	if got := said(composeAlert(a, l)); !strings.Contains(got, "Do / until / до") || !CheckAlert(a, l).Empty() {
+		t.Errorf("%s; %v", got, CheckAlert(a, l))
+	}
+	l = lookAt(usual["small"])
+	long := strings.Repeat("Nie wracaj. ", signage.MaxText/12)
+	for want, text := range map[string]signage.Words{"slide.check.alert": {PL: long}, "slide.check.alert_translations": {PL: "Wyjdź.", EN: long}} {
+		if a.Text = text; CheckAlert(a, l).Key != want {
+			t.Errorf("got %v, want %s", CheckAlert(a, l), want)
 		}
 	}
 }

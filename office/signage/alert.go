@@ -46,6 +46,9 @@ const (
 	warningFills = 2 * time.Minute
 )
 
+// StopsCalls reports whether nobody is to be called to a desk while the alert is in force, as in an evacuation.
+func (a Alert) StopsCalls() bool { return a.Source == "" && a.Level == Red }
+
 // HasLit reports whether a screen has shown the alert.
 func (a Alert) HasLit(id ScreenID) bool {
 	return slices.ContainsFunc(a.Lit, func(l Lit) bool { return l.Screen == id })

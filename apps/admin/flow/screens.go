@@ -91,16 +91,23 @@ func (m Model) offersAlert() bool {
 func (m Model) withAlerts(p page.Page) page.Page {
 	switch alerting := m.screens.Alerting(); {
 	case alerting && !m.needsSignIn():
+		if m.screens.Proving() {
+			p = m.withAlertButton(p)
+		}
 		return p
 	case alerting:
 		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
 	}
+	p.Top = append(m.screens.Banner(m.forScreens()), p.Top...)
+	return m.withAlertButton(p)
+}
+
+func (m Model) withAlertButton(p page.Page) page.Page {
 	if m.offersAlert() {
 		button := page.Button(alertID, phrase.T("alert.do_open"), "warning")
 		button.Value = alertKey
 		p.Header = append([]screen.Item{button}, p.Header...)
 	}
-	p.Top = append(m.screens.Banner(m.forScreens()), p.Top...)
 	return p
 }
 

@@ -138,6 +138,23 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	g.reads("did not show the alert", "stairs")
 }
 
+func TestADrillThatTurnsRealIsNotForgotten(t *testing.T) {
+	g := managingScreens(t)
+	g.press(alertID)
+	g.picks("ready", "evacuation")
+	g.press("drill")
+	g.does(nextID)
+	g.does("raise")
+	if !slices.ContainsFunc(g.m.Page().Header, func(it screen.Item) bool { return it.ID == alertID }) {
+		t.Error("the drill's page has no key for a real alert")
+	}
+	g.confirmEvacuation()
+	g.does("raise")
+	g.does("end")
+	g.does("end")
+	g.reads("Alert in force: DRILL")
+}
+
 func TestAnAlertIsNeverSentLater(t *testing.T) {
 	g := managingScreens(t)
 	g.confirmEvacuation()

@@ -13,6 +13,7 @@ import (
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Config is what a desk window starts with.
@@ -43,6 +44,7 @@ type Model struct {
 	contact   feed.Contact
 	keepers   []string // names of the other computers that host the office
 	kiosks    kiosks
+	alerts    []signage.Alert
 	diary     diary
 	times     freeTimes
 	away      queue.Moment // when contact was lost

@@ -2,10 +2,13 @@ package flow
 
 import (
 	"math"
+	"strings"
 	"time"
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )
@@ -56,12 +59,27 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 		d.Queue.config.Area = Resized{}
 	}
 	on := d.Queue.announcer.invites()
-	if calling := (player.Calling{On: on, NeedsRoom: on && needsRoom}); calling != d.calling {
+	if calling := (player.Calling{On: on, NeedsRoom: on && needsRoom, Awaited: d.Queue.awaited()}); calling != d.calling {
 		d.calling = calling
 		d, intents = d.play(calling, intents)
 	}
-	d.Queue.config.Zoned = d.Player.Frame().Board == player.InZone
+	d.Queue.config.Zoned, d.Queue.halted = d.Player.Frame().Board == player.InZone, d.Player.Frame().StopsCalls
 	return d, intents
+}
+
+// awaited words the calls that are being announced, or else the newest if its desk still waits.
+func (m Model) awaited() string {
+	var short []string
+	var only call
+	for i, c := range m.shown {
+		if !c.withdrawn && (m.announcer.announces(c.no) || i == 0 && c.stands) {
+			short, only = append(short, c.number+" → "+itoa(c.desk)), c
+		}
+	}
+	if len(short) == 1 {
+		return only.number + " → " + i18n.Say(m.config.Lang, phrase.T("hall.desk", "Number", itoa(only.desk)))
+	}
+	return strings.Join(short, " | ")
 }
 
 // zoneOf returns the board's size. A strip below content has numbers as large as a column beside it.

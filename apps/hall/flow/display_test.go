@@ -1,7 +1,9 @@
 package flow
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/feed"
@@ -36,5 +38,74 @@ func TestAScreenWithoutAHallNeverShowsTheBoard(t *testing.T) {
 		if f := d.Player.Frame(); f.Board != player.Hidden || f.Main.Kind != player.OfIdle {
 			t.Errorf("set to %q it is %+v", layout, f)
 		}
+	}
+}
+
+// watched is a town whose display of the queue is a whole one.
+type watched struct {
+	*town
+	d Display
+}
+
+func newWatched(t *testing.T) *watched {
+	band := func(signage.Screen) int { return 135 }
+	w := &watched{newTown(t), Display{
+		Queue: New(Config{Display: "s", Distance: 5000}), Player: player.New(player.Config{Machine: "s", Distance: 5000, BandHeight: band}),
+	}}
+	w.hears(Installed{Placed: Placed{Hall: "h", Diagonal: 55}, Content: signage.Beside}, Resized{1920, 1080}, feed.Contact{Current: true})
+	return w
+}
+
+// hears passes messages and then the news, and reports whether a chime was asked for.
+func (w *watched) hears(msgs ...Msg) (chimed bool) {
+	for _, msg := range append(msgs, feed.News{State: w.state, Now: w.now}) {
+		var intents []Intent
+		w.d, intents = UpdateDisplay(w.d, msg)
+		chimed = chimed || slices.ContainsFunc(intents, func(i Intent) bool { _, is := i.(PlayChime); return is })
+	}
+	return chimed
+}
+
+func (w *watched) alerted(level signage.Level) {
+	w.state.Signage.Alerts = []signage.Alert{{ID: "a", Level: level, Audience: signage.Audience{Everywhere: true}, From: w.now, Until: w.now.Add(time.Hour)}}
+	w.hears()
+}
+
+func TestACallStandsUnderALesserAlert(t *testing.T) {
+	w := newWatched(t)
+	w.alerted(signage.Yellow)
+	w.call("d1")
+	if !w.hears() {
+		t.Error("no chime")
+	}
+	w.now = w.now.Add(time.Minute)
+	w.hears()
+	if f := w.d.Player.Frame(); f.Main.Kind != player.OfAlert || f.Band.Call != "A001 → Stanowisko 1" || f.Main.Screen.Panel.Height != 1080-135 {
+		t.Errorf("it shows %q under a picture of kind %d", f.Band.Call, f.Main.Kind)
+	}
+}
+
+func TestNobodyIsCalledDuringAnEvacuation(t *testing.T) {
+	w := newWatched(t)
+	w.alerted(signage.Red)
+	w.call("d1")
+	if w.hears() || w.d.Player.Frame().Band.Kind != player.None {
+		t.Error("the call is announced")
+	}
+	w.state.Signage.Alerts = nil
+	if !w.hears(feed.News{State: w.state, Now: w.now}) {
+		t.Error("the call is lost")
+	}
+}
+
+func TestSlidesKnowThatStaffHaveClosedTheDay(t *testing.T) {
+	w := newWatched(t)
+	open := func() bool { return w.d.Player.Frame().Main.Plan.HoursOfUnit("").OpenAt(w.now.Time(), warsaw) }
+	if !open() {
+		t.Fatal("closed from the start")
+	}
+	w.state.Queue.Day.Open, w.state.Queue.Day.Closed = false, w.now
+	if w.hears(); open() {
+		t.Error("still open")
 	}
 }

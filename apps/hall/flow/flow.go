@@ -72,6 +72,7 @@ type Model struct {
 	waiters        []waitingTicket // of a NextTen display
 
 	announcer announcer
+	halted    bool   // by an alert; new calls wait
 	seen      uint64 // the newest call processed
 	waiting   []call // to be announced, oldest first
 	shown     []call // on the board, newest first
@@ -143,7 +144,11 @@ func (m Model) NextTick() time.Duration {
 func (m Model) announce(msg Msg) (Model, []Intent) {
 	var intents []Intent
 	for {
-		next, deed := m.announcer.next(m.now, m.waiting, m.together(), !m.silent, msg)
+		due := m.waiting
+		if m.halted {
+			due = nil
+		}
+		next, deed := m.announcer.next(m.now, due, m.together(), !m.silent, msg)
 		if deed == nil {
 			return m, intents
 		}

@@ -96,6 +96,8 @@ func (p *Playout) draw(of player.Picture) (*image.RGBA, error) {
 		return slide.Alert(of.Alerts[0], l), nil
 	case player.OfBand:
 		return slide.Band(of.Alerts, l), nil
+	case player.OfCall:
+		return slide.Call(of.Call, l), nil
 	}
 	return slide.Idle(l), nil
 }

@@ -16,22 +16,27 @@ import (
 type Draw struct {
 	Alert  signage.Alert
 	Screen signage.Screen
+	Others []signage.Screen // on which it is only checked
 	Plan   *plan.Plan
 	Zone   *time.Location
 }
 
 // Drawn is the result of Draw.
-type Drawn struct{ Image image.Image }
+type Drawn struct {
+	Image   image.Image
+	Caution phrase.Text // what some screen cannot show
+}
 
 // preview is the picture of the draft. One is drawn at a time, so typing makes no backlog.
 type preview struct {
 	asked   Draw
 	drawing bool
 	image   image.Image
+	caution phrase.Text
 }
 
 func (p preview) drawn(d Drawn) preview {
-	p.drawing, p.image = false, d.Image
+	p.drawing, p.image, p.caution = false, d.Image, d.Caution
 	return p
 }
 
@@ -56,7 +61,7 @@ func (m Model) askForPreview() (Model, []Intent) {
 	}
 	want := Draw{Alert: m.drafted(), Screen: signage.Screen{Panel: signage.UsualPanel}, Plan: m.plan, Zone: m.win.Zone}
 	if reached := m.state.Reached(want.Alert.Audience); len(reached) > 0 {
-		want.Screen = reached[0]
+		want.Screen, want.Others = reached[0], reached[1:]
 	}
 	if had := m.preview.asked; reflect.DeepEqual(had.Alert, want.Alert) && had.Screen.ID == want.Screen.ID {
 		return m, nil
@@ -70,5 +75,9 @@ func (m Model) previewBlocks() []page.Block {
 	if m.preview.image == nil {
 		return []page.Block{quiet(about)}
 	}
-	return []page.Block{quiet(about), {Kind: page.Photo, ID: "preview", Text: about, Image: m.preview.image, Whole: true}}
+	head := quiet(about)
+	if !m.preview.caution.Empty() {
+		head = page.Block{Kind: page.Note, ID: "caution", Weight: page.Warning, Glyph: "warning", Text: m.preview.caution}
+	}
+	return []page.Block{head, {Kind: page.Photo, ID: "preview", Text: about, Image: m.preview.image, Whole: true}}
 }

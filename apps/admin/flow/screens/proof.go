@@ -137,6 +137,8 @@ func (m Model) proofPage() page.Page {
 	if !m.isOver(a) {
 		end, why := m.win.Forbids.Allow(keyed(page.Button(endID, phrase.T("alert.do_end"), "cross"), thirdKey), signage.EndAlert{Alert: a.ID})
 		p.Buttons, p.Line.Text = append(p.Buttons, end), why
+	} else {
+		p.Top = m.Banner(m.win) // another may still fill the screens
 	}
 	return p
 }

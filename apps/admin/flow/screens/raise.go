@@ -67,6 +67,9 @@ func (m Model) OpenAlert() Model {
 // Choosing reports whether that first page is shown.
 func (m Model) Choosing() bool { return m.over == choosing }
 
+// Proving reports whether the page of an alert that has been raised is shown.
+func (m Model) Proving() bool { return m.over == proving }
+
 func (m Model) choosePage() page.Page {
 	row := func(r readyAlert) page.Row {
 		return page.Row{ID: r.name, Glyph: r.glyph, Text: phrase.T("alert.name." + r.name)}
@@ -299,12 +302,20 @@ func (m Model) confirmPage() page.Page {
 			{Kind: page.Facts, Rows: []page.Row{
 				fact("alert.fact_what", m.titleOf(a)), fact("alert.field_where", phrase.Words(m.audienceText(a.Audience))),
 				fact("alert.fact_until", phrase.Words(m.when(a.Until))), fact("admin.fact_sound", soundText(a)),
+				fact("alert.fact_calls", callsText(a)),
 			}},
 			{Kind: page.Actions, Items: []screen.Item{raise}},
 		},
 		Right:   m.previewBlocks(),
 		Buttons: []screen.Item{back()},
 	}
+}
+
+func callsText(a signage.Alert) phrase.Text {
+	if a.StopsCalls() {
+		return phrase.T("alert.calls_stop")
+	}
+	return phrase.T("alert.calls_go_on")
 }
 
 func soundText(a signage.Alert) phrase.Text {

@@ -26,6 +26,8 @@ type Frame struct {
 	Paused  bool
 	Fades   bool // from the slide before
 	Shift   image.Point
+
+	StopsCalls bool
 }
 
 // Board is where the queue's board stands.
@@ -43,6 +45,7 @@ type Picture struct {
 	Kind   Kind
 	Slide  signage.Slide
 	Alerts []signage.Alert
+	Call   string
 	Plan   *plan.Plan
 	Screen signage.Screen
 	Zone   *time.Location
@@ -59,6 +62,7 @@ const (
 	OfSlide
 	OfAlert
 	OfBand
+	OfCall // in the band's place, under an alert
 )
 
 // IsFilm reports whether the picture is the surround of a film.
@@ -98,7 +102,7 @@ func (m Model) decide() Model {
 	m.frame = Frame{
 		Reason: showing.Reason, Screen: screen, Board: m.board(showing, screen),
 		Turn: m.play.turn, Elapsed: showing.Elapsed, Paused: showing.Reason == signage.Call,
-		Fades: m.fades && m.play.turn != 0 && !screen.Settings.Still,
+		Fades: m.fades && m.play.turn != 0 && !screen.Settings.Still, StopsCalls: stopsCalls(showing),
 	}
 	m.frame.Main, m.frame.Band = m.pictures(showing, screen, now)
 	m.due = min(showing.Until, minuteOf(now).Add(time.Minute))
@@ -123,7 +127,7 @@ func (m Model) ask(s *signage.State, at queue.Moment) (signage.Showing, signage.
 	} else if showing.Reason == signage.Dark {
 		return showing, q.Screen
 	}
-	if len(bandOf(showing)) > 0 {
+	if len(bandOf(showing)) > 0 || m.callsUnder(showing) {
 		q.Screen = above(m.config.BandHeight(q.Screen), q.Screen)
 	}
 	if q.Calling = m.calling; q.Calling || awake || q.Screen.Panel != first.Panel {
@@ -151,6 +155,16 @@ func bandOf(s signage.Showing) []signage.Alert {
 	return s.Alerts
 }
 
+func stopsCalls(s signage.Showing) bool {
+	return slices.ContainsFunc(s.Alerts, signage.Alert.StopsCalls)
+}
+
+// callsUnder reports whether a call stands under an alert that hides the board. Further alerts give
+// way to it only while it is announced.
+func (m Model) callsUnder(s signage.Showing) bool {
+	return s.Reason == signage.Emergency && m.awaited != "" && !stopsCalls(s) && (m.calling || len(bandOf(s)) == 0)
+}
+
 func (m Model) board(s signage.Showing, screen signage.Screen) Board {
 	switch layout := screen.Settings.Layout; {
 	case s.Reason == signage.Emergency || s.Reason == signage.Dark:
@@ -168,7 +182,10 @@ func (m Model) pictures(s signage.Showing, screen signage.Screen, at queue.Momen
 	if !m.clock.wrong {
 		look.Minute = minuteOf(at)
 	}
-	if alerts := bandOf(s); len(alerts) > 0 {
+	if m.callsUnder(s) {
+		band = look
+		band.Kind, band.Call, band.Screen.Panel = OfCall, m.awaited, m.panel()
+	} else if alerts := bandOf(s); len(alerts) > 0 {
 		band = look
 		band.Kind, band.Alerts, band.Screen.Panel = OfBand, unlit(alerts), m.panel()
 	}

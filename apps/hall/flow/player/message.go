@@ -29,7 +29,8 @@ type Resized struct{ Width, Height int }
 // Calling says whether a ticket is being announced.
 type Calling struct {
 	On        bool
-	NeedsRoom bool // the board's zone is too small for its number
+	NeedsRoom bool   // the board's zone is too small for its number
+	Awaited   string // who is to go where, in one line; also after the announcement
 }
 
 // Held says which of the wanted files are on the disk.

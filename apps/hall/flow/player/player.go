@@ -49,6 +49,7 @@ type Model struct {
 
 	calling    bool
 	needsRoom  bool
+	awaited    string
 	awakeUntil queue.Moment
 	pause      signage.Pause
 	frame      Frame
@@ -98,7 +99,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case Resized:
 		m.size = msg
 	case Calling:
-		m.calling, m.needsRoom = msg.On, msg.NeedsRoom
+		m.calling, m.needsRoom, m.awaited = msg.On, msg.NeedsRoom, msg.Awaited
 	case Held:
 		m.held, m.broken = msg.Files, nil // a file that was fetched anew may be sound
 	case Drawn:

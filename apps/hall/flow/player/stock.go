@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/hours"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -22,7 +23,7 @@ type Stock struct {
 // stockOf takes this screen's part of the state, without what changes often and shows nowhere. The
 // rules replace what they change, so the two may share lists.
 func (m Model) stockOf(s *office.State) *Stock {
-	p := s.Queue.Plan
+	p := hours.AsChanged(&s.Queue, s.Queue.Now, m.config.Zone)
 	p.People, p.Roles = nil, nil
 	stock := &Stock{Plan: &p}
 	if reflect.DeepEqual(stock.Plan, m.stock.Plan) {

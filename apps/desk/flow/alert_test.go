@@ -1,0 +1,28 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office/signage"
+)
+
+func TestAClerkLearnsOfAnEvacuationOfTheOfficeOnly(t *testing.T) {
+	d := states()["waiting"]()
+	s := &d.Office.Signage
+	s.Screens = []signage.Screen{{ID: "hall"}, {ID: "pool", Settings: signage.Settings{Unit: "sport", Layout: signage.ContentAlone}}}
+	for _, on := range s.Screens {
+		s.Alerts = append(s.Alerts, signage.Alert{
+			Title: signage.Words{PL: string(on.ID)}, Level: signage.Red, Audience: signage.Audience{Screens: []signage.ScreenID{on.ID}}, Until: d.Now.Add(time.Minute),
+		})
+	}
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Weight != Alarm || n[0].Text.With["Title"] != "hall" {
+		t.Errorf("%+v", n)
+	}
+	if d.Wait(time.Minute); len(d.Screen().Notices) != 0 {
+		t.Error("the notice outlasts the alert")
+	}
+}
