@@ -188,9 +188,16 @@ func (p *page) bandTitle(a signage.Alert) string {
 	return a.Title.PL
 }
 
+// bandRow puts the translations beside the title, or else below it if the level can move up.
 func (p *page) bandRow(a signage.Alert, c signal) block {
-	title := p.bandTitle(a)
-	until := p.say("slide.until", "When", p.moment(a.Until))
-	words := stack(0, bold(1.2, c.ink).longest(joined(title, a.Title.EN, a.Title.UK), title), light(1, c.ink).longest(joined(p.alertName(a), until), p.alertName(a)))
+	title, level, until := p.bandTitle(a), p.alertName(a), p.say("slide.until", "When", p.moment(a.Until))
+	upper, lower, translated := bold(1.2, c.ink), light(1, c.ink), joined(a.Title.EN, a.Title.UK)
+	words := func(width float64, s sizes) box {
+		fits := func(t style, text string) bool { return t.widest(text)(s) <= width }
+		if !fits(upper, joined(title, translated)) && fits(upper, joined(title, level)) && fits(lower, translated) {
+			return stack(0, upper.line(joined(title, level)), lower.longest(joined(translated, until), translated))(width, s)
+		}
+		return stack(0, upper.longest(joined(title, translated), title), lower.longest(joined(level, until), level))(width, s)
+	}
 	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
 }

@@ -105,12 +105,20 @@ func TestAnAlertTellsItsEndInItsLanguagesAndWhatDoesNotFit(t *testing.T) {
 	if got := said(composeAlert(a, l)); !strings.Contains(got, "Do / until / до") || !CheckAlert(a, l).Empty() {
 		t.Errorf("%s; %v", got, CheckAlert(a, l))
 	}
-	l = lookAt(usual["small"])
+	l = lookAt(screen(1920, 1080, 43, 5, signage.ContentAlone))
 	long := strings.Repeat("Nie wracaj. ", signage.MaxText/12)
 	for want, text := range map[string]signage.Words{"slide.check.alert": {PL: long}, "slide.check.alert_translations": {PL: "Wyjdź.", EN: long}} {
 		if a.Text = text; CheckAlert(a, l).Key != want {
 			t.Errorf("got %v, want %s", CheckAlert(a, l), want)
 		}
+	}
+}
+
+func TestBandKeepsLongTranslationsInItsSecondLine(t *testing.T) {
+	a := signage.Alert{Title: signage.Words{PL: "Burze z gradem", EN: "Thunderstorms with hail", UK: "Грози з градом"}, Level: signage.Orange, Source: "imgw", Until: at(16, 9, 0)}
+	got := said(composeBand([]signage.Alert{a}, lookAt(screen(1280, 720, 43, 5, signage.Beside))))
+	if !strings.Contains(got, a.Title.UK) || !strings.Contains(got, "drugiego stopnia") {
+		t.Error(got)
 	}
 }
 

@@ -155,6 +155,19 @@ func TestADrillThatTurnsRealIsNotForgotten(t *testing.T) {
 	g.reads("Alert in force: DRILL")
 }
 
+func TestAnAlertInOwnWordsCanStopTheCalls(t *testing.T) {
+	g := managingScreens(t)
+	g.press(alertID)
+	g.picks("ready", "own")
+	g.tell(page.Typed{ID: "title_pl", Text: "Gaz"})
+	for _, id := range []string{nextID, "grave", nextID, "raise"} {
+		g.does(id)
+	}
+	if a := g.s.Signage.Alerts[0]; !a.StopsCalls() {
+		t.Errorf("raised %+v", a)
+	}
+}
+
 func TestAnAlertIsNeverSentLater(t *testing.T) {
 	g := managingScreens(t)
 	g.confirmEvacuation()

@@ -44,6 +44,7 @@ const (
 	durationID = "duration"
 	soundID    = "sound"
 	drillID    = "drill"
+	graveID    = "grave"
 	raiseID    = "raise"
 )
 
@@ -52,6 +53,7 @@ type alertDraft struct {
 	signage.RaiseAlert
 	typed  page.Fields
 	faults faults
+	own    bool // it began without a ready text, so the person says how grave it is
 	redone bool // its words were opened from the next page, to which they return
 }
 
@@ -97,8 +99,8 @@ func (m Model) chooseTakes(msg Msg) (Model, []Intent) {
 	}
 	r := readyAlerts[i]
 	m.draft = alertDraft{RaiseAlert: signage.RaiseAlert{Level: r.level, Sound: r.sound, Minutes: r.minutes, Audience: m.widestAudience()}}
-	m.preview.image, m.preview.asked = nil, Draw{}
-	if r.name == ownWords {
+	m.preview = preview{drawing: m.preview.drawing}
+	if m.draft.own = r.name == ownWords; m.draft.own {
 		return m.turn(wording), nil
 	}
 	for _, f := range wordFields() {
@@ -222,13 +224,17 @@ func (m Model) preparePage() page.Page {
 	d, why := m.draft, m.obstacle()
 	next := page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right")
 	next.Off = !why.Empty()
+	ticks := []screen.Item{tick(soundID, phrase.T("alert.with_sound"), d.Sound), tick(drillID, phrase.T("alert.do_drill"), d.Drill)}
+	if d.own {
+		ticks = append(ticks, tick(graveID, phrase.T("alert.do_grave"), d.Level == signage.Red))
+	}
 	return page.Page{
 		Title: phrase.T("alert.title"), Focus: nextID,
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.Words(d.Title.In(signage.Variant(m.win.Lang)))},
 			{Kind: page.Opener, ID: string(aiming), Text: phrase.T("alert.field_where"), Value: m.audienceText(d.Audience)},
 			choice(durationID, "alert.field_duration", slices.Index(durations, d.Minutes), each(durations, durationName)...),
-			{Kind: page.Actions, Items: []screen.Item{tick(soundID, phrase.T("alert.with_sound"), d.Sound), tick(drillID, phrase.T("alert.do_drill"), d.Drill)}},
+			{Kind: page.Actions, Items: ticks},
 		},
 		Right:   m.previewBlocks(),
 		Line:    page.Line{Weight: page.Warning, Text: why},
@@ -247,6 +253,12 @@ func (m Model) prepareTakes(msg Msg) (Model, []Intent) {
 			d.Sound = !d.Sound
 		case drillID:
 			d.Drill = !d.Drill
+		case graveID:
+			if d.Level == signage.Red {
+				d.Level = signage.Orange
+			} else {
+				d.Level = signage.Red
+			}
 		case string(aiming), string(wording):
 			d.redone = true
 			return m.turn(place(msg.ID)), nil
