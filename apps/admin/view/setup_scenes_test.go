@@ -145,6 +145,8 @@ var none = func() plan.Plan {
 func setupScenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"setup-home":        setting(example()),
+		"setup-unit":        open("office", press("add units"), write("units[0].name.pl", "Dom Kultury")),
+		"setup-roles":       open("people", pickIn("things", "people[1]"), press("people[1].grants"), press("people[1].grants[0].role")),
 		"setup-changed":     open("services", write("services[0].minutes", "7"), press("add services"), write("services[26].name.pl", "Prawo jazdy"), press("changes")),
 		"setup-grey":        as([]plan.Right{plan.EditHours}, press("tab_office"), pickIn("parts", "services"), write("services[0].minutes", "7"), press("changes")),
 		"setup-wrong":       open("desks", pickIn("things", "desks[1]"), write("desks[1].number", "1"), pickIn("things", "desks[2]"), write("desks[2].number", ""), press("changes")),
