@@ -98,7 +98,18 @@ func (p *page) alertEnd(a signage.Alert) string {
 	if a.Source == "" {
 		return end
 	}
+	if a.Begins > p.look.Now {
+		end = p.alertTime(a)
+	}
 	return joined(end, a.By)
+}
+
+// alertTime says until when an alert holds, and of a warning that is raised ahead also from when.
+func (p *page) alertTime(a signage.Alert) string {
+	if a.Begins > p.look.Now {
+		return p.say("slide.from_until", "From", p.moment(a.Begins), "Until", p.moment(a.Until))
+	}
+	return p.say("slide.until", "When", p.moment(a.Until))
 }
 
 // alertName is an official warning's level, or else a word for how grave an alert is.
@@ -190,7 +201,7 @@ func (p *page) bandTitle(a signage.Alert) string {
 
 // bandRow puts the translations beside the title, or else below it if the level can move up.
 func (p *page) bandRow(a signage.Alert, c signal) block {
-	title, level, until := p.bandTitle(a), p.alertName(a), p.say("slide.until", "When", p.moment(a.Until))
+	title, level, until := p.bandTitle(a), p.alertName(a), p.alertTime(a)
 	upper, lower, translated := bold(1.2, c.ink), light(1, c.ink), joined(a.Title.EN, a.Title.UK)
 	words := func(width float64, s sizes) box {
 		fits := func(t style, text string) bool { return t.widest(text)(s) <= width }

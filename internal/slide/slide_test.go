@@ -130,6 +130,16 @@ func TestBandCountsWhatItCannotShow(t *testing.T) {
 	}
 }
 
+func TestAWarningThatIsRaisedAheadSaysWhenItBegins(t *testing.T) {
+	storm, l := alerts()["storm"], lookAt(signage.Screen{Panel: signage.UsualPanel})
+	storm.Begins = l.Now.Add(time.Hour)
+	for _, p := range []*page{composeAlert(storm, l), composeBand([]signage.Alert{storm}, l)} {
+		if got := said(p); !strings.Contains(got, p.moment(storm.Begins)) {
+			t.Error(got)
+		}
+	}
+}
+
 func TestEveryLinkIsACodeThatReads(t *testing.T) {
 	long := sampleNamed("notice")
 	long.content.Link = "https://gmina.example/" + strings.Repeat("x", signage.MaxLink-22)

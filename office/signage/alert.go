@@ -23,6 +23,7 @@ type Alert struct {
 	Audience Audience     `json:"audience"`
 	From     queue.Moment `json:"from"`
 	Until    queue.Moment `json:"until"`
+	Begins   queue.Moment `json:"begins,omitempty"`   // when what a warning tells of does, which may be after From
 	Ended    queue.Moment `json:"ended,omitempty"`    // before Until, by hand or by cancellation
 	Unlisted bool         `json:"unlisted,omitempty"` // its source ended it, and may list it again
 	By       string       `json:"by,omitempty"`       // the person who raised it, or the issuer of a warning
@@ -105,7 +106,7 @@ func (s *State) followWarnings(source Source, now queue.Moment) {
 			from := max(now, v.From.Add(-warningLead))
 			s.addAlert(Alert{
 				ID: id, Title: v.Title, Text: v.Text, Level: v.Level, Drill: v.Drill, Audience: Audience{Everywhere: true},
-				From: from, Until: earlier(v.Until, from.Add(MaxAlertTime)), By: v.Issuer, Source: source.ID,
+				From: from, Begins: v.From, Until: earlier(v.Until, from.Add(MaxAlertTime)), By: v.Issuer, Source: source.ID,
 			}, now)
 		}
 	}

@@ -90,7 +90,10 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m.offered = m.stockOf(msg.State)
 		m, intents = m.at(timeOf(msg)).adopt()
 	case feed.Contact:
-		m.current = msg.Current
+		if m.current = msg.Current; msg.Trouble == feed.Removed {
+			m, intents = m.eraseContent()
+			break
+		}
 		m, intents = m.adopt()
 	case feed.Tick:
 		m, intents = m.at(msg.Now).forget()

@@ -195,6 +195,16 @@ func TestItGoesOnAloneAndErasesWhatItMayNotKeep(t *testing.T) {
 	}
 }
 
+func TestARemovedScreenKeepsNoContent(t *testing.T) {
+	r := newRig(t, signage.ContentAlone)
+	r.publish("Zosia", withPicture(1))
+	r.line = false
+	r.tell(feed.Contact{Trouble: feed.Removed})
+	if r.shows("nothing"); bytes.Contains(r.stock, []byte("Zosia")) || len(r.wanted) > 0 {
+		t.Errorf("it keeps %s and %v", r.stock, r.wanted)
+	}
+}
+
 func TestAWrongClockShowsNothingDated(t *testing.T) {
 	r := newRig(t, signage.ContentAlone)
 	r.publish("always", func(p *signage.Post) { p.Class = signage.Fallback })

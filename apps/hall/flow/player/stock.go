@@ -106,6 +106,13 @@ func (m Model) forget() (Model, []Intent) {
 	return m.restock(stock)
 }
 
+// eraseContent empties a screen that the office has removed. It would never hear of a consent's end.
+func (m Model) eraseContent() (Model, []Intent) {
+	stock := m.stock
+	stock.Signage, m.offered = signage.State{Screens: stock.Signage.Screens}, nil
+	return m.restock(stock)
+}
+
 // wantFiles follows the coming week as it moves on.
 func (m Model) wantFiles() (Model, []Intent) {
 	if m.stock.Plan == nil || !m.every(time.Minute, m.told.files) {
