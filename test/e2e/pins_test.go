@@ -136,6 +136,7 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	two.start()
 
 	manager.sees("bez kod", "F10") // the office works without PINs
+	manager.sees("Anna Nowak")     // the office file has been adopted
 	pin := manager.assignsFirstPIN()
 	manager.sees("Kto tu pracuje")
 	manager.signsInWithPIN("Zofia", pin)

@@ -75,6 +75,7 @@ func (o *speaking) issuesTwo() {
 			Class: queue.Ordinary, Source: queue.FromKiosk, Lang: lang, Place: "entrance", NoPaper: true,
 		}))
 	}
+	o.until("both tickets", func(s *office.State) bool { return len(s.Queue.Tickets) == 2 })
 }
 
 func (o *speaking) touchesOnly() {

@@ -97,14 +97,20 @@ func TestThePageOutOfOrderSpeaksOnAKey(t *testing.T) {
 	if heard := heardIn(sound); len(heard) > 0 {
 		t.Errorf("%.2f s of sound before any key", seconds(heard))
 	}
-	u.presses(keypadSelect)
 	want := -tolerance
 	for _, lang := range i18n.Codes() {
 		for _, key := range []string{"broken.kiosk", "broken.kiosk_instead"} {
 			want += seconds(withoutPauses(rendered(t, lang, i18n.Translate(lang, key, 0, nil))))
 		}
 	}
-	must(t, lab.Until(u.ctx, "speech in every language", func() bool { return seconds(heardIn(sound)) > want }))
+	// A busy machine can lose a key or drop a piece of sound. Each key says the page from its start.
+	must(t, lab.Until(u.ctx, "speech in every language", func() bool {
+		before := seconds(heardIn(sound))
+		u.presses(keypadSelect)
+		ctx, cancel := context.WithTimeout(u.ctx, patience)
+		defer cancel()
+		return lab.Until(ctx, "", func() bool { return seconds(heardIn(sound))-before > want }) == nil
+	}))
 	if _, err := os.Stat(u.home); err == nil {
 		t.Error("the page has touched the machine's folder")
 	}

@@ -1,6 +1,7 @@
 package staff
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -29,7 +30,7 @@ func (m Model) Page(forbids refusal.Check) page.Page {
 		home: Model.home, giving: Model.giving, given: Model.given, taking: Model.taking,
 		copying: Model.copying, proving: Model.proving,
 	}[m.at](m, forbids)
-	p.Name, p.Line = string(m.at), m.line
+	p.Name, p.Line = cmp.Or(p.Name, string(m.at)), m.line
 	return p
 }
 
@@ -37,6 +38,7 @@ func (m Model) home(forbids refusal.Check) page.Page {
 	p := page.Page{Title: phrase.T("staff.title"), Share: 0.52, Top: []page.Block{m.state()}}
 	one, some := m.person()
 	if !some {
+		p.Name = "nobody" // so that the list gets the focus when the plan arrives
 		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("staff.nobody")}}
 		return p
 	}
