@@ -1,6 +1,7 @@
 package lan
 
 import (
+	"errors"
 	"fmt"
 	"net/netip"
 	"os"
@@ -56,11 +57,21 @@ func onThread(f func() error) error {
 // programs that it starts stay there.
 func inside(space *os.File, f func() error) error {
 	return onThread(func() error {
-		if err := unix.Setns(int(space.Fd()), unix.CLONE_NEWNET); err != nil {
+		if err := enter(space); err != nil {
 			return fmt.Errorf("enter a network namespace: %w", err)
 		}
 		return f()
 	})
+}
+
+// enter moves the thread into a namespace. Unlike with Fd, the file may be closed meanwhile.
+func enter(space *os.File) error {
+	raw, err := space.SyscallConn()
+	if err != nil {
+		return err
+	}
+	closed := raw.Control(func(fd uintptr) { err = unix.Setns(int(fd), unix.CLONE_NEWNET) })
+	return errors.Join(closed, err)
 }
 
 // newCard creates a TAP interface in the thread's namespace and sets its address.
