@@ -53,6 +53,13 @@ func (l *faultyLine) Order(ctx context.Context, c office.Command, keep func([]by
 	return l.Client.Order(ctx, c, keep)
 }
 
+func (l *faultyLine) SealContact(ctx context.Context, c booking.Contact) (booking.Sealed, error) {
+	if err := l.fault.Swap(nil); err != nil {
+		return booking.Sealed{}, *err
+	}
+	return l.Client.SealContact(ctx, c)
+}
+
 func (l *faultyLine) failOnce(err error) { l.fault.Store(&err) }
 
 func newBooker(t *testing.T, lang string, changes ...func(*plan.Plan)) *booker {

@@ -146,6 +146,7 @@ func TestEveryRareBookingPage(t *testing.T) {
 			b := newBooker(t, lang, func(p *plan.Plan) { p.Appointments[1].Online = plan.None })
 			b.auditOddChoices()
 			b.auditSecondThoughts()
+			b.auditContactTroubles()
 			b.auditLimits()
 		})
 	}
@@ -188,6 +189,24 @@ func (b *booker) auditSecondThoughts() {
 	b.audit("dropped", "book.note_dropped")
 	b.open("/" + b.office.Book(onlineoffice.At("25 09:00")).Page() + "/time")
 	b.audit("already", "book.note_already")
+}
+
+func (b *booker) auditContactTroubles() {
+	b.open(cards)
+	b.Follow(submit)
+	form := "/" + b.token().Page() + "/contact"
+	b.Fill("#phone", "601234567")
+	for _, code := range []string{"too_many_bookings", "vault_full"} {
+		b.Follow(submit)
+		b.web.failOnce(&cluster.RefusedError{Code: code})
+		b.Follow(submit)
+		b.audit(code, "refusal."+code)
+	}
+	b.office.Staff.Must(booking.SetMailServer{})
+	b.reach(form, "main:has(#phone):not(:has(#mail))")
+	b.audit("contact-without-mail", "book.phone_label")
+	b.open("/accessibility") // this office has given only its telephone number
+	b.audit("bare-statement", "site.statement")
 }
 
 func (b *booker) auditLimits() {
