@@ -1,0 +1,65 @@
+package busyday
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+
+	"okienko/cluster"
+)
+
+// Follow connects n windows, spread over the members. They receive the log from now on and discard
+// it, since their own work would be done on their own computers.
+//
+// stop disconnects them. It returns an error if any was cut off before, because a figure would then
+// have been measured with fewer.
+func Follow(ctx context.Context, identity *cluster.Identity, members []cluster.Member, n int) (stop func() error, err error) {
+	ctx, cancel := context.WithCancel(ctx)
+	errs := make([]error, n)
+	var all sync.WaitGroup
+	stop = func() error {
+		cancel()
+		all.Wait()
+		return errors.Join(errs...)
+	}
+	for i := range n {
+		m := members[i%len(members)]
+		conn, err := attach(ctx, identity, m)
+		if err != nil {
+			return nil, errors.Join(fmt.Errorf("connect a window to %s: %w", m.ID, err), stop())
+		}
+		context.AfterFunc(ctx, conn.Close)
+		all.Go(func() {
+			if err := discard(conn); ctx.Err() == nil {
+				errs[i] = fmt.Errorf("a window lost %s: %w", m.ID, err)
+			}
+		})
+	}
+	return stop, nil
+}
+
+// attach asks a member for the entries after its latest.
+func attach(ctx context.Context, identity *cluster.Identity, m cluster.Member) (*cluster.Connection, error) {
+	beat, err := cluster.Ask(ctx, identity, m)
+	if err != nil {
+		return nil, err
+	}
+	conn, err := cluster.Dial(ctx, identity, m)
+	if err != nil {
+		return nil, err
+	}
+	if err := conn.Send(cluster.FollowFrame(beat.Index, identity.Process)); err != nil {
+		conn.Close()
+		return nil, err
+	}
+	return conn, nil
+}
+
+func discard(conn *cluster.Connection) error {
+	for {
+		if _, err := conn.Receive(false); err != nil {
+			return err
+		}
+	}
+}
