@@ -33,6 +33,7 @@ import (
 	"okienko/internal/helpcall"
 	"okienko/internal/helpcall/bell"
 	"okienko/internal/i18n"
+	"okienko/internal/idle"
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
 	"okienko/internal/opengl"
@@ -56,6 +57,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.admin")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	idle.Sleep(a)
 	if firststart.Begin(a, flag.Args(), machines.Admin) {
 		return
 	}

@@ -23,6 +23,7 @@ import (
 	"okienko/internal/helpcall"
 	"okienko/internal/helpcall/bell"
 	"okienko/internal/i18n"
+	"okienko/internal/idle"
 	"okienko/internal/opengl"
 	"okienko/internal/remote"
 	"okienko/internal/signin"
@@ -44,6 +45,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.desk")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	idle.Sleep(a)
 	if firststart.Begin(a, flag.Args(), machines.Desk) {
 		return
 	}

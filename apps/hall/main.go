@@ -30,6 +30,7 @@ import (
 	answers "okienko/internal/devicesetup/flow"
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
+	"okienko/internal/idle"
 	"okienko/internal/opengl"
 	"okienko/internal/outoforder"
 	"okienko/internal/remote"
@@ -51,6 +52,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.hall")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	idle.Sleep(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Hall, screen.Place)
 		return

@@ -27,6 +27,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/firststart"
 	"okienko/internal/i18n"
+	"okienko/internal/idle"
 	"okienko/internal/offline"
 	"okienko/internal/opengl"
 	"okienko/internal/outoforder"
@@ -52,6 +53,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.kiosk")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
+	idle.Sleep(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Kiosk, screen.Place)
 		return

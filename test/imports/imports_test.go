@@ -81,7 +81,7 @@ var only = map[string][]string{
 	oto + "/v3":                             {"okienko/sounds/device"},
 	"github.com/jfreymuth/pulse":            {"okienko/sounds/device"},
 	fyneApp:                                 {"okienko/apps/kiosk", "okienko/apps/desk", "okienko/apps/hall", "okienko/apps/admin"},
-	"github.com/go-gl/glfw/v3.4/glfw":       {"okienko/apps/desk", "okienko/internal/wholescreen", "okienko/internal/systemscale", "okienko/internal/opengl"},
+	"github.com/go-gl/glfw/v3.4/glfw":       {"okienko/apps/desk", "okienko/internal/wholescreen", "okienko/internal/systemscale", "okienko/internal/opengl", "okienko/internal/idle"},
 	"github.com/skip2/go-qrcode":            {"okienko/internal/ticket", "okienko/internal/slide", "okienko/internal/mail", "okienko/apps/web/site", "okienko/apps/kiosk/view", "okienko/internal/page/view"},
 	"github.com/nicksnyder/go-i18n/v2/i18n": {"okienko/internal/i18n"},
 	"github.com/wneessen/go-mail":           {"okienko/internal/mail"},

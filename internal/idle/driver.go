@@ -1,0 +1,180 @@
+//go:build linux && cgo
+
+package idle
+
+import (
+	"sync"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+)
+
+const (
+	// frame is the period of the toolkit's loop.
+	frame = time.Second / 60
+	// longest is the longest sleep. The toolkit tends its caches in between.
+	longest = time.Second
+)
+
+// events is the window system's queue of input.
+type events interface {
+	// setDeadline says when wait gives up. It may be called during a wait, from any goroutine.
+	setDeadline(time.Time)
+	// wait reports whether there is input before the deadline.
+	wait() bool
+	// handle passes the input to the toolkit.
+	handle()
+}
+
+// toolkit is Fyne's driver.
+type toolkit interface {
+	fyne.Driver
+	desktop.Driver
+}
+
+// driver is the toolkit's driver, except that fyne.Do ends a sleep.
+type driver struct {
+	toolkit
+	events events
+
+	input time.Time // of the last input; owned by the toolkit's thread
+
+	mu     sync.Mutex // guards what follows
+	queue  []func()
+	posted int // calls of runQueue that wait in the toolkit's own queue
+	asleep bool
+	worked bool // a function has run since the last frame
+}
+
+// app is the toolkit's app with our driver.
+type app struct {
+	fyne.App
+	driver *driver
+}
+
+func (a app) Driver() fyne.Driver { return a.driver }
+
+// install makes fyne.Do go through a new driver. An endless animation is the only way to be called
+// just before each frame.
+func install(a fyne.App, e events) {
+	t, ok := a.Driver().(toolkit)
+	if !ok {
+		return
+	}
+	d := &driver{toolkit: t, events: e}
+	fyne.SetCurrentApp(app{a, d})
+	t.StartAnimation(&fyne.Animation{
+		Duration: time.Hour, RepeatCount: fyne.AnimationRepeatForever, Tick: func(float32) { d.beforeFrame() },
+	})
+}
+
+// DoFromGoroutine runs f on the toolkit's thread, before the next frame.
+func (d *driver) DoFromGoroutine(f func(), wait bool) {
+	d.mu.Lock()
+	d.queue = append(d.queue, f)
+	if d.asleep {
+		d.events.setDeadline(time.Now())
+	}
+	post := wait || !d.asleep
+	if post {
+		d.posted++
+	}
+	d.mu.Unlock()
+	if post {
+		d.toolkit.DoFromGoroutine(d.runPosted, wait)
+	}
+}
+
+func (d *driver) runPosted() {
+	d.mu.Lock()
+	d.posted--
+	d.worked = d.worked || len(d.queue) > 0
+	d.mu.Unlock()
+	d.runQueue()
+}
+
+// runQueue runs the functions queued so far.
+func (d *driver) runQueue() {
+	d.mu.Lock()
+	queue := d.queue
+	d.queue = nil
+	d.mu.Unlock()
+	for _, f := range queue {
+		f()
+	}
+}
+
+// beforeFrame returns when the toolkit has something to do.
+func (d *driver) beforeFrame() {
+	d.mu.Lock()
+	worked := d.worked || len(d.queue) > 0
+	d.worked = false
+	d.mu.Unlock()
+	switch {
+	case worked: // a function may close or resize a window, which is for the toolkit to finish
+	case d.needsFrame():
+		d.input = time.Now() // the toolkit has read it by itself
+	default:
+		d.sleep()
+	}
+	d.runQueue()
+}
+
+// sleep handles input until a function is queued or a frame is needed. Input that changes nothing at
+// once usually leads to a function, whose result is then drawn without delay.
+func (d *driver) sleep() {
+	until := time.Now().Add(longest)
+	if time.Since(d.input) < 2*d.DoubleTapDelay() { // the toolkit's timer for that bypasses fyne.Do
+		until = time.Now().Add(frame)
+	}
+	for d.wait(until) {
+		d.events.handle()
+		d.input = time.Now()
+		if d.needsFrame() {
+			return
+		}
+		if soon := d.input.Add(frame); soon.Before(until) {
+			until = soon // the pointer's moves are followed once a frame
+		}
+	}
+}
+
+// wait reports whether input comes before a deadline and before any function.
+func (d *driver) wait(until time.Time) (input bool) {
+	d.mu.Lock()
+	if len(d.queue) > 0 || d.posted > 0 {
+		d.mu.Unlock()
+		return false
+	}
+	d.asleep = true
+	d.events.setDeadline(until)
+	d.mu.Unlock()
+	input = d.events.wait()
+	d.mu.Lock()
+	d.asleep = false
+	d.mu.Unlock()
+	return input
+}
+
+// dirtyCanvas is the part of the toolkit's canvas that knows whether it must be drawn.
+type dirtyCanvas interface {
+	CheckDirtyAndClear() bool
+	SetDirty()
+}
+
+// needsFrame reports whether a window has changed. In doubt it has, and the toolkit polls as usual.
+func (d *driver) needsFrame() bool {
+	windows := d.AllWindows()
+	for _, w := range windows {
+		c, ok := w.Canvas().(dirtyCanvas)
+		if !ok {
+			return true
+		}
+		if c.CheckDirtyAndClear() {
+			c.SetDirty()
+			return true
+		}
+	}
+	return len(windows) == 0 // the program is ending
+}

@@ -1,0 +1,56 @@
+//go:build cgo
+
+package idle
+
+/*
+#cgo LDFLAGS: -lX11
+#include <X11/Xlib.h>
+*/
+import "C"
+
+import (
+	"os"
+	"syscall"
+	"time"
+	"unsafe"
+
+	"fyne.io/fyne/v2"
+	"github.com/go-gl/glfw/v3.4/glfw"
+	"golang.org/x/sys/unix"
+)
+
+// Sleep makes the toolkit of a new app sleep between events. If it cannot, the toolkit polls as usual.
+// Call it on the main thread, once GLFW is initialised.
+func Sleep(a fyne.App) {
+	if glfw.GetPlatform() != glfw.PlatformX11 {
+		return
+	}
+	display := (*C.Display)(unsafe.Pointer(glfw.GetX11Display()))
+	fd, err := unix.FcntlInt(uintptr(C.XConnectionNumber(display)), unix.F_DUPFD_CLOEXEC, 0)
+	if err != nil {
+		return
+	}
+	socket := os.NewFile(uintptr(fd), "X11")
+	raw, err := socket.SyscallConn()
+	if err != nil || socket.SetReadDeadline(time.Time{}) != nil {
+		socket.Close()
+		return
+	}
+	install(a, x11{display, socket, raw})
+}
+
+// x11 waits in Go's poller. While a thread waits in C, as in glfw.WaitEvents, the runtime looks after it
+// some fifty times.
+type x11 struct {
+	display *C.Display
+	socket  *os.File
+	raw     syscall.RawConn
+}
+
+func (x x11) setDeadline(t time.Time) { _ = x.socket.SetReadDeadline(t) } // Sleep has tried it
+
+func (x x11) wait() bool {
+	return x.raw.Read(func(uintptr) bool { return C.XPending(x.display) > 0 }) == nil
+}
+
+func (x11) handle() { glfw.PollEvents() }

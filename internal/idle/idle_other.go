@@ -1,0 +1,9 @@
+//go:build !linux || !cgo
+
+package idle
+
+import "fyne.io/fyne/v2"
+
+// Sleep does nothing. On Windows the toolkit draws a window that is being resized only if the app's
+// driver is its own.
+func Sleep(fyne.App) {}
