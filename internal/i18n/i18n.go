@@ -12,15 +12,10 @@
 package i18n
 
 import (
-	"embed"
-	"io/fs"
 	"strconv"
 	"strings"
-	"sync"
 
-	"github.com/BurntSushi/toml"
 	goi18n "github.com/nicksnyder/go-i18n/v2/i18n"
-	"golang.org/x/text/language"
 
 	"okienko/internal/phrase"
 )
@@ -49,50 +44,17 @@ func Codes() (all []string) {
 	return all
 }
 
-//go:embed catalogue/*.toml
-var files embed.FS
-
-// localizers are loaded on first use and are read-only afterwards.
-var localizers = sync.OnceValues(load)
-
-func load() (map[string]*goi18n.Localizer, error) {
-	bundle := goi18n.NewBundle(language.Make(Fallback))
-	bundle.RegisterUnmarshalFunc("toml", toml.Unmarshal)
-	by := make(map[string]*goi18n.Localizer, len(Languages))
-	for _, l := range Languages {
-		for _, path := range filesOf(l.Code) {
-			if _, err := bundle.LoadMessageFileFS(files, path); err != nil {
-				return nil, err
-			}
-		}
-		by[l.Code] = goi18n.NewLocalizer(bundle, l.Code)
-	}
-	return by, nil
-}
-
-func filesOf(lang string) []string {
-	parts, _ := fs.Glob(files, "catalogue/*."+lang+".toml") // fails only for a malformed pattern
-	return append(parts, "catalogue/"+lang+".toml")
-}
-
 // Translate returns the text of a key in a language. n selects the plural form, if any; with holds
 // the other template values.
 func Translate(lang, key string, n int, with map[string]string) string {
-	by, err := localizers()
-	if err != nil {
-		return key
+	asked := &goi18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: values(n, with)}
+	var text string
+	if own, ok := textsOf[lang]; ok {
+		text = own().localize(asked)
 	}
-	l, ok := by[lang]
-	if !ok {
-		l = by[Fallback]
+	if text == "" {
+		text = textsOf[Fallback]().localize(asked)
 	}
-	// Ignore the error: the library also returns one with a usable text that came from the
-	// fallback or has no plural forms.
-	text, _ := l.Localize(&goi18n.LocalizeConfig{
-		MessageID:    key,
-		PluralCount:  n,
-		TemplateData: values(n, with),
-	})
 	if text == "" {
 		return key
 	}

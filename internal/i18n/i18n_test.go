@@ -1,16 +1,28 @@
 package i18n
 
 import (
+	"strings"
 	"sync"
 	"testing"
+
+	goi18n "github.com/nicksnyder/go-i18n/v2/i18n"
 
 	"okienko/internal/phrase"
 )
 
-func TestCatalogueLoads(t *testing.T) {
-	if _, err := localizers(); err != nil {
-		t.Fatalf("a file of the catalogue cannot be read: %v", err)
-	}
+func TestGroupsHoldEveryTextOfTheFiles(t *testing.T) {
+	eachLanguage(t, func(t *testing.T, lang string, all map[string]message) {
+		texts := newTexts(lang)
+		for key := range all {
+			group, _, _ := strings.Cut(key, ".")
+			if err := texts.parse(group); err != nil {
+				t.Errorf("the group %s cannot be read: %v", group, err)
+			}
+			if texts.localize(&goi18n.LocalizeConfig{MessageID: key}) == "" {
+				t.Errorf("%s is not found: does it stand in a table?", key)
+			}
+		}
+	})
 }
 
 func TestPluralForms(t *testing.T) {
