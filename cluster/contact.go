@@ -49,18 +49,23 @@ func (c *contact) trouble(t feed.Trouble) {
 	c.report()
 }
 
-// watch polls for a loss of contact, which no message announces.
+// watch reports a loss of contact, which no message announces.
 func (c *contact) watch(ctx context.Context) {
-	ticker := time.NewTicker(BeatEvery)
-	defer ticker.Stop()
-	for {
+	for ctx.Err() == nil {
+		left := c.untilStale() // before the report, so that the moment cannot pass between the two
 		c.report()
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
+		pause(ctx, left)
 	}
+}
+
+// untilStale returns the least time in which the contact can next be lost.
+func (c *contact) untilStale() time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if left := staleAfter - time.Since(c.good); left > 0 {
+		return left
+	}
+	return staleAfter
 }
 
 // report calls tell if the contact has changed noticeably.
