@@ -80,7 +80,10 @@ func newPlayer(s system) *Player {
 }
 
 // ready checks for a loudspeaker and opens it when first found.
-func (p *Player) ready(ctx context.Context) error {
+func (p *Player) ready(ctx context.Context) error { return p.check(ctx, true) }
+
+// check checks for a loudspeaker, and opens it if so asked.
+func (p *Player) check(ctx context.Context, open bool) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if err := p.failureLocked(); err != nil {
@@ -96,7 +99,7 @@ func (p *Player) ready(ctx context.Context) error {
 		return &Error{Lost, err} // the library notices only when it plays
 	case err != nil:
 		return &Error{NoDevice, err}
-	case p.engine != nil:
+	case p.engine != nil || !open:
 		return nil
 	}
 	e, err := within(ctx, p.system.begin)
@@ -138,9 +141,11 @@ func openReason(err error) Reason {
 }
 
 // State checks whether sound is available now.
-func (p *Player) State() State {
+func (p *Player) State() State { return p.state(true) }
+
+func (p *Player) state(open bool) State {
 	var off *Error
-	if errors.As(p.ready(context.Background()), &off) {
+	if errors.As(p.check(context.Background(), open), &off) {
 		return State{Reason: off.Reason}
 	}
 	return State{On: true}

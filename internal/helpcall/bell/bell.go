@@ -14,17 +14,12 @@ import (
 type Bell struct {
 	rings chan struct{}
 	log   *slog.Logger
-	open  func(context.Context) device.Output
+	out   device.Output
 }
 
 // New makes a bell, which is silent until Run.
 func New(log *slog.Logger) *Bell {
-	return &Bell{rings: make(chan struct{}, 1), log: log, open: loudspeaker}
-}
-
-func loudspeaker(ctx context.Context) device.Output {
-	out, _ := device.Open(ctx) // on error, out is a silent player
-	return out
+	return &Bell{rings: make(chan struct{}, 1), log: log, out: device.Interruptible{Default: device.OpenLater()}}
 }
 
 // Ring asks for the sound. While one plays, the next waits and others are dropped.
@@ -36,10 +31,10 @@ func (b *Bell) Ring() {
 }
 
 // Run plays the requested sounds until ctx is done, and reports to tell whether sound is
-// available. It opens the loudspeaker immediately, so that a missing one is noticed before anyone
+// available. It looks for the loudspeaker at once, so that a missing one is noticed before anyone
 // calls for help.
 func (b *Bell) Run(ctx context.Context, tell func(on bool)) {
-	device.Strike(ctx, b.open(ctx), sounds.Alarm(), b.rings, tell, func(_ struct{}, err error) {
+	device.Strike(ctx, b.out, sounds.Alarm(), b.rings, tell, func(_ struct{}, err error) {
 		if err != nil {
 			b.log.Warn("a call for help was shown and made no sound", "error", err)
 		}

@@ -1,7 +1,6 @@
 package bell
 
 import (
-	"context"
 	"log/slog"
 	"testing"
 	"testing/synctest"
@@ -22,7 +21,7 @@ func checkSoundReports(t *testing.T, missing bool) {
 		out.TurnOff(device.NoDevice)
 	}
 	b := New(slog.New(slog.DiscardHandler))
-	b.open = func(context.Context) device.Output { return out }
+	b.out = out
 	told := make(chan bool)
 	go b.Run(t.Context(), func(on bool) { told <- on })
 	hears := func(want bool) {
