@@ -39,8 +39,10 @@ func probe() (err error) {
 	if glfw.Init() != nil {
 		return err
 	}
+	// The toolkit's windows inherit the hints. It uses neither buffer, and software would clear them in every frame.
+	glfw.WindowHint(glfw.DepthBits, 0)
+	glfw.WindowHint(glfw.StencilBits, 0)
 	glfw.WindowHint(glfw.Visible, glfw.False)
-	defer glfw.DefaultWindowHints()
 	err = errors.New("the graphics driver has failed")
 	if runtime.GOARCH == "arm64" {
 		glfw.WindowHint(glfw.ClientAPI, glfw.OpenGLESAPI)
