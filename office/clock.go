@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // advanceClock returns the moment at which to apply e. Log time moves back only if the step is so large
@@ -102,6 +103,7 @@ func (s *State) NextTimer() (next queue.Moment, some bool) {
 	}
 	consider(s.Queue.NextTimer())
 	consider(s.Bookings.NextTimer(&s.Queue))
-	consider(s.Signage.NextTimer())
+	due, is := s.Signage.NextTimer()
+	consider(max(due, signage.ErasingResumes(&s.Queue)), is)
 	return next, some
 }

@@ -24,7 +24,8 @@ import (
 //	4  an invitation can admit several machines
 //	5  appointments and mail; the role web and its commands
 //	6  information screens; units, and the rights and roles for content and alerts
-const Level = 6
+//	7  end_consent can name files; and everything guarded by signage.ErasingLevel
+const Level = 7
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4
@@ -32,6 +33,11 @@ const RollOutLevel = 4
 // Needs returns the lowest feature level that supports c.
 func Needs(c Command) int {
 	switch c := c.(type) {
+	case signage.EndConsent:
+		if len(c.Files) > 0 {
+			return signage.ErasingLevel
+		}
+		return SignageLevel
 	case signage.Command:
 		return SignageLevel
 	case booking.Command, queue.GiveUpOnline, queue.Postpone, trace.RecordContactView:

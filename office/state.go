@@ -131,7 +131,7 @@ func (s *State) run(c Command, step *Step) {
 	// An office without a register predates sealed days.
 	s.Queue.KeepsPast = s.Machines.Founded()
 	s.Bookings.FireTimers(&s.Queue, step.At)
-	s.Signage.FireTimers(step.At)
+	s.Signage.FireTimersIn(&s.Queue, step.At)
 	office := trace.Office{Queue: &s.Queue, Machines: &s.Machines, People: &s.People, History: &s.History, Bookings: &s.Bookings, Signage: &s.Signage}
 	office.Window = s.People.Who(step.Origin, step.Client, step.At)
 	before := trace.Look(office, c)

@@ -11,7 +11,7 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 	if len(s.Bookings) == 0 {
 		return 0, false
 	}
-	next := max(s.Bookings[0].At.Add(KeepFor), erasingResumes(q))
+	next := max(s.Bookings[0].At.Add(KeepFor), q.ErasingResumes())
 	if s.expires != 0 {
 		next = min(next, s.expires)
 	}
@@ -49,19 +49,4 @@ func (s *State) eraseBefore(last queue.Moment) {
 	})
 	s.dropMail(func(m Mail) bool { return old[m.Booking] })
 	s.Index()
-}
-
-// suspectLeap is longer than any office closes.
-const suspectLeap = 21 * day
-
-// erasingResumes returns the end of the day's pause that follows a suspect leap of the log's time.
-// Erasing cannot be undone, and clocks set to a wrong month or year would erase every booking.
-func erasingResumes(q *queue.State) queue.Moment {
-	var resumes queue.Moment
-	for _, l := range q.Leaps {
-		if l.To.Since(l.From) >= suspectLeap {
-			resumes = max(resumes, l.To.Add(day))
-		}
-	}
-	return resumes
 }

@@ -29,6 +29,8 @@ type Alert struct {
 	By       string       `json:"by,omitempty"`       // the person who raised it, or the issuer of a warning
 	Source   SourceID     `json:"source,omitempty"`
 	Lit      []Lit        `json:"lit,omitempty"`
+	Settled  bool         `json:"settled,omitempty"` // it was over when a screen was added or moved, and Missed is final
+	Missed   []ScreenID   `json:"missed,omitempty"`
 }
 
 // Lit records that a screen has shown an alert.
@@ -58,9 +60,28 @@ func (a Alert) HasLit(id ScreenID) bool {
 // Alert returns an alert, which may have ended.
 func (s *State) Alert(id AlertID) (Alert, bool) { return find(s.Alerts, id) }
 
-// Unlit returns the screens that should show an alert and have not said that they do.
+// Unlit returns the screens that should show an alert, or should have, and have not said that they do.
 func (s *State) Unlit(a Alert) []Screen {
-	return without(s.Reached(a.Audience), func(v Screen) bool { return a.HasLit(v.ID) })
+	return without(s.Screens, func(v Screen) bool {
+		return a.HasLit(v.ID) || a.Settled && !slices.Contains(a.Missed, v.ID) || !a.Settled && !a.Audience.Includes(v)
+	})
+}
+
+func (a Alert) isOver(now queue.Moment) bool { return earlier(a.Until, a.Ended) <= now }
+
+// putScreen adds or changes a screen. The alerts that are over first note which screens missed them.
+func (s *State) putScreen(screen Screen, q *queue.State, now queue.Moment) {
+	for _, a := range s.Alerts {
+		if a.Settled || !a.isOver(now) || !q.AtLevel(ErasingLevel) {
+			continue
+		}
+		for _, v := range s.Unlit(a) {
+			a.Missed = append(a.Missed, v.ID)
+		}
+		a.Settled = true
+		s.Alerts = put(s.Alerts, a)
+	}
+	s.Screens = put(s.Screens, screen)
 }
 
 // alertsOn returns the alerts in force on a screen, the most urgent first, and how many of them
@@ -121,7 +142,7 @@ func (s *State) followWarnings(source Source, now queue.Moment) {
 // addAlert makes room by forgetting the oldest alert that is over. It reports whether there was room.
 // Warnings leave half of the list to people.
 func (s *State) addAlert(a Alert, now queue.Moment) bool {
-	over := func(v Alert) bool { return earlier(v.Until, v.Ended) <= now }
+	over := func(v Alert) bool { return v.isOver(now) }
 	open := len(without(s.Alerts, over))
 	if open >= MaxAlerts || a.Source != "" && open >= MaxAlerts/2 {
 		return false

@@ -6,6 +6,10 @@ import (
 	"okienko/office/queue"
 )
 
+// ErasingLevel is the feature level from which the end of a consent takes no more than it must, erasing
+// pauses after a leap of the clock, and an alert that is over keeps its list of unlit screens.
+const ErasingLevel = 7
+
 // consentEnds returns when the consent of the item ends, or zero. The published edition decides,
 // so that an author alone cannot extend it.
 func (i Item) consentEnds() queue.Moment {
@@ -33,20 +37,67 @@ func (p *Post) has(f File) bool {
 	return slices.ContainsFunc(p.Content.Media, func(m Media) bool { return m.File == f })
 }
 
-// erase removes the editions of an item that need consent, and those of any item that have one of
-// the files. An item stays if its published edition does, or else its newest.
-func (s *State) erase(id ItemID, files []File) {
+// publishedUnderConsent returns the files of the editions that have hung under a consent.
+func (i Item) publishedUnderConsent() (files []File) {
+	for _, p := range i.posts() {
+		if p.Consent.Until != 0 && (p == i.Live || i.Before != nil && p == i.Before.Live) {
+			files = append(files, p.Content.Files()...)
+		}
+	}
+	return files
+}
+
+// erasure is what the end of a consent takes.
+type erasure struct {
+	item   Item
+	files  []File
+	whole  bool // the item's editions under consent go, whatever files they have
+	byHand bool
+	old    bool // before ErasingLevel: every edition with one of the files goes
+}
+
+// reaches returns the files that an edition of an item loses. A consent that nobody has published is
+// only its author's word, and must not cost other people their work. Withdrawn by hand, it still
+// reaches items that hang and what is known to be a child's.
+func (e erasure) reaches(i Item, p *Post) []File {
+	if e.old || i.ID == e.item.ID || e.byHand && (i.Live != nil || p.Consent.Until != 0) {
+		return e.files
+	}
+	published := e.item.publishedUnderConsent()
+	return without(e.files, func(f File) bool { return !slices.Contains(published, f) })
+}
+
+// leaves returns what is left of an edition: itself, a gallery or document with fewer pictures, or nil.
+func (e erasure) leaves(i Item, p *Post) *Post {
+	if p == nil || e.whole && i.ID == e.item.ID && (i.Live == nil || p.Consent.Until != 0) {
+		return nil
+	}
+	files := e.reaches(i, p)
+	if !slices.ContainsFunc(files, p.has) {
+		return p
+	}
+	rest := *p
+	rest.Content.Media = without(p.Content.Media, func(m Media) bool { return slices.Contains(files, m.File) })
+	if e.old || len(rest.Content.Media) == 0 || !p.Content.Kind.HasPages() {
+		return nil
+	}
+	return &rest
+}
+
+// erase applies an erasure to all items. One stays if its published edition does, or else its newest.
+func (s *State) erase(e erasure, now queue.Moment) {
 	var kept []Item
 	for _, i := range s.Items {
-		goes := func(p *Post) bool {
-			return p != nil && (i.ID == id && p.Consent.Until != 0 || slices.ContainsFunc(files, p.has))
-		}
-		if goes(i.Live) || i.Live == nil && (i.ID == id || goes(i.Draft)) {
+		live, draft := e.leaves(i, i.Live), e.leaves(i, i.Draft)
+		if live == nil && (i.Live != nil || draft == nil) {
 			continue
 		}
-		if slices.ContainsFunc(i.posts(), goes) {
-			if goes(i.Draft) {
-				i.Version = Version{Phase: Published, Live: i.Live}
+		if slices.ContainsFunc(i.posts(), func(p *Post) bool { return e.leaves(i, p) != p }) {
+			if live != i.Live {
+				i.Switched = now
+			}
+			if i.Live, i.Draft = live, draft; draft == nil {
+				i.Version = Version{Phase: Published, Live: live}
 			}
 			same := i.Version
 			i.Before, i.Revision = &same, i.Revision+1
@@ -77,9 +128,11 @@ func (s *State) endangered(id ItemID, p *Post) (victim Item, found bool) {
 	return Item{}, false
 }
 
-// EndConsent erases an item that needed consent, and every edition that has one of its files. It cannot be undone.
+// EndConsent erases an item that needed consent, or only some of its files, and takes those files from
+// other items. It cannot be undone.
 type EndConsent struct {
-	Item ItemID `json:"item"`
+	Item  ItemID `json:"item"`
+	Files []File `json:"files,omitempty"` // the works of one child; if empty, the whole item. Needs ErasingLevel
 }
 
 // Kind names the command in the log.
@@ -88,7 +141,7 @@ func (EndConsent) Kind() string { return "end_consent" }
 // Target returns the item that the command is about.
 func (c EndConsent) Target() ItemID { return c.Item }
 
-func (c EndConsent) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refusal {
+func (c EndConsent) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	item, known := s.Item(c.Item)
 	switch {
 	case !known:
@@ -96,7 +149,15 @@ func (c EndConsent) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refus
 	case item.consentEnds() == 0:
 		return refuse(WrongPhase)
 	}
-	s.Items = remove(s.Items, item.ID)
-	s.erase(item.ID, item.filesUnderConsent())
+	e := erasure{item: item, files: item.filesUnderConsent(), byHand: true, old: !q.AtLevel(ErasingLevel)}
+	switch {
+	case e.old || len(c.Files) == 0:
+		s.Items = remove(s.Items, item.ID)
+	case slices.ContainsFunc(c.Files, func(f File) bool { return !slices.Contains(e.files, f) }):
+		return refuse(ItemChanged)
+	default:
+		e.files = c.Files
+	}
+	s.erase(e, now)
 	return nil
 }

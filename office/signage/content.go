@@ -34,6 +34,9 @@ func Kinds() []Kind {
 	return []Kind{Notice, Picture, Gallery, Document, Film, Table, Chart, Events, Contacts, Hours, Map, Countdown, News, Warnings, Weather, Air}
 }
 
+// HasPages reports whether each picture is a slide of its own, so that one can go and the others stay.
+func (k Kind) HasPages() bool { return k == Gallery || k == Document }
+
 // Content is what an editor writes and chooses. It has no styling.
 type Content struct {
 	Kind   Kind         `json:"kind"`

@@ -41,6 +41,8 @@ type scene struct {
 	t   tester
 	now queue.Moment
 	log []office.Envelope
+
+	level int
 }
 
 func town() plan.Plan {
@@ -50,7 +52,7 @@ func town() plan.Plan {
 }
 
 func newScene(t tester) *scene {
-	s := &scene{State: office.New(), t: t, now: at("23 07:00")}
+	s := &scene{State: office.New(), t: t, now: at("23 07:00"), level: office.Level}
 	s.must(queue.AdoptPlan{Plan: town()})
 	s.must(signage.ReportScreen{Machine: "hall", Panel: signage.UsualPanel, Layout: signage.Beside})
 	s.must(signage.ReportScreen{Machine: "foyer", Panel: signage.UsualPanel, Layout: signage.ContentAlone, Unit: "culture"})
@@ -60,7 +62,7 @@ func newScene(t tester) *scene {
 // do sends a command from the machine that it speaks for.
 func (s *scene) do(c office.Command) *queue.Refusal {
 	s.t.Helper()
-	e := office.Envelope{At: s.now, Origin: "m1", Client: "test", Seq: uint64(len(s.log) + 1), Level: office.Level, Command: c}
+	e := office.Envelope{At: s.now, Origin: "m1", Client: "test", Seq: uint64(len(s.log) + 1), Level: s.level, Command: c}
 	if own, is := c.(interface{ From() string }); is {
 		e.Origin = own.From()
 	}

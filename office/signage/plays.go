@@ -70,7 +70,7 @@ func (ReportPlays) Kind() string { return "report_plays" }
 // From returns the only machine that may send the command.
 func (c ReportPlays) From() string { return string(c.Machine) }
 
-func (c ReportPlays) apply(s *State, _ *queue.State, now queue.Moment) *queue.Refusal {
+func (c ReportPlays) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	screen, known := s.Screen(c.Machine)
 	if !known {
 		return refuse(UnknownScreen)
@@ -90,7 +90,9 @@ func (c ReportPlays) apply(s *State, _ *queue.State, now queue.Moment) *queue.Re
 			records = addPlay(records, p, c.Machine)
 		}
 	}
-	s.Plays = aged(records, today)
+	if s.Plays = records; now >= ErasingResumes(q) || sums(records) > maxCounts {
+		s.Plays = aged(records, today)
+	}
 	return nil
 }
 

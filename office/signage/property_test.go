@@ -25,6 +25,9 @@ func soon(t *rapid.T, now queue.Moment) queue.Moment {
 
 func anyPost(t *rapid.T, now queue.Moment) signage.Post {
 	p := notice("a", priority(pick(t, 0, 0, 1)), class(pick(t, signage.Ordinary, signage.Campaign, signage.Fallback)), picture(pick(t, "a", "b", "c")))
+	if pick(t, false, true) {
+		gallery("d")(&p)
+	}
 	p.Content.Title.EN = pick(t, "", "a")
 	p.Consent = pick(t, signage.Consent{}, signage.Consent{}, signage.Consent{Record: "r", Until: soon(t, now)})
 	p.Schedule = signage.Schedule{From: pick(t, 0, soon(t, now)), Until: soon(t, now), WorkingDays: pick(t, false, false, true)}
@@ -44,6 +47,8 @@ func (s *scene) anyCommand(t *rapid.T) office.Command {
 	return pick[office.Command](t,
 		signage.ApproveItem{Ref: ref}, signage.ReturnItem{Ref: ref, Note: "no"}, signage.WithdrawItem{Ref: ref}, signage.DeleteItem{Ref: ref},
 		signage.UndoItem{Ref: ref}, signage.EndConsent{Item: ref.Item},
+		signage.EndConsent{Item: ref.Item, Files: []signage.File{file(pick(t, "a", "d"))}},
+		signage.ReportScreen{Machine: signage.ScreenID(alert), Panel: signage.UsualPanel},
 		signage.RaiseAlert{Alert: alert, Title: signage.Words{PL: "!"}, Audience: signage.Audience{Everywhere: true}, Minutes: 90},
 		signage.EndAlert{Alert: alert}, signage.AlertShown{Machine: "foyer", Alert: alert},
 		signage.ReportPlays{Machine: "foyer", Batch: string(alert), Plays: []signage.Play{play}},

@@ -143,7 +143,7 @@ func (ReportScreen) Kind() string { return "report_screen" }
 // From returns the only machine that may send the command.
 func (c ReportScreen) From() string { return string(c.Machine) }
 
-func (c ReportScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusal {
+func (c ReportScreen) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	screen, known := s.Screen(c.Machine)
 	if !known || c.Anew {
 		screen.ID, screen.Settings.Layout = c.Machine, c.Layout
@@ -159,7 +159,7 @@ func (c ReportScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Ref
 	if r := k.refusal(); r != nil {
 		return r
 	}
-	s.Screens = put(s.Screens, screen)
+	s.putScreen(screen, q, now)
 	return nil
 }
 
@@ -172,7 +172,7 @@ type SetScreen struct {
 // Kind names the command in the log.
 func (SetScreen) Kind() string { return "set_screen" }
 
-func (c SetScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusal {
+func (c SetScreen) apply(s *State, q *queue.State, now queue.Moment) *queue.Refusal {
 	screen, known := s.Screen(c.Screen)
 	if !known {
 		return refuse(UnknownScreen)
@@ -184,6 +184,6 @@ func (c SetScreen) apply(s *State, q *queue.State, _ queue.Moment) *queue.Refusa
 		return r
 	}
 	screen.Settings = c.Settings
-	s.Screens = put(s.Screens, screen)
+	s.putScreen(screen, q, now)
 	return nil
 }

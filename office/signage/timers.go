@@ -27,15 +27,27 @@ func (s *State) Index() {
 // NextTimer returns when something is next removed, if anything is.
 func (s *State) NextTimer() (queue.Moment, bool) { return s.due, s.due != 0 }
 
-// FireTimers removes what is due.
-func (s *State) FireTimers(now queue.Moment) {
+// ErasingResumes returns the moment before which nothing is removed, because the clock may be wrong.
+// What has ended is not shown meanwhile.
+func ErasingResumes(q *queue.State) queue.Moment {
+	if !q.AtLevel(ErasingLevel) {
+		return 0
+	}
+	return q.ErasingResumes()
+}
+
+// FireTimers removes what is due from a copy that goes on without the office.
+func (s *State) FireTimers(now queue.Moment) { s.FireTimersIn(&queue.State{}, now) }
+
+// FireTimersIn removes what is due in an office.
+func (s *State) FireTimersIn(q *queue.State, now queue.Moment) {
 	due := func(m queue.Moment) bool { return m != 0 && m <= now }
-	if !due(s.due) {
+	if !due(s.due) || now < ErasingResumes(q) {
 		return
 	}
 	for _, i := range s.Items {
-		if due(i.consentEnds()) {
-			s.erase(i.ID, i.expiringFiles())
+		if ends := i.consentEnds(); due(ends) {
+			s.erase(erasure{item: i, files: i.expiringFiles(), whole: true, old: !q.AtLevel(ErasingLevel)}, ends)
 		}
 	}
 	s.Items = without(s.Items, func(i Item) bool { return due(i.forgotten()) })

@@ -431,6 +431,27 @@ func TestWithdrawnConsentErasesWhatHasTheSamePicture(t *testing.T) {
 	}
 }
 
+func TestOneChildsWorksAreErasedFromAGallery(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg", "b.jpg", "c.jpg")
+	w.Press("part_more")
+	w.Type("consent", "Segregator 4", "consent_until", "30.06")
+	w.Press("publish")
+	all := w.Item("a").Live.Content.Files()
+	w.Pick("items", "a")
+	w.Press("edit", "part_more")
+	w.Type("consent", "Segregator 5")
+	w.Press("back")
+	w.Pick("items", string(w.Item("a").ID))
+	w.Press("consent_withdrawn")
+	w.Pick("works", "1")
+	w.Says("Reszta zostanie")
+	w.Press("erase_works")
+	w.Wait(time.Minute)
+	equal(t, "what hangs", w.Item("a").Live.Content.Files(), []signage.File{all[0], all[2]})
+	equal(t, "unsaved editions with the work", len(w.Kept), 0)
+}
+
 func TestAWrongYearIsMendedWhereItWasTyped(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	publish(w, "Koncert", "at", "6.01.2026 17:00")

@@ -89,7 +89,7 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 		all = append(all, s.command("delete", "cross", item, signage.DeleteItem{Ref: ref})...)
 	}
 	if consented(item) && s.user.Forbids(signage.EndConsent{Item: item.ID}) == nil {
-		all = append(all, s.button("consent_withdrawn", "warning", func() { s.open(erasing) }))
+		all = append(all, s.button("consent_withdrawn", "warning", s.askToErase))
 	}
 	return all
 }
@@ -169,15 +169,4 @@ func (s *sheet) returnPage() {
 			s.send(c, c.Ref, s.doneText("return", item.Post()))
 		}
 	}), doKey)
-}
-
-func (s *sheet) erasePage() {
-	item := s.item()
-	s.Page.Focus = "back"
-	s.add(page.Block{Kind: page.Lead, Text: titleOf(item.Post())})
-	s.caution(phrase.T("editor.erase_warning"))
-	s.backButton()
-	s.foot(s.button("erase", "warning", func() {
-		s.send(signage.EndConsent{Item: item.ID}, item.Ref(), phrase.T("editor.line_erased"))
-	}), "")
 }

@@ -71,7 +71,8 @@ type Model struct {
 	search string
 	unit   plan.UnitID // of the list; AnyUnit is the user's own
 	chosen signage.ItemID
-	note   string // for returning the chosen item
+	note   string         // for returning the chosen item
+	works  []signage.File // of the chosen item, ticked for erasing
 	picker picker
 
 	work   Work   // in the editor

@@ -33,6 +33,8 @@ func (m *Model) subject() (signage.Item, bool) {
 		return m.work.item(), true
 	case viewing:
 		return m.item(), true
+	case erasing:
+		return withAllWorks(m.item()), m.item().Post().Content.Kind.HasPages()
 	}
 	return signage.Item{}, false
 }

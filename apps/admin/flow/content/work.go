@@ -23,6 +23,7 @@ type Work struct {
 	Position
 
 	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file
+	Works      []signage.File   // those of its files that the office keeps under consent
 }
 
 // Position is where in the editor somebody is.
@@ -136,7 +137,7 @@ func (m *Model) edit(item signage.Item) {
 	w, found := m.unsaved(item.ID)
 	if !found {
 		w = Work{Ref: item.Ref(), Unit: item.Unit, Post: *item.Post()}
-		w.ErasedWith = m.erasedWith(w)
+		w.ErasedWith, w.Works = m.erasedWith(w), m.worksIn(w)
 	}
 	w = w.clone()
 	maps.DeleteFunc(w.Typed, func(_ string, t Typing) bool { return t.Fault.Empty() }) // "tomorrow" may be another day by now
@@ -164,7 +165,7 @@ func (d Drafts) find(who plan.PersonID, id signage.ItemID) (Work, bool) {
 
 // changed records that the work in the editor differs from what the office has.
 func (m *Model) changed() {
-	m.work.Fresh, m.work.ErasedWith = false, m.erasedWith(m.work)
+	m.work.Fresh, m.work.ErasedWith, m.work.Works = false, m.erasedWith(m.work), m.worksIn(m.work)
 	m.store(m.owner, m.work)
 	if !m.sent.waiting() {
 		m.line = page.Line{}
@@ -215,11 +216,33 @@ func (m *Model) erasedWith(w Work) []signage.ItemID {
 		return p != nil && slices.ContainsFunc(p.Content.Files(), func(f signage.File) bool { return slices.Contains(files, f) })
 	}
 	for _, item := range m.signage.Items {
-		if consented(item) && (item.ID == w.Item || shares(item.Live) || shares(item.Draft)) {
+		if consented(item) && (item.ID == w.Item || shares(item.Live) || shares(item.Draft) && w.Post.Consent.Until != 0) {
 			ids = append(ids, item.ID)
 		}
 	}
 	return ids
+}
+
+// worksIn returns the files of some work that the office keeps under consent, or did.
+func (m *Model) worksIn(w Work) []signage.File {
+	known := slices.Clone(w.Works)
+	for _, item := range m.signage.Items {
+		for _, p := range []*signage.Post{item.Live, item.Draft} {
+			if p != nil && p.Consent.Until != 0 && (p == item.Live || w.Post.Consent.Until != 0) {
+				known = append(known, p.Content.Files()...)
+			}
+		}
+	}
+	return slices.DeleteFunc(w.Post.Content.Files(), func(f signage.File) bool { return !slices.Contains(known, f) })
+}
+
+// lostWorks reports whether some work has a picture whose consent was withdrawn by itself.
+func (m *Model) lostWorks(w Work) bool {
+	if len(w.Works) == 0 {
+		return false
+	}
+	kept := m.signage.Files()
+	return slices.ContainsFunc(w.Works, func(f signage.File) bool { return !slices.Contains(kept, f) })
 }
 
 // dropErased forgets unsaved editions and copies of the items that the end of a consent has erased,
@@ -229,7 +252,7 @@ func (m *Model) dropErased() {
 		return
 	}
 	erased := func(w Work) bool {
-		return slices.ContainsFunc(w.ErasedWith, func(id signage.ItemID) bool {
+		return m.lostWorks(w) || slices.ContainsFunc(w.ErasedWith, func(id signage.ItemID) bool {
 			item, stays := m.signage.Item(id)
 			until := w.Post.Consent.Until
 			return !stays || !consented(item) && until != 0 && until <= m.now // only its correction was erased

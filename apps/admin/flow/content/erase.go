@@ -1,0 +1,76 @@
+package content
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/apps/admin/flow/screenform"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/signage"
+)
+
+func (m *Model) askToErase() {
+	m.works = nil
+	m.open(erasing)
+}
+
+// withAllWorks returns an item whose newest edition has the pictures of all its editions under consent.
+func withAllWorks(item signage.Item) signage.Item {
+	all := *item.Post()
+	all.Content.Media = nil
+	for _, p := range []*signage.Post{item.Draft, item.Live} {
+		if p == nil || p.Consent.Until == 0 {
+			continue
+		}
+		for _, m := range p.Content.Media {
+			if !slices.Contains(all.Content.Files(), m.File) {
+				all.Content.Media = append(all.Content.Media, m)
+			}
+		}
+	}
+	item.Draft = &all
+	return item
+}
+
+// erasePage erases an item, or of a gallery the works that are ticked.
+func (s *sheet) erasePage() {
+	item := withAllWorks(s.item())
+	content := item.Draft.Content
+	s.Page.Focus = "back"
+	s.add(page.Block{Kind: page.Lead, Text: titleOf(item.Post())})
+	s.backButton()
+	if len(s.works) == 0 {
+		s.caution(phrase.T("editor.erase_warning"))
+		s.foot(s.button("erase", "warning", func() {
+			s.send(signage.EndConsent{Item: item.ID}, item.Ref(), phrase.T("editor.line_erased"))
+		}), "")
+	} else {
+		s.caution(phrase.T("editor.erase_works_warning"))
+		s.foot(s.labelled("erase_works", phrase.Plural("editor.erase_works", len(s.works)), "warning", func() {
+			s.send(signage.EndConsent{Item: item.ID, Files: s.works}, item.Ref(), phrase.T("editor.line_works_erased"))
+		}), "")
+	}
+	if content.Kind.HasPages() && len(content.Media) > 1 {
+		s.workList(content.Media)
+		s.right()
+		s.quiet(phrase.T("editor.erase_which"))
+		s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage()})
+	}
+}
+
+// workList lets the user tick pictures, and shows the last that was touched.
+func (s *sheet) workList(media []signage.Media) {
+	var rows []page.Row
+	for i, m := range media {
+		on := slices.Contains(s.works, m.File)
+		rows = append(rows, page.Row{
+			ID: strconv.Itoa(i), Glyph: tickGlyph(on), On: on, Detail: phrase.Words(m.Caption.PL),
+			Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(media))),
+		})
+	}
+	s.list("works", rows, func(row string) {
+		s.preview.slide, _ = strconv.Atoi(row)
+		s.works = screenform.Toggled(s.works, media[s.preview.slide].File)
+	}).Ticks = true
+}
