@@ -18,6 +18,7 @@ func (b *builder) install(prefix, destdir string) (err error) {
 	if !path.IsAbs(prefix) {
 		return fmt.Errorf("PREFIX=%s is not a full path: write it as in PREFIX=$HOME/.local", prefix)
 	}
+	b.forThisMachine = true
 	if b.products, err = loadProducts(); err != nil {
 		return err
 	}

@@ -26,6 +26,8 @@ type builder struct {
 	products []product
 	work     string // folder for programs and other parts
 	out      string // folder for the packages
+
+	forThisMachine bool // the programs are installed, and no package is made
 }
 
 func main() {

@@ -13,6 +13,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding/charmap"
 )
 
 // A module is Go code of others that a program holds.
@@ -41,50 +44,56 @@ func modulesIn(programs ...string) ([]module, error) {
 	return slices.SortedFunc(maps.Keys(found), func(a, b module) int { return cmp.Compare(a.Path, b.Path) }), nil
 }
 
-// notices writes the licences of Okienko, its typeface and all modules in the compiled programs
-// into one text file, and returns its path.
+// notices writes the licences of the compiled programs into one text file, and returns its path.
 func (b *builder) notices(programs ...string) (path string, err error) {
 	modules, err := modulesIn(programs...)
 	if err != nil {
 		return "", err
 	}
+	text, err := b.licences(modules)
+	if err != nil {
+		return "", err
+	}
+	path = programs[0] + ".licences.txt"
+	return path, os.WriteFile(path, text, 0o644)
+}
+
+// licences returns those of Okienko, its typeface and the modules.
+func (b *builder) licences(modules []module) ([]byte, error) {
 	var text bytes.Buffer
 	for _, own := range [][2]string{{"Okienko", "LICENSE"}, {"IBM Plex Sans", filepath.Join("widgets", "fonts", "OFL.txt")}} {
 		if err := appendLicence(&text, own[0], own[1]); err != nil {
-			return "", err
+			return nil, err
 		}
 	}
 	dirs, err := moduleFolders(modules)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 	for _, m := range modules {
 		files, err := licenceFiles(dirs[m.Path], m.Path != standardLibrary)
 		if err != nil {
-			return "", fmt.Errorf("%s: %w", m.Path, err)
+			return nil, fmt.Errorf("%s: %w", m.Path, err)
 		}
 		for _, name := range files {
 			if err := appendLicence(&text, m.Path+" "+m.Version+", "+name, filepath.Join(dirs[m.Path], name)); err != nil {
-				return "", err
+				return nil, err
 			}
 		}
-		text.WriteString(bundled[m.Path])
+		if m.Path == pdfiumModule.Path {
+			if err := b.appendPDFium(&text, m.Version); err != nil {
+				return nil, err
+			}
+		}
 	}
-	path = programs[0] + ".licences.txt"
-	return path, os.WriteFile(path, text.Bytes(), 0o644)
-}
-
-// bundled credits the compiled code that a module carries without its licences.
-var bundled = map[string]string{
-	"github.com/klippa-app/go-pdfium": `This module holds PDFium, copyright The PDFium Authors (BSD 3-Clause and Apache 2.0), with the
-libraries that PDFium bundles. It is based in part on the work of the FreeType Team and of the
-Independent JPEG Group. Their licences: https://pdfium.googlesource.com/pdfium/, in LICENSE and third_party.
-
-`,
+	return text.Bytes(), nil
 }
 
 func appendLicence(to *bytes.Buffer, title, file string) error {
 	text, err := os.ReadFile(file)
+	if !utf8.Valid(text) { // as FreeType's
+		text, err = charmap.ISO8859_1.NewDecoder().Bytes(text)
+	}
 	rule := strings.Repeat("=", 80)
 	fmt.Fprintf(to, "%s\n%s\n%s\n\n%s\n\n", rule, title, rule, bytes.TrimSpace(text))
 	return err
