@@ -45,7 +45,7 @@ func readCalendar(body []byte, now time.Time, loc *time.Location) ([]signage.Eve
 		if e.has("RECURRENCE-ID") {
 			e.inherit(series[e.text("UID")])
 		}
-		if err := c.add(e); errors.Is(err, errTooMuchWork) {
+		if err := c.add(e); errors.Is(err, ErrTooMuchWork) {
 			return nil, err
 		} else if err != nil {
 			unread = append(unread, fmt.Errorf("the event %q: %w", clean(e.text("SUMMARY"), signage.MaxCell), err))

@@ -20,7 +20,8 @@ const (
 	daysToEnd  = 400 * 366
 )
 
-var errTooMuchWork = errors.New("the calendar has too many repeating events: publish one with fewer")
+// ErrTooMuchWork means that a calendar's rules would take more than seconds to follow.
+var ErrTooMuchWork = errors.New("the calendar has too many repeating events: publish one with fewer")
 
 // repeat calls visit with the wall time of each occurrence of a rule, until that returns false.
 func (c *calendar) repeat(rule string, start stamp, visit func(wall time.Time) bool) error {
@@ -48,7 +49,7 @@ func (c *calendar) repeat(rule string, start stamp, visit func(wall time.Time) b
 		}
 		before = wall
 	}
-	return errTooMuchWork
+	return ErrTooMuchWork
 }
 
 // parseRule returns a rule, and apart from it the wall time at which it ends.

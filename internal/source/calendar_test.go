@@ -79,7 +79,7 @@ func TestAnUnreadableEventIsNamedAndSpoilsNoOther(t *testing.T) {
 
 func TestTheWorkOnACalendarIsBounded(t *testing.T) {
 	never := "SUMMARY:A\nDTSTART:20200101T100000\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30\nEND:VEVENT\nBEGIN:VEVENT\n"
-	if _, err := read(signage.ICalendar, lesznowola, ics(strings.Repeat(never, 1000))); !errors.Is(err, errTooMuchWork) {
+	if _, err := read(signage.ICalendar, lesznowola, ics(strings.Repeat(never, 1000))); !errors.Is(err, ErrTooMuchWork) {
 		t.Error(err)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"io"
 	"net/url"
 	"regexp"
 	"slices"
@@ -46,6 +47,7 @@ func nestedTooDeeply(text string) bool {
 	const deepest = 10_000 // tags that HTML leaves open count too
 	d := xml.NewDecoder(strings.NewReader(text))
 	d.Strict = false
+	d.CharsetReader = func(_ string, input io.Reader) (io.Reader, error) { return input, nil }
 	for depth := 0; depth < deepest; {
 		token, err := d.RawToken()
 		if err != nil {
@@ -91,7 +93,7 @@ func webLink(link, address string) string {
 		u = (&url.URL{Scheme: base.Scheme, Host: base.Host}).ResolveReference(u)
 	}
 	link = strings.ReplaceAll(u.String(), " ", "%20")
-	if u.Scheme != "http" && u.Scheme != "https" || strings.Contains(clean(link, signage.MaxLink), " ") || clean(link, signage.MaxLink) != link {
+	if u.Scheme != "http" && u.Scheme != "https" || clean(link, signage.MaxLink) != link {
 		return ""
 	}
 	return link

@@ -4,10 +4,12 @@ import (
 	"compress/gzip"
 	"context"
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
 	"net/url"
+	"reflect"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -64,7 +66,12 @@ func TestEveryFormatAtAFaultyServer(t *testing.T) {
 				w.WriteHeader(302)
 			}, signage.Unreachable},
 		} {
-			t.Run(name, func(t *testing.T) { ask(t, NewFetcher(true), format, serve(t, c.server), c.want) })
+			t.Run(name, func(t *testing.T) {
+				ask(t, NewFetcher(true), format, serve(t, c.server), c.want)
+				if format == signage.GIOSAir {
+					ask(t, NewFetcher(true), format, serve(t, c.server)+stationsPath, c.want)
+				}
+			})
 		}
 		if format != signage.Spreadsheet { // half a table is a table
 			ask(t, NewFetcher(true), format, serve(t, saying(200, body[:len(body)*3/4])), signage.Unreadable)
@@ -78,15 +85,69 @@ func TestIMGWsNotFoundMeansNoWarnings(t *testing.T) {
 	ask(t, NewFetcher(true), signage.IMGWWeather, serve(t, saying(404, noWarning)), signage.Declined)
 }
 
-func TestAnAnswerThatDripsForEverIsTooSlow(t *testing.T) {
+func TestAnAnswerThatNeverEndsIsTooSlow(t *testing.T) {
 	f := NewFetcher(true)
-	f.askFor = 50 * time.Millisecond
-	ask(t, f, signage.Feed, serve(t, func(w http.ResponseWriter, r *http.Request) {
+	f.askFor = 20 * time.Millisecond
+	silent := serve(t, func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() })
+	dripping := serve(t, func(w http.ResponseWriter, r *http.Request) {
 		for ; r.Context().Err() == nil; time.Sleep(time.Millisecond) {
 			fmt.Fprint(w, " ")
 			w.(http.Flusher).Flush()
 		}
-	}), signage.TooSlow)
+	})
+	for _, format := range signage.Formats() {
+		ask(t, f, format, silent, signage.TooSlow)
+		ask(t, f, format, dripping, signage.TooSlow)
+	}
+}
+
+func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
+	type answer struct {
+		whole func(parts ...string) string
+		parts []string
+	}
+	within := func(before, between, after string) func(...string) string {
+		return func(parts ...string) string { return before + strings.Join(parts, between) + after }
+	}
+	story := func(date string) string { return "<title>" + date + "</title><pubDate>" + date + "</pubDate>" }
+	notice := func(title string) string { return "<news><id>1</id><title>" + title + "</title></news>" }
+	answers := map[signage.Format]answer{
+		signage.Feed: {rss, []string{story("2026-10-20"), story("2026-10-22"), story("2026-10-21")}},
+		signage.ICalendar: {ics, []string{
+			"UID:1\nSUMMARY:A\nDTSTART:20261024T180000\nRRULE:FREQ=DAILY;COUNT=3", "UID:1\nRECURRENCE-ID:20261025T180000\nDTSTART:20261027T100000",
+			"UID:2\nSUMMARY:B\nDTSTART:20261024T180000", "UID:2\nSEQUENCE:1\nSUMMARY:C\nDTSTART:20261024T180000",
+		}},
+		signage.Spreadsheet: {func(columns ...string) string { // a table keeps the order of its rows
+			return strings.Join(columns, ";") + "\n" + strings.ToUpper(strings.Join(columns, "1;")) + "1\n"
+		}, []string{"a", "b", "c"}},
+		signage.CAP: {capFeed, []string{
+			examples[signage.CAP].body, capMessage("b", "Actual", "Update", "s,a,t", capBlock("pl", "Orkan", county)),
+			capMessage("c", "Actual", "Alert", "", capBlock("pl", "Grad", county)),
+		}},
+		signage.IMGWWarnings: {list, []string{fogRow, heatRow, riverRow, stormRow, fogRow}},
+		signage.RSO:          {within("<newses>", "", "</newses>"), []string{notice("Woda"), notice("Objazd"), notice("Prąd")}},
+		signage.IMGWWeather:  {list, []string{`{"stacja":"Hel"}`, examples[signage.IMGWWeather].body, `{"stacja":"Łeba"}`}},
+		signage.GIOSAir:      {within(`{"AqIndex":{`, ",", "}}"), strings.Split(airIndex[len(`{"AqIndex":{`):len(airIndex)-2], ",")},
+	}
+	chance := rand.New(rand.NewPCG(1, 2))
+	for _, format := range signage.Formats() {
+		a, o := answers[format], signage.Origin{Format: format, Area: lesznowola, Columns: []string{"c", "a"}}
+		if format == signage.IMGWWeather {
+			o.Area.Code = "Warszawa"
+		}
+		var first signage.Data
+		for round := range 10 {
+			o.Address = serve(t, saying(200, a.whole(a.parts...)))
+			r := NewFetcher(true).Ask(t.Context(), o, friday, poland())
+			if round == 0 {
+				first = r.Data
+			}
+			if r.Detail != "" || len(lines(r.Data)) == 0 || !reflect.DeepEqual(r.Data, first) {
+				t.Fatalf("%s: %v (%s), but at first %v", format, lines(r.Data), r.Detail, lines(first))
+			}
+			chance.Shuffle(len(a.parts), reflect.Swapper(a.parts))
+		}
+	}
 }
 
 func TestSizeIsCountedAfterDecompression(t *testing.T) {

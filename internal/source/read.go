@@ -56,7 +56,9 @@ func readFormat(o signage.Origin, body []byte, now queue.Moment, loc *time.Locat
 	case signage.ICalendar:
 		d.Events, err = readCalendar(body, now.Time(), loc)
 	case signage.Spreadsheet:
-		d.Table, _, err = table.Read(body, o.Columns)
+		var found table.Table
+		found, err = table.Parse(body, o.Columns)
+		d.Table = found.Grid
 	case signage.CAP:
 		d.Warnings, err = readCAP(decode(body), o.Area, loc)
 	case signage.IMGWWarnings:

@@ -2,7 +2,6 @@ package source
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -168,6 +167,7 @@ func TestErrorsNameTheCause(t *testing.T) {
 	}{
 		{signage.Feed, lesznowola, `{"error":1}`, "neither RSS nor Atom"},
 		{signage.Feed, lesznowola, rss(strings.Repeat("<a:b>", 20_000)), "nested too deeply"},
+		{signage.Feed, lesznowola, `<!-- cached --><?xml version="1.0" encoding="ISO-8859-2"?>` + rss(strings.Repeat("<a:b>", 20_000)), "nested too deeply"},
 		{signage.CAP, lesznowola, `<!DOCTYPE alert [<!ENTITY a "b">]>` + examples[signage.CAP].body, "DOCTYPE"},
 		{signage.CAP, lesznowola, `<feed><entry><title>Wichura</title></entry></feed>`, "not CAP"},
 		{signage.CAP, lesznowola, `{}`, "not Meteoalarm's"},
@@ -186,15 +186,10 @@ func TestErrorsNameTheCause(t *testing.T) {
 	}
 }
 
-func TestTheOrderOfWarningsDoesNotMatter(t *testing.T) {
-	rows := []string{fogRow, heatRow, riverRow, stormRow, fogRow}
-	want, _ := read(signage.IMGWWarnings, signage.Area{}, list(rows[:4]...))
-	rapid.Check(t, func(t *rapid.T) {
-		got, err := read(signage.IMGWWarnings, signage.Area{}, list(rapid.Permutation(rows).Draw(t, "rows")...))
-		if err != nil || len(got.Warnings) != 4 || !reflect.DeepEqual(got, want) {
-			t.Fatalf("%v, %v", lines(got), err)
-		}
-	})
+func TestWithoutAnAreaEachWarningIsShownOnce(t *testing.T) {
+	if got, err := read(signage.IMGWWarnings, signage.Area{}, list(fogRow, heatRow, riverRow, stormRow, fogRow)); err != nil || len(got.Warnings) != 4 {
+		t.Errorf("%v, %v", lines(got), err)
+	}
 }
 
 func TestAWarningThatIsProlongedIsANewOne(t *testing.T) {

@@ -34,9 +34,10 @@ func (e *MissingColumn) Error() string {
 
 // Limits on what is read. Title rows, the header and the rows that are shown fit maxRows many times.
 const (
-	maxBytes   = 20 << 20
-	maxRows    = 500
-	maxColumns = 100
+	maxBytes    = 20 << 20
+	maxUnpacked = 64 << 20
+	maxRows     = 500
+	maxColumns  = 100
 )
 
 // Table is what Parse finds.
@@ -48,12 +49,6 @@ type Table struct {
 
 // Guess is a number such as 1.613 in a table that does not show what its separator means.
 type Guess struct{ Written, Read string }
-
-// Read is Parse for callers that have nobody to ask about a guess.
-func Read(data []byte, columns []string) (grid signage.Grid, cut bool, err error) {
-	t, err := Parse(data, columns)
-	return t.Grid, t.Cut, err
-}
 
 // Parse returns the first table in a file that has the named columns, in the order of the names. Without
 // names it returns the first columns.
@@ -106,7 +101,7 @@ func readSheets(data []byte) ([]sheet, error) {
 	case len(data) > maxBytes:
 		return nil, ErrTooLarge
 	case lists.IsWorkbook(data):
-		return readWorkbook(data)
+		return readWorkbook(data, maxUnpacked)
 	}
 	s, err := readText(data)
 	return []sheet{s}, err

@@ -1,6 +1,8 @@
 package table
 
 import (
+	"archive/zip"
+	"bytes"
 	"errors"
 	"fmt"
 	"strings"
@@ -38,8 +40,8 @@ var layouts = map[string]struct{ file, want string }{
 
 func TestTheTableIsFound(t *testing.T) {
 	for name, c := range layouts {
-		if got, cut, err := Read([]byte(c.file), nil); shown(got) != c.want || cut || err != nil {
-			t.Errorf("%s: got %q, cut %v, %v; want %q", name, shown(got), cut, err, c.want)
+		if got, err := Parse([]byte(c.file), nil); shown(got.Grid) != c.want || got.Cut || err != nil {
+			t.Errorf("%s: got %q, cut %v, %v; want %q", name, shown(got.Grid), got.Cut, err, c.want)
 		}
 	}
 }
@@ -93,10 +95,10 @@ func TestOtherColumnsSettleADoubt(t *testing.T) {
 
 func TestColumnsAreChosenByName(t *testing.T) {
 	file := []byte("a;b;c;d;e;f;Województwo;liczba_zgonow\n1;2;3;4;5;6;łódzkie;7\n")
-	if got, cut, err := Read(file, []string{"Liczba zgonów", "wojewodztwo"}); shown(got) != "liczba_zgonow|Województwo / 7|łódzkie" || cut || err != nil {
-		t.Errorf("got %q, cut %v, %v", shown(got), cut, err)
+	if got, err := Parse(file, []string{"Liczba zgonów", "wojewodztwo"}); shown(got.Grid) != "liczba_zgonow|Województwo / 7|łódzkie" || got.Cut || err != nil {
+		t.Errorf("got %q, cut %v, %v", shown(got.Grid), got.Cut, err)
 	}
-	_, _, err := Read(file, []string{"a", "powiat"})
+	_, err := Parse(file, []string{"a", "powiat"})
 	if missing, ok := errors.AsType[*MissingColumn](err); !ok || missing.Name != "powiat" || len(missing.Header) != 8 {
 		t.Errorf("got %v", err)
 	}
@@ -109,8 +111,8 @@ func TestWhatIsPastTheLimitsIsCut(t *testing.T) {
 		"columns": "a;b;c;d;e;f;g\n1;2;3;4;5;6;7",
 		"letters": "a;b\n1;" + strings.Repeat("ż", signage.MaxCell+1),
 	} {
-		if got, cut, err := Read([]byte(file), nil); !cut || err != nil || (signage.Data{Table: got}).Wrong() != "" {
-			t.Errorf("%s: cut %v, %v", name, cut, err)
+		if got, err := Parse([]byte(file), nil); !got.Cut || err != nil || (signage.Data{Table: got.Grid}).Wrong() != "" {
+			t.Errorf("%s: cut %v, %v", name, got.Cut, err)
 		}
 	}
 }
@@ -120,13 +122,13 @@ func TestWhatIsNoTable(t *testing.T) {
 		"": ErrNoTable, "a;b\n": ErrNoTable, "raz\ndwa\n": ErrNoTable, "{\"a\":1,\n\"b\":2,\n\"c\":3}": ErrNoTable, "a;b\n\x00;1": ErrNoTable,
 		"PK\x03\x04torn": ErrWorkbook, strings.Repeat("a", maxBytes+1): ErrTooLarge,
 	} {
-		if _, _, err := Read([]byte(file), nil); !errors.Is(err, want) {
+		if _, err := Parse([]byte(file), nil); !errors.Is(err, want) {
 			t.Errorf("%.20q: %v, want %v", file, err, want)
 		}
 	}
 }
 
-func workbook(t testing.TB) []byte {
+func expenses(t testing.TB) []byte {
 	const name = "Dane"
 	book, from1904 := excelize.NewFile(), true
 	_, err := book.NewSheet(name)
@@ -158,23 +160,72 @@ func workbook(t testing.TB) []byte {
 }
 
 func TestAWorkbookIsReadAsExcelShowsIt(t *testing.T) {
-	found, err := Parse(workbook(t), nil)
+	found, err := Parse(expenses(t), nil)
 	want := "Dział|Dzień|2026 Plan|2026 Udział (%)|Konto|Kurs / Oświata|01.01.2011|1234567.89|12.50|007|1.613 / Oświata|02.01.2011|1200.5|100.00|012|2"
 	if got := shown(found.Grid); got != want || found.Guess != nil || err != nil {
 		t.Errorf("got  %s, %v\nwant %s", got, err, want)
 	}
 }
 
-func FuzzRead(f *testing.F) {
+// packed returns a workbook whose sheets all show the same rows, and whose one shared text has a length.
+func packed(t *testing.T, sheets int, rows string, length int) []byte {
+	var list string
+	for i := range sheets {
+		list += fmt.Sprintf(`<sheet name="s%d" sheetId="%[1]d" r:id="a"/>`, i+1)
+	}
+	const relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
+	var file bytes.Buffer
+	archive := zip.NewWriter(&file)
+	for name, text := range map[string]string{
+		"_rels/.rels":                `<Relationships><Relationship Type="` + relations + `/officeDocument" Target="xl/workbook.xml"/></Relationships>`,
+		"xl/_rels/workbook.xml.rels": `<Relationships><Relationship Id="a" Target="worksheets/sheet1.xml"/></Relationships>`,
+		"xl/workbook.xml":            `<workbook xmlns:r="` + relations + `"><sheets>` + list + `</sheets></workbook>`,
+		"xl/worksheets/sheet1.xml":   `<worksheet><sheetData>` + rows + `</sheetData></worksheet>`,
+		"xl/sharedStrings.xml":       `<sst><si><t>` + strings.Repeat("a", length) + `</t></si></sst>`,
+	} {
+		const main = ` xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"`
+		text = strings.NewReplacer("<workbook", "<workbook"+main, "<sst", "<sst"+main,
+			"<Relationships", `<Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships"`).Replace(text)
+		part, err := archive.Create(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		fmt.Fprint(part, text)
+	}
+	archive.Close()
+	return file.Bytes()
+}
+
+func TestASmallWorkbookThatRepeatsMuchIsRefused(t *testing.T) {
+	const limit = 256 << 10
+	const text, numbers = `<c t="s"><v>0</v></c>`, `<row><c><v>1</v></c><c><v>2</v></c></row>`
+	row := func(cells int) string { return "<row>" + strings.Repeat(text, cells) + "</row>" }
+	for name, c := range map[string]struct {
+		file []byte
+		want error
+	}{
+		"a modest one":      {packed(t, 3, row(2)+numbers, 1000), nil},
+		"unpacked":          {packed(t, 1, numbers, limit), ErrTooLarge},
+		"a text in a row":   {packed(t, 1, row(300), 1000), ErrTooLarge},
+		"a text in columns": {packed(t, 1, strings.Repeat(row(10), 100), 1000), ErrTooLarge},
+		"a sheet":           {packed(t, 10, row(2)+numbers, 1), ErrTooLarge},
+	} {
+		if _, err := readWorkbook(c.file, limit); !errors.Is(err, c.want) {
+			t.Errorf("%s: %v, want %v", name, err, c.want)
+		}
+	}
+}
+
+func FuzzParse(f *testing.F) {
 	for _, c := range layouts {
 		f.Add([]byte(c.file), "")
 	}
 	f.Add([]byte("a;b\n-1 234,5 zł;(1.2e3)"), "b a")
-	f.Add(workbook(f), "")
+	f.Add(expenses(f), "")
 	f.Fuzz(func(t *testing.T, data []byte, columns string) {
-		grid, _, err := Read(data, strings.Fields(columns))
-		if (signage.Data{Table: grid}).Wrong() != "" || (err == nil) != (len(grid.Rows) > 0) {
-			t.Errorf("got %q, %v", grid, err)
+		got, err := Parse(data, strings.Fields(columns))
+		if (signage.Data{Table: got.Grid}).Wrong() != "" || (err == nil) != (len(got.Grid.Rows) > 0) {
+			t.Errorf("got %q, %v", got.Grid, err)
 		}
 	})
 }

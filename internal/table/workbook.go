@@ -13,17 +13,35 @@ import (
 	"okienko/internal/plaintext"
 )
 
-const maxUnpacked = 64 << 20
+// sheetWork is what opening a sheet counts for, in bytes.
+const sheetWork = 64 << 10
+
+// workbook is the reading of one file.
+type workbook struct {
+	*excelize.File
+	parts   map[string]string // the names of the archive's files, by the ID of their relationship
+	longest int               // bytes of the longest shared text
+	limit   int               // bytes of the unpacked file
+	work    int               // bytes gone through: a small file may use one text or one sheet again and again
+}
+
+// spend counts work, and fails past the limit.
+func (w *workbook) spend(bytes int) error {
+	if w.work += bytes; w.work > 2*w.limit {
+		return ErrTooLarge
+	}
+	return nil
+}
 
 // readWorkbook returns the sheets as Excel shows them: without what is hidden, and rounded alike.
-func readWorkbook(data []byte) (all []sheet, err error) {
+func readWorkbook(data []byte, limit int) (all []sheet, err error) {
 	defer func() {
 		if recover() != nil { // the library panics on some damaged files
 			all, err = nil, ErrWorkbook
 		}
 	}()
 	book, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{
-		UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked, ShortDatePattern: "dd.mm.yyyy", LongTimePattern: "h:mm:ss",
+		UnzipSizeLimit: int64(limit), UnzipXMLSizeLimit: int64(limit), ShortDatePattern: "dd.mm.yyyy", LongTimePattern: "h:mm:ss",
 	})
 	if err != nil && strings.Contains(err.Error(), "unzip size exceeds") {
 		return nil, ErrTooLarge
@@ -31,43 +49,92 @@ func readWorkbook(data []byte) (all []sheet, err error) {
 		return nil, ErrWorkbook
 	}
 	defer book.Close()
-	names := book.GetSheetList()
-	if len(names) == 0 {
+	if len(book.GetSheetList()) == 0 {
 		return nil, ErrWorkbook // another kind of document
 	}
-	for i, name := range names {
-		if shown, err := book.GetSheetVisible(name); err != nil || !shown {
+	w := &workbook{File: book, parts: make(map[string]string), limit: limit}
+	w.index()
+	for _, listed := range book.WorkBook.Sheets.Sheet {
+		if listed.State != "" && listed.State != "visible" {
 			continue
 		}
-		s, err := readSheet(book, name)
+		s, err := w.sheet(listed.Name, w.parts[listed.ID])
 		if err != nil {
-			return nil, ErrWorkbook
+			return nil, err
 		}
-		if readLayout(book, i).apply(&s); len(s.rows) > 0 {
+		if len(s.rows) > 0 {
 			all = append(all, s)
 		}
 	}
 	return all, nil
 }
 
-// readSheet reads each row twice: as it is shown, and as it is stored, which tells numbers from text.
-func readSheet(book *excelize.File, name string) (s sheet, err error) {
-	shown, err := book.Rows(name)
+// index fills in parts and longest.
+func (w *workbook) index() {
+	var index struct {
+		Parts []struct {
+			ID     string `xml:"Id,attr"`
+			Target string `xml:"Target,attr"`
+		} `xml:"Relationship"`
+		Texts []struct {
+			Markup []byte `xml:",innerxml"`
+		} `xml:"si"`
+	}
+	w.decode("xl/_rels/workbook.xml.rels", &index)
+	w.decode("xl/sharedStrings.xml", &index)
+	for _, p := range index.Parts {
+		w.parts[p.ID] = path.Join("xl", strings.TrimPrefix(p.Target, "/xl/"))
+	}
+	for _, text := range index.Texts {
+		w.longest = max(w.longest, len(text.Markup))
+	}
+}
+
+// decode reads a file of the archive as far as it is sound, and returns its size.
+func (w *workbook) decode(name string, into any) (size int) {
+	part, _ := w.Pkg.Load(name)
+	data, _ := part.([]byte)
+	_ = xml.Unmarshal(data, into)
+	return len(data)
+}
+
+func (w *workbook) sheet(name, part string) (s sheet, err error) {
+	var l layout
+	if err := w.spend(sheetWork + w.decode(part, &l)); err != nil {
+		return s, err
+	}
+	for _, r := range l.Rows {
+		if len(r.Cells) > w.limit/(w.longest+1) { // the library reads a row at once
+			return s, ErrTooLarge
+		}
+	}
+	s, err = w.cells(name)
+	l.apply(&s)
+	return s, err
+}
+
+// cells reads each row twice: as it is shown, and as it is stored, which tells numbers from text.
+func (w *workbook) cells(name string) (s sheet, err error) {
+	shown, err := w.Rows(name)
 	if err != nil {
 		return s, nil // a sheet that is a chart
 	}
-	stored, err := book.Rows(name)
+	stored, err := w.Rows(name)
 	if err != nil {
-		return s, err
+		return s, ErrWorkbook
 	}
 	for line := 1; !s.more && line <= excelize.TotalRows && shown.Next() && stored.Next(); line++ {
 		hidden := shown.GetRowOpts().Hidden
-		texts, err := shown.Columns()
-		if err != nil {
-			return s, err
+		texts, err1 := shown.Columns()
+		values, err2 := stored.Columns(excelize.Options{RawCellValue: true})
+		if err1 != nil || err2 != nil {
+			return s, ErrWorkbook
 		}
-		values, err := stored.Columns(excelize.Options{RawCellValue: true})
-		if err != nil {
+		size := 1
+		for _, text := range texts {
+			size += 1 + len(text)
+		}
+		if err := w.spend(size); err != nil {
 			return s, err
 		}
 		cells := make([]cell, min(len(texts), len(values), maxColumns))
@@ -80,77 +147,8 @@ func readSheet(book *excelize.File, name string) (s sheet, err error) {
 			s.more = len(s.rows) == maxRows
 		}
 	}
-	return s, shown.Error()
-}
-
-// layout is read here because the library, to tell it, makes a cell for every position up to the last.
-type layout struct {
-	Columns []struct {
-		First  int  `xml:"min,attr"`
-		Last   int  `xml:"max,attr"`
-		Hidden bool `xml:"hidden,attr"`
-	} `xml:"cols>col"`
-	Merged []struct {
-		Range string `xml:"ref,attr"`
-	} `xml:"mergeCells>mergeCell"`
-}
-
-func readLayout(book *excelize.File, index int) (l layout) {
-	decode := func(name string, into any) {
-		part, _ := book.Pkg.Load(name)
-		data, _ := part.([]byte)
-		_ = xml.Unmarshal(data, into) // what is missing or damaged has no layout
+	if shown.Error() != nil {
+		return s, ErrWorkbook
 	}
-	var parts struct {
-		All []struct {
-			ID     string `xml:"Id,attr"`
-			Target string `xml:"Target,attr"`
-		} `xml:"Relationship"`
-	}
-	decode("xl/_rels/workbook.xml.rels", &parts)
-	for _, p := range parts.All {
-		if p.ID == book.WorkBook.Sheets.Sheet[index].ID {
-			decode(path.Join("xl", strings.TrimPrefix(p.Target, "/xl/")), &l)
-		}
-	}
-	return l
-}
-
-func (l layout) apply(s *sheet) {
-	for _, m := range l.Merged[:min(len(l.Merged), maxRows*maxColumns/2)] {
-		s.merge(m.Range)
-	}
-	for i := range s.rows {
-		r := &s.rows[i]
-		for _, c := range l.Columns {
-			if first, last := max(c.First-1, 0), min(c.Last, len(r.cells)); c.Hidden && first < last {
-				clear(r.cells[first:last])
-			}
-		}
-		for len(r.cells) > 0 && !r.cells[len(r.cells)-1].filled() {
-			r.cells = r.cells[:len(r.cells)-1]
-		}
-	}
-	s.rows = slices.DeleteFunc(s.rows, func(r row) bool { return len(r.cells) == 0 })
-}
-
-// merge repeats the first cell of a range such as D48:D49 in the others.
-func (s *sheet) merge(cells string) {
-	first, last, _ := strings.Cut(cells, ":")
-	left, top, _ := excelize.CellNameToCoordinates(first)
-	right, bottom, _ := excelize.CellNameToCoordinates(last)
-	right = min(right, maxColumns)
-	at, found := slices.BinarySearchFunc(s.rows, top, func(r row, line int) int { return r.line - line })
-	if !found || left < 1 || left > right || !s.rows[at].at(left-1).filled() {
-		return
-	}
-	value := s.rows[at].at(left - 1)
-	for ; at < len(s.rows) && s.rows[at].line <= bottom; at++ {
-		r := &s.rows[at]
-		r.cells = append(r.cells, make([]cell, max(0, right-len(r.cells)))...)
-		for column := left; column <= right; column++ {
-			value.spans = column > left
-			r.cells[column-1] = value
-		}
-	}
+	return s, nil
 }
