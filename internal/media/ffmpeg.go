@@ -10,8 +10,8 @@ import (
 	"okienko/internal/background"
 )
 
-// ErrNoFFmpeg means that ffmpeg is neither beside this program nor on the path.
-var ErrNoFFmpeg = errors.New("ffmpeg is not installed")
+// ErrNoFFmpeg means that ffmpeg is neither beside this program nor on the path, or does not start.
+var ErrNoFFmpeg = errors.New("no working ffmpeg is installed")
 
 // containers are the kinds of file that ffmpeg may read. Playlists, which name other files and
 // addresses, are not among them.

@@ -16,7 +16,12 @@ const MaxPixels = 50_000_000
 var ErrTooManyPixels = errors.New("the picture has more than 50 million pixels")
 
 // DecodePicture decodes a picture. One that is too large is refused by its header.
-func DecodePicture(data []byte) (image.Image, error) {
+func DecodePicture(data []byte) (picture image.Image, err error) {
+	defer func() { // a decoder that trips over a file must not close the window
+		if p := recover(); p != nil {
+			picture, err = nil, fmt.Errorf("decode a picture: %v", p)
+		}
+	}()
 	size, _, err := image.DecodeConfig(bytes.NewReader(data))
 	switch {
 	case err != nil:
@@ -26,7 +31,7 @@ func DecodePicture(data []byte) (image.Image, error) {
 	case size.Width > MaxPixels/size.Height:
 		return nil, ErrTooManyPixels
 	}
-	picture, _, err := image.Decode(bytes.NewReader(data))
+	picture, _, err = image.Decode(bytes.NewReader(data))
 	if err != nil {
 		return nil, fmt.Errorf("decode a picture: %w", err)
 	}

@@ -21,6 +21,8 @@ func readCalendar(data []byte, now time.Time) (Imported, error) {
 	switch {
 	case errors.Is(err, source.ErrPartial) && len(events.Events) > 0:
 		imported.Notes = append(imported.Notes, phrase.T("convert.note_unread_events"))
+	case errors.Is(err, source.ErrTooMuchWork):
+		return Imported{}, largeCalendar
 	case err != nil:
 		return Imported{}, fmt.Errorf("%w: %w", damagedCalendar, err)
 	case len(events.Events) == 0:

@@ -3,6 +3,7 @@ package convert
 import (
 	"cmp"
 	"io"
+	"iter"
 	"mime/quotedprintable"
 	"slices"
 	"strings"
@@ -30,49 +31,72 @@ type card []property
 
 func readContacts(data []byte) (Imported, error) {
 	imported := Imported{Kind: signage.Contacts, Notes: []phrase.Text{phrase.T("convert.note_private")}}
-	var current card
-	for _, p := range properties(lists.Decode(data)) {
-		if p.name != "END" {
-			current = append(current, p)
+	for c := range cardsIn(lists.Decode(data)) {
+		found := c.contact()
+		if found.Name == "" {
 			continue
 		}
-		if c := current.contact(); c.Name != "" {
-			imported.Data.Contacts = append(imported.Data.Contacts, c)
+		if len(imported.Data.Contacts) == signage.MaxEntries {
+			imported.Notes = append(imported.Notes, limited("convert.note_contacts"))
+			break
 		}
-		current = nil
+		imported.Data.Contacts = append(imported.Data.Contacts, found)
 	}
-	switch all := imported.Data.Contacts; {
-	case len(all) == 0:
+	if len(imported.Data.Contacts) == 0 {
 		return Imported{}, noContacts
-	case len(all) > signage.MaxEntries:
-		imported.Data.Contacts = all[:signage.MaxEntries]
-		imported.Notes = append(imported.Notes, limited("convert.note_contacts"))
 	}
 	return imported, nil
 }
 
-var unfolder = strings.NewReplacer("\n ", "", "\n\t", "")
-
-func properties(text string) (all []property) {
-	text = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n").Replace(text)
-	lines := strings.Split(unfolder.Replace(text), "\n")
-	for i := 0; i < len(lines); i++ {
-		head, value, ok := strings.Cut(lines[i], ":")
-		words := strings.FieldsFunc(strings.ToUpper(head), func(r rune) bool { return strings.ContainsRune(`;,=" `, r) })
-		if !ok || len(words) == 0 {
-			continue
-		}
-		p := property{words[0][strings.LastIndexByte(words[0], '.')+1:], words[1:], value} // without a group, "item1."
-		if p.has("QUOTED-PRINTABLE") {
-			pieces := []string{value}
-			for ; strings.HasSuffix(lines[i], "=") && i+1 < len(lines); i++ {
-				pieces = append(pieces, lines[i+1])
+// cardsIn reads one card at a time, so that a large file takes little more memory than its text.
+func cardsIn(text string) iter.Seq[card] {
+	const mostProperties = 1000
+	return func(yield func(card) bool) {
+		var current card
+		for rest := lineEnds.Replace(text); rest != ""; {
+			var p property
+			if p, rest = cutProperty(rest); p.name == "END" {
+				if !yield(current) {
+					return
+				}
+				current = nil
+			} else if p.name != "" && len(current) < mostProperties {
+				current = append(current, p)
 			}
-			p.value = p.unquoted(strings.Join(pieces, "\n"))
 		}
-		all = append(all, p)
 	}
-	return all
+}
+
+var (
+	lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
+	unfolder = strings.NewReplacer("\n ", "", "\n\t", "")
+)
+
+// cutProperty reads the first property of a text. It has no name if the line is none.
+func cutProperty(text string) (p property, rest string) {
+	line, rest := cutLine(text, false)
+	head, value, ok := strings.Cut(unfolder.Replace(line), ":")
+	words := strings.FieldsFunc(strings.ToUpper(head), func(r rune) bool { return strings.ContainsRune(`;,=" `, r) })
+	if !ok || len(words) == 0 {
+		return p, rest
+	}
+	p = property{words[0][strings.LastIndexByte(words[0], '.')+1:], words[1:], value} // without a group, "item1."
+	if p.has("QUOTED-PRINTABLE") {
+		line, rest = cutLine(text, true)
+		_, value, _ = strings.Cut(unfolder.Replace(strings.ReplaceAll(line, "=\n", "")), ":")
+		p.value = p.unquoted(value)
+	}
+	return p, rest
+}
+
+// cutLine splits off a line with those that continue it: they are indented or, if quoted, follow a "=".
+func cutLine(text string, quoted bool) (line, rest string) {
+	for i := range len(text) - 1 {
+		if text[i] == '\n' && text[i+1] != ' ' && text[i+1] != '\t' && !(quoted && strings.HasSuffix(text[:i], "=")) {
+			return text[:i], text[i+1:]
+		}
+	}
+	return strings.TrimSuffix(text, "\n"), ""
 }
 
 // unquoted decodes quoted-printable text, as far as it is sound.

@@ -6,6 +6,7 @@ import (
 	"context"
 	"image"
 	"image/color"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -92,6 +93,7 @@ func refused(t *testing.T, err error, name string, want fault) {
 }
 
 func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
+	image.RegisterFormat("trips", "\x89PNG, but not", nil, func(io.Reader) (image.Config, error) { panic("index out of range") })
 	var letter bytes.Buffer
 	archive := zip.NewWriter(&letter)
 	must(must(archive.Create("word/document.xml")).Write([]byte("<document/>")))
@@ -104,6 +106,7 @@ func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 		"iphone.jpg":  {"\x00\x00\x00\x18ftypheic\x00\x00\x00\x00mif1", phonePicture},
 		"logo.svg":    {"<?xml version=\"1.0\"?>\n<svg></svg>", otherPicture},
 		"torn.png":    {"\x89PNG\r\n\x1a\n\x00\x00", damagedPicture},
+		"trips.png":   {"\x89PNG, but not", damagedPicture},
 		"huge.gif":    {"GIF89a\x00\x20\x00\x20\x00\x00\x00", "convert.many_pixels"},
 		"song.mp3":    {"ID3\x03\x00\x00", soundOnly},
 		"letter.docx": {letter.String(), officeDocument},
@@ -113,6 +116,7 @@ func TestWhatCannotBeShownIsRefusedWithARemedy(t *testing.T) {
 		"note.txt":    {"Zapraszamy\nna koncert\n", unknownFormat},
 		"nobody.vcf":  {"BEGIN:VCARD\nEND:VCARD\n", noContacts},
 		"past.ics":    {event("DTSTART:20010101T100000"), noEvents},
+		"endless.ics": {event(slices.Repeat([]string{"DTSTART:20200101T100000\r\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"}, 100)...), largeCalendar},
 		"torn.ics":    {event("DTSTART:jutro"), damagedCalendar},
 	} {
 		_, err := Import(t.Context(), save(t, name, []byte(c.data)), time.UTC, nil)
@@ -170,14 +174,14 @@ const cards = "\ufeffBEGIN:VCARD\r\nVERSION:3.0\r\nFN:Referat Podatków\\, Opła
 	"TEL;TYPE=WORK,FAX:22 000 00 09\r\nTEL;TYPE=CELL:600 000 000\r\nitem1.TEL;type=work:22 000 00 01\r\n" +
 	"EMAIL;TYPE=HOME:dom@example.org\r\nEND:VCARD\r\n" +
 	"BEGIN:VCARD\r\nVERSION:2.1\r\nN;CHARSET=ISO-8859-2;ENCODING=QUOTED-PRINTABLE:=A6wietlica;=\r\nNasza;;;\r\n" +
-	"TITLE;QUOTED-PRINTABLE:Zaj=C4=99cia\r\nTEL;HOME:600 000 001\r\nEND:VCARD\r\n" +
+	"TITLE;QUOTED-PRINTABLE:Zaj=C4=99cia=\r\n dla dzieci\r\nTEL;HOME:600 000 001\r\nEND:VCARD\r\n" +
 	"begin:vcard\r\nVERSION:4.0\r\nTEL;VALUE=uri;TYPE=\"voice,work\":tel:+48220000002\r\nEMAIL:gok@example.org\r\nend:vcard\r\n"
 
 func TestCardsGiveWhatSuitsAPublicScreen(t *testing.T) {
 	got := imported(t, []byte(cards))
 	want := []signage.Contact{
 		{Name: "Referat Podatków, Opłat i Egzekucji", Role: "Urząd Gminy, Finanse", Phone: "22 000 00 01"},
-		{Name: "Nasza Świetlica", Role: "Zajęcia"},
+		{Name: "Nasza Świetlica", Role: "Zajęcia dla dzieci"},
 		{Name: "gok@example.org", Phone: "+48220000002", Mail: "gok@example.org"},
 	}
 	if got.Kind != signage.Contacts || !slices.Equal(got.Data.Contacts, want) {

@@ -81,9 +81,9 @@ func surveyFilm(ctx context.Context, path string) (found survey, err error) {
 	if err != nil {
 		return found, err
 	}
-	said, err := cmd.CombinedOutput() // it fails for want of an output
-	if cmd.ProcessState == nil {
-		return found, err
+	said, err := cmd.CombinedOutput()       // it fails for want of an output
+	if len(said) == 0 && ctx.Err() == nil { // it is blocked, or was copied without its libraries
+		return found, fmt.Errorf("%w: %w", media.ErrNoFFmpeg, err)
 	}
 	if d := durationLine.FindSubmatch(said); d != nil {
 		found.length, _ = time.ParseDuration(fmt.Sprintf("%sh%sm%ss", d[1], d[2], d[3]))

@@ -129,6 +129,30 @@ func TestFilmsThatAreRefused(t *testing.T) {
 	refused(t, err, filepath.Base(whole), "convert.no_ffmpeg")
 }
 
+func TestFFmpegIsFoundBesideTheProgramAndMustStart(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("it needs links and scripts")
+	}
+	film, installed := filmed(t, "color=s=32x32:d=0.2"), must(exec.LookPath("ffmpeg"))
+	beside := filepath.Join(filepath.Dir(must(os.Executable())), "ffmpeg")
+	t.Setenv("PATH", t.TempDir())
+	if err := os.Symlink(installed, beside); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { os.Remove(beside) })
+	opened(t, film)
+	for _, broken := range []string{"no program", "#!/bin/sh\nexit 53\n"} {
+		if err := os.Remove(beside); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(beside, []byte(broken), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		_, err := Import(t.Context(), film, time.UTC, nil)
+		refused(t, err, filepath.Base(film), "convert.no_ffmpeg")
+	}
+}
+
 func TestFFmpegFollowsNoPlaylist(t *testing.T) {
 	list := filepath.Join(filepath.Dir(save(t, "other.mkv", must(os.ReadFile(filmed(t, "color=s=32x32:d=1"))))), "list.mp4")
 	if err := os.WriteFile(list, []byte("ffconcat version 1.0\nfile other.mkv\n"), 0o600); err != nil {
