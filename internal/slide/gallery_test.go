@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"flag"
 	"image"
+	"image/draw"
 	"image/png"
 	"maps"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,7 +17,7 @@ import (
 )
 
 var (
-	gallery = flag.String("gallery", "", "folder that gets a picture of every template, to look at")
+	gallery = flag.String("gallery", "", "folder that gets sheets of all templates, to look at")
 	update  = flag.Bool("update", false, "rewrite the pictures in testdata")
 )
 
@@ -48,7 +50,7 @@ func TestGolden(t *testing.T) {
 	}
 }
 
-// TestGallery has a subtest for each screen and variant, so that -run can choose among them.
+// TestGallery draws a sheet for each screen and variant. -run chooses among them.
 func TestGallery(t *testing.T) {
 	if *gallery == "" {
 		t.Skip("no -gallery")
@@ -61,27 +63,46 @@ func TestGallery(t *testing.T) {
 	for name, screen := range screens {
 		for _, v := range signage.Variants() {
 			screen.Settings.Variants = []signage.Variant{v}
-			t.Run(name+"-"+string(v), func(t *testing.T) { drawAll(t, filepath.Join(*gallery, name+"-"+string(v)), lookAt(screen), v) })
+			t.Run(name+"-"+string(v), func(t *testing.T) {
+				save(t, filepath.Join(*gallery, name+"-"+string(v)+".png"), sheet(drawAll(t, lookAt(screen), v), screen.Panel))
+			})
 		}
 	}
 }
 
-func drawAll(t *testing.T, dir string, l Look, v signage.Variant) {
+func drawAll(t *testing.T, l Look, v signage.Variant) (all []*image.RGBA) {
 	for _, s := range samples() {
-		m, err := Draw(s.slides(l.Screen, v)[0], l)
-		if err != nil {
-			t.Fatal(err)
-		}
-		save(t, filepath.Join(dir, s.name+".png"), m)
+		all = append(all, mustDraw(t, s.slides(l.Screen, v)[0], l))
 	}
-	save(t, filepath.Join(dir, "idle.png"), Idle(l))
-	var all []signage.Alert
+	all = append(all, Idle(l))
+	var raised []signage.Alert
 	for _, name := range slices.Backward(slices.Sorted(maps.Keys(alerts()))) {
-		all = append(all, alerts()[name])
-		save(t, filepath.Join(dir, "alert-"+name+".png"), Alert(alerts()[name], l))
+		raised, all = append(raised, alerts()[name]), append(all, Alert(alerts()[name], l))
 	}
-	save(t, filepath.Join(dir, "band-one.png"), Band(all[1:2], l))
-	save(t, filepath.Join(dir, "band-many.png"), Band(all, l))
+	return append(all, Band(raised[1:2], l), Band(raised, l))
+}
+
+// sheet sets pictures in rows. At arm's length from an office monitor, each looks as large as the
+// panel does from the farthest seat.
+func sheet(pictures []*image.RGBA, panel signage.Panel) *image.RGBA {
+	const width, gap, arm, pixelsPerMillimetre = 2260, 8, 600, 96 / 25.4
+	k := float64(panel.Diagonal) / float64(panel.Distance) * arm * pixelsPerMillimetre / math.Hypot(float64(panel.Width), float64(panel.Height))
+	var places []image.Rectangle
+	next, bottom := image.Pt(gap, gap), 0
+	for _, m := range pictures {
+		place := rect{w: k * float64(m.Rect.Dx()), h: k * float64(m.Rect.Dy())}.pixels()
+		if next.X+place.Dx() > width {
+			next = image.Pt(gap, bottom)
+		}
+		place = place.Add(next)
+		places, next.X, bottom = append(places, place), place.Max.X+gap, max(bottom, place.Max.Y+gap)
+	}
+	all := image.NewRGBA(image.Rect(0, 0, width, bottom))
+	draw.Draw(all, all.Rect, image.White, image.Point{}, draw.Src)
+	for i, m := range pictures {
+		scale(all, places[i], m)
+	}
+	return all
 }
 
 func save(t *testing.T, path string, m image.Image) {
