@@ -3,7 +3,6 @@ package slide
 import (
 	"image"
 	"math"
-	"strconv"
 	"strings"
 
 	"okienko/internal/i18n"
@@ -13,6 +12,8 @@ import (
 
 // Alert returns an alert in the size of the whole panel.
 func Alert(a signage.Alert, l Look) *image.RGBA { return composeAlert(a, l).paint(nil) }
+
+var alertLanguages = []signage.Variant{signage.Polish, signage.English, signage.Ukrainian}
 
 // detail is how much of an alert is shown, besides its titles and the Polish text.
 type detail struct{ translations, footer bool }
@@ -60,7 +61,7 @@ func (p *page) alert(a signage.Alert, d detail) {
 	p.indent()
 	sign, level := levelSign(a.Level).in(c.ink), bold(1, c.ink).text(strings.ToUpper(p.alertName(a)))
 	var parts []block
-	for _, v := range []signage.Variant{signage.Polish, signage.English, signage.Ukrainian} {
+	for _, v := range alertLanguages {
 		title, text := bold(1.5, c.ink).text(a.Title.Own(v)), light(0.9, c.ink).text(a.Text.Own(v))
 		if v == signage.Polish {
 			title, text = bold(2.6, c.ink).text(a.Title.PL), light(1.15, c.ink).text(a.Text.PL)
@@ -83,7 +84,7 @@ func (p *page) alert(a signage.Alert, d detail) {
 // also names the issuer; a person's name the public need not know.
 func (p *page) alertEnd(a signage.Alert) string {
 	var words []string
-	for _, v := range []signage.Variant{signage.Polish, signage.English, signage.Ukrainian} {
+	for _, v := range alertLanguages {
 		if a.Title.Own(v) != "" {
 			words = append(words, strings.TrimSpace(i18n.Say(v.Language(), phrase.T("slide.until", "When", ""))))
 		}
@@ -139,76 +140,4 @@ func (p *page) drillStrip() {
 	p.add(filled(rect{0, 0, p.whole.w, height}, c.ground, 0))
 	p.put(laid, area.x, 0.3*p.unit)
 	p.free.y, p.free.h = height, p.free.h-height
-}
-
-// BandHeight returns the height of Band.
-func BandHeight(s signage.Screen) int { return int(3.2 * s.Panel.UsualText()) }
-
-// Band returns alerts as a strip as wide as the panel. Those that find no room are counted.
-func Band(alerts []signage.Alert, l Look) *image.RGBA { return composeBand(alerts, l).paint(nil) }
-
-// Call returns a strip like Band that says who is called, for the time in which an alert hides the board.
-func Call(words string, l Look) *image.RGBA {
-	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
-	p.ground = black
-	p.set(bold(2.4, white).aligned(middle).text(words), p.whole.inset(0.7*p.unit, 0.1*p.unit), 1, middle)
-	return p.paint(nil)
-}
-
-// InBand returns how many of the alerts Band names.
-func InBand(alerts []signage.Alert, l Look) int {
-	return newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen)).roomFor(alerts)
-}
-
-func composeBand(alerts []signage.Alert, l Look) *page {
-	p := newPage(signage.Slide{}, l, l.Screen.Panel.Width, BandHeight(l.Screen))
-	shown := alerts[:p.roomFor(alerts)]
-	for i, a := range shown {
-		c, width := levelSignal(a.Level), p.whole.w/float64(len(shown))
-		cell := rect{float64(i) * width, 0, width, p.whole.h}
-		p.add(filled(cell, c.ground, 0))
-		if i > 0 {
-			p.add(filled(rect{cell.x, 0, p.unit / 8, cell.h}, black, 0))
-		}
-		row := p.bandRow(a, c)
-		if more := "+" + strconv.Itoa(len(alerts)-len(shown)); i == len(shown)-1 && len(alerts) > len(shown) {
-			row = ending(row, 0.5, middle, bold(1.2, c.ink).line(more), bold(1.2, c.ink).widest(more))
-		}
-		p.set(row, cell.inset(0.7*p.unit, 0.1*p.unit), 1, middle)
-	}
-	return p
-}
-
-// roomFor returns how many alerts stand side by side without a title being cut.
-func (p *page) roomFor(alerts []signage.Alert) int {
-	const sign, words = 6.5, 14 // units
-	width := words * p.unit
-	for i, a := range alerts {
-		width = max(width, bold(1.2, black).widest(p.bandTitle(a))(sizes{step: p.unit}))
-		if i > 0 && float64(i+1)*(width+sign*p.unit) > p.whole.w {
-			return i
-		}
-	}
-	return len(alerts)
-}
-
-func (p *page) bandTitle(a signage.Alert) string {
-	if a.Drill {
-		return p.say("slide.drill") + ": " + a.Title.PL
-	}
-	return a.Title.PL
-}
-
-// bandRow puts the translations beside the title, or else below it if the level can move up.
-func (p *page) bandRow(a signage.Alert, c signal) block {
-	title, level, until := p.bandTitle(a), p.alertName(a), p.alertTime(a)
-	upper, lower, translated := bold(1.2, c.ink), light(1, c.ink), joined(a.Title.EN, a.Title.UK)
-	words := func(width float64, s sizes) box {
-		fits := func(t style, text string) bool { return t.widest(text)(s) <= width }
-		if !fits(upper, joined(title, translated)) && fits(upper, joined(title, level)) && fits(lower, translated) {
-			return stack(0, upper.line(joined(title, level)), lower.longest(joined(translated, until), translated))(width, s)
-		}
-		return stack(0, upper.longest(joined(title, translated), title), lower.longest(joined(level, until), level))(width, s)
-	}
-	return beside(levelSign(a.Level).in(c.ink), steps(2.2), 0.6, middle, words)
 }

@@ -54,6 +54,7 @@ type element struct {
 
 	outlines [][]point // relative to the corner; all clockwise
 	picture  *signage.Media
+	backdrop bool     // the page's picture, blurred and veiled in the colour
 	code     [][]bool // with its quiet zone
 }
 

@@ -40,6 +40,7 @@ func parsed(data []byte) func() *face {
 			advance, _ := parsed.GlyphAdvance(&buf, f.glyphs[r], fixed.I(em), font.HintingNone)
 			f.advances[r] = float64(advance) / 64 / em
 		}
+		f.advances[glue[0]] = f.advances[' ']
 		return f
 	})
 }
@@ -66,7 +67,7 @@ func (f *face) shortened(line string, width float64) string {
 	for len(letters) > 0 && f.width(string(letters)+"…") > width {
 		letters = letters[:len(letters)-1]
 	}
-	return strings.TrimRight(string(letters), " ,.;:·") + "…"
+	return strings.TrimRight(string(letters), " ,.;:·"+glue) + "…"
 }
 
 func lacking(r rune) bool {

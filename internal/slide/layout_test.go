@@ -49,6 +49,12 @@ func said(p *page) string {
 	return strings.Join(all, " ")
 }
 
+// saysAll reports whether a page has a text, however its lines are broken. A break replaces a dot.
+func saysAll(p *page, text string) bool {
+	bare := strings.NewReplacer(" ", "", "·", "").Replace
+	return strings.Contains(bare(said(p)), bare(oneLine(text)))
+}
+
 func TestSamplesAreLegibleOnUsualScreens(t *testing.T) {
 	for name, on := range usual {
 		l := lookAt(on)
@@ -87,7 +93,7 @@ func TestFullPagesOfRowsAreLegible(t *testing.T) {
 
 // typed generates text of up to some characters, from the everyday to the absurd.
 func typed(most int) *rapid.Generator[string] {
-	pieces := rapid.SampledFrom([]string{"Zażółć gęślą ", "w ", "Щедрівка ", "W", "Konstantynopolitańczykowianeczka ", "\n", "a\n", "😀", "漢字", " ", "12 ", "e\u0301"})
+	pieces := rapid.SampledFrom([]string{"Zażółć gęślą ", "w ", "Щедрівка ", "W", "Konstantynopolitańczykowianeczka ", "\n", "a\n", "😀", "漢字", "שלום \u202e", "Nie ", "\t\x1f", "Stój. Czekaj · ", " ", "12 ", "e\u0301"})
 	return rapid.Custom(func(t *rapid.T) string {
 		text := strings.Join(rapid.SliceOfN(pieces, 0, 3).Draw(t, "pieces"), "")
 		letters := []rune(strings.Repeat(text, rapid.SampledFrom([]int{1, 1, 1, 4, most}).Draw(t, "times")))
@@ -109,7 +115,7 @@ func anyScreen(t *rapid.T) signage.Screen {
 }
 
 func anyTable(t *rapid.T) (g signage.Grid) {
-	numbers := rapid.SampledFrom([]string{"0", "7", "-3.25", "148200000", "0.0000001", "999999999999999999", "", "x"})
+	numbers := rapid.SampledFrom([]string{"0", "7", "-3.25", "148200000", "0.0000001", "999999999999999999", "", "x", "NaN", "-Inf", "1e999"})
 	columns := rapid.IntRange(1, signage.MaxColumns).Draw(t, "columns")
 	g.Header = rapid.SliceOfN(typed(signage.MaxCell), columns, columns).Draw(t, "header")
 	for range rapid.SampledFrom([]int{1, 2, 5, signage.MaxRows}).Draw(t, "rows") {
@@ -160,8 +166,7 @@ func TestWhateverIsTypedStaysInOrderAndIsLegibleOrReported(t *testing.T) {
 		if p.smallest() < 0.999*l.Screen.Panel.SmallestText() && len(Check(slides, l)) == 0 {
 			t.Fatalf("text of %.0f pixels is not reported", p.smallest())
 		}
-		if title := strings.Join(strings.Fields(legibleSigns(p.title())), ""); !p.poster() && p.Content.Kind != signage.Warnings &&
-			!strings.Contains(strings.ReplaceAll(said(p), " ", ""), title) {
+		if !p.poster() && p.Content.Kind != signage.Warnings && !saysAll(p, p.title()) {
 			t.Fatalf("the title is lost: %s", said(p))
 		}
 	})
@@ -178,7 +183,7 @@ func TestWhateverAnAlertSaysIsShownInOrder(t *testing.T) {
 		if wrong := disorder(p) + disorder(composeBand([]signage.Alert{a, a, a}, l)) + disorder(composeIdle(l)); wrong != "" {
 			t.Fatal(wrong)
 		}
-		if text := strings.Join(strings.Fields(legibleSigns(a.Text.PL)), ""); !strings.Contains(strings.ReplaceAll(said(p), " ", ""), text) {
+		if !saysAll(p, a.Text.PL) {
 			t.Fatalf("the text is cut: %s", said(p))
 		}
 	})

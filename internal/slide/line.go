@@ -103,7 +103,7 @@ func ticks(labels []string, t style, plot rect, width, size float64) (all []elem
 		all = nil
 		apart := true
 		for i := len(labels) - 1; i >= 0 && apart; i -= every {
-			text := strings.Join(strings.Fields(legibleSigns(labels[i])), " ")
+			text := oneLine(labels[i])
 			if most := 0.45 * width / size; t.face.width(text) > most {
 				text = t.face.shortened(text, most)
 			}

@@ -1,7 +1,6 @@
 package slide
 
 import (
-	"regexp"
 	"time"
 
 	"okienko/internal/i18n"
@@ -11,8 +10,6 @@ import (
 
 // optical is the alignment at which a short text seems to stand in the middle.
 const optical = 0.4
-
-var sentenceEnd = regexp.MustCompile(`(\pL{4}[.!?]|\d[.!?]) +(\p{Lu})`) // not after "ul." or "św."
 
 func (p *page) notice() {
 	p.announce(stack(0.8, bold(2, p.ink).text(p.title()), p.prose(p.words()), p.whenAndWhere()))
@@ -36,58 +33,62 @@ func (p *page) whenAndWhere() block {
 
 // announce sets a message with the content's picture and link, if it has them.
 func (p *page) announce(message block) {
+	stage := p.free
 	p.indent()
-	most := 1.75
-	switch c := p.Content; {
-	case len(c.Media) == 0:
-		p.linked(c.Link)
+	most := 1.4
+	switch m, found := p.toHang(); {
+	case !found:
+		p.linked(p.Content.Link)
+		most = 1.75
 	case p.wide():
-		p.pictureAside(c.Media[0])
-		most = 1.4
+		p.pictureAside(m, stage)
 	default:
-		p.pictureAbove(c.Media[0], message)
-		most = 1.4
+		p.pictureAbove(m, stage, message)
 	}
 	p.set(message, p.free, most, optical)
 }
 
-// pictureAside sets a picture in a column. The link goes below it if there is room, or else below the text.
-func (p *page) pictureAside(m signage.Media) {
+// pictureAside sets a picture in a column that reaches the edges of the stage. The link goes below the
+// picture if there is room, or else below the text.
+func (p *page) pictureAside(m signage.Media, stage rect) {
 	column := p.aside(max(0.25*p.free.w, rect{w: 0.44 * p.free.w, h: p.free.h}.contain(m).w))
+	area := rect{column.x, 0, stage.right() - column.x, stage.h}
 	link := p.linkRow(p.Content.Link)
 	if laid := p.fit(link, column, 1); link != nil && column.contain(m).h+laid.height < 1.1*column.h && m.Width > m.Height {
 		p.put(laid, column.x, column.bottom()-laid.height)
-		column.h -= laid.height + 0.7*p.unit
-		at := column.contain(m)
-		p.hang(m, rect{column.x, column.y, at.w, at.h})
-		return
+		area.h = min(area.contain(m).h, column.bottom()-laid.height-0.7*p.unit)
+	} else {
+		p.below(link, 0.6, 1)
 	}
-	p.below(link, 0.6, 1)
-	p.hang(m, column.contain(m))
+	p.mount(m, area)
 }
 
 // pictureAbove gives a picture the height that a message can spare. The link stands beside the
 // picture, unless that can have the whole width of a tall page.
-func (p *page) pictureAbove(m signage.Media, message block) {
-	link, width := p.Content.Link, p.free.w
+func (p *page) pictureAbove(m signage.Media, stage rect, message block) {
+	link, area := p.Content.Link, stage
 	var code box
 	if link != "" && (m.Width < m.Height || p.free.h < signage.WideZone*p.free.w) {
-		width -= p.linkWidth(link) + p.unit
+		area.w = max(0, p.free.right()-p.linkWidth(link)-p.unit)
 		code = p.fit(p.linkColumn(link), rect{w: p.linkWidth(link), h: 0.6 * p.free.h}, 1)
 	} else {
 		p.linked(link)
 	}
 	gap := 0.8 * p.unit
 	needed := p.fit(message, p.free, 0.85).height + gap
-	at := rect{w: width, h: max(0.25*p.free.h, code.height, min(0.62*p.free.h, p.free.h-needed))}.contain(m)
-	height := max(at.h, code.height)
-	p.hang(m, rect{p.free.x, p.free.y, at.w, at.h})
-	p.put(code, p.free.x+at.w+p.unit, p.free.y+height-code.height)
-	p.free.y, p.free.h = p.free.y+height+gap, p.free.h-height-gap
+	area.h = p.free.y + max(0.25*p.free.h, min(0.62*p.free.h, p.free.h-needed))
+	area.h = max(area.contain(m).h, p.free.y+code.height)
+	p.mount(m, area)
+	p.put(code, area.w+p.unit, area.h-code.height)
+	p.free.y, p.free.h = area.h+gap, p.free.bottom()-area.h-gap
 }
 
 func (p *page) countdown() {
-	left := bold(3.6, p.accent).line(i18n.Say(p.lang, p.timeLeft()))
+	set := bold(3.6, p.accent).line
+	if p.sheet.h > signage.WideZone*p.sheet.w { // one line would keep all the rest small
+		set = bold(3.6, p.accent).text
+	}
+	left := set(i18n.Say(p.lang, p.timeLeft()))
 	p.announce(stack(0.6, stack(0.1, bold(1.6, p.ink).text(p.title()), left), p.prose(p.words()), p.whenAndWhere()))
 }
 

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"time"
 
+	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -21,6 +22,7 @@ type page struct {
 	now  time.Time
 
 	whole   rect
+	sheet   rect    // the whole, less an upright picture at its side
 	free    rect    // what is not yet taken
 	legible float64 // the smallest font size that can be read from the farthest seat
 	unit    float64 // the usual size of small text, and the measure of margins
@@ -38,13 +40,13 @@ func newPage(s signage.Slide, l Look, width, height int) *page {
 	whole := rect{0, 0, float64(width), float64(height)}
 	return &page{
 		Slide: s, palette: paletteOf(unit.Colour, l.Screen.Settings), look: l, lang: s.Variant.Language(),
-		now: l.Now.Time().Truncate(time.Minute).In(l.Zone), whole: whole, free: whole,
+		now: l.Now.Time().Truncate(time.Minute).In(l.Zone), whole: whole, sheet: whole, free: whole,
 		legible: l.Screen.Panel.SmallestText(), unit: l.Screen.Panel.UsualText(),
 	}
 }
 
 // wide reports whether there is room for two columns.
-func (p *page) wide() bool { return p.whole.w > signage.WideZone*p.whole.h }
+func (p *page) wide() bool { return p.sheet.w > signage.WideZone*p.sheet.h }
 
 func (p *page) margin() float64 { return min(1.7*p.unit, 0.075*min(p.whole.w, p.whole.h)) }
 
@@ -105,7 +107,7 @@ func (p *page) footer(ground, ink color.RGBA, words, count string) {
 	laid := p.fit(row, rect{w: area.w, h: 2.6 * p.unit}, 1)
 	height := math.Round(laid.height + 0.8*p.unit)
 	p.free.h -= height
-	p.add(filled(rect{0, p.free.bottom(), p.whole.w, height}, ground, 0))
+	p.add(filled(rect{p.sheet.x, p.free.bottom(), p.sheet.w, height}, ground, 0))
 	if ground == p.ground {
 		p.add(filled(rect{area.x, p.free.bottom(), area.w, math.Ceil(p.unit / 16)}, ink, 0))
 	}
@@ -142,6 +144,10 @@ func (p *page) credited(fresh string) {
 		fresh = p.say("slide.as_of", "When", p.moment(p.Credit.Answered))
 	}
 	p.below(light(1, p.soft).atMost(3).text(joined(fresh, source)), 0.3, 1)
+}
+
+func (p *page) say(key string, pairs ...string) string {
+	return i18n.Say(p.lang, phrase.T(key, pairs...))
 }
 
 func (p *page) title() string { return p.Content.Title.In(p.Variant) }

@@ -44,11 +44,27 @@ func (p *page) paint(picture image.Image) *image.RGBA {
 			t.code(e)
 		case e.picture != nil && picture != nil:
 			scale(t.to, e.pixels().Intersect(t.to.Rect), picture)
+		case e.backdrop && picture != nil:
+			t.backdrop(e, picture)
 		default:
 			t.rectangle(e)
 		}
 	}
 	return t.to
+}
+
+// backdrop blurs by enlarging a copy of a few pixels, each the mean of some samples.
+func (t *painter) backdrop(e element, picture image.Image) {
+	const samples, pixels = 48, 6
+	b, coarse := picture.Bounds(), image.NewRGBA(image.Rect(0, 0, samples, samples))
+	for i := range samples * samples {
+		x, y := i%samples, i/samples
+		coarse.Set(x, y, picture.At(b.Min.X+x*b.Dx()/samples, b.Min.Y+y*b.Dy()/samples))
+	}
+	few := image.NewRGBA(image.Rect(0, 0, pixels, pixels))
+	scale(few, few.Rect, coarse)
+	draw.DrawMask(few, few.Rect, image.NewUniform(e.colour), image.Point{}, image.NewUniform(color.Alpha{150}), image.Point{}, draw.Over)
+	scale(t.to, e.pixels().Intersect(t.to.Rect), few)
 }
 
 func (t *painter) fill(r image.Rectangle, c color.RGBA) {

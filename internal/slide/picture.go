@@ -20,13 +20,44 @@ func (p *page) hung() element {
 	return element{}
 }
 
-// poster reports whether the content is one picture or film that was made for such a screen, and
-// has nothing to say beside it. It then fills the zone.
+// poster reports whether the content is one picture, page or film that has nothing to say beside it, and
+// either has the zone's shape or is upright and leaves no room for a label. It then has the zone to itself.
 func (p *page) poster() bool {
 	c, m := p.Content, first(p.Content.Media)
+	single := c.Kind == signage.Picture || c.Kind == signage.Film || c.Kind == signage.Document && p.Pages <= 1
+	if !single || len(c.Media) == 0 || p.words()+m.Caption.In(p.Variant)+c.Link != "" {
+		return false
+	}
 	at := p.whole.contain(m)
-	return (c.Kind == signage.Picture || c.Kind == signage.Film) && len(c.Media) > 0 &&
-		p.words()+m.Caption.In(p.Variant)+c.Link == "" && at.w*at.h > 0.97*p.whole.w*p.whole.h
+	share := at.w * at.h / (p.whole.w * p.whole.h)
+	return share > 0.97 || m.Height > m.Width && at.y < 1 && share > 0.5
+}
+
+// hangUpright gives an upright picture the whole height of a wide page, and leaves the rest as the sheet.
+func (p *page) hangUpright() {
+	switch p.Content.Kind {
+	case signage.Notice, signage.Countdown, signage.Picture, signage.Gallery, signage.Document, signage.Film:
+		m := first(p.Content.Media)
+		if at := p.whole.contain(m); m.Height > m.Width && p.whole.w-at.w > 0.9*p.whole.h {
+			at.x, at.w = 0, math.Round(at.w)
+			p.hang(m, at)
+			p.sheet.x, p.sheet.w = at.w, p.whole.w-at.w
+			p.free = p.sheet
+		}
+	}
+}
+
+// toHang returns the content's picture, unless it has none or that hangs already.
+func (p *page) toHang() (signage.Media, bool) {
+	return first(p.Content.Media), len(p.Content.Media) > 0 && p.hung().picture == nil
+}
+
+// mount sets a picture in the middle of an area, and fills the rest with its colours, since nothing is cropped.
+func (p *page) mount(m signage.Media, area rect) {
+	if !p.look.Screen.Settings.Contrast {
+		p.add(element{rect: area, backdrop: true, colour: p.bar})
+	}
+	p.hang(m, area.contain(m))
 }
 
 // exhibit shows a picture whole, with a label like a museum's.
@@ -37,11 +68,12 @@ func (p *page) exhibit() {
 
 // display sets the content's picture as large as its label and link allow, and returns where.
 func (p *page) display(label block) rect {
-	if len(p.Content.Media) == 0 {
+	m, found := p.toHang()
+	if !found {
 		p.announce(label)
 		return rect{}
 	}
-	m, stage := p.Content.Media[0], p.free
+	stage := p.free
 	p.indent()
 	// The label stands where the picture loses less by it, unless it is not legible there.
 	under, side := *p, *p
@@ -68,6 +100,9 @@ func (p *page) labelBelow(m signage.Media, stage rect, label block) {
 	}
 	laid := p.fit(label, rect{w: p.free.w, h: 0.6 * p.free.h}, 1)
 	gap := 0.75 * p.margin()
+	if spare := stage.h - stage.contain(m).h - 4*gap; spare > laid.height { // the picture cannot use it
+		laid = p.fit(label, rect{w: p.free.w, h: spare}, 1.4)
+	}
 	room := stage.h - laid.height - 2*gap
 	at := rect{0, 0, stage.w, room}.contain(m)
 	if at.w < stage.w-1 { // it cannot reach from edge to edge, so it keeps the margins

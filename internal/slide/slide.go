@@ -86,6 +86,7 @@ func (p *page) slide() {
 		p.hang(p.Content.Media[0], p.whole.contain(p.Content.Media[0]))
 		return
 	}
+	p.hangUpright()
 	p.signed()
 	if template, known := templates[p.Content.Kind]; known {
 		template(p)

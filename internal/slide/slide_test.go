@@ -266,6 +266,38 @@ func TestAFilmMadeForTheScreenFillsIt(t *testing.T) {
 	}
 }
 
+func TestAnUprightPosterHasTheWholeHeight(t *testing.T) {
+	for name, on := range map[string][]string{"poster": {"landscape", "beside", "above"}, "invitation-tall": {"landscape"}} {
+		for _, screen := range on {
+			p := compose(sampleNamed(name).first(signage.Polish), lookAt(usual[screen]))
+			if got := p.hung().pixels().Dy(); got != int(p.whole.h) {
+				t.Errorf("%s on %s is %d of %v pixels high", name, screen, got, p.whole.h)
+			}
+		}
+	}
+}
+
+func TestWhereLinesBreak(t *testing.T) {
+	for _, want := range []string{
+		"On Sunday,|20 December",
+		"Stay calm and|do not run",
+		"Вийдіть, але|не біжіть",
+		"Kasa czynna|do 13:00",
+		"Zamknięte.|Wróć tu jutro.",
+	} {
+		style := light(1, white)
+		line, next, _ := strings.Cut(want, "|")
+		width := style.face.width(line+" "+strings.Fields(next)[0]) + 0.1 // the next word alone would fit
+		var got []string
+		for _, e := range style.text(line+" "+next)(width, sizes{step: 1}).elements {
+			got = append(got, strings.Join(strings.Fields(e.text), " "))
+		}
+		if strings.Join(got, "|") != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAMissingPictureIsAnError(t *testing.T) {
 	l, gone := lookAt(landscape), errors.New("gone")
 	l.Picture = func(signage.File) (image.Image, error) { return nil, gone }

@@ -3,8 +3,8 @@ package slide
 import (
 	"image/color"
 	"strings"
-
-	"okienko/internal/typeset"
+	"unicode"
+	"unicode/utf8"
 )
 
 // style is a way to set text.
@@ -36,7 +36,7 @@ func (t style) leading() float64 {
 func (t style) widest(lines ...string) measure {
 	most := 0.0
 	for _, line := range lines {
-		most = max(most, t.face.width(legibleSigns(line)))
+		most = max(most, t.face.width(oneLine(line)))
 	}
 	return func(s sizes) float64 { return (most + 0.01) * s.of(t.steps) }
 }
@@ -46,13 +46,15 @@ func (t style) at(line string, r rect, size float64) element {
 	w := t.face.width(line) * size
 	return element{
 		rect: rect{r.x + (r.w-w)*t.align, r.y, w, t.leading() * size},
-		text: line, face: t.face, size: size, colour: t.colour, align: t.align,
+		text: strings.ReplaceAll(line, glue, " "), face: t.face, size: size, colour: t.colour, align: t.align,
 	}
 }
 
+func oneLine(text string) string { return strings.Join(strings.Fields(legibleSigns(text)), " ") }
+
 // line sets a text that is never broken, such as a number.
 func (t style) line(text string) block {
-	text = strings.ReplaceAll(legibleSigns(text), "\n", " ")
+	text = oneLine(text)
 	return func(width float64, s sizes) box {
 		e := t.at(text, rect{w: width}, s.of(t.steps))
 		if e.w > width {
@@ -67,14 +69,25 @@ func (t style) text(text string) block {
 	if text = legibleSigns(text); text == "" {
 		return nil
 	}
-	longest := t.longestWord(text)
+	whole, apart := t.wrapped(glued(text)), t.wrapped(text)
+	longest := t.longestWord(glued(text))
+	return func(width float64, s sizes) box {
+		if longest*s.of(t.steps) > width {
+			return apart(width, s)
+		}
+		return whole(width, s)
+	}
+}
+
+func (t style) wrapped(text string) block {
+	longest, phrases := t.longestWord(text), phrasesOf(text)
 	return func(width float64, s sizes) (out box) {
 		size := max(min(s.of(t.steps), width/longest), s.of(0))
 		if width < 2*size && width < longest*size*0.999 {
 			return tooWide
 		}
 		blank := false
-		for _, line := range t.wrap(text, width/size*1.0001, longest) {
+		for _, line := range t.wrap(text, phrases, width/size*1.0001, longest) {
 			if line != "" {
 				e := t.at(strings.TrimPrefix(line, "·\u00a0"), rect{0, out.height, width, 0}, size)
 				out.add(e)
@@ -88,33 +101,12 @@ func (t style) text(text string) block {
 	}
 }
 
-// longestWord returns the width, in ems, of the widest part of a text that should not be broken.
-func (t style) longestWord(text string) (ems float64) {
-	for _, word := range typeset.Words(text) {
-		ems = max(ems, t.face.width(word))
+func capital(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return ""
 	}
-	return ems
-}
-
-// wrap breaks a text at a width in ems. The lines of a heading are evened out, and so are those
-// that would leave a word alone on the last.
-func (t style) wrap(text string, width, longestWord float64) []string {
-	at := func(width float64) []string {
-		return typeset.Wrap(text, func(line string) bool { return t.face.width(line) <= width })
-	}
-	lines := at(width)
-	if t.lines > 0 && len(lines) > t.lines {
-		return append(lines[:t.lines-1], t.face.shortened(lines[t.lines-1], width))
-	}
-	for len(lines) > 1 && (t.heading() || !strings.Contains(lines[len(lines)-1], " ")) && 0.92*width > longestWord {
-		width *= 0.92
-		narrower := at(width)
-		if len(narrower) > len(lines) {
-			break
-		}
-		lines = narrower
-	}
-	return lines
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // joined puts a dot between those parts that are not empty.

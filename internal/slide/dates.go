@@ -2,18 +2,12 @@ package slide
 
 import (
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )
-
-func (p *page) say(key string, pairs ...string) string {
-	return i18n.Say(p.lang, phrase.T(key, pairs...))
-}
 
 func (p *page) local(m queue.Moment) time.Time { return m.Time().In(p.look.Zone) }
 
@@ -57,12 +51,4 @@ func (p *page) date(m queue.Moment) string {
 		return day
 	}
 	return day + ", " + phrase.Clock(t)
-}
-
-func capital(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if size == 0 {
-		return ""
-	}
-	return string(unicode.ToUpper(first)) + text[size:]
 }

@@ -1,0 +1,87 @@
+package slide
+
+import (
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+var levelNames = [...]string{"slide.level_advice", "slide.level_yellow", "slide.level_orange", "slide.level_red"}
+
+func (p *page) levelName(l signage.Level) string {
+	return p.say(levelNames[max(signage.Advice, min(l, signage.Red))])
+}
+
+func levelSign(l signage.Level) pictogram {
+	if l == signage.Advice {
+		return infoSign
+	}
+	return warningSign
+}
+
+func (p *page) warnings() {
+	p.indent()
+	if len(p.Content.Data.Warnings) == 0 {
+		p.noWarnings()
+		return
+	}
+	w := p.Content.Data.Warnings[0]
+	if p.Credit.Name == "" {
+		p.Credit.Name = w.Issuer
+	}
+	p.credited(p.asked())
+	p.linked(p.Content.Link)
+	c, level := levelSignal(w.Level), p.levelName(w.Level)
+	if w.Drill {
+		level = joined(p.say("slide.drill"), level)
+	}
+	p.set(airy(0.5, 0.5,
+		levelSign(w.Level).banner(c, 2, bold(1.2, c.ink).text(level)),
+		stack(0.15, bold(2, p.ink).text(w.Title.In(p.Variant)), bold(1, p.accent).text(p.validity(w))),
+		p.prose(w.Text.In(p.Variant)),
+	), p.free, 1.55, start)
+}
+
+func (p *page) validity(w signage.Warning) string {
+	switch begun := w.From <= queue.At(p.now); {
+	case w.Until == 0 && begun:
+		return p.say("slide.until_called_off")
+	case w.Until == 0:
+		return p.say("slide.from", "When", p.moment(w.From))
+	case begun:
+		return p.say("slide.valid_until", "When", p.moment(w.Until))
+	}
+	return p.say("slide.from_until", "From", p.moment(w.From), "Until", p.moment(w.Until))
+}
+
+// asked says when the source last answered, or since when it has not.
+func (p *page) asked() string {
+	switch c := p.Credit; {
+	case c.Silent != 0:
+		return p.say("slide.could_not_ask", "When", p.moment(c.Silent))
+	case c.Answered != 0:
+		return p.say("slide.asked", "When", p.moment(c.Answered))
+	}
+	return ""
+}
+
+// noWarnings says that there are none only if the source has just said so.
+func (p *page) noWarnings() {
+	sign, colour, words := checkSign, good.ground, p.say("slide.no_warnings")
+	if p.Credit.Silent != 0 || p.Credit.Answered == 0 {
+		sign, colour, words = unknownSign, p.ink, p.say("slide.warnings_unknown")
+	}
+	asked := p.asked()
+	p.Credit.Silent = 0 // said below, in large letters
+	p.credited("")
+	p.linked(p.Content.Link)
+	p.above(p.heading(), 0.4, 1.15)
+	p.set(p.signedWith(sign.in(colour), stack(0.3, bold(2, p.ink).text(words), light(1, p.ink).text(asked))), p.free, 1.4, optical)
+}
+
+// signedWith sets a large pictogram before words, or above them on an upright page.
+func (p *page) signedWith(sign, words block) block {
+	if p.wide() {
+		return beside(sign, steps(4.5), 1.1, middle, words)
+	}
+	return stack(0.7, beside(sign, steps(4.5), 0, start, nil), words)
+}
