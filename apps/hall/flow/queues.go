@@ -8,13 +8,16 @@ import (
 )
 
 // mostQueues is how many queues are legible on one board. More are shown on rotating pages.
-const mostQueues, mostQueuesInZone = 12, 4
+const mostQueues = 12
+
+// RowsInZone is how many queues or waiting tickets are legible beside content.
+const RowsInZone = 3
 
 // queuePage returns the current page of queues and its page indicator.
 func (m Model) queuePage() (list []Queue, part phrase.Text) {
 	queues, most := m.queues, mostQueues
 	if m.config.Zoned {
-		most = mostQueuesInZone
+		most = RowsInZone
 	}
 	if parts := (len(queues) + most - 1) / most; parts > 1 {
 		each := (len(queues) + parts - 1) / parts

@@ -61,7 +61,7 @@ func (m Model) comers() []Upcoming {
 	})
 	var shown []Upcoming
 	if m.config.Zoned {
-		list = list[:min(len(list), mostQueuesInZone)]
+		list = list[:min(len(list), RowsInZone)]
 	}
 	for _, c := range list[:min(len(list), mostComers)] {
 		one := Upcoming{Number: c.number, Department: c.department.In(m.config.Lang)}

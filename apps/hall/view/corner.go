@@ -31,6 +31,7 @@ func (c *clock) set(b flow.Board) {
 
 func (c *clock) arrange(p places) {
 	r := p.clock
+	show(c.box, r.h > 0)
 	if p.abreast {
 		c.abreast(r)
 		return

@@ -57,7 +57,7 @@ func (g *greeting) arrange(p places) {
 	g.title.SetIn(g.titleText, title)
 	g.lines.SetIn(g.linesText, lines)
 	titleHigh, linesHigh := g.title.HeightFor(r.w), g.lines.HeightFor(r.w)
-	if p.listUnit > 0 { // beside content the words come first
+	if p.zoned { // beside content the words come first
 		sign = max(0, min(sign, r.h-titleHigh-linesHigh-54*u))
 	}
 	y := r.y + max(0, (r.h-sign-titleHigh-linesHigh-70*u)/2)

@@ -14,7 +14,6 @@ func (r rect) inset(by float32) rect { return rect{r.x + by, r.y + by, r.w - 2*b
 // newest number.
 type places struct {
 	unit              float32 // the layout unit: a 1080th of the canvas
-	listUnit          float32 // of the queues, if larger
 	dark, paper, edge rect
 	stage             rect    // the newest call: caption, window, desk
 	caption           float32 // its heights from top to bottom
@@ -27,6 +26,7 @@ type places struct {
 	abreast           bool // time and date stand side by side
 	list              rect // queues or hours
 	columns           int  // of queues
+	zoned             bool // the list has few rows, as large as they can be
 	wide              bool // the number has the whole width
 	status            rect
 }
@@ -166,10 +166,11 @@ func portrait(a rect) places {
 	return p
 }
 
-// column returns the layout beside content. It leaves out the office's name and has fewer, larger queues.
+// column returns the layout beside content. It leaves out the office's name and, while it is open, the
+// clock, which slides have.
 func column(a rect, n need) places {
 	u := min(a.w/1080, a.h/1500)
-	p := places{unit: u, listUnit: 1.3 * u, columns: 1, abreast: true}
+	p := places{unit: u, zoned: true, columns: 1, abreast: true}
 	high := a.h * 0.61
 	if n.closed { // the week needs the room
 		high = a.h * 0.44
@@ -181,27 +182,29 @@ func column(a rect, n need) places {
 	p.fillDark(u)
 	p.dark.h, p.mark = high, rect{}
 	p.words = p.dark.inset(margin * u)
-	in := p.paper.inset(margin * u)
-	p.clock = rect{in.x, p.paper.y + 12*u, in.w, 80 * u}
-	p.status = rect{in.x, a.y + a.h - 48*u, in.w, 34 * u}
-	p.list = rect{in.x, p.paper.y + 100*u, in.w, p.paper.h - 100*u - 56*u}
+	in := p.paper.inset(32 * u)
+	p.status = rect{in.x, a.y + a.h - 42*u, in.w, 34 * u}
+	top := 8 * u
+	if n.closed {
+		p.clock, top = rect{in.x, p.paper.y + 12*u, in.w, 80 * u}, 100*u
+	}
+	p.list = rect{in.x, p.paper.y + top, in.w, p.paper.h - top - 48*u}
 	return p
 }
 
 // strip is like column, below content.
 func strip(a rect) places {
 	u := min(a.w/1400, a.h/1080)
-	p := places{unit: u, listUnit: 1.2 * u, columns: 2, wide: true, abreast: true, caption: 60 * u, window: 370 * u, desk: 108 * u}
-	p.dark = rect{a.x, a.y, a.w, 770 * u}
+	p := places{unit: u, zoned: true, columns: 1, wide: true, caption: 46 * u, window: 356 * u, desk: 100 * u}
+	p.dark = rect{a.x, a.y, a.w, 712 * u}
 	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
 	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
 	in := a.inset(margin * u)
-	p.stage = rect{in.x, a.y + 14*u, in.w, 546 * u}
-	p.past = rect{in.x, a.y + 566*u, in.w, 196 * u}
+	p.stage = rect{in.x, a.y + 6*u, in.w, 514 * u}
+	p.past = rect{in.x, a.y + 518*u, in.w, 192 * u}
 	p.words = rect{in.x, in.y, in.w, p.dark.h - 2*margin*u}
-	p.list = rect{in.x, p.paper.y + 12*u, in.w, p.paper.h - 84*u}
-	p.status = rect{in.x, a.y + a.h - 52*u, in.w * 0.5, 34 * u}
-	p.clock = rect{in.x + in.w*0.52, a.y + a.h - 68*u, in.w * 0.48, 62 * u}
+	p.list = rect{in.x, p.paper.y + 4*u, in.w, p.paper.h - 48*u}
+	p.status = rect{in.x, a.y + a.h - 40*u, in.w, 34 * u}
 	return p
 }
 

@@ -14,7 +14,9 @@ import (
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
+	"okienko/internal/phrase"
 	"okienko/test/golden"
+	"okienko/widgets"
 )
 
 func screenOn(b flow.Board, w, h int) (*view.Screen, fyne.Canvas) {
@@ -38,7 +40,10 @@ func plain(c color.Color, w, h int) *image.RGBA {
 }
 
 func zoned(b flow.Board) flow.Board {
-	b.Zoned, b.Queues = true, b.Queues[:min(len(b.Queues), 4)]
+	b.Zoned, b.Comers = true, b.Comers[:min(len(b.Comers), flow.RowsInZone)]
+	if len(b.Queues) > flow.RowsInZone {
+		b.Queues, b.Part = b.Queues[:flow.RowsInZone], phrase.T("hall.part", "Part", "1", "Parts", "3")
+	}
 	return b
 }
 
@@ -51,6 +56,7 @@ func TestLayouts(t *testing.T) {
 	}{
 		"beside-pl":               {zoned(busy("pl")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-uk-portrait":      {zoned(busy("uk")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
+		"beside-next-en":          {zoned(nextTen("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-closed-en":        {zoned(closed("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-closed-portrait":  {zoned(closed("pl")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
 		"beside-message-portrait": {zoned(withMessage("pl")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
@@ -119,6 +125,21 @@ func TestDimming(t *testing.T) {
 		s.Show(view.Layers{Board: player.Hidden, Main: plain(red, 64, 36), Dimming: dimming}, nil)
 		if got := golden.Paint(c).NRGBAAt(30, 20); got.R > want+1 || got.R+1 < want || got.B > 0 {
 			t.Errorf("dimmed by %d it is %v", dimming, got)
+		}
+	}
+}
+
+// On 55 inches, text of 45 pixels has capitals of 1/250 of five metres; this allows a tenth less.
+func TestQueuesInAZoneAreLarge(t *testing.T) {
+	for _, size := range []fyne.Size{fyne.NewSize(768, 1080), fyne.NewSize(1080, 768)} {
+		b := zoned(busy("pl"))
+		_, c := onCanvas(t, b, size.Width, size.Height)
+		sizes := map[string]float32{}
+		eachParagraph(c.Content(), func(w *widgets.Paragraph) { sizes[w.Text()] = w.HeightFor(1e6) / 1.3 })
+		for _, text := range []string{b.Queues[1].Name, "14", "35–50 minut"} {
+			if sizes[text] < 40 {
+				t.Errorf("%v: %q is set in %.0f pixels", size, text, sizes[text])
+			}
 		}
 	}
 }

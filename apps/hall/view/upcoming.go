@@ -67,16 +67,19 @@ func (c *comers) set(b flow.Board) {
 	}
 }
 
-// arrange lays out the rows in ten fixed slots, however many are used.
+// arrange lays out the rows in fixed slots, however many are used.
 func (c *comers) arrange(p places) {
 	u, r := p.unit, p.list
-	head := 44 * u
 	inColumn := (mostComers + p.columns - 1) / p.columns
+	if p.zoned {
+		u, inColumn = 1.3*u, flow.RowsInZone
+	}
+	head := 44 * u
 	space := 36 * u
 	w := (r.w - float32(p.columns-1)*space) / float32(p.columns)
 	high := (r.h - head) / float32(inColumn)
 	write(c.head, c.text, widgets.TextStyle{Size: 27 * u, Bold: true, Colour: widgets.Soft, Lines: 1}, rect{r.x, r.y, r.w, head})
-	number, department, wait := c.fit(w, high, u)
+	number, department, wait := c.fit(w, high, u, p.zoned)
 	for i := range c.rows[:c.n] {
 		row := &c.rows[i]
 		at := comerCells(rect{r.x + float32(i/inColumn)*(w+space), r.y + head + float32(i%inColumn)*high, w, high}, u)
@@ -98,10 +101,13 @@ func comerCells(r rect, u float32) comerPlaces {
 }
 
 // fit returns each column's text style, sized for its longest entry.
-func (c *comers) fit(w, high, u float32) (number, department, wait widgets.TextStyle) {
+func (c *comers) fit(w, high, u float32, large bool) (number, department, wait widgets.TextStyle) {
 	number = widgets.TextStyle{Size: min(high*0.7, 58*u), Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
 	department = widgets.TextStyle{Size: min(high*0.42, 34*u), Colour: widgets.Ink, Lines: 2, Middle: true}
 	wait = widgets.TextStyle{Size: min(high*0.44, 34*u), Colour: widgets.Ink, Lines: 1, Middle: true}
+	if large {
+		number.Size, department.Size, wait.Size = 70*u, 48*u, 48*u
+	}
 	at := comerCells(rect{w: w, h: high}, u)
 	for _, row := range c.rows[:c.n] {
 		number = fitting(row.view.Number, number, at.number)

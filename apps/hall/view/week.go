@@ -24,13 +24,20 @@ type weekDay struct {
 	rule                         *canvas.Rectangle
 }
 
+// daysInZone is how many days are legible beside content.
+const daysInZone = 4
+
+func (d *weekDay) objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{d.name, d.span, d.date, d.rule}
+}
+
 func newWeek(palette widgets.Palette) *week {
 	w := &week{title: newWords(), box: group()}
 	w.box.Add(w.title)
 	for i := range w.days {
 		d := &weekDay{name: newWords(), span: newWords(), date: newWords(), rule: canvas.NewRectangle(palette[widgets.Line])}
 		w.days[i] = d
-		for _, o := range []fyne.CanvasObject{d.name, d.span, d.date, d.rule} {
+		for _, o := range d.objects() {
 			w.box.Add(o)
 		}
 	}
@@ -60,8 +67,15 @@ func (w *week) arrange(p places) {
 	u, r := p.unit, p.list
 	title := min(96*u, r.h*0.14)
 	write(w.title, w.titleText, widgets.TextStyle{Size: title * 0.5, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}, rect{r.x, r.y, r.w, title})
-	high := (r.h - title) / float32(len(w.days))
+	shown := len(w.days)
+	if p.zoned {
+		shown = daysInZone
+	}
+	high := (r.h - title) / float32(shown)
 	for i, d := range w.days {
+		for _, o := range d.objects() {
+			show(o, i < shown)
+		}
 		d.arrange(rect{r.x, r.y + title + float32(i)*high, r.w, high}, u)
 	}
 }
