@@ -83,7 +83,7 @@ func (w *Week) socialCare() []signage.SaveItem {
 			Title: signage.Words{PL: "Kto Ci pomoże"},
 			Data: signage.Data{Contacts: []signage.Contact{
 				{Name: "Pracownik socjalny", Room: "2", Phone: "wewn. 102"},
-				{Name: "Świadczenia rodzinne", Room: "4", Phone: "wewn. 104"},
+				{Name: "Zasiłki rodzinne", Room: "4", Phone: "wewn. 104"},
 				{Name: "Psycholog", Room: "6", Phone: "wewn. 106"},
 			}},
 		}}),

@@ -1,6 +1,9 @@
 package screens
 
-import "math"
+import (
+	"math"
+	"time"
+)
 
 const (
 	white  colour = 0xFFFFFF
@@ -61,17 +64,36 @@ func (c *canvas) person(shirt, hair colour, x, y, h float64) {
 	c.disc(skin, x, y-0.865*h, 0.095*h)
 }
 
-func park(c *canvas) {
+// season is how the outdoors looks.
+type season struct{ hill, lawn, leaves, otherLeaves colour }
+
+var (
+	summer = season{lime, green, forest, teal}
+	autumn = season{0xD9CB7E, 0xA9B565, orange, yellow}
+	winter = season{0xE1ECF5, 0xF4F8FC, white, white}
+)
+
+func seasonOf(m time.Month) season {
+	switch {
+	case m == time.October || m == time.November:
+		return autumn
+	case m == time.December || m < time.March:
+		return winter
+	}
+	return summer
+}
+
+func (s season) park(c *canvas) {
 	c.ground(sky)
 	c.disc(yellow, 385, 110, 32)
 	c.cloud(130, 108)
 	c.cloud(345, 128)
-	c.ellipse(lime, 110, 270, 260, 100)
+	c.ellipse(s.hill, 110, 270, 260, 100)
 	c.house(red, 120, 182, 40)
 	c.house(orange, 178, 186, 32)
-	c.ellipse(green, 350, 320, 420, 120)
-	c.tree(forest, 48, 270, 170)
-	c.tree(teal, 436, 250, 130)
+	c.ellipse(s.lawn, 350, 320, 420, 120)
+	c.tree(s.leaves, 48, 270, 170)
+	c.tree(s.otherLeaves, 436, 250, 130)
 	c.line(navy, 1.5, arc(240, -30, 290, 82, 20, 160)...)
 	for i := range 13 {
 		from := 33 + 9*float64(i)
@@ -84,17 +106,17 @@ func park(c *canvas) {
 	c.person(red, brown, 150, 296, 104)
 	c.person(yellow, navy, 199, 296, 70)
 	c.person(blue, orange, 249, 296, 108)
-	c.person(violet, white, 307, 296, 98)
-	c.person(white, brown, 351, 284, 68)
+	c.person(violet, 0xB9BEC7, 307, 296, 98)
+	c.person(teal, brown, 351, 284, 68)
 }
 
-func bins(c *canvas) {
+func (s season) bins(c *canvas) {
 	c.ground(sky)
 	c.cloud(90, 58)
 	c.cloud(270, 42)
-	c.tree(forest, 410, 230, 205)
+	c.tree(s.leaves, 410, 230, 205)
 	c.house(red, 130, 200, 120)
-	c.rect(green, 0, 195, width, 60)
+	c.rect(s.lawn, 0, 195, width, 60)
 	c.rect(0xDDD8CE, 0, 250, width, 70)
 	for i, shades := range [][2]colour{{blue, 0x2A5F9F}, {yellow, 0xDDA21F}, {forest, 0x25633F}, {brown, 0x654028}} {
 		x := 78 + 108*float64(i)

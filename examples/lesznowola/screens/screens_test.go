@@ -21,7 +21,10 @@ import (
 	"okienko/office/signage"
 )
 
-var gallery = flag.String("gallery", "", "folder that gets a picture of every slide, to look at")
+var (
+	gallery = flag.String("gallery", "", "folder that gets a picture of every slide, to look at")
+	date    = flag.String("date", "2026-10-13", "the day on which the week begins; October has the longest name")
+)
 
 // hung returns an office that has published the week's content, and how its slides look.
 func hung(t *testing.T, date string) (*signage.State, slide.Look) {
@@ -57,7 +60,7 @@ func must(t *testing.T, err error) {
 }
 
 func TestEverySlideIsLegible(t *testing.T) {
-	s, look := hung(t, "2026-10-13 10:20:00")
+	s, look := hung(t, *date+" 10:20:00")
 	hall := signage.Panel{Width: 1920, Height: 1080, Diagonal: 1092, Distance: 5000} // hall.machine.yaml
 	upright := signage.Panel{Width: 1080, Height: 1920, Diagonal: 1397, Distance: 4000}
 	for name, screen := range map[string]signage.Screen{

@@ -9,25 +9,18 @@ import (
 
 func (w *Week) townHall() []signage.SaveItem {
 	return []signage.SaveItem{
-		published(TownHall, "picnic", invitation(signage.Content{
-			Title: signage.Words{PL: "Dzień sąsiada", EN: "Neighbours’ Day", UK: "День сусідів"},
-			Text: signage.Words{
-				PL: "Gry, muzyka i wspólny stół.", Easy: "Przyjdź i poznaj sąsiadów.",
-				EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл.",
-			},
-			At: w.next(time.Sunday, 12), Place: "Park gminny", Media: w.illustration(park),
-		})),
+		published(TownHall, "picnic", w.picnic()),
 		published(TownHall, "floor-plan", signage.Post{Content: w.floorPlan()}),
 		published(TownHall, "waste", signage.Post{
-			Schedule: signage.Schedule{Until: w.at(7, 0)},
+			Schedule: signage.Schedule{Until: w.next(time.Tuesday, 6)},
 			Content: signage.Content{
 				Kind:  signage.Notice,
 				Title: signage.Words{PL: "Odbiór odpadów", Easy: "Odbiór śmieci", EN: "Waste collection", UK: "Вивезення сміття"},
 				Text: signage.Words{
-					PL: "Pojemniki wystaw przed posesję do godziny 6:00.", Easy: "Wystaw kosze. Zrób to wieczorem.",
-					EN: "Put your bins out by 6:00 in the morning.", UK: "Виставте контейнери до 6:00 ранку.",
+					PL: "Wystaw pojemniki do 6:00.", Easy: "Wystaw kosze dzień wcześniej.",
+					EN: "Put your bins out by 6:00.", UK: "Виставте баки до 6:00.",
 				},
-				Media: w.illustration(bins),
+				At: w.next(time.Tuesday, 0), Media: w.illustration(seasonOf(w.Now.Month()).bins),
 			},
 		}),
 		published(TownHall, "budget", signage.Post{Content: signage.Content{
@@ -57,12 +50,24 @@ func (w *Week) townHall() []signage.SaveItem {
 			},
 		}),
 		hours(TownHall),
-		published(TownHall, "weather", w.measured(signage.Weather, "Pogoda", signage.Data{Weather: w.weather()})),
-		published(TownHall, "air", w.measured(signage.Air, "Jakość powietrza", signage.Data{Air: &signage.AirReport{
+		published(TownHall, "weather", w.measured(signage.Weather, signage.Words{PL: "Pogoda", EN: "Weather", UK: "Погода"}, signage.Data{Weather: w.weather()})),
+		published(TownHall, "air", w.measured(signage.Air, signage.Words{PL: "Jakość powietrza", EN: "Air quality", UK: "Якість повітря"}, signage.Data{Air: &signage.AirReport{
 			Station: station, At: w.at(0, w.Now.Hour()), Index: 1,
 			Pollutants: []signage.Pollutant{{Name: "PM10", Index: 1}, {Name: "PM2,5"}},
 		}})),
 	}
+}
+
+func (w *Week) picnic() signage.Post {
+	text := signage.Words{PL: "Gry, muzyka i wspólny stół.", EN: "Games, music and a shared table.", UK: "Ігри, музика і спільний стіл."}
+	if month := w.Now.Month(); month < time.May || month > time.September {
+		text = signage.Words{PL: "Ognisko i gorąca herbata.", EN: "A bonfire and hot tea.", UK: "Багаття і гарячий чай."}
+	}
+	text.Easy = "Przyjdź i poznaj sąsiadów."
+	return invitation(signage.Content{
+		Title: signage.Words{PL: "Dzień sąsiada", EN: "Neighbours’ Day", UK: "День сусідів"}, Text: text,
+		At: w.next(time.Sunday, 12), Place: "Park gminny", Media: w.illustration(seasonOf(w.Now.Month()).park),
+	})
 }
 
 func (w *Week) floorPlan() signage.Content {
@@ -88,17 +93,20 @@ func (w *Week) floorPlan() signage.Content {
 const station = "Dane przykładowe"
 
 // measured is a measurement typed by hand, which hangs for a day.
-func (w *Week) measured(kind signage.Kind, title string, data signage.Data) signage.Post {
+func (w *Week) measured(kind signage.Kind, title signage.Words, data signage.Data) signage.Post {
 	return signage.Post{
-		Content:  signage.Content{Kind: kind, Title: signage.Words{PL: title}, Data: data},
+		Content:  signage.Content{Kind: kind, Title: title, Data: data},
 		Audience: everywhere,
 		Schedule: signage.Schedule{Until: queue.At(w.Now.AddDate(0, 0, 1))},
 	}
 }
 
-// weather suits the month.
+// weather suits the month and the hour.
 func (w *Week) weather() *signage.WeatherReport {
 	celsius := [...]float64{-1, 1, 6, 12, 17, 21, 23, 22, 17, 11, 5, 1}[w.Now.Month()-1]
+	if hour := w.Now.Hour(); hour < 8 || hour > 20 {
+		celsius -= 3 + celsius/5
+	}
 	wind, humidity, pressure := 3.0, 68.0, 1016.0
 	return &signage.WeatherReport{Station: station, At: w.at(0, w.Now.Hour()), Celsius: &celsius, Wind: &wind, Humidity: &humidity, Pressure: &pressure}
 }
