@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"strings"
 	"time"
 
 	"okienko/internal/i18n"
@@ -84,11 +85,7 @@ func (p *page) pictureAbove(m signage.Media, stage rect, message block) {
 }
 
 func (p *page) countdown() {
-	set := bold(3.6, p.accent).line
-	if p.sheet.h > signage.WideZone*p.sheet.w { // one line would keep all the rest small
-		set = bold(3.6, p.accent).text
-	}
-	left := set(i18n.Say(p.lang, p.timeLeft()))
+	left := bold(3.6, p.accent).wrapped(strings.ReplaceAll(i18n.Say(p.lang, p.timeLeft()), " ", glue)) // shrinks alone
 	p.announce(stack(0.6, stack(0.1, bold(1.6, p.ink).text(p.title()), left), p.prose(p.words()), p.whenAndWhere()))
 }
 

@@ -64,13 +64,16 @@ func (t style) line(text string) block {
 	}
 }
 
-// text wraps a text. It shrinks for the sake of a long word, but breaks one that would not be legible whole.
+// text wraps a text. Words that belong together stay so, where the width allows.
 func (t style) text(text string) block {
 	if text = legibleSigns(text); text == "" {
 		return nil
 	}
-	whole, apart := t.wrapped(glued(text)), t.wrapped(text)
-	longest := t.longestWord(glued(text))
+	apart, tied := t.wrapped(text), glued(text)
+	if tied == text {
+		return apart
+	}
+	whole, longest := t.wrapped(tied), t.longestWord(tied)
 	return func(width float64, s sizes) box {
 		if longest*s.of(t.steps) > width {
 			return apart(width, s)
@@ -79,6 +82,7 @@ func (t style) text(text string) block {
 	}
 }
 
+// wrapped shrinks for the sake of a long word, but breaks one that would not be legible whole.
 func (t style) wrapped(text string) block {
 	longest, phrases := t.longestWord(text), phrasesOf(text)
 	return func(width float64, s sizes) (out box) {

@@ -11,7 +11,7 @@ import (
 const glue = "\x1f"
 
 var (
-	sentenceEnd = regexp.MustCompile(`(\pL{4}[.!?]|\d[.!?]) +(\p{Lu})`) // not after "ul." or "św."
+	sentenceEnd = regexp.MustCompile(`((?:\pL{4}|\d|/\pL+|[%)”])\.|[!?]) +(\p{Lu})`) // not after "ul." or "św."
 
 	// together matches the places where a break would mislead, beyond those that typeset knows. Above all, no
 	// line of an alert may read "use the lift".
