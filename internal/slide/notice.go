@@ -55,9 +55,11 @@ func (p *page) pictureAside(m signage.Media, stage rect) {
 	column := p.aside(max(0.25*p.free.w, rect{w: 0.44 * p.free.w, h: p.free.h}.contain(m).w))
 	area := rect{column.x, 0, stage.right() - column.x, stage.h}
 	link := p.linkRow(p.Content.Link)
-	if laid := p.fit(link, column, 1); link != nil && column.contain(m).h+laid.height < 1.1*column.h && m.Width > m.Height {
+	laid := p.fit(link, column, 1)
+	room := column.bottom() - laid.height - 0.7*p.unit
+	if link != nil && m.Width > m.Height && room > 0 && column.contain(m).h+laid.height < 1.1*column.h {
 		p.put(laid, column.x, column.bottom()-laid.height)
-		area.h = min(area.contain(m).h, column.bottom()-laid.height-0.7*p.unit)
+		area.h = min(area.contain(m).h, room)
 	} else {
 		p.below(link, 0.6, 1)
 	}
