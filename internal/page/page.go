@@ -29,7 +29,7 @@ type Page struct {
 	Left     []Block
 	Right    []Block // if empty, the left column gets a readable width
 	Share    float32 // left column's share of the width; 0 means half
-	Narrow   bool    // it fits the narrowest kiosk
+	Narrow   bool    // it fits the narrowest kiosk or display
 	Line     Line
 	Buttons  []screen.Item // the last, the usual next step, goes on the right
 }

@@ -81,6 +81,9 @@ func (m Model) roleAndPower() []page.Block {
 	if m.invite.staysOn {
 		effect.Text = phrase.T("admin.invite_keeper")
 	}
+	if m.invite.role == machines.Hall {
+		return []page.Block{role, power, effect, {Kind: page.Quiet, Text: phrase.T("screens.invite_how")}}
+	}
 	return []page.Block{role, power, effect}
 }
 

@@ -40,6 +40,8 @@ func (m Model) updateScreens(msg Msg) (Model, []Intent) {
 	m.screens, intents = screens.Update(m.screens, msg, m.forScreens())
 	for n, i := range intents {
 		switch i := i.(type) {
+		case screens.Add:
+			return m.inviteScreen(), nil
 		case screens.Order:
 			intents[n] = m.order(m.machineOf(i.Screen), i.Action)
 		case screens.Save:
@@ -49,6 +51,13 @@ func (m Model) updateScreens(msg Msg) (Model, []Intent) {
 		}
 	}
 	return m, intents
+}
+
+// inviteScreen opens the form for a new computer. An information screen often hangs in another
+// building, so by default it keeps no data.
+func (m Model) inviteScreen() Model {
+	m.tab, m.invite = machinesTab, invite{role: machines.Hall}
+	return m.turn(inviting)
 }
 
 func (m Model) screensPage() (page.Page, bool) {

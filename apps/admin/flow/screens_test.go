@@ -270,14 +270,68 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 	}
 }
 
+func TestAScreenIsAddedFromItsTab(t *testing.T) {
+	g := managingScreens(t)
+	g.press("add_screen")
+	g.reads("On the screen itself")
+	g.write(nameID, "Library")
+	g.press(nextID)
+	if want := (Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {
+		t.Errorf("asked for %v", g.sent)
+	}
+}
+
+func TestAScreenMovesToTheOfficesOwnUnit(t *testing.T) {
+	g := managingScreens(t)
+	g.picks("screens", "foyer")
+	g.press("screen_settings")
+	g.press("screen_unit")
+	g.picks("units", "unit:")
+	if g.does(nextID); g.s.Signage.Screens[0].Settings.Unit != "" {
+		t.Errorf("it has %+v", g.s.Signage.Screens[0].Settings)
+	}
+}
+
+func TestAStepBackLosesNothingUnasked(t *testing.T) {
+	g := managingScreens(t)
+	backLeadsTo := func(names ...string) {
+		t.Helper()
+		for _, want := range names {
+			if g.press(backID); g.m.Page().Name != want {
+				t.Fatalf("back leads to %s, want %s", g.m.Page().Name, want)
+			}
+		}
+	}
+	g.picks("screens", "foyer")
+	g.press("screen_settings")
+	backLeadsTo("screen")
+	g.press("screen_settings")
+	g.tell(page.Chose{ID: "brightness", Option: 1})
+	g.press("screen_hours")
+	g.write("Monday", "7-20")
+	backLeadsTo("screen_hours", "screen_settings", "screen_settings", "screen")
+
+	g.press(alertID)
+	g.picks("ready", "own")
+	g.write("title_pl", "Gaz")
+	g.press(nextID)
+	backLeadsTo("alert_choose")
+	g.picks("ready", "own")
+	if title, _ := g.m.Page().Block("title_pl"); title.Value != "Gaz" {
+		t.Errorf("the title is %q", title.Value)
+	}
+}
+
 func TestSettingsGoToAWholeUnit(t *testing.T) {
 	g := managingScreens(t)
 	g.picks("screens", "foyer")
 	g.press("screen_settings")
 	g.write("tags", "door, door; hall")
 	g.tell(page.Chose{ID: "layout", Option: 1}, page.Chose{ID: "brightness", Option: 1}, page.Chose{ID: "volume", Option: 2})
-	g.press("easy")
-	g.press("still")
+	g.press("screen_versions")
+	g.picks("versions", "easy")
+	g.picks("versions", "still")
+	g.press(nextID)
 	g.press("screen_hours")
 	g.write("Monday", "7-12, 15-20")
 	g.press("like_monday")
@@ -316,9 +370,11 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 	g.write("point", "52,08 20,93")
 	g.picks("presets", "0")
 	g.tell(page.Chose{ID: "alert_from", Option: 2})
+	g.press("source_unit")
+	g.picks("units", "unit:gok")
 	g.does(nextID)
 	s := g.s.Signage.Sources[0]
-	if s.Format != signage.IMGWWarnings || s.Area != (signage.Area{Code: "1418032", Latitude: 52.08, Longitude: 20.93}) || s.AlertFrom != signage.Orange {
+	if s.Format != signage.IMGWWarnings || s.Unit != "gok" || s.Area != (signage.Area{Code: "1418032", Latitude: 52.08, Longitude: 20.93}) || s.AlertFrom != signage.Orange {
 		t.Errorf("saved %+v", s.Origin)
 	}
 	g.picks("source_list", string(s.ID))
@@ -331,7 +387,7 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 			t.Errorf("%s has no text:\n%s", told.Failure, g.all())
 		}
 	}
-	g.reads("Could not ask since", "Give a public address")
+	g.reads("No answer since", "Give a public address")
 
 	told.Failure, told.Data = "", &signage.Data{Warnings: []signage.Warning{{ID: "1", Title: signage.Words{PL: "Burze"}, Level: signage.Red, From: g.now}}}
 	g.screenSays(told)

@@ -47,7 +47,7 @@ func careScenes() map[string]flow.Model {
 // kiosk's window does not report.
 func endedKiosk() (*office.State, []flow.Msg) {
 	s := town()
-	s.Queue.Day.Open, s.Machines.Level = true, office.Level
+	s.Queue.Day.Open = true
 	s.Machines.Machines[1].Processes = []machines.Process{{Place: "kiosk-1"}}
 	s.Machines.Machines[2] = machine("m-3", "Serwerownia", machines.Desk, true)
 	service := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Service}}}

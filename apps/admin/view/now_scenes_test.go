@@ -72,6 +72,7 @@ func (d day) come(service plan.ServiceID, class queue.Class, ago ...int) {
 // break and an unstaffed department.
 func aMorning() day {
 	d := day{office.New(), &[]scheduled{}}
+	d.Machines.Level = office.Level
 	d.at(today(7, 0), queue.AdoptPlan{Plan: example()})
 	d.at(today(8, 0), queue.OpenDay{Date: "2026-11-23", Opens: today(8, 0), Closes: today(17, 30)})
 	for _, who := range []struct {

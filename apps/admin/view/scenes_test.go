@@ -36,7 +36,7 @@ func town() *office.State {
 	s := office.New()
 	s.Queue.Plan = plan.Plan{Revision: 1, Name: plan.Names{PL: "Urząd Gminy Lesznowola", EN: "Lesznowola Commune Office", UK: "Управління ґміни Лешноволя"}}
 	s.Machines = machines.State{
-		Office: "0123456789abcdef0123456789abcdef", Level: 1,
+		Office: "0123456789abcdef0123456789abcdef", Level: office.Level,
 		Machines: []machines.Machine{
 			machine("m-1", "Sekretariat", machines.Admin, true),
 			machine("m-2", "Biletomat przy wejściu", machines.Kiosk, true),

@@ -25,7 +25,6 @@ import (
 // townWithScreens has five screens in three units, a source that fails, and a week of plays.
 func townWithScreens() *office.State {
 	s := town()
-	s.Machines.Level = office.Level
 	s.Queue.Plan.Units = []plan.Unit{
 		{ID: "gok", Name: plan.Names{PL: "Gminny Ośrodek Kultury", EN: "Culture Centre", UK: "Будинок культури"}},
 		{ID: "cs", Name: plan.Names{PL: "Centrum Sportu", EN: "Sports Centre", UK: "Спортивний центр"}},
@@ -104,6 +103,10 @@ func screensScenes() map[string]flow.Model {
 		"screens-alerted": amongScreens(alerted),
 		"screen":          amongScreens(calm, foyer, flow.Ordered{Machine: "s-2", Action: remote.Picture, Picture: kioskScreen()}),
 		"screen-settings": amongScreens(calm, foyer, press("screen_settings")),
+		"screen-versions": amongScreens(calm, foyer, press("screen_settings"), press("screen_versions"), row("versions", "easy")),
+		"screen-unit":     amongScreens(calm, foyer, press("screen_settings"), press("screen_unit")),
+		"screen-add":      amongScreens(calm, press("add_screen")),
+		"alert-own":       amongScreens(calm, press("alert"), row("ready", "own"), write("title_pl", "Gaz"), press("next")),
 		"screen-hours":    amongScreens(calm, foyer, press("screen_settings"), press("screen_hours"), write("Friday", "do 20"), press("next")),
 		"alert-choose":    amongScreens(alerted, press("alert")),
 		"alert-words":     amongScreens(calm, press("alert"), evacuation, press("alert_words")),
@@ -125,6 +128,9 @@ func TestPagesAboutScreens(t *testing.T) {
 	for name, m := range screensScenes() {
 		for _, lang := range pagetest.Languages {
 			w.Check(t, name+" "+lang, inLanguage(m, lang).Page())
+			if slices.Contains([]string{"screen-settings", "alert-prepare", "alert-own", "source-form"}, name) && w.Scrolls() {
+				t.Errorf("%s %s: some controls are out of sight", name, lang)
+			}
 		}
 		if slices.Contains([]string{"screens", "alert-proof", "source"}, name) {
 			w := pagetest.Open(t, widgets.Day, 1100, 720)

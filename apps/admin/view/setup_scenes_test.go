@@ -53,7 +53,7 @@ func setting(p plan.Plan, msgs ...flow.Msg) flow.Model {
 		s.Queue.Previous.Services[0].Minutes = 8
 		s.Queue.Previous.Revision = max(1, p.Revision-1)
 	}
-	s.Machines = machines.State{Machines: []machines.Machine{machine("m-1", "Sekretariat", machines.Admin, true)}}
+	s.Machines = machines.State{Level: office.Level, Machines: []machines.Machine{machine("m-1", "Sekretariat", machines.Admin, true)}}
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1", Example: example()})
 	for _, msg := range append([]flow.Msg{
 		feed.Tick{Now: morning}, feed.News{State: s, Now: morning}, feed.Contact{Current: true}, health(), press("tab_office"),

@@ -131,7 +131,7 @@ func (m Model) showing() page.Page {
 		if p.Left == nil {
 			p.Left = []page.Block{size}
 		} else { // below the list it would be scrolled away
-			p.Right = []page.Block{size}
+			p.Right, p.Share = []page.Block{size}, 0.6
 		}
 	}
 	return p

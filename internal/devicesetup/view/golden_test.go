@@ -128,10 +128,10 @@ func TestPictures(t *testing.T) {
 	}
 }
 
-// Pages fit the minimum window size and a portrait kiosk.
+// Pages fit the minimum window size and portrait panels.
 func TestPagesFit(t *testing.T) {
 	for name, m := range scenes() {
-		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}, {Width: 768, Height: 1366}} {
+		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}, {Width: 720, Height: 1280}} {
 			w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
 			for _, lang := range pagetest.Languages {
 				w.Check(t, name+" "+lang, inLanguage(m, lang).Page())

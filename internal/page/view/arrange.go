@@ -19,7 +19,7 @@ func (a *arrangement) Layout(_ []fyne.CanvasObject, size fyne.Size) { a.v.arrang
 // MinSize returns the size of a small screen at double text size. Columns scroll at that size.
 func (a *arrangement) MinSize([]fyne.CanvasObject) fyne.Size {
 	if a.v.page.Narrow {
-		return fyne.NewSize(768, 480)
+		return fyne.NewSize(720, 480)
 	}
 	return fyne.NewSize(900, 480)
 }
@@ -230,8 +230,8 @@ func (v *View) arrangeHeader(x, y, width float32) {
 
 // fitHeader takes the icons, and then the key caps, from a crowded header's buttons until the title has room.
 func (v *View) fitHeader(width float32) {
-	const usualButtons, titleRoom = 3, 330
-	for form := fullTabs; form <= bareTabs && len(v.header) > usualButtons; form++ {
+	const titleRoom = 270
+	for form := fullTabs; form <= bareTabs; form++ {
 		left := width
 		for i, b := range v.header {
 			b.Set(form.of(v.buttonView(v.page.Header[i], headerText)))

@@ -22,11 +22,7 @@ type Chooser struct {
 // Rows returns the rows for a list with page.Block.Ticks. Toggle takes their IDs.
 func (c Chooser) Rows(a signage.Audience) (rows []page.Row) {
 	tick := func(id string, text, detail phrase.Text, on bool) {
-		row := page.Row{ID: id, Glyph: "square", Text: text, Detail: detail, On: on}
-		if on {
-			row.Glyph = "square-check"
-		}
-		rows = append(rows, row)
+		rows = append(rows, TickRow(id, text, detail, on))
 	}
 	count := func(a signage.Audience) phrase.Text { return phrase.Plural("audience.screens", len(c.Reached(a))) }
 	tick("all", phrase.T("audience.everywhere"), count(signage.Audience{Everywhere: true}), a.Everywhere)
@@ -49,6 +45,15 @@ func (c Chooser) Rows(a signage.Audience) (rows []page.Row) {
 		tick("tag:"+tag, phrase.T("audience.only_tagged", "Tag", tag), count(tagged), slices.Contains(a.Tags, tag))
 	}
 	return rows
+}
+
+// TickRow returns a row for a list with page.Block.Ticks.
+func TickRow(id string, text, detail phrase.Text, on bool) page.Row {
+	row := page.Row{ID: id, Glyph: "square", Text: text, Detail: detail, On: on}
+	if on {
+		row.Glyph = "square-check"
+	}
+	return row
 }
 
 // Toggle returns the audience with a row ticked or unticked.

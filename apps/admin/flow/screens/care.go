@@ -9,6 +9,7 @@ import (
 	"okienko/internal/phrase"
 	"okienko/internal/remote"
 	"okienko/internal/screen"
+	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -31,6 +32,9 @@ type Order struct {
 	Action remote.Action
 }
 
+// Add asks for the pages that admit the computer of a new screen.
+type Add struct{}
+
 // Ordered is the result of an Order. Why is empty on success, and otherwise a catalogue key.
 type Ordered struct {
 	Order
@@ -44,8 +48,11 @@ type screenshot struct {
 	at    queue.Moment
 }
 
-// screensID is the list. Buttons are named after the page that they open, or after their order.
-const screensID = "screens"
+// The controls of the first page. Other buttons are named after the page that they open, or after their order.
+const (
+	screensID = "screens"
+	addID     = "add_screen"
+)
 
 func (m Model) homePage() page.Page {
 	p := page.Page{
@@ -57,7 +64,7 @@ func (m Model) homePage() page.Page {
 		},
 	}
 	if len(m.state.Screens) == 0 {
-		p.Left = []page.Block{{Kind: page.Lead, Text: phrase.T("screens.none")}, {Kind: page.Body, Text: phrase.T("screens.none_how")}}
+		p.Left = []page.Block{{Kind: page.Lead, Text: phrase.T("screens.none")}, m.addBlock()}
 		return p
 	}
 	var rows, troubled []page.Row
@@ -83,8 +90,16 @@ func (m Model) homePage() page.Page {
 	if len(troubled) > 0 {
 		p.Right = append(p.Right, page.Block{Kind: page.Facts, ID: "troubled", Rows: troubled})
 	}
-	p.Right = append(p.Right, quiet(phrase.T("screens.pick_how")))
+	p.Right = append(p.Right, m.addBlock(), quiet(phrase.T("screens.pick_how")))
 	return p
+}
+
+// addBlock offers to add a screen, or says who can.
+func (m Model) addBlock() page.Block {
+	if m.win.Forbids(machines.InviteMachine{}) != nil {
+		return quiet(phrase.T("screens.add_who"))
+	}
+	return page.Block{Kind: page.Actions, Items: []screen.Item{page.Button(addID, phrase.T("screens.do_add"), "plus")}}
 }
 
 func (m Model) homeTakes(msg Msg) (Model, []Intent) {
@@ -100,6 +115,8 @@ func (m Model) homeTakes(msg Msg) (Model, []Intent) {
 			return m.turn(to).recount(), nil
 		case sources, pastAlerts:
 			return m.turn(to), nil
+		case addID:
+			return m, []Intent{Add{}}
 		}
 	}
 	return m, nil

@@ -1,6 +1,7 @@
 package screens
 
 import (
+	"maps"
 	"slices"
 	"time"
 
@@ -41,6 +42,9 @@ func typedHours(s signage.Schedule) page.Fields {
 	return days
 }
 
+// hoursChanged reports whether hours have been typed and not yet taken.
+func (f settingsForm) hoursChanged() bool { return !maps.Equal(f.days, typedHours(f.Lit)) }
+
 // hoursInBrief returns today's lit hours.
 func (m Model) hoursInBrief(s signage.Settings) string {
 	switch hours := hoursOn(s.Lit, m.today().Weekday()); {
@@ -63,7 +67,7 @@ func (m Model) hoursPage() page.Page {
 				page.Button(likeMondayID, phrase.T("screens.do_like_monday"), "repeat"), page.Button(alwaysID, phrase.T("screens.do_always"), "clock"),
 			}},
 		},
-		Buttons: []screen.Item{back(), page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right")},
+		Buttons: []screen.Item{back(), next()},
 	}
 	for _, d := range week {
 		id := d.String()

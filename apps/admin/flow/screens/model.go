@@ -5,6 +5,7 @@ package screens
 
 import (
 	"maps"
+	"slices"
 	"strconv"
 	"time"
 
@@ -21,7 +22,7 @@ import (
 // Msg is an input to Update: feed.News, feed.Answered, a message of package page, Ordered, Saved or Drawn.
 type Msg = any
 
-// Intent is a side effect that Update requests: feed.Send, Order, Save, Open or Draw.
+// Intent is a side effect that Update requests: feed.Send, Order, Add, Save, Open or Draw.
 type Intent = any
 
 // Window is what the rest of the window knows.
@@ -46,11 +47,14 @@ const (
 	oneScreen  place = "screen"
 	setting    place = "screen_settings"
 	lighting   place = "screen_hours"
+	versions   place = "screen_versions"
+	screenUnit place = "screen_unit"
 	pastAlerts place = "alerts"
 	sources    place = "sources"
 	oneSource  place = "source"
 	adding     place = "source_add"
 	editing    place = "source_form"
+	sourceUnit place = "source_unit"
 	plays      place = "plays"
 	saving     place = "plays_save"
 )
@@ -78,11 +82,14 @@ func (p place) sheet() sheet {
 		oneScreen:  {Model.screenPage, Model.screenTakes, home},
 		setting:    {Model.settingsPage, Model.settingsTakes, oneScreen},
 		lighting:   {Model.hoursPage, Model.hoursTakes, setting},
+		versions:   {Model.versionsPage, Model.versionsTakes, setting},
+		screenUnit: {Model.screenUnitPage, Model.screenUnitTakes, setting},
 		pastAlerts: {Model.alertsPage, Model.alertsTakes, home},
 		sources:    {Model.sourcesPage, Model.sourcesTakes, home},
 		oneSource:  {Model.sourcePage, Model.sourceTakes, sources},
 		adding:     {Model.addPage, Model.addTakes, sources},
 		editing:    {Model.originPage, Model.originTakes, sources},
+		sourceUnit: {Model.sourceUnitPage, Model.sourceUnitTakes, editing},
 		plays:      {Model.playsPage, Model.playsTakes, home},
 		saving:     {Model.savePage, Model.saveTakes, plays},
 		choosing:   {Model.choosePage, Model.chooseTakes, ""},
@@ -183,12 +190,24 @@ func (m Model) input(msg Msg) (Model, []Intent) {
 	switch {
 	case m.pending.tag != "" && m.pending.from == m.shown():
 		return m, nil // busy, as the status line says
-	case msg == page.Pressed{ID: backID} && !(m.over == wording && m.draft.redone):
-		return m.turn(m.shown().sheet().back), nil
+	case msg == page.Pressed{ID: backID}:
+		return m.goBack(), nil
 	case msg != page.Pressed{ID: m.asked}:
 		m.asked, m.line = "", page.Line{}
 	}
 	return m.shown().sheet().take(m, msg)
+}
+
+// goBack leaves a page, but not at the first press if that would lose what was changed.
+func (m Model) goBack() Model {
+	switch at := m.shown(); {
+	case at == wording && m.draft.prepared:
+		return m.takeWords()
+	case m.asked != backID && (at == setting && m.settings.changed() || at == lighting && m.settings.hoursChanged()):
+		return m.ask(backID, phrase.T("screens.line_unsaved"))
+	default:
+		return m.turn(at.sheet().back)
+	}
 }
 
 func (m Model) news(n feed.News) Model {
@@ -197,7 +216,7 @@ func (m Model) news(n feed.News) Model {
 	}
 	p, before := n.State.Queue.Plan, m.state.Plays
 	m.plan, m.state = &p, n.State.Signage
-	if after := m.state.Plays; m.at == plays && (len(before) != len(after) || len(after) > 0 && &before[0] != &after[0]) {
+	if after := m.state.Plays; (m.at == plays || m.at == saving) && (len(before) != len(after) || len(after) > 0 && &before[0] != &after[0]) {
 		m = m.recount()
 	}
 	return m.leaveWhatIsGone().followRaised()
@@ -205,7 +224,7 @@ func (m Model) news(n feed.News) Model {
 
 // leaveWhatIsGone closes the pages of a screen, source or alert that has been removed.
 func (m Model) leaveWhatIsGone() Model {
-	if _, known := m.state.Screen(m.screen); !known && (m.at == oneScreen || m.at == setting || m.at == lighting) {
+	if _, known := m.state.Screen(m.screen); !known && slices.Contains([]place{oneScreen, setting, lighting, versions, screenUnit}, m.at) {
 		m.at = home
 	}
 	if _, known := m.state.Source(m.source); !known && m.at == oneSource && m.pending.tag == "" {

@@ -150,15 +150,15 @@ func (m Model) originPage() page.Page {
 	p := page.Page{
 		Title:   formatName(f.Format),
 		Left:    []page.Block{f.field(nameID, "screens.field_name", false), f.field(addressID, "screens.field_address", false)},
-		Right:   []page.Block{{Kind: page.Body, Text: phrase.T("screens.source_use")}},
 		Line:    page.Line{Weight: page.Warning, Text: why},
 		Buttons: []screen.Item{back(), save},
 	}
 	switch {
 	case f.Format.Feeds(signage.Warnings):
 		p.Left = append(p.Left, f.field(codeID, "screens.field_teryt", true), f.field(pointID, "screens.field_point", true))
-		p.Right = append(p.Right,
-			choice(alertFromID, "screens.field_alert_from", int(f.AlertFrom), each(levels, levelName)...), quiet(phrase.T("screens.alert_from_how")))
+		p.Right = []page.Block{
+			choice(alertFromID, "screens.field_alert_from", int(f.AlertFrom), each(levels, levelName)...), quiet(phrase.T("screens.alert_from_how")),
+		}
 	case f.Format == signage.GIOSAir:
 		p.Left = append(p.Left, f.field(codeID, "screens.field_station", true), f.field(pointID, "screens.field_point", true))
 	case f.Format == signage.IMGWWeather:
@@ -166,11 +166,10 @@ func (m Model) originPage() page.Page {
 	case f.Format == signage.Spreadsheet:
 		p.Left = append(p.Left, f.field(columnsID, "screens.field_columns", false), quiet(phrase.T("screens.columns_how")))
 	}
-	if _, known := m.state.Source(f.ID); !known {
-		if units := m.unitsForSources(); len(units) > 1 {
-			p.Right = append(p.Right, choice(unitID, "screens.field_unit", slices.Index(units, f.Unit), each(units, m.unitName)...))
-		}
+	if _, known := m.state.Source(f.ID); !known && len(m.unitsForSources()) > 1 {
+		p.Right = append(p.Right, m.unitOpener(sourceUnit, f.Unit))
 	}
+	p.Right = append(p.Right, page.Block{Kind: page.Body, Text: phrase.T("screens.source_use")})
 	return p
 }
 
@@ -180,12 +179,11 @@ func (m Model) originTakes(msg Msg) (Model, []Intent) {
 	case page.Typed:
 		f.typed, f.faults = f.typed.With(msg), f.faults.without(msg.ID)
 	case page.Chose:
-		if msg.ID == alertFromID {
-			f.AlertFrom = option(levels, msg)
-		} else if units := m.unitsForSources(); len(units) > 0 {
-			f.Unit = option(units, msg)
-		}
+		f.AlertFrom = option(levels, msg)
 	case page.Pressed:
+		if msg.ID == string(sourceUnit) {
+			return m.turn(sourceUnit), nil
+		}
 		var o signage.Origin
 		if o, f.faults = f.read(); len(f.faults) == 0 {
 			return m.send(sources, phrase.T("screens.line_source_saved"), signage.SetSource{Origin: o})

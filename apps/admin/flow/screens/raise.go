@@ -51,10 +51,10 @@ const (
 // alertDraft is an alert before it is raised.
 type alertDraft struct {
 	signage.RaiseAlert
-	typed  page.Fields
-	faults faults
-	own    bool // it began without a ready text, so the person says how grave it is
-	redone bool // its words were opened from the next page, to which they return
+	typed    page.Fields
+	faults   faults
+	own      bool // it began without a ready text, so the person says how grave it is
+	prepared bool // it has reached the page of preparation, to which its words then return
 }
 
 // Alerting reports whether the pages for an emergency are open. They cover every tab.
@@ -62,7 +62,7 @@ func (m Model) Alerting() bool { return m.over != "" }
 
 // OpenAlert opens the first page for an emergency.
 func (m Model) OpenAlert() Model {
-	m.over, m.line, m.asked = choosing, page.Line{}, ""
+	m.over, m.line, m.asked, m.draft = choosing, page.Line{}, "", alertDraft{}
 	return m
 }
 
@@ -98,6 +98,10 @@ func (m Model) chooseTakes(msg Msg) (Model, []Intent) {
 		return m.alertsTakes(msg)
 	}
 	r := readyAlerts[i]
+	if r.name == ownWords && m.draft.own {
+		m.draft.prepared = false
+		return m.turn(wording), nil // with what was typed before a step back
+	}
 	m.draft = alertDraft{RaiseAlert: signage.RaiseAlert{Level: r.level, Sound: r.sound, Minutes: r.minutes, Audience: m.widestAudience()}}
 	m.preview = preview{drawing: m.preview.drawing}
 	if m.draft.own = r.name == ownWords; m.draft.own {
@@ -147,7 +151,7 @@ func (d alertDraft) with(t page.Typed) alertDraft {
 func (m Model) wordsPage() page.Page {
 	p := page.Page{
 		Title: phrase.T("alert.title_words"), Right: append(m.previewBlocks(), quiet(phrase.T("alert.words_how"))),
-		Buttons: []screen.Item{back(), page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right")},
+		Buttons: []screen.Item{back(), next()},
 	}
 	for _, f := range wordFields() {
 		p.Left = append(p.Left, page.Block{
@@ -159,11 +163,15 @@ func (m Model) wordsPage() page.Page {
 }
 
 func (m Model) wordsTakes(msg Msg) (Model, []Intent) {
-	d := &m.draft
 	if typed, ok := msg.(page.Typed); ok {
-		*d = d.with(typed)
+		m.draft = m.draft.with(typed)
 		return m, nil
 	}
+	return m.takeWords(), nil
+}
+
+func (m Model) takeWords() Model {
+	d := &m.draft
 	d.faults = faults{}
 	for _, f := range wordFields() {
 		if utf8.RuneCountInString(plan.Tidy(d.typed[f.id()])) > f.most {
@@ -174,9 +182,9 @@ func (m Model) wordsTakes(msg Msg) (Model, []Intent) {
 		d.faults[wordFields()[0].id()] = phrase.T("alert.no_title")
 	}
 	if len(d.faults) > 0 {
-		return m, nil
+		return m
 	}
-	return m.turn(preparing), nil
+	return m.turn(preparing)
 }
 
 // command returns the draft as it would be sent now.
@@ -222,14 +230,14 @@ func (m Model) obstacle() phrase.Text {
 
 func (m Model) preparePage() page.Page {
 	d, why := m.draft, m.obstacle()
-	next := page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right")
-	next.Off = !why.Empty()
+	onward := next()
+	onward.Off = !why.Empty()
 	ticks := []screen.Item{tick(soundID, phrase.T("alert.with_sound"), d.Sound), tick(drillID, phrase.T("alert.do_drill"), d.Drill)}
 	if d.own {
 		ticks = append(ticks, tick(graveID, phrase.T("alert.do_grave"), d.Level == signage.Red))
 	}
 	return page.Page{
-		Title: phrase.T("alert.title"), Focus: nextID,
+		Title: phrase.T("alert.title"), Focus: nextID, Share: 0.56,
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.Words(d.Title.In(signage.Variant(m.win.Lang)))},
 			{Kind: page.Opener, ID: string(aiming), Text: phrase.T("alert.field_where"), Value: m.audienceText(d.Audience)},
@@ -238,7 +246,7 @@ func (m Model) preparePage() page.Page {
 		},
 		Right:   m.previewBlocks(),
 		Line:    page.Line{Weight: page.Warning, Text: why},
-		Buttons: []screen.Item{back(), keyed(page.Button(string(wording), phrase.T("alert.do_words"), "message"), firstKey), next},
+		Buttons: []screen.Item{back(), keyed(page.Button(string(wording), phrase.T("alert.do_words"), "message"), firstKey), onward},
 	}
 }
 
@@ -260,7 +268,7 @@ func (m Model) prepareTakes(msg Msg) (Model, []Intent) {
 				d.Level = signage.Red
 			}
 		case string(aiming), string(wording):
-			d.redone = true
+			d.prepared = true
 			return m.turn(place(msg.ID)), nil
 		case nextID:
 			m, id := m.newID() // kept through retries, so that the alert is raised once
@@ -285,7 +293,7 @@ func (m Model) audiencePage() page.Page {
 			{Kind: page.List, ID: "audience", Ticks: true, Rows: chooser.Rows(m.draft.Audience)},
 		},
 		Line:    page.Line{Weight: page.Warning, Text: m.obstacle()},
-		Buttons: []screen.Item{back(), page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right")},
+		Buttons: []screen.Item{back(), next()},
 	}
 }
 

@@ -2,6 +2,7 @@ package screens
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,24 +19,26 @@ import (
 // settingsForm is a screen's settings while they are being changed.
 type settingsForm struct {
 	signage.Settings
+	before signage.Settings
 	tags   string
 	days   page.Fields // the lit hours as typed
 	faults faults
 }
 
 func formOf(s signage.Settings) settingsForm {
-	return settingsForm{Settings: s, tags: strings.Join(s.Tags, ", ")}
+	return settingsForm{Settings: s, before: s, tags: strings.Join(s.Tags, ", ")}
 }
 
-// The controls of the settings. Those for variants are named after them.
+func (f settingsForm) changed() bool {
+	return !reflect.DeepEqual(f.Settings, f.before) || !slices.Equal(screenform.Listed(f.tags), f.before.Tags)
+}
+
+// The controls of the settings.
 const (
-	unitID       = "unit"
 	layoutID     = "layout"
 	tagsID       = "tags"
 	brightnessID = "brightness"
 	volumeID     = "volume"
-	contrastID   = "high_contrast"
-	stillID      = "still"
 	sameID       = "same"
 )
 
@@ -58,37 +61,25 @@ func nearest(steps []int, value int) int {
 	return slices.Index(steps, slices.MinFunc(steps, func(a, b int) int { return off(a) - off(b) }))
 }
 
-// variants returns the variants that the screen shows.
-func (f settingsForm) variants() []signage.Variant {
-	if len(f.Variants) == 0 {
-		return signage.Variants()
-	}
-	return f.Variants
-}
-
 func (m Model) settingsPage() page.Page {
 	f := m.settings
-	variant := func(v signage.Variant) screen.Item {
-		return tick(string(v), phrase.T("screens.variant."+string(v)), slices.Contains(f.variants(), v))
-	}
 	percent := func(n int) phrase.Text { return phrase.Words(strconv.Itoa(n) + "%") }
 	p := page.Page{
-		Title: phrase.T("screens.title_settings"), Under: phrase.Words(m.win.Device(m.screen).Name), Focus: layoutID,
+		Title: phrase.T("screens.title_settings"), Under: phrase.Words(m.win.Device(m.screen).Name), Focus: layoutID, Share: 0.47,
 		Left: []page.Block{
 			choice(layoutID, "screens.field_layout", slices.Index(layouts, f.Layout), each(layouts, layoutName)...),
 			{Kind: page.Field, ID: tagsID, Text: phrase.T("screens.field_tags"), Value: f.tags, Fault: f.faults[tagsID]},
 		},
 		Right: []page.Block{
 			{Kind: page.Opener, ID: string(lighting), Text: phrase.T("screens.field_hours"), Value: m.hoursInBrief(f.Settings)},
+			{Kind: page.Opener, ID: string(versions), Text: phrase.T("screens.field_versions"), Value: m.versionsInBrief()},
 			choice(brightnessID, "screens.field_brightness", nearest(brightnesses, cmp.Or(f.Brightness, 100)), each(brightnesses, percent)...),
 			choice(volumeID, "screens.field_volume", nearest(volumes, f.Volume), phrase.T("screens.volume_none"), phrase.T("screens.volume_quiet"), phrase.T("screens.volume_loud")),
-			{Kind: page.Actions, Items: append(each(signage.Variants(), variant),
-				tick(contrastID, phrase.T("screens.do_contrast"), f.Contrast), tick(stillID, phrase.T("screens.do_still"), f.Still))},
 		},
 		Buttons: []screen.Item{back()},
 	}
-	if units := m.units(); len(units) > 1 {
-		p.Left = append(p.Left, choice(unitID, "screens.field_unit", slices.Index(units, f.Unit), each(units, m.unitName)...))
+	if len(m.units()) > 1 {
+		p.Left = append(p.Left, m.unitOpener(screenUnit, f.Unit))
 	}
 	save, why := m.win.Forbids.Allow(page.Forward(nextID, phrase.T("admin.do_save"), "check"), signage.SetScreen{Screen: m.screen, Settings: f.Settings})
 	if len(m.sameForUnit()) > 0 {
@@ -107,8 +98,6 @@ func (m Model) settingsTakes(msg Msg) (Model, []Intent) {
 		f.tags, f.faults = msg.Text, nil
 	case page.Chose:
 		switch msg.ID {
-		case unitID:
-			f.Unit = option(m.units(), msg)
 		case layoutID:
 			f.Layout = option(layouts, msg)
 		case brightnessID:
@@ -122,7 +111,7 @@ func (m Model) settingsTakes(msg Msg) (Model, []Intent) {
 	return m, nil
 }
 
-// option returns what was chosen. The list may have become shorter since it was drawn.
+// option returns what was chosen, or the nearest end of the list.
 func option[T any](list []T, c page.Chose) T { return list[max(0, min(c.Option, len(list)-1))] }
 
 func (m Model) settingsPressed(id string) (Model, []Intent) {
@@ -131,30 +120,12 @@ func (m Model) settingsPressed(id string) (Model, []Intent) {
 	case string(lighting):
 		f.days, f.faults = typedHours(f.Lit), nil
 		return m.turn(lighting), nil
-	case contrastID:
-		f.Contrast = !f.Contrast
-	case stillID:
-		f.Still = !f.Still
+	case string(versions), string(screenUnit):
+		return m.turn(place(id)), nil
 	case nextID, sameID:
 		return m.saveSettings(id)
-	default:
-		return m.toggleVariant(signage.Variant(id)), nil
 	}
 	return m, nil
-}
-
-func (m Model) toggleVariant(v signage.Variant) Model {
-	before := m.settings.variants()
-	after := slices.DeleteFunc(signage.Variants(), func(one signage.Variant) bool { return slices.Contains(before, one) == (one == v) })
-	switch len(after) {
-	case 0:
-		m.line = page.Warn("screens.line_one_variant")
-	case len(signage.Variants()):
-		m.settings.Variants = nil
-	default:
-		m.settings.Variants = after
-	}
-	return m
 }
 
 func (m Model) saveSettings(id string) (Model, []Intent) {

@@ -29,6 +29,8 @@ const (
 
 func back() screen.Item { return page.Back(backID, phrase.T("admin.do_back"), "arrow-left") }
 
+func next() screen.Item { return page.Forward(nextID, phrase.T("screens.do_next"), "arrow-right") }
+
 func keyed(b screen.Item, key string) screen.Item {
 	b.Value = key
 	return b
