@@ -68,6 +68,22 @@ func TestSchedules(t *testing.T) {
 			signage.Schedule{Parts: parts(2*60, 2*60+30)},
 			verdicts{"2027-03-28 01:59 +01": signage.OtherHours, "2027-03-28 03:00 +02": signage.OtherHours, "2027-03-29 02:00": signage.Shown},
 		},
+		"a night over the change in March": {
+			signage.Schedule{Parts: parts(22*60, 2*60+30), Weekdays: []time.Weekday{time.Saturday}},
+			verdicts{"2027-03-27 22:00": signage.Shown, "2027-03-28 01:59:59": signage.Shown, "2027-03-28 03:00 +02": signage.OtherDay},
+		},
+		"a night over the change in October": {
+			signage.Schedule{Parts: parts(22*60, 6*60), Weekdays: []time.Weekday{time.Saturday}},
+			verdicts{"2027-10-31 02:30 +02": signage.Shown, "2027-10-31 02:30 +01": signage.Shown, "2027-10-31 05:59:59": signage.Shown, "2027-10-31 06:00": signage.OtherDay},
+		},
+		"an exclusion does not shift a recurrence": {
+			signage.Schedule{From: at("24 00:00"), EveryWeeks: 2, Weekdays: tuesday, Except: []calendar.Date{{Year: 2026, Month: 12, Day: 8}}},
+			verdicts{"24 09:00": signage.Shown, "2026-12-08 09:00": signage.Excluded, "2026-12-15 09:00": signage.OtherDay, "2026-12-22 09:00": signage.Shown},
+		},
+		"the night of a working day runs into a holiday": {
+			signage.Schedule{WorkingDays: true, Parts: parts(22*60, 2*60)},
+			verdicts{"2027-11-11 01:00": signage.Shown, "2027-11-11 23:00": signage.DayOff, "2027-11-12 01:00": signage.OtherHours},
+		},
 		"the hour that is repeated in October": {
 			signage.Schedule{Parts: parts(2*60, 2*60+30)},
 			verdicts{"2027-10-31 02:10 +02": signage.Shown, "2027-10-31 02:40 +02": signage.OtherHours, "2027-10-31 02:10 +01": signage.Shown, "2027-10-31 02:30 +01": signage.OtherHours},

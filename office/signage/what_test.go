@@ -175,3 +175,48 @@ func TestEventsAndCountdownsLeaveWhenTheyAreOver(t *testing.T) {
 	s.shows("23 12:00", "countdown")
 	s.shows("23 14:00", "nothing")
 }
+
+func TestEveryKindOfEndHoldsToTheMillisecondAndSaysWhy(t *testing.T) {
+	const moment = "23 09:15:42"
+	end := at(moment)
+	for name, c := range map[string]struct {
+		ends change
+		why  signage.Verdict
+	}{
+		"schedule":  {when(signage.Schedule{Until: end}), signage.Expired},
+		"consent":   {consentUntil(moment), signage.ConsentEnded},
+		"countdown": {func(p *signage.Post) { p.Content.Kind, p.Content.At = signage.Countdown, end }, signage.Expired},
+		"last event": {func(p *signage.Post) {
+			p.Content.Kind, p.Content.Data.Events = signage.Events, []signage.Event{{Title: "a", From: end, Until: end}}
+		}, signage.NoData},
+		"last warning": {func(p *signage.Post) {
+			p.Content.Kind, p.Content.Data.Warnings = signage.Warnings, []signage.Warning{{Until: end}}
+		}, signage.NoData},
+	} {
+		s := newScene(t)
+		s.publish("a", c.ends)
+		if last := s.Signage.What(s.query("foyer", end-1)); last.Slide == nil || last.Until != end {
+			t.Errorf("%s: just before its end the screen shows %+v", name, last)
+		}
+		if s.shows(moment, "nothing"); s.verdict(s.query("foyer", end), "a") != c.why {
+			t.Errorf("%s: the verdict is %s, want %s", name, s.verdict(s.query("foyer", end), "a"), c.why)
+		}
+	}
+}
+
+func TestWhyNamesWhatKeepsAnItemOffWhateverItsSchedule(t *testing.T) {
+	s := newScene(t)
+	s.publish("a")
+	s.save("draft", "draft", signage.Submitted)
+	for reason, settings := range map[signage.Reason]signage.Settings{
+		signage.QueueOnly: {Layout: signage.QueueAlone},
+		signage.Dark:      {Layout: signage.ContentAlone, Lit: signage.Schedule{Parts: parts(8*60, 9*60)}},
+	} {
+		q := s.query("foyer", s.now)
+		q.Screen.Settings = settings
+		want := []signage.ItemVerdict{{Item: "a", Verdict: signage.Covered}, {Item: "draft", Verdict: signage.NotPublished}}
+		if why := s.Signage.Why(q); why.Reason != reason || !slices.Equal(why.Items, want) {
+			t.Errorf("on a screen that is %s: %+v", reason, why)
+		}
+	}
+}
