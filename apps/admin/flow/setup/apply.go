@@ -27,7 +27,7 @@ func (m Model) problems() []plan.Problem {
 	p := m.draft // Check does not modify it
 	p.Revision = max(1, p.Revision)
 	had := m.base.TooLong()
-	return append(p.Check(), slices.DeleteFunc(p.TooLong(), func(long plan.Problem) bool {
+	return append(askingForUnits(p.Check()), slices.DeleteFunc(p.TooLong(), func(long plan.Problem) bool {
 		return slices.ContainsFunc(had, func(b plan.Problem) bool { return b.Path == long.Path && b.Text == long.Text })
 	})...)
 }

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"slices"
+
 	"okienko/internal/lists"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -63,6 +65,8 @@ func grantsList(i int) list {
 			switch {
 			case len(g.Departments) > 0:
 				row.Detail = listed(g.Departments, func(d plan.DepartmentID) string { return departmentName(p, d, lang) })
+			case slices.Contains(g.Units, unchosen):
+				row.Detail = phrase.T("setup.none_chosen")
 			case len(g.Units) > 0:
 				row.Detail = listed(g.Units, func(id plan.UnitID) string {
 					unit, _ := p.Unit(id)
@@ -75,12 +79,14 @@ func grantsList(i int) list {
 		},
 		form: func(p *plan.Plan, j int) []field {
 			f, g := &form{path: item(path, j)}, (*at(p))[j]
-			f.one("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&(*at(p))[j].Role) })
+			grant := func(p *plan.Plan) *plan.Grant { return &(*at(p))[j] }
+			role := f.one("role", roleOptions, func(p *plan.Plan) *string { return (*string)(&grant(p).Role) })
+			role.choose = func(p *plan.Plan, id string) { changeRole(p, grant(p), plan.RoleID(id)) }
 			if !forScreens(p, g.Role) || len(g.Departments) > 0 {
-				some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &(*at(p))[j].Departments }).unset = "setup.everywhere"
+				some(f, "departments", departmentOptions, func(p *plan.Plan) *[]plan.DepartmentID { return &grant(p).Departments }).unset = "setup.everywhere"
 			}
 			if forScreens(p, g.Role) && len(p.Units) > 0 || len(g.Units) > 0 {
-				some(f, "units", unitOptions, func(p *plan.Plan) *[]plan.UnitID { return &(*at(p))[j].Units }).unset = "setup.all_units"
+				f.units(grant)
 			}
 			return f.fields
 		},

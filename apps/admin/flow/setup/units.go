@@ -3,6 +3,7 @@ package setup
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -69,4 +70,53 @@ func unitOptions(p *plan.Plan) (all []option) {
 func forScreens(p *plan.Plan, id plan.RoleID) bool {
 	role, _ := p.Role(id)
 	return len(role.Rights) > 0 && !slices.ContainsFunc(role.Rights, func(r plan.Right) bool { return !r.ByUnit() })
+}
+
+// unchosen stands in a grant's units until the user has chosen some, or all. No plan has such a unit,
+// so the draft cannot be applied.
+const unchosen = plan.AnyUnit
+
+// changeRole asks for the units of a role for screens, which would otherwise hold in all of them.
+func changeRole(p *plan.Plan, g *plan.Grant, role plan.RoleID) {
+	switch {
+	case !forScreens(p, role) && slices.Contains(g.Units, unchosen):
+		g.Units = nil
+	case forScreens(p, role) && role != g.Role && len(p.Units) > 0 && len(g.Units)+len(g.Departments) == 0:
+		g.Units = []plan.UnitID{unchosen}
+	}
+	g.Role = role
+}
+
+// units adds the field for the units of a grant. All of them is an option like the others.
+func (f *form) units(at func(*plan.Plan) *plan.Grant) {
+	const all = string(plan.AllUnits)
+	options := func(p *plan.Plan) []option {
+		return append(unitOptions(p), option{id: all, text: phrase.T("setup.all_units")})
+	}
+	units := some(f, "units", options, func(p *plan.Plan) *[]plan.UnitID { return &at(p).Units })
+	named := units.chosen
+	units.chosen = func(p *plan.Plan) []string {
+		if len(at(p).Units) == 0 {
+			return []string{all}
+		}
+		return named(p)
+	}
+	units.choose = func(p *plan.Plan, id string) {
+		g := at(p)
+		if id == all && len(g.Units) > 0 {
+			g.Units = nil
+		} else if g.Units = toggled(g.Units, plan.UnitID(id), unitOptions(p)); len(g.Units) == 0 && forScreens(p, g.Role) {
+			g.Units = []plan.UnitID{unchosen}
+		}
+	}
+}
+
+// askingForUnits words the problem of units that are not chosen yet as a request to choose.
+func askingForUnits(problems []plan.Problem) []plan.Problem {
+	for i, p := range problems {
+		if p.Fault == plan.Unknown && strings.HasSuffix(p.Path, ".units[0]") {
+			problems[i].Path, problems[i].Fault = strings.TrimSuffix(p.Path, "[0]"), plan.NoneListed
+		}
+	}
+	return problems
 }

@@ -32,3 +32,32 @@ func TestAnEditorIsAskedForUnitsAndAClerkForDepartments(t *testing.T) {
 		}
 	}
 }
+
+func TestANewEditorHoldsNowhereUntilUnitsAreChosen(t *testing.T) {
+	const grant = "people[1].grants[0]"
+	for choice, want := range map[string][]plan.UnitID{"culture": {"culture"}, string(plan.AllUnits): nil} {
+		p := town()
+		p.Units = []plan.Unit{{ID: "culture", Name: plan.Names{PL: "Dom Kultury"}}}
+		p.People = []plan.Person{
+			{ID: "a", Name: "A", Grants: []plan.Grant{{Role: plan.Manager}}}, {ID: "b", Name: "B", Grants: []plan.Grant{{Role: plan.Clerk}}},
+		}
+		w := sit(t, p)
+		w.pick(partsID, "people")
+		w.pick(thingsID, "people[1]")
+		w.press("people[1].grants", grant+".role")
+		w.pick(optionsID, string(plan.Editor))
+		if asks := w.block(grant + ".units").Fault.Key; asks != "problem.none_listed" {
+			t.Errorf("the field says %q", asks)
+		}
+		if w.press(applyID); w.office.Queue.Plan.People[1].Grants[0].Role != plan.Clerk {
+			t.Fatal("the role was given without a choice")
+		}
+		w.pick(changeRows, grant+".units")
+		w.press(grant + ".units")
+		w.pick(optionsID, choice)
+		w.apply()
+		if got := w.office.Queue.Plan.People[1].Grants[0]; got.Role != plan.Editor || !slices.Equal(got.Units, want) {
+			t.Errorf("after choosing %s the office has %+v", choice, got)
+		}
+	}
+}
