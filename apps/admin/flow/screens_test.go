@@ -2,6 +2,7 @@ package flow
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"reflect"
 	"slices"
@@ -420,6 +421,25 @@ func TestAnEditorAddsASourceInHerUnit(t *testing.T) {
 	g.does(nextID)
 	if s := g.s.Signage.Sources[0]; s.Unit != "gok" || s.Address != "https://gok.example/events.ics" {
 		t.Errorf("saved %+v", s.Origin)
+	}
+}
+
+func TestOnlyWhoMayChangeASourceSeesItsWholeAddress(t *testing.T) {
+	for unit, sees := range map[plan.UnitID]bool{"gok": true, "": false} {
+		g := withScreens(t, plan.Grant{Role: plan.Editor, Units: []plan.UnitID{"gok"}})
+		g.s.Signage.Sources = []signage.Source{{Origin: signage.Origin{
+			ID: "s", Unit: unit, Name: "Kalendarz", Format: signage.ICalendar, Address: "https://me:s3cret@cal.example/s3cret/basic.ics?key=s3cret",
+		}}}
+		g.signInAs("anna", pins["anna"])
+		g.press(string(screensTab))
+		g.press("sources")
+		g.picks("source_list", "s")
+		for range 2 {
+			if shown := fmt.Sprint(g.m.Page()); strings.Contains(shown, "s3cret") != sees || !strings.Contains(shown, "cal.example") {
+				t.Errorf("of a source of unit %q she sees %s", unit, shown)
+			}
+			g.m, _ = Update(g.m, page.Pressed{ID: "source_form"})
+		}
 	}
 }
 

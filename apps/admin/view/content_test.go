@@ -78,6 +78,15 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Press("back")
 	w.SignIn("zofia")
 	scene("manager")
+	w.SignIn(contenttest.Editor)
+	w.Tell(content.Dropped{Paths: []string{"Rysunki.jpg", "b.jpg", "c.jpg", "d.jpg"}})
+	w.Press("part_more")
+	w.Type("consent", "Segregator 4", "consent_until", "30.06")
+	w.Press("publish")
+	w.Pick("items", "Rysunki")
+	w.Press("consent_withdrawn")
+	w.Pick("works", "1")
+	scene("erase")
 	return all
 }
 
@@ -104,7 +113,7 @@ func drawPreview(t *testing.T, w *contenttest.Window) {
 }
 
 // contentGoldens are the scenes whose layout is kept. The others only have to fit.
-var contentGoldens = []string{"list", "notice", "when", "mark", "approve", "calendar"}
+var contentGoldens = []string{"list", "notice", "when", "mark", "approve", "calendar", "erase"}
 
 func TestContentPages(t *testing.T) {
 	scenes := contentScenes(t)

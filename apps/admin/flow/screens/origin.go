@@ -146,6 +146,9 @@ func (m Model) addTakes(msg Msg) (Model, []Intent) {
 
 func (m Model) originPage() page.Page {
 	f := m.origin
+	if s, known := m.state.Source(f.ID); known && !m.mayChange(s) { // another person has left the form open
+		f.typed = f.typed.With(page.Typed{ID: addressID, Text: m.addressOf(s)})
+	}
 	save, why := m.win.Forbids.Allow(page.Forward(nextID, phrase.T("admin.do_save"), "check"), signage.SetSource{Origin: f.Origin})
 	p := page.Page{
 		Title:   formatName(f.Format),

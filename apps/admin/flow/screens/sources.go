@@ -1,6 +1,7 @@
 package screens
 
 import (
+	"net/url"
 	"slices"
 	"time"
 
@@ -112,9 +113,25 @@ func (m Model) tryRow(t signage.Try) page.Row {
 	return row
 }
 
+func (m Model) mayChange(s signage.Source) bool {
+	return m.win.Forbids(signage.SetSource{Origin: s.Origin}) == nil
+}
+
+// addressOf gives only the host to those who may not change a source. The rest may be the key to a
+// private calendar.
+func (m Model) addressOf(s signage.Source) string {
+	if m.mayChange(s) {
+		return s.Address
+	}
+	if u, err := url.Parse(s.Address); err == nil {
+		return u.Host + "/…"
+	}
+	return "…"
+}
+
 func (m Model) sourceFacts(s signage.Source) []page.Row {
 	rows := []page.Row{
-		fact("screens.field_address", phrase.Words(s.Address)),
+		fact("screens.field_address", phrase.Words(m.addressOf(s))),
 		fact("screens.field_unit", m.unitName(s.Unit)),
 		fact("screens.fact_every", durationName(int(s.Format.Every()/time.Minute))),
 	}
