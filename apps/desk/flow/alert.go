@@ -5,25 +5,43 @@ import (
 
 	"okienko/internal/i18n"
 	"okienko/internal/phrase"
+	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
-// alertsIn returns the alerts that people have raised in the office itself or on a screen of its queue.
-// Few clerks can see a screen from their desk.
-func alertsIn(s *signage.State, now queue.Moment) (alerts []signage.Alert) {
+// alertsIn returns the alerts that stop the calls in this desk's building, and the others that people
+// have raised in the office itself or on a screen of its queue. Few clerks can see a screen from their desk.
+func (m Model) alertsIn(o *office.State) (alerts []signage.Alert) {
+	s, p := &o.Signage, &o.Queue.Plan
 	ours := func(v signage.Screen) bool { return v.Settings.Unit == "" || v.Settings.Layout != signage.ContentAlone }
-	for _, a := range s.Alerts {
-		if a.Source == "" && a.Ended == 0 && now < a.Until && slices.ContainsFunc(s.Reached(a.Audience), ours) {
+	for _, a := range slices.Backward(s.Alerts) {
+		if a.Source == "" && !a.StopsCalls() && a.Ended == 0 && m.now < a.Until && slices.ContainsFunc(s.Reached(a.Audience), ours) {
 			alerts = append(alerts, a)
 		}
 	}
-	return alerts
+	desk, _ := p.Desk(m.here().desk)
+	department, _ := p.Department(desk.Department)
+	return append(s.StoppingAt(p, department.Site, m.now), alerts...)
 }
 
-// alertNotices returns a notice for each of them that is still in force, the newest first.
+// callsStopped returns why nobody may be called now, if so. The halls would not announce the call.
+func (m Model) callsStopped() (why phrase.Text, stopped bool) {
+	stopped = slices.ContainsFunc(m.alerts, func(a signage.Alert) bool { return a.StopsCalls() && m.now < a.Until })
+	return phrase.T("alert.at_desk_refused"), stopped
+}
+
+func isCall(c office.Command) bool {
+	switch c.(type) {
+	case queue.CallNext, queue.CallTicket, queue.Recall:
+		return true
+	}
+	return false
+}
+
+// alertNotices returns a notice for each of them that is still in force.
 func (m Model) alertNotices() (all []Notice) {
-	for _, a := range slices.Backward(m.alerts) {
+	for _, a := range m.alerts {
 		if a.Until <= m.now {
 			continue
 		}

@@ -26,3 +26,21 @@ func TestAClerkLearnsOfAnEvacuationOfTheOfficeOnly(t *testing.T) {
 		t.Error("the notice outlasts the alert")
 	}
 }
+
+func TestADeskSaysWhyItCallsNobodyDuringAnEvacuation(t *testing.T) {
+	d := states()["waiting"]()
+	d.Press(Next)
+	d.Answer()
+	d.Office.Signage.Alerts = []signage.Alert{{Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(time.Minute)}}
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	for _, action := range []Action{Next, Again} {
+		d.Wait(5 * time.Second)
+		if d.Press(action); d.Screen().Line.Text.Key != "alert.at_desk_refused" {
+			t.Errorf("after %s the line says %+v", action, d.Screen().Line)
+		}
+	}
+	d.Wait(time.Minute)
+	if d.Press(Again); d.Screen().Line.Text.Key == "alert.at_desk_refused" {
+		t.Error("the refusal outlasts the alert")
+	}
+}

@@ -88,6 +88,9 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 	if _, on := m.resting(); on {
 		return phrase.Text{}, true // Next ends the break first
 	}
+	if why, stopped := m.callsStopped(); stopped {
+		return why, false
+	}
 	byHand := m.ask.about == switchTo && m.ask.ticket != ""
 	if _, ok := m.office.Next(m.seat.desk, m.now); ok || byHand {
 		return phrase.Text{}, true

@@ -20,7 +20,7 @@ func (m Model) news(n feed.News) Model {
 	m.diary = m.diary.updated(n.State)
 	m.keepers = keepers(&n.State.Machines, m.cfg.Machine)
 	m.kiosks.machines = kiosksIn(&n.State.Machines)
-	m.alerts = alertsIn(&n.State.Signage, m.now)
+	m.alerts = m.alertsIn(n.State)
 	m.level = max(1, n.State.Machines.Level)
 	m.cfg.Zone = n.In(m.cfg.Zone)
 	m.auth = m.auth.In(m.cfg.Zone).Know(n.State, m.now)

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
@@ -32,6 +33,9 @@ func (m Model) running() bool {
 
 // send sends commands in sequence, stopping at the first refusal.
 func (m Model) send(commands ...office.Command) (Model, []Intent) {
+	if why, stopped := m.callsStopped(); stopped && slices.ContainsFunc(commands, isCall) {
+		return m.explain(why), nil
+	}
 	var asked ask
 	switch first := commands[0]; {
 	case m.ask.staysOpenFor(first):

@@ -10,6 +10,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // facts is the kiosk's extract of the office's state. It shares no mutable data with the state.
@@ -26,6 +27,8 @@ type facts struct {
 	menu   []entry
 	level  int  // the office's feature level
 	mute   bool // the office knows that this kiosk cannot speak
+
+	alerts []signage.Alert // that stop the queue in this building, the most urgent first
 
 	books        bool                   // the office has offers or bookings
 	appointments map[string]appointment // today's, by code

@@ -75,6 +75,8 @@ func (m Model) bare() screen.Screen {
 		f.voicePage()
 	case pageCode:
 		f.codePage()
+	case pageAlert:
+		f.alert()
 	case pageFilm:
 		f.film()
 	default:

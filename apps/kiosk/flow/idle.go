@@ -11,6 +11,9 @@ const idleWhileListening = 150 * time.Second
 // idleAtTheTicket is shorter: the listener has probably left, and the next person is waiting.
 const idleAtTheTicket = 90 * time.Second
 
+// timesOut reports whether there is a visit to end. Nothing may cover an alert.
+func (m Model) timesOut() bool { return !m.fresh() && m.visit.page != pageAlert }
+
 // idleAfter returns the idle timeout of the current visit.
 func (m Model) idleAfter() time.Duration {
 	switch v := m.visit; {
@@ -31,7 +34,7 @@ func (m Model) idle() time.Duration {
 // warning reports whether the idle warning is shown, and the fraction of it that remains.
 func (m Model) warning() (float32, bool) {
 	left := m.idleAfter() - m.idle()
-	if m.fresh() || left > warnFor {
+	if !m.timesOut() || left > warnFor {
 		return 0, false
 	}
 	return max(0, float32(left)/float32(warnFor)), true

@@ -136,7 +136,7 @@ func (m *Model) help() {
 // listener needs the volume and rate on all.
 func (m Model) helps(p page) bool {
 	if m.visit.voice.on {
-		return p != pageVoice && p != pageIssuing
+		return p != pageVoice && p != pageIssuing && p != pageAlert
 	}
 	return slices.Contains([]page{pageStart, pageGroup, pageBefore, pageNeeds, pageWhy}, p)
 }

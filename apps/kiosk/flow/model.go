@@ -10,6 +10,7 @@ import (
 	"okienko/internal/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // Model is the state of a kiosk. It is a value: Update returns a new one.
@@ -29,7 +30,8 @@ type Model struct {
 	abandonedRequests []pending // earlier requests, abandoned before their answer
 	last              touch
 	misses            misses
-	arrivedOffline    []appointment // today's, that got an offline ticket here
+	alerted           signage.AlertID // that the kiosk last turned to
+	arrivedOffline    []appointment   // today's, that got an offline ticket here
 
 	settings   Settings
 	started    queue.Moment
@@ -89,6 +91,7 @@ const (
 	pageMute    page = "mute"  // it cannot speak
 	pagePlace   page = "place" // of a scanned ticket
 	pageFilm    page = "film"
+	pageAlert   page = "alert"
 
 	pageCode        page = "code"        // of an appointment
 	pageAppointment page = "appointment" // why a code gives no ticket now

@@ -42,7 +42,7 @@ func narrate(before, after Model) []Intent {
 func describeChange(before, after Model) []Intent {
 	s, c := after.script(), after.cue
 	was, is := before.script().screen, s.screen
-	if c.welcome {
+	if c.welcome && after.visit.page != pageAlert {
 		s.welcome()
 	}
 	if after.visit.lang != s.lang && (c.welcome || before.visit.lang != after.visit.lang) {
@@ -91,6 +91,10 @@ func (m Model) scene(s screen.Screen) scene {
 
 // wholeScreen reads the title, everything that is no control, and then the focus.
 func (s *script) wholeScreen() {
+	if s.m.visit.page == pageAlert {
+		s.alert()
+		return
+	}
 	if s.strangersTicket() {
 		s.say(phrase.T("speech.ticket_taken", "Number", s.m.visit.ticket.number))
 		done, _ := s.screen.Item(s.screen.Focus)

@@ -13,6 +13,7 @@ func Update(before Model, msg Msg) (Model, []Intent) {
 	do := append(m.fromMachine(msg), m.fromPerson(msg)...)
 	m.checkHold()
 	m.passTime()
+	m.followAlert()
 	do = append(do, m.takeOffline()...)
 	refresh := m.checkCode()
 	m.refreshForecast()
@@ -121,6 +122,7 @@ func (m *Model) news(n feed.News) []Intent {
 	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, m.forecasts.Forecast(), m.cfg.Kiosk)
 	m.facts.level, m.facts.mute = max(1, n.State.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
 	m.facts.books, m.facts.appointments = takesAppointments(n.State), appointmentsOn(n.State, m.now)
+	m.hearAlerts(n.State)
 	m.findAppointment(n.State)
 	m.lookUp(q)
 	var do []Intent
@@ -172,7 +174,7 @@ func (m *Model) contact(c feed.Contact) {
 // kept reports whether the page must stay regardless of the office's state.
 func (m Model) kept() bool {
 	p := m.visit.page
-	return p == pageTicket || p == pageIssuing || p == pageSorry || p == pageAppointment || p.forStaff() || p.excursion() && p != pageHelp
+	return p == pageAlert || p == pageTicket || p == pageIssuing || p == pageSorry || p == pageAppointment || p.forStaff() || p.excursion() && p != pageHelp
 }
 
 // passTime applies the print and idle timeouts.
@@ -181,7 +183,7 @@ func (m *Model) passTime() {
 		m.now.Since(m.visit.ticket.printed) >= printTimeout {
 		m.visit.ticket.print = queue.NotPrinted
 	}
-	if !m.fresh() && m.idle() >= m.idleAfter() {
+	if m.timesOut() && m.idle() >= m.idleAfter() {
 		m.abandon()
 		m.wipe()
 	}

@@ -146,7 +146,7 @@ func TestTheStartIsAlwaysReachable(t *testing.T) {
 			k.Wait(3 * time.Second)
 			k.Press(flow.Back)
 		}
-		if got := k.Screen().Name; got != "start" && got != "closed" && got != "issuing" && got != "starting" {
+		if got := k.Screen().Name; got != "start" && got != "closed" && got != "issuing" && got != "starting" && got != "alert" {
 			t.Errorf("from %s there is no way home but waiting on %s", scene.Name, got)
 		}
 	}

@@ -107,6 +107,13 @@ func Scenes() []Scene {
 			k.find("tile:2")
 		}},
 		{"trouble", "trouble", func(k *Kiosk) { k.Tell(feed.Contact{Trouble: feed.DiskFull}) }},
+		{"alert", "alert", func(k *Kiosk) { k.Raise(Evacuation()) }},
+		{"alert-drill", "alert", func(k *Kiosk) {
+			drill := Evacuation()
+			drill.Drill = true
+			k.Raise(drill)
+		}},
+		{"alert-long", "alert", func(k *Kiosk) { k.Raise(longestAlert()) }},
 		{"starting", "starting", func(k *Kiosk) { k.Model = flow.New(k.Config()) }},
 		{"help", "help", func(k *Kiosk) { k.Press(flow.Help) }},
 		{"warning", "before", func(k *Kiosk) {

@@ -85,7 +85,11 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	if it.Role == screen.Status {
 		view.Weight = widgets.Info
 	}
-	for size := v.look.Text * 1.2; ; size = max(v.look.Least, size*0.97) {
+	most := v.look.Text * 1.2
+	if it.Value == flow.Alarm {
+		view.Weight, most = widgets.Alarm, max(v.look.Least, it.Rect.H/2.2)
+	}
+	for size := most; ; size = max(v.look.Least, size*0.97) {
 		view.Size = size
 		probe := widgets.NewNoticeBand(view)
 		if p.ok = probe.HeightFor(it.Rect.W)-size*1.1 <= it.Rect.H; p.ok || size <= v.look.Least {

@@ -1,0 +1,77 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/phrase"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+func (m *Model) hearAlerts(s *office.State) {
+	kiosk, _ := s.Queue.Plan.Kiosk(m.cfg.Kiosk)
+	m.facts.alerts = s.Signage.StoppingAt(&s.Queue.Plan, kiosk.Site, m.now)
+}
+
+// alert returns the alert that stops the kiosk. Without contact it still ends at its hour.
+func (m Model) alert() (signage.Alert, bool) {
+	if i := slices.IndexFunc(m.facts.alerts, func(a signage.Alert) bool { return m.now < a.Until }); i >= 0 {
+		return m.facts.alerts[i], true
+	}
+	return signage.Alert{}, false
+}
+
+// followAlert ends the visit when an alert begins, and returns to the start when it is over. Staff are
+// interrupted too, but may open their menu again.
+func (m *Model) followAlert() {
+	a, on := m.alert()
+	switch p := m.visit.page; {
+	case on && (a.ID != m.alerted || p != pageAlert && !p.forStaff()):
+		m.abandon()
+		m.home()
+		m.turn(pageAlert)
+		m.cue.screen = true
+	case !on && p == pageAlert:
+		m.home()
+		m.remark(phrase.T("kiosk.alert_over"))
+	}
+	m.alerted = a.ID
+}
+
+// languagesOf returns the kiosk's languages in which an alert is written, the visit's first.
+func (m Model) languagesOf(a signage.Alert) (all []string) {
+	for _, l := range m.cfg.Languages {
+		switch {
+		case a.Title.Own(signage.Variant(l.Code)) == "":
+		case l.Code == m.visit.lang:
+			all = slices.Insert(all, 0, l.Code)
+		default:
+			all = append(all, l.Code)
+		}
+	}
+	if len(all) == 0 {
+		return []string{string(signage.Polish)}
+	}
+	return all
+}
+
+// alert says an alert in each language that has a voice: the listener may not have chosen theirs yet.
+func (s *script) alert() {
+	a, _ := s.m.alert()
+	for i, lang := range s.m.languagesOf(a) {
+		if !slices.Contains(s.m.ready.Languages, lang) {
+			if i > 0 {
+				continue
+			}
+			lang = s.lang
+		}
+		if a.Drill {
+			s.sayIn(lang, phrase.T("viewer.drill"))
+		}
+		s.sayIn(lang, phrase.Words(a.Title.In(signage.Variant(lang))))
+		s.sayIn(lang, phrase.Words(a.Text.Own(signage.Variant(lang))))
+		if i == 0 {
+			s.say(phrase.T("kiosk.alert_no_tickets"))
+		}
+	}
+}

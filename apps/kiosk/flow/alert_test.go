@@ -1,0 +1,144 @@
+package flow_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/feed"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+func TestAnEvacuationCoversEveryScreenAndGivesNoTicket(t *testing.T) {
+	for _, scene := range kiosktest.Scenes() {
+		if scene.Page == "alert" {
+			continue
+		}
+		t.Run(scene.Name, func(t *testing.T) {
+			k := scene.Play(panel, "pl")
+			k.Raise(kiosktest.Evacuation())
+			sent, offline := len(k.Sent), len(k.Offline)
+			for _, id := range []string{"tile:0", "take", "help", "done", "home"} {
+				k.Tap(id)
+				shows(t, k, "alert")
+			}
+			k.ScanCode(kiosktest.OnTime)
+			k.Scan(kiosktest.ID(1001))
+			shows(t, k, "alert")
+			if len(k.Sent) != sent || len(k.Offline) != offline {
+				t.Errorf("it asked for %v and %v", k.Sent[sent:], k.Offline[offline:])
+			}
+		})
+	}
+}
+
+func TestTheKioskGoesBackByItselfAfterAnAlert(t *testing.T) {
+	for name, end := range map[string]func(*kiosktest.Kiosk){
+		"by hand": func(k *kiosktest.Kiosk) {
+			k.TellEvents(kiosktest.Do(k.Office, signage.EndAlert{Alert: "fire"}, k.Now)...)
+		},
+		"at its hour, without contact": func(k *kiosktest.Kiosk) {
+			k.Numbers(5, "B")
+			k.Tell(feed.Contact{Since: k.Now})
+			k.Wait(8*time.Minute - time.Second)
+			shows(t, k, "alert")
+			k.Wait(time.Second)
+		},
+	} {
+		k := newKiosk()
+		k.Touch("lang:uk")
+		k.Raise(kiosktest.Evacuation())
+		k.Wait(2 * time.Minute)
+		if _, covered := k.Screen().Item("stay"); covered || k.Screen().Title.Words != kiosktest.Evacuation().Title.UK {
+			t.Errorf("%s: the screen is %+v", name, k.Screen())
+		}
+		end(k)
+		k.Touch("tile:0")
+		k.Touch("take")
+		k.Settle()
+		shows(t, k, "ticket")
+	}
+}
+
+func TestAListenerHearsTheAlertFirst(t *testing.T) {
+	drill := kiosktest.Evacuation()
+	drill.Drill = true
+	for name, play := range map[string]func(*kiosktest.Kiosk){
+		"in the middle of a visit": func(k *kiosktest.Kiosk) {
+			k.Plug(true)
+			k.Choose("tile:0")
+			k.Heard()
+			k.Raise(drill)
+		},
+		"who comes later": func(k *kiosktest.Kiosk) {
+			k.Raise(drill)
+			k.Press(flow.Next)
+		},
+	} {
+		k := newKiosk()
+		k.InstallVoices(languages...)
+		play(k)
+		interrupts, heard := len(k.Said) == 1 && !k.Said[0].After, k.Heard()
+		for _, want := range []string{drill.Text.PL, drill.Text.EN, drill.Text.UK, "nie wydaje"} {
+			if !interrupts || !strings.HasPrefix(heard, "To są ćwiczenia. "+drill.Title.PL) || !strings.Contains(heard, want) {
+				t.Errorf("%s: %q is not in %q", name, want, heard)
+			}
+		}
+		if title := k.Screen().Title.Words; !strings.HasPrefix(title, "ĆWICZENIE") {
+			t.Errorf("%s: the title is %q", name, title)
+		}
+		if k.Wait(10 * time.Minute); !strings.HasPrefix(k.Heard(), "Alarm się skończył.") {
+			t.Errorf("%s: its end is not said", name)
+		}
+	}
+}
+
+func TestALongAlertIsShownWhole(t *testing.T) {
+	for _, machine := range kiosktest.Machines() {
+		k, a := kiosktest.NewKiosk(machine.Config, kiosktest.Office()), kiosktest.Evacuation()
+		a.Text.PL = strings.Repeat("Wyjdź tędy. ", signage.MaxText/12-1) + "Koniec."
+		k.Touch("large")
+		k.Raise(a)
+		var read []string
+		for more := true; more; k.Touch("more") {
+			note, _ := k.Screen().Item("message")
+			read = append(read, note.Label.Words)
+			_, more = k.Screen().Item("more")
+		}
+		if got := strings.Join(read, " "); got != a.Text.PL {
+			t.Errorf("%s shows %q", machine.Name, got)
+		}
+	}
+}
+
+func TestOnlyAGraveAlertInItsBuildingStopsAKiosk(t *testing.T) {
+	in := func(unit plan.UnitID) signage.Audience { return signage.Audience{Units: []plan.UnitID{unit}} }
+	for name, c := range map[string]struct {
+		level    signage.Level
+		audience signage.Audience
+		page     string
+	}{
+		"the office, which has no screen": {signage.Red, in(""), "alert"},
+		"a unit under the same roof":      {signage.Red, in("library"), "alert"},
+		"a unit that shows the queue":     {signage.Red, in("town hall"), "alert"},
+		"one screen of the queue":         {signage.Red, signage.Audience{Screens: []signage.ScreenID{"town hall"}}, "alert"},
+		"a queue in another building":     {signage.Red, in("care"), "start"},
+		"a unit without a queue":          {signage.Red, in("pool"), "start"},
+		"a storm":                         {signage.Orange, signage.Audience{Everywhere: true}, "start"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k, a := newKiosk(), kiosktest.Evacuation()
+			k.Office.Queue.Plan.Units = []plan.Unit{{ID: "library", Site: "ug"}, {ID: "town hall"}, {ID: "care", Site: "gops"}, {ID: "pool"}}
+			k.Office.Signage.Screens = []signage.Screen{
+				{ID: "town hall", Settings: signage.Settings{Unit: "town hall"}}, {ID: "care", Settings: signage.Settings{Unit: "care"}},
+				{ID: "pool", Settings: signage.Settings{Unit: "pool", Layout: signage.ContentAlone}},
+			}
+			a.Level, a.Audience = c.level, c.audience
+			k.Raise(a)
+			shows(t, k, c.page)
+		})
+	}
+}

@@ -1,0 +1,33 @@
+package kiosktest
+
+import (
+	"strings"
+
+	"okienko/internal/i18n"
+	"okienko/internal/phrase"
+	"okienko/office/signage"
+)
+
+// Evacuation returns the ready alert of the manager's window, for all screens and ten minutes.
+func Evacuation() signage.RaiseAlert {
+	words := func(part string) signage.Words {
+		t := phrase.T("alert.ready.evacuation." + part)
+		return signage.Words{PL: i18n.Say("pl", t), EN: i18n.Say("en", t), UK: i18n.Say("uk", t)}
+	}
+	return signage.RaiseAlert{
+		Alert: "fire", Title: words("title"), Text: words("text"), Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+	}
+}
+
+// longestAlert returns an alert in Polish alone that is as long as the rules allow.
+func longestAlert() signage.RaiseAlert {
+	a := Evacuation()
+	filled := func(most int) signage.Words {
+		return signage.Words{PL: strings.TrimSpace(string([]rune(strings.Repeat(a.Text.PL+" ", most))[:most]))}
+	}
+	a.Title, a.Text = filled(signage.MaxTitle), filled(signage.MaxText)
+	return a
+}
+
+// Raise raises an alert in the office.
+func (k *Kiosk) Raise(a signage.RaiseAlert) { k.TellEvents(Do(k.Office, a, k.Now)...) }
