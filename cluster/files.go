@@ -108,6 +108,40 @@ func (c *Client) send(ctx context.Context, holder Member, m manifest.Manifest, d
 	return blob.ServeBytes(ctx, conn, m, data)
 }
 
+// MissingFiles returns the files that none of the members within reach has. It fails if none answers.
+func (c *Client) MissingFiles(ctx context.Context, files []signage.File) ([]signage.File, error) {
+	failed := ErrNoAnswer
+	for _, holder := range c.FileHolders() {
+		if len(files) == 0 {
+			return nil, nil
+		}
+		if missing, err := c.missingAt(ctx, holder, files); err == nil {
+			files, failed = missing, nil
+		}
+	}
+	if failed != nil {
+		return nil, fmt.Errorf("look for files in the office: %w", failed)
+	}
+	return files, nil
+}
+
+func (c *Client) missingAt(ctx context.Context, holder Member, files []signage.File) (missing []signage.File, err error) {
+	conn, err := c.DialFiles(ctx, holder, ProtocolFiles)
+	if err != nil {
+		return nil, err
+	}
+	defer conn.NetConn().Close()
+	for _, f := range files {
+		address, _ := manifest.ParseSum(f.Sum) // nobody has a malformed one
+		if there, err := blob.Offered(conn, address); err != nil {
+			return nil, err
+		} else if !there {
+			missing = append(missing, f)
+		}
+	}
+	return missing, nil
+}
+
 // dialFilesFor is longer than dialFor: the line may be busy with another file.
 const dialFilesFor = 2 * time.Second
 

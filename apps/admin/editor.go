@@ -52,7 +52,6 @@ func (e *editor) start(ctx context.Context, c *cluster.Client) {
 		e.cache, fetch = cache, cache.Fetch
 		cache.Want(e.drafts.Read().Files())
 		go cache.Run(ctx, func() {})
-		go e.renewFiles(ctx)
 	}
 	e.previews = newPreviewer(fetch)
 	go e.previews.run(ctx, func(d content.Drawn) { e.tell(d) })
@@ -66,11 +65,13 @@ func (e *editor) carry(ctx context.Context, i flow.Intent) bool {
 	case content.Draw:
 		e.previews.ask(i)
 	case content.ListFolder:
-		go func() { e.tell(listFolder(i.Path, usualFolders())) }()
+		go func() { e.tell(listFolder(i, usualFolders())) }()
 	case content.Import:
 		e.stopImport()
 		ctx, e.stopImport = context.WithCancel(ctx)
 		go importFiles(ctx, i, e.client.PutFile, e.tell)
+	case content.CheckFiles:
+		go func() { e.tell(e.checkFiles(ctx, i)) }()
 	case content.StopImport:
 		e.stopImport()
 	default:
@@ -90,26 +91,26 @@ func (e *editor) keep(drafts content.Drafts) {
 	e.tell(flow.DraftKept{Failed: err != nil, Content: true})
 }
 
-// renewFiles hands the files of unsaved work to the office again and again, because members drop
-// a file that no item names within a day.
-func (e *editor) renewFiles(ctx context.Context) {
-	const usually, soon = 6 * time.Hour, 10 * time.Second
-	for pause := soon; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(pause):
-		}
-		pause = usually
-		for _, f := range e.drafts.Read().Files() {
-			if data, err := e.cache.Get(f); err == nil {
-				var refused *cluster.RefusedError
-				if _, err := e.client.PutFile(ctx, data); err != nil && !errors.As(err, &refused) {
-					pause = soon
-				}
+// checkFiles answers content.CheckFiles.
+func (e *editor) checkFiles(ctx context.Context, check content.CheckFiles) content.FilesChecked {
+	renewed := e.renew(ctx, check.Renew)
+	missing, err := e.client.MissingFiles(ctx, check.Files)
+	return content.FilesChecked{Missing: missing, Failed: err != nil, Renewed: renewed}
+}
+
+// renew hands files to the office again, and reports whether it took all that this computer has.
+func (e *editor) renew(ctx context.Context, files []signage.File) bool {
+	if e.cache == nil {
+		return false
+	}
+	for _, f := range files {
+		if data, err := e.cache.Get(f); err == nil {
+			if _, err := e.client.PutFile(ctx, data); err != nil {
+				return false
 			}
 		}
 	}
+	return true
 }
 
 func dropped(files []fyne.URI) (d content.Dropped) {
@@ -147,7 +148,7 @@ func importFile(ctx context.Context, path string, zone *time.Location, put putFi
 	if err != nil {
 		return content.File{Name: name, Remarks: []phrase.Text{convert.Explain(err)}}
 	}
-	file := content.File{Name: name, Kind: read.Kind, Title: read.Title, Data: read.Data, Remarks: read.Notes}
+	file := content.File{Name: name, Kind: read.Kind, Title: read.Title, Data: read.Data, Spare: read.Spare, Remarks: read.Notes}
 	for n, c := range read.Files {
 		progress(converting + (100-converting)*n/len(read.Files))
 		stored, err := put(ctx, c.Bytes)

@@ -46,7 +46,7 @@ func TestFoldersListUsableFilesNewestFirst(t *testing.T) {
 	for typed, want := range map[string][]string{
 		"": {"b.PDF", "a.jpg", folder}, folder: {"b.PDF", "a.jpg"}, `"` + paths[3] + `"`: {"notes.exe"}, filepath.Join(folder, "gone"): nil,
 	} {
-		listed := listFolder(typed, []string{folder, folder})
+		listed := listFolder(content.ListFolder{Path: typed}, []string{folder, folder})
 		var names []string
 		for _, e := range listed.Entries {
 			names = append(names, e.Name)
@@ -54,6 +54,10 @@ func TestFoldersListUsableFilesNewestFirst(t *testing.T) {
 		if !slices.Equal(names, want) || listed.Failed != (want == nil) {
 			t.Errorf("%q has %q, failed %v; want %q", typed, names, listed.Failed, want)
 		}
+	}
+	pictures := listFolder(content.ListFolder{Path: folder, Kinds: []signage.Kind{signage.Picture}}, nil).Entries
+	if len(pictures) != 1 || pictures[0].Name != "a.jpg" {
+		t.Errorf("the pictures are %+v", pictures)
 	}
 }
 

@@ -12,12 +12,29 @@ import (
 	"okienko/internal/appshell"
 	"okienko/internal/keysheet"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
-// contentEndings are those of the files that are listed. Office documents are among them, so that
-// choosing one explains how to make a PDF of it.
-var contentEndings = strings.Fields(`.jpg .jpeg .png .gif .webp .bmp .tif .tiff .heic .pdf .mp4 .m4v .mov .webm .mkv .avi .mpg .wmv
-	.csv .tsv .xlsx .xlsm .xls .ods .ics .vcf .doc .docx .odt .ppt .pptx`)
+// endingsByKind are those of the files that are listed. Formats that are refused, such as office
+// documents, are among them, so that choosing one explains what to save it as.
+var endingsByKind = map[signage.Kind]string{
+	signage.Picture:  ".jpg .jpeg .jfif .png .gif .webp .bmp .tif .tiff .heic .avif",
+	signage.Document: ".pdf .doc .docx .odt .ppt .pptx",
+	signage.Film:     ".mp4 .m4v .mov .webm .mkv .avi .mpg .mpeg .mts .ogv .flv .wmv",
+	signage.Table:    ".csv .tsv .xlsx .xlsm .xls .ods",
+	signage.Events:   ".ics",
+	signage.Contacts: ".vcf",
+}
+
+// endingsOf returns the endings for some kinds, or for all if none is given.
+func endingsOf(kinds []signage.Kind) (all []string) {
+	for kind, endings := range endingsByKind {
+		if len(kinds) == 0 || slices.Contains(kinds, kind) {
+			all = append(all, strings.Fields(endings)...)
+		}
+	}
+	return all
+}
 
 const (
 	newestFiles = 30
@@ -37,10 +54,11 @@ func usualFolders() []string {
 }
 
 // listFolder answers content.ListFolder.
-func listFolder(typed string, usual []string) content.Listed {
+func listFolder(asked content.ListFolder, usual []string) content.Listed {
+	typed, endings := asked.Path, endingsOf(asked.Kinds)
 	listed := content.Listed{Asked: typed}
 	if strings.TrimSpace(typed) == "" {
-		listed.Entries = newest(usual)
+		listed.Entries = newest(usual, endings)
 		return listed
 	}
 	path := appshell.TypedPath(typed)
@@ -51,7 +69,7 @@ func listFolder(typed string, usual []string) content.Listed {
 	switch {
 	case err != nil:
 	case info.IsDir():
-		listed.Entries, err = entriesOf(path)
+		listed.Entries, err = entriesOf(path, endings)
 	default:
 		listed.Parent, listed.Entries = "", []content.Entry{entry(path, info)} // alone, so that Enter takes it
 	}
@@ -64,7 +82,7 @@ func entry(path string, info fs.FileInfo) content.Entry {
 }
 
 // entriesOf returns a folder's folders by name, then its files, the newest first.
-func entriesOf(folder string) ([]content.Entry, error) {
+func entriesOf(folder string, endings []string) ([]content.Entry, error) {
 	there, err := os.ReadDir(folder)
 	var folders, files []content.Entry
 	for _, one := range there {
@@ -74,7 +92,7 @@ func entriesOf(folder string) ([]content.Entry, error) {
 		case err != nil || strings.HasPrefix(one.Name(), "."):
 		case info.IsDir():
 			folders = append(folders, entry(path, info))
-		case hasEnding(path, contentEndings...) && !keysheet.IsSheet(path):
+		case hasEnding(path, endings...) && !keysheet.IsSheet(path):
 			files = append(files, entry(path, info))
 		}
 	}
@@ -86,10 +104,10 @@ func entriesOf(folder string) ([]content.Entry, error) {
 func newerFirst(a, b content.Entry) int { return cmp.Compare(b.Changed, a.Changed) }
 
 // newest returns the newest files of some folders, and then those folders.
-func newest(folders []string) []content.Entry {
+func newest(folders, endings []string) []content.Entry {
 	var files, places []content.Entry
 	for _, folder := range slices.Compact(slices.Sorted(slices.Values(folders))) {
-		all, _ := entriesOf(folder)
+		all, _ := entriesOf(folder, endings)
 		files = append(files, slices.DeleteFunc(all, func(e content.Entry) bool { return e.Folder })...)
 		places = append(places, content.Entry{Path: folder, Name: folder, Folder: true})
 	}

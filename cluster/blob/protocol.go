@@ -162,6 +162,15 @@ func (s *Store) Fetch(ctx context.Context, conn net.Conn, address manifest.Sum, 
 	return nil
 }
 
+// Offered reports whether the peer has a file, or a part of it.
+func Offered(conn net.Conn, address manifest.Sum) (bool, error) {
+	_, err := ask(conn, address, wantManifest, maxManifest)
+	if errors.Is(err, ErrMissing) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
 // begin records a fetch, unless the file is being fetched already.
 func (s *Store) begin(address manifest.Sum, stop context.CancelFunc) bool {
 	s.mu.Lock()

@@ -124,6 +124,19 @@ func TestItLeavesRoomOnTheDisk(t *testing.T) {
 	}
 }
 
+func TestTheOfficeTellsWhichFilesItLacks(t *testing.T) {
+	o, _, _, file := officeWith(t)
+	editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})
+	lost := signage.File{Sum: file.Sum[1:] + "0", Size: 1}
+	if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{lost, file}); err != nil || len(missing) != 1 || missing[0] != lost {
+		t.Errorf("missing: %v, %v", missing, err)
+	}
+	o.Stop("m1")
+	if missing, err := editor.client.MissingFiles(t.Context(), []signage.File{file}); err == nil {
+		t.Errorf("missing while nobody answers: %v", missing)
+	}
+}
+
 func TestAPreviewLeavesNothingBehind(t *testing.T) {
 	o, _, film, file := officeWith(t)
 	editor := newScreen(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members})

@@ -43,8 +43,9 @@ const (
 // Table is what Parse finds.
 type Table struct {
 	Grid  signage.Grid
-	Cut   bool   // rows, columns, sheets or the ends of long cells were left out
-	Guess *Guess // the first number that could be read in two ways
+	Spare signage.Grid // the further columns, with the same rows
+	Cut   bool         // rows, columns, sheets or the ends of long cells were left out
+	Guess *Guess       // the first number that could be read in two ways
 }
 
 // Guess is a number such as 1.613 in a table that does not show what its separator means.
@@ -158,7 +159,7 @@ func (s sheet) table(names []string) (Table, error) {
 		return short
 	}
 	shown := styleOf(all...)
-	for _, c := range chosen[:min(len(chosen), signage.MaxColumns)] {
+	for _, c := range chosen {
 		c, guess := c.normalised(shown, s.english)
 		if t.Guess == nil {
 			t.Guess = guess
@@ -168,7 +169,20 @@ func (s sheet) table(names []string) (Table, error) {
 			t.Grid.Rows[i] = append(t.Grid.Rows[i], shorten(c.cells[i].text))
 		}
 	}
+	t.Grid, t.Spare = split(t.Grid, signage.MaxColumns)
 	return t, nil
+}
+
+// split returns the first columns of a grid, and the others.
+func split(g signage.Grid, columns int) (first, rest signage.Grid) {
+	if len(g.Header) <= columns {
+		return g, rest
+	}
+	first.Header, rest.Header = g.Header[:columns:columns], g.Header[columns:]
+	for _, cells := range g.Rows {
+		first.Rows, rest.Rows = append(first.Rows, cells[:columns:columns]), append(rest.Rows, cells[columns:])
+	}
+	return first, rest
 }
 
 func choose(all []column, names []string) (chosen []column, err error) {

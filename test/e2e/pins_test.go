@@ -112,6 +112,18 @@ func (n *newcomer) signsInWithPIN(name, pin string) {
 	n.presses("Return")
 }
 
+// choosesPIN replaces a PIN that was assigned, at the first sign-in.
+func (n *newcomer) choosesPIN(pin string) {
+	n.t.Helper()
+	n.sees("Wybierz teraz")
+	n.types(pin)
+	n.presses("Return")
+	n.sees("jeszcze raz") // earlier input is lost on a slow machine
+	n.types(pin)
+	n.presses("Return")
+	n.sees("Wyloguj")
+}
+
 // Five wrong PINs at one desk lock the person out at another too. The manager can unlock them at
 // once.
 func TestAPINIsLockedEverywhere(t *testing.T) {
@@ -140,13 +152,7 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	pin := manager.assignsFirstPIN()
 	manager.sees("Kto tu pracuje")
 	manager.signsInWithPIN("Zofia", pin)
-	manager.sees("Wybierz teraz")
-	manager.types("735281")
-	manager.presses("Return")
-	manager.sees("jeszcze raz") // earlier input is lost on a slow machine
-	manager.types("735281")
-	manager.presses("Return")
-	manager.sees("Wyloguj")
+	manager.choosesPIN("735281")
 	manager.sees("Pracownicy i kody", "F10")
 	manager.presses("Down", "Return")
 	annas := manager.assignsPIN()

@@ -1,8 +1,10 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
 	"image"
+	"image/png"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,6 +13,13 @@ import (
 	"okienko/test/lab"
 )
 
+// writers is the staff of the office: the manager approves what an author submits.
+const writers = `
+people:
+  zofia: {name: Zofia Maj, grants: [{role: manager}]}
+  anna: {name: Anna Nowak, grants: [{role: author}]}
+`
+
 // What is written and raised in the manager's window reaches a display on another computer.
 func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	t.Parallel()
@@ -18,12 +27,12 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	l := newLab(t)
 	t.Cleanup(func() { readLogs(t, l.Dir) })
 	t.Cleanup(l.Close)
-	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
 	office, err := os.ReadFile(officeFile(t))
 	must(t, err)
-	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), office, 0o600))
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), append(office, writers...), 0o600))
 	downloads := filepath.Join(l.Dir, "home", "Downloads")
 	must(t, os.MkdirAll(downloads, 0o700))
 	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), greenPoster(), 0o600))
@@ -58,6 +67,74 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager.sees("Naciśnij jeszcze raz")
 	manager.presses("F11")
 	foyer.seesPoster()
+
+	must(t, os.WriteFile(filepath.Join(downloads, "rysunek.png"), blankPicture(), 0o600))
+	manager.hasAGalleryApproved(foyer)
+}
+
+// hasAGalleryApproved has an author submit the downloaded pictures. The manager approves them, and
+// then corrects the title.
+func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
+	n.t.Helper()
+	const own = "735281"
+	n.sees("Zmiany", "Escape")
+	n.points("Treści")
+	n.points("Koncert")
+	n.points(words("editor.do.withdraw")) // so that the gallery need not wait for its turn
+	n.sees("Zdjęto")
+	n.sees("bez kod", "F10")
+	given := n.assignsFirstPIN()
+	n.sees("Kto tu pracuje")
+	n.signsInWithPIN("Zofia", given)
+	n.choosesPIN(own)
+	n.sees("Pracownicy i kody", "F10")
+	n.presses("Down", "Return")
+	given = n.assignsPIN()
+
+	n.handsOverTo("Anna", given)
+	n.choosesPIN(own)
+	n.points(words("editor.do.other_kind"))
+	n.points(words("editor.kind.gallery"))
+	n.sees(words("editor.choose.pictures"))
+	n.types("Wystawa rysunkow")
+	n.presses("F11")
+	n.points(words("editor.do.tick_all"))
+	n.sees("Dodaj 2 pliki")
+	n.presses("F7")
+	n.sees("Zdjęcie 2")
+	n.presses("F7")
+	n.sees("czeka na zatwierdzenie")
+
+	n.handsOverTo("Zofia", own)
+	n.sees(words("editor.do.new"), "ctrl+t")
+	n.points("Wystawa")
+	n.sees(words("editor.fact.changed"))
+	n.presses("F7")
+	foyer.sees("Wystawa")
+	foyer.seesPoster()
+
+	n.points("Galeria") // the title is also in the status line
+	n.sees(words("editor.fact.changed"))
+	n.presses("F2")
+	n.sees(words("editor.choose.pictures"))
+	n.types("Pokaz")
+	n.presses("F7")
+	foyer.sees("Pokaz")
+}
+
+// handsOverTo signs out, and signs another person in.
+func (n *newcomer) handsOverTo(name, pin string) {
+	n.t.Helper()
+	n.points("Wyloguj")
+	n.presses("Return")
+	n.sees("Kto tu pracuje")
+	n.signsInWithPIN(name, pin)
+}
+
+func blankPicture() []byte {
+	var file bytes.Buffer
+	_ = png.Encode(&file, image.NewGray(image.Rect(0, 0, 160, 90)))
+	return file.Bytes()
 }
 
 // seesPoster waits until greenPoster covers a twentieth of the screen or more.

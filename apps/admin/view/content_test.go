@@ -5,11 +5,13 @@ import (
 	"maps"
 	"slices"
 	"testing"
+	"time"
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/content/contenttest"
 	"okienko/examples/lesznowola/screens"
+	"okienko/internal/i18n"
 	"okienko/internal/media"
 	"okienko/internal/page"
 	"okienko/internal/page/pagetest"
@@ -78,16 +80,68 @@ func contentScenes(t *testing.T) map[string]flow.Model {
 	w.Press("back")
 	w.SignIn("zofia")
 	scene("manager")
+	rareContentScenes(t, all)
+	return all
+}
+
+// rareContentScenes adds the pages of the other kinds, of corrections and of mishaps.
+func rareContentScenes(t *testing.T, all map[string]flow.Model) {
+	w := contenttest.Open(t, true)
+	scene := func(name string) { all[name] = w.Model }
+	drop := func(paths ...string) { w.Tell(content.Dropped{Paths: paths}) }
 	w.SignIn(contenttest.Editor)
-	w.Tell(content.Dropped{Paths: []string{"Rysunki.jpg", "b.jpg", "c.jpg", "d.jpg"}})
-	w.Press("part_more")
+	for _, k := range []struct{ list, kind, add string }{
+		{"kinds", "events", "add_events"}, {"more_kinds", "contacts", "add_contacts"}, {"more_kinds", "news", "add_news"},
+		{"more_kinds", "warnings", "add_warnings"}, {"more_kinds", "weather", ""}, {"more_kinds", "air", ""},
+	} {
+		w.Press("other_kind")
+		w.Pick(k.list, k.kind)
+		if k.add != "" {
+			w.Press(k.add)
+		}
+		scene(k.kind)
+		for w.Offers("back") {
+			w.Press("back")
+		}
+	}
+	drop("Wyniki.xlsx")
+	w.Choose("shown_columns", "G")
+	scene("columns")
+	w.Press("done", "publish")
+	drop("Rysunki.jpg", "b.jpg", "c.jpg")
 	w.Type("consent", "Segregator 4", "consent_until", "30.06")
-	w.Press("publish")
+	scene("gallery")
+	w.Press("choose_file")
+	w.Pick("files", "koncert.jpg")
+	scene("pictures")
+	w.Press("back")
+	w.Pick("media", "0")
+	scene("caption")
+	w.Press("done", "publish")
+	w.Lost = w.Item("Rysunki").Live.Content.Files()
+	w.Wait(time.Second)
 	w.Pick("items", "Rysunki")
+	scene("lost")
 	w.Press("consent_withdrawn")
 	w.Pick("works", "1")
 	scene("erase")
-	return all
+	w.Press("back", "back", "new")
+	w.Type("title", "Koncert", "text", "Śpiewa chór gminny. Wstęp wolny, zapraszamy całe rodziny.", "at", "19.12 18:00")
+	w.Press("publish")
+	w.Pick("items", "Koncert")
+	w.Press("edit")
+	w.Type("place", "Sala")
+	theirs := *w.Item("Koncert").Live
+	theirs.Content.Text.PL, theirs.Content.At = "Wstęp wolny.", theirs.Content.At.Add(time.Hour)
+	w.Give(signage.SaveItem{Ref: w.Item("Koncert").Ref(), Post: theirs, Phase: signage.Submitted})
+	scene("conflict")
+	w.Press("see_theirs")
+	scene("correction")
+	w.Press("return")
+	scene("return")
+	w.Type("note", "Koncert zaczyna się o 18.")
+	w.Press("return")
+	scene("troubles")
 }
 
 // drawPreview replaces the blank preview by the real slide, for the handbook. Its
@@ -117,10 +171,16 @@ var contentGoldens = []string{"list", "notice", "when", "mark", "approve", "cale
 
 func TestContentPages(t *testing.T) {
 	scenes := contentScenes(t)
-	w := pagetest.Open(t, widgets.Day, 1100, 720)
+	w := pagetest.Open(t, widgets.Day, 900, 720) // the narrowest
 	for _, name := range slices.Sorted(maps.Keys(scenes)) {
 		for _, lang := range pagetest.Languages {
-			w.Check(t, name+" "+lang, inLanguage(scenes[name], lang).Page())
+			p := inLanguage(scenes[name], lang).Page()
+			w.Check(t, name+" "+lang, p)
+			for _, b := range p.Blocks() {
+				if label := i18n.Say(lang, b.Text); (b.Kind == page.Field || b.Kind == page.Opener) && !w.Reads(label) {
+					t.Errorf("%s %s: the label %q is cut", name, lang, label)
+				}
+			}
 		}
 	}
 	for _, name := range contentGoldens {

@@ -25,6 +25,7 @@ type Imported struct {
 	Title string      // from the file's name, unless a device has made that up
 	Files []Converted // a picture, the pages of a document, or a film and its still
 	Data  signage.Data
+	Spare signage.Grid  // the columns that a table has no room for
 	Notes []phrase.Text // what was left out
 }
 
@@ -124,7 +125,7 @@ func readHead(path string) (head []byte, size int64, err error) {
 
 func readTable(data []byte) (Imported, error) {
 	found, err := table.Parse(data, nil)
-	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: found.Grid}}
+	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: found.Grid}, Spare: found.Spare}
 	if found.Cut {
 		imported.Notes = append(imported.Notes, limited("convert.note_table"))
 	}

@@ -11,7 +11,6 @@ import (
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -37,12 +36,17 @@ func (m *Model) ownScreens() []signage.Screen {
 		switch u := v.Settings.Unit; {
 		case v.Settings.Layout == signage.QueueAlone:
 			return 2
-		case m.may(plan.WriteContent, u) || m.may(plan.PublishContent, u):
+		case m.tends(u):
 			return 0
 		}
 		return 1
 	}
 	return slices.SortedStableFunc(slices.Values(m.signage.Screens), func(a, b signage.Screen) int { return rank(a) - rank(b) })
+}
+
+func (m *Model) openCalendar() {
+	m.week.ahead = 0
+	m.open(planning)
 }
 
 func (m *Model) firstDay() calendar.Date { return m.dateOf(m.now).AddDays(daysShown * m.week.ahead) }
@@ -79,7 +83,7 @@ func (s *sheet) calendarPage() {
 	if s.noScreens() {
 		return
 	}
-	s.Page.Share = 0.64
+	s.Page.Share = 0.6
 	var days []page.Day
 	var rows []page.Row
 	for i, periods := range s.week.days {
@@ -154,14 +158,20 @@ func (s *sheet) whyPage() {
 	s.column = &s.Page.Left
 	for _, v := range why.Items {
 		if v.Item == s.chosen && slices.Contains(s.trail, viewing) {
-			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(verdictText(v.Verdict, s.item())))})
+			s.add(page.Block{Kind: page.Note, ID: "answer", Glyph: "info", Text: phrase.T("editor.answer", "Title", s.say(titleOf(s.item().Post())), "Verdict", s.say(s.verdictText(v.Verdict, s.item())))})
 		}
 	}
 	s.add(page.Block{Kind: page.Body, ID: "reason", Text: phrase.T("editor.reason." + string(why.Reason))})
+	if at != 0 && at < s.minute() {
+		s.caution(phrase.T("editor.why_past"))
+	}
 }
 
-// verdictText also says what an item that is not published waits for.
-func verdictText(v signage.Verdict, item signage.Item) phrase.Text {
+// verdictText also says what an item that is not published waits for, and that a file is lost.
+func (m *Model) verdictText(v signage.Verdict, item signage.Item) phrase.Text {
+	if v == signage.Shown && m.lacksFile(item.Live) {
+		v = signage.FileMissing
+	}
 	if item.Live == nil && slices.Contains([]signage.Phase{signage.Submitted, signage.Returned, signage.Withdrawn}, item.Phase) {
 		return phrase.T("editor.verdict." + string(item.Phase))
 	}
@@ -182,8 +192,8 @@ func (s *sheet) verdicts(why signage.Explanation) {
 			break
 		}
 		if item, _ := s.signage.Item(v.Item); item.Phase != signage.Deleted {
-			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(item.Post()), Detail: verdictText(v.Verdict, item)}
-			if v.Verdict == signage.Shown {
+			row := page.Row{ID: string(v.Item), Glyph: "dash", Text: titleOf(cmp.Or(item.Live, item.Draft)), Detail: s.verdictText(v.Verdict, item)}
+			if v.Verdict == signage.Shown && !s.lacksFile(item.Live) {
 				row.Glyph = "circle-check"
 			}
 			rows = append(rows, row)

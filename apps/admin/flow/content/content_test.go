@@ -147,7 +147,7 @@ func TestAFileThatDoesNotFitLeavesTheNoticeAlone(t *testing.T) {
 	w.Press("new")
 	w.Type("title", "Koncert", "place", "Sala")
 	drop(w, "Wyniki.csv")
-	w.Says("„Koncert” czeka na liście")
+	w.Says("jako niezapisane: Koncert")
 	w.Press("publish")
 	w.Pick("items", "Koncert")
 	w.Says("Ogłoszenie", "Sala")
@@ -241,11 +241,42 @@ func TestSubmitReturnApprove(t *testing.T) {
 	equal(t, "the preview", w.Draws[len(w.Draws)-1].Slide.Content.At, at(11, 24, 0))
 	w.Press("approve")
 	equal(t, "after approval", w.Shown("foyer"), "Ceramika")
-	for _, step := range [][2]string{{"withdraw", ""}, {"hang_again", "Ceramika"}, {"delete", ""}, {"undo", "Ceramika"}} {
+	for _, step := range [][2]string{{"withdraw", ""}, {"hang_again", "Ceramika"}, {"delete", ""}, {"revert", "Ceramika"}} {
 		w.Pick("items", "Ceramika")
 		w.Press(step[0])
 		equal(t, step[0], w.Shown("foyer"), step[1])
 	}
+}
+
+func TestACorrectionShowsWhatItChanges(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	publish(w, "Koncert", "text", "Wstęp wolny.", "place", "Sala 1")
+	w.SignIn(contenttest.Author)
+	w.Pick("items", "Koncert")
+	w.Press("edit")
+	w.Type("place", "Sala 2")
+	drop(w, "a.jpg")
+	w.Press("submit")
+	w.Says("czeka na zatwierdzenie. Na ekranach zostaje poprzednia")
+	w.SignIn(contenttest.Approver)
+	w.Pick("items", "Koncert")
+	w.Says("Sala 1", "inne pliki")
+	equal(t, "what is the same is listed", strings.Contains(w.Text(), "Wstęp"), false)
+}
+
+func TestAnEventKeepsItsEndAndTheListSaysWhenAllAreOver(t *testing.T) {
+	w := contenttest.Open(t, false)
+	w.Press("tab_content")
+	begin(w, signage.Events)
+	w.Type("title", "Wkrótce")
+	w.Press("add_events")
+	w.Type("name", "Jarmark", "begins", "5.12 10:00", "ends", "7.12 16:00", "begins", "12.1", "begins", "12.12 9:00")
+	w.Press("done", "part_where")
+	w.Pick("audience", "all")
+	w.Press("publish")
+	equal(t, "end", w.Item("Wkrótce").Live.Content.Data.Events[0].Until, at(12, 14, 16))
+	w.Wait(30 * 24 * time.Hour)
+	w.Says("brak danych")
 }
 
 func TestOtherUnitsScreensNeedApproval(t *testing.T) {
@@ -536,7 +567,7 @@ func TestRanksCalendarAndWhy(t *testing.T) {
 // words, and no earlier model changes.
 func TestAnyInput(t *testing.T) {
 	texts := []string{"", "7", "Żółw", "jutro 18:00", "8-16", "a.pl", "1,5", "\x00\t", strings.Repeat("y", 700)}
-	files := []string{"a.jpg", "b.pdf", "c.mp4", "d.csv", "e.odt"}
+	files := []string{"a.jpg", "b.pdf", "c.mp4", "d.csv", "e.odt", "f.xlsx"}
 	for seed := range uint64(3) {
 		w, r := as(t, contenttest.Editor), rand.New(rand.NewPCG(seed, 1))
 		for range 250 {

@@ -76,7 +76,9 @@ func (s *sheet) editButtons() {
 
 func (m *Model) discard() {
 	w := m.work
-	m.stopImport()
+	if m.awaitsFile() {
+		m.stopImport()
+	}
 	m.forget(m.owner, w.Item)
 	m.goHome()
 	m.undo = undoable{discarded: &w}
@@ -118,6 +120,9 @@ func (s *sheet) contentForm() {
 		s.date("at", c.At, dayStart, s.setEvent)
 		s.text("place", &c.Place, signage.MaxCell).Half = true
 	default:
+		if consentPart(c.Kind) == contentPart {
+			s.consentForm()
+		}
 		s.kindForm()
 		s.paragraph("text", &c.Text.PL)
 	}
@@ -293,9 +298,7 @@ func (s *sheet) moreForm() {
 		seconds = &n
 	}
 	s.number("seconds", seconds, 0, signage.MaxSeconds, func(n *float64) { p.Seconds = int(math.Round(*cmp.Or(n, new(float64)))) }).Half = p.Class == signage.Fallback
-	s.add(page.Block{Kind: page.Body, Text: phrase.T("editor.consent_hint")})
-	s.text("consent", &p.Consent.Record, signage.MaxCell).Half = true
-	s.date("consent_until", p.Consent.Until, dayEnd, into(&p.Consent.Until))
+	s.consentForm()
 }
 
 func className(c signage.Class) phrase.Text {

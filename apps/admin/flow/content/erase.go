@@ -52,7 +52,7 @@ func (s *sheet) erasePage() {
 		}), "")
 	}
 	if content.Kind.HasPages() && len(content.Media) > 1 {
-		s.workList(content.Media)
+		s.workList(content)
 		s.right()
 		s.quiet(phrase.T("editor.erase_which"))
 		s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage()})
@@ -60,17 +60,16 @@ func (s *sheet) erasePage() {
 }
 
 // workList lets the user tick pictures, and shows the last that was touched.
-func (s *sheet) workList(media []signage.Media) {
+func (s *sheet) workList(c signage.Content) {
 	var rows []page.Row
-	for i, m := range media {
-		on := slices.Contains(s.works, m.File)
-		rows = append(rows, page.Row{
-			ID: strconv.Itoa(i), Glyph: tickGlyph(on), On: on, Detail: phrase.Words(m.Caption.PL),
-			Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(media))),
-		})
+	for i, m := range c.Media {
+		row := mediaRow(c, i)
+		row.ID, row.On = strconv.Itoa(i), slices.Contains(s.works, m.File)
+		row.Glyph = tickGlyph(row.On)
+		rows = append(rows, row)
 	}
 	s.list("works", rows, func(row string) {
 		s.preview.slide, _ = strconv.Atoi(row)
-		s.works = screenform.Toggled(s.works, media[s.preview.slide].File)
+		s.works = screenform.Toggled(s.works, c.Media[s.preview.slide].File)
 	}).Ticks = true
 }

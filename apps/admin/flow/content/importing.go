@@ -20,6 +20,9 @@ type importing struct {
 
 func (i importing) running() bool { return i.Tag != 0 }
 
+// awaitsFile reports whether a file is on its way into the work in the editor.
+func (m *Model) awaitsFile() bool { return m.importing.running() && m.importing.into == m.work.Item }
+
 func (m *Model) beginImport(paths []string) {
 	if m.at() == browsing {
 		m.back()
@@ -71,38 +74,58 @@ func (s *sheet) orStop(choose screen.Item) screen.Item {
 	return choose
 }
 
-// imported puts the first file into the work that was open if it fits, and makes new items of the others.
+// imported puts the first file into the work that was open if it fits, and makes new items of the
+// others. The last is opened, unless the user is writing something else by now.
 func (m *Model) imported(done Imported) {
 	if done.Tag != m.importing.Tag {
 		return
 	}
+	before := *m
+	busy := m.work.Item != "" && !m.awaitsFile() || m.at() == returning
 	target, open := m.unsaved(m.importing.into)
-	if m.work.Item != "" && m.work.Item == m.importing.into {
+	if m.work.Item != "" && m.awaitsFile() {
 		target, open = m.work, true
 	}
 	m.importing = importing{}
 	remarks := slices.DeleteFunc(slices.Clone(done.Files), func(f File) bool { return len(f.Remarks) == 0 })
-	var line page.Line
+	touched := []signage.ItemID{target.Item}
 	for i, f := range gathered(done.Files) {
 		if i == 0 && open && target.takes(f) {
 			m.write(target)
 		} else {
-			if _, waits := m.unsaved(target.Item); i == 0 && open && waits {
-				line.Text = phrase.T("editor.line_set_aside", "Title", m.say(titleOf(&target.Post)))
-			}
 			m.begin(f.Kind)
+			touched = append(touched, m.work.Item)
 		}
 		if m.take(f) > 0 {
 			remarks = append(remarks, File{Remarks: []phrase.Text{phrase.T("editor.left_out", "Most", strconv.Itoa(signage.MaxMedia))}})
 		}
 	}
-	m.line, m.remarks = line, remarks
+	if busy {
+		m.work, m.trail, m.focus, m.typing = before.work, before.trail, before.focus, before.typing
+	}
+	m.line, m.remarks = page.Line{Text: m.waitingText(touched)}, remarks
+}
+
+// waitingText names those of some items that wait in the list as unsaved work.
+func (m *Model) waitingText(ids []signage.ItemID) phrase.Text {
+	var titles []string
+	for _, id := range ids {
+		if w, waits := m.unsaved(id); waits && id != m.work.Item {
+			titles = append(titles, m.say(titleOf(&w.Post)))
+		}
+	}
+	if len(titles) == 0 {
+		return phrase.Text{}
+	}
+	return phrase.T("editor.line_set_aside", "Titles", m.few(titles))
 }
 
 // take puts a file into the work in the editor, and returns for how many pictures there was no room.
 func (m *Model) take(f File) (left int) {
 	c := &m.work.Post.Content
 	left = fill(c, f)
+	m.work.Spare = spareOf(f)
+	m.stock.arrived(signage.Content{Media: f.Media}.Files())
 	if c.Title.PL == "" && m.work.Typed["title"].Text == "" && c.Kind != signage.Notice {
 		setText(&c.Title.PL, f.Title, signage.MaxTitle)
 		delete(m.work.Typed, "title")
@@ -177,7 +200,11 @@ func fill(c *signage.Content, f File) (left int) {
 	}
 	switch c.Kind {
 	case signage.Gallery:
-		c.Media = append(c.Media, f.Media...)
+		for _, one := range f.Media { // adding a lost picture again brings back its file, not a second page
+			if !slices.Contains(c.Files(), one.File) {
+				c.Media = append(c.Media, one)
+			}
+		}
 	case signage.Map:
 		c.Media = f.Media[:1]
 	default:

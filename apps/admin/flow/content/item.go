@@ -2,6 +2,7 @@ package content
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
 	"okienko/office/plan"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -30,7 +32,7 @@ func (s *sheet) itemPage() {
 	}
 	s.facts(item)
 	if item.Live != nil && item.Draft != nil {
-		s.quiet(phrase.T("editor.earlier_hangs"))
+		s.differences(item.Live, item.Draft)
 	}
 	s.actions("item_actions", s.itemActions(item)...)
 	s.right()
@@ -52,10 +54,20 @@ func (s *sheet) facts(item signage.Item) {
 	fact(true, "editor.part.when", s.whenText(withinConsent(p)))
 	fact(p.Class != signage.Ordinary, "editor.field.class", className(p.Class))
 	fact(p.Priority > 0 && p.Class != signage.Fallback, "editor.field.priority", priorityName(p.Priority))
+	fact(p.Content.Kind == signage.Film && len(p.Content.Media) > 0, "editor.fact.length", lengthText(p.Content.Media))
 	fact(p.Content.Link != "", "editor.fact.link", phrase.Words(p.Content.Link))
-	fact(p.Consent.Until != 0, "editor.fact.consent", dotted(p.Consent.Record, s.saidMoment(p.Consent.Until, dayEnd)))
+	fact(p.Consent.Until != 0, "editor.fact.consent", s.consentText(p.Consent))
 	fact(true, "editor.fact.changed", phrase.Words(s.changeText(item)))
 	s.add(b)
+}
+
+// lengthText says how long a film plays, in minutes and seconds.
+func lengthText(media []signage.Media) phrase.Text {
+	var length time.Duration
+	for _, one := range media {
+		length += one.Length()
+	}
+	return phrase.Words(fmt.Sprintf("%d:%02d", length/time.Minute, length%time.Minute/time.Second))
 }
 
 func (m *Model) changeText(item signage.Item) string {
@@ -83,7 +95,7 @@ func (s *sheet) itemActions(item signage.Item) (all []screen.Item) {
 		}
 	}
 	if reverts(item) {
-		all = append(all, s.command("undo", "undo", item, signage.UndoItem{Ref: ref})...)
+		all = append(all, s.command("revert", "undo", item, signage.UndoItem{Ref: ref})...)
 	}
 	if item.Phase != signage.Deleted {
 		all = append(all, s.command("delete", "cross", item, signage.DeleteItem{Ref: ref})...)
@@ -103,7 +115,7 @@ func (s *sheet) itemButtons(item signage.Item) {
 	}
 	if s.may(plan.WriteContent, item.Unit) {
 		edit := s.button("edit", "document", func() { s.edit(item) })
-		edit.Value = newKey
+		edit.Value, edit.Primary = newKey, item.Phase == signage.Returned
 		all = append(all, edit)
 	}
 	var approve []screen.Item
@@ -137,8 +149,7 @@ func (m *Model) daysToNextYear(p *signage.Post) int {
 	for years := 2; next.Before(m.local(m.now)); years++ {
 		next = was.AddDate(years, 0, 0)
 	}
-	const day = 24 * time.Hour
-	return int(next.Sub(was).Round(day) / day)
+	return m.daysBetween(last, queue.At(next))
 }
 
 // notTooEarly keeps an invitation without a beginning from hanging for months before its event.

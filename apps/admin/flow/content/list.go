@@ -55,7 +55,29 @@ func (m *Model) status(i signage.Item) phrase.Text {
 	if i.Phase == signage.Withdrawn || i.Phase == signage.Deleted {
 		return phrase.T("editor.status." + string(i.Phase))
 	}
+	if obstacle := m.obstacle(i); obstacle != "" && i.Phase == signage.Published {
+		return phrase.T("editor.status." + obstacle)
+	}
 	return phrase.T("editor.status." + string(m.shelvesOf(i)[0]))
+}
+
+// obstacle names what keeps a published item off all its screens before its time is over, or returns "".
+func (m *Model) obstacle(i signage.Item) string {
+	if i.Live == nil || m.ended(i.Live) {
+		return ""
+	}
+	screens := m.reached(i.Live.Audience)
+	if len(screens) == 0 {
+		return "no_screen"
+	}
+	if m.lacksFile(i.Live) {
+		return "no_file"
+	}
+	alone := signage.State{Items: []signage.Item{i}, Sources: m.signage.Sources}
+	if why := alone.Why(signage.Query{Screen: screens[0], At: m.now, Zone: m.zone}); why.Items[0].Verdict == signage.NoData {
+		return "no_data"
+	}
+	return ""
 }
 
 // card is an item as the list shows it, or unsaved work.
@@ -72,7 +94,7 @@ func (m *Model) cards() (all []card) {
 	}
 	unsaved := len(all)
 	for _, i := range m.signage.Items {
-		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && (m.may(plan.WriteContent, i.Unit) || m.may(plan.PublishContent, i.Unit)) {
+		if m.unit == plan.AllUnits || m.unit == i.Unit || m.unit == plan.AnyUnit && m.tends(i.Unit) {
 			all = append(all, card{Item: i, on: m.shelvesOf(i)})
 		}
 	}
@@ -148,6 +170,10 @@ func (s *sheet) itemList(cards []card) {
 			row.ID, row.End, open = unsavedRow+row.ID, phrase.T("editor.status.unsaved"), func() { s.edit(c.Item) }
 		case c.Phase == signage.Returned:
 			row.Detail, row.Warn = phrase.Words(plan.Tidy(c.Note)), true
+		case s.lacksFile(p) && !s.ended(p):
+			row.Detail, row.Warn = phrase.T("editor.add_again"), true
+		case c.Live != nil && c.Draft != nil && !s.ended(c.Live):
+			row.Detail = phrase.T("editor.earlier_stays")
 		}
 		rows, opens[row.ID] = append(rows, row), open
 	}
@@ -161,12 +187,12 @@ func (s *sheet) listButtons() {
 	if undo := s.undoLast(); undo != nil {
 		s.foot(s.button("undo", "undo", undo), "")
 	}
-	s.foot(s.button("calendar", "calendar", func() { s.open(planning) }), otherKey)
+	s.foot(s.button("calendar", "calendar", s.openCalendar), otherKey)
 	if len(s.writable()) == 0 {
 		return
 	}
 	s.foot(s.button("other_kind", "tiles", func() { s.open(kinds) }), "")
-	s.foot(s.orStop(s.button("from_file", "document", s.browse)), "")
+	s.foot(s.orStop(s.button("from_file", "document", func() { s.browse(anyFile) })), "")
 	s.lead(s.button("new", "plus", func() { s.begin(signage.Notice) }), newKey)
 }
 
@@ -184,7 +210,7 @@ func (m *Model) undoLast() func() {
 	if !known || item.Ref() != c.Ref || !reverts(item) || m.user.Forbids(c) != nil {
 		return nil
 	}
-	return func() { m.send(c, c.Ref, m.doneText("undo", item.Post())) }
+	return func() { m.send(c, c.Ref, m.doneText("revert", item.Post())) }
 }
 
 // reverts reports whether undo would change an item. It would not change a new draft.

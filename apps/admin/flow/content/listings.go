@@ -5,7 +5,6 @@ import (
 	"image"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"okienko/internal/page"
@@ -47,60 +46,23 @@ func (s *sheet) media() listing {
 	all := &s.work.Post.Content.Media
 	l := listingOf("media", all, signage.MaxMedia, signage.Media{}, nil, func(m *signage.Media) { s.text("caption", &m.Caption.PL, signage.MaxCell) })
 	l.add, l.row = nil, func(i int) page.Row {
-		return page.Row{Glyph: "document", Text: phrase.T("editor.page_of", "Page", strconv.Itoa(i+1), "Pages", strconv.Itoa(len(*all))), Detail: phrase.Words((*all)[i].Caption.PL)}
+		row := mediaRow(s.work.Post.Content, i)
+		if row.Detail.Empty() {
+			row.Detail = phrase.T("editor.no_caption")
+		}
+		return row
 	}
 	return l
 }
 
-// columns lists a table's header. Whatever happens to a column happens to its cells.
-func (s *sheet) columns() listing {
-	g := &s.work.Post.Content.Data.Table
-	l := listingOf("columns", &g.Header, signage.MaxColumns, "",
-		func(name string) page.Row { return page.Row{Glyph: "tiles", Text: orUntitled(name)} },
-		func(name *string) { s.text("column", name, signage.MaxCell) })
-	each := func(change func(cells []string) []string) {
-		g.Header = change(g.Header)
-		for i, cells := range g.Rows {
-			g.Rows[i] = change(cells)
-		}
-		if len(g.Header) == 0 {
-			g.Rows = nil
-		}
+// mediaRow names a picture of a gallery, or a page of a document.
+func mediaRow(c signage.Content, i int) page.Row {
+	n := strconv.Itoa(i + 1)
+	row := page.Row{Glyph: "star", Text: phrase.T("editor.picture_number", "Number", n), Detail: phrase.Words(c.Media[i].Caption.PL)}
+	if c.Kind == signage.Document {
+		row.Glyph, row.Text = "document", phrase.T("editor.page_of", "Page", n, "Pages", strconv.Itoa(len(c.Media)))
 	}
-	l.add = func() { each(func(cells []string) []string { return append(cells, "") }) }
-	l.remove = func(i int) { each(func(cells []string) []string { return slices.Delete(cells, i, i+1) }) }
-	l.swap = func(i, j int) {
-		each(func(cells []string) []string {
-			cells[i], cells[j] = cells[j], cells[i]
-			return cells
-		})
-	}
-	return l
-}
-
-func (s *sheet) tableRows() listing {
-	c := &s.work.Post.Content
-	g := &c.Data.Table
-	row := func(cells []string) page.Row {
-		return page.Row{Glyph: "dash", Text: orUntitled(cells[0]), Detail: dotted(slices.Clone(cells[1:])...)}
-	}
-	return listingOf("rows", &g.Rows, signage.MaxRows, make([]string, len(g.Header)), row, func(cells *[]string) {
-		for i, head := range g.Header {
-			cell, numeric := &(*cells)[i], c.Kind == signage.Chart && i > 0
-			b := s.field("cell:"+strconv.Itoa(i), *cell, func(text string) phrase.Text {
-				switch n := plainNumber(text); {
-				case numeric && n == "" && text != "":
-					return phrase.T("editor.fault.number")
-				case numeric || n != "" && strings.Contains(text, ","): // "600 100 200" may be a telephone
-					text = n
-				}
-				return setText(cell, text, signage.MaxCell)
-			})
-			if b.Half = true; head != "" {
-				b.Text = phrase.Words(head)
-			}
-		}
-	})
+	return row
 }
 
 func (s *sheet) events() listing {
@@ -112,7 +74,7 @@ func (s *sheet) events() listing {
 		},
 		func(e *signage.Event) {
 			s.text("name", &e.Title, signage.MaxCell)
-			s.date("begins", e.From, dayStart, func(at queue.Moment) { s.setEventTimes(e, cmp.Or(at, e.From), 0) })
+			s.date("begins", e.From, dayStart, func(at queue.Moment) { s.moveEvent(e, cmp.Or(at, e.From)) })
 			s.date("ends", e.Until, dayEnd, func(at queue.Moment) { s.setEventTimes(e, e.From, at) })
 			s.text("place:row", &e.Place, signage.MaxCell)
 		})
@@ -122,21 +84,31 @@ func (s *sheet) events() listing {
 	return l
 }
 
-// setEventTimes sets an event's times. Without a later end, it lasts its day or two hours; an end
-// typed as a time alone is on the event's day.
-func (m *Model) setEventTimes(e *signage.Event, from, until queue.Moment) {
-	const usual = 2 * time.Hour
-	if until == 0 {
-		delete(m.work.Typed, "ends")
-	} else if until <= from && !m.midnight(until) {
-		until = m.momentOn(m.dateOf(from), 0).Add(until.Since(m.momentOn(m.dateOf(until), 0)))
+// usualEnd returns the end of an event that has none of its own: it lasts its day, or two hours.
+func (m *Model) usualEnd(from queue.Moment) queue.Moment {
+	if m.midnight(from) {
+		return m.endOfDay(from)
 	}
-	switch {
-	case until > from:
-	case m.midnight(from):
-		until = m.momentOn(m.dateOf(from).AddDays(1), 0)
-	default:
-		until = from.Add(usual)
+	return from.Add(2 * time.Hour)
+}
+
+// moveEvent sets an event's beginning. An end of its own moves by as many days.
+func (m *Model) moveEvent(e *signage.Event, from queue.Moment) {
+	var until queue.Moment
+	if e.Until != m.usualEnd(e.From) {
+		until = queue.At(m.local(e.Until).AddDate(0, 0, m.daysBetween(e.From, from)))
+	}
+	delete(m.work.Typed, "ends")
+	m.setEventTimes(e, from, until)
+}
+
+// setEventTimes sets an event's times. An end typed as a time alone is on the event's day.
+func (m *Model) setEventTimes(e *signage.Event, from, until queue.Moment) {
+	if until != 0 && until <= from && !m.midnight(until) {
+		until = queue.At(m.local(until).AddDate(0, 0, m.daysBetween(until, from)))
+	}
+	if until <= from {
+		until = m.usualEnd(from)
 	}
 	e.From, e.Until, e.AllDay = from, until, m.midnight(from) && m.midnight(until)
 }
@@ -165,7 +137,7 @@ func (s *sheet) news() listing {
 			s.text("title:row", &n.Title, signage.MaxTitle)
 			s.paragraph("text:row", &n.Text)
 			s.date("day", n.At, dayStart, into(&n.At))
-			s.link("link:row", &n.Link).Half = true
+			s.link("link:row", &n.Link)
 		})
 }
 

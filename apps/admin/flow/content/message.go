@@ -13,7 +13,7 @@ import (
 // Msg is an input to Update: a message of package feed or page, or one of the types below.
 type Msg = any
 
-// Intent is a side effect that Update requests: feed.Send, Keep, ListFolder, Import, StopImport or Draw.
+// Intent is a side effect that Update requests: feed.Send, Keep, ListFolder, Import, StopImport, CheckFiles or Draw.
 type Intent = any
 
 // Keep asks to store unsaved work on this computer, for Config at the next start.
@@ -21,7 +21,10 @@ type Keep struct{ Drafts Drafts }
 
 // ListFolder asks for the folders and usable files at a typed path. The empty path stands for the
 // newest files of the usual folders. The result is Listed.
-type ListFolder struct{ Path string }
+type ListFolder struct {
+	Path  string
+	Kinds []signage.Kind // that the files should become; if empty, any
+}
 
 // Listed is the content of a folder, or the one file that the path names.
 type Listed struct {
@@ -72,7 +75,21 @@ type File struct {
 	Title   string
 	Media   []signage.Media
 	Data    signage.Data
+	Spare   signage.Grid // the columns that a table has no room for
 	Remarks []phrase.Text
+}
+
+// CheckFiles asks which files the office lacks. The result is FilesChecked.
+type CheckFiles struct {
+	Files []signage.File
+	Renew []signage.File // to hand to the office again first
+}
+
+// FilesChecked is the result of CheckFiles.
+type FilesChecked struct {
+	Missing []signage.File
+	Failed  bool // no member has answered
+	Renewed bool
 }
 
 // Draw asks for a preview. Only the newest request matters. The result is Drawn.

@@ -85,6 +85,7 @@ type Model struct {
 	undo      undoable
 	browser   browser
 	importing importing
+	stock     stock
 	preview   preview
 	rivals    rivals
 	week      week
@@ -118,6 +119,7 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 		if m.dropErased(); m.now.Since(m.keptAt) >= keepEvery {
 			m.keep()
 		}
+		m.checkFiles()
 	case feed.Contact:
 		m.current = msg.Current
 	case feed.Answered:
@@ -130,6 +132,8 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 		m.progressed(msg)
 	case Imported:
 		m.imported(msg)
+	case FilesChecked:
+		m.filesChecked(msg)
 	case Drawn:
 		m.drawn(msg)
 	default:
@@ -237,6 +241,11 @@ func (m *Model) item() signage.Item {
 // may reports whether the user has a right in a unit.
 func (m *Model) may(r plan.Right, u plan.UnitID) bool {
 	return m.user.Who == "" || m.plan.MayInUnit(m.user.Who, r, u)
+}
+
+// tends reports whether the user writes or approves for a unit.
+func (m *Model) tends(u plan.UnitID) bool {
+	return m.may(plan.WriteContent, u) || m.may(plan.PublishContent, u)
 }
 
 // writable returns the units for which the user may write.

@@ -178,7 +178,9 @@ func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
 
 // cautions returns what would keep people from reading an item, each with its remedy.
 func (m *Model) cautions(item signage.Item) (all []phrase.Text) {
-	if d := m.preview.drawn; d.Tag > 0 && d.Image == nil {
+	if d := m.preview.drawn; m.lacksFile(item.Post()) {
+		all = append(all, phrase.T("editor.file_lost"))
+	} else if d.Tag > 0 && d.Image == nil {
 		all = append(all, phrase.T("editor.no_picture"))
 	}
 	all = append(all, m.illegible(m.screensFor(item))...)

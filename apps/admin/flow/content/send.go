@@ -123,8 +123,11 @@ func (m *Model) save(phase signage.Phase) {
 			wrong = m.endedBy(p)
 		}
 	}
+	if end := p.Consent.Until; wrong == "" && end != 0 && end <= max(m.now, p.Schedule.From) {
+		wrong = "consent_over"
+	}
 	switch {
-	case m.importing.running():
+	case m.awaitsFile():
 		m.line = page.Warn("editor.line_importing")
 	case overtaken:
 		m.line = page.Warn("editor.line_overtaken")
@@ -132,7 +135,11 @@ func (m *Model) save(phase signage.Phase) {
 		m.pointAt(wrong)
 	default:
 		c := m.saving(phase)
-		m.send(c, c.Ref, m.doneText(string(phase), p))
+		done := m.doneText(string(phase), p)
+		if item, _ := m.signage.Item(c.Item); phase != signage.Published && item.Live != nil && !m.ended(item.Live) {
+			done = m.sentences(done, phrase.T("editor.earlier_stays"))
+		}
+		m.send(c, c.Ref, done)
 	}
 }
 
@@ -156,7 +163,7 @@ var lacks = map[string]struct {
 }{
 	"title": {contentPart, "title"}, "media": {contentPart, "previewing"}, "at": {contentPart, "at"}, "data": {contentPart, ""},
 	"audience": {wherePart, "audience"}, "until": {whenPart, "until"}, "ended": {whenPart, "until"}, "every_weeks": {whenPart, "from"},
-	"consent": {morePart, "consent"}, "past": {contentPart, "at"},
+	"consent": {morePart, "consent"}, "consent_over": {morePart, "consent_until"}, "past": {contentPart, "at"},
 }
 
 func (m *Model) pointAt(field string) {
@@ -164,6 +171,9 @@ func (m *Model) pointAt(field string) {
 	if !known {
 		m.line = page.Warn("editor.line_too_much")
 		return
+	}
+	if where.part == morePart && m.work.Part != morePart {
+		where.part = consentPart(m.work.Post.Content.Kind)
 	}
 	m.point(Position{Part: where.part}, where.focus, phrase.T("editor.lacks."+field))
 }

@@ -89,6 +89,12 @@ func (m *Model) momentOn(d calendar.Date, t calendar.TimeOfDay) queue.Moment {
 	return queue.At(time.Date(d.Year, d.Month, d.Day, 0, int(t), 0, 0, m.zone))
 }
 
+// daysBetween returns by how many dates b is later than a.
+func (m *Model) daysBetween(a, b queue.Moment) int {
+	const day = 24 * time.Hour
+	return int(m.momentOn(m.dateOf(b), 0).Since(m.momentOn(m.dateOf(a), 0)).Round(day) / day)
+}
+
 func (m *Model) midnight(at queue.Moment) bool { return at == m.momentOn(m.dateOf(at), 0) }
 
 // edge says which end of a day a date without a time means.

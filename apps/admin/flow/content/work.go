@@ -20,6 +20,7 @@ type Work struct {
 	Unit  plan.UnitID
 	Post  signage.Post
 	Typed map[string]Typing // by field
+	Spare []Column          // of its table; they are not saved in the office
 	Position
 
 	ErasedWith []signage.ItemID // the office's items under consent of which this is an edition, or has a file

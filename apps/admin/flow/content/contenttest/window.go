@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"image"
 	"path"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -51,6 +52,7 @@ type Window struct {
 	Kept    content.Drafts // what is on the disk
 	Draws   []content.Draw
 	Closed  bool
+	Lost    []signage.File // what the members have dropped
 
 	Slow bool // intents wait for Finish
 
@@ -170,19 +172,33 @@ func (w *Window) perform(i flow.Intent) {
 		w.Draws = append(w.Draws, i)
 		w.Tell(content.Drawn{Tag: i.Tag, Image: image.NewGray(image.Rect(0, 0, 16, 9))})
 	case content.ListFolder:
-		w.Tell(content.Listed{Asked: i.Path, Entries: []content.Entry{
-			{Path: "/koncert.jpg", Name: "koncert.jpg", Changed: w.Now}, {Path: "/plakat.pdf", Name: "plakat.pdf", Changed: Morning.Add(-time.Hour)},
-			{Path: "/Zdjęcia", Name: "Zdjęcia", Folder: true},
-		}})
+		listed := content.Listed{Asked: i.Path}
+		for _, name := range []string{"koncert.jpg", "plakat.pdf", "chór.jpg"} {
+			if len(i.Kinds) == 0 || slices.Contains(i.Kinds, read(name).Kind) {
+				listed.Entries = append(listed.Entries, content.Entry{Path: "/" + name, Name: name, Changed: w.Now})
+			}
+		}
+		listed.Entries = append(listed.Entries, content.Entry{Path: "/Zdjęcia", Name: "Zdjęcia", Folder: true})
+		w.Tell(listed)
 	case content.Import:
 		done := content.Imported{Tag: i.Tag}
 		for _, p := range i.Paths {
-			done.Files = append(done.Files, read(path.Base(p)))
+			f := read(path.Base(p))
+			w.hand(signage.Content{Media: f.Media}.Files())
+			done.Files = append(done.Files, f)
 		}
 		w.Tell(done)
+	case content.CheckFiles:
+		w.hand(i.Renew)
+		w.Tell(content.FilesChecked{Missing: w.Lost, Renewed: true})
 	case flow.CloseWindow:
 		w.Closed = true
 	}
+}
+
+// hand gives files to the members.
+func (w *Window) hand(files []signage.File) {
+	w.Lost = slices.DeleteFunc(slices.Clone(w.Lost), func(f signage.File) bool { return slices.Contains(files, f) })
 }
 
 // read makes up a file's content from its name.
@@ -202,6 +218,9 @@ func read(name string) content.File {
 		f.Media[0].Millis = 5000
 	case "csv":
 		f.Kind, f.Data.Table = signage.Table, signage.Grid{Header: []string{"Sekcja", "Osoby"}, Rows: [][]string{{"Chór", "24"}, {"Ceramika", "18"}, {"Teatr", "31"}}}
+	case "xlsx":
+		f.Kind, f.Data.Table = signage.Table, signage.Grid{Header: strings.Fields("A B C D E F"), Rows: [][]string{strings.Fields("a1 b1 c1 d1 e1 f1"), strings.Fields("a2 b2 c2 d2 e2 f2")}}
+		f.Spare = signage.Grid{Header: []string{"G"}, Rows: [][]string{{"g1"}, {"g2"}}}
 	default:
 		f.Remarks = []phrase.Text{phrase.T("editor.not_uploaded")}
 	}

@@ -1,0 +1,103 @@
+package content_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/content/contenttest"
+	"okienko/internal/feed"
+	"okienko/office/signage"
+)
+
+func TestAGalleryOfAWholeFolderAsksForConsent(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	begin(w, signage.Gallery)
+	w.Press("choose_file")
+	equal(t, "a PDF is listed", strings.Contains(w.Text(), "plakat.pdf"), false)
+	w.Press("tick_all", "add_ticked")
+	w.Type("title", "Rysunki", "consent", "Segregator 4", "consent_until", "1.01.2026")
+	w.Press("publish")
+	w.Says("Zgoda kończy się, zanim", "Zdjęcie 2")
+	w.Type("consent_until", "30.06")
+	w.Press("publish")
+	equal(t, "consent", w.Item("Rysunki").Live.Consent.Record, "Segregator 4")
+	w.Press("new")
+	drop(w, "a.jpg")
+	w.Press("consent")
+	equal(t, "a notice's focus", w.Model.Page().Focus, "consent")
+}
+
+func TestChoosingColumns(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "Wyniki.xlsx")
+	w.Choose("shown_columns", "G")
+	w.Says("Mieści się 6 kolumn")
+	for _, column := range strings.Fields("B C D E F A") {
+		w.Pick("options", column)
+	}
+	w.Says("co najmniej jedną")
+	w.Press("done")
+	w.Pick("rows", "a1")
+	w.Press("later", "add_next")
+	w.Type("cell:0", "a3")
+	w.Press("done", "back")
+	w.Wait(time.Minute)
+	w.Restart()
+	w.SignIn(contenttest.Editor)
+	w.Pick("items", "Wyniki")
+	w.Choose("shown_columns", "G")
+	w.Pick("options", "C")
+	w.Press("done", "publish")
+	equal(t, "table", w.Item("Wyniki").Live.Content.Data.Table, signage.Grid{Header: []string{"A", "C", "G"}, Rows: [][]string{{"a2", "c2", "g2"}, {"a1", "c1", "g1"}, {"a3", "", ""}}})
+}
+
+func TestASlowFileDoesNotDisturbOtherWork(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	w.Slow = true
+	drop(w, "Występ.mp4")
+	w.Press("new")
+	w.Type("title", "Pomyłka")
+	w.Press("discard", "new")
+	w.Type("title", "Brak wody")
+	w.Press("publish")
+	_, sent := w.Waiting()[len(w.Waiting())-1].(feed.Send)
+	equal(t, "published during the import", sent, true)
+	w.Press("back", "new")
+	w.Type("title", "Koncert")
+	w.Finish()
+	w.Type("place", "Sala")
+	w.Press("publish")
+	equal(t, "place", w.Item("Koncert").Live.Content.Place, "Sala")
+	w.Pick("items", "Występ")
+}
+
+func TestALostFileIsToldAndCanBeAddedAgain(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg", "b.jpg")
+	w.Press("publish")
+	w.Lost = w.Item("a").Live.Content.Files()[1:]
+	w.Wait(5 * time.Minute)
+	w.Says("brak pliku")
+	w.Pick("items", "a")
+	w.Press("why")
+	w.Says("„a”: Jego plik przepadł")
+	w.Press("back", "edit")
+	drop(w, "b.jpg")
+	w.Press("publish")
+	w.Says("wisi")
+	equal(t, "pictures", len(w.Item("a").Live.Content.Media), 2)
+}
+
+func TestUnsavedWorkGetsItsFilesBackAtTheSignIn(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg")
+	w.Wait(time.Minute)
+	w.Press("self", "next")
+	w.Lost = w.Kept.Files()
+	w.Wait(60 * time.Hour)
+	equal(t, "lost over the weekend", len(w.Lost), 1)
+	w.SignIn(contenttest.Editor)
+	w.Wait(time.Second)
+	equal(t, "lost after the sign-in", len(w.Lost), 0)
+}
