@@ -145,10 +145,11 @@ var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
 
 // previewColumn adds an item's picture, some buttons, those for its other slides and screens, and the
-// cautions, for which the picture makes room.
+// cautions. The picture makes room for these, and for what the page has to tell.
 func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
 	cautions := s.cautions(item)
-	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: len(cautions) == 0 || s.at() == viewing})
+	crowded := len(cautions)+len(s.remarks) > 0 || !s.line.Text.Empty()
+	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: !crowded || s.at() == viewing})
 	if all, shown := s.slides(item); len(all) > 1 {
 		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
 		if all[0].Variant != all[len(all)-1].Variant {
