@@ -137,7 +137,7 @@ bench: setup-bench build ## the figures of docs/figures.md, measured here and no
 	$(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 3s ./office/figures
 	$(GO) test -tags $(TAGS) -run '^$$' -bench Pages -benchtime 3s ./test/webload
 	$(GO) test -tags $(TAGS) -run '^$$' -bench Phones -benchtime 30x ./test/webload
-	$(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 30x ./test/alertbench
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 30x ./test/alertbench
 	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 50x ./apps/admin/view/large
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -run '^$$' -bench . ./test/e2e
 

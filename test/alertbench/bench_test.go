@@ -30,20 +30,7 @@ const (
 // knows that the screen shows it. Here all share one machine's processors, so "drawn" includes 60
 // drawings in Full HD where a real screen makes one; "one-drawn" has one screen draw.
 func BenchmarkAlert(b *testing.B) {
-	o := clustertest.Prepare(b, 3, officetest.Plan())
-	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) { c.Raft = member.Defaults })
-		o.Start(m.ID)
-	}
-	w := o.Window()
-	w.UntilScreens()
-	w.Close()
-	var all []*screen
-	for i := range screens {
-		all = append(all, hang(b, o, signage.ScreenID(fmt.Sprint("screen-", i)), i))
-	}
-	hang(b, o, dead, 0).client.Close()
-	m := openManager(b, o)
+	_, all, m := open(b, screens)
 	for _, run := range []struct {
 		name    string
 		drawing int
@@ -55,12 +42,34 @@ func BenchmarkAlert(b *testing.B) {
 			var took []time.Duration
 			for b.Loop() {
 				took = append(took, m.raise(b)...)
+				m.end(b)
 			}
-			slices.Sort(took)
-			for unit, percent := range map[string]int{"median-ms": 50, "p99-ms": 99, "worst-ms": 100} {
-				b.ReportMetric(took[(len(took)-1)*percent/100].Seconds()*1000, unit)
-			}
+			report(b, "", took)
 		})
+	}
+}
+
+// open starts the office with so many screens without windows, and the dead one.
+func open(b *testing.B, windowless int) (o *clustertest.Office, all []*screen, m *manager) {
+	o = clustertest.Prepare(b, 3, officetest.Plan())
+	for _, m := range o.Members {
+		o.Tune(m.ID, func(c *member.Config) { c.Raft = member.Defaults })
+		o.Start(m.ID)
+	}
+	w := o.Window()
+	w.UntilScreens()
+	w.Close()
+	for i := range windowless {
+		all = append(all, hang(b, o, signage.ScreenID(fmt.Sprint("screen-", i)), i))
+	}
+	hang(b, o, dead, 0).client.Close()
+	return o, all, openManager(b, o)
+}
+
+func report(b *testing.B, prefix string, took []time.Duration) {
+	slices.Sort(took)
+	for unit, percent := range map[string]int{"median-ms": 50, "p99-ms": 99, "worst-ms": 100} {
+		b.ReportMetric(took[(len(took)-1)*percent/100].Seconds()*1000, prefix+unit)
 	}
 }
 
@@ -154,9 +163,9 @@ func openManager(b *testing.B, o *clustertest.Office) *manager {
 // raise raises an alert, and returns how long each screen took.
 func (m *manager) raise(b *testing.B) (took []time.Duration) {
 	m.raised++
-	id, sent := signage.AlertID(fmt.Sprint("alert-", m.raised)), time.Now()
+	sent := time.Now()
 	must(b.Context(), b, m.client, signage.RaiseAlert{
-		Alert: id, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+		Alert: m.newest(), Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
 		Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: "Opuść budynek najbliższym wyjściem."},
 	})
 	var p proof
@@ -171,6 +180,11 @@ func (m *manager) raise(b *testing.B) (took []time.Duration) {
 	for _, at := range p.at {
 		took = append(took, at.Sub(sent))
 	}
-	must(b.Context(), b, m.client, signage.EndAlert{Alert: id})
 	return took
+}
+
+func (m *manager) newest() signage.AlertID { return signage.AlertID(fmt.Sprint("alert-", m.raised)) }
+
+func (m *manager) end(b *testing.B) {
+	must(b.Context(), b, m.client, signage.EndAlert{Alert: m.newest()})
 }

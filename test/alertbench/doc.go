@@ -1,2 +1,2 @@
-// Package alertbench measures how soon an emergency is on all screens. It has only a benchmark.
+// Package alertbench measures how soon an emergency is on all screens. It has only benchmarks.
 package alertbench

@@ -87,11 +87,16 @@ func (s *idleOffice) window(app string, m *lab.Machine, width, height int, env .
 // tags are the build tags of the released programs.
 const tags = "x11,hashicorpmetrics,no_animations,no_emoji,no_metadata,migrated_fynedo"
 
+func build(t testing.TB, compiler string, args ...string) {
+	t.Helper()
+	if out, err := exec.CommandContext(t.Context(), compiler, args...).CombinedOutput(); err != nil {
+		t.Fatalf("%s %v: %v\n%s", compiler, args, err, out)
+	}
+}
+
 func (s *idleOffice) bare() *lab.Display {
 	program := filepath.Join(s.Dir, "bare")
-	if out, err := exec.CommandContext(s.ctx, "go", "build", "-tags", tags, "-o", program, "./testdata/bare").CombinedOutput(); err != nil {
-		s.b.Fatalf("build the bare window: %v\n%s", err, out)
-	}
+	build(s.b, "go", "build", "-tags", tags, "-o", program, "./testdata/bare")
 	d, err := s.Display("bare", deskWidth, deskHeight)
 	s.check(err)
 	p, err := s.Start("bare", d.Env(), program)

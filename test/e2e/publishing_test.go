@@ -35,7 +35,7 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), append(office, writers...), 0o600))
 	downloads := filepath.Join(l.Dir, "home", "Downloads")
 	must(t, os.MkdirAll(downloads, 0o700))
-	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), greenPoster(), 0o600))
+	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), posterFile(posterGreen), 0o600))
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
 	manager.sees("Zmiany")
@@ -137,7 +137,7 @@ func blankPicture() []byte {
 	return file.Bytes()
 }
 
-// seesPoster waits until greenPoster covers a twentieth of the screen or more.
+// seesPoster waits until the green poster covers a twentieth of the screen or more.
 func (n *newcomer) seesPoster() {
 	n.t.Helper()
 	must(n.t, lab.Until(n.ctx, n.name+" to show the poster", func() bool {

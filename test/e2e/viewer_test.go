@@ -7,12 +7,16 @@ import (
 	"image/color"
 	"image/draw"
 	"image/png"
-	"os/exec"
+	"io"
+	"math"
+	"net/http"
+	"net/http/httptest"
+	"os"
 	"strings"
 	"testing"
 	"time"
 
-	"okienko/internal/media"
+	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -20,8 +24,12 @@ import (
 )
 
 func hang(id signage.ItemID, p signage.Post) signage.SaveItem {
-	p.Audience = signage.Audience{Screens: []signage.ScreenID{"foyer"}}
 	p.Priority = min(p.Priority+2, signage.MaxPriority) // above what the example office hangs
+	return publish(id, p)
+}
+
+func publish(id signage.ItemID, p signage.Post) signage.SaveItem {
+	p.Audience = signage.Audience{Everywhere: true}
 	return signage.SaveItem{Ref: signage.Ref{Item: id}, Post: p, Phase: signage.Published}
 }
 
@@ -29,18 +37,44 @@ func foyerIsListed(s *office.State) bool { _, listed := s.Signage.Screen("foyer"
 
 var posterGreen = color.RGBA{0, 160, 60, 255}
 
-func greenPoster() []byte {
+func posterFile(c color.Color) []byte {
 	m := image.NewRGBA(image.Rect(0, 0, 160, 90))
-	draw.Draw(m, m.Rect, image.NewUniform(posterGreen), image.Point{}, draw.Src)
+	draw.Draw(m, m.Rect, image.NewUniform(c), image.Point{}, draw.Src)
 	var file bytes.Buffer
 	_ = png.Encode(&file, m)
 	return file.Bytes()
+}
+
+// poster stores a picture of one colour.
+func poster(t testing.TB, client *cluster.Client, c color.Color) signage.Content {
+	t.Helper()
+	file, err := client.PutFile(t.Context(), posterFile(c))
+	must(t, err)
+	return signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
+}
+
+const newsFeed = `<?xml version="1.0"?><rss version="2.0"><channel><title>Gmina</title>
+<item><title>Most</title><description>&lt;p>Od dzisiaj bez objazdu.&lt;/p></description></item></channel></rss>`
+
+func allowLocalSources(t *testing.T, m *lab.Machine) {
+	text, err := os.ReadFile(m.File)
+	must(t, err)
+	must(t, os.WriteFile(m.File, append(text, "local_sources: true\n"...), 0o600))
+}
+
+func (o *town) withdraw(id signage.ItemID) {
+	o.t.Helper()
+	state, err := o.Observer.State(o.ctx)
+	o.check(err)
+	item, _ := state.Signage.Item(id)
+	o.check(o.Observer.Do(o.ctx, signage.WithdrawItem{Ref: signage.Ref{Item: id, Revision: item.Revision}}))
 }
 
 func TestAnInformationScreen(t *testing.T) {
 	o := prepare(t)
 	var err error
 	for _, m := range o.Machines() {
+		allowLocalSources(t, m)
 		o.members[m.ID], err = o.Member(m)
 		o.check(err)
 	}
@@ -61,11 +95,7 @@ func TestAnInformationScreen(t *testing.T) {
 
 	o.run("a poster is published", func() {
 		o.until("the screen's report", foyerIsListed)
-		file, err := o.Observer.Client().PutFile(o.ctx, greenPoster())
-		o.check(err)
-		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: signage.Content{
-			Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Media: []signage.Media{{File: file, Width: 160, Height: 90}},
-		}})))
+		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(o.t, o.Observer.Client(), posterGreen)})))
 		showsPoster("poster")
 	})
 	o.run("a call is shown beside it", func() {
@@ -83,6 +113,26 @@ func TestAnInformationScreen(t *testing.T) {
 		o.until("the screen's word", func(s *office.State) bool { a, _ := s.Signage.Alert("a"); return a.HasLit("foyer") })
 		o.shows(o.hall, "alert", "ALARM")
 		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "a"}))
+		showsPoster("poster")
+	})
+	o.run("a film plays", func() {
+		o.check(o.Observer.Do(o.ctx, hang("film", signage.Post{Content: film(o.t, o.Observer.Client(), 320, 300, 2), Priority: 1})))
+		o.eventually("the film, upright and in its zone", func() bool { // which moves by four pixels against burn-in
+			return isNear(o.hall, 896, 10, filmTop) && isNear(o.hall, 517, 700, filmBottom) && !isNear(o.hall, 506, 700, filmBottom)
+		})
+		o.withdraw("film")
+	})
+	o.run("news comes from outside", func() {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, newsFeed) }))
+		defer server.Close()
+		o.check(o.Observer.Do(o.ctx, signage.SetSource{Origin: signage.Origin{ID: "paper", Name: "Gazeta", Format: signage.Feed, Address: server.URL}}))
+		o.check(o.Observer.Do(o.ctx, hang("news", signage.Post{
+			Content: signage.Content{Kind: signage.News, Title: signage.Words{PL: "Z gminy"}, Source: "paper"}, Priority: 1,
+		})))
+		for _, words := range []string{"Most", "bez objazdu", "Gazeta"} {
+			o.shows(o.hall, "news", words)
+		}
+		o.withdraw("news")
 		showsPoster("poster")
 	})
 	o.run("it starts without the office, and a notice expires", func() {
@@ -139,9 +189,16 @@ func BenchmarkViewer(b *testing.B) {
 	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, s.pids["hall"]) })
 	b.Run("alert", s.alerts)
-	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: s.film(), Priority: 1})))
+	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: film(b, s.Observer.Client(), 1280, 720, 10), Priority: 1})))
 	s.check(s.UntilShowing(ctx, "Film"))
-	b.Run("film", func(b *testing.B) { watch(b, s.pids["hall"]) })
+	b.Run("film", func(b *testing.B) {
+		counting, stop := context.WithCancel(ctx)
+		frames, began := make(chan int), time.Now()
+		go func() { frames <- countFrames(counting, screen, hallWidth/2, math.MaxInt) }()
+		watch(b, s.pids["hall"])
+		stop()
+		b.ReportMetric(float64(<-frames)/time.Since(began).Seconds(), "frames/s")
+	})
 	_, err = screen.Picture(ctx, "film")
 	s.check(err)
 }
@@ -153,13 +210,4 @@ func (s *idleOffice) alerts(b *testing.B) {
 		s.check(s.Observer.Until(s.ctx, "light", func(o *office.State) bool { a, _ := o.Signage.Alert(id); return a.HasLit("foyer") }))
 		s.check(s.Observer.Do(s.ctx, signage.EndAlert{Alert: id}))
 	}
-}
-
-// film stores ten seconds of the largest size.
-func (s *idleOffice) film() signage.Content {
-	video, err := exec.CommandContext(s.ctx, "ffmpeg", "-f", "lavfi", "-i", "testsrc2=s=1280x720:r=25", "-t", "10", "-g", "12", "-bf", "0", "-b:v", "4M", "-f", "mpeg1video", "-").Output()
-	s.check(err)
-	file, err := s.Observer.Client().PutFile(s.ctx, media.JoinFilm(video, nil))
-	s.check(err)
-	return signage.Content{Kind: signage.Film, Title: signage.Words{PL: "Film"}, Media: []signage.Media{{File: file, Width: 1280, Height: 720, Millis: 10_000}}}
 }

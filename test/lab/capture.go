@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"image"
+	"image/color"
 	"io"
 	"os"
 	"slices"
@@ -97,26 +98,57 @@ func (f *framebuffer) updateAfter(ctx context.Context, t time.Duration) (changed
 	}
 }
 
-// fromDump decodes an X window dump, Xvfb's framebuffer format: a header, a palette, and four
-// bytes per pixel.
+// Pixel returns the colour of one point as it is now. Unlike a screenshot it waits for nothing, and is
+// cheap enough to be asked every millisecond.
+func (d *Display) Pixel(x, y int) (color.RGBA, error) {
+	file, err := os.Open(d.screen.path)
+	if err != nil {
+		return color.RGBA{}, err
+	}
+	defer file.Close()
+	var b [dumpHeader]byte
+	if _, err := file.ReadAt(b[:], 0); err != nil {
+		return color.RGBA{}, err
+	}
+	l, err := layoutOf(b[:])
+	if err == nil {
+		_, err = file.ReadAt(b[:4], int64(l.start+y*l.row+4*x))
+	}
+	return color.RGBA{b[2], b[1], b[0], 0xff}, err
+}
+
+// dumpLayout says where the pixels are in an X window dump, Xvfb's framebuffer format: a header, a
+// palette, and four bytes per pixel.
+type dumpLayout struct{ wide, high, start, row int }
+
+const dumpHeader = 100
+
+func layoutOf(dump []byte) (dumpLayout, error) {
+	if len(dump) < dumpHeader {
+		return dumpLayout{}, fmt.Errorf("%d bytes are no window dump", len(dump))
+	}
+	number := func(n int) int { return int(binary.BigEndian.Uint32(dump[4*n:])) }
+	size, bits, colours := number(0), number(11), number(19)
+	l := dumpLayout{wide: number(4), high: number(5), start: size + 12*colours, row: number(12)}
+	if bits != 32 || l.row < 4*l.wide {
+		return l, fmt.Errorf("a window dump of %dx%d points of %d bits cannot be read", l.wide, l.high, bits)
+	}
+	return l, nil
+}
+
+// fromDump decodes a window dump.
 func fromDump(dump []byte) (*image.RGBA, error) {
-	const numbers = 25
-	if len(dump) < 4*numbers {
-		return nil, fmt.Errorf("%d bytes are no window dump", len(dump))
+	l, err := layoutOf(dump)
+	if err != nil {
+		return nil, err
 	}
-	var header [numbers]int
-	for n := range header {
-		header[n] = int(binary.BigEndian.Uint32(dump[4*n:]))
+	if len(dump) < l.start+l.row*l.high {
+		return nil, fmt.Errorf("a window dump of %dx%d points ends after %d bytes", l.wide, l.high, len(dump))
 	}
-	size, wide, high, bits, row, colours := header[0], header[4], header[5], header[11], header[12], header[19]
-	start := size + 12*colours
-	if bits != 32 || row < 4*wide || len(dump) < start+row*high {
-		return nil, fmt.Errorf("a window dump of %dx%d points of %d bits in %d bytes cannot be read", wide, high, bits, len(dump))
-	}
-	picture := image.NewRGBA(image.Rect(0, 0, wide, high))
-	for y := range high {
-		from, to := dump[start+y*row:], picture.Pix[y*picture.Stride:]
-		for x := 0; x < 4*wide; x += 4 {
+	picture := image.NewRGBA(image.Rect(0, 0, l.wide, l.high))
+	for y := range l.high {
+		from, to := dump[l.start+y*l.row:], picture.Pix[y*picture.Stride:]
+		for x := 0; x < 4*l.wide; x += 4 {
 			const opaque = 0xff << 24
 			binary.LittleEndian.PutUint32(to[x:], binary.BigEndian.Uint32(from[x:])>>8|opaque)
 		}

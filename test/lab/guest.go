@@ -15,16 +15,21 @@ import (
 // Guest adds a machine that is not a member, like most clerks' computers. section is the part of
 // its machine file that configures its window.
 func (o *Office) Guest(id, section string) (*Machine, error) {
-	m := &Machine{ID: id, File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id)}
-	var members strings.Builder
-	for _, m := range o.Machines() {
-		fmt.Fprintf(&members, "  %s: %s\n", m.ID, m.Address)
+	return o.GuestOf(o.addresses(), o.keys(), cluster.Named{ID: id, Role: machines.Desk}, section)
+}
+
+// GuestOf is like Guest for an office that the lab does not run, given its members and its folder of keys.
+func (l *Lab) GuestOf(members []cluster.Member, keys string, guest cluster.Named, section string) (*Machine, error) {
+	m := &Machine{ID: guest.ID, File: filepath.Join(l.Dir, guest.ID+".machine.yaml"), Data: filepath.Join(l.Dir, "data", guest.ID)}
+	var list strings.Builder
+	for _, m := range members {
+		fmt.Fprintf(&list, "  %s: %s\n", m.ID, m.Address)
 	}
-	text := fmt.Sprintf("id: %s\nmember: false\ndata: %s\nkeys: %s\nmembers:\n%s%s", id, m.Data, o.keys(), members.String(), section)
+	text := fmt.Sprintf("id: %s\nmember: false\ndata: %s\nkeys: %s\nmembers:\n%s%s", m.ID, m.Data, keys, list.String(), section)
 	if err := os.WriteFile(m.File, []byte(text), 0o600); err != nil {
 		return nil, err
 	}
-	return m, cluster.MakeKeys(o.keys(), []cluster.Named{{ID: id, Role: machines.Desk}}, time.Now())
+	return m, cluster.MakeKeys(keys, []cluster.Named{guest}, time.Now())
 }
 
 // MemberPid returns the PID of a machine's member, whoever started it, or zero if none runs. It
