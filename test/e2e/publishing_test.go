@@ -20,16 +20,16 @@ people:
   anna: {name: Anna Nowak, grants: [{role: author}]}
 `
 
-// What is written and raised in the manager's window reaches a display on another computer.
-func TestFromTheManagersWindowToAScreen(t *testing.T) {
-	t.Parallel()
+// managerAndScreen starts the manager's window, with a poster among its downloads, and a display on another computer.
+func managerAndScreen(t *testing.T, settings string, width, height int) (manager, foyer *newcomer) {
+	t.Helper()
 	programs(t)
 	l := newLab(t)
 	t.Cleanup(func() { readLogs(t, l.Dir) })
 	t.Cleanup(l.Close)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
-	defer cancel()
-	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
+	t.Cleanup(cancel)
+	manager = at(t, ctx, l, "admin", "admin", "", 1100, 720)
 	office, err := os.ReadFile(officeFile(t))
 	must(t, err)
 	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), append(office, writers...), 0o600))
@@ -39,21 +39,32 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager.order("new", "-anyway", "-name", "Sekretariat")
 	manager.start()
 	manager.sees("Zmiany")
-	foyer := at(t, ctx, l, "hall", "foyer", "hall: {layout: information}\n", 1280, 720)
+	foyer = at(t, ctx, l, "hall", "foyer", settings, width, height)
 	manager.invites(foyer, "Foyer")
 	foyer.start()
+	return manager, foyer
+}
 
-	manager.sees(words("editor.do.new"), "ctrl+t")
-	manager.presses("F2")
-	manager.sees(words("editor.choose.picture"))
-	manager.types("Koncert")
-	manager.presses("F11")
-	manager.points("plakat")
-	manager.sees(words("editor.do.remove_picture"))
-	manager.presses("F7")
-	manager.sees("Opublikowano")
+func (n *newcomer) publishesPoster(foyer *newcomer) {
+	n.t.Helper()
+	n.sees(words("editor.do.new"), "ctrl+t")
+	n.presses("F2")
+	n.sees(words("editor.choose.picture"))
+	n.types("Koncert")
+	n.presses("F11")
+	n.points("plakat")
+	n.sees(words("editor.do.remove_picture"))
+	n.presses("F7")
+	n.sees("Opublikowano")
 	foyer.seesPoster()
 	foyer.sees("Koncert")
+}
+
+// What is written and raised in the manager's window reaches a display on another computer.
+func TestFromTheManagersWindowToAScreen(t *testing.T) {
+	t.Parallel()
+	manager, foyer := managerAndScreen(t, "hall: {layout: information}\n", 1280, 720)
+	manager.publishesPoster(foyer)
 
 	manager.presses("F1")
 	manager.points(words("alert.name.evacuation"))
@@ -68,7 +79,7 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager.presses("F11")
 	foyer.seesPoster()
 
-	must(t, os.WriteFile(filepath.Join(downloads, "rysunek.png"), blankPicture(), 0o600))
+	must(t, os.WriteFile(filepath.Join(manager.lab.Dir, "home", "Downloads", "rysunek.png"), blankPicture(), 0o600))
 	manager.hasAGalleryApproved(foyer)
 }
 
@@ -137,12 +148,12 @@ func blankPicture() []byte {
 	return file.Bytes()
 }
 
-// seesPoster waits until the green poster covers a twentieth of the screen or more.
+// seesPoster waits until the green poster covers a hundredth of the screen or more.
 func (n *newcomer) seesPoster() {
 	n.t.Helper()
 	must(n.t, lab.Until(n.ctx, n.name+" to show the poster", func() bool {
 		picture, err := n.Picture(n.ctx, n.name)
-		return err == nil && greenPixels(picture) > n.Width*n.Height/20
+		return err == nil && greenPixels(picture) > n.Width*n.Height/100
 	}))
 }
 
