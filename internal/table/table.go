@@ -34,26 +34,22 @@ func (e *MissingColumn) Error() string {
 
 // Limits on what is read. Title rows, the header and the rows that are shown fit maxRows many times.
 const (
-	maxBytes   = 20 << 20
-	maxRows    = 500
-	maxColumns = 100
+	maxBytes    = 20 << 20
+	maxUnpacked = 64 << 20
+	maxRows     = 500
+	maxColumns  = 100
 )
 
 // Table is what Parse finds.
 type Table struct {
 	Grid  signage.Grid
-	Cut   bool   // rows, columns, sheets or the ends of long cells were left out
-	Guess *Guess // the first number that could be read in two ways
+	Spare signage.Grid // the further columns, with the same rows
+	Cut   bool         // rows, columns, sheets or the ends of long cells were left out
+	Guess *Guess       // the first number that could be read in two ways
 }
 
 // Guess is a number such as 1.613 in a table that does not show what its separator means.
 type Guess struct{ Written, Read string }
-
-// Read is Parse for callers that have nobody to ask about a guess.
-func Read(data []byte, columns []string) (grid signage.Grid, cut bool, err error) {
-	t, err := Parse(data, columns)
-	return t.Grid, t.Cut, err
-}
 
 // Parse returns the first table in a file that has the named columns, in the order of the names. Without
 // names it returns the first columns.
@@ -106,7 +102,7 @@ func readSheets(data []byte) ([]sheet, error) {
 	case len(data) > maxBytes:
 		return nil, ErrTooLarge
 	case lists.IsWorkbook(data):
-		return readWorkbook(data)
+		return readWorkbook(data, maxUnpacked)
 	}
 	s, err := readText(data)
 	return []sheet{s}, err
@@ -163,7 +159,7 @@ func (s sheet) table(names []string) (Table, error) {
 		return short
 	}
 	shown := styleOf(all...)
-	for _, c := range chosen[:min(len(chosen), signage.MaxColumns)] {
+	for _, c := range chosen {
 		c, guess := c.normalised(shown, s.english)
 		if t.Guess == nil {
 			t.Guess = guess
@@ -173,7 +169,20 @@ func (s sheet) table(names []string) (Table, error) {
 			t.Grid.Rows[i] = append(t.Grid.Rows[i], shorten(c.cells[i].text))
 		}
 	}
+	t.Grid, t.Spare = split(t.Grid, signage.MaxColumns)
 	return t, nil
+}
+
+// split returns the first columns of a grid, and the others.
+func split(g signage.Grid, columns int) (first, rest signage.Grid) {
+	if len(g.Header) <= columns {
+		return g, rest
+	}
+	first.Header, rest.Header = g.Header[:columns:columns], g.Header[columns:]
+	for _, cells := range g.Rows {
+		first.Rows, rest.Rows = append(first.Rows, cells[:columns:columns]), append(rest.Rows, cells[columns:])
+	}
+	return first, rest
 }
 
 func choose(all []column, names []string) (chosen []column, err error) {

@@ -71,7 +71,8 @@ type Model struct {
 	search string
 	unit   plan.UnitID // of the list; AnyUnit is the user's own
 	chosen signage.ItemID
-	note   string // for returning the chosen item
+	note   string         // for returning the chosen item
+	works  []signage.File // of the chosen item, ticked for erasing
 	picker picker
 
 	work   Work   // in the editor
@@ -84,6 +85,7 @@ type Model struct {
 	undo      undoable
 	browser   browser
 	importing importing
+	stock     stock
 	preview   preview
 	rivals    rivals
 	week      week
@@ -117,6 +119,7 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 		if m.dropErased(); m.now.Since(m.keptAt) >= keepEvery {
 			m.keep()
 		}
+		m.checkFiles()
 	case feed.Contact:
 		m.current = msg.Current
 	case feed.Answered:
@@ -129,6 +132,8 @@ func Update(m Model, msg Msg, u User) (Model, []Intent) {
 		m.progressed(msg)
 	case Imported:
 		m.imported(msg)
+	case FilesChecked:
+		m.filesChecked(msg)
 	case Drawn:
 		m.drawn(msg)
 	default:
@@ -236,6 +241,11 @@ func (m *Model) item() signage.Item {
 // may reports whether the user has a right in a unit.
 func (m *Model) may(r plan.Right, u plan.UnitID) bool {
 	return m.user.Who == "" || m.plan.MayInUnit(m.user.Who, r, u)
+}
+
+// tends reports whether the user writes or approves for a unit.
+func (m *Model) tends(u plan.UnitID) bool {
+	return m.may(plan.WriteContent, u) || m.may(plan.PublishContent, u)
 }
 
 // writable returns the units for which the user may write.

@@ -33,6 +33,8 @@ func (m *Model) subject() (signage.Item, bool) {
 		return m.work.item(), true
 	case viewing:
 		return m.item(), true
+	case erasing:
+		return withAllWorks(m.item()), m.item().Post().Content.Kind.HasPages()
 	}
 	return signage.Item{}, false
 }
@@ -143,10 +145,11 @@ var noPicture image.Image = image.NewNRGBA(image.Rect(0, 0, 16, 9))
 func (m *Model) previewImage() image.Image { return cmp.Or(m.preview.drawn.Image, noPicture) }
 
 // previewColumn adds an item's picture, some buttons, those for its other slides and screens, and the
-// cautions, for which the picture makes room.
+// cautions. The picture makes room for these, and for what the page has to tell.
 func (s *sheet) previewColumn(item signage.Item, buttons ...screen.Item) {
 	cautions := s.cautions(item)
-	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: len(cautions) == 0 || s.at() == viewing})
+	crowded := len(cautions)+len(s.remarks) > 0 || !s.line.Text.Empty()
+	s.add(page.Block{Kind: page.Photo, ID: "preview", Text: titleOf(item.Post()), Image: s.previewImage(), Whole: !crowded || s.at() == viewing})
 	if all, shown := s.slides(item); len(all) > 1 {
 		label := phrase.T("editor.page_of", "Page", strconv.Itoa(shown+1), "Pages", strconv.Itoa(len(all)))
 		if all[0].Variant != all[len(all)-1].Variant {
@@ -176,7 +179,9 @@ func (m *Model) screenOptions(screens []signage.Screen) (options []option) {
 
 // cautions returns what would keep people from reading an item, each with its remedy.
 func (m *Model) cautions(item signage.Item) (all []phrase.Text) {
-	if d := m.preview.drawn; d.Tag > 0 && d.Image == nil {
+	if d := m.preview.drawn; m.lacksFile(item.Post()) {
+		all = append(all, phrase.T("editor.file_lost"))
+	} else if d.Tag > 0 && d.Image == nil {
 		all = append(all, phrase.T("editor.no_picture"))
 	}
 	all = append(all, m.illegible(m.screensFor(item))...)
