@@ -50,7 +50,6 @@ func main() {
 	cmdline.Parse("okienko-hall", "[MACHINE-FILE]", "The hall display, which shows and speaks calls, and shows information.")
 	appshell.Prepare()
 	opengl.Require()
-	opengl.Flat()
 	a := app.NewWithID("pl.okienko.hall")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
 	idle.Sleep(a)

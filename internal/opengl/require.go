@@ -30,13 +30,6 @@ func Require() {
 	os.Exit(1)
 }
 
-// Flat makes the windows that open from now on do without buffers for depth and stencil, which the
-// toolkit clears for every frame and never uses. Call it on the main thread, after Require.
-func Flat() {
-	glfw.WindowHint(glfw.DepthBits, 0)
-	glfw.WindowHint(glfw.StencilBits, 0)
-}
-
 var errNoScreen = errors.New("there is no screen to open a window on: start the program on a desktop with X11 or Xwayland")
 
 // probe opens a hidden window as the toolkit would.
