@@ -30,7 +30,7 @@ type fsm struct {
 	index uint64 // of the last entry applied
 	asked uint64 // of the last one that raft asked for; behind index after a replay
 	stuck error  // set once nothing can be applied any more
-	sums  []cluster.StateSum
+	sums  []pendingSum
 	size  int // of the last encoded state
 
 	sumEvery uint64      // entries; never changed

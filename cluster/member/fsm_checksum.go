@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"sync"
 
 	"okienko/cluster"
 	"okienko/office/wire"
@@ -27,21 +28,36 @@ func (m *fsm) sum(index uint64, sealed bool) {
 	if _, stopped := m.state.Stopped(); stopped || index%m.sumEvery != 0 && !sealed {
 		return
 	}
-	hash := sha256.New()
-	if err := wire.WriteState(hash, m.state); err != nil {
+	state, err := wire.Capture(m.state)
+	if err != nil {
 		return // the next snapshot reports the error
 	}
-	m.sums = append(m.sums, cluster.StateSum{Index: index, Sum: hex.EncodeToString(hash.Sum(nil))})
+	sum := sync.OnceValues(func() (cluster.StateSum, error) {
+		hash := sha256.New()
+		err := state.Write(hash)
+		return cluster.StateSum{Index: index, Sum: hex.EncodeToString(hash.Sum(nil))}, err
+	})
+	go sum() // the log goes on meanwhile
+	m.sums = append(m.sums, sum)
 	if len(m.sums) > sumsKept {
 		m.sums = m.sums[1:]
 	}
 }
 
+// pendingSum returns a checksum, waiting for it if it is still being computed.
+type pendingSum func() (cluster.StateSum, error)
+
 // stateSums returns the latest checksums, oldest first.
-func (m *fsm) stateSums() []cluster.StateSum {
+func (m *fsm) stateSums() (sums []cluster.StateSum) {
 	m.mu.Lock()
-	defer m.mu.Unlock()
-	return slices.Clone(m.sums)
+	pending := slices.Clone(m.sums)
+	m.mu.Unlock()
+	for _, wait := range pending {
+		if sum, err := wait(); err == nil {
+			sums = append(sums, sum)
+		}
+	}
+	return sums
 }
 
 // checkpoint identifies checksums that can be compared. Another version of the program may encode

@@ -43,7 +43,7 @@ func DecodeAnswer(b []byte) (office.Answer, error) {
 func formOf(a office.Answer) (answer, error) {
 	form := answer{Refusal: a.Refusal}
 	for _, e := range a.Events {
-		fact, err := json.Marshal(e)
+		fact, err := encodeEvent(e)
 		if err != nil {
 			return answer{}, fmt.Errorf("encode event %s: %w", e.Kind(), err)
 		}
@@ -51,6 +51,19 @@ func formOf(a office.Answer) (answer, error) {
 	}
 	return form, nil
 }
+
+func encodeEvent(e queue.Event) ([]byte, error) {
+	s, known := shapes[reflect.TypeOf(e)]
+	if !known {
+		return json.Marshal(e)
+	}
+	addressable := reflect.New(reflect.TypeOf(e))
+	addressable.Elem().Set(reflect.ValueOf(e))
+	return s.append(make([]byte, 0, usualEvent), addressable.Interface())
+}
+
+// usualEvent is enough bytes for the frequent events.
+const usualEvent = 256
 
 func (form answer) open() (office.Answer, error) {
 	a := office.Answer{Refusal: form.Refusal}
@@ -60,7 +73,7 @@ func (form answer) open() (office.Answer, error) {
 			continue
 		}
 		value := reflect.New(kindOf)
-		if err := json.Unmarshal(e.Fact, value.Interface()); err != nil {
+		if err := eventShapes[e.Kind].decode(e.Fact, value.Interface()); err != nil {
 			return office.Answer{}, fmt.Errorf("read event %s: %w", e.Kind, err)
 		}
 		a.Events = append(a.Events, value.Elem().Interface().(queue.Event))

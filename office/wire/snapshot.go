@@ -32,8 +32,8 @@ const (
 	maxPrealloc = 16 << 20
 )
 
-// leastTicket is a lower bound on the encoded size of a ticket.
-const leastTicket = 200
+// usualTicket is a little less than the encoded size of a ticket that was served.
+const usualTicket = 800
 
 // session and kept are the encoded forms of office.Session and office.Kept.
 type session struct {
@@ -51,26 +51,11 @@ type kept struct {
 // for the queue, the sessions, the register of machines, the sealed days, the
 // people, the bookings and the screens, with its length and its checksum. The same state always gives the same bytes.
 func WriteState(w io.Writer, s *office.State) error {
-	version := versionOf(s)
-	if _, err := w.Write(append([]byte(snapshotMagic), version)); err != nil {
-		return err
-	}
-	if err := writeSection(w, &s.Queue); err != nil {
-		return err
-	}
-	sessions, err := sessionForms(s.Sessions)
+	c, err := capture(s)
 	if err != nil {
 		return err
 	}
-	if err := writeSection(w, sessions); err != nil {
-		return err
-	}
-	for _, section := range laterSections(s, version) {
-		if err := writeSection(w, section); err != nil {
-			return err
-		}
-	}
-	return nil
+	return c.Write(w)
 }
 
 func versionOf(s *office.State) byte {
@@ -109,14 +94,14 @@ func ReadState(r io.Reader) (*office.State, error) {
 		return nil, err
 	}
 	var forms []session
-	if err := readSection(r, &forms); err != nil {
+	if err := readSection(r, sessionsShape.decode, &forms); err != nil {
 		return nil, err
 	}
 	if err := openSessions(s, forms); err != nil {
 		return nil, err
 	}
 	for _, section := range laterSections(s, version) {
-		if err := readSection(r, section); err != nil {
+		if err := readSection(r, json.Unmarshal, section); err != nil {
 			return nil, err
 		}
 	}
@@ -127,20 +112,6 @@ func ReadState(r io.Reader) (*office.State, error) {
 	return s, nil
 }
 
-func writeSection(w io.Writer, v any) error {
-	body, err := json.Marshal(v)
-	if err != nil {
-		return fmt.Errorf("encode snapshot: %w", err)
-	}
-	if err := binary.Write(w, binary.BigEndian, uint32(len(body)+sumSize)); err != nil {
-		return err
-	}
-	if _, err := w.Write(body); err != nil {
-		return err
-	}
-	return binary.Write(w, binary.BigEndian, checksum(body))
-}
-
 // readQueue reads the queue's section. It preallocates the tickets, which a growing slice would
 // copy several times.
 func readQueue(r io.Reader, q *queue.State) error {
@@ -148,21 +119,20 @@ func readQueue(r io.Reader, q *queue.State) error {
 	if err != nil {
 		return err
 	}
-	tickets := min(bytes.Count(body, []byte(`,"series":`)), len(body)/leastTicket)
-	q.Tickets = make([]queue.Ticket, 0, tickets)
-	return open(body, q)
+	q.Tickets = make([]queue.Ticket, 0, len(body)/usualTicket)
+	return open(queueShape.decode, body, q)
 }
 
-func readSection(r io.Reader, v any) error {
+func readSection(r io.Reader, decode func([]byte, any) error, v any) error {
 	body, err := section(r)
 	if err != nil {
 		return err
 	}
-	return open(body, v)
+	return open(decode, body, v)
 }
 
-func open(body []byte, v any) error {
-	if err := json.Unmarshal(body, v); err != nil {
+func open(decode func([]byte, any) error, body []byte, v any) error {
+	if err := decode(body, v); err != nil {
 		return fmt.Errorf("read snapshot: %w", err)
 	}
 	return nil

@@ -1,0 +1,128 @@
+package wire
+
+import (
+	"bytes"
+	"encoding/binary"
+	"encoding/json"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"slices"
+
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// Captured is a state on its way into a snapshot. Tickets and sessions, which are nearly all of a
+// busy day, are not encoded yet.
+type Captured struct {
+	version       byte
+	before, after []byte // the queue's section around its tickets
+	tickets       []queue.Ticket
+	sessions      []office.Session
+	later         [][]byte // the sections that follow
+}
+
+// Capture does the part of WriteState that needs s. The state may change before Write does the
+// rest, on any goroutine: the rules only append to, or replace, what tickets and answers refer to.
+func Capture(s *office.State) (*Captured, error) {
+	c, err := capture(s)
+	if err != nil {
+		return nil, err
+	}
+	c.tickets, c.sessions = slices.Clone(c.tickets), slices.Clone(c.sessions)
+	for i := range c.sessions {
+		c.sessions[i].Answers = slices.Clone(c.sessions[i].Answers)
+	}
+	return c, nil
+}
+
+// noTickets marks the place of the tickets. In a text, its quotes would be escaped.
+const noTickets = `,"tickets":null`
+
+// capture is like Capture, but shares tickets and sessions with s.
+func capture(s *office.State) (*Captured, error) {
+	c := &Captured{version: versionOf(s), tickets: s.Queue.Tickets, sessions: s.Sessions}
+	rest := s.Queue
+	rest.Tickets = nil
+	body, err := queueShape.append(nil, &rest)
+	if err != nil {
+		return nil, fmt.Errorf("encode snapshot: %w", err)
+	}
+	end := bytes.Index(body, []byte(noTickets)) + len(noTickets)
+	c.before, c.after = body[:end-len("null")], body[end:]
+	for _, section := range laterSections(s, c.version) {
+		body, err := json.Marshal(section)
+		if err != nil {
+			return nil, fmt.Errorf("encode snapshot: %w", err)
+		}
+		c.later = append(c.later, body)
+	}
+	return c, nil
+}
+
+// Write writes the snapshot that WriteState would have written at the time of Capture.
+func (c *Captured) Write(w io.Writer) error {
+	tickets, err := encodeTickets(c.tickets)
+	if err != nil {
+		return fmt.Errorf("encode snapshot: %w", err)
+	}
+	sessions, err := encodeSessions(c.sessions)
+	if err != nil {
+		return fmt.Errorf("encode snapshot: %w", err)
+	}
+	pieces := appendSection([][]byte{append([]byte(snapshotMagic), c.version)}, slices.Concat([][]byte{c.before}, tickets, [][]byte{c.after})...)
+	for _, body := range append([][]byte{sessions}, c.later...) {
+		pieces = appendSection(pieces, body)
+	}
+	for _, piece := range pieces {
+		if _, err := w.Write(piece); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// appendSection appends the pieces of a body between its length and its checksum.
+func appendSection(pieces [][]byte, body ...[]byte) [][]byte {
+	size, sum := uint32(sumSize), uint32(0)
+	for _, piece := range body {
+		size, sum = size+uint32(len(piece)), crc32.Update(sum, castagnoli, piece)
+	}
+	pieces = append(append(pieces, binary.BigEndian.AppendUint32(nil, size)), body...)
+	return append(pieces, binary.BigEndian.AppendUint32(nil, sum))
+}
+
+// Tickets are encoded into pieces of pieceSize, since one growing buffer would be copied many
+// times. A new piece is begun when less than pieceSpare is left.
+const (
+	pieceSize  = 128 << 10
+	pieceSpare = 4 << 10
+)
+
+func encodeTickets(tickets []queue.Ticket) (pieces [][]byte, err error) {
+	if tickets == nil {
+		return [][]byte{[]byte("null")}, nil
+	}
+	b := []byte("[")
+	for i := range tickets {
+		if cap(b)-len(b) < pieceSpare {
+			pieces, b = append(pieces, b), make([]byte, 0, min(pieceSize, (len(tickets)-i+1)*pieceSpare))
+		}
+		if i > 0 {
+			b = append(b, ',')
+		}
+		if b, err = ticketShape.append(b, &tickets[i]); err != nil {
+			return nil, err
+		}
+	}
+	return append(pieces, append(b, ']')), nil
+}
+
+func encodeSessions(sessions []office.Session) ([]byte, error) {
+	forms, err := sessionForms(sessions)
+	if err != nil {
+		return nil, err
+	}
+	return sessionsShape.append(nil, &forms)
+}
