@@ -2,10 +2,8 @@ package ticket
 
 import (
 	"image"
-	"image/color"
 
 	"golang.org/x/image/draw"
-	"golang.org/x/image/font"
 	"golang.org/x/image/math/fixed"
 )
 
@@ -24,34 +22,55 @@ func newCanvas(width, height int) *canvas {
 
 func painted(area image.Rectangle, shade uint8) *canvas {
 	c := &canvas{image.NewGray(area)}
-	for i := range c.Pix {
-		c.Pix[i] = shade
-	}
+	setAll(c.Pix, shade)
 	return c
+}
+
+func setAll(dots []uint8, shade uint8) {
+	for n := copy(dots, []uint8{shade}); n < len(dots); {
+		n += copy(dots[n:], dots[:n])
+	}
 }
 
 // text draws one line on the given baseline.
 func (c *canvas) text(s style, line string, x, baseline int, shade uint8) {
-	d := font.Drawer{Dst: c.Gray, Src: ink(shade), Face: s.face, Dot: fixed.P(x, baseline)}
-	if s.track == 0 {
-		d.DrawString(line)
-		return
-	}
+	dot, before := fixed.P(x, baseline), rune(-1)
 	for _, r := range line {
-		d.DrawString(string(r))
-		d.Dot.X += fixed.I(s.track)
+		if before >= 0 && s.track == 0 {
+			dot.X += s.face.Kern(before, r)
+		}
+		area, mask, from, advance, _ := s.face.Glyph(dot, r)
+		if !area.Empty() {
+			c.blend(area, mask.(*image.Alpha), from, shade)
+		}
+		dot.X, before = dot.X+advance+fixed.I(s.track), r
 	}
 }
 
-func ink(shade uint8) image.Image { return image.NewUniform(color.Gray{Y: shade}) }
+// blend paints through a mask as draw.DrawMask does, which is ten times slower on a grey image.
+func (c *canvas) blend(area image.Rectangle, mask *image.Alpha, from image.Point, shade uint8) {
+	const opaque = 0xffff
+	inner := area.Intersect(c.Rect)
+	from = from.Add(inner.Min.Sub(area.Min))
+	for y := range inner.Dy() {
+		row := c.Pix[c.PixOffset(inner.Min.X, inner.Min.Y+y):][:inner.Dx()]
+		for x, alpha := range mask.Pix[mask.PixOffset(from.X, from.Y+y):][:inner.Dx()] {
+			a := uint32(alpha) * 0x101
+			row[x] = uint8((uint32(row[x])*0x101*(opaque-a) + uint32(shade)*0x101*a) / opaque >> 8)
+		}
+	}
+}
 
 // fill paints a rectangle with round corners.
 func (c *canvas) fill(x, y, w, h, radius int, shade uint8) {
 	for dy := range h {
-		for dx := range w {
-			if inside(dx, w, radius, dy, h) {
-				c.SetGray(x+dx, y+dy, color.Gray{Y: shade})
-			}
+		corner := 0
+		for corner < w && !inside(corner, w, radius, dy, h) {
+			corner++
+		}
+		row := image.Rectangle{image.Pt(x+corner, y+dy), image.Pt(x+w-corner, y+dy+1)}.Intersect(c.Rect)
+		if !row.Empty() {
+			setAll(c.Pix[c.PixOffset(row.Min.X, row.Min.Y):][:row.Dx()], shade)
 		}
 	}
 }
@@ -80,7 +99,10 @@ func overhang(at, size, radius int) int {
 func (c *canvas) paste(src *canvas, x, y, width int) {
 	to := image.Rect(x, y+src.Rect.Min.Y, x+width, y+src.Rect.Max.Y)
 	if width == src.Rect.Dx() {
-		draw.Copy(c.Gray, to.Min, src.Gray, src.Rect, draw.Src, nil)
+		inner := to.Intersect(c.Rect)
+		for row := inner.Min.Y; row < inner.Max.Y; row++ {
+			copy(c.Pix[c.PixOffset(inner.Min.X, row):][:inner.Dx()], src.Pix[src.PixOffset(src.Rect.Min.X+inner.Min.X-x, row-y):])
+		}
 		return
 	}
 	draw.CatmullRom.Scale(c.Gray, to, src.Gray, src.Rect, draw.Src, nil)

@@ -6,6 +6,7 @@ import (
 
 	"golang.org/x/image/font"
 	"golang.org/x/image/font/opentype"
+	"golang.org/x/image/math/fixed"
 
 	"okienko/widgets/fonts"
 )
@@ -104,5 +105,5 @@ func (c cut) face(capHeight int) font.Face {
 	if err != nil {
 		panic("ticket: the font has no face: " + err.Error())
 	}
-	return face
+	return kerned{face, make(map[[2]rune]fixed.Int26_6)}
 }

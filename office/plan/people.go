@@ -90,7 +90,7 @@ type Grant struct {
 
 // Role returns a role of the plan or a built-in role.
 func (p *Plan) Role(id RoleID) (Role, bool) {
-	same := func(r Role) bool { return r.ID == id }
+	same := func(r *Role) bool { return r.ID == id }
 	if r, ok := find(p.Roles, same); ok {
 		return r, true
 	}
@@ -99,7 +99,7 @@ func (p *Plan) Role(id RoleID) (Role, bool) {
 
 // Person returns a person of the plan.
 func (p *Plan) Person(id PersonID) (Person, bool) {
-	return find(p.People, func(v Person) bool { return v.ID == id })
+	return find(p.People, func(v *Person) bool { return v.ID == id })
 }
 
 // May reports whether a person has a right in department d, or in any department if d is "". If
@@ -141,7 +141,7 @@ func (p *Plan) MayEverywhere(id PersonID, r Right) bool {
 }
 
 func contains[T comparable](list []T, v T) bool {
-	_, ok := find(list, func(w T) bool { return w == v })
+	_, ok := find(list, func(w *T) bool { return *w == v })
 	return ok
 }
 

@@ -4,6 +4,7 @@
 package plan
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/office/calendar"
@@ -176,12 +177,12 @@ const MaxQuota = 9999
 
 // Service returns a service of the plan.
 func (p *Plan) Service(id ServiceID) (Service, bool) {
-	return find(p.Services, func(s Service) bool { return s.ID == id })
+	return find(p.Services, func(s *Service) bool { return s.ID == id })
 }
 
 // Site returns a building of the plan.
 func (p *Plan) Site(id SiteID) (Site, bool) {
-	return find(p.Sites, func(s Site) bool { return s.ID == id })
+	return find(p.Sites, func(s *Site) bool { return s.ID == id })
 }
 
 // HasHours reports whether the building has hours of its own.
@@ -228,25 +229,29 @@ func (n Names) IsFrontOffice() bool { return strings.Contains(strings.ToLower(n.
 
 // Desk returns a desk of the plan.
 func (p *Plan) Desk(id DeskID) (Desk, bool) {
-	return find(p.Desks, func(d Desk) bool { return d.ID == id })
+	return find(p.Desks, func(d *Desk) bool { return d.ID == id })
 }
 
 // Department returns a department of the plan.
 func (p *Plan) Department(id DepartmentID) (Department, bool) {
-	return find(p.Departments, func(d Department) bool { return d.ID == id })
+	return find(p.Departments, func(d *Department) bool { return d.ID == id })
 }
 
 // Kiosk returns a kiosk of the plan.
 func (p *Plan) Kiosk(id KioskID) (Kiosk, bool) {
-	return find(p.Kiosks, func(k Kiosk) bool { return k.ID == id })
+	return find(p.Kiosks, func(k *Kiosk) bool { return k.ID == id })
 }
 
 // Served reports whether any desk can call tickets of a service, directly or as overflow.
 func (p *Plan) Served(id ServiceID) bool {
+	for i := range p.Desks {
+		if slices.Contains(p.Desks[i].Services, id) {
+			return true
+		}
+	}
 	service, _ := p.Service(id)
-	for _, d := range p.Desks {
-		helper, _ := p.Department(d.Department)
-		if d.Offers(id) || helper.MayHelp(service.Department) {
+	for i := range p.Desks {
+		if helper, _ := p.Department(p.Desks[i].Department); helper.MayHelp(service.Department) {
 			return true
 		}
 	}
@@ -255,12 +260,12 @@ func (p *Plan) Served(id ServiceID) bool {
 
 // Hall returns a hall of the plan.
 func (p *Plan) Hall(id HallID) (Hall, bool) {
-	return find(p.Halls, func(h Hall) bool { return h.ID == id })
+	return find(p.Halls, func(h *Hall) bool { return h.ID == id })
 }
 
 // SeriesOf returns the series with these letters.
 func (p *Plan) SeriesOf(letters string) (Series, bool) {
-	return find(p.Series, func(s Series) bool { return s.Letters == letters })
+	return find(p.Series, func(s *Series) bool { return s.Letters == letters })
 }
 
 // Offers reports whether the desk serves a service.
@@ -276,19 +281,25 @@ func (d Desk) Offers(id ServiceID) bool {
 // MayHelp reports whether the department's desks help another one while its wait is
 // long.
 func (d Department) MayHelp(id DepartmentID) bool {
-	return contains(ids(d.Helps, func(h Help) string { return string(h.Department) }), string(id))
+	return slices.ContainsFunc(d.Helps, func(h Help) bool { return h.Department == id })
 }
 
 // Heard reports whether the residents of one department hear when desks of another
 // call them: each desk of the helper calls into every hall that the desks of the
 // helped one call into.
 func (p *Plan) Heard(helper, helped DepartmentID) bool {
-	for _, d := range p.Desks {
-		for _, o := range p.Desks {
-			for _, hall := range o.Halls {
-				if d.Department == helper && o.Department == helped && !d.CallsInto(hall) {
-					return false
-				}
+	var halls []HallID
+	for i := range p.Desks {
+		for _, hall := range p.Desks[i].Halls {
+			if p.Desks[i].Department == helped && !slices.Contains(halls, hall) {
+				halls = append(halls, hall)
+			}
+		}
+	}
+	for i := range p.Desks {
+		for _, hall := range halls {
+			if d := &p.Desks[i]; d.Department == helper && !d.CallsInto(hall) {
+				return false
 			}
 		}
 	}
@@ -322,10 +333,11 @@ func (d Desk) CallsInto(id HallID) bool {
 	return false
 }
 
-func find[T any](list []T, match func(T) bool) (T, bool) {
-	for _, v := range list {
-		if match(v) {
-			return v, true
+// find returns the first match. It copies no other element, since they are large.
+func find[T any](list []T, match func(*T) bool) (T, bool) {
+	for i := range list {
+		if match(&list[i]) {
+			return list[i], true
 		}
 	}
 	var none T

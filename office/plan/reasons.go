@@ -32,7 +32,7 @@ func (p *Plan) Parking() []Reason {
 // ParkReason returns a reason for parking. It finds the built-in reasons even if the plan has its
 // own, since tickets parked earlier may use them.
 func (p *Plan) ParkReason(id ReasonID) (Reason, bool) {
-	same := func(r Reason) bool { return r.ID == id }
+	same := func(r *Reason) bool { return r.ID == id }
 	if r, ok := find(p.ParkReasons, same); ok {
 		return r, true
 	}
@@ -41,7 +41,7 @@ func (p *Plan) ParkReason(id ReasonID) (Reason, bool) {
 
 // BreakReason returns a reason of the plan for a break.
 func (p *Plan) BreakReason(id ReasonID) (BreakReason, bool) {
-	return find(p.BreakReasons, func(r BreakReason) bool { return r.ID == id })
+	return find(p.BreakReasons, func(r *BreakReason) bool { return r.ID == id })
 }
 
 func (c *checker) reasons() {

@@ -34,7 +34,7 @@ func (p *Plan) Unit(id UnitID) (Unit, bool) {
 	if id == "" {
 		return Unit{Name: p.Name}, true
 	}
-	return find(p.Units, func(u Unit) bool { return u.ID == id })
+	return find(p.Units, func(u *Unit) bool { return u.ID == id })
 }
 
 // HasUnit reports whether id is the office itself or one of its units.
@@ -77,7 +77,7 @@ func (p *Plan) MayInUnit(id PersonID, r Right, u UnitID) bool {
 func (p *Plan) UsesScreens() bool {
 	newRight := func(r Right) bool { return r == WriteContent || r == PublishContent || r == RaiseAlerts }
 	newGrant := func(g Grant) bool {
-		_, own := find(p.Roles, func(r Role) bool { return r.ID == g.Role })
+		_, own := find(p.Roles, func(r *Role) bool { return r.ID == g.Role })
 		return len(g.Units) > 0 || !own && contains([]RoleID{Author, Editor, Approver, Crisis, Technician}, g.Role)
 	}
 	return len(p.Units) > 0 ||

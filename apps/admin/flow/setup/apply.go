@@ -26,8 +26,12 @@ func differ(a, b plan.Plan) bool {
 func (m Model) problems() []plan.Problem {
 	p := m.draft // Check does not modify it
 	p.Revision = max(1, p.Revision)
+	all, has := askingForUnits(p.Check()), p.TooLong()
+	if len(has) == 0 {
+		return all
+	}
 	had := m.base.TooLong()
-	return append(askingForUnits(p.Check()), slices.DeleteFunc(p.TooLong(), func(long plan.Problem) bool {
+	return append(all, slices.DeleteFunc(has, func(long plan.Problem) bool {
 		return slices.ContainsFunc(had, func(b plan.Problem) bool { return b.Path == long.Path && b.Text == long.Text })
 	})...)
 }
