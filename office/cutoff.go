@@ -9,7 +9,7 @@ import (
 // waits only to be sent home. Package queue has no access to the forecast, so the check is made
 // here, and only if the queue would issue the ticket.
 func (s *State) tooLate(c queue.IssueTicket, at queue.Moment) *queue.Refusal {
-	if _, known := s.Queue.Ticket(c.Ticket); known || s.Queue.Promised(c, at) || s.Queue.Offer(c.Service, at).Refusal != nil {
+	if _, known := s.Queue.Ticket(c.Ticket); known || s.Queue.Promised(c, at) || s.Queue.Refuses(c.Service, at) != nil {
 		return nil
 	}
 	if !forecast.TooLate(&s.Queue, c.Service, c.Class, at) {

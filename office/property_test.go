@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -24,6 +25,7 @@ import (
 // invariants lists the invariants that hold after every command.
 var invariants = []func(*office.State) error{
 	numbersAreUnique, desksAndTicketsAgree, nothingIsLost, historyGoesOn, legsAddUp, phaseFieldsAreCleared, attendanceAgrees, breaksAreIdle, oneDeskEach, somebodyIsOffered,
+	routineIsCurrent,
 }
 
 func TestInvariants(t *testing.T) {
@@ -78,6 +80,25 @@ func numbersAreUnique(s *office.State) error {
 		}
 		live[k.Number()] = live[k.Number()] || k.Live()
 		all[k.Number()] = true
+	}
+	return nil
+}
+
+func routineIsCurrent(s *office.State) error {
+	digest := func(q *queue.State) string {
+		lines := []string{fmt.Sprint(q.Notable())}
+		for _, v := range q.Routine() {
+			for n, i := range v.Tickets {
+				lines = append(lines, fmt.Sprintln(i, v.Service, v.Desk, v.Clerk, v.Millis[n], v.Preferential))
+			}
+		}
+		slices.Sort(lines)
+		return fmt.Sprint(lines)
+	}
+	restarted := s.Queue
+	restarted.Index()
+	if got, want := digest(&s.Queue), digest(&restarted); got != want {
+		return fmt.Errorf("routine and notable tickets are %s, and after a restart %s", got, want)
 	}
 	return nil
 }

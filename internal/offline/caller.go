@@ -142,7 +142,8 @@ func (c *Caller) tell() {
 // it is on disk before it is reported.
 func (c *Caller) noteLeftOver(s *queue.State) {
 	known := c.Known()
-	for _, t := range s.Tickets {
+	for _, i := range s.Notable() {
+		t := &s.Tickets[i]
 		if t.HeldBy != c.machine || !t.Held() || known[t.ID] {
 			continue
 		}

@@ -61,6 +61,7 @@ func TestAnAccidentalVisitHasLittleWeight(t *testing.T) {
 		"desk 1 calls next\ndesk 1 starts\ndesk 1 finishes\ndesk 1 calls next\ndesk 1 starts")
 	middle := func(served time.Duration) time.Duration {
 		s.Tickets[0].ServedMillis = served.Milliseconds()
+		s.Index()
 		return wait(t, s, 0).Middle
 	}
 	usual, short, mistake := middle(10*time.Minute), middle(3*time.Minute), middle(time.Second)

@@ -57,13 +57,25 @@ func logOf(millis int64) lg {
 	}
 	whole := bits.Len64(uint64(millis)) - 1
 	part := uint32(uint64(millis) << 16 >> whole)
-	lo, hi := 0, octave
-	for hi-lo > 1 {
-		if mid := (lo + hi) / 2; powers[mid] <= part {
-			lo = mid
-		} else {
-			hi = mid
-		}
+	step := int(steps[part/coarse%uint32(len(steps))])
+	if step+1 < octave && powers[step+1] <= part {
+		step++
 	}
-	return lg(whole*octave + lo)
+	return lg(whole*octave + step)
 }
+
+// coarse is less than the distance between any two powers.
+const coarse = 32
+
+// steps holds, for each multiple of coarse from 65536 on, the index of the last power that is no
+// greater.
+var steps = func() (table [65536 / coarse]uint8) {
+	step := 0
+	for i := range table {
+		if step+1 < octave && powers[step+1] <= uint32(65536+i*coarse) {
+			step++
+		}
+		table[i] = uint8(step)
+	}
+	return table
+}()

@@ -45,6 +45,7 @@ type service struct {
 	middle   lg
 	variance int64
 	varies   int64 // uncertainty of middle, as a variance
+	odd      int64 // oddVisit as a deviation from middle
 	series   string
 	tooLong  int64
 	plenty   time.Duration

@@ -58,27 +58,33 @@ func (m *model) paceOf(cells []cell) pace {
 
 // fit estimates one kind of effect while holding the others fixed.
 func (m *model) fit(reasons []estimate, cells []cell, of func(cell) int, varies func(int) int64, others func(cell) lg) {
+	weights, sums := make([]int64, len(reasons)), make([]int64, len(reasons))
+	for _, c := range cells {
+		i, w := of(c), precision(m.services[c.service].variance)
+		weights[i] += w * c.count
+		sums[i] += w * (c.over - c.count*int64(others(c)))
+	}
 	for i := range reasons {
-		weight, sum := precision(varies(i)), int64(0)
-		for _, c := range cells {
-			if of(c) == i {
-				w := precision(m.services[c.service].variance)
-				weight += w * c.count
-				sum += w * (c.over - c.count*int64(others(c)))
-			}
-		}
-		reasons[i] = estimate{about: lg(sum / weight), deviation: lg(squareRoot(uint64((1 << 32) / weight)))}
+		weight := precision(varies(i)) + weights[i]
+		reasons[i] = estimate{about: lg(sums[i] / weight), deviation: lg(squareRoot(uint64((1 << 32) / weight)))}
 	}
 }
 
 // visitsToday compares today's visits with what was learned.
 func (m *model) visitsToday(s *queue.State) []cell {
 	all := make([]cell, len(m.services)*len(m.desks))
-	for i := range s.Tickets {
+	for _, v := range s.Routine() {
+		m.count(all, v.Service, v.Desk, v.Millis...)
+	}
+	for _, i := range s.Notable() {
 		t := &s.Tickets[i]
-		m.count(all, t.Service, t.Desk, t.ServedMillis, t.Phase != queue.Finished || t.Flagged)
+		if t.Phase == queue.Finished && !t.Flagged {
+			m.count(all, t.Service, t.Desk, t.ServedMillis)
+		}
 		for _, leg := range t.Legs {
-			m.count(all, leg.Service, leg.Desk, leg.ServedMillis, leg.Flagged)
+			if !leg.Flagged {
+				m.count(all, leg.Service, leg.Desk, leg.ServedMillis)
+			}
 		}
 	}
 	some := all[:0]
@@ -90,26 +96,24 @@ func (m *model) visitsToday(s *queue.State) []cell {
 	return some
 }
 
-// count adds a visit to its cell, unless it has no usable data.
-func (m *model) count(all []cell, service plan.ServiceID, desk plan.DeskID, millis int64, silent bool) {
+// count adds visits to their cell, except those without usable data.
+func (m *model) count(all []cell, service plan.ServiceID, desk plan.DeskID, visits ...int64) {
 	i, known := m.service(service)
 	j, there := m.desk(desk)
-	if silent || millis <= 0 || !known || !there {
+	if !known || !there {
 		return
 	}
-	c := &all[i*len(m.desks)+j]
+	c, v := &all[i*len(m.desks)+j], &m.services[i]
 	c.service, c.desk = i, j
-	c.count++
-	c.over += m.services[i].plausible(int64(logOf(millis) - m.services[i].middle))
+	for _, millis := range visits {
+		if millis > 0 {
+			c.count++
+			c.over += max(-v.odd, min(v.odd, int64(logOf(millis)-v.middle)))
+		}
+	}
 }
 
 // oddVisit limits a visit's influence, in tenths of a standard deviation. One visit in eighty lies
 // outside it. Such outliers are accidents rather than pace, like a visit started and finished by
 // mistake within a second.
 const oddVisit = 25
-
-// plausible clamps a visit's deviation from the learned length to oddVisit.
-func (v *service) plausible(over int64) int64 {
-	most := oddVisit * int64(squareRoot(uint64(v.variance))) / 10
-	return max(-most, min(most, over))
-}

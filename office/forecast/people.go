@@ -14,6 +14,7 @@ func (m *model) readPeople(s *queue.State) {
 	for i := range m.lines {
 		m.lines[i].service, m.lines[i].class = i/classes, order.Class(i%classes)
 	}
+	m.people = make([]person, 0, s.CountWaiting()+len(m.desks)+len(m.lines))
 	s.Live(func(t queue.Ticket) {
 		if _, ok := m.service(t.Service); ok && !t.Held() {
 			m.people = append(m.people, m.read(s, &t))
@@ -120,10 +121,17 @@ func (m *model) addProbes() {
 // estimateArrivals estimates each service's arrival rate of priority tickets from today and earlier days.
 func (m *model) estimateArrivals(s *queue.State) {
 	today := make([]int64, len(m.lines))
-	for i := range s.Tickets {
+	for _, v := range s.Routine() {
+		if service, ok := m.service(v.Service); ok {
+			today[service*classes+int(order.Preferential)] += int64(v.Preferential)
+		}
+	}
+	for _, i := range s.Notable() {
 		t := &s.Tickets[i]
-		service, ok := m.service(t.Service)
-		switch {
+		if !t.Class.Favoured() {
+			continue
+		}
+		switch service, ok := m.service(t.Service); {
 		case !ok:
 		case t.Class == queue.Booked:
 			today[service*classes+int(order.Booked)]++

@@ -69,3 +69,11 @@ func TestNormalAndExponential(t *testing.T) {
 		t.Errorf("the time until the next is %.0f on average", until/parts)
 	}
 }
+
+func TestALogarithmIsTheLastPowerThatIsNoGreater(t *testing.T) {
+	for millis := int64(1 << 16); millis < 1<<17; millis++ {
+		if l := logOf(millis); l.millis() > millis || (l+1).millis() <= millis {
+			t.Fatalf("%d lies not between %d and %d", millis, l.millis(), (l + 1).millis())
+		}
+	}
+}

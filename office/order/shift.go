@@ -86,14 +86,25 @@ func (sh *Shift) weight(c *Candidate, open uint64) (weight int64, help int) {
 	return 0, -1
 }
 
+// MayHelp reports whether one of the shift's helps, active or not, covers a service.
+func (sh *Shift) MayHelp(service int) bool {
+	for i := range sh.Helps {
+		if percent(sh.Helps[i].Weights, service) > 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // MayCall reports whether the shift's clerk may pick c manually. This includes tickets reserved
 // for another desk or person.
 func (sh *Shift) MayCall(all []Candidate, c *Candidate, at int64) bool {
 	if sh.isReservedHere(c) {
 		return true
 	}
-	anywhere := *c
-	anywhere.Desk, anywhere.Person = "", ""
-	weight, _ := sh.weight(&anywhere, sh.activeHelps(all, at))
+	if own := percent(sh.Weights, c.Service) > 0; own || !sh.MayHelp(c.Service) {
+		return own
+	}
+	weight, _ := sh.weight(&Candidate{Service: c.Service}, sh.activeHelps(all, at))
 	return weight > 0
 }

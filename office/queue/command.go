@@ -55,6 +55,7 @@ func (s *State) Apply(c Command, at Moment) (woken, events []Event, refusal *Ref
 	s.Now = at
 	woken = s.fireTimers(at)
 	events, refusal = c.apply(s, at)
+	s.routine.fileTouched(s.Tickets)
 	return woken, events, refusal
 }
 

@@ -106,6 +106,7 @@ func (c AdoptPlan) apply(s *State, at Moment) ([]Event, *Refusal) {
 			s.Plan.Kiosks[i].AlsoFor = nil // likewise
 		}
 	}
+	s.places = placesIn(&s.Plan)
 	s.arrangeDesks()
 	s.arrange()
 	events := []Event{PlanAdopted{c.Plan.Revision}}

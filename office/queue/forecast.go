@@ -46,7 +46,7 @@ func (s *State) expect(id plan.ServiceID, ahead int) Range {
 func (s *State) serving(id plan.ServiceID) (desks, free int) {
 	for i := range s.Desks {
 		d := &s.Desks[i]
-		if p, ok := s.Plan.Desk(d.ID); !ok || !d.Open() || !p.Offers(id) {
+		if !d.Open() || !s.planned(d.ID).Offers(id) {
 			continue
 		}
 		desks++

@@ -51,9 +51,9 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 	if s.ticket(c.Ticket) != nil {
 		return nil, refuse(TicketExists)
 	}
-	refusal := s.Offer(c.Service, at).Refusal
-	if s.Promised(c, at) {
-		refusal = s.OfferAtDesk(c.Service, at).Refusal
+	refusal := s.refusesAtDesk(c.Service)
+	if !s.Promised(c, at) {
+		refusal = s.Refuses(c.Service, at)
 	}
 	if refusal != nil {
 		return nil, refusal
@@ -86,10 +86,10 @@ func (c IssueTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 
 // issued returns the event for a new ticket.
 func (s *State) issued(t *Ticket, at Moment) TicketIssued {
-	ahead := s.ahead(*t, at)
+	ahead := s.ahead(t, at)
 	return TicketIssued{
 		Ticket: t.ID, Number: t.Number(), Service: t.Service, Class: t.Class, Place: t.Place,
-		At: at, Ahead: ahead, Wait: s.expect(t.Service, ahead), Unserved: s.AtLevel(2) && !s.Callers(at).Serve(t.Service),
+		At: at, Ahead: ahead, Wait: s.expect(t.Service, ahead), Unserved: s.AtLevel(2) && !s.staffed(t.Service, at),
 	}
 }
 
@@ -149,31 +149,43 @@ const afterAll = 1 << 20
 // Offer returns the availability of a service at a kiosk. Package forecast adds the expected wait
 // and whether there is still time today.
 func (s *State) Offer(id plan.ServiceID, at Moment) Offer {
-	offer := s.OfferAtDesk(id, at)
-	if offer.Refusal == nil {
-		if r := s.limited(id, at); r != nil {
-			return Offer{Refusal: r}
-		}
+	return s.offer(id, at, s.Refuses(id, at))
+}
+
+// Refuses returns Offer.Refusal, without counting who waits.
+func (s *State) Refuses(id plan.ServiceID, at Moment) *Refusal {
+	if r := s.refusesAtDesk(id); r != nil {
+		return r
 	}
-	return offer
+	return s.limited(id, at)
 }
 
 // OfferAtDesk returns the availability of a service for tickets issued by staff, to which hours,
 // stops and quotas do not apply.
 func (s *State) OfferAtDesk(id plan.ServiceID, at Moment) Offer {
-	service, ok := s.Plan.Service(id)
+	return s.offer(id, at, s.refusesAtDesk(id))
+}
+
+func (s *State) offer(id plan.ServiceID, at Moment, r *Refusal) Offer {
+	if r != nil {
+		return Offer{Refusal: r}
+	}
+	service, _ := s.Plan.Service(id)
+	return Offer{Waiting: s.ahead(&Ticket{Service: id, Series: service.Series, No: afterAll, Class: Ordinary, Reference: at}, at)}
+}
+
+func (s *State) refusesAtDesk(id plan.ServiceID) *Refusal {
 	switch {
 	case s.Plan.Revision == 0:
-		return Offer{Refusal: refuse(NoPlan)}
-	case !ok:
-		return Offer{Refusal: refuse(UnknownService, "service", string(id))}
+		return refuse(NoPlan)
+	case s.placeOf(id) < 0:
+		return refuse(UnknownService, "service", string(id))
 	case !s.Day.Open:
-		return Offer{Refusal: refuse(DayIsClosed)}
+		return refuse(DayIsClosed)
 	case s.AtLevel(2) && !s.Served(id):
-		return Offer{Refusal: refuse(NoDesk, "service", string(id))}
+		return refuse(NoDesk, "service", string(id))
 	}
-	ahead := s.ahead(Ticket{Service: id, Series: service.Series, No: afterAll, Class: Ordinary, Reference: at}, at)
-	return Offer{Waiting: ahead}
+	return nil
 }
 
 // limited refuses a kiosk ticket because of hours, a stop or the quota.
@@ -210,7 +222,12 @@ func (s *State) quotaUsed(service plan.Service) bool {
 		return true
 	}
 	used := 0
-	for i := range s.Tickets {
+	for _, v := range s.Routine() {
+		if v.Service == service.ID {
+			used += len(v.Tickets)
+		}
+	}
+	for _, i := range s.Notable() {
 		if t := &s.Tickets[i]; t.firstService() == service.ID && t.countsForQuota() {
 			used++
 		}

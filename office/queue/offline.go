@@ -149,7 +149,7 @@ func (s *State) arrival(c IssueOffline, at Moment) Moment {
 // behind returns the first moment after the reference times of all of a machine's offline tickets.
 func (s *State) behind(machine string) Moment {
 	var first Moment
-	for i := range s.Tickets {
+	for _, i := range s.Notable() {
 		if t := &s.Tickets[i]; t.Offline && t.Machine == machine {
 			first = max(first, t.Reference+1)
 		}

@@ -1,6 +1,8 @@
 package queue
 
 import (
+	"slices"
+
 	"okienko/office/order"
 	"okienko/office/plan"
 )
@@ -30,9 +32,13 @@ func (s *State) Candidates() []order.Candidate {
 
 // Candidate converts a ticket in any phase for package order.
 func (s *State) Candidate(t *Ticket) order.Candidate {
+	service := s.placeOf(t.Service)
 	c := order.Candidate{
-		Service: s.placeOf(t.Service), Class: t.Class.order(), Series: t.Series, No: t.No, Reference: int64(t.Reference),
-		LongestWait: s.LongestWait(t.Service), NotBefore: int64(s.OfferedAgain(*t)), Back: t.BackFirst, Sent: t.SentFirst,
+		Service: service, Class: t.Class.order(), Series: t.Series, No: t.No, Reference: int64(t.Reference),
+		LongestWait: s.longestWait(service), NotBefore: int64(s.offeredAgain(t)), Back: t.BackFirst, Sent: t.SentFirst,
+	}
+	if t.ForDesk == "" && t.ForPerson == "" && t.BackFor == "" {
+		return c
 	}
 	// A reservation applies only while its desk or person is calling; otherwise the ticket could
 	// wait for ever.
@@ -89,21 +95,14 @@ func (c Class) order() order.Class {
 	return order.Ordinary
 }
 
-// placeOf returns a service's index in the plan, or -1.
-func (s *State) placeOf(id plan.ServiceID) int {
-	for i := range s.Plan.Services {
-		if s.Plan.Services[i].ID == id {
-			return i
-		}
-	}
-	return -1
-}
-
 // LongestWait returns a service's longest acceptable wait, in milliseconds.
-func (s *State) LongestWait(id plan.ServiceID) int64 {
+func (s *State) LongestWait(id plan.ServiceID) int64 { return s.longestWait(s.placeOf(id)) }
+
+// longestWait is LongestWait for a result of placeOf.
+func (s *State) longestWait(service int) int64 {
 	limit := s.Plan.Rules.LongestWait
-	if service, ok := s.Plan.Service(id); ok && service.LongestWait > 0 {
-		limit = service.LongestWait
+	if service >= 0 && s.Plan.Services[service].LongestWait > 0 {
+		limit = s.Plan.Services[service].LongestWait
 	}
 	return minutes(limit).Milliseconds()
 }
@@ -160,12 +159,12 @@ func (s *State) passedOver(all []order.Candidate, sh *order.Shift, called int, a
 }
 
 // ahead counts the waiting tickets that share a desk with t's service and precede t by score.
-func (s *State) ahead(t Ticket, at Moment) int {
-	pool, rules, mine := s.pool(t.Service), s.OrderRules(), s.Candidate(&t)
+func (s *State) ahead(t *Ticket, at Moment) int {
+	pool, rules, mine := s.pool(t.Service), s.OrderRules(), s.Candidate(t)
 	n := 0
 	for _, i := range s.live {
 		o := &s.Tickets[i]
-		if o.ID == t.ID || o.Phase != Waiting || o.Held() || !pool[o.Service] {
+		if !pool[o.Service] || o.ID == t.ID || o.Phase != Waiting || o.Held() {
 			continue
 		}
 		if other := s.Candidate(o); rules.Before(&other, &mine, int64(at)) {
@@ -177,18 +176,18 @@ func (s *State) ahead(t Ticket, at Moment) int {
 
 // Ahead returns the number of tickets that would be called before a waiting ticket.
 func (s *State) Ahead(id TicketID, at Moment) int {
-	t := s.ticket(id)
-	if t == nil || t.Phase != Waiting {
+	t, _ := s.Ticket(id)
+	if t.Phase != Waiting {
 		return 0
 	}
-	return s.ahead(*t, at)
+	return s.ahead(&t, at)
 }
 
 // pool returns the services that share a desk with the given one.
 func (s *State) pool(id plan.ServiceID) map[plan.ServiceID]bool {
 	pool := map[plan.ServiceID]bool{id: true}
-	for _, d := range s.Plan.Desks {
-		if d.Offers(id) {
+	for i := range s.Plan.Desks {
+		if d := &s.Plan.Desks[i]; slices.Contains(d.Services, id) {
 			for _, other := range d.Services {
 				pool[other] = true
 			}
@@ -201,8 +200,9 @@ func (s *State) pool(id plan.ServiceID) map[plan.ServiceID]bool {
 // the rest by rail and score. Recently absent tickets come last.
 func (s *State) InOrder(id plan.DeskID, at Moment) []Ticket {
 	all, sh, rules := s.Candidates(), s.Shift(id), s.OrderRules()
-	var list []Ticket
-	for _, i := range order.Line(all, &sh, &rules, int64(at)) {
+	line := order.Line(all, &sh, &rules, int64(at))
+	list := slices.Grow([]Ticket(nil), len(line))
+	for _, i := range line {
 		list = append(list, s.Tickets[all[i].Ticket])
 	}
 	return list

@@ -9,7 +9,7 @@ import (
 
 // Shift describes a desk and its clerk for package order, with their combined service weights.
 func (s *State) Shift(id plan.DeskID) order.Shift {
-	place, _ := s.Plan.Desk(id)
+	place := s.planned(id)
 	desk, _ := s.Desk(id)
 	person, known := s.Plan.Person(plan.PersonID(desk.Who()))
 	sh := order.Shift{
@@ -53,8 +53,22 @@ func (s *State) helps(id plan.DepartmentID, person plan.Person, known bool) []or
 // Serves reports whether a desk currently serves a service, considering the plan, its clerk and
 // overflow.
 func (s *State) Serves(id plan.DeskID, service plan.ServiceID, at Moment) bool {
-	sh := s.Shift(id)
-	return sh.MayCall(s.Candidates(), &order.Candidate{Service: s.placeOf(service)}, int64(at))
+	if place := s.planned(id); !place.Offers(service) && len(s.mayHelp(place.Department)) == 0 {
+		return false
+	}
+	sh, one := s.Shift(id), order.Candidate{Service: s.placeOf(service)}
+	// Only help that opens by itself depends on who is waiting.
+	return sh.MayCall(nil, &one, int64(at)) || sh.MayHelp(one.Service) && sh.MayCall(s.Candidates(), &one, int64(at))
+}
+
+// staffed reports whether an open desk serves a service. Callers is quicker for many services.
+func (s *State) staffed(service plan.ServiceID, at Moment) bool {
+	for i := range s.Desks {
+		if d := &s.Desks[i]; d.Open() && s.Serves(d.ID, service, at) {
+			return true
+		}
+	}
+	return false
 }
 
 // Callers is the set of desks that are open at one moment.
@@ -79,19 +93,22 @@ func (s *State) Callers(at Moment) Callers {
 // Serve reports whether any of the desks serves a service, directly or as overflow.
 func (c Callers) Serve(id plan.ServiceID) bool {
 	one := order.Candidate{Service: c.state.placeOf(id)}
-	return slices.ContainsFunc(c.shifts, func(sh order.Shift) bool { return sh.MayCall(c.all, &one, int64(c.at)) })
+	for i := range c.shifts {
+		if c.shifts[i].MayCall(c.all, &one, int64(c.at)) {
+			return true
+		}
+	}
+	return false
 }
 
 // Served reports whether any desk can call tickets of a service, under the plan or an overflow
 // opened by staff. It ignores current staffing, since desks may open later.
 func (s *State) Served(id plan.ServiceID) bool {
-	service, _ := s.Plan.Service(id)
-	for _, d := range s.Plan.Desks {
-		if s.opened(d.Department, service.Department) {
-			return true
-		}
+	if s.Plan.Served(id) {
+		return true
 	}
-	return s.Plan.Served(id)
+	service, _ := s.Plan.Service(id)
+	return slices.ContainsFunc(s.Plan.Desks, func(d plan.Desk) bool { return s.opened(d.Department, service.Department) })
 }
 
 // mayCall reports whether a desk's clerk may pick a ticket manually.

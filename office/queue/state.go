@@ -1,6 +1,10 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // State is the complete state of an office's queue. It consists of values and identifiers, with no
 // pointers between its parts, and every list has a defined order, so it encodes identically on
@@ -51,6 +55,8 @@ type State struct {
 	byNumber map[number]int         // index of the latest ticket with each number
 	given    map[plan.ServiceID]int // tickets issued per service
 	live     []int                  // indexes of live tickets, ascending
+	routine  routine
+	places   places
 }
 
 // Counter holds the last number issued today in a series.
@@ -77,7 +83,8 @@ func (s *State) Index() {
 	s.byID = make(map[TicketID]int, len(s.Tickets))
 	s.byNumber = make(map[number]int, len(s.Tickets))
 	s.given = make(map[plan.ServiceID]int)
-	s.live = nil
+	s.live, s.places = nil, placesIn(&s.Plan)
+	s.routine = routine{groupAt: make(map[visitKey]int)}
 	for i := range s.Tickets {
 		s.list(i)
 	}
@@ -89,6 +96,7 @@ func (s *State) list(i int) {
 	s.byID[t.ID] = i
 	s.byNumber[number{t.Series, t.No}] = i
 	s.given[t.firstService()]++
+	s.routine.add(i, t)
 	if t.Live() {
 		s.live = append(s.live, i)
 	}
@@ -101,6 +109,12 @@ func (s *State) Ticket(id TicketID) (Ticket, bool) {
 		return Ticket{}, false
 	}
 	return s.Tickets[i], true
+}
+
+// IndexOf returns a ticket's index in Tickets.
+func (s *State) IndexOf(id TicketID) (int, bool) {
+	i, ok := s.byID[id]
+	return i, ok
 }
 
 // Desk returns the current state of a desk.
@@ -122,7 +136,7 @@ func (s *State) InHand(id plan.DeskID) (Ticket, bool) {
 
 // CountWaiting returns how many tickets wait in the whole office.
 func (s *State) CountWaiting() (n int) {
-	for i := range s.Tickets {
+	for _, i := range s.live {
 		if s.Tickets[i].Phase == Waiting {
 			n++
 		}
@@ -137,19 +151,19 @@ func (s *State) Live(f func(Ticket)) {
 	}
 }
 
+// ticket returns a ticket that a command may change, or nil.
 func (s *State) ticket(id TicketID) *Ticket {
 	i, ok := s.byID[id]
 	if !ok {
 		return nil
 	}
+	s.routine.release(i, &s.Tickets[i])
 	return &s.Tickets[i]
 }
 
 func (s *State) desk(id plan.DeskID) *Desk {
-	for i := range s.Desks {
-		if s.Desks[i].ID == id {
-			return &s.Desks[i]
-		}
+	if i := locate(s.places.desks, id, len(s.Desks), func(i int) plan.DeskID { return s.Desks[i].ID }); i >= 0 {
+		return &s.Desks[i]
 	}
 	return nil
 }
@@ -175,28 +189,12 @@ func (s *State) add(t Ticket) {
 // settle updates the list of live tickets after a ticket's phase has changed.
 func (s *State) settle(id TicketID) {
 	i := s.byID[id]
-	at, listed := position(s.live, i)
+	at, listed := slices.BinarySearch(s.live, i)
 	switch isLive := s.Tickets[i].Live(); {
 	case isLive && !listed:
-		s.live = append(s.live, 0)
-		copy(s.live[at+1:], s.live[at:])
-		s.live[at] = i
+		s.live = slices.Insert(s.live, at, i)
 	case !isLive && listed:
 		s.live = append(s.live[:at], s.live[at+1:]...)
+		s.routine.touched = append(s.routine.touched, i)
 	}
-}
-
-// position returns the index at which v is or would be in an ascending list, and whether it is
-// there.
-func position(list []int, v int) (int, bool) {
-	lo, hi := 0, len(list)
-	for lo < hi {
-		mid := (lo + hi) / 2
-		if list[mid] < v {
-			lo = mid + 1
-		} else {
-			hi = mid
-		}
-	}
-	return lo, lo < len(list) && list[lo] == v
 }

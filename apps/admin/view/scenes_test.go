@@ -163,6 +163,7 @@ func switchingOff() flow.Model {
 	s := town()
 	s.Machines.Machines = s.Machines.Machines[:1]
 	s.Queue.Tickets = []queue.Ticket{{ID: "1", Phase: queue.Waiting}, {ID: "2", Phase: queue.Waiting}}
+	s.Queue.Index()
 	h := health()
 	h.Failures, h.Machines = 0, h.Machines[:1]
 	return window(s, h, press("more"), way("switch_off"))

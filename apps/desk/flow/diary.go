@@ -38,7 +38,7 @@ func (d diary) updated(s *office.State) diary {
 		d.edition++
 	}
 	d.tickets = make(map[queue.TicketID]arrival)
-	for i := range s.Queue.Tickets {
+	for _, i := range s.Queue.Notable() {
 		if t := &s.Queue.Tickets[i]; t.Source == queue.FromBooking {
 			d.tickets[t.ID] = arrival{t.Number(), t.Phase}
 		}

@@ -51,7 +51,7 @@ func (m Model) finishAs() (Model, []Intent) {
 // correctable reports whether this clerk can correct the record of a visit.
 func (m Model) correctable(id queue.TicketID) bool {
 	t, _ := m.office.Ticket(id)
-	return t.Phase == queue.Finished && m.seat.served(t)
+	return t.Phase == queue.Finished && m.seat.served(&t)
 }
 
 // correct reopens the record of a visit for editing.

@@ -10,7 +10,7 @@ import (
 func (m Model) updateForecast(s *queue.State) Model {
 	m.forecasts, m.offered = m.forecasts.Update(s, m.now, m.showsWait()), nil
 	for _, v := range s.Plan.Services {
-		if s.Offer(v.ID, s.Now).Refusal == nil {
+		if s.Refuses(v.ID, s.Now) == nil {
 			m.offered = append(m.offered, v.ID)
 		}
 	}

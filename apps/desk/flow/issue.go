@@ -42,7 +42,7 @@ func (m Model) issuableShown() []Choice {
 		switch {
 		case offer.Refusal != nil:
 			c.Off, c.Detail = true, refusal.Text(offer.Refusal)
-		case m.office.Offer(s.ID, m.now).Refusal != nil:
+		case m.office.Refuses(s.ID, m.now) != nil:
 			c.Detail, c.End = phrase.T("desk.only_here"), ahead(offer.Waiting)
 		default:
 			c.End = ahead(offer.Waiting)

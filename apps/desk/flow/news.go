@@ -51,18 +51,42 @@ func excerpt(s *queue.State, here seat) *queue.State {
 			c.Desks[i].Last = &last
 		}
 	}
-	for _, t := range s.Tickets {
-		if here.wants(t) || undoable(s, t.ID) {
-			t.Moves = farewell(t)
-			c.Tickets = append(c.Tickets, t)
-		}
+	relevant := relevantTickets(s, here)
+	c.Tickets = make([]queue.Ticket, len(relevant))
+	for n, i := range relevant {
+		c.Tickets[n] = s.Tickets[i]
+		c.Tickets[n].Moves = farewell(&s.Tickets[i])
 	}
 	c.Index()
 	return c
 }
 
+// relevantTickets returns the ascending indexes of the tickets that the seat wants, or on which some
+// desk could still take back a move.
+func relevantTickets(s *queue.State, here seat) (relevant []int) {
+	for _, v := range s.Routine() {
+		if here.is(v.Desk, v.Clerk) {
+			relevant = append(relevant, v.Tickets...)
+		}
+	}
+	for _, i := range s.Notable() {
+		if here.wants(&s.Tickets[i]) {
+			relevant = append(relevant, i)
+		}
+	}
+	for i := range s.Desks {
+		if last := s.Desks[i].Last; last != nil {
+			if at, known := s.IndexOf(last.Before.ID); known {
+				relevant = append(relevant, at)
+			}
+		}
+	}
+	slices.Sort(relevant)
+	return slices.Compact(relevant)
+}
+
 // farewell returns the only move that the desk shows: the one by which a person gave up.
-func farewell(t queue.Ticket) []queue.Move {
+func farewell(t *queue.Ticket) []queue.Move {
 	if t.Phase != queue.Left {
 		return nil
 	}
@@ -83,7 +107,7 @@ func (m Model) here() seat {
 }
 
 // wants reports whether a ticket can appear in one of the seat's lists.
-func (s seat) wants(t queue.Ticket) bool {
+func (s seat) wants(t *queue.Ticket) bool {
 	switch t.Phase {
 	case queue.Finished:
 		return s.served(t)
@@ -91,13 +115,6 @@ func (s seat) wants(t queue.Ticket) bool {
 		return !t.AtClose
 	}
 	return true
-}
-
-// undoable reports whether some desk could still take back a move of the ticket.
-func undoable(s *queue.State, id queue.TicketID) bool {
-	return slices.ContainsFunc(s.Desks, func(d queue.Desk) bool {
-		return d.Last != nil && d.Last.Before.ID == id
-	})
 }
 
 // offerDesk preselects the configured desk, once.

@@ -34,11 +34,12 @@ func (m Model) decryptNotes(s *queue.State, day people.Secret) *queue.State {
 	if m.cfg.Opens == nil {
 		return s
 	}
-	for i, t := range s.Tickets {
-		s.Tickets[i].Notes = slices.Clone(t.Notes)
+	for i := range s.Tickets {
+		t := &s.Tickets[i]
+		t.Notes = slices.Clone(t.Notes)
 		for j, n := range t.Notes {
 			text, _ := m.cfg.Opens(day, t.ID, n.Text)
-			s.Tickets[i].Notes[j].Text = queue.Sealed(text)
+			t.Notes[j].Text = queue.Sealed(text)
 		}
 	}
 	return s

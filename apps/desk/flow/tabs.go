@@ -32,14 +32,19 @@ func (m Model) tabsShown() []screen.Item {
 // listShown returns the rows of the open list.
 func (m Model) listShown() List {
 	l := List{Empty: phrase.T("desk.empty." + string(m.list()))}
-	for _, t := range m.listed(m.list()) {
-		l.Rows = append(l.Rows, m.row(t))
+	tickets := m.listed(m.list())
+	if m.list() == ListMissed || m.list() == ListDone {
+		slices.SortStableFunc(tickets, func(a, b *queue.Ticket) int { return int(b.EndedAt - a.EndedAt) })
+	}
+	for _, t := range tickets {
+		l.Rows = append(l.Rows, m.row(*t))
 	}
 	return l
 }
 
-// listed returns the tickets of a list, in order.
-func (m Model) listed(a Action) []queue.Ticket {
+// listed returns the tickets of a list: waiting ones in the order of calling, others in order of
+// issue.
+func (m Model) listed(a Action) []*queue.Ticket {
 	switch a {
 	case ListWaiting:
 		return m.waiting()
@@ -48,49 +53,40 @@ func (m Model) listed(a Action) []queue.Ticket {
 	case ListAside:
 		return m.inPhase(queue.Parked)
 	case ListMissed:
-		return newestFirst(m.inPhase(queue.Missed, queue.Cancelled, queue.Left))
+		return m.inPhase(queue.Missed, queue.Cancelled, queue.Left)
 	}
-	return newestFirst(m.done())
+	return m.tickets(func(t *queue.Ticket) bool { return t.Phase == queue.Finished && m.seat.served(t) })
 }
 
-// waiting returns the desk's queue, starting with the ticket that Next would call. The queue's
-// rules can put that one ahead of the highest score.
-func (m Model) waiting() []queue.Ticket {
-	list := m.office.InOrder(m.seat.desk, m.now)
-	next, ok := m.office.Next(m.seat.desk, m.now)
-	if !ok {
-		return list
-	}
-	for i, t := range list {
-		if t.ID == next.ID {
-			copy(list[1:i+1], list[:i])
-			list[0] = next
-		}
+// waiting returns the desk's queue, which starts with the ticket that Next would call.
+func (m Model) waiting() (list []*queue.Ticket) {
+	line := m.office.InOrder(m.seat.desk, m.now)
+	for i := range line {
+		list = append(list, &line[i])
 	}
 	return list
 }
 
-// inPhase returns the tickets in the given phases, in order of issue, for the services that this
-// desk serves or currently helps with.
-func (m Model) inPhase(phases ...queue.Phase) []queue.Ticket {
+// inPhase returns the tickets in the given phases, for the services that this desk serves or
+// currently helps with.
+func (m Model) inPhase(phases ...queue.Phase) []*queue.Ticket {
 	here := make(map[plan.ServiceID]bool)
-	for _, s := range m.office.Plan.Services {
-		here[s.ID] = m.serves(s.ID)
-	}
-	var list []queue.Ticket
-	for _, t := range m.office.Tickets {
-		if slices.Contains(phases, t.Phase) && here[t.Service] {
-			list = append(list, t)
+	return m.tickets(func(t *queue.Ticket) bool {
+		if !slices.Contains(phases, t.Phase) {
+			return false
 		}
-	}
-	return list
+		served, asked := here[t.Service]
+		if !asked {
+			served = m.serves(t.Service)
+			here[t.Service] = served
+		}
+		return served
+	})
 }
 
-// done returns the visits that this desk or this clerk has finished today.
-func (m Model) done() []queue.Ticket {
-	var list []queue.Ticket
-	for _, t := range m.office.Tickets {
-		if t.Phase == queue.Finished && m.seat.served(t) {
+func (m Model) tickets(fits func(*queue.Ticket) bool) (list []*queue.Ticket) {
+	for i := range m.office.Tickets {
+		if t := &m.office.Tickets[i]; fits(t) {
 			list = append(list, t)
 		}
 	}
@@ -98,11 +94,9 @@ func (m Model) done() []queue.Ticket {
 }
 
 // served reports whether this desk or clerk was the last to handle a ticket.
-func (s seat) served(t queue.Ticket) bool {
-	return s.desk != "" && (t.Desk == s.desk || t.Clerk == s.clerk)
-}
+func (s seat) served(t *queue.Ticket) bool { return s.is(t.Desk, t.Clerk) }
 
-func newestFirst(list []queue.Ticket) []queue.Ticket {
-	slices.SortStableFunc(list, func(a, b queue.Ticket) int { return int(b.EndedAt - a.EndedAt) })
-	return list
+// is reports whether this is the given desk or clerk.
+func (s seat) is(desk plan.DeskID, clerk string) bool {
+	return s.desk != "" && (desk == s.desk || clerk == s.clerk)
 }

@@ -23,8 +23,8 @@ type dropped struct {
 // there, and those carried over to the next day.
 func (m Model) droppedIn(s *queue.State) dropped {
 	var d dropped
-	for _, t := range s.Tickets {
-		if t.AtClose && (t.Phase == queue.Left || t.Phase == queue.Missed) && m.queueIndex(s, t) >= 0 {
+	for _, i := range s.Notable() {
+		if t := &s.Tickets[i]; t.AtClose && (t.Phase == queue.Left || t.Phase == queue.Missed) && m.queueIndex(s, *t) >= 0 {
 			d.numbers, d.since = append(d.numbers, t.Number()), max(d.since, t.EndedAt)
 		}
 	}

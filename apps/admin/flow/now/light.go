@@ -31,22 +31,27 @@ type view struct {
 // views returns the status of every department, in plan order.
 func (m Model) views() []view {
 	var all []view
+	callers := m.office.Queue.Callers(m.now)
 	for _, d := range m.office.Queue.Plan.Departments {
-		all = append(all, m.viewOf(d))
+		all = append(all, m.viewWith(d, callers))
 	}
 	return all
 }
 
 // viewOf computes the status of a department.
-func (m Model) viewOf(d plan.Department) view {
+func (m Model) viewOf(d plan.Department) view { return m.viewWith(d, m.office.Queue.Callers(m.now)) }
+
+func (m Model) viewWith(d plan.Department, callers queue.Callers) view {
 	s, v := &m.office.Queue, view{Department: d}
+	var services []plan.ServiceID
 	for _, service := range s.Plan.Services {
 		if service.Department == d.ID {
 			m.add(&v, service)
+			services = append(services, service.ID)
 		}
 	}
 	s.Live(func(t queue.Ticket) {
-		if service, _ := s.Plan.Service(t.Service); t.Phase == queue.Waiting && service.Department == d.ID {
+		if slices.Contains(services, t.Service) && t.Phase == queue.Waiting {
 			v.count(t)
 			v.late = v.late || s.WaitsTooLong(t, m.now)
 		}
@@ -62,7 +67,7 @@ func (m Model) viewOf(d plan.Department) view {
 			v.resting = v.resting || desk.OnBreak()
 		}
 	}
-	v.served = v.open > 0 || m.helped(&v)
+	v.served = v.open > 0 || slices.ContainsFunc(services, callers.Serve) // another department may help
 	v.light, v.word = v.lit(s.Day.Open)
 	return v
 }
@@ -108,22 +113,6 @@ func (m Model) add(v *view, service plan.Service) {
 		wait = queue.Range{From: min(v.wait.From, wait.From), To: max(v.wait.To, wait.To)}
 	}
 	v.foretold, v.wait = true, wait
-}
-
-// helped reports whether a desk of another department calls people for this one now.
-func (m Model) helped(v *view) bool {
-	s := &m.office.Queue
-	for _, place := range s.Plan.Desks {
-		if desk, _ := s.Desk(place.ID); place.Department == v.ID || !desk.Open() {
-			continue
-		}
-		for _, service := range s.Plan.Services {
-			if service.Department == v.ID && s.Serves(place.ID, service.ID, m.now) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // The waits at which the light changes.

@@ -1,0 +1,101 @@
+package queue
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
+
+// Visits are the day's routine tickets for one service, finished by one clerk at one desk.
+//
+// Most of a day is routine: a ticket issued by the office, without an appointment, and served once.
+// Code that runs after every change reads these groups and Notable, and so never visits the rest of
+// Tickets.
+type Visits struct {
+	Service      plan.ServiceID
+	Desk         plan.DeskID
+	Clerk        string
+	Tickets      []int   // indexes into State.Tickets, in no defined order
+	Millis       []int64 // their ServedMillis
+	Preferential int     // how many have that class; the others are ordinary
+}
+
+// Routine returns the routine visits, in no defined order. The result is valid until s changes.
+func (s *State) Routine() []Visits { return s.routine.groups }
+
+// Notable returns the ascending indexes of the tickets that are not in Routine. The result is valid
+// until s changes.
+func (s *State) Notable() []int { return s.routine.notable }
+
+// routine divides the tickets between Routine and Notable. A ticket in a group never changes:
+// State.ticket first makes it notable again.
+type routine struct {
+	groups  []Visits
+	groupAt map[visitKey]int
+	notable []int
+	touched []int // notable tickets that may be routine once the command is over
+}
+
+type visitKey struct {
+	service plan.ServiceID
+	desk    plan.DeskID
+	clerk   string
+}
+
+func (t *Ticket) isRoutine() bool {
+	return t.Phase == Finished && len(t.Legs) == 0 && !t.Flagged && !t.AtClose &&
+		!t.Offline && t.HeldBy == "" && t.Source != FromBooking && t.Class != Booked
+}
+
+// add files t, which is ticket i and the newest.
+func (r *routine) add(i int, t *Ticket) {
+	if t.isRoutine() {
+		r.group(t).add(i, t)
+	} else {
+		r.notable = append(r.notable, i)
+	}
+}
+
+// release makes ticket i notable, before it is changed.
+func (r *routine) release(i int, t *Ticket) {
+	if at, notable := slices.BinarySearch(r.notable, i); !notable {
+		r.group(t).remove(i, t)
+		r.notable, r.touched = slices.Insert(r.notable, at, i), append(r.touched, i)
+	}
+}
+
+// fileTouched moves the touched tickets that are routine to their groups.
+func (r *routine) fileTouched(tickets []Ticket) {
+	for _, i := range r.touched {
+		if at, notable := slices.BinarySearch(r.notable, i); notable && tickets[i].isRoutine() {
+			r.notable = slices.Delete(r.notable, at, at+1)
+			r.group(&tickets[i]).add(i, &tickets[i])
+		}
+	}
+	r.touched = r.touched[:0]
+}
+
+func (r *routine) group(t *Ticket) *Visits {
+	key := visitKey{t.Service, t.Desk, t.Clerk}
+	at, known := r.groupAt[key]
+	if !known {
+		at = len(r.groups)
+		r.groupAt[key], r.groups = at, append(r.groups, Visits{Service: t.Service, Desk: t.Desk, Clerk: t.Clerk})
+	}
+	return &r.groups[at]
+}
+
+func (v *Visits) add(i int, t *Ticket) {
+	v.Tickets, v.Millis = append(v.Tickets, i), append(v.Millis, t.ServedMillis)
+	if t.Class == Preferential {
+		v.Preferential++
+	}
+}
+
+func (v *Visits) remove(i int, t *Ticket) {
+	at := slices.Index(v.Tickets, i)
+	v.Tickets, v.Millis = slices.Delete(v.Tickets, at, at+1), slices.Delete(v.Millis, at, at+1)
+	if t.Class == Preferential {
+		v.Preferential--
+	}
+}
