@@ -31,8 +31,10 @@ type publisher struct {
 
 	computing sync.Mutex // guards what follows
 	setup     publicPart[setupBasis]
-	live      publicPart[liveBasis]
-	rested    time.Time // when the live part may be computed again
+	live      publicPart[liveBasis] // without the tickets in ended
+	ended     public.Ended
+	whole     publicPart[liveBasis] // with them, for web programs of earlier releases
+	rested    time.Time             // when the live part may be computed again
 
 	mu          sync.Mutex // guards what follows
 	forecast    *forecast.Forecast
@@ -64,6 +66,7 @@ type publicReply struct {
 	cluster.Public
 	Setup json.RawMessage `json:"setup,omitempty"`
 	Live  json.RawMessage `json:"live,omitempty"`
+	Ended []public.Ticket `json:"ended,omitempty"`
 }
 
 func newPublisher(m *Member) *publisher {
@@ -72,7 +75,7 @@ func newPublisher(m *Member) *publisher {
 
 // tell answers as soon as the view differs from the version that the asker has.
 func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
-	var known cluster.PublicVersion
+	var known cluster.PublicQuestion
 	if json.Unmarshal(asked, &known) != nil {
 		return nil, errWrongRequest
 	}
@@ -87,7 +90,7 @@ func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (a
 		if !planned {
 			return nil, errRetry
 		}
-		if over || reply.Version != known {
+		if over || reply.Version != known.PublicVersion {
 			return reply, nil
 		}
 		select {
@@ -102,17 +105,24 @@ func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (a
 }
 
 // reply brings the view up to date. It returns false while the office has no plan.
-func (p *publisher) reply(known cluster.PublicVersion, f *forecast.Forecast) (r publicReply, planned bool) {
+func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r publicReply, planned bool) {
 	p.computing.Lock()
 	defer p.computing.Unlock()
-	p.updateLive(f)
+	live, read := &p.whole, public.Read
+	if known.Apart {
+		live, read = &p.live, p.ended.Read
+	}
+	p.updateLive(live, read, f)
 	p.updateSetup() // afterwards, so that it knows every service of the live part
-	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: p.live.version}, queue.At(p.m.officeTime())
+	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}, queue.At(p.m.officeTime())
+	if known.Apart {
+		r.Ended, r.Version.Ended = p.ended.Since(known.Ended)
+	}
 	if known.Setup != p.setup.version {
 		r.Setup = p.setup.body
 	}
-	if known.Live != p.live.version {
-		r.Live = p.live.body
+	if known.Live != live.version {
+		r.Live = live.body
 	}
 	return r, p.setup.basis.revision > 0
 }
@@ -126,18 +136,18 @@ func (part *publicPart[Basis]) set(basis Basis, value any, lasts time.Duration) 
 	*part = publicPart[Basis]{basis, time.Now().Add(lasts), body, booking.Digest(string(body))}
 }
 
-func (p *publisher) updateLive(f *forecast.Forecast) {
+func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.State, queue.Moment) public.Reading, f *forecast.Forecast) {
 	index, _ := p.m.machine.applied()
-	if p.live.holds(liveBasis{index, f}) {
+	if live.holds(liveBasis{index, f}) {
 		return
 	}
 	time.Sleep(time.Until(p.rested))
 	began, now := time.Now(), queue.At(p.m.officeTime())
 	var reading public.Reading
 	p.m.machine.withState(func(s *office.State) {
-		index, reading = p.m.machine.index, public.Read(s, max(now, s.Queue.Now))
+		index, reading = p.m.machine.index, read(s, max(now, s.Queue.Now))
 	})
-	p.live.set(liveBasis{index, f}, reading.With(f), liveLasts)
+	live.set(liveBasis{index, f}, reading.With(f), liveLasts)
 	p.rested = time.Now().Add(min(max(liveRest, restFactor*time.Since(began)), cluster.PublicPoll/4))
 }
 

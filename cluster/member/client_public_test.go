@@ -2,6 +2,7 @@ package member_test
 
 import (
 	"errors"
+	"slices"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office/officetest"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -49,6 +51,28 @@ func TestPublicViewSendsOnlyWhatChangedAtAnyMember(t *testing.T) {
 	if _, err := kiosk.Public(t.Context(), cluster.Public{}); !errors.As(err, &refused) {
 		t.Errorf("a kiosk gets %v", err)
 	}
+}
+
+func TestEndedTicketsStayInThePublicView(t *testing.T) {
+	t.Parallel()
+	o := clustertest.New(t, 1, officetest.Plan())
+	staff, web := o.Window(), o.Web("m1")
+	staff.OpenDay()
+	var known cluster.Public
+	for n := 1; n <= 3; n++ {
+		issue := clustertest.Issue()
+		staff.Must(issue)
+		staff.Must(queue.CancelTicket{Ticket: issue.Ticket})
+		known = publicUntil(t, web, known, func(p cluster.Public) bool {
+			return len(p.Live.Tickets) == n && !slices.ContainsFunc(p.Live.Tickets, func(t public.Ticket) bool { return t.Phase != queue.Cancelled })
+		})
+	}
+	var earlier cluster.Public // as a web program of an earlier release asks
+	if err := web.Ask(t.Context(), cluster.AboutPublic, cluster.PublicVersion{}, &earlier); err != nil || len(earlier.Live.Tickets) != 3 {
+		t.Errorf("an earlier release gets %+v, %v", earlier.Live, err)
+	}
+	staff.Must(queue.CloseDay{})
+	publicUntil(t, web, known, func(p cluster.Public) bool { return len(p.Live.Tickets) == 0 })
 }
 
 func TestUsualWaitsComeFromSealedDays(t *testing.T) {

@@ -55,16 +55,16 @@ type ticketReading struct {
 	told   *queue.Range
 }
 
-// readTickets returns the tickets of the open day. After its close only those remain that wait for
-// the next.
-func readTickets(s *queue.State, staffed map[plan.ServiceID]bool, at queue.Moment) []ticketReading {
-	all, ahead := make([]ticketReading, 0, len(s.Tickets)), s.AheadOfAll(at)
-	for i := range s.Tickets {
+func readingOf(t *queue.Ticket) ticketReading {
+	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Issued, t.Told}
+}
+
+// readTickets returns the tickets at the given indexes.
+func readTickets(s *queue.State, indexes []int, staffed map[plan.ServiceID]bool, at queue.Moment) []ticketReading {
+	all, ahead := make([]ticketReading, 0, len(indexes)), s.AheadOfAll(at)
+	for _, i := range indexes {
 		t := &s.Tickets[i]
-		if !s.Day.Open && !t.Live() {
-			continue
-		}
-		r := ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Issued, t.Told}
+		r := readingOf(t)
 		switch {
 		case t.InHand():
 			desk, _ := s.Plan.Desk(t.Desk)

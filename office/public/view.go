@@ -30,10 +30,19 @@ type Reading struct {
 
 // Read copies the public facts, which is the smaller part of the work.
 func Read(s *office.State, at queue.Moment) Reading {
-	q := &s.Queue
+	var shown []int // after the close, only those that wait for the next day
+	for i := range s.Queue.Tickets {
+		if s.Queue.Day.Open || s.Queue.Tickets[i].Phase.Live() {
+			shown = append(shown, i)
+		}
+	}
+	return read(&s.Queue, shown, at)
+}
+
+func read(q *queue.State, tickets []int, at queue.Moment) Reading {
 	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes}}
 	staffed := staffedServices(q, at)
-	r.queues, r.tickets = readQueues(q, staffed, at), readTickets(q, staffed, at)
+	r.queues, r.tickets = readQueues(q, staffed, at), readTickets(q, tickets, staffed, at)
 	return r
 }
 

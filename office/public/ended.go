@@ -1,0 +1,119 @@
+package public
+
+import (
+	"slices"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Ended lists the open day's tickets that have ended. They are most of a day and seldom change, so the
+// list only grows, and a reader needs only its new entries. A ticket that ends again is listed
+// again. The zero value is an empty list.
+type Ended struct {
+	of      dayKey
+	listed  []ending // by index in the state
+	unread  []ticketReading
+	entries []Ticket
+	digests []string // of the list up to each entry
+}
+
+// dayKey changes whenever the indexes of tickets do.
+type dayKey struct {
+	date  string
+	open  bool
+	first queue.TicketID
+}
+
+// ending is what can change in the entry of an ended ticket.
+type ending struct {
+	phase   queue.Phase
+	service plan.ServiceID
+	series  string
+	no      int
+	routine bool
+}
+
+// Mark names the beginning of an Ended list by its content.
+type Mark struct {
+	Count  int    `json:"count"`
+	Digest string `json:"digest"`
+}
+
+// Read is like the function Read, but puts the ended tickets into e and leaves them out of the
+// reading.
+func (e *Ended) Read(s *office.State, at queue.Moment) Reading {
+	q := &s.Queue
+	of := dayKey{date: q.Day.Date, open: q.Day.Open}
+	if len(q.Tickets) > 0 {
+		of.first = q.Tickets[0].ID
+	}
+	if of != e.of || len(q.Tickets) < len(e.listed) {
+		*e = Ended{of: of}
+	}
+	e.listed = append(e.listed, make([]ending, len(q.Tickets)-len(e.listed))...)
+	var live []int
+	for _, i := range q.Notable() {
+		if q.Tickets[i].Phase.Live() {
+			live = append(live, i)
+		} else {
+			e.list(q, i, false)
+		}
+	}
+	for _, v := range q.Routine() {
+		for _, i := range v.Tickets {
+			if !e.listed[i].routine {
+				e.list(q, i, true)
+			}
+		}
+	}
+	return read(q, live, at)
+}
+
+func (e *Ended) list(q *queue.State, i int, routine bool) {
+	t := &q.Tickets[i]
+	if now := (ending{t.Phase, t.Service, t.Series, t.No, routine}); q.Day.Open && now != e.listed[i] {
+		e.listed[i], e.unread = now, append(e.unread, readingOf(t))
+	}
+}
+
+// Since returns the entries after a mark, or all if the list does not begin so, and its present mark.
+func (e *Ended) Since(known Mark) ([]Ticket, Mark) {
+	for _, r := range e.unread {
+		t := r.with(nil)
+		digest := booking.Digest(e.mark(len(e.entries)).Digest + string(t.Key) + string(t.Phase) + t.Number + string(t.Service))
+		e.entries, e.digests = append(e.entries, t), append(e.digests, digest)
+	}
+	e.unread = nil
+	if known.Count < 0 || known.Count > len(e.entries) || e.mark(known.Count) != known {
+		known.Count = 0
+	}
+	return slices.Clip(e.entries[known.Count:]), e.mark(len(e.entries))
+}
+
+func (e *Ended) mark(count int) Mark {
+	if count == 0 {
+		return Mark{}
+	}
+	return Mark{count, e.digests[count-1]}
+}
+
+// WithEnded returns a view from Ended.Read with all its tickets, given all entries of the list. Each
+// ticket appears once, as it was listed last.
+func (l Live) WithEnded(entries []Ticket) Live {
+	all := make([]Ticket, 0, len(entries)+len(l.Tickets))
+	at := make(map[Key]int, cap(all))
+	for _, list := range [][]Ticket{entries, l.Tickets} {
+		for _, t := range list {
+			if i, again := at[t.Key]; again {
+				all[i] = t
+			} else {
+				at[t.Key], all = len(all), append(all, t)
+			}
+		}
+	}
+	l.Tickets = all
+	return l
+}
