@@ -1,0 +1,76 @@
+package busyday
+
+import (
+	"fmt"
+	"time"
+
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Day is the large office in memory, for benchmarks of rules and flows. Unlike Fill it has a day's
+// times, a steady queue, printed tickets, people who do not come, and a client for each desk.
+type Day struct {
+	State *office.State
+	Now   queue.Moment
+
+	issued int
+	seq    uint64
+}
+
+// Opens is when a Day begins: Monday, 23 November 2026, 8:00 in Warsaw.
+var Opens = queue.At(time.Date(2026, time.November, 23, 7, 0, 0, 0, time.UTC))
+
+// NewDay returns the large office, added to p, after it has issued the given number of tickets, of
+// which Waiting wait.
+func NewDay(p plan.Plan, tickets int) (*Day, error) {
+	d := &Day{State: office.New(), Now: Opens}
+	d.State.Machines.Level = office.Level
+	first, err := opening(&queue.State{Plan: p}, d.Now, d.Now.Add(3*openFor))
+	for ; d.issued < Waiting; d.issued++ {
+		first = append(first, Issue(d.issued))
+	}
+	for all := first; err == nil; all = d.Round() {
+		for _, c := range all {
+			if err := refused(c, d.Do(c).Answer); err != nil {
+				return nil, err
+			}
+		}
+		if d.issued >= tickets {
+			break
+		}
+	}
+	return d, err
+}
+
+// Round advances the clock to the next arrival and returns its commands: a resident takes a ticket,
+// and a desk ends its visit and begins the next.
+func (d *Day) Round() []office.Command {
+	n, s := d.issued, &d.State.Queue
+	d.issued, d.Now = n+1, d.Now.Add(openFor/Tickets)
+	issue, desk := Issue(n), Desk(n%Desks)
+	issue.Source, issue.NoPaper = queue.FromKiosk, false
+	all := []office.Command{issue, queue.TicketPrinted{Ticket: issue.Ticket}}
+	switch t, busy := s.InHand(desk); {
+	case t.Phase == queue.Called:
+		all = append(all, queue.ReportAbsent{Desk: desk}, queue.CancelTicket{Desk: desk, Ticket: t.ID})
+	case busy:
+		all = append(all, queue.FinishServing{Desk: desk})
+	}
+	all = append(all, queue.CallNext{Desk: desk}, queue.CallShown{Call: s.LastCall + 1, Display: string(Hall(n)), Sounded: true})
+	if n%noShowIn != 0 {
+		all = append(all, queue.StartServing{Desk: desk})
+	}
+	return all
+}
+
+// noShowIn is how many tickets there are to one whose holder does not come.
+const noShowIn = 23
+
+// Do applies a command, as sent by the window of the desk whose turn it is.
+func (d *Day) Do(c office.Command) office.Step {
+	d.seq++
+	window := fmt.Sprint("window-", d.issued%Windows)
+	return d.State.Apply(office.Envelope{At: d.Now, Origin: window, Client: window, Seq: d.seq, Level: office.Level, Command: c})
+}
