@@ -138,12 +138,13 @@ func BenchmarkKeyToHall(b *testing.B) {
 
 // report reports the median and tail latency.
 func report(b *testing.B, took []time.Duration) {
-	slices.Sort(took)
-	at := func(part float64) float64 {
-		i := int(math.Ceil(part*float64(len(took)))) - 1 // nearest rank: of few rounds, the 99th percentile is the slowest
-		return float64(took[i].Microseconds()) / 1000
-	}
-	b.ReportMetric(at(0.5), "p50-ms")
-	b.ReportMetric(at(0.99), "p99-ms")
+	b.ReportMetric(percentile(took, 0.5), "p50-ms")
+	b.ReportMetric(percentile(took, 0.99), "p99-ms")
 	b.ReportMetric(0, "ns/op") // would include each round's set-up
+}
+
+// percentile returns milliseconds by nearest rank: of few rounds, the 99th percentile is the slowest.
+func percentile(took []time.Duration, part float64) float64 {
+	i := int(math.Ceil(part*float64(len(took)))) - 1
+	return float64(slices.Sorted(slices.Values(took))[i].Microseconds()) / 1000
 }

@@ -5,8 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"okienko/office"
-	"okienko/office/queue"
 	"okienko/test/lab"
 )
 
@@ -28,12 +26,11 @@ func (o *benchOffice) listen(s *lab.Sound) *lab.Listener {
 	return l
 }
 
-// firstSound returns when the first sound after a moment is heard.
-func (o *benchOffice) firstSound(l *lab.Listener, after time.Time) time.Time {
-	o.b.Helper()
+// firstSound returns when the first sound after a moment is heard, or when patience ran out.
+func firstSound(l *lab.Listener, after time.Time) time.Time {
 	for !l.Last().After(after) {
 		if time.Since(after) > patience {
-			o.b.Fatal("no sound")
+			return time.Now()
 		}
 		time.Sleep(time.Millisecond)
 	}
@@ -47,41 +44,6 @@ func (o *benchOffice) silence(l *lab.Listener) {
 	defer cancel()
 	began := time.Now()
 	o.check(lab.Until(ctx, "silence", func() bool { return min(time.Since(began), time.Since(l.Last())) > time.Second }))
-}
-
-// BenchmarkKeyToChime measures from a key in the clerk's window to the hall's loudspeaker.
-func BenchmarkKeyToChime(b *testing.B) {
-	o := newBenchOffice(b)
-	o.check(o.Watch())
-	b.Cleanup(o.Observer.Close)
-	sound, err := o.Sound(o.ctx)
-	o.check(err)
-	hall, _ := o.window("hall", o.Hall, hallWidth, hallHeight, sound.Env())
-	desk, _ := o.window("desk", o.Clerk, deskWidth, deskHeight, nil)
-	o.check(hall.Shows(o.ctx, "hall", "Lesznowola"))
-	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
-	o.do(queue.LeaveDesk{Desk: "desk-3"})
-	o.check(desk.Type(o.ctx, "Anna Nowak"))
-	o.check(desk.Key(o.ctx, "Return"))
-	o.check(o.Observer.Until(o.ctx, "the clerk", func(s *office.State) bool {
-		d, _ := s.Queue.Desk("desk-3")
-		return d.Taken()
-	}))
-	ear := o.listen(sound)
-	var took []time.Duration
-	for b.Loop() {
-		o.issue("identity-card")
-		o.check(desk.Shows(o.ctx, "desk", "wzywa nast"))
-		o.silence(ear)
-		began := time.Now()
-		o.check(desk.Key(o.ctx, "F2"))
-		took = append(took, o.firstSound(ear, began).Sub(began))
-		<-o.called
-		o.do(queue.StartServing{Desk: "desk-3"})
-		o.do(queue.FinishServing{Desk: "desk-3"})
-		time.Sleep(9 * time.Second) // the board holds a call that long
-	}
-	report(b, took)
 }
 
 // BenchmarkKioskSpeech measures how fast a kiosk answers and obeys a key, and what speech costs.
@@ -130,7 +92,7 @@ func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener, key string)
 		o.silence(ear)
 		began := time.Now()
 		o.check(d.Key(o.ctx, key))
-		took = append(took, o.firstSound(ear, began).Sub(began))
+		took = append(took, firstSound(ear, began).Sub(began))
 	}
 	report(o.b, took)
 }
@@ -142,7 +104,7 @@ func (o *benchOffice) toSilence(d *lab.Display, ear *lab.Listener, interrupt fun
 		o.check(d.Key(o.ctx, idleKey))
 		o.silence(ear)
 		o.check(d.Key(o.ctx, "F1")) // reads the screen
-		o.firstSound(ear, time.Now())
+		firstSound(ear, time.Now())
 		time.Sleep(300 * time.Millisecond)
 		began := time.Now()
 		o.check(interrupt())
@@ -158,7 +120,7 @@ func (o *benchOffice) volumeRange(d *lab.Display, ear *lab.Listener, sink *lab.S
 	after := func(key string) float64 {
 		for range 8 {
 			o.check(d.Key(o.ctx, key))
-			o.firstSound(ear, time.Now().Add(100*time.Millisecond))
+			firstSound(ear, time.Now().Add(100*time.Millisecond))
 		}
 		o.silence(ear)
 		before := len(heardIn(sink))

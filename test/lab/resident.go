@@ -60,6 +60,23 @@ func (r *Resident) Choose(ctx context.Context, id plan.ServiceID) (screen.Screen
 	return m.Screen(), r.open(ctx, tile)
 }
 
+// Way returns the two items that lead from the start screen to a ticket.
+func (r *Resident) Way(ctx context.Context, id plan.ServiceID) (tile, take screen.Item, err error) {
+	m, err := r.mirror(ctx)
+	if err == nil {
+		tile, err = r.tile(ctx, m.Screen(), id)
+	}
+	if err != nil {
+		return tile, take, err
+	}
+	m, _ = flow.Update(m, flow.Touched{ID: tile.ID, Now: r.office.Observer.Now()})
+	take, ok := m.Screen().Item("take")
+	if !ok {
+		err = fmt.Errorf("the screen %s offers no ticket", m.Screen().Name)
+	}
+	return tile, take, err
+}
+
 // open touches a tile until its screen appears. A busy kiosk may receive the previous key and the
 // touch together and ignore the touch as a double tap.
 func (r *Resident) open(ctx context.Context, tile screen.Item) error {

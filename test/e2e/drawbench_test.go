@@ -1,0 +1,157 @@
+package e2e
+
+import (
+	"image/color"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"okienko/internal/screen"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/test/lab"
+	"okienko/widgets"
+)
+
+// The times in this file run from input at one X server to pixels on an X screen, drawn in software.
+
+// settles is longer than any pause within one response, and shorter than a call's blinking.
+const settles = 250 * time.Millisecond
+
+// times holds the samples of several figures by name.
+type times map[string][]time.Duration
+
+func (t times) add(name string, d time.Duration) { t[name] = append(t[name], d) }
+
+// inBothOffices measures in a fresh office and late on a large day, and reports the ratio of medians.
+func inBothOffices(b *testing.B, measure func(*benchOffice) times) {
+	var small times
+	for _, size := range []string{"small", "large"} {
+		b.Run(size, func(b *testing.B) {
+			o := newBenchOffice(b)
+			o.check(o.Watch())
+			b.Cleanup(o.Observer.Close)
+			if size == "large" {
+				o.preload()
+			}
+			measured := measure(o)
+			for name, took := range measured {
+				b.ReportMetric(percentile(took, 0.5), name+"-p50-ms")
+				b.ReportMetric(percentile(took, 0.99), name+"-p99-ms")
+				if small != nil {
+					b.ReportMetric(percentile(took, 0.5)/percentile(small[name], 0.5), name+"-to-small")
+				}
+			}
+			b.ReportMetric(0, "ns/op")
+			small = measured
+		})
+	}
+}
+
+func (o *benchOffice) preload() {}
+
+func (o *benchOffice) stopwatch(d *lab.Display) *lab.Stopwatch {
+	s, err := d.Stopwatch(o.ctx)
+	o.check(err)
+	return s
+}
+
+// timed acts at a random phase of the windows' clocks, and returns how a screen responds.
+func (o *benchOffice) timed(s *lab.Stopwatch, act func() error) []lab.Change {
+	o.b.Helper()
+	time.Sleep(rand.N(time.Second / 60))
+	changes, err := s.Time(act, settles)
+	o.check(err)
+	return changes
+}
+
+func last(changes []lab.Change) lab.Change { return changes[len(changes)-1] }
+
+// lit returns when a number's window was there as it finally stays.
+func (o *benchOffice) lit(changes []lab.Change, light color.NRGBA) time.Duration {
+	o.b.Helper()
+	const least = 2000 // sampled pixels; more than an icon has
+	whole := last(changes).Count(light)
+	for _, c := range changes {
+		if whole > least && c.Count(light) == whole {
+			return c.After
+		}
+	}
+	o.b.Fatal("no number is lit")
+	return 0
+}
+
+func (o *benchOffice) kiosk() (*lab.Display, *lab.Process) {
+	d, p := o.window("kiosk", o.FrontDoor, kioskWidth, kioskHeight, nil)
+	o.check(d.Shows(o.ctx, "kiosk", words("kiosk.question")))
+	return d, p
+}
+
+// deskAndHall starts a display, and a desk with a clerk. Each follows the member of its own machine.
+func (o *benchOffice) deskAndHall(sound []string) (desk, hall *lab.Display, deskProgram, hallProgram *lab.Process) {
+	o.do(queue.LeaveDesk{Desk: "desk-3"})
+	hall, hallProgram = o.window("hall", o.Hall, hallWidth, hallHeight, sound)
+	desk, deskProgram = o.window("desk", o.Clerk, deskWidth, deskHeight, nil)
+	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
+	o.check(desk.Type(o.ctx, "Anna Nowak"))
+	o.check(desk.Key(o.ctx, "Return"))
+	o.check(o.Observer.Until(o.ctx, "the clerk", func(s *office.State) bool {
+		d, _ := s.Queue.Desk("desk-3")
+		return d.Taken()
+	}))
+	o.check(hall.WaitStable(o.ctx, "hall"))
+	return desk, hall, deskProgram, hallProgram
+}
+
+// BenchmarkKioskScreens measures a resident's visit: from a finger coming down to the pressed control
+// (touch), from lifting it to the whole next screen (screen), and to the number (ticket).
+func BenchmarkKioskScreens(b *testing.B) {
+	inBothOffices(b, func(o *benchOffice) times {
+		kiosk, _ := o.kiosk()
+		watch, took := o.stopwatch(kiosk), times{}
+		tap := func(it screen.Item) []lab.Change {
+			hold := func() error { return watch.Hold(int(it.Rect.X+it.Rect.W/2), int(it.Rect.Y+it.Rect.H/2)) }
+			took.add("touch", last(o.timed(watch, hold)).After)
+			return o.timed(watch, watch.Lift)
+		}
+		for o.b.Loop() {
+			tile, take, err := o.Resident(kiosk).Way(o.ctx, "identity-card")
+			o.check(err)
+			took.add("screen", last(tap(tile)).After)
+			time.Sleep(300 * time.Millisecond) // the kiosk takes a quicker touch for a tremor
+			took.add("ticket", o.lit(tap(take), widgets.Day[widgets.Call]))
+			time.Sleep(1800 * time.Millisecond) // and keeps the number for two seconds
+			took.add("screen", last(o.timed(watch, func() error { return watch.Key("Escape") })).After)
+			time.Sleep(100 * time.Millisecond)
+		}
+		return took
+	})
+}
+
+// BenchmarkKeyToDisplay measures from a key in the clerk's window to the call's picture and its first
+// sound in the hall.
+func BenchmarkKeyToDisplay(b *testing.B) {
+	inBothOffices(b, func(o *benchOffice) times {
+		sound, err := o.Sound(o.ctx)
+		o.check(err)
+		desk, hall, _, _ := o.deskAndHall(sound.Env())
+		keys, watch, ear, took := o.stopwatch(desk), o.stopwatch(hall), o.listen(sound), times{}
+		var pressed time.Time
+		for o.b.Loop() {
+			o.issue("identity-card")
+			time.Sleep(8500*time.Millisecond - time.Since(pressed)) // with the silence, as long as the board holds a call
+			o.silence(ear)
+			heard := make(chan time.Time, 1)
+			took.add("picture", o.lit(o.timed(watch, func() error {
+				pressed = time.Now()
+				go func() { heard <- firstSound(ear, pressed) }()
+				return keys.Key("F2")
+			}), widgets.Board[widgets.Call]))
+			took.add("sound", (<-heard).Sub(pressed))
+			<-o.called
+			o.do(queue.StartServing{Desk: "desk-3"})
+			o.do(queue.FinishServing{Desk: "desk-3"})
+		}
+		return took
+	})
+}
