@@ -37,6 +37,7 @@ import (
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
 	"okienko/internal/opengl"
+	"okienko/internal/repaint"
 	"okienko/internal/signin"
 	"okienko/internal/source"
 	"okienko/internal/statefile"
@@ -131,7 +132,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	m.door = newPairer(m.link.Client(), func(msg flow.Msg) { m.loop.Send(msg) })
 	defer m.door.close()
 	m.loop.Read(func(model flow.Model) { v.Show(model.Page()) })
-	w.SetContent(v.Content())
+	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 	m.editor.start(ctx, m.link.Client())
 	w.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { m.act(dropped(files)) })

@@ -26,6 +26,7 @@ import (
 	"okienko/internal/idle"
 	"okienko/internal/opengl"
 	"okienko/internal/remote"
+	"okienko/internal/repaint"
 	"okienko/internal/signin"
 	"okienko/internal/statefile"
 	"okienko/internal/systemscale"
@@ -111,7 +112,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	defer d.link.Close()
 	d.loop.Send(flow.Named{Client: d.link.Client().Name()})
 	d.prover = &appshell.Prover{Keeper: s.Keeper, Machine: s.Machine.ID, Line: d.link, Tell: func(msg signin.Msg) { d.loop.Send(msg) }}
-	w.SetContent(v.Content())
+	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 	go d.loop.Paint(ctx)
 	go d.loop.Dispatch(ctx, func(i flow.Intent) { d.execute(s, i) })

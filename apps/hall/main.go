@@ -34,6 +34,7 @@ import (
 	"okienko/internal/opengl"
 	"okienko/internal/outoforder"
 	"okienko/internal/remote"
+	"okienko/internal/repaint"
 	"okienko/internal/speech"
 	"okienko/internal/watchdog"
 	"okienko/internal/wholescreen"
@@ -137,7 +138,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	}}, screen.Content())
 	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
-		w.SetContent(content)
+		repaint.SetContent(w, content)
 		h.asks.Keys(h.key)
 	}}, s, machines.Hall, h.show)
 	h.link = s.Connect("hall",

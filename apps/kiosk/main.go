@@ -33,6 +33,7 @@ import (
 	"okienko/internal/outoforder"
 	"okienko/internal/printer"
 	"okienko/internal/remote"
+	"okienko/internal/repaint"
 	"okienko/internal/statefile"
 	"okienko/internal/version"
 	"okienko/internal/watchdog"
@@ -115,7 +116,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	k.openCounter(s)
 	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
-		w.SetContent(v.Object())
+		repaint.SetContent(w, v.Object())
 		k.setup.Keys(k.key)
 	}}, s, machines.Kiosk, k.applySetup)
 	k.link = s.Connect("kiosk", k.news, k.contact)

@@ -14,6 +14,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	pages "okienko/internal/page/view"
+	"okienko/internal/repaint"
 	"okienko/internal/statefile"
 	"okienko/internal/version"
 	"okienko/office/machines"
@@ -137,7 +138,7 @@ func (q *Questions) draw(m flow.Model) {
 		q.holds = page
 		c := q.window.Window.Canvas()
 		c.SetOnTypedKey(nil)
-		q.window.Window.SetContent(q.view.Content())
+		repaint.SetContent(q.window.Window, q.view.Content())
 		q.view.Attach(c)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"okienko/internal/keypaper"
 	"okienko/internal/keysheet"
 	"okienko/internal/machinefile"
+	"okienko/internal/repaint"
 	"okienko/internal/version"
 	"okienko/internal/watchdog"
 	"okienko/office/machines"
@@ -105,7 +106,7 @@ func (s *start) run(role machines.Role) {
 		v.Show(p)
 	})
 	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
-	w.SetContent(v.Content())
+	repaint.SetContent(w, v.Content())
 	v.Attach(w.Canvas())
 	go s.loop.Paint(ctx)
 	go s.loop.Dispatch(ctx, s.carry)

@@ -13,19 +13,17 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/test/busyday"
 	"okienko/test/lab"
 )
 
-// benchOffice is three members as real processes, with disks and certificates, and two headless
-// clients.
+// benchOffice is three members as real processes, with disks and certificates, and a headless client.
 type benchOffice struct {
 	*lab.Office
-	b           *testing.B
-	ctx         context.Context
-	near, far   *cluster.Client // connected to different members
-	called      chan time.Time  // when the far client received a call
-	nearIsReady chan struct{}
-	issued      int
+	b      *testing.B
+	ctx    context.Context
+	near   *cluster.Client
+	issued int
 }
 
 // newBenchOffice starts members and opens a day that is long enough for all tickets.
@@ -35,7 +33,7 @@ func newBenchOffice(b *testing.B) *benchOffice {
 	b.Cleanup(l.Close)
 	ctx, cancel := context.WithTimeout(b.Context(), 8*time.Minute)
 	b.Cleanup(cancel)
-	o := &benchOffice{b: b, ctx: ctx, called: make(chan time.Time, 1), nearIsReady: make(chan struct{}, 1)}
+	o := &benchOffice{b: b, ctx: ctx}
 	var err error
 	o.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
 	o.check(err)
@@ -43,22 +41,7 @@ func newBenchOffice(b *testing.B) *benchOffice {
 		_, err := o.Member(m)
 		o.check(err)
 	}
-	o.near = o.client(o.FrontDoor, func(n feed.News) {
-		if n.State.Queue.Plan.Revision > 0 {
-			select {
-			case o.nearIsReady <- struct{}{}:
-			default:
-			}
-		}
-	})
-	o.far = o.client(o.Hall, func(n feed.News) {
-		for _, e := range n.Events {
-			if _, ok := e.(queue.TicketCalled); ok {
-				o.called <- time.Now()
-			}
-		}
-	})
-	<-o.nearIsReady
+	o.near = o.client(o.FrontDoor, func(feed.News) {})
 	now := o.near.Now()
 	date, until := calendar.DateOf(now.Time(), time.UTC).String(), now.Add(1000*time.Hour)
 	o.do(queue.OpenDay{Date: date, Opens: now, Closes: until})
@@ -74,14 +57,22 @@ func (o *benchOffice) check(err error) {
 	}
 }
 
-// client opens a client that connects only to m's member.
+// client opens a client that connects only to m's member, and waits until it has the plan.
 func (o *benchOffice) client(m *lab.Machine, news func(feed.News)) *cluster.Client {
 	identity, err := o.Identity()
 	o.check(err)
+	planned, ready := context.WithCancel(o.ctx)
+	defer ready()
 	c := cluster.Open(cluster.ClientConfig{
-		Identity: identity, Members: []cluster.Member{{ID: m.ID, Address: m.Address}}, News: news,
+		Identity: identity, Members: []cluster.Member{{ID: m.ID, Address: m.Address}},
+		News: func(n feed.News) {
+			if news(n); n.State.Queue.Plan.Revision > 0 {
+				ready()
+			}
+		},
 	})
 	o.b.Cleanup(c.Close)
+	<-planned.Done()
 	return c
 }
 
@@ -110,30 +101,87 @@ func (o *benchOffice) issue(service plan.ServiceID) time.Duration {
 	})
 }
 
+// times holds the samples of several figures by name.
+type times map[string][]time.Duration
+
+func (t times) add(name string, d time.Duration) { t[name] = append(t[name], d) }
+
+// inBothOffices measures in a fresh office and late on a large day, and reports the ratio of medians.
+func inBothOffices(b *testing.B, measure func(*benchOffice) times) {
+	var small times
+	for _, size := range []string{"small", "large"} {
+		b.Run(size, func(b *testing.B) {
+			o := newBenchOffice(b)
+			if size == "large" {
+				o.preload()
+			}
+			measured := measure(o)
+			for name, took := range measured {
+				b.ReportMetric(percentile(took, 0.5), name+"-p50-ms")
+				b.ReportMetric(percentile(took, 0.99), name+"-p99-ms")
+				if small != nil {
+					b.ReportMetric(percentile(took, 0.5)/percentile(small[name], 0.5), name+"-to-small")
+				}
+			}
+			b.ReportMetric(0, "ns/op")
+			small = measured
+		})
+	}
+}
+
+// preload plays a day of 10,000 tickets, and connects its 60 windows.
+func (o *benchOffice) preload() {
+	identity, err := o.Identity()
+	o.check(err)
+	var members []cluster.Member
+	for _, m := range o.Machines() {
+		members = append(members, cluster.Member{ID: m.ID, Address: m.Address})
+	}
+	o.check(busyday.Fill(o.ctx, identity, members))
+	stop, err := busyday.Follow(o.ctx, identity, members, busyday.Windows)
+	o.check(err)
+	o.b.Cleanup(func() { o.check(stop()) })
+}
+
 // BenchmarkTouchToTicket measures from a command to its answer, which includes the flush on two of
 // three members.
 func BenchmarkTouchToTicket(b *testing.B) {
-	o := newBenchOffice(b)
-	var took []time.Duration
-	for i := 0; b.Loop(); i++ {
-		took = append(took, o.issue(services[i%len(services)]))
-	}
-	report(b, took)
+	inBothOffices(b, func(o *benchOffice) times {
+		took := times{}
+		for i := 0; o.b.Loop(); i++ {
+			took.add("answer", o.issue(services[i%len(services)]))
+		}
+		return took
+	})
 }
 
-// BenchmarkKeyToHall measures from the clerk's key to a display connected to another member.
+// BenchmarkKeyToHall measures from the clerk's command to a client connected to another member.
 func BenchmarkKeyToHall(b *testing.B) {
-	o := newBenchOffice(b)
-	var took []time.Duration
-	for b.Loop() {
-		o.issue("identity-card")
-		began := time.Now()
-		o.do(queue.CallNext{Desk: "desk-3"})
-		took = append(took, (<-o.called).Sub(began))
-		o.do(queue.StartServing{Desk: "desk-3"})
-		o.do(queue.FinishServing{Desk: "desk-3"})
-	}
-	report(b, took)
+	inBothOffices(b, func(o *benchOffice) times {
+		took, called := times{}, o.calls(o.Hall)
+		for o.b.Loop() {
+			o.issue("identity-card")
+			began := time.Now()
+			o.do(queue.CallNext{Desk: "desk-3"})
+			took.add("known", (<-called).Sub(began))
+			o.do(queue.StartServing{Desk: "desk-3"})
+			o.do(queue.FinishServing{Desk: "desk-3"})
+		}
+		return took
+	})
+}
+
+// calls tells when a client of m's member receives each call.
+func (o *benchOffice) calls(m *lab.Machine) <-chan time.Time {
+	called := make(chan time.Time, 1)
+	o.client(m, func(n feed.News) {
+		for _, e := range n.Events {
+			if _, ok := e.(queue.TicketCalled); ok {
+				called <- time.Now()
+			}
+		}
+	})
+	return called
 }
 
 // report reports the median and tail latency.

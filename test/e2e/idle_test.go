@@ -94,9 +94,15 @@ func build(t testing.TB, compiler string, args ...string) {
 	}
 }
 
+// bareProgram builds the bare window in a folder.
+func bareProgram(t testing.TB, dir string) string {
+	program := filepath.Join(dir, "bare")
+	build(t, "go", "build", "-tags", tags, "-o", program, "./testdata/bare")
+	return program
+}
+
 func (s *idleOffice) bare() *lab.Display {
-	program := filepath.Join(s.Dir, "bare")
-	build(s.b, "go", "build", "-tags", tags, "-o", program, "./testdata/bare")
+	program := bareProgram(s.b, s.Dir)
 	d, err := s.Display("bare", deskWidth, deskHeight)
 	s.check(err)
 	p, err := s.Start("bare", d.Env(), program)

@@ -26,11 +26,12 @@ func (o *benchOffice) listen(s *lab.Sound) *lab.Listener {
 	return l
 }
 
-// firstSound returns when the first sound after a moment is heard, or when patience ran out.
-func firstSound(l *lab.Listener, after time.Time) time.Time {
+// firstSound returns when the first sound after a moment is heard.
+func (o *benchOffice) firstSound(l *lab.Listener, after time.Time) time.Time {
+	o.b.Helper()
 	for !l.Last().After(after) {
 		if time.Since(after) > patience {
-			return time.Now()
+			o.b.Fatal("no sound")
 		}
 		time.Sleep(time.Millisecond)
 	}
@@ -92,7 +93,7 @@ func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener, key string)
 		o.silence(ear)
 		began := time.Now()
 		o.check(d.Key(o.ctx, key))
-		took = append(took, firstSound(ear, began).Sub(began))
+		took = append(took, o.firstSound(ear, began).Sub(began))
 	}
 	report(o.b, took)
 }
@@ -104,7 +105,7 @@ func (o *benchOffice) toSilence(d *lab.Display, ear *lab.Listener, interrupt fun
 		o.check(d.Key(o.ctx, idleKey))
 		o.silence(ear)
 		o.check(d.Key(o.ctx, "F1")) // reads the screen
-		firstSound(ear, time.Now())
+		o.firstSound(ear, time.Now())
 		time.Sleep(300 * time.Millisecond)
 		began := time.Now()
 		o.check(interrupt())
@@ -120,7 +121,7 @@ func (o *benchOffice) volumeRange(d *lab.Display, ear *lab.Listener, sink *lab.S
 	after := func(key string) float64 {
 		for range 8 {
 			o.check(d.Key(o.ctx, key))
-			firstSound(ear, time.Now().Add(100*time.Millisecond))
+			o.firstSound(ear, time.Now().Add(100*time.Millisecond))
 		}
 		o.silence(ear)
 		before := len(heardIn(sink))

@@ -10,7 +10,7 @@ import (
 )
 
 // Listener tells when a sink was last audible, to within a few milliseconds.
-type Listener struct{ last atomic.Pointer[time.Time] }
+type Listener struct{ began, last atomic.Pointer[time.Time] }
 
 // Listen listens to the sink until ctx is done.
 func (s *Sound) Listen(ctx context.Context) (*Listener, error) {
@@ -24,6 +24,7 @@ func (s *Sound) Listen(ctx context.Context) (*Listener, error) {
 		return nil, err
 	}
 	l := &Listener{}
+	l.began.Store(new(time.Time))
 	l.last.Store(new(time.Time))
 	go func() {
 		l.follow(out)
@@ -39,6 +40,9 @@ func (l *Listener) follow(recording io.Reader) {
 		for _, v := range samples {
 			if v > audible || v < -audible {
 				now := time.Now()
+				if now.Sub(l.Last()) > time.Second {
+					l.began.Store(&now)
+				}
 				l.last.Store(&now)
 				break
 			}
@@ -48,3 +52,6 @@ func (l *Listener) follow(recording io.Reader) {
 
 // Last returns when sound was last heard, or the zero time.
 func (l *Listener) Last() time.Time { return *l.last.Load() }
+
+// Began returns when sound was last heard after a second of silence, or the zero time.
+func (l *Listener) Began() time.Time { return *l.began.Load() }

@@ -1,15 +1,30 @@
-// Command bare opens a Fyne window with one label, as a baseline for resource usage.
+// Command bare opens a Fyne window with one label, as a baseline for resource usage. The label counts
+// the letters typed.
+//
+//	bare [WIDTHxHEIGHT]
 package main
 
 import (
+	"fmt"
+	"os"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
 	"fyne.io/fyne/v2/widget"
 )
 
 func main() {
+	size := fyne.NewSize(1100, 720)
+	if len(os.Args) > 1 {
+		_, _ = fmt.Sscanf(os.Args[1], "%fx%f", &size.Width, &size.Height)
+	}
 	w := app.NewWithID("pl.okienko.bare").NewWindow("bare")
-	w.SetContent(widget.NewLabel("Okienko"))
-	w.Resize(fyne.NewSize(1100, 720))
+	label, typed := widget.NewLabel("Okienko"), 0
+	w.Canvas().SetOnTypedRune(func(rune) {
+		typed++
+		label.SetText(fmt.Sprint("Okienko ", typed))
+	})
+	w.SetContent(label)
+	w.Resize(size)
 	w.ShowAndRun()
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"slices"
+	"syscall"
 	"time"
 )
 
@@ -16,7 +17,7 @@ import (
 // screen about once a millisecond, which is the error of its times.
 type Stopwatch struct {
 	input  io.Writer // an xdotool that waits for commands
-	screen *os.File
+	screen []byte    // mapped
 	layout dumpLayout
 }
 
@@ -35,18 +36,19 @@ func (d *Display) Stopwatch(ctx context.Context) (*Stopwatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	screen, err := os.Open(d.screen.path)
+	file, err := os.Open(d.screen.path)
 	if err != nil {
 		return nil, err
 	}
+	defer file.Close()
+	screen, err := syscall.Mmap(int(file.Fd()), 0, len(d.screen.dump), syscall.PROT_READ, syscall.MAP_SHARED)
+	if err != nil {
+		return nil, fmt.Errorf("map the screen %s: %w", d.name, err)
+	}
 	if err := cmd.Start(); err != nil {
-		screen.Close()
 		return nil, err
 	}
-	go func() {
-		_ = cmd.Wait() // it ends only by being killed
-		screen.Close()
-	}()
+	go func() { _ = cmd.Wait() }() // it ends only by being killed
 	return &Stopwatch{input, screen, layout}, nil
 }
 
@@ -71,32 +73,19 @@ type Change struct {
 }
 
 // Count returns how many of the sampled pixels have a colour.
-func (c Change) Count(of color.NRGBA) (n int) {
-	for p := range slices.Chunk(c.rows, 4) {
-		if p[0] == of.B && p[1] == of.G && p[2] == of.R {
-			n++
-		}
-	}
-	return n
-}
+func (c Change) Count(of color.NRGBA) int { return bytes.Count(c.rows, []byte{of.B, of.G, of.R}) }
 
 // Time calls act and returns the screen's changes, at least one, until it has been still for a while.
 func (s *Stopwatch) Time(act func() error, still time.Duration) (changes []Change, err error) {
-	before, err := s.sample(nil)
-	if err != nil {
-		return nil, err
-	}
-	now, began := slices.Clone(before), time.Now()
+	seen, began := s.sample(), time.Now()
 	if err := act(); err != nil {
 		return nil, err
 	}
-	for until := answersIn; time.Since(began) < until; time.Sleep(time.Millisecond / 2) {
-		if now, err = s.sample(now); err != nil {
-			return nil, err
-		}
-		if after := time.Since(began); !bytes.Equal(now, before) {
-			before, until = slices.Clone(now), after+still
-			changes = append(changes, Change{after, before})
+	for until := answersIn; time.Since(began) < until; time.Sleep(time.Millisecond) {
+		if !s.shows(seen) {
+			after := time.Since(began)
+			seen, until = s.sample(), after+still
+			changes = append(changes, Change{after, seen})
 		}
 	}
 	if len(changes) == 0 {
@@ -108,16 +97,23 @@ func (s *Stopwatch) Time(act func() error, still time.Duration) (changes []Chang
 // sampledEvery is the distance of the rows that are looked at: less than the height of a digit.
 const sampledEvery = 12
 
-// sample reads rows of the screen into a buffer, which may be nil.
-func (s *Stopwatch) sample(rows []byte) ([]byte, error) {
-	l := s.layout
-	if rows == nil {
-		rows = make([]byte, l.high/sampledEvery*l.row)
+func (s *Stopwatch) row(i int) []byte {
+	return s.screen[s.layout.start+i*sampledEvery*s.layout.row:][:s.layout.row]
+}
+
+func (s *Stopwatch) sample() []byte {
+	rows := make([][]byte, s.layout.high/sampledEvery)
+	for i := range rows {
+		rows[i] = s.row(i)
 	}
-	for i := range l.high / sampledEvery {
-		if _, err := s.screen.ReadAt(rows[i*l.row:][:l.row], int64(l.start+i*sampledEvery*l.row)); err != nil {
-			return nil, err
+	return bytes.Join(rows, nil)
+}
+
+func (s *Stopwatch) shows(sample []byte) bool {
+	for i := range s.layout.high / sampledEvery {
+		if !bytes.HasPrefix(sample[i*s.layout.row:], s.row(i)) {
+			return false
 		}
 	}
-	return rows, nil
+	return true
 }

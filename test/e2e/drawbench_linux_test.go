@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"fmt"
 	"image/color"
 	"math/rand/v2"
 	"testing"
@@ -17,38 +18,6 @@ import (
 
 // settles is longer than any pause within one response, and shorter than a call's blinking.
 const settles = 250 * time.Millisecond
-
-// times holds the samples of several figures by name.
-type times map[string][]time.Duration
-
-func (t times) add(name string, d time.Duration) { t[name] = append(t[name], d) }
-
-// inBothOffices measures in a fresh office and late on a large day, and reports the ratio of medians.
-func inBothOffices(b *testing.B, measure func(*benchOffice) times) {
-	var small times
-	for _, size := range []string{"small", "large"} {
-		b.Run(size, func(b *testing.B) {
-			o := newBenchOffice(b)
-			o.check(o.Watch())
-			b.Cleanup(o.Observer.Close)
-			if size == "large" {
-				o.preload()
-			}
-			measured := measure(o)
-			for name, took := range measured {
-				b.ReportMetric(percentile(took, 0.5), name+"-p50-ms")
-				b.ReportMetric(percentile(took, 0.99), name+"-p99-ms")
-				if small != nil {
-					b.ReportMetric(percentile(took, 0.5)/percentile(small[name], 0.5), name+"-to-small")
-				}
-			}
-			b.ReportMetric(0, "ns/op")
-			small = measured
-		})
-	}
-}
-
-func (o *benchOffice) preload() {}
 
 func (o *benchOffice) stopwatch(d *lab.Display) *lab.Stopwatch {
 	s, err := d.Stopwatch(o.ctx)
@@ -95,6 +64,8 @@ func (o *benchOffice) deskAndHall(sound []string) (desk, hall *lab.Display, desk
 	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
 	o.check(desk.Type(o.ctx, "Anna Nowak"))
 	o.check(desk.Key(o.ctx, "Return"))
+	o.check(o.Watch())
+	defer o.Observer.Close()
 	o.check(o.Observer.Until(o.ctx, "the clerk", func(s *office.State) bool {
 		d, _ := s.Queue.Desk("desk-3")
 		return d.Taken()
@@ -108,6 +79,11 @@ func (o *benchOffice) deskAndHall(sound []string) (desk, hall *lab.Display, desk
 func BenchmarkKioskScreens(b *testing.B) {
 	inBothOffices(b, func(o *benchOffice) times {
 		kiosk, _ := o.kiosk()
+		o.check(o.Watch())
+		o.check(o.Observer.Until(o.ctx, "the day", func(s *office.State) bool { return s.Queue.Day.Open }))
+		tile, take, err := o.Resident(kiosk).Way(o.ctx, "identity-card")
+		o.check(err)
+		o.Observer.Close() // its work is no part of an office
 		watch, took := o.stopwatch(kiosk), times{}
 		tap := func(it screen.Item) []lab.Change {
 			hold := func() error { return watch.Hold(int(it.Rect.X+it.Rect.W/2), int(it.Rect.Y+it.Rect.H/2)) }
@@ -115,8 +91,6 @@ func BenchmarkKioskScreens(b *testing.B) {
 			return o.timed(watch, watch.Lift)
 		}
 		for o.b.Loop() {
-			tile, take, err := o.Resident(kiosk).Way(o.ctx, "identity-card")
-			o.check(err)
 			took.add("screen", last(tap(tile)).After)
 			time.Sleep(300 * time.Millisecond) // the kiosk takes a quicker touch for a tremor
 			took.add("ticket", o.lit(tap(take), widgets.Day[widgets.Call]))
@@ -141,17 +115,67 @@ func BenchmarkKeyToDisplay(b *testing.B) {
 			o.issue("identity-card")
 			time.Sleep(8500*time.Millisecond - time.Since(pressed)) // with the silence, as long as the board holds a call
 			o.silence(ear)
-			heard := make(chan time.Time, 1)
 			took.add("picture", o.lit(o.timed(watch, func() error {
 				pressed = time.Now()
-				go func() { heard <- firstSound(ear, pressed) }()
 				return keys.Key("F2")
 			}), widgets.Board[widgets.Call]))
-			took.add("sound", (<-heard).Sub(pressed))
-			<-o.called
+			o.firstSound(ear, pressed)
+			took.add("sound", ear.Began().Sub(pressed))
 			o.do(queue.StartServing{Desk: "desk-3"})
 			o.do(queue.FinishServing{Desk: "desk-3"})
 		}
 		return took
 	})
+}
+
+// BenchmarkOneNumber measures what a window's processor time is when one number in it changes: how many
+// people wait. The peer is a bare toolkit window of the same size with one label.
+func BenchmarkOneNumber(b *testing.B) {
+	o := newBenchOffice(b)
+	var bare float64
+	measure := func(name string, d *lab.Display, p *lab.Process, change func(*lab.Stopwatch) error) {
+		b.Run(name, func(b *testing.B) {
+			ms := o.costOfChange(b, o.stopwatch(d), p, change)
+			if bare == 0 {
+				bare = ms
+			}
+			b.ReportMetric(ms, "cpu-ms")
+			b.ReportMetric(ms/bare, "to-bare")
+			b.ReportMetric(0, "ns/op")
+		})
+		p.Stop()
+	}
+	issue := func(*lab.Stopwatch) error { o.issue("identity-card"); return nil }
+	d, err := o.Display("bare", hallWidth, hallHeight)
+	o.check(err)
+	p, err := o.Start("bare", d.Env(), bareProgram(b, o.Dir), fmt.Sprintf("%dx%d", hallWidth, hallHeight))
+	o.check(err)
+	o.check(d.Shows(o.ctx, "bare", "Okienko"))
+	measure("bare", d, p, func(s *lab.Stopwatch) error { return s.Key("a") })
+	d, p = o.kiosk()
+	measure("kiosk", d, p, issue)
+	desk, hall, deskProgram, hallProgram := o.deskAndHall(nil)
+	measure("hall", hall, hallProgram, issue)
+	measure("desk", desk, deskProgram, issue)
+}
+
+// costOfChange returns a program's processor time for one change, in milliseconds. It includes
+// about a tenth of a second of standing still.
+func (o *benchOffice) costOfChange(b *testing.B, watch *lab.Stopwatch, p *lab.Process, change func(*lab.Stopwatch) error) float64 {
+	const perRound = 6 // processor time is counted in steps of 10 ms
+	once := func() {
+		_, err := watch.Time(func() error { return change(watch) }, 60*time.Millisecond)
+		o.check(err)
+	}
+	once() // the first may compile shaders
+	before, err := lab.CostOf(p.Pid())
+	o.check(err)
+	for b.Loop() {
+		for range perRound {
+			once()
+		}
+	}
+	after, err := lab.CostOf(p.Pid())
+	o.check(err)
+	return float64((after.CPU - before.CPU).Milliseconds()) / float64(b.N*perRound)
 }

@@ -1,0 +1,18 @@
+//go:build !(cgo && linux && amd64)
+
+package repaint
+
+import (
+	"image"
+	"image/color"
+)
+
+// possible is false, since Windows and the Raspberry Pi draw with a graphics card.
+const possible = false
+
+func inSoftware() bool             { return false }
+func forbid()                      {}
+func allow()                       {}
+func scissor(image.Rectangle, int) {}
+func clearTo(color.Color)          {}
+func windowSize() image.Point      { return image.Point{} }

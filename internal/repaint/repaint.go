@@ -1,0 +1,132 @@
+// Package repaint makes a frame cheap on a machine without a graphics card.
+//
+// For any change the toolkit shades every pixel of every object. Mesa's software renderer is slow at
+// that, but keeps the last frame. So this package directs the toolkit's painter: it paints only where
+// something has changed, and fills the inside of rectangles without a shader. The pixels stay the same.
+// With a graphics card it does nothing.
+package repaint
+
+import (
+	"image"
+	"os"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/widget"
+)
+
+// PlainVariable names the environment variable that leaves all drawing to the toolkit.
+const PlainVariable = "OKIENKO_PLAIN_DRAWING"
+
+// SetContent is w.SetContent for a window that is to be painted cheaply.
+func SetContent(w fyne.Window, content fyne.CanvasObject) {
+	if t, ok := toolkitOf(w.Canvas()); ok && possible && os.Getenv(PlainVariable) == "" {
+		d := &director{toolkit: t, stage: &stage{content: content}}
+		d.stage.ExtendBaseWidget(d.stage)
+		d.root = &fyne.Container{Layout: filling{d}, Objects: []fyne.CanvasObject{d.stage, d}}
+		content = d.root
+	}
+	w.SetContent(content)
+}
+
+// wholeEvery limits how long a stale pixel could last, should a driver ever lose the last frame.
+const wholeEvery = 5 * time.Minute
+
+// afterResize is how many frames are painted whole when the window gets another size. Mesa then begins
+// with an empty buffer, but may notice only after the first.
+const afterResize = 3
+
+// director is an invisible object after the content. The toolkit has no hooks around a frame, but asks
+// each object for its MinSize before it clears the window, and for its Size when it paints it. Nothing
+// else asks a director.
+type director struct {
+	canvas.Rectangle // a type that embeds it is not painted
+	toolkit          toolkit
+	root             *fyne.Container
+	stage            *stage
+
+	checked, software bool
+	shown, next       scene
+	size              image.Point // of the window in the last frame
+	unsure            int         // how many frames may still find an empty buffer
+	whole             time.Time   // when the window was last painted whole
+}
+
+// MinSize begins a frame, and keeps the toolkit from painting it.
+func (d *director) MinSize() fyne.Size {
+	if !d.checked {
+		d.checked, d.software = true, inSoftware()
+	}
+	if !d.software || !d.hasWindow() {
+		d.shown = scene{}
+		return fyne.Size{}
+	}
+	d.next = look(d.toolkit)
+	d.stage.away = true
+	forbid()
+	return fyne.Size{}
+}
+
+// hasWindow reports whether the director is the last object of a window that will be painted.
+func (d *director) hasWindow() bool {
+	t := d.toolkit
+	return t.Content() == d.root && t.Overlays().Top() == nil && min(t.Size().Width, t.Size().Height) > 0
+}
+
+// Size paints the frame.
+func (d *director) Size() fyne.Size {
+	if !d.stage.away {
+		return fyne.Size{}
+	}
+	if size := windowSize(); size != d.size {
+		d.size, d.unsure = size, afterResize
+	}
+	if d.unsure > 0 || time.Since(d.whole) > wholeEvery {
+		d.shown, d.unsure, d.whole = scene{}, max(0, d.unsure-1), time.Now()
+	}
+	frame{d.next, d.toolkit.drawer()}.paint(d.next.changedSince(d.shown))
+	d.shown = d.next
+	d.handBack()
+	return fyne.Size{}
+}
+
+func (d *director) handBack() {
+	if d.stage.away {
+		d.stage.away = false
+		allow()
+	}
+}
+
+// stage holds the content.
+type stage struct {
+	widget.BaseWidget
+	content fyne.CanvasObject
+	away    bool
+}
+
+func (s *stage) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(s.content) }
+
+// Position is far off while the toolkit paints, which then skips all objects. Hiding them would make it
+// lay them out again.
+func (s *stage) Position() fyne.Position {
+	if s.away {
+		return fyne.NewPos(1e6, 0)
+	}
+	return fyne.Position{}
+}
+
+// filling is the layout around the stage.
+type filling struct{ *director }
+
+func (f filling) MinSize([]fyne.CanvasObject) fyne.Size { return f.stage.MinSize() }
+
+// Layout gives up the last frame if the window gets another size, even for a moment. That can happen
+// between the two hooks.
+func (f filling) Layout(_ []fyne.CanvasObject, size fyne.Size) {
+	if size != f.stage.Size() {
+		f.handBack()
+		f.unsure = afterResize
+		f.stage.Resize(size)
+	}
+}
