@@ -24,6 +24,9 @@ type measuredLine struct {
 	bold bool
 }
 
+// TextWidth returns the width of text on one line. fyne.MeasureText would load megabytes of other fonts.
+func TextWidth(text string, set TextStyle) float32 { return measure(text, set.Size, set.Bold) }
+
 // measure returns the width of text on one line.
 func measure(text string, size float32, bold bool) float32 {
 	widths.Lock()

@@ -8,7 +8,6 @@ import (
 	"crypto/rand"
 	_ "embed"
 	"flag"
-	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
@@ -66,6 +65,8 @@ type desk struct {
 	last *statefile.File[remembered]
 	bell *bell.Bell
 
+	sooner chan struct{} // the next tick is due earlier
+
 	prover *appshell.Prover
 	notes  *appshell.Notes
 
@@ -74,13 +75,19 @@ type desk struct {
 	caller *caller // nil when the desk cannot call without the office
 }
 
-// tick is how often elapsed times are updated.
-const tick = 200 * time.Millisecond
+func (d *desk) update(before flow.Model, msg flow.Msg) (flow.Model, []flow.Intent) {
+	m, intents := flow.Update(before, msg)
+	if m.NextTick() < before.NextTick() {
+		apploop.Replace(d.sooner, struct{}{})
+	}
+	return m, intents
+}
 
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	d := &desk{last: statefile.Open[remembered](s.Machine.Data, "desk"), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
+	d.sooner = make(chan struct{}, 1)
 	s.OpenJournal("desk")
 	d.openCaller(s)
 	colours := appshell.Palette(s.Machine.Desk != nil && s.Machine.Desk.Contrast)
@@ -91,7 +98,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	d.raise = func() { fyne.Do(w.RequestFocus) }
 	v := view.New(colours, d.act)
 	forms := newWindow(w, d.last, func(err error) { s.Log.Warn("where the window stands is not remembered", "error", err) })
-	d.loop = apploop.New(flow.New(d.settings(s)), flow.Update, func(m flow.Model) {
+	d.loop = apploop.New(flow.New(d.settings(s)), d.update, func(m flow.Model) {
 		shown := m.Screen()
 		v.Show(shown)
 		forms.shape(shown.Thin)
@@ -116,7 +123,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	v.Attach(w.Canvas())
 	go d.loop.Paint(ctx)
 	go d.loop.Dispatch(ctx, func(i flow.Intent) { d.execute(s, i) })
-	go d.loop.Tick(ctx, tick, func() flow.Msg { return feed.Tick{Now: d.link.Now()} })
+	go d.loop.Pace(ctx, flow.Model.NextTick, d.sooner, func() flow.Msg { return feed.Tick{Now: d.link.Now()} })
 	go d.loop.Tick(ctx, programsEvery, func() flow.Msg { return running.ask(ctx) })
 	go d.caller.run(ctx)
 	go d.bell.Run(ctx, func(on bool) {

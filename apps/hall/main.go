@@ -153,7 +153,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	ending.Go(func() { h.disk.run(ctx, h.send, h.lastLedger) })
 	go h.loop.Paint(ctx)
 	go h.loop.Dispatch(ctx, func(i flow.Intent) { h.execute(ctx, i) })
-	go h.clock(ctx)
+	go h.loop.Pace(ctx, flow.Display.NextTick, h.sooner, func() flow.Msg { return feed.Tick{Now: h.link.Now()} })
 	go h.sound.run(ctx)
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
@@ -231,24 +231,6 @@ func (h *hall) key(e *fyne.KeyEvent) {
 		h.loop.Send(flow.NextLanguage{})
 	case fyne.KeyF10:
 		h.asks.Open()
-	}
-}
-
-// clock sends ticks at the rate that the model requests.
-func (h *hall) clock(ctx context.Context) {
-	for {
-		var next time.Duration
-		h.loop.Read(func(d flow.Display) { next = d.NextTick() })
-		t := time.NewTimer(next)
-		select {
-		case <-ctx.Done():
-			t.Stop()
-			return
-		case <-t.C:
-		case <-h.sooner:
-			t.Stop()
-		}
-		h.loop.Send(feed.Tick{Now: h.link.Now()})
 	}
 }
 

@@ -129,6 +129,21 @@ func (p *Loop[M, Msg, Intent]) Tick(ctx context.Context, every time.Duration, ms
 	}
 }
 
+// Pace is like Tick at the rate that the model asks for. A value from sooner ends the present pause.
+func (p *Loop[M, Msg, Intent]) Pace(ctx context.Context, pause func(M) time.Duration, sooner <-chan struct{}, msg func() Msg) {
+	for {
+		var next time.Duration
+		p.Read(func(m M) { next = pause(m) })
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(next):
+		case <-sooner:
+		}
+		p.Send(msg())
+	}
+}
+
 // Read calls f with the current model. f must not call the loop's methods.
 func (p *Loop[M, Msg, Intent]) Read(f func(M)) {
 	p.mu.Lock()

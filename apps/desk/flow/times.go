@@ -8,6 +8,17 @@ import (
 	"okienko/office/queue"
 )
 
+// busyFor is how long after its start or any input the window may still be changing its form.
+const busyFor = 10 * time.Second
+
+// NextTick returns how soon the model needs the time again. A still desk shows nothing finer than seconds.
+func (m Model) NextTick() time.Duration {
+	if _, counts := m.hand(); counts || !m.pending.none() || m.begun == 0 || m.now.Since(max(m.begun, m.touched)) < busyFor {
+		return 200 * time.Millisecond
+	}
+	return time.Second
+}
+
 // clock formats a time of day in the office's zone: "10:42".
 func (m Model) clock(at queue.Moment) string {
 	return phrase.Clock(at.Time().In(m.cfg.Zone))

@@ -79,7 +79,7 @@ func (s *stage) widest(b flow.Board) float32 {
 }
 
 func ems(text string) float32 {
-	return fyne.MeasureText(text, 100, fyne.TextStyle{Bold: true}).Width / 100
+	return widgets.TextWidth(text, widgets.TextStyle{Size: 100, Bold: true}) / 100
 }
 
 func (s *stage) arrange(p places) {
