@@ -60,7 +60,7 @@ func (o *benchOffice) kiosk() (*lab.Display, *lab.Process) {
 func (o *benchOffice) deskAndHall(sound []string) (desk, hall *lab.Display, deskProgram, hallProgram *lab.Process) {
 	o.do(queue.LeaveDesk{Desk: "desk-3"})
 	hall, hallProgram = o.window("hall", o.Hall, hallWidth, hallHeight, sound)
-	desk, deskProgram = o.window("desk", o.Clerk, deskWidth, deskHeight, nil)
+	desk, deskProgram = o.window("desk", o.Clerk, deskWidth, deskHeight, sound)
 	o.check(desk.Shows(o.ctx, "desk", "Kancelaria"))
 	o.check(desk.Type(o.ctx, "Anna Nowak"))
 	o.check(desk.Key(o.ctx, "Return"))

@@ -166,28 +166,18 @@ func TestAnInformationScreen(t *testing.T) {
 // BenchmarkViewer measures an information screen of 1920×1080, drawn in software, and the time from
 // an alert to the office's knowing that it is lit.
 func BenchmarkViewer(b *testing.B) {
-	ctx, cancel := context.WithTimeout(b.Context(), 10*time.Minute)
-	defer cancel()
-	dir, l := programs(b), newLab(b)
-	b.Cleanup(l.Close)
-	s := &idleOffice{b: b, ctx: ctx, pids: make(map[string]int)}
-	var err error
-	s.Office, err = l.Office(lab.Settings{Programs: dir, OfficeFile: officeFile(b), Printer: "folder:tickets", Desk: 3})
-	s.check(err)
-	for _, m := range s.Machines() {
-		_, err := s.Member(m)
-		s.check(err)
-	}
+	s := newBenchOffice(b)
+	ctx := s.ctx
 	s.check(s.Watch())
 	defer s.Observer.Close()
 	machine, err := s.Guest("foyer", "hall: {layout: information}\n")
 	s.check(err)
-	screen := s.window("hall", machine, hallWidth, hallHeight)
+	screen, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
 	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
 
 	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
 	s.check(s.UntilShowing(ctx, "Koncert"))
-	b.Run("still", func(b *testing.B) { watch(b, s.pids["hall"]) })
+	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
 	b.Run("alert", s.alerts)
 	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: film(b, s.Observer.Client(), 1280, 720, 10), Priority: 1})))
 	s.check(s.UntilShowing(ctx, "Film"))
@@ -195,7 +185,7 @@ func BenchmarkViewer(b *testing.B) {
 		counting, stop := context.WithCancel(ctx)
 		frames, began := make(chan int), time.Now()
 		go func() { frames <- countFrames(counting, screen, hallWidth/2, math.MaxInt) }()
-		watch(b, s.pids["hall"])
+		watch(b, hall.Pid())
 		stop()
 		b.ReportMetric(float64(<-frames)/time.Since(began).Seconds(), "frames/s")
 	})
@@ -203,7 +193,7 @@ func BenchmarkViewer(b *testing.B) {
 	s.check(err)
 }
 
-func (s *idleOffice) alerts(b *testing.B) {
+func (s *benchOffice) alerts(b *testing.B) {
 	for b.Loop() {
 		id := signage.AlertID(time.Now().Format("150405.000000"))
 		s.check(s.Observer.Do(s.ctx, signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "Alarm " + string(id)}, Audience: signage.Audience{Everywhere: true}, Minutes: 1}))

@@ -15,6 +15,8 @@ type Cost struct {
 	CPU      time.Duration
 	Children time.Duration // CPU time of those that have ended, such as voices
 	Memory   int64         // resident, in bytes
+	Private  int64         // the part of Memory that no file holds, which the system cannot take back
+	Wakes    int64         // how often one of its threads has got a processor
 }
 
 // ticksPerSecond is the unit of /proc/PID/stat, the same on every Linux that we
@@ -28,7 +30,7 @@ func CostOf(pid int) (Cost, error) {
 	if err != nil {
 		return Cost{}, err
 	}
-	statm, err := os.ReadFile(filepath.Join(dir, "statm"))
+	status, err := os.ReadFile(filepath.Join(dir, "status"))
 	if err != nil {
 		return Cost{}, err
 	}
@@ -41,11 +43,32 @@ func CostOf(pid int) (Cost, error) {
 	system, err2 := strconv.ParseInt(fields[12], 10, 64)
 	childUser, err3 := strconv.ParseInt(fields[13], 10, 64)
 	childSystem, err4 := strconv.ParseInt(fields[14], 10, 64)
-	var size, resident int64
-	_, err5 := fmt.Sscan(string(statm), &size, &resident)
+	resident, err5 := memory(string(status), "VmRSS:")
+	inFiles, err6 := memory(string(status), "RssFile:")
 	return Cost{
 		CPU:      time.Duration(user+system) * time.Second / ticksPerSecond,
 		Children: time.Duration(childUser+childSystem) * time.Second / ticksPerSecond,
-		Memory:   resident * int64(os.Getpagesize()),
-	}, errors.Join(err1, err2, err3, err4, err5)
+		Memory:   resident,
+		Private:  resident - inFiles,
+		Wakes:    wakes(dir),
+	}, errors.Join(err1, err2, err3, err4, err5, err6)
+}
+
+// memory returns the bytes in a line of a process's status.
+func memory(status, name string) (int64, error) {
+	var kB int64
+	_, rest, _ := strings.Cut(status, name)
+	_, err := fmt.Sscan(rest, &kB)
+	return kB << 10, err
+}
+
+func wakes(dir string) (all int64) {
+	threads, _ := filepath.Glob(filepath.Join(dir, "task", "*", "schedstat")) // the pattern is well formed
+	for _, path := range threads {
+		var ran, waited, wakes int64
+		text, _ := os.ReadFile(path) // the thread may have ended
+		_, _ = fmt.Sscan(string(text), &ran, &waited, &wakes)
+		all += wakes
+	}
+	return all
 }

@@ -18,6 +18,11 @@ func (o *Office) Guest(id, section string) (*Machine, error) {
 	return o.GuestOf(o.addresses(), o.keys(), cluster.Named{ID: id, Role: machines.Desk}, section)
 }
 
+// ManagersMachine adds a machine for the manager's window.
+func (o *Office) ManagersMachine() (*Machine, error) {
+	return o.GuestOf(o.addresses(), o.keys(), cluster.Named{ID: "manager", Role: machines.Admin}, "")
+}
+
 // GuestOf is like Guest for an office that the lab does not run, given its members and its folder of keys.
 func (l *Lab) GuestOf(members []cluster.Member, keys string, guest cluster.Named, section string) (*Machine, error) {
 	m := &Machine{ID: guest.ID, File: filepath.Join(l.Dir, guest.ID+".machine.yaml"), Data: filepath.Join(l.Dir, "data", guest.ID)}

@@ -94,6 +94,24 @@ func (s *Stopwatch) Time(act func() error, still time.Duration) (changes []Chang
 	return changes, nil
 }
 
+// Seen returns the screen as it is now.
+func (s *Stopwatch) Seen() Change { return Change{rows: s.sample()} }
+
+// TimeUntil calls act and returns how long the screen takes to look as it once did, or 0 if it does not
+// within a limit.
+func (s *Stopwatch) TimeUntil(act func() error, want Change, limit time.Duration) (time.Duration, error) {
+	began := time.Now()
+	if err := act(); err != nil {
+		return 0, err
+	}
+	for ; !s.shows(want.rows); time.Sleep(2 * time.Millisecond) {
+		if time.Since(began) > limit {
+			return 0, nil
+		}
+	}
+	return time.Since(began), nil
+}
+
 // sampledEvery is the distance of the rows that are looked at: less than the height of a digit.
 const sampledEvery = 12
 
