@@ -2,7 +2,7 @@ package widgets
 
 import (
 	"image"
-	"image/color"
+	raster "image/draw"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -55,17 +55,19 @@ func (q *QRCode) arrange(size fyne.Size) { place(q.raster, 0, 0, size.Width, siz
 // picture draws every module with the same whole number of device pixels, because phones fail to
 // read modules of uneven width.
 func (q *QRCode) picture(w, h int) image.Image {
-	img := image.NewPaletted(image.Rect(0, 0, w, h), color.Palette{color.White, color.Black})
+	img := image.NewRGBA(image.Rect(0, 0, w, h)) // the toolkit would convert any other, pixel by pixel
+	raster.Draw(img, img.Rect, image.White, image.Point{}, raster.Src)
 	n := len(q.modules)
 	module := min(w, h) / (n + 2*quiet)
 	if n == 0 || module == 0 {
 		return img
 	}
 	left, top := (w-n*module)/2, (h-n*module)/2
-	for y := range n * module {
-		for x := range n * module {
-			if q.modules[y/module][x/module] {
-				img.SetColorIndex(left+x, top+y, 1)
+	for y, row := range q.modules {
+		for x, black := range row {
+			if black {
+				square := image.Rect(0, 0, module, module).Add(image.Pt(left+x*module, top+y*module))
+				raster.Draw(img, square, image.Black, image.Point{}, raster.Src)
 			}
 		}
 	}

@@ -3,6 +3,7 @@ package repaint
 import (
 	"image"
 	"image/color"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -14,46 +15,55 @@ type frame struct {
 	draw func(fyne.CanvasObject, fyne.Position)
 }
 
+// patch is a rectangle in which a mark needs no shader: it is filled, or left as it is if fill is nil.
+type patch struct {
+	area image.Rectangle
+	fill color.Color
+}
+
 // paint paints the scene within a region.
 func (f frame) paint(within region) {
 	for _, r := range within {
-		f.fill(r, f.ground)
-		for _, m := range f.marks {
-			if part := m.area.Intersect(r); !part.Empty() {
-				flat, fill := f.flat(m)
-				f.paintPart(m, part, flat, fill)
+		var marks []mark
+		var covered []patch // by the marks that are still to come, the highest first
+		for _, m := range slices.Backward(f.marks) {
+			if m.area.Overlaps(r) {
+				marks = append(marks, m)
+				covered = append(covered, f.covers(m)...)
 			}
+		}
+		f.paintPart(r, covered, func() { clearTo(f.ground) })
+		for _, m := range slices.Backward(marks) {
+			covered = covered[:len(covered)-len(f.covers(m))]
+			f.paintPart(m.area.Intersect(r), slices.Concat(covered, f.flat(m)), func() { f.draw(m.object, m.at) })
 		}
 	}
 }
 
-func (f frame) fill(r image.Rectangle, c color.Color) {
-	scissor(r, f.area.Dy())
-	clearTo(c)
-}
+// worthPatching is the number of pixels that cost as much to shade as the further calls do.
+const worthPatching = 4000
 
-// worthFilling is the number of pixels that cost as much to shade as the further calls do.
-const worthFilling = 4000
-
-// paintPart paints part of a mark. It fills what is flat, and shades what is left around that.
-func (f frame) paintPart(m mark, part image.Rectangle, flat []image.Rectangle, fill color.Color) {
+// paintPart applies patches to a rectangle, and calls draw for each piece that is left.
+func (f frame) paintPart(part image.Rectangle, patches []patch, draw func()) {
 	if part.Empty() {
 		return
 	}
-	for i, inside := range flat {
-		if inside = inside.Intersect(part); inside.Dx()*inside.Dy() < worthFilling {
+	for i, p := range patches {
+		inside := p.area.Intersect(part)
+		if inside != part && inside.Dx()*inside.Dy() < worthPatching {
 			continue
 		}
-		if fill != nil {
-			f.fill(inside, fill)
+		if p.fill != nil {
+			scissor(inside, f.area.Dy())
+			clearTo(p.fill)
 		}
 		for _, rest := range around(inside, part) {
-			f.paintPart(m, rest, flat[i+1:], fill)
+			f.paintPart(rest, patches[i+1:], draw)
 		}
 		return
 	}
 	scissor(part, f.area.Dy())
-	f.draw(m.object, m.at)
+	draw()
 }
 
 // around returns what is above, below, left and right of a rectangle within another.
@@ -64,20 +74,31 @@ func around(in, out image.Rectangle) [4]image.Rectangle {
 	}
 }
 
-// flat returns where a mark has one opaque colour, or none if fill is nil. In a rectangle that is a wide
-// and a tall band between its corners.
-func (s setting) flat(m mark) (_ []image.Rectangle, fill color.Color) {
+// covers returns where a mark hides all that is below it.
+func (s setting) covers(m mark) (hidden []patch) {
+	for _, p := range s.flat(m) {
+		if p.fill != nil {
+			hidden = append(hidden, patch{area: p.area})
+		}
+	}
+	return hidden
+}
+
+// flat returns where a mark has one opaque colour or none. In a rectangle that is a wide and a tall band
+// between its corners.
+func (s setting) flat(m mark) []patch {
 	r, is := m.look.(canvas.Rectangle)
 	if !is || r.Aspect != 0 {
-		return nil, nil
+		return nil
 	}
+	var fill color.Color
 	if r.FillColor != nil {
 		switch _, _, _, alpha := r.FillColor.RGBA(); alpha {
 		case 0:
 		case 0xffff:
 			fill = r.FillColor
 		default:
-			return nil, nil
+			return nil
 		}
 	}
 	radius := max(r.CornerRadius, r.TopLeftCornerRadius, r.TopRightCornerRadius, r.BottomLeftCornerRadius, r.BottomRightCornerRadius)
@@ -86,5 +107,5 @@ func (s setting) flat(m mark) (_ []image.Rectangle, fill color.Color) {
 	tall := wide
 	wide.Min.Y, wide.Max.Y = wide.Min.Y+corner, wide.Max.Y-corner
 	tall.Min.X, tall.Max.X = tall.Min.X+corner, tall.Max.X-corner
-	return []image.Rectangle{wide, tall}, fill
+	return []patch{{wide.Intersect(m.area), fill}, {tall.Intersect(m.area), fill}}
 }

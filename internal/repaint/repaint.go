@@ -35,7 +35,7 @@ const wholeEvery = 5 * time.Minute
 
 // afterResize is how many frames are painted whole when the window gets another size. Mesa then begins
 // with an empty buffer, but may notice only after the first.
-const afterResize = 3
+const afterResize = 2
 
 // director is an invisible object after the content. The toolkit has no hooks around a frame, but asks
 // each object for its MinSize before it clears the window, and for its Size when it paints it. Nothing
@@ -88,6 +88,9 @@ func (d *director) Size() fyne.Size {
 	frame{d.next, d.toolkit.drawer()}.paint(d.next.changedSince(d.shown))
 	d.shown = d.next
 	d.handBack()
+	if d.unsure > 0 {
+		d.toolkit.Refresh(d) // now, and not at the next touch
+	}
 	return fyne.Size{}
 }
 

@@ -81,22 +81,25 @@ func BenchmarkKioskScreens(b *testing.B) {
 		kiosk, _ := o.kiosk()
 		o.check(o.Watch())
 		o.check(o.Observer.Until(o.ctx, "the day", func(s *office.State) bool { return s.Queue.Day.Open }))
-		tile, take, err := o.Resident(kiosk).Way(o.ctx, "identity-card")
+		tile, service, err := o.Resident(kiosk).Way(o.ctx, "identity-card")
 		o.check(err)
 		o.Observer.Close() // its work is no part of an office
+		take, _ := service.Item("take")
+		back, _ := service.Item("back")
 		watch, took := o.stopwatch(kiosk), times{}
 		tap := func(it screen.Item) []lab.Change {
+			time.Sleep(300 * time.Millisecond) // the kiosk takes a quicker touch for a tremor
 			hold := func() error { return watch.Hold(int(it.Rect.X+it.Rect.W/2), int(it.Rect.Y+it.Rect.H/2)) }
 			took.add("touch", last(o.timed(watch, hold)).After)
 			return o.timed(watch, watch.Lift)
 		}
 		for o.b.Loop() {
-			took.add("screen", last(tap(tile)).After)
-			time.Sleep(300 * time.Millisecond) // the kiosk takes a quicker touch for a tremor
+			for _, it := range []screen.Item{tile, back, tile} {
+				took.add("screen", last(tap(it)).After)
+			}
 			took.add("ticket", o.lit(tap(take), widgets.Day[widgets.Call]))
-			time.Sleep(1800 * time.Millisecond) // and keeps the number for two seconds
-			took.add("screen", last(o.timed(watch, func() error { return watch.Key("Escape") })).After)
-			time.Sleep(100 * time.Millisecond)
+			time.Sleep(1800 * time.Millisecond) // the kiosk keeps a number for two seconds
+			o.timed(watch, func() error { return watch.Key("Escape") })
 		}
 		return took
 	})

@@ -60,21 +60,17 @@ func (r *Resident) Choose(ctx context.Context, id plan.ServiceID) (screen.Screen
 	return m.Screen(), r.open(ctx, tile)
 }
 
-// Way returns the two items that lead from the start screen to a ticket.
-func (r *Resident) Way(ctx context.Context, id plan.ServiceID) (tile, take screen.Item, err error) {
+// Way returns a service's tile and the screen to which it leads, without touching anything.
+func (r *Resident) Way(ctx context.Context, id plan.ServiceID) (tile screen.Item, next screen.Screen, err error) {
 	m, err := r.mirror(ctx)
 	if err == nil {
 		tile, err = r.tile(ctx, m.Screen(), id)
 	}
 	if err != nil {
-		return tile, take, err
+		return tile, next, err
 	}
 	m, _ = flow.Update(m, flow.Touched{ID: tile.ID, Now: r.office.Observer.Now()})
-	take, ok := m.Screen().Item("take")
-	if !ok {
-		err = fmt.Errorf("the screen %s offers no ticket", m.Screen().Name)
-	}
-	return tile, take, err
+	return tile, m.Screen(), nil
 }
 
 // open touches a tile until its screen appears. A busy kiosk may receive the previous key and the

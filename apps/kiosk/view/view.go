@@ -68,7 +68,6 @@ func (v *View) Show(s screen.Screen, lang string, look flow.Look) {
 	if other {
 		v.recolour()
 	}
-	v.canvas.Refresh()
 }
 
 // recolour changes the theme of the whole program, which has this one window.
