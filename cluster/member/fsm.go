@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -32,6 +33,8 @@ type fsm struct {
 	stuck error  // set once nothing can be applied any more
 	sums  []pendingSum
 	size  int // of the last encoded state
+
+	sumPeriod time.Time // in which the last checksum was due
 
 	sumEvery uint64      // entries; never changed
 	blobs    *blob.Store // never changed once entries are applied

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"okienko/cluster"
 	"okienko/office/wire"
@@ -20,12 +21,29 @@ const (
 	sumsKept = 8
 )
 
+// A state of more than manyTickets takes tens of milliseconds to checksum. A flood of commands
+// therefore gets one checksum in each sumPeriod of the log's time.
+const (
+	manyTickets = 1000
+	sumPeriod   = 5 * time.Second
+)
+
+// sumDue reports whether the state after an entry is to be checksummed. The caller holds mu.
+func (m *fsm) sumDue(index uint64) bool {
+	if index%m.sumEvery != 0 {
+		return false
+	}
+	before := m.sumPeriod
+	m.sumPeriod = m.state.Queue.Now.Time().Truncate(sumPeriod)
+	return len(m.state.Queue.Tickets) <= manyTickets || !m.sumPeriod.Equal(before)
+}
+
 // sum checksums the state when due, and after a day is sealed, since a member that produced a
 // different file has forked. The schedule depends only on the log, so all members checksum at the
 // same entries. A state that has stopped because the program is too old is behind, not wrong, and
 // gets no checksum. The caller holds mu.
 func (m *fsm) sum(index uint64, sealed bool) {
-	if _, stopped := m.state.Stopped(); stopped || index%m.sumEvery != 0 && !sealed {
+	if _, stopped := m.state.Stopped(); stopped || !m.sumDue(index) && !sealed {
 		return
 	}
 	state, err := wire.Capture(m.state)

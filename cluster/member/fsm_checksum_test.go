@@ -67,6 +67,22 @@ func TestAStateThatIsTooOldHasNoChecksum(t *testing.T) {
 	}
 }
 
+func TestAFloodOnABusyDayGetsFewChecksums(t *testing.T) {
+	m := newFSM(func(err error) { t.Error(err) }, func(*machines.State) {})
+	m.sumEvery, m.state.Queue.Tickets = 2, make([]queue.Ticket, manyTickets+1)
+	for index := uint64(1); index <= 12; index++ {
+		m.state.Queue.Now = queue.Moment(1000 * index)
+		m.sum(index, index == 3)
+	}
+	var got []uint64
+	for _, sum := range m.stateSums() {
+		got = append(got, sum.Index)
+	}
+	if want := []uint64{2, 3, 6, 10}; !slices.Equal(got, want) {
+		t.Errorf("entries %v have a checksum, want %v", got, want)
+	}
+}
+
 // Earlier releases report and compare "state_sums" whatever the version, and even of a state that
 // has stopped.
 func TestChecksumsAreNotExchangedWithEarlierReleases(t *testing.T) {

@@ -1,6 +1,10 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // ParkTicket suspends a visit, for example while the resident fetches a document. If Until is set,
 // the ticket returns to the front of the queue at that time. Otherwise it stays parked until
@@ -116,9 +120,9 @@ func (s *State) comesBack(t *Ticket, line Move) (Event, *Refusal) {
 func (s *State) fireTimers(at Moment) []Event {
 	s.expireHeartbeats(at)
 	var events []Event
-	for _, i := range s.live {
+	for _, i := range slices.Clone(s.parked) { // coming back changes the list
 		t := &s.Tickets[i]
-		if t.Phase != Parked || t.ParkedUntil == 0 || t.ParkedUntil > at {
+		if t.ParkedUntil == 0 || t.ParkedUntil > at {
 			continue
 		}
 		// An undone call may have outlasted the timer; keep the history in time order.
@@ -139,10 +143,8 @@ func (s *State) NextTimer() (Moment, bool) {
 			next = m
 		}
 	}
-	for _, i := range s.live {
-		if t := &s.Tickets[i]; t.Phase == Parked {
-			sooner(t.ParkedUntil)
-		}
+	for _, i := range s.parked {
+		sooner(s.Tickets[i].ParkedUntil)
 	}
 	for _, stop := range s.Stops {
 		sooner(stop.Until)

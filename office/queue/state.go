@@ -55,6 +55,7 @@ type State struct {
 	byNumber map[number]int         // index of the latest ticket with each number
 	given    map[plan.ServiceID]int // tickets issued per service
 	live     []int                  // indexes of live tickets, ascending
+	parked   []int                  // those of them that are parked
 	routine  routine
 	places   places
 }
@@ -83,7 +84,7 @@ func (s *State) Index() {
 	s.byID = make(map[TicketID]int, len(s.Tickets))
 	s.byNumber = make(map[number]int, len(s.Tickets))
 	s.given = make(map[plan.ServiceID]int)
-	s.live, s.places = nil, placesIn(&s.Plan)
+	s.live, s.parked, s.places = nil, nil, placesIn(&s.Plan)
 	s.routine = routine{groupAt: make(map[visitKey]int)}
 	for i := range s.Tickets {
 		s.list(i)
@@ -99,6 +100,9 @@ func (s *State) list(i int) {
 	s.routine.add(i, t)
 	if t.Live() {
 		s.live = append(s.live, i)
+	}
+	if t.Phase == Parked {
+		s.parked = append(s.parked, i)
 	}
 }
 
@@ -186,15 +190,21 @@ func (s *State) add(t Ticket) {
 	s.list(len(s.Tickets) - 1)
 }
 
-// settle updates the list of live tickets after a ticket's phase has changed.
+// settle updates the lookup tables after a ticket's phase has changed.
 func (s *State) settle(id TicketID) {
 	i := s.byID[id]
-	at, listed := slices.BinarySearch(s.live, i)
-	switch isLive := s.Tickets[i].Live(); {
-	case isLive && !listed:
-		s.live = slices.Insert(s.live, at, i)
-	case !isLive && listed:
-		s.live = append(s.live[:at], s.live[at+1:]...)
-		s.routine.touched = append(s.routine.touched, i)
+	phase := s.Tickets[i].Phase
+	s.live, s.parked = listIf(phase.Live(), s.live, i), listIf(phase == Parked, s.parked, i)
+	s.routine.touched = append(s.routine.touched, i)
+}
+
+// listIf returns an ascending list with i if it belongs there, and otherwise without.
+func listIf(belongs bool, list []int, i int) []int {
+	switch at, listed := slices.BinarySearch(list, i); {
+	case belongs && !listed:
+		return slices.Insert(list, at, i)
+	case !belongs && listed:
+		return slices.Delete(list, at, at+1)
 	}
+	return list
 }

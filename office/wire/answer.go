@@ -43,7 +43,7 @@ func DecodeAnswer(b []byte) (office.Answer, error) {
 func formOf(a office.Answer) (answer, error) {
 	form := answer{Refusal: a.Refusal}
 	for _, e := range a.Events {
-		fact, err := encodeEvent(e)
+		fact, err := json.Marshal(e)
 		if err != nil {
 			return answer{}, fmt.Errorf("encode event %s: %w", e.Kind(), err)
 		}
@@ -51,19 +51,6 @@ func formOf(a office.Answer) (answer, error) {
 	}
 	return form, nil
 }
-
-func encodeEvent(e queue.Event) ([]byte, error) {
-	s, known := shapes[reflect.TypeOf(e)]
-	if !known {
-		return json.Marshal(e)
-	}
-	addressable := reflect.New(reflect.TypeOf(e))
-	addressable.Elem().Set(reflect.ValueOf(e))
-	return s.append(make([]byte, 0, usualEvent), addressable.Interface())
-}
-
-// usualEvent is enough bytes for the frequent events.
-const usualEvent = 256
 
 func (form answer) open() (office.Answer, error) {
 	a := office.Answer{Refusal: form.Refusal}

@@ -45,7 +45,7 @@ func capture(s *office.State) (*Captured, error) {
 	c := &Captured{version: versionOf(s), tickets: s.Queue.Tickets, sessions: s.Sessions}
 	rest := s.Queue
 	rest.Tickets = nil
-	body, err := queueShape.append(nil, &rest)
+	body, err := json.Marshal(&rest)
 	if err != nil {
 		return nil, fmt.Errorf("encode snapshot: %w", err)
 	}
@@ -63,7 +63,7 @@ func capture(s *office.State) (*Captured, error) {
 
 // Write writes the snapshot that WriteState would have written at the time of Capture.
 func (c *Captured) Write(w io.Writer) error {
-	tickets, err := encodeTickets(c.tickets)
+	tickets, err := json.Marshal(c.tickets)
 	if err != nil {
 		return fmt.Errorf("encode snapshot: %w", err)
 	}
@@ -71,7 +71,7 @@ func (c *Captured) Write(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("encode snapshot: %w", err)
 	}
-	pieces := appendSection([][]byte{append([]byte(snapshotMagic), c.version)}, slices.Concat([][]byte{c.before}, tickets, [][]byte{c.after})...)
+	pieces := appendSection([][]byte{append([]byte(snapshotMagic), c.version)}, c.before, tickets, c.after)
 	for _, body := range append([][]byte{sessions}, c.later...) {
 		pieces = appendSection(pieces, body)
 	}
@@ -93,36 +93,10 @@ func appendSection(pieces [][]byte, body ...[]byte) [][]byte {
 	return append(pieces, binary.BigEndian.AppendUint32(nil, sum))
 }
 
-// Tickets are encoded into pieces of pieceSize, since one growing buffer would be copied many
-// times. A new piece is begun when less than pieceSpare is left.
-const (
-	pieceSize  = 128 << 10
-	pieceSpare = 4 << 10
-)
-
-func encodeTickets(tickets []queue.Ticket) (pieces [][]byte, err error) {
-	if tickets == nil {
-		return [][]byte{[]byte("null")}, nil
-	}
-	b := []byte("[")
-	for i := range tickets {
-		if cap(b)-len(b) < pieceSpare {
-			pieces, b = append(pieces, b), make([]byte, 0, min(pieceSize, (len(tickets)-i+1)*pieceSpare))
-		}
-		if i > 0 {
-			b = append(b, ',')
-		}
-		if b, err = ticketShape.append(b, &tickets[i]); err != nil {
-			return nil, err
-		}
-	}
-	return append(pieces, append(b, ']')), nil
-}
-
 func encodeSessions(sessions []office.Session) ([]byte, error) {
 	forms, err := sessionForms(sessions)
 	if err != nil {
 		return nil, err
 	}
-	return sessionsShape.append(nil, &forms)
+	return json.Marshal(forms)
 }

@@ -4,36 +4,32 @@ import (
 	"encoding"
 	"encoding/json"
 	"reflect"
-	"slices"
 	"strings"
 
 	"okienko/office/queue"
 )
 
-// A shape writes and reads the JSON of a type, with the same result as encoding/json and several
-// times as fast. It handles only plain structs, lists, pointers, strings, integers and booleans, and
+// A shape reads the JSON of a type, with the same result as encoding/json and several times as
+// fast. It handles only plain structs, lists, pointers, strings, integers and booleans, and
 // leaves other values to encoding/json.
 type shape struct {
 	kind   reflect.Kind // Invalid for what is left to encoding/json
-	raw    bool         // a json.RawMessage that is copied unchecked, since a shape wrote it or will read it
+	raw    bool         // a json.RawMessage, which is checked only when it is decoded
 	elem   *shape       // of a slice or pointer
 	fields []field      // of a struct
 }
 
 type field struct {
 	*shape
-	index               int
-	key                 string // with its quotes and colon
-	omitEmpty, omitZero bool
+	index int
+	key   string // with its quotes and colon
 }
 
 // The shapes of what grows with the day.
 var (
-	shapes      = make(map[reflect.Type]*shape) // changed only during initialisation
-	queueShape  = shapeOf(reflect.TypeFor[queue.State]())
-	ticketShape = shapeOf(reflect.TypeFor[queue.Ticket]())
-	eventShapes = shapesOf(eventKinds)
-
+	shapes        = make(map[reflect.Type]*shape) // changed only during initialisation
+	queueShape    = shapeOf(reflect.TypeFor[queue.State]())
+	eventShapes   = shapesOf(eventKinds)
 	sessionsShape = shapeOf(reflect.TypeFor[[]session]())
 )
 
@@ -69,16 +65,14 @@ func shapeOf(t reflect.Type) *shape {
 	return s
 }
 
-// hasOwnForm reports whether a type encodes or decodes itself.
+// hasOwnForm reports whether a type decodes itself.
 func hasOwnForm(t reflect.Type) bool {
-	return slices.ContainsFunc([]reflect.Type{
-		reflect.TypeFor[json.Marshaler](), reflect.TypeFor[json.Unmarshaler](),
-		reflect.TypeFor[encoding.TextMarshaler](), reflect.TypeFor[encoding.TextUnmarshaler](),
-	}, reflect.PointerTo(t).Implements)
+	p := reflect.PointerTo(t)
+	return p.Implements(reflect.TypeFor[json.Unmarshaler]()) || p.Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
 }
 
 // fieldsOf returns the encoded fields of a struct. It is plain if they all have names, and none is
-// embedded or has other options than omitempty and omitzero without an IsZero method.
+// embedded or quoted.
 func fieldsOf(t reflect.Type) (fields []field, plain bool) {
 	for i := range t.NumField() {
 		f := t.Field(i)
@@ -87,12 +81,10 @@ func fieldsOf(t reflect.Type) (fields []field, plain bool) {
 			continue
 		}
 		name, option, _ := strings.Cut(tag, ",")
-		one := field{shapeOf(f.Type), i, `"` + name + `":`, option == "omitempty", option == "omitzero"}
-		ownZero := reflect.PointerTo(f.Type).Implements(reflect.TypeFor[interface{ IsZero() bool }]())
-		if f.Anonymous || name == "" || option != "" && !one.omitEmpty && (!one.omitZero || ownZero) {
+		if f.Anonymous || name == "" || strings.Contains(option, "string") {
 			return nil, false
 		}
-		fields = append(fields, one)
+		fields = append(fields, field{shapeOf(f.Type), i, `"` + name + `":`})
 	}
 	return fields, true
 }

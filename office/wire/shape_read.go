@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// read decodes body into the zero value that p points to. It accepts only what append writes: no
+// read decodes body into the zero value that p points to. It accepts only what json.Marshal writes: no
 // spaces, and known keys in their order. If it returns false, p is partly filled, and encoding/json
 // must read body or say what is wrong with it.
 func (s *shape) read(body []byte, p any) bool {
@@ -150,6 +150,24 @@ func (r *shapeReader) integer(v reflect.Value) bool {
 	r.at = end
 	return true
 }
+
+// The classes of the bytes in a text; most have none.
+const (
+	escapeByte = 1 << iota // begins an escape, or needs one
+	wideByte               // part of a character beyond ASCII
+)
+
+var byteClass = func() (class [256]uint8) {
+	for c := range class {
+		switch {
+		case c >= utf8.RuneSelf:
+			class[c] = wideByte
+		case c < ' ' || c == '\\':
+			class[c] = escapeByte
+		}
+	}
+	return class
+}()
 
 func (r *shapeReader) text(v reflect.Value) bool {
 	if r.at == len(r.b) || r.b[r.at] != '"' {

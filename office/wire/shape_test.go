@@ -42,7 +42,7 @@ func fill(v reflect.Value, n *int, depth int) {
 	}
 }
 
-func TestShapesAgreeWithEncodingJSON(t *testing.T) {
+func TestShapesReadWhatEncodingJSONWrites(t *testing.T) {
 	types := []reflect.Type{reflect.TypeFor[queue.State](), reflect.TypeFor[queue.Ticket]()}
 	for _, e := range office.Events() {
 		types = append(types, reflect.TypeOf(e))
@@ -54,9 +54,6 @@ func TestShapesAgreeWithEncodingJSON(t *testing.T) {
 			want, err := json.Marshal(v.Interface())
 			if err != nil {
 				t.Fatal(err)
-			}
-			if got, err := shapes[kind].append(nil, v.Interface()); err != nil || !bytes.Equal(got, want) {
-				t.Fatalf("%v is written as\n%s\nnot\n%s\n%v", kind, got, want, err)
 			}
 			quick, usual := reflect.New(kind).Interface(), reflect.New(kind).Interface()
 			if json.Unmarshal(want, usual) != nil {
@@ -83,7 +80,7 @@ func FuzzShape(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, body []byte) {
 		var quick, usual queue.Ticket
-		if !ticketShape.read(body, &quick) {
+		if !shapes[reflect.TypeOf(quick)].read(body, &quick) {
 			return
 		}
 		if err := json.Unmarshal(body, &usual); err != nil || !reflect.DeepEqual(quick, usual) {

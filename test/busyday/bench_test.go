@@ -201,7 +201,8 @@ func BenchmarkBusyPublic(b *testing.B) {
 	})
 }
 
-// BenchmarkBusyState measures encoding and decoding the state, which grows with the day.
+// BenchmarkBusyState measures encoding and decoding the state, which grows with the day. For a checksum,
+// a member holds the log only for "capture".
 func BenchmarkBusyState(b *testing.B) {
 	compare(b, func(d *busyday.Day, t timings) func() {
 		var encoded bytes.Buffer
@@ -212,6 +213,10 @@ func BenchmarkBusyState(b *testing.B) {
 		}
 		check(wire.WriteState(&encoded, d.State))
 		return func() {
+			t.time("capture", func() {
+				_, err := wire.Capture(d.State)
+				check(err)
+			})
 			t.time("write", func() { check(wire.WriteState(io.Discard, d.State)) })
 			t.time("read", func() {
 				_, err := wire.ReadState(bytes.NewReader(encoded.Bytes()))

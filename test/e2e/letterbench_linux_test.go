@@ -1,0 +1,75 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/examples/lesznowola"
+	"okienko/internal/config"
+	"okienko/office/officetest"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// BenchmarkLetter measures from a key in the manager's window until the screen shows all that follows
+// from it, with the example's 26 services and with 520 services and 300 people. The field is the
+// slowest, a service's name, which is also in a list, on a tile and on the paper ticket.
+func BenchmarkLetter(b *testing.B) {
+	var small float64
+	for _, size := range []struct {
+		name   string
+		copies int
+	}{{"small", 1}, {"large", 20}} {
+		b.Run(size.name, func(b *testing.B) {
+			o := newBenchOffice(b)
+			p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
+			o.check(err)
+			p = officetest.Staffed(officetest.Large(p, size.copies), 15*size.copies)
+			p.Revision++
+			o.do(queue.AdoptPlan{Plan: p})
+			took := o.typeAt(o.serviceName(p.Services[0].Name.EN))
+			b.ReportMetric(percentile(took, 0.5), "p50-ms")
+			b.ReportMetric(percentile(took, 0.99), "p99-ms")
+			b.ReportMetric(0, "ns/op")
+			if small == 0 {
+				small = percentile(took, 0.5)
+			} else {
+				b.ReportMetric(percentile(took, 0.5)/small, "to-small")
+			}
+		})
+	}
+}
+
+// serviceName opens a manager's window at the end of the first service's Polish name.
+func (o *benchOffice) serviceName(english string) *lab.Display {
+	m := &lab.Machine{File: filepath.Join(o.Dir, "manager.machine.yaml")}
+	text := fmt.Sprintf("id: observer\ndata: data/manager\nkeys: keys\nmembers:\n  %s: %s\n", o.Clerk.ID, o.Clerk.Address)
+	o.check(os.WriteFile(m.File, []byte(text), 0o600))
+	d, _ := o.window("admin", m, 1100, 720, nil)
+	o.check(d.Shows(o.ctx, "manager", "Kancelaria"))
+	o.check(d.Key(o.ctx, "F5"))
+	o.check(d.TouchText(o.ctx, "manager", "Sprawy"))
+	o.check(d.TouchText(o.ctx, "manager", english))
+	o.check(d.Key(o.ctx, "shift+Tab", "End"))
+	o.check(d.WaitStable(o.ctx, "manager"))
+	return d
+}
+
+// typeAt types a word and deletes it, letter by letter, and returns how long each key took.
+func (o *benchOffice) typeAt(d *lab.Display) (took []time.Duration) {
+	const word = "zabudowy"
+	watch := o.stopwatch(d)
+	for n := 0; o.b.Loop(); n++ {
+		key := "BackSpace"
+		if at := n % (2 * len(word)); at < len(word) {
+			key = word[at : at+1]
+		}
+		took = append(took, last(o.timed(watch, func() error { return watch.Key(key) })).After)
+	}
+	_, err := d.Picture(o.ctx, "typed")
+	o.check(err)
+	return took
+}
