@@ -46,12 +46,14 @@ func BenchmarkLetter(b *testing.B) {
 // serviceName opens a manager's window at the end of the first service's Polish name.
 func (o *benchOffice) serviceName(english string) *lab.Display {
 	m := &lab.Machine{File: filepath.Join(o.Dir, "manager.machine.yaml")}
-	text := fmt.Sprintf("id: observer\ndata: data/manager\nkeys: keys\nmembers:\n  %s: %s\n", o.Clerk.ID, o.Clerk.Address)
+	text := fmt.Sprintf("id: observer\nmember: false\ndata: data/manager\nkeys: keys\nmembers:\n  %s: %s\n", o.Clerk.ID, o.Clerk.Address)
 	o.check(os.WriteFile(m.File, []byte(text), 0o600))
 	d, _ := o.window("admin", m, 1100, 720, nil)
-	o.check(d.Shows(o.ctx, "manager", "Kancelaria"))
+	o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
 	o.check(d.Key(o.ctx, "F5"))
+	o.check(d.Shows(o.ctx, "manager", "Serie numer"))
 	o.check(d.TouchText(o.ctx, "manager", "Sprawy"))
+	o.check(d.Shows(o.ctx, "manager", "po angielsku"))
 	o.check(d.TouchText(o.ctx, "manager", english))
 	o.check(d.Key(o.ctx, "shift+Tab", "End"))
 	o.check(d.WaitStable(o.ctx, "manager"))
