@@ -67,7 +67,7 @@ func paint(boxes []placed, width, height int) *canvas {
 func layOut(f Content, head Head) []placed {
 	s := sheet{head: head, set: openStyles(f.Large)}
 	s.text(0, s.set.heading, f.Office)
-	s.add(head.space(32), newWindow(f.Number, head))
+	s.add(head.space(32), cachedWindow(f.Number, head))
 	s.mark(head.space(32), f.Priority)
 	s.text(head.space(36), s.set.title, f.Service)
 	s.text(10, s.set.body, f.Call)

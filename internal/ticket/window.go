@@ -2,12 +2,14 @@ package ticket
 
 import (
 	"strings"
+	"sync/atomic"
 	"unicode"
 )
 
 // window is the ticket number in a rounded frame on a sill, with the series letter in white on a
 // dark plate, as on every screen.
 type window struct {
+	number string
 	head   Head
 	cap    int
 	series *canvas // nil when the number has no letter
@@ -23,12 +25,25 @@ const (
 	paneTop     = 30 // above and below the number
 )
 
+// lastWindow spares a preview the drawing of the same number on every keystroke. A window is never
+// changed once it is made.
+var lastWindow atomic.Pointer[window]
+
+func cachedWindow(number string, head Head) window {
+	w := lastWindow.Load()
+	if w == nil || w.number != number || w.head != head {
+		w = new(newWindow(number, head))
+		lastWindow.Store(w)
+	}
+	return *w
+}
+
 // newWindow uses the largest text size at which the number fits the column. If even the smallest
 // is too wide, the characters are condensed without losing height.
 func newWindow(number string, head Head) window {
 	series, digits := split(number)
 	for capHeight := maxNumberCap; ; capHeight -= 2 {
-		w := window{head: head, cap: capHeight}
+		w := window{number: number, head: head, cap: capHeight}
 		w.set(series, digits)
 		if w.spare() >= 0 {
 			return w

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"strconv"
 	"strings"
 
 	"okienko/office/calendar"
@@ -58,7 +59,7 @@ func Faults() []Fault {
 // plan.
 func (p *Plan) Check() []Problem {
 	c := checker{
-		plan: p, seen: make(map[string]string),
+		plan: p, seen: make(map[identifier]string, len(p.Services)+2*len(p.Desks)+len(p.People)),
 		siteIDs:       groupOf(p.Sites, func(s Site) string { return string(s.ID) }),
 		departmentIDs: groupOf(p.Departments, func(d Department) string { return string(d.ID) }),
 		unitIDs:       groupOf(p.Units, func(u Unit) string { return string(u.ID) }),
@@ -83,11 +84,13 @@ func (p *Plan) Check() []Problem {
 
 type checker struct {
 	plan     *Plan
-	seen     map[string]string // "desk d1" -> path of its first occurrence
+	seen     map[identifier]string // path of the first occurrence
 	problems []Problem
 
 	siteIDs, departmentIDs, serviceIDs, unitIDs group
 }
+
+type identifier struct{ part, kind, id string }
 
 // group is a set of valid identifiers, in plan order.
 type group struct {
@@ -102,6 +105,10 @@ func groupOf[T any](list []T, id func(T) string) group {
 	}
 	return g
 }
+
+// indexed returns the path of a list's item. Forms check the plan on every keystroke, and this takes
+// a third of the time of fmt.
+func indexed(list string, i int) string { return list + "[" + strconv.Itoa(i) + "]" }
 
 // bad records a problem and returns it, so that the caller can add details.
 func (c *checker) bad(path string, f Fault, format string, args ...any) *Problem {
@@ -126,7 +133,7 @@ func (c *checker) uniqueIn(part, path, kind, id string) {
 		c.bad(path, Missing, "this %s has no id: give it a short name of its own", kind)
 		return
 	}
-	key := part + " " + kind + " " + id
+	key := identifier{part, kind, id}
 	if first, ok := c.seen[key]; ok {
 		c.bad(path, Repeated, "the %s %q is already defined at %s: use another id", kind, id, first).First = first
 		return
@@ -194,12 +201,12 @@ var dayKeys = [7]string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
 func (c *checker) hours(path string, hours calendar.Calendar) {
 	c.week(path, hours.Week)
 	for i, cl := range hours.Closures {
-		at := fmt.Sprintf("%s.closures[%d]", path, i)
+		at := indexed(path+".closures", i)
 		c.dated(at, cl.Date)
 		c.uniqueIn(path, at, "closure", cl.Date.String())
 	}
 	for i, sp := range hours.Special {
-		at := fmt.Sprintf("%s.special[%d]", path, i)
+		at := indexed(path+".special", i)
 		c.dated(at, sp.Date)
 		c.uniqueIn(path, at, "special day", sp.Date.String())
 		c.span(at+".hours", sp.Hours)
@@ -230,13 +237,13 @@ func (c *checker) span(path string, hours calendar.Span) {
 func (c *checker) places() {
 	p := c.plan
 	for i, s := range p.Sites {
-		path := fmt.Sprintf("sites[%d]", i)
+		path := indexed("sites", i)
 		c.id(path+".id", "site", string(s.ID))
 		c.named(path+".name", s.Name)
 		c.hours(path+".hours", s.Hours)
 	}
 	for i, d := range p.Departments {
-		path := fmt.Sprintf("departments[%d]", i)
+		path := indexed("departments", i)
 		c.id(path+".id", "department", string(d.ID))
 		c.named(path+".name", d.Name)
 		c.maybeNamed(path+".short", d.Short)
@@ -248,25 +255,25 @@ func (c *checker) places() {
 		c.helps(path, d)
 	}
 	for i, h := range p.Halls {
-		path := fmt.Sprintf("halls[%d]", i)
+		path := indexed("halls", i)
 		c.id(path+".id", "hall", string(h.ID))
 		c.named(path+".name", h.Name)
 		c.known(path+".site", "site", string(h.Site), c.siteIDs)
 	}
 	for i, k := range p.Kiosks {
-		path := fmt.Sprintf("kiosks[%d]", i)
+		path := indexed("kiosks", i)
 		c.id(path+".id", "kiosk", string(k.ID))
 		c.maybeNamed(path+".name", k.Name)
 		c.known(path+".site", "site", string(k.Site), c.siteIDs)
 		for j, s := range k.AlsoFor {
-			c.known(fmt.Sprintf("%s.also_for[%d]", path, j), "site", string(s), c.siteIDs)
+			c.known(indexed(path+".also_for", j), "site", string(s), c.siteIDs)
 		}
 	}
 }
 
 func (c *checker) series() {
 	for i, s := range c.plan.Series {
-		path := fmt.Sprintf("series[%d]", i)
+		path := indexed("series", i)
 		c.unique(path+".letters", "series", s.Letters)
 		if !letters(s.Letters) {
 			c.bad(path+".letters", NotLetters, "%q is not a series: use one to three capital letters A to Z", s.Letters)
@@ -281,11 +288,11 @@ func (c *checker) services() {
 	p := c.plan
 	series := groupOf(p.Series, func(s Series) string { return s.Letters })
 	for i, s := range p.Services {
-		path := fmt.Sprintf("services[%d]", i)
+		path := indexed("services", i)
 		c.id(path+".id", "service", string(s.ID))
 		c.named(path+".name", s.Name)
 		for j, n := range s.Bring {
-			c.named(fmt.Sprintf("%s.bring[%d]", path, j), n)
+			c.named(indexed(path+".bring", j), n)
 		}
 		c.known(path+".department", "department", string(s.Department), c.departmentIDs)
 		c.known(path+".series", "series", s.Series, series)
@@ -300,9 +307,9 @@ func (c *checker) desks() {
 	p := c.plan
 	halls := groupOf(p.Halls, func(h Hall) string { return string(h.ID) })
 	for i, d := range p.Desks {
-		path := fmt.Sprintf("desks[%d]", i)
+		path := indexed("desks", i)
 		c.id(path+".id", "desk", string(d.ID))
-		c.unique(path+".number", "desk number", fmt.Sprint(d.Number))
+		c.unique(path+".number", "desk number", strconv.Itoa(d.Number))
 		c.within(path+".number", d.Number, 1, 999, "%d is not the number of a desk: use 1 to 999", d.Number)
 		c.maybeNamed(path+".floor", d.Floor)
 		c.maybeNamed(path+".spoken", d.Spoken)
@@ -311,13 +318,13 @@ func (c *checker) desks() {
 			c.bad(path+".services", NoneListed, "this desk serves nothing: list at least one service")
 		}
 		for j, s := range d.Services {
-			c.known(fmt.Sprintf("%s.services[%d]", path, j), "service", string(s), c.serviceIDs)
+			c.known(indexed(path+".services", j), "service", string(s), c.serviceIDs)
 		}
 		if len(d.Halls) == 0 {
 			c.bad(path+".halls", NoneListed, "this desk calls into no hall: list at least one hall")
 		}
 		for j, h := range d.Halls {
-			c.known(fmt.Sprintf("%s.halls[%d]", path, j), "hall", string(h), halls)
+			c.known(indexed(path+".halls", j), "hall", string(h), halls)
 		}
 		c.weights(path, d.Weights, groupOf(d.Services, func(s ServiceID) string { return string(s) }))
 	}
@@ -331,7 +338,7 @@ func (c *checker) menu(path string, entries []Entry) {
 		c.bad(path, TooMany, "%d tiles on one page are too many to take in: at most %d, put the rest into a group", len(entries), MaxTiles)
 	}
 	for i, e := range entries {
-		at := fmt.Sprintf("%s[%d]", path, i)
+		at := indexed(path, i)
 		if e.Service != "" && len(e.Entries) > 0 {
 			c.bad(at, Both, "a tile is either a service or a group: leave out \"service\" or \"entries\"")
 		}

@@ -1,7 +1,5 @@
 package plan
 
-import "fmt"
-
 // helps checks a department's overflow, which must be for other departments of the same building.
 func (c *checker) helps(path string, d Department) {
 	var near []Department
@@ -12,7 +10,7 @@ func (c *checker) helps(path string, d Department) {
 	}
 	others := groupOf(near, func(d Department) string { return string(d.ID) })
 	for i, h := range d.Helps {
-		at := fmt.Sprintf("%s.helps[%d]", path, i)
+		at := indexed(path+".helps", i)
 		c.uniqueIn(path, at+".department", "help for", string(h.Department))
 		c.known(at+".department", "department of the same building", string(h.Department), others)
 		if !c.plan.Heard(d.ID, h.Department) {
@@ -25,7 +23,7 @@ func (c *checker) helps(path string, d Department) {
 // weights checks service weights. Each service may appear only once.
 func (c *checker) weights(path string, weights []Weight, services group) {
 	for i, w := range weights {
-		at := fmt.Sprintf("%s.weights[%d]", path, i)
+		at := indexed(path+".weights", i)
 		c.uniqueIn(path, at+".service", "weight of", string(w.Service))
 		c.known(at+".service", "service", string(w.Service), services)
 		c.within(at+".percent", w.Percent, 1, 1000, "%d is not allowed: use 1 to 1000 percent; 100 is the usual", w.Percent)
@@ -35,14 +33,14 @@ func (c *checker) weights(path string, weights []Weight, services group) {
 func (c *checker) roles() {
 	rights := groupOf(Rights(), func(r Right) string { return string(r) })
 	for i, r := range c.plan.Roles {
-		path := fmt.Sprintf("roles[%d]", i)
+		path := indexed("roles", i)
 		c.id(path+".id", "role", string(r.ID))
 		c.named(path+".name", r.Name)
 		if len(r.Rights) == 0 {
 			c.bad(path+".rights", NoneListed, "this role allows nothing: list at least one right")
 		}
 		for j, right := range r.Rights {
-			c.known(fmt.Sprintf("%s.rights[%d]", path, j), "right", string(right), rights)
+			c.known(indexed(path+".rights", j), "right", string(right), rights)
 		}
 	}
 }
@@ -52,7 +50,7 @@ func (c *checker) people() {
 	roles := c.roleNames()
 	before := len(c.problems)
 	for i, person := range p.People {
-		path := fmt.Sprintf("people[%d]", i)
+		path := indexed("people", i)
 		c.unique(path+".id", "person", string(person.ID))
 		if person.Name == "" {
 			c.bad(path+".name", Missing, "the name is missing: write it as colleagues read it")
@@ -61,10 +59,10 @@ func (c *checker) people() {
 			c.bad(path+".grants", NoneListed, "this person may do nothing: give at least one role")
 		}
 		for j, g := range person.Grants {
-			c.grant(fmt.Sprintf("%s.grants[%d]", path, j), g, roles)
+			c.grant(indexed(path+".grants", j), g, roles)
 		}
 		for j, s := range person.Serves {
-			c.known(fmt.Sprintf("%s.serves[%d]", path, j), "service", string(s), c.serviceIDs)
+			c.known(indexed(path+".serves", j), "service", string(s), c.serviceIDs)
 		}
 		c.weights(path, person.Weights, c.serviceIDs)
 	}
@@ -87,10 +85,10 @@ func (c *checker) roleNames() group {
 func (c *checker) grant(path string, g Grant, roles group) {
 	c.known(path+".role", "role", string(g.Role), roles)
 	for i, d := range g.Departments {
-		c.known(fmt.Sprintf("%s.departments[%d]", path, i), "department", string(d), c.departmentIDs)
+		c.known(indexed(path+".departments", i), "department", string(d), c.departmentIDs)
 	}
 	for i, u := range g.Units {
-		c.known(fmt.Sprintf("%s.units[%d]", path, i), "unit", string(u), c.unitIDs)
+		c.known(indexed(path+".units", i), "unit", string(u), c.unitIDs)
 	}
 }
 

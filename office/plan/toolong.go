@@ -17,6 +17,9 @@ const (
 func (p *Plan) TooLong() []Problem {
 	var c checker
 	p.eachText(func(path []byte, text string, most int) {
+		if len(text) <= most {
+			return
+		}
 		if n := utf8.RuneCountInString(text); n > most {
 			c.bad(string(path), TooLongText, "%d characters are too long: use at most %d", n, most).To = most
 		}

@@ -52,7 +52,7 @@ func (o *benchOffice) serviceName(english string) *lab.Display {
 	o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
 	o.check(d.Key(o.ctx, "F5"))
 	o.check(d.Shows(o.ctx, "manager", "Serie numer"))
-	o.check(d.TouchText(o.ctx, "manager", "Sprawy"))
+	o.check(d.Key(o.ctx, "Down", "Down", "Down", "Down", "Return")) // services
 	o.check(d.Shows(o.ctx, "manager", "po angielsku"))
 	o.check(d.TouchText(o.ctx, "manager", english))
 	o.check(d.Key(o.ctx, "shift+Tab", "End"))

@@ -64,11 +64,12 @@ type paper struct {
 	content ticket.Content
 	image   *canvas.Image
 	sheet   *image.Gray
+	pixels  image.Point // for which the image was made
 }
 
 func newPaper() *paper {
 	p := &paper{image: canvas.NewImageFromImage(nil)}
-	p.image.ScaleMode = canvas.ImageScaleSmooth
+	p.image.ScaleMode = canvas.ImageScaleFastest // crop scales it
 	p.image.FillMode = canvas.ImageFillStretch
 	return p
 }
@@ -81,14 +82,15 @@ func (p *paper) set(f ticket.Content) {
 	p.content, p.sheet, p.image.Image = f, ticket.Preview(f, ticket.Head80), nil
 }
 
-// crop shows as much of the ticket as fits the given aspect ratio.
-func (p *paper) crop(width, height float32) {
-	b := p.sheet.Bounds()
-	high := min(b.Dy(), int(float32(b.Dx())*height/width))
-	if shown := p.image.Image; shown != nil && shown.Bounds().Dy() == high {
-		return // a refresh would scale it again
+// crop shows as much of the ticket as fits the image's size, at a canvas's scale.
+func (p *paper) crop(scale float32) {
+	size, b := p.image.Size(), p.sheet.Bounds()
+	pixels := image.Pt(int(round(size.Width*scale)), int(round(size.Height*scale)))
+	if pixels.X < 1 || p.image.Image != nil && pixels == p.pixels {
+		return
 	}
-	p.image.Image = p.sheet.SubImage(image.Rect(b.Min.X, b.Min.Y, b.Max.X, b.Min.Y+high))
+	b.Max.Y = b.Min.Y + min(b.Dy(), int(float32(b.Dx())*size.Height/size.Width))
+	p.pixels, p.image.Image = pixels, shrink(p.sheet.SubImage(b).(*image.Gray), pixels.X, pixels.Y)
 	p.image.Refresh()
 }
 
@@ -107,9 +109,17 @@ func (v *View) paper(b page.Block) *piece {
 		place: func(x, y, width, _ float32) {
 			width = min(width, paperWide)
 			place(t.image, x, y, width, paperHigh)
-			t.crop(width, paperHigh)
+			t.crop(v.scale())
 		},
 	}
+}
+
+// scale returns the pixels per unit of the view's canvas.
+func (v *View) scale() float32 {
+	if v.canvas == nil {
+		return 1
+	}
+	return v.canvas.Scale()
 }
 
 // photo shows a picture at the top left of its room, with a frame: a light screen has no edge of its own.

@@ -17,7 +17,7 @@ func say(lang string, t phrase.Text) string { return i18n.Say(lang, t) }
 func longDate(lang string, t time.Time) string       { return i18n.LongDate(lang, t) }
 func weekdayName(lang string, d time.Weekday) string { return i18n.Weekday(lang, d) }
 func uses[T ~string](p *plan.Plan, id T) int         { return edit.Uses(p, id) }
-func item(path string, i int) string                 { return fmt.Sprintf("%s[%d]", path, i) }
+func item(path string, i int) string                 { return path + "[" + itoa(i) + "]" }
 func capitals(text string) string                    { return strings.ToUpper(plan.Tidy(text)) }
 func number(s plan.Series, n int) string             { return fmt.Sprintf("%s%03d", s.Letters, n) }
 
