@@ -58,7 +58,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.admin")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Sleep(a)
+	idle.Start(a)
 	if firststart.Begin(a, flag.Args(), machines.Admin) {
 		return
 	}

@@ -45,7 +45,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.desk")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Sleep(a)
+	idle.Start(a)
 	if firststart.Begin(a, flag.Args(), machines.Desk) {
 		return
 	}

@@ -53,7 +53,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.hall")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Sleep(a)
+	idle.Start(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Hall, screen.Place)
 		return

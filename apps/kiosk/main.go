@@ -54,7 +54,7 @@ func main() {
 	opengl.Require()
 	a := app.NewWithID("pl.okienko.kiosk")
 	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Sleep(a)
+	idle.Start(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Kiosk, screen.Place)
 		return

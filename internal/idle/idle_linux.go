@@ -4,6 +4,7 @@ package idle
 
 /*
 #cgo LDFLAGS: -lX11
+#include <malloc.h>
 #include <X11/Xlib.h>
 */
 import "C"
@@ -19,9 +20,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Sleep makes the toolkit of a new app sleep between events. If it cannot, the toolkit polls as usual.
-// Call it on the main thread, once GLFW is initialised.
-func Sleep(a fyne.App) {
+// returnCMemory returns what the graphics driver has freed, above all after compiling shaders.
+func returnCMemory() { C.malloc_trim(0) }
+
+// letSleep makes the toolkit sleep between events. If it cannot, the toolkit polls as usual.
+func letSleep(a fyne.App) {
 	if glfw.GetPlatform() != glfw.PlatformX11 {
 		return
 	}
@@ -47,7 +50,7 @@ type x11 struct {
 	raw     syscall.RawConn
 }
 
-func (x x11) setDeadline(t time.Time) { _ = x.socket.SetReadDeadline(t) } // Sleep has tried it
+func (x x11) setDeadline(t time.Time) { _ = x.socket.SetReadDeadline(t) } // letSleep has tried it
 
 func (x x11) wait() bool {
 	return x.raw.Read(func(uintptr) bool { return C.XPending(x.display) > 0 }) == nil

@@ -4,6 +4,8 @@ package idle
 
 import "fyne.io/fyne/v2"
 
-// Sleep does nothing. On Windows the toolkit draws a window that is being resized only if the app's
+// letSleep does nothing. On Windows the toolkit draws a window that is being resized only if the app's
 // driver is its own.
-func Sleep(fyne.App) {}
+func letSleep(fyne.App) {}
+
+func returnCMemory() {}

@@ -1,0 +1,29 @@
+// Package idle makes a still window cheap. It lets the toolkit's thread sleep: Fyne by itself looks for
+// input and changes sixty times a second, which costs a percent of a core and delays both by up to 16 ms.
+// And it gives back the memory that the start or a busy moment has needed.
+package idle
+
+import (
+	"runtime/debug"
+	"time"
+
+	"fyne.io/fyne/v2"
+)
+
+const (
+	// started is when a window usually has the office's state and its shaders.
+	started = 3 * time.Second
+	// returnEvery keeps the collections that it takes below a twentieth of a percent of a core.
+	returnEvery = time.Minute
+)
+
+// Start takes charge of a new app. Call it on the main thread, once GLFW is initialised.
+func Start(a fyne.App) {
+	letSleep(a)
+	go func() {
+		for time.Sleep(started); ; time.Sleep(returnEvery) {
+			debug.FreeOSMemory()
+			returnCMemory()
+		}
+	}()
+}
