@@ -88,14 +88,18 @@ func compare(b *testing.B, begin func(*busyday.Day, timings) (round func())) {
 	b.ReportMetric(0, "ns/op")
 }
 
-// BenchmarkBusyRules measures the frequent commands, which every member and window applies.
+// BenchmarkBusyRules measures the frequent commands, which every member and window applies: each
+// kind, and "all" that one ticket causes.
 func BenchmarkBusyRules(b *testing.B) {
 	compare(b, func(d *busyday.Day, t timings) func() {
 		return func() {
 			printer := queue.ReportPrinter{Place: "entrance", Condition: []string{"ready", "paper_low"}[len(t["pass_time"])%2]}
-			for _, c := range append(d.Round(), queue.PassTime{}, printer) {
-				t.time(c.Kind(), func() { must(b, d.Do(c)) })
-			}
+			round := append(d.Round(), queue.PassTime{}, printer)
+			t.time("all", func() {
+				for _, c := range round {
+					t.time(c.Kind(), func() { must(b, d.Do(c)) })
+				}
+			})
 			t.time("next_timer", func() { d.State.NextTimer() })
 		}
 	})
