@@ -92,6 +92,7 @@ type kiosk struct {
 	films    map[string]string
 	stopFilm context.CancelFunc // owned by execute
 	ended    atomic.Bool
+	asked    time.Time // when the pending ticket was asked for; owned by draw
 }
 
 func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
@@ -106,9 +107,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 		k.loop.Draw()
 	})
 	k.view, v.Finger = v, k.finger
-	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, func(m flow.Model) {
-		v.Show(m.Screen(), m.Lang(), m.Look())
-	})
+	k.loop = apploop.New(flow.New(k.flowConfig(s)), flow.Update, k.draw)
 	k.printing = k.newPrintQueue(s, func(c printer.Condition) {
 		k.link.Report(func(s *remote.Status) { s.Printer = string(c) })
 	})
@@ -139,6 +138,23 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 
 // tick is the clock interval; the countdown runs in seconds.
 const tick = 500 * time.Millisecond
+
+// unannounced is how long a ticket may take before the screen says that it is being issued. Nearly all come
+// sooner: that screen would only flash, and delay the number by its drawing.
+const unannounced = 100 * time.Millisecond
+
+func (k *kiosk) draw(m flow.Model) {
+	switch {
+	case !m.Issuing():
+		k.asked = time.Time{}
+	case k.asked.IsZero():
+		k.asked = time.Now()
+		time.AfterFunc(unannounced, func() { k.loop.Send(feed.Tick{Now: k.link.Now()}) })
+	}
+	if time.Since(k.asked) >= unannounced {
+		k.view.Show(m.Screen(), m.Lang(), m.Look())
+	}
+}
 
 // flowConfig returns the configuration from the machine file. The kiosk's place in the plan is set
 // later by applySetup.
@@ -209,6 +225,7 @@ func (k *kiosk) finger(phase flow.FingerPhase, at fyne.Position) {
 // touched passes a touch on, with a new identifier in case it asks for a ticket.
 func (k *kiosk) touched(id string) {
 	k.loop.Send(flow.Touched{ID: id, Now: k.link.Now(), NewID: appshell.NewTicketID()})
+	k.loop.Draw() // in the frame that releases the control
 }
 
 func (k *kiosk) news(n feed.News) {

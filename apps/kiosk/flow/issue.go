@@ -48,6 +48,9 @@ func (m *Model) take(id queue.TicketID) []Intent {
 	return []Intent{feed.Send{Tag: issueTag + string(id), Command: ask}}
 }
 
+// Issuing reports whether the screen waits for a ticket.
+func (m Model) Issuing() bool { return m.visit.page == pageIssuing }
+
 // late reports whether issuing has taken longer than slowIssueAfter.
 func (m Model) late() bool {
 	return m.visit.page == pageIssuing && m.spent() >= slowIssueAfter
