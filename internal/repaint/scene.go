@@ -1,6 +1,7 @@
 package repaint
 
 import (
+	"hash/maphash"
 	"image"
 	"image/color"
 	"math"
@@ -85,13 +86,25 @@ func (s *scene) add(o fyne.CanvasObject, at fyne.Position, clip image.Rectangle)
 		m.look = *o
 		from, size, spill = inked(o, at)
 	case *canvas.Image:
-		if o.Resource != nil { // other pictures can be changed in place
-			m.look = *o
-		}
+		m.look = lookOfImage(o)
 	}
 	if m.area = s.pixels(from, size).Inset(-s.px(spill) - s.fringe()).Intersect(clip); !m.area.Empty() {
 		s.marks = append(s.marks, m)
 	}
+}
+
+var seed = maphash.MakeSeed()
+
+// lookOfImage includes a checksum of pixels, since those can be changed in place. It costs a twentieth of
+// painting them.
+func lookOfImage(o *canvas.Image) any {
+	if o.Resource != nil {
+		return *o
+	}
+	if pixels, is := o.Image.(*image.RGBA); is {
+		return [2]any{*o, maphash.Bytes(seed, pixels.Pix)}
+	}
+	return nil
 }
 
 // inked returns where a text is painted, which may be more or less than its size.
