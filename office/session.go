@@ -1,6 +1,7 @@
 package office
 
 import (
+	"slices"
 	"time"
 
 	"okienko/office/queue"
@@ -71,13 +72,8 @@ func insertKept(list []Kept, k Kept) []Kept {
 	for i > 0 && list[i-1].Seq > k.Seq {
 		i--
 	}
-	list = append(list, Kept{})
-	copy(list[i+1:], list[i:])
-	list[i] = k
-	if len(list) > keptAnswers {
-		list = append(list[:0:0], list[1:]...)
-	}
-	return list
+	list = slices.Insert(list, i, k)
+	return list[max(0, len(list)-keptAnswers):]
 }
 
 func (s *State) session(client string) int {

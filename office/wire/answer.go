@@ -34,7 +34,7 @@ func EncodeAnswer(a office.Answer) ([]byte, error) {
 // program does not show.
 func DecodeAnswer(b []byte) (office.Answer, error) {
 	var form answer
-	if err := json.Unmarshal(b, &form); err != nil {
+	if err := answerShape.decode(b, &form); err != nil {
 		return office.Answer{}, fmt.Errorf("read answer: %w", err)
 	}
 	return form.open()
@@ -60,7 +60,7 @@ func (form answer) open() (office.Answer, error) {
 			continue
 		}
 		value := reflect.New(kindOf)
-		if err := eventShapes[e.Kind].decode(e.Fact, value.Interface()); err != nil {
+		if err := shapes[kindOf].decode(e.Fact, value.Interface()); err != nil {
 			return office.Answer{}, fmt.Errorf("read event %s: %w", e.Kind, err)
 		}
 		a.Events = append(a.Events, value.Elem().Interface().(queue.Event))

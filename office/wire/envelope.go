@@ -18,6 +18,9 @@ const (
 	flagOwn         = 1 << 1
 )
 
+// usualHead is enough bytes for all but the payload of most envelopes.
+const usualHead = 128
+
 // EncodeEnvelope encodes an envelope for the log. It fails if the command is too large or cannot
 // be decoded again, since log entries are permanent.
 func EncodeEnvelope(e office.Envelope) ([]byte, error) {
@@ -34,7 +37,7 @@ func EncodeEnvelope(e office.Envelope) ([]byte, error) {
 		payload = appendBytes(appendString(binary.AppendUvarint(nil, uint64(e.Deadline)), kind), payload)
 		kind = deadlineKind
 	}
-	b := []byte{envelopeVersion, flags(e)}
+	b := append(make([]byte, 0, usualHead+len(payload)), envelopeVersion, flags(e))
 	b = binary.AppendUvarint(b, uint64(e.Level))
 	b = binary.AppendUvarint(b, uint64(e.At))
 	b = binary.AppendUvarint(b, e.Seq)
@@ -134,14 +137,14 @@ func openPayload(e *office.Envelope, kind string, payload []byte) error {
 		return nil
 	}
 	value := reflect.New(kindOf)
-	if err := json.Unmarshal(payload, value.Interface()); err != nil {
+	if err := shapes[kindOf].decode(payload, value.Interface()); err != nil {
 		return fmt.Errorf("read command %s: %w", kind, err)
 	}
 	e.Command = value.Elem().Interface().(office.Command)
 	return nil
 }
 
-// commandKinds and eventKinds map kinds to Go types.
+// commandKinds and eventKinds map kinds to Go types, each of which has a shape.
 var (
 	commandKinds = kindsOf(office.Commands())
 	eventKinds   = kindsOf(office.Events())
@@ -151,6 +154,7 @@ func kindsOf[T interface{ Kind() string }](values []T) map[string]reflect.Type {
 	kinds := make(map[string]reflect.Type, len(values))
 	for _, v := range values {
 		kinds[v.Kind()] = reflect.TypeOf(v)
+		shapeOf(reflect.TypeOf(v))
 	}
 	return kinds
 }

@@ -25,21 +25,13 @@ type field struct {
 	key   string // with its quotes and colon
 }
 
-// The shapes of what grows with the day.
+// The shapes of what is frequent or grows with the day.
 var (
 	shapes        = make(map[reflect.Type]*shape) // changed only during initialisation
 	queueShape    = shapeOf(reflect.TypeFor[queue.State]())
-	eventShapes   = shapesOf(eventKinds)
+	answerShape   = shapeOf(reflect.TypeFor[answer]())
 	sessionsShape = shapeOf(reflect.TypeFor[[]session]())
 )
-
-func shapesOf(kinds map[string]reflect.Type) map[string]*shape {
-	all := make(map[string]*shape, len(kinds))
-	for kind, t := range kinds {
-		all[kind] = shapeOf(t)
-	}
-	return all
-}
 
 func shapeOf(t reflect.Type) *shape {
 	if s, known := shapes[t]; known {

@@ -47,6 +47,9 @@ func TestShapesReadWhatEncodingJSONWrites(t *testing.T) {
 	for _, e := range office.Events() {
 		types = append(types, reflect.TypeOf(e))
 	}
+	for _, c := range office.Commands() {
+		types = append(types, reflect.TypeOf(c))
+	}
 	for _, kind := range types {
 		for seed := range 40 {
 			v := reflect.New(kind)
@@ -84,6 +87,27 @@ func FuzzShape(f *testing.F) {
 			return
 		}
 		if err := json.Unmarshal(body, &usual); err != nil || !reflect.DeepEqual(quick, usual) {
+			t.Errorf("%s is read as\n%+v\nnot\n%+v\n%v", body, quick, usual, err)
+		}
+	})
+}
+
+// FuzzShapeOfCommands does the same for what any machine may send.
+func FuzzShapeOfCommands(f *testing.F) {
+	commands := office.Commands()
+	for i, c := range commands {
+		v, seed := reflect.New(reflect.TypeOf(c)), i
+		fill(v.Elem(), &seed, 3)
+		body, _ := json.Marshal(v.Interface())
+		f.Add(uint8(i), body)
+	}
+	f.Fuzz(func(t *testing.T, i uint8, body []byte) {
+		kind := reflect.TypeOf(commands[int(i)%len(commands)])
+		quick, usual := reflect.New(kind).Interface(), reflect.New(kind).Interface()
+		if !shapes[kind].read(body, quick) {
+			return
+		}
+		if err := json.Unmarshal(body, usual); err != nil || !reflect.DeepEqual(quick, usual) {
 			t.Errorf("%s is read as\n%+v\nnot\n%+v\n%v", body, quick, usual, err)
 		}
 	})
