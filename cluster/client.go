@@ -205,7 +205,7 @@ func (c *Client) runSession(ctx context.Context, member string) error {
 		if err != nil {
 			return err
 		}
-		c.publishUnless(conn.frameBuffered(FrameCommit))
+		c.publishUnless(conn.Buffered(FrameCommit))
 		if c.index > 0 && c.refresh.Swap(false) {
 			c.publish() // flush earlier changes
 			c.cfg.News(feed.News{State: c.state, Now: c.Now(), Jump: true})

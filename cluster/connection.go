@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/tls"
 	"encoding/binary"
+	"runtime"
 	"sync"
 	"time"
 )
@@ -31,8 +32,9 @@ type Connection struct {
 	in    *bufio.Reader
 	limit int // maximum size of an incoming frame
 
-	sending sync.Mutex // guards out
-	out     *bufio.Writer
+	sending  sync.Mutex // guards what follows
+	out      *bufio.Writer
+	flushDue bool // a caller of Submit is about to flush
 }
 
 // Dial connects to a member with mutual authentication.
@@ -79,6 +81,24 @@ func (c *Connection) Send(frames ...Frame) error {
 	return c.out.Flush()
 }
 
+// Submit sends a command. If others are in flight, it first yields to goroutines that are about to
+// submit, too, so that all share one write. Only the caller that writes learns of its failure.
+func (c *Connection) Submit(number uint64, envelope []byte, others bool) error {
+	c.sending.Lock()
+	defer c.sending.Unlock()
+	if err := WriteFrame(c.out, Frame{Kind: FrameSubmit, Number: number, Body: envelope}); err != nil || c.flushDue {
+		return err
+	}
+	if others {
+		c.flushDue = true
+		c.sending.Unlock()
+		runtime.Gosched()
+		c.sending.Lock()
+		c.flushDue = false
+	}
+	return c.out.Flush()
+}
+
 // Receive returns the next frame. If beats is set, the peer sends heartbeats and silence is an
 // error. A removal notice is returned as a *RemovedError; pings are answered internally.
 func (c *Connection) Receive(beats bool) (Frame, error) {
@@ -101,8 +121,8 @@ func (c *Connection) Receive(beats bool) (Frame, error) {
 	}
 }
 
-// frameBuffered reports whether the next frame is of the given kind and fully buffered.
-func (c *Connection) frameBuffered(kind FrameKind) bool {
+// Buffered reports whether the next frame is of the given kind and fully buffered.
+func (c *Connection) Buffered(kind FrameKind) bool {
 	head, err := c.in.Peek(min(headSize, c.in.Buffered()))
 	if err != nil || len(head) < headSize || FrameKind(head[4]) != kind {
 		return false

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"bufio"
-	"bytes"
 	"cmp"
 	"encoding/binary"
 	"encoding/json"
@@ -94,16 +93,17 @@ func ReadFrame(r *bufio.Reader, limit int) (Frame, error) {
 
 // readBody allocates as the data arrives, so that a false length cannot waste memory.
 func readBody(r io.Reader, size int64) ([]byte, error) {
-	if size == 0 {
-		return nil, nil
+	var body []byte
+	for int64(len(body)) < size {
+		has := len(body)
+		body = append(body, make([]byte, min(size-int64(has), int64(max(has, atOnce))))...)
+		if _, err := io.ReadFull(r, body[has:]); err == io.EOF {
+			return nil, io.ErrUnexpectedEOF
+		} else if err != nil {
+			return nil, err
+		}
 	}
-	var b bytes.Buffer
-	b.Grow(int(min(size, atOnce)))
-	n, err := io.CopyN(&b, r, size)
-	if n < size && err == io.EOF {
-		err = io.ErrUnexpectedEOF
-	}
-	return b.Bytes(), err
+	return body, nil
 }
 
 // Beat is the heartbeat that a member sends a few times per second.

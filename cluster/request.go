@@ -212,12 +212,12 @@ func (q *requests) use(conn *Connection) {
 // send sends a request on the current connection. If there is none, the request keeps waiting.
 func (q *requests) send(r *request) {
 	q.mu.Lock()
-	conn := q.conn
+	conn, others := q.conn, len(q.waiting) > 1
 	q.mu.Unlock()
 	if conn == nil {
 		return
 	}
-	if err := conn.Send(Frame{Kind: FrameSubmit, Number: r.seq, Body: r.envelope}); err != nil {
+	if err := conn.Submit(r.seq, r.envelope, others); err != nil {
 		conn.Close()
 	}
 }

@@ -6,7 +6,9 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"syscall"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
@@ -162,6 +164,7 @@ func runConfigured(ctx context.Context, s settings, c member.Config) error {
 	logfile.KeepCrashes(s.machine.Data, logName)
 	stopMetrics := serveMetrics(s.machine.Metrics, m, log)
 	log.Info("running", "address", m.Address(), "data", s.machine.Data, "version", c.Version)
+	defer time.AfterFunc(time.Second, debug.FreeOSMemory).Stop() // the start has read the whole journal
 	var fault *member.Fault
 	select {
 	case <-ctx.Done():

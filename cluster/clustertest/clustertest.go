@@ -26,7 +26,7 @@ const patience = 30 * time.Second
 // machine under the race detector.
 var Times = member.RaftTimes{
 	Heartbeat: 300 * time.Millisecond, Election: 300 * time.Millisecond, Lease: 200 * time.Millisecond,
-	Commit: 5 * time.Millisecond, SnapshotAfter: 4096, TrailingLogs: 20000,
+	Commit: 50 * time.Millisecond, SnapshotAfter: 4096, TrailingLogs: 20000,
 }
 
 // Office is a cluster under test.

@@ -25,8 +25,9 @@ type clientConn struct {
 	process    cluster.Process
 	unpacks    bool // it accepts compressed states
 	knocks     pingState
-	web        *allowance // nil unless the peer is the web program
-	outlined   outlined   // owned by the writer
+	web        *allowance   // nil unless the peer is the web program
+	outlined   outlined     // owned by the writer
+	burst      []submission // owned by the reader
 
 	slots   chan struct{}      // one is taken for each command
 	out     chan cluster.Frame // buffers one answer per slot
@@ -66,7 +67,11 @@ func (w *clientConn) serve(after uint64) {
 // read receives commands and questions until the connection closes.
 func (w *clientConn) read() {
 	defer w.conn.Close()
+	defer w.enqueueBurst()
 	for {
+		if !w.conn.Buffered(cluster.FrameSubmit) {
+			w.enqueueBurst()
+		}
 		f, err := w.conn.Receive(false)
 		if err != nil || !w.pace(f) {
 			return
@@ -97,7 +102,7 @@ func (w *clientConn) read() {
 // write sends the log entries after index, as well as answers and heartbeats.
 func (w *clientConn) write(index uint64) {
 	defer w.conn.Close()
-	beat := time.NewTicker(cluster.BeatEvery)
+	beat := time.NewTimer(w.m.untilBeat())
 	defer beat.Stop()
 	frames := append(append(w.ping(), w.beat()), w.outline()...)
 	for {
@@ -119,11 +124,18 @@ func (w *clientConn) write(index uint64) {
 		case answer := <-w.out:
 			frames = w.answers(append(frames, answer))
 		case <-beat.C:
+			beat.Reset(w.m.untilBeat())
 			frames = append(frames, w.beat())
 			frames = append(frames, w.ping()...)
 			frames = append(frames, w.outline()...)
 		}
 	}
+}
+
+// untilBeat returns the time to the next heartbeat. All connections share it, so that an idle member
+// wakes once for all of them.
+func (m *Member) untilBeat() time.Duration {
+	return cluster.BeatEvery - time.Since(m.started)%cluster.BeatEvery
 }
 
 // answers appends the other pending answers without blocking, and releases their slots.

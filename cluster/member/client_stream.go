@@ -55,6 +55,13 @@ func (s *stream) ring() {
 	s.bell = make(chan struct{})
 }
 
+// changed returns a channel that is closed at the next change.
+func (s *stream) changed() <-chan struct{} {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.bell
+}
+
 // after returns up to most entries after index, and a channel that is closed at the next change.
 // known is false if index precedes the retained entries; the follower then needs the whole state.
 func (s *stream) after(index uint64, most int) (entries []entry, known bool, bell <-chan struct{}) {

@@ -13,16 +13,21 @@ type reply func(cluster.Frame)
 
 func (r reply) retry() { r(cluster.Frame{Kind: cluster.FrameRetry}) }
 
-func (r reply) refuse(why *queue.Refusal) {
-	body, err := wire.EncodeAnswer(office.Answer{Refusal: why})
-	if err != nil {
-		r.reject(err.Error())
-		return
-	}
-	r(cluster.Frame{Kind: cluster.FrameAnswer, Body: body})
+func (r reply) refuse(why *queue.Refusal) { r(answerFrame(office.Answer{Refusal: why})) }
+
+func (r reply) reject(why string) { r(rejection(why)) }
+
+func rejection(why string) cluster.Frame {
+	return cluster.Frame{Kind: cluster.FrameRejected, Body: []byte(why)}
 }
 
-func (r reply) reject(why string) { r(cluster.Frame{Kind: cluster.FrameRejected, Body: []byte(why)}) }
+func answerFrame(a office.Answer) cluster.Frame {
+	body, err := wire.EncodeAnswer(a)
+	if err != nil {
+		return rejection(err.Error())
+	}
+	return cluster.Frame{Kind: cluster.FrameAnswer, Body: body}
+}
 
 // submit handles a command from a machine: it enqueues it for the log if this member leads, and
 // otherwise forwards it to the leader.
@@ -47,7 +52,7 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 	}
 	switch {
 	case m.leads():
-		m.enqueue(e, answer)
+		from.burst = append(from.burst, submission{e, answer})
 	case from.forwarding:
 		answer.retry() // avoid a loop between members that each take the other for leader
 	case !from.serves():
@@ -55,6 +60,16 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 	default:
 		m.forward.send(e, answer)
 	}
+}
+
+// enqueueBurst enqueues the commands that came in one packet. Enqueued one by one, the first would
+// take a log entry and a flush for itself.
+func (w *clientConn) enqueueBurst() {
+	for _, s := range w.burst {
+		w.m.enqueue(s.envelope, s.answer)
+	}
+	clear(w.burst)
+	w.burst = w.burst[:0]
 }
 
 // level returns the feature level that all members support.

@@ -75,12 +75,11 @@ type RaftTimes struct {
 }
 
 // Defaults are the times for machines in one building: a dead leader is replaced
-// in about a second, and a commit reaches the other members in about 15 ms.
-// docs/reliability.md gives the reasons.
+// in about a second. docs/reliability.md gives the reasons.
 var Defaults = RaftTimes{
 	Heartbeat: 500 * time.Millisecond, Election: 500 * time.Millisecond,
-	Lease: 250 * time.Millisecond, Commit: 8 * time.Millisecond,
-	SnapshotAfter: 4096, TrailingLogs: 4096, SnapshotEvery: 2 * time.Minute,
+	Lease: 250 * time.Millisecond, Commit: 200 * time.Millisecond,
+	SnapshotAfter: 4096, TrailingLogs: 4096, SnapshotEvery: 10 * time.Second,
 }
 
 func (c Config) filled() Config {

@@ -49,9 +49,16 @@ func (m *Member) submitAndApply(ctx context.Context, e office.Envelope) (office.
 	answer, err := m.submitOrder(ctx, e)
 	ctx, cancel := context.WithTimeout(ctx, dutyFor)
 	defer cancel()
-	for err == nil && !m.hasApplied(e) {
-		wait(ctx, m.cfg.Raft.Commit)
-		err = context.Cause(ctx)
+	for err == nil {
+		changed := m.machine.stream.changed()
+		if m.hasApplied(e) {
+			break
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			err = context.Cause(ctx)
+		}
 	}
 	return answer, err
 }

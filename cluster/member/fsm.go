@@ -25,6 +25,7 @@ type fsm struct {
 	stream     *stream
 	broken     func(error)           // called once when an entry cannot be applied
 	registered func(*machines.State) // called when the register changes; must be quick
+	committed  func(*raft.Log)       // if set, is told of each entry before it is applied
 
 	mu    sync.Mutex // guards what follows
 	state *office.State
@@ -64,6 +65,9 @@ func newFSM(broken func(error), registered func(*machines.State)) *fsm {
 // Apply applies one log entry, which holds one or more commands, and returns a []office.Step.
 // Entries already replayed at start-up are skipped; nobody is waiting for their answers.
 func (m *fsm) Apply(entry *raft.Log) any {
+	if m.committed != nil {
+		m.committed(entry)
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.asked = entry.Index

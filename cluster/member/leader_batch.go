@@ -12,12 +12,10 @@ import (
 	"okienko/office/wire"
 )
 
-// Limits on one log entry and on the entries in flight. The next entry fills while one is being
-// flushed; a third would only add latency.
+// Limits on one log entry.
 const (
 	batchCommands = 512
 	batchBytes    = 512 << 10
-	inFlight      = 2
 )
 
 // applyFor is how long an entry may wait to get into the leader's log.
@@ -29,10 +27,10 @@ type submission struct {
 	answer   reply
 }
 
-// batchLoop is the leader's group commit. It collects the commands that arrive while earlier
-// entries are in flight, so that they share one disk flush.
+// batchLoop is the leader's group commit. It collects the commands that arrive while an entry is in
+// flight, so that they share the next one, and its flush.
 func (m *Member) batchLoop(ctx context.Context) {
-	slots := make(chan struct{}, inFlight)
+	flying := make(chan struct{}, 1)
 	var batch []submission
 	defer func() { m.turnAway(batch) }()
 	for {
@@ -47,7 +45,7 @@ func (m *Member) batchLoop(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case slots <- struct{}{}:
+		case flying <- struct{}{}:
 		}
 		var entry []byte
 		var sent []submission
@@ -57,7 +55,7 @@ func (m *Member) batchLoop(ctx context.Context) {
 		go func() {
 			defer m.flying.Done()
 			finish(future, sent)
-			<-slots
+			<-flying
 		}()
 	}
 }
@@ -111,17 +109,16 @@ func finish(future raft.ApplyFuture, batch []submission) {
 	if future.Error() == nil {
 		steps, _ = future.Response().([]office.Step)
 	}
+	frames := make([]cluster.Frame, len(steps)) // all are encoded first, so that they leave in one write
+	for i, step := range steps {
+		frames[i] = answerFrame(step.Answer)
+	}
 	for i, s := range batch {
-		if i >= len(steps) {
+		if i < len(frames) {
+			s.answer(frames[i])
+		} else {
 			s.answer.retry()
-			continue
 		}
-		body, err := wire.EncodeAnswer(steps[i].Answer)
-		if err != nil {
-			s.answer.reject(err.Error())
-			continue
-		}
-		s.answer(cluster.Frame{Kind: cluster.FrameAnswer, Body: body})
 	}
 }
 

@@ -132,7 +132,7 @@ func Open(cfg Config) (*Member, error) {
 	}
 	// Serve only once raft runs: serving a window needs to know the leader.
 	m.port.newcomer, m.port.chain = m.serveNewcomer, m.chain
-	m.port.blobs, m.port.removalReason, m.port.called = m.serveBlobs, m.removalReason, m.directory.calledFrom
+	m.port.blobs, m.port.removalReason, m.port.called = m.serveBlobs, m.removalReason, m.calledBy
 	m.port.files, m.port.upload = m.serveFiles, m.takeUpload
 	m.port.serve(m.serveWindow, m.isMember)
 	m.start()
@@ -145,7 +145,7 @@ func (m *Member) start() {
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
-		m.keepVault, m.sendMail, m.askSources,
+		m.keepVault, m.sendMail, m.askSources, m.greet,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()
@@ -153,7 +153,7 @@ func (m *Member) start() {
 }
 
 func (m *Member) startRaft() error {
-	m.net = newTransport(m.cfg, m.directory, m.port, m.store.logs, m.worthWaiting)
+	m.net = m.newTransport()
 	logs := m.store.logs
 	err := m.bootstrap(logs)
 	if err == nil {

@@ -5,12 +5,14 @@ import (
 	"sync"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/wire"
 )
 
-// lookEvery is how often a member checks who leads.
+// lookEvery is how often a member tries to reach the leader.
 const lookEvery = 20 * time.Millisecond
 
 // followNothing requests heartbeats without the log.
@@ -29,19 +31,31 @@ type forward struct {
 
 // forwardLoop maintains a connection to the leader until the member closes.
 func (m *Member) forwardLoop(ctx context.Context) {
+	changed := make(chan raft.Observation, 1)
+	observer := raft.NewObserver(changed, false, func(o *raft.Observation) bool {
+		_, is := o.Data.(raft.LeaderObservation)
+		return is
+	})
+	m.raft.RegisterObserver(observer)
+	defer m.raft.DeregisterObserver(observer)
 	for ctx.Err() == nil {
-		leader, ok := m.leader()
-		if ok && leader.ID != m.cfg.ID {
-			m.passOn(ctx, leader)
+		var again <-chan time.Time
+		if _, id := m.raft.LeaderWithID(); id != "" && string(id) != m.cfg.ID {
+			m.passOn(ctx, string(id))
+			again = time.After(lookEvery)
 		}
-		wait(ctx, lookEvery)
+		select {
+		case <-ctx.Done():
+		case <-changed:
+		case <-again:
+		}
 	}
 }
 
 // passOn holds a connection to a leader as long as it leads.
-func (m *Member) passOn(ctx context.Context, leader cluster.Member) {
+func (m *Member) passOn(ctx context.Context, leader string) {
 	dialling, cancel := context.WithTimeout(ctx, transportFor)
-	line, err := m.directory.dial(dialling, leader.ID, cluster.ProtocolWindow)
+	line, err := m.directory.dial(dialling, leader, cluster.ProtocolWindow)
 	cancel()
 	if err != nil {
 		return
@@ -61,7 +75,7 @@ func (m *Member) passOn(ctx context.Context, leader cluster.Member) {
 			return
 		}
 		m.hear(frame)
-		if now, ok := m.leader(); !ok || now.ID != leader.ID {
+		if _, now := m.raft.LeaderWithID(); string(now) != leader {
 			return
 		}
 	}
@@ -104,27 +118,27 @@ func (f *forward) send(e office.Envelope, answer reply) {
 		answer.reject(err.Error())
 		return
 	}
-	conn, number := f.expect(answer)
+	conn, number, others := f.expect(answer)
 	if conn == nil {
 		answer.retry()
 		return
 	}
-	if conn.Send(cluster.Frame{Kind: cluster.FrameSubmit, Number: number, Body: body}) != nil {
+	if conn.Submit(number, body, others) != nil {
 		conn.Close() // its reader tells all senders to retry
 	}
 }
 
-// expect registers a pending reply and returns the connection, nil if there is none, and the
-// request number.
-func (f *forward) expect(answer reply) (*cluster.Connection, uint64) {
+// expect registers a pending reply and returns the connection, nil if there is none, the request
+// number, and whether other replies are pending.
+func (f *forward) expect(answer reply) (conn *cluster.Connection, number uint64, others bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.conn == nil {
-		return nil, 0
+		return nil, 0, false
 	}
 	f.seq++
 	f.waiting[f.seq] = answer
-	return f.conn, f.seq
+	return f.conn, f.seq, len(f.waiting) > 1
 }
 
 func (f *forward) answered(frame cluster.Frame) {

@@ -34,7 +34,7 @@ func TestALostConnectionAnswersEachCommandOnce(t *testing.T) {
 	f.use(new(cluster.Connection))
 	got := make(map[uint64]int)
 	for i := range uint64(10) {
-		if _, n := f.expect(func(cluster.Frame) { got[i]++ }); n != i+1 {
+		if _, n, _ := f.expect(func(cluster.Frame) { got[i]++ }); n != i+1 {
 			t.Fatal(n)
 		}
 	}

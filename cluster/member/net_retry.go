@@ -15,7 +15,8 @@ type retryTransport struct {
 	network
 	wanted func(raft.ServerID) bool // whether it makes sense to wait for a member
 
-	mu      sync.Mutex // guards arrived
+	mu      sync.Mutex                // guards arrived and beat
+	beat    raft.AppendEntriesRequest // a heartbeat of the last term in which this member led
 	arrived map[raft.ServerID]chan struct{}
 	closed  chan struct{}
 	once    sync.Once
@@ -36,7 +37,7 @@ func newRetryTransport(n network, wanted func(raft.ServerID) bool) *retryTranspo
 // AppendEntries delivers entries. On failure it returns only once the member is reachable again or
 // no longer wanted.
 func (p *retryTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	heard := p.next(id)
+	heard := p.next(id, args)
 	err := p.network.AppendEntries(id, at, args, resp)
 	switch {
 	case err == nil:
@@ -52,10 +53,26 @@ func heartbeat(args *raft.AppendEntriesRequest) bool {
 	return len(args.Entries) == 0 && args.PrevLogEntry == 0 && args.LeaderCommitIndex == 0
 }
 
-// next returns a channel that is closed at the next successful delivery to a member.
-func (p *retryTransport) next(id raft.ServerID) <-chan struct{} {
+// welcome sends a heartbeat to a member that has just called, without waiting for raft's next try.
+// If the member has restarted, the pooled connections to it are dead and fail first.
+func (p *retryTransport) welcome(id raft.ServerID) {
+	p.mu.Lock()
+	beat := p.beat
+	p.mu.Unlock()
+	for range pooled + 1 {
+		if beat.Term == 0 || !p.wanted(id) || p.AppendEntries(id, raft.ServerAddress(id), &beat, new(raft.AppendEntriesResponse)) == nil {
+			return
+		}
+	}
+}
+
+// next notes a request, and returns a channel that is closed at the next successful delivery to a member.
+func (p *retryTransport) next(id raft.ServerID, args *raft.AppendEntriesRequest) <-chan struct{} {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if args.Term > p.beat.Term {
+		p.beat = headerOf(args)
+	}
 	if p.arrived[id] == nil {
 		p.arrived[id] = make(chan struct{})
 	}

@@ -17,6 +17,7 @@ type onOff struct {
 	network // its other methods are unused
 	mu      sync.Mutex
 	on      bool
+	dead    int // connections that fail all the same
 }
 
 func (n *onOff) turn(on bool) {
@@ -28,7 +29,7 @@ func (n *onOff) turn(on bool) {
 func (n *onOff) AppendEntries(raft.ServerID, raft.ServerAddress, *raft.AppendEntriesRequest, *raft.AppendEntriesResponse) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.on {
+	if n.dead--; n.on && n.dead < 0 {
 		return nil
 	}
 	return errAway
@@ -39,7 +40,7 @@ func (n *onOff) Close() error { return nil }
 func entries(p *retryTransport) <-chan error {
 	done := make(chan error, 1)
 	go func() {
-		done <- p.AppendEntries("m2", "m2", &raft.AppendEntriesRequest{PrevLogEntry: 7}, &raft.AppendEntriesResponse{})
+		done <- p.AppendEntries("m2", "m2", &raft.AppendEntriesRequest{Term: 2, PrevLogEntry: 7}, &raft.AppendEntriesResponse{})
 	}()
 	return done
 }
@@ -81,6 +82,24 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 		}
 		if err := <-entries(p); err != nil {
 			t.Errorf("the next entries: %v", err)
+		}
+	})
+}
+
+// A member that has restarted hears from the leader as soon as it calls, and gets its entries.
+func TestAMemberThatCallsIsWelcomed(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := &onOff{}
+		p := newRetryTransport(n, func(raft.ServerID) bool { return true })
+		done := entries(p)
+		synctest.Wait()
+		n.turn(true)
+		n.dead = pooled
+		p.welcome("m2")
+		synctest.Wait()
+		if len(done) == 0 {
+			t.Error("the entries still wait for raft's heartbeat")
+			p.release()
 		}
 	})
 }

@@ -13,6 +13,9 @@ import (
 // transportFor is the timeout for each message between members.
 const transportFor = 3 * time.Second
 
+// pooled is how many idle connections are kept to each member.
+const pooled = 3
+
 // streamLayer carries Raft over the member's port. Raft addresses are member names, resolved when
 // dialling, so a new network address needs no configuration change.
 type streamLayer struct {
@@ -22,20 +25,22 @@ type streamLayer struct {
 	done      chan struct{}
 }
 
-func newTransport(cfg Config, d *directory, p *port, logs *guardedStore, wanted func(raft.ServerID) bool) *retryTransport {
+// newTransport returns raft's transport, and has the store and the state machine tell it of new entries.
+func (m *Member) newTransport() *retryTransport {
+	logs := m.store.logs
 	var n network = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream:          &streamLayer{cfg.ID, d, p, make(chan struct{})},
-		MaxPool:         3,
+		Stream:          &streamLayer{m.cfg.ID, m.directory, m.port, make(chan struct{})},
+		MaxPool:         pooled,
 		MaxRPCsInFlight: 1, // pipelining gains nothing here and can strand a follower
 		Timeout:         transportFor,
-		Logger:          raftLog(cfg.Log),
+		Logger:          raftLog(m.cfg.Log),
 	})
 	if logs.acks.missing() != (logEnd{}) {
 		n = newVoteFilter(n, logs.acks)
 	}
-	idle := newIdleTransport(n)
-	logs.stores = idle.stores
-	return newRetryTransport(idle, wanted)
+	eager := newEagerTransport(n, m.committedIn)
+	logs.storing, m.machine.committed = eager.storing, eager.applied
+	return newRetryTransport(eager, m.worthWaiting)
 }
 
 // Dial opens an authenticated connection to a member.

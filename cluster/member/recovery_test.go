@@ -201,7 +201,7 @@ func unconfirmed(t *testing.T, o *clustertest.Office, give func(context.Context)
 			o.Join("m3")
 			return
 		}
-		// Two entries from the leader's duties were in flight, which blocks a third.
+		// An entry from the leader's duties was in flight, which blocks the next.
 		o.Join("m3")
 		o.Start("m1")
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office/officetest"
@@ -134,4 +135,27 @@ func TestAFolderThatIsNew(t *testing.T) {
 	}
 	o.Start("m1")
 	o.Window().OpenDay()
+}
+
+// A member answers the call of a member's machine with a heartbeat, but never sends one to itself.
+func TestALeadersOwnWindowsLeaveItInOffice(t *testing.T) {
+	t.Parallel()
+	o := clustertest.New(t, 1, officetest.Plan())
+	term := func() uint64 {
+		var s cluster.Stored
+		if err := cluster.AskMember(t.Context(), o.Identity("m1"), o.Members[0], cluster.AboutStored, nil, &s); err != nil {
+			t.Fatal(err)
+		}
+		return s.Term
+	}
+	w := o.Window()
+	w.OpenDay()
+	first := term()
+	for range 10 {
+		term()
+		w.Must(clustertest.Issue())
+	}
+	if last := term(); last != first {
+		t.Errorf("it was elected in term %d, and again in term %d", first, last)
+	}
 }

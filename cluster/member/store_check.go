@@ -1,10 +1,12 @@
 package member
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -38,6 +40,9 @@ func CheckStore(dir string) error {
 	case err != nil:
 		return fmt.Errorf("%s: %w", logFile, err)
 	}
+	snapshots := sync.OnceValues(func() (uint64, error) { return checkSnapshots(dir) })
+	go snapshots() // beside the journal
+	defer snapshots()
 	history, pending, err := readJournal(dir, l)
 	if err != nil {
 		return err
@@ -47,7 +52,7 @@ func CheckStore(dir string) error {
 		return fmt.Errorf("%s: %w", logFile, err)
 	}
 	defer logs.Close()
-	covered, err := checkSnapshots(dir)
+	covered, err := snapshots()
 	if err != nil {
 		return err
 	}
@@ -122,11 +127,12 @@ func readJournal(dir string, l label) (all, pending journal.Changes, err error) 
 type overlay struct {
 	checksumStore
 	over journal.Changes
+	same map[uint64]*raft.Log // entries that were read already, and are as the journal has them
 }
 
 // GetLog reads an entry.
 func (o *overlay) GetLog(index uint64, l *raft.Log) error {
-	if found := o.over.Entries[index]; found != nil {
+	if found := cmp.Or(o.over.Entries[index], o.same[index]); found != nil {
 		*l = *found
 		return nil
 	}
@@ -170,6 +176,7 @@ func checkHistory(o *overlay, history journal.Changes) error {
 	if n := history.Lacking(o); n > 0 {
 		return fmt.Errorf("%d entries or values are not as the journal has them", n)
 	}
+	o.same = history.Entries
 	return nil
 }
 
@@ -191,7 +198,7 @@ func checkEntries(o *overlay, covered uint64) error {
 			continue
 		}
 		if err == nil {
-			err = checkEntry(&entry, i, term)
+			err = checkEntry(&entry, i, term, covered)
 		}
 		if err != nil {
 			return fmt.Errorf("entry %d: %w", i, err)
@@ -201,14 +208,16 @@ func checkEntries(o *overlay, covered uint64) error {
 	return nil
 }
 
-func checkEntry(entry *raft.Log, index, term uint64) error {
+// checkEntry checks an entry whose checksum is right. Its commands are decoded only if this member
+// will apply them, that is, if no snapshot covers them.
+func checkEntry(entry *raft.Log, index, term, covered uint64) error {
 	if entry.Index != index {
 		return fmt.Errorf("it calls itself %d", entry.Index)
 	}
 	if entry.Term < term {
 		return fmt.Errorf("it is of term %d, after term %d", entry.Term, term)
 	}
-	if entry.Type != raft.LogCommand {
+	if entry.Type != raft.LogCommand || index <= covered {
 		return nil
 	}
 	_, err := cluster.DecodeBatch(entry.Data)

@@ -12,10 +12,10 @@ import (
 // full disk endlessly and crashes on an unreadable entry.
 type guardedStore struct {
 	journal.Store
-	failed func(error)
-	hold   func() // lets tests stall the disk
-	acks   *acknowledged
-	stores func(last uint64) // if set, is told before entries are written
+	failed  func(error)
+	hold    func() // lets tests stall the disk
+	acks    *acknowledged
+	storing func([]*raft.Log) // if set, is told before entries are written
 }
 
 // GetLog reads one entry.
@@ -35,8 +35,8 @@ func (g *guardedStore) StoreLogs(l []*raft.Log) error {
 	if g.hold != nil {
 		g.hold()
 	}
-	if g.stores != nil && len(l) > 0 {
-		g.stores(l[len(l)-1].Index)
+	if g.storing != nil && len(l) > 0 {
+		g.storing(l)
 	}
 	err := g.watch(g.Store.StoreLogs(l))
 	if err == nil && len(l) > 0 {

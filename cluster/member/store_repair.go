@@ -41,21 +41,18 @@ func Mend(dir string, do func(order string) error) (wrong, err error) {
 	if err := finishSwitch(dir); err != nil {
 		return nil, nil // Open retries and reports the error
 	}
-	if !isOurs(dir) {
-		return nil, nil
+	marked := errors.Join(checkMark(dir), checkIncarnation(dir))
+	if wrong = marked; wrong == nil {
+		wrong = do(OrderCheck)
 	}
-	wrong = errors.Join(checkMark(dir), checkIncarnation(dir))
+	if wrong == nil || !isOurs(dir) {
+		return nil, nil // Open refuses a folder that is not ours
+	}
 	if f := NotDamage(dir, wrong); f != nil {
 		return nil, f
 	}
-	if wrong != nil {
+	if marked != nil {
 		return wrong, wrong // the state is wrong, not the files: no local repair
-	}
-	if wrong = do(OrderCheck); wrong == nil {
-		return nil, nil
-	}
-	if f := NotDamage(dir, wrong); f != nil {
-		return nil, f
 	}
 	for _, order := range []string{OrderMend, OrderRebuild} {
 		if err = do(order); err == nil {

@@ -20,11 +20,10 @@ type machine struct {
 	ended   chan struct{} // closed before a deliberate stop
 }
 
-// times tunes raft for simulation: less idle traffic, which dominates run time, and earlier
-// snapshots.
+// times are the usual ones, with earlier snapshots.
 var times = member.RaftTimes{
 	Heartbeat: member.Defaults.Heartbeat, Election: member.Defaults.Election, Lease: member.Defaults.Lease,
-	Commit: 50 * time.Millisecond, SnapshotAfter: 64, TrailingLogs: 64, SnapshotEvery: 20 * time.Second,
+	Commit: member.Defaults.Commit, SnapshotAfter: 64, TrailingLogs: 64, SnapshotEvery: 20 * time.Second,
 }
 
 // start starts the member of a machine, if none runs there.

@@ -79,7 +79,7 @@ func (t *frameWriter) fits(frame []byte) bool {
 // mayWrite reports whether an operation can be written now: either it fits, or the other file can
 // be overwritten.
 func (t *frameWriter) mayWrite(o operation) bool {
-	return t.broken != nil || t.fits(t.encode(o)) || t.otherIsFree()
+	return t.broken != nil || t.otherIsFree() || t.fits(t.encode(o))
 }
 
 // otherIsFree reports whether the inactive file can be overwritten: a frame on disk records that
@@ -94,10 +94,13 @@ func (t *frameWriter) write(o operation) error {
 	for _, v := range o.values {
 		t.keep(v)
 	}
-	if !t.fits(t.encode(o)) {
+	frame := t.encode(o)
+	if !t.fits(frame) {
 		t.at, t.end = 1-t.at, 0
+	} else if t.end > 0 {
+		return t.flush(frame)
 	}
-	if t.end == 0 && len(t.values) > 0 {
+	if len(t.values) > 0 {
 		if err := t.flush(t.encode(operation{kind: opSet, values: t.values})); err != nil {
 			return err
 		}

@@ -1,0 +1,217 @@
+package member
+
+import (
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+const (
+	// noticeAfter is how long news of a commit waits for a further entry to travel with.
+	noticeAfter = 500 * time.Microsecond
+	// answerLasts is how long an early answer may stand in for the follower. raft takes every
+	// answer as contact for the leader's lease.
+	answerLasts = 50 * time.Millisecond
+)
+
+// eagerTransport sends two things sooner than raft does. New entries travel while the leader still
+// flushes them, so that a commit waits for one flush and not for two in a row. And followers learn
+// of a commit at once, so that raft's own repetitions can be rare. Both are ordinary requests of the
+// leader's term, and only raft counts the answers.
+type eagerTransport struct {
+	network
+	committed func(term uint64) uint64 // zero unless this member leads in that term
+
+	mu        sync.Mutex // guards what follows, and each progress
+	followers map[raft.ServerID]*progress
+	stored    logEnd // the newest entry that this member has begun to store
+	notice    *time.Timer
+}
+
+// progress is what a follower has accepted from the leader of one term.
+type progress struct {
+	id      raft.ServerID
+	address raft.ServerAddress
+	header  raft.AppendEntriesRequest // without a position, entries or a commit
+	has     logEnd                    // as far as raft knows
+	told    uint64                    // the commit that it knows
+	busy    bool                      // with a request of raft's
+	early   *delivery                 // of entries that raft has not asked to send yet
+	telling bool                      // with news of a commit
+}
+
+// delivery is a request with entries that is ahead of raft. The rest is set before done is closed.
+type delivery struct {
+	last   logEnd
+	done   chan struct{}
+	answer raft.AppendEntriesResponse
+	err    error
+	at     time.Time
+}
+
+func newEagerTransport(n network, committed func(term uint64) uint64) *eagerTransport {
+	return &eagerTransport{network: n, committed: committed, followers: make(map[raft.ServerID]*progress)}
+}
+
+// AppendEntries delivers a request of raft's, unless its entries have gone ahead.
+func (t *eagerTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (err error) {
+	if heartbeat(args) {
+		return t.network.AppendEntries(id, at, args, resp)
+	}
+	told := min(args.LeaderCommitIndex, endOf(args).index)
+	if d := t.begin(id, args); d.answers(args) {
+		*resp, err, told = d.answer, d.err, 0
+	} else {
+		err = t.network.AppendEntries(id, at, args, resp)
+	}
+	t.end(id, at, args, told, err == nil && resp.Success)
+	return err
+}
+
+// endOf returns the last entry that a follower has once it accepts a request.
+func endOf(args *raft.AppendEntriesRequest) logEnd {
+	if n := len(args.Entries); n > 0 {
+		return logEnd{args.Entries[n-1].Term, args.Entries[n-1].Index}
+	}
+	return logEnd{args.PrevLogTerm, args.PrevLogEntry}
+}
+
+// begin marks a follower as busy. For a request with entries it takes the early delivery, if any.
+func (t *eagerTransport) begin(id raft.ServerID, args *raft.AppendEntriesRequest) (early *delivery) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	p := t.followers[id]
+	if p == nil || p.header.Term != args.Term {
+		delete(t.followers, id)
+		return nil
+	}
+	p.busy = true
+	if len(args.Entries) > 0 {
+		early, p.early = p.early, nil
+	}
+	return early
+}
+
+// answers waits for the delivery, and reports whether its outcome is that of raft's request, too.
+func (d *delivery) answers(args *raft.AppendEntriesRequest) bool {
+	if d == nil {
+		return false
+	}
+	<-d.done
+	return d.err != nil || d.answer.Success && d.last == endOf(args) && time.Since(d.at) < answerLasts
+}
+
+// end records the outcome of raft's request. After a failure nothing is known of the follower.
+func (t *eagerTransport) end(id raft.ServerID, at raft.ServerAddress, args *raft.AppendEntriesRequest, told uint64, accepted bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if !accepted {
+		delete(t.followers, id)
+		return
+	}
+	p := t.followers[id]
+	if p == nil || p.header.Term != args.Term {
+		p = &progress{id: id, address: at, header: headerOf(args)}
+		t.followers[id] = p
+	}
+	p.has, p.told, p.busy = endOf(args), max(p.told, told), false
+	if p.told < min(t.committed(args.Term), p.has.index) {
+		t.noticeSoon() // the others were quicker
+	}
+}
+
+// headerOf returns the part of a request that names the leader and its term. Sent as it is, it is a heartbeat.
+func headerOf(args *raft.AppendEntriesRequest) raft.AppendEntriesRequest {
+	//lint:ignore SA1019 raft still fills in Leader
+	return raft.AppendEntriesRequest{RPCHeader: args.RPCHeader, Term: args.Term, Leader: args.Leader}
+}
+
+// request returns a request with the entries that follow what the follower has. It never names a
+// commit beyond that, because raft's follower would apply whatever it holds up to there.
+func (p *progress) request(entries []*raft.Log, committed uint64) *raft.AppendEntriesRequest {
+	args := p.header
+	args.PrevLogTerm, args.PrevLogEntry = p.has.term, p.has.index
+	args.Entries, args.LeaderCommitIndex = entries, min(committed, p.has.index)
+	p.told = max(p.told, args.LeaderCommitIndex)
+	return &args
+}
+
+// storing is called before entries are written. If they are this leader's own, it sends them to each
+// follower that has all before them. It stays one step ahead of raft, so it ends when raft drops a follower.
+func (t *eagerTransport) storing(entries []*raft.Log) {
+	first, last := entries[0], entries[len(entries)-1]
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.stored = logEnd{last.Term, last.Index}
+	committed := t.committed(first.Term)
+	for _, p := range t.followers {
+		if committed == 0 || p.header.Term != first.Term || p.has.index+1 != first.Index || p.busy || p.early != nil {
+			continue
+		}
+		d, args := &delivery{last: t.stored, done: make(chan struct{})}, p.request(entries, committed)
+		p.early = d
+		go func() {
+			defer close(d.done)
+			d.err = t.network.AppendEntries(p.id, p.address, args, &d.answer)
+			d.at = time.Now()
+		}()
+	}
+}
+
+// applied is called for each committed entry.
+func (t *eagerTransport) applied(entry *raft.Log) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if len(t.followers) > 0 && t.committed(t.stored.term) >= entry.Index {
+		t.noticeSoon()
+	}
+}
+
+// noticeSoon sets the timer for tell. The caller holds mu.
+func (t *eagerTransport) noticeSoon() {
+	if t.notice == nil {
+		t.notice = time.AfterFunc(noticeAfter, t.tell)
+		return
+	}
+	t.notice.Reset(noticeAfter)
+}
+
+// tell sends the commit to each idle follower that lacks it. A busy one is looked at again when it answers.
+func (t *eagerTransport) tell() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, p := range t.followers {
+		committed := t.committed(p.header.Term)
+		if p.busy || p.early != nil || p.telling || p.told >= min(committed, p.has.index) {
+			continue
+		}
+		p.telling = true
+		go t.send(p, p.request(nil, committed))
+	}
+}
+
+// send delivers news of a commit. If it is lost, raft's next repetition brings it.
+func (t *eagerTransport) send(p *progress, args *raft.AppendEntriesRequest) {
+	_ = t.network.AppendEntries(p.id, p.address, args, new(raft.AppendEntriesResponse))
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	p.telling = false
+	if p.told < min(t.committed(args.Term), p.has.index) {
+		t.noticeSoon()
+	}
+}
+
+// committedIn returns the commit index if this member leads in term, and otherwise zero. The term is
+// read last: a later leader's commit says nothing about this one's entries.
+func (m *Member) committedIn(term uint64) uint64 {
+	r := m.running.Load()
+	if r == nil {
+		return 0
+	}
+	index := r.CommitIndex()
+	if r.State() != raft.Leader || r.CurrentTerm() != term {
+		return 0
+	}
+	return index
+}

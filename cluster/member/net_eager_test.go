@@ -1,0 +1,145 @@
+package member
+
+import (
+	"fmt"
+	"slices"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// leading is a leader of term 2 with one follower, whose log is committed up to entry 7 at both.
+type leading struct {
+	network // its other methods are unused
+	eager   *eagerTransport
+
+	mu      sync.Mutex
+	term    uint64
+	commit  uint64
+	refuses bool
+	fails   error
+	sent    []string
+}
+
+func newLeading() *leading {
+	l := &leading{term: 2, commit: 7}
+	l.eager = newEagerTransport(l, func(term uint64) uint64 {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		if term != l.term {
+			return 0
+		}
+		return l.commit
+	})
+	_, _ = l.replicate(7)
+	l.sent = nil
+	return l
+}
+
+// AppendEntries is the follower, a millisecond away.
+func (l *leading) AppendEntries(_ raft.ServerID, _ raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+	time.Sleep(time.Millisecond)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.sent = append(l.sent, fmt.Sprintf("%d+%d commit %d", args.PrevLogEntry, len(args.Entries), args.LeaderCommitIndex))
+	resp.Success = !l.refuses && l.fails == nil
+	return l.fails
+}
+
+func (l *leading) set(change func()) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	change()
+}
+
+func logsOf(term uint64, indexes []uint64) (logs []*raft.Log) {
+	for _, i := range indexes {
+		logs = append(logs, &raft.Log{Term: term, Index: i})
+	}
+	return logs
+}
+
+func (l *leading) store(indexes ...uint64) { l.eager.storing(logsOf(2, indexes)) }
+
+// replicate is raft's own request.
+func (l *leading) replicate(after uint64, indexes ...uint64) (accepted bool, err error) {
+	args := raft.AppendEntriesRequest{Term: 2, PrevLogTerm: 2, PrevLogEntry: after, Entries: logsOf(2, indexes)}
+	l.set(func() { args.LeaderCommitIndex = l.commit })
+	var resp raft.AppendEntriesResponse
+	err = l.eager.AppendEntries("m2", "m2", &args, &resp)
+	return resp.Success, err
+}
+
+func (l *leading) commits(term, index uint64) {
+	l.set(func() { l.term, l.commit = term, index })
+	l.eager.applied(&raft.Log{Term: term, Index: index})
+}
+
+func TestWhatAFollowerIsSent(t *testing.T) {
+	for name, c := range map[string]struct {
+		do   func(l *leading)
+		want []string
+	}{
+		"an entry travels before raft asks": {func(l *leading) { l.store(8) }, []string{"7+1 commit 7"}},
+		"and only once":                     {func(l *leading) { l.store(8); l.replicate(7, 8) }, []string{"7+1 commit 7"}},
+		"again, if the leader's disk was so slow that the answer proves no contact": {
+			func(l *leading) { l.store(8); time.Sleep(time.Second); l.replicate(7, 8) },
+			[]string{"7+1 commit 7", "7+1 commit 7"}},
+		"again, if raft has more": {
+			func(l *leading) { l.store(8); l.store(9); l.replicate(7, 8, 9) },
+			[]string{"7+1 commit 7", "7+2 commit 7"}},
+		"one entry at most, once raft has dropped it": {
+			func(l *leading) { l.store(8); time.Sleep(time.Second); l.commits(2, 8); l.store(9) },
+			[]string{"7+1 commit 7"}},
+		"nothing after a gap":           {func(l *leading) { l.store(9) }, nil},
+		"nothing of another leader's":   {func(l *leading) { l.set(func() { l.term = 3 }); l.eager.storing(logsOf(3, []uint64{8})) }, nil},
+		"nothing after stepping down":   {func(l *leading) { l.set(func() { l.term = 0 }); l.store(8) }, nil},
+		"nothing early after a refusal": {func(l *leading) { l.set(func() { l.refuses = true }); l.replicate(7); l.store(8) }, []string{"7+0 commit 7"}},
+		"a commit, once": {
+			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(2, 8) },
+			[]string{"7+1 commit 7", "8+0 commit 8"}},
+		"a commit that the others made first": {
+			func(l *leading) { l.store(8); l.commits(2, 8); time.Sleep(2 * noticeAfter); l.replicate(7, 8) },
+			[]string{"7+1 commit 7", "8+0 commit 8"}},
+		"a commit with the next entry": {
+			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(2, 8); l.store(9); l.replicate(8, 9) },
+			[]string{"7+1 commit 7", "8+1 commit 8"}},
+		"no commit beyond what it has": {
+			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(2, 9) },
+			[]string{"7+1 commit 7", "8+0 commit 8"}},
+		"no commit of a later leader, whose entry 8 is another": {
+			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(3, 8); l.eager.tell() },
+			[]string{"7+1 commit 7"}},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			l := newLeading()
+			c.do(l)
+			time.Sleep(time.Hour)
+			l.set(func() {
+				if !slices.Equal(l.sent, c.want) {
+					t.Errorf("%s: sent %q, want %q", name, l.sent, c.want)
+				}
+			})
+		})
+	}
+}
+
+// raft counts an answer towards the majority, so it must hear what the follower said.
+func TestRaftLearnsWhatBecameOfEarlyEntries(t *testing.T) {
+	for _, c := range []struct {
+		refuses bool
+		fails   error
+	}{{}, {refuses: true}, {fails: errAway}} {
+		synctest.Test(t, func(t *testing.T) {
+			l := newLeading()
+			l.set(func() { l.refuses, l.fails = c.refuses, c.fails })
+			l.store(8)
+			if accepted, err := l.replicate(7, 8); err != c.fails || accepted != (!c.refuses && c.fails == nil) {
+				t.Errorf("%+v: raft hears %v, %v", c, accepted, err)
+			}
+		})
+	}
+}
