@@ -1,19 +1,21 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
+	"time"
 
+	"okienko/test/busyday"
 	"okienko/test/lab"
 )
 
-// bench holds both clusters and the results.
+// bench holds the two clusters that are compared.
 type bench struct {
 	settings
 	lab    *lab.Lab
 	ours   *members
 	theirs *etcd
-	rows   []row
 }
 
 func newBench(s settings) (*bench, error) {
@@ -38,6 +40,31 @@ func (b *bench) close() {
 	b.lab.Close()
 }
 
-func (b *bench) say(format string, args ...any) { fmt.Printf(format+"\n", args...) }
+// report prints a figure and its peer's as a line of Go's benchmark format, which test/targets reads.
+func report(name, unit string, ours, peer float64) {
+	fmt.Printf("Benchmark%s 1 %.4g %s %.4g peer-%[3]s\n", name, ours, unit, peer)
+}
+
+func reportTime(name string, ours, peer time.Duration) {
+	report(name, "ms", 1000*ours.Seconds(), 1000*peer.Seconds())
+}
 
 func (b *bench) path(name string) string { return filepath.Join(b.lab.Dir, name) }
+
+func (b *bench) span() time.Duration { return time.Duration(b.seconds) * time.Second }
+
+// busy starts n further members, on a day of 10,000 tickets.
+func (b *bench) busy(ctx context.Context, name string, n int) (*members, error) {
+	m, err := newMembers(b.lab, b.programs, name, n)
+	if err != nil {
+		return nil, err
+	}
+	if _, err = m.leader(ctx); err == nil {
+		err = busyday.Fill(ctx, m.identity, m.list)
+	}
+	if err != nil {
+		m.close()
+		return nil, err
+	}
+	return m, nil
+}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -50,44 +51,52 @@ func load(ctx context.Context, c *cluster.Client, callers int, span time.Duratio
 	return list, nil
 }
 
-// commits measures commit latency and throughput.
-func (b *bench) commits(ctx context.Context) error {
-	leader, err := b.ours.leader(ctx)
+// loader puts load on a cluster from concurrent callers, and returns their latencies.
+type loader func(callers int) ([]time.Duration, error)
+
+// loader returns a loader for the leader, and a function that ends it.
+func (m *members) loader(ctx context.Context, span time.Duration) (loader, func(), error) {
+	leader, err := m.leader(ctx)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
+	c := m.client(leader, false, cluster.ClientConfig{})
+	return func(callers int) ([]time.Duration, error) { return load(ctx, c, callers, span) }, c.Close, nil
+}
+
+// commits measures commit latency and throughput beside etcd's.
+func (b *bench) commits(ctx context.Context) error {
 	if _, err := b.theirs.leader(); err != nil {
 		return err
 	}
-	c := b.ours.client(leader, false, cluster.ClientConfig{})
-	defer c.Close()
-	var ours, theirs rounds
-	for range b.rounds {
-		for _, n := range callers {
-			mine, err := load(ctx, c, n, b.span())
-			if err != nil {
-				return err
-			}
-			other, err := b.theirs.times("put %d %d", n, b.seconds)
-			if err != nil {
-				return err
-			}
-			ours.add(n, mine, b.span())
-			theirs.add(n, other, b.span())
-			b.say("%2d callers: ours %v %.0f/s, etcd %v %.0f/s", n, middle(mine), perSecond(mine, b.span()), middle(other), perSecond(other, b.span()))
-		}
+	return b.compareCommits(ctx, "", b.ours, func(callers int) ([]time.Duration, error) {
+		return b.theirs.times("put %d %d", callers, b.seconds)
+	})
+}
+
+// compareCommits loads members and their peer in turn. A first round is left out, because it includes
+// what both do once after their first start, such as reserving disk space.
+func (b *bench) compareCommits(ctx context.Context, prefix string, m *members, peer loader) error {
+	own, end, err := m.loader(ctx, b.span())
+	if err != nil {
+		return err
 	}
-	for i, n := range callers {
-		b.ratio(fmt.Sprintf("commit, half of them within, %d at once", n), ours.middle(n), theirs.middle(n), []float64{0.95, 0.65, 0.30}[i])
+	defer end()
+	var sides [2]rounds
+	for i, n := range append([]int{slices.Max(callers)}, slices.Repeat(callers, b.rounds)...) {
+		for side, run := range []loader{own, peer} {
+			took, err := run(n)
+			if err != nil {
+				return err
+			}
+			if i > 0 {
+				sides[side].add(n, took, b.span())
+			}
+		}
 	}
 	for _, n := range callers {
-		least := 0.0
-		if n == 64 {
-			least = 4
-		}
-		b.rate(fmt.Sprintf("commits a second, %d at once", n), ours.rate(n), theirs.rate(n), least)
+		reportTime(fmt.Sprint(prefix, "Commit/", n), sides[0].middle(n), sides[1].middle(n))
+		report(fmt.Sprint(prefix, "Commit/", n), "commits/s", sides[0].rate(n), sides[1].rate(n))
 	}
 	return nil
 }
-
-func (b *bench) span() time.Duration { return time.Duration(b.seconds) * time.Second }

@@ -12,7 +12,7 @@ import (
 )
 
 // gapFor is how many seconds to watch for the longest gap between answers.
-const gapFor = 8
+const gapFor = 4
 
 // failOvers measures the outage when the leader is killed.
 func (b *bench) failOvers(ctx context.Context) error {
@@ -20,8 +20,8 @@ func (b *bench) failOvers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	b.limit("leader killed: no commits for, median", middle(ours), middle(theirs), 900*time.Millisecond)
-	b.limit("leader killed: no commits for, longest", quantile(ours, 1), quantile(theirs, 1), 1500*time.Millisecond)
+	reportTime("FailOver/median", middle(ours), middle(theirs))
+	reportTime("FailOver/longest", quantile(ours, 1), quantile(theirs, 1))
 	return nil
 }
 
@@ -31,7 +31,7 @@ func (b *bench) handOvers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	b.limit("leader switched off properly: no commits for, median", middle(ours), middle(theirs), 30*time.Millisecond)
+	reportTime("HandOver", middle(ours), middle(theirs))
 	return nil
 }
 
@@ -46,7 +46,6 @@ func (b *bench) changes(ctx context.Context, end func(*lab.Process)) (ours, thei
 		if err != nil {
 			return nil, nil, err
 		}
-		b.say("a new leader: ours after %v, etcd's after %v", mine, other)
 		ours, theirs = append(ours, mine), append(theirs, other)
 	}
 	return ours, theirs, nil

@@ -1,6 +1,6 @@
 // Command etcdbench compares real members with etcd, in one run on one disk. Ours run with mutual
 // TLS and the rules, etcd without TLS. Rounds alternate so that both see the same background
-// noise, and results are medians and ratios. "make bench" runs it.
+// noise, and results are medians. "make bench" runs it.
 package main
 
 import (
@@ -9,14 +9,14 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-
-	"okienko/test/results"
+	"slices"
+	"strings"
 )
 
 // settings holds the command-line flags.
 type settings struct {
-	programs, etcd, load, dir, docs, only string
-	rounds, seconds                       int
+	programs, etcd, load, dir, only string
+	rounds, seconds                 int
 }
 
 func main() {
@@ -25,10 +25,9 @@ func main() {
 	flag.StringVar(&s.etcd, "etcd", "etcd", "the program of Debian's etcd-server")
 	flag.StringVar(&s.load, "etcdload", "build/bin/etcdload", "what puts load on etcd")
 	flag.StringVar(&s.dir, "dir", "build/versus", "where everything is kept while it runs: the disk that is measured")
-	flag.StringVar(&s.docs, "docs", "", "file whose marked table is written anew")
-	flag.StringVar(&s.only, "only", "", "one of disk, commits, seen, hand-over, fail-over, restart, idle; all if empty")
-	flag.IntVar(&s.rounds, "rounds", 5, "of each measure")
-	flag.IntVar(&s.seconds, "seconds", 3, "of each load")
+	flag.StringVar(&s.only, "only", "", "some of disk,commits,seen,hand-over,fail-over,restart,idle,busy-day; all if empty")
+	flag.IntVar(&s.rounds, "rounds", 3, "of each measure")
+	flag.IntVar(&s.seconds, "seconds", 2, "of each load")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
@@ -53,18 +52,14 @@ func run(ctx context.Context, s settings) error {
 		run  func(context.Context) error
 	}{
 		{"disk", b.disk}, {"commits", b.commits}, {"seen", b.seen}, {"hand-over", b.handOvers},
-		{"fail-over", b.failOvers}, {"restart", b.restart}, {"idle", b.idle},
+		{"fail-over", b.failOvers}, {"restart", b.restart}, {"idle", b.idle}, {"busy-day", b.busyDay},
 	} {
-		if s.only != "" && s.only != measure.name {
+		if s.only != "" && !slices.Contains(strings.Split(s.only, ","), measure.name) {
 			continue
 		}
 		if err := measure.run(ctx); err != nil {
 			return err
 		}
 	}
-	fmt.Print(b.table())
-	if s.docs == "" {
-		return nil
-	}
-	return results.Rewrite(s.docs, "make bench", b.table())
+	return nil
 }

@@ -28,15 +28,8 @@ func TestRoundsAreMedians(t *testing.T) {
 	}
 }
 
-func TestBarsSayWhereWeAreBehind(t *testing.T) {
-	b := &bench{}
-	b.ratio("commit", 9*time.Millisecond, 10*time.Millisecond, 0.95)
-	b.ratio("slow commit", 10*time.Millisecond, 10*time.Millisecond, 0.95)
-	b.rate("commits", 39, 10, 4)
-	b.limit("fail-over", time.Second, 0, time.Second)
-	for i, want := range []string{"met", "**behind**", "**behind**", "met"} {
-		if got := b.rows[i].verdict; got != want {
-			t.Errorf("%s: %s", b.rows[i].what, got)
-		}
+func TestTheNewestSnapshotIsFound(t *testing.T) {
+	if got := newestSnapshot([]string{"s/2-900-17", "s/3-4100-18", "s/3-9000-19.tmp", "s/permTest"}); got != 4100 {
+		t.Errorf("it covers entry %d", got)
 	}
 }

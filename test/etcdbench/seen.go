@@ -12,15 +12,33 @@ import (
 // seenCount is the number of commands that seen measures.
 const seenCount = 500
 
-// seen measures the time from sending a command to one follower until a client of the other
-// receives its event.
+// seen measures how soon a commit is known at another member, beside etcd.
 func (b *bench) seen(ctx context.Context) error {
-	leader, err := b.ours.leader(ctx)
+	ours, err := b.ours.seen(ctx)
 	if err != nil {
 		return err
 	}
+	if _, err := b.theirs.leader(); err != nil {
+		return err
+	}
+	theirs, err := b.theirs.times("seen %d", seenCount)
+	if err != nil {
+		return err
+	}
+	reportTime("Seen/median", middle(ours), middle(theirs))
+	reportTime("Seen/p99", quantile(ours, 0.99), quantile(theirs, 0.99))
+	return nil
+}
+
+// seen returns the times from sending a command to one follower until a client of the other
+// receives its event.
+func (m *members) seen(ctx context.Context) ([]time.Duration, error) {
+	leader, err := m.leader(ctx)
+	if err != nil {
+		return nil, err
+	}
 	seen := make(chan time.Time, 1000)
-	far := b.ours.client(leader+2, false, cluster.ClientConfig{News: func(n feed.News) {
+	far := m.client(leader+2, false, cluster.ClientConfig{News: func(n feed.News) {
 		for _, e := range n.Events {
 			if _, ok := e.(queue.PrinterReported); ok {
 				seen <- time.Now()
@@ -28,26 +46,20 @@ func (b *bench) seen(ctx context.Context) error {
 		}
 	}})
 	defer far.Close()
-	near := b.ours.client(leader+1, false, cluster.ClientConfig{})
+	near := m.client(leader+1, false, cluster.ClientConfig{})
 	defer near.Close()
 	if err := meet(ctx, near, seen); err != nil {
-		return err
+		return nil, err
 	}
 	var took []time.Duration
 	for i := range seenCount {
 		began := time.Now()
 		if _, err := near.Do(ctx, command(int64(1000+i))); err != nil {
-			return err
+			return nil, err
 		}
 		took = append(took, (<-seen).Sub(began))
 	}
-	theirs, err := b.theirs.times("seen %d", seenCount)
-	if err != nil {
-		return err
-	}
-	b.limit("seen at another member, half within", middle(took), middle(theirs), 16*time.Millisecond)
-	b.limit("seen at another member, 99 % within", quantile(took, 0.99), quantile(theirs, 0.99), 40*time.Millisecond)
-	return nil
+	return took, nil
 }
 
 // meet sends commands until the far client receives their events.

@@ -1,0 +1,32 @@
+package main
+
+import (
+	"context"
+	"os"
+	"time"
+)
+
+// disk measures the lower bound for a commit: writing 4 KiB over what was there, and flushing it.
+// Its peer is appending as much.
+func (b *bench) disk(context.Context) error {
+	f, err := os.Create(b.path("flush"))
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	var took [2][]time.Duration
+	for way := range took {
+		for i := range int64(300) {
+			began := time.Now()
+			if _, err := f.WriteAt(make([]byte, 4096), i*4096); err != nil {
+				return err
+			}
+			if err := f.Sync(); err != nil {
+				return err
+			}
+			took[way] = append(took[way], time.Since(began))
+		}
+	}
+	reportTime("Flush", middle(took[1]), middle(took[0]))
+	return nil
+}
