@@ -25,6 +25,9 @@ func (in *into) person(t *table, r Row, belongs string) {
 		belongs = t.cell(r, department) // a manager of the whole office has no department
 	}
 	in.line.Role = grant.Role
+	if r, _ := p.Role(grant.Role); r.ByUnit() && len(p.Units) > 0 { // a grant without units would cover all
+		belongs, grant.Units = "", []plan.UnitID{plan.AnyUnit}
+	}
 	if belongs != "" && saysNone(belongs) && grant.Role != plan.Manager { // a grant without departments would cover all
 		in.line.Fate = Left
 		in.says("lists.no_department", belongs)
@@ -41,6 +44,7 @@ func (in *into) person(t *table, r Row, belongs string) {
 	if i < 0 {
 		in.people.add(len(p.People), plan.Names{PL: in.line.Name})
 		in.line.Fate = Added
+		in.askForUnits(grant)
 		p.People = append(p.People, plan.Person{ID: plan.PersonID(in.newID()), Name: in.line.Name, Grants: []plan.Grant{grant}})
 		return
 	}
@@ -53,7 +57,15 @@ func (in *into) person(t *table, r Row, belongs string) {
 	}
 	one.Grants = append(slices.Clone(one.Grants), grant)
 	in.says("lists.same_person", one.Name)
+	in.askForUnits(grant)
 	in.changed(true)
+}
+
+// askForUnits warns of a grant with which the plan is refused until its units are chosen.
+func (in *into) askForUnits(g plan.Grant) {
+	if slices.Contains(g.Units, plan.AnyUnit) {
+		in.says("lists.no_units", in.line.Name)
+	}
 }
 
 // role returns the role with the given name. Most job titles are not roles, so the default is

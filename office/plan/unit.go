@@ -60,6 +60,16 @@ func (r Right) ByUnit() bool {
 	return r == WriteContent || r == PublishContent || r == RaiseAlerts || r == EditDisplays
 }
 
+// ByUnit reports whether the role has only rights that can be held in a unit.
+func (r Role) ByUnit() bool {
+	for _, right := range r.Rights {
+		if !right.ByUnit() {
+			return false
+		}
+	}
+	return len(r.Rights) > 0
+}
+
 // MayInUnit reports whether a person has a right in a unit. A grant that names neither units nor
 // departments holds in all units.
 func (p *Plan) MayInUnit(id PersonID, r Right, u UnitID) bool {

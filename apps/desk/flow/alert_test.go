@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	"okienko/internal/feed"
 	"okienko/office/signage"
@@ -42,5 +43,20 @@ func TestADeskSaysWhyItCallsNobodyDuringAnEvacuation(t *testing.T) {
 	d.Wait(time.Minute)
 	if d.Press(Again); d.Screen().Line.Text.Key == "alert.at_desk_refused" {
 		t.Error("the refusal outlasts the alert")
+	}
+}
+
+func TestADeskThatIsCutOffCallsNobodyDuringAnEvacuationThatItKnowsOf(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	d.Office.Signage.Alerts = []signage.Alert{{Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(2 * time.Minute)}}
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	d.Emergency("id")
+	if d.Press(Next); asks(d) != 0 || d.Screen().Line.Text.Key != "alert.at_desk_refused" {
+		t.Errorf("it has asked for %d tickets, and says %+v", asks(d), d.Screen().Line)
+	}
+	d.Wait(2 * time.Minute)
+	if d.Press(Next); asks(d) != 1 {
+		t.Errorf("after the alert it has asked for %d tickets", asks(d))
 	}
 }

@@ -483,6 +483,20 @@ func TestOneChildsWorksAreErasedFromAGallery(t *testing.T) {
 	equal(t, "unsaved editions with the work", len(w.Kept), 0)
 }
 
+func TestAnOfficeOfLevel6IsOfferedOnlyToEraseAWholeGallery(t *testing.T) {
+	w := as(t, contenttest.Editor)
+	drop(w, "a.jpg", "b.jpg")
+	w.Type("consent", "Segregator 4", "consent_until", "30.06")
+	w.Press("publish")
+	w.State.Machines.Level = signage.ErasingLevel - 1
+	w.Tell(feed.News{State: w.State, Now: w.Now})
+	w.Pick("items", "a")
+	w.Press("consent_withdrawn")
+	_, listed := w.Model.Page().Block("works")
+	equal(t, "single works are offered", listed, false)
+	equal(t, "the whole is offered", w.Offers("erase"), true)
+}
+
 func TestAWrongYearIsMendedWhereItWasTyped(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	publish(w, "Koncert", "at", "6.01.2026 17:00")

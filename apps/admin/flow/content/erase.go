@@ -51,7 +51,7 @@ func (s *sheet) erasePage() {
 			s.send(signage.EndConsent{Item: item.ID, Files: s.works}, item.Ref(), phrase.T("editor.line_works_erased"))
 		}), "")
 	}
-	if content.Kind.HasPages() && len(content.Media) > 1 {
+	if content.Kind.HasPages() && len(content.Media) > 1 && s.level >= signage.ErasingLevel {
 		s.workList(content)
 		s.right()
 		s.quiet(phrase.T("editor.erase_which"))

@@ -52,6 +52,7 @@ type Model struct {
 	zone    *time.Location
 	now     queue.Moment
 	current bool // the office answers
+	level   int  // the office's feature level
 	plan    *plan.Plan
 	signage signage.State
 	version int // counts the changes of signage
@@ -173,7 +174,7 @@ func (m *Model) hear(n feed.News) {
 		m.plan = &p
 	}
 	before, s := m.signage, n.State.Signage
-	m.signage = s
+	m.signage, m.level = s, n.State.Machines.Level
 	if !same(s.Items, before.Items) || !same(s.Screens, before.Screens) || !same(s.Sources, before.Sources) || !same(s.Alerts, before.Alerts) {
 		m.version++
 	}

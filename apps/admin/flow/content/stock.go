@@ -13,16 +13,16 @@ import (
 type stock struct {
 	missing   []signage.File
 	asked     stockKey
+	items     []signage.Item // as they were then
 	waiting   bool
 	renewing  bool
 	renewedAt queue.Moment
 }
 
-// stockKey changes whenever the files are to be checked again.
+// stockKey changes whenever the files of the same items are to be checked again.
 type stockKey struct {
-	version int
-	writes  bool
-	period  time.Time
+	writes bool
+	period time.Time
 }
 
 const (
@@ -34,11 +34,11 @@ const (
 // only from a writer, so work that has waited over a weekend gets them back at the sign-in.
 func (m *Model) checkFiles() {
 	writes := m.user.Forbids(signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}) == nil
-	key := stockKey{m.version, writes, m.now.Time().Truncate(checkEvery)}
-	if !m.current || m.plan.Revision == 0 || m.stock.waiting || key == m.stock.asked {
+	key := stockKey{writes, m.now.Time().Truncate(checkEvery)}
+	if !m.current || m.plan.Revision == 0 || m.stock.waiting || key == m.stock.asked && same(m.signage.Items, m.stock.items) {
 		return
 	}
-	m.stock.asked = key
+	m.stock.asked, m.stock.items = key, m.signage.Items
 	check := CheckFiles{Files: slices.Concat(m.signage.Files(), m.drafts.Files())}
 	if m.stock.renewing = writes && m.now.Since(m.stock.renewedAt) >= renewEvery; m.stock.renewing {
 		check.Renew = m.drafts.Files()

@@ -69,7 +69,7 @@ func unitOptions(p *plan.Plan) (all []option) {
 // forScreens reports whether a role has only rights that are held by unit.
 func forScreens(p *plan.Plan, id plan.RoleID) bool {
 	role, _ := p.Role(id)
-	return len(role.Rights) > 0 && !slices.ContainsFunc(role.Rights, func(r plan.Right) bool { return !r.ByUnit() })
+	return role.ByUnit()
 }
 
 // unchosen stands in a grant's units until the user has chosen some, or all. No plan has such a unit,

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"okienko/internal/lists"
 	"okienko/office/plan"
 )
 
@@ -59,5 +60,34 @@ func TestANewEditorHoldsNowhereUntilUnitsAreChosen(t *testing.T) {
 		if got := w.office.Queue.Plan.People[1].Grants[0]; got.Role != plan.Editor || !slices.Equal(got.Units, want) {
 			t.Errorf("after choosing %s the office has %+v", choice, got)
 		}
+	}
+}
+
+func TestAListGivesTheOfficesOwnRoleForScreensInNoUnitUnasked(t *testing.T) {
+	p := town()
+	p.Units = []plan.Unit{{ID: "culture", Name: plan.Names{PL: "Dom Kultury"}}}
+	p.Roles = []plan.Role{{ID: "posters", Name: plan.Names{PL: "Plakaty"}, Rights: []plan.Right{plan.WriteContent, plan.PublishContent}}}
+	p.People = []plan.Person{{ID: "a", Name: "A", Grants: []plan.Grant{{Role: plan.Manager}}}}
+	sheets, err := lists.Read([]byte("Imię i nazwisko;Rola\nOla Kot;Plakaty\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := sit(t, p)
+	w.pick(partsID, "people")
+	w.press(pasteID)
+	w.tell(FileRead{Sheets: sheets})
+	if rows := w.block("lines").Rows; len(rows) != 1 || !rows[0].Warn {
+		t.Errorf("the preview has %+v", rows)
+	}
+	if w.press(nextID, applyID); len(w.office.Queue.Plan.People) != 1 {
+		t.Fatal("the role was given without a choice")
+	}
+	const units = "people[1].grants[0].units"
+	w.pick(changeRows, units)
+	w.press(units)
+	w.pick(optionsID, "culture")
+	w.apply()
+	if got := w.office.Queue.Plan.People[1].Grants[0]; !slices.Equal(got.Units, []plan.UnitID{"culture"}) {
+		t.Errorf("the office has %+v", got)
 	}
 }
