@@ -10,10 +10,11 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // TestArrivingByEar gives a code with the keypad alone. Each key waits until the headphones have
-// played the answer to the one before.
+// played the answer to the one before. An evacuation then interrupts the listener.
 func TestArrivingByEar(t *testing.T) {
 	t.Parallel()
 	o := &speaking{town: prepare(t)}
@@ -49,7 +50,18 @@ func TestArrivingByEar(t *testing.T) {
 	if ticket.Booked != at || ticket.Lang != "en" {
 		t.Errorf("the ticket is %+v", ticket)
 	}
+	o.hearsOfAnEvacuation()
 	o.silent("loudspeaker", o.sound)
+}
+
+func (o *speaking) hearsOfAnEvacuation() {
+	const text = "Wyjdź z budynku najbliższym wyjściem."
+	from := len(heardIn(o.headphones))
+	o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{
+		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: text},
+		Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5,
+	}))
+	o.hears(from, "pl", text)
 }
 
 // kioskAlone starts the members, and of the windows only a kiosk with a loudspeaker and headphones.

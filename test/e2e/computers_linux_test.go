@@ -164,20 +164,24 @@ func (n *newcomer) takesDesk(name, desk string) {
 	n.sees(words("desk.hand_empty"), "Return")
 }
 
-// serves runs one visit: a resident takes a ticket, is called, finds the number in the hall, and is
-// served.
-func (o *computers) serves(kiosk *newcomer, matter string, hall, clerk *newcomer) {
-	o.t.Helper()
-	kiosk.points(matter)
-	kiosk.points(words("kiosk.take"))
-	number := kiosk.readsNumber()
+// takesTicket takes a ticket at the kiosk, and returns its number.
+func (n *newcomer) takesTicket(matter string) (number string) {
+	n.t.Helper()
+	n.points(matter)
+	n.points(words("kiosk.take"))
+	number = n.readsNumber()
 	for left := false; !left; { // the button is ignored right after the ticket appears
-		kiosk.points(words("kiosk.done"))
-		ctx, cancel := context.WithTimeout(kiosk.ctx, 5*time.Second)
-		left = kiosk.seesGone(ctx, words("kiosk.done"))
+		n.points(words("kiosk.done"))
+		ctx, cancel := context.WithTimeout(n.ctx, 5*time.Second)
+		left = n.seesGone(ctx, words("kiosk.done"))
 		cancel()
 	}
+	return number
+}
 
+// serves runs one visit: the resident is called, finds the number in the hall, and is served.
+func (o *computers) serves(number string, hall, clerk *newcomer) {
+	o.t.Helper()
 	clerk.sees("wzywa nast")
 	clerk.sees(come.shown, "F2")
 	clerk.sees(words("desk.shown_spoken"))

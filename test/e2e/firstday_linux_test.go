@@ -4,10 +4,12 @@ import (
 	"testing"
 
 	"okienko/office/machines"
+	"okienko/test/lab"
 )
 
 // TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
 // screens alone, with no files or terminal, and serve a resident on each of two days.
+// An evacuation interrupts the second.
 func TestTheFirstTwoDays(t *testing.T) {
 	t.Parallel()
 	o := emptyComputers(t)
@@ -27,12 +29,29 @@ func TestTheFirstTwoDays(t *testing.T) {
 		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
 		jan.takesDesk("Jan Maj", "Kancelaria")
 	})
-	o.step("be served", func() { o.serves(kiosk, "Dowód osobisty", hall, anna) })
+	o.step("be served", func() { o.serves(kiosk.takesTicket("Dowód osobisty"), hall, anna) })
 	o.logStrokes()
 
 	o.step("switch everything off", o.turnsOff)
 	o.clock.nextMorning()
 	o.step("switch everything on again", o.turnsOn)
 	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
-	o.step("be served on the next day", func() { o.serves(kiosk, "Złożyć pismo", hall, jan) })
+	var number string
+	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
+	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
+	o.step("be served after it", func() { o.serves(number, hall, jan) })
+}
+
+// evacuates raises an evacuation, which stops the kiosk and the clerk's calls, and ends it.
+func (o *computers) evacuates(manager, kiosk, hall, clerk *newcomer) {
+	o.t.Helper()
+	manager.raisesEvacuation()
+	hall.sees("ALARM")
+	kiosk.sees(words("kiosk.alert_no_tickets"))
+	clerk.sees(words("alert.at_desk_stopped"))
+	clerk.sees(words("alert.at_desk_refused"), "F2")
+	manager.endsAlert()
+	kiosk.sees("Złożyć pismo")
+	must(o.t, lab.Until(hall.ctx, "the hall to fall silent", func() bool { return endsInSilence(o.sound) }))
+	o.heard = chimesIn(o.sound) // speech may pass for one
 }

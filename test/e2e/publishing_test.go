@@ -66,21 +66,32 @@ func TestFromTheManagersWindowToAScreen(t *testing.T) {
 	manager, foyer := managerAndScreen(t, "hall: {layout: information}\n", 1280, 720)
 	manager.publishesPoster(foyer)
 
-	manager.presses("F1")
-	manager.points(words("alert.name.evacuation"))
-	manager.sees(words("alert.field_duration"))
-	manager.presses("Return")
-	manager.sees(words("alert.sure"))
-	manager.presses("F7")
+	manager.raisesEvacuation()
 	foyer.sees("ALARM")
-	manager.sees(words("alert.all_lit"))
-	manager.presses("F11")
-	manager.sees("Naciśnij jeszcze raz")
-	manager.presses("F11")
+	manager.endsAlert()
 	foyer.seesPoster()
 
 	must(t, os.WriteFile(filepath.Join(manager.lab.Dir, "home", "Downloads", "rysunek.png"), blankPicture(), 0o600))
 	manager.hasAGalleryApproved(foyer)
+}
+
+func (n *newcomer) raisesEvacuation() {
+	n.t.Helper()
+	n.sees(words("alert.name.evacuation"), "F1")
+	n.points(words("alert.name.evacuation"))
+	n.sees(words("alert.field_duration"))
+	n.presses("Return")
+	n.sees(words("alert.sure"))
+	n.presses("F7")
+}
+
+// endsAlert ends the alert just raised, once every screen has confirmed it.
+func (n *newcomer) endsAlert() {
+	n.t.Helper()
+	n.sees(words("alert.all_lit"))
+	n.presses("F11")
+	n.sees("Naciśnij jeszcze raz")
+	n.presses("F11")
 }
 
 // hasAGalleryApproved has an author submit the downloaded pictures. The manager approves them, and

@@ -274,7 +274,7 @@ func TestASilentScreenIsAnAlarmOnlyInItsLitHours(t *testing.T) {
 func TestAScreenIsAddedFromItsTab(t *testing.T) {
 	g := managingScreens(t)
 	g.press("add_screen")
-	g.reads("On the screen itself")
+	g.reads("in Screen settings")
 	g.write(nameID, "Library")
 	g.press(nextID)
 	if want := (Invite{Name: "Library", Role: machines.Hall}); len(g.sent) != 1 || g.sent[0] != want {

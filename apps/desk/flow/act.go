@@ -28,10 +28,7 @@ func (m Model) acted(a Action) (Model, []Intent) {
 		return m.actedEmergency(a)
 	}
 	if why, ok := m.allows(a); !ok {
-		if why.Empty() && m.signedIn() && Shortcut(a) != "" && a != Accept {
-			why = phrase.T("desk.reason_nothing", "Key", Shortcut(Keys)) // every key gives feedback
-		}
-		return m.explain(m.inFull(a, why)), nil
+		return m.explainKey(a, why), nil
 	}
 	return m.do(a)
 }
@@ -75,6 +72,32 @@ func (m Model) clickedTwice(a Action) bool {
 func (m Model) explain(why phrase.Text) Model {
 	if m.pending.none() && !why.Empty() {
 		m.line = status{weight: Info, text: why}
+	}
+	return m
+}
+
+// explainKey shows why a pressed key did nothing. Every key gives feedback, if only for a moment.
+func (m Model) explainKey(a Action, why phrase.Text) Model {
+	switch {
+	case !m.pending.none():
+	case !why.Empty():
+		m.line = status{weight: Info, text: m.inFull(a, why), key: a}
+	case m.signedIn() && Shortcut(a) != "" && a != Accept:
+		m.line = status{weight: Info, text: phrase.T("desk.reason_nothing", "Key", Shortcut(Keys)), key: a, until: m.now.Add(saidFor)}
+	}
+	return m
+}
+
+// dropStaleReason clears an explanation that is no longer true, such as "nobody waits" once somebody does.
+func (m Model) dropStaleReason() Model {
+	stale := false
+	if m.line.text.Key == alertInFull {
+		stale = !m.callsStopped()
+	} else if m.line.key != "" {
+		_, stale = m.allows(m.line.key)
+	}
+	if stale {
+		m.line = status{}
 	}
 	return m
 }

@@ -25,10 +25,12 @@ func (m Model) alertsIn(o *office.State) (alerts []signage.Alert) {
 	return append(s.StoppingAt(p, department.Site, m.now), alerts...)
 }
 
-// callsStopped returns why nobody may be called now, if so. The halls would not announce the call.
-func (m Model) callsStopped() (why phrase.Text, stopped bool) {
-	stopped = slices.ContainsFunc(m.alerts, func(a signage.Alert) bool { return a.StopsCalls() && m.now < a.Until })
-	return phrase.T("alert.at_desk_refused"), stopped
+// Why nobody may be called: on a button, and in the status line.
+const alertInBrief, alertInFull = "alert.at_desk_brief", "alert.at_desk_refused"
+
+// callsStopped reports whether an alert forbids calls. The halls would not announce them.
+func (m Model) callsStopped() bool {
+	return slices.ContainsFunc(m.alerts, func(a signage.Alert) bool { return a.StopsCalls() && m.now < a.Until })
 }
 
 func isCall(c office.Command) bool {

@@ -41,6 +41,9 @@ func TestADeskSaysWhyItCallsNobodyDuringAnEvacuation(t *testing.T) {
 		}
 	}
 	d.Wait(time.Minute)
+	if d.Screen().Line.Text.Key == "alert.at_desk_refused" {
+		t.Error("the explanation outlasts the alert")
+	}
 	if d.Press(Again); d.Screen().Line.Text.Key == "alert.at_desk_refused" {
 		t.Error("the refusal outlasts the alert")
 	}

@@ -88,8 +88,8 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 	if _, on := m.resting(); on {
 		return phrase.Text{}, true // Next ends the break first
 	}
-	if why, stopped := m.callsStopped(); stopped {
-		return why, false
+	if m.callsStopped() {
+		return phrase.T(alertInBrief), false
 	}
 	byHand := m.ask.about == switchTo && m.ask.ticket != ""
 	if _, ok := m.office.Next(m.seat.desk, m.now); ok || byHand {

@@ -7,6 +7,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
 	"okienko/office/queue"
 )
 
@@ -201,5 +202,20 @@ func TestTheHintOfASearchEndsWithIt(t *testing.T) {
 	d.Wait(time.Minute)
 	if l := d.Screen().Line; l.Text.Key != before.Key {
 		t.Errorf("it says %+v, and before %+v", l.Text, before)
+	}
+}
+
+func TestTheHintReturnsWhenAKeysReasonHasPassed(t *testing.T) {
+	for a, wait := range map[Action]time.Duration{Next: 0, Start: 6 * time.Second} {
+		d := desktest.New()
+		d.SignIn("d1")
+		d.Press(a)
+		desk, _ := d.Office.Queue.Plan.Desk("d1")
+		d.Issue(desk.Services[0], 0, queue.Ordinary)
+		d.Send(feed.News{State: d.Office, Now: d.Now})
+		d.Wait(wait)
+		if got := d.Screen().Line.Text.Key; got != "desk.hint.next" {
+			t.Errorf("after %s the line says %q", a, got)
+		}
 	}
 }

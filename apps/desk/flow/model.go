@@ -127,7 +127,7 @@ func New(cfg Config) Model {
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, do := update(m, msg)
-	return m.refreshFreeTimes().refreshForecast(), do
+	return m.refreshFreeTimes().refreshForecast().dropStaleReason(), do
 }
 
 func update(m Model, msg Msg) (Model, []Intent) {

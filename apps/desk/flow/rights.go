@@ -37,8 +37,11 @@ func inBrief(r *queue.Refusal) phrase.Text {
 	return phrase.T("desk.reason_no_right")
 }
 
-// inFull expands a reason from inBrief to a full sentence. Other reasons are unchanged.
+// inFull expands a brief reason, of rights or of an alert, to a full sentence. Other reasons are unchanged.
 func (m Model) inFull(a Action, why phrase.Text) phrase.Text {
+	if why.Key == alertInBrief {
+		return phrase.T(alertInFull)
+	}
 	if r := m.forbidden(a); r != nil && why.Key == inBrief(r).Key {
 		return refusal.Text(r)
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/feed"
+	"okienko/internal/phrase"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -33,8 +34,8 @@ func (m Model) running() bool {
 
 // send sends commands in sequence, stopping at the first refusal.
 func (m Model) send(commands ...office.Command) (Model, []Intent) {
-	if why, stopped := m.callsStopped(); stopped && slices.ContainsFunc(commands, isCall) {
-		return m.explain(why), nil
+	if m.callsStopped() && slices.ContainsFunc(commands, isCall) {
+		return m.explain(phrase.T(alertInFull)), nil
 	}
 	var asked ask
 	switch first := commands[0]; {

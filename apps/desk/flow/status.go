@@ -21,6 +21,7 @@ type status struct {
 	weight Weight
 	text   phrase.Text
 	until  queue.Moment // expiry; 0 means at the next action
+	key    Action       // the disabled key that the text explains, if any
 }
 
 func note(key string) status { return status{weight: Info, text: phrase.T(key)} }
