@@ -144,9 +144,9 @@ func (m Model) allowsEmergency(a Action) (phrase.Text, bool) {
 	calls := e.hand.Ticket != ""
 	switch a {
 	case Next:
-		switch why, stopped := m.callsStopped(); {
-		case stopped:
-			return why, false
+		switch {
+		case m.callsStopped():
+			return phrase.T(alertInFull), false
 		case calls:
 			return phrase.T("desk.reason_busy"), false
 		case e.asked != "":
