@@ -145,6 +145,8 @@ func (m Model) allowsEmergency(a Action) (phrase.Text, bool) {
 	switch a {
 	case Next:
 		switch {
+		case m.callsStopped():
+			return phrase.T(alertInFull), false
 		case calls:
 			return phrase.T("desk.reason_busy"), false
 		case e.asked != "":
