@@ -135,12 +135,12 @@ func (c *Client) follow(ctx context.Context) {
 		all := machinesOf(c.callable)
 		member := all[next%len(all)]
 		began := time.Now()
-		err := c.runSession(ctx, member)
+		err := c.runSession(ctx, member, next < len(all)-1)
 		c.logLoss(ctx, member, next, err)
 		if c.turnedAway(ctx, err) {
 			return
 		}
-		if time.Since(began) < aloneFor {
+		if time.Since(began) < aloneFor && !errors.Is(err, errUnserved) {
 			pause(ctx, restFor)
 		}
 	}
@@ -175,8 +175,8 @@ func (c *Client) logLoss(ctx context.Context, member string, tries int, err erro
 }
 
 // runSession connects to a member and reads until the connection closes, times out, or the member
-// turns out to be isolated.
-func (c *Client) runSession(ctx context.Context, member string) error {
+// turns out to be isolated. choosy means that other members have not been tried yet.
+func (c *Client) runSession(ctx context.Context, member string, choosy bool) error {
 	conn, err := c.dial(ctx, member)
 	if err != nil {
 		return err
@@ -201,6 +201,9 @@ func (c *Client) runSession(ctx context.Context, member string) error {
 		}
 		if err == nil {
 			err = c.take(f)
+		}
+		if err == nil && choosy && f.Kind == FrameBeat && c.unserved(conn.peer) {
+			err = errUnserved
 		}
 		if err != nil {
 			return err

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"crypto/x509"
 	"net"
 	"net/netip"
@@ -38,6 +39,14 @@ func callable(seeds []Member, s *machines.State) []Member {
 		}
 	}
 	return append(list, public...)
+}
+
+var errUnserved = errors.New("the member serves only the windows of its own machine")
+
+// unserved reports whether a starting window has met another machine's member in a public area, which
+// would not become current for it. Waiting there would show the office as silent for over a second.
+func (c *Client) unserved(by Peer) bool {
+	return !by.Role.Trusted() && by.Machine != c.cfg.Identity.Self().Machine && !c.contact.look().Current
 }
 
 // learnMembers follows a change of the register.

@@ -1,11 +1,15 @@
 package member_test
 
 import (
+	"bytes"
+	"log/slog"
 	"strconv"
+	"strings"
 	"testing"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/internal/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -161,5 +165,21 @@ func TestAKiosksMemberLosesNoCommandOfOthers(t *testing.T) {
 	o.Lead("m2")
 	for range 3 {
 		o.Window("m1", "m2").Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+	}
+}
+
+func TestAStartingWindowDoesNotWaitAtAKiosksMember(t *testing.T) {
+	t.Parallel()
+	o := clustertest.PrepareRoles(t, officetest.Plan(), machines.Kiosk, machines.Admin, machines.Admin)
+	for _, m := range o.Members {
+		o.Start(m.ID)
+	}
+	o.Lead("m2")
+	var log bytes.Buffer
+	w := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members, Log: slog.New(slog.NewTextHandler(&log, nil))})
+	w.UntilContact("contact", func(c feed.Contact) bool { return c.Current })
+	w.Close()
+	if !strings.Contains(log.String(), "serves only the windows of its own machine") {
+		t.Errorf("it left for another reason:\n%s", &log)
 	}
 }
