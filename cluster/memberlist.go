@@ -2,8 +2,8 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"crypto/x509"
+	"errors"
 	"net"
 	"net/netip"
 	"slices"
