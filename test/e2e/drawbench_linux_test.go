@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"image/color"
 	"math/rand/v2"
+	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -127,23 +129,38 @@ func BenchmarkKeyToDisplay(b *testing.B) {
 			o.do(queue.StartServing{Desk: "desk-3"})
 			o.do(queue.FinishServing{Desk: "desk-3"})
 		}
+		o.followedOnly("desk", o.Clerk)
+		o.followedOnly("hall", o.Hall)
 		return took
 	})
 }
 
-// BenchmarkOneNumber measures what a window's processor time is when one number in it changes: how many
+// followedOnly checks that a window has had contact with no member but that of its machine.
+func (o *benchOffice) followedOnly(window string, m *lab.Machine) {
+	log, err := os.ReadFile(o.Log(window))
+	o.check(err)
+	const contact = `msg="in contact" member=`
+	if own := strings.Count(string(log), contact+m.ID); own == 0 || own != strings.Count(string(log), contact) {
+		o.b.Errorf("the %s did not follow only %s:\n%s", window, m.ID, log)
+	}
+}
+
+// BenchmarkOneNumber measures a window's processor time when one number in it changes: how many
 // people wait. The peer is a bare toolkit window of the same size with one label.
 func BenchmarkOneNumber(b *testing.B) {
 	o := newBenchOffice(b)
 	var bare float64
 	measure := func(name string, d *lab.Display, p *lab.Process, change func(*lab.Stopwatch) error) {
 		b.Run(name, func(b *testing.B) {
-			ms := o.costOfChange(b, o.stopwatch(d), p, change)
-			if bare == 0 {
-				bare = ms
-			}
+			defer func(whole *testing.B) { o.b = whole }(o.b)
+			o.b = b
+			ms := o.costOfChange(o.stopwatch(d), p, change)
 			b.ReportMetric(ms, "cpu-ms")
-			b.ReportMetric(ms/bare, "to-bare")
+			if name == "bare" {
+				bare = ms
+			} else if bare > 0 {
+				b.ReportMetric(ms/bare, "to-bare")
+			}
 			b.ReportMetric(0, "ns/op")
 		})
 		p.Stop()
@@ -164,7 +181,7 @@ func BenchmarkOneNumber(b *testing.B) {
 
 // costOfChange returns a program's processor time for one change, in milliseconds. It includes
 // about a tenth of a second of standing still.
-func (o *benchOffice) costOfChange(b *testing.B, watch *lab.Stopwatch, p *lab.Process, change func(*lab.Stopwatch) error) float64 {
+func (o *benchOffice) costOfChange(watch *lab.Stopwatch, p *lab.Process, change func(*lab.Stopwatch) error) float64 {
 	const perRound = 6 // processor time is counted in steps of 10 ms
 	once := func() {
 		_, err := watch.Time(func() error { return change(watch) }, 60*time.Millisecond)
@@ -173,12 +190,12 @@ func (o *benchOffice) costOfChange(b *testing.B, watch *lab.Stopwatch, p *lab.Pr
 	once() // the first may compile shaders
 	before, err := lab.CostOf(p.Pid())
 	o.check(err)
-	for b.Loop() {
+	for o.b.Loop() {
 		for range perRound {
 			once()
 		}
 	}
 	after, err := lab.CostOf(p.Pid())
 	o.check(err)
-	return float64((after.CPU - before.CPU).Milliseconds()) / float64(b.N*perRound)
+	return float64((after.CPU - before.CPU).Milliseconds()) / float64(o.b.N*perRound)
 }

@@ -46,18 +46,17 @@ func (r *Resident) mirror(ctx context.Context) (flow.Model, error) {
 // returns the screen that comes then.
 func (r *Resident) Choose(ctx context.Context, id plan.ServiceID) (screen.Screen, error) {
 	m, err := r.mirror(ctx)
+	if err == nil {
+		err = r.kiosk.Shows(ctx, "kiosk", i18n.Say(m.Lang(), m.Screen().Title))
+	}
 	if err != nil {
 		return screen.Screen{}, err
 	}
-	if err := r.kiosk.Shows(ctx, "kiosk", i18n.Say(m.Lang(), m.Screen().Title)); err != nil {
-		return screen.Screen{}, err
-	}
-	tile, err := r.tile(ctx, m.Screen(), id)
+	tile, next, err := r.Way(ctx, id)
 	if err != nil {
 		return screen.Screen{}, err
 	}
-	m, _ = flow.Update(m, flow.Touched{ID: tile.ID, Now: r.office.Observer.Now()})
-	return m.Screen(), r.open(ctx, tile)
+	return next, r.open(ctx, tile)
 }
 
 // Way returns a service's tile and the screen to which it leads, without touching anything.
