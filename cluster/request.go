@@ -51,6 +51,7 @@ type request struct {
 	seq      uint64 // the command's; above resendBase for DoAgain
 	envelope []byte
 	answer   chan Frame // one answer; further ones are dropped
+	settled  bool       // the office has answered, though the caller may not have read it; guarded by requests.mu
 }
 
 // Do sends a command to the office and waits for the answer, for at most ten seconds unless ctx
@@ -162,10 +163,8 @@ func (c *Client) begin(ctx context.Context, e office.Envelope) (*request, error)
 func (q *requests) begin(e office.Envelope) (r *request, full <-chan struct{}, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	for seq := range q.waiting {
-		if seq < resendBase && seq+maxAhead <= q.seq+1 {
-			return nil, q.ended, nil
-		}
+	if oldest := q.waiting[q.seq+1-maxAhead]; q.seq >= maxAhead && oldest != nil && !oldest.settled {
+		return nil, q.ended, nil // all before it were checked in their turn
 	}
 	e.Seq = q.seq + 1
 	envelope, err := wire.EncodeEnvelope(e)
@@ -224,9 +223,9 @@ func (q *requests) send(r *request) {
 
 func (q *requests) answered(f Frame) {
 	q.mu.Lock()
-	r := q.waiting[f.Number]
-	q.mu.Unlock()
-	if r != nil {
+	defer q.mu.Unlock()
+	if r := q.waiting[f.Number]; r != nil && !r.settled {
+		r.settled = f.Kind == FrameAnswer
 		r.deliver(f)
 	}
 }
