@@ -54,8 +54,9 @@ func (m *Member) batchLoop(ctx context.Context) {
 		future := m.raft.Apply(entry, applyFor)
 		go func() {
 			defer m.flying.Done()
-			finish(future, sent)
+			steps := stepsOf(future)
 			<-flying
+			answerAll(sent, steps)
 		}()
 	}
 }
@@ -102,13 +103,16 @@ func (m *Member) fill(batch []submission) (entry []byte, sent, rest []submission
 	return cluster.EncodeBatch(encoded), sent, rest
 }
 
-// finish waits for an entry and sends each command's result. If the outcome is unknown, senders
-// are told to retry under the same identity.
-func finish(future raft.ApplyFuture, batch []submission) {
-	var steps []office.Step
+// stepsOf waits for an entry and returns what its commands did, or nil if that is unknown.
+func stepsOf(future raft.ApplyFuture) (steps []office.Step) {
 	if future.Error() == nil {
 		steps, _ = future.Response().([]office.Step)
 	}
+	return steps
+}
+
+// answerAll sends each command's result. Without one, its sender is told to retry under the same identity.
+func answerAll(batch []submission, steps []office.Step) {
 	frames := make([]cluster.Frame, len(steps)) // all are encoded first, so that they leave in one write
 	for i, step := range steps {
 		frames[i] = answerFrame(step.Answer)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -40,9 +39,6 @@ func CheckStore(dir string) error {
 	case err != nil:
 		return fmt.Errorf("%s: %w", logFile, err)
 	}
-	snapshots := sync.OnceValues(func() (uint64, error) { return checkSnapshots(dir) })
-	go snapshots() // beside the journal
-	defer snapshots()
 	history, pending, err := readJournal(dir, l)
 	if err != nil {
 		return err
@@ -52,7 +48,7 @@ func CheckStore(dir string) error {
 		return fmt.Errorf("%s: %w", logFile, err)
 	}
 	defer logs.Close()
-	covered, err := snapshots()
+	covered, err := checkSnapshots(dir)
 	if err != nil {
 		return err
 	}
@@ -128,9 +124,10 @@ type overlay struct {
 	checksumStore
 	over journal.Changes
 	same map[uint64]*raft.Log // entries that were read already, and are as the journal has them
+	data []byte               // reused, since fresh memory costs more than the reading
 }
 
-// GetLog reads an entry.
+// GetLog reads an entry. Its data is valid until the next call.
 func (o *overlay) GetLog(index uint64, l *raft.Log) error {
 	if found := cmp.Or(o.over.Entries[index], o.same[index]); found != nil {
 		*l = *found
@@ -139,7 +136,10 @@ func (o *overlay) GetLog(index uint64, l *raft.Log) error {
 	if o.over.Deletes(index) {
 		return raft.ErrLogNotFound
 	}
-	return o.checksumStore.GetLog(index, l)
+	l.Data = o.data[:0]
+	err := o.checksumStore.GetLog(index, l)
+	o.data = l.Data
+	return err
 }
 
 // Get reads a value.

@@ -7,7 +7,6 @@ import (
 	"hash/crc32"
 	"path/filepath"
 	"slices"
-	"sync"
 
 	"okienko/internal/durable"
 )
@@ -38,12 +37,12 @@ type History struct {
 // Read reads the journal of an owner. It changes nothing.
 func Read(dir, owner string) (History, error) {
 	var h History
-	found, err := scanFiles(dir)
-	if err != nil {
-		return History{}, fmt.Errorf("%w: %w", ErrDamaged, err)
-	}
 	for i, path := range Files(dir) {
-		for _, f := range found[i] {
+		b, err := durable.ReadFile(path)
+		if err != nil {
+			return History{}, fmt.Errorf("%w: %w", ErrDamaged, err)
+		}
+		for _, f := range scan(b) {
 			if f.owner != ownerNumber(owner) {
 				return History{}, fmt.Errorf("%s: %w", path, ErrForeign)
 			}
@@ -56,21 +55,6 @@ func Read(dir, owner string) (History, error) {
 	}
 	slices.SortFunc(h.frames, func(a, b placed) int { return cmp.Compare(a.number, b.number) })
 	return h.checked()
-}
-
-// scanFiles returns the intact frames of each file. It reads both at once, which shortens a start.
-func scanFiles(dir string) (found [2][]placed, err error) {
-	var errs [2]error
-	var both sync.WaitGroup
-	for i, path := range Files(dir) {
-		both.Go(func() {
-			var b []byte
-			b, errs[i] = durable.ReadFile(path)
-			found[i] = scan(b)
-		})
-	}
-	both.Wait()
-	return found, cmp.Or(errs[0], errs[1])
 }
 
 // ownerNumber returns the hash that identifies an owner in each frame.
