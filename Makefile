@@ -79,7 +79,7 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -130,16 +130,29 @@ test-upgrade: setup ## upgrade offices of real members from an earlier release, 
 	OKIENKO_OLD_RULES=$(OLD)/replay $(TEST) -count 1 -run AsTheOldRelease ./office -rapid.checks 500
 	OKIENKO_OLD_MEMBER=$(OLD)/member OKIENKO_NEW_MEMBER=$(OLD)/new-member $(TEST) -count 1 -timeout 1h -parallel 3 -run '$(RUN)' -v ./test/upgrade
 
-bench: setup-bench build ## the figures of docs/figures.md, measured here and now, etcd beside ours
+# BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows.
+BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
+OFFICE = $(if $(BUSY),.,small)
+
+bench: setup-bench build ## speed beside its targets, in six minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
-	$(GO) run -tags $(TAGS) ./test/etcdbench $(if $(WRITE),-docs docs/figures.md)
-	$(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 3s ./cluster/... ./test/forecastaccuracy
-	$(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 3s ./office/figures
-	$(GO) test -tags $(TAGS) -run '^$$' -bench Pages -benchtime 3s ./test/webload
-	$(GO) test -tags $(TAGS) -run '^$$' -bench Phones -benchtime 30x ./test/webload
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 30x ./test/alertbench
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -run '^$$' -bench . -benchtime 50x ./apps/admin/view/large
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -run '^$$' -bench . ./test/e2e
+	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
+	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 10x ./test/e2e; \
+	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 5x ./test/e2e; \
+	  $(BENCH) 'OneNumber' -benchtime 10x ./test/e2e; \
+	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/e2e; \
+	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/e2e; \
+	  $(BENCH) 'Letter' -benchtime 32x ./test/e2e; } | tee build/bench.txt
+	@$(GO) run -tags $(FINAL) ./test/targets $(if $(BUSY),-busy) $(if $(WRITE),-docs docs/figures.md) < build/bench.txt
+
+bench-more: setup-test build ## the benchmarks that have no target: rules, statistics, web pages, alerts, speech, films
+	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/forecastaccuracy ./office/figures
+	$(BENCH) Busy -benchtime 30x ./test/busyday
+	$(BENCH) Pages -benchtime 3s ./test/webload
+	$(BENCH) Phones -benchtime 30x ./test/webload
+	$(BENCH) . -benchtime 30x ./test/alertbench
+	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/e2e
+	$(BENCH) 'KioskSpeech|Viewer' ./test/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)

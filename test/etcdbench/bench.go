@@ -53,9 +53,9 @@ func (b *bench) path(name string) string { return filepath.Join(b.lab.Dir, name)
 
 func (b *bench) span() time.Duration { return time.Duration(b.seconds) * time.Second }
 
-// busy starts n further members, on a day of 10,000 tickets.
-func (b *bench) busy(ctx context.Context, name string, n int) (*members, error) {
-	m, err := newMembers(b.lab, b.programs, name, n)
+// busyMembers starts three further members, on a day of 10,000 tickets.
+func (b *bench) busyMembers(ctx context.Context) (*members, error) {
+	m, err := newMembers(b.lab, b.programs, "busy", 3)
 	if err != nil {
 		return nil, err
 	}

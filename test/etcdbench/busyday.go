@@ -9,7 +9,7 @@ import (
 
 // busyDay repeats the measures on a day of 10,000 tickets with 60 windows. The peer is our own empty office.
 func (b *bench) busyDay(ctx context.Context) error {
-	busy, err := b.busy(ctx, "busy", 3)
+	busy, err := b.busyMembers(ctx)
 	if err != nil {
 		return err
 	}

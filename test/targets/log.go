@@ -1,11 +1,7 @@
 package main
 
-import "slices"
-
 // grows is how much a figure may grow on a day of 10,000 tickets with 60 windows.
 const grows = 1.2
-
-var targets = slices.Concat(logTargets, busyLogTargets)
 
 var logTargets = []target{
 	cluster("commit, half within, 1 caller", "Commit/1", "ms", "etcd", target{mostRatio: 0.8}),
