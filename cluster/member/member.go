@@ -164,7 +164,7 @@ func (m *Member) startRaft() error {
 	}
 	if err == nil {
 		m.backUpOnVersionChange()
-		m.raft, err = raft.NewRaft(m.raftConfig(), m.machine, m.store.cached, logs, m.store.snapshots, m.net)
+		m.raft, err = raft.NewRaft(m.raftConfig(), m.machine, m.store.cached, logs, m.store.snapshots, newTickTransport(m.net, m.cfg.Raft))
 	}
 	if err != nil {
 		m.net.Close()

@@ -32,11 +32,11 @@ func (g *guardedStore) StoreLog(l *raft.Log) error { return g.StoreLogs([]*raft.
 
 // StoreLogs stores entries. They are durable when it returns.
 func (g *guardedStore) StoreLogs(l []*raft.Log) error {
-	if g.hold != nil {
-		g.hold()
-	}
 	if g.storing != nil && len(l) > 0 {
 		g.storing(l)
+	}
+	if g.hold != nil {
+		g.hold()
 	}
 	err := g.watch(g.Store.StoreLogs(l))
 	if err == nil && len(l) > 0 {

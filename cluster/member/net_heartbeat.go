@@ -1,0 +1,43 @@
+package member
+
+import (
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// tickTransport sends the heartbeats to all followers at a common tick, so that an idle leader wakes
+// less often. raft pauses at random for each follower. The tick is its longest pause, so the longest
+// gap between two heartbeats stays what it was.
+type tickTransport struct {
+	network
+	every time.Duration
+	began time.Time
+
+	mu   sync.Mutex                  // guards next
+	next map[raft.ServerID]time.Time // the first tick after the last heartbeat that arrived
+}
+
+func newTickTransport(n network, times RaftTimes) *tickTransport {
+	return &tickTransport{network: n, every: min(times.Heartbeat, Defaults.Heartbeat) / 5, began: time.Now(), next: make(map[raft.ServerID]time.Time)}
+}
+
+// AppendEntries delivers a request. A heartbeat waits for its tick, unless that has passed.
+func (t *tickTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+	if !heartbeat(args) {
+		return t.network.AppendEntries(id, at, args, resp)
+	}
+	t.mu.Lock()
+	due := t.next[id]
+	t.mu.Unlock()
+	time.Sleep(time.Until(due))
+	next := t.began.Add(time.Since(t.began).Truncate(t.every) + t.every)
+	err := t.network.AppendEntries(id, at, args, resp)
+	if err == nil {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.next[id] = next
+	}
+	return err
+}
