@@ -140,10 +140,18 @@ func TestAFolderThatIsNew(t *testing.T) {
 // A member answers the call of a member's machine with a heartbeat, but never sends one to itself.
 func TestALeadersOwnWindowsLeaveItInOffice(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 1, officetest.Plan())
+	o := clustertest.Prepare(t, 3, officetest.Plan())
+	for _, m := range o.Members { // a busy machine must not cause an election
+		o.Tune(m.ID, func(c *member.Config) {
+			c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = 3*time.Second, 3*time.Second, 3*time.Second
+		})
+		o.Start(m.ID)
+	}
+	id := o.Leader()
+	leader := cluster.Member{ID: id, Address: o.Address(id)}
 	term := func() uint64 {
 		var s cluster.Stored
-		if err := cluster.AskMember(t.Context(), o.Identity("m1"), o.Members[0], cluster.AboutStored, nil, &s); err != nil {
+		if err := cluster.AskMember(t.Context(), o.Identity(id), leader, cluster.AboutStored, nil, &s); err != nil {
 			t.Fatal(err)
 		}
 		return s.Term
