@@ -37,7 +37,11 @@ type Public struct {
 	Setup   *public.Setup `json:"setup,omitempty"`
 	Live    *public.Live  `json:"live,omitempty"`
 
-	// Live as it is sent, in two parts.
+	parts *liveParts // a pointer, so that Public stays comparable
+}
+
+// liveParts is Public.Live as it is sent.
+type liveParts struct {
 	ended []public.Ticket
 	rest  *public.Live
 }
@@ -49,22 +53,25 @@ func (c *Client) Public(ctx context.Context, known Public) (Public, error) {
 		Public
 		Ended []public.Ticket `json:"ended"` // the last entries of Version.Ended
 	}
-	if err := c.Ask(ctx, AboutPublic, PublicQuestion{known.Version, true}, &reply); err != nil {
+	version, had := known.Version, known.parts
+	if had == nil { // the caller made it, or it is zero
+		version, had = PublicVersion{Setup: version.Setup}, &liveParts{}
+	}
+	if err := c.Ask(ctx, AboutPublic, PublicQuestion{version, true}, &reply); err != nil {
 		return known, err
 	}
 	told := reply.Public
-	if told.Setup == nil {
-		told.Setup = known.Setup
+	told.Setup = cmp.Or(told.Setup, known.Setup)
+	if told.Live == nil && told.Version.Ended == version.Ended {
+		told.Live, told.parts = known.Live, had
+		return told, nil
 	}
-	told.rest, told.Live, told.ended = cmp.Or(told.Live, known.rest), known.Live, reply.Ended
+	told.parts = &liveParts{reply.Ended, cmp.Or(told.Live, had.rest)}
 	if told.Version.Ended.Count > len(reply.Ended) {
-		told.ended = known.ended
-		if len(reply.Ended) > 0 {
-			told.ended = slices.Concat(known.ended, reply.Ended)
-		}
+		told.parts.ended = slices.Concat(had.ended, reply.Ended)
 	}
-	if told.rest != nil && (told.rest != known.rest || told.Version.Ended != known.Version.Ended) {
-		whole := told.rest.WithEnded(told.ended)
+	if rest := told.parts.rest; rest != nil {
+		whole := rest.WithEnded(told.parts.ended)
 		told.Live = &whole
 	}
 	return told, nil

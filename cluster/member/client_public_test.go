@@ -71,6 +71,13 @@ func TestEndedTicketsStayInThePublicView(t *testing.T) {
 	if err := web.Ask(t.Context(), cluster.AboutPublic, cluster.PublicVersion{}, &earlier); err != nil || len(earlier.Live.Tickets) != 3 {
 		t.Errorf("an earlier release gets %+v, %v", earlier.Live, err)
 	}
+	kept := cluster.Public{Version: known.Version, Setup: known.Setup, Live: known.Live} // as a caller may store it
+	staff.Must(clustertest.Issue())
+	waits := func(t public.Ticket) bool { return t.Phase == queue.Waiting }
+	known = publicUntil(t, web, kept, func(p cluster.Public) bool { return p != kept && slices.ContainsFunc(p.Live.Tickets, waits) })
+	if len(known.Live.Tickets) != 4 {
+		t.Errorf("a caller that kept the exported fields gets %+v", known.Live.Tickets)
+	}
 	staff.Must(queue.CloseDay{})
 	publicUntil(t, web, known, func(p cluster.Public) bool { return len(p.Live.Tickets) == 0 })
 }

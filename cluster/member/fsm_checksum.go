@@ -39,9 +39,9 @@ func (m *fsm) sumDue(index uint64) bool {
 }
 
 // sum checksums the state when due, and after a day is sealed, since a member that produced a
-// different file has forked. The schedule depends only on the log, so all members checksum at the
-// same entries. A state that has stopped because the program is too old is behind, not wrong, and
-// gets no checksum. The caller holds mu.
+// different file has forked. The schedule follows the log, so members checksum at the same entries;
+// one that has just loaded a snapshot may add one. A state that has stopped because the program is too
+// old is behind, not wrong, and gets no checksum. The caller holds mu.
 func (m *fsm) sum(index uint64, sealed bool) {
 	if _, stopped := m.state.Stopped(); stopped || !m.sumDue(index) && !sealed {
 		return

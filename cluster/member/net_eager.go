@@ -59,7 +59,10 @@ func (t *eagerTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, 
 	if heartbeat(args) {
 		return t.network.AppendEntries(id, at, args, resp)
 	}
-	told := min(args.LeaderCommitIndex, endOf(args).index)
+	// raft reads the commit later than the log's end, so it may name an entry that it does not send.
+	// The follower would apply whatever it holds there, such as an early entry that its leader lost.
+	args.LeaderCommitIndex = min(args.LeaderCommitIndex, endOf(args).index)
+	told := args.LeaderCommitIndex
 	if d := t.begin(id, args); d.answers(args) {
 		*resp, err, told = d.answer, d.err, 0
 	} else {

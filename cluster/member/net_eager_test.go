@@ -110,6 +110,9 @@ func TestWhatAFollowerIsSent(t *testing.T) {
 		"no commit beyond what it has": {
 			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(2, 9) },
 			[]string{"7+1 commit 7", "8+0 commit 8"}},
+		"nor in a request of raft's": {
+			func(l *leading) { l.commits(2, 8); l.replicate(7) },
+			[]string{"7+0 commit 7"}},
 		"no commit of a later leader, whose entry 8 is another": {
 			func(l *leading) { l.store(8); l.replicate(7, 8); l.commits(3, 8); l.eager.tell() },
 			[]string{"7+1 commit 7"}},
