@@ -78,7 +78,7 @@ type RaftTimes struct {
 // in about a second. docs/reliability.md gives the reasons.
 var Defaults = RaftTimes{
 	Heartbeat: 500 * time.Millisecond, Election: 500 * time.Millisecond,
-	Lease: 250 * time.Millisecond, Commit: 200 * time.Millisecond,
+	Lease: 300 * time.Millisecond, Commit: 200 * time.Millisecond,
 	SnapshotAfter: 4096, TrailingLogs: 4096, SnapshotEvery: 10 * time.Second,
 }
 

@@ -34,18 +34,19 @@ func newRetryTransport(n network, wanted func(raft.ServerID) bool) *retryTranspo
 	return &retryTransport{network: n, wanted: wanted, arrived: make(map[raft.ServerID]chan struct{}), closed: make(chan struct{})}
 }
 
-// AppendEntries delivers entries. On failure it returns only once the member is reachable again or
-// no longer wanted.
+// AppendEntries delivers entries. After a failure it waits until the member is reachable again, and
+// then repeats them itself, since raft would pause first. It gives up if the member is no longer wanted.
 func (p *retryTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, args *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
-	heard := p.next(id, args)
-	err := p.network.AppendEntries(id, at, args, resp)
-	switch {
-	case err == nil:
-		p.heard(id)
-	case !heartbeat(args):
-		p.wait(id, heard)
+	for tries := 0; ; tries++ {
+		heard := p.next(id, args)
+		err := p.network.AppendEntries(id, at, args, resp)
+		if err == nil {
+			p.heard(id)
+		}
+		if err == nil || heartbeat(args) || !p.wait(id, heard) || tries == pooled {
+			return err
+		}
 	}
-	return err
 }
 
 // heartbeat reports whether a request is a heartbeat, which raft sends without a log position.
@@ -91,16 +92,18 @@ func (p *retryTransport) heard(id raft.ServerID) {
 // lookAgain is how often wait rechecks whether the member is still wanted.
 const lookAgain = 250 * time.Millisecond
 
-func (p *retryTransport) wait(id raft.ServerID, heard <-chan struct{}) {
+// wait reports whether the member is heard of while it is wanted.
+func (p *retryTransport) wait(id raft.ServerID, heard <-chan struct{}) bool {
 	for p.wanted(id) {
 		select {
 		case <-heard:
-			return
+			return true
 		case <-p.closed:
-			return
+			return false
 		case <-time.After(lookAgain):
 		}
 	}
+	return false
 }
 
 // Close closes the transport and unblocks all waits.

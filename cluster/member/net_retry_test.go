@@ -49,8 +49,7 @@ func beat(p *retryTransport) error {
 	return p.AppendEntries("m2", "m2", &raft.AppendEntriesRequest{}, &raft.AppendEntriesResponse{})
 }
 
-// raft counts one failure however long a machine was off, so it retries at once when the machine is
-// back.
+// However long a machine was off, its entries arrive as soon as it is back.
 func TestEntriesWaitForAHeartbeat(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		n := &onOff{}
@@ -74,8 +73,8 @@ func TestEntriesWaitForAHeartbeat(t *testing.T) {
 		synctest.Wait()
 		select {
 		case err := <-done:
-			if !errors.Is(err, errAway) {
-				t.Errorf("the entries that failed: %v", err)
+			if err != nil {
+				t.Errorf("the entries were not repeated: %v", err)
 			}
 		default:
 			t.Error("a heartbeat has arrived, and the entries still wait")
