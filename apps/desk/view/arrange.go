@@ -42,14 +42,14 @@ func (v *View) arrange(size fyne.Size) {
 	}
 	width := size.Width - 2*pad
 	v.header.place(pad, pad*0.7, width, bar)
-	rows := 2
+	notices := v.notices.count
 	if size.Height < 560 {
-		rows = 1
 		if v.screen.Name == flow.Working { // leave the space to the ticket in hand
-			v.notices.hideInfo()
+			notices = v.notices.urgent()
 		}
+		notices = min(notices, noticeColumns)
 	}
-	top := v.notices.place(pad, pad*0.7+bar+pad*0.75, width, rows)
+	top := v.notices.place(pad, pad*0.7+bar+pad*0.75, width, notices)
 	bottom := size.Height - pad
 	if v.screen.Name != flow.Working {
 		line := v.form.place(pad, top, width, bottom-top)

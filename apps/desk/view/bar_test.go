@@ -51,6 +51,18 @@ func TestSmallWindowsHideMinorNotices(t *testing.T) {
 	}
 }
 
+func TestNoticesReturnWhenTheWindowGrows(t *testing.T) {
+	d := noted()
+	d.Send(SoundState{On: false})
+	grown, large := open(t, 880, 480), open(t, 1100, 720)
+	grown.Show(d.Screen())
+	grown.canvas.(interface{ Resize(fyne.Size) }).Resize(large.canvas.Size())
+	large.Show(d.Screen())
+	if changes := golden.Changes(golden.Shapes(large.canvas), golden.Shapes(grown.canvas)); changes != "" {
+		t.Errorf("it differs from a window that was always large:\n%s", changes)
+	}
+}
+
 // The bar shows the currently available actions, the primary one first. A click does the same as
 // the key.
 func TestTheKeysOfTheBar(t *testing.T) {

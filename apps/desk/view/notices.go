@@ -40,12 +40,7 @@ func (n *notices) objects() []fyne.CanvasObject {
 
 func (n *notices) show(s flow.Screen) {
 	n.count = min(len(s.Notices), len(n.bands))
-	for i := range n.bands {
-		visible(i < n.count, n.bands[i])
-		if i >= n.count {
-			visible(false, n.buttons[i])
-			continue
-		}
+	for i := range n.count {
 		n.showOne(s, i, s.Notices[i])
 	}
 }
@@ -63,7 +58,6 @@ func (n *notices) showOne(s flow.Screen, i int, notice flow.Notice) {
 	})
 	n.weights[i] = notice.Weight
 	it := notice.Item
-	visible(it.ID != "", n.buttons[i])
 	n.actions[i] = flow.Action(it.ID)
 	n.buttons[i].Set(button(s, it))
 }
@@ -87,16 +81,17 @@ func button(s flow.Screen, it screen.Item) widgets.ButtonView {
 	return view
 }
 
-// place lays out the bands in two columns, a lone band at full width, and returns the y below
-// them.
-func (n *notices) place(x, y, width float32, rows int) float32 {
-	const columns = 2
-	for i := 0; i < n.count; i += columns {
-		last := min(i+columns, n.count)
-		if i/columns >= rows {
-			n.hide(i, last)
-			continue
-		}
+const noticeColumns = 2
+
+// place lays out the first count bands in columns, a lone band at full width, and returns the y
+// below them. It hides the others.
+func (n *notices) place(x, y, width float32, count int) float32 {
+	for i := range n.bands {
+		visible(i < count, n.bands[i])
+		visible(i < count && n.actions[i] != "", n.buttons[i])
+	}
+	for i := 0; i < count; i += noticeColumns {
+		last := min(i+noticeColumns, count)
 		each := (width - gap*float32(last-i-1)) / float32(last-i)
 		high := float32(44)
 		for j := i; j < last; j++ {
@@ -112,18 +107,13 @@ func (n *notices) place(x, y, width float32, rows int) float32 {
 	return y
 }
 
-// hideInfo hides the informational notices.
-func (n *notices) hideInfo() {
-	for n.count > 0 && n.weights[n.count-1] == flow.Info {
-		n.count--
-		n.hide(n.count, n.count+1)
+// urgent returns how many notices come before the informational ones.
+func (n *notices) urgent() int {
+	count := n.count
+	for count > 0 && n.weights[count-1] == flow.Info {
+		count--
 	}
-}
-
-func (n *notices) hide(from, to int) {
-	for i := from; i < to; i++ {
-		visible(false, n.bands[i], n.buttons[i])
-	}
+	return count
 }
 
 // room returns the width reserved for a band's button.
