@@ -212,8 +212,8 @@ func whereTo(places []place, lang string) []phrase.Text {
 	list := make([]phrase.Text, 0, len(places))
 	for _, p := range places {
 		floor := i18n.Floor(lang, p.floor.In(lang))
-		if p.floor.In(lang) != p.floor.PL {
-			floor += " (" + p.floor.PL + ")" // as on the signs: some languages number floors differently
+		if signed := " (" + p.floor.PL + ")"; p.floor.In(lang) != p.floor.PL && !strings.Contains(floor, signed) {
+			floor += signed // as on the signs: some languages number floors differently
 		}
 		rooms, floor := strings.Join(p.rooms, ", "), strings.Trim(floor+", "+p.site.In(lang), ", ")
 		if len(p.rooms) > 0 && digits(p.rooms) {

@@ -637,3 +637,18 @@ func TestALongTremorDoesNotDismissTheNumber(t *testing.T) {
 	k.Tap("done")
 	shows(t, k, "start")
 }
+
+func TestAFloorHasItsPolishNameOnce(t *testing.T) {
+	for _, name := range []string{"поверх 0", "поверх 0 (parter)"} {
+		o := kiosktest.Office()
+		for i := range o.Queue.Plan.Desks {
+			o.Queue.Plan.Desks[i].Floor = plan.Names{PL: "parter", UK: name}
+		}
+		k := kiosktest.NewKiosk(panel, o)
+		k.Touch("lang:uk")
+		k.Touch("tile:2")
+		if it, _ := k.Screen().Item("where"); len(it.Detail) != 1 || it.Detail[0].With["Floor"] != "поверх 0 (parter)" {
+			t.Errorf("%s: %v", name, it.Detail)
+		}
+	}
+}
