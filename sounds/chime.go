@@ -41,7 +41,7 @@ const (
 )
 
 // Chime returns the sound before a call: two struck notes, about two seconds long, levelled to
-// ChimeLoudness and the same on both channels. Each call synthesises it in about 15 ms, so callers
+// ChimeLoudness and the same on both channels. Each call synthesises it anew, so callers
 // should cache it.
 func Chime() PCM {
 	return Level(play(strikes, chimeLength), ChimeLoudness, PeakCeiling)

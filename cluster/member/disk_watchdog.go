@@ -45,7 +45,7 @@ func (m *Member) watchDisk(ctx context.Context) {
 		}
 		switch w.look(now, m.raft.CommitIndex(), m.cfg.Watch) {
 		case sendCanary:
-			go func() { _ = m.raft.Barrier(m.cfg.Watch.HandOver).Error() }() // returns at the latest when raft shuts down
+			go m.raft.Barrier(m.cfg.Watch.HandOver) // its result is not awaited: raft may shut down without giving one
 		case handOver:
 			m.cfg.Log.Warn("the disk hangs: another machine shall lead")
 			go func() { _ = m.raft.LeadershipTransfer().Error() }()
