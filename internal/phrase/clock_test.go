@@ -25,6 +25,12 @@ func TestClock(t *testing.T) {
 	}
 }
 
+func TestStopwatch(t *testing.T) {
+	if got := Stopwatch(61*time.Minute + 5900*time.Millisecond); got != "61:05" {
+		t.Error(got)
+	}
+}
+
 // adHocTime matches ad hoc formatting of a time of day.
 var adHocTime = regexp.MustCompile(`\.Format\("15:04|"%0?2?d:%02d"`)
 
@@ -37,7 +43,7 @@ func TestNoAdHocTimeFormats(t *testing.T) {
 			}
 			text, err := os.ReadFile(path)
 			for line := range strings.Lines(string(text)) {
-				if adHocTime.MatchString(line) && !strings.Contains(line, "s/60, s%60") { // stopwatch
+				if adHocTime.MatchString(line) {
 					t.Errorf("%s: use phrase.Clock: %s", path, strings.TrimSpace(line))
 				}
 			}

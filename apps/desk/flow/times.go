@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"fmt"
 	"time"
 
 	"okienko/internal/phrase"
@@ -26,8 +25,7 @@ func (m Model) clock(at queue.Moment) string {
 
 // ago formats an elapsed time: "0:35".
 func (m Model) ago(since queue.Moment) string {
-	s := int(max(0, m.now.Since(since)).Seconds())
-	return fmt.Sprintf("%d:%02d", s/60, s%60)
+	return phrase.Stopwatch(max(0, m.now.Since(since)))
 }
 
 // waited returns an elapsed time in whole minutes.

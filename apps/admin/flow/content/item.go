@@ -2,7 +2,6 @@ package content
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -67,7 +66,7 @@ func lengthText(media []signage.Media) phrase.Text {
 	for _, one := range media {
 		length += one.Length()
 	}
-	return phrase.Words(fmt.Sprintf("%d:%02d", length/time.Minute, length%time.Minute/time.Second))
+	return phrase.Words(phrase.Stopwatch(length))
 }
 
 func (m *Model) changeText(item signage.Item) string {
