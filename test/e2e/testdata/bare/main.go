@@ -7,6 +7,8 @@ package main
 import (
 	"fmt"
 	"os"
+	"os/signal"
+	"syscall"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
@@ -18,6 +20,9 @@ func main() {
 	if len(os.Args) > 1 {
 		_, _ = fmt.Sscanf(os.Args[1], "%fx%f", &size.Width, &size.Height)
 	}
+	ended := make(chan os.Signal, 1)
+	signal.Notify(ended, syscall.SIGTERM)
+	go func() { <-ended; os.Exit(0) }() // the toolkit's own way out sometimes hangs
 	w := app.NewWithID("pl.okienko.bare").NewWindow("bare")
 	label, typed := widget.NewLabel("Okienko"), 0
 	w.Canvas().SetOnTypedRune(func(rune) {
