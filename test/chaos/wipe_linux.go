@@ -18,6 +18,11 @@ func (r *run) wipe(ctx context.Context, l *load, m *machine) error {
 		r.site.say("  nothing is wiped: not all vote")
 		return nil
 	}
+	// With its data a member forgets the addresses that it has learned. If those in its file are all
+	// outdated, it can ask nobody and takes itself for new, keeping its vote.
+	if err := r.site.writeFiles(); err != nil {
+		return err
+	}
 	r.count(Wiped)
 	r.site.say("  %s: %s", Wiped, m.id)
 	if err := m.whileStopped(m.erase); err != nil {
