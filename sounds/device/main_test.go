@@ -24,7 +24,7 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// child opens the device and plays the chime, then again for each byte of input. It prints one
+// child opens the device and plays the chime, then again for each byte of input but "?". It prints one
 // result per line and runs until its input is closed, so that the sound can drain.
 func child(task string) {
 	var p *Player
@@ -33,10 +33,13 @@ func child(task string) {
 	if task == "again" {
 		report("again", func() error { _, err := Open(context.Background()); return err })
 	}
-	for {
-		report("play", func() error { return p.Play(context.Background(), chime) })
-		fmt.Printf("state on=%v,%s 0\n", p.State().On, p.State().Reason)
-		if _, err := io.ReadFull(os.Stdin, make([]byte, 1)); err != nil {
+	for input := make([]byte, 1); ; {
+		if input[0] != '?' {
+			report("play", func() error { return p.Play(context.Background(), chime) })
+		}
+		state := p.State()
+		fmt.Printf("state on=%v,%s 0\n", state.On, state.Reason)
+		if _, err := io.ReadFull(os.Stdin, input); err != nil {
 			return
 		}
 	}

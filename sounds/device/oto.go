@@ -3,6 +3,7 @@ package device
 import (
 	"errors"
 	"io"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -49,14 +50,44 @@ func newOto(buffer time.Duration) (engine, error) {
 	if err := c.Err(); err != nil {
 		return nil, err
 	}
-	return otoEngine{c}, nil
+	return &otoEngine{context: c, rests: hasServer()}, nil
 }
 
-type otoEngine struct{ context *oto.Context }
+// otoEngine sends a sound server nothing between sounds. The server then fills the open stream with
+// silence, which keeps a television's sound awake. A bare device would fall asleep, so it is always fed.
+type otoEngine struct {
+	context *oto.Context
+	rests   bool
 
-func (e otoEngine) err() error { return e.context.Err() }
+	mu    sync.Mutex // guards users
+	users int
+}
 
-func (e otoEngine) start(data io.Reader) voice {
+// restAfter is how long the stream is fed after its last use.
+const restAfter = 200 * time.Millisecond
+
+func (e *otoEngine) use() (done func()) {
+	if !e.rests {
+		return func() {}
+	}
+	e.count(+1)
+	return func() { time.AfterFunc(restAfter, func() { e.count(-1) }) }
+}
+
+// count suspends the library while it has no users. Its errors are those that err reports.
+func (e *otoEngine) count(change int) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.users += change; e.users == 0 {
+		_ = e.context.Suspend()
+	} else {
+		_ = e.context.Resume()
+	}
+}
+
+func (e *otoEngine) err() error { return e.context.Err() }
+
+func (e *otoEngine) start(data io.Reader) voice {
 	v := &otoVoice{data: data}
 	v.player = e.context.NewPlayer(v)
 	v.player.Play()

@@ -47,7 +47,8 @@ type system struct {
 // An engine is Player's interface to the library. Tests use one that stalls.
 type engine interface {
 	start(data io.Reader) voice
-	err() error // non-nil if the device has failed
+	use() (done func()) // an engine may rest when unused, and then neither plays nor notices failures
+	err() error         // non-nil if the device has failed
 }
 
 // A voice is one sound being played.
@@ -89,6 +90,9 @@ func (p *Player) check(ctx context.Context, open bool) error {
 	if err := p.failureLocked(); err != nil {
 		return err
 	}
+	if p.engine != nil {
+		defer p.engine.use()()
+	}
 	ctx, cancel := context.WithTimeout(ctx, openTime)
 	defer cancel()
 	_, err := within(ctx, func() (struct{}, error) { return struct{}{}, p.system.find() })
@@ -100,7 +104,7 @@ func (p *Player) check(ctx context.Context, open bool) error {
 	case err != nil:
 		return &Error{NoDevice, err}
 	case p.engine != nil || !open:
-		return nil
+		return p.failureLocked() // which it may have noticed meanwhile
 	}
 	e, err := within(ctx, p.system.begin)
 	switch {
@@ -110,6 +114,7 @@ func (p *Player) check(ctx context.Context, open bool) error {
 		return p.fail(openReason(err), err)
 	}
 	p.engine = e
+	e.use()() // it rests after this
 	return nil
 }
 
@@ -207,6 +212,7 @@ func (p *Player) playInTurn(ctx context.Context, sound sounds.PCM) error {
 func (p *Player) play(ctx context.Context, data io.Reader) error {
 	v := p.engine.start(data)
 	defer v.stop()
+	defer p.engine.use()()
 	ticks := time.NewTicker(look)
 	defer ticks.Stop()
 	for position, moved := v.position(), time.Now(); v.playing(); {

@@ -24,6 +24,8 @@ type fakeEngine struct {
 	now    atomic.Int32 // sounds being played at this moment
 }
 
+func (*fakeEngine) use() func() { return func() {} }
+
 func (e *fakeEngine) err() error {
 	e.mu.Lock()
 	defer e.mu.Unlock()

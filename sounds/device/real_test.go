@@ -91,7 +91,8 @@ func TestWithoutADevice(t *testing.T) {
 // A soundService is a private PulseAudio server whose output can only be recorded.
 type soundService struct {
 	environment []string // how to reach it
-	stop        context.CancelFunc
+	socket      string
+	stop        func() // returns when it has ended
 }
 
 // recorded is a sink that can be recorded. fallback is the dummy sink of a machine without a
@@ -117,19 +118,46 @@ func startSoundService(t *testing.T, ctx context.Context, loudspeaker string) so
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(dir) })
 	socket := filepath.Join(dir, "native")
-	s := soundService{environment: []string{
+	s := soundService{socket: socket, environment: []string{
 		"HOME=" + dir, "XDG_RUNTIME_DIR=" + dir, "LC_ALL=C",
 		"PULSE_SERVER=unix:" + socket, "ALSA_CONFIG_PATH=" + os.DevNull,
 	}}
-	ctx, s.stop = context.WithCancel(ctx)
+	s.run(t, ctx, loudspeaker)
+	return s
+}
+
+func (s *soundService) run(t *testing.T, ctx context.Context, loudspeaker string) {
+	t.Helper()
+	ctx, kill := context.WithCancel(ctx)
 	_, out, log := start(t, ctx, s.environment, "pulseaudio", "-n", "--daemonize=no", "--use-pid-file=no",
 		"--exit-idle-time=-1", "--log-target=stderr", "--log-level=info", "--disable-shm",
 		"-L", loudspeaker,
-		"-L", "module-native-protocol-unix auth-anonymous=1 socket="+socket)
-	drain(out)
+		"-L", "module-native-protocol-unix auth-anonymous=1 socket="+s.socket)
+	s.stop = func() {
+		kill()
+		_, _ = io.Copy(io.Discard, out)
+	}
 	waitForLine(t, log, "Daemon startup complete")
 	drain(log)
-	return s
+}
+
+func (s soundService) pactl(t *testing.T, ctx context.Context, command string) string {
+	t.Helper()
+	cmd := exec.CommandContext(ctx, "pactl", strings.Fields(command)...)
+	cmd.Env = s.environment
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("pactl %s: %v: %s", command, err, out)
+	}
+	return string(out)
+}
+
+// awaitRest waits until the player has stopped feeding its stream.
+func (s soundService) awaitRest(t *testing.T, ctx context.Context) {
+	t.Helper()
+	for !strings.Contains(s.pactl(t, ctx, "list sink-inputs"), "Buffer Latency: 0 usec") {
+		time.Sleep(restAfter / 2)
+	}
 }
 
 func waitForLine(t *testing.T, log *bufio.Reader, want string) {
@@ -195,16 +223,55 @@ func TestTheChimeIsHeard(t *testing.T) {
 	_, child := startChild(t, ctx, service.environment, "again")
 	expect(t, child, "open ok")
 	expect(t, child, "again already_open")
-	got, want := heard(t, recording), heard(t, bytes.NewReader(sounds.Join(0, sounds.Chime(), sounds.Silence(time.Second)).Bytes()))
+	got := heard(t, recording)
 	if took := expect(t, child, "play ok"); took < sounds.Chime().Duration() {
 		t.Errorf("Play returned after %s, before the chime of %s had ended", took, sounds.Chime().Duration())
 	}
-	compare(t, got, want)
+	isTheChime(t, got)
 }
 
-// compare reports differences between a recording and what was played.
-func compare(t *testing.T, got, want sounds.PCM) {
+// A television that falls asleep swallows the start of the next chime.
+func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), longest)
+	defer cancel()
+	service := startSoundService(t, ctx, recorded)
+	service.pactl(t, ctx, "load-module module-suspend-on-idle timeout=0")
+	in, child := startChild(t, ctx, service.environment, "play")
+	expect(t, child, "open ok")
+	expect(t, child, "play ok")
+	service.awaitRest(t, ctx)
+	if sinks := service.pactl(t, ctx, "list short sinks"); !strings.Contains(sinks, "RUNNING") {
+		t.Errorf("the loudspeaker sleeps: %s", sinks)
+	}
+	recording := service.record(t, ctx)
+	_, _ = in.Write([]byte("\n"))
+	isTheChime(t, heard(t, recording))
+}
+
+// Staff must learn of it before a call is missed.
+func TestARestingPlayerNoticesANewService(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), longest)
+	defer cancel()
+	service := startSoundService(t, ctx, recorded)
+	in, child := startChild(t, ctx, service.environment, "play")
+	expect(t, child, "open ok")
+	expect(t, child, "play ok")
+	service.awaitRest(t, ctx)
+	service.stop()
+	service.run(t, ctx, recorded)
+	for line := ""; !strings.HasPrefix(line, "state on=false,lost"); {
+		_, _ = in.Write([]byte("?"))
+		var err error
+		if line, err = child.ReadString('\n'); err != nil {
+			t.Fatal("the player still claims to have sound")
+		}
+	}
+}
+
+// isTheChime reports differences between a recording and the chime.
+func isTheChime(t *testing.T, got sounds.PCM) {
 	t.Helper()
+	want := heard(t, bytes.NewReader(sounds.Join(0, sounds.Chime(), sounds.Silence(time.Second)).Bytes()))
 	t.Logf("heard %s of %s, peak %.2f of %.2f dBTP, loudness %.2f of %.2f LUFS", got.Duration(), want.Duration(),
 		sounds.TruePeak(got), sounds.TruePeak(want), sounds.Loudness(got), sounds.Loudness(want))
 	if off := (got.Duration() - want.Duration()).Abs(); off > 50*time.Millisecond {
@@ -274,11 +341,7 @@ func TestALoudspeakerIsPluggedIn(t *testing.T) {
 	expect(t, child, "open no_device")
 	expect(t, child, "play no_device")
 	expect(t, child, "state on=false,no_device")
-	plug := exec.CommandContext(ctx, "pactl", append([]string{"load-module"}, strings.Fields(recorded)...)...)
-	plug.Env = service.environment
-	if out, err := plug.CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, out)
-	}
+	service.pactl(t, ctx, "load-module "+recorded)
 	_, _ = in.Write([]byte("\n"))
 	expect(t, child, "play ok")
 	expect(t, child, "state on=true,")

@@ -31,6 +31,15 @@ func dialServer() (*server, error) {
 	return &server{client, conn}, nil
 }
 
+// hasServer reports whether sound goes through a server.
+func hasServer() bool {
+	s, err := dialServer()
+	if err == nil {
+		s.conn.Close()
+	}
+	return err == nil
+}
+
 func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
 	err = s.Request(&proto.GetSinkInfoList{}, &sinks)
 	return sinks, err

@@ -1,0 +1,5 @@
+//go:build !linux
+
+package device
+
+func hasServer() bool { return false }
