@@ -19,6 +19,7 @@ const (
 
 // Start takes charge of a new app. Call it on the main thread, once GLFW is initialised.
 func Start(a fyne.App) {
+	releaseCompiler(a.Driver())
 	letSleep(a)
 	go func() {
 		for time.Sleep(started); ; time.Sleep(returnEvery) {

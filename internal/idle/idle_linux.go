@@ -4,7 +4,6 @@ package idle
 
 /*
 #cgo LDFLAGS: -lX11
-#include <malloc.h>
 #include <X11/Xlib.h>
 */
 import "C"
@@ -19,9 +18,6 @@ import (
 	"github.com/go-gl/glfw/v3.4/glfw"
 	"golang.org/x/sys/unix"
 )
-
-// returnCMemory returns what the graphics driver has freed, above all after compiling shaders.
-func returnCMemory() { C.malloc_trim(0) }
 
 // letSleep makes the toolkit sleep between events. If it cannot, the toolkit polls as usual.
 func letSleep(a fyne.App) {

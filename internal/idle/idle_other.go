@@ -8,4 +8,5 @@ import "fyne.io/fyne/v2"
 // driver is its own.
 func letSleep(fyne.App) {}
 
-func returnCMemory() {}
+func returnCMemory()              {}
+func releaseCompiler(fyne.Driver) {}

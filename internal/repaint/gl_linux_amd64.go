@@ -35,5 +35,8 @@ func clearTo(c color.Color) {
 	gl.Clear(gl.COLOR_BUFFER_BIT)
 }
 
+// finish waits until all is drawn.
+func finish() { gl.Finish() }
+
 // windowSize asks the X server, which may know another size than the toolkit.
 func windowSize() image.Point { return image.Pt(glfw.GetCurrentContext().GetFramebufferSize()) }

@@ -12,6 +12,7 @@ const possible = false
 
 func inSoftware() bool             { return false }
 func forbid()                      {}
+func finish()                      {}
 func allow()                       {}
 func scissor(image.Rectangle, int) {}
 func clearTo(color.Color)          {}

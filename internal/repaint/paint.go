@@ -15,6 +15,21 @@ type frame struct {
 	draw func(fyne.CanvasObject, fyne.Position)
 }
 
+// batch is how many objects are drawn at a time. Mesa notes 32 kB for each until it has drawn them, and
+// keeps the last batch: a kiosk's whole screen would be 30 MB.
+const batch = 64
+
+// inBatches returns draw for one frame.
+func inBatches(draw func(fyne.CanvasObject, fyne.Position)) func(fyne.CanvasObject, fyne.Position) {
+	drawn := 0
+	return func(o fyne.CanvasObject, at fyne.Position) {
+		draw(o, at)
+		if drawn++; drawn%batch == 0 {
+			finish()
+		}
+	}
+}
+
 // patch is a rectangle in which a mark needs no shader: it is filled, or left as it is if fill is nil.
 type patch struct {
 	area image.Rectangle

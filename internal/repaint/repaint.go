@@ -85,7 +85,7 @@ func (d *director) Size() fyne.Size {
 	if d.unsure > 0 || time.Since(d.whole) > wholeEvery {
 		d.shown, d.unsure, d.whole = scene{}, max(0, d.unsure-1), time.Now()
 	}
-	frame{d.next, d.toolkit.drawer()}.paint(d.next.changedSince(d.shown))
+	frame{d.next, inBatches(d.toolkit.drawer())}.paint(d.next.changedSince(d.shown))
 	d.shown = d.next
 	d.handBack()
 	if d.unsure > 0 {

@@ -1,0 +1,40 @@
+//go:build cgo
+
+package idle
+
+/*
+#include <malloc.h>
+
+static void call(void *f) { ((void (*)(void))f)(); }
+*/
+import "C"
+
+import (
+	"fyne.io/fyne/v2"
+	"github.com/go-gl/glfw/v3.4/glfw"
+)
+
+// returnCMemory returns what the graphics driver has freed, above all after compiling shaders.
+func returnCMemory() { C.malloc_trim(0) }
+
+// releaseCompiler lets the graphics driver free its compiler of shaders, 6 MB in Mesa, before the first
+// frame. The toolkit has compiled all with the window, and a driver loads it again if need be.
+func releaseCompiler(d fyne.Driver) {
+	d.StartAnimation(&fyne.Animation{Tick: func(float32) { // without a duration it ticks once
+		for _, w := range d.AllWindows() {
+			if w, ok := w.(interface{ RunWithContext(func()) }); ok {
+				w.RunWithContext(releaseInContext)
+			}
+		}
+	}})
+}
+
+func releaseInContext() {
+	embedded := glfw.GetCurrentContext().GetAttrib(glfw.ClientAPI) == glfw.OpenGLESAPI
+	if !embedded && !glfw.ExtensionSupported("GL_ARB_ES2_compatibility") {
+		return
+	}
+	if release := glfw.GetProcAddress("glReleaseShaderCompiler"); release != nil {
+		C.call(release)
+	}
+}
