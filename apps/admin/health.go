@@ -18,7 +18,7 @@ func (m *manager) watch(ctx context.Context) {
 	defer again.Stop()
 	for {
 		if h, err := m.health(ctx); err == nil {
-			m.loop.Send(h)
+			m.loop.Note(h)
 		}
 		select {
 		case <-ctx.Done():

@@ -19,7 +19,7 @@ func (m *manager) watchPrograms(ctx context.Context) {
 	again := time.NewTicker(cluster.ReportEvery)
 	defer again.Stop()
 	for {
-		m.loop.Send(flow.Programs{Running: m.programs(ctx)})
+		m.loop.Note(flow.Programs{Running: m.programs(ctx)})
 		select {
 		case <-ctx.Done():
 			return

@@ -36,6 +36,12 @@ func New[M, Msg, Intent any](model M, update func(M, Msg) (M, []Intent), draw fu
 // Send passes a message to the flow, from any goroutine. It returns once the flow has processed
 // it, so the caller may then change data that the message points to.
 func (p *Loop[M, Msg, Intent]) Send(msg Msg) {
+	p.Note(msg)
+	signal(p.stale)
+}
+
+// Note is like Send, but leaves the drawing to the next message. It is for polls in a window that ticks.
+func (p *Loop[M, Msg, Intent]) Note(msg Msg) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	model, intents := p.update(p.model, msg)
@@ -44,7 +50,6 @@ func (p *Loop[M, Msg, Intent]) Send(msg Msg) {
 		p.intents = append(p.intents, intents...)
 		signal(p.queued)
 	}
-	signal(p.stale)
 }
 
 func signal(bell chan struct{}) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"fyne.io/fyne/v2/test"
@@ -193,4 +194,19 @@ func TestNothingIsDrawnAfterTheEnd(t *testing.T) {
 	p := apploop.New[[]int, int, int](nil, tally, func([]int) { t.Error("it was drawn") })
 	p.Send(1)
 	p.Paint(ctx)
+}
+
+func TestANoteIsDrawnWithTheNextMessage(t *testing.T) {
+	test.NewTempApp(t)
+	synctest.Test(t, func(t *testing.T) {
+		s := newScreen()
+		loop := apploop.New(nil, tally, s.draw)
+		start(t, loop.Paint)
+		loop.Note(1)
+		synctest.Wait()
+		loop.Send(2)
+		if drawings := s.until(t, 2); drawings != 1 {
+			t.Errorf("it was drawn %d times, want once", drawings)
+		}
+	})
 }

@@ -115,7 +115,10 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if m.begun == 0 {
 			m.begun = msg.Now
 		}
-		return m.selectInitialTab().tick().follow()
+		if m.empty { // which counts only after a while
+			m = m.selectInitialTab()
+		}
+		return m.tick().follow()
 	case feed.Contact:
 		m.contact = msg
 		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection

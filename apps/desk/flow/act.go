@@ -114,7 +114,7 @@ func (m Model) do(a Action) (Model, []Intent) {
 // confirmation, which a second press gives.
 func (m Model) next() (Model, []Intent) {
 	_, busy := m.hand()
-	_, waits := m.office.Next(m.seat.desk, m.now)
+	_, waits := m.nextTicket()
 	switch {
 	case m.onBreak() && waits:
 		return m.send(queue.EndBreak{Desk: m.seat.desk}, queue.CallNext{Desk: m.seat.desk})

@@ -92,7 +92,7 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 		return phrase.T(alertInBrief), false
 	}
 	byHand := m.ask.about == switchTo && m.ask.ticket != ""
-	if _, ok := m.office.Next(m.seat.desk, m.now); ok || byHand {
+	if _, ok := m.nextTicket(); ok || byHand {
 		return phrase.Text{}, true
 	}
 	if t, ok := m.paused(); ok {
@@ -112,7 +112,7 @@ func (m Model) askedForTime(t queue.Ticket) bool {
 
 // paused returns the absent or postponed ticket that will be offered again first.
 func (m Model) paused() (first queue.Ticket, found bool) {
-	for _, t := range m.office.InOrder(m.seat.desk, m.now) {
+	for _, t := range m.inOrder() {
 		if !found || m.office.OfferedAgain(t) < m.office.OfferedAgain(first) {
 			first, found = t, true
 		}

@@ -8,7 +8,8 @@ import (
 
 // updateForecast updates the forecast and the list of services that are issuing tickets.
 func (m Model) updateForecast(s *queue.State) Model {
-	m.forecasts, m.offered = m.forecasts.Update(s, m.now, m.showsWait()), nil
+	m.forecasts = m.forecasts.Update(s, m.now, m.showsWait() && m.pending.none()) // a key does not wait for it
+	m.offered = nil
 	for _, v := range s.Plan.Services {
 		if s.Refuses(v.ID, s.Now) == nil {
 			m.offered = append(m.offered, v.ID)

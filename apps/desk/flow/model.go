@@ -77,6 +77,7 @@ type Model struct {
 	level     int  // the feature level of the office
 	closes    bool // the window is closed when the desk has been left
 
+	ordered     *ordered // only while a screen is made
 	emergency   emergency
 	lateBooking booking.ID // made after its command had timed out
 

@@ -71,7 +71,7 @@ func (m Model) noteTarget() queue.TicketID {
 	if t, busy := m.hand(); busy {
 		return t.ID
 	}
-	t, _ := m.office.Next(m.seat.desk, m.now)
+	t, _ := m.nextTicket()
 	return t.ID
 }
 

@@ -102,7 +102,7 @@ func (m Model) newestCall(id queue.TicketID) (queue.Call, bool) {
 
 // nextShown returns the panel for the next ticket to be called.
 func (m Model) nextShown() Person {
-	t, ok := m.office.Next(m.seat.desk, m.now)
+	t, ok := m.nextTicket()
 	if ok {
 		p := m.person(t)
 		p.Title, p.Marks = phrase.T("desk.next_title"), m.instructionMarks(t)

@@ -165,6 +165,7 @@ type Field struct {
 
 // Screen describes what the window shows now.
 func (m Model) Screen() Screen {
+	m = m.withOrder()
 	s := Screen{
 		Lang: m.lang, Languages: m.cfg.Languages, Clock: m.clock(m.now),
 		Notices: m.notices(), Line: m.lineShown(),

@@ -60,7 +60,7 @@ func (m Model) listed(a Action) []*queue.Ticket {
 
 // waiting returns the desk's queue, which starts with the ticket that Next would call.
 func (m Model) waiting() (list []*queue.Ticket) {
-	line := m.office.InOrder(m.seat.desk, m.now)
+	line := m.inOrder()
 	for i := range line {
 		list = append(list, &line[i])
 	}

@@ -2,6 +2,7 @@ package now
 
 import (
 	"cmp"
+	"iter"
 	"time"
 
 	"okienko/internal/feed"
@@ -153,7 +154,7 @@ func (m Model) mayAny(d actionKind) bool { return m.forbiddenAll(d).Empty() }
 // forbiddenAll returns why an action is forbidden everywhere, or empty text if it is allowed
 // somewhere.
 func (m Model) forbiddenAll(d actionKind) (why phrase.Text) {
-	for _, v := range m.targetModels(d) {
+	for v := range m.targetModels(d) {
 		if why = v.forbidden(decisions[d](v)); why.Empty() {
 			break
 		}
@@ -162,23 +163,26 @@ func (m Model) forbiddenAll(d actionKind) (why phrase.Text) {
 }
 
 // targetModels returns one model, prepared for d, for each hall or department that d can target.
-func (m Model) targetModels(d actionKind) (all []Model) {
-	v := m.with(d)
-	switch d {
-	case telling:
-		for v.form.hall = range m.halls() {
-			all = append(all, v)
-		}
-	case helping:
-		for _, other := range m.office.Queue.Plan.Departments {
-			if v.form.helper = other.ID; other.ID != m.department {
-				all = append(all, v)
+func (m Model) targetModels(d actionKind) iter.Seq[Model] {
+	return func(yield func(Model) bool) {
+		v := m.with(d)
+		switch d {
+		case telling:
+			for v.form.hall = range m.halls() {
+				if !yield(v) {
+					return
+				}
 			}
+		case helping:
+			for _, other := range m.office.Queue.Plan.Departments {
+				if v.form.helper = other.ID; other.ID != m.department && !yield(v) {
+					return
+				}
+			}
+		default:
+			yield(v)
 		}
-	default:
-		all = []Model{v}
 	}
-	return all
 }
 
 // lineOr returns the current status message or, if there is none, why some of the actions are

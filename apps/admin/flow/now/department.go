@@ -44,7 +44,7 @@ func (m Model) ticketRows(v view) (rows []page.Row) {
 	for _, t := range v.waiting {
 		rows = append(rows, page.Row{
 			ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: phrase.Words(m.serviceName(t.Service)),
-			Detail: m.standing(t), Warn: m.office.Queue.WaitsTooLong(t, m.now), End: m.minutes(t.Reference),
+			Detail: m.standing(*t), Warn: m.office.Queue.WaitsTooLong(*t, m.now), End: m.minutes(t.Reference),
 		})
 	}
 	return rows

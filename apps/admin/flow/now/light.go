@@ -13,7 +13,7 @@ import (
 // view is the current status of a department.
 type view struct {
 	plan.Department
-	waiting                    []queue.Ticket // longest wait first
+	waiting                    []*queue.Ticket // longest wait first
 	ordinary, favoured, booked int
 	late                       bool // a wait exceeds the limit
 	desks, open                int
@@ -30,19 +30,38 @@ type view struct {
 
 // views returns the status of every department, in plan order.
 func (m Model) views() []view {
-	var all []view
-	callers := m.office.Queue.Callers(m.now)
-	for _, d := range m.office.Queue.Plan.Departments {
-		all = append(all, m.viewWith(d, callers))
+	s := &m.office.Queue
+	all, callers, waiting := make([]view, len(s.Plan.Departments)), s.Callers(m.now), m.waitingFor()
+	for i, d := range s.Plan.Departments {
+		all[i] = m.viewWith(d, callers, waiting[d.ID])
 	}
 	return all
 }
 
-// viewOf computes the status of a department.
-func (m Model) viewOf(d plan.Department) view { return m.viewWith(d, m.office.Queue.Callers(m.now)) }
+// waitingFor returns each department's waiting tickets, in order of issue.
+func (m Model) waitingFor() map[plan.DepartmentID][]*queue.Ticket {
+	s := &m.office.Queue
+	departments := make(map[plan.ServiceID]plan.DepartmentID, len(s.Plan.Services))
+	for _, service := range s.Plan.Services {
+		departments[service.ID] = service.Department
+	}
+	waiting := make(map[plan.DepartmentID][]*queue.Ticket)
+	for i := range s.Tickets { // the excerpt has only live ones
+		if t := &s.Tickets[i]; t.Phase == queue.Waiting {
+			d := departments[t.Service]
+			waiting[d] = append(waiting[d], t)
+		}
+	}
+	return waiting
+}
 
-func (m Model) viewWith(d plan.Department, callers queue.Callers) view {
-	s, v := &m.office.Queue, view{Department: d}
+// viewOf computes the status of a department.
+func (m Model) viewOf(d plan.Department) view {
+	return m.viewWith(d, m.office.Queue.Callers(m.now), m.waitingFor()[d.ID])
+}
+
+func (m Model) viewWith(d plan.Department, callers queue.Callers, waiting []*queue.Ticket) view {
+	s, v := &m.office.Queue, view{Department: d, waiting: waiting}
 	var services []plan.ServiceID
 	for _, service := range s.Plan.Services {
 		if service.Department == d.ID {
@@ -50,13 +69,11 @@ func (m Model) viewWith(d plan.Department, callers queue.Callers) view {
 			services = append(services, service.ID)
 		}
 	}
-	s.Live(func(t queue.Ticket) {
-		if slices.Contains(services, t.Service) && t.Phase == queue.Waiting {
-			v.count(t)
-			v.late = v.late || s.WaitsTooLong(t, m.now)
-		}
-	})
-	slices.SortStableFunc(v.waiting, func(a, b queue.Ticket) int { return int(a.Reference - b.Reference) })
+	for _, t := range waiting {
+		v.count(t.Class)
+		v.late = v.late || s.WaitsTooLong(*t, m.now)
+	}
+	slices.SortStableFunc(v.waiting, func(a, b *queue.Ticket) int { return int(a.Reference - b.Reference) })
 	for _, place := range s.Plan.Desks {
 		if place.Department == d.ID {
 			v.desks++
@@ -84,9 +101,8 @@ func (m Model) expected(id plan.ServiceID) phrase.Text {
 	return phrase.Wait(wait.From, wait.To)
 }
 
-func (v *view) count(t queue.Ticket) {
-	v.waiting = append(v.waiting, t)
-	switch t.Class {
+func (v *view) count(class queue.Class) {
+	switch class {
 	case queue.Preferential:
 		v.favoured++
 	case queue.Booked:

@@ -170,7 +170,7 @@ func TestAServiceWithoutADesk(t *testing.T) {
 }
 
 func TestTheLightFollowsTheForecast(t *testing.T) {
-	some := make([]queue.Ticket, 1)
+	some := make([]*queue.Ticket, 1)
 	for _, c := range []struct {
 		v    view
 		open bool

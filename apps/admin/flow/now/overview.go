@@ -56,12 +56,8 @@ func (m Model) everywherePage() page.Page {
 
 // summary describes the office in one line.
 func (m Model) summary() phrase.Text {
-	s, n := &m.office.Queue, 0
-	s.Live(func(t queue.Ticket) {
-		if t.Phase == queue.Waiting {
-			n++
-		}
-	})
+	s := &m.office.Queue
+	n := s.CountWaiting()
 	if !s.Day.Open {
 		return phrase.T("now.under_closed")
 	}
