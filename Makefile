@@ -139,7 +139,7 @@ bench: setup-bench build ## speed beside its targets, in seven minutes. BUSY=1 a
 	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
 	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 10x ./test/e2e; \
 	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 5x ./test/e2e; \
-	  $(BENCH) 'OneNumber' -benchtime 10x ./test/e2e; \
+	  $(BENCH) 'OneNumber' -benchtime 60x ./test/e2e; \
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/e2e; \
 	  $(BENCH) 'Letter' -benchtime 32x ./test/e2e; } | tee build/bench.txt

@@ -9,42 +9,40 @@ import (
 	"okienko/test/lab"
 )
 
-// measured is how long a program's cost is measured.
-const measured = 15 * time.Second
-
 // cost is what a program uses, by unit.
 type cost map[string]float64
 
-// costsOf measures several processes at once.
-func costsOf(b *testing.B, pids map[string]int) map[string]cost {
-	read := func() map[string]lab.Cost {
-		all := make(map[string]lab.Cost)
-		for name, pid := range pids {
-			var err error
-			all[name], err = lab.CostOf(pid)
-			must(b, err)
-		}
-		return all
+// costsOf measures several processes at once. Memory is the mean of a look each second, since it
+// rises and falls with the collector.
+func costsOf(b *testing.B, pids map[string]int, seconds int) map[string]cost {
+	of := func(pid int) lab.Cost {
+		c, err := lab.CostOf(pid)
+		must(b, err)
+		return c
 	}
-	before, began := read(), time.Now()
-	time.Sleep(measured)
-	after, seconds := read(), time.Since(began).Seconds()
-	costs := make(map[string]cost)
-	for name, now := range after {
-		costs[name] = cost{
-			"%cpu":       100 * (now.CPU - before[name].CPU).Seconds() / seconds,
-			"wakes/s":    float64(now.Wakes-before[name].Wakes) / seconds,
-			"MB":         float64(now.Memory) / (1 << 20),
-			"private-MB": float64(now.Private) / (1 << 20),
+	costs, before, began := make(map[string]cost), make(map[string]lab.Cost), time.Now()
+	for name, pid := range pids {
+		costs[name], before[name] = cost{}, of(pid)
+	}
+	for range seconds {
+		time.Sleep(time.Second)
+		for name, pid := range pids {
+			c, now, passed := costs[name], of(pid), time.Since(began).Seconds()
+			c["%cpu"] = 100 * (now.CPU - before[name].CPU).Seconds() / passed
+			c["wakes/s"] = float64(now.Wakes-before[name].Wakes) / passed
+			c["MB"] += megabytes(now.Memory) / float64(seconds)
+			c["private-MB"] += megabytes(now.Private) / float64(seconds)
 		}
 	}
 	return costs
 }
 
+func megabytes(bytes int64) float64 { return float64(bytes) / (1 << 20) }
+
 // watch reports the cost of one process.
 func watch(b *testing.B, pid int) {
 	for b.Loop() {
-		for unit, value := range costsOf(b, map[string]int{"": pid})[""] {
+		for unit, value := range costsOf(b, map[string]int{"": pid}, 15)[""] {
 			b.ReportMetric(value, unit)
 		}
 	}

@@ -182,7 +182,6 @@ func BenchmarkOneNumber(b *testing.B) {
 // costOfChange returns a program's processor time for one change, in milliseconds. It includes
 // about a tenth of a second of standing still.
 func (o *benchOffice) costOfChange(watch *lab.Stopwatch, p *lab.Process, change func(*lab.Stopwatch) error) float64 {
-	const perRound = 6 // processor time is counted in steps of 10 ms
 	once := func() {
 		_, err := watch.Time(func() error { return change(watch) }, 60*time.Millisecond)
 		o.check(err)
@@ -191,11 +190,9 @@ func (o *benchOffice) costOfChange(watch *lab.Stopwatch, p *lab.Process, change 
 	before, err := lab.CostOf(p.Pid())
 	o.check(err)
 	for o.b.Loop() {
-		for range perRound {
-			once()
-		}
+		once()
 	}
 	after, err := lab.CostOf(p.Pid())
 	o.check(err)
-	return float64((after.CPU - before.CPU).Milliseconds()) / float64(o.b.N*perRound)
+	return 1000 * (after.CPU - before.CPU).Seconds() / float64(o.b.N)
 }

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -15,9 +16,15 @@ import (
 func (o *benchOffice) window(app string, m *lab.Machine, width, height int, env []string) (*lab.Display, *lab.Process) {
 	d, err := o.Display(app, width, height)
 	o.check(err)
-	p, err := o.Window(app, m, d.Env(), env)
+	p, err := o.Window(app, m, d.Env(), env, o.ownSettings(app))
 	o.check(err)
 	return d, p
+}
+
+// ownSettings gives a window the toolkit's folder for itself, as on a computer of its own. Another
+// program's first start there would make it load its fonts again.
+func (o *benchOffice) ownSettings(app string) []string {
+	return []string{"XDG_CONFIG_HOME=" + filepath.Join(o.Dir, "settings", app)}
 }
 
 func (o *benchOffice) listen(s *lab.Sound) *lab.Listener {
@@ -150,6 +157,6 @@ func (o *benchOffice) cost(p *lab.Process, do func()) {
 	percent := func(d time.Duration) float64 { return 100 * float64(d) / float64(time.Since(began)) }
 	o.b.ReportMetric(percent(after.CPU-before.CPU), "%cpu")
 	o.b.ReportMetric(percent(after.Children-before.Children), "%cpu-voice")
-	o.b.ReportMetric(float64(after.Memory)/(1<<20), "MB")
+	o.b.ReportMetric(megabytes(after.Memory), "MB")
 	o.b.ReportMetric(0, "ns/op")
 }

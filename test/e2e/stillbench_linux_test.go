@@ -25,7 +25,7 @@ func BenchmarkIdle(b *testing.B) {
 			pids := o.stillPrograms(bare)
 			var costs map[string]cost
 			for b.Loop() {
-				costs = costsOf(b, pids)
+				costs = costsOf(b, pids, 60) // in which a window's clock and its memory come round once
 			}
 			for name, c := range costs {
 				for unit, value := range c {
@@ -71,7 +71,9 @@ func (o *benchOffice) launchers(bare string, sound *lab.Sound) []launcher {
 	manager, err := o.ManagersMachine()
 	o.check(err)
 	ours := func(app string, m *lab.Machine, width, height int, shows string) launcher {
-		return launcher{app, width, height, shows, func(env []string) (*lab.Process, error) { return o.Window(app, m, env, sound.Env()) }}
+		return launcher{app, width, height, shows, func(env []string) (*lab.Process, error) {
+			return o.Window(app, m, env, sound.Env(), o.ownSettings(app))
+		}}
 	}
 	return []launcher{
 		{"bare", deskWidth, deskHeight, "", func(env []string) (*lab.Process, error) { return o.Start("bare", env, bare) }},

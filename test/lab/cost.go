@@ -12,7 +12,7 @@ import (
 
 // Cost is a process's total CPU time and current memory use.
 type Cost struct {
-	CPU      time.Duration
+	CPU      time.Duration // of its present threads
 	Children time.Duration // CPU time of those that have ended, such as voices
 	Memory   int64         // resident, in bytes
 	Private  int64         // the part of Memory that no file holds, which the system cannot take back
@@ -39,19 +39,18 @@ func CostOf(pid int) (Cost, error) {
 	if len(fields) < 15 {
 		return Cost{}, fmt.Errorf("%s/stat is too short", dir)
 	}
-	user, err1 := strconv.ParseInt(fields[11], 10, 64)
-	system, err2 := strconv.ParseInt(fields[12], 10, 64)
-	childUser, err3 := strconv.ParseInt(fields[13], 10, 64)
-	childSystem, err4 := strconv.ParseInt(fields[14], 10, 64)
-	resident, err5 := memory(string(status), "VmRSS:")
-	inFiles, err6 := memory(string(status), "RssFile:")
+	childUser, err1 := strconv.ParseInt(fields[13], 10, 64)
+	childSystem, err2 := strconv.ParseInt(fields[14], 10, 64)
+	resident, err3 := memory(string(status), "VmRSS:")
+	inFiles, err4 := memory(string(status), "RssFile:")
+	ran, wakes := scheduled(dir)
 	return Cost{
-		CPU:      time.Duration(user+system) * time.Second / ticksPerSecond,
+		CPU:      ran,
 		Children: time.Duration(childUser+childSystem) * time.Second / ticksPerSecond,
 		Memory:   resident,
 		Private:  resident - inFiles,
-		Wakes:    wakes(dir),
-	}, errors.Join(err1, err2, err3, err4, err5, err6)
+		Wakes:    wakes,
+	}, errors.Join(err1, err2, err3, err4)
 }
 
 // memory returns the bytes in a line of a process's status.
@@ -62,13 +61,15 @@ func memory(status, name string) (int64, error) {
 	return kB << 10, err
 }
 
-func wakes(dir string) (all int64) {
+// scheduled returns how long and how often a process's threads have run. The times in "stat" come in
+// steps of 10 ms, which a still window takes seconds to use.
+func scheduled(dir string) (ran time.Duration, wakes int64) {
 	threads, _ := filepath.Glob(filepath.Join(dir, "task", "*", "schedstat")) // the pattern is well formed
 	for _, path := range threads {
-		var ran, waited, wakes int64
+		var running, waiting, times int64
 		text, _ := os.ReadFile(path) // the thread may have ended
-		_, _ = fmt.Sscan(string(text), &ran, &waited, &wakes)
-		all += wakes
+		_, _ = fmt.Sscan(string(text), &running, &waiting, &times)
+		ran, wakes = ran+time.Duration(running), wakes+times
 	}
-	return all
+	return ran, wakes
 }
