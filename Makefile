@@ -134,11 +134,11 @@ test-upgrade: setup ## upgrade offices of real members from an earlier release, 
 BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
 OFFICE = $(if $(BUSY),.,small)
 
-bench: setup-bench build ## speed beside its targets, in seven minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
+bench: setup-bench build ## speed beside its targets, in ten minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
 	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
-	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 10x ./test/e2e; \
-	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 5x ./test/e2e; \
+	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/e2e; \
+	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 15x ./test/e2e; \
 	  $(BENCH) 'OneNumber' -benchtime 60x ./test/e2e; \
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/e2e; \

@@ -106,27 +106,33 @@ type times map[string][]time.Duration
 
 func (t times) add(name string, d time.Duration) { t[name] = append(t[name], d) }
 
-// inBothOffices measures in a fresh office and late on a large day, and reports the ratio of medians.
-func inBothOffices(b *testing.B, measure func(*benchOffice) times) {
-	var small times
-	for _, size := range []string{"small", "large"} {
-		b.Run(size, func(b *testing.B) {
-			o := newBenchOffice(b)
-			if size == "large" {
-				o.preload()
-			}
-			measured := measure(o)
-			for name, took := range measured {
-				b.ReportMetric(percentile(took, 0.5), name+"-p50-ms")
-				b.ReportMetric(percentile(took, 0.99), name+"-p99-ms")
-				if small != nil {
-					b.ReportMetric(percentile(took, 0.5)/percentile(small[name], 0.5), name+"-to-small")
-				}
-			}
-			b.ReportMetric(0, "ns/op")
-			small = measured
-		})
+// report reports each figure's median and tail.
+func (t times) report(b *testing.B) {
+	for name, took := range t {
+		b.ReportMetric(percentile(took, 0.5), name+"-p50-ms")
+		b.ReportMetric(percentile(took, 0.99), name+"-p99-ms")
 	}
+	b.ReportMetric(0, "ns/op") // would include each round's set-up
+}
+
+// inBothOffices runs a benchmark in a fresh office, and late on a large day.
+func inBothOffices(b *testing.B, measure func(*benchOffice)) {
+	b.Run("small", func(b *testing.B) { measure(newBenchOffice(b)) })
+	b.Run("large", func(b *testing.B) {
+		o := newBenchOffice(b)
+		o.preload()
+		measure(o)
+	})
+}
+
+// run runs a part of a benchmark in the same office.
+func (o *benchOffice) run(name string, part func()) {
+	whole := o.b
+	defer func() { o.b = whole }()
+	whole.Run(name, func(b *testing.B) {
+		o.b = b
+		part()
+	})
 }
 
 // preload plays a day of 10,000 tickets, and connects its 60 windows.
@@ -146,18 +152,18 @@ func (o *benchOffice) preload() {
 // BenchmarkTouchToTicket measures from a command to its answer, which includes the flush on two of
 // three members.
 func BenchmarkTouchToTicket(b *testing.B) {
-	inBothOffices(b, func(o *benchOffice) times {
+	inBothOffices(b, func(o *benchOffice) {
 		took := times{}
 		for i := 0; o.b.Loop(); i++ {
 			took.add("answer", o.issue(services[i%len(services)]))
 		}
-		return took
+		took.report(o.b)
 	})
 }
 
 // BenchmarkKeyToHall measures from the clerk's command to a client connected to another member.
 func BenchmarkKeyToHall(b *testing.B) {
-	inBothOffices(b, func(o *benchOffice) times {
+	inBothOffices(b, func(o *benchOffice) {
 		took, called := times{}, o.calls(o.Hall)
 		for o.b.Loop() {
 			o.issue("identity-card")
@@ -167,7 +173,7 @@ func BenchmarkKeyToHall(b *testing.B) {
 			o.do(queue.StartServing{Desk: "desk-3"})
 			o.do(queue.FinishServing{Desk: "desk-3"})
 		}
-		return took
+		took.report(o.b)
 	})
 }
 
@@ -184,14 +190,7 @@ func (o *benchOffice) calls(m *lab.Machine) <-chan time.Time {
 	return called
 }
 
-// report reports the median and tail latency.
-func report(b *testing.B, took []time.Duration) {
-	b.ReportMetric(percentile(took, 0.5), "p50-ms")
-	b.ReportMetric(percentile(took, 0.99), "p99-ms")
-	b.ReportMetric(0, "ns/op") // would include each round's set-up
-}
-
-// percentile returns milliseconds by nearest rank: of few rounds, the 99th percentile is the slowest.
+// percentile returns milliseconds by nearest rank: of under 100 rounds, the 99th percentile is the slowest.
 func percentile(took []time.Duration, part float64) float64 {
 	i := int(math.Ceil(part*float64(len(took)))) - 1
 	return float64(slices.Sorted(slices.Values(took))[i].Microseconds()) / 1000

@@ -12,6 +12,13 @@ import (
 // cost is what a program uses, by unit.
 type cost map[string]float64
 
+func (c cost) report(b *testing.B, prefix string) {
+	for unit, value := range c {
+		b.ReportMetric(value, prefix+unit)
+	}
+	b.ReportMetric(0, "ns/op")
+}
+
 // costsOf measures several processes at once. Memory is the mean of a look each second, since it
 // rises and falls with the collector.
 func costsOf(b *testing.B, pids map[string]int, seconds int) map[string]cost {
@@ -42,11 +49,8 @@ func megabytes(bytes int64) float64 { return float64(bytes) / (1 << 20) }
 // watch reports the cost of one process.
 func watch(b *testing.B, pid int) {
 	for b.Loop() {
-		for unit, value := range costsOf(b, map[string]int{"": pid}, 15)[""] {
-			b.ReportMetric(value, unit)
-		}
+		costsOf(b, map[string]int{"": pid}, 15)[""].report(b, "")
 	}
-	b.ReportMetric(0, "ns/op")
 }
 
 // tags are the build tags of the released programs.

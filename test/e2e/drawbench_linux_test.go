@@ -79,7 +79,7 @@ func (o *benchOffice) deskAndHall(sound []string) (desk, hall *lab.Display, desk
 // BenchmarkKioskScreens measures a resident's visit: from a finger coming down to the pressed control
 // (touch), from lifting it to the whole next screen (screen), and to the number (ticket).
 func BenchmarkKioskScreens(b *testing.B) {
-	inBothOffices(b, func(o *benchOffice) times {
+	inBothOffices(b, func(o *benchOffice) {
 		kiosk, _ := o.kiosk()
 		o.check(o.Watch())
 		o.check(o.Observer.Until(o.ctx, "the day", func(s *office.State) bool { return s.Queue.Day.Open }))
@@ -103,14 +103,14 @@ func BenchmarkKioskScreens(b *testing.B) {
 			time.Sleep(1800 * time.Millisecond) // the kiosk keeps a number for two seconds
 			o.timed(watch, func() error { return watch.Key("Escape") })
 		}
-		return took
+		took.report(o.b)
 	})
 }
 
 // BenchmarkKeyToDisplay measures from a key in the clerk's window to the call's picture and its first
 // sound in the hall.
 func BenchmarkKeyToDisplay(b *testing.B) {
-	inBothOffices(b, func(o *benchOffice) times {
+	inBothOffices(b, func(o *benchOffice) {
 		sound, err := o.Sound(o.ctx)
 		o.check(err)
 		desk, hall, _, _ := o.deskAndHall(sound.Env())
@@ -131,7 +131,7 @@ func BenchmarkKeyToDisplay(b *testing.B) {
 		}
 		o.followedOnly("desk", o.Clerk)
 		o.followedOnly("hall", o.Hall)
-		return took
+		took.report(o.b)
 	})
 }
 
@@ -149,20 +149,8 @@ func (o *benchOffice) followedOnly(window string, m *lab.Machine) {
 // people wait. The peer is a bare toolkit window of the same size with one label.
 func BenchmarkOneNumber(b *testing.B) {
 	o := newBenchOffice(b)
-	var bare float64
 	measure := func(name string, d *lab.Display, p *lab.Process, change func(*lab.Stopwatch) error) {
-		b.Run(name, func(b *testing.B) {
-			defer func(whole *testing.B) { o.b = whole }(o.b)
-			o.b = b
-			ms := o.costOfChange(o.stopwatch(d), p, change)
-			b.ReportMetric(ms, "cpu-ms")
-			if name == "bare" {
-				bare = ms
-			} else if bare > 0 {
-				b.ReportMetric(ms/bare, "to-bare")
-			}
-			b.ReportMetric(0, "ns/op")
-		})
+		o.run(name, func() { cost{"cpu-ms": o.costOfChange(o.stopwatch(d), p, change)}.report(o.b, "") })
 		p.Stop()
 	}
 	issue := func(*lab.Stopwatch) error { o.issue("identity-card"); return nil }

@@ -1,9 +1,6 @@
 package e2e
 
 import (
-	"fmt"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -18,7 +15,6 @@ import (
 // from it, with the example's 26 services and with 520 services and 300 people. The field is the
 // slowest, a service's name, which is also in a list, on a tile and on the paper ticket.
 func BenchmarkLetter(b *testing.B) {
-	var small float64
 	for _, size := range []struct {
 		name   string
 		copies int
@@ -30,25 +26,16 @@ func BenchmarkLetter(b *testing.B) {
 			p = officetest.Staffed(officetest.Large(p, size.copies), 15*size.copies)
 			p.Revision++
 			o.do(queue.AdoptPlan{Plan: p})
-			took := o.typeAt(o.serviceName(p.Services[0].Name.EN))
-			b.ReportMetric(percentile(took, 0.5), "p50-ms")
-			b.ReportMetric(percentile(took, 0.99), "p99-ms")
-			b.ReportMetric(0, "ns/op")
-			if small == 0 {
-				small = percentile(took, 0.5)
-			} else {
-				b.ReportMetric(percentile(took, 0.5)/small, "to-small")
-			}
+			times{"letter": o.typeAt(o.serviceName(p.Services[0].Name.EN))}.report(b)
 		})
 	}
 }
 
 // serviceName opens a manager's window at the end of the first service's Polish name.
 func (o *benchOffice) serviceName(english string) *lab.Display {
-	m := &lab.Machine{File: filepath.Join(o.Dir, "manager.machine.yaml")}
-	text := fmt.Sprintf("id: observer\nmember: false\ndata: data/manager\nkeys: keys\nmembers:\n  %s: %s\n", o.Clerk.ID, o.Clerk.Address)
-	o.check(os.WriteFile(m.File, []byte(text), 0o600))
-	d, _ := o.window("admin", m, 1100, 720, nil)
+	m, err := o.ManagersMachine()
+	o.check(err)
+	d, _ := o.window("admin", m, deskWidth, deskHeight, nil)
 	o.check(d.Shows(o.ctx, "manager", "Stan cywilny"))
 	o.check(d.Key(o.ctx, "F5"))
 	o.check(d.Shows(o.ctx, "manager", "Serie numer"))

@@ -63,14 +63,7 @@ func BenchmarkKioskSpeech(b *testing.B) {
 	o.check(err)
 	d, kiosk := o.window("kiosk", o.FrontDoor, kioskWidth, kioskHeight, loudspeaker.Env())
 	o.check(d.Shows(o.ctx, "kiosk", words("kiosk.question")))
-	run := func(name string, part func()) {
-		b.Run(name, func(sub *testing.B) {
-			o.b = sub
-			defer func() { o.b = b }()
-			part()
-		})
-	}
-	run("off", func() { o.cost(kiosk, func() {}) })
+	o.run("off", func() { o.cost(kiosk, func() {}) })
 	for _, out := range []struct {
 		name, begin string
 		sound       *lab.Sound
@@ -78,14 +71,14 @@ func BenchmarkKioskSpeech(b *testing.B) {
 		ear := o.listen(out.sound)
 		o.check(d.Key(o.ctx, out.begin))
 		o.silence(o.listen(loudspeaker))
-		run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear, "Down") })
-		run(out.name+"/keypad to speech", func() { o.keyToSpeech(d, ear, keypadNext) })
-		run(out.name+"/key to silence", func() { o.toSilence(d, ear, func() error { return d.Key(o.ctx, idleKey) }) })
+		o.run(out.name+"/key to speech", func() { o.keyToSpeech(d, ear, "Down") })
+		o.run(out.name+"/keypad to speech", func() { o.keyToSpeech(d, ear, keypadNext) })
+		o.run(out.name+"/key to silence", func() { o.toSilence(d, ear, func() error { return d.Key(o.ctx, idleKey) }) })
 		if out.sound == loudspeaker { // with headphones, a finger begins new speech
-			run(out.name+"/finger to silence", func() { o.toSilence(d, ear, func() error { return d.Hold(o.ctx, 2, kioskHeight/2) }) })
+			o.run(out.name+"/finger to silence", func() { o.toSilence(d, ear, func() error { return d.Hold(o.ctx, 2, kioskHeight/2) }) })
 		}
-		run(out.name+"/volume", func() { o.volumeRange(d, ear, out.sound) })
-		run(out.name+"/on", func() { o.cost(kiosk, func() { o.check(d.Key(o.ctx, "Down")) }) })
+		o.run(out.name+"/volume", func() { o.volumeRange(d, ear, out.sound) })
+		o.run(out.name+"/on", func() { o.cost(kiosk, func() { o.check(d.Key(o.ctx, "Down")) }) })
 	}
 }
 
@@ -102,7 +95,7 @@ func (o *benchOffice) keyToSpeech(d *lab.Display, ear *lab.Listener, key string)
 		o.check(d.Key(o.ctx, key))
 		took = append(took, o.firstSound(ear, began).Sub(began))
 	}
-	report(o.b, took)
+	times{"speech": took}.report(o.b)
 }
 
 // toSilence interrupts the kiosk in the first words of a screen.
@@ -120,7 +113,7 @@ func (o *benchOffice) toSilence(d *lab.Display, ear *lab.Listener, interrupt fun
 		took = append(took, ear.Last().Sub(began))
 		o.check(d.Lift(o.ctx))
 	}
-	report(o.b, took)
+	times{"silence": took}.report(o.b)
 }
 
 // volumeRange records one screen at the quietest and at the loudest setting.

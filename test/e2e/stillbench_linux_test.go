@@ -14,31 +14,15 @@ const calm = 10 * time.Second
 // BenchmarkIdle measures each program of an office in which nothing happens. The peer is a bare toolkit
 // window of the desk's size that shows one word.
 func BenchmarkIdle(b *testing.B) {
-	var small map[string]cost
 	bare := bareProgram(b, b.TempDir())
-	for _, size := range []string{"small", "large"} {
-		b.Run(size, func(b *testing.B) {
-			o := newBenchOffice(b)
-			if size == "large" {
-				o.preload()
+	inBothOffices(b, func(o *benchOffice) {
+		pids := o.stillPrograms(bare)
+		for o.b.Loop() {
+			for name, c := range costsOf(o.b, pids, 60) { // in a minute a window redraws its clock, and returns memory
+				c.report(o.b, name+"-")
 			}
-			pids := o.stillPrograms(bare)
-			var costs map[string]cost
-			for b.Loop() {
-				costs = costsOf(b, pids, 60) // in which a window's clock and its memory come round once
-			}
-			for name, c := range costs {
-				for unit, value := range c {
-					b.ReportMetric(value, name+"-"+unit)
-					if small != nil && name != "bare" {
-						b.ReportMetric(value/small[name][unit], name+"-"+unit+"-to-small")
-					}
-				}
-			}
-			b.ReportMetric(0, "ns/op")
-			small = costs
-		})
-	}
+		}
+	})
 }
 
 // stillPrograms starts every window, and returns the processes once they are still.
@@ -47,7 +31,6 @@ func (o *benchOffice) stillPrograms(bare string) map[string]int {
 	o.check(err)
 	sound.Stop() // a recorder would make the server ask for sound more often
 	_, _, desk, hall := o.deskAndHall(sound.Env())
-	signedIn := time.Now()
 	pids := map[string]int{"desk": desk.Pid(), "hall": hall.Pid(), "member": o.MemberPid(o.Hall)}
 	for _, w := range o.launchers(bare, sound) {
 		if pids[w.name] == 0 {
@@ -55,7 +38,7 @@ func (o *benchOffice) stillPrograms(bare string) map[string]int {
 			pids[w.name] = p.Pid()
 		}
 	}
-	time.Sleep(calm - time.Since(signedIn))
+	time.Sleep(calm)
 	return pids
 }
 
@@ -107,7 +90,7 @@ func (o *benchOffice) usable(w launcher, d *lab.Display) {
 // compiles all shaders.
 func BenchmarkWindowStart(b *testing.B) {
 	bare := bareProgram(b, b.TempDir())
-	inBothOffices(b, func(o *benchOffice) times {
+	inBothOffices(b, func(o *benchOffice) {
 		sound, err := o.Sound(o.ctx)
 		o.check(err)
 		sound.Stop()
@@ -123,7 +106,7 @@ func BenchmarkWindowStart(b *testing.B) {
 				took.add(r.name+"-warm", r.time(shaders, false))
 			}
 		}
-		return took
+		took.report(o.b)
 	})
 }
 

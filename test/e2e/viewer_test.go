@@ -178,7 +178,7 @@ func BenchmarkViewer(b *testing.B) {
 	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
 	s.check(s.UntilShowing(ctx, "Koncert"))
 	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
-	b.Run("alert", s.alerts)
+	s.run("alert", s.alerts)
 	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: film(b, s.Observer.Client(), 1280, 720, 10), Priority: 1})))
 	s.check(s.UntilShowing(ctx, "Film"))
 	b.Run("film", func(b *testing.B) {
@@ -193,8 +193,8 @@ func BenchmarkViewer(b *testing.B) {
 	s.check(err)
 }
 
-func (s *benchOffice) alerts(b *testing.B) {
-	for b.Loop() {
+func (s *benchOffice) alerts() {
+	for s.b.Loop() {
 		id := signage.AlertID(time.Now().Format("150405.000000"))
 		s.check(s.Observer.Do(s.ctx, signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "Alarm " + string(id)}, Audience: signage.Audience{Everywhere: true}, Minutes: 1}))
 		s.check(s.Observer.Until(s.ctx, "light", func(o *office.State) bool { a, _ := o.Signage.Alert(id); return a.HasLit("foyer") }))

@@ -33,8 +33,8 @@ func windowTargets() (list []target) {
 		}
 	}
 	list = append(list, target{
-		what: "a letter in the set-up of 520 services and 300 people", ours: metric{"Letter/large", "p50-ms"}, unit: "ms", most: 50,
-		peerName: "26 services", peer: metric{"Letter/small", "p50-ms"},
+		what: "a letter in the set-up of 520 services and 300 people", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms", most: 50,
+		peerName: "26 services", peer: metric{"Letter/small", "letter-p50-ms"},
 	})
 	for _, f := range windowFigures {
 		for _, w := range windows {
@@ -43,6 +43,12 @@ func windowTargets() (list []target) {
 				peerName: "bare window", peer: metric{f.bench + "/small", "bare" + f.suffix},
 			})
 		}
+	}
+	for _, w := range windows {
+		list = append(list, target{
+			what: w.what + ": still, the part of that memory that no file holds", ours: metric{"Idle/small", w.name + "-private-MB"}, unit: "MB",
+			peerName: "bare window", peer: metric{"Idle/small", "bare-private-MB"},
+		})
 	}
 	for _, w := range windows[:3] {
 		list = append(list, target{
