@@ -30,6 +30,17 @@ func NewTheme(p Palette) *Theme {
 // Palette returns the theme's palette.
 func (t *Theme) Palette() Palette { return t.palette }
 
+// Recolour gives the app another palette; the caller must refresh its objects. It is for frequent
+// changes: for each new theme the toolkit parses the fonts again, and keeps up to 32 old copies.
+func Recolour(p Palette) {
+	settings := fyne.CurrentApp().Settings()
+	if t, ours := settings.Theme().(*Theme); ours {
+		t.palette = p
+	} else {
+		settings.SetTheme(NewTheme(p))
+	}
+}
+
 // paletteCarrier passes a whole palette through the toolkit, which wraps an override theme and forwards
 // only colours, fonts, icons and sizes. It poses as the shadow colour, since no shadows are drawn.
 type paletteCarrier struct {

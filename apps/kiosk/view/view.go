@@ -70,9 +70,9 @@ func (v *View) Show(s screen.Screen, lang string, look flow.Look) {
 	}
 }
 
-// recolour changes the theme of the whole program, which has this one window.
+// recolour changes the colours of the whole program, which has this one window.
 func (v *View) recolour() {
-	fyne.CurrentApp().Settings().SetTheme(widgets.NewTheme(v.palette()))
+	widgets.Recolour(v.palette())
 	v.ground.Refresh()
 	for _, p := range v.pieces {
 		for _, o := range p.objects() {

@@ -240,13 +240,16 @@ func TestPaperOfAppointments(t *testing.T) {
 func TestContrastRecolours(t *testing.T) {
 	k := scene("start").Play(machine("1280x1024").Config, "pl")
 	v, c := onCanvas(k)
-	day := golden.Paint(c)
+	day, theme := golden.Paint(c), fyne.CurrentApp().Settings().Theme()
 	k.Touch("contrast")
 	v.Show(k.Screen(), k.Lang(), k.Look())
 	dark := golden.Paint(c)
 	corner := image.Pt(2, 2)
 	if colourAt(day, corner) != widgets.Day[widgets.Ground] || colourAt(dark, corner) != widgets.Contrast[widgets.Ground] {
 		t.Error("the ground keeps its colour")
+	}
+	if fyne.CurrentApp().Settings().Theme() != theme {
+		t.Error("the toolkit got a new theme, for which it keeps another copy of the fonts")
 	}
 	k.Touch("contrast")
 	v.Show(k.Screen(), k.Lang(), k.Look())
