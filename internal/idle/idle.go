@@ -13,6 +13,8 @@ import (
 const (
 	// started is when a window usually has the office's state and its shaders.
 	started = 3 * time.Second
+	// settled is how much later it has them on a slow machine, and has done what follows a start.
+	settled = 6 * time.Second
 	// returnEvery keeps the collections that it takes below a twentieth of a percent of a core.
 	returnEvery = time.Minute
 )
@@ -22,9 +24,16 @@ func Start(a fyne.App) {
 	releaseCompiler(a.Driver())
 	letSleep(a)
 	go func() {
-		for time.Sleep(started); ; time.Sleep(returnEvery) {
-			debug.FreeOSMemory()
-			returnCMemory()
+		returnMemoryAfter(started)
+		returnMemoryAfter(settled)
+		for {
+			returnMemoryAfter(returnEvery)
 		}
 	}()
+}
+
+func returnMemoryAfter(pause time.Duration) {
+	time.Sleep(pause)
+	debug.FreeOSMemory()
+	returnCMemory()
 }

@@ -81,11 +81,14 @@ type Callers struct {
 
 // Callers returns the open desks. The result is valid until s changes.
 func (s *State) Callers(at Moment) Callers {
-	c := Callers{state: s, at: at, all: s.Candidates()}
+	c := Callers{state: s, at: at}
 	for _, d := range s.Desks {
 		if d.Open() {
 			c.shifts = append(c.shifts, s.Shift(d.ID))
 		}
+	}
+	if slices.ContainsFunc(c.shifts, func(sh order.Shift) bool { return len(sh.Helps) > 0 }) {
+		c.all = s.Candidates() // only help depends on who waits
 	}
 	return c
 }

@@ -115,11 +115,11 @@ func (m Model) lockWindow() Model {
 }
 
 // forbids returns why the signed-in person may not give a command, or nil.
-func (m Model) forbids(c interface{ Kind() string }) *queue.Refusal { return m.auth.Forbids(nil, c) }
+func (a authState) forbids(c interface{ Kind() string }) *queue.Refusal { return a.Forbids(nil, c) }
 
 // allowed disables a button whose command the user may not give, and returns the reason.
 func (m Model) allowed(it screen.Item, c office.Command) (screen.Item, phrase.Text) {
-	return refusal.Check(m.forbids).Allow(it, c)
+	return refusal.Check(m.auth.forbids).Allow(it, c)
 }
 
 // barredDoes handles input on the sign-in page.

@@ -205,7 +205,7 @@ func (m Model) mailDoes(id string) (Model, []Intent) {
 	case id == backID:
 		m.mail.form = mailForm{}
 		return m.turn(more), nil
-	case m.mail.form.checking != 0 || m.forbids(booking.SetMailServer{}) != nil:
+	case m.mail.form.checking != 0 || m.auth.forbids(booking.SetMailServer{}) != nil:
 		return m, nil
 	case id == mailOffID && !again:
 		m.mail.form.warned = true

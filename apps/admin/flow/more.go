@@ -94,7 +94,7 @@ func (m Model) morePicked(row string) (Model, []Intent) {
 }
 
 func (m Model) saveSupport() (s SaveSupport) {
-	if m.forbids(machines.RenameMachine{}) != nil {
+	if m.auth.forbids(machines.RenameMachine{}) != nil {
 		return s // only this computer's logs
 	}
 	for _, one := range m.list() {

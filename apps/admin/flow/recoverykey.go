@@ -39,7 +39,7 @@ func (m Model) keyRows() []page.Row {
 		{ID: checkRow, Glyph: "check", Text: phrase.T("admin.way_check_key"), Detail: seen, Warn: m.office.confirmed == 0},
 		{ID: newKeyRow, Glyph: "key", Text: phrase.T("admin.way_new_key"), Detail: phrase.T("admin.way_new_key_detail")},
 	}
-	if r := m.forbids(machines.ConfirmRecoveryKey{}); r != nil {
+	if r := m.auth.forbids(machines.ConfirmRecoveryKey{}); r != nil {
 		for i := range rows {
 			rows[i].Off = true
 		}
@@ -51,7 +51,7 @@ func (m Model) keyRows() []page.Row {
 func (m Model) firstKeyRow() page.Row {
 	row := page.Row{
 		ID: newKeyRow, Glyph: "key", Text: phrase.T("admin.way_new_key"), Detail: phrase.T("admin.first_key_why"),
-		Warn: true, Off: m.forbids(machines.ConfirmRecoveryKey{}) != nil,
+		Warn: true, Off: m.auth.forbids(machines.ConfirmRecoveryKey{}) != nil,
 	}
 	if !m.office.keyInLog {
 		row.Detail, row.Off = phrase.T("admin.first_key_file"), true

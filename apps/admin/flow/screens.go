@@ -22,7 +22,7 @@ const (
 func (m Model) forScreens() screens.Window {
 	return screens.Window{
 		Lang: m.look.Lang, Zone: m.cfg.Zone, Now: m.now, Current: m.contact.Current, Client: m.client, Folder: m.cfg.Folder,
-		Forbids: m.forbids, Device: m.device, Presets: m.cfg.Presets,
+		Forbids: m.auth.forbids, Device: m.device, Presets: m.cfg.Presets,
 	}
 }
 

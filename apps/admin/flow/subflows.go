@@ -21,7 +21,7 @@ func (m Model) updateSetup(msg Msg) (Model, []Intent) {
 }
 
 func (m Model) setupPage() (page.Page, bool) {
-	p, first := m.setup.Page(m.forbids), m.setup.Home()
+	p, first := m.setup.Page(m.auth.forbids), m.setup.Home()
 	if first {
 		p.Top = slices.Concat(m.onlyRead(), m.nextStep(), p.Top)
 		if !m.setup.Changed() {
@@ -33,7 +33,7 @@ func (m Model) setupPage() (page.Page, bool) {
 
 // nextStep returns a hint to add more machines once the first is set up.
 func (m Model) nextStep() []page.Block {
-	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.forbids(machines.InviteMachine{}) != nil {
+	if m.empty || m.setup.Changed() || len(m.list()) != 1 || m.auth.forbids(machines.InviteMachine{}) != nil {
 		return nil
 	}
 	return []page.Block{{Kind: page.Note, ID: "next_step", Glyph: "arrow-right", Text: phrase.T("admin.next_step")}}
@@ -64,7 +64,7 @@ func (m Model) updateContent(msg Msg) (Model, []Intent) {
 func (m Model) contentPage() (page.Page, bool) { return m.content.Page(m.writer()), m.content.Home() }
 
 func (m Model) writer() content.User {
-	u := content.User{Lang: m.look.Lang, Forbids: m.forbids}
+	u := content.User{Lang: m.look.Lang, Forbids: m.auth.forbids}
 	if m.auth.Guarded() {
 		u.Who = m.auth.who
 	}
@@ -87,7 +87,7 @@ func (m Model) updateStaff(msg Msg) (Model, []Intent) {
 	return m, intents
 }
 
-func (m Model) staffPage() (page.Page, bool) { return m.staff.Page(m.forbids), m.staff.Home() }
+func (m Model) staffPage() (page.Page, bool) { return m.staff.Page(m.auth.forbids), m.staff.Home() }
 
 // updateTrace passes a message to the audit trail pages.
 func (m Model) updateTrace(msg Msg) (Model, []Intent) {
@@ -96,10 +96,10 @@ func (m Model) updateTrace(msg Msg) (Model, []Intent) {
 	return m, intents
 }
 
-func (m Model) tracePage() (page.Page, bool) { return m.audit.Page(m.forbids), m.audit.Home() }
+func (m Model) tracePage() (page.Page, bool) { return m.audit.Page(m.auth.forbids), m.audit.Home() }
 
 // guardTrace clears the audit search results when the user changes or loses the right to them.
 func (m Model) guardTrace() Model {
-	m.audit = m.audit.ForReader(m.auth.Present(), m.forbids)
+	m.audit = m.audit.ForReader(m.auth.Present(), m.auth.forbids)
 	return m
 }

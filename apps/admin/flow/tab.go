@@ -142,7 +142,7 @@ func (m Model) tabPage() page.Page {
 	case m.aboutSelf:
 		return m.selfPage()
 	case m.calls.shown:
-		p := m.calls.Page(m.stranded(), m.forbids)
+		p := m.calls.Page(m.stranded(), m.auth.forbids)
 		p.Top = append(m.offlineAlarm(), p.Top...)
 		return p
 	}

@@ -186,14 +186,14 @@ func (m Model) targetModels(d actionKind) iter.Seq[Model] {
 }
 
 // lineOr returns the current status message or, if there is none, why some of the actions are
-// disabled.
-func (m Model) lineOr(deeds ...actionKind) page.Line {
+// disabled. It takes each one's forbiddenAll.
+func (m Model) lineOr(reasons ...phrase.Text) page.Line {
 	if !m.line.Text.Empty() {
 		return m.line
 	}
 	l := page.Line{Weight: page.Warning}
-	for _, d := range deeds {
-		switch why := m.forbiddenAll(d); {
+	for _, why := range reasons {
+		switch {
 		case why.Empty() || l.Text.Key == why.Key && l.Text.With["right"] == why.With["right"]:
 		case l.Text.Empty():
 			l.Text = why

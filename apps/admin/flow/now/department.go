@@ -36,7 +36,11 @@ func (m Model) withinPage() page.Page {
 		p.Buttons, what = append(p.Buttons, m.button(shut)), append(what, shut)
 	}
 	p.Buttons = append(p.Buttons, m.undoButton()...)
-	p.Line = m.lineOr(what...)
+	var reasons []phrase.Text
+	for _, d := range what {
+		reasons = append(reasons, m.forbiddenAll(d))
+	}
+	p.Line = m.lineOr(reasons...)
 	return p
 }
 

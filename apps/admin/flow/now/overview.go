@@ -42,15 +42,16 @@ func (m Model) everywherePage() page.Page {
 	message.Value = firstKey
 	hours, day := page.Button(hoursID, phrase.T("now.do_hours"), "clock"), page.Button(dayID, phrase.T("now.do_close"), "door")
 	hours.Value = secondKey
-	hours.Off = !m.office.Queue.Day.Open || !m.mayAny(rescheduling)
 	what := buttonActions[dayID].of(m)
-	if day.Off = !m.mayAny(what); what == opening {
+	noDay, noHours, noMessage := m.forbiddenAll(what), m.forbiddenAll(rescheduling), m.forbiddenAll(telling)
+	hours.Off = !m.office.Queue.Day.Open || !noHours.Empty()
+	if day.Off = !noDay.Empty(); what == opening {
 		day.Label, day.Glyph = phrase.T("now.do_open"), "door"
 	}
-	message.Off = !m.mayAny(telling)
+	message.Off = !noMessage.Empty()
 	message.Primary = !message.Off
 	p.Buttons = append([]screen.Item{day, hours}, append(m.undoButton(), message)...)
-	p.Line = m.lineOr(what, rescheduling, telling)
+	p.Line = m.lineOr(noDay, noHours, noMessage)
 	return p
 }
 
