@@ -152,7 +152,8 @@ bench-more: setup-test build ## the benchmarks that have no target: rules, stati
 	$(BENCH) Phones -benchtime 30x ./test/webload
 	$(BENCH) . -benchtime 30x ./test/alertbench
 	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/e2e
-	$(BENCH) 'KioskSpeech|Viewer' ./test/e2e
+	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/e2e
+	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
