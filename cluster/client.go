@@ -86,7 +86,7 @@ func Open(cfg ClientConfig) *Client {
 	ctx, cancel := context.WithCancel(context.Background())
 	c := &Client{cfg: cfg, name: newName(), cancel: cancel, closed: ctx.Done(), state: office.New(), callable: cfg.Members, book: NewAddressBook()}
 	c.questions.waiting = make(map[uint64]chan Reply)
-	c.requests.waiting, c.requests.ended = make(map[uint64]*request), make(chan struct{})
+	c.requests.waiting = make(map[uint64]*request)
 	c.routes.learn(cfg.Members, nil)
 	c.contact.tell, c.contact.clock = cfg.Contact, cfg.Clock
 	for _, run := range []func(context.Context){c.follow, c.contact.watch, c.listenForBeacons} {

@@ -47,7 +47,7 @@ func (c *Client) advance(f Frame) error {
 	if err != nil {
 		return err
 	}
-	var events []queue.Event
+	events := make([]queue.Event, 0, len(batch))
 	registered := false
 	for _, e := range batch {
 		_, concerns := e.Command.(machines.Command)

@@ -44,7 +44,7 @@ type requests struct {
 	conn    *Connection // nil while there is none
 	waiting map[uint64]*request
 	earlier uint64        // counts requests made by DoAgain
-	ended   chan struct{} // closed when a waiting request finishes
+	ended   chan struct{} // closed when a waiting request finishes; nil while nobody waits for that
 }
 
 type request struct {
@@ -164,6 +164,9 @@ func (q *requests) begin(e office.Envelope) (r *request, full <-chan struct{}, e
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if oldest := q.waiting[q.seq+1-maxAhead]; q.seq >= maxAhead && oldest != nil && !oldest.settled {
+		if q.ended == nil {
+			q.ended = make(chan struct{})
+		}
 		return nil, q.ended, nil // all before it were checked in their turn
 	}
 	e.Seq = q.seq + 1
@@ -194,8 +197,10 @@ func (q *requests) end(r *request) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	delete(q.waiting, r.seq)
-	close(q.ended)
-	q.ended = make(chan struct{})
+	if q.ended != nil {
+		close(q.ended)
+		q.ended = nil
+	}
 }
 
 // use replaces the connection and has all unanswered requests resent.

@@ -9,50 +9,41 @@ import (
 	"okienko/office/queue"
 )
 
-// event is the encoded form of an event in an answer.
-type event struct {
-	Kind string          `json:"kind"`
-	Fact json.RawMessage `json:"fact"`
+// event is the encoded form of an event in an answer. Its fact is written from a queue.Event, and
+// read as a json.RawMessage until its kind is known.
+type event[Fact any] struct {
+	Kind string `json:"kind"`
+	Fact Fact   `json:"fact"`
 }
 
 // answer is the encoded form of an answer.
-type answer struct {
-	Events  []event        `json:"events,omitempty"`
+type answer[Fact any] struct {
+	Events  []event[Fact]  `json:"events,omitempty"`
 	Refusal *queue.Refusal `json:"refusal,omitempty"`
 }
 
 // EncodeAnswer encodes an answer for the command's sender.
-func EncodeAnswer(a office.Answer) ([]byte, error) {
-	form, err := formOf(a)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(form)
-}
+func EncodeAnswer(a office.Answer) ([]byte, error) { return json.Marshal(formOf(a)) }
 
 // DecodeAnswer decodes an answer. It drops unknown events, which concern features that this
 // program does not show.
 func DecodeAnswer(b []byte) (office.Answer, error) {
-	var form answer
+	var form answer[json.RawMessage]
 	if err := answerShape.decode(b, &form); err != nil {
 		return office.Answer{}, fmt.Errorf("read answer: %w", err)
 	}
-	return form.open()
+	return openAnswer(form)
 }
 
-func formOf(a office.Answer) (answer, error) {
-	form := answer{Refusal: a.Refusal}
+func formOf(a office.Answer) answer[queue.Event] {
+	form := answer[queue.Event]{Refusal: a.Refusal}
 	for _, e := range a.Events {
-		fact, err := json.Marshal(e)
-		if err != nil {
-			return answer{}, fmt.Errorf("encode event %s: %w", e.Kind(), err)
-		}
-		form.Events = append(form.Events, event{e.Kind(), fact})
+		form.Events = append(form.Events, event[queue.Event]{e.Kind(), e})
 	}
-	return form, nil
+	return form
 }
 
-func (form answer) open() (office.Answer, error) {
+func openAnswer(form answer[json.RawMessage]) (office.Answer, error) {
 	a := office.Answer{Refusal: form.Refusal}
 	for _, e := range form.Events {
 		kindOf, known := eventKinds[e.Kind]

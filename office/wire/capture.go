@@ -67,7 +67,7 @@ func (c *Captured) Write(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("encode snapshot: %w", err)
 	}
-	sessions, err := encodeSessions(c.sessions)
+	sessions, err := json.Marshal(sessionForms(c.sessions))
 	if err != nil {
 		return fmt.Errorf("encode snapshot: %w", err)
 	}
@@ -91,12 +91,4 @@ func appendSection(pieces [][]byte, body ...[]byte) [][]byte {
 	}
 	pieces = append(append(pieces, binary.BigEndian.AppendUint32(nil, size)), body...)
 	return append(pieces, binary.BigEndian.AppendUint32(nil, sum))
-}
-
-func encodeSessions(sessions []office.Session) ([]byte, error) {
-	forms, err := sessionForms(sessions)
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(forms)
 }

@@ -29,8 +29,8 @@ type field struct {
 var (
 	shapes        = make(map[reflect.Type]*shape) // changed only during initialisation
 	queueShape    = shapeOf(reflect.TypeFor[queue.State]())
-	answerShape   = shapeOf(reflect.TypeFor[answer]())
-	sessionsShape = shapeOf(reflect.TypeFor[[]session]())
+	answerShape   = shapeOf(reflect.TypeFor[answer[json.RawMessage]]())
+	sessionsShape = shapeOf(reflect.TypeFor[[]session[json.RawMessage]]())
 )
 
 func shapeOf(t reflect.Type) *shape {

@@ -11,7 +11,7 @@ import (
 // spaces, and known keys in their order. If it returns false, p is partly filled, and encoding/json
 // must read body or say what is wrong with it.
 func (s *shape) read(body []byte, p any) bool {
-	r := shapeReader{b: body, recent: make([]string, min(mostRecent, 1+len(body)/mostRecent))}
+	r := shapeReader{b: body, recent: make([]string, min(mostRecent, len(body)/mostRecent))}
 	return r.value(s, reflect.ValueOf(p).Elem()) && r.at == len(body)
 }
 
@@ -174,11 +174,10 @@ func (r *shapeReader) text(v reflect.Value) bool {
 		return false
 	}
 	var classes uint8
-	var hash uint32
 	rest := r.b[r.at+1:]
 	text := rest[:max(0, bytes.IndexByte(rest, '"'))]
 	for _, c := range text {
-		classes, hash = classes|byteClass[c], 33*hash+uint32(c)
+		classes |= byteClass[c]
 	}
 	switch {
 	case len(text) == 0 && (len(rest) == 0 || rest[0] != '"'):
@@ -186,13 +185,25 @@ func (r *shapeReader) text(v reflect.Value) bool {
 	case classes != 0 && (classes != wideByte || !utf8.Valid(text)):
 		return r.other(v)
 	}
+	v.SetString(r.shared(text))
+	r.at += len(text) + len(`""`)
+	return true
+}
+
+// shared returns text as a string: in a long body, the same one as for an earlier such text.
+func (r *shapeReader) shared(text []byte) string {
+	if len(r.recent) == 0 {
+		return string(text)
+	}
+	var hash uint32
+	for _, c := range text {
+		hash = 33*hash + uint32(c)
+	}
 	known := &r.recent[uint64(hash*spread)*uint64(len(r.recent))>>32]
 	if *known != string(text) {
 		*known = string(text)
 	}
-	v.SetString(*known)
-	r.at += len(text) + len(`""`)
-	return true
+	return *known
 }
 
 // other leaves the next value to encoding/json.

@@ -36,15 +36,15 @@ const (
 const usualTicket = 800
 
 // session and kept are the encoded forms of office.Session and office.Kept.
-type session struct {
+type session[Fact any] struct {
 	Client  string       `json:"client"`
 	Last    queue.Moment `json:"last"`
-	Answers []kept       `json:"answers"`
+	Answers []kept[Fact] `json:"answers"`
 }
 
-type kept struct {
-	Seq    uint64 `json:"seq"`
-	Answer answer `json:"answer"`
+type kept[Fact any] struct {
+	Seq    uint64       `json:"seq"`
+	Answer answer[Fact] `json:"answer"`
 }
 
 // WriteState writes a snapshot: the magic and the version, then one section each
@@ -93,7 +93,7 @@ func ReadState(r io.Reader) (*office.State, error) {
 	if err := readQueue(r, &s.Queue); err != nil {
 		return nil, err
 	}
-	var forms []session
+	var forms []session[json.RawMessage]
 	if err := readSection(r, sessionsShape.decode, &forms); err != nil {
 		return nil, err
 	}
@@ -161,27 +161,23 @@ func section(r io.Reader) ([]byte, error) {
 	return body, nil
 }
 
-func sessionForms(sessions []office.Session) ([]session, error) {
-	forms := make([]session, 0, len(sessions))
+func sessionForms(sessions []office.Session) []session[queue.Event] {
+	forms := make([]session[queue.Event], 0, len(sessions))
 	for _, s := range sessions {
-		form := session{Client: s.Client, Last: s.Last}
+		form := session[queue.Event]{Client: s.Client, Last: s.Last}
 		for _, k := range s.Answers {
-			a, err := formOf(k.Answer)
-			if err != nil {
-				return nil, err
-			}
-			form.Answers = append(form.Answers, kept{k.Seq, a})
+			form.Answers = append(form.Answers, kept[queue.Event]{k.Seq, formOf(k.Answer)})
 		}
 		forms = append(forms, form)
 	}
-	return forms, nil
+	return forms
 }
 
-func openSessions(s *office.State, forms []session) error {
+func openSessions(s *office.State, forms []session[json.RawMessage]) error {
 	for _, form := range forms {
 		opened := office.Session{Client: form.Client, Last: form.Last}
 		for _, k := range form.Answers {
-			a, err := k.Answer.open()
+			a, err := openAnswer(k.Answer)
 			if err != nil {
 				return err
 			}
