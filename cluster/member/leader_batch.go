@@ -27,52 +27,85 @@ type submission struct {
 	answer   reply
 }
 
-// batchLoop is the leader's group commit. It collects the commands that arrive while an entry is in
-// flight, so that they share the next one, and its flush.
+// When a crowd of commands is under way, the senders that were just answered are about to send their
+// next. An entry waits for them for at most gatherFor, or they would split into two groups that each
+// wait for the other's flush. Beyond gatherEnough, a flush is the smaller part of an entry's cost.
+const (
+	crowd        = 4
+	gatherFor    = 2 * time.Millisecond
+	gatherEnough = 48
+)
+
+// batchLoop is the leader's group commit. Commands that arrive while an entry is in flight share the
+// next one, and its flush.
 func (m *Member) batchLoop(ctx context.Context) {
-	flying := make(chan struct{}, 1)
 	var batch []submission
 	defer func() { m.turnAway(batch) }()
-	for {
-		if len(batch) == 0 {
+	for underWay := 0; ; {
+		if batch = gather(m.incoming, batch, underWay); len(batch) == 0 {
 			select {
 			case <-ctx.Done():
 				return
 			case first := <-m.incoming:
-				batch = append(batch, first)
+				batch = collect(m.incoming, append(batch, first))
 			}
-		}
-		select {
-		case <-ctx.Done():
-			return
-		case flying <- struct{}{}:
 		}
 		var entry []byte
 		var sent []submission
-		entry, sent, batch = m.fill(m.collect(batch))
-		m.flying.Add(1)
-		future := m.raft.Apply(entry, applyFor)
-		go func() {
-			defer m.flying.Done()
-			steps := stepsOf(future)
-			<-flying
-			answerAll(sent, steps)
-		}()
+		entry, sent, batch = m.fill(batch)
+		select {
+		case <-ctx.Done():
+			return
+		case underWay = <-m.propose(entry, sent):
+			m.crowded.Store(underWay >= crowd)
+		}
 	}
+}
+
+// propose hands an entry to raft and answers its commands. Once its outcome is known, the channel
+// gives the number of commands that were in it or queued behind it.
+func (m *Member) propose(entry []byte, sent []submission) <-chan int {
+	underWay := make(chan int, 1)
+	future := m.raft.Apply(entry, applyFor)
+	m.flying.Go(func() {
+		steps := stepsOf(future)
+		underWay <- len(sent) + len(m.incoming)
+		answerAll(sent, steps)
+	})
+	return underWay
+}
+
+// gather appends the waiting commands. If a crowd was under way, it briefly waits for as many.
+func gather(incoming <-chan submission, batch []submission, underWay int) []submission {
+	batch = collect(incoming, batch)
+	if underWay < crowd {
+		return batch
+	}
+	limit := time.NewTimer(gatherFor)
+	defer limit.Stop()
+	for len(batch) < min(underWay, gatherEnough) {
+		select {
+		case s := <-incoming:
+			batch = collect(incoming, append(batch, s))
+		case <-limit.C:
+			return batch
+		}
+	}
+	return batch
 }
 
 // turnAway tells the senders of waiting commands to retry elsewhere.
 func (m *Member) turnAway(batch []submission) {
-	for _, s := range m.collect(batch) {
+	for _, s := range collect(m.incoming, batch) {
 		s.answer.retry()
 	}
 }
 
 // collect appends the other waiting commands without blocking.
-func (m *Member) collect(batch []submission) []submission {
+func collect(incoming <-chan submission, batch []submission) []submission {
 	for len(batch) < batchCommands {
 		select {
-		case s := <-m.incoming:
+		case s := <-incoming:
 			batch = append(batch, s)
 		default:
 			return batch

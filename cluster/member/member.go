@@ -35,6 +35,7 @@ type Member struct {
 	directory *directory
 	forward   forward
 	incoming  chan submission
+	crowded   atomic.Bool // the last entry had a crowd of commands in it or behind it
 	duties    duties
 	about     map[string]question
 	met       meetings

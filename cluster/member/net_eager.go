@@ -8,8 +8,10 @@ import (
 )
 
 const (
-	// noticeAfter is how long news of a commit waits for a further entry to travel with.
-	noticeAfter = 500 * time.Microsecond
+	// noticeAfter is how long news of a commit waits for a further entry to travel with. In a crowd
+	// one is being gathered.
+	noticeAfter        = 500 * time.Microsecond
+	crowdedNoticeAfter = gatherFor + time.Millisecond
 	// answerLasts is how long an early answer may stand in for the follower. raft takes every
 	// answer as contact for the leader's lease.
 	answerLasts = 50 * time.Millisecond
@@ -22,6 +24,7 @@ const (
 type eagerTransport struct {
 	network
 	committed func(term uint64) uint64 // zero unless this member leads in that term
+	crowded   func() bool
 
 	mu        sync.Mutex // guards what follows, and each progress
 	followers map[raft.ServerID]*progress
@@ -50,8 +53,8 @@ type delivery struct {
 	at     time.Time
 }
 
-func newEagerTransport(n network, committed func(term uint64) uint64) *eagerTransport {
-	return &eagerTransport{network: n, committed: committed, followers: make(map[raft.ServerID]*progress)}
+func newEagerTransport(n network, committed func(term uint64) uint64, crowded func() bool) *eagerTransport {
+	return &eagerTransport{network: n, committed: committed, crowded: crowded, followers: make(map[raft.ServerID]*progress)}
 }
 
 // AppendEntries delivers a request of raft's, unless its entries have gone ahead.
@@ -173,11 +176,15 @@ func (t *eagerTransport) applied(entry *raft.Log) {
 
 // noticeSoon sets the timer for tell. The caller holds mu.
 func (t *eagerTransport) noticeSoon() {
+	after := noticeAfter
+	if t.crowded() {
+		after = crowdedNoticeAfter
+	}
 	if t.notice == nil {
-		t.notice = time.AfterFunc(noticeAfter, t.tell)
+		t.notice = time.AfterFunc(after, t.tell)
 		return
 	}
-	t.notice.Reset(noticeAfter)
+	t.notice.Reset(after)
 }
 
 // tell sends the commit to each idle follower that lacks it. A busy one is looked at again when it answers.

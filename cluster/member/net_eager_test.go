@@ -33,7 +33,7 @@ func newLeading() *leading {
 			return 0
 		}
 		return l.commit
-	})
+	}, func() bool { return false })
 	_, _ = l.replicate(7)
 	l.sent = nil
 	return l

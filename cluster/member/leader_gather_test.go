@@ -1,0 +1,36 @@
+package member
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestAnEntryWaitsOnlyForACrowd(t *testing.T) {
+	const soon = gatherFor / 2
+	for name, c := range map[string]struct {
+		underWay, queued, coming, want int
+		waits                          time.Duration
+	}{
+		"a few senders":       {underWay: crowd - 1, queued: 1, coming: 2, want: 1},
+		"the crowd is back":   {underWay: 8, queued: 8, coming: 2, want: 8},
+		"the crowd returns":   {underWay: 8, queued: 3, coming: 5, want: 8, waits: soon},
+		"the crowd has left":  {underWay: 8, queued: 3, coming: 1, want: 4, waits: gatherFor},
+		"enough for an entry": {underWay: 200, queued: gatherEnough, coming: 9, want: gatherEnough},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			incoming := make(chan submission, batchCommands)
+			send := func(n int) {
+				for range n {
+					incoming <- submission{}
+				}
+			}
+			send(c.queued)
+			defer time.AfterFunc(soon, func() { send(c.coming) }).Stop()
+			began := time.Now()
+			if got := gather(incoming, nil, c.underWay); len(got) != c.want || time.Since(began) != c.waits {
+				t.Errorf("%s: %d commands after %s, want %d after %s", name, len(got), time.Since(began), c.want, c.waits)
+			}
+		})
+	}
+}
