@@ -116,6 +116,7 @@ func configure(file string) (settings, member.Config, error) {
 
 func runMember(ctx context.Context, file string) error {
 	signal.Ignore(syscall.SIGPIPE) // the reader of the log may exit
+	relaxTimers()
 	ctx, end := supervisor.EndWithSupervisor(ctx)
 	defer end()
 	if supervisor.UnderSupervisor() {
