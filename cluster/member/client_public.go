@@ -81,7 +81,7 @@ func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (a
 	}
 	timeout := time.After(cluster.PublicPoll)
 	for over := false; ; {
-		_, _, applied := p.m.machine.stream.after(0, 0)
+		applied := p.m.machine.stream.changed()
 		f, forecasted := p.latestForecast()
 		if !p.m.current() {
 			return nil, errRetry

@@ -102,6 +102,9 @@ func (w *clientConn) read() {
 // write sends the log entries after index, as well as answers and heartbeats.
 func (w *clientConn) write(index uint64) {
 	defer w.conn.Close()
+	if index != followNothing {
+		defer w.m.machine.stream.pacer.join()()
+	}
 	beat := time.NewTimer(w.m.untilBeat())
 	defer beat.Stop()
 	frames := append(append(w.ping(), w.beat()), w.outline()...)

@@ -11,6 +11,8 @@ const (
 
 // stream is the tail of the committed log, kept for clients that follow it.
 type stream struct {
+	pacer *streamPacer
+
 	mu      sync.Mutex // guards what follows
 	entries []entry
 	bytes   int
@@ -24,7 +26,7 @@ type entry struct {
 	data  []byte
 }
 
-func newStream() *stream { return &stream{bell: make(chan struct{})} }
+func newStream() *stream { return &stream{pacer: newStreamPacer(), bell: make(chan struct{})} }
 
 // append adds a committed entry and wakes the followers.
 func (s *stream) append(index uint64, data []byte) {
@@ -53,6 +55,7 @@ func (s *stream) reset(index uint64) {
 func (s *stream) ring() {
 	close(s.bell)
 	s.bell = make(chan struct{})
+	s.pacer.changed()
 }
 
 // changed returns a channel that is closed at the next change.
@@ -62,13 +65,13 @@ func (s *stream) changed() <-chan struct{} {
 	return s.bell
 }
 
-// after returns up to most entries after index, and a channel that is closed at the next change.
+// after returns up to most entries after index, and a channel that is closed soon after the next change.
 // known is false if index precedes the retained entries; the follower then needs the whole state.
 func (s *stream) after(index uint64, most int) (entries []entry, known bool, bell <-chan struct{}) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if index < s.floor {
-		return nil, false, s.bell
+		return nil, false, s.pacer.next()
 	}
 	lo, hi := 0, len(s.entries)
 	for lo < hi {
@@ -79,7 +82,7 @@ func (s *stream) after(index uint64, most int) (entries []entry, known bool, bel
 		}
 	}
 	end := min(lo+most, len(s.entries))
-	return s.entries[lo:end:end], true, s.bell
+	return s.entries[lo:end:end], true, s.pacer.next()
 }
 
 // near reports whether a copy of the state at index can be brought up to date with no more than

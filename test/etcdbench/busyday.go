@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"time"
 
 	"okienko/test/busyday"
 )
@@ -34,12 +35,14 @@ func (b *bench) busyCommits(ctx context.Context, busy *members) error {
 }
 
 func (b *bench) busySeen(ctx context.Context, busy *members) error {
-	ours, err1 := busy.seen(ctx)
-	empty, err2 := b.ours.seen(ctx)
-	if err := errors.Join(err1, err2); err != nil {
-		return err
+	for name, pause := range map[string]time.Duration{"BusyDay/Seen": officePause, "BusyDay/SeenInFlood": 0} {
+		ours, err1 := busy.seen(ctx, pause)
+		empty, err2 := b.ours.seen(ctx, pause)
+		if err := errors.Join(err1, err2); err != nil {
+			return err
+		}
+		reportTime(name, middle(ours), middle(empty))
 	}
-	reportTime("BusyDay/Seen", middle(ours), middle(empty))
 	return nil
 }
 

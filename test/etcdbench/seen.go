@@ -9,12 +9,16 @@ import (
 	"okienko/office/queue"
 )
 
-// seenCount is the number of commands that seen measures.
-const seenCount = 500
+// seenCount is the number of commands that seen measures. officePause between them is still many times
+// the pace of the busiest office.
+const (
+	seenCount   = 500
+	officePause = 25 * time.Millisecond
+)
 
 // seen measures how soon a commit is known at another member, beside etcd.
 func (b *bench) seen(ctx context.Context) error {
-	ours, err := b.ours.seen(ctx)
+	ours, err := b.ours.seen(ctx, 0)
 	if err != nil {
 		return err
 	}
@@ -31,8 +35,8 @@ func (b *bench) seen(ctx context.Context) error {
 }
 
 // seen returns the times from sending a command to one follower until a client of the other
-// receives its event.
-func (m *members) seen(ctx context.Context) ([]time.Duration, error) {
+// receives its event, with a pause before each.
+func (m *members) seen(ctx context.Context, pause time.Duration) ([]time.Duration, error) {
 	leader, err := m.leader(ctx)
 	if err != nil {
 		return nil, err
@@ -53,6 +57,7 @@ func (m *members) seen(ctx context.Context) ([]time.Duration, error) {
 	}
 	var took []time.Duration
 	for i := range seenCount {
+		time.Sleep(pause)
 		began := time.Now()
 		if _, err := near.Do(ctx, command(int64(1000+i))); err != nil {
 			return nil, err

@@ -24,7 +24,8 @@ var busyLogTargets = []target{
 	cluster("busy day: commit, 8 callers", "BusyDay/Commit/8", "ms", "empty office", target{mostRatio: grows}),
 	cluster("busy day: commit, 64 callers", "BusyDay/Commit/64", "ms", "empty office", target{mostRatio: grows}),
 	cluster("busy day: commits a second, 64 callers", "BusyDay/Commit/64", "commits/s", "empty office", target{leastRatio: 1 / grows}),
-	cluster("busy day: seen at another member", "BusyDay/Seen", "ms", "empty office", target{mostRatio: grows}),
+	cluster("busy day: seen at another member, 25 ms between commands", "BusyDay/Seen", "ms", "empty office", target{mostRatio: grows}),
+	cluster("busy day: seen at another member, in a flood", "BusyDay/SeenInFlood", "ms", "empty office", target{mostRatio: grows}),
 	cluster("busy day: member, start to current", "BusyDay/Restart", "ms", "empty office", target{mostRatio: grows}),
 	cluster("busy day: leader of three at rest, of a core", "BusyDay/IdleLeader", "%core", "empty office", target{mostRatio: grows}),
 }
