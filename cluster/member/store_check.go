@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
-	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 
 	"okienko/cluster"
@@ -30,7 +29,7 @@ func CheckStore(dir string) error {
 	if err != nil || l.Format != storeFormat {
 		return err // leave a newer format to the newer version
 	}
-	err = checkPages(filepath.Join(dir, logFile))
+	logs, err := openScan(filepath.Join(dir, logFile))
 	switch {
 	case errors.Is(err, bolterrors.ErrTimeout):
 		return nil // in use: the next Open reports it
@@ -39,20 +38,33 @@ func CheckStore(dir string) error {
 	case err != nil:
 		return fmt.Errorf("%s: %w", logFile, err)
 	}
-	history, pending, err := readJournal(dir, l)
+	defer logs.Close()
+	if !l.Journal {
+		return checkContent(dir, logs, journal.History{})
+	}
+	h, done, err := journal.View(dir, l.owner())
+	defer done()
 	if err != nil {
 		return err
 	}
-	logs, err := openBolt(filepath.Join(dir, logFile), true)
+	return checkContent(dir, logs, h)
+}
+
+// checkContent verifies the snapshots and entries of a folder whose pages are sound.
+func checkContent(dir string, logs journal.Store, h journal.History) error {
+	history, err := h.All()
 	if err != nil {
-		return fmt.Errorf("%s: %w", logFile, err)
+		return err
 	}
-	defer logs.Close()
+	pending, err := h.Pending()
+	if err != nil {
+		return err
+	}
 	covered, err := checkSnapshots(dir)
 	if err != nil {
 		return err
 	}
-	view := &overlay{checksumStore: logs, over: pending}
+	view := &overlay{Store: logs, over: pending}
 	if err := checkHistory(view, history); err != nil {
 		return err
 	}
@@ -80,51 +92,11 @@ func isNew(dir string, l label) bool {
 	return err == nil && len(ids) == 0 && committed == commit{}
 }
 
-// checkPages checks the bbolt pages and returns the first error.
-func checkPages(path string) error {
-	if about, err := os.Stat(path); err == nil && about.Size() == 0 {
-		return errNeverWritten
-	}
-	db, err := bbolt.Open(path, 0o600, &bbolt.Options{Timeout: time.Second, ReadOnly: true})
-	if err != nil {
-		return err
-	}
-	err = db.View(func(tx *bbolt.Tx) error {
-		var first error
-		for err := range tx.Check() { // must be drained, or it hangs
-			if first == nil {
-				first = err
-			}
-		}
-		if first == nil && (tx.Bucket([]byte("logs")) == nil || tx.Bucket([]byte("conf")) == nil) {
-			return errNeverWritten
-		}
-		return first
-	})
-	return errors.Join(err, db.Close())
-}
-
-// readJournal returns all changes in the journal, and those that the store may lack.
-func readJournal(dir string, l label) (all, pending journal.Changes, err error) {
-	if !l.Journal {
-		return all, pending, nil
-	}
-	h, err := journal.Read(dir, l.owner())
-	if err != nil {
-		return all, pending, err
-	}
-	if all, err = h.All(); err == nil {
-		pending, err = h.Pending()
-	}
-	return all, pending, err
-}
-
 // overlay presents the log as it will be once the journal has been replayed.
 type overlay struct {
-	checksumStore
+	journal.Store
 	over journal.Changes
 	same map[uint64]*raft.Log // entries that were read already, and are as the journal has them
-	data []byte               // reused, since fresh memory costs more than the reading
 }
 
 // GetLog reads an entry. Its data is valid until the next call.
@@ -136,10 +108,7 @@ func (o *overlay) GetLog(index uint64, l *raft.Log) error {
 	if o.over.Deletes(index) {
 		return raft.ErrLogNotFound
 	}
-	l.Data = o.data[:0]
-	err := o.checksumStore.GetLog(index, l)
-	o.data = l.Data
-	return err
+	return o.Store.GetLog(index, l)
 }
 
 // Get reads a value.
@@ -147,7 +116,7 @@ func (o *overlay) Get(key []byte) ([]byte, error) {
 	if v := o.over.Values[string(key)]; v != nil {
 		return v, nil
 	}
-	return o.checksumStore.Get(key)
+	return o.Store.Get(key)
 }
 
 // ends returns the first and last index of the combined log.
@@ -169,7 +138,7 @@ func (o *overlay) ends() (first, last uint64, err error) {
 
 // checkHistory compares the log's tail with the journal's copy.
 func checkHistory(o *overlay, history journal.Changes) error {
-	if history.Behind(o.checksumStore) {
+	if history.Behind(o.Store) {
 		o.over = journal.Changes{} // as Open does
 		return nil
 	}

@@ -38,6 +38,11 @@ func (s checksumStore) GetLog(index uint64, l *raft.Log) error {
 	if err := s.BoltStore.GetLog(index, l); err != nil {
 		return err
 	}
+	return verifyEntry(index, l)
+}
+
+// verifyEntry verifies and strips the checksum of an entry as it is stored.
+func verifyEntry(index uint64, l *raft.Log) error {
 	at := len(l.Extensions) - 4
 	if at < 0 {
 		return errChecksum

@@ -88,7 +88,7 @@ func mendStore(dir string) error {
 	if err != nil {
 		return err
 	}
-	history, _, err := readJournal(dir, l)
+	history, err := readJournal(dir, l)
 	if err != nil {
 		return err
 	}
@@ -100,6 +100,18 @@ func mendStore(dir string) error {
 		err = dropUnreadable(logs, covered)
 	}
 	return errors.Join(err, logs.Close())
+}
+
+// readJournal returns all changes in the journal.
+func readJournal(dir string, l label) (journal.Changes, error) {
+	if !l.Journal {
+		return journal.Changes{}, nil
+	}
+	h, err := journal.Read(dir, l.owner())
+	if err != nil {
+		return journal.Changes{}, err
+	}
+	return h.All()
 }
 
 // mendSnapshots quarantines unreadable snapshots and returns the last index that the others cover.
@@ -156,7 +168,7 @@ func rebuildStore(dir string) error {
 	if err != nil {
 		return err
 	}
-	history, _, err := readJournal(dir, l)
+	history, err := readJournal(dir, l)
 	if err != nil {
 		return err
 	}

@@ -108,20 +108,41 @@ func verifySnapshotMeta(folder string) error {
 	return nil
 }
 
-// checkSnapshots test-restores every snapshot and returns the last index that the newest covers.
+// checkSnapshots test-restores the newest snapshot and returns the last index that it covers. Of an older
+// one it verifies the checksums: only a repair would load that, and it test-restores them all.
 func checkSnapshots(dir string) (covered uint64, err error) {
 	ids, err := snapshotIDs(dir)
 	if err != nil || len(ids) == 0 {
 		return 0, err
 	}
+	store, err := openSnapshots(dir)
+	if err != nil {
+		return 0, err
+	}
+	list, err := store.List() // newest first, and without those whose metadata is unreadable
+	if err != nil {
+		return 0, err
+	}
 	for _, id := range ids {
-		index, err := checkSnapshot(dir, id)
+		if len(list) > 0 && id == list[0].ID {
+			covered, err = checkSnapshot(dir, id)
+		} else {
+			err = store.verify(id)
+		}
 		if err != nil {
 			return 0, fmt.Errorf("snapshot %s: %w", id, err)
 		}
-		covered = max(covered, index)
 	}
 	return covered, nil
+}
+
+// verify verifies a snapshot's checksums.
+func (s *snapshots) verify(id string) error {
+	_, body, err := s.Open(id)
+	if err != nil {
+		return err
+	}
+	return body.Close()
 }
 
 // checkSnapshot test-restores one snapshot and returns the last index that it covers.

@@ -35,15 +35,37 @@ type History struct {
 }
 
 // Read reads the journal of an owner. It changes nothing.
-func Read(dir, owner string) (History, error) {
+func Read(dir, owner string) (History, error) { return read(dir, owner, durable.ReadFile) }
+
+// View is like Read, but maps the files where it can, which takes a fraction of the time. The history
+// and the result of its All are valid until done is called, which is due even after an error.
+func View(dir, owner string) (h History, done func(), err error) {
+	var unmaps []func()
+	h, err = read(dir, owner, func(path string) ([]byte, error) {
+		content, unmap := mapFile(path)
+		if content == nil {
+			return durable.ReadFile(path)
+		}
+		unmaps = append(unmaps, unmap)
+		return content, nil
+	})
+	return h, func() {
+		for _, unmap := range unmaps {
+			unmap()
+		}
+	}, err
+}
+
+func read(dir, owner string, contentOf func(path string) ([]byte, error)) (History, error) {
 	var h History
+	own := ownerNumber(owner)
 	for i, path := range Files(dir) {
-		b, err := durable.ReadFile(path)
+		b, err := contentOf(path)
 		if err != nil {
 			return History{}, fmt.Errorf("%w: %w", ErrDamaged, err)
 		}
 		for _, f := range scan(b) {
-			if f.owner != ownerNumber(owner) {
+			if f.owner != own {
 				return History{}, fmt.Errorf("%s: %w", path, ErrForeign)
 			}
 			if f.number > max(h.newest[0], h.newest[1]) {
@@ -112,22 +134,25 @@ func (h History) lacksEnd(s Store) (bool, error) {
 }
 
 // All returns the changes of the whole history.
-func (h History) All() (Changes, error) { return h.since(0) }
+func (h History) All() (Changes, error) { return changesOf(h.frames) }
 
 // Pending returns the changes that the store may lack, even if it lost its last transaction. Open
-// applies them.
+// applies them. They are copies, which the store may keep.
 func (h History) Pending() (Changes, error) {
 	_, before := h.moved()
-	return h.since(before)
+	var pending []placed
+	for _, f := range h.frames {
+		if f.number > before {
+			f.body = slices.Clone(f.body)
+			pending = append(pending, f)
+		}
+	}
+	return changesOf(pending)
 }
 
-// since returns the changes of the frames after number.
-func (h History) since(number uint64) (Changes, error) {
+func changesOf(frames []placed) (Changes, error) {
 	c := newChanges()
-	for _, f := range h.frames {
-		if f.number <= number {
-			continue
-		}
+	for _, f := range frames {
 		o, err := decodeOperation(f.body)
 		if err != nil {
 			return c, fmt.Errorf("%w: frame %d: %w", ErrDamaged, f.number, err)

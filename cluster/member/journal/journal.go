@@ -36,7 +36,8 @@ var valueKeys = []string{"CurrentTerm", "LastVoteTerm", "LastVoteCand"}
 // store.
 func Open(cfg Config, store Store) (*Journal, error) {
 	cfg = cfg.filled()
-	h, err := Read(cfg.Dir, cfg.Owner)
+	h, done, err := View(cfg.Dir, cfg.Owner)
+	defer done()
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,31 @@
+package journal
+
+import (
+	"os"
+
+	"golang.org/x/sys/unix"
+)
+
+// mapFile returns a file's content, which is valid until unmap is called, or nil if it cannot be mapped.
+func mapFile(path string) (content []byte, unmap func()) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, nil
+	}
+	defer f.Close()
+	about, err := f.Stat()
+	if err != nil {
+		return nil, nil
+	}
+	b, err := unix.Mmap(int(f.Fd()), 0, int(about.Size()), unix.PROT_READ, unix.MAP_SHARED)
+	if err != nil {
+		return nil, nil
+	}
+	unmap = func() { _ = unix.Munmap(b) }
+	// Reading it all now turns a bad sector into an error here, and not into a crash later.
+	if unix.Madvise(b, unix.MADV_POPULATE_READ) != nil {
+		unmap()
+		return nil, nil
+	}
+	return b, unmap
+}
