@@ -8,7 +8,7 @@ import (
 
 // updateForecast updates the forecast and the list of services that are issuing tickets.
 func (m Model) updateForecast(s *queue.State) Model {
-	m.forecasts = m.forecasts.Update(s, m.now, m.showsWait() && m.pending.none()) // a key does not wait for it
+	m.forecasts = m.forecasts.Update(s, m.now, m.wantsForecast())
 	m.offered = nil
 	for _, v := range s.Plan.Services {
 		if s.Refuses(v.ID, s.Now) == nil {
@@ -20,12 +20,14 @@ func (m Model) updateForecast(s *queue.State) Model {
 
 // refreshForecast refreshes the forecast if that is due.
 func (m Model) refreshForecast() Model {
-	m.forecasts, _ = m.forecasts.Refresh(m.now, m.showsWait())
+	m.forecasts, _ = m.forecasts.Refresh(m.now, m.wantsForecast())
 	return m
 }
 
-// showsWait reports whether the forecast is visible.
-func (m Model) showsWait() bool { return m.signedIn() && !m.covered() && !m.emergency.on }
+// wantsForecast reports whether the forecast is visible, and no key's answer would wait for it.
+func (m Model) wantsForecast() bool {
+	return m.signedIn() && !m.covered() && !m.emergency.on && m.pending.none()
+}
 
 // expected returns the wait for a new ordinary ticket in this desk's department, or an empty text
 // if unknown. As in the hall, the range spans all the department's services.

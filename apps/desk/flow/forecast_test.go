@@ -75,3 +75,20 @@ func TestAnEmptyDeskComputesNoForecast(t *testing.T) {
 		t.Errorf("whoever signs in reads %+v", d.Screen().Wait)
 	}
 }
+
+func TestAKeyDoesNotWaitForTheForecast(t *testing.T) {
+	d := states()["serving"]()
+	d.Foretold, d.Held = true, true
+	d.Press(flow.Finish)
+	d.Foretellings = 0
+	d.Wait(2 * time.Second)
+	d.Issue("id", 0, queue.Ordinary)
+	if len(d.Way) == 0 || d.Foretellings != 0 {
+		t.Fatalf("with %d commands under way it was foretold %d times", len(d.Way), d.Foretellings)
+	}
+	d.Answer()
+	d.Wait(time.Second)
+	if d.Foretellings == 0 {
+		t.Error("nor was it foretold after the answer")
+	}
+}
