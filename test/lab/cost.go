@@ -43,14 +43,14 @@ func CostOf(pid int) (Cost, error) {
 	childSystem, err2 := strconv.ParseInt(fields[14], 10, 64)
 	resident, err3 := memory(string(status), "VmRSS:")
 	inFiles, err4 := memory(string(status), "RssFile:")
-	ran, wakes := scheduled(dir)
+	ran, wakes, err5 := scheduled(dir)
 	return Cost{
 		CPU:      ran,
 		Children: time.Duration(childUser+childSystem) * time.Second / ticksPerSecond,
 		Memory:   resident,
 		Private:  resident - inFiles,
 		Wakes:    wakes,
-	}, errors.Join(err1, err2, err3, err4)
+	}, errors.Join(err1, err2, err3, err4, err5)
 }
 
 // memory returns the bytes in a line of a process's status.
@@ -63,7 +63,7 @@ func memory(status, name string) (int64, error) {
 
 // scheduled returns how long and how often a process's threads have run. The times in "stat" come in
 // steps of 10 ms, which a still window takes seconds to use.
-func scheduled(dir string) (ran time.Duration, wakes int64) {
+func scheduled(dir string) (ran time.Duration, wakes int64, err error) {
 	threads, _ := filepath.Glob(filepath.Join(dir, "task", "*", "schedstat")) // the pattern is well formed
 	for _, path := range threads {
 		var running, waiting, times int64
@@ -71,5 +71,8 @@ func scheduled(dir string) (ran time.Duration, wakes int64) {
 		_, _ = fmt.Sscan(string(text), &running, &waiting, &times)
 		ran, wakes = ran+time.Duration(running), wakes+times
 	}
-	return ran, wakes
+	if wakes == 0 {
+		err = fmt.Errorf("%s has no schedstat of its threads: use a kernel with CONFIG_SCHED_INFO", dir)
+	}
+	return ran, wakes, err
 }
