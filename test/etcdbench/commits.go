@@ -75,7 +75,8 @@ func (b *bench) commits(ctx context.Context) error {
 }
 
 // compareCommits loads members and their peer in turn. A first round is left out, because it includes
-// what both do once after their first start, such as reserving disk space.
+// what both do once after their first start, such as reserving disk space. Rounds with equally many callers
+// stay together, or one side's light load would always follow the other's heavy one.
 func (b *bench) compareCommits(ctx context.Context, prefix string, m *members, peer loader) error {
 	own, end, err := m.loader(ctx, b.span())
 	if err != nil {
@@ -83,7 +84,8 @@ func (b *bench) compareCommits(ctx context.Context, prefix string, m *members, p
 	}
 	defer end()
 	var sides [2]rounds
-	for i, n := range append([]int{slices.Max(callers)}, slices.Repeat(callers, b.rounds)...) {
+	measured := slices.Sorted(slices.Values(slices.Repeat(callers, b.rounds)))
+	for i, n := range append([]int{slices.Max(callers)}, measured...) {
 		for side, run := range []loader{own, peer} {
 			took, err := run(n)
 			if err != nil {

@@ -28,7 +28,7 @@ func main() {
 	flag.StringVar(&s.dir, "dir", "build/versus", "where everything is kept while it runs: the disk that is measured")
 	flag.StringVar(&s.only, "only", "", "some of disk,commits,seen,hand-over,fail-over,restart,idle; all if empty")
 	flag.BoolVar(&s.busy, "busy", false, "repeat the measures on a day of 10,000 tickets with 60 windows")
-	flag.IntVar(&s.rounds, "rounds", 3, "of each measure")
+	flag.IntVar(&s.rounds, "rounds", 5, "of each measure")
 	flag.IntVar(&s.seconds, "seconds", 2, "of each load")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
