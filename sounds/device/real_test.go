@@ -152,6 +152,15 @@ func (s soundService) pactl(t *testing.T, ctx context.Context, command string) s
 	return string(out)
 }
 
+// playOnce starts a player, and waits until it has played the chime.
+func (s soundService) playOnce(t *testing.T, ctx context.Context) (io.WriteCloser, *bufio.Reader) {
+	t.Helper()
+	in, child := startChild(t, ctx, s.environment, "play")
+	expect(t, child, "open ok")
+	expect(t, child, "play ok")
+	return in, child
+}
+
 // awaitRest waits until the player has stopped feeding its stream.
 func (s soundService) awaitRest(t *testing.T, ctx context.Context) {
 	t.Helper()
@@ -236,9 +245,7 @@ func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
 	service.pactl(t, ctx, "load-module module-suspend-on-idle timeout=0")
-	in, child := startChild(t, ctx, service.environment, "play")
-	expect(t, child, "open ok")
-	expect(t, child, "play ok")
+	in, _ := service.playOnce(t, ctx)
 	service.awaitRest(t, ctx)
 	if sinks := service.pactl(t, ctx, "list short sinks"); !strings.Contains(sinks, "RUNNING") {
 		t.Errorf("the loudspeaker sleeps: %s", sinks)
@@ -253,9 +260,7 @@ func TestARestingPlayerNoticesANewService(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
-	in, child := startChild(t, ctx, service.environment, "play")
-	expect(t, child, "open ok")
-	expect(t, child, "play ok")
+	in, child := service.playOnce(t, ctx)
 	service.awaitRest(t, ctx)
 	service.stop()
 	service.run(t, ctx, recorded)
@@ -319,9 +324,7 @@ func TestTheServiceGoesAway(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
-	in, child := startChild(t, ctx, service.environment, "play")
-	expect(t, child, "open ok")
-	expect(t, child, "play ok")
+	in, child := service.playOnce(t, ctx)
 	expect(t, child, "state on=true,")
 	service.stop()
 	_, _ = in.Write([]byte("\n"))
