@@ -146,3 +146,24 @@ func TestRaftLearnsWhatBecameOfEarlyEntries(t *testing.T) {
 		})
 	}
 }
+
+func TestInACrowdNewsOfACommitWaitsForTheNextEntry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := newLeading()
+		l.eager.crowded = func() bool { return true }
+		l.store(8)
+		_, _ = l.replicate(7, 8)
+		l.commits(2, 8)
+		for _, step := range []struct {
+			after time.Duration
+			sent  int
+		}{{gatherFor, 1}, {time.Second, 2}} {
+			time.Sleep(step.after)
+			l.set(func() {
+				if len(l.sent) != step.sent {
+					t.Errorf("after %s the follower was sent %q", step.after, l.sent)
+				}
+			})
+		}
+	})
+}
