@@ -25,15 +25,14 @@ func (l *logged) note(s *office.State) {
 // Order is like DoKept, but also makes the context's deadline the command's, after which the
 // office refuses it. While any member runs a release without deadlines, it is the same as DoKept.
 func (c *Client) Order(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
-	ctx, cancel := bounded(ctx)
-	defer cancel()
+	end := giveUpAt(ctx)
 	e := office.Envelope{Level: office.Needs(command), Command: command}
-	if end, ends := ctx.Deadline(); ends && c.logged.level.Load() >= office.DeadlineLevel {
+	if c.logged.level.Load() >= office.DeadlineLevel {
 		e.Level = max(e.Level, office.DeadlineLevel)
 		// The log's time may be slightly ahead of the office's clock; it then stands still.
 		e.Deadline = max(c.Now(), queue.Moment(c.logged.last.Load())).Add(time.Until(end))
 	}
-	return c.do(ctx, e, keep)
+	return c.do(ctx, end, e, keep)
 }
 
 // ErrNoDeadline means that a command cannot be withdrawn, because not all members supported

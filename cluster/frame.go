@@ -62,11 +62,9 @@ const headSize = 4 + 1 + 8
 
 // WriteFrame writes a frame. The caller flushes.
 func WriteFrame(w *bufio.Writer, f Frame) error {
-	var head [headSize]byte
-	binary.BigEndian.PutUint32(head[:4], uint32(len(f.Body)))
-	head[4] = byte(f.Kind)
-	binary.BigEndian.PutUint64(head[5:], f.Number)
-	if _, err := w.Write(head[:]); err != nil {
+	head := binary.BigEndian.AppendUint32(w.AvailableBuffer(), uint32(len(f.Body)))
+	head = binary.BigEndian.AppendUint64(append(head, byte(f.Kind)), f.Number)
+	if _, err := w.Write(head); err != nil {
 		return err
 	}
 	_, err := w.Write(f.Body)
@@ -76,19 +74,23 @@ func WriteFrame(w *bufio.Writer, f Frame) error {
 // ReadFrame reads the next frame, whose body may have at most limit bytes. The caller owns the
 // body.
 func ReadFrame(r *bufio.Reader, limit int) (Frame, error) {
-	var head [headSize]byte
-	if _, err := io.ReadFull(r, head[:]); err != nil {
-		return Frame{}, err
+	head, err := r.Peek(headSize)
+	if err == io.EOF && len(head) > 0 {
+		err = io.ErrUnexpectedEOF
 	}
-	size := int64(binary.BigEndian.Uint32(head[:4]))
-	if size > int64(limit) {
-		return Frame{}, fmt.Errorf("a frame of %d bytes is more than is allowed", size)
-	}
-	body, err := readBody(r, size)
 	if err != nil {
 		return Frame{}, err
 	}
-	return Frame{Kind: FrameKind(head[4]), Number: binary.BigEndian.Uint64(head[5:]), Body: body}, nil
+	size := int64(binary.BigEndian.Uint32(head[:4]))
+	f := Frame{Kind: FrameKind(head[4]), Number: binary.BigEndian.Uint64(head[5:])}
+	_, _ = r.Discard(headSize) // it is buffered
+	if size > int64(limit) {
+		return Frame{}, fmt.Errorf("a frame of %d bytes is more than is allowed", size)
+	}
+	if f.Body, err = readBody(r, size); err != nil {
+		return Frame{}, err
+	}
+	return f, nil
 }
 
 // readBody allocates as the data arrives, so that a false length cannot waste memory.

@@ -52,7 +52,7 @@ func (c *Client) advance(f Frame) error {
 	for _, e := range batch {
 		_, concerns := e.Command.(machines.Command)
 		registered = registered || concerns
-		events = append(events, c.state.Apply(e).Events()...)
+		events = c.state.Apply(e).AppendEvents(events)
 	}
 	c.index = f.Number
 	c.logged.note(c.state)

@@ -65,13 +65,11 @@ func (c *Client) Do(ctx context.Context, command office.Command) (office.Answer,
 // DoKept is like Do but first passes the encoded envelope to keep, so that it can be stored and
 // resent with DoAgain after a crash. If keep fails, nothing is sent.
 func (c *Client) DoKept(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
-	ctx, cancel := bounded(ctx)
-	defer cancel()
-	return c.do(ctx, office.Envelope{Level: office.Needs(command), Command: command}, keep)
+	return c.do(ctx, giveUpAt(ctx), office.Envelope{Level: office.Needs(command), Command: command}, keep)
 }
 
-func (c *Client) do(ctx context.Context, e office.Envelope, keep func(envelope []byte) error) (office.Answer, error) {
-	r, err := c.begin(ctx, e)
+func (c *Client) do(ctx context.Context, end time.Time, e office.Envelope, keep func(envelope []byte) error) (office.Answer, error) {
+	r, err := c.begin(ctx, end, e)
 	if err != nil {
 		return office.Answer{}, err
 	}
@@ -79,32 +77,40 @@ func (c *Client) do(ctx context.Context, e office.Envelope, keep func(envelope [
 	if err := keep(r.envelope); err != nil {
 		return office.Answer{}, fmt.Errorf("keep a command before it is sent: %w", err)
 	}
-	return c.sendUntilAnswered(ctx, r)
+	return c.sendUntilAnswered(ctx, end, r)
 }
 
 // DoAgain resends an envelope stored by an earlier run of the program. If the command has already
 // taken effect, it returns the original answer.
 func (c *Client) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
-	ctx, cancel := bounded(ctx)
-	defer cancel()
 	r := c.requests.again(envelope)
 	defer c.requests.end(r)
-	return c.sendUntilAnswered(ctx, r)
+	return c.sendUntilAnswered(ctx, giveUpAt(ctx), r)
 }
 
-// bounded adds the default timeout to a context that has no deadline.
-func bounded(ctx context.Context) (context.Context, context.CancelFunc) {
-	if _, bounded := ctx.Deadline(); bounded {
-		return context.WithCancel(ctx)
+// giveUpAt returns the context's deadline, or the default one. A context for that would cost each
+// command a second timer.
+func giveUpAt(ctx context.Context) time.Time {
+	if end, ends := ctx.Deadline(); ends {
+		return end
 	}
-	return context.WithTimeoutCause(ctx, answerFor, ErrNoAnswer)
+	return time.Now().Add(answerFor)
 }
 
-// sendUntilAnswered sends a request until it is answered.
-func (c *Client) sendUntilAnswered(ctx context.Context, r *request) (office.Answer, error) {
+// givenUp returns the error of a command whose time has passed.
+func givenUp(ctx context.Context) error {
+	if _, ends := ctx.Deadline(); ends {
+		<-ctx.Done()
+		return context.Cause(ctx)
+	}
+	return ErrNoAnswer
+}
+
+// sendUntilAnswered sends a request until it is answered, or until end.
+func (c *Client) sendUntilAnswered(ctx context.Context, end time.Time, r *request) (office.Answer, error) {
 	for again, soon := tryFor, retrySoon; ; {
 		c.requests.send(r)
-		f, err := r.wait(ctx, c.closed, again)
+		f, err := r.wait(ctx, c.closed, min(again, time.Until(end)))
 		switch {
 		case err != nil:
 			return office.Answer{}, err
@@ -120,6 +126,9 @@ func (c *Client) sendUntilAnswered(ctx context.Context, r *request) (office.Answ
 		default:
 			// No answer on a live connection: back off, so as not to add load to a busy office.
 			again *= 2
+		}
+		if time.Until(end) <= 0 {
+			return office.Answer{}, givenUp(ctx)
 		}
 	}
 }
@@ -142,7 +151,7 @@ func (r *request) wait(ctx context.Context, closed <-chan struct{}, patience tim
 }
 
 // begin assigns a command its sequence number, waiting while the client is maxAhead commands ahead.
-func (c *Client) begin(ctx context.Context, e office.Envelope) (*request, error) {
+func (c *Client) begin(ctx context.Context, end time.Time, e office.Envelope) (*request, error) {
 	e.Client = c.name
 	for {
 		r, full, err := c.requests.begin(e)
@@ -151,6 +160,8 @@ func (c *Client) begin(ctx context.Context, e office.Envelope) (*request, error)
 		}
 		select {
 		case <-full:
+		case <-time.After(time.Until(end)):
+			return nil, givenUp(ctx)
 		case <-c.closed:
 			return nil, ErrNoAnswer
 		case <-ctx.Done():

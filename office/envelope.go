@@ -170,9 +170,12 @@ type Step struct {
 }
 
 // Events returns all events of the step in the order they occurred.
-func (s Step) Events() []queue.Event {
-	if s.Repeat {
-		return s.Woken
+func (s Step) Events() []queue.Event { return s.AppendEvents(nil) }
+
+// AppendEvents appends the step's Events to events.
+func (s Step) AppendEvents(events []queue.Event) []queue.Event {
+	if events = append(events, s.Woken...); s.Repeat {
+		return events
 	}
-	return append(append([]queue.Event(nil), s.Woken...), s.Answer.Events...)
+	return append(events, s.Answer.Events...)
 }

@@ -146,18 +146,24 @@ func (c ReportPrinter) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(WrongRequest, "field", "condition")
 	}
 	state := PrinterState{Place: c.Place, Condition: c.Condition, Since: at}
-	for i := range s.Printers {
-		if s.Printers[i].Place != c.Place {
-			continue
-		}
-		if s.Printers[i].Condition == c.Condition {
-			return nil, nil
-		}
-		s.Printers[i] = state
-		return []Event{PrinterReported(c)}, nil
+	switch known := s.Printer(c.Place); {
+	case known == nil:
+		s.byPlace[c.Place] = len(s.Printers)
+		s.Printers = append(s.Printers, state)
+	case known.Condition == c.Condition:
+		return nil, nil
+	default:
+		*known = state
 	}
-	s.Printers = append(s.Printers, state)
 	return []Event{PrinterReported(c)}, nil
+}
+
+// Printer returns the last report of the printer at a place, or nil.
+func (s *State) Printer(place string) *PrinterState {
+	if i, ok := s.byPlace[place]; ok {
+		return &s.Printers[i]
+	}
+	return nil
 }
 
 func decimal(n int) string { return strconv.Itoa(n) }

@@ -54,6 +54,7 @@ type State struct {
 	byID     map[TicketID]int       // index into Tickets
 	byNumber map[number]int         // index of the latest ticket with each number
 	given    map[plan.ServiceID]int // tickets issued per service
+	byPlace  map[string]int         // index into Printers
 	live     []int                  // indexes of live tickets, ascending
 	parked   []int                  // those of them that are parked
 	routine  routine
@@ -88,6 +89,10 @@ func (s *State) Index() {
 	s.routine = routine{groupAt: make(map[visitKey]int)}
 	for i := range s.Tickets {
 		s.list(i)
+	}
+	s.byPlace = make(map[string]int, len(s.Printers))
+	for i, p := range s.Printers {
+		s.byPlace[p.Place] = i
 	}
 }
 

@@ -28,7 +28,7 @@ func mergeTarget(day []queue.Traced, e queue.Traced) int {
 		return -1
 	}
 	for i := len(day) - 1; i >= 0 && e.At.Since(day[i].At) < mergeWindow; i-- {
-		if d := day[i]; d.About == e.About {
+		if d := &day[i]; d.About == e.About {
 			if d.Machine == e.Machine && d.Person == e.Person && d.What == e.What {
 				return i
 			}

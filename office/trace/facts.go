@@ -105,12 +105,11 @@ func paperFacts(o Office, id queue.TicketID) []Fact {
 }
 
 func printerFacts(o Office, place string) []Fact {
-	for _, p := range o.Queue.Printers {
-		if p.Place == place {
-			return []Fact{{"printer/" + place, p.Condition}}
-		}
+	fact := Fact{About: "printer/" + place}
+	if p := o.Queue.Printer(place); p != nil {
+		fact.Value = p.Condition
 	}
-	return []Fact{{About: "printer/" + place}}
+	return []Fact{fact}
 }
 
 func speechFacts(o Office, place string) []Fact {

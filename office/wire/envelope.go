@@ -48,10 +48,20 @@ func EncodeEnvelope(e office.Envelope) ([]byte, error) {
 	if len(b) > limit {
 		return nil, fmt.Errorf("command %s has %d bytes, and at most %d are allowed", kind, len(b), limit)
 	}
-	if _, err := DecodeEnvelope(b); err != nil {
+	if err := readBack(b, e.Command); err != nil {
 		return nil, fmt.Errorf("encode command %s: %w", kind, err)
 	}
 	return b, nil
+}
+
+// readBack checks that an envelope which was just encoded can be decoded.
+func readBack(b []byte, c office.Command) (err error) {
+	if s := shapes[reflect.TypeOf(c)]; s != nil && s.simple {
+		_, _, _, err = readHead(b)
+	} else {
+		_, err = DecodeEnvelope(b)
+	}
+	return err
 }
 
 // deadlineKind wraps a command that has a deadline. Its payload is the deadline, the command's
@@ -94,32 +104,40 @@ func limitOf(kind string) int {
 // DecodeEnvelope decodes an envelope. An unknown command kind is not an error: the rules decide
 // how to handle it.
 func DecodeEnvelope(b []byte) (office.Envelope, error) {
-	body, err := verifyChecksum(b)
+	e, kind, payload, err := readHead(b)
+	if err == nil {
+		err = openPayload(&e, kind, payload)
+	}
 	if err != nil {
-		return office.Envelope{}, fmt.Errorf("read envelope: %w", err)
-	}
-	r := &reader{b: body}
-	if v := r.byte(); v != envelopeVersion {
-		return office.Envelope{}, fmt.Errorf("read envelope: version %d is not known to this program", v)
-	}
-	f := r.flags()
-	e := office.Envelope{MaySkip: f&flagMaySkip != 0, Own: f&flagOwn != 0}
-	e.Level, e.At, e.Seq = int(r.integer(maxLevel)), queue.Moment(r.integer(maxMoment)), r.uvarint()
-	e.Origin, e.Client = r.string(), r.string()
-	kind, payload := r.deadline(&e, r.string(), r.bytes())
-	if kind == "" {
-		r.fail("the command has no name")
-	}
-	if err := r.end(); err != nil {
-		return office.Envelope{}, fmt.Errorf("read envelope: %w", err)
-	}
-	if len(b) > limitOf(kind) {
-		return office.Envelope{}, fmt.Errorf("read envelope: %s has %d bytes, more than is allowed", kind, len(b))
-	}
-	if err := openPayload(&e, kind, payload); err != nil {
 		return office.Envelope{}, err
 	}
 	return e, nil
+}
+
+// readHead decodes all of an envelope but its command.
+func readHead(b []byte) (e office.Envelope, kind string, payload []byte, err error) {
+	body, err := verifyChecksum(b)
+	if err != nil {
+		return e, "", nil, fmt.Errorf("read envelope: %w", err)
+	}
+	r := &reader{b: body}
+	if v := r.byte(); v != envelopeVersion {
+		return e, "", nil, fmt.Errorf("read envelope: version %d is not known to this program", v)
+	}
+	f := r.flags()
+	e.MaySkip, e.Own = f&flagMaySkip != 0, f&flagOwn != 0
+	e.Level, e.At, e.Seq = int(r.integer(maxLevel)), queue.Moment(r.integer(maxMoment)), r.uvarint()
+	e.Origin, e.Client = r.string(), r.string()
+	if kind, payload = r.deadline(&e, r.string(), r.bytes()); kind == "" {
+		r.fail("the command has no name")
+	}
+	if err := r.end(); err != nil {
+		return e, "", nil, fmt.Errorf("read envelope: %w", err)
+	}
+	if len(b) > limitOf(kind) {
+		return e, "", nil, fmt.Errorf("read envelope: %s has %d bytes, more than is allowed", kind, len(b))
+	}
+	return e, kind, payload, nil
 }
 
 func (r *reader) flags() byte {

@@ -4,6 +4,7 @@ import (
 	"encoding"
 	"encoding/json"
 	"reflect"
+	"slices"
 	"strings"
 
 	"okienko/office/queue"
@@ -15,6 +16,7 @@ import (
 type shape struct {
 	kind   reflect.Kind // Invalid for what is left to encoding/json
 	raw    bool         // a json.RawMessage, which is checked only when it is decoded
+	simple bool         // no part is left to encoding/json, so every value that was written can be read
 	elem   *shape       // of a slice or pointer
 	fields []field      // of a struct
 }
@@ -44,14 +46,16 @@ func shapeOf(t reflect.Type) *shape {
 	}
 	switch kind := t.Kind(); kind {
 	case reflect.String, reflect.Bool, reflect.Int, reflect.Int64:
-		s.kind = kind
+		s.kind, s.simple = kind, true
 	case reflect.Slice, reflect.Pointer:
 		if t.Elem().Kind() != reflect.Uint8 {
 			s.kind, s.elem = kind, shapeOf(t.Elem())
+			s.simple = s.elem.simple
 		}
 	case reflect.Struct:
 		if fields, plain := fieldsOf(t); plain {
 			s.kind, s.fields = kind, fields
+			s.simple = !slices.ContainsFunc(fields, func(f field) bool { return !f.simple })
 		}
 	}
 	return s
