@@ -65,6 +65,7 @@ func subcommands() []subcommand {
 		{"support", "write this machine's logs into a file for support", support},
 		{"version", "say which Okienko this program is", plain(sayVersion)},
 		{member.OrderCheck, "", storeSubcommand(member.OrderCheck)},
+		{member.OrderScan, "", storeSubcommand(member.OrderScan)},
 		{member.OrderMend, "", storeSubcommand(member.OrderMend)},
 		{member.OrderRebuild, "", storeSubcommand(member.OrderRebuild)},
 	}, installerSteps()...)

@@ -97,24 +97,24 @@ func checkApart(ctx context.Context, dir string) error {
 
 // mend checks and repairs the store before a member opens it. A store that cannot be repaired is
 // quarantined, and Open reports what happens next.
-func mend(ctx context.Context, m config.Machine, log *slog.Logger) error {
-	wrong, err := member.Mend(m.Data, func(order string) error { return inChildProcess(ctx, m.Data, order) })
+func mend(ctx context.Context, m config.Machine, log *slog.Logger) (*member.Preloaded, error) {
+	preloaded, wrong, err := member.MendAndLoad(m.Data, func(order string) error { return inChildProcess(ctx, m.Data, order) })
 	var closed *member.Fault
 	switch {
 	case ctx.Err() != nil:
-		return ctx.Err()
+		return nil, ctx.Err()
 	case errors.As(err, &closed):
-		return closed
+		return nil, closed
 	case err != nil:
 		aside, failed := member.SetAside(m.Data, m.ID, err, time.Now())
 		if failed != nil {
-			return fmt.Errorf("set the store aside: %w", errors.Join(failed, err))
+			return nil, fmt.Errorf("set the store aside: %w", errors.Join(failed, err))
 		}
 		log.Error("the store cannot be used and was set aside", "why", err, "where", aside.Where)
 	case wrong != nil:
 		log.Warn("the store was damaged and is mended", "why", wrong)
 	}
-	return nil
+	return preloaded, nil
 }
 
 // carryOut starts the office's next incarnation on this machine, if a recovery was requested. A

@@ -146,7 +146,8 @@ const logName = "member"
 
 func runConfigured(ctx context.Context, s settings, c member.Config) error {
 	log := c.Log
-	if err := mend(ctx, s.machine, log); err != nil {
+	preloaded, err := mend(ctx, s.machine, log)
+	if err != nil {
 		return err
 	}
 	if err := carryOut(c, log); err != nil {
@@ -158,6 +159,7 @@ func runConfigured(ctx context.Context, s settings, c member.Config) error {
 	if err := member.ComeBack(ctx, c, func(dir string) error { return inChildProcess(ctx, dir, member.OrderCheck) }); err != nil {
 		return err
 	}
+	c.Preloaded = preloaded
 	m, err := member.Open(c)
 	if err != nil {
 		return err

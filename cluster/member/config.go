@@ -32,6 +32,8 @@ type Config struct {
 	Plan      plan.Plan                  // of the office file; adopted when its revision is higher
 	Log       *slog.Logger
 
+	Preloaded *Preloaded // from MendAndLoad; nil means that Open loads the snapshot
+
 	LocalSources bool // the sources of screens may be servers on this machine
 
 	Version     string        // program version, for display

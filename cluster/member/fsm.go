@@ -137,20 +137,29 @@ func (m *fsm) Snapshot() (raft.FSMSnapshot, error) {
 // Restore replaces the state by a snapshot.
 func (m *fsm) Restore(r io.ReadCloser) error {
 	defer r.Close()
-	var index uint64
+	index, state, err := decodeSnapshot(r)
+	if err == nil {
+		m.replace(index, state)
+	}
+	return err
+}
+
+// decodeSnapshot reads what encode has written.
+func decodeSnapshot(r io.Reader) (index uint64, state *office.State, err error) {
 	if err := binary.Read(r, binary.BigEndian, &index); err != nil {
-		return fmt.Errorf("read snapshot: %w", err)
+		return 0, nil, fmt.Errorf("read snapshot: %w", err)
 	}
-	state, err := wire.ReadState(r)
-	if err != nil {
-		return err
-	}
+	state, err = wire.ReadState(r)
+	return index, state, err
+}
+
+// replace replaces the state by the one after the entry at index.
+func (m *fsm) replace(index uint64, state *office.State) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.state, m.index, m.asked = state, index, index
 	m.registered(&m.state.Machines)
 	m.stream.reset(index)
-	return nil
 }
 
 // copyState returns the compressed state and the index of its last entry. The copy may lag

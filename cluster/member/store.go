@@ -35,6 +35,7 @@ type store struct {
 	logs      *guardedStore
 	cached    raft.LogStore // logs, with the tail cached
 	snapshots *snapshots
+	preloaded *Preloaded  // may be nil
 	waits     bool        // replaces a lost store
 	closers   []io.Closer // in the order of closing
 	folder    io.Closer   // the folder lock
@@ -95,7 +96,7 @@ func openStore(cfg Config, failed func(error)) (*store, error) {
 	}
 	s := &store{
 		logs: &guardedStore{Store: bolt, failed: failed, hold: cfg.hold}, waits: l.Waits,
-		closers: []io.Closer{bolt}, folder: folder,
+		closers: []io.Closer{bolt}, folder: folder, preloaded: cfg.Preloaded,
 	}
 	lost, err := s.openRest(cfg, l)
 	if err == nil {

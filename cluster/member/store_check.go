@@ -21,7 +21,10 @@ import (
 //
 // A damaged store can crash or hang its reader, so call CheckStore in a child process, with
 // CheckFor as the timeout.
-func CheckStore(dir string) error {
+func CheckStore(dir string) error { return checkStore(dir, true) }
+
+// checkStore is CheckStore. Without restore, no snapshot is decoded.
+func checkStore(dir string, restore bool) error {
 	l, err := readLabel(dir)
 	if _, missing := os.Stat(filepath.Join(dir, logFile)); missing != nil && !l.Journal {
 		return nil // a new folder, or one that Open refuses
@@ -40,18 +43,18 @@ func CheckStore(dir string) error {
 	}
 	defer logs.Close()
 	if !l.Journal {
-		return checkContent(dir, logs, journal.History{})
+		return checkContent(dir, logs, journal.History{}, restore)
 	}
 	h, done, err := journal.View(dir, l.owner())
 	defer done()
 	if err != nil {
 		return err
 	}
-	return checkContent(dir, logs, h)
+	return checkContent(dir, logs, h, restore)
 }
 
 // checkContent verifies the snapshots and entries of a folder whose pages are sound.
-func checkContent(dir string, logs journal.Store, h journal.History) error {
+func checkContent(dir string, logs journal.Store, h journal.History, restore bool) error {
 	history, err := h.All()
 	if err != nil {
 		return err
@@ -60,7 +63,7 @@ func checkContent(dir string, logs journal.Store, h journal.History) error {
 	if err != nil {
 		return err
 	}
-	covered, err := checkSnapshots(dir)
+	covered, err := checkSnapshots(dir, restore)
 	if err != nil {
 		return err
 	}

@@ -50,16 +50,16 @@ func (s *store) replay(m *fsm, from, to uint64) error {
 // restore loads the newest snapshot and returns the last index that it covers. Raft continues from
 // the same snapshot without reading it again.
 func (s *store) restore(m *fsm) (covered uint64, err error) {
-	list, err := s.snapshots.List()
-	if err != nil || len(list) == 0 {
+	loaded := s.preloaded.take()
+	newest, err := s.snapshots.newest()
+	if err != nil || newest.ID == "" {
 		return 0, err
 	}
-	about, body, err := s.snapshots.Open(list[0].ID)
-	if err == nil {
-		err = m.Restore(body)
+	if loaded.id != newest.ID {
+		if loaded, err = s.snapshots.load(newest.ID); err != nil {
+			return 0, fmt.Errorf("snapshot %s: %w", newest.ID, err)
+		}
 	}
-	if err != nil {
-		return 0, fmt.Errorf("snapshot %s: %w", list[0].ID, err)
-	}
-	return about.Index, nil
+	m.replace(loaded.applied, loaded.state)
+	return loaded.covered, nil
 }

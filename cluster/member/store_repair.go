@@ -16,6 +16,7 @@ import (
 // Store operations. Each runs in its own process, because a damaged store can crash its reader.
 const (
 	OrderCheck   = "check-store"   // read everything, change nothing
+	OrderScan    = "scan-store"    // check, but leave decoding the snapshot to the caller
 	OrderMend    = "mend-store"    // repair from the journal and snapshots
 	OrderRebuild = "rebuild-store" // rebuild the log store from them, without reading it
 )
@@ -25,6 +26,8 @@ func DoOrder(order, dir string) error {
 	switch order {
 	case OrderCheck:
 		return CheckStore(dir)
+	case OrderScan:
+		return checkStore(dir, false)
 	case OrderMend:
 		return mendStore(dir)
 	case OrderRebuild:

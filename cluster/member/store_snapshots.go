@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/internal/durable"
-	"okienko/office/machines"
+	"okienko/office"
 )
 
 // snapshots is Raft's file snapshot store with an extra checksum. Raft checksums the state but not
@@ -108,9 +108,9 @@ func verifySnapshotMeta(folder string) error {
 	return nil
 }
 
-// checkSnapshots test-restores the newest snapshot and returns the last index that it covers. Of an older
-// one it verifies the checksums: only a repair would load that, and it test-restores them all.
-func checkSnapshots(dir string) (covered uint64, err error) {
+// checkSnapshots verifies the checksums of all snapshots, and returns the last index that the newest covers.
+// With restore, it also test-restores that one. Only a repair would load an older one, and it test-restores them all.
+func checkSnapshots(dir string, restore bool) (covered uint64, err error) {
 	ids, err := snapshotIDs(dir)
 	if err != nil || len(ids) == 0 {
 		return 0, err
@@ -119,13 +119,13 @@ func checkSnapshots(dir string) (covered uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	list, err := store.List() // newest first, and without those whose metadata is unreadable
+	newest, err := store.newest()
 	if err != nil {
 		return 0, err
 	}
 	for _, id := range ids {
-		if len(list) > 0 && id == list[0].ID {
-			covered, err = checkSnapshot(dir, id)
+		if restore && id == newest.ID {
+			_, err = store.load(id)
 		} else {
 			err = store.verify(id)
 		}
@@ -133,7 +133,16 @@ func checkSnapshots(dir string) (covered uint64, err error) {
 			return 0, fmt.Errorf("snapshot %s: %w", id, err)
 		}
 	}
-	return covered, nil
+	return newest.Index, nil
+}
+
+// newest describes the newest snapshot whose metadata is readable. Its ID is empty if there is none.
+func (s *snapshots) newest() (raft.SnapshotMeta, error) {
+	list, err := s.List()
+	if err != nil || len(list) == 0 {
+		return raft.SnapshotMeta{}, err
+	}
+	return *list[0], nil
 }
 
 // verify verifies a snapshot's checksums.
@@ -145,24 +154,39 @@ func (s *snapshots) verify(id string) error {
 	return body.Close()
 }
 
+// loadedSnapshot is a decoded snapshot.
+type loadedSnapshot struct {
+	id      string
+	covered uint64 // the last entry of any kind that it covers
+	applied uint64 // the last one with commands
+	state   *office.State
+}
+
+// load decodes a snapshot.
+func (s *snapshots) load(id string) (loadedSnapshot, error) {
+	about, body, err := s.Open(id)
+	if err != nil {
+		return loadedSnapshot{}, err
+	}
+	defer body.Close()
+	applied, state, err := decodeSnapshot(body)
+	if err != nil {
+		return loadedSnapshot{}, err
+	}
+	if applied > about.Index {
+		return loadedSnapshot{}, fmt.Errorf("it says that it covers entry %d, and its state covers %d", about.Index, applied)
+	}
+	return loadedSnapshot{id, about.Index, applied, state}, nil
+}
+
 // checkSnapshot test-restores one snapshot and returns the last index that it covers.
 func checkSnapshot(dir, id string) (uint64, error) {
 	store, err := openSnapshots(dir)
 	if err != nil {
 		return 0, err
 	}
-	about, body, err := store.Open(id)
-	if err != nil {
-		return 0, err
-	}
-	m := newFSM(func(error) {}, func(*machines.State) {})
-	if err := m.Restore(body); err != nil {
-		return 0, err
-	}
-	if last, _ := m.applied(); last > about.Index {
-		return 0, fmt.Errorf("it says that it covers entry %d, and its state covers %d", about.Index, last)
-	}
-	return about.Index, nil
+	loaded, err := store.load(id)
+	return loaded.covered, err
 }
 
 // snapshotIDs returns the IDs of a folder's completed snapshots.
