@@ -5,7 +5,9 @@ import (
 	"errors"
 	"log/slog"
 	"reflect"
+	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"okienko/cluster"
@@ -204,24 +206,48 @@ func TestNewsIsRedeliveredAfterAClockCorrection(t *testing.T) {
 }
 
 func TestNoAnswer(t *testing.T) {
-	t.Parallel()
-	o, _ := fakes(t, 1)
-	w := o.Window()
-	short, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
-	defer cancel()
-	if _, err := w.Do(short, queue.PassTime{}); !errors.Is(err, context.DeadlineExceeded) {
-		t.Errorf("the caller's own time: %v", err)
+	const callers = 100 // more than may be in flight
+	own := errors.New("the caller's own time")
+	giveUp := func(t *testing.T, ctx context.Context, after time.Duration, want error) {
+		c := cluster.Open(cluster.ClientConfig{})
+		defer c.Close()
+		began := time.Now()
+		var all sync.WaitGroup
+		for range callers {
+			all.Go(func() {
+				if _, err := c.Do(ctx, queue.PassTime{}); !errors.Is(err, want) || time.Since(began) != after {
+					t.Errorf("after %v: %v, want after %v: %v", time.Since(began), err, after, want)
+				}
+			})
+		}
+		all.Wait()
 	}
-	if testing.Short() {
-		return
-	}
-	began := time.Now()
-	if _, err := w.Do(t.Context(), queue.PassTime{}); !errors.Is(err, cluster.ErrNoAnswer) {
-		t.Errorf("got %v", err)
-	}
-	if took := time.Since(began); took < 9*time.Second || took > 12*time.Second {
-		t.Errorf("gave up after %v", took)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		giveUp(t, t.Context(), 10*time.Second, cluster.ErrNoAnswer)
+		for _, after := range []time.Duration{time.Second, time.Minute} {
+			ctx, cancel := context.WithTimeoutCause(t.Context(), after, own)
+			giveUp(t, ctx, after, own)
+			cancel()
+		}
+	})
+}
+
+// Commands with a long deadline fill the client's window of requests, and must not hold up another's.
+func TestNoAnswerBehindOtherCommands(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := cluster.Open(cluster.ClientConfig{})
+		defer c.Close()
+		long, cancel := context.WithTimeout(t.Context(), time.Hour)
+		defer cancel()
+		for range 64 {
+			go func() { _, _ = c.Do(long, queue.PassTime{}) }()
+		}
+		synctest.Wait()
+		began := time.Now()
+		if _, err := c.Do(t.Context(), queue.PassTime{}); !errors.Is(err, cluster.ErrNoAnswer) || time.Since(began) != 10*time.Second {
+			t.Errorf("after %v: %v", time.Since(began), err)
+		}
+	})
 }
 
 func TestCloseEndsWaitingCommands(t *testing.T) {

@@ -148,8 +148,8 @@ func (c ReportPrinter) apply(s *State, at Moment) ([]Event, *Refusal) {
 	state := PrinterState{Place: c.Place, Condition: c.Condition, Since: at}
 	switch known := s.Printer(c.Place); {
 	case known == nil:
-		s.byPlace[c.Place] = len(s.Printers)
 		s.Printers = append(s.Printers, state)
+		s.indexPrinters()
 	case known.Condition == c.Condition:
 		return nil, nil
 	default:
@@ -164,6 +164,13 @@ func (s *State) Printer(place string) *PrinterState {
 		return &s.Printers[i]
 	}
 	return nil
+}
+
+func (s *State) indexPrinters() {
+	s.byPlace = make(map[string]int, len(s.Printers))
+	for i, p := range s.Printers {
+		s.byPlace[p.Place] = i
+	}
 }
 
 func decimal(n int) string { return strconv.Itoa(n) }

@@ -90,10 +90,7 @@ func (s *State) Index() {
 	for i := range s.Tickets {
 		s.list(i)
 	}
-	s.byPlace = make(map[string]int, len(s.Printers))
-	for i, p := range s.Printers {
-		s.byPlace[p.Place] = i
-	}
+	s.indexPrinters()
 }
 
 // list adds ticket i to the lookup tables.

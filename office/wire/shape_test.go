@@ -60,7 +60,9 @@ func TestShapesReadWhatEncodingJSONWrites(t *testing.T) {
 				t.Fatal(err)
 			}
 			quick, usual := reflect.New(kind).Interface(), reflect.New(kind).Interface()
-			if json.Unmarshal(want, usual) != nil {
+			if err := json.Unmarshal(want, usual); err != nil && shapes[kind].simple {
+				t.Fatalf("%s is simple, and %s cannot be read: %v", kind, want, err)
+			} else if err != nil {
 				continue // an empty date
 			}
 			if read := shapes[kind].read(want, quick); !read && shapes[kind].kind != reflect.Invalid || read && !reflect.DeepEqual(quick, usual) {
