@@ -26,11 +26,15 @@ func (l *logged) note(s *office.State) {
 // office refuses it. While any member runs a release without deadlines, it is the same as DoKept.
 func (c *Client) Order(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
 	end := giveUpAt(ctx)
+	deadline, ends := ctx.Deadline()
+	if !ends {
+		deadline = end
+	}
 	e := office.Envelope{Level: office.Needs(command), Command: command}
 	if c.logged.level.Load() >= office.DeadlineLevel {
 		e.Level = max(e.Level, office.DeadlineLevel)
 		// The log's time may be slightly ahead of the office's clock; it then stands still.
-		e.Deadline = max(c.Now(), queue.Moment(c.logged.last.Load())).Add(time.Until(end))
+		e.Deadline = max(c.Now(), queue.Moment(c.logged.last.Load())).Add(time.Until(deadline))
 	}
 	return c.do(ctx, end, e, keep)
 }

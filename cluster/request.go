@@ -88,22 +88,14 @@ func (c *Client) DoAgain(ctx context.Context, envelope []byte) (office.Answer, e
 	return c.sendUntilAnswered(ctx, giveUpAt(ctx), r)
 }
 
-// giveUpAt returns the context's deadline, or the default one. A context for that would cost each
-// command a second timer.
+// giveUpAt returns when a command sent now ends with ErrNoAnswer; a context for that would cost each command
+// a second timer. If ctx has a deadline, ctx alone ends it: the deadline's date is wrong once the clock is set.
 func giveUpAt(ctx context.Context) time.Time {
-	if end, ends := ctx.Deadline(); ends {
-		return end
+	const never = 100 * 365 * 24 * time.Hour
+	if _, ends := ctx.Deadline(); ends {
+		return time.Now().Add(never)
 	}
 	return time.Now().Add(answerFor)
-}
-
-// givenUp returns the error of a command whose time has passed.
-func givenUp(ctx context.Context) error {
-	if _, ends := ctx.Deadline(); ends {
-		<-ctx.Done()
-		return context.Cause(ctx)
-	}
-	return ErrNoAnswer
 }
 
 // sendUntilAnswered sends a request until it is answered, or until end.
@@ -128,7 +120,7 @@ func (c *Client) sendUntilAnswered(ctx context.Context, end time.Time, r *reques
 			again *= 2
 		}
 		if time.Until(end) <= 0 {
-			return office.Answer{}, givenUp(ctx)
+			return office.Answer{}, ErrNoAnswer
 		}
 	}
 }
@@ -161,7 +153,7 @@ func (c *Client) begin(ctx context.Context, end time.Time, e office.Envelope) (*
 		select {
 		case <-full:
 		case <-time.After(time.Until(end)):
-			return nil, givenUp(ctx)
+			return nil, ErrNoAnswer
 		case <-c.closed:
 			return nil, ErrNoAnswer
 		case <-ctx.Done():

@@ -2,7 +2,9 @@ package cluster_test
 
 import (
 	"bytes"
+	"context"
 	"testing"
+	"time"
 
 	"okienko/cluster"
 	"okienko/office"
@@ -110,4 +112,27 @@ func TestAClientDoesNotRunAhead(t *testing.T) {
 	for one.submit(t).Number < oldest+most {
 	}
 	w.Close()
+}
+
+// overtaken is a context whose deadline has passed only because the clock was set.
+type overtaken struct{ context.Context }
+
+func (overtaken) Deadline() (time.Time, bool) { return time.Unix(1, 0), true }
+
+func TestACommandIsRetriedAfterTheClockWasSet(t *testing.T) {
+	o, members := fakes(t, 1)
+	w := o.Window()
+	one := members[0].next()
+	go one.beatUntil(t.Context().Done(), cluster.Beat{Current: true})
+	failed := make(chan error, 1)
+	go func() {
+		_, err := w.Do(overtaken{t.Context()}, queue.PassTime{})
+		failed <- err
+		w.Close() // ends a wait for a repetition
+	}()
+	one.Send(cluster.Frame{Kind: cluster.FrameRetry, Number: one.submit(t).Number})
+	one.answer(t, one.submit(t).Number, office.Answer{})
+	if err := <-failed; err != nil {
+		t.Error(err)
+	}
 }

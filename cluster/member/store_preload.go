@@ -1,7 +1,5 @@
 package member
 
-import "fmt"
-
 // Preloaded holds a store's newest snapshot from its check until a member opens the store.
 type Preloaded struct{ snapshot loadedSnapshot }
 
@@ -16,11 +14,12 @@ func (p *Preloaded) take() (s loadedSnapshot) {
 // MendAndLoad is Mend for a member that starts next. It decodes the newest snapshot itself while do checks
 // the rest, because on a busy day each takes about as long as the whole start of an empty office.
 func MendAndLoad(dir string, do func(order string) error) (p *Preloaded, wrong, err error) {
-	p = &Preloaded{}
+	p, first := &Preloaded{}, true
 	wrong, err = Mend(dir, func(order string) (err error) {
-		if order != OrderCheck {
-			return do(order)
+		if order != OrderCheck || !first {
+			return do(order) // after a downgrade, the child does not know OrderScan
 		}
+		first = false
 		p.snapshot, err = checkAndLoad(dir, do)
 		return err
 	})
@@ -33,14 +32,18 @@ func checkAndLoad(dir string, do func(order string) error) (loadedSnapshot, erro
 	if id == "" {
 		return loadedSnapshot{}, do(OrderCheck)
 	}
-	scanned := make(chan error, 1)
-	go func() { scanned <- do(OrderScan) }()
-	loaded, failed := store.tryLoad(id)
-	if err := <-scanned; err != nil {
-		return loadedSnapshot{}, err
+	loading := make(chan loadedSnapshot, 1)
+	go func() { loading <- store.tryLoad(id) }()
+	err := do(OrderScan)
+	if NotDamage(dir, err) != nil {
+		return loadedSnapshot{}, err // without waiting for a disk that may be stuck
 	}
-	if failed != nil {
-		return loadedSnapshot{}, do(OrderCheck) // which tells damage from a file that cannot be opened
+	loaded := <-loading // also before a repair, which cannot move an open file on Windows
+	switch {
+	case err != nil:
+		return loadedSnapshot{}, err
+	case loaded.state == nil:
+		return loadedSnapshot{}, do(OrderCheck) // which finds the cause
 	}
 	return loaded, nil
 }
@@ -59,12 +62,9 @@ func snapshotToLoad(dir string) (*snapshots, string) {
 	return store, newest.ID
 }
 
-// tryLoad is load, but survives a state that crashes its reader.
-func (s *snapshots) tryLoad(id string) (loaded loadedSnapshot, err error) {
-	defer func() {
-		if fault := recover(); fault != nil {
-			err = fmt.Errorf("decode snapshot %s: %v", id, fault)
-		}
-	}()
-	return s.load(id)
+// tryLoad is load, but gives no state instead of an error or a panic.
+func (s *snapshots) tryLoad(id string) loadedSnapshot {
+	defer func() { _ = recover() }()
+	loaded, _ := s.load(id)
+	return loaded
 }

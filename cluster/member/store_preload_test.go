@@ -107,3 +107,20 @@ func TestASnapshotThatDoesNotLoadIsMended(t *testing.T) {
 		t.Errorf("restored to entry %d: %v", at, err)
 	}
 }
+
+func TestAnOlderChildDoesNotCondemnTheStore(t *testing.T) {
+	dir := t.TempDir()
+	extend(t, dir, soundSnapshot)
+	_, _, err := MendAndLoad(dir, func(order string) error {
+		if order == OrderRebuild {
+			t.Error("a sound store is rebuilt")
+		}
+		if order == OrderScan {
+			return errors.New("there is no such order")
+		}
+		return DoOrder(order, dir)
+	})
+	if err != nil {
+		t.Error(err)
+	}
+}
