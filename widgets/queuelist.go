@@ -33,6 +33,7 @@ type QueueList struct {
 	cursor  string // ID of the cursor's row; empty if none
 	touched string // ID of the last tapped row, while focused
 	focused bool
+	bare    bool // it had rows and no cursor when it lost the focus
 	ring    *canvas.Rectangle
 	track   *canvas.Rectangle
 	bar     *canvas.Rectangle
@@ -136,13 +137,14 @@ func (l *QueueList) CreateRenderer() fyne.WidgetRenderer {
 	return draw(l)
 }
 
-// FocusGained shows the cursor. It starts on the selected row, or else on the first visible one.
+// FocusGained shows the cursor. It starts on the selected row, or else on the first visible one. A list
+// whose cursor had gone stays without: the toolkit also calls this when its window is activated again.
 func (l *QueueList) FocusGained() {
 	l.focused = true
-	if l.at() < 0 {
-		l.begin()
-	} else {
+	if l.at() >= 0 {
 		l.tell(l.cursor)
+	} else if !l.bare {
+		l.begin()
 	}
 	l.Refresh()
 	if l.Reached != nil {
@@ -179,15 +181,27 @@ func (l *QueueList) tell(id string) {
 
 // FocusLost hides the cursor.
 func (l *QueueList) FocusLost() {
-	l.focused, l.touched = false, ""
+	l.focused, l.touched, l.bare = false, "", l.at() < 0 && len(l.views) > 0
 	l.tell("")
 	l.Refresh()
 }
 
-// KeyDown selects a row or opens its menu, once per press, and forwards unused keys to Keys.
+// Rewind clears the cursor and scrolls to the first row.
+func (l *QueueList) Rewind() {
+	l.touched, l.bare = "", false
+	l.put("")
+	l.scrollTo(0)
+}
+
+// KeyDown selects a row or opens its menu, once per press, and forwards unused keys to Keys. A row
+// that is out of sight is only scrolled into view.
 func (l *QueueList) KeyDown(e *fyne.KeyEvent) {
-	switch {
-	case activates(e) && (e.Name == fyne.KeySpace || !l.Ticks):
+	selects := activates(e) && (e.Name == fyne.KeySpace || !l.Ticks)
+	switch i := l.at(); {
+	case selects && i >= 0 && (i < l.top || i >= l.top+l.fits()):
+		l.reveal(i)
+		l.Refresh()
+	case selects:
 		l.choose(l.cursor)
 	case e.Name == desktop.KeyMenu || e.Name == fyne.KeyRight:
 		l.more(l.cursor)

@@ -73,6 +73,7 @@ func TestADayBecomesHistory(t *testing.T) {
 	if err != nil || len(day.Tickets) != 3 || len(day.Needs) != 1 || day.Needs[0].Count != 3 {
 		t.Errorf("the day's file holds %+v, %v", day, err)
 	}
+	dayFile(t, o.Running("m2"), seal) // Windows cannot remove it while it is written
 	if err := os.RemoveAll(filepath.Join(o.Dir("m2"), "blobs")); err != nil {
 		t.Fatal(err)
 	}

@@ -83,6 +83,9 @@ func (v *View) Attach(c fyne.Canvas) {
 
 // pressed handles a key that the focused widget did not consume.
 func (v *View) pressed(e *fyne.KeyEvent) {
+	if e.Name == fyne.KeyEscape && !v.line.asks {
+		v.leaveList()
+	}
 	if v.taken = v.Key(e.Name, modifiers()); v.taken {
 		return
 	}
@@ -117,57 +120,4 @@ func modifiers() fyne.KeyModifier {
 		return d.CurrentKeyModifiers()
 	}
 	return 0
-}
-
-func (v *View) focus(o fyne.Focusable) {
-	if v.canvas != nil {
-		v.canvas.Focus(o)
-	}
-}
-
-// keepFocus unfocuses a hidden widget, so that keys keep working, and focuses the name field of a
-// new sign-in.
-func (v *View) keepFocus(fresh bool) {
-	if v.canvas == nil {
-		return
-	}
-	if o, ok := v.canvas.Focused().(fyne.CanvasObject); ok && (fresh || !o.Visible()) {
-		v.canvas.Unfocus()
-	}
-	v.followField()
-	empty := v.screen.Form.Name == ""
-	if stage := stageOf(v.screen); fresh && (stage == naming || stage == typing && empty) {
-		v.canvas.Focus(v.form.name.Focus())
-	}
-}
-
-// followField focuses a field when it appears, so that typing continues, and restores the previous
-// focus when it disappears.
-func (v *View) followField() {
-	field := v.line.field.Focus()
-	switch has := v.canvas.Focused() == field; {
-	case v.line.types && !v.typing:
-		v.back = v.canvas.Focused()
-		v.canvas.Focus(field)
-	case v.typing && !v.line.types && (has || v.canvas.Focused() == nil):
-		v.canvas.Unfocus()
-		if o, ok := v.back.(fyne.CanvasObject); ok && o.Visible() {
-			v.canvas.Focus(v.back)
-		}
-	}
-	v.typing = v.line.types
-}
-
-// followPage takes the focus from the row or button that led to another page of appointments, so
-// that typing and Enter work as they do after a key.
-func (v *View) followPage(before flow.Screen) {
-	s := v.screen
-	if v.canvas == nil || s.Heading.Empty() || before.Line.Field.Label.Key == s.Line.Field.Label.Key && before.Line.Text.Key == s.Line.Text.Key {
-		return
-	}
-	if v.line.types {
-		v.canvas.Focus(v.line.field.Focus())
-	} else {
-		v.canvas.Unfocus()
-	}
 }

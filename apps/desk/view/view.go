@@ -27,14 +27,14 @@ import (
 
 // View is the content of the desk window.
 type View struct {
-	send    func(flow.Msg)
-	canvas  fyne.Canvas // nil until Attach
-	root    *fyne.Container
-	screen  flow.Screen
-	started bool           // something was shown
-	taken   bool           // the last key triggered an action
-	typing  bool           // there is a field to type in
-	back    fyne.Focusable // what had the focus before
+	send     func(flow.Msg)
+	canvas   fyne.Canvas // nil until Attach
+	root     *fyne.Container
+	screen   flow.Screen
+	started  bool           // something was shown
+	taken    bool           // the last key triggered an action
+	question question       // that has the keyboard
+	back     fyne.Focusable // what had the focus before it
 
 	alarm *alarm
 
@@ -101,6 +101,7 @@ func (v *View) Show(s flow.Screen) {
 	}
 	v.keepFocus(before.Name != s.Name || stageOf(before) != stageOf(s) || !v.started)
 	v.followPage(before)
+	v.followHand(before)
 	v.started = true
 }
 
