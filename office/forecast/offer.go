@@ -44,6 +44,12 @@ func (o Offer) refusal(f *Forecast, v Service, class queue.Class) *queue.Refusal
 	return o.promised
 }
 
+// Overrun reports whether no time is left today for another ordinary ticket of a service.
+func (f *Forecast) Overrun(s *queue.State, id plan.ServiceID) bool {
+	v, _ := f.Service(id)
+	return v.tooLate(queue.Ordinary, f.At, lastEnd(s, id))
+}
+
 // lastEnd returns the latest allowed end of a visit.
 func lastEnd(s *queue.State, id plan.ServiceID) queue.Moment {
 	_, closes := s.HoursOf(id)

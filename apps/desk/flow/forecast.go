@@ -54,6 +54,26 @@ func (m Model) expected() phrase.Text {
 	return phrase.Wait(all.From, all.To)
 }
 
+// overrun says whether residents are refused ordinary tickets for this desk's department, for lack of time.
+func (m Model) overrun() phrase.Text {
+	offered, refused := 0, 0
+	for _, id := range m.offered {
+		if service, _ := m.office.Plan.Service(id); service.Department != m.place().Department {
+			continue
+		}
+		if offered++; m.forecasts.Forecast().Overrun(m.office, id) {
+			refused++
+		}
+	}
+	switch refused {
+	case 0:
+		return phrase.Text{}
+	case offered:
+		return phrase.T("desk.overrun_all")
+	}
+	return phrase.T("desk.overrun_some")
+}
+
 // forecastFor returns the wait that the kiosk would show for a new ticket, or nil if it would show
 // none.
 func (m Model) forecastFor(c queue.IssueTicket) *queue.Range {

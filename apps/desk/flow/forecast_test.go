@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -90,5 +91,31 @@ func TestAKeyDoesNotWaitForTheForecast(t *testing.T) {
 	d.Wait(time.Second)
 	if d.Foretellings == 0 {
 		t.Error("nor was it foretold after the answer")
+	}
+}
+
+// The desk says what the rules do with the next ordinary ticket.
+func TestTheDeskSaysWhenTicketsAreRefused(t *testing.T) {
+	d := states()["serving"]()
+	d.Foretold = true
+	var said []string
+	for n := 0; !slices.Contains(said, "desk.overrun_all") && n < 200; n++ {
+		d.Wait(2 * time.Second)
+		d.Issue("id", 0, queue.Ordinary)
+		if n%4 == 0 {
+			d.Wait(5 * time.Minute)
+			d.Do(queue.PassTime{})
+		}
+		key, s := d.Screen().Overrun.Key, &d.Office.Queue
+		if len(said) > 0 && said[len(said)-1] == key {
+			continue
+		}
+		said = append(said, key)
+		if refused := forecast.TooLate(s, "car", queue.Ordinary, s.Now); refused != (key != "") {
+			t.Errorf("it says %q, and the longest visit is refused: %t", key, refused)
+		}
+	}
+	if said[0] != "" || said[len(said)-1] != "desk.overrun_all" {
+		t.Errorf("said %q", said)
 	}
 }

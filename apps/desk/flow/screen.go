@@ -38,6 +38,7 @@ type Screen struct {
 	Queues      []Queue
 	WaitTitle   phrase.Text
 	Wait        phrase.Text // for a new ticket in this department; may be empty
+	Overrun     phrase.Text // new tickets are refused as too late; may be empty
 	Appointment phrase.Text // the next one for this desk; may be empty
 	Line        Line
 	Thin        bool // as the bar
@@ -226,4 +227,5 @@ func (m Model) working(s *Screen) {
 	s.Queues = m.queues()
 	s.QueuesTitle = phrase.T("desk.queues")
 	s.WaitTitle, s.Wait = phrase.T("desk.taken_now"), m.expected()
+	s.Overrun = m.overrun()
 }

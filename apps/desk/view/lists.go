@@ -133,6 +133,9 @@ func queues(s flow.Screen) string {
 		all = append(all, q.Name+"\u00a0"+strconv.Itoa(q.Waiting))
 	}
 	text := say(s, s.QueuesTitle) + ": " + strings.Join(all, " · ")
+	if !s.Overrun.Empty() {
+		return say(s, s.Overrun) + " " + text
+	}
 	if wait := say(s, s.Wait); wait != "" {
 		text = say(s, s.WaitTitle) + ": " + wait + ". " + text
 	}

@@ -287,6 +287,12 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Foretold = true
 			return pressed(d, Came)
 		},
+		"overrun": func() *desktest.Desk {
+			d := busy()
+			d.Wait(d.Office.Queue.Day.Closes.Since(d.Now) - 20*time.Minute)
+			d.Foretold = true
+			return pressed(d, Next)
+		},
 		"bar-foretold": func() *desktest.Desk {
 			d := pressed(noted(), Bar, Next)
 			d.Foretold = true
