@@ -29,8 +29,9 @@ type loudspeaker struct {
 	hush   context.CancelFunc
 	placed chan bool // whether the display has a queue; without one, missing sound is no fault
 
-	open sync.Once
-	out  *device.Player
+	open    sync.Once
+	out     *device.Player
+	silence device.Reason // as last logged; owned by run
 }
 
 // waitingCalls is far more than the flow ever leaves outstanding: it waits for
@@ -58,9 +59,7 @@ func (l *loudspeaker) run(ctx context.Context) {
 		var sound remote.Sound
 		if hasQueue {
 			watchVoices()
-			on := l.output(ctx).State().On
-			l.tell(flow.SoundState{On: on})
-			sound = remote.SoundOf(on, !l.mute.Load())
+			sound = l.checkSound(ctx)
 		}
 		l.report(sound)
 		select {
@@ -73,6 +72,21 @@ func (l *loudspeaker) run(ctx context.Context) {
 			l.speakAlert(ctx, chime, a)
 		}
 	}
+}
+
+// checkSound tells the flow whether there is sound, and logs when that changes.
+func (l *loudspeaker) checkSound(ctx context.Context) remote.Sound {
+	state := l.output(ctx).State()
+	switch {
+	case state.Reason == l.silence:
+	case state.On:
+		l.log.Info("there is sound again")
+	default:
+		l.log.Warn("calls cannot be heard", "reason", state.Reason)
+	}
+	l.silence = state.Reason
+	l.tell(flow.SoundState{On: state.On})
+	return remote.SoundOf(state.On, !l.mute.Load())
 }
 
 // watchVoices reports the languages that can be spoken until ctx is done. It runs beside the

@@ -1,6 +1,7 @@
 package device
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -29,7 +30,7 @@ func (h Headphones) Play(ctx context.Context, sound sounds.PCM) error {
 	if sink == nil {
 		return &Error{NoDevice, errors.New("no sound card is known to have the headphones")}
 	}
-	return s.play(ctx, sink.SinkIndex, sound)
+	return s.play(ctx, sink.SinkIndex, bytes.NewReader(sound.Bytes()))
 }
 
 // choose returns the sink with the headphone socket. It returns nil rather than guess between two,

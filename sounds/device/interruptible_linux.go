@@ -1,6 +1,7 @@
 package device
 
 import (
+	"bytes"
 	"context"
 
 	"okienko/sounds"
@@ -12,10 +13,5 @@ func (i Interruptible) Play(ctx context.Context, sound sounds.PCM) error {
 	if err != nil {
 		return i.Default.Play(ctx, sound)
 	}
-	defer s.conn.Close() // the server then drops what it has not played
-	sink, err := s.defaultSink()
-	if err != nil {
-		return &Error{NoDevice, err}
-	}
-	return s.play(ctx, sink, sound)
+	return s.playOnDefault(ctx, bytes.NewReader(sound.Bytes()))
 }

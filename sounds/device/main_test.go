@@ -1,6 +1,7 @@
 package device
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,8 +25,8 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// child opens the device and plays the chime, then again for each byte of input but "?". It prints one
-// result per line and runs until its input is closed, so that the sound can drain.
+// child opens the device and plays the chime, then again for each byte of input but "?", and as a stream
+// for "~". It prints one result per line and runs until its input is closed, so that the sound can drain.
 func child(task string) {
 	var p *Player
 	chime := sounds.Chime()
@@ -34,7 +35,11 @@ func child(task string) {
 		report("again", func() error { _, err := Open(context.Background()); return err })
 	}
 	for input := make([]byte, 1); ; {
-		if input[0] != '?' {
+		switch input[0] {
+		case '?':
+		case '~':
+			report("play", func() error { return p.Stream(context.Background(), bytes.NewReader(chime.Bytes())) })
+		default:
 			report("play", func() error { return p.Play(context.Background(), chime) })
 		}
 		state := p.State()

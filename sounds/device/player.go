@@ -42,6 +42,14 @@ type Player struct {
 type system struct {
 	find  func() error // fails if there is no loudspeaker now
 	begin func() (engine, error)
+	spare spare // nil where there is none
+}
+
+// A spare plays without the library, which cannot open its device again, as it would have to after a restart of
+// the sound service. It keeps no stream open between sounds.
+type spare interface {
+	find() error
+	play(ctx context.Context, data io.Reader) error
 }
 
 // An engine is Player's interface to the library. Tests use one that stalls.
@@ -95,7 +103,7 @@ func (p *Player) check(ctx context.Context, open bool) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, openTime)
 	defer cancel()
-	_, err := within(ctx, func() (struct{}, error) { return struct{}{}, p.system.find() })
+	err := findWithin(ctx, p.system.find)
 	switch {
 	case ctx.Err() != nil:
 		return &Error{TooSlow, ctx.Err()}
@@ -150,22 +158,47 @@ func (p *Player) State() State { return p.state(true) }
 
 func (p *Player) state(open bool) State {
 	var off *Error
-	if errors.As(p.check(context.Background(), open), &off) {
+	if ctx := context.Background(); errors.As(p.check(ctx, open), &off) && !p.usesSpare(ctx) {
 		return State{Reason: off.Reason}
 	}
 	return State{On: true}
+}
+
+// usesSpare reports whether the library has failed, and the spare has a loudspeaker.
+func (p *Player) usesSpare(ctx context.Context) bool {
+	var off *Error
+	if p.system.spare == nil || ctx.Err() != nil || !errors.As(p.failure(), &off) || off.Reason == AlreadyOpen {
+		return false
+	}
+	return findWithin(ctx, p.system.spare.find) == nil
+}
+
+// findWithin calls find, but waits at most openTime.
+func findWithin(ctx context.Context, find func() error) error {
+	ctx, cancel := context.WithTimeout(ctx, openTime)
+	defer cancel()
+	_, err := within(ctx, func() (struct{}, error) { return struct{}{}, find() })
+	return err
 }
 
 // Play plays a sound to its end. Concurrent calls play in full, one after another. If ctx is done,
 // the sound stops within 0.1 s and Play returns ctx's error; any other error is an *Error. A
 // loudspeaker that was lost since the last sound is reported only after this one's length.
 func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
+	err := p.playOnDevice(ctx, sound)
+	if err == nil || !p.usesSpare(ctx) {
+		return err
+	}
+	return p.inTurn(ctx, func() error { return p.system.spare.play(ctx, bytes.NewReader(sound.Bytes())) })
+}
+
+func (p *Player) playOnDevice(ctx context.Context, sound sounds.PCM) error {
 	if !p.opened() {
 		if err := p.ready(ctx); err != nil {
 			return err
 		}
 	}
-	if err := p.playInTurn(ctx, sound); err != nil {
+	if err := p.inTurn(ctx, func() error { return p.playWhole(ctx, sound) }); err != nil {
 		return err
 	}
 	// Asking the sound service takes tens of milliseconds, so it comes after the sound.
@@ -175,10 +208,14 @@ func (p *Player) Play(ctx context.Context, sound sounds.PCM) error {
 // Stream is like Play for a long sound that is read as it plays, in the form of sounds.PCM.Bytes.
 // It does not wait its turn, and nothing waits for it.
 func (p *Player) Stream(ctx context.Context, data io.Reader) error {
-	if err := p.ready(ctx); err != nil {
-		return err
+	err := p.ready(ctx)
+	if err == nil {
+		return p.play(ctx, data)
 	}
-	return p.play(ctx, data)
+	if p.usesSpare(ctx) {
+		return p.system.spare.play(ctx, data)
+	}
+	return err
 }
 
 func (p *Player) opened() bool {
@@ -187,17 +224,22 @@ func (p *Player) opened() bool {
 	return p.engine != nil
 }
 
-func (p *Player) playInTurn(ctx context.Context, sound sounds.PCM) error {
+// inTurn calls play once the sounds before it have ended.
+func (p *Player) inTurn(ctx context.Context, play func() error) error {
 	select {
 	case <-p.turn:
 		defer func() { p.turn <- struct{}{} }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	// Both cases can be ready at once, and the player may have failed during the wait.
-	if err := ctx.Err(); err != nil {
+	if err := ctx.Err(); err != nil { // both cases can be ready at once
 		return err
 	}
+	return play()
+}
+
+// playWhole plays a sound and its tail. The device may have failed while the sound waited.
+func (p *Player) playWhole(ctx context.Context, sound sounds.PCM) error {
 	if err := p.failure(); err != nil {
 		return err
 	}
@@ -235,7 +277,7 @@ func (p *Player) play(ctx context.Context, data io.Reader) error {
 	return nil
 }
 
-// fail turns the player off permanently. The caller must hold mu.
+// fail turns the device off permanently. The caller must hold mu.
 func (p *Player) fail(why Reason, err error) error {
 	if p.off == nil {
 		p.off = &Error{why, err}

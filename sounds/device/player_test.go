@@ -73,7 +73,7 @@ func (v *fakeVoice) stop() {
 
 // with is a system that has a loudspeaker.
 func with(begin func() (engine, error)) system {
-	return system{func() error { return nil }, begin}
+	return system{find: func() error { return nil }, begin: begin}
 }
 
 func fakePlayer(t *testing.T, e *fakeEngine) *Player {
@@ -282,7 +282,7 @@ var _ Output = (*Player)(nil)
 func TestALoudspeakerThatComesLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		missing, opened := errNone, 0
-		p, err := open(t.Context(), system{func() error { return missing }, func() (engine, error) {
+		p, err := open(t.Context(), system{find: func() error { return missing }, begin: func() (engine, error) {
 			opened++
 			return &fakeEngine{}, nil
 		}})

@@ -255,22 +255,35 @@ func TestARestingPlayerKeepsTheLoudspeakerAwake(t *testing.T) {
 	isTheChime(t, heard(t, recording))
 }
 
-// Staff must learn of it before a call is missed.
-func TestARestingPlayerNoticesANewService(t *testing.T) {
-	ctx, cancel := context.WithTimeout(t.Context(), longest)
+// The first call after a restart of the service is heard, and so are later ones and films.
+func TestSoundOutlivesARestartOfTheService(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), 2*longest)
 	defer cancel()
 	service := startSoundService(t, ctx, recorded)
 	in, child := service.playOnce(t, ctx)
 	service.awaitRest(t, ctx)
 	service.stop()
 	service.run(t, ctx, recorded)
-	for line := ""; !strings.HasPrefix(line, "state on=false,lost"); {
-		_, _ = in.Write([]byte("?"))
-		var err error
-		if line, err = child.ReadString('\n'); err != nil {
-			t.Fatal("the player still claims to have sound")
-		}
+	recording := service.record(t, ctx)
+	for _, order := range []string{"\n", "\n", "~"} {
+		expect(t, child, "state on=true,")
+		_, _ = in.Write([]byte(order))
+		isTheChime(t, heard(t, recording))
+		expect(t, child, "play ok")
 	}
+}
+
+// Staff must learn of it before a call is missed.
+func TestARestingPlayerNoticesThatTheServiceIsGone(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), longest)
+	defer cancel()
+	service := startSoundService(t, ctx, recorded)
+	in, child := service.playOnce(t, ctx)
+	expect(t, child, "state on=true,")
+	service.awaitRest(t, ctx)
+	service.stop()
+	_, _ = in.Write([]byte("?"))
+	expect(t, child, "state on=false,lost")
 }
 
 // isTheChime reports differences between a recording and the chime.

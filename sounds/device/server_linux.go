@@ -2,6 +2,7 @@ package device
 
 import (
 	"context"
+	"io"
 	"net"
 	"time"
 
@@ -40,6 +41,39 @@ func hasServer() bool {
 	return err == nil
 }
 
+// defaultOutput is the server's default output, over a new connection for each sound.
+type defaultOutput struct{}
+
+var soundServer spare = defaultOutput{}
+
+func (defaultOutput) find() error {
+	s, err := dialServer()
+	if err != nil {
+		return err
+	}
+	defer s.conn.Close()
+	_, err = s.defaultSink()
+	return err
+}
+
+func (defaultOutput) play(ctx context.Context, data io.Reader) error {
+	s, err := dialServer()
+	if err != nil {
+		return &Error{NoDevice, err}
+	}
+	return s.playOnDefault(ctx, data)
+}
+
+// playOnDefault plays on the default output, and closes the connection.
+func (s *server) playOnDefault(ctx context.Context, data io.Reader) error {
+	defer s.conn.Close() // the server then drops what it has not played
+	sink, err := s.defaultSink()
+	if err != nil {
+		return &Error{NoDevice, err}
+	}
+	return s.play(ctx, sink, data)
+}
+
 func (s *server) sinks() (sinks proto.GetSinkInfoListReply, err error) {
 	err = s.Request(&proto.GetSinkInfoList{}, &sinks)
 	return sinks, err
@@ -68,7 +102,7 @@ const (
 func bytesIn(d time.Duration) uint32 { return uint32(d*sounds.Rate/time.Second) * frameBytes }
 
 // play streams a sound to a sink and returns when it has been heard.
-func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error {
+func (s *server) play(ctx context.Context, sink uint32, data io.Reader) error {
 	var stream proto.CreatePlaybackStreamReply
 	err := s.Request(&proto.CreatePlaybackStream{
 		SampleSpec: proto.SampleSpec{Format: proto.FormatFloat32LE, Channels: sounds.Channels, Rate: sounds.Rate},
@@ -80,8 +114,7 @@ func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error 
 	if err != nil {
 		return &Error{NoDevice, err}
 	}
-	rest, sent := sound.Bytes(), int64(0)
-	total := int64(len(rest))
+	piece, sent, more := make([]byte, bytesIn(sinkLatency)), int64(0), true
 	ticks := time.NewTicker(2 * look)
 	defer ticks.Stop()
 	for position, moved := int64(0), time.Now(); ; {
@@ -91,15 +124,17 @@ func (s *server) play(ctx context.Context, sink uint32, sound sounds.PCM) error 
 		} else if time.Since(moved) >= stallTimeout+sinkWakeUp {
 			return &Error{Stalled, context.DeadlineExceeded}
 		}
-		for err == nil && len(rest) > 0 && sent-played < int64(bytesIn(streamLead)) {
-			n := min(len(rest), int(bytesIn(sinkLatency)))
-			err = s.Send(stream.StreamIndex, rest[:n])
-			rest, sent = rest[n:], sent+int64(n)
+		for err == nil && more && sent-played < int64(bytesIn(streamLead)) {
+			n, ended := io.ReadFull(data, piece)
+			if n -= n % frameBytes; n > 0 {
+				err = s.Send(stream.StreamIndex, piece[:n])
+			}
+			sent, more = sent+int64(n), ended == nil
 		}
 		if err != nil {
 			return &Error{Lost, err}
 		}
-		if played >= total {
+		if !more && played >= sent {
 			return pause(ctx, tail)
 		}
 		select {

@@ -3,3 +3,5 @@
 package device
 
 func hasServer() bool { return false }
+
+var soundServer spare

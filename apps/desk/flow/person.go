@@ -70,7 +70,7 @@ func (m Model) shown(t queue.Ticket) Mark {
 	switch {
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Spoken }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_spoken")}
-	case m.expectsSpeech(t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded && m.now.Since(s.At) > spokenWithin }):
+	case m.expectsSpeech(t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return m.now.Since(s.At) > spokenWithin }):
 		return Mark{Glyph: "warning", Text: phrase.T("desk.shown_unspoken"), Warn: true}
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}

@@ -46,6 +46,15 @@ func TestWhetherTheHallHasShownTheCall(t *testing.T) {
 	}
 }
 
+func TestAHallWithoutSoundAsksTheClerkToCallAloud(t *testing.T) {
+	d := states()["called"]()
+	d.Do(queue.CallShown{Call: d.Office.Queue.LastCall, Display: "left"})
+	d.Wait(21 * time.Second)
+	if got := d.Screen().Hand.Shown; got.Text.Key != "desk.shown_unspoken" || !got.Warn {
+		t.Errorf("it says %+v", got)
+	}
+}
+
 // The next ticket and its needs are shown before it is called.
 func TestNextMatchesTheRules(t *testing.T) {
 	d := states()["waiting"]()
