@@ -68,6 +68,19 @@ func (d day) come(service plan.ServiceID, class queue.Class, ago ...int) {
 	}
 }
 
+// crowded returns the morning with more people at two departments than they can serve today.
+func crowded() day {
+	d := aMorning()
+	for service, count := range map[plan.ServiceID]int{"identity-card": 90, "property-tax": 40} {
+		for n := range count {
+			d.ago(0, queue.IssueTicket{
+				Ticket: number(service, 100+n), Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
+			})
+		}
+	}
+	return d.run()
+}
+
 // aMorning returns the example office on a Monday, with short and very long waits, a desk on a
 // break and an unstaffed department.
 func aMorning() day {
@@ -170,6 +183,7 @@ func nowScenes() map[string]flow.Model {
 	within := pickIn("departments", "citizens")
 	return map[string]flow.Model{
 		"now":             watching(aMorning()),
+		"now-no-tickets":  watching(crowded()),
 		"now-silent":      watching(aMorning(), contact(feed.Contact{Since: morning.Add(-3 * time.Minute)})),
 		"now-department":  watching(aMorning(), within),
 		"now-nobody":      watching(aMorning(), pickIn("departments", "land")),

@@ -1,6 +1,8 @@
 package now
 
 import (
+	"slices"
+
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -127,7 +129,7 @@ func (m Model) issues(id plan.ServiceID) (phrase.Text, bool) {
 		return phrase.T("now.stopped_for_today"), true
 	}
 	offer := m.seen.offers[id]
-	return offerText(offer), offer.Refusal != nil && offer.Refusal.Code == queue.NoDesk
+	return offerText(offer), offer.Refusal != nil && slices.Contains([]queue.Code{queue.NoDesk, queue.TooLate, queue.QuotaUsed}, offer.Refusal.Code)
 }
 
 // offerText says that tickets are being issued, or why they are not.

@@ -24,6 +24,7 @@ type view struct {
 	wait                       queue.Range
 	middle                     time.Duration
 	stopped                    int
+	issuance                   issuance
 	light                      page.Light
 	word                       string // catalogue key suffix of the light
 }
@@ -117,6 +118,7 @@ func (m Model) add(v *view, service plan.Service) {
 	if _, stopped := m.office.Queue.Stopped(service.ID, m.now); stopped {
 		v.stopped++
 	}
+	v.issuance.add(m.seen.offers[service.ID])
 	if !m.seen.offered(service.ID) {
 		return
 	}
@@ -146,6 +148,10 @@ func (v *view) lit(open bool) (page.Light, string) {
 		return page.NoLight, "closed"
 	case !v.served && len(v.waiting) > 0:
 		return page.TooLong, "nobody"
+	case v.issuance.cutOff() && v.middle > longUntil:
+		return page.TooLong, "no_tickets"
+	case v.issuance.cutOff(): // as happens shortly before closing on any day
+		return page.Long, "no_tickets"
 	case !v.served && v.resting:
 		return page.Slow, "break"
 	case !v.served:

@@ -83,7 +83,7 @@ func (m Model) watched(v view) page.Watched {
 	if len(v.waiting) > 0 {
 		w.Longest = m.minutes(v.waiting[0].Reference)
 	}
-	if v.foretold && v.served { // a forecast needs an open desk
+	if w.Wait = v.issuance.notice(); w.Wait.Empty() && v.foretold && v.served { // a forecast needs an open desk
 		w.Wait = phrase.Wait(v.wait.From, v.wait.To)
 	}
 	return w
