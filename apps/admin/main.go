@@ -102,7 +102,7 @@ const (
 func run(a fyne.App, s *appshell.Shell) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	m := &manager{app: a, shelf: newFileFinder(), look: statefile.Open[flow.RememberLook](s.Machine.Data, "manager"),
+	m := &manager{app: a, shelf: newFileFinder(), look: statefile.Open[flow.RememberLook](s.Machine.Data, firststart.ManagerState),
 		drafts: statefile.Open[setup.Drafts](s.Machine.Data, "manager-drafts"), bell: bell.New(s.Log), log: s.Log, data: s.Machine.Data,
 		self: s.Members()[0], keeps: s.Machine.Member}
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}

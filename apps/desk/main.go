@@ -53,8 +53,14 @@ func main() {
 	if err != nil {
 		firststart.Explain(a, flag.Args(), machines.Desk, err)
 	}
+	instance, raised := s.Claim("desk")
+	if raised {
+		s.Log.Info("the desk is open already, and has come forward")
+		return
+	}
 	s.KeepLog("desk")
-	run(a, s)
+	run(a, s, instance)
+	instance.Release()
 	firststart.RestartIfDue(s)
 }
 
@@ -83,14 +89,14 @@ func (d *desk) update(before flow.Model, msg flow.Msg) (flow.Model, []flow.Inten
 	return m, intents
 }
 
-func run(a fyne.App, s *appshell.Shell) {
+func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	d := &desk{last: statefile.Open[remembered](s.Machine.Data, "desk"), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
+	d := &desk{last: statefile.Open[remembered](s.Machine.Data, firststart.DeskState), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
 	d.sooner = make(chan struct{}, 1)
 	s.OpenJournal("desk")
 	d.openCaller(s)
-	colours := appshell.Palette(s.Machine.Desk != nil && s.Machine.Desk.Contrast)
+	colours := appshell.Palette(d.last.Read().contrast(s.Machine.Desk))
 	a.Settings().SetTheme(widgets.NewTheme(colours))
 	w := a.NewWindow("Okienko")
 	w.SetPadded(false)
@@ -131,6 +137,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, true) })
 	})
 	go d.link.TakeOrders(ctx, w)
+	go instance.Serve(ctx, forms.comeForward)
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.act(flow.CloseAsked{}) })
 	w.Resize(wholeSize)

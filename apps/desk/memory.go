@@ -1,14 +1,26 @@
 package main
 
-import "okienko/apps/desk/flow"
+import (
+	"okienko/apps/desk/flow"
+	"okienko/internal/config"
+)
 
 // remembered is the state stored between runs: the last clerk and desk (so that signing in takes
 // one key), the window's appearance and position, and the computers that must be on.
 type remembered struct {
 	flow.RememberMe
 	flow.RememberLook
-	Places  places
-	Keepers []string
+	Places   places
+	Keepers  []string
+	Contrast bool // chosen at the first start
+}
+
+// contrast reports whether the desk has high contrast. The machine file takes precedence.
+func (r remembered) contrast(file *config.Desk) bool {
+	if file != nil && file.Contrast != nil {
+		return *file.Contrast
+	}
+	return r.Contrast
 }
 
 // places holds the geometry of the full window and the bar.

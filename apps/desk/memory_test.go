@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"okienko/apps/desk/flow"
+	"okienko/internal/config"
 	"okienko/internal/statefile"
 )
 
@@ -39,5 +40,20 @@ func TestWhatIsRemembered(t *testing.T) {
 	want.Lang, want.Keepers = "", nil
 	if got := kept.Read(); !reflect.DeepEqual(got, want) {
 		t.Errorf("of a file from before there were languages and computers in it: %+v", got)
+	}
+}
+
+func TestTheMachineFileOverridesTheContrastOfTheFirstStart(t *testing.T) {
+	yes, no := true, false
+	for _, c := range []struct {
+		file         *config.Desk
+		chosen, want bool
+	}{
+		{nil, false, false}, {nil, true, true}, {&config.Desk{}, true, true},
+		{&config.Desk{Contrast: &no}, true, false}, {&config.Desk{Contrast: &yes}, false, true},
+	} {
+		if got := (remembered{Contrast: c.chosen}).contrast(c.file); got != c.want {
+			t.Errorf("%+v gives %t", c, got)
+		}
 	}
 }

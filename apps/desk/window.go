@@ -56,6 +56,20 @@ func (w *window) shape(thin bool) {
 	w.put(w.wanted())
 }
 
+// comeForward puts the window in front of the others, also if it is minimised.
+func (w *window) comeForward() {
+	defer w.recoverShutdown()
+	if !w.open() {
+		return
+	}
+	w.native(func(g *glfw.Window) {
+		if g.GetAttrib(glfw.Iconified) == glfw.True {
+			g.Restore()
+		}
+	})
+	w.RequestFocus()
+}
+
 // recoverShutdown recovers from the panic of calling GLFW after it has terminated. The toolkit can shut down
 // before this code is notified.
 func (w *window) recoverShutdown() {

@@ -30,8 +30,8 @@ type Kiosk struct {
 
 // Desk is the settings of a clerk's machine.
 type Desk struct {
-	Number   int // desk offered at sign-in; 0 lets the clerk choose
-	Contrast bool
+	Number   int   // desk offered at sign-in; 0 lets the clerk choose
+	Contrast *bool // nil leaves it as chosen at the first start
 }
 
 // Hall is the settings of a machine that shows calls.
@@ -111,7 +111,7 @@ func kiosk(v value) *Kiosk {
 
 func desk(v value) *Desk {
 	d := &Desk{}
-	v.fields(into("number", &d.Number, within(1, 999)), into("contrast", &d.Contrast, value.yes))
+	v.fields(into("number", &d.Number, within(1, 999)), into("contrast", &d.Contrast, func(v value) *bool { yes := v.yes(); return &yes }))
 	return d
 }
 

@@ -32,6 +32,7 @@ import (
 // start runs the first-start window and executes its intents.
 type start struct {
 	app     fyne.App
+	role    machines.Role
 	file    string // the machine file
 	machine config.Machine
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
@@ -50,8 +51,8 @@ func Begin(a fyne.App, args []string, role machines.Role) bool {
 	if !newcomer {
 		return false
 	}
-	s := &start{app: a, file: file, machine: machine, end: func() {}}
-	s.run(role)
+	s := &start{app: a, role: role, file: file, machine: machine, end: func() {}}
+	s.run()
 	if s.begun {
 		again()
 	}
@@ -89,7 +90,7 @@ func Explain(a fyne.App, args []string, role machines.Role, err error) {
 // heardEvery is how often the list of discovered offices is polled.
 const heardEvery = time.Second
 
-func (s *start) run(role machines.Role) {
+func (s *start) run() {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
@@ -97,7 +98,7 @@ func (s *start) run(role machines.Role) {
 	w.SetPadded(false)
 	v := view.New(func(m any) { s.loop.Send(m) })
 	contrast := false
-	s.loop = apploop.New(flow.New(s.settings(role)), flow.Update, func(m flow.Model) {
+	s.loop = apploop.New(flow.New(s.settings()), flow.Update, func(m flow.Model) {
 		p := m.Page()
 		if p.Contrast != contrast {
 			contrast = p.Contrast
@@ -139,8 +140,8 @@ func wholeScreen() bool {
 	return windowed != nil && windowed.Value.String() == "false"
 }
 
-func (s *start) settings(role machines.Role) flow.Config {
-	c := flow.Config{Role: string(role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
+func (s *start) settings() flow.Config {
+	c := flow.Config{Role: string(s.role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {
@@ -190,6 +191,9 @@ func (s *start) carry(i flow.Intent) {
 			s.loop.Send(keypaper.Saved(i)) // shows the path instead
 		}
 	case flow.Start:
+		if err := handOverLook(s.machine.Data, s.role, i); err != nil {
+			fmt.Fprintln(os.Stderr, "the chosen language and contrast are not kept:", err)
+		}
 		s.begun = true
 		fyne.Do(s.app.Quit)
 	}

@@ -82,6 +82,21 @@ func TestACodeAndEnterAreEnough(t *testing.T) {
 	}
 }
 
+func TestTheChosenLookIsHandedOver(t *testing.T) {
+	for _, end := range [][]Msg{
+		{MembershipChecked{Belongs: true}},
+		{here, page.Picked{Row: joinRow}, page.Typed{ID: codeID, Text: "7kf2mqx4d"}, page.Pressed{ID: nextID}, Joined{Role: "desk"}, page.Pressed{ID: nextID}},
+	} {
+		p := begin(t, Config{Role: "desk"})
+		p.press(page.LanguageID)
+		p.press(page.ContrastID)
+		p.tell(end...)
+		if !slices.ContainsFunc(p.sent, func(i Intent) bool { return i == Start{Lang: "pl", Contrast: true} }) {
+			t.Errorf("the window wanted %+v", p.sent)
+		}
+	}
+}
+
 func TestAnAddressIsTypedAsPeopleTypeIt(t *testing.T) {
 	for typed, want := range map[string]string{
 		"10.0.0.7": "10.0.0.7:7411", " 10.0.0.7:7500 ": "10.0.0.7:7500", "front-office": "front-office:7411", "[::1]": "[::1]:7411",

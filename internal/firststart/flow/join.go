@@ -238,5 +238,5 @@ func (m Model) doneDoes(id string) (Model, []Intent) {
 	if id != nextID {
 		return m, nil
 	}
-	return m, []Intent{Start{}}
+	return m, []Intent{m.start}
 }

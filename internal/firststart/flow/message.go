@@ -127,4 +127,7 @@ type Restore struct{ Path, Key, Machine string }
 type Restored struct{}
 
 // Start asks to leave the first start and run the program.
-type Start struct{}
+type Start struct {
+	Lang     string // empty if the user has changed neither this nor the contrast
+	Contrast bool
+}

@@ -33,6 +33,7 @@ func (c Config) MayFound() bool { return c.Role == "admin" }
 type Model struct {
 	cfg         Config
 	look        page.Look
+	start       Start // with the look that the user has chosen
 	at          place
 	line        page.Line
 	heard       []Office
@@ -124,7 +125,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		m.answers = msg
 	case MembershipChecked:
 		if msg.Belongs && m.asks() {
-			return m, []Intent{Start{}}
+			return m, []Intent{m.start}
 		}
 		return m.closeIfIdle(), nil
 	case Compare:
@@ -193,7 +194,7 @@ func (m Model) write(t page.Typed) Model {
 
 func (m Model) pressed(id string) (Model, []Intent) {
 	if look, changed := m.look.Pressed(id); changed {
-		m.look = look
+		m.look, m.start = look, Start{Lang: look.Lang, Contrast: look.Contrast}
 		return m, nil
 	}
 	if act := acts[m.at]; act != nil {
