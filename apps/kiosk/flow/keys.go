@@ -47,6 +47,11 @@ func (m *Model) pressed(p Pressed) []Intent {
 		return nil
 	}
 	v.keyed, v.voice.explored = true, ""
+	if p.Key != Select {
+		v.selected = 0
+	} else if first || asked {
+		v.selected = m.now
+	}
 	switch {
 	case m.canSpeak() && !v.voice.on && !v.voice.declined && !v.page.forStaff():
 		m.startSpeech()
@@ -56,13 +61,27 @@ func (m *Model) pressed(p Pressed) []Intent {
 	case p.Key == Next || p.Key == Prev:
 		m.walk(p.Key, first)
 	case p.Key == Select && !first:
-		return m.selectItem(m.focused(), p.NewID)
+		return m.selectUnlessRepeated(p.NewID)
 	case p.Key == Back:
 		m.goBack()
 	case p.Key == Help:
 		m.help()
 	}
 	return nil
+}
+
+// selectUnlessRepeated activates the focused item, unless the same key has just changed the screen.
+// A listener is exempt, who may know the way by heart and press ahead of the speech.
+func (m *Model) selectUnlessRepeated(newID queue.TicketID) []Intent {
+	if m.cfg.DoubleTouch >= 0 && m.now.Since(m.visit.selected) < turnedFor {
+		return nil
+	}
+	before := m.last
+	do := m.selectItem(m.focused(), newID)
+	if m.last != before && m.last.turned {
+		m.visit.selected = m.now
+	}
+	return do
 }
 
 // pressedAloud handles a key while the kiosk speaks. Each key has stopped the speech, so each gets

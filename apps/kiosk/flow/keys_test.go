@@ -1,6 +1,7 @@
 package flow_test
 
 import (
+	"reflect"
 	"testing"
 	"time"
 
@@ -121,4 +122,54 @@ func TestNothingHappensOnFocus(t *testing.T) {
 	if len(k.Sent) != 0 || k.Lang() != "pl" || k.Look().Contrast {
 		t.Error("walking the focus did something")
 	}
+}
+
+// pressSoon presses a key half a second after the last, as a trembling hand does.
+func pressSoon(k *kiosktest.Kiosk, key flow.Key) {
+	k.Wait(500 * time.Millisecond)
+	k.Tell(flow.Pressed{Key: key, Now: k.Now, NewID: kiosktest.ID(900)})
+}
+
+func TestASecondSelectMeansTheOldScreen(t *testing.T) {
+	for name, reach := range map[string]func(k *kiosktest.Kiosk){
+		"a service":     func(k *kiosktest.Kiosk) { k.Press(flow.Next) },
+		"the first key": func(k *kiosktest.Kiosk) { k.Touch("tile:0") },
+		"priority": func(k *kiosktest.Kiosk) {
+			k.Touch("tile:0")
+			k.Press(flow.Next)
+			k.Press(flow.Prev)
+			k.Press(flow.Prev)
+		},
+		"the idle prompt": func(k *kiosktest.Kiosk) { k.Press(flow.Next); k.Press(flow.Select); k.Wait(30 * time.Second) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKiosk()
+			reach(k)
+			k.Press(flow.Select)
+			shows(t, k, "before")
+			want := k.Screen()
+			if pressSoon(k, flow.Select); !reflect.DeepEqual(k.Screen(), want) {
+				t.Error("the second press counted")
+			}
+			if pressSoon(k, flow.Select); reflect.DeepEqual(k.Screen(), want) {
+				t.Error("a later press did not count")
+			}
+		})
+	}
+}
+
+func TestQuickKeysThatAreMeantCount(t *testing.T) {
+	k := newKiosk()
+	k.Press(flow.Next)
+	k.Press(flow.Select)
+	k.Tell(flow.Pressed{Key: flow.Prev, Now: k.Now})
+	pressSoon(k, flow.Select)
+	shows(t, k, "start") // by the button before "Take"
+
+	k = newKiosk()
+	k.InstallVoices("pl")
+	k.Press(flow.Next) // begins speech
+	k.Press(flow.Select)
+	pressSoon(k, flow.Select)
+	shows(t, k, "issuing")
 }

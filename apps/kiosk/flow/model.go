@@ -65,6 +65,8 @@ type visit struct {
 	refused queue.Code
 	ticket  ticket
 
+	selected queue.Moment // when Select changed the screen, if no other key has followed
+
 	arrival arrival
 	voice   voice
 	lookup  lookup
@@ -217,7 +219,7 @@ func (m *Model) at(now queue.Moment) {
 		m.started = m.now
 	}
 	if m.now < before {
-		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started, &m.misses.last, &m.visit.arrival.scanned} {
+		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.selected, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started, &m.misses.last, &m.visit.arrival.scanned} {
 			*noted = min(*noted, m.now)
 		}
 	}

@@ -88,8 +88,8 @@ func (m Model) isDoubleTouch(id string) bool {
 // "Take" would dismiss the number.
 const tremorPause = 600 * time.Millisecond
 
-// turnedFor is how long the touched area ignores touches after a screen change. A repeat caused by
-// tremor or impatience is meant for the old screen.
+// turnedFor is how long the touched area or the Select key is ignored after it changed the screen. A
+// repeat caused by tremor or impatience is meant for the old screen.
 const turnedFor = 800 * time.Millisecond
 
 // sameSpot reports whether r overlaps the item whose touch has just changed the screen.
