@@ -172,17 +172,24 @@ func share(left float32) string { return strconv.FormatFloat(float64(left), 'f',
 func (f *frame) strip() []screen.Item {
 	v, locked := f.m.visit, f.page == pageIssuing
 	items := f.languages(locked)
-	modes := columns(f.g.modes, f.g.gap, 1, 1, 1, helpShare)
-	items = append(items,
-		mode(idContrast, "contrast", phrase.T("kiosk.contrast"), v.contrast, locked, modes[0]),
-		mode(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked, modes[1]),
-		mode(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked, modes[2]),
-	)
+	modes := []screen.Item{
+		mode(idContrast, "contrast", phrase.T("kiosk.contrast"), v.contrast, locked),
+		mode(idLarge, "text-size", phrase.T("kiosk.large"), v.large, locked),
+		mode(idLow, "wheelchair", phrase.T("kiosk.low"), v.low, locked),
+	}
+	if f.g.unfolded { // the third cell is now under the finger that switched large text on
+		modes[1], modes[2] = modes[2], modes[1]
+	}
+	cells := columns(f.g.modes, f.g.gap, 1, 1, 1, helpShare)
+	for i, it := range modes {
+		it.Rect = cells[i]
+		items = append(items, it)
+	}
 	for i, it := range items {
 		items[i].Minor = it.Role == screen.Toggle
 	}
 	if f.m.helps(f.page) {
-		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: modes[3]})
+		items = append(items, screen.Item{ID: idHelp, Role: screen.Button, Label: phrase.T("kiosk.help"), Value: "?", Rect: cells[3]})
 	}
 	return items
 }
@@ -213,8 +220,8 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 	return items
 }
 
-func mode(id, icon string, label phrase.Text, on, off bool, r screen.Rect) screen.Item {
-	return screen.Item{ID: id, Role: screen.Toggle, Label: label, Glyph: icon, Detail: onOff(on), On: on, Off: off, Rect: r}
+func mode(id, icon string, label phrase.Text, on, off bool) screen.Item {
+	return screen.Item{ID: id, Role: screen.Toggle, Label: label, Glyph: icon, Detail: onOff(on), On: on, Off: off}
 }
 
 func onOff(on bool) []phrase.Text {

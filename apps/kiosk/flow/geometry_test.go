@@ -198,3 +198,23 @@ func TestScenesMatchTheirNames(t *testing.T) {
 		}
 	}
 }
+
+// Whoever has switched a mode on finds the switch under the finger, to switch it off.
+func TestSwitchesStayUnderTheFinger(t *testing.T) {
+	panels := []flow.Config{{W: 1280, H: 1024, DiagonalInch: 17}, {W: 1366, H: 768, DiagonalInch: 18.5}, {W: 1440, H: 900, DiagonalInch: 19}}
+	for _, machine := range kiosktest.Machines() {
+		panels = append(panels, machine.Config)
+	}
+	for _, panel := range panels {
+		for _, id := range []string{"contrast", "large", "low"} {
+			k := kiosktest.NewKiosk(panel, kiosktest.Office())
+			was, _ := k.Screen().Item(id)
+			k.Touch(id)
+			for _, at := range [][2]float32{{0.05, 0.05}, {0.95, 0.95}} {
+				if it, _ := k.Screen().At(was.Rect.X+was.Rect.W*at[0], was.Rect.Y+was.Rect.H*at[1]); it.ID != id {
+					t.Errorf("%v by %v: %q has come where %s was", panel.W, panel.H, it.ID, id)
+				}
+			}
+		}
+	}
+}

@@ -17,6 +17,7 @@ type grid struct {
 	large       bool
 	short       bool    // see shortPanel
 	wide        bool    // landscape
+	unfolded    bool    // large text has taken the modes from beside the languages to a row of their own
 	reach       float32 // in low mode, no control is above this y
 	header      screen.Rect
 	title       screen.Rect
@@ -73,7 +74,8 @@ func (m Model) widest(keys ...string) (width float32) {
 // there is room, else the languages above.
 func (g *grid) strip(widestMode float32) {
 	size := g.smallText()
-	one := g.w >= 1500 || g.w >= 1200 && !g.large
+	g.unfolded = g.large && g.w >= 1200 && g.w < 1500
+	one := g.w >= 1200 && !g.unfolded
 	width := g.inner()
 	if one {
 		width = (g.inner() - 2*g.gap) * 0.55

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"okienko/internal/phrase"
-	"okienko/internal/screen"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -36,7 +35,7 @@ func (f *frame) needs() {
 	l := list{title: phrase.T("kiosk.needs_title"), back: backButton(), on: f.takeButton(e)}
 	for _, n := range f.m.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)
-		it := mode(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false, screen.Rect{})
+		it := mode(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false)
 		it.Private = true
 		l.items = append(l.items, it)
 	}

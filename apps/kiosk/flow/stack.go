@@ -11,11 +11,12 @@ import (
 
 // block is an item with the height it needs.
 type block struct {
-	item screen.Item
-	high float32
-	most float32 // the height it may grow to
-	firm bool    // never shrinks
-	sink bool    // it and later blocks align to the bottom, near the hand
+	item  screen.Item
+	high  float32
+	most  float32 // the height it may grow to
+	least float32 // the height it may shrink to
+	firm  bool    // never shrinks
+	sink  bool    // it and later blocks align to the bottom, near the hand
 }
 
 // stack lays out blocks vertically. Spare space first grows the blocks, then goes above the first
@@ -37,6 +38,11 @@ func (g grid) stack(r screen.Rect, blocks []block) []screen.Item {
 	case growth > 0:
 		grown = min(1, spare/growth)
 		spare -= grown * growth
+	}
+	if i := slices.IndexFunc(blocks, func(b block) bool { return !b.firm && b.high*pressed < b.least }); i >= 0 {
+		blocks = slices.Clone(blocks)
+		blocks[i].high, blocks[i].firm = blocks[i].least, true
+		return g.stack(r, blocks)
 	}
 	items := make([]screen.Item, 0, len(blocks))
 	y := r.Y
@@ -163,5 +169,7 @@ func (f *frame) notice(it screen.Item, width float32) block {
 	g := f.g
 	n := f.lines(it.Label, g.text*g.pick(0.95, 1), width-g.text*4.4)
 	b := block{item: it, high: g.text * (1.25*float32(n) + 1.1)}
+	// The lines at the smallest size, and margins that keep them off the edges.
+	b.least = g.least * (1.25*float32(f.lines(it.Label, g.least, width-g.least*4.1)) + 0.8)
 	return b.growing(1.15)
 }

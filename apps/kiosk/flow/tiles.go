@@ -81,7 +81,7 @@ func (f *frame) place(entries []entry) {
 // leastTile returns the tile height needed by the page's longest name, at least 20 mm.
 func (f *frame) leastTile(entries []entry, cols int) float32 {
 	width := (f.g.inner() - f.g.gap*float32(cols-1)) / float32(cols)
-	size, detail := f.g.text*f.g.pick(1, largeTile), f.g.pick(f.g.text*0.95, f.g.least)
+	size, detail := f.g.text*f.g.pick(1, f.g.largeTile()), f.g.pick(f.g.text*0.95, f.g.least)
 	room, most := width-size*4.6, float32(0)
 	for _, e := range entries {
 		it := f.m.tile(0, e, screen.Rect{}, f.g.large)
@@ -97,9 +97,14 @@ func (f *frame) leastTile(entries []entry, cols int) float32 {
 	return max(20.5*f.g.mm, most+f.g.text*0.9)
 }
 
-// largeTile is the size of a tile's name in large-text mode, as a multiple of the text size.
-// Normal tiles grow into spare space and would otherwise be just as large.
-const largeTile = 1.2
+// largeTile returns the size of a tile's name in large-text mode, as a multiple of the text size.
+// Normal tiles grow into spare space and would otherwise be just as large. In portrait they grow most.
+func (g grid) largeTile() float32 {
+	if g.wide {
+		return 1.2
+	}
+	return 1.35
+}
 
 // fewTiles is the maximum number of tiles per screen with large text.
 const fewTiles = 4

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -10,6 +11,10 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/offices"
 	"okienko/widgets/fonts"
 )
 
@@ -57,6 +62,39 @@ func TestLargeLettersMakeNothingSmaller(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Names grow by a fifth at least, on every part of the menu.
+func TestLargeLettersEnlargeNames(t *testing.T) {
+	plans := map[string]plan.Plan{"usual": kiosktest.Plan(), "guided": offices.All()["guide 0"]}
+	for _, machine := range kiosktest.Machines() {
+		v, _ := open(machine.Config)
+		for name, p := range plans {
+			for _, touches := range [][]string{{"lang:pl"}, {"lang:en"}, {"lang:uk"}, {"lang:pl", "low"}, {"lang:en", "low"}, {"lang:uk", "low"}} {
+				k := kiosktest.NewKiosk(machine.Config, withOneClerk(p))
+				for _, id := range touches {
+					k.Touch(id)
+				}
+				usual := v.letters(k)
+				k.Touch("large")
+				large := v.letters(k)
+				for id, was := range usual {
+					if size, shown := large[id]; shown && strings.HasPrefix(id, "tile:") && size < was*1.2 {
+						t.Errorf("%s %s %v: %s is set in %.1f, usually in %.1f", machine.Name, name, touches, id, size, was)
+					}
+				}
+			}
+		}
+	}
+}
+
+// withOneClerk returns an open office where most tiles have to say that nobody serves.
+func withOneClerk(p plan.Plan) *office.State {
+	s := kiosktest.EarlyIn(p)
+	for _, d := range p.Desks[1:] {
+		kiosktest.Do(s, queue.LeaveDesk{Desk: d.ID}, kiosktest.Morning-1000)
+	}
+	return s
 }
 
 // letters returns each item's largest font size, across all parts of a page.

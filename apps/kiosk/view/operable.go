@@ -48,10 +48,23 @@ func (v *View) tileSize(s screen.Screen) float32 {
 	size := float32(math.MaxFloat32)
 	for _, it := range s.Items {
 		if it.Role == screen.Tile {
-			size = min(size, v.matter(it).Largest(fyne.NewSize(it.Rect.W, it.Rect.H)))
+			size = min(size, v.largestOn(it))
 		}
 	}
 	return size
+}
+
+// largestOn returns the largest text size that fits a tile. Large text begins with a plate so wide
+// that Largest falls far below what fits beside a smaller one, so the sizes between are tried too.
+func (v *View) largestOn(it screen.Item) float32 {
+	tile, room := v.matter(it), fyne.NewSize(it.Rect.W, it.Rect.H)
+	safe := tile.Largest(room)
+	for ; v.look.Large && tile.Size > safe; tile.Size *= 0.97 {
+		if tile.Largest(room) == tile.Size {
+			return tile.Size
+		}
+	}
+	return safe
 }
 
 // buttonPiece is a button with the largest label that fits. The icon is dropped before the label

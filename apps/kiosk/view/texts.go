@@ -67,6 +67,9 @@ func (p *posterPiece) show(v *View, it screen.Item) {
 	})
 }
 
+// noticeSqueeze is how much of its two margins a notice may lose, as a multiple of its text size.
+const noticeSqueeze = 0.5
+
 // noticePiece is a sentence across the screen.
 type noticePiece struct {
 	n  *widgets.NoticeBand
@@ -91,8 +94,8 @@ func (p *noticePiece) show(v *View, it screen.Item) {
 	}
 	for size := most; ; size = max(v.look.Least, size*0.97) {
 		view.Size = size
-		probe := widgets.NewNoticeBand(view)
-		if p.ok = probe.HeightFor(it.Rect.W)-size*1.1 <= it.Rect.H; p.ok || size <= v.look.Least {
+		lacks := widgets.NewNoticeBand(view).HeightFor(it.Rect.W) - it.Rect.H
+		if p.ok = lacks <= size*noticeSqueeze; p.ok || size <= v.look.Least {
 			break
 		}
 	}

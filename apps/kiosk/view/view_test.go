@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 	"github.com/makiuchi-d/gozxing"
@@ -21,7 +22,7 @@ import (
 )
 
 // findings are the faults of all screens.
-type findings struct{ clipped, illegible []string }
+type findings struct{ clipped, cramped, illegible []string }
 
 // everyScreen shows every screen in every language, mode and panel. That takes far longer than any
 // check, so the tests share one pass.
@@ -48,6 +49,9 @@ func (f *findings) inspect(v *View, k *kiosktest.Kiosk, where string) {
 		if !v.pieces[keyOf(it)].fits() {
 			f.clipped = append(f.clipped, fmt.Sprintf("%s%q does not fit %+v", where, it.ID, it.Rect))
 		}
+		if p, is := v.pieces[keyOf(it)].(*noticePiece); is && p.margin() < 0.3 {
+			f.cramped = append(f.cramped, fmt.Sprintf("%s%q has a margin of %.2f letters", where, it.ID, p.margin()))
+		}
 	}
 	if look.Large && !look.Low {
 		for _, fault := range v.illegible(k.Config()) {
@@ -62,6 +66,19 @@ func TestEveryTextFits(t *testing.T) {
 	for _, fault := range everyScreen().clipped {
 		t.Error(fault)
 	}
+}
+
+func TestNoticesKeepClearOfTheirEdges(t *testing.T) {
+	for _, fault := range everyScreen().cramped {
+		t.Error(fault)
+	}
+}
+
+// margin returns the space above the first line drawn, as a multiple of the text size.
+func (p *noticePiece) margin() float32 {
+	margin := p.n.Size().Height
+	eachLine(p.n, func(line *canvas.Text) { margin = min(margin, line.Position().Y/line.TextSize) })
+	return margin
 }
 
 // TestFocusIsSeen checks R13: the focus ring changes many pixels on every side.
