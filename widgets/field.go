@@ -1,12 +1,8 @@
 package widgets
 
 import (
-	"strings"
-
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/driver/desktop"
-	"fyne.io/fyne/v2/widget"
 )
 
 // Field is a text input with a label above and an optional error message below.
@@ -31,114 +27,6 @@ func (w *wheel) Scrolled(e *fyne.ScrollEvent) {
 	if w.turned != nil {
 		w.turned(e)
 	}
-}
-
-// entry extends the toolkit's entry with focus and key callbacks.
-type entry struct {
-	widget.Entry
-	focused func(bool)
-	keys    func(*fyne.KeyEvent)
-	moves   func(fyne.KeyName) // nil: Up and Down move the cursor
-	reached func()
-	left    func()
-	lines   func() bool // handles a multi-line paste; nil: paste as usual
-	pressed bool        // inside MouseDown
-	all     bool        // select all on MouseUp
-}
-
-// CreateRenderer returns a renderer that is already laid out. The toolkit discards the renderer of
-// an entry hidden for a minute, and would not lay out the new one until the entry is resized.
-func (e *entry) CreateRenderer() fyne.WidgetRenderer {
-	r := e.Entry.CreateRenderer()
-	if size := e.Size(); !size.IsZero() {
-		r.Layout(size)
-	}
-	return r
-}
-
-// KeyDown forwards function keys, Escape and Ctrl combinations that are not for editing. No other
-// key acts as a shortcut while the user types.
-func (e *entry) KeyDown(k *fyne.KeyEvent) {
-	e.Entry.KeyDown(k)
-	function := len(k.Name) > 1 && k.Name[0] == 'F'
-	if e.keys != nil && (function || k.Name == fyne.KeyEscape || Ctrl() && !edits[k.Name]) {
-		e.keys(k)
-	}
-}
-
-// AcceptsTab lets Tab leave a field of several lines too.
-func (e *entry) AcceptsTab() bool { return false }
-
-// edits is the set of keys that form editing shortcuts with Ctrl.
-var edits = map[fyne.KeyName]bool{
-	fyne.KeyA: true, fyne.KeyC: true, fyne.KeyV: true, fyne.KeyX: true, fyne.KeyY: true, fyne.KeyZ: true,
-	fyne.KeyLeft: true, fyne.KeyRight: true, fyne.KeyHome: true, fyne.KeyEnd: true,
-	fyne.KeyBackspace: true, fyne.KeyDelete: true, fyne.KeyInsert: true,
-}
-
-// Ctrl reports whether Ctrl is the only modifier held. This excludes AltGr, which types
-// characters.
-func Ctrl() bool {
-	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
-	return ok && d.CurrentKeyModifiers() == fyne.KeyModifierControl
-}
-
-// TypedKey forwards Up, Down, PageUp and PageDown to moves, if set.
-func (e *entry) TypedKey(k *fyne.KeyEvent) {
-	if along := k.Name == fyne.KeyUp || k.Name == fyne.KeyDown || k.Name == fyne.KeyPageUp || k.Name == fyne.KeyPageDown; along && e.moves != nil {
-		e.moves(k.Name)
-		return
-	}
-	e.Entry.TypedKey(k)
-}
-
-// TypedShortcut forwards a multi-line paste, which would be unreadable on one line.
-func (e *entry) TypedShortcut(s fyne.Shortcut) {
-	paste, ok := s.(*fyne.ShortcutPaste)
-	if ok && e.lines != nil && strings.Contains(strings.TrimSpace(paste.Clipboard.Content()), "\n") && e.lines() {
-		return
-	}
-	e.Entry.TypedShortcut(s)
-}
-
-// FocusGained shows the field's ring.
-func (e *entry) FocusGained() {
-	e.Entry.FocusGained()
-	e.focused(true)
-	if e.reached != nil {
-		e.reached()
-	}
-}
-
-// FocusLost hides the field's ring.
-func (e *entry) FocusLost() {
-	e.Entry.FocusLost()
-	e.focused(false)
-	if e.left != nil {
-		e.left()
-	}
-}
-
-func (e *entry) selectAll() {
-	e.TypedShortcut(&fyne.ShortcutSelectAll{})
-	e.all = e.pressed
-}
-
-// MouseDown moves the cursor to the pointer, which clears the selection.
-func (e *entry) MouseDown(m *desktop.MouseEvent) {
-	e.pressed, e.all = true, false
-	e.Entry.MouseDown(m)
-	e.pressed = false
-}
-
-// MouseUp repeats a select-all requested during MouseDown, unless the user has selected text by
-// dragging.
-func (e *entry) MouseUp(m *desktop.MouseEvent) {
-	e.Entry.MouseUp(m)
-	if e.all && e.SelectedText() == "" {
-		e.selectAll()
-	}
-	e.all = false
 }
 
 // barless makes an entry scroll with the cursor but without a scroll bar, which would overlap the
@@ -193,11 +81,11 @@ func (f *Field) Text() string { return f.entry.Text }
 func (f *Field) SetText(text string) {
 	f.entry.SetText(text)
 	// A selection left from the old text would swallow a character of the new one.
-	f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
+	f.entry.press(fyne.KeyPageDown)
 }
 
 // ShowStart scrolls a long text to its start. It is for fields that are not being edited.
-func (f *Field) ShowStart() { f.entry.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyHome}) }
+func (f *Field) ShowStart() { f.entry.press(fyne.KeyPageUp) }
 
 // SetSecret hides what is typed.
 func (f *Field) SetSecret(secret bool) {

@@ -1,0 +1,132 @@
+package widgets
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/widget"
+)
+
+// entry extends the toolkit's entry with focus and key callbacks.
+type entry struct {
+	widget.Entry
+	focused func(bool)
+	keys    func(*fyne.KeyEvent)
+	moves   func(fyne.KeyName) // nil: Up and Down move the cursor
+	reached func()
+	left    func()
+	lines   func() bool // handles a multi-line paste; nil: paste as usual
+	pressed bool        // inside MouseDown
+	all     bool        // select all on MouseUp
+	shift   bool        // Shift is held
+	hidden  int         // see caret
+	anchor  caret       // where the selection began; the cursor if there is none
+}
+
+// CreateRenderer returns a renderer that is already laid out. The toolkit discards the renderer of
+// an entry hidden for a minute, and would not lay out the new one until the entry is resized.
+func (e *entry) CreateRenderer() fyne.WidgetRenderer {
+	r := e.Entry.CreateRenderer()
+	if size := e.Size(); !size.IsZero() {
+		r.Layout(size)
+	}
+	return r
+}
+
+// KeyDown forwards function keys, Escape and Ctrl combinations that are not for editing. No other
+// key acts as a shortcut while the user types.
+func (e *entry) KeyDown(k *fyne.KeyEvent) {
+	e.Entry.KeyDown(k)
+	e.shift = e.shift || isShift(k)
+	function := len(k.Name) > 1 && k.Name[0] == 'F'
+	if e.keys != nil && (function || k.Name == fyne.KeyEscape || Ctrl() && !edits[k.Name]) {
+		e.keys(k)
+	}
+}
+
+// KeyUp notes the release of Shift.
+func (e *entry) KeyUp(k *fyne.KeyEvent) {
+	e.Entry.KeyUp(k)
+	e.shift = e.shift && !isShift(k)
+}
+
+func isShift(k *fyne.KeyEvent) bool {
+	return k.Name == desktop.KeyShiftLeft || k.Name == desktop.KeyShiftRight
+}
+
+// AcceptsTab lets Tab leave a field of several lines too.
+func (e *entry) AcceptsTab() bool { return false }
+
+// edits is the set of keys that form editing shortcuts with Ctrl.
+var edits = map[fyne.KeyName]bool{
+	fyne.KeyA: true, fyne.KeyC: true, fyne.KeyV: true, fyne.KeyX: true, fyne.KeyY: true, fyne.KeyZ: true,
+	fyne.KeyLeft: true, fyne.KeyRight: true, fyne.KeyHome: true, fyne.KeyEnd: true,
+	fyne.KeyBackspace: true, fyne.KeyDelete: true, fyne.KeyInsert: true,
+}
+
+// Ctrl reports whether Ctrl is the only modifier held. This excludes AltGr, which types
+// characters.
+func Ctrl() bool {
+	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
+	return ok && d.CurrentKeyModifiers() == fyne.KeyModifierControl
+}
+
+// TypedKey forwards Up, Down, PageUp and PageDown to moves, if set.
+func (e *entry) TypedKey(k *fyne.KeyEvent) {
+	if along := k.Name == fyne.KeyUp || k.Name == fyne.KeyDown || k.Name == fyne.KeyPageUp || k.Name == fyne.KeyPageDown; along && e.moves != nil {
+		e.moves(k.Name)
+		return
+	}
+	e.press(k.Name)
+}
+
+// TypedShortcut forwards a multi-line paste, which would be unreadable on one line.
+func (e *entry) TypedShortcut(s fyne.Shortcut) {
+	paste, ok := s.(*fyne.ShortcutPaste)
+	if ok && e.lines != nil && strings.Contains(strings.TrimSpace(paste.Clipboard.Content()), "\n") && e.lines() {
+		return
+	}
+	e.shortcut(s)
+}
+
+// FocusGained shows the field's ring.
+func (e *entry) FocusGained() {
+	e.Entry.FocusGained()
+	e.focused(true)
+	if e.reached != nil {
+		e.reached()
+	}
+}
+
+// FocusLost hides the field's ring.
+func (e *entry) FocusLost() {
+	e.Entry.FocusLost()
+	e.shift = false
+	e.focused(false)
+	if e.left != nil {
+		e.left()
+	}
+}
+
+func (e *entry) selectAll() {
+	e.TypedShortcut(&fyne.ShortcutSelectAll{})
+	e.all = e.pressed
+}
+
+// MouseDown moves the cursor to the pointer, which clears the selection.
+func (e *entry) MouseDown(m *desktop.MouseEvent) {
+	e.pressed, e.all = true, false
+	e.move(func() { e.Entry.MouseDown(m) })
+	e.pressed = false
+}
+
+// MouseUp repeats a select-all requested during MouseDown, unless the user has selected text by
+// dragging.
+func (e *entry) MouseUp(m *desktop.MouseEvent) {
+	e.Entry.MouseUp(m)
+	if e.all && e.SelectedText() == "" {
+		e.selectAll()
+	}
+	e.all = false
+}

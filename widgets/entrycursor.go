@@ -1,0 +1,267 @@
+package widgets
+
+import (
+	"unicode/utf8"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+)
+
+// The toolkit keeps its cursor as a row and a column. In a text that wraps, those name another
+// place once an edit has wrapped it anew, and they cannot name the place after a space that ends a
+// paragraph and no longer fits its row. So an entry of several lines works out where each edit
+// must leave the cursor, and puts it there.
+
+// caret is a place in the text, counted in runes.
+type caret struct {
+	shown  int // where the toolkit has it
+	hidden int // 1 if it is really one further, after a space that no row holds
+}
+
+func (c caret) at() int { return c.shown + c.hidden }
+
+func (e *entry) caret() caret { return caret{e.CursorTextOffset(), e.hidden} }
+
+// aim sets the row and column of a place. They hold for one edit even after a hidden space.
+func (e *entry) aim(at int) {
+	row, start := 0, 0
+	for e.CursorRow, e.CursorColumn = 1, 0; ; e.CursorRow++ {
+		next := e.CursorTextOffset() // 0 below the last row
+		if next == 0 || next > at {
+			break
+		}
+		row, start = e.CursorRow, next
+	}
+	e.CursorRow, e.CursorColumn = row, at-start
+}
+
+// put moves the cursor to a place.
+func (e *entry) put(at int) {
+	e.aim(at)
+	e.Refresh() // pulls the cursor back into its row
+	e.hidden = at - e.CursorTextOffset()
+}
+
+// Resize keeps the cursor at its place in a text that wraps anew.
+func (e *entry) Resize(size fyne.Size) {
+	at, wraps := e.caret().at(), e.MultiLine && size != e.Size()
+	e.Entry.Resize(size)
+	if wraps {
+		e.put(at)
+		e.dropAnchor()
+	}
+}
+
+// TypedRune types a character in place of the selection.
+func (e *entry) TypedRune(r rune) { e.edit(inserts, func() { e.Entry.TypedRune(r) }) }
+
+// Dragged selects text.
+func (e *entry) Dragged(d *fyne.DragEvent) { e.move(func() { e.Entry.Dragged(d) }) }
+
+// DoubleTapped selects a word.
+func (e *entry) DoubleTapped(p *fyne.PointEvent) { e.move(func() { e.Entry.DoubleTapped(p) }) }
+
+// press hands a key to the toolkit.
+func (e *entry) press(key fyne.KeyName) {
+	do := func() { e.Entry.TypedKey(&fyne.KeyEvent{Name: key}) }
+	switch key {
+	case fyne.KeyReturn, fyne.KeyEnter:
+		e.edit(inserts, do)
+	case fyne.KeyBackspace:
+		e.edit(erasesBack, do)
+	case fyne.KeyDelete:
+		e.edit(erasesAhead, do)
+	case fyne.KeyLeft:
+		e.step(-1, do)
+	case fyne.KeyRight:
+		e.step(+1, do)
+	case fyne.KeyUp, fyne.KeyDown, fyne.KeyHome, fyne.KeyEnd, fyne.KeyPageUp, fyne.KeyPageDown:
+		e.move(do)
+	default:
+		do()
+	}
+}
+
+// shortcut hands a shortcut to the toolkit.
+func (e *entry) shortcut(s fyne.Shortcut) {
+	do := func() { e.Entry.TypedShortcut(s) }
+	switch s := s.(type) {
+	case *fyne.ShortcutPaste:
+		e.edit(inserts, do)
+	case *fyne.ShortcutCut:
+		if e.MultiLine {
+			e.Entry.TypedShortcut(&fyne.ShortcutCopy{Clipboard: s.Clipboard})
+			do = func() {} // edit erases the selection
+		}
+		e.edit(erasesBack, do)
+	case *fyne.ShortcutUndo, *fyne.ShortcutRedo:
+		e.revert(do)
+	case *fyne.ShortcutSelectAll:
+		e.move(do)
+		e.anchor = caret{}
+	case *desktop.CustomShortcut:
+		e.byWord(s.KeyName, do)
+	default:
+		do()
+	}
+}
+
+// byWord runs a key pressed with Ctrl.
+func (e *entry) byWord(key fyne.KeyName, do func()) {
+	switch key {
+	case fyne.KeyBackspace:
+		e.edit(erasesBack, do)
+	case fyne.KeyDelete:
+		e.edit(erasesAhead, do)
+	case fyne.KeyLeft, fyne.KeyRight:
+		e.move(do)
+	default:
+		do()
+	}
+}
+
+// move runs a movement. At the end of a row, the cursor stands after a hidden space.
+func (e *entry) move(do func()) {
+	if !e.MultiLine {
+		do()
+		return
+	}
+	defer e.dropAnchor()
+	do()
+	e.hidden = 0
+	if at := e.CursorTextOffset(); afterLastSpace([]rune(e.Text), at+1) {
+		if e.put(at + 1); e.hidden == 0 {
+			e.put(at)
+		}
+	}
+}
+
+// dropAnchor brings the anchor to the cursor, unless the user is selecting.
+func (e *entry) dropAnchor() {
+	if !e.shift && e.SelectedText() == "" {
+		e.anchor = e.caret()
+	}
+}
+
+// step runs a movement by one character.
+func (e *entry) step(by int, do func()) {
+	at, selected := e.caret().at(), e.SelectedText() != ""
+	e.move(do)
+	if e.MultiLine && (!selected || e.shift) { // else the key only ends a selection
+		e.put(min(max(at+by, 0), utf8.RuneCountInString(e.Text)))
+		e.dropAnchor()
+	}
+}
+
+// afterLastSpace reports whether a place follows a space that ends a paragraph.
+func afterLastSpace(text []rune, at int) bool {
+	return at > 0 && at <= len(text) && text[at-1] == ' ' && (at == len(text) || text[at] == '\n')
+}
+
+// editKind is what an edit does at the cursor.
+type editKind int
+
+const (
+	inserts editKind = iota
+	erasesBack
+	erasesAhead
+)
+
+// edit erases the selection and runs an edit, unless erasing was all that the edit had to do.
+func (e *entry) edit(kind editKind, do func()) {
+	if !e.MultiLine {
+		do()
+		return
+	}
+	defer e.holdChanges()()
+	from, to := e.selection()
+	e.erase(from, to)
+	at := from.at()
+	if from == to || kind == inserts {
+		length := utf8.RuneCountInString(e.Text)
+		e.aim(at)
+		do()
+		if kind != erasesAhead {
+			at += utf8.RuneCountInString(e.Text) - length
+		}
+	}
+	e.put(at)
+	e.anchor = e.caret()
+}
+
+// holdChanges keeps OnChanged from seeing half an edit. The function it returns reports the whole.
+func (e *entry) holdChanges() func() {
+	changed, before := e.OnChanged, e.Text
+	e.OnChanged = nil
+	return func() {
+		if e.OnChanged = changed; changed != nil && e.Text != before {
+			changed(e.Text)
+		}
+	}
+}
+
+// erase erases the selection, given its ends. The toolkit's selection knows of no hidden spaces.
+func (e *entry) erase(from, to caret) {
+	if from.shown < to.shown {
+		e.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDelete})
+	}
+	if e.unselect(); from == to {
+		return
+	}
+	if to.hidden > 0 {
+		e.aim(from.shown)
+		e.Entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyDelete})
+	}
+	if from.hidden > 0 {
+		e.aim(from.shown)
+		e.Entry.TypedRune(' ')
+	}
+}
+
+// unselect ends a selection. Even an empty one would grow over the next character typed.
+func (e *entry) unselect() {
+	row, column := e.CursorRow, e.CursorColumn
+	e.Entry.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierShortcutDefault})
+	e.CursorRow, e.CursorColumn = row, column
+}
+
+// selection returns the ends of the selection. The toolkit tells only its text, and the cursor is
+// at one end of that.
+func (e *entry) selection() (from, to caret) {
+	text, selected, cursor := []rune(e.Text), e.SelectedText(), e.caret()
+	length := utf8.RuneCountInString(selected)
+	startsAt := func(at int) bool {
+		return at >= 0 && at+length <= len(text) && string(text[at:at+length]) == selected
+	}
+	other := func(shown int) caret {
+		if e.anchor.shown == shown {
+			return e.anchor
+		}
+		return caret{shown: shown}
+	}
+	if startsAt(cursor.shown) && (e.anchor.at() > cursor.at() || !startsAt(cursor.shown-length)) {
+		return cursor, other(cursor.shown + length)
+	}
+	return other(cursor.shown - length), cursor
+}
+
+// revert runs an undo or a redo, and leaves the cursor after what has changed.
+func (e *entry) revert(do func()) {
+	if !e.MultiLine {
+		do()
+		return
+	}
+	defer e.holdChanges()()
+	old, at := []rune(e.Text), e.caret().at()
+	e.unselect()
+	do()
+	if text := []rune(e.Text); len(text) != len(old) {
+		same := 0
+		for same < min(len(old), len(text)) && old[same] == text[same] {
+			same++
+		}
+		at = same + max(0, len(text)-len(old))
+	}
+	e.put(at)
+	e.anchor = e.caret()
+}
