@@ -138,6 +138,9 @@ func (c *comparison) gone(l list, is map[string]int) {
 			continue
 		}
 		one := Change{Path: l.path, What: c.named(l, c.old, i), Detail: phrase.T("setup.change_removed")}
+		if l.kind == "series" {
+			one.Detail = phrase.T("setup.change_removed_series")
+		}
 		if l.kind == "service" || l.kind == "desk" {
 			if why := l.stays(c.old, c.live, i); !why.Empty() {
 				one.Detail, one.Stops = why, true

@@ -192,7 +192,7 @@ func changeRowsOf(changes []Change) (rows []page.Row) {
 		switch c.Detail.Key {
 		case "setup.change_added":
 			row.Glyph = "plus"
-		case "setup.change_removed":
+		case "setup.change_removed", "setup.change_removed_series":
 			row.Glyph = "cross"
 		}
 		for _, other := range changes[:i] {

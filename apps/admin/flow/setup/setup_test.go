@@ -924,3 +924,14 @@ func TestASeriesKeepsItsServicesWhileItsLettersAreTyped(t *testing.T) {
 		t.Errorf("the services have %q and %q", first, second)
 	}
 }
+
+func TestASeriesThatGoesSaysThatItsTicketsStay(t *testing.T) {
+	old, changed := town(), town()
+	reletter(&changed, 0, "K")
+	rows := changeRowsOf(Changes(&old, &changed, sit(t, old).m.live, "en"))
+	if !slices.ContainsFunc(rows, func(r page.Row) bool {
+		return r.Glyph == "cross" && strings.Contains(i18n.Say("en", r.Detail), "keep the tickets")
+	}) {
+		t.Errorf("the changes are %v", rows)
+	}
+}
