@@ -28,7 +28,7 @@ const (
 // NewChoice returns a choice that calls changed with the index of each selected option.
 func NewChoice(label string, options []string, changed func(int)) *Choice {
 	c := &Choice{
-		label:   NewParagraph(label, TextStyle{Size: choiceText, Bold: true, Colour: Ink, Lines: 1}),
+		label:   NewParagraph(label, TextStyle{Size: choiceText, Bold: true, Colour: Ink}),
 		ring:    box(0),
 		changed: changed,
 	}
@@ -48,7 +48,12 @@ func (c *Choice) Set(options []string, chosen int) {
 }
 
 // SetLabel changes the label.
-func (c *Choice) SetLabel(label string) { c.label.Set(label) }
+func (c *Choice) SetLabel(label string) {
+	if label != c.label.Text() {
+		c.label.Set(label)
+		c.Refresh() // it may take another number of lines
+	}
+}
 
 // SetBare hides the label, except from screen readers. Use it when the options are
 // self-explanatory.
@@ -146,13 +151,17 @@ func (c *Choice) paint(p Palette) {
 func (c *Choice) least() fyne.Size { return fyne.NewSize(220, c.HeightFor(max(220, c.Size().Width))) }
 
 func (c *Choice) arrange(size fyne.Size) {
-	place(c.label, 0, 0, size.Width, choiceText*fontLineHeight)
+	place(c.label, 0, 0, size.Width, c.labelHeight(size.Width))
 	places, _ := c.places(size.Width)
 	for i := range c.options {
 		at := places[i]
 		place(c.pills[i], at.X, at.Y, c.pillWidth(i, size.Width), pillHeight)
 	}
 	c.arrangeRing(places, size.Width)
+}
+
+func (c *Choice) labelHeight(width float32) float32 {
+	return choiceText*fontLineHeight + beyondOneLine(c.label, width)
 }
 
 // arrangeRing puts the focus ring around the selected pill.
@@ -168,7 +177,7 @@ func (c *Choice) arrangeRing(places []fyne.Position, width float32) {
 // places returns the positions of the pills, wrapped at width, and the total height.
 func (c *Choice) places(width float32) ([]fyne.Position, float32) {
 	places := make([]fyne.Position, len(c.options))
-	x, y := float32(0), float32(choiceText*fontLineHeight+RingReach+4) // keep the ring clear of the label
+	x, y := float32(0), c.labelHeight(width)+RingReach+4 // keep the ring clear of the label
 	if !c.label.Visible() {
 		y = 0
 	}

@@ -1,6 +1,8 @@
 package widgets
 
 import (
+	"math"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 )
@@ -44,7 +46,15 @@ const (
 )
 
 // fieldLabelType is the text style of a field's label.
-var fieldLabelType = TextStyle{Size: fieldText, Bold: true, Colour: Ink, Lines: 1}
+var fieldLabelType = TextStyle{Size: fieldText, Bold: true, Colour: Ink}
+
+// beyondOneLine returns the height that a label gains by wrapping at width, in whole pixels.
+func beyondOneLine(label *Paragraph, width float32) float32 {
+	if width <= 0 {
+		return 0
+	}
+	return float32(math.Ceil(float64(max(0, label.HeightFor(width)-label.set.height(1)))))
+}
 
 // NewField makes a field. enter is called when Enter is pressed in it and may
 // be nil.
@@ -96,7 +106,15 @@ func (f *Field) SetSecret(secret bool) {
 }
 
 // SetLabel changes the label.
-func (f *Field) SetLabel(label string) { f.label.Set(label) }
+func (f *Field) SetLabel(label string) {
+	if label != f.label.Text() {
+		f.label.Set(label)
+		f.Refresh() // it may take another number of lines
+	}
+}
+
+// LabelGrowth returns how much taller than MinSize the field is at a width, because its label wraps.
+func (f *Field) LabelGrowth(width float32) float32 { return beyondOneLine(f.label, width) }
 
 // SetFault sets the error message. An empty string clears it.
 func (f *Field) SetFault(fault string) {
@@ -166,8 +184,9 @@ func (f *Field) least() fyne.Size {
 }
 
 func (f *Field) arrange(size fyne.Size) {
-	place(f.label, 0, 0, size.Width, fieldLabel)
-	y, high := float32(fieldLabel+fieldGap), f.entryHeight()
+	label := fieldLabel + f.LabelGrowth(size.Width)
+	place(f.label, 0, 0, size.Width, label)
+	y, high := label+fieldGap, f.entryHeight()
 	place(f.entry, 0, y, size.Width, high)
 	place(f.wheel, 0, y, size.Width, high)
 	f.ring.CornerRadius, f.ring.StrokeWidth = 8+ringGap, ringWidth

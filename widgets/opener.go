@@ -38,7 +38,7 @@ var (
 func NewOpener(view OpenerView, act func()) *Opener {
 	o := &Opener{
 		view: view, ring: box(0), body: box(8), arrow: NewIconImage(IconArrowRight, Ink),
-		label: NewParagraph("", TextStyle{}), value: NewParagraph("", TextStyle{}),
+		label: NewParagraph(view.Label, fieldLabelType), value: NewParagraph("", TextStyle{}),
 	}
 	o.touch = touch{act: act, off: view.Off, changed: o.Refresh}
 	o.ExtendBaseWidget(o)
@@ -49,9 +49,13 @@ func NewOpener(view OpenerView, act func()) *Opener {
 func (o *Opener) Set(view OpenerView) {
 	if o.view != view {
 		o.view, o.off = view, view.Off
+		o.label.Set(view.Label)
 		o.Refresh()
 	}
 }
+
+// LabelGrowth returns how much taller than MinSize the opener is at a width, because its label wraps.
+func (o *Opener) LabelGrowth(width float32) float32 { return beyondOneLine(o.label, width) }
 
 // AccessibilityLabel returns the label and value.
 func (o *Opener) AccessibilityLabel() string { return join(o.view.Label, o.view.Value) }
@@ -125,9 +129,9 @@ func (o *Opener) paint(p Palette) {
 func (o *Opener) least() fyne.Size { return fyne.NewSize(160, fieldLabel+fieldGap+fieldEntry) }
 
 func (o *Opener) arrange(size fyne.Size) {
-	o.label.SetIn(o.view.Label, fieldLabelType)
-	place(o.label, 0, 0, size.Width, fieldLabel)
-	const y, pad, arrow = fieldLabel + fieldGap, 14, 22
+	const pad, arrow = 14, 22
+	y := fieldLabel + o.LabelGrowth(size.Width) + fieldGap
+	place(o.label, 0, 0, size.Width, y-fieldGap)
 	place(o.body, 0, y, size.Width, fieldEntry)
 	placeRing(o.ring, fyne.NewSize(size.Width, fieldEntry), 8)
 	o.ring.Move(fyne.NewPos(-RingReach, y-RingReach))

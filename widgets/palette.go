@@ -27,7 +27,7 @@ const (
 	Plate                  // the square behind the letter of a series
 	OnPlate                //
 	Focus                  // the focus ring
-	Marked                 // background of selected text
+	Marked                 // background of selected text and of a menu's active item
 	colours                // number of roles
 )
 
@@ -42,7 +42,7 @@ var Day = Palette{
 	Call: hex(0xFFC845), OnCall: hex(0x10233F), Good: hex(0x0F5132),
 	Alert: hex(0x8E1B1B), OnAlert: hex(0xFFFFFF),
 	Notice: hex(0xFFE7A8), OnNotice: hex(0x10233F),
-	Plate: hex(0x10233F), OnPlate: hex(0xFFFFFF), Focus: hex(0xB5420B), Marked: hex(0xE4EDF3),
+	Plate: hex(0x10233F), OnPlate: hex(0xFFFFFF), Focus: hex(0xB5420B), Marked: hex(0x5998D4),
 }
 
 // Contrast is the palette for people with low vision: black, white and yellow. Cyan is reserved
@@ -66,7 +66,7 @@ var Board = Palette{
 	Call: hex(0xFFC845), OnCall: hex(0x10233F), Good: hex(0x9CF5C0),
 	Alert: hex(0xFFC2BA), OnAlert: hex(0x10233F),
 	Notice: hex(0xFFE7A8), OnNotice: hex(0x10233F),
-	Plate: hex(0xFFFFFF), OnPlate: hex(0x10233F), Focus: hex(0xFFC845), Marked: hex(0x213A5E),
+	Plate: hex(0xFFFFFF), OnPlate: hex(0x10233F), Focus: hex(0xFFC845), Marked: hex(0x4677B8),
 }
 
 func hex(rgb uint32) color.NRGBA {

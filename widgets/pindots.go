@@ -80,6 +80,7 @@ func (d *PINDots) paint(p Palette) {
 func (d *PINDots) least() fyne.Size { return fyne.NewSize(220, fieldLabel+fieldGap+fieldEntry) }
 
 func (d *PINDots) arrange(size fyne.Size) {
+	d.label.SetIn(d.label.Text(), fieldLabelType.within(d.label.Text(), size.Width, fieldLabel))
 	place(d.label, 0, 0, size.Width, fieldLabel)
 	y := float32(fieldLabel + fieldGap)
 	place(d.frame, 0, y, size.Width, fieldEntry)

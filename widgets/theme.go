@@ -59,8 +59,6 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 		return paletteCarrier{color.Transparent, t.palette}
 	case theme.ColorNameHover, theme.ColorNameScrollBarBackground:
 		return color.Transparent
-	case theme.ColorNameSelection:
-		return t.palette[Marked]
 	}
 	return t.Theme.Color(name, variant)
 }
@@ -82,7 +80,8 @@ var toolkitColours = map[fyne.ThemeColorName]Colour{
 	theme.ColorNameForegroundOnSuccess: Surface,
 	theme.ColorNameWarning:             Notice,
 	theme.ColorNameForegroundOnWarning: OnNotice,
-	theme.ColorNameFocus:               Focus,
+	theme.ColorNameFocus:               Marked, // the toolkit puts it behind the text of a menu's item
+	theme.ColorNameSelection:           Marked,
 	theme.ColorNameHyperlink:           Action,
 	theme.ColorNamePressed:             Wash,
 	theme.ColorNameInputBackground:     Surface,

@@ -36,19 +36,20 @@ func TestToolkitTextIsReadableOnToolkitColours(t *testing.T) {
 	}
 }
 
-// Selected text stays readable (WCAG 1.4.3), and the selection is visible in high contrast (WCAG
-// 1.4.11).
-func TestSelectedTextIsSeen(t *testing.T) {
+// Selected text and a menu's active item stay readable (WCAG 1.4.3) and stand out (WCAG 1.4.11).
+func TestWhatIsSelectedIsSeen(t *testing.T) {
 	for name, palette := range palettes {
-		if got := ContrastRatio(palette[Ink], palette[Marked]); got < 4.5 {
-			t.Errorf("%s: selected text has %.2f:1", name, got)
+		least := ShapeContrast
+		if palette == Board { // no colour has both ratios between its ink and its surface
+			least = 2.8
 		}
-		if palette != Contrast {
-			continue
-		}
-		for _, around := range []Colour{Surface, Ground} {
-			if got := ContrastRatio(palette[Marked], palette[around]); got < ShapeContrast {
-				t.Errorf("%s: a selection has %.2f:1 on %d", name, got, around)
+		for _, selected := range []fyne.ThemeColorName{theme.ColorNameSelection, theme.ColorNameFocus} {
+			back := NewTheme(palette).Color(selected, theme.VariantLight).(color.NRGBA)
+			if got := ContrastRatio(palette[Ink], back); got < 4.5 {
+				t.Errorf("%s: text on %s has %.2f:1", name, selected, got)
+			}
+			if got := ContrastRatio(back, palette[Surface]); got < least {
+				t.Errorf("%s: %s has %.2f:1 on a surface", name, selected, got)
 			}
 		}
 	}

@@ -140,6 +140,14 @@ func TestPagesFit(t *testing.T) {
 	}
 }
 
+func TestANarrowKioskShowsTheExampleOfAnAddress(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 720, 1280)
+	if w.Show(scenes()["printers-none"].Page()); !w.Reads("Adres drukarki, na przykład 192.168.1.40") {
+		t.Error("the label is cut")
+	}
+	golden.Screen(t, "printers-narrow", w.Canvas, w.Picture)
+}
+
 // TestUpright compares the fullest page on a portrait kiosk with its golden file.
 func TestUpright(t *testing.T) {
 	w := pagetest.Open(t, widgets.Day, 1080, 1920)

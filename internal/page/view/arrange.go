@@ -39,6 +39,7 @@ func (v *View) arrange(size fyne.Size) {
 	if size.Width <= 0 || size.Height <= 0 {
 		return
 	}
+	defer v.keepInView()()
 	x, y, width := float32(margin), float32(20), size.Width-2*margin
 	v.arrangeHeader(x, y, width)
 	y += bar + 18
@@ -149,6 +150,16 @@ func (c column) each(width float32) float32 {
 	return width
 }
 
+// drop returns how far below a row's top p begins, so that fields line up when one's label wraps.
+func (c column) drop(p *piece, width float32) (drop float32) {
+	for _, other := range c {
+		if other != p && other.growth != nil && p.growth != nil {
+			drop = max(drop, other.growth(c.each(width))-p.growth(c.each(width)))
+		}
+	}
+	return drop
+}
+
 // tall returns a row's height. For a row that fills the remaining space, it returns the minimum
 // and false.
 func (c column) tall(width float32) (high float32, fixed bool) {
@@ -156,7 +167,7 @@ func (c column) tall(width float32) (high float32, fixed bool) {
 		if p.height == nil {
 			return leastList, false
 		}
-		high = max(high, p.height(c.each(width)))
+		high = max(high, c.drop(p, width)+p.height(c.each(width)))
 	}
 	return high, true
 }
@@ -189,7 +200,8 @@ func (c column) stack(x, y, width, height float32) {
 		}
 		each := line.each(width)
 		for j, p := range line {
-			p.place(x+float32(j)*(each+halfGap), y, each, high)
+			drop := line.drop(p, width)
+			p.place(x+float32(j)*(each+halfGap), y+drop, each, high-drop)
 		}
 		y += high
 	}

@@ -16,6 +16,7 @@ type piece struct {
 	focus   fyne.Focusable              // candidate for the initial focus
 	field   *field                      // set for a required field
 	height  func(width float32) float32 // nil fills the remaining height
+	growth  func(width float32) float32 // what a wrapped label adds to the height; may be nil
 	place   func(x, y, width, height float32)
 }
 
@@ -162,8 +163,9 @@ func (v *View) field(b page.Block) *piece {
 	high := f.MinSize().Height
 	p := &piece{
 		kind: b.Kind, objects: []fyne.CanvasObject{f.Field}, focus: f.Focus(),
-		height: func(float32) float32 { return high - faultRoom },
-		place:  func(x, y, width, _ float32) { place(f.Field, x, y, width, high) },
+		growth: f.LabelGrowth,
+		height: func(width float32) float32 { return high + f.LabelGrowth(width) - faultRoom },
+		place:  func(x, y, width, _ float32) { place(f.Field, x, y, width, high+f.LabelGrowth(width)) },
 	}
 	if b.Needed {
 		p.field = f
@@ -178,8 +180,9 @@ func (v *View) opener(b page.Block) *piece {
 	high := o.MinSize().Height
 	return v.withFault(b, &piece{
 		kind: b.Kind, objects: []fyne.CanvasObject{o.Opener}, focus: o.Opener,
-		height: func(float32) float32 { return high + widgets.RingReach },
-		place:  func(x, y, width, _ float32) { place(o.Opener, x, y, width, high) },
+		growth: o.LabelGrowth,
+		height: func(width float32) float32 { return high + o.LabelGrowth(width) + widgets.RingReach },
+		place:  func(x, y, width, _ float32) { place(o.Opener, x, y, width, high+o.LabelGrowth(width)) },
 	})
 }
 

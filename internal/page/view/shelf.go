@@ -14,12 +14,15 @@ type shelf struct {
 	scroll *container.Scroll
 	inner  *fyne.Container
 	height float32 // of the whole column, including space for focus rings
+	room   float32 // the viewport's height
+	atTop  float32 // the same before any scrolling, when it ends between two rows
 }
 
 func newShelf() *shelf {
 	s := &shelf{}
 	s.inner = container.New(s)
 	s.scroll = container.NewVScroll(s.inner)
+	s.scroll.OnScrolled = func(fyne.Position) { s.fit() }
 	return s
 }
 
@@ -48,14 +51,46 @@ func (s *shelf) put(c column, x, y, width, height float32) {
 	s.scroll.Show()
 	least, _ := c.height(width)
 	s.height = 0 // it fits: there is nothing to scroll
+	s.room, s.atTop = height+2*reach, height+2*reach
 	if least > height {
-		s.height = least + 2*reach
-		height = c.whole(width, height)
+		s.height, s.atTop = least+2*reach, c.whole(width, height)+2*reach
 	}
 	left, top := round(x-reach), round(y-reach)
-	place(s.scroll, left, top, width+2*reach, height+2*reach)
+	place(s.scroll, left, top, width+2*reach, s.viewport())
 	c.stack(x-left, y-top, width, max(least, height))
 	s.scroll.Refresh()
+}
+
+// viewport returns the height to show. A scrolled column takes all its room: its rows end anywhere.
+func (s *shelf) viewport() float32 {
+	if s.scroll.Offset.Y > 0 {
+		return s.room
+	}
+	return s.atTop
+}
+
+// fit resizes the viewport after scrolling.
+func (s *shelf) fit() { s.scroll.Resize(fyne.NewSize(s.scroll.Size().Width, round(s.viewport()))) }
+
+// shows reports whether o is in the column and wholly in view.
+func (s *shelf) shows(o fyne.CanvasObject) bool {
+	if !slices.Contains(s.inner.Objects, o) {
+		return false
+	}
+	top := o.Position().Y - s.scroll.Offset.Y
+	return top >= 0 && top+o.Size().Height <= s.scroll.Size().Height
+}
+
+// keepInView returns a function to call after a layout. It brings back the focused object if the
+// layout has pushed it out of view, as a message does that takes room from the columns.
+func (v *View) keepInView() func() {
+	seen := func() bool { return v.shelves[0].shows(v.reached) || v.shelves[1].shows(v.reached) }
+	was := seen()
+	return func() {
+		if was && !seen() {
+			v.reveal(v.reached)
+		}
+	}
 }
 
 // whole returns a viewport height that avoids cutting through a control, provided more than half
@@ -106,8 +141,10 @@ func (v *View) wheel(o fyne.CanvasObject, e *fyne.ScrollEvent) {
 
 // reveal scrolls a range into view, preferring its top if it does not fit.
 func (s *shelf) reveal(top, bottom float32) {
-	room, at := s.scroll.Size().Height, s.scroll.Offset.Y
-	at = max(at, bottom-room)
-	at = min(at, top)
-	s.scroll.ScrollToOffset(fyne.NewPos(0, max(0, at)))
+	at := s.scroll.Offset.Y
+	if bottom > at+s.scroll.Size().Height {
+		at = max(at, bottom-s.room, 1) // any scrolling opens the whole room
+	}
+	s.scroll.ScrollToOffset(fyne.NewPos(0, max(0, min(at, top))))
+	s.fit()
 }

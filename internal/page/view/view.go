@@ -93,7 +93,7 @@ func (v *View) Show(p page.Page) {
 	v.buttons = v.setButtons(p.Buttons, buttonText)
 	v.order()
 	if fresh {
-		v.stood = columnAnchor{}
+		v.stood, v.reached = columnAnchor{}, nil
 		v.shelves[0].top()
 		v.shelves[1].top()
 	}

@@ -1,0 +1,95 @@
+package widgets
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/lang"
+	"fyne.io/fyne/v2/theme"
+	"fyne.io/fyne/v2/widget"
+)
+
+// TappedSecondary opens the menu of editing commands. The toolkit's own has no border, only a
+// shadow, and no shadows are drawn.
+func (e *entry) TappedSecondary(p *fyne.PointEvent) {
+	driver := fyne.CurrentApp().Driver()
+	c := driver.CanvasForObject(e)
+	if c == nil {
+		return
+	}
+	c.Focus(e)
+	m := &framedMenu{menu: widget.NewMenu(e.commands()), frame: box(theme.Size(theme.SizeNamePopupRadius))}
+	m.ExtendBaseWidget(m)
+	popUp := widget.NewPopUp(m, c)
+	m.menu.OnDismiss = popUp.Hide
+	at, room := driver.AbsolutePositionForObject(e).Add(p.Position), c.Size().Subtract(m.MinSize())
+	popUp.Resize(m.MinSize())
+	popUp.ShowAtPosition(fyne.NewPos(max(0, min(at.X, room.Width)), max(0, min(at.Y, room.Height))))
+	c.Focus(m)
+}
+
+// commands returns the editing commands, in the toolkit's words. A secret cannot be copied.
+func (e *entry) commands() *fyne.Menu {
+	clipboard := fyne.CurrentApp().Clipboard()
+	item := func(label string, s fyne.Shortcut) *fyne.MenuItem {
+		return fyne.NewMenuItem(lang.L(label), func() { e.TypedShortcut(s) })
+	}
+	var items []*fyne.MenuItem
+	if !e.Password {
+		items = append(items,
+			item("Undo", &fyne.ShortcutUndo{}), item("Redo", &fyne.ShortcutRedo{}), fyne.NewMenuItemSeparator(),
+			item("Cut", &fyne.ShortcutCut{Clipboard: clipboard}), item("Copy", &fyne.ShortcutCopy{Clipboard: clipboard}))
+	}
+	items = append(items, item("Paste", &fyne.ShortcutPaste{Clipboard: clipboard}), item("Select all", &fyne.ShortcutSelectAll{}))
+	return fyne.NewMenu("", items...)
+}
+
+// framedMenu is a menu with a border, worked by pointer or keys.
+type framedMenu struct {
+	coloured
+	menu  *widget.Menu
+	frame *canvas.Rectangle
+}
+
+// menuInset is the space around a menu's items, which holds the border.
+const menuInset = 8
+
+// TypedKey moves through the items, chooses one or closes the menu.
+func (m *framedMenu) TypedKey(k *fyne.KeyEvent) {
+	switch {
+	case k.Name == fyne.KeyDown:
+		m.menu.ActivateNext()
+	case k.Name == fyne.KeyUp:
+		m.menu.ActivatePrevious()
+	case k.Name == fyne.KeyEscape:
+		m.menu.Dismiss()
+	case activates(k):
+		m.menu.TriggerLast()
+	}
+}
+
+// TypedRune does nothing.
+func (m *framedMenu) TypedRune(rune) {}
+
+// FocusGained does nothing: the active item shows the focus.
+func (m *framedMenu) FocusGained() {}
+
+// FocusLost does nothing.
+func (m *framedMenu) FocusLost() {}
+
+// CreateRenderer implements fyne.Widget.
+func (m *framedMenu) CreateRenderer() fyne.WidgetRenderer { return draw(m) }
+
+func (m *framedMenu) parts() []fyne.CanvasObject { return []fyne.CanvasObject{m.frame, m.menu} }
+
+func (m *framedMenu) paint(p Palette) {
+	m.frame.StrokeColor, m.frame.StrokeWidth = p[Line], border(p)
+}
+
+func (m *framedMenu) least() fyne.Size {
+	return m.menu.MinSize().AddWidthHeight(2*menuInset, 2*menuInset)
+}
+
+func (m *framedMenu) arrange(size fyne.Size) {
+	place(m.frame, 0, 0, size.Width, size.Height)
+	place(m.menu, menuInset, menuInset, size.Width-2*menuInset, size.Height-2*menuInset)
+}
