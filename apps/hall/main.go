@@ -163,6 +163,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	if placer.Place(ctx, w); !placer.Windowed() {
 		ending.Go(func() { switchPanel(ctx, h.power, placer.Monitors) })
 	}
+	defer placer.Release()
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
 	ending.Wait()

@@ -132,6 +132,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	go appshell.Heartbeat(ctx, w, k.loop.Ping)
 	appshell.EndWith(a, w, k.link.Ended(), func() { k.ended.Store(true); cancel() })
 	screen.Place(ctx, w)
+	defer screen.Release()
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
 }

@@ -24,6 +24,7 @@ type Placer struct {
 	size     fyne.Size // if windowed
 	chosen   atomic.Int32
 	count    atomic.Int32
+	release  func() // undoes takeScreen
 }
 
 // New registers the flag -windowed, with which the window gets the given size.
@@ -48,27 +49,34 @@ func (p *Placer) Place(ctx context.Context, w fyne.Window) {
 		w.Resize(p.size)
 		return
 	}
-	w.SetFullScreen(true)
+	p.release = takeScreen(w)
 	w.Resize(primarySize())
 	w.SetCloseIntercept(func() {})
 	p.count.Store(int32(len(monitors())))
-	k := keeper{Window: w, placer: p}
+	k := keeper{Window: w, placer: p, filled: w.FullScreen()}
 	go func() {
 		ticker := time.NewTicker(look)
 		defer ticker.Stop()
 		for {
+			fyne.Do(func() {
+				if ctx.Err() == nil { // during shutdown the toolkit runs this on the caller's thread
+					k.restore()
+				}
+			})
 			select {
 			case <-ctx.Done():
 				return
 			case <-ticker.C:
-				fyne.Do(func() {
-					if ctx.Err() == nil { // during shutdown the toolkit runs this on the caller's thread
-						k.restore()
-					}
-				})
 			}
 		}
 	}()
+}
+
+// Release gives the screen saver back, once the window has closed.
+func (p *Placer) Release() {
+	if p.release != nil {
+		p.release()
+	}
 }
 
 // primarySize returns the primary screen's size, so that the window does not appear small before
@@ -105,11 +113,12 @@ func monitors() (all []monitor) {
 type keeper struct {
 	fyne.Window
 	placer *Placer
+	filled bool               // the window has been made full screen
 	tried  [2]image.Rectangle // from where to where the window was last moved
 }
 
-// restore makes the window fill its monitor again, after it was minimised, a window manager moved it,
-// or a screen was off.
+// restore makes the window fill its monitor: at first, and after it was minimised, a window manager
+// moved it, or a screen was off or changed its size.
 func (k *keeper) restore() {
 	all := monitors()
 	k.placer.count.Store(int32(len(all)))
@@ -125,12 +134,11 @@ func (k *keeper) restore() {
 		to, some := target(all, int(k.placer.chosen.Load()), at)
 		move := [2]image.Rectangle{at, to.area}
 		switch {
-		case !some || at.Empty() || at == to.area:
+		case !some || at.Empty() || at == to.area && k.filled:
 			k.tried = [2]image.Rectangle{}
 		case move != k.tried: // do not fight a window manager that insists
-			k.tried = move
-			g.SetMonitor(nil, to.area.Min.X, to.area.Min.Y, to.area.Dx(), to.area.Dy(), 0)
-			g.SetMonitor(to.Monitor, 0, 0, to.area.Dx(), to.area.Dy(), to.GetVideoMode().RefreshRate)
+			k.tried, k.filled = move, true
+			fill(g, to)
 		}
 	})
 }

@@ -8,7 +8,8 @@ import (
 )
 
 // A kiosk is unattended, so nobody would restart it. Neither the keyboard nor a window manager may
-// close or hide its window, and it must start after a window manager has exited.
+// close or hide its window, and it must start after a window manager has exited. With or without
+// one, it follows the size of its screen.
 func TestAKioskWindowStaysOpen(t *testing.T) {
 	t.Parallel()
 	o := prepare(t)
@@ -26,7 +27,14 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 		o.shows(d, "kiosk", "W czym możemy")
 		return w
 	}
+	fills := func() {
+		o.eventually("the kiosk on the whole screen", func() bool {
+			at, err := d.Place(o.ctx, "Okienko")
+			return err == nil && at == image.Rect(0, 0, d.Width, d.Height)
+		})
+	}
 	w := begin()
+	fills()
 	o.check(d.Quit(o.ctx))
 	o.eventually("the kiosk to respond", func() bool {
 		o.check(d.Key(o.ctx, "F1")) // dropped if it arrives together with the keys before it
@@ -38,6 +46,12 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 	o.check(d.Minimise(o.ctx, "Okienko"))
 	o.shows(d, "kiosk", "Podejdź do pracownika")
 
+	o.check(d.Resize(o.ctx, kioskWidth-20, kioskHeight-40))
+	fills()
+	o.check(d.Minimise(o.ctx, "Okienko"))
+	o.shows(d, "kiosk", "Polski")
+	fills()
+
 	d.Unmanage()
 	w.Stop()
 	if code := w.ExitCode(); code != 0 {
@@ -45,8 +59,7 @@ func TestAKioskWindowStaysOpen(t *testing.T) {
 	}
 	begin()
 	o.check(d.Move(o.ctx, "Okienko", 300, 500))
-	o.eventually("the kiosk on the whole screen", func() bool {
-		at, err := d.Place(o.ctx, "Okienko")
-		return err == nil && at == image.Rect(0, 0, kioskWidth, kioskHeight)
-	})
+	fills()
+	o.check(d.Resize(o.ctx, kioskWidth-100, kioskHeight-200))
+	fills()
 }

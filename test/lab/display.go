@@ -77,6 +77,20 @@ func (l *Lab) Attach(name, screen string, width, height int) *Display {
 // Env returns the environment for opening a window on this display.
 func (d *Display) Env() []string { return []string{"DISPLAY=" + d.name} }
 
+// Resize gives the screen a video mode that it did not have before, as plugging in a television may.
+// It cannot grow beyond its first size.
+func (d *Display) Resize(ctx context.Context, width, height int) error {
+	w, h := strconv.Itoa(width), strconv.Itoa(height)
+	mode := w + "x" + h
+	for _, args := range [][]string{{"--newmode", mode, "60", w, w, w, w, h, h, h, h}, {"--addmode", "screen", mode}, {"-s", mode}} {
+		if _, err := d.lab.run(ctx, d.Env(), "xrandr", args...); err != nil {
+			return err
+		}
+	}
+	d.Width, d.Height = width, height
+	return nil
+}
+
 // How long a person takes to act on a screen that has just responded. Windows take faster input for
 // a tremor and ignore it.
 const (

@@ -33,7 +33,7 @@ type Lab struct {
 // Missing names the programs that the lab needs and that are not installed.
 func Missing() []string {
 	var missing []string
-	for _, p := range []string{"Xvfb", "xdotool", "pulseaudio", "parec", "tesseract", "openbox", "xmessage", "setxkbmap", "espeak-ng"} {
+	for _, p := range []string{"Xvfb", "xdotool", "xrandr", "pulseaudio", "parec", "tesseract", "openbox", "xmessage", "setxkbmap", "espeak-ng"} {
 		if _, err := exec.LookPath(p); err != nil {
 			missing = append(missing, p)
 		}
