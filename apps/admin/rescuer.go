@@ -72,6 +72,7 @@ func surveyed(register machines.State, found map[machines.ID]cluster.Stored, sel
 		s.Expected++
 		s.Machines = append(s.Machines, flow.Survivor{
 			ID: m.ID, Name: m.Name, Answers: answers, Newest: stored.At, Here: m.ID == self,
+			Empty: stored.Lacks && stored.At == 0,
 		})
 	}
 	return s

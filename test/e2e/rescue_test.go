@@ -27,11 +27,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
 	burns, lives := emptyComputer(t, l, "first"), emptyComputer(t, l, "second")
-	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(filepath.Dir(burns), "office.yaml"), []byte(strings.Replace(string(office), "Urząd Gminy ", "", 1)), 0o600))
-	paper := filepath.Join(l.Dir, "paper")
-	does(t, ctx, program, "new", "-anyway", "-name", "Archiwum", "-recovery-file", paper, burns)
+	paper := foundsOffice(t, ctx, l, program, burns)
 	voter, err := l.Start("voter", nil, program, "run", burns)
 	must(t, err)
 	_, err = l.Start("invite", nil, program, "invite", "-name", "Sekretariat", "-role", "admin", burns)
@@ -52,16 +48,91 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	manager.sees("przepadła na zawsze")
 	manager.presses("Return")
 	manager.sees("Odpowiada jeden komputer")
-	manager.presses("Return")
-	manager.typesKey(paper)
-	manager.sees("Aby potwierdzić")
-	manager.types("Lesznowola")
-	manager.presses("Return")
+	manager.confirmsRescue(paper)
 	manager.sees("Teraz dodaj komputery")
 	current(t, ctx, program, lives)
 	if old, err := filepath.Glob(filepath.Join(filepath.Dir(lives), "data", "before-incarnation-1-*", "log.db")); err != nil || len(old) != 1 {
 		t.Errorf("the old store was not kept: %v, %v", old, err)
 	}
+}
+
+// TestTheManagerRescuesADamagedOffice damages the snapshot of the only voter, which is the manager's
+// computer. Its window leads to a rescue from the other computer's copy.
+func TestTheManagerRescuesADamagedOffice(t *testing.T) {
+	t.Parallel()
+	program := filepath.Join(programs(t), "okienko-member")
+	l := newLab(t)
+	defer l.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
+	defer cancel()
+	lost, damaged, sound := emptyComputer(t, l, "first"), emptyComputer(t, l, "second"), emptyComputer(t, l, "third")
+	run := func(name, file string) *lab.Process {
+		p, err := l.Start(name, nil, program, "run", file)
+		must(t, err)
+		return p
+	}
+	joins := func(name, file, inviter string) *lab.Process {
+		_, err := l.Start("invite-"+name, nil, program, "invite", "-name", name, "-role", "admin", inviter)
+		must(t, err)
+		does(t, ctx, program, "join", "-invitation", said(t, ctx, l.Log("invite-"+name), "(OKIENKO:[0-9A-Z-]+)"), file)
+		p := run(name, file)
+		current(t, ctx, program, file)
+		return p
+	}
+	paper := foundsOffice(t, ctx, l, program, lost)
+	founder := run("founder", lost)
+	joins("Sekretariat", damaged, lost).Stop()
+	founder.Kill()
+	does(t, ctx, program, "recover", "-key", paper, "-yes", damaged) // leaves a snapshot that no log can replace
+	voter := run("voter", damaged)
+	other := joins("Kasa", sound, damaged)
+	voter.Kill()
+	snapshots, err := filepath.Glob(filepath.Join(filepath.Dir(damaged), "data", "snapshots", "*", "state.bin"))
+	must(t, err)
+	for _, file := range snapshots {
+		must(t, os.WriteFile(file, []byte("damaged"), 0o600))
+	}
+
+	manager := &newcomer{t: t, ctx: ctx, lab: l, name: "admin", file: damaged}
+	manager.Display, err = l.Display("admin", 1100, 720)
+	must(t, err)
+	manager.start()
+	manager.sees("Kopia jest na", "F6")
+	manager.sees("Ratuj urząd po awarii")
+	must(t, manager.Touch(ctx, rescueX, rescueY))
+	manager.sees("Samo sprawdzenie")
+	manager.presses("Return")
+	manager.sees("ma najnowsze dane")
+	manager.confirmsRescue(paper)
+	select {
+	case <-other.Ended():
+	case <-ctx.Done():
+		t.Fatal("the other member was not told to begin anew")
+	}
+	run("other", sound) // as its service would
+	manager.sees("Teraz dodaj komputery")
+	current(t, ctx, program, damaged)
+}
+
+// foundsOffice founds the office "Lesznowola" on a computer, and returns the file of its recovery key.
+func foundsOffice(t *testing.T, ctx context.Context, l *lab.Lab, program, file string) (paper string) {
+	t.Helper()
+	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(file), "office.yaml"), []byte(strings.Replace(string(office), "Urząd Gminy ", "", 1)), 0o600))
+	paper = filepath.Join(l.Dir, "paper")
+	does(t, ctx, program, "new", "-anyway", "-name", "Archiwum", "-recovery-file", paper, file)
+	return paper
+}
+
+// confirmsRescue goes from the list of computers that answer to the start of the rescue.
+func (n *newcomer) confirmsRescue(paper string) {
+	n.t.Helper()
+	n.presses("Return")
+	n.typesKey(paper)
+	n.sees("Aby potwierdzić")
+	n.types("Lesznowola")
+	n.presses("Return")
 }
 
 // typesKey types the recovery key from its sheet.

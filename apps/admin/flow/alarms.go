@@ -24,7 +24,7 @@ func (m Model) alarms() []page.Block {
 			add(page.Alarm, "warning", phrase.T("admin.alarm_copied", "Name", nameOf(one)))
 		}
 	}
-	if m.contact.Trouble != feed.NoTrouble {
+	if m.contact.Trouble != feed.NoTrouble && !m.stoppedByDamage() { // noContact tells of that
 		add(m.weight(), "warning", phrase.T("trouble."+string(m.contact.Trouble)))
 	}
 	switch {
@@ -97,8 +97,11 @@ func (m Model) offlineAlarm() []page.Block {
 }
 
 // noContact says since when the office has been unreachable, if it was ever reached in this run,
-// and which machines must be on.
+// and which machines must be on. Damaged data is told instead.
 func (m Model) noContact() phrase.Text {
+	if m.stoppedByDamage() {
+		return m.damage()
+	}
 	var names []string
 	for _, one := range m.list() {
 		if one.Keeps && one.StaysOn && one.ID != m.cfg.Self {

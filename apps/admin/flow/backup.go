@@ -13,7 +13,10 @@ const maxBackupAge = 36 * time.Hour
 
 // backup describes when the last backup was made.
 func (m Model) backup() phrase.Text {
-	if m.health.Backup == 0 {
+	switch {
+	case !m.health.Known:
+		return phrase.T("admin.backup_unknown")
+	case m.health.Backup == 0:
 		return phrase.T("admin.backup_none")
 	}
 	return phrase.T("admin.backup_at", "Date", m.date(m.health.Backup), "Time", m.clock(m.health.Backup))

@@ -106,6 +106,7 @@ type Survivor struct {
 	Name    string
 	Answers bool
 	Newest  queue.Moment // time of its latest data; zero if unknown
+	Empty   bool         // it answers, but has lost its data
 	Here    bool         // it is this computer
 }
 

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/page"
@@ -9,7 +10,7 @@ import (
 	"okienko/office/machines"
 )
 
-// rescue is the state of recovery after the permanent loss of most machines.
+// rescue is the state of recovery after the permanent loss of most machines, or of their data.
 type rescue struct {
 	survey Surveyed
 	done   bool // survey has been received
@@ -30,12 +31,16 @@ func (m Model) rescueButton() []screen.Item {
 }
 
 func (m Model) lost() page.Page {
+	lead, when, first := "rescue.lead", "rescue.when", "rescue.not_when"
+	if m.stoppedByDamage() {
+		lead, when, first = "rescue.damaged_lead", "rescue.damaged_when", "rescue.damaged_first"
+	}
 	return page.Page{
 		Title: phrase.T("rescue.title"),
 		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("rescue.lead")},
-			{Kind: page.Body, Text: phrase.T("rescue.when")},
-			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("rescue.not_when")},
+			{Kind: page.Lead, Text: phrase.T(lead)},
+			{Kind: page.Body, Text: phrase.T(when)},
+			{Kind: page.Note, Weight: page.Warning, Text: phrase.T(first)},
 			{Kind: page.Body, Text: phrase.T("rescue.need")},
 		},
 		Buttons: []screen.Item{back(), onward("rescue.do_look", "arrow-right")},
@@ -91,10 +96,13 @@ func (m Model) surveying() page.Page {
 	return p
 }
 
-// mayRescue reports whether the office needs recovery and a source machine is selected.
+// mayRescue reports whether the office needs recovery and a machine with data is selected.
 func (m Model) mayRescue() bool {
-	return m.rescue.done && !m.rescue.survey.Lives && m.rescue.from != ""
+	return m.rescue.done && !m.rescue.survey.Lives && m.rescue.from != "" &&
+		!slices.ContainsFunc(m.rescue.survey.Machines, func(s Survivor) bool { return s.ID == m.rescue.from && !s.hasData() })
 }
+
+func (s Survivor) hasData() bool { return s.Answers && !s.Empty }
 
 func (m Model) answering() int {
 	n := 0
@@ -109,10 +117,12 @@ func (m Model) answering() int {
 func (m Model) survivors() []page.Row {
 	var rows []page.Row
 	for _, s := range m.rescue.survey.Machines {
-		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(s.Name), On: s.ID == m.rescue.from, Off: !s.Answers}
+		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(s.Name), On: s.ID == m.rescue.from && s.hasData(), Off: !s.hasData()}
 		switch {
 		case !s.Answers:
 			r.Detail, r.Warn = phrase.T("rescue.silent"), true
+		case s.Empty:
+			r.Detail, r.Warn = phrase.T("rescue.empty"), true
 		case s.ID == m.rescue.survey.Best && m.mayRescue():
 			r.Detail = phrase.T("rescue.newest")
 		case s.Here:
@@ -132,6 +142,9 @@ func (m Model) mayBeLost() phrase.Text {
 		if s.ID == m.rescue.from && s.Newest > 0 {
 			return phrase.T("rescue.may_be_lost", "Date", m.date(s.Newest), "Time", m.clock(s.Newest))
 		}
+	}
+	if m.answering() < len(m.rescue.survey.Machines) {
+		return phrase.T("rescue.nobody_answers")
 	}
 	return phrase.T("rescue.nobody")
 }

@@ -113,6 +113,21 @@ func rescue(more ...flow.Msg) flow.Model {
 	return window(town(), health(), append([]flow.Msg{press("lost"), press("next"), surveyed(lostQuorum)}, more...)...)
 }
 
+// lostData is the survey of an office whose only voter has lost its data.
+var lostData = flow.Surveyed{
+	Best: "m-2", Expected: 3,
+	Machines: []flow.Survivor{
+		{ID: "m-1", Name: "Sekretariat", Answers: true, Here: true, Empty: true},
+		{ID: "m-2", Name: "Biletomat przy wejściu", Answers: true, Newest: morning.Add(-40 * time.Minute)},
+		{ID: "m-3", Name: "Ekran na parterze", Answers: true, Newest: morning.Add(-40 * time.Minute)},
+	},
+}
+
+// damaged is the window on that voter.
+func damaged(more ...flow.Msg) flow.Model {
+	return window(town(), flow.Health{}, append([]flow.Msg{contact(feed.Contact{Trouble: feed.BeingRepaired})}, more...)...)
+}
+
 // singleMachine is an office on one computer.
 func singleMachine() flow.Model {
 	s := town()
@@ -238,6 +253,9 @@ func scenes() map[string]flow.Model {
 		"compare":         atJoinCode(arrived(flow.Arrived{Machine: "m-6", Digits: "482913", Address: "192.168.10.31"})),
 		"welcomed":        welcomed(),
 		"lost":            window(town(), health(), press("lost")),
+		"damaged":         damaged(),
+		"damaged-lost":    damaged(press("lost")),
+		"damaged-survey":  damaged(press("lost"), press("next"), surveyed(lostData)),
 		"survey":          rescue(),
 		"spared":          rescue(surveyed(intactOffice())),
 		"unrescued":       rescue(press("next"), write("recovery_key", key), press("next"), write("name", "urząd gminy lesznowola"), press("next"), flow.Rescued{Why: "rescue.why_key"}),

@@ -1,0 +1,72 @@
+package flow
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+)
+
+// says checks that the page has each of the texts, in English.
+func (w *manager) says(texts ...string) (all string) {
+	w.t.Helper()
+	p := w.m.Page()
+	for _, b := range append(p.Top, p.Left...) {
+		all += i18n.Say("en", b.Text) + "\n"
+	}
+	for _, text := range texts {
+		if !strings.Contains(all, text) {
+			w.t.Errorf("%q is missing from:\n%s", text, all)
+		}
+	}
+	return all
+}
+
+func TestDamageThatStopsTheOfficeLeadsToRescue(t *testing.T) {
+	for _, trouble := range []feed.Trouble{feed.BeingRepaired, feed.DataDamaged} {
+		w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"), keeper("c", "Screen"))
+		w.tell(feed.Contact{Trouble: trouble})
+		all := w.says("data on this computer are damaged", "A copy is on: Kiosk, Screen", "Rescue the office", "Backup: not known")
+		if strings.Contains(all, "being repaired") || strings.Contains(all, "Check that these are on") {
+			t.Errorf("%s: wrong advice in:\n%s", trouble, all)
+		}
+		w.press(string(nowTab))
+		w.says("A copy is on: Kiosk, Screen")
+		w.press(string(machinesTab))
+		w.press(lostID)
+		w.says("data on this computer are damaged", "another computer’s copy")
+	}
+}
+
+func TestDamageIsRepairedWithoutRescueWhileTheOfficeWorks(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"))
+	w.tell(feed.Contact{Current: true, Trouble: feed.BeingRepaired}, Health{Known: true})
+	w.says("being repaired", "Backup: none yet")
+	w.press(lostID)
+	w.says("gone for good")
+}
+
+func TestDamageOfTheOnlyCopyNeedsABackup(t *testing.T) {
+	w := open(t, keeper("a", "Back office"))
+	w.tell(feed.Contact{Trouble: feed.BeingRepaired})
+	w.says("restore the office from a backup")
+}
+
+func TestNoRescueFromAComputerThatLostItsData(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"))
+	w.press(lostID)
+	w.press(nextID)
+	emptied := Survivor{ID: "a", Answers: true, Empty: true}
+	w.tell(Surveyed{Best: "a", Machines: []Survivor{emptied, {ID: "b"}}})
+	w.press(nextID)
+	w.on(surveying)
+	w.tell(Surveyed{Best: "b", Machines: []Survivor{emptied, {ID: "b", Answers: true, Newest: noon}}})
+	w.tell(page.Picked{ID: "survivors", Row: "a"})
+	w.press(nextID)
+	w.on(surveying)
+	w.tell(page.Picked{ID: "survivors", Row: "b"})
+	w.press(nextID)
+	w.on(keying)
+}
