@@ -23,6 +23,7 @@ type QueueList struct {
 	Reached func()               // called on gaining focus; may be nil
 	Ticks   bool                 // Space toggles a row; Enter goes to Keys
 	Twice   bool                 // the first tap moves the cursor, the second selects
+	Wary    bool                 // a cursor that has gone does not come back with the focus
 	views   []LineView
 	rows    []*queueRow
 	shown   []fyne.CanvasObject
@@ -137,13 +138,13 @@ func (l *QueueList) CreateRenderer() fyne.WidgetRenderer {
 	return draw(l)
 }
 
-// FocusGained shows the cursor. It starts on the selected row, or else on the first visible one. A list
-// whose cursor had gone stays without: the toolkit also calls this when its window is activated again.
+// FocusGained shows the cursor. It starts on the selected row, or else on the first visible one. The toolkit
+// also calls this when the window is activated again.
 func (l *QueueList) FocusGained() {
 	l.focused = true
 	if l.at() >= 0 {
 		l.tell(l.cursor)
-	} else if !l.bare {
+	} else if !l.Wary || !l.bare {
 		l.begin()
 	}
 	l.Refresh()

@@ -203,3 +203,15 @@ func TestDeskKey(t *testing.T) {
 		t.Errorf("says %q", got)
 	}
 }
+
+// Pages reuse their lists, and Enter must take the first row of each.
+func TestAListWithNewRowsBeginsAgain(t *testing.T) {
+	l, chosen := list(t, 3)
+	l.FocusGained()
+	l.Set([]LineView{{ID: "new"}})
+	l.FocusLost()
+	l.FocusGained()
+	if down(l, fyne.KeyReturn); len(*chosen) != 1 || (*chosen)[0] != "new" {
+		t.Errorf("chosen %v", *chosen)
+	}
+}

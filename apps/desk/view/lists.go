@@ -35,6 +35,7 @@ func newLists(v *View) *lists {
 		choices: widgets.NewQueueList(func(id string) { v.send(flow.Chose{ID: id}) }),
 	}
 	l.open.Twice = true // a click that brings the window to the front calls nobody
+	l.open.Wary = true  // nor does it select somebody
 	l.given = newGiven()
 	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: 16.5, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
 	l.open.Moved = func(id string) { v.send(flow.Focused{Ticket: queue.TicketID(id)}) }
