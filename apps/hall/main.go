@@ -56,6 +56,7 @@ func main() {
 	idle.Start(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Hall, screen.Place)
+		screen.Release()
 		return
 	}
 	if firststart.Begin(a, flag.Args(), machines.Hall) {

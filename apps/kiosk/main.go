@@ -57,6 +57,7 @@ func main() {
 	idle.Start(a)
 	if *outOfOrder {
 		outoforder.Show(a, machines.Kiosk, screen.Place)
+		screen.Release()
 		return
 	}
 	if firststart.Begin(a, flag.Args(), machines.Kiosk) {

@@ -2,16 +2,34 @@ package flow
 
 import (
 	"strings"
+	"time"
 
 	"okienko/internal/feed"
 	"okienko/internal/phrase"
 )
 
+// repairFor is how long a repair may take. A member also reports one briefly while it restarts after a rescue.
+const repairFor = 15 * time.Second
+
+func damaged(c feed.Contact) bool {
+	return c.Trouble == feed.BeingRepaired || c.Trouble == feed.DataDamaged
+}
+
+// noteDamage notes when damage was first reported since the office last answered.
+func (m Model) noteDamage() Model {
+	switch {
+	case m.contact.Current:
+		m.damagedAt = 0
+	case m.damagedAt == 0 && damaged(m.contact):
+		m.damagedAt = m.now
+	}
+	return m
+}
+
 // stoppedByDamage reports whether this computer has lost its data and no office answers to reload
 // it from. If it cast the only vote, that does not pass by waiting.
 func (m Model) stoppedByDamage() bool {
-	damaged := m.contact.Trouble == feed.BeingRepaired || m.contact.Trouble == feed.DataDamaged
-	return damaged && !m.contact.Current && !m.starting() && m.cfg.CanRescue
+	return damaged(m.contact) && m.damagedAt != 0 && m.now.Since(m.damagedAt) >= repairFor && m.cfg.CanRescue
 }
 
 // damage says which computers have a copy of the data, and what to do. Only the survey can tell

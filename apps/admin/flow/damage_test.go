@@ -28,6 +28,10 @@ func TestDamageThatStopsTheOfficeLeadsToRescue(t *testing.T) {
 	for _, trouble := range []feed.Trouble{feed.BeingRepaired, feed.DataDamaged} {
 		w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"), keeper("c", "Screen"))
 		w.tell(feed.Contact{Trouble: trouble})
+		if all := w.says(); strings.Contains(all, "A copy is on") {
+			t.Errorf("%s: advice before a restart could end:\n%s", trouble, all)
+		}
+		w.tell(feed.Tick{Now: w.m.now.Add(repairFor)})
 		all := w.says("data on this computer are damaged", "A copy is on: Kiosk, Screen", "Rescue the office", "Backup: not known")
 		if strings.Contains(all, "being repaired") || strings.Contains(all, "Check that these are on") {
 			t.Errorf("%s: wrong advice in:\n%s", trouble, all)
@@ -50,7 +54,7 @@ func TestDamageIsRepairedWithoutRescueWhileTheOfficeWorks(t *testing.T) {
 
 func TestDamageOfTheOnlyCopyNeedsABackup(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
-	w.tell(feed.Contact{Trouble: feed.BeingRepaired})
+	w.tell(feed.Contact{Trouble: feed.BeingRepaired}, feed.Tick{Now: w.m.now.Add(repairFor)})
 	w.says("restore the office from a backup")
 }
 

@@ -47,6 +47,7 @@ type Model struct {
 	look        page.Look
 	now         queue.Moment
 	begun       queue.Moment
+	damagedAt   queue.Moment // see noteDamage
 	office      register
 	known       bool // the office's state has been received
 	contact     feed.Contact

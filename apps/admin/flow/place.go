@@ -118,9 +118,10 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if m.empty { // which counts only after a while
 			m = m.selectInitialTab()
 		}
-		return m.tick().follow()
+		return m.noteDamage().tick().follow()
 	case feed.Contact:
 		m.contact = msg
+		m = m.noteDamage()
 		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection
 			m.line = page.Line{}
 		}

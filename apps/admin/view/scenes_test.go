@@ -125,7 +125,7 @@ var lostData = flow.Surveyed{
 
 // damaged is the window on that voter.
 func damaged(more ...flow.Msg) flow.Model {
-	return window(town(), flow.Health{}, append([]flow.Msg{contact(feed.Contact{Trouble: feed.BeingRepaired})}, more...)...)
+	return window(town(), flow.Health{}, append([]flow.Msg{contact(feed.Contact{Trouble: feed.BeingRepaired}), feed.Tick{Now: morning.Add(20 * time.Second)}}, more...)...)
 }
 
 // singleMachine is an office on one computer.
