@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"image"
 	"io/fs"
@@ -131,14 +132,14 @@ func (v *visit) arrives() {
 	v.check(err)
 	v.signIn("Anna Nowak")
 	v.setClocks(0, 9, 55)
-	v.eventually("the kiosk to know the appointment", func() bool {
+	// The kiosk may return to its start in between, as when the new time reaches it late. The code is then scanned again.
+	v.eventually("the ticket for the appointment", func() bool {
 		v.check(v.kiosk.Scan(v.ctx, decode(v.t, picture)))
-		known, err := v.kiosk.Reads(v.ctx, "kiosk", "godzinie 10:00")
-		v.check(err)
-		return known
-	})
-	v.eventually("the ticket", func() bool {
-		v.check(v.kiosk.TouchText(v.ctx, "kiosk", words("kiosk.take")))
+		soon, cancel := context.WithTimeout(v.ctx, patience/3)
+		defer cancel()
+		if v.kiosk.Shows(soon, "kiosk", "godzinie 10:00") == nil {
+			_ = v.kiosk.TouchText(soon, "kiosk", words("kiosk.take"))
+		}
 		return v.within(3*time.Second, func(s *office.State) bool {
 			s.Queue.Live(func(t queue.Ticket) { v.ticket = t })
 			return v.ticket.ID != ""
