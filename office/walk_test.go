@@ -347,10 +347,12 @@ func stateBytes(t fataler, s *office.State) []byte {
 
 // restored returns a copy of a state made through a snapshot.
 func restored(t fataler, s *office.State) *office.State {
-	copied, err := wire.ReadState(bytes.NewReader(stateBytes(t, s)))
+	encoded := stateBytes(t, s)
+	copied, err := wire.ReadState(bytes.NewBuffer(encoded))
 	if err != nil {
 		t.Fatalf("read the state: %v", err)
 	}
+	clear(encoded) // as a member unmaps its snapshot
 	return copied
 }
 

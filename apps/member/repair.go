@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"os"
 	"os/exec"
+	"runtime/debug"
 	"time"
 
 	"okienko/cluster/member"
@@ -98,6 +99,8 @@ func checkApart(ctx context.Context, dir string) error {
 // mend checks and repairs the store before a member opens it. A store that cannot be repaired is
 // quarantined, and Open reports what happens next.
 func mend(ctx context.Context, m config.Machine, log *slog.Logger) (*member.Preloaded, error) {
+	gc := debug.SetGCPercent(-1) // nearly all that is allocated meanwhile is the state, and stays
+	defer debug.SetGCPercent(gc)
 	preloaded, wrong, err := member.MendAndLoad(m.Data, func(order string) error { return inChildProcess(ctx, m.Data, order) })
 	var closed *member.Fault
 	switch {

@@ -164,5 +164,6 @@ func (s *store) openRest(cfg Config, l label) (lost bool, err error) {
 	if err != nil {
 		return false, storageFault(cfg.Dir, err)
 	}
+	s.snapshots.removeOutdated()
 	return lost, nil
 }

@@ -161,7 +161,7 @@ func matrixFiles(t *testing.T, dir string) []string {
 		t.Fatalf("snapshots %v, %v", ids, err)
 	}
 	for _, id := range ids {
-		for _, f := range []string{"state.bin", metaFile, metaSeal} {
+		for _, f := range []string{stateFile, metaFile, metaSeal, quickSeal} {
 			files = append(files, filepath.Join("snapshots", id, f))
 		}
 	}

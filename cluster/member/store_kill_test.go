@@ -2,10 +2,13 @@ package member
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"os/exec"
+	"path/filepath"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
@@ -28,12 +31,13 @@ func writeAndTell(dir string) {
 	}
 	must(d.begin())
 	tell("term", d.term)
+	var covered uint64 // by this writer's last snapshot
 	for n := uint64(1); ; n++ {
 		must(d.write(1 + rand.IntN(3)))
 		tell("stored", d.last, d.term)
 		switch {
-		case n%41 == 0 && d.last > 5: // a conflict
-			from := d.last - rand.Uint64N(3)
+		case n%41 == 0: // a conflict; as in raft, none reaches into a snapshot
+			from := max(d.last-rand.Uint64N(3), covered+1)
 			tell("cut", from)
 			must(d.store.logs.DeleteRange(from, d.last))
 			d.last = from - 1
@@ -44,6 +48,7 @@ func writeAndTell(dir string) {
 			d, err = openDiary(dir) // the state machine forgets the truncated entries
 			must(err)
 			must(d.snapshot(50))
+			covered = d.last
 		}
 	}
 }
@@ -129,5 +134,48 @@ func runAndKill(t *testing.T, dir string, w *witness) {
 		if n == 0 {
 			time.AfterFunc(time.Duration(rand.IntN(150_000))*time.Microsecond, func() { c.Process.Kill() })
 		}
+	}
+}
+
+// A writer may be killed while raft deletes a snapshot that two newer ones have replaced.
+func TestAHalfDeletedSnapshotIsNoDamage(t *testing.T) {
+	for _, deleted := range []string{stateFile, metaFile} {
+		dir := t.TempDir()
+		extend(t, dir, soundSnapshot)
+		store, id := snapshotToLoad(dir)
+		oldest := filepath.Join(store.dir, id)
+		copied := copyDir(t, oldest)
+		extend(t, dir, soundSnapshot)
+		extend(t, dir, soundSnapshot)
+		if err := errors.Join(os.Remove(filepath.Join(copied, deleted)), os.Rename(copied, oldest)); err != nil {
+			t.Fatal(err)
+		}
+		p, _, wrong := preload(t, dir)
+		if at, err := restoredAt(t, dir, p); wrong != nil || at != 15 || err != nil {
+			t.Errorf("without %s: found %v, and restored to entry %d: %v", deleted, wrong, at, err)
+		}
+		if ids, _ := snapshotIDs(dir); len(ids) != keptSnapshots || slices.Contains(ids, id) {
+			t.Errorf("without %s: snapshots %v remain", deleted, ids)
+		}
+	}
+}
+
+func TestAStartDeletesNoFolderOfSomebodyElse(t *testing.T) {
+	dir := t.TempDir()
+	extend(t, dir, soundSnapshot)
+	extend(t, dir, soundSnapshot)
+	store, id := snapshotToLoad(dir)
+	for _, name := range []string{"kopia 2026", id + " - kopia 2"} {
+		if err := os.Mkdir(filepath.Join(store.dir, name), 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	before, _ := snapshotIDs(dir)
+	p, _, wrong := preload(t, dir)
+	if at, err := restoredAt(t, dir, p); wrong != nil || at != 10 || err != nil {
+		t.Errorf("found %v, and restored to entry %d: %v", wrong, at, err)
+	}
+	if after, _ := snapshotIDs(dir); !slices.Equal(after, before) {
+		t.Errorf("of %q, %q remain", before, after)
 	}
 }

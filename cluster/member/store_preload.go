@@ -1,5 +1,7 @@
 package member
 
+import "runtime/debug"
+
 // Preloaded holds a store's newest snapshot from its check until a member opens the store.
 type Preloaded struct{ snapshot loadedSnapshot }
 
@@ -64,6 +66,7 @@ func snapshotToLoad(dir string) (*snapshots, string) {
 
 // tryLoad is load, but gives no state instead of an error or a panic.
 func (s *snapshots) tryLoad(id string) loadedSnapshot {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true)) // the file is mapped, and its disk may fail
 	defer func() { _ = recover() }()
 	loaded, _ := s.load(id)
 	return loaded

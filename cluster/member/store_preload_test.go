@@ -63,7 +63,7 @@ func TestAStartDecodesTheSnapshotOnce(t *testing.T) {
 		t.Errorf("orders %v", orders)
 	}
 	ids, _ := snapshotIDs(dir)
-	if err := os.Truncate(filepath.Join(dir, "snapshots", ids[0], "state.bin"), 0); err != nil {
+	if err := os.Truncate(filepath.Join(dir, "snapshots", ids[0], stateFile), 0); err != nil {
 		t.Fatal(err)
 	}
 	if at, err := restoredAt(t, dir, p); at != 5 || err != nil {

@@ -1,38 +1,33 @@
 package member
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
-	"strconv"
+	"slices"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"okienko/internal/durable"
+	"okienko/internal/filemap"
 	"okienko/office"
 )
 
-// snapshots is Raft's file snapshot store with an extra checksum. Raft checksums the state but not
-// the metadata, which holds the members and the log position.
+// snapshots is Raft's file snapshot store with checksums of our own.
 type snapshots struct {
 	*raft.FileSnapshotStore
 	dir string // parent of all snapshots
 }
 
-const (
-	metaFile = "meta.json"
-	metaSeal = "meta.crc"
-)
+const keptSnapshots = 2
 
 func openSnapshots(dir string) (*snapshots, error) {
 	folder := filepath.Join(dir, "snapshots")
-	s, err := raft.NewFileSnapshotStoreWithLogger(dir, 2, hclog.NewNullLogger())
+	s, err := raft.NewFileSnapshotStoreWithLogger(dir, keptSnapshots, hclog.NewNullLogger())
 	if err != nil {
 		err = cmp.Or(tryWriting(folder), err) // raft's error does not wrap its cause
 	}
@@ -55,7 +50,7 @@ func (s *snapshots) Create(version raft.SnapshotVersion, index, term uint64, con
 	if err != nil {
 		return nil, err
 	}
-	return &checksumSink{sink, filepath.Join(s.dir, sink.ID())}, nil
+	return &checksumSink{SnapshotSink: sink, folder: filepath.Join(s.dir, sink.ID())}, nil
 }
 
 // Open opens a snapshot and checks its checksums.
@@ -66,49 +61,7 @@ func (s *snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return s.FileSnapshotStore.Open(id)
 }
 
-// checksumSink writes the metadata checksum once a snapshot is complete.
-type checksumSink struct {
-	raft.SnapshotSink
-	folder string
-}
-
-// Close completes the snapshot.
-func (s *checksumSink) Close() error {
-	if err := s.SnapshotSink.Close(); err != nil {
-		return err
-	}
-	sum, err := metaSum(s.folder)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil // a newer one has replaced it already
-	}
-	if err != nil {
-		return err
-	}
-	return durable.WriteFile(filepath.Join(s.folder, metaSeal), []byte(sum), 0o600)
-}
-
-func metaSum(folder string) (string, error) {
-	b, err := durable.ReadFile(filepath.Join(folder, metaFile))
-	return strconv.FormatUint(uint64(crc32.Checksum(b, castagnoli)), 16), err
-}
-
-// verifySnapshotMeta verifies a snapshot's metadata. A missing checksum is accepted, since the process may
-// have stopped before writing it.
-func verifySnapshotMeta(folder string) error {
-	want, err := durable.ReadFile(filepath.Join(folder, metaSeal))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil
-	}
-	if err != nil {
-		return err
-	}
-	if got, err := metaSum(folder); err != nil || got != string(want) {
-		return errors.Join(err, fmt.Errorf("%s: its checksum is wrong", metaFile))
-	}
-	return nil
-}
-
-// checkSnapshots verifies the checksums of all snapshots, and returns the last index that the newest covers.
+// checkSnapshots verifies the checksums of the snapshots that are kept, and returns the last index that the newest covers.
 // With restore, it also test-restores that one. Only a repair would load an older one, and it test-restores them all.
 func checkSnapshots(dir string, restore bool) (covered uint64, err error) {
 	ids, err := snapshotIDs(dir)
@@ -123,7 +76,8 @@ func checkSnapshots(dir string, restore bool) (covered uint64, err error) {
 	if err != nil {
 		return 0, err
 	}
-	for _, id := range ids {
+	_, kept := splitOutdated(ids)
+	for _, id := range kept {
 		if restore && id == newest.ID {
 			_, err = store.load(id)
 		} else {
@@ -145,13 +99,28 @@ func (s *snapshots) newest() (raft.SnapshotMeta, error) {
 	return *list[0], nil
 }
 
+// read returns a snapshot's metadata and state, having verified the checksums. The state is valid until
+// done is called, which is due even after an error.
+func (s *snapshots) read(id string) (about *raft.SnapshotMeta, state []byte, done func(), err error) {
+	folder := filepath.Join(s.dir, id)
+	if state, done, err = filemap.Read(filepath.Join(folder, stateFile)); err != nil {
+		return nil, nil, done, err
+	}
+	if about, sound := checkQuickly(folder, state); sound {
+		return about, state, done, nil
+	}
+	about, body, err := s.Open(id)
+	if err != nil {
+		return nil, nil, done, err
+	}
+	return about, state, done, body.Close()
+}
+
 // verify verifies a snapshot's checksums.
 func (s *snapshots) verify(id string) error {
-	_, body, err := s.Open(id)
-	if err != nil {
-		return err
-	}
-	return body.Close()
+	_, _, done, err := s.read(id)
+	done()
+	return err
 }
 
 // loadedSnapshot is a decoded snapshot.
@@ -164,12 +133,12 @@ type loadedSnapshot struct {
 
 // load decodes a snapshot.
 func (s *snapshots) load(id string) (loadedSnapshot, error) {
-	about, body, err := s.Open(id)
+	about, body, done, err := s.read(id)
+	defer done()
 	if err != nil {
 		return loadedSnapshot{}, err
 	}
-	defer body.Close()
-	applied, state, err := decodeSnapshot(body)
+	applied, state, err := decodeSnapshot(bytes.NewBuffer(body))
 	if err != nil {
 		return loadedSnapshot{}, err
 	}
@@ -196,4 +165,36 @@ func snapshotIDs(dir string) ([]string, error) {
 		folders[i] = filepath.Base(folders[i])
 	}
 	return folders, err
+}
+
+// splitOutdated sorts snapshots as raft does, and separates those that it would delete. If its process was
+// killed meanwhile, parts of them remain, which is no damage.
+func splitOutdated(ids []string) (outdated, kept []string) {
+	sorted := slices.SortedFunc(slices.Values(ids), func(a, b string) int {
+		return slices.Compare(snapshotPosition(a), snapshotPosition(b))
+	})
+	n := max(0, len(sorted)-keptSnapshots)
+	return sorted[:n], sorted[n:]
+}
+
+// snapshotPosition returns the term, index and time in a snapshot's ID, or nil if raft did not give that name.
+func snapshotPosition(id string) []uint64 {
+	const format = "%d-%d-%d"
+	var term, index, at uint64
+	if _, err := fmt.Sscanf(id, format, &term, &index, &at); err != nil || fmt.Sprintf(format, term, index, at) != id {
+		return nil
+	}
+	return []uint64{term, index, at}
+}
+
+// removeOutdated finishes a deletion that was cut short, since raft overlooks a folder without metadata.
+// It leaves folders that somebody else put there.
+func (s *snapshots) removeOutdated() {
+	ids, _ := snapshotIDs(filepath.Dir(s.dir))
+	outdated, _ := splitOutdated(ids)
+	for _, id := range outdated {
+		if snapshotPosition(id) != nil {
+			_ = os.RemoveAll(filepath.Join(s.dir, id)) // tried again at the next start
+		}
+	}
 }

@@ -132,18 +132,22 @@ func (d *diary) read(last uint64, termOf func(uint64) uint64) error {
 		return fmt.Errorf("the state is that of entry %d (%d), and the log ends at %d", d.m.index, d.m.state.Queue.Now, d.last)
 	}
 	first, err := d.store.logs.FirstIndex()
-	for i := first; err == nil && i > 0 && i <= d.last; i++ {
+	if err != nil {
+		return err
+	}
+	for i := first; i > 0 && i <= d.last; i++ {
 		var l raft.Log
-		err = d.store.logs.GetLog(i, &l)
-		want := diaryEntry(i, l.Term)
-		if err == nil && (!bytes.Equal(l.Data, want.Data) || l.Type != want.Type) {
-			err = fmt.Errorf("entry %d holds something else", i)
+		if err := d.store.logs.GetLog(i, &l); err != nil {
+			return fmt.Errorf("entry %d of %d to %d: %w", i, first, d.last, err)
 		}
-		if err == nil && i <= last && termOf(i) != 0 && l.Term != termOf(i) {
-			err = fmt.Errorf("entry %d is of term %d, and %d was acknowledged", i, l.Term, termOf(i))
+		if want := diaryEntry(i, l.Term); !bytes.Equal(l.Data, want.Data) || l.Type != want.Type {
+			return fmt.Errorf("entry %d holds something else", i)
+		}
+		if i <= last && termOf(i) != 0 && l.Term != termOf(i) {
+			return fmt.Errorf("entry %d is of term %d, and %d was acknowledged", i, l.Term, termOf(i))
 		}
 	}
-	return err
+	return nil
 }
 
 // TestStoreChild performs store operations for other tests in a child process, because a damaged

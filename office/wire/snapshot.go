@@ -79,7 +79,8 @@ func laterSections(s *office.State, version byte) []any {
 	return []any{&s.Machines, &s.History, &s.People, &s.Bookings, &s.Signage}[:version-unregistered]
 }
 
-// ReadState reads a snapshot into a new state.
+// ReadState reads a snapshot into a new state. A *bytes.Buffer is decoded in place, which is faster; the
+// state keeps no reference to it.
 func ReadState(r io.Reader) (*office.State, error) {
 	magic := make([]byte, len(snapshotMagic)+1)
 	if _, err := io.ReadFull(r, magic); err != nil {
@@ -147,18 +148,28 @@ func section(r io.Reader) ([]byte, error) {
 	if size > maxSection {
 		return nil, fmt.Errorf("read snapshot: %w: a section of %d bytes", ErrDamaged, size)
 	}
-	var sealed bytes.Buffer
-	sealed.Grow(int(min(size, maxPrealloc)) + bytes.MinRead)
-	if _, err := io.CopyN(&sealed, r, int64(size)); errors.Is(err, io.EOF) {
+	sealed, err := readBytes(r, int(size))
+	if errors.Is(err, io.EOF) {
 		return nil, fmt.Errorf("read snapshot: %w: it ends too early", ErrDamaged)
 	} else if err != nil {
 		return nil, fmt.Errorf("read snapshot: %w", err)
 	}
-	body, err := verifyChecksum(sealed.Bytes())
+	body, err := verifyChecksum(sealed)
 	if err != nil {
 		return nil, fmt.Errorf("read snapshot: %w", err)
 	}
 	return body, nil
+}
+
+// readBytes returns the next n bytes, or io.EOF if there are fewer. A buffer's bytes are not copied.
+func readBytes(r io.Reader, n int) ([]byte, error) {
+	if b, is := r.(*bytes.Buffer); is && b.Len() >= n {
+		return b.Next(n), nil
+	}
+	var b bytes.Buffer
+	b.Grow(min(n, maxPrealloc) + bytes.MinRead)
+	_, err := io.CopyN(&b, r, int64(n))
+	return b.Bytes(), err
 }
 
 func sessionForms(sessions []office.Session) []session[queue.Event] {

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"okienko/internal/durable"
+	"okienko/internal/filemap"
 )
 
 // ErrForeign means that the journal belongs to a different owner.
@@ -42,12 +43,9 @@ func Read(dir, owner string) (History, error) { return read(dir, owner, durable.
 func View(dir, owner string) (h History, done func(), err error) {
 	var unmaps []func()
 	h, err = read(dir, owner, func(path string) ([]byte, error) {
-		content, unmap := mapFile(path)
-		if content == nil {
-			return durable.ReadFile(path)
-		}
+		content, unmap, err := filemap.Read(path)
 		unmaps = append(unmaps, unmap)
-		return content, nil
+		return content, err
 	})
 	return h, func() {
 		for _, unmap := range unmaps {

@@ -1,5 +1,5 @@
 //go:build !linux
 
-package journal
+package filemap
 
 func mapFile(string) (content []byte, unmap func()) { return nil, nil }
