@@ -73,6 +73,13 @@ func (c *Connection) Peer() Peer { return c.peer }
 func (c *Connection) Send(frames ...Frame) error {
 	c.sending.Lock()
 	defer c.sending.Unlock()
+	if under, coalesces := c.wire.NetConn().(*coalescingConn); coalesces {
+		return under.together(func() error { return c.write(frames) })
+	}
+	return c.write(frames)
+}
+
+func (c *Connection) write(frames []Frame) error {
 	for _, f := range frames {
 		if err := WriteFrame(c.out, f); err != nil {
 			return err

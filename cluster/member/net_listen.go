@@ -162,7 +162,7 @@ func (p *port) accept() {
 // dispatch completes the handshake and dispatches the connection by protocol. Only members may use
 // Raft: a clerk's machine also has a certificate and could otherwise rewrite the log.
 func (p *port) dispatch(raw net.Conn) {
-	conn := tls.Server(raw, p.accepting())
+	conn := tls.Server(cluster.Coalesce(raw), p.accepting())
 	ctx, cancel := context.WithTimeout(context.Background(), handshakeFor)
 	err := conn.HandshakeContext(ctx)
 	cancel()

@@ -4,13 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"sync"
 
 	"okienko/cluster"
 )
 
 // Follow connects n windows, spread over the members. They receive the log from now on and discard
-// it, since their own work would be done on their own computers.
+// it undecrypted, since their own work would be done on their own computers.
 //
 // stop disconnects them. It returns an error if any was cut off before, because a figure would then
 // have been measured with fewer.
@@ -29,7 +30,7 @@ func Follow(ctx context.Context, identity *cluster.Identity, members []cluster.M
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("connect a window to %s: %w", m.ID, err), stop())
 		}
-		context.AfterFunc(ctx, conn.Close)
+		context.AfterFunc(ctx, func() { conn.Close() })
 		all.Go(func() {
 			if err := discard(conn); ctx.Err() == nil {
 				errs[i] = fmt.Errorf("a window lost %s: %w", m.ID, err)
@@ -39,26 +40,26 @@ func Follow(ctx context.Context, identity *cluster.Identity, members []cluster.M
 	return stop, nil
 }
 
-// attach asks a member for the entries after its latest.
-func attach(ctx context.Context, identity *cluster.Identity, m cluster.Member) (*cluster.Connection, error) {
+// attach asks a member for the entries after its latest, and returns the connection under TLS.
+func attach(ctx context.Context, identity *cluster.Identity, m cluster.Member) (net.Conn, error) {
 	beat, err := cluster.Ask(ctx, identity, m)
 	if err != nil {
 		return nil, err
 	}
-	conn, err := cluster.Dial(ctx, identity, m)
+	conn, err := identity.DialTLS(ctx, m.Address, m.ID, cluster.ProtocolWindow)
 	if err != nil {
 		return nil, err
 	}
-	if err := conn.Send(cluster.FollowFrame(beat.Index, identity.Process)); err != nil {
+	if err := cluster.Attend(conn).Send(cluster.FollowFrame(beat.Index, identity.Process)); err != nil {
 		conn.Close()
 		return nil, err
 	}
-	return conn, nil
+	return conn.NetConn(), nil
 }
 
-func discard(conn *cluster.Connection) error {
-	for {
-		if _, err := conn.Receive(false); err != nil {
+func discard(conn net.Conn) error {
+	for b := make([]byte, 128<<10); ; {
+		if _, err := conn.Read(b); err != nil {
 			return err
 		}
 	}
