@@ -85,7 +85,7 @@ func Open(cfg ClientConfig) *Client {
 	cfg = cfg.filled()
 	ctx, cancel := context.WithCancel(context.Background())
 	c := &Client{cfg: cfg, name: newName(), cancel: cancel, closed: ctx.Done(), state: office.New(), callable: cfg.Members, book: NewAddressBook()}
-	c.questions.waiting = make(map[uint64]chan Reply)
+	c.questions.asker, c.questions.waiting = cfg.Identity, make(map[uint64]chan Reply)
 	c.requests.waiting = make(map[uint64]*request)
 	c.routes.learn(cfg.Members, nil)
 	c.contact.tell, c.contact.clock = cfg.Contact, cfg.Clock

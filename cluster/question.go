@@ -36,6 +36,8 @@ const askAgain = 200 * time.Millisecond
 // questions tracks the questions in flight. Unlike commands they are not deduplicated, but simply
 // sent again to the next member.
 type questions struct {
+	asker *Identity // never changed
+
 	mu      sync.Mutex // guards what follows
 	seq     uint64
 	conn    *Connection // nil while there is none
@@ -101,6 +103,9 @@ func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Fr
 	}
 	select {
 	case r := <-reply:
+		if r.Retry && !conn.peer.Role.Trusted() && q.asker.Self().Role.Trusted() {
+			conn.Close() // a kiosk serves staff while it leads, but will never have the office's key
+		}
 		return r, nil
 	case <-closed:
 		return Reply{}, ErrNoAnswer

@@ -22,15 +22,17 @@ import (
 // hasty makes the leader probe the members many times a second.
 func hasty(o *clustertest.Office, ids ...string) {
 	for _, id := range ids {
-		o.Tune(id, func(c *member.Config) {
-			c.Control = 50 * time.Millisecond
-			c.Voters = voters.Times{Settle: time.Millisecond, Silent: 3 * time.Second, Healthy: time.Millisecond}
-			c.SumEvery = 10
-			// Avoid spurious elections on a busy machine: a new leader forgets who was silent.
-			c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = time.Second, time.Second, 700*time.Millisecond
-			c.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
-		})
+		o.Tune(id, hasten)
 	}
+}
+
+func hasten(c *member.Config) {
+	c.Control = 50 * time.Millisecond
+	c.Voters = voters.Times{Settle: time.Millisecond, Silent: 3 * time.Second, Healthy: time.Millisecond}
+	c.SumEvery = 10
+	// Avoid spurious elections on a busy machine: a new leader forgets who was silent.
+	c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = time.Second, time.Second, 700*time.Millisecond
+	c.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
 }
 
 // beginning returns an office of n machines, bootstrapped with the first few. The others are

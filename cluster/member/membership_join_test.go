@@ -136,6 +136,30 @@ func TestOnlyManagersInvite(t *testing.T) {
 	}
 }
 
+// A kiosk's member serves every window while it leads, but never holds the office's key.
+func TestAManagerInvitesWhileAKioskLeads(t *testing.T) {
+	t.Parallel()
+	first, _ := clustertest.FoundTuned(t, officetest.Plan(), hasten)
+	w := first.Window()
+	kiosk, hall := clustertest.Machine(t), clustertest.Machine(t)
+	kiosk.Tune, hall.Tune = hasten, hasten
+	entrance := kiosk.Join(w.Invite("entrance", machines.Kiosk, true).Text).Machine
+	kiosk.Start()
+	hall.Join(w.Invite("hall", machines.Hall, true).Text)
+	hall.Start()
+	health(t, w, "three vote", func(h cluster.Health) bool { return h.Tolerated == 1 })
+	health(t, w, "the kiosk leads", func(h cluster.Health) bool {
+		_ = first.Member.HandOver(entrance) // tried again
+		return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Leads && string(m.Machine) == entrance })
+	})
+	identity, papers, err := cluster.LoadJoined(first.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	kioskFirst := append([]cluster.Member{{ID: entrance, Address: kiosk.Address}}, cluster.MembersOf(papers)...)
+	clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: kioskFirst}).Invite("desk", machines.Desk, false)
+}
+
 func TestARevokedMachineIsPutOut(t *testing.T) {
 	t.Parallel()
 	first, _ := clustertest.Found(t, officetest.Plan())
