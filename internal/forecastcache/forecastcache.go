@@ -13,6 +13,10 @@ import (
 // MaxAge is how long a forecast is reused.
 const MaxAge = time.Second
 
+// maxLag is how much newer a state must be to replace a fresh forecast at once. A starting window gets
+// an earlier copy of the state first, and then the log since. In step with the log, it lags less.
+const maxLag = 3 * MaxAge
+
 // Read copies from the state what a later forecast needs, as forecast.Read does.
 type Read func(*queue.State, queue.Moment) forecast.Later
 
@@ -24,6 +28,8 @@ type Cache struct {
 	at      queue.Moment   // by the window's clock; 0 without a forecast
 	of      basis          // of the current forecast
 	pending forecast.Later // the next forecast; nil when nothing has changed
+
+	currentAsOf, pendingAsOf queue.Moment // the times of their states
 }
 
 // basis must be unchanged for a cached forecast to be valid.
@@ -51,7 +57,7 @@ func (o Cache) Update(s *queue.State, now queue.Moment, shown bool) Cache {
 		o.pending = nil
 		return o
 	}
-	o.pending = o.read(s, s.Now) // in the office's time, so that all screens agree
+	o.pending, o.pendingAsOf = o.read(s, s.Now), s.Now // in the office's time, so that all screens agree
 	o, _ = o.Refresh(now, shown)
 	return o
 }
@@ -62,13 +68,16 @@ func (o Cache) Refresh(now queue.Moment, shown bool) (Cache, bool) {
 	if o.pending == nil || !shown || !o.expired(now) {
 		return o, false
 	}
-	o.current, o.at, o.pending = o.pending(), now, nil
+	o.current, o.currentAsOf, o.at, o.pending = o.pending(), o.pendingAsOf, now, nil
 	return o, true
 }
 
+// Due reports whether a change is waiting for Refresh.
+func (o Cache) Due() bool { return o.pending != nil }
+
 // expired reports whether the forecast is too old, or the clock was set back.
 func (o Cache) expired(now queue.Moment) bool {
-	return o.at == 0 || now < o.at || now.Since(o.at) >= MaxAge
+	return o.at == 0 || now < o.at || now.Since(o.at) >= MaxAge || o.pendingAsOf.Since(o.currentAsOf) >= maxLag
 }
 
 // Forecast returns the cached forecast. It is empty while the day is closed.

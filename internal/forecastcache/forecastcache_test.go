@@ -76,6 +76,16 @@ func TestTheLastUpdateOfABurstIsForecast(t *testing.T) {
 	}
 }
 
+func TestAWindowThatCatchesUpDropsTheOldCopysForecast(t *testing.T) {
+	w := newWindow()
+	w.s.Now = morning.Add(-time.Minute)
+	w.o = w.o.Update(w.s, w.now, true)
+	w.hear()
+	if at := w.o.Forecast().At; at != morning {
+		t.Errorf("the forecast is of %v, and the state of %v", at, morning)
+	}
+}
+
 func TestNoForecastWhileHidden(t *testing.T) {
 	w := newWindow()
 	w.shown = false
