@@ -122,6 +122,7 @@ func run(a fyne.App, s *appshell.Shell) {
 		}
 		v.Show(p)
 	})
+	m.loop.Steady = flow.Model.Steady
 	m.link = s.Connect("admin",
 		func(n feed.News) { m.rescuer.news(n); m.loop.Send(n) },
 		func(c feed.Contact) { m.loop.Send(c) },

@@ -14,6 +14,9 @@ import (
 // Loop owns a window's model. M is the model, Msg its messages, Intent its
 // intents.
 type Loop[M, Msg, Intent any] struct {
+	// Steady, if set, reports that the last message needs no drawing. Set it before the first message.
+	Steady func(M) bool
+
 	update func(M, Msg) (M, []Intent)
 	draw   func(M) // called on the toolkit's thread
 
@@ -36,12 +39,15 @@ func New[M, Msg, Intent any](model M, update func(M, Msg) (M, []Intent), draw fu
 // Send passes a message to the flow, from any goroutine. It returns once the flow has processed
 // it, so the caller may then change data that the message points to.
 func (p *Loop[M, Msg, Intent]) Send(msg Msg) {
-	p.Note(msg)
-	signal(p.stale)
+	if steady := p.process(msg); !steady {
+		signal(p.stale)
+	}
 }
 
-// Note is like Send, but leaves the drawing to the next message. It is for polls in a window that ticks.
-func (p *Loop[M, Msg, Intent]) Note(msg Msg) {
+// Note is like Send, but leaves the drawing to a later message. It is for polls in a window that ticks.
+func (p *Loop[M, Msg, Intent]) Note(msg Msg) { p.process(msg) }
+
+func (p *Loop[M, Msg, Intent]) process(msg Msg) (steady bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	model, intents := p.update(p.model, msg)
@@ -50,6 +56,7 @@ func (p *Loop[M, Msg, Intent]) Note(msg Msg) {
 		p.intents = append(p.intents, intents...)
 		signal(p.queued)
 	}
+	return p.Steady != nil && p.Steady(model)
 }
 
 func signal(bell chan struct{}) {

@@ -196,16 +196,19 @@ func TestNothingIsDrawnAfterTheEnd(t *testing.T) {
 	p.Paint(ctx)
 }
 
-func TestANoteIsDrawnWithTheNextMessage(t *testing.T) {
+func TestNotesAndSteadyModelsAreDrawnWithALaterMessage(t *testing.T) {
 	test.NewTempApp(t)
 	synctest.Test(t, func(t *testing.T) {
 		s := newScreen()
 		loop := apploop.New(nil, tally, s.draw)
+		loop.Steady = func(model []int) bool { return len(model) == 2 }
 		start(t, loop.Paint)
 		loop.Note(1)
 		synctest.Wait()
 		loop.Send(2)
-		if drawings := s.until(t, 2); drawings != 1 {
+		synctest.Wait()
+		loop.Send(3)
+		if drawings := s.until(t, 3); drawings != 1 {
 			t.Errorf("it was drawn %d times, want once", drawings)
 		}
 	})

@@ -156,7 +156,7 @@ func (m Model) barredPressed(id string) (Model, []Intent) {
 
 // signInPage returns the sign-in page.
 func (m Model) signInPage() page.Page {
-	p := page.Page{Title: phrase.T("signin.title"), Top: m.offlineAlarm()}
+	p := page.Page{Title: phrase.T("signin.title"), Top: append(m.offlineAlarm(), m.screenAlarm()...)}
 	switch step := m.auth.Step(); step {
 	case signin.Name:
 		p.Name = "sign_in_name"

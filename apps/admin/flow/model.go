@@ -89,6 +89,7 @@ type Model struct {
 	mail        mailState
 
 	aboutSelf bool // the account page is shown
+	undrawn   bool // see Steady
 }
 
 // New returns the initial model.

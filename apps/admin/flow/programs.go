@@ -123,7 +123,7 @@ func (m Model) programState(one machines.Machine) phrase.Text {
 }
 
 // screenAlarm returns an alarm for the first kiosk or display that residents cannot use. Every tab
-// shows it.
+// shows it, and so does the locked window.
 func (m Model) screenAlarm() []page.Block {
 	for _, one := range m.list() {
 		var key string

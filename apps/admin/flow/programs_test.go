@@ -53,6 +53,15 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 	}
 }
 
+func TestTheLockedWindowShowsAKioskThatIsOutOfOrder(t *testing.T) {
+	g := guard(t)
+	g.s.Machines.Machines = append(g.s.Machines.Machines, entrance)
+	g.tell(feed.News{State: g.s, Now: g.now}, running(remote.Status{Program: remote.Watchdog, GaveUp: true}))
+	if said := g.textOf("screen_alarm"); !g.m.needsSignIn() || !strings.HasPrefix(said, "Door: out of order") {
+		t.Errorf("page %s has the alarm %q", g.m.Page().Name, said)
+	}
+}
+
 func TestAKioskThatIsOutOfOrderIsRestartedThroughItsWatchdog(t *testing.T) {
 	w := open(t, keeper("a", "Office"), entrance)
 	w.tell(running(remote.Status{Program: "kiosk"}, remote.Status{Program: remote.Watchdog, Crashes: 5, GaveUp: true}))

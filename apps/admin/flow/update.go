@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"time"
+
 	"okienko/apps/admin/flow/content"
 	"okienko/internal/feed"
 	"okienko/internal/page"
@@ -9,10 +11,26 @@ import (
 
 // Update applies a message and returns the next model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
+	_, isTick := msg.(feed.Tick)
+	rested, was := isTick && m.resting(), m.now
 	m, intents := take(m, msg)
 	m = m.greet().ownDraft().leaveUnofferedTab().forgetPrivate()
-	m.watch = m.watch.Shown(m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf)
+	m.watch = m.watch.Shown(m.watching())
+	m.undrawn = rested && m.resting() && was.Time().Truncate(restingRedraw).Equal(m.now.Time().Truncate(restingRedraw))
 	return m, intents
+}
+
+// restingRedraw is how often the resting overview is rebuilt. It divides a minute, so that the clock is on time.
+const restingRedraw = 5 * time.Second
+
+// Steady reports whether the last message was a tick that need not be drawn. The overview stays open all
+// day, is the largest page, and shows whole minutes.
+func (m Model) Steady() bool { return m.undrawn }
+
+func (m Model) watching() bool { return m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf }
+
+func (m Model) resting() bool {
+	return m.watching() && m.contact.Current && !m.screens.Alerting() && !m.calls.shown && m.watch.Resting()
 }
 
 // ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes.

@@ -9,6 +9,7 @@ import (
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/remote"
 	"okienko/internal/signin"
 	"okienko/office"
 	"okienko/office/officetest"
@@ -137,6 +138,7 @@ func staffScenes() map[string]flow.Model {
 	all := map[string]flow.Model{
 		"door-names":      window(withPINs(), health()),
 		"door-pin":        window(withPINs(), health(), page.Picked{ID: "names", Row: "zofia"}, write("pin", "735")),
+		"door-pin-alarm":  window(withPINs(), health(), flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: remote.Watchdog, GaveUp: true}}}, page.Picked{ID: "names", Row: "zofia"}),
 		"door-wrong":      wrongPIN(3),
 		"door-locked":     window(withPINs(), health(), page.Picked{ID: "names", Row: "anna"}),
 		"door-lost":       window(withPINs(), health(), contact(feed.Contact{Since: morning.Add(-time.Minute)})),

@@ -188,6 +188,9 @@ func (m Model) Calendar() displaced.Calendar { return m.calendar }
 // Home reports whether the top-level page, which has the window's tabs, is shown.
 func (m Model) Home() bool { return m.at == everywhere }
 
+// Resting reports whether the overview is shown, and neither a forecast nor the end of an undo is awaited.
+func (m Model) Resting() bool { return m.Home() && !m.forecasts.Due() && len(m.back.back) == 0 }
+
 // Page describes what is shown now.
 func (m Model) Page() page.Page {
 	p := map[place]func(Model) page.Page{

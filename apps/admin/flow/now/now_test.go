@@ -788,12 +788,12 @@ func TestUndoIsNotOfferedForEver(t *testing.T) {
 	w.write(plID, "Kasa do 14.")
 	w.press(doID)
 	w.tell(feed.Tick{Now: w.queue().Now.Add(undoFor)})
-	if _, offered := w.m.Page().Item(undoID); !offered {
-		t.Error("undo is gone too soon")
+	if _, offered := w.m.Page().Item(undoID); !offered || w.m.Resting() {
+		t.Error("undo is gone too soon, or its end would not be drawn")
 	}
 	w.tell(feed.Tick{Now: w.queue().Now.Add(undoFor + time.Second)})
-	if _, offered := w.m.Page().Item(undoID); offered {
-		t.Error("undo is still offered")
+	if _, offered := w.m.Page().Item(undoID); offered || !w.m.Resting() {
+		t.Error("undo is still offered or awaited")
 	}
 }
 
