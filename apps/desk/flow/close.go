@@ -40,6 +40,9 @@ func (m Model) closingShown() Line {
 		l.Items = []screen.Item{yes, m.cancelItem()}
 		return l
 	}
+	if _, waiting := m.onlyHere(); waiting > 0 {
+		l.Text = phrase.Plural("desk.ask_close.alone", waiting, "Number", t.Number())
+	}
 	yes.Label = phrase.T("desk.do.finish_and_leave")
 	l.Items = []screen.Item{yes, only, m.cancelItem()}
 	return l

@@ -40,6 +40,14 @@ func TestTheLastClerkLeaves(t *testing.T) {
 	}
 }
 
+func TestTheLastClerkClosesTheWindowDuringAVisit(t *testing.T) {
+	d := threeForTax()
+	d.Press(Next)
+	d.Press(Came)
+	d.Send(CloseAsked{})
+	wantStatus(t, d, "Czekają 2 osoby, a nikt inny ich nie obsłuży.")
+}
+
 // There is no question where somebody else serves them, on a break or not, and where
 // nobody waits.
 func TestSomebodyElseServesThem(t *testing.T) {

@@ -117,9 +117,11 @@ func (s seat) wants(t *queue.Ticket) bool {
 	return true
 }
 
-// offerDesk preselects the configured desk, once.
+// offerDesk preselects the last name and desk. It does so again until the window has been current, because
+// a member's first state may be from before they were added.
 func (m Model) offerDesk() Model {
-	if m.form.offered || m.office.Plan.Revision == 0 {
+	caughtUp := m.contact.Current || m.contact.Since > 0
+	if m.form.offered && caughtUp || m.office.Plan.Revision == 0 {
 		return m
 	}
 	m.form.offered = true

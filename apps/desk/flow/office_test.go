@@ -8,6 +8,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	"okienko/internal/feed"
+	"okienko/internal/signin"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -103,6 +104,24 @@ func TestTheSettingsAreOffered(t *testing.T) {
 	d.Press(SignIn)
 	if d.Screen().Name != Working {
 		t.Error("one key is not enough")
+	}
+}
+
+// A member sends a new window a slightly old state, and then the entries after it.
+func TestTheLastNameIsOfferedAfterAnOlderState(t *testing.T) {
+	old, d := desktest.New(), desktest.Guarded()
+	d.Model = New(Config{Name: "Anna Kowalska", Languages: []string{"pl"}})
+	d.Send(feed.News{State: old.Office, Now: d.Now})
+	d.Do(queue.PassTime{})
+	d.Send(feed.Contact{Current: true})
+	if who := d.Screen().Form.Who.Words; who != "Anna Kowalska" {
+		t.Fatalf("the PIN is asked of %q", who)
+	}
+	d.Send(signin.Chose{Person: "jan"})
+	d.Send(feed.Contact{Since: d.Now})
+	d.Do(queue.PassTime{})
+	if who := d.Screen().Form.Who.Words; who == "Anna Kowalska" {
+		t.Error("a later state overrides the clerk's choice")
 	}
 }
 

@@ -131,7 +131,7 @@ func queues(s flow.Screen) string {
 	}
 	var all []string
 	for _, q := range s.Queues {
-		all = append(all, q.Name+"\u00a0"+strconv.Itoa(q.Waiting))
+		all = append(all, q.Name+" "+strconv.Itoa(q.Waiting))
 	}
 	text := say(s, s.QueuesTitle) + ": " + strings.Join(all, " · ")
 	if !s.Overrun.Empty() {

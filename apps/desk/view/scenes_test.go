@@ -605,6 +605,15 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Send(CloseAsked{})
 			return d
 		},
+		"ask-close-alone": func() *desktest.Desk {
+			d := desktest.New()
+			d.SignIn("d3")
+			for range 20 {
+				d.Issue("tax", 9, queue.Ordinary)
+			}
+			pressed(d, Next, Came).Send(CloseAsked{})
+			return d
+		},
 		"ask-close-called": func() *desktest.Desk {
 			d := pressed(busy(), Next)
 			d.Send(CloseAsked{})
@@ -717,6 +726,7 @@ var shots = []struct {
 	{"same-name-uk-small", "same-name", "uk", 900, 600},
 	{"ask-close-pl", "ask-close", "pl", 1100, 720},
 	{"ask-close-serving-uk-small", "ask-close-serving", "uk", 900, 600},
+	{"ask-close-alone-uk-small", "ask-close-alone", "uk", 900, 600},
 	{"ask-close-called-uk-small", "ask-close-called", "uk", 900, 600},
 	{"forbidden-pl", "forbidden", "pl", 1100, 720},
 	{"forbidden-row-en-small", "forbidden-row", "en", 900, 600},

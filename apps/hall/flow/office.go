@@ -37,6 +37,15 @@ func (l departmentQueue) wait() (r queue.Range, known bool) {
 	return r, known
 }
 
+// tooLate reports whether the kiosk refuses every ordinary ticket, because the queue would not reach it today.
+func (l departmentQueue) tooLate() bool {
+	return len(l.offers) > 0 && !slices.ContainsFunc(l.offers, func(o forecast.Offer) bool { return o.Refusal == nil })
+}
+
+func (l departmentQueue) priorityOnly() bool {
+	return l.tooLate() && slices.ContainsFunc(l.offers, func(o forecast.Offer) bool { return o.First == nil })
+}
+
 // read extracts the board's data from the office's state. The sender owns the state, so slices are
 // copied.
 func (m Model) read(s *queue.State) (Model, []Intent) {

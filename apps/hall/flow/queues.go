@@ -44,6 +44,10 @@ func (m Model) waitIn(l departmentQueue) phrase.Text {
 		return phrase.T("hall.not_today")
 	case !l.open:
 		return m.idle(l)
+	case l.priorityOnly():
+		return phrase.T("hall.priority_only")
+	case l.tooLate():
+		return phrase.T("hall.not_today")
 	case !known:
 		return phrase.Text{}
 	}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -53,5 +54,32 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	s.news()
 	if b := s.m.Board(); b.Queues[0].Wait.Key != "hall.nobody_serves" || b.Greet.Lines[0].Key != "hall.welcome_over" {
 		t.Errorf("closed with somebody waiting, it says %+v and %+v", b.Queues[0].Wait, b.Greet.Lines)
+	}
+}
+
+// The hall promises no ticket that the kiosk would refuse.
+func TestAQueueThatWouldNotReachANewTicket(t *testing.T) {
+	s := newTown(t)
+	wait := func() string {
+		s.news()
+		s.pass(2 * time.Second) // a new forecast is due
+		return s.m.Board().Queues[0].Wait.Key
+	}
+	s.now = s.now.Add(7 * time.Hour)
+	for _, c := range []struct {
+		class queue.Class
+		says  string
+	}{{queue.Ordinary, "hall.priority_only"}, {queue.Preferential, "hall.not_today"}} {
+		if said := wait(); said == c.says {
+			t.Fatalf("%s is said too early", said)
+		}
+		for n := range 150 {
+			s.mustApply(queue.IssueTicket{
+				Ticket: queue.TicketID(fmt.Sprintf("%016x%016x", s.state.Queue.Now, n)), Service: "a1", Class: c.class, Source: queue.FromClerk, Place: "d1", Lang: "pl",
+			})
+		}
+		if said := wait(); said != c.says {
+			t.Errorf("after many %s tickets it says %s", c.class, said)
+		}
 	}
 }

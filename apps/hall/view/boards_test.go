@@ -47,6 +47,12 @@ func sample(lang string) flow.Board {
 	return b
 }
 
+func priorityOnly(lang string) flow.Board {
+	b := busy(lang)
+	b.Queues[1].Wait = phrase.T("hall.priority_only")
+	return b
+}
+
 func call(lang string, no uint64, number string, desk int) flow.Call {
 	floor := plan.Names{PL: "parter", EN: "ground floor", UK: "перший поверх"}.In(lang)
 	return flow.Call{

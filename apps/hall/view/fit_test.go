@@ -65,6 +65,7 @@ func TestEveryTextFits(t *testing.T) {
 	scenes := map[string]func(string) flow.Board{
 		"calls": busy, "two calls": rushOfTwo, "three calls": rushOfThree, "welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
+		"priority only": priorityOnly,
 	}
 	for name, scene := range scenes {
 		for _, l := range i18n.Languages {
