@@ -15,8 +15,5 @@ func findLoudspeaker() error {
 		}
 		return err
 	}
-	defer s.conn.Close()
-	s.SetTimeout(openTime)
-	_, err = s.defaultSink()
-	return err
+	return s.findDefault()
 }

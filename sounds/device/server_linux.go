@@ -51,8 +51,14 @@ func (defaultOutput) find() error {
 	if err != nil {
 		return err
 	}
+	return s.findDefault()
+}
+
+// findDefault checks for a default output, and closes the connection.
+func (s *server) findDefault() error {
 	defer s.conn.Close()
-	_, err = s.defaultSink()
+	s.SetTimeout(openTime)
+	_, err := s.defaultSink()
 	return err
 }
 
