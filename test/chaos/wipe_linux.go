@@ -11,10 +11,11 @@ import (
 )
 
 // wipe deletes a member's data while the others run, and waits until it has rejoined as a
-// non-voter and caught up. It does nothing unless all members vote, because data lost by a
-// majority cannot be restored.
+// non-voter and caught up. A wiped leader may find nobody to take its vote, and then catches up without
+// using it. Nothing is done unless all members vote, because data lost by a majority cannot be restored.
 func (r *run) wipe(ctx context.Context, l *load, m *machine) error {
-	if h, err := l.health(ctx); err != nil || !all(h, len(r.site.members), voting) {
+	h, err := l.health(ctx)
+	if err != nil || !all(h, len(r.site.members), voting) {
 		r.site.say("  nothing is wiped: not all vote")
 		return nil
 	}
@@ -23,6 +24,7 @@ func (r *run) wipe(ctx context.Context, l *load, m *machine) error {
 	if err := r.site.writeFiles(); err != nil {
 		return err
 	}
+	before := healthOf(h, m)
 	r.count(Wiped)
 	r.site.say("  %s: %s", Wiped, m.id)
 	if err := m.whileStopped(m.erase); err != nil {
@@ -33,10 +35,10 @@ func (r *run) wipe(ctx context.Context, l *load, m *machine) error {
 		if err != nil {
 			continue
 		}
-		for _, one := range h.Machines {
-			if string(one.Machine) == m.id && !one.Votes && one.Reachable && one.Behind < lagging {
-				return nil
-			}
+		now := healthOf(h, m)
+		rejoined := !now.Votes || before.Leads && now.Started != before.Started
+		if rejoined && now.Reachable && now.Behind < lagging {
+			return nil
 		}
 	}
 	return fmt.Errorf("%w: %s, which was wiped, has not loaded everything", errNoRecovery, m.id)
@@ -65,6 +67,15 @@ func (l *load) health(ctx context.Context) (h cluster.Health, err error) {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	return h, l.clients[0].Ask(ctx, cluster.AboutHealth, nil, &h)
+}
+
+func healthOf(h cluster.Health, m *machine) cluster.MachineHealth {
+	for _, one := range h.Machines {
+		if string(one.Machine) == m.id {
+			return one
+		}
+	}
+	return cluster.MachineHealth{}
 }
 
 func voting(m cluster.MachineHealth) bool { return m.Votes && m.Reachable }
