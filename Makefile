@@ -79,13 +79,19 @@ WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./te
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run test test-upgrade test-realtime test-background programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run shifted-member test test-upgrade test-realtime test-background programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 help: ## this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-run: $(if $(DISPLAY),,setup-test) build ## start the example office: three members, kiosk, desk, hall and web pages
-	@$(GO) run -tags $(FINAL) ./examples/morning $(if $(DISPLAY),,-headless)
+# Neither "go run" nor a shell may stand between make and the example: they would report Ctrl+C as a failure.
+run: $(if $(DISPLAY),,setup-test) build shifted-member ## start the example office: three members, four windows and the web pages
+	@$(GO) build -tags $(FINAL) -o $(BIN)/example ./examples/morning
+	@exec $(BIN)/example $(if $(DISPLAY),,-headless)
+
+# A member whose clock can be set from outside. It is never shipped.
+shifted-member: setup
+	@$(GO) build -tags $(FINAL),shiftedclock $(STAMP) -o $(BIN)/shifted/okienko-member ./apps/member
 
 test: setup-test programs-to-test ## every test, real programs included
 	@$(MAKE) --no-print-directory -j2 test-realtime test-background
@@ -113,22 +119,10 @@ programs-to-test:
 	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
 	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
-# The release that an office is upgraded from, and the tests to run.
-FROM ?= bcc9c14
-RUN  ?= .
-OLD  := $(CURDIR)/build/upgrade
-BUILD_PLAIN := CGO_ENABLED=0 $(GO) build -trimpath -tags $(FINAL)
+RUN ?= .
 
-# Early releases take their version from "described", later ones from "commit".
-test-upgrade: setup ## upgrade offices of real members from an earlier release, and go back: FROM=f6423a8; as root
-	rm -rf $(OLD) && mkdir -p $(OLD)/_source
-	git archive $(FROM) | tar -x -C $(OLD)/_source
-	cp -r test/upgrade/testdata/replay $(OLD)/_source
-	cd $(OLD)/_source && $(BUILD_PLAIN) -o .. -ldflags "$(foreach v,described commit,-X okienko/internal/version.$(v)=$(FROM))" ./apps/member ./replay
-	rm -r $(OLD)/_source
-	$(BUILD_PLAIN) $(STAMP) -o $(OLD)/new-member ./apps/member
-	OKIENKO_OLD_RULES=$(OLD)/replay $(TEST) -count 1 -run AsTheOldRelease ./office -rapid.checks 500
-	OKIENKO_OLD_MEMBER=$(OLD)/member OKIENKO_NEW_MEMBER=$(OLD)/new-member $(TEST) -count 1 -timeout 1h -parallel 3 -run '$(RUN)' -v ./test/upgrade
+test-upgrade: setup ## as root: upgrade offices from each release, and go back. Fewer: FROM=bcc9c14 RUN=FiveMembers
+	@FROM='$(FROM)' RUN='$(RUN)' TAGS=$(FINAL) VERSION='$(VERSION)' .ci/upgrade
 
 # BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows.
 BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
@@ -172,9 +166,7 @@ THINK   ?= 100ms
 KEPT    := $(if $(WRITE),docs/figures,build)
 FIGURES := $(CURDIR)/docs/figures.md
 
-chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
-	@mkdir -p $(BIN)/shifted
-	@$(GO) build -tags $(FINAL),shiftedclock $(STAMP) -o $(BIN)/shifted/okienko-member ./apps/member
+chaos: setup-test shifted-member ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN)/shifted $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestChaos$$' -v ./test/chaos \
 		-args -time $(TIME) -seed $(SEED) -members $(MEMBERS) -think $(THINK) -only "$(ONLY)" -keep $(CURDIR)/$(KEPT)/chaos.jsonl $(if $(WRITE),-write $(FIGURES))
 
