@@ -50,39 +50,20 @@ WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
 TEST      := $(GO) test -vet=off -tags $(FINAL)
 TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
-PACKAGES = $(patsubst okienko/%,./%,$(shell PATH="$(PATH)" $(GO) list -buildvcs=false -tags $(TAGS) ./...))
+include .ci/tests.mk
 
-# Packages that compare screens. The race detector changes no pixel and costs minutes.
-PICTURES = ./widgets $(foreach p,$(PACKAGES),$(if $(findstring /view,$(p)),$(p)))
-
-# Pure packages start no goroutines, so they need no race detector either.
-PURE = ./sounds ./examples/lesznowola/screens ./apps/kiosk/keypad ./test/forecastaccuracy ./test/requirements $(addprefix ./internal/,config lists media/convert report spoken table) \
-	$(foreach p,$(PACKAGES),$(if $(findstring /flow,$(p))$(filter ./office%,$(p)),$(p)))
-
-# Packages that take much processor time and have no deadlines. Only the tests in CONCURRENT start
-# goroutines in the code under test, and are run again with the race detector.
-COMPUTING  = ./internal/i18n ./internal/ticket ./internal/slide
-CONCURRENT = TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
-
-# Packages that run whole offices or record sound, one at a time: under load, members lose
-# contact and a chime has gaps.
-ALONE = ./sounds/device ./cluster/member ./test/chaos ./test/month
-
-# This test of cluster/member starts hundreds of processes that each read one store. The race detector
-# finds nothing there, and makes them slow to start.
-SEQUENTIAL = TestDamagedFiles
-
-# The rest mostly waits for timeouts.
-WAITING = $(filter-out $(PICTURES) $(PURE) $(COMPUTING) $(ALONE) ./test/e2e ./test/browser ./test/lab,$(PACKAGES))
-
+MAKEFLAGS += --no-print-directory
 .DEFAULT_GOAL := help
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run shifted-member test test-upgrade test-realtime test-background programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run shifted-member check test test-upgrade programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
-help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+EVERYDAY := run|check|test|lint|pictures|bench|build|packages
+describe  = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $$1 $(1) /^($(EVERYDAY))$$/ {printf "  make %-14s %s\n", $$1, $$2}' Makefile
+
+help:
+	@$(call describe,~); echo; echo "Less often:"; $(call describe,!~)
 
 # Neither "go run" nor a shell may stand between make and the example: they would report Ctrl+C as a failure.
 run: $(if $(DISPLAY),,setup-test) build shifted-member ## start the example office: three members, four windows and the web pages
@@ -93,25 +74,11 @@ run: $(if $(DISPLAY),,setup-test) build shifted-member ## start the example offi
 shifted-member: setup
 	@$(GO) build -tags $(FINAL),shiftedclock $(STAMP) -o $(BIN)/shifted/okienko-member ./apps/member
 
-test: setup-test programs-to-test ## every test, real programs included
-	@$(MAKE) --no-print-directory -j2 test-realtime test-background
+check: tally ## two minutes, without root or cgo: formatting, vet, imports, API, docs, rules and flows
+	@$(TALLY) 'make check' $(MAKE) check-steps
 
-# In test/e2e the race detector watches the programs, not the test, which only reads pictures. In
-# test/browser the work is Chromium's, which misses its deadlines at a low priority.
-test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
-test-realtime:
-	@$(TEST) -timeout 30m -p 1 -parallel 2 ./test/e2e ./test/browser
-	@$(TEST_RACE) -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(ALONE)
-	@$(TEST_RACE) -timeout 20m -p 3 -parallel 4 $(WAITING)
-
-# Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
-# first line only compiles what the real-time tests need later.
-test-background:
-	@$(LESS_GC) nice -n 19 $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(ALONE) $(WAITING) >/dev/null
-	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m $(PICTURES) $(PURE) $(COMPUTING)
-	@$(LESS_GC) nice -n 19 $(TEST) -timeout 40m -run $(SEQUENTIAL) ./cluster/member
-	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m -run '$(CONCURRENT)' $(COMPUTING)
-	@$(LESS_GC) nice -n 19 $(TEST_RACE) -timeout 40m ./test/lab
+test: setup-test tally ## the whole suite, real programs included
+	@$(TALLY) 'make test' $(MAKE) test-groups
 
 programs-to-test:
 	@echo "Building the programs with the race detector. The first time takes minutes."
@@ -128,7 +95,7 @@ test-upgrade: setup ## as root: upgrade offices from each release, and go back. 
 BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
 OFFICE = $(if $(BUSY),.,small)
 
-bench: setup-bench build ## speed beside its targets, in ten minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
+bench: setup-bench build ## speed beside the reference, in ten minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
 	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
 	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/e2e; \
@@ -139,7 +106,7 @@ bench: setup-bench build ## speed beside its targets, in ten minutes. BUSY=1 add
 	  $(BENCH) 'Letter' -benchtime 32x ./test/e2e; } | tee build/bench.txt
 	@$(GO) run -tags $(FINAL) ./test/targets $(if $(BUSY),-busy) $(if $(WRITE),-docs docs/figures.md) < build/bench.txt
 
-bench-more: setup-test build ## the benchmarks that have no target: rules, statistics, web pages, alerts, speech, films
+bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
 	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/forecastaccuracy ./office/figures
 	$(BENCH) Busy -benchtime 30x ./test/busyday
 	$(BENCH) Pages -benchtime 3s ./test/webload
@@ -203,8 +170,7 @@ fuzz: setup ## fuzz every decoder: TIME=1m for each
 	@grep -rnoE --include='*_test.go' '^func Fuzz[A-Za-z]+' . | sed -E 's#^(.*)/[^/]*:[0-9]+:func #\1 #' | while read -r dir name; do \
 		echo "$$dir $$name"; $(GO) test -tags $(TAGS) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(TIME) "$$dir" || exit 1; done
 
-lint: setup ## formatting, vet and staticcheck
-	@test -z "$$(gofmt -l .)" || { gofmt -l .; echo "These files are not formatted: run gofmt -w"; exit 1; }
+lint: setup formatted ## formatting, vet and staticcheck
 	@mkdir -p build
 	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/staticcheck honnef.co/go/tools/cmd/staticcheck
 	$(LESS_GC) $(GO) vet -tags $(FINAL) ./...
@@ -213,7 +179,7 @@ lint: setup ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(filter-out ./internal/page/%,$(PICTURES)) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
+	$(TEST) $(call group,pictures | grep -v /internal/page/) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
@@ -253,7 +219,7 @@ uninstall: ## remove them again; the office's data stay
 
 test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
 	@.ci/setup test-packages
-	@$(MAKE) --no-print-directory packages FOR=linux-amd64,linux-arm64
+	@$(MAKE) packages FOR=linux-amd64,linux-arm64
 	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/packages -args -tags $(FINAL)
 
 windows: setup ## cross-build the programs for Windows, into build/windows, and their installers

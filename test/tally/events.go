@@ -1,0 +1,157 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// event is a line of "go test -json"; see "go doc test2json".
+type event struct {
+	Action, Package, Test, Output, FailedBuild string
+}
+
+// of reports whether the event belongs to a test or to one of its subtests.
+func (e event) of(test string) bool { return e.Test == test || strings.HasPrefix(e.Test, test+"/") }
+
+// reader counts the events that are written to it. It prints the output of failed tests, a line for
+// each package, and whatever is no event.
+type reader struct {
+	out      io.Writer
+	partial  []byte // of a line
+	packages map[string]*progress
+	total    count
+}
+
+// progress is a package whose tests have not ended.
+type progress struct {
+	count
+	running map[string]bool // without those that wait for their turn
+	held    []event         // output that is shown only after a failure
+}
+
+func newReader(out io.Writer) *reader {
+	return &reader{out: out, packages: make(map[string]*progress)}
+}
+
+func (r *reader) Write(data []byte) (int, error) {
+	r.partial = append(r.partial, data...)
+	whole := bytes.LastIndexByte(r.partial, '\n') + 1
+	for line := range bytes.Lines(r.partial[:whole]) {
+		var e event
+		if json.Unmarshal(line, &e) != nil || e.Action == "" {
+			r.out.Write(line)
+		} else {
+			r.see(e)
+		}
+	}
+	r.partial = r.partial[whole:]
+	return len(data), nil
+}
+
+// finish returns the count. Packages that have not ended have failed.
+func (r *reader) finish() count {
+	if len(r.partial) > 0 {
+		r.Write([]byte("\n"))
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.packages)) {
+		r.failPackage(name, "did not finish")
+	}
+	return r.total
+}
+
+func (r *reader) see(e event) {
+	if e.Package == "" { // the compiler speaks
+		io.WriteString(r.out, e.Output)
+		return
+	}
+	p := r.packages[e.Package]
+	if p == nil {
+		p = &progress{running: make(map[string]bool)}
+		r.packages[e.Package] = p
+	}
+	switch {
+	case e.Action == "output":
+		if !strings.HasPrefix(e.Output, "=== ") { // RUN, PAUSE and the like
+			p.held = append(p.held, e)
+		}
+	case e.Test != "":
+		r.seeTest(p, e)
+	case e.Action == "fail" && e.FailedBuild != "":
+		r.failPackage(e.Package, "does not build")
+	case e.Action == "fail":
+		r.failPackage(e.Package, "failed outside its tests")
+	case e.Action == "pass":
+		r.show(p.held[max(len(p.held)-1, 0):]) // "ok", with the time
+		r.endPackage(e.Package)
+	case e.Action == "skip": // it has no tests
+		r.endPackage(e.Package)
+	}
+}
+
+func (r *reader) seeTest(p *progress, e event) {
+	if e.Action == "pass" || e.Action == "skip" {
+		p.take(e.Test)
+	}
+	if strings.Contains(e.Test, "/") {
+		return
+	}
+	switch e.Action {
+	case "run", "cont":
+		p.running[e.Test] = true
+		return
+	case "pass":
+		p.Passed++
+	case "skip":
+		p.Skipped++
+	case "fail":
+		p.Failed = append(p.Failed, e.Package+" "+e.Test)
+		r.show(p.take(e.Test))
+	case "pause":
+	default:
+		return
+	}
+	delete(p.running, e.Test)
+}
+
+// failPackage ends a package that has failed. A panic, a timeout or a kill leaves tests running,
+// and these are named. The reason is given only if there is no test to name.
+func (r *reader) failPackage(name, reason string) {
+	p := r.packages[name]
+	r.show(p.held)
+	for _, test := range slices.Sorted(maps.Keys(p.running)) {
+		p.Failed = append(p.Failed, name+" "+test+" (did not finish)")
+	}
+	if len(p.Failed) == 0 {
+		p.Failed = []string{name + " (" + reason + ")"}
+	}
+	r.endPackage(name)
+}
+
+func (r *reader) endPackage(name string) {
+	r.total.add(r.packages[name].count)
+	delete(r.packages, name)
+}
+
+// show prints output with one write, so that a group running beside this one does not come between its lines.
+func (r *reader) show(output []event) {
+	var text bytes.Buffer
+	for _, e := range output {
+		text.WriteString(e.Output)
+	}
+	text.WriteTo(r.out)
+}
+
+// take removes the held output of a test and returns it.
+func (p *progress) take(test string) (taken []event) {
+	p.held = slices.DeleteFunc(p.held, func(e event) bool {
+		if e.of(test) {
+			taken = append(taken, e)
+		}
+		return e.of(test)
+	})
+	return taken
+}

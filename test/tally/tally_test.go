@@ -1,0 +1,80 @@
+//go:build unix
+
+package main
+
+import (
+	"os"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+// asTally makes the test program act as the command.
+const asTally = "OKIENKO_TEST_AS_TALLY"
+
+func TestMain(m *testing.M) {
+	if os.Getenv(asTally) != "" {
+		main()
+		return
+	}
+	m.Run()
+}
+
+// tally runs a shell script under the command, in the sample module. There $0 is the command again.
+func tally(t *testing.T, script string) (output string, passed bool) {
+	t.Helper()
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	c := exec.Command(self, "all", "sh", "-ec", script, self)
+	c.Dir, c.Env = "testdata/sample", append(os.Environ(), asTally+"=yes", outerFile+"=")
+	out, err := c.CombinedOutput()
+	return string(out), err == nil
+}
+
+func TestTheEndOfARun(t *testing.T) {
+	const (
+		goTest = "go test -json -vet=off "
+		group  = `"$0" group `
+		begun  = `echo "{\"Action\":\"run\",\"Package\":\"p\",\"Test\":\"TestLong\"}"`
+	)
+	for name, c := range map[string]struct{ script, shows, ends string }{
+		"passes":    {goTest + "./passes", "ok  \tsample/passes", "1 passed, 0 failed, 1 skipped"},
+		"fails":     {goTest + "./fails", "two and two are five", "FAILED sample/fails TestFails\n1 passed, 1 failed, 0 skipped"},
+		"no build":  {goTest + "./nobuild", "undefined: missing", "FAILED sample/nobuild (does not build)\n0 passed, 1 failed, 0 skipped"},
+		"panic":     {goTest + "./panics", "in a goroutine", "FAILED sample/panics TestPanics (did not finish)\n0 passed, 1 failed, 0 skipped"},
+		"timeout":   {goTest + "-timeout 3s ./hangs", "timed out", "FAILED sample/hangs TestHangs (did not finish)\n0 passed, 1 failed, 0 skipped"},
+		"no tests":  {goTest + "./exits", "no screen", "FAILED sample/exits (failed outside its tests)\n0 passed, 1 failed, 0 skipped"},
+		"a command": {"printf 'not formatted'; exit 3", "not formatted\n", "FAILED all (exit status 3)\n0 passed, 1 failed, 0 skipped"},
+		"no such command": {
+			group + "./missing", "", "FAILED group (fork/exec ./missing: no such file or directory)\n0 passed, 1 failed, 0 skipped",
+		},
+		"a group after a failure": {
+			group + goTest + "./fails; " + group + goTest + "./passes",
+			"ok  \tsample/passes", "FAILED sample/fails TestFails\n2 passed, 1 failed, 1 skipped",
+		},
+		"a group after a killed one": {
+			group + "sh -c '" + begun + "; kill -9 $$'; " + group + goTest + "./passes",
+			"ok  \tsample/passes", "FAILED p TestLong (did not finish)\nFAILED group (signal: killed)\n1 passed, 2 failed, 1 skipped",
+		},
+		"a failure in the background": {
+			group + "false & " + group + goTest + "./passes; wait $!",
+			"ok  \tsample/passes", "FAILED group (exit status 1)\n1 passed, 1 failed, 1 skipped",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			output, passed := tally(t, c.script)
+			if !strings.HasSuffix(output, "\n\n"+c.ends+"\n") && output != "\n"+c.ends+"\n" || strings.Count(output, " passed, ") != 1 {
+				t.Errorf("want one count, and the end\n%s\ngot\n%s", c.ends, output)
+			}
+			if !strings.Contains(output, c.shows) || strings.Contains(output, "hidden") {
+				t.Errorf("want %q, and nothing of passing tests, in\n%s", c.shows, output)
+			}
+			if passed == strings.Contains(c.ends, "FAILED") {
+				t.Errorf("the command succeeded: %v", passed)
+			}
+		})
+	}
+}

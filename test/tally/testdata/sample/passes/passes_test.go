@@ -1,0 +1,10 @@
+package passes
+
+import "testing"
+
+func TestPasses(t *testing.T) {
+	t.Log("hidden")
+	t.Run("part", func(t *testing.T) {})
+}
+
+func TestSkips(t *testing.T) { t.Skip("hidden") }
