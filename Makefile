@@ -91,11 +91,12 @@ RUN ?= .
 test-upgrade: setup ## as root: upgrade offices from each release, and go back. Fewer: FROM=bcc9c14 RUN=FiveMembers
 	@FROM='$(FROM)' RUN='$(RUN)' TAGS=$(FINAL) VERSION='$(VERSION)' .ci/upgrade
 
-# BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows.
+# BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows. The reference needs these too.
+BUSY  ?= $(WRITE)
 BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
 OFFICE = $(if $(BUSY),.,small)
 
-bench: setup-bench build ## speed beside the reference, in ten minutes. BUSY=1 adds the busy day; WRITE=1 keeps the table
+bench: setup-bench build ## speed beside docs/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
 	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
 	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/e2e; \
@@ -104,7 +105,7 @@ bench: setup-bench build ## speed beside the reference, in ten minutes. BUSY=1 a
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/e2e; \
 	  $(BENCH) 'Letter' -benchtime 32x ./test/e2e; } | tee build/bench.txt
-	@$(GO) run -tags $(FINAL) ./test/targets $(if $(BUSY),-busy) $(if $(WRITE),-docs docs/figures.md) < build/bench.txt
+	@$(GO) run -tags $(FINAL) ./test/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/figures.md < build/bench.txt
 
 bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
 	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/forecastaccuracy ./office/figures

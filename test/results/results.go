@@ -51,15 +51,30 @@ const end = "<!-- end -->"
 
 // Rewrite replaces the table between the markers for command in a Markdown file.
 func Rewrite(path, command, table string) error {
-	text, err := os.ReadFile(path)
+	before, _, after, err := split(path, command)
 	if err != nil {
 		return err
 	}
+	return os.WriteFile(path, []byte(before+table+after), 0o644)
+}
+
+// Table returns what Rewrite has written.
+func Table(path, command string) (string, error) {
+	_, table, _, err := split(path, command)
+	return table, err
+}
+
+// split cuts a file around the table for command. The markers stay outside the table.
+func split(path, command string) (before, table, after string, err error) {
+	text, err := os.ReadFile(path)
+	if err != nil {
+		return "", "", "", err
+	}
 	mark := "<!-- made by: " + command + " -->\n"
 	before, rest, opened := strings.Cut(string(text), mark)
-	_, after, closed := strings.Cut(rest, end)
+	table, after, closed := strings.Cut(rest, end)
 	if !opened || !closed {
-		return fmt.Errorf("%s has no place for the table: %q and %q must stand there", path, mark, end)
+		return "", "", "", fmt.Errorf("%s has no place for the table: %q and %q must stand there", path, mark, end)
 	}
-	return os.WriteFile(path, []byte(before+mark+table+end+after), 0o644)
+	return before + mark, table, end + after, nil
 }

@@ -1,10 +1,14 @@
-// Command targets reads the output of benchmarks, and prints each figure beside its target. "make
-// bench" runs it. It fails if a figure is missing, but not if one is behind: that depends on the machine.
+// Command targets reads the output of benchmarks, and prints each figure beside the reference, which
+// is the table of a page. "make bench" runs it. It fails if a figure is missing, but not if one is
+// behind: that depends on the machine.
+//
+//	targets [-busy] [-write] PAGE
 package main
 
 import (
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"runtime"
 	"slices"
@@ -13,30 +17,40 @@ import (
 	"okienko/test/results"
 )
 
+// madeBy marks the table in its page.
+const madeBy = "make bench"
+
 func main() {
-	docs := flag.String("docs", "", "file whose marked table is written anew")
 	busy := flag.Bool("busy", false, "the benchmarks have also run on the busy day")
+	write := flag.Bool("write", false, "make these figures the reference; needs those of the busy day")
 	flag.Parse()
-	if err := run(*docs, *busy); err != nil {
+	if err := run(os.Stdin, os.Stdout, flag.Arg(0), *busy, *write); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(docs string, busy bool) error {
-	measured, err := parse(os.Stdin)
+func run(in io.Reader, out io.Writer, page string, busy, write bool) error {
+	measured, err := parse(in)
 	if err != nil {
 		return err
 	}
-	targets, note := slices.Concat(windowTargets(), logTargets), "`make bench BUSY=1` adds the day of 10,000 tickets with 60 windows.\n"
-	if busy {
-		targets, note = slices.Concat(targets, busyWindowTargets(), busyLogTargets), ""
-	}
-	text, err := table(targets, measured)
-	text += fmt.Sprintf("\nMeasured on %s, on %d cores (%s), with %s.\n%s", time.Now().Format("2 January 2006"), runtime.NumCPU(), measured.cpu, runtime.Version(), note)
-	fmt.Print(text)
-	if err != nil || docs == "" {
+	kept, err := results.Table(page, madeBy)
+	if err != nil {
 		return err
 	}
-	return results.Rewrite(docs, "make bench", text)
+	figures, err := measure(rows(busy || write), measured)
+	note := fmt.Sprintf("\nMeasured on %s, on %d cores (%s), with %s.\n", time.Now().Format("2 January 2006"), runtime.NumCPU(), measured.cpu, runtime.Version())
+	fmt.Fprint(out, readReference(kept).compare(figures), note)
+	if err != nil || !write {
+		return err
+	}
+	return results.Rewrite(page, madeBy, table(figures)+note)
+}
+
+func rows(busy bool) []row {
+	if busy {
+		return slices.Concat(windowRows(), logRows, busyWindowRows(), busyLogRows)
+	}
+	return slices.Concat(windowRows(), logRows)
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 	"regexp"
 	"strconv"
@@ -15,6 +16,14 @@ type metric struct{ bench, unit string }
 type measurements struct {
 	cpu    string
 	values map[metric]float64
+}
+
+func (m measurements) get(of metric) (float64, error) {
+	value, known := m.values[of]
+	if !known {
+		return 0, fmt.Errorf("no line of Benchmark%s gives %s: see what it printed instead", of.bench, of.unit)
+	}
+	return value, nil
 }
 
 var resultLine = regexp.MustCompile(`^Benchmark(\S+?)(?:-\d+)?\s+\d+\s+(.+)$`)

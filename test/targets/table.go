@@ -8,84 +8,77 @@ import (
 	"strings"
 )
 
-// target is one row of the table. It has at most one of the three limits.
-type target struct {
+// row says where a line of the table gets its figures.
+type row struct {
 	what string
 	ours metric
 	unit string // as printed
 
-	peerName string
+	peerName string // empty if it has no peer
 	peer     metric // measured in the same run
-
-	most, mostRatio, leastRatio float64
 }
 
-// table returns the rows as Markdown. Its error names the figures that were not measured.
-func table(targets []target, m measurements) (string, error) {
-	var text strings.Builder
-	var missing []error
-	text.WriteString("| what | ours | beside | ratio | target | |\n|---|---|---|---|---|---|\n")
-	for _, t := range targets {
-		cells, err := t.cells(m)
-		if err != nil {
-			cells, missing = []string{"not measured", "", "", "", ""}, append(missing, err)
+// figure is a row as it was measured.
+type figure struct {
+	row
+	value, peerValue float64
+}
+
+// measure returns the rows that were measured. Its error names the others.
+func measure(rows []row, m measurements) (figures []figure, missing error) {
+	for _, r := range rows {
+		f := figure{row: r}
+		var err error
+		if f.value, err = m.get(r.ours); err == nil && r.peerName != "" {
+			f.peerValue, err = m.get(r.peer)
 		}
-		fmt.Fprintf(&text, "| %s | %s |\n", t.what, strings.Join(cells, " | "))
-	}
-	return text.String(), errors.Join(missing...)
-}
-
-func (m measurements) get(of metric) (float64, error) {
-	value, known := m.values[of]
-	if !known {
-		return 0, fmt.Errorf("no line of Benchmark%s gives %s: see what it printed instead", of.bench, of.unit)
-	}
-	return value, nil
-}
-
-// cells returns the figure, its peer's, their ratio, the target and the verdict.
-func (t target) cells(m measurements) ([]string, error) {
-	ours, err := m.get(t.ours)
-	if err != nil {
-		return nil, err
-	}
-	var beside, times string
-	var ratio float64
-	if t.peerName != "" {
-		peer, err := m.get(t.peer)
-		if err != nil {
-			return nil, err
+		if err == nil {
+			figures = append(figures, f)
 		}
-		ratio = ours / peer
-		beside, times = t.peerName+": "+t.show(peer), fmt.Sprintf("%.2f", ratio)
+		missing = errors.Join(missing, err)
 	}
-	limit, verdict := t.judge(ours, ratio)
-	return []string{t.show(ours), beside, times, limit, verdict}, nil
+	return figures, missing
 }
 
-func (t target) judge(ours, ratio float64) (limit, verdict string) {
-	var met bool
-	switch {
-	case t.most > 0:
-		limit, met = t.show(t.most), ours <= t.most
-	case t.mostRatio > 0:
-		limit, met = fmt.Sprintf("ratio at most %g", t.mostRatio), ratio <= t.mostRatio
-	case t.leastRatio > 0:
-		limit, met = fmt.Sprintf("ratio at least %.3g", t.leastRatio), ratio >= t.leastRatio
-	default:
-		return "", ""
+const heading = "| what | ours | beside | ratio |"
+
+// table returns the figures as Markdown, which readReference reads.
+func table(figures []figure) string {
+	text := heading + "\n|---|---|---|---|\n"
+	for _, f := range figures {
+		text += f.line() + "\n"
 	}
-	if met {
-		return limit, "met"
+	return text
+}
+
+func (f figure) line() string {
+	var beside, ratio string
+	if f.peerName != "" {
+		beside, ratio = f.peerName+": "+f.show(f.peerValue), f.showScore(f.score())
 	}
-	return limit, "**behind**"
+	return fmt.Sprintf("| %s | %s | %s | %s |", f.what, f.show(f.value), beside, ratio)
+}
+
+// score is what runs are compared by: the ratio to the peer, or without one the value.
+func (f figure) score() float64 {
+	if f.peerName == "" {
+		return f.value
+	}
+	return f.value / f.peerValue
+}
+
+func (r row) showScore(score float64) string {
+	if r.peerName == "" {
+		return r.show(score)
+	}
+	return fmt.Sprintf("%.2f", score)
 }
 
 // show prints a figure with two significant digits, or as a whole number if it has more.
-func (t target) show(value float64) string {
+func (r row) show(value float64) string {
 	digits := strconv.FormatFloat(value, 'g', 2, 64)
 	if value >= 10 {
 		digits = strconv.Itoa(int(math.Round(value)))
 	}
-	return strings.TrimSpace(digits + " " + t.unit)
+	return strings.TrimSpace(digits + " " + r.unit)
 }
