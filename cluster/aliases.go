@@ -1,0 +1,63 @@
+package cluster
+
+import (
+	"okienko/internal/feed"
+	"okienko/internal/remote"
+)
+
+// These types are declared under internal/, where flows can use them without importing the network.
+// Other modules name them here.
+type (
+	// News reports that the office has changed; see [ClientConfig].
+	News = feed.News
+	// Contact reports whether the client's copy of the office is current; see [ClientConfig].
+	Contact = feed.Contact
+	// Trouble is a problem on a machine that needs a person's attention.
+	Trouble = feed.Trouble
+	// ProgramStatus is a program's report about itself; see [Programs].
+	ProgramStatus = remote.Status
+	// ProgramSound is what a program can make heard.
+	ProgramSound = remote.Sound
+	// ProgramOrder asks one program for an action; see [Reporter].
+	ProgramOrder = remote.Order
+	// ProgramAction is something that a program does on request.
+	ProgramAction = remote.Action
+)
+
+// The values of [Trouble].
+const (
+	NoTrouble                 = feed.NoTrouble
+	TroublePortTaken          = feed.PortTaken
+	TroubleAddressMissing     = feed.AddressMissing
+	TroubleDataDamaged        = feed.DataDamaged
+	TroubleBeingRepaired      = feed.BeingRepaired
+	TroubleDiskStuck          = feed.DiskStuck
+	TroubleDataNewer          = feed.DataNewer
+	TroubleDiskFull           = feed.DiskFull
+	TroubleDiskScarce         = feed.DiskScarce
+	TroubleWrongSettings      = feed.WrongSettings
+	TroubleUpdateNeeded       = feed.UpdateNeeded
+	TroubleMemberStopped      = feed.MemberStopped
+	TroubleWrongOffice        = feed.WrongOffice
+	TroubleInUse              = feed.InUse
+	TroubleKeysUnreadable     = feed.KeysUnreadable
+	TroubleRemoved            = feed.Removed
+	TroubleCopied             = feed.Copied
+	TroubleDataClosed         = feed.DataClosed
+	TroubleCertificateExpired = feed.CertificateExpired
+)
+
+// The values of [ProgramSound].
+const (
+	SoundOK = remote.SoundOK
+	NoVoice = remote.NoVoice
+	NoSound = remote.NoSound
+)
+
+// The values of [ProgramAction].
+const (
+	ActionIdentify = remote.Identify
+	ActionPicture  = remote.Picture
+	ActionRestart  = remote.Restart
+	ActionLogs     = remote.Logs
+)
