@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -61,17 +60,26 @@ func testsOf(t *testing.T, folder string) map[string]bool {
 		t.Fatal(err)
 	}
 	for _, path := range files {
-		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, d := range file.Decls {
-			if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil {
-				found[f.Name.Name] = true
-			}
+		for _, f := range functionsOf(t, path) {
+			found[f.Name.Name] = true
 		}
 	}
 	return found
+}
+
+// functionsOf are the functions of a Go file, without methods.
+func functionsOf(t *testing.T, path string) (functions []*ast.FuncDecl) {
+	t.Helper()
+	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range file.Decls {
+		if f, ok := d.(*ast.FuncDecl); ok && f.Recv == nil {
+			functions = append(functions, f)
+		}
+	}
+	return functions
 }
 
 // claim matches a requirement number in a test's comment.
@@ -83,36 +91,19 @@ func TestClaimsAreListed(t *testing.T) {
 	for _, row := range requirement.FindAllStringSubmatch(text(t, "accessibility.md"), -1) {
 		listed[row[1]] = row[0]
 	}
-	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
-		}
-		if d.IsDir() && (d.Name() == "build" || d.Name() == ".git") {
-			return fs.SkipDir
-		}
-		if strings.HasSuffix(path, "_test.go") {
-			eachClaim(t, path, func(test, number string) {
-				if !strings.Contains(listed[number], "."+test+"`") {
-					t.Errorf("%s says that it holds %s, and the table does not", test, number)
-				}
-			})
-		}
-		return nil
+	eachFile(t, "_test.go", func(path string) {
+		eachClaim(t, path, func(test, number string) {
+			if !strings.Contains(listed[number], "."+test+"`") {
+				t.Errorf("%s says that it holds %s, and the table does not", test, number)
+			}
+		})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 }
 
 func eachClaim(t *testing.T, path string, see func(test, number string)) {
 	t.Helper()
-	file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments|parser.SkipObjectResolution)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, d := range file.Decls {
-		f, ok := d.(*ast.FuncDecl)
-		if !ok || !strings.HasPrefix(f.Name.Name, "Test") {
+	for _, f := range functionsOf(t, path) {
+		if !strings.HasPrefix(f.Name.Name, "Test") {
 			continue
 		}
 		for _, number := range claim.FindAllString(f.Doc.Text(), -1) {
@@ -136,22 +127,11 @@ var namedTest = regexp.MustCompile("`((?:Test|Fuzz)[A-Z]\\w+)`")
 // Every test cited in the docs exists.
 func TestNamedTestsExist(t *testing.T) {
 	known := make(map[string]bool)
-	err := filepath.WalkDir("..", func(path string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case d.IsDir() && (d.Name() == "build" || d.Name() == ".git"):
-			return fs.SkipDir
-		case d.IsDir():
-			for name := range testsOf(t, path) {
-				known[name] = true
-			}
+	eachFile(t, "_test.go", func(path string) {
+		for _, f := range functionsOf(t, path) {
+			known[f.Name.Name] = true
 		}
-		return nil
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	pages, err := filepath.Glob("*.md")
 	if err != nil {
 		t.Fatal(err)
