@@ -1,0 +1,133 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+const module = "okienko"
+
+// roots are the packages that, with their subpackages, are the API.
+var roots = []string{"office", "cluster", "widgets", "sounds"}
+
+// systems are those for which the API is promised.
+var systems = []string{"linux", "windows"}
+
+// promised reports whether a package is part of the API.
+func promised(path string) bool {
+	parts := strings.Split(path, "/")
+	return len(parts) > 1 && parts[0] == module && slices.Contains(roots, parts[1]) && !slices.Contains(parts, "internal")
+}
+
+// foreign reports whether a package belongs to Go or to another module.
+func foreign(path string) bool { return !strings.HasPrefix(path, module+"/") }
+
+// listed is a package as the go command describes it.
+type listed struct {
+	ImportPath, Dir string
+	GoFiles         []string
+	ImportMap       map[string]string
+}
+
+// loader checks declarations from source: that takes seconds, where compiling for two systems
+// takes minutes.
+type loader struct {
+	dir    string // of the module
+	files  *token.FileSet
+	parsed map[string]*ast.File // most files serve every system
+}
+
+func newLoader(dir string) *loader {
+	return &loader{dir: dir, files: token.NewFileSet(), parsed: map[string]*ast.File{}}
+}
+
+// load returns the API's packages and all that they import, by path.
+func (l *loader) load(system string) (map[string]*types.Package, error) {
+	all, err := list(l.dir, system)
+	if err != nil {
+		return nil, err
+	}
+	loaded := map[string]*types.Package{"unsafe": types.Unsafe}
+	for _, p := range all {
+		if loaded[p.ImportPath] != nil {
+			continue
+		}
+		if loaded[p.ImportPath], err = l.check(p, loaded); err != nil {
+			return nil, fmt.Errorf("%s for %s: %w", p.ImportPath, system, err)
+		}
+	}
+	return loaded, nil
+}
+
+// list returns each package after those that it imports.
+func list(dir, system string) ([]listed, error) {
+	cmd := exec.Command("go", "list", "-deps", "-buildvcs=false", "-tags", "hashicorpmetrics", "-json=ImportPath,Dir,GoFiles,ImportMap")
+	for _, root := range roots {
+		cmd.Args = append(cmd.Args, "./"+root+"/...")
+	}
+	var stderr bytes.Buffer
+	cmd.Dir, cmd.Stderr = dir, &stderr
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=0", "GOOS="+system, "GOARCH=amd64")
+	out, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("go list: %w\n%s", err, &stderr)
+	}
+	var all []listed
+	for d := json.NewDecoder(bytes.NewReader(out)); d.More(); {
+		var p listed
+		if err := d.Decode(&p); err != nil {
+			return nil, fmt.Errorf("go list: %w", err)
+		}
+		all = append(all, p)
+	}
+	return all, nil
+}
+
+func (l *loader) check(p listed, loaded map[string]*types.Package) (*types.Package, error) {
+	var parsed []*ast.File
+	for _, name := range p.GoFiles {
+		f, err := l.parse(filepath.Join(p.Dir, name))
+		if err != nil {
+			return nil, err
+		}
+		parsed = append(parsed, f)
+	}
+	config := types.Config{
+		IgnoreFuncBodies: true,
+		Sizes:            types.SizesFor("gc", "amd64"),
+		Importer:         importer(func(path string) *types.Package { return loaded[cmp.Or(p.ImportMap[path], path)] }),
+	}
+	return config.Check(p.ImportPath, l.files, parsed, nil)
+}
+
+func (l *loader) parse(path string) (*ast.File, error) {
+	if f := l.parsed[path]; f != nil {
+		return f, nil
+	}
+	f, err := parser.ParseFile(l.files, path, nil, parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range f.Decls {
+		if d, ok := d.(*ast.FuncDecl); ok && d.Body != nil {
+			d.Body.List = nil // most of the memory, and never looked at
+		}
+	}
+	l.parsed[path] = f
+	return f, nil
+}
+
+type importer func(path string) *types.Package
+
+func (i importer) Import(path string) (*types.Package, error) { return i(path), nil }

@@ -1,0 +1,88 @@
+package api
+
+import (
+	"cmp"
+	"go/types"
+	"regexp"
+	"strings"
+)
+
+// qualified returns a declaration's name in the list: office/queue.Ticket, time.Duration.
+func qualified(o types.Object) string {
+	return strings.TrimPrefix(o.Pkg().Path(), module+"/") + "." + o.Name()
+}
+
+// name returns the name under which a type is listed. One that is declared outside the API, or not
+// exported, goes by its alias, so that it may be moved and renamed.
+func (s *surface) name(o *types.TypeName) string {
+	switch {
+	case o.Pkg() == nil: // error, comparable
+		return o.Name()
+	case nameable(o):
+		return qualified(o)
+	case s.aliases[o] != nil:
+		return qualified(s.aliases[o])
+	}
+	if s.nameless[o] == "" {
+		s.nameless[o] = s.subject
+		s.pending = append(s.pending, o)
+	}
+	return "?" + o.Pkg().Name() + "." + o.Name()
+}
+
+// nameable reports whether another module may use a declaration's own name.
+func nameable(o types.Object) bool {
+	return foreign(o.Pkg().Path()) || o.Exported() && promised(o.Pkg().Path())
+}
+
+// namelessConstants returns the values of aliased internal types that the API has no constant for.
+func (s *surface) namelessConstants() (missing []*types.Const) {
+	value := func(c *types.Const) string { return s.spell(c.Type()) + c.Val().ExactString() }
+	offered := map[string]bool{}
+	for _, o := range s.exported() {
+		if c, ok := o.(*types.Const); ok {
+			offered[value(c)] = true
+		}
+	}
+	for t := range s.aliases {
+		if nameable(t) {
+			continue
+		}
+		scope := t.Pkg().Scope()
+		for _, name := range scope.Names() {
+			if c, ok := scope.Lookup(name).(*types.Const); ok && c.Exported() && types.Identical(c.Type(), t.Type()) && !offered[value(c)] {
+				missing = append(missing, c)
+			}
+		}
+	}
+	return missing
+}
+
+var qualifiedName = regexp.MustCompile(`[a-z][a-z0-9_./-]*\.[A-Z]\w*`)
+
+// respell gives each type in a line the name that it is listed under today, which differs if the
+// name in the line has become an alias. That also happens to Go's own types.
+func (s *surface) respell(line string) string {
+	return qualifiedName.ReplaceAllStringFunc(line, func(name string) string {
+		dot := strings.LastIndex(name, ".")
+		p := cmp.Or(s.packages[module+"/"+name[:dot]], s.packages[name[:dot]])
+		if p == nil {
+			return name
+		}
+		if o, ok := p.Scope().Lookup(name[dot+1:]).(*types.TypeName); ok {
+			if target := aliased(o); target != nil {
+				return s.name(target)
+			}
+		}
+		return name
+	})
+}
+
+// aliased returns the declared type that o is another name for, or nil.
+func aliased(o *types.TypeName) *types.TypeName {
+	target, ok := types.Unalias(o.Type()).(*types.Named)
+	if !o.IsAlias() || !ok || target.TypeArgs().Len() > 0 && o.Type().(*types.Alias).TypeParams().Len() == 0 {
+		return nil
+	}
+	return target.Obj()
+}
