@@ -1,0 +1,21 @@
+module example.com/client
+
+go 1.26.8
+
+require okienko v0.0.0
+
+require (
+	filippo.io/age v1.3.2 // indirect
+	filippo.io/hpke v0.4.0 // indirect
+	github.com/bwesterb/go-ristretto v1.2.4 // indirect
+	github.com/cloudflare/circl v1.6.5 // indirect
+	golang.org/x/crypto v0.58.0 // indirect
+	golang.org/x/net v0.62.0 // indirect
+	golang.org/x/sys v0.49.0 // indirect
+	golang.org/x/text v0.43.0 // indirect
+)
+
+replace okienko => ../..
+
+// A replace line of Okienko's own go.mod has no effect here, so it is repeated.
+replace github.com/hashicorp/go-metrics => github.com/hashicorp/go-metrics v0.6.0
