@@ -1,0 +1,141 @@
+package office_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office"
+)
+
+// released holds the SHA-256 of testdata/levels/1.txt, 2.txt and so on, for each level that offices
+// may be running. A release adds those of its levels. None is ever changed.
+var released = []string{
+	"de5a296d95938480b8a62e60ca21b9563bfb67df19794f5f16360b41bdcbedf3",
+	"390cee2f0d017775f25e22b282a31281b90423c0e19c374687730909c0f90d76",
+	"40b4f6e94d9dec87f060ddf8ac759b534bfc0d7bcc757e77170dbd89b0149c2a",
+	"5836b0b8571b71cb9e634b6fdfda55c6289aa3a751cdab6ad88b2dd9ac0ba148",
+	"8c66e85dbdcfae370d2d9bbc58cf003530d01de7e0c0f515aa4a905e66ea1be8",
+	"48bef7b2e63cb2909541bb12c47e21985d5c4e484eb44d986653f1761d3c6307",
+	"9fdf5978e740e61490959f5773e8646507bd6c4e4b34b00d6dac5c18c9170c0e",
+}
+
+// harmlessEarlier matches the released rows for which Needs returns an earlier level, and why it may.
+var harmlessEarlier = regexp.MustCompile("^(" + strings.Join([]string{
+	`adopt_plan.plan.front_office `, `adopt_plan.plan.kiosks.also_for `, `call_shown.spoken `, // the rules drop them until their level
+	`adopt_plan.plan.roles.id = `, `record_audit_view.filter.kind = `, // any text was always allowed
+	`admit_machine.machine.role = `,                            // the invitation's role is taken instead
+	`found_office.confirmed `, `found_office.machines.role = `, // only a new office's founder sends them
+}, "|") + ")")
+
+func levelFile(level int) string { return fmt.Sprintf("testdata/levels/%d.txt", level) }
+
+// readLevel returns the text of a level's file. A level that only changes rules needs none.
+func readLevel(t *testing.T, level int) string {
+	text, err := os.ReadFile(levelFile(level))
+	if err != nil && !os.IsNotExist(err) {
+		t.Fatal(err)
+	}
+	return strings.ReplaceAll(string(text), "\r\n", "\n")
+}
+
+// levels returns the level of each row in testdata/levels.
+func levels(t *testing.T) map[string]int {
+	rows := make(map[string]int)
+	for level := 1; level <= office.Level; level++ {
+		for row := range strings.Lines(readLevel(t, level)) {
+			row = strings.TrimSpace(row)
+			if other := rows[row]; other != 0 {
+				t.Errorf("%q has level %d already: remove it from office/%s", row, other, levelFile(level))
+			} else if row != "" {
+				rows[row] = level
+			}
+		}
+	}
+	return rows
+}
+
+// nextLevel is the level that new parts of the log get.
+func nextLevel() int { return max(office.Level, len(released)+1) }
+
+func TestReleasedLevelsAreFrozen(t *testing.T) {
+	if office.Level < len(released) {
+		t.Errorf("office.Level is %d, but offices run level %d already", office.Level, len(released))
+	}
+	for i, want := range released {
+		if fmt.Sprintf("%x", sha256.Sum256([]byte(readLevel(t, i+1)))) != want {
+			t.Errorf("office/%s has changed, but level %d is released: the programs that run it will never know more, or less.\n"+
+				"Restore the file. New rows belong in office/%s.", levelFile(i+1), i+1, levelFile(nextLevel()))
+		}
+	}
+}
+
+const addLevel = `these parts of the log have no feature level:
+
+%[1]s
+
+During an upgrade, members of the last release would drop or refuse them, and reach another state than
+new members, perhaps with no error. A level keeps them out of the log until every computer is upgraded.
+
+  1. Copy the rows above into office/%[3]s. Create the file if there is none.
+  2. In office/envelope.go, make sure that Level is %[2]d, and say in its comment what that level brings.
+  3. In Needs, in the same file, return %[2]d for a command that uses one of them, before any lower level.
+     A command that uses none must keep its level.
+  4. Tag a new field omitempty (a struct: omitzero), so that states without it keep their bytes.
+
+A window should offer the feature only if the office's level is at least office.Needs(command).
+If a value above can never be in the log, list it in notEnumerated in office/schema_test.go instead.
+More: docs/upgrade.md, "Adding to the log".`
+
+func TestEveryPartOfTheLogHasALevel(t *testing.T) {
+	listed := levels(t)
+	var added []string
+	for _, p := range schema(t) {
+		if listed[p.row] == 0 {
+			added = append(added, p.row)
+		}
+		delete(listed, p.row)
+	}
+	for _, row := range slices.Sorted(maps.Keys(listed)) {
+		if level := listed[row]; level > len(released) {
+			t.Errorf("the log has no %q any more: remove the row from office/%s", row, levelFile(level))
+		} else {
+			t.Errorf("%q of released level %d is gone, renamed or of another type. Offices have it in their logs, "+
+				"which must replay as they did: put it back, and add what you need under a new name.", row, level)
+		}
+	}
+	if len(added) > 0 {
+		t.Errorf(addLevel, strings.Join(added, "\n"), nextLevel(), levelFile(nextLevel()))
+	}
+}
+
+// Each part is tried alone, and together with each earlier part of its command, for which Needs might
+// return first.
+func TestNeedsReturnsTheLevelOfEachPart(t *testing.T) {
+	listed := levels(t)
+	parts := slices.DeleteFunc(schema(t), func(p part) bool { return listed[p.row] == 0 })
+	for _, p := range parts {
+		want := listed[p.row]
+		if got := office.Needs(sample(p)); got != want {
+			if got > want || want > len(released) || !harmlessEarlier.MatchString(p.row) {
+				t.Errorf("%q has level %d, but Needs in office/envelope.go returns %d for a %s with only that", p.row, want, got, p.command)
+			}
+			continue
+		}
+		for _, earlier := range parts {
+			if earlier.command != p.command || listed[earlier.row] >= want {
+				continue
+			}
+			if got := office.Needs(sample(earlier, p)); got != want {
+				t.Errorf("%q has level %d, but Needs in office/envelope.go returns %d for a %s that also has %q: look for the higher level first",
+					p.row, want, got, p.command, earlier.row)
+				break
+			}
+		}
+	}
+}
