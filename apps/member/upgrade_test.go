@@ -7,18 +7,25 @@ import (
 	"path/filepath"
 	"testing"
 
+	"okienko/cluster/clustertest"
 	"okienko/office"
 	"okienko/office/figures"
 )
 
-// format1 unpacks a test office that release bcc9c14 wrote, with keys that belong to no
+// format1 unpacks a test office that release 0.1 (bcc9c14) wrote, with keys that belong to no
 // other. The file is never written again. It holds a sealed day, a second day that is partly
 // in a snapshot and partly in the log, and a backup from between the two parts. Its member
 // was killed, and its certificate has expired since. Tests of it are not parallel: the
 // restored office would find the original and replace it.
 func format1(t *testing.T) *computer {
 	t.Helper()
-	sample, err := zip.OpenReader("testdata/format1.zip")
+	return unpack(t, "testdata/format1.zip")
+}
+
+// unpack returns a computer with a copy of a sample's files.
+func unpack(t *testing.T, path string) *computer {
+	t.Helper()
+	sample, err := zip.OpenReader(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -51,6 +58,11 @@ func (c *computer) startsWith(want map[string]tickets) {
 	c.says(c.start("run"), "running")
 	w := c.window()
 	w.Until("both days are sealed", func(s *office.State) bool { return len(s.History.Sealed) >= len(want) })
+	c.hasDays(w, want)
+}
+
+func (c *computer) hasDays(w *clustertest.Window, want map[string]tickets) {
+	c.t.Helper()
 	report, err := w.Figures(c.t.Context(), figures.Question{From: "2024-01-01", To: "2024-01-31", By: figures.ByDay})
 	if err != nil {
 		c.t.Fatal(err)

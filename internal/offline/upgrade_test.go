@@ -2,18 +2,19 @@ package offline
 
 import (
 	"os"
+	"reflect"
 	"testing"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/officetest"
+	"okienko/office/queue"
 )
 
-// Release bcc9c14 wrote the sample, at a kiosk that issued two tickets offline and printed the
+// Release 0.1 (bcc9c14) wrote the sample, at a kiosk that issued two tickets offline and printed the
 // first. Never regenerate it.
 func TestAJournalOfFormat1Opens(t *testing.T) {
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("testdata/format1")); err != nil {
-		t.Fatal(err)
-	}
-	k := newKiosk(t, dir)
-	defer k.log.Close()
+	k := kioskOf(t, "testdata/format1")
 	given := k.Unreported()
 	if len(given) != 2 || given[0].Number() != "A950" || !given[0].Printed || given[1].Printed {
 		t.Fatalf("the journal holds %+v", given)
@@ -23,4 +24,40 @@ func TestAJournalOfFormat1Opens(t *testing.T) {
 	if next, told := k.must().Number(), len(k.office.Queue.Tickets); next != "A952" || told != 2 {
 		t.Errorf("the office knows %d tickets, and the next number is %s", told, next)
 	}
+}
+
+// Release 0.3 (cb8109a6) wrote the sample, at a kiosk that issued three tickets offline. It had
+// reported the first. Never regenerate it.
+func TestAJournalOfRelease03Opens(t *testing.T) {
+	k := kioskOf(t, "testdata/release-0.3")
+	issued := func(n int) queue.IssueOffline {
+		return queue.IssueOffline{
+			Machine: "k1", Date: "2026-11-23", Ticket: officetest.ID(n), Series: "A", No: 949 + n,
+			Service: "id-card", Class: queue.Ordinary, Lang: "pl", Place: "kiosk", Issued: morning + queue.Moment(n),
+		}
+	}
+	booked, handed := issued(2), issued(3)
+	booked.Lang, booked.Needs, handed.HeldBy = "uk", []queue.Need{queue.WithoutVoice}, "d1"
+	want := []office.Command{
+		booked, booking.Arrive{Code: "481516", Ticket: booked.Ticket, Machine: "k1", Offline: true}, queue.TicketPrinted{Ticket: booked.Ticket},
+		handed, queue.PrintFailed{Ticket: handed.Ticket, Cause: "no_paper"},
+	}
+	if got := k.Report(); !reflect.DeepEqual(got, want) {
+		t.Errorf("it reports\n%+v, want\n%+v", got, want)
+	}
+	k.ask()
+	if next := k.must().Number(); next != "A953" {
+		t.Errorf("the next number is %s", next)
+	}
+}
+
+// kioskOf starts a kiosk with a copy of a sample's journal.
+func kioskOf(t *testing.T, sample string) *kiosk {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(sample)); err != nil {
+		t.Fatal(err)
+	}
+	k := newKiosk(t, dir)
+	t.Cleanup(func() { k.log.Close() })
+	return k
 }
