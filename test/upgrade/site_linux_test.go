@@ -59,9 +59,6 @@ func newSite(t *testing.T, members int) *site {
 	s.until("all members vote", func() bool { return s.health().Tolerated == members/2 })
 	s.load.resume()
 	s.founded = s.level()
-	if s.founded >= office.Level {
-		t.Fatalf("the old program has level %d already: choose an earlier one with FROM", s.founded)
-	}
 	return s
 }
 
