@@ -1,6 +1,7 @@
 package office_test
 
 import (
+	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/parser"
@@ -13,19 +14,18 @@ import (
 	"testing"
 )
 
-// enumerated holds values by the full name of their type, and by their text in Go.
+// enumerated holds values by the full name of their type or field, and by their text in Go.
 type enumerated map[string]map[string]any
 
-func (e enumerated) add(of types.Type, value constant.Value) {
-	name := types.Unalias(of).String()
+func (e enumerated) add(name string, value constant.Value) {
 	if e[name] == nil {
 		e[name] = make(map[string]any)
 	}
 	e[name][value.ExactString()] = constant.Val(value)
 }
 
-// enumerations returns the values that the rules know of each named type. Reflection cannot see
-// constants, so it reads the source.
+// enumerations returns the values that the rules know. Reflection cannot see constants, so it reads
+// the source.
 func enumerations(t *testing.T) enumerated {
 	s := source{files: token.NewFileSet(), packages: make(map[string]*types.Package)}
 	s.info.Types, s.info.Defs = make(map[ast.Expr]types.TypeAndValue), make(map[*ast.Ident]types.Object)
@@ -45,16 +45,43 @@ func enumerations(t *testing.T) enumerated {
 	found := make(enumerated)
 	for _, object := range s.info.Defs {
 		if c, is := object.(*types.Const); is {
-			found.add(c.Type(), c.Val())
+			found.add(types.Unalias(c.Type()).String(), c.Val())
 		}
 	}
 	// A text without a type of its own that is used as such a type is one of its values too.
 	for _, e := range s.info.Types {
 		if e.Value != nil && e.Value.Kind() == constant.String {
-			found.add(e.Type, e.Value)
+			found.add(types.Unalias(e.Type).String(), e.Value)
+		}
+	}
+	for _, file := range s.parsed {
+		for node := range ast.Preorder(file) {
+			s.addCompared(found, node)
 		}
 	}
 	return found
+}
+
+// addCompared adds the constants that a node compares with a field which is a plain string.
+func (s *source) addCompared(found enumerated, node ast.Node) {
+	add := func(x, with ast.Expr) {
+		field, is := x.(*ast.SelectorExpr)
+		if value := s.info.Types[with].Value; is && value != nil && s.info.TypeOf(x) == types.Typ[types.String] {
+			found.add(strings.TrimPrefix(fmt.Sprint(s.info.TypeOf(field.X)), "*")+"."+field.Sel.Name, value)
+		}
+	}
+	switch node := node.(type) {
+	case *ast.BinaryExpr:
+		if node.Op == token.EQL || node.Op == token.NEQ {
+			add(node.X, node.Y)
+		}
+	case *ast.SwitchStmt:
+		for _, clause := range node.Body.List {
+			for _, with := range clause.(*ast.CaseClause).List {
+				add(node.Tag, with)
+			}
+		}
+	}
 }
 
 // source type-checks the packages of the office. It leaves out the standard library, which takes
@@ -62,6 +89,7 @@ func enumerations(t *testing.T) enumerated {
 type source struct {
 	files    *token.FileSet
 	packages map[string]*types.Package
+	parsed   []*ast.File
 	info     types.Info
 }
 
@@ -85,6 +113,7 @@ func (s *source) Import(name string) (*types.Package, error) {
 		}
 		files = append(files, file)
 	}
+	s.parsed = append(s.parsed, files...)
 	config := types.Config{Importer: s, Error: func(error) {}}        // with this, it goes on after an error
 	s.packages[name], _ = config.Check(name, s.files, files, &s.info) // the compiler reports the real ones
 	return s.packages[name], nil

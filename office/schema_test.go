@@ -1,6 +1,7 @@
 package office_test
 
 import (
+	"cmp"
 	"encoding"
 	"fmt"
 	"maps"
@@ -69,12 +70,18 @@ func (w *schemaWalk) inside(name string, t reflect.Type, at locator) {
 		w.fields(name, t, at)
 	case t.Kind() == reflect.Pointer, t.Kind() == reflect.Slice, t.Kind() == reflect.Array:
 		w.inside(name, t.Elem(), func(c reflect.Value) reflect.Value { return element(at(c)) })
-	case !slices.Contains(notEnumerated, t.String()):
-		known := w.values[t.PkgPath()+"."+t.Name()]
-		for _, text := range slices.Sorted(maps.Keys(known)) {
-			if value := reflect.ValueOf(known[text]).Convert(t); !value.IsZero() && !slices.Contains(notEnumerated, t.String()+" "+text) {
-				w.add(name+" = "+text, func(c reflect.Value) { at(c).Set(value) })
-			}
+	case t.PkgPath() != "" && !slices.Contains(notEnumerated, t.String()):
+		w.addValues(name, t, w.values[fullName(t)], at)
+	}
+}
+
+func fullName(t reflect.Type) string { return t.PkgPath() + "." + t.Name() }
+
+// addValues adds the known values of a place, but for the empty one, which every level has.
+func (w *schemaWalk) addValues(name string, t reflect.Type, known map[string]any, at locator) {
+	for _, text := range slices.Sorted(maps.Keys(known)) {
+		if value := reflect.ValueOf(known[text]).Convert(t); !value.IsZero() && !slices.Contains(notEnumerated, t.String()+" "+text) {
+			w.add(name+" = "+text, func(c reflect.Value) { at(c).Set(value) })
 		}
 	}
 }
@@ -95,15 +102,13 @@ func (w *schemaWalk) fields(name string, t reflect.Type, at locator) {
 			w.inside(name, f.Type, field)
 		case key == "-" || !f.IsExported():
 		default:
-			if key == "" {
-				key = f.Name
-			}
-			form := w.form(f.Type)
+			name, form := name+"."+cmp.Or(key, f.Name), w.form(f.Type)
 			if strings.Contains(options, "string") {
 				form = "quoted " + form
 			}
-			w.add(name+"."+key+" "+form, func(c reflect.Value) { fill(field(c)) })
-			w.inside(name+"."+key, f.Type, field)
+			w.add(name+" "+form, func(c reflect.Value) { fill(field(c)) })
+			w.addValues(name, f.Type, w.values[fullName(t)+"."+f.Name], field)
+			w.inside(name, f.Type, field)
 		}
 	}
 }
