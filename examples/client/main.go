@@ -10,6 +10,8 @@ import (
 	"flag"
 	"fmt"
 	"log"
+	"os"
+	"slices"
 	"sync"
 	"time"
 
@@ -20,12 +22,16 @@ import (
 
 func main() {
 	var member cluster.Member
-	flag.StringVar(&member.ID, "member", "office-1", "the `name` of a member")
-	flag.StringVar(&member.Address, "address", "127.0.0.1:7412", "that member's `host:port`")
-	keys := flag.String("keys", "../../build/run/keys", "the `folder` that okienko-member keys has filled")
-	machine := flag.String("machine", "front-door", "the `name` of the machine whose key is used")
-	service := flag.String("service", "id-card", "the service's `id` in the office file")
+	flag.StringVar(&member.ID, "member", "", "the `name` of a member")
+	flag.StringVar(&member.Address, "address", "", "that member's `host:port`")
+	keys := flag.String("keys", "", "the `folder` that okienko-member keys has filled")
+	machine := flag.String("machine", "", "the `name` of the machine whose key is used")
+	service := flag.String("service", "", "the service's `id` in the office file")
 	flag.Parse()
+	if slices.Contains([]string{member.ID, member.Address, *keys, *machine, *service}, "") {
+		flag.Usage()
+		os.Exit(2)
+	}
 	log.SetFlags(0)
 
 	identity, err := cluster.LoadIdentity(*keys, *machine)
