@@ -2,18 +2,15 @@ package member_test
 
 import (
 	"context"
-	"encoding/binary"
 	"errors"
 	"testing"
 	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/cluster/member"
 	"okienko/internal/feed"
 	"okienko/office"
 	"okienko/office/queue"
-	"okienko/office/wire"
 )
 
 // clerk returns a window that reaches only m3, signed in at the first desk with tickets waiting.
@@ -66,23 +63,13 @@ func TestACallWithoutAnswerStaysUndone(t *testing.T) {
 // inevitably commits, and the window is notified.
 func TestALateCommittedCallIsReported(t *testing.T) {
 	t.Parallel()
-	var usual func(*member.Config)
-	o, _ := trio(t, func(o *clustertest.Office) { usual = o.Tuned("m3") }, slowToNotice)
+	o, ctx := cutOffAt(t, func(c office.Command) bool { _, is := c.(queue.CallNext); return is })
 	w := clerk(t, o)
-	var envelope []byte
-	unconfirmed(t, o, func(ctx context.Context) string {
-		envelope = call(ctx, t, w)
-		e, err := wire.DecodeEnvelope(envelope)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return string(binary.AppendUvarint(nil, uint64(e.Deadline))) + "\x09call_next"
-	})
+	envelope := call(ctx, t, w)
+	powerCut(o)
 	if d, _ := w.State().Queue.Desk("d1"); d.Ticket != "" {
 		t.Error("somebody was called without a majority")
 	}
-	o.Drop("m3")
-	o.Tune("m3", usual)
 	o.Start("m3")
 	o.Start("m1")
 	a, err := w.Withdraw(t.Context(), envelope)

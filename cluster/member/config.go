@@ -4,6 +4,8 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/hashicorp/raft"
+
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/voters"
@@ -58,7 +60,7 @@ type Config struct {
 
 	Rehearsal Rehearsal // zero in production
 
-	hold func() // lets tests stall the disk
+	hold func([]*raft.Log) // lets tests stall the disk
 }
 
 // Rehearsal lets a test run an office in simulated time.

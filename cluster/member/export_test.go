@@ -77,7 +77,22 @@ func Age(c Config, s *office.State, kept int, since []office.Envelope) error {
 }
 
 // HoldWrites makes a member's disk writes block for as long as hold does.
-func HoldWrites(c *Config, hold func()) { c.hold = hold }
+func HoldWrites(c *Config, hold func()) { c.hold = func([]*raft.Log) { hold() } }
+
+// BeforeStoring has a member call f with each command before it writes, and so acknowledges, its entry.
+func BeforeStoring(c *Config, f func(office.Command)) {
+	c.hold = func(entries []*raft.Log) {
+		for _, entry := range entries {
+			if entry.Type != raft.LogCommand {
+				continue
+			}
+			batch, _ := cluster.DecodeBatch(entry.Data) // the leader has just encoded it
+			for _, e := range batch {
+				f(e.Command)
+			}
+		}
+	}
+}
 
 // Pass submits an envelope unchanged, skipping the check of its machine's rights.
 func (m *Member) Pass(ctx context.Context, e office.Envelope) (cluster.Frame, bool) {

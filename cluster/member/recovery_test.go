@@ -1,13 +1,13 @@
 package member_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -15,7 +15,6 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/cluster/member/journal"
 	"okienko/internal/feed"
 	"okienko/office"
 	"okienko/office/machines"
@@ -177,71 +176,62 @@ func also(all ...func(*member.Config)) func(*member.Config) {
 	}
 }
 
-// slowToNotice lets m3 stay leader for minutes after losing its followers.
-func slowToNotice(o *clustertest.Office) {
-	o.Tune("m3", also(o.Tuned("m3"), func(c *member.Config) {
-		c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = 5*time.Minute, 5*time.Minute, 5*time.Minute
-	}))
+// patient makes members wait so long for a leader, and as leaders for a majority.
+func patient(o *clustertest.Office, d time.Duration, ids ...string) {
+	for _, id := range ids {
+		o.Tune(id, also(o.Tuned(id), func(c *member.Config) { c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = d, d, d }))
+	}
 }
 
-// unconfirmed has m3 store a command that the others never receive, and drops them. give sends the
-// command until its context ends, and returns a text that the command contains.
-func unconfirmed(t *testing.T, o *clustertest.Office, give func(context.Context) (text string)) {
+// cutOffAt is like trio, but only m3 stands for election, and it is cut off when the first command
+// that satisfies is reaches any log. That command is never acknowledged to m3. The context then ends
+// as if the command had timed out.
+func cutOffAt(t *testing.T, is func(office.Command) bool) (*clustertest.Office, context.Context) {
 	t.Helper()
-	for deadline := time.Now().Add(2 * time.Minute); time.Now().Before(deadline); {
-		o.Lead("m3")
-		o.Drop("m1") // m2 alone cannot elect another leader
-		o.Cut("m3")
-		ctx, cancel := context.WithTimeoutCause(t.Context(), 5*time.Second, cluster.ErrNoAnswer)
-		text := give(ctx)
-		stored := journaled(t, o, "m3", text)
-		cancel()
-		if stored {
-			o.Drop("m2")
-			o.Join("m3")
-			return
+	ctx, cancel := context.WithCancelCause(t.Context())
+	o, _ := trio(t, func(o *clustertest.Office) {
+		patient(o, time.Hour, "m1", "m2")
+		cut := sync.OnceFunc(func() { o.Cut("m3"); cancel(cluster.ErrNoAnswer) })
+		for _, m := range o.Members {
+			o.Tune(m.ID, also(o.Tuned(m.ID), func(c *member.Config) {
+				member.BeforeStoring(c, func(command office.Command) {
+					if is(command) {
+						cut()
+					}
+				})
+			}))
 		}
-		// An entry from the leader's duties was in flight, which blocks the next.
-		o.Join("m3")
-		o.Start("m1")
+	})
+	return o, ctx
+}
+
+// powerCut drops all members, and joins m3 to the others again.
+func powerCut(o *clustertest.Office) {
+	for _, m := range o.Members {
+		o.Drop(m.ID)
 	}
-	t.Fatal("it is not even stored")
+	o.Join("m3")
 }
 
 // As far as this machine knows, its last entry is uncommitted. Recovery applies it, because it may
 // have been answered.
 func TestRecoveryAppliesUncommittedEntries(t *testing.T) {
 	t.Parallel()
-	var usual func(*member.Config)
-	o, given := trio(t, func(o *clustertest.Office) { usual = o.Tuned("m3") }, slowToNotice)
-	w := o.Reaching("m3") // a window that found the others would stay in the old incarnation
-	w.Until("the office", hasTickets(given))
-	var ticket queue.TicketID
-	unconfirmed(t, o, func(ctx context.Context) string {
-		issue := clustertest.Issue()
-		ticket = issue.Ticket
-		_, _ = w.Do(ctx, issue)
-		return string(ticket)
+	issue := clustertest.Issue()
+	o, ctx := cutOffAt(t, func(c office.Command) bool {
+		issued, is := c.(queue.IssueTicket)
+		return is && issued.Ticket == issue.Ticket
 	})
-	o.Drop("m3")
-	o.Tune("m3", usual) // or its election would take as long
+	w := o.Reaching("m3")
+	if a, err := w.Do(ctx, issue); !errors.Is(err, cluster.ErrNoAnswer) {
+		t.Fatalf("without a majority it comes to %+v, %v", a, err)
+	}
+	powerCut(o)
 	recoverOn(t, o, "m3")
 	o.Start("m3")
 	w.Until("the ticket is there", func(s *office.State) bool {
-		_, known := s.Queue.Ticket(ticket)
+		_, known := s.Queue.Ticket(issue.Ticket)
 		return known && incarnation(1)(s)
-	})
-}
-
-// journaled reports whether a running member's journal contains text.
-func journaled(t *testing.T, o *clustertest.Office, id, text string) bool {
-	t.Helper()
-	return slices.ContainsFunc(journal.Files(o.Dir(id)), func(path string) bool {
-		b, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return bytes.Contains(b, []byte(text))
 	})
 }
 

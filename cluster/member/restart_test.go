@@ -91,16 +91,18 @@ func TestAMemberCatchesUpFromASnapshot(t *testing.T) {
 	}
 }
 
-// The election timeout is so long that only a handover keeps commands flowing.
+// The followers' election timeout is so long that only a handover keeps commands flowing.
 func TestAPlannedCloseFailsNoCommand(t *testing.T) {
 	t.Parallel()
 	const silence = 10 * time.Second
 	o := clustertest.Prepare(t, 3, officetest.Plan())
+	const leader = "m1"
+	patient(o, 3*time.Second, leader)
+	patient(o, silence, o.Others(leader)...)
 	for _, m := range o.Members {
-		o.Tune(m.ID, func(c *member.Config) { c.Raft.Heartbeat, c.Raft.Election = silence, silence })
 		o.Start(m.ID)
 	}
-	leader := o.Leader()
+	o.Lead(leader)
 	w := o.Window(o.Others(leader)...)
 	w.OpenDay()
 	stop, done := make(chan struct{}), make(chan int)
@@ -141,10 +143,8 @@ func TestAFolderThatIsNew(t *testing.T) {
 func TestALeadersOwnWindowsLeaveItInOffice(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
-	for _, m := range o.Members { // a busy machine must not cause an election
-		o.Tune(m.ID, func(c *member.Config) {
-			c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = 3*time.Second, 3*time.Second, 3*time.Second
-		})
+	for _, m := range o.Members {
+		patient(o, 3*time.Second, m.ID) // a busy machine must not cause an election
 		o.Start(m.ID)
 	}
 	id := o.Leader()

@@ -13,7 +13,7 @@ import (
 type guardedStore struct {
 	journal.Store
 	failed  func(error)
-	hold    func() // lets tests stall the disk
+	hold    func([]*raft.Log) // lets tests stall the disk
 	acks    *acknowledged
 	storing func([]*raft.Log) // if set, is told before entries are written
 }
@@ -36,7 +36,7 @@ func (g *guardedStore) StoreLogs(l []*raft.Log) error {
 		g.storing(l)
 	}
 	if g.hold != nil {
-		g.hold()
+		g.hold(l)
 	}
 	err := g.watch(g.Store.StoreLogs(l))
 	if err == nil && len(l) > 0 {
