@@ -12,7 +12,7 @@ import (
 	"okienko/office/figures"
 )
 
-// format1 unpacks a test office that release 0.1 (bcc9c14) wrote, with keys that belong to no
+// format1 unpacks a test office that release 0.3-dev (bcc9c14) wrote, with keys that belong to no
 // other. The file is never written again. It holds a sealed day, a second day that is partly
 // in a snapshot and partly in the log, and a backup from between the two parts. Its member
 // was killed, and its certificate has expired since. Tests of it are not parallel: the

@@ -11,7 +11,7 @@ import (
 	"okienko/office/queue"
 )
 
-// Release 0.1 (bcc9c14) wrote the sample, at a kiosk that issued two tickets offline and printed the
+// Release 0.3-dev (bcc9c14) wrote the sample, at a kiosk that issued two tickets offline and printed the
 // first. Never regenerate it.
 func TestAJournalOfFormat1Opens(t *testing.T) {
 	k := kioskOf(t, "testdata/format1")
@@ -26,10 +26,10 @@ func TestAJournalOfFormat1Opens(t *testing.T) {
 	}
 }
 
-// Release 0.3 (cb8109a6) wrote the sample, at a kiosk that issued three tickets offline. It had
+// Release 0.3.882 (cb8109a6) wrote the sample, at a kiosk that issued three tickets offline. It had
 // reported the first. Never regenerate it.
-func TestAJournalOfRelease03Opens(t *testing.T) {
-	k := kioskOf(t, "testdata/release-0.3")
+func TestAJournalOfRelease882Opens(t *testing.T) {
+	k := kioskOf(t, "testdata/0.3.882")
 	issued := func(n int) queue.IssueOffline {
 		return queue.IssueOffline{
 			Machine: "k1", Date: "2026-11-23", Ticket: officetest.ID(n), Series: "A", No: 949 + n,

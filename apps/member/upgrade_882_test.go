@@ -21,24 +21,24 @@ import (
 	"okienko/office/wire"
 )
 
-// Release 0.3 (cb8109a6) wrote this sample of a test office on 18 January 2024 by its clock. It is
+// Release 0.3.882 (cb8109a6) wrote this sample of a test office on 18 January 2024 by its clock. It is
 // never written again. Its snapshots and its backup hold a sealed day, four tickets of the next, an
 // appointment with a contact, and a picture. Two more tickets, a visit and a second appointment are
 // only in the log and its journal. The folder was copied while its member ran, and lacks only the
 // text logs and the disk reserve. As with format1, tests of it are not parallel.
 const (
-	release03 = "testdata/release-0.3.zip"
-	backup03  = "stick/okienko-m-f3cb206a4925d1b6-20240118T100054Z.backup"
+	release882 = "testdata/0.3.882.zip"
+	backup882  = "stick/okienko-m-f3cb206a4925d1b6-20240118T100054Z.backup"
 
 	// The SHA-256 of the backup's state and of the picture, as that release computed them.
-	state03   = "5adb797ee2fd58a878cda91c0c626dc71262495b155ac283099a14e079785aeb"
-	picture03 = "71316941725decf984b10f5c3dd03fe5bd5fefc23961acca911227c51dacfda6"
+	state882   = "5adb797ee2fd58a878cda91c0c626dc71262495b155ac283099a14e079785aeb"
+	picture882 = "71316941725decf984b10f5c3dd03fe5bd5fefc23961acca911227c51dacfda6"
 )
 
 var (
-	soonAfter03 = time.Date(2024, time.January, 18, 10, 5, 0, 0, time.UTC)
+	soonAfter882 = time.Date(2024, time.January, 18, 10, 5, 0, 0, time.UTC)
 
-	appointments03 = []appointment{
+	appointments882 = []appointment{
 		{"033682", time.Date(2024, time.January, 19, 9, 0, 0, 0, time.UTC), "anna@home.example", "601 234 567"},
 		{"571833", time.Date(2024, time.January, 19, 9, 10, 0, 0, time.UTC), "", "602 345 678"},
 	}
@@ -50,34 +50,34 @@ type appointment struct {
 	mail, phone string
 }
 
-func TestADataFolderOfRelease03Opens(t *testing.T) {
-	c := unpack(t, release03)
+func TestADataFolderOfRelease882Opens(t *testing.T) {
+	c := unpack(t, release882)
 	c.must("check")
-	w := c.goesOnAt(soonAfter03)
+	w := c.goesOnAt(soonAfter882)
 	c.hasDays(w, map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {7, 1}})
-	c.hasAppointments(w, appointments03...)
-	c.hasPicture(w, picture03)
+	c.hasAppointments(w, appointments882...)
+	c.hasPicture(w, picture882)
 }
 
 // If the log's file is lost, the member's journal must bring back what no snapshot has.
-func TestAMembersJournalOfRelease03IsReplayed(t *testing.T) {
-	c := unpack(t, release03)
+func TestAMembersJournalOfRelease882IsReplayed(t *testing.T) {
+	c := unpack(t, release882)
 	c.noError(os.Truncate(filepath.Join(c.dir, "data", "log.db"), 100))
-	w := c.goesOnAt(soonAfter03)
+	w := c.goesOnAt(soonAfter882)
 	c.hasDays(w, map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {7, 1}})
-	c.hasAppointments(w, appointments03...)
+	c.hasAppointments(w, appointments882...)
 }
 
-func TestABackupOfRelease03IsRestored(t *testing.T) {
-	old, fresh := unpack(t, release03), newComputer(t, "fresh")
-	from := filepath.Join(old.dir, backup03)
+func TestABackupOfRelease882IsRestored(t *testing.T) {
+	old, fresh := unpack(t, release882), newComputer(t, "fresh")
+	from := filepath.Join(old.dir, backup882)
 	key, err := recoveryKey(filepath.Join(old.dir, "recovery.txt"))
 	fresh.noError(err)
 	_, state, err := readBackup(from, key)
 	fresh.noError(err)
 	sum := sha256.New()
 	fresh.noError(wire.WriteState(sum, state))
-	if fmt.Sprintf("%x", sum.Sum(nil)) != state03 {
+	if fmt.Sprintf("%x", sum.Sum(nil)) != state882 {
 		t.Errorf("the backup's state is not read as it was written: %+v", state)
 	}
 
@@ -87,13 +87,13 @@ func TestABackupOfRelease03IsRestored(t *testing.T) {
 	fresh.noError(err)
 	defer in.Close()
 	_, _, err = member.Restore(in, member.Restoring{
-		Dir: m.Data, Key: key, Machine: fresh.name, Addresses: cluster.Reachable(m.Listen), Now: soonAfter03, Beside: filepath.Dir(from),
+		Dir: m.Data, Key: key, Machine: fresh.name, Addresses: cluster.Reachable(m.Listen), Now: soonAfter882, Beside: filepath.Dir(from),
 	})
 	fresh.noError(err)
-	w := fresh.goesOnAt(soonAfter03)
+	w := fresh.goesOnAt(soonAfter882)
 	fresh.hasDays(w, map[string]tickets{"2024-01-17": {3, 2}, "2024-01-18": {5, 0}})
-	fresh.hasAppointments(w, appointment{code: appointments03[0].code, at: appointments03[0].at}) // no backup has a contact's key
-	fresh.hasPicture(w, picture03)
+	fresh.hasAppointments(w, appointment{code: appointments882[0].code, at: appointments882[0].at}) // no backup has a contact's key
+	fresh.hasPicture(w, picture882)
 }
 
 // goesOnAt starts the member as "run" does, but in this process and with its clock set, because time
