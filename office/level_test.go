@@ -25,7 +25,7 @@ var released = []string{
 	"9fdf5978e740e61490959f5773e8646507bd6c4e4b34b00d6dac5c18c9170c0e",
 }
 
-// harmlessEarlier matches the released rows for which Needs returns an earlier level, and why it may.
+// harmlessEarlier matches the released rows for which Needs may return an earlier level.
 var harmlessEarlier = regexp.MustCompile("^(" + strings.Join([]string{
 	`adopt_plan.plan.front_office `, `adopt_plan.plan.kiosks.also_for `, `call_shown.spoken `, // the rules drop them until their level
 	`adopt_plan.plan.roles.id = `, `record_audit_view.filter.kind = `, // any text was always allowed
@@ -69,7 +69,7 @@ func TestReleasedLevelsAreFrozen(t *testing.T) {
 	}
 	for i, want := range released {
 		if fmt.Sprintf("%x", sha256.Sum256([]byte(readLevel(t, i+1)))) != want {
-			t.Errorf("office/%s has changed, but level %d is released: the programs that run it will never know more, or less.\n"+
+			t.Errorf("office/%s has changed, but level %d is released: offices run programs that know exactly those rows.\n"+
 				"Restore the file. New rows belong in office/%s.", levelFile(i+1), i+1, levelFile(nextLevel()))
 		}
 	}
@@ -118,7 +118,8 @@ func TestEveryPartOfTheLogHasALevel(t *testing.T) {
 // return first.
 func TestNeedsReturnsTheLevelOfEachPart(t *testing.T) {
 	listed := levels(t)
-	parts := slices.DeleteFunc(schema(t), func(p part) bool { return listed[p.row] == 0 })
+	usedByItsFields := regexp.MustCompile(` (\[\d+\])*struct$`)
+	parts := slices.DeleteFunc(schema(t), func(p part) bool { return listed[p.row] == 0 || usedByItsFields.MatchString(p.row) })
 	for _, p := range parts {
 		want := listed[p.row]
 		if got := office.Needs(sample(p)); got != want {
