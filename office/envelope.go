@@ -30,7 +30,8 @@ const Level = 7
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4
 
-// Needs returns the lowest feature level that supports c.
+// Needs returns the lowest feature level that supports c. Tests compare it with testdata/levels, which
+// gives the level of every command, field and enumerated value.
 func Needs(c Command) int {
 	switch c := c.(type) {
 	case signage.EndConsent:
