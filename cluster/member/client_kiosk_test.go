@@ -171,10 +171,11 @@ func TestAKiosksMemberLosesNoCommandOfOthers(t *testing.T) {
 func TestAStartingWindowDoesNotWaitAtAKiosksMember(t *testing.T) {
 	t.Parallel()
 	o := clustertest.PrepareRoles(t, officetest.Plan(), machines.Kiosk, machines.Admin, machines.Admin)
+	patient(o, never, "m1")
 	for _, m := range o.Members {
 		o.Start(m.ID)
 	}
-	o.Lead("m2")
+	o.Leader()
 	var log bytes.Buffer
 	w := clustertest.Watch(t, cluster.ClientConfig{Identity: o.Identity("window"), Members: o.Members, Log: slog.New(slog.NewTextHandler(&log, nil))})
 	w.UntilContact("contact", func(c feed.Contact) bool { return c.Current })

@@ -208,8 +208,13 @@ func TestALeaderRejectsUnknownCommands(t *testing.T) {
 // A follower rejects a command that another member has forwarded to it.
 func TestACommandIsForwardedAtMostOnce(t *testing.T) {
 	t.Parallel()
-	o := clustertest.New(t, 3, officetest.Plan())
-	to := o.Others(o.Leader())[0]
+	const to = "m3"
+	o := clustertest.Prepare(t, 3, officetest.Plan())
+	patient(o, never, to)
+	for _, m := range o.Members {
+		o.Start(m.ID)
+	}
+	o.Leader()
 	conn, err := cluster.Dial(t.Context(), o.Identity("m1"), cluster.Member{ID: to, Address: o.Address(to)})
 	if err != nil {
 		t.Fatal(err)

@@ -60,7 +60,8 @@ type Config struct {
 
 	Rehearsal Rehearsal // zero in production
 
-	hold func([]*raft.Log) // lets tests stall the disk
+	hold    func([]*raft.Log)                       // lets tests stall the disk
+	tryDisk func(dir string) (time.Duration, error) // lets tests fix its latency
 }
 
 // Rehearsal lets a test run an office in simulated time.
@@ -104,6 +105,9 @@ func (c Config) filled() Config {
 	}
 	if c.FreeSpace == nil {
 		c.FreeSpace = diskspace.Free
+	}
+	if c.tryDisk == nil {
+		c.tryDisk = tryDisk
 	}
 	if c.Raft == (RaftTimes{}) {
 		c.Raft = Defaults

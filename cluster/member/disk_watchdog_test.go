@@ -20,7 +20,6 @@ func TestALeaderWhoseDiskHangs(t *testing.T) {
 	var hangs atomic.Bool
 	goOn := make(chan struct{})
 	o.Tune("m1", func(c *member.Config) {
-		c.Watch = member.Watch{Every: 100 * time.Millisecond, HandOver: 500 * time.Millisecond, End: 300 * time.Millisecond}
 		member.HoldWrites(c, func() {
 			if hangs.Load() {
 				<-goOn
@@ -28,6 +27,7 @@ func TestALeaderWhoseDiskHangs(t *testing.T) {
 		})
 	})
 	for _, m := range o.Members {
+		patient(o, steady, m.ID)
 		o.Start(m.ID)
 	}
 	t.Cleanup(func() { close(goOn) }) // before the members are stopped
@@ -44,6 +44,7 @@ func TestALeaderWhoseDiskHangs(t *testing.T) {
 	case <-time.After(30 * time.Second):
 		t.Fatal("nobody noticed")
 	}
+	until(t, "another one leads", func() bool { return o.Leader("m2", "m3") != "m1" })
 	w.Must(clustertest.Issue())
 	w.Until(tickets(2))
 }
@@ -67,6 +68,7 @@ func TestALeaderWhoseDiskIsNearlyFull(t *testing.T) {
 				return others.Load(), nil
 			}
 		})
+		patient(o, steady, m.ID)
 		o.Start(m.ID)
 	}
 	o.Lead("m1")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -74,6 +75,12 @@ func Age(c Config, s *office.State, kept int, since []office.Envelope) error {
 		}
 	}
 	return errors.Join(store.logs.SetUint64([]byte("CurrentTerm"), 1), writeCommit(c.Dir, commit{uint64(kept + len(since)), 1}))
+}
+
+// GoodDisk makes a member report a large, fast disk, so that it may vote however busy the real one is.
+func GoodDisk(c *Config) {
+	c.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
+	c.tryDisk = func(string) (time.Duration, error) { return time.Millisecond, nil }
 }
 
 // HoldWrites makes a member's disk writes block for as long as hold does.

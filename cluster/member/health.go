@@ -34,7 +34,7 @@ func (m *Member) measure(ctx context.Context) {
 	ticker := time.NewTicker(measureEvery)
 	defer ticker.Stop()
 	for {
-		if took, err := tryDisk(m.cfg.Dir); err == nil {
+		if took, err := m.cfg.tryDisk(m.cfg.Dir); err == nil {
 			m.pulse.add(took)
 		}
 		select {

@@ -32,7 +32,22 @@ func hasten(c *member.Config) {
 	c.SumEvery = 10
 	// Avoid spurious elections on a busy machine: a new leader forgets who was silent.
 	c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = time.Second, time.Second, 700*time.Millisecond
-	c.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
+	member.GoodDisk(c)
+}
+
+// Raft timeouts for tests whose outcome depends on who leads. With the usual ones, a busy machine
+// can cause an election at any moment.
+const (
+	steady = 3 * time.Second
+	never  = time.Hour
+)
+
+// patient makes members wait so long for a leader, and as leaders for a majority.
+func patient(o *clustertest.Office, d time.Duration, ids ...string) {
+	for _, id := range ids {
+		o.Tune(id, also(o.Tuned(id), func(c *member.Config) { c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = d, d, d }))
+		o.T.Cleanup(func() { o.Drop(id) }) // a clean stop could wait as long for a handover
+	}
 }
 
 // beginning returns an office of n machines, bootstrapped with the first few. The others are

@@ -87,7 +87,7 @@ func newRouted(t *testing.T) routed {
 		c.Tune = func(cfg *member.Config) {
 			cfg.Identity.Network, cfg.Beacon, cfg.Plan = clustertest.Place{Host: c.host}, true, officetest.Plan()
 			cfg.Clock, cfg.Identity.Clock = clock, clock
-			cfg.FreeSpace = func(string) (uint64, error) { return 100 << 30, nil }
+			member.GoodDisk(cfg)
 			cfg.Voters = voters.Times{Settle: time.Millisecond, Silent: time.Hour, Healthy: time.Millisecond}
 		}
 		all = append(all, c)

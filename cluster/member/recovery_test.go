@@ -176,13 +176,6 @@ func also(all ...func(*member.Config)) func(*member.Config) {
 	}
 }
 
-// patient makes members wait so long for a leader, and as leaders for a majority.
-func patient(o *clustertest.Office, d time.Duration, ids ...string) {
-	for _, id := range ids {
-		o.Tune(id, also(o.Tuned(id), func(c *member.Config) { c.Raft.Heartbeat, c.Raft.Election, c.Raft.Lease = d, d, d }))
-	}
-}
-
 // cutOffAt is like trio, but only m3 stands for election, and it is cut off when the first command
 // that satisfies is reaches any log. That command is never acknowledged to m3. The context then ends
 // as if the command had timed out.
@@ -190,7 +183,7 @@ func cutOffAt(t *testing.T, is func(office.Command) bool) (*clustertest.Office, 
 	t.Helper()
 	ctx, cancel := context.WithCancelCause(t.Context())
 	o, _ := trio(t, func(o *clustertest.Office) {
-		patient(o, time.Hour, "m1", "m2")
+		patient(o, never, "m1", "m2")
 		cut := sync.OnceFunc(func() { o.Cut("m3"); cancel(cluster.ErrNoAnswer) })
 		for _, m := range o.Members {
 			o.Tune(m.ID, also(o.Tuned(m.ID), func(c *member.Config) {

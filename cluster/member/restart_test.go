@@ -97,7 +97,7 @@ func TestAPlannedCloseFailsNoCommand(t *testing.T) {
 	const silence = 10 * time.Second
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	const leader = "m1"
-	patient(o, 3*time.Second, leader)
+	patient(o, steady, leader)
 	patient(o, silence, o.Others(leader)...)
 	for _, m := range o.Members {
 		o.Start(m.ID)
@@ -144,7 +144,7 @@ func TestALeadersOwnWindowsLeaveItInOffice(t *testing.T) {
 	t.Parallel()
 	o := clustertest.Prepare(t, 3, officetest.Plan())
 	for _, m := range o.Members {
-		patient(o, 3*time.Second, m.ID) // a busy machine must not cause an election
+		patient(o, steady, m.ID)
 		o.Start(m.ID)
 	}
 	id := o.Leader()
