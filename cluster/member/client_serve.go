@@ -107,6 +107,7 @@ func (w *clientConn) write(index uint64) {
 	}
 	beat := time.NewTimer(w.m.untilBeat())
 	defer beat.Stop()
+	ready := w.m.ready.changed()
 	frames := append(append(w.ping(), w.beat()), w.outline()...)
 	for {
 		next, bell, err := w.catchUp(index)
@@ -126,6 +127,9 @@ func (w *clientConn) write(index uint64) {
 		case <-bell:
 		case answer := <-w.out:
 			frames = w.answers(append(frames, answer))
+		case <-ready: // followers and windows wait for this after an election
+			ready = w.m.ready.changed()
+			frames = append(frames, w.beat())
 		case <-beat.C:
 			beat.Reset(w.m.untilBeat())
 			frames = append(frames, w.beat())

@@ -98,7 +98,7 @@ func (m *Member) due(s *office.State) []office.Command {
 	}
 	due = append(due, m.secretDuties(s)...)
 	due = append(due, m.authorityDuties(&s.Machines)...) // after the secrets: backups wait for this
-	if !m.leads() {
+	if !m.leadsReady() {
 		return due
 	}
 	for _, c := range []office.Command{m.foundDuty(&s.Machines), levelDuty(&s.Machines)} {

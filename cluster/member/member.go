@@ -44,6 +44,7 @@ type Member struct {
 	shown     invitations
 	clock     *officeClock
 	control   *control
+	ready     readiness
 	pulse     diskLatency
 	blobs     *blob.Store
 	files     *fileStore
@@ -92,7 +93,7 @@ func Open(cfg Config) (*Member, error) {
 	m.about, m.orders = m.questions(), newOrders(cfg.ID)
 	m.reception.Host, m.reception.Clock = host{m}, cfg.Clock
 	m.machine.sumEvery = cfg.SumEvery
-	m.control = newControl()
+	m.control, m.ready.bell = newControl(), make(chan struct{})
 	m.clock = newOfficeClock(cfg.Clock, cfg.Rehearsal.OwnTime)
 	m.life, m.cancel = context.WithCancel(context.Background())
 	var err error
@@ -146,7 +147,7 @@ func (m *Member) start() {
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
 		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
-		m.keepVault, m.sendMail, m.askSources, m.greet,
+		m.keepVault, m.sendMail, m.askSources, m.greet, m.getReady,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()
@@ -293,8 +294,11 @@ func (m *Member) current() bool {
 	if m.failing.Load() || m.machine.tooOld() != "" || !m.led() {
 		return false
 	}
+	if m.leads() {
+		return m.leadsReady()
+	}
 	index, _ := m.machine.applied()
-	return m.leads() || m.forward.caughtUp(index)
+	return m.forward.caughtUp(index)
 }
 
 // led reports whether this member is in touch with a leader, or leads.

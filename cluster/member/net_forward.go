@@ -5,8 +5,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/hashicorp/raft"
-
 	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/wire"
@@ -31,13 +29,8 @@ type forward struct {
 
 // forwardLoop maintains a connection to the leader until the member closes.
 func (m *Member) forwardLoop(ctx context.Context) {
-	changed := make(chan raft.Observation, 1)
-	observer := raft.NewObserver(changed, false, func(o *raft.Observation) bool {
-		_, is := o.Data.(raft.LeaderObservation)
-		return is
-	})
-	m.raft.RegisterObserver(observer)
-	defer m.raft.DeregisterObserver(observer)
+	changed, stop := m.leaderChanges()
+	defer stop()
 	for ctx.Err() == nil {
 		var again <-chan time.Time
 		if _, id := m.raft.LeaderWithID(); id != "" && string(id) != m.cfg.ID {

@@ -45,7 +45,7 @@ func (m *Member) reviewVault() vault.Review {
 }
 
 // destroyKeys destroys those keys that are still spent once this member has applied a command sent
-// after it found them so. Being current is not enough: a new leader is, before it has applied its log.
+// after it found them so. Being current is not enough: a follower may be a heartbeat behind.
 func (m *Member) destroyKeys(ctx context.Context, spent []string) (done bool) {
 	ctx, cancel := context.WithTimeout(ctx, dutyFor)
 	defer cancel()

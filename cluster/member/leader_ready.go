@@ -1,0 +1,85 @@
+package member
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+)
+
+// A new leader has every committed entry, but may not have applied them: after a power cut its state
+// can be yesterday's. It is ready once it has applied an entry of its own term, and so all before.
+
+// readiness records the last term in which this member was a ready leader.
+type readiness struct {
+	mu   sync.Mutex // guards what follows
+	term uint64
+	bell chan struct{} // closed when term changes
+}
+
+func (r *readiness) reach(term uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	close(r.bell)
+	r.term, r.bell = term, make(chan struct{})
+}
+
+func (r *readiness) reached(term uint64) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.term == term
+}
+
+// changed returns a channel that is closed when this member next becomes a ready leader.
+func (r *readiness) changed() <-chan struct{} {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.bell
+}
+
+// leadsReady reports whether this member leads and has applied the log that it inherited.
+func (m *Member) leadsReady() bool { return m.leads() && m.ready.reached(m.raft.CurrentTerm()) }
+
+// getReady applies a barrier whenever this member is elected.
+func (m *Member) getReady(ctx context.Context) {
+	changed, stop := m.leaderChanges()
+	defer stop()
+	for ctx.Err() == nil {
+		var again <-chan time.Time
+		if term := m.raft.CurrentTerm(); m.leads() && !m.ready.reached(term) {
+			if m.barrier(ctx) == nil {
+				m.ready.reach(term)
+			}
+			again = time.After(lookEvery) // it may have failed, or the term may have changed
+		}
+		select {
+		case <-ctx.Done():
+		case <-changed:
+		case <-again:
+		}
+	}
+}
+
+// barrier waits until this leader has committed and applied its whole log.
+func (m *Member) barrier(ctx context.Context) error {
+	done := make(chan error, 1)
+	m.flying.Go(func() { done <- m.raft.Barrier(applyFor).Error() })
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// leaderChanges returns a channel that receives after each change of leader, until stop is called.
+func (m *Member) leaderChanges() (changes <-chan raft.Observation, stop func()) {
+	changed := make(chan raft.Observation, 1)
+	observer := raft.NewObserver(changed, false, func(o *raft.Observation) bool {
+		_, is := o.Data.(raft.LeaderObservation)
+		return is
+	})
+	m.raft.RegisterObserver(observer)
+	return changed, func() { m.raft.DeregisterObserver(observer) }
+}
