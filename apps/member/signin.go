@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"okienko/cluster"
+	"okienko/cluster/member"
 	"okienko/internal/phrase"
 	"okienko/internal/secrets"
 	"okienko/office"
@@ -142,6 +143,8 @@ func refusedOrder(r *queue.Refusal) error {
 		return fmt.Errorf("this takes the right %s, which the person does not have: ask a manager", r.Facts["right"])
 	case office.NotAllowed:
 		return fmt.Errorf("%w: this computer may not do that: give the order on the office manager's computer", r)
+	case member.NoMajority:
+		return fmt.Errorf("%w: the office would stop without this computer: switch on the other members, or first revoke a broken one", r)
 	case people.PINLocked:
 		return fmt.Errorf("the PIN is locked for %s more minutes, after too many wrong tries: another manager can unlock it", r.Facts["minutes"])
 	}

@@ -82,13 +82,19 @@ func (m *Member) enqueue(e office.Envelope, answer reply) {
 		answer.reject(cluster.ErrLevelTooLow.Error())
 		return
 	}
-	if !m.mayExclude(e.Command, answer) {
+	if machine, ends := m.excludedBy(e.Command); ends {
+		m.control.schedule(exclusion{submission: submission{e, answer}, machine: machine})
 		return
 	}
+	m.admit(submission{e, answer})
+}
+
+// admit passes a checked command to the next log entry.
+func (m *Member) admit(s submission) {
 	select {
-	case m.incoming <- submission{e, answer}:
+	case m.incoming <- s:
 	default:
-		answer.retry()
+		s.answer.retry()
 	}
 }
 

@@ -178,6 +178,16 @@ func (m *fsm) copyState() (uint64, []byte, error) {
 	return m.copied.index, m.copied.packed, nil
 }
 
+// clone returns a copy of the state that shares nothing with it.
+func (m *fsm) clone() (*office.State, error) {
+	_, body, err := m.encodeUnlessStuck()
+	if err != nil {
+		return nil, err
+	}
+	_, state, err := decodeSnapshot(bytes.NewReader(body))
+	return state, err
+}
+
 func (m *fsm) encodeUnlessStuck() (uint64, []byte, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -25,7 +25,8 @@ const (
 // control is the leader's state for managing membership. The leader polls every machine once a
 // second and changes the voters when needed.
 type control struct {
-	bell chan struct{} // requests an immediate round
+	bell       chan struct{}  // requests an immediate round
+	exclusions chan exclusion // read only by the rounds
 
 	mu      sync.Mutex // guards what follows
 	since   time.Time  // when this member began to lead; zero while it does not
@@ -44,7 +45,10 @@ type peerStatus struct {
 }
 
 func newControl() *control {
-	return &control{bell: make(chan struct{}, 1), seen: make(map[string]*peerStatus), leaving: make(map[string]time.Time), done: make(chan struct{})}
+	return &control{
+		bell: make(chan struct{}, 1), exclusions: make(chan exclusion, 64),
+		seen: make(map[string]*peerStatus), leaving: make(map[string]time.Time), done: make(chan struct{}),
+	}
 }
 
 // ring requests an immediate round and returns a channel that is closed when a round ends.
@@ -82,6 +86,9 @@ func (m *Member) oversee(ctx context.Context) {
 
 // clearState clears the leader's state.
 func (c *control) clearState() {
+	for _, x := range c.scheduled() {
+		x.answer.retry()
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.since = time.Time{}
@@ -102,9 +109,12 @@ func (c *control) finish() {
 // controlRound polls all members, sets the clock, compares states and makes any membership change that
 // is due.
 func (m *Member) controlRound(ctx context.Context) {
-	asked := time.Now()
+	asked, exclusions := time.Now(), m.control.scheduled()
 	m.probe(ctx)
 	m.clock.judge(m.control.clocks(), asked)
+	for _, x := range exclusions {
+		m.exclude(x)
+	}
 	m.compareStates(ctx)
 	if m.clock.offset().Abs() > handOverOff {
 		m.handOverForClock()

@@ -47,7 +47,8 @@ func (m *Member) standBys() int {
 // handOnLead transfers leadership to another voter. If this member is the only voter, a stand-by
 // is promoted first.
 func (m *Member) handOnLead(ctx context.Context) {
-	if m.onlyVote() {
+	// The round under way may have decided before this member said that it leaves.
+	for round := 0; round < 2 && m.onlyVote(); round++ {
 		m.control.leave(m.cfg.ID)
 		select {
 		case <-m.control.ring():

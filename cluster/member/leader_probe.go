@@ -98,6 +98,14 @@ func (c *control) leadingFor() time.Duration {
 	return time.Since(c.since)
 }
 
+// isWell reports whether another machine answered the last probe, and was caught up.
+func (c *control) isWell(id string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	s := c.seen[id]
+	return s != nil && !s.well.IsZero()
+}
+
 // healthyFor returns how long a machine has been reachable and caught up.
 func (c *control) healthyFor(id, self string) time.Duration {
 	c.mu.Lock()

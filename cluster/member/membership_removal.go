@@ -1,64 +1,128 @@
 package member
 
 import (
+	"slices"
+
+	"github.com/hashicorp/raft"
+
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
-// Some commands exclude a machine from the office as soon as they are in the log. The leader first
-// checks that the office can continue without it.
+// Some commands cut a machine off as soon as they are in the log. If it still had its vote, the others
+// might lack the majority to take it away, for good. So the leader does that first, in a control round,
+// where no other change of the voters can come between.
 
-// excludedBy returns the machine that c would exclude, if any.
+// NoMajority refuses to exclude a voter while too few of the others answer. It is never in the log.
+const NoMajority queue.Code = "no_majority"
+
+// exclusion is a command that waits for a control round, because it excludes a member.
+type exclusion struct {
+	submission
+	machine string
+	doubted bool // one round has found no majority without the machine
+}
+
+// excludedBy returns the member that c would exclude, if any.
 func (m *Member) excludedBy(c office.Command) (machine string, ends bool) {
 	switch c := c.(type) {
 	case machines.RevokeMachine:
-		return string(c.Machine), true
+		machine, ends = string(c.Machine), true
 	case machines.SeeProcess:
 		m.machine.withState(func(s *office.State) {
 			entry, _ := s.Machines.Machine(c.Machine)
-			ends = entry.LivesTwice(c)
+			machine, ends = string(c.Machine), entry.LivesTwice(c)
 		})
-		return string(c.Machine), ends
 	}
-	return "", false
+	return machine, ends && slices.ContainsFunc(m.servers(), func(s raft.Server) bool { return string(s.ID) == machine })
 }
 
-// mayExclude reports whether c, which may exclude a machine, can enter the log now. If not, answer
-// has been or will be called.
-func (m *Member) mayExclude(c office.Command, answer reply) bool {
-	id, ends := m.excludedBy(c)
+// schedule leaves an exclusion to the next round, and requests that at once.
+func (c *control) schedule(x exclusion) {
+	select {
+	case c.exclusions <- x:
+		c.ring()
+	default:
+		x.answer.retry()
+	}
+}
+
+// scheduled takes the waiting exclusions.
+func (c *control) scheduled() (list []exclusion) {
+	for range len(c.exclusions) {
+		list = append(list, <-c.exclusions)
+	}
+	return list
+}
+
+// exclude takes a machine's vote and lets the command into the log, or answers it. The machines have been
+// probed since the command arrived.
+func (m *Member) exclude(x exclusion) {
+	effective, err := m.takesEffect(x.envelope)
+	self := x.machine == m.cfg.ID
+	needed := !m.livesWithout(x.machine) && !(self && m.onlyVote()) // the only voter can still promote a stand-by
 	switch {
-	case !ends:
-		return true
-	case id == m.cfg.ID && len(m.servers()) > 1:
-		m.asked.Go(func() { m.yieldTo(answer) })
-		return false
-	case removes(c) || m.view().LivesWithout(id):
-		return true // a person's decision always applies
+	case err != nil:
+		x.answer.retry()
+	case !effective:
+		m.admit(x.submission) // the rules refuse it, or repeat their answer
+	case needed && !x.doubted:
+		x.doubted = true // one lost probe proves little
+		m.control.schedule(x)
+	case needed:
+		m.refuseExclusion(x, NoMajority)
+	case self:
+		m.asked.Go(func() { m.yieldTo(x) })
+	case m.raft.DemoteVoter(raft.ServerID(x.machine), 0, changeFor).Error() != nil:
+		x.answer.retry()
+	default:
+		m.control.leave(x.machine) // or it could be promoted while the command is on its way
+		m.admit(x.submission)
 	}
-	m.cfg.Log.Error("two machines live with one key, and the office cannot do without them", "machine", id)
-	m.refuseExclusion(id, answer)
-	return false
 }
 
-func removes(c office.Command) bool {
-	_, is := c.(machines.RevokeMachine)
-	return is
+// takesEffect tries a command on a copy of the state, so that nobody loses a vote by one that the rules refuse.
+func (m *Member) takesEffect(e office.Envelope) (bool, error) {
+	if !m.leadsReady() {
+		return false, errRetry
+	}
+	s, err := m.machine.clone()
+	if err != nil {
+		return false, err
+	}
+	e.At, e.Level = m.stamp(), max(e.Level, m.level())
+	step := s.Apply(e)
+	return !step.Repeat && step.Answer.Refusal == nil, nil
+}
+
+// livesWithout reports whether a majority of the other voters passed the last probe. The view alone
+// would count one that went off a few seconds ago.
+func (m *Member) livesWithout(machine string) bool {
+	v := m.view()
+	for i, one := range v.Machines {
+		if one.ID != v.Self && !m.control.isWell(one.ID) {
+			v.Machines[i].Silent = quietFor
+		}
+	}
+	return v.LivesWithout(machine)
 }
 
 // yieldTo transfers leadership and the vote, so that the next leader applies a command that
 // excludes this machine. If no member can take over, the command is refused.
-func (m *Member) yieldTo(answer reply) {
+func (m *Member) yieldTo(x exclusion) {
 	m.depart()
-	if m.leads() {
-		m.refuseExclusion(m.cfg.ID, answer)
+	if m.leads() && m.onlyVote() {
+		m.refuseExclusion(x, machines.LastMachine)
 		return
 	}
-	answer.retry()
+	x.answer.retry()
 }
 
 // refuseExclusion refuses a command because the machine is indispensable.
-func (m *Member) refuseExclusion(id string, answer reply) {
-	answer.refuse(&queue.Refusal{Code: machines.LastMachine, Facts: map[string]string{"machine": id}})
+func (m *Member) refuseExclusion(x exclusion, why queue.Code) {
+	if _, cloned := x.envelope.Command.(machines.SeeProcess); cloned {
+		m.cfg.Log.Error("two machines live with one key, and the office cannot do without them", "machine", x.machine)
+	}
+	x.answer.refuse(&queue.Refusal{Code: why, Facts: map[string]string{"machine": x.machine}})
 }

@@ -12,9 +12,11 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/internal/feed"
+	"okienko/internal/i18n"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/wire"
 )
 
 func isRemoved(c feed.Contact) bool { return c.Trouble == feed.Removed }
@@ -151,4 +153,64 @@ func TestTheMachineThatLeadsIsRemoved(t *testing.T) {
 	failsWith(t, o.Running("m1"), feed.Removed)
 	health(t, w, "the second one decides alone", vote("m2"))
 	w.Must(clustertest.Issue())
+}
+
+// Each removal leaves a majority, down to the last voter.
+func TestVotersAreRemovedOneAfterAnother(t *testing.T) {
+	t.Parallel()
+	o, w := threeRegistered(t)
+	o.Lead("m2")
+	for _, id := range []string{"m2", "m3"} {
+		w.Must(machines.RevokeMachine{Machine: machines.ID(id)})
+		failsWith(t, o.Running(id), feed.Removed)
+		o.Stop(id)
+	}
+	w.Must(clustertest.Issue())
+	o.Drop("m1")
+	o.Start("m1")
+	w.Must(clustertest.Issue())
+}
+
+// With one of three voters off, neither the leader nor the follower can go, but the one that is off can.
+func TestAVoterThatIsNeededIsNotRemoved(t *testing.T) {
+	t.Parallel()
+	if !i18n.Has("refusal." + string(member.NoMajority)) {
+		t.Error("the refusal has no text")
+	}
+	o, w := threeRegistered(t)
+	o.Drop("m3")
+	for _, id := range []machines.ID{"m1", "m2"} {
+		a, err := w.Do(t.Context(), machines.RevokeMachine{Machine: id})
+		if err != nil || a.Refusal == nil || a.Refusal.Code != member.NoMajority {
+			t.Fatalf("removing %s comes to %+v, %v", id, a, err)
+		}
+		w.Must(clustertest.Issue())
+	}
+	w.Must(machines.RevokeMachine{Machine: "m3"})
+	w.Must(clustertest.Issue())
+}
+
+func TestARefusedRemovalTakesNoVote(t *testing.T) {
+	t.Parallel()
+	o, w := threeRegistered(t)
+	leader := o.Leader()
+	late := office.Envelope{Client: "late", Seq: 1, Level: office.DeadlineLevel, Deadline: 1}
+	late.Command = machines.RevokeMachine{Machine: machines.ID(o.Others(leader)[0])}
+	if a, err := wire.DecodeAnswer(o.Submit("window", leader, late).Body); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
+		t.Fatalf("it comes to %+v, %v", a, err)
+	}
+	if h := health(t, w, "the leader reports", func(cluster.Health) bool { return true }); !vote("m1", "m2", "m3")(h) {
+		t.Errorf("%v vote", votersOf(h))
+	}
+}
+
+// threeRegistered returns an open office of three voters, in which a lost vote does not soon come back.
+func threeRegistered(t *testing.T) (*clustertest.Office, *clustertest.Window) {
+	t.Helper()
+	o := clustertest.New(t, 3, officetest.Plan())
+	w := o.Window()
+	w.OpenDay()
+	wholeRegister(o, w)
+	w.Until("all know deadlines", func(s *office.State) bool { return s.Machines.Level >= office.DeadlineLevel })
+	return o, w
 }
