@@ -86,8 +86,6 @@ programs-to-test:
 	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
 	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
-RUN ?= .
-
 test-upgrade: setup ## as root: upgrade offices from each release, and go back. Fewer: FROM=bcc9c14 RUN=FiveMembers
 	@FROM='$(FROM)' RUN='$(RUN)' TAGS=$(FINAL) VERSION='$(VERSION)' .ci/upgrade
 
