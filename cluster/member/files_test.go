@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -19,6 +20,9 @@ import (
 )
 
 func storedAt(dir string, f signage.File) string { return filepath.Join(dir, "files", f.Sum+".blob") }
+
+// markOf returns the path of the mark that a file has during its grace time.
+func markOf(dir string, f signage.File) string { return filepath.Join(dir, "files", "fresh", f.Sum) }
 
 func exists(path string) bool {
 	_, err := os.Stat(path)
@@ -74,26 +78,31 @@ func TestMembersKeepTheFilesThatTheStateNames(t *testing.T) {
 	t.Parallel()
 	o := officeWithFiles(t, machines.Admin, machines.Admin, machines.Admin)
 	w := o.Window("m1")
+	until(t, "an upload can go to any member", func() bool { return len(w.FileHolders()) == 3 })
 	film := clustertest.Film(1, 700<<10)
 	shown, unused, art := w.Put(film), w.Put([]byte("never saved")), w.Put([]byte("a child's drawing"))
-	if n := holders(o, shown); n != 2 {
+	if n := holders(o, shown); n < 2 { // a third, if the second answers late
 		t.Errorf("%d members have the upload", n)
 	}
 	w.Must(clustertest.Hang("film", shown))
 	w.Must(underConsent(clustertest.Hang("art", art), w, time.Hour))
 	until(t, "all have the named files", func() bool { return holders(o, shown) == 3 && holders(o, art) == 3 })
 
-	o.Stop("m2") // it has the unused upload, and misses the end of the consent
+	// Which two members take an upload depends on which answer in time.
+	marked := slices.DeleteFunc(o.Up(), func(id string) bool { return !exists(markOf(o.Dir(id), unused)) })
+	away := marked[len(marked)-1] // it has the unused upload, and misses the end of the consent
+	until(t, "the drawing's grace time is over", func() bool { return !exists(markOf(o.Dir(away), art)) })
+	o.Stop(away)
 	o.Leader()
 	w.Must(signage.EndConsent{Item: "art"})
-	o.Start("m2")
+	o.Start(away)
 	until(t, "the drawing is gone", func() bool { return holders(o, art) == 0 })
-	if n := holders(o, unused); n != 2 {
+	if n := holders(o, unused); n < 2 {
 		t.Errorf("%d members have the upload in its grace time", n)
 	}
 	long := time.Now().Add(-25 * time.Hour)
-	for _, id := range []string{"m1", "m2"} {
-		if err := os.Chtimes(filepath.Join(o.Dir(id), "files", "fresh", unused.Sum), long, long); err != nil {
+	for _, id := range marked {
+		if err := os.Chtimes(markOf(o.Dir(id), unused), long, long); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -120,7 +129,7 @@ func TestAConsentEndsAtItsHour(t *testing.T) {
 	art := w.Put([]byte("a child's drawing"))
 	w.UntilContact("it knows the time", isCurrent)
 	w.Must(underConsent(clustertest.Hang("art", art), w, time.Hour))
-	until(t, "the grace time is over", func() bool { return !exists(filepath.Join(f.Dir, "files", "fresh", art.Sum)) })
+	until(t, "the grace time is over", func() bool { return !exists(markOf(f.Dir, art)) })
 	c.set("2026-11-23 13:05")
 	until(t, "the drawing is gone", func() bool { return !exists(storedAt(f.Dir, art)) })
 }
