@@ -5,6 +5,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	_ "embed"
 	"flag"
@@ -108,8 +109,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	m.rescuer = &rescuer{identity: s.Identity, seeds: s.Members(), tell: func(msg flow.Msg) { m.loop.Send(msg) }}
 	m.editor = newEditor(s, func(msg flow.Msg) { m.loop.Send(msg) })
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
-	w := a.NewWindow("Okienko")
-	w.SetPadded(false)
+	w := appshell.NewWindow(a, machines.Admin, s.Machine.Language)
 	m.close = func() { fyne.Do(w.Close) }
 	m.raise = func() { fyne.Do(w.RequestFocus) }
 	v := view.New(m.act)
@@ -121,6 +121,7 @@ func run(a fyne.App, s *appshell.Shell) {
 			a.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
 		v.Show(p)
+		appshell.Retitle(w, machines.Admin, p.Lang, model.OfficeName())
 	})
 	m.loop.Steady = flow.Model.Steady
 	m.link = s.Connect("admin",
@@ -156,6 +157,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	for _, l := range i18n.Languages {
 		c.Languages = append(c.Languages, l.Code)
 	}
+	c.Look.Lang = cmp.Or(c.Look.Lang, s.Machine.Language)
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
 	c.Build, c.Handbook = version.This(), handbookPage("") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()

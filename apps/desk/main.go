@@ -4,6 +4,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	_ "embed"
@@ -98,8 +99,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	d.openCaller(s)
 	colours := appshell.Palette(d.last.Read().contrast(s.Machine.Desk))
 	a.Settings().SetTheme(widgets.NewTheme(colours))
-	w := a.NewWindow("Okienko")
-	w.SetPadded(false)
+	w := appshell.NewWindow(a, machines.Desk, s.Machine.Language)
 	d.close = func() { fyne.Do(w.Close) }
 	d.raise = func() { fyne.Do(w.RequestFocus) }
 	v := view.New(colours, d.act)
@@ -107,6 +107,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	d.loop = apploop.New(flow.New(d.settings(s)), d.update, func(m flow.Model) {
 		shown := m.Screen()
 		v.Show(shown)
+		appshell.Retitle(w, machines.Desk, shown.Lang, "")
 		forms.shape(shown.Thin)
 	})
 	running := &programs{shell: s}
@@ -150,7 +151,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 func (d *desk) settings(s *appshell.Shell) flow.Config {
 	kept := d.last.Read()
 	c := flow.Config{
-		Name: kept.Name, Desk: kept.Desk, Zone: s.Zone, Thin: kept.Thin, Lang: kept.Lang,
+		Name: kept.Name, Desk: kept.Desk, Zone: s.Zone, Thin: kept.Thin, Lang: cmp.Or(kept.Lang, s.Machine.Language),
 		Version: version.Text(), Machine: s.Machine.ID, Calls: d.caller != nil, Opens: d.notes.Open, Keepers: kept.Keepers,
 	}
 	if s.Machine.Desk != nil && s.Machine.Desk.Number != 0 {

@@ -127,8 +127,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	contrast := s.Machine.Hall.Contrast
-	w := a.NewWindow("Okienko")
-	w.SetPadded(false)
+	w := appshell.NewWindow(a, machines.Hall, s.Machine.Language)
 	board := view.New(contrast)
 	screen := view.NewScreen(board.Content())
 	h := newHall(s, board)
@@ -174,7 +173,9 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 // show.
 func flowConfig(s *appshell.Shell) flow.Config {
 	m := s.Machine.Hall
-	return flow.Config{Display: m.Display, Zone: s.Zone, Diagonal: m.DiagonalInch, Distance: float64(m.ViewingDistance), Contrast: m.Contrast}
+	return flow.Config{
+		Display: m.Display, Zone: s.Zone, Diagonal: m.DiagonalInch, Distance: float64(m.ViewingDistance), Contrast: m.Contrast, Lang: s.Machine.Language,
+	}
 }
 
 // show reconfigures the display from the setup answers.

@@ -101,8 +101,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	defer cancel()
 	k := &kiosk{log: s.Log, kept: statefile.Open[stored](s.Machine.Data, "kiosk-staff"), films: findFilms(s)}
 	s.OpenJournal("kiosk")
-	w := a.NewWindow("Okienko")
-	w.SetPadded(false)
+	w := appshell.NewWindow(a, machines.Kiosk, s.Machine.Language)
 	v := view.New(k.touched, func(width, height float32) {
 		k.loop.Send(flow.Resized{W: width, H: height})
 		k.loop.Draw()
@@ -167,7 +166,7 @@ func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
 		MountMM: float32(file.MountBottomMM), DistanceMM: float32(file.ViewingDistance), Zone: s.Zone, Version: version.Text(),
 		Settings: k.kept.Read().Settings, Films: slices.Collect(maps.Keys(k.films)),
 	}
-	for _, l := range i18n.Languages {
+	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
 		c.Languages = append(c.Languages, flow.Language(l))
 	}
 	return c

@@ -76,5 +76,5 @@ func (p product) Programs() []string {
 
 // NameIn returns the name of a product with a window in a language, for menus.
 func (p product) NameIn(lang string) string {
-	return "Okienko – " + i18n.Translate(lang, "welcome.program."+p.Role, 0, nil)
+	return i18n.ProgramName(lang, p.Role)
 }

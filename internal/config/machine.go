@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"okienko/internal/i18n"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -30,6 +31,7 @@ type Machine struct {
 	Identity string
 	Office   string // the office file; only a member reads it
 	Voice    string // the preferred synthesiser; if empty, the best
+	Language string // in which its windows begin; if empty, Polish
 	Metrics  string // host:port on which a member serves metrics; if empty, it does not
 	// LocalSources lets a member ask servers on its own machine as sources of screens.
 	LocalSources bool
@@ -128,6 +130,7 @@ func machineSettings(m *Machine) []field {
 		into("metrics", &m.Metrics, address),
 		into("local_sources", &m.LocalSources, value.yes),
 		into("voice", &m.Voice, value.text),
+		into("language", &m.Language, func(v value) string { return v.oneOf(i18n.Codes()...) }),
 		into("kiosk", &m.Kiosk, kiosk),
 		into("desk", &m.Desk, desk),
 		into("hall", &m.Hall, hall),

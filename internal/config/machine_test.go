@@ -100,6 +100,15 @@ hall: {hall: main, display: left, diagonal_inch: 55.5, viewing_distance_mm: 8000
 	}
 }
 
+func TestTheLanguageOfWindows(t *testing.T) {
+	if got := machineOf(t, "language: uk\nkiosk:").Language; got != "uk" {
+		t.Errorf("language %q", got)
+	}
+	if _, err := readMachine("machine.yaml", []byte("language: de")); err == nil || !strings.Contains(err.Error(), "pl, en, uk") {
+		t.Errorf("an unknown language: %v", err)
+	}
+}
+
 func TestKeysForPaperAndSound(t *testing.T) {
 	beside := func(p string) string { return filepath.FromSlash("etc/okienko/" + p) }
 	m := machineOf(t, "voice: espeak-ng\nkiosk: {printer_model: clone, roll_m: 80, headphones: USB\u00a0Audio, sign_films: films}")

@@ -125,7 +125,7 @@ func link(v value) string {
 // webAlone refuses the keys of other programs beside "web". The web program's certificate allows
 // nothing else, and its data folder must hold nothing else.
 func (v value) webAlone(m *Machine) bool {
-	keys := []string{"listen", "office", "backup", "metrics", "local_sources", "voice", "kiosk", "desk", "hall"}
+	keys := []string{"listen", "office", "backup", "metrics", "local_sources", "voice", "language", "kiosk", "desk", "hall"}
 	if m.Member {
 		keys = append(keys, "member")
 	}

@@ -71,7 +71,7 @@ func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)
 	fixed := fileMonitor(&s.Machine, role)
 	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
 	w.Monitors.Choose(cfg.Monitor)
-	for _, l := range i18n.Languages {
+	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
 		cfg.Languages = append(cfg.Languages, l.Code)
 	}
 	q.view = view.New(func(m any) { q.loop.Send(m) })

@@ -94,8 +94,7 @@ func (s *start) run() {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
-	w := s.app.NewWindow("Okienko")
-	w.SetPadded(false)
+	w := appshell.NewWindow(s.app, s.role, s.machine.Language)
 	v := view.New(func(m any) { s.loop.Send(m) })
 	contrast := false
 	s.loop = apploop.New(flow.New(s.settings()), flow.Update, func(m flow.Model) {
@@ -105,6 +104,7 @@ func (s *start) run() {
 			s.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
 		v.Show(p)
+		appshell.Retitle(w, s.role, p.Lang, "")
 	})
 	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
 	repaint.SetContent(w, v.Content())
@@ -147,7 +147,7 @@ func (s *start) settings() flow.Config {
 	if c.MayFound() {
 		c.Office, c.Key = s.unfinished()
 	}
-	for _, l := range i18n.Languages {
+	for _, l := range i18n.LanguagesFrom(s.machine.Language) {
 		c.Languages = append(c.Languages, l.Code)
 	}
 	return c

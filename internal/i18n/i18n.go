@@ -12,6 +12,7 @@
 package i18n
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -34,6 +35,20 @@ var Languages = []Language{
 	{Fallback, "Polski"},
 	{"en", "English"},
 	{"uk", "Українська"},
+}
+
+// LanguagesFrom returns Languages with the given one first.
+func LanguagesFrom(code string) []Language {
+	all := slices.Clone(Languages)
+	if i := slices.IndexFunc(all, func(l Language) bool { return l.Code == code }); i > 0 {
+		all = slices.Insert(slices.Delete(all, i, i+1), 0, Languages[i])
+	}
+	return all
+}
+
+// ProgramName returns the name of a role's program, for menus and the title of its window.
+func ProgramName(lang, role string) string {
+	return "Okienko – " + Translate(lang, "welcome.program."+role, 0, nil)
 }
 
 // Codes returns the codes of Languages.

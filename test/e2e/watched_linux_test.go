@@ -122,7 +122,7 @@ func TestTheWatchdogRestartsAWindowThatHasGoneBlank(t *testing.T) {
 	u := newUnattended(t, "hall")
 	u.runs("watchdog", "hall")
 	u.logs("watchdog", "the picture can be read back")
-	window := u.xdotool("search", "--sync", "--onlyvisible", "--name", "^Okienko$")
+	window := u.xdotool("search", "--sync", "--onlyvisible", "--name", "^Okienko")
 	_, err := u.lab.Start("black", u.env, "xmessage", "-title", "black", "-geometry", "1100x720+0+0", "-bw", "0",
 		"-bg", "black", "-fg", "black", "-bd", "black", "")
 	must(t, err)

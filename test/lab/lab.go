@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -23,8 +24,9 @@ type Lab struct {
 	// DiscardsPictures is for a folder that nobody will look into.
 	DiscardsPictures bool
 
-	env []string
-	ocr *tesseract
+	env        []string
+	ocr        *tesseract
+	headphones string // the sink that a kiosk's machine file names; none if empty
 
 	mu    sync.Mutex // guards what follows
 	procs []*Process
@@ -51,7 +53,7 @@ func New(dir string) (*Lab, error) {
 	if err := os.MkdirAll(filepath.Join(home, ".cache"), 0o700); err != nil {
 		return nil, fmt.Errorf("make the lab's folder: %w", err)
 	}
-	return &Lab{Dir: dir, ocr: &tesseract{dir: home}, env: append(os.Environ(),
+	return &Lab{Dir: dir, ocr: &tesseract{dir: home}, headphones: headphones, env: append(os.Environ(),
 		"HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=disabled:",             // do not start a lingering daemon
 		"PULSE_SERVER=unix:"+filepath.Join(home, "none"), // no sound without a Sound, whatever this machine has
@@ -62,10 +64,12 @@ func New(dir string) (*Lab, error) {
 // OnScreen returns a lab whose programs use the user's real display and sound.
 func OnScreen(dir string) (*Lab, error) {
 	l, err := New(dir)
-	if err == nil {
-		l.env = os.Environ()
+	if err != nil {
+		return nil, err
 	}
-	return l, err
+	sink, _ := exec.Command("pactl", "get-default-sink").Output() // without it, the kiosk looks for itself
+	l.env, l.headphones = os.Environ(), strings.TrimSpace(string(sink))
+	return l, nil
 }
 
 // Close stops all processes, newest first.

@@ -8,6 +8,8 @@ import (
 	"strings"
 )
 
+// A title below is the beginning of a window's title.
+
 // Manage starts a window manager, which provides title bars and stacking as on a clerk's desktop.
 func (d *Display) Manage(ctx context.Context) error {
 	var err error
@@ -31,7 +33,21 @@ func (d *Display) Minimise(ctx context.Context, title string) error {
 
 // Place returns a window's rectangle on the screen, without its frame.
 func (d *Display) Place(ctx context.Context, title string) (image.Rectangle, error) {
-	out, err := d.lab.run(ctx, d.Env(), "xwininfo", "-name", title)
+	id, err := d.find(ctx, "--name", title)
+	if err != nil {
+		return image.Rectangle{}, err
+	}
+	return d.place(ctx, id)
+}
+
+// find returns the ID of a visible window that matches xdotool's conditions.
+func (d *Display) find(ctx context.Context, conditions ...string) (string, error) {
+	out, err := d.lab.run(ctx, d.Env(), "xdotool", append([]string{"search", "--all", "--onlyvisible", "--limit", "1"}, conditions...)...)
+	return strings.TrimSpace(string(out)), err
+}
+
+func (d *Display) place(ctx context.Context, id string) (image.Rectangle, error) {
+	out, err := d.lab.run(ctx, d.Env(), "xwininfo", "-id", id)
 	if err != nil {
 		return image.Rectangle{}, err
 	}
@@ -62,7 +78,7 @@ func (d *Display) Topmost(ctx context.Context, title string) (bool, error) {
 		return false, fmt.Errorf("the order of the windows is %q: %w", out, err)
 	}
 	name, err := d.lab.run(ctx, d.Env(), "xdotool", "getwindowname", strconv.FormatInt(id, 10))
-	return strings.TrimSpace(string(name)) == title, err
+	return strings.HasPrefix(string(name), title), err
 }
 
 // Cover opens another program's window in the centre of the screen, above all but always-on-top

@@ -7,6 +7,7 @@ import (
 	"image"
 	"image/color"
 	"strings"
+	"unicode"
 
 	"okienko/widgets"
 )
@@ -95,7 +96,7 @@ var plain = strings.NewReplacer(
 // normalizeOCR reduces s to the characters that OCR reads reliably.
 func normalizeOCR(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' {
+		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || unicode.Is(unicode.Cyrillic, r) {
 			return r
 		}
 		return -1

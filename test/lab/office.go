@@ -1,16 +1,17 @@
 package lab
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/i18n"
 	"okienko/internal/remote"
 	"okienko/office"
 	"okienko/office/calendar"
@@ -28,17 +29,24 @@ type Machine struct {
 	Address string
 	File    string // its machine file
 	Data    string
+
+	role    machines.Role
+	section string // of its file
 }
 
-// Office is an office of real processes: three machines, each with a member and
-// a screen of its own.
+// Office is an office of real processes. Kiosk, desk and hall each have a machine with a member,
+// unless Settings.Members names other machines for those.
 type Office struct {
 	*Lab
 	Programs               string // folder of the programs
 	FrontDoor, Clerk, Hall *Machine
+	Manager                *Machine // it has no member, and shares its name with the observer
 	Web                    *Machine // nil without Settings.Web; it has no member
 	Observer               *Observer
 	MemberEnv              []string // added to the environment of members
+
+	members []*Machine
+	lang    string // in which the windows begin
 }
 
 // Settings configures a lab office.
@@ -48,57 +56,85 @@ type Settings struct {
 	Printer    string // of the kiosk, as in its machine file
 	Desk       int    // number of the clerk's desk
 	Web        bool   // add a machine for StartWeb, to which the tickets lead
+
+	Members  []string // names of clerks' computers that have the members, and no window
+	Language string   // of the windows; if empty, Polish
 }
 
-// Office writes the files of an office of three machines and makes their keys.
-// Nothing runs yet.
+// Office writes the files of an office and makes its keys. Nothing runs yet.
 func (l *Lab) Office(s Settings) (*Office, error) {
-	o := &Office{Lab: l, Programs: s.Programs}
-	three := []**Machine{&o.FrontDoor, &o.Clerk, &o.Hall}
-	sections := []string{
-		"kiosk:\n  id: entrance\n  printer: " + s.Printer + "\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n  headphones: " + headphones + "\n",
-		fmt.Sprintf("desk:\n  number: %d\n", s.Desk),
-		"hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n",
+	o := &Office{Lab: l, Programs: s.Programs, lang: cmp.Or(s.Language, i18n.Fallback)}
+	if o.lang == "uk" {
+		l.ocr.lang = "ukr" // Polish letters serve for English too
 	}
-	var members strings.Builder
-	for i, id := range []string{"front-door", "office-1", "hall"} {
-		address := loopback.Address()
-		*three[i] = &Machine{
-			ID: id, Address: address, File: filepath.Join(l.Dir, id+".machine.yaml"), Data: filepath.Join(l.Dir, "data", id),
-		}
-		fmt.Fprintf(&members, "  %s: %s\n", id, address)
+	o.FrontDoor = o.machine("front-door", machines.Kiosk, "kiosk:\n  id: entrance\n  printer: "+s.Printer+
+		"\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
+	if l.headphones != "" {
+		o.FrontDoor.section += "  headphones: " + l.headphones + "\n"
+	}
+	o.Clerk = o.machine("office-1", machines.Desk, fmt.Sprintf("desk:\n  number: %d\n", s.Desk))
+	o.Hall = o.machine("hall", machines.Hall, "hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
+	o.Manager = o.machine(observer, machines.Admin, "")
+	for _, id := range s.Members {
+		o.members = append(o.members, o.machine(id, machines.Desk, "desk:\n"))
+	}
+	all := append([]*Machine{o.FrontDoor, o.Clerk, o.Hall, o.Manager}, o.members...)
+	if o.members == nil {
+		o.members = all[:3]
 	}
 	if s.Web {
 		var err error
 		if s.OfficeFile, err = o.prepareWeb(s.OfficeFile); err != nil {
 			return nil, err
 		}
-		text := fmt.Sprintf("id: web\ndata: %s\nkeys: %s\nmembers:\n%sweb:\n  listen: %s\n", o.Web.Data, o.keys(), members.String(), o.Web.Address)
-		if err := os.WriteFile(o.Web.File, []byte(text), 0o600); err != nil {
+		all = append(all, o.Web)
+	}
+	var named []cluster.Named
+	for _, m := range all {
+		named = append(named, cluster.Named{ID: m.ID, Role: m.role})
+		if err := os.WriteFile(m.File, []byte(o.machineFile(m, s)), 0o600); err != nil {
 			return nil, err
 		}
 	}
-	for i, m := range three {
-		text := fmt.Sprintf("id: %s\noffice: %s\ndata: %s\nkeys: %s\nmembers:\n%s%s",
-			(*m).ID, s.OfficeFile, (*m).Data, o.keys(), members.String(), sections[i])
-		if err := os.WriteFile((*m).File, []byte(text), 0o600); err != nil {
-			return nil, err
-		}
+	return o, cluster.MakeKeys(o.keys(), named, time.Now())
+}
+
+func (o *Office) machine(id string, role machines.Role, section string) *Machine {
+	return &Machine{
+		ID: id, Address: loopback.Address(), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
+		role: role, section: section,
 	}
-	return o, cluster.MakeKeys(o.keys(), []cluster.Named{
-		{ID: "front-door", Role: machines.Kiosk}, {ID: "office-1", Role: machines.Desk}, {ID: "hall", Role: machines.Hall},
-		{ID: observer, Role: machines.Admin}, {ID: "web", Role: machines.Web},
-	}, time.Now())
+}
+
+func (o *Office) machineFile(m *Machine, s Settings) string {
+	text := "id: " + m.ID + "\n"
+	switch {
+	case slices.Contains(o.members, m):
+		text += "office: " + s.OfficeFile + "\n"
+	case m != o.Web:
+		text += "member: false\n"
+	}
+	if s.Language != "" && m != o.Web {
+		text += "language: " + s.Language + "\n"
+	}
+	text += fmt.Sprintf("data: %s\nkeys: %s\nmembers:\n", m.Data, o.keys())
+	for _, member := range o.members {
+		text += fmt.Sprintf("  %s: %s\n", member.ID, member.Address)
+	}
+	return text + m.section
 }
 
 func (o *Office) keys() string { return filepath.Join(o.Dir, "keys") }
 
-// Machines returns the machines in the order of the member list.
-func (o *Office) Machines() []*Machine { return []*Machine{o.FrontDoor, o.Clerk, o.Hall} }
+// Machines returns the machines that have a member, in the order of the member list.
+func (o *Office) Machines() []*Machine { return slices.Clone(o.members) }
 
 // Identity returns the observer's identity, which has the admin role.
-func (o *Office) Identity() (*cluster.Identity, error) {
-	return cluster.LoadIdentity(o.keys(), observer)
+func (o *Office) Identity() (*cluster.Identity, error) { return o.IdentityOf(observer) }
+
+// IdentityOf returns a machine's identity.
+func (o *Office) IdentityOf(id string) (*cluster.Identity, error) {
+	return cluster.LoadIdentity(o.keys(), id)
 }
 
 // Watch opens the observer.
@@ -107,11 +143,12 @@ func (o *Office) Watch() error {
 	if err != nil {
 		return err
 	}
-	o.Observer = Observe(identity, o.addresses())
+	o.Observer = Observe(identity, o.Addresses())
 	return nil
 }
 
-func (o *Office) addresses() (members []cluster.Member) {
+// Addresses returns the members, for a client.
+func (o *Office) Addresses() (members []cluster.Member) {
 	for _, m := range o.Machines() {
 		members = append(members, cluster.Member{ID: m.ID, Address: m.Address})
 	}
@@ -125,7 +162,7 @@ func (o *Office) UntilShowing(ctx context.Context, label string) error {
 		return err
 	}
 	return Until(ctx, "a screen to show "+label, func() bool {
-		return slices.ContainsFunc(cluster.Programs(ctx, identity, o.addresses()), func(p remote.Status) bool { return p.Showing == label })
+		return slices.ContainsFunc(cluster.Programs(ctx, identity, o.Addresses()), func(p remote.Status) bool { return p.Showing == label })
 	})
 }
 
@@ -192,7 +229,7 @@ func (o *Office) beginDay(ctx context.Context) error {
 // Ask returns the status of a machine's member. It uses that machine's identity, because a kiosk's
 // member that is not the leader reports itself current only to its own windows.
 func (o *Office) Ask(ctx context.Context, m *Machine) (cluster.Beat, error) {
-	identity, err := cluster.LoadIdentity(o.keys(), m.ID)
+	identity, err := o.IdentityOf(m.ID)
 	if err != nil {
 		return cluster.Beat{}, err
 	}

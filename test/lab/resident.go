@@ -34,7 +34,7 @@ func (r *Resident) mirror(ctx context.Context) (flow.Model, error) {
 		Kiosk: "entrance", W: float32(r.kiosk.Width), H: float32(r.kiosk.Height),
 		DiagonalInch: 21.5, MountMM: 800, DistanceMM: 600,
 	}
-	for _, l := range i18n.Languages {
+	for _, l := range i18n.LanguagesFrom(r.office.lang) {
 		cfg.Languages = append(cfg.Languages, flow.Language(l))
 	}
 	m, _ := flow.Update(flow.New(cfg), feed.Contact{Current: true})
@@ -75,7 +75,7 @@ func (r *Resident) Way(ctx context.Context, id plan.ServiceID) (tile screen.Item
 // open touches a tile until its screen appears. A busy kiosk may receive the previous key and the
 // touch together and ignore the touch as a double tap.
 func (r *Resident) open(ctx context.Context, tile screen.Item) error {
-	says := func(text, key string) bool { return containsText(text, i18n.Translate("pl", key, 0, nil)) }
+	says := func(text, key string) bool { return containsText(text, i18n.Translate(r.office.lang, key, 0, nil)) }
 	var failed error
 	err := Until(ctx, "the kiosk to offer a ticket for "+tile.Label.Words, func() bool {
 		var start, offer bool
@@ -139,7 +139,7 @@ func (r *Resident) Leave(ctx context.Context) error {
 			return true
 		}
 		var there bool
-		there, failed = r.kiosk.Reads(ctx, "kiosk", i18n.Translate("pl", "kiosk.question", 0, nil))
+		there, failed = r.kiosk.Reads(ctx, "kiosk", i18n.Translate(r.office.lang, "kiosk.question", 0, nil))
 		return there || failed != nil
 	})
 	return errors.Join(failed, err)
@@ -153,7 +153,7 @@ func (r *Resident) tile(ctx context.Context, s screen.Screen, id plan.ServiceID)
 	}
 	service, _ := state.Queue.Plan.Service(id)
 	for _, it := range s.Items {
-		if it.Role == screen.Tile && it.Label.Words == service.Name.PL {
+		if it.Role == screen.Tile && it.Label.Words == service.Name.In(r.office.lang) {
 			return it, nil
 		}
 	}

@@ -2,6 +2,7 @@ package lab
 
 import (
 	"bufio"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -27,7 +28,8 @@ var recognised sync.Map
 
 // tesseract is a running OCR process. Starting one takes longer than reading a line.
 type tesseract struct {
-	dir string
+	dir  string
+	lang string // as tesseract names it; if empty, Polish
 
 	mu    sync.Mutex // guards what follows
 	cmd   *exec.Cmd  // nil until first used
@@ -83,7 +85,7 @@ func (t *tesseract) recognise(file []byte) (words []word, err error) {
 const rawLine = "13"
 
 func (t *tesseract) start() error {
-	cmd := exec.Command("tesseract", "stdin", "stdout", "--psm", rawLine, "-l", "pol",
+	cmd := exec.Command("tesseract", "stdin", "stdout", "--psm", rawLine, "-l", cmp.Or(t.lang, "pol"),
 		"-c", "stream_filelist=1", "-c", "tessedit_do_invert=0", "tsv")
 	cmd.Env = append(os.Environ(), "OMP_THREAD_LIMIT=1") // its threads mostly wait for each other
 	files, inErr := cmd.StdinPipe()

@@ -10,7 +10,7 @@ import (
 	"regexp"
 	"time"
 
-	"okienko/test/loopback"
+	"okienko/office/machines"
 )
 
 // WebURL returns the address of the web program's pages, ending in a slash.
@@ -20,9 +20,8 @@ var statusAddress = regexp.MustCompile(`(?m)^status_address:.*\n`)
 
 // prepareWeb returns a copy of an office file whose tickets lead to the web program.
 func (o *Office) prepareWeb(officeFile string) (string, error) {
-	o.Web = &Machine{
-		ID: "web", Address: loopback.Address(), File: filepath.Join(o.Dir, "web.machine.yaml"), Data: filepath.Join(o.Dir, "data", "web"),
-	}
+	o.Web = o.machine("web", machines.Web, "")
+	o.Web.section = "web:\n  listen: " + o.Web.Address + "\n"
 	text, err := os.ReadFile(officeFile)
 	if err != nil {
 		return "", err

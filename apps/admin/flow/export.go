@@ -45,7 +45,7 @@ func (m Model) document() screen.Document {
 	r := m.count.report
 	d := screen.Document{
 		Title: phrase.T("figures.title"),
-		Under: []phrase.Text{phrase.Words(m.office.name.In(m.look.Lang)), span(r.Question), m.department(r.Department)},
+		Under: []phrase.Text{phrase.Words(m.OfficeName()), span(r.Question), m.department(r.Department)},
 		Tables: []screen.Table{
 			m.table(topic{title: "figures.table_all", columns: allMeasures}, true),
 		},

@@ -116,3 +116,6 @@ func nameOf(m machines.Machine) string {
 	}
 	return string(m.ID)
 }
+
+// OfficeName returns the office's name in the window's language. It is empty until the office answers.
+func (m Model) OfficeName() string { return m.office.name.In(m.look.Lang) }

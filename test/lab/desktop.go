@@ -1,0 +1,97 @@
+package lab
+
+import (
+	"context"
+	"fmt"
+	"image"
+	"os"
+	"regexp"
+	"strconv"
+	"time"
+)
+
+// Desktop returns the user's own display, for arranging windows. Its picture cannot be taken.
+func (l *Lab) Desktop() *Display { return &Display{lab: l, name: os.Getenv("DISPLAY")} }
+
+var (
+	wholeNumber = regexp.MustCompile(`-?\d+`)
+	monitors    = []*regexp.Regexp{
+		regexp.MustCompile(`connected primary (\d+x\d+\+\d+\+\d+)`),
+		regexp.MustCompile(` connected (\d+x\d+\+\d+\+\d+)`),
+	}
+)
+
+func numbersIn(text []byte) (all []int) {
+	for _, digits := range wholeNumber.FindAll(text, -1) {
+		n, _ := strconv.Atoi(string(digits))
+		all = append(all, n)
+	}
+	return all
+}
+
+// WorkArea returns the part of the main monitor that no panel takes.
+func (d *Display) WorkArea(ctx context.Context) (image.Rectangle, error) {
+	out, err := d.lab.run(ctx, d.Env(), "xrandr", "--current")
+	if err != nil {
+		return image.Rectangle{}, err
+	}
+	for _, monitor := range monitors {
+		found := monitor.FindSubmatch(out)
+		if found == nil {
+			continue
+		}
+		n := numbersIn(found[1])
+		area := image.Rect(n[2], n[3], n[2]+n[0], n[3]+n[1])
+		out, _ = d.lab.run(ctx, d.Env(), "xprop", "-root", "_NET_WORKAREA") // only a window manager sets it
+		if n := numbersIn(out); len(n) >= 4 {
+			if free := area.Intersect(image.Rect(n[0], n[1], n[0]+n[2], n[1]+n[3])); !free.Empty() {
+				return free, nil
+			}
+		}
+		return area, nil
+	}
+	return image.Rectangle{}, fmt.Errorf("xrandr names no monitor: %s", out)
+}
+
+// Put waits for a program's window, and makes it fill an area with its frame. It gives in to a
+// window manager that insists on another place.
+func (d *Display) Put(ctx context.Context, p *Process, area image.Rectangle) error {
+	var id string
+	var missing error
+	if err := Until(ctx, "the window of "+p.Name, func() bool {
+		id, missing = d.find(ctx, "--pid", strconv.Itoa(p.Pid()), "--name", "Okienko")
+		return missing == nil
+	}); err != nil {
+		return err
+	}
+	// The toolkit may undo an early resize, and window managers disagree on whether a position is the frame's.
+	const tries, settles = 8, 300 * time.Millisecond
+	asked, held := area.Min, 0
+	for try := 0; try < tries && held < 2; try++ {
+		inner := d.insideFrame(ctx, id, area)
+		at, err := d.place(ctx, id)
+		if err != nil {
+			return err
+		}
+		if held++; at != inner {
+			if held = 0; try > 0 && at.Size() == inner.Size() {
+				asked = asked.Add(inner.Min.Sub(at.Min))
+			}
+			if _, err := d.lab.run(ctx, d.Env(), "xdotool", "windowsize", id, strconv.Itoa(inner.Dx()), strconv.Itoa(inner.Dy()),
+				"windowmove", id, strconv.Itoa(asked.X), strconv.Itoa(asked.Y)); err != nil {
+				return err
+			}
+		}
+		time.Sleep(settles)
+	}
+	return nil
+}
+
+// insideFrame returns what a window's frame leaves of an area.
+func (d *Display) insideFrame(ctx context.Context, id string, area image.Rectangle) image.Rectangle {
+	out, _ := d.lab.run(ctx, d.Env(), "xprop", "-id", id, "_NET_FRAME_EXTENTS") // only a window manager sets it
+	if n := numbersIn(out); len(n) == 4 {
+		return image.Rect(area.Min.X+n[0], area.Min.Y+n[2], area.Max.X-n[1], area.Max.Y-n[3])
+	}
+	return area
+}
