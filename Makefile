@@ -57,7 +57,7 @@ MAKEFLAGS += --no-print-directory
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run shifted-member check test test-upgrade programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run check test test-upgrade programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 EVERYDAY := run|check|test|lint|pictures|bench|build|packages
 describe  = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $$1 $(1) /^($(EVERYDAY))$$/ {printf "  make %-14s %s\n", $$1, $$2}' Makefile
@@ -66,13 +66,15 @@ help:
 	@$(call describe,~); echo; echo "Less often:"; $(call describe,!~)
 
 # Neither "go run" nor a shell may stand between make and the example: they would report Ctrl+C as a failure.
-run: $(if $(DISPLAY),,setup-test) build shifted-member ## start the example office: three members, four windows and the web pages
-	@$(GO) build -tags $(FINAL) -o $(BIN)/example ./examples/morning
+run: ## a town hall at work: three members, four windows and the web pages
+	@.ci/setup $(if $(DISPLAY),run,test)
+	@echo "Building. The first time the toolkit is compiled, which takes three or four minutes."
+	@for a in member kiosk desk hall admin web; do $(SHIFTED) -o $(BIN)/shifted/okienko-$$a ./apps/$$a || exit 1; done
+	@$(SHIFTED) -o $(BIN)/example ./examples/morning
 	@exec $(BIN)/example $(if $(DISPLAY),,-headless)
 
-# A member whose clock can be set from outside. It is never shipped.
-shifted-member: setup
-	@$(GO) build -tags $(FINAL),shiftedclock $(STAMP) -o $(BIN)/shifted/okienko-member ./apps/member
+# Programs whose clock can be set from outside. They are never shipped.
+SHIFTED = $(GO) build -tags $(FINAL),shiftedclock -ldflags "-w $(VERSION)"
 
 check: tally ## two minutes, without root or cgo: formatting, vet, imports, API, docs, rules and flows
 	@$(TALLY) 'make check' $(MAKE) check-steps
@@ -132,7 +134,8 @@ THINK   ?= 100ms
 KEPT    := $(if $(WRITE),docs/figures,build)
 FIGURES := $(CURDIR)/docs/figures.md
 
-chaos: setup-test shifted-member ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
+chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
+	@$(SHIFTED) -o $(BIN)/shifted/okienko-member ./apps/member
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN)/shifted $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestChaos$$' -v ./test/chaos \
 		-args -time $(TIME) -seed $(SEED) -members $(MEMBERS) -think $(THINK) -only "$(ONLY)" -keep $(CURDIR)/$(KEPT)/chaos.jsonl $(if $(WRITE),-write $(FIGURES))
 
@@ -174,6 +177,7 @@ lint: setup formatted ## formatting, vet and staticcheck
 	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/staticcheck honnef.co/go/tools/cmd/staticcheck
 	$(LESS_GC) $(GO) vet -tags $(FINAL) ./...
 	$(LESS_GC) build/staticcheck -tags $(FINAL) ./...
+	cd examples/client && $(GO) vet -tags $(FINAL) . && ../../build/staticcheck -tags $(FINAL) .
 	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery

@@ -1,11 +1,49 @@
 package main
 
 import (
+	"errors"
+	"image"
 	"strings"
 	"testing"
 
 	"okienko/test/lab"
 )
+
+func TestWindowsShareAnyScreen(t *testing.T) {
+	smallest := image.Pt(900, 480) // of a staff's window
+	for _, screen := range []image.Rectangle{image.Rect(0, 32, 1366, 768), image.Rect(70, 27, 1920, 1080), image.Rect(1920, 0, 5760, 2160)} {
+		all := arrange(screen)
+		for i, w := range all {
+			if !w.area.In(screen) || w.scale*float64(smallest.X) > float64(w.area.Dx()) || w.scale*float64(smallest.Y) > float64(w.area.Dy()-titleBar) {
+				t.Errorf("%v: %+v does not fit", screen, w)
+			}
+			for _, other := range all[:i] {
+				if w.area.Overlaps(other.area) {
+					t.Errorf("%v: %s covers %s", screen, w.app, other.app)
+				}
+			}
+		}
+	}
+}
+
+func TestEnglishUnlessTheSystemIsPolishOrUkrainian(t *testing.T) {
+	for _, c := range []struct {
+		env  map[string]string
+		want string
+	}{
+		{nil, "en"},
+		{map[string]string{"LANG": "de_DE.UTF-8"}, "en"},
+		{map[string]string{"LANG": "en_UK"}, "en"},
+		{map[string]string{"LANG": "pl_PL.UTF-8"}, "pl"},
+		{map[string]string{"LANG": "pl_PL.UTF-8", "LC_ALL": "C"}, "en"},
+		{map[string]string{"LANG": "en_GB.UTF-8", "LANGUAGE": "uk:en"}, "uk"},
+		{map[string]string{"LANG": "C", "LANGUAGE": "uk:en"}, "en"},
+	} {
+		if got := systemLanguage(func(name string) string { return c.env[name] }); got != c.want {
+			t.Errorf("%v gives %s, want %s", c.env, got, c.want)
+		}
+	}
+}
 
 func TestAFailingWindowIsReported(t *testing.T) {
 	l, err := lab.New(t.TempDir())
@@ -24,7 +62,7 @@ func TestAFailingWindowIsReported(t *testing.T) {
 	if err := untilClosed(t.Context(), []*lab.Process{kiosk, hall}); err == nil || !strings.Contains(err.Error(), "hall.log") {
 		t.Errorf("the display found no screen: %v", err)
 	}
-	if err := untilClosed(t.Context(), []*lab.Process{start("desk", "exit 0")}); err != nil {
+	if err := untilClosed(t.Context(), []*lab.Process{start("desk", "exit 0")}); !errors.Is(err, errClosed) {
 		t.Errorf("a window was closed: %v", err)
 	}
 }

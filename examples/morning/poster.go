@@ -17,13 +17,14 @@ var poster = struct {
 	ground color.Color
 	parts  []part
 }{
-	image.Pt(1600, 1000), color.NRGBA{R: 0xD9, G: 0xD4, B: 0xC7, A: 0xFF},
+	image.Pt(2000, 824), color.NRGBA{R: 0xD9, G: 0xD4, B: 0xC7, A: 0xFF},
 	[]part{
-		{"kiosk-ticket.png", image.Rect(40, 62, 520, 915)},
-		{"hall-calling.png", image.Rect(560, 40, 1560, 602)},
-		{"tickets/B001.png", image.Rectangle{Min: image.Pt(560, 640), Max: image.Pt(715, 0)}},
-		{"desk-called.png", image.Rect(1046, 634, 1560, 970)},
-		{"tickets/C001.png", image.Rectangle{Min: image.Pt(755, 640), Max: image.Pt(910, 0)}},
+		{"kiosk-start.png", image.Rect(30, 30, 460, 794)},
+		{ticketPicture, image.Rectangle{Min: image.Pt(484, 150), Max: image.Pt(706, 0)}},
+		{"hall-calling.png", image.Rect(730, 30, 1338, 372)},
+		{"screen-gok.png", image.Rect(1362, 30, 1970, 372)},
+		{"desk-called.png", image.Rect(730, 396, 1338, 794)},
+		{"manager-now.png", image.Rect(1362, 396, 1970, 794)},
 	},
 }
 

@@ -13,34 +13,33 @@ import (
 )
 
 // hangUp publishes the week's content, and shows it beside the queue on the hall's display.
-func hangUp(ctx context.Context, o *lab.Office) error {
-	hall, zoneName := signage.ScreenID(o.Hall.ID), ""
-	if err := o.Observer.Until(ctx, "the display to report its size", func(s *office.State) bool {
+func (e *example) hangUp(ctx context.Context) error {
+	hall := signage.ScreenID(e.Hall.ID)
+	if err := e.Observer.Until(ctx, "the display to report its size", func(s *office.State) bool {
 		_, reported := s.Signage.Screen(hall)
-		zoneName = s.Queue.Plan.Zone
 		return reported
 	}); err != nil {
 		return err
 	}
-	zone, err := time.LoadLocation(zoneName)
-	if err != nil {
-		return err
-	}
-	put := func(file []byte) (signage.File, error) { return o.Observer.Client().PutFile(ctx, file) }
-	items, err := screens.Week{Now: o.Observer.Now().Time().In(zone), Hall: hall, Put: put}.Items()
+	put := func(file []byte) (signage.File, error) { return e.Observer.Client().PutFile(ctx, file) }
+	items, err := screens.Week{Now: e.Observer.Now().Time().In(e.town.Zone), Hall: hall, Put: put}.Items()
 	if err != nil {
 		return err
 	}
 	for _, item := range items {
-		if err := o.Observer.Do(ctx, item); err != nil {
+		if err := e.Observer.Do(ctx, item); err != nil {
 			return err
 		}
 	}
-	return o.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: signage.Settings{Unit: screens.TownHall, Layout: signage.Beside}})
+	return e.Observer.Do(ctx, signage.SetScreen{Screen: hall, Settings: e.screenSettings(screens.TownHall, signage.Beside)})
+}
+
+func (e *example) screenSettings(unit plan.UnitID, layout signage.Layout) signage.Settings {
+	return signage.Settings{Unit: unit, Layout: layout, Variants: []signage.Variant{signage.Variant(e.lang)}}
 }
 
 func (m *morning) publishes(ctx context.Context) error {
-	if err := hangUp(ctx, m.Office); err != nil {
+	if err := m.hangUp(ctx); err != nil {
 		return err
 	}
 	return m.pose(ctx, "hall-beside", signage.Beside, screens.TownHall, "picnic")
@@ -70,7 +69,8 @@ func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, 
 	item, _ := state.Signage.Item(id)
 	post := *item.Live
 	post.Priority, post.Audience = 1, signage.Audience{Everywhere: true, Tags: []string{name}}
-	settings := signage.Settings{Unit: unit, Layout: layout, Tags: []string{name}, Variants: []signage.Variant{signage.Polish}, Still: true}
+	settings := m.screenSettings(unit, layout)
+	settings.Tags, settings.Still = []string{name}, true
 	for _, c := range []office.Command{
 		signage.SaveItem{Ref: item.Ref(), Post: post, Phase: signage.Published},
 		signage.SetScreen{Screen: signage.ScreenID(m.Hall.ID), Settings: settings},

@@ -1,0 +1,245 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"okienko/examples/lesznowola"
+	"okienko/examples/lesznowola/screens"
+	"okienko/examples/morning/town"
+	"okienko/internal/config"
+	"okienko/internal/diskspace"
+	"okienko/internal/firststart"
+	"okienko/internal/statefile"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// The desk that is left to the person at the keyboard, and the name that it offers them.
+const (
+	visitorsNumber             = 3
+	visitorsDesk   plan.DeskID = "desk-3"
+)
+
+var visitor = plan.Names{PL: "Gość", EN: "Guest", UK: "Гість"}
+
+// Colleagues' computers keep the log, so that no window goes with the one that is switched off.
+var keepers = []string{"room-1", "room-5", "room-7"}
+
+// computerNames are what the manager's window calls the machines.
+var computerNames = map[machines.ID]plan.Names{
+	"room-1":     {PL: "Komputer w pokoju 1", EN: "Computer in room 1", UK: "Комп’ютер у кімнаті 1"},
+	"room-5":     {PL: "Komputer w pokoju 5", EN: "Computer in room 5", UK: "Комп’ютер у кімнаті 5"},
+	"room-7":     {PL: "Komputer w pokoju 7", EN: "Computer in room 7", UK: "Комп’ютер у кімнаті 7"},
+	"front-door": {PL: "Biletomat", EN: "Kiosk", UK: "Термінал"},
+	"office-1":   {PL: "Stanowisko 3", EN: "Desk 3", UK: "Віконце 3"},
+	"hall":       {PL: "Ekran w poczekalni", EN: "Hall display", UK: "Екран у залі"},
+	"observer":   {PL: "Komputer kierownika", EN: "Manager’s computer", UK: "Комп’ютер керівника"},
+	"web":        {PL: "Strony WWW", EN: "Web pages", UK: "Вебсторінки"},
+}
+
+// invented is the office's name in the example. It stands on screens, tickets and reports.
+var invented = plan.Names{PL: "Urząd Gminy (dane zmyślone)", EN: "Town hall (invented data)", UK: "Адміністрація (вигадані дані)"}
+
+// example is the running office.
+type example struct {
+	*lab.Office
+	lang    string
+	town    *town.Town
+	members map[*lab.Machine]*lab.Process
+	off     *lab.Machine // the one that is switched off, or nil
+	memory  string       // the folder of the machines' data, if it lies in memory
+}
+
+// prepare empties folder and writes the office's files into it. Close the result.
+func prepare(folder, lang string, open func(string) (*lab.Lab, error)) (*example, error) {
+	bin, err := filepath.Abs(programs)
+	if err != nil {
+		return nil, err
+	}
+	if folder, err = filepath.Abs(folder); err != nil {
+		return nil, err
+	}
+	if err := os.RemoveAll(folder); err != nil {
+		return nil, err
+	}
+	if err := os.Setenv("OKIENKO_CLOCK", filepath.Join(folder, clockFile)); err != nil {
+		return nil, err
+	}
+	l, err := open(folder)
+	if err != nil {
+		return nil, err
+	}
+	file := filepath.Join(l.Dir, "office.yaml")
+	settings, err := writeOffice(file, lang)
+	if err != nil {
+		return nil, err
+	}
+	o, err := l.Office(lab.Settings{
+		Programs: bin, OfficeFile: file, Printer: "folder:tickets", Desk: visitorsNumber, Web: true, Members: keepers, Language: lang,
+	})
+	if err != nil {
+		return nil, err
+	}
+	e := &example{Office: o, lang: lang, town: town.New(settings), members: make(map[*lab.Machine]*lab.Process)}
+	e.keepDataInMemory()
+	return e, nil
+}
+
+// writeOffice writes the office file, and returns the settings of a town that began a month ago.
+func writeOffice(file, lang string) (town.Settings, error) {
+	text := slices.Concat(lesznowola.Office, screens.Units)
+	p, err := config.ReadOfficeText(file, text)
+	if err != nil {
+		return town.Settings{}, err
+	}
+	for _, code := range []string{"pl", "en", "uk"} {
+		text = bytes.Replace(text, []byte(p.Name.In(code)), []byte(invented.In(code)), 1)
+	}
+	zone, err := time.LoadLocation(p.Zone)
+	if err != nil {
+		return town.Settings{}, err
+	}
+	now := town.Morning(&p, zone, calendar.DateOf(time.Now(), zone))
+	first := calendar.DateOf(now.Time().AddDate(0, -1, 0), zone)
+	return town.Settings{Plan: p, Zone: zone, Lang: lang, First: first, Seed: 1, Visitor: visitorsDesk, Handover: now}, os.WriteFile(file, text, 0o600)
+}
+
+// keepDataInMemory spares the disk, if it can: the month is 30,000 commands, each flushed three times.
+func (e *example) keepDataInMemory() {
+	const memory, enough = "/dev/shm", 2 << 30 // with less, the members would warn of a full disk
+	if free, err := diskspace.Free(memory); err != nil || free < enough {
+		return
+	}
+	if dir, err := os.MkdirTemp(memory, "okienko-example-"); err == nil {
+		e.memory = dir
+		_ = os.Symlink(dir, filepath.Dir(e.Hall.Data)) // or else they use the disk
+	}
+}
+
+// Close ends all programs.
+func (e *example) Close() {
+	if e.Observer != nil {
+		e.Observer.Close()
+	}
+	e.Lab.Close()
+	e.town.Close()
+	if e.memory != "" {
+		_ = os.RemoveAll(e.memory)
+	}
+}
+
+// clockFile tells the programs how far the example's morning is from the real time.
+const clockFile = "clock"
+
+// open plays the past, and starts the members and the web program at the morning's time.
+func (e *example) open(ctx context.Context) error {
+	fmt.Println("Playing the month before this morning")
+	if err := e.playPast(ctx); err != nil {
+		return fmt.Errorf("play the past month: %w", err)
+	}
+	if err := os.WriteFile(filepath.Join(e.Dir, clockFile), []byte(time.Until(e.town.Handover.Time()).String()), 0o600); err != nil {
+		return err
+	}
+	for _, m := range e.Machines() {
+		if err := e.switchOn(m); err != nil {
+			return err
+		}
+	}
+	if err := e.Watch(); err != nil {
+		return err
+	}
+	if _, err := e.StartWeb(ctx); err != nil {
+		return err
+	}
+	return statefile.Open[map[string]string](e.Clerk.Data, firststart.DeskState).Change(func(kept *map[string]string) {
+		*kept = map[string]string{"Name": visitor.In(e.lang)}
+	})
+}
+
+func (e *example) switchOn(m *lab.Machine) (err error) {
+	e.members[m], err = e.Member(m)
+	return err
+}
+
+// toggle cuts the power of the leading machine, or gives it back, and says what it did.
+func (e *example) toggle(ctx context.Context) (string, error) {
+	if m := e.off; m != nil {
+		e.off = nil
+		return e.nameOf(m) + " is on again, and catches up.", e.switchOn(m)
+	}
+	leader, err := e.Leader(ctx)
+	if err != nil {
+		return "", err
+	}
+	e.members[leader].Kill()
+	e.off = leader
+	lost := time.Now()
+	next, err := e.Leader(ctx)
+	if err != nil {
+		return "", err
+	}
+	return fmt.Sprintf("%s led, and has lost its power. %s took over after %.1f s.", e.nameOf(leader), e.nameOf(next), time.Since(lost).Seconds()), nil
+}
+
+func (e *example) nameOf(m *lab.Machine) string {
+	return "“" + computerNames[machines.ID(m.ID)].In(e.lang) + "”"
+}
+
+// live lets the town go on in real time, until ctx is done.
+func (e *example) live(ctx context.Context) error {
+	for tick := time.Tick(time.Second); ; {
+		state, err := e.Observer.State(ctx)
+		if err != nil {
+			return err
+		}
+		now := e.Observer.Now()
+		e.town.Wake(desksWithWork(&state.Queue, now), now)
+		if err := e.town.Play(ctx, e.Observer.Client(), now); err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-tick:
+		}
+	}
+}
+
+func desksWithWork(s *queue.State, now queue.Moment) (desks []plan.DeskID) {
+	for _, d := range s.Desks {
+		if _, waits := s.Next(d.ID, now); waits {
+			desks = append(desks, d.ID)
+		}
+	}
+	return desks
+}
+
+// nameComputers names each machine once the office has met it.
+func (e *example) nameComputers(ctx context.Context) error {
+	for id, name := range computerNames {
+		if err := e.Observer.Until(ctx, "the computer "+string(id), func(s *office.State) bool {
+			_, known := s.Machines.Machine(id)
+			return known
+		}); err != nil {
+			return err
+		}
+		if err := e.Observer.Do(ctx, machines.RenameMachine{Machine: id, Name: name.In(e.lang)}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (e *example) withLogs(err error) error {
+	return fmt.Errorf("%w\nWhat the programs said is in %s", err, filepath.Join(e.Dir, "*.log"))
+}

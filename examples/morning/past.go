@@ -1,0 +1,146 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/internal/config"
+	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/internal/version"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// past is the office before its programs start. Its members run in this process, in the machines'
+// own folders, by a clock that leaps from one event to the next.
+type past struct {
+	clock  atomic.Int64 // a queue.Moment
+	client *cluster.Client
+	ready  atomic.Bool  // for appointments and a recovery key
+	sealed atomic.Int64 // the last moment at which all days were over and sealed
+}
+
+func (p *past) now() time.Time { return queue.Moment(p.clock.Load()).Time() }
+
+func (p *past) news(n feed.News) {
+	s := n.State
+	p.ready.Store(s.Machines.Level == office.Level && len(s.Machines.SealedKey()) > 0 && s.Bookings.Zone.Covers(s.Queue.Plan.Zone, s.Queue.Now))
+	if _, unsealed := s.Queue.Unsealed(); !unsealed && !s.Queue.Day.Open {
+		p.sealed.Store(int64(s.Queue.Now))
+	}
+}
+
+// playPast plays the town up to the handover.
+func (e *example) playPast(ctx context.Context) error {
+	p := &past{}
+	p.clock.Store(int64(nightBefore(e.town.First, e.town.Zone)))
+	for _, m := range e.Machines() {
+		running, err := p.openMember(m)
+		if err != nil {
+			return err
+		}
+		defer running.Close()
+	}
+	manager, err := e.Identity()
+	if err != nil {
+		return err
+	}
+	p.client = cluster.Open(cluster.ClientConfig{Identity: manager, Members: e.Addresses(), News: p.news, Clock: p.now})
+	defer p.client.Close()
+	if err := p.found(ctx); err != nil {
+		return err
+	}
+	for today := e.town.First; e.town.Next() <= e.town.Handover; {
+		next := max(e.town.Next(), queue.At(p.now()))
+		if date := calendar.DateOf(next.Time(), e.town.Zone); date != today {
+			if err := p.sleep(ctx, nightBefore(date, e.town.Zone)); err != nil {
+				return err
+			}
+			today = date
+		}
+		p.clock.Store(int64(next))
+		if err := e.town.Play(ctx, p.client, next); err != nil {
+			return err
+		}
+	}
+	return e.backUp(ctx)
+}
+
+// backUp makes the backup for which the nights were too short.
+func (e *example) backUp(ctx context.Context) error {
+	m := e.Addresses()[0]
+	own, err := e.IdentityOf(m.ID)
+	if err != nil {
+		return err
+	}
+	var made cluster.BackupMade
+	if err := cluster.AskMember(ctx, own, m, cluster.AboutBackup, nil, &made); err != nil || made.Problem == "" {
+		return err
+	}
+	return fmt.Errorf("no backup was made: %s", made.Problem)
+}
+
+func nightBefore(d calendar.Date, zone *time.Location) queue.Moment {
+	return queue.At(time.Date(d.Year, d.Month, d.Day, 4, 0, 0, 0, zone))
+}
+
+// sleep lets the night come, and waits until the leader has sealed the day. None of its duties can
+// then arrive in the next one.
+func (p *past) sleep(ctx context.Context, night queue.Moment) error {
+	p.clock.Store(int64(night))
+	if _, err := p.client.Do(ctx, queue.PassTime{}); err != nil {
+		return err
+	}
+	return lab.Until(ctx, "the day to be sealed", func() bool { return p.sealed.Load() >= int64(night) })
+}
+
+// found waits for the new office, and gives it a recovery key, without which it makes no backups.
+func (p *past) found(ctx context.Context) error {
+	if err := lab.Until(ctx, "the office to be founded", p.ready.Load); err != nil {
+		return err
+	}
+	_, recipient, err := joining.NewSealingKey()
+	if err != nil {
+		return err
+	}
+	a, err := p.client.Do(ctx, machines.ConfirmRecoveryKey{Recovery: recipient})
+	if err == nil && a.Refusal != nil {
+		return a.Refusal
+	}
+	return err
+}
+
+// openMember opens a machine's member as its program would, but for the clock.
+func (p *past) openMember(m *lab.Machine) (*member.Member, error) {
+	file, err := config.ReadMachine(m.File)
+	if err != nil {
+		return nil, err
+	}
+	c := member.Config{
+		ID: file.ID, Listen: file.Listen, Dir: file.Data, Members: identity.MembersAsListed(file), Version: version.Text(),
+		Clock: p.now, Rehearsal: member.Rehearsal{OwnTime: true, DutyEvery: 10 * time.Millisecond},
+	}
+	var credentials cluster.Credentials
+	if c.Identity, credentials, err = identity.Load(&file); err != nil {
+		return nil, err
+	}
+	if c.Plan, err = file.ReadOffice(); err != nil {
+		return nil, err
+	}
+	if c.Authority, err = cluster.LoadAuthority(file.Keys); err != nil {
+		return nil, err
+	}
+	if err := c.UseCredentials(credentials); err != nil {
+		return nil, err
+	}
+	return member.Open(c)
+}

@@ -1,0 +1,261 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/test/lab"
+)
+
+// The ticket that is taken at the kiosk, in demoFolder.
+const (
+	ticketPage    = "ticket.html"
+	ticketPicture = "ticket.png"
+)
+
+// withoutScreen plays the scenes on virtual screens, and prints where they are saved.
+func withoutScreen(ctx context.Context, lang string) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer time.AfterFunc(15*time.Minute, cancel).Stop() // commands would carry a deadline, which the past's clock overtakes
+	defer cancel()
+	e, err := prepare(demoFolder, lang, lab.New)
+	if err != nil {
+		return err
+	}
+	defer e.Close()
+	if err := (&morning{example: e}).play(ctx); err != nil {
+		return e.withLogs(err)
+	}
+	if err := paste(demoFolder); err != nil {
+		return err
+	}
+	fmt.Printf("All people and figures are invented.\nPictures: %[1]s/*.png\nTickets:  %[1]s/tickets/*.png\nSound:    %[1]s/hall.wav\nPage:     %[1]s/%s\n", demoFolder, ticketPage)
+	return nil
+}
+
+// morning is the example office with a virtual screen for each window. The town holds still until
+// the leader dies, so that no call comes between a key and its picture.
+type morning struct {
+	*example
+	kiosk, desk, hall, manager *lab.Display
+	ticket                     queue.Ticket // taken at the kiosk
+}
+
+func (m *morning) play(ctx context.Context) error {
+	if err := m.open(ctx); err != nil {
+		return err
+	}
+	for _, step := range []struct {
+		what string
+		do   func(context.Context) error
+	}{
+		{"Starting four windows", m.start},
+		{"You take desk 3", m.signIn},
+		{"A resident takes a ticket", m.resident},
+		{"The resident follows it on the web", m.follows},
+		{"You call", m.calls},
+		{"The manager looks at the morning and the month", m.manages},
+		{"You serve and finish", m.serves},
+		{"A week of content is published", m.publishes},
+		{"The screens of four units", m.units},
+		{"The leader loses its power, and the office goes on", m.leaderDies},
+		{"The kiosk in each language, with contrast and large letters", m.looks},
+	} {
+		fmt.Println(step.what)
+		if err := step.do(ctx); err != nil {
+			return fmt.Errorf("%s: %w", step.what, err)
+		}
+	}
+	return nil
+}
+
+func (m *morning) start(ctx context.Context) error {
+	sound, err := m.Sound(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := sound.Headphones(ctx); err != nil {
+		return err
+	}
+	for _, w := range []struct {
+		app           string
+		machine       *lab.Machine
+		screen        **lab.Display
+		width, height int
+	}{
+		{"kiosk", m.FrontDoor, &m.kiosk, 1080, 1920}, {"hall", m.Hall, &m.hall, 1920, 1080},
+		{"desk", m.Clerk, &m.desk, 1100, 720}, {"admin", m.Manager, &m.manager, 1100, 720},
+	} {
+		if *w.screen, err = m.Display(w.app, w.width, w.height); err != nil {
+			return err
+		}
+		if _, err := m.Window(w.app, w.machine, (*w.screen).Env(), sound.Env()); err != nil {
+			return err
+		}
+	}
+	if err := m.nameComputers(ctx); err != nil {
+		return err
+	}
+	return m.shows(ctx, m.kiosk, "kiosk-start", "kiosk.question")
+}
+
+// shows waits until a text of the catalogue is on a screen, and takes its picture.
+func (m *morning) shows(ctx context.Context, d *lab.Display, name, key string) error {
+	if err := d.Shows(ctx, name, i18n.Translate(m.lang, key, 0, nil)); err != nil {
+		return err
+	}
+	return d.WaitStable(ctx, name)
+}
+
+func (m *morning) signIn(ctx context.Context) error {
+	if err := m.desk.Shows(ctx, "desk-sign-in", m.town.Plan.Departments[len(m.town.Plan.Departments)-1].Name.In(m.lang)); err != nil {
+		return err
+	}
+	return m.presses(ctx, "Return", "desk-ready", func(s *queue.State) bool {
+		d, _ := s.Desk(visitorsDesk)
+		return d.Taken()
+	})
+}
+
+// presses presses a key at the desk, waits for its effect, and takes the desk's picture.
+func (m *morning) presses(ctx context.Context, key, name string, done func(*queue.State) bool) error {
+	if err := m.desk.Key(ctx, key); err != nil {
+		return err
+	}
+	if err := m.Observer.Until(ctx, name, func(s *office.State) bool { return done(&s.Queue) }); err != nil {
+		return err
+	}
+	return m.desk.WaitStable(ctx, name)
+}
+
+func (m *morning) resident(ctx context.Context) (err error) {
+	if m.ticket, err = m.Resident(m.kiosk).Take(ctx, "identity-card"); err != nil {
+		return err
+	}
+	if err := m.shows(ctx, m.kiosk, "kiosk-ticket", "kiosk.your_number"); err != nil {
+		return err
+	}
+	paper := filepath.Join(m.Dir, "tickets", m.ticket.Number()+".png")
+	if err := lab.Until(ctx, "the paper", func() bool { return os.Link(paper, filepath.Join(m.Dir, ticketPicture)) == nil }); err != nil {
+		return err
+	}
+	return m.Resident(m.kiosk).Leave(ctx)
+}
+
+// follows saves the page to which the ticket's code leads.
+func (m *morning) follows(ctx context.Context) error {
+	url := m.WebURL() + "t/" + queue.StatusCode(m.ticket.ID) + "?lang=" + m.lang
+	var page string
+	if err := lab.Until(ctx, "the page of "+m.ticket.Number(), func() bool {
+		page, _ = lab.Page(ctx, url)
+		return strings.Contains(page, m.ticket.Number())
+	}); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(m.Dir, ticketPage), []byte(page), 0o600)
+}
+
+// calls takes the hall's picture during the call, and the desk's once it has been spoken.
+func (m *morning) calls(ctx context.Context) error {
+	if err := m.presses(ctx, "F2", "desk-called", holds(queue.Called)); err != nil {
+		return err
+	}
+	if err := m.hall.WaitStable(ctx, "hall-calling"); err != nil {
+		return err
+	}
+	if err := m.Observer.Until(ctx, "the display's word", func(s *office.State) bool {
+		return len(s.Queue.Calls[len(s.Queue.Calls)-1].Shown) > 0
+	}); err != nil {
+		return err
+	}
+	return m.desk.WaitStable(ctx, "desk-called")
+}
+
+func (m *morning) serves(ctx context.Context) error {
+	if err := m.presses(ctx, "F4", "desk-serving", holds(queue.Serving)); err != nil {
+		return err
+	}
+	return m.presses(ctx, "F8", "desk-finished", holds(""))
+}
+
+// holds returns a test for the phase of the ticket at the visitor's desk.
+func holds(p queue.Phase) func(*queue.State) bool {
+	return func(s *queue.State) bool {
+		t, _ := s.InHand(visitorsDesk)
+		return t.Phase == p
+	}
+}
+
+func (m *morning) manages(ctx context.Context) error {
+	for _, tab := range []struct{ key, name, shows string }{
+		{"F3", "manager-now", "admin.tab_now"}, {"F4", "manager-figures", "figures.title"}, {"F6", "manager-computers", "admin.tab_machines"},
+	} {
+		if err := m.manager.Key(ctx, tab.key); err != nil {
+			return err
+		}
+		if err := m.shows(ctx, m.manager, tab.name, tab.shows); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// looks takes pictures of the kiosk in the other languages and in its accessibility modes.
+func (m *morning) looks(ctx context.Context) error {
+	others := i18n.LanguagesFrom(m.lang)[1:]
+	var touched []string
+	for _, look := range []struct {
+		name    string
+		touches []string
+	}{
+		{others[0].Code, []string{"lang:" + others[0].Code}}, {others[1].Code, []string{"lang:" + others[1].Code}},
+		{"low", []string{"lang:" + m.lang, "low"}}, {"contrast-large", []string{"low", "contrast", "large"}},
+	} {
+		done := len(touched)
+		touched = append(touched, look.touches...)
+		if err := m.Resident(m.kiosk).Repeat(ctx, done, touched...); err != nil {
+			return err
+		}
+		if err := m.kiosk.WaitStable(ctx, "kiosk-"+look.name); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// leaderDies cuts the leader's power. Then a resident takes a ticket, and a colleague calls.
+func (m *morning) leaderDies(ctx context.Context) error {
+	said, err := m.toggle(ctx)
+	if err != nil {
+		return err
+	}
+	ticket, err := m.Resident(m.kiosk).Take(ctx, "property-tax")
+	if err != nil {
+		return err
+	}
+	if err := m.Resident(m.kiosk).Leave(ctx); err != nil {
+		return err
+	}
+	before, err := m.Observer.State(ctx)
+	if err != nil {
+		return err
+	}
+	living, called := context.WithCancel(ctx)
+	defer called()
+	go func() {
+		_ = m.Observer.Until(living, "a call", func(s *office.State) bool { return s.Queue.LastCall > before.Queue.LastCall })
+		called()
+	}()
+	if err := m.live(living); living.Err() == nil || ctx.Err() != nil {
+		return err
+	}
+	fmt.Printf("  %s\n  %s was given all the same, and the colleagues call.\n", said, ticket.Number())
+	return m.manager.WaitStable(ctx, "manager-computer-off")
+}

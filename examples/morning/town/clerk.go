@@ -1,0 +1,147 @@
+package town
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// clerk is the script of one desk on one day.
+type clerk struct {
+	*script
+	desk   plan.Desk
+	name   string
+	pace   float64 // multiplies the planned length of a visit
+	lunch  queue.Moment
+	leaves queue.Moment
+	idle   bool // waits for somebody to come
+}
+
+var names = []string{"Ewa", "Marek", "Anna", "Piotr", "Zofia", "Adam", "Maria", "Jan", "Agata", "Tomasz", "Ola", "Paweł"}
+
+// simulated stands after each name, so that nobody takes the figures for a real person's.
+var simulated = plan.Names{PL: "(symulacja)", EN: "(simulated)", UK: "(симуляція)"}
+
+// staff sends a clerk to each desk.
+func (t *Town) staff(day queue.OpenDay) {
+	t.clerks = nil
+	for i, desk := range t.Plan.Desks {
+		c := &clerk{
+			desk: desk, name: names[i%len(names)] + " " + simulated.In(t.Lang), pace: 0.8 + 0.06*float64(i%5),
+			lunch: day.Opens.Add(3*time.Hour + time.Duration(i%4)*30*time.Minute), leaves: day.Closes,
+		}
+		if desk.ID == t.Visitor && day.Closes > t.Handover {
+			c.leaves = t.Handover.Add(-rushLasts)
+		}
+		if c.leaves > t.now {
+			c.script = t.start(t.now.Add(t.within(beforeOpening)), func(*script) { c.work() })
+			t.clerks = append(t.clerks, c)
+		}
+	}
+}
+
+// holder is somebody with a ticket.
+type holder struct {
+	wants plan.ServiceID
+	gone  bool // has gone home without a word
+}
+
+// waits lets the idle clerks of a service notice a new ticket.
+func (t *Town) waits(ticket queue.TicketID, service plan.ServiceID) {
+	t.tickets[ticket] = holder{wants: service, gone: t.oneIn(35)}
+	t.wake(func(d plan.Desk) bool { return d.Offers(service) })
+}
+
+// Wake lets the idle clerks at these desks call. It is for tickets that the town does not know of.
+func (t *Town) Wake(desks []plan.DeskID, now queue.Moment) {
+	t.now = now
+	t.wake(func(d plan.Desk) bool { return slices.Contains(desks, d.ID) })
+}
+
+func (t *Town) wake(at func(plan.Desk) bool) {
+	for _, c := range t.clerks {
+		if c.idle && at(c.desk) {
+			c.idle, c.due = false, min(c.due, t.now.Add(5*time.Second+t.within(15*time.Second)))
+		}
+	}
+}
+
+// work calls until the doors have closed and nobody waits. Whoever loses their desk goes home.
+func (c *clerk) work() {
+	if _, seated := c.do(queue.TakeDesk{Desk: c.desk.ID, Clerk: c.name}); !seated {
+		return
+	}
+	for goOn := true; goOn; {
+		switch {
+		case c.handsOver() && c.now >= c.leaves:
+			goOn = false
+		case c.now >= c.lunch:
+			goOn = c.eat()
+		default:
+			goOn = c.call()
+		}
+	}
+	if c.idle = false; c.now >= c.leaves {
+		c.do(queue.LeaveDesk{Desk: c.desk.ID})
+	}
+}
+
+func (c *clerk) handsOver() bool { return c.leaves == c.Handover.Add(-rushLasts) }
+
+func (c *clerk) eat() bool {
+	const minutes = 20
+	c.lunch = c.lunch.Add(24 * time.Hour)
+	c.do(queue.BeginBreak{Desk: c.desk.ID, What: queue.Rest, Until: c.now.Add(minutes * time.Minute)})
+	if !c.until(c.now.Add(minutes * time.Minute)) {
+		return false
+	}
+	c.do(queue.EndBreak{Desk: c.desk.ID})
+	return true
+}
+
+// call serves the next resident, or waits for one. It reports whether the shift goes on.
+func (c *clerk) call() bool {
+	a, called := c.do(queue.CallNext{Desk: c.desk.ID})
+	switch {
+	case called:
+		return c.serve(event[queue.TicketCalled](a).Ticket) && c.takes(0.3)
+	case a.Refusal == nil || a.Refusal.Code == queue.DeskEmpty || a.Refusal.Code == queue.DayIsClosed:
+		return false
+	case a.Refusal.Code != queue.NobodyWaiting: // an evacuation, say, or only absent people
+		return c.takes(2)
+	case c.now >= c.leaves:
+		return false
+	}
+	c.idle = true
+	defer func() { c.idle = false }()
+	return c.until(min(c.lunch, c.leaves))
+}
+
+func (c *clerk) serve(ticket queue.TicketID) bool {
+	if !c.takes(0.6) {
+		return false
+	}
+	who := c.tickets[ticket]
+	if who.gone {
+		c.do(queue.ReportAbsent{Desk: c.desk.ID})
+		return true
+	}
+	c.do(queue.StartServing{Desk: c.desk.ID})
+	service, _ := c.Plan.Service(cmp.Or(who.wants, c.desk.Services[0])) // a guess for a ticket that the town did not take
+	ends := c.now.Add(c.about(c.pace * float64(service.Minutes)))
+	if c.handsOver() {
+		ends = min(ends, c.Handover.Add(-time.Minute))
+	}
+	if !c.until(ends) {
+		return false
+	}
+	outcome := queue.CouldBeDone
+	if c.oneIn(14) {
+		outcome = queue.NotPossible
+	}
+	c.do(queue.FinishServing{Desk: c.desk.ID, Outcome: outcome})
+	return true
+}

@@ -1,0 +1,150 @@
+package town
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// demand is the share of its desks' time for which people come to a department without an
+// appointment. Most come to the ground floor.
+var demand = map[plan.DepartmentID]float64{"citizens": 0.45, "front-office": 0.46, "taxes": 0.48, "registry": 0.42}
+
+const usualDemand = 0.42
+
+// byHour is how many come in each hour after opening, relative to the mean.
+var byHour = []float64{1.15, 1.35, 1.25, 1.05, 0.9, 0.9, 0.8, 0.6}
+
+// residents lets people come to the kiosk while the doors are open.
+func (s *script) residents(day queue.OpenDay) {
+	rates, all := s.rates()
+	all *= 0.85 + 0.3*s.rand.Float64() // days differ
+	for s.now < day.Closes {
+		hour := min(int(s.now.Since(day.Opens).Hours()), len(byHour)-1)
+		if !s.until(s.now.Add(time.Duration(s.rand.ExpFloat64()/(all*byHour[hour])*float64(time.Minute)))) || s.now >= day.Closes {
+			return
+		}
+		s.walkIn(s.Plan.Services[s.pick(rates)].ID)
+	}
+}
+
+// rates returns how many come for each service in a minute, and the sum.
+func (t *Town) rates() (rates []float64, all float64) {
+	desks, minutes := map[plan.DepartmentID]float64{}, map[plan.DepartmentID]float64{}
+	for _, d := range t.Plan.Desks {
+		desks[d.Department]++
+	}
+	for _, s := range t.Plan.Services {
+		minutes[s.Department] += float64(s.Minutes)
+	}
+	for _, s := range t.Plan.Services {
+		share, known := demand[s.Department]
+		if !known {
+			share = usualDemand
+		}
+		rate := share * desks[s.Department] / minutes[s.Department]
+		rates, all = append(rates, rate), all+rate
+	}
+	return rates, all
+}
+
+// pick returns an index with a chance in proportion to its weight.
+func (t *Town) pick(weights []float64) (chosen int) {
+	sum := 0.0
+	for i, w := range weights {
+		if sum += w; t.rand.Float64()*sum < w {
+			chosen = i
+		}
+	}
+	return chosen
+}
+
+// patience is the longest wait, in minutes, for which everybody stays.
+const patience = 40
+
+// walkIn takes a ticket. Some give it up when they read how long they would wait.
+func (t *Town) walkIn(service plan.ServiceID) {
+	c := queue.IssueTicket{
+		Ticket: t.newTicket(), Service: service, Class: queue.Ordinary, Source: queue.FromKiosk, Lang: t.language(), Place: t.kiosk(), NoPaper: true,
+	}
+	if t.oneIn(16) {
+		c.Class = queue.Preferential
+	}
+	a, given := t.do(c)
+	switch {
+	case !given:
+	case event[queue.TicketIssued](a).Wait.From > patience && t.oneIn(2):
+		t.start(t.now.Add(t.within(5*time.Minute)), func(s *script) { s.do(queue.GiveUp{Ticket: c.Ticket, Place: c.Place}) })
+	default:
+		t.waits(c.Ticket, service)
+	}
+}
+
+// rushLasts is how long before the handover people come for the visitor's desk. Its clerk has stopped calling by then.
+const rushLasts = 8 * time.Minute
+
+// rush makes sure that the visitor has somebody to call, and that the office is seen at work at once.
+func (s *script) rush() {
+	const people = 4
+	desk, _ := s.Plan.Desk(s.Visitor)
+	for i := range people {
+		s.walkIn(desk.Services[i%len(desk.Services)])
+		if !s.until(s.now.Add(rushLasts / people)) {
+			return
+		}
+	}
+	for _, c := range s.clerks {
+		if !c.idle || c.desk.Department == desk.Department {
+			continue
+		}
+		if s.walkIn(c.desk.Services[0]); !s.takes(0.4) {
+			return
+		}
+	}
+}
+
+// bookedAhead is how many days before their visit people book.
+const bookedAhead = 7
+
+// bookFor books some of a day's appointments by telephone, and the next two after the handover.
+func (t *Town) bookFor(date calendar.Date) {
+	const oneIn = 4
+	for _, offer := range t.Plan.Appointments {
+		from, to, open := offer.Hours[date.Weekday()].On(date, t.Zone)
+		slot := time.Duration(offer.Minutes) * time.Minute
+		for at := queue.At(from); open && at.Add(slot) <= queue.At(to); at = at.Add(slot) {
+			due := slices.Contains(offer.Desks, t.Visitor) && at > t.Handover && at <= t.Handover.Add(2*slot)
+			if due || t.oneIn(oneIn) {
+				t.book(offer.Services[t.rand.IntN(len(offer.Services))], at)
+			}
+		}
+	}
+}
+
+// book makes an appointment, which nearly everybody keeps.
+func (t *Town) book(service plan.ServiceID, at queue.Moment) {
+	lang := t.language()
+	a, booked := t.do(booking.BookByStaff{Booking: booking.Token(t.newTicket()).ID(), Service: service, At: at, Lang: lang})
+	if !booked || t.oneIn(12) {
+		return
+	}
+	code := event[booking.Changed](a).Code
+	t.start(at.Add(-t.within(12*time.Minute)), func(s *script) {
+		ticket := s.newTicket()
+		s.do(booking.Arrive{Code: code, Ticket: ticket, Lang: lang, Place: s.kiosk(), NoPaper: true})
+		s.waits(ticket, service)
+	})
+}
+
+func (t *Town) newTicket() queue.TicketID {
+	return queue.TicketID(fmt.Sprintf("%016x%016x", t.rand.Uint64(), t.rand.Uint64()))
+}
+
+func (t *Town) kiosk() string { return string(t.Plan.Kiosks[0].ID) }
+
+func (t *Town) language() string { return []string{"pl", "uk", "en"}[t.pick([]float64{88, 9, 3})] }
