@@ -11,6 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/office/officetest"
+	"okienko/office/queue"
 )
 
 // twoWhoForgot returns a stopped three-member office in which two members lack the last two
@@ -169,9 +170,12 @@ func TestARolledBackMemberVotesForACompleteOne(t *testing.T) {
 		w.Until(tickets(2))
 		w.Close()
 	}
-	for _, m := range o.Members {
-		o.Drop(m.ID)
-	}
+	o.Drop("m3")
+	last := o.Window("m1", "m2")
+	last.Must(queue.PassTime{}) // it needs m2, whose log then ends after all that m3 has acknowledged
+	last.Close()
+	o.Drop("m1")
+	o.Drop("m2")
 	replace(t, o.Dir("m3"), yesterday)
 	for _, id := range []string{"m2", "m3"} {
 		if err := begin(o, id); err != nil {
