@@ -10,8 +10,11 @@ import (
 	"io/fs"
 	"path"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
+
+	"okienko/office"
 )
 
 // enumerated holds values by the full name of their type or field, and by their text in Go.
@@ -24,10 +27,9 @@ func (e enumerated) add(name string, value constant.Value) {
 	e[name][value.ExactString()] = constant.Val(value)
 }
 
-// enumerations returns the values that the rules know. Reflection cannot see constants, so it reads
-// the source.
-func enumerations(t *testing.T) enumerated {
-	s := source{files: token.NewFileSet(), packages: make(map[string]*types.Package)}
+// readSource returns the source of the rules. Reflection sees neither constants nor types that no list names.
+func readSource(t *testing.T) *source {
+	s := &source{files: token.NewFileSet(), packages: make(map[string]*types.Package)}
 	s.info.Types, s.info.Defs = make(map[ast.Expr]types.TypeAndValue), make(map[*ast.Ident]types.Object)
 	err := filepath.WalkDir(".", func(dir string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() {
@@ -42,7 +44,32 @@ func enumerations(t *testing.T) enumerated {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := make(enumerated)
+	return s
+}
+
+// A command or event that no list names has no level, and is lost when a member decodes it.
+func TestEveryCommandAndEventIsListedForItsLevel(t *testing.T) {
+	listed := make(map[string]bool)
+	for _, c := range office.Commands() {
+		listed[fullName(reflect.TypeOf(c))] = true
+	}
+	for _, e := range office.Events() {
+		listed[fullName(reflect.TypeOf(e))] = true
+	}
+	for _, object := range readSource(t).info.Defs {
+		method, is := object.(*types.Func)
+		if !is || method.Name() != "Kind" || method.Signature().Recv() == nil || method.Signature().Results().String() != "(string)" {
+			continue
+		}
+		if of := method.Signature().Recv().Type(); !types.IsInterface(of) && !listed[of.String()] {
+			t.Errorf("%s has a Kind: add it to Commands or Events of its package", of)
+		}
+	}
+}
+
+// enumerations returns the values that the rules know.
+func enumerations(t *testing.T) enumerated {
+	s, found := readSource(t), make(enumerated)
 	for _, object := range s.info.Defs {
 		if c, is := object.(*types.Const); is {
 			found.add(types.Unalias(c.Type()).String(), c.Val())

@@ -93,6 +93,9 @@ If a value above can never be in the log, list it in notEnumerated in office/sch
 More: docs/upgrade.md, "Adding to the log".`
 
 func TestEveryPartOfTheLogHasALevel(t *testing.T) {
+	if readLevel(t, office.Level+1) != "" {
+		t.Fatalf("office/%s exists, but Level in office/envelope.go is %d: raise it", levelFile(office.Level+1), office.Level)
+	}
 	listed := levels(t)
 	var added []string
 	for _, p := range schema(t) {
@@ -114,6 +117,21 @@ func TestEveryPartOfTheLogHasALevel(t *testing.T) {
 	}
 }
 
+// name returns the place in the log that a row speaks of.
+func name(row string) string { return strings.Fields(row)[0] }
+
+func TestAFieldOfANewLevelIsOmittedWhenEmpty(t *testing.T) {
+	listed, old := levels(t), make(map[string]bool)
+	for row, level := range listed {
+		old[name(row)] = old[name(row)] || level <= len(released)
+	}
+	for _, p := range schema(t) {
+		if field := name(p.row); p.written && !old[field] && old[field[:strings.LastIndex(field, ".")]] {
+			t.Errorf("tag %s omitempty (a struct: omitzero), or states and commands without it change their bytes", field)
+		}
+	}
+}
+
 // Each part is tried alone, and together with each earlier part of its command, for which Needs might
 // return first.
 func TestNeedsReturnsTheLevelOfEachPart(t *testing.T) {
@@ -132,7 +150,7 @@ func TestNeedsReturnsTheLevelOfEachPart(t *testing.T) {
 			if earlier.command != p.command || listed[earlier.row] >= want {
 				continue
 			}
-			if got := office.Needs(sample(earlier, p)); got != want {
+			if got := min(office.Needs(sample(earlier, p)), office.Needs(sampleApart(earlier, p))); got != want {
 				t.Errorf("%q has level %d, but Needs in office/envelope.go returns %d for a %s that also has %q: look for the higher level first",
 					p.row, want, got, p.command, earlier.row)
 				break

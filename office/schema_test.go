@@ -25,6 +25,7 @@ type part struct {
 	row     string // names it as the log does, so that renaming Go code changes nothing
 	command reflect.Type
 	use     func(command reflect.Value) // makes a command use this part
+	written bool                        // a field that is encoded even when empty
 }
 
 // sample returns the smallest command that uses the parts, which must be of one command.
@@ -34,6 +35,32 @@ func sample(parts ...part) office.Command {
 		p.use(c)
 	}
 	return c.Interface().(office.Command)
+}
+
+// sampleApart is like sample, but gives each part items of its own in the lists that they share.
+func sampleApart(first, second part) office.Command {
+	c := reflect.New(first.command).Elem()
+	first.use(c)
+	merge(c, reflect.ValueOf(sample(second)))
+	return c.Interface().(office.Command)
+}
+
+func merge(into, from reflect.Value) {
+	switch {
+	case from.IsZero():
+	case into.IsZero(), isText(into.Type()):
+		into.Set(from)
+	case into.Kind() == reflect.Slice:
+		into.Set(reflect.AppendSlice(into, from))
+	case into.Kind() == reflect.Pointer:
+		merge(into.Elem(), from.Elem())
+	case into.Kind() == reflect.Struct:
+		for i := range into.NumField() {
+			merge(into.Field(i), from.Field(i))
+		}
+	default:
+		into.Set(from)
+	}
 }
 
 // schema lists the parts of today's log.
@@ -59,7 +86,7 @@ type schemaWalk struct {
 type locator func(command reflect.Value) reflect.Value
 
 func (w *schemaWalk) add(row string, use func(reflect.Value)) {
-	w.parts = append(w.parts, part{row, w.command, use})
+	w.parts = append(w.parts, part{row: row, command: w.command, use: use})
 }
 
 // inside adds the fields or the enumerated values of what is at a place.
@@ -107,6 +134,7 @@ func (w *schemaWalk) fields(name string, t reflect.Type, at locator) {
 				form = "quoted " + form
 			}
 			w.add(name+" "+form, func(c reflect.Value) { fill(field(c)) })
+			w.parts[len(w.parts)-1].written = !strings.Contains(options, "omit")
 			w.addValues(name, f.Type, w.values[fullName(t)+"."+f.Name], field)
 			w.inside(name, f.Type, field)
 		}

@@ -1,7 +1,10 @@
 package api
 
 import (
+	"crypto/sha256"
+	"errors"
 	"flag"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -13,6 +16,7 @@ import (
 const (
 	checkout = "../.."
 	released = "testdata/released.txt"
+	sealed   = "testdata/released.sum" // so that a search and replace cannot change the list unnoticed
 )
 
 var release = flag.Bool("release", false, "replace "+released+" by today's API")
@@ -38,17 +42,22 @@ func TestReleasedAPIStillHolds(t *testing.T) {
 		t.Fatal(err)
 	}
 	lines := strings.FieldsFunc(string(text), func(r rune) bool { return r == '\r' || r == '\n' })
-	if len(lines) == 0 {
-		t.Fatal(released, "is empty")
+	if want, _ := os.ReadFile(sealed); strings.TrimSpace(string(want)) != sum(lines) {
+		t.Fatalf("%s was edited: restore it. To break the promise on purpose, put %s into %s, and name the change in the CHANGELOG.", released, sum(lines), sealed)
 	}
 	if broken := api.Broken(lines); len(broken) > 0 {
 		t.Fatalf("Programs written for the last release would break:\n%s\nKeep the old names beside the new ones, as docs/api.md says.", strings.Join(broken, "\n"))
 	}
 	if *release {
-		if err := os.WriteFile(released, []byte(strings.Join(api.Lines(), "\n")+"\n"), 0o644); err != nil {
+		lines = api.Lines()
+		if err := errors.Join(os.WriteFile(released, []byte(strings.Join(lines, "\n")+"\n"), 0o644), os.WriteFile(sealed, []byte(sum(lines)+"\n"), 0o644)); err != nil {
 			t.Fatal(err)
 		}
 	}
+}
+
+func sum(lines []string) string {
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(lines, "\n"))))
 }
 
 func TestOtherModulesCanNameEveryType(t *testing.T) {

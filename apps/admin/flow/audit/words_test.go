@@ -42,7 +42,7 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 	}
 	for _, kind := range kinds {
 		if text := what(queue.Traced{What: kind}); i18n.Say("en", text) == text.Key {
-			t.Errorf("%s has no words", kind)
+			t.Errorf("%s has no words: add %s to the three languages of internal/i18n/catalogue", kind, text.Key)
 		}
 	}
 	for _, k := range trace.Kinds() {

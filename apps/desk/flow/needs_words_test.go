@@ -1,0 +1,33 @@
+package flow
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"testing"
+
+	"okienko/internal/i18n"
+	"okienko/office/queue"
+)
+
+// The files of the feature levels list every need that the rules know.
+func TestEveryNeedHasWordsAndAnIcon(t *testing.T) {
+	levels, _ := filepath.Glob("../../../office/testdata/levels/*.txt")
+	known := 0
+	for _, level := range levels {
+		rows, err := os.ReadFile(level)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, row := range regexp.MustCompile(`issue_ticket\.needs = "(\w+)"`).FindAllSubmatch(rows, -1) {
+			known++
+			if n := queue.Need(row[1]); !slices.Contains(needs, n) || needGlyphs[n] == "" || !i18n.Has(needText(n).Key) {
+				t.Errorf("add %s to needs and needGlyphs, and %s to the catalogue", n, needText(n).Key)
+			}
+		}
+	}
+	if known != len(needs) {
+		t.Errorf("the desk lists %d needs, and the rules know %d", len(needs), known)
+	}
+}
