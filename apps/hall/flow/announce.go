@@ -72,7 +72,7 @@ func (a announcer) next(now queue.Moment, waiting []call, most int, sound bool, 
 		a.phase = resting
 		return a, &effect{}
 	case a.phase == holding && a.fresh && len(a.calls) < most && len(waiting) > 0 && old(now, waiting) == 0:
-		return a.with(now, waiting[:min(len(waiting), most-len(a.calls))], sound)
+		return a.with(now, awaited(waiting, most-len(a.calls)), sound)
 	case a.phase == resting && len(waiting) > 0:
 		return begin(now, waiting, most, sound)
 	}
@@ -98,7 +98,7 @@ func begin(now queue.Moment, waiting []call, most int, sound bool) (announcer, *
 		unheard := slices.DeleteFunc(slices.Clone(waiting[:n]), func(c call) bool { return c.answered })
 		return a, &effect{show: n, acknowledge: numbers(unheard)}
 	}
-	return announcer{}.with(now, waiting[:min(len(waiting), most)], sound)
+	return announcer{}.with(now, awaited(waiting, most), sound)
 }
 
 // with adds calls to the current announcement.
@@ -112,14 +112,23 @@ func (a announcer) with(now queue.Moment, further []call, sound bool) (announcer
 	return a, &effect{show: n, acknowledge: a.latest()}
 }
 
-// old counts the leading calls that get no chime: they are too old, or this display announced them
-// before it restarted.
+// old counts the leading calls that get no chime: they are too old, their resident is awaited no
+// longer, or this display announced them before it restarted.
 func old(now queue.Moment, waiting []call) int {
 	n := 0
-	for n < min(len(waiting), together) && (waiting[n].answered || now.Since(waiting[n].at) > freshFor) {
+	for n < min(len(waiting), together) && (waiting[n].answered || !waiting[n].stands || now.Since(waiting[n].at) > freshFor) {
 		n++
 	}
 	return n
+}
+
+// awaited returns at most n of the leading calls, up to the first whose resident is awaited no longer.
+func awaited(waiting []call, n int) []call {
+	waiting = waiting[:min(len(waiting), n)]
+	if over := slices.IndexFunc(waiting, func(c call) bool { return !c.stands }); over >= 0 {
+		return waiting[:over]
+	}
+	return waiting
 }
 
 func numbers(calls []call) []uint64 {

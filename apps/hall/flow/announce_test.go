@@ -182,6 +182,27 @@ func TestOldCallsAreShownWithoutChime(t *testing.T) {
 	s.want("A003", "chime 3")
 }
 
+// A quick clerk serves people before the hall has got to their calls.
+func TestNobodyIsCalledWhoHasBeenServed(t *testing.T) {
+	s := newTown(t)
+	s.m.config.Distance = 8000 // one call at a time
+	s.news()
+	s.call("d2")
+	s.news()
+	s.tell(ChimeDone{Call: 1, Heard: true})
+	s.want("A001", "chime 1", "shown 1 true")
+	for range 2 {
+		s.call("d1")
+		s.news()
+		s.mustApply(queue.StartServing{Desk: "d1"})
+		s.mustApply(queue.FinishServing{Desk: "d1"})
+	}
+	s.call("d1")
+	s.news()
+	s.pass(holdTime)
+	s.want("A004", "shown 2 false", "shown 3 false", "chime 4")
+}
+
 // A starting display catches up in batches. Calls that were served long ago are not announced and
 // do not delay current ones.
 func TestCatchingUpSkipsFinishedCalls(t *testing.T) {

@@ -22,6 +22,7 @@ type witness struct {
 	chimed  uint64 // and the one before
 	acked   map[uint64]bool
 	last    uint64          // the newest acknowledged call
+	listed  map[uint64]bool // its resident had come before its turn, although an undo may take that back
 	gone    map[uint64]bool // withdrawn, as the display was told
 }
 
@@ -32,7 +33,7 @@ func TestAnnouncer(t *testing.T) {
 		s := newTown(t)
 		s.m.config.Distance = rapid.SampledFrom([]float64{3000, 6000, 8000}).Draw(r, "distance") // three, two or one at once
 		s.news()
-		w := &witness{began: map[uint64]queue.Moment{}, acked: map[uint64]bool{}, gone: map[uint64]bool{}}
+		w := &witness{began: map[uint64]queue.Moment{}, acked: map[uint64]bool{}, gone: map[uint64]bool{}, listed: map[uint64]bool{}}
 		for range rapid.IntRange(1, 120).Draw(r, "steps") {
 			s.randomStep(r, w)
 			w.look(r, s)
@@ -141,13 +142,13 @@ func (w *witness) board(r *rapid.T, s *town) {
 	for _, c := range w.large {
 		stays := slices.ContainsFunc(now, func(other Call) bool { return other.Number == c.Number })
 		awaited := slices.ContainsFunc(s.m.shown, func(one call) bool { return one.no == c.No && one.stands })
-		if stood := s.m.now.Since(w.began[c.No]); !stays && awaited && stood < 8*time.Second {
+		if stood := s.m.now.Since(w.began[c.No]); !stays && awaited && !w.listed[c.No] && stood < 8*time.Second {
 			r.Fatalf("call %d stood large for %v", c.No, stood)
 		}
 	}
 	for _, c := range now {
 		if _, known := w.began[c.No]; !known && c.No > 0 {
-			w.began[c.No] = s.m.announcer.since
+			w.began[c.No], w.listed[c.No] = s.m.announcer.since, !c.Awaited
 		}
 	}
 	w.newest, w.large = b.Newest.No, now
