@@ -69,7 +69,7 @@ func (e *Ended) Read(s *office.State, at queue.Moment) Reading {
 			}
 		}
 	}
-	return read(q, live, at)
+	return read(s, live, at)
 }
 
 func (e *Ended) list(q *queue.State, i int, routine bool) {

@@ -19,9 +19,10 @@ const (
 	TooLate Status = "too_late" // the queue would not reach a new ticket today
 	SoldOut Status = "sold_out" // the day's quota is used up
 	Closed  Status = "closed"   // no more tickets today
+	Alert   Status = "alert"    // an alert, such as an evacuation, has stopped the building
 )
 
-var hope = map[Status]int{Open: 5, Paused: 4, NotYet: 3, TooLate: 2, SoldOut: 1}
+var hope = map[Status]int{Open: 5, Paused: 4, NotYet: 3, TooLate: 2, SoldOut: 1, Alert: 6} // an alert is of all services or none
 
 // Offer is what somebody who came now would find.
 type Offer struct {
@@ -51,6 +52,7 @@ type ServiceOffer struct {
 type queueReading struct {
 	department plan.DepartmentID
 	waiting    int
+	alert      bool
 	services   []serviceReading
 }
 
@@ -109,6 +111,9 @@ func (r queueReading) with(f *forecast.Forecast, at queue.Moment) Queue {
 	q := Queue{Department: r.department, Waiting: r.waiting, Offer: Offer{Status: Closed}}
 	for _, service := range r.services {
 		o := ServiceOffer{Service: service.id, Offer: service.with(f, at), Reason: service.stop.Reason}
+		if r.alert {
+			o.Offer = Offer{Status: Alert}
+		}
 		q.Offer, q.Services = q.Offer.or(o.Offer), append(q.Services, o)
 	}
 	return q

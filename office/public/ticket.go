@@ -24,6 +24,7 @@ type Ticket struct {
 	Service  plan.ServiceID `json:"service"`
 	Lang     string         `json:"lang"`
 	Phase    queue.Phase    `json:"phase"`
+	Alert    bool           `json:"alert,omitempty"` // an alert has stopped its building
 
 	// While it waits.
 	Ahead      int          `json:"ahead,omitempty"`

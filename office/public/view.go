@@ -3,6 +3,7 @@ package public
 import (
 	"okienko/office"
 	"okienko/office/forecast"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -36,14 +37,32 @@ func Read(s *office.State, at queue.Moment) Reading {
 			shown = append(shown, i)
 		}
 	}
-	return read(&s.Queue, shown, at)
+	return read(s, shown, at)
 }
 
-func read(q *queue.State, tickets []int, at queue.Moment) Reading {
+func read(s *office.State, tickets []int, at queue.Moment) Reading {
+	q := &s.Queue
 	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes}}
 	staffed := staffedServices(q, at)
 	r.queues, r.tickets = readQueues(q, staffed, at), readTickets(q, tickets, staffed, at)
+	r.noteAlerts(s)
 	return r
+}
+
+// noteAlerts marks the queues and tickets of the buildings that an alert has stopped. What the alert says
+// stays inside: it may be about an intruder.
+func (r *Reading) noteAlerts(s *office.State) {
+	p, stopped := &s.Queue.Plan, make(map[plan.ServiceID]bool)
+	for i, q := range r.queues {
+		d, _ := p.Department(q.department)
+		r.queues[i].alert = len(s.Signage.StoppingAt(p, d.Site, r.at)) > 0
+		for _, service := range q.services {
+			stopped[service.id] = r.queues[i].alert
+		}
+	}
+	for i, t := range r.tickets {
+		r.tickets[i].Alert = stopped[t.Service] && t.Phase.Live()
+	}
 }
 
 // With completes the reading with a forecast, which may be a little older, so that a call need not

@@ -23,6 +23,7 @@ type nowPage struct {
 type building struct {
 	Name        string
 	Closed      bool // it issues no tickets, and nobody waits
+	Alert       bool // an alert has stopped it
 	Opens       string
 	Departments []department
 	Days        []openingDay
@@ -97,6 +98,7 @@ func (v *visit) nowPage() nowPage {
 			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
 				b.Departments = append(b.Departments, v.department(d, q))
 				issues = issues || q.Status == public.Open || q.From != 0
+				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && q.Waiting == 0
 			}
 		}

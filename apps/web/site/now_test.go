@@ -9,10 +9,12 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
@@ -42,6 +44,28 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 	}
 	s.staff.Must(queue.CloseDay{})
 	desk.tells("queues", "Closed now")
+}
+
+func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
+	t.Parallel()
+	s := newStage(t, 1, stagePlan())
+	s.staff.Until("alerts are known", func(o *office.State) bool { return o.Machines.Level == office.Level })
+	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+	_, called := s.issue()
+	_, waiting := s.issue()
+	s.staff.Must(queue.CallNext{Desk: "d1"})
+	phone := s.listen(waiting + "/events")
+	s.staff.Must(signage.RaiseAlert{
+		Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
+	})
+	phone.tells("standing", "do not go in")
+	for _, path := range []string{"/", "/embed", called, waiting} {
+		s.shows(path+"?lang=en", "do not go in").lacks("Napastnik", "Tickets today until", "Expected wait", "Go to desk")
+	}
+	s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
+	s.staff.Must(signage.EndAlert{Alert: "one"})
+	phone.tells("standing", "Expected wait")
+	s.shows("/?lang=en", "Tickets today until")
 }
 
 func TestPagesLiveUnderTheOfficesWebAddress(t *testing.T) {

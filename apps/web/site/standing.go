@@ -16,6 +16,9 @@ type standing struct {
 
 func (v *visit) standing(t *public.Ticket) standing {
 	say := func(headline, advice string) standing { return standing{v.t(headline), []string{v.t(advice)}} }
+	if t.Alert {
+		return standing{v.t("site.alert"), []string{v.t("site.alert_advice"), v.t("site.alert_place")}}
+	}
 	switch t.Phase {
 	case queue.Waiting:
 		return v.waiting(t)

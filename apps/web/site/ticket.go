@@ -81,7 +81,7 @@ func (v *visit) ticketPage(h holder) ticketPage {
 		p.standing = standing{Headline: v.t("kiosk.place_ended"), Lines: []string{v.t("site.gone_advice")}}
 		return p
 	}
-	p.Ticket, p.standing, p.Lit, p.Live = *t, v.standing(t), t.Phase == queue.Called, t.Phase.Live()
+	p.Ticket, p.standing, p.Lit, p.Live = *t, v.standing(t), t.Phase == queue.Called && !t.Alert, t.Phase.Live()
 	p.Matter, _ = v.office.Service(t.Service)
 	p.Department, _ = v.office.Department(p.Matter.Department)
 	if site, known := v.office.Site(p.Department.Site); known && len(v.office.Sites) > 1 {

@@ -28,7 +28,7 @@ func (s *ticketStream) frame(v *visit) ticketFrame {
 
 func (s *ticketStream) state(v *visit) (urgent, rest any) {
 	f := s.frame(v)
-	return f.ticket.Call, f
+	return [2]any{f.ticket.Call, f.ticket.Alert}, f
 }
 
 func (s *ticketStream) update(v *visit) (update, error) {
