@@ -14,13 +14,15 @@ import (
 	"okienko/test/lab"
 )
 
+// whatToTry is printed before the windows cover the terminal. It fits 80 columns.
 const whatToTry = `
-The town hall is open. Its people and figures are invented, and its clock says %s.
-  1. Kiosk:      touch a matter and take a ticket. The paper is in %s/tickets.
-  2. Desk:       Enter seats you at desk 3. Then F2 calls, F4 says that they came, F8 finishes.
-  3. Management: F3 shows the queues now, F4 the month's figures, F6 the computers.
-  4. Browser:    %s shows the waits, and books a visit.
-  5. Here:       Enter switches the leading computer off, or on again. Ctrl+C ends it all.
+Four windows will open on %s. All people and figures are invented.
+  1. Kiosk:      take a ticket. The paper is in %s/tickets.
+  2. Desk:       click it. Enter signs in, F2 calls, F4 begins, F8 finishes.
+  3. Management: click it. F3 is the queues now, F4 the month, F6 the computers.
+  4. Browser:    %s has the waits, and books a visit.
+  5. Here:       Enter switches the leading computer off, or on. Ctrl+C ends.
+
 `
 
 // onScreen opens the four windows on the user's display, and runs until they are closed.
@@ -34,6 +36,7 @@ func onScreen(ctx context.Context, lang string) error {
 	if err != nil {
 		return fmt.Errorf("no screen is found: %w\nDISPLAY is %q, and has to name one that you may use. With \"make run DISPLAY=\" none is needed", err, os.Getenv("DISPLAY"))
 	}
+	fmt.Printf(whatToTry, e.town.Handover.Time().In(e.town.Zone).Format("Monday at 15:04"), runFolder, e.WebURL())
 	if err := e.open(ctx); err != nil {
 		return e.withLogs(err)
 	}
@@ -52,13 +55,16 @@ func onScreen(ctx context.Context, lang string) error {
 		})
 	}
 	var windows []*lab.Process
+	var desk *lab.Process
 	for _, w := range arrange(area) {
 		p, err := e.startWindow(w, sound)
 		if err != nil {
 			end(err)
 			break
 		}
-		windows = append(windows, p)
+		if windows = append(windows, p); w.app == "desk" {
+			desk = p
+		}
 		run(&placing, func(ctx context.Context) error { return e.Desktop().Put(ctx, p, w.area) })
 	}
 	run(&all, func(ctx context.Context) error { return untilClosed(ctx, windows) })
@@ -66,7 +72,8 @@ func onScreen(ctx context.Context, lang string) error {
 	run(&all, e.nameComputers)
 	run(&all, e.live)
 	if placing.Wait(); ctx.Err() == nil {
-		fmt.Printf(whatToTry, e.Observer.Now().Time().In(e.town.Zone).Format("Monday, 15:04"), runFolder, e.WebURL())
+		_ = e.Desktop().Focus(ctx, desk) // a window manager may refuse
+		fmt.Println("The town hall is open.")
 		run(&all, e.obey)
 	}
 	all.Wait()
@@ -87,7 +94,7 @@ func (e *example) borrowSound(ctx context.Context) ([]string, error) {
 		return nil, err
 	}
 	sound.Stop() // the recording
-	fmt.Println("This machine has no loudspeaker, so you will not hear the calls")
+	fmt.Println("This machine has no loudspeaker: the calls are spoken into a silent one.")
 	return sound.Env(), nil
 }
 
@@ -119,6 +126,9 @@ func (e *example) obey(ctx context.Context) error {
 			return err
 		}
 		fmt.Println(said)
+		if e.off != nil {
+			fmt.Println("Take a ticket now, and see F6 in Management. Enter switches it on again.")
+		}
 	}
 }
 
@@ -136,6 +146,7 @@ func untilClosed(ctx context.Context, windows []*lab.Process) error {
 			if w.ExitCode() != 0 {
 				return fmt.Errorf("the window %q has failed, and %s.log says why", w.Name, w.Name)
 			}
+			fmt.Printf("The window %q is closed. To have it again, end with Ctrl+C and start anew.\n", w.Name)
 		case <-ctx.Done():
 			return nil
 		}

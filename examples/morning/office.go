@@ -135,6 +135,7 @@ func (e *example) Close() {
 	e.town.Close()
 	if e.memory != "" {
 		_ = os.RemoveAll(e.memory)
+		_ = os.Remove(filepath.Dir(e.Hall.Data)) // the link
 	}
 }
 
@@ -143,7 +144,7 @@ const clockFile = "clock"
 
 // open plays the past, and starts the members and the web program at the morning's time.
 func (e *example) open(ctx context.Context) error {
-	fmt.Println("Playing the month before this morning")
+	fmt.Println("Playing the month before this morning. It takes a quarter of a minute.")
 	if err := e.playPast(ctx); err != nil {
 		return fmt.Errorf("play the past month: %w", err)
 	}
@@ -188,7 +189,7 @@ func (e *example) toggle(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf("%s led, and has lost its power. %s took over after %.1f s.", e.nameOf(leader), e.nameOf(next), time.Since(lost).Seconds()), nil
+	return fmt.Sprintf("%s led, and has lost its power.\n%s took over after %.1f s.", e.nameOf(leader), e.nameOf(next), time.Since(lost).Seconds()), nil
 }
 
 func (e *example) nameOf(m *lab.Machine) string {

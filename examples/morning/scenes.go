@@ -256,6 +256,6 @@ func (m *morning) leaderDies(ctx context.Context) error {
 	if err := m.live(living); living.Err() == nil || ctx.Err() != nil {
 		return err
 	}
-	fmt.Printf("  %s\n  %s was given all the same, and the colleagues call.\n", said, ticket.Number())
+	fmt.Printf("%s\n%s was given all the same, and the colleagues call.\n", said, ticket.Number())
 	return m.manager.WaitStable(ctx, "manager-computer-off")
 }

@@ -27,6 +27,9 @@ func (e *example) hangUp(ctx context.Context) error {
 		return err
 	}
 	for _, item := range items {
+		if item.Post.Content.Title.Own(signage.Variant(e.lang)) == "" {
+			continue // it would be shown in Polish
+		}
 		if err := e.Observer.Do(ctx, item); err != nil {
 			return err
 		}

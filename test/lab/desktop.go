@@ -59,7 +59,7 @@ func (d *Display) Put(ctx context.Context, p *Process, area image.Rectangle) err
 	var id string
 	var missing error
 	if err := Until(ctx, "the window of "+p.Name, func() bool {
-		id, missing = d.find(ctx, "--pid", strconv.Itoa(p.Pid()), "--name", "Okienko")
+		id, missing = d.windowOf(ctx, p)
 		return missing == nil
 	}); err != nil {
 		return err
@@ -85,6 +85,19 @@ func (d *Display) Put(ctx context.Context, p *Process, area image.Rectangle) err
 		time.Sleep(settles)
 	}
 	return nil
+}
+
+func (d *Display) windowOf(ctx context.Context, p *Process) (string, error) {
+	return d.find(ctx, "--pid", strconv.Itoa(p.Pid()), "--name", "Okienko")
+}
+
+// Focus gives a program's window the keyboard.
+func (d *Display) Focus(ctx context.Context, p *Process) error {
+	id, err := d.windowOf(ctx, p)
+	if err == nil {
+		_, err = d.lab.run(ctx, d.Env(), "xdotool", "windowactivate", id)
+	}
+	return err
 }
 
 // insideFrame returns what a window's frame leaves of an area.

@@ -132,8 +132,11 @@ func (c *clerk) serve(ticket queue.TicketID) bool {
 	c.do(queue.StartServing{Desk: c.desk.ID})
 	service, _ := c.Plan.Service(cmp.Or(who.wants, c.desk.Services[0])) // a guess for a ticket that the town did not take
 	ends := c.now.Add(c.about(c.pace * float64(service.Minutes)))
-	if c.handsOver() {
+	switch {
+	case c.handsOver():
 		ends = min(ends, c.Handover.Add(-time.Minute))
+	case ends > c.Handover && c.now < c.Handover.Add(livelyFor):
+		ends = min(ends, max(c.now.Add(time.Minute), c.Handover.Add(quietFor)).Add(c.within(4*time.Minute)))
 	}
 	if !c.until(ends) {
 		return false

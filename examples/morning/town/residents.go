@@ -85,12 +85,15 @@ func (t *Town) walkIn(service plan.ServiceID) {
 	}
 }
 
-// rushLasts is how long before the handover people come for the visitor's desk. Its clerk has stopped calling by then.
-const rushLasts = 8 * time.Minute
+// Around the handover the town is livelier than a real one, where minutes pass without a call.
+const (
+	rushLasts = 4 * time.Minute  // before it, people come for the visitor's desk, whose clerk calls no more
+	quietFor  = 25 * time.Second // after it, the hall is left to the visitor's first call
+	livelyFor = 10 * time.Minute // after it, visits are short, and idle clerks get somebody to call
+)
 
-// rush makes sure that the visitor has somebody to call, and that the office is seen at work at once.
 func (s *script) rush() {
-	const people = 4
+	const people = 2
 	desk, _ := s.Plan.Desk(s.Visitor)
 	for i := range people {
 		s.walkIn(desk.Services[i%len(desk.Services)])
@@ -98,13 +101,12 @@ func (s *script) rush() {
 			return
 		}
 	}
-	for _, c := range s.clerks {
-		if !c.idle || c.desk.Department == desk.Department {
-			continue
+	for goOn := s.until(s.Handover.Add(quietFor)); goOn && s.now < s.Handover.Add(livelyFor); goOn = s.takes(0.6) {
+		at := desk
+		if idle := slices.DeleteFunc(slices.Clone(s.clerks), func(c *clerk) bool { return !c.idle }); len(idle) > 0 && !s.oneIn(4) {
+			at = idle[s.rand.IntN(len(idle))].desk
 		}
-		if s.walkIn(c.desk.Services[0]); !s.takes(0.4) {
-			return
-		}
+		s.walkIn(at.Services[s.rand.IntN(len(at.Services))])
 	}
 }
 

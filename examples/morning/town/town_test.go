@@ -94,12 +94,12 @@ func TestEveryStartFindsAMorningInProgress(t *testing.T) {
 		if due < 2 || len(q.Today().Tickets) < 30 {
 			t.Errorf("%v: %d appointments are due, and %d people have come", started, due, len(q.Today().Tickets))
 		}
-		calls := q.LastCall
-		if r.play(t, r.now.Add(3*time.Minute)); q.LastCall == calls {
-			t.Errorf("%v: nobody is called in the first minutes", started)
-		}
 		r.must(t, queue.TakeDesk{Desk: visitor, Clerk: "You"})
 		r.must(t, queue.CallNext{Desk: visitor})
+		calls := q.LastCall
+		if r.play(t, r.now.Add(5*time.Minute)); q.LastCall < calls+6 {
+			t.Errorf("%v: %d calls in the first five minutes", started, q.LastCall-calls)
+		}
 	}
 }
 
