@@ -63,6 +63,9 @@ func (o *Office) Cut(id string) { o.set(id, true) }
 // Join undoes Cut.
 func (o *Office) Join(id string) { o.set(id, false) }
 
+// JoinOneWay undoes Cut only for the connections that one member opens to another.
+func (o *Office) JoinOneWay(from, to string) { o.links[from+">"+to].set(false) }
+
 func (o *Office) set(id string, cut bool) {
 	for _, m := range o.Members {
 		for _, name := range []string{id + ">" + m.ID, m.ID + ">" + id} {

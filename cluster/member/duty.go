@@ -54,7 +54,7 @@ func (m *Member) doDuties(ctx context.Context) {
 		case <-ticker.C:
 		}
 		if m.leads() && m.machine.tooOld() != "" {
-			_ = m.raft.LeadershipTransfer().Error() // a newer member may understand the log
+			_ = m.handOverToAny() // a newer member may understand the log
 		}
 		if m.current() {
 			m.doDue(ctx)

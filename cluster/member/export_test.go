@@ -1,10 +1,12 @@
 package member
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -152,4 +154,31 @@ func (m *Member) SealedDays() (n int) {
 func (m *Member) HearOwnIncarnation() (fails bool) {
 	m.onNewerIncarnation(m.cfg.Identity.Incarnation())
 	return m.failing.Load()
+}
+
+// Term returns raft's term.
+func (m *Member) Term() uint64 { return m.raft.CurrentTerm() }
+
+// LogHolds reports whether a text is in an entry of the log, committed or not.
+func (m *Member) LogHolds(text string) bool {
+	var entry raft.Log
+	for i := m.raft.LastIndex(); m.store.cached.GetLog(i, &entry) == nil; i-- {
+		if bytes.Contains(entry.Data, []byte(text)) {
+			return true
+		}
+	}
+	return false
+}
+
+// HoldEntries delays all that this leader sends but heartbeats, until release is called.
+func (m *Member) HoldEntries() (release func()) {
+	eager := m.net.network.(*eagerTransport)
+	eager.mu.Lock()
+	return sync.OnceFunc(eager.mu.Unlock)
+}
+
+// Propose hands a command to raft as if this member had just found that it leads.
+func (m *Member) Propose(e office.Envelope, answered func()) {
+	entry, sent, _ := m.fill([]submission{{e, func(cluster.Frame) { answered() }}})
+	m.propose(entry, sent)
 }

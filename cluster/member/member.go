@@ -219,11 +219,6 @@ func (m *Member) Close() {
 	m.end()
 }
 
-// HandOver transfers leadership to the given member, if this one leads.
-func (m *Member) HandOver(to string) error {
-	return m.raft.LeadershipTransferToServer(raft.ServerID(to), raft.ServerAddress(to)).Error()
-}
-
 // Drop stops the member abruptly, closing its network first so that nothing more is sent. It is
 // for tests.
 func (m *Member) Drop() {

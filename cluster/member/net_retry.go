@@ -15,9 +15,10 @@ type retryTransport struct {
 	network
 	wanted func(raft.ServerID) bool // whether it makes sense to wait for a member
 
-	mu      sync.Mutex                // guards arrived and beat
+	mu      sync.Mutex                // guards beat, arrived and doubted
 	beat    raft.AppendEntriesRequest // a heartbeat of the last term in which this member led
 	arrived map[raft.ServerID]chan struct{}
+	doubted map[raft.ServerID]bool // a hand-over has failed, and it has taken nothing but heartbeats since
 	closed  chan struct{}
 	once    sync.Once
 }
@@ -31,7 +32,9 @@ type network interface {
 }
 
 func newRetryTransport(n network, wanted func(raft.ServerID) bool) *retryTransport {
-	return &retryTransport{network: n, wanted: wanted, arrived: make(map[raft.ServerID]chan struct{}), closed: make(chan struct{})}
+	return &retryTransport{
+		network: n, wanted: wanted, arrived: make(map[raft.ServerID]chan struct{}), doubted: make(map[raft.ServerID]bool), closed: make(chan struct{}),
+	}
 }
 
 // AppendEntries delivers entries. After a failure it waits until the member is reachable again, and
@@ -41,7 +44,7 @@ func (p *retryTransport) AppendEntries(id raft.ServerID, at raft.ServerAddress, 
 		heard := p.next(id, args)
 		err := p.network.AppendEntries(id, at, args, resp)
 		if err == nil {
-			p.heard(id)
+			p.heard(id, args)
 		}
 		if err == nil || heartbeat(args) || !p.wait(id, heard) || tries == pooled {
 			return err
@@ -80,13 +83,28 @@ func (p *retryTransport) next(id raft.ServerID, args *raft.AppendEntriesRequest)
 	return p.arrived[id]
 }
 
-func (p *retryTransport) heard(id raft.ServerID) {
+func (p *retryTransport) heard(id raft.ServerID, args *raft.AppendEntriesRequest) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	if !heartbeat(args) {
+		delete(p.doubted, id)
+	}
 	if c := p.arrived[id]; c != nil {
 		close(c)
 		delete(p.arrived, id)
 	}
+}
+
+func (p *retryTransport) doubt(id raft.ServerID) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.doubted[id] = true
+}
+
+func (p *retryTransport) doubts(id raft.ServerID) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.doubted[id]
 }
 
 // lookAgain is how often wait rechecks whether the member is still wanted.

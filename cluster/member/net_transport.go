@@ -38,7 +38,7 @@ func (m *Member) newTransport() *retryTransport {
 	if logs.acks.missing() != (logEnd{}) {
 		n = newVoteFilter(n, logs.acks)
 	}
-	eager := newEagerTransport(n, m.committedIn, m.crowded.Load)
+	eager := newEagerTransport(newTermTransport(n, m.followsIn), m.committedIn, m.crowded.Load)
 	logs.storing, m.machine.committed = eager.storing, eager.applied
 	return newRetryTransport(eager, m.worthWaiting)
 }

@@ -1,0 +1,65 @@
+package member
+
+import (
+	"sync"
+
+	"github.com/hashicorp/raft"
+)
+
+// termTransport keeps a heartbeat that changes the term or the role off raft's fast path. There raft 1.8.0
+// makes the change without waking the leader's loop, whose next entry then gets its successor's term,
+// and takes the place of the successor's own (hashicorp/raft issue 695).
+type termTransport struct {
+	network
+	follows func(term uint64) bool // whether this member is a follower in that term already
+	calls   chan raft.RPC
+	closed  chan struct{}
+	once    sync.Once
+}
+
+func newTermTransport(n network, follows func(term uint64) bool) *termTransport {
+	t := &termTransport{network: n, follows: follows, calls: make(chan raft.RPC), closed: make(chan struct{})}
+	go func() {
+		for {
+			select {
+			case call := <-n.Consumer():
+				t.pass(call)
+			case <-t.closed:
+				return
+			}
+		}
+	}()
+	return t
+}
+
+// Consumer returns the calls for raft's main thread.
+func (t *termTransport) Consumer() <-chan raft.RPC { return t.calls }
+
+func (t *termTransport) pass(call raft.RPC) {
+	select {
+	case t.calls <- call:
+	case <-t.closed:
+	}
+}
+
+// SetHeartbeatHandler sets the fast path, which answers the usual heartbeat even while the disk is slow.
+func (t *termTransport) SetHeartbeatHandler(fast func(raft.RPC)) {
+	t.network.SetHeartbeatHandler(func(call raft.RPC) {
+		if beat, is := call.Command.(*raft.AppendEntriesRequest); is && t.follows(beat.Term) {
+			fast(call)
+			return
+		}
+		t.pass(call)
+	})
+}
+
+// Close closes the transport.
+func (t *termTransport) Close() error {
+	t.once.Do(func() { close(t.closed) })
+	return t.network.Close()
+}
+
+func (m *Member) followsIn(term uint64) bool {
+	r := m.running.Load()
+	return r != nil && r.State() == raft.Follower && r.CurrentTerm() == term
+}
