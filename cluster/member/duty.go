@@ -89,7 +89,7 @@ func withoutNames(facts map[string]string) map[string]string {
 // unregistered machines; duties such as opening the day are the leader's.
 func (m *Member) due(s *office.State) []office.Command {
 	var due []office.Command
-	if m.isTrusted() && m.planIsNew(&s.Queue) && m.planFitsLevel(&s.Machines) {
+	if m.isTrusted() && m.planIsNew(&s.Queue) && m.planKeepsPINs(s) && m.planFitsLevel(&s.Machines) {
 		due = append(due, queue.AdoptPlan{Plan: m.duties.plan})
 	}
 	due = append(due, m.registerDuties(&s.Machines)...)

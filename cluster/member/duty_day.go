@@ -1,16 +1,12 @@
 package member
 
 import (
-	"bytes"
-	"encoding/json"
 	"slices"
 	"time"
 
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"
-	"okienko/office/machines"
-	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -82,43 +78,6 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 		return nil
 	}
 	return queue.CloseDay{}
-}
-
-// planIsNew reports whether the office file holds a higher revision. It warns once if the file was
-// changed without a new revision.
-func (m *Member) planIsNew(s *queue.State) bool {
-	mine := m.duties.plan
-	switch {
-	case mine.Revision > s.Plan.Revision:
-		return true
-	case mine.Revision == 0:
-		return false
-	case mine.Revision == s.Plan.Revision && !samePlan(mine, s.Plan):
-		m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", mine.Revision)
-	}
-	m.duties.plan = plan.Plan{} // nothing left to adopt
-	return false
-}
-
-// planFitsLevel reports whether the office's feature level allows the file's plan. A plan sent too
-// early would be refused and put off, and a new office has no level until it is founded.
-func (m *Member) planFitsLevel(s *machines.State) bool {
-	needs := office.Needs(queue.AdoptPlan{Plan: m.duties.plan})
-	if needs <= max(1, s.Level, m.cfg.Rehearsal.Level) {
-		return true
-	}
-	if s.Founded() && !m.duties.waits {
-		m.duties.waits = true
-		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded", "needs", needs, "level", s.Level)
-	}
-	return false
-}
-
-func samePlan(a, b plan.Plan) bool {
-	a.Rules = a.Rules.Filled()
-	one, _ := json.Marshal(a) // plain fields: it cannot fail
-	two, _ := json.Marshal(b)
-	return bytes.Equal(one, two)
 }
 
 // zoneDuty returns the command, if any, that gives the rules of appointments their time zone.
