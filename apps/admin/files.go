@@ -33,15 +33,8 @@ func newFileFinder() fileFinder {
 	if err != nil {
 		home = "."
 	}
-	var s fileFinder
-	for _, pattern := range []string{
-		appshell.Documents(), home, filepath.Join(home, "Desktop"), filepath.Join(home, "Pulpit"), filepath.Join(home, "Downloads"),
-		filepath.Join(home, "Pobrane"), "/media/*/*", "/run/media/*/*",
-	} {
-		found, _ := filepath.Glob(pattern)
-		s.folders = append(s.folders, found...)
-	}
-	return s
+	return fileFinder{appshell.WithDrives(appshell.Documents(), home,
+		filepath.Join(home, "Desktop"), filepath.Join(home, "Pulpit"), filepath.Join(home, "Downloads"), filepath.Join(home, "Pobrane"))}
 }
 
 // mostFiles limits the list of files to a length that a user would look through.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -195,10 +196,11 @@ func openFirewall(ctx context.Context, rule string) error {
 	if rule == webService {
 		serving = filepath.Join(filepath.Dir(self), "okienko-web.exe")
 	}
-	programs, err := filepath.Glob(filepath.Join(filepath.Dir(self), "okienko-*.exe"))
-	for _, program := range programs {
+	names, err := fs.Glob(os.DirFS(filepath.Dir(self)), "okienko-*.exe")
+	for _, name := range names {
+		program := filepath.Join(filepath.Dir(self), name)
 		args := []string{"add", "rule", "name=" + rule, "dir=in", "action=allow", "program=" + program}
-		if program != serving && filepath.Base(program) != "okienko-hall.exe" {
+		if program != serving && name != "okienko-hall.exe" {
 			args = append(args, "protocol=UDP")
 		}
 		err = errors.Join(err, firewall(ctx, args...))

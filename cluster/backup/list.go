@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -41,9 +42,9 @@ func (f Folder) unproven() string { return ".new-" + prefix + f.Machine + "-" }
 
 // tidy removes temporary files left by a killed process.
 func (f Folder) tidy() {
-	left, _ := filepath.Glob(filepath.Join(f.Dir, f.unproven()+"*")) // the pattern is ours
-	for _, path := range left {
-		_ = os.Remove(path) // otherwise it is overwritten
+	left, _ := fs.Glob(os.DirFS(f.Dir), f.unproven()+"*") // the pattern is ours
+	for _, name := range left {
+		_ = os.Remove(filepath.Join(f.Dir, name)) // otherwise it is overwritten
 	}
 }
 

@@ -179,3 +179,14 @@ func TestAStartDeletesNoFolderOfSomebodyElse(t *testing.T) {
 		t.Errorf("of %q, %q remain", before, after)
 	}
 }
+
+func TestSnapshotsAreFoundUnderAnyPath(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "urząd [stary]")
+	if err := os.Mkdir(dir, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	extend(t, dir, soundSnapshot)
+	if ids, err := snapshotIDs(dir); len(ids) != 1 {
+		t.Errorf("snapshots %v, %v", ids, err)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -160,11 +161,7 @@ func checkSnapshot(dir, id string) (uint64, error) {
 
 // snapshotIDs returns the IDs of a folder's completed snapshots.
 func snapshotIDs(dir string) ([]string, error) {
-	folders, err := filepath.Glob(filepath.Join(dir, "snapshots", "*[0-9]"))
-	for i := range folders {
-		folders[i] = filepath.Base(folders[i])
-	}
-	return folders, err
+	return fs.Glob(os.DirFS(filepath.Join(dir, "snapshots")), "*[0-9]")
 }
 
 // splitOutdated sorts snapshots as raft does, and separates those that it would delete. If its process was

@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -49,4 +50,14 @@ func TypedPath(typed string) string {
 func exists(path string) bool {
 	_, err := os.Stat(path)
 	return err == nil
+}
+
+// WithDrives returns those of the folders that exist, and after them the mounted removable drives.
+func WithDrives(folders ...string) []string {
+	folders = slices.DeleteFunc(folders, func(path string) bool { _, err := os.Stat(path); return err != nil })
+	for _, pattern := range []string{"/media/*", "/media/*/*", "/run/media/*/*"} {
+		mounted, _ := filepath.Glob(pattern) // the pattern is ours
+		folders = append(folders, mounted...)
+	}
+	return folders
 }

@@ -24,22 +24,17 @@ import (
 // backupFolders returns the folders to search for backups: this machine's backup folders, the
 // user's folders and removable drives.
 func (s *start) backupFolders() []string {
-	patterns := []string{s.machine.Backup, filepath.Join(s.machine.Data, "backups"), "/media/*", "/media/*/*", "/run/media/*/*"}
+	folders := []string{s.machine.Backup, filepath.Join(s.machine.Data, "backups")}
 	if home, err := os.UserHomeDir(); err == nil {
-		patterns = append(patterns, home)
+		folders = append(folders, home)
 		for _, name := range []string{"Documents", "Dokumenty", "Документи", "Desktop", "Pulpit", "Downloads", "Pobrane"} {
-			patterns = append(patterns, filepath.Join(home, name))
+			folders = append(folders, filepath.Join(home, name))
 		}
 	}
 	for drive := 'D'; drive <= 'Z'; drive++ {
-		patterns = append(patterns, string(drive)+`:\`)
+		folders = append(folders, string(drive)+`:\`)
 	}
-	var all []string
-	for _, p := range patterns {
-		found, _ := filepath.Glob(p) // a malformed pattern matches nothing
-		all = append(all, found...)
-	}
-	return all
+	return appshell.WithDrives(folders...)
 }
 
 // findBackups lists the file or the backups in the folder named by in, or those in the default

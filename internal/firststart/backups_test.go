@@ -112,7 +112,7 @@ func TestBackupsAreFound(t *testing.T) {
 	t.Setenv("HOME", t.TempDir())
 	t.Setenv("USERPROFILE", os.Getenv("HOME"))
 	s := windowless()
-	s.machine = config.Machine{Data: t.TempDir(), Backup: t.TempDir()}
+	s.machine = config.Machine{Data: t.TempDir(), Backup: filepath.Join(t.TempDir(), "kopie [2026]")}
 	older, newer := "okienko-m-1-20261128T203112Z.backup", "okienko-front-door-20261129T200507Z-update.backup"
 	for path, name := range map[string]string{filepath.Join(s.machine.Data, "backups"): older, s.machine.Backup: newer} {
 		if err := os.MkdirAll(path, 0o700); err != nil {
