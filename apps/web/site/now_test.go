@@ -58,9 +58,9 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 	s.staff.Must(signage.RaiseAlert{
 		Alert: "one", Title: signage.Words{PL: "Napastnik"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 10,
 	})
-	phone.tells("standing", "do not go in")
+	phone.tells("standing", "Do not set out")
 	for _, path := range []string{"/", "/embed", called, waiting} {
-		s.shows(path+"?lang=en", "do not go in").lacks("Napastnik", "Tickets today until", "Expected wait", "Go to desk")
+		s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Expected wait", "Go to desk")
 	}
 	s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
 	s.staff.Must(signage.EndAlert{Alert: "one"})
