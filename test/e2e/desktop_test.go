@@ -40,8 +40,8 @@ func TestFourWindowsShareADesktop(t *testing.T) {
 		o.shows(d, w.app, w.says)
 		o.eventually(w.app+" to stand in its place under its own title", func() bool {
 			o.check(d.Put(o.ctx, p, area))
-			at, err := d.Place(o.ctx, "Okienko – "+w.title)
-			return err == nil && at.In(area) && at.Dy() > area.Dy()*9/10
+			at, title, err := d.Window(o.ctx, p)
+			return err == nil && title == "Okienko – "+w.title && at.In(area) && at.Dy() > area.Dy()*9/10
 		})
 	}
 }

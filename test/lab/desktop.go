@@ -7,6 +7,7 @@ import (
 	"os"
 	"regexp"
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -89,6 +90,22 @@ func (d *Display) Put(ctx context.Context, p *Process, area image.Rectangle) err
 
 func (d *Display) windowOf(ctx context.Context, p *Process) (string, error) {
 	return d.find(ctx, "--pid", strconv.Itoa(p.Pid()), "--name", "Okienko")
+}
+
+// Window returns the place of a program's window, and the title that a window manager shows. A search
+// by name would miss that title where the program's locale is plain C.
+func (d *Display) Window(ctx context.Context, p *Process) (at image.Rectangle, title string, err error) {
+	id, err := d.windowOf(ctx, p)
+	if err != nil {
+		return at, "", err
+	}
+	out, err := d.lab.run(ctx, append(d.Env(), "LC_ALL=C.UTF-8"), "xprop", "-id", id, "_NET_WM_NAME")
+	if err != nil {
+		return at, "", err
+	}
+	_, title, _ = strings.Cut(strings.TrimSpace(string(out)), " = ")
+	at, err = d.place(ctx, id)
+	return at, strings.Trim(title, `"`), err
 }
 
 // Focus gives a program's window the keyboard.
