@@ -25,7 +25,8 @@ import (
 //	5  appointments and mail; the role web and its commands
 //	6  information screens; units, and the rights and roles for content and alerts
 //	7  end_consent can name files; and everything guarded by signage.ErasingLevel
-const Level = 7
+//	8  ways back after a loss; and everything guarded by queue.WayBackLevel
+const Level = 8
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4

@@ -76,6 +76,10 @@ type Row struct {
 // keptCalls is how many calls the state remembers: more than any display shows.
 const keptCalls = 60
 
+// WayBackLevel is the feature level of replacing computers, the recovery key's commands, public
+// places and prepared PINs.
+const WayBackLevel = 8
+
 // AtLevel reports whether the rules of a feature level apply to the current command.
 func (s *State) AtLevel(level int) bool { return s.Level == 0 || s.Level >= level }
 
