@@ -55,6 +55,10 @@ func Needs(c Command) int {
 		if c.Invitation.Places > 0 {
 			return RollOutLevel
 		}
+	case queue.CloseDay:
+		if c.Date != "" {
+			return queue.WayBackLevel
+		}
 	case queue.ReportSpeech:
 		return 3
 	case queue.AdoptPlan:

@@ -77,7 +77,7 @@ func closeDuty(s *queue.State, now time.Time) queue.Command {
 	if busy && now.Before(over.Add(late)) {
 		return nil
 	}
-	return queue.CloseDay{}
+	return s.Closing(s.Day.Date)
 }
 
 // zoneDuty returns the command, if any, that gives the rules of appointments their time zone.

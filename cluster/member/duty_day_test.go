@@ -75,6 +75,12 @@ func TestDayDuty(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%s: %q, and %q is right", c.name, got, c.want)
 		}
+		for level, date := range map[int]string{queue.WayBackLevel - 1: "", queue.WayBackLevel: monday} {
+			s.Level = level
+			if d, closes := dayDuty(&s, at(c.now), warsaw).(queue.CloseDay); closes && d.Date != date {
+				t.Errorf("%s, at level %d: it closes %q, and %q is right", c.name, level, d.Date, date)
+			}
+		}
 	}
 }
 

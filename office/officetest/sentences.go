@@ -48,7 +48,7 @@ var sentences = []sentence{
 	queueSentence("adopt plan (\\d+)(?: (with|without) (.+))?", (*Script).adopt),
 	newSentence("adopt plan (\\d+) where (.+)", (*Script).adoptWhere),
 	queueSentence("open (\\S+)(?: from "+aTime+" to "+aTime+")?", openDay),
-	queueSentence("close the day", func(*Script, []string) queue.Command { return queue.CloseDay{} }),
+	queueSentence("close the day(?: (\\S+))?", func(_ *Script, w []string) queue.Command { return queue.CloseDay{Date: w[0]} }),
 	queueSentence("(\\S+|desk \\d+) issues ([a-z-]+)(?: (ordinary|preferential|booked|vip))?(?: needing (\\S+))?( again)?", (*Script).issue),
 
 	queueSentence(aDesk+"taken by (.*)", func(_ *Script, w []string) queue.Command { return queue.TakeDesk{Desk: desk1(w), Clerk: said(w[1])} }),

@@ -54,7 +54,18 @@ type DayOpened struct {
 // CloseDay closes the business day. Waiting tickets count as left, unless their service keeps its
 // queue overnight. Called and parked tickets count as missed, and visits in progress are finished
 // and flagged. Notes are erased.
-type CloseDay struct{}
+type CloseDay struct {
+	Date string `json:"date,omitempty"` // the day that is meant; "" for whichever is open
+}
+
+// Closing returns the command that closes the given day and no other. Below WayBackLevel it cannot
+// name the day.
+func (s *State) Closing(date string) CloseDay {
+	if s.Level < WayBackLevel {
+		return CloseDay{}
+	}
+	return CloseDay{Date: date}
+}
 
 // DayClosed reports that the business day was closed, with its ticket counts.
 type DayClosed struct {
@@ -290,9 +301,12 @@ func (s *State) clearDay() {
 	s.Index()
 }
 
-func (CloseDay) apply(s *State, at Moment) ([]Event, *Refusal) {
-	if !s.Day.Open {
+func (c CloseDay) apply(s *State, at Moment) ([]Event, *Refusal) {
+	switch {
+	case !s.Day.Open:
 		return nil, refuse(DayIsClosed)
+	case c.Date != "" && c.Date != s.Day.Date:
+		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
 	}
 	return s.closeDay(at), nil
 }

@@ -127,7 +127,7 @@ func (m Model) toClose() decision {
 		}
 	})
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.close")}, grave: true, glyph: "door", commands: []office.Command{queue.CloseDay{}},
+		effects: []phrase.Text{phrase.T("now.effect.close")}, grave: true, glyph: "door", commands: []office.Command{s.Closing(s.Day.Date)},
 		done: phrase.T("now.done.close"), undone: phrase.T("now.done.open_again"),
 		back:  []office.Command{queue.OpenDay{Date: s.Day.Date, Opens: s.Day.Opens, Closes: s.Day.Closes, Hours: s.Day.Hours, ByPlan: s.Day.ByPlan}},
 		holds: func(s *queue.State) bool { return !s.Day.Open },
@@ -151,7 +151,7 @@ func (m Model) toOpen() decision {
 	d := decision{
 		effects: []phrase.Text{phrase.T("now.effect.open", "Time", m.closing(day.Closes))}, glyph: "door",
 		commands: []office.Command{day}, done: phrase.T("now.done.open", "Time", m.closing(day.Closes)),
-		back: []office.Command{queue.CloseDay{}}, undone: phrase.T("now.done.close"),
+		back: []office.Command{m.office.Queue.Closing(day.Date)}, undone: phrase.T("now.done.close"),
 		holds: func(s *queue.State) bool { return s.Day.Open },
 	}
 	if day.Date == m.office.Queue.Day.Date {
