@@ -47,7 +47,7 @@ type correction struct{ since, ahead queue.Moment }
 
 // uncorrectedFields lists the fields that correction skips, because their moments come from the calendar
 // or a person rather than the clock.
-var uncorrectedFields = map[string]bool{"Now": true, "Leaps": true, "Plan": true, "Previous": true, "Day": true, "Booked": true, "Until": true}
+var uncorrectedFields = map[string]bool{"Now": true, "Leaps": true, "Plan": true, "Previous": true, "Day": true, "Booked": true, "Until": true, "RequiredFrom": true}
 
 func (c correction) fields(v reflect.Value) {
 	for i := range v.NumField() {
@@ -103,6 +103,7 @@ func (s *State) NextTimer() (next queue.Moment, some bool) {
 	}
 	consider(s.Queue.NextTimer())
 	consider(s.Bookings.NextTimer(&s.Queue))
+	consider(s.People.RequiredFrom, s.People.RequiredFrom != 0)
 	due, is := s.Signage.NextTimer()
 	consider(max(due, signage.ErasingResumes(&s.Queue)), is)
 	return next, some

@@ -78,7 +78,7 @@ func (m Model) Know(s *office.State, now queue.Moment) Model {
 	m.plan, m.screens, m.now = &p, s.Signage, now
 	m.staff = people.State{
 		Pepper: s.People.Pepper, DayKey: s.People.DayKey,
-		PINs: slices.Clone(s.People.PINs), SignedIn: slices.Clone(s.People.SignedIn),
+		PINs: slices.Clone(s.People.PINs), SignedIn: slices.Clone(s.People.SignedIn), Finishing: s.People.Finishing,
 	}
 	if m.Guarded() && !slices.EqualFunc(m.bookings, s.Bookings.Bookings, sameService) { // they are many
 		m.bookings = slices.Clone(s.Bookings.Bookings)
@@ -149,6 +149,9 @@ func (m Model) Asks() bool { return m.plan != nil && len(m.plan.People) > 0 }
 
 // Guarded reports whether signing in requires a PIN.
 func (m Model) Guarded() bool { return m.Asks() && m.staff.Guarded(m.plan) }
+
+// Finishes reports whether a desk's visit began before PINs were required, and so needs none.
+func (m Model) Finishes(d queue.Desk) bool { return m.staff.Finishes(d) }
 
 // LockAfter returns how long a window may be idle before it asks for the PIN again. Zero means
 // never.

@@ -52,6 +52,18 @@ var ofPeople = []sentence{
 	byItself("an office file brings plan (\\d+)(?: without (\\w+))?(?: and (.+))?", (*Script).adoptPeople),
 	byItself("a secret (\\w) is shared for (pins|notes)(?: with (\\S+))?", (*Script).shareSecret),
 	officeSentence(aPerson+" gets the PIN "+digits, func(s *Script, w []string) office.Command { return s.setPIN(w[0], w[1]) }),
+	officeSentence(aPerson+" is prepared the PIN "+digits, func(s *Script, w []string) office.Command {
+		c := SetPIN(plan.PersonID(w[0]), s.State.People.Pepper.ID, w[1])
+		c.Prepared = true
+		return c
+	}),
+	officeSentence("PINs are required(?: from "+aTime+")?", func(_ *Script, w []string) office.Command {
+		if w[0] == "" {
+			return people.RequirePINs{}
+		}
+		return people.RequirePINs{From: clock(w[0])}
+	}),
+	officeSentence("PINs are called off", func(*Script, []string) office.Command { return people.RequirePINs{Cancel: true} }),
 	officeSentence(aPerson+" signs in(?: with "+digits+")?(?: as before)?", func(s *Script, w []string) office.Command { return s.signIn(w[0], w[1]) }),
 	officeSentence(aPerson+"'s proof of (pc\\d|boss) for use (\\d+) with "+digits, (*Script).stolenProof),
 	officeSentence("signs out", func(*Script, []string) office.Command { return people.SignOut{} }),

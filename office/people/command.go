@@ -20,12 +20,13 @@ type Scene struct {
 	Client   string // the window
 	Plan     *plan.Plan
 	Machines *machines.State
+	Queue    *queue.State // for a command that changes the plan
 	Day      queue.Day
 }
 
 // Commands returns a zero value of each command, for decoding a log.
 func Commands() []Command {
-	return []Command{SetPIN{}, ClearPIN{}, UnlockPIN{}, SignIn{}, SignOut{}, ShareSecret{}}
+	return []Command{SetPIN{}, ClearPIN{}, UnlockPIN{}, SignIn{}, SignOut{}, ShareSecret{}, RequirePINs{}, SetPINWithKey{}}
 }
 
 // Events returns a zero value of each event.

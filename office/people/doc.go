@@ -13,5 +13,5 @@
 //   - Secrets are stored encrypted to machines. The rules never decrypt them.
 //
 // If the plan lists no people, or nobody who may edit people has a PIN, sign-in is by name alone,
-// without authentication.
+// without authentication. The same holds while PINs are only prepared; see RequirePINs.
 package people

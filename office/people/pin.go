@@ -19,11 +19,15 @@ const changeWithin = 2 * time.Minute
 
 // SetPIN sets a person's PIN. People may set their own just after signing in; setting another's
 // needs the right to edit people.
+//
+// While PINs are not required, a Prepared one waits for RequirePINs. Any other must be a manager's,
+// and makes them required at once.
 type SetPIN struct {
 	Person   plan.PersonID `json:"person"`
 	Pepper   string        `json:"pepper"` // Secret.ID of the pepper used
 	Salt     []byte        `json:"salt"`
 	Verifier []byte        `json:"verifier"`
+	Prepared bool          `json:"prepared,omitempty"`
 }
 
 // ClearPIN removes a person's PIN and signs them out everywhere.
@@ -68,7 +72,10 @@ func (c SetPIN) apply(s *State, in Scene) ([]queue.Event, *queue.Refusal) {
 	case len(c.Verifier) != ed25519.PublicKeySize:
 		return nil, wrongField("verifier")
 	}
-	if !s.Guarded(in.Plan) {
+	switch guarded := s.Guarded(in.Plan); {
+	case !guarded && c.Prepared:
+		return s.prepare(c, in)
+	case !guarded:
 		return s.setFirst(c, in)
 	}
 	by, _ := s.Presence(in.Machine, in.Client, in.At)
@@ -81,13 +88,27 @@ func (c SetPIN) apply(s *State, in Scene) ([]queue.Event, *queue.Refusal) {
 // setFirst sets the PIN that turns authentication on. It must come from a manager's machine and be
 // for someone who can then set the others' PINs.
 func (s *State) setFirst(c SetPIN, in Scene) ([]queue.Event, *queue.Refusal) {
-	m, _ := in.Machines.Machine(machines.ID(in.Machine))
-	elsewhere := in.Machines.Founded() && m.Role != machines.Admin
-	if elsewhere || !in.Plan.MayEverywhere(c.Person, plan.EditPeople) {
+	if !in.atManagers() || !in.Plan.MayEverywhere(c.Person, plan.EditPeople) {
 		return nil, refuse(FirstPIN, "person", string(c.Person))
 	}
 	s.SignedIn = nil // they were not authenticated
 	return s.give(c, in), nil
+}
+
+// prepare sets a PIN that is not asked for yet. Whoever works under that name goes on working.
+func (s *State) prepare(c SetPIN, in Scene) ([]queue.Event, *queue.Refusal) {
+	if !in.atManagers() {
+		return nil, refuse(FirstPIN, "person", string(c.Person))
+	}
+	s.put(c, true, in.At)
+	s.pin(c.Person).Prepared = true
+	return []queue.Event{PINSet{Person: c.Person, Given: true}}, nil
+}
+
+// atManagers reports whether a command comes from a manager's machine.
+func (in Scene) atManagers() bool {
+	m, _ := in.Machines.Machine(machines.ID(in.Machine))
+	return !in.Machines.Founded() || m.Role == machines.Admin
 }
 
 // setOwn changes the sender's own PIN and signs them out of all other windows.

@@ -17,11 +17,13 @@ const (
 	FirstPIN    queue.Code = "first_pin"    // the first PIN must be for someone who may edit people
 	LastManager queue.Code = "last_manager" // without this PIN nobody could edit people
 	SecretKept  queue.Code = "secret_kept"  // a machine can still decrypt the current secret
+
+	NoManagerPIN queue.Code = "no_manager_pin" // nobody could sign in to manage PINs
 )
 
 // Codes returns all refusal codes, so that tests can check their texts.
 func Codes() []queue.Code {
-	return []queue.Code{NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept}
+	return []queue.Code{NoPIN, PINLocked, ProveAgain, NoPepper, FirstPIN, LastManager, SecretKept, NoManagerPIN}
 }
 
 // refuse makes a refusal with one fact.

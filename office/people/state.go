@@ -14,6 +14,11 @@ type State struct {
 	DayKey   Secret     `json:"day_key,omitzero"`    // encrypts the business day's notes
 	PINs     []PIN      `json:"pins,omitempty"`      // in the order first set
 	SignedIn []Presence `json:"signed_in,omitempty"` // oldest first
+
+	SwitchedOff queue.Moment `json:"switched_off,omitempty"` // when PINs last stopped being required
+
+	RequiredFrom queue.Moment `json:"required_from,omitempty"` // when the prepared PINs take effect; 0 if that is not chosen
+	Finishing    []Visit      `json:"finishing,omitempty"`     // visits that need no PIN; never modified in place
 }
 
 // PIN holds one person's credentials.
@@ -24,6 +29,8 @@ type PIN struct {
 	Given    bool          `json:"given,omitempty"` // set by someone else; should be changed
 	Since    queue.Moment  `json:"since"`
 	Uses     uint64        `json:"uses,omitempty"` // successful sign-ins, to prevent replay
+
+	Prepared bool `json:"prepared,omitempty"` // not asked for yet
 
 	Wrong       int          `json:"wrong,omitempty"` // failures since the last success or lockout
 	Locks       int          `json:"locks,omitempty"` // lockouts since the last success
@@ -59,14 +66,14 @@ func (s *State) PIN(id plan.PersonID) (PIN, bool) {
 }
 
 // Guarded reports whether signing in requires a PIN, which it does once someone who may edit
-// people everywhere has one. Until then nobody could fix a problem with PINs, so names are
-// accepted.
+// people everywhere has one that is no longer only prepared. Until then nobody could fix a problem
+// with PINs, so names are accepted.
 func (s *State) Guarded(p *plan.Plan) bool { return s.guardedWithout(p, "") }
 
 // guardedWithout is like Guarded but ignores one person's PIN.
 func (s *State) guardedWithout(p *plan.Plan, but plan.PersonID) bool {
 	return slices.ContainsFunc(s.PINs, func(v PIN) bool {
-		return v.Person != but && p.MayEverywhere(v.Person, plan.EditPeople) && len(p.People) > 0
+		return !v.Prepared && v.Person != but && p.MayEverywhere(v.Person, plan.EditPeople) && len(p.People) > 0
 	})
 }
 

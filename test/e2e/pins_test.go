@@ -51,7 +51,12 @@ var invitation = regexp.MustCompile(`OKIENKO:[0-9A-Z-]+`)
 // invites joins another computer from the command line.
 func (n *newcomer) invites(other *newcomer, name string) {
 	n.t.Helper()
-	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), "invite", "-name", name, "-role", "desk", "-keeps-log=false", n.file)
+	n.invitesAs(other, name, "desk")
+}
+
+func (n *newcomer) invitesAs(other *newcomer, name, role string) {
+	n.t.Helper()
+	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), "invite", "-name", name, "-role", role, "-keeps-log=false", n.file)
 	out, err := c.StdoutPipe()
 	must(n.t, err)
 	c.Stderr = os.Stderr
@@ -74,8 +79,18 @@ func (n *newcomer) assignsPIN() string {
 	return pin
 }
 
-// assignsFirstPIN assigns the office's first PIN, which has to be typed back.
+// assignsFirstPIN prepares the office's first PIN, and requires PINs at once.
 func (n *newcomer) assignsFirstPIN() string {
+	n.t.Helper()
+	pin := n.preparesManagersPIN()
+	n.points("Włącz kody")
+	n.sees("Od kiedy")
+	n.points(words("staff.do_require_now"))
+	return pin
+}
+
+// preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
+func (n *newcomer) preparesManagersPIN() string {
 	n.t.Helper()
 	n.asksForPIN()
 	n.sees("ten PIN")
@@ -84,6 +99,7 @@ func (n *newcomer) assignsFirstPIN() string {
 	n.sees("Wpisz PIN, kt")
 	n.types(pin)
 	n.presses("Return")
+	n.sees("nadal dzia")
 	return pin
 }
 
@@ -124,6 +140,19 @@ func (n *newcomer) choosesPIN(pin string) {
 	n.sees("Wyloguj")
 }
 
+// managesPeople starts the manager's window of a new office that lists people.
+func managesPeople(t *testing.T, ctx context.Context, l *lab.Lab) *newcomer {
+	t.Helper()
+	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
+	office, err := os.ReadFile(officeFile(t))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
+	manager.order("new", "-anyway", "-name", "Sekretariat")
+	manager.start()
+	manager.sees("Zmiany")
+	return manager
+}
+
 // Five wrong PINs at one desk lock the person out at another too. The manager can unlock them at
 // once.
 func TestAPINIsLockedEverywhere(t *testing.T) {
@@ -133,13 +162,7 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	defer l.Close()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
-	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
-	office, err := os.ReadFile(officeFile(t))
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
-	manager.order("new", "-anyway", "-name", "Sekretariat")
-	manager.start()
-	manager.sees("Zmiany")
+	manager := managesPeople(t, ctx, l)
 	one := at(t, ctx, l, "desk", "desk-one", "desk: {number: 3}\n", deskWidth, deskHeight)
 	two := at(t, ctx, l, "desk", "desk-two", "desk: {number: 4}\n", deskWidth, deskHeight)
 	manager.invites(one, "Pokoj 1")
@@ -187,20 +210,4 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	if out, err := open.CombinedOutput(); err != nil {
 		t.Errorf("the manager's order: %v: %s", err, out)
 	}
-	manager.recoversForgottenPIN(string(office))
-}
-
-// recoversForgottenPIN recovers from the only manager forgetting her PIN: an office file on the
-// trusted computer gives her a new ID.
-func (n *newcomer) recoversForgottenPIN(office string) {
-	n.t.Helper()
-	n.window.Stop()
-	file := strings.Replace(office+people, "revision: 1", "revision: 100", 1)
-	file = strings.Replace(file, "  zofia:", "  zofia-2:", 1)
-	must(n.t, os.WriteFile(filepath.Join(filepath.Dir(n.file), "office.yaml"), []byte(file), 0o600))
-	n.start()
-	n.sees("Zmiany") // nobody has to sign in
-	n.sees("bez kod", "F10")
-	n.assignsFirstPIN()
-	n.sees("Kto tu pracuje")
 }

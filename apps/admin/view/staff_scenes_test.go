@@ -124,6 +124,18 @@ func working(s *office.State) *office.State {
 	return s
 }
 
+// prepared is an office in which the manager and Jan have prepared PINs, and somebody works who is not listed.
+func prepared(from queue.Moment) *office.State {
+	s := working(staffed())
+	s.Machines.Level, s.People.RequiredFrom = office.Level, from
+	s.Queue.Desks[1].Clerk = "Małgorzata Brzęczyszczykiewicz"
+	for _, one := range s.Machines.Machines {
+		s.People.Pepper.To = append(s.People.Pepper.To, one.Recipient)
+	}
+	s.People.PINs = []people.PIN{{Person: "zofia", Given: true, Prepared: true}, {Person: "jan", Given: true, Prepared: true}}
+	return s
+}
+
 // wrongPIN returns a window just after a wrong PIN was entered.
 func wrongPIN(left int) flow.Model {
 	m := window(withPINs(), health(), page.Picked{ID: "names", Row: "zofia"}, write("pin", "111222"))
@@ -135,6 +147,9 @@ func wrongPIN(left int) flow.Model {
 }
 
 func staffScenes() map[string]flow.Model {
+	atLevel7 := working(staffed())
+	atLevel7.Machines.Level = queue.WayBackLevel - 1
+	withoutPIN := flow.Programs{Running: []remote.Status{{Machine: "m-2", Program: "kiosk", StaffPIN: remote.NoPIN}}}
 	all := map[string]flow.Model{
 		"door-names":      window(withPINs(), health()),
 		"door-pin":        window(withPINs(), health(), page.Picked{ID: "names", Row: "zofia"}, write("pin", "735")),
@@ -151,7 +166,12 @@ func staffScenes() map[string]flow.Model {
 		"staff-give":      signedIn(withPINs(), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "jan"}, press("give_pin")),
 		"staff-given":     withNewPIN(signedIn(withPINs(), "zofia"), "jan"),
 		"staff-needed":    signedIn(working(withPINs()), "zofia", press("tab_staff"), page.Picked{ID: "people", Row: "ewa"}),
-		"staff-first":     window(working(staffed()), health(), press("tab_staff"), press("give_pin")),
+		"staff-first":     window(atLevel7, health(), press("tab_staff"), press("give_pin")),
+		"staff-nobody":    window(town(), health(), press("tab_staff")),
+		"staff-planned":   window(prepared(morning.Add(15*time.Hour)), health(), press("tab_staff")),
+		"staff-require":   window(prepared(0), health(), press("tab_staff"), press("require_pins")),
+		"kiosk-pin":       window(town(), health(), withoutPIN, pick("m-2"), press("inspect"), flow.KioskPINGiven{Machine: "m-2", Digits: "830194"}),
+		"kiosk-no-pin":    window(town(), health(), withoutPIN),
 		"staff-copy":      withNewPIN(window(staffed(), health()), "zofia"),
 		"staff-prove":     withNewPIN(window(staffed(), health()), "zofia", press("next"), write("digits", "830195"), press("next")),
 		"staff-given-up":  withNewPIN(window(staffed(), health()), "zofia", press("back")),

@@ -55,7 +55,16 @@ func (m Model) lockIfIdle() (Model, []Intent) {
 }
 
 // mayCover reports whether a PIN could unlock the window.
-func (m Model) mayCover() bool { return m.signedIn() && m.auth.Guarded() && m.seat.person != "" }
+func (m Model) mayCover() bool {
+	return m.signedIn() && m.auth.Guarded() && m.seat.person != "" && !m.finishesWithoutPIN()
+}
+
+// finishesWithoutPIN reports whether the clerk has not given a PIN, and is still in the visit during
+// which PINs became required.
+func (m Model) finishesWithoutPIN() bool {
+	d, _ := m.office.Desk(m.seat.desk)
+	return m.auth.Finishes(d) && m.auth.Present() == ""
+}
 
 func (m Model) lock() Model {
 	m.cover, m.auth, m.line = locked, m.auth.Begin(m.seat.person), status{}
@@ -64,7 +73,7 @@ func (m Model) lock() Model {
 }
 
 // checkProof requires a new sign-in if the office no longer counts the clerk as signed in, or has
-// started to require PINs.
+// started to require PINs and the running visit is over.
 func (m Model) checkProof() Model {
 	if !m.signedIn() {
 		return m
@@ -74,6 +83,10 @@ func (m Model) checkProof() Model {
 	case here:
 		m.seat.proven = true
 	case !m.auth.Guarded():
+	case m.finishesWithoutPIN():
+		if m.line.text.Empty() {
+			m.line = note("desk.line_pins_after_visit")
+		}
 	case m.seat.person == "":
 		for _, p := range m.office.Plan.People {
 			if p.Name == m.seat.clerk {

@@ -148,8 +148,10 @@ func (m Model) checkSeat() Model {
 	case ok && d.Clerk == m.seat.clerk:
 		m.seat.seen = true
 	case m.seat.seen:
+		if m.line = note("desk.line_signed_out"); m.auth.Guarded() && m.seat.person == "" {
+			m.line = note("desk.line_pins_began")
+		}
 		m.seat, m.ask, m.cover, m.auth = seat{}, ask{}, open, m.auth.Begin("")
-		m.line = note("desk.line_signed_out")
 	}
 	return m
 }

@@ -77,6 +77,8 @@ func (m Model) who(e queue.Traced) phrase.Text {
 		return m.personText(plan.PersonID(e.Person))
 	case e.What == "sign_in":
 		return phrase.T("trace.unknown")
+	case strings.HasSuffix(e.What, "_with_key"):
+		return phrase.T("trace.by_key")
 	case m.byResident(e):
 		return phrase.T("trace.by_resident")
 	}
@@ -248,7 +250,8 @@ var valueWords = map[string]bool{
 	string(queue.Printed): true, string(queue.NotPrinted): true,
 	string(signage.Draft): true, string(signage.Submitted): true, string(signage.Returned): true, string(signage.Published): true,
 	string(signage.Withdrawn): true, string(signage.Deleted): true, string(signage.Beside): true, string(signage.ContentAlone): true,
-	"alert": true, "drill": true,
+	string(machines.PublicPlace): true, string(machines.StaffRoom): true,
+	"alert": true, "drill": true, trace.PINsPlanned: true, trace.PINsRequired: true,
 }
 
 // value formats an entry's old or new value. Opaque fingerprints are omitted.

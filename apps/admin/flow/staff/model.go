@@ -1,6 +1,7 @@
 package staff
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -53,6 +54,8 @@ const (
 	given  place = "given_pin"
 	taking place = "take_pin"
 
+	requiring place = "require_pins"
+
 	// The pages for a PIN that must be retyped before it takes effect.
 	copying place = "copy_pin"
 	proving place = "prove_pin"
@@ -67,6 +70,9 @@ type Model struct {
 	staff    people.State
 	machines []machines.Machine
 	desks    []seat
+	level    int // the office's feature level
+
+	managerReady bool // a manager could sign in if PINs were required
 
 	at      place
 	chosen  plan.PersonID
@@ -81,7 +87,7 @@ type Model struct {
 // seat is an occupied desk.
 type seat struct {
 	number int
-	person plan.PersonID // empty in an office without PINs, which trusts names
+	person plan.PersonID // empty if the plan does not list the clerk
 	clerk  string
 }
 
@@ -89,14 +95,15 @@ type seat struct {
 func seats(s *queue.State) (all []seat) {
 	for _, d := range s.Desks {
 		if place, known := s.Plan.Desk(d.ID); known && d.Taken() {
-			all = append(all, seat{place.Number, plan.PersonID(d.Person), d.Clerk})
+			who, _ := people.PersonAt(&s.Plan, d)
+			all = append(all, seat{place.Number, who.ID, d.Clerk})
 		}
 	}
 	return all
 }
 
 // New returns the initial model.
-func New(zone *time.Location) Model { return Model{zone: zone, at: home} }
+func New(zone *time.Location) Model { return Model{zone: cmp.Or(zone, time.UTC), at: home} }
 
 // Home reports whether the first page is shown.
 func (m Model) Home() bool { return m.at == home }
@@ -119,7 +126,7 @@ func (m Model) Hide() Model {
 // would lock out the only person who can issue PINs, or everyone if it is the first, so it must be
 // retyped before it takes effect.
 func (m Model) irreplaceable(one plan.PersonID) bool {
-	return !slices.ContainsFunc(m.plan.People, func(p plan.Person) bool {
+	return m.plan.MayEverywhere(one, plan.EditPeople) && !slices.ContainsFunc(m.plan.People, func(p plan.Person) bool {
 		_, has := m.staff.PIN(p.ID)
 		return has && p.ID != one && m.plan.MayEverywhere(p.ID, plan.EditPeople)
 	})
@@ -166,9 +173,11 @@ func (m Model) news(n feed.News) Model {
 	guarded := m.guarded()
 	p := n.State.Queue.Plan
 	m.plan = &p
-	m.staff = people.State{Pepper: n.State.People.Pepper, PINs: slices.Clone(n.State.People.PINs), SignedIn: slices.Clone(n.State.People.SignedIn)}
+	m.staff = n.State.People
+	m.staff.PINs, m.staff.SignedIn = slices.Clone(m.staff.PINs), slices.Clone(m.staff.SignedIn)
+	m.level, m.managerReady = n.State.Machines.Level, m.staff.ManagerCanSignIn(&p, &n.State.Machines, m.now)
 	m.machines, m.desks = slices.Clone(n.State.Machines.Machines), seats(&n.State.Queue)
-	if !guarded && m.guarded() && m.at != home { // the first PIN was issued, here or elsewhere
+	if !guarded && m.guarded() && m.at != home && m.at != given { // PINs became required, here or elsewhere
 		return m.turn(home).next()
 	}
 	return m
@@ -177,7 +186,7 @@ func (m Model) news(n feed.News) Model {
 // deskOf returns the number of the desk that a person occupies.
 func (m Model) deskOf(p plan.Person) (number int, sits bool) {
 	for _, d := range m.desks {
-		if d.person == p.ID || d.person == "" && d.clerk == p.Name {
+		if d.person == p.ID {
 			return d.number, true
 		}
 	}
@@ -191,9 +200,14 @@ func (m Model) needsPIN(p plan.Person) bool {
 	return works && !has
 }
 
-// next selects the first person who is at a desk without a PIN, if any.
+// next selects the first person who is at a desk without a PIN. While PINs are being prepared it
+// then goes on to the others who have none.
 func (m Model) next() Model {
-	if i := slices.IndexFunc(m.plan.People, m.needsPIN); i >= 0 {
+	i := slices.IndexFunc(m.plan.People, m.needsPIN)
+	if i < 0 && m.preparing() {
+		i = slices.IndexFunc(m.plan.People, func(p plan.Person) bool { _, has := m.staff.PIN(p.ID); return !has })
+	}
+	if i >= 0 {
 		m.chosen = m.plan.People[i].ID
 	}
 	return m
@@ -214,6 +228,7 @@ func (m Model) turnWith(to place) Model {
 
 // drew sends a generated PIN to the office, or first shows it for retyping if it is irreplaceable.
 func (m Model) drew(d Drawn) (Model, []Intent) {
+	d.Command.Prepared = m.preparing()
 	m.drawn = d
 	if m.irreplaceable(d.Command.Person) {
 		return m.turnWith(copying), nil

@@ -3,7 +3,6 @@ package staff
 import (
 	"cmp"
 	"strconv"
-	"strings"
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
@@ -22,13 +21,15 @@ const (
 	backID   = "back"
 	nextID   = "next"
 	digitsID = "digits"
+
+	officeID = "tab_office" // the window turns to that tab
 )
 
 // Page returns the current page.
 func (m Model) Page(forbids refusal.Check) page.Page {
 	p := map[place]func(Model, refusal.Check) page.Page{
 		home: Model.home, giving: Model.giving, given: Model.given, taking: Model.taking,
-		copying: Model.copying, proving: Model.proving,
+		copying: Model.copying, proving: Model.proving, requiring: Model.requiring,
 	}[m.at](m, forbids)
 	p.Name, p.Line = cmp.Or(p.Name, string(m.at)), m.line
 	return p
@@ -39,7 +40,12 @@ func (m Model) home(forbids refusal.Check) page.Page {
 	one, some := m.person()
 	if !some {
 		p.Name = "nobody" // so that the list gets the focus when the plan arrives
-		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("staff.nobody")}}
+		p.Top, p.Left = nil, []page.Block{
+			{Kind: page.Lead, Text: phrase.T("staff.nobody_lead")},
+			{Kind: page.Body, Text: phrase.T("staff.nobody_how")},
+			{Kind: page.Body, Text: phrase.T("staff.nobody_then")},
+		}
+		p.Buttons = []screen.Item{page.Primary(officeID, phrase.T("staff.do_add_people"), "people")}
 		return p
 	}
 	var rows []page.Row
@@ -51,11 +57,17 @@ func (m Model) home(forbids refusal.Check) page.Page {
 	}
 	p.Left = []page.Block{{Kind: page.List, ID: listID, Rows: rows}}
 	p.Right = m.details(one, forbids)
+	if m.preparing() {
+		p.Buttons = m.requireButtons()
+	}
 	return p
 }
 
 // state returns a note on whether the office uses PINs, with advice.
 func (m Model) state() page.Block {
+	if m.preparing() {
+		return m.preparedState()
+	}
 	b := page.Block{Kind: page.Note, ID: "state", Glyph: "key"}
 	managers, name := 0, ""
 	if m.plan != nil {
@@ -98,6 +110,8 @@ func (m Model) pinOf(one plan.Person) (says phrase.Text, warn bool) {
 		return phrase.T("staff.pin_needed"), true
 	case !has:
 		return phrase.T("staff.pin_none"), m.guarded()
+	case p.Prepared:
+		return phrase.T("staff.pin_prepared"), false
 	case m.now < p.LockedUntil:
 		return phrase.T("staff.pin_locked", "Time", m.clock(p.LockedUntil)), true
 	case p.Wrong > 0:
@@ -149,7 +163,7 @@ func (m Model) actions(one plan.Person, forbids refusal.Check) (items []screen.I
 		give.Label = phrase.T("staff.do_give_again")
 	}
 	give, why = forbids.Allow(give, people.SetPIN{Person: one.ID})
-	if !m.guarded() && !m.plan.MayEverywhere(one.ID, plan.EditPeople) {
+	if !m.guarded() && !m.preparing() && !m.plan.MayEverywhere(one.ID, plan.EditPeople) {
 		give.Off, why = true, phrase.T("refusal.first_pin")
 	}
 	items = []screen.Item{give}
@@ -176,11 +190,13 @@ func (m Model) giving(refusal.Check) page.Page {
 		lead, how, do = "staff.copy_first", "staff.copy_counts", onward("staff.do_show", "arrow-right")
 	}
 	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T(lead)}, {Kind: page.Body, Text: phrase.T(how)}}
-	if _, has := m.staff.PIN(one.ID); has {
-		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("staff.give_ends")})
-	}
-	if !m.guarded() {
+	switch _, has := m.staff.PIN(one.ID); {
+	case m.preparing():
+		blocks = append(blocks, page.Block{Kind: page.Note, Glyph: "key", Text: phrase.T("staff.give_prepared")})
+	case !m.guarded():
 		blocks = append(blocks, m.firstPINNotes(one.ID)...)
+	case has:
+		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("staff.give_ends")})
 	}
 	return page.Page{
 		Title: phrase.T("staff.title_give", "Name", one.Name), Left: blocks,
@@ -188,7 +204,8 @@ func (m Model) giving(refusal.Check) page.Page {
 	}
 }
 
-// firstPINNotes explains how issuing the first PIN affects the other staff.
+// firstPINNotes explains how issuing the first PIN affects the other staff, in an office that
+// cannot prepare PINs.
 func (m Model) firstPINNotes(first plan.PersonID) []page.Block {
 	blocks := []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("staff.give_first")}}
 	var names []string
@@ -197,11 +214,11 @@ func (m Model) firstPINNotes(first plan.PersonID) []page.Block {
 			names = append(names, p.Name)
 		}
 	}
-	if len(names) == 0 {
+	if names = append(names, m.unlisted()...); len(names) == 0 {
 		return blocks
 	}
 	return append(blocks,
-		page.Block{Kind: page.Body, Text: phrase.T("staff.give_working", "Names", strings.Join(names, ", "))},
+		page.Block{Kind: page.Body, Text: phrase.T("staff.give_working", "Names", list(names))},
 		page.Block{Kind: page.Body, Text: phrase.T("staff.give_when")},
 	)
 }
@@ -221,12 +238,16 @@ func (m Model) copying(refusal.Check) page.Page {
 
 func (m Model) proving(refusal.Check) page.Page {
 	one, _ := m.person()
+	then := "staff.prove_then"
+	if m.preparing() {
+		then = "staff.prove_keep"
+	}
 	return page.Page{
 		Title: phrase.T("staff.title_give", "Name", one.Name),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("staff.prove_lead")},
 			{Kind: page.Field, ID: digitsID, Text: phrase.T("pin.field"), Value: m.typed, Secret: true},
-			{Kind: page.Body, Text: phrase.T("staff.prove_then")},
+			{Kind: page.Body, Text: phrase.T(then)},
 		},
 		Buttons: []screen.Item{back("admin.do_back"), onward("staff.do_give_now", "key")},
 	}
@@ -234,12 +255,16 @@ func (m Model) proving(refusal.Check) page.Page {
 
 func (m Model) given(refusal.Check) page.Page {
 	one, _ := m.person()
+	hint := "staff.given_hint"
+	if m.preparing() {
+		hint = "staff.given_later"
+	}
 	return page.Page{
 		Title: phrase.T("staff.title_given", "Name", one.Name),
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("staff.given_lead")},
 			{Kind: page.Digits, ID: digitsID, Value: m.drawn.Digits},
-			{Kind: page.Body, Text: phrase.T("staff.given_hint")},
+			{Kind: page.Body, Text: phrase.T(hint)},
 		},
 		Buttons: []screen.Item{onward("staff.do_given", "check")},
 	}
@@ -287,6 +312,14 @@ func (m Model) pressed(id string) (Model, []Intent) {
 	case m.at == home && id == takeID:
 		m.chosen = one.ID
 		return m.turn(taking), nil
+	case m.at == home && id == requireID:
+		return m.turn(requiring), nil
+	case m.at == home && id == cancelID:
+		return m.send(people.RequirePINs{Cancel: true})
+	case m.at == requiring && id == nowID:
+		return m.send(people.RequirePINs{})
+	case m.at == requiring && id == nextID:
+		return m.send(people.RequirePINs{From: m.tomorrow()})
 	case m.at == giving && id == nextID:
 		m = m.begin()
 		return m, []Intent{Draw{Tag: m.pending, Person: one.ID, Pepper: m.staff.Pepper}}

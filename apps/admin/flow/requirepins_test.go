@@ -1,0 +1,91 @@
+package flow
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// preparing returns the page of PINs in an office that has none, while Anna and somebody who is not listed work.
+func preparing(t *testing.T) *guarded {
+	t.Helper()
+	g := guard(t)
+	g.s.People.PINs, g.s.Machines.Level = nil, office.Level
+	g.s.Queue.Desks[0].Clerk, g.s.Queue.Desks[1].Clerk = "Anna", "Basia"
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.press("tab_staff")
+	return g
+}
+
+func (g *guarded) preparesManagersPIN() {
+	g.t.Helper()
+	g.tell(page.Picked{ID: "people", Row: "zofia"})
+	g.press("give_pin")
+	g.does(nextID)
+	g.does(nextID)
+	g.write("digits", "830194")
+	g.does(nextID)
+	g.on("people")
+}
+
+func TestPINsArePreparedBeforeTheyAreRequired(t *testing.T) {
+	g := preparing(t)
+	g.tell(page.Picked{ID: "people", Row: "jan"})
+	g.press("give_pin")
+	g.does(nextID)
+	g.on("given_pin")
+	g.does(nextID)
+	g.press("require_pins")
+	g.shows("No manager could sign in.")
+	if _, offered := g.m.Page().Item("require_now"); offered {
+		t.Error("PINs can be required without a manager")
+	}
+	g.press(backID)
+	g.preparesManagersPIN()
+	g.press("require_pins")
+	g.shows("No PIN yet: Anna, Ewa")
+	g.shows("not on the staff list: Basia")
+	g.does("require_now")
+	g.signInAs("zofia", "830194")
+	g.on("sign_in_new")
+}
+
+func TestPINsAreRequiredFromTomorrow(t *testing.T) {
+	g := preparing(t)
+	g.preparesManagersPIN()
+	choose := func() {
+		g.press("require_pins")
+		g.does(nextID)
+		g.shows("PINs will be required from")
+	}
+	choose()
+	g.does("cancel_pins")
+	g.shows("still works without PINs")
+	choose()
+	midnight := queue.At(noon.Time().UTC().Truncate(24 * time.Hour).Add(24 * time.Hour))
+	if due, _ := g.s.NextTimer(); due != midnight {
+		t.Errorf("the office wakes at %v", due.Time())
+	}
+	for _, step := range []struct {
+		at   queue.Moment
+		page place
+	}{{midnight - 1, "people"}, {midnight, "sign_in_name"}} {
+		g.now = step.at
+		g.give(queue.PassTime{})
+		g.tell(feed.News{State: g.s, Now: g.now})
+		g.on(step.page)
+	}
+}
+
+func TestTheEmptyPageOfPINsLeadsToTheStaffList(t *testing.T) {
+	g := preparing(t)
+	g.s.Queue.Plan.People = nil
+	g.tell(feed.News{State: g.s, Now: g.now})
+	if g.press(g.m.Page().Buttons[0].ID); g.m.tab != officeTab {
+		t.Errorf("it leads to %s", g.m.tab)
+	}
+}

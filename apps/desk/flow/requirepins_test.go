@@ -1,0 +1,56 @@
+package flow_test
+
+import (
+	"strings"
+	"testing"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/signin"
+	"okienko/office/officetest"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// requirePINs prepares PINs for the manager and for Anna, and requires them at once.
+func requirePINs(d *desktest.Desk) {
+	d.Do(people.ShareSecret{For: people.ForPINs, Secret: people.Secret{ID: strings.Repeat("a", 32), To: []string{"age"}, Box: []byte("box")}})
+	for _, id := range []plan.PersonID{"zofia", "anna"} {
+		c := officetest.SetPIN(id, d.Office.People.Pepper.ID, desktest.PINs[id])
+		c.Prepared = true
+		d.Do(c)
+	}
+	d.Do(people.RequirePINs{})
+}
+
+func TestAVisitIsFinishedBeforeThePINIsAskedFor(t *testing.T) {
+	d := desktest.Known()
+	id := d.Issue("id", 20, queue.Ordinary)
+	d.Send(ChoseDesk{Desk: "d1"})
+	d.Send(signin.Chose{Person: "anna"})
+	pressed(d, Next, Came)
+	requirePINs(d)
+	wantStatus(t, d, "Urząd używa już kodów PIN. Dokończ wizytę, potem się zaloguj.")
+	pressed(d, Finish)
+	if ticket, _ := d.Office.Queue.Ticket(id); ticket.Phase != queue.Finished || len(d.Refusals) > 0 {
+		t.Errorf("the ticket is %s, refused %v", ticket.Phase, d.Refusals)
+	}
+	shows(t, d, Covered)
+}
+
+func TestAClerkWhoIsNotListedFinishesAndLeaves(t *testing.T) {
+	d := desktest.New()
+	d.Issue("id", 20, queue.Ordinary)
+	d.Send(Typed{Name: "Basia"})
+	d.Send(ChoseDesk{Desk: "d1"})
+	pressed(d, SignIn, Next, Came)
+	d.Do(queue.AdoptPlan{Plan: desktest.Known().Office.Queue.Plan})
+	requirePINs(d)
+	served, _ := d.Office.Queue.InHand("d1")
+	pressed(d, Finish)
+	ticket, _ := d.Office.Queue.Ticket(served.ID)
+	if desk, _ := d.Office.Queue.Desk("d1"); ticket.Phase != queue.Finished || desk.Taken() || !d.Screen().Form.Asks {
+		t.Errorf("the ticket is %q, the desk %+v, the screen %s", ticket.Phase, desk, d.Screen().Name)
+	}
+}

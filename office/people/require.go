@@ -1,0 +1,96 @@
+package people
+
+import (
+	"slices"
+
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// RequirePINs puts the prepared PINs into force at a moment, or at once if that is not in the
+// future. It replaces an earlier choice, and changes nothing while PINs are required.
+type RequirePINs struct {
+	From   queue.Moment `json:"from,omitempty"`
+	Cancel bool         `json:"cancel,omitempty"` // withdraws the earlier choice; the PINs stay prepared
+}
+
+// Kind names the command in the log.
+func (RequirePINs) Kind() string { return "require_pins" }
+
+func (c RequirePINs) apply(s *State, in Scene) ([]queue.Event, *queue.Refusal) {
+	switch {
+	case s.Guarded(in.Plan):
+	case c.Cancel:
+		s.RequiredFrom = 0
+	case !s.ManagerCanSignIn(in.Plan, in.Machines, max(c.From, in.At)):
+		return nil, &queue.Refusal{Code: NoManagerPIN}
+	case c.From > in.At:
+		s.RequiredFrom = c.From
+	default:
+		s.enforce()
+	}
+	return nil, nil
+}
+
+// ManagerCanSignIn reports whether somebody who may edit people could sign in at a manager's
+// computer if PINs were required at a moment.
+func (s *State) ManagerCanSignIn(p *plan.Plan, m *machines.State, at queue.Moment) bool {
+	manages := func(v PIN) bool { return at >= v.LockedUntil && p.MayEverywhere(v.Person, plan.EditPeople) }
+	proves := func(v machines.Machine) bool {
+		return v.Role == machines.Admin && slices.Contains(s.Pepper.To, v.Recipient)
+	}
+	return slices.ContainsFunc(s.PINs, manages) && (!m.Founded() || slices.ContainsFunc(m.Present(), proves))
+}
+
+// FireTimer requires PINs if the chosen moment has come. The choice lapses if by then no manager
+// could sign in.
+func (s *State) FireTimer(p *plan.Plan, m *machines.State, at queue.Moment) {
+	if s.RequiredFrom == 0 || at < s.RequiredFrom {
+		return
+	}
+	if s.RequiredFrom = 0; s.ManagerCanSignIn(p, m, at) {
+		s.enforce()
+	}
+}
+
+// enforce ends the preparation, and the sign-ins by name alone.
+func (s *State) enforce() {
+	for i := range s.PINs {
+		s.PINs[i].Prepared = false
+	}
+	s.RequiredFrom, s.SignedIn = 0, nil
+}
+
+// Visit is the ticket that a desk had in hand when PINs became required.
+type Visit struct {
+	Desk   plan.DeskID    `json:"desk"`
+	Ticket queue.TicketID `json:"ticket,omitempty"`
+}
+
+// Begin is called when PINs have become required, by whichever command. It notes the desks that are
+// taken, so that their clerks can finish their visits without a PIN.
+func (s *State) Begin(desks []queue.Desk) {
+	s.enforce()
+	s.Finishing = nil
+	for _, d := range desks {
+		if d.Taken() {
+			s.Finishing = append(s.Finishing, Visit{d.ID, d.Ticket})
+		}
+	}
+}
+
+// Finishes reports whether a desk is still in the visit that it had when PINs became required.
+func (s *State) Finishes(d queue.Desk) bool {
+	return d.Ticket != "" && slices.Contains(s.Finishing, Visit{d.ID, d.Ticket})
+}
+
+// PersonAt returns the person who sits at a desk, unless the plan does not list them.
+func PersonAt(p *plan.Plan, d queue.Desk) (plan.Person, bool) {
+	for _, one := range p.People {
+		if d.Person == string(one.ID) || d.Person == "" && d.Clerk == one.Name {
+			return one, true
+		}
+	}
+	return plan.Person{}, false
+}

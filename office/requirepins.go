@@ -1,0 +1,101 @@
+package office
+
+import (
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// requireDuePINs puts prepared PINs into force if their moment has come. It reports whether PINs are
+// required.
+func (s *State) requireDuePINs(at queue.Moment) bool {
+	if due := s.People.RequiredFrom; due != 0 && at >= due {
+		s.traceAutomatic(people.RequirePINs{}, at, func() { s.People.FireTimer(&s.Queue.Plan, &s.Machines, at) })
+		if s.People.Guarded(&s.Queue.Plan) {
+			s.People.Begin(s.Queue.Desks)
+		}
+	}
+	return s.People.Guarded(&s.Queue.Plan)
+}
+
+// endVisitsWithoutPIN follows each command. required says whether PINs were required before it.
+//
+// Once they are, a desk whose clerk could never unlock it must not count as open: it is vacated when
+// its visit is over. If the window of a clerk without a PIN dies first, the resident waits again.
+func (s *State) endVisitsWithoutPIN(required bool, step *Step) {
+	if !required && s.Queue.AtLevel(queue.WayBackLevel) && s.People.Guarded(&s.Queue.Plan) {
+		s.People.Begin(s.Queue.Desks)
+	}
+	var running []people.Visit
+	for _, v := range s.People.Finishing {
+		d, _ := s.Queue.Desk(v.Desk)
+		if !d.Taken() || !s.People.Guarded(&s.Queue.Plan) {
+			continue
+		}
+		clerk, listed := people.PersonAt(&s.Queue.Plan, d)
+		_, hasPIN := s.People.PIN(clerk.ID)
+		switch finishes := s.People.Finishes(d); {
+		case finishes && (d.There() || hasPIN):
+			running = append(running, v)
+		case finishes || !listed:
+			s.vacate(d.ID, step)
+		}
+	}
+	s.People.Finishing = running
+}
+
+// vacate ends the shift at a desk, and returns its ticket to the front of the queue.
+func (s *State) vacate(desk plan.DeskID, step *Step) {
+	leave := queue.LeaveDesk{Desk: desk, LetGo: true}
+	s.traceAutomatic(leave, step.At, func() {
+		_, events, _ := s.Queue.Apply(leave, step.At)
+		if step.Answer.Refusal == nil && len(step.Answer.Events) > 0 {
+			step.Answer.Events = append(step.Answer.Events, events...) // they follow the command's own
+		} else {
+			step.Woken = append(step.Woken, events...)
+		}
+	})
+}
+
+// traceAutomatic makes a change that nobody has sent, and records it in the audit trail as c.
+func (s *State) traceAutomatic(c Command, at queue.Moment, change func()) {
+	sender := s.Queue.By
+	s.Queue.By = queue.Actor{}
+	parts := trace.Office{Queue: &s.Queue, People: &s.People}
+	before := trace.Look(parts, c)
+	change()
+	s.Queue.Traced = trace.Add(s.Queue.Traced, before.Compare(parts, c, at)...)
+	s.Queue.By = sender
+}
+
+// finishesVisit reports whether c only carries on or ends a visit that began before PINs were required.
+func (s *State) finishesVisit(c Command) bool {
+	if len(s.People.Finishing) == 0 {
+		return false
+	}
+	var desk plan.DeskID
+	var ticket queue.TicketID
+	switch c := c.(type) {
+	case queue.Recall:
+		desk = c.Desk
+	case queue.StartServing:
+		desk = c.Desk
+	case queue.FinishServing:
+		desk = c.Desk
+	case queue.ReportAbsent:
+		desk = c.Desk
+	case queue.ParkTicket:
+		desk = c.Desk
+	case queue.TransferTicket:
+		desk, ticket = c.Desk, c.Ticket
+	case queue.NoteTicket:
+		desk, ticket = c.Desk, c.Ticket
+	case queue.TakeDesk:
+		if c.Still {
+			desk = c.Desk
+		}
+	}
+	d, _ := s.Queue.Desk(desk)
+	return s.People.Finishes(d) && (ticket == "" || ticket == d.Ticket)
+}
