@@ -19,7 +19,7 @@ func (m *manager) watchPrograms(ctx context.Context) {
 	again := time.NewTicker(cluster.ReportEvery)
 	defer again.Stop()
 	for {
-		m.loop.Note(flow.Programs{Running: m.programs(ctx)})
+		m.loop.Note(m.programs(ctx))
 		select {
 		case <-ctx.Done():
 			return
@@ -28,10 +28,11 @@ func (m *manager) watchPrograms(ctx context.Context) {
 	}
 }
 
-func (m *manager) programs(ctx context.Context) []remote.Status {
+func (m *manager) programs(ctx context.Context) (p flow.Programs) {
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
-	return cluster.Programs(ctx, m.rescuer.identity, m.rescuer.members())
+	p.Running, p.Gone = cluster.ProgramsAndGone(ctx, m.rescuer.identity, m.rescuer.members())
+	return p
 }
 
 // askAt puts a question to the member of one machine, and returns a catalogue key if that fails.
@@ -61,6 +62,10 @@ func (m *manager) give(ctx context.Context, o flow.Order) (data []byte, why stri
 }
 
 func (m *manager) order(ctx context.Context, o flow.Order) {
+	if o.Action == remote.NewStaffPIN {
+		m.giveKioskPIN(ctx, o)
+		return
+	}
 	data, why := m.give(ctx, o)
 	result := flow.Ordered{Machine: o.Machine, Action: o.Action, Why: why}
 	if why == "refusal.failed" && o.Action == remote.Picture {

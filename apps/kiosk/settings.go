@@ -1,9 +1,10 @@
 package main
 
 import (
-	"encoding/hex"
+	"strings"
 
 	"okienko/apps/kiosk/flow"
+	"okienko/internal/remote"
 	"okienko/internal/secrets"
 )
 
@@ -15,7 +16,8 @@ type stored struct {
 
 const storedFormat = 1
 
-func (k *kiosk) store(change func(*stored)) {
+// store changes the settings, and reports whether they have reached the disk.
+func (k *kiosk) store(change func(*stored)) bool {
 	err := k.kept.Change(func(s *stored) {
 		s.Format = storedFormat
 		change(s)
@@ -23,8 +25,44 @@ func (k *kiosk) store(change func(*stored)) {
 	if err != nil {
 		k.log.Warn("the kiosk's settings will be lost at the next start", "error", err)
 	}
+	k.reportPIN()
+	return err == nil
 }
 
 func (k *kiosk) hashPIN(i flow.HashPIN) {
-	k.loop.Send(flow.PINHashed{Salt: i.Salt, Hash: hex.EncodeToString(secrets.SlowHash([]byte(i.Digits), []byte(i.Salt)))})
+	k.loop.Send(flow.PINHashed{Salt: i.Salt, Hash: secrets.StaffPINHash(i.Digits, i.Salt)})
+}
+
+func (k *kiosk) hasPIN() bool { return k.kept.Read().Settings.PINHash != "" }
+
+// reportPIN lets the manager's window know whether the staff menu has a PIN.
+func (k *kiosk) reportPIN() {
+	state := remote.NoPIN
+	if k.hasPIN() {
+		state = remote.HasPIN
+	}
+	k.link.Report(func(s *remote.Status) { s.StaffPIN = state })
+}
+
+// pinOfSetUp returns the function that takes the staff PIN from the set-up, or nil if there is one already.
+func (k *kiosk) pinOfSetUp() func(digits string) {
+	if k.hasPIN() {
+		return nil
+	}
+	return func(digits string) { k.usePIN(secrets.NewStaffPIN(digits)) }
+}
+
+// takePIN carries out the manager's order for a new staff PIN.
+func (k *kiosk) takePIN(o remote.Order) bool {
+	salt, hash, _ := strings.Cut(o.Text, " ")
+	return o.Action == remote.NewStaffPIN && hash != "" && k.usePIN(salt, hash)
+}
+
+// usePIN replaces the staff PIN, and reports whether the new one will outlast a restart.
+func (k *kiosk) usePIN(salt, hash string) bool {
+	kept := k.store(func(s *stored) { s.Settings.PINSalt, s.Settings.PINHash = salt, hash })
+	if kept {
+		k.loop.Send(flow.PINGiven{Salt: salt, Hash: hash})
+	}
+	return kept
 }

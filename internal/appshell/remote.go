@@ -5,6 +5,7 @@ import (
 	"context"
 	"image"
 	"image/jpeg"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -23,8 +24,9 @@ func (l *Link) Report(change func(*remote.Status)) {
 	change(&l.status)
 }
 
-// TakeOrders reports to the manager's window and carries out its orders until ctx is done.
-func (l *Link) TakeOrders(ctx context.Context, w fyne.Window) {
+// TakeOrders reports to the manager's window and carries out its orders until ctx is done. Those that
+// not every window knows are offered to own, which reports whether it has carried one out.
+func (l *Link) TakeOrders(ctx context.Context, w fyne.Window, own ...func(remote.Order) bool) {
 	status := func() (s remote.Status) {
 		l.Report(func(now *remote.Status) { s = *now })
 		return s
@@ -40,7 +42,7 @@ func (l *Link) TakeOrders(ctx context.Context, w fyne.Window) {
 			case o.Action == remote.Picture && (role == machines.Kiosk || role == machines.Hall): // staff windows show notes and names
 				return encodePicture(capture(ctx, w))
 			}
-			return nil, false
+			return nil, slices.ContainsFunc(own, func(do func(remote.Order) bool) bool { return do(o) })
 		},
 	}
 	r.Run(ctx)

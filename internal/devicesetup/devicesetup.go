@@ -30,6 +30,10 @@ type Window struct {
 	Monitors Monitors
 	// Asking is told whether the window shows the questions.
 	Asking func(bool)
+	// Send sends a command to the office. It is not called before Run.
+	Send func(feed.Send)
+	// KeepPIN is given the staff PIN that the first set-up asks for. It is nil if none is needed.
+	KeepPIN func(digits string)
 }
 
 // Monitors moves the window between monitors, which are counted from 1.
@@ -70,6 +74,7 @@ func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)
 	q.monitor = statefile.Open[int](s.Machine.Data, string(role)+"-monitor")
 	fixed := fileMonitor(&s.Machine, role)
 	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
+	cfg.NeedsPIN = w.KeepPIN != nil
 	w.Monitors.Choose(cfg.Monitor)
 	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
 		cfg.Languages = append(cfg.Languages, l.Code)
@@ -109,6 +114,10 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 		if err := q.monitor.Change(func(n *int) { *n = i.Number }); err != nil {
 			q.station.Log.Warn("the next start will not know which monitor to use", "error", err)
 		}
+	case flow.KeepPIN:
+		q.window.KeepPIN(i.Digits)
+	case feed.Send:
+		q.window.Send(i)
 	case flow.Use:
 		q.use(i.Answers)
 	case flow.Keep:

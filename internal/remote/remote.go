@@ -37,6 +37,15 @@ func SoundOf(loudspeaker, voice bool) Sound {
 	return SoundOK
 }
 
+// StaffPIN says whether a kiosk's staff menu has a PIN. It is empty if the program has not said.
+type StaffPIN string
+
+// The states of the staff PIN.
+const (
+	HasPIN StaffPIN = "set"
+	NoPIN  StaffPIN = "none"
+)
+
 // Status is a program's report about itself.
 type Status struct {
 	Program  string        `json:"program"`
@@ -49,6 +58,8 @@ type Status struct {
 	InSetUp  bool          `json:"in_set_up,omitempty"` // a kiosk or display shows its questions
 	Crashes  int           `json:"crashes,omitempty"`   // of the watchdog's window, in ten minutes
 	GaveUp   bool          `json:"gave_up,omitempty"`   // the watchdog shows "out of order"
+
+	StaffPIN StaffPIN `json:"staff_pin,omitempty"` // of a kiosk
 
 	// Of a display.
 	Showing      string         `json:"showing,omitempty"` // the label of the item on the screen
@@ -72,6 +83,8 @@ const (
 	Picture  Action = "picture"  // return the screen as a JPEG; kiosks and displays only
 	Restart  Action = "restart"
 	Logs     Action = "logs" // return the machine's logs, as a JSON object by file name
+
+	NewStaffPIN Action = "staff_pin" // of a kiosk; the order's Text is the salt, a space and the hash
 )
 
 // Order asks one program for an action.

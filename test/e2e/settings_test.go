@@ -44,7 +44,13 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	kiosk.presses("Return")
 	kiosk.sees("Na czym drukować")
 	kiosk.findsAPrinter()
+	for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
+		kiosk.sees(asks)
+		kiosk.types("481527")
+		kiosk.presses("Return")
+	}
 	kiosk.sees(ownKiosk)
+	kiosk.opensStaffMenu("481527")
 
 	hall.presses("F10")
 	hall.sees("Co ma pokazywać")
@@ -75,6 +81,18 @@ func (n *newcomer) findsAPrinter() {
 	must(n.t, err)
 	n.sees("Bilet wyszed")
 	n.presses("Return")
+}
+
+// opensStaffMenu opens a kiosk's staff menu with its PIN.
+func (n *newcomer) opensStaffMenu(pin string) {
+	n.t.Helper()
+	n.presses("F12")
+	n.sees("PIN")
+	for _, digit := range pin {
+		n.presses(string(digit))
+		time.Sleep(300 * time.Millisecond) // faster digits are taken for a scanner's
+	}
+	n.sees("Nowa rolka")
 }
 
 // Text on each program's main screen, at any time of day.

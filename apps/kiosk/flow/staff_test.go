@@ -88,15 +88,34 @@ func TestAWrongPINSaysHowManyAttemptsAreLeft(t *testing.T) {
 
 func TestAResidentCannotChooseThePIN(t *testing.T) {
 	k := newKiosk()
-	k.Wait(11 * time.Minute)
-	if k.Admit(); note(k) != "service.no_pin" || withSettings(k).Settings.PINHash != "" {
+	k.Strike("F12")
+	k.Type(kiosktest.PIN + kiosktest.PIN)
+	if note(k) != "service.without_pin" || withSettings(k).Settings.PINHash != "" {
 		t.Errorf("shows %+v", k.Screen())
+	}
+}
+
+func TestAPINFromTheManagerEndsTheOldOneAndItsLockout(t *testing.T) {
+	k := guarded()
+	k.Strike("F12")
+	for range 5 {
+		k.Type("000000")
+	}
+	k.Tell(flow.PINGiven{Salt: "salt", Hash: "salt830194"})
+	k.Type(kiosktest.PIN)
+	shows(t, k, "pin")
+	k.Type("830194")
+	shows(t, k, "staff")
+	k.Tell(flow.PINGiven{Salt: "salt", Hash: "salt504030"})
+	if shows(t, k, "pin"); withSettings(k).Settings.PINHash != "salt504030" {
+		t.Errorf("it keeps %+v", withSettings(k).Settings)
 	}
 }
 
 func TestAnEasyPINIsRefused(t *testing.T) {
 	k := newKiosk()
-	k.Strike("F12")
+	k.Admit()
+	k.Touch("staff:pin")
 	if k.Type("123456"); note(k) != "service.pin_easy" {
 		t.Errorf("shows %s", note(k))
 	}

@@ -18,13 +18,13 @@ type HashPIN struct{ Digits, Salt string }
 // PINHashed answers HashPIN.
 type PINHashed struct{ Salt, Hash string }
 
+// PINGiven replaces the PIN, from the set-up or from the manager's window.
+type PINGiven struct{ Salt, Hash string }
+
 const (
 	pinDigits = 6
 	pinTries  = 5
 	lockedFor = 15 * time.Minute
-	// choosePINFor is how long after the start a kiosk without a PIN accepts one. Residents cannot
-	// restart it.
-	choosePINFor = 10 * time.Minute
 )
 
 // The way in for staff is five taps in the upper corners: left, right, left, right, left.
@@ -74,15 +74,27 @@ func (m Model) pinRefusal() phrase.Text {
 	until := min(m.settings.LockedUntil, m.now.Add(lockedFor))
 	switch {
 	case m.visit.staff.admitted:
-	case m.settings.PINHash == "" && m.now.Since(m.started) > choosePINFor:
-		return phrase.T("service.no_pin")
+	case m.settings.PINHash == "":
+		return phrase.T("service.without_pin")
 	case m.now < until && until == m.settings.LockedUntil: // else the clock was wrong
 		return phrase.T("service.locked", "Time", phrase.Clock(until.Time().In(m.cfg.Zone)))
 	}
 	return phrase.Text{}
 }
 
-func (m Model) choosesPIN() bool { return m.settings.PINHash == "" || m.visit.staff.admitted }
+// choosesPIN reports whether the digits are for a new PIN. Only staff who know the present one may choose it.
+func (m Model) choosesPIN() bool { return m.visit.staff.admitted }
+
+// pinGiven also ends a lockout, and closes the menu to whoever knew the old PIN.
+func (m *Model) pinGiven(g PINGiven) []Intent {
+	kept := &m.settings
+	kept.PINSalt, kept.PINHash, kept.Failures, kept.LockedUntil = g.Salt, g.Hash, 0, 0
+	if m.visit.page.forStaff() {
+		m.visit.staff = staff{}
+		m.turn(pagePIN)
+	}
+	return append(m.keepSettings(), Log{"the staff menu was given a new PIN"})
+}
 
 func (f *frame) pinPage() {
 	s := f.m.visit.staff

@@ -52,6 +52,9 @@ type TestTicket struct {
 // Tested reports the printer's condition after a test print: "ok", or the fault.
 type Tested struct{ Condition string }
 
+// KeepPIN asks to make Digits the PIN of the kiosk's staff menu.
+type KeepPIN struct{ Digits string }
+
 // Use asks the program to apply the settings.
 type Use struct{ Answers }
 

@@ -7,6 +7,7 @@ import (
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
+	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
@@ -18,6 +19,7 @@ type Config struct {
 	Said      Answers  // from the machine file; takes precedence
 	Kept      Answers  // saved earlier answers
 	Version   string   // of the program
+	NeedsPIN  bool     // the kiosk has no staff PIN
 
 	Monitor      int  // the chosen one, from 1; 0 if none is
 	FixedMonitor bool // the machine file has chosen
@@ -34,8 +36,12 @@ type Model struct {
 	used    Answers // the settings in effect
 	begun   bool    // used is set
 
+	record   record
+	reported machines.Setup // the last one sent to the office
+
 	draft     Answers // answers in progress
 	asksKiosk bool    // the questions include which kiosk this is
+	firstPIN  string  // the staff PIN, until it is repeated
 	fields    page.Fields
 	line      page.Line
 	monitors  int
@@ -60,6 +66,7 @@ const (
 	kiosks     place = "kiosks"
 	printers   place = "printers"
 	paper      place = "paper"
+	staffPIN   place = "staff-pin"
 	halls      place = "halls"
 	showing    place = "showing"
 	desks      place = "desks"
@@ -79,7 +86,9 @@ func (m Model) Asks() bool { return m.at != none && !m.givesWay }
 func (m Model) NeedsSetUp() bool { return m.Asks() && m.at != connecting && m.at != forming }
 
 // Update applies a message and returns the new model and its intents.
-func Update(m Model, msg Msg) (Model, []Intent) {
+func Update(m Model, msg Msg) (Model, []Intent) { return report(m.update(msg)) }
+
+func (m Model) update(msg Msg) (Model, []Intent) {
 	switch msg.(type) {
 	case Change, page.Pressed, page.Picked, page.Typed, page.Chose:
 		m.waits = 0
@@ -96,7 +105,7 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case Change:
 		return m.change()
 	case feed.News:
-		m.office = officeOf(&msg.State.Queue.Plan)
+		m.office, m.record = officeOf(&msg.State.Queue.Plan), m.recordIn(&msg.State.Machines)
 		return m.decide()
 	case feed.Contact:
 		m.contact = msg
@@ -257,6 +266,7 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 var (
 	acts = map[place]func(Model, string) (Model, []Intent){
 		printers: Model.printersDo, paper: Model.paperDoes, showing: Model.showingDoes, hallless: Model.halllessDoes,
+		staffPIN: Model.staffPINDoes,
 	}
 	picks = map[place]func(Model, string) (Model, []Intent){
 		kiosks: Model.pickKiosk, printers: Model.pickPrinter, halls: Model.pickHall, showing: Model.pickLayout, desks: Model.pickDesk,
@@ -267,7 +277,7 @@ var (
 // pages holds the function that builds each page.
 var pages = map[place]func(Model) page.Page{
 	connecting: Model.connecting, forming: Model.forming, hallless: Model.hallless, byFile: Model.byFile,
-	kiosks: Model.kiosks, printers: Model.printers, paper: Model.paper,
+	kiosks: Model.kiosks, printers: Model.printers, paper: Model.paper, staffPIN: Model.staffPIN,
 	halls: Model.halls, showing: Model.showing, desks: Model.desks, units: Model.units,
 }
 
@@ -307,7 +317,7 @@ func (m Model) buttons(on ...screen.Item) []screen.Item {
 // before returns the previous question, or none for the program's own screen.
 func (m Model) before() place {
 	switch {
-	case m.at == paper:
+	case m.at == paper || m.at == staffPIN:
 		return printers
 	case m.at == desks || m.at == units:
 		return showing

@@ -28,6 +28,10 @@ type test struct {
 func (m Model) paper() page.Page {
 	try := page.Button(testID, phrase.T("settings.do_test"), "ticket")
 	try.Off = m.test.runs
+	next := onward("settings.do_finish", "check")
+	if m.asksPIN() {
+		next = onward("welcome.do_next", "arrow-right")
+	}
 	p := page.Page{
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("settings.which_paper")},
@@ -36,7 +40,7 @@ func (m Model) paper() page.Page {
 			}},
 			{Kind: page.Actions, Items: []screen.Item{try}},
 		},
-		Buttons: m.buttons(onward("settings.do_finish", "check")),
+		Buttons: m.buttons(next),
 	}
 	switch {
 	case m.test.runs:
@@ -61,7 +65,7 @@ func (m Model) paperDoes(id string) (Model, []Intent) {
 		m.test = test{runs: true}
 		return m, []Intent{TestTicket{Printer: m.draft.Printer, Paper: m.draft.Paper, Office: m.office.name.In(m.look.Lang), Lang: m.look.Lang}}
 	case id == nextID:
-		return m.finish()
+		return m.finishKiosk()
 	}
 	return m, nil
 }

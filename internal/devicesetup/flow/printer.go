@@ -27,12 +27,17 @@ func (m Model) askPrinter() (Model, []Intent) {
 	return m.turn(printers), []Intent{FindPrinters{}}
 }
 
-func (m Model) printers() page.Page {
-	typed := page.Block{Kind: page.Actions, ID: "keys"}
-	for _, r := range "1234567890." {
-		typed.Items = append(typed.Items, page.Button(keyID+string(r), phrase.Words(string(r)), ""))
+// keys returns on-screen keys for some characters, and one that erases.
+func keys(characters string) page.Block {
+	b := page.Block{Kind: page.Actions, ID: "keys"}
+	for _, r := range characters {
+		b.Items = append(b.Items, page.Button(keyID+string(r), phrase.Words(string(r)), ""))
 	}
-	typed.Items = append(typed.Items, page.Button(keyID+eraseKey, phrase.T("welcome.do_erase"), "arrow-left"))
+	b.Items = append(b.Items, page.Button(keyID+eraseKey, phrase.T("welcome.do_erase"), "arrow-left"))
+	return b
+}
+
+func (m Model) printers() page.Page {
 	next := onward("welcome.do_next", "arrow-right")
 	next.Off = m.address() == ""
 	search := page.Button(searchID, phrase.T("settings.do_search"), "repeat")
@@ -45,7 +50,7 @@ func (m Model) printers() page.Page {
 		},
 		Right: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("settings.or_address")},
-			{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]}, typed,
+			{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]}, keys("1234567890."),
 		},
 		Buttons: m.buttons(search, next),
 	}
@@ -89,7 +94,7 @@ func (m Model) address() string { return strings.TrimSpace(m.fields[addressID]) 
 
 func (m Model) pickPrinter(row string) (Model, []Intent) {
 	if m.draft.Printer = row; row == NoPrinter {
-		return m.finish()
+		return m.finishKiosk()
 	}
 	m.test = test{}
 	return m.turn(paper), nil
@@ -99,7 +104,7 @@ func (m Model) printersDo(id string) (Model, []Intent) {
 	key, struck := strings.CutPrefix(id, keyID)
 	switch {
 	case struck:
-		return m.typeKey(key), nil
+		return m.typeKey(addressID, key), nil
 	case id == searchID && m.searching:
 		return m, nil
 	case id == searchID:
@@ -113,14 +118,14 @@ func (m Model) printersDo(id string) (Model, []Intent) {
 	return m.pickPrinter("tcp:" + m.address())
 }
 
-// typeKey applies an on-screen key to the address field; a kiosk has no keyboard.
-func (m Model) typeKey(key string) Model {
-	text := []rune(m.fields[addressID])
+// typeKey applies an on-screen key to a field; a kiosk has no keyboard.
+func (m Model) typeKey(field, key string) Model {
+	text := []rune(m.fields[field])
 	switch {
 	case key != eraseKey:
 		text = append(text, []rune(key)...)
 	case len(text) > 0:
 		text = text[:len(text)-1]
 	}
-	return m.write(page.Typed{ID: addressID, Text: string(text)})
+	return m.write(page.Typed{ID: field, Text: string(text)})
 }

@@ -1,0 +1,17 @@
+package main
+
+import (
+	"context"
+
+	"okienko/apps/admin/flow"
+	"okienko/internal/secrets"
+)
+
+// giveKioskPIN draws a staff PIN and has a kiosk adopt it. The digits do not leave this computer.
+func (m *manager) giveKioskPIN(ctx context.Context, o flow.Order) {
+	digits := secrets.RandomPIN()
+	salt, hash := secrets.NewStaffPIN(digits)
+	o.Text = salt + " " + hash
+	_, why := m.give(ctx, o)
+	m.loop.Send(flow.KioskPINGiven{Machine: o.Machine, Digits: digits, Why: why})
+}
