@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
@@ -28,7 +29,13 @@ func installerSteps() []subcommand {
 
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	answers := flags.String("answers", "", "an answer file to copy")
+	apart := flags.String("apart", "", "1 makes the member another machine than the computer's windows")
 	return func(ctx context.Context, name string) error {
+		if *apart == "1" && name == memberService {
+			if err := setApart(); err != nil {
+				return fmt.Errorf("install the member apart: %w", err)
+			}
+		}
 		folder := folderOf(name)
 		if err := prepareFolder(name); err != nil {
 			return fmt.Errorf("prepare %s: %w", folder, err)
@@ -47,17 +54,52 @@ func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 // webService has a folder and an account of its own.
 const webService = service.Name + "-web"
 
+// memberService belongs to the product without a window.
+const memberService = service.Name + "-member"
+
 func folderOf(name string) string {
-	if name == webService {
+	switch _, unmarked := os.Stat(machinefile.ApartMark()); {
+	case name == webService:
 		return filepath.Dir(machinefile.Web())
+	case name == memberService && unmarked == nil:
+		return machinefile.ApartFolder()
 	}
-	return machinefile.SystemFolder()
+	return machinefile.SharedFolder()
+}
+
+// setApart gives the member a folder of its own, unless that would leave the shared folder's machine
+// without a service.
+func setApart() error {
+	if _, err := os.Stat(filepath.Join(machinefile.SharedFolder(), "machine.yaml")); err == nil && !hasWindows() {
+		return nil
+	}
+	return durable.WriteFile(machinefile.ApartMark(), nil, 0o644)
+}
+
+// hasWindows reports whether a product with a window is installed, or may be.
+func hasWindows() bool {
+	names, err := installedServices()
+	return err != nil || slices.ContainsFunc(names, func(name string) bool { return name != memberService && name != webService })
+}
+
+// installedServices returns the services of Okienko's products.
+func installedServices() ([]string, error) {
+	manager, err := mgr.Connect()
+	if err != nil {
+		return nil, err
+	}
+	defer manager.Disconnect()
+	names, err := manager.ListServices()
+	return slices.DeleteFunc(names, func(name string) bool { return !strings.HasPrefix(name, service.Name+"-") }), err
 }
 
 // prepareFolder makes a service's folder. The web program's gets a machine file, unless it has one.
 func prepareFolder(name string) error {
-	if name != webService {
-		return shareFolder(folderOf(name), sharedAccess)
+	switch folder := folderOf(name); {
+	case name == memberService && (folder == machinefile.ApartFolder() || !hasWindows()):
+		return shareFolder(folder, memberAccess)
+	case name != webService:
+		return shareFolder(folder, sharedAccess)
 	}
 	if err := shareFolder(folderOf(name), webAccess); err != nil {
 		return err
@@ -76,21 +118,20 @@ func beforeRemoval(ctx context.Context, name string) error {
 
 // purgeFolder deletes the folder of a service, unless another product's service uses it.
 func purgeFolder(_ context.Context, own string) error {
-	manager, err := mgr.Connect()
-	if err != nil {
-		return err
-	}
-	defer manager.Disconnect()
-	names, err := manager.ListServices()
+	names, err := installedServices()
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		if strings.HasPrefix(name, service.Name+"-") && name != own && folderOf(name) == folderOf(own) {
+		if name != own && folderOf(name) == folderOf(own) {
 			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", folderOf(own), name)
 		}
 	}
-	return os.RemoveAll(folderOf(own))
+	folder := folderOf(own)
+	if err := os.RemoveAll(folder); err != nil || folder != machinefile.ApartFolder() {
+		return err
+	}
+	return os.Remove(machinefile.ApartMark())
 }
 
 // sharedAccess lets the system and administrators do anything, and the service and whoever sits at
@@ -98,6 +139,9 @@ func purgeFolder(_ context.Context, own string) error {
 // network get nothing. Administrators own it, whoever has made it: an owner can change the rights.
 const sharedAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)" +
 	"(A;;0x1201bf;;;NS)(A;OICIIO;0x1301bf;;;NS)(A;;0x1201bf;;;IU)(A;OICIIO;0x1301bf;;;IU)"
+
+// memberAccess is like sharedAccess, for a folder that no window uses: no user can read the member's secrets.
+const memberAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;;0x1201bf;;;NS)(A;OICIIO;0x1301bf;;;NS)"
 
 // webAccess is like sharedAccess, for the web program's service and no user.
 const webAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;;0x1201bf;;;LS)(A;OICIIO;0x1301bf;;;LS)"

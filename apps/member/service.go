@@ -70,7 +70,8 @@ func (s *installedService) run(ctx context.Context) {
 func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	file, err := machinefile.Find(s.args)
 	if err != nil {
-		return serviceLookEvery, s.rollOut(ctx)
+		own, _ := machinefile.Default() // without a home nothing is shared
+		return serviceLookEvery, s.rollOutUnlessOffered(ctx, own)
 	}
 	m, err := config.ReadMachine(file)
 	if err != nil {
@@ -78,12 +79,24 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	}
 	s.log = logfile.New(m.Data, remote.Service)
 	if m.Joins && !identity.Belongs(m) {
-		return serviceLookEvery, s.rollOut(ctx)
+		return serviceLookEvery, s.rollOutUnlessOffered(ctx, file)
+	}
+	if err := identity.Accounts(machinefile.Accounts(file)).Share(m); err != nil && !m.Member {
+		return serviceRest, err
 	}
 	if _, _, err := identity.Load(&m); err != nil || !m.Member || supervisor.InService(m.Data) { // of another package
 		return serviceRest, err
 	}
 	return serviceLookEvery, s.supervise(ctx, file, m)
+}
+
+// rollOutUnlessOffered leaves the answer file alone if another account has joined already: the
+// window then takes that desk over.
+func (s *installedService) rollOutUnlessOffered(ctx context.Context, file string) error {
+	if identity.Accounts(machinefile.Accounts(file)).Offered() {
+		return nil
+	}
+	return s.rollOut(ctx)
 }
 
 // supervise runs the member until ctx is done or something stops it, such as the manager's order.

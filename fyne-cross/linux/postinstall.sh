@@ -49,6 +49,10 @@ open_port() {
 }
 
 [ -d /etc/okienko ] || install -d -m 0755 /etc/okienko
+{{- if eq .Role "desk"}}
+# Here the accounts share a desk that keeps no log. Rights that the administrator has narrowed stay.
+[ -d /var/lib/okienko-desk ] || install -d -m 1777 /var/lib/okienko-desk
+{{- end}}
 update-alternatives --install /usr/bin/okienko-member okienko-member {{.Folder}}/okienko-member {{.Priority}}
 {{- if .HasWindow}} \
     --slave /usr/share/applications/pl.okienko.handbook.desktop okienko-handbook {{.Folder}}/handbook.desktop

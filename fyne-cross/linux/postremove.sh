@@ -30,6 +30,11 @@ fi
 {{- else}}
 for_users daemon-reload
 {{- end}}
+{{- if eq .Role "desk"}}
+if [ "$1" = purge ]; then
+    rm -rf /var/lib/okienko-desk
+fi
+{{- end}}
 if [ "$1" = purge ] && ! installed kiosk hall member desk admin; then
     rm -rf /etc/okienko
 fi

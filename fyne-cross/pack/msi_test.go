@@ -102,6 +102,17 @@ func TestInstallersAreWholeAndShareNoComponent(t *testing.T) {
 	}
 }
 
+// A property that is not secure is empty in the part of an installation that has the rights.
+func TestPropertiesReachTheInstallersSteps(t *testing.T) {
+	i := sampleInstaller(t, "member", "0.3.7")
+	steps := strings.Join(parseWXS(t, i).values("CustomAction", "ExeCommand"), "\n")
+	for _, name := range []string{"ANSWERS", "APART"} {
+		if !strings.Contains(steps, `"[`+name+`]"`) || !strings.Contains(i.amendments()[0], ";"+name+";") {
+			t.Errorf("%s does not reach %q", name, steps)
+		}
+	}
+}
+
 func TestOnlyProductAndPackageCodesFollowTheVersion(t *testing.T) {
 	older, newer := sampleInstaller(t, "kiosk", "0.3.7"), sampleInstaller(t, "kiosk", "0.3.8")
 	if got := newer.UpgradeCode(); got != "BBD1B70B-0E97-82C1-8632-7B9132C6B167" {

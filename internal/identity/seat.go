@@ -21,7 +21,7 @@ func TakeSeat(id *cluster.Identity, data, program string) *os.File {
 		return nil
 	}
 	for n := 1; n <= mostSeats; n++ {
-		place := fmt.Sprintf("%s-%d", program, n)
+		place := fmt.Sprintf("%s-%d", seatPrefix(data, program), n)
 		held, err := lock.File(filepath.Join(data, place+".seat"))
 		if errors.Is(err, lock.ErrTaken) {
 			continue
