@@ -9,6 +9,9 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/appshell"
+	"okienko/internal/feed"
+	"okienko/internal/signin"
+	"okienko/office/people"
 )
 
 // newKey generates a recovery key without registering it with the office.
@@ -27,6 +30,32 @@ func readKey(text string) flow.Key {
 		return flow.Key{Why: appshell.WrongKey(err)}
 	}
 	return flow.Key{Recipient: recipient}
+}
+
+// setPINWithKey sends a PIN that the recovery key has signed. Deriving it takes a fifth of a second.
+func (m *manager) setPINWithKey(i flow.SetPINWithKey) {
+	c, err := m.signPIN(i)
+	if err != nil {
+		m.log.Warn("no PIN was made with the recovery key", "error", err)
+		m.loop.Send(signin.Unable{Tag: i.Tag})
+		return
+	}
+	m.link.Send(feed.Send{Tag: i.Tag, Command: c}, func(a feed.Answered) { m.loop.Send(a) })
+}
+
+func (m *manager) signPIN(i flow.SetPINWithKey) (c people.SetPINWithKey, err error) {
+	secret, _, err := joining.ParseRecoveryKey(i.Key)
+	if err != nil {
+		return c, err
+	}
+	pin, err := m.prover.Keeper.SetPIN(i.Person, i.Pepper, i.Digits)
+	if err != nil {
+		return c, err
+	}
+	c = people.SetPINWithKey{Person: i.Person, Name: i.Name, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
+	register := m.rescuer.office()
+	c.Proof, err = joining.SignWithRecoveryKey(secret, register.KeyStatement(c.Terms(m.prover.Machine, m.link.Client().Name())))
+	return c, err
 }
 
 // The timeouts for the office to seal its key to a new recovery key, and for a member to back up

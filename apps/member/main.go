@@ -47,6 +47,7 @@ func subcommands() []subcommand {
 		{"new", "make a new office that begins with this machine", newOffice},
 		{"invite", "let another machine join, and show its code", invite},
 		{"join", "join the office that has invited this machine", join},
+		{"admit", "become a manager's computer of a running office, with the recovery key", admit},
 		{"run", "take part in the cluster until told to end", plain(runMember)},
 		{supervisor.Supervise, "run, and start again whatever ends it; windows do this", plain(supervise)},
 		{"service", "wait until the machine has joined, then supervise; packages do this, and need not name a file", serve},

@@ -24,6 +24,9 @@ const (
 	kindWait    kind = 7 // from a member: awaiting a person's confirmation
 	kindPapers  kind = 8 // from a member: the credentials
 	kindRefused kind = 9 // from a member: a refusal
+
+	kindKeyed    kind = 10 // from a newcomer: it has the recovery key
+	kindRegister kind = 11 // from a member: the Register, encrypted to that key
 )
 
 // Timeouts and size limit of the protocol. Newcomers are not trusted.

@@ -198,7 +198,7 @@ func (n Newcomer) firstOf(ctx context.Context, addresses []string, trust func(tl
 				worst = r
 			}
 			switch r.Code {
-			case NobodyThere, OtherOffice, Disconnected, OfficeBusy, Misunderstood, WrongCode:
+			case NobodyThere, OtherOffice, Disconnected, OfficeBusy, Misunderstood, WrongCode, WrongKey, NoRecoveryKey:
 			default:
 				return Papers{}, r
 			}

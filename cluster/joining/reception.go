@@ -95,7 +95,7 @@ func (r *Reception) Show(invitation string, confirm func(context.Context, Waitin
 	defer r.mu.Unlock()
 	r.tidy()
 	if len(r.offers) >= maxOffers {
-		return Offer{}, Refuse(OfficeBusy, "", errors.New("too many codes are on show"))
+		r.withdrawOldest()
 	}
 	for {
 		code, err := NewShortCode(rand.Reader)
@@ -125,6 +125,17 @@ func (r *Reception) Withdraw(c ShortCode) {
 	}
 }
 
+// withdrawOldest makes room for a new code. The oldest has most likely been used, or left on a closed page.
+func (r *Reception) withdrawOldest() {
+	var oldest *offer
+	for _, o := range r.offers {
+		if oldest == nil || o.Expires.Before(oldest.Expires) {
+			oldest = o
+		}
+	}
+	delete(r.offers, oldest.Code.Slot())
+}
+
 // tidy drops codes that expired long ago. Recently expired ones stay, to be reported as expired.
 func (r *Reception) tidy() {
 	for slot, o := range r.offers {
@@ -149,12 +160,12 @@ func (r *Reception) Serve(ctx context.Context, c *tls.Conn) {
 		return
 	}
 	defer r.leave()
-	p, err := r.talk(ctx, c)
+	k, answer, err := r.talk(ctx, c)
 	if err != nil {
 		r.refuse(c, err)
 		return
 	}
-	_, _ = send(c, kindPapers, p) // if lost, the newcomer asks again
+	_, _ = send(c, k, answer) // if lost, the newcomer asks again
 	_ = c.CloseWrite()
 }
 
@@ -184,15 +195,26 @@ func (r *Reception) refuse(c *tls.Conn, err error) {
 	_ = c.CloseWrite()
 }
 
-func (r *Reception) talk(ctx context.Context, c *tls.Conn) (Papers, error) {
+// talk reads a newcomer's request and returns the last message for it.
+func (r *Reception) talk(ctx context.Context, c *tls.Conn) (_ kind, answer any, _ error) {
 	k, body, err := read(c)
 	if err != nil {
-		return Papers{}, err
+		return 0, nil, err
 	}
 	var ask joinRequest
 	if err := json.Unmarshal(body, &ask); err != nil {
-		return Papers{}, Refuse(Misunderstood, "", err)
+		return 0, nil, Refuse(Misunderstood, "", err)
 	}
+	if k == kindKeyed {
+		answer, err = r.keyed(ask)
+		return kindRegister, answer, err
+	}
+	answer, err = r.certify(ctx, c, k, ask, body)
+	return kindPapers, answer, err
+}
+
+// certify handles the requests that end with credentials.
+func (r *Reception) certify(ctx context.Context, c *tls.Conn, k kind, ask joinRequest, body []byte) (Papers, error) {
 	a, err := ask.applicant()
 	if err != nil {
 		return Papers{}, Refuse(Misunderstood, "", err)

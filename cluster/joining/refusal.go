@@ -28,6 +28,12 @@ const (
 	NotAllowed    Code = "not_allowed"    // the inviter lacks permission
 	Disconnected  Code = "disconnected"   // the connection broke or timed out
 	Misunderstood Code = "misunderstood"  // the peer violated the protocol
+
+	WrongKey      Code = "wrong_key"       // this is not the office's recovery key
+	NoRecoveryKey Code = "no_recovery_key" // the office has none
+	OfficeTooOld  Code = "office_too_old"  // the office's feature level admits nobody by the key
+	NoMajority    Code = "no_majority"     // too few voters answer, so the office must be rescued first
+	NotRescued    Code = "not_rescued"     // the surviving machine has not taken over
 )
 
 // Codes returns all codes, so that a test can check that each has a text.
@@ -35,6 +41,7 @@ func Codes() []Code {
 	return []Code{
 		TornText, NewerText, MistypedCode, WrongCode, CodeLocked, CodeExpired, CodeUsed, NobodyThere, OtherOffice,
 		SaidNo, MachineGone, UnknownHere, ClockIsWrong, OfficeBusy, NotAllowed, Disconnected, Misunderstood,
+		WrongKey, NoRecoveryKey, OfficeTooOld, NoMajority, NotRescued,
 	}
 }
 

@@ -5,9 +5,12 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"sync"
+	"time"
 
 	"okienko/cluster"
 	"okienko/internal/durable"
+	"okienko/internal/localdisk"
 	"okienko/office/machines"
 )
 
@@ -78,4 +81,22 @@ func (m *Member) moveBackups(ctx context.Context, dir, chosen string) (cluster.B
 	m.backups.use(folder)
 	m.backups.note(nil, now)
 	return cluster.BackupMade{Path: file.Path, Made: file.Made, Current: m.current()}, nil
+}
+
+// folderKind remembers whether the backup folder is on a local disk, since health is asked for every second.
+type folderKind struct {
+	mu    sync.Mutex // guards what follows
+	dir   string
+	asked time.Time
+	local bool
+}
+
+func (k *folderKind) isLocal(dir string) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if dir != k.dir || time.Since(k.asked) > time.Minute {
+		whole, err := filepath.Abs(dir)
+		k.dir, k.asked, k.local = dir, time.Now(), err == nil && localdisk.Holds(whole)
+	}
+	return k.local
 }

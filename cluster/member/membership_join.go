@@ -181,23 +181,15 @@ var errNoKey = errors.New("this machine does not hold the office's key")
 
 // authority returns the newest authority with its key, if this machine can decrypt it.
 func (m *Member) authority() (joining.Authority, error) {
-	var sealed []byte
-	m.machine.withState(func(s *office.State) { sealed = slices.Clone(s.Machines.SealedKey()) })
-	certs, err := joining.Certificates(m.authorities())
-	if err != nil {
-		return joining.Authority{}, err
-	}
-	a, err := joining.OpenAuthority(sealed, m.cfg.Sealing, certs)
-	if err != nil {
-		return joining.Authority{}, errors.Join(errNoKey, err)
-	}
-	return a, nil
+	var roots machines.State
+	m.machine.withState(func(s *office.State) { roots.Authorities = slices.Clone(s.Machines.Authorities) })
+	return m.openAuthority(&roots)
 }
 
 // callable returns the addresses of all members, this one's first.
 func (m *Member) callable() []joining.Address {
 	var all []joining.Address
-	for _, a := range m.ownAddresses() {
+	for _, a := range m.newcomersAddresses() {
 		all = append(all, joining.Address{Machine: m.cfg.ID, Address: a})
 	}
 	for _, id := range m.directory.keepers() {
@@ -232,4 +224,11 @@ func (d *directory) keepers() []string {
 	return list
 }
 
-var _ joining.Host = host{}
+// Register implements joining.Registrar.
+func (h host) Register() (r joining.Register, recovery string) {
+	r.Authorities, r.Members = h.m.authorities(), h.m.callable()
+	h.m.machine.withState(func(s *office.State) {
+		r.Office, r.Level, r.Sealed, recovery = s.Machines.Office, s.Machines.Level, slices.Clone(s.Machines.SealedKey()), s.Machines.Recovery
+	})
+	return r, recovery
+}

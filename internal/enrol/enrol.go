@@ -23,6 +23,8 @@ type Request struct {
 	answers    config.Answers
 	invitation joining.Invitation
 	code       joining.ShortCode
+
+	Digits func(string) // shows the digits to compare; if nil, they are printed
 }
 
 // Read checks the answers, without sending or changing anything.
@@ -32,7 +34,7 @@ func Read(a config.Answers) (r Request, err error) {
 	} else {
 		r.invitation, err = joining.ParseInvitation(a.Invitation)
 	}
-	return r, remedied(err)
+	return r, Remedied(err)
 }
 
 // Role returns the role that the invitation is for. A short code does not tell it.
@@ -44,15 +46,18 @@ func (r Request) Send(ctx context.Context, m config.Machine) (papers joining.Pap
 	if err != nil {
 		return papers, err
 	}
+	if r.Digits != nil {
+		n.Digits = r.Digits
+	}
 	if n.Name = r.answers.Name; n.Name == "" {
 		n.Name, _ = os.Hostname() // without one, the office uses the invitation's name
 	}
 	if r.answers.Code != "" {
-		papers, err = n.ByCode(ctx, r.code, addressesOr(ctx, r.answers.At)...)
+		papers, err = n.ByCode(ctx, r.code, AddressesOr(ctx, r.answers.At)...)
 	} else {
 		papers, err = n.ByInvitation(ctx, r.invitation, r.answers.At...)
 	}
-	return papers, remedied(err)
+	return papers, Remedied(err)
 }
 
 // Keep stores the credentials, and says who the machine is now.
@@ -75,9 +80,9 @@ func newcomer(m config.Machine) (joining.Newcomer, error) {
 	}, err
 }
 
-// addressesOr returns the typed addresses or, if there are none, those of the offices found on the
+// AddressesOr returns the typed addresses or, if there are none, those of the offices found on the
 // network.
-func addressesOr(ctx context.Context, typed []string) []string {
+func AddressesOr(ctx context.Context, typed []string) []string {
 	if len(typed) > 0 {
 		return typed
 	}
@@ -107,10 +112,15 @@ var remedies = map[joining.Code]string{
 	joining.NotAllowed:    "The machine that invites may not do so.",
 	joining.Disconnected:  "The line broke. Try again.",
 	joining.Misunderstood: "The other side speaks another way. Is Okienko of the same version on both machines?",
+	joining.WrongKey:      "This is not the recovery key of that office. Nothing was changed.",
+	joining.NoRecoveryKey: "That office has no recovery key. Make a certificate with its office.key instead.",
+	joining.OfficeTooOld:  "The office has not finished its upgrade, and admits nobody by the key. Switch its machines off and restore it from a backup.",
+	joining.NoMajority:    "Switch them on: nothing is lost then. If they are gone for good, run this again with -rescue. Nothing was changed.",
+	joining.NotRescued:    "The remaining machine has not taken over. Restart it and try again.",
 }
 
-// remedied adds advice to a joining refusal.
-func remedied(err error) error {
+// Remedied adds advice to a joining refusal.
+func Remedied(err error) error {
 	var r *joining.Refusal
 	if errors.As(err, &r) {
 		return fmt.Errorf("%w\n%s", err, remedies[r.Code])

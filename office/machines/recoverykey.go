@@ -1,6 +1,11 @@
 package machines
 
-import "okienko/office/queue"
+import (
+	"slices"
+	"strconv"
+
+	"okienko/office/queue"
+)
 
 // ConfirmRecoveryKey records that a person has a recovery key on paper: either the current key or
 // a new one that replaces it. Machines that can decrypt the office's key then encrypt it to that
@@ -22,4 +27,59 @@ func (c ConfirmRecoveryKey) apply(s *State, at queue.Moment) ([]queue.Event, *qu
 	}
 	s.Recovery, s.Confirmed = c.Recovery, at
 	return nil, nil
+}
+
+// AdmitWithKey admits a manager's computer without an invitation. The computer sends it itself,
+// with a certificate that it has signed with the office's key, and then becomes a member.
+type AdmitWithKey struct {
+	Machine   ID           `json:"machine"`
+	Name      string       `json:"name"`
+	Key       string       `json:"key"`
+	Recipient string       `json:"recipient"`
+	Addresses []string     `json:"addresses"`
+	Level     int          `json:"level"`
+	Version   string       `json:"version"`
+	Serial    string       `json:"serial"`
+	Expires   queue.Moment `json:"expires"`
+	Proof     []byte       `json:"proof"` // of Terms; see State.ProveKey
+}
+
+// Kind names the command in the log.
+func (AdmitWithKey) Kind() string { return "admit_with_key" }
+
+// Terms returns what the recovery key signs.
+func (c AdmitWithKey) Terms() []string {
+	return append([]string{
+		c.Kind(), string(c.Machine), c.Name, c.Key, c.Recipient, strconv.Itoa(c.Level), c.Version, c.Serial,
+		strconv.FormatInt(int64(c.Expires), 10),
+	}, c.Addresses...)
+}
+
+func (c AdmitWithKey) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if r := s.ProveKey(c.Terms(), c.Proof); r != nil {
+		return nil, r
+	}
+	events, refusal := s.admitAnew(Machine{
+		ID: c.Machine, Name: c.Name, Role: Admin, Keeps: true, StaysOn: true, Key: c.Key, Recipient: c.Recipient,
+		Addresses: slices.Clone(c.Addresses), Level: c.Level, Version: c.Version, Serial: c.Serial, Expires: c.Expires,
+	}, at)
+	if refusal == nil {
+		s.SpendKeyProof(KeyUse{At: at, Machine: c.Machine})
+	}
+	return events, refusal
+}
+
+// admitAnew is like admit, but replaces the entry that the machine may have: from an attempt that
+// was interrupted, or because a member has registered its certificate on first contact.
+func (s *State) admitAnew(m Machine, at queue.Moment) ([]queue.Event, *queue.Refusal) {
+	known := s.machine(m.ID)
+	if known == nil || !known.Belongs() || known.Key != m.Key {
+		return s.admit(m, at)
+	}
+	if field := m.invalidField(); field != "" {
+		return nil, wrongField(field)
+	}
+	m.Joined, m.Copied, m.Processes = known.Joined, known.Copied, known.Processes
+	*known = m
+	return []queue.Event{MachineAdmitted{Machine: m.ID}}, nil
 }

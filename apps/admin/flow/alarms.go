@@ -40,12 +40,13 @@ func (m Model) alarms() []page.Block {
 			add(page.Warning, "warning", t)
 		}
 	}
-	all = append(all, m.mailAlarm()...)
-	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper()} {
+	all = append(append(all, m.mailAlarm()...), m.placeAlarms()...)
+	for _, t := range []phrase.Text{m.unsaved(), m.withoutPaper(), m.kioskWithoutPIN()} {
 		if !t.Empty() {
 			add(page.Warning, "warning", t)
 		}
 	}
+	all = append(append(all, m.copiesAlarm()...), m.holderAlarm()...)
 	return all[:min(len(all), maxAlarms)]
 }
 
@@ -110,6 +111,8 @@ func (m Model) noContact() phrase.Text {
 	}
 	all, since := strings.Join(names, ", "), m.clock(m.contact.Since)
 	switch answered := m.contact.Since > 0; {
+	case m.contact.Awaits != "":
+		return phrase.T("computers.awaits", "Name", m.contact.Awaits)
 	case answered && all != "":
 		return phrase.T("admin.stale_names", "Time", since, "Names", all)
 	case answered:

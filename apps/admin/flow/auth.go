@@ -21,6 +21,7 @@ type authState struct {
 	covered bool          // locked until the PIN is entered
 	left    bool          // sign-out in progress
 	touched queue.Moment  // time of the last user input
+	forgot  forgotState
 }
 
 // The fields, lists and buttons of the sign-in.
@@ -49,6 +50,7 @@ func (m Model) needsSignIn() bool {
 
 // updateSignIn passes a message to the sign-in flow.
 func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
+	m = m.forgotHears(msg)
 	inner, asked, came := m.auth.Tick(m.now, m.contact.Current).Update(msg)
 	m.auth.Model = inner
 	var intents []Intent
@@ -68,6 +70,7 @@ func (m Model) updateSignIn(msg signin.Msg) (Model, []Intent) {
 
 // checkSession locks an idle window and detects that the office has ended the session.
 func (m Model) checkSession() Model {
+	m = m.dropForgotten()
 	if m.auth.left = m.auth.left && m.auth.Present() != ""; !m.auth.left && m.auth.who == "" && m.auth.Idle() {
 		m.auth.who = m.auth.Present() // the sign-in succeeded, but its reply was lost
 	}
@@ -124,6 +127,9 @@ func (m Model) allowed(it screen.Item, c office.Command) (screen.Item, phrase.Te
 
 // barredDoes handles input on the sign-in page.
 func (m Model) barredDoes(msg Msg) (Model, []Intent) {
+	if m.auth.forgot.step != "" {
+		return m.forgotDoes(msg)
+	}
 	switch msg := msg.(type) {
 	case page.Typed:
 		if msg.ID == pinID {
@@ -144,6 +150,9 @@ func (m Model) barredPressed(id string) (Model, []Intent) {
 	case id == lostID:
 		m.tab = machinesTab
 		return m.turn(lost), nil
+	case id == forgotID && m.keyLetsIn():
+		m.auth.forgot.step = forgotKey
+		return m, nil
 	case id == nextID:
 		return m.updateSignIn(signin.Enter{})
 	case id != backID:
@@ -156,6 +165,9 @@ func (m Model) barredPressed(id string) (Model, []Intent) {
 
 // signInPage returns the sign-in page.
 func (m Model) signInPage() page.Page {
+	if m.auth.forgot.step != "" {
+		return m.forgotPage()
+	}
 	p := page.Page{Title: phrase.T("signin.title"), Top: append(m.offlineAlarm(), m.screenAlarm()...)}
 	switch step := m.auth.Step(); step {
 	case signin.Name:
@@ -166,8 +178,11 @@ func (m Model) signInPage() page.Page {
 		p.Left = m.pinShown()
 		p.Buttons = append(p.Buttons, m.doorBack(step))
 	}
-	if !m.contact.Current {
+	switch {
+	case !m.contact.Current:
 		p.Buttons = append(m.rescueButton(), p.Buttons...)
+	case m.keyLetsIn() && !m.auth.Choosing():
+		p.Buttons = append(p.Buttons, page.Button(forgotID, phrase.T("bykey.do_forgot"), "key"))
 	}
 	p.Buttons = append(p.Buttons, onward("signin.do_next", "arrow-right"))
 	return p
@@ -203,6 +218,9 @@ func (m Model) pinShown() []page.Block {
 func (m Model) forgotten() phrase.Text {
 	if names := m.auth.Helpers(); names != "" {
 		return phrase.T("signin.forgotten", "Names", names)
+	}
+	if m.keyLetsIn() {
+		return phrase.T("bykey.forgotten_alone")
 	}
 	return phrase.T("signin.forgotten_alone")
 }

@@ -83,11 +83,11 @@ func TestProtectionIsSaidInWords(t *testing.T) {
 		keepers, failures int
 		want              string
 	}{
-		{1, 0, "One failure would stop the office. Add 2 more computers that stay on."},
+		{1, 0, "One failure would stop the office. Add 2 more computers that stay on. Only one computer manages the office: add a second."},
 		{2, 0, "One failure would stop the office. Add one more computer that stays on."},
 		{3, 0, "The computers are catching up. Until then the failure of one of them would stop the office. Switch none off."},
-		{3, 1, "The office is protected. If one computer fails, nothing stops."},
-		{5, 2, "The office is protected. If 2 computers fail at once, nothing stops."},
+		{3, 1, "The office is protected. If one computer fails, the others work on."},
+		{5, 2, "The office is protected. If 2 computers fail at once, the others work on."},
 	} {
 		var list []machines.Machine
 		for i := range c.keepers {
@@ -131,7 +131,7 @@ func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 	}
 	w = open(t, all...)
 	w.tell(off(1, "c"))
-	if says := w.textOf("protection"); says != "The office is protected. If one computer fails, nothing stops." {
+	if says := w.textOf("protection"); says != "The office is protected. If one computer fails, the others work on." {
 		t.Errorf("one of five is off: %q", says)
 	}
 	said := false

@@ -49,7 +49,7 @@ func (m Model) morePage() page.Page {
 	if m.cfg.CanRescue {
 		rows = m.keyRows()
 	}
-	rows = append(rows,
+	rows = append(append(rows, m.secretsRows()...),
 		way(rollOutRow, "plus", "admin.way_roll_out", "admin.way_roll_out_detail"),
 		way(mailRow, "message", "admin.way_mail", "admin.way_mail_detail"),
 		way(upgradeRow, "arrow-up", "admin.way_upgrade", "admin.way_upgrade_detail"),
@@ -76,7 +76,7 @@ func (m Model) moreDoes(id string) (Model, []Intent) {
 // places maps each row to the page that it opens.
 var places = map[string]place{
 	checkRow: checkingKey, newKeyRow: replacingKey, offRow: switchingOff, rollOutRow: rollingOut, upgradeRow: upgrading, aboutRow: about,
-	mailRow: mailing,
+	mailRow: mailing, secretsRow: changingSecrets,
 }
 
 func (m Model) morePicked(row string) (Model, []Intent) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/office/machines"
@@ -41,7 +42,7 @@ func (m Model) overview() page.Page {
 	add, _ = m.allowed(add, machines.InviteMachine{})
 	p := page.Page{
 		Title: phrase.T("admin.title_machines"), Share: 0.52,
-		Top: append([]page.Block{m.protection()}, m.alarms()...),
+		Top: slices.Concat([]page.Block{m.protection()}, m.alarms(), m.keyNotice(), m.pinsOffNotice()),
 		Left: []page.Block{
 			{Kind: page.List, ID: listID, Rows: m.rows()},
 			{Kind: page.Quiet, ID: "backup", Text: m.backup()},
@@ -75,6 +76,8 @@ func (m Model) overviewDoes(id string) (Model, []Intent) {
 		return m, nil
 	case id == stayID:
 		return m.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}, overview)
+	case id == replaceID:
+		return m.beginReplacing(one), nil
 	case id == removeID:
 		m = m.turn(removing)
 		m.chosen = one.ID
@@ -115,13 +118,19 @@ func (m Model) purpose(one machines.Machine) (_ phrase.Text, glyph string) {
 func roleText(r machines.Role) phrase.Text { return phrase.T("role." + string(r)) }
 
 // protection returns a note on how many failures the office tolerates. If none, it advises
-// switching on silent machines before adding new ones.
+// switching on silent machines before adding new ones. Other risks wait until those are back.
 func (m Model) protection() page.Block {
 	b := page.Block{Kind: page.Note, ID: "protection", Glyph: "check"}
+	risks := m.risks()
+	withRisks := func(t phrase.Text) phrase.Text {
+		return phrase.Words(i18n.SayAll(m.look.Lang, append([]phrase.Text{t}, risks...)))
+	}
 	switch off := m.silent(); {
 	case !m.health.Known:
 		b.Glyph, b.Text = "clock", phrase.T("admin.protection_unknown")
 		return b
+	case m.health.Failures > 0 && len(risks) > 0:
+		b.Text = withRisks(phrase.T("risk.queue_survives"))
 	case m.health.Failures > 0:
 		b.Text = phrase.Plural("admin.protected", m.health.Failures)
 		return b
@@ -130,7 +139,7 @@ func (m Model) protection() page.Block {
 	case len(off) > 1:
 		b.Text = phrase.T("admin.protected_off_many", "Names", strings.Join(off, ", "))
 	case m.steady() < minAlwaysOn:
-		b.Text = phrase.Plural("admin.protected_none", minAlwaysOn-m.steady())
+		b.Text = withRisks(phrase.Plural("admin.protected_none", minAlwaysOn-m.steady()))
 	default: // catching up, or an alarm below gives the cause
 		b.Text = phrase.T("admin.protected_soon")
 	}

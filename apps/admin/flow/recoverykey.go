@@ -130,6 +130,8 @@ func (m Model) replacingKeyDoes(id string) (Model, []Intent) {
 // gotKey shows a new key, or compares a typed one with the office's.
 func (m Model) gotKey(k Key) (Model, []Intent) {
 	switch {
+	case m.auth.forgot.step == forgotKey:
+		m.auth.forgot = m.auth.forgot.checked(k, m.office.recovery)
 	case k.Why != "":
 		return m.say(k.Why), nil
 	case m.at == replacingKey:

@@ -6,6 +6,7 @@ import (
 
 	"okienko/internal/feed"
 	"okienko/office/machines"
+	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -25,11 +26,20 @@ type register struct {
 	level       int
 	screens     []signage.Screen // replaced as a whole, and never changed
 	books       bool             // it offers appointments
+	pictures    bool             // its screens have pictures or films
+
+	plan    plan.Plan         // replaced as a whole, and never changed
+	pepper  people.Secret     // likewise
+	keyUses []machines.KeyUse // likewise
+
+	replacements []machines.Replacement // replaced as a whole, and never changed
 
 	departments []plan.DepartmentID
 	names       map[string]plan.Names // of departments and services, for figures
 	revision    int                   // plan revision that names came from
 	firstDay    string                // first day with history; empty if none
+
+	secrets secretsState
 
 	noFigures, noPersons refusals // why the user may not see figures
 }
@@ -57,8 +67,14 @@ func (m Model) news(n feed.News) Model {
 		level:       n.State.Machines.Level,
 		screens:     n.State.Signage.Screens,
 		books:       len(n.State.Queue.Plan.Appointments) > 0,
+		pictures:    slices.ContainsFunc(n.State.Signage.Items, func(i signage.Item) bool { return i.Live != nil && len(i.Live.Content.Files()) > 0 }),
+		plan:        n.State.Queue.Plan,
+		pepper:      n.State.People.Pepper,
+		keyUses:     n.State.Machines.KeyUses,
 		departments: before.departments, names: before.names, revision: before.revision,
 	}
+	m.office.replacements = n.State.Machines.Replacements
+	m.office.secrets = secretsIn(n.State)
 	if sealed := n.State.History.Sealed; len(sealed) > 0 {
 		m.office.firstDay = sealed[0].Date
 	}

@@ -142,7 +142,7 @@ func (m Model) tabPage() page.Page {
 	case m.aboutSelf:
 		return m.selfPage()
 	case m.calls.shown:
-		p := m.calls.Page(m.stranded(), m.auth.forbids)
+		p := m.callsPage()
 		p.Top = append(m.offlineAlarm(), p.Top...)
 		return p
 	}
@@ -164,6 +164,9 @@ func (m Model) shown() (p page.Page, first bool) {
 	}
 	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)
+	if first && m.tab == nowTab {
+		p.Top = slices.Concat(p.Top, m.keyNotice(), m.pinsOffNotice())
+	}
 	if first && m.runsOffice() {
 		p.Top = append(m.screenAlarm(), p.Top...)
 	}

@@ -24,15 +24,7 @@ const memberPort = "7411"
 // coding asks for the code and lists the discovered offices. Both are on one page, so that typing
 // a code and pressing Enter is usually enough.
 func (m Model) coding() page.Page {
-	offices := []page.Block{{Kind: page.Lead, Text: phrase.T("welcome.offices")}}
-	switch {
-	case !m.listed:
-		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
-	case len(m.heard) == 0:
-		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.nobody_heard")})
-	default:
-		offices = append(offices, page.Block{Kind: page.List, ID: officesID, Whole: m.cfg.Role == "kiosk", Rows: m.officeRows()})
-	}
+	offices := m.offices()
 	if m.cfg.Role == "kiosk" {
 		offices = append(offices, keys()...)
 	}
@@ -48,6 +40,20 @@ func (m Model) coding() page.Page {
 		Right:   offices,
 		Buttons: []screen.Item{back(), onward("welcome.do_join", "arrow-right")},
 	}
+}
+
+// offices lists the discovered offices.
+func (m Model) offices() []page.Block {
+	offices := []page.Block{{Kind: page.Lead, Text: phrase.T("welcome.offices")}}
+	switch {
+	case !m.listed:
+		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
+	case len(m.heard) == 0:
+		offices = append(offices, page.Block{Kind: page.Body, Text: phrase.T("welcome.nobody_heard")})
+	default:
+		offices = append(offices, page.Block{Kind: page.List, ID: officesID, Whole: m.cfg.Role == "kiosk", Rows: m.officeRows()})
+	}
+	return offices
 }
 
 func (m Model) officeRows() []page.Row {
@@ -83,12 +89,19 @@ func (m Model) codingDoes(id string) (Model, []Intent) {
 		return m, nil
 	case code == "":
 		return m.say("welcome.line_no_code"), nil
+	case isRecoveryKey(code):
+		return m.tookKeyForCode(code), nil
 	case m.cfg.Belongs && !m.aside:
-		m = m.turn(failed)
-		m.why, m.details, m.from = "welcome.other_data", nil, coding
-		return m, nil
+		return m.askAside(coding), nil
 	}
 	return m.begin(code)
+}
+
+// askAside asks for leave to set another office's data aside.
+func (m Model) askAside(from place) Model {
+	m = m.turn(failed)
+	m.why, m.details, m.from = "welcome.other_data", nil, from
+	return m
 }
 
 // begin asks to join.
@@ -193,8 +206,11 @@ func (m Model) failedDoes(id string) (Model, []Intent) {
 	switch {
 	case id == keepID && m.otherData() && !m.forRestore():
 		m.aside = true
-		if m.from == naming {
+		switch m.from {
+		case naming:
 			return m.found()
+		case keying:
+			return m.admit(false)
 		}
 		return m.begin(strings.TrimSpace(m.fields[codeID]))
 	case id != backID && id != nextID:
@@ -222,9 +238,12 @@ func (m Model) done() page.Page {
 			p.Left = p.Left[:2]
 		}
 	}
+	if m.admission.done {
+		p.Left = append(p.Left[:1], m.afterAdmission()...)
+	}
 	if m.wasRestored {
 		p.Left[0].Text = phrase.T("welcome.done_restored", "Name", m.restore.holds.name(m.look.Lang))
-		p.Left[1].Text = phrase.T("welcome.done_rejoin")
+		p.Left = append(p.Left[:1], m.afterRestore()...)
 	}
 	if m.joined.Role != "" && m.joined.Role != m.cfg.Role && m.joined.Role != "admin" {
 		p.Left = append(p.Left, page.Block{

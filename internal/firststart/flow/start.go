@@ -14,7 +14,7 @@ const (
 	oldRow    = "restore"
 )
 
-// starting asks whether to join, create or restore an office.
+// starting asks whether to join, create, restore or take over an office.
 func (m Model) starting() page.Page {
 	found := page.Row{
 		ID: newRow, Glyph: "plus", Text: phrase.T("welcome.way_new"), Detail: phrase.T("welcome.way_new_detail"),
@@ -33,11 +33,17 @@ func (m Model) starting() page.Page {
 			}},
 		},
 	}
+	ways := &p.Left[len(p.Left)-1]
+	if m.cfg.MayFound() {
+		ways.Rows = append(ways.Rows, byKeyRow())
+	}
 	if m.paper.Key != "" {
-		ways := &p.Left[len(p.Left)-1]
 		ways.Rows = append([]page.Row{{
 			ID: finishRow, Glyph: "arrow-right", Text: phrase.T("welcome.way_finish", "Name", m.field(officeID)), Detail: phrase.T("welcome.way_finish_detail"),
 		}}, ways.Rows...)
+	}
+	if m.cfg.KeptBy != "" {
+		p.Left[0].Text, p.Left[1].Text = phrase.T("welcome.kept_by", "Account", m.cfg.KeptBy), phrase.T("welcome.kept_by_how")
 	}
 	p.Left = append(p.Left, page.Version(m.cfg.Version)...)
 	if m.cfg.Belongs && !m.cfg.Removed {
@@ -86,9 +92,11 @@ func (m Model) picked(p page.Picked) (Model, []Intent) {
 		return m.turn(naming), nil
 	case m.at == starting && p.Row == oldRow && !m.restoreRow().Off:
 		return m.turn(choosing), []Intent{FindBackups{}}
+	case m.at == starting && p.Row == keyRow && m.cfg.MayFound():
+		return m.turn(keying), nil
 	case m.at == choosing:
 		return m.choose(p.Row), nil
-	case m.at == coding:
+	case m.at == coding, m.at == keying:
 		m.office, m.line = p.Row, page.Line{}
 	}
 	return m, nil

@@ -1,0 +1,120 @@
+package flow
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+	"okienko/office/people"
+)
+
+// forgetful is the sign-in of an office that has a recovery key.
+type forgetful struct {
+	*guarded
+	key string
+}
+
+func forget(t *testing.T) forgetful {
+	t.Helper()
+	f := forgetful{guarded: guard(t)}
+	var err error
+	if f.key, f.s.Machines.Recovery, err = joining.NewSealingKey(); err != nil {
+		t.Fatal(err)
+	}
+	f.s.Machines.Level = office.Level
+	f.tell(feed.News{State: f.s, Now: f.now})
+	return f
+}
+
+// typesKey also reads the key, as main would.
+func (f forgetful) typesKey(key string) {
+	f.press(forgotID)
+	f.write(keyID, key)
+	f.press(nextID)
+	f.tell(Key{Recipient: joining.RecipientOf(f.last().(ReadKey).Text)})
+	f.sent = nil
+}
+
+// chooses types a PIN twice, and signs and applies the command.
+func (f forgetful) chooses(digits string) {
+	f.t.Helper()
+	for range 2 {
+		f.write(pinID, digits)
+		f.press(nextID)
+	}
+	i := f.last().(SetPINWithKey)
+	pin := officetest.SetPIN(i.Person, i.Pepper.ID, i.Digits)
+	c := people.SetPINWithKey{Person: i.Person, Name: i.Name, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
+	var err error
+	if c.Proof, err = joining.SignWithRecoveryKey(i.Key, f.s.Machines.KeyStatement(c.Terms("a", "w"))); err != nil {
+		f.t.Fatal(err)
+	}
+	a := f.apply(office.Envelope{Origin: "a", Client: "w", Command: c})
+	f.sent = nil
+	f.tell(feed.News{State: f.s, Now: f.now}, feed.Answered{Tag: i.Tag, Answer: a})
+}
+
+func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
+	f := forget(t)
+	f.tell(page.Picked{ID: namesID, Row: "zofia"})
+	f.shows("The recovery key gives a manager a new one")
+	f.typesKey(f.key)
+	f.press(nextID) // the manager is first
+	f.write(pinID, "123456")
+	f.press(nextID)
+	f.on(place(forgotNew))
+	f.chooses("580317")
+	if f.m.needsSignIn() || f.m.auth.who != "zofia" || f.m.auth.forgot.key != "" {
+		t.Fatalf("the window is not Zofia's, or keeps the key:\n%s", f.all())
+	}
+	for _, tab := range []tab{nowTab, machinesTab} {
+		f.press(string(tab))
+		f.shows("the recovery key gave a PIN to Zofia")
+	}
+	if f.m.now = f.now.Add(machines.KeyUseShownFor); f.m.keyNotice() != nil {
+		t.Error("the notice outlasts its week")
+	}
+}
+
+func TestASuccessorTakesOverWithTheKey(t *testing.T) {
+	f := forget(t)
+	f.typesKey(f.key)
+	f.write(whoID, " Piotr  Wójcik ")
+	f.shows("a new person, with a manager’s rights")
+	f.press(nextID)
+	f.chooses("580317")
+	if who, _ := f.m.auth.Who(); f.m.needsSignIn() || who.Name != "Piotr Wójcik" || f.m.auth.forbids(people.ClearPIN{Person: "zofia"}) != nil {
+		t.Fatalf("%+v does not manage the office:\n%s", who, f.all())
+	}
+}
+
+func TestAnotherKeyOrAnAbandonedOneOpensNothing(t *testing.T) {
+	f := forget(t)
+	f.typesKey(forget(t).key)
+	f.on(place(forgotKey))
+	f.shows("This is not the recovery key of this office")
+	f.press(backID)
+	f.typesKey(f.key)
+	f.on(place(forgotWho))
+	f.wait(forgotIdle + time.Second)
+	f.on("sign_in_name")
+	if f.m.auth.forgot.key != "" {
+		t.Error("the window keeps the key")
+	}
+}
+
+func TestAnOlderOfficeDoesNotOfferTheKey(t *testing.T) {
+	f := forget(t)
+	f.s.Machines.Level = office.Needs(people.SetPINWithKey{}) - 1
+	f.tell(feed.News{State: f.s, Now: f.now})
+	f.press(forgotID)
+	if f.on("sign_in_name"); strings.Contains(f.all(), "recovery key") {
+		t.Error(f.all())
+	}
+}

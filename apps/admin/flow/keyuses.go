@@ -1,0 +1,39 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+// keyNotice tells of the latest use of the recovery key, for a week.
+func (m Model) keyNotice() []page.Block {
+	uses := slices.DeleteFunc(slices.Clone(m.office.keyUses), func(u machines.KeyUse) bool { return m.now.Since(u.At) >= machines.KeyUseShownFor })
+	if len(uses) == 0 {
+		return nil
+	}
+	texts := []phrase.Text{m.keyUse(uses[len(uses)-1])}
+	if len(uses) > 1 {
+		texts = append(texts, phrase.T("bykey.used_more", "Number", strconv.Itoa(len(uses)-1)))
+	}
+	text := i18n.SayAll(m.look.Lang, append(texts, phrase.T("bykey.used_remedy")))
+	return []page.Block{{Kind: page.Note, ID: "key_used", Weight: page.Warning, Glyph: "key", Text: phrase.Words(text)}}
+}
+
+func (m Model) keyUse(u machines.KeyUse) phrase.Text {
+	when := m.date(u.At) + ", " + m.clock(u.At)
+	if u.Person != "" {
+		name := u.Person
+		if i := slices.IndexFunc(m.office.plan.People, func(p plan.Person) bool { return string(p.ID) == u.Person }); i >= 0 {
+			name = m.office.plan.People[i].Name
+		}
+		return phrase.T("bykey.used_pin", "When", when, "Name", name)
+	}
+	one, _ := (&machines.State{Machines: m.office.machines}).Machine(u.Machine)
+	return phrase.T("bykey.used_machine", "When", when, "Name", nameOf(one))
+}

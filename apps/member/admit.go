@@ -1,0 +1,64 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/internal/config"
+	"okienko/internal/enrol"
+	"okienko/internal/version"
+)
+
+// admit makes this machine a manager's computer with the recovery key. The first start reads the
+// lines that begin with a word and a colon.
+func admit(flags *flag.FlagSet) func(context.Context, string) error {
+	key := flags.String("key", "-", "file with the recovery key, or - for the input")
+	name := flags.String("name", hostname(), "what people call this machine")
+	at := flags.String("at", "", "any member of the office, host:port; several with commas. Without it, whoever is heard on the network is asked")
+	rescue := flags.Bool("rescue", false, "if the office stands still, go on without the voters that do not answer: they are gone for good")
+	aside := flags.Bool("set-aside", false, "set data of another office on this machine aside; it is kept")
+	return func(ctx context.Context, file string) error {
+		typed, err := recoveryKey(*key)
+		if err != nil {
+			return err
+		}
+		m, err := unjoined(ctx, file, *aside)
+		if err != nil {
+			return err
+		}
+		if err := portIsFree(m.Listen); err != nil {
+			return err
+		}
+		admitted, err := member.AdmitWithKey(ctx, member.KeyAdmission{
+			Folder: joining.Folder(m.Identity), Key: typed, Name: *name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(),
+			At: enrol.AddressesOr(ctx, config.TypedAddresses(*at)), Rescue: *rescue,
+		})
+		if err != nil {
+			sayMissingVoters(err)
+			return enrol.Remedied(err)
+		}
+		for _, lack := range admitted.Lacks {
+			fmt.Printf("Lacks: %s\n", lack)
+		}
+		fmt.Printf("This machine is %q now, %s.\nStart it with \"okienko-member run\", or start its window. Then revoke the lost machines.\n",
+			admitted.Papers.Name, admitted.Papers.Machine)
+		return nil
+	}
+}
+
+func sayMissingVoters(err error) {
+	var stands *member.NoMajorityError
+	if !errors.As(err, &stands) {
+		return
+	}
+	for _, name := range stands.Silent {
+		fmt.Printf("Silent: %s\n", name)
+	}
+	fmt.Printf("Complete until: %s\n", stands.Newest.Time().Local().Format(time.RFC3339))
+}

@@ -1,0 +1,90 @@
+package joining
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/json"
+)
+
+// Whoever has the recovery key needs no invitation: the key decrypts the office's own, with which a
+// machine can certify itself. So a member only passes on what it stores, and needs neither secrets
+// nor a majority.
+
+// Register is what a machine needs, besides the recovery key, to certify itself.
+type Register struct {
+	Office      string    `json:"office"`
+	Level       int       `json:"level"`       // the feature level that is active
+	Authorities [][]byte  `json:"authorities"` // DER, oldest first
+	Sealed      []byte    `json:"sealed"`      // the key of the newest
+	Members     []Address `json:"members"`
+}
+
+// Registrar is a Host that also serves newcomers with the recovery key.
+type Registrar interface {
+	// Register returns the office's register, and the recipient of its recovery key.
+	Register() (_ Register, recovery string)
+}
+
+// mostAddresses keeps a Register within one message.
+const mostAddresses = 64
+
+// keyed returns the register, encrypted to the recovery key.
+func (r *Reception) keyed(ask joinRequest) ([]byte, error) {
+	host, is := r.Host.(Registrar)
+	if !is {
+		return nil, Refuse(Misunderstood, "", nil)
+	}
+	register, recovery := host.Register()
+	switch {
+	case register.Office == "":
+		return nil, Refuse(OfficeBusy, "", nil) // it has not loaded the office yet
+	case recovery == "" || len(register.Sealed) == 0:
+		return nil, Refuse(NoRecoveryKey, "", nil)
+	}
+	if err := r.checkClock(ask); err != nil {
+		return nil, err
+	}
+	register.Members = register.Members[:min(len(register.Members), mostAddresses)]
+	text, err := json.Marshal(register)
+	if err != nil {
+		return nil, err
+	}
+	return Seal(text, recovery)
+}
+
+// ByRecoveryKey returns the register and the authority of the office that secret opens. It sends
+// nothing about the key, and needs none of the newcomer's own.
+func (n Newcomer) ByRecoveryKey(ctx context.Context, secret string, addresses ...string) (r Register, a Authority, err error) {
+	// The office is not known yet. Every later connection is checked against the authority.
+	trust := func(tls.ConnectionState) error { return nil }
+	_, err = n.firstOf(ctx, addresses, trust, func(c *tls.Conn) (_ Papers, err error) {
+		if _, err := send(c, kindKeyed, joinRequest{Level: n.Level, Version: n.Version, Now: n.now().UTC()}); err != nil {
+			return Papers{}, err
+		}
+		var sealed []byte
+		if _, err := receive(c, kindRegister, &sealed); err != nil {
+			return Papers{}, err
+		}
+		r, a, err = openRegister(sealed, secret)
+		return Papers{}, err
+	})
+	return r, a, err
+}
+
+func openRegister(sealed []byte, secret string) (r Register, a Authority, err error) {
+	text, err := Open(sealed, secret)
+	if err != nil {
+		return r, a, Refuse(WrongKey, "", nil)
+	}
+	if err := json.Unmarshal(text, &r); err != nil {
+		return r, a, Refuse(Misunderstood, "", err)
+	}
+	roots, err := Roots(r.Authorities)
+	if err == nil {
+		a, err = OpenAuthority(r.Sealed, secret, roots)
+	}
+	if err != nil { // the key is new, and the office's is not encrypted to it yet
+		return r, a, Refuse(OfficeBusy, "", err)
+	}
+	return r, a, nil
+}

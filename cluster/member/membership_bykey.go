@@ -1,0 +1,300 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// KeyAdmission holds the parameters for admitting a manager's computer with the recovery key.
+type KeyAdmission struct {
+	Folder    joining.Folder // of a machine that belongs to no office
+	Key       string         // the recovery key, as a person types it
+	Name      string         // the machine's display name
+	Addresses []string       // where its member will listen
+	Version   string         // program version, for display
+	At        []string       // where to look for the office
+
+	// Rescue says that the voters that do not answer are gone for good. If the office has no
+	// majority without them, it goes on from the newest surviving copy.
+	Rescue  bool
+	Network cluster.Network // nil means the real network
+}
+
+// KeyAdmitted is the result of AdmitWithKey.
+type KeyAdmitted struct {
+	Papers  joining.Papers
+	Rescued bool   // the office had no majority
+	Lacks   []Lack // what the office uses, and no member that answers can have
+}
+
+// Lack is something that only trusted members store, so that the recovery key cannot bring it back.
+type Lack string
+
+// The lacks.
+const (
+	LacksContacts     Lack = "contacts"
+	LacksMailPassword Lack = "mail_password"
+	LacksPictures     Lack = "pictures"
+)
+
+// NoMajorityError is the cause of a joining.NoMajority refusal.
+type NoMajorityError struct {
+	Silent []string     // names of the voters that do not answer
+	Newest queue.Moment // what happened later is lost by a rescue
+}
+
+// Error names the silent voters.
+func (e *NoMajorityError) Error() string {
+	return "the office stands still without " + strings.Join(e.Silent, ", ")
+}
+
+// The timeouts of the steps of AdmitWithKey, and its polling interval.
+const (
+	keySurveyFor = 15 * time.Second
+	keyStepFor   = time.Minute
+	keyRescueFor = 2 * time.Minute
+	keyAgain     = 300 * time.Millisecond
+)
+
+// AdmitWithKey makes this machine a manager's computer of the office that the recovery key opens, and
+// stores its credentials. Any one member is enough, even a public one. After an error it can be
+// called again.
+func AdmitWithKey(ctx context.Context, k KeyAdmission) (KeyAdmitted, error) {
+	a := keyAdmission{KeyAdmission: k, states: make(chan func(*office.State), 1)}
+	if err := a.certify(ctx); err != nil {
+		return KeyAdmitted{}, err
+	}
+	a.client = cluster.Open(cluster.ClientConfig{Identity: a.identity, Members: cluster.MembersOf(a.result.Papers), News: a.news})
+	defer a.client.Close()
+	for _, step := range []func(context.Context) error{a.ensureMajority, a.register, a.shareSecrets, a.findLacks} {
+		if err := step(ctx); err != nil {
+			return KeyAdmitted{}, err
+		}
+	}
+	return a.result, k.Folder.Keep(a.result.Papers)
+}
+
+// keyAdmission is one run of AdmitWithKey.
+type keyAdmission struct {
+	KeyAdmission
+	secret   string
+	entry    machines.AdmitWithKey // without its proof
+	identity *cluster.Identity
+	client   *cluster.Client
+	states   chan func(*office.State) // see read
+	members  []cluster.Member
+	found    map[machines.ID]cluster.Stored // those that answer
+	result   KeyAdmitted
+}
+
+// certify gets the office's key from any member, and signs this machine's certificate with it.
+func (a *keyAdmission) certify(ctx context.Context) (err error) {
+	if a.secret, _, err = joining.ParseRecoveryKey(a.Key); err != nil {
+		return err
+	}
+	n := joining.Newcomer{Level: office.Level, Version: a.Version}
+	if a.Network != nil {
+		n.Dial = a.Network.Dial
+	}
+	register, authority, err := n.ByRecoveryKey(ctx, a.secret, a.At...)
+	switch {
+	case err != nil:
+		return err
+	case register.Level < queue.WayBackLevel:
+		return joining.Refuse(joining.OfficeTooOld, "", nil)
+	case register.Level > office.Level:
+		return joining.Refuse(joining.Misunderstood, "", errors.New("the office is newer than this program"))
+	}
+	keys, err := a.Folder.Keys()
+	if err != nil {
+		return err
+	}
+	p := joining.Papers{
+		Office: register.Office, Role: string(machines.Admin), Name: a.Name, Keeps: true,
+		Authorities: register.Authorities, Members: register.Members,
+	}
+	if p.Machine, err = joining.MachineID(&keys.Machine.PublicKey); err != nil {
+		return err
+	}
+	cert, err := authority.Issue(&keys.Machine.PublicKey, joining.Subject{Machine: p.Machine, Role: p.Role, Office: p.Office}, time.Now())
+	if err != nil {
+		return err
+	}
+	p.Certificate = cert.Raw
+	a.result.Papers, a.entry = p, machines.AdmitWithKey{
+		Machine: machines.ID(p.Machine), Name: a.Name, Key: cluster.KeyOf(cert), Recipient: keys.Recipient, Addresses: a.Addresses,
+		Level: office.Level, Version: a.Version, Serial: cert.SerialNumber.Text(16), Expires: queue.At(cert.NotAfter),
+	}
+	if a.identity, err = cluster.NewIdentity(cluster.Proof{Pair: p.Pair(keys)}); err != nil {
+		return err
+	}
+	a.identity.Network = a.Network
+	return a.identity.Install(p)
+}
+
+// ensureMajority rescues the office if it needs that, and if the person has agreed.
+func (a *keyAdmission) ensureMajority(ctx context.Context) error {
+	var register machines.State
+	err := a.read(ctx, func(s *office.State) {
+		register = s.Machines
+		register.Machines, register.Authorities = slices.Clone(register.Machines), slices.Clone(register.Authorities)
+	})
+	if err != nil {
+		return err
+	}
+	a.members = append(cluster.MembersOf(a.result.Papers), cluster.MembersIn(&register)...)
+	survey, cancel := context.WithTimeout(ctx, keySurveyFor)
+	defer cancel()
+	a.found, _ = cluster.AwaitLeader(survey, a.identity, a.members)
+	newest := cluster.Newest(a.found)
+	switch {
+	case len(a.found) == 0:
+		return joining.Refuse(joining.NobodyThere, "", nil)
+	case cluster.Works(a.found):
+		return nil
+	case !a.Rescue:
+		return joining.Refuse(joining.NoMajority, "", &NoMajorityError{Silent: a.silent(&register, newest.Voters), Newest: newest.At})
+	}
+	rescue, cancel := context.WithTimeout(ctx, keyRescueFor)
+	defer cancel()
+	switch err := cluster.Rescue(rescue, a.identity, &register, a.members, newest.Machine, a.Key); {
+	case errors.Is(err, cluster.ErrOfficeLives):
+		return nil
+	case errors.Is(err, cluster.ErrWrongKey):
+		return joining.Refuse(joining.WrongKey, "", nil)
+	case err != nil:
+		return joining.Refuse(joining.NotRescued, "", err)
+	}
+	a.result.Rescued = true
+	return nil
+}
+
+// silent returns the names of the voters that do not answer, or have lost their data.
+func (a *keyAdmission) silent(register *machines.State, voters []machines.ID) (names []string) {
+	for _, id := range voters {
+		if one, answers := a.found[id]; !answers || one.Lacks {
+			m, _ := register.Machine(id)
+			names = append(names, cmp.Or(m.Name, string(id)))
+		}
+	}
+	return names
+}
+
+// register sends the signed admission. A proof is refused if it was made from an outdated state, and
+// is then made again.
+func (a *keyAdmission) register(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
+	defer cancel()
+	for ; ; wait(ctx, keyAgain) {
+		c, recovery, statement := a.entry, "", []byte(nil)
+		err := a.read(ctx, func(s *office.State) { recovery, statement = s.Machines.Recovery, s.Machines.KeyStatement(c.Terms()) })
+		if err != nil {
+			return err
+		}
+		if recovery != joining.RecipientOf(a.secret) { // the first member to answer had missed its replacement
+			return joining.Refuse(joining.WrongKey, "", nil)
+		}
+		if c.Proof, err = joining.SignWithRecoveryKey(a.secret, statement); err != nil {
+			return err
+		}
+		switch answer, err := a.client.Do(ctx, c); {
+		case err != nil:
+			return joining.Refuse(joining.OfficeBusy, "", err)
+		case answer.Refusal == nil:
+			return nil
+		case answer.Refusal.Code != machines.WrongRecoveryKey:
+			return joining.Refuse(cmp.Or(joiningCodes[answer.Refusal.Code], joining.OfficeBusy), "", answer.Refusal)
+		}
+	}
+}
+
+// shareSecrets encrypts the office's secrets to this machine too. Members do that for other
+// newcomers, but those that could may be gone.
+func (a *keyAdmission) shareSecrets(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
+	defer cancel()
+	sender := ownSender{directory: newDirectory(a.identity, a.members), to: slices.Sorted(maps.Keys(a.found)), client: "key-" + a.client.Name()}
+	for ; ; wait(ctx, keyAgain) {
+		var due []office.Command
+		var failed error
+		if err := a.read(ctx, func(s *office.State) { due, failed = a.resealing(s) }); err != nil {
+			return errors.Join(err, sender.refused)
+		}
+		if failed != nil {
+			return fmt.Errorf("encrypt the office's key to this machine: %w", failed)
+		}
+		if len(due) > 0 && sender.sendAll(ctx, due) {
+			return nil
+		}
+	}
+}
+
+// resealing returns the commands for shareSecrets, or none while s lacks the admission.
+func (a *keyAdmission) resealing(s *office.State) ([]office.Command, error) {
+	if entry, _ := s.Machines.Machine(a.entry.Machine); entry.Serial != a.entry.Serial {
+		return nil, nil
+	}
+	authority, err := cluster.OpenOffice(&s.Machines, a.Key)
+	if err != nil {
+		return nil, err
+	}
+	sealed, err := authority.SealKey(entitled(&s.Machines)...)
+	return append(reshare(s, a.secret), machines.SealAuthority{Sealed: sealed, Since: s.Machines.Authorities[len(s.Machines.Authorities)-1].Since}), err
+}
+
+func (a *keyAdmission) findLacks(ctx context.Context) error {
+	return a.read(ctx, func(s *office.State) {
+		for id := range a.found {
+			if m, _ := s.Machines.Machine(id); m.SharesSecrets() {
+				return
+			}
+		}
+		password := s.Bookings.Server.Password
+		if slices.ContainsFunc(s.Bookings.Keys(), func(key string) bool { return key != password.Key }) {
+			a.result.Lacks = append(a.result.Lacks, LacksContacts)
+		}
+		if !password.IsZero() {
+			a.result.Lacks = append(a.result.Lacks, LacksMailPassword)
+		}
+		if len(s.Signage.Files()) > 0 {
+			a.result.Lacks = append(a.result.Lacks, LacksPictures)
+		}
+	})
+}
+
+// read calls f with the client's copy of the office, which may be read only during its news. After an
+// error, the admission is over.
+func (a *keyAdmission) read(ctx context.Context, f func(*office.State)) error {
+	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
+	defer cancel()
+	done := make(chan struct{})
+	a.states <- func(s *office.State) { f(s); close(done) }
+	a.client.Refresh()
+	select {
+	case <-done:
+		return nil
+	case <-ctx.Done():
+		return joining.Refuse(joining.OfficeBusy, "", context.Cause(ctx))
+	}
+}
+
+func (a *keyAdmission) news(n feed.News) {
+	select {
+	case f := <-a.states:
+		f(n.State)
+	default:
+	}
+}

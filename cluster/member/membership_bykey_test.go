@@ -1,0 +1,185 @@
+package member_test
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/internal/feed"
+	"okienko/internal/secrets"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+	"okienko/office/people"
+)
+
+const zofiasPIN = "735281"
+
+// managedOffice returns an open office with PINs: a manager's computer, and kiosks that hold no secrets.
+func managedOffice(t *testing.T, kiosks int) (manager *clustertest.Formed, others []*clustertest.Formed, key string) {
+	t.Helper()
+	manager, key = clustertest.FoundTuned(t, officetest.Plan(officetest.WithPeople), hasten)
+	w := manager.Window()
+	w.OpenDay()
+	for range kiosks {
+		kiosk := clustertest.Machine(t)
+		kiosk.Tune = hasten
+		kiosk.Join(w.Invite("door", machines.Kiosk, true).Text)
+		kiosk.Start()
+		others = append(others, kiosk)
+	}
+	w.Until("the secrets are shared", sealedTo(manager.Keys.Recipient))
+	pin, err := secrets.New(manager.Keys.Sealing).SetPIN("zofia", w.State().People.Pepper, zofiasPIN)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.Must(pin)
+	health(t, w, "the voters have settled", func(h cluster.Health) bool { return h.Settled && h.Tolerated == kiosks/2 })
+	w.Must(clustertest.Issue())
+	for _, kiosk := range others {
+		windowOnOwn(t, kiosk).Until("the kiosk has everything", hasTickets(1))
+	}
+	return manager, others, key
+}
+
+// windowOnOwn returns a window that begins with its own machine's member.
+func windowOnOwn(t *testing.T, f *clustertest.Formed) *clustertest.Window {
+	t.Helper()
+	identity, papers, err := cluster.LoadJoined(f.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: []cluster.Member{{ID: papers.Machine, Address: f.Address}}})
+}
+
+func admitWithKey(f *clustertest.Formed, key string, rescue bool, at *clustertest.Formed) (member.KeyAdmitted, error) {
+	return member.AdmitWithKey(f.T.Context(), member.KeyAdmission{
+		Folder: f.Folder, Key: key, Name: "new office", Addresses: []string{f.Address}, At: []string{at.Address}, Rescue: rescue,
+	})
+}
+
+// manages starts an admitted machine. Its manager signs in with the old PIN, removes the lost
+// computer and admits another, for which the machine needs the office's key.
+func manages(t *testing.T, f, lost *clustertest.Formed) {
+	t.Helper()
+	f.Start()
+	w := f.Window()
+	w.Until("it has the secrets", func(s *office.State) bool { return slices.Contains(s.People.Pepper.To, f.Keys.Recipient) })
+	s := w.State()
+	if uses := s.Machines.KeyUses; len(uses) != 1 || string(uses[0].Machine) != f.Papers().Machine {
+		t.Errorf("the uses of the key are %+v", uses)
+	}
+	pin, _ := s.People.PIN("zofia")
+	proof, err := secrets.New(f.Keys.Sealing).SignIn(pin, s.People.Pepper, zofiasPIN, f.Papers().Machine, w.Name())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, signedIn := w.Must(proof)[0].(people.SignedIn); !signedIn {
+		t.Fatal("the old PIN does not work")
+	}
+	w.Must(machines.RevokeMachine{Machine: machines.ID(lost.Papers().Machine)})
+	invited := w.Invite("desk", machines.Desk, false)
+	windowOnOwn(t, f).Until("its member knows the invitation", func(s *office.State) bool {
+		_, known := s.Machines.Invitation(invited.ID)
+		return known
+	})
+	clustertest.Machine(t).Join(invited.Text)
+	w.Must(clustertest.Issue())
+	w.Until("no ticket is lost", hasTickets(2))
+}
+
+// Two kiosks keep the queue going, and have neither the office's key nor the pepper.
+func TestTheRecoveryKeyAdmitsAManagersComputer(t *testing.T) {
+	t.Parallel()
+	lost, kiosks, key := managedOffice(t, 2)
+	lost.Member.Drop()
+	lost.Member = nil
+
+	fresh := clustertest.Machine(t)
+	other, _, err := joining.NewSealingKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := admitWithKey(fresh, other, true, kiosks[0]); joining.CodeOf(err) != joining.WrongKey || fresh.Folder.Joined() {
+		t.Fatalf("another key comes to %v", err)
+	}
+	got, err := admitWithKey(fresh, key, false, kiosks[0])
+	if err != nil || got.Rescued || len(got.Lacks) > 0 {
+		t.Fatalf("%+v, %v", got, err)
+	}
+	manages(t, fresh, lost)
+}
+
+// The lost computer was the only voter. The office goes on from the kiosk's copy, but only on request.
+func TestTheRecoveryKeyRescuesWhatStandsStill(t *testing.T) {
+	t.Parallel()
+	lost, kiosks, key := managedOffice(t, 1)
+	kiosk, w := kiosks[0], windowOnOwn(t, kiosks[0])
+	w.UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
+	lost.Member.Drop()
+	lost.Member = nil
+
+	fresh := clustertest.Machine(t)
+	var stands *member.NoMajorityError
+	w.UntilContact("the kiosk misses its leader", func(c feed.Contact) bool { return !c.Current })
+	_, err := admitWithKey(fresh, key, false, kiosk)
+	if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
+		t.Fatalf("without leave to rescue it comes to %v", err)
+	}
+	admitted := make(chan error, 1)
+	go func() { _, err := admitWithKey(fresh, key, true, kiosk); admitted <- err }()
+	select {
+	case err := <-admitted:
+		t.Fatalf("the kiosk was not asked to take over: %v", err)
+	case f := <-kiosk.Member.Failed():
+		if f.Trouble != feed.BeingRepaired {
+			t.Fatal(f)
+		}
+	}
+	restartRescued(t, kiosk)
+	if err := <-admitted; err != nil {
+		t.Fatal(err)
+	}
+	manages(t, fresh, lost)
+}
+
+// restartRescued starts a member that was told to go on alone, as its program does.
+func restartRescued(t *testing.T, f *clustertest.Formed) {
+	t.Helper()
+	f.Stop()
+	cfg := member.Config{Dir: f.Dir}
+	if err := cfg.FromFolder(f.Folder); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := member.CarryOut(cfg); err != nil {
+		t.Fatal(err)
+	}
+	f.Start()
+}
+
+// The first attempt ends after the admission, before the credentials are stored.
+func TestAnAdmissionWithTheKeyIsRepeated(t *testing.T) {
+	t.Parallel()
+	manager, key := clustertest.Found(t, officetest.Plan())
+	w := manager.Window()
+	w.OpenDay()
+	fresh := clustertest.Machine(t)
+	for range 2 {
+		if err := os.RemoveAll(filepath.Join(string(fresh.Folder), "papers.json")); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := admitWithKey(fresh, key, false, manager); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.Until("it is listed once, as a member", func(s *office.State) bool {
+		all := s.Machines.Machines
+		return len(s.Machines.KeyUses) == 2 && len(all) == 2 && all[1].Keeps && all[1].Name == "new office"
+	})
+}

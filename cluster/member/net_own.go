@@ -1,0 +1,55 @@
+package member
+
+import (
+	"context"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/wire"
+)
+
+// ownSender sends a member's own commands before that member runs.
+type ownSender struct {
+	directory *directory
+	to        []machines.ID // one of them leads
+	client    string
+	seq       uint64
+	refused   error // the last refusal
+}
+
+// sendAll reports whether the leader has accepted all commands.
+func (o *ownSender) sendAll(ctx context.Context, due []office.Command) bool {
+	for _, id := range o.to {
+		for len(due) > 0 && o.send(ctx, string(id), due[0]) {
+			due = due[1:]
+		}
+	}
+	return len(due) == 0
+}
+
+func (o *ownSender) send(ctx context.Context, member string, c office.Command) (accepted bool) {
+	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	defer cancel()
+	o.seq++
+	body, err := wire.EncodeEnvelope(office.Envelope{Client: o.client, Seq: o.seq, Level: office.Needs(c), Own: true, Command: c})
+	line := peerConn{id: member}
+	defer line.close()
+	if err != nil || line.open(ctx, o.directory) != nil || line.conn.Submit(1, body, false) != nil {
+		return false
+	}
+	defer context.AfterFunc(ctx, line.conn.Close)()
+	for {
+		f, err := line.conn.Receive(true)
+		switch {
+		case err != nil || f.Kind == cluster.FrameRetry || f.Kind == cluster.FrameRejected:
+			return false
+		case f.Kind == cluster.FrameAnswer:
+			answer, err := wire.DecodeAnswer(f.Body)
+			if answer.Refusal != nil {
+				o.refused = answer.Refusal
+			}
+			return err == nil && answer.Refusal == nil
+		}
+	}
+}

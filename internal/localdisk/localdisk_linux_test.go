@@ -1,0 +1,22 @@
+package localdisk
+
+import "testing"
+
+func TestSharesAndSticksAreNotLocal(t *testing.T) {
+	const mounts = `/dev/sda1 / ext4 rw 0 0
+/dev/sdb1 /srv xfs rw 0 0
+//server/kopie /mnt/kopie\040urzędu cifs rw 0 0
+server:/okienko /srv/nas nfs4 rw 0 0
+/dev/sda3 /srv/nas/cache ext4 rw 0 0
+backup@server: /mnt/ssh fuse.sshfs rw 0 0
+/dev/sdc1 /media/zofia/STICK vfat rw 0 0
+`
+	for folder, local := range map[string]bool{
+		"/var/lib/okienko/backups": true, "/srv/nas2": true, "/srv/nas/cache/x": true, "/media/zofia/UNPLUGGED": true,
+		"/mnt/kopie urzędu/okienko": false, "/srv/nas": false, "/mnt/ssh/a": false, "/media/zofia/STICK/kopie": false,
+	} {
+		if got := holdsAmong(mounts, folder); got != local {
+			t.Errorf("%s is local: %v", folder, got)
+		}
+	}
+}

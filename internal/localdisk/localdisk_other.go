@@ -1,0 +1,5 @@
+//go:build !linux && !windows
+
+package localdisk
+
+func holds(string) bool { return false }

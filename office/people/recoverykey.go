@@ -1,0 +1,83 @@
+package people
+
+import (
+	"crypto/ed25519"
+	"slices"
+
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// SetPINWithKey gives a manager a PIN of their choice on the strength of the recovery key, and signs
+// them in. A person who is no manager becomes one, since the only one may have left.
+type SetPINWithKey struct {
+	Person   plan.PersonID `json:"person"`
+	Name     string        `json:"name,omitempty"` // of a person who is not in the plan yet
+	Pepper   string        `json:"pepper"`         // as in SetPIN
+	Salt     []byte        `json:"salt"`
+	Verifier []byte        `json:"verifier"`
+	Proof    []byte        `json:"proof"` // of Terms; see machines.State.ProveKey
+}
+
+// Kind names the command in the log.
+func (SetPINWithKey) Kind() string { return "set_pin_with_key" }
+
+// Terms returns what the recovery key signs. They name the window, so that no other gets the sign-in.
+func (c SetPINWithKey) Terms(machine, client string) []string {
+	return []string{c.Kind(), machine, client, string(c.Person), c.Name, c.Pepper, string(c.Salt), string(c.Verifier)}
+}
+
+func (c SetPINWithKey) apply(s *State, in Scene) ([]queue.Event, *queue.Refusal) {
+	if r := in.Machines.ProveKey(c.Terms(in.Machine, in.Client), c.Proof); r != nil {
+		return nil, r
+	}
+	switch {
+	case !s.Pepper.Shared() || c.Pepper != s.Pepper.ID:
+		return nil, wrongField("pepper")
+	case len(c.Salt) != SaltSize:
+		return nil, wrongField("salt")
+	case len(c.Verifier) != ed25519.PublicKeySize:
+		return nil, wrongField("verifier")
+	}
+	events, refusal := c.appoint(in)
+	if refusal != nil {
+		return nil, refusal
+	}
+	s.put(SetPIN{Person: c.Person, Salt: c.Salt, Verifier: c.Verifier}, false, in.At)
+	s.signOutEverywhere(c.Person)
+	s.addSignIn(c.Person, in)
+	in.Machines.SpendKeyProof(machines.KeyUse{At: in.At, Machine: machines.ID(in.Machine), Person: string(c.Person)})
+	return append(events, PINSet{Person: c.Person}), nil
+}
+
+// appoint adopts a plan in which the person may edit people everywhere, unless they may already.
+func (c SetPINWithKey) appoint(in Scene) ([]queue.Event, *queue.Refusal) {
+	at := slices.IndexFunc(in.Plan.People, func(p plan.Person) bool { return p.ID == c.Person })
+	switch {
+	case (at < 0) != (c.Name != ""): // the plan has changed since the name was chosen
+		return nil, refuse(queue.UnknownPerson, "person", string(c.Person))
+	case at >= 0 && in.Plan.MayEverywhere(c.Person, plan.EditPeople):
+		return nil, nil
+	}
+	next := *in.Plan
+	next.Revision, next.People = next.Revision+1, slices.Clone(next.People)
+	if at < 0 {
+		at, next.People = len(next.People), append(next.People, plan.Person{ID: c.Person, Name: c.Name})
+	}
+	next.People[at].Grants = slices.Concat(next.People[at].Grants, managerGrants(in.Plan))
+	_, events, refusal := in.Queue.Apply(queue.AdoptPlan{Plan: next}, in.At)
+	return events, refusal
+}
+
+// managerGrants returns the role of a manager or, if the plan has redefined that, a manager's own roles.
+func managerGrants(p *plan.Plan) []plan.Grant {
+	if role, _ := p.Role(plan.Manager); !slices.Contains(role.Rights, plan.EditPeople) {
+		for _, one := range p.People {
+			if p.MayEverywhere(one.ID, plan.EditPeople) {
+				return one.Grants
+			}
+		}
+	}
+	return []plan.Grant{{Role: plan.Manager}}
+}
