@@ -24,3 +24,15 @@ func (c *Client) Booking(ctx context.Context, id booking.ID) (view booking.View,
 	err = c.Ask(ctx, AboutBooking, id, &view)
 	return view, err
 }
+
+// BookingQuestion is the long form of the question AboutBooking.
+type BookingQuestion struct {
+	Booking   booking.ID `json:"booking"`
+	LastKnown bool       `json:"last_known,omitempty"` // a member without a majority answers too
+}
+
+// LastKnownBooking is like Booking, but takes the word of a member that is not current.
+func (c *Client) LastKnownBooking(ctx context.Context, id booking.ID) (view booking.View, err error) {
+	err = c.Ask(ctx, AboutBooking, BookingQuestion{id, true}, &view)
+	return view, err
+}

@@ -28,6 +28,8 @@ type PublicVersion struct {
 type PublicQuestion struct {
 	PublicVersion
 	Apart bool `json:"apart,omitempty"` // the asker takes ended tickets apart from Live; earlier releases do not
+
+	LastKnown bool `json:"last_known,omitempty"` // answer at once, also without a majority
 }
 
 // Public is the public view of the office. On the wire it lacks the parts that the asker has.
@@ -36,6 +38,9 @@ type Public struct {
 	At      queue.Moment  `json:"at"` // when the member answered, by the office's clock
 	Setup   *public.Setup `json:"setup,omitempty"`
 	Live    *public.Live  `json:"live,omitempty"`
+
+	Lapsed   bool         `json:"lapsed,omitempty"`   // booking.ReportPages is due
+	Reopened queue.Moment `json:"reopened,omitempty"` // when a manager last opened on-line booking again
 
 	parts *liveParts // a pointer, so that Public stays comparable
 }
@@ -49,6 +54,16 @@ type liveParts struct {
 // Public returns the public view as soon as it differs from known, which may be zero, or after
 // PublicPoll. Unchanged parts are shared with known.
 func (c *Client) Public(ctx context.Context, known Public) (Public, error) {
+	return c.public(ctx, known, false)
+}
+
+// LastKnownPublic is like Public, but returns at once, and takes the word of a member that is not
+// current. At is then the time of its last command.
+func (c *Client) LastKnownPublic(ctx context.Context, known Public) (Public, error) {
+	return c.public(ctx, known, true)
+}
+
+func (c *Client) public(ctx context.Context, known Public, lastKnown bool) (Public, error) {
 	var reply struct {
 		Public
 		Ended []public.Ticket `json:"ended"` // the last entries of Version.Ended
@@ -57,7 +72,7 @@ func (c *Client) Public(ctx context.Context, known Public) (Public, error) {
 	if had == nil { // the caller made it, or it is zero
 		version, had = PublicVersion{Setup: version.Setup}, &liveParts{}
 	}
-	if err := c.Ask(ctx, AboutPublic, PublicQuestion{version, true}, &reply); err != nil {
+	if err := c.Ask(ctx, AboutPublic, PublicQuestion{version, true, lastKnown}, &reply); err != nil {
 		return known, err
 	}
 	told := reply.Public

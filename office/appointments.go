@@ -11,6 +11,19 @@ import (
 // BookingLevel is the feature level of appointments and of the web program.
 const BookingLevel = 5
 
+// bookingLevel returns the lowest feature level that supports a command about appointments.
+func bookingLevel(c booking.Command) int {
+	switch c := c.(type) {
+	case booking.ReportPages, booking.ReportFlood, booking.EndFlood, booking.ReportContacts, booking.DismissTroubles:
+		return queue.WayBackLevel
+	case booking.EndMail:
+		if c.Trouble != "" {
+			return queue.WayBackLevel
+		}
+	}
+	return BookingLevel
+}
+
 // expectAppointments tells the open day's queue who is still to come.
 func (s *State) expectAppointments() {
 	if date, err := calendar.ParseDate(s.Queue.Day.Date); err == nil && s.Queue.Day.Open {
@@ -18,10 +31,12 @@ func (s *State) expectAppointments() {
 	}
 }
 
-// online reports whether c is a command that residents give on the web.
+// online reports whether c is a command that residents give on the web, or a report of its pages.
 func online(c Command) bool {
 	switch c := c.(type) {
 	case queue.GiveUpOnline, queue.Postpone, booking.Hold, booking.Book, booking.Confirm, booking.WaitForEarlier, booking.DeclineEarlier:
+		return true
+	case booking.ReportPages, booking.ReportFlood:
 		return true
 	case booking.Move:
 		return c.ByStaff == booking.Online
@@ -38,10 +53,10 @@ func mayBook(machine machines.ID, role machines.Role, c booking.Command) bool {
 		return role == machines.Kiosk && speaksFor(machine, c) || mayHaveKiosk(role)
 	case booking.BookByStaff, booking.Move, booking.Cancel:
 		return role == machines.Desk || role == machines.Admin
-	case booking.SetMailServer, booking.SetZone:
+	case booking.SetMailServer, booking.SetZone, booking.EndFlood, booking.DismissTroubles:
 		return role == machines.Admin
 	}
-	return false // members send mail on their own
+	return false // members send mail and report contacts on their own
 }
 
 // changingBooking returns the rights to move or cancel a booking: none for its holder, and Issue for staff.
@@ -59,4 +74,13 @@ func (a permissionCheck) aboutBooking(id booking.ID) []need {
 		return []need{{right: plan.Issue, where: service.Department}}
 	}
 	return []need{{right: plan.Issue, where: anyDepartment}}
+}
+
+// aboutBookings requires Issue in the departments of all the bookings, and in at least one.
+func (a permissionCheck) aboutBookings(ids []booking.ID) []need {
+	needs := []need{{right: plan.Issue, where: anyDepartment}}
+	for _, id := range ids {
+		needs = append(needs, a.aboutBooking(id)...)
+	}
+	return needs
 }

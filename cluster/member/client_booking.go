@@ -30,20 +30,27 @@ func (m *Member) tellFreeTimes(_ context.Context, _ asker, asked json.RawMessage
 	return days, nil
 }
 
-func (m *Member) tellBooking(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
-	var id booking.ID
-	if json.Unmarshal(asked, &id) != nil {
+func (m *Member) tellBooking(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+	var q cluster.BookingQuestion
+	if json.Unmarshal(asked, &q.Booking) != nil && json.Unmarshal(asked, &q) != nil { // most ask with the identifier alone
 		return nil, errWrongRequest
 	}
-	if !m.current() {
+	if !q.LastKnown && !m.current() {
 		return nil, errRetry
 	}
 	var view booking.View
 	var known bool
+	var key string
 	now := queue.At(m.officeTime())
-	m.machine.withState(func(s *office.State) { view, known = s.Bookings.View(&s.Queue, id, now) })
+	m.machine.withState(func(s *office.State) {
+		b, _ := s.Bookings.Booking(q.Booking)
+		view, known = s.Bookings.View(&s.Queue, q.Booking, now)
+		key = b.Contact.Key
+	})
 	if !known {
 		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
 	}
+	view.MailLate = view.MailLate || view.Mails && m.holdsKeys() && m.lacksKey(key) // only a computer that is off has it
+	view.Unsealed = view.Phase == booking.Held && !q.LastKnown && !m.canSeal(ctx)
 	return view, nil
 }

@@ -80,10 +80,10 @@ func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (a
 		return nil, errWrongRequest
 	}
 	timeout := time.After(cluster.PublicPoll)
-	for over := false; ; {
+	for over := known.LastKnown; ; {
 		applied := p.m.machine.stream.changed()
 		f, forecasted := p.latestForecast()
-		if !p.m.current() {
+		if !known.LastKnown && !p.m.current() {
 			return nil, errRetry
 		}
 		reply, planned := p.reply(known, f)
@@ -115,6 +115,12 @@ func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r
 	p.updateLive(live, read, f)
 	p.updateSetup() // afterwards, so that it knows every service of the live part
 	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}, queue.At(p.m.officeTime())
+	p.m.machine.withState(func(s *office.State) {
+		r.Lapsed, r.Reopened = s.Bookings.Lapsed(r.At), s.Bookings.Reopened
+		if known.LastKnown {
+			r.At = s.Queue.Now
+		}
+	})
 	if known.Apart {
 		r.Ended, r.Version.Ended = p.ended.Since(known.Ended)
 	}

@@ -144,14 +144,14 @@ func (m *Member) findKeys(ctx context.Context, keyless []booking.Mail) (settled 
 }
 
 func (m *Member) dropMail(ctx context.Context, one booking.Mail, why string) {
-	m.withClaim(ctx, one, func() (again bool) {
+	m.withClaim(ctx, one, func() (trouble booking.Trouble, again bool) {
 		m.cfg.Log.Info("a mail is not sent", "mail", one.No, "kind", one.Kind, "why", why)
-		return false
+		return booking.MailDropped, false
 	})
 }
 
 // withClaim calls send if this member gets the sole right to a mail, and then ends the claim.
-func (m *Member) withClaim(ctx context.Context, one booking.Mail, send func() (again bool)) (claimed bool) {
+func (m *Member) withClaim(ctx context.Context, one booking.Mail, send func() (trouble booking.Trouble, again bool)) (claimed bool) {
 	if !m.claims.begin() {
 		return false
 	}
@@ -160,12 +160,18 @@ func (m *Member) withClaim(ctx context.Context, one booking.Mail, send func() (a
 	if answer.Refusal != nil {
 		return false
 	}
-	again := err != nil || send()
-	_, _ = m.submitAndApply(ctx, m.order(booking.EndMail{Mail: one.No, Again: again})) // otherwise the claim runs out
+	end := booking.EndMail{Mail: one.No, Again: true}
+	if err == nil {
+		end.Trouble, end.Again = send()
+	}
+	if m.level() < queue.WayBackLevel {
+		end.Trouble = ""
+	}
+	_, _ = m.submitAndApply(ctx, m.order(end)) // otherwise the claim runs out
 	return err == nil
 }
 
-// claims lets a member that shuts down finish the mail in hand, which nobody would try again.
+// claims lets a member that shuts down finish the mail in hand, which would otherwise be doubtful.
 type claims struct{ open, closing atomic.Bool }
 
 func (c *claims) begin() bool {

@@ -20,8 +20,7 @@ func (m *Member) tryServer(ctx context.Context, o *outbox, ready []booking.Mail)
 	}
 }
 
-// sendAll claims each mail only once the server is ready to take it, since a claim that is never
-// ended loses its mail.
+// sendAll returns a problem only if it concerns every mail.
 func (m *Member) sendAll(ctx context.Context, server booking.MailServer, ready []booking.Mail) *mail.Problem {
 	password, p := m.storedPassword(ctx, server)
 	if p != nil {
@@ -36,26 +35,35 @@ func (m *Member) sendAll(ctx context.Context, server booking.MailServer, ready [
 		if p := session.Ready(); p != nil {
 			return p
 		}
-		if !m.withClaim(ctx, one, func() bool { return m.send(session, one) }) {
+		if !m.send(ctx, session, one) {
 			break // the outbox has changed
 		}
 	}
 	return nil
 }
 
-// send writes a claimed mail from the present state and sends it. It reports whether to try again.
-func (m *Member) send(session *mail.Session, one booking.Mail) (again bool) {
+// send offers a mail to the server, and claims it just before its end. It reports whether to go on.
+func (m *Member) send(ctx context.Context, session *mail.Session, one booking.Mail) bool {
 	log, l := m.cfg.Log.With("mail", one.No, "kind", one.Kind), m.letter(one)
 	to, opened := m.openContact(l.Booking)
 	if l.Stale() || !opened || to.Mail == "" {
-		log.Info("a mail is not sent", "why", "it is out of date, or its booking has no address")
+		m.dropMail(ctx, one, "it is out of date, or its booking has no address")
 		return false
 	}
-	p := session.Send(l.Write(to))
-	if p == nil {
-		log.Info("a mail was sent")
-		return false
-	}
-	log.Warn("the mail server did not confirm a mail", "problem", p.Error(), "again", p.Again)
-	return p.Again
+	p := session.Offer(l.Write(to))
+	return m.withClaim(ctx, one, func() (trouble booking.Trouble, again bool) {
+		if p == nil {
+			p = session.Commit()
+		}
+		switch {
+		case p == nil:
+			log.Info("a mail was sent")
+			return "", false
+		case p.Doubtful:
+			log.Warn("the mail server did not confirm a mail, which may be lost", "problem", p.Error())
+			return booking.MailDoubtful, false
+		}
+		log.Warn("the mail server did not take a mail", "problem", p.Error(), "again", p.Again)
+		return booking.MailRefused, p.Again
+	})
 }

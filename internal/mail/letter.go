@@ -39,7 +39,7 @@ func (l Letter) Stale() bool {
 	case l.Now >= b.Ends():
 		return true
 	case l.Kind == booking.ConfirmMail:
-		return b.Phase != booking.Unconfirmed || l.Now >= b.Until || l.Plan.WebAddress() == ""
+		return b.Phase != booking.Unconfirmed || l.Now >= b.ConfirmBy(l.Now) || l.Plan.WebAddress() == ""
 	case l.Kind == booking.CancelledMail:
 		return b.Phase != booking.Cancelled
 	case l.Kind == booking.EarlierMail && l.Now >= l.Proposal.Until:

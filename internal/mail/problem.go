@@ -34,6 +34,8 @@ type Problem struct {
 
 	// Again means that the message has certainly not gone out, and that a later attempt may succeed.
 	Again bool
+	// Doubtful means that the message ended and the server did not reply, so it may have gone out.
+	Doubtful bool
 }
 
 // Error leaves out the detail, so that it can be logged.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
+	"io"
 	"net"
 	"slices"
 	"strings"
@@ -20,12 +21,13 @@ const (
 	quitFor = time.Second
 )
 
-// Session is an encrypted connection to a server. Each message takes Ready, and then Send.
+// Session is an encrypted connection to a server. Each message takes Ready, and then Send, or Offer and Commit.
 type Session struct {
 	from   string
 	conn   net.Conn
 	client *smtp.Client
 	used   bool        // a message was begun
+	body   io.Closer   // of a message that is offered and not committed
 	unhook func() bool // from the context
 }
 
@@ -119,6 +121,9 @@ func (s *Session) signIn(host, user, password string) *Problem {
 
 // Ready begins a message. After a problem the session is of no more use.
 func (s *Session) Ready() *Problem {
+	if s.body != nil {
+		return &Problem{Code: Broken, Again: true}
+	}
 	s.allow(stepFor)
 	if s.used {
 		if err := s.client.Reset(); err != nil {
@@ -134,6 +139,14 @@ func (s *Session) Ready() *Problem {
 
 // Send hands a message to the server.
 func (s *Session) Send(m Message) *Problem {
+	if p := s.Offer(m); p != nil {
+		return p
+	}
+	return s.Commit()
+}
+
+// Offer gives the server all of a message but its end. Without Commit, nothing is delivered.
+func (s *Session) Offer(m Message) *Problem {
 	text, err := m.encode(s.from)
 	if err != nil {
 		return &Problem{Code: Refused, Detail: err.Error()}
@@ -142,30 +155,37 @@ func (s *Session) Send(m Message) *Problem {
 	if err := s.client.Rcpt("<" + m.To + ">"); err != nil {
 		return refusal(Recipient, err)
 	}
-	return s.transmit(text)
-}
-
-func (s *Session) transmit(text []byte) *Problem {
 	body, err := s.client.Data()
 	if err == nil {
+		s.body = body
 		_, err = body.Write(text)
 	}
 	if err != nil {
 		return refusal(Refused, err)
 	}
+	return nil
+}
+
+// Commit ends the message that was offered, which lets the server deliver it.
+func (s *Session) Commit() *Problem {
+	body := s.body
+	s.body = nil
 	s.allow(2 * stepFor) // servers scan a message before they answer
 	if err := body.Close(); err != nil {
 		p := refusal(Refused, err)
-		p.Again = p.Again && p.Status != 0 // without a reply, it may have gone out
+		p.Doubtful = p.Status == 0
+		p.Again = p.Again && !p.Doubtful
 		return p
 	}
 	return nil
 }
 
-// Close ends the session.
+// Close ends the session, and abandons a message that is not committed.
 func (s *Session) Close() {
-	s.allow(quitFor)
-	_ = s.client.Quit() // what was accepted stays accepted
+	if s.body == nil { // any command would end the message first
+		s.allow(quitFor)
+		_ = s.client.Quit() // what was accepted stays accepted
+	}
 	s.hangUp()
 }
 

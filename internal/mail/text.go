@@ -72,7 +72,7 @@ func (w writer) body() string {
 	switch w.Kind {
 	case booking.ConfirmMail:
 		// The address may be mistyped, so the stranger who gets this is not told the service.
-		confirm := lines(w.say("mail.confirm", "Time", w.clock(w.Booking.Until)), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
+		confirm := lines(w.say("mail.confirm", "Time", w.clock(w.Booking.ConfirmBy(w.Now))), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
 		return paragraphs(w.time(), confirm, w.say("mail.not_you"))
 	case booking.CancelledMail:
 		return paragraphs(w.facts(), w.linkOrCall("mail.book_again", "", "mail.book_by_call"))

@@ -14,7 +14,7 @@ type Hold struct {
 }
 
 // Book turns a hold into a booking. With a mail address, in an office that sends mail and has a
-// web address for the link, it is Unconfirmed first. A repeat changes nothing.
+// web address for the link, it is Unconfirmed first, unless mail is stuck. A repeat changes nothing.
 type Book struct {
 	Booking ID     `json:"booking"`
 	Lang    string `json:"lang"`
@@ -85,9 +85,12 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		return nil, refuse(PlaceTaken)
 	}
 	b.Lang, b.Contact = c.Lang, c.Contact
-	if s.mails(*b) && q.Plan.WebAddress() != "" {
-		b.Phase, b.Until = Unconfirmed, now.Add(ConfirmFor)
-		s.queueMail(*b, ConfirmMail, now)
+	stuck := false
+	if q.AtLevel(queue.WayBackLevel) {
+		b.Made, stuck = now, s.MailStuck(now)
+	}
+	if s.mails(*b) && q.Plan.WebAddress() != "" && !stuck {
+		s.askToConfirm(b, q, now)
 	} else {
 		s.complete(b, now)
 	}
@@ -116,6 +119,7 @@ func checkDetails(lang string, contact Sealed) *queue.Refusal {
 // complete makes a booking final, and gives it its code.
 func (s *State) complete(b *Booking, now queue.Moment) {
 	b.Phase, b.Until, b.Code = Booked, 0, s.newCode(b.ID)
+	b.Unsent, b.Sent = false, 0
 	s.announce(*b, BookedMail, now)
 }
 

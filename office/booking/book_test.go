@@ -56,8 +56,9 @@ func TestWithoutAMailServerNothingIsConfirmed(t *testing.T) {
 	s.refused(booking.NeedsMail, booking.WaitForEarlier{Booking: id("a"), Wanted: true})
 }
 
-func TestAnUnconfirmedBookingLeavesNothing(t *testing.T) {
+func TestAnUnconfirmedBookingLeavesNothingAtLevel7(t *testing.T) {
 	s := newScene(t).withMail()
+	s.level = 7
 	s.must(hold("a", "25 09:00"))
 	s.must(booking.Book{Booking: id("a"), Contact: contact("a")})
 	s.until("23 08:00")

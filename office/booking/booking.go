@@ -47,6 +47,13 @@ type Booking struct {
 	Earlier queue.Moment   `json:"earlier,omitempty"` // when it joined the waiting list
 	For     ID             `json:"for,omitempty"`     // the booking to which this place is proposed
 	Ticket  queue.TicketID `json:"ticket,omitempty"`  // once arrived
+
+	Made    queue.Moment `json:"made,omitempty"`    // when it was booked on-line
+	Suspect bool         `json:"suspect,omitempty"` // see ReportFlood
+	Unsent  bool         `json:"unsent,omitempty"`  // while Unconfirmed: its link has not gone out yet
+	Sent    queue.Moment `json:"sent,omitempty"`    // while Unconfirmed: when its link went out
+	Lost    bool         `json:"lost,omitempty"`    // no computer can read its contact
+	Trouble Trouble      `json:"trouble,omitempty"`
 }
 
 // Ends returns the end of the booked slot.

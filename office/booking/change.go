@@ -36,6 +36,7 @@ func (c Move) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 		return nil, r
 	}
 	b.Changes++
+	b.Trouble = b.troubleAfter(c.ByStaff)
 	s.put(b)
 	s.announce(b, MovedMail, now)
 	s.endProposal(q, b.ID, now)
@@ -73,6 +74,7 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	}
 	b.Phase, b.Until, b.Earlier = Cancelled, now.Add(ReopenAfter), 0
 	b.Changes++
+	b.Trouble = b.troubleAfter(c.ByStaff)
 	s.announce(*b, CancelledMail, now)
 	s.dropIdleContact(b)
 	events := changed(*b)

@@ -45,23 +45,28 @@ type SetMailServer struct {
 	Server MailServer `json:"server"`
 }
 
-// ClaimMail gives its sender the sole right to send a due mail. It is sent when the server is ready
-// to take the message. A claim that is never ended is not tried again: the mail may have gone out.
+// ClaimMail gives its sender the sole right to send a due mail. It is sent when the server has all
+// but the end of the message. A claim that is never ended makes its mail doubtful.
 type ClaimMail struct {
 	Mail uint64 `json:"mail"`
 }
 
-// EndMail ends a claim: the mail was sent or refused for good, or is to be tried again.
+// EndMail ends a claim: the mail was sent or has failed, or is to be tried again.
 type EndMail struct {
 	Mail  uint64 `json:"mail"`
 	Again bool   `json:"again,omitempty"`
+
+	Trouble Trouble `json:"trouble,omitempty"` // why it has failed
 }
 
 // ClaimFor is how long a claim keeps other machines from sending.
 const ClaimFor = 2 * time.Minute
 
 // maxTries covers about 17 hours, with pauses that double from a minute.
-const maxTries = 10
+const (
+	maxTries   = 10
+	firstPause = time.Minute
+)
 
 // maxSetting limits each of the server's settings.
 const maxSetting = 254
@@ -108,7 +113,10 @@ func (c ClaimMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Ev
 		return nil, refuse(MailClaimed)
 	}
 	m.By, m.Claimed = q.By.Machine, now
-	s.endMail(func(o Mail) bool { return o.abandoned(now) })
+	if b := s.booking(m.Booking); b != nil && b.Unsent && m.Tries == 0 {
+		b.Until = m.claimEnds().Add(MailLate) // time to send the link again if this machine dies
+	}
+	s.endMail(func(o Mail) bool { return o.abandoned(now) }) // from queue.WayBackLevel on, a timer was quicker
 	return nil, nil
 }
 
@@ -117,7 +125,15 @@ func (s *State) OtherSending(machine string, now queue.Moment) bool {
 	return slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.By != "" && m.By != machine && !m.abandoned(now) })
 }
 
-func (m Mail) abandoned(now queue.Moment) bool { return m.By != "" && now.Since(m.Claimed) >= ClaimFor }
+func (m Mail) abandoned(now queue.Moment) bool { return m.By != "" && now >= m.claimEnds() }
+
+func (m Mail) claimEnds() queue.Moment { return m.Claimed.Add(ClaimFor) }
+
+// putOff ends a claim so that the mail is tried again, each time after a longer pause.
+func (m *Mail) putOff(now queue.Moment) {
+	m.By, m.Claimed, m.Due = "", 0, now.Add(firstPause<<m.Tries)
+	m.Tries++
+}
 
 func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	m := s.mail(c.Mail)
@@ -127,12 +143,22 @@ func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Even
 	case m.By != q.By.Machine:
 		return nil, refuse(MailClaimed)
 	case c.Again && m.Tries < maxTries && !s.superseded(*m):
-		m.By, m.Claimed, m.Due = "", 0, now.Add(time.Minute<<m.Tries)
-		m.Tries++
-	default:
+		m.putOff(now)
+	case !q.AtLevel(queue.WayBackLevel):
 		s.endMail(func(o Mail) bool { return o.No == c.Mail })
+	case c.Again:
+		s.finishMail(*m, MailRefused, now)
+	case c.Trouble == MailDoubtful:
+		s.doubt(m, now)
+	default:
+		s.finishMail(*m, c.Trouble, now)
 	}
 	return nil, nil
+}
+
+func (s *State) finishMail(m Mail, trouble Trouble, now queue.Moment) {
+	s.noteMail(m, trouble, now)
+	s.endMail(func(o Mail) bool { return o.No == m.No })
 }
 
 // superseded reports whether a mail's booking has changed while the mail was claimed.
@@ -151,7 +177,7 @@ func (s *State) mail(no uint64) *Mail {
 }
 
 // mails reports whether the holder of a booking gets mail.
-func (s *State) mails(b Booking) bool { return s.Server.Address != "" && b.Contact.HasMail }
+func (s *State) mails(b Booking) bool { return s.Server.Address != "" && b.Contact.HasMail && !b.Lost }
 
 func (s *State) queueMail(b Booking, kind MailKind, due queue.Moment) {
 	if s.mails(b) {
@@ -179,9 +205,12 @@ func (s *State) endMail(match func(Mail) bool) {
 	}
 }
 
-// dropIdleContact erases the contact of a cancelled booking once nothing is left to tell.
+// dropIdleContact erases the contact of a cancelled booking once nothing is left to tell, by mail or by staff.
 func (s *State) dropIdleContact(b *Booking) {
-	if b.Phase == Cancelled && !b.Contact.IsZero() && !slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.Booking == b.ID }) {
+	if b.Phase != Cancelled || b.Contact.IsZero() || b.Trouble != "" && !b.Lost {
+		return
+	}
+	if !slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.Booking == b.ID }) {
 		b.Contact = Sealed{}
 	}
 }

@@ -20,8 +20,9 @@ func TestOneMachineSendsAtATimeAndNothingTwice(t *testing.T) {
 	s.refused(booking.MailClaimed, booking.ClaimMail{Mail: second})
 	s.refused(booking.MailClaimed, booking.EndMail{Mail: first})
 	s.until("23 07:02") // m1 has died, perhaps after sending
-	s.refused(booking.MailClaimed, booking.ClaimMail{Mail: first})
+	s.refused(booking.UnknownMail, booking.ClaimMail{Mail: first})
 	s.want("sent", s.send(), "booked")
+	s.want("troubles", []booking.Trouble{s.get("a").Trouble, s.get("b").Trouble}, "[doubtful ]")
 	s.want("left", len(s.Bookings.Outbox), 0)
 }
 
@@ -39,7 +40,7 @@ func TestMailIsTriedAgainEverMoreSeldom(t *testing.T) {
 		s.now = s.Bookings.Outbox[0].Due
 	}
 	s.want("pauses", pauses, "[1 2 4 8 16 32 64 128 256 512]")
-	s.want("booking", s.get("a").Phase, booking.Booked)
+	s.want("booking", []any{s.get("a").Phase, s.get("a").Trouble}, "[booked refused]")
 }
 
 func TestMailOvertakenByAChangeIsNotTriedAgain(t *testing.T) {

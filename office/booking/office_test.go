@@ -71,14 +71,15 @@ func offer(change func(*plan.Offer)) func(*plan.Plan) {
 // scene is an office on Monday, 23 November 2026, at 7:00.
 type scene struct {
 	*office.State
-	t    tester
-	now  queue.Moment
-	from string
-	log  []office.Envelope
+	t     tester
+	now   queue.Moment
+	from  string
+	level int
+	log   []office.Envelope
 }
 
 func newScene(t tester, changes ...func(*plan.Plan)) *scene {
-	s := &scene{State: office.New(), t: t, now: at("23 07:00"), from: "m1"}
+	s := &scene{State: office.New(), t: t, now: at("23 07:00"), from: "m1", level: office.Level}
 	s.must(queue.AdoptPlan{Plan: town(changes...)})
 	s.must(booking.SetZone{Zone: booking.ZoneOf(warsaw, s.now)})
 	return s
@@ -91,7 +92,7 @@ func (s *scene) withMail() *scene {
 
 func (s *scene) do(c office.Command) office.Answer {
 	s.t.Helper()
-	e := office.Envelope{At: s.now, Origin: s.from, Client: "test", Seq: uint64(len(s.log) + 1), Level: office.Level, Command: c}
+	e := office.Envelope{At: s.now, Origin: s.from, Client: "test", Seq: uint64(len(s.log) + 1), Level: s.level, Command: c}
 	s.log = append(s.log, e)
 	step := s.Apply(e)
 	if step.Fault != "" {

@@ -16,7 +16,13 @@ type State struct {
 	Outbox   []Mail     `json:"outbox,omitempty"` // oldest first
 	LastMail uint64     `json:"last_mail,omitempty"`
 
-	expires queue.Moment // the earliest Until, or zero
+	LastSent queue.Moment `json:"last_sent,omitempty"` // when the server last took a mail
+	Outage   Outage       `json:"outage,omitzero"`     // the latest
+	Flood    queue.Moment `json:"flood,omitempty"`     // since when a ReportFlood waits for a manager
+	Reopened queue.Moment `json:"reopened,omitempty"`  // when the last one was ended
+
+	expires   queue.Moment // the earliest Until, or zero
+	claimEnds queue.Moment // when the earliest claim is abandoned, or zero
 }
 
 // MaxBookings is the most bookings that the state holds, including those of the past week.
@@ -24,12 +30,18 @@ const MaxBookings = 20_000
 
 // Empty reports whether the office has never used appointments or mail.
 func (s *State) Empty() bool {
-	return len(s.Zone.Offsets) == 0 && len(s.Bookings) == 0 && s.Server.Address == "" && s.LastMail == 0
+	return len(s.Zone.Offsets) == 0 && len(s.Bookings) == 0 && s.Server.Address == "" && s.LastMail == 0 &&
+		s.Outage == Outage{} && s.Flood == 0 && s.Reopened == 0
 }
 
 // Index derives what is not stored. It must be called after decoding a state.
 func (s *State) Index() {
-	s.expires = 0
+	s.expires, s.claimEnds = 0, 0
+	for i := range s.Outbox {
+		if m := &s.Outbox[i]; m.By != "" && (s.claimEnds == 0 || m.claimEnds() < s.claimEnds) {
+			s.claimEnds = m.claimEnds()
+		}
+	}
 	for i := range s.Bookings {
 		if until := s.Bookings[i].Until; until != 0 && (s.expires == 0 || until < s.expires) {
 			s.expires = until
@@ -87,6 +99,19 @@ func (s *State) find(match func(*Booking) bool) *Booking {
 		}
 	}
 	return nil
+}
+
+// each changes those of the named bookings that exist. The change must neither insert nor remove one.
+func (s *State) each(ids []ID, change func(*Booking)) {
+	named := make(map[ID]bool, len(ids))
+	for _, id := range ids {
+		named[id] = true
+	}
+	for i := range s.Bookings {
+		if named[s.Bookings[i].ID] {
+			change(&s.Bookings[i])
+		}
+	}
 }
 
 func valueOf(b *Booking) (Booking, bool) {

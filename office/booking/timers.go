@@ -12,16 +12,28 @@ func (s *State) NextTimer(q *queue.State) (queue.Moment, bool) {
 		return 0, false
 	}
 	next := max(s.Bookings[0].At.Add(KeepFor), q.ErasingResumes())
-	if s.expires != 0 {
-		next = min(next, s.expires)
+	if end := s.nextEnd(q); end != 0 {
+		next = min(next, end)
 	}
 	return next, true
 }
 
-// FireTimers ends the phases whose time is up, each at its due time, and erases old bookings.
+// nextEnd returns when the next phase or claim ends, or zero.
+func (s *State) nextEnd(q *queue.State) queue.Moment {
+	if s.claimEnds != 0 && q.AtLevel(queue.WayBackLevel) && (s.expires == 0 || s.claimEnds < s.expires) {
+		return s.claimEnds
+	}
+	return s.expires
+}
+
+// FireTimers ends the phases and claims whose time is up, each at its due time, and erases old bookings.
 func (s *State) FireTimers(q *queue.State, now queue.Moment) {
-	for s.expires != 0 && s.expires <= now {
-		s.expire(q, s.find(func(b *Booking) bool { return b.Until == s.expires }))
+	for end := s.nextEnd(q); end != 0 && end <= now; end = s.nextEnd(q) {
+		if end == s.expires {
+			s.expire(q, s.find(func(b *Booking) bool { return b.Until == end }))
+		} else {
+			s.doubt(&s.Outbox[slices.IndexFunc(s.Outbox, func(m Mail) bool { return m.abandoned(end) })], end)
+		}
 		s.Index()
 	}
 	if next, some := s.NextTimer(q); some && next <= now {
@@ -30,12 +42,14 @@ func (s *State) FireTimers(q *queue.State, now queue.Moment) {
 }
 
 func (s *State) expire(q *queue.State, b *Booking) {
-	switch now := b.Until; b.Phase {
-	case Cancelled:
+	switch now := b.Until; {
+	case b.Phase == Cancelled:
 		b.Until = 0
 		s.propose(q, b.At, waiter{}, now)
-	case Proposed:
+	case b.Phase == Proposed:
 		s.endProposal(q, b.For, now)
+	case b.protected():
+		s.waive(b, q, now)
 	default:
 		s.erase(b.ID)
 	}

@@ -22,6 +22,11 @@ type View struct {
 
 	Displaced bool `json:"displaced,omitempty"` // the office has since given up that time
 
+	Lost     bool `json:"lost,omitempty"`      // the office can no longer read the holder's contact
+	MailLate bool `json:"mail_late,omitempty"` // the holder should not count on mail
+	Kept     bool `json:"kept,omitempty"`      // if the office's fault hinders confirming it, it is booked without
+	Unsealed bool `json:"unsealed,omitempty"`  // of a hold: no computer that could store a contact is on
+
 	ProposedAt    queue.Moment `json:"proposed_at,omitempty"` // an earlier time that is kept for it
 	ProposedUntil queue.Moment `json:"proposed_until,omitempty"`
 }
@@ -29,15 +34,19 @@ type View struct {
 // View returns the view of a booking, or false if there is none or its day is over.
 func (s *State) View(q *queue.State, id ID, now queue.Moment) (View, bool) {
 	b, known := s.Booking(id)
-	expired := (b.Phase == Held || b.Phase == Unconfirmed) && b.Until <= now
+	expired := (b.Phase == Held || b.Phase == Unconfirmed) && b.Until <= now && !b.protected()
 	if !known || expired || b.Phase == Proposed || s.Past(b, now) {
 		return View{}, false
 	}
 	p, _ := s.Proposal(id)
+	if b.Phase == Unconfirmed {
+		b.Until = b.ConfirmBy(now)
+	}
 	return View{
 		Service: b.Service, At: b.At, Minutes: b.Minutes, Phase: b.Phase, Until: b.Until, Code: b.Code, Changes: b.Changes,
 		Mails: s.mails(b), Earlier: b.Earlier != 0, Ticket: b.Ticket, ProposedAt: p.At, ProposedUntil: p.Until,
-		Displaced: s.isDisplaced(q, b, now),
+		Displaced: s.isDisplaced(q, b, now), Lost: b.Lost, Kept: b.protected(),
+		MailLate: s.mailLate(b, now) && (b.Phase != Held || q.AtLevel(queue.WayBackLevel)),
 	}, true
 }
 

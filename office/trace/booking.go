@@ -46,6 +46,10 @@ func appointment(o Office, id booking.ID) string {
 	if !known || b.Phase == booking.Cancelled {
 		return ""
 	}
+	return visit(o, b)
+}
+
+func visit(o Office, b booking.Booking) string {
 	return o.Bookings.Zone.Date(b.At).String() + " " + o.Bookings.Zone.TimeOfDay(b.At).String() + " " + string(b.Service)
 }
 
@@ -54,4 +58,24 @@ func mailFacts(o Office) []Fact {
 	return []Fact{
 		{"mail/address", v.Address}, {"mail/from", v.From}, {"mail/user", v.User}, {"mail/trust", v.Trust}, {"mail/password", v.Password.Key},
 	}
+}
+
+// floodFacts tells of each booking that is cancelled when on-line booking is opened again.
+func floodFacts(o Office, c booking.EndFlood) (facts []Fact) {
+	for _, id := range c.Cancel {
+		facts = append(facts, bookingFacts(o, id, booking.ByStaff)...)
+	}
+	return facts
+}
+
+// troubleFacts tells of the bookings whose holders may have missed their mail.
+func troubleFacts(o Office, c booking.DismissTroubles) (facts []Fact) {
+	for _, id := range c.Bookings {
+		fact := Fact{About: "booking/" + short([]byte(id))}
+		if b, _ := o.Bookings.Booking(id); b.Trouble != "" {
+			fact.Value = visit(o, b)
+		}
+		facts = append(facts, fact)
+	}
+	return facts
 }

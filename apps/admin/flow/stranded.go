@@ -7,13 +7,42 @@ import (
 	"okienko/internal/screen"
 )
 
-// strandedID is the button that opens the list of people whose appointment has no place.
-const strandedID = "stranded"
+// The buttons that open lists of appointments.
+const (
+	strandedID  = "stranded"  // those that have no place
+	unreachedID = "unreached" // those whose mail may not have arrived
+	floodID     = "flooded"   // those that may be a robot's
+)
 
-// callList is the state of that list.
+func opensList(id string) bool { return id == strandedID || id == unreachedID || id == floodID }
+
+// callList is the state of one of those lists.
 type callList struct {
 	displaced.Model
 	shown bool
+	which string // the button that opened it
+}
+
+// listed returns the appointments of the open list.
+func (m Model) listed() displaced.List {
+	l := m.stranded()
+	switch m.calls.which {
+	case unreachedID:
+		l.People = l.Unreached(m.now)
+	case floodID:
+		l.People = l.Flooded(m.now)
+	}
+	return l
+}
+
+func (m Model) callsPage() page.Page {
+	switch m.calls.which {
+	case unreachedID:
+		return m.calls.UnreachedPage(m.listed(), m.auth.forbids)
+	case floodID:
+		return m.calls.FloodPage(m.listed(), m.auth.forbids)
+	}
+	return m.calls.Page(m.listed(), m.auth.forbids)
 }
 
 func (m Model) stranded() displaced.List {
@@ -39,7 +68,7 @@ func (m Model) updateCalls(msg Msg) (_ Model, intents []Intent) {
 	case msg == page.Pressed{ID: displaced.BackID}:
 		m.calls = callList{}
 	case m.calls.shown:
-		m.calls.Model, intents = m.calls.Update(msg, m.stranded())
+		m.calls.Model, intents = m.calls.Update(msg, m.listed())
 	}
 	return m, intents
 }

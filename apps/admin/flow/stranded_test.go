@@ -107,7 +107,7 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 	asked := g.last().(displaced.OpenContacts).Bookings
 	g.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600100200", Mail: "ola@example.pl"}}})
 	g.shows("600100200 · ola@example.pl")
-	g.shows("the contact can no longer be read")
+	g.shows("the contact cannot be read now")
 	g.sent = nil
 	g.press(selfID)
 	g.press(coverID)

@@ -53,6 +53,26 @@ func closedTomorrow(msgs ...flow.Msg) flow.Model {
 	return watching(d, msgs...)
 }
 
+// befallen is the overview after something has happened to the appointments.
+func befallen(happen func(*booking.State), msgs ...flow.Msg) flow.Model {
+	d := bookedMorning()
+	happen(&d.Bookings)
+	return watching(d, msgs...)
+}
+
+func flood(s *booking.State) {
+	s.Flood = today(3, 12)
+	for i := range s.Bookings {
+		s.Bookings[i].Made, s.Bookings[i].Suspect = today(3, 11), i > 1
+	}
+}
+
+func missedMail(s *booking.State) {
+	s.Bookings[0].Trouble, s.Bookings[0].Lost = booking.ContactLost, true
+	s.Bookings[2].Trouble = booking.MailDoubtful
+	s.Bookings[4].Trouble, s.Bookings[4].Phase = booking.MailRefused, booking.Cancelled
+}
+
 func mailing(outbox []booking.Mail, server booking.MailServer, msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.Bookings.Server, s.Bookings.Outbox = server, outbox
@@ -85,6 +105,10 @@ func appointmentScenes() map[string]flow.Model {
 		"now-displaces":       watching(bookedMorning(), press("hours"), write("closes", "14:00")),
 		"stranded":            closedTomorrow(press("stranded"), press("contacts"), contacts),
 		"stranded-move":       closedTomorrow(press("stranded"), press("contacts"), contacts, press("move")),
+		"now-outage":          befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
+		"now-flood":           befallen(flood),
+		"flood":               befallen(flood, press("flooded")),
+		"unreached":           befallen(missedMail, press("unreached"), press("contacts"), contacts),
 		"mail":                mailing(nil, booking.MailServer{}),
 		"mail-stuck":          mailing([]booking.Mail{{Tries: 4}}, server, feed.Tick{Now: morning}),
 		"mail-trust":          mailing(nil, server, press("next"), untrusted),

@@ -98,6 +98,8 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	online := booking.Token("online").ID()
 	d.Do(booking.Hold{Booking: online, Service: "id", At: desktest.At(0, 13, 0)})
 	d.Do(booking.Book{Booking: online, Contact: came.Contact})
+	d.Do(booking.ClaimMail{Mail: d.Office.Bookings.LastMail})
+	d.Do(booking.EndMail{Mail: d.Office.Bookings.LastMail})
 	d.Do(booking.Arrive{Code: came.Code, Ticket: queue.TicketID(strings.Repeat("c", 32)), Lang: "pl", Place: "k"})
 	for _, c := range []queue.Command{queue.TakeDesk{Desk: "d2", Clerk: "Jan"}, queue.CallNext{Desk: "d2"}, queue.StartServing{Desk: "d2"}, queue.FinishServing{Desk: "d2"}} {
 		d.Do(c)

@@ -48,6 +48,7 @@ type entry struct {
 	until   time.Time
 	pending bool // the office has not answered yet
 	tries   int
+	pardon  bool // it counts for its address alone, since a manager has reopened booking
 }
 
 // Ledger counts the places taken on-line. The budgets bound its size. Its zero value is empty.
@@ -118,7 +119,7 @@ func (l *Ledger) exceeds(c Claim, withPending bool) error {
 		if e.Address == c.Address {
 			address.add(e.Claim)
 		}
-		if e.Calendar == c.Calendar {
+		if e.Calendar == c.Calendar && !e.pardon {
 			calendar.add(e.Claim)
 		}
 	}
@@ -169,4 +170,33 @@ func (l *Ledger) Book(id booking.ID, now time.Time) bool {
 	e.until, e.tries = now.Add(countsFor), e.tries+1
 	l.entries[id] = e
 	return e.tries <= maxTries
+}
+
+// Crowded returns the bookings of the addresses that have booked as many as a robot would.
+func (l *Ledger) Crowded() (ids []booking.ID) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	booked := make(map[netip.Addr][]booking.ID)
+	for id, e := range l.entries {
+		if e.tries > 0 && !e.pardon {
+			booked[e.Address] = append(booked[e.Address], id)
+		}
+	}
+	for _, of := range booked {
+		if len(of) >= PerAddressUnproved {
+			ids = append(ids, of...)
+		}
+	}
+	return ids
+}
+
+// Reopen gives every calendar its whole budget again. Addresses keep their counts, so that the same
+// robot cannot use it up at once.
+func (l *Ledger) Reopen() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for id, e := range l.entries {
+		e.pardon = true
+		l.entries[id] = e
+	}
 }

@@ -25,6 +25,8 @@ type booker struct {
 
 	drafts   drafts
 	calendar freeTimes
+	shown    shownBookings
+	flood    flood
 }
 
 func newBooker(office bookingOffice) *booker {

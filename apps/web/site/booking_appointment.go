@@ -47,7 +47,8 @@ type appointmentPage struct {
 	appointmentFacts
 	SentTo     string // the mail address, while it is not confirmed
 	TicketLink string
-	Ended      bool // its ticket has
+	Ended      bool   // its ticket has
+	ComeBack   string // while the office has no majority: when the appointment can be changed again
 
 	QR          qrPicture
 	From, To    string // when checking in keeps the time
@@ -59,7 +60,7 @@ type appointmentPage struct {
 
 // appointment is the page of a token, whatever has become of its booking.
 func (v *bookingVisit) appointment() {
-	view, ok := v.look()
+	view, ok := v.read()
 	_, drafted := v.booker.drafts.get(v.token.ID())
 	if view.Code != "" {
 		v.booker.drafts.erase(v.token.ID())
@@ -72,6 +73,10 @@ func (v *bookingVisit) appointment() {
 		v.gone()
 	case view.Phase == booking.Held:
 		v.redirect(v.token.Page() + "/contact")
+	case view.Phase == booking.Unconfirmed && v.stale:
+		v.showAppointment(http.StatusOK, "booking_kept", "night.kept_heading", view, "")
+	case view.Phase == booking.Unconfirmed && view.MailLate:
+		v.showAppointment(http.StatusOK, "booking_mail", "unsent.heading", view, "")
 	case view.Phase == booking.Unconfirmed:
 		v.showAppointment(http.StatusOK, "booking_mail", "book.mail_heading", view, "")
 	case view.Phase == booking.Cancelled:
@@ -100,11 +105,14 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 	if notice != "" {
 		data.Notice = v.t(notice)
 	}
+	if v.stale {
+		data.ComeBack = v.comeBack()
+	}
 	if d, drafted := v.booker.drafts.get(v.token.ID()); drafted {
 		data.SentTo = d.Mail
 	}
 	if view.Ticket != "" {
-		data.TicketLink, data.Ended = v.link("t/"+queue.StatusCode(view.Ticket)), v.ticketEnded(view)
+		data.TicketLink, data.Ended = v.link(bookedTicketPath(v.token, view.Ticket)), v.ticketEnded(view)
 	}
 	if name == "booking_booked" {
 		v.addArrival(&data)
@@ -153,7 +161,7 @@ func qrOf(text string) qrPicture {
 
 // calendarFile sends the entry for the resident's calendar. That of a cancelled booking removes it.
 func (v *bookingVisit) calendarFile() {
-	view, ok := v.look()
+	view, ok := v.read()
 	if !ok {
 		return
 	}

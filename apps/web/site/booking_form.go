@@ -1,6 +1,7 @@
 package site
 
 import (
+	"context"
 	"net/http"
 	"strconv"
 	"strings"
@@ -30,6 +31,10 @@ func (v *bookingVisit) showForm(status, step int, view booking.View, d draft, mi
 	name, heading, back := "contact", "book.contact_heading", "time"
 	if step == stepCheck {
 		name, heading, back = "check", "book.check_heading", "contact"
+	}
+	if view.Unsealed && step == stepContact {
+		heading = "unsent.no_contact_heading"
+		mistakes, status = nil, http.StatusOK // the form has no fields
 	}
 	data := formPage{appointmentFacts: v.facts(view), Mail: d.Mail, Phone: d.Phone}
 	p := page{Errors: mistakes, Back: v.link(v.token.Page() + "/" + back), Here: v.link(v.token.Page() + "/" + name)}
@@ -109,7 +114,7 @@ func (v *bookingVisit) check() {
 		return
 	}
 	typed, _ := v.booker.drafts.get(v.token.ID())
-	if d, ok := v.tidy(typed); ok {
+	if d, ok := v.tidy(typed); ok && v.storable(d, view) {
 		v.showForm(http.StatusOK, stepCheck, view, d, nil)
 	}
 }
@@ -125,7 +130,7 @@ func (v *bookingVisit) book() {
 		return
 	}
 	d, ok := v.tidy(typed)
-	if !ok {
+	if !ok || !v.storable(d, view) {
 		return
 	}
 	if sealed, ok := v.seal(d); ok {
@@ -133,14 +138,29 @@ func (v *bookingVisit) book() {
 	}
 }
 
+// storable returns to the form, which offers to go on without a contact, if no computer could store one.
+func (v *bookingVisit) storable(d draft, view booking.View) bool {
+	if view.Unsealed && d.Mail+d.Phone != "" {
+		v.refuseContact()
+		return false
+	}
+	return true
+}
+
 // seal has a member encrypt the contact, if there is one, or says why not and returns false.
 func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	if d.Mail == "" && d.Phone == "" {
 		return booking.Sealed{}, true
 	}
-	sealed, err := v.booker.office.SealContact(v.ctx, booking.Contact{Mail: d.Mail, Phone: d.Phone, Token: v.token})
-	field := "phone"
-	switch code := refusalOf(err); code {
+	ctx, cancel := context.WithTimeout(v.ctx, v.booker.patience/2) // the rest is for offering to book without
+	defer cancel()
+	sealed, err := v.booker.office.SealContact(ctx, booking.Contact{Mail: d.Mail, Phone: d.Phone, Token: v.token})
+	field, code := "phone", refusalOf(err)
+	if err != nil && code != contact.WrongMail && code != contact.WrongPhone && code != contact.TooManyBookings {
+		v.site.cfg.Log.Warn("no member has stored a contact, so booking is offered without", "error", err)
+		code = vaultFull
+	}
+	switch code {
 	case contact.WrongMail, contact.TooManyBookings, vaultFull:
 		if d.Mail != "" {
 			field = "mail"
@@ -149,10 +169,6 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 	case contact.WrongPhone:
 		if _, held := v.lookIn(booking.Held); held { // unless a second click has booked it
 			v.refuseContact(fieldRefusal{field, code})
-		}
-	default:
-		if err != nil {
-			v.notNow(err)
 		}
 	}
 	return sealed, err == nil
@@ -177,9 +193,11 @@ func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed) {
 
 // askToConfirm only shows a button, because mail scanners open links.
 func (v *bookingVisit) askToConfirm() {
-	view, ok := v.look()
+	view, ok := v.read()
 	switch {
 	case !ok:
+	case v.stale:
+		v.redirect(v.token.Page())
 	case view.Phase == booking.Unconfirmed || view.Phase == booking.Held: // a lagging member still says Held
 		v.showAppointment(http.StatusOK, "booking_confirm", "book.confirm_heading", view, "")
 	default:
@@ -188,6 +206,10 @@ func (v *bookingVisit) askToConfirm() {
 }
 
 func (v *bookingVisit) confirm() {
+	if v.stale {
+		v.askToConfirm()
+		return
+	}
 	if _, ok := v.look(); !ok {
 		return
 	}

@@ -102,6 +102,7 @@ func (v *bookingVisit) holdTime(c chooser, at queue.Moment) {
 		v.booker.warning.Do(func() {
 			v.site.cfg.Log.Warn("on-line booking has reached its daily limit and residents are turned away; look for false appointments", "service", c.service.ID)
 		})
+		v.raiseAlarm()
 		v.callUs("book.call_budget")
 	case refusalOf(err) == booking.CalendarFull:
 		v.callUs("book.call_budget")

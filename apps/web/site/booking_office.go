@@ -19,6 +19,7 @@ type bookingOffice interface {
 	Now() queue.Moment
 	FreeTimes(context.Context, booking.Search) ([]booking.Day, error)
 	Booking(context.Context, booking.ID) (booking.View, error)
+	LastKnownBooking(context.Context, booking.ID) (booking.View, error)
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
 	Order(context.Context, office.Command, func([]byte) error) (office.Answer, error)
 }
@@ -29,7 +30,10 @@ const noBooking booking.Phase = ""
 func (v *bookingVisit) ask() (booking.View, error) {
 	view, err := v.booker.office.Booking(v.ctx, v.token.ID())
 	if refusalOf(err) == booking.UnknownBooking {
-		return booking.View{}, nil
+		view, err = booking.View{}, nil
+	}
+	if err == nil {
+		v.booker.shown.note(v.token.ID(), view, v.booker.office.Now())
 	}
 	return view, err
 }
@@ -37,11 +41,22 @@ func (v *bookingVisit) ask() (booking.View, error) {
 // look returns the token's booking, or answers "not now" and returns false. Only a member that has
 // a majority replies, so looking first keeps commands from an office that could not answer them.
 func (v *bookingVisit) look() (booking.View, bool) {
+	if !v.inService() {
+		return booking.View{}, false
+	}
 	view, err := v.ask()
 	if err != nil {
 		v.notNow(err)
 	}
 	return view, err == nil
+}
+
+// inService answers at once and returns false if the office is known to have no majority.
+func (v *bookingVisit) inService() bool {
+	if v.stale {
+		v.notNow(nil)
+	}
+	return !v.stale
 }
 
 // lookIn is like look, but sends the visitor to the booking's page unless it is in the given phase.

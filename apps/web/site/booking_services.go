@@ -30,6 +30,9 @@ func (v *bookingVisit) services() {
 		v.stop(http.StatusOK, "book.closed", "book.closed_advice", "", "site.now")
 		return
 	}
+	if !v.inService() {
+		return
+	}
 	data := servicesPage{Search: len(v.office.Services) >= searchFrom, Query: strings.TrimSpace(v.r.URL.Query().Get("q"))}
 	data.Groups = v.search(data.Query)
 	p := page{Indexed: data.Query == ""}

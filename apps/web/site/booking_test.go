@@ -315,6 +315,7 @@ func TestWithoutAMajorityNothingIsPromised(t *testing.T) {
 
 	w.Start("m2")
 	w.site.booker.patience = stagePatience
+	w.untilServing()
 	check.below("/contact").says(200, `value="601234567"`).send().send().says(200, isBooked)
 	w.calendarIs("24 09:00 booked")
 }

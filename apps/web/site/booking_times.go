@@ -71,6 +71,9 @@ func (v *bookingVisit) when(at queue.Moment) string {
 
 // freeDays returns the free times, or answers "not now" and returns false.
 func (v *bookingVisit) freeDays(c chooser) ([]booking.Day, bool) {
+	if !v.inService() {
+		return nil, false
+	}
 	search := booking.Search{Service: c.service.ID}
 	if c.own.Phase != noBooking {
 		search.Booking = v.token.ID()

@@ -19,7 +19,7 @@ type snapshot struct {
 	root   string // path of the office's web address, with a slash at both ends
 
 	live    *public.Live
-	tickets map[public.Key]*public.Ticket // by both keys
+	tickets map[public.Key]*public.Ticket // by each of their keys
 	asOf    queue.Moment                  // the minute of the last answer
 	stale   bool                          // no member has answered since
 
@@ -44,11 +44,14 @@ func (s *Site) Run(ctx context.Context) {
 		cancel()
 		if err == nil {
 			s.hear(known, told)
+			s.noteService(ctx, told)
 			known = told
 			continue
 		}
 		if ctx.Err() == nil {
 			s.lose(err)
+			s.uptime.interrupt()
+			known = s.keepWatch(ctx, known)
 		}
 		select {
 		case <-ctx.Done():
@@ -114,6 +117,11 @@ func (n *snapshot) setLive(live *public.Live) {
 		t := &live.Tickets[i]
 		n.tickets[t.Key], n.tickets[t.ShortKey] = t, t
 	}
+	for i := range live.Tickets { // an alias goes before an identifier, as in the rules
+		t := &live.Tickets[i]
+		n.tickets[t.PaperKey], n.tickets[t.BookingKey] = t, t
+	}
+	delete(n.tickets, "")
 }
 
 // root returns the path under which the pages are published.

@@ -2,6 +2,7 @@ package site
 
 import (
 	"net/http"
+	"time"
 
 	"okienko/internal/hours"
 	"okienko/internal/i18n"
@@ -17,6 +18,8 @@ type nowPage struct {
 	Buildings []building
 	Several   bool // there is more than one building
 	Usual     []usualDay
+	Bookable  bool
+	ComeBack  string // when booking should work again, while it does not
 }
 
 // building is one site of the office now.
@@ -75,14 +78,14 @@ func (name queuesOf) follow(v *visit) { v.stream(name, v.officeQuotas()...) }
 
 func (name queuesOf) state(v *visit) (urgent, rest any) {
 	u, _ := name.update(v) // an error shows when it is sent
-	return nil, [2]string{u.Parts["queues"], u.Parts["week"]}
+	return nil, [3]string{u.Parts["queues"], u.Parts["week"], u.Parts["offer"]}
 }
 
 func (name queuesOf) update(v *visit) (update, error) {
 	return cached(v, string(name)+" update", func() (update, error) {
 		ids := []string{"queues"}
 		if name == "now" {
-			ids = append(ids, "week")
+			ids = append(ids, "week", "offer")
 		}
 		parts, err := v.parts(string(name), v.nowPage(), ids...)
 		return update{Parts: parts}, err
@@ -90,7 +93,10 @@ func (name queuesOf) update(v *visit) (update, error) {
 }
 
 func (v *visit) nowPage() nowPage {
-	var p nowPage
+	p := nowPage{Bookable: v.office.Bookable()}
+	if p.Bookable && v.stale {
+		p.Bookable, p.ComeBack = false, v.comeBack()
+	}
 	for _, site := range v.office.Sites {
 		b := building{Name: site.Name.In(v.lang), Closed: true, Days: v.comingDays(site.Hours)}
 		issues := false
@@ -101,6 +107,9 @@ func (v *visit) nowPage() nowPage {
 				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && q.Waiting == 0
 			}
+		}
+		if v.stale && v.shut(site.Hours) { // the last that was heard may be from before closing time
+			b.Closed, b.Alert, issues = true, false, false
 		}
 		if !issues {
 			b.Opens = v.nextOpening(site.Hours)
@@ -153,13 +162,21 @@ func (v *visit) status(o public.Offer) string {
 }
 
 func (v *visit) nextOpening(c calendar.Calendar) string {
+	if next, opens := v.opening(c); opens {
+		return v.opensAt(next)
+	}
+	return ""
+}
+
+func (v *visit) opening(c calendar.Calendar) (time.Time, bool) {
 	day := v.live.Day
 	day.Opens = 0 // if this building were still to open today, its queues would say so
-	next, opens := hours.Next(c, day, v.asOf, v.zone)
-	today, date, at := calendar.DateOf(v.asOf.Time(), v.zone), calendar.DateOf(next, v.zone), phrase.Clock(next)
+	return hours.Next(c, day, v.now(), v.zone)
+}
+
+func (v *visit) opensAt(next time.Time) string {
+	today, date, at := calendar.DateOf(v.now().Time(), v.zone), calendar.DateOf(next, v.zone), phrase.Clock(next)
 	switch {
-	case !opens:
-		return ""
 	case date == today:
 		return v.t("kiosk.opens_today", "Time", at)
 	case date == today.AddDays(1):
@@ -174,7 +191,7 @@ func (v *visit) comingDays(c calendar.Calendar) []openingDay {
 	if c.Week == (calendar.Week{}) {
 		return nil
 	}
-	first := v.local(v.asOf)
+	first := v.local(v.now())
 	if calendar.DateOf(first, v.zone).String() == v.live.Day.Date {
 		first = first.AddDate(0, 0, 1)
 	}

@@ -23,6 +23,7 @@ import (
 type Client interface {
 	bookingOffice
 	Public(ctx context.Context, known cluster.Public) (cluster.Public, error)
+	LastKnownPublic(ctx context.Context, known cluster.Public) (cluster.Public, error)
 	Do(context.Context, office.Command) (office.Answer, error)
 }
 
@@ -55,6 +56,9 @@ type Site struct {
 	templates templates
 	booker    *booker
 	latest    atomic.Pointer[snapshot] // nil until a member has answered
+
+	uptime uptime
+	allOff atomic.Bool // while there is no majority: not even one member answers
 
 	streams openStreams
 	limits  streamLimits

@@ -70,7 +70,7 @@ func (v *visit) notNow(cause error) {
 		v.site.cfg.Log.Warn("the office did not answer a page", "route", v.r.Pattern, "error", cause)
 	}
 	v.w.Header().Set("Retry-After", "10")
-	v.render(http.StatusServiceUnavailable, "message", page{Title: v.t("site.not_now"), Data: notice{v.t("site.not_now_advice"), true}})
+	v.render(http.StatusServiceUnavailable, "message", page{Title: v.t("site.not_now"), Data: notice{v.comeBack(), true}})
 }
 
 // tooMany refuses a visitor who has reached a limit.

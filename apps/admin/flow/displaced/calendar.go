@@ -23,7 +23,7 @@ type Calendar struct {
 func (c Calendar) Hear(s *office.State, now queue.Moment) Calendar {
 	q, revision := &s.Queue, c.queue.Plan.Revision
 	c.queue = queue.State{Plan: q.Plan, Previous: q.Previous, Day: q.Day, Stops: slices.Clone(q.Stops)}
-	c.bookings.Zone = s.Bookings.Zone
+	c.bookings.Zone, c.bookings.Flood, c.bookings.Outage = s.Bookings.Zone, s.Bookings.Flood, s.Bookings.Outage
 	if revision != q.Plan.Revision || !slices.EqualFunc(c.bookings.Bookings, s.Bookings.Bookings, sameState) {
 		c.bookings.Bookings = slices.Clone(s.Bookings.Bookings)
 		c.byPlan = c.bookings.Displaced(&q.Plan, now)
@@ -32,7 +32,8 @@ func (c Calendar) Hear(s *office.State, now queue.Moment) Calendar {
 }
 
 func sameState(a, b booking.Booking) bool {
-	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until
+	return a.ID == b.ID && a.At == b.At && a.Phase == b.Phase && a.Until == b.Until &&
+		a.Trouble == b.Trouble && a.Lost == b.Lost && a.Suspect == b.Suspect
 }
 
 // Stranded returns those who are without a place now, by time.
@@ -75,4 +76,12 @@ func except(list, others []booking.Booking) []booking.Booking {
 // freeDays returns the days to which staff can move a booking.
 func (c Calendar) freeDays(b booking.Booking, now queue.Moment) []booking.Day {
 	return c.bookings.FreeDays(&c.queue, booking.Search{Service: b.Service, ByStaff: booking.ByStaff, Booking: b.ID}, now)
+}
+
+// Outage returns when the web pages last could not book.
+func (c Calendar) Outage() booking.Outage { return c.bookings.Outage }
+
+// HasContacts reports whether any booking has a contact that can be read.
+func (c Calendar) HasContacts() bool {
+	return slices.ContainsFunc(c.bookings.Bookings, func(b booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost })
 }

@@ -47,6 +47,8 @@ type Model struct {
 	pending  string     // tag of the command in flight
 	done     phrase.Text
 	line     page.Line
+
+	turned map[booking.ID]bool // bookings of a flood whose tick the manager has changed
 }
 
 // The lists and buttons of the pages.
@@ -93,6 +95,8 @@ func (m Model) picked(p page.Picked) Model {
 	switch p.ID {
 	case peopleID:
 		m.chosen = booking.ID(p.Row)
+	case floodID:
+		m.turned = m.turn(booking.ID(p.Row))
 	case daysID:
 		m.day, m.to = max(0, slices.IndexFunc(m.days, func(d booking.Day) bool { return d.Date.String() == p.Row })), 0
 	case timesID:
@@ -107,6 +111,10 @@ func (m Model) pressed(id string, l List) (Model, []any) {
 	again := m.warned == b.ID
 	m.line, m.warned = page.Line{}, ""
 	switch {
+	case id == allID || id == noneID:
+		m.turned = tickAll(l, id == allID)
+	case id == reopenID:
+		return m.reopen(l, again)
 	case id == stayID:
 		m.moving = false
 	case id == moveToID && m.to == 0:
@@ -117,6 +125,10 @@ func (m Model) pressed(id string, l List) (Model, []any) {
 	case id == contactsID && !m.asking && len(m.unopened(l)) > 0:
 		m.asking, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
 		return m, []any{OpenContacts{m.unopened(l)}}
+	case id == dismissID:
+		return m.dismiss(l, b)
+	case id == dismissAllID:
+		return m.dismiss(l, l.People...)
 	case id == moveID:
 		m.chosen, m.moving, m.days, m.to = b.ID, true, l.freeDays(b, l.Now), 0
 		m.day = nearest(m.days, b.At)
@@ -142,7 +154,7 @@ func nearest(days []booking.Day, at queue.Moment) int {
 // unopened returns the bookings whose contacts are not shown yet, as many as one question may have.
 func (m Model) unopened(l List) (ids []booking.ID) {
 	for _, b := range l.People {
-		if _, asked := m.contacts[b.ID]; !asked && !b.Contact.IsZero() && len(ids) < trace.MaxContacts {
+		if _, asked := m.contacts[b.ID]; !asked && !b.Contact.IsZero() && !b.Lost && len(ids) < trace.MaxContacts {
 			ids = append(ids, b.ID)
 		}
 	}

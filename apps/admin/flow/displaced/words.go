@@ -70,12 +70,14 @@ func (m Model) reach(b booking.Booking) phrase.Text {
 	c, asked := m.contacts[b.ID]
 	given := slices.DeleteFunc([]string{c.Phone, c.Mail}, func(s string) bool { return s == "" })
 	switch {
+	case b.Lost:
+		return phrase.T("displaced.lost_contact")
 	case b.Contact.IsZero():
 		return phrase.T("displaced.no_contact")
 	case !asked:
 		return phrase.T("displaced.has_contact")
-	case len(given) == 0:
-		return phrase.T("displaced.lost_contact")
+	case len(given) == 0: // a computer that is off may have its key
+		return phrase.T("unreached.unreadable")
 	}
 	return phrase.Words(strings.Join(given, " · "))
 }

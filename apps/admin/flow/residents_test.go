@@ -1,0 +1,91 @@
+package flow
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/page"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+)
+
+func (g *guarded) happens(commands ...office.Command) {
+	for _, c := range commands {
+		g.give(c)
+	}
+	g.tell(feed.News{State: g.s, Now: g.now})
+}
+
+func (g *guarded) hasBlock(id string) bool {
+	_, has := g.m.Page().Block(id)
+	return has
+}
+
+func TestTheOverviewTellsOfANightWithoutBooking(t *testing.T) {
+	g := withAppointments(t)
+	g.happens(booking.ReportPages{Since: noon.Add(-time.Hour), Down: noon.Add(-15 * time.Hour)})
+	g.shows("The web pages could not book from 14.01.2027")
+	g.m.now = noon.Add(outageShownFor)
+	if g.m.outageNote() != nil {
+		t.Error("it is still told in the evening")
+	}
+}
+
+func TestARobotsBookingsAreCancelledTogether(t *testing.T) {
+	g := withAppointments(t)
+	var ids []booking.ID
+	for i, token := range []booking.Token{"robot", "family", "other robot"} {
+		ids = append(ids, token.ID())
+		at := noon.Add(24*time.Hour + time.Duration(i)*time.Hour)
+		g.happens(booking.Hold{Booking: token.ID(), Service: "id-card", At: at}, booking.Book{Booking: token.ID()})
+	}
+	g.happens(booking.ReportFlood{Suspects: ids[:2]})
+	g.shows("It may be a robot.")
+	g.press(floodID)
+	g.tell(page.Picked{ID: "flood", Row: string(ids[1])})
+	g.shows("Cancel 1 and reopen")
+	g.tell(page.Picked{ID: "flood", Row: string(ids[2])})
+	if g.does("reopen"); g.s.Bookings.Flood == 0 {
+		t.Fatal("one press has cancelled them")
+	}
+	g.does("reopen")
+	g.shows("On-line booking is open again.")
+	for i, want := range []booking.Phase{booking.Cancelled, booking.Booked, booking.Cancelled} {
+		if b, _ := g.s.Bookings.Booking(ids[i]); b.Phase != want {
+			t.Errorf("booking %d is %s", i, b.Phase)
+		}
+	}
+	if g.press(backID); g.hasBlock(floodID + "_note") {
+		t.Error("the alarm stays")
+	}
+}
+
+func TestLostContactsAreListedUntilDismissed(t *testing.T) {
+	g := withAppointments(t)
+	all := g.s.Bookings.Bookings
+	g.happens(booking.ReportContacts{Lost: []booking.ID{all[0].ID, all[1].ID}})
+	g.shows("2 people may have missed the mail")
+	g.press(unreachedID)
+	g.shows("contact lost")
+	g.does("dismiss")
+	g.press(backID)
+	g.shows("One person may have missed the mail")
+	g.press(unreachedID)
+	g.does("dismiss_all")
+	g.shows("Nobody is left on this list.")
+}
+
+func TestOneCopyOfContactsIsAWarning(t *testing.T) {
+	m := withAppointments(t).m
+	m.office.machines = []machines.Machine{
+		{ID: "pc", Name: "PC", Role: machines.Admin, Keeps: true}, {ID: "desk", Role: machines.Desk, Keeps: true}, {ID: "kiosk", Role: machines.Kiosk, Keeps: true},
+	}
+	for _, deskIsOn := range []bool{true, false} {
+		m.health.Machines = []Condition{{ID: "pc", Reachable: true}, {ID: "desk", Reachable: deskIsOn}, {ID: "kiosk", Reachable: true}}
+		if warned := m.copiesAlarm() != nil; warned == deskIsOn {
+			t.Errorf("the second computer is on: %t; warned: %t", deskIsOn, warned)
+		}
+	}
+}

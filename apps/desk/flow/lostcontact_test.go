@@ -1,0 +1,17 @@
+package flow_test
+
+import (
+	"testing"
+
+	"okienko/apps/desk/desktest"
+	"okienko/office/booking"
+)
+
+func TestALostContactIsSaidToBeLost(t *testing.T) {
+	d := offering()
+	b := d.Book("id", desktest.At(1, 12, 0))
+	d.Do(booking.ReportContacts{Lost: []booking.ID{b.ID}})
+	if openByCode(d, b); !mentions(d, "unreached.why_lost") {
+		t.Errorf("the open appointment shows %+v", d.Screen().Choices)
+	}
+}

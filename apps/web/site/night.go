@@ -1,0 +1,72 @@
+package site
+
+import (
+	"context"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office/calendar"
+	"okienko/office/queue"
+)
+
+// lastKnownFor is how long a member without a majority has to answer. The client spends some of it
+// on dialling those that are off.
+const lastKnownFor = 3 * time.Second
+
+// keepWatch keeps the pages of use while the office has no majority, as when its computers are off
+// for the night. A site that starts then takes what a member last knew.
+func (s *Site) keepWatch(ctx context.Context, known cluster.Public) cluster.Public {
+	ctx, cancel := context.WithTimeout(ctx, lastKnownFor)
+	defer cancel()
+	told, err := s.cfg.Client.LastKnownPublic(ctx, known)
+	s.allOff.Store(err != nil)
+	if last := s.latest.Load(); last != nil {
+		s.publish(*last) // "today" and "tomorrow" go by the clock
+	} else if err == nil {
+		n := snapshot{asOf: told.At, stale: true}
+		n.setSetup(told.Setup)
+		n.setLive(told.Live)
+		s.publish(n)
+		return told
+	}
+	return known
+}
+
+// now returns the time by which the pages tell opening hours.
+func (v *visit) now() queue.Moment {
+	if v.stale {
+		return v.site.cfg.Client.Now()
+	}
+	return v.asOf
+}
+
+// shut reports whether a building is closed now, by its hours or because staff have ended the day.
+func (v *visit) shut(hours calendar.Calendar) bool {
+	now, day := v.now().Time(), v.live.Day
+	today := day.Date == calendar.DateOf(now, v.zone).String()
+	if today && (!day.Open || hours.Week == calendar.Week{}) {
+		return !day.Open
+	}
+	return !hours.OpenAt(now, v.zone)
+}
+
+// comeBack says when the pages should work again: at the next opening, or soon if the office is open.
+func (v *visit) comeBack() string {
+	soon := v.t("site.not_now_advice")
+	if v.office == nil || !v.stale {
+		return soon
+	}
+	var first time.Time
+	for _, site := range v.office.Sites {
+		if !v.shut(site.Hours) {
+			return soon
+		}
+		if next, opens := v.opening(site.Hours); opens && (first.IsZero() || next.Before(first)) {
+			first = next
+		}
+	}
+	if first.IsZero() {
+		return soon
+	}
+	return v.t("night.come_back") + " " + v.opensAt(first)
+}

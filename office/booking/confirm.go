@@ -1,0 +1,79 @@
+package booking
+
+import (
+	"time"
+
+	"okienko/office/queue"
+)
+
+// From queue.WayBackLevel on, a booking is erased for want of confirmation only if its link went out
+// and the pages then worked for a whole hour, which the web program has to report. Otherwise its
+// timer completes it: a link proves only an address, and anybody may book without one.
+
+// MailLate is how long a due mail may wait before the office's mail counts as stuck.
+const MailLate = 2 * time.Minute
+
+// reportFor is how long the web program has for reporting that an hour to confirm is over.
+const reportFor = 2 * time.Minute
+
+// askToConfirm makes a booking wait for the link in a mail.
+func (s *State) askToConfirm(b *Booking, q *queue.State, now queue.Moment) {
+	b.Phase, b.Until = Unconfirmed, now.Add(ConfirmFor)
+	if q.AtLevel(queue.WayBackLevel) {
+		b.Unsent, b.Until = true, now.Add(MailLate)
+	}
+	s.queueMail(*b, ConfirmMail, now)
+}
+
+// linkSent starts the hour to confirm.
+func (b *Booking) linkSent(now queue.Moment) {
+	if b.Unsent {
+		b.Unsent, b.Sent, b.Until = false, now, now.Add(ConfirmFor+reportFor)
+	}
+}
+
+// protected reports whether an Unconfirmed booking is completed when its timer ends.
+func (b Booking) protected() bool { return b.Unsent || b.Sent != 0 }
+
+// ConfirmBy returns until when the holder of an Unconfirmed booking can count on confirming it.
+func (b Booking) ConfirmBy(now queue.Moment) queue.Moment {
+	switch {
+	case b.Unsent:
+		return now.Add(ConfirmFor)
+	case b.Sent != 0:
+		return b.Sent.Add(ConfirmFor)
+	}
+	return b.Until
+}
+
+func (b Booking) lapsed(now queue.Moment) bool { return b.Sent != 0 && b.ConfirmBy(now) <= now }
+
+// Lapsed reports whether an hour to confirm is over, so that ReportPages is due.
+func (s *State) Lapsed(now queue.Moment) bool {
+	return s.find(func(b *Booking) bool { return b.lapsed(now) }) != nil
+}
+
+// waive completes a booking whose holder had no fair chance to confirm it.
+func (s *State) waive(b *Booking, q *queue.State, now queue.Moment) {
+	if b.Unsent {
+		now = now.Add(-MailLate) // the mail with the code is as late as the link was
+	}
+	s.complete(b, now)
+	if date := s.Zone.Date(b.At); q.Day.Open && q.Day.Date == date.String() {
+		q.Expected = s.Expected(date) // a timer has no event that would see to this
+	}
+}
+
+// MailStuck reports whether a mail is late, and none has gone out since it fell due.
+func (s *State) MailStuck(now queue.Moment) bool {
+	for _, m := range s.Outbox {
+		if m.late(now) && m.Tries == 0 && m.Due > s.LastSent {
+			return true
+		}
+	}
+	return false
+}
+
+func (m Mail) late(now queue.Moment) bool {
+	return m.By == "" && (m.Tries > 0 || now.Since(m.Due) >= MailLate)
+}

@@ -1,0 +1,113 @@
+package booking
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// Trouble is why the holder of a booking may have missed its mail. Staff see it until they dismiss it,
+// or until a later mail goes out.
+type Trouble string
+
+// The troubles.
+const (
+	MailDoubtful Trouble = "doubtful" // nobody knows whether the server took it
+	MailRefused  Trouble = "refused"  // the server did not take it
+	MailDropped  Trouble = "dropped"  // it was never offered to the server
+	ContactLost  Trouble = "lost"     // no computer has the key of the contact
+)
+
+// ReportContacts says of which bookings no computer has the contact's key, and of which it has turned up again.
+type ReportContacts struct {
+	Lost  []ID `json:"lost,omitempty"`
+	Found []ID `json:"found,omitempty"`
+}
+
+// DismissTroubles says that staff have seen the Trouble of bookings.
+type DismissTroubles struct {
+	Bookings []ID `json:"bookings"`
+}
+
+// Kind names the command in the log.
+func (ReportContacts) Kind() string { return "report_contacts" }
+
+// Kind names the command in the log.
+func (DismissTroubles) Kind() string { return "dismiss_troubles" }
+
+func (c ReportContacts) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	s.each(c.Lost, func(b *Booking) {
+		if b.Lost || b.Contact.IsZero() {
+			return
+		}
+		b.Lost, b.Trouble = true, ContactLost
+		if b.Unsent {
+			s.waive(b, q, now)
+		}
+	})
+	s.each(c.Found, func(b *Booking) {
+		if b.Lost = false; b.Trouble == ContactLost {
+			b.Trouble = ""
+		}
+	})
+	return nil, nil
+}
+
+func (c DismissTroubles) apply(s *State, _ *queue.State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
+	s.each(c.Bookings, func(b *Booking) {
+		b.Trouble = ""
+		s.dropIdleContact(b)
+	})
+	return nil, nil
+}
+
+// Troubled returns the coming bookings that have a Trouble, cancelled ones too.
+func (s *State) Troubled(now queue.Moment) (list []Booking) {
+	for _, b := range s.Bookings {
+		if b.Trouble != "" && b.Ends() > now && (b.Phase == Booked || b.Phase == Cancelled) {
+			list = append(list, b)
+		}
+	}
+	return list
+}
+
+// noteMail records how a mail has ended. Without a trouble, it was sent.
+func (s *State) noteMail(m Mail, trouble Trouble, now queue.Moment) {
+	if trouble == "" {
+		s.LastSent = now
+	}
+	switch b := s.booking(m.Booking); {
+	case b == nil:
+	case m.Kind == ConfirmMail:
+		if trouble == "" || trouble == MailRefused { // a wrong address is not the office's fault
+			b.linkSent(now)
+		}
+	case b.Lost || s.superseded(m):
+	case trouble != "" || m.Kind != EarlierMail: // all others tell everything
+		b.Trouble = trouble
+	}
+}
+
+// doubt ends a claim of which nobody knows whether its mail went out. Only a link to confirm is
+// sent again, since getting that twice does no harm.
+func (s *State) doubt(m *Mail, now queue.Moment) {
+	if b, _ := s.Booking(m.Booking); m.Kind == ConfirmMail && b.Unsent {
+		m.putOff(now.Add(-firstPause))
+		return
+	}
+	s.finishMail(*m, MailDoubtful, now)
+}
+
+// mailLate reports whether mail to the holder of a booking has failed, or is likely to.
+func (s *State) mailLate(b Booking, now queue.Moment) bool {
+	return b.Trouble != "" || s.MailStuck(now) || slices.ContainsFunc(s.Outbox, func(m Mail) bool { return m.Booking == b.ID && m.late(now) })
+}
+
+// troubleAfter returns a booking's trouble after a change. A holder who made it knows everything, and
+// one whose contact is lost cannot be told of that of staff.
+func (b Booking) troubleAfter(by Channel) Trouble {
+	if b.Lost && by == ByStaff {
+		return ContactLost
+	}
+	return ""
+}
