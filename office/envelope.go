@@ -34,6 +34,9 @@ const RollOutLevel = 4
 // Needs returns the lowest feature level that supports c. Tests compare it with testdata/levels, which
 // gives the level of every command, field and enumerated value.
 func Needs(c Command) int {
+	if aboutPlaces(c) {
+		return queue.WayBackLevel
+	}
 	switch c := c.(type) {
 	case signage.EndConsent:
 		if len(c.Files) > 0 {
@@ -42,13 +45,20 @@ func Needs(c Command) int {
 		return SignageLevel
 	case signage.Command:
 		return SignageLevel
-	case booking.Command, queue.GiveUpOnline, queue.Postpone, trace.RecordContactView:
+	case booking.Command:
+		return bookingLevel(c)
+	case queue.GiveUpOnline, queue.Postpone, trace.RecordContactView:
 		return BookingLevel
 	case machines.RegisterMachine:
 		if c.Machine.Role == machines.Web {
 			return BookingLevel
 		}
+	case machines.ReportSetup:
+		return queue.WayBackLevel
 	case machines.InviteMachine:
+		if c.Invitation.Replaces != "" {
+			return queue.WayBackLevel
+		}
 		if c.Invitation.Role == machines.Web {
 			return BookingLevel
 		}
@@ -57,6 +67,16 @@ func Needs(c Command) int {
 		}
 	case queue.CloseDay:
 		if c.Date != "" {
+			return queue.WayBackLevel
+		}
+	case people.RequirePINs:
+		return queue.WayBackLevel
+	case people.SetPIN:
+		if c.Prepared {
+			return queue.WayBackLevel
+		}
+	case queue.TicketPrinted:
+		if c.Alias != "" {
 			return queue.WayBackLevel
 		}
 	case queue.ReportSpeech:
@@ -77,6 +97,8 @@ func Needs(c Command) int {
 		return levelOf(c.Needs)
 	case queue.NoteTicket:
 		return levelOf(c.Needs)
+	case machines.AdmitWithKey, people.SetPINWithKey:
+		return queue.WayBackLevel
 	case machines.ConfirmRecoveryKey:
 		return 2
 	case queue.LeaveDesk:

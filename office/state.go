@@ -68,15 +68,19 @@ func (s *State) Apply(e Envelope) Step {
 		e.Command = queue.PassTime{} // a skipped command only advances time
 	}
 	step.At = s.advanceClock(e)
+	required := s.requireDuePINs(step.At)
 	s.Queue.By, s.Queue.Level = s.actor(e, step.At), e.Level
 	refusal := s.authorize(e, step.At)
 	if refusal != nil {
 		e.Command = queue.PassTime{}
 	}
+	wereOn := s.couldEndPINs(e.Command)
 	s.run(e.Command, &step)
+	s.notePINsOff(wereOn, e.Command, step.At)
 	if refusal != nil {
 		step.Answer.Refusal = refusal
 	}
+	s.endVisitsWithoutPIN(required, &step)
 	s.storeAnswer(e.Client, e.Seq, step.At, step.Answer)
 	return step
 }
@@ -98,8 +102,14 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 	if e.expired() {
 		return &queue.Refusal{Code: Expired}
 	}
-	if r := checkOrigin(e); r != nil || e.Own {
+	if r := s.checkReprint(e); r != nil {
 		return r
+	}
+	if r := checkOrigin(e); r != nil {
+		return r
+	}
+	if e.Own {
+		return s.checkOwn(e)
 	}
 	return s.forbidden(e.Command, plan.PersonID(s.Queue.By.Person), at)
 }
@@ -179,6 +189,6 @@ func (s *State) run(c Command, step *Step) {
 func (s *State) scene(step *Step) people.Scene {
 	return people.Scene{
 		At: step.At, Machine: step.Origin, Client: step.Client,
-		Plan: &s.Queue.Plan, Machines: &s.Machines, Day: s.Queue.Day,
+		Plan: &s.Queue.Plan, Machines: &s.Machines, Queue: &s.Queue, Day: s.Queue.Day,
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 // A desk asks less often than the manager's window, because there are many desks.
 const (
-	programsEvery = 2 * cluster.ReportEvery
+	programsEvery = cluster.ReportEvery
 	programsFor   = 4 * time.Second
 )
 

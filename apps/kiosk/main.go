@@ -5,6 +5,7 @@ package main
 
 import (
 	"context"
+	"crypto/rand"
 	_ "embed"
 	"flag"
 	"fmt"
@@ -84,6 +85,7 @@ type kiosk struct {
 	link     *appshell.Link
 	printing *printQueue
 	offline  *offline.Counter // nil without a journal
+	recall   recall
 	log      *slog.Logger
 	setup    *devicesetup.Questions
 	view     *view.View
@@ -113,7 +115,8 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	})
 	k.openVoice(s)
 	k.openCounter(s)
-	k.setup = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, Own: func() {
+	send := func(c feed.Send) { k.link.Send(c, func(feed.Answered) {}) }
+	k.setup = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, KeepPIN: k.pinOfSetUp(), Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 		repaint.SetContent(w, v.Object())
 		k.setup.Keys(k.key)
@@ -127,8 +130,11 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	go k.printing.run(ctx)
 	go k.watchSpeech(ctx)
 	go k.tellOffice(ctx)
+	go k.remember(ctx)
 	go k.serveOfflineDesks(ctx, s)
-	go k.link.TakeOrders(ctx, w)
+	k.reportPIN()
+	go firststart.OfferJoining(ctx, a, w, s, k.link, machines.Kiosk)
+	go k.link.TakeOrders(ctx, w, k.takePIN)
 	go appshell.Heartbeat(ctx, w, k.loop.Ping)
 	appshell.EndWith(a, w, k.link.Ended(), func() { k.ended.Store(true); cancel() })
 	screen.Place(ctx, w)
@@ -162,7 +168,7 @@ func (k *kiosk) draw(m flow.Model) {
 func (k *kiosk) flowConfig(s *appshell.Shell) flow.Config {
 	file := s.Machine.Kiosk
 	c := flow.Config{
-		Kiosk: file.ID, Machine: s.Machine.ID, DiagonalInch: float32(file.DiagonalInch),
+		Kiosk: file.ID, Machine: s.Machine.ID, Seed: rand.Text(), DiagonalInch: float32(file.DiagonalInch),
 		MountMM: float32(file.MountBottomMM), DistanceMM: float32(file.ViewingDistance), Zone: s.Zone, Version: version.Text(),
 		Settings: k.kept.Read().Settings, Films: slices.Collect(maps.Keys(k.films)),
 	}
@@ -230,6 +236,9 @@ func (k *kiosk) touched(id string) {
 }
 
 func (k *kiosk) news(n feed.News) {
+	k.recall.mu.Lock()
+	defer k.recall.mu.Unlock()
+	k.recall.note(n)
 	k.loop.Send(n)
 	k.setup.News(n)
 	if k.offline != nil {
@@ -238,6 +247,7 @@ func (k *kiosk) news(n feed.News) {
 }
 
 func (k *kiosk) contact(c feed.Contact) {
+	k.recall.heard(c)
 	k.loop.Send(c)
 	k.setup.Contact(c)
 	if k.offline != nil {

@@ -21,6 +21,7 @@ func (k *kiosk) openCounter(s *appshell.Shell) {
 		s.Log.Warn("without a journal the kiosk gives no tickets while the office does not answer", "folder", filepath.Clean(s.Machine.Data))
 		return
 	}
+	k.recall.memory = offline.OpenMemory(s.Machine.Data, s.Machine.ID, s.Log)
 	k.offline = offline.NewCounter(offline.OpenBook(s.Machine.ID, s.Journal), k.tell, func(left map[string]int) {
 		k.loop.Send(flow.OfflineNumbers{Left: left})
 	})

@@ -78,7 +78,7 @@ func (q *printQueue) use(name string, paper int) error {
 func (q *printQueue) ticket(t flow.PrintTicket) {
 	q.enqueue(printJob{ticket.Content(t.Printout.Words()), func(c printer.Condition) flow.Msg {
 		if c == printerstate.OK {
-			return flow.PrintDone{Ticket: t.Ticket}
+			return flow.PrintDone{Ticket: t.Ticket, Alias: t.Alias}
 		}
 		return flow.PrintDone{Ticket: t.Ticket, Err: string(c)}
 	}})

@@ -5,6 +5,8 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -28,7 +30,7 @@ type invitations struct {
 // shown is an invitation that a window is displaying.
 type shown struct {
 	code    joining.ShortCode
-	expires time.Time
+	made    time.Time
 	waiting chan joining.Waiting // a newcomer; one at a time
 	answer  chan cluster.Confirmed
 }
@@ -43,8 +45,16 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 	if err != nil {
 		return nil, err
 	}
+	if w.Replaces != "" {
+		if w, err = m.wantedInstead(w); err != nil {
+			return nil, err
+		}
+	}
 	if m.level() < office.Needs(machines.InviteMachine{Invitation: machines.Invitation{Role: w.Role, Places: w.Places}}) {
 		return nil, &cluster.RefusedError{Code: string(machines.LevelNotReached)}
+	}
+	if m.level() < queue.WayBackLevel {
+		w.Place = "" // the overview asks after the upgrade
 	}
 	validFor := joining.InvitationFor
 	if w.Places > 0 {
@@ -56,12 +66,12 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 	}
 	i := joining.Invitation{
 		Office: m.office(), Authority: joining.KeyHash(authority.Certificate), Role: string(w.Role),
-		Expires: m.cfg.Clock().Add(validFor).UTC().Truncate(time.Second), Addresses: m.ownAddresses(),
+		Expires: m.cfg.Clock().Add(validFor).UTC().Truncate(time.Second), Addresses: m.newcomersAddresses(),
 	}
 	_, _ = rand.Read(i.Secret[:]) // never fails since Go 1.24
 	answer, err := m.submitWithRetry(ctx, machines.InviteMachine{Invitation: machines.Invitation{
 		ID: i.ID(), Secret: i.Hash(), Name: w.Name, Role: w.Role, Keeps: w.Keeps, StaysOn: w.StaysOn,
-		By: from.Machine, Person: person, Expires: queue.At(i.Expires), Places: w.Places,
+		Place: w.Place, By: from.Machine, Person: person, Expires: queue.At(i.Expires), Places: w.Places, Replaces: w.Replaces,
 	}})
 	switch {
 	case err != nil:
@@ -76,28 +86,51 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 
 // show creates and activates the short code for an invitation.
 func (m *Member) show(i joining.Invitation) (cluster.Invited, error) {
-	s := &shown{expires: i.Expires, waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
+	s := &shown{made: time.Now(), waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
+	for _, code := range m.shown.makeRoom(m.isOpen) {
+		m.reception.Withdraw(code)
+	}
 	offer, err := m.reception.Show(i.ID(), s.confirm)
 	if err != nil {
 		return cluster.Invited{}, errRetry
 	}
 	s.code = offer.Code
-	m.shown.keep(i.ID(), s, m.cfg.Clock())
+	m.shown.keep(i.ID(), s)
 	return cluster.Invited{
 		ID: i.ID(), Text: i.Text(), QR: i.QR(), Code: offer.Code.String(), CodeExpires: offer.Expires,
 		Expires: i.Expires, Addresses: i.Addresses,
 	}, nil
 }
 
-// keep adds an invitation and drops the expired ones.
-func (v *invitations) keep(id string, s *shown, now time.Time) {
+// isOpen reports whether an invitation can still be used. One that has not reached this member's state can.
+func (m *Member) isOpen(id string) bool {
+	i, known := host{m}.invitation(id)
+	return !known || i.Open(queue.At(m.officeTime()))
+}
+
+// mostShown is fewer codes than a reception takes.
+const mostShown = 7
+
+// makeRoom returns codes to withdraw so that there is room for another: those that are over first, then the
+// oldest. Windows that were closed leave theirs behind.
+func (v *invitations) makeRoom(open func(id string) bool) (codes []joining.ShortCode) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	for other, old := range v.list {
-		if now.After(old.expires) {
-			delete(v.list, other)
+	ids := slices.SortedFunc(maps.Keys(v.list), func(a, b string) int { return v.list[a].made.Compare(v.list[b].made) })
+	over := slices.DeleteFunc(slices.Clone(ids), open)
+	for _, id := range append(over, ids...) {
+		if s := v.list[id]; s != nil && len(v.list) >= mostShown {
+			codes = append(codes, s.code)
+			delete(v.list, id)
 		}
 	}
+	return codes
+}
+
+// keep adds an invitation.
+func (v *invitations) keep(id string, s *shown) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
 	if v.list == nil {
 		v.list = make(map[string]*shown)
 	}

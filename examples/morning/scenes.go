@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"image/png"
 	"os"
 	"path/filepath"
 	"strings"
@@ -151,7 +152,11 @@ func (m *morning) resident(ctx context.Context) (err error) {
 
 // follows saves the page to which the ticket's code leads.
 func (m *morning) follows(ctx context.Context) error {
-	url := m.WebURL() + "t/" + queue.StatusCode(m.ticket.ID) + "?lang=" + m.lang
+	address, err := addressOn(filepath.Join(m.Dir, ticketPicture))
+	if err != nil {
+		return err
+	}
+	url := m.WebURL() + "t/" + string(address) + "?lang=" + m.lang
 	var page string
 	if err := lab.Until(ctx, "the page of "+m.ticket.Number(), func() bool {
 		page, _ = lab.Page(ctx, url)
@@ -160,6 +165,22 @@ func (m *morning) follows(ctx context.Context) error {
 		return err
 	}
 	return os.WriteFile(filepath.Join(m.Dir, ticketPage), []byte(page), 0o600)
+}
+
+// addressOn reads a ticket's address from its paper, the only place that has it.
+func addressOn(paper string) (queue.Address, error) {
+	file, err := os.Open(paper)
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	picture, err := png.Decode(file)
+	if err != nil {
+		return "", fmt.Errorf("read %s: %w", paper, err)
+	}
+	url, err := lab.ReadQR(picture)
+	address, _ := queue.AddressIn(url)
+	return address, err
 }
 
 // calls takes the hall's picture during the call, and the desk's once it has been spoken.

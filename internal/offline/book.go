@@ -30,7 +30,8 @@ type Book struct {
 	papers        []Paper
 	last          int // number of the last paper key
 
-	date   string
+	opened string           // the office's business day in the latest state
+	date   string           // the day for which numbers are issued
 	free   map[string][]int // by series, as last known to the office
 	series map[plan.ServiceID]string
 	seen   queue.Moment // the office's time in the latest state
@@ -44,6 +45,7 @@ type Paper struct {
 	Failed  string             `json:"failed,omitempty"` // why printing failed
 	Closed  bool               `json:"closed,omitempty"` // being reported; can no longer be handed to a desk
 	Told    bool               `json:"told,omitempty"`   // the office has answered
+	Ahead   bool               `json:"ahead,omitempty"`  // given on a day that the office was not known to have opened
 
 	key string
 }
@@ -85,21 +87,12 @@ func OpenBook(machine string, j *localstore.Store) *Book {
 func (b *Book) Learn(s *queue.State, current bool) office.Command {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	blocks := s.BlocksOf(b.machine)
-	if current && !b.known && len(blocks) == 0 {
+	if current && !b.known && len(s.BlocksOf(b.machine)) == 0 {
 		b.trust(s.Now)
 	}
-	b.date, b.seen = s.Day.Date, max(b.seen, s.Now)
-	b.free, b.series = make(map[string][]int), make(map[plan.ServiceID]string, len(s.Plan.Services))
-	for _, service := range s.Plan.Services {
-		b.series[service.ID] = service.Series
-	}
-	for _, block := range blocks {
-		if b.known && block.Granted >= b.completeSince {
-			b.free[block.Series] = append(b.free[block.Series], s.FreeNumbers(block)...)
-		}
-	}
-	b.forget()
+	b.opened = s.Day.Date
+	b.readNumbers(s)
+	b.forget(s)
 	switch {
 	case !current || !b.known && b.untold():
 	case !b.known:
@@ -110,6 +103,27 @@ func (b *Book) Learn(s *queue.State, current bool) office.Command {
 	return nil
 }
 
+// Recall takes the numbers from a state that Memory has recalled. That has no tickets: the papers
+// alone say which numbers are used.
+func (b *Book) Recall(s *queue.State) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.readNumbers(s)
+}
+
+func (b *Book) readNumbers(s *queue.State) {
+	b.date, b.seen = s.Day.Date, max(b.seen, s.Now)
+	b.free, b.series = make(map[string][]int), make(map[plan.ServiceID]string, len(s.Plan.Services))
+	for _, service := range s.Plan.Services {
+		b.series[service.ID] = service.Series
+	}
+	for _, block := range s.BlocksOf(b.machine) {
+		if b.known && block.Granted >= b.completeSince {
+			b.free[block.Series] = append(b.free[block.Series], s.FreeNumbers(block)...)
+		}
+	}
+}
+
 // trust records the moment from which the book is complete.
 func (b *Book) trust(since queue.Moment) {
 	body, _ := json.Marshal(since) // a number: it cannot fail
@@ -118,11 +132,11 @@ func (b *Book) trust(since queue.Moment) {
 	}
 }
 
-// forget drops the reported tickets of past days.
-func (b *Book) forget() {
+// forget drops the reported tickets of past days, except those kept overnight.
+func (b *Book) forget(s *queue.State) {
 	var gone []string
 	for _, p := range b.papers {
-		if p.Told && p.Issue.Date < b.date {
+		if _, kept := s.Ticket(p.Issue.Ticket); p.Told && p.Issue.Date < b.date && !kept {
 			gone = append(gone, p.key)
 		}
 	}
@@ -147,10 +161,11 @@ func (b *Book) Left() map[string]int {
 	return left
 }
 
-// gave reports whether the kiosk issued a number offline on the current day.
+// gave reports whether a number is on one of the papers. Their dates do not count: without contact,
+// only this machine's clock says that a new day has begun.
 func (b *Book) gave(series string, no int) bool {
 	return slices.ContainsFunc(b.papers, func(p Paper) bool {
-		return p.Issue.Date == b.date && p.Issue.Series == series && p.Issue.No == no
+		return p.Issue.Series == series && p.Issue.No == no
 	})
 }
 
@@ -167,7 +182,7 @@ func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket, code string) (Pape
 	for _, p := range b.papers {
 		now = max(now, p.Issue.Issued+1) // a clock that steps back does not change the order
 	}
-	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Issue: queue.IssueOffline{
+	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Ahead: b.date > b.opened, Issue: queue.IssueOffline{
 		Machine: b.machine, Date: b.date, Ticket: ask.Ticket, Series: series, No: b.free[series][i], Service: ask.Service,
 		Class: ask.Class, Needs: ask.Needs, Lang: ask.Lang, Place: ask.Place, Issued: max(now, b.seen+1),
 	}}
@@ -232,10 +247,13 @@ func (b *Book) untold() bool {
 }
 
 // Report closes all unacknowledged papers and returns, in order, the commands that report them.
-// Sending these twice is harmless.
+// Sending these twice is harmless. Papers of a day that the office has yet to open are left for later.
 func (b *Book) Report() []office.Command {
 	var all []office.Command
 	for _, p := range b.Unreported() {
+		if b.tooEarly(p) {
+			continue
+		}
 		id := p.Issue.Ticket
 		if err := b.change(id, func(p *Paper) error { p.Closed = true; return nil }); err != nil {
 			return all // disk full, say: an unclosed paper could still be handed to a desk
@@ -253,6 +271,12 @@ func (b *Book) Report() []office.Command {
 		}
 	}
 	return all
+}
+
+func (b *Book) tooEarly(p Paper) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return p.Ahead && p.Issue.Date > b.opened
 }
 
 func (b *Book) paper(id queue.TicketID) Paper {

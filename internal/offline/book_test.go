@@ -219,8 +219,8 @@ func TestYesterdaysPapersAreDroppedOnceReported(t *testing.T) {
 	k.now = k.now.Add(24 * time.Hour)
 	k.do(queue.OpenDay{Date: "2026-11-24", Opens: k.now, Closes: k.now.Add(time.Hour)})
 	k.Learn(&k.office.Queue, false)
-	if _, err := k.give(); !errors.Is(err, ErrNoNumber) {
-		t.Errorf("it gives yesterday's numbers: %v", err)
+	if left := k.Left()["A"]; left != 49 {
+		t.Errorf("of the standing block, with one paper unreported, %d numbers are left", left)
 	}
 	if papers := k.Unreported(); len(papers) != 1 || papers[0].Number() != untold.Number() || len(k.papers) != 1 {
 		t.Errorf("in the book are %v", k.papers)

@@ -48,6 +48,12 @@ func (c *Counter) News(s *queue.State) {
 	c.ring()
 }
 
+// Recall is like News for a state that Memory has recalled.
+func (c *Counter) Recall(s *queue.State) {
+	c.Book.Recall(s)
+	c.count()
+}
+
 // Contact records whether the office is reachable.
 func (c *Counter) Contact(current bool) {
 	c.mu.Lock()

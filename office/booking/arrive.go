@@ -102,6 +102,7 @@ func (c Arrive) link(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 // arrived records a booking's ticket, and drops what was meant for before the visit.
 func (s *State) arrived(q *queue.State, b Booking, ticket queue.TicketID, now queue.Moment) []queue.Event {
 	b.Phase, b.Ticket, b.Earlier = Arrived, ticket, 0
+	q.OpenTo(ticket, string(b.ID))
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
 	*s.booking(b.ID) = b
 	s.endProposal(q, b.ID, now)

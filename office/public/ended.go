@@ -33,6 +33,7 @@ type ending struct {
 	service plan.ServiceID
 	series  string
 	no      int
+	aliases queue.Aliases
 	routine bool
 }
 
@@ -74,7 +75,7 @@ func (e *Ended) Read(s *office.State, at queue.Moment) Reading {
 
 func (e *Ended) list(q *queue.State, i int, routine bool) {
 	t := &q.Tickets[i]
-	if now := (ending{t.Phase, t.Service, t.Series, t.No, routine}); q.Day.Open && now != e.listed[i] {
+	if now := (ending{t.Phase, t.Service, t.Series, t.No, t.Aliases, routine}); q.Day.Open && now != e.listed[i] {
 		e.listed[i], e.unread = now, append(e.unread, readingOf(t))
 	}
 }
@@ -83,7 +84,7 @@ func (e *Ended) list(q *queue.State, i int, routine bool) {
 func (e *Ended) Since(known Mark) ([]Ticket, Mark) {
 	for _, r := range e.unread {
 		t := r.with(nil)
-		digest := booking.Digest(e.mark(len(e.entries)).Digest + string(t.Key) + string(t.Phase) + t.Number + string(t.Service))
+		digest := booking.Digest(e.mark(len(e.entries)).Digest + string(t.Key+t.PaperKey+t.BookingKey) + string(t.Phase) + t.Number + string(t.Service))
 		e.entries, e.digests = append(e.entries, t), append(e.digests, digest)
 	}
 	e.unread = nil

@@ -7,11 +7,18 @@ import (
 	"okienko/office/queue"
 )
 
-// Key finds a ticket for whoever knows its identifier or its short code, and reveals neither.
+// Key finds a ticket for whoever knows its identifier, an alias or its short code, and reveals none.
 type Key string
 
 // KeyOf returns the key of a ticket's identifier.
 func KeyOf(id queue.TicketID) Key { return Key(booking.Digest("ticket " + string(id))) }
+
+func keyOfAlias(alias queue.TicketID) Key {
+	if alias == "" {
+		return ""
+	}
+	return KeyOf(alias)
+}
 
 // KeyOfShortCode returns the key of a queue.ShortCode.
 func KeyOfShortCode(code string) Key { return Key(booking.Digest("short " + code)) }
@@ -25,6 +32,10 @@ type Ticket struct {
 	Lang     string         `json:"lang"`
 	Phase    queue.Phase    `json:"phase"`
 	Alert    bool           `json:"alert,omitempty"` // an alert has stopped its building
+
+	// The keys of its queue.Aliases.
+	PaperKey   Key `json:"paper_key,omitempty"`
+	BookingKey Key `json:"booking_key,omitempty"`
 
 	// While it waits.
 	Ahead      int          `json:"ahead,omitempty"`
@@ -51,13 +62,14 @@ type Call struct {
 
 type ticketReading struct {
 	Ticket
-	id     queue.TicketID
-	issued queue.Moment
-	told   *queue.Range
+	id      queue.TicketID
+	aliases queue.Aliases
+	issued  queue.Moment
+	told    *queue.Range
 }
 
 func readingOf(t *queue.Ticket) ticketReading {
-	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Issued, t.Told}
+	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Aliases, t.Issued, t.Told}
 }
 
 // readTickets returns the tickets at the given indexes.
@@ -96,6 +108,7 @@ func (r *ticketReading) readWaiting(t *queue.Ticket, at queue.Moment) {
 func (r ticketReading) with(f *forecast.Forecast) Ticket {
 	t := r.Ticket
 	t.Key, t.ShortKey = KeyOf(r.id), KeyOfShortCode(queue.ShortCode(r.id))
+	t.PaperKey, t.BookingKey = keyOfAlias(r.aliases.Paper), keyOfAlias(r.aliases.Booking)
 	if t.Phase != queue.Waiting || t.Unstaffed || t.KeptToNext {
 		return t
 	}

@@ -1,9 +1,14 @@
 package queue
 
-import "okienko/office/plan"
+import (
+	"slices"
+
+	"okienko/office/plan"
+)
 
 // Block is a range of numbers that one machine may issue while offline. It is taken from the top
-// of its series, to avoid a gap in the normally issued numbers, and expires with the business day.
+// of its series, to avoid a gap in the normally issued numbers. It expires with the business day,
+// unless it is one of the StandingBlocks.
 type Block struct {
 	Machine string `json:"machine"`
 	Series  string `json:"series"`
@@ -164,6 +169,27 @@ func (s *State) BlocksOf(machine string) []Block {
 		}
 	}
 	return list
+}
+
+// StandingBlocks returns the blocks that their machines keep on the next business day, so that a kiosk
+// has numbers on a morning without contact: each machine's first in each series. They take at most
+// 1/dayShare of a series, so kiosks that are gone for good cannot use it up.
+func (s *State) StandingBlocks() []Block {
+	if !s.AtLevel(WayBackLevel) {
+		return nil
+	}
+	var standing []Block
+	taken := make(map[string]int)
+	for _, b := range s.Blocks {
+		series, known := s.Plan.SeriesOf(b.Series)
+		size := b.To - b.From + 1
+		fits := known && series.First <= b.From && b.To <= series.Last && taken[b.Series]+size <= (series.Last-series.First+1)/dayShare
+		second := slices.ContainsFunc(standing, func(o Block) bool { return o.Machine == b.Machine && o.Series == b.Series })
+		if fits && !b.Ended && !second {
+			standing, taken[b.Series] = append(standing, b), taken[b.Series]+size
+		}
+	}
+	return standing
 }
 
 // NeedsNumbers reports whether LeaseNumbers would grant a machine something.

@@ -7,8 +7,10 @@ import (
 	"encoding/hex"
 )
 
-// StatusCode returns the code appended to the plan's status address to form a ticket's URL. It
-// encodes all 128 bits in 26 letters and digits, in upper case to keep the QR code small.
+const codeLength = 26
+
+// StatusCode returns the Address of a ticket whose identifier is no digest. It encodes all 128 bits in
+// 26 letters and digits, in upper case to keep the QR code small.
 func StatusCode(id TicketID) string {
 	bits, err := hex.DecodeString(string(id))
 	if err != nil {
@@ -17,10 +19,10 @@ func StatusCode(id TicketID) string {
 	return base32.StdEncoding.WithPadding(base32.NoPadding).EncodeToString(bits)
 }
 
-// TicketOfStatusURL returns the ticket whose status code ends a text.
+// TicketOfStatusURL returns the identifier whose StatusCode ends a text. State.Addressed finds the
+// ticket of any address.
 func TicketOfStatusURL(text string) (TicketID, bool) {
-	const letters = 26
-	bits, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(text[max(0, len(text)-letters):])
+	bits, err := base32.StdEncoding.WithPadding(base32.NoPadding).DecodeString(text[max(0, len(text)-codeLength):])
 	if err != nil || len(bits) != 16 {
 		return "", false
 	}

@@ -291,7 +291,7 @@ func (s *State) clearDay() {
 	s.keepPast()
 	s.forgetToday()
 	s.Tickets, s.Counters, s.Calls, s.InARow = s.carried(), nil, nil, nil
-	s.Blocks, s.Reported = nil, nil
+	s.Blocks, s.Reported = s.StandingBlocks(), nil
 	s.Attended, s.Arranged, s.Expected = nil, Arrangement{}, nil
 	if !s.Day.Sealed && s.Day.Date != "" {
 		s.Late, s.Traced = nil, nil // entries from before the first day or after the seal go with the next day

@@ -72,7 +72,7 @@ func (c IssueOffline) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case !s.mayIssueOffline(c.Machine, number{c.Series, c.No}):
 		return nil, refuse(NotYourNumber, "number", c.number())
 	case t != nil:
-		return s.renumber(t, c)
+		return s.renumber(t, c, at)
 	}
 	if _, given := s.byNumber[number{c.Series, c.No}]; given {
 		return nil, refuse(NumberTaken, "number", c.number())
@@ -158,7 +158,7 @@ func (s *State) behind(machine string) Moment {
 }
 
 // renumber gives a ticket its printed number.
-func (s *State) renumber(t *Ticket, c IssueOffline) ([]Event, *Refusal) {
+func (s *State) renumber(t *Ticket, c IssueOffline, at Moment) ([]Event, *Refusal) {
 	now := number{c.Series, c.No}
 	if _, given := s.byNumber[now]; given {
 		return nil, refuse(NumberTaken, "number", c.number())
@@ -176,7 +176,19 @@ func (s *State) renumber(t *Ticket, c IssueOffline) ([]Event, *Refusal) {
 	s.eachBefore(t.ID, func(before *Ticket) {
 		before.Series, before.No, before.Offline, before.Reference = t.Series, t.No, true, t.Reference
 	})
-	return []Event{TicketRenumbered{Ticket: t.ID, Before: before, Number: t.Number()}}, nil
+	events := []Event{TicketRenumbered{Ticket: t.ID, Before: before, Number: t.Number()}}
+	if !s.AtLevel(WayBackLevel) {
+		return events, nil
+	}
+	// A desk may have called it by its printed number. If the office has dealt with it too, under the
+	// other number, that stands, and the desk's report raises CallNotYours.
+	if t.Phase == Waiting && t.StartedAt == 0 && len(t.Legs) == 0 {
+		t.HeldBy = c.HeldBy
+	}
+	if t.Held() {
+		t.Steps++ // so that no earlier move is undone
+	}
+	return append(events, s.settleReported(t.ID, at)...), nil
 }
 
 // keptLate is how many late tickets the state remembers for the figures.

@@ -2,8 +2,8 @@ package queue
 
 import "time"
 
-// Whoever knows a ticket's identifier holds the ticket, and may send these commands from its web
-// page.
+// Whoever knows a ticket's Address holds the ticket, and may send these commands from its web page.
+// They name it by its identifier or by one of its Aliases.
 
 // GiveUpOnline is GiveUp from the ticket's page.
 type GiveUpOnline struct {
@@ -39,11 +39,11 @@ func (Postpone) Kind() string { return "postpone" }
 func (TicketPostponed) Kind() string { return "ticket_postponed" }
 
 func (c GiveUpOnline) apply(s *State, at Moment) ([]Event, *Refusal) {
-	return GiveUp{Ticket: c.Ticket, Place: Online}.apply(s, at)
+	return GiveUp{Ticket: s.unaliased(c.Ticket), Place: Online}.apply(s, at)
 }
 
 func (c Postpone) apply(s *State, at Moment) ([]Event, *Refusal) {
-	t, r := s.unheldTicket(c.Ticket)
+	t, r := s.unheldTicket(s.unaliased(c.Ticket))
 	switch {
 	case r != nil:
 		return nil, r

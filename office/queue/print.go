@@ -37,6 +37,7 @@ type PrinterState struct {
 // TicketPrinted records that a ticket was printed.
 type TicketPrinted struct {
 	Ticket TicketID `json:"ticket"`
+	Alias  TicketID `json:"alias,omitempty"` // the digest of the paper's address, if that is a new one
 }
 
 // PrintFailed records that a ticket was not printed, and why.
@@ -99,6 +100,12 @@ func (PrintRequested) Kind() string { return "print_requested" }
 func (PrinterReported) Kind() string { return "printer_reported" }
 
 func (c TicketPrinted) apply(s *State, _ Moment) ([]Event, *Refusal) {
+	if c.Alias != "" && s.AtLevel(WayBackLevel) {
+		if !c.Alias.IsDigest() || !hexadecimal(string(c.Alias), 32) {
+			return nil, refuse(WrongRequest, "field", "alias")
+		}
+		s.notePaper(c.Ticket, c.Alias)
+	}
 	return s.printed(c.Ticket, Print{State: Printed})
 }
 
@@ -121,6 +128,8 @@ func (s *State) printed(id TicketID, p Print) ([]Event, *Refusal) {
 func (c PrintAgain) apply(s *State, at Moment) ([]Event, *Refusal) {
 	t := s.ticket(c.Ticket)
 	switch {
+	case len(c.Place) > maxName && s.AtLevel(WayBackLevel):
+		return nil, refuse(WrongRequest, "field", "place")
 	case t == nil:
 		return nil, refuse(UnknownTicket)
 	case t.Print.State == Printed:

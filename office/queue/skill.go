@@ -18,11 +18,19 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 	}
 	for _, service := range place.Services {
 		if i := s.placeOf(service); i >= 0 && (!known || person.MayServe(service)) {
-			sh.Weights[i] = percent(place.Weights, service) * percent(person.Weights, service) / 100
+			sh.Weights[i] = s.combined(percent(place.Weights, service), percent(person.Weights, service))
 		}
 	}
 	sh.Helps = s.helps(place.Department, person, known)
 	return sh
+}
+
+// combined multiplies two percentages. Zero means "not served", so two small ones do not round to it.
+func (s *State) combined(a, b int64) int64 {
+	if a > 0 && b > 0 && s.AtLevel(WayBackLevel) {
+		return max(1, a*b/100)
+	}
+	return a * b / 100
 }
 
 // percent returns a service's weight in weights, or 100 if it has none.

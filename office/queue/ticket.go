@@ -7,8 +7,8 @@ import (
 	"okienko/office/plan"
 )
 
-// TicketID identifies one ticket for ever: 128 random bits in hexadecimal, so
-// that a status address cannot be guessed.
+// TicketID identifies one ticket for ever, in 32 hexadecimal digits. It is the digest of the ticket's
+// Address, or 128 random bits that are the address themselves.
 type TicketID string
 
 // Class decides how a ticket's waiting time counts.
@@ -122,6 +122,8 @@ type Ticket struct {
 	EndedAt Moment   `json:"ended_at,omitempty"`
 	AtClose bool     `json:"at_close,omitempty"` // ended by the day's close
 	Flagged bool     `json:"flagged,omitempty"`  // the last leg is atypical and excluded from averages
+
+	Aliases Aliases `json:"aliases,omitzero"`
 
 	Legs  []Leg  `json:"legs,omitempty"`  // earlier legs
 	Notes []Note `json:"notes,omitempty"` // erased when the day closes

@@ -242,16 +242,16 @@ func (s *State) checkUndo(d *Desk, t *Ticket, last LastMove) *Refusal {
 	return nil
 }
 
-// restore reverts the ticket, keeping its history and printing status.
+// restore reverts the ticket, keeping its history, printing status and aliases.
 func (s *State) restore(d *Desk, t *Ticket, last LastMove, at Moment) *Refusal {
 	line := s.historyEntry(d, at, MoveUndone{})
 	line.Undoes = last.Line
 	if r := s.transition(t, last.Before.Phase, line); r != nil {
 		return r
 	}
-	moves, print := t.Moves, t.Print
+	moves, print, aliases := t.Moves, t.Print, t.Aliases
 	*t = last.Before
-	t.Moves, t.Print = moves, print
+	t.Moves, t.Print, t.Aliases = moves, print, aliases
 	if d == nil {
 		s.dropOwn(func(o OwnMove) bool { return o.by(s.By) })
 		return nil

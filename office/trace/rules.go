@@ -66,13 +66,15 @@ var rules = []Rule{
 	without[booking.WaitForEarlier](byResident), without[booking.DeclineEarlier](byResident),
 	without[booking.SetZone](automatic), without[booking.ClaimMail](automatic), without[booking.EndMail](automatic),
 
+	without[booking.ReportPages](automatic), without[booking.ReportFlood](automatic), without[booking.ReportContacts](automatic),
+	of(floodFacts), of(troubleFacts),
 	of(func(o Office, c booking.BookByStaff) []Fact { return bookingFacts(o, c.Booking, booking.ByStaff) }),
 	of(func(o Office, c booking.Move) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
 	of(func(o Office, c booking.Cancel) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
 	of(func(o Office, _ booking.SetMailServer) []Fact { return mailFacts(o) }),
 	always(func(o Office, c RecordContactView) []Fact { return c.facts(o) }),
 
-	without[signage.LeaseSources](automatic), without[signage.ReportSource](automatic),
+	without[signage.LeaseSources](automatic), without[signage.ReportSource](automatic), without[signage.SealLink](automatic),
 	without[signage.ReportScreen](ownRecord), without[signage.AlertShown](ownRecord), without[signage.ReportPlays](ownRecord),
 	ofItem[signage.SaveItem](), ofItem[signage.ApproveItem](), ofItem[signage.ReturnItem](), ofItem[signage.WithdrawItem](),
 	ofItem[signage.DeleteItem](), ofItem[signage.UndoItem](), ofItem[signage.EndConsent](),
@@ -93,7 +95,13 @@ var rules = []Rule{
 	of(func(o Office, c queue.EndBreak) []Fact { return breakFacts(o, c.Desk) }),
 	of(func(o Office, c queue.ShowMessage) []Fact { return messageFacts(o, c.Hall) }),
 	of(func(o Office, c queue.ClearMessage) []Fact { return messageFacts(o, c.Hall) }),
-	of(func(o Office, _ queue.CallForHelp) []Fact {
+	of(func(o Office, _ queue.CallForHelp) (all []Fact) {
+		if o.Queue.AtLevel(queue.WayBackLevel) { // a call that is left out would count as ended
+			for _, h := range o.Queue.HelpCalls {
+				all = append(all, Fact{"help/" + number(int(h.No)), helpIn(o, h.No)})
+			}
+			return all
+		}
 		return []Fact{{"help/" + number(int(o.Queue.LastHelp)), helpIn(o, o.Queue.LastHelp)}}
 	}),
 	of(func(o Office, c queue.AcceptHelp) []Fact {
@@ -115,6 +123,7 @@ var rules = []Rule{
 	always(func(o Office, c people.SignIn) []Fact { return proofFacts(o, c) }),
 	always(func(o Office, _ people.SignOut) []Fact { return presenceFacts(o) }),
 	always(func(o Office, c people.SetPIN) []Fact { return pinFacts(o, c.Person) }),
+	always(func(o Office, _ people.RequirePINs) []Fact { return requiredFacts(o) }),
 	of(func(o Office, c people.ClearPIN) []Fact { return pinFacts(o, c.Person) }),
 	always(func(o Office, c people.UnlockPIN) []Fact { return pinFacts(o, c.Person) }),
 	of(func(o Office, c people.ShareSecret) []Fact { return secretFacts(o, c.For) }),
@@ -123,7 +132,12 @@ var rules = []Rule{
 	of(func(o Office, c machines.RegisterMachine) []Fact { return machineFacts(o, c.Machine.ID) }),
 	of(func(o Office, c machines.RenameMachine) []Fact { return machineFacts(o, c.Machine) }),
 	often(func(o Office, c machines.ReportMachine) []Fact { return machineFacts(o, c.Machine) }),
+	often(func(o Office, c machines.ReportSetup) []Fact { return setupFacts(o, c.Setup.Machine) }),
 	of(func(o Office, c machines.MarkStaysOn) []Fact { return machineFacts(o, c.Machine) }),
+	of(func(o Office, c machines.SetPlace) []Fact {
+		return append(machineFacts(o, c.Machine), exposureFacts(o)...)
+	}),
+	of(func(o Office, _ machines.ChangeSecrets) []Fact { return exposureFacts(o) }),
 	of(func(o Office, c machines.RevokeMachine) []Fact { return machineFacts(o, c.Machine) }),
 	of(func(o Office, c machines.RenewCertificate) []Fact { return machineFacts(o, c.Machine) }),
 	often(func(o Office, c machines.SeeProcess) []Fact { return machineFacts(o, c.Machine) }),
@@ -138,6 +152,7 @@ var rules = []Rule{
 	of(func(o Office, _ machines.DropAuthority) []Fact { return officeFacts(o) }),
 	of(func(o Office, _ machines.RaiseLevel) []Fact { return officeFacts(o) }),
 	of(func(o Office, _ machines.BeginIncarnation) []Fact { return officeFacts(o) }),
+	always(keyAdmissionFacts), always(keyPINFacts),
 	always(func(o Office, _ machines.ConfirmRecoveryKey) []Fact {
 		return []Fact{{"office/recovery", short([]byte(o.Machines.Recovery))}}
 	}),

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -49,15 +50,11 @@ func (o *town) paperOf(ticket queue.Ticket, n int) {
 	o.t.Helper()
 	papers, err := o.paper.Wait(o.ctx, n)
 	o.check(err)
-	state, err := o.Observer.State(o.ctx)
-	o.check(err)
-	want := state.Queue.Plan.StatusAddress + queue.StatusCode(ticket.ID)
-	if got := decode(o.t, papers[n-1].Image()); got != want {
-		o.t.Errorf("the paper leads to %s, and the ticket is at %s", got, want)
-	}
-	o.until("the word that it was printed", func(s *office.State) bool {
-		t, ok := s.Queue.Ticket(ticket.ID)
-		return ok && t.Print.State == queue.Printed
+	url := decode(o.t, papers[n-1].Image())
+	o.until("the word that it was printed, and that "+url+" leads to it", func(s *office.State) bool {
+		address, ours := strings.CutPrefix(url, s.Queue.Plan.StatusAddress)
+		t, _ := s.Queue.Addressed(queue.Address(address))
+		return ours && t.ID == ticket.ID && t.Print.State == queue.Printed
 	})
 }
 

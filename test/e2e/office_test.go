@@ -9,9 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/makiuchi-d/gozxing"
-	"github.com/makiuchi-d/gozxing/qrcode"
-
 	"okienko/internal/printer/fakeprinter"
 	"okienko/office"
 	"okienko/office/plan"
@@ -246,20 +243,10 @@ func (o *town) shows(d *lab.Display, name, want string) {
 	o.t.Logf("%s showed %q after %v", name, want, time.Since(began).Round(time.Millisecond))
 }
 
-// decode reads the QR code in a picture. The reader mistakes the data of about one code in 500 for
-// a corner mark, so a failed picture is turned, as a hand would.
+// decode reads the QR code in a picture.
 func decode(t testing.TB, picture image.Image) string {
 	t.Helper()
-	bitmap, err := gozxing.NewBinaryBitmapFromImage(picture)
-	for turns := 0; err == nil; turns++ {
-		result, unread := qrcode.NewQRCodeReader().Decode(bitmap, map[gozxing.DecodeHintType]any{gozxing.DecodeHintType_TRY_HARDER: true})
-		if unread == nil {
-			return result.GetText()
-		}
-		if err = unread; turns < 3 {
-			bitmap, err = bitmap.RotateCounterClockwise()
-		}
-	}
-	t.Fatalf("the QR code cannot be read: %v", err)
-	return ""
+	text, err := lab.ReadQR(picture)
+	must(t, err)
+	return text
 }

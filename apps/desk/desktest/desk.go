@@ -166,7 +166,7 @@ func (d *Desk) read(s *queue.State, at queue.Moment) forecast.Later {
 
 func (d *Desk) newID() queue.TicketID {
 	d.tickets++
-	return queue.TicketID(fmt.Sprintf("%032x", d.tickets))
+	return queue.TicketID(fmt.Sprintf("%024x%08x", d.tickets, 0))
 }
 
 // Screen returns the window's current screen.

@@ -99,6 +99,9 @@ func (m Model) mayCheckIn() (phrase.Text, bool) {
 }
 
 func (m Model) hasContact() (phrase.Text, bool) {
+	if m.opened().Lost {
+		return phrase.T("unreached.why_lost"), false
+	}
 	return phrase.T("agenda.why.no_contact"), !m.opened().Contact.IsZero()
 }
 
@@ -106,7 +109,7 @@ func (m Model) hasContact() (phrase.Text, bool) {
 func (m Model) checkIn() (Model, []Intent) {
 	b := m.opened()
 	arrive := booking.Arrive{
-		Code: b.Code, Ticket: m.newID, Lang: cmp.Or(b.Lang, m.cfg.Languages[0]), Place: string(m.seat.desk), NoPaper: !m.prints(),
+		Code: b.Code, Ticket: m.newTicket(), Lang: cmp.Or(b.Lang, m.cfg.Languages[0]), Place: string(m.seat.desk), NoPaper: !m.prints(),
 	}
 	if arrive.NoPaper {
 		return m.send(arrive)
@@ -179,6 +182,8 @@ func (m Model) openedShown() []Choice {
 		return []Choice{row, {ID: "contact", Glyph: "phone", Text: phrase.T("desk.line_running"), Off: true}}
 	case c != shownContact{}:
 		return []Choice{row, contactShown(c.Contact)}
+	case m.opened().Lost:
+		return []Choice{row, {ID: "contact", Glyph: "warning", Text: phrase.T("unreached.why_lost"), Off: true}}
 	}
 	return []Choice{row}
 }

@@ -69,7 +69,7 @@ func (m Model) issue() (Model, []Intent) {
 		return m, nil // its row shows why
 	}
 	ticket := queue.IssueTicket{
-		Ticket: m.newID, Service: s.ID, Class: queue.Ordinary, Source: queue.FromClerk, Needs: m.ask.needs,
+		Ticket: m.newTicket(), Service: s.ID, Class: queue.Ordinary, Source: queue.FromClerk, Needs: m.ask.needs,
 		Lang: m.cfg.Languages[0], Place: string(m.seat.desk), NoPaper: !m.prints(),
 	}
 	switch ticket.Booked = m.ask.booked; {
@@ -203,4 +203,13 @@ func (m Model) givenShown() Given {
 		given.Wait = phrase.T("desk.nobody_there")
 	}
 	return given
+}
+
+// newTicket returns the identifier for a new ticket. Every machine can read it, so where the office's
+// level allows, it is not the ticket's address: the kiosk that prints the ticket makes one.
+func (m Model) newTicket() queue.TicketID {
+	if m.level < queue.WayBackLevel {
+		return m.newID
+	}
+	return queue.AsDigest(string(m.newID))
 }

@@ -49,8 +49,10 @@ func TestADeadKioskIsShownUntilItIsBack(t *testing.T) {
 		running []remote.Status
 		dead    string
 	}{
-		{"restarting", 20 * time.Second, []remote.Status{ownReport}, ""},
-		{"silent", 20 * time.Second, []remote.Status{ownReport}, "Door"},
+		{"not found yet", 20 * time.Second, []remote.Status{ownReport}, ""},
+		{"found", 20 * time.Second, []remote.Status{ownReport, kioskReport}, ""},
+		{"changing its member", 5 * time.Second, []remote.Status{ownReport}, ""},
+		{"silent", 5 * time.Second, []remote.Status{ownReport}, "Door"},
 		{"back", time.Second, []remote.Status{ownReport, kioskReport}, ""},
 		{"out of order", time.Second, []remote.Status{ownReport, kioskReport, gaveUp}, "Door"},
 		{"restarted", time.Second, []remote.Status{ownReport, kioskReport}, ""},

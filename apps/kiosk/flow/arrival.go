@@ -116,7 +116,7 @@ func (m *Model) findAppointment(s *office.State) {
 	b, refusal := s.Bookings.CheckIn(q, m.visit.arrival.code, max(m.now, q.Now))
 	found := appointmentOf(q, b)
 	if service, known := q.Plan.Service(b.Service); known {
-		g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
+		g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
 		found.entry = g.service(service)
 	}
 	if found.outcome = due; refusal != nil {

@@ -14,6 +14,7 @@ type Config struct {
 	Place   string // as commands name it; the kiosk's ID when empty
 	Machine string // as its certificate names it
 	Version string // of the program, for staff
+	Seed    string // random and secret: the addresses on reprints come from it
 
 	W, H         float32 // canvas in pixels
 	DiagonalInch float32 // configured, because panels often misreport it

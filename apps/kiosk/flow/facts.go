@@ -62,9 +62,9 @@ type place struct {
 	site  plan.Names // the building, where the office has several
 }
 
-func gather(s *queue.State, at queue.Moment, zone *time.Location, f *forecast.Forecast, here plan.KioskID) facts {
+func gather(s *queue.State, at queue.Moment, zone *time.Location, offer offers, here plan.KioskID) facts {
 	p := &s.Plan
-	g := gatherer{s, at, f, s.Callers(at)}
+	g := gatherer{s, at, offer, s.Callers(at)}
 	kiosk, _ := p.Kiosk(here)
 	front, staff := frontOffice(p)
 	return facts{
@@ -87,9 +87,18 @@ func gather(s *queue.State, at queue.Moment, zone *time.Location, f *forecast.Fo
 // gatherer builds the menu from the office's state at a given time.
 type gatherer struct {
 	*queue.State
-	at       queue.Moment
-	forecast *forecast.Forecast
-	callers  queue.Callers
+	at      queue.Moment
+	offer   offers
+	callers queue.Callers
+}
+
+// offers returns what a service offers now.
+type offers func(plan.ServiceID) forecast.Offer
+
+// offersIn returns the offers by the latest forecast.
+func (m Model) offersIn(q *queue.State, at queue.Moment) offers {
+	latest := m.forecasts.Forecast()
+	return func(id plan.ServiceID) forecast.Offer { return latest.Offer(q, id, at) }
 }
 
 func (g *gatherer) menu(menu []plan.Entry) []entry {
@@ -107,7 +116,7 @@ func (g *gatherer) menu(menu []plan.Entry) []entry {
 }
 
 func (g *gatherer) service(service plan.Service) entry {
-	offer := g.forecast.Offer(g.State, service.ID, g.at)
+	offer := g.offer(service.ID)
 	e := entryOf(&g.Plan, service)
 	e.waiting = offer.Waiting
 	e.opens, e.closes = g.HoursOf(service.ID)

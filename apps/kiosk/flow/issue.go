@@ -22,16 +22,17 @@ const (
 )
 
 // take asks the office for a ticket.
-func (m *Model) take(id queue.TicketID) []Intent {
+func (m *Model) take(random queue.TicketID) []Intent {
 	e, ok := m.service()
-	if !ok || id == "" || m.pending.id != "" && !m.pending.left {
+	if !ok || random == "" || m.pending.id != "" && !m.pending.left {
 		return nil
 	}
 	v := m.visit
 	if m.pending.id != "" {
 		m.abandonedRequests = append(slices.Clone(m.abandonedRequests), m.pending)
 	}
-	m.pending = pending{id: id, lang: v.lang, entry: e, favour: v.favour, needs: v.needs, large: v.large, asked: m.now}
+	id, address := m.newTicket(random)
+	m.pending = pending{id: id, address: address, lang: v.lang, entry: e, favour: v.favour, needs: v.needs, large: v.large, asked: m.now}
 	if m.arriving() {
 		m.pending.code, m.pending.appointment = v.arrival.code, v.arrival.appointment
 	}
@@ -133,7 +134,7 @@ func (m *Model) issued(e queue.TicketIssued) []Intent {
 
 // deliverTicket shows and prints a ticket for its requester.
 func (m *Model) deliverTicket(p pending, t ticket) []Intent {
-	t.needs, t.large, t.booked = p.needs, p.large, p.appointment.at
+	t.address, t.needs, t.large, t.booked = p.address, p.needs, p.large, p.appointment.at
 	if m.printer == noPrinter {
 		t.print = queue.NoPaper
 	}
@@ -144,7 +145,7 @@ func (m *Model) deliverTicket(p pending, t ticket) []Intent {
 	if t.print == queue.NoPaper {
 		return nil
 	}
-	return []Intent{m.print(t.id, m.printout(t, p.lang))}
+	return []Intent{m.print(t, p.lang, "")}
 }
 
 // claim removes and returns the pending request for a ticket.

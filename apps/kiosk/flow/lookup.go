@@ -22,17 +22,18 @@ type Refresh struct{}
 
 // lookup is a scanned ticket's place in the queue, as of the latest news.
 type lookup struct {
-	id     queue.TicketID // empty if the code is not a ticket's
-	done   bool
-	number string // empty if the office does not know the ticket
-	phase  queue.Phase
-	entry  entry
-	ahead  int
-	booked queue.Moment // the time from which it waits, if it kept an appointment
-	desk   int
-	where  []place
-	comes  bool        // the clerk comes to the person, who has been called
-	stays  phrase.Text // replaces where, for a person who is not to go there
+	address queue.Address  // empty if the code is not a ticket's
+	id      queue.TicketID // once it is known
+	done    bool
+	number  string // empty if the office does not know the ticket
+	phase   queue.Phase
+	entry   entry
+	ahead   int
+	booked  queue.Moment // the time from which it waits, if it kept an appointment
+	desk    int
+	where   []place
+	comes   bool        // the clerk comes to the person, who has been called
+	stays   phrase.Text // replaces where, for a person who is not to go there
 }
 
 // scanned ends whatever the last person left on the screen, and keeps the modes and speech.
@@ -49,8 +50,10 @@ func (m *Model) scanned(s Scanned) []Intent {
 	}
 	m.home()
 	m.open(pagePlace)
-	id, ok := queue.TicketOfStatusURL(s.Text)
-	m.visit.touched, m.visit.lookup = m.now, lookup{id: id, done: !ok}
+	m.visit.touched, m.visit.lookup = m.now, lookup{done: true}
+	if address, ok := queue.AddressIn(s.Text); ok {
+		m.visit.lookup = lookup{address: address}
+	}
 	m.cue.screen = true
 	return []Intent{Refresh{}}
 }
@@ -59,6 +62,9 @@ func (m *Model) scanned(s Scanned) []Intent {
 func (m *Model) lookUp(q *queue.State) {
 	l := &m.visit.lookup
 	t, known := q.Ticket(l.id)
+	if !known && l.address != "" {
+		t, known = q.Addressed(l.address)
+	}
 	if m.visit.page != pagePlace && m.visit.page != pageAppointment || !known {
 		l.done = true
 		return
@@ -67,8 +73,8 @@ func (m *Model) lookUp(q *queue.State) {
 		m.visit.lang = t.Lang
 	}
 	service, _ := q.Plan.Service(t.Service)
-	g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
-	*l = lookup{id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
+	g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
+	*l = lookup{address: l.address, id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
 	if t.Class == queue.Booked {
 		l.booked = t.Booked
 	}
@@ -87,7 +93,7 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 	l := m.visit.lookup
 	note := screen.Item{ID: "message", Glyph: "info", Detail: append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)}
 	switch {
-	case l.id != "" && !m.current:
+	case l.address != "" && !m.current:
 		note.Label = phrase.T("kiosk.place_offline")
 		return phrase.T("kiosk.sorry"), note
 	case !l.done:

@@ -17,7 +17,7 @@ type Msg any
 type Touched struct {
 	ID    string
 	Now   queue.Moment
-	NewID queue.TicketID // for the ticket that this touch may ask for
+	NewID queue.TicketID // random bits for the ticket that this touch may ask for
 }
 
 // Pressed says that a key of the keypad or the keyboard went down.
@@ -54,7 +54,8 @@ type PrinterChanged struct{ Condition string }
 // PrintDone says how the printing of a ticket ended.
 type PrintDone struct {
 	Ticket queue.TicketID
-	Err    string // the printer's condition when it failed; empty when it did not
+	Alias  queue.TicketID // as in PrintTicket
+	Err    string         // the printer's condition when it failed; empty when it did not
 }
 
 // Intent is a side effect requested by Update: feed.Send, or one of this package's intents.
@@ -63,6 +64,7 @@ type Intent any
 // PrintTicket asks to print a ticket. The result is reported as PrintDone.
 type PrintTicket struct {
 	Ticket   queue.TicketID
+	Alias    queue.TicketID // the digest of the printout's address, if the office does not know it
 	Printout Printout
 }
 

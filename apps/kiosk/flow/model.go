@@ -34,7 +34,6 @@ type Model struct {
 	arrivedOffline    []appointment   // today's, that got an offline ticket here
 
 	settings   Settings
-	started    queue.Moment
 	ready      SpeechReady        // zero until the machine was checked
 	reported   queue.ReportSpeech // sent, and not yet seen in the office's state
 	headphones bool
@@ -106,15 +105,16 @@ func (p page) excursion() bool {
 
 // pending is a ticket request in flight. It outlives the visit that made it.
 type pending struct {
-	id     queue.TicketID
-	lang   string
-	entry  entry
-	favour bool
-	needs  []queue.Need
-	large  bool // print
-	asked  queue.Moment
-	left   bool // the person did not wait
-	sent   bool // the office was asked
+	id      queue.TicketID
+	address queue.Address
+	lang    string
+	entry   entry
+	favour  bool
+	needs   []queue.Need
+	large   bool // print
+	asked   queue.Moment
+	left    bool // the person did not wait
+	sent    bool // the office was asked
 
 	code        string // of the appointment, if it is for one
 	appointment appointment
@@ -126,6 +126,7 @@ type pending struct {
 // ticket is the ticket shown on the screen.
 type ticket struct {
 	id      queue.TicketID
+	address queue.Address
 	number  string
 	entry   entry
 	favour  bool
@@ -215,11 +216,8 @@ func (m *Model) home() {
 func (m *Model) at(now queue.Moment) {
 	before := m.now
 	m.now = feed.SteadyTime(before, now)
-	if before == 0 {
-		m.started = m.now
-	}
 	if m.now < before {
-		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.selected, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.started, &m.misses.last, &m.visit.arrival.scanned} {
+		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.selected, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.misses.last, &m.visit.arrival.scanned} {
 			*noted = min(*noted, m.now)
 		}
 	}

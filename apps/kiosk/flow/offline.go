@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"time"
 
 	"okienko/internal/phrase"
@@ -48,19 +49,37 @@ func (m Model) menu() []entry {
 	if !m.issuesOffline() {
 		return m.facts.menu
 	}
-	return offlineMenu(m.facts.menu, m.offlineLeft)
+	return m.offlineMenu(m.facts.menu)
 }
 
-func offlineMenu(menu []entry, own map[string]int) []entry {
+func (m Model) offlineMenu(menu []entry) []entry {
 	list := make([]entry, len(menu))
 	for i, e := range menu {
-		e.entries = offlineMenu(e.entries, own)
-		if e.service != "" && e.refused == "" && own[e.letter] == 0 {
-			e.refused = ownUsedUp
+		e.entries = m.offlineMenu(e.entries)
+		if e.service != "" {
+			e.refused = m.refusedOffline(e)
 		}
 		list[i] = e
 	}
 	return list
+}
+
+// byTheClock are the refusals that begin and end without news.
+var byTheClock = []queue.Code{"", queue.OutOfHours, queue.ServiceIsClosed, queue.ServiceIsStopped}
+
+// refusedOffline returns why a service gives no offline ticket now, or "".
+func (m Model) refusedOffline(e entry) queue.Code {
+	switch {
+	case !slices.Contains(byTheClock, e.refused):
+		return e.refused
+	case m.now < e.opens || m.now >= e.closes:
+		return queue.ServiceIsClosed
+	case e.stop.Service != "" && (e.stop.Until == 0 || m.now < e.stop.Until):
+		return queue.ServiceIsStopped
+	case m.offlineLeft[e.letter] == 0:
+		return ownUsedUp
+	}
+	return ""
 }
 
 // ask returns the command for the request.

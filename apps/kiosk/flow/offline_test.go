@@ -69,7 +69,7 @@ func TestALateAnswerCountsWhenNoNumberIsLeft(t *testing.T) {
 		t.Fatalf("it does not go on by itself: %v", do)
 	}
 	do = nil
-	ticket := kiosktest.ID(1)
+	ticket := queue.Address(queue.StatusCode(kiosktest.ID(1))).Digest()
 	tell(feed.Answered{Tag: "issue:" + string(ticket), Answer: office.Answer{Events: []queue.Event{queue.TicketIssued{Ticket: ticket, Number: "B006"}}}})
 	if len(do) != 0 {
 		t.Fatalf("two numbers for one person: %v", do)

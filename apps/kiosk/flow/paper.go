@@ -17,7 +17,7 @@ func (m Model) printout(t ticket, lang string) Printout {
 		Lang: lang, Office: m.facts.office.In(lang), Number: t.number, Service: t.entry.name.In(lang),
 		Call: phrase.T("kiosk.until_called"), Where: whereTo(t.entry.where, lang), Ahead: phrase.Plural("kiosk.paper_ahead", t.ahead),
 		Wait:     phrase.T("kiosk.paper_at_once"),
-		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + queue.StatusCode(t.id),
+		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + string(t.address),
 		CodeHint: phrase.T("kiosk.paper_code"), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
 	}
 	f.Large = t.large || slices.Contains(t.needs, queue.LargePrint)
@@ -61,6 +61,7 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOf(p, service),
 		ahead: 3, wait: queue.Range{From: 10, To: 15}, issued: at,
 	}
+	t.address = queue.Address(queue.StatusCode(t.id))
 	t.entry.served = p.Served(service.ID)
 	return m.printout(t, lang)
 }

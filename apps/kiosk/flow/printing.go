@@ -38,7 +38,7 @@ func (m *Model) printDone(done PrintDone) []Intent {
 		return []Intent{failed(done.Ticket, done.Err)}
 	}
 	m.printChanged(done.Ticket, queue.Printed)
-	return []Intent{feed.Send{Tag: "printed", Command: queue.TicketPrinted{Ticket: done.Ticket}}}
+	return []Intent{feed.Send{Tag: "printed", Command: queue.TicketPrinted{Ticket: done.Ticket, Alias: done.Alias}}}
 }
 
 func failed(id queue.TicketID, cause string) Intent {
@@ -54,12 +54,12 @@ func (m *Model) printChanged(id queue.TicketID, to queue.PrintState) {
 
 // print returns the intent to print a ticket. If the printer cannot print, it reports the failure
 // at once, so that staff know and no stale ticket is printed after a refill.
-func (m *Model) print(id queue.TicketID, printout Printout) Intent {
+func (m *Model) print(t ticket, lang string, alias queue.TicketID) Intent {
 	if cannotPrint(m.printer) {
-		m.printChanged(id, queue.NotPrinted)
-		return failed(id, m.printer)
+		m.printChanged(t.id, queue.NotPrinted)
+		return failed(t.id, m.printer)
 	}
-	return PrintTicket{Ticket: id, Printout: printout}
+	return PrintTicket{Ticket: t.id, Alias: alias, Printout: m.printout(t, lang)}
 }
 
 // printRequested handles a print that a desk or this screen requested at this kiosk.
@@ -69,15 +69,16 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 		return nil
 	}
 	if m.visit.ticket.id == t.ID {
-		return []Intent{m.print(t.ID, m.printout(m.visit.ticket, t.Lang))}
+		return []Intent{m.print(m.visit.ticket, t.Lang, "")}
 	}
 	entry, _ := find(m.menu(), t.Service)
 	if service, known := q.Plan.Service(t.Service); known && entry.service == "" { // the menu covers only this site
-		g := gatherer{q, m.now, m.forecasts.Forecast(), q.Callers(m.now)}
+		g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
 		entry = g.service(service)
 	}
+	address, alias := m.addressAgain(t.ID)
 	again := ticket{
-		id: t.ID, number: t.Number(), entry: entry, favour: t.Class.Favoured(),
+		id: t.ID, address: address, number: t.Number(), entry: entry, favour: t.Class.Favoured(),
 		ahead: q.Ahead(t.ID, m.now), wait: entry.expected(t.Class.Favoured()), issued: t.Issued, needs: t.Needs,
 		booked: t.Booked, onTime: t.Class == queue.Booked && t.Booked != 0,
 	}
@@ -85,7 +86,7 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 	if own, known := latest.Ticket(t.ID); known && !forecast.Never(own.Range) {
 		again.wait = own.Range
 	}
-	return []Intent{m.print(t.ID, m.printout(again, t.Lang))}
+	return []Intent{m.print(again, t.Lang, alias)}
 }
 
 // printAgain requests a reprint through the office, so that staff see it too. Without contact, an
@@ -94,7 +95,7 @@ func (m *Model) printAgain() []Intent {
 	t := m.visit.ticket
 	m.printChanged(t.id, queue.PrintQueued)
 	if t.offline && !m.current {
-		return []Intent{m.print(t.id, m.printout(t, m.visit.lang))}
+		return []Intent{m.print(t, m.visit.lang, "")}
 	}
 	return []Intent{feed.Send{Tag: "again", Command: queue.PrintAgain{Ticket: t.id, Place: m.cfg.Place}}}
 }

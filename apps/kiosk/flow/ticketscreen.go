@@ -138,7 +138,7 @@ const codeShare = 0.1 * 41 / 33
 func (f *frame) code(t ticket) block {
 	high := f.m.cfg.DistanceMM * codeShare * f.g.mm
 	return block{high: high, most: high * 1.15, firm: true, item: screen.Item{
-		ID: "code", Role: screen.Picture, Alt: phrase.T("kiosk.code_alt"), Value: f.m.facts.status + queue.StatusCode(t.id),
+		ID: "code", Role: screen.Picture, Alt: phrase.T("kiosk.code_alt"), Value: f.m.facts.status + string(t.address),
 	}}
 }
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"okienko/internal/feed"
+	"okienko/office"
 	"okienko/office/queue"
 )
 
@@ -59,6 +60,8 @@ func (m *Model) fromMachine(msg Msg) []Intent {
 	switch msg := msg.(type) {
 	case feed.News:
 		return m.news(msg)
+	case Recalled:
+		m.recalled(msg)
 	case feed.Tick:
 		m.at(msg.Now)
 	case feed.Contact:
@@ -77,6 +80,8 @@ func (m *Model) fromMachine(msg Msg) []Intent {
 		return m.printDone(msg)
 	case TestPrinted:
 		m.testPrinted(msg)
+	case PINGiven:
+		return m.pinGiven(msg)
 	case PINHashed:
 		return m.pinHashed(msg)
 	case SpeechReady:
@@ -119,10 +124,7 @@ func (m *Model) news(n feed.News) []Intent {
 	m.cfg.Zone = n.In(m.cfg.Zone)
 	q := &n.State.Queue
 	m.forecasts = m.forecasts.Update(q, m.now, m.showsWait() || n.Jump)
-	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, m.forecasts.Forecast(), m.cfg.Kiosk)
-	m.facts.level, m.facts.mute = max(1, n.State.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
-	m.facts.books, m.facts.appointments = takesAppointments(n.State), appointmentsOn(n.State, m.now)
-	m.hearAlerts(n.State)
+	m.learnFacts(n.State, m.offersIn(q, max(m.now, q.Now)))
 	m.findAppointment(n.State)
 	m.lookUp(q)
 	var do []Intent
@@ -135,6 +137,15 @@ func (m *Model) news(n feed.News) []Intent {
 	}
 	m.staleChoice()
 	return do
+}
+
+// learnFacts replaces the facts with those of a state.
+func (m *Model) learnFacts(s *office.State, offer offers) {
+	q := &s.Queue
+	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, offer, m.cfg.Kiosk)
+	m.facts.level, m.facts.mute = max(1, s.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
+	m.facts.books, m.facts.appointments = takesAppointments(s), appointmentsOn(s, m.now)
+	m.hearAlerts(s)
 }
 
 func (m *Model) event(q *queue.State, event queue.Event) []Intent {

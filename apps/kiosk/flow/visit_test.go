@@ -68,7 +68,7 @@ func TestTwoTouchesToATicket(t *testing.T) {
 	if it, _ := k.Screen().Item("number"); it.Value != "B006" {
 		t.Errorf("the number is %q", it.Value)
 	}
-	if code, _ := k.Screen().Item("code"); code.Value != "https://kolejka.lesznowola.pl/t/"+queue.StatusCode(want.Ticket) {
+	if code, _ := k.Screen().Item("code"); code.Value != "https://kolejka.lesznowola.pl/t/"+string(k.Address(want.Ticket)) {
 		t.Errorf("the code leads to %q", code.Value)
 	}
 	printout := k.Prints[0].Printout

@@ -57,7 +57,17 @@ func (k *Kiosk) TapAt(x, y float32) {
 
 // Scan holds the code of a ticket under the scanner.
 func (k *Kiosk) Scan(id queue.TicketID) {
-	k.Tell(flow.Scanned{Text: k.Office.Queue.Plan.StatusPage() + queue.StatusCode(id), Now: k.Now})
+	k.Tell(flow.Scanned{Text: k.Office.Queue.Plan.StatusPage() + string(k.Address(id)), Now: k.Now})
+}
+
+// Address returns the address that a ticket got when it was issued.
+func (k *Kiosk) Address(id queue.TicketID) queue.Address {
+	for no := range k.ids {
+		if a := queue.Address(queue.StatusCode(ID(no + 1))); a.Digest() == id {
+			return a
+		}
+	}
+	return queue.Address(queue.StatusCode(id))
 }
 
 // Type presses the keys of digits.
@@ -67,13 +77,14 @@ func (k *Kiosk) Type(digits string) {
 	}
 }
 
-// Admit opens the staff menu, choosing the PIN if the kiosk has none.
+// Admit opens the staff menu, after the manager has given the kiosk a PIN if it had none.
 func (k *Kiosk) Admit() {
 	k.Strike("F12")
-	for range 2 {
-		if k.Screen().Name == "pin" {
-			k.Type(PIN)
-		}
+	if note, _ := k.Screen().Item("note"); len(note.Detail) > 0 && note.Detail[0].Key == "service.without_pin" {
+		k.Tell(flow.PINGiven{Salt: "salt", Hash: "salt" + PIN})
+	}
+	if k.Screen().Name == "pin" {
+		k.Type(PIN)
 	}
 }
 

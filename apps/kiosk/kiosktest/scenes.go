@@ -154,11 +154,12 @@ func Scenes() []Scene {
 		}},
 		{"place-unknown", "place", func(k *Kiosk) { k.Scan(ID(9999)) }},
 		{"pin-easy", "pin", func(k *Kiosk) {
-			k.Strike("F12")
+			k.staffPage("pin")
 			k.Type("000000")
 		}},
+		{"pin-none", "pin", func(k *Kiosk) { k.Strike("F12") }},
 		{"pin", "pin", func(k *Kiosk) {
-			k.Strike("F12")
+			k.staffPage("pin")
 			k.Type("48")
 		}},
 		{"staff", "staff", func(k *Kiosk) { k.Admit() }},

@@ -16,7 +16,6 @@ import (
 
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/ticket"
-	"okienko/office/queue"
 	"okienko/test/golden"
 	"okienko/widgets"
 )
@@ -205,7 +204,7 @@ func TestCodeIsRead(t *testing.T) {
 				t.Errorf("%s %v: %v", m.Name, modes, err)
 				continue
 			}
-			if want := kiosktest.Plan().StatusAddress + queue.StatusCode(k.Prints[0].Ticket); read != want {
+			if want := kiosktest.Plan().StatusAddress + string(k.Address(k.Prints[0].Ticket)); read != want {
 				t.Errorf("the code says %q", read)
 			}
 		}
@@ -233,7 +232,7 @@ func TestPaperAndScreenLeadToTheTicketsPage(t *testing.T) {
 		k.Settle()
 		want, paper := "", ticket.Content(k.Prints[0].Printout.Words())
 		if address != "" {
-			want = k.Office.Queue.Plan.WebAddress() + "t/" + queue.StatusCode(k.Prints[0].Ticket)
+			want = k.Office.Queue.Plan.WebAddress() + "t/" + string(k.Address(k.Prints[0].Ticket))
 		}
 		_, c := onCanvas(k)
 		for name, picture := range map[string]image.Image{

@@ -2,9 +2,11 @@ package site
 
 import (
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
+	"okienko/office/booking"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -16,14 +18,24 @@ type holder struct {
 	path string         // of the ticket's page
 }
 
-// holderOf reads a queue.StatusCode or a queue.ShortCode, in any letter case.
-func holderOf(code string) (holder, bool) {
+// holderOf reads a queue.Address or a queue.ShortCode, in any letter case.
+func (v *visit) holderOf(code string) (holder, bool) {
 	code = strings.ToUpper(code)
-	if id, ok := queue.TicketOfStatusURL(code); ok && queue.StatusCode(id) == code {
+	if address, ok := queue.AddressIn(code); ok && string(address) == code {
+		ids := address.Opens()
+		id := ids[max(0, slices.IndexFunc(ids, func(id queue.TicketID) bool { return v.tickets[public.KeyOf(id)] != nil }))]
 		return holder{public.KeyOf(id), id, "t/" + code}, true
 	}
 	code, ok := parseShortCode(code)
 	return holder{key: public.KeyOfShortCode(code), path: "t/" + code}, ok
+}
+
+// bookedTicketPath returns the path of the page of an appointment's ticket.
+func bookedTicketPath(token booking.Token, id queue.TicketID) string {
+	if id.IsDigest() {
+		return "t/" + string(token)
+	}
+	return "t/" + queue.StatusCode(id)
 }
 
 // withTicket runs a handler for the ticket whose code is in the path, in the ticket's language.
@@ -40,7 +52,7 @@ func withTicket(handler func(*visit, holder)) func(*visit) {
 // withCode is like withTicket, but also for a ticket that is gone.
 func withCode(handler func(*visit, holder)) func(*visit) {
 	return func(v *visit) {
-		h, ok := holderOf(v.r.PathValue("code"))
+		h, ok := v.holderOf(v.r.PathValue("code"))
 		t := v.tickets[h.key]
 		switch {
 		case !ok:

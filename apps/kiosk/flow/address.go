@@ -1,0 +1,34 @@
+package flow
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+
+	"okienko/office/queue"
+)
+
+// A ticket's address is on its paper and in this model, and nowhere else. The office gets its digest.
+
+// newTicket returns the identifier and the address that come from random bits. Programs of an older
+// level know only identifiers that are their own address.
+func (m Model) newTicket(random queue.TicketID) (queue.TicketID, queue.Address) {
+	address := queue.Address(queue.StatusCode(random))
+	if m.facts.level < queue.WayBackLevel {
+		return random, address
+	}
+	return address.Digest(), address
+}
+
+// addressAgain returns the address for the paper of a ticket that is not on the screen, and the alias
+// that the office must learn, if any.
+func (m Model) addressAgain(id queue.TicketID) (_ queue.Address, alias queue.TicketID) {
+	switch {
+	case !id.IsDigest():
+		return queue.Address(queue.StatusCode(id)), ""
+	case m.facts.level < queue.WayBackLevel: // it takes no alias, but the short code shows the page too
+		return queue.Address(queue.ShortCode(id)), ""
+	}
+	sum := sha256.Sum256([]byte(m.cfg.Seed + string(id)))
+	address := queue.Address(queue.StatusCode(queue.TicketID(hex.EncodeToString(sum[:16]))))
+	return address, address.Digest()
+}

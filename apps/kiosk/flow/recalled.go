@@ -1,0 +1,36 @@
+package flow
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/forecastcache"
+	"okienko/office"
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Recalled replaces feed.News after a start without contact, and on a morning without it. Its State has
+// no tickets, desks or people.
+type Recalled struct {
+	State  *office.State
+	UsedUp []plan.ServiceID // their quota
+	Zone   *time.Location
+	Now    queue.Moment
+}
+
+func (m *Model) recalled(r Recalled) {
+	m.at(r.Now)
+	m.cfg.Zone, m.forecasts = r.Zone, forecastcache.New(m.cfg.Read)
+	q := &r.State.Queue
+	m.learnFacts(r.State, func(id plan.ServiceID) forecast.Offer {
+		var o forecast.Offer
+		if o.Refusal = q.Refuses(id, m.now); slices.Contains(r.UsedUp, id) {
+			o.Refusal = &queue.Refusal{Code: queue.QuotaUsed}
+		}
+		o.First = o.Refusal
+		return o
+	})
+	m.staleChoice()
+}

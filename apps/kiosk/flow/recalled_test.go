@@ -1,0 +1,73 @@
+package flow_test
+
+import (
+	"log/slog"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/feed"
+	"okienko/internal/offline"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// restartedAt returns a kiosk that has known an office, and starts without contact.
+func restartedAt(t *testing.T, o *office.State, at queue.Moment) *kiosktest.Kiosk {
+	t.Helper()
+	dir, log := t.TempDir(), slog.New(slog.DiscardHandler)
+	o.Machines.Level = office.Level
+	before := offline.OpenMemory(dir, "m1", log)
+	before.News(o)
+	before.Save()
+	known, _ := offline.OpenMemory(dir, "m1", log).Recall(at)
+	k := &kiosktest.Kiosk{Model: flow.New(kiosktest.Machines()[0].Config), Office: o, Now: at}
+	k.Tell(feed.Contact{})
+	k.Tell(flow.Recalled{State: known.State, UsedUp: known.UsedUp, Zone: known.Zone, Now: at})
+	k.Numbers(5, "A", "B", "C", "D")
+	return k
+}
+
+func off(k *kiosktest.Kiosk, tile string) bool {
+	it, shown := k.Screen().Item(tile)
+	return !shown || it.Off
+}
+
+func TestARecalledOfficeKeepsItsStopsAndQuotas(t *testing.T) {
+	o := kiosktest.Office()
+	kiosktest.Do(o, queue.StopService{Service: "usc", Until: kiosktest.At(10, 0)}, kiosktest.Morning)
+	k := restartedAt(t, o, kiosktest.At(9, 58))
+	if off(k, "tile:0") || !off(k, "tile:1") || !off(k, "tile:4") {
+		t.Errorf("with a stop and a quota used up it shows %s", written(k))
+	}
+	if k.Wait(3 * time.Minute); off(k, "tile:1") {
+		t.Errorf("the stop has not ended: %s", written(k))
+	}
+	k.Touch("tile:0")
+	k.Touch("take")
+	if len(k.Prints) != 1 || k.Prints[0].Printout.Number != "B950" || len(k.Sent) > 0 {
+		t.Errorf("it prints %v and sends %v", k.Prints, k.Sent)
+	}
+}
+
+func TestAMorningWithoutContactOpensByThePlan(t *testing.T) {
+	k := restartedAt(t, kiosktest.Booked(), kiosktest.At(7, 59).Add(24*time.Hour))
+	reads(t, k, "closed", "8:00")
+	if k.Wait(2 * time.Minute); off(k, "tile:0") || off(k, "tile:4") {
+		t.Fatalf("at the opening it shows %s", written(k))
+	}
+	jumpAlone(k, kiosktest.At(10, 55).Add(24*time.Hour))
+	k.Tell(flow.Scanned{Text: "VISIT" + k.Code(kiosktest.Tomorrow), Now: k.Now})
+	k.Touch("take")
+	if len(k.Offline) != 1 || k.Offline[0].Code != k.Code(kiosktest.Tomorrow) {
+		t.Errorf("for the day's appointment it gave %v, and shows %s", k.Offline, written(k))
+	}
+	jumpAlone(k, kiosktest.At(16, 0).Add(24*time.Hour))
+	reads(t, k, "closed", "8:00")
+}
+
+func jumpAlone(k *kiosktest.Kiosk, at queue.Moment) {
+	k.Now = at
+	k.Tell(feed.Tick{Now: at})
+}

@@ -1,0 +1,73 @@
+package main
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"okienko/apps/kiosk/flow"
+	"okienko/internal/feed"
+	"okienko/internal/offline"
+)
+
+// recall gives a kiosk without contact the office as it remembers it.
+type recall struct {
+	mu       sync.Mutex      // held while a state is passed on, so that a recalled one never replaces news
+	memory   *offline.Memory // nil without a journal
+	contact  feed.Contact
+	regained bool // contact, since the last tick
+}
+
+// heard notes a change of contact.
+func (r *recall) heard(c feed.Contact) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.regained, r.contact = r.regained || c.Current && !r.contact.Current, c
+	if r.memory != nil && c.Trouble.TurnedAway() {
+		r.memory.Forget()
+	}
+}
+
+// note remembers a state. The caller holds mu.
+func (r *recall) note(n feed.News) {
+	if r.memory != nil && !r.contact.Trouble.TurnedAway() {
+		r.memory.News(n.State)
+	}
+}
+
+// remember saves and recalls the office until ctx is done.
+func (k *kiosk) remember(ctx context.Context) {
+	if k.recall.memory == nil {
+		return
+	}
+	go k.recall.memory.Run(ctx)
+	ticker := time.NewTicker(tick)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+			k.recallIfCutOff()
+		}
+	}
+}
+
+func (k *kiosk) recallIfCutOff() {
+	r := &k.recall
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.regained {
+		r.regained = false
+		k.link.Client().Refresh() // the real state again, even if nothing has happened
+	}
+	if r.contact.Current {
+		return
+	}
+	now := k.link.Now()
+	if known, due := r.memory.Recall(now); due {
+		k.log.Info("without contact the kiosk goes by what it remembers", "day", known.State.Queue.Day.Date)
+		k.loop.Send(flow.Recalled{State: known.State, UsedUp: known.UsedUp, Zone: known.Zone, Now: now})
+		k.offline.Recall(&known.State.Queue)
+	}
+}

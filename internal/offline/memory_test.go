@@ -1,0 +1,207 @@
+package offline
+
+import (
+	"bytes"
+	"errors"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/officetest"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+const day = 24 * time.Hour
+
+// remembering returns a kiosk that has leased numbers and saved its memory.
+func remembering(t *testing.T) *kiosk {
+	k := newKiosk(t, t.TempDir())
+	t.Cleanup(func() { k.log.Close() })
+	k.do(queue.AdoptPlan{Plan: officetest.Plan(func(p *plan.Plan) {
+		p.Revision = 2
+		p.Hours.Week, _ = calendar.ParseWeek(map[time.Weekday]string{time.Monday: "8:00-16:00", time.Tuesday: "8:00-16:00"})
+	})})
+	k.remember()
+	return k
+}
+
+func (k *kiosk) memory() *Memory {
+	return OpenMemory(filepath.Dir(k.path), "k1", slog.New(slog.DiscardHandler))
+}
+
+// remember is a spell of contact.
+func (k *kiosk) remember() {
+	k.sync()
+	k.office.Machines.Level = office.Level
+	m := k.memory()
+	m.News(k.office)
+	m.Save()
+}
+
+// restartAlone restarts the program without contact after a while, and reports whether it recalls the office.
+func (k *kiosk) restartAlone(after time.Duration) bool {
+	k.now = k.now.Add(after)
+	k.crash()
+	known, ok := k.memory().Recall(k.now)
+	if ok {
+		k.Recall(&known.State.Queue)
+	}
+	return ok
+}
+
+func (k *kiosk) opens(date string) {
+	if r := k.do(queue.OpenDay{Date: date, Opens: k.now, Closes: k.now.Add(6 * time.Hour)}); r != nil {
+		k.t.Fatalf("%v", r)
+	}
+}
+
+func (k *kiosk) waiting() (numbers []string) {
+	k.office.Queue.Live(func(t queue.Ticket) { numbers = append(numbers, t.Number()) })
+	return numbers
+}
+
+func TestRestartsWithoutContactGiveNoNumberTwice(t *testing.T) {
+	k := remembering(t)
+	k.must()
+	k.remember()
+	for range 2 {
+		k.restartAlone(time.Minute)
+		k.must()
+	}
+	k.sync()
+	if got := k.waiting(); !slices.Equal(got, []string{"A950", "A951", "A952"}) {
+		t.Errorf("the office has %v", got)
+	}
+}
+
+func TestTicketsOfAMorningWaitForTheirDay(t *testing.T) {
+	for _, days := range []int{1, 7} {
+		k := remembering(t)
+		k.restartAlone(time.Duration(days) * day)
+		p := k.must()
+		k.sync() // the members are back, and have not opened the day yet
+		if left := k.Unreported(); len(left) != 1 || left[0].Closed {
+			t.Fatalf("before the day is open the book has %+v", left)
+		}
+		if days > 1 {
+			k.opens("2026-11-24")
+		}
+		k.opens(p.Issue.Date)
+		k.office.Queue.Apply(queue.LeaseNumbers{Machine: "k2"}, k.now)
+		k.sync()
+		if got, other := k.waiting(), k.office.Queue.BlocksOf("k2"); !slices.Equal(got, []string{"A950"}) || other[0].To != 949 {
+			t.Errorf("after %d days the office has %v, and another kiosk %v", days, got, other)
+		}
+	}
+}
+
+// Only the kiosk's clock says that it is tomorrow.
+func TestAFastClockGivesNoNumberTwice(t *testing.T) {
+	k := remembering(t)
+	first := k.must()
+	k.remember()
+	k.restartAlone(day)
+	second := k.must()
+	k.restartAlone(-day)
+	if third := k.must(); first.Number() != "A950" || second.Number() != "A951" || third.Number() != "A952" {
+		t.Errorf("it gave %s, %s and %s", first.Number(), second.Number(), third.Number())
+	}
+}
+
+func TestANumberThatWaitsOvernightIsNotGivenAgain(t *testing.T) {
+	k := remembering(t)
+	p := k.office.Queue.Plan
+	p.Revision, p.Services = 3, slices.Clone(p.Services)
+	p.Services[0].Overnight = true
+	k.do(queue.AdoptPlan{Plan: p})
+	k.must()
+	k.sync()
+	k.now = k.now.Add(day)
+	k.opens("2026-11-24")
+	k.remember()
+	k.restartAlone(time.Minute)
+	if next := k.must().Number(); next != "A951" {
+		t.Errorf("%v waits, and it gives %s", k.waiting(), next)
+	}
+}
+
+func TestWhenARestartedKioskGivesNothing(t *testing.T) {
+	file := func(k *kiosk) string { return filepath.Join(filepath.Dir(k.path), memoryFile) }
+	changed := func(from, to string) func(*kiosk) {
+		return func(k *kiosk) {
+			text, _ := os.ReadFile(file(k))
+			if !bytes.Contains(text, []byte(from)) || os.WriteFile(file(k), bytes.Replace(text, []byte(from), []byte(to), 1), 0o600) != nil {
+				k.t.Fatalf("%q cannot be changed in %s", from, text)
+			}
+		}
+	}
+	for why, harm := range map[string]func(*kiosk){
+		"a damaged digit":   changed(`"from":950`, `"from":150`),
+		"a torn file":       changed(`}}`, ``),
+		"a newer format":    changed(`"format":1`, `"format":2`),
+		"another's file":    changed(`"machine":"k1"`, `"machine":"k2"`),
+		"an old file":       func(k *kiosk) { k.now = k.now.Add(15 * day) },
+		"a clock long past": func(k *kiosk) { k.now = k.now.Add(-300 * day) },
+		"a lost journal":    func(k *kiosk) { k.log.Close(); os.Remove(k.path) },
+		"it was removed":    func(k *kiosk) { k.memory().Forget() },
+		"a morning at level 7": func(k *kiosk) {
+			k.office.Machines.Level, k.office.Queue.Level = 7, 7
+			m := k.memory()
+			m.News(k.office)
+			m.Save()
+			k.now = k.now.Add(day)
+		},
+	} {
+		k := remembering(t)
+		harm(k)
+		k.restartAlone(time.Minute)
+		if p, err := k.give(); !errors.Is(err, ErrNoNumber) {
+			t.Errorf("%s: it gave %s, %v", why, p.Number(), err)
+		}
+	}
+}
+
+func TestTheMemoryFollowsThePlanAndNamesNobody(t *testing.T) {
+	k := remembering(t)
+	m := k.memory()
+	k.office.Queue.Plan.People = []plan.Person{{ID: "anna", Name: "Anna Nowak"}}
+	k.office.Queue.Plan.Name.PL = "Nowy urząd"
+	m.News(k.office)
+	if _, due := m.Recall(k.now); due {
+		t.Error("it would replace the real state of the same day")
+	}
+	m.News(office.New()) // from a member that has lost its data
+	m.Save()
+	for _, m := range []*Memory{m, k.memory()} {
+		if known, due := m.Recall(k.now); !due || known.State.Queue.Plan.Name.PL != "Nowy urząd" || len(known.State.Queue.Plan.People) > 0 {
+			t.Errorf("it recalls %+v", known.State)
+		}
+	}
+	if err := os.Remove(m.path); err != nil {
+		t.Fatal(err)
+	}
+	k.now = k.now.Add(time.Minute)
+	k.do(queue.IssueTicket{Ticket: officetest.ID(77), Service: "id-card", Class: queue.Ordinary, Source: queue.FromKiosk})
+	m.News(k.office)
+	m.Save()
+	if _, err := os.Stat(m.path); err == nil {
+		t.Error("an ordinary ticket causes a write")
+	}
+}
+
+// The first release with a memory wrote the sample, at a kiosk that had given A950. Never regenerate it.
+func TestAMemoryOfFormat1Opens(t *testing.T) {
+	k := kioskOf(t, "testdata/memory1")
+	if k.made = 1; !k.restartAlone(day) {
+		t.Fatal("nothing is recalled")
+	}
+	if p := k.must(); p.Number() != "A951" || p.Issue.Date != "2026-11-24" {
+		t.Errorf("it gives %+v", p)
+	}
+}

@@ -1,0 +1,93 @@
+package queue
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+)
+
+// Address is the secret that ends the URL of a ticket's page: at least 128 random bits, as from
+// StatusCode. Whoever knows it may give the ticket up. From WayBackLevel the programs keep it off the
+// log, and identify the ticket by its Digest.
+type Address string
+
+// Aliases are the digests of further addresses of a ticket.
+type Aliases struct {
+	Paper   TicketID `json:"paper,omitempty"`   // printed by a kiosk that did not know the first address
+	Booking TicketID `json:"booking,omitempty"` // the token of its appointment
+}
+
+// digestMark ends every digest, which tells it from an identifier that is its own address.
+const digestMark = "d16e57ed"
+
+// AsDigest turns 32 hexadecimal digits into a digest. From random digits comes the identifier of a
+// ticket that has no address until it is printed.
+func AsDigest(digits string) TicketID {
+	return TicketID(digits[:max(0, len(digits)-len(digestMark))] + digestMark)
+}
+
+// IsDigest reports whether an identifier is only the digest of an address. StatusCode opens no page for
+// such a ticket.
+func (id TicketID) IsDigest() bool { return strings.HasSuffix(string(id), digestMark) }
+
+// Digest returns the identifier or alias of the address's ticket.
+func (a Address) Digest() TicketID {
+	sum := sha256.Sum256([]byte(a))
+	return AsDigest(hex.EncodeToString(sum[:16]))
+}
+
+// Opens returns the identifiers and aliases to which the address gives the right, best first.
+func (a Address) Opens() []TicketID {
+	if id, ok := TicketOfStatusURL(string(a)); ok && !id.IsDigest() && StatusCode(id) == string(a) {
+		return []TicketID{a.Digest(), id}
+	}
+	return []TicketID{a.Digest()}
+}
+
+// AddressIn returns the address that ends a text.
+func AddressIn(text string) (Address, bool) {
+	code := text[max(0, len(text)-codeLength):]
+	return Address(code), len(code) == codeLength && strings.Trim(code, "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567") == ""
+}
+
+// Addressed returns the ticket of this business day that an address opens.
+func (s *State) Addressed(a Address) (Ticket, bool) {
+	for _, id := range a.Opens() {
+		if t, known := s.Ticket(s.unaliased(id)); known {
+			return t, true
+		}
+	}
+	return Ticket{}, false
+}
+
+// unaliased returns the identifier of the ticket that has an alias, or else its argument.
+func (s *State) unaliased(alias TicketID) TicketID {
+	if !alias.IsDigest() {
+		return alias
+	}
+	for i := range s.Tickets {
+		if t := &s.Tickets[i]; t.Aliases.Paper == alias || t.Aliases.Booking == alias {
+			return t.ID
+		}
+	}
+	return alias
+}
+
+// OpenTo lets an appointment's token open its ticket. booking is the token's digest.
+func (s *State) OpenTo(id TicketID, booking string) {
+	if id.IsDigest() && s.AtLevel(WayBackLevel) {
+		if t := s.ticket(id); t != nil {
+			t.Aliases.Booking = AsDigest(booking)
+		}
+	}
+}
+
+// notePaper records the address on a paper. Only a print that somebody has asked for counts, or any
+// kiosk could make itself the holder of any ticket.
+func (s *State) notePaper(id, alias TicketID) {
+	t := s.ticket(id)
+	_, taken := s.byID[s.unaliased(alias)]
+	if t != nil && t.Print.Asked != 0 && !taken {
+		t.Aliases.Paper = alias
+	}
+}

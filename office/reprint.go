@@ -1,0 +1,20 @@
+package office
+
+import (
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// checkReprint refuses a kiosk the reprint of a ticket that it has not issued, because the new paper
+// would carry an address that opens the ticket.
+func (s *State) checkReprint(e Envelope) *queue.Refusal {
+	c, is := e.Command.(queue.PrintAgain)
+	if !is || !c.Ticket.IsDigest() || !s.Queue.AtLevel(queue.WayBackLevel) {
+		return nil
+	}
+	sender, _ := s.Machines.Machine(machines.ID(e.Origin))
+	if t, known := s.Queue.Ticket(c.Ticket); known && sender.Role == machines.Kiosk && t.Machine != e.Origin {
+		return &queue.Refusal{Code: NotAllowed}
+	}
+	return nil
+}
