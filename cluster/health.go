@@ -22,6 +22,8 @@ const (
 type Health struct {
 	Tolerated int             `json:"tolerated"` // how many may still fail at once
 	Machines  []MachineHealth `json:"machines"`
+
+	Settled bool `json:"settled,omitempty"` // the voters stay as they are, unless something happens
 }
 
 // MachineHealth is the status of one machine. The self-reported fields are as old as Silent; the
@@ -40,8 +42,15 @@ type MachineHealth struct {
 	CertEnds    queue.Moment  `json:"cert_ends,omitempty"`
 	BackupAt    queue.Moment  `json:"backup_at,omitempty"`    // newest verified backup
 	BackupFails BackupFailed  `json:"backup_fails,omitempty"` // why the last backup failed
+	BackupLocal bool          `json:"backup_local,omitempty"` // BackupDir is on a disk of the machine itself
 	DaysLack    int           `json:"days_lack,omitempty"`    // sealed days whose files it does not have yet
 	Trouble     feed.Trouble  `json:"trouble,omitempty"`
+
+	FileHeld FileHeld `json:"file_held,omitempty"` // why its office file does not count in full
+
+	Unled   bool `json:"unled,omitempty"`   // it is in touch with no leader
+	Lacks   bool `json:"lacks,omitempty"`   // it has not caught up with the log
+	Leaving bool `json:"leaving,omitempty"` // it is shutting down
 
 	// StateSums is not sent as "state_sums": releases up to level 3 compare those of every version,
 	// and stop the minority.
@@ -55,6 +64,16 @@ type MachineHealth struct {
 	Behind    uint64        `json:"behind,omitempty"` // entries of the log
 	ClockOff  time.Duration `json:"clock_off,omitempty"`
 }
+
+// FileHeld is why a member holds its office file back.
+type FileHeld string
+
+// The reasons.
+const (
+	FileInPublic      FileHeld = "public"   // the member stands in a public place
+	FileWithoutPeople FileHeld = "people"   // PINs are on, so it was adopted without its people, roles and lock
+	FileLeftOut       FileHeld = "left_out" // PINs are on, and it cannot be adopted without those
+)
 
 // StateSum is the checksum of the whole state after an entry of the log. Members
 // of one version that differ in it have forked.

@@ -24,6 +24,11 @@ type Wanted struct {
 	Role    machines.Role `json:"role"`
 	Keeps   bool          `json:"keeps"`    // it will store the log
 	StaysOn bool          `json:"stays_on"` // it may hold a vote
+	// Place is where a display stands. Left out, one that stores the log is trusted with the secrets.
+	Place machines.Place `json:"place,omitempty"`
+	// Replaces names a machine whose name, role, marks and set-up the new one takes. The office revokes
+	// that machine once the new one works.
+	Replaces machines.ID `json:"replaces,omitempty"`
 	// Places makes it a roll-out for so many machines, which name themselves. It has no short code.
 	Places int `json:"places,omitempty"`
 }

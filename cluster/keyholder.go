@@ -8,10 +8,10 @@ import (
 // AboutKeyHolders asks a member for the members that hold the keys of contact data.
 const AboutKeyHolders = "key_holders"
 
-// errNoHolder means that a question was not sent, because the member is a kiosk's.
+// errNoHolder means that a question was not sent, because the member stands in a public place.
 var errNoHolder = errors.New("the member holds no keys")
 
-// askHolder is like Ask, for what a kiosk must never see. A client that follows a kiosk's member,
+// askHolder is like Ask, for what a public member must never see. A client that follows one,
 // as it may while that one leads, asks another.
 func (c *Client) askHolder(ctx context.Context, about string, asked, told any) error {
 	ctx, cancel := withTimeout(ctx, answerFor)
@@ -46,14 +46,14 @@ func (c *Client) askOtherHolder(ctx context.Context, about string, asked, told a
 	return errNoHolder
 }
 
-// askIfTrusted goes by the member's certificate, since its name came from a kiosk.
+// askIfTrusted does not take a public member's word for who is trusted.
 func (c *Client) askIfTrusted(ctx context.Context, m Member, question Frame, about string, told any) error {
 	conn, err := Dial(ctx, c.cfg.Identity, m)
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
-	if !conn.peer.Role.Trusted() {
+	if !c.routes.trusts(conn.peer) {
 		return errNoHolder
 	}
 	return askOn(ctx, c.cfg.Identity, conn, question, about, told)

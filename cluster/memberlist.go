@@ -22,7 +22,7 @@ func callable(seeds []Member, s *machines.State) []Member {
 		entry, known := s.Machine(machines.ID(m.ID))
 		switch {
 		case known && !entry.Belongs() || slices.Contains(list, m) || slices.Contains(public, m):
-		case known && !entry.Role.Trusted() && len(list) > 0:
+		case known && !entry.Trusted() && len(list) > 0:
 			public = append(public, m)
 		default:
 			list = append(list, m)
@@ -46,13 +46,21 @@ var errUnserved = errors.New("the member serves only the windows of its own mach
 // unserved reports whether a starting window has met another machine's member in a public area, which
 // would not become current for it. Waiting there would show the office as silent for over a second.
 func (c *Client) unserved(by Peer) bool {
-	return !by.Role.Trusted() && by.Machine != c.cfg.Identity.Self().Machine && !c.contact.look().Current
+	return !c.routes.trusts(by) && by.Machine != c.cfg.Identity.Self().Machine && !c.contact.look().Current
 }
 
 // learnMembers follows a change of the register.
 func (c *Client) learnMembers() {
-	c.callable = callable(c.cfg.Members, &c.state.Machines)
+	c.callable = callable(slices.Concat(c.cfg.Members, c.cfg.Identity.Origin()), &c.state.Machines)
 	c.routes.learn(c.callable, c.state.Machines.Machines)
+	c.routes.learnRecipients(&c.state.Machines)
+}
+
+// learnOrigin adds the machine on which a newer incarnation began.
+func (c *Client) learnOrigin() {
+	if c.life.Compare(c.cfg.Identity.Incarnation()) < 0 {
+		c.learnMembers()
+	}
 }
 
 // machinesOf returns the distinct IDs in a list, which has one item per address.
@@ -87,23 +95,38 @@ func (c *Client) dial(ctx context.Context, member string) (*Connection, error) {
 }
 
 // listenForBeacons listens for beacons while no member is current: a router may have changed all their
-// addresses.
+// addresses, or the office may have been restored on another machine.
 func (c *Client) listenForBeacons(ctx context.Context) {
 	if !c.cfg.Beacon {
 		return
 	}
-	only := netip.Addr{}
-	if onThisMachine(c.cfg.Members) {
-		only = netip.AddrFrom4([4]byte{127, 0, 0, 1})
-	}
 	lost := func() bool { return !c.contact.look().Current }
 	c.cfg.Identity.Beside(func() {
-		joining.ListenAt(ctx, only, lost, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
-			if c.cfg.Identity.Signed(cert) {
-				c.book.Met(b.Machine, b.Addresses...)
+		joining.ListenAt(ctx, beaconsFor(c.cfg.Members), lost, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
+			if !c.cfg.Identity.Signed(cert) {
+				return
+			}
+			c.book.Met(b.Machine, b.Addresses...)
+			if !c.routes.calls(b.Machine) {
+				c.cfg.Identity.Greet(ctx, b)
 			}
 		})
 	})
+}
+
+// calls reports whether the client dials a machine by itself.
+func (r *routes) calls(machine string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return slices.ContainsFunc(r.callable, func(m Member) bool { return m.ID == machine })
+}
+
+// beaconsFor returns the address to listen at for the beacons of an office; zero means all networks.
+func beaconsFor(members []Member) netip.Addr {
+	if onThisMachine(members) {
+		return netip.AddrFrom4([4]byte{127, 0, 0, 1})
+	}
+	return netip.Addr{}
 }
 
 // onThisMachine reports whether all members have loopback addresses, in which case the network

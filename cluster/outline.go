@@ -21,7 +21,7 @@ func OutlineFrame(s *machines.State, reader machines.ID) Frame {
 		case m.ID == reader:
 			outline.Machines = append(outline.Machines, machines.Machine{ID: m.ID, Role: m.Role, Level: m.Level, Version: m.Version})
 		case m.Keeps && m.Belongs():
-			outline.Machines = append(outline.Machines, machines.Machine{ID: m.ID, Role: m.Role, Keeps: true, Addresses: m.Addresses})
+			outline.Machines = append(outline.Machines, machines.Machine{ID: m.ID, Role: m.Role, Place: m.Place, Keeps: true, Addresses: m.Addresses})
 		}
 	}
 	body, _ := json.Marshal(outline) // plain fields: it cannot fail
@@ -40,6 +40,7 @@ func (c *Client) takeOutline(f Frame) error {
 	}
 	c.logged.note(state)
 	c.callable = callable(c.cfg.Members, &state.Machines)
+	c.routes.learn(c.callable, state.Machines.Machines)
 	c.cfg.News(feed.News{State: state, Now: c.Now(), Jump: true})
 	return nil
 }

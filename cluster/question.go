@@ -67,7 +67,7 @@ func (c *Client) ask(ctx context.Context, about string, asked, told any, private
 		return err
 	}
 	for {
-		r, err := c.questions.ask(ctx, c.closed, question, private)
+		r, err := c.questions.ask(ctx, c.closed, question, private, c.routes.trusts)
 		switch {
 		case err != nil:
 			return err
@@ -84,7 +84,7 @@ func (c *Client) ask(ctx context.Context, about string, asked, told any, private
 }
 
 // ask sends one question and waits for its reply. A lost connection yields a Retry reply.
-func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Frame, private bool) (Reply, error) {
+func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Frame, private bool, trusts func(Peer) bool) (Reply, error) {
 	number, reply, conn := q.expect()
 	defer q.forget(number)
 	if conn == nil {
@@ -95,7 +95,7 @@ func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Fr
 			return Reply{Retry: true}, context.Cause(ctx)
 		}
 	}
-	if private && !conn.peer.Role.Trusted() {
+	if private && !trusts(conn.peer) {
 		return Reply{}, errNoHolder
 	}
 	if conn.Send(Frame{Kind: FrameQuestion, Number: number, Body: question.Body}) != nil {
@@ -103,8 +103,8 @@ func (q *questions) ask(ctx context.Context, closed <-chan struct{}, question Fr
 	}
 	select {
 	case r := <-reply:
-		if r.Retry && !conn.peer.Role.Trusted() && q.asker.Self().Role.Trusted() {
-			conn.Close() // a kiosk serves staff while it leads, but will never have the office's key
+		if r.Retry && !trusts(conn.peer) && trusts(q.asker.Self()) {
+			conn.Close() // a public member serves staff while it leads, but does not have the office's key
 		}
 		return r, nil
 	case <-closed:

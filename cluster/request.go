@@ -65,6 +65,10 @@ func (c *Client) Do(ctx context.Context, command office.Command) (office.Answer,
 // DoKept is like Do but first passes the encoded envelope to keep, so that it can be stored and
 // resent with DoAgain after a crash. If keep fails, nothing is sent.
 func (c *Client) DoKept(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
+	command, err := c.routes.sealLink(command)
+	if err != nil {
+		return office.Answer{}, err
+	}
 	return c.do(ctx, giveUpAt(ctx), office.Envelope{Level: office.Needs(command), Command: command}, keep)
 }
 

@@ -14,6 +14,8 @@ type routes struct {
 	followed Member     // at the address that answered; zero before the first contact
 	callable []Member
 	register []machines.Machine
+
+	linkRecipients []string
 }
 
 func (r *routes) learn(callable []Member, register []machines.Machine) {
@@ -31,6 +33,14 @@ func (r *routes) follow(m Member) {
 // entry returns a machine as it is registered. The caller holds mu.
 func (r *routes) entry(id machines.ID) (machines.Machine, bool) {
 	return (&machines.State{Machines: r.register}).Machine(id)
+}
+
+// trusts reports whether a peer may hold secrets and act for others.
+func (r *routes) trusts(p Peer) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	entry, _ := r.entry(p.Machine)
+	return machines.Machine{Role: p.Role, Place: entry.Place}.Trusted()
 }
 
 // FileHolders returns the members that keep pictures and films, one item for each address. The one

@@ -125,11 +125,18 @@ var permissions = []Permission{
 		}
 		return needs
 	}},
+	free[booking.ReportPages](), free[booking.ReportFlood](), free[booking.ReportContacts](),
+	{kind[booking.EndFlood](), []plan.Right{plan.Issue}, func(a permissionCheck, c Command) []need {
+		return a.aboutBookings(c.(booking.EndFlood).Cancel)
+	}},
+	{kind[booking.DismissTroubles](), []plan.Right{plan.Issue}, func(a permissionCheck, c Command) []need {
+		return a.aboutBookings(c.(booking.DismissTroubles).Bookings)
+	}},
 	everywhere[booking.SetZone](plan.EditHours), everywhere[booking.SetMailServer](plan.EditMachines),
 
 	// Information screens.
 	free[signage.ReportScreen](), free[signage.AlertShown](), free[signage.ReportPlays](),
-	free[signage.LeaseSources](), free[signage.ReportSource](),
+	free[signage.LeaseSources](), free[signage.ReportSource](), free[signage.SealLink](),
 	{kind[signage.SetScreen](), []plan.Right{plan.EditDisplays}, settingScreen},
 	{kind[signage.SaveItem](), contentRights, savingItem},
 	{kind[signage.ApproveItem](), []plan.Right{plan.PublishContent}, approvingItem},
@@ -155,6 +162,7 @@ var permissions = []Permission{
 	free[people.SignIn](), free[people.SignOut](),
 	{kind[people.SetPIN](), []plan.Right{plan.EditPeople}, settingPIN},
 	everywhere[people.ClearPIN](plan.EditPeople), everywhere[people.UnlockPIN](plan.EditPeople),
+	everywhere[people.RequirePINs](plan.EditPeople),
 	everywhere[people.ShareSecret](plan.EditMachines),
 
 	// Audit records. Viewing is not itself a command; the window checks the same right.
@@ -163,7 +171,7 @@ var permissions = []Permission{
 
 	// Machines. A member's automatic commands and a machine's reports about itself need no
 	// sign-in.
-	free[machines.RegisterMachine](), free[machines.ReportMachine](), free[machines.SeeProcess](),
+	free[machines.RegisterMachine](), free[machines.ReportMachine](), free[machines.ReportSetup](), free[machines.SeeProcess](),
 	everywhere[machines.FoundOffice](plan.EditMachines), everywhere[machines.RenameMachine](plan.EditMachines),
 	everywhere[machines.MarkStaysOn](plan.EditMachines), everywhere[machines.RevokeMachine](plan.EditMachines),
 	everywhere[machines.InviteMachine](plan.EditMachines), everywhere[machines.CountTry](plan.EditMachines),
@@ -172,6 +180,10 @@ var permissions = []Permission{
 	everywhere[machines.SealAuthority](plan.EditMachines), everywhere[machines.DropAuthority](plan.EditMachines),
 	everywhere[machines.RaiseLevel](plan.EditMachines), everywhere[machines.BeginIncarnation](plan.EditMachines),
 	everywhere[machines.ConfirmRecoveryKey](plan.EditMachines),
+
+	// The recovery key's signature, which the rules verify, stands for every right.
+	free[machines.AdmitWithKey](), free[people.SetPINWithKey](),
+	everywhere[machines.SetPlace](plan.EditMachines), everywhere[machines.ChangeSecrets](plan.EditMachines),
 }
 
 // permissionOf indexes permissions by command kind.

@@ -19,9 +19,13 @@ func (s *State) react(events []queue.Event) {
 			s.expectAppointments()
 		case queue.DayClosed:
 			s.People.CloseDay()
+		case machines.MachineReplaced:
+			s.Signage.ReplaceScreen(signage.ScreenID(e.Old), signage.ScreenID(e.New), &s.Queue)
 		case machines.MachineRevoked:
 			s.evict(e.Machine)
 			s.Signage.RemoveScreen(signage.ScreenID(e.Machine))
+		case machines.SecretsExposed:
+			s.Machines.Exposure.MailKey = s.Bookings.Server.Password.Key
 		case machines.MachineCopied:
 			s.evict(e.Machine)
 		}

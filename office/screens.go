@@ -16,7 +16,7 @@ func maySignage(machine machines.ID, role machines.Role, c signage.Command) bool
 	switch c.(type) {
 	case signage.ReportScreen, signage.AlertShown, signage.ReportPlays:
 		return (role == machines.Hall || role == machines.Desk || role == machines.Admin) && speaksFor(machine, c)
-	case signage.LeaseSources, signage.ReportSource:
+	case signage.LeaseSources, signage.ReportSource, signage.SealLink:
 		return false // members ask the sources on their own
 	}
 	return role == machines.Admin

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"okienko/apps/admin/flow"
@@ -36,7 +37,7 @@ func (m *manager) health(ctx context.Context) (flow.Health, error) {
 	if err := m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &h); err != nil {
 		return flow.Health{}, err
 	}
-	told := flow.Health{Known: true, Failures: h.Tolerated}
+	told := flow.Health{Known: true, BackupsLocal: h.BackupsLocal(), Failures: h.Tolerated}
 	for _, one := range h.Machines {
 		told.Backup = max(told.Backup, one.BackupAt)
 		told.Machines = append(told.Machines, condition(one))
@@ -44,12 +45,20 @@ func (m *manager) health(ctx context.Context) (flow.Health, error) {
 	return told, nil
 }
 
+// behind returns how many commands a member lacks. One that has none is far behind, however short the log.
+func behind(h cluster.MachineHealth) uint64 {
+	if h.Reachable && h.Index == 0 {
+		return math.MaxUint32
+	}
+	return h.Behind
+}
+
 func condition(h cluster.MachineHealth) flow.Condition {
 	return flow.Condition{
-		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: h.Behind,
+		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: behind(h),
 		DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < flow.DiskWarning,
 		BackupFails: h.BackupFails != "", BackupNoSpace: h.BackupFails == cluster.BackupNoSpace,
-		ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
+		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged,
 	}
 }

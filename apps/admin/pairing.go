@@ -35,7 +35,7 @@ const inviteTimeout = 15 * time.Second
 func (d *pairer) invite(i flow.Invite) {
 	d.run(func(ctx context.Context) {
 		asking, cancel := context.WithTimeout(ctx, inviteTimeout)
-		made, err := d.client.Invite(asking, cluster.Wanted{Name: i.Name, Role: i.Role, Keeps: i.Keeps, StaysOn: i.StaysOn})
+		made, err := d.client.Invite(asking, cluster.Wanted{Replaces: i.Replaces, Name: i.Name, Role: i.Role, Keeps: i.Keeps, StaysOn: i.StaysOn, Place: i.Place})
 		cancel()
 		if err != nil {
 			d.fail(ctx, err)

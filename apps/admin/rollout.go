@@ -22,7 +22,7 @@ var exampleSettings = map[machines.Role]string{
 func (m *manager) saveAnswers(ctx context.Context, s flow.SaveAnswers) {
 	ctx, cancel := context.WithTimeout(ctx, inviteTimeout)
 	defer cancel()
-	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Places: s.Places})
+	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: s.Role, Keeps: s.Keeps, StaysOn: s.StaysOn, Place: s.Place, Places: s.Places})
 	if err != nil {
 		m.loop.Send(flow.FileSaved{Why: whyNot(err, "admin.line_no_code")})
 		return

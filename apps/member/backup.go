@@ -1,7 +1,9 @@
 package main
 
 import (
+	"bytes"
 	"context"
+	"crypto/sha256"
 	"errors"
 	"flag"
 	"fmt"
@@ -73,6 +75,9 @@ func copyBackup(s settings, path, to string) error {
 	if err == nil {
 		h, _, err = readBackup(copied, s.identity.SealingKey())
 	}
+	if errors.Is(err, backup.ErrKey) { // a public computer cannot open its own
+		return compareCopy(path, copied)
+	}
 	if err == nil {
 		err = backup.CopyMedia(filepath.Dir(path), to, h)
 	}
@@ -82,6 +87,28 @@ func copyBackup(s settings, path, to string) error {
 	lacks, _ := backup.ReadMedia(to, h, s.identity.SealingKey(), nil) // only storing can fail
 	fmt.Print(mediaLine(h, lacks))
 	fmt.Printf("The copy is proven, too:\n%s\n", copied)
+	return nil
+}
+
+// compareCopy verifies the copy of a backup that only the recovery key opens.
+func compareCopy(path, copied string) error {
+	var sums [2][]byte
+	for i, name := range []string{path, copied} {
+		in, err := os.Open(name)
+		if err != nil {
+			return fmt.Errorf("the backup was made, and its copy was not proven: %w", err)
+		}
+		sum := sha256.New()
+		_, err = io.Copy(sum, in)
+		if err = errors.Join(err, in.Close()); err != nil {
+			return fmt.Errorf("the backup was made, and its copy was not proven: %w", err)
+		}
+		sums[i] = sum.Sum(nil)
+	}
+	if !bytes.Equal(sums[0], sums[1]) {
+		return fmt.Errorf("the backup was made, but its copy %s differs: copy it to another disk", copied)
+	}
+	fmt.Printf("The copy is proven, too:\n%s\nFor pictures and films, copy a backup of a computer in a staff room.\n", copied)
 	return nil
 }
 
@@ -118,7 +145,7 @@ func readBackup(path, secret string) (backup.Header, *office.State, error) {
 func explained(path string, err error) error {
 	switch {
 	case errors.Is(err, backup.ErrKey):
-		return fmt.Errorf("%s: %w. It opens with the office's recovery key, and with the key of the machine that made it", path, err)
+		return fmt.Errorf("%s: %w. It opens with the office's recovery key, and with the key of the machine that made it, unless that stands in a public place", path, err)
 	case errors.Is(err, backup.ErrDamaged):
 		return fmt.Errorf("%s: %w. Nothing in it is used. Take another backup", path, err)
 	case err != nil:

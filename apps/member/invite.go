@@ -19,11 +19,15 @@ func invite(flags *flag.FlagSet) func(context.Context, string) error {
 	role := flags.String("role", string(machines.Desk), "what it is for: kiosk, desk, hall, admin or web")
 	keeps := flags.Bool("keeps-log", true, "it stays on and keeps the office's log; never for web")
 	places := flags.Int("places", 0, "for a roll-out: how many machines may join with it, for a day. They name themselves")
+	staffRoom := flags.Bool("staff-room", false, "for a hall that keeps the log: no visitor can reach it, so it may hold the office's secrets")
 	as := asked(flags)
 	return func(ctx context.Context, file string) error {
 		w := cluster.Wanted{Name: *name, Role: machines.Role(*role), Keeps: *keeps, StaysOn: *keeps, Places: *places}
 		if w.Role == machines.Web {
 			w.Keeps, w.StaysOn = false, false
+		}
+		if w.Role == machines.Hall && w.Keeps {
+			w.Place = map[bool]machines.Place{false: machines.PublicPlace, true: machines.StaffRoom}[*staffRoom]
 		}
 		switch {
 		case w.Name == "":

@@ -21,7 +21,7 @@ import (
 type Folder struct {
 	Dir     string
 	Machine string
-	Secret  string                           // this machine's age sealing key
+	Secret  string                           // this machine's age sealing key; if empty, only the recovery key opens its backups
 	Free    func(dir string) (uint64, error) // returns the free space; nil skips the check
 	Pace    int                              // bytes per second; zero means unlimited
 	Media   *blob.Store                      // this machine's pictures and films; may be nil
@@ -44,6 +44,13 @@ const leastFree = 300 << 20
 // error.
 func (f Folder) Make(ctx context.Context, about Header, state []byte, blobs *blob.Store) (File, error) {
 	about.Machine = f.Machine
+	if f.Secret == "" {
+		forTheTest, err := age.GenerateX25519Identity()
+		if err != nil {
+			return File{}, fmt.Errorf("make a key to test a backup with: %w", err)
+		}
+		f.Secret = forTheTest.String()
+	}
 	file, err := f.make(ctx, about, state, blobs)
 	if err != nil {
 		return file, fmt.Errorf("make a backup in %s: %w", f.Dir, err)

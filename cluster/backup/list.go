@@ -105,6 +105,16 @@ func (f Folder) Newest() (File, bool) {
 	return list[len(list)-1], true
 }
 
+// OpensWith reports whether a key opens any of this machine's backups.
+func (f Folder) OpensWith(secret string) bool {
+	f.Secret = secret
+	list, _ := f.List() // a folder that cannot be read has none
+	return slices.ContainsFunc(list, func(b File) bool {
+		_, err := f.headOf(b)
+		return err == nil
+	})
+}
+
 // Prune removes this machine's backups that are no longer needed, and the pictures and films that only
 // they named.
 func (f Folder) Prune(zone *time.Location) error {

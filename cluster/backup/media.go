@@ -83,6 +83,7 @@ func (f Folder) storeMedia(ctx context.Context, s *signage.State, recovery strin
 		if i := slices.IndexFunc(have, func(c mediaCopy) bool { return c.name == name }); i >= 0 {
 			path = have[i].path
 			if due := (int(a[0])+now.YearDay())%proveEvery == 0; !due || readMedia(path, f.Secret, a, blob.Prove) == nil {
+				stampCopy(path, now)
 				continue
 			}
 		}
@@ -92,8 +93,21 @@ func (f Folder) storeMedia(ctx context.Context, s *signage.State, recovery strin
 		if err := f.writeMedia(ctx, path, a, recovery); err != nil {
 			return fmt.Errorf("copy a picture or film: %w", err)
 		}
+		stampCopy(path, now)
 	}
 	return nil
+}
+
+// stampCopy gives a copy the time of the newest backup that names it; see namedSince.
+func stampCopy(path string, made time.Time) {
+	_ = os.Chtimes(path, made, made) // otherwise it is as old as its last writing, which proveEvery bounds
+}
+
+// namedSince reports whether a backup made at or after a time may name the copy. It stands in for the
+// headers of the backups that this machine cannot open.
+func (c mediaCopy) namedSince(made time.Time) bool {
+	info, err := os.Stat(c.path)
+	return err != nil || info.ModTime().After(made.AddDate(0, 0, -proveEvery-1))
 }
 
 // writeMedia writes one copy, and reads it back before giving it its name.
@@ -161,9 +175,12 @@ func (f Folder) pruneMedia() error {
 		return err
 	}
 	named := make(map[string]bool)
+	var closed []File // oldest first
 	for _, b := range backups {
 		h, err := f.headOf(b)
-		if err != nil {
+		if f.Secret == "" || errors.Is(err, ErrKey) {
+			closed = append(closed, b)
+		} else if err != nil {
 			return err // it may be readable tomorrow
 		}
 		for _, name := range h.Media {
@@ -171,7 +188,7 @@ func (f Folder) pruneMedia() error {
 		}
 	}
 	for _, c := range copies {
-		if !named[c.name] {
+		if !named[c.name] && (len(closed) == 0 || !c.namedSince(closed[0].Made.Time())) {
 			err = errors.Join(err, os.Remove(c.path))
 		}
 	}

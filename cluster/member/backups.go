@@ -31,6 +31,7 @@ const (
 type backups struct {
 	making  sync.Mutex // held while one is made; guards unswept
 	unswept bool       // followConsents has failed, and has said so
+	kind    folderKind
 
 	mu     sync.Mutex // guards what follows
 	folder backup.Folder
@@ -40,7 +41,7 @@ type backups struct {
 }
 
 func (b *backups) begin(cfg Config, media *blob.Store) {
-	b.use(backup.Folder{Dir: backupDir(cfg), Machine: cfg.ID, Secret: cfg.Sealing, Free: cfg.FreeSpace, Media: media})
+	b.use(backup.Folder{Dir: backupDir(cfg), Machine: cfg.ID, Free: cfg.FreeSpace, Media: media})
 	b.look()
 }
 
@@ -140,7 +141,7 @@ func (m *Member) backupDue() bool {
 var errNotBegun = errors.New("the office has only just begun: try again in a moment")
 
 // errKeyTooNew holds back a backup that the new recovery key could read but not restore.
-var errKeyTooNew = errors.New("the new recovery key is not in use yet: try again in a moment, with a member switched on that is not a kiosk")
+var errKeyTooNew = errors.New("the new recovery key is not in use yet: try again in a moment, with a member switched on that stands in a staff room")
 
 // mayBackUp returns an error if a backup is not possible now.
 func (m *Member) mayBackUp() (err error) {
@@ -177,7 +178,7 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 	m.backups.making.Lock()
 	defer m.backups.making.Unlock()
 	folder, now := m.backups.place(), m.officeTime()
-	folder.Pace = pace
+	folder.Pace, folder.Secret = pace, m.secretKey()
 	file, err := m.writeBackup(ctx, folder, now, update)
 	if ctx.Err() != nil {
 		return backup.File{}, context.Cause(ctx)
@@ -201,6 +202,7 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 }
 
 func (m *Member) writeBackup(ctx context.Context, folder backup.Folder, now time.Time, update bool) (backup.File, error) {
+	folder.Secret = m.secretKey()
 	index, state, err := m.machine.backupState()
 	if err != nil {
 		return backup.File{}, err

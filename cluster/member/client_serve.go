@@ -47,6 +47,9 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		return
 	}
 	w.process, w.unpacks = cluster.ReadProcess(first), cluster.Unpacks(first)
+	if m.mayBeForged(w.peer, c.ConnectionState().PeerCertificates[0]) {
+		return
+	}
 	m.meet(w.peer)
 	if w.peer.Role == machines.Web {
 		w.serveWeb()

@@ -40,6 +40,10 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 	// The origin comes from the certificate. Only a trusted member may name another machine, whose
 	// rights it has already checked.
 	e.Own = e.Own && from.forwarding // only members issue their own commands
+	if from.forwarding && from.peer.Role.Trusted() && !from.mayForward() && e.Origin != string(from.peer.Machine) {
+		answer.retry() // a display that has just lost its trust; the window will switch members
+		return
+	}
 	if e.Origin == "" || !from.mayForward() {
 		e.Origin = string(from.peer.Machine)
 		if !office.May(from.peer.Machine, from.peer.Role, e.Command) {
@@ -99,15 +103,15 @@ func (m *Member) admit(s submission) {
 }
 
 // mayForward reports whether the connection may submit commands for other machines, as only a
-// forwarding member with a trusted role may.
-func (w *clientConn) mayForward() bool { return w.forwarding && w.peer.Role.Trusted() }
+// forwarding member that is trusted may.
+func (w *clientConn) mayForward() bool { return w.forwarding && w.m.trustsPeer(w.peer) }
 
-// serves reports whether this member can deliver the window's commands. A kiosk's member is not
+// serves reports whether this member can deliver the window's commands. A public member is not
 // trusted to forward for other machines, so unless it leads, their windows should connect
 // elsewhere.
 func (w *clientConn) serves() bool {
 	self := w.m.cfg.Identity.Self()
-	return w.forwarding || self.Role.Trusted() || w.peer.Machine == self.Machine || w.m.leads()
+	return w.forwarding || w.m.trusted() || w.peer.Machine == self.Machine || w.m.leads() && !w.m.leftToTrusted(w.peer)
 }
 
 // beat returns this member's current heartbeat.
@@ -123,5 +127,6 @@ func (w *clientConn) beat() cluster.Frame {
 		Index:   index,
 		Stopped: m.machine.tooOld(),
 		Trouble: m.currentWarning(),
+		Awaits:  m.awaits(w.peer.Role),
 	})
 }

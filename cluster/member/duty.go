@@ -89,8 +89,8 @@ func withoutNames(facts map[string]string) map[string]string {
 // unregistered machines; duties such as opening the day are the leader's.
 func (m *Member) due(s *office.State) []office.Command {
 	var due []office.Command
-	if m.isTrusted() && m.planIsNew(&s.Queue) && m.planKeepsPINs(s) && m.planFitsLevel(&s.Machines) {
-		due = append(due, queue.AdoptPlan{Plan: m.duties.plan})
+	if c := m.planDuty(s); c != nil {
+		due = append(due, c)
 	}
 	due = append(due, m.registerDuties(&s.Machines)...)
 	if c := m.reportDuty(&s.Machines); c != nil {
@@ -101,7 +101,7 @@ func (m *Member) due(s *office.State) []office.Command {
 	if !m.leadsReady() {
 		return due
 	}
-	for _, c := range []office.Command{m.foundDuty(&s.Machines), levelDuty(&s.Machines)} {
+	for _, c := range []office.Command{m.foundDuty(&s.Machines), levelDuty(&s.Machines), m.replacementDuty(&s.Machines)} {
 		if c != nil {
 			due = append(due, c)
 		}

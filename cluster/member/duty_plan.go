@@ -4,26 +4,79 @@ import (
 	"bytes"
 	"encoding/json"
 
+	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// planIsNew reports whether the office file holds a higher revision. It warns once if the file was
-// changed without a new revision.
-func (m *Member) planIsNew(s *queue.State) bool {
-	mine := m.duties.plan
-	switch {
-	case mine.Revision > s.Plan.Revision:
-		return true
-	case mine.Revision == 0:
-		return false
-	case mine.Revision == s.Plan.Revision && !samePlan(mine, s.Plan):
-		m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", mine.Revision)
+// planDuty returns the command that adopts as much of the office file as a file may change, or nil.
+func (m *Member) planDuty(s *office.State) office.Command {
+	file, now := m.duties.plan, s.Queue.Plan
+	if m.place.judged == now.Revision && m.place.judged > 0 {
+		return nil
 	}
-	m.duties.plan = plan.Plan{} // nothing left to adopt
-	return false
+	if file.Revision < max(1, now.Revision) {
+		m.holdFile("")
+		return nil
+	}
+	allowed, held := m.allowedPlan(s, file)
+	m.holdFile(held)
+	switch {
+	case held == cluster.FileInPublic || held == cluster.FileLeftOut:
+	case file.Revision == now.Revision:
+		if !samePlan(allowed, now) {
+			m.cfg.Log.Warn("the office file was changed but not its revision: give it a higher one", "revision", file.Revision)
+		}
+	case (m.trusted() || m.leads()) && m.planFitsLevel(&s.Machines):
+		return queue.AdoptPlan{Plan: allowed}
+	default:
+		return nil
+	}
+	m.place.judged = now.Revision // comparing large plans is slow
+	return nil
+}
+
+// allowedPlan returns what may be adopted of a file, which needs no PIN, and why that is not all of it.
+// Below WayBackLevel, a trusted computer's file is the only way back from a forgotten PIN.
+func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluster.FileHeld) {
+	now, strict := s.Queue.Plan, s.Machines.Level >= queue.WayBackLevel
+	role := m.cfg.Identity.Self().Role
+	switch {
+	case strict && !m.trusted() && now.Revision > 0 && s.Machines.HasTrustedMember() && !samePlan(file, now):
+		return now, cluster.FileInPublic
+	case !s.ChangesWhoMay(file):
+		return file, ""
+	case !strict && (role == machines.Kiosk || role == machines.Hall):
+		return now, cluster.FileLeftOut
+	case !strict:
+		return file, ""
+	}
+	file.People, file.Roles, file.Rules.LockMinutes = now.People, now.Roles, now.Rules.LockMinutes
+	if s.ChangesWhoMay(file) || len(file.Check()) > 0 { // the people do not fit its departments
+		return now, cluster.FileLeftOut
+	}
+	return file, cluster.FileWithoutPeople
+}
+
+// heldRemedies tell the reader of the log why an office file does not count, and what to do.
+var heldRemedies = map[cluster.FileHeld]string{
+	cluster.FileInPublic:      "the office file is left out: this computer stands in a public place; load the file in Management",
+	cluster.FileLeftOut:       "the office file is left out: it changes people or rights, and PINs are on; sign in to Management and load it there",
+	cluster.FileWithoutPeople: "the office file counts without its people, roles and lock, because PINs are on; sign in to Management and load it there",
+}
+
+// holdFile records for the health report why the office file is held back, and logs a new reason.
+func (m *Member) holdFile(why cluster.FileHeld) {
+	if was := m.place.fileHeld.Swap(why); was != why && why != "" {
+		m.cfg.Log.Warn(heldRemedies[why], "revision", m.duties.plan.Revision)
+	}
+}
+
+func (m *Member) fileHeld() cluster.FileHeld {
+	why, _ := m.place.fileHeld.Load().(cluster.FileHeld)
+	return why
 }
 
 // planFitsLevel reports whether the office's feature level allows the file's plan. A plan sent too
@@ -37,23 +90,6 @@ func (m *Member) planFitsLevel(s *machines.State) bool {
 		m.duties.waits = true
 		m.cfg.Log.Warn("the office file needs a newer feature level: it takes effect once every computer is upgraded", "needs", needs, "level", s.Level)
 	}
-	return false
-}
-
-// planKeepsPINs reports whether the file's plan may be adopted without a PIN. Anybody may get at a kiosk
-// or display, so once PINs are on, its file changes no people, roles or lock.
-func (m *Member) planKeepsPINs(s *office.State) bool {
-	guards := func(p plan.Plan) plan.Plan {
-		return plan.Plan{People: p.People, Roles: p.Roles, Rules: plan.Rules{LockMinutes: p.Rules.LockMinutes}.Filled()}
-	}
-	role := m.cfg.Identity.Self().Role
-	public := role == machines.Kiosk || role == machines.Hall
-	if !public || !s.People.Guarded(&s.Queue.Plan) || samePlan(guards(m.duties.plan), guards(s.Queue.Plan)) {
-		return true
-	}
-	m.cfg.Log.Warn("the office file is left out: it changes people or rights, which a kiosk or display may not; use the manager's computer",
-		"revision", m.duties.plan.Revision)
-	m.duties.plan = plan.Plan{}
 	return false
 }
 

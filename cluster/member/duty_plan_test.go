@@ -2,44 +2,57 @@ package member_test
 
 import (
 	"log/slog"
+	"slices"
 	"testing"
 
+	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/plan"
+	"okienko/office/queue"
 )
 
-func TestAFileInThePublicHallSwitchesNoPINsOff(t *testing.T) {
+func TestNoOfficeFileSwitchesPINsOff(t *testing.T) {
 	t.Parallel()
 	o := clustertest.PrepareRoles(t, officetest.Plan(officetest.WithPeople), machines.Admin, machines.Hall, machines.Kiosk)
 	for _, m := range o.Members {
+		o.Tune(m.ID, withQuickDuties)
 		o.Start(m.ID)
 	}
 	w := o.Window("m1")
-	w.Until("the secret for PINs", func(s *office.State) bool { return s.People.Pepper.Shared() })
+	w.Until("the secret for PINs", func(s *office.State) bool {
+		return s.People.Pepper.Shared() && s.Machines.Level >= queue.WayBackLevel && len(s.Machines.KeyRecipients()) == 2
+	})
+	w.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
+	w.Until("the new secret", func(s *office.State) bool { return s.People.Pepper.Exposure == 1 })
 	w.Must(officetest.SetPIN("zofia", w.State().People.Pepper.ID, "735281"))
 	guarded := func(s *office.State) bool { return s.People.Guarded(&s.Queue.Plan) }
 	w.Until("PINs are on", guarded)
-	restart := func(id string, revision int, changes ...func(*plan.Plan)) *record {
+	held := func(id string, why cluster.FileHeld, revision int, changes ...func(*plan.Plan)) {
+		t.Helper()
 		logs := &record{}
 		o.Stop(id)
 		o.Tune(id, func(c *member.Config) {
+			withQuickDuties(c)
 			c.Plan, c.Log = officetest.Plan(changes...), slog.New(slog.NewTextHandler(logs, nil))
-			c.Plan.Revision = revision
+			c.Plan.Revision, c.Plan.Name.PL = revision, id
 		})
 		o.Start(id)
-		o.Lead(id) // a kiosk's file counts only then
-		return logs
+		o.Lead(id)
+		logs.wait(t, "Management")
+		until(t, "the manager is told", func() bool {
+			var h cluster.Health
+			_ = w.Ask(t.Context(), cluster.AboutHealth, nil, &h)
+			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return string(m.Machine) == id && m.FileHeld == why })
+		})
 	}
-	for _, public := range []string{"m2", "m3"} {
-		restart(public, 2).wait(t, "the office file is left out")
-	}
-
-	restart("m2", 3, officetest.WithPeople)
-	w.Until("a file with the same people is adopted", func(s *office.State) bool { return s.Queue.Plan.Revision == 3 && guarded(s) })
-	restart("m1", 4)
-	w.Until("the manager's computer has the way back", func(s *office.State) bool { return s.Queue.Plan.Revision == 4 && !guarded(s) })
+	held("m2", cluster.FileInPublic, 9, officetest.WithPeople)
+	held("m3", cluster.FileInPublic, 9)
+	held("m1", cluster.FileWithoutPeople, 2)
+	w.Until("the rest of the manager's file counts", func(s *office.State) bool {
+		return s.Queue.Plan.Revision == 2 && s.Queue.Plan.Name.PL == "m1" && len(s.Queue.Plan.People) == 4 && guarded(s)
+	})
 }

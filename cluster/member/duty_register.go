@@ -70,8 +70,11 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 		if p.Machine != m.cfg.Identity.Self().Machine {
 			level = s.Level // its program may be older than this one, and reports a higher level itself
 			strange = append(strange, p)
-			if !m.isTrusted() {
-				continue // left to the leader or a trusted member
+			if m.awaitsReturn(p) {
+				continue
+			}
+			if !m.mayRegisterOthers(s) {
+				continue
 			}
 		}
 		due = append(due, machines.RegisterMachine{Machine: m.entry(p, level)})
@@ -80,15 +83,14 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 	return due
 }
 
-// isTrusted reports whether this member may issue office-wide commands. A kiosk's member may act
-// only for itself, unless it leads.
-func (m *Member) isTrusted() bool { return m.leads() || m.cfg.Identity.Self().Role.Trusted() }
-
 // reportDuty returns a command that updates this machine's register entry, if it is out of date.
 func (m *Member) reportDuty(s *machines.State) office.Command {
 	entry, known := s.Machine(machines.ID(m.cfg.ID))
 	addresses := m.ownAddresses()
 	key, keyMissing := m.cfg.Identity.SealingReport(s)
+	if recipient := m.newRecipient(entry, s.Level); recipient != "" {
+		key.Recipient, keyMissing = recipient, true
+	}
 	changed := entry.Level != office.Level || entry.Version != m.cfg.Version || !slices.Equal(entry.Addresses, addresses)
 	if !known || !entry.Belongs() || !changed && !keyMissing {
 		return nil

@@ -15,15 +15,15 @@ import (
 const secretSize = 32
 
 // secretDuties returns the commands that share the PIN pepper and the day's note key with the
-// entitled machines. Any entitled member issues them, because the leader may be a kiosk, which
-// cannot.
+// entitled machines, and the links of sources with the trusted members. Any entitled member issues them,
+// because the leader may stand in a public place, and then cannot.
 func (m *Member) secretDuties(s *office.State) []office.Command {
 	self, known := s.Machines.Machine(machines.ID(m.cfg.ID))
 	to := people.Entitled(&s.Machines)
 	if !known || !slices.Contains(to, self.Recipient) {
 		return nil
 	}
-	var due []office.Command
+	due := linkDuties(s, m.secretKey())
 	if len(s.Queue.Plan.People) > 0 || s.People.Pepper.Shared() {
 		due = m.share(due, people.ForPINs, s.People.Pepper, "", to, s)
 	}
@@ -33,17 +33,19 @@ func (m *Member) secretDuties(s *office.State) []office.Command {
 	return due
 }
 
-// share appends a command that creates a secret if there is no usable one, or re-encrypts the
-// present one if its recipients have changed.
+// share appends a command that creates a secret if there is no usable one, replaces an exposed one,
+// or re-encrypts the present one if its recipients have changed.
 func (m *Member) share(due []office.Command, use people.Use, present people.Secret, date string, to []string, s *office.State) []office.Command {
 	next, err := people.Secret{}, error(nil)
 	switch {
 	case !present.Kept(&s.Machines) || present.Date != date:
-		next, err = newSecret(to)
+		next, err = newSecret(to, s.Machines.Exposure.Count, nil)
+	case present.Exposure < s.Machines.Exposure.Count:
+		next, err = successor(present, m.secretKey(), to, s.Machines.Exposure.Count)
 	case slices.Equal(present.To, to):
 		return due
 	default:
-		next, err = resealed(present, m.cfg.Sealing, to)
+		next, err = resealed(present, m.secretKey(), to)
 	}
 	if err != nil { // left to another member, if any can
 		return due
@@ -52,26 +54,38 @@ func (m *Member) share(due []office.Command, use people.Use, present people.Secr
 	return append(due, people.ShareSecret{For: use, Secret: next})
 }
 
-func newSecret(to []string) (people.Secret, error) {
+// newSecret makes a secret. The values of former ones follow it in its box.
+func newSecret(to []string, exposure int, former []byte) (people.Secret, error) {
 	var id [16]byte
 	var secret [secretSize]byte
 	_, _ = rand.Read(id[:]) // never fails since Go 1.24
 	_, _ = rand.Read(secret[:])
-	box, err := joining.Seal(secret[:], to...)
-	return people.Secret{ID: hex.EncodeToString(id[:]), To: to, Box: box}, err
+	box, err := joining.Seal(append(secret[:], former...), to...)
+	return people.Secret{ID: hex.EncodeToString(id[:]), To: to, Box: box, Exposure: exposure}, err
+}
+
+// successor makes the secret that replaces an exposed one. It keeps that, so that nobody is locked out.
+func successor(old people.Secret, key string, to []string, exposure int) (people.Secret, error) {
+	former, err := joining.Open(old.Box, key)
+	if err != nil {
+		return people.Secret{}, err
+	}
+	next, err := newSecret(to, exposure, former)
+	next.Former = []people.Former{{ID: old.ID}}
+	return next, err
 }
 
 // resealed returns s decrypted with key and encrypted to new recipients.
 func resealed(s people.Secret, key string, to []string) (people.Secret, error) {
 	box, err := joining.Reseal(s.Box, key, to...)
-	s.To, s.Box = to, box
+	s.To, s.Box, s.Former = to, box, nil // the rules keep those
 	return s, err
 }
 
 // reshare returns the commands that re-encrypt all secrets of a restored office. It uses the
 // recovery key, since the machines that could decrypt them may all be gone.
 func reshare(s *office.State, recoveryKey string) []office.Command {
-	var due []office.Command
+	due := linkDuties(s, recoveryKey)
 	to := people.Entitled(&s.Machines)
 	for _, v := range []struct {
 		use    people.Use

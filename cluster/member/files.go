@@ -14,6 +14,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -26,8 +27,14 @@ const filePace = 8 << 20
 // slowestFileFetch is the longest pause between searches for files that nobody had, in checks.
 const slowestFileFetch = 30
 
-// holdsFiles reports whether this member keeps pictures and films. A kiosk does not.
-func (m *Member) holdsFiles() bool { return m.holdsKeys() }
+// holdsFiles reports whether this member keeps pictures and films. A kiosk does not. A display does
+// wherever it stands, since they are there to be shown.
+func (m *Member) holdsFiles() bool { return m.cfg.Identity.Self().Role.Trusted() }
+
+// otherFileHolders returns the other members that keep pictures and films, sorted.
+func (m *Member) otherFileHolders() []string {
+	return m.withoutSelf(m.membersThat(func(entry machines.Machine) bool { return entry.Role.Trusted() }))
+}
 
 // namedFiles returns the addresses of the files that the state names.
 func (m *Member) namedFiles() []manifest.Sum {
@@ -95,7 +102,7 @@ func (m *Member) fetchFiles(ctx context.Context) {
 // fetchMissingFiles asks one member after another, and reports whether nothing is missing any more.
 func (m *Member) fetchMissingFiles(ctx context.Context, named []manifest.Sum) bool {
 	missing := slices.DeleteFunc(slices.Clone(named), m.files.Has)
-	for _, id := range m.otherHolders() {
+	for _, id := range m.otherFileHolders() {
 		for _, a := range missing {
 			err := m.fetchFile(ctx, id, a)
 			if errors.Is(err, blob.ErrNoSpace) {

@@ -32,7 +32,7 @@ func (m *Member) admitUpload(ctx context.Context, from asker, asked json.RawMess
 	if err != nil || !here {
 		return cluster.Upload{}, err
 	}
-	for _, id := range m.otherHolders() {
+	for _, id := range m.otherFileHolders() {
 		if err = m.handOn(ctx, id, asked); err == nil {
 			break
 		}
@@ -81,7 +81,7 @@ func (m *Member) handOn(ctx context.Context, id string, file json.RawMessage) er
 
 // copyNewFile answers aboutNewFile.
 func (m *Member) copyNewFile(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
-	if !m.amongHolders(from) {
+	if !m.holdsFiles() || !m.isMember(string(from.Machine)) {
 		return nil, errNotAllowed
 	}
 	a, here, err := m.expectFile(asked)

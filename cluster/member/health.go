@@ -94,8 +94,11 @@ func (m *Member) self() cluster.MachineHealth {
 		CertEnds: queue.At(m.cfg.Identity.Proof().Pair.Leaf.NotAfter), Reachable: true,
 	}
 	h.Started, h.BackupDir = queue.At(m.officeTime().Add(-time.Since(m.started))), m.backups.place().Dir
-	h.DaysLack = int(m.missing.Load())
+	h.Unled, h.Leaving = !m.led(), m.control.going.Load() > 0
+	h.Lacks = !m.current() || m.store.logs.acks.missing() != logEnd{}
+	h.DaysLack, h.FileHeld = int(m.missing.Load()), m.fileHeld()
 	h.BackupAt, h.BackupFails = m.backups.tell()
+	h.BackupLocal = m.backups.kind.isLocal(h.BackupDir)
 	if m.machine.tooOld() != "" {
 		h.Trouble = feed.UpdateNeeded
 	}

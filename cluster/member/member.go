@@ -73,6 +73,7 @@ type Member struct {
 	failed  chan *Fault
 
 	madeAuthority atomic.Pointer[machines.Authority] // the last one created here; see keyOverwritten
+	place         placeState
 }
 
 // Open starts a member. Its error is a *Fault, which includes a remedy.
@@ -133,7 +134,7 @@ func Open(cfg Config) (*Member, error) {
 		return nil, err
 	}
 	// Serve only once raft runs: serving a window needs to know the leader.
-	m.port.newcomer, m.port.chain = m.serveNewcomer, m.chain
+	m.port.newcomer, m.port.chain, m.port.sighting = m.serveNewcomer, m.chain, m.tellSighting
 	m.port.blobs, m.port.removalReason, m.port.called = m.serveBlobs, m.removalReason, m.calledBy
 	m.port.files, m.port.upload = m.serveFiles, m.takeUpload
 	m.port.serve(m.serveWindow, m.isMember)
@@ -146,8 +147,9 @@ func (m *Member) start() {
 	for _, run := range []func(context.Context){
 		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
 		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
-		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless,
-		m.keepVault, m.sendMail, m.askSources, m.greet, m.getReady,
+		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless, m.findAwaited,
+		m.whileTrusted(m.keepVault), m.whileTrusted(m.sendMail), m.eraseInPublic, m.watchContacts, m.askSources, m.greet, m.getReady,
+		m.seekOffice, m.recordWork, m.watchRival,
 	} {
 		m.done.Add(1)
 		go func() { defer m.done.Done(); run(m.life) }()

@@ -1,7 +1,6 @@
 package member
 
 import (
-	"bytes"
 	"context"
 	"crypto/ecdsa"
 	"crypto/rand"
@@ -13,11 +12,9 @@ import (
 	"slices"
 	"time"
 
-	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/machines"
-	"okienko/office/queue"
 )
 
 // How often a member checks whether its certificate needs renewal, and the timeout of one attempt.
@@ -203,146 +200,4 @@ func (m *Member) installCredentials(certificate []byte, authorities [][]byte) {
 	if err != nil {
 		m.cfg.Log.Error("the new papers of this machine cannot be used", "error", err)
 	}
-}
-
-// authorityDuties returns the commands that re-encrypt the office's key to the entitled machines
-// and drop an old authority once it is unused.
-func (m *Member) authorityDuties(s *machines.State) []office.Command {
-	if len(s.Authorities) == 0 {
-		return nil
-	}
-	newest := s.Authorities[len(s.Authorities)-1]
-	if made := m.madeAuthority.Load(); made != nil && m.keyOverwritten(*made, s) {
-		return []office.Command{machines.SealAuthority{Sealed: made.Sealed}}
-	}
-	var due []office.Command
-	if to := entitled(s); !slices.Equal(joining.SealedTo(newest.Sealed), to) {
-		if sealed, err := m.reseal(s, to); err == nil {
-			due = append(due, machines.SealAuthority{Sealed: sealed})
-		}
-	}
-	if oldest := s.Authorities[0]; len(s.Authorities) > 1 && renewedSince(s, newest.Since) && !m.signedBy(oldest) {
-		due = append(due, machines.DropAuthority{Certificate: oldest.Certificate})
-	}
-	return due
-}
-
-// keyOverwritten reports whether the newest authority is the given one but holds the previous key.
-// SealAuthority names no authority, so one that was in flight during a change has that effect.
-func (m *Member) keyOverwritten(made machines.Authority, s *machines.State) bool {
-	last := len(s.Authorities) - 1
-	if last < 1 || !bytes.Equal(s.Authorities[last].Certificate, made.Certificate) {
-		return false
-	}
-	previous, err := x509.ParseCertificates(s.Authorities[last-1].Certificate)
-	if err == nil {
-		_, err = joining.OpenAuthority(s.SealedKey(), m.cfg.Sealing, previous)
-	}
-	return err == nil
-}
-
-// entitled returns the recipients of the office's key: trusted machines that store the log, and
-// the recovery key.
-func entitled(s *machines.State) []string {
-	var to []string
-	for _, m := range s.Present() {
-		if m.SharesSecrets() {
-			to = append(to, m.Recipient)
-		}
-	}
-	if s.Recovery != "" {
-		to = append(to, s.Recovery)
-	}
-	return to
-}
-
-// reseal encrypts the office's key to new recipients. A key that is not in the log yet is taken
-// from office.key.
-func (m *Member) reseal(s *machines.State, to []string) ([]byte, error) {
-	if len(s.SealedKey()) == 0 {
-		a := m.cfg.Authority
-		if a == nil || !m.cfg.Identity.Self().Role.Trusted() || !bytes.Equal(a.Certificate.Raw, s.Authorities[0].Certificate) {
-			return nil, errNoKey
-		}
-		return a.SealKey(to...)
-	}
-	var all [][]byte
-	for _, a := range s.Authorities {
-		all = append(all, a.Certificate)
-	}
-	certs, err := joining.Certificates(all)
-	if err != nil {
-		return nil, err
-	}
-	a, err := joining.OpenAuthority(s.SealedKey(), m.cfg.Sealing, certs)
-	if err != nil {
-		return nil, err
-	}
-	return a.SealKey(to...)
-}
-
-// renewedSince reports whether every machine's certificate was issued at or after the given time.
-func renewedSince(s *machines.State, at queue.Moment) bool {
-	for _, m := range s.Present() {
-		if m.Expires.Time().Add(-joining.MachineFor).Before(at.Time()) {
-			return false
-		}
-	}
-	return true
-}
-
-func (m *Member) signedBy(a machines.Authority) bool {
-	certs, err := x509.ParseCertificates(a.Certificate)
-	leaf := m.cfg.Identity.Proof().Pair.Leaf
-	return err == nil && len(certs) > 0 && leaf.CheckSignatureFrom(certs[0]) == nil
-}
-
-// checkAuthorityChange refuses a change that would leave the office unrecoverable or could cut a
-// machine off. version is that of this program.
-func checkAuthorityChange(s *machines.State, version string) error {
-	manual := func(m machines.Machine) bool { return m.Expires == 0 }
-	otherVersion := func(m machines.Machine) bool { return m.Keeps && m.Version != version }
-	switch all := s.Present(); {
-	case s.Recovery == "":
-		return &cluster.RefusedError{Code: cluster.NoRecoveryKey}
-	case slices.ContainsFunc(all, manual) && slices.ContainsFunc(all, otherVersion):
-		return &cluster.RefusedError{Code: cluster.ManualCertificates}
-	}
-	return nil
-}
-
-// ChangeAuthority makes a new authority for the office, signed by the present
-// one. The machines then renew one after another, and the old one is dropped
-// when all have.
-func (m *Member) ChangeAuthority(ctx context.Context) error {
-	var refusal error
-	m.machine.withState(func(s *office.State) { refusal = checkAuthorityChange(&s.Machines, m.cfg.Version) })
-	if refusal != nil {
-		return refusal
-	}
-	old, err := m.authority()
-	if err != nil {
-		return err
-	}
-	next, cross, err := old.Succeed(m.cfg.Clock())
-	if err != nil {
-		return err
-	}
-	life, err := next.Confirm(m.cfg.Identity.Incarnation())
-	if err != nil {
-		return err
-	}
-	var to []string
-	m.machine.withState(func(s *office.State) { to = entitled(&s.Machines) })
-	sealed, err := next.SealKey(to...)
-	if err != nil {
-		return err
-	}
-	made := machines.Authority{Certificate: slices.Concat(next.Certificate.Raw, cross.Raw), Sealed: sealed}
-	m.madeAuthority.Store(&made)
-	answer, err := m.submitWithRetry(ctx, machines.ChangeAuthority{Authority: made, Proof: life.Proof()})
-	if err == nil && answer.Refusal != nil {
-		return answer.Refusal
-	}
-	return err
 }

@@ -89,7 +89,7 @@ func (d *sourceDuty) view() (v sourcesView) {
 	d.machine.withState(func(s *office.State) {
 		v.lease, v.zone = s.Signage.Lease, s.Queue.Plan.Zone
 		for _, one := range s.Signage.Sources {
-			if one.Due() <= v.now {
+			if one.Due() <= v.now && (d.trusted() || !one.Link.Sealed()) {
 				v.due = append(v.due, one)
 			}
 		}
@@ -142,7 +142,7 @@ func (d *sourceDuty) takeLease(ctx context.Context, v sourcesView, turn int) boo
 
 // isAbout reports whether a source is still as it was asked, and nobody has told a result since.
 func (one attempt) isAbout(s signage.Source) bool {
-	return reflect.DeepEqual(one.of.Origin, s.Origin) && slices.Equal(one.of.Tries, s.Tries)
+	return reflect.DeepEqual(one.of.Origin, s.Origin) && one.of.Version() == s.Version() && slices.Equal(one.of.Tries, s.Tries)
 }
 
 func (d *sourceDuty) isAsking() bool {
@@ -183,12 +183,20 @@ func (d *sourceDuty) pending(due []signage.Source, othersHaveTried bool) (ask []
 func (d *sourceDuty) ask(ctx context.Context, s signage.Source, v sourcesView) {
 	d.attempts[s.ID] = attempt{of: s}
 	d.flying.Go(func() {
-		zone, _ := time.LoadLocation(v.zone) // the rules have checked it
 		select {
-		case d.results <- attempt{Result: d.fetcher.Ask(ctx, s.Origin, v.now, zone), of: s, ended: true}:
+		case d.results <- attempt{Result: d.fetch(ctx, s, v), of: s, ended: true}:
 		case <-ctx.Done():
 		}
 	})
+}
+
+func (d *sourceDuty) fetch(ctx context.Context, s signage.Source, v sourcesView) source.Result {
+	origin, err := wholeOrigin(s, d.secretKey())
+	if err != nil {
+		return source.Result{Failure: signage.Unreachable, Detail: err.Error()}
+	}
+	zone, _ := time.LoadLocation(v.zone) // the rules have checked it
+	return d.fetcher.Ask(ctx, origin, v.now, zone)
 }
 
 // tell reports a result once. If that fails, the source is still due, and is asked anew.

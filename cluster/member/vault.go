@@ -10,9 +10,8 @@ import (
 	"okienko/office/queue"
 )
 
-// holdsKeys reports whether this member may have keys of contact data. Unlike isTrusted, it is
-// false for a kiosk that leads.
-func (m *Member) holdsKeys() bool { return m.cfg.Identity.Self().Role.Trusted() }
+// holdsKeys reports whether this member may have keys of contact data.
+func (m *Member) holdsKeys() bool { return m.trusted() }
 
 // slowestFetch is the longest pause between searches for keys that nobody had, in checks.
 const slowestFetch = 300

@@ -31,7 +31,10 @@ const (
 var errNotAllowed = &cluster.RefusedError{Code: string(office.NotAllowed)}
 
 // keyHolders returns the members that may hold keys, sorted.
-func (m *Member) keyHolders() []string {
+func (m *Member) keyHolders() []string { return m.membersThat(machines.Machine.Trusted) }
+
+// membersThat returns the members that pass a test or are not registered yet, sorted.
+func (m *Member) membersThat(pass func(machines.Machine) bool) []string {
 	ids := m.directory.keepers()
 	for _, seed := range m.directory.seeds {
 		ids = append(ids, seed.ID)
@@ -39,15 +42,17 @@ func (m *Member) keyHolders() []string {
 	slices.Sort(ids)
 	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool {
 		entry, known := m.directory.machine(id)
-		return known && (!entry.Belongs() || !entry.Role.Trusted() || entry.Copied > 0)
+		return known && (!entry.Belongs() || !pass(entry) || entry.Copied > 0)
 	})
 }
 
-func (m *Member) otherHolders() []string {
-	return slices.DeleteFunc(m.keyHolders(), func(id string) bool { return id == m.cfg.ID })
+func (m *Member) otherHolders() []string { return m.withoutSelf(m.keyHolders()) }
+
+func (m *Member) withoutSelf(ids []string) []string {
+	return slices.DeleteFunc(ids, func(id string) bool { return id == m.cfg.ID })
 }
 
-// tellKeyHolders tells a client of a kiosk's member where to ask instead.
+// tellKeyHolders tells a client of a public member where to ask instead.
 func (m *Member) tellKeyHolders(context.Context, asker, json.RawMessage) (any, error) {
 	var holders []cluster.Member
 	for _, id := range m.keyHolders() {
@@ -82,7 +87,7 @@ func (m *Member) askHolder(id, about string, asked any) (r holderReply) {
 	switch err := peer.open(ctx, m.directory); {
 	case err != nil:
 		r.err = err
-	case !peer.conn.Peer().Role.Trusted(): // a seed that is not in the register yet
+	case !m.trustsPeer(peer.conn.Peer()): // a seed that is not in the register yet
 		r.err = errNotAllowed
 	default:
 		r.err = peer.ask(ctx, m.directory, about, asked, &r.keys)
@@ -136,13 +141,13 @@ func (m *Member) lacksKey(name string) bool {
 
 // amongHolders reports whether both this member and the asking machine may hold keys.
 func (m *Member) amongHolders(from asker) bool {
-	return m.holdsKeys() && m.isMember(string(from.Machine))
+	return m.holdsKeys() && m.isMember(string(from.Machine)) && m.trustsPeer(cluster.Peer{Machine: from.Machine, Role: from.Role})
 }
 
 func (m *Member) takeKey(_ context.Context, from asker, asked json.RawMessage) (any, error) {
 	var k vault.Key
 	switch {
-	case !m.amongHolders(from):
+	case !m.holdsKeys() || !m.isMember(string(from.Machine)): // a display that has lost its trust hands its keys over
 		return nil, errNotAllowed
 	case json.Unmarshal(asked, &k) != nil:
 		return nil, errWrongRequest

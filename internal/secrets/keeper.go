@@ -31,8 +31,20 @@ type Keeper struct {
 // New makes a keeper for a machine's sealing key.
 func New(sealing string) *Keeper { return &Keeper{sealing: sealing, opened: make(map[string][]byte)} }
 
-// open decrypts a secret and caches the result.
-func (k *Keeper) open(s people.Secret) ([]byte, error) {
+// open returns the value of a secret or, for a generation above 0, of one that it has replaced.
+func (k *Keeper) open(s people.Secret, generation int) ([]byte, error) {
+	all, err := k.openBox(s)
+	if err != nil {
+		return nil, err
+	}
+	if len(all) != (1+len(s.Former))*secretSize {
+		return nil, fmt.Errorf("a secret of %d bytes is none of the office", len(all))
+	}
+	return all[generation*secretSize:][:secretSize], nil
+}
+
+// openBox decrypts a secret and caches the result.
+func (k *Keeper) openBox(s people.Secret) ([]byte, error) {
 	if !s.Shared() {
 		return nil, ErrNotShared
 	}
@@ -44,9 +56,6 @@ func (k *Keeper) open(s people.Secret) ([]byte, error) {
 	secret, err := joining.Open(s.Box, k.sealing)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNotShared, err)
-	}
-	if len(secret) != secretSize {
-		return nil, fmt.Errorf("a secret of %d bytes is none of the office", len(secret))
 	}
 	k.opened[s.ID] = secret
 	return bytes.Clone(secret), nil

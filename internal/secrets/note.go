@@ -21,7 +21,7 @@ var ErrNote = errors.New("this note cannot be read any more")
 // SealNote encrypts a ticket's note with the business day's key. The note becomes unreadable when
 // that key is erased at the day's close.
 func (k *Keeper) SealNote(day people.Secret, ticket queue.TicketID, text string) ([]byte, error) {
-	key, err := k.open(day)
+	key, err := k.open(day, 0)
 	if err != nil {
 		return nil, fmt.Errorf("close a note: %w", err)
 	}
@@ -31,12 +31,21 @@ func (k *Keeper) SealNote(day people.Secret, ticket queue.TicketID, text string)
 	}
 	nonce := make([]byte, box.NonceSize())
 	_, _ = rand.Read(nonce) // never fails since Go 1.24
-	return box.Seal(append([]byte{noteVersion}, nonce...), nonce, []byte(text), associatedData(day, ticket)), nil
+	return box.Seal(append([]byte{noteVersion}, nonce...), nonce, []byte(text), associatedData(day.ID, ticket)), nil
 }
 
-// OpenNote decrypts a note that SealNote encrypted for the same day and ticket.
+// OpenNote decrypts a note that SealNote encrypted for the same day and ticket, also with a key that
+// has been replaced since.
 func (k *Keeper) OpenNote(day people.Secret, ticket queue.TicketID, sealed []byte) (string, error) {
-	key, err := k.open(day)
+	text, err := k.openNote(day, 0, associatedData(day.ID, ticket), sealed)
+	for i := 0; errors.Is(err, ErrNote) && i < len(day.Former); i++ {
+		text, err = k.openNote(day, i+1, associatedData(day.Former[i].ID, ticket), sealed)
+	}
+	return text, err
+}
+
+func (k *Keeper) openNote(day people.Secret, generation int, associated, sealed []byte) (string, error) {
+	key, err := k.open(day, generation)
 	if err != nil {
 		return "", fmt.Errorf("open a note: %w", err)
 	}
@@ -48,7 +57,7 @@ func (k *Keeper) OpenNote(day people.Secret, ticket queue.TicketID, sealed []byt
 	if !known || len(rest) < box.NonceSize() {
 		return "", ErrNote
 	}
-	text, err := box.Open(nil, rest[:box.NonceSize()], rest[box.NonceSize():], associatedData(day, ticket))
+	text, err := box.Open(nil, rest[:box.NonceSize()], rest[box.NonceSize():], associated)
 	if err != nil {
 		return "", ErrNote
 	}
@@ -59,7 +68,7 @@ func (k *Keeper) OpenNote(day people.Secret, ticket queue.TicketID, sealed []byt
 // keys.
 func Plain(note []byte) bool { return len(note) > 0 && note[0] != noteVersion }
 
-// associatedData returns the associated data that binds a note to its ticket and day.
-func associatedData(day people.Secret, ticket queue.TicketID) []byte {
-	return []byte("okienko note\n" + day.ID + "\n" + string(ticket))
+// associatedData returns the associated data that binds a note to its ticket and the day's key.
+func associatedData(key string, ticket queue.TicketID) []byte {
+	return []byte("okienko note\n" + key + "\n" + string(ticket))
 }

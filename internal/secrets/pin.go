@@ -49,7 +49,7 @@ func (k *Keeper) SetPIN(person plan.PersonID, pepper people.Secret, digits strin
 
 // key derives a signing key from a PIN, its salt and the office's pepper.
 func (k *Keeper) key(pepper people.Secret, salt []byte, digits string) (ed25519.PrivateKey, error) {
-	secret, err := k.open(pepper)
+	secret, err := k.open(pepper, pepper.Generation(salt))
 	if err != nil {
 		return nil, err
 	}

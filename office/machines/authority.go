@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strconv"
+	"time"
 
 	"okienko/office/queue"
 )
@@ -20,7 +21,7 @@ type RenewCertificate struct {
 }
 
 // ChangeAuthority adds a new root. The old one stays trusted until it is dropped, once every
-// machine has a certificate from the new one.
+// machine has a certificate from the new one. If several members answer one exposure, the first counts.
 type ChangeAuthority struct {
 	Authority Authority `json:"authority"`
 	Proof     []byte    `json:"proof,omitempty"` // proof of the current incarnation, also signed by the new root
@@ -28,7 +29,8 @@ type ChangeAuthority struct {
 
 // SealAuthority replaces the encrypted key of the newest root after its recipients have changed.
 type SealAuthority struct {
-	Sealed []byte `json:"sealed"`
+	Sealed []byte       `json:"sealed"`
+	Since  queue.Moment `json:"since,omitempty"` // of the root that is meant; if a newer one has come, nothing happens
 }
 
 // DropAuthority stops trusting an old root. The newest cannot be dropped.
@@ -107,12 +109,16 @@ func (c ChangeAuthority) apply(s *State, at queue.Moment) ([]queue.Event, *queue
 	switch {
 	case !s.Founded():
 		return nil, refuse(NoOffice, "field", "authority")
+	case c.Authority.Exposure < 0 || c.Authority.Exposure > s.Exposure.Count:
+		return nil, wrongField("exposure")
+	case c.Authority.Exposure > 0 && c.Authority.Exposure <= s.newest().Exposure:
+		return nil, nil
 	case c.Authority.tooLarge() || len(s.Authorities) == maxAuthorities || s.authority(c.Authority.Certificate) >= 0:
 		return nil, wrongField("authority")
 	case len(c.Proof) > maxSealed:
 		return nil, wrongField("proof")
 	}
-	c.Authority.Since = at
+	c.Authority.Since, c.Authority.Exposure = at, max(c.Authority.Exposure, s.newest().Exposure)
 	s.Authorities = append(s.Authorities, c.Authority)
 	if s.Incarnation > 0 && len(c.Proof) > 0 {
 		s.Proof = c.Proof
@@ -127,9 +133,24 @@ func (c SealAuthority) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Re
 	case len(c.Sealed) == 0 || len(c.Sealed) > maxSealed:
 		return nil, wrongField("sealed")
 	}
-	s.Authorities[len(s.Authorities)-1].Sealed = c.Sealed
+	if newest := s.newest(); c.Since == 0 || c.Since == newest.Since {
+		newest.Sealed = c.Sealed
+	}
 	return nil, nil
 }
+
+func (s *State) newest() *Authority { return &s.Authorities[len(s.Authorities)-1] }
+
+// CertificateFor is how long a certificate that the office issues is valid.
+const CertificateFor = 365 * 24 * time.Hour
+
+// NotRenewed returns the machines whose certificates are older than the newest root.
+func (s *State) NotRenewed() []Machine {
+	return slices.DeleteFunc(s.Present(), func(m Machine) bool { return m.Expires.Add(-CertificateFor) >= s.newest().Since })
+}
+
+// MayAddAuthority reports whether there is room for another root.
+func (s *State) MayAddAuthority() bool { return len(s.Authorities) < maxAuthorities }
 
 func (c DropAuthority) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Refusal) {
 	i := s.authority(c.Certificate)

@@ -15,7 +15,7 @@ func Commands() []Command {
 		FoundOffice{}, RegisterMachine{}, RenameMachine{}, ReportMachine{}, MarkStaysOn{}, RevokeMachine{},
 		InviteMachine{}, CountTry{}, AdmitMachine{}, CancelInvitation{},
 		RenewCertificate{}, ChangeAuthority{}, SealAuthority{}, DropAuthority{}, RaiseLevel{}, BeginIncarnation{}, SeeProcess{},
-		ConfirmRecoveryKey{},
+		ConfirmRecoveryKey{}, ReportSetup{}, AdmitWithKey{}, SetPlace{}, ChangeSecrets{},
 	}
 }
 
@@ -24,6 +24,7 @@ func Events() []queue.Event {
 	return []queue.Event{
 		OfficeFounded{}, MachineAdmitted{}, MachineChanged{}, MachineRevoked{},
 		InvitationMade{}, InvitationEnded{}, AuthorityChanged{}, LevelRaised{}, IncarnationBegun{}, MachineCopied{},
+		SecretsExposed{}, MachineReplaced{},
 	}
 }
 

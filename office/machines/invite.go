@@ -21,6 +21,9 @@ type Invitation struct {
 	Tries   int          `json:"tries"`             // wrong codes that may still be typed
 	Machine ID           `json:"machine,omitempty"` // the machine that used it up
 	Places  int          `json:"places,omitempty"`  // in a roll-out: how many machines may still join
+	Place   Place        `json:"place,omitempty"`   // where a display will stand
+
+	Replaces ID `json:"replaces,omitempty"` // the machine that gives the new one its name, role and marks
 }
 
 // Open reports whether the invitation can be used.
@@ -96,6 +99,11 @@ func (InvitationEnded) Kind() string { return "invitation_ended" }
 
 func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusal) {
 	i := c.Invitation
+	if i.Replaces != "" {
+		if refusal := s.inherit(&i); refusal != nil {
+			return nil, refusal
+		}
+	}
 	switch _, taken := s.Invitation(i.ID); {
 	case !s.Founded():
 		return nil, refuse(NoOffice, "machine", i.Name)
@@ -109,6 +117,8 @@ func (c InviteMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, wrongField("role")
 	case i.Role == Web && i.Keeps:
 		return nil, wrongField("keeps")
+	case !i.Place.Fits(i.Role):
+		return nil, wrongField("place")
 	case i.Name == "" || len(i.Name) > maxName || len(i.By) > maxName || len(i.Person) > maxName:
 		return nil, wrongField("name")
 	case i.Places < 0 || i.Places > MaxPlaces || i.Places > 0 && i.Role == Admin: // those could invite others
@@ -168,7 +178,8 @@ func (c AdmitMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Re
 		m.Name = i.Name
 	}
 	m.Role, m.Keeps, m.StaysOn = i.Role, i.Keeps, i.StaysOn
-	events, refusal := s.admit(m, at)
+	m.Place = i.Place
+	events, refusal := s.succeed(i.Replaces, m, at)
 	if refusal != nil {
 		return nil, refusal
 	}

@@ -23,8 +23,8 @@ func Roles() []Role { return []Role{Kiosk, Desk, Hall, Admin} }
 
 func (r Role) known() bool { return r == Kiosk || r == Desk || r == Hall || r == Admin || r == Web }
 
-// Trusted reports whether machines with this role may handle secrets: the authority's key and
-// traffic relayed for others. Kiosks and the web program may not, because the public can reach them.
+// Trusted reports whether machines with this role can be trusted. Kiosks and the web program cannot,
+// because the public reaches them. Whether one machine is, Machine.Trusted says.
 func (r Role) Trusted() bool { return r.known() && r != Kiosk && r != Web }
 
 // Machine is one computer of the office. Its slices are replaced, never modified, so copies are
@@ -38,6 +38,9 @@ type Machine struct {
 	Key       string   `json:"key"`                 // SHA-256 of its public key, 64 hexadecimal digits
 	Recipient string   `json:"recipient,omitempty"` // age recipient for encrypting secrets to it
 	Addresses []string `json:"addresses,omitempty"` // host:port where its member was seen
+
+	Place   Place  `json:"place,omitempty"`
+	Exposed string `json:"exposed,omitempty"` // its Recipient when it last lost its trust
 
 	Level   int    `json:"level"`             // the feature level of its program
 	Version string `json:"version,omitempty"` // program version, for display
@@ -54,7 +57,7 @@ type Machine struct {
 // SharesSecrets reports whether the machine is a trusted member with a sealing key. Such members
 // hold the office's secrets and pass them on.
 func (m Machine) SharesSecrets() bool {
-	return m.Belongs() && m.Keeps && m.Role.Trusted() && m.Recipient != ""
+	return m.Belongs() && m.Keeps && m.Trusted() && m.Recipient != ""
 }
 
 // Belongs reports whether the machine is part of the office now.
@@ -80,6 +83,8 @@ func (m Machine) invalidField() string {
 		return "role"
 	case m.Role == Web && m.Keeps:
 		return "keeps"
+	case !m.Place.Fits(m.Role) || len(m.Exposed) > maxName:
+		return "place"
 	case len(m.Name) > maxName || len(m.Version) > maxName || len(m.Recipient) > maxName || len(m.Serial) > maxName:
 		return "name"
 	case !hexadecimal(m.Key, 64):

@@ -13,6 +13,19 @@ type State struct {
 	Machines    []Machine    `json:"machines,omitempty"`    // in joining order, including revoked ones
 	Invitations []Invitation `json:"invitations,omitempty"` // retained until a day after expiry
 	Level       int          `json:"level,omitempty"`       // the feature level that is active
+	KeyProofs   int          `json:"key_proofs,omitempty"`  // accepted signatures of the recovery key
+	KeyUses     []KeyUse     `json:"key_uses,omitempty"`    // the latest of them, oldest first
+	Exposure    Exposure     `json:"exposure,omitzero"`
+
+	Replacements []Replacement `json:"replacements,omitempty"` // under way
+	Setups       []Setup       `json:"setups,omitempty"`
+}
+
+// KeyUse records that somebody has used the recovery key, for the notice in the manager's window.
+type KeyUse struct {
+	At      queue.Moment `json:"at"`
+	Machine ID           `json:"machine"`          // where it was typed
+	Person  string       `json:"person,omitempty"` // who got a new PIN; empty if Machine was admitted
 }
 
 // Authority is a root of the office's certificates.
@@ -20,6 +33,7 @@ type Authority struct {
 	Certificate []byte       `json:"certificate"`      // DER
 	Sealed      []byte       `json:"sealed,omitempty"` // its key, readable by trusted machines and the recovery key
 	Since       queue.Moment `json:"since"`
+	Exposure    int          `json:"exposure,omitempty"` // Exposure.Count when its key was made
 }
 
 // Founded reports whether the office has been founded.

@@ -14,6 +14,22 @@ type Secret struct {
 	To   []string `json:"to"`             // recipients that can decrypt it
 	Box  []byte   `json:"box"`            // encrypted with age
 	Date string   `json:"date,omitempty"` // business day, for a day key
+
+	Exposure int      `json:"exposure,omitempty"` // machines.Exposure.Count when it was made
+	Former   []Former `json:"former,omitempty"`   // newest first; their values follow its own in Box
+}
+
+// Former is a secret that was replaced after an exposure. The PINs and notes made with it keep working.
+type Former struct {
+	ID    string   `json:"id"`
+	Salts [][]byte `json:"salts,omitempty"` // of those PINs; the rules list them
+}
+
+// Generation returns which of the values in Box a PIN with the given salt was made with.
+func (s Secret) Generation(salt []byte) int {
+	return 1 + slices.IndexFunc(s.Former, func(f Former) bool {
+		return slices.ContainsFunc(f.Salts, func(other []byte) bool { return bytes.Equal(other, salt) })
+	})
 }
 
 // Shared reports whether the secret exists.
@@ -24,7 +40,7 @@ type Use string
 
 // The purposes of secrets.
 const (
-	ForPINs  Use = "pins"  // State.Pepper, permanent
+	ForPINs  Use = "pins"  // State.Pepper
 	ForNotes Use = "notes" // State.DayKey, for one business day
 )
 
@@ -36,7 +52,8 @@ const (
 )
 
 // ShareSecret stores a secret encrypted to the entitled machines: either a new secret, or the
-// current one again after machines have joined or left. Members send it automatically.
+// current one again after machines have joined or left, or its successor after an exposure, which names
+// it as its first Former. Members send it automatically.
 type ShareSecret struct {
 	For    Use    `json:"for"`
 	Secret Secret `json:"secret"`
@@ -63,14 +80,48 @@ func (c ShareSecret) apply(s *State, in Scene) ([]queue.Event, *queue.Refusal) {
 		present = &s.DayKey
 	}
 	another := present.Shared() && present.ID != c.Secret.ID && present.Date == c.Secret.Date
-	if another && present.Kept(in.Machines) {
+	next := Secret{ID: c.Secret.ID, To: slices.Clone(c.Secret.To), Box: bytes.Clone(c.Secret.Box), Date: c.Secret.Date, Exposure: c.Secret.Exposure}
+	switch {
+	case present.ID == next.ID:
+		next.Exposure, next.Former = present.Exposure, present.Former
+	case another && c.Secret.succeeds(*present):
+		next.Former = append([]Former{{ID: present.ID}}, present.Former...)
+		if c.For == ForPINs {
+			s.outdatePINs(next.Former)
+		}
+	case another && present.Kept(in.Machines), len(c.Secret.Former) > 0:
 		return nil, refuse(SecretKept, "for", string(c.For))
-	}
-	if another && c.For == ForPINs { // the PIN keys can no longer be derived
+	case another && c.For == ForPINs: // the PIN keys can no longer be derived
 		s.PINs, s.SignedIn = nil, nil
 	}
-	*present = Secret{ID: c.Secret.ID, To: slices.Clone(c.Secret.To), Box: bytes.Clone(c.Secret.Box), Date: c.Secret.Date}
+	*present = next
 	return []queue.Event{SecretShared{For: c.For, ID: c.Secret.ID}}, nil
+}
+
+func (s Secret) succeeds(old Secret) bool {
+	return s.Exposure > old.Exposure && len(s.Former) > 0 && s.Former[0].ID == old.ID
+}
+
+// outdatePINs lists each PIN under the pepper that it was made with, and asks its owner for a new one.
+// Whoever has the old pepper and an old state can guess it.
+func (s *State) outdatePINs(former []Former) {
+	for i := range former {
+		former[i].Salts = nil
+	}
+	for i, p := range s.PINs {
+		made := &former[s.Pepper.Generation(p.Salt)]
+		made.Salts, s.PINs[i].Given = append(made.Salts, p.Salt), true
+	}
+}
+
+// Exposed reports whether the pepper or the day's key is still to be replaced after an exposure.
+func (s *State) Exposed(m *machines.State) bool {
+	return s.Pepper.Shared() && s.Pepper.Exposure < m.Exposure.Count || s.DayKey.Shared() && s.DayKey.Exposure < m.Exposure.Count
+}
+
+// OldPINs counts the PINs that were chosen before the pepper was last replaced.
+func (s *State) OldPINs() int {
+	return count(s.PINs, func(p PIN) bool { return s.Pepper.Generation(p.Salt) > 0 })
 }
 
 // wrong returns the name of an invalid field, or "".
@@ -85,6 +136,8 @@ func (c ShareSecret) wrong(in Scene) string {
 		return "to"
 	case len(v.Box) == 0 || len(v.Box) > maxBox:
 		return "box"
+	case v.Exposure < 0 || v.Exposure > in.Machines.Exposure.Count:
+		return "exposure"
 	case c.For == ForPINs && v.Date != "", c.For == ForNotes && (!in.Day.Open || v.Date != in.Day.Date):
 		return "date"
 	}
@@ -112,7 +165,7 @@ func Entitled(s *machines.State) []string {
 	var to []string
 	for _, m := range s.Present() {
 		works := m.Role == machines.Desk || m.Role == machines.Admin
-		if m.Recipient != "" && m.Copied == 0 && (works || m.Keeps && m.Role.Trusted()) {
+		if m.Recipient != "" && m.Copied == 0 && (works || m.Keeps && m.Trusted()) {
 			to = append(to, m.Recipient)
 		}
 	}

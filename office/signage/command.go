@@ -14,7 +14,7 @@ func Commands() []Command {
 	return []Command{
 		ReportScreen{}, SetScreen{},
 		SaveItem{}, ApproveItem{}, ReturnItem{}, WithdrawItem{}, DeleteItem{}, UndoItem{}, EndConsent{},
-		SetSource{}, RemoveSource{}, LeaseSources{}, ReportSource{},
+		SetSource{}, RemoveSource{}, LeaseSources{}, ReportSource{}, SealLink{},
 		RaiseAlert{}, EndAlert{}, AlertShown{}, ReportPlays{},
 	}
 }

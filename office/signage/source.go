@@ -60,7 +60,7 @@ type Origin struct {
 	Unit    plan.UnitID `json:"unit,omitempty"`
 	Name    string      `json:"name"` // credited on the screen
 	Format  Format      `json:"format"`
-	Address string      `json:"address"`
+	Address string      `json:"address"` // only its Hint, if the source has a Link
 	Area    Area        `json:"area,omitzero"`
 	Columns []string    `json:"columns,omitempty"` // of a table, by name; if empty, the first ones
 
@@ -77,6 +77,7 @@ type Area struct {
 // Source is an address outside the office, with its last good answer.
 type Source struct {
 	Origin
+	Link     Link         `json:"link,omitzero"`
 	Data     Data         `json:"data,omitzero"`
 	Changed  queue.Moment `json:"changed,omitempty"`  // when Data last changed
 	Answered queue.Moment `json:"answered,omitempty"` // the last good answer
@@ -123,9 +124,10 @@ func (s Source) Due() queue.Moment {
 	return s.Answered.Add(s.Format.Every())
 }
 
-// SetSource adds or changes a source.
+// SetSource adds or changes a source. Without a Link, an unchanged address keeps the one it has.
 type SetSource struct {
 	Origin Origin `json:"origin"`
+	Link   Link   `json:"link,omitzero"` // the client adds it
 }
 
 // Kind names the command in the log.
@@ -136,6 +138,9 @@ func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refu
 	old, known := s.Source(o.ID)
 	var k checker
 	k.origin(o)
+	k.sealed(c.Link)
+	sameAddress := o.Address == old.Address && !c.Link.Sealed()
+	k.that("address", sameAddress || !q.AtLevel(queue.WayBackLevel) || IsHint(o.Address) == c.Link.Sealed())
 	k.that("unit", known && o.Unit == old.Unit || !known && q.Plan.HasUnit(o.Unit))
 	k.that("format", !known || o.Format == old.Format)
 	if r := k.refusal(); r != nil {
@@ -144,8 +149,11 @@ func (c SetSource) apply(s *State, q *queue.State, now queue.Moment) *queue.Refu
 	if !known && len(s.Sources) >= MaxSources {
 		return refuse(SignageFull, "limit", strconv.Itoa(MaxSources))
 	}
-	next := Source{Origin: o, Changed: now}
-	if o.Address == old.Address && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) {
+	next := Source{Origin: o, Link: c.Link, Changed: now}
+	if sameAddress {
+		next.Link = old.Link
+	}
+	if sameAddress && o.Area == old.Area && slices.Equal(o.Columns, old.Columns) {
 		next = old
 		next.Origin = o
 	}

@@ -137,6 +137,9 @@ func sealFacts(o Office, date string) []Fact {
 	return []Fact{{About: "history/" + date}}
 }
 
+// PINsOff is the What of the entry that follows any command which has switched PINs off.
+const PINsOff = "switch_pins_off"
+
 // The results of a sign-in attempt.
 const (
 	SignedIn = "signed_in"
@@ -237,7 +240,20 @@ func machineFacts(o Office, id machines.ID) []Fact {
 	return []Fact{
 		{path, state}, {path + "/name", m.Name}, {path + "/role", string(m.Role)}, {path + "/stays_on", flag(m.StaysOn)},
 		{path + "/version", m.Version}, {path + "/addresses", strings.Join(m.Addresses, ", ")}, {path + "/certificate", m.Serial},
+		{path + "/place", string(m.Place)},
 	}
+}
+
+// exposureFacts returns how often the secrets were to be changed.
+func exposureFacts(o Office) []Fact {
+	return []Fact{{"secret/changes", number(o.Machines.Exposure.Count)}}
+}
+
+// setupFacts returns which printer or hall a kiosk or display has.
+func setupFacts(o Office, id machines.ID) []Fact {
+	v, _ := o.Machines.Setup(id)
+	said := strings.Fields(strings.Join([]string{v.Kiosk, v.Printer, v.Hall, v.Layout, v.Unit}, " "))
+	return []Fact{{"machine/" + string(id) + "/setup", strings.Join(said, ", ")}}
 }
 
 // invitationFacts returns the status of an invitation, under the name of the invited machine.

@@ -13,13 +13,16 @@ import (
 
 // invite is the state of pairing a new machine.
 type invite struct {
-	name    string
-	role    machines.Role
-	staysOn bool
-	asked   bool // a code was requested
-	code    Invited
-	door    Arrived // the machine awaiting confirmation
-	decided bool
+	inStaffRoom bool // a display will not stand in public
+
+	name     string
+	role     machines.Role
+	staysOn  bool
+	replaces machines.ID
+	asked    bool // a code was requested
+	code     Invited
+	door     Arrived // the machine awaiting confirmation
+	decided  bool
 }
 
 // The blocks and buttons of the pairing pages.
@@ -45,6 +48,8 @@ func (m Model) chose(c page.Chose) Model {
 		m.invite.staysOn = staysOnByDefault[m.invite.role]
 	case c.ID == powerID && m.invite.role != machines.Web:
 		m.invite.staysOn = c.Option == 0
+	case c.ID == standsID:
+		m.invite.inStaffRoom = c.Option == 1
 	default:
 		return m.countChose(c)
 	}
@@ -88,9 +93,13 @@ func (m Model) roleAndPower() []page.Block {
 }
 
 func (m Model) inviting() page.Page {
+	if m.invite.replaces != "" {
+		return m.replacing()
+	}
 	return page.Page{
 		Title:   phrase.T("admin.title_add"),
 		Left:    append([]page.Block{{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_new_name"), Value: m.invite.name}}, m.roleAndPower()...),
+		Right:   m.placeQuestion(),
 		Buttons: []screen.Item{back(), onward("admin.do_code", "arrow-right")},
 	}
 }
@@ -106,11 +115,13 @@ func (m Model) invitingDoes(id string) (Model, []Intent) {
 		return m.say("admin.line_no_name"), nil
 	case m.invite.role == "":
 		return m.say("admin.line_no_role"), nil
+	case m.invite.replaces == "" && m.nameIsTaken(name, ""):
+		return m.say("refusal." + string(machines.NameTaken)), nil
 	}
 	m.invite.asked = true
 	m.line = page.Line{Text: phrase.T("admin.line_running")}
 	i := m.invite
-	return m, []Intent{Invite{Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn}}
+	return m, []Intent{Invite{Replaces: i.replaces, Name: name, Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}}
 }
 
 // invited handles the progress messages of an invitation.
@@ -247,12 +258,16 @@ func (m Model) welcoming() page.Page {
 	} else if one.Role == machines.Web {
 		hint = phrase.T("admin.welcome_web")
 	}
+	left := []page.Block{
+		{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.welcome_lead", "Name", nameOf(one))},
+		{Kind: page.Body, Text: hint},
+	}
+	if m.isBeingReplaced(m.invite.replaces) {
+		left = append(left, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_welcome")})
+	}
 	return page.Page{
 		Title: phrase.T("admin.title_welcome"),
-		Left: []page.Block{
-			{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.welcome_lead", "Name", nameOf(one))},
-			{Kind: page.Body, Text: hint},
-		},
+		Left:  left,
 		Buttons: []screen.Item{
 			page.Button(addID, phrase.T("admin.do_add_another"), "plus"), onward("admin.do_machines", "arrow-right"),
 		},

@@ -31,10 +31,14 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	switch trouble := m.programState(one); {
 	case one.Copied > 0:
 		return phrase.T("admin.state_copied"), true
+	case m.isBeingReplaced(one.ID):
+		return phrase.T("computers.state_replaced"), false
 	case one.Role == machines.Web:
 		return m.webState(one)
 	case !trouble.Empty() && (c.Reachable || !one.Keeps):
 		return trouble, true
+	case m.isAbsent(one) && !(one.Keeps && one.StaysOn):
+		return m.absence(one), false
 	case !one.Keeps:
 		return phrase.T("admin.state_guest"), false
 	case !known:
@@ -81,7 +85,7 @@ func (m Model) details(one machines.Machine) []page.Block {
 	blocks := []page.Block{
 		{Kind: page.Lead, Text: phrase.Words(nameOf(one))},
 		{Kind: page.Facts, Rows: m.facts(one)},
-		{Kind: page.Actions, Items: append(actions, remove)},
+		{Kind: page.Actions, Items: append(append(actions, m.replaceButton(one)...), remove)},
 	}
 	if !why.Empty() {
 		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
@@ -93,6 +97,9 @@ func (m Model) facts(one machines.Machine) []page.Row {
 	state, warn := m.state(one)
 	rows := []page.Row{
 		{Text: phrase.T("admin.fact_state"), End: state, Warn: warn},
+	}
+	if when := m.lastSeen(one); warn && when != "" && m.isAbsent(one) { // otherwise the state says it
+		rows = append(rows, page.Row{Text: phrase.T("computers.fact_seen"), End: phrase.Words(when)})
 	}
 	if one.Keeps {
 		rows = append(rows, m.keeperFacts(one)...)

@@ -60,6 +60,7 @@ func (m Model) inspecting() page.Page {
 	case !isPublic(string(one.Role)):
 		actions = slices.Delete(actions, 1, 2)
 	}
+	actions = slices.Concat(actions, m.kioskPINButton(one), m.placeButton(one))
 	purpose, _ := m.purpose(one)
 	p := page.Page{
 		Title: phrase.Words(nameOf(one)), Under: purpose,
@@ -76,6 +77,9 @@ func (m Model) inspecting() page.Page {
 	case m.shot.image != nil:
 		taken := phrase.T("admin.picture_at", "Time", m.clock(m.shot.at))
 		p.Right = append(p.Right, page.Block{Kind: page.Quiet, Text: taken}, page.Block{Kind: page.Photo, ID: "picture", Text: taken, Image: m.shot.image})
+	}
+	if one.Keeps && m.office.books {
+		p.Left = append(p.Left, page.Block{Kind: page.Quiet, ID: "one_copy", Text: phrase.T("computers.one_copy")})
 	}
 	if one.Keeps {
 		folder, _ := m.allowed(page.Button(backupFolderID, phrase.T("admin.do_backup_folder"), "save"), machines.RenameMachine{})
@@ -139,7 +143,7 @@ func (m Model) allFacts(one machines.Machine) []page.Row {
 	}
 	add("admin.fact_address", phrase.Words(hosts(one.Addresses)), false)
 	add("admin.fact_backups", phrase.Words(c.BackupFolder), c.BackupFails)
-	return rows
+	return append(rows, m.placeFact(one)...)
 }
 
 func (m Model) dayAndTime(at queue.Moment) phrase.Text {
@@ -156,6 +160,10 @@ func (m Model) inspectingDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID:
 		return m.turn(overview), nil
+	case id == kioskPINID:
+		return m.giveKioskPIN(one)
+	case id == standsID:
+		return m.turn(standing), nil
 	case id == backupFolderID:
 		return m.turn(choosingFolder), nil
 	case !can:

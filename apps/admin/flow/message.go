@@ -29,6 +29,8 @@ type Health struct {
 	Failures int  // how many machines may fail before work stops
 	Machines []Condition
 	Backup   queue.Moment // when the newest backup was made; zero when there is none
+
+	BackupsLocal bool // all backups are on the disks of the machines that make them
 }
 
 // Condition is the status of one machine.
@@ -44,10 +46,12 @@ type Condition struct {
 	ClockOff      time.Duration
 	BackupFails   bool // its last backup attempt failed
 	BackupNoSpace bool // for lack of disk space
-	NeedsUpdate   bool // its program is too old for the office
-	Version       string
-	Started       queue.Moment // of its member; zero if unknown
-	BackupFolder  string
+
+	FileHeld     string // why its office file does not count in full: a cluster.FileHeld
+	NeedsUpdate  bool   // its program is too old for the office
+	Version      string
+	Started      queue.Moment // of its member; zero if unknown
+	BackupFolder string
 }
 
 // DiskWarning is the free space below which a warning is shown, days before the disk is full.
@@ -55,6 +59,10 @@ const DiskWarning = 1 << 30
 
 // Invite asks for a code with which a machine can join.
 type Invite struct {
+	Place machines.Place // of a display that keeps the office's data
+
+	Replaces machines.ID // if set, the rest is taken from that machine
+
 	Name    string
 	Role    machines.Role
 	Keeps   bool

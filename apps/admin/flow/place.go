@@ -69,6 +69,7 @@ var pages = map[place]func(Model) page.Page{
 	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
 	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
 	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
+	standing: Model.standingPage, changingSecrets: Model.secretsPage,
 	mailing: Model.mailPage, trusting: Model.trustPage,
 	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
 	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
@@ -96,6 +97,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
 	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
 	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
+	standing: Model.standingDoes, changingSecrets: Model.secretsDoes,
 	mailing: Model.mailDoes, trusting: Model.trustDoes,
 	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
 	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
@@ -163,6 +165,8 @@ func (m Model) outside(msg Msg) Model {
 		}
 	case Ordered:
 		return m.ordered(msg)
+	case KioskPINGiven:
+		return m.kioskPINGiven(msg)
 	case BackupFolderChosen:
 		return m.backupFolderChosen(msg)
 	case FileSaved:

@@ -30,7 +30,7 @@ func (m Model) rollingOut() page.Page {
 	p := page.Page{
 		Title: phrase.T("admin.way_roll_out"), Share: 0.6, Focus: roleID,
 		Left:    append(m.roleAndPower(), page.Block{Kind: page.Field, ID: placesID, Text: phrase.T("admin.field_places"), Value: m.typed}),
-		Right:   []page.Block{{Kind: page.Body, Text: phrase.T("admin.roll_out_how")}, {Kind: page.Body, Text: phrase.T("admin.roll_out_secret")}},
+		Right:   append(m.placeQuestion(), page.Block{Kind: page.Body, Text: phrase.T("admin.roll_out_how")}, page.Block{Kind: page.Body, Text: phrase.T("admin.roll_out_secret")}),
 		Buttons: []screen.Item{back(), save},
 	}
 	if open := m.openRollOuts(); len(open) > 0 {
@@ -73,7 +73,7 @@ func (m Model) rollingOutDoes(id string) (Model, []Intent) {
 	}
 	m.invite.asked, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
 	i := m.invite
-	return m, []Intent{SaveAnswers{Invite{Name: i18n.Say(m.look.Lang, roleText(i.role)), Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn}, places}}
+	return m, []Intent{SaveAnswers{Invite{Name: i18n.Say(m.look.Lang, roleText(i.role)), Role: i.role, Keeps: i.staysOn, StaysOn: i.staysOn, Place: m.invitedPlace()}, places}}
 }
 
 func (m Model) withdrawRollOuts() (_ Model, intents []Intent) {

@@ -45,6 +45,7 @@ func town() *office.State {
 			machine("m-5", "Pokój 14", machines.Desk, false),
 		},
 	}
+	s.Machines.Machines[2].Place = machines.StaffRoom
 	return s
 }
 

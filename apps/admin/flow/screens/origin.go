@@ -156,6 +156,9 @@ func (m Model) originPage() page.Page {
 		Line:    page.Line{Weight: page.Warning, Text: why},
 		Buttons: []screen.Item{back(), save},
 	}
+	if signage.IsHint(f.Address) {
+		p.Left = append(p.Left, quiet(phrase.T("place.link_hidden")))
+	}
 	switch {
 	case f.Format.Feeds(signage.Warnings):
 		p.Left = append(p.Left, f.field(codeID, "screens.field_teryt", true), f.field(pointID, "screens.field_point", true))
@@ -211,6 +214,8 @@ func (f originForm) read() (o signage.Origin, wrong faults) {
 	}
 	if o.Address == "" {
 		wrong[addressID] = phrase.T("screens.wrong_address")
+	} else if signage.IsHint(o.Address) && o.Address != f.Address {
+		wrong[addressID] = phrase.T("place.link_partial")
 	} else if utf8.RuneCountInString(o.Address) > signage.MaxLink {
 		wrong[addressID] = tooLong(signage.MaxLink)
 	}

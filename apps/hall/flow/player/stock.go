@@ -56,7 +56,7 @@ func itemsOn(screen signage.Screen, all []signage.Item) (items []signage.Item) {
 func sourcesOf(items []signage.Item, all []signage.Source) (sources []signage.Source) {
 	for _, s := range all {
 		if slices.ContainsFunc(items, func(i signage.Item) bool { return i.Live != nil && i.Live.Content.Source == s.ID }) {
-			s.Tries, s.Address = nil, "" // it may be secret, and the stock lies on the disk of a public screen
+			s.Tries, s.Address, s.Link = nil, "", signage.Link{} // it may be secret, and the stock lies on the disk of a public screen
 			sources = append(sources, s)
 		}
 	}

@@ -1,0 +1,209 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// changingSecrets is the page that changes the office's secrets, and shows how far that has come.
+const changingSecrets place = "secrets"
+
+// secretsRow opens it.
+const secretsRow = "secrets"
+
+// How long the overview tells of a removed computer that knew the secrets, and of PINs switched off.
+const (
+	removalToldFor = 7 * 24 * time.Hour
+	pinsOffToldFor = 30 * 24 * time.Hour
+)
+
+// secretsState is what the window knows of the office's secrets.
+type secretsState struct {
+	exposure machines.Exposure
+	keyOld   bool     // the office's key is still the exposed one
+	keysOld  bool     // so is the pepper or the day's key
+	renewing []string // the machines for whose sake the exposed key is still trusted
+	oldPINs  int
+	mailOld  bool // the mail password is the one of before
+	links    int  // sources with an address of the office's own
+	pinsOff  queue.Moment
+}
+
+func secretsIn(s *office.State) secretsState {
+	v := secretsState{exposure: s.Machines.Exposure, oldPINs: s.People.OldPINs()}
+	if !s.People.Guarded(&s.Queue.Plan) {
+		v.pinsOff = s.People.SwitchedOff
+	}
+	roots := s.Machines.Authorities
+	if v.exposure.Count == 0 || len(roots) == 0 {
+		return v
+	}
+	v.keyOld = s.Machines.IsExposed(roots[len(roots)-1])
+	v.keysOld = s.People.Exposed(&s.Machines)
+	if len(roots) > 1 && s.Machines.IsExposed(roots[0]) {
+		for _, one := range s.Machines.NotRenewed() {
+			v.renewing = append(v.renewing, nameOf(one))
+		}
+	}
+	v.mailOld = v.exposure.MailKey != "" && v.exposure.MailKey == s.Bookings.Server.Password.Key
+	for _, source := range s.Signage.Sources {
+		if signage.IsHint(source.Address) {
+			v.links++
+		}
+	}
+	return v
+}
+
+// placeAlarms returns the warnings about where the secrets are, the most pressing first.
+func (m Model) placeAlarms() (all []page.Block) {
+	add := func(t phrase.Text) {
+		all = append(all, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: t})
+	}
+	for _, one := range m.list() {
+		c, _ := m.condition(one.ID)
+		switch {
+		case c.Reachable && c.FileHeld != "":
+			add(phrase.T("place.file."+c.FileHeld, "Name", nameOf(one)))
+		case one.PlaceUnsaid() && m.hasPlace(one.Role, one.Keeps):
+			add(phrase.T("place.alarm_unsaid", "Name", nameOf(one)))
+		}
+	}
+	if gone, some := m.removedWithSecrets(); some {
+		add(phrase.T("place.alarm_removed", "Name", nameOf(gone)))
+	}
+	if slices.ContainsFunc(m.secretSteps(), func(step page.Row) bool { return step.Warn }) {
+		add(phrase.T("place.alarm_unfinished"))
+	}
+	return all
+}
+
+// holderAlarm warns if one machine alone holds the secrets. With a single member, protection says more.
+func (m Model) holderAlarm() []page.Block {
+	members := slices.DeleteFunc(m.list(), func(one machines.Machine) bool { return !one.Keeps })
+	holders := slices.DeleteFunc(slices.Clone(members), func(one machines.Machine) bool { return !one.Trusted() })
+	if len(holders) != 1 || len(members) == 1 || m.office.level < queue.WayBackLevel {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: phrase.T("place.alarm_one_holder", "Name", nameOf(holders[0]))}}
+}
+
+// pinsOffNotice tells that PINs were switched off. Anybody could dismiss it now, so nobody can.
+func (m Model) pinsOffNotice() []page.Block {
+	at := m.office.secrets.pinsOff
+	if at == 0 || m.now.Since(at) > pinsOffToldFor {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "pins_off", Weight: page.Warning, Glyph: "key", Text: phrase.T("place.pins_off", "Date", m.date(at), "Time", m.clock(at))}}
+}
+
+// removedWithSecrets returns a machine that was removed lately, and knew the present secrets.
+func (m Model) removedWithSecrets() (machines.Machine, bool) {
+	for _, one := range m.office.machines {
+		knew := one.Trusted() && (one.Keeps || one.Role != machines.Hall)
+		if knew && one.Revoked > m.office.secrets.exposure.At && m.now.Since(one.Revoked) < removalToldFor {
+			return one, m.office.level >= queue.WayBackLevel
+		}
+	}
+	return machines.Machine{}, false
+}
+
+// secretSteps lists how far the last change has come. A step warns while it is open.
+func (m Model) secretSteps() []page.Row {
+	v := m.office.secrets
+	if v.exposure.Count == 0 {
+		return nil
+	}
+	var rows []page.Row
+	step := func(what string, open bool, todo phrase.Text) {
+		row := page.Row{ID: what, Glyph: "check", Text: phrase.T("place.step." + what), Detail: phrase.T("place.step_done")}
+		if open {
+			row.Glyph, row.Detail, row.Warn = "clock", todo, true
+		}
+		rows = append(rows, row)
+	}
+	switch {
+	case v.keyOld && m.office.recovery == "":
+		step("key", true, phrase.T("place.todo_recovery"))
+	case len(v.renewing) > 0:
+		step("key", true, phrase.T("place.todo_renew", "Names", fewNames(v.renewing)))
+	default:
+		step("key", v.keyOld, phrase.T("place.todo_holder"))
+	}
+	if v.keysOld {
+		step("pins", true, phrase.T("place.todo_holder"))
+	} else {
+		step("pins", v.oldPINs > 0, phrase.Plural("place.todo_pins", v.oldPINs))
+	}
+	var erasing []string
+	for _, one := range m.list() {
+		if one.MustErase() {
+			erasing = append(erasing, nameOf(one))
+		}
+	}
+	if len(erasing) > 0 {
+		step("erase", true, phrase.T("place.todo_erase", "Names", fewNames(erasing)))
+	}
+	if v.exposure.MailKey != "" {
+		step("mail", v.mailOld, phrase.T("place.todo_mail"))
+	}
+	if v.links > 0 { // only their owners know which are secret, so this stays advice
+		rows = append(rows, page.Row{ID: "links", Glyph: "info", Text: phrase.T("place.step.links"), Detail: phrase.T("place.todo_links")})
+	}
+	return rows
+}
+
+// fewNames joins the first names of a list.
+func fewNames(names []string) string {
+	const most = 3
+	if len(names) > most {
+		names = append(names[:most:most], "…")
+	}
+	return strings.Join(names, ", ")
+}
+
+func (m Model) secretsRows() []page.Row {
+	if m.office.level < queue.WayBackLevel {
+		return nil
+	}
+	return []page.Row{{ID: secretsRow, Glyph: "key", Text: phrase.T("place.way"), Detail: phrase.T("place.way_detail")}}
+}
+
+func (m Model) secretsPage() page.Page {
+	change, why := m.allowed(page.Button(nextID, phrase.T("place.do_change"), "key"), machines.ChangeSecrets{})
+	p := page.Page{
+		Title: phrase.T("place.way"), Share: 0.42, Focus: backID,
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("place.change_lead")},
+			{Kind: page.Body, Text: phrase.T("place.change_how")},
+			{Kind: page.Body, Text: phrase.T("place.change_pins")},
+		},
+		Line:    page.Line{Weight: page.Warning, Text: why},
+		Buttons: []screen.Item{back(), change},
+	}
+	if at := m.office.secrets.exposure.At; at > 0 {
+		p.Right = []page.Block{
+			{Kind: page.Quiet, Text: phrase.T("place.changed_at", "Date", m.date(at), "Time", m.clock(at))},
+			{Kind: page.List, ID: "steps", Whole: true, Rows: m.secretSteps()},
+		}
+	}
+	return p
+}
+
+func (m Model) secretsDoes(id string) (Model, []Intent) {
+	switch {
+	case id != nextID:
+		return m.turn(overview), nil
+	case m.line.Text.Key != "place.line_sure": // it costs everybody a new PIN
+		return m.say("place.line_sure"), nil
+	}
+	return m.sendSaying(machines.ChangeSecrets{}, changingSecrets, phrase.T("place.line_begun"))
+}

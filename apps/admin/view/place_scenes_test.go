@@ -1,0 +1,40 @@
+package view_test
+
+import (
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/people"
+	"okienko/office/signage"
+)
+
+// demoted is an office whose display has just been declared public, with every step still open.
+func demoted() *office.State {
+	s := town()
+	m := &s.Machines
+	m.Recovery, m.Confirmed = "age1paper", morning
+	m.Exposure = machines.Exposure{Count: 1, At: morning.Add(-time.Minute), MailKey: "k"}
+	m.Authorities = []machines.Authority{{}, {Since: morning, Exposure: 1}}
+	m.Machines[2].Place, m.Machines[2].Exposed, m.Machines[2].Recipient = machines.PublicPlace, "age1", "age1"
+	s.People.Pepper = people.Secret{ID: "new", Exposure: 1, Former: []people.Former{{Salts: [][]byte{nil}}}}
+	s.People.PINs = make([]people.PIN, 12)
+	s.Bookings.Server.Password.Key = "k"
+	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{Address: "https://calendar.example/…basic.ics"}}}
+	return s
+}
+
+// placeScenes returns the questions where a display stands, and the change of secrets.
+func placeScenes() map[string]flow.Model {
+	unsaid, held := town(), health()
+	unsaid.Machines.Machines[2].Place, unsaid.People.SwitchedOff = "", morning.Add(-time.Hour)
+	held.Machines[0].FileHeld = "people"
+	return map[string]flow.Model{
+		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
+		"roll-displays": window(town(), health(), press("more"), way("roll_out"), choose("role", 2), choose("stands", 1)),
+		"place-alarms":  window(unsaid, held, pick("m-3")),
+		"stands":        window(unsaid, health(), pick("m-3"), press("inspect"), press("stands")),
+		"secrets":       window(demoted(), health(), press("more"), way("secrets"), press("next")),
+	}
+}

@@ -1,0 +1,47 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// LinkRecipients returns whom the links of sources are encrypted to. It is empty while they stay in the
+// clear: below their feature level, or if no member could open them.
+func LinkRecipients(s *machines.State) []string {
+	if s.Level < queue.WayBackLevel || !slices.ContainsFunc(s.Machines, machines.Machine.SharesSecrets) {
+		return nil
+	}
+	return s.KeyRecipients()
+}
+
+// sealLink encrypts the address of a source before it leaves this machine, since the log goes to kiosks.
+func (r *routes) sealLink(c office.Command) (office.Command, error) {
+	set, is := c.(signage.SetSource)
+	if !is || !set.Origin.MayBeSecret() || !set.Origin.HasValidAddress() {
+		return c, nil
+	}
+	r.mu.Lock()
+	to := r.linkRecipients
+	r.mu.Unlock()
+	if len(to) == 0 {
+		return c, nil
+	}
+	box, err := joining.Seal([]byte(set.Origin.Address), to...)
+	if err != nil {
+		return nil, fmt.Errorf("encrypt the address of the source %q: %w", set.Origin.Name, err)
+	}
+	set.Origin.Address, set.Link = signage.Hint(set.Origin.Address), signage.Link{To: to, Box: box}
+	return set, nil
+}
+
+func (r *routes) learnRecipients(s *machines.State) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.linkRecipients = LinkRecipients(s)
+}

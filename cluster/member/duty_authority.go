@@ -1,0 +1,169 @@
+package member
+
+import (
+	"bytes"
+	"context"
+	"crypto/x509"
+	"errors"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// authorityDuties returns the commands that replace an exposed key, re-encrypt the office's key to the
+// entitled machines, and drop an old authority once it is unused.
+func (m *Member) authorityDuties(s *machines.State) []office.Command {
+	if len(s.Authorities) == 0 || !m.trusted() && s.HasTrustedMember() {
+		return nil
+	}
+	newest := s.Authorities[len(s.Authorities)-1]
+	if made := m.madeAuthority.Load(); made != nil && m.keyOverwritten(*made, s) {
+		return []office.Command{machines.SealAuthority{Sealed: made.Sealed}}
+	}
+	if s.IsExposed(newest) && s.MayAddAuthority() && checkAuthorityChange(s, m.cfg.Version) == nil {
+		if c, err := m.nextAuthority(s); err == nil {
+			return []office.Command{c}
+		}
+	}
+	var due []office.Command
+	if to := entitled(s); !slices.Equal(joining.SealedTo(newest.Sealed), to) {
+		if sealed, err := m.reseal(s, to); err == nil {
+			due = append(due, sealNewest(s, sealed))
+		}
+	}
+	if oldest := s.Authorities[0]; len(s.Authorities) > 1 && len(s.NotRenewed()) == 0 && !m.signedBy(oldest) {
+		due = append(due, machines.DropAuthority{Certificate: oldest.Certificate})
+	}
+	return due
+}
+
+// sealNewest returns the command that stores the newest authority's encrypted key.
+func sealNewest(s *machines.State, sealed []byte) machines.SealAuthority {
+	c := machines.SealAuthority{Sealed: sealed}
+	if s.Level >= queue.WayBackLevel {
+		c.Since = s.Authorities[len(s.Authorities)-1].Since
+	}
+	return c
+}
+
+// keyOverwritten reports whether the newest authority is the given one but holds the previous key.
+// Below WayBackLevel, SealAuthority names no authority, so one in flight during a change has that effect.
+func (m *Member) keyOverwritten(made machines.Authority, s *machines.State) bool {
+	last := len(s.Authorities) - 1
+	if last < 1 || !bytes.Equal(s.Authorities[last].Certificate, made.Certificate) {
+		return false
+	}
+	previous, err := x509.ParseCertificates(s.Authorities[last-1].Certificate)
+	if err == nil {
+		_, err = joining.OpenAuthority(s.SealedKey(), m.secretKey(), previous)
+	}
+	return err == nil
+}
+
+// entitled returns the recipients of the office's key.
+func entitled(s *machines.State) []string { return s.KeyRecipients() }
+
+// reseal encrypts the office's key to new recipients. A key that is not in the log yet is taken
+// from office.key.
+func (m *Member) reseal(s *machines.State, to []string) ([]byte, error) {
+	if len(s.SealedKey()) == 0 {
+		a := m.cfg.Authority
+		if a == nil || !m.trusted() || !bytes.Equal(a.Certificate.Raw, s.Authorities[0].Certificate) {
+			return nil, errNoKey
+		}
+		return a.SealKey(to...)
+	}
+	a, err := m.openAuthority(s)
+	if err != nil {
+		return nil, err
+	}
+	return a.SealKey(to...)
+}
+
+// openAuthority returns the newest authority with its key, if this machine may decrypt that.
+func (m *Member) openAuthority(s *machines.State) (joining.Authority, error) {
+	var all [][]byte
+	for _, a := range s.Authorities {
+		all = append(all, a.Certificate)
+	}
+	certs, err := joining.Certificates(all)
+	if err != nil {
+		return joining.Authority{}, err
+	}
+	a, err := joining.OpenAuthority(s.SealedKey(), m.secretKey(), certs)
+	if err != nil {
+		return joining.Authority{}, errors.Join(errNoKey, err)
+	}
+	return a, nil
+}
+
+func (m *Member) signedBy(a machines.Authority) bool {
+	return signs(a, m.cfg.Identity.Proof().Pair.Leaf)
+}
+
+func signs(a machines.Authority, leaf *x509.Certificate) bool {
+	certs, err := x509.ParseCertificates(a.Certificate)
+	return err == nil && len(certs) > 0 && leaf.CheckSignatureFrom(certs[0]) == nil
+}
+
+// checkAuthorityChange refuses a change that would leave the office unrecoverable or could cut a
+// machine off. version is that of this program.
+func checkAuthorityChange(s *machines.State, version string) error {
+	manual := func(m machines.Machine) bool { return m.Expires == 0 }
+	otherVersion := func(m machines.Machine) bool { return m.Keeps && m.Version != version }
+	switch all := s.Present(); {
+	case s.Recovery == "":
+		return &cluster.RefusedError{Code: cluster.NoRecoveryKey}
+	case s.Level < queue.WayBackLevel && slices.ContainsFunc(all, manual) && slices.ContainsFunc(all, otherVersion):
+		return &cluster.RefusedError{Code: cluster.ManualCertificates}
+	}
+	return nil
+}
+
+// ChangeAuthority makes a new authority for the office, signed by the present
+// one. The machines then renew one after another, and the old one is dropped
+// when all have.
+func (m *Member) ChangeAuthority(ctx context.Context) error {
+	var c machines.ChangeAuthority
+	var err error
+	m.machine.withState(func(s *office.State) {
+		if err = checkAuthorityChange(&s.Machines, m.cfg.Version); err == nil {
+			c, err = m.nextAuthority(&s.Machines)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	m.madeAuthority.Store(&c.Authority)
+	answer, err := m.submitWithRetry(ctx, c)
+	if err == nil && answer.Refusal != nil {
+		return answer.Refusal
+	}
+	return err
+}
+
+// nextAuthority returns the command that brings in a successor of the newest authority.
+func (m *Member) nextAuthority(s *machines.State) (c machines.ChangeAuthority, err error) {
+	old, err := m.openAuthority(s)
+	if err != nil {
+		return c, err
+	}
+	next, cross, err := old.Succeed(m.cfg.Clock())
+	if err != nil {
+		return c, err
+	}
+	life, err := next.Confirm(m.cfg.Identity.Incarnation())
+	if err != nil {
+		return c, err
+	}
+	if s.IsExposed(s.Authorities[len(s.Authorities)-1]) {
+		c.Authority.Exposure = s.Exposure.Count
+	}
+	c.Authority.Certificate, c.Proof = slices.Concat(next.Certificate.Raw, cross.Raw), life.Proof()
+	c.Authority.Sealed, err = next.SealKey(entitled(s)...)
+	return c, err
+}

@@ -1,0 +1,107 @@
+package member
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// eraseInPublic makes a member in a public place forget what it held while it was trusted. Its log and
+// backups cannot forget, so it destroys the key that opens them.
+func (m *Member) eraseInPublic(ctx context.Context) {
+	every := m.cfg.Rehearsal.DutyEvery
+	trying := backoff{first: every, longest: slowestFileFetch * every}
+	backupsSeen := false
+	for ; ctx.Err() == nil; wait(ctx, every) {
+		if m.trusted() || !m.current() || m.level() < queue.WayBackLevel || !trying.over() {
+			continue
+		}
+		entry, _ := m.directory.machine(m.cfg.ID)
+		exposed := entry.Exposed != "" && entry.Exposed == joining.RecipientOf(m.sealingKey())
+		done := m.giveUpKeys(ctx)
+		if done && (exposed || !backupsSeen && m.backups.place().OpensWith(m.sealingKey())) {
+			done = !m.keyIsNeeded() && m.replaceSealingKey()
+		}
+		backupsSeen = backupsSeen || done
+		trying.after(done)
+	}
+}
+
+// giveUpKeys destroys the keys of contact data, once a trusted member has taken them all: it may have
+// been off when they were made.
+func (m *Member) giveUpKeys(ctx context.Context) (done bool) {
+	all := m.vault.Review(nil, time.Time{}).Spent
+	if len(all) == 0 {
+		return true
+	}
+	if !slices.ContainsFunc(m.otherHolders(), func(id string) bool { return m.handKeysTo(ctx, id, all) == nil }) {
+		return false
+	}
+	err := m.vault.Destroy(all)
+	if err != nil {
+		m.cfg.Log.Error("this public computer still has keys of contact data; check the folder's permissions", "error", err)
+	}
+	return err == nil
+}
+
+func (m *Member) handKeysTo(ctx context.Context, id string, names []string) error {
+	peer := peerConn{id: id}
+	defer peer.close()
+	for _, name := range names {
+		k, has := m.vault.Get(name)
+		if !has {
+			continue // damaged
+		}
+		asking, cancel := context.WithTimeout(ctx, dutyFor)
+		err := peer.ask(asking, m.directory, aboutNewKey, k, nil)
+		cancel()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// keyIsNeeded reports whether a secret is still encrypted to this machine, so that no trusted member has
+// shown yet that it can open it.
+func (m *Member) keyIsNeeded() (needed bool) {
+	own := joining.RecipientOf(m.sealingKey())
+	m.machine.withState(func(s *office.State) {
+		needed = slices.Contains(slices.Concat(joining.SealedTo(s.Machines.SealedKey()), s.People.Pepper.To, s.People.DayKey.To), own) ||
+			slices.ContainsFunc(s.Signage.Sources, func(one signage.Source) bool { return slices.Contains(one.Link.To, own) })
+	})
+	return needed
+}
+
+// replaceSealingKey reports whether there is nothing more to try. reportDuty tells the register.
+func (m *Member) replaceSealingKey() (done bool) {
+	key, err := joining.FolderIn(m.cfg.Dir).ReplaceSealingKey(m.sealingKey())
+	switch {
+	case err == nil:
+		m.place.newKey.Store(&key)
+		m.cfg.Log.Info("this computer stands in a public place, and has destroyed the key to the office's secrets and to its backups")
+	case errors.Is(err, joining.ErrKeyElsewhere):
+		m.cfg.Log.Warn("the key of this public computer was made by hand, and still opens its old data; remove it from the office, erase its data and let it join with an invitation")
+	default:
+		m.cfg.Log.Error("the key of this public computer still opens its old data; check the folder's permissions", "error", err)
+	}
+	return err == nil
+}
+
+// newRecipient returns the public half of a sealing key that has replaced the registered one, or "".
+func (m *Member) newRecipient(entry machines.Machine, level int) string {
+	if level < queue.WayBackLevel || entry.Recipient == "" || entry.Trusted() && entry.Exposed != entry.Recipient {
+		return ""
+	}
+	if own := joining.RecipientOf(m.sealingKey()); own != entry.Recipient {
+		return own
+	}
+	return ""
+}

@@ -1,0 +1,38 @@
+package machines
+
+import "okienko/office/queue"
+
+// Exposure is the last time that the office's secrets may have got into wrong hands. Each secret
+// records the Count at which it was made, and members replace those that are behind.
+type Exposure struct {
+	Count   int          `json:"count"`
+	At      queue.Moment `json:"at"`
+	MailKey string       `json:"mail_key,omitempty"` // of the mail password then, which only a person can change
+}
+
+// ChangeSecrets has all secrets replaced, as after a theft.
+type ChangeSecrets struct{}
+
+// SecretsExposed reports that the present secrets are to be replaced.
+type SecretsExposed struct{}
+
+// Kind names the command in the log.
+func (ChangeSecrets) Kind() string { return "change_secrets" }
+
+// Kind names the event in stored answers.
+func (SecretsExposed) Kind() string { return "secrets_exposed" }
+
+func (ChangeSecrets) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusal) {
+	if !s.Founded() {
+		return nil, refuse(NoOffice, "field", "secrets")
+	}
+	return []queue.Event{s.expose(at)}, nil
+}
+
+func (s *State) expose(at queue.Moment) SecretsExposed {
+	s.Exposure = Exposure{Count: s.Exposure.Count + 1, At: at}
+	return SecretsExposed{}
+}
+
+// IsExposed reports whether an authority's key was made before the last exposure.
+func (s *State) IsExposed(a Authority) bool { return a.Exposure < s.Exposure.Count }

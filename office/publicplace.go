@@ -1,0 +1,80 @@
+package office
+
+import (
+	"slices"
+
+	"okienko/office/machines"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// checkOwn refuses what a member may not do by itself. Nobody checks a leader's commands on their way
+// into the log, so the rules do.
+func (s *State) checkOwn(e Envelope) *queue.Refusal {
+	if !s.Queue.AtLevel(queue.WayBackLevel) {
+		return nil
+	}
+	if m, known := s.Machines.Machine(machines.ID(e.Origin)); known && !m.Trusted() && s.needsTrust(m.ID, e.Command) && s.Machines.HasTrustedMember() {
+		return &queue.Refusal{Code: NotAllowed, Facts: map[string]string{"role": string(m.Role)}}
+	}
+	if c, adopts := e.Command.(queue.AdoptPlan); adopts && s.ChangesWhoMay(c.Plan) {
+		return &queue.Refusal{Code: NotSignedIn}
+	}
+	return nil
+}
+
+// needsTrust reports whether c changes people, rights, secrets or other machines than its sender.
+func (s *State) needsTrust(sender machines.ID, c Command) bool {
+	switch c := c.(type) {
+	case queue.AdoptPlan:
+		return s.Queue.Plan.Revision > 0 // the first may come from any member's file
+	case machines.RegisterMachine:
+		return c.Machine.ID != sender
+	case machines.RevokeMachine:
+		return !s.Machines.Relieved(c.Machine) // a manager has had it replaced
+	case machines.ReportMachine:
+		return c.Machine != sender
+	case machines.SeeProcess, machines.RaiseLevel, machines.BeginIncarnation:
+		return false // a leader's work, and a recovery, which the office's key signs
+	case people.Command, machines.Command:
+		return true
+	}
+	return false
+}
+
+// ChangesWhoMay reports whether PINs are on, and p would switch them off or change people, roles or the
+// lock. An office file may not, since it needs no PIN.
+func (s *State) ChangesWhoMay(p plan.Plan) bool {
+	guards := func(p plan.Plan) string {
+		return jsonText(plan.Plan{People: p.People, Roles: p.Roles, Rules: plan.Rules{LockMinutes: p.Rules.LockMinutes}.Filled()})
+	}
+	return s.People.Guarded(&s.Queue.Plan) && (!s.People.Guarded(&p) || guards(p) != guards(s.Queue.Plan))
+}
+
+// aboutPlaces reports whether c uses what came with the places of machines and the change of secrets.
+func aboutPlaces(c Command) bool {
+	placed := func(m machines.Machine) bool { return m.Place != "" || m.Exposed != "" }
+	switch c := c.(type) {
+	case machines.SetPlace, machines.ChangeSecrets, signage.SealLink:
+		return true
+	case machines.FoundOffice:
+		return c.Authority.Exposure != 0 || slices.ContainsFunc(c.Machines, placed)
+	case machines.RegisterMachine:
+		return placed(c.Machine)
+	case machines.AdmitMachine:
+		return placed(c.Machine)
+	case machines.InviteMachine:
+		return c.Invitation.Place != ""
+	case machines.ChangeAuthority:
+		return c.Authority.Exposure != 0
+	case machines.SealAuthority:
+		return c.Since != 0
+	case people.ShareSecret:
+		return c.Secret.Exposure != 0 || len(c.Secret.Former) > 0
+	case signage.SetSource:
+		return c.Link.Sealed() || len(c.Link.To) > 0
+	}
+	return false
+}

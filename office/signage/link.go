@@ -1,0 +1,94 @@
+package signage
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"strings"
+
+	"okienko/office/queue"
+)
+
+// Link is the encrypted address of a source. The address may be the key to a private calendar, and
+// kiosks and displays hold the state.
+type Link struct {
+	To  []string `json:"to"`  // recipients that can decrypt it
+	Box []byte   `json:"box"` // encrypted with age
+}
+
+// Limits that let a link fit in an envelope.
+const (
+	maxLinkRecipients = 300
+	maxLinkBox        = 36 << 10
+)
+
+// Sealed reports whether there is a link.
+func (l Link) Sealed() bool { return len(l.Box) > 0 }
+
+func (k *checker) sealed(l Link) {
+	k.that("link", l.Sealed() == (len(l.To) > 0) && len(l.To) <= maxLinkRecipients && len(l.Box) <= maxLinkBox)
+}
+
+// hidden stands in an address for the part that only its link has.
+const hidden = "/…"
+
+// IsHint reports whether an address is only what Hint has left of one.
+func IsHint(address string) bool { return strings.Contains(address, hidden) }
+
+// MayBeSecret reports whether the address is whole and could be a secret. Those of public services are not.
+func (o Origin) MayBeSecret() bool {
+	own := o.Format == Feed || o.Format == ICalendar || o.Format == Spreadsheet || o.Format == CAP
+	return own && Hint(o.Address) != o.Address
+}
+
+// HasValidAddress reports whether the rules accept the address. They cannot check an encrypted one.
+func (o Origin) HasValidAddress() bool {
+	var k checker
+	k.link("address", o.Address)
+	return k.refusal() == nil
+}
+
+// Hint returns enough of an address to recognise it: the host and the last few letters.
+func Hint(address string) string {
+	const share, most = 4, 10
+	scheme, host, has := strings.Cut(address, "://")
+	if !has || IsHint(address) {
+		return address
+	}
+	var rest []rune
+	if i := strings.IndexAny(host, "/?#"); i >= 0 {
+		host, rest = host[:i], []rune(host[i:])
+	}
+	host = host[strings.LastIndexByte(host, '@')+1:] // without a user and password
+	return scheme + "://" + host + hidden + string(rest[len(rest)-min(most, len(rest)/share):])
+}
+
+// SealLink encrypts a source's address: for the first time, or again after the trusted members have
+// changed. Members send it automatically.
+type SealLink struct {
+	Source SourceID `json:"source"`
+	Was    string   `json:"was"` // the source's Version; if an editor was quicker, nothing happens
+	Link   Link     `json:"link"`
+}
+
+// Kind names the command in the log.
+func (SealLink) Kind() string { return "seal_link" }
+
+// Version changes whenever the address or its link does, and gives neither away.
+func (s Source) Version() string {
+	sum := sha256.Sum256(append([]byte(s.Address), s.Link.Box...))
+	return hex.EncodeToString(sum[:8])
+}
+
+func (c SealLink) apply(s *State, _ *queue.State, _ queue.Moment) *queue.Refusal {
+	var k checker
+	k.sealed(c.Link)
+	k.that("link", c.Link.Sealed())
+	if r := k.refusal(); r != nil {
+		return r
+	}
+	if source, known := s.Source(c.Source); known && source.Version() == c.Was {
+		source.Address, source.Link = Hint(source.Address), c.Link
+		s.Sources = put(s.Sources, source)
+	}
+	return nil
+}
