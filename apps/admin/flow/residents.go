@@ -5,33 +5,32 @@ import (
 
 	"okienko/internal/page"
 	"okienko/internal/phrase"
-	"okienko/internal/screen"
 	"okienko/office/queue"
 )
 
 // outageShownFor is how long the overview tells that the web pages could not book: a working day.
 const outageShownFor = 8 * time.Hour
 
-// bookingNotes returns the most pressing matter about residents' appointments. The next one takes its
-// place once it is dealt with, so that the queues stay in sight.
+// bookingNotes returns what is amiss with residents' appointments. Their buttons share a row, so that the
+// queues stay in sight.
 func (m Model) bookingNotes() []page.Block {
-	c := m.watch.Calendar()
-	note := func(id string, text phrase.Text, label, glyph string) []page.Block {
-		return []page.Block{
-			{Kind: page.Note, ID: id + "_note", Weight: page.Warning, Text: text},
-			{Kind: page.Actions, Items: []screen.Item{page.Button(id, phrase.T(label), glyph)}},
-		}
+	c, notes, actions := m.watch.Calendar(), m.outageNote(), page.Block{Kind: page.Actions}
+	note := func(id string, text phrase.Text, label, glyph string) {
+		notes = append(notes, page.Block{Kind: page.Note, ID: id + "_note", Weight: page.Warning, Text: text})
+		actions.Items = append(actions.Items, page.Button(id, phrase.T(label), glyph))
+	}
+	if n := len(m.stranded().People); n > 0 {
+		note(strandedID, phrase.Plural("displaced.are", n), "displaced.do_open", "phone")
 	}
 	if c.Flood() != 0 {
-		return note(floodID, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open", "calendar")
+		note(floodID, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open", "calendar")
+	} else if n := len(c.Unreached(m.now)); n > 0 { // a robot's addresses would only add to these
+		note(unreachedID, phrase.Plural("unreached.note", n), "unreached.do_open", "message")
 	}
-	if stranded := m.strandedNote(); stranded != nil {
-		return stranded
+	if actions.Items == nil {
+		return notes
 	}
-	if n := len(c.Unreached(m.now)); n > 0 {
-		return note(unreachedID, phrase.Plural("unreached.note", n), "displaced.do_open", "phone")
-	}
-	return m.outageNote()
+	return append(notes, actions)
 }
 
 // outageNote tells when the web pages could not book.

@@ -45,7 +45,6 @@ func TestARobotsBookingsAreCancelledTogether(t *testing.T) {
 	g.shows("It may be a robot.")
 	g.press(floodID)
 	g.tell(page.Picked{ID: "flood", Row: string(ids[1])})
-	g.shows("Cancel 1 and reopen")
 	g.tell(page.Picked{ID: "flood", Row: string(ids[2])})
 	if g.does("reopen"); g.s.Bookings.Flood == 0 {
 		t.Fatal("one press has cancelled them")

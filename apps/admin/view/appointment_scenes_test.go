@@ -106,15 +106,19 @@ func appointmentScenes() map[string]flow.Model {
 		"stranded":            closedTomorrow(press("stranded"), press("contacts"), contacts),
 		"stranded-move":       closedTomorrow(press("stranded"), press("contacts"), contacts, press("move")),
 		"now-outage":          befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
-		"now-flood":           befallen(flood),
-		"flood":               befallen(flood, press("flooded")),
-		"unreached":           befallen(missedMail, press("unreached"), press("contacts"), contacts),
-		"mail":                mailing(nil, booking.MailServer{}),
-		"mail-stuck":          mailing([]booking.Mail{{Tries: 4}}, server, feed.Tick{Now: morning}),
-		"mail-trust":          mailing(nil, server, press("next"), untrusted),
-		"web":                 withWeb(),
-		"web-invite":          window(town(), health(), inviteWeb...),
-		"web-code":            window(town(), health(), append(inviteWeb, press("next"), code)...),
-		"figures-booked":      countedIn(offering, choose("topic", 7)),
+		"now-troubles": befallen(func(s *booking.State) {
+			missedMail(s)
+			s.Bookings[3].At, s.Outage = tomorrow(20, 0), booking.Outage{From: today(-8, 5), To: today(7, 40)}
+		}),
+		"now-flood":      befallen(flood),
+		"flood":          befallen(flood, press("flooded")),
+		"unreached":      befallen(missedMail, press("unreached"), press("contacts"), contacts),
+		"mail":           mailing(nil, booking.MailServer{}),
+		"mail-stuck":     mailing([]booking.Mail{{Tries: 4}}, server, feed.Tick{Now: morning}),
+		"mail-trust":     mailing(nil, server, press("next"), untrusted),
+		"web":            withWeb(),
+		"web-invite":     window(town(), health(), inviteWeb...),
+		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),
+		"figures-booked": countedIn(offering, choose("topic", 7)),
 	}
 }

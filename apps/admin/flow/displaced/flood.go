@@ -105,11 +105,11 @@ func (m Model) floodList(l List) page.Block {
 	list := page.Block{Kind: page.List, ID: floodID, Ticks: true}
 	for _, b := range l.People {
 		row := page.Row{
-			ID: string(b.ID), Glyph: "square", Text: phrase.Words(l.when(b.At, l.Lang) + " · " + l.service(b.Service, l.Lang)),
-			Detail: phrase.T("flood.made", "When", l.when(b.Made, l.Lang)), End: m.reach(b), On: m.ticked(b),
+			ID: string(b.ID), Glyph: "square", Text: phrase.Words(l.briefly(b.At) + " · " + l.service(b.Service, l.Lang)),
+			Detail: phrase.T("flood.made", "When", l.briefly(b.Made)), End: m.reach(b), On: m.ticked(b),
 		}
 		if b.Suspect {
-			row.Detail = phrase.T("flood.made_suspect", "When", l.when(b.Made, l.Lang))
+			row.Detail = phrase.T("flood.made_suspect", "When", l.briefly(b.Made))
 		}
 		if row.On {
 			row.Glyph = "square-check"

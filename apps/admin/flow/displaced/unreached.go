@@ -40,6 +40,7 @@ func (m Model) UnreachedPage(l List, forbids refusal.Check) page.Page {
 	}
 	for i, b := range l.People {
 		row := &p.Left[0].Rows[i]
+		row.Text = phrase.Words(l.briefly(b.At) + " · " + l.service(b.Service, l.Lang))
 		why := phrase.T("unreached." + string(b.Trouble))
 		if b.Lost {
 			row.Detail = why

@@ -28,6 +28,11 @@ func (c Calendar) when(at queue.Moment, lang string) string {
 	return day(lang, c.bookings.Zone.Date(at)) + ", " + c.clock(at)
 }
 
+// briefly is like when, with the date in figures.
+func (c Calendar) briefly(at queue.Moment) string {
+	return calendartext.Date(c.bookings.Zone.Date(at)) + " " + c.clock(at)
+}
+
 // service names a service, also one that the last change has removed.
 func (c Calendar) service(id plan.ServiceID, lang string) string {
 	for _, p := range []*plan.Plan{&c.queue.Plan, &c.queue.Previous} {
