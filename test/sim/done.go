@@ -2,19 +2,23 @@ package sim
 
 import (
 	"fmt"
+	"time"
 
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/wire"
 )
 
+// remembered is how long the office keeps the answers of a client that has fallen silent.
+const remembered = 24 * time.Hour
+
 // done records the applied commands independently of the rules, to cross-check them.
 type done struct {
-	first     map[commandID]string // each command's first answer
-	open      map[string]int       // answers not yet matched to a window, by claim
-	calls     map[uint64]commandID // who made each call
-	numbers   map[string]struct{}  // issued today
-	unwatched bool                 // a part of the log was not seen
+	first   map[commandID]result
+	date    string            // of the day that numbers belongs to
+	numbers map[string]issued // given today
+	calls   map[uint64]bool
+	called  uint64 // the last call of an adopted state
 }
 
 // commandID identifies a command across retries.
@@ -23,15 +27,30 @@ type commandID struct {
 	seq    uint64
 }
 
+// point is a place in the log. For what is known only from a state, it is that state's.
+type point struct {
+	index uint64
+	at    queue.Moment
+}
+
+// result is a command's first answer.
+type result struct {
+	point
+	answer string
+}
+
+// issued is the ticket that got a number.
+type issued struct {
+	point
+	ticket queue.TicketID
+}
+
 func newDone() done {
-	return done{
-		first: make(map[commandID]string), open: make(map[string]int),
-		calls: make(map[uint64]commandID), numbers: make(map[string]struct{}),
-	}
+	return done{first: make(map[commandID]result), numbers: make(map[string]issued), calls: make(map[uint64]bool)}
 }
 
 // step records a command's result and checks that it was applied exactly once.
-func (d *done) step(e office.Envelope, s office.Step) error {
+func (d *done) step(p point, e office.Envelope, s office.Step) error {
 	if s.Fault != "" {
 		return fmt.Errorf("the rules failed: %s", s.Fault)
 	}
@@ -44,59 +63,100 @@ func (d *done) step(e office.Envelope, s office.Step) error {
 	switch {
 	case again && !s.Repeat:
 		return fmt.Errorf("%s of %s, its number %d, was done twice", e.Command.Kind(), e.Origin, e.Seq)
-	case again && first != string(body):
-		return fmt.Errorf("%s of %s, its number %d, was answered in two ways: %s and %s", e.Command.Kind(), e.Origin, e.Seq, first, body)
+	case again && first.answer != string(body):
+		return fmt.Errorf("%s of %s, its number %d, was answered in two ways: %s and %s", e.Command.Kind(), e.Origin, e.Seq, first.answer, body)
 	case again:
 		return nil
-	case s.Repeat && !d.unwatched:
+	case s.Repeat:
 		return fmt.Errorf("%s of %s, its number %d, was passed over as a repeat of nothing", e.Command.Kind(), e.Origin, e.Seq)
 	}
-	d.first[id] = string(body)
-	d.open[claim(e.Origin, body)]++
-	return d.facts(id, s.Events())
+	d.first[id] = result{p, string(body)}
+	return d.facts(p, s.Events())
 }
 
 // facts checks that no ticket number or call occurs twice.
-func (d *done) facts(id commandID, events []queue.Event) error {
+func (d *done) facts(p point, events []queue.Event) error {
 	for _, e := range events {
 		switch e := e.(type) {
 		case queue.DayOpened:
 			if !e.Again {
+				d.date, d.called = e.Date, 0
 				clear(d.numbers)
 			}
 		case queue.TicketIssued:
 			if _, twice := d.numbers[e.Number]; twice {
 				return fmt.Errorf("the number %s was given twice in a day", e.Number)
 			}
-			d.numbers[e.Number] = struct{}{}
+			d.numbers[e.Number] = issued{p, e.Ticket}
 		case queue.TicketCalled:
-			if _, twice := d.calls[e.Call]; twice {
+			if d.calls[e.Call] || e.Call <= d.called {
 				return fmt.Errorf("the call %d was made twice", e.Call)
 			}
-			d.calls[e.Call] = id
+			d.calls[e.Call] = true
 		}
 	}
 	return nil
 }
 
-// answered reports whether the log gave a machine this answer, and consumes it.
-func (d *done) answered(machine string, a office.Answer) bool {
-	body, err := wire.EncodeAnswer(a)
-	c := claim(machine, body)
-	if err != nil || d.open[c] == 0 {
-		return false
+// adopt records the commands that led to a state, when no watcher saw their entries. A state holds each
+// client's last answers, so those can be checked like any others.
+func (d *done) adopt(index uint64, s *office.State) error {
+	p := point{index, s.Queue.Now}
+	for _, session := range s.Sessions {
+		for _, k := range session.Answers {
+			body, err := wire.EncodeAnswer(k.Answer)
+			if err != nil {
+				return fmt.Errorf("a stored answer cannot be encoded: %w", err)
+			}
+			id := commandID{session.Client, k.Seq}
+			switch first, known := d.first[id]; {
+			case !known:
+				d.first[id] = result{point{index, session.Last}, string(body)}
+			case first.answer != string(body):
+				return fmt.Errorf("the command %d of %s was answered in two ways: %s and %s", k.Seq, session.Client, first.answer, body)
+			}
+		}
 	}
-	if d.open[c]--; d.open[c] == 0 {
-		delete(d.open, c)
+	if d.called = s.Queue.LastCall; d.date != s.Queue.Day.Date {
+		d.date = s.Queue.Day.Date
+		clear(d.numbers)
 	}
-	return true
+	for _, t := range s.Queue.Tickets {
+		if _, known := d.numbers[t.Number()]; !known {
+			d.numbers[t.Number()] = issued{p, t.ID}
+		}
+	}
+	return nil
 }
 
-func claim(machine string, answer []byte) string { return machine + " " + string(answer) }
+// keptIn checks that a state has every command and ticket at the points that are due.
+func (d *done) keptIn(s *office.State, due func(point) bool) error {
+	tickets := make(map[string]queue.TicketID)
+	for _, t := range s.Queue.Tickets {
+		tickets[t.Number()] = t.ID
+	}
+	for number, i := range d.numbers {
+		if due(i.point) && s.Queue.Day.Date <= d.date && !(s.Queue.Day.Date == d.date && s.Queue.Day.Sealed) && tickets[number] != i.ticket {
+			return fmt.Errorf("the ticket %s of %v (entry %d) is lost", number, i.at.Time().UTC(), i.index)
+		}
+	}
+	for id, r := range d.first {
+		if due(r.point) && s.Queue.Now.Since(r.at) <= remembered && !s.Answered(id.client, id.seq) {
+			return fmt.Errorf("the command %d of %s at %v (entry %d) is lost: %s", id.seq, id.client, r.at.Time().UTC(), r.index, r.answer)
+		}
+	}
+	return nil
+}
+
+// answered reports whether the log gave a command this answer.
+func (d *done) answered(id commandID, a office.Answer) bool {
+	body, err := wire.EncodeAnswer(a)
+	first, known := d.first[id]
+	return err == nil && known && first.answer == string(body)
+}
 
 // forget clears the recorded answers and calls between days.
 func (d *done) forget() {
 	clear(d.first)
-	clear(d.open)
 	clear(d.calls)
 }

@@ -29,11 +29,21 @@ const (
 	HandOver  Fault = "the lead handed over"
 )
 
-// strikes lists the faults. Each function injects one and returns a function that reverts it.
-var strikes = []struct {
+// strike is a fault with the function that injects it, which returns a function that reverts it.
+type strike struct {
 	fault Fault
 	does  func(*Site) (mend func())
-}{
+}
+
+// outages take one machine away and leave the others undisturbed.
+var outages = []strike{
+	{Killed, func(o *Site) func() { m := o.anyMachine(); m.kill(); return m.boot }},
+	{Lost, func(o *Site) func() { m := o.anyMachine(); m.cutPower(); return m.boot }},
+	{Stopped, func(o *Site) func() { m := o.anyMachine(); m.stop(); return m.boot }},
+}
+
+// upsets are the other faults. While one lasts, service may come and go.
+var upsets = []strike{
 	{Slow, (*Site).slow},
 	{Broken, (*Site).broken},
 	{Apart, (*Site).apart},
@@ -42,9 +52,6 @@ var strikes = []struct {
 	{Split, (*Site).split},
 	{Ring, (*Site).ring},
 	{Paused, (*Site).paused},
-	{Killed, func(o *Site) func() { m := o.anyMachine(); m.kill(); return m.boot }},
-	{Lost, func(o *Site) func() { m := o.anyMachine(); m.cutPower(); return m.boot }},
-	{Stopped, func(o *Site) func() { m := o.anyMachine(); m.stop(); return m.boot }},
 	{AllLost, (*Site).allLost},
 	{WrongTime, (*Site).wrongTime},
 	{Drifting, (*Site).drifting},
@@ -54,19 +61,16 @@ var strikes = []struct {
 
 func nothing() {}
 
-func (o *Site) anyMachine() *machine { return o.machines[o.random.IntN(len(o.machines))] }
+func (o *Site) anyMachine() *machine { return anyOf(o, o.machines) }
 
-func (o *Site) anyName() string { names := o.names(); return names[o.random.IntN(len(names))] }
-
-// upTo returns a random duration below d.
-func (o *Site) upTo(d time.Duration) time.Duration { return time.Duration(o.random.Int64N(int64(d))) }
+func (o *Site) anyHost() string { return anyOf(o, o.hosts()) }
 
 // lines applies line to the selected links and returns a function that restores them.
 func (o *Site) lines(line lan.Line, which func(from, to string) bool) func() {
-	names := o.names()
+	hosts := o.hosts()
 	var set [][2]string
-	for _, from := range names {
-		for _, to := range names {
+	for _, from := range hosts {
+		for _, to := range hosts {
 			if from != to && which(from, to) {
 				o.lan.Set(from, to, line)
 				set = append(set, [2]string{from, to})
@@ -79,48 +83,48 @@ func (o *Site) lines(line lan.Line, which func(from, to string) bool) func() {
 			if broken {
 				o.lan.Reset(func(a, b string) bool { return a == s[0] && b == s[1] })
 			}
-			o.lan.Set(s[0], s[1], lan.Line{})
+			o.lan.Set(s[0], s[1], cable)
 		}
 	}
 }
 
 func (o *Site) slow() func() {
 	line := lan.Line{Delay: o.upTo(200 * time.Millisecond), Jitter: 1 + o.upTo(200*time.Millisecond)}
-	slow := o.anyMachine().self.ID
+	slow := o.anyMachine().host
 	everywhere := o.random.IntN(3) == 0
 	return o.lines(line, func(from, to string) bool { return everywhere || from == slow || to == slow })
 }
 
 func (o *Site) broken() func() {
-	one := o.anyName()
-	o.lan.Reset(func(a, b string) bool { return a != "watch" && b != "watch" && (a == one || o.random.IntN(4) == 0) })
+	one := o.anyHost()
+	o.lan.Reset(func(a, b string) bool { return a != watchHost && b != watchHost && (a == one || o.random.IntN(4) == 0) })
 	return nothing
 }
 
 func (o *Site) apart() func() {
-	one, other := o.anyMachine().self.ID, o.anyName()
+	one, other := o.anyMachine().host, o.anyHost()
 	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return a == one && b == other || a == other && b == one })
 }
 
 func (o *Site) oneWay() func() {
-	one, all := o.anyMachine().self.ID, o.random.IntN(2) == 0
-	other := o.anyMachine().self.ID
+	one, all := o.anyMachine().host, o.random.IntN(2) == 0
+	other := o.anyMachine().host
 	return o.lines(lan.Line{Down: true}, func(from, to string) bool { return from == one && (all || to == other) })
 }
 
 func (o *Site) cutOff() func() {
-	one := o.anyMachine().self.ID
+	one := o.anyMachine().host
 	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return o.isMember(a) && o.isMember(b) && (a == one || b == one) })
 }
 
 func (o *Site) paused() func() {
-	one := o.anyName()
+	one := o.anyHost()
 	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return a == one || b == one })
 }
 
 func (o *Site) split() func() {
 	part := make(map[string]bool)
-	for _, name := range o.names() {
+	for _, name := range o.hosts() {
 		part[name] = o.random.IntN(2) == 0
 	}
 	return o.lines(lan.Line{Down: true}, func(a, b string) bool { return part[a] != part[b] })
@@ -129,7 +133,7 @@ func (o *Site) split() func() {
 func (o *Site) ring() func() {
 	at := make(map[string]int)
 	for i, m := range o.machines {
-		at[m.self.ID] = i
+		at[m.host] = i
 	}
 	n := len(o.machines)
 	return o.lines(lan.Line{Down: true}, func(a, b string) bool {
@@ -140,23 +144,28 @@ func (o *Site) ring() func() {
 
 func (o *Site) isMember(id string) bool {
 	for _, m := range o.machines {
-		if m.self.ID == id {
+		if m.host == id {
 			return true
 		}
 	}
 	return false
 }
 
-func (o *Site) allLost() func() {
+// blackOut cuts the power of all machines at once.
+func (o *Site) blackOut() {
 	for _, m := range o.machines {
-		o.silence(m.self.ID, true)
+		o.silence(m.host, true)
 	}
 	for _, m := range o.machines {
 		m.kill()
 	}
+}
+
+func (o *Site) allLost() func() {
+	o.blackOut()
 	return func() {
-		for _, i := range o.random.Perm(len(o.machines)) {
-			o.machines[i].boot()
+		for _, m := range shuffled(o, o.machines) {
+			m.boot()
 			time.Sleep(o.upTo(2 * time.Second))
 		}
 	}
@@ -191,13 +200,13 @@ func (o *Site) left() func() {
 	}
 	w := o.windows[o.random.IntN(len(o.windows))]
 	w.end()
-	return func() { w.begin(o.ctx) }
+	return w.begin
 }
 
 func (o *Site) handOver() func() {
 	for _, m := range o.machines {
-		if m.running != nil {
-			_ = m.running.HandOver(o.anyMachine().self.ID) // fails on followers
+		if running := m.running.Load(); running != nil {
+			_ = running.HandOver(o.anyMachine().id) // fails on followers
 		}
 	}
 	return nothing

@@ -3,47 +3,53 @@ package sim
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
 
 	"okienko/cluster"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/office/wire"
 )
 
 // kept is the number of entries that the ledger retains. Older ones are no longer needed, and
 // memory must not grow in a long run.
 const kept = 8_000
 
-// ledger is the log as the watchers saw it, and the state from replaying it.
+// ledger is the log of one life as the watchers saw it, and the state from replaying it.
 type ledger struct {
+	*verdict
+	life     life
+	born     queue.Moment // when it was first seen
+	promised *promise     // what its first state must hold; nil for the first life
+
 	mu      sync.Mutex // guards what follows
 	entries []entry
-	base    uint64       // entries up to this index are unknown
-	begun   queue.Moment // time of the state adopted by begin
+	base    uint64 // entries up to this index are unknown
+	gaps    []gap
 	last    uint64
 	state   *office.State
 	places  map[mark]place
 	done    done
-	wrong   error // the first violation
-	found   chan struct{}
 
 	total   uint64 // commands applied
 	repeats int    // commands that came more than once
+	tickets int
+	closed  string // the date of the day that was closed last
 	whole   int    // states compared in full
 	seen    int    // states of windows looked up
-
-	unwatched int // states of windows that could not be looked up
 }
+
+// gap is a period of the office's time whose entries no watcher saw.
+type gap struct{ from, to queue.Moment }
 
 type entry struct {
 	index uint64
 	data  []byte
 	mark  mark
 	at    time.Time // when a watcher saw it first
+	ahead bool      // the office's time was later than that
 }
 
 // place is a state's position in the log.
@@ -52,29 +58,8 @@ type place struct {
 	digest digest // when the mark is sampled
 }
 
-func newLedger() *ledger {
-	return &ledger{state: office.New(), places: make(map[mark]place), done: newDone(), found: make(chan struct{})}
-}
-
-// failf records the first violation, which ends the run.
-func (l *ledger) failf(format string, args ...any) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.failfLocked(format, args...)
-}
-
-func (l *ledger) failfLocked(format string, args ...any) {
-	if l.wrong == nil {
-		l.wrong = fmt.Errorf(format, args...)
-		close(l.found)
-	}
-}
-
-// violation returns the first violation, or nil.
-func (l *ledger) violation() error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.wrong
+func newLedger(v *verdict, of life, p *promise) *ledger {
+	return &ledger{verdict: v, life: of, born: queue.At(time.Now()), promised: p, state: office.New(), places: make(map[mark]place), done: newDone()}
 }
 
 // entry checks and records an entry of a member's log. before is the index of that member's
@@ -84,14 +69,14 @@ func (l *ledger) entry(who string, before, index uint64, data []byte) {
 	defer l.mu.Unlock()
 	switch i, known := l.find(index); {
 	case index <= before:
-		l.failfLocked("the log of %s goes back from %d to %d", who, before, index)
+		l.failf("the log of %s goes back from %d to %d", who, before, index)
 	case index <= l.base:
 	case known && !bytes.Equal(l.entries[i].data, data):
-		l.failfLocked("entry %d of %s is not the one that others have", index, who)
+		l.failf("entry %d of %s is not the one that others have", index, who)
 	case index <= l.last && !known:
-		l.failfLocked("%s has an entry %d that others do not have", who, index)
+		l.failf("%s has an entry %d that others do not have", who, index)
 	case l.between(before, index):
-		l.failfLocked("the log of %s goes from %d to %d, and others have something between", who, before, index)
+		l.failf("the log of %s goes from %d to %d, and others have something between", who, before, index)
 	case !known:
 		l.append(index, data)
 	}
@@ -111,35 +96,55 @@ func (l *ledger) between(before, index uint64) bool {
 func (l *ledger) append(index uint64, data []byte) {
 	batch, err := cluster.DecodeBatch(data)
 	if err != nil {
-		l.failfLocked("entry %d cannot be read: %w", index, err)
+		l.failf("entry %d cannot be read: %w", index, err)
 		return
 	}
 	before := l.state.Queue.Now
 	for _, e := range batch {
 		step := l.state.Apply(e)
 		l.total++
-		if err := l.done.step(e, step); err != nil {
-			l.failfLocked("entry %d: %w", index, err)
+		if err := l.done.step(point{index, l.state.Queue.Now}, e, step); err != nil {
+			l.failf("entry %d: %w", index, err)
 		}
 		if step.Repeat {
 			l.repeats++
+		} else {
+			l.note(step.Events())
 		}
 	}
 	switch at := l.state.Queue.Now; {
-	case at < before:
-		l.failfLocked("entry %d takes the office's time back from %v to %v", index, before.Time(), at.Time())
+	case at < before && !l.wasAhead():
+		l.failf("entry %d takes the office's time back from %v to %v", index, before.Time(), at.Time())
 	case len(l.entries)%16 == 0:
 		l.checkInvariants()
 	}
 	l.last = index
 	m := markOf(l.state)
-	l.entries = append(l.entries, entry{index, data, m, time.Now()})
+	l.entries = append(l.entries, entry{index, data, m, time.Now(), l.state.Queue.Now > queue.At(time.Now())})
 	if _, known := l.places[m]; !known {
 		l.places[m] = place{index, l.sample(m)}
 	}
 	for len(l.entries) > kept {
 		l.drop(l.entries[0])
 		l.entries = l.entries[1:]
+	}
+}
+
+// wasAhead reports whether the last entry may bear a time that had not come yet. Only such a time may be
+// corrected.
+func (l *ledger) wasAhead() bool {
+	return len(l.entries) == 0 || l.entries[len(l.entries)-1].ahead
+}
+
+// note counts tickets and records closed days.
+func (l *ledger) note(events []queue.Event) {
+	for _, e := range events {
+		switch e := e.(type) {
+		case queue.TicketIssued:
+			l.tickets++
+		case queue.DayClosed:
+			l.closed = e.Date
+		}
 	}
 }
 
@@ -156,7 +161,7 @@ func (l *ledger) sample(m mark) digest {
 	}
 	d, err := digestOf(l.state)
 	if err != nil {
-		l.failfLocked("the state cannot be encoded: %w", err)
+		l.failf("the state cannot be encoded: %w", err)
 	}
 	return d
 }
@@ -180,24 +185,19 @@ func (l *ledger) place(s seen) (place, lookup) {
 	case known:
 		l.seen++
 		return p, found
-	case s.now <= l.begun:
-		l.unwatched++
+	case slices.ContainsFunc(l.gaps, func(g gap) bool { return g.from <= s.now && s.now <= g.to }):
 		return p, unknown
 	}
 	return p, notYet
 }
 
 // member compares a whole state of a member with the replay of the log.
-func (l *ledger) member(who string, index uint64, body []byte) {
-	s, err := wire.ReadState(bytes.NewReader(body))
+func (l *ledger) member(who string, index uint64, s *office.State) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	switch {
-	case err != nil:
-		l.failfLocked("the state of %s cannot be read: %w", who, err)
-		return
 	case index > l.last:
-		l.begin(index, s)
+		l.adopt(who, index, s)
 		return
 	case index < l.base:
 		return // older than what is remembered
@@ -212,17 +212,57 @@ func (l *ledger) member(who string, index uint64, body []byte) {
 	got, err := digestOf(s)
 	want, wrong := digestOf(l.state)
 	if l.whole++; err != nil || wrong != nil || got != want {
-		l.failfLocked("the state of %s at %d, brought to %d, is not what the log comes to: %s and not %s", who, index, l.last, markOf(s), markOf(l.state))
+		l.failf("the state of %s at %d, brought to %d, is not what the log comes to: %s and not %s", who, index, l.last, markOf(s), markOf(l.state))
 	}
 }
 
-// begin adopts a state whose entries no watcher saw, because all members stopped just as they were
-// committed.
-func (l *ledger) begin(index uint64, s *office.State) {
-	l.state, l.base, l.last, l.entries, l.begun = s, index, index, nil, s.Queue.Now
-	l.places = map[mark]place{markOf(s): {index, l.sample(markOf(s))}}
-	l.done = newDone()
-	l.done.unwatched = true
+// adopt goes on from a state whose last entries no watcher saw: a life's first, or one after all members
+// stopped just as they committed. It must hold all that came before.
+func (l *ledger) adopt(who string, index uint64, s *office.State) {
+	if p := l.promised; p != nil && l.last == 0 {
+		if err := p.from.keptIn(s, p.keeps); err != nil {
+			l.failf("%s, but %w", p.words, err)
+		}
+	}
+	err := l.done.keptIn(s, func(point) bool { return true })
+	if err == nil {
+		err = l.done.adopt(index, s)
+	}
+	if err != nil {
+		l.failf("the state of %s at %d does not follow from the log: %w", who, index, err)
+	}
+	l.gaps = append(l.gaps, gap{min(l.state.Queue.Now, s.Queue.Now), max(l.state.Queue.Now, s.Queue.Now)})
+	l.state, l.base, l.last, l.entries = s, index, index, nil
+	if m := markOf(s); l.places[m] == (place{}) {
+		l.places[m] = place{index, l.sample(m)}
+	}
+	l.checkInvariants()
+}
+
+// keptIn checks that a state of a later life has all of this one that is due.
+func (l *ledger) keptIn(s *office.State, due func(point) bool) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.done.keptIn(s, due)
+}
+
+// look calls f with the state that the log has come to.
+func (l *ledger) look(f func(*office.State)) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	f(l.state)
+}
+
+// register returns a copy of the office's list of machines.
+func (l *ledger) register() (r machines.State) {
+	l.look(func(s *office.State) { r = registerOf(s) })
+	return r
+}
+
+func registerOf(s *office.State) machines.State {
+	r := s.Machines
+	r.Machines, r.Authorities = slices.Clone(r.Machines), slices.Clone(r.Authorities)
+	return r
 }
 
 // behind returns when the first entry after index was seen committed, if there is one.
@@ -250,25 +290,24 @@ func (l *ledger) checkInvariants() {
 			continue
 		}
 		if other, twice := held[d.Ticket]; twice {
-			l.failfLocked("%s and %s have one ticket in hand", d.ID, other)
+			l.failf("%s and %s have one ticket in hand", d.ID, other)
 		}
 		held[d.Ticket] = string(d.ID)
 	}
 	numbers := make(map[string]bool, len(l.state.Queue.Tickets))
 	for _, t := range l.state.Queue.Tickets {
 		if numbers[t.Number()] {
-			l.failfLocked("two tickets of %s are %s", l.state.Queue.Day.Date, t.Number())
+			l.failf("two tickets of %s are %s", l.state.Queue.Day.Date, t.Number())
 		}
 		numbers[t.Number()] = true
 	}
 }
 
-// answered reports whether the log gave a machine this answer, and consumes it. It accepts any
-// answer if part of the log was unwatched.
-func (l *ledger) answered(machine string, a office.Answer) bool {
+// answered reports whether the log gave a command this answer.
+func (l *ledger) answered(id commandID, a office.Answer) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.done.answered(machine, a) || l.done.unwatched
+	return l.done.answered(id, a)
 }
 
 // forget clears the answers and calls of a finished day.

@@ -2,89 +2,242 @@ package sim
 
 import (
 	"context"
-	"path/filepath"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/joining"
 	"okienko/cluster/member"
+	"okienko/internal/feed"
+	"okienko/office/machines"
 )
 
-// machine is a member's host. Its folder and clock persist across member restarts.
+// machine is a computer that keeps the log.
 type machine struct {
-	site    *Site
-	self    cluster.Member
-	clock   *clock
-	watcher *watcher
+	*computer
+	manager *window // closed between the technician's steps; nil unless it is a manager's computer
+	rival   bool    // it runs a restored copy beside the office, and is not watched
+	away    bool    // it cannot be switched on
 
-	running *member.Member
-	ended   chan struct{} // closed before a deliberate stop
+	power   *power // nil while it is off
+	running atomic.Pointer[member.Member]
+	watcher atomic.Pointer[watcher]
+	fault   atomic.Pointer[member.Fault] // with which its member ended last
 }
 
-// times are the usual ones, with earlier snapshots.
-var times = member.RaftTimes{
-	Heartbeat: member.Defaults.Heartbeat, Election: member.Defaults.Election, Lease: member.Defaults.Lease,
-	Commit: member.Defaults.Commit, SnapshotAfter: 64, TrailingLogs: 64, SnapshotEvery: 20 * time.Second,
+// power is one period in which a machine is on.
+type power struct {
+	off  context.CancelFunc
+	how  func(*member.Member) // set before off is called
+	done sync.WaitGroup
 }
 
-// start starts the member of a machine, if none runs there.
+// againIn is the pause before a member that has ended is started again.
+const againIn = 2 * time.Second
+
+// install makes a computer that has joined one of the site's machines, and switches it on.
+func (o *Site) install(c *computer) *machine {
+	m := &machine{computer: c}
+	if c.role == machines.Admin {
+		m.manager = o.newWindow(c)
+		m.manager.idle = true
+	}
+	o.machines = append(o.machines, m)
+	o.tell("%s is %s", c.name, c.id)
+	m.start()
+	return m
+}
+
+// start switches the machine on, unless it is on or away.
 func (m *machine) start() {
-	if m.running != nil {
+	if m.power != nil || m.away {
 		return
 	}
-	identity := m.site.identity(m.self.ID)
-	running, err := member.Open(member.Config{
-		ID: m.self.ID, Listen: m.self.Address, Dir: filepath.Join(m.site.dir, m.self.ID),
-		Identity: identity, Members: m.site.members, Plan: m.site.plan, Raft: times, Clock: m.clock.Now,
-	})
-	if err != nil {
-		m.site.ledger.failf("%s does not start: %w", m.self.ID, err)
-		return
-	}
-	ended := make(chan struct{})
-	m.running, m.ended = running, ended
-	m.site.group.Go(func() { m.attend(running, ended) })
+	ctx, off := context.WithCancel(context.Background())
+	p := &power{off: off}
+	m.power = p
+	m.fault.Store(nil)
+	base := m.settings()
+	p.done.Go(func() { m.supervise(ctx, p, base) })
 }
 
-// attend records a violation if the member fails before it is stopped.
-func (m *machine) attend(running *member.Member, ended <-chan struct{}) {
+// settings returns what the member's configuration takes from the site.
+func (m *machine) settings() member.Config {
+	o := m.site
+	cfg := member.Config{
+		Listen: m.address(), Dir: m.dir(), Plan: o.plan, Raft: o.times, Voters: o.voters, Clock: m.clock.Now, Log: m.log(),
+		Version: o.version(), FreeSpace: func(string) (uint64, error) { return 1 << 40, nil },
+	}
+	if !m.rival {
+		cfg.Backups = o.backups()
+	}
+	return cfg
+}
+
+// supervise runs the member until the machine is switched off. It may end by itself only because the office
+// has turned it away, or has begun another life.
+func (m *machine) supervise(ctx context.Context, p *power, base member.Config) {
+	for ; ctx.Err() == nil; sleep(ctx, againIn) {
+		err := m.run(ctx, p, base)
+		var fault *member.Fault
+		if errors.As(err, &fault) {
+			m.fault.Store(fault)
+			m.log().Warn("the member ends", "error", err)
+		}
+		switch {
+		case ctx.Err() != nil:
+		case fault != nil && fault.Trouble.TurnedAway():
+			return
+		case fault == nil || fault.Trouble != feed.BeingRepaired || !m.rival && !m.site.reborn():
+			m.site.failf("%s ends by itself: %w", m.name, err)
+			return
+		}
+	}
+}
+
+// run runs the member once, with a watcher.
+func (m *machine) run(ctx context.Context, p *power, cfg member.Config) error {
+	running, err := m.open(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	m.running.Store(running)
+	defer m.running.Store(nil)
+	if !m.rival {
+		defer m.watch()()
+	}
 	select {
 	case fault := <-running.Failed():
-		m.site.ledger.failf("%s ends by itself: %v", m.self.ID, fault)
-	case <-ended:
+		running.Close()
+		return fault
+	case <-ctx.Done():
+		p.how(running)
+		return nil
 	}
 }
 
-// stop shuts the member down cleanly.
-func (m *machine) stop() { m.end((*member.Member).Close) }
+// open takes the steps of "okienko-member run", but examines the store in this process.
+func (m *machine) open(ctx context.Context, cfg member.Config) (*member.Member, error) {
+	if err := cfg.FromFolder(m.folder()); err != nil {
+		return nil, err
+	}
+	cfg.Identity.Network, cfg.Identity.Clock = m.network(), m.clock.Now
+	m.site.dateFounding(cfg.Found)
+	wrong, err := member.Mend(cfg.Dir, func(order string) error { return member.DoOrder(order, cfg.Dir) })
+	switch {
+	case wrong != nil && !outlived(cfg.Dir):
+		return nil, fmt.Errorf("its store is damaged: %w", wrong)
+	case err != nil:
+		if _, err := member.SetAside(cfg.Dir, cfg.ID, err, time.Now()); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := member.CarryOut(cfg); err != nil {
+		return nil, fmt.Errorf("it cannot begin the office's next life: %v", err)
+	}
+	if err := member.ComeBack(ctx, cfg, member.CheckStore); err != nil {
+		return nil, err
+	}
+	return member.Open(cfg)
+}
+
+// outlived reports whether a data folder has heard of a later life than its store's.
+func outlived(dir string) bool {
+	lived, _ := joining.Lived(dir) // if it cannot be read, the store counts as damaged
+	known, _ := joining.Known(dir)
+	return known.Compare(lived) > 0
+}
+
+// watch reads the member's log until stop is called.
+func (m *machine) watch() (stop func()) {
+	identity, _, err := cluster.LoadJoined(m.folder())
+	if err != nil {
+		m.site.failf("%s cannot be watched: %w", m.name, err)
+		return nothing
+	}
+	identity.Network, identity.Heard = m.site.lan.Host(watchHost), func(joining.Incarnation) {}
+	before := m.watched()
+	w := &watcher{
+		books: m.site.books, identity: identity, member: m.self(), name: m.name,
+		watched: watched{life: before.life, index: before.index},
+	}
+	m.watcher.Store(w)
+	ctx, cancel := context.WithCancel(context.Background())
+	var watching sync.WaitGroup
+	watching.Go(func() { w.run(ctx) })
+	return func() {
+		time.Sleep(time.Millisecond) // it reads what the member has sent last
+		cancel()
+		watching.Wait()
+		m.site.elections.Add(int64(w.knows().leads))
+	}
+}
+
+// watched returns what was last seen of the member.
+func (m *machine) watched() watched {
+	if w := m.watcher.Load(); w != nil {
+		return w.knows()
+	}
+	return watched{}
+}
+
+// turnedAway reports whether the member has ended, and says that its computer must join again.
+func (m *machine) turnedAway() bool {
+	fault := m.fault.Load()
+	return fault != nil && fault.Trouble.TurnedAway()
+}
+
+// says describes the member for a report.
+func (m *machine) says() string {
+	if fault := m.fault.Load(); fault != nil && m.running.Load() == nil {
+		return fault.Error()
+	}
+	return fmt.Sprintf("%+v", m.watched().beat)
+}
+
+// stop shuts the machine down cleanly.
+func (m *machine) stop() { m.end("is switched off", (*member.Member).Close) }
 
 // kill stops the member abruptly; peers see its connections close.
-func (m *machine) kill() { m.end((*member.Member).Drop) }
+func (m *machine) kill() { m.end("stops dead", (*member.Member).Drop) }
 
 // cutPower simulates a power cut: peers see only silence.
 func (m *machine) cutPower() {
-	m.site.silence(m.self.ID, true)
+	m.site.silence(m.host, true)
 	m.kill()
 }
 
 // boot brings the machine back. Connections from before are broken.
 func (m *machine) boot() {
-	m.site.lan.Reset(func(a, b string) bool { return a == m.self.ID || b == m.self.ID })
-	m.site.silence(m.self.ID, false)
+	m.site.lan.Reset(func(a, b string) bool { return a == m.host || b == m.host })
+	m.site.silence(m.host, false)
 	m.start()
 }
 
-func (m *machine) end(how func(*member.Member)) {
-	if m.running == nil {
-		return
+func (m *machine) end(words string, how func(*member.Member)) {
+	if p := m.power; p != nil {
+		m.site.tell("%s %s", m.name, words)
+		m.power, p.how = nil, how
+		p.off()
+		p.done.Wait()
 	}
-	close(m.ended)
-	how(m.running)
-	m.running = nil
 }
 
-// examine compares the member's state with the log, if it runs.
-func (m *machine) examine(ctx context.Context) {
-	if err := m.watcher.examine(ctx); err != nil && ctx.Err() == nil {
-		m.site.ledger.failf("%s does not show its state: %w", m.self.ID, err)
+// examine compares the running member's state with the log.
+func (m *machine) examine() {
+	if f, shown := m.show(); shown {
+		m.watcher.Load().state(f)
 	}
+}
+
+// show returns the frame with the running member's whole state.
+func (m *machine) show() (cluster.Frame, bool) {
+	f, err := m.watcher.Load().fetch()
+	if err != nil {
+		m.site.failf("%s does not show its state: %w", m.name, err)
+	}
+	return f, err == nil
 }

@@ -1,9 +1,12 @@
 package sim
 
 import (
-	"context"
 	"fmt"
+	"slices"
 	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/queue"
 )
 
 // settleFor is the virtual time allowed for everything to be current after the last fault.
@@ -13,50 +16,89 @@ const settleFor = 2 * time.Minute
 // Run simulates an office in dir and returns the first violation as its error. Call it inside a
 // synctest bubble.
 func Run(dir string, s Settings) (Totals, error) {
-	o, err := newSite(dir, s)
-	if err != nil {
-		return Totals{}, err
-	}
-	began := time.Now()
-	o.ctx, o.cancel = context.WithCancel(context.Background())
+	o := newSite(dir, s)
 	o.untilMorning()
 	dawn := time.Now()
-	o.open(o.ctx)
-	for o.settle(); o.ledger.violation() == nil && time.Since(dawn) < s.Virtual; o.settle() {
+	o.establish()
+	for o.settle(); o.violation() == nil && time.Since(dawn) < s.Virtual; o.settle() {
 		if s.Look != nil {
 			s.Look(time.Since(dawn))
 		}
+		o.needManager()
 		o.round()
 		if !s.Awake && o.afterClosing() {
 			o.night()
 		}
 	}
-	o.close()
-	o.count(dawn)
-	if err := o.ledger.violation(); err != nil {
+	virtual := time.Since(dawn)
+	err := o.close()
+	o.count(virtual)
+	if err != nil {
 		o.totals.Broken = 1
-		return o.totals, fmt.Errorf("seed %d, after %v: %w", s.Seed, time.Since(began).Round(time.Millisecond), err)
 	}
-	return o.totals, nil
+	return o.totals, err
 }
 
-// round injects one to three overlapping faults and reverts them.
+// rounds are what people and disasters do to an office that has settled.
+var rounds = []func(*Site){
+	func(o *Site) { o.overlap(o.anyChore, o.anyChore, o.anyChore) },
+	func(o *Site) { o.overlap(o.anyFault, o.anyChore, o.anyFault, o.anyChore) },
+	func(o *Site) { o.overlap(o.anyFault, o.anyChore, o.anyChore) },
+	func(o *Site) { o.overlap(o.anyOutage, o.anyChore, o.anyChore) },
+	func(o *Site) { o.overlap(o.anyOutage, o.removal, o.removal) },
+	func(o *Site) { o.overlap(o.disaster); o.wayBack() },
+	func(o *Site) { o.overlap(o.anyFault, o.disaster); o.wayBack() },
+	func(o *Site) { o.overlap(o.anyChore, o.anyFault, o.disaster); o.wayBack() },
+	(*Site).loneNight,
+}
+
+// round does the next thing to an office that has settled. A small one mostly grows first.
 func (o *Site) round() {
-	if o.settings.Calm {
+	switch {
+	case o.settings.Calm:
 		o.live(5 * time.Minute)
-		return
+	case len(o.machines) < 3 && !o.chance(3):
+		o.harmless("adding a computer", o.add)
+	case !o.settings.Busy && o.chance(2):
+		o.overlap(slices.Repeat([]func() func(){o.anyFault}, 1+o.random.IntN(3))...)
+	default:
+		deal(o, &o.rounds, rounds)(o)
 	}
+}
+
+// overlap does things in turn, each while the earlier ones last, and reverts them in any order.
+func (o *Site) overlap(things ...func() (mend func())) {
 	var mends []func()
-	for range 1 + o.random.IntN(3) {
-		s := strikes[o.random.IntN(len(strikes))]
-		o.totals.Faults[s.fault]++
-		mends = append(mends, s.does(o))
-		o.live(o.upTo([]time.Duration{time.Second, 5 * time.Second, time.Minute}[o.random.IntN(3)]))
+	for _, do := range things {
+		if o.violation() != nil {
+			return
+		}
+		mends = append(mends, do())
+		o.live(o.upTo(anyOf(o, []time.Duration{time.Second, 5 * time.Second, time.Minute})))
 	}
-	for _, i := range o.random.Perm(len(mends)) {
-		mends[i]()
+	for _, mend := range shuffled(o, mends) {
+		mend()
 		o.live(o.upTo(5 * time.Second))
 	}
+	o.upset = false
+	o.tell("every fault is over")
+}
+
+func (o *Site) anyFault() (mend func()) {
+	if o.random.IntN(len(outages)+len(upsets)) < len(outages) {
+		return o.anyOutage()
+	}
+	o.upset = true
+	return o.inject(upsets)
+}
+
+func (o *Site) anyOutage() (mend func()) { return o.inject(outages) }
+
+func (o *Site) inject(from []strike) (mend func()) {
+	s := anyOf(o, from)
+	o.totals.Faults[s.fault]++
+	o.tell("%s", s.fault)
+	return s.does(o)
 }
 
 // live sleeps for d or until a violation is found.
@@ -65,8 +107,20 @@ func (o *Site) live(d time.Duration) {
 	defer t.Stop()
 	select {
 	case <-t.C:
-	case <-o.ledger.found:
+	case <-o.found:
 	}
+}
+
+// until waits for a condition, and reports whether it came true in time.
+func (o *Site) until(within time.Duration, is func() bool) bool {
+	// Poll with jitter: in virtual time, a fixed interval could always hit the same point between
+	// two beats.
+	for deadline := time.Now().Add(within); !is(); o.live(100*time.Millisecond + o.upTo(100*time.Millisecond)) {
+		if time.Now().After(deadline) || o.violation() != nil {
+			return false
+		}
+	}
+	return true
 }
 
 // settle waits until all members and windows are current, then checks them against the ledger.
@@ -74,32 +128,30 @@ func (o *Site) settle() {
 	for _, m := range o.machines {
 		m.start()
 	}
-	// Poll with jitter: in virtual time, a fixed interval could always hit the same point between
-	// two beats.
-	for deadline := time.Now().Add(settleFor); !o.fine(); o.live(100*time.Millisecond + o.upTo(100*time.Millisecond)) {
-		if time.Now().After(deadline) || o.ledger.violation() != nil {
-			o.ledger.failf("%v after the last fault not everything is current: %s", settleFor, o.laggard())
-			return
-		}
+	if !o.until(settleFor, func() bool { o.tidy(); return o.laggard() == "" }) {
+		o.failf("%s after the last fault not everything is current: %s", settleFor, o.laggard())
+		return
 	}
 	for _, m := range o.machines {
-		m.examine(o.ctx)
+		m.examine()
+		if m.manager != nil {
+			m.manager.settle()
+		}
 	}
-	for _, w := range o.windows {
+	for _, w := range o.public() {
 		w.settle()
 	}
 }
 
-func (o *Site) fine() bool { return o.laggard() == "" }
-
-// laggard describes a member or window that is behind the log, or returns "".
+// laggard describes a running member or window that is behind the log, or returns "".
 func (o *Site) laggard() string {
 	for _, m := range o.machines {
-		if index, current := m.watcher.fine(); !current || index < o.ledger.newest() {
-			return fmt.Sprintf("%s is at %d of %d", m.self.ID, index, o.ledger.newest())
+		if at := m.watched(); m.power != nil && !at.fine(o.present()) {
+			return fmt.Sprintf("%s is at %d in incarnation %d (%s), and the office at %d in incarnation %d",
+				m.name, at.beat.Index, at.life.number, m.says(), o.present().newest(), o.present().life.number)
 		}
 	}
-	for _, w := range o.windows {
+	for _, w := range o.public() {
 		if !w.fine() {
 			return "the window " + w.why()
 		}
@@ -113,11 +165,11 @@ func (o *Site) afterClosing() bool { return time.Now().UTC().Hour() >= o.setting
 // night closes the windows, usually stops the members, and restarts everything in the morning.
 func (o *Site) night() {
 	o.settle()
-	for _, w := range o.windows {
+	for _, w := range o.public() {
 		w.end()
 	}
 	o.settle()
-	o.ledger.forget()
+	o.present().forget()
 	off := o.random.IntN(4) > 0
 	for _, m := range o.machines {
 		if off {
@@ -130,20 +182,26 @@ func (o *Site) night() {
 		o.totals.Asleep += time.Since(slept)
 	}
 	o.totals.Nights++
-	for _, i := range o.random.Perm(len(o.machines)) {
-		o.machines[i].start()
+	for _, m := range shuffled(o, o.machines) {
+		m.start()
 	}
-	for _, w := range o.windows {
-		w.begin(o.ctx)
+	for _, w := range o.public() {
+		w.begin()
 	}
 }
 
-// untilMorning lets time pass until a little before the doors open.
+// untilMorning lets time pass until the doors have just opened on a business day.
 func (o *Site) untilMorning() {
 	now := time.Now().UTC()
-	morning := time.Date(now.Year(), now.Month(), now.Day(), 4, 35, 0, 0, time.UTC)
-	for !morning.After(now) {
+	morning := time.Date(now.Year(), now.Month(), now.Day(), 5, 5, 0, 0, time.UTC)
+	for !morning.After(now) || !o.opensOn(morning) {
 		morning = morning.AddDate(0, 0, 1)
 	}
 	o.live(time.Until(morning))
+}
+
+// opensOn reports whether the office opens on a day. A bubble begins on New Year's Day, when it does not.
+func (o *Site) opensOn(day time.Time) bool {
+	_, open := queue.PlannedDay(&o.plan, calendar.DateOf(day, time.UTC), time.UTC)
+	return open
 }

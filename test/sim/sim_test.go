@@ -1,7 +1,10 @@
 package sim_test
 
 import (
+	"cmp"
 	"flag"
+	"io"
+	"os"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -14,8 +17,10 @@ var (
 	real    = flag.Duration("time", 10*time.Second, "how long the simulation runs")
 	seed    = flag.Uint64("seed", 0, "of the first run; 0 takes the clock's")
 	virtual = flag.Duration("virtual", 5*time.Minute, "how long each run is by its own clock")
-	members = flag.Int("members", 0, "how many members; 0 alternates")
+	members = flag.Int("members", 0, "how many members an office begins with; 0 alternates")
 	calm    = flag.Bool("calm", false, "break nothing")
+	busy    = flag.Bool("busy", false, "people act in every round")
+	logs    = flag.String("logs", "", "file for the logs of the last run's members and windows")
 	keep    = flag.String("keep", "", "file to which the figures are added")
 	write   = flag.String("write", "", "page whose table is made anew: of simulations from all that is kept")
 )
@@ -29,11 +34,9 @@ func TestSimulation(t *testing.T) {
 	began := time.Now()
 	var all sim.Totals
 	for run := uint64(0); time.Since(began) < *real && !t.Failed(); run++ {
-		one := simulate(t, sim.Settings{
-			Seed: first + run, Members: membersOf(run), Windows: 6, Pace: 10 * time.Second, Virtual: *virtual,
-			Calm: *calm,
-		})
-		all.Add(one)
+		s := settingsOf(first + run)
+		s.Virtual, s.Calm, s.Busy = *virtual, *calm, *busy
+		all.Add(simulate(t, s))
 	}
 	t.Log(all)
 	if *keep != "" {
@@ -61,18 +64,19 @@ func writeTable(t *testing.T) {
 	}
 }
 
-// membersOf returns the number of members for a run: three, five or two.
-func membersOf(run uint64) int {
-	if *members > 0 {
-		return *members
+// settingsOf returns the office of a seed.
+func settingsOf(seed uint64) sim.Settings {
+	return sim.Settings{
+		Seed: seed, Members: cmp.Or(*members, []int{3, 5, 3, 2}[seed%4]), Windows: 6, Pace: 10 * time.Second,
+		Dated: seed%3 == 0, Hurried: seed%5 != 0,
 	}
-	return []int{3, 5, 3, 2}[run%4]
 }
 
 // simulate runs one simulation in its own synctest bubble.
 func simulate(t *testing.T, s sim.Settings) sim.Totals {
 	t.Helper()
 	dir := t.TempDir()
+	s.Log = logFile(t)
 	began := time.Now()
 	var totals sim.Totals
 	synctest.Test(t, func(t *testing.T) {
@@ -83,4 +87,17 @@ func simulate(t *testing.T, s sim.Settings) sim.Totals {
 	})
 	t.Logf("%v real: %v", time.Since(began).Round(time.Millisecond), totals)
 	return totals
+}
+
+// logFile returns where a run logs, or nil.
+func logFile(t *testing.T) io.Writer {
+	if *logs == "" {
+		return nil
+	}
+	file, err := os.Create(*logs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { file.Close() })
+	return file
 }

@@ -10,37 +10,40 @@ import (
 
 // Totals holds the statistics of one or more runs.
 type Totals struct {
-	Seeds      []uint64      `json:"seeds"`
-	Virtual    time.Duration `json:"virtual"` // total
-	Asleep     time.Duration `json:"asleep"`  // time with everything switched off
-	Nights     int           `json:"nights"`
-	Operations int           `json:"operations"` // answered
-	Unknown    int           `json:"unknown"`    // without an answer
-	Repeats    int           `json:"repeats"`    // commands that reached the log more than once
-	Commands   uint64        `json:"commands"`   // in the log
-	States     int           `json:"states"`     // of windows, looked up in the log
-	Whole      int           `json:"whole"`      // states compared in full
-	Elections  int           `json:"elections"`
-	Faults     map[Fault]int `json:"faults"`
-	Broken     int           `json:"broken"` // runs that ended with a violation
+	Seeds      []uint64       `json:"seeds"`
+	Virtual    time.Duration  `json:"virtual"` // total
+	Asleep     time.Duration  `json:"asleep"`  // time with everything switched off
+	Nights     int            `json:"nights"`
+	Operations int            `json:"operations"` // answered
+	Unknown    int            `json:"unknown"`    // without an answer
+	Repeats    int            `json:"repeats"`    // commands that reached the log more than once
+	Commands   uint64         `json:"commands"`   // in the log
+	States     int            `json:"states"`     // of windows, looked up in the log
+	Whole      int            `json:"whole"`      // states compared in full
+	Elections  int            `json:"elections"`
+	Faults     map[Fault]int  `json:"faults"`
+	Tickets    int            `json:"tickets"`
+	Actions    map[Action]int `json:"actions"`
+	Served     int            `json:"served"` // times that a ticket had to be given after an action, and was
+	Broken     int            `json:"broken"` // runs that ended with a violation
 }
 
 func newTotals(s Settings) Totals {
-	return Totals{Seeds: []uint64{s.Seed}, Faults: make(map[Fault]int)}
+	return Totals{Seeds: []uint64{s.Seed}, Faults: make(map[Fault]int), Actions: make(map[Action]int)}
 }
 
-// count collects the counters of the windows, watchers and ledger.
-func (o *Site) count(dawn time.Time) {
+// count collects the counters of the windows and ledgers.
+func (o *Site) count(virtual time.Duration) {
 	t := &o.totals
-	t.Virtual = time.Since(dawn)
-	for _, w := range o.windows {
-		t.Operations += w.done
-		t.Unknown += w.unknown
+	t.Virtual = virtual
+	t.Operations, t.Unknown, t.Elections = int(o.answers.Load()), int(o.unanswered.Load()), int(o.elections.Load())
+	for _, l := range o.all() {
+		t.Repeats += l.repeats
+		t.Commands += l.total
+		t.Tickets += l.tickets
+		t.States += l.seen
+		t.Whole += l.whole
 	}
-	for _, m := range o.machines {
-		t.Elections += m.watcher.elections()
-	}
-	t.Repeats, t.Commands, t.States, t.Whole = o.ledger.repeats, o.ledger.total, o.ledger.seen, o.ledger.whole
 }
 
 // Add adds o to t.
@@ -57,12 +60,23 @@ func (t *Totals) Add(o Totals) {
 	t.Whole += o.Whole
 	t.Elections += o.Elections
 	t.Broken += o.Broken
-	if t.Faults == nil {
-		t.Faults = make(map[Fault]int)
+	t.Tickets += o.Tickets
+	t.Served += o.Served
+	t.Faults, t.Actions = sum(t.Faults, o.Faults), sum(t.Actions, o.Actions)
+}
+
+func sum[K comparable](a, b map[K]int) map[K]int {
+	all := make(map[K]int)
+	maps.Copy(all, a)
+	for k, n := range b {
+		all[k] += n
 	}
-	for f, n := range o.Faults {
-		t.Faults[f] += n
-	}
+	return all
+}
+
+// Missing returns the actions that have not happened.
+func (t Totals) Missing() []Action {
+	return slices.DeleteFunc(Actions(), func(a Action) bool { return t.Actions[a] > 0 })
 }
 
 // FaultCount returns the number of faults injected.
@@ -75,8 +89,8 @@ func (t Totals) FaultCount() int {
 }
 
 func (t Totals) String() string {
-	return fmt.Sprintf("seeds %v: %.1f virtual hours (%.1f switched off, %d nights), %d operations (%d without an answer), %d commands (%d repeats), %d states of windows, %d whole states, %d elections, %d faults: %s",
-		t.Seeds, t.Virtual.Hours(), t.Asleep.Hours(), t.Nights, t.Operations, t.Unknown, t.Commands, t.Repeats, t.States, t.Whole, t.Elections, t.FaultCount(), t.kinds())
+	return fmt.Sprintf("seeds %v: %.1f virtual hours (%.1f switched off, %d nights), %d operations (%d without an answer), %d commands (%d repeats), %d states of windows, %d whole states, %d elections, %d tickets, %d faults: %s; people: %s",
+		t.Seeds, t.Virtual.Hours(), t.Asleep.Hours(), t.Nights, t.Operations, t.Unknown, t.Commands, t.Repeats, t.States, t.Whole, t.Elections, t.Tickets, t.FaultCount(), listed(t.Faults), listed(t.Actions))
 }
 
 // Table formats the totals as Markdown for the docs.
@@ -89,20 +103,25 @@ func (t Totals) Table() string {
 	row("commands answered", t.Operations)
 	row("without an answer", t.Unknown)
 	row("that reached the log more than once", t.Repeats)
+	row("tickets given", t.Tickets)
 	row("states of windows looked up in the log", t.States)
 	row("states of members compared to the last byte", t.Whole)
 	row("changes of the leader", t.Elections)
 	for _, f := range slices.Sorted(maps.Keys(t.Faults)) {
 		row(string(f), t.Faults[f])
 	}
+	for _, a := range Actions() {
+		row("people: "+string(a), t.Actions[a])
+	}
+	row("times that service was checked after what people did", t.Served)
 	row("sentences broken", t.Broken)
 	return b.String()
 }
 
-func (t Totals) kinds() string {
+func listed[K ~string](counts map[K]int) string {
 	var list []string
-	for _, f := range slices.Sorted(maps.Keys(t.Faults)) {
-		list = append(list, fmt.Sprintf("%s %d", f, t.Faults[f]))
+	for _, k := range slices.Sorted(maps.Keys(counts)) {
+		list = append(list, fmt.Sprintf("%s %d", k, counts[k]))
 	}
 	return strings.Join(list, ", ")
 }

@@ -1,12 +1,14 @@
 package sim
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"sync"
 	"time"
 
 	"okienko/cluster"
+	"okienko/office/wire"
 )
 
 // currentFor is the maximum age of a committed entry that a member reporting itself current has
@@ -15,26 +17,48 @@ import (
 // before it is dropped.
 const currentFor = 5 * time.Second
 
-// watcher reads the log of one member.
+// watchAgain is the pause between two connections of a watcher.
+const watchAgain = 50 * time.Millisecond
+
+// watcher reads the log of one run of a member. It has the certificate of the member's own machine, and
+// never speaks of an incarnation, so that it tells the office nothing.
 type watcher struct {
-	ledger   *ledger
+	books    *books
 	identity *cluster.Identity
 	member   cluster.Member
+	name     string
 
+	mu sync.Mutex // guards what follows
+	watched
+}
+
+// watched is what a watcher knows, and hands to that of the member's next run.
+type watched struct {
+	life  life
 	index uint64
-
-	mu    sync.Mutex // guards what follows
 	beat  cluster.Beat
 	heard time.Time
 	led   bool // the last beat was a leader's
 	leads int  // times it became leader
 }
 
+func (w *watcher) knows() watched {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.watched
+}
+
+func (w *watcher) reach(of life, index uint64) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.life, w.index = of, index
+}
+
 // run watches until the context ends.
 func (w *watcher) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		_ = w.attend(ctx)
-		sleep(ctx, 50*time.Millisecond)
+		sleep(ctx, watchAgain)
 	}
 }
 
@@ -46,7 +70,10 @@ func (w *watcher) attend(ctx context.Context) error {
 	}
 	defer context.AfterFunc(ctx, conn.Close)()
 	defer conn.Close()
-	if err := conn.Send(cluster.Frame{Kind: cluster.FrameFollow, Number: w.index}); err != nil {
+	if now := lifeOf(conn.Peer().Incarnation); now != w.knows().life {
+		w.reach(now, 0)
+	}
+	if err := conn.Send(cluster.Frame{Kind: cluster.FrameFollow, Number: w.knows().index}); err != nil {
 		return err
 	}
 	for {
@@ -65,27 +92,42 @@ func (w *watcher) take(f cluster.Frame) error {
 	case cluster.FrameBeat:
 		b, err := cluster.ReadBeat(f)
 		if err != nil {
-			return fmt.Errorf("a beat of %s: %w", w.member.ID, err)
+			return fmt.Errorf("a beat of %s: %w", w.name, err)
 		}
 		w.checkBeat(b)
 	case cluster.FrameState:
-		w.ledger.member(w.member.ID, f.Number, f.Body)
-		w.index = f.Number
+		w.reach(w.state(f), f.Number)
 	case cluster.FrameCommit:
-		w.ledger.entry(w.member.ID, w.index, f.Number, f.Body)
-		w.index = f.Number
+		at := w.knows()
+		w.books.of(at.life).entry(w.name, at.index, f.Number, f.Body)
+		w.reach(at.life, f.Number)
 	}
 	return nil
 }
 
+// state compares a whole state with the log, and returns its life.
+func (w *watcher) state(f cluster.Frame) life {
+	s, err := wire.ReadState(bytes.NewReader(f.Body))
+	if err != nil {
+		w.books.failf("the state of %s cannot be read: %w", w.name, err)
+		return life{}
+	}
+	l := w.books.of(lifeIn(s))
+	if last := l.newest(); 0 < last && last < f.Number {
+		time.Sleep(2 * watchAgain) // another watcher may be about to read the entries
+	}
+	l.member(w.name, f.Number, s)
+	return l.life
+}
+
 // checkBeat checks a beat against the ledger and records it.
 func (w *watcher) checkBeat(b cluster.Beat) {
-	since, behind := w.ledger.behind(b.Index)
+	since, behind := w.books.of(w.knows().life).behind(b.Index)
 	switch {
 	case b.Stopped != "":
-		w.ledger.failf("%s says that it is too old for %s", b.Member, b.Stopped)
+		w.books.failf("%s says that it is too old for %s", w.name, b.Stopped)
 	case b.Current && behind && time.Since(since) > currentFor:
-		w.ledger.failf("%s says that it is current at %d, and what follows was committed %v ago", b.Member, b.Index, time.Since(since))
+		w.books.failf("%s says that it is current at %d, and what follows was committed %v ago", w.name, b.Index, time.Since(since))
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -96,41 +138,23 @@ func (w *watcher) checkBeat(b cluster.Beat) {
 	w.beat, w.heard, w.led = b, time.Now(), leads
 }
 
-// fine returns the member's last index and whether it reported itself current within the last
-// second.
-func (w *watcher) fine() (uint64, bool) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.beat.Index, w.beat.Current && time.Since(w.heard) < time.Second
+// fine reports whether the member has all of a ledger, and called itself current within the last second.
+func (w watched) fine(l *ledger) bool {
+	return w.life == l.life && w.beat.Index >= l.newest() && w.beat.Current && time.Since(w.heard) < time.Second
 }
 
-// elections returns how often the member became leader.
-func (w *watcher) elections() int {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.leads
-}
-
-// examine compares the member's whole state with the log.
-func (w *watcher) examine(ctx context.Context) error {
-	conn, err := cluster.Dial(ctx, w.identity, w.member)
+// fetch asks the member for its whole state.
+func (w *watcher) fetch() (f cluster.Frame, err error) {
+	conn, err := cluster.Dial(context.Background(), w.identity, w.member)
 	if err != nil {
-		return err
+		return f, err
 	}
 	defer conn.Close()
-	if err := conn.Send(cluster.Frame{Kind: cluster.FrameFollow}); err != nil {
-		return err
+	err = conn.Send(cluster.Frame{Kind: cluster.FrameFollow})
+	for err == nil && f.Kind != cluster.FrameState {
+		f, err = conn.Receive(true)
 	}
-	for {
-		f, err := conn.Receive(true)
-		if err != nil {
-			return err
-		}
-		if f.Kind == cluster.FrameState {
-			w.ledger.member(w.member.ID, f.Number, f.Body)
-			return nil
-		}
-	}
+	return f, err
 }
 
 func sleep(ctx context.Context, d time.Duration) {

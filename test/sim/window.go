@@ -14,35 +14,36 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
+	"okienko/office/wire"
 )
 
-// window is a client with a simulated user.
+// window is a client on a computer, with or without a simulated user.
 type window struct {
-	site   *Site
-	id     string
-	role   machines.Role
+	*computer
 	desk   plan.DeskID // only for a clerk
-	random *rand.Rand  // owned by the user's goroutine
-	clock  *clock
+	idle   bool        // it has no user
+	random *rand.Rand  // owned by the user's goroutine, if there is one
 
-	client *cluster.Client
-	cancel context.CancelFunc
-	using  sync.WaitGroup
+	identity *cluster.Identity
+	client   *cluster.Client
+	cancel   context.CancelFunc
+	using    sync.WaitGroup
 
-	mu      sync.Mutex // guards what follows
-	life    int        // run number; incremented for each new client
-	index   uint64     // log index of the last checked state
-	shown   int        // the run to which index belongs
-	contact feed.Contact
-	claims  []seen // states and answers that the ledger did not know yet
-	answers []given
-	done    int // answers
-	unknown int // commands without an answer
+	mu       sync.Mutex // guards what follows
+	run      int        // incremented for each new client
+	shown    seen       // the last checked state
+	index    uint64     // its place in the log
+	contact  feed.Contact
+	life     life           // of its newest state
+	register machines.State // the same; only at a manager's
+	claims   []seen         // states that the ledger did not know yet
+	answers  []given
 }
 
 // seen is a state that a window had.
 type seen struct {
-	life   int // the window's run number
+	run    int
+	life   life
 	at     time.Time
 	now    queue.Moment // office time
 	mark   mark
@@ -52,44 +53,54 @@ type seen struct {
 // given is an answer that a window received.
 type given struct {
 	at     time.Time
+	to     commandID
 	answer office.Answer
 }
 
 // confirmTimeout is how long a window's state or answer may remain unconfirmed by the watchers.
 const confirmTimeout = 2 * time.Second
 
-// newWindow returns a kiosk, desk or hall window, cycling by i.
-func newWindow(o *Site, i int) *window {
-	w := &window{site: o, random: rand.New(rand.NewPCG(o.settings.Seed, uint64(100+i))), clock: newClock()}
-	switch i % 3 {
-	case 0:
-		w.id, w.role = fmt.Sprintf("k%d", i), machines.Kiosk
-	case 1:
-		w.id, w.role = fmt.Sprintf("d%d", i), machines.Desk
-		w.desk = o.plan.Desks[i/3%len(o.plan.Desks)].ID
-	default:
-		w.id, w.role = fmt.Sprintf("h%d", i), machines.Hall
+// newWindow returns a closed window. A clerk's gets the next desk.
+func (o *Site) newWindow(c *computer) *window {
+	w := &window{computer: c, random: rand.New(rand.NewPCG(o.settings.Seed, uint64(100+o.bought)))}
+	if c.role == machines.Desk {
+		w.desk = o.plan.Desks[len(o.windows)/3%len(o.plan.Desks)].ID
 	}
 	return w
 }
 
-// begin starts the window, with the members in random order.
-func (w *window) begin(ctx context.Context) {
+// begin starts the window, with the members that its computer remembers in random order.
+func (w *window) begin() {
 	if w.client != nil {
 		return
 	}
-	members := append([]cluster.Member(nil), w.site.members...)
+	identity, papers, err := w.load()
+	if err != nil {
+		w.site.failf("the window %s does not start: %w", w.name, err)
+		return
+	}
+	identity.Process = cluster.NewProcess("window")
+	members := cluster.MembersOf(papers)
 	w.random.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
+	if papers.Keeps {
+		members = append([]cluster.Member{w.self()}, members...)
+	}
 	w.mu.Lock()
-	w.life, w.contact = w.life+1, feed.Contact{}
+	w.run, w.contact = w.run+1, feed.Contact{}
 	w.mu.Unlock()
-	w.client = cluster.Open(cluster.ClientConfig{
-		Identity: w.site.identity(w.id), Members: members, News: w.news, Contact: w.told, Clock: w.clock.Now,
+	renewal := &cluster.Renewal{Folder: w.folder(), Identity: identity, Log: w.log()}
+	client := cluster.Open(cluster.ClientConfig{
+		Identity: identity, Members: members, Clock: w.clock.Now, Log: w.log(),
+		News:    func(n feed.News) { renewal.News(n); w.news(n) },
+		Contact: func(c feed.Contact) { renewal.Contact(c); w.told(c) },
 	})
-	use, cancel := context.WithCancel(ctx)
-	w.cancel = cancel
-	client := w.client
-	w.using.Go(func() { w.use(use, client) })
+	ctx, cancel := context.WithCancel(context.Background())
+	w.identity, w.client, w.cancel = identity, client, cancel
+	w.using.Go(func() { renewal.Run(ctx) })
+	w.using.Go(func() { identity.RecordWork(ctx, w.inContact, w.log()) })
+	if !w.idle {
+		w.using.Go(func() { w.use(ctx, client) })
+	}
 }
 
 // end closes the window, interrupting any command.
@@ -105,13 +116,22 @@ func (w *window) end() {
 
 // news queues the window's state for checking against the log.
 func (w *window) news(n feed.News) {
+	if !n.State.Machines.Founded() {
+		return // a new member that has nothing yet
+	}
 	s := seen{at: time.Now(), now: n.State.Queue.Now, mark: markOf(n.State)}
 	if s.mark.sampled() {
 		s.digest, _ = digestOf(n.State)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	s.life = w.life
+	if n.Jump {
+		w.life = lifeIn(n.State)
+	}
+	if w.role == machines.Admin {
+		w.register = registerOf(n.State)
+	}
+	s.run, s.life = w.run, w.life
 	w.claims = append(w.claims, s)
 	w.check()
 }
@@ -120,19 +140,19 @@ func (w *window) news(n feed.News) {
 func (w *window) check() {
 	for len(w.claims) > 0 {
 		s := w.claims[0]
-		p, how := w.site.ledger.place(s)
+		p, how := w.site.of(s.life).place(s)
 		switch {
 		case how == notYet:
 			return
 		case how == unknown:
 			w.claims = w.claims[1:]
 			continue
-		case s.life == w.shown && p.index < w.index:
-			w.site.ledger.failf("the window %s went back from %d to %d", w.id, w.index, p.index)
+		case s.run == w.shown.run && s.life == w.shown.life && p.index < w.index:
+			w.site.failf("the window %s went back from %d to %d", w.name, w.index, p.index)
 		case p.digest != s.digest:
-			w.site.ledger.failf("the window %s shows a state at %d that the log does not come to: %s", w.id, p.index, s.mark)
+			w.site.failf("the window %s shows a state at %d that the log does not come to: %s", w.name, p.index, s.mark)
 		}
-		w.index, w.shown = p.index, s.life
+		w.index, w.shown = p.index, s
 		w.claims = w.claims[1:]
 	}
 }
@@ -142,16 +162,16 @@ func (w *window) settle() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.check(); len(w.claims) > 0 && time.Since(w.claims[0].at) > confirmTimeout {
-		w.site.ledger.failf("the window %s shows a state that the log never had: %s", w.id, w.claims[0].mark)
+		w.site.failf("the window %s shows a state that the log never had: %s", w.name, w.claims[0].mark)
 	}
 	var young []given
 	for _, g := range w.answers {
 		switch {
-		case w.site.ledger.answered(w.id, g.answer):
+		case w.site.answered(g.to, g.answer):
 		case time.Since(g.at) <= confirmTimeout:
 			young = append(young, g)
 		default:
-			w.site.ledger.failf("the window %s was given an answer that is not in the log: %+v", w.id, g.answer)
+			w.site.failf("the window %s was given an answer that is not in the log: %+v", w.name, g.answer)
 		}
 	}
 	w.answers = young
@@ -163,25 +183,46 @@ func (w *window) told(c feed.Contact) {
 	w.contact = c
 }
 
-// fine reports whether the window is closed, or current with all its states verified.
+func (w *window) inContact() bool {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.contact.Current
+}
+
+// lastRegister returns the register as a manager's window has last seen it.
+func (w *window) lastRegister() machines.State {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.register
+}
+
+// fine reports whether the window is closed, or current in the present life with all its states verified.
 func (w *window) fine() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.check() // the window may get the last entry before the watchers
-	return w.client == nil || w.contact.Current && len(w.claims) == 0
+	return w.client == nil || w.contact.Current && w.life == w.site.present().life && len(w.claims) == 0
 }
 
-// do sends a command and saves the answer for checking against the ledger.
+// do sends a command, saves the answer for checking against the ledger, and reports whether it was accepted.
 func (w *window) do(ctx context.Context, client *cluster.Client, c office.Command) (office.Answer, bool) {
-	a, err := client.Do(ctx, c)
-	w.mu.Lock()
-	defer w.mu.Unlock()
+	var id commandID
+	a, err := client.DoKept(ctx, c, func(envelope []byte) error {
+		e, err := wire.DecodeEnvelope(envelope)
+		id = commandID{e.Client, e.Seq}
+		return err
+	})
 	if err != nil {
-		w.unknown++
+		w.site.unanswered.Add(1)
 		return a, false
 	}
-	w.done++
-	w.answers = append(w.answers, given{time.Now(), a})
+	w.site.answers.Add(1)
+	if a.Refusal != nil && w.role == machines.Admin {
+		return a, false // the leader refuses a harmful change outside the log
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.answers = append(w.answers, given{time.Now(), id, a})
 	return a, a.Refusal == nil
 }
 
@@ -197,7 +238,7 @@ func (w *window) use(ctx context.Context, client *cluster.Client) {
 			w.serve(ctx, client)
 		default:
 			w.pause(ctx, 2*w.site.settings.Pace)
-			w.do(ctx, client, queue.CallShown{Call: w.random.Uint64N(20), Display: w.id})
+			w.do(ctx, client, queue.CallShown{Call: w.random.Uint64N(20), Display: w.name})
 		}
 	}
 }
@@ -239,7 +280,7 @@ func (w *window) ticket() queue.Command {
 	}
 	return queue.IssueTicket{
 		Ticket: queue.TicketID(hex.EncodeToString(b[:])), Service: services[w.random.IntN(len(services))].ID,
-		Class: class, Source: queue.FromKiosk, Lang: "pl", Place: w.id,
+		Class: class, Source: queue.FromKiosk, Lang: "pl", Place: w.name,
 	}
 }
 
@@ -252,8 +293,5 @@ func (w *window) pause(ctx context.Context, usual time.Duration) {
 func (w *window) why() string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if !w.contact.Current {
-		return w.id + " has no contact"
-	}
-	return fmt.Sprintf("%s waits to see %d commands", w.id, len(w.claims))
+	return fmt.Sprintf("%s has the contact %+v in incarnation %d, and waits to see %d commands", w.name, w.contact, w.life.number, len(w.claims))
 }

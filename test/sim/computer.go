@@ -1,0 +1,88 @@
+package sim
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"path/filepath"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/identity"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// computer is a disk, a clock and a place in the network.
+type computer struct {
+	site  *Site
+	name  string
+	host  string
+	role  machines.Role
+	clock *clock
+	id    string // in the office; empty until it has joined
+}
+
+// buy returns a new, empty computer. Its host is a number, because a name would be looked up in the real DNS.
+func (o *Site) buy(role machines.Role) *computer {
+	o.bought++
+	c := &computer{
+		site: o, name: fmt.Sprintf("%s%d", role, o.bought), role: role, clock: newClock(),
+		host: fmt.Sprintf("198.18.%d.%d", o.bought/250, 1+o.bought%250),
+	}
+	o.silence(c.host, false)
+	return c
+}
+
+func (c *computer) dir() string { return filepath.Join(c.site.dir, c.name) }
+
+func (c *computer) folder() joining.Folder { return joining.FolderIn(c.dir()) }
+
+// address has a port that no real network can dial, so a call that misses the simulated one fails at once.
+func (c *computer) address() string { return c.host + ":70000" }
+
+func (c *computer) network() cluster.Network { return c.site.lan.Host(c.host) }
+
+func (c *computer) self() cluster.Member { return cluster.Member{ID: c.id, Address: c.address()} }
+
+func (c *computer) log() *slog.Logger {
+	if c.site.settings.Log == nil {
+		return slog.New(slog.DiscardHandler)
+	}
+	return slog.New(slog.NewTextHandler(c.site.settings.Log, nil)).With("on", c.name)
+}
+
+// load reads the computer's identity, as a window does at its start.
+func (c *computer) load() (*cluster.Identity, joining.Papers, error) {
+	id, papers, err := cluster.LoadJoined(c.folder())
+	if err != nil {
+		return nil, papers, err
+	}
+	id.Network, id.Clock = c.network(), c.clock.Now
+	return id, papers, identity.KeepIncarnation(id, c.dir(), c.log().Warn)
+}
+
+// join uses an invitation. If the computer has been in an office, its data is set aside first.
+func (c *computer) join(ctx context.Context, text string) error {
+	invitation, err := joining.ParseInvitation(text)
+	if err == nil && joining.Belongs(c.dir()) {
+		_, err = joining.SetAside(c.dir(), time.Now())
+	}
+	if err != nil {
+		return err
+	}
+	keys, err := c.folder().Keys()
+	if err != nil {
+		return err
+	}
+	papers, err := joining.Newcomer{
+		Key: keys.Machine, Recipient: keys.Recipient, Addresses: []string{c.address()}, Level: office.Level,
+		Version: c.site.version(), Clock: c.clock.Now, Dial: c.network().Dial,
+	}.ByInvitation(ctx, invitation)
+	if err != nil {
+		return err
+	}
+	c.id = papers.Machine
+	return c.folder().Keep(papers)
+}

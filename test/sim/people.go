@@ -1,0 +1,215 @@
+package sim
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/voters"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Action is something that people do to an office. It is counted only when it has had its effect.
+type Action string
+
+// The actions.
+const (
+	Added     Action = "a computer added"
+	Removed   Action = "a computer removed"
+	Refused   Action = "a removal refused"
+	Replaced  Action = "a computer replaced"
+	Marked    Action = "marked as staying on, or not"
+	LoneNight Action = "all but one switched off for a night"
+	Upgraded  Action = "every member upgraded"
+	Raised    Action = "the feature level raised"
+	Warned    Action = "a restore refused beside the running office"
+	Rehearsed Action = "a restored copy run beside the office"
+	Restored  Action = "the office restored from a backup"
+	Recovered Action = "the office recovered on a survivor"
+	KeyUsed   Action = "a manager's computer admitted with the recovery key"
+)
+
+// Actions lists every action.
+func Actions() []Action {
+	return []Action{Added, Removed, Refused, Replaced, Marked, LoneNight, Upgraded, Raised, Warned, Rehearsed, Restored, Recovered, KeyUsed}
+}
+
+// mostKeepers leaves room below the product's limit for computers that join after a disaster.
+const mostKeepers = voters.MaxKeep - 3
+
+// chore is something that the technician does on an ordinary day, whatever else is going on.
+type chore struct {
+	what string
+	does func(*Site)
+}
+
+var chores = []chore{
+	{"adding a computer", (*Site).add},
+	{"removing a computer", (*Site).remove},
+	{"replacing a computer", (*Site).replace},
+	{"a restore beside the office", (*Site).restoreBeside},
+	{"marking a computer", (*Site).mark},
+	{"an upgrade", (*Site).upgrade},
+	{"a backup", (*Site).backUp},
+}
+
+func (o *Site) anyChore() (mend func()) {
+	c := deal(o, &o.chores, chores)
+	o.harmless(c.what, func() { c.does(o) })
+	return nothing
+}
+
+func (o *Site) removal() (mend func()) {
+	o.harmless("removing a computer", o.remove)
+	return nothing
+}
+
+// keepers returns the machines that keep the log according to the register, also those that no longer exist.
+func (o *Site) keepers() []machines.Machine {
+	register := o.present().register()
+	return slices.DeleteFunc(register.Present(), func(m machines.Machine) bool { return !m.Keeps })
+}
+
+// add lets a new computer join. Now and then it is never switched on.
+func (o *Site) add() {
+	if len(o.keepers()) >= mostKeepers {
+		o.remove()
+		return
+	}
+	c := o.buy(o.anyRole())
+	if o.admit(c, cluster.Wanted{Keeps: true, StaysOn: !o.chance(4)}) != nil {
+		return
+	}
+	o.totals.Actions[Added]++
+	if !o.chance(8) {
+		o.install(c)
+	}
+}
+
+// remove removes any computer that keeps the log: one that leads, runs, is off, or is gone.
+func (o *Site) remove() {
+	_ = o.revoke(anyOf(o, o.keepers()).ID) // a refusal is as good
+}
+
+// replace puts a new computer in the place of any that keeps the log. The office removes the old one by itself.
+func (o *Site) replace() {
+	old := anyOf(o, o.keepers())
+	c := o.buy(old.Role)
+	if len(o.keepers()) > mostKeepers || o.admit(c, cluster.Wanted{Replaces: old.ID}) != nil {
+		return
+	}
+	o.install(c)
+	var was, is machines.Machine
+	within := o.votersSettle() + 2*time.Minute // a refused removal is tried again after one
+	done := o.until(within, func() bool {
+		register := o.present().register()
+		was, _ = register.Machine(old.ID)
+		is, _ = register.Machine(machines.ID(c.id))
+		return !was.Belongs()
+	})
+	switch {
+	case done && (is.Name != old.Name || !is.Keeps):
+		o.failf("%+v has replaced %+v", is, old)
+	case done:
+		o.totals.Actions[Replaced]++
+	case !o.upset && !slices.ContainsFunc(o.machines, func(m *machine) bool { return m.power == nil }):
+		o.failf("%s still belongs to the office, %v after %s has begun to replace it", old.ID, within, c.name)
+	}
+}
+
+func (o *Site) revoke(id machines.ID) error {
+	err := o.order(machines.RevokeMachine{Machine: id})
+	var refusal *queue.Refusal
+	if err == nil {
+		o.totals.Actions[Removed]++
+	} else if errors.As(err, &refusal) {
+		o.totals.Actions[Refused]++
+	}
+	return err
+}
+
+func (o *Site) mark() {
+	one := anyOf(o, o.keepers())
+	if o.order(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}) == nil {
+		o.totals.Actions[Marked]++
+	}
+}
+
+// upgrade restarts the members in turn with the next release, and removes the computer that still has the
+// previous one. This program plays every release, so only its version and the office's level change.
+func (o *Site) upgrade() {
+	o.release++
+	o.tell("upgrade to %s", o.version())
+	for _, m := range shuffled(o, o.machines) {
+		if m.power != nil {
+			m.stop()
+			o.live(o.upTo(5 * time.Second))
+			m.start()
+			o.live(o.upTo(10 * time.Second))
+		}
+	}
+	if o.until(patience, o.upgraded) {
+		o.totals.Actions[Upgraded]++
+	}
+	register := o.present().register()
+	if register.Level < office.Level && o.order(machines.RevokeMachine{Machine: laggardID}) == nil &&
+		o.until(patience, func() bool { return o.present().register().Level == office.Level }) {
+		o.totals.Actions[Raised]++
+	}
+}
+
+// upgraded reports whether every machine has told the office of the present release.
+func (o *Site) upgraded() bool {
+	register := o.present().register()
+	return !slices.ContainsFunc(o.machines, func(m *machine) bool {
+		entry, _ := register.Machine(machines.ID(m.id))
+		return entry.Version != o.version()
+	})
+}
+
+// backUp asks any member for a backup.
+func (o *Site) backUp() {
+	m := o.anyMachine()
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	var made cluster.BackupMade
+	identity, _, err := m.load()
+	if err == nil {
+		err = cluster.AskMember(ctx, identity, m.self(), cluster.AboutBackup, nil, &made)
+	}
+	o.tell("backup on %s: %s %s", m.name, outcome(err), made.Problem)
+}
+
+// loneNight shuts every machine but one down, for longer than the leader bears a silent voter. If that one is
+// marked as staying on, it must serve meanwhile.
+func (o *Site) loneNight() {
+	all := shuffled(o, o.machines)
+	stays, others := all[0], all[1:]
+	if len(others) == 0 {
+		return
+	}
+	o.live(o.voters.Healthy + 5*time.Second) // votes go only to a member that has run for so long
+	register := o.present().register()
+	entry, _ := register.Machine(machines.ID(stays.id))
+	o.tell("a night for %s, which is marked: %v", stays.name, entry.StaysOn)
+	for _, m := range others {
+		m.stop()
+		o.live(o.upTo(anyOf(o, []time.Duration{time.Second, 30 * time.Second})))
+	}
+	if night := o.voters.Silent + o.voters.Settle; entry.StaysOn && entry.Belongs() {
+		o.mustServe("switching off all but "+stays.name, night)
+	} else {
+		o.live(night)
+	}
+	for _, m := range shuffled(o, others) {
+		m.start()
+		o.live(o.upTo(30 * time.Second))
+	}
+	o.totals.Actions[LoneNight]++
+	o.mustServe(fmt.Sprintf("a night in which only %s was on", stays.name), o.anyWait())
+}
