@@ -30,6 +30,7 @@ const (
 	TroublePortTaken          = feed.PortTaken
 	TroubleAddressMissing     = feed.AddressMissing
 	TroubleDataDamaged        = feed.DataDamaged
+	TroubleApart              = feed.Apart
 	TroubleBeingRepaired      = feed.BeingRepaired
 	TroubleDiskStuck          = feed.DiskStuck
 	TroubleDataNewer          = feed.DataNewer

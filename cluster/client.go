@@ -132,6 +132,7 @@ var errAlone = errors.New("the member has no contact to the others, or is behind
 // rejected.
 func (c *Client) follow(ctx context.Context) {
 	for next := 0; ctx.Err() == nil && len(c.callable) > 0; next++ {
+		c.learnOrigin()
 		all := machinesOf(c.callable)
 		member := all[next%len(all)]
 		began := time.Now()

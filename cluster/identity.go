@@ -49,10 +49,14 @@ type Identity struct {
 	// Heard is called when a peer presents a newer incarnation than this machine's. If nil, the
 	// identity adopts it.
 	Heard func(joining.Incarnation)
+	// Spares reports whether a dialled peer of an older incarnation is not to learn of this one yet.
+	// If nil, all do.
+	Spares func(Peer) bool
 
 	sealing     string // of a machine that joined; see SealingKey
 	proof       atomic.Pointer[Proof]
 	incarnation atomic.Pointer[joining.Incarnation] // nil means the first incarnation
+	work        atomic.Pointer[work]                // nil until RememberIn
 }
 
 // Proof holds the certificate that an identity presents and the roots that it trusts.
@@ -288,6 +292,9 @@ func (i *Identity) verify(c tls.ConnectionState, member string, usage x509.ExtKe
 	}
 	if err == nil && i.Trusts != nil {
 		err = i.Trusts(p)
+	}
+	if err == nil && member != "" && i.Spares != nil && i.outlived(p) && i.Spares(p) {
+		err = ErrOlderLife // before this side has shown its certificate
 	}
 	if err != nil {
 		return err

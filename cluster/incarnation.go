@@ -1,10 +1,12 @@
 package cluster
 
 import (
+	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"okienko/cluster/joining"
 	"okienko/office/machines"
@@ -47,10 +49,14 @@ func (i *Identity) shown() tls.Certificate {
 // otherwise a compromised machine could cut all windows off from the office.
 func (i *Identity) checkIncarnation(p Peer) error {
 	switch {
+	case i.outlived(p) && i.Apart():
+		return fmt.Errorf("the machine %s belongs to the office of which this one is a restored copy", p.Machine)
 	case p.Incarnation.Compare(i.Incarnation()) <= 0:
 		return nil
 	case !p.Incarnation.SignedBy(i.proof.Load().Roots):
 		return fmt.Errorf("the machine %s speaks of incarnation %d, which the office has not signed", p.Machine, p.Incarnation.Number)
+	case Outlasted(p.Incarnation, i.Spells()):
+		return fmt.Errorf("the machine %s belongs to a copy that was restored from a backup while this office worked", p.Machine)
 	case i.Heard != nil:
 		i.Heard(p.Incarnation)
 	default:
@@ -61,6 +67,27 @@ func (i *Identity) checkIncarnation(p Peer) error {
 
 // outlived reports whether the peer's incarnation is older than this machine's.
 func (i *Identity) outlived(p Peer) bool { return p.Incarnation.Compare(i.Incarnation()) < 0 }
+
+// Origin returns the machine on which the known incarnation began, once for each address. The office
+// key vouches for it, so it counts as a member even where no file or register lists it.
+func (i *Identity) Origin() []Member {
+	in := i.Incarnation()
+	var list []Member
+	for _, address := range in.Addresses {
+		list = append(list, Member{ID: in.Machine, Address: address})
+	}
+	return list
+}
+
+// Greet shakes hands with a machine that has sent a beacon, only to exchange incarnations: after a
+// restore, the office is on a machine that this one has never heard of.
+func (i *Identity) Greet(ctx context.Context, b joining.Beacon) {
+	ctx, cancel := context.WithTimeout(ctx, dialFor+time.Duration(len(b.Addresses))*eachMore)
+	defer cancel()
+	if conn, _, err := i.DialAny(ctx, func() []string { return b.Addresses }, b.Machine, ProtocolWindow); err == nil {
+		conn.NetConn().Close()
+	}
+}
 
 // incarnationOf returns the incarnation of a state.
 func incarnationOf(s *machines.State) (joining.Incarnation, error) {

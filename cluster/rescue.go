@@ -10,7 +10,7 @@ import (
 	"okienko/office/machines"
 )
 
-// ErrOfficeLives means that a majority of voters answers, so the office needs no recovery.
+// ErrOfficeLives means that the office has a leader, so it needs no recovery.
 var ErrOfficeLives = errors.New("most of the machines that vote answer, so the office is not lost")
 
 // OfficeLives is a member's refusal code for ErrOfficeLives.
@@ -29,15 +29,16 @@ func Rescue(ctx context.Context, id *Identity, s *machines.State, members []Memb
 	if err != nil {
 		return err
 	}
-	found := Survey(ctx, id, members)
-	if HasQuorum(found) {
+	found, works := AwaitLeader(ctx, id, members)
+	if works {
 		return ErrOfficeLives
 	}
 	next := max(s.Incarnation, id.Incarnation().Number) + 1
 	for _, one := range found {
 		next = max(next, one.Incarnation+1)
 	}
-	life, err := authority.Incarnate(next, string(on), time.Now())
+	entry, _ := s.Machine(on)
+	life, err := authority.Begin(joining.Incarnation{Number: next, Machine: string(on), Began: time.Now(), Addresses: entry.Addresses})
 	if err != nil {
 		return err
 	}

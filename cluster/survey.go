@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"sync"
+	"time"
 
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -25,6 +26,7 @@ type Stored struct {
 	Works       bool          `json:"works"`  // it is in touch with a majority of them
 
 	Lacks bool `json:"lacks,omitempty"` // it has lost entries, and votes only for members that have them
+	Apart bool `json:"apart,omitempty"` // it is a restored copy that the old office does not follow
 }
 
 // NewerThan reports whether s has a more up-to-date log than other, by Raft's election rule.
@@ -62,6 +64,9 @@ func Survey(ctx context.Context, id *Identity, members []Member) map[machines.ID
 // Newest returns the machine in found with the most up-to-date log.
 func Newest(found map[machines.ID]Stored) (newest Stored) {
 	for _, s := range found {
+		if s.Apart { // the only one that takes an order to recover
+			return s
+		}
 		if newest.Machine == "" || s.NewerThan(newest) || !newest.NewerThan(s) && s.Machine < newest.Machine {
 			newest = s
 		}
@@ -69,8 +74,8 @@ func Newest(found map[machines.ID]Stored) (newest Stored) {
 	return newest
 }
 
-// HasQuorum reports whether the office can continue without recovery: one of the machines found is
-// in contact with a majority, or together they form one.
+// HasQuorum reports whether one of the machines found is in contact with a majority, or together they
+// form one. They may still fail to elect a leader; see AwaitLeader.
 func HasQuorum(found map[machines.ID]Stored) bool {
 	for _, s := range found {
 		if s.Works {
@@ -79,11 +84,39 @@ func HasQuorum(found map[machines.ID]Stored) bool {
 	}
 	voters, there := Newest(found).Voters, 0
 	for _, v := range voters {
-		if one, answers := found[v]; answers && !one.Lacks {
+		if one, answers := found[v]; answers && !one.Lacks && one.Index > 0 {
 			there++
 		}
 	}
 	return 2*there > len(voters)
+}
+
+// Works reports whether the machines found serve the office, so that it needs no recovery.
+func Works(found map[machines.ID]Stored) (works bool) {
+	for _, s := range found {
+		if s.Apart {
+			return false
+		}
+		works = works || s.Works
+	}
+	return works
+}
+
+// electFor is how long a majority may take to elect a leader.
+const electFor = 8 * time.Second
+
+// AwaitLeader is like Survey, and reports whether the office works. If a majority answers without a
+// leader, it gives them time to elect one.
+func AwaitLeader(ctx context.Context, id *Identity, members []Member) (found map[machines.ID]Stored, works bool) {
+	for until := time.Now().Add(electFor); ; pause(ctx, rescueAgain) {
+		next := Survey(ctx, id, members)
+		if ctx.Err() != nil && found != nil {
+			return found, false
+		}
+		if found = next; Works(found) || Newest(found).Apart || !HasQuorum(found) || time.Now().After(until) {
+			return found, Works(found)
+		}
+	}
 }
 
 // MembersIn returns the members in a register, once for each address.

@@ -28,7 +28,7 @@ type rescuer struct {
 
 // The timeouts for a survey and for a recovery.
 const (
-	surveyFor = 5 * time.Second
+	surveyFor = 12 * time.Second
 	rescueFor = 2 * time.Minute
 )
 
@@ -58,12 +58,12 @@ func (r *rescuer) members() []cluster.Member {
 func (r *rescuer) survey(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, surveyFor)
 	defer cancel()
-	found := cluster.Survey(ctx, r.identity, r.members())
+	found, _ := cluster.AwaitLeader(ctx, r.identity, r.members())
 	r.tell(surveyed(r.office(), found, machines.ID(r.identity.Machine)))
 }
 
 func surveyed(register machines.State, found map[machines.ID]cluster.Stored, self machines.ID) flow.Surveyed {
-	s := flow.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.HasQuorum(found)}
+	s := flow.Surveyed{Best: cluster.Newest(found).Machine, Lives: cluster.Works(found)}
 	for _, m := range register.Present() {
 		if !m.Keeps {
 			continue
@@ -72,7 +72,7 @@ func surveyed(register machines.State, found map[machines.ID]cluster.Stored, sel
 		s.Expected++
 		s.Machines = append(s.Machines, flow.Survivor{
 			ID: m.ID, Name: m.Name, Answers: answers, Newest: stored.At, Here: m.ID == self,
-			Empty: stored.Lacks && stored.At == 0,
+			Empty: answers && stored.At == 0,
 		})
 	}
 	return s

@@ -25,6 +25,7 @@ import (
 func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 	key := flags.String("key", "-", "the file with the recovery key, or with the office.key that was made by hand; - reads it from the input")
 	here := flags.Bool("here", false, "go on with this machine though another one that answers knows more")
+	anyway := flags.Bool("anyway", false, "go on though most machines that vote answer, if they have no leader")
 	yes := flags.Bool("yes", false, "do it without a question")
 	return func(ctx context.Context, file string) error {
 		s, c, err := configure(file)
@@ -38,7 +39,7 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 		if err != nil {
 			return err
 		}
-		if err := checkRecoverable(s, known, found, *here); err != nil {
+		if err := checkRecoverable(s, known, found, *here, *anyway); err != nil {
 			return err
 		}
 		authority, err := openOffice(&known.State.Machines, *key)
@@ -48,7 +49,7 @@ func recoverOffice(flags *flag.FlagSet) func(context.Context, string) error {
 		if !*yes && !agreed() {
 			return errors.New("nothing was changed")
 		}
-		in, err := authority.Incarnate(known.Next(), c.ID, time.Now())
+		in, err := authority.Begin(joining.Incarnation{Number: known.Next(), Machine: c.ID, Began: time.Now(), Addresses: cluster.Reachable(c.Listen)})
 		if err != nil {
 			return err
 		}
@@ -113,14 +114,16 @@ func moment(at queue.Moment) string { return at.Time().Local().Format("2006-01-0
 
 // checkRecoverable returns an error if the office should not be recovered here. Otherwise it prints
 // what may be lost.
-func checkRecoverable(s settings, known member.Knowledge, found map[machines.ID]cluster.Stored, here bool) error {
+func checkRecoverable(s settings, known member.Knowledge, found map[machines.ID]cluster.Stored, here, anyway bool) error {
 	newest := cluster.Newest(found)
 	nothing := "Nothing was changed."
 	switch life := s.identity.Incarnation(); {
 	case life.Number > known.Incarnation:
 		return fmt.Errorf("the office was recovered on %s already. Start this machine with \"okienko-member run\": it loads everything from there. %s", life.Machine, nothing)
-	case cluster.HasQuorum(found):
-		return fmt.Errorf("most machines that vote answer, so nothing is lost: start this one with \"okienko-member run\" and leave all of them on. %s", nothing)
+	case cluster.Works(found):
+		return fmt.Errorf("most machines that vote answer and the office works, so nothing is lost: start this one with \"okienko-member run\". %s", nothing)
+	case cluster.HasQuorum(found) && !anyway:
+		return fmt.Errorf("most machines that vote answer: start this one with \"okienko-member run\" and leave all of them on. If the office still does not work, say -anyway. %s", nothing)
 	case newest.Machine != known.Machine && newest.NewerThan(known.Stored) && !here:
 		return fmt.Errorf("%s knows more than this machine: recover the office there. If that cannot be, say -here. %s", newest.Machine, nothing)
 	}

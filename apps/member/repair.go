@@ -113,7 +113,7 @@ func mend(ctx context.Context, m config.Machine, log *slog.Logger) (*member.Prel
 		if failed != nil {
 			return nil, fmt.Errorf("set the store aside: %w", errors.Join(failed, err))
 		}
-		log.Error("the store cannot be used and was set aside", "why", err, "where", aside.Where)
+		log.Error("the store cannot be used and was set aside; tickets that only this machine had are lost to the office", "why", err, "where", aside.Where)
 	case wrong != nil:
 		log.Warn("the store was damaged and is mended", "why", wrong)
 	}

@@ -21,6 +21,7 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 	from := flags.String("from", "", "the backup")
 	key := flags.String("key", "-", "file with the recovery key, or - for the input")
 	name := flags.String("name", hostname(), "what people call this machine")
+	anyway := flags.Bool("anyway", false, "restore though machines of the office work or have newer data; they follow, and that data is lost")
 	return func(_ context.Context, file string) error {
 		if *from == "" {
 			return errors.New("name the backup with -from")
@@ -35,7 +36,7 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 		if err := portIsFree(m.Listen); err != nil {
 			return err
 		}
-		return restoreFrom(m, *from, *key, *name)
+		return restoreFrom(m, *from, *key, *name, *anyway)
 	}
 }
 
@@ -48,7 +49,7 @@ func sayRead(percent int) error {
 	return nil
 }
 
-func restoreFrom(m config.Machine, from, key, name string) error {
+func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 	typed, err := recoveryKey(key)
 	if err != nil {
 		return err
@@ -61,13 +62,26 @@ func restoreFrom(m config.Machine, from, key, name string) error {
 	lacks := 0
 	h, s, err := member.Restore(backup.Watched(in, sayRead), member.Restoring{
 		Dir: m.Data, Key: typed, Machine: name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(), Now: time.Now(),
-		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files },
+		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files }, Beacons: true, Anyway: anyway,
 	})
+	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {
+		return withBetterWay(remains)
+	}
 	if err != nil {
 		return explained(from, err)
 	}
 	fmt.Printf("The office is restored on this machine.\n%s\n"+
-		"What was done after that is lost. Start this machine with \"okienko-member run\". Then let the other machines join\n"+
-		"anew, those that had joined before with -set-aside, and remove the old ones from the list.\n", contents(h, s, lacks))
+		"What was done after that is lost. Start this machine with \"okienko-member run\", and then the others: they follow\n"+
+		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
+		"Type the mail password again. Residents' addresses and numbers come back only from an old machine that had them.\n", contents(h, s, lacks))
 	return nil
+}
+
+// withBetterWay says what to do instead of a restore.
+func withBetterWay(e *cluster.RemainsError) error {
+	way := "If its manager's computer is lost, start Management here and choose \"Manage this office with the recovery key\"."
+	if !e.Works() {
+		way = fmt.Sprintf("Its data reaches to %s. Switch the other machines on, or run \"okienko-member recover\" there.", moment(e.Newest()))
+	}
+	return fmt.Errorf("%w. Nothing was changed.\n%s\nTo test the backup, use \"okienko-member backup -check\". To replace that data with the backup, say -anyway", e, way)
 }

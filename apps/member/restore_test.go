@@ -98,7 +98,7 @@ func (c *computer) end(p *program) {
 
 // TestAnOfficeIsRestoredFromABackup loses the founding machine; only the backup and the recovery
 // key remain. A fresh machine restores the office and admits a new one. An old machine that was
-// merely off is rejected and then rejoins.
+// merely off follows.
 func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if testing.Short() {
 		t.Skip("skipped: it starts many processes")
@@ -137,19 +137,21 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	stick := t.TempDir()
 	burnt.must("backup", "-to", stick)
 	w.Must(ask()) // after the backup, so it is lost
-	w.Close()
-	hall.end(second)
-	burnt.end(first)
 	backups, err := filepath.Glob(filepath.Join(stick, "*.backup"))
 	if err != nil || len(backups) != 1 {
 		t.Fatal(backups, err)
 	}
+	fresh := newComputer(t, "new back office")
+	fresh.refuses("this office is running", "restore", "-from", backups[0], "-key", key)
+	w.Must(ask())
+	w.Close()
+	hall.end(second)
+	burnt.end(first)
 	hall.refuses("there is data in the folder", "restore", "-from", backups[0], "-key", key)
 	if err := os.RemoveAll(burnt.dir); err != nil {
 		t.Fatal(err)
 	}
 
-	fresh := newComputer(t, "new back office")
 	fresh.refusesWrongKeys(backups[0])
 	said := fresh.must("restore", "-from", backups[0], "-key", key, "-name", "new back office")
 	if !strings.Contains(said, "Read: 100 %") || !strings.Contains(said, "Tickets of the last day: 2") || !strings.Contains(said, "Earlier days: 1") {
@@ -173,7 +175,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	}
 
 	// The machine that was off has a ticket that the office has lost. It learns of the new
-	// incarnation and exits; then it can join.
+	// incarnation and exits. Started again, it follows; it can also join anew.
 	old := hall.start("run")
 	select {
 	case <-old.ended:
@@ -183,6 +185,13 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if old.ProcessState.Success() || !strings.Contains(old.text(), "incarnation 1") {
 		t.Errorf("it ended with:\n%s", old.text())
 	}
+	again := hall.start("run")
+	hall.until("follows", func() bool {
+		said, ok := hall.does("status")
+		return ok && strings.Contains(said, "current: true")
+	})
+	hall.says(again, "tickets that only this machine had are lost")
+	hall.end(again)
 	keys, err := vault.Open(filepath.Join(hall.dir, "data"))
 	if err == nil {
 		_, err = keys.Put(vault.NewKey("a booking", time.Now()))

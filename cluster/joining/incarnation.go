@@ -13,6 +13,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math/big"
+	"slices"
 	"strconv"
 	"time"
 
@@ -28,9 +29,13 @@ import (
 // a compromised machine cannot forge one. A new authority signs it again under the same serial
 // number.
 type Incarnation struct {
-	Number  int
-	Machine string    // where it began
-	Began   time.Time // by that machine's clock
+	Number    int
+	Machine   string    // where it began
+	Began     time.Time // by that machine's clock
+	Addresses []string  // of that machine then; older machines may not know it
+	// Tentative marks a restore that found no trace of the office. Machines whose office has outlasted
+	// it do not follow.
+	Tentative bool
 
 	serial *big.Int
 	proof  []*x509.Certificate // one per signing authority, newest first
@@ -39,12 +44,23 @@ type Incarnation struct {
 // incarnationUnit is the OU of incarnation certificates. Machine certificates hold the role there.
 const incarnationUnit = "incarnation"
 
+// tentativeMark is the locality in the certificate of a tentative incarnation.
+const tentativeMark = "tentative"
+
 // mostProofs is how many authorities' signatures are kept.
 const mostProofs = 3
 
 // Incarnate creates and signs the incarnation with the given number, starting on machine.
 func (a Authority) Incarnate(number int, machine string, now time.Time) (Incarnation, error) {
-	return a.prove(Incarnation{Number: number, Machine: machine, Began: now, serial: serial()})
+	return a.Begin(Incarnation{Number: number, Machine: machine, Began: now})
+}
+
+// Begin signs a new incarnation. Its serial number starts with the time, so that a second restore
+// from one backup supersedes the first.
+func (a Authority) Begin(i Incarnation) (Incarnation, error) {
+	i.serial, i.proof = serial(), nil
+	i.serial.Rsh(i.serial, 16).Or(i.serial, new(big.Int).Lsh(big.NewInt(max(0, i.Began.UnixMilli())), 104))
+	return a.prove(i)
 }
 
 // Confirm adds the signature of a, a successor authority, to an incarnation.
@@ -61,11 +77,16 @@ func (a Authority) prove(i Incarnation) (Incarnation, error) {
 	if err != nil {
 		return Incarnation{}, fmt.Errorf("sign incarnation %d: %w", i.Number, err)
 	}
+	var marks []string
+	if i.Tentative {
+		marks = []string{tentativeMark}
+	}
 	cert, err := sign(&x509.Certificate{
 		SerialNumber: i.serial,
 		Subject: pkix.Name{
 			CommonName: i.Machine, OrganizationalUnit: []string{incarnationUnit},
 			Organization: a.Certificate.Subject.Organization, SerialNumber: strconv.Itoa(i.Number),
+			StreetAddress: i.Addresses, Locality: marks,
 		},
 		NotBefore: i.Began, NotAfter: i.Began.Add(authorityFor),
 		// Not usable as a machine's certificate.
@@ -83,7 +104,7 @@ func (a Authority) prove(i Incarnation) (Incarnation, error) {
 func (i Incarnation) First() bool { return i.Number == 0 }
 
 // Compare orders incarnations by number. If two machines started the same number by mistake, the
-// serial number breaks the tie, identically on every machine.
+// serial number breaks the tie in favour of the later one, identically on every machine.
 func (i Incarnation) Compare(other Incarnation) int {
 	if c := cmp.Compare(i.Number, other.Number); c != 0 || i.First() {
 		return c
@@ -144,6 +165,7 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 			return Incarnation{}, fmt.Errorf("read the proof of an incarnation: its number is %q", c.Subject.SerialNumber)
 		case i.First():
 			i = Incarnation{Number: number, Machine: c.Subject.CommonName, Began: c.NotBefore, serial: c.SerialNumber}
+			i.Addresses, i.Tentative = c.Subject.StreetAddress, slices.Contains(c.Subject.Locality, tentativeMark)
 		case number != i.Number || c.SerialNumber.Cmp(i.serial) != 0:
 			return Incarnation{}, errors.New("read the proof of an incarnation: it is of two")
 		}

@@ -71,6 +71,8 @@ func (m *Member) currentWarning() feed.Trouble {
 	switch {
 	case m.store.logs.acks.missing() != (logEnd{}):
 		return feed.BeingRepaired
+	case m.directory.apart.Load():
+		return feed.Apart
 	case m.cfg.Identity.Ended():
 		return feed.CertificateExpired
 	case m.scarce.Load():

@@ -24,7 +24,11 @@ func (m *Member) announce(ctx context.Context) {
 func (m *Member) listenForBeacons(ctx context.Context) {
 	if m.cfg.Beacon {
 		m.cfg.Identity.Beside(func() {
-			joining.ListenAt(ctx, m.listensAt(), m.misses, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) { m.directory.hear(b, cert) })
+			joining.ListenAt(ctx, m.listensAt(), m.misses, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
+				if m.directory.hear(b, cert) {
+					m.cfg.Identity.Greet(ctx, b)
+				}
+			})
 		})
 	}
 }
@@ -53,7 +57,7 @@ func (m *Member) beacon() []byte {
 		m.machine.withState(func(s *office.State) { b.Office, b.Name = s.Machines.Office, s.Queue.Plan.Name.PL })
 		ok = ok && b.Office != ""
 	}
-	if !ok {
+	if !ok || m.directory.apart.Load() {
 		return nil
 	}
 	b.Machine, b.Addresses, b.At = m.cfg.ID, m.ownAddresses(), m.cfg.Clock().UTC()

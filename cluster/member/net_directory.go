@@ -12,6 +12,8 @@ import (
 	"net/netip"
 	"slices"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
@@ -24,10 +26,14 @@ type directory struct {
 	identity *cluster.Identity
 	seeds    []cluster.Member
 	book     *cluster.AddressBook
+	apart    atomic.Bool              // identity.Apart, which reads a file
+	idle     atomic.Pointer[[]string] // old members that may learn of a tentative incarnation; see watchRival
 
 	mu       sync.Mutex // guards what follows
 	register map[machines.ID]machines.Machine
-	bell     chan struct{} // closed at the next change
+	bell     chan struct{}             // closed at the next change
+	vouched  []cluster.Member          // members that another has named, while the register is unknown
+	unknown  map[machines.ID]time.Time // when machines outside the register were first met
 }
 
 func newDirectory(identity *cluster.Identity, seeds []cluster.Member) *directory {
@@ -79,9 +85,48 @@ func (d *directory) machineWithKey(key *ecdsa.PublicKey) (machines.Machine, bool
 	return machines.Machine{}, false
 }
 
-// seeded reports whether a machine is among the initial seeds.
+// listed returns the members that are known without the register: the machine on which the incarnation
+// began, those that another member has named, and the initial seeds.
+func (d *directory) listed() []cluster.Member {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Concat(d.identity.Origin(), d.vouched, d.seeds)
+}
+
+// seeded reports whether a machine is known as a member without the register.
 func (d *directory) seeded(id string) bool {
-	return slices.ContainsFunc(d.seeds, func(m cluster.Member) bool { return m.ID == id })
+	return slices.ContainsFunc(d.listed(), func(m cluster.Member) bool { return m.ID == id })
+}
+
+// contacts returns the other machines that are known as members without the register.
+func (d *directory) contacts() []string {
+	var ids []string
+	for _, m := range d.listed() {
+		if m.ID != d.identity.Machine && !slices.Contains(ids, m.ID) {
+			ids = append(ids, m.ID)
+		}
+	}
+	return ids
+}
+
+// vouch records the members that a current one has named.
+func (d *directory) vouch(members []cluster.Member) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.vouched = members
+}
+
+// unknownFor returns the time since it was first called for a machine.
+func (d *directory) unknownFor(id machines.ID) time.Duration {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.unknown == nil {
+		d.unknown = make(map[machines.ID]time.Time)
+	}
+	if d.unknown[id].IsZero() {
+		d.unknown[id] = time.Now()
+	}
+	return time.Since(d.unknown[id])
 }
 
 var errRemoved = errors.New("the machine was removed from the office")
@@ -121,7 +166,7 @@ func (d *directory) advertisedAddresses(id string) []string {
 
 func (d *directory) seedsOf(id string) []string {
 	var list []string
-	for _, m := range d.seeds {
+	for _, m := range d.listed() {
 		if m.ID == id {
 			list = append(list, m.Address)
 		}
@@ -167,9 +212,12 @@ func (d *directory) calledFrom(id string, from net.Addr) {
 	}
 }
 
-// hear records the addresses in a trusted machine's beacon.
-func (d *directory) hear(b joining.Beacon, cert *x509.Certificate) {
-	if b.Machine != d.identity.Machine && d.identity.Signed(cert) && d.trusts(cluster.PeerWith(cert)) == nil {
-		d.book.Met(b.Machine, b.Addresses...)
+// hear records the addresses in a trusted machine's beacon, and reports whether that machine is a stranger.
+func (d *directory) hear(b joining.Beacon, cert *x509.Certificate) (stranger bool) {
+	if b.Machine == d.identity.Machine || !d.identity.Signed(cert) || d.trusts(cluster.PeerWith(cert)) != nil {
+		return false
 	}
+	d.book.Met(b.Machine, b.Addresses...)
+	_, known := d.machine(b.Machine)
+	return !known && !d.seeded(b.Machine)
 }

@@ -30,6 +30,7 @@ type port struct {
 	files         func(*tls.Conn)
 	upload        func(*tls.Conn)
 	newcomer      func(*tls.Conn)
+	sighting      func(*tls.Conn)
 	chain         func() (tls.Certificate, error) // presented to newcomers
 	member        func(machine string) bool
 	removalReason func(machine string) feed.Trouble // why a machine is rejected
@@ -188,24 +189,29 @@ func (p *port) dispatch(raw net.Conn) {
 		p.window(conn)
 	case protocol == joining.Protocol:
 		p.newcomer(conn)
+	case protocol == cluster.ProtocolSighting:
+		p.sighting(conn)
 	}
 	raw.Close()
 	p.forget(raw)
 }
 
 // accepting returns the port's TLS configuration. It requires a client certificate except from
-// newcomers, which reach only the reception.
+// newcomers, which reach only the reception or get a sighting.
 func (p *port) accepting() *tls.Config {
 	config := p.identity.Accepting()
 	members := config.GetConfigForClient
 	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		if !slices.Equal(hello.SupportedProtos, []string{joining.Protocol}) {
+		asked := hello.SupportedProtos
+		if !slices.Equal(asked, []string{joining.Protocol}) && !slices.Equal(asked, []string{cluster.ProtocolSighting}) {
 			config, err := members(hello)
 			config.VerifyConnection = allowRemovalNotice(config.VerifyConnection)
 			return config, err
 		}
 		own, err := p.chain()
-		return joining.Accepting(own), err
+		config := joining.Accepting(own)
+		config.NextProtos = asked
+		return config, err
 	}
 	return config
 }

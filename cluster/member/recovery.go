@@ -207,7 +207,7 @@ func (m *Member) stored() (cluster.Stored, error) {
 	s := cluster.Stored{
 		Machine: machines.ID(m.cfg.ID), Incarnation: m.cfg.Identity.Incarnation().Number,
 		Index: last.index, Term: last.term, At: at, Voters: votersIn(m.servers()), Works: m.current(),
-		Lacks: m.store.logs.acks.missing() != logEnd{},
+		Lacks: m.store.logs.acks.missing() != logEnd{}, Apart: m.directory.apart.Load(),
 	}
 	s.At = max(s.At, lastAt(m.store.logs, last.index, last.index-min(last.index, lookBack)))
 	return s, nil
@@ -250,7 +250,7 @@ func (m *Member) recoverHere(_ context.Context, _ asker, asked json.RawMessage) 
 		return nil, &cluster.RefusedError{Code: "wrong_request"}
 	case !in.SignedBy(m.cfg.Identity.Proof().Roots):
 		return nil, &cluster.RefusedError{Code: "not_allowed"}
-	case m.current():
+	case m.current() && !m.directory.apart.Load():
 		return nil, errOfficeLives
 	}
 	if err := in.Write(filepath.Join(m.cfg.Dir, orderFile)); err != nil {

@@ -34,7 +34,8 @@ func checkIncarnation(dir string) error {
 // outlived returns the fault that stops a member of a superseded incarnation.
 func outlived(dir string, why error) *Fault {
 	return fault(feed.BeingRepaired, dir, why,
-		"When it starts again, the old store is moved aside and everything is loaded anew. Nothing is deleted.")
+		"When it starts again, the old store is moved aside and everything is loaded anew. "+
+			"Tickets that only this machine had are lost to the office. Nothing is deleted.")
 }
 
 // loadIncarnation sets the identity's incarnation to that of the store.
@@ -44,7 +45,8 @@ func (m *Member) loadIncarnation() error {
 		return storageFault(m.cfg.Dir, err)
 	}
 	m.cfg.Identity.SetIncarnation(lived)
-	m.cfg.Identity.Heard = m.onNewerIncarnation
+	m.cfg.Identity.RememberIn(m.cfg.Dir)
+	m.cfg.Identity.Heard, m.cfg.Identity.Spares = m.onNewerIncarnation, m.spares
 	return nil
 }
 

@@ -70,19 +70,14 @@ func Readmit(ctx context.Context, cfg Config) error {
 
 // askReadmission asks each known member in turn until the leader has demoted this one.
 func askReadmission(ctx context.Context, cfg Config) error {
-	d := newDirectory(cfg.Identity, cfg.Members)
+	d := newDirectory(cfg.Identity, withBeacons(ctx, cfg))
 	var failed error
-	asked := make(map[string]bool)
-	for _, peer := range cfg.Members {
-		if peer.ID == cfg.ID || asked[peer.ID] {
-			continue
-		}
-		asked[peer.ID] = true
-		err := readmitBy(ctx, d, peer.ID)
+	for _, id := range d.contacts() {
+		err := readmitBy(ctx, d, id)
 		if err == nil {
 			return nil
 		}
-		failed = errors.Join(failed, fmt.Errorf("%s: %w", peer.ID, err))
+		failed = errors.Join(failed, fmt.Errorf("%s: %w", id, err))
 	}
 	if failed == nil {
 		failed = errors.New("no other member is known")

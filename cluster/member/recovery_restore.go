@@ -1,6 +1,7 @@
 package member
 
 import (
+	"context"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"okienko/cluster"
@@ -33,11 +35,16 @@ type Restoring struct {
 
 	Beside string          // the folder that the backup lies in, where its pictures and films are
 	Lacks  func(files int) // told how many of those are missing; may be nil
+
+	Network cluster.Network // on which to look for the office; nil means the real one
+	Beacons bool            // look beyond the addresses in the backup
+	Anyway  bool            // replace whatever remains of the office, even if it works
 }
 
 // Restore creates a new machine's data folder from a backup. The office continues there in its
 // next incarnation, with this machine, in the manager's role, as its only member. Machines of the
-// old incarnation are rejected and must join again.
+// old incarnation set their stores aside and follow. The error is a *cluster.RemainsError if some of
+// them work or have newer data.
 //
 // Everything is built and verified in a temporary sibling folder before it is moved into place, so
 // an error leaves nothing behind.
@@ -66,19 +73,40 @@ func Restore(from io.Reader, r Restoring) (backup.Header, *office.State, error) 
 	return h, s, nil
 }
 
-// onlyBackups returns an error if dir contains anything but backups and logs.
+// onlyBackups returns an error if dir contains anything but backups, logs and unused keys.
 func onlyBackups(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return storageFault(dir, err)
 	}
 	for _, e := range entries {
-		if e.Name() != backupFolder && e.Name() != logfile.Folder {
+		if e.Name() != backupFolder && e.Name() != logfile.Folder && !unusedKeys(dir, e.Name()) {
 			return fault(feed.WrongOffice, dir, fmt.Errorf("there is data in the folder: %s", e.Name()),
 				"A backup is restored into an empty data folder. Move this one aside, or name another one under \"data\". Nothing was changed.")
 		}
 	}
 	return nil
+}
+
+// unusedKeys reports whether name is an identity folder as a failed join leaves it.
+func unusedKeys(dir, name string) bool {
+	folder := string(joining.FolderIn(dir))
+	files, err := os.ReadDir(folder)
+	return name == filepath.Base(folder) && err == nil &&
+		!slices.ContainsFunc(files, func(f fs.DirEntry) bool { return filepath.Ext(f.Name()) != ".key" })
+}
+
+// successor returns the unsigned incarnation that supersedes the backup and what remains of the office.
+func (r Restoring) successor(h backup.Header, s *machines.State) (joining.Incarnation, error) {
+	remains, err := cluster.FindRemains(context.Background(), r.Network, s, r.Beacons)
+	if err == nil && !r.Anyway && remains.Outweigh(h.Made) {
+		err = &cluster.RemainsError{Remains: remains}
+	}
+	next := joining.Incarnation{Number: h.Incarnation + 1, Began: r.Now, Addresses: r.Addresses, Tentative: !r.Anyway}
+	for _, one := range remains {
+		next.Number = max(next.Number, one.Incarnation+1)
+	}
+	return next, err
 }
 
 // build creates the contents of the new data folder in next.
@@ -99,6 +127,10 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 	if err != nil {
 		return h, nil, err
 	}
+	life, err := r.successor(h, &s.Machines)
+	if err != nil {
+		return h, nil, err
+	}
 	if err := r.restoreMedia(next, h, secret); err != nil {
 		return h, nil, err
 	}
@@ -111,8 +143,8 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 	if err != nil {
 		return h, nil, fmt.Errorf("admit this machine into the office: %w", err)
 	}
-	life, err := authority.Incarnate(h.Incarnation+1, papers.Machine, r.Now)
-	if err != nil {
+	life.Machine = papers.Machine
+	if life, err = authority.Begin(life); err != nil {
 		return h, nil, err
 	}
 	old, err := BeginAnew(next, Anew{
@@ -197,6 +229,12 @@ func (r Restoring) apply(s *office.State, machine string, seq uint64, c office.C
 // place moves the new files into the data folder. The identity goes last, because it marks the
 // machine as joined.
 func (r Restoring) place(next string) error {
+	identity := filepath.Base(string(joining.FolderIn(next)))
+	if unusedKeys(r.Dir, identity) {
+		if err := os.RemoveAll(filepath.Join(r.Dir, identity)); err != nil {
+			return err
+		}
+	}
 	if err := os.Remove(r.Dir); err == nil || errors.Is(err, fs.ErrNotExist) {
 		if err := durable.Rename(next, r.Dir); err != nil {
 			return err
@@ -207,7 +245,6 @@ func (r Restoring) place(next string) error {
 	if err != nil {
 		return err
 	}
-	identity := filepath.Base(string(joining.FolderIn(next)))
 	for _, last := range []bool{false, true} {
 		for _, e := range entries {
 			if (e.Name() == identity) != last {

@@ -111,7 +111,7 @@ func TestARestoreIsAllOrNothing(t *testing.T) {
 	}
 	nothingIn(t, folder)
 
-	if err := os.MkdirAll(filepath.Join(dir, "identity"), 0o700); err != nil {
+	if err := os.MkdirAll(filepath.Join(dir, "snapshots"), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	var fault *member.Fault

@@ -104,6 +104,9 @@ func (p *Loop[M, Msg, Intent]) Paint(ctx context.Context) {
 // Draw draws the newest model immediately, for a resized window that is about to be shown. It must
 // be called on the toolkit's thread.
 func (p *Loop[M, Msg, Intent]) Draw() {
+	if covered(p.stale) {
+		return
+	}
 	var model M
 	p.Read(func(m M) { model = m })
 	p.draw(model)

@@ -22,12 +22,13 @@ import (
 
 // Link is a window's connection to the office.
 type Link struct {
-	client *cluster.Client
-	outbox *outbox
-	health health
-	cancel context.CancelCauseFunc
-	done   sync.WaitGroup
-	asked  chan os.Signal // termination signals
+	client  *cluster.Client
+	outbox  *outbox
+	health  health
+	absence absence
+	cancel  context.CancelCauseFunc
+	done    sync.WaitGroup
+	asked   chan os.Signal // termination signals
 
 	data string // the data folder
 
@@ -60,7 +61,8 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.end = sync.OnceFunc(func() { close(l.ended) })
 	signal.Notify(l.asked, os.Interrupt, syscall.SIGTERM)
 	l.endOnSignal(ctx)
-	l.health.tell = both(contact, both(s.watchRemoval(l), l.reportClock))
+	l.absence.since = time.Now()
+	l.health.tell = both(both(l.absence.note, contact), both(s.watchRemoval(l), l.reportClock))
 	l.outbox = newOutbox(s.commandStore())
 	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
 	known := identity.NewAddressKeeper(s.Machine, s.Log)
@@ -72,7 +74,8 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.done.Go(func() { known.Run(ctx) })
 	l.done.Go(func() { renewal.Run(ctx) })
 	news = both(known.News, both(renewal.News, news))
-	news = withZone(both(s.updateRegister(l), news))
+	returning := make(returner, 1)
+	news = withZone(both(both(s.updateRegister(l), returning.news(s)), news))
 	heard := both(renewal.Contact, l.health.setContact)
 	l.client = cluster.Open(cluster.ClientConfig{
 		Identity: s.Identity, Members: members, News: news, Contact: heard, Log: s.Log,
@@ -80,6 +83,8 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	})
 	l.outbox.sender = l.client
 	l.done.Go(func() { l.outbox.run(ctx) })
+	l.done.Go(func() { returning.run(ctx, s, l.client) })
+	l.done.Go(func() { s.Identity.RecordWork(ctx, l.inContact, s.Log) })
 	if s.Machine.Member {
 		k := &supervisor.Keeper{
 			File: s.File, Data: s.Machine.Data, Settings: supervisor.Settings(s.File, s.Machine.Office),

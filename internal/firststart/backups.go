@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/internal/appshell"
@@ -125,13 +126,33 @@ const mostBackups = 50
 // summary.
 func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
 	h, state, why := s.readBackup(ctx, o)
+	var summary flow.BackupSummary
+	if why == "" {
+		summary = holds(o.Path, h, state)
+		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
+		summary.Remains = against(found, h)
+	}
 	switch {
 	case ctx.Err() != nil:
 	case why != "":
 		s.loop.Send(flow.Failed{Why: why})
 	default:
-		s.loop.Send(holds(o.Path, h, state))
+		s.loop.Send(summary)
 	}
+}
+
+// against describes the remains of an office, if they outweigh its backup.
+func against(found cluster.Remains, h backup.Header) (r flow.Remains) {
+	if !found.Outweigh(h.Made) {
+		return r
+	}
+	for _, one := range found {
+		r.Addresses = append(r.Addresses, one.Address)
+	}
+	if r.Works = found.Works(); found.Newest() > 0 {
+		r.Newest = found.Newest().Time().Local()
+	}
+	return r
 }
 
 // readBackup decrypts and reads a backup, reporting progress. On failure, why is a catalogue key.
@@ -170,7 +191,7 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 	return flow.BackupSummary{
 		Office: map[string]string{"pl": names.PL, "en": names.EN, "uk": names.UK},
 		Made:   h.Made.Time().Local(), By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
-		MediaLacks: backup.MediaLacking(filepath.Dir(path), h),
+		MediaLacks: backup.MediaLacking(filepath.Dir(path), h), Secrets: len(s.Bookings.Keys()) > 0,
 	}
 }
 
@@ -178,6 +199,9 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 // because other programs can see arguments.
 func (s *start) restore(ctx context.Context, r flow.Restore) {
 	args := []string{"restore", "-from", r.Path, "-key", "-", "-name", r.Machine}
+	if r.Anyway {
+		args = append(args, "-anyway")
+	}
 	why := s.runMember(ctx, args, r.Key+"\n", func(line string) {
 		if percent, ok := progress(line); ok {
 			s.loop.Send(flow.Progress{Percent: percent})

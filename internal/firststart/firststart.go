@@ -47,6 +47,9 @@ type start struct {
 // so, the caller should exit. When the user completes it, the program restarts as part of the
 // office.
 func Begin(a fyne.App, args []string, role machines.Role) bool {
+	if err := finishJoining(args); err != nil {
+		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
+	}
 	file, machine, newcomer := appshell.Newcomer(args, role)
 	if !newcomer {
 		return false
@@ -143,14 +146,20 @@ func wholeScreen() bool {
 func (s *start) settings() flow.Config {
 	c := flow.Config{Role: string(s.role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
+	c.KeptBy = identity.Accounts(machinefile.Accounts(s.file)).Keeper()
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {
 		c.Office, c.Key = s.unfinished()
 	}
-	for _, l := range i18n.LanguagesFrom(s.machine.Language) {
-		c.Languages = append(c.Languages, l.Code)
-	}
+	c.Languages = s.languages()
 	return c
+}
+
+func (s *start) languages() (codes []string) {
+	for _, l := range i18n.LanguagesFrom(s.machine.Language) {
+		codes = append(codes, l.Code)
+	}
+	return codes
 }
 
 // listen sends the flow the offices discovered on the network. If discovery does not work, the
@@ -172,6 +181,8 @@ func (s *start) carry(i flow.Intent) {
 	switch i := i.(type) {
 	case flow.Join:
 		s.runTask(func(ctx context.Context) { s.join(ctx, i) })
+	case flow.Admit:
+		s.runTask(func(ctx context.Context) { s.admit(ctx, i) })
 	case flow.Found:
 		s.runTask(func(ctx context.Context) { s.found(ctx, i) })
 	case flow.FindBackups:

@@ -11,6 +11,7 @@ import (
 	"regexp"
 	"strings"
 
+	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/internal/config"
@@ -150,6 +151,7 @@ func reason(err error, complaint string) string {
 	}
 	for problem, why := range map[error]string{
 		backup.ErrKey: "welcome.backup_key", backup.ErrDamaged: "welcome.backup_damaged", backup.ErrUnknown: "welcome.backup_damaged",
+		cluster.ErrOfficeRuns: flow.RemainsAppeared, cluster.ErrNewerData: flow.RemainsAppeared,
 	} {
 		if strings.Contains(complaint, problem.Error()) {
 			return why

@@ -15,6 +15,7 @@ func KeepIncarnation(id *cluster.Identity, data string, warn func(msg string, ar
 		return err
 	}
 	id.SetIncarnation(known)
+	id.RememberIn(data)
 	id.Heard = func(i joining.Incarnation) {
 		id.AdvanceIncarnation(i)
 		err := os.MkdirAll(data, 0o700)

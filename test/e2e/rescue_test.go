@@ -10,6 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/office/queue"
 	"okienko/test/lab"
 	"okienko/test/loopback"
 )
@@ -24,6 +28,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	program := filepath.Join(programs(t), "okienko-member")
 	l := newLab(t)
 	defer l.Close()
+	l.Hurry()
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
 	burns, lives := emptyComputer(t, l, "first"), emptyComputer(t, l, "second")
@@ -50,7 +55,7 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 	manager.sees("Odpowiada jeden komputer")
 	manager.confirmsRescue(paper)
 	manager.sees("Teraz dodaj komputery")
-	current(t, ctx, program, lives)
+	servesAfterRescue(t, ctx, program, lives)
 	if old, err := filepath.Glob(filepath.Join(filepath.Dir(lives), "data", "before-incarnation-1-*", "log.db")); err != nil || len(old) != 1 {
 		t.Errorf("the old store was not kept: %v, %v", old, err)
 	}
@@ -63,6 +68,7 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	program := filepath.Join(programs(t), "okienko-member")
 	l := newLab(t)
 	defer l.Close()
+	l.Hurry()
 	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
 	lost, damaged, sound := emptyComputer(t, l, "first"), emptyComputer(t, l, "second"), emptyComputer(t, l, "third")
@@ -111,7 +117,23 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	}
 	run("other", sound) // as its service would
 	manager.sees("Teraz dodaj komputery")
-	current(t, ctx, program, damaged)
+	servesAfterRescue(t, ctx, program, damaged)
+}
+
+// servesAfterRescue waits until the voters have settled, and serves somebody at a computer.
+func servesAfterRescue(t *testing.T, ctx context.Context, program, file string) {
+	t.Helper()
+	must(t, lab.UntilSettled(ctx, program, file, 1))
+	identity, papers, err := cluster.LoadJoined(joining.FolderIn(filepath.Join(filepath.Dir(file), "data")))
+	must(t, err)
+	w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)})
+	w.OpenDay()
+	desk, issue := w.State().Queue.Plan.Desks[0], clustertest.Issue()
+	issue.Service = desk.Services[0]
+	w.Must(queue.TakeDesk{Desk: desk.ID, Clerk: "Anna"})
+	w.Must(issue)
+	w.Must(queue.CallNext{Desk: desk.ID})
+	w.Must(queue.StartServing{Desk: desk.ID})
 }
 
 // foundsOffice founds the office "Lesznowola" on a computer, and returns the file of its recovery key.

@@ -90,6 +90,9 @@ func (m Model) surveying() page.Page {
 	if m.rescue.survey.Lives {
 		p.Left[2] = page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("rescue.lives")}
 	}
+	if m.mayRescue() && m.answering() == len(m.rescue.survey.Machines) && !m.contact.Current && !m.stoppedByDamage() {
+		p.Left = slices.Insert(p.Left, 1, page.Block{Kind: page.Body, Text: phrase.T("rescue.no_leader")})
+	}
 	if !m.mayRescue() {
 		p.Buttons = p.Buttons[:1]
 	}

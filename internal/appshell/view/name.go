@@ -1,5 +1,5 @@
-// Package view draws the two things that any window may have to show: its computer's name, and that
-// it is out of order.
+// Package view draws what any window may have to show: its computer's name, that it is out of order,
+// and an offer to join again.
 package view
 
 import (

@@ -118,10 +118,26 @@ type BackupSummary struct {
 	Lacks   int    // earlier days missing
 
 	MediaLacks int // pictures and films that are not beside it
+
+	Secrets bool    // the office has a mail password or residents' contacts, which no backup opens
+	Remains Remains // zero unless they speak against a restore
+}
+
+// Remains describes the machines of an office that work, or have newer data than its backup.
+type Remains struct {
+	Addresses []string
+	Works     bool
+	Newest    time.Time // zero if they do not tell
 }
 
 // Restore asks to restore the office from a backup on this machine.
-type Restore struct{ Path, Key, Machine string }
+type Restore struct {
+	Path, Key, Machine string
+	Anyway             bool // the remains of the office are to follow
+}
+
+// RemainsAppeared is the Why of a restore that has found the office after the summary was shown.
+const RemainsAppeared = "restore.runs"
 
 // Restored reports that Restore succeeded.
 type Restored struct{}

@@ -17,6 +17,8 @@ type Config struct {
 	Version   string   // of the program
 	Belongs   bool     // there is another office's data on this machine
 	Removed   bool     // that office has removed the machine
+	KeptBy    string   // another account, under which this computer is a member
+	Lost      bool     // the program runs, but has lost its office
 	Chance    int      // random; selects the key groups to retype
 
 	// The name and new recovery key of an office whose creation was left unfinished.
@@ -55,6 +57,7 @@ type Model struct {
 
 	idle int // MembershipChecked since the last input or page
 
+	admission   admission
 	restore     restoring
 	founded     bool // the office was created here
 	wasRestored bool // the office was restored
@@ -81,6 +84,7 @@ const (
 	choosing   place = "restore" // a backup
 	unlocking  place = "restore-key"
 	reading    place = "reading"
+	declining  place = "restore-remains"
 	agreeing   place = "restore-agree"
 	rebuilding place = "restoring"
 )
@@ -102,6 +106,9 @@ func New(cfg Config) Model {
 		// A removed machine goes straight to joining. Its old data is no longer usable.
 		m.at, m.aside = coding, true
 	}
+	if cfg.Lost {
+		m.at = coding
+	}
 	if cfg.facesResidents() {
 		m.at = closed
 	}
@@ -110,6 +117,13 @@ func New(cfg Config) Model {
 
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
+	if m.cfg.Lost {
+		return updateLost(m, msg)
+	}
+	return update(m, msg)
+}
+
+func update(m Model, msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case page.Pressed:
 		return m.pressed(msg.ID)
@@ -153,9 +167,14 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 		return m.progress(msg), nil
 	case BackupSummary:
 		return m.opened(msg), nil
+	case Admitted, StandsStill:
+		return m.admitted(msg), nil
 	case Restored:
 		return m.restored(), nil
 	case Failed:
+		if msg.Why == RemainsAppeared && m.at == rebuilding {
+			return m.unlockingDoes(nextID) // looks again, and says what it finds
+		}
 		if m.busy() {
 			from := m.from
 			m = m.turn(failed)
@@ -171,7 +190,7 @@ func (m Model) asks() bool { return !m.busy() && m.at != done && m.at != keeping
 // busy reports whether an operation is in progress.
 func (m Model) busy() bool {
 	switch m.at {
-	case joining, comparing, founding, finishing, reading, rebuilding:
+	case joining, comparing, admitting, founding, finishing, reading, rebuilding:
 		return true
 	}
 	return false
@@ -205,18 +224,20 @@ func (m Model) pressed(id string) (Model, []Intent) {
 
 // acts holds each page's button handler.
 var acts = map[place]func(Model, string) (Model, []Intent){
+	keying: Model.keyingDoes, standing: Model.standingDoes,
 	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.joiningDoes,
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
-	agreeing: Model.agreeingDoes, closed: Model.closedDoes,
+	agreeing: Model.agreeingDoes, closed: Model.closedDoes, declining: Model.decliningDoes,
 }
 
 // pages holds the function that builds each page.
 var pages = map[place]func(Model) page.Page{
+	keying: Model.keying, admitting: Model.admitting, standing: Model.standing,
 	starting: Model.starting, coding: Model.coding, joining: Model.joining, comparing: Model.comparing,
 	failed: Model.failed, naming: Model.naming, founding: Model.founding, finishing: Model.founding, keeping: Model.keeping,
 	checking: Model.checking, done: Model.done, choosing: Model.choosing, unlocking: Model.unlocking,
-	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding, closed: Model.closed,
+	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding, closed: Model.closed, declining: Model.declining,
 }
 
 // Page describes what the window shows now.
@@ -225,6 +246,9 @@ func (m Model) Page() page.Page {
 	p.Name = string(m.at)
 	if p.Under.Empty() {
 		p.Under = phrase.T("welcome.program." + m.cfg.Role)
+	}
+	if m.cfg.Lost && m.at == coding {
+		p.Left = append([]page.Block{m.lostNote()}, p.Left...)
 	}
 	p.Line, p.Narrow = m.line, true
 	return m.look.On(p)

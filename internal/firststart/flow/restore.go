@@ -2,6 +2,7 @@ package flow
 
 import (
 	"strconv"
+	"strings"
 	"time"
 
 	"okienko/internal/page"
@@ -15,6 +16,7 @@ const (
 	backupsID = "backups"
 	secretID  = "secret"
 	aboutID   = "about"
+	sureID    = "sure"
 )
 
 // restoring is the state of the restore pages.
@@ -164,30 +166,48 @@ func (m Model) agreeing() page.Page {
 	}
 	yes := onward("welcome.do_restore", "warning")
 	yes.Primary = false
-	return page.Page{
-		Title: phrase.T("welcome.title_restore"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("welcome.agree_lead")},
-			{Kind: page.Facts, ID: aboutID, Rows: facts},
+	p := page.Page{
+		Title: phrase.T("welcome.title_restore"), Share: 0.5,
+		Left: []page.Block{wholeBackup(), {Kind: page.Facts, ID: aboutID, Rows: facts}},
+		Right: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("restore.question")},
 			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.agree_lost")},
+			{Kind: page.Body, Text: phrase.T("restore.only_checking")},
 			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID]},
 		},
 		Buttons: []screen.Item{back(), yes},
 	}
+	if h.Secrets {
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("restore.secrets")})
+	}
+	if m.overrides() {
+		p.Right[1].Weight, p.Right[1].Text = page.Alarm, phrase.T("restore.anyway")
+		p.Right[2] = page.Block{Kind: page.Field, ID: sureID, Text: phrase.T("admin.field_type_name", "Name", h.name(m.look.Lang)), Value: m.fields[sureID]}
+	}
+	return p
+}
+
+func wholeBackup() page.Block {
+	return page.Block{Kind: page.Note, ID: "whole", Glyph: "check", Text: phrase.T("restore.whole")}
 }
 
 func (m Model) agreeingDoes(id string) (Model, []Intent) {
+	name := m.restore.holds.name(m.look.Lang)
 	switch {
+	case id == backID && m.overrides():
+		return m.turn(declining), nil
 	case id == backID:
 		return m.turn(unlocking), nil
 	case id != nextID:
 		return m, nil
+	case m.overrides() && !strings.EqualFold(m.field(sureID), name):
+		return m.say("admin.line_other_name", "Name", name), nil
 	case m.field(machineID) == "":
 		return m.say("welcome.line_no_machine"), nil
 	}
 	m = m.turn(rebuilding)
 	m.from, m.restore.percent = agreeing, 0
-	return m, []Intent{Restore{Path: m.restore.path, Key: m.secret(), Machine: m.field(machineID)}}
+	return m, []Intent{Restore{Path: m.restore.path, Key: m.secret(), Machine: m.field(machineID), Anyway: m.overrides()}}
 }
 
 func (m Model) rebuilding() page.Page { return m.working("welcome.restoring") }
@@ -205,9 +225,10 @@ func (m Model) opened(h BackupSummary) Model {
 	if m.at != reading {
 		return m
 	}
-	m = m.turn(agreeing)
-	m.restore.holds = h
-	return m
+	if m.restore.holds = h; m.overrides() {
+		return m.write(page.Typed{ID: sureID}).turn(declining)
+	}
+	return m.turn(agreeing)
 }
 
 // restored clears the key and shows the final page.
@@ -215,6 +236,18 @@ func (m Model) restored() Model {
 	m = m.write(page.Typed{ID: secretID}).turn(done)
 	m.wasRestored = true
 	return m
+}
+
+// afterRestore says what is left to do.
+func (m Model) afterRestore() []page.Block {
+	blocks := []page.Block{
+		{Kind: page.Body, Text: phrase.T("restore.done_follow")},
+		{Kind: page.Body, Text: phrase.T("restore.done_remove")},
+	}
+	if m.restore.holds.Secrets {
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "secrets", Weight: page.Warning, Text: phrase.T("restore.done_secrets")})
+	}
+	return blocks
 }
 
 // forRestore reports whether the failure occurred while reading or restoring a backup.

@@ -59,7 +59,14 @@ var backups = flow.BackupsFound{Files: []flow.Backup{
 
 var held = flow.BackupSummary{
 	Office: map[string]string{"pl": "Urząd Gminy Lesznowola", "en": "Lesznowola Commune Office", "uk": "Адміністрація гміни Лешноволя"},
-	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1,
+	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1, Secrets: true,
+}
+
+// beside returns the summary of a backup whose office still answers.
+func beside(works bool) flow.BackupSummary {
+	h := held
+	h.Remains = flow.Remains{Addresses: []string{"192.168.10.31:7411", "192.168.10.32:7411"}, Works: works, Newest: h.Made.Add(14 * time.Hour)}
+	return h
 }
 
 func restore(msgs ...flow.Msg) flow.Model {
@@ -82,6 +89,7 @@ func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"start":         window(flow.Config{Version: "0.3.540 (9beb424, 2026-11-20)"}),
 		"start-desk":    window(flow.Config{Role: "desk", Version: "0.3.540 (9beb424, 2026-11-20)"}),
+		"kept-by":       window(flow.Config{Role: "desk", KeptBy: "a.kowalska"}),
 		"answers":       window(flow.Config{Role: "kiosk", Version: "0.3.540 (9beb424, 2026-11-20)"}, flow.AnswersChecked{File: "/etc/okienko/answers.yaml", First: badFile.Details[0]}),
 		"removed":       window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
 		"removed-kiosk": window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),
@@ -93,6 +101,9 @@ func scenes() map[string]flow.Model {
 		"joined":        join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
 		"wrong-code":    join(press("next"), flow.Failed{Why: "joining.wrong_code"}),
 		"other-data":    window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
+		"by-key":        byKey(),
+		"by-key-stands": byKey(press("next"), standsStill),
+		"by-key-done":   byKey(press("next"), admitted),
 		"restore":       restore(),
 		"restore-none":  window(flow.Config{}, pick("restore"), flow.BackupsFound{}, write("path", "/media/anna"), press("next"), flow.BackupsFound{In: "/media/anna"}),
 		"restore-key":   restore(pick(backups.Files[0].Path), write("secret", key)),
@@ -101,6 +112,11 @@ func scenes() map[string]flow.Model {
 		"restore-other": unlocked(flow.Failed{Why: "welcome.backup_key"}),
 		"restore-torn":  unlocked(flow.Failed{Why: "welcome.backup_damaged"}),
 		"restore-agree": unlocked(held),
+		"restore-runs":  unlocked(beside(true)),
+		"restore-newer": unlocked(beside(false)),
+		"restore-force": unlocked(beside(true), press("anyway")),
+		"lost-kiosk":    window(flow.Config{Role: "kiosk", Lost: true}, lesznowola),
+		"lost-desk":     window(flow.Config{Role: "desk", Lost: true}, lesznowola),
 		"restoring":     unlocked(held, press("next"), flow.Progress{Percent: 70}),
 		"restored":      unlocked(held, press("next"), flow.Restored{}),
 		"found":         found(),

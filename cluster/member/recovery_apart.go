@@ -1,0 +1,96 @@
+package member
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+)
+
+// A restored office may turn out to be a copy of one that works on, whose machines decline to follow
+// it (cluster.Spell). The copy then keeps away from them until a person switches it off or rescues it.
+
+// rivalEvery is how often a restored office asks its silent members whether they work on.
+const rivalEvery = time.Second
+
+// tellSighting answers cluster.Sight.
+func (m *Member) tellSighting(conn *tls.Conn) {
+	s, err := m.stored()
+	if err != nil {
+		return
+	}
+	_ = conn.SetWriteDeadline(time.Now().Add(handshakeFor))
+	_ = json.NewEncoder(conn).Encode(cluster.Sighting{Incarnation: s.Incarnation, At: s.At, Works: s.Works, Spells: m.cfg.Identity.Spells()})
+}
+
+func (m *Member) recordWork(ctx context.Context) {
+	m.cfg.Identity.RecordWork(ctx, m.current, m.cfg.Log)
+}
+
+// spares keeps a tentative incarnation from an old member until watchRival has asked around. One that
+// has just been switched on would follow, although its office works.
+func (m *Member) spares(p cluster.Peer) bool {
+	idle := m.directory.idle.Load()
+	return m.cfg.Identity.Incarnation().Tentative && (idle == nil || !slices.Contains(*idle, string(p.Machine)))
+}
+
+// watchRival sets this member apart once it finds the old office working. An old member counts as idle
+// after two rounds without that, since the first may have begun before the cable was plugged in.
+func (m *Member) watchRival(ctx context.Context) {
+	id := m.cfg.Identity
+	var before []string
+	for m.directory.apart.Store(id.Apart()); !m.directory.apart.Load() && ctx.Err() == nil; wait(ctx, rivalEvery) {
+		var answered, idle []string
+		for _, s := range m.sightSilent(ctx) {
+			if cluster.Outlasted(id.Incarnation(), s.Spells) {
+				m.standApart(s)
+				return
+			}
+			if answered = append(answered, string(s.Machine)); slices.Contains(before, string(s.Machine)) {
+				idle = append(idle, string(s.Machine))
+			}
+		}
+		before = answered
+		m.directory.idle.Store(&idle)
+	}
+}
+
+func (m *Member) standApart(rival cluster.Sighting) {
+	m.cfg.Log.Error("the office works on its old machines, which do not follow this restored copy: switch this machine off, or rescue the office here to replace their data",
+		"machine", rival.Machine, "address", rival.Address)
+	if err := m.cfg.Identity.KeepApart(); err != nil {
+		m.cfg.Log.Error("machines of the working office may still be drawn to this copy", "error", err)
+	}
+	m.directory.idle.Store(nil)
+	m.directory.apart.Store(true)
+}
+
+// sightSilent asks the members that do not answer the leader of a tentative incarnation.
+func (m *Member) sightSilent(ctx context.Context) (all []cluster.Sighting) {
+	id := m.cfg.Identity
+	if !id.Incarnation().Tentative || !m.leads() {
+		return nil
+	}
+	var asking sync.WaitGroup
+	var mu sync.Mutex // guards all
+	for _, machine := range m.directory.keepers() {
+		if machine == m.cfg.ID || m.control.report(machine).Reachable {
+			continue
+		}
+		for _, address := range m.directory.addresses(machine) {
+			asking.Go(func() {
+				if s, err := cluster.Sight(ctx, id.Via(), id.Proof().Roots, address); err == nil {
+					mu.Lock()
+					defer mu.Unlock()
+					all = append(all, s)
+				}
+			})
+		}
+	}
+	asking.Wait()
+	return all
+}

@@ -1,0 +1,98 @@
+package member
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// A restored office runs on a machine that the old members have never heard of, and does not know
+// those that joined after the backup. The incarnation names its first machine, so each side can
+// introduce itself.
+
+const (
+	seekEvery = 2 * time.Second
+	// returnFor is how long a machine has to introduce itself before it is registered under its ID.
+	returnFor = time.Minute
+)
+
+// seekOffice introduces this member to the others, and learns who they are, while nobody leads it.
+func (m *Member) seekOffice(ctx context.Context) {
+	for ; ctx.Err() == nil; wait(ctx, seekEvery) {
+		if !m.cfg.Identity.Incarnation().First() && !m.led() {
+			_ = slices.ContainsFunc(m.directory.contacts(), func(id string) bool { return m.returnTo(ctx, id) == nil })
+		}
+	}
+}
+
+func (m *Member) returnTo(ctx context.Context, id string) error {
+	ctx, cancel := context.WithTimeout(ctx, changeFor)
+	defer cancel()
+	papers, _ := joining.FolderIn(m.cfg.Dir).Papers() // a machine with keys from files has none, and no name
+	l := peerConn{id: id}
+	defer l.close()
+	var members []cluster.Member
+	self := cluster.Returning{Name: papers.Name, Keeps: true, Addresses: m.ownAddresses()}
+	if err := l.ask(ctx, m.directory, cluster.AboutReturn, self, &members); err != nil {
+		return err
+	}
+	m.directory.vouch(members)
+	return nil
+}
+
+// welcomeBack registers the asking machine if it is unknown, and names the members.
+func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+	var r cluster.Returning
+	switch {
+	case json.Unmarshal(asked, &r) != nil:
+		return nil, errWrongRequest
+	case !m.current():
+		return nil, errRetry
+	}
+	if p, unknown := m.stranger(from.Machine); unknown {
+		var level int
+		m.machine.withState(func(s *office.State) { level = s.Machines.Level }) // it reports its own later
+		entry := m.entry(p, level)
+		entry.Name, entry.Keeps, entry.StaysOn, entry.Addresses = cmp.Or(r.Name, entry.Name), r.Keeps, r.Keeps, r.Addresses
+		ctx, cancel := context.WithTimeout(ctx, changeFor)
+		defer cancel()
+		answer, err := m.submitWithRetry(ctx, machines.RegisterMachine{Machine: entry})
+		if err != nil {
+			return nil, errRetry
+		}
+		if answer.Refusal != nil {
+			return nil, &cluster.RefusedError{Code: string(answer.Refusal.Code)}
+		}
+	}
+	var members []cluster.Member
+	for _, a := range m.callable() {
+		members = append(members, cluster.Member{ID: a.Machine, Address: a.Address})
+	}
+	return members, nil
+}
+
+// stranger returns a peer that has connected and is not in the register.
+func (m *Member) stranger(id machines.ID) (cluster.Peer, bool) {
+	if _, known := m.directory.machine(string(id)); known {
+		return cluster.Peer{}, false
+	}
+	m.met.mu.Lock()
+	defer m.met.mu.Unlock()
+	if i := slices.IndexFunc(m.met.list, func(p cluster.Peer) bool { return p.Machine == id }); i >= 0 {
+		return m.met.list[i], true
+	}
+	return cluster.Peer{}, false
+}
+
+// awaitsReturn reports whether an unknown peer is still expected to introduce itself.
+func (m *Member) awaitsReturn(p cluster.Peer) bool {
+	joined := p.Office != "" && p.Role != machines.Web
+	return joined && !m.cfg.Identity.Incarnation().First() && m.directory.unknownFor(p.Machine) < returnFor
+}

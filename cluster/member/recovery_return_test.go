@@ -1,0 +1,310 @@
+package member_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"log/slog"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/cluster/vault"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+)
+
+// formerOffice is an office that is about to be restored.
+type formerOffice struct {
+	t       *testing.T
+	key     string
+	manager *clustertest.Formed
+	w       *clustertest.Window
+}
+
+func briskly(c *member.Config) {
+	hasten(c)
+	c.Rehearsal.DutyEvery, c.Rehearsal.OwnTime, c.BackupEvery = 50*time.Millisecond, true, time.Hour
+}
+
+func foundFormer(t *testing.T) *formerOffice {
+	o := &formerOffice{t: t}
+	o.manager, o.key = clustertest.FoundTuned(t, officetest.Plan(withOffer), briskly)
+	o.w = o.manager.Window()
+	o.w.Until("appointments can be booked", takesBookings)
+	return o
+}
+
+// add joins a member and waits until it has caught up.
+func (o *formerOffice) add(name string, role machines.Role) *clustertest.Formed {
+	f := clustertest.Machine(o.t)
+	f.Tune = briskly
+	id := f.Join(o.w.Invite(name, role, true).Text).Machine
+	f.Start()
+	health(o.t, o.w, name+" has caught up", following(id))
+	return f
+}
+
+func following(ids ...string) func(cluster.Health) bool {
+	return func(h cluster.Health) bool {
+		return !slices.ContainsFunc(ids, func(id string) bool {
+			return !slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
+				return string(m.Machine) == id && m.Listed && m.Reachable && m.Index > 0 && m.Behind == 0
+			})
+		})
+	}
+}
+
+// book makes an appointment with a contact, on the first day that has room.
+func (o *formerOffice) book() booking.ID {
+	token := newToken()
+	sealed, err := o.w.SealContact(o.t.Context(), booking.Contact{Mail: residentMail, Phone: residentPhone, Token: token})
+	for day := 2; err == nil && day < 14; day++ {
+		y, m, d := time.Now().AddDate(0, 0, day).Date()
+		at, _ := o.w.State().Bookings.Zone.Moment(calendar.Date{Year: y, Month: m, Day: d}, 10*60)
+		a, failed := o.w.Do(o.t.Context(), booking.BookByStaff{Booking: token.ID(), Service: "id-card", At: at, Lang: "en", Contact: sealed})
+		if err = failed; err == nil && a.Refusal == nil {
+			return token.ID()
+		}
+	}
+	o.t.Fatal("nothing was booked:", err)
+	return ""
+}
+
+// unplugged is the network of a computer on which a restore is rehearsed.
+type unplugged struct{ cluster.Network }
+
+func (unplugged) Dial(context.Context, string) (net.Conn, error) { return nil, errors.New("no cable") }
+
+// restore returns a fresh machine with the restored office, not started yet.
+func (o *formerOffice) restore(text []byte, r member.Restoring) (*clustertest.Formed, error) {
+	f := clustertest.Machine(o.t) // with keys, as after a failed join
+	f.Tune = briskly
+	r.Dir, r.Key, r.Machine, r.Addresses, r.Now = f.Dir, o.key, "fresh", []string{f.Address}, time.Now()
+	_, _, err := member.Restore(bytes.NewReader(text), r)
+	return f, err
+}
+
+func (o *formerOffice) startRestored(text []byte, r member.Restoring) *clustertest.Formed {
+	o.t.Helper()
+	f, err := o.restore(text, r)
+	if err != nil {
+		o.t.Fatal(err)
+	}
+	f.Start()
+	return f
+}
+
+// follows waits until a running member has heard of a newer incarnation, and restarts it as its program would.
+func follows(t *testing.T, f *clustertest.Formed) {
+	t.Helper()
+	failsWith(t, f.Member, feed.BeingRepaired)
+	f.Stop()
+	cfg := member.Config{Dir: f.Dir, Log: slog.New(slog.DiscardHandler)}
+	err := cfg.FromFolder(f.Folder)
+	if _, outlived := member.Mend(f.Dir, func(order string) error { return member.DoOrder(order, f.Dir) }); outlived != nil && err == nil {
+		_, err = member.SetAside(f.Dir, cfg.ID, outlived, time.Now())
+	}
+	if err == nil {
+		_, err = member.CarryOut(cfg)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	until(t, "it is taken in", func() bool { return member.ComeBack(t.Context(), cfg, member.CheckStore) == nil })
+	f.Start()
+}
+
+func keysOn(f *clustertest.Formed) int {
+	files, _ := filepath.Glob(filepath.Join(f.Dir, vault.Folder, "*"))
+	return len(files)
+}
+
+// One old member is in the backup. The other joined after it, and hears of the restore from the first.
+func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	desk := o.add("desk", machines.Desk)
+	kept := o.book()
+	text := backedUp(t, o.w)
+	late := o.add("late", machines.Desk)
+	o.book()
+	until(t, "both have both keys", func() bool { return keysOn(desk) == 2 && keysOn(late) == 2 })
+	window := desk.Window()
+	window.Until("it knows the office", takesBookings)
+	for _, f := range []*clustertest.Formed{late, desk, o.manager} {
+		f.Stop()
+	}
+
+	fresh := o.startRestored(text, member.Restoring{})
+	desk.Start()
+	follows(t, desk)
+	window.Until("the old window follows", incarnation(1))
+	late.Start()
+	follows(t, late)
+	w := fresh.Window()
+	health(t, w, "both have caught up and vote", func(h cluster.Health) bool {
+		return following(desk.Papers().Machine, late.Papers().Machine)(h) && len(votersOf(h)) == 3
+	})
+	register := w.State().Machines
+	if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" {
+		t.Errorf("the late machine is registered as %+v", entry)
+	}
+	until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
+	wantContacts(t, w, []booking.ID{kept}, kept)
+
+	desk.Stop() // past the grace of a key that was never listed, the other one is erased
+	desk.Tune = func(c *member.Config) {
+		briskly(c)
+		c.Clock = func() time.Time { return time.Now().Add(2 * vault.Grace) }
+	}
+	desk.Start()
+	until(t, "the key of the lost booking is erased", func() bool { return keysOn(desk) == 1 })
+	fresh.Stop()
+	o.w = window
+	o.book()
+}
+
+func TestARestoreNoticesTheOffice(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	desk := o.add("desk", machines.Desk)
+	text := backedUp(t, o.w)
+	o.book()
+	refused := func(want error) {
+		t.Helper()
+		f, err := o.restore(text, member.Restoring{})
+		if entries, _ := os.ReadDir(f.Dir); !errors.Is(err, want) || len(entries) != 1 {
+			t.Fatalf("%v, and the folder holds %v", err, entries)
+		}
+	}
+	refused(cluster.ErrOfficeRuns)
+	o.book()
+	if s := o.w.State().Machines; len(s.Machines) != 2 || s.Incarnation != 0 {
+		t.Errorf("the attempt has left a trace: %+v", s.Machines)
+	}
+	o.manager.Member.Drop()
+	o.manager.Member = nil
+	o.w.UntilContact("the office stands", func(c feed.Contact) bool { return !c.Current })
+	refused(cluster.ErrNewerData)
+
+	o.manager.Start()
+	o.w.UntilContact("it works again", isCurrent)
+	fresh := o.startRestored(text, member.Restoring{Anyway: true})
+	follows(t, o.manager)
+	follows(t, desk)
+	health(t, fresh.Window(), "the working office has yielded", following(o.manager.Papers().Machine, desk.Papers().Machine))
+}
+
+// The restore is rehearsed without a network, and its computer is then plugged in.
+func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	asleep := o.add("asleep", machines.Desk)
+	text := backedUp(t, o.w)
+	asleep.Stop()
+	roots, err := joining.Roots(o.manager.Papers().Authorities)
+	if err != nil {
+		t.Fatal(err)
+	}
+	until(t, "the office has worked for a whole second", func() bool {
+		s, err := cluster.Sight(t.Context(), new(cluster.Identity).Via(), roots, o.manager.Address)
+		return err == nil && s.Spells[0].Until.After(s.Spells[0].From)
+	})
+	rehearsal, err := o.restore(text, member.Restoring{Network: unplugged{}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	asleep.Start() // it has no memory of work, so only the copy's silence protects it
+	rehearsal.Start()
+	identity, papers, err := cluster.LoadJoined(rehearsal.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	members := cluster.MembersOf(papers)
+	until(t, "the copy stands apart", func() bool {
+		beat, err := cluster.Ask(t.Context(), knowing(t, identity, rehearsal), members[0])
+		return err == nil && beat.Trouble == feed.Apart
+	})
+	o.book()
+	health(t, o.w, "the office is whole", following(asleep.Papers().Machine))
+	if s := o.w.State(); s.Machines.Incarnation != 0 || len(o.manager.Member.Failed())+len(asleep.Member.Failed()) > 0 {
+		t.Fatal("the office has yielded")
+	}
+
+	// The person decides for the copy after all.
+	w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: members})
+	w.Until("the copy", incarnation(1))
+	register, rescued := w.State().Machines, make(chan error, 1)
+	go func() {
+		rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(papers.Machine), o.key)
+	}()
+	failsWith(t, rehearsal.Member, feed.BeingRepaired)
+	rehearsal.Stop()
+	cfg := member.Config{Dir: rehearsal.Dir}
+	if err = cfg.FromFolder(rehearsal.Folder); err == nil {
+		_, err = member.CarryOut(cfg)
+	}
+	rehearsal.Start()
+	if err := errors.Join(err, <-rescued); err != nil {
+		t.Fatal(err)
+	}
+	follows(t, o.manager)
+	o.w.Until("the old window follows", incarnation(2))
+}
+
+// knowing gives an identity what a window reads from its machine's data folder.
+func knowing(t *testing.T, id *cluster.Identity, f *clustertest.Formed) *cluster.Identity {
+	known, err := joining.Known(f.Dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	id.SetIncarnation(known)
+	id.RememberIn(f.Dir)
+	return id
+}
+
+// Two of three voters answer, but cannot reach each other.
+func TestAMajorityWithoutALeaderIsRescued(t *testing.T) {
+	t.Parallel()
+	o, given := trio(t)
+	w := o.Window("m3")
+	w.Until("the office", hasTickets(given))
+	register := wholeRegister(o, w)
+	o.Drop("m1")
+	o.Cut("m3")
+	until(t, "a majority answers without a leader", func() bool {
+		found := cluster.Survey(t.Context(), o.Identity("window"), o.Members)
+		return cluster.HasQuorum(found) && !cluster.Works(found)
+	})
+	rescued := make(chan error, 1)
+	go func() {
+		rescued <- cluster.Rescue(t.Context(), o.Identity("window"), &register, o.Members, "m3", officeKey(t, o))
+	}()
+	select {
+	case err := <-rescued:
+		t.Fatal(err)
+	case <-o.Running("m3").Failed():
+	}
+	o.Stop("m3")
+	if _, err := member.CarryOut(o.Config("m3")); err != nil {
+		t.Fatal(err)
+	}
+	o.Start("m3")
+	if err := <-rescued; err != nil {
+		t.Fatal(err)
+	}
+	w.Must(clustertest.Issue())
+	w.Until("nothing is lost", func(s *office.State) bool { return incarnation(1)(s) && hasTickets(given+1)(s) })
+}

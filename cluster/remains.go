@@ -1,0 +1,195 @@
+package cluster
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// ProtocolSighting is for machines without a certificate: the member sends a Sighting and closes the
+// connection. Neither side presents an incarnation, so asking changes nothing in the office.
+const ProtocolSighting = "okienko/sighting/1"
+
+// Sighting is what a member tells anybody about itself.
+type Sighting struct {
+	Machine machines.ID `json:"-"`
+	Address string      `json:"-"`
+
+	Incarnation int          `json:"incarnation"`
+	At          queue.Moment `json:"at"`    // of the last command that it has
+	Works       bool         `json:"works"` // it is in contact with a majority
+	Spells      []Spell      `json:"spells,omitempty"`
+}
+
+const (
+	sightFor    = 3 * time.Second
+	maxSighting = 4 << 10
+)
+
+// Sight asks whoever listens at an address, and fails unless one of the roots has signed its
+// certificate. A member of an older release tells nothing, and is taken to work.
+func Sight(ctx context.Context, via Network, roots []*x509.Certificate, address string) (Sighting, error) {
+	ctx, cancel := context.WithTimeout(ctx, sightFor)
+	defer cancel()
+	s, err := sight(ctx, via, roots, address, ProtocolSighting)
+	if err != nil && ctx.Err() == nil {
+		s, err = sight(ctx, via, roots, address, joining.Protocol)
+	}
+	return s, err
+}
+
+func sight(ctx context.Context, via Network, roots []*x509.Certificate, address, protocol string) (Sighting, error) {
+	raw, err := via.Dial(ctx, address)
+	if err != nil {
+		return Sighting{}, err
+	}
+	defer raw.Close()
+	defer context.AfterFunc(ctx, func() { raw.Close() })()
+	conn := tls.Client(raw, &tls.Config{
+		MinVersion: tls.VersionTLS13, NextProtos: []string{protocol},
+		InsecureSkipVerify: true, // checked by signedByOffice
+		VerifyConnection:   func(c tls.ConnectionState) error { return signedByOffice(c.PeerCertificates, roots) },
+	})
+	if err := conn.Handshake(); err != nil {
+		return Sighting{}, err
+	}
+	s := Sighting{Machine: PeerOf(conn).Machine, Address: address, Works: true}
+	if protocol == ProtocolSighting {
+		err = json.NewDecoder(io.LimitReader(conn, maxSighting)).Decode(&s)
+	}
+	return s, err
+}
+
+// signedByOffice checks a member's chain regardless of the date.
+func signedByOffice(shown, roots []*x509.Certificate) error {
+	if len(shown) == 0 || PeerWith(shown[0]).Role == machines.Web {
+		return errors.New("the other side is no member")
+	}
+	office, others := Proof{Roots: roots}, Proof{Roots: shown[1:]}
+	_, err := shown[0].Verify(x509.VerifyOptions{Roots: office.pool(), Intermediates: others.pool(), CurrentTime: shown[0].NotAfter})
+	return err
+}
+
+// SameOffice reports whether papers were issued by this machine's office.
+func (i *Identity) SameOffice(p joining.Papers) bool {
+	shown, err := joining.Certificates(append([][]byte{p.Certificate}, p.Authorities...))
+	return err == nil && signedByOffice(shown, i.Proof().Roots) == nil
+}
+
+// Remains lists the members of an office that still answer, sorted by ID.
+type Remains []Sighting
+
+// hearFor covers one round of beacons.
+const hearFor = joining.BeaconEvery + time.Second
+
+// FindRemains looks for the members of the office in a register: at their addresses and, if beacons
+// is set, on the local network. via may be nil.
+func FindRemains(ctx context.Context, via Network, s *machines.State, beacons bool) (Remains, error) {
+	var authorities [][]byte
+	for _, a := range s.Authorities {
+		authorities = append(authorities, a.Certificate)
+	}
+	roots, err := joining.Roots(authorities)
+	if err != nil {
+		return nil, err
+	}
+	network := &Identity{Network: via}
+	var (
+		asking sync.WaitGroup
+		mu     sync.Mutex // guards found
+		found  = make(map[machines.ID]Sighting)
+		asked  = make(map[string]bool)
+	)
+	ask := func(address string) {
+		if asked[address] {
+			return
+		}
+		asked[address] = true
+		asking.Go(func() {
+			if one, err := Sight(ctx, network.Via(), roots, address); err == nil {
+				mu.Lock()
+				defer mu.Unlock()
+				found[one.Machine] = one
+			}
+		})
+	}
+	members := MembersIn(s)
+	for _, m := range members {
+		ask(m.Address)
+	}
+	if beacons {
+		network.Beside(func() { hearOffice(ctx, beaconsFor(members), s.Office, roots, ask) })
+	}
+	asking.Wait()
+	all := slices.SortedFunc(maps.Values(found), func(a, b Sighting) int { return strings.Compare(string(a.Machine), string(b.Machine)) })
+	return all, ctx.Err()
+}
+
+// hearOffice passes on the addresses in one round of an office's beacons.
+func hearOffice(ctx context.Context, only netip.Addr, office string, roots []*x509.Certificate, heard func(address string)) {
+	ctx, cancel := context.WithTimeout(ctx, hearFor)
+	defer cancel()
+	joining.ListenAt(ctx, only, func() bool { return true }, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
+		if b.Office == office || signedByOffice([]*x509.Certificate{cert}, roots) == nil {
+			for _, address := range b.Addresses {
+				heard(address)
+			}
+		}
+	})
+}
+
+// Works reports whether the office is running.
+func (r Remains) Works() bool {
+	return slices.ContainsFunc(r, func(s Sighting) bool { return s.Works })
+}
+
+// Newest returns the time of the last command that any of them has.
+func (r Remains) Newest() (at queue.Moment) {
+	for _, s := range r {
+		at = max(at, s.At)
+	}
+	return at
+}
+
+// Outweigh reports whether a restore from a backup of that time would stop a working office or
+// discard newer data.
+func (r Remains) Outweigh(backup queue.Moment) bool { return r.Works() || r.Newest() > backup }
+
+// RemainsError refuses a restore that the remains of the office outweigh.
+type RemainsError struct{ Remains }
+
+// What a RemainsError is, for errors.Is.
+var (
+	ErrOfficeRuns = errors.New("this office is running")
+	ErrNewerData  = errors.New("a machine of this office has newer data than the backup")
+)
+
+func (e *RemainsError) Unwrap() error {
+	if e.Works() {
+		return ErrOfficeRuns
+	}
+	return ErrNewerData
+}
+
+func (e *RemainsError) Error() string {
+	var at []string
+	for _, s := range e.Remains {
+		at = append(at, s.Address)
+	}
+	return fmt.Sprintf("%v: it answers at %s", e.Unwrap(), strings.Join(at, ", "))
+}

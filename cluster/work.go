@@ -1,0 +1,137 @@
+package cluster
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/statefile"
+)
+
+// A restore cannot see an office that is on another network, as when somebody rehearses it. Each
+// machine therefore notes when its office worked, and does not follow a restore that the office has
+// outlasted.
+
+const (
+	noteEvery = time.Second
+	saveEvery = time.Minute
+	// longestGap is the longest loss of contact within one spell.
+	longestGap = 30 * time.Second
+	// settledAfter is how long old machines that are switched on after a restore may work together
+	// before they meet the restored office, and still follow it.
+	settledAfter = 2 * time.Minute
+)
+
+// Spell is a period in which a machine was in contact with a working office, by its own clock.
+type Spell struct {
+	Origin string    `json:"origin,omitempty"` // the machine on which the office's incarnation began
+	From   time.Time `json:"from"`
+	Until  time.Time `json:"until"`
+	Open   bool      `json:"open,omitempty"` // it has not ended
+}
+
+func (s Spell) settled() bool { return s.Until.Sub(s.From) >= settledAfter }
+
+// outlasts reports whether the office worked while a tentative incarnation began, or long after.
+func (s Spell) outlasts(in joining.Incarnation) bool {
+	if !in.Tentative || s.Origin == in.Machine || s.From.IsZero() {
+		return false
+	}
+	before, after := s.From.Before(in.Began), s.Until.After(in.Began.Add(time.Second)) // Began is in whole seconds
+	return before && s.Open || after && (before || s.settled())
+}
+
+// Outlasted reports whether a machine with these spells declines to follow an incarnation.
+func Outlasted(in joining.Incarnation, spells []Spell) bool {
+	return slices.ContainsFunc(spells, func(s Spell) bool { return s.outlasts(in) })
+}
+
+// work is what a machine remembers of its office's work. Its programs share the files.
+type work struct {
+	settled *statefile.File[Spell]  // the last long spell
+	apart   *statefile.File[string] // the origin of an incarnation that keeps away from older ones
+
+	mu   sync.Mutex // guards last
+	last Spell
+}
+
+// RememberIn makes the identity use the record of the office's work in a data folder. Without one it
+// follows every newer incarnation.
+func (i *Identity) RememberIn(data string) {
+	i.work.Store(&work{settled: statefile.Open[Spell](data, "worked"), apart: statefile.Open[string](data, "apart")})
+}
+
+// RecordWork notes when works reports true, until ctx is done.
+func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.Logger) {
+	w := i.work.Load()
+	if w == nil {
+		return
+	}
+	var saved time.Time
+	for ended := false; !ended; pause(ctx, noteEvery) {
+		ended = ctx.Err() != nil
+		s := w.note(works(), i.Incarnation().Machine, i.now().Round(0))
+		due := ended || !s.Open || s.Until.Sub(saved).Abs() >= saveEvery
+		if s.Open = false; !due || !s.settled() || s.Until.Equal(saved) {
+			continue
+		}
+		saved = s.Until
+		if err := w.settled.Change(func(kept *Spell) { *kept = s }); err != nil {
+			log.Warn("the next start will not know when the office last worked", "error", err)
+		}
+	}
+}
+
+func (w *work) note(works bool, origin string, now time.Time) Spell {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.last.Open = works; !works {
+		return w.last
+	}
+	if w.last.Origin != origin || now.Sub(w.last.Until).Abs() > longestGap {
+		w.last.Origin, w.last.From = origin, now
+	}
+	w.last.Until = now
+	return w.last
+}
+
+// Spells returns the machine's latest spell of work, and its last long one. Either may be zero.
+func (i *Identity) Spells() []Spell {
+	w := i.work.Load()
+	if w == nil {
+		return nil
+	}
+	kept := w.settled.Read()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return []Spell{w.last, kept}
+}
+
+// LastWorked returns when the machine was last in contact with its office, or zero if that is unknown.
+func (i *Identity) LastWorked() (at time.Time) {
+	for _, s := range i.Spells() {
+		if s.Until.After(at) {
+			at = s.Until
+		}
+	}
+	return at
+}
+
+// KeepApart makes this machine's programs shun older incarnations for as long as the present one
+// lasts, so that no machine of a working office learns of it.
+func (i *Identity) KeepApart() error {
+	w := i.work.Load()
+	if w == nil {
+		return nil
+	}
+	return w.apart.Change(func(origin *string) { *origin = i.Incarnation().Machine })
+}
+
+// Apart reports whether KeepApart is in force.
+func (i *Identity) Apart() bool {
+	w, in := i.work.Load(), i.Incarnation()
+	return w != nil && in.Tentative && w.apart.Read() == in.Machine
+}

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"context"
+	"log/slog"
+	"testing"
+	"time"
+
+	"okienko/cluster/joining"
+)
+
+func TestWhoFollowsARestore(t *testing.T) {
+	began := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+	spell := func(from, until time.Duration) Spell { return Spell{From: began.Add(from), Until: began.Add(until)} }
+	for name, c := range map[string]struct {
+		spell    Spell
+		declines bool
+	}{
+		"never worked":                    {Spell{}, false},
+		"lost before the restore":         {spell(-time.Hour, -time.Minute), false},
+		"just switched on afterwards":     {spell(time.Hour, time.Hour+10*time.Second), false},
+		"worked during the restore":       {spell(-time.Second, 5*time.Second), true},
+		"has worked for long since":       {spell(time.Hour, 2*time.Hour), true},
+		"works, with a clock that lags":   {Spell{From: began.Add(-time.Hour), Until: began.Add(-time.Minute), Open: true}, true},
+		"worked with the restored office": {Spell{Origin: "fresh", From: began, Until: began.Add(time.Hour)}, false},
+	} {
+		in := joining.Incarnation{Number: 1, Machine: "fresh", Began: began, Tentative: true}
+		if Outlasted(in, []Spell{c.spell}) != c.declines {
+			t.Errorf("%s: it declines: %v", name, !c.declines)
+		}
+		if in.Tentative = false; Outlasted(in, []Spell{c.spell}) {
+			t.Errorf("%s: it declines a rescue", name)
+		}
+	}
+}
+
+func TestALongSpellOutlivesTheProgram(t *testing.T) {
+	data, now := t.TempDir(), time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+	first := &Identity{Clock: func() time.Time { return now }}
+	first.RememberIn(data)
+	for until := now.Add(settledAfter); now.Before(until); now = now.Add(longestGap) {
+		first.work.Load().note(true, "", now)
+	}
+	ended, end := context.WithCancel(t.Context())
+	end()
+	first.RecordWork(ended, func() bool { return true }, slog.New(slog.DiscardHandler))
+
+	next := new(Identity)
+	next.RememberIn(data)
+	if !next.LastWorked().Equal(now) || !Outlasted(joining.Incarnation{Machine: "fresh", Began: now.Add(-time.Minute), Tentative: true}, next.Spells()) {
+		t.Errorf("the next start knows %+v", next.Spells())
+	}
+}
+
+func TestTheLaterOfTwoRestoresWins(t *testing.T) {
+	office, err := joining.NewAuthority("", time.Now())
+	var last joining.Incarnation
+	for n := 0; err == nil && n < 20; n++ {
+		var next joining.Incarnation
+		if next, err = office.Incarnate(1, "fresh", time.Now().Add(time.Duration(n)*time.Second)); err == nil && next.Compare(last) <= 0 {
+			t.Fatal("the earlier one wins")
+		}
+		last = next
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}

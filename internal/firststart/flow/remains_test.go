@@ -1,0 +1,68 @@
+package flow
+
+import "testing"
+
+func besideTheOffice(works bool) BackupSummary {
+	return BackupSummary{
+		Office: map[string]string{"pl": "Urząd", "en": "Town Hall"}, Made: saved.Made,
+		Remains: Remains{Addresses: []string{"10.0.0.2:7411"}, Works: works},
+	}
+}
+
+func TestEnterNeverRestoresBesideTheOffice(t *testing.T) {
+	for _, works := range []bool{true, false} {
+		p := atBackupSummary(t)
+		p.tell(besideTheOffice(works))
+		p.on(declining)
+		p.press(nextID)
+		p.press(nextID)
+		if a := p.asked().(Admit); a.Addresses[0] != "10.0.0.2:7411" || a.Key == "" || a.Rescue {
+			t.Errorf("asked was %+v", a)
+		}
+	}
+}
+
+func TestRestoringAnywayNeedsTheOfficesName(t *testing.T) {
+	p := atBackupSummary(t)
+	p.tell(besideTheOffice(true))
+	p.press(anywayID)
+	p.press(nextID)
+	p.on(agreeing)
+	p.write(sureID, "town hall")
+	p.press(nextID)
+	if r := p.asked().(Restore); !r.Anyway {
+		t.Errorf("asked was %+v", r)
+	}
+}
+
+func TestAnOfficeThatAppearsDuringARestoreIsShown(t *testing.T) {
+	p := atBackupSummary(t)
+	p.tell(BackupSummary{})
+	p.press(nextID)
+	if r := p.asked().(Restore); r.Anyway {
+		t.Errorf("asked was %+v", r)
+	}
+	p.tell(Failed{Why: RemainsAppeared})
+	if _, again := p.asked().(OpenBackup); !again {
+		t.Fatal("it does not look again")
+	}
+	p.tell(besideTheOffice(true))
+	p.on(declining)
+}
+
+func TestALostWindowGivesItsScreenBack(t *testing.T) {
+	for role, leaves := range map[string]bool{"kiosk": true, "hall": true, "desk": false} {
+		p := begin(t, Config{Role: role, Lost: true})
+		p.on(coding)
+		for range lostIdleChecks {
+			p.tell(MembershipChecked{})
+		}
+		if leaves != (len(p.sent) == 1) {
+			t.Errorf("left alone, a %s asks %v", role, p.sent)
+		}
+		p.sent = nil
+		if p.press(backID); p.asked() != (Leave{}) {
+			t.Errorf("a %s goes back to the first start", role)
+		}
+	}
+}

@@ -1,0 +1,259 @@
+package firststart
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"okienko/cluster/joining"
+	"okienko/cluster/vault"
+	"okienko/internal/apploop"
+	"okienko/internal/appshell"
+	shellview "okienko/internal/appshell/view"
+	"okienko/internal/config"
+	"okienko/internal/durable"
+	"okienko/internal/enrol"
+	"okienko/internal/firststart/flow"
+	"okienko/internal/firststart/view"
+	"okienko/internal/i18n"
+	"okienko/internal/machinefile"
+	"okienko/internal/repaint"
+	"okienko/internal/supervisor"
+	"okienko/office/machines"
+	"okienko/widgets"
+)
+
+// rejoinKey accepts the offer to join again.
+var rejoinKey = &desktop.CustomShortcut{KeyName: fyne.KeyG, Modifier: fyne.KeyModifierControl}
+
+// rejoining is the offer to join again, in a window that has lost its office.
+type rejoining struct {
+	app    fyne.App
+	window fyne.Window
+	shell  *appshell.Shell
+	link   *appshell.Link
+	role   machines.Role
+}
+
+// OfferJoining lets a window that has long been out of contact join again, until ctx is done. The
+// program runs on meanwhile, and gets its screen back as soon as the office answers.
+func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Shell, l *appshell.Link, role machines.Role) {
+	if !s.Machine.Joins {
+		return
+	}
+	r := &rejoining{a, w, s, l, role}
+	accepted := make(chan struct{}, 1)
+	var offer *shellview.Offer // owned by the toolkit's thread
+	accept := func() {
+		if offer.Shown() {
+			apploop.Replace(accepted, struct{}{})
+		}
+	}
+	show := func() {
+		if offer == nil {
+			label := i18n.Translate(i18n.LanguagesFrom(s.Machine.Language)[0].Code, "rejoin.offer", 0, nil)
+			offer = shellview.NewOffer(w, label, "Ctrl+G", accept)
+			w.Canvas().AddShortcut(rejoinKey, func(fyne.Shortcut) { accept() })
+		}
+		offer.Show()
+	}
+	for offered := false; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-accepted:
+			onToolkit(ctx, func() { offer.Hide() })
+			r.ask(ctx)
+		case <-time.After(heardEvery):
+		}
+		switch lost := l.Lost(); {
+		case lost:
+			onToolkit(ctx, show)
+			offered = true
+		case offered:
+			onToolkit(ctx, func() { offer.Hide() })
+			offered = false
+		}
+	}
+}
+
+// onToolkit queues do for the toolkit's thread, unless the window is closing.
+func onToolkit(ctx context.Context, do func()) {
+	fyne.Do(func() {
+		if ctx.Err() == nil {
+			do()
+		}
+	})
+}
+
+// ask shows the joining pages until the user leaves them or the office is back.
+func (r *rejoining) ask(program context.Context) {
+	ctx, leave := context.WithCancel(program)
+	defer leave()
+	s := &start{app: r.app, role: r.role, machine: r.shell.Machine, end: func() {}}
+	cfg := flow.Config{Role: string(r.role), Lost: true, Languages: s.languages()}
+	v := view.New(func(m any) { s.loop.Send(m) })
+	var uncover func() // owned by the toolkit's thread
+	contrast := false
+	s.loop = apploop.New(flow.New(cfg), flow.Update, func(m flow.Model) {
+		if ctx.Err() != nil {
+			return
+		}
+		p, first := m.Page(), uncover == nil
+		if first {
+			restore, resume := r.remember(), s.loop.Cover()
+			uncover = func() { restore(); resume() }
+		}
+		if first || p.Contrast != contrast {
+			contrast = p.Contrast
+			r.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
+		}
+		if v.Show(p); first {
+			repaint.SetContent(r.window, v.Content())
+			v.Attach(r.window.Canvas())
+		}
+	})
+	go s.loop.Paint(ctx)
+	go s.listen(ctx)
+	go s.loop.Tick(ctx, heardEvery, func() flow.Msg {
+		if !r.link.Lost() {
+			leave()
+		}
+		return flow.MembershipChecked{}
+	})
+	s.loop.Send(flow.MembershipChecked{}) // draws the first page
+	s.loop.Dispatch(ctx, func(i flow.Intent) {
+		switch i := i.(type) {
+		case flow.Join:
+			s.runTask(func(ctx context.Context) { r.join(ctx, i, s.loop.Send) })
+		case flow.Cancel:
+			s.cancel()
+		case flow.Leave, flow.Start:
+			leave()
+		}
+	})
+	s.cancel()
+	s.orders.Wait()
+	if staged(r.shell.Machine).Joined() {
+		r.link.StopMember()
+		r.link.Restart()
+	}
+	onToolkit(program, func() {
+		if uncover != nil {
+			uncover()
+		}
+	})
+}
+
+// remember takes the keys from the window, and returns the function that gives it back its content,
+// colours and keys.
+func (r *rejoining) remember() (restore func()) {
+	c := r.window.Canvas()
+	content, theme, focused, typed, typedRune := r.window.Content(), r.app.Settings().Theme(), c.Focused(), c.OnTypedKey(), c.OnTypedRune()
+	keys, hasKeys := c.(desktop.Canvas)
+	var down func(*fyne.KeyEvent)
+	if hasKeys {
+		down = keys.OnKeyDown()
+	}
+	c.SetOnTypedKey(nil)
+	c.SetOnTypedRune(nil)
+	return func() {
+		r.app.Settings().SetTheme(theme)
+		r.window.SetContent(content)
+		c.SetOnTypedKey(typed)
+		c.SetOnTypedRune(typedRune)
+		if hasKeys {
+			keys.SetOnKeyDown(down)
+		}
+		if c.Unfocus(); focused != nil {
+			c.Focus(focused)
+		}
+	}
+}
+
+// join asks an office to admit the machine under new keys, and tells the flow the result.
+func (r *rejoining) join(ctx context.Context, j flow.Join, tell func(flow.Msg)) {
+	// A passer-by could bring an office of their own, but has no code of this one.
+	anyOffice := r.role == machines.Admin || r.role == machines.Desk || r.link.Abandoned()
+	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
+	err := stage(ctx, r.shell.Machine, j, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
+	var refusal *joining.Refusal
+	switch {
+	case err == nil:
+		tell(flow.Joined{})
+	case ctx.Err() != nil:
+	case errors.Is(err, errOtherOffice):
+		tell(flow.Failed{Why: "rejoin.other_office"})
+	case errors.As(err, &refusal):
+		tell(flow.Failed{Why: "joining." + string(refusal.Code)})
+	default:
+		r.shell.Log.Error("the machine has not joined again", "error", err)
+		tell(flow.Failed{Why: "welcome.cannot_store"})
+	}
+}
+
+var errOtherOffice = errors.New("the code is of another office")
+
+// staged returns the folder in which a new identity waits for the program's next start.
+func staged(m config.Machine) joining.Folder {
+	return joining.Folder(filepath.Clean(m.Data) + "-joining")
+}
+
+// stage joins an office without touching the data folder.
+func stage(ctx context.Context, m config.Machine, j flow.Join, digits func(string), accepts func(joining.Papers) bool) (err error) {
+	a := config.Answers{Code: j.Code, At: j.Addresses}
+	if isInvitation(j.Code) {
+		a.Code, a.Invitation = "", j.Code
+	}
+	request, err := enrol.Read(a)
+	if err != nil {
+		return err
+	}
+	request.Digits, m.Identity = digits, string(staged(m))
+	papers, err := request.Send(ctx, m)
+	if err == nil && !accepts(papers) {
+		err = errOtherOffice
+	}
+	if err == nil {
+		err = staged(m).Keep(papers)
+	}
+	if err != nil {
+		return errors.Join(err, os.RemoveAll(m.Identity)) // only the keys of this attempt
+	}
+	return nil
+}
+
+// finishJoining sets the old data aside and puts a staged identity in its place. It runs before the
+// program opens any file there, and resumes after a crash.
+func finishJoining(args []string) error {
+	file, err := machinefile.Find(args)
+	if err != nil {
+		return nil // reported when the program starts
+	}
+	m, err := config.ReadMachine(file)
+	if _, missing := staged(m).Papers(); err != nil || missing != nil {
+		return nil
+	}
+	if joining.Belongs(m.Data) {
+		if err := supervisor.Stop(context.Background(), m.Data); err != nil {
+			return err
+		}
+		kept, err := joining.SetAside(m.Data, time.Now())
+		if err != nil {
+			return err
+		}
+		if err := vault.Erase(kept); err != nil { // nothing would erase residents' contact data there
+			fmt.Fprintln(os.Stderr, err)
+		}
+	}
+	if err := os.MkdirAll(m.Data, 0o700); err != nil {
+		return err
+	}
+	return durable.Rename(string(staged(m)), m.Identity)
+}
