@@ -26,6 +26,7 @@ type contact struct {
 	seen   queue.Moment // the same in office time
 	offset time.Duration
 	wrong  feed.Trouble
+	awaits string
 }
 
 // beat records a heartbeat and reports whether the member is current. A member whose index is
@@ -33,7 +34,7 @@ type contact struct {
 func (c *contact) beat(b Beat, index uint64) bool {
 	current := b.Current && b.Index >= index
 	c.mu.Lock()
-	c.offset = b.Now.Time().Sub(c.clock())
+	c.offset, c.awaits = b.Now.Time().Sub(c.clock()), b.Awaits
 	if current {
 		c.good, c.seen = time.Now(), b.Now
 	}
@@ -93,7 +94,7 @@ func (c *contact) look() feed.Contact {
 		Trouble: c.wrong, ClockOff: -c.offset,
 	}
 	if !now.Current {
-		now.Since = c.seen
+		now.Since, now.Awaits = c.seen, c.awaits
 	}
 	return now
 }

@@ -117,6 +117,7 @@ type Beat struct {
 	Index   uint64       `json:"index"`             // the last entry that it has applied
 	Stopped string       `json:"stopped,omitempty"` // the command that its version cannot apply
 	Trouble feed.Trouble `json:"ails,omitempty"`    // a problem to show at its machine
+	Awaits  string       `json:"awaits,omitempty"`  // the name of the one computer without which nobody can lead
 
 	// Deprecated: use Trouble.
 	Ails feed.Trouble `json:"-"`

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"okienko/internal/remote"
+	"okienko/office/machines"
 )
 
 // Topics of questions about running programs. A program reports to any one member, which keeps the
@@ -17,7 +18,7 @@ import (
 const (
 	AboutStatus   = "status"   // takes remote.Status, waits for an order, returns *remote.Order
 	AboutResult   = "result"   // takes remote.Result
-	AboutPrograms = "programs" // returns []remote.Status
+	AboutPrograms = "programs" // returns []remote.Status; given true, also the last ones of programs that are gone
 	AboutOrder    = "order"    // takes remote.Order, returns remote.Result
 )
 
@@ -25,16 +26,26 @@ const (
 // reports.
 const ReportEvery = 5 * time.Second
 
+// ReportLasts is the age of a report at which its program counts as gone.
+const ReportLasts = 2*ReportEvery + time.Second
+
 // NotRunning is the refusal of an order that no program has carried out.
 const NotRunning = "not_running"
 
 // Programs returns the newest report of each program that one of the members has heard lately.
 func Programs(ctx context.Context, id *Identity, members []Member) []remote.Status {
+	running, _ := ProgramsAndGone(ctx, id, members)
+	return running
+}
+
+// ProgramsAndGone is like Programs, and also returns how long ago each machine with a program that is gone
+// was last heard. A member remembers that until it restarts.
+func ProgramsAndGone(ctx context.Context, id *Identity, members []Member) (running []remote.Status, gone map[machines.ID]time.Duration) {
 	var mu sync.Mutex // guards newest
 	newest := make(map[string]remote.Status)
 	eachMember(members, func(m Member) bool {
 		var list []remote.Status
-		if AskMember(ctx, id, m, AboutPrograms, nil, &list) != nil {
+		if AskMember(ctx, id, m, AboutPrograms, true, &list) != nil {
 			return false
 		}
 		mu.Lock()
@@ -47,7 +58,15 @@ func Programs(ctx context.Context, id *Identity, members []Member) []remote.Stat
 		}
 		return true
 	})
-	return slices.SortedFunc(maps.Values(newest), ComparePrograms)
+	gone = make(map[machines.ID]time.Duration)
+	for _, s := range slices.SortedFunc(maps.Values(newest), ComparePrograms) {
+		if s.Age <= ReportLasts {
+			running = append(running, s)
+		} else if ago, known := gone[s.Machine]; !known || s.Age < ago {
+			gone[s.Machine] = s.Age
+		}
+	}
+	return running, gone
 }
 
 // ComparePrograms orders reports by machine, and then by program.

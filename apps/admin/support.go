@@ -72,7 +72,7 @@ func (m *manager) summary(ctx context.Context) summary {
 	register := m.rescuer.office()
 	s := summary{
 		Version: version.Text(), System: runtime.GOOS + "/" + runtime.GOARCH, MadeAt: machines.ID(m.rescuer.identity.Machine),
-		Level: register.Level, Machines: register.Present(), Programs: m.programs(ctx),
+		Level: register.Level, Machines: register.Present(), Programs: m.programs(ctx).Running,
 	}
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()

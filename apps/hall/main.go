@@ -136,7 +136,8 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
 	}}, screen.Content())
-	h.asks = devicesetup.New(devicesetup.Window{App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
+	send := func(c feed.Send) { h.link.Send(c, func(feed.Answered) {}) }
+	h.asks = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
 		repaint.SetContent(w, content)
 		h.asks.Keys(h.key)
@@ -157,6 +158,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 	go h.sound.run(ctx)
 	go h.playout.Run(ctx)
 	go h.files.run(ctx, func(held player.Held) { h.loop.Send(held) })
+	go firststart.OfferJoining(ctx, a, w, s, h.link, machines.Hall)
 	go h.link.TakeOrders(ctx, w)
 	go appshell.HeartbeatPlain(ctx, w, func() bool { return h.frame().MayBePlain() })
 	appshell.EndWith(a, w, h.link.Ended(), cancel)

@@ -13,6 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
+	"okienko/cluster/member/voters"
 	"okienko/internal/clock"
 	"okienko/internal/config"
 	"okienko/internal/feed"
@@ -87,6 +88,9 @@ func identityFault(m config.Machine, folder joining.Folder, err error) error {
 	return f
 }
 
+// settleVariable shortens the minutes before voters change, for tests and rehearsals.
+const settleVariable = "OKIENKO_SETTLE"
+
 // configure builds the configuration of this machine's member.
 func configure(file string) (settings, member.Config, error) {
 	s, err := read(file)
@@ -102,6 +106,9 @@ func configure(file string) (settings, member.Config, error) {
 		ID: s.machine.ID, Listen: s.machine.Listen, Anywhere: s.machine.Anywhere, Dir: s.machine.Data,
 		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now, LocalSources: s.machine.LocalSources,
+	}
+	if settle, err := time.ParseDuration(os.Getenv(settleVariable)); err == nil && settle > 0 {
+		c.Voters = voters.Scaled(settle)
 	}
 	if s.machine.Joins {
 		err = c.FromFolder(joining.Folder(s.machine.Identity))

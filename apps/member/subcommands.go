@@ -106,13 +106,24 @@ func status(ctx context.Context, file string) error {
 	if err != nil {
 		return err
 	}
-	beat, err := cluster.Ask(ctx, s.identity, cluster.Member{ID: s.machine.ID, Address: s.machine.Local()})
+	own := cluster.Member{ID: s.machine.ID, Address: s.machine.Local()}
+	beat, err := cluster.Ask(ctx, s.identity, own)
 	if err != nil {
 		return err
 	}
 	fmt.Printf("member: %s\nleader: %s\ncurrent: %t\nentry: %d\n", beat.Member, beat.Leader, beat.Current, beat.Index)
 	if beat.Trouble != feed.NoTrouble {
 		fmt.Println("ails:", i18n.Translate("en", "trouble."+string(beat.Trouble), 0, nil)) // scripts may look for this label
+	}
+	var h cluster.Health
+	if beat.Current && cluster.AskMember(ctx, s.identity, own, cluster.AboutHealth, nil, &h) == nil {
+		fmt.Print("voters:")
+		for _, m := range h.Machines {
+			if m.Votes {
+				fmt.Print(" ", m.Machine)
+			}
+		}
+		fmt.Printf("\nsettled: %t\n", h.Settled)
 	}
 	return nil
 }

@@ -3,7 +3,6 @@ package member
 import (
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -18,7 +17,6 @@ import (
 
 // Limits of the reports and orders.
 const (
-	reportFor = 2*cluster.ReportEvery + time.Second // after this a program counts as gone
 	orderFor  = 8 * time.Second
 	maxStatus = 1 << 10
 )
@@ -115,10 +113,14 @@ func (p *programs) take(id programID, bell chan struct{}) (remote.Order, bool) {
 }
 
 // list returns the reports of the programs that still run.
-func (p *programs) list() (all []remote.Status) {
+func (p *programs) list() []remote.Status {
+	return slices.DeleteFunc(p.last(), func(s remote.Status) bool { return s.Age > cluster.ReportLasts })
+}
+
+// last returns the last report of every program that this member has heard.
+func (p *programs) last() (all []remote.Status) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	maps.DeleteFunc(p.running, func(_ programID, e *program) bool { return time.Since(e.heard) > reportFor })
 	for _, e := range p.running {
 		s := e.status
 		s.Age = time.Since(e.heard)
@@ -127,7 +129,11 @@ func (p *programs) list() (all []remote.Status) {
 	return all
 }
 
-func (m *Member) tellPrograms(context.Context, asker, json.RawMessage) (any, error) {
+func (m *Member) tellPrograms(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
+	var goneToo bool
+	if json.Unmarshal(asked, &goneToo) == nil && goneToo {
+		return m.programs.last(), nil
+	}
 	return m.programs.list(), nil
 }
 
@@ -176,7 +182,7 @@ func (p *programs) post(o *order) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	entry := p.running[programID{o.Machine, o.Program}]
-	if entry == nil {
+	if entry == nil || time.Since(entry.heard) > cluster.ReportLasts {
 		return false
 	}
 	p.seq++

@@ -3,14 +3,18 @@ package member
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
 	"okienko/cluster/member/voters"
+	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // Timing of the leader's control rounds.
@@ -18,20 +22,22 @@ const (
 	controlEvery = time.Second
 	probeFor     = 1500 * time.Millisecond
 	changeFor    = 5 * time.Second // timeout for one membership change
-	leavingFor   = 2 * time.Second // how long a leaving machine waits to lose its vote
-	leavingHolds = time.Minute     // lifetime of a notice of leaving
 )
 
 // control is the leader's state for managing membership. The leader polls every machine once a
 // second and changes the voters when needed.
 type control struct {
-	bell       chan struct{}  // requests an immediate round
-	exclusions chan exclusion // read only by the rounds
+	bell       chan struct{}          // requests an immediate round
+	exclusions chan exclusion         // read only by the rounds
+	going      atomic.Int32           // departures of this member that are under way
+	awaited    atomic.Pointer[string] // see findAwaited
+	changing   atomic.Bool            // the voters changed in this round or the last, and some may not know yet
 
 	mu      sync.Mutex // guards what follows
 	since   time.Time  // when this member began to lead; zero while it does not
+	probed  bool       // a probe has ended since then
 	seen    map[string]*peerStatus
-	leaving map[string]time.Time
+	leaving map[string]notice
 	done    chan struct{} // closed at the end of the present round
 }
 
@@ -40,6 +46,7 @@ type peerStatus struct {
 	line  peerConn
 	last  cluster.MachineHealth
 	heard time.Time     // of the last answer
+	led   time.Time     // of the last answer that said it follows a leader
 	well  time.Time     // healthy since; zero if unreachable or lagging
 	ahead time.Duration // its clock minus ours
 }
@@ -47,7 +54,7 @@ type peerStatus struct {
 func newControl() *control {
 	return &control{
 		bell: make(chan struct{}, 1), exclusions: make(chan exclusion, 64),
-		seen: make(map[string]*peerStatus), leaving: make(map[string]time.Time), done: make(chan struct{}),
+		seen: make(map[string]*peerStatus), leaving: make(map[string]notice), done: make(chan struct{}),
 	}
 }
 
@@ -91,7 +98,7 @@ func (c *control) clearState() {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.since = time.Time{}
+	c.since, c.probed = time.Time{}, false
 	for id, s := range c.seen {
 		s.line.close()
 		delete(c.seen, id)
@@ -119,19 +126,32 @@ func (m *Member) controlRound(ctx context.Context) {
 	if m.clock.offset().Abs() > handOverOff {
 		m.handOverForClock()
 	}
-	m.step()
+	steps := 0
+	for steps < stepsInRound && m.step() {
+		steps++
+	}
+	m.control.changing.Store(steps > 0)
+	m.releaseLeavers(asked)
 }
 
-// step makes the next membership change, if one is due.
-func (m *Member) step() {
+// stepsInRound bounds the changes that follow one probe. They come without a pause, because on the way
+// between one voter and three there are two, and either can stop the office.
+const stepsInRound = voters.MaxVotes
+
+// step makes the next membership change, and reports whether there was one.
+func (m *Member) step() bool {
 	c, due := m.view().Next()
-	if !due {
-		return
+	if !due || !m.leadsReady() { // an older register may lack marks and removals
+		return false
 	}
+	m.control.changing.Store(true)
 	m.cfg.Log.Info("the membership changes", "change", string(c.Kind), "machine", c.ID)
 	var future raft.IndexFuture
 	id, address := raft.ServerID(c.ID), raft.ServerAddress(c.ID)
 	switch c.Kind {
+	case voters.HandOver:
+		_ = m.HandOver(c.ID) // tried again in the next round
+		return false
 	case voters.Add:
 		future = m.raft.AddNonvoter(id, address, 0, changeFor)
 	case voters.Promote:
@@ -143,29 +163,48 @@ func (m *Member) step() {
 	}
 	if err := future.Error(); err != nil {
 		m.cfg.Log.Warn("the membership did not change", "change", string(c.Kind), "machine", c.ID, "error", err)
+		return false
 	}
+	return true
 }
 
 // view returns the input for choosing voters.
 func (m *Member) view() voters.View {
 	v := voters.View{Times: m.cfg.Voters, Self: m.cfg.ID, Leading: m.control.leadingFor()}
+	now := queue.At(m.officeTime())
+	m.machine.withState(func(s *office.State) { v.Needed = needed(s, now) })
 	for _, h := range m.overview() {
 		entry, _ := m.directory.machine(string(h.Machine))
 		id := string(h.Machine)
+		leaves, waits := m.control.isLeaving(id)
+		missed, unled := m.control.failing(id)
 		v.Machines = append(v.Machines, voters.Machine{
 			ID: id, Listed: h.Listed, Votes: h.Votes, Revoked: entry.ID != "" && !entry.Belongs(),
-			Leaving: m.control.isLeaving(id), Public: entry.Role == machines.Kiosk, StaysOn: entry.StaysOn,
-			Silent: h.Silent, Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
+			Leaving: leaves || h.Leaving && h.Reachable, Waits: waits, Missed: missed && id != v.Self, Lacks: h.Lacks,
+			Public: entry.Role == machines.Kiosk, StaysOn: entry.StaysOn || entry.ID == "" && h.Votes, // nobody has marked one that is not registered
+			Silent: max(h.Silent, unled), Up: m.upFor(h), Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
 			Flush: h.Flush, Disk: h.DiskFree, Clock: h.ClockOff,
 		})
 	}
 	return v
 }
 
+// upFor returns for how long a member has run, by the office's time.
+func (m *Member) upFor(h cluster.MachineHealth) time.Duration {
+	return max(m.officeTime().Sub(h.Started.Time()), m.control.healthyFor(string(h.Machine), m.cfg.ID))
+}
+
+// needed reports whether residents use the office now, or can at any hour.
+func needed(s *office.State, now queue.Moment) bool {
+	web := slices.ContainsFunc(s.Machines.Machines, func(m machines.Machine) bool { return m.Role == machines.Web && m.Belongs() })
+	return web || s.Queue.Day.Open && (now < s.Queue.Day.Closes || s.Queue.CountWaiting() > 0)
+}
+
 // tellHealth returns the health of all members. Followers forward the question to the leader.
 func (m *Member) tellHealth(ctx context.Context, _ asker, _ json.RawMessage) (any, error) {
 	if m.leads() {
-		return cluster.Health{Tolerated: m.view().Tolerated(), Machines: m.overview()}, nil
+		v, list := m.view(), m.overview()
+		return cluster.Health{Tolerated: v.Tolerated(), Settled: v.Settled() && m.leadsReady() && !m.control.changing.Load(), Machines: list}, nil
 	}
 	leader, known := m.leader()
 	if !known || leader.ID == m.cfg.ID {

@@ -1,10 +1,15 @@
 package member
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"okienko/cluster"
+	"okienko/office/machines"
 )
 
 // leaderlessFor is how long a member may be without a leader before it logs a warning: longer than
@@ -27,6 +32,43 @@ func (m *Member) sayLeaderless(ctx context.Context) {
 			said = true
 		}
 	}
+}
+
+// surveyEvery is how often a member without a leader asks the others who is missing.
+const surveyEvery = 5 * time.Second
+
+// findAwaited keeps the name of the computer that the office waits for, if it is only one. After a night
+// on one voter the others cannot start without it, and one that went off early does not know which it is.
+func (m *Member) findAwaited(ctx context.Context) {
+	for wait(ctx, 2*contactFor); ctx.Err() == nil; {
+		name, again := "", contactFor
+		if !m.led() && time.Since(m.raft.LastContact()) > 2*contactFor {
+			name, again = m.missingVoter(ctx), surveyEvery
+		}
+		m.control.awaited.Store(&name)
+		wait(ctx, again)
+	}
+}
+
+func (m *Member) missingVoter(ctx context.Context) string {
+	found, err := m.survey(ctx)
+	if err != nil || cluster.HasQuorum(found) {
+		return ""
+	}
+	missing := slices.DeleteFunc(slices.Clone(cluster.Newest(found).Voters), func(id machines.ID) bool { _, answers := found[id]; return answers })
+	if len(missing) != 1 {
+		return ""
+	}
+	entry, _ := m.directory.machine(string(missing[0]))
+	return cmp.Or(entry.Name, string(missing[0]))
+}
+
+// awaits returns what findAwaited has found, for the heartbeat to a machine of the given role.
+func (m *Member) awaits(role machines.Role) string {
+	if name := m.control.awaited.Load(); name != nil && role != machines.Web && !m.led() {
+		return *name
+	}
+	return ""
 }
 
 // voting returns the IDs of the voters.

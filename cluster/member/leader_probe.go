@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/member/voters"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // probe polls the health of all other members concurrently.
@@ -27,6 +28,9 @@ func (m *Member) probe(ctx context.Context) {
 		all.Go(func() { m.visit(ctx, s) })
 	}
 	all.Wait()
+	m.control.mu.Lock()
+	defer m.control.mu.Unlock()
+	m.control.probed = true
 }
 
 // keepers returns the machines that store the log according to the register, plus any other
@@ -53,7 +57,7 @@ func (m *Member) servers() []raft.Server { return m.raft.GetConfiguration().Conf
 
 // visit polls one machine. Only the current round uses its connection.
 func (m *Member) visit(ctx context.Context, s *peerStatus) {
-	began := m.cfg.Clock()
+	began, asked := m.cfg.Clock(), time.Now()
 	var h cluster.MachineHealth
 	err := s.line.ask(ctx, m.directory, cluster.AboutSelf, nil, &h)
 	took := m.cfg.Clock().Sub(began)
@@ -64,7 +68,14 @@ func (m *Member) visit(ctx context.Context, s *peerStatus) {
 		s.well = time.Time{}
 		return
 	}
+	h.Lacks = h.Lacks || h.Index == 0 && index > 0 // older programs do not say so
 	s.last, s.heard = h, time.Now()
+	if !h.Unled {
+		s.led = s.heard
+	}
+	if !h.Leaving && h.Level >= queue.WayBackLevel { // older programs never say so
+		m.control.sawStaying(s.line.id, asked)
+	}
 	s.ahead = h.Now.Time().Sub(began.Add(took / 2)).Truncate(time.Millisecond)
 	switch keepsUp := h.Index+voters.MaxBehind >= index; {
 	case !keepsUp:
@@ -83,7 +94,7 @@ func (c *control) sighting(id string) *peerStatus {
 	}
 	s := c.seen[id]
 	if s == nil {
-		s = &peerStatus{line: peerConn{id: id}, heard: time.Now()}
+		s = &peerStatus{line: peerConn{id: id}, heard: time.Now(), led: time.Now()}
 		c.seen[id] = s
 	}
 	return s
@@ -98,12 +109,27 @@ func (c *control) leadingFor() time.Duration {
 	return time.Since(c.since)
 }
 
-// isWell reports whether another machine answered the last probe, and was caught up.
-func (c *control) isWell(id string) bool {
+// failing reports whether another machine's vote could not be counted on at the last probe, and for how
+// long that has been so if it is more than a few seconds. One that answers but follows no leader is as good as
+// silent.
+func (c *control) failing(id string) (missed bool, silent time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s := c.seen[id]
-	return s != nil && !s.well.IsZero()
+	if s == nil {
+		return true, 0
+	}
+	if silent = time.Since(s.led); silent < quietFor {
+		silent = 0
+	}
+	return s.well.IsZero() || s.last.Unled, silent
+}
+
+// hasProbed reports whether this leader knows who answers.
+func (c *control) hasProbed() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.probed
 }
 
 // healthyFor returns how long a machine has been reachable and caught up.

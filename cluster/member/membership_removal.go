@@ -1,6 +1,7 @@
 package member
 
 import (
+	"context"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -61,7 +62,7 @@ func (c *control) scheduled() (list []exclusion) {
 func (m *Member) exclude(x exclusion) {
 	effective, err := m.takesEffect(x.envelope)
 	self := x.machine == m.cfg.ID
-	needed := !m.livesWithout(x.machine) && !(self && m.onlyVote()) // the only voter can still promote a stand-by
+	needed := !m.view().LivesWithout(x.machine) && !(self && m.onlyVote()) // the only voter can still promote a stand-by
 	switch {
 	case err != nil:
 		x.answer.retry()
@@ -77,7 +78,7 @@ func (m *Member) exclude(x exclusion) {
 	case m.raft.DemoteVoter(raft.ServerID(x.machine), 0, changeFor).Error() != nil:
 		x.answer.retry()
 	default:
-		m.control.leave(x.machine) // or it could be promoted while the command is on its way
+		m.control.bar(x.machine)
 		m.admit(x.submission)
 	}
 }
@@ -96,22 +97,14 @@ func (m *Member) takesEffect(e office.Envelope) (bool, error) {
 	return !step.Repeat && step.Answer.Refusal == nil, nil
 }
 
-// livesWithout reports whether a majority of the other voters passed the last probe. The view alone
-// would count one that went off a few seconds ago.
-func (m *Member) livesWithout(machine string) bool {
-	v := m.view()
-	for i, one := range v.Machines {
-		if one.ID != v.Self && !m.control.isWell(one.ID) {
-			v.Machines[i].Silent = quietFor
-		}
-	}
-	return v.LivesWithout(machine)
-}
-
-// yieldTo transfers leadership and the vote, so that the next leader applies a command that
+// yieldTo transfers leadership, so that the next leader applies a command that
 // excludes this machine. If no member can take over, the command is refused.
 func (m *Member) yieldTo(x exclusion) {
-	m.depart()
+	m.control.going.Add(1)
+	defer m.control.going.Add(-1)
+	ctx, cancel := context.WithTimeout(m.life, leavingFor)
+	defer cancel()
+	m.handOnLead(ctx)
 	if m.leads() && m.onlyVote() {
 		m.refuseExclusion(x, machines.LastMachine)
 		return

@@ -15,7 +15,7 @@ import (
 // changed.
 func (m *Member) announce(ctx context.Context) {
 	if m.cfg.Beacon {
-		m.cfg.Identity.Beside(func() { joining.CallFrom(ctx, m.listensAt(), m.beacon) })
+		m.cfg.Identity.Beside(func() { joining.CallFrom(ctx, m.cfg.listensAt(), m.beacon) })
 	}
 }
 
@@ -24,7 +24,7 @@ func (m *Member) announce(ctx context.Context) {
 func (m *Member) listenForBeacons(ctx context.Context) {
 	if m.cfg.Beacon {
 		m.cfg.Identity.Beside(func() {
-			joining.ListenAt(ctx, m.listensAt(), m.misses, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
+			joining.ListenAt(ctx, m.cfg.listensAt(), m.misses, func(b joining.Beacon, cert *x509.Certificate, _ net.Addr) {
 				if m.directory.hear(b, cert) {
 					m.cfg.Identity.Greet(ctx, b)
 				}
@@ -36,9 +36,9 @@ func (m *Member) listenForBeacons(ctx context.Context) {
 // listensAt returns the address to which beacons are restricted, or the zero Addr for all
 // networks. There is no restriction for a host name, which identifies no network, or for a member
 // that may listen anywhere.
-func (m *Member) listensAt() netip.Addr {
-	at, _ := netip.ParseAddrPort(m.cfg.Listen)
-	if m.cfg.Anywhere && !at.Addr().IsLoopback() {
+func (c Config) listensAt() netip.Addr {
+	at, _ := netip.ParseAddrPort(c.Listen)
+	if c.Anywhere && !at.Addr().IsLoopback() {
 		return netip.Addr{}
 	}
 	return at.Addr()

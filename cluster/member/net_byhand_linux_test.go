@@ -1,6 +1,7 @@
 package member_test
 
 import (
+	"errors"
 	"log/slog"
 	"net"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
+	"okienko/office/queue"
 	"okienko/test/chaos/lan"
 )
 
@@ -49,11 +51,16 @@ func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
 		return i
 	}
 	start := func(m cluster.Member, dir string) *member.Member {
-		running, err := member.Open(member.Config{
+		c := member.Config{
 			ID: m.ID, Listen: m.Address, Anywhere: true, Dir: dir, Identity: identity(m.ID), Members: listed, Beacon: true,
 			Plan: officetest.Plan(), Raft: clustertest.Times, Log: slog.New(slog.DiscardHandler),
 			FreeSpace: func(string) (uint64, error) { return 100 << 30, nil },
-		})
+		}
+		err := errors.Join(member.NoteDeleted(t.Context(), c), member.ComeBack(t.Context(), c, func(string) error { return errors.New("damaged") }))
+		if err != nil {
+			t.Fatal(err)
+		}
+		running, err := member.Open(c)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -93,5 +100,27 @@ func TestAnOfficePreparedByHandHasNewAddresses(t *testing.T) {
 	// Local programs still reach the member with the address from the machine file.
 	if _, err := cluster.Ask(t.Context(), identity("a"), listed[0]); err != nil {
 		t.Error(err)
+	}
+
+	// A member that loses its data also loses the addresses that it has learned.
+	for _, lose := range []func(dir string) error{
+		func(dir string) error {
+			_, err := member.SetAside(dir, off.ID, errors.New("damaged"), time.Now())
+			return err
+		},
+		func(dir string) error { return errors.Join(os.RemoveAll(dir), os.Remove(dir+".acknowledged")) },
+	} {
+		running[off.ID].Close()
+		if err := lose(dirs[off.ID]); err != nil {
+			t.Fatal(err)
+		}
+		restarted := time.Now().Add(-50 * time.Millisecond)
+		running[off.ID] = start(off, dirs[off.ID])
+		health(t, clerk, "it has the log again", func(h cluster.Health) bool {
+			return len(h.Machines) == 3 && h.Machines[2].Reachable && !h.Machines[2].Lacks && h.Machines[2].Started >= queue.At(restarted)
+		})
+		if h := health(t, clerk, "the leader reports", func(cluster.Health) bool { return true }); h.Machines[2].Votes {
+			t.Error("it has kept its vote, and forgotten what it promised")
+		}
 	}
 }

@@ -56,6 +56,7 @@ func NoteDeleted(ctx context.Context, cfg Config) error {
 
 // ranBefore asks all other members concurrently whether this one has run before.
 func ranBefore(ctx context.Context, cfg Config) bool {
+	cfg.Members = withBeacons(ctx, cfg)
 	ctx, cancel := context.WithTimeout(ctx, askFor)
 	defer cancel()
 	d := newDirectory(cfg.Identity, cfg.Members)

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/office/machines"
 )
 
 // A store can lose the tail of its log, if a disk ignored a flush before a power cut or an old
@@ -180,9 +181,8 @@ func (m *Member) caughtUp(end logEnd) bool {
 	return m.current() && end.term == m.raft.CurrentTerm()
 }
 
-// surveyVoters asks all voters for their log positions. If all of them answer, nobody else can have
-// the lost entries, so the one with the newest log may lead.
-func (m *Member) surveyVoters(ctx context.Context) {
+// survey returns the log positions of the members that answer, this one included.
+func (m *Member) survey(ctx context.Context) (map[machines.ID]cluster.Stored, error) {
 	ctx, cancel := context.WithTimeout(ctx, probeFor)
 	defer cancel()
 	others := slices.DeleteFunc(slices.Clone(m.cfg.Members), func(o cluster.Member) bool { return o.ID == m.cfg.ID })
@@ -193,10 +193,17 @@ func (m *Member) surveyVoters(ctx context.Context) {
 	}
 	found := cluster.Survey(ctx, m.cfg.Identity, others)
 	own, err := m.stored()
+	found[own.Machine] = own
+	return found, err
+}
+
+// surveyVoters asks all voters for their log positions. If all of them answer, nobody else can have
+// the lost entries, so the one with the newest log may lead.
+func (m *Member) surveyVoters(ctx context.Context) {
+	found, err := m.survey(ctx)
 	if err != nil {
 		return
 	}
-	found[own.Machine] = own
 	most := cluster.Newest(found)
 	for _, v := range most.Voters {
 		if one, answers := found[v]; !answers || one.Works {

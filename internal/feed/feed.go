@@ -47,6 +47,7 @@ type Contact struct {
 	Since    queue.Moment  // when not current: the last moment that it was
 	Trouble  Trouble       // what is wrong on this machine, if anything
 	ClockOff time.Duration // how far this machine's clock is from the cluster's
+	Awaits   string        // when not current: the name of the one computer that must be switched on, if known
 }
 
 // MaxClockOff is the largest clock offset that causes no warning.
@@ -81,6 +82,8 @@ const (
 	Removed        Trouble = "removed"         // the office has removed this machine
 	Copied         Trouble = "copied"          // two machines use this key; the office refuses both
 	DataClosed     Trouble = "data_closed"     // files in the data folder cannot be opened; retrying
+	// Apart is reported by an office restored from a backup while the old one works on and does not follow it.
+	Apart Trouble = "apart"
 	// CertificateExpired is reported while an expired certificate is renewed: the machine was off
 	// for a year, or its date is wrong.
 	CertificateExpired Trouble = "certificate_ended"
@@ -93,7 +96,7 @@ func (t Trouble) TurnedAway() bool { return t == Removed || t == Copied }
 // Hinders reports whether the trouble stops the local member from working. Other troubles concern
 // only staff, not residents.
 func (t Trouble) Hinders() bool {
-	return t != NoTrouble && t != DiskScarce && t != CertificateExpired
+	return t != NoTrouble && t != Apart && t != DiskScarce && t != CertificateExpired
 }
 
 // ViaOtherMembers reports whether the window still works through other members despite local trouble.
@@ -106,7 +109,7 @@ func Troubles() []Trouble {
 	return []Trouble{
 		PortTaken, DataDamaged, DataNewer, DiskFull, WrongSettings,
 		UpdateNeeded, MemberStopped, WrongOffice, KeysUnreadable, InUse, BeingRepaired, DiskStuck, Removed, Copied, DiskScarce, DataClosed,
-		CertificateExpired, AddressMissing,
+		CertificateExpired, AddressMissing, Apart,
 	}
 }
 

@@ -102,7 +102,7 @@ func (s *State) admit(m Machine, at queue.Moment) ([]queue.Event, *queue.Refusal
 			return nil, refuse(KeyInUse, "machine", string(other.ID))
 		}
 	}
-	m.Joined, m.Revoked = at, 0
+	m.Name, m.Joined, m.Revoked = s.freeName(m.Name), at, 0
 	s.Machines = append(s.Machines, m)
 	return []queue.Event{MachineAdmitted{Machine: m.ID}}, nil
 }
@@ -114,6 +114,9 @@ func (c RenameMachine) apply(s *State, _ queue.Moment) ([]queue.Event, *queue.Re
 	}
 	if c.Name == "" || len(c.Name) > maxName {
 		return nil, wrongField("name")
+	}
+	if !SameName(c.Name, m.Name) && s.nameTaken(c.Name) {
+		return nil, refuse(NameTaken, "machine", string(m.ID))
 	}
 	m.Name = c.Name
 	return []queue.Event{MachineChanged{Machine: m.ID}}, nil
@@ -154,7 +157,7 @@ func (c RevokeMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, refuse(LastMachine, "machine", string(c.Machine))
 	}
 	m.Revoked = at
-	return []queue.Event{MachineRevoked{Machine: m.ID}}, nil
+	return append(s.endReplacement(m.ID), MachineRevoked{Machine: m.ID}), nil
 }
 
 // trustedMembersExcept counts the trusted members other than id. One must remain to hold the authority's
@@ -162,7 +165,7 @@ func (c RevokeMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 func (s *State) trustedMembersExcept(id ID) int {
 	n := 0
 	for _, m := range s.Machines {
-		if m.ID != id && m.Belongs() && m.Keeps && m.Role.Trusted() {
+		if m.ID != id && m.Belongs() && m.Keeps && m.Trusted() {
 			n++
 		}
 	}

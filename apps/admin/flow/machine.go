@@ -84,13 +84,12 @@ func (m Model) details(one machines.Machine) []page.Block {
 	}
 	blocks := []page.Block{
 		{Kind: page.Lead, Text: phrase.Words(nameOf(one))},
-		{Kind: page.Facts, Rows: m.facts(one)},
 		{Kind: page.Actions, Items: append(append(actions, m.replaceButton(one)...), remove)},
 	}
 	if !why.Empty() {
 		blocks = append(blocks, page.Block{Kind: page.Quiet, ID: "why", Text: why})
 	}
-	return blocks
+	return append(blocks, page.Block{Kind: page.Facts, Rows: m.facts(one)}) // last, since notes above may push it out of sight
 }
 
 func (m Model) facts(one machines.Machine) []page.Row {

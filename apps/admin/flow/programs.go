@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"time"
+
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/printer/printerstate"
@@ -12,11 +14,15 @@ import (
 )
 
 // Programs is what the programs that run now have reported. It is not in the log.
-type Programs struct{ Running []remote.Status }
+type Programs struct {
+	Running []remote.Status
+	Gone    map[machines.ID]time.Duration // how long ago a program last reported that does not now
+}
 
 // programs holds the last reports.
 type programs struct {
 	running []remote.Status
+	gone    map[machines.ID]time.Duration
 	seen    machines.Sightings
 	at      queue.Moment
 }
@@ -32,7 +38,7 @@ func (m Model) hearPrograms(p Programs) Model {
 	if m.now < m.programs.at {                          // the office's time has replaced a fast clock of this computer
 		m.programs.seen = machines.Sightings{}
 	}
-	m.programs = programs{p.Running, m.programs.seen.With(reporting, cutOff, m.now), m.now}
+	m.programs = programs{p.Running, p.Gone, m.programs.seen.With(reporting, cutOff, m.now), m.now}
 	return m
 }
 

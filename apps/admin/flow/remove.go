@@ -19,13 +19,16 @@ func (m Model) removing() page.Page {
 	blocks := []page.Block{
 		{Kind: page.Lead, Text: phrase.T("admin.remove_lead")},
 		{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
-		{Kind: page.Body, Text: phrase.T("admin.remove_for_good")},
+		m.removalIsFinal(one),
 	}
 	loss := m.residentsLose(one)
 	if loss != "" {
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "last_" + string(one.Role), Weight: page.Alarm, Text: phrase.T(loss)})
 	}
-	if one.Keeps || loss == "" { // otherwise it would say that nothing changes
+	if off := m.standsInFor(one); len(off) > 0 {
+		needed := phrase.T("computers.remove_needed", "Names", strings.Join(off, ", "))
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "needed", Weight: page.Warning, Text: needed})
+	} else if one.Keeps || loss == "" { // otherwise it would say that nothing changes
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "after", Weight: page.Warning, Text: m.afterRemoval(one)})
 	}
 	return page.Page{
@@ -33,6 +36,22 @@ func (m Model) removing() page.Page {
 		Left:    append(blocks, page.Block{Kind: page.Field, ID: nameID, Text: phrase.T("admin.field_type_name", "Name", nameOf(one)), Value: m.typed}),
 		Buttons: []screen.Item{back(), remove},
 	}
+}
+
+// standsInFor returns the names of the voters that do not answer, if the rest have no majority without one.
+func (m Model) standsInFor(one machines.Machine) (off []string) {
+	others := 0
+	for _, other := range m.list() {
+		if c, _ := m.condition(other.ID); c.Votes && other.ID != one.ID {
+			if others++; !c.Reachable {
+				off = append(off, nameOf(other))
+			}
+		}
+	}
+	if others-len(off) > others/2 {
+		return nil
+	}
+	return off
 }
 
 // residentsLose returns the catalogue key of what residents lose with the last machine of a role, or "".
@@ -69,5 +88,5 @@ func (m Model) removingDoes(id string) (Model, []Intent) {
 
 // same reports whether typed matches name, ignoring case and extra spaces.
 func same(typed, name string) bool {
-	return strings.EqualFold(strings.Join(strings.Fields(typed), " "), strings.Join(strings.Fields(name), " "))
+	return machines.SameName(typed, name)
 }

@@ -43,6 +43,8 @@ func (m Model) renamingDoes(id string) (Model, []Intent) {
 		return m, nil
 	case name == "":
 		return m.say("admin.line_no_name"), nil
+	case m.nameIsTaken(name, m.chosen): // the rules check it only in an upgraded office
+		return m.say("refusal." + string(machines.NameTaken)), nil
 	}
 	return m.send(machines.RenameMachine{Machine: m.chosen, Name: name}, overview)
 }

@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"slices"
+	"time"
+
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -31,6 +34,9 @@ func (m Model) switchingOff() page.Page {
 	} else {
 		p.Left = append(p.Left, page.Block{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.switch_off_others")})
 	}
+	if m.office.books {
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("computers.one_copy")})
+	}
 	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("admin.switch_off_instead")})
 	return p
 }
@@ -38,7 +44,14 @@ func (m Model) switchingOff() page.Page {
 // stopsWithout reports whether the office may stop working without this machine.
 func (m Model) stopsWithout() bool {
 	c, known := m.condition(m.cfg.Self)
-	return !m.health.Known || m.health.Failures <= 0 && (!known || c.Votes)
+	return !m.health.Known || m.health.Failures <= 0 && (!known || c.Votes) && !m.hasHeir()
+}
+
+// hasHeir reports whether another member is ready to go on alone, which it does for those who wait.
+func (m Model) hasHeir() bool {
+	return m.office.waiting > 0 && slices.ContainsFunc(m.health.Machines, func(c Condition) bool {
+		return c.ID != m.cfg.Self && c.Votes && c.Reachable && c.Started > 0 && m.now.Since(c.Started) > time.Minute
+	})
 }
 
 func (m Model) switchingOffDoes(id string) (Model, []Intent) {

@@ -9,6 +9,8 @@ const (
 	Promote Kind = "promote" // gives a vote
 	Demote  Kind = "demote"  // makes a voter a stand-by
 	Remove  Kind = "remove"  // removes a machine that a person has revoked
+
+	HandOver Kind = "hand_over" // makes another voter the leader
 )
 
 // Change is one step of the cluster's membership.
@@ -20,7 +22,10 @@ type Change struct {
 // Next returns the next change, if one is due. Changes are made one at a time, each from a fresh
 // view.
 func (v View) Next() (Change, bool) {
-	for _, step := range []func() (Change, bool){v.removal, v.addition, v.departure, v.promotion, v.demotion} {
+	if v.self().Leaving {
+		return v.succession()
+	}
+	for _, step := range []func() (Change, bool){v.departure, v.removal, v.addition, v.promotion, v.demotion, v.yielding} {
 		if c, due := step(); due {
 			return c, true
 		}
@@ -28,36 +33,21 @@ func (v View) Next() (Change, bool) {
 	return Change{}, false
 }
 
+// Settled reports whether no change is due, nor will be by the mere passing of time.
+func (v View) Settled() bool {
+	v.Times = Times{Silent: 1}
+	_, due := v.Next()
+	return !due && len(v.those(func(m Machine) bool { return m.Silent == 0 && (m.Missed || m.Lacks) })) == 0
+}
+
 // removal removes a revoked machine, once the others can continue without it.
 func (v View) removal() (Change, bool) {
 	for _, m := range v.Machines {
-		if m.Revoked && m.Listed && m.ID != v.Self && v.livesWithout(m) {
+		if m.Revoked && m.Listed && m.ID != v.Self && v.LivesWithout(m.ID) {
 			return Change{Remove, m.ID}, true
 		}
 	}
 	return Change{}, false
-}
-
-// livesWithout reports whether the remaining voters have a live majority without gone.
-func (v View) livesWithout(gone Machine) bool {
-	all, live := v.votes()
-	if gone.Votes {
-		all--
-		if gone.Silent == 0 {
-			live--
-		}
-	}
-	return live > all/2
-}
-
-// LivesWithout reports whether the voters have a live majority without the given machine.
-func (v View) LivesWithout(id string) bool {
-	for _, m := range v.Machines {
-		if m.ID == id {
-			return v.livesWithout(m)
-		}
-	}
-	return true
 }
 
 // addition adds a machine that stores the log but is not in the cluster yet. No delay is needed,
@@ -77,28 +67,10 @@ func (v View) addition() (Change, bool) {
 	return Change{}, false
 }
 
-// departure moves the vote of a machine that is shutting down to a stand-by. If there is none the
-// machine keeps its vote, as it will come back. A leader transfers leadership first, unless it is
-// the only voter.
-func (v View) departure() (Change, bool) {
-	all, _ := v.votes()
-	for _, m := range v.Machines {
-		switch {
-		case !m.Votes || !m.Leaving || m.ID == v.Self && all > 1:
-			continue
-		case all > v.target() && m.ID != v.Self:
-			return Change{Demote, m.ID}, true
-		case len(v.standBys()) > 0:
-			return Change{Promote, v.standBys()[0].ID}, true
-		}
-	}
-	return Change{}, false
-}
-
 // promotion promotes a stand-by if there are too few reliable voters.
 func (v View) promotion() (Change, bool) {
-	able := v.standBys()
-	all, _ := v.votes()
+	able, all := v.standBys(), v.votes()
+	reliable := v.votesThat(func(m Machine) bool { return m.StaysOn && !m.Revoked && m.Silent < v.Times.Silent })
 	switch {
 	case v.Leading < v.Times.Settle || len(able) == 0:
 		return Change{}, false
@@ -106,47 +78,51 @@ func (v View) promotion() (Change, bool) {
 		// An even number of voters tolerates no more failures than one fewer, and two tolerate
 		// none, so promote in pairs or not at all.
 		return Change{}, false
-	case all < v.target() || v.reliable() < v.target() && all < MaxVotes+1:
+	case all < v.target() || reliable < v.target() && all <= MaxVotes:
 		return Change{Promote, able[0].ID}, true
 	}
 	return Change{}, false
 }
 
-// reliable counts the voters that have not been silent for long.
-func (v View) reliable() int {
-	n := 0
-	for _, m := range v.Machines {
-		if m.Votes && !m.Revoked && m.Silent < v.Times.Silent {
-			n++
-		}
-	}
-	return n
-}
-
-// demotion demotes a surplus voter, preferring a silent one.
+// demotion demotes a surplus voter. A mark does not wait for the leader to settle: its machine may be
+// switched off in a moment.
 func (v View) demotion() (Change, bool) {
-	all, _ := v.votes()
-	if v.Leading < v.Times.Settle || all <= v.target() {
+	marked := v.votesThat(func(m Machine) bool { return !m.StaysOn }) > 0
+	if v.Leading < v.Times.Settle && !marked || v.votes() <= v.target() {
 		return Change{}, false
 	}
-	best, found := Machine{}, false
+	worst, found := Machine{}, false
 	for _, m := range v.Machines {
-		if m.Votes && m.ID != v.Self && v.livesWithout(m) && (!found || demoteBefore(m, best)) {
-			best, found = m, true
+		heir := !v.self().StaysOn && m.StaysOn && m.stays()
+		if m.Votes && m.ID != v.Self && !heir && v.LivesWithout(m.ID) && (!found || demoteBefore(m, worst)) {
+			worst, found = m, true
 		}
 	}
-	return Change{Demote, best.ID}, found
+	return Change{Demote, worst.ID}, found
 }
 
 // demoteBefore reports whether a should be demoted before b.
 func demoteBefore(a, b Machine) bool {
 	switch {
-	case a.Silent != b.Silent:
-		return a.Silent > b.Silent
 	case a.StaysOn != b.StaysOn:
 		return !a.StaysOn
+	case a.Silent != b.Silent:
+		return a.Silent > b.Silent
+	case a.Missed != b.Missed:
+		return a.Missed
 	case a.Public != b.Public:
 		return a.Public
 	}
 	return a.ID > b.ID
+}
+
+// yielding passes the lead from a machine that does not stay on to one that does, which then takes its
+// vote.
+func (v View) yielding() (Change, bool) {
+	for _, id := range v.Heirs() {
+		if m := v.machine(id); !v.self().StaysOn && m.StaysOn && m.canLead() && m.Up >= v.Times.Healthy {
+			return Change{HandOver, id}, true
+		}
+	}
+	return Change{}, false
 }

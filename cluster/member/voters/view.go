@@ -1,6 +1,7 @@
 package voters
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -14,6 +15,11 @@ type Times struct {
 
 // Defaults are the delays used in production.
 var Defaults = Times{Settle: 2 * time.Minute, Silent: 5 * time.Minute, Healthy: time.Minute}
+
+// Scaled returns the defaults in the proportion that makes Settle the given time.
+func Scaled(settle time.Duration) Times {
+	return Times{Settle: settle, Silent: settle * 5 / 2, Healthy: settle / 2}
+}
 
 // Limits of a machine that may vote.
 const (
@@ -32,10 +38,15 @@ type Machine struct {
 	Votes   bool
 	Revoked bool // a person has removed it
 	Leaving bool // it is being switched off
+	Waits   bool // it is leaving, and stays until the leader answers
 	Public  bool // in a public area, so less suited to vote
 	StaysOn bool // marked by a person
 
-	Silent  time.Duration // time since last contact; zero while it answers
+	Missed bool // it failed the last probe, or followed no leader then
+	Lacks  bool // it has not caught up, by its own account
+
+	Silent  time.Duration // time since it last answered and followed; zero for the first few seconds
+	Up      time.Duration // for how long it has run
 	Healthy time.Duration // for how long it has answered and kept up
 	Behind  uint64        // entries
 	Flush   time.Duration
@@ -43,16 +54,27 @@ type Machine struct {
 	Clock   time.Duration
 }
 
-// eligible reports whether the machine may be given a vote.
-func (m Machine) eligible(t Times) bool {
-	return m.Listed && !m.Revoked && !m.Leaving && m.StaysOn && m.Silent == 0 && m.Healthy >= t.Healthy &&
-		m.Behind <= MaxBehind && m.Flush < MaxFlush && m.Disk >= MinDisk && m.Clock.Abs() <= MaxClock
+// stays reports whether a change may rely on the machine.
+func (m Machine) stays() bool { return m.Silent == 0 && !m.Missed && !m.Leaving && !m.Revoked }
+
+// helps reports whether the machine is there for the next change, if not for long.
+func (m Machine) helps() bool { return m.stays() || m.Waits }
+
+// canLead reports whether the machine has the log, and would not hand over again for its disk or clock.
+func (m Machine) canLead() bool {
+	return m.stays() && !m.Lacks && m.Behind <= MaxBehind && m.Disk >= MinDisk/2 && m.Clock.Abs() <= MaxClock
 }
 
-// counts reports whether the machine is permanent enough to count towards the target number of
-// voters.
+// fit reports whether the machine may be given a vote once it has been so for long enough.
+func (m Machine) fit() bool {
+	return m.Listed && m.StaysOn && m.canLead() && m.Flush < MaxFlush && m.Disk >= MinDisk
+}
+
+// counts reports whether the machine counts towards the target number of voters: it has a vote to
+// keep, is fit for one, or has not been away for long.
 func (m Machine) counts(t Times) bool {
-	return m.Listed && !m.Revoked && m.StaysOn && m.Silent < t.Silent
+	away := m.Missed || m.Leaving || m.Silent > 0
+	return m.Listed && !m.Revoked && m.StaysOn && (m.Votes || m.fit() || away && m.Silent < t.Silent)
 }
 
 // View is the leader's knowledge of the cluster.
@@ -60,67 +82,86 @@ type View struct {
 	Times    Times
 	Self     string        // the leader
 	Leading  time.Duration // for how long
+	Needed   bool          // residents use the office now, or can at any hour
 	Machines []Machine
 }
 
-// votes counts the voters, and those of them that answer.
-func (v View) votes() (all, live int) {
+func (v View) those(are func(Machine) bool) (list []Machine) {
 	for _, m := range v.Machines {
-		if m.Votes {
-			all++
-			if m.Silent == 0 {
-				live++
-			}
+		if are(m) {
+			list = append(list, m)
 		}
 	}
-	return all, live
+	return list
 }
+
+func (v View) machine(id string) Machine {
+	if i := slices.IndexFunc(v.Machines, func(m Machine) bool { return m.ID == id }); i >= 0 {
+		return v.Machines[i]
+	}
+	return Machine{}
+}
+
+func (v View) self() Machine { return v.machine(v.Self) }
+
+func (v View) votes() int { return v.votesThat(func(Machine) bool { return true }) }
+
+func (v View) votesThat(are func(Machine) bool) int {
+	return len(v.those(func(m Machine) bool { return m.Votes && are(m) }))
+}
+
+// majorityWithout reports whether most of the voters other than gone are there.
+func (v View) majorityWithout(gone Machine, there func(Machine) bool) bool {
+	others := v.votesThat(func(m Machine) bool { return m.ID != gone.ID })
+	return v.votesThat(func(m Machine) bool { return m.ID != gone.ID && there(m) }) > others/2
+}
+
+// LivesWithout reports whether the voters have a live majority without the given machine.
+func (v View) LivesWithout(id string) bool { return v.majorityWithout(v.machine(id), Machine.stays) }
 
 // Tolerated returns how many more voters can fail without stopping the office.
 func (v View) Tolerated() int {
-	all, live := v.votes()
-	return max(0, live-(all/2+1))
+	live := v.votesThat(func(m Machine) bool { return m.Silent == 0 })
+	return max(0, live-(v.votes()/2+1))
 }
 
-// target returns the desired number of voters. Once there are three, it never drops below that.
+// target returns the desired number of voters. Silence alone never lowers it. Nor do marks, while no
+// machine that stays on can lead.
 func (v View) target() int {
-	there, all := 0, 0
-	for _, m := range v.Machines {
-		if m.counts(v.Times) || m.Votes {
-			there++
-		}
-		if m.Votes {
-			all++
-		}
+	there := len(v.those(func(m Machine) bool { return m.counts(v.Times) }))
+	if !v.self().StaysOn {
+		there = max(there, v.votes())
 	}
 	switch {
 	case there >= MaxVotes:
 		return MaxVotes
-	case there >= 3 || all >= 3:
+	case there >= 3:
 		return 3
 	}
 	return 1
 }
 
-// standBys returns the machines eligible for promotion, best first: non-public ones, then by name,
-// so that every leader chooses the same.
+// standBys returns the machines eligible for promotion, best first.
 func (v View) standBys() []Machine {
-	var list []Machine
-	for _, m := range v.Machines {
-		if !m.Votes && m.eligible(v.Times) {
-			list = append(list, m)
-		}
-	}
-	slices.SortStableFunc(list, func(a, b Machine) int {
-		switch {
-		case a.Public != b.Public && b.Public:
-			return -1
-		case a.Public != b.Public:
-			return 1
-		case a.ID < b.ID:
-			return -1
-		}
-		return 1
+	return best(v.those(func(m Machine) bool { return !m.Votes && m.fit() && m.Healthy >= v.Times.Healthy }))
+}
+
+// best sorts machines: those that stay on first, then non-public ones, then by name, so that every
+// leader chooses the same.
+func best(list []Machine) []Machine {
+	slices.SortFunc(list, func(a, b Machine) int {
+		return cmp.Or(before(a.StaysOn, b.StaysOn), before(!a.Public, !b.Public), cmp.Compare(a.ID, b.ID))
 	})
 	return list
+}
+
+// before compares so that true comes first.
+func before(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
 }

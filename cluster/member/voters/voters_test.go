@@ -2,6 +2,7 @@ package voters_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -11,13 +12,13 @@ import (
 )
 
 func healthy(id string, votes bool) voters.Machine {
-	return voters.Machine{ID: id, Listed: true, Votes: votes, StaysOn: true, Healthy: time.Hour, Disk: 10 << 30}
+	return voters.Machine{ID: id, Listed: true, Votes: votes, StaysOn: true, Healthy: time.Hour, Up: time.Hour, Disk: 10 << 30}
 }
 
 // set builds a view of voters (upper case) and standbys (lower case). The first has been leader for
 // an hour.
 func set(letters string, change ...func(m *voters.Machine)) voters.View {
-	v := voters.View{Times: voters.Defaults, Leading: time.Hour}
+	v := voters.View{Times: voters.Defaults, Leading: time.Hour, Needed: true}
 	for i, r := range letters {
 		m := healthy(string(r), r < 'a')
 		if i < len(change) && change[i] != nil {
@@ -37,7 +38,10 @@ var (
 	long    = silent(6 * time.Minute)
 	short   = silent(4 * time.Minute)
 	fresh   = func(m *voters.Machine) { m.Healthy = 30 * time.Second }
-	leaving = func(m *voters.Machine) { m.Leaving = true }
+	leaving = func(m *voters.Machine) { m.Leaving, m.Waits = true, true }
+	left    = func(m *voters.Machine) { m.Leaving = true } // it has its answer, and is gone in a moment
+	missed  = func(m *voters.Machine) { m.Missed = true }
+	lacks   = func(m *voters.Machine) { m.Lacks = true }
 	revoked = func(m *voters.Machine) { m.Revoked = true }
 	public  = func(m *voters.Machine) { m.Public = true }
 	strange = func(m *voters.Machine) { m.Listed = false }
@@ -83,6 +87,22 @@ func TestNext(t *testing.T) {
 		{"the leader hands over its lead first", "ABCd", []machine{leaving}, ""},
 		{"the only vote is handed on", "Ab", []machine{leaving}, "promote b"},
 		{"and dropped by the next leader", "BA", []machine{nil, leaving}, "demote A"},
+		{"one of the pair holds nothing", "Abc", []machine{nil, nil, lacks}, ""},
+		{"one of the pair has just gone", "Abc", []machine{nil, nil, missed}, ""},
+		{"two votes do not wait for a third that holds nothing", "ABc", []machine{nil, nil, lacks}, "demote B"},
+		{"nor is the only vote handed to such a one", "Ab", []machine{leaving, lacks}, ""},
+		{"one that has just gone before one that answers", "ABCD", []machine{nil, missed}, "demote B"},
+		{"a marked voter loses its vote", "ABC", []machine{nil, off}, "demote B"},
+		{"after one that is off", "ABC", []machine{nil, off, short}, "demote C"},
+		{"to a stand-by if there is one", "ABCd", []machine{nil, off}, "promote d"},
+		{"a marked leader hands over", "ABC", []machine{off}, "hand_over B"},
+		{"if need be to a stand-by", "Ab", []machine{off}, "promote b"},
+		{"which keeps its new vote", "AB", []machine{off}, "hand_over B"},
+		{"marks wait while none that stays on is there", "ABC", []machine{off, off, long}, ""},
+		{"a marked one stands in for the only voter", "Ab", []machine{leaving, off}, "promote b"},
+		{"the second of three goes", "ABC", []machine{nil, leaving, short}, "demote C"},
+		{"the one that still waits goes last", "ABC", []machine{nil, leaving, left}, "demote C"},
+		{"too late", "ABC", []machine{nil, left, short}, ""},
 	} {
 		got := ""
 		if change, due := set(c.letters, c.how...).Next(); due {
@@ -104,15 +124,26 @@ func TestNoVoteChangesWhileANewLeaderSettles(t *testing.T) {
 	}
 }
 
+// An office that nobody needs overnight keeps three votes, so that any two machines start it.
+func TestVotesStayWhileNobodyNeedsTheOffice(t *testing.T) {
+	v := set("ABC", nil, leaving, short)
+	v.Needed = false
+	if c, due := v.Next(); due {
+		t.Errorf("%v", c)
+	}
+}
+
 func TestWhoMayNotVote(t *testing.T) {
 	for what, spoil := range map[string]func(*voters.Machine){
-		"a slow disk":     func(m *voters.Machine) { m.Flush = voters.MaxFlush },
-		"a full disk":     func(m *voters.Machine) { m.Disk = voters.MinDisk - 1 },
-		"a wrong clock":   func(m *voters.Machine) { m.Clock = -3 * time.Second },
-		"it lags behind":  func(m *voters.Machine) { m.Behind = voters.MaxBehind + 1 },
-		"it is silent":    short,
-		"it will be off":  leaving,
-		"it does not run": off,
+		"a slow disk":       func(m *voters.Machine) { m.Flush = voters.MaxFlush },
+		"a full disk":       func(m *voters.Machine) { m.Disk = voters.MinDisk - 1 },
+		"a wrong clock":     func(m *voters.Machine) { m.Clock = -3 * time.Second },
+		"it lags behind":    func(m *voters.Machine) { m.Behind = voters.MaxBehind + 1 },
+		"it is silent":      short,
+		"it will be off":    leaving,
+		"it does not run":   off,
+		"it missed a probe": missed,
+		"it holds nothing":  lacks,
 	} {
 		if c, due := set("ABCd", nil, nil, long, spoil).Next(); due {
 			t.Errorf("%s: %v", what, c)
@@ -138,11 +169,11 @@ func TestHowManyFailuresAreTolerated(t *testing.T) {
 
 // TestDecisionsPreserveTheQuorum has machines fail, return, join and be removed in random order,
 // and applies each decision. Afterwards the responding voters must form a quorum, and three voters
-// never become fewer unless a person removed one.
+// never become fewer by silence alone.
 func TestDecisionsPreserveTheQuorum(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := set(rapid.SampledFrom([]string{"A", "Ab", "Abc", "ABC", "ABCd", "ABCde", "ABCDEfg"}).Draw(t, "office"))
-		removed := false
+		meant := false
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			happens(t, &v)
 			all, live := votes(v)
@@ -153,13 +184,16 @@ func TestDecisionsPreserveTheQuorum(t *testing.T) {
 			if !due {
 				continue
 			}
-			removed = removed || c.Kind == voters.Remove
+			meant = meant || slices.ContainsFunc(v.Machines, func(m voters.Machine) bool { return m.Revoked || m.Leaving || !m.StaysOn })
+			if c.Kind == voters.Promote && slices.ContainsFunc(v.Machines, func(m voters.Machine) bool { return m.ID == c.ID && m.Lacks }) {
+				t.Fatalf("%v, which holds nothing", c)
+			}
 			carry(t, &v, c)
 			after, alive := votes(v)
 			if alive <= after/2 {
 				t.Fatalf("%v leaves %d of %d votes alive", c, alive, after)
 			}
-			if all >= 3 && after < 3 && !removed {
+			if all >= 3 && after < 3 && !meant {
 				t.Fatalf("%v leaves %d votes of %d", c, after, all)
 			}
 			if after > voters.MaxVotes+1 {
@@ -178,7 +212,7 @@ func TestDecisionsConverge(t *testing.T) {
 		}
 		for i := range v.Machines {
 			m := &v.Machines[i]
-			m.Silent, m.Healthy, m.Leaving = 0, time.Hour, false
+			returns(m)
 		}
 		for range 3 * len(v.Machines) {
 			c, due := v.Next()
@@ -195,7 +229,7 @@ func votes(v voters.View) (all, live int) {
 	for _, m := range v.Machines {
 		if m.Votes {
 			all++
-			if m.Silent == 0 {
+			if m.Silent == 0 && !m.Missed && (!m.Leaving || m.Waits) {
 				live++
 			}
 		}
@@ -203,19 +237,32 @@ func votes(v voters.View) (all, live int) {
 	return all, live
 }
 
+func returns(m *voters.Machine) {
+	m.Silent, m.Healthy, m.Leaving, m.Waits, m.Missed, m.Lacks = 0, time.Hour, false, false, false, false
+}
+
 func happens(t *rapid.T, v *voters.View) {
 	i := rapid.IntRange(0, len(v.Machines)-1).Draw(t, "machine")
 	m := &v.Machines[i]
-	if m.ID == v.Self {
+	what := rapid.IntRange(0, 8).Draw(t, "what")
+	if m.ID == v.Self && what != 5 {
 		return
 	}
-	switch rapid.IntRange(0, 4).Draw(t, "what") {
+	switch what {
 	case 0:
-		m.Silent, m.Healthy = 6*time.Minute, 0
+		m.Silent, m.Healthy, m.Waits = 6*time.Minute, 0, false
 	case 1:
-		m.Silent, m.Healthy, m.Leaving = 0, time.Hour, false
+		returns(m)
 	case 2:
-		m.Leaving = true
+		m.Leaving, m.Waits = true, m.Silent == 0 && !m.Missed
+	case 5:
+		m.StaysOn = !m.StaysOn
+	case 6:
+		m.Missed, m.Waits = true, false
+	case 7:
+		m.Lacks = true
+	case 8:
+		m.Waits = false
 	case 3:
 		m.Revoked = rapid.IntRange(0, 3).Draw(t, "really") == 0 || m.Revoked
 	case 4:
@@ -240,6 +287,8 @@ func carry(t *rapid.T, v *voters.View, c voters.Change) {
 			m.Votes = true
 		case voters.Demote:
 			m.Votes = false
+		case voters.HandOver:
+			v.Self = m.ID
 		case voters.Remove:
 			m.Listed, m.Votes = false, false
 		}

@@ -27,6 +27,10 @@ const (
 // decideHall uses the configured or saved settings if they match the plan, or else the only hall,
 // unless there are units whose screen it may be. Otherwise it asks.
 func (m Model) decideHall() (Model, []Intent) {
+	if before, some := m.inherited(); some && m.fits(before) {
+		m.draft = before
+		return m.finish()
+	}
 	for _, a := range []Answers{m.cfg.Said.or(m.kept), m.kept.or(m.cfg.Said)} {
 		if a = a.withDefaults(); m.fits(a) {
 			return m.use(a)

@@ -18,6 +18,13 @@ func (m Model) decideKiosk() (Model, []Intent) {
 	if a.Printer != "" {
 		return m.use(a.withDefaults())
 	}
+	if before, some := m.inherited(); some && before.Printer != "" {
+		// Its cable may be in another socket, so somebody tries the printer.
+		before.Kiosk, _ = m.ownKiosk(before.Kiosk)
+		m.draft = before
+		m, do := m.pickPrinter(before.Printer)
+		return m, append(do, FindPrinters{}) // for the way back
+	}
 	m.draft, m.asksKiosk = a.withDefaults(), !sure
 	if !sure {
 		return m.turn(kiosks), nil

@@ -1,0 +1,56 @@
+package flow
+
+import (
+	"slices"
+
+	"okienko/internal/page"
+	"okienko/internal/phrase"
+	"okienko/internal/screen"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Replacing a computer is adding one that takes its answers from the old one. The office removes the old
+// one by itself.
+
+const replaceID = "replace"
+
+// replaceButton returns the button that replaces a machine, if that is possible.
+func (m Model) replaceButton(one machines.Machine) []screen.Item {
+	if m.office.level < queue.WayBackLevel || m.isBeingReplaced(one.ID) {
+		return nil
+	}
+	b, _ := m.allowed(page.Button(replaceID, phrase.T("computers.do_replace"), ""), machines.InviteMachine{})
+	return []screen.Item{b}
+}
+
+func (m Model) isBeingReplaced(id machines.ID) bool {
+	return slices.ContainsFunc(m.office.replacements, func(r machines.Replacement) bool { return r.Old == id })
+}
+
+func (m Model) beginReplacing(one machines.Machine) Model {
+	m.chosen, m.invite = one.ID, invite{name: one.Title(), role: one.Role, staysOn: one.StaysOn, replaces: one.ID}
+	return m.turn(inviting)
+}
+
+func (m Model) replacing() page.Page {
+	keeps := map[machines.Role]string{machines.Kiosk: "computers.replace_kiosk", machines.Hall: "computers.replace_hall"}[m.invite.role]
+	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T("computers.replace_lead")}}
+	if keeps != "" {
+		blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T(keeps)})
+	}
+	blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_then")})
+	if m.invite.replaces == m.cfg.Self {
+		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("admin.remove_this_one")})
+	}
+	return page.Page{
+		Title:   phrase.T("computers.title_replace", "Name", m.invite.name),
+		Left:    append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("computers.replace_stolen")}),
+		Buttons: []screen.Item{back(), onward("admin.do_code", "arrow-right")},
+	}
+}
+
+// nameIsTaken reports whether a computer other than the given one has a name.
+func (m Model) nameIsTaken(name string, except machines.ID) bool {
+	return slices.ContainsFunc(m.list(), func(one machines.Machine) bool { return one.ID != except && machines.SameName(one.Name, name) })
+}

@@ -1,0 +1,112 @@
+package flow
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/remote"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+func threeComputers() machines.State {
+	kiosk := keeper("b", "Front door")
+	kiosk.Role = machines.Kiosk
+	return machines.State{Level: queue.WayBackLevel, Machines: []machines.Machine{
+		keeper("a", "Back office"), kiosk, keeper("c", "Cellar"), {ID: "d", Name: "Cash desk", Role: machines.Desk},
+	}}
+}
+
+func (w *manager) stateOf(id machines.ID) string {
+	for _, row := range w.m.rows() {
+		if row.ID == string(id) {
+			return i18n.Say("en", row.Detail)
+		}
+	}
+	return ""
+}
+
+func TestAComputerIsReplaced(t *testing.T) {
+	w, s := open(t), threeComputers()
+	w.hear(s)
+	w.tell(page.Picked{ID: listID, Row: "b"})
+	w.press(replaceID)
+	w.press(nextID)
+	if i, _ := w.last().(Invite); i.Replaces != "b" {
+		t.Fatalf("it asks for %+v", w.last())
+	}
+	w.tell(Invited{Invitation: "i", Expires: noon.Add(time.Minute)})
+	s.Machines = append(s.Machines, keeper("e", "Front door"))
+	s.Invitations, s.Replacements = []machines.Invitation{{ID: "i", Machine: "e"}}, []machines.Replacement{{Old: "b", New: "e"}}
+	w.hear(s)
+	w.on(welcoming)
+	if got := w.stateOf("b"); got != "is being replaced" || w.m.replaceButton(s.Machines[1]) != nil {
+		t.Errorf("the old one %s", got)
+	}
+}
+
+func TestAnOlderOfficeIsOfferedNoReplacement(t *testing.T) {
+	w, s := open(t), threeComputers()
+	s.Level--
+	if w.hear(s); w.m.replaceButton(s.Machines[1]) != nil {
+		t.Error("it has the button")
+	}
+}
+
+func TestANameThatIsTakenIsNotSent(t *testing.T) {
+	for _, button := range []string{addID, renameID} {
+		w := open(t)
+		w.hear(threeComputers())
+		w.press(button)
+		w.write(nameID, "front  door")
+		w.tell(page.Chose{ID: roleID})
+		w.sent = nil
+		if w.press(nextID); w.m.Page().Line.Text.Key != "refusal.name_taken" || len(w.sent) > 0 {
+			t.Errorf("%s says %v and sends %v", button, w.m.Page().Line, w.sent)
+		}
+	}
+}
+
+func TestAComputerThatIsOffSaysSinceWhen(t *testing.T) {
+	w := open(t)
+	w.hear(threeComputers())
+	own := remote.Status{Machine: "a", Program: "admin"}
+	for ago, want := range map[time.Duration]string{
+		time.Minute: "not connected since " + w.m.clock(noon.Add(-time.Minute)), 48 * time.Hour: "not connected since " + w.m.date(noon.Add(-48*time.Hour)),
+	} {
+		w.tell(Programs{Running: []remote.Status{own}, Gone: map[machines.ID]time.Duration{"d": ago}})
+		if got := w.stateOf("d"); got != want {
+			t.Errorf("off for %v: %q", ago, got)
+		}
+	}
+	w.tell(Programs{Running: []remote.Status{own, {Machine: "d", Program: "desk"}}})
+	if got := w.stateOf("d"); got != "uses the data of others" {
+		t.Errorf("on: %q", got)
+	}
+}
+
+func TestRemovalNamesWhatMustBeSwitchedOnFirst(t *testing.T) {
+	for id, warns := range map[string]bool{"b": true, "c": false, "d": false} {
+		w := open(t)
+		w.hear(threeComputers())
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Votes: true, Reachable: true}, {ID: "b", Votes: true, Reachable: true}, {ID: "c", Votes: true}}})
+		w.tell(page.Picked{ID: listID, Row: id})
+		w.press(removeID)
+		if _, said := w.m.Page().Block("needed"); said != warns || said && !strings.Contains(w.textOf("needed"), "Cellar") {
+			t.Errorf("%s: %q", id, w.textOf("needed"))
+		}
+	}
+}
+
+func TestTheComputerThatTheMorningNeedsIsNamed(t *testing.T) {
+	w := open(t)
+	w.hear(threeComputers())
+	w.tell(feed.Contact{Awaits: "Cellar"})
+	if got := i18n.Say("en", w.m.noContact()); !strings.Contains(got, "Switch on “Cellar”") || strings.Contains(got, "Front door") {
+		t.Error(got)
+	}
+}

@@ -1,0 +1,43 @@
+package member
+
+import (
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// replacementDuty returns the removal of a machine whose successor works. Like any removal, it takes the
+// vote first and waits while that would cost the majority.
+func (m *Member) replacementDuty(s *machines.State) office.Command {
+	for _, r := range s.Replacements {
+		if next, _ := s.Machine(r.New); s.Relieved(r.Old) && (!next.Keeps || m.hasTakenOver(r)) {
+			return machines.RevokeMachine{Machine: r.Old}
+		}
+	}
+	return nil
+}
+
+// hasTakenOver reports whether a new member has the log. While the old one answers, the new one also gets
+// time to fetch the keys and files that may be nowhere else.
+func (m *Member) hasTakenOver(r machines.Replacement) bool {
+	if string(r.New) == m.cfg.ID {
+		return true
+	}
+	next := m.control.report(string(r.New))
+	oldAnswers := string(r.Old) == m.cfg.ID || m.control.report(string(r.Old)).Reachable
+	return next.Reachable && !next.Lacks && (!oldAnswers || m.upFor(next) >= m.cfg.Voters.Healthy)
+}
+
+// wantedInstead completes the request for a machine that replaces another.
+func (m *Member) wantedInstead(w cluster.Wanted) (cluster.Wanted, error) {
+	old, known := m.directory.machine(string(w.Replaces))
+	switch {
+	case m.level() < queue.WayBackLevel:
+		return w, &cluster.RefusedError{Code: string(machines.LevelNotReached)}
+	case !known:
+		return w, &cluster.RefusedError{Code: string(machines.UnknownMachine)}
+	}
+	w.Name, w.Role = old.Title(), old.Role // the rules take the rest
+	return w, nil
+}

@@ -1,0 +1,72 @@
+package voters
+
+import "slices"
+
+// departure keeps a majority among the machines that stay while others shut down. A leaver's vote
+// goes to a stand-by. Without one it keeps its vote, as it will come back, unless the majority would
+// go with it.
+func (v View) departure() (Change, bool) {
+	leavers := v.those(func(m Machine) bool { return m.Votes && m.Leaving })
+	if len(leavers) == 0 {
+		return Change{}, false
+	}
+	all := v.votes()
+	for _, m := range leavers {
+		if all > v.target() && v.majorityWithout(m, Machine.helps) {
+			return Change{Demote, m.ID}, true
+		}
+	}
+	for _, m := range v.successors() {
+		if m.StaysOn && v.votesThat(Machine.stays) < v.target() && all <= MaxVotes {
+			return Change{Promote, m.ID}, true
+		}
+	}
+	return v.handDown()
+}
+
+// handDown takes the votes of machines that are off or going, while a leaver still waits to make the
+// majority for that. Afterwards only those that stayed can start the office, so it is done only if
+// they are needed meanwhile, or if two vote, of whom both would have to return.
+func (v View) handDown() (Change, bool) {
+	all := v.votes()
+	if v.votesThat(Machine.stays) > all/2 || !v.Needed && all > 2 || v.self().Up < v.Times.Healthy {
+		return Change{}, false
+	}
+	for _, helps := range []bool{false, true} {
+		for _, m := range v.Machines {
+			if m.Votes && !m.stays() && m.helps() == helps && v.majorityWithout(m, Machine.helps) {
+				return Change{Demote, m.ID}, true
+			}
+		}
+	}
+	return Change{}, false
+}
+
+// succession gives a leader that is shutting down somebody to hand over to.
+func (v View) succession() (Change, bool) {
+	if len(v.Heirs()) > 0 || v.votes() > MaxVotes {
+		return Change{}, false
+	}
+	for _, m := range v.successors() {
+		if m.StaysOn || v.Needed && !m.Public { // the mark is also how people keep a public machine from voting
+			return Change{Promote, m.ID}, true
+		}
+	}
+	return Change{}, false
+}
+
+// successors returns the stand-bys that can take a vote at once, best first. A slow disk is better
+// than none, and a new leader has not watched them for long, so their own time of running counts.
+func (v View) successors() []Machine {
+	return best(v.those(func(m Machine) bool { return !m.Votes && m.Listed && m.canLead() && m.Up >= v.Times.Healthy }))
+}
+
+// Heirs returns the voters to which the leader can hand over, best first.
+func (v View) Heirs() (ids []string) {
+	list := best(v.those(func(m Machine) bool { return m.Votes && m.ID != v.Self && m.stays() }))
+	slices.SortStableFunc(list, func(a, b Machine) int { return before(a.canLead(), b.canLead()) })
+	for _, m := range list {
+		ids = append(ids, m.ID)
+	}
+	return ids
+}

@@ -1,0 +1,38 @@
+package machines
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/office/queue"
+)
+
+// Title returns the machine's name, or its ID if it has none.
+func (m Machine) Title() string {
+	if strings.TrimSpace(m.Name) != "" {
+		return m.Name
+	}
+	return string(m.ID)
+}
+
+// SameName reports whether people would take two names for one.
+func SameName(a, b string) bool {
+	return strings.EqualFold(strings.Join(strings.Fields(a), " "), strings.Join(strings.Fields(b), " "))
+}
+
+// nameTaken reports whether a machine of the office has the name. Twins from before the level stay.
+func (s *State) nameTaken(name string) bool {
+	return s.Level >= queue.WayBackLevel && name != "" &&
+		slices.ContainsFunc(s.Machines, func(m Machine) bool { return m.Belongs() && SameName(m.Name, name) })
+}
+
+// freeName numbers a name that is taken. Refusing it would turn away a machine that cannot choose another.
+func (s *State) freeName(name string) string {
+	free := name
+	for n := 2; s.nameTaken(free); n++ {
+		number := " " + strconv.Itoa(n)
+		free = strings.ToValidUTF8(name[:min(len(name), maxName-len(number))], "") + number
+	}
+	return free
+}

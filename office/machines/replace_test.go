@@ -1,0 +1,106 @@
+package machines_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// upgraded returns an office of the newest rules, with a display in a public place.
+func upgraded(t *testing.T) *machines.State {
+	t.Helper()
+	s := founded(t)
+	s.Level = queue.WayBackLevel
+	display := machine("old", machines.Hall, "2")
+	display.StaysOn, display.Place = true, machines.PublicPlace
+	must(t, s, machines.RegisterMachine{Machine: display}, machines.ReportSetup{Setup: machines.Setup{Machine: "old", Hall: "main"}})
+	return s
+}
+
+func must(t *testing.T, s *machines.State, commands ...machines.Command) (events []queue.Event) {
+	t.Helper()
+	for _, c := range commands {
+		var refusal *queue.Refusal
+		if events, refusal = s.Apply(c, morning); refusal != nil {
+			t.Fatalf("%s: %v", c.Kind(), refusal)
+		}
+	}
+	return events
+}
+
+func instead(id string) machines.InviteMachine {
+	i := invitation(id)
+	i.Invitation.Replaces = "old"
+	return i
+}
+
+func admission(invitation string, id machines.ID) machines.AdmitMachine {
+	return machines.AdmitMachine{Invitation: digits(invitation, 32), Machine: machine(id, machines.Admin, invitation)}
+}
+
+func TestASuccessorTakesOverFromTheOldMachine(t *testing.T) {
+	s := upgraded(t)
+	must(t, s, instead("a"), instead("b"), admission("a", "new"))
+	m, _ := s.Machine("new")
+	if setup, _ := s.Setup("new"); m.Name != "the old" || m.Role != machines.Hall || !m.StaysOn || m.Place != machines.PublicPlace || setup.Hall != "main" {
+		t.Errorf("it is %+v with %+v", m, setup)
+	}
+	for _, second := range []machines.Command{instead("c"), admission("b", "twin")} {
+		if got := code(s, second, morning); got != machines.BeingReplaced {
+			t.Errorf("a second %s: %q", second.Kind(), got)
+		}
+	}
+	if s.Relieved("old") {
+		t.Error("the old one may go before the new one has run")
+	}
+	must(t, s, machines.SeeProcess{Machine: "new", Place: "member", Life: digits("1", 16)})
+	if !s.Relieved("old") {
+		t.Error("the old one must stay")
+	}
+	events := must(t, s, machines.RevokeMachine{Machine: "old"})
+	if !slices.Contains(events, queue.Event(machines.MachineReplaced{Old: "old", New: "new"})) || len(s.Replacements) > 0 {
+		t.Errorf("the removal brings %v and leaves %v", events, s.Replacements)
+	}
+}
+
+func TestRemovingTheSuccessorCallsAReplacementOff(t *testing.T) {
+	s := upgraded(t)
+	must(t, s, instead("a"), admission("a", "new"), machines.RevokeMachine{Machine: "new"}, instead("b"))
+	if old, _ := s.Machine("old"); !old.Belongs() || len(s.Replacements) > 0 {
+		t.Errorf("%+v, %v", old, s.Replacements)
+	}
+}
+
+func TestASuccessorJoinsAfterTheOldMachineWasRemoved(t *testing.T) {
+	s := upgraded(t)
+	must(t, s, instead("a"), machines.RevokeMachine{Machine: "old"}, admission("a", "new"))
+	m, _ := s.Machine("new")
+	if setup, _ := s.Setup("new"); m.Name != "the old" || setup.Hall != "main" || len(s.Replacements) > 0 {
+		t.Errorf("it is %+v with %+v, %v", m, setup, s.Replacements)
+	}
+}
+
+func TestNamesAreUnique(t *testing.T) {
+	long := strings.Repeat("ż", 50)
+	named := func(id machines.ID, key, name string) machines.RegisterMachine {
+		m := machine(id, machines.Desk, key)
+		m.Name = name
+		return machines.RegisterMachine{Machine: m}
+	}
+	s := founded(t)
+	must(t, s, named("twin", "2", "the first"))
+	s.Level = queue.WayBackLevel
+	must(t, s, named("third", "3", "The  First"), named("long", "4", long), named("longer", "5", long))
+	for id, want := range map[machines.ID]string{"twin": "the first", "third": "The  First 2", "longer": strings.Repeat("ż", 49) + " 2"} {
+		if m, _ := s.Machine(id); m.Name != want {
+			t.Errorf("%s is called %q", id, m.Name)
+		}
+	}
+	if got := code(s, machines.RenameMachine{Machine: "third", Name: "THE FIRST"}, morning); got != machines.NameTaken {
+		t.Errorf("renaming to a name that is taken: %q", got)
+	}
+	must(t, s, machines.RenameMachine{Machine: "twin", Name: "The first"})
+}

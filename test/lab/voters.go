@@ -1,0 +1,32 @@
+package lab
+
+import (
+	"context"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"strings"
+)
+
+// Hurry makes the members that start from now on change their voters within seconds, where production
+// takes minutes. That includes members that a window starts.
+func (l *Lab) Hurry() { l.env = append(l.env, "OKIENKO_SETTLE=3s") }
+
+var settledLines = regexp.MustCompile(`(?m)^voters:(.*)\r?\nsettled: true`)
+
+// UntilSettled waits until the member of a machine file is current, the given number of members vote, and no
+// change of them is to come. program is okienko-member.
+func UntilSettled(ctx context.Context, program, file string, voters int) error {
+	var said []byte
+	err := Until(ctx, fmt.Sprintf("%d voters to settle", voters), func() bool {
+		if out, _ := exec.CommandContext(ctx, program, "status", file).CombinedOutput(); len(out) > 0 {
+			said = out
+		}
+		found := settledLines.FindSubmatch(said)
+		return found != nil && len(strings.Fields(string(found[1]))) == voters
+	})
+	if err != nil {
+		return fmt.Errorf("%w; the member says %q", err, said)
+	}
+	return nil
+}
