@@ -247,12 +247,12 @@ func (k *kiosk) news(n feed.News) {
 }
 
 func (k *kiosk) contact(c feed.Contact) {
-	k.recall.heard(c)
 	k.loop.Send(c)
 	k.setup.Contact(c)
 	if k.offline != nil {
 		k.offline.Contact(c.Current)
 	}
+	k.recall.heard(c) // last, since it asks for the news that the counter waits for
 }
 
 // send sends a command to the office. The print result of an unreported offline ticket is instead

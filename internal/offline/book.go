@@ -182,7 +182,7 @@ func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket, code string) (Pape
 	for _, p := range b.papers {
 		now = max(now, p.Issue.Issued+1) // a clock that steps back does not change the order
 	}
-	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Ahead: b.date > b.opened, Issue: queue.IssueOffline{
+	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Issue: queue.IssueOffline{
 		Machine: b.machine, Date: b.date, Ticket: ask.Ticket, Series: series, No: b.free[series][i], Service: ask.Service,
 		Class: ask.Class, Needs: ask.Needs, Lang: ask.Lang, Place: ask.Place, Issued: max(now, b.seen+1),
 	}}
@@ -276,7 +276,7 @@ func (b *Book) Report() []office.Command {
 func (b *Book) tooEarly(p Paper) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return p.Ahead && p.Issue.Date > b.opened
+	return b.opened != "" && p.Issue.Date > b.opened
 }
 
 func (b *Book) paper(id queue.TicketID) Paper {

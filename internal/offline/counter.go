@@ -19,13 +19,14 @@ type Counter struct {
 	// Left is called with the counts of unused leased numbers when they change.
 	Left func(map[string]int)
 
-	mu      sync.Mutex // guards what follows
-	current bool
-	wants   office.Command          // next lease or drop command, or nil
-	asking  bool                    // such a command is in flight
-	telling map[queue.TicketID]bool // papers being reported
-	told    map[string]int          // last value passed to Left
-	bell    chan struct{}
+	mu       sync.Mutex // guards what follows
+	current  bool
+	informed bool                    // news have come since contact
+	wants    office.Command          // next lease or drop command, or nil
+	asking   bool                    // such a command is in flight
+	telling  map[queue.TicketID]bool // papers being reported
+	told     map[string]int          // last value passed to Left
+	bell     chan struct{}
 }
 
 // NewCounter returns a Counter for a book.
@@ -42,7 +43,7 @@ func (c *Counter) News(s *queue.State) {
 	c.mu.Unlock()
 	wants := c.Book.Learn(s, current)
 	c.mu.Lock()
-	c.wants = wants
+	c.wants, c.informed = wants, current && c.current
 	c.mu.Unlock()
 	c.count()
 	c.ring()
@@ -54,10 +55,11 @@ func (c *Counter) Recall(s *queue.State) {
 	c.count()
 }
 
-// Contact records whether the office is reachable.
+// Contact records whether the office is reachable. Reports wait for the next News: the office may have
+// been restored, and lack the day or the block.
 func (c *Counter) Contact(current bool) {
 	c.mu.Lock()
-	c.current = current
+	c.current, c.informed = current, c.informed && current
 	c.mu.Unlock()
 	c.ring()
 }
@@ -78,9 +80,9 @@ func (c *Counter) Run(ctx context.Context) {
 		case <-c.bell:
 		}
 		c.mu.Lock()
-		current := c.current
+		informed := c.informed
 		c.mu.Unlock()
-		if current {
+		if informed {
 			c.ask()
 			c.tell()
 		}

@@ -3,8 +3,10 @@ package offline
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"go.uber.org/goleak"
@@ -54,9 +56,15 @@ func startProgram(t *testing.T, o *clustertest.Office, path string) *program {
 		defer p.mu.Unlock()
 		p.left = left
 	})
+	regained := make(chan struct{}, 1000)
 	p.window = clustertest.Watch(t, cluster.ClientConfig{
 		Identity: o.Identity("door"), Members: o.Members,
-		News: func(n feed.News) { p.counter.News(&n.State.Queue) }, Contact: func(c feed.Contact) { p.counter.Contact(c.Current) },
+		News: func(n feed.News) { p.counter.News(&n.State.Queue) },
+		Contact: func(c feed.Contact) {
+			if p.counter.Contact(c.Current); c.Current {
+				regained <- struct{}{}
+			}
+		},
 	})
 	sent.Go(func() { p.counter.Run(ctx) })
 	sent.Go(func() {
@@ -64,6 +72,8 @@ func startProgram(t *testing.T, o *clustertest.Office, path string) *program {
 			select {
 			case f := <-post:
 				f()
+			case <-regained:
+				p.window.Refresh()
 			case <-ctx.Done():
 				return
 			}
@@ -154,5 +164,36 @@ func TestQuorumIsLostAndRestored(t *testing.T) {
 	eventually(t, "the book is told", func() bool { return len(kiosk.counter.Book.Unreported()) == 0 })
 	if s := kiosk.window.State(); len(s.Queue.Tickets) != len(papers)+1 {
 		t.Errorf("%d tickets for %d papers", len(s.Queue.Tickets), len(papers)+1)
+	}
+}
+
+// The backup is older than the day and the lease.
+func TestARestoredOfficeGetsThePapers(t *testing.T) {
+	k := remembering(t)
+	k.restartAlone(time.Minute)
+	k.must()
+	k.office = office.New()
+	k.do(queue.AdoptPlan{Plan: officetest.Plan()})
+	k.opens("2026-11-20")
+	k.do(queue.CloseDay{})
+	synctest.Test(t, func(t *testing.T) {
+		c := NewCounter(k.Book, func(c office.Command, done func(bool)) {
+			if r := k.do(c); r != nil {
+				t.Errorf("%s: %v", c.Kind(), r)
+			}
+			done(true)
+		}, func(map[string]int) {})
+		go c.Run(t.Context())
+		for _, step := range []func(){
+			func() { c.Contact(true) },
+			func() { c.News(&k.office.Queue) },
+			func() { k.opens("2026-11-23"); c.News(&k.office.Queue) },
+		} {
+			step()
+			synctest.Wait()
+		}
+	})
+	if got := k.waiting(); !slices.Equal(got, []string{"A950"}) {
+		t.Errorf("the office has %v", got)
 	}
 }
