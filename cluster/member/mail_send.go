@@ -64,6 +64,9 @@ func (m *Member) send(ctx context.Context, session *mail.Session, one booking.Ma
 			return booking.MailDoubtful, false
 		}
 		log.Warn("the mail server did not take a mail", "problem", p.Error(), "again", p.Again)
-		return booking.MailRefused, p.Again
+		if p.Code == mail.Recipient {
+			return booking.MailRefused, p.Again
+		}
+		return booking.MailDropped, p.Again
 	})
 }

@@ -86,3 +86,13 @@ func TestADoubtfulLinkIsSentAgain(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyARefusedAddressUsesUpTheHour(t *testing.T) {
+	for trouble, want := range map[booking.Trouble]booking.Phase{booking.MailRefused: booking.Unconfirmed, booking.MailDropped: booking.Booked} {
+		s := newScene(t).withMail().bookByMail("a", "25 09:00")
+		s.must(booking.ClaimMail{Mail: 1})
+		s.must(booking.EndMail{Mail: 1, Trouble: trouble})
+		s.until("23 07:05")
+		s.want(string(trouble), s.get("a").Phase, want)
+	}
+}

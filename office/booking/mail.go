@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -147,7 +148,7 @@ func (c EndMail) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Even
 	case !q.AtLevel(queue.WayBackLevel):
 		s.endMail(func(o Mail) bool { return o.No == c.Mail })
 	case c.Again:
-		s.finishMail(*m, MailRefused, now)
+		s.finishMail(*m, cmp.Or(c.Trouble, MailRefused), now)
 	case c.Trouble == MailDoubtful:
 		s.doubt(m, now)
 	default:

@@ -13,8 +13,8 @@ type Trouble string
 // The troubles.
 const (
 	MailDoubtful Trouble = "doubtful" // nobody knows whether the server took it
-	MailRefused  Trouble = "refused"  // the server did not take it
-	MailDropped  Trouble = "dropped"  // it was never offered to the server
+	MailRefused  Trouble = "refused"  // the server did not take its address
+	MailDropped  Trouble = "dropped"  // it was not sent, through no fault of the address
 	ContactLost  Trouble = "lost"     // no computer has the key of the contact
 )
 
