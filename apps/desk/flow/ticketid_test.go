@@ -1,0 +1,23 @@
+package flow_test
+
+import (
+	"testing"
+
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office/queue"
+)
+
+func TestADesksTicketHasNoAddressInItsIdentifier(t *testing.T) {
+	for level, digest := range map[int]bool{queue.WayBackLevel - 1: false, queue.WayBackLevel: true} {
+		d := states()["serving"]()
+		d.Office.Machines.Level = level
+		d.Send(feed.News{State: d.Office, Now: d.Now})
+		d.Press(WalkIn)
+		write(d, "m")
+		d.Press(Accept)
+		if got := newest(d); got.Source != queue.FromClerk || got.ID.IsDigest() != digest {
+			t.Errorf("at level %d the newest ticket is %s, from %s", level, got.ID, got.Source)
+		}
+	}
+}
