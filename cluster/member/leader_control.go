@@ -36,6 +36,7 @@ type control struct {
 	mu      sync.Mutex // guards what follows
 	since   time.Time  // when this member began to lead; zero while it does not
 	probed  bool       // a probe has ended since then
+	round   uint64     // counts the probes that have begun
 	seen    map[string]*peerStatus
 	leaving map[string]notice
 	done    chan struct{} // closed at the end of the present round
@@ -131,7 +132,7 @@ func (m *Member) controlRound(ctx context.Context) {
 		steps++
 	}
 	m.control.changing.Store(steps > 0)
-	m.releaseLeavers(asked)
+	m.releaseLeavers()
 }
 
 // stepsInRound bounds the changes that follow one probe. They come without a pause, because on the way

@@ -26,6 +26,7 @@ const (
 // notice is the leader's record that a machine is leaving.
 type notice struct {
 	given    time.Time
+	round    uint64    // of control, at that time
 	waits    time.Time // until when the machine waits for the answer
 	excluded bool      // not by its own wish
 }
@@ -118,30 +119,32 @@ func (m *Member) tellLeaving(ctx context.Context, from asker, asked json.RawMess
 	m.control.leave(id, waits)
 	ctx, cancel := context.WithTimeout(ctx, waits)
 	defer cancel()
-	for slices.Contains(m.voting(), id) && ctx.Err() == nil {
+	for rounds := 0; slices.Contains(m.voting(), id) && ctx.Err() == nil; rounds++ {
 		_, needed := m.control.isLeaving(id)
 		switch {
 		case !m.leads() || m.control.going.Load() > 0:
 			return nil, errRetry // the next leader may need it
 		case !needed:
 			return struct{}{}, nil
+		case rounds > 2:
+			wait(ctx, lookEvery) // a change keeps failing
 		}
 		m.awaitRound(ctx)
 	}
 	return struct{}{}, nil
 }
 
-// releaseLeavers lets go those that gave notice before a probe began, if no change is due. An earlier probe
+// releaseLeavers lets go those that gave notice before this round, if no change is due. An earlier probe
 // may count on a voter whose power has been cut. Only a round decides this, so no change relies on a machine
 // that has its answer.
-func (m *Member) releaseLeavers(probed time.Time) {
+func (m *Member) releaseLeavers() {
 	if _, due := m.view().Next(); due || !m.leadsReady() {
 		return
 	}
 	m.control.mu.Lock()
 	defer m.control.mu.Unlock()
 	for id, n := range m.control.leaving {
-		if n.given.Before(probed) {
+		if n.round < m.control.round {
 			n.waits = time.Time{}
 			m.control.leaving[id] = n
 		}
@@ -152,7 +155,7 @@ func (m *Member) releaseLeavers(probed time.Time) {
 func (c *control) leave(id string, waits time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.leaving[id] = notice{given: time.Now(), waits: time.Now().Add(waits)}
+	c.leaving[id] = notice{given: time.Now(), round: c.round, waits: time.Now().Add(waits)}
 }
 
 // isLeaving reports whether a machine has given notice, and whether it still waits.
@@ -165,8 +168,8 @@ func (c *control) isLeaving(id string) (leaves, waits bool) {
 
 // sawStaying ends the notice of a machine that was asked afterwards, and has said that it is not leaving:
 // it has started again. The caller holds mu.
-func (c *control) sawStaying(id string, asked time.Time) {
-	if n := c.leaving[id]; !n.excluded && n.given.Before(asked) {
+func (c *control) sawStaying(id string) {
+	if n := c.leaving[id]; !n.excluded && n.round < c.round {
 		delete(c.leaving, id)
 	}
 }

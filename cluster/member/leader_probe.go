@@ -19,6 +19,9 @@ import (
 func (m *Member) probe(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, probeFor)
 	defer cancel()
+	m.control.mu.Lock()
+	m.control.round++
+	m.control.mu.Unlock()
 	var all sync.WaitGroup
 	for _, id := range m.keepers() {
 		if id == m.cfg.ID {
@@ -57,7 +60,7 @@ func (m *Member) servers() []raft.Server { return m.raft.GetConfiguration().Conf
 
 // visit polls one machine. Only the current round uses its connection.
 func (m *Member) visit(ctx context.Context, s *peerStatus) {
-	began, asked := m.cfg.Clock(), time.Now()
+	began := m.cfg.Clock()
 	var h cluster.MachineHealth
 	err := s.line.ask(ctx, m.directory, cluster.AboutSelf, nil, &h)
 	took := m.cfg.Clock().Sub(began)
@@ -74,7 +77,7 @@ func (m *Member) visit(ctx context.Context, s *peerStatus) {
 		s.led = s.heard
 	}
 	if !h.Leaving && h.Level >= queue.WayBackLevel { // older programs never say so
-		m.control.sawStaying(s.line.id, asked)
+		m.control.sawStaying(s.line.id)
 	}
 	s.ahead = h.Now.Time().Sub(began.Add(took / 2)).Truncate(time.Millisecond)
 	switch keepsUp := h.Index+voters.MaxBehind >= index; {

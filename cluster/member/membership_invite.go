@@ -5,8 +5,6 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -30,7 +28,7 @@ type invitations struct {
 // shown is an invitation that a window is displaying.
 type shown struct {
 	code    joining.ShortCode
-	made    time.Time
+	expires time.Time
 	waiting chan joining.Waiting // a newcomer; one at a time
 	answer  chan cluster.Confirmed
 }
@@ -86,51 +84,28 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 
 // show creates and activates the short code for an invitation.
 func (m *Member) show(i joining.Invitation) (cluster.Invited, error) {
-	s := &shown{made: time.Now(), waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
-	for _, code := range m.shown.makeRoom(m.isOpen) {
-		m.reception.Withdraw(code)
-	}
+	s := &shown{expires: i.Expires, waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
 	offer, err := m.reception.Show(i.ID(), s.confirm)
 	if err != nil {
 		return cluster.Invited{}, errRetry
 	}
 	s.code = offer.Code
-	m.shown.keep(i.ID(), s)
+	m.shown.keep(i.ID(), s, m.cfg.Clock())
 	return cluster.Invited{
 		ID: i.ID(), Text: i.Text(), QR: i.QR(), Code: offer.Code.String(), CodeExpires: offer.Expires,
 		Expires: i.Expires, Addresses: i.Addresses,
 	}, nil
 }
 
-// isOpen reports whether an invitation can still be used. One that has not reached this member's state can.
-func (m *Member) isOpen(id string) bool {
-	i, known := host{m}.invitation(id)
-	return !known || i.Open(queue.At(m.officeTime()))
-}
-
-// mostShown is fewer codes than a reception takes.
-const mostShown = 7
-
-// makeRoom returns codes to withdraw so that there is room for another: those that are over first, then the
-// oldest. Windows that were closed leave theirs behind.
-func (v *invitations) makeRoom(open func(id string) bool) (codes []joining.ShortCode) {
+// keep adds an invitation and drops the expired ones.
+func (v *invitations) keep(id string, s *shown, now time.Time) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	ids := slices.SortedFunc(maps.Keys(v.list), func(a, b string) int { return v.list[a].made.Compare(v.list[b].made) })
-	over := slices.DeleteFunc(slices.Clone(ids), open)
-	for _, id := range append(over, ids...) {
-		if s := v.list[id]; s != nil && len(v.list) >= mostShown {
-			codes = append(codes, s.code)
-			delete(v.list, id)
+	for other, old := range v.list {
+		if now.After(old.expires) {
+			delete(v.list, other)
 		}
 	}
-	return codes
-}
-
-// keep adds an invitation.
-func (v *invitations) keep(id string, s *shown) {
-	v.mu.Lock()
-	defer v.mu.Unlock()
 	if v.list == nil {
 		v.list = make(map[string]*shown)
 	}

@@ -41,9 +41,9 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 		return m.absence(one), false
 	case !one.Keeps:
 		return phrase.T("admin.state_guest"), false
-	case !known:
+	case !known && m.contact.Awaits != nameOf(one):
 		return phrase.T("admin.state_unknown"), false
-	case !c.Reachable:
+	case !c.Reachable || m.contact.Awaits == nameOf(one):
 		return phrase.T("admin.state_silent"), true
 	case c.NeedsUpdate:
 		return phrase.T("admin.state_update"), true

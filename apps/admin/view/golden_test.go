@@ -31,7 +31,9 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, nowScenes())
 	maps.Copy(all, staffScenes())
 	maps.Copy(all, careScenes())
+	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())
+	maps.Copy(all, placeScenes())
 	maps.Copy(all, appointmentScenes())
 	return all
 })

@@ -1,0 +1,30 @@
+package view_test
+
+import (
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/internal/feed"
+	"okienko/internal/remote"
+	"okienko/office/machines"
+	"okienko/office/plan"
+)
+
+// replaceScenes returns the pages about computers that are off, or are replaced.
+func replaceScenes() map[string]flow.Model {
+	dead := health()
+	dead.Failures, dead.Machines[1].Reachable = 0, false
+	running := flow.Programs{
+		Running: []remote.Status{{Machine: "m-1", Program: "admin"}, {Machine: "m-5", Program: "desk"}},
+		Gone:    map[machines.ID]time.Duration{"m-2": 25 * time.Minute, "m-4": 66 * time.Hour},
+	}
+	books := town()
+	books.Queue.Plan.Appointments = make([]plan.Offer, 1)
+	return map[string]flow.Model{
+		"last-seen":      window(town(), dead, running, pick("m-2")),
+		"replace":        window(town(), dead, pick("m-2"), press("replace")),
+		"remove-needed":  window(town(), dead, pick("m-3"), press("remove")),
+		"awaited":        window(town(), health(), feed.Contact{Awaits: "Biletomat przy wejściu"}, feed.Tick{Now: morning.Add(time.Minute)}),
+		"switch-off-one": window(books, health(), press("more"), way("switch_off")),
+	}
+}
