@@ -212,7 +212,7 @@ func (m *Member) writeBackup(ctx context.Context, folder backup.Folder, now time
 		return backup.File{}, err
 	}
 	return folder.Make(ctx, backup.Header{
-		Made: queue.At(now), Index: index, Term: term, Version: m.cfg.Version, Update: update,
+		Made: m.backupDate(now), Index: index, Term: term, Version: m.cfg.Version, Update: update,
 	}, state, m.blobs)
 }
 
