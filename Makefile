@@ -57,7 +57,7 @@ MAKEFLAGS += --no-print-directory
 ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
 .NOTPARALLEL:
 endif
-.PHONY: help run check test test-upgrade programs-to-test bench bench-more forecast walkins chaos sim level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
+.PHONY: help run check test test-upgrade programs-to-test bench bench-more forecast walkins chaos sim mornings level month soak damage wine fuzz lint pictures accessibility walk build packages install uninstall test-packages windows test-windows setup setup-test setup-bench clean
 
 EVERYDAY := run|check|test|lint|pictures|bench|build|packages
 describe  = awk -F ':.*\#\# ' '/^[a-z-]+:.*\#\# / && $$1 $(1) /^($(EVERYDAY))$$/ {printf "  make %-14s %s\n", $$1, $$2}' Makefile
@@ -139,9 +139,14 @@ chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBER
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN)/shifted $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestChaos$$' -v ./test/chaos \
 		-args -time $(TIME) -seed $(SEED) -members $(MEMBERS) -think $(THINK) -only "$(ONLY)" -keep $(CURDIR)/$(KEPT)/chaos.jsonl $(if $(WRITE),-write $(FIGURES))
 
-sim: setup-test ## whole offices in virtual time, with faults: TIME=10m, SEED=7
+sim: setup-test ## whole offices in virtual time, with faults and people: TIME=10m, SEED=7
 	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSimulation$$' -v ./test/sim -args -time $(TIME) -seed $(SEED) -virtual 20m \
 		-keep $(CURDIR)/$(KEPT)/sim.jsonl $(if $(WRITE),-write $(FIGURES))
+
+MORNINGS ?= 200
+
+mornings: setup-test ## mornings with a power cut, none of which may close the day: MORNINGS=200
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestAPowerCutClosesNoDay$$' -v ./test/sim -args -mornings $(MORNINGS) -seed $(SEED) $(if $(WRITE),-write $(FIGURES))
 
 level: setup-test ## watch memory and descriptors with 57 windows for three virtual days
 	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestLevel$$' -v ./test/sim -args -level 73h -seed 1 $(if $(WRITE),-write $(FIGURES))

@@ -14,6 +14,9 @@ CONCURRENT := TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
 # finds nothing there, and makes them slow to start.
 SEQUENTIAL := TestDamagedFiles
 
+# These tests of test/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
+VIRTUAL := TestNothingThatPeopleDoStopsTheOffice|TestAPowerCutClosesNoDay
+
 .PHONY: tally test-groups test-realtime test-background check-steps formatted
 
 tally:
@@ -29,7 +32,7 @@ test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
 	@$(TALLY) 'end-to-end tests' $(TEST) -json -timeout 30m -p 1 -parallel 2 ./test/e2e ./test/browser
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) -json -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(call group,alone)
-	@$(TALLY) 'waiting tests' $(TEST_RACE) -json -timeout 20m -p 3 -parallel 4 $(call group,waiting)
+	@$(TALLY) 'waiting tests' $(TEST_RACE) -json -timeout 20m -p 3 -parallel 4 -skip '$(VIRTUAL)' $(call group,waiting)
 
 # Real-time tests leave half of the processor idle. These use it, at the lowest priority. The
 # first line only compiles what the real-time tests need later; they report its errors.
@@ -37,6 +40,7 @@ test-background:
 	@$(BACKGROUND) $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(call group,alone waiting) >/dev/null 2>&1 || true
 	@$(BACKGROUND) $(TALLY) 'tests without deadlines' $(TEST) -json -timeout 40m $(call group,pictures pure computing)
 	@$(BACKGROUND) $(TALLY) $(SEQUENTIAL) $(TEST) -json -timeout 40m -run $(SEQUENTIAL) ./cluster/member
+	@$(BACKGROUND) $(TALLY) 'simulated people and mornings' $(TEST) -json -timeout 40m -run '$(VIRTUAL)' ./test/sim
 	@$(BACKGROUND) $(TALLY) 'concurrent tests' $(TEST_RACE) -json -timeout 40m -run '$(CONCURRENT)' $(call group,computing)
 	@$(BACKGROUND) $(TALLY) 'tests of the lab' $(TEST_RACE) -json -timeout 40m ./test/lab
 

@@ -68,7 +68,7 @@ func (m *machine) start() {
 func (m *machine) settings() member.Config {
 	o := m.site
 	cfg := member.Config{
-		Listen: m.address(), Dir: m.dir(), Plan: o.plan, Raft: o.times, Voters: o.voters, Clock: m.clock.Now, Log: m.log(),
+		Listen: m.address(), Dir: m.dir(), Plan: o.plan, Raft: o.times, Voters: o.voters, Rehearsal: o.rehearsal, Clock: m.clock.Now, Log: m.log(),
 		Version: o.version(), FreeSpace: func(string) (uint64, error) { return 1 << 40, nil },
 	}
 	if !m.rival {

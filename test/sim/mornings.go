@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/wire"
@@ -24,7 +25,7 @@ type Mornings struct {
 const morningTickets = 10
 
 // RunMornings lets an office live through a number of mornings, each after an evening on which it was
-// switched off with the day open. Call it inside a synctest bubble.
+// switched off with the day open. It stops at the first day that is closed. Call it inside a synctest bubble.
 func RunMornings(dir string, s Settings, days int) (Mornings, error) {
 	o := newSite(dir, s)
 	o.untilMorning()
@@ -33,7 +34,7 @@ func RunMornings(dir string, s Settings, days int) (Mornings, error) {
 	o.blackOut()
 	o.afternoon()
 	var count Mornings
-	for day := 0; day < days && o.violation() == nil; day++ {
+	for day := 0; day < days && o.violation() == nil && count.Closed == 0; day++ {
 		zeroed := day%2 == 1
 		if !o.morning(zeroed) {
 			count.Closed++
@@ -51,7 +52,7 @@ func RunMornings(dir string, s Settings, days int) (Mornings, error) {
 func (o *Site) morning(zeroed bool) (survived bool) {
 	o.untilMorning()
 	today, unwritten := time.Now().UTC().Format(time.DateOnly), make(map[*machine][]byte)
-	o.times.SnapshotAfter = math.MaxUint64
+	o.times.SnapshotAfter, o.rehearsal = math.MaxUint64, member.Rehearsal{}
 	for _, m := range shuffled(o, o.machines) {
 		unwritten[m] = m.commitFile()
 		m.start()
@@ -93,9 +94,11 @@ func (o *Site) wakesYesterday(m *machine, today string) {
 }
 
 // afternoon brings the power back, and switches the office off once each member has a snapshot of the open day.
-// The lines are slow, so that a new leader waits long for its first commit.
+// A new leader gets every chance to act on an old state: its first commit is slow, it needs nobody to confirm
+// its clock, and it looks for duties all the time.
 func (o *Site) afternoon() {
 	o.times.SnapshotAfter, o.times.SnapshotEvery = 1, time.Second
+	o.rehearsal = member.Rehearsal{OwnTime: true, DutyEvery: 30 * time.Millisecond}
 	for _, m := range shuffled(o, o.machines) {
 		m.boot()
 		o.live(o.upTo(time.Second))

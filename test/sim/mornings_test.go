@@ -17,7 +17,7 @@ var mornings = flag.Int("mornings", 8, "how many mornings begin with a power cut
 func TestAPowerCutClosesNoDay(t *testing.T) {
 	var all sim.Mornings
 	each := min(20, max(2, *mornings/2))
-	for run := 0; all.Lost+all.Zeroed < *mornings && !t.Failed(); run++ {
+	for run := 0; all.Lost+all.Zeroed < *mornings && all.Closed == 0 && !t.Failed(); run++ {
 		dir, s := t.TempDir(), sim.Settings{Seed: *seed + uint64(run), Members: 3, Hurried: true, Dated: run%2 == 0, Log: logFile(t)}
 		synctest.Test(t, func(t *testing.T) {
 			one, err := sim.RunMornings(dir, s, min(each, *mornings-all.Lost-all.Zeroed))
@@ -29,7 +29,7 @@ func TestAPowerCutClosesNoDay(t *testing.T) {
 	}
 	t.Logf("%+v", all)
 	if all.Closed > 0 {
-		t.Errorf("%d of %d days were closed", all.Closed, all.Lost+all.Zeroed)
+		t.Errorf("the day was closed on morning %d", all.Lost+all.Zeroed)
 	}
 	if *write != "" {
 		table := fmt.Sprintf("| mornings with a power cut | |\n|---|---|\n| unflushed writes lost | %d |\n"+

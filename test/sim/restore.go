@@ -48,9 +48,10 @@ func (o *Site) restore() {
 		o.failf("the office cannot be restored: %w", err)
 		return
 	}
+	dated := o.totals.Faults[WrongTime]+o.totals.Faults[Drifting] == 0 // else its date may be a wrong clock's
 	o.expect(promise{
-		words: fmt.Sprintf("the backup of %v ends with entry %d", h.Made.Time().UTC(), h.Index),
-		from:  o.sourceOf(h), keeps: func(p point) bool { return p.index <= h.Index },
+		words: fmt.Sprintf("the restore says that it keeps everything until %v (entry %d)", h.Made.Time().UTC(), h.Index),
+		from:  o.sourceOf(h), keeps: func(p point) bool { return p.index <= h.Index || dated && p.at < h.Made.Add(-currentFor) },
 	})
 	m := o.install(c)
 	if !o.until(serveFor, func() bool { return m.watched().life.machine == m.id && m.watched().fine(o.present()) }) {

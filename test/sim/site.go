@@ -38,11 +38,12 @@ type Site struct {
 	door     *window   // a kiosk at which the simulation asks for a ticket
 	bought   int       // computers so far
 
-	key     string // the recovery key
-	release int    // of the program that a member starts with
-	times   member.RaftTimes
-	voters  voters.Times
-	upset   bool // a fault lasts under which service may come and go
+	key       string // the recovery key
+	release   int    // of the program that a member starts with
+	times     member.RaftTimes
+	voters    voters.Times
+	rehearsal member.Rehearsal
+	upset     bool // a fault lasts under which service may come and go
 
 	story                          []string
 	totals                         Totals
