@@ -208,7 +208,11 @@ func (n *newcomer) groups(sheet string) (first, second string) {
 // digits.
 func (n *newcomer) letsIn(other *newcomer, address string) {
 	n.t.Helper()
-	code := n.asksForCode("Kiosk", machines.Kiosk)
+	name := "Kiosk"
+	if other.name == "hall" { // no two computers may have one name
+		name = "Ekran"
+	}
+	code := n.asksForCode(name, machines.Kiosk)
 	other.sees("Dodaj ten komputer")
 	other.presses("Return")
 	other.typesCode(code, address)

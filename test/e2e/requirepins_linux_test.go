@@ -17,7 +17,7 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	member := filepath.Join(programs(t), "okienko-member")
 	l := newLab(t)
 	defer l.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
 	defer cancel()
 	manager := managesPeople(t, ctx, l)
 	anna := at(t, ctx, l, "desk", "desk", "desk: {number: 3}\n", deskWidth, deskHeight)
@@ -67,8 +67,9 @@ func (n *newcomer) givesStaffPIN() string {
 	n.t.Helper()
 	n.sees("nie ma kodu PIN", "F6")
 	n.points("Biletomat")
-	n.points(words("admin.do_inspect"))
-	n.points(words("admin.order.staff_pin"))
+	n.presses("Tab", "Return") // the details; the warning names that button too
+	n.sees("PIN do menu")
+	n.points("PIN do menu")
 	n.sees("tylko teraz")
 	found := shownStaffPIN.FindStringSubmatch(n.LastText())
 	if found == nil {

@@ -342,15 +342,16 @@ func TestANoteThatCannotBeEncryptedIsKept(t *testing.T) {
 	}
 }
 
-// adopt changes the plan.
+// adopt changes the plan, as a manager who is signed in elsewhere would.
 func adopt(t *testing.T, d *desktest.Desk, change func(*plan.Plan)) {
 	t.Helper()
 	p := d.Office.Queue.Plan
 	p.Revision++
 	change(&p)
-	if a := d.Do(queue.AdoptPlan{Plan: p}); a.Refusal != nil {
-		t.Fatalf("the plan is refused: %+v", a.Refusal)
+	if _, _, refusal := d.Office.Queue.Apply(queue.AdoptPlan{Plan: p}, d.Now); refusal != nil {
+		t.Fatalf("the plan is refused: %+v", refusal)
 	}
+	d.Do(queue.PassTime{})
 }
 
 // servesOnly removes all of the clerks' rights except serving.
