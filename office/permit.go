@@ -30,7 +30,7 @@ func (s *State) Forbids(machine, client string, c Command, at queue.Moment) *que
 // everyone has every right.
 func (s *State) forbidden(c Command, by plan.PersonID, at queue.Moment) *queue.Refusal {
 	row := permissionOf[c.Kind()]
-	if row.needs == nil || !s.People.Guarded(&s.Queue.Plan) {
+	if row.needs == nil || !s.People.Guarded(&s.Queue.Plan) || s.finishesVisit(c) {
 		return nil
 	}
 	needs := row.needs(permissionCheck{s, by, at}, c)
