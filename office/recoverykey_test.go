@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/machines"
@@ -37,7 +38,7 @@ func newRecoveryKey(t *testing.T) (secret, recipient string) {
 }
 
 func (k *keyed) sign(key string, terms []string) []byte {
-	proof, err := joining.SignWithRecoveryKey(key, k.s.Machines.KeyStatement(terms))
+	proof, err := cluster.SignWithRecoveryKey(key, k.s.Machines.KeyStatement(terms))
 	if err != nil {
 		k.Fatal(err)
 	}

@@ -144,6 +144,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	go m.watch(ctx)
 	go m.bell.Run(ctx, func(bool) {}) // without sound, a call for help is still visible
 	go m.watchPrograms(ctx)
+	go firststart.OfferJoining(ctx, a, w, s, m.link, machines.Admin)
 	go m.link.TakeOrders(ctx, w)
 	appshell.EndWith(a, w, m.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { m.act(flow.CloseAsked{}) })
@@ -199,6 +200,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case flow.CancelInvite:
 		m.door.shut()
 		m.link.Send(feed.Send{Command: machines.CancelInvitation{Invitation: i.Invitation}}, func(feed.Answered) {})
+	case flow.SetPINWithKey:
+		go m.setPINWithKey(i)
 	case flow.MakeKey:
 		m.loop.Send(newKey())
 	case flow.ReadKey:

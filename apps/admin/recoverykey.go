@@ -54,7 +54,7 @@ func (m *manager) signPIN(i flow.SetPINWithKey) (c people.SetPINWithKey, err err
 	}
 	c = people.SetPINWithKey{Person: i.Person, Name: i.Name, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
 	register := m.rescuer.office()
-	c.Proof, err = joining.SignWithRecoveryKey(secret, register.KeyStatement(c.Terms(m.prover.Machine, m.link.Client().Name())))
+	c.Proof, err = cluster.SignWithRecoveryKey(secret, register.KeyStatement(c.Terms(m.prover.Machine, m.link.Client().Name())))
 	return c, err
 }
 

@@ -35,6 +35,7 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 		if err := portIsFree(m.Listen); err != nil {
 			return err
 		}
+		fmt.Println("Asking the office.") // also ends the prompt's line
 		admitted, err := member.AdmitWithKey(ctx, member.KeyAdmission{
 			Folder: joining.Folder(m.Identity), Key: typed, Name: *name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(),
 			At: enrol.AddressesOr(ctx, config.TypedAddresses(*at)), Rescue: *rescue,

@@ -207,7 +207,7 @@ func (a *keyAdmission) register(ctx context.Context) error {
 		if recovery != joining.RecipientOf(a.secret) { // the first member to answer had missed its replacement
 			return joining.Refuse(joining.WrongKey, "", nil)
 		}
-		if c.Proof, err = joining.SignWithRecoveryKey(a.secret, statement); err != nil {
+		if c.Proof, err = cluster.SignWithRecoveryKey(a.secret, statement); err != nil {
 			return err
 		}
 		switch answer, err := a.client.Do(ctx, c); {

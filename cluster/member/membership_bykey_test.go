@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"okienko/cluster"
@@ -14,6 +15,7 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/secrets"
 	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
@@ -34,6 +36,9 @@ func managedOffice(t *testing.T, kiosks int) (manager *clustertest.Formed, other
 		kiosk.Start()
 		others = append(others, kiosk)
 	}
+	w.Must(booking.SetMailServer{Server: booking.MailServer{ // no mail is due, so nobody dials it
+		Address: "mail.invalid:587", From: "urzad@mail.invalid", Password: booking.Sealed{Key: strings.Repeat("a", 32), Box: []byte("box")},
+	}})
 	w.Until("the secrets are shared", sealedTo(manager.Keys.Recipient))
 	pin, err := secrets.New(manager.Keys.Sealing).SetPIN("zofia", w.State().People.Pepper, zofiasPIN)
 	if err != nil {
@@ -110,7 +115,7 @@ func TestTheRecoveryKeyAdmitsAManagersComputer(t *testing.T) {
 		t.Fatalf("another key comes to %v", err)
 	}
 	got, err := admitWithKey(fresh, key, false, kiosks[0])
-	if err != nil || got.Rescued || len(got.Lacks) > 0 {
+	if err != nil || got.Rescued || !slices.Equal(got.Lacks, []member.Lack{member.LacksMailPassword}) {
 		t.Fatalf("%+v, %v", got, err)
 	}
 	manages(t, fresh, lost)

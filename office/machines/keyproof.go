@@ -35,9 +35,10 @@ func (s *State) ProveKey(terms []string, proof []byte) *queue.Refusal {
 	return nil
 }
 
-// SpendKeyProof makes the proof of an accepted command invalid, and records its use.
+// SpendKeyProof makes the proof of an accepted command invalid, and records its use. That also shows
+// that the key is on paper.
 func (s *State) SpendKeyProof(use KeyUse) {
-	s.KeyProofs++
+	s.KeyProofs, s.Confirmed = s.KeyProofs+1, use.At
 	s.KeyUses = append(slices.Clone(s.KeyUses[max(0, len(s.KeyUses)+1-mostKeyUses):]), use)
 }
 

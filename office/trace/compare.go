@@ -21,7 +21,8 @@ type Before struct {
 // Look captures the values that c may change.
 func Look(o Office, c kinded) Before {
 	b := Before{rule: ruleOf[c.Kind()], by: o.Queue.By}
-	if _, adopts := c.(queue.AdoptPlan); adopts {
+	switch c.(type) {
+	case queue.AdoptPlan, people.SetPINWithKey:
 		b.plan = o.Queue.Plan
 	}
 	if b.rule.facts != nil {
@@ -43,6 +44,9 @@ func (b Before) Compare(o Office, c kinded, at queue.Moment) []queue.Traced {
 	}
 	switch c := c.(type) {
 	case queue.AdoptPlan:
+		comparePlans(b.plan, o.Queue.Plan, add)
+	case people.SetPINWithKey: // it may appoint a manager; whoever was signed in has no part in it
+		line.Person = ""
 		comparePlans(b.plan, o.Queue.Plan, add)
 	case machines.InviteMachine: // sent by a member on behalf of a window's user
 		line.Machine, line.Person = string(c.Invitation.By), c.Invitation.Person

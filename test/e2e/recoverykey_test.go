@@ -131,7 +131,16 @@ func TestTheManagersComputerIsLost(t *testing.T) {
 	manager.sees("Wybierz teraz")
 	manager.presses("Escape") // later
 	manager.sees("dodano komputer")
-	manager.sees("Archiwum", "F6")
+	manager.sees(words("admin.do_add"), "F6")
+	manager.sees("Nie odpowiada: Archiwum")
+	manager.points("Zarządzanie")                                // its row; the warning has its name too
+	manager.presses("Tab", "Tab", "Tab", "Tab", "Tab", "Return") // the last button, Remove…
+	manager.sees("Usunięcie: Archiwum")
+	manager.types("Archiwum")
+	manager.presses("Return")
+	manager.sees(words("admin.do_add"))
+	copied, _ = o.client(manager.file)
+	copied.Until("the lost computer is removed", func(s *office.State) bool { return !s.Machines.Machines[0].Belongs() })
 	o.servesATicket(manager.file, "zofia", zofiasFirstPIN)
 }
 

@@ -463,7 +463,7 @@ func TestLosingTheRightClearsSearchResults(t *testing.T) {
 		p.People[i].Grants = []plan.Grant{{Role: plan.Clerk}}
 	}
 	p.People[2].Grants = []plan.Grant{{Role: plan.Manager}}
-	g.give(queue.AdoptPlan{Plan: p})
+	g.apply(office.Envelope{Origin: "a", Client: "w", Command: queue.AdoptPlan{Plan: p}})
 	g.tell(feed.News{State: g.s, Now: g.now})
 	g.on("trace")
 	g.write("ticket", "A13")

@@ -126,7 +126,7 @@ func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 	}
 	w := open(t, all[:3]...)
 	w.tell(off(0, "b"))
-	if says := w.textOf("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Switch it on") || !strings.Contains(says, "If it is broken, add a new one") {
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Switch it on") || !strings.Contains(says, "If it is broken, replace it") {
 		t.Errorf("one of three is off: %q", says)
 	}
 	w = open(t, all...)

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/feed"
 	"okienko/internal/page"
@@ -52,7 +53,7 @@ func (f forgetful) chooses(digits string) {
 	pin := officetest.SetPIN(i.Person, i.Pepper.ID, i.Digits)
 	c := people.SetPINWithKey{Person: i.Person, Name: i.Name, Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
 	var err error
-	if c.Proof, err = joining.SignWithRecoveryKey(i.Key, f.s.Machines.KeyStatement(c.Terms("a", "w"))); err != nil {
+	if c.Proof, err = cluster.SignWithRecoveryKey(i.Key, f.s.Machines.KeyStatement(c.Terms("a", "w"))); err != nil {
 		f.t.Fatal(err)
 	}
 	a := f.apply(office.Envelope{Origin: "a", Client: "w", Command: c})

@@ -123,7 +123,7 @@ type Surveyed struct {
 	Machines []Survivor
 	Best     machines.ID // has the most recent data
 	Expected int         // number of machines that stored the data
-	Lives    bool        // a majority of voters respond: nothing is lost
+	Lives    bool        // the office has a leader: nothing is lost
 }
 
 // Rescue asks to recover the office from one machine's data.

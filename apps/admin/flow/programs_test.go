@@ -21,7 +21,7 @@ func running(all ...remote.Status) Programs {
 	for i := range all {
 		all[i].Machine, all[i].Member = entrance.ID, "a"
 	}
-	return Programs{all}
+	return Programs{Running: all}
 }
 
 func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {

@@ -30,7 +30,7 @@ type Admitted struct {
 
 // StandsStill reports that the key is right, but too few voters answer. Nothing has changed.
 type StandsStill struct {
-	Silent []string  // their names
+	Silent []string  // their names; none if all answer, and still elect no leader
 	Newest time.Time // of the best remaining copy
 }
 
@@ -60,7 +60,7 @@ func byKeyRow() page.Row {
 
 func (m Model) keying() page.Page {
 	return page.Page{
-		Title: phrase.T("bykey.title"), Share: 0.62,
+		Title: phrase.T("bykey.title"), Share: 0.56,
 		Left: []page.Block{
 			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
 			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
@@ -118,17 +118,24 @@ func (m Model) admitting() page.Page {
 // standing asks whether the silent voters are only off. Enter tries again, which loses nothing.
 func (m Model) standing() page.Page {
 	s := m.admission.stands
-	return page.Page{
-		Title: phrase.T("bykey.title"),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("bykey.stands_lead")},
+	lead := page.Block{Kind: page.Lead, Text: phrase.T("bykey.stands_lead")}
+	loss := page.Block{
+		Kind: page.Note, Weight: page.Warning, Text: phrase.T("rescue.may_be_lost", "Date", s.Newest.Format("2.01.2006"), "Time", phrase.Clock(s.Newest)),
+	}
+	blocks, rescue := []page.Block{lead, {Kind: page.Body, Text: phrase.T("bykey.stands_stuck")}, loss}, "admin.do_rescue"
+	if len(s.Silent) > 0 {
+		blocks, rescue = []page.Block{
+			lead,
 			{Kind: page.Body, Text: phrase.T("bykey.stands_silent", "Names", strings.Join(s.Silent, ", "))},
 			{Kind: page.Body, Text: phrase.T("rescue.not_when")},
 			{Kind: page.Body, Text: phrase.T("bykey.stands_gone")},
-			{Kind: page.Note, Weight: page.Warning, Text: phrase.T("rescue.may_be_lost", "Date", s.Newest.Format("2.01.2006"), "Time", phrase.Clock(s.Newest))},
+			loss,
 			{Kind: page.Body, Text: phrase.T("rescue.agree_apart")},
-		},
-		Buttons: []screen.Item{back(), page.Button(withoutID, phrase.T("bykey.do_without"), "warning"), onward("welcome.do_again", "repeat")},
+		}, "bykey.do_without"
+	}
+	return page.Page{
+		Title: phrase.T("bykey.title"), Left: blocks,
+		Buttons: []screen.Item{back(), page.Button(withoutID, phrase.T(rescue), "warning"), onward("welcome.do_again", "repeat")},
 	}
 }
 

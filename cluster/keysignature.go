@@ -1,4 +1,4 @@
-package joining
+package cluster
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 
 	"filippo.io/edwards25519"
 
+	"okienko/cluster/joining"
 	"okienko/office/machines"
 )
 
@@ -17,7 +18,7 @@ import (
 func SignWithRecoveryKey(secret string, statement []byte) ([]byte, error) {
 	raw, ok := machines.KeyBytes(secret)
 	if !ok {
-		return nil, ErrNoRecoveryKey
+		return nil, joining.ErrNoRecoveryKey
 	}
 	a, err := new(edwards25519.Scalar).SetBytesWithClamping(raw)
 	if err != nil {
