@@ -33,6 +33,7 @@ var kinds = map[string]Kind{
 	"day": OfDays, "service": OfDays, "department": OfDays, "hall": OfDays, "history": OfDays,
 	"machine": OfComputers, "printer": OfComputers, "speech": OfComputers, "invitation": OfComputers, "office": OfComputers, "secret": OfComputers,
 	"item": OfScreens, "screen": OfScreens, "source": OfScreens, "alert": OfScreens,
+	"pins":  OfPINs,
 	"trace": OfLooks, "export": OfLooks, "contact": OfLooks,
 }
 
