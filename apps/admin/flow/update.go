@@ -84,8 +84,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m, nil
 	case m.calls.shown:
 		return m.updateCalls(msg)
-	case isPress && pressed.ID == strandedID:
-		m.calls.shown = true
+	case isPress && opensList(pressed.ID):
+		m.calls = callList{shown: true, which: pressed.ID}
 		return m, nil
 	}
 	if files, ok := msg.(content.Dropped); ok {
