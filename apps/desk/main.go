@@ -137,6 +137,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		d.loop.Send(flow.SoundState{On: on})
 		d.link.Report(func(s *remote.Status) { s.Sound = remote.SoundOf(on, true) })
 	})
+	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk)
 	go d.link.TakeOrders(ctx, w)
 	go instance.Serve(ctx, forms.comeForward)
 	appshell.EndWith(a, w, d.link.Ended(), cancel)

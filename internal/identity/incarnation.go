@@ -16,6 +16,8 @@ func KeepIncarnation(id *cluster.Identity, data string, warn func(msg string, ar
 	}
 	id.SetIncarnation(known)
 	id.RememberIn(data)
+	// Only a member, which first asks whether the old office works, spreads a tentative incarnation.
+	id.Spares = func(cluster.Peer) bool { return id.Incarnation().Tentative }
 	id.Heard = func(i joining.Incarnation) {
 		id.AdvanceIncarnation(i)
 		err := os.MkdirAll(data, 0o700)

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/driver/software"
 	"fyne.io/fyne/v2/test"
 
+	"okienko/internal/i18n"
 	"okienko/test/golden"
 	"okienko/widgets"
 )
@@ -20,6 +21,25 @@ func TestPictures(t *testing.T) {
 		c.SetContent(OutOfOrder(role))
 		c.Resize(size)
 		golden.Screen(t, "out-of-order-"+role, c, func() *image.NRGBA { return golden.Paint(c) })
+	}
+}
+
+func TestAnOfferCoversNothing(t *testing.T) {
+	golden.UseApp(widgets.NewTheme(widgets.Day))
+	for _, lang := range i18n.Codes() {
+		own := OutOfOrder("kiosk")
+		w := test.NewTempWindow(t, own)
+		w.SetPadded(false)
+		w.Resize(fyne.NewSize(540, 960))
+		o := NewOffer(w, i18n.Translate(lang, "rejoin.offer", 0, nil), "Ctrl+G", func() {})
+		o.Show()
+		o.Show()
+		if o.content != own || own.Size().Height > o.strip.Position().Y || o.button.Size().Width > 540 {
+			t.Errorf("%s: the content has %v, and the button %v at %v", lang, own.Size(), o.button.Size(), o.strip.Position())
+		}
+		if o.Hide(); w.Content() != own || own.Size().Height != 960 {
+			t.Errorf("afterwards the window holds %T of %v", w.Content(), own.Size())
+		}
 	}
 }
 

@@ -1,0 +1,22 @@
+package flow
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/feed"
+	"okienko/internal/page"
+)
+
+func TestAnOfficeWithoutALeaderIsRescuedThoughAllAnswer(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Kiosk"))
+	w.tell(feed.Contact{})
+	w.press(lostID)
+	w.press(nextID)
+	w.tell(Surveyed{Best: "a", Machines: []Survivor{{ID: "a", Answers: true, Newest: noon}, {ID: "b", Answers: true, Empty: true}}})
+	if !slices.ContainsFunc(w.m.Page().Blocks(), func(b page.Block) bool { return b.Text.Key == "rescue.no_leader" }) {
+		t.Error("the page does not say why")
+	}
+	w.press(nextID)
+	w.on(keying)
+}

@@ -1,0 +1,18 @@
+package apploop
+
+import "testing"
+
+func TestACoveredLoopGoesOnAndDrawsLater(t *testing.T) {
+	drawn := 0
+	count := func(n int, _ struct{}) (int, []struct{}) { return n + 1, nil }
+	beneath, over := New(0, count, func(n int) { drawn = n }), New(0, count, func(int) {})
+	uncover := over.Cover()
+	beneath.Note(struct{}{})
+	beneath.Draw()
+	if uncover(); drawn != 0 || len(beneath.stale) != 1 {
+		t.Fatalf("it has drawn %d, and %d drawings are due", drawn, len(beneath.stale))
+	}
+	if beneath.Draw(); drawn != 1 {
+		t.Errorf("it draws %d", drawn)
+	}
+}
