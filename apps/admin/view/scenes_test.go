@@ -256,6 +256,7 @@ func scenes() map[string]flow.Model {
 		"lost":            window(town(), health(), press("lost")),
 		"damaged":         damaged(),
 		"damaged-lost":    damaged(press("lost")),
+		"no-leader":       window(town(), flow.Health{}, contact(feed.Contact{}), press("lost"), press("next"), surveyed(lostData)),
 		"damaged-survey":  damaged(press("lost"), press("next"), surveyed(lostData)),
 		"survey":          rescue(),
 		"spared":          rescue(surveyed(intactOffice())),
