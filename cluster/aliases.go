@@ -18,6 +18,8 @@ type (
 	ProgramStatus = remote.Status
 	// ProgramSound is what a program can make heard.
 	ProgramSound = remote.Sound
+	// ProgramStaffPIN says whether a kiosk's staff menu has a PIN.
+	ProgramStaffPIN = remote.StaffPIN
 	// ProgramOrder asks one program for an action; see [Reporter].
 	ProgramOrder = remote.Order
 	// ProgramAction is something that a program does on request.
@@ -55,10 +57,17 @@ const (
 	NoSound = remote.NoSound
 )
 
+// The values of [ProgramStaffPIN].
+const (
+	HasStaffPIN = remote.HasPIN
+	NoStaffPIN  = remote.NoPIN
+)
+
 // The values of [ProgramAction].
 const (
 	ActionIdentify = remote.Identify
 	ActionPicture  = remote.Picture
 	ActionRestart  = remote.Restart
 	ActionLogs     = remote.Logs
+	ActionStaffPIN = remote.NewStaffPIN
 )

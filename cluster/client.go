@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/feed"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -71,8 +72,9 @@ type Client struct {
 	index       uint64
 	good        time.Time // when the present member was last current
 	unpublished pendingNews
-	met         bool     // in contact since the last logged loss
-	callable    []Member // members it may dial
+	met         bool            // in contact since the last logged loss
+	callable    []Member        // members it may dial
+	outline     *machines.State // the register as the web program gets it; nil in a window
 	book        *AddressBook
 
 	cancel context.CancelFunc

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"crypto/x509"
 	"errors"
@@ -51,9 +52,10 @@ func (c *Client) unserved(by Peer) bool {
 
 // learnMembers follows a change of the register.
 func (c *Client) learnMembers() {
-	c.callable = callable(slices.Concat(c.cfg.Members, c.cfg.Identity.Origin()), &c.state.Machines)
-	c.routes.learn(c.callable, c.state.Machines.Machines)
-	c.routes.learnRecipients(&c.state.Machines)
+	register := cmp.Or(c.outline, &c.state.Machines)
+	c.callable = callable(slices.Concat(c.cfg.Members, c.cfg.Identity.Origin()), register)
+	c.routes.learn(c.callable, register.Machines)
+	c.routes.learnRecipients(register)
 }
 
 // learnOrigin adds the machine on which a newer incarnation began.

@@ -39,8 +39,8 @@ func (c *Client) takeOutline(f Frame) error {
 		return fmt.Errorf("read the outline of the office: %w", err)
 	}
 	c.logged.note(state)
-	c.callable = callable(c.cfg.Members, &state.Machines)
-	c.routes.learn(c.callable, state.Machines.Machines)
+	c.outline = &state.Machines
+	c.learnMembers()
 	c.cfg.News(feed.News{State: state, Now: c.Now(), Jump: true})
 	return nil
 }
