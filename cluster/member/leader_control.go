@@ -182,8 +182,9 @@ func (m *Member) view() voters.View {
 		v.Machines = append(v.Machines, voters.Machine{
 			ID: id, Listed: h.Listed, Votes: h.Votes, Revoked: entry.ID != "" && !entry.Belongs(),
 			Leaving: leaves || h.Leaving && h.Reachable, Waits: waits, Missed: missed && id != v.Self, Lacks: h.Lacks,
-			Public: entry.Role == machines.Kiosk, StaysOn: entry.StaysOn || entry.ID == "" && h.Votes, // nobody has marked one that is not registered
-			Silent: max(h.Silent, unled), Up: m.upFor(h), Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
+			Public:  entry.Role == machines.Kiosk || entry.Place == machines.PublicPlace,
+			StaysOn: entry.StaysOn || entry.ID == "" && h.Votes, // nobody has marked one that is not registered
+			Silent:  max(h.Silent, unled), Up: m.upFor(h), Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
 			Flush: h.Flush, Disk: h.DiskFree, Clock: h.ClockOff,
 		})
 	}
