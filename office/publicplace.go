@@ -25,6 +25,26 @@ func (s *State) checkOwn(e Envelope) *queue.Refusal {
 	return nil
 }
 
+// checkDemotion refuses to declare a member public while a secret is encrypted to it and to no other
+// trusted member. It could not pass that on any more. The register checks the office's key itself.
+func (s *State) checkDemotion(c Command) *queue.Refusal {
+	set, is := c.(machines.SetPlace)
+	if !is || set.Place != machines.PublicPlace {
+		return nil
+	}
+	lists := [][]string{s.People.Pepper.To, s.People.DayKey.To}
+	for _, source := range s.Signage.Sources {
+		lists = append(lists, source.Link.To)
+	}
+	for _, to := range lists {
+		holders := slices.DeleteFunc(s.Machines.Present(), func(m machines.Machine) bool { return !m.SharesSecrets() || !slices.Contains(to, m.Recipient) })
+		if len(holders) == 1 && holders[0].ID == set.Machine && set.Place.Fits(holders[0].Role) {
+			return &queue.Refusal{Code: machines.LastHolder, Facts: map[string]string{"machine": string(set.Machine)}}
+		}
+	}
+	return nil
+}
+
 // needsTrust reports whether c changes people, rights, secrets or other machines than its sender.
 func (s *State) needsTrust(sender machines.ID, c Command) bool {
 	switch c := c.(type) {

@@ -90,6 +90,14 @@ func TestTheLastHolderOfSecretsCannotBeDeclaredPublic(t *testing.T) {
 	p.want("", "boss", machines.SealAuthority{Sealed: []byte(`{"to":["age-hall"]}`)})
 	p.want(machines.LastHolder, "boss", public)
 	p.want("", "boss", machines.SealAuthority{Sealed: []byte(`{"to":["age-boss","age-hall"]}`)})
+	for _, to := range [][]string{{"age-hall", "age-pc1"}, {"age-hall", "age-boss"}} {
+		pepper := p.People.Pepper
+		pepper.To = to
+		p.want("", "hall", people.ShareSecret{For: people.ForPINs, Secret: pepper})
+		if !slices.Contains(to, "age-boss") {
+			p.want(machines.LastHolder, "boss", public)
+		}
+	}
 	p.want("", "boss", public)
 	p.want(machines.LastMachine, "boss", machines.RevokeMachine{Machine: "boss"})
 }

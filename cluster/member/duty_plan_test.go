@@ -24,7 +24,7 @@ func TestNoOfficeFileSwitchesPINsOff(t *testing.T) {
 	}
 	w := o.Window("m1")
 	w.Until("the secret for PINs", func(s *office.State) bool {
-		return s.People.Pepper.Shared() && s.Machines.Level >= queue.WayBackLevel && len(s.Machines.KeyRecipients()) == 2
+		return s.Machines.Level >= queue.WayBackLevel && len(s.People.Pepper.To) == 2
 	})
 	w.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
 	w.Until("the new secret", func(s *office.State) bool { return s.People.Pepper.Exposure == 1 })

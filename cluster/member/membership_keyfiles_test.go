@@ -127,10 +127,11 @@ func TestKeyFilesAreRenewedBeforeTheyExpire(t *testing.T) {
 	until(t, "m1 renews", func() bool { return hasRenewed(o, "m1") })
 }
 
-func TestKeyFilesKeepTheirAuthorityDuringAnUpgrade(t *testing.T) {
+func TestKeyFilesChangeTheirAuthorityDuringAnUpgrade(t *testing.T) {
 	t.Parallel()
 	o, w := fromKeyFiles(t, 2, func(c *member.Config) { c.Version = "version of " + c.ID })
-	if err := changeWithRecoveryKey(t, o, w); !isRefusal(err, cluster.ManualCertificates) {
-		t.Errorf("got %v, want a refusal", err)
+	if err := changeWithRecoveryKey(t, o, w); err != nil {
+		t.Fatal(err)
 	}
+	until(t, "both renew", func() bool { return hasRenewed(o, "m1") && hasRenewed(o, "m2") })
 }

@@ -18,7 +18,7 @@ import (
 func (m *Member) eraseInPublic(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
 	trying := backoff{first: every, longest: slowestFileFetch * every}
-	backupsSeen := false
+	backupsSeen, keyByHand := false, false
 	for ; ctx.Err() == nil; wait(ctx, every) {
 		if m.trusted() || !m.current() || m.level() < queue.WayBackLevel || !trying.over() {
 			continue
@@ -26,8 +26,11 @@ func (m *Member) eraseInPublic(ctx context.Context) {
 		entry, _ := m.directory.machine(m.cfg.ID)
 		exposed := entry.Exposed != "" && entry.Exposed == joining.RecipientOf(m.sealingKey())
 		done := m.giveUpKeys(ctx)
-		if done && (exposed || !backupsSeen && m.backups.place().OpensWith(m.sealingKey())) {
-			done = !m.keyIsNeeded() && m.replaceSealingKey()
+		if done && !keyByHand && (exposed || !backupsSeen && m.backups.place().OpensWith(m.sealingKey())) {
+			if done = !m.keyIsNeeded(); done {
+				err := m.replaceSealingKey()
+				done, keyByHand = err == nil, errors.Is(err, joining.ErrKeyElsewhere)
+			}
 		}
 		backupsSeen = backupsSeen || done
 		trying.after(done)
@@ -80,8 +83,8 @@ func (m *Member) keyIsNeeded() (needed bool) {
 	return needed
 }
 
-// replaceSealingKey reports whether there is nothing more to try. reportDuty tells the register.
-func (m *Member) replaceSealingKey() (done bool) {
+// replaceSealingKey logs its result. reportDuty tells the register.
+func (m *Member) replaceSealingKey() error {
 	key, err := joining.FolderIn(m.cfg.Dir).ReplaceSealingKey(m.sealingKey())
 	switch {
 	case err == nil:
@@ -92,7 +95,7 @@ func (m *Member) replaceSealingKey() (done bool) {
 	default:
 		m.cfg.Log.Error("the key of this public computer still opens its old data; check the folder's permissions", "error", err)
 	}
-	return err == nil
+	return err
 }
 
 // newRecipient returns the public half of a sealing key that has replaced the registered one, or "".

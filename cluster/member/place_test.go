@@ -48,6 +48,7 @@ type guardedOffice struct {
 
 func withQuickDuties(cfg *member.Config) {
 	cfg.Rehearsal.DutyEvery, cfg.Voters = 20*time.Millisecond, voters.Scaled(time.Second)
+	member.GoodDisk(cfg)
 }
 
 // aroundNoon makes an office that takes appointments every day, in the zone where it is noon now.
@@ -148,11 +149,12 @@ func (o *guardedOffice) lead(f *clustertest.Formed) {
 	until(o.t, "it leads", func() bool {
 		var h cluster.Health
 		_ = o.w.Ask(o.t.Context(), cluster.AboutHealth, nil, &h)
-		if slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Machine == idOf(f) && m.Leads }) {
-			return true
+		i := slices.IndexFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Machine == idOf(f) && m.Votes })
+		if i < 0 || !h.Settled || h.Machines[i].Leads {
+			return i >= 0 && h.Machines[i].Leads
 		}
 		for _, from := range []*clustertest.Formed{o.pc, o.display, o.door} {
-			_ = from.Member.HandOver(string(idOf(f))) // only the leader can, once f votes
+			_ = from.Member.HandOver(string(idOf(f))) // only the leader can
 		}
 		return false
 	})
@@ -296,7 +298,7 @@ func TestADemotedDisplayHandsOverTheKeysThatOnlyItHas(t *testing.T) {
 	t.Parallel()
 	b := startBooked(t, nil, machines.Admin, machines.Hall, machines.Kiosk)
 	b.admin.Until("both hold secrets", func(s *office.State) bool {
-		return s.Machines.Level == office.Level && len(s.Machines.KeyRecipients()) == 2
+		return s.Machines.Level == office.Level && len(s.People.DayKey.To) == 2
 	})
 	id := b.bookAtDesk(b.admin, residentMail)
 	b.untilKeys(1, "m1", "m2")

@@ -12,10 +12,22 @@ import (
 // TouchText waits for text, such as a button label or list row, to appear on the screen and touches
 // it.
 func (d *Display) TouchText(ctx context.Context, name, text string) error {
+	return d.touchText(ctx, name, text, placeOf)
+}
+
+// TouchLastText is like TouchText, for a label that a note further up has too.
+func (d *Display) TouchLastText(ctx context.Context, name, text string) error {
+	return d.touchText(ctx, name, text, lastPlaceOf)
+}
+
+// A finder returns the bounds of text among words.
+type finder func(words []word, text string) image.Rectangle
+
+func (d *Display) touchText(ctx context.Context, name, text string, find finder) error {
 	var where image.Rectangle
 	var failed error
 	_ = Until(ctx, "", func() bool {
-		where, failed = d.where(ctx, name, text)
+		where, failed = d.where(ctx, name, text, find)
 		return !where.Empty() || failed != nil
 	})
 	if where.Empty() {
@@ -27,12 +39,12 @@ func (d *Display) TouchText(ctx context.Context, name, text string) error {
 
 // where returns the bounds of text on the screen. They are empty if it was not found or if that
 // area changed during OCR.
-func (d *Display) where(ctx context.Context, name, text string) (image.Rectangle, error) {
+func (d *Display) where(ctx context.Context, name, text string, find finder) (image.Rectangle, error) {
 	read, err := d.read(ctx, name)
 	if err != nil {
 		return image.Rectangle{}, err
 	}
-	found := cmp.Or(placeOf(read.primary, text), placeOf(read.words, text))
+	found := cmp.Or(find(read.primary, text), find(read.words, text))
 	if found.Empty() {
 		return image.Rectangle{}, nil
 	}
@@ -53,6 +65,16 @@ func alike(a, b *image.RGBA, part image.Rectangle) bool {
 		}
 	}
 	return true
+}
+
+// lastPlaceOf returns the bounds of the lowest run of words that matches text.
+func lastPlaceOf(words []word, text string) (lowest image.Rectangle) {
+	for first := range words {
+		if box := placeOf(words[first:], text); box.Max.Y > lowest.Max.Y {
+			lowest = box
+		}
+	}
+	return lowest
 }
 
 // placeOf returns the bounds of the first run of words that matches text.

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 	"okienko/internal/page"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/signage"
 )
 
 // withDisplay returns a window on the manager's computer of an office whose display keeps the data.
@@ -54,7 +56,7 @@ func TestTheOverviewTellsWhereSecretsAreAtRisk(t *testing.T) {
 	} {
 		var got []string
 		for _, b := range withDisplay(t, c.change).m.Page().Top {
-			if len(b.Text.Key) > 6 && b.Text.Key[:6] == "place." {
+			if strings.HasPrefix(b.Text.Key, "place.") {
 				got = append(got, b.Text.Key)
 			}
 		}
@@ -98,5 +100,27 @@ func TestDemotingADisplayLeadsToTheChangeOfSecrets(t *testing.T) {
 	}
 	if w.press(nextID); w.last().(feed.Send).Command != (machines.ChangeSecrets{}) {
 		t.Errorf("%+v", w.last())
+	}
+}
+
+func TestAHiddenLinkIsKeptOrPastedWhole(t *testing.T) {
+	const hint = "https://cal.example/…basic.ics"
+	for typed, saved := range map[string]bool{hint: true, hint + "x": false, "https://cal.example/new/basic.ics": true} {
+		g := managingScreens(t)
+		g.s.Signage.Sources = []signage.Source{{
+			Origin: signage.Origin{ID: "s", Name: "Kalendarz", Format: signage.ICalendar, Address: hint},
+			Link:   signage.Link{To: []string{"age1"}, Box: []byte("box")},
+		}}
+		g.tell(feed.News{State: g.s, Now: g.now})
+		g.press("sources")
+		g.picks("source_list", "s")
+		g.press("source_form")
+		g.tell(page.Typed{ID: "address", Text: typed})
+		g.press(nextID)
+		g.runIntents()
+		source, _ := g.s.Signage.Source("s")
+		if field, _ := g.m.Page().Block("address"); field.Fault.Empty() != saved || (source.Address == typed) != saved || source.Link.Sealed() != (source.Address == hint) {
+			t.Errorf("%s: %+v, and the form says %v", typed, source, field.Fault)
+		}
 	}
 }

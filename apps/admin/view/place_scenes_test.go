@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/internal/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -21,7 +22,9 @@ func demoted() *office.State {
 	s.People.Pepper = people.Secret{ID: "new", Exposure: 1, Former: []people.Former{{Salts: [][]byte{nil}}}}
 	s.People.PINs = make([]people.PIN, 12)
 	s.Bookings.Server.Password.Key = "k"
-	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{Address: "https://calendar.example/…basic.ics"}}}
+	s.Signage.Sources = []signage.Source{{Origin: signage.Origin{
+		ID: "s", Name: "Kalendarz wójta", Format: signage.ICalendar, Address: "https://calendar.example/…basic.ics",
+	}}}
 	return s
 }
 
@@ -36,5 +39,6 @@ func placeScenes() map[string]flow.Model {
 		"place-alarms":  window(unsaid, held, pick("m-3")),
 		"stands":        window(unsaid, health(), pick("m-3"), press("inspect"), press("stands")),
 		"secrets":       window(demoted(), health(), press("more"), way("secrets"), press("next")),
+		"link-hidden":   window(demoted(), health(), press("tab_screens"), press("sources"), page.Picked{ID: "source_list", Row: "s"}, press("source_form")),
 	}
 }
