@@ -160,7 +160,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	fresh.refuses("there is data in the folder", "restore", "-from", backups[0], "-key", key)
 	fresh.says(fresh.start("run"), "running")
 	w = fresh.window()
-	w.Until("the office is there", func(s *office.State) bool { return len(s.Queue.Tickets) == 2 && s.Machines.Incarnation == 1 })
+	w.Until("the office is there", func(s *office.State) bool { return len(s.Queue.Tickets) == 2 && s.Machines.Incarnation > 0 })
 	w.Must(ask())
 	if !bytes.Equal(fresh.dayFile(seal), file) {
 		t.Error("the day's file is another one")
@@ -182,7 +182,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	case <-time.After(patience):
 		t.Fatalf("the machine of the old life goes on:\n%s", old.text())
 	}
-	if old.ProcessState.Success() || !strings.Contains(old.text(), "incarnation 1") {
+	if old.ProcessState.Success() || !strings.Contains(old.text(), "the office has begun incarnation") {
 		t.Errorf("it ended with:\n%s", old.text())
 	}
 	again := hall.start("run")
@@ -200,7 +200,7 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if left, _ := filepath.Glob(filepath.Join(hall.dir, "data*", vault.Folder, "*")); err != nil || len(left) > 0 {
 		t.Errorf("%v; keys of contact data were set aside: %v", err, left)
 	}
-	hall.window().Until("all tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 && s.Machines.Incarnation == 1 })
+	hall.window().Until("all tickets are there", func(s *office.State) bool { return len(s.Queue.Tickets) == 3 && s.Machines.Incarnation > 0 })
 }
 
 // refusesWrongKeys checks that a restore fails without the right key.

@@ -102,7 +102,10 @@ func (r Restoring) successor(h backup.Header, s *machines.State) (joining.Incarn
 	if err == nil && !r.Anyway && remains.Outweigh(h.Made) {
 		err = &cluster.RemainsError{Remains: remains}
 	}
-	next := joining.Incarnation{Number: h.Incarnation + 1, Began: r.Now, Addresses: r.Addresses, Tentative: !r.Anyway}
+	// The office may have had more lives since the backup, which only machines that are silent now know of.
+	// Numbers from the clock rise faster than anybody recovers, and fit 32 bits.
+	number := max(h.Incarnation+1, int(r.Now.Unix()/5))
+	next := joining.Incarnation{Number: number, Began: r.Now, Addresses: r.Addresses, Tentative: !r.Anyway}
 	for _, one := range remains {
 		next.Number = max(next.Number, one.Incarnation+1)
 	}

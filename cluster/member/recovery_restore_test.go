@@ -138,7 +138,7 @@ func TestARestoredOfficeGoesOn(t *testing.T) {
 	w, _, _ := restored(t, dir)
 	w.Until(tickets(2))
 	w.Must(clustertest.Issue())
-	w.Until("it has begun its next life", func(s *office.State) bool { return s.Machines.Incarnation == 1 && len(s.Queue.Tickets) == 3 })
+	w.Until("it has begun its next life", func(s *office.State) bool { return s.Machines.Incarnation > 0 && len(s.Queue.Tickets) == 3 })
 	next := clustertest.Machine(t)
 	next.Join(w.Invite("hall", "hall", true).Text) // with the office's key from the backup
 	next.Start()

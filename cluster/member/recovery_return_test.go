@@ -150,7 +150,7 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 	fresh := o.startRestored(text, member.Restoring{})
 	desk.Start()
 	follows(t, desk)
-	window.Until("the old window follows", incarnation(1))
+	window.Until("the old window follows", afterIncarnation(0))
 	late.Start()
 	follows(t, late)
 	w := fresh.Window()
@@ -174,6 +174,29 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 	fresh.Stop()
 	o.w = window
 	o.book()
+}
+
+func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	desk := o.add("desk", machines.Desk)
+	text := backedUp(t, o.w)
+	display := o.add("display", machines.Hall)
+	for _, f := range []*clustertest.Formed{display, desk, o.manager} {
+		f.Stop()
+	}
+
+	w := o.startRestored(text, member.Restoring{}).Window()
+	for _, f := range []*clustertest.Formed{desk, display} {
+		f.Start()
+		follows(t, f)
+	}
+	id := display.Papers().Machine
+	health(t, w, "the display has caught up", following(id))
+	w.Until(registered(machines.ID(id)))
+	if entry, _ := w.State().Machines.Machine(machines.ID(id)); !entry.Keeps || entry.Trusted() {
+		t.Errorf("the display is registered as %+v", entry)
+	}
 }
 
 func TestARestoreNoticesTheOffice(t *testing.T) {
@@ -245,7 +268,7 @@ func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 
 	// The person decides for the copy after all.
 	w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: members})
-	w.Until("the copy", incarnation(1))
+	w.Until("the copy", afterIncarnation(0))
 	register, rescued := w.State().Machines, make(chan error, 1)
 	go func() {
 		rescued <- cluster.Rescue(t.Context(), identity, &register, cluster.MembersIn(&register), machines.ID(papers.Machine), o.key)
@@ -261,7 +284,11 @@ func TestAWorkingOfficeDoesNotYieldToARehearsal(t *testing.T) {
 		t.Fatal(err)
 	}
 	follows(t, o.manager)
-	o.w.Until("the old window follows", incarnation(2))
+	o.w.Until("the old window follows", afterIncarnation(register.Incarnation))
+}
+
+func afterIncarnation(n int) func(*office.State) bool {
+	return func(s *office.State) bool { return s.Machines.Incarnation > n }
 }
 
 // knowing gives an identity what a window reads from its machine's data folder.
