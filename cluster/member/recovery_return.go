@@ -11,6 +11,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 // A restored office runs on a machine that the old members have never heard of, and does not know
@@ -61,6 +62,9 @@ func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMess
 		m.machine.withState(func(s *office.State) { level = s.Machines.Level }) // it reports its own later
 		entry := m.entry(p, level)
 		entry.Name, entry.Keeps, entry.StaysOn, entry.Addresses = cmp.Or(r.Name, entry.Name), r.Keeps, r.Keeps, r.Addresses
+		if p.Role == machines.Hall && level >= queue.WayBackLevel {
+			entry.Place = machines.PublicPlace // where it stands was lost with the log, and its own word cannot count
+		}
 		ctx, cancel := context.WithTimeout(ctx, changeFor)
 		defer cancel()
 		answer, err := m.submitWithRetry(ctx, machines.RegisterMachine{Machine: entry})
