@@ -111,6 +111,7 @@ func (m *machine) run(ctx context.Context, p *power, cfg member.Config) error {
 	}
 	select {
 	case fault := <-running.Failed():
+		m.running.Store(nil) // raft never answers a hand-over once it has shut down
 		running.Close()
 		return fault
 	case <-ctx.Done():
@@ -190,6 +191,13 @@ func (m *machine) turnedAway() bool {
 	return fault != nil && fault.Trouble.TurnedAway()
 }
 
+// removed reports whether the office has removed the machine.
+func (m *machine) removed() bool {
+	register := m.site.present().register()
+	entry, known := register.Machine(machines.ID(m.id))
+	return known && !entry.Belongs()
+}
+
 // says describes the member for a report.
 func (m *machine) says() string {
 	if fault := m.fault.Load(); fault != nil && m.running.Load() == nil {
@@ -236,7 +244,7 @@ func (m *machine) examine() {
 // show returns the frame with the running member's whole state.
 func (m *machine) show() (cluster.Frame, bool) {
 	f, err := m.watcher.Load().fetch()
-	if err != nil {
+	if err != nil && !m.removed() { // the leader may have removed it just now, for its successor
 		m.site.failf("%s does not show its state: %w", m.name, err)
 	}
 	return f, err == nil

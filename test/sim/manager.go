@@ -96,9 +96,8 @@ func (o *Site) scrap(m *machine) {
 
 // scrapRemoved scraps the machines that the office has removed.
 func (o *Site) scrapRemoved() {
-	register := o.present().register()
 	for _, m := range o.machines {
-		if entry, known := register.Machine(machines.ID(m.id)); known && !entry.Belongs() {
+		if m.removed() {
 			o.scrap(m)
 		}
 	}

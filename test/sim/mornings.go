@@ -101,7 +101,6 @@ func (o *Site) afternoon() {
 	o.rehearsal = member.Rehearsal{OwnTime: true, DutyEvery: 30 * time.Millisecond}
 	for _, m := range shuffled(o, o.machines) {
 		m.boot()
-		o.live(o.upTo(time.Second))
 	}
 	mend := o.lines(lan.Line{Delay: 20*time.Millisecond + o.upTo(60*time.Millisecond)}, func(_, _ string) bool { return true })
 	o.settle()

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -12,6 +13,9 @@ import (
 // settleFor is the virtual time allowed for everything to be current after the last fault.
 // Transport timeouts take seconds, and a member that was away long must load a snapshot.
 const settleFor = 2 * time.Minute
+
+// roundFor is longer than all the waits of a round together.
+const roundFor = 2 * time.Hour
 
 // Run simulates an office in dir and returns the first violation as its error. Call it inside a
 // synctest bubble.
@@ -54,6 +58,7 @@ var rounds = []func(*Site){
 
 // round does the next thing to an office that has settled. A small one mostly grows first.
 func (o *Site) round() {
+	defer time.AfterFunc(roundFor, o.stuck).Stop()
 	switch {
 	case o.settings.Calm:
 		o.live(5 * time.Minute)
@@ -64,6 +69,13 @@ func (o *Site) round() {
 	default:
 		deal(o, &o.rounds, rounds)(o)
 	}
+}
+
+// stuck shows where every goroutine is. The bubble's clock goes on while a call hangs, so nothing else would
+// end the run.
+func (o *Site) stuck() {
+	debug.SetTraceback("all")
+	panic(fmt.Sprintf("seed %d: a round has not ended after %v", o.settings.Seed, roundFor))
 }
 
 // overlap does things in turn, each while the earlier ones last, and reverts them in any order.

@@ -60,6 +60,9 @@ func (w *watcher) run(ctx context.Context) {
 		_ = w.attend(ctx)
 		sleep(ctx, watchAgain)
 	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.beat.Current = false // its member has stopped
 }
 
 // attend reads over one connection until it ends.
