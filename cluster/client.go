@@ -159,7 +159,7 @@ func (c *Client) turnedAway(ctx context.Context, err error) bool {
 	if !errors.As(err, &said) {
 		return false
 	}
-	if said = CheckRemoved(ctx, c.cfg.Identity, c.callable); said == nil {
+	if said = CheckRemovedBy(ctx, c.cfg.Identity, c.callable, c.register().Machines); said == nil {
 		return false
 	}
 	c.cfg.Log.Warn("the office does not speak with this machine any more", "error", said)

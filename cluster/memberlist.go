@@ -50,9 +50,12 @@ func (c *Client) unserved(by Peer) bool {
 	return !c.routes.trusts(by) && by.Machine != c.cfg.Identity.Self().Machine && !c.contact.look().Current
 }
 
+// register returns the machines as this client knows them.
+func (c *Client) register() *machines.State { return cmp.Or(c.outline, &c.state.Machines) }
+
 // learnMembers follows a change of the register.
 func (c *Client) learnMembers() {
-	register := cmp.Or(c.outline, &c.state.Machines)
+	register := c.register()
 	c.callable = callable(slices.Concat(c.cfg.Members, c.cfg.Identity.Origin()), register)
 	c.routes.learn(c.callable, register.Machines)
 	c.routes.learnRecipients(register)

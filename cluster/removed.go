@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"okienko/internal/feed"
@@ -22,8 +23,7 @@ func (e *RemovedError) Error() string {
 	return fmt.Sprintf("the member %s turns this machine away: %s", e.Member, e.Trouble)
 }
 
-// removedError decodes a FrameRemoved. Kiosks and displays are not trusted, so their
-// notice is an ordinary error.
+// removedError decodes a FrameRemoved. A kiosk is not trusted, so its notice is an ordinary error.
 func (c *Connection) removedError(f Frame) error {
 	said := feed.Trouble(f.Body)
 	if !said.TurnedAway() || !c.peer.Role.Trusted() {
@@ -53,6 +53,12 @@ func (c *Connection) SendRemoved(why feed.Trouble) {
 // why not, or nil. It believes a removal only if no member with a quorum accepts the
 // machine.
 func CheckRemoved(ctx context.Context, id *Identity, members []Member) *RemovedError {
+	return CheckRemovedBy(ctx, id, members, nil)
+}
+
+// CheckRemovedBy is like CheckRemoved, and also ignores the word of those that the register puts in a
+// public place.
+func CheckRemovedBy(ctx context.Context, id *Identity, members []Member, register []machines.Machine) *RemovedError {
 	var heard *RemovedError
 	for _, m := range members {
 		ctx, cancel := context.WithTimeout(ctx, dialFor+quietFor)
@@ -61,7 +67,10 @@ func CheckRemoved(ctx context.Context, id *Identity, members []Member) *RemovedE
 		if err == nil && beat.Current {
 			return nil
 		}
-		_ = errors.As(err, &heard)
+		public := slices.ContainsFunc(register, func(one machines.Machine) bool { return string(one.ID) == m.ID && !one.Trusted() })
+		if !public {
+			_ = errors.As(err, &heard)
+		}
 	}
 	return heard
 }

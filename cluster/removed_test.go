@@ -93,6 +93,19 @@ func TestAnInvalidRemovalIsIgnored(t *testing.T) {
 	neverRemoved(t, w.Contacts())
 }
 
+func TestADisplayInAPublicPlaceRemovesNobody(t *testing.T) {
+	t.Parallel()
+	o, members := fakesOf(t, machines.Hall)
+	members[0].sendsRemoved(feed.Removed)
+	display := o.Members[0]
+	for place, believed := range map[machines.Place]bool{machines.StaffRoom: true, machines.PublicPlace: false} {
+		register := []machines.Machine{{ID: machines.ID(display.ID), Role: machines.Hall, Place: place}}
+		if said := cluster.CheckRemovedBy(t.Context(), o.Identity("window"), []cluster.Member{display}, register); (said != nil) != believed {
+			t.Errorf("in a %s place: %v", place, said)
+		}
+	}
+}
+
 func neverRemoved(t *testing.T, all []feed.Contact) {
 	t.Helper()
 	for _, c := range all {

@@ -7,6 +7,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/machines"
 )
 
 // belongEvery is how often a member that is out of contact asks the others whether it has been
@@ -51,7 +53,9 @@ func (m *Member) turnedAway(ctx context.Context) *Fault {
 			others = append(others, cluster.Member{ID: a.Machine, Address: a.Address})
 		}
 	}
-	if said := cluster.CheckRemoved(ctx, m.cfg.Identity, others); said != nil {
+	var register []machines.Machine
+	m.machine.withState(func(s *office.State) { register = s.Machines.Present() })
+	if said := cluster.CheckRemovedBy(ctx, m.cfg.Identity, others, register); said != nil {
 		return removalFault(said.Trouble, m.cfg.ID, said)
 	}
 	return nil

@@ -69,6 +69,17 @@ func (d *Desk) Do(c office.Command) office.Answer {
 	return d.apply(office.Envelope{Client: "other", Own: true, Command: c})
 }
 
+// Adopt changes the plan, as a manager who is signed in elsewhere would.
+func (d *Desk) Adopt(change func(*plan.Plan)) {
+	p := d.Office.Queue.Plan
+	p.Revision++
+	change(&p)
+	if _, _, refusal := d.Office.Queue.Apply(queue.AdoptPlan{Plan: p}, d.Now); refusal != nil {
+		panic(fmt.Sprintf("the plan is refused: %+v", *refusal))
+	}
+	d.Do(queue.PassTime{})
+}
+
 func (d *Desk) apply(e office.Envelope) office.Answer {
 	d.seq++
 	e.At, e.Seq, e.Level = d.Now, d.seq, office.Level

@@ -85,7 +85,7 @@ func TestNoWindowLocksDuringAVisit(t *testing.T) {
 func TestThePlanSetsTheLockTimeout(t *testing.T) {
 	for minutes, want := range map[int]string{2: Covered, plan.None: Working} {
 		d := working()
-		adopt(t, d, func(p *plan.Plan) { p.Rules.LockMinutes = minutes })
+		d.Adopt(func(p *plan.Plan) { p.Rules.LockMinutes = minutes })
 		idle(d, 3*time.Minute)
 		if got := d.Screen().Name; got != want {
 			t.Errorf("after 3 minutes of %d: %s", minutes, got)
@@ -280,7 +280,7 @@ func TestALockedWindowUnlocksOffline(t *testing.T) {
 // A forbidden action is disabled. The button gives a short reason, and pressing it the full one.
 func TestForbiddenActionsAreDisabled(t *testing.T) {
 	d := desktest.Guarded()
-	adopt(t, d, servesOnly)
+	d.Adopt(servesOnly)
 	for i := range 3 {
 		d.Issue("id", 20-i, queue.Ordinary)
 	}
@@ -314,7 +314,7 @@ func TestForbiddenActionsAreDisabled(t *testing.T) {
 // Without the right, a user sees only that a note exists.
 func TestReadingNotesNeedsTheRight(t *testing.T) {
 	d := desktest.Guarded()
-	adopt(t, d, servesOnly)
+	d.Adopt(servesOnly)
 	id := d.Issue("id", 20, queue.Ordinary)
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
 	d.Do(queue.NoteTicket{Desk: "d2", Ticket: id, Note: queue.Sealed("a secret")})
@@ -340,18 +340,6 @@ func TestANoteThatCannotBeEncryptedIsKept(t *testing.T) {
 	if got := d.Screen().Line.Field.Label.Key; got != "desk.line_not_sealed" {
 		t.Errorf("the field says %q", got)
 	}
-}
-
-// adopt changes the plan, as a manager who is signed in elsewhere would.
-func adopt(t *testing.T, d *desktest.Desk, change func(*plan.Plan)) {
-	t.Helper()
-	p := d.Office.Queue.Plan
-	p.Revision++
-	change(&p)
-	if _, _, refusal := d.Office.Queue.Apply(queue.AdoptPlan{Plan: p}, d.Now); refusal != nil {
-		t.Fatalf("the plan is refused: %+v", refusal)
-	}
-	d.Do(queue.PassTime{})
 }
 
 // servesOnly removes all of the clerks' rights except serving.

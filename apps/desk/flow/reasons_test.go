@@ -31,7 +31,7 @@ func TestThePlansReasonsForParking(t *testing.T) {
 		},
 	} {
 		d := states()["serving"]()
-		adopt(t, d, ownReasons)
+		d.Adopt(ownReasons)
 		d.Press(Park)
 		for _, msg := range choose {
 			d.Wait(time.Second)
@@ -70,7 +70,7 @@ func TestEnterTakesNoReasonUnseen(t *testing.T) {
 
 func TestThePlansReasonsForBreaks(t *testing.T) {
 	d := states()["waiting"]()
-	adopt(t, d, ownReasons)
+	d.Adopt(ownReasons)
 	d.Press(Break)
 	if c := d.Screen().Choices; len(c) != 4 || c[2].Text.Words != "Obiad" || c[3].Detail.Key != "desk.break.back_office" {
 		t.Fatalf("%+v", c)

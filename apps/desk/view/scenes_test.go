@@ -91,10 +91,9 @@ func busyWithPINs() *desktest.Desk {
 // servesOnly is the same with a clerk who may serve and nothing else.
 func servesOnly() *desktest.Desk {
 	d := desktest.Guarded()
-	p := d.Office.Queue.Plan
-	p.Revision++
-	p.Roles = []plan.Role{{ID: plan.Clerk, Name: plan.Names{PL: "Praktykant"}, Rights: []plan.Right{plan.Serve}}}
-	d.Do(queue.AdoptPlan{Plan: p})
+	d.Adopt(func(p *plan.Plan) {
+		p.Roles = []plan.Role{{ID: plan.Clerk, Name: plan.Names{PL: "Praktykant"}, Rights: []plan.Right{plan.Serve}}}
+	})
 	for i := range 8 {
 		d.Issue([]plan.ServiceID{"id", "move", "car"}[i%3], 38-3*i, queue.Ordinary)
 	}
