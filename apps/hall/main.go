@@ -136,7 +136,7 @@ func run(a fyne.App, s *appshell.Shell, placer *wholescreen.Placer) {
 		h.loop.Send(flow.Resized{Width: width, Height: height})
 		h.loop.Draw()
 	}}, screen.Content())
-	send := func(c feed.Send) { h.link.Send(c, func(feed.Answered) {}) }
+	send := func(c feed.Send, answered func(feed.Answered)) { h.link.Send(c, answered) }
 	h.asks = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: placer, Asking: h.reportSetUp, Own: func() {
 		a.Settings().SetTheme(view.Theme(contrast))
 		repaint.SetContent(w, content)

@@ -115,7 +115,7 @@ func run(a fyne.App, s *appshell.Shell, screen *wholescreen.Placer) {
 	})
 	k.openVoice(s)
 	k.openCounter(s)
-	send := func(c feed.Send) { k.link.Send(c, func(feed.Answered) {}) }
+	send := func(c feed.Send, answered func(feed.Answered)) { k.link.Send(c, answered) }
 	k.setup = devicesetup.New(devicesetup.Window{Send: send, App: a, Window: w, Monitors: screen, Asking: k.reportSetUp, KeepPIN: k.pinOfSetUp(), Own: func() {
 		a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 		repaint.SetContent(w, v.Object())

@@ -31,7 +31,7 @@ type Window struct {
 	// Asking is told whether the window shows the questions.
 	Asking func(bool)
 	// Send sends a command to the office. It is not called before Run.
-	Send func(feed.Send)
+	Send func(feed.Send, func(feed.Answered))
 	// KeepPIN is given the staff PIN that the first set-up asks for. It is nil if none is needed.
 	KeepPIN func(digits string)
 }
@@ -117,7 +117,7 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 	case flow.KeepPIN:
 		q.window.KeepPIN(i.Digits)
 	case feed.Send:
-		q.window.Send(i)
+		q.window.Send(i, func(a feed.Answered) { q.loop.Send(a) })
 	case flow.Use:
 		q.use(i.Answers)
 	case flow.Keep:

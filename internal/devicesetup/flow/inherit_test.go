@@ -60,4 +60,10 @@ func TestAnswersAreReportedOnceTheOfficeTakesThem(t *testing.T) {
 	if got, want := a.reports(), []machines.Setup{{Machine: "m-2", Kiosk: "door", Printer: "tcp:printer", Paper: 80}}; !slices.Equal(got, want) {
 		t.Errorf("it reports %v", got)
 	}
+	if a.tell(feed.Answered{Lost: true}); len(a.reports()) != 2 {
+		t.Errorf("after the report was lost, it has sent %v", a.reports())
+	}
+	if a.tell(feed.Answered{}); len(a.reports()) != 2 {
+		t.Errorf("after an answer, it has sent %v", a.reports())
+	}
 }

@@ -110,6 +110,10 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 	case feed.Contact:
 		m.contact = msg
 		return m.decide()
+	case feed.Answered:
+		if msg.Lost {
+			m.reported = machines.Setup{} // so that it is sent again
+		}
 	case page.Pressed:
 		return m.pressed(msg.ID)
 	case page.Picked:

@@ -161,7 +161,8 @@ func TestContrastReachesEveryPage(t *testing.T) {
 	w.Recolour(widgets.Contrast)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		m, _ := flow.Update(all[name], page.Pressed{ID: page.ContrastID})
-		w.Show(page.Page{Name: "another"}) // two scenes of one page would share what is selected on it
+		// Two scenes of one page would share what is selected on it.
+		w.Show(page.Page{Name: "another", Left: []page.Block{{Kind: page.List, Rows: []page.Row{{ID: "another"}}}}})
 		w.Show(m.Page())
 		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
 	}
