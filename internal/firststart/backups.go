@@ -19,6 +19,7 @@ import (
 	"okienko/internal/appshell"
 	"okienko/internal/firststart/flow"
 	"okienko/office"
+	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
@@ -130,7 +131,8 @@ func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
 	if why == "" {
 		summary = holds(o.Path, h, state)
 		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
-		summary.Remains = against(found, h)
+		summary.Remains, summary.Silent = against(found, h), silent(found, &state.Machines)
+		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
 	}
 	switch {
 	case ctx.Err() != nil:
@@ -153,6 +155,16 @@ func against(found cluster.Remains, h backup.Header) (r flow.Remains) {
 		r.Newest = found.Newest().Time().Local()
 	}
 	return r
+}
+
+// silent names the members in a register that were not found.
+func silent(found cluster.Remains, s *machines.State) (names []string) {
+	for _, one := range s.Present() {
+		if one.Keeps && !slices.ContainsFunc(found, func(f cluster.Sighting) bool { return f.Machine == one.ID }) {
+			names = append(names, one.Title())
+		}
+	}
+	return names
 }
 
 // readBackup decrypts and reads a backup, reporting progress. On failure, why is a catalogue key.
@@ -188,9 +200,13 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 	if names == (plan.Names{}) {
 		names.PL = h.Office
 	}
+	made := h.Made.Time().Local()
+	if zone, err := time.LoadLocation(s.Queue.Plan.Zone); err == nil && s.Queue.Plan.Zone != "" {
+		made = made.In(zone)
+	}
 	return flow.BackupSummary{
 		Office: map[string]string{"pl": names.PL, "en": names.EN, "uk": names.UK},
-		Made:   h.Made.Time().Local(), By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
+		Made:   made, By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
 		MediaLacks: backup.MediaLacking(filepath.Dir(path), h), Secrets: len(s.Bookings.Keys()) > 0,
 	}
 }

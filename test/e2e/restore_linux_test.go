@@ -62,6 +62,8 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	manager.presses("Escape")
 	manager.sees("Wpisz klucz odzyskiwania")
 	manager.presses("Return")
+	manager.sees("Te komputery nie odpowiadają")
+	manager.points("Przywróć bez nich")
 	manager.sees(words("restore.question"))
 	manager.sees("Archiwum")
 	if left, err := filepath.Glob(filepath.Join(filepath.Dir(manager.file), "data", "*")); err != nil || len(left) != 0 {

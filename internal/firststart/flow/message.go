@@ -121,6 +121,8 @@ type BackupSummary struct {
 
 	Secrets bool    // the office has a mail password or residents' contacts, which no backup opens
 	Remains Remains // zero unless they speak against a restore
+
+	Silent []string // names of the computers that store the office's data and do not answer
 }
 
 // Remains describes the machines of an office that work, or have newer data than its backup.

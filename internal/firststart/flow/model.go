@@ -85,6 +85,7 @@ const (
 	unlocking  place = "restore-key"
 	reading    place = "reading"
 	declining  place = "restore-remains"
+	doubting   place = "restore-silent"
 	agreeing   place = "restore-agree"
 	rebuilding place = "restoring"
 )
@@ -228,7 +229,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.joiningDoes,
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
-	agreeing: Model.agreeingDoes, closed: Model.closedDoes, declining: Model.decliningDoes,
+	agreeing: Model.agreeingDoes, closed: Model.closedDoes, declining: Model.decliningDoes, doubting: Model.doubtingDoes,
 }
 
 // pages holds the function that builds each page.
@@ -238,6 +239,7 @@ var pages = map[place]func(Model) page.Page{
 	failed: Model.failed, naming: Model.naming, founding: Model.founding, finishing: Model.founding, keeping: Model.keeping,
 	checking: Model.checking, done: Model.done, choosing: Model.choosing, unlocking: Model.unlocking,
 	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding, closed: Model.closed, declining: Model.declining,
+	doubting: Model.doubting,
 }
 
 // Page describes what the window shows now.

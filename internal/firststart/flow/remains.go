@@ -56,3 +56,30 @@ func (m Model) decliningDoes(id string) (Model, []Intent) {
 	}
 	return m, nil
 }
+
+// doubting names the computers that the restore could not ask. If they are only switched off, they have
+// newer data than the backup.
+func (m Model) doubting() page.Page {
+	h := m.restore.holds
+	return page.Page{
+		Title: phrase.T("welcome.title_restore"),
+		Left: []page.Block{
+			wholeBackup(),
+			{Kind: page.Lead, Text: phrase.T("restore.silent", "Names", strings.Join(h.Silent, ", "))},
+			{Kind: page.Note, ID: "replaced", Weight: page.Alarm, Text: phrase.T("restore.silent_replaced", "Time", m.moment(h.Made))},
+			{Kind: page.Body, Text: phrase.T("restore.silent_instead")},
+			{Kind: page.Body, Text: phrase.T("restore.only_checking")},
+		},
+		Buttons: []screen.Item{back(), page.Button(anywayID, phrase.T("restore.do_without"), "warning"), onward("restore.do_look", "arrow-right")},
+	}
+}
+
+func (m Model) doubtingDoes(id string) (Model, []Intent) {
+	switch id {
+	case backID:
+		return m.turn(unlocking), nil
+	case anywayID:
+		return m.turn(agreeing), nil
+	}
+	return m.unlockingDoes(id)
+}

@@ -66,3 +66,19 @@ func TestALostWindowGivesItsScreenBack(t *testing.T) {
 		}
 	}
 }
+
+func TestEnterNeverRestoresPastSilentComputers(t *testing.T) {
+	p, silent := atBackupSummary(t), BackupSummary{Silent: []string{"Kiosk"}}
+	p.tell(silent)
+	p.on(doubting)
+	p.press(nextID)
+	if _, again := p.asked().(OpenBackup); !again {
+		t.Fatal("it does not look again")
+	}
+	p.tell(silent)
+	p.press(anywayID)
+	p.press(nextID)
+	if r := p.asked().(Restore); r.Anyway {
+		t.Errorf("it would replace a working office too: %+v", r)
+	}
+}

@@ -52,10 +52,12 @@ func (m Model) choosing() page.Page {
 	return p
 }
 
-// when formats a date and time in the current language.
-func (m Model) when(t time.Time) phrase.Text {
-	return phrase.Words(m.cfg.LongDate(m.look.Lang, t) + ", " + phrase.Clock(t))
+// moment formats a date and time in the current language.
+func (m Model) moment(t time.Time) string {
+	return m.cfg.LongDate(m.look.Lang, t) + ", " + phrase.Clock(t)
 }
+
+func (m Model) when(t time.Time) phrase.Text { return phrase.Words(m.moment(t)) }
 
 func (m Model) choosingDoes(id string) (Model, []Intent) {
 	switch {
@@ -196,6 +198,8 @@ func (m Model) agreeingDoes(id string) (Model, []Intent) {
 	switch {
 	case id == backID && m.overrides():
 		return m.turn(declining), nil
+	case id == backID && len(m.restore.holds.Silent) > 0:
+		return m.turn(doubting), nil
 	case id == backID:
 		return m.turn(unlocking), nil
 	case id != nextID:
@@ -227,6 +231,9 @@ func (m Model) opened(h BackupSummary) Model {
 	}
 	if m.restore.holds = h; m.overrides() {
 		return m.write(page.Typed{ID: sureID}).turn(declining)
+	}
+	if len(h.Silent) > 0 {
+		return m.turn(doubting)
 	}
 	return m.turn(agreeing)
 }

@@ -69,6 +69,13 @@ func beside(works bool) flow.BackupSummary {
 	return h
 }
 
+// unanswered returns the summary of a backup whose computers are off.
+func unanswered() flow.BackupSummary {
+	h := held
+	h.Silent = []string{"Sekretariat", "Biletomat przy wejściu", "Ekran w holu", "Kancelaria", "Urząd Stanu Cywilnego"}
+	return h
+}
+
 func restore(msgs ...flow.Msg) flow.Model {
 	return window(flow.Config{Machine: "Sekretariat"}, append([]flow.Msg{pick("restore"), backups}, msgs...)...)
 }
@@ -112,6 +119,7 @@ func scenes() map[string]flow.Model {
 		"restore-other": unlocked(flow.Failed{Why: "welcome.backup_key"}),
 		"restore-torn":  unlocked(flow.Failed{Why: "welcome.backup_damaged"}),
 		"restore-agree": unlocked(held),
+		"restore-quiet": unlocked(unanswered()),
 		"restore-runs":  unlocked(beside(true)),
 		"restore-newer": unlocked(beside(false)),
 		"restore-force": unlocked(beside(true), press("anyway")),
