@@ -42,6 +42,7 @@ type Model struct {
 	aimed        bool   // the user has moved the highlight or typed
 	who          plan.PersonID
 	digits       string
+	old          string // the PIN that is being replaced
 	once         string // first entry of the new PIN
 	changes      bool   // the person wants another PIN
 	says         Says
@@ -119,6 +120,7 @@ func (m Model) clearStaleMessage() Model {
 // Begin restarts the sign-in. It asks for the given person's PIN, or for a name if who is empty.
 func (m Model) Begin(who plan.PersonID) Model {
 	m.step, m.typed, m.at, m.aimed, m.who, m.digits, m.once, m.changes, m.says, m.pending = Name, "", 0, false, "", "", "", false, Says{}, ""
+	m.old = ""
 	if who != "" {
 		m.who, m.step = who, PIN
 	}

@@ -146,3 +146,18 @@ func TestTheRightToABookingGoesByItsDepartment(t *testing.T) {
 		}
 	}
 }
+
+func TestTheOldPINIsNotAcceptedAsTheNewOne(t *testing.T) {
+	for name, m := range map[string]signin.Model{"asked to": window("zofia").Begin("zofia"), "by choice": window("zofia").Change("zofia")} {
+		m, intents, _ := does(m, signin.Wrote{Digits: "735281"}, signin.Enter{})
+		right := office.Answer{Events: []queue.Event{people.SignedIn{Person: "zofia", Given: !m.Changing()}}}
+		m, _, _ = does(m, feed.Answered{Tag: intents[0].(signin.Prove).Tag, Answer: right}, signin.Wrote{Digits: "735281"}, signin.Enter{})
+		if says := m.Says(); m.Step() != signin.New || says.Texts[0].Key != "pin.same" {
+			t.Errorf("%s: at step %d it says %+v", name, m.Step(), says)
+		}
+		_, intents, _ = does(m, signin.Wrote{Digits: "580317"}, signin.Enter{}, signin.Wrote{Digits: "580317"}, signin.Enter{})
+		if len(intents) != 1 {
+			t.Errorf("%s: another PIN asks for %+v", name, intents)
+		}
+	}
+}

@@ -191,6 +191,9 @@ func (m Model) newPIN() Model {
 	switch {
 	case !people.PINShape(m.digits):
 		return m.warn(phrase.T("pin.short"))
+	case m.digits == m.old: // the office cannot tell, because the salt is new
+		m.digits = ""
+		return m.warn(phrase.T("pin.same"))
 	case people.EasyPIN(m.digits):
 		m.digits = ""
 		return m.warn(phrase.T("pin.easy"))
@@ -230,6 +233,7 @@ func (m Model) answered(a feed.Answered) (Model, []Intent, Outcome) {
 	if a.Tag != m.pending || a.Tag == "" {
 		return m, nil, Nothing
 	}
+	digits := m.digits
 	m.pending, m.digits = "", ""
 	switch {
 	case a.Lost:
@@ -242,7 +246,7 @@ func (m Model) answered(a feed.Answered) (Model, []Intent, Outcome) {
 		case people.SignInFailed:
 			return m.failed(e), nil, Nothing
 		case people.SignedIn:
-			return m.signedIn(e)
+			return m.signedIn(e, digits)
 		case people.PINSet:
 			return m.Begin(m.who), nil, Entered
 		}
@@ -265,10 +269,10 @@ func (m Model) failed(e people.SignInFailed) Model {
 	return m.warn(phrase.Plural("pin.wrong", e.Left))
 }
 
-func (m Model) signedIn(e people.SignedIn) (Model, []Intent, Outcome) {
+func (m Model) signedIn(e people.SignedIn, digits string) (Model, []Intent, Outcome) {
 	m.offlineTries = 0
 	if m.Guarded() && (e.Given || m.changes) {
-		m.step, m.once = New, ""
+		m.step, m.old, m.once = New, digits, ""
 		return m, nil, Nothing
 	}
 	return m.Begin(m.who), nil, Entered

@@ -7,6 +7,8 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/page"
 	"okienko/office"
+	"okienko/office/people"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -49,6 +51,7 @@ func TestPINsArePreparedBeforeTheyAreRequired(t *testing.T) {
 	g.press("require_pins")
 	g.shows("No PIN yet: Anna, Ewa")
 	g.shows("not on the staff list: Basia")
+	g.shows("“Now” cannot be called off.")
 	g.does("require_now")
 	g.signInAs("zofia", "830194")
 	g.on("sign_in_new")
@@ -88,4 +91,21 @@ func TestTheEmptyPageOfPINsLeadsToTheStaffList(t *testing.T) {
 	if g.press(g.m.Page().Buttons[0].ID); g.m.tab != officeTab {
 		t.Errorf("it leads to %s", g.m.tab)
 	}
+}
+
+func TestThePageSaysWhetherEverybodyHasTheirOwnPIN(t *testing.T) {
+	g := guard(t)
+	g.signInAs("zofia", pins["zofia"])
+	g.press("tab_staff")
+	g.s.Queue.Plan.People[0].Grants = []plan.Grant{{Role: plan.Manager}} // Anna is the second manager
+	shows := func(text string) {
+		t.Helper()
+		g.tell(feed.News{State: g.s, Now: g.now})
+		g.shows(text)
+	}
+	shows("No PIN yet: ")
+	g.s.People.PINs = append(g.s.People.PINs, people.PIN{Person: "jan"}, people.PIN{Person: "ewa", Given: true})
+	shows("Some people must still choose their own.")
+	g.s.People.PINs[3].Given = false
+	shows("Everybody has their own.")
 }

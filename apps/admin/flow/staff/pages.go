@@ -2,6 +2,7 @@ package staff
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 
 	"okienko/internal/page"
@@ -77,11 +78,15 @@ func (m Model) state() page.Block {
 			}
 		}
 	}
-	switch managers {
-	case 0:
+	switch {
+	case managers == 0:
 		b.Weight, b.Text = page.Warning, phrase.T("staff.without")
-	case 1:
+	case managers == 1:
 		b.Weight, b.Text = page.Warning, phrase.T("staff.only_one", "Name", name)
+	case len(m.withoutPIN()) > 0:
+		b.Text = phrase.T("staff.with_missing", "Names", list(m.withoutPIN()))
+	case slices.ContainsFunc(m.staff.PINs, func(p people.PIN) bool { return p.Given }):
+		b.Text = phrase.T("staff.with_given")
 	default:
 		b.Text = phrase.T("staff.with")
 	}

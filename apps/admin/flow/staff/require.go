@@ -70,7 +70,7 @@ func (m Model) requiring(refusal.Check) page.Page {
 	if len(without)+len(unlisted) > 0 {
 		last = "staff.require_stops"
 	}
-	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T(last)})
+	p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T(last)}, page.Block{Kind: page.Body, Text: phrase.T("staff.require_final")})
 	p.Buttons = append(p.Buttons, page.Button(nowID, phrase.T("staff.do_require_now"), "key"), onward("staff.do_require_tomorrow", "clock"))
 	return p
 }
