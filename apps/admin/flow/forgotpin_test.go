@@ -93,6 +93,24 @@ func TestASuccessorTakesOverWithTheKey(t *testing.T) {
 	if who, _ := f.m.auth.Who(); f.m.needsSignIn() || who.Name != "Piotr Wójcik" || f.m.auth.forbids(people.ClearPIN{Person: "zofia"}) != nil {
 		t.Fatalf("%+v does not manage the office:\n%s", who, f.all())
 	}
+	f.press(string(nowTab))
+	f.shows("Still with a manager’s rights: Zofia")
+}
+
+func TestASuccessorCannotUndoTheirOwnAppointment(t *testing.T) {
+	for name, refusal := range map[string]string{"Piotr Wójcik": "would remove you", "Anna": "would end your right to edit people"} {
+		f := forget(t)
+		f.typesKey(f.key)
+		f.write(whoID, name)
+		f.press(nextID)
+		f.chooses("580317")
+		f.press(string(officeTab))
+		f.press("undo")
+		if f.press(nextID); len(f.sent) > 0 {
+			t.Errorf("%s: the window sends %T", name, f.last())
+		}
+		f.shows(refusal)
+	}
 }
 
 func TestAnotherKeyOrAnAbandonedOneOpensNothing(t *testing.T) {

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -21,7 +22,11 @@ func (m Model) keyNotice() []page.Block {
 	if len(uses) > 1 {
 		texts = append(texts, phrase.T("bykey.used_more", "Number", strconv.Itoa(len(uses)-1)))
 	}
-	text := i18n.SayAll(m.look.Lang, append(texts, phrase.T("bykey.used_remedy")))
+	texts = append(texts, phrase.T("bykey.used_remedy"))
+	if others := m.otherManagers(uses); len(others) > 0 {
+		texts = append(texts, phrase.T("bykey.used_others", "Names", fewNames(others)))
+	}
+	text := i18n.SayAll(m.look.Lang, texts)
 	return []page.Block{{Kind: page.Note, ID: "key_used", Weight: page.Warning, Glyph: "key", Text: phrase.Words(text)}}
 }
 
@@ -36,4 +41,19 @@ func (m Model) keyUse(u machines.KeyUse) phrase.Text {
 	}
 	one, _ := (&machines.State{Machines: m.office.machines}).Machine(u.Machine)
 	return phrase.T("bykey.used_machine", "When", when, "Name", nameOf(one))
+}
+
+// otherManagers names the managers beside the last person who got a PIN with the key. That may be a
+// successor, and the key takes nobody's rights away.
+func (m Model) otherManagers(uses []machines.KeyUse) (names []string) {
+	var successor plan.PersonID
+	for _, u := range uses {
+		successor = cmp.Or(plan.PersonID(u.Person), successor)
+	}
+	for _, one := range m.office.plan.People {
+		if successor != "" && one.ID != successor && m.office.plan.MayEverywhere(one.ID, plan.EditPeople) {
+			names = append(names, one.Name)
+		}
+	}
+	return names
 }

@@ -42,9 +42,11 @@ func (m Model) displacementNote() []page.Block {
 	return []page.Block{displaced.Warning(losers), {Kind: page.Quiet, Text: phrase.T("displaced.list_first")}}
 }
 
-// save adopts the coming plan, but first shows whom it displaces.
+// save adopts the coming plan, but first shows whom it displaces. It refuses one that locks the user out.
 func (m Model) save() (Model, []Intent) {
-	switch {
+	switch why := m.locksOut(); {
+	case !why.Empty():
+		return m.say(page.Warning, why), nil
 	case m.at != displacing && len(m.losers()) > 0:
 		m.undoes = m.isUndo()
 		return m.turn(displacing), nil

@@ -80,6 +80,8 @@ type Model struct {
 	calls      displaced.Model
 	undoes     bool // the list of the displaced is about an undo
 
+	guarded bool // PINs are required
+
 	who    plan.PersonID // whose draft it is
 	left   Draft         // their stored draft, until the plan catches up
 	others Drafts        // other people's drafts
@@ -162,6 +164,7 @@ func (m Model) news(n feed.News) Model {
 		return m
 	}
 	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.Hear(n.State, n.Now)
+	m.guarded = n.State.People.Guarded(&n.State.Queue.Plan)
 	return m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 

@@ -1,0 +1,23 @@
+package setup
+
+import (
+	"okienko/internal/phrase"
+	"okienko/office/plan"
+)
+
+// locksOut returns why the signed-in person may not put the coming plan in force: they could not take it
+// back. A plan without people ends PINs, and so locks nobody out.
+func (m Model) locksOut() phrase.Text {
+	next := m.coming()
+	if !m.guarded || m.who == "" || len(next.People) == 0 {
+		return phrase.Text{}
+	}
+	if _, stays := next.Person(m.who); !stays {
+		return phrase.T("setup.line_removes_you")
+	}
+	if m.base.MayEverywhere(m.who, plan.EditPeople) && !next.MayEverywhere(m.who, plan.EditPeople) ||
+		m.base.May(m.who, plan.EditPeople, "") && !next.May(m.who, plan.EditPeople, "") {
+		return phrase.T("setup.line_demotes_you")
+	}
+	return phrase.Text{}
+}
