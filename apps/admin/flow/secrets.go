@@ -77,7 +77,7 @@ func (m Model) placeAlarms() (all []page.Block) {
 			add(phrase.T("place.alarm_unsaid", "Name", nameOf(one)))
 		}
 	}
-	if gone, some := m.removedWithSecrets(); some {
+	if gone, some := m.removedWithSecrets(); some && m.now.Since(gone.Revoked) < removalToldFor {
 		add(phrase.T("place.alarm_removed", "Name", nameOf(gone)))
 	}
 	if slices.ContainsFunc(m.secretSteps(), func(step page.Row) bool { return step.Warn }) {
@@ -105,15 +105,15 @@ func (m Model) pinsOffNotice() []page.Block {
 	return []page.Block{{Kind: page.Note, ID: "pins_off", Weight: page.Warning, Glyph: "key", Text: phrase.T("place.pins_off", "Date", m.date(at), "Time", m.clock(at))}}
 }
 
-// removedWithSecrets returns a machine that was removed lately, and knew the present secrets.
-func (m Model) removedWithSecrets() (machines.Machine, bool) {
+// removedWithSecrets returns the last removed machine that knew the present secrets.
+func (m Model) removedWithSecrets() (last machines.Machine, some bool) {
 	for _, one := range m.office.machines {
 		knew := one.Trusted() && (one.Keeps || one.Role != machines.Hall)
-		if knew && one.Revoked > m.office.secrets.exposure.At && m.now.Since(one.Revoked) < removalToldFor {
-			return one, m.office.level >= queue.WayBackLevel
+		if knew && one.Revoked > max(m.office.secrets.exposure.At, last.Revoked) {
+			last, some = one, m.office.level >= queue.WayBackLevel
 		}
 	}
-	return machines.Machine{}, false
+	return last, some
 }
 
 // secretSteps lists how far the last change has come. A step warns while it is open.
@@ -189,10 +189,14 @@ func (m Model) secretsPage() page.Page {
 		Line:    page.Line{Weight: page.Warning, Text: why},
 		Buttons: []screen.Item{back(), change},
 	}
+	gone, known := m.removedWithSecrets()
+	if known {
+		p.Right = []page.Block{{Kind: page.Note, ID: "known", Weight: page.Warning, Glyph: "key", Text: phrase.T("place.still_known", "Name", nameOf(gone))}}
+	}
 	if at := m.office.secrets.exposure.At; at > 0 {
-		p.Right = []page.Block{
-			{Kind: page.Quiet, Text: phrase.T("place.changed_at", "Date", m.date(at), "Time", m.clock(at))},
-			{Kind: page.List, ID: "steps", Whole: true, Rows: m.secretSteps()},
+		p.Right = append(p.Right, page.Block{Kind: page.Quiet, Text: phrase.T("place.changed_at", "Date", m.date(at), "Time", m.clock(at))})
+		if !known { // the steps of a change before the removal protect nothing
+			p.Right = append(p.Right, page.Block{Kind: page.List, ID: "steps", Whole: true, Rows: m.secretSteps()})
 		}
 	}
 	return p
