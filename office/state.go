@@ -75,7 +75,9 @@ func (s *State) Apply(e Envelope) Step {
 		e.Command = queue.PassTime{}
 	}
 	wereOn := s.couldEndPINs(e.Command)
+	revision := s.Queue.Plan.Revision
 	s.run(e.Command, &step)
+	s.notePlanSource(e, revision, step.At)
 	s.notePINsOff(wereOn, e.Command, step.At)
 	if refusal != nil {
 		step.Answer.Refusal = refusal

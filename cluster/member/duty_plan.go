@@ -44,7 +44,7 @@ func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluste
 	now, strict := s.Queue.Plan, s.Machines.Level >= queue.WayBackLevel
 	role := m.cfg.Identity.Self().Role
 	switch {
-	case strict && !m.trusted() && now.Revision > 0 && s.Machines.HasTrustedMember() && !samePlan(file, now):
+	case (m.duties.refused || strict && !m.trusted() && s.Machines.HasTrustedMember()) && now.Revision > 0 && !samePlan(file, now):
 		return now, cluster.FileInPublic
 	case !s.ChangesWhoMay(file):
 		return file, ""
@@ -62,13 +62,17 @@ func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluste
 
 // heldRemedies tell the reader of the log why an office file does not count, and what to do.
 var heldRemedies = map[cluster.FileHeld]string{
-	cluster.FileInPublic:      "the office file is left out: this computer stands in a public place; load the file in Management",
+	cluster.FileInPublic:      "the office file is left out: it was found while this computer stood in a public place, where anybody could have put it; delete it, and make changes in Management",
+	cluster.FileToReplace:     "the office file is left out: it was found while this computer stood in a public place, where anybody could have put it; replace it with one saved in Management",
 	cluster.FileLeftOut:       "the office file is left out: it changes people or rights, and PINs are on; sign in to Management and load it there",
 	cluster.FileWithoutPeople: "the office file counts without its people, roles and lock, because PINs are on; sign in to Management and load it there",
 }
 
 // holdFile records for the health report why the office file is held back, and logs a new reason.
 func (m *Member) holdFile(why cluster.FileHeld) {
+	if fromFiles := !m.cfg.Joined && m.cfg.Found == nil; fromFiles && why == cluster.FileInPublic {
+		why = cluster.FileToReplace
+	}
 	if was := m.place.fileHeld.Swap(why); was != why && why != "" {
 		m.cfg.Log.Warn(heldRemedies[why], "revision", m.duties.plan.Revision)
 	}

@@ -49,10 +49,44 @@ func TestNoOfficeFileSwitchesPINsOff(t *testing.T) {
 			return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return string(m.Machine) == id && m.FileHeld == why })
 		})
 	}
-	held("m2", cluster.FileInPublic, 9, officetest.WithPeople)
-	held("m3", cluster.FileInPublic, 9)
+	held("m2", cluster.FileToReplace, 9, officetest.WithPeople)
+	held("m3", cluster.FileToReplace, 9)
 	held("m1", cluster.FileWithoutPeople, 2)
 	w.Until("the rest of the manager's file counts", func(s *office.State) bool {
 		return s.Queue.Plan.Revision == 2 && s.Queue.Plan.Name.PL == "m1" && len(s.Queue.Plan.People) == 4 && guarded(s)
+	})
+}
+
+func TestAFileRefusedInPublicStaysRefused(t *testing.T) {
+	t.Parallel()
+	o := clustertest.PrepareRoles(t, officetest.Plan(officetest.WithPeople), machines.Admin, machines.Hall, machines.Desk)
+	for _, m := range o.Members {
+		o.Tune(m.ID, withQuickDuties)
+		o.Start(m.ID)
+	}
+	w := o.Window("m1")
+	w.Until("the secret for PINs", func(s *office.State) bool {
+		return s.Machines.Level >= queue.WayBackLevel && len(s.People.Pepper.To) == 3
+	})
+	restartWith := func(name string) *record {
+		logs := &record{}
+		o.Stop("m2")
+		o.Tune("m2", func(c *member.Config) {
+			withQuickDuties(c)
+			c.Plan, c.Log = officetest.Plan(), slog.New(slog.NewTextHandler(logs, nil))
+			c.Plan.Revision, c.Plan.Name.PL = 9, name
+		})
+		o.Start("m2")
+		return logs
+	}
+	w.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
+	w.Until("the new secret", func(s *office.State) bool { return s.People.Pepper.Exposure == 1 })
+	restartWith("planted").wait(t, "anybody could have put it")
+	w.Must(machines.SetPlace{Machine: "m2", Place: machines.StaffRoom})
+	w.Until("the display has the secret again", func(s *office.State) bool { return len(s.People.Pepper.To) == 3 })
+	restartWith("planted").wait(t, "anybody could have put it")
+	restartWith("meant")
+	w.Until("another file counts, and the office knows whose it is", func(s *office.State) bool {
+		return s.Queue.Plan.Name.PL == "meant" && s.Queue.FromFile.Machine == "m2"
 	})
 }

@@ -29,6 +29,12 @@ type AdoptPlan struct {
 	Plan plan.Plan `json:"plan"`
 }
 
+// FromFile says whose office file replaced the plan, and when.
+type FromFile struct {
+	Machine string `json:"machine"`
+	At      Moment `json:"at"`
+}
+
 // PlanAdopted reports that the office has a new plan.
 type PlanAdopted struct {
 	Revision int `json:"revision"`

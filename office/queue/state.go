@@ -40,6 +40,8 @@ type State struct {
 	Mute      []string   `json:"mute,omitempty"`   // kiosks that cannot speak
 	Leaps     []Leap     `json:"leaps,omitempty"`  // gaps in log time, oldest and longest first
 
+	FromFile FromFile `json:"from_file,omitzero"` // zero unless an office file made the last change of the plan
+
 	// KeepsPast makes the state retain each day until it is sealed. The office sets it before each
 	// command.
 	KeepsPast bool `json:"-"`

@@ -39,7 +39,8 @@ type register struct {
 	revision    int                   // plan revision that names came from
 	firstDay    string                // first day with history; empty if none
 
-	secrets secretsState
+	secrets  secretsState
+	fromFile queue.FromFile
 
 	noFigures, noPersons refusals // why the user may not see figures
 }
@@ -74,7 +75,7 @@ func (m Model) news(n feed.News) Model {
 		departments: before.departments, names: before.names, revision: before.revision,
 	}
 	m.office.replacements = n.State.Machines.Replacements
-	m.office.secrets = secretsIn(n.State)
+	m.office.secrets, m.office.fromFile = secretsIn(n.State), n.State.Queue.FromFile
 	if sealed := n.State.History.Sealed; len(sealed) > 0 {
 		m.office.firstDay = sealed[0].Date
 	}

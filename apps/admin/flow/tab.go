@@ -146,7 +146,7 @@ func (m Model) tabPage() page.Page {
 		p.Top = append(m.offlineAlarm(), p.Top...)
 		return p
 	}
-	p, first := m.shown()
+	p, first := m.afterRestore(m.shown())
 	if first {
 		p.Tabs = m.tabItems()
 	}
@@ -165,7 +165,7 @@ func (m Model) shown() (p page.Page, first bool) {
 	p, first = build(m)
 	p.Top = append(m.offlineAlarm(), p.Top...)
 	if first && m.tab == nowTab {
-		p.Top = slices.Concat(p.Top, m.keyNotice(), m.pinsOffNotice())
+		p.Top = slices.Concat(p.Top, m.fileNotice(), m.keyNotice(), m.pinsOffNotice())
 	}
 	if first && m.runsOffice() {
 		p.Top = append(m.screenAlarm(), p.Top...)

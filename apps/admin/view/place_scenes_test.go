@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -33,7 +34,13 @@ func placeScenes() map[string]flow.Model {
 	unsaid, held := town(), health()
 	unsaid.Machines.Machines[2].Place, unsaid.People.SwitchedOff = "", morning.Add(-time.Hour)
 	held.Machines[0].FileHeld = "people"
+	stolen, replaced, planted := demoted(), town(), health()
+	stolen.Machines.Machines[2].Place, stolen.Machines.Machines[2].Revoked = machines.StaffRoom, morning
+	replaced.Queue.FromFile = queue.FromFile{Machine: string(replaced.Machines.Machines[0].ID), At: morning}
+	planted.Machines[2].FileHeld = "public"
 	return map[string]flow.Model{
+		"secrets-known": window(stolen, health(), press("more"), way("secrets")),
+		"office-files":  window(replaced, planted, pick("m-3")),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
 		"roll-displays": window(town(), health(), press("more"), way("roll_out"), choose("role", 2), choose("stands", 1)),
 		"place-alarms":  window(unsaid, held, pick("m-3")),
