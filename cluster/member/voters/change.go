@@ -67,12 +67,18 @@ func (v View) addition() (Change, bool) {
 	return Change{}, false
 }
 
+// settling reports whether votes wait for a new leader to get to know the machines. A mark does not
+// wait: its machine may be switched off in a moment.
+func (v View) settling() bool { return v.Leading < v.Times.Settle && !v.markedVotes() }
+
+func (v View) markedVotes() bool { return v.votesThat(func(m Machine) bool { return !m.StaysOn }) > 0 }
+
 // promotion promotes a stand-by if there are too few reliable voters.
 func (v View) promotion() (Change, bool) {
 	able, all := v.standBys(), v.votes()
 	reliable := v.votesThat(func(m Machine) bool { return m.StaysOn && !m.Revoked && m.Silent < v.Times.Silent })
 	switch {
-	case v.Leading < v.Times.Settle || len(able) == 0:
+	case v.settling() || len(able) == 0:
 		return Change{}, false
 	case all%2 == 1 && all < v.target() && len(able) < 2:
 		// An even number of voters tolerates no more failures than one fewer, and two tolerate
@@ -84,11 +90,9 @@ func (v View) promotion() (Change, bool) {
 	return Change{}, false
 }
 
-// demotion demotes a surplus voter. A mark does not wait for the leader to settle: its machine may be
-// switched off in a moment.
+// demotion demotes a surplus voter.
 func (v View) demotion() (Change, bool) {
-	marked := v.votesThat(func(m Machine) bool { return !m.StaysOn }) > 0
-	if v.Leading < v.Times.Settle && !marked || v.votes() <= v.target() {
+	if v.settling() || v.votes() <= v.target() {
 		return Change{}, false
 	}
 	worst, found := Machine{}, false

@@ -141,9 +141,13 @@ func (v View) target() int {
 	return 1
 }
 
-// standBys returns the machines eligible for promotion, best first.
+// standBys returns the machines eligible for promotion, best first. A new leader has not watched them
+// for long, so to relieve a marked voter their own time of running counts.
 func (v View) standBys() []Machine {
-	return best(v.those(func(m Machine) bool { return !m.Votes && m.fit() && m.Healthy >= v.Times.Healthy }))
+	urgent := v.markedVotes() && v.Leading < v.Times.Settle
+	return best(v.those(func(m Machine) bool {
+		return !m.Votes && m.fit() && (m.Healthy >= v.Times.Healthy || urgent && m.Up >= v.Times.Healthy)
+	}))
 }
 
 // best sorts machines: those that stay on first, then non-public ones, then by name, so that every

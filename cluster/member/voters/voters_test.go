@@ -124,6 +124,18 @@ func TestNoVoteChangesWhileANewLeaderSettles(t *testing.T) {
 	}
 }
 
+func TestAMarkedVoterIsRelievedUnderANewLeaderToo(t *testing.T) {
+	v := set("Ab", off, fresh)
+	v.Leading = time.Second
+	if c, _ := v.Next(); c != (voters.Change{Kind: voters.Promote, ID: "b"}) {
+		t.Errorf("with a stand-by that has run for an hour: %v", c)
+	}
+	v.Machines[1].Up = time.Second
+	if c, due := v.Next(); due {
+		t.Errorf("with one that has just started: %v", c)
+	}
+}
+
 // An office that nobody needs overnight keeps three votes, so that any two machines start it.
 func TestVotesStayWhileNobodyNeedsTheOffice(t *testing.T) {
 	v := set("ABC", nil, leaving, short)
