@@ -48,6 +48,8 @@ type MachineHealth struct {
 
 	FileHeld FileHeld `json:"file_held,omitempty"` // why its office file does not count in full
 
+	Replaced Replaced `json:"replaced,omitzero"` // by the last restore
+
 	Unled   bool `json:"unled,omitempty"`   // it is in touch with no leader
 	Lacks   bool `json:"lacks,omitempty"`   // it has not caught up with the log
 	Leaving bool `json:"leaving,omitempty"` // it is shutting down
@@ -73,6 +75,7 @@ const (
 	FileInPublic      FileHeld = "public"   // the member stands in a public place
 	FileWithoutPeople FileHeld = "people"   // PINs are on, so it was adopted without its people, roles and lock
 	FileLeftOut       FileHeld = "left_out" // PINs are on, and it cannot be adopted without those
+	FileToReplace     FileHeld = "replace"  // as FileInPublic, but the member cannot start without a file
 )
 
 // StateSum is the checksum of the whole state after an entry of the log. Members

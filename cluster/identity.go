@@ -99,6 +99,7 @@ type Peer struct {
 	Serial  string // of the certificate, hexadecimal
 	Key     string // SHA-256 of the public key, hexadecimal
 
+	Expires     time.Time           // of the certificate
 	Incarnation joining.Incarnation // as claimed by the peer
 }
 
@@ -351,7 +352,7 @@ func peerIn(c tls.ConnectionState) (p Peer, err error) {
 
 // PeerWith returns the peer that a certificate describes.
 func PeerWith(c *x509.Certificate) Peer {
-	p := Peer{Machine: machines.ID(c.Subject.CommonName), Serial: c.SerialNumber.Text(16), Key: KeyOf(c)}
+	p := Peer{Machine: machines.ID(c.Subject.CommonName), Serial: c.SerialNumber.Text(16), Key: KeyOf(c), Expires: c.NotAfter}
 	if len(c.Subject.OrganizationalUnit) == 1 {
 		p.Role = machines.Role(c.Subject.OrganizationalUnit[0])
 	}

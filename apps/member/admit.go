@@ -44,6 +44,7 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 			sayMissingVoters(err)
 			return enrol.Remedied(err)
 		}
+		fmt.Printf("Name: %s\n", admitted.Papers.Name)
 		for _, lack := range admitted.Lacks {
 			fmt.Printf("Lacks: %s\n", lack)
 		}

@@ -15,6 +15,7 @@ import (
 	"math/big"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"okienko/internal/durable"
@@ -36,6 +37,10 @@ type Incarnation struct {
 	// Tentative marks a restore that found no trace of the office. Machines whose office has outlasted
 	// it do not follow.
 	Tentative bool
+
+	// Only a restore has these: old machines know neither from their own data.
+	Name   string    // of the machine
+	Backup time.Time // when the backup was made
 
 	serial *big.Int
 	proof  []*x509.Certificate // one per signing authority, newest first
@@ -81,12 +86,16 @@ func (a Authority) prove(i Incarnation) (Incarnation, error) {
 	if i.Tentative {
 		marks = []string{tentativeMark}
 	}
+	var name, backup []string
+	if !i.Backup.IsZero() {
+		name, backup = []string{i.Name}, []string{strconv.FormatInt(i.Backup.UnixMilli(), 10)}
+	}
 	cert, err := sign(&x509.Certificate{
 		SerialNumber: i.serial,
 		Subject: pkix.Name{
 			CommonName: i.Machine, OrganizationalUnit: []string{incarnationUnit},
 			Organization: a.Certificate.Subject.Organization, SerialNumber: strconv.Itoa(i.Number),
-			StreetAddress: i.Addresses, Locality: marks,
+			StreetAddress: i.Addresses, Locality: marks, Province: name, PostalCode: backup,
 		},
 		NotBefore: i.Began, NotAfter: i.Began.Add(authorityFor),
 		// Not usable as a machine's certificate.
@@ -166,6 +175,9 @@ func IncarnationAmong(certs []*x509.Certificate) (Incarnation, error) {
 		case i.First():
 			i = Incarnation{Number: number, Machine: c.Subject.CommonName, Began: c.NotBefore, serial: c.SerialNumber}
 			i.Addresses, i.Tentative = c.Subject.StreetAddress, slices.Contains(c.Subject.Locality, tentativeMark)
+			if made, err := strconv.ParseInt(strings.Join(c.Subject.PostalCode, ""), 10, 64); err == nil {
+				i.Name, i.Backup = strings.Join(c.Subject.Province, ""), time.UnixMilli(made)
+			}
 		case number != i.Number || c.SerialNumber.Cmp(i.serial) != 0:
 			return Incarnation{}, errors.New("read the proof of an incarnation: it is of two")
 		}

@@ -98,7 +98,7 @@ func (m *Member) self() cluster.MachineHealth {
 	h.Lacks = !m.current() || m.store.logs.acks.missing() != logEnd{}
 	h.DaysLack, h.FileHeld = int(m.missing.Load()), m.fileHeld()
 	h.BackupAt, h.BackupFails = m.backups.tell()
-	h.BackupLocal = m.backups.kind.isLocal(h.BackupDir)
+	h.BackupLocal, h.Replaced = m.backups.kind.isLocal(h.BackupDir), m.replaced
 	if m.machine.tooOld() != "" {
 		h.Trouble = feed.UpdateNeeded
 	}

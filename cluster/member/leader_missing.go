@@ -55,11 +55,18 @@ func (m *Member) missingVoter(ctx context.Context) string {
 	if err != nil || cluster.HasQuorum(found) {
 		return ""
 	}
-	missing := slices.DeleteFunc(slices.Clone(cluster.Newest(found).Voters), func(id machines.ID) bool { _, answers := found[id]; return answers })
+	in, voters := m.cfg.Identity.Incarnation(), slices.Clone(cluster.Newest(found).Voters)
+	if len(voters) == 0 && in.Name != "" { // none of those that answer has loaded the restored office
+		voters = []machines.ID{machines.ID(in.Machine)}
+	}
+	missing := slices.DeleteFunc(voters, func(id machines.ID) bool { _, answers := found[id]; return answers })
 	if len(missing) != 1 {
 		return ""
 	}
 	entry, _ := m.directory.machine(string(missing[0]))
+	if string(missing[0]) == in.Machine {
+		entry.Name = cmp.Or(entry.Name, in.Name)
+	}
 	return cmp.Or(entry.Name, string(missing[0]))
 }
 

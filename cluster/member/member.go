@@ -46,6 +46,7 @@ type Member struct {
 	control   *control
 	ready     readiness
 	pulse     diskLatency
+	replaced  cluster.Replaced
 	blobs     *blob.Store
 	files     *fileStore
 	summaries *summary.Store

@@ -257,6 +257,9 @@ func (a *keyAdmission) resealing(s *office.State) ([]office.Command, error) {
 
 func (a *keyAdmission) findLacks(ctx context.Context) error {
 	return a.read(ctx, func(s *office.State) {
+		if entry, known := s.Machines.Machine(a.entry.Machine); known {
+			a.result.Papers.Name = entry.Name // with a number, if the name was taken
+		}
 		for id := range a.found {
 			if m, _ := s.Machines.Machine(id); m.SharesSecrets() {
 				return

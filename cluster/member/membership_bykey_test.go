@@ -188,3 +188,15 @@ func TestAnAdmissionWithTheKeyIsRepeated(t *testing.T) {
 		return len(s.Machines.KeyUses) == 2 && len(all) == 2 && all[1].Keeps && all[1].Name == "new office"
 	})
 }
+
+func TestAnAdmissionUnderATakenNameTellsTheRealOne(t *testing.T) {
+	t.Parallel()
+	manager, _, key := managedOffice(t, 0)
+	fresh, taken := clustertest.Machine(t), manager.Window().State().Machines.Present()[0].Name
+	got, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
+		Folder: fresh.Folder, Key: key, Name: taken, Addresses: []string{fresh.Address}, At: []string{manager.Address},
+	})
+	if err != nil || got.Papers.Name != taken+" 2" {
+		t.Errorf("beside %q it is called %q: %v", taken, got.Papers.Name, err)
+	}
+}

@@ -46,6 +46,7 @@ func (m *Member) loadIncarnation() error {
 	}
 	m.cfg.Identity.SetIncarnation(lived)
 	m.cfg.Identity.RememberIn(m.cfg.Dir)
+	m.replaced = replacedIn(m.cfg.Dir).Read()
 	m.cfg.Identity.Heard, m.cfg.Identity.Spares = m.onNewerIncarnation, m.spares
 	return nil
 }

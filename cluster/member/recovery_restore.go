@@ -146,7 +146,8 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 	if err != nil {
 		return h, nil, fmt.Errorf("admit this machine into the office: %w", err)
 	}
-	life.Machine = papers.Machine
+	entry, _ := s.Machines.Machine(machines.ID(papers.Machine)) // a name that was taken has a number now
+	life.Machine, life.Name, life.Backup = papers.Machine, entry.Name, h.Made.Time()
 	if life, err = authority.Begin(life); err != nil {
 		return h, nil, err
 	}

@@ -62,6 +62,9 @@ func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMess
 		m.machine.withState(func(s *office.State) { level = s.Machines.Level }) // it reports its own later
 		entry := m.entry(p, level)
 		entry.Name, entry.Keeps, entry.StaysOn, entry.Addresses = cmp.Or(r.Name, entry.Name), r.Keeps, r.Keeps, r.Addresses
+		if p.Office != "" { // otherwise its keys are from files
+			entry.Serial, entry.Expires = p.Serial, queue.At(p.Expires)
+		}
 		if p.Role == machines.Hall && level >= queue.WayBackLevel {
 			entry.Place = machines.PublicPlace // where it stands was lost with the log, and its own word cannot count
 		}

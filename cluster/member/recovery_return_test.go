@@ -111,6 +111,12 @@ func follows(t *testing.T, f *clustertest.Formed) {
 	t.Helper()
 	failsWith(t, f.Member, feed.BeingRepaired)
 	f.Stop()
+	comesBack(t, f)
+}
+
+// comesBack starts a member whose store is outlived.
+func comesBack(t *testing.T, f *clustertest.Formed) {
+	t.Helper()
 	cfg := member.Config{Dir: f.Dir, Log: slog.New(slog.DiscardHandler)}
 	err := cfg.FromFolder(f.Folder)
 	if _, outlived := member.Mend(f.Dir, func(order string) error { return member.DoOrder(order, f.Dir) }); outlived != nil && err == nil {
@@ -158,9 +164,15 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 		return following(desk.Papers().Machine, late.Papers().Machine)(h) && len(votersOf(h)) == 3
 	})
 	register := w.State().Machines
-	if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" {
+	if entry, _ := register.Machine(machines.ID(late.Papers().Machine)); entry.Name != "late" || entry.Expires == 0 {
 		t.Errorf("the late machine is registered as %+v", entry)
 	}
+	health(t, w, "the desk tells of its newer data", func(h cluster.Health) bool {
+		return slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool {
+			_, err := os.Stat(filepath.Join(desk.Dir, m.Replaced.Folder, "log.db"))
+			return string(m.Machine) == desk.Papers().Machine && m.Replaced.Backup > 0 && m.Replaced.Until > m.Replaced.Backup && err == nil
+		})
+	})
 	until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
 	wantContacts(t, w, []booking.ID{kept}, kept)
 
@@ -174,6 +186,35 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 	fresh.Stop()
 	o.w = window
 	o.book()
+}
+
+// The old member has only heard of the restore when the restored computer is switched off.
+func TestAnOldMemberNamesTheRestoredComputer(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	desk := o.add("desk", machines.Desk)
+	text := backedUp(t, o.w)
+	desk.Stop()
+	o.manager.Stop()
+	fresh, err := o.restore(text, member.Restoring{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	in, err := joining.Known(fresh.Dir)
+	if err := errors.Join(err, joining.Hear(desk.Dir, in)); err != nil {
+		t.Fatal(err)
+	}
+	comesBack(t, desk)
+	identity, papers, err := cluster.LoadJoined(desk.Folder)
+	if err != nil {
+		t.Fatal(err)
+	}
+	until(t, "it asks for the restored computer, and reports no damage", func() bool {
+		beat, err := cluster.Ask(t.Context(), knowing(t, identity, desk), cluster.Member{ID: papers.Machine, Address: desk.Address})
+		return err == nil && beat.Awaits == "fresh" && beat.Trouble == feed.NoTrouble
+	})
+	fresh.Start()
+	health(t, fresh.Window(), "it has followed", following(papers.Machine))
 }
 
 func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {

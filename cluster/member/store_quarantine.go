@@ -37,7 +37,10 @@ func SetAside(dir, member string, why error, now time.Time) (Aside, error) {
 	if a.Where, err = moveAside(dir, now, storeNames()...); err != nil {
 		return a, err
 	}
-	return a, a.write(dir)
+	if err := a.write(dir); err != nil {
+		return a, err
+	}
+	return a, noteReplaced(dir, a)
 }
 
 func (a Aside) write(dir string) error {

@@ -28,6 +28,8 @@ func (s *start) admit(ctx context.Context, a flow.Admit) {
 	admitted, stands := flow.Admitted{Name: a.Machine}, flow.StandsStill{}
 	why := s.runMember(ctx, args, secret+"\n", func(line string) {
 		switch word, value, _ := strings.Cut(line, ": "); word {
+		case "Name": // with a number, if it was taken
+			admitted.Name = value
 		case "Lacks":
 			admitted.Lacks = append(admitted.Lacks, value)
 		case "Silent":

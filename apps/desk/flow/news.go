@@ -172,9 +172,9 @@ const mostKeepers = 3
 // keepers returns the names of the other computers that store the office's data.
 func keepers(s *machines.State, self string) (names []string) {
 	for _, one := range s.Present() {
-		if one.Keeps && one.StaysOn && one.Name != "" && string(one.ID) != self && len(names) < mostKeepers {
+		if one.Keeps && one.StaysOn && one.Name != "" && string(one.ID) != self {
 			names = append(names, one.Name)
 		}
 	}
-	return names
+	return names[max(0, len(names)-mostKeepers):] // the newest: after a restore, the office is on the last one
 }

@@ -222,6 +222,18 @@ func TestTheSignInNamesWhatToSwitchOn(t *testing.T) {
 	}
 }
 
+func TestARestoredComputerIsAmongThoseNamed(t *testing.T) {
+	d := desktest.New()
+	d.Office.Machines.Machines = nil
+	for _, name := range []string{"chief", "kiosk", "tv", "restored"} {
+		d.Office.Machines.Machines = append(d.Office.Machines.Machines, machines.Machine{ID: machines.ID(name), Name: name, Keeps: true, StaysOn: true})
+	}
+	d.Do(queue.PassTime{})
+	if !slices.ContainsFunc(d.Kept, func(i Intent) bool { k, _ := i.(RememberKeepers); return slices.Contains(k.Names, "restored") }) {
+		t.Errorf("kept is %+v", d.Kept)
+	}
+}
+
 // In the morning, before the office has answered even once, the window knows from the
 // day before which computers have to be on.
 func TestTheNextMorningNamesTheSameComputers(t *testing.T) {
