@@ -192,7 +192,7 @@ func TestAnAdmissionWithTheKeyIsRepeated(t *testing.T) {
 func TestAnAdmissionUnderATakenNameTellsTheRealOne(t *testing.T) {
 	t.Parallel()
 	manager, _, key := managedOffice(t, 0)
-	fresh, taken := clustertest.Machine(t), manager.Window().State().Machines.Present()[0].Name
+	fresh, taken := clustertest.Machine(t), manager.Papers().Name
 	got, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
 		Folder: fresh.Folder, Key: key, Name: taken, Addresses: []string{fresh.Address}, At: []string{manager.Address},
 	})
