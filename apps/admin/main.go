@@ -121,6 +121,7 @@ func run(a fyne.App, s *appshell.Shell) {
 			a.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
 		v.Show(p)
+		s.SetLanguage(p.Lang)
 		appshell.Retitle(w, machines.Admin, p.Lang, model.OfficeName())
 	})
 	m.loop.Steady = flow.Model.Steady

@@ -107,6 +107,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	d.loop = apploop.New(flow.New(d.settings(s)), d.update, func(m flow.Model) {
 		shown := m.Screen()
 		v.Show(shown)
+		s.SetLanguage(shown.Lang)
 		appshell.Retitle(w, machines.Desk, shown.Lang, "")
 		forms.shape(shown.Thin)
 	})

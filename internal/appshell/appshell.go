@@ -37,6 +37,18 @@ type Shell struct {
 	credentials cluster.Credentials
 	seat        *os.File // lock held until the process exits
 	restart     atomic.Bool
+	language    atomic.Pointer[string]
+}
+
+// SetLanguage notes the language that a member of staff has chosen in the window.
+func (s *Shell) SetLanguage(code string) { s.language.Store(&code) }
+
+// Language returns the language for staff: the chosen one, or else the machine's.
+func (s *Shell) Language() string {
+	if code := s.language.Load(); code != nil {
+		return *code
+	}
+	return s.Machine.Language
 }
 
 // KeepLog makes the window's log, the toolkit's messages and the trace of a crash go into the data

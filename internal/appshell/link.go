@@ -172,8 +172,11 @@ func (s *Shell) watchRemoval(l *Link) func(feed.Contact) {
 }
 
 // Close closes the connection. The local member keeps running if a user closed the window; it
-// stops after a termination signal, the machine's removal or StopMember.
+// stops after a termination signal, the machine's removal or StopMember, and on a restored copy that stands apart.
 func (l *Link) Close() {
+	if c, _ := l.absence.look(); c.Trouble == feed.Apart {
+		l.StopMember()
+	}
 	signal.Stop(l.asked) // no signals arrive after this
 	select {
 	case <-l.asked:

@@ -55,10 +55,13 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 			apploop.Replace(accepted, struct{}{})
 		}
 	}
+	var labelled string // likewise
 	show := func() {
-		if offer == nil {
-			label := i18n.Translate(i18n.LanguagesFrom(s.Machine.Language)[0].Code, "rejoin.offer", 0, nil)
-			offer = shellview.NewOffer(w, label, "Ctrl+G", accept)
+		if label := i18n.Translate(i18n.LanguagesFrom(s.Language())[0].Code, "rejoin.offer", 0, nil); label != labelled {
+			if offer != nil {
+				offer.Hide()
+			}
+			offer, labelled = shellview.NewOffer(w, label, "Ctrl+G", accept), label
 			w.Canvas().AddShortcut(rejoinKey, func(fyne.Shortcut) { accept() })
 		}
 		offer.Show()
@@ -97,6 +100,7 @@ func (r *rejoining) ask(program context.Context) {
 	ctx, leave := context.WithCancel(program)
 	defer leave()
 	s := &start{app: r.app, role: r.role, machine: r.shell.Machine, end: func() {}}
+	s.machine.Language = r.shell.Language()
 	cfg := flow.Config{Role: string(r.role), Lost: true, Languages: s.languages()}
 	v := view.New(func(m any) { s.loop.Send(m) })
 	var uncover func() // owned by the toolkit's thread

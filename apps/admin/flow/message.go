@@ -52,6 +52,7 @@ type Condition struct {
 	Version      string
 	Started      queue.Moment // of its member; zero if unknown
 	BackupFolder string
+	Replaced     Replaced
 }
 
 // DiskWarning is the free space below which a warning is shown, days before the disk is full.

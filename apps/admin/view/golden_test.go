@@ -33,6 +33,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, careScenes())
 	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())
+	maps.Copy(all, restoredScenes())
 	maps.Copy(all, placeScenes())
 	maps.Copy(all, appointmentScenes())
 	return all

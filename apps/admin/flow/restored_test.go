@@ -1,0 +1,50 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/feed"
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+)
+
+func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+	lost := func(until time.Duration, folder string) Replaced {
+		return Replaced{Backup: noon.Add(-3 * time.Hour), Until: noon.Add(until), At: noon, Folder: folder}
+	}
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true}, {ID: "b", Reachable: true, Replaced: lost(-time.Hour, "newest")},
+		{ID: "c", Reachable: true, Replaced: lost(-2*time.Hour, "older")},
+	}})
+	told := func() string {
+		all := w.m.alarms()
+		if i := slices.IndexFunc(all, func(b page.Block) bool { return b.ID == "replaced" }); i >= 0 {
+			return i18n.Say("pl", all[i].Text)
+		}
+		return ""
+	}
+	for _, want := range []string{"Kiosk", "Hall", "newest", w.m.clock(noon.Add(-time.Hour))} {
+		if !strings.Contains(told(), want) || strings.Contains(told(), "Fresh") {
+			t.Errorf("about %s it says %q", want, told())
+		}
+	}
+	if w.m.now = noon.Add(replacedShownFor); told() != "" {
+		t.Errorf("after a week it says %q", told())
+	}
+}
+
+func TestARestoredCopySaysOnlyThatAndCanBeStopped(t *testing.T) {
+	w := open(t, keeper("a", "Spare"), keeper("b", "Kiosk"))
+	w.tell(Health{Known: true, Machines: []Condition{{ID: "a", Reachable: true}, {ID: "b"}}})
+	w.tell(feed.Contact{Current: true, Trouble: feed.Apart})
+	if top := w.m.Page().Top; len(top) != 1 || top[0].Text.Key != "trouble.apart" {
+		t.Errorf("it says %+v", top)
+	}
+	if w.press(stopCopyID); w.last() != (SwitchOff{}) {
+		t.Errorf("it asks %+v", w.last())
+	}
+}

@@ -1,0 +1,24 @@
+package view_test
+
+import (
+	"time"
+
+	"okienko/apps/admin/flow"
+	"okienko/internal/feed"
+)
+
+// restoredScenes returns the pages after a restore.
+func restoredScenes() map[string]flow.Model {
+	followed, alone := health(), health()
+	alone.Failures = 0
+	for i := 1; i < 3; i++ {
+		followed.Machines[i].Replaced = flow.Replaced{
+			Backup: morning.Add(-12 * time.Hour), Until: morning.Add(-time.Hour), At: morning, Folder: "damaged-2026-11-30-1",
+		}
+		alone.Machines[i].Reachable = false
+	}
+	return map[string]flow.Model{
+		"restored-over": window(town(), followed),
+		"restored-copy": window(town(), alone, feed.Contact{Current: true, Trouble: feed.Apart}),
+	}
+}
