@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"strings"
 
 	"okienko/internal/feed"
@@ -10,12 +11,9 @@ import (
 	"okienko/office/machines"
 )
 
-// maxAlarms is the number of alarms that fit on the page. The most severe come first.
-const maxAlarms = 2
-
-// alarms returns the problems that need attention.
+// alarms returns the problems that need attention, the most harmful first.
 func (m Model) alarms() []page.Block {
-	all := m.screenAlarm()
+	all := slices.Concat(m.keepOnAlarms(), m.screenAlarms(), m.noDisplayAlarm(), m.replacedNotice())
 	add := func(w page.Weight, glyph string, t phrase.Text) {
 		all = append(all, page.Block{Kind: page.Note, Weight: w, Glyph: glyph, Text: t})
 	}
@@ -26,11 +24,6 @@ func (m Model) alarms() []page.Block {
 	}
 	if m.contact.Trouble != feed.NoTrouble && !m.stoppedByDamage() { // noContact tells of that
 		add(m.weight(), "warning", phrase.T("trouble."+string(m.contact.Trouble)))
-	}
-	switch {
-	case m.contact.Current || m.starting():
-	default:
-		add(page.Alarm, "warning", m.noContact())
 	}
 	if m.contact.ClockIsWrong() {
 		add(page.Warning, "clock", phrase.T("desk.clock_off", "By", i18n.Say(m.look.Lang, phrase.Difference(m.contact.ClockOff))))
@@ -47,7 +40,8 @@ func (m Model) alarms() []page.Block {
 		}
 	}
 	all = append(append(all, m.copiesAlarm()...), m.holderAlarm()...)
-	return all[:min(len(all), maxAlarms)]
+	slices.SortStableFunc(all, func(a, b page.Block) int { return harm(b) - harm(a) })
+	return all
 }
 
 // weight returns the severity of this machine's trouble: only a warning while the window still
@@ -91,7 +85,7 @@ func (m Model) alarm(one machines.Machine) phrase.Text {
 
 // offlineAlarm returns an alarm while the office is unreachable.
 func (m Model) offlineAlarm() []page.Block {
-	if m.contact.Current || m.starting() {
+	if !m.cutOff() {
 		return nil
 	}
 	return []page.Block{{Kind: page.Note, Weight: page.Alarm, Text: m.noContact()}}

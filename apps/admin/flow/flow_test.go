@@ -126,7 +126,7 @@ func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 	}
 	w := open(t, all[:3]...)
 	w.tell(off(0, "b"))
-	if says := w.textOf("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Switch it on") || !strings.Contains(says, "If it is broken, replace it") {
+	if says := w.textOf("protection"); !strings.HasPrefix(says, "Does not answer: Front door. Check its power and network cable") || !strings.Contains(says, "If it is broken, replace it") {
 		t.Errorf("one of three is off: %q", says)
 	}
 	w = open(t, all...)
@@ -146,8 +146,8 @@ func TestSwitchingOnIsAdvisedBeforeAdding(t *testing.T) {
 		t.Errorf("two of five are off: %q", says)
 	}
 	w.tell(feed.Contact{Since: noon})
-	if b := w.m.Page().Top[1]; b.Text.Key != "admin.stale_names" || b.Text.With["Names"] != "Front door, Cellar, Attic, Cash desk" {
-		t.Errorf("without contact it says %+v", b.Text)
+	if says := w.textOf("protection"); !strings.Contains(says, "these are on: Front door, Cellar, Attic, Cash desk.") {
+		t.Errorf("without contact it says %q", says)
 	}
 }
 
@@ -259,6 +259,7 @@ func TestNobodyElseIsRemoved(t *testing.T) {
 func TestARefusalIsSaidInWords(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
 	w.press(stayID)
+	w.press(nextID)
 	send := w.last().(feed.Send)
 	if send.Command != (machines.MarkStaysOn{Machine: "a", StaysOn: false}) {
 		t.Errorf("sent was %+v", send.Command)

@@ -141,8 +141,11 @@ func (m Model) invited(msg Msg) Model {
 			m.invite.door, m.invite.decided = msg, false
 		}
 	case Left:
-		if m.at == comparing {
+		switch m.at {
+		case comparing:
 			m = m.turn(overview).say("admin.line_left")
+		case showing: // the page stays, since news may yet tell that the computer has joined
+			m = m.say("computers.code_lost")
 		}
 	}
 	return m

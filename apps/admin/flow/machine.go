@@ -31,6 +31,12 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	switch trouble := m.programState(one); {
 	case one.Copied > 0:
 		return phrase.T("admin.state_copied"), true
+	case m.cutOff() && m.contact.Awaits == nameOf(one):
+		return phrase.T("admin.state_silent"), true
+	case m.cutOff():
+		return phrase.T("computers.state_not_known"), false
+	case m.mustStayOn(one):
+		return phrase.T("computers.state_keep_on"), true
 	case m.isBeingReplaced(one.ID):
 		return phrase.T("computers.state_replaced"), false
 	case one.Role == machines.Web:
@@ -41,9 +47,9 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 		return m.absence(one), false
 	case !one.Keeps:
 		return phrase.T("admin.state_guest"), false
-	case !known && m.contact.Awaits != nameOf(one):
+	case !known:
 		return phrase.T("admin.state_unknown"), false
-	case !c.Reachable || m.contact.Awaits == nameOf(one):
+	case !c.Reachable:
 		return phrase.T("admin.state_silent"), true
 	case c.NeedsUpdate:
 		return phrase.T("admin.state_update"), true

@@ -7,6 +7,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
+	"okienko/internal/screen"
 	"okienko/office/machines"
 )
 
@@ -28,10 +29,11 @@ const addKey = "F2"
 const listID = "machines"
 
 func (m Model) connecting() page.Page {
+	alarms, _ := m.firstAlarms()
 	return page.Page{
 		Name:    "connecting",
 		Title:   phrase.T("admin.title_connecting"),
-		Left:    append(m.alarms(), page.Block{Kind: page.Body, Text: phrase.T("admin.connecting")}),
+		Left:    slices.Concat(alarms, m.offlineAlarm(), []page.Block{{Kind: page.Body, Text: phrase.T("admin.connecting")}}),
 		Buttons: m.rescueButton(),
 	}
 }
@@ -40,14 +42,15 @@ func (m Model) overview() page.Page {
 	add := page.Primary(addID, phrase.T("admin.do_add"), "plus")
 	add.Value = addKey
 	add, _ = m.allowed(add, machines.InviteMachine{})
+	alarms, rest := m.firstAlarms()
 	p := page.Page{
 		Title: phrase.T("admin.title_machines"), Share: 0.52,
-		Top: slices.Concat([]page.Block{m.protection()}, m.alarms(), m.keyNotice(), m.pinsOffNotice()),
+		Top: slices.Concat([]page.Block{m.protection()}, alarms, m.fileNotice(), m.keyNotice(), m.pinsOffNotice()),
 		Left: []page.Block{
 			{Kind: page.List, ID: listID, Rows: m.rows()},
 			{Kind: page.Quiet, ID: "backup", Text: m.backup()},
 		},
-		Buttons: append(m.rescueButton(), moreButton(), add),
+		Buttons: slices.Concat(m.rescueButton(), []screen.Item{moreButton()}, rest, []screen.Item{add}),
 	}
 	if one, ok := m.machine(); ok {
 		p.Right = m.details(one)
@@ -63,8 +66,12 @@ func (m Model) overviewDoes(id string) (Model, []Intent) {
 		return m.turn(inviting), nil
 	case id == lostID:
 		return m.turn(lost), nil
+	case id == stopCopyID:
+		return m.switchingOffDoes(nextID)
 	case id == moreID:
 		return m.turn(more), nil
+	case id == warningsID:
+		return m.turn(warnings), nil
 	case !some:
 		return m, nil
 	case id == inspectID:
@@ -75,7 +82,7 @@ func (m Model) overviewDoes(id string) (Model, []Intent) {
 		m.chosen, m.typed = one.ID, one.Name
 		return m, nil
 	case id == stayID:
-		return m.send(machines.MarkStaysOn{Machine: one.ID, StaysOn: !one.StaysOn}, overview)
+		return m.toggleMark(one)
 	case id == replaceID:
 		return m.beginReplacing(one), nil
 	case id == removeID:
@@ -119,6 +126,7 @@ func roleText(r machines.Role) phrase.Text { return phrase.T("role." + string(r)
 
 // protection returns a note on how many failures the office tolerates. If none, it advises
 // switching on silent machines before adding new ones. Other risks wait until those are back.
+// Without contact it says how to get the office back.
 func (m Model) protection() page.Block {
 	b := page.Block{Kind: page.Note, ID: "protection", Glyph: "check"}
 	risks := m.risks()
@@ -126,11 +134,16 @@ func (m Model) protection() page.Block {
 		return phrase.Words(i18n.SayAll(m.look.Lang, append([]phrase.Text{t}, risks...)))
 	}
 	switch off := m.silent(); {
+	case m.cutOff():
+		b.Weight, b.Glyph, b.Text = page.Alarm, "warning", m.outage()
+		return b
 	case !m.health.Known:
 		b.Glyph, b.Text = "clock", phrase.T("admin.protection_unknown")
 		return b
 	case m.health.Failures > 0 && len(risks) > 0:
 		b.Text = withRisks(phrase.T("risk.queue_survives"))
+		b.Glyph = "info"
+		return b
 	case m.health.Failures > 0:
 		b.Text = phrase.Plural("admin.protected", m.health.Failures)
 		return b

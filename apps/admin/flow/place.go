@@ -15,6 +15,8 @@ const (
 	overview  place = "machines"
 	renaming  place = "rename"
 	removing  place = "remove"
+	marking   place = "mark"
+	warnings  place = "warnings"
 	inviting  place = "invite"
 	showing   place = "code"
 	comparing place = "compare"
@@ -59,14 +61,14 @@ func (m Model) ownPage() page.Page {
 	p := pages[m.at](m)
 	p.Name = string(m.at)
 	if p.Line.Text.Empty() {
-		p.Line = m.line
+		p.Line = m.ownLine()
 	}
 	return p
 }
 
 // pages maps each page to the function that builds it.
 var pages = map[place]func(Model) page.Page{
-	overview: Model.overview, renaming: Model.renaming, removing: Model.removing,
+	overview: Model.overview, renaming: Model.renaming, removing: Model.removing, marking: Model.marking, warnings: Model.warningsPage,
 	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
 	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
 	standing: Model.standingPage, changingSecrets: Model.secretsPage,
@@ -93,7 +95,7 @@ func (m Model) pressed(id string) (Model, []Intent) {
 
 // acts maps each page to its button handler.
 var acts = map[place]func(Model, string) (Model, []Intent){
-	overview: Model.overviewDoes, renaming: Model.renamingDoes, removing: Model.removingDoes,
+	overview: Model.overviewDoes, renaming: Model.renamingDoes, removing: Model.removingDoes, marking: Model.markingDoes, warnings: Model.warningsDoes,
 	inviting: Model.invitingDoes, showing: Model.showingDoes, comparing: Model.comparingDoes,
 	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
 	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
@@ -122,8 +124,7 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		}
 		return m.noteDamage().tick().follow()
 	case feed.Contact:
-		m.contact = msg
-		m = m.noteDamage()
+		m = m.hearContact(msg).noteDamage()
 		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection
 			m.line = page.Line{}
 		}

@@ -131,6 +131,11 @@ func (m Model) programState(one machines.Machine) phrase.Text {
 // screenAlarm returns an alarm for the first kiosk or display that residents cannot use. Every tab
 // shows it, and so does the locked window.
 func (m Model) screenAlarm() []page.Block {
+	all := m.screenAlarms()
+	return all[:min(len(all), 1)]
+}
+
+func (m Model) screenAlarms() (all []page.Block) {
 	for _, one := range m.list() {
 		var key string
 		switch _, isOn := m.reporter(one); {
@@ -140,10 +145,16 @@ func (m Model) screenAlarm() []page.Block {
 			continue
 		case isOn:
 			key = "admin.alarm_ended"
+		case one.Role == machines.Kiosk:
+			key = "computers.kiosk_silent"
 		default:
 			key = "admin.alarm_dark"
 		}
-		return []page.Block{{Kind: page.Note, ID: "screen_alarm", Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", nameOf(one))}}
+		id := "screen_alarm"
+		if len(all) > 0 {
+			id += "_" + string(one.ID)
+		}
+		all = append(all, page.Block{Kind: page.Note, ID: id, Weight: page.Alarm, Glyph: "warning", Text: phrase.T(key, "Name", nameOf(one))})
 	}
-	return nil
+	return all
 }

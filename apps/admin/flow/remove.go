@@ -59,7 +59,21 @@ func (m Model) residentsLose(one machines.Machine) string {
 	if slices.ContainsFunc(m.list(), func(other machines.Machine) bool { return other.Role == one.Role && other.ID != one.ID }) {
 		return ""
 	}
-	return map[machines.Role]string{machines.Kiosk: "admin.remove_last_kiosk", machines.Web: "admin.remove_last_web"}[one.Role]
+	return map[machines.Role]string{
+		machines.Kiosk: "admin.remove_last_kiosk", machines.Hall: "computers.remove_last_hall", machines.Web: "admin.remove_last_web",
+	}[one.Role]
+}
+
+// noDisplayAlarm tells for some days that the last display was removed. An office may do without one.
+func (m Model) noDisplayAlarm() []page.Block {
+	removed := func(one machines.Machine) bool {
+		return one.Role == machines.Hall && one.Revoked > 0 && m.now.Since(one.Revoked) < removalToldFor
+	}
+	shows := func(one machines.Machine) bool { return one.Role == machines.Hall || one.HasRun(machines.Hall) }
+	if !slices.ContainsFunc(m.office.machines, removed) || slices.ContainsFunc(m.list(), shows) {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, ID: "no_display", Weight: page.Warning, Glyph: "warning", Text: phrase.T("computers.no_display")}}
 }
 
 // afterRemoval says what the office loses.

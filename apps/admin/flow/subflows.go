@@ -49,7 +49,7 @@ func (m Model) updateWatch(msg Msg) (Model, []Intent) {
 func (m Model) watchPage() (page.Page, bool) {
 	p, first := m.watch.Page(), m.watch.Home()
 	if first {
-		p.Top = slices.Concat(m.webAlarm(), m.mailAlarm(), m.bookingNotes(), p.Top)
+		p.Top = slices.Concat(m.webAlarm(), m.noDisplayAlarm(), m.mailAlarm(), m.bookingNotes(), p.Top)
 	}
 	return p, first
 }

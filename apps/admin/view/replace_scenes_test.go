@@ -20,11 +20,23 @@ func replaceScenes() map[string]flow.Model {
 	}
 	books := town()
 	books.Queue.Plan.Appointments = make([]plan.Offer, 1)
+	marked := town()
+	marked.Machines.Machines[2].StaysOn = false
+	ailing := health()
+	for i := range ailing.Machines {
+		ailing.Machines[i].DiskWarning = true
+	}
+	stopped := feed.Contact{Awaits: "Biletomat przy wejściu"}
 	return map[string]flow.Model{
+		"mark":           window(town(), dead, pick("m-3"), press("stays_on")),
+		"keep-on":        window(marked, dead, pick("m-3")),
+		"warnings-more":  window(town(), ailing),
+		"warnings":       window(town(), ailing, press("warnings")),
+		"remove-stopped": window(town(), health(), stopped, pick("m-2"), press("remove")),
 		"last-seen":      window(town(), dead, running, pick("m-2")),
 		"replace":        window(town(), dead, pick("m-2"), press("replace")),
 		"remove-needed":  window(town(), dead, pick("m-3"), press("remove")),
-		"awaited":        window(town(), health(), feed.Contact{Awaits: "Biletomat przy wejściu"}, feed.Tick{Now: morning.Add(time.Minute)}),
+		"awaited":        window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
 		"switch-off-one": window(books, health(), press("more"), way("switch_off")),
 	}
 }

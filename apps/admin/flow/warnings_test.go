@@ -1,0 +1,44 @@
+package flow
+
+import (
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/internal/i18n"
+	"okienko/internal/page"
+	"okienko/internal/screen"
+	"okienko/office/machines"
+)
+
+func TestTheWorstWarningsComeFirstAndNoneIsDropped(t *testing.T) {
+	w := open(t, keeper("a", "Back office"), keeper("b", "Front door"), keeper("c", "Cellar"))
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true, ClockOff: time.Hour}, {ID: "b", Reachable: true, ClockOff: time.Hour}, {ID: "c", Reachable: true, DiskWarning: true},
+	}})
+	p := w.m.Page()
+	if first := p.Top[1].Text.Key; first != "admin.alarm_disk" {
+		t.Errorf("the first warning is %s", first)
+	}
+	i := slices.IndexFunc(p.Buttons, func(b screen.Item) bool { return b.ID == warningsID })
+	if i < 0 || i18n.Say("en", p.Buttons[i].Label) != "1 more warning" {
+		t.Fatalf("the buttons are %+v", p.Buttons)
+	}
+	w.press(warningsID)
+	if !slices.ContainsFunc(w.m.Page().Left, func(b page.Block) bool { return b.Text.With["Name"] == "Front door" }) {
+		t.Errorf("the page has %+v", w.m.Page().Left)
+	}
+}
+
+func TestTheLossOfTheLastDisplayIsTold(t *testing.T) {
+	gone := machines.Machine{ID: "b", Role: machines.Hall, Revoked: noon}
+	w := open(t, keeper("a", "Back office"), gone)
+	w.press(string(nowTab))
+	if w.textOf("no_display") == "" {
+		t.Error("nothing says that the hall has no display")
+	}
+	w.hear(machines.State{Machines: []machines.Machine{keeper("a", "Back office"), gone, {ID: "c", Role: machines.Hall}}})
+	if says := w.textOf("no_display"); says != "" {
+		t.Errorf("with a new one: %q", says)
+	}
+}
