@@ -41,16 +41,23 @@ func (m Model) hearPrograms(p Programs) Model {
 	return m
 }
 
-// deadKiosks returns a notice for each kiosk that gives no tickets.
+// deadKiosks returns a notice for each kiosk that gives no tickets, or is silent and may give reserve ones.
 func (m Model) deadKiosks() (all []Notice) {
 	if !m.contact.Current {
 		return nil
 	}
 	expected := m.office.Day.Open && m.level >= office.RollOutLevel // older programs do not report
 	for _, one := range m.kiosks.machines {
-		if slices.Contains(m.kiosks.gaveUp, one.ID) || expected && m.kiosks.seen.Misses(one, m.now) {
-			all = append(all, Notice{Weight: Warning, Glyph: "warning", Where: cmp.Or(one.Name, string(one.ID)), Text: phrase.T("desk.kiosk_dead")})
+		n := Notice{Weight: Warning, Glyph: "warning", Where: cmp.Or(one.Name, string(one.ID))}
+		switch {
+		case slices.Contains(m.kiosks.gaveUp, one.ID):
+			n.Text = phrase.T("desk.kiosk_dead")
+		case expected && m.kiosks.seen.Misses(one, m.now):
+			n.Text = phrase.T("computers.desk_kiosk_silent")
+		default:
+			continue
 		}
+		all = append(all, n)
 	}
 	return all
 }

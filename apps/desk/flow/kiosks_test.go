@@ -27,7 +27,7 @@ func deskWithKiosk(change func(*office.State)) *desktest.Desk {
 	return d
 }
 
-// hears lets time pass and delivers reports. It returns the kiosk that the desk then calls dead.
+// hears lets time pass and delivers reports. It returns the kiosk that the desk then calls dead or silent.
 func hears(d *desktest.Desk, after time.Duration, running ...remote.Status) string {
 	d.Now = d.Now.Add(after)
 	d.Send(feed.Tick{Now: d.Now})
@@ -35,6 +35,9 @@ func hears(d *desktest.Desk, after time.Duration, running ...remote.Status) stri
 	for _, n := range d.Screen().Notices {
 		if n.Text.Key == "desk.kiosk_dead" {
 			return n.Where
+		}
+		if n.Text.Key == "computers.desk_kiosk_silent" {
+			return n.Where + " is silent"
 		}
 	}
 	return ""
@@ -52,7 +55,7 @@ func TestADeadKioskIsShownUntilItIsBack(t *testing.T) {
 		{"not found yet", 20 * time.Second, []remote.Status{ownReport}, ""},
 		{"found", 20 * time.Second, []remote.Status{ownReport, kioskReport}, ""},
 		{"changing its member", 5 * time.Second, []remote.Status{ownReport}, ""},
-		{"silent", 5 * time.Second, []remote.Status{ownReport}, "Door"},
+		{"silent", 5 * time.Second, []remote.Status{ownReport}, "Door is silent"},
 		{"back", time.Second, []remote.Status{ownReport, kioskReport}, ""},
 		{"out of order", time.Second, []remote.Status{ownReport, kioskReport, gaveUp}, "Door"},
 		{"restarted", time.Second, []remote.Status{ownReport, kioskReport}, ""},

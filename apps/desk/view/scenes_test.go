@@ -330,6 +330,18 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Send(Programs{Running: []remote.Status{{Machine: "door", Program: remote.Watchdog, GaveUp: true}}})
 			return d
 		},
+		"kiosk-silent": func() *desktest.Desk {
+			d := pressed(busy(), Next, Came)
+			d.Office.Machines.Level = office.Level
+			d.Office.Machines.Machines = []machines.Machine{{ID: "door", Name: "Biletomat przy wejściu", Role: machines.Kiosk, Processes: []machines.Process{{Place: "kiosk-1"}}}}
+			d.Send(feed.News{State: d.Office, Now: d.Now})
+			for range 2 {
+				d.Now = d.Now.Add(time.Minute)
+				d.Send(feed.Tick{Now: d.Now})
+				d.Send(Programs{Running: []remote.Status{{Machine: "desk", Program: "desk"}}})
+			}
+			return d
+		},
 		"bar-refusal": func() *desktest.Desk { return pressed(busy(), Bar, Next, Finish) },
 		"bar-stale": func() *desktest.Desk {
 			d := pressed(busy(), Bar, Next, Came)
@@ -689,6 +701,9 @@ var shots = []struct {
 	{"kiosk-dead-pl", "kiosk-dead", "pl", 1100, 720},
 	{"kiosk-dead-en", "kiosk-dead", "en", 900, 600},
 	{"kiosk-dead-uk", "kiosk-dead", "uk", 900, 600},
+	{"kiosk-silent-pl", "kiosk-silent", "pl", 1100, 720},
+	{"kiosk-silent-en", "kiosk-silent", "en", 900, 600},
+	{"kiosk-silent-uk", "kiosk-silent", "uk", 900, 600},
 	{"troubles-pl", "troubles", "pl", 1100, 720},
 	{"troubles-uk-small", "troubles", "uk", 900, 600},
 	{"ailing-pl", "ailing", "pl", 1100, 720},
