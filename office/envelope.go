@@ -25,7 +25,9 @@ import (
 //	5  appointments and mail; the role web and its commands
 //	6  information screens; units, and the rights and roles for content and alerts
 //	7  end_consent can name files; and everything guarded by signage.ErasingLevel
-//	8  ways back after a loss; and everything guarded by queue.WayBackLevel
+//	8  replacing a machine; the recovery key's commands; places and the change of secrets; prepared
+//	   PINs; troubles with mail and web pages; digests as tickets' identifiers; close_day names
+//	   its day; and everything guarded by queue.WayBackLevel
 const Level = 8
 
 // RollOutLevel is the feature level of invitations for several machines.
@@ -53,7 +55,7 @@ func Needs(c Command) int {
 		if c.Machine.Role == machines.Web {
 			return BookingLevel
 		}
-	case machines.ReportSetup:
+	case machines.ReportSetup, machines.AdmitWithKey, people.SetPINWithKey, people.RequirePINs:
 		return queue.WayBackLevel
 	case machines.InviteMachine:
 		if c.Invitation.Replaces != "" {
@@ -69,8 +71,6 @@ func Needs(c Command) int {
 		if c.Date != "" {
 			return queue.WayBackLevel
 		}
-	case people.RequirePINs:
-		return queue.WayBackLevel
 	case people.SetPIN:
 		if c.Prepared {
 			return queue.WayBackLevel
@@ -97,8 +97,6 @@ func Needs(c Command) int {
 		return levelOf(c.Needs)
 	case queue.NoteTicket:
 		return levelOf(c.Needs)
-	case machines.AdmitWithKey, people.SetPINWithKey:
-		return queue.WayBackLevel
 	case machines.ConfirmRecoveryKey:
 		return 2
 	case queue.LeaveDesk:
