@@ -84,8 +84,7 @@ func (n *newcomer) assignsFirstPIN() string {
 	n.t.Helper()
 	pin := n.preparesManagersPIN()
 	n.points("Włącz kody")
-	n.sees("Od kiedy")
-	n.points(words("staff.do_require_now"))
+	n.choosesNow()
 	return pin
 }
 
@@ -210,4 +209,11 @@ func TestAPINIsLockedEverywhere(t *testing.T) {
 	if out, err := open.CombinedOutput(); err != nil {
 		t.Errorf("the manager's order: %v: %s", err, out)
 	}
+}
+
+// choosesNow requires PINs at once. It goes by keys, because the page's text has the button's word too.
+func (n *newcomer) choosesNow() {
+	n.t.Helper()
+	n.sees("Od kiedy")
+	n.presses("shift+Tab", "Return")
 }

@@ -42,7 +42,7 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	pin := manager.assignsPIN() // the window has gone on to Anna
 	manager.points("Włącz kody")
 	manager.sees("Wszyscy maj")
-	manager.points(words("staff.do_require_now"))
+	manager.choosesNow()
 	manager.sees("Kto tu pracuje")
 
 	anna.sees("potem się zaloguj")
