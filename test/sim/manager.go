@@ -65,7 +65,7 @@ func (o *Site) admit(c *computer, w cluster.Wanted) error {
 	err := o.manage(func(ctx context.Context, at *window) error {
 		invited, err := at.client.Invite(ctx, w)
 		if err != nil {
-			return fmt.Errorf("invite: %w", err)
+			return fmt.Errorf("invite at %s: %w", at.name, err)
 		}
 		time.Sleep(2 * time.Second) // the walk to the other computer
 		return c.join(ctx, invited.Text)

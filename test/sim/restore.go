@@ -76,12 +76,15 @@ func (o *Site) sourceOf(h backup.Header) (from *ledger) {
 func (o *Site) gather() {
 	o.until(time.Minute, func() bool { return o.laggard() == "" })
 	listed := o.keepers()
-	for _, m := range o.machines {
-		if !m.watched().fine(o.present()) && !slices.ContainsFunc(listed, func(e machines.Machine) bool { return string(e.ID) == m.id }) {
-			o.scrap(m)
-			if o.mustAdmit(m.computer, true) {
-				o.install(m.computer)
-			}
+	strays := slices.DeleteFunc(slices.Clone(o.machines), func(m *machine) bool {
+		return m.watched().fine(o.present()) || slices.ContainsFunc(listed, func(e machines.Machine) bool { return string(e.ID) == m.id })
+	})
+	for _, m := range strays { // all first, or the code for one might be asked for at another
+		o.scrap(m)
+	}
+	for _, m := range strays {
+		if o.mustAdmit(m.computer, true) {
+			o.install(m.computer)
 		}
 	}
 	for _, w := range o.public() {
