@@ -24,11 +24,21 @@ const (
 	returnFor = time.Minute
 )
 
-// seekOffice introduces this member to the others, and learns who they are, while nobody leads it.
+// seekOffice introduces this member to the others, and learns who they are, while nobody leads it. Even
+// without a restore, the leader may have joined while this member was off, and is refused until it is known.
 func (m *Member) seekOffice(ctx context.Context) {
-	for ; ctx.Err() == nil; wait(ctx, seekEvery) {
-		if !m.cfg.Identity.Incarnation().First() && !m.led() {
-			_ = slices.ContainsFunc(m.directory.contacts(), func(id string) bool { return m.returnTo(ctx, id) == nil })
+	for led := time.Now(); ctx.Err() == nil; wait(ctx, seekEvery) {
+		switch {
+		case m.led():
+			led = time.Now()
+		case !m.cfg.Identity.Incarnation().First() || time.Since(led) > leaderlessFor:
+			contacts := m.directory.contacts()
+			for _, id := range m.directory.keepers() {
+				if id != m.cfg.ID && !slices.Contains(contacts, id) {
+					contacts = append(contacts, id)
+				}
+			}
+			_ = slices.ContainsFunc(contacts, func(id string) bool { return m.returnTo(ctx, id) == nil })
 		}
 	}
 }

@@ -240,6 +240,23 @@ func TestADisplayThatTheBackupLacksReturnsWithoutSecrets(t *testing.T) {
 	}
 }
 
+// The member that was off knows nobody who votes, only a stand-by.
+func TestAMemberFollowsALeaderThatJoinedWhileItWasOff(t *testing.T) {
+	t.Parallel()
+	o := foundFormer(t)
+	off, standBy := o.add("off", machines.Desk), o.add("stand-by", machines.Desk)
+	for _, f := range []*clustertest.Formed{off, standBy} {
+		o.w.Must(machines.MarkStaysOn{Machine: machines.ID(f.Papers().Machine)})
+	}
+	health(t, o.w, "one votes", func(h cluster.Health) bool { return len(votersOf(h)) == 1 })
+	off.Stop()
+	w := o.add("successor", machines.Admin).Window()
+	w.UntilContact("the successor is current", isCurrent)
+	w.Must(machines.RevokeMachine{Machine: machines.ID(o.manager.Papers().Machine)})
+	off.Start()
+	health(t, w, "it has caught up", following(off.Papers().Machine))
+}
+
 func TestARestoreNoticesTheOffice(t *testing.T) {
 	t.Parallel()
 	o := foundFormer(t)
