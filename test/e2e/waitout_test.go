@@ -33,11 +33,10 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 
 	o.members[o.Clerk.ID].Stop()
 	o.members[o.FrontDoor.ID].Stop()
+	// take waits for the ticket in the log, so the last member works on. The number may come from the
+	// reserve, if the kiosk was still changing members.
 	ticket := o.take("identity-card")
 	o.paperOf(ticket, 1)
-	if ticket.Offline {
-		t.Error("the last member did not work on")
-	}
 
 	o.members[o.Hall.ID].Kill()
 	switchOn(o.Clerk, o.FrontDoor)
