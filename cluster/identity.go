@@ -67,6 +67,8 @@ type Proof struct {
 	// cross holds each authority as signed by its predecessor. It is presented to peers, which
 	// may know only an older root.
 	cross [][]byte
+	// With a pass, the key is a window's and not the certificate's. See package joining for both.
+	pass, succession []byte
 }
 
 // proofOf returns the proof for a machine's key and credentials.
@@ -100,7 +102,13 @@ type Peer struct {
 	Key     string // SHA-256 of the public key, hexadecimal
 
 	Incarnation joining.Incarnation // as claimed by the peer
+
+	Former string // like Key, of the key that this one has replaced
+	Window bool   // it has shown a pass: it is a window of the machine, and never its member
 }
+
+// Has reports whether the peer has a registered key, or the successor that this key has named.
+func (p Peer) Has(key string) bool { return key == p.Key || p.Former != "" && key == p.Former }
 
 // NewIdentity returns an identity that uses p.
 func NewIdentity(p Proof) (*Identity, error) {
@@ -147,10 +155,12 @@ func (i *Identity) Replace(p Proof) error {
 
 // Install uses the certificate and authorities in papers for future connections.
 func (i *Identity) Install(papers joining.Papers) error {
-	p, err := proofOf(i.Proof().Pair.PrivateKey, papers)
+	now := i.Proof()
+	p, err := proofOf(now.Pair.PrivateKey, papers)
 	if err != nil {
 		return err
 	}
+	p.pass, p.succession = now.pass, now.succession
 	return i.Replace(p)
 }
 
@@ -283,12 +293,15 @@ func (i *Identity) HasAddress(at netip.Addr) bool {
 // verify rejects a peer that does not, or no longer, belong to the office, and records its
 // incarnation. The dialling side passes the expected member.
 func (i *Identity) verify(c tls.ConnectionState, member string, usage x509.ExtKeyUsage) error {
-	p, err := peerIn(c)
+	p, shown, err := peerIn(c)
 	if err == nil && member != "" && p.Role == machines.Web {
 		err = fmt.Errorf("%s runs the web program, which cannot be a member", p.Machine)
 	}
+	if err == nil && member != "" && p.Window && c.NegotiatedProtocol != ProtocolFiles { // displays pass films on
+		err = fmt.Errorf("a window of %s answers in place of its member", p.Machine)
+	}
 	if err == nil {
-		err = i.verifyChain(c.PeerCertificates, p, member, usage)
+		err = i.verifyChain(shown, p, member, usage)
 	}
 	if err == nil && i.Trusts != nil {
 		err = i.Trusts(p)
@@ -336,17 +349,20 @@ func (i *Identity) Ended() bool { return i.now().After(i.proof.Load().Pair.Leaf.
 
 // PeerOf returns the peer of a connection whose handshake is complete.
 func PeerOf(c *tls.Conn) Peer {
-	p, _ := peerIn(c.ConnectionState()) // already checked by verify
+	p, _, _ := peerIn(c.ConnectionState()) // already checked by verify
 	return p
 }
 
-func peerIn(c tls.ConnectionState) (p Peer, err error) {
-	if len(c.PeerCertificates) == 0 {
-		return p, nil
+// peerIn also returns what the peer has shown, from its machine's certificate on.
+func peerIn(c tls.ConnectionState) (p Peer, shown []*x509.Certificate, err error) {
+	shown, window, err := joining.WithoutPass(c.PeerCertificates)
+	if len(shown) == 0 {
+		return p, nil, err
 	}
-	p = PeerWith(c.PeerCertificates[0])
-	p.Incarnation, err = joining.IncarnationAmong(c.PeerCertificates[1:])
-	return p, err
+	p = PeerWith(shown[0])
+	p.Window, p.Former = window, joining.FormerKey(shown[0].PublicKey, shown[1:]...)
+	p.Incarnation, err = joining.IncarnationAmong(shown[1:])
+	return p, shown, err
 }
 
 // PeerWith returns the peer that a certificate describes.

@@ -36,12 +36,18 @@ func (i *Identity) AdvanceIncarnation(in joining.Incarnation) {
 	}
 }
 
-// shown returns the machine's certificate, followed by the cross-signed authorities and the proof
-// of its incarnation.
+// shown returns a window's pass and the machine's certificate, followed by the cross-signed authorities,
+// the proof of its incarnation and the succession of its key.
 func (i *Identity) shown() tls.Certificate {
 	p := i.proof.Load()
 	pair := p.Pair
 	pair.Certificate = slices.Concat(pair.Certificate[:1], p.cross, i.Incarnation().Shown())
+	if len(p.succession) > 0 {
+		pair.Certificate = append(pair.Certificate, p.succession)
+	}
+	if len(p.pass) > 0 {
+		pair.Certificate, pair.Leaf = slices.Insert(pair.Certificate, 0, p.pass), nil
+	}
 	return pair
 }
 

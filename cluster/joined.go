@@ -9,6 +9,9 @@ import (
 // LoadJoined loads the identity and credentials of a machine that founded its office or joined by
 // a code. The credentials list the members to dial.
 func LoadJoined(folder joining.Folder) (*Identity, joining.Papers, error) {
+	if err := folder.FinishKeyChange(); err != nil {
+		return nil, joining.Papers{}, err
+	}
 	papers, err := folder.Papers()
 	if err != nil {
 		return nil, joining.Papers{}, err
@@ -21,6 +24,11 @@ func LoadJoined(folder joining.Folder) (*Identity, joining.Papers, error) {
 	if err != nil {
 		return nil, joining.Papers{}, fmt.Errorf("the papers of this machine: %w", err)
 	}
+	files, err := folder.KeyFiles()
+	if err != nil {
+		return nil, joining.Papers{}, fmt.Errorf("the keys of this machine: %w", err)
+	}
+	proof.pass, proof.succession = files.Pass, files.Succession
 	identity, err := NewIdentity(proof)
 	if err != nil {
 		return nil, papers, err

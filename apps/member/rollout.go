@@ -8,12 +8,26 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/config"
+	"okienko/internal/identity"
 	"okienko/internal/machinefile"
 	"okienko/internal/phrase"
 )
 
 // rollOut joins with the answer file, if there is one, and tells the windows if that fails.
-func (s *installedService) rollOut(ctx context.Context) error {
+func (s *installedService) rollOut(ctx context.Context, file string) error {
+	switch _, unwritten := os.Stat(machinefile.In(machinefile.SystemFolder())); {
+	case s.computer == nil && (s.yields || machinefile.Accounts(file) != ""):
+		return nil // the computer's service does
+	case s.computer == nil:
+	case unwritten == nil && machinefile.ServiceFolder() == "":
+		return nil // IT staff have given the windows a machine file, for which the user's service joins
+	default:
+		s.computer.busy.Lock()
+		defer s.computer.busy.Unlock()
+		if m, err := config.ReadMachine(file); err != nil || identity.Belongs(m) || s.computer.moved() {
+			return err // a window was quicker
+		}
+	}
 	err := s.joinByAnswers(ctx)
 	now, told := s.asMistakes(err), machinefile.AnswersFailure(machinefile.Data(s.args))
 	if ctx.Err() == nil && now.Error() != told.Read().Error() {
@@ -32,10 +46,13 @@ func (s *installedService) joinByAnswers(ctx context.Context) error {
 		return err
 	}
 	file, err := machinefile.Find(s.args)
-	if own, _ := machinefile.Default(); err != nil || file == own { // a file that IT staff wrote stays
-		if file, err = machinefile.Create(a.Settings); err != nil {
-			return err
-		}
+	if own, _ := machinefile.Default(); s.computer != nil {
+		err = errors.Join(machinefile.Write(file, a.Settings), s.computer.keepSettings(a.Settings))
+	} else if err != nil || file == own { // a file that IT staff wrote stays
+		file, err = machinefile.Create(a.Settings)
+	}
+	if err != nil {
+		return err
 	}
 	if err := joinWith(ctx, file, a); err != nil {
 		return err

@@ -7,9 +7,11 @@ import (
 	"os"
 	"os/exec"
 	"strings"
+	"sync"
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/logfile"
@@ -34,12 +36,17 @@ type installedService struct {
 	linger  bool
 	self    string // this program
 	log     *slog.Logger
+
+	computer *installedComputer // nil unless it holds the machine for all accounts
+	// yields means that it runs an account's machine only until the computer's service has one.
+	yields bool
 }
 
 func serve(flags *flag.FlagSet) func(context.Context, string) error {
 	s := &installedService{}
 	flags.StringVar(&s.answers, "answers", machinefile.Answers(), "the answer file with which a new machine joins, if it exists")
 	flags.BoolVar(&s.linger, "linger", false, "in a user's systemd: if this machine keeps the log, start at boot from now on")
+	home := flags.String("home", machinefile.ServiceFolder(), "hold the machine in this folder, for all accounts of an installed computer")
 	return func(ctx context.Context, file string) (err error) {
 		if file != "" {
 			s.args = []string{file}
@@ -47,13 +54,35 @@ func serve(flags *flag.FlagSet) func(context.Context, string) error {
 		if s.self, err = os.Executable(); err != nil {
 			return err
 		}
-		s.run(replaced.Until(ctx, s.self))
+		ctx = replaced.Until(ctx, s.self)
+		if shared := machinefile.InstalledAccounts(); shared != "" && *home != "" && file == "" {
+			s.runComputer(ctx, *home, accounts.Folder(shared))
+		} else {
+			s.run(ctx)
+		}
 		return nil
 	}
 }
 
+// runComputer holds the computer's machine. On Linux a user's own service runs a machine from before, until
+// that has moved. On Windows this one does, and has its answer file where users cannot read it.
+func (s *installedService) runComputer(ctx context.Context, home string, shared accounts.Folder) {
+	if home == machinefile.ServiceFolder() {
+		earlier := &installedService{self: s.self, yields: true}
+		var both sync.WaitGroup
+		both.Go(func() { earlier.run(ctx) })
+		defer both.Wait()
+		if s.answers == machinefile.Answers() {
+			s.answers = machinefile.AnswersIn(home)
+		}
+	}
+	s.computer = &installedComputer{service: s, home: home, accounts: shared}
+	s.args = []string{s.computer.file()}
+	s.computer.run(ctx)
+}
+
 func (s *installedService) run(ctx context.Context) {
-	s.log = logfile.New(machinefile.DefaultData(), remote.Service)
+	s.log = logfile.New(machinefile.Data(s.args), remote.Service)
 	for said := ""; ctx.Err() == nil; {
 		pause, err := s.step(ctx)
 		if err != nil && ctx.Err() == nil {
@@ -68,10 +97,13 @@ func (s *installedService) run(ctx context.Context) {
 
 // step does what the machine needs now, and returns how long to rest afterwards.
 func (s *installedService) step(ctx context.Context) (time.Duration, error) {
+	if o, _ := accounts.Folder(machinefile.InstalledAccounts()).Offer(); s.yields && o.Keys != nil {
+		return serviceRest, nil // it would do, with the service's rights, what a file of the users says
+	}
 	file, err := machinefile.Find(s.args)
 	if err != nil {
-		own, _ := machinefile.Default() // without a home nothing is shared
-		return serviceLookEvery, s.rollOutUnlessOffered(ctx, own)
+		own, _ := machinefile.Default() // without a home there is no service behind it
+		return serviceLookEvery, s.rollOut(ctx, own)
 	}
 	m, err := config.ReadMachine(file)
 	if err != nil {
@@ -79,24 +111,38 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	}
 	s.log = logfile.New(m.Data, remote.Service)
 	if m.Joins && !identity.Belongs(m) {
-		return serviceLookEvery, s.rollOutUnlessOffered(ctx, file)
+		return serviceLookEvery, s.rollOut(ctx, file)
 	}
-	if err := identity.Accounts(machinefile.Accounts(file)).Share(m); err != nil && !m.Member {
+	if _, borrowed := accounts.Borrowed(m.Data); borrowed {
+		return serviceRest, nil
+	}
+	if _, _, err := identity.Load(&m); err != nil || supervisor.InService(m.Data) { // of another package
 		return serviceRest, err
 	}
-	if _, _, err := identity.Load(&m); err != nil || !m.Member || supervisor.InService(m.Data) { // of another package
-		return serviceRest, err
+	if s.computer == nil && s.leavesToComputer(ctx, accounts.Of(file), m) || !m.Member {
+		return serviceRest, nil
+	}
+	if s.computer != nil {
+		if err := s.computer.prepareMember(m); err != nil {
+			return 0, err
+		}
 	}
 	return serviceLookEvery, s.supervise(ctx, file, m)
 }
 
-// rollOutUnlessOffered leaves the answer file alone if another account has joined already: the
-// window then takes that desk over.
-func (s *installedService) rollOutUnlessOffered(ctx context.Context, file string) error {
-	if identity.Accounts(machinefile.Accounts(file)).Offered() {
-		return nil
+// leavesToComputer hands an account's machine to the computer's service, and reports whether that has it.
+// It does so before the member starts, and so never stops an office that works.
+func (s *installedService) leavesToComputer(ctx context.Context, service accounts.Folder, m config.Machine) bool {
+	moved, err := service.Took(ctx, m.ID), error(nil)
+	if moved {
+		err = service.Follow(m)
+	} else {
+		moved, err = handOver(ctx, service, m)
 	}
-	return s.rollOut(ctx)
+	if err != nil && ctx.Err() == nil {
+		s.log.Warn("accounts of this computer can still read the machine's folder", "error", err)
+	}
+	return moved
 }
 
 // supervise runs the member until ctx is done or something stops it, such as the manager's order.

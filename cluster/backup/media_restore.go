@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"okienko/cluster/blob"
+	"okienko/cluster/joining"
 	"okienko/internal/durable"
 	"okienko/office/manifest"
 )
@@ -25,6 +26,20 @@ func mediaBeside(dir string, h Header) (list []mediaCopy) {
 		}
 	}
 	return list
+}
+
+// MediaFor returns the paths of the copies that a restore from a backup would read, by their names relative
+// to its folder, with slashes. A backup that the recovery key does not open has none.
+func MediaFor(path, recoveryKey string) map[string]string {
+	secret, _, _ := joining.ParseRecoveryKey(recoveryKey)
+	h, _ := Folder{Secret: secret}.headOf(File{Path: path})
+	paths, found := make(map[string]string), make(map[string]bool)
+	for _, c := range mediaBeside(filepath.Dir(path), h) {
+		if in, err := os.Open(c.path); err == nil && in.Close() == nil && !found[c.name] {
+			paths[filepath.Base(filepath.Dir(c.path))+"/"+filepath.Base(c.path)], found[c.name] = c.path, true
+		}
+	}
+	return paths
 }
 
 // MediaLacking returns how many pictures and films of a backup in dir have no copy there. It reads none.

@@ -1,29 +1,107 @@
 package joining
 
 import (
+	"bytes"
+	"crypto/x509"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"okienko/internal/durable"
 )
 
-// KeyFiles holds a machine's keys as its identity folder stores them.
+// What an identity folder may hold besides its keys and credentials.
+const (
+	passFile       = "pass.der"
+	successionFile = "succession.der"
+	windowsFolder  = "windows" // the keys that a member lends to its computer's windows
+)
+
+// KeyFiles holds the keys of an identity folder, as it stores them.
 type KeyFiles struct {
-	Machine []byte `json:"machine"`
-	Sealing []byte `json:"sealing"`
+	Machine    []byte `json:"machine"`
+	Sealing    []byte `json:"sealing"`
+	Pass       []byte `json:"pass,omitempty"` // if the keys are only a window's
+	Succession []byte `json:"succession,omitempty"`
+}
+
+func (f Folder) path(name string) string { return filepath.Join(string(f), name) }
+
+// optional reads a file that need not exist.
+func (f Folder) optional(name string) ([]byte, error) {
+	text, err := durable.ReadFile(f.path(name))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return text, err
 }
 
 // KeyFiles reads the keys of a machine that has joined.
-func (f Folder) KeyFiles() (KeyFiles, error) {
-	machine, machineErr := durable.ReadFile(filepath.Join(string(f), machineKey))
-	sealing, sealingErr := durable.ReadFile(filepath.Join(string(f), sealingKey))
-	return KeyFiles{machine, sealing}, errors.Join(machineErr, sealingErr)
+func (f Folder) KeyFiles() (k KeyFiles, err error) {
+	var errs [4]error
+	k.Machine, errs[0] = durable.ReadFile(f.path(machineKey))
+	k.Sealing, errs[1] = durable.ReadFile(f.path(sealingKey))
+	k.Pass, errs[2] = f.optional(passFile)
+	k.Succession, errs[3] = f.optional(successionFile)
+	return k, errors.Join(errs[:]...)
 }
 
-// Adopt makes f a copy of another identity folder of the same computer. The machine counts as joined
-// only if the keys are those of the credentials.
+// Windows returns the folder of the keys that the machine lends to its windows.
+func (f Folder) Windows() Folder { return Folder(f.path(windowsFolder)) }
+
+// WindowsRecipient returns the public sealing key of the machine's windows, or "" if they have none of
+// their own.
+func (f Folder) WindowsRecipient() string {
+	key, _ := f.Windows().optional(sealingKey) // unreadable, it is reported when it is lent
+	return RecipientOf(string(key))
+}
+
+// KeysForWindows returns keys with which the machine of these credentials is no more than a window.
+func (f Folder) KeysForWindows(p Papers) (KeyFiles, error) {
+	own, err := f.machineKey()
+	if err != nil {
+		return KeyFiles{}, err
+	}
+	leaf, err := p.Leaf()
+	if err != nil || !own.PublicKey.Equal(leaf.PublicKey) {
+		return KeyFiles{}, errors.Join(errors.New("the machine's key is not that of its certificate"), err)
+	}
+	window, err := f.Windows().Keys()
+	if err != nil {
+		return KeyFiles{}, err
+	}
+	files, err := f.Windows().KeyFiles()
+	if err == nil && files.fit(window, leaf) != nil {
+		if files.Pass, err = IssuePass(own, &window.Machine.PublicKey); err == nil {
+			err = durable.WriteFile(f.Windows().path(passFile), files.Pass, 0o600)
+		}
+	}
+	if err == nil {
+		files.Succession, err = f.optional(successionFile)
+	}
+	return files, err
+}
+
+// fit checks that keys are those of a machine's certificate, or of a pass that it has signed.
+func (k KeyFiles) fit(keys Keys, leaf *x509.Certificate) error {
+	if len(k.Pass) > 0 {
+		pass, err := x509.ParseCertificate(k.Pass)
+		if err != nil || !signedWith(pass, leaf) {
+			return errors.New("their pass is not of its certificate")
+		}
+		leaf = pass
+	}
+	if !keys.Machine.PublicKey.Equal(leaf.PublicKey) {
+		return errors.New("they are not those of its certificate")
+	}
+	return nil
+}
+
+// Adopt gives f the keys that another identity folder of the same computer has lent. The machine counts as
+// joined only if they fit the credentials.
 func (f Folder) Adopt(files KeyFiles, p Papers) error {
 	leaf, err := p.Leaf()
 	if err != nil {
@@ -32,16 +110,23 @@ func (f Folder) Adopt(files KeyFiles, p Papers) error {
 	if err := os.MkdirAll(string(f), 0o700); err != nil {
 		return fmt.Errorf("make the identity folder: %w", err)
 	}
-	machine, sealing := filepath.Join(string(f), machineKey), filepath.Join(string(f), sealingKey)
+	for name, text := range map[string][]byte{machineKey: files.Machine, sealingKey: files.Sealing, passFile: files.Pass, successionFile: files.Succession} {
+		err = errors.Join(err, durable.WriteFile(f.path(name), text, 0o600))
+	}
 	var keys Keys
-	if err = errors.Join(durable.WriteFile(machine, files.Machine, 0o600), durable.WriteFile(sealing, files.Sealing, 0o600)); err == nil {
+	if err == nil {
 		keys, err = f.Keys()
 	}
-	if err == nil && !keys.Machine.PublicKey.Equal(leaf.PublicKey) {
-		err = errors.New("they are not those of its certificate")
+	if err == nil {
+		err = files.fit(keys, leaf)
 	}
 	if err != nil { // joining by a code would stumble over them
-		return errors.Join(fmt.Errorf("the keys of %s: %w", p.Machine, err), os.Remove(machine), os.Remove(sealing))
+		return errors.Join(fmt.Errorf("the keys of %s: %w", p.Machine, err), os.RemoveAll(string(f)))
 	}
 	return f.Keep(p)
+}
+
+// Equal reports whether k and other are the same files.
+func (k KeyFiles) Equal(other KeyFiles) bool {
+	return slices.EqualFunc([][]byte{k.Machine, k.Sealing, k.Pass, k.Succession}, [][]byte{other.Machine, other.Sealing, other.Pass, other.Succession}, bytes.Equal)
 }

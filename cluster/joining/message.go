@@ -47,6 +47,8 @@ type joinRequest struct {
 
 	Now time.Time `json:"now,omitzero"` // by its clock; older programs do not say
 
+	Succession []byte `json:"succession,omitempty"` // for a renewal under a new key
+
 	Secret []byte `json:"secret,omitempty"` // of an invitation
 	Office string `json:"office,omitempty"` // the office to join
 

@@ -23,6 +23,8 @@ type Newcomer struct {
 	Version   string   // program version, for display
 	Name      string   // what it wants to be called, in a roll-out
 
+	Succession []byte // if Key replaces the one that the office knows
+
 	Digits func(string)     // receives the six digits to compare
 	Clock  func() time.Time // nil means time.Now
 	Dial   func(ctx context.Context, address string) (net.Conn, error)
@@ -146,7 +148,7 @@ func (n Newcomer) asking() (joinRequest, error) {
 	request, err := newRequest(n.Key)
 	return joinRequest{
 		Request: request, Recipient: n.Recipient, Addresses: n.Addresses, Level: n.Level, Version: n.Version, Name: n.Name,
-		Now: n.now().UTC(),
+		Now: n.now().UTC(), Succession: n.Succession,
 	}, err
 }
 

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 type Applicant struct {
 	Machine   string // derived from the key
 	Key       *ecdsa.PublicKey
+	Former    string // the fingerprint of a key that has named Key its successor
 	Name      string
 	Recipient string
 	Addresses []string
@@ -236,8 +238,9 @@ func (ask joinRequest) applicant() (Applicant, error) {
 		return Applicant{}, err
 	}
 	id, err := MachineID(key)
+	succession, _ := x509.ParseCertificates(ask.Succession) // an unreadable one proves nothing
 	return Applicant{
-		Machine: id, Name: ask.Name, Key: key, Recipient: ask.Recipient, Addresses: ask.Addresses, Level: ask.Level, Version: ask.Version,
+		Former: FormerKey(key, succession...), Machine: id, Name: ask.Name, Key: key, Recipient: ask.Recipient, Addresses: ask.Addresses, Level: ask.Level, Version: ask.Version,
 	}, err
 }
 

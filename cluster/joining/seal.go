@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"filippo.io/age"
 )
@@ -56,13 +57,17 @@ func Seal(text []byte, recipients ...string) ([]byte, error) {
 // maxSealed limits the plaintext that Open reads.
 const maxSealed = 1 << 20
 
-// Open decrypts the output of Seal with a secret key.
+// Open decrypts the output of Seal with a secret key, or with any of several, one a line.
 func Open(sealed []byte, secret string) ([]byte, error) {
-	key, err := age.ParseX25519Identity(secret)
-	if err != nil {
-		return nil, fmt.Errorf("open: the key cannot be read: %w", err)
+	var keys []age.Identity
+	for line := range strings.SplitSeq(secret, "\n") {
+		key, err := age.ParseX25519Identity(line)
+		if err != nil {
+			return nil, fmt.Errorf("open: the key cannot be read: %w", err)
+		}
+		keys = append(keys, key)
 	}
-	r, err := age.Decrypt(bytes.NewReader(sealed), key)
+	r, err := age.Decrypt(bytes.NewReader(sealed), keys...)
 	if err != nil {
 		return nil, fmt.Errorf("open: %w", err)
 	}

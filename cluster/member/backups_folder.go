@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"os"
@@ -25,10 +26,13 @@ func backupDir(cfg Config) string {
 	if cfg.Backups != "" {
 		return cfg.Backups
 	}
-	if chosen, err := durable.ReadFile(filepath.Join(cfg.Dir, chosenFolderFile)); err == nil && len(chosen) > 0 {
-		return string(chosen)
-	}
-	return filepath.Join(cfg.Dir, backupFolder)
+	return cmp.Or(ChosenBackupFolder(cfg.Dir), filepath.Join(cfg.Dir, backupFolder))
+}
+
+// ChosenBackupFolder returns the folder that the manager has chosen for a data folder's backups, or "".
+func ChosenBackupFolder(dir string) string {
+	chosen, _ := durable.ReadFile(filepath.Join(dir, chosenFolderFile)) // most have none
+	return string(chosen)
 }
 
 // chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.

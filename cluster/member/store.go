@@ -121,6 +121,9 @@ const (
 	takeFor    = time.Second
 )
 
+// HoldFolder lets no member use a data folder until the result is closed.
+func HoldFolder(dir string) (io.Closer, error) { return takeFolder(dir) }
+
 // takeFolder locks a data folder against other programs.
 func takeFolder(dir string) (io.Closer, error) {
 	for began := time.Now(); ; time.Sleep(takeFor / 20) {

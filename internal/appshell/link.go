@@ -85,10 +85,11 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	l.done.Go(func() { l.outbox.run(ctx) })
 	l.done.Go(func() { returning.run(ctx, s, l.client) })
 	l.done.Go(func() { s.Identity.RecordWork(ctx, l.inContact, s.Log) })
+	l.done.Go(func() { s.followService(ctx, l) })
 	if s.Machine.Member {
 		k := &supervisor.Keeper{
 			File: s.File, Data: s.Machine.Data, Settings: supervisor.Settings(s.File, s.Machine.Office),
-			Identity: s.Identity, Self: s.Members()[0], Tell: l.health.setTrouble, Log: s.Log,
+			Identity: s.Identity, Self: s.Members()[0], Tell: l.health.setTrouble, Log: s.Log, Service: s.serviceTrouble(),
 		}
 		l.done.Go(func() { k.Keep(ctx) })
 	}

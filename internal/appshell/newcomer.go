@@ -1,6 +1,7 @@
 package appshell
 
 import (
+	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/logfile"
@@ -10,8 +11,8 @@ import (
 
 // Newcomer reports whether this machine has yet to join an office by code or create one, or has
 // been removed from its office. It reports false if the files are invalid; Open returns that
-// error. If there is no machine file, Newcomer writes a minimal one. A desk that has joined
-// under another account of the computer is taken over.
+// error. If there is no machine file, Newcomer writes a minimal one. A machine that the
+// computer's service holds is taken over.
 func Newcomer(args []string, role machines.Role) (file string, m config.Machine, is bool) {
 	file, err := machinefile.Find(args)
 	if err != nil {
@@ -20,9 +21,10 @@ func Newcomer(args []string, role machines.Role) (file string, m config.Machine,
 		}
 	}
 	m, err = config.ReadMachine(file)
-	if err == nil && role == machines.Desk {
-		if err := identity.Accounts(machinefile.Accounts(file)).Share(m); err != nil {
-			logfile.Logger(logfile.Open(m.Data, string(role))).Warn("this desk may not work under every account", "error", err)
+	if err == nil {
+		offeredAtStart, _ = accounts.Of(file).Offer()
+		if err := accounts.Of(file).Follow(m); err != nil {
+			logfile.Logger(logfile.Open(m.Data, string(role))).Warn("this account has not taken over the computer's machine", "error", err)
 		}
 	}
 	if err != nil || !m.Joins || identity.Belongs(m) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -16,6 +17,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/appshell"
 	"okienko/internal/firststart/flow"
 	"okienko/office"
@@ -195,14 +197,13 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 	}
 }
 
-// restore runs the member program to restore the office. The key is passed on standard input,
-// because other programs can see arguments.
+// restore restores the office on this machine.
 func (s *start) restore(ctx context.Context, r flow.Restore) {
-	args := []string{"restore", "-from", r.Path, "-key", "-", "-name", r.Machine}
-	if r.Anyway {
-		args = append(args, "-anyway")
+	files := accounts.Files{accounts.BackupFile: r.Path}
+	if _, serves := s.service(); serves {
+		maps.Copy(files, backup.MediaFor(r.Path, r.Key))
 	}
-	why := s.runMember(ctx, args, r.Key+"\n", func(line string) {
+	why := s.order(ctx, accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway}, files, func(line string) {
 		if percent, ok := progress(line); ok {
 			s.loop.Send(flow.Progress{Percent: percent})
 		}

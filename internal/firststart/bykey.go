@@ -6,27 +6,21 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/appshell"
 	"okienko/internal/firststart/flow"
 )
 
-// admit runs the member program's admit subcommand. The key is passed on standard input, because other
-// programs can see arguments.
+// admit makes this a manager's computer with the recovery key.
 func (s *start) admit(ctx context.Context, a flow.Admit) {
 	secret, _, err := joining.ParseRecoveryKey(a.Key)
 	if err != nil {
 		s.loop.Send(flow.Failed{Why: appshell.WrongKey(err)})
 		return
 	}
-	args := []string{"admit", "-key", "-", "-name", a.Machine, "-at", strings.Join(a.Addresses, ",")}
-	if a.Rescue {
-		args = append(args, "-rescue")
-	}
-	if a.SetAside {
-		args = append(args, "-set-aside")
-	}
+	order := accounts.Order{Do: accounts.Admit, Key: secret, Name: a.Machine, At: a.Addresses, Anyway: a.Rescue, SetAside: a.SetAside}
 	admitted, stands := flow.Admitted{Name: a.Machine}, flow.StandsStill{}
-	why := s.runMember(ctx, args, secret+"\n", func(line string) {
+	why := s.order(ctx, order, nil, func(line string) {
 		switch word, value, _ := strings.Cut(line, ": "); word {
 		case "Lacks":
 			admitted.Lacks = append(admitted.Lacks, value)

@@ -12,6 +12,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
 	"okienko/internal/config"
@@ -38,6 +39,8 @@ type start struct {
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	begun   bool // restart the program when the window closes
 	orders  sync.WaitGroup
+
+	founding string // the name of the office that waits for its recovery key to be on paper
 
 	mu  sync.Mutex // guards end
 	end context.CancelFunc
@@ -115,7 +118,7 @@ func (s *start) run() {
 	go s.loop.Paint(ctx)
 	go s.loop.Dispatch(ctx, s.carry)
 	go s.listen(ctx)
-	go s.loop.Tick(ctx, heardEvery, func() flow.Msg { return flow.MembershipChecked{Belongs: identity.Belongs(s.machine)} })
+	go s.loop.Tick(ctx, heardEvery, s.checkMembership)
 	go s.loop.Tick(ctx, heardEvery, s.checkAnswers)
 	go appshell.Heartbeat(ctx, w, s.loop.Ping)
 	appshell.EndWith(s.app, w, nil, cancel)
@@ -127,9 +130,18 @@ func (s *start) run() {
 	s.orders.Wait()
 }
 
+// checkMembership notices that the machine has joined by an answer file, or under another account.
+func (s *start) checkMembership() flow.Msg {
+	_ = accounts.Of(s.file).Follow(s.machine) // an order, or the next start, reports it
+	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine)}
+}
+
 // checkAnswers reads what the service says about the answer file.
 func (s *start) checkAnswers() flow.Msg {
 	mistakes := machinefile.AnswersFailure(s.machine.Data).Read()
+	if o, some := accounts.Of(s.file).Offer(); some {
+		mistakes = o.Answers
+	}
 	if len(mistakes) == 0 {
 		return flow.AnswersChecked{}
 	}
@@ -146,7 +158,10 @@ func wholeScreen() bool {
 func (s *start) settings() flow.Config {
 	c := flow.Config{Role: string(s.role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
 	c.Removed = joining.Folder(s.machine.Identity).Removed()
-	c.KeptBy = identity.Accounts(machinefile.Accounts(s.file)).Keeper()
+	if service, serves := s.service(); serves {
+		o, _ := service.Offer()
+		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
+	}
 	c.Machine, _ = os.Hostname()
 	if c.MayFound() {
 		c.Office, c.Key = s.unfinished()

@@ -3,28 +3,23 @@ package firststart
 import (
 	"context"
 	"errors"
-	"fmt"
-	"os"
-	"path/filepath"
 	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"okienko/cluster/joining"
-	"okienko/cluster/vault"
+	"okienko/internal/accounts"
 	"okienko/internal/apploop"
 	"okienko/internal/appshell"
 	shellview "okienko/internal/appshell/view"
 	"okienko/internal/config"
-	"okienko/internal/durable"
 	"okienko/internal/enrol"
 	"okienko/internal/firststart/flow"
 	"okienko/internal/firststart/view"
 	"okienko/internal/i18n"
 	"okienko/internal/machinefile"
 	"okienko/internal/repaint"
-	"okienko/internal/supervisor"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -96,7 +91,7 @@ func onToolkit(ctx context.Context, do func()) {
 func (r *rejoining) ask(program context.Context) {
 	ctx, leave := context.WithCancel(program)
 	defer leave()
-	s := &start{app: r.app, role: r.role, machine: r.shell.Machine, end: func() {}}
+	s := &start{app: r.app, role: r.role, file: r.shell.File, machine: r.shell.Machine, end: func() {}}
 	cfg := flow.Config{Role: string(r.role), Lost: true, Languages: s.languages()}
 	v := view.New(func(m any) { s.loop.Send(m) })
 	var uncover func() // owned by the toolkit's thread
@@ -131,7 +126,7 @@ func (r *rejoining) ask(program context.Context) {
 	s.loop.Dispatch(ctx, func(i flow.Intent) {
 		switch i := i.(type) {
 		case flow.Join:
-			s.runTask(func(ctx context.Context) { r.join(ctx, i, s.loop.Send) })
+			s.runTask(func(ctx context.Context) { r.join(ctx, i, s) })
 		case flow.Cancel:
 			s.cancel()
 		case flow.Leave, flow.Start:
@@ -140,7 +135,7 @@ func (r *rejoining) ask(program context.Context) {
 	})
 	s.cancel()
 	s.orders.Wait()
-	if staged(r.shell.Machine).Joined() {
+	if enrol.Staged(r.shell.Machine).Joined() {
 		r.link.StopMember()
 		r.link.Restart()
 	}
@@ -178,17 +173,22 @@ func (r *rejoining) remember() (restore func()) {
 }
 
 // join asks an office to admit the machine under new keys, and tells the flow the result.
-func (r *rejoining) join(ctx context.Context, j flow.Join, tell func(flow.Msg)) {
+func (r *rejoining) join(ctx context.Context, j flow.Join, s *start) {
 	// A passer-by could bring an office of their own, but has no code of this one.
 	anyOffice := r.role == machines.Admin || r.role == machines.Desk || r.link.Abandoned()
+	if _, serves := s.service(); serves {
+		s.joinByService(ctx, j, anyOffice)
+		return
+	}
+	tell := s.loop.Send
 	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
-	err := stage(ctx, r.shell.Machine, j, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
+	err := enrol.Stage(ctx, r.shell.Machine, j.Code, j.Addresses, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
 	var refusal *joining.Refusal
 	switch {
 	case err == nil:
 		tell(flow.Joined{})
 	case ctx.Err() != nil:
-	case errors.Is(err, errOtherOffice):
+	case errors.Is(err, enrol.ErrOtherOffice):
 		tell(flow.Failed{Why: "rejoin.other_office"})
 	case errors.As(err, &refusal):
 		tell(flow.Failed{Why: "joining." + string(refusal.Code)})
@@ -198,62 +198,27 @@ func (r *rejoining) join(ctx context.Context, j flow.Join, tell func(flow.Msg)) 
 	}
 }
 
-var errOtherOffice = errors.New("the code is of another office")
-
-// staged returns the folder in which a new identity waits for the program's next start.
-func staged(m config.Machine) joining.Folder {
-	return joining.Folder(filepath.Clean(m.Data) + "-joining")
+// joinByService is join for a machine that the computer's service holds. The window restarts when the
+// service offers the new keys.
+func (s *start) joinByService(ctx context.Context, j flow.Join, anyOffice bool) {
+	why := s.order(ctx, accounts.Order{Do: accounts.Rejoin, Code: j.Code, At: j.Addresses, Anyway: anyOffice}, nil, s.showDigits)
+	switch {
+	case why == "":
+		s.loop.Send(flow.Joined{})
+	case ctx.Err() == nil:
+		s.loop.Send(flow.Failed{Why: why})
+	}
 }
 
-// stage joins an office without touching the data folder.
-func stage(ctx context.Context, m config.Machine, j flow.Join, digits func(string), accepts func(joining.Papers) bool) (err error) {
-	a := config.Answers{Code: j.Code, At: j.Addresses}
-	if isInvitation(j.Code) {
-		a.Code, a.Invitation = "", j.Code
-	}
-	request, err := enrol.Read(a)
-	if err != nil {
-		return err
-	}
-	request.Digits, m.Identity = digits, string(staged(m))
-	papers, err := request.Send(ctx, m)
-	if err == nil && !accepts(papers) {
-		err = errOtherOffice
-	}
-	if err == nil {
-		err = staged(m).Keep(papers)
-	}
-	if err != nil {
-		return errors.Join(err, os.RemoveAll(m.Identity)) // only the keys of this attempt
-	}
-	return nil
-}
-
-// finishJoining sets the old data aside and puts a staged identity in its place. It runs before the
-// program opens any file there, and resumes after a crash.
+// finishJoining puts a staged identity in place, before the program opens any file of the old one.
 func finishJoining(args []string) error {
 	file, err := machinefile.Find(args)
 	if err != nil {
 		return nil // reported when the program starts
 	}
 	m, err := config.ReadMachine(file)
-	if _, missing := staged(m).Papers(); err != nil || missing != nil {
+	if err != nil {
 		return nil
 	}
-	if joining.Belongs(m.Data) {
-		if err := supervisor.Stop(context.Background(), m.Data); err != nil {
-			return err
-		}
-		kept, err := joining.SetAside(m.Data, time.Now())
-		if err != nil {
-			return err
-		}
-		if err := vault.Erase(kept); err != nil { // nothing would erase residents' contact data there
-			fmt.Fprintln(os.Stderr, err)
-		}
-	}
-	if err := os.MkdirAll(m.Data, 0o700); err != nil {
-		return err
-	}
-	return durable.Rename(string(staged(m)), m.Identity)
+	return enrol.FinishStaged(m)
 }

@@ -1,11 +1,8 @@
 package firststart
 
 import (
-	"bufio"
-	"bytes"
 	"context"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"regexp"
@@ -14,32 +11,18 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/config"
+	"okienko/internal/enrol"
 	"okienko/internal/feed"
 	"okienko/internal/firststart/flow"
-	"okienko/internal/supervisor"
 )
 
-// join runs the member program's join subcommand and sends the flow the digits to compare and the
+// join joins an office, and sends the flow the digits to compare and the
 // result.
 func (s *start) join(ctx context.Context, j flow.Join) {
-	args := []string{"join"}
-	if isInvitation(j.Code) {
-		args = append(args, "-invitation", j.Code)
-	} else {
-		args = append(args, "-code", j.Code)
-	}
-	if len(j.Addresses) > 0 {
-		args = append(args, "-at", strings.Join(j.Addresses, ","))
-	}
-	if j.SetAside {
-		args = append(args, "-set-aside")
-	}
-	why := s.runMember(ctx, args, "", func(line string) {
-		if digits, ok := strings.CutPrefix(line, "Digits: "); ok {
-			s.loop.Send(flow.Compare{Digits: digits})
-		}
-	})
+	order := accounts.Order{Do: accounts.Join, Code: j.Code, At: j.Addresses, SetAside: j.SetAside}
+	why := s.order(ctx, order, nil, s.showDigits)
 	if ctx.Err() != nil {
 		return
 	}
@@ -54,24 +37,26 @@ func (s *start) join(ctx context.Context, j flow.Join) {
 	}
 }
 
-// isInvitation reports whether code is a full invitation rather than a short code.
-func isInvitation(code string) bool { return strings.Contains(code, ":") }
+func (s *start) showDigits(line string) {
+	if digits, ok := strings.CutPrefix(line, "Digits: "); ok {
+		s.loop.Send(flow.Compare{Digits: digits})
+	}
+}
 
-// found runs the member program to create an office.
+// found creates an office.
 func (s *start) found(ctx context.Context, f flow.Found) {
 	if err := s.prepareOfficeFile(f); err != nil {
 		s.loop.Send(badFile(err))
 		return
 	}
-	args := []string{"new", "-anyway", "-name", f.Machine, "-unproven", f.Office}
-	if f.Empty {
-		args = append(args, "-empty")
-	}
-	if f.SetAside {
-		args = append(args, "-set-aside")
+	var files accounts.Files
+	if _, serves := s.service(); serves && !f.Empty {
+		files = accounts.Files{accounts.OfficeFile: s.machine.Office}
+		defer os.Remove(s.machine.Office) // the service's copy counts
 	}
 	key := ""
-	why := s.runMember(ctx, args, "", func(line string) {
+	order := accounts.Order{Do: accounts.Found, Name: f.Machine, Office: f.Office, Empty: f.Empty, SetAside: f.SetAside}
+	why := s.order(ctx, order, files, func(line string) {
 		if line = strings.TrimSpace(line); strings.HasPrefix(line, "AGE-SECRET-KEY-1") {
 			key = line
 		}
@@ -81,6 +66,7 @@ func (s *start) found(ctx context.Context, f flow.Found) {
 	case why != "":
 		s.loop.Send(flow.Failed{Why: why})
 	default:
+		s.founding = f.Office
 		s.loop.Send(flow.Founded{Key: key})
 	}
 }
@@ -115,49 +101,23 @@ func (s *start) prepareOfficeFile(f flow.Found) error {
 	return err
 }
 
-// runMember runs a subcommand of the member program with the given input and calls said for each line
-// of output. It returns a catalogue key on failure, or "".
-func (s *start) runMember(ctx context.Context, args []string, input string, said func(line string)) (why string) {
-	command, err := supervisor.Command(ctx, append(args, s.file)...)
-	if err != nil {
-		return "trouble." + string(feed.MemberStopped)
-	}
-	var complaint bytes.Buffer
-	command.Stdin = strings.NewReader(input)
-	command.Stderr = io.MultiWriter(os.Stderr, &complaint)
-	out, err := command.StdoutPipe()
-	if err == nil {
-		err = command.Start()
-	}
-	if err != nil {
-		return "trouble." + string(feed.MemberStopped)
-	}
-	for lines := bufio.NewScanner(out); lines.Scan(); {
-		said(lines.Text())
-	}
-	return reason(command.Wait(), complaint.String())
-}
-
 // refusal matches the error code of a failed join.
 var refusal = regexp.MustCompile(`join: ([a-z_]+)`)
 
-// reason returns the catalogue key for a subcommand's failure, or "" if err is nil.
-func reason(err error, complaint string) string {
-	if err == nil {
-		return ""
-	}
+// reason returns the catalogue key for a failure, from what it printed and what its exit code means.
+func reason(complaint string, t feed.Trouble) string {
 	if found := refusal.FindStringSubmatch(complaint); found != nil && known(joining.Code(found[1])) {
 		return "joining." + found[1]
 	}
 	for problem, why := range map[error]string{
 		backup.ErrKey: "welcome.backup_key", backup.ErrDamaged: "welcome.backup_damaged", backup.ErrUnknown: "welcome.backup_damaged",
-		cluster.ErrOfficeRuns: flow.RemainsAppeared, cluster.ErrNewerData: flow.RemainsAppeared,
+		cluster.ErrOfficeRuns: flow.RemainsAppeared, cluster.ErrNewerData: flow.RemainsAppeared, enrol.ErrOtherOffice: "rejoin.other_office",
 	} {
 		if strings.Contains(complaint, problem.Error()) {
 			return why
 		}
 	}
-	if t := supervisor.Ended(err); t != feed.NoTrouble && t != feed.MemberStopped {
+	if t != feed.NoTrouble && t != feed.MemberStopped {
 		return "trouble." + string(t)
 	}
 	return "welcome.cannot_store"

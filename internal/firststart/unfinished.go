@@ -1,17 +1,31 @@
 package firststart
 
 import (
+	"context"
 	"fmt"
 	"os"
+	"strings"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/firststart/flow"
 )
 
 // unfinished returns the name of an office whose creation was interrupted while its recovery key
 // was shown, and generates a new key for it. If there is none, key is empty.
 func (s *start) unfinished() (office, key string) {
+	if _, serves := s.service(); serves {
+		s.order(context.Background(), accounts.Order{Do: accounts.Resume}, nil, func(line string) {
+			if word, value, _ := strings.Cut(line, ": "); word == "Key" {
+				key = value
+			} else {
+				office = value
+			}
+		})
+		s.founding = office
+		return office, key
+	}
 	folder := joining.Folder(s.machine.Identity)
 	u, is, err := cluster.UnfinishedIn(folder)
 	if is && err == nil {
@@ -25,6 +39,13 @@ func (s *start) unfinished() (office, key string) {
 
 // finish activates the new office, now that its recovery key is on paper.
 func (s *start) finish() flow.Msg {
+	if _, serves := s.service(); serves {
+		if why := s.order(context.Background(), accounts.Order{Do: accounts.Finish}, nil, nil); why != "" {
+			return flow.Failed{Why: why}
+		}
+		_ = os.Setenv(OfficeName, s.founding)
+		return flow.Finished{}
+	}
 	folder := joining.Folder(s.machine.Identity)
 	u, _, err := cluster.UnfinishedIn(folder)
 	if err == nil {

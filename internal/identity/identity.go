@@ -5,6 +5,7 @@ package identity
 import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/statefile"
 )
@@ -32,6 +33,9 @@ func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, erro
 	var members []config.Member
 	for _, one := range cluster.MembersOf(papers) {
 		members = append(members, config.Member(one))
+	}
+	if listen, borrowed := accounts.Borrowed(m.Data); borrowed && listen != "" {
+		m.Listen = listen
 	}
 	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
 	return id, store, nil

@@ -5,8 +5,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 
 	"okienko/cluster"
+	"okienko/internal/accounts"
 	"okienko/internal/lock"
 )
 
@@ -33,4 +35,13 @@ func TakeSeat(id *cluster.Identity, data, program string) *os.File {
 		return held
 	}
 	return nil
+}
+
+// seatPrefix returns the beginning of a program's slots. Accounts that share a key lock their slots in
+// different folders: with equal names the office would take them for a cloned computer.
+func seatPrefix(data, program string) string {
+	if _, borrowed := accounts.Borrowed(data); !borrowed || os.Getuid() < 0 { // on Windows they share the folder
+		return program
+	}
+	return program + "-" + strconv.Itoa(os.Getuid())
 }

@@ -2,11 +2,19 @@ package machinefile
 
 import "os"
 
-// Accounts returns the folder through which the accounts of a computer share its desk, or "" if the
-// machine file is not one that a program wrote into an account's home.
+// Accounts returns the folder in which the computer's service offers its machine to every account. It is ""
+// unless the program is installed with that service, and the machine file is the one that it writes itself.
 func Accounts(file string) string {
-	if own, err := Default(); err != nil || file != own || os.Getenv(homeVariable) != "" || !exists(accountsFolder) {
+	if own, err := Default(); err != nil || file != own || os.Getenv(homeVariable) != "" {
 		return ""
 	}
-	return accountsFolder
+	return InstalledAccounts()
+}
+
+// InstalledAccounts returns that folder, if the program is installed with the service.
+func InstalledAccounts() string {
+	if folder := accountsFolder(); exists(folder) {
+		return folder
+	}
+	return ""
 }

@@ -10,8 +10,14 @@ import (
 // SystemFolder returns the folder for the files that IT staff provide.
 func SystemFolder() string { return "/etc/okienko" }
 
-// accountsFolder is made by the desk's package.
-const accountsFolder = "/var/lib/okienko-desk"
+// accountsFolder is a link that the packages put beside the programs, so that other copies do not use it.
+func accountsFolder() string {
+	self, _ := os.Executable() // without it there is no link
+	return filepath.Join(filepath.Dir(self), "accounts")
+}
+
+// ServiceFolder returns "": a unit names the folder of the service that holds the computer's machine.
+func ServiceFolder() string { return "" }
 
 // folders returns the folder for a new machine file, and those that may have one already.
 func folders() (forNew string, earlier []string, err error) {

@@ -4,45 +4,20 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
-	"strings"
 )
 
-// SystemFolder returns the installed folder of the running program: the shared one, unless the
-// program is a member that was installed apart.
+// SystemFolder returns the folder that the installer shares between the services and all users.
 func SystemFolder() string {
-	self, _ := os.Executable() // without it there is no mark
-	return systemFolderOf(self)
-}
-
-func systemFolderOf(program string) string {
-	if mark := apartMark(program); strings.EqualFold(filepath.Dir(mark), filepath.Dir(program)) && exists(mark) {
-		return ApartFolder()
-	}
-	return SharedFolder()
-}
-
-// SharedFolder returns the folder that the installer shares between the services and all users.
-func SharedFolder() string {
 	return filepath.Join(cmp.Or(os.Getenv("ProgramData"), `C:\ProgramData`), "Okienko")
 }
 
-// ApartFolder returns the folder of a member that is another machine of the office than the
-// computer's windows.
-func ApartFolder() string { return SharedFolder() + "-member" }
+// ServiceFolder returns the folder in which the service holds the machine of a computer with windows.
+func ServiceFolder() string { return SystemFolder() + "-service" }
 
-// ApartMark returns the file that exists if the member is installed apart. It lies among the programs,
-// because any user could make the folder.
-func ApartMark() string {
-	self, _ := os.Executable() // without it there is no mark
-	return apartMark(self)
-}
+// AccountsFolder returns the folder in which that service offers the machine to all users.
+func AccountsFolder() string { return SystemFolder() + "-accounts" }
 
-func apartMark(program string) string {
-	return filepath.Join(filepath.Dir(filepath.Dir(program)), "member", "apart")
-}
-
-// accountsFolder is not needed: all accounts use the shared folder.
-const accountsFolder = ""
+func accountsFolder() string { return AccountsFolder() }
 
 // folders returns the folder for a new machine file, and those that may have one already. Without
 // an installation it is the user's local folder: Windows copies the roaming one to other computers,

@@ -27,16 +27,3 @@ func TestKeysDoNotRoam(t *testing.T) {
 		is("joined before it was installed", dir)
 	}
 }
-
-func TestOnlyAMarkedMemberHasAFolderApart(t *testing.T) {
-	programs := t.TempDir()
-	member, desk := filepath.Join(programs, "member", "okienko-member.exe"), filepath.Join(programs, "desk", "okienko-member.exe")
-	if got := systemFolderOf(member); got != SharedFolder() {
-		t.Errorf("without the mark the member has %s", got)
-	}
-	must(t, os.Mkdir(filepath.Dir(member), 0o700))
-	must(t, os.WriteFile(apartMark(member), nil, 0o600))
-	if got, others := systemFolderOf(member), systemFolderOf(desk); got != ApartFolder() || others != SharedFolder() {
-		t.Errorf("the member has %s, the desk %s", got, others)
-	}
-}

@@ -75,17 +75,26 @@ func Data(args []string) string {
 // Create writes the default machine file with the given settings, and returns its path.
 func Create(settings string) (string, error) {
 	file, err := Default()
-	if err == nil {
-		err = os.MkdirAll(filepath.Dir(file), 0o700)
+	if err != nil {
+		return "", fmt.Errorf("write a machine file: %w", err)
 	}
+	return file, Write(file, settings)
+}
+
+// Write writes a machine file with the given settings.
+func Write(file, settings string) error {
+	err := os.MkdirAll(filepath.Dir(file), 0o700)
 	if err == nil {
 		err = durable.WriteFile(file, []byte("data: data\n"+settings), 0o600)
 	}
 	if err != nil {
-		return "", fmt.Errorf("write a machine file: %w", err)
+		return fmt.Errorf("write a machine file: %w", err)
 	}
-	return file, nil
+	return nil
 }
+
+// In returns the machine file in a folder.
+func In(folder string) string { return filepath.Join(folder, name) }
 
 // Answers returns where a silent roll-out puts the answer file.
 func Answers() string { return filepath.Join(SystemFolder(), "answers.yaml") }

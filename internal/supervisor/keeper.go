@@ -1,6 +1,7 @@
 package supervisor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -31,6 +32,9 @@ type Keeper struct {
 	// the trouble that the member reports.
 	Tell func(feed.Trouble)
 	Log  *slog.Logger
+	// Service, if set, means that only the computer's service can start the member, and tells why that
+	// has ended.
+	Service func() feed.Trouble
 
 	broke int // consecutive early crashes
 }
@@ -45,6 +49,10 @@ func closed(ctx context.Context) bool { return errors.Is(context.Cause(ctx), Err
 // ErrClosed or the member runs as a service. A member left by an earlier window is adopted, and
 // restarted if its settings differ.
 func (k *Keeper) Keep(ctx context.Context) {
+	if k.Service != nil {
+		k.monitorService(ctx)
+		return
+	}
 	if Supervised(k.Data) && readStatus(k.Data).settings != k.Settings {
 		k.stop(ctx)
 	}
@@ -57,6 +65,21 @@ func (k *Keeper) Keep(ctx context.Context) {
 func (k *Keeper) stop(ctx context.Context) {
 	if err := Stop(ctx, k.Data); err != nil {
 		k.Log.Warn("an earlier window's member goes on", "error", err)
+	}
+}
+
+// serviceGrace is how long the service may take to start the member before the user is notified.
+const serviceGrace = 15 * time.Second
+
+// monitorService monitors the service's member until ctx is done.
+func (k *Keeper) monitorService(ctx context.Context) {
+	for seen, told := time.Now(), feed.NoTrouble; ctx.Err() == nil; Sleep(ctx, time.Second) {
+		if k.monitor(ctx) {
+			seen, told = time.Now(), feed.NoTrouble
+		} else if t := cmp.Or(k.Service(), feed.MemberStopped); t != told && time.Since(seen) > serviceGrace && ctx.Err() == nil {
+			told = t
+			k.Tell(t)
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/hex"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -64,6 +65,17 @@ func InService(data string) bool { return Supervised(data) && readStatus(data).s
 
 // ByWindow reports whether a window has started the supervisor of this data folder.
 func ByWindow(data string) bool { return Supervised(data) && !readStatus(data).service }
+
+// LastTrouble returns why the member of a supervisor without a window last ended.
+func LastTrouble(data string) feed.Trouble { return readStatus(data).trouble }
+
+// Hold stops the member of a data folder, and lets no supervisor start it until the result is closed.
+func Hold(ctx context.Context, data string) (io.Closer, error) {
+	if err := Stop(ctx, data); err != nil {
+		return nil, err
+	}
+	return (&Supervisor{Data: data}).take()
+}
 
 // Stop stops the supervised member of this data folder and waits for it to exit. An installed
 // service starts it anew a second later. A member without a supervisor is left alone.

@@ -17,7 +17,6 @@ type Config struct {
 	Version   string   // of the program
 	Belongs   bool     // there is another office's data on this machine
 	Removed   bool     // that office has removed the machine
-	KeptBy    string   // another account, under which this computer is a member
 	Lost      bool     // the program runs, but has lost its office
 	Chance    int      // random; selects the key groups to retype
 

@@ -42,9 +42,6 @@ func (m Model) starting() page.Page {
 			ID: finishRow, Glyph: "arrow-right", Text: phrase.T("welcome.way_finish", "Name", m.field(officeID)), Detail: phrase.T("welcome.way_finish_detail"),
 		}}, ways.Rows...)
 	}
-	if m.cfg.KeptBy != "" {
-		p.Left[0].Text, p.Left[1].Text = phrase.T("welcome.kept_by", "Account", m.cfg.KeptBy), phrase.T("welcome.kept_by_how")
-	}
 	p.Left = append(p.Left, page.Version(m.cfg.Version)...)
 	if m.cfg.Belongs && !m.cfg.Removed {
 		p.Top = []page.Block{{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.belongs")}}

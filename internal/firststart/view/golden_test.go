@@ -89,7 +89,6 @@ func scenes() map[string]flow.Model {
 	return map[string]flow.Model{
 		"start":         window(flow.Config{Version: "0.3.540 (9beb424, 2026-11-20)"}),
 		"start-desk":    window(flow.Config{Role: "desk", Version: "0.3.540 (9beb424, 2026-11-20)"}),
-		"kept-by":       window(flow.Config{Role: "desk", KeptBy: "a.kowalska"}),
 		"answers":       window(flow.Config{Role: "kiosk", Version: "0.3.540 (9beb424, 2026-11-20)"}, flow.AnswersChecked{File: "/etc/okienko/answers.yaml", First: badFile.Details[0]}),
 		"removed":       window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
 		"removed-kiosk": window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),

@@ -1,0 +1,145 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"sync"
+
+	"okienko/cluster/joining"
+	"okienko/internal/accounts"
+	"okienko/internal/config"
+	"okienko/internal/durable"
+	"okienko/internal/enrol"
+	"okienko/internal/lock"
+	"okienko/internal/logfile"
+	"okienko/internal/machinefile"
+	"okienko/internal/remote"
+	"okienko/internal/supervisor"
+)
+
+// What the service's folder holds besides the machine file and the data.
+const (
+	computerLock = "service.lock"  // several products each bring a service
+	receivedIn   = "received"      // the files of the order under way
+	settingsFile = "settings.yaml" // those of the answer file, for the windows
+)
+
+// installedComputer is the service that holds a computer's machine for all its accounts.
+type installedComputer struct {
+	service  *installedService
+	home     string
+	accounts accounts.Folder
+	door     accounts.Door
+	log      *slog.Logger
+
+	busy     sync.Mutex // held while the machine changes: by an order, or by the answer file
+	offering sync.Mutex // held while the offer is made
+}
+
+func (c *installedComputer) file() string { return machinefile.In(c.home) }
+
+// run serves the computer until ctx is done, whenever no other product's service does.
+func (c *installedComputer) run(ctx context.Context) {
+	c.log = logfile.New(machinefile.DataBeside(c.file()), remote.Service)
+	for said := ""; ctx.Err() == nil; supervisor.Sleep(ctx, serviceLookEvery) {
+		if err := c.serve(ctx); err != nil && !errors.Is(err, lock.ErrTaken) && err.Error() != said {
+			said = err.Error()
+			c.log.Error("the service cannot serve this computer's accounts, and tries again", "error", err)
+		}
+	}
+}
+
+func (c *installedComputer) serve(ctx context.Context) error {
+	held, err := lock.File(filepath.Join(c.home, computerLock))
+	if err != nil {
+		return err
+	}
+	defer held.Close()
+	if err := c.resume(); err != nil {
+		return err
+	}
+	door, err := accounts.Listen()
+	if err != nil {
+		return err
+	}
+	c.door = door.Door
+	var parts sync.WaitGroup
+	parts.Go(func() { door.Serve(ctx, c.carryOut) })
+	parts.Go(func() { c.keepOffering(ctx) })
+	c.service.run(ctx)
+	parts.Wait()
+	return nil
+}
+
+// resume finishes what a power cut has interrupted.
+func (c *installedComputer) resume() error {
+	if _, err := os.Stat(c.file()); errors.Is(err, fs.ErrNotExist) {
+		if err := machinefile.Write(c.file(), ""); err != nil {
+			return err
+		}
+	}
+	if err := c.finishMove(); err != nil {
+		return err
+	}
+	m, err := config.ReadMachine(c.file())
+	if err != nil {
+		return err
+	}
+	return enrol.FinishStaged(m)
+}
+
+func (c *installedComputer) keepOffering(ctx context.Context) {
+	for said := ""; ctx.Err() == nil; supervisor.Sleep(ctx, serviceLookEvery) {
+		if err := c.offer(); err != nil && err.Error() != said {
+			said = err.Error()
+			c.log.Warn("the windows keep what they were last told", "error", err)
+		}
+	}
+}
+
+// offer tells the accounts about the machine.
+func (c *installedComputer) offer() error {
+	c.offering.Lock()
+	defer c.offering.Unlock()
+	m, err := config.ReadMachine(c.file())
+	if err != nil {
+		return err
+	}
+	if c.moved() { // the offer is the only record of that
+		return c.finishMove()
+	}
+	return c.publish(m)
+}
+
+func (c *installedComputer) publish(m config.Machine) error {
+	o, err := accounts.OfferOf(m)
+	if err != nil {
+		return err
+	}
+	settings, _ := durable.ReadFile(filepath.Join(c.home, settingsFile)) // most have none
+	o.Door, o.Settings = c.door, string(settings)
+	if o.Keys == nil {
+		o.Answers = machinefile.AnswersFailure(m.Data).Read()
+	}
+	return c.accounts.Publish(o)
+}
+
+// keepSettings stores what windows add to their machine files.
+func (c *installedComputer) keepSettings(text string) error {
+	return durable.WriteFile(filepath.Join(c.home, settingsFile), []byte(text), 0o600)
+}
+
+// prepareMember gives the windows their keys, by which the member also knows that it has a folder of its own.
+func (c *installedComputer) prepareMember(m config.Machine) error {
+	c.offering.Lock()
+	defer c.offering.Unlock()
+	if _, err := joining.Folder(m.Identity).Windows().Keys(); err != nil {
+		return fmt.Errorf("the keys of this computer's windows: %w", err)
+	}
+	return nil
+}

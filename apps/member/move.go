@@ -1,0 +1,189 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/cluster/vault"
+	"okienko/internal/accounts"
+	"okienko/internal/config"
+	"okienko/internal/durable"
+	"okienko/internal/machinefile"
+	"okienko/internal/supervisor"
+)
+
+// A machine that an account holds moves to the computer's service as it is, under its name and with its
+// vote. One write decides: the offer that names it. Before that the old folder counts, and afterwards the
+// new one, so a power cut leaves neither two members nor none.
+
+// handOver gives an account's machine to the service. A member waits until it has marked its keys as open,
+// which it does once no older release can come back.
+func handOver(ctx context.Context, to accounts.Folder, m config.Machine) (moved bool, err error) {
+	o, some := to.Offer()
+	if _, marked := joining.Folder(m.Identity).OpenKeys(); !some || o.Keys != nil || !m.Joins || m.Member && !marked {
+		return false, nil
+	}
+	held, err := supervisor.Hold(ctx, m.Data)
+	if err != nil {
+		return false, err
+	}
+	defer held.Close()
+	folder, err := member.HoldFolder(m.Data) // against one that was started by hand
+	if err != nil {
+		return false, err
+	}
+	defer folder.Close()
+	files, err := accounts.MemberFiles(m)
+	if err != nil {
+		return false, err
+	}
+	order := accounts.Order{Do: accounts.Move, Settings: accounts.Settings{Backup: m.Backup, Metrics: m.Metrics, LocalSources: m.LocalSources}}
+	if !m.Anywhere {
+		order.Settings.Listen = m.Listen
+	}
+	err = to.Ask(ctx, order, files, nil)
+	if !to.Took(context.WithoutCancel(ctx), m.ID) {
+		return false, err
+	}
+	return true, to.Follow(m)
+}
+
+// arriving returns the machine among the received files.
+func (c *installedComputer) arriving() config.Machine {
+	data := filepath.Join(c.received(), accounts.DataFolder)
+	return config.Machine{Data: data, Identity: string(joining.FolderIn(data))}
+}
+
+// takeOver receives an account's machine.
+func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, call *accounts.Call) error {
+	ctx, err := call.Receive(ctx, c.received())
+	if err != nil {
+		return err
+	}
+	m, s := c.arriving(), call.Order.Settings
+	papers, err := joining.Folder(m.Identity).Papers()
+	if err != nil {
+		return err
+	}
+	if before, _ := c.accounts.Offer(); before.Papers.Machine == papers.Machine {
+		return errors.Join(errTaken(own), os.RemoveAll(c.received()))
+	}
+	if err := joining.Folder(m.Identity).Distrust(); err != nil {
+		return err
+	}
+	if err := canBackUp(cmp.Or(s.Backup, member.ChosenBackupFolder(m.Data)), papers.Machine); err != nil && papers.Keeps {
+		return err
+	}
+	file := machinefile.In(c.received())
+	if err := machinefile.Write(file, settingsText(s)); err != nil {
+		return err
+	}
+	if m, err = config.ReadMachine(file); err != nil {
+		return err
+	}
+	c.offering.Lock()
+	defer c.offering.Unlock()
+	if err := cmp.Or(ctx.Err(), c.keepSettings("")); err != nil { // a sender that has gone may run its member again
+		return err
+	}
+	if err := c.publish(m); err != nil {
+		return err
+	}
+	c.log.Info("the service takes over the machine that an account has held", "machine", papers.Machine)
+	return c.finishMove()
+}
+
+func settingsText(s accounts.Settings) (text string) {
+	for _, one := range [][2]string{{"listen", s.Listen}, {"backup", s.Backup}, {"metrics", s.Metrics}} {
+		if one[1] != "" {
+			text += one[0] + ": " + strconv.Quote(one[1]) + "\n"
+		}
+	}
+	if s.LocalSources {
+		text += "local_sources: true\n"
+	}
+	return text
+}
+
+// canBackUp checks that the service can go on with a machine's backups in dir, which is "" for the default.
+func canBackUp(dir, machine string) error {
+	if dir == "" {
+		return nil
+	}
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		if strings.Contains(e.Name(), machine) {
+			f, closed := os.Open(filepath.Join(dir, e.Name()))
+			if err = cmp.Or(err, closed); closed == nil {
+				f.Close()
+			}
+		}
+	}
+	if err == nil {
+		try := filepath.Join(dir, ".okienko-try")
+		err = cmp.Or(durable.WriteFile(try, nil, 0o600), os.Remove(try))
+	}
+	if err != nil {
+		return fmt.Errorf("the service could not keep the backups in %s; give that folder to its account, or choose another: %w", dir, err)
+	}
+	return nil
+}
+
+// moved reports whether the received machine has been offered, and is not yet in its place.
+func (c *installedComputer) moved() bool {
+	papers, err := joining.Folder(c.arriving().Identity).Papers()
+	if err != nil {
+		return false
+	}
+	o, _ := c.accounts.Offer()
+	own, _ := joining.FolderIn(machinefile.DataBeside(c.file())).Papers() // it may have none
+	return o.Papers.Machine == papers.Machine && own.Machine != papers.Machine
+}
+
+// finishMove puts a machine that has been offered in its place.
+func (c *installedComputer) finishMove() error {
+	if !c.moved() {
+		return nil
+	}
+	data := machinefile.DataBeside(c.file())
+	var err error
+	if joining.Belongs(data) { // of a machine that was removed
+		var kept string
+		if kept, err = joining.SetAside(data, time.Now()); err == nil {
+			err = vault.Erase(kept)
+		}
+	}
+	for _, name := range []string{filepath.Base(c.file()), accounts.OfficeFile} {
+		if failed := durable.Rename(filepath.Join(c.received(), name), filepath.Join(c.home, name)); !errors.Is(failed, fs.ErrNotExist) {
+			err = errors.Join(err, failed)
+		}
+	}
+	if err = errors.Join(err, os.RemoveAll(data)); err == nil { // it has only logs
+		err = errors.Join(durable.Rename(c.arriving().Data, data), durable.SyncFolder(c.home))
+	}
+	if err != nil {
+		return fmt.Errorf("put the machine that has moved into %s: %w", c.home, err)
+	}
+	return nil
+}
+
+// errMoved is why an account's folder runs no member.
+var errMoved = errors.New("the computer's service runs this machine's member; start that service instead")
+
+// checkNotMoved refuses to run a member that the service runs.
+func checkNotMoved(ctx context.Context, file string, m config.Machine) error {
+	if _, borrowed := accounts.Borrowed(m.Data); borrowed || m.Joins && accounts.Of(file).Took(ctx, m.ID) {
+		return errMoved
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/cluster/member"
+	"okienko/internal/accounts"
+	"okienko/internal/background"
+	"okienko/internal/config"
+	"okienko/internal/durable"
+	"okienko/internal/enrol"
+	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/office"
+)
+
+// carryOut does what a window of any account orders.
+func (c *installedComputer) carryOut(ctx context.Context, call *accounts.Call) *accounts.Failure {
+	if call.Order.Do == accounts.Settle {
+		c.offering.Lock()
+		defer c.offering.Unlock()
+		return nil
+	}
+	c.busy.Lock()
+	defer c.busy.Unlock()
+	err := c.change(ctx, call)
+	if !c.moved() {
+		_ = os.RemoveAll(c.received()) // or else by the next order
+	}
+	if err = errors.Join(err, c.offer()); err == nil {
+		return nil
+	}
+	if call.Order.Do != accounts.Move { // its sender says so, and asks again and again
+		c.log.Warn("a window's order has failed", "order", call.Order.Do, "code", exitCode(err))
+	}
+	if failed := (*accounts.Failure)(nil); errors.As(err, &failed) {
+		return failed
+	}
+	return &accounts.Failure{Complaint: err.Error(), Code: exitCode(err)}
+}
+
+func (c *installedComputer) received() string { return filepath.Join(c.home, receivedIn) }
+
+func (c *installedComputer) change(ctx context.Context, call *accounts.Call) error {
+	m, err := config.ReadMachine(c.file())
+	if err != nil {
+		return err
+	}
+	o, folder := call.Order, joining.Folder(m.Identity)
+	switch {
+	case c.moved():
+		return errTaken(m)
+	case o.Do == accounts.Renew:
+		return renewAt(ctx, folder, o.At)
+	case o.Do == accounts.Finish:
+		return cluster.FinishFounding(folder)
+	case o.Do == accounts.Resume:
+		return resumeFounding(folder, call)
+	case !mayLeave(ctx, m, o):
+		return errTaken(m)
+	case o.Do == accounts.Move:
+		return c.takeOver(ctx, m, call)
+	}
+	if ctx, err = call.Receive(ctx, c.received()); err != nil {
+		return err
+	}
+	if o.Do == accounts.Rejoin {
+		return rejoin(ctx, m, call)
+	}
+	if err := c.keepSettings(""); err != nil {
+		return err
+	}
+	if o.Do == accounts.Found {
+		if err := c.takeOfficeFile(m); err != nil {
+			return err
+		}
+	}
+	return c.runSubcommand(ctx, call)
+}
+
+func errTaken(m config.Machine) error {
+	return &member.Fault{
+		Trouble: feed.WrongOffice, What: m.Data, Err: errors.New("this computer belongs to an office"),
+		Remedy: "Remove it there first. Nothing was changed.",
+	}
+}
+
+// mayLeave reports whether an order may replace the machine. Any account can give it, so it never takes
+// away one that works. A member also leaves a silent office only for one that has admitted it.
+func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
+	if !identity.Belongs(m) {
+		return true
+	}
+	id, _, err := identity.Load(&m)
+	if o.Do == accounts.Move || m.Member && o.Do != accounts.Rejoin || err != nil {
+		return false
+	}
+	if known, err := joining.Known(m.Data); err == nil {
+		id.SetIncarnation(known)
+	}
+	id.Spares = func(cluster.Peer) bool { return true }
+	return !cluster.Accepted(ctx, id, identity.Members(m))
+}
+
+// takeOfficeFile puts the office file that was sent, or none, in the place of an earlier one.
+func (c *installedComputer) takeOfficeFile(m config.Machine) error {
+	err := durable.Rename(filepath.Join(c.received(), accounts.OfficeFile), m.Office)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = os.Rename(m.Office, m.Office+".before")
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// runSubcommand carries out the order as a window without the service would.
+func (c *installedComputer) runSubcommand(ctx context.Context, call *accounts.Call) error {
+	args := call.Order.Args(filepath.Join(c.received(), accounts.BackupFile))
+	if args == nil {
+		return fmt.Errorf("the service knows no order %q; restart the computer after an upgrade", call.Order.Do)
+	}
+	var complaint bytes.Buffer
+	command := background.Command(ctx, c.service.self, append(args, c.file())...)
+	command.Stdin, command.Stderr = strings.NewReader(call.Order.Key+"\n"), &complaint
+	out, err := command.StdoutPipe()
+	if err == nil {
+		err = command.Start()
+	}
+	if err != nil {
+		return err
+	}
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		call.Say(lines.Text())
+	}
+	if command.Wait() != nil {
+		return &accounts.Failure{Complaint: complaint.String(), Code: command.ProcessState.ExitCode()}
+	}
+	return nil
+}
+
+func resumeFounding(folder joining.Folder, call *accounts.Call) error {
+	u, is, err := cluster.UnfinishedIn(folder)
+	if !is || err != nil {
+		return err
+	}
+	key, err := cluster.RenewUnfinished(folder)
+	if err == nil {
+		call.Say("Office: " + u.Office)
+		call.Say("Key: " + key)
+	}
+	return err
+}
+
+func rejoin(ctx context.Context, m config.Machine, call *accounts.Call) error {
+	id, _, err := cluster.LoadJoined(joining.Folder(m.Identity))
+	accepts := func(p joining.Papers) bool { return call.Order.Anyway || err != nil || id.SameOffice(p) }
+	if err := enrol.Stage(ctx, m, call.Order.Code, call.Order.At, func(digits string) { call.Say("Digits: " + digits) }, accepts); err != nil {
+		return err
+	}
+	return enrol.FinishStaged(m)
+}
+
+// renewAt fetches new credentials for a machine that has no member to do that.
+func renewAt(ctx context.Context, folder joining.Folder, at []string) error {
+	papers, err := folder.Papers()
+	if err != nil || papers.Keeps {
+		return err
+	}
+	keys, err := folder.Keys()
+	if err != nil {
+		return err
+	}
+	next, err := joining.Newcomer{Key: keys.Machine, Level: office.Level}.Renew(ctx, papers.Authorities, at...)
+	if err != nil {
+		return err
+	}
+	next.Via = papers.Via
+	return folder.Keep(next)
+}

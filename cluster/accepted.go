@@ -1,0 +1,22 @@
+package cluster
+
+import "context"
+
+// Accepted reports whether any of the members is in contact with the office, and serves this machine.
+func Accepted(ctx context.Context, id *Identity, members []Member) bool {
+	ctx, cancel := context.WithTimeout(ctx, dialFor+quietFor)
+	defer cancel()
+	answers := make(chan bool, len(members))
+	for _, m := range members {
+		go func() {
+			beat, err := Ask(ctx, id, m)
+			answers <- err == nil && beat.Current
+		}()
+	}
+	for range members {
+		if <-answers {
+			return true
+		}
+	}
+	return false
+}

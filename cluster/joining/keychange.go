@@ -1,0 +1,114 @@
+package joining
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+
+	"okienko/internal/durable"
+)
+
+// A member whose keys ordinary accounts have had replaces them, and keeps its name.
+const (
+	openFile   = "open"       // a hash of those keys, so that it can never mean their successors
+	nextFolder = "next"       // the new keys; the change is decided once their credentials are there
+	formerKey  = "former.key" // the old sealing key, for what is still encrypted to it
+)
+
+func (k KeyFiles) sum() []byte {
+	sum := sha256.Sum256(slices.Concat(k.Machine, k.Sealing))
+	return sum[:]
+}
+
+// MarkOpen records that ordinary accounts of the computer have had the present keys, or may have them.
+func (f Folder) MarkOpen() error {
+	files, err := f.KeyFiles()
+	if err == nil {
+		err = durable.WriteFile(f.path(openFile), files.sum(), 0o600)
+	}
+	if err != nil {
+		return fmt.Errorf("note in %s that accounts can read the keys: %w", f, err)
+	}
+	return nil
+}
+
+// OpenKeys returns the present keys, if they are those that MarkOpen has meant.
+func (f Folder) OpenKeys() (KeyFiles, bool) {
+	mark, err := durable.ReadFile(f.path(openFile))
+	if err != nil {
+		return KeyFiles{}, false
+	}
+	files, err := f.KeyFiles()
+	if err != nil || !bytes.Equal(mark, files.sum()) {
+		return KeyFiles{}, false
+	}
+	return files, true
+}
+
+// Distrust prepares an identity folder that an ordinary account has handed over: its keys are open, and
+// it chooses no others.
+func (f Folder) Distrust() error {
+	return errors.Join(os.RemoveAll(f.path(nextFolder)), os.RemoveAll(string(f.Windows())), f.MarkOpen())
+}
+
+// NextKeys returns the keys that are to replace the present ones, and the succession that says so.
+func (f Folder) NextKeys() (next Keys, succession []byte, err error) {
+	present, err := f.machineKey()
+	if err == nil {
+		next, err = Folder(f.path(nextFolder)).Keys()
+	}
+	if err == nil {
+		succession, err = issueSuccession(present, &next.Machine.PublicKey)
+	}
+	if err == nil {
+		err = durable.WriteFile(Folder(f.path(nextFolder)).path(successionFile), succession, 0o600)
+	}
+	return next, succession, err
+}
+
+// ChangeKeys decides for the next keys, whose credentials are p. former is the sealing key to keep, or "".
+// FinishKeyChange does the rest.
+func (f Folder) ChangeKeys(p Papers, former string) error {
+	if err := durable.WriteFile(f.path(formerKey), []byte(former), 0o600); err != nil {
+		return fmt.Errorf("keep the former sealing key: %w", err)
+	}
+	return Folder(f.path(nextFolder)).Keep(p)
+}
+
+// FinishKeyChange puts the next keys in place, if that was decided. It resumes after a power cut.
+func (f Folder) FinishKeyChange() error {
+	next := Folder(f.path(nextFolder))
+	if _, err := os.Stat(next.path(papersFile)); err != nil {
+		return nil
+	}
+	for _, name := range []string{machineKey, sealingKey, successionFile, papersFile} {
+		err := durable.Rename(next.path(name), f.path(name))
+		if err == nil || errors.Is(err, fs.ErrNotExist) {
+			err = durable.SyncFolder(string(f))
+		}
+		if err != nil {
+			return fmt.Errorf("put the new keys into %s: %w", f, err)
+		}
+	}
+	_, _ = os.Remove(string(next)), os.Remove(f.path(openFile)) // neither means anything now
+	return nil
+}
+
+// FormerSealingKey returns the sealing key that ChangeKeys has kept, or "".
+func (f Folder) FormerSealingKey() string {
+	key, _ := f.optional(formerKey) // without it, another member or the recovery key opens the secrets
+	return string(key)
+}
+
+// DestroyFormerSealingKey overwrites that key, if there is one.
+func (f Folder) DestroyFormerSealingKey() error {
+	key := f.FormerSealingKey()
+	if key == "" {
+		return nil
+	}
+	return errors.Join(overwrite(f.path(formerKey), string(make([]byte, len(key)))), os.Remove(f.path(formerKey)))
+}

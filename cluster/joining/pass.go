@@ -1,0 +1,96 @@
+package joining
+
+import (
+	"crypto/ecdsa"
+	"crypto/x509"
+	"crypto/x509/pkix"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// A machine's own key makes two statements. Each has the form of a certificate, so that it travels in the
+// handshake and convinces a member whose register is behind.
+//
+// A pass lets another key speak as a window of the machine, and as nothing more. It is shown before the
+// machine's certificate, and outlives its renewals.
+//
+// A succession names the key that has replaced this one. The office's key cannot say that: whoever had
+// stolen it could then take the place of any machine.
+const (
+	passUnit       = "window"
+	successionUnit = "succession"
+)
+
+func statement(unit, about string) *x509.Certificate {
+	return &x509.Certificate{
+		SerialNumber: serial(), Subject: pkix.Name{OrganizationalUnit: []string{unit}, SerialNumber: about},
+		NotBefore: time.Unix(0, 0), NotAfter: time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC), // no end, by RFC 5280
+	}
+}
+
+func hasUnit(c *x509.Certificate, unit string) bool {
+	return slices.Equal(c.Subject.OrganizationalUnit, []string{unit})
+}
+
+func signedWith(c, by *x509.Certificate) bool {
+	return by.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil
+}
+
+// IssuePass returns a pass for a window's key.
+func IssuePass(machine *ecdsa.PrivateKey, window *ecdsa.PublicKey) ([]byte, error) {
+	template := statement(passUnit, "")
+	pass, err := sign(template, template, window, machine)
+	if err != nil {
+		return nil, fmt.Errorf("sign the pass of the windows: %w", err)
+	}
+	return pass.Raw, nil
+}
+
+// WithoutPass returns what a peer has shown from its machine's certificate on, and whether a pass came
+// before that.
+func WithoutPass(shown []*x509.Certificate) (rest []*x509.Certificate, window bool, err error) {
+	if len(shown) == 0 || !hasUnit(shown[0], passUnit) {
+		return shown, false, nil
+	}
+	if len(shown) == 1 || !signedWith(shown[0], shown[1]) {
+		return nil, true, errors.New("the window's pass is not of the machine that it names")
+	}
+	return shown[1:], true, nil
+}
+
+func issueSuccession(former *ecdsa.PrivateKey, next *ecdsa.PublicKey) ([]byte, error) {
+	about, err := keyName(next)
+	if err != nil {
+		return nil, err
+	}
+	template := statement(successionUnit, about)
+	c, err := sign(template, template, &former.PublicKey, former)
+	if err != nil {
+		return nil, fmt.Errorf("sign the machine's next key: %w", err)
+	}
+	return c.Raw, nil
+}
+
+// FormerKey returns the fingerprint of the key that key has replaced, if a succession among shown proves it.
+func FormerKey(key any, shown ...*x509.Certificate) string {
+	for _, c := range shown {
+		if !hasUnit(c, successionUnit) {
+			continue
+		}
+		if name, err := keyName(key); err == nil && c.Subject.SerialNumber == name && signedWith(c, c) {
+			sum := KeyHash(c)
+			return hex.EncodeToString(sum[:])
+		}
+	}
+	return ""
+}
+
+// keyName returns a public key's fingerprint, as the register has it.
+func keyName(key any) (string, error) {
+	der, err := x509.MarshalPKIXPublicKey(key)
+	sum := KeyHash(&x509.Certificate{RawSubjectPublicKeyInfo: der})
+	return hex.EncodeToString(sum[:]), err
+}
