@@ -167,6 +167,9 @@ func (i *Identity) Install(papers joining.Papers) error {
 // Proof returns the current certificate and roots.
 func (i *Identity) Proof() Proof { return *i.proof.Load() }
 
+// Succession returns the proof that the machine's key has replaced another, or nil.
+func (i *Identity) Succession() []byte { return i.proof.Load().succession }
+
 // Self returns this machine as its peers see it.
 func (i *Identity) Self() Peer { return PeerWith(i.proof.Load().Pair.Leaf) }
 

@@ -65,7 +65,7 @@ func (c *Client) SharesFiles(p Peer) bool {
 	c.routes.mu.Lock()
 	defer c.routes.mu.Unlock()
 	entry, known := c.routes.entry(p.Machine)
-	return p.Role.Trusted() && (!known || entry.Belongs() && entry.Key == p.Key)
+	return p.Role.Trusted() && (!known || entry.Belongs() && p.Has(entry.Key))
 }
 
 // Identity returns the machine that the client speaks for.

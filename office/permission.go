@@ -172,6 +172,7 @@ var permissions = []Permission{
 	// Machines. A member's automatic commands and a machine's reports about itself need no
 	// sign-in.
 	free[machines.RegisterMachine](), free[machines.ReportMachine](), free[machines.ReportSetup](), free[machines.SeeProcess](),
+	free[machines.ReportKeys](),
 	everywhere[machines.FoundOffice](plan.EditMachines), everywhere[machines.RenameMachine](plan.EditMachines),
 	everywhere[machines.MarkStaysOn](plan.EditMachines), everywhere[machines.RevokeMachine](plan.EditMachines),
 	everywhere[machines.InviteMachine](plan.EditMachines), everywhere[machines.CountTry](plan.EditMachines),

@@ -37,7 +37,7 @@ func (s *State) checkDemotion(c Command) *queue.Refusal {
 		lists = append(lists, source.Link.To)
 	}
 	for _, to := range lists {
-		holders := slices.DeleteFunc(s.Machines.Present(), func(m machines.Machine) bool { return !m.SharesSecrets() || !slices.Contains(to, m.Recipient) })
+		holders := slices.DeleteFunc(s.Machines.Present(), func(m machines.Machine) bool { return !m.SharesSecrets() || !m.Opens(to) })
 		if len(holders) == 1 && holders[0].ID == set.Machine && set.Place.Fits(holders[0].Role) {
 			return &queue.Refusal{Code: machines.LastHolder, Facts: map[string]string{"machine": string(set.Machine)}}
 		}
@@ -55,6 +55,8 @@ func (s *State) needsTrust(sender machines.ID, c Command) bool {
 	case machines.RevokeMachine:
 		return !s.Machines.Relieved(c.Machine) // a manager has had it replaced
 	case machines.ReportMachine:
+		return c.Machine != sender
+	case machines.ReportKeys:
 		return c.Machine != sender
 	case machines.SeeProcess, machines.RaiseLevel, machines.BeginIncarnation:
 		return false // a leader's work, and a recovery, which the office's key signs
@@ -75,9 +77,9 @@ func (s *State) ChangesWhoMay(p plan.Plan) bool {
 
 // aboutPlaces reports whether c uses what came with the places of machines and the change of secrets.
 func aboutPlaces(c Command) bool {
-	placed := func(m machines.Machine) bool { return m.Place != "" || m.Exposed != "" }
+	placed := func(m machines.Machine) bool { return m.Place != "" || m.Exposed != "" || m.Keys != machines.Keys{} }
 	switch c := c.(type) {
-	case machines.SetPlace, machines.ChangeSecrets, signage.SealLink:
+	case machines.SetPlace, machines.ChangeSecrets, machines.ReportKeys, signage.SealLink:
 		return true
 	case machines.FoundOffice:
 		return c.Authority.Exposure != 0 || slices.ContainsFunc(c.Machines, placed)

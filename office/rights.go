@@ -32,6 +32,8 @@ func May(machine machines.ID, role machines.Role, c Command) bool {
 		return false // written directly to a recovered store, never sent
 	case machines.ReportMachine:
 		return c.Machine == machine
+	case machines.ReportKeys:
+		return c.Machine == machine
 	case machines.ReportSetup:
 		return c.Setup.Machine == machine
 	case machines.SeeProcess:

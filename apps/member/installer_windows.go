@@ -13,8 +13,10 @@ import (
 	"time"
 
 	"golang.org/x/sys/windows"
+	"golang.org/x/sys/windows/registry"
 	"golang.org/x/sys/windows/svc/mgr"
 
+	"okienko/cluster/joining"
 	"okienko/internal/background"
 	"okienko/internal/config"
 	"okienko/internal/durable"
@@ -29,18 +31,12 @@ func installerSteps() []subcommand {
 
 func afterInstall(flags *flag.FlagSet) func(context.Context, string) error {
 	answers := flags.String("answers", "", "an answer file to copy")
-	apart := flags.String("apart", "", "1 makes the member another machine than the computer's windows")
 	return func(ctx context.Context, name string) error {
-		if *apart == "1" && name == memberService {
-			if err := setApart(); err != nil {
-				return fmt.Errorf("install the member apart: %w", err)
-			}
-		}
 		folder := folderOf(name)
 		if err := prepareFolder(name); err != nil {
 			return fmt.Errorf("prepare %s: %w", folder, err)
 		}
-		if err := copyAnswers(*answers, folder); err != nil {
+		if err := copyAnswers(*answers, name); err != nil {
 			return err
 		}
 		// An office whose firewall or services are ruled by policy still gets its programs.
@@ -58,22 +54,10 @@ const webService = service.Name + "-web"
 const memberService = service.Name + "-member"
 
 func folderOf(name string) string {
-	switch _, unmarked := os.Stat(machinefile.ApartMark()); {
-	case name == webService:
+	if name == webService {
 		return filepath.Dir(machinefile.Web())
-	case name == memberService && unmarked == nil:
-		return machinefile.ApartFolder()
 	}
-	return machinefile.SharedFolder()
-}
-
-// setApart gives the member a folder of its own, unless that would leave the shared folder's machine
-// without a service.
-func setApart() error {
-	if _, err := os.Stat(filepath.Join(machinefile.SharedFolder(), "machine.yaml")); err == nil && !hasWindows() {
-		return nil
-	}
-	return durable.WriteFile(machinefile.ApartMark(), nil, 0o644)
+	return machinefile.SystemFolder()
 }
 
 // hasWindows reports whether a product with a window is installed, or may be.
@@ -96,10 +80,10 @@ func installedServices() ([]string, error) {
 // prepareFolder makes a service's folder. The web program's gets a machine file, unless it has one.
 func prepareFolder(name string) error {
 	switch folder := folderOf(name); {
-	case name == memberService && (folder == machinefile.ApartFolder() || !hasWindows()):
+	case name == memberService && !hasWindows():
 		return shareFolder(folder, memberAccess)
 	case name != webService:
-		return shareFolder(folder, sharedAccess)
+		return errors.Join(shareFolder(folder, sharedAccess), prepareServiceFolders())
 	}
 	if err := shareFolder(folderOf(name), webAccess); err != nil {
 		return err
@@ -108,6 +92,36 @@ func prepareFolder(name string) error {
 		return nil
 	}
 	return durable.WriteFile(machinefile.Web(), []byte("web:\r\n  listen: 127.0.0.1:8411\r\n"), 0o600)
+}
+
+// madeKey exists in the registry once an installer has made the service's folders.
+const madeKey = `Software\Okienko-service`
+
+// prepareServiceFolders makes the folder in which the service holds the machine, and then the one in which it
+// offers that to all users. Folders that no installer has made are set aside: any user can make one in
+// ProgramData, and would keep the files that they have put there.
+func prepareServiceFolders() error {
+	key, err := registry.OpenKey(registry.LOCAL_MACHINE, madeKey, registry.READ)
+	made := err == nil
+	if made {
+		key.Close()
+	} else if !errors.Is(err, registry.ErrNotExist) {
+		return err
+	}
+	for _, one := range [][2]string{{machinefile.ServiceFolder(), memberAccess}, {machinefile.AccountsFolder(), accountsAccess}} {
+		if _, err := os.Lstat(one[0]); err == nil && !made {
+			if _, err := joining.SetAside(one[0], time.Now()); err != nil {
+				return err
+			}
+		}
+		if err := shareFolder(one[0], one[1]); err != nil {
+			return fmt.Errorf("%s: %w", one[0], err)
+		}
+	}
+	if key, _, err = registry.CreateKey(registry.LOCAL_MACHINE, madeKey, registry.READ); err != nil {
+		return err
+	}
+	return key.Close()
 }
 
 // beforeRemoval runs when the product is removed for good, not when another version replaces it.
@@ -127,11 +141,16 @@ func purgeFolder(_ context.Context, own string) error {
 			return fmt.Errorf("%s stays, because %s uses it: remove that product with PURGE=1, too", folderOf(own), name)
 		}
 	}
-	folder := folderOf(own)
-	if err := os.RemoveAll(folder); err != nil || folder != machinefile.ApartFolder() {
+	if err := os.RemoveAll(folderOf(own)); err != nil || own == webService {
 		return err
 	}
-	return os.Remove(machinefile.ApartMark())
+	if err := errors.Join(os.RemoveAll(machinefile.AccountsFolder()), os.RemoveAll(machinefile.ServiceFolder())); err != nil {
+		return err
+	}
+	if err := registry.DeleteKey(registry.LOCAL_MACHINE, madeKey); !errors.Is(err, registry.ErrNotExist) {
+		return err
+	}
+	return nil
 }
 
 // sharedAccess lets the system and administrators do anything, and the service and whoever sits at
@@ -142,6 +161,9 @@ const sharedAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)" +
 
 // memberAccess is like sharedAccess, for a folder that no window uses: no user can read the member's secrets.
 const memberAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;;0x1201bf;;;NS)(A;OICIIO;0x1301bf;;;NS)"
+
+// accountsAccess is like memberAccess, and lets whoever sits at the computer read.
+const accountsAccess = memberAccess + "(A;OICI;0x1200a9;;;IU)"
 
 // webAccess is like sharedAccess, for the web program's service and no user.
 const webAccess = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;;0x1201bf;;;LS)(A;OICIIO;0x1301bf;;;LS)"
@@ -193,10 +215,11 @@ func openRealFolder(dir string) (windows.Handle, error) {
 
 // copyAnswers checks the answer file first, so that a mistake fails the installation instead of
 // leaving a machine that never joins.
-func copyAnswers(from, folder string) error {
+func copyAnswers(from, name string) error {
 	if from == "" {
 		return nil
 	}
+	folder := folderOf(name)
 	mistakes := filepath.Join(folder, "answers-mistakes.txt") // the installer's log takes no output
 	_ = os.Remove(mistakes)
 	if _, err := config.ReadAnswers(from); err != nil {
@@ -205,6 +228,9 @@ func copyAnswers(from, folder string) error {
 	text, err := durable.ReadFile(from)
 	if err != nil {
 		return err
+	}
+	if name != webService && machinefile.InstalledAccounts() != "" {
+		folder = machinefile.ServiceFolder()
 	}
 	return durable.WriteFile(machinefile.AnswersIn(folder), text, 0o600)
 }

@@ -58,15 +58,18 @@ func handOver(ctx context.Context, to accounts.Folder, m config.Machine) (moved 
 	return true, to.Follow(m)
 }
 
-// arriving returns the machine among the received files.
+// arrival is apart from the files of other orders, which are not checked.
+func (c *installedComputer) arrival() string { return filepath.Join(c.home, arrivesIn) }
+
+// arriving returns the machine that has arrived.
 func (c *installedComputer) arriving() config.Machine {
-	data := filepath.Join(c.received(), accounts.DataFolder)
+	data := filepath.Join(c.arrival(), accounts.DataFolder)
 	return config.Machine{Data: data, Identity: string(joining.FolderIn(data))}
 }
 
 // takeOver receives an account's machine.
 func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, call *accounts.Call) error {
-	ctx, err := call.Receive(ctx, c.received())
+	ctx, err := call.Receive(ctx, c.arrival())
 	if err != nil {
 		return err
 	}
@@ -76,7 +79,7 @@ func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, ca
 		return err
 	}
 	if before, _ := c.accounts.Offer(); before.Papers.Machine == papers.Machine {
-		return errors.Join(errTaken(own), os.RemoveAll(c.received()))
+		return errors.Join(errTaken(own), os.RemoveAll(c.arrival()))
 	}
 	if err := joining.Folder(m.Identity).Distrust(); err != nil {
 		return err
@@ -84,7 +87,7 @@ func (c *installedComputer) takeOver(ctx context.Context, own config.Machine, ca
 	if err := canBackUp(cmp.Or(s.Backup, member.ChosenBackupFolder(m.Data)), papers.Machine); err != nil && papers.Keeps {
 		return err
 	}
-	file := machinefile.In(c.received())
+	file := machinefile.In(c.arrival())
 	if err := machinefile.Write(file, settingsText(s)); err != nil {
 		return err
 	}
@@ -164,7 +167,7 @@ func (c *installedComputer) finishMove() error {
 		}
 	}
 	for _, name := range []string{filepath.Base(c.file()), accounts.OfficeFile} {
-		if failed := durable.Rename(filepath.Join(c.received(), name), filepath.Join(c.home, name)); !errors.Is(failed, fs.ErrNotExist) {
+		if failed := durable.Rename(filepath.Join(c.arrival(), name), filepath.Join(c.home, name)); !errors.Is(failed, fs.ErrNotExist) {
 			err = errors.Join(err, failed)
 		}
 	}

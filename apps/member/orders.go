@@ -34,8 +34,9 @@ func (c *installedComputer) carryOut(ctx context.Context, call *accounts.Call) *
 	c.busy.Lock()
 	defer c.busy.Unlock()
 	err := c.change(ctx, call)
+	_ = os.RemoveAll(c.received()) // or else by the next order
 	if !c.moved() {
-		_ = os.RemoveAll(c.received()) // or else by the next order
+		_ = os.RemoveAll(c.arrival())
 	}
 	if err = errors.Join(err, c.offer()); err == nil {
 		return nil

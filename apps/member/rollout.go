@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/machinefile"
@@ -15,12 +16,12 @@ import (
 
 // rollOut joins with the answer file, if there is one, and tells the windows if that fails.
 func (s *installedService) rollOut(ctx context.Context, file string) error {
-	switch _, unwritten := os.Stat(machinefile.In(machinefile.SystemFolder())); {
+	switch {
 	case s.computer == nil && (s.yields || machinefile.Accounts(file) != ""):
 		return nil // the computer's service does
 	case s.computer == nil:
-	case unwritten == nil && machinefile.ServiceFolder() == "":
-		return nil // IT staff have given the windows a machine file, for which the user's service joins
+	case windowsHaveMachine():
+		return nil
 	default:
 		s.computer.busy.Lock()
 		defer s.computer.busy.Unlock()
@@ -35,6 +36,15 @@ func (s *installedService) rollOut(ctx context.Context, file string) error {
 		return errors.Join(err, told.Change(func(m *config.Mistakes) { *m = now }))
 	}
 	return err
+}
+
+// windowsHaveMachine reports whether the machine file in the system's folder needs nothing of the computer's
+// service. On Linux, IT staff have written it and the user's service joins for it. On Windows it is the
+// users', and may belong to an office from before the service.
+func windowsHaveMachine() bool {
+	m, err := config.ReadMachine(machinefile.In(machinefile.SystemFolder()))
+	_, borrowed := accounts.Borrowed(m.Data)
+	return err == nil && (machinefile.ServiceFolder() == "" || !m.Joins || identity.Belongs(m) && !borrowed)
 }
 
 func (s *installedService) joinByAnswers(ctx context.Context) error {

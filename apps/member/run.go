@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/member/voters"
+	"okienko/internal/accounts"
 	"okienko/internal/clock"
 	"okienko/internal/config"
 	"okienko/internal/feed"
@@ -107,6 +108,7 @@ func configure(file string) (settings, member.Config, error) {
 		Identity: s.identity, Members: identity.MembersAsListed(s.machine), Plan: s.office, Log: log.With("member", s.machine.ID), Beacon: true,
 		Version: version.Text(), Backups: s.machine.Backup, Clock: clock.Now, LocalSources: s.machine.LocalSources,
 	}
+	_, c.AccountsRead = accounts.Of(file).Offer()
 	if settle, err := time.ParseDuration(os.Getenv(settleVariable)); err == nil && settle > 0 {
 		c.Voters = voters.Scaled(settle)
 	}
@@ -139,6 +141,9 @@ func runMember(ctx context.Context, file string) error {
 // runOnce runs the member until ctx is done or the member fails.
 func runOnce(ctx context.Context, file string) error {
 	s, c, err := configure(file)
+	if err == nil {
+		err = checkNotMoved(ctx, file, s.machine)
+	}
 	if err != nil {
 		return err
 	}

@@ -97,7 +97,7 @@ func TestTheServiceTellsTheWindowsWhyItDoesNotJoin(t *testing.T) {
 		if err := errors.Join(os.RemoveAll(s.answers), step.put()); err != nil {
 			t.Fatal(err)
 		}
-		err := s.rollOut(t.Context())
+		err := s.rollOut(t.Context(), "")
 		told := machinefile.AnswersFailure(machinefile.Data(s.args)).Read().Error()
 		if !strings.Contains(told, step.want) || (told == "") != (step.want == "") || (told == "") != (err == nil) {
 			t.Errorf("after %v the windows are told %q, want %q", err, told, step.want)

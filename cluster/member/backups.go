@@ -178,7 +178,7 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 	m.backups.making.Lock()
 	defer m.backups.making.Unlock()
 	folder, now := m.backups.place(), m.officeTime()
-	folder.Pace, folder.Secret = pace, m.secretKey()
+	folder.Pace, folder.Secret = pace, m.backupKey()
 	file, err := m.writeBackup(ctx, folder, now, update)
 	if ctx.Err() != nil {
 		return backup.File{}, context.Cause(ctx)
@@ -202,7 +202,7 @@ func (m *Member) backUp(ctx context.Context, update bool, pace int) (backup.File
 }
 
 func (m *Member) writeBackup(ctx context.Context, folder backup.Folder, now time.Time, update bool) (backup.File, error) {
-	folder.Secret = m.secretKey()
+	folder.Secret = m.backupKey()
 	index, state, err := m.machine.backupState()
 	if err != nil {
 		return backup.File{}, err

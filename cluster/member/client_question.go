@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"slices"
 
 	"okienko/cluster"
 	"okienko/office"
@@ -17,6 +18,7 @@ type asker struct {
 	Machine machines.ID
 	Role    machines.Role
 	Client  string
+	Window  bool // it has only a pass, even if its machine is a member
 }
 
 // A question is a request that a member answers outside the log. roles lists who may ask. tell may
@@ -91,12 +93,12 @@ var errRetry = errors.New("not now")
 func (m *Member) answer(w *clientConn, f cluster.Frame, reply func(cluster.Reply)) {
 	asked, err := cluster.ReadQuestion(f)
 	q, known := m.about[asked.About]
-	from := asker{w.peer.Machine, w.peer.Role, asked.Client}
+	from := asker{w.peer.Machine, w.peer.Role, asked.Client, w.peer.Window}
 	switch {
 	case err != nil || !known:
 		reply(cluster.Reply{Refused: "unknown_question"})
 		return
-	case !mayAsk(q.roles, from.Role):
+	case !mayAsk(q.roles, from.Role), from.Window && slices.Contains(memberQuestions, asked.About):
 		reply(cluster.Reply{Refused: "not_allowed"})
 		return
 	}

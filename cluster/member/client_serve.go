@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/joining"
 	"okienko/office/machines"
 )
 
@@ -47,7 +48,7 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		return
 	}
 	w.process, w.unpacks = cluster.ReadProcess(first), cluster.Unpacks(first)
-	if m.mayBeForged(w.peer, c.ConnectionState().PeerCertificates[0]) {
+	if shown, _, _ := joining.WithoutPass(c.ConnectionState().PeerCertificates); m.mayBeForged(w.peer, shown[0]) { // the handshake has checked them
 		return
 	}
 	m.meet(w.peer)
@@ -55,7 +56,7 @@ func (m *Member) serveWindow(c *tls.Conn) {
 		w.serveWeb()
 		return
 	}
-	w.forwarding = first.Number == followNothing && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
+	w.forwarding = first.Number == followNothing && !w.peer.Window && m.isMember(string(w.peer.Machine)) && m.port.sameIncarnation(w.peer.Incarnation)
 	w.serve(first.Number)
 }
 

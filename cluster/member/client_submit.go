@@ -46,7 +46,7 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 	}
 	if e.Origin == "" || !from.mayForward() {
 		e.Origin = string(from.peer.Machine)
-		if !office.May(from.peer.Machine, from.peer.Role, e.Command) {
+		if !office.May(from.peer.Machine, from.peer.Role, e.Command) || from.peer.Window && onlyFromMember(e.Command) {
 			answer.refuse(&queue.Refusal{Code: office.NotAllowed, Facts: map[string]string{"role": string(from.peer.Role)}})
 			return
 		}

@@ -36,6 +36,10 @@ type Config struct {
 
 	Preloaded *Preloaded // from MendAndLoad; nil means that Open loads the snapshot
 
+	// AccountsRead means that the computer has a service for its member, and that Dir is still where
+	// ordinary accounts can read it.
+	AccountsRead bool
+
 	LocalSources bool // the sources of screens may be servers on this machine
 
 	Version     string        // program version, for display

@@ -96,6 +96,9 @@ func (m *Member) due(s *office.State) []office.Command {
 	if c := m.reportDuty(&s.Machines); c != nil {
 		due = append(due, c)
 	}
+	if c := m.keysDuty(&s.Machines); c != nil {
+		due = append(due, c)
+	}
 	due = append(due, m.secretDuties(s)...)
 	due = append(due, m.authorityDuties(&s.Machines)...) // after the secrets: backups wait for this
 	if !m.leadsReady() {

@@ -60,7 +60,7 @@ func (m *Member) tellNeighbours(ctx context.Context, from asker, asked json.RawM
 	switch {
 	case json.Unmarshal(asked, &q) != nil || len(q.Addresses) > maxNeighbourAddresses:
 		return nil, errWrongRequest
-	case !q.PassedOn || !m.isMember(string(from.Machine)):
+	case !q.PassedOn || from.Window || !m.isMember(string(from.Machine)):
 		q.Machine = string(from.Machine)
 	}
 	others := m.screens.exchange(q.Neighbour, time.Now())

@@ -74,6 +74,7 @@ type Member struct {
 
 	madeAuthority atomic.Pointer[machines.Authority] // the last one created here; see keyOverwritten
 	place         placeState
+	own           ownKeys
 }
 
 // Open starts a member. Its error is a *Fault, which includes a remedy.
@@ -86,6 +87,7 @@ func Open(cfg Config) (*Member, error) {
 	m := &Member{
 		cfg: cfg, incoming: make(chan submission, 4*batchCommands), failed: make(chan *Fault, 1), started: time.Now(),
 	}
+	m.loadOwnKeys()
 	m.forward.waiting = make(map[uint64]reply)
 	m.directory = newDirectory(cfg.Identity, cfg.Members)
 	cfg.Identity.Process = cluster.NewProcess("member")
@@ -323,11 +325,13 @@ func (m *Member) isMember(machine string) bool {
 	return false
 }
 
-// watchPort closes the connections of removed machines as soon as their removal is in the log.
+// watchPort closes the connections of removed machines and replaced keys as soon as that is in the log.
 func (m *Member) watchPort(ctx context.Context) {
 	for {
 		changed := m.directory.changed()
-		m.port.hangUp(func(id machines.ID) bool { return m.removalReason(string(id)) != feed.NoTrouble })
+		m.port.hangUp(func(p cluster.Peer) bool {
+			return m.removalReason(string(p.Machine)) != feed.NoTrouble || m.directory.trusts(p) != nil
+		})
 		select {
 		case <-ctx.Done():
 			return

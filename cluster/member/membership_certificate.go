@@ -66,6 +66,7 @@ func (m *Member) keepIdentity(ctx context.Context) {
 			m.renew(ctx)
 			chance = anyFraction()
 		}
+		m.keepKeys(ctx)
 		select {
 		case <-ctx.Done():
 			return
@@ -168,7 +169,11 @@ func (m *Member) askRenewal(ctx context.Context, key *ecdsa.PrivateKey) (joining
 			return p, err
 		}
 	}
-	n := joining.Newcomer{Key: key, Level: office.Level, Clock: m.cfg.Clock, Dial: m.dialAny}
+	return m.askRenewalAs(ctx, joining.Newcomer{Key: key, Succession: m.cfg.Identity.Succession()})
+}
+
+func (m *Member) askRenewalAs(ctx context.Context, n joining.Newcomer) (joining.Papers, error) {
+	n.Level, n.Clock, n.Dial = office.Level, m.cfg.Clock, m.dialAny
 	var addresses []string
 	for _, a := range m.callable() {
 		addresses = append(addresses, a.Address)

@@ -86,6 +86,9 @@ func (h host) isOf(invitation, machine string) bool {
 // Renew issues a new certificate to the machine that is registered with the applicant's key.
 func (h host) Renew(ctx context.Context, a joining.Applicant) (joining.Papers, error) {
 	entry, known := h.m.directory.machineWithKey(a.Key)
+	if !known && a.Former != "" {
+		entry, known = h.m.directory.machineWithFingerprint(a.Former)
+	}
 	switch {
 	case !known:
 		return joining.Papers{}, joining.Refuse(joining.UnknownHere, a.Machine, nil)

@@ -74,7 +74,10 @@ func (d *directory) machineWithKey(key *ecdsa.PublicKey) (machines.Machine, bool
 	if err != nil {
 		return machines.Machine{}, false
 	}
-	fingerprint := fmt.Sprintf("%x", sha256.Sum256(der))
+	return d.machineWithFingerprint(fmt.Sprintf("%x", sha256.Sum256(der)))
+}
+
+func (d *directory) machineWithFingerprint(fingerprint string) (machines.Machine, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, m := range d.register {
@@ -136,7 +139,7 @@ func (d *directory) trusts(p cluster.Peer) error {
 	switch m, known := d.machine(string(p.Machine)); {
 	case known && !m.Belongs():
 		return fmt.Errorf("%s: %w", p.Machine, errRemoved)
-	case known && m.Key != p.Key:
+	case known && !p.Has(m.Key):
 		return fmt.Errorf("another machine is registered as %s: one is a copy of the other", p.Machine)
 	}
 	return nil
@@ -145,7 +148,7 @@ func (d *directory) trusts(p cluster.Peer) error {
 // knows reports whether the peer is registered with its key and not revoked.
 func (d *directory) knows(p cluster.Peer) bool {
 	m, known := d.machine(string(p.Machine))
-	return known && m.Belongs() && m.Key == p.Key
+	return known && m.Belongs() && p.Has(m.Key)
 }
 
 // addresses returns a machine's possible addresses, likeliest first.

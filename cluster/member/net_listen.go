@@ -38,7 +38,7 @@ type port struct {
 
 	mu       sync.Mutex // guards what follows
 	listener net.Listener
-	conns    map[net.Conn]machines.ID // the peer; empty until authenticated
+	conns    map[net.Conn]cluster.Peer // zero until authenticated
 	shut     bool
 	took     bool // a Raft connection has been accepted
 	open     sync.WaitGroup
@@ -61,7 +61,7 @@ func openPort(cfg Config) (*port, error) {
 	}
 	return &port{
 		listener: listener, identity: cfg.Identity,
-		raft: make(chan net.Conn), conns: make(map[net.Conn]machines.ID),
+		raft: make(chan net.Conn), conns: make(map[net.Conn]cluster.Peer),
 	}, nil
 }
 
@@ -168,12 +168,12 @@ func (p *port) dispatch(raw net.Conn) {
 	err := conn.HandshakeContext(ctx)
 	cancel()
 	protocol, peer := conn.ConnectionState().NegotiatedProtocol, cluster.PeerOf(conn)
-	member := err == nil && peer.Role != machines.Web && p.member(string(peer.Machine)) // even if a file lists it
+	member := err == nil && peer.Role != machines.Web && !peer.Window && p.member(string(peer.Machine)) // even if a file lists it
 	if member {
 		p.called(string(peer.Machine), raw.RemoteAddr())
 	}
 	switch {
-	case err != nil || !p.name(raw, peer.Machine):
+	case err != nil || !p.name(raw, peer):
 	case protocol == cluster.ProtocolWindow && p.removalReason(string(peer.Machine)) != feed.NoTrouble:
 		cluster.NewConnection(conn).SendRemoved(p.removalReason(string(peer.Machine)))
 	case protocol == cluster.ProtocolRaft && member && p.acceptRaft(peer.Incarnation):
@@ -236,28 +236,28 @@ func (p *port) track(c net.Conn) bool {
 	if p.shut {
 		return false
 	}
-	p.conns[c] = ""
+	p.conns[c] = cluster.Peer{}
 	p.open.Add(1)
 	return true
 }
 
 // name records a connection's peer and reports whether the connection is still open.
-func (p *port) name(c net.Conn, machine machines.ID) bool {
+func (p *port) name(c net.Conn, peer cluster.Peer) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	_, open := p.conns[c]
 	if open {
-		p.conns[c] = machine
+		p.conns[c] = peer
 	}
 	return open
 }
 
 // hangUp closes the connections of unwanted machines.
-func (p *port) hangUp(unwanted func(machines.ID) bool) {
+func (p *port) hangUp(unwanted func(cluster.Peer) bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for c, machine := range p.conns {
-		if machine != "" && unwanted(machine) {
+	for c, peer := range p.conns {
+		if peer.Machine != "" && unwanted(peer) {
 			c.Close()
 		}
 	}

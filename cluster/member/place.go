@@ -39,6 +39,15 @@ func (m *Member) sealingKey() string {
 // secretKey returns the key that opens secrets. A member in a public place has none, even while some are
 // still encrypted to it.
 func (m *Member) secretKey() string {
+	key := m.backupKey()
+	if former := m.own.former.Load(); key != "" && former != nil && *former != "" {
+		return key + "\n" + *former
+	}
+	return key
+}
+
+// backupKey is like secretKey, without a former key.
+func (m *Member) backupKey() string {
 	if !m.trusted() {
 		return ""
 	}

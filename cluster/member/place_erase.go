@@ -85,7 +85,11 @@ func (m *Member) keyIsNeeded() (needed bool) {
 
 // replaceSealingKey logs its result. reportDuty tells the register.
 func (m *Member) replaceSealingKey() error {
-	key, err := joining.FolderIn(m.cfg.Dir).ReplaceSealingKey(m.sealingKey())
+	key, err := "", m.identityFolder().DestroyFormerSealingKey()
+	if err == nil {
+		m.own.former.Store(nil)
+		key, err = m.identityFolder().ReplaceSealingKey(m.sealingKey())
+	}
 	switch {
 	case err == nil:
 		m.place.newKey.Store(&key)

@@ -1,23 +1,27 @@
 {{template "common.sh" .}}
-{{- if .System}}
 add_user() {
     getent group okienko >/dev/null || groupadd --system okienko
     getent passwd okienko >/dev/null ||
         useradd --system --gid okienko --home-dir /var/lib/okienko --no-create-home --shell /usr/sbin/nologin --comment Okienko okienko
+{{- if .System}}
     for group in lp dialout audio video render; do
         if getent group "$group" >/dev/null; then
             usermod --append --groups "$group" okienko
         fi
     done
-    install -d -m 0700 -o okienko -g okienko /var/lib/okienko
+{{- else}}
+    # Here the service offers the machine to every account. Rights that the administrator has narrowed stay.
+    [ -d {{.Accounts}} ] || install -d -m 0755 -o okienko -g okienko {{.Accounts}}
+{{- end}}
+    install -d -m 0700 -o okienko -g okienko /var/lib/{{.State}}
     # The invitation in it admits a machine to the office.
-    if [ -f /etc/okienko/answers.yaml ]; then
+    if [ -f /etc/okienko/answers.yaml ]{{if not .System}} && [ ! -e /etc/okienko/machine.yaml ]{{end}}; then
         chown root:okienko /etc/okienko/answers.yaml
         chmod 0640 /etc/okienko/answers.yaml
         chmod a+x /etc/okienko
     fi
 }
-
+{{if .System}}
 start() {
     systemctl --quiet enable {{.Units}}
     booted || return 0
@@ -37,6 +41,15 @@ start() {
     systemctl --quiet --global enable {{.Units}}
     for_users start {{.Units}}
 }
+
+# Earlier versions lacked this unit, so an upgrade enables it too, once.
+start_service() {
+    has systemctl && [ ! -e "$enabled-service" ] || return 0
+    systemctl --quiet enable {{.MemberUnit}}
+    : >"$enabled-service"
+    booted || return 0
+    systemctl start {{.MemberUnit}} || true
+}
 {{- end}}
 
 open_port() {
@@ -49,20 +62,16 @@ open_port() {
 }
 
 [ -d /etc/okienko ] || install -d -m 0755 /etc/okienko
-{{- if eq .Role "desk"}}
-# Here the accounts share a desk that keeps no log. Rights that the administrator has narrowed stay.
-[ -d /var/lib/okienko-desk ] || install -d -m 1777 /var/lib/okienko-desk
-{{- end}}
 update-alternatives --install /usr/bin/okienko-member okienko-member {{.Folder}}/okienko-member {{.Priority}}
 {{- if .HasWindow}} \
     --slave /usr/share/applications/pl.okienko.handbook.desktop okienko-handbook {{.Folder}}/handbook.desktop
 {{- end}}
-{{- if .System}}
 add_user
 if booted; then
     systemctl daemon-reload
 fi
-{{- else}}
+{{- if not .System}}
+start_service
 for_users daemon-reload
 {{- end}}
 

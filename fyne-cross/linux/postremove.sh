@@ -6,7 +6,7 @@ installed() {
     done
     return 1
 }
-{{if .System}}
+
 remove_user() {
     if uid=$(id -u okienko 2>/dev/null); then
         if booted; then
@@ -17,22 +17,23 @@ remove_user() {
     if getent group okienko >/dev/null; then
         groupdel okienko || true
     fi
-    # It fails on the folder itself if a disk is mounted there.
-    rm -rf /var/lib/okienko /run/okienko || true
 }
 
 if booted; then
     systemctl daemon-reload
 fi
+{{- if .System}}
 if [ "$1" = purge ] && ! installed kiosk hall member; then
-    remove_user
+    [ -e /var/lib/okienko-service ] || remove_user
+    # It fails on the folder itself if a disk is mounted there.
+    rm -rf /var/lib/okienko /run/okienko || true
 fi
 {{- else}}
 for_users daemon-reload
-{{- end}}
-{{- if eq .Role "desk"}}
-if [ "$1" = purge ]; then
-    rm -rf /var/lib/okienko-desk
+if [ "$1" = purge ] && ! installed desk admin; then
+    # The data of a removed kiosk, display or member may still belong to the user.
+    [ -e /var/lib/okienko ] || remove_user
+    rm -rf /var/lib/{{.State}} {{.Accounts}} || true
 fi
 {{- end}}
 if [ "$1" = purge ] && ! installed kiosk hall member desk admin; then

@@ -23,10 +23,14 @@ fi
 systemctl --quiet disable {{.Units}} || true
 {{- else}}
 for_users stop {{.Units}}
+if booted; then
+    systemctl stop {{.MemberUnit}} || true
+fi
 if has systemctl; then
+    systemctl --quiet disable {{.MemberUnit}} || true
     systemctl --quiet --global disable {{.Units}} || true
 fi
 {{- end}}
 close_port || echo "The firewall was not changed. Close TCP and UDP port 7411." >&2
 update-alternatives --remove okienko-member {{.Folder}}/okienko-member
-rm -f "$enabled"
+rm -f "$enabled"{{if not .System}} "$enabled-service"{{end}}

@@ -20,7 +20,26 @@ func packaged(p product) linuxProduct { return linuxProduct{p, "/usr/lib/okienko
 // System reports whether the product runs as a user of its own, and not as whoever is signed in.
 func (p linuxProduct) System() bool { return p.Unattended() || !p.HasWindow() }
 
-// Units returns the product's systemd units, with spaces.
+// MemberUnit returns the system unit that runs the product's member.
+func (p linuxProduct) MemberUnit() string {
+	if p.System() {
+		return "okienko-member.service"
+	}
+	return p.Package() + ".service"
+}
+
+// State returns that unit's folder below /var/lib.
+func (p linuxProduct) State() string {
+	if p.System() {
+		return "okienko"
+	}
+	return "okienko-service"
+}
+
+// Accounts returns the folder in which the unit of a desk or Management offers the machine to all accounts.
+func (linuxProduct) Accounts() string { return "/var/lib/okienko-accounts" }
+
+// Units returns the product's systemd units, with spaces: a user's, unless it is System.
 func (p linuxProduct) Units() string {
 	switch {
 	case p.Web():
@@ -111,10 +130,10 @@ func (p linuxProduct) systemFiles() []file {
 	if p.HasWindow() {
 		all = append(all, filled(p.Folder+"/handbook.desktop", "handbook.desktop"))
 	}
+	all = append(all, filled("/usr/lib/systemd/system/"+p.MemberUnit(), "member.service"))
 	if !p.System() {
-		return append(all, filled("/usr/lib/systemd/user/"+p.Units(), "user.service"))
+		return append(all, filled("/usr/lib/systemd/user/"+p.Units(), "user.service"), file{path: p.Folder + "/accounts", link: p.Accounts()})
 	}
-	all = append(all, filled("/usr/lib/systemd/system/okienko-member.service", "member.service"))
 	if p.Unattended() {
 		all = append(all,
 			filled("/usr/lib/systemd/system/"+p.Package()+".service", "session.service"),

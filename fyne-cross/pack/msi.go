@@ -63,7 +63,7 @@ func (i installer) packageCode() string { return i.Code("package " + i.Build.Str
 func (i installer) amendments() []string {
 	queries := []string{
 		// Other properties do not reach the elevated part of an installation.
-		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;APART;AUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
+		"UPDATE `Property` SET `Value`='OTHERVERSIONS;ANSWERS;AUTOSTART;PURGE' WHERE `Property`='SecureCustomProperties'",
 	}
 	if i.Unattended() {
 		queries = append(queries, "UPDATE `Component` SET `Condition`='AUTOSTART<>\"0\"' WHERE `Component`='Autostart'")

@@ -106,10 +106,8 @@ func TestInstallersAreWholeAndShareNoComponent(t *testing.T) {
 func TestPropertiesReachTheInstallersSteps(t *testing.T) {
 	i := sampleInstaller(t, "member", "0.3.7")
 	steps := strings.Join(parseWXS(t, i).values("CustomAction", "ExeCommand"), "\n")
-	for _, name := range []string{"ANSWERS", "APART"} {
-		if !strings.Contains(steps, `"[`+name+`]"`) || !strings.Contains(i.amendments()[0], ";"+name+";") {
-			t.Errorf("%s does not reach %q", name, steps)
-		}
+	if !strings.Contains(steps, `"[ANSWERS]"`) || !strings.Contains(i.amendments()[0], ";ANSWERS;") {
+		t.Errorf("ANSWERS does not reach %q", steps)
 	}
 }
 

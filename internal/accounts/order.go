@@ -41,7 +41,7 @@ type Settings struct {
 }
 
 // BackupFile is the name of the backup among the files of a Restore.
-const BackupFile = "restore.backup"
+const BackupFile = "backup"
 
 // IsInvitation reports whether Code is a full invitation rather than a short code.
 func (o Order) IsInvitation() bool { return strings.Contains(o.Code, ":") }

@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/apploop"
 	"okienko/internal/config"
+	"okienko/internal/feed"
 	"okienko/internal/firststart/flow"
 	"okienko/office"
 	"okienko/office/plan"
@@ -102,7 +103,7 @@ func TestABackupThatCannotBeUsed(t *testing.T) {
 	for problem, want := range map[error]string{
 		backup.ErrKey: "welcome.backup_key", backup.ErrDamaged: "welcome.backup_damaged", backup.ErrUnknown: "welcome.backup_damaged",
 	} {
-		if got := reason(exitError(t, 1), fmt.Errorf("x.backup: %w", problem).Error()); got != want {
+		if got := reason(fmt.Errorf("x.backup: %w", problem).Error(), feed.MemberStopped); got != want {
 			t.Errorf("the member's %q is told as %q", problem, got)
 		}
 	}

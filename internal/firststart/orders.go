@@ -44,7 +44,7 @@ func (s *start) order(ctx context.Context, o accounts.Order, files accounts.File
 	case errors.As(err, &failed):
 		return reason(failed.Complaint, supervisor.TroubleOf(failed.Code))
 	case errors.Is(err, accounts.ErrNoService):
-		return "welcome.no_service"
+		return "accounts.no_service"
 	}
 	return "welcome.cannot_store"
 }

@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/examples/lesznowola"
+	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/feed"
 	"okienko/internal/firststart/flow"
@@ -31,22 +32,19 @@ func exitError(t *testing.T, code int) error {
 func TestEveryFailureHasItsReason(t *testing.T) {
 	for _, c := range joining.Codes() {
 		complaint := joining.Refuse(c, "10.0.0.1:7411", errors.New("cause")).Error()
-		if got := reason(exitError(t, 1), complaint); got != "joining."+string(c) {
+		if got := reason(complaint, feed.MemberStopped); got != "joining."+string(c) {
 			t.Errorf("%s is told as %q", complaint, got)
 		}
 	}
 	for trouble, want := range map[feed.Trouble]string{
 		feed.PortTaken: "trouble.port_taken", feed.DiskFull: "trouble.disk_full", feed.WrongOffice: "trouble.wrong_office",
 	} {
-		if got := reason(exitError(t, supervisor.ExitCode(trouble)), "whatever"); got != want {
+		if got := reason("whatever", supervisor.Ended(exitError(t, supervisor.ExitCode(trouble)))); got != want {
 			t.Errorf("%s is told as %q", trouble, got)
 		}
 	}
-	if got := reason(exitError(t, 1), "join: no_such_code"); got != "welcome.cannot_store" {
+	if got := reason("join: no_such_code", feed.MemberStopped); got != "welcome.cannot_store" {
 		t.Errorf("an unknown failure is told as %q", got)
-	}
-	if got := reason(nil, ""); got != "" {
-		t.Errorf("no failure is told as %q", got)
 	}
 }
 
@@ -110,7 +108,7 @@ func TestABadOfficeFileIsNotTaken(t *testing.T) {
 }
 
 func TestALongTextIsNoCode(t *testing.T) {
-	if isInvitation("7KF-2MQ-X4D") || !isInvitation("okienko:04AB") {
+	if (accounts.Order{Code: "7KF-2MQ-X4D"}).IsInvitation() || !(accounts.Order{Code: "okienko:04AB"}).IsInvitation() {
 		t.Error("codes and texts are taken for each other")
 	}
 }

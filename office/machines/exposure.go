@@ -8,6 +8,7 @@ type Exposure struct {
 	Count   int          `json:"count"`
 	At      queue.Moment `json:"at"`
 	MailKey string       `json:"mail_key,omitempty"` // of the mail password then, which only a person can change
+	Owed    bool         `json:"owed,omitempty"`     // a member has since replaced open keys, and others have not yet
 }
 
 // ChangeSecrets has all secrets replaced, as after a theft.

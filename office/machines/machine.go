@@ -41,6 +41,7 @@ type Machine struct {
 
 	Place   Place  `json:"place,omitempty"`
 	Exposed string `json:"exposed,omitempty"` // its Recipient when it last lost its trust
+	Keys    Keys   `json:"keys,omitzero"`
 
 	Level   int    `json:"level"`             // the feature level of its program
 	Version string `json:"version,omitempty"` // program version, for display
@@ -85,6 +86,8 @@ func (m Machine) invalidField() string {
 		return "keeps"
 	case !m.Place.Fits(m.Role) || len(m.Exposed) > maxName:
 		return "place"
+	case max(len(m.Keys.Windows), len(m.Keys.Former)) > maxName:
+		return "keys"
 	case len(m.Name) > maxName || len(m.Version) > maxName || len(m.Recipient) > maxName || len(m.Serial) > maxName:
 		return "name"
 	case !hexadecimal(m.Key, 64):

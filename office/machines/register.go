@@ -157,7 +157,7 @@ func (c RevokeMachine) apply(s *State, at queue.Moment) ([]queue.Event, *queue.R
 		return nil, refuse(LastMachine, "machine", string(c.Machine))
 	}
 	m.Revoked = at
-	return append(s.endReplacement(m.ID), MachineRevoked{Machine: m.ID}), nil
+	return slices.Concat(s.endReplacement(m.ID), []queue.Event{MachineRevoked{Machine: m.ID}}, s.exposeIfOwed(at)), nil
 }
 
 // trustedMembersExcept counts the trusted members other than id. One must remain to hold the authority's

@@ -147,7 +147,7 @@ func (c ShareSecret) wrong(in Scene) string {
 // Kept reports whether any machine of the office can decrypt the secret.
 func (s Secret) Kept(m *machines.State) bool {
 	for _, one := range m.Present() {
-		if one.Recipient != "" && slices.Contains(s.To, one.Recipient) {
+		if one.Opens(s.To) {
 			return true
 		}
 	}
@@ -158,7 +158,7 @@ func (s Secret) Kept(m *machines.State) bool {
 // more.
 func (s *State) CloseDay() { s.DayKey = Secret{} }
 
-// Entitled returns the recipients of secrets: the clerks' and managers' machines, the machines
+// Entitled returns the recipients of secrets: the clerks' and managers' machines and windows, the machines
 // that hold the office's key, and the recovery key. It is empty if none of those machines has a
 // sealing key.
 func Entitled(s *machines.State) []string {
@@ -167,6 +167,9 @@ func Entitled(s *machines.State) []string {
 		works := m.Role == machines.Desk || m.Role == machines.Admin
 		if m.Recipient != "" && m.Copied == 0 && (works || m.Keeps && m.Trusted()) {
 			to = append(to, m.Recipient)
+		}
+		if m.Keys.Windows != "" && m.Copied == 0 && works {
+			to = append(to, m.Keys.Windows)
 		}
 	}
 	if len(to) > 0 && s.Recovery != "" {

@@ -138,7 +138,12 @@ var rules = []Rule{
 		return append(machineFacts(o, c.Machine), exposureFacts(o)...)
 	}),
 	of(func(o Office, _ machines.ChangeSecrets) []Fact { return exposureFacts(o) }),
-	of(func(o Office, c machines.RevokeMachine) []Fact { return machineFacts(o, c.Machine) }),
+	of(func(o Office, c machines.ReportKeys) []Fact {
+		return append(machineFacts(o, c.Machine), exposureFacts(o)...)
+	}),
+	of(func(o Office, c machines.RevokeMachine) []Fact {
+		return append(machineFacts(o, c.Machine), exposureFacts(o)...)
+	}),
 	of(func(o Office, c machines.RenewCertificate) []Fact { return machineFacts(o, c.Machine) }),
 	often(func(o Office, c machines.SeeProcess) []Fact { return machineFacts(o, c.Machine) }),
 	of(func(o Office, c machines.InviteMachine) []Fact { return invitationFacts(o, c.Invitation.ID) }),

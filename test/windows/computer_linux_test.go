@@ -16,6 +16,7 @@ import (
 const (
 	programFiles = "Program Files/Okienko"
 	programData  = "ProgramData/Okienko"
+	serviceData  = programData + "-service"
 	startMenu    = "users/root/AppData/Roaming/Microsoft/Windows/Start Menu/Programs/Okienko" // Wine ignores ALLUSERS here
 )
 

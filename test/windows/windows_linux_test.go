@@ -39,7 +39,7 @@ func TestFromRollOutToRemoval(test *testing.T) {
 	kiosk.windowReturnsAfter("a kill", func(window int) { t.must(syscall.Kill(window, syscall.SIGKILL)) })
 	kiosk.windowReturnsAfter("an upgrade", func(int) { kiosk.upgrade("kiosk") })
 	t.until("the upgraded kiosk's member", func() bool {
-		said, _ := kiosk.wine(kiosk.program("kiosk", "member"), "status", `C:\ProgramData\Okienko\machine.yaml`)
+		said, _ := kiosk.wine(kiosk.program("kiosk", "member"), "status", `C:\ProgramData\Okienko-service\machine.yaml`)
 		return strings.Contains(said, "current: true")
 	})
 	if second := o.take(kiosk); second.Number() == first.Number() {
@@ -48,7 +48,7 @@ func TestFromRollOutToRemoval(test *testing.T) {
 
 	kiosk.remove("newer", "kiosk")
 	kiosk.hasNoProduct()
-	if !kiosk.has(programData, "machine.yaml") {
+	if !kiosk.has(serviceData, "machine.yaml") {
 		t.Error("the data is gone, though nobody said PURGE=1")
 	}
 }
@@ -63,7 +63,9 @@ func (c *computer) hasNoProduct() {
 // joins waits until the service has used the answer file up.
 func (c *computer) joins() {
 	c.Helper()
-	c.until("the "+c.name+" to join", func() bool { return c.has(programData, "machine.yaml") && !c.has(programData, "answers.yaml") })
+	c.until("the "+c.name+" to join", func() bool {
+		return c.has(serviceData, "data", "identity", "papers.json") && !c.has(serviceData, "answers.yaml")
+	})
 }
 
 // windowReturnsAfter disturbs the kiosk's window, and waits until another shows the first page.
@@ -121,7 +123,7 @@ func TestHallAndManagerOpenAndLeaveNothing(test *testing.T) {
 		}
 		c.remove("newer", product.role, "PURGE=1")
 		c.hasNoProduct()
-		if c.has(programData) {
+		if c.has(programData) || c.has(serviceData) {
 			c.Errorf("purging the %s has left the data", product.role)
 		}
 	}

@@ -75,6 +75,8 @@ func (m Model) placeAlarms() (all []page.Block) {
 			add(phrase.T("place.file."+c.FileHeld, "Name", nameOf(one)))
 		case one.PlaceUnsaid() && m.hasPlace(one.Role, one.Keeps):
 			add(phrase.T("place.alarm_unsaid", "Name", nameOf(one)))
+		case one.OpenToAccounts():
+			add(phrase.T("accounts.alarm_open", "Name", nameOf(one)))
 		}
 	}
 	if gone, some := m.removedWithSecrets(); some {

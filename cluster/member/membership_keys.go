@@ -1,0 +1,118 @@
+package member
+
+import (
+	"context"
+	"sync/atomic"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// On an installed computer the member has a folder of its own, and its windows have other keys. A member
+// whose keys ordinary accounts have had says so, and replaces them once it is in such a folder.
+
+// ownKeys is what a member knows of who holds its keys.
+type ownKeys struct {
+	windows string                 // their recipient; empty if they share the member's folder
+	open    atomic.Bool            // its folder marks the present keys as open
+	former  atomic.Pointer[string] // the sealing key before the present one
+}
+
+func (m *Member) identityFolder() joining.Folder { return joining.FolderIn(m.cfg.Dir) }
+
+func (m *Member) loadOwnKeys() {
+	folder := m.identityFolder()
+	former := folder.FormerSealingKey()
+	_, open := folder.OpenKeys()
+	m.own.windows = folder.WindowsRecipient()
+	m.own.open.Store(open)
+	m.own.former.Store(&former)
+}
+
+// keepKeys marks the keys as open, or replaces them, when that is due.
+func (m *Member) keepKeys(ctx context.Context) {
+	entry, known := m.directory.machine(m.cfg.ID)
+	if !known || !m.current() {
+		return
+	}
+	var err error
+	switch apart, old := m.own.windows != "", m.level() < queue.WayBackLevel; {
+	case m.own.open.Load():
+		if apart && !old && entry.Keys.Open && !entry.MustErase() && m.officeCanSign() {
+			err = m.changeKeys(ctx)
+		}
+	case apart && old, // older members know no pass, so the windows need the member's keys
+		m.cfg.AccountsRead && !old && m.identityFolder().Joined(): // it may move now
+		err = m.identityFolder().MarkOpen()
+		m.own.open.Store(err == nil)
+	}
+	if err != nil && ctx.Err() == nil {
+		m.cfg.Log.Warn("this member still has keys that accounts of its computer may know, and tries again", "error", err)
+	}
+}
+
+// changeKeys replaces the machine's key and its sealing key. Others accept the new key by its succession
+// until keysDuty has told the register, and the old sealing key stays for what is encrypted to it.
+func (m *Member) changeKeys(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, renewFor)
+	defer cancel()
+	folder := m.identityFolder()
+	next, succession, err := folder.NextKeys()
+	if err != nil {
+		return err
+	}
+	papers, err := m.askRenewalAs(ctx, joining.Newcomer{Key: next.Machine, Succession: succession})
+	if err != nil {
+		return err
+	}
+	former := ""
+	if m.trusted() {
+		former = m.sealingKey()
+	}
+	if err := folder.ChangeKeys(papers, former); err != nil {
+		return err
+	}
+	identity, _, err := cluster.LoadJoined(folder)
+	if err != nil {
+		return err
+	}
+	m.own.former.Store(&former)
+	m.place.newKey.Store(&next.Sealing)
+	if err := m.cfg.Identity.Replace(identity.Proof()); err != nil {
+		return err
+	}
+	m.own.open.Store(false)
+	m.cfg.Log.Info("this member has replaced the keys that accounts of its computer may know")
+	return nil
+}
+
+// keysDuty returns the command that tells the register who holds this member's keys, if it says otherwise.
+func (m *Member) keysDuty(s *machines.State) office.Command {
+	entry, known := s.Machine(machines.ID(m.cfg.ID))
+	c := machines.ReportKeys{Machine: entry.ID, Windows: m.own.windows}
+	c.Open = m.own.open.Load() || m.cfg.AccountsRead // read in the reverse order of changeKeys
+	c.Key = m.cfg.Identity.Self().Key
+	c.Recipient = joining.RecipientOf(m.sealingKey())
+	if !known || !entry.Belongs() || !entry.Keeps || s.Level < queue.WayBackLevel || c.Recipient == "" ||
+		c.Key == entry.Key && c.Windows == entry.Keys.Windows && c.Open == entry.Keys.Open {
+		return nil
+	}
+	return c
+}
+
+// onlyFromMember reports whether c could give a window what its machine's member has.
+func onlyFromMember(c office.Command) bool {
+	switch c.(type) {
+	case machines.ReportMachine, machines.ReportKeys, machines.RegisterMachine:
+		return true
+	}
+	return false
+}
+
+// memberQuestions are those that a machine asks as a member.
+var memberQuestions = []string{
+	aboutNewKey, aboutKeys, aboutNewFile, cluster.AboutDiffers, cluster.AboutBefore, cluster.AboutReadmit, cluster.AboutLeaving, cluster.AboutReturn,
+}

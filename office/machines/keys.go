@@ -1,0 +1,67 @@
+package machines
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// Keys is what the register knows of who holds a member's keys on its computer.
+type Keys struct {
+	Windows string `json:"windows,omitempty"` // the Recipient of its windows, if they have their own
+	Open    bool   `json:"open,omitempty"`    // ordinary accounts can read the member's keys, or could
+	Former  string `json:"former,omitempty"`  // its Recipient before it replaced such keys
+}
+
+// ReportKeys is how a member of an installed computer tells who has its keys, or that it has new ones.
+type ReportKeys struct {
+	Machine   ID     `json:"machine"`
+	Key       string `json:"key"`
+	Recipient string `json:"recipient"`
+	Windows   string `json:"windows,omitempty"`
+	Open      bool   `json:"open,omitempty"`
+}
+
+// Kind names the command in the log.
+func (ReportKeys) Kind() string { return "report_keys" }
+
+func (c ReportKeys) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusal) {
+	m, refusal := s.present(c.Machine)
+	switch {
+	case refusal != nil:
+		return nil, refusal
+	case !m.Keeps:
+		return nil, wrongField("keeps")
+	case !hexadecimal(c.Key, 64):
+		return nil, wrongField("key")
+	case c.Recipient == "" || len(c.Recipient) > maxName || len(c.Windows) > maxName:
+		return nil, wrongField("recipient")
+	case slices.ContainsFunc(s.Machines, func(other Machine) bool { return other.ID != m.ID && other.Key == c.Key }):
+		return nil, refuse(KeyInUse, "machine", string(m.ID))
+	}
+	if c.Key != m.Key {
+		if m.Trusted() {
+			m.Keys.Former, s.Exposure.Owed = m.Recipient, true
+		}
+		m.Key, m.Recipient = c.Key, c.Recipient
+	}
+	m.Keys.Windows, m.Keys.Open = c.Windows, c.Open
+	return append([]queue.Event{MachineChanged{Machine: m.ID}}, s.exposeIfOwed(at)...), nil
+}
+
+// exposeIfOwed has the secrets changed once the last trusted member with open keys has replaced them or is
+// gone. Earlier it would cost everybody a new PIN for nothing.
+func (s *State) exposeIfOwed(at queue.Moment) []queue.Event {
+	if !s.Exposure.Owed || slices.ContainsFunc(s.Machines, Machine.OpenToAccounts) {
+		return nil
+	}
+	return []queue.Event{s.expose(at)}
+}
+
+// OpenToAccounts reports whether ordinary accounts of the machine's computer can get at the office's secrets.
+func (m Machine) OpenToAccounts() bool { return m.Keys.Open && m.SharesSecrets() }
+
+// Opens reports whether the machine's member can decrypt what is encrypted to these recipients.
+func (m Machine) Opens(to []string) bool {
+	return m.Recipient != "" && slices.Contains(to, m.Recipient) || m.Keys.Former != "" && m.Trusted() && slices.Contains(to, m.Keys.Former)
+}
