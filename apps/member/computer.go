@@ -24,7 +24,7 @@ import (
 
 // What the service's folder holds besides the machine file and the data.
 const (
-	computerLock = "lock"  // several products each bring a service
+	computerLock = "lock"          // several products each bring a service
 	receivedIn   = "received"      // the files of the order under way
 	arrivesIn    = "arriving"      // those of a machine that moves here
 	settingsFile = "settings.yaml" // those of the answer file, for the windows

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -42,6 +43,9 @@ type computer struct {
 	name string
 	dir  string
 	file string
+
+	program string // if empty, this test's
+	env     []string
 }
 
 func newComputer(t *testing.T, name string) *computer {
@@ -69,9 +73,15 @@ type program struct {
 // start starts the program with a subcommand. The flags precede the machine file.
 func (c *computer) start(order string, flags ...string) *program {
 	c.t.Helper()
+	return c.launch(order, append(flags, c.file)...)
+}
+
+// launch is like start, without the machine file.
+func (c *computer) launch(order string, args ...string) *program {
+	c.t.Helper()
 	p := &program{changed: make(chan struct{}), ended: make(chan struct{})}
-	p.Cmd = exec.Command(os.Args[0], append(append([]string{order}, flags...), c.file)...)
-	p.Env = append(os.Environ(), asProgram+"=1")
+	p.Cmd = exec.Command(cmp.Or(c.program, os.Args[0]), append([]string{order}, args...)...)
+	p.Env = append(append(os.Environ(), asProgram+"=1"), c.env...)
 	p.Dir = c.dir
 	out, err := p.StdoutPipe()
 	if err != nil {

@@ -33,6 +33,9 @@ func handOver(ctx context.Context, to accounts.Folder, m config.Machine) (moved 
 	if _, marked := joining.Folder(m.Identity).OpenKeys(); !some || o.Keys != nil || !m.Joins || m.Member && !marked {
 		return false, nil
 	}
+	if err := to.Await(ctx); err != nil {
+		return false, err
+	}
 	held, err := supervisor.Hold(ctx, m.Data)
 	if err != nil {
 		return false, err
@@ -47,11 +50,7 @@ func handOver(ctx context.Context, to accounts.Folder, m config.Machine) (moved 
 	if err != nil {
 		return false, err
 	}
-	order := accounts.Order{Do: accounts.Move, Settings: accounts.Settings{Backup: m.Backup, Metrics: m.Metrics, LocalSources: m.LocalSources}}
-	if !m.Anywhere {
-		order.Settings.Listen = m.Listen
-	}
-	err = to.Ask(ctx, order, files, nil)
+	err = to.Ask(ctx, accounts.Order{Do: accounts.Move, Settings: accounts.SettingsOf(m)}, files, nil)
 	if !to.Took(context.WithoutCancel(ctx), m.ID) {
 		return false, err
 	}

@@ -21,6 +21,7 @@ import (
 	"okienko/internal/enrol"
 	"okienko/internal/feed"
 	"okienko/internal/identity"
+	"okienko/internal/machinefile"
 	"okienko/office"
 )
 
@@ -81,6 +82,11 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 	if err := c.keepSettings(""); err != nil {
 		return err
 	}
+	if o.Settings != (accounts.Settings{}) {
+		if err := c.takeSettings(o.Settings); err != nil {
+			return err
+		}
+	}
 	if o.Do == accounts.Found {
 		if err := c.takeOfficeFile(m); err != nil {
 			return err
@@ -111,6 +117,18 @@ func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
 	}
 	id.Spares = func(cluster.Peer) bool { return true }
 	return !cluster.Accepted(ctx, id, identity.Members(m))
+}
+
+// takeSettings replaces the machine file, unless the new one would have a mistake.
+func (c *installedComputer) takeSettings(s accounts.Settings) error {
+	file := machinefile.In(c.received())
+	if err := machinefile.Write(file, settingsText(s)); err != nil {
+		return err
+	}
+	if _, err := config.ReadMachine(file); err != nil {
+		return err
+	}
+	return durable.Rename(file, c.file())
 }
 
 // takeOfficeFile puts the office file that was sent, or none, in the place of an earlier one.

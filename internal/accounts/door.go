@@ -104,6 +104,18 @@ func (f Folder) Ask(ctx context.Context, o Order, files Files, said func(line st
 	return errors.Join(ErrNoService, err)
 }
 
+// Await waits a moment until the service answers. At boot it starts at the same time as its caller.
+func (f Folder) Await(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, knockIn)
+	defer cancel()
+	for {
+		if err := f.Ask(ctx, Order{Do: Settle}, nil, nil); err == nil || ctx.Err() != nil {
+			return err
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
 // Took reports whether the service has taken over a machine, whose old folder must then run no member.
 func (f Folder) Took(ctx context.Context, machine string) bool {
 	if _, some := f.Offer(); !some {

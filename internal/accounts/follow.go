@@ -88,8 +88,8 @@ func (o Offer) begin(m config.Machine) error {
 			return err
 		}
 	}
-	if o.Settings != "" {
-		if _, err := machinefile.Create(o.Settings); err != nil {
+	if file := machinefile.In(filepath.Dir(m.Data)); o.Settings != "" && machinefile.DataBeside(file) == m.Data {
+		if err := machinefile.Write(file, o.Settings); err != nil {
 			return err
 		}
 	}

@@ -1,6 +1,10 @@
 package accounts
 
-import "strings"
+import (
+	"strings"
+
+	"okienko/internal/config"
+)
 
 // What a window can order. The first four are subcommands of the member program.
 const (
@@ -32,12 +36,21 @@ type Order struct {
 	Settings Settings `json:"settings,omitzero"`
 }
 
-// Settings are those of a machine that moves.
+// Settings are those of an account's machine file that concern the member.
 type Settings struct {
 	Listen       string `json:"listen,omitempty"`
 	Backup       string `json:"backup,omitempty"`
 	Metrics      string `json:"metrics,omitempty"`
 	LocalSources bool   `json:"local_sources,omitempty"`
+}
+
+// SettingsOf returns those that m sets.
+func SettingsOf(m config.Machine) Settings {
+	s := Settings{Backup: m.Backup, Metrics: m.Metrics, LocalSources: m.LocalSources}
+	if m.Listen != config.UsualListen {
+		s.Listen = m.Listen
+	}
+	return s
 }
 
 // BackupFile is the name of the backup among the files of a Restore.

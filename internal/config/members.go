@@ -61,13 +61,16 @@ func (v value) membership(m *Machine) {
 	}
 }
 
+// UsualListen is where the member of a machine that joins by code listens, unless its file says otherwise.
+const UsualListen = "0.0.0.0:" + port
+
 // joins handles a machine that joins by code. By default it listens on all interfaces.
 func (v value) joins(m *Machine) {
 	if _, written := v.places["member"]; written {
 		v.reportAt("member", phrase.T("mistake.member_later"))
 	}
 	if m.Listen == "" {
-		m.Listen = net.JoinHostPort("0.0.0.0", port)
+		m.Listen = UsualListen
 	}
 }
 

@@ -31,6 +31,7 @@ func (s *start) order(ctx context.Context, o accounts.Order, files accounts.File
 	if !serves {
 		return s.runMember(ctx, o.Args(files[accounts.BackupFile]), o.Key+"\n", said)
 	}
+	o.Settings = accounts.SettingsOf(s.machine)
 	err := service.Ask(ctx, o, files, said)
 	if err == nil && o.Do != accounts.Rejoin { // that window has its files open, and restarts
 		err = service.Follow(s.machine)

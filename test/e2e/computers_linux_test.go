@@ -127,9 +127,9 @@ func (o *computers) saveScreens() string {
 }
 
 // admits adds another computer: its user types the code, and both users compare six digits.
-func (n *newcomer) admits(other *newcomer, role machines.Role) {
+func (n *newcomer) admits(other *newcomer, role machines.Role, keys ...string) {
 	n.t.Helper()
-	code := n.asksForCode(other.name, role)
+	code := n.asksForCode(other.name, role, keys...)
 	n.savePicture("admin-code")
 
 	other.start()

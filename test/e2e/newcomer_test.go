@@ -219,8 +219,8 @@ func (n *newcomer) letsIn(other *newcomer, address string) {
 	n.compares(other)
 }
 
-// asksForCode adds a computer, and reads the code for it.
-func (n *newcomer) asksForCode(name string, role machines.Role) string {
+// asksForCode adds a computer, and reads the code for it. keys answer what the form asks after the role.
+func (n *newcomer) asksForCode(name string, role machines.Role, keys ...string) string {
 	n.t.Helper()
 	n.sees("Ratuj urząd", "F6") // below the list of computers
 	n.presses("F2")
@@ -230,7 +230,7 @@ func (n *newcomer) asksForCode(name string, role machines.Role) string {
 	for range slices.Index(machines.Roles(), role) + 1 {
 		n.presses("Right")
 	}
-	n.presses("Return")
+	n.presses(append(keys, "Return")...)
 	n.sees("wpisz ten kod")
 	return n.copies(9, codeAlphabet, isCode)
 }

@@ -61,10 +61,13 @@ func (c *Computer) Connect(ctx context.Context, width, height int) (err error) {
 }
 
 // Begin starts a program without arguments, as if from its icon.
-func (c *Computer) Begin(program string, env ...string) (p *Process, err error) {
+func (c *Computer) Begin(program string, env ...string) (*Process, error) { return c.Run(env, program) }
+
+// Run starts a command on the computer.
+func (c *Computer) Run(env []string, program string, args ...string) (p *Process, err error) {
 	env = append(append(c.Env(), "HOME="+c.Home, "XDG_CONFIG_HOME="+filepath.Join(c.Home, ".config")), env...)
 	err = c.host.Inside(func() error {
-		p, err = c.lab.Start(c.Name, env, program)
+		p, err = c.lab.Start(c.Name, env, program, args...)
 		return err
 	})
 	return p, err

@@ -33,7 +33,10 @@ func placeScenes() map[string]flow.Model {
 	unsaid, held := town(), health()
 	unsaid.Machines.Machines[2].Place, unsaid.People.SwitchedOff = "", morning.Add(-time.Hour)
 	held.Machines[0].FileHeld = "people"
+	open := town()
+	open.Machines.Machines[0].Keys.Open, open.Machines.Machines[0].Recipient = true, "age1"
 	return map[string]flow.Model{
+		"accounts-read": window(open, health()),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
 		"roll-displays": window(town(), health(), press("more"), way("roll_out"), choose("role", 2), choose("stands", 1)),
 		"place-alarms":  window(unsaid, held, pick("m-3")),

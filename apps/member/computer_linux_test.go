@@ -1,0 +1,373 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/accounts"
+	"okienko/internal/config"
+	"okienko/internal/identity"
+	"okienko/internal/machinefile"
+	"okienko/internal/supervisor"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/test/loopback"
+)
+
+// installation is a computer with a package. Its own machine file is the service's.
+type installation struct {
+	*computer
+	accounts accounts.Folder
+	service  *program
+}
+
+func succeed(t *testing.T, errs ...error) {
+	t.Helper()
+	if err := errors.Join(errs...); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func await(t *testing.T, what string, ok func() bool) {
+	t.Helper()
+	for until := time.Now().Add(patience); !ok(); time.Sleep(50 * time.Millisecond) {
+		if time.Now().After(until) {
+			t.Fatalf("waited in vain for %s", what)
+		}
+	}
+}
+
+func install(t *testing.T, name string) *installation {
+	t.Helper()
+	programs := t.TempDir()
+	i := &installation{computer: newComputer(t, name), accounts: accounts.Folder(filepath.Join(programs, "accounts"))}
+	i.program = filepath.Join(programs, "okienko-member")
+	if os.Link(os.Args[0], i.program) != nil {
+		text, err := os.ReadFile(os.Args[0])
+		syscall.ForkLock.RLock() // a child that inherits the open file would make it busy
+		err = errors.Join(err, os.WriteFile(i.program, text, 0o700))
+		syscall.ForkLock.RUnlock()
+		succeed(t, err)
+	}
+	succeed(t, os.Mkdir(string(i.accounts), 0o755))
+	i.env = []string{"OKIENKO_HOME=" + i.dir}
+	return i
+}
+
+// boot starts the service, and waits until it takes orders.
+func (i *installation) boot() *installation {
+	i.t.Helper()
+	i.service = i.launch("service", "-home", i.dir, "-answers", filepath.Join(i.dir, "answers.yaml"))
+	await(i.t, "the service of "+i.name, func() bool { return i.accounts.Await(i.t.Context()) == nil })
+	return i
+}
+
+func (i *installation) shutDown() {
+	_ = i.service.Process.Signal(syscall.SIGTERM)
+	<-i.service.ended
+}
+
+// orders gives an order as a window does, and returns the output.
+func (i *installation) orders(o accounts.Order, files accounts.Files) (said string, err error) {
+	err = i.accounts.Ask(i.t.Context(), o, files, func(line string) { said += line + "\n" })
+	return said, err
+}
+
+// founds makes an office of the example, and returns its recovery key.
+func (i *installation) founds() string {
+	i.t.Helper()
+	_, err := i.orders(accounts.Order{Do: accounts.Found, Name: i.name, Office: "Urząd"}, accounts.Files{accounts.OfficeFile: officeWithPeople(i.t, i.t.TempDir())})
+	said, resumeErr := i.orders(accounts.Order{Do: accounts.Resume}, nil)
+	_, finishErr := i.orders(accounts.Order{Do: accounts.Finish}, nil)
+	succeed(i.t, err, resumeErr, finishErr)
+	_, key, _ := strings.Cut(said, "Key: ")
+	return strings.TrimSpace(key)
+}
+
+// officeWithPeople writes an office file into dir. With people, the office has a secret for their PINs.
+func officeWithPeople(t *testing.T, dir string) string {
+	t.Helper()
+	file := filepath.Join(dir, "office.yaml")
+	example, err := os.ReadFile("../../examples/lesznowola/office.yaml")
+	succeed(t, err, os.WriteFile(file, append(example, "\npeople:\n  anna: {name: Anna, grants: [{role: manager}]}\n"...), 0o600))
+	return file
+}
+
+// account returns a user's view of the computer.
+func (i *installation) account() *computer {
+	i.t.Helper()
+	home := i.t.TempDir()
+	c := &computer{t: i.t, name: "a user of " + i.name, dir: filepath.Join(home, "okienko"), program: i.program, env: []string{"XDG_CONFIG_HOME=" + home}}
+	c.file = machinefile.In(c.dir)
+	succeed(i.t, machinefile.Write(c.file, "listen: "+loopback.Address()+"\n"))
+	return c
+}
+
+// opens does what a window does at its start, and returns its machine.
+func (i *installation) opens(account *computer) settings {
+	i.t.Helper()
+	succeed(i.t, i.accounts.Follow(account.machine()))
+	s, err := read(account.file)
+	succeed(i.t, err)
+	return s
+}
+
+func (c *computer) machine() config.Machine {
+	c.t.Helper()
+	m, err := config.ReadMachine(c.file)
+	succeed(c.t, err)
+	return m
+}
+
+// invitation returns one for a desk, as an answer file does.
+func (c *computer) invitation(flags ...string) accounts.Order {
+	c.t.Helper()
+	file := filepath.Join(c.t.TempDir(), "answers.yaml")
+	succeed(c.t, os.WriteFile(file, []byte(c.must("invite", append([]string{"-name", "desk", "-role", "desk", "-places", "2"}, flags...)...)), 0o600))
+	a, err := config.ReadAnswers(file)
+	succeed(c.t, err)
+	return accounts.Order{Do: accounts.Join, Code: a.Invitation, At: a.At}
+}
+
+// sees waits until the office, as a window of s follows it, satisfies ok.
+func sees(t *testing.T, s settings, what string, ok func(facts) bool) facts {
+	t.Helper()
+	v := visit(s)
+	defer v.Close()
+	defer func() {
+		if f := v.now(); t.Failed() {
+			t.Logf("the window sees incarnation %d, the PINs' secret for %v, and %+v", f.office.Incarnation, f.people.Pepper.To, f.office.Machines)
+		}
+	}()
+	await(t, what, func() bool { return v.now().office.Office != "" && ok(v.now()) })
+	return v.now()
+}
+
+func opensWith(box []byte, key string) bool {
+	_, err := joining.Open(box, key)
+	return err == nil
+}
+
+func opensOfficeKey(f facts, key string) bool {
+	roots, _ := joining.Certificates([][]byte{f.office.Authorities[len(f.office.Authorities)-1].Certificate})
+	_, err := joining.OpenAuthority(f.office.SealedKey(), key, roots)
+	return err == nil
+}
+
+// speaksRaft reports whether a member keeps a Raft connection of this identity open.
+func speaksRaft(t *testing.T, id *cluster.Identity, to cluster.Member) bool {
+	conn, err := id.DialTLS(t.Context(), to.Address, to.ID, cluster.ProtocolRaft)
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	_ = conn.SetReadDeadline(time.Now().Add(3 * time.Second))
+	_, err = io.Copy(io.Discard, conn)
+	return errors.Is(err, os.ErrDeadlineExceeded)
+}
+
+func isRefused(err error) bool {
+	var refused *cluster.RefusedError
+	return errors.As(err, &refused) && refused.Code == string(office.NotAllowed)
+}
+
+func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {
+	t.Parallel()
+	back, desk := install(t, "back office").boot(), install(t, "desk").boot()
+	back.founds()
+	manager := back.account()
+	boss := back.opens(manager)
+	_, err := desk.orders(manager.invitation(), nil)
+	succeed(t, err)
+
+	window := desk.opens(desk.account())
+	own, err := read(desk.file)
+	succeed(t, err)
+	f := sees(t, window, "the window to open the PINs' secret", func(f facts) bool {
+		return opensWith(f.people.Pepper.Box, window.identity.SealingKey()) && opensOfficeKey(f, own.identity.SealingKey())
+	})
+	if all := f.office.Present(); len(all) != 2 || !all[1].Keeps || all[1].Keys.Open || f.office.Exposure.Count > 0 {
+		t.Errorf("the office has %+v, after %d changes of secrets", all, f.office.Exposure.Count)
+	}
+	if opensOfficeKey(f, window.identity.SealingKey()) || opensOfficeKey(f, boss.identity.SealingKey()) {
+		t.Error("a window opens the office's key")
+	}
+
+	first := identity.Members(boss.machine)[0]
+	if !speaksRaft(t, own.identity, first) || speaksRaft(t, window.identity, first) {
+		t.Error("Raft is not for the member alone")
+	}
+	if err := cluster.AskMember(t.Context(), own.identity, first, "keys", nil, nil); isRefused(err) {
+		t.Errorf("the member is refused the vault: %v", err)
+	}
+	if err := cluster.AskMember(t.Context(), window.identity, first, "keys", nil, nil); !isRefused(err) {
+		t.Errorf("a window asks for the vault: %v", err)
+	}
+	v := visit(window)
+	defer v.Close()
+	entry, mine := f.office.Present()[1], joining.RecipientOf(window.identity.SealingKey())
+	for _, c := range []office.Command{
+		machines.ReportMachine{Machine: entry.ID, Recipient: mine, Level: office.Level},
+		machines.ReportKeys{Machine: entry.ID, Key: strings.Repeat("a", 64), Recipient: mine},
+	} {
+		if answer, err := v.Do(t.Context(), c); err != nil || answer.Refusal == nil || answer.Refusal.Code != office.NotAllowed {
+			t.Errorf("a window's %s: %+v, %v", c.Kind(), answer, err)
+		}
+	}
+	manager.refuses("service runs this machine's member", "run")
+
+	for _, do := range []string{accounts.Join, accounts.Found, accounts.Restore, accounts.Admit, accounts.Rejoin, accounts.Move} {
+		if _, err := desk.orders(accounts.Order{Do: do, SetAside: true, Anyway: true}, nil); err == nil || !strings.Contains(err.Error(), "belongs to an office") {
+			t.Errorf("%s at a member that works: %v", do, err)
+		}
+	}
+
+	// Once removed it joins again, and every account follows.
+	account := desk.account()
+	desk.opens(account)
+	manager.must("revoke", "-machine", string(entry.ID))
+	await(t, "the removal to be offered", func() bool { o, _ := desk.accounts.Offer(); return o.Removed && o.Keys == nil })
+	again := manager.invitation("-keeps-log=false")
+	again.SetAside = true
+	_, err = desk.orders(again, nil)
+	succeed(t, err)
+	if now := desk.opens(account); now.machine.ID == window.machine.ID || now.machine.Member {
+		t.Errorf("after joining again the account is %s, a member: %t", now.machine.ID, now.machine.Member)
+	}
+	account.must("machines")
+}
+
+func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {
+	t.Parallel()
+	old := install(t, "old").boot()
+	key := old.founds()
+	manager := old.account()
+	sees(t, old.opens(manager), "the office's secrets", func(f facts) bool { return len(f.people.Pepper.To) == 3 })
+	manager.must("backup")
+	backups, err := filepath.Glob(filepath.Join(old.dir, "data", "backups", "*.backup"))
+	succeed(t, err)
+	old.shutDown()
+
+	next := install(t, "next").boot()
+	_, err = next.orders(accounts.Order{Do: accounts.Restore, Key: key, Name: "next"}, accounts.Files{accounts.BackupFile: slices.Max(backups)})
+	succeed(t, err)
+	restored := next.opens(next.account())
+	sees(t, restored, "the window to open the PINs' secret", func(f facts) bool {
+		return f.office.Incarnation == 1 && opensWith(f.people.Pepper.Box, restored.identity.SealingKey())
+	})
+
+	third := install(t, "third").boot()
+	_, err = third.orders(accounts.Order{Do: accounts.Admit, Key: key, Name: "third", At: []string{restored.machine.Local()}}, nil)
+	succeed(t, err)
+	admitted := third.opens(third.account())
+	sees(t, admitted, "the window to open the PINs' secret", func(f facts) bool { return opensWith(f.people.Pepper.Box, admitted.identity.SealingKey()) })
+}
+
+// The only member, and so the only holder of the secrets, is in a user's home.
+func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
+	t.Parallel()
+	i := install(t, "back office")
+	anna := i.account()
+	officeWithPeople(t, anna.dir)
+	anna.must("new", "-anyway")
+	i.boot()
+	users := anna.launch("service", "-answers", filepath.Join(anna.dir, "none"))
+	before, err := read(anna.file)
+	succeed(t, err)
+	was := sees(t, before, "the member to say that its keys are open", func(f facts) bool {
+		_, marked := joining.Folder(before.machine.Identity).OpenKeys()
+		return marked && f.office.Machines[0].OpenToAccounts() && f.people.Pepper.Shared()
+	})
+
+	succeed(t, supervisor.Stop(t.Context(), before.machine.Data)) // as the manager's order to restart does
+	await(t, "a pass for the windows", func() bool { o, _ := i.accounts.Offer(); return o.Keys != nil && len(o.Keys.Pass) > 0 })
+	window := i.opens(anna)
+	f := sees(t, window, "new secrets", func(f facts) bool {
+		return f.office.Exposure.Count == 1 && f.people.Pepper.Exposure == 1 && len(f.office.Authorities) == 1 && !f.office.IsExposed(f.office.Authorities[0])
+	})
+	if m := f.office.Machines; len(m) != 1 || m[0].ID != was.office.Machines[0].ID || m[0].Keys.Open {
+		t.Errorf("the office has %+v", m)
+	}
+	if former := f.people.Pepper.Former; len(former) != 1 || former[0].ID != was.people.Pepper.ID {
+		t.Errorf("the PINs of before would not work: %+v", former)
+	}
+	old := before.identity.SealingKey()
+	if opensOfficeKey(f, old) || opensWith(f.people.Pepper.Box, old) || !opensWith(f.people.Pepper.Box, window.identity.SealingKey()) {
+		t.Error("the secrets are not for the new keys alone")
+	}
+	if _, err := cluster.Ask(t.Context(), before.identity, identity.Members(window.machine)[0]); err == nil {
+		t.Error("the old key is still served")
+	}
+	entries, _ := os.ReadDir(before.machine.Data)
+	for _, e := range entries {
+		if name := e.Name(); !slices.Contains([]string{"identity", "logs", "folder.lock", "worked.json"}, name) && !strings.HasPrefix(name, "supervisor.") {
+			t.Errorf("%s has stayed with the account", name)
+		}
+	}
+	if strings.Contains(users.text(), "WARN") {
+		t.Errorf("the user's service said:\n%s", users.text())
+	}
+	i.shutDown()
+	i.boot()
+	i.opens(anna)
+	anna.must("open-day")
+}
+
+// The offer decides which of two copies is the machine, whenever the power fails.
+func TestAMoveThatWasCutOff(t *testing.T) {
+	t.Parallel()
+	for _, offered := range []bool{false, true} {
+		i := install(t, "back office")
+		anna := i.account()
+		anna.must("new", "-anyway", "-empty")
+		m, arrival := anna.machine(), filepath.Join(i.dir, arrivesIn)
+		papers, err := joining.Folder(m.Identity).Papers()
+		succeed(t, err, os.CopyFS(arrival, os.DirFS(anna.dir)), joining.FolderIn(filepath.Join(arrival, "data")).Distrust())
+		if offered {
+			o, err := accounts.OfferOf((&installedComputer{home: i.dir}).arriving())
+			succeed(t, err, i.accounts.Publish(o))
+			anna.refuses("service runs this machine's member", "run")
+		}
+		i.boot()
+		ctx, cancel := context.WithTimeout(t.Context(), patience)
+		defer cancel()
+		if i.accounts.Took(ctx, papers.Machine) != offered || identity.Belongs(i.machine()) != offered {
+			t.Fatalf("offered %t: the service has decided otherwise", offered)
+		}
+		if offered {
+			i.says(i.service, "msg=running")
+		} else {
+			anna.says(anna.start("run"), "msg=running")
+		}
+	}
+}
+
+func TestTheAnswerFileReachesEveryAccount(t *testing.T) {
+	t.Parallel()
+	back, desk := newComputer(t, "back office"), install(t, "desk")
+	back.must("new", "-anyway", "-empty")
+	back.says(back.start("run"), "running")
+	answers := back.must("invite", "-name", "any", "-role", "desk", "-keeps-log=false", "-places", "2") + "listen: " + loopback.Address() + "\ndesk: {number: 3}\n"
+	succeed(t, os.WriteFile(filepath.Join(desk.dir, "answers.yaml"), []byte(answers), 0o600))
+	desk.boot()
+	await(t, "an offer", func() bool { o, _ := desk.accounts.Offer(); return o.Keys != nil })
+	for range 2 {
+		account := desk.account()
+		if s := desk.opens(account); s.machine.Desk == nil || s.machine.Member {
+			t.Errorf("an account is %+v", s.machine)
+		}
+		if list := account.must("machines"); strings.Count(list, "m-") != 2 {
+			t.Errorf("the office has\n%s", list)
+		}
+	}
+}
