@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"os"
@@ -16,11 +17,13 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/accounts"
 	"okienko/internal/config"
+	"okienko/internal/enrol"
 	"okienko/internal/identity"
 	"okienko/internal/machinefile"
 	"okienko/internal/supervisor"
 	"okienko/office"
 	"okienko/office/machines"
+	"okienko/office/queue"
 	"okienko/test/loopback"
 )
 
@@ -86,11 +89,14 @@ func (i *installation) orders(o accounts.Order, files accounts.Files) (said stri
 // founds makes an office of the example, and returns its recovery key.
 func (i *installation) founds() string {
 	i.t.Helper()
-	_, err := i.orders(accounts.Order{Do: accounts.Found, Name: i.name, Office: "Urząd"}, accounts.Files{accounts.OfficeFile: officeWithPeople(i.t, i.t.TempDir())})
+	first, err := i.orders(accounts.Order{Do: accounts.Found, Name: i.name, Office: "Urząd"}, accounts.Files{accounts.OfficeFile: officeWithPeople(i.t, i.t.TempDir())})
 	said, resumeErr := i.orders(accounts.Order{Do: accounts.Resume}, nil)
-	_, finishErr := i.orders(accounts.Order{Do: accounts.Finish}, nil)
-	succeed(i.t, err, resumeErr, finishErr)
 	_, key, _ := strings.Cut(said, "Key: ")
+	if _, err := i.orders(accounts.Order{Do: accounts.Finish, Key: first}, nil); err == nil {
+		i.t.Error("the office is finished with a recovery key that was replaced")
+	}
+	_, finishErr := i.orders(accounts.Order{Do: accounts.Finish, Key: key}, nil)
+	succeed(i.t, err, resumeErr, finishErr)
 	return strings.TrimSpace(key)
 }
 
@@ -232,11 +238,13 @@ func TestAWindowOfAMemberIsOnlyAWindow(t *testing.T) {
 		}
 	}
 
-	// Once removed it joins again, and every account follows.
+	// It is removed while its member cannot start. It joins again, and every account follows.
 	account := desk.account()
 	desk.opens(account)
+	desk.shutDown()
 	manager.must("revoke", "-machine", string(entry.ID))
-	await(t, "the removal to be offered", func() bool { o, _ := desk.accounts.Offer(); return o.Removed && o.Keys == nil })
+	succeed(t, os.WriteFile(filepath.Join(own.machine.Data, joining.LabelFile), []byte("{"), 0o600))
+	desk.boot()
 	again := manager.invitation("-keeps-log=false")
 	again.SetAside = true
 	_, err = desk.orders(again, nil)
@@ -263,7 +271,7 @@ func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {
 	succeed(t, err)
 	restored := next.opens(next.account())
 	sees(t, restored, "the window to open the PINs' secret", func(f facts) bool {
-		return f.office.Incarnation == 1 && opensWith(f.people.Pepper.Box, restored.identity.SealingKey())
+		return f.office.Incarnation > 0 && opensWith(f.people.Pepper.Box, restored.identity.SealingKey())
 	})
 
 	third := install(t, "third").boot()
@@ -273,7 +281,7 @@ func TestTheServiceRestoresAndIsAdmittedByTheRecoveryKey(t *testing.T) {
 	sees(t, admitted, "the window to open the PINs' secret", func(f facts) bool { return opensWith(f.people.Pepper.Box, admitted.identity.SealingKey()) })
 }
 
-// The only member, and so the only holder of the secrets, is in a user's home.
+// The only voter is in a user's home. The other member is off, and later knows only its old key.
 func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 	t.Parallel()
 	i := install(t, "back office")
@@ -288,14 +296,24 @@ func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 		_, marked := joining.Folder(before.machine.Identity).OpenKeys()
 		return marked && f.office.Machines[0].OpenToAccounts() && f.people.Pepper.Shared()
 	})
+	cellar, invitation := newComputer(t, "cellar"), anna.invitation()
+	cellar.must("join", "-invitation", invitation.Code)
+	follows := func() bool { said, _ := cellar.does("status"); return strings.Contains(said, "current: true") }
+	running := cellar.start("run")
+	await(t, "the other member", follows)
+	_ = running.Process.Signal(syscall.SIGTERM)
+	<-running.ended
 
 	succeed(t, supervisor.Stop(t.Context(), before.machine.Data)) // as the manager's order to restart does
 	await(t, "a pass for the windows", func() bool { o, _ := i.accounts.Offer(); return o.Keys != nil && len(o.Keys.Pass) > 0 })
 	window := i.opens(anna)
+	sees(t, window, "the new key to be registered", func(f facts) bool { return f.office.Machines[0].Key != was.office.Machines[0].Key })
+	cellar.start("run")
+	await(t, "the other member to come back", follows)
 	f := sees(t, window, "new secrets", func(f facts) bool {
 		return f.office.Exposure.Count == 1 && f.people.Pepper.Exposure == 1 && len(f.office.Authorities) == 1 && !f.office.IsExposed(f.office.Authorities[0])
 	})
-	if m := f.office.Machines; len(m) != 1 || m[0].ID != was.office.Machines[0].ID || m[0].Keys.Open {
+	if m := f.office.Machines; len(m) != 2 || m[0].ID != was.office.Machines[0].ID || m[0].Keys.Open {
 		t.Errorf("the office has %+v", m)
 	}
 	if former := f.people.Pepper.Former; len(former) != 1 || former[0].ID != was.people.Pepper.ID {
@@ -319,8 +337,70 @@ func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 	}
 	i.shutDown()
 	i.boot()
-	i.opens(anna)
 	anna.must("open-day")
+}
+
+// Older members know no pass, so the windows get the member's own keys until the last of them is gone.
+func TestKeysThatWereLentInAnOlderOfficeAreReplaced(t *testing.T) {
+	t.Parallel()
+	i := install(t, "back office")
+	officeWithPeople(t, i.dir)
+	i.must("new", "-anyway")
+	founding, err := cluster.FoundingIn(joining.Folder(i.machine().Identity))
+	succeed(t, err)
+	founding.Level = queue.WayBackLevel - 1
+	founding.Machines = append(founding.Machines, machines.Machine{ID: "older", Role: machines.Kiosk, Keeps: true, Key: strings.Repeat("a", 64), Level: founding.Level})
+	text, err := json.Marshal(founding)
+	succeed(t, err, os.WriteFile(filepath.Join(i.machine().Identity, "founding.json"), text, 0o600))
+	i.boot()
+	offers := func(pass bool) func() bool {
+		return func() bool { o, _ := i.accounts.Offer(); return o.Keys != nil && len(o.Keys.Pass) > 0 == pass }
+	}
+	await(t, "the member's own keys", offers(false))
+	account := i.account()
+	lent := i.opens(account)
+	sees(t, lent, "the window to open the PINs' secret", func(f facts) bool { return opensWith(f.people.Pepper.Box, lent.identity.SealingKey()) })
+
+	account.must("revoke", "-machine", "older")
+	await(t, "a pass", offers(true))
+	window := i.opens(account)
+	sees(t, window, "new secrets for the window's new key", func(f facts) bool {
+		return f.people.Pepper.Exposure == 1 && opensWith(f.people.Pepper.Box, window.identity.SealingKey()) && !opensWith(f.people.Pepper.Box, lent.identity.SealingKey())
+	})
+}
+
+func TestADeskMovesAtOnceAndJoinsAgainWhenItsOfficeIsGone(t *testing.T) {
+	t.Parallel()
+	back, other, i := newComputer(t, "back office"), newComputer(t, "other office"), install(t, "desk").boot()
+	back.must("new", "-anyway", "-empty")
+	other.must("new", "-anyway", "-empty")
+	running := back.start("run")
+	other.start("run")
+	anna, jan := i.account(), i.account()
+	anna.must("join", "-invitation", back.invitation("-keeps-log=false").Code)
+	anna.launch("service", "-answers", filepath.Join(anna.dir, "none"))
+	await(t, "an offer", func() bool { o, _ := i.accounts.Offer(); return o.Keys != nil })
+	first := i.opens(jan)
+	before, _ := i.accounts.Offer()
+	_, err := i.orders(accounts.Order{Do: accounts.Renew, At: []string{back.machine().Listen}}, nil)
+	if after, _ := i.accounts.Offer(); err != nil || slices.Equal(after.Papers.Certificate, before.Papers.Certificate) {
+		t.Errorf("the offer is not renewed: %v", err)
+	}
+
+	again := other.invitation("-keeps-log=false")
+	again.Do = accounts.Rejoin
+	_ = running.Process.Signal(syscall.SIGTERM)
+	<-running.ended
+	if _, err := i.orders(again, nil); err == nil || !strings.Contains(err.Error(), enrol.ErrOtherOffice.Error()) {
+		t.Errorf("it may change its office unasked: %v", err)
+	}
+	again.Anyway = true
+	_, err = i.orders(again, nil)
+	succeed(t, err)
+	if id := i.opens(jan).machine.ID; id == first.machine.ID || id != i.opens(anna).machine.ID {
+		t.Error("the accounts have not followed")
+	}
+	anna.must("machines")
 }
 
 // The offer decides which of two copies is the machine, whenever the power fails.

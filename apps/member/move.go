@@ -184,7 +184,8 @@ var errMoved = errors.New("the computer's service runs this machine's member; st
 
 // checkNotMoved refuses to run a member that the service runs.
 func checkNotMoved(ctx context.Context, file string, m config.Machine) error {
-	if _, borrowed := accounts.Borrowed(m.Data); borrowed || m.Joins && accounts.Of(file).Took(ctx, m.ID) {
+	papers, missing := joining.Folder(m.Identity).Papers()
+	if _, borrowed := accounts.Borrowed(m.Data); borrowed || missing == nil && accounts.Of(file).Took(ctx, papers.Machine) {
 		return errMoved
 	}
 	return nil

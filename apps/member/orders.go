@@ -65,7 +65,7 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 	case o.Do == accounts.Renew:
 		return renewAt(ctx, folder, o.At)
 	case o.Do == accounts.Finish:
-		return cluster.FinishFounding(folder)
+		return finishFounding(folder, o.Key)
 	case o.Do == accounts.Resume:
 		return resumeFounding(folder, call)
 	case !mayLeave(ctx, m, o):
@@ -77,7 +77,7 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 		return err
 	}
 	if o.Do == accounts.Rejoin {
-		return rejoin(ctx, m, call)
+		return c.rejoin(ctx, m, call)
 	}
 	if err := c.keepSettings(""); err != nil {
 		return err
@@ -105,17 +105,20 @@ func errTaken(m config.Machine) error {
 // mayLeave reports whether an order may replace the machine. Any account can give it, so it never takes
 // away one that works. A member also leaves a silent office only for one that has admitted it.
 func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
-	if !identity.Belongs(m) {
+	if folder := joining.Folder(m.Identity); !folder.Joined() || folder.RemovalReason() != "" {
 		return true
 	}
 	id, _, err := identity.Load(&m)
-	if o.Do == accounts.Move || m.Member && o.Do != accounts.Rejoin || err != nil {
+	if o.Do == accounts.Move || err != nil {
 		return false
 	}
 	if known, err := joining.Known(m.Data); err == nil {
 		id.SetIncarnation(known)
 	}
 	id.Spares = func(cluster.Peer) bool { return true }
+	if m.Member && o.Do != accounts.Rejoin { // a member that cannot run has not heard of its removal
+		return cluster.CheckRemoved(ctx, id, identity.Members(m)) != nil
+	}
 	return !cluster.Accepted(ctx, id, identity.Members(m))
 }
 
@@ -181,12 +184,23 @@ func resumeFounding(folder joining.Folder, call *accounts.Call) error {
 	return err
 }
 
-func rejoin(ctx context.Context, m config.Machine, call *accounts.Call) error {
+// finishFounding checks the key on the paper first: a window of another account may have replaced it.
+func finishFounding(folder joining.Folder, key string) error {
+	u, is, err := cluster.UnfinishedIn(folder)
+	if _, recipient, _ := joining.ParseRecoveryKey(key); err == nil && is && recipient != u.Begin.Recovery {
+		return errors.New("the new office has another recovery key by now; start the program again to see it")
+	}
+	return cluster.FinishFounding(folder)
+}
+
+func (c *installedComputer) rejoin(ctx context.Context, m config.Machine, call *accounts.Call) error {
 	id, _, err := cluster.LoadJoined(joining.Folder(m.Identity))
 	accepts := func(p joining.Papers) bool { return call.Order.Anyway || err != nil || id.SameOffice(p) }
 	if err := enrol.Stage(ctx, m, call.Order.Code, call.Order.At, func(digits string) { call.Say("Digits: " + digits) }, accepts); err != nil {
 		return err
 	}
+	c.offering.Lock()
+	defer c.offering.Unlock()
 	return enrol.FinishStaged(m)
 }
 

@@ -23,6 +23,7 @@ func supervise(ctx context.Context, file string) error {
 		return fmt.Errorf("find this program: %w", err)
 	}
 	s := supervisor.Supervisor{Program: self, File: file, Data: m.Data, Settings: supervisor.Settings(file, m.Office), Window: os.Stdin}
+	s.Moved = func() bool { return checkNotMoved(ctx, file, m) != nil }
 	return s.Run(ctx)
 }
 

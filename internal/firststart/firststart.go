@@ -40,7 +40,7 @@ type start struct {
 	begun   bool // restart the program when the window closes
 	orders  sync.WaitGroup
 
-	founding string // the name of the office that waits for its recovery key to be on paper
+	founding, paper string // the name of the office that waits at the service, and its recovery key
 
 	mu  sync.Mutex // guards end
 	end context.CancelFunc

@@ -66,7 +66,7 @@ func (s *start) found(ctx context.Context, f flow.Found) {
 	case why != "":
 		s.loop.Send(flow.Failed{Why: why})
 	default:
-		s.founding = f.Office
+		s.founding, s.paper = f.Office, key
 		s.loop.Send(flow.Founded{Key: key})
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"strings"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
@@ -12,18 +13,23 @@ import (
 	"okienko/internal/firststart/flow"
 )
 
+// resumeFor is how long the first page waits for a service that is busy.
+const resumeFor = 5 * time.Second
+
 // unfinished returns the name of an office whose creation was interrupted while its recovery key
 // was shown, and generates a new key for it. If there is none, key is empty.
 func (s *start) unfinished() (office, key string) {
 	if _, serves := s.service(); serves {
-		s.order(context.Background(), accounts.Order{Do: accounts.Resume}, nil, func(line string) {
+		ctx, cancel := context.WithTimeout(context.Background(), resumeFor)
+		defer cancel()
+		s.order(ctx, accounts.Order{Do: accounts.Resume}, nil, func(line string) {
 			if word, value, _ := strings.Cut(line, ": "); word == "Key" {
 				key = value
 			} else {
 				office = value
 			}
 		})
-		s.founding = office
+		s.founding, s.paper = office, key
 		return office, key
 	}
 	folder := joining.Folder(s.machine.Identity)
@@ -40,7 +46,7 @@ func (s *start) unfinished() (office, key string) {
 // finish activates the new office, now that its recovery key is on paper.
 func (s *start) finish() flow.Msg {
 	if _, serves := s.service(); serves {
-		if why := s.order(context.Background(), accounts.Order{Do: accounts.Finish}, nil, nil); why != "" {
+		if why := s.order(context.Background(), accounts.Order{Do: accounts.Finish, Key: s.paper}, nil, nil); why != "" {
 			return flow.Failed{Why: why}
 		}
 		_ = os.Setenv(OfficeName, s.founding)

@@ -26,6 +26,8 @@ type Supervisor struct {
 	Settings string    // see Settings
 	Window   io.Reader // reaches EOF when the window is gone
 	Service  bool      // it is a system service, which windows leave running
+	// Moved, if set, is asked before each start whether the member now runs elsewhere.
+	Moved func() bool
 }
 
 // The supervisor's files in the data folder. lockFile is held while it runs, noteFile holds its
@@ -112,6 +114,9 @@ func (s *Supervisor) windowGone() <-chan struct{} {
 // repeat runs the member and, once the window is gone, restarts it whenever it exits.
 func (s *Supervisor) repeat(ctx context.Context, alone <-chan struct{}) error {
 	for pause := firstPause; ; pause = min(2*pause, longPause) {
+		if s.Moved != nil && s.Moved() {
+			return nil
+		}
 		began := time.Now()
 		err := s.member(ctx)
 		if ctx.Err() != nil {

@@ -101,6 +101,7 @@ func (c *installed) lists(ctx context.Context, order string) string {
 func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	t.Parallel()
 	o := emptyComputers(t)
+	o.lab.Hurry()
 	manager, desk := o.installs("Sekretariat", "admin"), o.installs("Okienko-1", "desk")
 	kiosk := o.sits("Biletomat", "kiosk", kioskWidth, kioskHeight)
 	usersService := func() {

@@ -62,10 +62,14 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 	screen := m.lab.Attach(":1", "/proc/"+m.init+"/root/run/Xvfb_screen0", 1280, 800)
 	must(t, screen.Shows(soon(t), "manager", "Czeka 1 osoba"))
 
-	// The member is back after a boot, with nobody signed in.
+	// The member is back after a boot, with nobody signed in, and has moved to the system's service.
 	m.until("test -e /var/lib/systemd/linger/anna")
+	m.until("test -e " + home + "/data/identity/open")
 	m.switchOff()
 	m.boot()
+	m.until("grep -q '\"pass\"' /var/lib/okienko-accounts/offer.json")
+	m.run("test ! -e " + home + "/data/log.db; ! " + asAnna + "ls /var/lib/okienko-service")
+	m.until(asAnna + "okienko-member status" + file) // which takes the window's new keys
 	m.expect(clerkHere+"list", "B001 waiting")
 
 	m.run("apt-get purge -y okienko-admin; test -d /etc/okienko")

@@ -98,8 +98,14 @@ func (m Model) saveSupport() (s SaveSupport) {
 		return s // only this computer's logs
 	}
 	for _, one := range m.list() {
-		if p, runs := m.reporter(one); runs && one.ID != m.cfg.Self {
+		ask := func(p remote.Status) {
 			s.Logs = append(s.Logs, Order{remote.Order{Machine: one.ID, Program: p.Program, Action: remote.Logs}, p.Member})
+		}
+		if p, runs := m.reporter(one); runs && one.ID != m.cfg.Self && p.Program != remote.Service {
+			ask(p)
+		}
+		if p, runs := m.program(one.ID, remote.Service); runs { // its folder may be another than the window's
+			ask(p)
 		}
 	}
 	return s
