@@ -14,10 +14,10 @@ import (
 	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/durable"
-	"okienko/internal/enrol"
 	"okienko/internal/lock"
 	"okienko/internal/logfile"
 	"okienko/internal/machinefile"
+	"okienko/internal/rejoin"
 	"okienko/internal/remote"
 	"okienko/internal/supervisor"
 )
@@ -91,7 +91,7 @@ func (c *installedComputer) resume() error {
 	if err != nil {
 		return err
 	}
-	return enrol.FinishStaged(m)
+	return rejoin.FinishStaged(m)
 }
 
 func (c *installedComputer) keepOffering(ctx context.Context) {

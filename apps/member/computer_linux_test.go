@@ -17,9 +17,9 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/accounts"
 	"okienko/internal/config"
-	"okienko/internal/enrol"
 	"okienko/internal/identity"
 	"okienko/internal/machinefile"
+	"okienko/internal/rejoin"
 	"okienko/internal/supervisor"
 	"okienko/office"
 	"okienko/office/machines"
@@ -391,7 +391,7 @@ func TestADeskMovesAtOnceAndJoinsAgainWhenItsOfficeIsGone(t *testing.T) {
 	again.Do = accounts.Rejoin
 	_ = running.Process.Signal(syscall.SIGTERM)
 	<-running.ended
-	if _, err := i.orders(again, nil); err == nil || !strings.Contains(err.Error(), enrol.ErrOtherOffice.Error()) {
+	if _, err := i.orders(again, nil); err == nil || !strings.Contains(err.Error(), rejoin.ErrOtherOffice.Error()) {
 		t.Errorf("it may change its office unasked: %v", err)
 	}
 	again.Anyway = true

@@ -18,6 +18,7 @@ import (
 	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/durable"
+	"okienko/internal/identity"
 	"okienko/internal/machinefile"
 	"okienko/internal/supervisor"
 )
@@ -185,7 +186,7 @@ var errMoved = errors.New("the computer's service runs this machine's member; st
 // checkNotMoved refuses to run a member that the service runs.
 func checkNotMoved(ctx context.Context, file string, m config.Machine) error {
 	papers, missing := joining.Folder(m.Identity).Papers()
-	if _, borrowed := accounts.Borrowed(m.Data); borrowed || missing == nil && accounts.Of(file).Took(ctx, papers.Machine) {
+	if _, borrowed := identity.Borrowed(m.Data); borrowed || missing == nil && accounts.Of(file).Took(ctx, papers.Machine) {
 		return errMoved
 	}
 	return nil

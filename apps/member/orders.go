@@ -18,10 +18,10 @@ import (
 	"okienko/internal/background"
 	"okienko/internal/config"
 	"okienko/internal/durable"
-	"okienko/internal/enrol"
 	"okienko/internal/feed"
 	"okienko/internal/identity"
 	"okienko/internal/machinefile"
+	"okienko/internal/rejoin"
 	"okienko/office"
 )
 
@@ -196,12 +196,12 @@ func finishFounding(folder joining.Folder, key string) error {
 func (c *installedComputer) rejoin(ctx context.Context, m config.Machine, call *accounts.Call) error {
 	id, _, err := cluster.LoadJoined(joining.Folder(m.Identity))
 	accepts := func(p joining.Papers) bool { return call.Order.Anyway || err != nil || id.SameOffice(p) }
-	if err := enrol.Stage(ctx, m, call.Order.Code, call.Order.At, func(digits string) { call.Say("Digits: " + digits) }, accepts); err != nil {
+	if err := rejoin.Stage(ctx, m, call.Order.Code, call.Order.At, func(digits string) { call.Say("Digits: " + digits) }, accepts); err != nil {
 		return err
 	}
 	c.offering.Lock()
 	defer c.offering.Unlock()
-	return enrol.FinishStaged(m)
+	return rejoin.FinishStaged(m)
 }
 
 // renewAt fetches new credentials for a machine that has no member to do that.

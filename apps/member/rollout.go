@@ -7,7 +7,6 @@ import (
 	"os"
 
 	"okienko/cluster/joining"
-	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/identity"
 	"okienko/internal/machinefile"
@@ -43,7 +42,7 @@ func (s *installedService) rollOut(ctx context.Context, file string) error {
 // users', and may belong to an office from before the service.
 func windowsHaveMachine() bool {
 	m, err := config.ReadMachine(machinefile.In(machinefile.SystemFolder()))
-	_, borrowed := accounts.Borrowed(m.Data)
+	_, borrowed := identity.Borrowed(m.Data)
 	return err == nil && (machinefile.ServiceFolder() == "" || !m.Joins || identity.Belongs(m) && !borrowed)
 }
 

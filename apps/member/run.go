@@ -44,7 +44,7 @@ func read(file string) (settings, error) {
 	if err != nil {
 		return s, err
 	}
-	if _, borrowed := accounts.Borrowed(s.machine.Data); borrowed {
+	if _, borrowed := identity.Borrowed(s.machine.Data); borrowed {
 		_ = accounts.Of(file).Follow(s.machine) // the old keys may still do
 	}
 	if err := s.loadIdentity(); err != nil {

@@ -113,7 +113,7 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 	if m.Joins && !identity.Belongs(m) {
 		return serviceLookEvery, s.rollOut(ctx, file)
 	}
-	if _, borrowed := accounts.Borrowed(m.Data); borrowed {
+	if _, borrowed := identity.Borrowed(m.Data); borrowed {
 		return serviceRest, nil
 	}
 	if _, _, err := identity.Load(&m); err != nil || supervisor.InService(m.Data) { // of another package

@@ -15,21 +15,12 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/vault"
 	"okienko/internal/config"
-	"okienko/internal/durable"
+	"okienko/internal/identity"
 	"okienko/internal/machinefile"
 )
 
-// borrowedFile marks an identity folder that was copied from an offer. It holds Offer.Listen.
-const borrowedFile = "borrowed"
-
 // Of returns the folder of the service that stands behind a machine file.
 func Of(file string) Folder { return Folder(machinefile.Accounts(file)) }
-
-// Borrowed reports whether a data folder's machine is the service's, and where its member listens.
-func Borrowed(data string) (listen string, is bool) {
-	text, err := durable.ReadFile(filepath.Join(string(joining.FolderIn(data)), borrowedFile))
-	return string(text), err == nil
-}
 
 // Serves reports whether the service acts for an account: unless that has a machine of its own, as from
 // before the service.
@@ -38,7 +29,7 @@ func (f Folder) Serves(m config.Machine) bool {
 		return false
 	}
 	folder := joining.Folder(m.Identity)
-	_, borrowed := Borrowed(m.Data)
+	_, borrowed := identity.Borrowed(m.Data)
 	_, noFounding := os.Stat(folder.Unfinished())
 	return borrowed || folder.Removed() || !joining.Belongs(m.Data) && noFounding != nil
 }
@@ -56,7 +47,7 @@ func (f Folder) Follow(m config.Machine) error {
 	}
 	folder := joining.Folder(m.Identity)
 	own, _ := folder.Papers() // it may have none
-	_, borrowed := Borrowed(m.Data)
+	_, borrowed := identity.Borrowed(m.Data)
 	var err error
 	switch same := own.Machine == o.Papers.Machine; {
 	case same && o.Removed && !folder.Removed():
@@ -97,10 +88,7 @@ func (o Offer) begin(m config.Machine) error {
 }
 
 func (o Offer) adopt(m config.Machine) error {
-	if err := os.MkdirAll(m.Identity, 0o700); err != nil {
-		return err
-	}
-	if err := durable.WriteFile(filepath.Join(m.Identity, borrowedFile), []byte(o.Listen), 0o600); err != nil {
+	if err := identity.MarkBorrowed(m.Data, o.Listen); err != nil {
 		return err
 	}
 	if known, err := joining.ParseIncarnation(o.Incarnation); err == nil && len(o.Incarnation) > 0 {
@@ -114,7 +102,7 @@ func (o Offer) adopt(m config.Machine) error {
 // refresh updates a copy of the offer.
 func (o Offer) refresh(m config.Machine) error {
 	keys, _ := joining.Folder(m.Identity).KeyFiles() // what is missing is written anew
-	if listen, _ := Borrowed(m.Data); listen != o.Listen || !keys.Equal(*o.Keys) {
+	if listen, _ := identity.Borrowed(m.Data); listen != o.Listen || !keys.Equal(*o.Keys) {
 		return o.adopt(m)
 	}
 	return o.KeepPapers(m)

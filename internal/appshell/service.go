@@ -8,6 +8,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/accounts"
 	"okienko/internal/feed"
+	"okienko/internal/identity"
 	"okienko/internal/supervisor"
 )
 
@@ -24,7 +25,7 @@ func (s *Shell) followService(ctx context.Context, l *Link) {
 	var renewed time.Time
 	for ; service != "" && ctx.Err() == nil; supervisor.Sleep(ctx, offerEvery) {
 		o, _ := service.Offer()
-		_, borrowed := accounts.Borrowed(s.Machine.Data)
+		_, borrowed := identity.Borrowed(s.Machine.Data)
 		switch {
 		case !borrowed:
 		case o.Removed && o.Papers.Machine == s.Machine.ID:
@@ -61,7 +62,7 @@ func (s *Shell) renewOffer(ctx context.Context, service accounts.Folder, own joi
 
 // serviceTrouble returns how to learn why the member has ended, or nil if that is not the service's.
 func (s *Shell) serviceTrouble() func() feed.Trouble {
-	if _, borrowed := accounts.Borrowed(s.Machine.Data); !borrowed {
+	if _, borrowed := identity.Borrowed(s.Machine.Data); !borrowed {
 		return nil
 	}
 	return func() feed.Trouble {

@@ -14,11 +14,11 @@ import (
 	"okienko/internal/appshell"
 	shellview "okienko/internal/appshell/view"
 	"okienko/internal/config"
-	"okienko/internal/enrol"
 	"okienko/internal/firststart/flow"
 	"okienko/internal/firststart/view"
 	"okienko/internal/i18n"
 	"okienko/internal/machinefile"
+	"okienko/internal/rejoin"
 	"okienko/internal/repaint"
 	"okienko/office/machines"
 	"okienko/widgets"
@@ -135,7 +135,7 @@ func (r *rejoining) ask(program context.Context) {
 	})
 	s.cancel()
 	s.orders.Wait()
-	if enrol.Staged(r.shell.Machine).Joined() {
+	if rejoin.Staged(r.shell.Machine).Joined() {
 		r.link.StopMember()
 		r.link.Restart()
 	}
@@ -182,13 +182,13 @@ func (r *rejoining) join(ctx context.Context, j flow.Join, s *start) {
 	}
 	tell := s.loop.Send
 	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
-	err := enrol.Stage(ctx, r.shell.Machine, j.Code, j.Addresses, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
+	err := rejoin.Stage(ctx, r.shell.Machine, j.Code, j.Addresses, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
 	var refusal *joining.Refusal
 	switch {
 	case err == nil:
 		tell(flow.Joined{})
 	case ctx.Err() != nil:
-	case errors.Is(err, enrol.ErrOtherOffice):
+	case errors.Is(err, rejoin.ErrOtherOffice):
 		tell(flow.Failed{Why: "rejoin.other_office"})
 	case errors.As(err, &refusal):
 		tell(flow.Failed{Why: "joining." + string(refusal.Code)})
@@ -220,5 +220,5 @@ func finishJoining(args []string) error {
 	if err != nil {
 		return nil
 	}
-	return enrol.FinishStaged(m)
+	return rejoin.FinishStaged(m)
 }

@@ -10,8 +10,8 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/internal/config"
-	"okienko/internal/enrol"
 	"okienko/internal/firststart/flow"
+	"okienko/internal/rejoin"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 )
@@ -32,10 +32,10 @@ func TestJoiningAgainChangesNothingUntilItsOwnOfficeAdmits(t *testing.T) {
 	}
 	join := func(office *clustertest.Formed) error {
 		j := flow.Join{Code: office.Window().Invite("again", machines.Kiosk, false).Text}
-		return errors.Join(enrol.Stage(t.Context(), m, j.Code, j.Addresses, func(string) {}, identity.SameOffice), finishJoining([]string{file}))
+		return errors.Join(rejoin.Stage(t.Context(), m, j.Code, j.Addresses, func(string) {}, identity.SameOffice), finishJoining([]string{file}))
 	}
 
-	if err := join(foreign); !errors.Is(err, enrol.ErrOtherOffice) || kiosk.Papers().Machine != before.Machine {
+	if err := join(foreign); !errors.Is(err, rejoin.ErrOtherOffice) || kiosk.Papers().Machine != before.Machine {
 		t.Fatalf("a passer-by's office: %v", err)
 	}
 	if err := join(own); err != nil || kiosk.Papers().Name != "again" {

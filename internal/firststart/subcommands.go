@@ -13,9 +13,9 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/accounts"
 	"okienko/internal/config"
-	"okienko/internal/enrol"
 	"okienko/internal/feed"
 	"okienko/internal/firststart/flow"
+	"okienko/internal/rejoin"
 )
 
 // join joins an office, and sends the flow the digits to compare and the
@@ -111,7 +111,7 @@ func reason(complaint string, t feed.Trouble) string {
 	}
 	for problem, why := range map[error]string{
 		backup.ErrKey: "welcome.backup_key", backup.ErrDamaged: "welcome.backup_damaged", backup.ErrUnknown: "welcome.backup_damaged",
-		cluster.ErrOfficeRuns: flow.RemainsAppeared, cluster.ErrNewerData: flow.RemainsAppeared, enrol.ErrOtherOffice: "rejoin.other_office",
+		cluster.ErrOfficeRuns: flow.RemainsAppeared, cluster.ErrNewerData: flow.RemainsAppeared, rejoin.ErrOtherOffice: "rejoin.other_office",
 	} {
 		if strings.Contains(complaint, problem.Error()) {
 			return why

@@ -5,7 +5,6 @@ package identity
 import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/statefile"
 )
@@ -34,7 +33,7 @@ func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, erro
 	for _, one := range cluster.MembersOf(papers) {
 		members = append(members, config.Member(one))
 	}
-	if listen, borrowed := accounts.Borrowed(m.Data); borrowed && listen != "" {
+	if listen, borrowed := Borrowed(m.Data); borrowed && listen != "" {
 		m.Listen = listen
 	}
 	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)

@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"okienko/cluster"
-	"okienko/internal/accounts"
 	"okienko/internal/lock"
 )
 
@@ -40,7 +39,7 @@ func TakeSeat(id *cluster.Identity, data, program string) *os.File {
 // seatPrefix returns the beginning of a program's slots. Accounts that share a key lock their slots in
 // different folders: with equal names the office would take them for a cloned computer.
 func seatPrefix(data, program string) string {
-	if _, borrowed := accounts.Borrowed(data); !borrowed || os.Getuid() < 0 { // on Windows they share the folder
+	if _, borrowed := Borrowed(data); !borrowed || os.Getuid() < 0 { // on Windows they share the folder
 		return program
 	}
 	return program + "-" + strconv.Itoa(os.Getuid())

@@ -1,4 +1,5 @@
-package enrol
+// Package rejoin lets a machine join again under new keys, and leave its old data only once that has worked.
+package rejoin
 
 import (
 	"context"
@@ -13,6 +14,7 @@ import (
 	"okienko/cluster/vault"
 	"okienko/internal/config"
 	"okienko/internal/durable"
+	"okienko/internal/enrol"
 	"okienko/internal/supervisor"
 )
 
@@ -30,7 +32,7 @@ func Stage(ctx context.Context, m config.Machine, code string, at []string, digi
 	if strings.Contains(code, ":") {
 		a.Code, a.Invitation = "", code
 	}
-	request, err := Read(a)
+	request, err := enrol.Read(a)
 	if err != nil {
 		return err
 	}
