@@ -62,6 +62,8 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	manager.presses("Escape")
 	manager.sees("Wpisz klucz odzyskiwania")
 	manager.presses("Return")
+	manager.sees("Te komputery nie odpowiadają")
+	manager.points("Przywróć bez nich")
 	manager.sees(words("restore.question"))
 	manager.sees("Archiwum")
 	if left, err := filepath.Glob(filepath.Join(filepath.Dir(manager.file), "data", "*")); err != nil || len(left) != 0 {
@@ -77,6 +79,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	}
 	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
 	manager.sees("ma aktualne dane", "F6")
+	manager.sees("kopia zastąpiła nowsze dane")
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Stary-desk")
 	}))

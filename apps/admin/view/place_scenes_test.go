@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -35,7 +36,13 @@ func placeScenes() map[string]flow.Model {
 	held.Machines[0].FileHeld = "people"
 	open := town()
 	open.Machines.Machines[0].Keys.Open, open.Machines.Machines[0].Recipient = true, "age1"
+	stolen, replaced, planted := demoted(), town(), health()
+	stolen.Machines.Machines[2].Place, stolen.Machines.Machines[2].Revoked = machines.StaffRoom, morning
+	replaced.Queue.FromFile = queue.FromFile{Machine: string(replaced.Machines.Machines[0].ID), At: morning}
+	planted.Machines[2].FileHeld = "public"
 	return map[string]flow.Model{
+		"secrets-known": window(stolen, health(), press("more"), way("secrets")),
+		"office-files":  window(replaced, planted, pick("m-3")),
 		"accounts-read": window(open, health()),
 		"add-display":   window(town(), health(), press("add"), write("name", "Ekran na piętrze"), choose("role", 2)),
 		"roll-displays": window(town(), health(), press("more"), way("roll_out"), choose("role", 2), choose("stands", 1)),
