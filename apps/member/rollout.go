@@ -8,12 +8,26 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/config"
+	"okienko/internal/identity"
 	"okienko/internal/machinefile"
 	"okienko/internal/phrase"
 )
 
 // rollOut joins with the answer file, if there is one, and tells the windows if that fails.
-func (s *installedService) rollOut(ctx context.Context) error {
+func (s *installedService) rollOut(ctx context.Context, file string) error {
+	switch {
+	case s.computer == nil && (s.yields || machinefile.Accounts(file) != ""):
+		return nil // the computer's service does
+	case s.computer == nil:
+	case windowsHaveMachine():
+		return nil
+	default:
+		s.computer.busy.Lock()
+		defer s.computer.busy.Unlock()
+		if m, err := config.ReadMachine(file); err != nil || identity.Belongs(m) || s.computer.moved() {
+			return err // a window was quicker
+		}
+	}
 	err := s.joinByAnswers(ctx)
 	now, told := s.asMistakes(err), machinefile.AnswersFailure(machinefile.Data(s.args))
 	if ctx.Err() == nil && now.Error() != told.Read().Error() {
@@ -21,6 +35,15 @@ func (s *installedService) rollOut(ctx context.Context) error {
 		return errors.Join(err, told.Change(func(m *config.Mistakes) { *m = now }))
 	}
 	return err
+}
+
+// windowsHaveMachine reports whether the machine file in the system's folder needs nothing of the computer's
+// service. On Linux, IT staff have written it and the user's service joins for it. On Windows it is the
+// users', and may belong to an office from before the service.
+func windowsHaveMachine() bool {
+	m, err := config.ReadMachine(machinefile.In(machinefile.SystemFolder()))
+	_, borrowed := identity.Borrowed(m.Data)
+	return err == nil && (machinefile.ServiceFolder() == "" || !m.Joins || identity.Belongs(m) && !borrowed)
 }
 
 func (s *installedService) joinByAnswers(ctx context.Context) error {
@@ -32,10 +55,13 @@ func (s *installedService) joinByAnswers(ctx context.Context) error {
 		return err
 	}
 	file, err := machinefile.Find(s.args)
-	if own, _ := machinefile.Default(); err != nil || file == own { // a file that IT staff wrote stays
-		if file, err = machinefile.Create(a.Settings); err != nil {
-			return err
-		}
+	if own, _ := machinefile.Default(); s.computer != nil {
+		err = errors.Join(machinefile.Write(file, a.Settings), s.computer.keepSettings(a.Settings))
+	} else if err != nil || file == own { // a file that IT staff wrote stays
+		file, err = machinefile.Create(a.Settings)
+	}
+	if err != nil {
+		return err
 	}
 	if err := joinWith(ctx, file, a); err != nil {
 		return err

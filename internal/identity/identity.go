@@ -33,6 +33,9 @@ func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, erro
 	for _, one := range cluster.MembersOf(papers) {
 		members = append(members, config.Member(one))
 	}
+	if listen, borrowed := Borrowed(m.Data); borrowed && listen != "" {
+		m.Listen = listen
+	}
 	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
 	return id, store, nil
 }
