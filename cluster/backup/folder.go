@@ -35,6 +35,18 @@ var ErrNoSpace = errors.New("too little space is left on the disk")
 // ErrNoRecoveryKey means that the office has no recovery key yet to encrypt backups to.
 var ErrNoRecoveryKey = errors.New("the office has no recovery key: make one in the manager's window under More, or with \"okienko-member recovery-key\"")
 
+// Backups and their media are encrypted throughout, so the rights of the folder around them decide who can copy
+// them. A service writes them, and a window under another account restores them.
+const (
+	openFile   = 0o644
+	openFolder = 0o755
+)
+
+// setRights sets rights whatever the umask.
+func setRights(path string, rights os.FileMode) {
+	_ = os.Chmod(path, rights) // sticks and shares may have none
+}
+
 // leastFree is the disk space that a backup must leave free for the log.
 const leastFree = 300 << 20
 
@@ -66,7 +78,7 @@ func (f Folder) make(ctx context.Context, about Header, raw []byte, blobs *blob.
 	if s.Machines.Recovery == "" {
 		return File{}, ErrNoRecoveryKey
 	}
-	if err := os.MkdirAll(f.Dir, 0o700); err != nil {
+	if err := os.MkdirAll(f.Dir, openFolder); err != nil {
 		return File{}, err
 	}
 	f.tidy()
@@ -108,6 +120,7 @@ func (f Folder) seal(ctx context.Context, path, recovery string, encode func(io.
 	if err := prove(temporary); err != nil {
 		return fmt.Errorf("restore it for a test: %w", err)
 	}
+	setRights(temporary, openFile)
 	if err := durable.Rename(temporary, path); err != nil {
 		return err
 	}

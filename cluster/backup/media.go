@@ -72,6 +72,7 @@ func (f Folder) storeMedia(ctx context.Context, s *signage.State, recovery strin
 	if err != nil || f.Media == nil {
 		return err
 	}
+	defer setRights(f.mediaDir(), openFolder)
 	covered := s.FilesUnderConsent()
 	for _, file := range s.Files() {
 		a, _ := manifest.ParseSum(file.Sum) // the rules have checked it
@@ -83,6 +84,7 @@ func (f Folder) storeMedia(ctx context.Context, s *signage.State, recovery strin
 		if i := slices.IndexFunc(have, func(c mediaCopy) bool { return c.name == name }); i >= 0 {
 			path = have[i].path
 			if due := (int(a[0])+now.YearDay())%proveEvery == 0; !due || readMedia(path, f.Secret, a, blob.Prove) == nil {
+				setRights(path, openFile) // earlier releases closed it
 				stampCopy(path, now)
 				continue
 			}
@@ -117,7 +119,7 @@ func (f Folder) writeMedia(ctx context.Context, path string, a manifest.Sum, rec
 		return err
 	}
 	defer stored.Close()
-	if err := errors.Join(f.room(uint64(size)), os.MkdirAll(f.mediaDir(), 0o700)); err != nil {
+	if err := errors.Join(f.room(uint64(size)), os.MkdirAll(f.mediaDir(), openFolder)); err != nil {
 		return err
 	}
 	write := func(w io.Writer) error {
