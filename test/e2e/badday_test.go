@@ -49,11 +49,7 @@ func TestABadDay(t *testing.T) {
 // startApart starts members and windows on separate machines.
 func (o *badDay) startApart() {
 	o.t.Helper()
-	for _, m := range o.Machines() {
-		p, err := o.Member(m)
-		o.check(err)
-		o.members[m.ID] = p
-	}
+	o.switchesOn(o.Machines()...)
 	o.kiosk = o.window("kiosk", "kiosk-pc", kioskWidth, kioskHeight,
 		"kiosk:\n  id: entrance\n  printer: "+o.paper.Config()+"\n  head: 80\n  diagonal_inch: 21.5\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
 	o.desk = o.window("desk", "desk-pc", deskWidth, deskHeight, "desk:\n  number: 3\n")

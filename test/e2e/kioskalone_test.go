@@ -19,14 +19,8 @@ import (
 func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
 	t.Parallel()
 	o := &badDay{town: prepare(t)}
-	members := func() {
-		for _, m := range o.Machines() {
-			p, err := o.Member(m)
-			o.check(err)
-			o.members[m.ID] = p
-		}
-	}
-	members()
+	o.Hurry()
+	o.switchesOn(o.Machines()...)
 	o.begin()
 	machine, err := o.GuestOf(o.Addresses(), filepath.Join(o.Dir, "keys"), cluster.Named{ID: "kiosk-pc", Role: machines.Kiosk},
 		"kiosk:\n  id: entrance\n  printer: "+o.paper.Config()+"\n  head: 80\n  diagonal_inch: 21.5\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
@@ -62,7 +56,8 @@ func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
 		o.check(err)
 	}
 
-	members()
+	o.switchesOn(o.Machines()...)
+	f := o.front()
 	var numbers []string
 	o.until("both tickets", func(s *office.State) bool {
 		numbers = nil
@@ -72,10 +67,9 @@ func TestAKioskRestartedWithoutContactGivesTickets(t *testing.T) {
 	if want := []string{first.Number(), first.Series + "950", first.Series + "951"}; !slices.Equal(numbers, want) {
 		t.Errorf("the office has %v, want %v", numbers, want)
 	}
-	o.check(o.Observer.Do(o.ctx, queue.TakeDesk{Desk: "desk-3", Clerk: "Anna"}))
-	for range numbers {
-		for _, step := range []office.Command{queue.CallNext{Desk: "desk-3"}, queue.StartServing{Desk: "desk-3"}, queue.FinishServing{Desk: "desk-3"}} {
-			o.check(o.Observer.Do(o.ctx, step))
-		}
+	f.sitsDown()
+	for _, number := range numbers {
+		f.serves(number)
 	}
+	f.servesATicket(o.Clerk.File, 3)
 }

@@ -39,15 +39,6 @@ func TestTwoNightsOfTheWebPages(t *testing.T) {
 	o.run("in the morning nothing is lost", v.findsAllInTheMorning)
 }
 
-func (v *visit) switchesOn(machines ...*lab.Machine) {
-	v.t.Helper()
-	for _, m := range machines {
-		p, err := v.Member(m)
-		v.check(err)
-		v.members[m.ID] = p
-	}
-}
-
 func (v *visit) settles() {
 	v.t.Helper()
 	v.check(lab.UntilSettled(v.ctx, filepath.Join(v.Programs, "okienko-member"), v.Clerk.File, 3))
@@ -118,9 +109,6 @@ func (v *visit) findsAllInTheMorning() {
 	v.check(err)
 	v.shows(screen, "admin", "Umawianie przez internet nie działało")
 
-	v.settles()
 	v.check(v.OpenDay(v.ctx))
-	v.check(v.Observer.Do(v.ctx, queue.IssueTicket{
-		Ticket: queue.TicketID(strings.Repeat("0", 31) + "1"), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
-	}))
+	v.front().servesATicket(v.Clerk.File, 3)
 }

@@ -3,10 +3,8 @@ package e2e
 import (
 	"context"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"testing"
-	"time"
 
 	"okienko/office/machines"
 )
@@ -18,11 +16,8 @@ const removedText = "nie należy już do urzędu"
 // again after a restart with no member reachable. With a new code it rejoins.
 func TestARemovedComputerRejoins(t *testing.T) {
 	t.Parallel()
-	member := filepath.Join(programs(t), "okienko-member")
-	l := newLab(t)
-	defer l.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
-	defer cancel()
+	o := beforeTrouble(t)
+	ctx, l, member := o.ctx, o.lab, o.program
 	manager := sitAt(t, ctx, l, "admin", "")
 	manager.foundsAnOffice("Tab", "Tab", "Right")
 	manager.sees("ma aktualne dane", "F6")
@@ -56,6 +51,10 @@ func TestARemovedComputerRejoins(t *testing.T) {
 	if second := idOf(t, ctx, member, manager.file); second == first {
 		t.Errorf("it is back under its old name %s", first)
 	}
+	o.opensDay(manager.file)
+	o.kiosk = kiosk
+	o.addsFront(manager.file)
+	o.servesATicket(manager.file, 1)
 }
 
 var kioskLine = regexp.MustCompile(`(m-[0-9a-f]{16})\s+Kiosk\s.*belongs`)

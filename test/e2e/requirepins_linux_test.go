@@ -1,24 +1,16 @@
 package e2e
 
 import (
-	"context"
-	"path/filepath"
 	"regexp"
 	"testing"
-	"time"
-
-	"okienko/test/lab"
 )
 
 // The handbook's chapter on PINs: the manager gives the kiosk its staff PIN, prepares the people's, and
 // requires them while a clerk serves.
 func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	t.Parallel()
-	member := filepath.Join(programs(t), "okienko-member")
-	l := newLab(t)
-	defer l.Close()
-	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
-	defer cancel()
+	o := beforeTrouble(t)
+	ctx, l := o.ctx, o.lab
 	manager := managesPeople(t, ctx, l)
 	anna := at(t, ctx, l, "desk", "desk", "desk: {number: 3}\n", deskWidth, deskHeight)
 	kiosk := at(t, ctx, l, "kiosk", "kiosk", "kiosk: {printer: none}\n", kioskWidth, kioskHeight)
@@ -52,11 +44,8 @@ func TestPINsBeginWhileAClerkServes(t *testing.T) {
 	anna.sees("Nowy PIN")
 	anna.presses("Escape") // later
 
-	must(t, lab.UntilSettled(ctx, member, manager.file, 1))
-	kiosk.takesTicket("Dowód osobisty")
-	anna.sees(come.shown, "F2")
-	anna.sees(words("desk.hand_serving"), "F4")
-	anna.sees(words("desk.hand_empty"), "F8")
+	o.front = front{kiosk: kiosk, desk: anna, seated: true}
+	o.servesATicket(manager.file, 1)
 	kiosk.opensStaffMenu(staffPIN)
 }
 

@@ -8,14 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
-	"okienko/cluster"
-	"okienko/cluster/clustertest"
-	"okienko/cluster/joining"
-	"okienko/office/queue"
 	"okienko/test/lab"
-	"okienko/test/loopback"
 )
 
 // The position of the rescue button on the computers page.
@@ -25,37 +19,24 @@ const rescueX, rescueY = 150, 664
 // other computer's window with the recovery key.
 func TestTheManagerRescuesTheOffice(t *testing.T) {
 	t.Parallel()
-	program := filepath.Join(programs(t), "okienko-member")
-	l := newLab(t)
-	defer l.Close()
-	l.Hurry()
-	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
-	defer cancel()
-	burns, lives := emptyComputer(t, l, "first"), emptyComputer(t, l, "second")
-	paper := foundsOffice(t, ctx, l, program, burns)
-	voter, err := l.Start("voter", nil, program, "run", burns)
-	must(t, err)
-	_, err = l.Start("invite", nil, program, "invite", "-name", "Sekretariat", "-role", "admin", burns)
-	must(t, err)
-	does(t, ctx, program, "join", "-invitation", said(t, ctx, l.Log("invite"), "(OKIENKO:[0-9A-Z-]+)"), lives)
-
-	manager := &newcomer{t: t, ctx: ctx, lab: l, name: "admin", file: lives}
-	manager.Display, err = l.Display("admin", 1100, 720)
-	must(t, err)
-	manager.start()
-	current(t, ctx, program, lives)
-	manager.sees("Archiwum", "F6")
-	voter.Kill()
-	must(t, os.RemoveAll(filepath.Dir(burns)))
+	o := newTroubled(t, "")
+	lives := o.adds(o.file, "Sekretariat", "admin", "")
+	o.addsFront(o.file)
+	manager := o.manages(lives)
+	current(t, o.ctx, o.program, lives)
+	manager.sees("Pokoj", "F6")
+	o.desk.sees("Kancelaria")
+	o.kiosk.sees(words("kiosk.question"))
+	o.burns()
 
 	manager.sees("Brak łączności z urzędem")
-	must(t, manager.Touch(ctx, rescueX, rescueY))
+	must(t, manager.Touch(o.ctx, rescueX, rescueY))
 	manager.sees("przepadła na zawsze")
 	manager.presses("Return")
 	manager.sees("Odpowiada jeden komputer")
-	manager.confirmsRescue(paper)
+	manager.confirmsRescue(o.paper)
 	manager.sees("Teraz dodaj komputery")
-	servesAfterRescue(t, ctx, program, lives)
+	o.servesATicket(lives, 1)
 	if old, err := filepath.Glob(filepath.Join(filepath.Dir(lives), "data", "before-incarnation-1-*", "log.db")); err != nil || len(old) != 1 {
 		t.Errorf("the old store was not kept: %v, %v", old, err)
 	}
@@ -65,33 +46,15 @@ func TestTheManagerRescuesTheOffice(t *testing.T) {
 // computer. Its window leads to a rescue from the other computer's copy.
 func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 	t.Parallel()
-	program := filepath.Join(programs(t), "okienko-member")
-	l := newLab(t)
-	defer l.Close()
-	l.Hurry()
-	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
-	defer cancel()
-	lost, damaged, sound := emptyComputer(t, l, "first"), emptyComputer(t, l, "second"), emptyComputer(t, l, "third")
-	run := func(name, file string) *lab.Process {
-		p, err := l.Start(name, nil, program, "run", file)
-		must(t, err)
-		return p
-	}
-	joins := func(name, file, inviter string) *lab.Process {
-		_, err := l.Start("invite-"+name, nil, program, "invite", "-name", name, "-role", "admin", inviter)
-		must(t, err)
-		does(t, ctx, program, "join", "-invitation", said(t, ctx, l.Log("invite-"+name), "(OKIENKO:[0-9A-Z-]+)"), file)
-		p := run(name, file)
-		current(t, ctx, program, file)
-		return p
-	}
-	paper := foundsOffice(t, ctx, l, program, lost)
-	founder := run("founder", lost)
-	joins("Sekretariat", damaged, lost).Stop()
-	founder.Kill()
-	does(t, ctx, program, "recover", "-key", paper, "-yes", damaged) // leaves a snapshot that no log can replace
-	voter := run("voter", damaged)
-	other := joins("Kasa", sound, damaged)
+	o := newTroubled(t, "")
+	damaged := o.adds(o.file, "Sekretariat", "admin", "")
+	o.runs(damaged).Stop()
+	o.member.Kill()
+	does(t, o.ctx, o.program, "recover", "-key", o.paper, "-yes", damaged) // leaves a snapshot that no log can replace
+	voter := o.runs(damaged)
+	sound := o.adds(damaged, "Kasa", "admin", "")
+	o.addsFront(damaged)
+	other := o.runs(sound)
 	voter.Kill()
 	snapshots, err := filepath.Glob(filepath.Join(filepath.Dir(damaged), "data", "snapshots", "*", "state.bin"))
 	must(t, err)
@@ -99,52 +62,22 @@ func TestTheManagerRescuesADamagedOffice(t *testing.T) {
 		must(t, os.WriteFile(file, []byte("damaged"), 0o600))
 	}
 
-	manager := &newcomer{t: t, ctx: ctx, lab: l, name: "admin", file: damaged}
-	manager.Display, err = l.Display("admin", 1100, 720)
-	must(t, err)
-	manager.start()
+	manager := o.manages(damaged)
 	manager.sees("Kopia jest na", "F6")
 	manager.sees("Ratuj urząd po awarii")
-	must(t, manager.Touch(ctx, rescueX, rescueY))
+	must(t, manager.Touch(o.ctx, rescueX, rescueY))
 	manager.sees("Samo sprawdzenie")
 	manager.presses("Return")
 	manager.sees("ma najnowsze dane")
-	manager.confirmsRescue(paper)
+	manager.confirmsRescue(o.paper)
 	select {
 	case <-other.Ended():
-	case <-ctx.Done():
+	case <-o.ctx.Done():
 		t.Fatal("the other member was not told to begin anew")
 	}
-	run("other", sound) // as its service would
+	o.runs(sound) // as its service would
 	manager.sees("Teraz dodaj komputery")
-	servesAfterRescue(t, ctx, program, damaged)
-}
-
-// servesAfterRescue waits until the voters have settled, and serves somebody at a computer.
-func servesAfterRescue(t *testing.T, ctx context.Context, program, file string) {
-	t.Helper()
-	must(t, lab.UntilSettled(ctx, program, file, 1))
-	identity, papers, err := cluster.LoadJoined(joining.FolderIn(filepath.Join(filepath.Dir(file), "data")))
-	must(t, err)
-	w := clustertest.Watch(t, cluster.ClientConfig{Identity: identity, Members: cluster.MembersOf(papers)})
-	w.OpenDay()
-	desk, issue := w.State().Queue.Plan.Desks[0], clustertest.Issue()
-	issue.Service = desk.Services[0]
-	w.Must(queue.TakeDesk{Desk: desk.ID, Clerk: "Anna"})
-	w.Must(issue)
-	w.Must(queue.CallNext{Desk: desk.ID})
-	w.Must(queue.StartServing{Desk: desk.ID})
-}
-
-// foundsOffice founds the office "Lesznowola" on a computer, and returns the file of its recovery key.
-func foundsOffice(t *testing.T, ctx context.Context, l *lab.Lab, program, file string) (paper string) {
-	t.Helper()
-	office, err := os.ReadFile("../../examples/lesznowola/office.yaml")
-	must(t, err)
-	must(t, os.WriteFile(filepath.Join(filepath.Dir(file), "office.yaml"), []byte(strings.Replace(string(office), "Urząd Gminy ", "", 1)), 0o600))
-	paper = filepath.Join(l.Dir, "paper")
-	does(t, ctx, program, "new", "-anyway", "-name", "Archiwum", "-recovery-file", paper, file)
-	return paper
+	o.servesATicket(damaged, 1)
 }
 
 // confirmsRescue goes from the list of computers that answer to the start of the rescue.
@@ -165,15 +98,6 @@ func (n *newcomer) typesKey(paper string) {
 	must(n.t, err)
 	n.types(strings.TrimSpace(string(key)))
 	n.presses("Return")
-}
-
-// emptyComputer returns the machine file of a computer that belongs to no office yet.
-func emptyComputer(t *testing.T, l *lab.Lab, name string) (file string) {
-	t.Helper()
-	file = filepath.Join(l.Dir, name, "machine.yaml")
-	must(t, os.MkdirAll(filepath.Dir(file), 0o700))
-	must(t, os.WriteFile(file, []byte("listen: "+loopback.Address()+"\n"), 0o600))
-	return file
 }
 
 // does runs a program to completion and returns its output.

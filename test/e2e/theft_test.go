@@ -5,33 +5,22 @@ import (
 	"testing"
 
 	"okienko/office"
-	"okienko/test/lab"
 )
 
 // TestAComputerWithTheSecretsIsStolen follows the handbook's page on theft. The stolen one is a display
 // that stood in a staff room.
 func TestAComputerWithTheSecretsIsStolen(t *testing.T) {
 	t.Parallel()
-	var stolen *lab.Process
-	o := newKeyedOffice(t, func(o *keyedOffice) {
-		display := emptyComputer(t, o.lab, "display")
-		_, err := o.lab.Start("invite", nil, o.program, "invite", "-name", "Zaplecze", "-role", "hall", "-staff-room", o.file)
-		must(t, err)
-		does(t, o.ctx, o.program, "join", "-invitation", said(t, o.ctx, o.lab.Log("invite"), "(OKIENKO:[0-9A-Z-]+)"), display)
-		stolen, err = o.lab.Start("display", nil, o.program, "run", display)
-		must(t, err)
-		current(t, o.ctx, o.program, display)
-	})
-	witness, _ := o.client(o.file)
-	witness.Until("the display has the pepper", func(s *office.State) bool { return len(s.People.Pepper.To) == 3 })
+	o := newTroubled(t, people)
+	stolen := o.runs(o.adds(o.file, "Zaplecze", "hall", "", "-staff-room"))
+	o.addsFront(o.file)
+	o.requiresPINs()
+	witness := o.witness(o.file)
+	witness.Until("the PIN", func(s *office.State) bool { return len(s.People.PINs) == 1 })
 	before := witness.State()
 	stolen.Kill()
 
-	manager := &newcomer{t: t, ctx: o.ctx, lab: o.lab, name: "admin", file: o.file}
-	var err error
-	manager.Display, err = o.lab.Display("admin", 1100, 720)
-	must(t, err)
-	manager.start()
+	manager := o.manages(o.file)
 	manager.sees("Kto tu pracuje")
 	manager.signsInWithPIN("Zofia", zofiasFirstPIN)
 	manager.choosesPIN("580317")
@@ -61,5 +50,6 @@ func TestAComputerWithTheSecretsIsStolen(t *testing.T) {
 		return len(roots) == 1 && !bytes.Equal(roots[0].Certificate, before.Machines.Authorities[0].Certificate) &&
 			s.People.Pepper.ID != before.People.Pepper.ID && s.People.DayKey.ID != before.People.DayKey.ID && s.People.OldPINs() == 0
 	})
-	o.servesATicket(o.file, "zofia", "904172")
+	o.pin = "904172"
+	o.servesATicket(o.file, 1)
 }

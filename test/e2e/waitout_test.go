@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"
 )
@@ -15,34 +16,48 @@ func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
 	t.Parallel()
 	o := prepare(t)
 	o.Hurry()
-	switchOn := func(list ...*lab.Machine) {
-		for _, m := range list {
-			var err error
-			o.members[m.ID], err = o.Member(m)
-			o.check(err)
-		}
-	}
-	settle := func() { o.check(lab.UntilSettled(o.ctx, filepath.Join(o.Programs, "okienko-member"), o.Clerk.File, 3)) }
-	switchOn(o.Machines()...)
-	o.kiosk = o.window("kiosk", "kiosk-pc", kioskWidth, kioskHeight,
-		"kiosk:\n  id: entrance\n  printer: "+o.paper.Config()+"\n  diagonal_inch: 21.5\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
-	o.desk = o.window("desk", "desk-pc", deskWidth, deskHeight, "desk:\n  number: 3\n")
+	member := filepath.Join(o.Programs, "okienko-member")
+	o.switchesOn(o.Machines()...)
 	o.begin()
-	o.signIn("Anna Nowak")
-	settle()
+	f := o.front()
+	f.sitsDown()
+	f.kiosk.sees(words("kiosk.question"))
+	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
 
 	o.members[o.Clerk.ID].Stop()
+	current(t, o.ctx, member, o.Hall.File) // the two that are left have a leader
 	o.members[o.FrontDoor.ID].Stop()
-	// take waits for the ticket in the log, so the last member works on. The number may come from the
-	// reserve, if the kiosk was still changing members.
-	ticket := o.take("identity-card")
-	o.paperOf(ticket, 1)
+	o.check(lab.UntilSettled(o.ctx, member, o.Hall.File, 1))
+	// A kiosk gives a reserve number while it changes members, or if an answer is slow.
+	var numbers []string
+	f.kiosk.until("a number that is not from the reserve", func() bool {
+		numbers = append(numbers, f.takes())
+		var last queue.Ticket
+		o.until("the ticket and its paper", func(s *office.State) bool {
+			s.Queue.Live(func(t queue.Ticket) { last = t })
+			return last.Number() == numbers[len(numbers)-1] && last.Print.State == queue.Printed
+		})
+		return !last.Offline
+	})
 
 	o.members[o.Hall.ID].Kill()
-	switchOn(o.Clerk, o.FrontDoor)
-	o.shows(o.desk, "desk", "na pewno ma najnowsze")
-	o.shows(o.desk, "desk", o.Hall.ID)
-	switchOn(o.Hall)
-	settle()
-	o.steps(o.desk, "desk", ticket.ID, step{"wzywa nast", "F2", queue.Called}, come, leave)
+	o.switchesOn(o.Clerk, o.FrontDoor)
+	f.desk.sees("na pewno ma najnowsze")
+	f.desk.sees(o.Hall.ID)
+	o.switchesOn(o.Hall)
+	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
+	for _, number := range numbers {
+		f.serves(number)
+	}
+	f.servesATicket(o.Clerk.File, 3)
+}
+
+// switchesOn starts the members of machines.
+func (o *town) switchesOn(machines ...*lab.Machine) {
+	o.t.Helper()
+	for _, m := range machines {
+		p, err := o.Member(m)
+		o.check(err)
+		o.members[m.ID] = p
+	}
 }
