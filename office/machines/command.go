@@ -31,5 +31,6 @@ func Events() []queue.Event {
 // Apply applies a command to the register. A refused command has no effect of its own.
 func (s *State) Apply(c Command, at queue.Moment) ([]queue.Event, *queue.Refusal) {
 	s.pruneInvitations(at)
+	defer s.pruneSetups(at)
 	return c.apply(s, at)
 }

@@ -54,3 +54,15 @@ func (s *State) Setup(id ID) (Setup, bool) {
 func (s *State) putSetup(v Setup) {
 	s.Setups = append(slices.DeleteFunc(slices.Clone(s.Setups), func(old Setup) bool { return old.Machine == v.Machine }), v)
 }
+
+// pruneSetups forgets those of revoked machines, unless an open invitation may still bring a successor.
+func (s *State) pruneSetups(at queue.Moment) {
+	var kept []Setup
+	for _, v := range s.Setups {
+		m, _ := s.Machine(v.Machine)
+		if m.Belongs() || slices.ContainsFunc(s.Invitations, func(i Invitation) bool { return i.Replaces == m.ID && i.Open(at) }) {
+			kept = append(kept, v)
+		}
+	}
+	s.Setups = kept
+}
