@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"okienko/office/machines"
@@ -73,14 +74,20 @@ func (c *Client) Invite(ctx context.Context, w Wanted) (Invited, error) {
 }
 
 // AwaitNewcomer waits until the code of an invitation has been typed at another machine. Whether
-// that machine then joins is recorded in the register.
+// that machine then joins is recorded in the register. It outlasts a loss of contact, since the member
+// keeps the machine waiting.
 func (c *Client) AwaitNewcomer(ctx context.Context, invitation string) (Newcomer, error) {
 	for {
 		asking, cancel := context.WithTimeoutCause(ctx, answerFor, ErrNoAnswer)
 		var n Newcomer
 		err := c.Ask(asking, AboutNewcomer, Inviting{invitation}, &n)
 		cancel()
-		if err != nil || n.Waits {
+		select {
+		case <-c.closed:
+			return Newcomer{}, ErrNoAnswer
+		default:
+		}
+		if n.Waits || err != nil && (ctx.Err() != nil || !errors.Is(err, ErrNoAnswer)) {
 			return n, err
 		}
 	}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"net"
 	"sync"
 	"time"
@@ -60,18 +59,9 @@ func (d *pairer) fail(ctx context.Context, err error) {
 	}
 }
 
-// wait waits for a machine to use the code and reports it to the flow. It outlasts a loss of contact,
-// since the member keeps the machine waiting.
+// wait waits for a machine to use the code and reports it to the flow.
 func (d *pairer) wait(ctx context.Context, invitation string) {
 	n, err := d.client.AwaitNewcomer(ctx, invitation)
-	for errors.Is(err, cluster.ErrNoAnswer) {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(time.Second):
-		}
-		n, err = d.client.AwaitNewcomer(ctx, invitation)
-	}
 	if err != nil {
 		if ctx.Err() == nil {
 			d.tell(flow.Left{})

@@ -123,13 +123,9 @@ func (v *invitations) find(id string) (*shown, error) {
 
 // confirm passes a newcomer to the window that polls for it, and waits for the person's decision.
 func (s *shown) confirm(ctx context.Context, w joining.Waiting) bool {
-	select {
-	case s.waiting <- w:
-	case <-ctx.Done():
-		return false
-	}
 	for {
 		select {
+		case s.waiting <- w: // as often as asked, since a reply may be lost
 		case c := <-s.answer:
 			if c.Machine == w.Machine {
 				return c.Yes
