@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"time"
 
@@ -32,7 +33,9 @@ func backupDir(cfg Config) string {
 // ChosenBackupFolder returns the folder that the manager has chosen for a data folder's backups, or "".
 func ChosenBackupFolder(dir string) string {
 	chosen, _ := durable.ReadFile(filepath.Join(dir, chosenFolderFile)) // most have none
-	return string(chosen)
+	// An editor adds a line end, and perhaps a byte-order mark.
+	line, _, _ := strings.Cut(strings.TrimPrefix(string(chosen), "\ufeff"), "\n")
+	return strings.TrimSuffix(line, "\r")
 }
 
 // chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.

@@ -79,8 +79,12 @@ func (m *Memory) read() (*extract, error) {
 	if err != nil {
 		return nil, err
 	}
+	var compact bytes.Buffer // the sum is of that form, and an editor may have saved another
+	if err := json.Compact(&compact, bytes.TrimPrefix(text, []byte("\ufeff"))); err != nil {
+		return nil, err
+	}
 	var stored storedMemory
-	if err := json.Unmarshal(text, &stored); err != nil {
+	if err := json.Unmarshal(compact.Bytes(), &stored); err != nil {
 		return nil, err
 	}
 	switch sum := sha256.Sum256(stored.Office); {

@@ -2,6 +2,7 @@ package offline
 
 import (
 	"bytes"
+	"encoding/json"
 	"errors"
 	"log/slog"
 	"os"
@@ -196,6 +197,18 @@ func TestTheMemoryFollowsThePlanAndNamesNobody(t *testing.T) {
 }
 
 // The first release with a memory wrote the sample, at a kiosk that had given A950. Never regenerate it.
+func TestAMemoryThatAnEditorHasIndentedOpens(t *testing.T) {
+	k := remembering(t)
+	path, saved := filepath.Join(filepath.Dir(k.path), memoryFile), bytes.NewBufferString("\ufeff")
+	text, err := os.ReadFile(path)
+	if err := errors.Join(err, json.Indent(saved, text, "", "  "), os.WriteFile(path, saved.Bytes(), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	if !k.restartAlone(time.Minute) || k.must().Number() != "A950" {
+		t.Error("the kiosk does not give its first reserve number")
+	}
+}
+
 func TestAMemoryOfFormat1Opens(t *testing.T) {
 	k := kioskOf(t, "testdata/memory1")
 	if k.made = 1; !k.restartAlone(day) {
