@@ -77,7 +77,9 @@ func (s *State) ChangesWhoMay(p plan.Plan) bool {
 
 // aboutPlaces reports whether c uses what came with the places of machines and the change of secrets.
 func aboutPlaces(c Command) bool {
-	placed := func(m machines.Machine) bool { return m.Place != "" || m.Exposed != "" || m.Keys != machines.Keys{} }
+	placed := func(m machines.Machine) bool {
+		return m.Place != "" || m.WasPublic || m.Exposed != "" || m.Keys != machines.Keys{}
+	}
 	switch c := c.(type) {
 	case machines.SetPlace, machines.ChangeSecrets, machines.ReportKeys, signage.SealLink:
 		return true

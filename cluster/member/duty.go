@@ -31,8 +31,6 @@ type duties struct {
 	waits  bool      // the log says that the plan waits for an upgrade
 	putOff map[string]time.Time
 	zones  map[string]*time.Location
-
-	refused bool // the office file was found in a public place, in this run or an earlier one
 }
 
 // doDuties issues the member's automatic commands. Each duty is derived from the state, so a new
@@ -44,7 +42,7 @@ func (m *Member) doDuties(ctx context.Context) {
 	var b [8]byte
 	_, _ = rand.Read(b[:]) // never fails since Go 1.24
 	m.duties = duties{
-		client: "duty-" + m.cfg.ID + "-" + hex.EncodeToString(b[:]), plan: m.cfg.Plan, refused: m.fileWasRefused(),
+		client: "duty-" + m.cfg.ID + "-" + hex.EncodeToString(b[:]), plan: m.cfg.Plan,
 		putOff: make(map[string]time.Time), zones: make(map[string]*time.Location),
 	}
 	ticker := time.NewTicker(m.cfg.Rehearsal.DutyEvery)
@@ -68,7 +66,6 @@ func (m *Member) doDuties(ctx context.Context) {
 func (m *Member) doDue(ctx context.Context) {
 	var due []office.Command
 	m.machine.withState(func(s *office.State) { due = m.due(s) })
-	m.rememberRefusedFile()
 	for _, c := range due {
 		if time.Since(m.duties.putOff[c.Kind()]) < putOffFor {
 			continue

@@ -43,8 +43,9 @@ func (m *Member) planDuty(s *office.State) office.Command {
 func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluster.FileHeld) {
 	now, strict := s.Queue.Plan, s.Machines.Level >= queue.WayBackLevel
 	role := m.cfg.Identity.Self().Role
+	self, _ := s.Machines.Machine(machines.ID(m.cfg.ID))
 	switch {
-	case (m.duties.refused || strict && !m.trusted() && s.Machines.HasTrustedMember()) && now.Revision > 0 && !samePlan(file, now):
+	case (self.WasPublic || strict && !m.trusted() && s.Machines.HasTrustedMember()) && now.Revision > 0 && !samePlan(file, now):
 		return now, cluster.FileInPublic
 	case !s.ChangesWhoMay(file):
 		return file, ""
@@ -62,8 +63,8 @@ func (m *Member) allowedPlan(s *office.State, file plan.Plan) (plan.Plan, cluste
 
 // heldRemedies tell the reader of the log why an office file does not count, and what to do.
 var heldRemedies = map[cluster.FileHeld]string{
-	cluster.FileInPublic:      "the office file is left out: it was found while this computer stood in a public place, where anybody could have put it; delete it, and make changes in Management",
-	cluster.FileToReplace:     "the office file is left out: it was found while this computer stood in a public place, where anybody could have put it; replace it with one saved in Management",
+	cluster.FileInPublic:      "the office file is left out: this computer stands or stood in a public place, where anybody could have put it; delete it, and make changes in Management",
+	cluster.FileToReplace:     "the office file is left out: this computer stands or stood in a public place, where anybody could have put it; replace it with one saved in Management",
 	cluster.FileLeftOut:       "the office file is left out: it changes people or rights, and PINs are on; sign in to Management and load it there",
 	cluster.FileWithoutPeople: "the office file counts without its people, roles and lock, because PINs are on; sign in to Management and load it there",
 }

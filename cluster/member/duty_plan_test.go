@@ -57,7 +57,8 @@ func TestNoOfficeFileSwitchesPINsOff(t *testing.T) {
 	})
 }
 
-func TestAFileRefusedInPublicStaysRefused(t *testing.T) {
+// The member reads its file only when it starts, so it first sees this one behind a locked door.
+func TestAFileFromAPublicPlaceDoesNotCountOnceLockedAway(t *testing.T) {
 	t.Parallel()
 	o := clustertest.PrepareRoles(t, officetest.Plan(officetest.WithPeople), machines.Admin, machines.Hall, machines.Desk)
 	for _, m := range o.Members {
@@ -68,25 +69,24 @@ func TestAFileRefusedInPublicStaysRefused(t *testing.T) {
 	w.Until("the secret for PINs", func(s *office.State) bool {
 		return s.Machines.Level >= queue.WayBackLevel && len(s.People.Pepper.To) == 3
 	})
-	restartWith := func(name string) *record {
+	restartWithFile := func(id string) *record {
 		logs := &record{}
-		o.Stop("m2")
-		o.Tune("m2", func(c *member.Config) {
+		o.Stop(id)
+		o.Tune(id, func(c *member.Config) {
 			withQuickDuties(c)
 			c.Plan, c.Log = officetest.Plan(), slog.New(slog.NewTextHandler(logs, nil))
-			c.Plan.Revision, c.Plan.Name.PL = 9, name
+			c.Plan.Revision, c.Plan.Name.PL = 9, id
 		})
-		o.Start("m2")
+		o.Start(id)
 		return logs
 	}
 	w.Must(machines.SetPlace{Machine: "m2", Place: machines.PublicPlace})
 	w.Until("the new secret", func(s *office.State) bool { return s.People.Pepper.Exposure == 1 })
-	restartWith("planted").wait(t, "anybody could have put it")
 	w.Must(machines.SetPlace{Machine: "m2", Place: machines.StaffRoom})
 	w.Until("the display has the secret again", func(s *office.State) bool { return len(s.People.Pepper.To) == 3 })
-	restartWith("planted").wait(t, "anybody could have put it")
-	restartWith("meant")
-	w.Until("another file counts, and the office knows whose it is", func(s *office.State) bool {
-		return s.Queue.Plan.Name.PL == "meant" && s.Queue.FromFile.Machine == "m2"
+	restartWithFile("m2").wait(t, "anybody could have put it")
+	restartWithFile("m3")
+	w.Until("a desk's file counts, and the office knows whose it is", func(s *office.State) bool {
+		return s.Queue.Plan.Name.PL == "m3" && s.Queue.FromFile.Machine == "m3"
 	})
 }

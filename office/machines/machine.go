@@ -43,6 +43,8 @@ type Machine struct {
 	Exposed string `json:"exposed,omitempty"` // its Recipient when it last lost its trust
 	Keys    Keys   `json:"keys,omitzero"`
 
+	WasPublic bool `json:"was_public,omitempty"` // it is locked away now, but visitors may have left files on it
+
 	Level   int    `json:"level"`             // the feature level of its program
 	Version string `json:"version,omitempty"` // program version, for display
 

@@ -74,6 +74,7 @@ func (c SetPlace) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refusa
 		m.Exposed = m.Recipient
 		events = append(events, s.expose(at))
 	}
+	m.WasPublic = c.Place != PublicPlace && (m.WasPublic || m.Place == PublicPlace)
 	m.Place = c.Place
 	return events, nil
 }
