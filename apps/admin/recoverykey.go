@@ -34,6 +34,10 @@ func readKey(text string) flow.Key {
 
 // setPINWithKey sends a PIN that the recovery key has signed. Deriving it takes a fifth of a second.
 func (m *manager) setPINWithKey(i flow.SetPINWithKey) {
+	if m.prover.Keeper.IsPIN(i.Old, i.Pepper, i.Digits) { // after a theft it would count as changed
+		m.loop.Send(signin.Checked{Tag: i.Tag, Right: true})
+		return
+	}
 	c, err := m.signPIN(i)
 	if err != nil {
 		m.log.Warn("no PIN was made with the recovery key", "error", err)

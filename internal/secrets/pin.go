@@ -34,6 +34,15 @@ func (k *Keeper) SignIn(p people.PIN, pepper people.Secret, digits, machine, cli
 	}, nil
 }
 
+// IsPIN reports whether digits are a person's present PIN. It is false if that cannot be told.
+func (k *Keeper) IsPIN(p people.PIN, pepper people.Secret, digits string) bool {
+	if len(p.Verifier) == 0 {
+		return false
+	}
+	key, err := k.key(pepper, p.Salt, digits)
+	return err == nil && ed25519.PublicKey(p.Verifier).Equal(key.Public())
+}
+
 // SetPIN returns the command that sets a person's PIN to digits.
 func (k *Keeper) SetPIN(person plan.PersonID, pepper people.Secret, digits string) (people.SetPIN, error) {
 	salt := make([]byte, people.SaltSize)

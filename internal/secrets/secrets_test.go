@@ -64,6 +64,19 @@ func TestAPINIsProvenWhereTheSecretIsShared(t *testing.T) {
 	}
 }
 
+func TestThePresentPINIsRecognised(t *testing.T) {
+	pepper, k := shared(t, 1)
+	set, err := k[0].SetPIN("anna", pepper, "246801")
+	if err != nil {
+		t.Fatal(err)
+	}
+	known := people.PIN{Person: "anna", Salt: set.Salt, Verifier: set.Verifier}
+	same, other, none := k[0].IsPIN(known, pepper, "246801"), k[0].IsPIN(known, pepper, "246802"), k[0].IsPIN(people.PIN{}, pepper, "246801")
+	if !same || other || none {
+		t.Errorf("the same digits %t, others %t, of a person without a PIN %t", same, other, none)
+	}
+}
+
 // The log's data is useless without the shared secret: with another secret, the same digits and
 // salt give a different key.
 func TestWithoutTheSecretThePINCannotBeTried(t *testing.T) {

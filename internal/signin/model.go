@@ -175,6 +175,12 @@ func (m Model) Present() plan.PersonID {
 // Step returns the current step.
 func (m Model) Step() Step { return m.step }
 
+// PINOf returns what the office keeps of a person's PIN, which is zero if they have none.
+func (m Model) PINOf(id plan.PersonID) people.PIN {
+	p, _ := m.staff.PIN(id)
+	return p
+}
+
 // Typed returns the name field's text.
 func (m Model) Typed() string { return m.typed }
 

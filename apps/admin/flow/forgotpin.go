@@ -19,8 +19,8 @@ import (
 
 // With the recovery key, a manager chooses a new PIN, or a successor becomes a manager.
 
-// SetPINWithKey asks to sign and send people.SetPINWithKey. The result is feed.Answered or
-// signin.Unable.
+// SetPINWithKey asks to sign and send people.SetPINWithKey. The result is feed.Answered,
+// signin.Unable, or signin.Checked if the digits are the old PIN.
 type SetPINWithKey struct {
 	Tag    string
 	Key    string // the recovery key
@@ -28,6 +28,7 @@ type SetPINWithKey struct {
 	Name   string // set only for a new person
 	Pepper people.Secret
 	Digits string
+	Old    people.PIN // zero if the person has none
 }
 
 // forgotStep is a page of the way. The zero value means the ordinary sign-in.
@@ -190,6 +191,7 @@ func (m Model) forgotOnward() (forgotState, []Intent) {
 	}
 	f.pending = "key-pin-" + strconv.Itoa(m.seq)
 	set := SetPINWithKey{Tag: f.pending, Key: f.key, Person: f.person.ID, Pepper: m.office.pepper, Digits: f.once}
+	set.Old = m.auth.PINOf(f.person.ID)
 	if f.isNew {
 		set.Name = f.person.Name
 	}
@@ -250,6 +252,11 @@ func (m Model) forgotHears(msg Msg) Model {
 			return m
 		}
 		why = phrase.T("pin.not_shared")
+	case signin.Checked:
+		if f.pending == "" || msg.Tag != f.pending {
+			return m
+		}
+		m.auth.forgot, why = f.turn(forgotNew), phrase.T("pin.same")
 	default:
 		return m
 	}

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"bytes"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/feed"
 	"okienko/internal/page"
+	"okienko/internal/signin"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -80,6 +82,30 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 	}
 	if f.m.now = f.now.Add(machines.KeyUseShownFor); f.m.keyNotice() != nil {
 		t.Error("the notice outlasts its week")
+	}
+}
+
+// After a change of secrets, the PIN that a thief can guess would otherwise count as changed.
+func TestTheKeyDoesNotSetTheOldPINAgain(t *testing.T) {
+	f := forget(t)
+	f.typesKey(f.key)
+	f.press(nextID)
+	for range 2 {
+		f.write(pinID, "735281")
+		f.press(nextID)
+	}
+	i := f.last().(SetPINWithKey)
+	if known, _ := f.s.People.PIN("zofia"); len(known.Verifier) == 0 || !bytes.Equal(i.Old.Verifier, known.Verifier) {
+		t.Fatalf("the digits are compared with %+v", i.Old)
+	}
+	f.tell(signin.Checked{Tag: i.Tag, Right: true})
+	f.on(place(forgotNew))
+	f.shows("This is your old PIN")
+	if !f.m.needsSignIn() {
+		t.Fatal("the window has opened")
+	}
+	if f.chooses("580317"); f.m.needsSignIn() {
+		t.Errorf("another PIN is not taken:\n%s", f.all())
 	}
 }
 
