@@ -65,6 +65,7 @@ type MachineHealth struct {
 	Silent    time.Duration `json:"silent,omitempty"` // time since last contact
 	Behind    uint64        `json:"behind,omitempty"` // entries of the log
 	ClockOff  time.Duration `json:"clock_off,omitempty"`
+	Adrift    time.Duration `json:"adrift,omitempty"` // how long it has answered without following the leader
 }
 
 // FileHeld is why a member holds its office file back.

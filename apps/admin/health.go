@@ -56,7 +56,7 @@ func behind(h cluster.MachineHealth) uint64 {
 func condition(h cluster.MachineHealth) flow.Condition {
 	return flow.Condition{
 		ID: h.Machine, Reachable: h.Reachable, Leads: h.Leads, Votes: h.Votes, Behind: behind(h),
-		DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < flow.DiskWarning,
+		Adrift: h.Adrift, DiskFree: h.DiskFree, DiskWarning: h.Trouble == feed.DiskFull || h.DiskFree > 0 && h.DiskFree < flow.DiskWarning,
 		BackupFails: h.BackupFails != "", BackupNoSpace: h.BackupFails == cluster.BackupNoSpace,
 		FileHeld: string(h.FileHeld), ClockOff: h.ClockOff, NeedsUpdate: h.Trouble == feed.UpdateNeeded, Version: h.Version, Started: h.Started, BackupFolder: h.BackupDir,
 		Repairing: h.Trouble == feed.BeingRepaired || h.Trouble == feed.DataDamaged, Replaced: flow.Replaced(h.Replaced),

@@ -48,6 +48,7 @@ type peerStatus struct {
 	last  cluster.MachineHealth
 	heard time.Time     // of the last answer
 	led   time.Time     // of the last answer that said it follows a leader
+	unled time.Time     // since when it has answered, and said each time that it follows none
 	well  time.Time     // healthy since; zero if unreachable or lagging
 	ahead time.Duration // its clock minus ours
 }

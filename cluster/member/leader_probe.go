@@ -72,6 +72,9 @@ func (m *Member) visit(ctx context.Context, s *peerStatus) {
 		return
 	}
 	h.Lacks = h.Lacks || h.Index == 0 && index > 0 // older programs do not say so
+	if !s.last.Unled || time.Since(s.heard) >= quietFor {
+		s.unled = time.Now()
+	}
 	s.last, s.heard = h, time.Now()
 	if !h.Unled {
 		s.led = s.heard
@@ -201,6 +204,8 @@ func (c *control) report(id string) cluster.MachineHealth {
 	h.Machine, h.ClockOff, h.Reachable = machines.ID(id), s.ahead, s.last.Machine != "" && time.Since(s.heard) < quietFor
 	if !h.Reachable {
 		h.Silent = max(time.Since(s.heard), time.Millisecond)
+	} else if h.Unled {
+		h.Adrift = time.Since(s.unled)
 	}
 	return h
 }

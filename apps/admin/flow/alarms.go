@@ -67,6 +67,8 @@ func (m Model) alarm(one machines.Machine) phrase.Text {
 		return phrase.T("admin.alarm_silent", "Name", name)
 	case c.NeedsUpdate:
 		return phrase.T("admin.alarm_update", "Name", name)
+	case isAdrift(c):
+		return phrase.T("adrift.alarm", "Name", name)
 	case c.Reachable && c.DiskWarning && !(one.ID == m.cfg.Self && m.contact.Trouble != feed.NoTrouble):
 		return phrase.T("admin.alarm_disk", "Name", name)
 	case c.Reachable && wrongClock(c) && !(one.ID == m.cfg.Self && m.contact.ClockIsWrong()): // alarms shows it

@@ -55,6 +55,8 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 		return phrase.T("admin.state_update"), true
 	case c.Repairing:
 		return phrase.T("admin.state_repairing"), true
+	case isAdrift(c):
+		return phrase.T("adrift.state"), true
 	case c.DiskWarning:
 		return phrase.T("admin.state_disk"), true
 	case wrongClock(c):
@@ -68,6 +70,10 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 // behind is how many commands a machine may lag and still count as up to date, since they may be
 // in flight.
 const behind = 100
+
+// isAdrift reports whether a member has looked for the office for longer than finding it takes. It knows
+// none of the members that are on, and believes no other.
+func isAdrift(c Condition) bool { return c.Adrift > time.Minute }
 
 func wrongClock(c Condition) bool {
 	return c.ClockOff.Abs() > feed.MaxClockOff

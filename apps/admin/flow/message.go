@@ -53,6 +53,7 @@ type Condition struct {
 	Started      queue.Moment // of its member; zero if unknown
 	BackupFolder string
 	Replaced     Replaced
+	Adrift       time.Duration // how long it has answered without following the office
 }
 
 // DiskWarning is the free space below which a warning is shown, days before the disk is full.

@@ -35,12 +35,15 @@ func placeScenes() map[string]flow.Model {
 	unsaid.Machines.Machines[2].Place, unsaid.People.SwitchedOff = "", morning.Add(-time.Hour)
 	held.Machines[0].FileHeld = "people"
 	open := town()
-	open.Machines.Machines[0].Keys.Open, open.Machines.Machines[0].Recipient = true, "age1"
+	open.Machines.Machines[0].Keys, open.Machines.Machines[0].Recipient = machines.Keys{Open: true, Windows: "age2"}, "age1"
 	stolen, replaced, planted := demoted(), town(), health()
 	stolen.Machines.Machines[2].Place, stolen.Machines.Machines[2].Revoked = machines.StaffRoom, morning
 	replaced.Queue.FromFile = queue.FromFile{Machine: string(replaced.Machines.Machines[0].ID), At: morning}
 	planted.Machines[2].FileHeld = "public"
+	adrift := health()
+	adrift.Machines[2].Adrift, adrift.Machines[2].Votes = time.Hour, false
 	return map[string]flow.Model{
+		"adrift":        window(town(), adrift, pick("m-3")),
 		"secrets-known": window(stolen, health(), press("more"), way("secrets")),
 		"office-files":  window(replaced, planted, pick("m-3")),
 		"accounts-read": window(open, health()),
