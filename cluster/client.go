@@ -90,6 +90,9 @@ func Open(cfg ClientConfig) *Client {
 	c.questions.asker, c.questions.waiting = cfg.Identity, make(map[uint64]chan Reply)
 	c.requests.waiting = make(map[uint64]*request)
 	c.routes.learn(cfg.Members, nil)
+	if cfg.Identity != nil { // a client without members needs none
+		cfg.Identity.Consult(ctx, c.memberAddresses)
+	}
 	c.contact.tell, c.contact.clock = cfg.Contact, cfg.Clock
 	for _, run := range []func(context.Context){c.follow, c.contact.watch, c.listenForBeacons} {
 		c.done.Go(func() { run(ctx) })

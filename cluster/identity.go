@@ -57,6 +57,7 @@ type Identity struct {
 	proof       atomic.Pointer[Proof]
 	incarnation atomic.Pointer[joining.Incarnation] // nil means the first incarnation
 	work        atomic.Pointer[work]                // nil until RememberIn
+	fellows     atomic.Pointer[fellows]             // nil until Consult
 }
 
 // Proof holds the certificate that an identity presents and the roots that it trusts.

@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"slices"
@@ -59,9 +60,9 @@ func (i *Identity) checkIncarnation(p Peer) error {
 		return fmt.Errorf("the machine %s belongs to the office of which this one is a restored copy", p.Machine)
 	case p.Incarnation.Compare(i.Incarnation()) <= 0:
 		return nil
-	case !p.Incarnation.SignedBy(i.proof.Load().Roots):
-		return fmt.Errorf("the machine %s speaks of incarnation %d, which the office has not signed", p.Machine, p.Incarnation.Number)
-	case Outlasted(p.Incarnation, i.Spells()):
+	case !i.Ordered(p.Incarnation):
+		return fmt.Errorf("the machine %s speaks of incarnation %d, which the office has not signed with its present key", p.Machine, p.Incarnation.Number)
+	case Outlasted(p.Incarnation, i.Spells()) || i.fellowsOutlasted(p.Incarnation):
 		return fmt.Errorf("the machine %s belongs to a copy that was restored from a backup while this office worked", p.Machine)
 	case i.Heard != nil:
 		i.Heard(p.Incarnation)
@@ -69,6 +70,17 @@ func (i *Identity) checkIncarnation(p Peer) error {
 		i.AdvanceIncarnation(p.Incarnation)
 	}
 	return nil
+}
+
+// Ordered reports whether the office's present key has signed an incarnation. A replaced key stays among
+// the roots until every machine has renewed its certificate, but may be a thief's.
+func (i *Identity) Ordered(in joining.Incarnation) bool {
+	p := i.proof.Load()
+	successors, err := joining.Certificates(p.cross)
+	present := slices.DeleteFunc(slices.Clone(p.Roots), func(root *x509.Certificate) bool {
+		return slices.ContainsFunc(successors, func(next *x509.Certificate) bool { return next.CheckSignatureFrom(root) == nil })
+	})
+	return err == nil && in.SignedBy(present)
 }
 
 // outlived reports whether the peer's incarnation is older than this machine's.

@@ -248,7 +248,7 @@ func (m *Member) recoverHere(_ context.Context, _ asker, asked json.RawMessage) 
 	switch {
 	case err != nil || in.Machine != m.cfg.ID || in.Compare(m.cfg.Identity.Incarnation()) <= 0:
 		return nil, &cluster.RefusedError{Code: "wrong_request"}
-	case !in.SignedBy(m.cfg.Identity.Proof().Roots):
+	case !m.cfg.Identity.Ordered(in):
 		return nil, &cluster.RefusedError{Code: "not_allowed"}
 	case m.current() && !m.directory.apart.Load():
 		return nil, errOfficeLives

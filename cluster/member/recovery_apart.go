@@ -31,6 +31,17 @@ func (m *Member) recordWork(ctx context.Context) {
 	m.cfg.Identity.RecordWork(ctx, m.current, m.cfg.Log)
 }
 
+// fellowAddresses returns where the other members may be.
+func (m *Member) fellowAddresses() (all []string) {
+	for _, id := range slices.Concat(m.directory.keepers(), m.directory.contacts()) {
+		if id != m.cfg.ID {
+			all = append(all, m.directory.addresses(id)...)
+		}
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
 // spares keeps a tentative incarnation from an old member until watchRival has asked around. One that
 // has just been switched on would follow, although its office works.
 func (m *Member) spares(p cluster.Peer) bool {
