@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"okienko/cluster"
@@ -59,10 +60,12 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		return err
 	}
 	defer in.Close()
-	lacks := 0
+	var lacks int
+	var silent []string
 	h, s, err := member.Restore(backup.Watched(in, sayRead), member.Restoring{
 		Dir: m.Data, Key: typed, Machine: name, Addresses: cluster.Reachable(m.Listen), Version: version.Text(), Now: time.Now(),
 		Beside: filepath.Dir(from), Lacks: func(files int) { lacks = files }, Beacons: true, Anyway: anyway,
+		Silent: func(names []string) { silent = names },
 	})
 	if remains := (*cluster.RemainsError)(nil); errors.As(err, &remains) {
 		return withBetterWay(remains)
@@ -74,7 +77,19 @@ func restoreFrom(m config.Machine, from, key, name string, anyway bool) error {
 		"What was done after that is lost. Start this machine with \"okienko-member run\", and then the others: they follow\n"+
 		"by themselves. Remove the machines that are gone, again if that was done after the backup, and choose a backup folder.\n"+
 		"Type the mail password again. Residents' addresses and numbers come back only from an old machine that had them.\n", contents(h, s, lacks))
+	if len(silent) > 0 {
+		warnOfSilent(silent, m.Data)
+	}
 	return nil
+}
+
+// warnOfSilent asks nothing, since scripts restore too. The old machines learn of a restore only when its
+// member starts, so there is still time to think again.
+func warnOfSilent(names []string, data string) {
+	fmt.Printf("\nWARNING: these machines did not answer, and may have newer data than the backup: %s.\n"+
+		"If they are only switched off, do not start this machine. Move its folder %s away\n"+
+		"and switch them on: nothing is lost then. Once this machine runs, they follow it and set their newer data aside.\n"+
+		"Management can then bring back the appointments in it, but no tickets or settings.\n", strings.Join(names, ", "), data)
 }
 
 // withBetterWay says what to do instead of a restore.

@@ -157,6 +157,9 @@ func TestAnOfficeIsRestoredFromABackup(t *testing.T) {
 	if !strings.Contains(said, "Read: 100 %") || !strings.Contains(said, "Tickets of the last day: 2") || !strings.Contains(said, "Earlier days: 1") {
 		t.Errorf("it said:\n%s", said)
 	}
+	if !strings.Contains(said, "may have newer data than the backup: back office, hall.") {
+		t.Errorf("about the silent machines it said:\n%s", said)
+	}
 	fresh.refuses("there is data in the folder", "restore", "-from", backups[0], "-key", key)
 	fresh.says(fresh.start("run"), "running")
 	w = fresh.window()

@@ -39,6 +39,8 @@ type Restoring struct {
 	Network cluster.Network // on which to look for the office; nil means the real one
 	Beacons bool            // look beyond the addresses in the backup
 	Anyway  bool            // replace whatever remains of the office, even if it works
+
+	Silent func(names []string) // told which members do not answer; may be nil
 }
 
 // Restore creates a new machine's data folder from a backup. The office continues there in its
@@ -101,6 +103,9 @@ func (r Restoring) successor(h backup.Header, s *machines.State) (joining.Incarn
 	remains, err := cluster.FindRemains(context.Background(), r.Network, s, r.Beacons)
 	if err == nil && !r.Anyway && remains.Outweigh(h.Made) {
 		err = &cluster.RemainsError{Remains: remains}
+	}
+	if r.Silent != nil {
+		r.Silent(remains.Silent(s))
 	}
 	// The office may have had more lives since the backup, which only machines that are silent now know of.
 	// Numbers from the clock rise faster than anybody recovers, and fit 32 bits.

@@ -21,7 +21,6 @@ import (
 	"okienko/internal/appshell"
 	"okienko/internal/firststart/flow"
 	"okienko/office"
-	"okienko/office/machines"
 	"okienko/office/plan"
 )
 
@@ -133,7 +132,7 @@ func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
 	if why == "" {
 		summary = holds(o.Path, h, state)
 		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
-		summary.Remains, summary.Silent = against(found, h), silent(found, &state.Machines)
+		summary.Remains, summary.Silent = against(found, h), found.Silent(&state.Machines)
 		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
 	}
 	switch {
@@ -157,16 +156,6 @@ func against(found cluster.Remains, h backup.Header) (r flow.Remains) {
 		r.Newest = found.Newest().Time().Local()
 	}
 	return r
-}
-
-// silent names the members in a register that were not found.
-func silent(found cluster.Remains, s *machines.State) (names []string) {
-	for _, one := range s.Present() {
-		if one.Keeps && !slices.ContainsFunc(found, func(f cluster.Sighting) bool { return f.Machine == one.ID }) {
-			names = append(names, one.Title())
-		}
-	}
-	return names
 }
 
 // readBackup decrypts and reads a backup, reporting progress. On failure, why is a catalogue key.
