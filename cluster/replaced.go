@@ -1,6 +1,13 @@
 package cluster
 
-import "okienko/office/queue"
+import (
+	"context"
+	"slices"
+	"time"
+
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
 
 // Replaced describes data that a member had beyond the backup from which its office was restored.
 type Replaced struct {
@@ -8,4 +15,30 @@ type Replaced struct {
 	Until  queue.Moment `json:"until"`  // of the member's last command
 	At     queue.Moment `json:"at"`     // when the data was set aside
 	Folder string       `json:"folder"` // which holds it, within the data folder
+
+	Bookings int `json:"bookings,omitempty"` // appointments in it that the office lacks, or has as they were before
+}
+
+// ReplacedFor is how long a member offers those appointments, and keeps the keys of their contacts.
+const ReplacedFor = 7 * 24 * time.Hour
+
+// AboutReplaced is the topic of a question to one member, which returns them as a []booking.Returned.
+const AboutReplaced = "replaced"
+
+// ReturnBookings brings those appointments of a member, which may be listed with several addresses, back into
+// the office. After an error it can be called again.
+func (c *Client) ReturnBookings(ctx context.Context, from []Member) error {
+	var all []booking.Returned
+	if err := c.AskAt(ctx, from, AboutReplaced, nil, &all); err != nil {
+		return err
+	}
+	for some := range slices.Chunk(all, booking.MaxReturned) {
+		switch answer, err := c.Do(ctx, booking.ReturnBookings{Bookings: some}); {
+		case err != nil:
+			return err
+		case answer.Refusal != nil:
+			return answer.Refusal
+		}
+	}
+	return nil
 }

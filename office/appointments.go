@@ -14,7 +14,7 @@ const BookingLevel = 5
 // bookingLevel returns the lowest feature level that supports a command about appointments.
 func bookingLevel(c booking.Command) int {
 	switch c := c.(type) {
-	case booking.ReportPages, booking.ReportFlood, booking.EndFlood, booking.ReportContacts, booking.DismissTroubles:
+	case booking.ReportPages, booking.ReportFlood, booking.EndFlood, booking.ReportContacts, booking.DismissTroubles, booking.ReturnBookings:
 		return queue.WayBackLevel
 	case booking.EndMail:
 		if c.Trouble != "" {
@@ -53,7 +53,7 @@ func mayBook(machine machines.ID, role machines.Role, c booking.Command) bool {
 		return role == machines.Kiosk && speaksFor(machine, c) || mayHaveKiosk(role)
 	case booking.BookByStaff, booking.Move, booking.Cancel:
 		return role == machines.Desk || role == machines.Admin
-	case booking.SetMailServer, booking.SetZone, booking.EndFlood, booking.DismissTroubles:
+	case booking.SetMailServer, booking.SetZone, booking.EndFlood, booking.DismissTroubles, booking.ReturnBookings:
 		return role == machines.Admin
 	}
 	return false // members send mail and report contacts on their own

@@ -2,11 +2,16 @@ package main
 
 import (
 	"context"
+	"errors"
+	"slices"
+	"time"
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/cluster"
 	"okienko/internal/phrase"
+	"okienko/internal/refusal"
+	"okienko/office/queue"
 )
 
 // openContacts asks a member how the holders of bookings can be reached.
@@ -17,6 +22,25 @@ func (m *manager) openContacts(ctx context.Context, o displaced.OpenContacts) {
 	told := displaced.Contacts{Asked: o.Bookings, Found: found}
 	if err != nil {
 		told.Why = phrase.T(whyNot(err, "displaced.line_no_answer"))
+	}
+	m.loop.Send(told)
+}
+
+// returnFor is the timeout for bringing appointments back.
+const returnFor = 2 * time.Minute
+
+// returnBookings brings back the appointments that a restore has replaced on one computer.
+func (m *manager) returnBookings(ctx context.Context, r flow.ReturnBookings) {
+	ctx, cancel := context.WithTimeout(ctx, returnFor)
+	defer cancel()
+	from := slices.DeleteFunc(m.rescuer.members(), func(one cluster.Member) bool { return one.ID != string(r.From) })
+	var told flow.BookingsReturned
+	var refused *queue.Refusal
+	switch err := m.link.Client().ReturnBookings(ctx, from); {
+	case errors.As(err, &refused):
+		told.Why = refusal.Text(refused)
+	case err != nil:
+		told.Why = phrase.T(whyNot(err, "restore.line_not_returned"))
 	}
 	m.loop.Send(told)
 }

@@ -45,6 +45,7 @@ func (m *Member) questions() map[string]question {
 		cluster.AboutReturn:       {machines.Roles(), m.welcomeBack},
 		cluster.AboutStored:       {machines.Roles(), m.tellStored},
 		cluster.AboutRecover:      {managers, m.recoverHere},
+		cluster.AboutReplaced:     {managers, m.tellReplaced},
 		cluster.AboutNotices:      {mayTalk, (&noticeboard{}).exchange},
 		cluster.AboutFigures:      {figureRoles, m.tellFigures},
 		cluster.AboutPastDays:     {figureRoles, m.tellPastDays},

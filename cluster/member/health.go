@@ -98,7 +98,7 @@ func (m *Member) self() cluster.MachineHealth {
 	h.Lacks = !m.current() || m.store.logs.acks.missing() != logEnd{}
 	h.DaysLack, h.FileHeld = int(m.missing.Load()), m.fileHeld()
 	h.BackupAt, h.BackupFails = m.backups.tell()
-	h.BackupLocal, h.Replaced = m.backups.kind.isLocal(h.BackupDir), m.replaced
+	h.BackupLocal, h.Replaced = m.backups.kind.isLocal(h.BackupDir), m.reportReplaced()
 	if m.machine.tooOld() != "" {
 		h.Trouble = feed.UpdateNeeded
 	}

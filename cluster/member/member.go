@@ -46,7 +46,7 @@ type Member struct {
 	control   *control
 	ready     readiness
 	pulse     diskLatency
-	replaced  cluster.Replaced
+	replaced  replacedData
 	blobs     *blob.Store
 	files     *fileStore
 	summaries *summary.Store

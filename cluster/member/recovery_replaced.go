@@ -1,17 +1,35 @@
 package member
 
 import (
+	"context"
+	"encoding/json"
 	"log/slog"
 	"path/filepath"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/statefile"
+	"okienko/office"
+	"okienko/office/booking"
 	"okienko/office/queue"
 )
 
-func replacedIn(dir string) *statefile.File[cluster.Replaced] {
-	return statefile.Open[cluster.Replaced](dir, "replaced")
+// replacedData is what a member remembers of a store that gave way to a restore.
+type replacedData struct {
+	cluster.Replaced
+	Coming []booking.Returned `json:"coming,omitempty"` // its appointments
+}
+
+func replacedIn(dir string) *statefile.File[replacedData] {
+	return statefile.Open[replacedData](dir, "replaced")
+}
+
+// lacking returns the appointments that are still on offer, and that a calendar lacks.
+func (r replacedData) lacking(s *booking.State, now queue.Moment) []booking.Returned {
+	if now.Since(r.At) >= cluster.ReplacedFor {
+		return nil
+	}
+	return s.Lacking(r.Coming, now)
 }
 
 // noteReplaced records that a store which gave way to a restore is newer than the backup, so that the
@@ -25,9 +43,35 @@ func noteReplaced(dir string, a Aside) error {
 	if err != nil || k.At <= queue.At(known.Backup) {
 		return nil
 	}
-	return replacedIn(dir).Change(func(r *cluster.Replaced) {
-		*r = cluster.Replaced{Backup: queue.At(known.Backup), Until: k.At, At: queue.At(a.When), Folder: filepath.Base(a.Where)}
+	return replacedIn(dir).Change(func(r *replacedData) {
+		now, calendar := queue.At(a.When), &k.State.Bookings
+		r.Coming = append(r.lacking(calendar, now), calendar.Returnable(now)...) // the office may be restored twice
+		r.Replaced = cluster.Replaced{Backup: queue.At(known.Backup), Until: k.At, At: now, Folder: filepath.Base(a.Where)}
 	})
+}
+
+// lostBookings returns the appointments that the manager can bring back from this member.
+func (m *Member) lostBookings() (list []booking.Returned) {
+	now := queue.At(m.officeTime())
+	m.machine.withState(func(s *office.State) { list = m.replaced.lacking(&s.Bookings, now) })
+	return list
+}
+
+// reportReplaced counts the appointments only against a state that has caught up.
+func (m *Member) reportReplaced() cluster.Replaced {
+	r := m.replaced.Replaced
+	if len(m.replaced.Coming) > 0 && m.current() {
+		r.Bookings = len(m.lostBookings())
+	}
+	return r
+}
+
+// tellReplaced answers AboutReplaced.
+func (m *Member) tellReplaced(_ context.Context, from asker, _ json.RawMessage) (any, error) {
+	if _, err := m.permit(from, booking.ReturnBookings{}); err != nil {
+		return nil, err
+	}
+	return m.lostBookings(), nil
 }
 
 // awaitsRestored reports whether the office waits for the computer on which it was restored. A member

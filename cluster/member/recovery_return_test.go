@@ -176,10 +176,10 @@ func TestOldMembersFollowARestoreOnAnotherMachine(t *testing.T) {
 	until(t, "the key is handed over", func() bool { return keysOn(fresh) == 1 })
 	wantContacts(t, w, []booking.ID{kept}, kept)
 
-	desk.Stop() // past the grace of a key that was never listed, the other one is erased
+	desk.Stop() // once the lost booking can no longer be brought back, its key is erased
 	desk.Tune = func(c *member.Config) {
 		briskly(c)
-		c.Clock = func() time.Time { return time.Now().Add(2 * vault.Grace) }
+		c.Clock = func() time.Time { return time.Now().Add(cluster.ReplacedFor + vault.Grace) }
 	}
 	desk.Start()
 	until(t, "the key of the lost booking is erased", func() bool { return keysOn(desk) == 1 })

@@ -39,8 +39,16 @@ func (m *Member) keepVault(ctx context.Context) {
 
 func (m *Member) reviewVault() vault.Review {
 	var needed []string
-	m.machine.withState(func(s *office.State) { needed = s.Bookings.Keys() })
-	return m.vault.Review(needed, m.officeTime())
+	now := m.officeTime()
+	m.machine.withState(func(s *office.State) {
+		needed = s.Bookings.Keys()
+		for _, r := range m.replaced.lacking(&s.Bookings, queue.At(now)) { // the manager may bring them back
+			if !r.Contact.IsZero() {
+				needed = append(needed, r.Contact.Key)
+			}
+		}
+	})
+	return m.vault.Review(needed, now)
 }
 
 // destroyKeys destroys those keys that are still spent once this member has applied a command sent

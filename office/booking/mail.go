@@ -187,10 +187,12 @@ func (s *State) queueMail(b Booking, kind MailKind, due queue.Moment) {
 	}
 }
 
-// announce replaces a booking's unsent mail with one about its new state, and a reminder.
+// announce replaces a booking's unsent mail with one about its new state, if kind is set, and a reminder.
 func (s *State) announce(b Booking, kind MailKind, now queue.Moment) {
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
-	s.queueMail(b, kind, now)
+	if kind != "" {
+		s.queueMail(b, kind, now)
+	}
 	if remind := b.At.Add(-RemindAhead); b.Phase == Booked && remind.Since(now) > time.Hour {
 		s.queueMail(b, ReminderMail, remind)
 	}

@@ -79,3 +79,11 @@ func troubleFacts(o Office, c booking.DismissTroubles) (facts []Fact) {
 	}
 	return facts
 }
+
+// returnFacts tells of each appointment that is brought back after a restore.
+func returnFacts(o Office, c booking.ReturnBookings) (facts []Fact) {
+	for _, r := range c.Bookings {
+		facts = append(facts, bookingFacts(o, r.Booking, booking.ByStaff)...)
+	}
+	return facts
+}

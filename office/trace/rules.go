@@ -67,7 +67,7 @@ var rules = []Rule{
 	without[booking.SetZone](automatic), without[booking.ClaimMail](automatic), without[booking.EndMail](automatic),
 
 	without[booking.ReportPages](automatic), without[booking.ReportFlood](automatic), without[booking.ReportContacts](automatic),
-	of(floodFacts), of(troubleFacts),
+	of(floodFacts), of(troubleFacts), of(returnFacts),
 	of(func(o Office, c booking.BookByStaff) []Fact { return bookingFacts(o, c.Booking, booking.ByStaff) }),
 	of(func(o Office, c booking.Move) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),
 	of(func(o Office, c booking.Cancel) []Fact { return bookingFacts(o, c.Booking, c.ByStaff) }),

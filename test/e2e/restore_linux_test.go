@@ -9,12 +9,16 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
 	"okienko/test/lab"
 )
 
 // TestAnOfficeIsRestoredByScreenAlone follows the handbook. A restore beside the running office only
 // checks the backup. Then the manager's computer is lost, and the office is restored at another address.
-// The old kiosk and display follow, and so does a desk that the backup does not know.
+// The old kiosk and display follow, and so does a desk that the backup does not know. An appointment
+// made after the backup is brought back.
 func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	t.Parallel()
 	o, stick := newTroubled(t, ""), t.TempDir()
@@ -25,6 +29,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	backsUp(t, ctx, program, "-to", stick, o.file)
 	o.addsFront(o.file)
 	old := []*newcomer{o.kiosk, hall, o.desk}
+	appointment := o.books("residence")
 
 	manager := sitAt(t, ctx, o.lab, "admin", "")
 	manager.points(words("welcome.way_restore"))
@@ -71,8 +76,29 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
 		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
 	}))
+	manager.sees("tydzień", "F3")
+	manager.points(words("restore.do_return"))
+	manager.sees(words("restore.line_returned"))
+	o.witness(manager.file).Until("the appointment is back, with its code", func(s *office.State) bool {
+		b, _ := s.Bookings.ByCode(appointment.Code)
+		return b.ID == appointment.Booking && b.At == appointment.At && b.Phase == booking.Booked
+	})
 	o.hall = hall
 	o.servesATicket(manager.file, 3)
+}
+
+// books makes an appointment on the last day that has room.
+func (o *troubled) books(service plan.ServiceID) booking.Changed {
+	o.t.Helper()
+	w := o.witness(o.file)
+	defer w.Close()
+	var days []booking.Day
+	w.Until("a free time", func(s *office.State) bool {
+		days = s.Bookings.FreeDays(&s.Queue, booking.Search{Service: service, ByStaff: booking.ByStaff}, s.Queue.Now)
+		return len(s.Bookings.Zone.Offsets) > 0 && len(days) > 0
+	})
+	c := booking.BookByStaff{Booking: booking.Token("resident").ID(), Service: service, At: days[len(days)-1].Free[0], Lang: "pl"}
+	return w.Must(c)[0].(booking.Changed)
 }
 
 // TestAnAbandonedKioskJoinsAgain loses an office for good. Its kiosk offers to join again, gives its own

@@ -9,6 +9,8 @@ import (
 	"okienko/internal/feed"
 	"okienko/internal/i18n"
 	"okienko/internal/page"
+	"okienko/internal/screen"
+	"okienko/office/queue"
 )
 
 func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
@@ -34,6 +36,36 @@ func TestDataThatARestoreReplacedIsToldForAWeek(t *testing.T) {
 	}
 	if w.m.now = noon.Add(replacedShownFor); told() != "" {
 		t.Errorf("after a week it says %q", told())
+	}
+}
+
+func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
+	w := open(t, keeper("a", "Fresh"), keeper("b", "Kiosk"), keeper("c", "Hall"))
+	has := func(n int) Health {
+		return Health{Known: true, Machines: []Condition{
+			{ID: "b", Reachable: true, Replaced: Replaced{Until: noon.Add(-2 * time.Hour), At: noon, Bookings: n / 2}},
+			{ID: "c", Reachable: true, Replaced: Replaced{Until: noon.Add(-time.Hour), At: noon, Bookings: n}},
+		}}
+	}
+	offered := func() bool {
+		return slices.ContainsFunc(w.m.Page().Top, func(b page.Block) bool {
+			return slices.ContainsFunc(b.Items, func(it screen.Item) bool { return it.ID == returnID })
+		})
+	}
+	w.tell(has(4))
+	w.tell(page.Pressed{ID: string(nowTab)})
+	if w.m.office.level = queue.WayBackLevel - 1; offered() || !strings.Contains(w.m.replacedNotice()[0].Text.Words, "upgrade") {
+		t.Errorf("an office in mid-upgrade shows %+v", w.m.Page().Top)
+	}
+	if w.m.office.level = queue.WayBackLevel; !offered() {
+		t.Fatalf("it shows %+v", w.m.Page().Top)
+	}
+	if w.tell(page.Pressed{ID: returnID}); w.last() != (ReturnBookings{From: "c"}) {
+		t.Errorf("it asks %+v", w.last())
+	}
+	w.tell(BookingsReturned{})
+	if w.tell(has(0)); offered() || w.m.Page().Line.Text.Key != "restore.line_returned" {
+		t.Errorf("afterwards it shows %+v", w.m.Page())
 	}
 }
 

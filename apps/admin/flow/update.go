@@ -56,6 +56,8 @@ func take(m Model, msg Msg) (Model, []Intent) {
 		return m.closeAsked()
 	case DraftKept:
 		return m.draftKept(msg)
+	case BookingsReturned:
+		return m.bookingsReturned(msg), nil
 	}
 	if isUserInput(msg) {
 		m.acted, m.warned, m.auth.touched = true, false, m.now
@@ -84,6 +86,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m, nil
 	case m.calls.shown:
 		return m.updateCalls(msg)
+	case isPress && pressed.ID == returnID:
+		return m.returnBookings()
 	case isPress && opensList(pressed.ID):
 		m.calls = callList{shown: true, which: pressed.ID}
 		return m, nil

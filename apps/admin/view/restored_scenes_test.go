@@ -5,6 +5,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/internal/feed"
+	"okienko/internal/page"
 )
 
 // restoredScenes returns the pages after a restore.
@@ -13,12 +14,13 @@ func restoredScenes() map[string]flow.Model {
 	alone.Failures = 0
 	for i := 1; i < 3; i++ {
 		followed.Machines[i].Replaced = flow.Replaced{
-			Backup: morning.Add(-12 * time.Hour), Until: morning.Add(-time.Hour), At: morning, Folder: "damaged-2026-11-30-1",
+			Backup: morning.Add(-12 * time.Hour), Until: morning.Add(-time.Hour), At: morning, Folder: "damaged-2026-11-30-1", Bookings: 12,
 		}
 		alone.Machines[i].Reachable = false
 	}
 	return map[string]flow.Model{
 		"restored-over": window(town(), followed),
+		"restored-now":  window(town(), followed, page.Pressed{ID: "tab_now"}),
 		"restored-copy": window(town(), alone, feed.Contact{Current: true, Trouble: feed.Apart}),
 	}
 }

@@ -1,0 +1,127 @@
+package booking
+
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Returned is an appointment from data that a restore has replaced.
+type Returned struct {
+	Booking   ID             `json:"booking"`
+	Service   plan.ServiceID `json:"service"`
+	At        queue.Moment   `json:"at"`
+	Minutes   int            `json:"minutes"`
+	Online    bool           `json:"online,omitempty"`
+	Code      string         `json:"code"`
+	Lang      string         `json:"lang,omitempty"`
+	Changes   int            `json:"changes,omitempty"`
+	Contact   Sealed         `json:"contact,omitzero"`
+	Cancelled bool           `json:"cancelled,omitempty"` // so that an older copy cannot bring it back later
+}
+
+// ReturnBookings adds the appointments that a restore has lost, and repeats their moves and cancellations.
+// Their holders count on them, so they need no free place; see Displaced. A repeat changes nothing.
+type ReturnBookings struct {
+	Bookings []Returned `json:"bookings"`
+}
+
+// MaxReturned keeps a ReturnBookings within the size of a command.
+const MaxReturned = 25
+
+// Kind names the command in the log.
+func (ReturnBookings) Kind() string { return "return_bookings" }
+
+// Returnable returns the appointments of today and later, for a ReturnBookings in another state.
+func (s *State) Returnable(now queue.Moment) (list []Returned) {
+	for _, b := range s.Bookings {
+		if b.Phase != Booked && b.Phase != Cancelled || s.Past(b, now) {
+			continue
+		}
+		r := Returned{
+			Booking: b.ID, Service: b.Service, At: b.At, Minutes: b.Minutes, Online: b.Online,
+			Code: b.Code, Lang: b.Lang, Changes: b.Changes, Cancelled: b.Phase == Cancelled,
+		}
+		if !r.Cancelled {
+			r.Contact = b.Contact
+		}
+		list = append(list, r)
+	}
+	return list
+}
+
+// Lacking returns those of a list that a ReturnBookings would add or change.
+func (s *State) Lacking(list []Returned, now queue.Moment) (lacking []Returned) {
+	if len(list) == 0 {
+		return nil
+	}
+	index := make(map[ID]int, len(s.Bookings))
+	for i := range s.Bookings {
+		index[s.Bookings[i].ID] = i
+	}
+	for _, r := range list {
+		var old Booking
+		if i, known := index[r.Booking]; known {
+			old = s.Bookings[i]
+		}
+		if s.supersedes(r, old, now) {
+			lacking = append(lacking, r)
+		}
+	}
+	return lacking
+}
+
+// supersedes reports whether r is newer than the booking with its identifier, which is zero if there is none.
+func (s *State) supersedes(r Returned, old Booking, now queue.Moment) bool {
+	return !s.Past(Booking{At: r.At}, now) && (old.Code == "" || old.Phase == Booked && old.Changes < r.Changes)
+}
+
+func (r Returned) valid(now queue.Moment) bool {
+	_, isCode := CodeOfScan(ScanText(r.Code))
+	return isDigest(string(r.Booking)) && isCode && len(r.Service) <= maxSetting && r.At < now.Add(2*year) &&
+		r.Minutes > 0 && r.Minutes <= 24*60 && r.Changes >= 0 && checkDetails(r.Lang, r.Contact) == nil
+}
+
+func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
+	switch {
+	case len(c.Bookings) > MaxReturned:
+		return nil, wrong("bookings")
+	case len(s.Bookings)+len(c.Bookings) > MaxBookings:
+		return nil, refuse(CalendarFull)
+	}
+	for _, r := range c.Bookings {
+		if !r.valid(now) {
+			return nil, wrong("bookings")
+		}
+	}
+	for _, r := range c.Bookings {
+		if old, _ := s.Booking(r.Booking); s.supersedes(r, old, now) {
+			s.takeBack(q, r, old, now)
+		}
+	}
+	return nil, nil
+}
+
+// takeBack writes to the holder only about what they may not know.
+func (s *State) takeBack(q *queue.State, r Returned, old Booking, now queue.Moment) {
+	b, news := old, MailKind("")
+	if old.Code == "" {
+		b = Booking{ID: r.Booking, Service: r.Service, Phase: Booked, Code: r.Code, Lang: r.Lang, Contact: r.Contact}
+		if _, taken := s.ByCode(b.Code); taken {
+			b.Code, news = s.newCode(b.ID), BookedMail
+		}
+	}
+	b.At, b.Minutes, b.Online, b.Changes = r.At, r.Minutes, r.Online, r.Changes
+	if r.Cancelled {
+		b.Phase, b.Earlier = Cancelled, 0
+	}
+	switch changedHere := old.Changes > 0; { // perhaps since the restore
+	case changedHere && r.Cancelled:
+		news = CancelledMail
+	case changedHere:
+		news = MovedMail
+	}
+	s.put(b)
+	s.announce(b, news, now)
+	s.dropIdleContact(s.booking(b.ID))
+	s.endProposal(q, b.ID, now)
+}
