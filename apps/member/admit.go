@@ -42,6 +42,7 @@ func admit(flags *flag.FlagSet) func(context.Context, string) error {
 		})
 		if err != nil {
 			sayMissingVoters(err)
+			sayOlder(err)
 			return enrol.Remedied(err)
 		}
 		fmt.Printf("Name: %s\n", admitted.Papers.Name)
@@ -63,4 +64,14 @@ func sayMissingVoters(err error) {
 		fmt.Printf("Silent: %s\n", name)
 	}
 	fmt.Printf("Complete until: %s\n", stands.Newest.Time().Local().Format(time.RFC3339))
+}
+
+func sayOlder(err error) {
+	var upgrading *member.UpgradingError
+	if !errors.As(err, &upgrading) {
+		return
+	}
+	for _, name := range upgrading.Older {
+		fmt.Printf("Older: %s\n", name)
+	}
 }

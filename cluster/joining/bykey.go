@@ -17,6 +17,8 @@ type Register struct {
 	Authorities [][]byte  `json:"authorities"` // DER, oldest first
 	Sealed      []byte    `json:"sealed"`      // the key of the newest
 	Members     []Address `json:"members"`
+
+	Older []string `json:"older,omitempty"` // names of the machines that the next level waits for
 }
 
 // Registrar is a Host that also serves newcomers with the recovery key.
@@ -25,8 +27,11 @@ type Registrar interface {
 	Register() (_ Register, recovery string)
 }
 
-// mostAddresses keeps a Register within one message.
-const mostAddresses = 64
+// These keep a Register within one message.
+const (
+	mostAddresses = 64
+	mostOlder     = 12
+)
 
 // keyed returns the register, encrypted to the recovery key.
 func (r *Reception) keyed(ask joinRequest) ([]byte, error) {
@@ -45,6 +50,7 @@ func (r *Reception) keyed(ask joinRequest) ([]byte, error) {
 		return nil, err
 	}
 	register.Members = register.Members[:min(len(register.Members), mostAddresses)]
+	register.Older = register.Older[:min(len(register.Older), mostOlder)]
 	text, err := json.Marshal(register)
 	if err != nil {
 		return nil, err

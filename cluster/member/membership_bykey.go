@@ -61,6 +61,16 @@ func (e *NoMajorityError) Error() string {
 	return "the office stands still without " + strings.Join(e.Silent, ", ")
 }
 
+// UpgradingError is the cause of a joining.OfficeTooOld refusal.
+type UpgradingError struct {
+	Older []string // names of the machines that the level waits for; without any, it waits for a majority
+}
+
+// Error names what the upgrade waits for.
+func (e *UpgradingError) Error() string {
+	return "the upgrade waits for " + cmp.Or(strings.Join(e.Older, ", "), "a majority of the voters")
+}
+
 // The timeouts of the steps of AdmitWithKey, and its polling interval.
 const (
 	keySurveyFor = 15 * time.Second
@@ -114,7 +124,7 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 	case err != nil:
 		return err
 	case register.Level < queue.WayBackLevel:
-		return joining.Refuse(joining.OfficeTooOld, "", nil)
+		return joining.Refuse(joining.OfficeTooOld, "", &UpgradingError{Older: register.Older})
 	case register.Level > office.Level:
 		return joining.Refuse(joining.Misunderstood, "", errors.New("the office is newer than this program"))
 	}

@@ -19,6 +19,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/people"
+	"okienko/office/queue"
 )
 
 const zofiasPIN = "735281"
@@ -198,5 +199,56 @@ func TestAnAdmissionUnderATakenNameTellsTheRealOne(t *testing.T) {
 	})
 	if err != nil || got.Papers.Name != taken+" 2" {
 		t.Errorf("beside %q it is called %q: %v", taken, got.Papers.Name, err)
+	}
+}
+
+// The office stays at the previous level for one computer that has not been upgraded.
+func TestTheRecoveryKeyNamesWhatAnUpgradeWaitsFor(t *testing.T) {
+	t.Parallel()
+	const placeholder = "older-window"
+	lost, key := clustertest.FoundTuned(t, officetest.Plan(), func(c *member.Config) {
+		hasten(c)
+		c.Found.Level = queue.WayBackLevel - 1
+		c.Found.Machines = append(c.Found.Machines, machines.Machine{
+			ID: placeholder, Name: placeholder, Role: machines.Desk, Key: strings.Repeat("0", 64), Level: c.Found.Level,
+			Processes: []machines.Process{{Place: "desk-1", Life: strings.Repeat("0", 16), Count: 1}},
+		})
+	})
+	w := lost.Window()
+	left, older := clustertest.Machine(t), clustertest.Machine(t)
+	for _, f := range []*clustertest.Formed{left, clustertest.Machine(t)} {
+		f.Tune = hasten
+		f.Join(w.Invite("door", machines.Kiosk, true).Text)
+		f.Start()
+	}
+	health(t, w, "three vote", func(h cluster.Health) bool { return h.Settled && h.Tolerated == 1 })
+	invitation, err := joining.ParseInvitation(w.Invite("archive", machines.Desk, true).Text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	newcomer := older.Newcomer()
+	newcomer.Level = queue.WayBackLevel - 1
+	papers, err := newcomer.ByInvitation(t.Context(), invitation)
+	if err := errors.Join(err, older.Folder.Keep(papers)); err != nil {
+		t.Fatal(err)
+	}
+	w.Must(machines.RevokeMachine{Machine: placeholder})
+	w = windowOnOwn(t, left)
+	w.Until("the kiosk knows who is left", func(s *office.State) bool {
+		entry, known := s.Machines.Machine(placeholder)
+		return known && !entry.Belongs()
+	})
+	lost.Member.Drop()
+	lost.Member = nil
+
+	fresh := clustertest.Machine(t)
+	var upgrading *member.UpgradingError
+	if _, err := admitWithKey(fresh, key, false, left); !errors.As(err, &upgrading) || !slices.Equal(upgrading.Older, []string{"archive"}) {
+		t.Fatalf("the key comes to %v", err)
+	}
+	older.Start() // with this release
+	w.Until("the level rises without the lost computer", func(s *office.State) bool { return s.Machines.Level >= queue.WayBackLevel })
+	if got, err := admitWithKey(fresh, key, false, left); err != nil || got.Rescued {
+		t.Fatalf("%+v, %v", got, err)
 	}
 }

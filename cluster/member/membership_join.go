@@ -232,6 +232,11 @@ func (h host) Register() (r joining.Register, recovery string) {
 	r.Authorities, r.Members = h.m.authorities(), h.m.callable()
 	h.m.machine.withState(func(s *office.State) {
 		r.Office, r.Level, r.Sealed, recovery = s.Machines.Office, s.Machines.Level, slices.Clone(s.Machines.SealedKey()), s.Machines.Recovery
+		for _, one := range s.Machines.Machines {
+			if one.RunsProgram() && one.Level < office.Level {
+				r.Older = append(r.Older, one.Title())
+			}
+		}
 	})
 	return r, recovery
 }

@@ -114,7 +114,7 @@ var remedies = map[joining.Code]string{
 	joining.Misunderstood: "The other side speaks another way. Is Okienko of the same version on both machines?",
 	joining.WrongKey:      "This is not the recovery key of that office. Nothing was changed.",
 	joining.NoRecoveryKey: "That office has no recovery key. Make a certificate with its office.key instead.",
-	joining.OfficeTooOld:  "The office has not finished its upgrade, and admits nobody by the key. Switch its machines off and restore it from a backup.",
+	joining.OfficeTooOld:  "The key admits nobody until then. Upgrade those machines, switch all on and try again. If one of them, or the majority, is gone for good, restore a backup with -anyway.",
 	joining.NoMajority:    "Switch them on: nothing is lost then. If they are gone for good, run this again with -rescue. Nothing was changed.",
 	joining.NotRescued:    "The remaining machine has not taken over. Restart it and try again.",
 }

@@ -34,9 +34,15 @@ type StandsStill struct {
 	Newest time.Time // of the best remaining copy
 }
 
+// Upgrading reports that the key is right, but the office is at a level that admits nobody by it.
+type Upgrading struct {
+	Older []string // names of the computers to upgrade; none if only a majority is missing
+}
+
 // admission is the state of these pages.
 type admission struct {
 	stands StandsStill
+	older  []string
 	done   bool
 	lacks  []string
 }
@@ -52,6 +58,7 @@ const (
 	keying    place = "by-key"
 	admitting place = "admitting"
 	standing  place = "stands-still"
+	upgrading place = "upgrading"
 )
 
 func byKeyRow() page.Row {
@@ -149,12 +156,32 @@ func (m Model) standingDoes(id string) (Model, []Intent) {
 	return m, nil
 }
 
+// upgrading names the way that loses nothing first. Only a manager's computer can remove one that the level
+// waits for, so if that is lost too, a restore is left.
+func (m Model) upgrading() page.Page {
+	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T("joining.office_too_old")}}
+	if older := m.admission.older; len(older) > 0 {
+		blocks = append(blocks, page.Block{Kind: page.Body, ID: "older", Text: phrase.T("bykey.upgrade_older", "Names", strings.Join(older, ", "))})
+	}
+	return page.Page{
+		Title: phrase.T("bykey.title"),
+		Left: append(blocks,
+			page.Block{Kind: page.Body, Text: phrase.T("bykey.upgrade_again")},
+			page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("bykey.upgrade_gone")},
+		),
+		Buttons: []screen.Item{back(), onward("welcome.do_again", "repeat")},
+	}
+}
+
 // admitted handles the result of Admit.
 func (m Model) admitted(msg Msg) Model {
 	switch msg := msg.(type) {
 	case StandsStill:
 		m = m.turn(standing)
 		m.admission.stands = msg
+	case Upgrading:
+		m = m.turn(upgrading)
+		m.admission.older = msg.Older
 	case Admitted:
 		m = m.write(page.Typed{ID: secretID}).turn(done)
 		m.joined, m.admission = Joined{Name: msg.Name}, admission{done: true, lacks: msg.Lacks}

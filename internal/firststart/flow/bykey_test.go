@@ -2,7 +2,10 @@ package flow
 
 import (
 	"slices"
+	"strings"
 	"testing"
+
+	"okienko/internal/i18n"
 )
 
 const sheet = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F"
@@ -32,6 +35,24 @@ func TestOnlyAPersonsWordRescuesTheOffice(t *testing.T) {
 	p.on(done)
 	if _, said := p.m.Page().Block("lacks_contacts"); !said || p.m.secret() != "" {
 		t.Error("the loss is not told, or the key is still in memory")
+	}
+}
+
+func TestAnUnfinishedUpgradeNamesTheOlderComputers(t *testing.T) {
+	p := begin(t, Config{Role: "admin", Machine: "Front office"})
+	p.tell(here)
+	p.pick(keyRow)
+	p.write(secretID, sheet)
+	p.press(nextID)
+	p.asked()
+	p.tell(Upgrading{Older: []string{"Archive", "Kiosk"}})
+	if b, _ := p.m.Page().Block("older"); !strings.Contains(i18n.Say("en", b.Text), "Archive, Kiosk") {
+		t.Errorf("it shows %+v", p.m.Page())
+	}
+	p.press(nextID)
+	p.on(admitting)
+	if a := p.asked().(Admit); a.Key != sheet || a.Rescue {
+		t.Errorf("trying again asks for %+v", a)
 	}
 }
 

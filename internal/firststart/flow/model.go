@@ -167,7 +167,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		return m.progress(msg), nil
 	case BackupSummary:
 		return m.opened(msg), nil
-	case Admitted, StandsStill:
+	case Admitted, StandsStill, Upgrading:
 		return m.admitted(msg), nil
 	case Restored:
 		return m.restored(), nil
@@ -224,7 +224,7 @@ func (m Model) pressed(id string) (Model, []Intent) {
 
 // acts holds each page's button handler.
 var acts = map[place]func(Model, string) (Model, []Intent){
-	keying: Model.keyingDoes, standing: Model.standingDoes,
+	keying: Model.keyingDoes, standing: Model.standingDoes, upgrading: Model.standingDoes,
 	starting: Model.startingDoes, coding: Model.codingDoes, joining: Model.joiningDoes, comparing: Model.joiningDoes,
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
@@ -233,7 +233,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 
 // pages holds the function that builds each page.
 var pages = map[place]func(Model) page.Page{
-	keying: Model.keying, admitting: Model.admitting, standing: Model.standing,
+	keying: Model.keying, admitting: Model.admitting, standing: Model.standing, upgrading: Model.upgrading,
 	starting: Model.starting, coding: Model.coding, joining: Model.joining, comparing: Model.comparing,
 	failed: Model.failed, naming: Model.naming, founding: Model.founding, finishing: Model.founding, keeping: Model.keeping,
 	checking: Model.checking, done: Model.done, choosing: Model.choosing, unlocking: Model.unlocking,

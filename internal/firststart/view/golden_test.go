@@ -109,6 +109,7 @@ func scenes() map[string]flow.Model {
 		"other-data":    window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
 		"by-key":        byKey(),
 		"by-key-stands": byKey(press("next"), standsStill),
+		"by-key-older":  byKey(press("next"), flow.Upgrading{Older: standsStill.Silent}),
 		"by-key-done":   byKey(press("next"), admitted),
 		"restore":       restore(),
 		"restore-none":  window(flow.Config{}, pick("restore"), flow.BackupsFound{}, write("path", "/media/anna"), press("next"), flow.BackupsFound{In: "/media/anna"}),
