@@ -94,25 +94,20 @@ func officeSentence(form string, c func(s *Script, w []string) office.Command) s
 func byItself(form string, c func(s *Script, w []string) office.Command) sentence {
 	return newSentence(form, func(s *Script, w []string) (string, error) {
 		return Tell(s.send(office.Envelope{
-			At: s.now, Origin: "boss", Client: "member", Seq: uint64(len(s.Log) + 1), Level: office.Level, Own: true, Command: c(s, w),
+			At: s.now, Origin: either(s.from, "boss"), Client: "member", Seq: uint64(len(s.Log) + 1), Level: office.Level, Own: true, Command: c(s, w),
 		})), nil
 	})
 }
 
 // computer matches the prefix that selects a line's sending machine.
-var computer = regexp.MustCompile(`^(pc\d|boss|door): (.+)$`)
+var computer = regexp.MustCompile(`^(pc\d|boss|door|tv): (.+)$`)
 
 // peopleWork sets up an office with registered machines and with people in its plan.
-func (s *Script) peopleWork([]string) (string, error) {
+func (s *Script) peopleWork([]string) (string, error) { return "", s.found(register) }
+
+func (s *Script) found(c machines.FoundOffice) error {
 	s.now = max(s.now, clock("8:00"))
-	for _, c := range []office.Command{
-		register, queue.AdoptPlan{Plan: Plan(WithPeople)}, openDay(s, []string{"2026-11-23", "", ""}),
-	} {
-		if step := s.Do(c); step.Answer.Refusal != nil {
-			return "", fmt.Errorf("%s: %s", c.Kind(), Tell(step))
-		}
-	}
-	return "", nil
+	return s.must(c, queue.AdoptPlan{Plan: Plan(WithPeople)}, openDay(s, []string{"2026-11-23", "", ""}))
 }
 
 // adoptPeople returns a command that changes the people or another part of the plan.

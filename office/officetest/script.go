@@ -81,7 +81,7 @@ func (s *Script) say(said string) (string, error) {
 		defer func() { s.from = before }()
 	}
 	s.comes(said)
-	for _, known := range slices.Concat(sentences, offline, visits, ofPeople, decisions) {
+	for _, known := range slices.Concat(sentences, offline, visits, ofPeople, decisions, ofComputers, ofBookings) {
 		if words := known.form.FindStringSubmatch(said); words != nil {
 			return known.does(s, words[1:])
 		}
@@ -94,6 +94,16 @@ func (s *Script) Do(c office.Command) office.Step {
 	return s.send(office.Envelope{
 		At: s.now, Origin: either(s.from, "test"), Client: either(s.from, "script"), Seq: uint64(len(s.Log) + 1), Level: office.Level, Command: c,
 	})
+}
+
+// must applies commands that only prepare a scenario.
+func (s *Script) must(commands ...office.Command) error {
+	for _, c := range commands {
+		if step := s.Do(c); step.Answer.Refusal != nil {
+			return fmt.Errorf("%s: %s", c.Kind(), Tell(step))
+		}
+	}
+	return nil
 }
 
 func (s *Script) send(e office.Envelope) office.Step {

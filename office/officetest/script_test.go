@@ -5,12 +5,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 	_ "time/tzdata" // so that the scenarios know Warsaw on any machine
 
 	"okienko/office"
+	"okienko/office/machines"
 	rule "okienko/office/order"
 	"okienko/office/people"
 	"okienko/office/queue"
@@ -110,8 +112,33 @@ func TestScenariosReachEveryRefusal(t *testing.T) {
 			t.Errorf("no scenario is refused %q", code)
 		}
 	}
-	if len(seen) != len(codes) {
-		t.Errorf("%d codes are refused and %d are listed", len(seen), len(codes))
+	listed := slices.Concat(codes, office.Codes(), machines.Codes())
+	for code := range seen {
+		if !slices.Contains(listed, code) {
+			t.Errorf("%q is refused and not listed", code)
+		}
+	}
+}
+
+func TestScenariosHaveEveryCommandSinceLevel8(t *testing.T) {
+	accepted := make(map[string]bool)
+	for _, s := range ran(t) {
+		for i, e := range s.Log {
+			if e.Command != nil && s.Steps[i].Answer.Refusal == nil {
+				accepted[e.Command.Kind()] = true
+			}
+		}
+	}
+	for level := queue.WayBackLevel; level <= office.Level; level++ {
+		rows, err := os.ReadFile(fmt.Sprintf("../testdata/levels/%d.txt", level))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for row := range strings.Lines(string(rows)) {
+			if kind, is := strings.CutSuffix(strings.TrimSpace(row), " command"); is && !accepted[kind] {
+				t.Errorf("no scenario has %q", kind)
+			}
+		}
 	}
 }
 

@@ -1,0 +1,121 @@
+package officetest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// holders are the residents who book in scenarios.
+var holders = []string{"ola", "piotr", "robot"}
+
+const (
+	aHolder     = `(ola|piotr|robot)`
+	someHolders = `((?:ola|piotr|robot)(?: and \w+)*)`
+)
+
+// ofBookings lists the sentences about appointments when the pages or the mail fail.
+var ofBookings = []sentence{
+	newSentence(`identity cards can be booked`, (*Script).offerAppointments),
+	newSentence(aHolder+` books `+aTime+` tomorrow( by mail| by telephone)?`, (*Script).books),
+	newSentence(`the mail goes out`, (*Script).sendMail),
+	officeSentence(`the pages work since (?:`+aTime+`|never)(?: after a break from `+aTime+`)?`, func(_ *Script, w []string) office.Command {
+		return booking.ReportPages{Since: clockOrZero(w[0]), Down: clockOrZero(w[1])}
+	}),
+	officeSentence(`the pages turn residents away(?: and suspect `+someHolders+`)?`, func(_ *Script, w []string) office.Command {
+		return booking.ReportFlood{Suspects: bookingsOf(w[0])}
+	}),
+	officeSentence(`booking is reopened(?: without `+someHolders+`)?`, func(_ *Script, w []string) office.Command {
+		return booking.EndFlood{Cancel: bookingsOf(w[0])}
+	}),
+	byItself(`the contacts? of `+someHolders+` (?:is|are) (lost|found)`, func(_ *Script, w []string) office.Command {
+		if w[1] == "lost" {
+			return booking.ReportContacts{Lost: bookingsOf(w[0])}
+		}
+		return booking.ReportContacts{Found: bookingsOf(w[0])}
+	}),
+	officeSentence(someHolders+` is taken off the list`, func(_ *Script, w []string) office.Command {
+		return booking.DismissTroubles{Bookings: bookingsOf(w[0])}
+	}),
+	officeSentence(aHolder+`'s lost booking of `+aTime+` tomorrow returns with the code (\d+)`, func(_ *Script, w []string) office.Command {
+		return booking.ReturnBookings{Bookings: []booking.Returned{
+			{Booking: bookingsOf(w[0])[0], Service: "id-card", At: later("2", clock(w[1])), Minutes: 30, Code: w[2]},
+		}}
+	}),
+	newSentence(`bookings`, (*Script).bookings),
+}
+
+func clockOrZero(text string) queue.Moment {
+	if text == "" {
+		return 0
+	}
+	return clock(text)
+}
+
+func bookingsOf(names string) (ids []booking.ID) {
+	for _, name := range strings.Fields(strings.ReplaceAll(names, " and ", " ")) {
+		ids = append(ids, booking.Token(name).ID())
+	}
+	return ids
+}
+
+// offerAppointments gives an open office a calendar in half hours, and a mail server.
+func (s *Script) offerAppointments([]string) (string, error) {
+	week, err := calendar.ParseWeek(map[time.Weekday]string{time.Monday: "08:00-16:00", time.Tuesday: "08:00-16:00"})
+	if err != nil {
+		return "", err
+	}
+	p := s.State.Queue.Plan
+	p.Revision, p.Zone, p.Hours.Week = p.Revision+1, "UTC", week
+	p.Appointments = []plan.Offer{{ID: "cards", Services: []plan.ServiceID{"id-card"}, Hours: week, Minutes: 30}}
+	return "", s.must(
+		queue.AdoptPlan{Plan: p}, booking.SetZone{Zone: booking.ZoneOf(time.UTC, s.now)},
+		booking.SetMailServer{Server: booking.MailServer{Address: "mail.example:587", From: "urzad@example.pl"}},
+	)
+}
+
+func (s *Script) books(w []string) (string, error) {
+	id, at := bookingsOf(w[0])[0], later("2", clock(w[1]))
+	var contact booking.Sealed
+	if w[2] != "" {
+		contact = booking.Sealed{Key: booking.Digest("key " + w[0]), Box: []byte("sealed"), HasMail: true, Proof: booking.Digest(w[0])}
+	}
+	if w[2] == " by telephone" {
+		return "", s.must(booking.BookByStaff{Booking: id, Service: "id-card", At: at, Lang: "pl", Contact: contact})
+	}
+	return "", s.must(booking.Hold{Booking: id, Service: "id-card", At: at}, booking.Book{Booking: id, Lang: "pl", Contact: contact})
+}
+
+func (s *Script) sendMail([]string) (string, error) {
+	for _, m := range slices.Clone(s.State.Bookings.Outbox) {
+		if err := s.must(booking.ClaimMail{Mail: m.No}, booking.EndMail{Mail: m.No}); err != nil {
+			return "", err
+		}
+	}
+	return "", nil
+}
+
+// bookings formats what the manager would be told of the calendar.
+func (s *Script) bookings([]string) (string, error) {
+	all, said := &s.State.Bookings, []string{}
+	for _, name := range holders {
+		if b, known := all.Booking(bookingsOf(name)[0]); known {
+			said = append(said, fmt.Sprintf("%s %s", name, b.Phase)+
+				map[bool]string{true: ", suspect"}[b.Suspect]+map[bool]string{true: ", no contact"}[b.Lost]+map[bool]string{true: ", on the list"}[b.Trouble != ""])
+		}
+	}
+	if all.Flood != 0 {
+		said = append(said, "closed since "+tellClock(all.Flood))
+	}
+	if all.Outage.To != 0 {
+		said = append(said, fmt.Sprintf("no pages from %s to %s", tellClock(all.Outage.From), tellClock(all.Outage.To)))
+	}
+	return either(strings.Join(said, "; "), "none"), nil
+}

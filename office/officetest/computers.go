@@ -1,0 +1,133 @@
+package officetest
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+const aMachine = `(pc\d|boss|door|tv\d?|spare)`
+
+// ofComputers lists the sentences about the register of machines, and about what only trusted ones may read.
+var ofComputers = []sentence{
+	newSentence(`people work here, with a display and a recovery key`, func(s *Script, _ []string) (string, error) {
+		c := register
+		c.Recovery = paperKey("the").recipient()
+		c.Machines = append([]machines.Machine{testMachine("tv", machines.Hall)}, c.Machines...)
+		return "", s.found(c)
+	}),
+	officeSentence(aMachine+` is admitted by (the|another) recovery key( with a used proof)?`, (*Script).admitWithKey),
+	officeSentence(`(\w+)(?:, named (\w+),)? gets the PIN `+digits+` by (the|another) recovery key( with a used proof)?`, (*Script).pinWithKey),
+	newSentence(`uses of the recovery key`, (*Script).keyUses),
+
+	officeSentence(aMachine+` reports the hall (\w+)(?: over desk (-?\d+))?`, func(_ *Script, w []string) office.Command {
+		c := machines.ReportSetup{Setup: machines.Setup{Machine: machines.ID(w[0]), Hall: w[1]}}
+		_, _ = fmt.Sscan(w[2], &c.Setup.Desk) // optional
+		return c
+	}),
+	officeSentence(`a successor of `+aMachine+` is invited`, func(s *Script, w []string) office.Command {
+		return machines.InviteMachine{Invitation: machines.Invitation{
+			ID: digestOf(w[0])[:32], Secret: digestOf(w[0]), Replaces: machines.ID(w[0]), Expires: s.now.Add(10 * time.Minute),
+		}}
+	}),
+	officeSentence(aMachine+` joins in place of `+aMachine, func(_ *Script, w []string) office.Command {
+		return machines.AdmitMachine{Invitation: digestOf(w[1])[:32], Machine: testMachine(w[0], machines.Hall)}
+	}),
+	officeSentence(`(tv\d?|spare) is put out`, func(_ *Script, w []string) office.Command {
+		return machines.RevokeMachine{Machine: machines.ID(w[0])}
+	}),
+	newSentence(`set-ups`, (*Script).setups),
+
+	officeSentence(aMachine+` stands in a (public|staff) place`, func(_ *Script, w []string) office.Command {
+		return machines.SetPlace{Machine: machines.ID(w[0]), Place: machines.Place(w[1])}
+	}),
+	officeSentence(`the secrets are changed`, func(*Script, []string) office.Command { return machines.ChangeSecrets{} }),
+	byItself(`its member changes the secrets`, func(*Script, []string) office.Command { return machines.ChangeSecrets{} }),
+	byItself(aMachine+` reports (open keys|new keys|the keys of `+aMachine+`)`, (*Script).reportKeys),
+
+	officeSentence(`the calendar (\w+) is at (\S+)`, func(_ *Script, w []string) office.Command {
+		return signage.SetSource{Origin: signage.Origin{ID: signage.SourceID(w[0]), Name: w[0], Format: signage.ICalendar, Address: w[1]}}
+	}),
+	byItself(`the (former )?link of (\w+) is sealed to (\S+)`, (*Script).sealLink),
+	newSentence(`the link of (\w+)`, func(s *Script, w []string) (string, error) {
+		source, _ := s.State.Signage.Source(signage.SourceID(w[0]))
+		return fmt.Sprintf("%s, for %s", source.Address, either(strings.Join(source.Link.To, " "), "everybody")), nil
+	}),
+}
+
+// testMachine returns a member whose keys follow from its ID.
+func testMachine(id string, role machines.Role) machines.Machine {
+	return machines.Machine{ID: machines.ID(id), Role: role, Keeps: true, Key: digestOf(id), Recipient: "age-" + id}
+}
+
+// keyProof signs terms with a recovery key. A used proof is that of the use before.
+func (s *Script) keyProof(key string, used bool, terms []string) []byte {
+	known := s.State.Machines
+	if used {
+		known.KeyProofs--
+	}
+	return paperKey(key).sign(known.KeyStatement(terms))
+}
+
+func (s *Script) admitWithKey(w []string) office.Command {
+	m := testMachine(w[0], machines.Admin)
+	c := machines.AdmitWithKey{Machine: m.ID, Name: w[0], Key: m.Key, Recipient: m.Recipient}
+	c.Proof = s.keyProof(w[1], w[2] != "", c.Terms())
+	return c
+}
+
+func (s *Script) pinWithKey(w []string) office.Command {
+	pin := SetPIN(plan.PersonID(w[0]), s.State.People.Pepper.ID, w[2])
+	c := people.SetPINWithKey{Person: pin.Person, Name: w[1], Pepper: pin.Pepper, Salt: pin.Salt, Verifier: pin.Verifier}
+	c.Proof = s.keyProof(w[3], w[4] != "", c.Terms(s.from, s.from))
+	return c
+}
+
+func (s *Script) keyUses([]string) (string, error) {
+	said := []string{}
+	for _, use := range s.State.Machines.KeyUses {
+		said = append(said, fmt.Sprintf("%s for %s", tellClock(use.At), either(use.Person, string(use.Machine))))
+	}
+	return either(strings.Join(said, ", "), "none"), nil
+}
+
+func (s *Script) setups([]string) (string, error) {
+	said := []string{}
+	for _, v := range s.State.Machines.Setups {
+		said = append(said, fmt.Sprintf("%s shows %s", v.Machine, v.Hall))
+	}
+	return either(strings.Join(said, ", "), "none"), nil
+}
+
+func (s *Script) reportKeys(w []string) office.Command {
+	m, _ := s.State.Machines.Machine(machines.ID(w[0]))
+	c := machines.ReportKeys{Machine: machines.ID(w[0]), Key: m.Key, Recipient: m.Recipient}
+	switch w[1] {
+	case "open keys":
+		c.Open = true
+	case "new keys":
+		c.Key, c.Recipient = digestOf(m.Key), m.Recipient+"-new"
+	default:
+		other, _ := s.State.Machines.Machine(machines.ID(w[2]))
+		c.Key = other.Key
+	}
+	return c
+}
+
+func (s *Script) sealLink(w []string) office.Command {
+	source, _ := s.State.Signage.Source(signage.SourceID(w[1]))
+	if w[0] != "" {
+		source.Address += "/former"
+	}
+	c := signage.SealLink{Source: signage.SourceID(w[1]), Was: source.Version()}
+	if w[2] != "nobody" {
+		c.Link = signage.Link{To: strings.Split(w[2], ","), Box: []byte("sealed to " + w[2])}
+	}
+	return c
+}
