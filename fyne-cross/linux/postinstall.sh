@@ -44,11 +44,25 @@ start() {
 
 # Earlier versions lacked this unit, so an upgrade enables it too, once.
 start_service() {
-    has systemctl && [ ! -e "$enabled-service" ] || return 0
-    systemctl --quiet enable {{.MemberUnit}}
-    : >"$enabled-service"
-    booted || return 0
-    systemctl start {{.MemberUnit}} || true
+    has systemctl || return 0
+    [ -e {{.Accounts}}/offer.json ] && offered=yes || offered=no
+    if [ ! -e "$enabled-service" ]; then
+        systemctl --quiet enable {{.MemberUnit}}
+        : >"$enabled-service"
+    fi
+    # A step back has ended it, and left it enabled.
+    if booted && systemctl --quiet is-enabled {{.MemberUnit}}; then
+        systemctl start {{.MemberUnit}} || true
+        [ $offered = yes ] || tell_members
+    fi
+}
+
+# A user's member looks for the service when it starts, which it may have done as soon as it was unpacked.
+tell_members() {
+    for _ in $(seq 20); do
+        [ -e {{.Accounts}}/offer.json ] || sleep 0.5
+    done
+    for_users try-restart {{.Units}}
 }
 {{- end}}
 
@@ -71,11 +85,11 @@ if booted; then
     systemctl daemon-reload
 fi
 {{- if not .System}}
-start_service
 for_users daemon-reload
+start_service
 {{- end}}
 
-# An upgrade restarts nothing: the service and the watchdog notice the new programs.
+# An upgrade restarts nothing else: the service and the watchdog notice the new programs.
 if [ ! -e "$enabled" ]; then
     open_port || echo "The firewall was not changed. Open TCP and UDP port 7411." >&2
     start

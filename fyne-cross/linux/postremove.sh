@@ -19,21 +19,28 @@ remove_user() {
     fi
 }
 
+delete_data() {
+    if [ -d /var/lib/{{.State}}/data/identity ]; then
+        echo "Deleting /var/lib/{{.State}}: this computer's keys, and its copy of the office's data with the backups there."
+    fi
+    # It fails on the folder itself if a disk is mounted there.
+    rm -rf /var/lib/{{.State}} {{if .System}}/run/okienko{{else}}{{.Accounts}}{{end}} || true
+}
+
 if booted; then
     systemctl daemon-reload
 fi
 {{- if .System}}
 if [ "$1" = purge ] && ! installed kiosk hall member; then
     [ -e /var/lib/okienko-service ] || remove_user
-    # It fails on the folder itself if a disk is mounted there.
-    rm -rf /var/lib/okienko /run/okienko || true
+    delete_data
 fi
 {{- else}}
 for_users daemon-reload
 if [ "$1" = purge ] && ! installed desk admin; then
     # The data of a removed kiosk, display or member may still belong to the user.
     [ -e /var/lib/okienko ] || remove_user
-    rm -rf /var/lib/{{.State}} {{.Accounts}} || true
+    delete_data
 fi
 {{- end}}
 if [ "$1" = purge ] && ! installed kiosk hall member desk admin; then

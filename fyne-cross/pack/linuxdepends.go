@@ -28,7 +28,7 @@ var (
 
 	handbookNeed = need{"xdg-utils", "xdg-utils"}
 
-	systemNeeds = []need{{"systemd", "systemd"}, {"passwd", "/usr/sbin/useradd"}}
+	userNeed = need{"passwd", "/usr/sbin/useradd"} // every package's service has a user
 
 	sessionNeeds = []need{
 		{"xinit", "/usr/bin/xinit"},
@@ -46,7 +46,7 @@ var (
 
 // depends returns what the product cannot run without.
 func (p linuxProduct) depends(on platform) []need {
-	all := []need{{rpm: "(alternatives or update-alternatives)"}} // dpkg has its own
+	all := []need{{rpm: "(alternatives or update-alternatives)"}, userNeed} // dpkg has its own alternatives
 	if p.HasWindow() {
 		all = append(all, windowNeeds...)
 		if on.Arch == "arm64" {
@@ -54,7 +54,7 @@ func (p linuxProduct) depends(on platform) []need {
 		}
 	}
 	if p.System() {
-		all = append(all, systemNeeds...)
+		all = append(all, need{"systemd", "systemd"})
 	} else {
 		all = append(all, need{"polkitd | policykit-1", "polkit"}) // lets a user's member start at boot
 	}

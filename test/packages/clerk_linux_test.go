@@ -7,27 +7,36 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/internal/accounts"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"
 )
 
 // clerk is this test's program under another name, run on a machine of the office. It does what a
-// desk would, and prints the tickets, as in "B001 waiting".
-func clerk(data, job string) error {
+// desk would, and prints the tickets, as in "B001 waiting". The jobs "backups FOLDER" and "restore FILE KEY"
+// are Management's.
+func clerk(data, job string, args ...string) error {
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	if job == "restore" {
+		order := accounts.Order{Do: accounts.Restore, Name: "restored", Key: args[1]}
+		return accounts.Folder(forAccounts).Ask(ctx, order, accounts.Files{accounts.BackupFile: args[0]}, func(string) {})
+	}
 	identity, papers, err := cluster.LoadJoined(joining.Folder(data + "/identity"))
 	if err != nil {
 		return err
 	}
 	o := lab.Observe(identity, cluster.MembersOf(papers))
 	defer o.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
-	defer cancel()
 	if err := o.UntilContact(ctx, true); err != nil {
 		return err
 	}
-	if job == "open" {
+	switch job {
+	case "open":
 		return (&lab.Office{Observer: o}).OpenDay(ctx)
+	case "backups":
+		return o.Client().Ask(ctx, cluster.AboutBackupFolder, args[0], nil)
 	}
 	for _, command := range map[string][]office.Command{
 		"issue": {queue.IssueTicket{

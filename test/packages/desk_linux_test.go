@@ -55,11 +55,8 @@ func TestDeskAndManagerUpgradedFromTheFirstRelease(t *testing.T) {
 		"/usr/lib/okienko/admin/okienko-member\n/usr/lib/okienko/admin/handbook.desktop")
 	sh(t, `desktop-file-validate "$1"/usr/lib/okienko/*/*.desktop "$1"/usr/share/applications/pl.okienko.[ad]*`, m.root)
 
-	m.install("xvfb")
-	m.run("systemd-run --unit=screen -p StandardOutput=file:/run/screen-ready Xvfb :1 -displayfd 1 -screen 0 1280x800x24 -fbdir /run")
-	m.until("test -s /run/screen-ready")
+	screen := m.plugsScreen()
 	m.run("systemd-run --unit=window --uid=anna -E DISPLAY=:1 okienko-admin")
-	screen := m.lab.Attach(":1", "/proc/"+m.init+"/root/run/Xvfb_screen0", 1280, 800)
 	must(t, screen.Shows(soon(t), "manager", "Czeka 1 osoba"))
 
 	// The member is back after a boot, with nobody signed in, and has moved to the system's service.

@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 	if filepath.Base(os.Args[0]) != "clerk" {
 		os.Exit(m.Run())
 	}
-	if err := clerk(os.Args[1], os.Args[2]); err != nil {
+	if err := clerk(os.Args[1], os.Args[2], os.Args[3:]...); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}

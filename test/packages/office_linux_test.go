@@ -20,10 +20,11 @@ func (m *machine) found(user, folder string) {
 	m.foundFrom(user, folder, exampleOffice())
 }
 
-func (m *machine) foundFrom(user, folder, officeFile string) {
+// foundFrom returns what the program prints, with the recovery key.
+func (m *machine) foundFrom(user, folder, officeFile string) string {
 	m.t.Helper()
 	m.copyIn(officeFile, "/srv/office.yaml")
-	m.run("runuser -u " + user + " -- sh -ec 'mkdir -p " + folder + "; cd " + folder + `
+	return m.run("runuser -u " + user + " -- sh -ec 'mkdir -p " + folder + "; cd " + folder + `
 		cp /srv/office.yaml .; echo data: data >machine.yaml; okienko-member new -anyway machine.yaml'`)
 }
 

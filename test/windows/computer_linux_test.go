@@ -46,6 +46,7 @@ func (t trial) computer(name string, width, height int, env ...string) *computer
 		off.Env = append(os.Environ(), c.env...)
 		_ = off.Run()
 		_ = os.CopyFS(filepath.Join(t.lab.Dir, name+"-data"), os.DirFS(c.path(programData))) // with its logs
+		_ = os.CopyFS(filepath.Join(t.lab.Dir, name+"-service"), os.DirFS(c.path(serviceData)))
 	})
 	return c
 }
@@ -175,16 +176,16 @@ func (c *computer) upgrade(role string) {
 		c.Fatalf("want one installed product, found %q", kept)
 	}
 	c.must(exec.Command("msibuild", kept[0], "-q", "INSERT INTO `Property` (`Property`, `Value`) VALUES ('UPGRADINGPRODUCTCODE', 'newer')").Run())
-	// The installer begins like this. The window then starts a member from the old program.
+	// The installer begins like this.
 	c.wine("net", "stop", "Okienko-"+role)
-	c.until("the window's own member", func() bool { return c.runsMember("supervise") && c.runsMember("run") })
+	c.until("the service's member to end", func() bool { return !c.runsMember("run") })
 	programs, _ := filepath.Glob(c.path(programFiles, role, "*.exe"))
 	for _, program := range programs {
 		c.must(exec.Command("cp", "-p", program, program+".copy").Run())
 		c.must(os.Rename(program+".copy", program))
 	}
 	c.install("newer", role)
-	c.until("the new service to take the member over", func() bool { return !c.runsMember("supervise") && c.runsMember("run") })
+	c.until("the new service's member", func() bool { return !c.runsMember("supervise") && c.runsMember("run") })
 }
 
 func (c *computer) runsMember(subcommand string) bool {

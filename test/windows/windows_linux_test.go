@@ -3,14 +3,17 @@ package windows
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
 	"testing"
 
+	"okienko/examples/lesznowola"
 	"okienko/internal/i18n"
 	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/loopback"
 )
 
 const kioskSettings = `kiosk: {id: entrance, printer: "folder:tickets", head: 80, diagonal_inch: 21.5, orientation: portrait, mount_bottom_mm: 800}
@@ -161,6 +164,42 @@ func TestProductsShareAComputer(test *testing.T) {
 	if c.has(programData) {
 		c.Error("purging the last product has left the data")
 	}
+}
+
+// A member that is installed alone keeps its data where that of 0.3.882 did, and where a window's users can read.
+func TestAMemberMovesToTheServicesFolder(test *testing.T) {
+	c := begin(test).computer("moving", 800, 600)
+	c.install("newer", "member")
+	voters := func(folder string) string {
+		said, _ := c.wine(c.program("member", "member"), "status", `C:/`+folder+"/machine.yaml")
+		return regexp.MustCompile(`voters: \S+`).FindString(said)
+	}
+	restart := func() {
+		for _, verb := range []string{"stop", "start"} {
+			c.wine("net", verb, "Okienko-member")
+			c.wine("net", verb, "Okienko-kiosk")
+		}
+	}
+	c.must(os.WriteFile(c.path(programData, "machine.yaml"), []byte("listen: "+loopback.Address()+"\n"), 0o600))
+	c.must(os.WriteFile(c.path(programData, "office.yaml"), lesznowola.Office, 0o600))
+	if said, code := c.wine(c.program("member", "member"), "new", "-anyway", `C:/`+programData+"/machine.yaml"); code != 0 {
+		c.Fatalf("founding ended with %d: %s", code, said)
+	}
+	var before string
+	c.until("the member to vote", func() bool { before = voters(programData); return before != "" })
+
+	c.install("newer", "kiosk", "AUTOSTART=0")
+	c.until("the service's offer", func() bool { return c.has(programData+"-accounts", "offer.json") })
+	restart()
+	c.until("the member to see that users can read its keys", func() bool { return c.has(programData, "data", "identity", "open") })
+	restart()
+	c.until("the member to move with its vote", func() bool {
+		return c.has(serviceData, "data", "log.db") && !c.has(programData, "data", "log.db") && voters(serviceData) == before
+	})
+	c.until("the windows' pass", func() bool {
+		offer, _ := os.ReadFile(c.path(programData+"-accounts", "offer.json"))
+		return strings.Contains(string(offer), `"pass"`)
+	})
 }
 
 func TestWrongAnswersFailTheInstallation(test *testing.T) {
