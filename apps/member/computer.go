@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"okienko/internal/accounts"
 	"okienko/internal/config"
 	"okienko/internal/durable"
+	"okienko/internal/feed"
 	"okienko/internal/lock"
 	"okienko/internal/logfile"
 	"okienko/internal/machinefile"
@@ -114,7 +116,13 @@ func (c *installedComputer) offer() error {
 	if c.moved() { // the offer is the only record of that
 		return c.finishMove()
 	}
-	return c.publish(m)
+	if err := c.publish(m); err != nil {
+		// The windows' own keys may still do, and they must find the door to leave a machine that is damaged.
+		o, _ := c.accounts.Offer()
+		o.Door, o.Holds, o.Trouble = c.door, joining.Belongs(m.Data), feed.KeysUnreadable
+		return cmp.Or(c.accounts.Publish(o), err)
+	}
+	return nil
 }
 
 func (c *installedComputer) publish(m config.Machine) error {

@@ -411,8 +411,7 @@ func TestAMoveThatWasCutOff(t *testing.T) {
 		anna := i.account()
 		anna.must("new", "-anyway", "-empty")
 		m, arrival := anna.machine(), filepath.Join(i.dir, arrivesIn)
-		papers, err := joining.Folder(m.Identity).Papers()
-		succeed(t, err, os.CopyFS(arrival, os.DirFS(anna.dir)), joining.FolderIn(filepath.Join(arrival, "data")).Distrust())
+		succeed(t, os.CopyFS(arrival, os.DirFS(anna.dir)), joining.FolderIn(filepath.Join(arrival, "data")).Distrust())
 		if offered {
 			o, err := accounts.OfferOf((&installedComputer{home: i.dir}).arriving())
 			succeed(t, err, i.accounts.Publish(o))
@@ -421,7 +420,7 @@ func TestAMoveThatWasCutOff(t *testing.T) {
 		i.boot()
 		ctx, cancel := context.WithTimeout(t.Context(), patience)
 		defer cancel()
-		if i.accounts.Took(ctx, papers.Machine) != offered || identity.Belongs(i.machine()) != offered {
+		if i.accounts.Took(ctx, m) != offered || identity.Belongs(i.machine()) != offered {
 			t.Fatalf("offered %t: the service has decided otherwise", offered)
 		}
 		if offered {

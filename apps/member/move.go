@@ -52,7 +52,7 @@ func handOver(ctx context.Context, to accounts.Folder, m config.Machine) (moved 
 		return false, err
 	}
 	err = to.Ask(ctx, accounts.Order{Do: accounts.Move, Settings: accounts.SettingsOf(m)}, files, nil)
-	if !to.Took(context.WithoutCancel(ctx), m.ID) {
+	if !to.Took(context.WithoutCancel(ctx), m) {
 		return false, err
 	}
 	return true, to.Follow(m)
@@ -185,8 +185,7 @@ var errMoved = errors.New("the computer's service runs this machine's member; st
 
 // checkNotMoved refuses to run a member that the service runs.
 func checkNotMoved(ctx context.Context, file string, m config.Machine) error {
-	papers, missing := joining.Folder(m.Identity).Papers()
-	if _, borrowed := identity.Borrowed(m.Data); borrowed || missing == nil && accounts.Of(file).Took(ctx, papers.Machine) {
+	if _, borrowed := identity.Borrowed(m.Data); borrowed || accounts.Of(file).Took(ctx, m) {
 		return errMoved
 	}
 	return nil

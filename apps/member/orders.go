@@ -39,7 +39,10 @@ func (c *installedComputer) carryOut(ctx context.Context, call *accounts.Call) *
 	if !c.moved() {
 		_ = os.RemoveAll(c.arrival())
 	}
-	if err = errors.Join(err, c.offer()); err == nil {
+	if failed := c.offer(); call.Order.Do != accounts.Start { // which changes no offer, and would be given again
+		err = errors.Join(err, failed)
+	}
+	if err == nil {
 		return nil
 	}
 	if call.Order.Do != accounts.Move { // its sender says so, and asks again and again
@@ -62,6 +65,10 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 	switch {
 	case c.moved():
 		return errTaken(m)
+	case o.Do == accounts.StopCopy:
+		return stopCopy(ctx, m)
+	case o.Do == accounts.Start:
+		return startCopy(m)
 	case o.Do == accounts.Renew:
 		return renewAt(ctx, folder, o.At)
 	case o.Do == accounts.Finish:
@@ -79,20 +86,31 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 	if o.Do == accounts.Rejoin {
 		return c.rejoin(ctx, m, call)
 	}
-	if err := c.keepSettings(""); err != nil {
+	return c.begin(ctx, m, call)
+}
+
+// begin makes a new machine. The settings of an order that fails do not stay for the next.
+func (c *installedComputer) begin(ctx context.Context, m config.Machine, call *accounts.Call) error {
+	before, err := durable.ReadFile(c.file())
+	if err == nil {
+		err = c.keepSettings("")
+	}
+	if err == nil && call.Order.Do == accounts.Found {
+		err = c.takeOfficeFile(m)
+	}
+	if err != nil {
 		return err
 	}
-	if o.Settings != (accounts.Settings{}) {
-		if err := c.takeSettings(o.Settings); err != nil {
-			return err
-		}
+	if call.Order.Settings == (accounts.Settings{}) {
+		return c.runSubcommand(ctx, call)
 	}
-	if o.Do == accounts.Found {
-		if err := c.takeOfficeFile(m); err != nil {
-			return err
-		}
+	if err = c.takeSettings(call.Order.Settings); err == nil {
+		err = c.runSubcommand(ctx, call)
 	}
-	return c.runSubcommand(ctx, call)
+	if err != nil {
+		return errors.Join(err, durable.WriteFile(c.file(), before, 0o600))
+	}
+	return nil
 }
 
 func errTaken(m config.Machine) error {
@@ -109,8 +127,13 @@ func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
 		return true
 	}
 	id, _, err := identity.Load(&m)
-	if o.Do == accounts.Move || err != nil {
+	switch {
+	case o.Do == accounts.Move:
 		return false
+	case err != nil: // with damaged keys it will never work again, nor hear of its removal
+		return member.NotDamage(m.Data, err) == nil
+	case o.Do == accounts.Rejoin && standsApart(m):
+		return true
 	}
 	if known, err := joining.Known(m.Data); err == nil {
 		id.SetIncarnation(known)
@@ -198,6 +221,9 @@ func (c *installedComputer) rejoin(ctx context.Context, m config.Machine, call *
 	accepts := func(p joining.Papers) bool { return call.Order.Anyway || err != nil || id.SameOffice(p) }
 	if err := rejoin.Stage(ctx, m, call.Order.Code, call.Order.At, func(digits string) { call.Say("Digits: " + digits) }, accepts); err != nil {
 		return err
+	}
+	if !mayLeave(context.WithoutCancel(ctx), m, call.Order) { // the sender chooses how long that has taken
+		return errors.Join(errTaken(m), os.RemoveAll(string(rejoin.Staged(m))))
 	}
 	c.offering.Lock()
 	defer c.offering.Unlock()

@@ -123,6 +123,9 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 		return serviceRest, nil
 	}
 	if s.computer != nil {
+		if copyIsStopped(m) {
+			return serviceLookEvery, nil
+		}
 		if err := s.computer.prepareMember(m); err != nil {
 			return 0, err
 		}
@@ -133,7 +136,7 @@ func (s *installedService) step(ctx context.Context) (time.Duration, error) {
 // leavesToComputer hands an account's machine to the computer's service, and reports whether that has it.
 // It does so before the member starts, and so never stops an office that works.
 func (s *installedService) leavesToComputer(ctx context.Context, service accounts.Folder, m config.Machine) bool {
-	moved, err := service.Took(ctx, m.ID), error(nil)
+	moved, err := service.Took(ctx, m), error(nil)
 	if moved {
 		err = service.Follow(m)
 	} else {

@@ -3,6 +3,7 @@ package joining
 import (
 	"bytes"
 	"crypto/x509"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -98,6 +99,24 @@ func (k KeyFiles) fit(keys Keys, leaf *x509.Certificate) error {
 		return errors.New("they are not those of its certificate")
 	}
 	return nil
+}
+
+// Succeed reports whether k, with the credentials p, can only come from a holder of the key that before
+// certifies. A machine's name proves nothing: anybody can found an office that certifies it.
+func (k KeyFiles) Succeed(p, before Papers) bool {
+	block, _ := pem.Decode(k.Machine)
+	leaf, leafErr := p.Leaf()
+	old, oldErr := before.Leaf()
+	if block == nil || leafErr != nil || oldErr != nil {
+		return false
+	}
+	key, err := x509.ParseECPrivateKey(block.Bytes)
+	if err != nil || k.fit(Keys{Machine: key}, leaf) != nil {
+		return false
+	}
+	succession, _ := x509.ParseCertificates(k.Succession) // an unreadable one proves nothing
+	name, err := keyName(old.PublicKey)
+	return KeyHash(leaf) == KeyHash(old) || err == nil && FormerKey(leaf.PublicKey, succession...) == name
 }
 
 // Adopt gives f the keys that another identity folder of the same computer has lent. The machine counts as

@@ -57,6 +57,9 @@ func (f Folder) Distrust() error {
 
 // NextKeys returns the keys that are to replace the present ones, and the succession that says so.
 func (f Folder) NextKeys() (next Keys, succession []byte, err error) {
+	if Folder(f.path(nextFolder)).Joined() { // keys made now would not fit those credentials
+		return next, nil, fmt.Errorf("the last change of keys in %s is not finished; restart the member", f)
+	}
 	present, err := f.machineKey()
 	if err == nil {
 		next, err = Folder(f.path(nextFolder)).Keys()

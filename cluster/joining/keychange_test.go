@@ -72,6 +72,11 @@ func TestAKeyChangeSurvivesAPowerCutAtEveryStep(t *testing.T) {
 		for _, name := range steps[:done] {
 			err = errors.Join(err, os.Rename(filepath.Join(string(f), nextFolder, name), f.path(name)))
 		}
+		if done < len(steps) {
+			if _, _, err := f.NextKeys(); err == nil {
+				t.Errorf("after %d steps a second change begins", done)
+			}
+		}
 		if _, open := f.OpenKeys(); open && done > 0 {
 			t.Errorf("after %d steps a new key would be lent", done)
 		}

@@ -76,12 +76,14 @@ func (m *Member) changeKeys(ctx context.Context) error {
 		return err
 	}
 	identity, _, err := cluster.LoadJoined(folder)
-	if err != nil {
-		return err
+	if err == nil {
+		m.own.former.Store(&former)
+		m.place.newKey.Store(&next.Sealing)
+		err = m.cfg.Identity.Replace(identity.Proof())
 	}
-	m.own.former.Store(&former)
-	m.place.newKey.Store(&next.Sealing)
-	if err := m.cfg.Identity.Replace(identity.Proof()); err != nil {
+	if err != nil { // it would store the old certificate beside the new key; the next start finishes the change
+		m.fail(storageFault(m.cfg.Dir, err))
+		<-ctx.Done()
 		return err
 	}
 	m.own.open.Store(false)

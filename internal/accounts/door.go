@@ -17,6 +17,9 @@ import (
 	"net"
 	"sync"
 	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/config"
 )
 
 // Door is where the service takes orders: a port on loopback, since that is the same on every system. The
@@ -116,16 +119,17 @@ func (f Folder) Await(ctx context.Context) error {
 	}
 }
 
-// Took reports whether the service has taken over a machine, whose old folder must then run no member.
-func (f Folder) Took(ctx context.Context, machine string) bool {
-	if _, some := f.Offer(); !some {
+// Took reports whether the service has taken over an account's machine, whose folder must then run no member.
+func (f Folder) Took(ctx context.Context, m config.Machine) bool {
+	own, err := joining.Folder(m.Identity).Papers()
+	if _, some := f.Offer(); !some || err != nil {
 		return false
 	}
 	ctx, cancel := context.WithTimeout(ctx, knockIn)
 	defer cancel()
 	_ = f.Ask(ctx, Order{Do: Settle}, nil, nil) // a service that does not answer decides nothing
 	o, _ := f.Offer()
-	return o.Papers.Machine == machine
+	return o.succeeds(own)
 }
 
 // Call is one order at the service.

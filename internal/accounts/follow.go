@@ -50,6 +50,7 @@ func (f Folder) Follow(m config.Machine) error {
 	_, borrowed := identity.Borrowed(m.Data)
 	var err error
 	switch same := own.Machine == o.Papers.Machine; {
+	case same && !borrowed && !o.succeeds(own): // another account has only given the service its name
 	case same && o.Removed && !folder.Removed():
 		err = folder.SaveRemoval(joining.ReasonRemoved)
 	case o.Keys == nil, same && folder.Removed():
@@ -66,6 +67,11 @@ func (f Folder) Follow(m config.Machine) error {
 		return fmt.Errorf("take over the computer's machine from %s: %w", f, err)
 	}
 	return nil
+}
+
+// succeeds reports whether the service has got the machine of these credentials from the holder of its key.
+func (o Offer) succeeds(own joining.Papers) bool {
+	return o.Papers.Machine == own.Machine && o.Keys != nil && o.Keys.Succeed(o.Papers, own)
 }
 
 // begin gives an account a machine that is new to it.

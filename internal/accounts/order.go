@@ -19,6 +19,9 @@ const (
 	Renew  = "renew"  // fetch new credentials for a machine that keeps no log
 	Move   = "move"   // take over the account's machine
 	Settle = "settle" // answer once no move can succeed any more whose sender has gone
+
+	StopCopy = "stop-copy" // stop the member of a restored copy that stands apart
+	Start    = "start"     // run it again, because a window has opened
 )
 
 // Order is what a window wants done to its machine. It names no file of the service.

@@ -30,7 +30,8 @@ type Link struct {
 	done    sync.WaitGroup
 	asked   chan os.Signal // termination signals
 
-	data string // the data folder
+	data     string // the data folder
+	stopCopy func() bool
 
 	ended   chan struct{}
 	end     func() // closes ended, once
@@ -56,7 +57,7 @@ func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.C
 	ctx, cancel := context.WithCancelCause(context.Background())
 	l := &Link{
 		cancel: cancel, asked: make(chan os.Signal, 1), data: s.Machine.Data, ended: make(chan struct{}), restart: &s.restart,
-		status: remote.Status{Program: window},
+		status: remote.Status{Program: window}, stopCopy: s.stopCopy,
 	}
 	l.end = sync.OnceFunc(func() { close(l.ended) })
 	signal.Notify(l.asked, os.Interrupt, syscall.SIGTERM)
@@ -175,7 +176,7 @@ func (s *Shell) watchRemoval(l *Link) func(feed.Contact) {
 // Close closes the connection. The local member keeps running if a user closed the window; it
 // stops after a termination signal, the machine's removal or StopMember, and on a restored copy that stands apart.
 func (l *Link) Close() {
-	if c, _ := l.absence.look(); c.Trouble == feed.Apart {
+	if c, _ := l.absence.look(); c.Trouble == feed.Apart && !l.stopCopy() {
 		l.StopMember()
 	}
 	signal.Stop(l.asked) // no signals arrive after this

@@ -23,9 +23,13 @@ const (
 func (s *Shell) followService(ctx context.Context, l *Link) {
 	service, folder := accounts.Of(s.File), joining.Folder(s.Machine.Identity)
 	var renewed time.Time
+	started := !s.Machine.Member
 	for ; service != "" && ctx.Err() == nil; supervisor.Sleep(ctx, offerEvery) {
 		o, _ := service.Offer()
 		_, borrowed := identity.Borrowed(s.Machine.Data)
+		if borrowed && !started { // a copy that was stopped runs again, so that it can be rescued
+			started = service.Ask(ctx, accounts.Order{Do: accounts.Start}, nil, nil) == nil
+		}
 		switch {
 		case !borrowed:
 		case o.Removed && o.Papers.Machine == s.Machine.ID:
@@ -58,6 +62,30 @@ func (s *Shell) renewOffer(ctx context.Context, service accounts.Folder, own joi
 	if err := service.Ask(ctx, order, nil, nil); err != nil && ctx.Err() == nil {
 		s.Log.Warn("an account that is new to this computer may not find the office", "error", err)
 	}
+}
+
+// stopCopyFor is how long the service may take to stop its member.
+const stopCopyFor = 30 * time.Second
+
+// stopCopy has the computer's service stop the member, and reports whether it has.
+func (s *Shell) stopCopy() bool {
+	if _, borrowed := identity.Borrowed(s.Machine.Data); !borrowed || !s.Machine.Member {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), stopCopyFor)
+	defer cancel()
+	err := accounts.Of(s.File).Ask(ctx, accounts.Order{Do: accounts.StopCopy}, nil, nil)
+	if err != nil {
+		s.Log.Warn("the restored copy runs on", "error", err)
+	}
+	return err == nil
+}
+
+// StopCopy stops a member of the computer's service, if it is a restored copy that stands apart, and reports
+// whether it did.
+func (l *Link) StopCopy() bool {
+	c, _ := l.absence.look()
+	return c.Trouble == feed.Apart && l.stopCopy()
 }
 
 // serviceTrouble returns how to learn why the member has ended, or nil if that is not the service's.

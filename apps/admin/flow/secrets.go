@@ -85,7 +85,21 @@ func (m Model) placeAlarms() (all []page.Block) {
 	if slices.ContainsFunc(m.secretSteps(), func(step page.Row) bool { return step.Warn }) {
 		add(phrase.T("place.alarm_unfinished"))
 	}
-	return all
+	return append(all, m.accountsAlarm()...)
+}
+
+// accountsAlarm says that without PINs an installed Management is open to every account of its computer.
+func (m Model) accountsAlarm() []page.Block {
+	var names []string
+	for _, one := range m.list() {
+		if one.Role == machines.Admin && one.Keys.Windows != "" {
+			names = append(names, nameOf(one))
+		}
+	}
+	if names == nil || m.auth.Guarded() {
+		return nil
+	}
+	return []page.Block{{Kind: page.Note, Glyph: "key", Text: phrase.T("accounts.alarm_no_pins", "Names", fewNames(names))}}
 }
 
 // holderAlarm warns if one machine alone holds the secrets. With a single member, protection says more.

@@ -66,6 +66,19 @@ func TestTheOverviewTellsWhereSecretsAreAtRisk(t *testing.T) {
 	}
 }
 
+func TestTheOverviewSaysThatEveryAccountManages(t *testing.T) {
+	for _, role := range []machines.Role{machines.Admin, machines.Desk} {
+		w := withDisplay(t, func(s *office.State) {
+			installed := &s.Machines.Machines[1]
+			installed.Role, installed.Keys.Windows = role, "age1windows"
+		})
+		told := slices.ContainsFunc(w.m.alarms(), func(b page.Block) bool { return b.Text.Key == "accounts.alarm_no_pins" })
+		if told != (role == machines.Admin) {
+			t.Errorf("at an installed %s it is told: %t", role, told)
+		}
+	}
+}
+
 func TestAChangeBeforeTheRemovalIsNotShownAsDone(t *testing.T) {
 	const month = 30 * 24 * time.Hour
 	for removed, known := range map[time.Duration]bool{time.Hour: true, month: true, 3 * month: false} {

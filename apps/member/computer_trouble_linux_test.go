@@ -1,0 +1,177 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+
+	"okienko/cluster"
+	"okienko/cluster/backup"
+	"okienko/cluster/joining"
+	"okienko/internal/accounts"
+	"okienko/internal/feed"
+	"okienko/internal/identity"
+	"okienko/internal/rejoin"
+	"okienko/internal/supervisor"
+	"okienko/office/machines"
+)
+
+// beat returns what the computer's member tells a window, or nothing.
+func (i *installation) beat(window settings) cluster.Beat {
+	b, _ := cluster.Ask(i.t.Context(), window.identity, cluster.Member{ID: window.machine.ID, Address: window.machine.Local()})
+	return b
+}
+
+// restores restores a backup as a window does.
+func (i *installation) restores(path, key string) {
+	i.t.Helper()
+	files := accounts.Files{accounts.BackupFile: path}
+	maps.Copy(files, backup.MediaFor(path, key))
+	_, err := i.orders(accounts.Order{Do: accounts.Restore, Key: key, Name: i.name}, files)
+	succeed(i.t, err)
+}
+
+func TestTheServiceRestoresPictures(t *testing.T) {
+	t.Parallel()
+	old, i := unpack(t, release882), install(t, "fresh").boot()
+	key, err := recoveryKey(filepath.Join(old.dir, "recovery.txt"))
+	succeed(t, err)
+	i.restores(filepath.Join(old.dir, backup882), key)
+	if found, _ := filepath.Glob(filepath.Join(i.machine().Data, "files", "*.blob")); len(found) != 1 {
+		t.Errorf("the restored office has the pictures %v", found)
+	}
+}
+
+// A window changes the secrets and chooses a folder. The backup there is restored, and turns out to be a copy.
+func TestACopyIsStoppedAndJoinsTheWorkingOffice(t *testing.T) {
+	t.Parallel()
+	live, copied, stick := install(t, "live").boot(), install(t, "copy").boot(), t.TempDir()
+	key, manager := live.founds(), live.account()
+	window := live.opens(manager)
+	sees(t, window, "the office's secrets", func(f facts) bool { return len(f.people.Pepper.To) == 3 })
+	v := visit(window)
+	answer, err := v.Do(t.Context(), machines.ChangeSecrets{})
+	if v.Close(); err != nil || answer.Refusal != nil {
+		t.Fatal(answer, err)
+	}
+	sees(t, window, "new secrets", func(f facts) bool {
+		return len(f.office.Authorities) == 1 && !f.office.IsExposed(f.office.Authorities[0]) &&
+			f.people.Pepper.Exposure == 1 && opensWith(f.people.Pepper.Box, window.identity.SealingKey())
+	})
+	var made cluster.BackupMade
+	await(t, "a backup in the chosen folder", func() bool {
+		window = live.opens(manager) // the certificate is being renewed
+		return cluster.AskMember(t.Context(), window.identity, identity.Members(window.machine)[0], cluster.AboutBackupFolder, stick, &made) == nil
+	})
+	if _, err := live.orders(accounts.Order{Do: accounts.StopCopy}, nil); err == nil {
+		t.Error("an account stops the office")
+	}
+	live.shutDown()
+
+	copied.restores(made.Path, key)
+	own, err := read(copied.file)
+	succeed(t, err)
+	own.identity.RememberIn(own.machine.Data)
+	succeed(t, own.identity.KeepApart(), supervisor.Stop(t.Context(), own.machine.Data))
+	account := copied.account()
+	window = copied.opens(account)
+	apart := func() bool { b := copied.beat(window); return b.Current && b.Trouble == feed.Apart }
+	await(t, "the copy to stand apart", apart)
+	_, err = copied.orders(accounts.Order{Do: accounts.StopCopy}, nil)
+	if err != nil || copied.beat(window).Member != "" || !copyIsStopped(copied.machine()) {
+		t.Fatalf("the copy runs on, or would after a restart: %v", err)
+	}
+	_, err = copied.orders(accounts.Order{Do: accounts.Start}, nil)
+	succeed(t, err)
+	await(t, "the copy to run again", apart)
+
+	live.boot()
+	again := manager.invitation("-keeps-log=false")
+	again.Do = accounts.Rejoin
+	_, err = copied.orders(again, nil)
+	succeed(t, err)
+	sees(t, copied.opens(account), "the working office", func(f facts) bool { return f.office.Incarnation == 0 })
+}
+
+func TestAMachineOfTheSameNameTakesNothingOver(t *testing.T) {
+	t.Parallel()
+	for _, removed := range []bool{false, true} {
+		i := install(t, "back office").boot()
+		anna, jan := i.account(), i.account()
+		anna.must("new", "-anyway", "-empty")
+		jan.must("new", "-anyway", "-empty")
+		m, folder := anna.machine(), joining.Folder(jan.machine().Identity)
+		hers, err := joining.Folder(m.Identity).Papers()
+		his, hisErr := folder.Papers()
+		his.Machine = hers.Machine
+		succeed(t, err, hisErr, folder.Keep(his))
+		if removed {
+			succeed(t, folder.SaveRemoval(joining.ReasonRemoved))
+		}
+		log := filepath.Join(m.Data, "log.db")
+		files, err := accounts.MemberFiles(jan.machine())
+		succeed(t, err, os.WriteFile(log, nil, 0o600))
+		_, err = i.orders(accounts.Order{Do: accounts.Move, Settings: accounts.SettingsOf(jan.machine())}, files)
+		succeed(t, err, i.accounts.Follow(m))
+		if _, erased := os.Stat(log); erased != nil || !identity.Belongs(m) || i.accounts.Took(t.Context(), m) {
+			t.Errorf("removed %t: the account has lost its member: %v", removed, erased)
+		}
+	}
+}
+
+func TestAComputerWithDamagedKeysJoinsAgain(t *testing.T) {
+	t.Parallel()
+	back, i := newComputer(t, "back office"), install(t, "desk").boot()
+	back.must("new", "-anyway", "-empty")
+	back.start("run")
+	invitation := back.invitation("-keeps-log=false")
+	_, err := i.orders(accounts.Order{Do: accounts.Join, Code: "none", Settings: accounts.Settings{LocalSources: true}}, nil)
+	if err == nil || i.machine().LocalSources {
+		t.Errorf("the settings of an order that failed have stayed: %v", err)
+	}
+	_, err = i.orders(invitation, nil)
+	succeed(t, err)
+	account := i.account()
+	first := i.opens(account)
+	i.shutDown()
+	succeed(t, os.WriteFile(filepath.Join(i.machine().Identity, "machine.key"), []byte("damaged"), 0o600), os.Remove(filepath.Join(i.machine().Identity, "sealing.key")))
+	i.boot()
+	invitation.SetAside = true
+	_, err = i.orders(invitation, nil)
+	succeed(t, err)
+	if i.opens(account).machine.ID == first.machine.ID {
+		t.Error("the account has not followed")
+	}
+}
+
+func TestAMachineStaysWhoseOfficeIsBackBeforeAnotherAdmitsIt(t *testing.T) {
+	t.Parallel()
+	back, other, i := newComputer(t, "back office"), newComputer(t, "other office"), install(t, "desk").boot()
+	back.must("new", "-anyway", "-empty")
+	other.must("new", "-anyway", "-empty")
+	running := back.start("run")
+	other.start("run")
+	_, err := i.orders(back.invitation("-keeps-log=false"), nil)
+	succeed(t, err)
+	again, slow := other.invitation("-keeps-log=false"), filepath.Join(t.TempDir(), "slow")
+	again.Do, again.Anyway = accounts.Rejoin, true
+	_ = running.Process.Signal(syscall.SIGTERM)
+	<-running.ended
+
+	succeed(t, syscall.Mkfifo(slow, 0o600)) // holds the order up
+	refused := make(chan error, 1)
+	go func() { refused <- i.accounts.Ask(context.Background(), again, accounts.Files{"slow": slow}, nil) }()
+	await(t, "the order to be under way", func() bool { _, err := os.Stat(filepath.Join(i.dir, receivedIn)); return err == nil })
+	back.start("run")
+	await(t, "the office", func() bool { said, _ := back.does("status"); return strings.Contains(said, "current: true") })
+	succeed(t, os.WriteFile(slow, nil, 0o600))
+	var failure *accounts.Failure
+	if err := <-refused; !errors.As(err, &failure) || !strings.Contains(failure.Complaint, "belongs to an office") || rejoin.Staged(i.machine()).Joined() {
+		t.Errorf("it leaves an office that works: %v", err)
+	}
+}
