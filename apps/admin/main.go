@@ -229,6 +229,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		}
 	case flow.SwitchOff:
 		m.switchOff()
+	case flow.ReturnBookings:
+		go m.returnBookings(ctx, i)
 	case flow.Survey:
 		go m.rescuer.survey(ctx)
 	case flow.Rescue:
@@ -276,7 +278,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 
 // switchOff stops this machine's member and quits.
 func (m *manager) switchOff() {
-	if !supervisor.ByWindow(m.data) {
+	if !supervisor.ByWindow(m.data) && !m.link.StopCopy() {
 		m.loop.Send(flow.RunsAsService{})
 		return
 	}
