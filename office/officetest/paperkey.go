@@ -32,7 +32,7 @@ func (k paperKey) recipient() string {
 	u := new(big.Int).ModInverse(new(big.Int).Sub(new(big.Int).Add(prime, one), y), prime)
 	u.Mul(u, y.Add(y, one)).Mod(u, prime).FillBytes(raw)
 	slices.Reverse(raw)
-	text := []byte(fmt.Sprintf("%052s", u.Lsh(u.SetBytes(raw), 4).Text(32)))
+	text := fmt.Appendf(nil, "%052s", u.Lsh(u.SetBytes(raw), 4).Text(32))
 	for i, digit := range text {
 		text[i] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"[slices.Index([]byte("0123456789abcdefghijklmnopqrstuv"), digit)]
 	}

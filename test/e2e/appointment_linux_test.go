@@ -35,11 +35,12 @@ const (
 // visit is an office with web pages and mail, and a resident's phone.
 type visit struct {
 	*town
-	clock  *wallClock
-	mail   *mailtest.Server
-	phone  *browser.Tab
-	page   string // of the appointment
-	ticket queue.Ticket
+	manager *newcomer // nil until a test opens that window
+	clock   *wallClock
+	mail    *mailtest.Server
+	phone   *browser.Tab
+	page    string // of the appointment
+	ticket  queue.Ticket
 }
 
 func TestAnAppointmentFromTheSofaUntilItIsForgotten(t *testing.T) {

@@ -93,7 +93,7 @@ func (f *front) takes() (number string) {
 func (f *front) serves(number string) {
 	d := f.desk
 	d.t.Helper()
-	d.sees("wzywa nast")
+	d.until("the desk to list "+number, func() bool { return d.reads(words("desk.hand_empty")) && d.reads("Dowód osobisty") })
 	d.sees(come.shown, "F2")
 	d.until("the desk to have called "+number, func() bool { return litNumber(d.t, d.ctx, d.Display, d.name) == number })
 	if h := f.hall; h != nil {

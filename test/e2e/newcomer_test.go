@@ -272,7 +272,9 @@ func (n *newcomer) compares(other *newcomer) {
 func (n *newcomer) points(text string) {
 	n.t.Helper()
 	n.strokes++
-	must(n.t, n.TouchText(n.ctx, n.name, text))
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	must(n.t, n.TouchText(ctx, n.name, text))
 }
 
 // savePicture saves a screenshot for the handbook, if a picture folder is configured.
@@ -300,9 +302,10 @@ func words(key string) string {
 // current waits until a machine's member has caught up.
 func current(t *testing.T, ctx context.Context, program, file string) {
 	t.Helper()
-	err := lab.Until(ctx, file+" to follow the office", func() bool {
-		out, err := exec.CommandContext(ctx, program, "status", file).Output()
-		return err == nil && strings.Contains(string(out), "current: true")
-	})
-	must(t, err)
+	must(t, lab.Until(ctx, file+" to follow the office", func() bool { return isCurrent(ctx, program, file) }))
+}
+
+func isCurrent(ctx context.Context, program, file string) bool {
+	out, err := exec.CommandContext(ctx, program, "status", file).Output()
+	return err == nil && strings.Contains(string(out), "current: true")
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // The handbook's "Nights": with one computer left on, residents book. With too few, the pages say
-// when to come back, and the manager hears of it in the morning.
+// when to come back, and the manager hears of it in the morning. Then comes "When something fails".
 func TestTwoNightsOfTheWebPages(t *testing.T) {
 	t.Parallel()
 	o := prepareWith(t, lab.Settings{OfficeFile: officeFile(t), Web: true})
@@ -37,6 +37,10 @@ func TestTwoNightsOfTheWebPages(t *testing.T) {
 	o.run("two are shut down, and the third books", v.booksAtNight)
 	o.run("two lose their power, and the pages say when to come back", v.isToldToComeBack)
 	o.run("in the morning nothing is lost", v.findsAllInTheMorning)
+	o.run("the mail is stuck, and then refused", v.mendsTheMail)
+	o.run("a robot closes booking", v.endsAFlood)
+	o.check(o.OpenDay(o.ctx))
+	o.front().servesATicket(o.Clerk.File, 3)
 }
 
 func (v *visit) settles() {
@@ -57,6 +61,12 @@ func (v *visit) opens(address, text string) (status int) {
 // booksByMail books the first free time by keyboard, and returns the link in the nth mail.
 func (v *visit) booksByMail(nth int) string {
 	v.t.Helper()
+	v.sendsBooking()
+	return v.mail.Await(nth)[nth-1].Links()[0]
+}
+
+func (v *visit) sendsBooking() {
+	v.t.Helper()
 	v.opens(v.WebURL()+"book/identity-card?lang=pl", words("book.first_free"))
 	v.phone.TabTo(postButton)
 	v.phone.Submit()
@@ -65,7 +75,6 @@ func (v *visit) booksByMail(nth int) string {
 	v.phone.Submit()
 	v.phone.TabTo(postButton)
 	v.phone.Submit()
-	return v.mail.Await(nth)[nth-1].Links()[0]
 }
 
 func (v *visit) booksAtNight() {
@@ -107,8 +116,6 @@ func (v *visit) findsAllInTheMorning() {
 	v.check(err)
 	_, err = v.Window("admin", v.Manager, screen.Env())
 	v.check(err)
-	v.shows(screen, "admin", "Umawianie przez internet nie działało")
-
-	v.check(v.OpenDay(v.ctx))
-	v.front().servesATicket(v.Clerk.File, 3)
+	v.manager = &newcomer{Display: screen, t: v.t, ctx: v.ctx, name: "admin"}
+	v.manager.sees("Umawianie przez internet nie działało")
 }

@@ -102,6 +102,9 @@ func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
 	n.sees("Zmiany", "Escape")
 	n.points("Treści")
 	n.points("Koncert")
+	n.points(words("editor.do.why"))
+	n.sees("Foyer")
+	n.presses("Escape")
 	n.points(words("editor.do.withdraw")) // so that the gallery need not wait for its turn
 	n.sees("Zdjęto")
 	n.sees("bez kod", "F10")
