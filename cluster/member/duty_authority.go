@@ -30,7 +30,7 @@ func (m *Member) authorityDuties(s *machines.State) []office.Command {
 		}
 	}
 	var due []office.Command
-	if to := entitled(s); !slices.Equal(joining.SealedTo(newest.Sealed), to) {
+	if to := s.KeyRecipients(); !slices.Equal(joining.SealedTo(newest.Sealed), to) {
 		if sealed, err := m.reseal(s, to); err == nil {
 			due = append(due, sealNewest(s, sealed))
 		}
@@ -63,9 +63,6 @@ func (m *Member) keyOverwritten(made machines.Authority, s *machines.State) bool
 	}
 	return err == nil
 }
-
-// entitled returns the recipients of the office's key.
-func entitled(s *machines.State) []string { return s.KeyRecipients() }
 
 // reseal encrypts the office's key to new recipients. A key that is not in the log yet is taken
 // from office.key.
@@ -164,6 +161,6 @@ func (m *Member) nextAuthority(s *machines.State) (c machines.ChangeAuthority, e
 		c.Authority.Exposure = s.Exposure.Count
 	}
 	c.Authority.Certificate, c.Proof = slices.Concat(next.Certificate.Raw, cross.Raw), life.Proof()
-	c.Authority.Sealed, err = next.SealKey(entitled(s)...)
+	c.Authority.Sealed, err = next.SealKey(s.KeyRecipients()...)
 	return c, err
 }

@@ -261,7 +261,7 @@ func (a *keyAdmission) resealing(s *office.State) ([]office.Command, error) {
 	if err != nil {
 		return nil, err
 	}
-	sealed, err := authority.SealKey(entitled(&s.Machines)...)
+	sealed, err := authority.SealKey(s.Machines.KeyRecipients()...)
 	return append(reshare(s, a.secret), machines.SealAuthority{Sealed: sealed, Since: s.Machines.Authorities[len(s.Machines.Authorities)-1].Since}), err
 }
 

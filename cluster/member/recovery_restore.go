@@ -209,7 +209,7 @@ func (r Restoring) admit(s *office.State, authority joining.Authority, keys join
 		return p, err
 	}
 	// The machines that can decrypt the office's key may all be gone.
-	sealed, err := authority.SealKey(entitled(&s.Machines)...)
+	sealed, err := authority.SealKey(s.Machines.KeyRecipients()...)
 	if err != nil {
 		return p, err
 	}

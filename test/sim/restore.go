@@ -97,10 +97,10 @@ func (o *Site) gather() {
 // restoreBeside tries a backup while the office serves. On the office's network that must be refused. Elsewhere
 // it works, and the copy is then plugged in by mistake: no machine or window may follow it.
 func (o *Site) restoreBeside() {
-	if o.upset || !o.serves(5*time.Second) || !o.until(patience, func() bool { return o.laggard() == "" }) {
+	if o.upset || !o.serves(5*time.Second) {
 		return
 	}
-	o.live(3 * time.Second) // every machine has noted that its office works
+	o.live(3 * time.Second) // the members that serve have noted that their office works
 	c, elsewhere := o.buy(machines.Admin), o.chance(2)
 	o.silence(c.host, elsewhere)
 	_, s, err := o.restoreOn(c, false)
