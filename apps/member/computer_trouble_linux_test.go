@@ -175,3 +175,29 @@ func TestAMachineStaysWhoseOfficeIsBackBeforeAnotherAdmitsIt(t *testing.T) {
 		t.Errorf("it leaves an office that works: %v", err)
 	}
 }
+
+func TestAnInstalledManagementIsReplaced(t *testing.T) {
+	t.Parallel()
+	old, next := install(t, "old"), install(t, "next")
+	for _, i := range []*installation{old, next} {
+		i.env = append(i.env, settleVariable+"=1s")
+		i.boot()
+	}
+	old.founds()
+	account := old.account()
+	window := old.opens(account)
+	was := sees(t, window, "the office's secrets", func(f facts) bool { return len(f.people.Pepper.To) == 3 })
+	var invited cluster.Invited
+	wanted := cluster.Wanted{Replaces: machines.ID(window.machine.ID)}
+	succeed(t, cluster.AskMember(t.Context(), window.identity, identity.Members(window.machine)[0], cluster.AboutInvitation, wanted, &invited))
+	_, err := next.orders(accounts.Order{Do: accounts.Join, Code: invited.Text}, nil)
+	succeed(t, err)
+
+	successor := next.opens(next.account())
+	sees(t, successor, "the old computer to go", func(f facts) bool {
+		return len(f.office.Present()) == 1 && f.people.Pepper.ID == was.people.Pepper.ID && opensWith(f.people.Pepper.Box, successor.identity.SealingKey())
+	})
+	await(t, "its account to learn that", func() bool {
+		return old.accounts.Follow(account.machine()) == nil && !identity.Belongs(account.machine())
+	})
+}
