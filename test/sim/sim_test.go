@@ -76,6 +76,7 @@ func settingsOf(seed uint64) sim.Settings {
 func simulate(t *testing.T, s sim.Settings) sim.Totals {
 	t.Helper()
 	dir := t.TempDir()
+	defer os.RemoveAll(dir) // now, not with the test: an hour of offices fills a disk
 	s.Log = logFile(t)
 	began := time.Now()
 	var totals sim.Totals
