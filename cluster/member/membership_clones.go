@@ -31,7 +31,7 @@ func (w *clientConn) ping() []cluster.Frame {
 	}
 	entry, known := w.m.directory.machine(string(w.peer.Machine))
 	p, _ := entry.Process(w.process.Place)
-	if !known || p.Life == w.process.Life {
+	if !known || p.Life == w.process.Life || !entry.CanRecord(w.process.Place, w.m.level()) {
 		return nil
 	}
 	w.knocks.last = time.Now()

@@ -2,6 +2,7 @@ package machines
 
 import (
 	"slices"
+	"strings"
 
 	"okienko/office/queue"
 )
@@ -23,6 +24,9 @@ const (
 	maxPlaces  = 16
 	maxEarlier = 8
 )
+
+// memberPlace begins the slot of a machine's member, as a role does that of a window.
+const memberPlace = "member"
 
 // SeeProcess records that a process was verified to be alive. After is the number of runs seen in
 // its slot before the check.
@@ -61,11 +65,30 @@ func (c SeeProcess) apply(s *State, at queue.Moment) ([]queue.Event, *queue.Refu
 		return nil, wrongField("after")
 	case m.LivesTwice(c):
 		return s.markCloned(m, at)
-	case !known && len(m.Processes) == maxPlaces:
+	case !m.CanRecord(c.Place, s.Level):
 		return nil, wrongField("place")
+	}
+	if s.Level >= queue.WayBackLevel {
+		m.makeRoom(c.Place)
 	}
 	m.setProcess(p.next(c))
 	return nil, nil
+}
+
+// CanRecord reports whether a run in a slot can be recorded at a feature level.
+func (m Machine) CanRecord(place string, level int) bool {
+	_, known := m.Process(place)
+	return known || len(m.Processes) < maxPlaces || level >= queue.WayBackLevel
+}
+
+// makeRoom prepares for a new run in a slot. Each account of a computer has slots of its own, so if all are
+// taken, the window that started longest ago gives way. Should it still run, it is recorded again.
+func (m *Machine) makeRoom(place string) {
+	m.Processes = slices.DeleteFunc(slices.Clone(m.Processes), func(p Process) bool { return p.Place == place })
+	if len(m.Processes) >= maxPlaces {
+		oldest := slices.IndexFunc(m.Processes, func(p Process) bool { return !strings.HasPrefix(p.Place, memberPlace) })
+		m.Processes = slices.Delete(m.Processes, oldest, oldest+1)
+	}
 }
 
 // LivesTwice reports whether c shows that two machines are using m's key: its run was already

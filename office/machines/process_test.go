@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/machines"
+	"okienko/office/queue"
 )
 
 func runID(n int) string { return fmt.Sprintf("%016x", n) }
@@ -161,4 +162,38 @@ func TestTwoMachinesAreAlwaysFound(t *testing.T) {
 			t.Fatal("two machines are taken for one")
 		}
 	})
+}
+
+// Each Linux account that opens the desk has a slot of its own.
+func TestTheOldestWindowGivesUpItsSlot(t *testing.T) {
+	s, runs := withDoor(t), 0
+	starts := func(place string) bool {
+		m, _ := s.Machine("door")
+		p, _ := m.Process(place)
+		runs++
+		recorded := code(s, machines.SeeProcess{Machine: "door", Place: place, Life: runID(runs), After: p.Count}, morning) == ""
+		if recorded != m.CanRecord(place, s.Level) {
+			t.Errorf("%s at level %d: recorded is %t, against what members expect", place, s.Level, recorded)
+		}
+		return recorded
+	}
+	starts("member")
+	for account := range 15 {
+		starts(fmt.Sprintf("desk-%d-1", account))
+	}
+	if s.Level = queue.WayBackLevel - 1; starts("desk-15-1") {
+		t.Error("an old log replays differently")
+	}
+	if s.Level = queue.WayBackLevel; !starts("desk-0-1") || !starts("desk-15-1") {
+		t.Fatal("a window is refused")
+	}
+	m, _ := s.Machine("door")
+	for place, want := range map[string]bool{"member": true, "desk-0-1": true, "desk-1-1": false, "desk-2-1": true, "desk-15-1": true} {
+		if _, kept := m.Process(place); kept != want {
+			t.Errorf("%s is kept: %t", place, kept)
+		}
+	}
+	if !starts("desk-1-1") || isCopied(s) {
+		t.Error("the window that gave way cannot come back")
+	}
 }
