@@ -70,6 +70,12 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 	if w == nil {
 		return
 	}
+	if _, err := w.settled.Load(); err != nil {
+		log.Warn("the office counts as having worked until this file was written; it is replaced once the office works", "error", err)
+	}
+	if _, err := w.apart.Load(); err != nil {
+		log.Warn("a restored office counts here as a copy that stands apart; rescue it if it is the one to keep", "error", err)
+	}
 	var saved time.Time
 	for ended := false; !ended; pause(ctx, noteEvery) {
 		ended = ctx.Err() != nil
@@ -104,7 +110,10 @@ func (i *Identity) Spells() []Spell {
 	if w == nil {
 		return nil
 	}
-	kept := w.settled.Read()
+	kept, err := w.settled.Load()
+	if until := w.settled.Written(); err != nil && !until.IsZero() { // it is written as a long spell goes on or ends
+		kept = Spell{Origin: i.Incarnation().Machine, From: until.Add(-settledAfter), Until: until}
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return []Spell{w.last, kept}
@@ -130,8 +139,12 @@ func (i *Identity) KeepApart() error {
 	return w.apart.Change(func(origin *string) { *origin = i.Incarnation().Machine })
 }
 
-// Apart reports whether KeepApart is in force.
+// Apart reports whether KeepApart is in force. A record that cannot be read counts, since only a copy has one.
 func (i *Identity) Apart() bool {
 	w, in := i.work.Load(), i.Incarnation()
-	return w != nil && in.Tentative && w.apart.Read() == in.Machine
+	if w == nil || !in.Tentative {
+		return false
+	}
+	origin, err := w.apart.Load()
+	return err != nil || origin == in.Machine
 }

@@ -2,7 +2,11 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -64,5 +68,41 @@ func TestTheLaterOfTwoRestoresWins(t *testing.T) {
 	}
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+func TestDamagedRecordsOfWorkLetNoCopyTakeOver(t *testing.T) {
+	data, written := t.TempDir(), time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
+	restore := func(after time.Duration) joining.Incarnation {
+		return joining.Incarnation{Number: 1, Machine: "fresh", Began: written.Add(after), Tentative: true}
+	}
+	old, copied := new(Identity), new(Identity)
+	old.RememberIn(data)
+	copied.RememberIn(data)
+	copied.SetIncarnation(restore(0))
+	if copied.Apart() || Outlasted(restore(-time.Hour), old.Spells()) {
+		t.Error("missing records count")
+	}
+	for _, name := range []string{"worked.json", "apart.json"} {
+		path := filepath.Join(data, name)
+		if err := errors.Join(os.WriteFile(path, []byte("{\x00"), 0o600), os.Chtimes(path, written, written)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if !Outlasted(restore(-time.Hour), old.Spells()) {
+		t.Error("the office follows a copy that it has outlasted")
+	}
+	if Outlasted(restore(time.Hour), old.Spells()) {
+		t.Error("the office does not follow a real restore")
+	}
+	if !copied.Apart() || old.Apart() {
+		t.Errorf("the copy stands apart: %t, and the office: %t", copied.Apart(), old.Apart())
+	}
+	var said strings.Builder
+	ended, end := context.WithCancel(t.Context())
+	end()
+	old.RecordWork(ended, func() bool { return false }, slog.New(slog.NewTextHandler(&said, nil)))
+	if !strings.Contains(said.String(), "worked.json") || !strings.Contains(said.String(), "apart.json") {
+		t.Errorf("the log says %q", said.String())
 	}
 }

@@ -4,9 +4,13 @@ package statefile
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"sync"
+	"time"
 
 	"okienko/internal/durable"
 )
@@ -24,16 +28,33 @@ func Open[T any](dir, name string) *File[T] {
 
 // Read returns the stored value, or the zero value if it cannot be read.
 func (f *File[T]) Read() T {
-	var kept T
+	kept, _ := f.Load()
+	return kept
+}
+
+// Load is Read for a value that must not get lost unnoticed. A missing file is no error.
+func (f *File[T]) Load() (T, error) {
+	var kept, nothing T
 	text, err := durable.ReadFile(f.path)
 	if err == nil {
 		err = json.Unmarshal(text, &kept)
 	}
-	if err != nil {
-		var nothing T
-		return nothing
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nothing, nil
+	case err != nil:
+		return nothing, fmt.Errorf("read %s: %w", f.path, err)
 	}
-	return kept
+	return kept, nil
+}
+
+// Written returns when the file was last written, or zero if that is unknown.
+func (f *File[T]) Written() time.Time {
+	info, err := os.Stat(f.path)
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
 }
 
 // Change applies change to the stored value and saves the result.
