@@ -205,6 +205,9 @@ func (m *Member) surveyVoters(ctx context.Context) {
 		return
 	}
 	most := cluster.Newest(found)
+	if len(most.Voters) == 0 { // only empty stores answer, and none knows who else has to
+		return
+	}
 	for _, v := range most.Voters {
 		if one, answers := found[v]; !answers || one.Works {
 			return
