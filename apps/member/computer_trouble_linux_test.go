@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -200,4 +201,51 @@ func TestAnInstalledManagementIsReplaced(t *testing.T) {
 	await(t, "its account to learn that", func() bool {
 		return old.accounts.Follow(account.machine()) == nil && !identity.Belongs(account.machine())
 	})
+}
+
+func TestADamagedMachineIsRestoredFromItsOwnBackup(t *testing.T) {
+	t.Parallel()
+	i := install(t, "alone").boot()
+	key, account := i.founds(), i.account()
+	first := i.opens(account)
+	await(t, "a backup", func() bool { _, ok := i.does("backup"); return ok })
+	restore := accounts.Order{Do: accounts.Restore, Key: key, Name: "again", SetAside: true, Anyway: true, Backup: ownBackups(i.machine())[0]}
+	if _, err := i.orders(restore, nil); err == nil {
+		t.Fatal("an account replaces a working office")
+	}
+	if paths, err := i.accounts.Backups(t.Context()); err == nil {
+		t.Errorf("a working office shows %v", paths)
+	}
+	i.shutDown()
+	journals, _ := filepath.Glob(filepath.Join(i.machine().Data, "journal-*")) // they would mend the log
+	for _, file := range append(journals, filepath.Join(i.machine().Data, "log.db")) {
+		succeed(t, os.WriteFile(file, []byte(strings.Repeat("damaged", 10000)), 0o600))
+	}
+	i.boot()
+	await(t, "the damage to show", func() bool { return i.beat(first).Trouble == feed.BeingRepaired })
+
+	paths, err := i.accounts.Backups(t.Context())
+	if err != nil || len(paths) == 0 {
+		t.Fatal(paths, err)
+	}
+	var sent strings.Builder
+	stored, err := os.ReadFile(paths[0])
+	if succeed(t, err, i.accounts.CopyBackup(t.Context(), paths[0], &sent)); sent.String() != string(stored) {
+		t.Error("the window gets another file")
+	}
+	if i.accounts.CopyBackup(t.Context(), i.file, &sent) == nil {
+		t.Error("the service sends what is no backup")
+	}
+	restore.Backup, restore.Anyway, restore.Key = paths[0], false, "mistyped"
+	if _, err := i.orders(restore, nil); err == nil || len(joining.WithAsides(i.machine().Data)) != 1 {
+		t.Fatalf("a restore that fails has set the data aside: %v", err)
+	}
+	restore.Key = key
+	_, err = i.orders(restore, nil)
+	succeed(t, err)
+	window := i.opens(account)
+	sees(t, window, "the restored office", func(f facts) bool { return f.office.Incarnation > 0 && window.machine.ID != first.machine.ID })
+	if !slices.ContainsFunc(ownBackups(i.machine()), func(path string) bool { return strings.Contains(path, "-aside-") }) {
+		t.Error("the backups that were set aside are not listed")
+	}
 }

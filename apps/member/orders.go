@@ -3,12 +3,14 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"okienko/cluster"
@@ -79,12 +81,24 @@ func (c *installedComputer) change(ctx context.Context, call *accounts.Call) err
 		return errTaken(m)
 	case o.Do == accounts.Move:
 		return c.takeOver(ctx, m, call)
+	case o.Backup != "" && !slices.Contains(ownBackups(m), o.Backup):
+		return fmt.Errorf("%s is none of this computer's backups; choose one from the list", o.Backup)
+	case o.Do == accounts.ListBackups:
+		for _, path := range ownBackups(m) {
+			call.Say(path)
+		}
+		return nil
+	case o.Do == accounts.ReadBackup:
+		return sendBackup(call)
 	}
 	if ctx, err = call.Receive(ctx, c.received()); err != nil {
 		return err
 	}
 	if o.Do == accounts.Rejoin {
 		return c.rejoin(ctx, m, call)
+	}
+	if o.Do == accounts.Restore && o.SetAside {
+		return c.restoreInPlace(ctx, m, call)
 	}
 	return c.begin(ctx, m, call)
 }
@@ -121,7 +135,7 @@ func errTaken(m config.Machine) error {
 }
 
 // mayLeave reports whether an order may replace the machine. Any account can give it, so it never takes
-// away one that works. A member also leaves a silent office only for one that has admitted it.
+// away one that works. A member also leaves a silent office only for one that has admitted it, or is restored.
 func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
 	if folder := joining.Folder(m.Identity); !folder.Joined() || folder.RemovalReason() != "" {
 		return true
@@ -139,10 +153,15 @@ func mayLeave(ctx context.Context, m config.Machine, o accounts.Order) bool {
 		id.SetIncarnation(known)
 	}
 	id.Spares = func(cluster.Peer) bool { return true }
-	if m.Member && o.Do != accounts.Rejoin { // a member that cannot run has not heard of its removal
+	if m.Member && !leavesSilentOffice(o) { // a member that cannot run has not heard of its removal
 		return cluster.CheckRemoved(ctx, id, identity.Members(m)) != nil
 	}
 	return !cluster.Accepted(ctx, id, identity.Members(m))
+}
+
+// leavesSilentOffice reports whether an order keeps the old data until the new is whole, or only prepares one that does.
+func leavesSilentOffice(o accounts.Order) bool {
+	return o.Do == accounts.Restore && o.SetAside || slices.Contains([]string{accounts.Rejoin, accounts.ListBackups, accounts.ReadBackup}, o.Do)
 }
 
 // takeSettings replaces the machine file, unless the new one would have a mistake.
@@ -171,7 +190,7 @@ func (c *installedComputer) takeOfficeFile(m config.Machine) error {
 
 // runSubcommand carries out the order as a window without the service would.
 func (c *installedComputer) runSubcommand(ctx context.Context, call *accounts.Call) error {
-	args := call.Order.Args(filepath.Join(c.received(), accounts.BackupFile))
+	args := call.Order.Args(cmp.Or(call.Order.Backup, filepath.Join(c.received(), accounts.BackupFile)))
 	if args == nil {
 		return fmt.Errorf("the service knows no order %q; restart the computer after an upgrade", call.Order.Do)
 	}

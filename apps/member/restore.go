@@ -14,6 +14,7 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/member"
 	"okienko/internal/config"
+	"okienko/internal/rejoin"
 	"okienko/internal/version"
 )
 
@@ -23,6 +24,7 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 	key := flags.String("key", "-", "file with the recovery key, or - for the input")
 	name := flags.String("name", hostname(), "what people call this machine")
 	anyway := flags.Bool("anyway", false, "restore though machines of the office work or have newer data; they follow, and that data is lost")
+	stage := flags.Bool("stage", false, "for Management: restore beside the data folder, which its next start then sets aside")
 	return func(_ context.Context, file string) error {
 		if *from == "" {
 			return errors.New("name the backup with -from")
@@ -34,7 +36,9 @@ func restore(flags *flag.FlagSet) func(context.Context, string) error {
 		if !m.Joins {
 			return errNamedInFile
 		}
-		if err := portIsFree(m.Listen); err != nil {
+		if *stage { // the old member runs until then
+			m.Data = rejoin.Restored(m)
+		} else if err := portIsFree(m.Listen); err != nil {
 			return err
 		}
 		return restoreFrom(m, *from, *key, *name, *anyway)

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 	"time"
 
 	"okienko/internal/durable"
@@ -25,7 +26,7 @@ func Belongs(data string) bool {
 // again. Nothing is deleted, since the old log may be needed later.
 func SetAside(dir string, now time.Time) (kept string, err error) {
 	dir = filepath.Clean(dir)
-	name := dir + "-aside-" + now.Format("2006-01-02")
+	name := dir + asideMark + now.Format("2006-01-02")
 	for n := 1; ; n++ {
 		kept = name
 		if n > 1 {
@@ -41,4 +42,19 @@ func SetAside(dir string, now time.Time) (kept string, err error) {
 		return "", fmt.Errorf("set %s aside: %w", dir, err)
 	}
 	return kept, nil
+}
+
+const asideMark = "-aside-"
+
+// WithAsides returns a data folder, followed by those that SetAside has made of it.
+func WithAsides(dir string) []string {
+	dir = filepath.Clean(dir)
+	all := []string{dir}
+	entries, _ := os.ReadDir(filepath.Dir(dir)) // then there are none to use
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), filepath.Base(dir)+asideMark) {
+			all = append(all, filepath.Join(filepath.Dir(dir), e.Name()))
+		}
+	}
+	return all
 }

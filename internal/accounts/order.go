@@ -20,11 +20,14 @@ const (
 	Move   = "move"   // take over the account's machine
 	Settle = "settle" // answer once no move can succeed any more whose sender has gone
 
+	ListBackups = "list-backups" // tell the paths of the machine's own backups
+	ReadBackup  = "read-backup"  // send one of them
+
 	StopCopy = "stop-copy" // stop the member of a restored copy that stands apart
 	Start    = "start"     // run it again, because a window has opened
 )
 
-// Order is what a window wants done to its machine. It names no file of the service.
+// Order is what a window wants done to its machine. It names no file of the service but a listed backup.
 type Order struct {
 	Do       string   `json:"do"`
 	Code     string   `json:"code,omitempty"` // a short code, or an invitation
@@ -32,6 +35,7 @@ type Order struct {
 	Name     string   `json:"name,omitempty"`   // of the machine
 	Office   string   `json:"office,omitempty"` // the name of a new one
 	Key      string   `json:"key,omitempty"`    // the recovery key
+	Backup   string   `json:"backup,omitempty"` // one that ListBackups tells, instead of a file that is sent
 	SetAside bool     `json:"set_aside,omitempty"`
 	Empty    bool     `json:"empty,omitempty"`  // found without an office file
 	Anyway   bool     `json:"anyway,omitempty"` // restore or rescue in spite of the remains; rejoin any office
@@ -85,6 +89,7 @@ func (o Order) Args(backup string) []string {
 	case Restore:
 		args = append(args, "-from", backup, "-key", "-", "-name", o.Name)
 		flag("-anyway", o.Anyway)
+		flag("-stage", o.SetAside)
 		return args
 	default:
 		return nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io"
-	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -27,7 +26,10 @@ import (
 // backupFolders returns the folders to search for backups: this machine's backup folders, the
 // user's folders and removable drives.
 func (s *start) backupFolders() []string {
-	folders := []string{s.machine.Backup, filepath.Join(s.machine.Data, "backups")}
+	folders := []string{s.machine.Backup}
+	for _, data := range joining.WithAsides(s.machine.Data) {
+		folders = append(folders, filepath.Join(data, "backups"))
+	}
 	if home, err := os.UserHomeDir(); err == nil {
 		folders = append(folders, home)
 		for _, name := range []string{"Documents", "Dokumenty", "Документи", "Desktop", "Pulpit", "Downloads", "Pobrane"} {
@@ -42,7 +44,7 @@ func (s *start) backupFolders() []string {
 
 // findBackups lists the file or the backups in the folder named by in, or those in the default
 // folders if in is empty.
-func (s *start) findBackups(in string) flow.BackupsFound {
+func (s *start) findBackups(ctx context.Context, in string) flow.BackupsFound {
 	found := flow.BackupsFound{In: in}
 	folders := s.backupFolders()
 	if in != "" {
@@ -77,6 +79,14 @@ func (s *start) findBackups(in string) flow.BackupsFound {
 			}
 		}
 	}
+	if in == "" {
+		for _, b := range s.serviceBackups(ctx) {
+			if !seen[b.Path] {
+				seen[b.Path] = true
+				found.Files = append(found.Files, b)
+			}
+		}
+	}
 	slices.SortStableFunc(found.Files, func(a, b flow.Backup) int { return b.Made.Compare(a.Made) })
 	found.Files = found.Files[:min(len(found.Files), mostBackups)]
 	return found
@@ -92,7 +102,7 @@ func copies(folder string) (all []flow.Backup) {
 		if err != nil || !e.Type().IsRegular() || strings.HasPrefix(e.Name(), ".") || !strings.EqualFold(filepath.Ext(path), ".backup") || !hasAgeHeader(path) {
 			continue
 		}
-		all = append(all, flow.Backup{Path: path, Name: e.Name(), Folder: folder, Made: madeAt(info)})
+		all = append(all, flow.Backup{Path: path, Name: e.Name(), Folder: folder, Made: madeAt(e.Name(), info.ModTime())})
 	}
 	return all
 }
@@ -101,11 +111,11 @@ var stampInName = regexp.MustCompile(`\d{8}T\d{6}Z`)
 
 // madeAt returns when a backup was made. It prefers the time in the name, since copying may change
 // the modification time.
-func madeAt(file fs.FileInfo) time.Time {
-	if at, err := time.Parse("20060102T150405Z", stampInName.FindString(file.Name())); err == nil {
+func madeAt(name string, modified time.Time) time.Time {
+	if at, err := time.Parse("20060102T150405Z", stampInName.FindString(name)); err == nil {
 		return at.Local()
 	}
-	return file.ModTime()
+	return modified
 }
 
 // hasAgeHeader reports whether a file starts with the age header, as every backup does.
@@ -131,6 +141,9 @@ func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
 	var summary flow.BackupSummary
 	if why == "" {
 		summary = holds(o.Path, h, state)
+		if s.onlyServiceReads(o.Path) {
+			summary.MediaLacks = 0 // they cannot be counted from here
+		}
 		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
 		summary.Remains, summary.Silent = against(found, h), found.Silent(&state.Machines)
 		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
@@ -164,11 +177,11 @@ func (s *start) readBackup(ctx context.Context, o flow.OpenBackup) (h backup.Hea
 	if err != nil {
 		return h, nil, appshell.WrongKey(err)
 	}
-	in, err := os.Open(o.Path)
+	in, done, err := s.openFile(ctx, o.Path)
 	if err != nil {
 		return h, nil, "welcome.backup_unreadable"
 	}
-	defer in.Close()
+	defer done()
 	watched := backup.Watched(in, func(percent int) error {
 		s.loop.Send(flow.Progress{Percent: percent})
 		return ctx.Err()
@@ -205,10 +218,13 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 // restore restores the office on this machine.
 func (s *start) restore(ctx context.Context, r flow.Restore) {
 	files := accounts.Files{accounts.BackupFile: r.Path}
-	if _, serves := s.service(); serves {
+	order := accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway, SetAside: s.running}
+	if s.onlyServiceReads(r.Path) {
+		order.Backup, files = r.Path, nil
+	} else if _, serves := s.service(); serves {
 		maps.Copy(files, backup.MediaFor(r.Path, r.Key))
 	}
-	why := s.order(ctx, accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway}, files, func(line string) {
+	why := s.order(ctx, order, files, func(line string) {
 		if percent, ok := progress(line); ok {
 			s.loop.Send(flow.Progress{Percent: percent})
 		}

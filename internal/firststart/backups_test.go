@@ -125,14 +125,14 @@ func TestBackupsAreFound(t *testing.T) {
 			}
 		}
 	}
-	all := s.findBackups("").Files
+	all := s.findBackups(t.Context(), "").Files
 	if len(all) < 2 || all[0].Name != newer || all[1].Name != older {
 		t.Fatalf("found %+v", all)
 	}
-	if got := s.findBackups(s.machine.Backup); got.File || len(got.Files) != 1 {
+	if got := s.findBackups(t.Context(), s.machine.Backup); got.File || len(got.Files) != 1 {
 		t.Errorf("in the folder there is %+v", got)
 	}
-	if got := s.findBackups(all[1].Path); !got.File || got.Files[0].Path != all[1].Path {
+	if got := s.findBackups(t.Context(), all[1].Path); !got.File || got.Files[0].Path != all[1].Path {
 		t.Errorf("the file is %+v", got)
 	}
 	copied := filepath.Join(s.machine.Backup, "okienko-front-door-20200102T200507Z — kopia.BACKUP")
@@ -141,10 +141,10 @@ func TestBackupsAreFound(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got := s.findBackups(`"` + s.machine.Backup + `"`).Files; len(got) != 2 || got[1].Path != copied || got[1].Made.Year() != 2020 {
+	if got := s.findBackups(t.Context(), `"`+s.machine.Backup+`"`).Files; len(got) != 2 || got[1].Path != copied || got[1].Made.Year() != 2020 {
 		t.Errorf("with a copy there is %+v", got)
 	}
-	if got := s.findBackups("/nowhere/at/all"); len(got.Files) != 0 {
+	if got := s.findBackups(t.Context(), "/nowhere/at/all"); len(got.Files) != 0 {
 		t.Errorf("nowhere there is %+v", got)
 	}
 }

@@ -38,6 +38,7 @@ type start struct {
 	machine config.Machine
 	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
 	begun   bool // restart the program when the window closes
+	running bool // the pages cover a program that has lost its office
 	orders  sync.WaitGroup
 
 	founding, paper string // the name of the office that waits at the service, and its recovery key
@@ -201,7 +202,7 @@ func (s *start) carry(i flow.Intent) {
 	case flow.Found:
 		s.runTask(func(ctx context.Context) { s.found(ctx, i) })
 	case flow.FindBackups:
-		s.runTask(func(context.Context) { s.loop.Send(s.findBackups(i.In)) })
+		s.runTask(func(ctx context.Context) { s.loop.Send(s.findBackups(ctx, i.In)) })
 	case flow.OpenBackup:
 		s.runTask(func(ctx context.Context) { s.openBackup(ctx, i) })
 	case flow.Restore:

@@ -33,7 +33,7 @@ func (s *start) order(ctx context.Context, o accounts.Order, files accounts.File
 	}
 	o.Settings = accounts.SettingsOf(s.machine)
 	err := service.Ask(ctx, o, files, said)
-	if err == nil && o.Do != accounts.Rejoin { // that window has its files open, and restarts
+	if err == nil && !s.running { // that window has its files open, and restarts
 		err = service.Follow(s.machine)
 	}
 	if err == nil {

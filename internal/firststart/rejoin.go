@@ -3,6 +3,7 @@ package firststart
 import (
 	"context"
 	"errors"
+	"os"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -46,7 +47,7 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 	accepted := make(chan struct{}, 1)
 	var offer *shellview.Offer // owned by the toolkit's thread
 	accept := func() {
-		if offer.Shown() {
+		if offer != nil && offer.Shown() || r.mayRestore() {
 			apploop.Replace(accepted, struct{}{})
 		}
 	}
@@ -57,16 +58,18 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 				offer.Hide()
 			}
 			offer, labelled = shellview.NewOffer(w, label, "Ctrl+G", accept), label
-			w.Canvas().AddShortcut(rejoinKey, func(fyne.Shortcut) { accept() })
 		}
 		offer.Show()
 	}
+	onToolkit(ctx, func() { w.Canvas().AddShortcut(rejoinKey, func(fyne.Shortcut) { accept() }) })
 	for offered := false; ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-accepted:
-			onToolkit(ctx, func() { offer.Hide() })
+			if offered {
+				onToolkit(ctx, func() { offer.Hide() })
+			}
 			r.ask(ctx)
 		case <-time.After(heardEvery):
 		}
@@ -81,6 +84,9 @@ func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Sh
 	}
 }
 
+// mayRestore reports whether the pages lead to a restore, too. Management then opens them without the offer.
+func (r *rejoining) mayRestore() bool { return r.role == machines.Admin && r.link.Damaged() }
+
 // onToolkit queues do for the toolkit's thread, unless the window is closing.
 func onToolkit(ctx context.Context, do func()) {
 	fyne.Do(func() {
@@ -94,9 +100,10 @@ func onToolkit(ctx context.Context, do func()) {
 func (r *rejoining) ask(program context.Context) {
 	ctx, leave := context.WithCancel(program)
 	defer leave()
-	s := &start{app: r.app, role: r.role, file: r.shell.File, machine: r.shell.Machine, end: func() {}}
+	s := &start{app: r.app, role: r.role, file: r.shell.File, machine: r.shell.Machine, running: true, end: func() {}}
 	s.machine.Language = r.shell.Language()
-	cfg := flow.Config{Role: string(r.role), Lost: true, Languages: s.languages()}
+	cfg := flow.Config{Role: string(r.role), Lost: true, Damaged: r.mayRestore(), Languages: s.languages(), LongDate: i18n.LongDate}
+	cfg.Machine, _ = os.Hostname()
 	v := view.New(func(m any) { s.loop.Send(m) })
 	var uncover func() // owned by the toolkit's thread
 	contrast := false
@@ -121,7 +128,7 @@ func (r *rejoining) ask(program context.Context) {
 	go s.loop.Paint(ctx)
 	go s.listen(ctx)
 	go s.loop.Tick(ctx, heardEvery, func() flow.Msg {
-		if !r.link.Lost() {
+		if !r.link.Lost() && (!cfg.Damaged || !r.link.Absent()) {
 			leave()
 		}
 		return flow.MembershipChecked{}
@@ -131,15 +138,15 @@ func (r *rejoining) ask(program context.Context) {
 		switch i := i.(type) {
 		case flow.Join:
 			s.runTask(func(ctx context.Context) { r.join(ctx, i, s) })
-		case flow.Cancel:
-			s.cancel()
+		case flow.FindBackups, flow.OpenBackup, flow.Restore, flow.Cancel:
+			s.carry(i)
 		case flow.Leave, flow.Start:
 			leave()
 		}
 	})
 	s.cancel()
 	s.orders.Wait()
-	if rejoin.Staged(r.shell.Machine).Joined() {
+	if rejoin.Waits(r.shell.Machine) {
 		r.link.StopMember()
 		r.link.Restart()
 	}

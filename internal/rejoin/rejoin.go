@@ -50,26 +50,47 @@ func Stage(ctx context.Context, m config.Machine, code string, at []string, digi
 	return nil
 }
 
-// FinishStaged sets the old data aside and puts a staged identity, if any, in its place. It runs before the
-// program opens any file there, and resumes after a crash.
+// Restored returns the folder in which an office that was restored from a backup waits for FinishStaged.
+func Restored(m config.Machine) string { return filepath.Clean(m.Data) + "-restored" }
+
+// Waits reports whether FinishStaged has anything to do.
+func Waits(m config.Machine) bool { return Staged(m).Joined() || joining.Belongs(Restored(m)) }
+
+// FinishStaged sets the old data aside and puts a staged identity or a restored office, if any, in its place.
+// It runs before the program opens any file there, and resumes after a crash.
 func FinishStaged(m config.Machine) error {
+	if joining.Belongs(Restored(m)) {
+		if _, err := os.Stat(m.Data); err == nil { // after a crash it may hold only logs
+			if err := setAside(m); err != nil {
+				return err
+			}
+		}
+		return durable.Rename(Restored(m), m.Data)
+	}
 	if _, missing := Staged(m).Papers(); missing != nil {
 		return nil
 	}
 	if joining.Belongs(m.Data) {
-		if err := supervisor.Stop(context.Background(), m.Data); err != nil {
+		if err := setAside(m); err != nil {
 			return err
-		}
-		kept, err := joining.SetAside(m.Data, time.Now())
-		if err != nil {
-			return err
-		}
-		if err := vault.Erase(kept); err != nil { // nothing would erase residents' contact data there
-			fmt.Fprintln(os.Stderr, err)
 		}
 	}
 	if err := os.MkdirAll(m.Data, 0o700); err != nil {
 		return err
 	}
 	return durable.Rename(string(Staged(m)), m.Identity)
+}
+
+func setAside(m config.Machine) error {
+	if err := supervisor.Stop(context.Background(), m.Data); err != nil {
+		return err
+	}
+	kept, err := joining.SetAside(m.Data, time.Now())
+	if err != nil {
+		return err
+	}
+	if err := vault.Erase(kept); err != nil { // nothing would erase residents' contact data there
+		fmt.Fprintln(os.Stderr, err)
+	}
+	return nil
 }

@@ -89,11 +89,23 @@ func TestTheOnlyManagerHasForgottenThePIN(t *testing.T) {
 	manager.types("580317")
 	manager.presses("Return")
 	manager.sees("nadano PIN osobie Zofia")
+	manager.checksTheSheet(o.paper)
 	sheet := manager.replacesRecoveryKey()
 	lines := strings.Fields(backsUp(t, o.ctx, o.program, o.file))
 	does(t, o.ctx, o.program, "backup", "-check", lines[len(lines)-1], "-key", sheet, o.file)
 	o.pin = "580317"
 	o.servesATicket(o.file, 1)
+}
+
+// checksTheSheet has the office confirm its recovery key.
+func (n *newcomer) checksTheSheet(paper string) {
+	n.t.Helper()
+	n.sees(words("admin.do_add"), "F6")
+	must(n.t, n.TouchLastText(n.ctx, n.name, words("admin.do_more")))
+	n.points(words("admin.way_check_key"))
+	n.typesKey(paper)
+	n.sees(words("admin.key_kept"))
+	n.presses("Return")
 }
 
 // replacesRecoveryKey makes a new recovery key, and returns its sheet.

@@ -2,6 +2,7 @@ package flow
 
 import (
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -28,6 +29,10 @@ func (m Model) coding() page.Page {
 	if m.cfg.Role == "kiosk" {
 		offices = append(offices, keys()...)
 	}
+	buttons := []screen.Item{back(), onward("welcome.do_join", "arrow-right")}
+	if m.cfg.Damaged {
+		buttons = slices.Insert(buttons, 1, page.Button(oldRow, phrase.T("welcome.way_restore"), "document"))
+	}
 	return page.Page{
 		Title: phrase.T("welcome.title_join"), Share: 0.56,
 		Left: append(m.removed(), []page.Block{
@@ -38,7 +43,7 @@ func (m Model) coding() page.Page {
 			{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]},
 		}...),
 		Right:   offices,
-		Buttons: []screen.Item{back(), onward("welcome.do_join", "arrow-right")},
+		Buttons: buttons,
 	}
 }
 
@@ -81,6 +86,8 @@ func (m Model) codingDoes(id string) (Model, []Intent) {
 		return m.typeKey(strings.TrimPrefix(id, keyID)), nil
 	}
 	switch {
+	case id == oldRow && m.cfg.Damaged:
+		return m.turn(choosing), []Intent{FindBackups{}}
 	case id == backID && m.cfg.facesResidents():
 		return m.turn(closed), nil
 	case id == backID:

@@ -22,7 +22,7 @@ func (c Config) public() bool { return c.Role == "kiosk" || c.Role == "hall" }
 // updateLost is Update for a window that has lost its office.
 func updateLost(m Model, msg Msg) (Model, []Intent) {
 	switch msg.(type) {
-	case Joined:
+	case Joined, Restored:
 		return m, []Intent{m.start}
 	case MembershipChecked:
 		if m.idle++; m.cfg.public() && (m.idle >= lostBusyChecks || m.idle >= lostIdleChecks && !m.busy()) {
@@ -31,7 +31,7 @@ func updateLost(m Model, msg Msg) (Model, []Intent) {
 		return m, nil
 	}
 	next, intents := update(m, msg)
-	if next.at == starting {
+	if next.at == starting || next.at == keying { // the program itself manages and rescues
 		return m, []Intent{Leave{}}
 	}
 	return next, intents

@@ -18,6 +18,7 @@ type Config struct {
 	Belongs   bool     // there is another office's data on this machine
 	Removed   bool     // that office has removed the machine
 	Lost      bool     // the program runs, but has lost its office
+	Damaged   bool     // and its data, so Management offers a restore
 	Chance    int      // random; selects the key groups to retype
 
 	// The name and new recovery key of an office whose creation was left unfinished.
