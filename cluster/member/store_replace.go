@@ -78,6 +78,7 @@ func (a Anew) begin(dir string, step func(string)) (old string, err error) {
 func (a Anew) write(next string) error {
 	m := newFSM(func(error) {}, func(*machines.State) {})
 	m.state, m.index = a.State, a.Index+1
+	known := a.State.Queue.Now
 	step := a.State.Apply(office.Envelope{
 		At: queue.At(a.Now), Origin: a.Machine, Client: "recovery-" + a.Machine, Seq: uint64(a.Incarnation.Number),
 		Level: office.Level, Own: true,
@@ -88,6 +89,9 @@ func (a Anew) write(next string) error {
 	}
 	if r := step.Answer.Refusal; r != nil {
 		return fmt.Errorf("it is refused: %w", r)
+	}
+	if a.State.Machines.Level >= queue.WayBackLevel {
+		a.State.Queue.Resume(known)
 	}
 	if err := a.Incarnation.Write(joining.LivedFile(next)); err != nil {
 		return err

@@ -215,6 +215,10 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	s.Day = Day{
 		Date: c.Date, Open: true, Opens: c.Opens, Closes: c.Closes, Hours: c.Hours, ByPlan: c.ByPlan, Carried: s.Day.Carried,
 	}
+	if !again {
+		s.skipLost(0)
+		s.Resumed = 0
+	}
 	s.arrange()
 	s.attendAll(at)
 	return append(events, DayOpened{Date: c.Date, Again: again}), nil

@@ -41,6 +41,7 @@ type State struct {
 	Leaps     []Leap     `json:"leaps,omitempty"`  // gaps in log time, oldest and longest first
 
 	FromFile FromFile `json:"from_file,omitzero"` // zero unless an office file made the last change of the plan
+	Resumed  Moment   `json:"resumed,omitempty"`  // of a restore or recovery, until the next day opens
 
 	// KeepsPast makes the state retain each day until it is sealed. The office sets it before each
 	// command.

@@ -17,8 +17,12 @@ type done struct {
 	first   map[commandID]result
 	date    string            // of the day that numbers belongs to
 	numbers map[string]issued // given today
-	calls   map[uint64]bool
-	called  uint64 // the last call of an adopted state
+
+	// inherited holds the tickets of earlier lives. Each life skips numbers, so a series may wrap around to theirs.
+	inherited map[queue.TicketID]bool
+
+	calls  map[uint64]bool
+	called uint64 // the last call of an adopted state
 }
 
 // commandID identifies a command across retries.
@@ -84,7 +88,7 @@ func (d *done) facts(p point, events []queue.Event) error {
 				clear(d.numbers)
 			}
 		case queue.TicketIssued:
-			if _, twice := d.numbers[e.Number]; twice {
+			if first, twice := d.numbers[e.Number]; twice && !d.inherited[first.ticket] {
 				return fmt.Errorf("the number %s was given twice in a day", e.Number)
 			}
 			d.numbers[e.Number] = issued{p, e.Ticket}
@@ -102,6 +106,12 @@ func (d *done) facts(p point, events []queue.Event) error {
 // client's last answers, so those can be checked like any others.
 func (d *done) adopt(index uint64, s *office.State) error {
 	p := point{index, s.Queue.Now}
+	if d.inherited == nil && s.Machines.Incarnation > 0 {
+		d.inherited = make(map[queue.TicketID]bool)
+		for _, t := range s.Queue.Tickets {
+			d.inherited[t.ID] = true
+		}
+	}
 	for _, session := range s.Sessions {
 		for _, k := range session.Answers {
 			body, err := wire.EncodeAnswer(k.Answer)
@@ -122,7 +132,7 @@ func (d *done) adopt(index uint64, s *office.State) error {
 		clear(d.numbers)
 	}
 	for _, t := range s.Queue.Tickets {
-		if _, known := d.numbers[t.Number()]; !known {
+		if first, known := d.numbers[t.Number()]; !known || d.inherited[first.ticket] && first.ticket != t.ID {
 			d.numbers[t.Number()] = issued{p, t.ID}
 		}
 	}

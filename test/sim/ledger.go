@@ -299,7 +299,7 @@ func (l *ledger) checkInvariants() {
 		if numbers[t.Number()] {
 			l.failf("two tickets of %s are %s", l.state.Queue.Day.Date, t.Number())
 		}
-		numbers[t.Number()] = true
+		numbers[t.Number()] = t.Live() || !l.done.inherited[t.ID]
 	}
 }
 

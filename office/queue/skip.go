@@ -1,0 +1,40 @@
+package queue
+
+import "time"
+
+// skippedAnHour is more numbers than a series gives in an hour.
+const skippedAnHour = 100
+
+// Resume moves the numbering past the tickets that a restore or a recovery has lost, since their
+// holders may still be waiting. The state knows nothing after the moment since. If the present day
+// is not open in it yet, OpenDay does the skipping.
+func (s *State) Resume(since Moment) {
+	s.Resumed = s.Now
+	if !s.Day.Sealed {
+		s.skipLost(since)
+	}
+}
+
+// skipLost skips numbers in each series for the time that the day was open between since and
+// Resumed. It skips at most half of a series, because more would wrap around towards the lost ones.
+func (s *State) skipLost(since Moment) {
+	if s.Day.Date == "" || s.Resumed == 0 || s.Resumed < s.Day.Opens {
+		return
+	}
+	hours := int(max(0, s.Resumed.Since(max(since, s.Day.Opens)))/time.Hour) + 1
+	for _, series := range s.Plan.Series {
+		var regular []int
+		next, last := 0, s.lastNumber(series.Letters)
+		for no := series.First; no <= series.Last; no++ {
+			if s.inBlock(number{series.Letters, no}) {
+				continue
+			}
+			if regular = append(regular, no); no <= last {
+				next++
+			}
+		}
+		if skipped := min(hours*skippedAnHour, len(regular)/2); skipped > 0 {
+			s.setLastNumber(series.Letters, regular[(next+skipped-1)%len(regular)])
+		}
+	}
+}
