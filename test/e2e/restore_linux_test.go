@@ -78,7 +78,7 @@ func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
 	}))
 	manager.sees("tydzień", "F3")
 	manager.points(words("restore.do_return"))
-	manager.sees(words("restore.line_returned"))
+	manager.sees("ale bez telefonów") // only the kiosk and a public display had them
 	o.witness(manager.file).Until("the appointment is back, with its code", func(s *office.State) bool {
 		b, _ := s.Bookings.ByCode(appointment.Code)
 		return b.ID == appointment.Booking && b.At == appointment.At && b.Phase == booking.Booked

@@ -113,11 +113,29 @@ func (m Model) returnBookings() (Model, []Intent) {
 }
 
 func (m Model) bookingsReturned(r BookingsReturned) Model {
-	m.line = page.Line{Weight: page.Warning, Text: r.Why}
-	if r.Why.Empty() {
+	switch {
+	case !r.Why.Empty():
+		m.line = page.Line{Weight: page.Warning, Text: r.Why}
+	case m.onlyPublicReplaced():
+		m.line = page.Warn("restore.line_no_contacts")
+	default:
 		m.line = page.Line{Text: phrase.T("restore.line_returned")}
 	}
 	return m
+}
+
+// onlyPublicReplaced reports whether the replaced data is all from kiosks and public displays, which have no
+// keys to residents' contacts.
+func (m Model) onlyPublicReplaced() (only bool) {
+	for _, one := range m.list() {
+		if c, _ := m.condition(one.ID); c.Replaced.At != 0 && m.now.Since(c.Replaced.At) < replacedShownFor {
+			if one.Trusted() {
+				return false
+			}
+			only = true
+		}
+	}
+	return only
 }
 
 // afterRestore adds what a restore has left to the first pages of Now and Computers. On a copy that stands

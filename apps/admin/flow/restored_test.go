@@ -10,6 +10,7 @@ import (
 	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/screen"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -66,6 +67,22 @@ func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
 	w.tell(BookingsReturned{})
 	if w.tell(has(0)); offered() || w.m.Page().Line.Text.Key != "restore.line_returned" {
 		t.Errorf("afterwards it shows %+v", w.m.Page())
+	}
+}
+
+func TestAppointmentsFromAKioskComeWithoutContacts(t *testing.T) {
+	kiosk := keeper("b", "Kiosk")
+	kiosk.Role = machines.Kiosk
+	w := open(t, keeper("a", "Fresh"), kiosk, keeper("c", "Desk"))
+	lost := Replaced{Until: noon.Add(-time.Hour), At: noon}
+	for want, desk := range map[string]Condition{
+		"restore.line_no_contacts": {ID: "c"},
+		"restore.line_returned":    {ID: "c", Reachable: true, Replaced: lost},
+	} {
+		w.tell(Health{Known: true, Machines: []Condition{{ID: "b", Reachable: true, Replaced: lost}, desk}}, BookingsReturned{})
+		if got := w.m.Page().Line.Text.Key; got != want {
+			t.Errorf("it says %s, want %s", got, want)
+		}
 	}
 }
 

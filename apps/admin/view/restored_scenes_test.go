@@ -18,7 +18,11 @@ func restoredScenes() map[string]flow.Model {
 		}
 		alone.Machines[i].Reachable = false
 	}
+	fromKiosk := health()
+	fromKiosk.Machines[1].Replaced = followed.Machines[1].Replaced
+	fromKiosk.Machines[1].Replaced.Bookings = 0
 	return map[string]flow.Model{
+		"restored-bare": window(town(), fromKiosk, page.Pressed{ID: "tab_now"}, flow.BookingsReturned{}),
 		"restored-over": window(town(), followed),
 		"restored-now":  window(town(), followed, page.Pressed{ID: "tab_now"}),
 		"restored-copy": window(town(), alone, feed.Contact{Current: true, Trouble: feed.Apart}),
