@@ -23,8 +23,9 @@ type Permission struct {
 // permissionCheck is the context of a permission check.
 type permissionCheck struct {
 	*State
-	by plan.PersonID
-	at queue.Moment
+	machine string
+	by      plan.PersonID
+	at      queue.Moment
 }
 
 // need is one right that a command requires.
@@ -354,10 +355,10 @@ func issuing(a permissionCheck, c Command) []need {
 }
 
 // leaving returns the rights for LeaveDesk: Serve for one's own desk, and StopIssuing to vacate
-// someone else's.
+// someone else's. A desk whose window has ended on the sender's own machine counts as one's own.
 func leaving(a permissionCheck, c Command) []need {
 	id := c.(queue.LeaveDesk).Desk
-	if d, _ := a.Queue.Desk(id); !d.Taken() || a.sits(a.by, d) {
+	if d, _ := a.Queue.Desk(id); !d.Taken() || a.sits(a.by, d) || d.On(a.machine) && !d.There() {
 		return a.inDepartmentOf(id, plan.Serve)
 	}
 	return a.inDepartmentOf(id, plan.StopIssuing)

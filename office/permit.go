@@ -23,17 +23,17 @@ func Codes() []queue.Code {
 // Forbids returns why the person signed in to a window may not send c, or nil if they may. Windows
 // call it before offering an action.
 func (s *State) Forbids(machine, client string, c Command, at queue.Moment) *queue.Refusal {
-	return s.forbidden(c, s.People.Who(machine, client, at), at)
+	return s.forbidden(c, machine, s.People.Who(machine, client, at), at)
 }
 
 // forbidden refuses a command for which the person lacks a right. While PINs are not in use,
 // everyone has every right.
-func (s *State) forbidden(c Command, by plan.PersonID, at queue.Moment) *queue.Refusal {
+func (s *State) forbidden(c Command, machine string, by plan.PersonID, at queue.Moment) *queue.Refusal {
 	row := permissionOf[c.Kind()]
 	if row.needs == nil || !s.People.Guarded(&s.Queue.Plan) || s.finishesVisit(c) {
 		return nil
 	}
-	needs := row.needs(permissionCheck{s, by, at}, c)
+	needs := row.needs(permissionCheck{s, machine, by, at}, c)
 	if len(needs) > 0 && by == "" {
 		return &queue.Refusal{Code: NotSignedIn}
 	}

@@ -32,6 +32,19 @@ func (s *State) react(events []queue.Event) {
 	}
 }
 
+// vacateRemoved ends the shifts on a machine that the step has removed, since no window could end them.
+func (s *State) vacateRemoved(step *Step) {
+	for _, e := range step.Answer.Events {
+		if removed, is := e.(machines.MachineRevoked); is {
+			for _, d := range s.Queue.Desks {
+				if d.On(string(removed.Machine)) {
+					s.vacate(d.ID, step)
+				}
+			}
+		}
+	}
+}
+
 // evict ends the number blocks and sign-ins of a removed or cloned machine.
 func (s *State) evict(m machines.ID) {
 	s.Queue.EndBlocks(string(m))

@@ -82,6 +82,7 @@ func (s *State) Apply(e Envelope) Step {
 	if refusal != nil {
 		step.Answer.Refusal = refusal
 	}
+	s.vacateRemoved(&step)
 	s.endVisitsWithoutPIN(required, &step)
 	s.storeAnswer(e.Client, e.Seq, step.At, step.Answer)
 	return step
@@ -116,7 +117,7 @@ func (s *State) authorize(e Envelope, at queue.Moment) *queue.Refusal {
 	if e.Own {
 		return s.checkOwn(e)
 	}
-	return s.forbidden(e.Command, plan.PersonID(s.Queue.By.Person), at)
+	return s.forbidden(e.Command, e.Origin, plan.PersonID(s.Queue.By.Person), at)
 }
 
 // stop stops the state and records the kind of the unsupported command.

@@ -20,6 +20,7 @@ type QueueList struct {
 	Types   func(rune)           // receives typed characters
 	Moved   func(id string)      // receives the cursor's row; "" is none
 	Menu    func(id string)      // called on the Right or Menu key, or a right click
+	Refused func(id string)      // called when a disabled row is chosen; may be nil
 	Reached func()               // called on gaining focus; may be nil
 	Ticks   bool                 // Space toggles a row; Enter goes to Keys
 	Twice   bool                 // the first tap moves the cursor, the second selects
@@ -282,11 +283,14 @@ func (l *QueueList) scrollTo(top int) {
 
 func (l *QueueList) choose(id string) {
 	i := slices.IndexFunc(l.views, func(v LineView) bool { return v.ID == id })
-	if id == "" || i < 0 || l.views[i].Off {
-		return
+	switch {
+	case id == "" || i < 0:
+	case !l.views[i].Off:
+		l.cursor = id
+		l.act(id)
+	case l.Refused != nil:
+		l.Refused(id)
 	}
-	l.cursor = id
-	l.act(id)
 }
 
 // touch selects a tapped row. With Twice set, the first tap only moves the cursor.

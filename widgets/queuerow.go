@@ -76,7 +76,7 @@ func newQueueRow(list *QueueList) *queueRow {
 
 func (r *queueRow) set(view LineView, cursor bool) {
 	if r.view != view || r.cursor != cursor {
-		r.view, r.cursor, r.off = view, cursor, view.Off
+		r.view, r.cursor, r.off = view, cursor, view.Off && r.list.Refused == nil
 		r.Refresh()
 	}
 }

@@ -19,6 +19,8 @@ type Desk struct {
 	Break  Break       `json:"break,omitzero"`
 	Heard  Moment      `json:"heard,omitempty"`  // the window's last heartbeat; 0 if it sends none
 	Silent Moment      `json:"silent,omitempty"` // the last heartbeat if it has timed out, otherwise 0
+
+	Machine string `json:"machine,omitempty"` // where the clerk's window last ran; empty before WayBackLevel
 }
 
 // Taken reports whether a clerk is signed in at the desk.
@@ -26,6 +28,9 @@ func (d Desk) Taken() bool { return d.Clerk != "" }
 
 // There reports whether a clerk is signed in at the desk and its window has not timed out.
 func (d Desk) There() bool { return d.Taken() && d.Silent == 0 }
+
+// On reports whether the clerk's window is known to have run on a machine.
+func (d Desk) On(machine string) bool { return machine != "" && d.Machine == machine }
 
 // Open reports whether somebody sits at the desk and calls people.
 func (d Desk) Open() bool { return d.There() && !d.OnBreak() }
@@ -86,6 +91,7 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case c.Still:
 		if d.Taken() && d.has(c.Clerk, person) {
 			d.Heard, d.Silent = at, 0
+			s.noteMachine(d)
 		}
 		return nil, nil
 	case d.Taken() && (d.Clerk != c.Clerk || !d.has(c.Clerk, person)):
@@ -97,6 +103,7 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		if s.AtLevel(2) && (!s.Day.Open || at >= s.Day.Closes) {
 			d.Since = at // signed in for the next day
 		}
+		s.noteMachine(d)
 		return nil, nil
 	}
 	events, r := s.moveAway(c.Clerk, person, at)
@@ -104,8 +111,16 @@ func (c TakeDesk) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, r
 	}
 	d.Clerk, d.Person, d.Since = c.Clerk, person, at
+	s.noteMachine(d)
 	s.attend(d, at)
 	return append(events, DeskTaken{Desk: c.Desk, Clerk: c.Clerk}), nil
+}
+
+// noteMachine records that the desk's clerk works on the sender's machine.
+func (s *State) noteMachine(d *Desk) {
+	if s.AtLevel(WayBackLevel) {
+		d.Machine = s.By.Machine
+	}
 }
 
 // moveAway ends the clerk's shift at another desk, which would otherwise count as free and keep

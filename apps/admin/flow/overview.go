@@ -112,11 +112,16 @@ var glyphs = map[machines.Role]string{
 	machines.Kiosk: "ticket", machines.Desk: "people", machines.Hall: "screen", machines.Admin: "document", machines.Web: "globe",
 }
 
-// purpose returns what a machine is for, and its icon. A member without a screen joins as a desk,
-// and differs from one only in that no window has ever run on it.
-func (m Model) purpose(one machines.Machine) (_ phrase.Text, glyph string) {
+// screenless reports whether a machine is a member without a screen. That joins as a desk, and differs
+// from one only in that no window has ever run on it.
+func (m Model) screenless(one machines.Machine) bool {
 	_, hasWindow := m.window(one)
-	if one.Role == machines.Desk && one.Keeps && !hasWindow && !slices.ContainsFunc(machines.Roles(), one.HasRun) {
+	return one.Role == machines.Desk && one.Keeps && !hasWindow && !slices.ContainsFunc(machines.Roles(), one.HasRun)
+}
+
+// purpose returns what a machine is for, and its icon.
+func (m Model) purpose(one machines.Machine) (_ phrase.Text, glyph string) {
+	if m.screenless(one) {
 		return phrase.T("admin.no_screen"), "building"
 	}
 	return roleText(one.Role), glyphs[one.Role]

@@ -21,14 +21,15 @@ func (m Model) removing() page.Page {
 		{Kind: page.Body, Text: phrase.T("admin.remove_effect")},
 		m.removalIsFinal(one),
 	}
-	loss := m.residentsLose(one)
-	if loss != "" {
-		blocks = append(blocks, page.Block{Kind: page.Note, ID: "last_" + string(one.Role), Weight: page.Alarm, Text: phrase.T(loss)})
+	losses := slices.Concat(m.clerksLose(one), m.bookingsGoWith(one))
+	if loss := m.residentsLose(one); loss != "" {
+		losses = append(losses, page.Block{Kind: page.Note, ID: "last_" + string(one.Role), Weight: page.Alarm, Text: phrase.T(loss)})
 	}
+	blocks = append(blocks, losses...)
 	if off := m.standsInFor(one); len(off) > 0 {
 		needed := phrase.T("computers.remove_needed", "Names", strings.Join(off, ", "))
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "needed", Weight: page.Warning, Text: needed})
-	} else if one.Keeps || loss == "" { // otherwise it would say that nothing changes
+	} else if one.Keeps || len(losses) == 0 { // otherwise it would say that nothing changes
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "after", Weight: page.Warning, Text: m.afterRemoval(one)})
 	}
 	return page.Page{
@@ -62,6 +63,23 @@ func (m Model) residentsLose(one machines.Machine) string {
 	return map[machines.Role]string{
 		machines.Kiosk: "admin.remove_last_kiosk", machines.Hall: "computers.remove_last_hall", machines.Web: "admin.remove_last_web",
 	}[one.Role]
+}
+
+// bookingsGoWith warns if a machine has appointments to bring back after a restore, and no other has data as new.
+func (m Model) bookingsGoWith(one machines.Machine) []page.Block {
+	own, _ := m.condition(one.ID)
+	hasThemToo := func(other machines.Machine) bool {
+		c, _ := m.condition(other.ID)
+		return other.ID != one.ID && c.Replaced.Bookings > 0 && c.Replaced.Until >= own.Replaced.Until
+	}
+	if own.Replaced.Bookings == 0 || slices.ContainsFunc(m.list(), hasThemToo) {
+		return nil
+	}
+	key := "takendesk.bookings"
+	if !m.returnsBookings() {
+		key = "takendesk.bookings_upgrade"
+	}
+	return []page.Block{{Kind: page.Note, ID: "bookings", Weight: page.Alarm, Text: phrase.T(key)}}
 }
 
 // noDisplayAlarm tells for some days that the last display was removed. An office may do without one.

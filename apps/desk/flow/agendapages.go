@@ -108,7 +108,7 @@ func (m Model) dismiss() Model {
 	case rebooking, callingOff:
 		return m.openBooking(b.ID)
 	}
-	m.ask, m.line, m.form.soon = ask{}, status{}, false
+	m.ask, m.line, m.form.soon, m.form.frees = ask{}, status{}, false, false
 	return m
 }
 

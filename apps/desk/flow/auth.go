@@ -5,8 +5,6 @@ import (
 	"okienko/internal/screen"
 	"okienko/internal/signin"
 	"okienko/office/people"
-	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // Named carries the window's client ID.
@@ -52,39 +50,6 @@ func (m Model) entered() (Model, []Intent) {
 	}
 	m.form.inside = who.ID
 	return m.sit()
-}
-
-// sit takes the chosen desk for the signed-in person. Taking over another clerk's desk requires
-// the right to do so and a confirmation.
-func (m Model) sit() (Model, []Intent) {
-	d, ok := m.office.Desk(m.wanted())
-	m.line = status{}
-	switch {
-	case !ok:
-		m.line = status{weight: Info, text: phrase.T("desk.reason_no_desk")}
-		return m, nil
-	case m.takenByOther(d) && !m.mayFree(d):
-		m.line = status{weight: Warning, text: phrase.T("desk.reason_taken", "Clerk", d.Clerk)}
-		return m, nil
-	case m.takenByOther(d) && !m.form.frees:
-		m.form.frees = true
-		m.line = status{weight: Warning, text: phrase.T("desk.ask_free", "Clerk", d.Clerk)}
-		if t, busy := m.office.InHand(d.ID); busy {
-			m.line.text = phrase.T("desk.ask_free_in_hand", "Clerk", d.Clerk, "Number", t.Number())
-		}
-		return m, nil
-	}
-	take := queue.TakeDesk{Desk: d.ID, Clerk: m.name()}
-	if m.takenByOther(d) {
-		return m.send(queue.LeaveDesk{Desk: d.ID, LetGo: d.Ticket != ""}, take)
-	}
-	return m.send(take)
-}
-
-// mayFree reports whether the signed-in person may free another clerk's desk.
-func (m Model) mayFree(d queue.Desk) bool {
-	place, _ := m.office.Plan.Desk(d.ID)
-	return m.auth.Guarded() && m.office.Plan.May(m.form.inside, plan.StopIssuing, place.Department)
 }
 
 // signOut signs out a person who has no desk.

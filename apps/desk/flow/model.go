@@ -225,9 +225,11 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		if m.covered() || m.asksWho() {
 			return m.updateAuth(signin.Typed{Text: cut(msg.Name, longestName)})
 		}
-		m.form.name, m.form.soon, m.form.moves = cut(msg.Name, longestName), false, false
+		m.form.name, m.form.soon, m.form.moves, m.form.frees = cut(msg.Name, longestName), false, false, false
 	case ChoseDesk:
 		return m.chose(msg.Desk), nil
+	case ChoseTaken:
+		return m.choseTaken(msg.Desk), nil
 	case CloseAsked:
 		return m.closeAsked()
 	case LanguageChosen:

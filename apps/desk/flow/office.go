@@ -68,7 +68,7 @@ func (m Model) deskShown(place plan.Desk) Desk {
 		shown.Room = phrase.T("desk.room", "Room", place.Room)
 	}
 	if d.Taken() {
-		shown.Item.Off = m.takenByOther(d) && !m.mayFree(d)
+		shown.Item.Off = m.barred(d)
 		shown.Taken = phrase.T("desk.taken", "Clerk", d.Clerk)
 	}
 	return shown

@@ -46,18 +46,22 @@ func (m Model) soleFreeDesk() (plan.Desk, bool) {
 	return all[0], !m.takenByOther(d)
 }
 
-// movedPlace moves the selection among the desks available to this clerk, starting at the first.
+// movedPlace moves the selection among the desks available to this clerk, starting at the first
+// that is nobody else's.
 func (m Model) movedPlace(by int) Model {
 	free := slices.DeleteFunc(slices.Clone(m.places()), func(p plan.Desk) bool {
 		d, _ := m.office.Desk(p.ID)
-		return m.takenByOther(d) && !m.mayFree(d)
+		return m.barred(d)
 	})
 	if len(free) == 0 {
 		return m
 	}
 	at := slices.IndexFunc(free, func(p plan.Desk) bool { return p.ID == m.wanted() })
 	if at < 0 {
-		at, by = 0, 0
+		at, by = max(0, slices.IndexFunc(free, func(p plan.Desk) bool {
+			d, _ := m.office.Desk(p.ID)
+			return !m.takenByOther(d)
+		})), 0
 	}
 	return m.chose(free[max(0, min(at+by, len(free)-1))].ID)
 }

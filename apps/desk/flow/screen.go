@@ -187,7 +187,11 @@ func (m Model) Screen() Screen {
 		if m.auth.Asks() {
 			s.Items = append(s.Items, m.signInItems()...)
 		} else {
-			s.Items = append(s.Items, m.item(SignIn))
+			start := m.item(SignIn)
+			if m.form.frees {
+				start.Label = phrase.T("desk.do.free")
+			}
+			s.Items = append(s.Items, start)
 		}
 	case m.covered():
 		m.coverShown(&s)

@@ -22,8 +22,8 @@ func (m Model) maySignIn() (phrase.Text, bool) {
 		return phrase.T("desk.reason_no_name"), false
 	case !ok:
 		return phrase.T("desk.reason_no_desk"), false
-	case m.takenByOther(d):
-		return phrase.T("desk.reason_taken", "Clerk", d.Clerk), false
+	case m.barred(d):
+		return m.whyBarred(d), false
 	}
 	return phrase.Text{}, true
 }
@@ -41,7 +41,7 @@ func (m Model) signIn() (Model, []Intent) {
 		m.line = status{weight: Warning, text: phrase.T("desk.ask_move", "Clerk", m.name(), "Desk", decimal(other.Number))}
 		return m, nil
 	}
-	return m.send(queue.TakeDesk{Desk: m.wanted(), Clerk: m.name()})
+	return m.sit()
 }
 
 // sitsElsewhere returns another desk taken under the same name, if any.

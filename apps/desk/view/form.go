@@ -60,6 +60,7 @@ func newForm(v *View) *form {
 	f.people = widgets.NewQueueList(func(id string) { v.send(signin.Chose{Person: plan.PersonID(id)}) })
 	f.desks = widgets.NewQueueList(func(id string) { v.chooseDesk(plan.DeskID(id)) })
 	f.desks.Moved = v.movedDesk
+	f.desks.Refused = func(id string) { v.send(flow.ChoseTaken{Desk: plan.DeskID(id)}) }
 	f.name.OnTyped(func(text string) {
 		if !f.setting {
 			v.send(flow.Typed{Name: text})

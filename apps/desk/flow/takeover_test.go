@@ -1,0 +1,75 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/feed"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// reopen replaces the window with a new one, as under another account.
+func reopen(d *desktest.Desk, machine string) {
+	d.Model = New(Config{Machine: machine})
+	d.Send(Named{Client: "window"})
+	d.Send(feed.Contact{Current: true})
+	d.Do(queue.PassTime{})
+	d.Wait(0)
+}
+
+func TestADeskLeftTakenOnThisComputerIsTakenOver(t *testing.T) {
+	d := desktest.New()
+	id := d.Issue("id", 5, queue.Ordinary)
+	d.SignIn("d1")
+	d.Do(queue.CallNext{Desk: "d1"})
+
+	reopen(d, "desk-2")
+	d.Send(Typed{"Ewa"})
+	if d.Send(ChoseTaken{"d1"}); d.Screen().Line.Text.Key != "desk.reason_taken" {
+		t.Errorf("elsewhere it says %+v", d.Screen().Line)
+	}
+
+	reopen(d, "desk-1")
+	d.Send(Typed{"Ewa"})
+	d.Send(ChoseDesk{"d1"})
+	for range 2 { // Esc withdraws the question
+		d.Press(Stay)
+		d.Press(SignIn)
+		if it, _ := d.Screen().Item(string(SignIn)); d.Screen().Line.Text.Key != "desk.ask_free_in_hand" || it.Label.Key != "desk.do.free" {
+			t.Fatalf("it says %+v and offers %+v", d.Screen().Line, it.Label)
+		}
+	}
+	d.Press(SignIn)
+	if next, _ := d.Office.Queue.Next("d1", d.Now); d.Screen().Name != Working || d.Screen().Under.Words != "Ewa" || next.ID != id {
+		t.Errorf("it shows %s, and next is %q", d.Screen().Name, next.ID)
+	}
+}
+
+func TestWithPINsADeskIsTakenOverOnceItsWindowHasTimedOut(t *testing.T) {
+	d := desktest.Guarded()
+	d.Office.Machines.Level = office.Level // for heartbeats
+	d.Prove("jan", "d1")
+	d.Press(Stay) // he keeps the PIN that he was given
+	d.Wait(time.Second)
+	reopen(d, "desk-1")
+	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "takendesk.times_out" {
+		t.Fatalf("it says %+v", d.Screen().Line)
+	}
+	leave := queue.LeaveDesk{Desk: "d1"}
+	if d.Office.Forbids("desk-1", "window", leave, d.Now) == nil {
+		t.Error("a clerk may free the desk of a colleague whose window runs")
+	}
+
+	reopen(d, "desk-1")
+	d.Wait(queue.SilentAfter)
+	d.Do(queue.PassTime{})
+	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "desk.ask_free" {
+		t.Fatalf("later it says %+v", d.Screen().Line)
+	}
+	if d.Press(SignIn); d.Screen().Name != Working {
+		t.Errorf("it shows %s and says %+v", d.Screen().Name, d.Screen().Line)
+	}
+}
