@@ -6,19 +6,9 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
 	"okienko/office"
 	"okienko/office/queue"
 )
-
-// reopen replaces the window with a new one, as under another account.
-func reopen(d *desktest.Desk, machine string) {
-	d.Model = New(Config{Machine: machine})
-	d.Send(Named{Client: "window"})
-	d.Send(feed.Contact{Current: true})
-	d.Do(queue.PassTime{})
-	d.Wait(0)
-}
 
 func TestADeskLeftTakenOnThisComputerIsTakenOver(t *testing.T) {
 	d := desktest.New()
@@ -26,13 +16,13 @@ func TestADeskLeftTakenOnThisComputerIsTakenOver(t *testing.T) {
 	d.SignIn("d1")
 	d.Do(queue.CallNext{Desk: "d1"})
 
-	reopen(d, "desk-2")
+	d.Reopen("desk-2")
 	d.Send(Typed{"Ewa"})
 	if d.Send(ChoseTaken{"d1"}); d.Screen().Line.Text.Key != "desk.reason_taken" {
 		t.Errorf("elsewhere it says %+v", d.Screen().Line)
 	}
 
-	reopen(d, "desk-1")
+	d.Reopen("desk-1")
 	d.Send(Typed{"Ewa"})
 	d.Send(ChoseDesk{"d1"})
 	for range 2 { // Esc withdraws the question
@@ -54,7 +44,7 @@ func TestWithPINsADeskIsTakenOverOnceItsWindowHasTimedOut(t *testing.T) {
 	d.Prove("jan", "d1")
 	d.Press(Stay) // he keeps the PIN that he was given
 	d.Wait(time.Second)
-	reopen(d, "desk-1")
+	d.Reopen("desk-1")
 	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "takendesk.times_out" {
 		t.Fatalf("it says %+v", d.Screen().Line)
 	}
@@ -63,7 +53,7 @@ func TestWithPINsADeskIsTakenOverOnceItsWindowHasTimedOut(t *testing.T) {
 		t.Error("a clerk may free the desk of a colleague whose window runs")
 	}
 
-	reopen(d, "desk-1")
+	d.Reopen("desk-1")
 	d.Wait(queue.SilentAfter)
 	d.Do(queue.PassTime{})
 	if d.Prove("anna", "d1"); d.Screen().Line.Text.Key != "desk.ask_free" {

@@ -3,13 +3,17 @@ package view_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
 	"okienko/apps/desk/desktest"
+	"okienko/apps/desk/flow"
+	"okienko/office"
 	"okienko/office/queue"
+	"okienko/test/golden"
 	"okienko/widgets"
 )
 
@@ -37,5 +41,29 @@ func TestAClickOnATakenDeskSaysWhoCanFreeIt(t *testing.T) {
 	}
 	if l.deliver(); d.Screen().Line.Text.Key != "desk.reason_taken" {
 		t.Errorf("it says %+v", d.Screen().Line)
+	}
+}
+
+func TestPicturesOfADeskLeftTakenOnThisComputer(t *testing.T) {
+	byName := desktest.New()
+	byName.Issue("id", 5, queue.Ordinary)
+	byName.SignIn("d1")
+	byName.Do(queue.CallNext{Desk: "d1"})
+	byName.Reopen("desk-1")
+	byName.Send(flow.Typed{Name: "Ewa Lis"})
+	byName.Send(flow.ChoseDesk{Desk: "d1"})
+	byName.Press(flow.SignIn)
+
+	withPIN := desktest.Guarded()
+	withPIN.Office.Machines.Level = office.Level // for heartbeats
+	withPIN.Prove("ewa", "d1")
+	withPIN.Wait(time.Second)
+	withPIN.Reopen("desk-1")
+	withPIN.Prove("anna", "d1")
+
+	for name, d := range map[string]*desktest.Desk{"take-over-pl": byName, "take-over-later-pl": withPIN} {
+		w := open(t, 1100, 720)
+		w.Show(d.Screen())
+		golden.Screen(t, name, w.canvas, w.picture)
 	}
 }
