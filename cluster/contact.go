@@ -27,6 +27,7 @@ type contact struct {
 	offset time.Duration
 	wrong  feed.Trouble
 	awaits string
+	old    bool // see Beat.AwaitsOld
 }
 
 // beat records a heartbeat and reports whether the member is current. A member whose index is
@@ -34,7 +35,7 @@ type contact struct {
 func (c *contact) beat(b Beat, index uint64) bool {
 	current := b.Current && b.Index >= index
 	c.mu.Lock()
-	c.offset, c.awaits = b.Now.Time().Sub(c.clock()), b.Awaits
+	c.offset, c.awaits, c.old = b.Now.Time().Sub(c.clock()), b.Awaits, b.AwaitsOld
 	if current {
 		c.good, c.seen = time.Now(), b.Now
 	}
@@ -94,7 +95,7 @@ func (c *contact) look() feed.Contact {
 		Trouble: c.wrong, ClockOff: -c.offset,
 	}
 	if !now.Current {
-		now.Since, now.Awaits = c.seen, c.awaits
+		now.Since, now.Awaits, now.AwaitsOld = c.seen, c.awaits, c.old
 	}
 	return now
 }

@@ -119,6 +119,8 @@ type Beat struct {
 	Trouble feed.Trouble `json:"ails,omitempty"`    // a problem to show at its machine
 	Awaits  string       `json:"awaits,omitempty"`  // the name of the one computer without which nobody can lead
 
+	AwaitsOld bool `json:"awaits_old,omitempty"` // that computer is being replaced by one of the same name
+
 	// Deprecated: use Trouble.
 	Ails feed.Trouble `json:"-"`
 }

@@ -72,7 +72,7 @@ func surveyed(register machines.State, found map[machines.ID]cluster.Stored, sel
 		s.Expected++
 		s.Machines = append(s.Machines, flow.Survivor{
 			ID: m.ID, Name: m.Name, Answers: answers, Newest: stored.At, Here: m.ID == self,
-			Empty: answers && stored.At == 0,
+			Empty: answers && stored.At == 0, Old: register.Outgoing(m.ID),
 		})
 	}
 	return s

@@ -37,6 +37,10 @@ func (m *Member) submit(from *clientConn, body []byte, answer reply) {
 		answer.reject(err.Error())
 		return
 	}
+	if m.withholdsCommand(from.peer, e.Command) {
+		answer.retry()
+		return
+	}
 	// The origin comes from the certificate. Only a trusted member may name another machine, whose
 	// rights it has already checked.
 	e.Own = e.Own && from.forwarding // only members issue their own commands
@@ -127,6 +131,6 @@ func (w *clientConn) beat() cluster.Frame {
 		Index:   index,
 		Stopped: m.machine.tooOld(),
 		Trouble: m.currentWarning(),
-		Awaits:  m.awaits(w.peer.Role),
+		Awaits:  m.awaits(w.peer.Role), AwaitsOld: m.awaitsOld(w.peer.Role),
 	})
 }

@@ -31,6 +31,7 @@ type control struct {
 	exclusions chan exclusion         // read only by the rounds
 	going      atomic.Int32           // departures of this member that are under way
 	awaited    atomic.Pointer[string] // see findAwaited
+	awaitedOld atomic.Bool            // the awaited computer has given its name to a successor
 	changing   atomic.Bool            // the voters changed in this round or the last, and some may not know yet
 
 	mu      sync.Mutex // guards what follows
@@ -174,7 +175,8 @@ func (m *Member) step() bool {
 func (m *Member) view() voters.View {
 	v := voters.View{Times: m.cfg.Voters, Self: m.cfg.ID, Leading: m.control.leadingFor()}
 	now := queue.At(m.officeTime())
-	m.machine.withState(func(s *office.State) { v.Needed = needed(s, now) })
+	var replaces map[machines.ID]string
+	m.machine.withState(func(s *office.State) { v.Needed, replaces = needed(s, now), relieving(&s.Machines) })
 	for _, h := range m.overview() {
 		entry, _ := m.directory.machine(string(h.Machine))
 		id := string(h.Machine)
@@ -186,7 +188,7 @@ func (m *Member) view() voters.View {
 			Public:  entry.Role == machines.Kiosk || entry.Place == machines.PublicPlace,
 			StaysOn: entry.StaysOn || entry.ID == "" && h.Votes, // nobody has marked one that is not registered
 			Silent:  max(h.Silent, unled), Up: m.upFor(h), Healthy: m.control.healthyFor(id, m.cfg.ID), Behind: h.Behind,
-			Flush: h.Flush, Disk: h.DiskFree, Clock: h.ClockOff,
+			Flush: h.Flush, Disk: h.DiskFree, Clock: h.ClockOff, Replaces: replaces[h.Machine],
 		})
 	}
 	return v

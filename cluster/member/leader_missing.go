@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -63,6 +64,7 @@ func (m *Member) missingVoter(ctx context.Context) string {
 	if len(missing) != 1 {
 		return ""
 	}
+	m.machine.withState(func(s *office.State) { m.control.awaitedOld.Store(s.Machines.Outgoing(missing[0])) })
 	entry, _ := m.directory.machine(string(missing[0]))
 	if string(missing[0]) == in.Machine {
 		entry.Name = cmp.Or(entry.Name, in.Name)
@@ -76,6 +78,11 @@ func (m *Member) awaits(role machines.Role) string {
 		return *name
 	}
 	return ""
+}
+
+// awaitsOld reports whether the computer that awaits names is the old one of two with that name.
+func (m *Member) awaitsOld(role machines.Role) bool {
+	return m.awaits(role) != "" && m.control.awaitedOld.Load()
 }
 
 // voting returns the IDs of the voters.

@@ -1,6 +1,8 @@
 package member
 
 import (
+	"time"
+
 	"okienko/cluster"
 	"okienko/office"
 	"okienko/office/machines"
@@ -18,11 +20,22 @@ func (m *Member) replacementDuty(s *machines.State) office.Command {
 	return nil
 }
 
+// relieving returns, for each successor that works, the machine that it replaces.
+func relieving(s *machines.State) map[machines.ID]string {
+	old := make(map[machines.ID]string)
+	for _, r := range s.Replacements {
+		if s.Relieved(r.Old) {
+			old[r.New] = string(r.Old)
+		}
+	}
+	return old
+}
+
 // hasTakenOver reports whether a new member has the log. While the old one answers, the new one also gets
 // time to fetch the keys and files that may be nowhere else.
 func (m *Member) hasTakenOver(r machines.Replacement) bool {
-	if string(r.New) == m.cfg.ID {
-		return true
+	if string(r.New) == m.cfg.ID { // it may have got the lead within seconds, and not have heard the old one yet
+		return time.Since(m.started) >= m.cfg.Voters.Healthy
 	}
 	next := m.control.report(string(r.New))
 	oldAnswers := string(r.Old) == m.cfg.ID || m.control.report(string(r.Old)).Reachable

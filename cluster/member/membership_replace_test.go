@@ -1,10 +1,13 @@
 package member_test
 
 import (
+	"slices"
 	"testing"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
+	"okienko/cluster/member"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -13,12 +16,17 @@ import (
 // joins adds a machine by an invitation and starts its member.
 func joins(t *testing.T, w *clustertest.Window, wanted cluster.Wanted) (*clustertest.Formed, machines.ID) {
 	t.Helper()
+	return joinsTuned(t, w, wanted, hasten)
+}
+
+func joinsTuned(t *testing.T, w *clustertest.Window, wanted cluster.Wanted, tune func(*member.Config)) (*clustertest.Formed, machines.ID) {
+	t.Helper()
 	i, err := w.Client.Invite(t.Context(), wanted)
 	if err != nil {
 		t.Fatal(err)
 	}
 	f := clustertest.Machine(t)
-	f.Tune = hasten
+	f.Tune = tune
 	id := machines.ID(f.Join(i.Text).Machine)
 	f.Start()
 	return f, id
@@ -68,4 +76,27 @@ func TestTheOnlyMachineIsReplaced(t *testing.T) {
 	w.Must(clustertest.Issue())
 	w.Until(ticketsAre(2))
 	w.Invite("another", machines.Desk, false)
+}
+
+// People unplug the old one as soon as the new one works, long before a stand-by has proved itself.
+func TestASuccessorTakesTheVoteWithoutDelay(t *testing.T) {
+	t.Parallel()
+	patient := func(c *member.Config) {
+		hasten(c)
+		c.Voters.Settle, c.Voters.Healthy = time.Hour, time.Hour
+	}
+	first, _ := clustertest.FoundTuned(t, officetest.Plan(), patient)
+	w := first.Window()
+	w.OpenDay()
+	second, next := joinsTuned(t, w, cluster.Wanted{Replaces: machines.ID(first.Papers().Machine)}, patient)
+	w = second.Window()
+	health(t, w, "only the new one votes", func(h cluster.Health) bool {
+		return h.Settled && !slices.ContainsFunc(h.Machines, func(m cluster.MachineHealth) bool { return m.Votes != (m.Machine == next) })
+	})
+	first.Member.Drop()
+	first.Member = nil
+	w.Must(clustertest.Issue())
+	w.Until("the old one still belongs, as it may have files to hand over", func(s *office.State) bool {
+		return s.Queue.CountWaiting() == 1 && len(s.Machines.Replacements) == 1
+	})
 }

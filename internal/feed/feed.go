@@ -48,6 +48,8 @@ type Contact struct {
 	Trouble  Trouble       // what is wrong on this machine, if anything
 	ClockOff time.Duration // how far this machine's clock is from the cluster's
 	Awaits   string        // when not current: the name of the one computer that must be switched on, if known
+
+	AwaitsOld bool // that computer is being replaced by one of the same name
 }
 
 // MaxClockOff is the largest clock offset that causes no warning.

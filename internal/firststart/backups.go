@@ -212,13 +212,14 @@ func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
 		Office: map[string]string{"pl": names.PL, "en": names.EN, "uk": names.UK},
 		Made:   made, By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
 		MediaLacks: backup.MediaLacking(filepath.Dir(path), h), Secrets: len(s.Bookings.Keys()) > 0,
+		NoPINs: !s.People.Guarded(&s.Queue.Plan),
 	}
 }
 
 // restore restores the office on this machine.
 func (s *start) restore(ctx context.Context, r flow.Restore) {
 	files := accounts.Files{accounts.BackupFile: r.Path}
-	order := accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway, SetAside: s.running}
+	order := accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway, SetAside: s.running || r.SetAside}
 	if s.onlyServiceReads(r.Path) {
 		order.Backup, files = r.Path, nil
 	} else if _, serves := s.service(); serves {
@@ -234,6 +235,7 @@ func (s *start) restore(ctx context.Context, r flow.Restore) {
 	case why != "":
 		s.loop.Send(flow.Failed{Why: why})
 	default:
+		s.placeRestored()
 		s.loop.Send(flow.Restored{})
 	}
 }

@@ -32,6 +32,13 @@ func (s *State) Successor(old ID) (Machine, bool) {
 	return Machine{}, false
 }
 
+// Outgoing reports whether a machine shares its name with its successor, so that screens must call it the old one.
+func (s *State) Outgoing(old ID) bool {
+	before, _ := s.Machine(old)
+	next, is := s.Successor(old)
+	return is && SameName(before.Title(), next.Title())
+}
+
 // Relieved reports whether a machine's successor has run, and has the office's key if the machine has.
 func (s *State) Relieved(old ID) bool {
 	before, _ := s.Machine(old)

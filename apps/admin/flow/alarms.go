@@ -108,7 +108,7 @@ func (m Model) noContact() phrase.Text {
 	all, since := strings.Join(names, ", "), m.clock(m.contact.Since)
 	switch answered := m.contact.Since > 0; {
 	case m.contact.Awaits != "":
-		return phrase.T("computers.awaits", "Name", m.contact.Awaits)
+		return phrase.T("computers.awaits", "Name", m.awaited())
 	case answered && all != "":
 		return phrase.T("admin.stale_names", "Time", since, "Names", all)
 	case answered:

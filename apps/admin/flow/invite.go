@@ -265,12 +265,9 @@ func (m Model) welcoming() page.Page {
 		{Kind: page.Note, Glyph: "check", Text: phrase.T("admin.welcome_lead", "Name", nameOf(one))},
 		{Kind: page.Body, Text: hint},
 	}
-	if m.isBeingReplaced(m.invite.replaces) {
-		left = append(left, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_welcome")})
-	}
 	return page.Page{
 		Title: phrase.T("admin.title_welcome"),
-		Left:  left,
+		Left:  append(left, m.aboutTheOld()...),
 		Buttons: []screen.Item{
 			page.Button(addID, phrase.T("admin.do_add_another"), "plus"), onward("admin.do_machines", "arrow-right"),
 		},

@@ -31,7 +31,7 @@ func (m Model) state(one machines.Machine) (t phrase.Text, warn bool) {
 	switch trouble := m.programState(one); {
 	case one.Copied > 0:
 		return phrase.T("admin.state_copied"), true
-	case m.cutOff() && m.contact.Awaits == nameOf(one):
+	case m.cutOff() && m.awaited() == nameOf(one):
 		return phrase.T("admin.state_silent"), true
 	case m.cutOff():
 		return phrase.T("computers.state_not_known"), false

@@ -118,6 +118,7 @@ type Survivor struct {
 	Newest  queue.Moment // time of its latest data; zero if unknown
 	Empty   bool         // it answers, but has lost its data
 	Here    bool         // it is this computer
+	Old     bool         // its successor has the same name
 }
 
 // Surveyed is the answer to Survey.

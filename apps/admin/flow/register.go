@@ -39,6 +39,7 @@ type register struct {
 	revision    int                   // plan revision that names came from
 	firstDay    string                // first day with history; empty if none
 
+	shifts   []shift
 	secrets  secretsState
 	fromFile queue.FromFile
 
@@ -75,6 +76,7 @@ func (m Model) news(n feed.News) Model {
 		departments: before.departments, names: before.names, revision: before.revision,
 	}
 	m.office.replacements = n.State.Machines.Replacements
+	m.office.shifts = shiftsIn(&n.State.Queue)
 	m.office.secrets, m.office.fromFile = secretsIn(n.State), n.State.Queue.FromFile
 	if sealed := n.State.History.Sealed; len(sealed) > 0 {
 		m.office.firstDay = sealed[0].Date
@@ -104,12 +106,14 @@ func (m Model) machine() (machines.Machine, bool) {
 	return machines.Machine{}, false
 }
 
-// list returns the office's machines, those that store its data first.
+// list returns the office's machines, those that store its data first, under the names that the window shows.
 func (m Model) list() []machines.Machine {
 	var list []machines.Machine
+	register := machines.State{Machines: m.office.machines, Replacements: m.office.replacements}
 	for _, keeps := range []bool{true, false} {
 		for _, one := range m.office.machines {
 			if one.Belongs() && one.Keeps == keeps {
+				one.Name = m.labelled(one.Name, register.Outgoing(one.ID))
 				list = append(list, one)
 			}
 		}

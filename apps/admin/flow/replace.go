@@ -3,6 +3,7 @@ package flow
 import (
 	"slices"
 
+	"okienko/internal/i18n"
 	"okienko/internal/page"
 	"okienko/internal/phrase"
 	"okienko/internal/screen"
@@ -39,7 +40,7 @@ func (m Model) replacing() page.Page {
 	if keeps != "" {
 		blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T(keeps)})
 	}
-	blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_then")})
+	blocks = append(blocks, page.Block{Kind: page.Body, Text: phrase.T("computers.replace_then")}, leaveOn())
 	if m.invite.replaces == m.cfg.Self {
 		blocks = append(blocks, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("admin.remove_this_one")})
 	}
@@ -49,6 +50,32 @@ func (m Model) replacing() page.Page {
 		Buttons: []screen.Item{back(), onward("admin.do_code", "arrow-right")},
 	}
 }
+
+func leaveOn() page.Block {
+	return page.Block{Kind: page.Note, ID: "leave_on", Weight: page.Warning, Text: phrase.T("computers.replace_leave_on")}
+}
+
+// aboutTheOld tells the person who has replaced a computer whether it can be unplugged.
+func (m Model) aboutTheOld() []page.Block {
+	switch old := m.invite.replaces; {
+	case m.isBeingReplaced(old):
+		return []page.Block{{Kind: page.Body, Text: phrase.T("computers.replace_welcome")}, leaveOn()}
+	case slices.ContainsFunc(m.office.machines, func(one machines.Machine) bool { return one.ID == old && !one.Belongs() }):
+		return []page.Block{{Kind: page.Note, ID: "unplug", Glyph: "check", Text: phrase.T("computers.replace_done")}}
+	}
+	return nil
+}
+
+// labelled tells an old computer from its successor, which has the same name.
+func (m Model) labelled(name string, old bool) string {
+	if !old {
+		return name
+	}
+	return i18n.Say(m.look.Lang, phrase.T("computers.name_old", "Name", name))
+}
+
+// awaited returns the name of the one computer that must be switched on, if known.
+func (m Model) awaited() string { return m.labelled(m.contact.Awaits, m.contact.AwaitsOld) }
 
 // nameIsTaken reports whether a computer other than the given one has a name.
 func (m Model) nameIsTaken(name string, except machines.ID) bool {

@@ -44,8 +44,25 @@ func TestAComputerIsReplaced(t *testing.T) {
 	s.Invitations, s.Replacements = []machines.Invitation{{ID: "i", Machine: "e"}}, []machines.Replacement{{Old: "b", New: "e"}}
 	w.hear(s)
 	w.on(welcoming)
-	if got := w.stateOf("b"); got != "is being replaced" || w.m.replaceButton(s.Machines[1]) != nil {
+	if got := w.stateOf("b"); got != "being replaced: leave it on" || w.m.replaceButton(s.Machines[1]) != nil {
 		t.Errorf("the old one %s", got)
+	}
+	advice := func() string { left := w.m.welcoming().Left; return left[len(left)-1].Text.Key }
+	if got := advice(); got != "computers.replace_leave_on" {
+		t.Errorf("while the old one belongs, the page ends with %s", got)
+	}
+
+	w.tell(feed.Contact{Since: noon, Awaits: "Front door", AwaitsOld: true})
+	if got := i18n.Say("en", w.m.noContact()); !strings.Contains(got, w.m.list()[1].Name) || w.m.list()[1].Name == "Front door" {
+		t.Errorf("the old one is called %q, and the advice is %q", w.m.list()[1].Name, got)
+	}
+	if old, next := w.stateOf("b"), w.stateOf("e"); old != "does not answer" || next == old {
+		t.Errorf("the old one: %s; the new one: %s", old, next)
+	}
+
+	s.Machines[1].Revoked, s.Replacements = noon, nil
+	if w.hear(s); advice() != "computers.replace_done" {
+		t.Errorf("after the removal, the page ends with %s", advice())
 	}
 }
 

@@ -120,7 +120,7 @@ func (m Model) answering() int {
 func (m Model) survivors() []page.Row {
 	var rows []page.Row
 	for _, s := range m.rescue.survey.Machines {
-		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(s.Name), On: s.ID == m.rescue.from && s.hasData(), Off: !s.hasData()}
+		r := page.Row{ID: string(s.ID), Glyph: "screen", Text: phrase.Words(m.labelled(s.Name, s.Old)), On: s.ID == m.rescue.from && s.hasData(), Off: !s.hasData()}
 		switch {
 		case !s.Answers:
 			r.Detail, r.Warn = phrase.T("rescue.silent"), true

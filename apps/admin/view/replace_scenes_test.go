@@ -27,16 +27,22 @@ func replaceScenes() map[string]flow.Model {
 		ailing.Machines[i].DiskWarning = true
 	}
 	stopped := feed.Contact{Awaits: "Biletomat przy wejściu"}
+	twins := town()
+	next := twins.Machines.Machines[1]
+	next.ID = "m-9"
+	twins.Machines.Machines = append(twins.Machines.Machines, next)
+	twins.Machines.Replacements = []machines.Replacement{{Old: "m-2", New: next.ID}}
 	return map[string]flow.Model{
-		"mark":           window(town(), dead, pick("m-3"), press("stays_on")),
-		"keep-on":        window(marked, dead, pick("m-3")),
-		"warnings-more":  window(town(), ailing),
-		"warnings":       window(town(), ailing, press("warnings")),
-		"remove-stopped": window(town(), health(), stopped, pick("m-2"), press("remove")),
-		"last-seen":      window(town(), dead, running, pick("m-2")),
-		"replace":        window(town(), dead, pick("m-2"), press("replace")),
-		"remove-needed":  window(town(), dead, pick("m-3"), press("remove")),
-		"awaited":        window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
-		"switch-off-one": window(books, health(), press("more"), way("switch_off")),
+		"replace-awaited": window(twins, health(), feed.Contact{Awaits: next.Name, AwaitsOld: true}, feed.Tick{Now: morning.Add(time.Minute)}),
+		"mark":            window(town(), dead, pick("m-3"), press("stays_on")),
+		"keep-on":         window(marked, dead, pick("m-3")),
+		"warnings-more":   window(town(), ailing),
+		"warnings":        window(town(), ailing, press("warnings")),
+		"remove-stopped":  window(town(), health(), stopped, pick("m-2"), press("remove")),
+		"last-seen":       window(town(), dead, running, pick("m-2")),
+		"replace":         window(town(), dead, pick("m-2"), press("replace")),
+		"remove-needed":   window(town(), dead, pick("m-3"), press("remove")),
+		"awaited":         window(town(), health(), stopped, feed.Tick{Now: morning.Add(time.Minute)}),
+		"switch-off-one":  window(books, health(), press("more"), way("switch_off")),
 	}
 }

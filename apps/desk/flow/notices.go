@@ -95,6 +95,8 @@ func (m Model) stale() Notice {
 func (m Model) noContact() phrase.Text {
 	names, since := strings.Join(m.keepers, ", "), m.clock(m.contact.Since)
 	switch answered := m.contact.Since > 0; {
+	case m.contact.AwaitsOld:
+		return phrase.T("computers.awaits_old", "Name", m.contact.Awaits)
 	case m.contact.Awaits != "":
 		return phrase.T("computers.awaits", "Name", m.contact.Awaits)
 	case answered && names != "":

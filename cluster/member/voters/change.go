@@ -22,6 +22,7 @@ type Change struct {
 // Next returns the next change, if one is due. Changes are made one at a time, each from a fresh
 // view.
 func (v View) Next() (Change, bool) {
+	v = v.withReplacements()
 	if v.self().Leaving {
 		return v.succession()
 	}
@@ -73,12 +74,16 @@ func (v View) settling() bool { return v.Leading < v.Times.Settle && !v.markedVo
 
 func (v View) markedVotes() bool { return v.votesThat(func(m Machine) bool { return !m.StaysOn }) > 0 }
 
+// hurried reports whether even a new leader promotes at once. Of two voters, as a removal leaves them,
+// either can stop the office.
+func (v View) hurried() bool { return v.markedVotes() || v.votes() == 2 }
+
 // promotion promotes a stand-by if there are too few reliable voters.
 func (v View) promotion() (Change, bool) {
 	able, all := v.standBys(), v.votes()
 	reliable := v.votesThat(func(m Machine) bool { return m.StaysOn && !m.Revoked && m.Silent < v.Times.Silent })
 	switch {
-	case v.settling() || len(able) == 0:
+	case v.settling() && !v.hurried() || len(able) == 0:
 		return Change{}, false
 	case all%2 == 1 && all < v.target() && len(able) < 2:
 		// An even number of voters tolerates no more failures than one fewer, and two tolerate

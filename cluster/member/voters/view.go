@@ -42,6 +42,8 @@ type Machine struct {
 	Public  bool // in a public area, so less suited to vote
 	StaysOn bool // marked by a person
 
+	Replaces string // the machine whose work it has taken over, and which is about to be removed
+
 	Missed bool // it failed the last probe, or followed no leader then
 	Lacks  bool // it has not caught up, by its own account
 
@@ -142,9 +144,9 @@ func (v View) target() int {
 }
 
 // standBys returns the machines eligible for promotion, best first. A new leader has not watched them
-// for long, so to relieve a marked voter their own time of running counts.
+// for long, so in a hurry their own time of running counts.
 func (v View) standBys() []Machine {
-	urgent := v.markedVotes() && v.Leading < v.Times.Settle
+	urgent := v.hurried() && v.Leading < v.Times.Settle
 	return best(v.those(func(m Machine) bool {
 		return !m.Votes && m.fit() && (m.Healthy >= v.Times.Healthy || urgent && m.Up >= v.Times.Healthy)
 	}))

@@ -196,7 +196,7 @@ func TestDecisionsPreserveTheQuorum(t *testing.T) {
 			if !due {
 				continue
 			}
-			meant = meant || slices.ContainsFunc(v.Machines, func(m voters.Machine) bool { return m.Revoked || m.Leaving || !m.StaysOn })
+			meant = meant || slices.ContainsFunc(v.Machines, func(m voters.Machine) bool { return m.Revoked || m.Leaving || !m.StaysOn || m.Replaces != "" })
 			if c.Kind == voters.Promote && slices.ContainsFunc(v.Machines, func(m voters.Machine) bool { return m.ID == c.ID && m.Lacks }) {
 				t.Fatalf("%v, which holds nothing", c)
 			}
@@ -281,12 +281,15 @@ func happens(t *rapid.T, v *voters.View) {
 		if len(v.Machines) < 12 {
 			n := healthy(fmt.Sprintf("n%d", len(v.Machines)), false)
 			n.Listed = false
+			if rapid.Bool().Draw(t, "replaces") {
+				n.Replaces, n.Healthy, n.Up = m.ID, 0, 0
+			}
 			v.Machines = append(v.Machines, n)
 		}
 	}
 }
 
-func carry(t *rapid.T, v *voters.View, c voters.Change) {
+func carry(t rapid.TB, v *voters.View, c voters.Change) {
 	for i := range v.Machines {
 		m := &v.Machines[i]
 		if m.ID != c.ID {

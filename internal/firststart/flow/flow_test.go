@@ -514,11 +514,35 @@ func TestABackupIsWrittenDown(t *testing.T) {
 	p.on(unlocking)
 }
 
-// Restoring requires a manager's machine without office data.
+// Restoring requires a manager's machine.
 func TestWhereNoOfficeIsRestored(t *testing.T) {
-	for _, cfg := range []Config{{Role: "desk"}, {Role: "hall"}, {Role: "kiosk"}, {Role: "admin", Belongs: true}} {
+	for _, cfg := range []Config{{Role: "desk"}, {Role: "hall"}, {Role: "kiosk"}} {
 		p := begin(t, cfg)
 		p.pick(oldRow)
 		p.on(starting)
+	}
+}
+
+func TestARestoreSetsOldDataAsideAfterSayingSo(t *testing.T) {
+	for _, removed := range []bool{false, true} {
+		p := begin(t, Config{Role: "admin", Machine: "office-1", Belongs: true, Removed: removed})
+		if removed {
+			p.press(backID)
+		}
+		p.pick(oldRow)
+		p.on(choosing)
+		p.tell(BackupsFound{Files: []Backup{saved}})
+		p.pick(saved.Path)
+		p.write(secretID, printed)
+		p.press(nextID)
+		p.tell(BackupSummary{})
+		if left := p.m.Page().Left; left[len(left)-1].Text.Key != "computers.restore_sets_aside" {
+			t.Errorf("the question does not mention the old data: %+v", left)
+		}
+		p.sent = nil
+		p.press(nextID)
+		if r := p.asked().(Restore); !r.SetAside {
+			t.Errorf("asked was %+v", r)
+		}
 	}
 }

@@ -119,6 +119,8 @@ type BackupSummary struct {
 
 	MediaLacks int // pictures and films that are not beside it
 
+	NoPINs bool // it requires none, though the office may have done so later
+
 	Secrets bool    // the office has a mail password or residents' contacts, which no backup opens
 	Remains Remains // zero unless they speak against a restore
 
@@ -136,6 +138,7 @@ type Remains struct {
 type Restore struct {
 	Path, Key, Machine string
 	Anyway             bool // the remains of the office are to follow
+	SetAside           bool // the data on this machine is kept in another folder, once the restored office is whole
 }
 
 // RemainsAppeared is the Why of a restore that has found the office after the summary was shown.

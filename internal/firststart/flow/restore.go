@@ -179,6 +179,9 @@ func (m Model) agreeing() page.Page {
 		},
 		Buttons: []screen.Item{back(), yes},
 	}
+	if m.holdsOldData() {
+		p.Left = append(p.Left, page.Block{Kind: page.Note, ID: "aside", Weight: page.Warning, Text: phrase.T("computers.restore_sets_aside")})
+	}
 	if h.Secrets {
 		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("restore.secrets")})
 	}
@@ -188,6 +191,8 @@ func (m Model) agreeing() page.Page {
 	}
 	return p
 }
+
+func (m Model) holdsOldData() bool { return m.cfg.Belongs || m.cfg.Removed }
 
 func wholeBackup() page.Block {
 	return page.Block{Kind: page.Note, ID: "whole", Glyph: "check", Text: phrase.T("restore.whole")}
@@ -211,7 +216,7 @@ func (m Model) agreeingDoes(id string) (Model, []Intent) {
 	}
 	m = m.turn(rebuilding)
 	m.from, m.restore.percent = agreeing, 0
-	return m, []Intent{Restore{Path: m.restore.path, Key: m.secret(), Machine: m.field(machineID), Anyway: m.overrides()}}
+	return m, []Intent{Restore{Path: m.restore.path, Key: m.secret(), Machine: m.field(machineID), Anyway: m.overrides(), SetAside: m.holdsOldData()}}
 }
 
 func (m Model) rebuilding() page.Page { return m.working("welcome.restoring") }
@@ -249,7 +254,11 @@ func (m Model) restored() Model {
 func (m Model) afterRestore() []page.Block {
 	blocks := []page.Block{
 		{Kind: page.Body, Text: phrase.T("restore.done_follow")},
+		{Kind: page.Body, Text: phrase.T("restored.managers")},
 		{Kind: page.Body, Text: phrase.T("restore.done_remove")},
+	}
+	if m.restore.holds.NoPINs {
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "pins", Weight: page.Warning, Text: phrase.T("restored.no_pins")})
 	}
 	if m.restore.holds.Secrets {
 		blocks = append(blocks, page.Block{Kind: page.Note, ID: "secrets", Weight: page.Warning, Text: phrase.T("restore.done_secrets")})

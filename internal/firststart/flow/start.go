@@ -55,15 +55,11 @@ func (m Model) starting() page.Page {
 	return p
 }
 
-// restoreRow returns the row for restoring from a backup. It is enabled only on a manager's machine
-// that holds no office's data.
+// restoreRow returns the row for restoring from a backup. It is enabled only on a manager's machine.
 func (m Model) restoreRow() page.Row {
 	row := page.Row{ID: oldRow, Glyph: "document", Text: phrase.T("welcome.way_restore"), Detail: phrase.T("welcome.way_restore_detail")}
-	switch {
-	case !m.cfg.MayFound():
+	if !m.cfg.MayFound() {
 		row.Off, row.Detail = true, phrase.T("welcome.way_restore_elsewhere")
-	case m.cfg.Belongs:
-		row.Off, row.Detail = true, phrase.T("welcome.way_restore_empty")
 	}
 	return row
 }

@@ -59,7 +59,7 @@ var backups = flow.BackupsFound{Files: []flow.Backup{
 
 var held = flow.BackupSummary{
 	Office: map[string]string{"pl": "Urząd Gminy Lesznowola", "en": "Lesznowola Commune Office", "uk": "Адміністрація гміни Лешноволя"},
-	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1, Secrets: true,
+	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1, Secrets: true, NoPINs: true,
 }
 
 // beside returns the summary of a backup whose office still answers.
@@ -100,6 +100,7 @@ func scenes() map[string]flow.Model {
 		"removed":       window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
 		"removed-kiosk": window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),
 		"closed":        window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}),
+		"stopped":       window(flow.Config{Belongs: true, Stopped: true}),
 		"join":          join(),
 		"nobody":        window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
 		"joining":       join(press("next")),
@@ -119,6 +120,7 @@ func scenes() map[string]flow.Model {
 		"restore-other": unlocked(flow.Failed{Why: "welcome.backup_key"}),
 		"restore-torn":  unlocked(flow.Failed{Why: "welcome.backup_damaged"}),
 		"restore-agree": unlocked(held),
+		"restore-aside": window(flow.Config{Machine: "Sekretariat", Belongs: true}, pick("restore"), backups, pick(backups.Files[0].Path), write("secret", key), press("next"), held),
 		"restore-quiet": unlocked(unanswered()),
 		"restore-runs":  unlocked(beside(true)),
 		"restore-newer": unlocked(beside(false)),
