@@ -276,12 +276,19 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	}
 }
 
-// switchOff stops this machine's member and quits.
+// switchOff stops this machine's member and quits. On a restored copy, the first start then says that it stays off.
 func (m *manager) switchOff() {
 	if !supervisor.ByWindow(m.data) && !m.link.StopCopy() {
 		m.loop.Send(flow.RunsAsService{})
 		return
 	}
 	m.link.StopMember()
+	switch isCopy, err := m.link.KeepStopped(); {
+	case err != nil:
+		m.log.Warn("the restored copy will run again with its window", "error", err)
+	case isCopy:
+		m.link.Restart()
+		return
+	}
 	fyne.Do(m.app.Quit)
 }

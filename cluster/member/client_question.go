@@ -102,6 +102,9 @@ func (m *Member) answer(w *clientConn, f cluster.Frame, reply func(cluster.Reply
 	case !mayAsk(q.roles, from.Role), from.Window && slices.Contains(memberQuestions, asked.About):
 		reply(cluster.Reply{Refused: "not_allowed"})
 		return
+	case m.withholdsAnswer(w.peer, asked.About, q):
+		reply(cluster.Reply{Retry: true})
+		return
 	}
 	m.asked.Add(1)
 	go func() {

@@ -53,7 +53,8 @@ func (m *Member) foundDuty(s *machines.State) office.Command {
 	}
 }
 
-// registerDuties returns the commands that register this machine and the peers it has met.
+// registerDuties returns the commands that register this machine and the peers it has met, and that
+// repeat forgotten removals.
 func (m *Member) registerDuties(s *machines.State) []office.Command {
 	if !s.Founded() {
 		return nil
@@ -70,7 +71,7 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 		if p.Machine != m.cfg.Identity.Self().Machine {
 			level = s.Level // its program may be older than this one, and reports a higher level itself
 			strange = append(strange, p)
-			if m.awaitsReturn(p) {
+			if m.awaitsReturn(p) || m.unlistedManager(p) {
 				continue
 			}
 			if !m.mayRegisterOthers(s) {
@@ -80,7 +81,7 @@ func (m *Member) registerDuties(s *machines.State) []office.Command {
 		due = append(due, machines.RegisterMachine{Machine: m.entry(p, level)})
 	}
 	m.met.list = strange
-	return due
+	return append(due, m.removalDuties(s)...)
 }
 
 // reportDuty returns a command that updates this machine's register entry, if it is out of date.

@@ -55,6 +55,11 @@ func (m *Member) turnedAway(ctx context.Context) *Fault {
 	}
 	var register []machines.Machine
 	m.machine.withState(func(s *office.State) { register = s.Machines.Present() })
+	if in := m.cfg.Identity.Incarnation(); len(register) == 0 && !in.Backup.IsZero() { // it has only just followed a restore
+		for _, address := range m.directory.addresses(in.Machine) {
+			others = append(others, cluster.Member{ID: in.Machine, Address: address})
+		}
+	}
 	if said := cluster.CheckRemovedBy(ctx, m.cfg.Identity, others, register); said != nil {
 		return removalFault(said.Trouble, m.cfg.ID, said)
 	}
@@ -65,7 +70,7 @@ func (m *Member) turnedAway(ctx context.Context) *Fault {
 func (m *Member) removalReason(id string) feed.Trouble {
 	entry, known := m.directory.machine(id)
 	switch {
-	case known && !entry.Belongs():
+	case known && !entry.Belongs(), !known && m.directory.turnsAway(id):
 		return feed.Removed
 	case known && entry.Copied > 0:
 		return feed.Copied

@@ -34,6 +34,7 @@ type directory struct {
 	bell     chan struct{}             // closed at the next change
 	vouched  []cluster.Member          // members that another has named, while the register is unknown
 	unknown  map[machines.ID]time.Time // when machines outside the register were first met
+	unwanted []machines.ID             // see turnAway
 }
 
 func newDirectory(identity *cluster.Identity, seeds []cluster.Member) *directory {

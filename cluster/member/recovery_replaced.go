@@ -5,12 +5,14 @@ import (
 	"encoding/json"
 	"log/slog"
 	"path/filepath"
+	"slices"
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/statefile"
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
@@ -18,6 +20,8 @@ import (
 type replacedData struct {
 	cluster.Replaced
 	Coming []booking.Returned `json:"coming,omitempty"` // its appointments
+
+	Removed []machines.ID `json:"removed,omitempty"` // from its register
 }
 
 func replacedIn(dir string) *statefile.File[replacedData] {
@@ -46,6 +50,11 @@ func noteReplaced(dir string, a Aside) error {
 	return replacedIn(dir).Change(func(r *replacedData) {
 		now, calendar := queue.At(a.When), &k.State.Bookings
 		r.Coming = append(r.lacking(calendar, now), calendar.Returnable(now)...) // the office may be restored twice
+		for _, entry := range k.State.Machines.Machines {
+			if !entry.Belongs() && !slices.Contains(r.Removed, entry.ID) {
+				r.Removed = append(r.Removed, entry.ID)
+			}
+		}
 		r.Replaced = cluster.Replaced{Backup: queue.At(known.Backup), Until: k.At, At: now, Folder: filepath.Base(a.Where)}
 	})
 }

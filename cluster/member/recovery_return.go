@@ -58,7 +58,7 @@ func (m *Member) returnTo(ctx context.Context, id string) error {
 	return nil
 }
 
-// welcomeBack registers the asking machine if it is unknown, and names the members.
+// welcomeBack registers the asking machine if it is unknown and no manager's, and names the members.
 func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
 	var r cluster.Returning
 	switch {
@@ -68,6 +68,13 @@ func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMess
 		return nil, errRetry
 	}
 	if p, unknown := m.stranger(from.Machine); unknown {
+		if m.unlistedManager(p) {
+			if m.directory.unknownFor(p.Machine) >= unlistedFor {
+				m.cfg.Log.Warn("a manager's computer that the backup does not list has to join again", "machine", p.Machine)
+				m.directory.turnAway(p.Machine)
+			}
+			return nil, errRetry
+		}
 		var level int
 		m.machine.withState(func(s *office.State) { level = s.Machines.Level }) // it reports its own later
 		entry := m.entry(p, level)

@@ -10,7 +10,7 @@ import (
 )
 
 // Newcomer reports whether this machine has yet to join an office by code or create one, or has
-// been removed from its office. It reports false if the files are invalid; Open returns that
+// been removed from its office, or is a stopped copy. It reports false if the files are invalid; Open returns that
 // error. If there is no machine file, Newcomer writes a minimal one. A machine that the
 // computer's service holds is taken over.
 func Newcomer(args []string, role machines.Role) (file string, m config.Machine, is bool) {
@@ -27,7 +27,7 @@ func Newcomer(args []string, role machines.Role) (file string, m config.Machine,
 			logfile.Logger(logfile.Open(m.Data, string(role))).Warn("this account has not taken over the computer's machine", "error", err)
 		}
 	}
-	if err != nil || !m.Joins || identity.Belongs(m) {
+	if err != nil || !m.Joins || identity.Belongs(m) && !CopyIsStopped(m) {
 		return "", config.Machine{}, false
 	}
 	return file, m, true

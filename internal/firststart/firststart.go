@@ -54,7 +54,7 @@ func Begin(a fyne.App, args []string, role machines.Role) bool {
 	if err := finishJoining(args); err != nil {
 		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
 	}
-	file, machine, newcomer := appshell.Newcomer(args, role)
+	file, machine, newcomer := appshell.Newcomer(args, role) // or a stopped copy
 	if !newcomer {
 		return false
 	}
@@ -134,7 +134,7 @@ func (s *start) run() {
 // checkMembership notices that the machine has joined by an answer file, or under another account.
 func (s *start) checkMembership() flow.Msg {
 	_ = accounts.Of(s.file).Follow(s.machine) // an order, or the next start, reports it
-	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine)}
+	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine) && !appshell.CopyIsStopped(s.machine)}
 }
 
 // checkAnswers reads what the service says about the answer file.
@@ -158,7 +158,7 @@ func wholeScreen() bool {
 
 func (s *start) settings() flow.Config {
 	c := flow.Config{Role: string(s.role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
-	c.Removed = joining.Folder(s.machine.Identity).Removed()
+	c.Removed, c.Stopped = joining.Folder(s.machine.Identity).Removed(), appshell.CopyIsStopped(s.machine)
 	if service, serves := s.service(); serves {
 		o, _ := service.Offer()
 		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
@@ -196,7 +196,13 @@ func (s *start) listen(ctx context.Context) {
 func (s *start) carry(i flow.Intent) {
 	switch i := i.(type) {
 	case flow.Join:
-		s.runTask(func(ctx context.Context) { s.join(ctx, i) })
+		join := s.join
+		if appshell.CopyIsStopped(s.machine) {
+			join = s.joinFromCopy
+		}
+		s.runTask(func(ctx context.Context) { join(ctx, i) })
+	case flow.ResumeCopy:
+		s.resumeCopy()
 	case flow.Admit:
 		s.runTask(func(ctx context.Context) { s.admit(ctx, i) })
 	case flow.Found:

@@ -2,7 +2,6 @@ package firststart
 
 import (
 	"context"
-	"errors"
 	"os"
 	"time"
 
@@ -191,21 +190,9 @@ func (r *rejoining) join(ctx context.Context, j flow.Join, s *start) {
 		s.joinByService(ctx, j, anyOffice)
 		return
 	}
-	tell := s.loop.Send
 	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
-	err := rejoin.Stage(ctx, r.shell.Machine, j.Code, j.Addresses, func(digits string) { tell(flow.Compare{Digits: digits}) }, accepts)
-	var refusal *joining.Refusal
-	switch {
-	case err == nil:
-		tell(flow.Joined{})
-	case ctx.Err() != nil:
-	case errors.Is(err, rejoin.ErrOtherOffice):
-		tell(flow.Failed{Why: "rejoin.other_office"})
-	case errors.As(err, &refusal):
-		tell(flow.Failed{Why: "joining." + string(refusal.Code)})
-	default:
+	if err := s.stage(ctx, j, accepts); err != nil {
 		r.shell.Log.Error("the machine has not joined again", "error", err)
-		tell(flow.Failed{Why: "welcome.cannot_store"})
 	}
 }
 

@@ -107,17 +107,13 @@ func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
 		old.starts(os.DevNull, "service")
 		seesCopy()
 		manager.points(words("restore.do_stop_copy"))
-		select {
-		case <-manager.window.Ended():
-		case <-manager.ctx.Done():
-			t.Fatal("the window stays open")
-		}
+		manager.sees(words("stopped.title"))
 		if works(manager) {
 			t.Fatal("the copy runs on")
 		}
 	})
 	o.step("keep the copy after all", func() {
-		manager.start()
+		manager.points(words("stopped.do_resume"))
 		seesCopy()
 		manager.points("Ratuj urząd po awarii")
 		manager.sees("przepadła na zawsze")

@@ -7,7 +7,7 @@ import (
 )
 
 // TestARestoredCopyIsStopped restores a backup while the running office cannot be reached. The copy's window
-// says so once it meets the office, and the manager stops it.
+// says so once it meets the office, and the manager stops it. It stays off, and joins the working office.
 func TestARestoredCopyIsStopped(t *testing.T) {
 	t.Parallel()
 	o := newTroubled(t, "")
@@ -24,8 +24,16 @@ func TestARestoredCopyIsStopped(t *testing.T) {
 	manager.sees("To przywrócona kopia")
 	manager.sees(words("restore.do_stop_copy"), "F6")
 	manager.points(words("restore.do_stop_copy"))
-	manager.until("the copy's window and member to end", func() bool {
-		return ended(manager.window) && !isCurrent(o.ctx, o.program, spare)
-	})
+	manager.sees(words("stopped.title"))
+	manager.window.Stop()
+	manager.start()
+	manager.sees(words("stopped.title"))
+	if isCurrent(o.ctx, o.program, spare) {
+		t.Fatal("the copy runs on")
+	}
+	manager.sees("Wpisz kod z drugiego", "Return")
+	manager.types(o.invitation(o.file, "Nowy", "admin", "-keeps-log=false"))
+	manager.presses("Return")
+	manager.sees("Nowy", "F6")
 	o.servesATicket(o.file, 1)
 }

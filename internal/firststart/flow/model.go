@@ -17,6 +17,7 @@ type Config struct {
 	Version   string   // of the program
 	Belongs   bool     // there is another office's data on this machine
 	Removed   bool     // that office has removed the machine
+	Stopped   bool     // the data is a restored copy that was stopped
 	Lost      bool     // the program runs, but has lost its office
 	Damaged   bool     // and its data, so Management offers a restore
 	Chance    int      // random; selects the key groups to retype
@@ -110,6 +111,9 @@ func New(cfg Config) Model {
 	if cfg.Lost {
 		m.at = coding
 	}
+	if cfg.Stopped {
+		m.at, m.aside = stopped, true
+	}
 	if cfg.facesResidents() {
 		m.at = closed
 	}
@@ -149,6 +153,9 @@ func update(m Model, msg Msg) (Model, []Intent) {
 			m.digits = msg.Digits
 		}
 	case Joined:
+		if m.cfg.Stopped {
+			return m, []Intent{m.start}
+		}
 		m = m.turn(done)
 		m.joined = msg
 	case Founded:
@@ -198,6 +205,9 @@ func (m Model) busy() bool {
 }
 
 func (m Model) turn(to place) Model {
+	if to == starting && m.cfg.Stopped {
+		to = stopped
+	}
 	m.at, m.line, m.idle = to, page.Line{}, 0
 	return m
 }
@@ -230,6 +240,7 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	failed: Model.failedDoes, naming: Model.namingDoes, keeping: Model.keepingDoes, checking: Model.checkingDoes,
 	done: Model.doneDoes, choosing: Model.choosingDoes, unlocking: Model.unlockingDoes, reading: Model.readingDoes,
 	agreeing: Model.agreeingDoes, closed: Model.closedDoes, declining: Model.decliningDoes, doubting: Model.doubtingDoes,
+	stopped: Model.stoppedDoes,
 }
 
 // pages holds the function that builds each page.
@@ -239,7 +250,7 @@ var pages = map[place]func(Model) page.Page{
 	failed: Model.failed, naming: Model.naming, founding: Model.founding, finishing: Model.founding, keeping: Model.keeping,
 	checking: Model.checking, done: Model.done, choosing: Model.choosing, unlocking: Model.unlocking,
 	reading: Model.reading, agreeing: Model.agreeing, rebuilding: Model.rebuilding, closed: Model.closed, declining: Model.declining,
-	doubting: Model.doubting,
+	doubting: Model.doubting, stopped: Model.stopped,
 }
 
 // Page describes what the window shows now.

@@ -1,0 +1,65 @@
+package member
+
+import (
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// A restore forgets removals too. A manager's computer that the backup does not list may have been removed
+// while it was off, so it has to join again. Other machines return, unless an old member knows of their removal.
+
+// unlistedFor is how long a member's register may lack a machine that has just joined.
+const unlistedFor = 4 * time.Second
+
+// unlistedManager reports whether a manager's computer is unknown to a restored office. It has no rights, but
+// may be about to show the recovery key.
+func (m *Member) unlistedManager(p cluster.Peer) bool {
+	if p.Role != machines.Admin || p.Office == "" { // keys from files need no invitation
+		return false
+	}
+	in, id := m.cfg.Identity.Incarnation(), string(p.Machine)
+	_, known := m.directory.machine(id)
+	return !known && !in.Backup.IsZero() && id != in.Machine && id != m.cfg.ID
+}
+
+// withholdsCommand reports whether a command has to wait until its sender is in the register.
+func (m *Member) withholdsCommand(from cluster.Peer, c office.Command) bool {
+	_, byKey := c.(machines.AdmitWithKey)
+	return !byKey && m.unlistedManager(from)
+}
+
+// withholdsAnswer is the same for what a kiosk could not ask. A rescue is signed with the recovery key.
+func (m *Member) withholdsAnswer(from cluster.Peer, about string, q question) bool {
+	return about != cluster.AboutRecover && !mayAsk(q.roles, machines.Kiosk) && m.unlistedManager(from)
+}
+
+// turnAway treats a machine as removed for as long as the register lacks it.
+func (d *directory) turnAway(id machines.ID) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if !slices.Contains(d.unwanted, id) {
+		d.unwanted = append(d.unwanted, id)
+	}
+	close(d.bell)
+	d.bell = make(chan struct{})
+}
+
+func (d *directory) turnsAway(id string) bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return slices.Contains(d.unwanted, machines.ID(id))
+}
+
+// removalDuties repeats the removals that this member's data had before the restore.
+func (m *Member) removalDuties(s *machines.State) (due []office.Command) {
+	for _, id := range m.replaced.Removed {
+		if entry, known := s.Machine(id); known && entry.Belongs() && m.trusted() {
+			due = append(due, machines.RevokeMachine{Machine: id})
+		}
+	}
+	return due
+}

@@ -1,0 +1,25 @@
+package flow
+
+import "testing"
+
+func TestAStoppedCopyJoinsOrRunsAgainOnlyOnRequest(t *testing.T) {
+	p := begin(t, Config{Role: "admin", Belongs: true, Stopped: true})
+	p.tell(MembershipChecked{})
+	p.on(stopped)
+	p.press(nextID)
+	p.press(backID)
+	p.on(stopped)
+	if p.press(resumeID); p.asked() != (ResumeCopy{}) {
+		t.Error("it does not start the copy")
+	}
+
+	p.press(nextID)
+	p.write(codeID, "7KF2MQX4D")
+	p.press(nextID)
+	if j := p.asked().(Join); j.Code != "7KF2MQX4D" {
+		t.Errorf("asked was %+v", j)
+	}
+	if p.tell(Joined{}); p.asked() != (Start{}) {
+		t.Error("it does not start")
+	}
+}
