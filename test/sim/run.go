@@ -140,7 +140,8 @@ func (o *Site) settle() {
 	for _, m := range o.machines {
 		m.start()
 	}
-	if !o.until(settleFor, func() bool { o.tidy(); return o.laggard() == "" }) {
+	settled := func() bool { o.tidy(); return o.laggard() == "" }
+	if !o.until(settleFor, settled) && !(o.addAgain() && o.until(settleFor, settled)) {
 		o.failf("%s after the last fault not everything is current: %s", settleFor, o.laggard())
 		return
 	}

@@ -1,0 +1,56 @@
+package sim
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office/machines"
+	"okienko/office/wire"
+)
+
+// addAgain does what Management advises for a member that was off while all that it knew were replaced:
+// it is removed, and joins again. It reports whether there was one.
+func (o *Site) addAgain() bool {
+	lost := slices.DeleteFunc(slices.Clone(o.machines), func(m *machine) bool { return !o.knowsNobody(m) || !o.shownAdrift(m) })
+	for _, m := range lost {
+		o.tell("%s has lost the office", m.name)
+		o.scrap(m)
+	}
+	for _, m := range lost {
+		old := machines.ID(m.id)
+		if o.mustAdmit(m.computer, true) {
+			o.install(m.computer)
+			_ = o.revoke(old) // it holds no vote that matters, so a refusal is as good
+		}
+	}
+	return len(lost) > 0
+}
+
+// knowsNobody reports whether a member lags, and its own register has none of the site's other machines.
+func (o *Site) knowsNobody(m *machine) bool {
+	if m.watched().fine(o.present()) || m.watcher.Load() == nil {
+		return false
+	}
+	f, err := m.watcher.Load().fetch()
+	if err != nil {
+		return false
+	}
+	s, err := wire.ReadState(bytes.NewReader(f.Body))
+	return err == nil && !slices.ContainsFunc(o.machines, func(other *machine) bool {
+		_, known := s.Machines.Machine(machines.ID(other.id))
+		return known && other != m
+	})
+}
+
+// shownAdrift reports whether the office's health says that a member follows no leader.
+func (o *Site) shownAdrift(m *machine) bool {
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	defer cancel()
+	var h cluster.Health
+	return o.door.client.Ask(ctx, cluster.AboutHealth, nil, &h) == nil && slices.ContainsFunc(h.Machines, func(one cluster.MachineHealth) bool {
+		return string(one.Machine) == m.id && one.Adrift >= time.Minute
+	})
+}
