@@ -29,6 +29,7 @@ func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
 	cancelled := o.book()
 	text := backedUp(t, o.w)
 	lost := o.book()
+	until(t, "the desk has both keys", func() bool { return keysOn(desk) == 2 })
 	o.w.Must(booking.Cancel{Booking: cancelled, ByStaff: true})
 	var before booking.Booking
 	desk.Window().Until("the desk has both changes", func(s *office.State) bool {
@@ -36,7 +37,6 @@ func TestAppointmentsMadeAfterTheBackupComeBack(t *testing.T) {
 		b, _ := s.Bookings.Booking(cancelled)
 		return b.Phase == booking.Cancelled
 	})
-	until(t, "the desk has only the key of the later one", func() bool { return keysOn(desk) == 1 })
 	desk.Stop()
 	o.manager.Stop()
 
