@@ -17,7 +17,7 @@ TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
 FINAL := $(TAGS),migrated_fynedo
 
 # The version that programs report. It comes from the commit alone, so that builds are reproducible.
-stamp  = -X okienko/internal/version.$(1)=$(shell git $(2) 2>/dev/null)
+stamp  = -X okienko/internal/sys/version.$(1)=$(shell git $(2) 2>/dev/null)
 VERSION := $(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)
 STAMP := -ldflags "$(VERSION)"
 
@@ -166,9 +166,9 @@ damage: setup-test ## corrupt every file of a store in every way, and kill 400 w
 	OKIENKO_LONG=1 OKIENKO_KILLS=400 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
 
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, the spooler, members
-	.ci/wine ./internal/durable ./internal/diskerror ./internal/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
-	.ci/wine ./internal/machinefile ./internal/logfile ./internal/watchdog
-	.ci/wine ./internal/printer -run 'Windows|Stale'
+	.ci/wine ./internal/sys/durable ./internal/sys/diskerror ./internal/sys/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
+	.ci/wine ./internal/machine/machinefile ./internal/sys/logfile ./internal/machine/watchdog
+	.ci/wine ./internal/devices/printer -run 'Windows|Stale'
 	.ci/wine ./cluster/member -run \
 		'OffAndOnAgain|CatchesUp|BecomesHistory|StoreIsReloaded|GoesOnAlone|RestoredOffice|FolderInUse|EachNight|DeathOfTheLeader'
 
@@ -187,7 +187,7 @@ lint: setup formatted ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(call group,pictures | grep -v /internal/page/) ./internal/ticket -update -gallery $(CURDIR)/build/gallery
+	$(TEST) $(call group,pictures | grep -v /internal/window/page/) ./internal/devices/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
@@ -237,7 +237,7 @@ windows: setup ## cross-build the programs for Windows, into build/windows, and 
 	@cp build/pack/windows-amd64/shipped/*.exe build/windows
 
 # The older version is this commit under another number and date.
-OLDER := -X okienko/internal/version.count=1 -X okienko/internal/version.seconds=1700000000
+OLDER := -X okienko/internal/sys/version.count=1 -X okienko/internal/sys/version.seconds=1700000000
 TRIAL := build/test-windows
 
 test-windows: setup-test ## install, join, serve, upgrade and remove under Wine; needs root

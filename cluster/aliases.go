@@ -1,8 +1,8 @@
 package cluster
 
 import (
-	"okienko/internal/feed"
-	"okienko/internal/remote"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 )
 
 // These types are declared under internal/, where flows can use them without importing the network.

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

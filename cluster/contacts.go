@@ -18,7 +18,7 @@ const (
 )
 
 // SealContact encrypts a contact for the booking of its token, with a new key. Without an address
-// or a number the result is zero. Package internal/contact has the codes of its refusals.
+// or a number the result is zero. Package internal/text/contact has the codes of its refusals.
 func (c *Client) SealContact(ctx context.Context, contact booking.Contact) (sealed booking.Sealed, err error) {
 	err = c.askHolder(ctx, AboutSealContact, contact, &sealed)
 	return sealed, err

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

@@ -9,7 +9,7 @@ import (
 	"io"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 	"okienko/office/wire"
 )

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/machines"
 )
 

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/machines"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/loopback"

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 )

@@ -3,7 +3,7 @@ package cluster
 import (
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 

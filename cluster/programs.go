@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
 	"okienko/office/machines"
 )
 

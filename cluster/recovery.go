@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"okienko/cluster/joining"
-	"okienko/internal/plaintext"
+	"okienko/internal/text/plaintext"
 	"okienko/office/machines"
 )
 

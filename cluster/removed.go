@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 )
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/wire"

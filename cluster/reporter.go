@@ -5,10 +5,10 @@ import (
 	"encoding/json"
 	"time"
 
-	"okienko/internal/diskspace"
-	"okienko/internal/logfile"
-	"okienko/internal/remote"
-	"okienko/internal/version"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/diskspace"
+	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/version"
 )
 
 // An Asker puts a question to a member, as Client.Ask does.

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/machines"
 )
 

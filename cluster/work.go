@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/statefile"
+	"okienko/internal/sys/statefile"
 )
 
 // A restore cannot see an office that is on another network, as when somebody rehearses it. Each

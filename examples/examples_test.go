@@ -10,8 +10,8 @@ import (
 	"testing"
 	"unicode"
 
-	"okienko/internal/config"
-	"okienko/internal/i18n"
+	"okienko/internal/machine/config"
+	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 )
 

@@ -10,7 +10,7 @@ import (
 )
 
 // A missing glyph is drawn from a fallback font and leaves a gap. This repeats the catalogue's test
-// (internal/i18n) for the names in an office file.
+// (internal/text/i18n) for the names in an office file.
 func TestTheTypefaceHasEveryLetter(t *testing.T) {
 	for _, data := range [][]byte{fonts.Regular, fonts.SemiBold} {
 		face, err := sfnt.Parse(data)

@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"okienko/internal/typeset"
+	"okienko/internal/text/typeset"
 )
 
 // columns is the layout of a sheet's columns.

@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
-	"okienko/internal/typeset"
+	"okienko/internal/text/typeset"
 )
 
 // TextStyle is a text style.

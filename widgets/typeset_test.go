@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"okienko/internal/typeset"
+	"okienko/internal/text/typeset"
 )
 
 func TestFlowsMeasureWhatIsDrawn(t *testing.T) {

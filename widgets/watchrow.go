@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"okienko/internal/typeset"
+	"okienko/internal/text/typeset"
 )
 
 // WatchView is a QueueList row that shows the status of one queue in columns, for the manager's

@@ -9,8 +9,8 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/displaced"
 	"okienko/cluster"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
 	"okienko/office/queue"
 )
 

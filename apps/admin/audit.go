@@ -6,8 +6,8 @@ import (
 
 	"okienko/apps/admin/flow/audit"
 	"okienko/cluster"
-	"okienko/internal/appshell"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/window/appshell"
 )
 
 // search asks a member for audit trail entries.

@@ -13,11 +13,11 @@ import (
 	"okienko/apps/admin/flow/content"
 	"okienko/cluster"
 	"okienko/cluster/filecache"
-	"okienko/internal/appshell"
-	"okienko/internal/keysheet"
-	"okienko/internal/media/convert"
-	"okienko/internal/phrase"
-	"okienko/internal/statefile"
+	"okienko/internal/signage/media/convert"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/text/phrase"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/keysheet"
 	"okienko/office/signage"
 )
 

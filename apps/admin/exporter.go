@@ -8,12 +8,12 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/appshell"
-	"okienko/internal/durable"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/report"
-	"okienko/internal/screen"
+	"okienko/internal/sheets/report"
+	"okienko/internal/sys/durable"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/appshell"
 	"okienko/office/figures"
 )
 

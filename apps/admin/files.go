@@ -12,12 +12,12 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/setup"
-	"okienko/internal/appshell"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/lists"
-	"okienko/internal/phrase"
-	"okienko/internal/plaintext"
+	"okienko/internal/machine/config"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/sys/durable"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/window/appshell"
 	"okienko/office/plan"
 )
 

@@ -11,10 +11,10 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/setup"
 	"okienko/examples/lesznowola"
-	"okienko/internal/appshell"
-	"okienko/internal/config"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/machine/config"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/appshell"
 )
 
 func TestAnOfficeIsSavedAndFoundAndRead(t *testing.T) {

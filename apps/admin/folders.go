@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"okienko/apps/admin/flow/content"
-	"okienko/internal/appshell"
-	"okienko/internal/keysheet"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/keysheet"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // healthTimeout is the timeout of a health request.

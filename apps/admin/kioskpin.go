@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 )
 
 // giveKioskPIN draws a staff PIN and has a kiosk adopt it. The digits do not leave this computer.

@@ -10,7 +10,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
 	"okienko/office/machines"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/screens"
-	"okienko/internal/apploop"
-	"okienko/internal/media"
-	"okienko/internal/slide"
+	"okienko/internal/signage/media"
+	"okienko/internal/signage/slide"
+	"okienko/internal/window/apploop"
 	"okienko/office/signage"
 )
 

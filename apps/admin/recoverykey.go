@@ -8,9 +8,9 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/appshell"
-	"okienko/internal/feed"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
+	"okienko/internal/window/appshell"
 	"okienko/office/people"
 )
 

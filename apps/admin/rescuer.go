@@ -10,8 +10,8 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/appshell"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/window/appshell"
 	"okienko/office/machines"
 )
 

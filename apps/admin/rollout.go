@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office/machines"
 )
 

@@ -2,7 +2,7 @@ package main
 
 import (
 	"okienko/apps/admin/flow/staff"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 )
 
 // drawPIN generates a person's PIN and the command that sets it. Only the page sees the digits.

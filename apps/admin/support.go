@@ -13,11 +13,11 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/cluster"
-	"okienko/internal/appshell"
-	"okienko/internal/durable"
-	"okienko/internal/logfile"
-	"okienko/internal/remote"
-	"okienko/internal/version"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/version"
+	"okienko/internal/window/appshell"
 	"okienko/office/machines"
 )
 

@@ -5,9 +5,9 @@ import (
 	"sync"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/appshell"
-	"okienko/internal/feed"
-	"okienko/internal/offline"
+	"okienko/internal/machine/offline"
+	"okienko/internal/status/feed"
+	"okienko/internal/window/appshell"
 	"okienko/office"
 	"okienko/office/queue"
 )

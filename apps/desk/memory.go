@@ -2,7 +2,7 @@ package main
 
 import (
 	"okienko/apps/desk/flow"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 )
 
 // remembered is the state stored between runs: the last clerk and desk (so that signing in takes

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/config"
-	"okienko/internal/statefile"
+	"okienko/internal/machine/config"
+	"okienko/internal/sys/statefile"
 )
 
 // The last user, the look and the window position are saved together under distinct names.

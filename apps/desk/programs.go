@@ -7,8 +7,8 @@ import (
 
 	"okienko/apps/desk/flow"
 	"okienko/cluster"
-	"okienko/internal/appshell"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/window/appshell"
 )
 
 // A desk asks less often than the manager's window, because there are many desks.

@@ -7,7 +7,7 @@ import (
 	"github.com/go-gl/glfw/v3.4/glfw"
 
 	"okienko/apps/desk/view"
-	"okienko/internal/statefile"
+	"okienko/internal/sys/statefile"
 )
 
 // window switches the desk's window between its full form and the always-on-top bar, and remembers

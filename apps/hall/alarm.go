@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/apploop"
-	"okienko/internal/speech"
+	"okienko/internal/devices/speech"
+	"okienko/internal/window/apploop"
 	"okienko/sounds"
 	"okienko/sounds/device"
 )

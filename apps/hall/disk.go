@@ -5,8 +5,8 @@ import (
 	"log/slog"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/feed"
-	"okienko/internal/statefile"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/statefile"
 )
 
 // format is the version of the viewer's files. One in another version counts as empty.

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/remote"
-	"okienko/internal/speech"
+	"okienko/internal/devices/speech"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
 	"okienko/sounds"
 	"okienko/sounds/device"
 )

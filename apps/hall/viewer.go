@@ -17,9 +17,9 @@ import (
 	"okienko/apps/hall/view"
 	"okienko/cluster"
 	"okienko/cluster/filecache"
-	"okienko/internal/appshell"
-	"okienko/internal/panelpower"
-	"okienko/internal/slide"
+	"okienko/internal/devices/panelpower"
+	"okienko/internal/signage/slide"
+	"okienko/internal/window/appshell"
 	"okienko/office/signage"
 )
 

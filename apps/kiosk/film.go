@@ -6,8 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"okienko/internal/appshell"
-	"okienko/internal/media"
+	"okienko/internal/signage/media"
+	"okienko/internal/window/appshell"
 )
 
 // findFilms returns the paths of the films in sign language, by the name of their screen.

@@ -8,7 +8,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/keypad"
-	"okienko/internal/appshell"
+	"okienko/internal/window/appshell"
 )
 
 // keyboard tells the keys of residents from scans. It belongs to the toolkit's thread.

@@ -5,9 +5,9 @@ import (
 	"path/filepath"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/appshell"
-	"okienko/internal/feed"
-	"okienko/internal/offline"
+	"okienko/internal/machine/offline"
+	"okienko/internal/status/feed"
+	"okienko/internal/window/appshell"
 	"okienko/office"
 )
 

@@ -5,12 +5,12 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/appshell"
-	"okienko/internal/devicesetup"
-	"okienko/internal/printer"
-	"okienko/internal/printer/printerstate"
-	"okienko/internal/statefile"
-	"okienko/internal/ticket"
+	"okienko/internal/devices/printer"
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/devicesetup"
 )
 
 // The printer's polling interval and the timeout for printing one ticket.

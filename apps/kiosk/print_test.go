@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/apploop"
-	"okienko/internal/appshell"
-	"okienko/internal/config"
-	"okienko/internal/feed"
-	"okienko/internal/printer/printerstate"
+	"okienko/internal/machine/config"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/window/apploop"
+	"okienko/internal/window/appshell"
 	"okienko/office/queue"
 )
 

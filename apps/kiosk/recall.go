@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/offline"
+	"okienko/internal/machine/offline"
+	"okienko/internal/status/feed"
 )
 
 // recall gives a kiosk without contact the office as it remembers it.

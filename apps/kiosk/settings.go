@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/remote"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
+	"okienko/internal/status/remote"
 )
 
 // stored is what the kiosk keeps in "kiosk-staff.json" of its data folder.

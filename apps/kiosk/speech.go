@@ -5,10 +5,10 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/appshell"
-	"okienko/internal/i18n"
-	"okienko/internal/remote"
-	"okienko/internal/speech"
+	"okienko/internal/devices/speech"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/window/appshell"
 	"okienko/sounds/device"
 )
 

@@ -10,9 +10,9 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/config"
-	"okienko/internal/enrol"
-	"okienko/internal/version"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/enrol"
+	"okienko/internal/sys/version"
 )
 
 // admit makes this machine a manager's computer with the recovery key. The first start reads the

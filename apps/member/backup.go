@@ -16,7 +16,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office"
 )
 

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
-	"okienko/internal/identity"
+	"okienko/internal/machine/identity"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"

@@ -12,16 +12,16 @@ import (
 	"sync"
 
 	"okienko/cluster/joining"
-	"okienko/internal/accounts"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/feed"
-	"okienko/internal/lock"
-	"okienko/internal/logfile"
-	"okienko/internal/machinefile"
-	"okienko/internal/rejoin"
-	"okienko/internal/remote"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/rejoin"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/lock"
+	"okienko/internal/sys/logfile"
 )
 
 // What the service's folder holds besides the machine file and the data.

@@ -14,11 +14,11 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
-	"okienko/internal/accounts"
-	"okienko/internal/feed"
-	"okienko/internal/identity"
-	"okienko/internal/rejoin"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/rejoin"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
 

@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 
 	"okienko/cluster/joining"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/identity"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/sys/durable"
 )
 
 // A restored copy that stands apart from the working office is the only member that an account may stop. As

@@ -16,9 +16,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/supervisor"
-	"okienko/internal/version"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/version"
 	"okienko/test/loopback"
 )
 

@@ -15,13 +15,13 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/vault"
-	"okienko/internal/clock"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/enrol"
-	"okienko/internal/feed"
-	"okienko/internal/supervisor"
-	"okienko/internal/version"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/enrol"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/clock"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/version"
 )
 
 // discover lists the offices that broadcast on the network.

@@ -17,11 +17,11 @@ import (
 	"golang.org/x/sys/windows/svc/mgr"
 
 	"okienko/cluster/joining"
-	"okienko/internal/background"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/machinefile"
-	"okienko/internal/service"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/sys/background"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/service"
 )
 
 // installerSteps are the subcommands that the Windows installer runs, with the name of its service.

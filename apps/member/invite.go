@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office/machines"
 )
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 
 	"okienko/cluster/joining"
-	"okienko/internal/config"
-	"okienko/internal/enrol"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/enrol"
 )
 
 // join joins the office that has invited this machine.

@@ -20,10 +20,10 @@ import (
 	_ "time/tzdata" // Windows brings no time zones
 
 	"okienko/cluster/member"
-	"okienko/internal/config"
-	"okienko/internal/feed"
-	"okienko/internal/service"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/service"
 )
 
 func main() {

@@ -15,12 +15,12 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/vault"
-	"okienko/internal/accounts"
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/identity"
-	"okienko/internal/machinefile"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/sys/durable"
 )
 
 // A machine that an account holds moves to the computer's service as it is, under its name and with its

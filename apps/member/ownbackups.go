@@ -10,9 +10,9 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/accounts"
-	"okienko/internal/config"
-	"okienko/internal/rejoin"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/rejoin"
 )
 
 // ownBackups returns the backups of the service's machine, and of those whose data it has set aside.

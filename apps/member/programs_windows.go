@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/windows"
 
-	"okienko/internal/service"
+	"okienko/internal/sys/service"
 )
 
 // endInstalledPrograms ends the programs of this one's folder, except the service. Windows removes

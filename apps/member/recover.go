@@ -13,9 +13,9 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
-	"okienko/internal/identity"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )

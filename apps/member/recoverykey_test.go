@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/test/loopback"
 )

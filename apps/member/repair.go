@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"okienko/cluster/member"
-	"okienko/internal/config"
-	"okienko/internal/diskerror"
-	"okienko/internal/feed"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/diskerror"
 )
 
 // storeSubcommand returns a subcommand that operates on a store. It runs in a process of its own

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 func TestCheckReportsAQuarantinedStore(t *testing.T) {

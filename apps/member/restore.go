@@ -13,9 +13,9 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/backup"
 	"okienko/cluster/member"
-	"okienko/internal/config"
-	"okienko/internal/rejoin"
-	"okienko/internal/version"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/rejoin"
+	"okienko/internal/sys/version"
 )
 
 // restore restores the office on this machine from a backup.

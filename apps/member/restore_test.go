@@ -14,8 +14,8 @@ import (
 	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/vault"
-	"okienko/internal/config"
-	"okienko/internal/identity"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
 	"okienko/office"
 	"okienko/office/history"
 	"okienko/office/manifest"
@@ -25,7 +25,7 @@ import (
 // quiet returns an office file whose calendar opens no day while a test runs.
 func quiet(t *testing.T) []byte {
 	t.Helper()
-	text, err := os.ReadFile("../../internal/config/testdata/office/ok.yaml")
+	text, err := os.ReadFile("../../internal/machine/config/testdata/office/ok.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"okienko/cluster/member"
-	"okienko/internal/feed"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
 )
 
 // againAfter is how long a member without a supervisor waits before it tries again.

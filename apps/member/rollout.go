@@ -7,10 +7,10 @@ import (
 	"os"
 
 	"okienko/cluster/joining"
-	"okienko/internal/config"
-	"okienko/internal/identity"
-	"okienko/internal/machinefile"
-	"okienko/internal/phrase"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/text/phrase"
 )
 
 // rollOut joins with the answer file, if there is one, and tells the windows if that fails.

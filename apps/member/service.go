@@ -11,14 +11,14 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/accounts"
-	"okienko/internal/config"
-	"okienko/internal/identity"
-	"okienko/internal/logfile"
-	"okienko/internal/machinefile"
-	"okienko/internal/remote"
-	"okienko/internal/replaced"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/replaced"
 )
 
 // How often the service looks whether the machine has joined, and how long it rests after a failure

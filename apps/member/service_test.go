@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/machinefile"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/supervisor"
 	"okienko/test/loopback"
 )
 

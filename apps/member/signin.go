@@ -10,8 +10,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member"
-	"okienko/internal/phrase"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"

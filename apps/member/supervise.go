@@ -7,8 +7,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"okienko/internal/config"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/supervisor"
 )
 
 // supervise runs the member on behalf of a window, and keeps running after the window closes.

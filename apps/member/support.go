@@ -8,10 +8,10 @@ import (
 	"path/filepath"
 	"time"
 
-	"okienko/internal/config"
-	"okienko/internal/durable"
-	"okienko/internal/logfile"
-	"okienko/internal/version"
+	"okienko/internal/machine/config"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/version"
 )
 
 // support writes this machine's logs into a file for support. It needs no running member.

@@ -15,13 +15,13 @@ import (
 	"syscall"
 
 	"okienko/cluster"
-	"okienko/internal/cmdline"
-	"okienko/internal/identity"
-	"okienko/internal/logfile"
-	"okienko/internal/machinefile"
-	"okienko/internal/remote"
-	"okienko/internal/supervisor"
-	"okienko/internal/watchdog"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/machine/watchdog"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/cmdline"
+	"okienko/internal/sys/logfile"
 	"okienko/office/machines"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 )
 
 // maxPerVisitor is the number of connections that one address may hold. The phones in a waiting

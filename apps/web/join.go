@@ -11,11 +11,11 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
-	"okienko/internal/config"
-	"okienko/internal/enrol"
-	"okienko/internal/identity"
-	"okienko/internal/machinefile"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/enrol"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/supervisor"
 )
 
 // How often a waiting program looks whether its machine has joined, and tries the answer file.

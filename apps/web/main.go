@@ -16,13 +16,13 @@ import (
 	"path/filepath"
 	_ "time/tzdata" // Windows brings no time zones
 
-	"okienko/internal/cmdline"
-	"okienko/internal/config"
-	"okienko/internal/logfile"
-	"okienko/internal/machinefile"
-	"okienko/internal/replaced"
-	"okienko/internal/service"
-	"okienko/internal/version"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/sys/cmdline"
+	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/replaced"
+	"okienko/internal/sys/service"
+	"okienko/internal/sys/version"
 	"okienko/office/machines"
 )
 

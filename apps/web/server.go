@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/net/netutil"
 
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 )
 
 // Limits against slow and greedy visitors. A live page extends its own write deadline.

@@ -12,7 +12,7 @@ import (
 	"filippo.io/age"
 
 	"okienko/cluster/blob"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/wire"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"okienko/cluster/blob"
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 )
 

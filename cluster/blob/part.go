@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 )
 

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"sync"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 )
 

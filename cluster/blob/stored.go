@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 )
 

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/cluster/clustertest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/signage"
 	"okienko/test/buildings"
 )

@@ -10,7 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
-	"okienko/internal/diskspace"
+	"okienko/internal/sys/diskspace"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )

@@ -16,7 +16,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/cluster/clustertest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

@@ -10,7 +10,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/signage"
 )
 

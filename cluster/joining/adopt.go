@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // What an identity folder may hold besides its keys and credentials.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // LabelFile is the file in a data folder that records whose log it holds.

@@ -16,7 +16,7 @@ import (
 
 	"filippo.io/age"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // Folder is the path of a machine's identity folder: "identity" in its data folder.

@@ -18,7 +18,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // Incarnation identifies an office's history between recoveries. An office stays in its first

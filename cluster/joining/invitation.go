@@ -10,7 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"okienko/internal/plaintext"
+	"okienko/internal/text/plaintext"
 )
 
 // InvitationFor is how long an invitation by text can be used.

@@ -9,7 +9,7 @@ import (
 	"os"
 	"slices"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // A member whose keys ordinary accounts have had replaces them, and keeps its name.

@@ -10,7 +10,7 @@ import (
 
 	"filippo.io/age"
 
-	"okienko/internal/plaintext"
+	"okienko/internal/text/plaintext"
 )
 
 // The recovery key is an age identity, so that any age program can open a backup with it. Its

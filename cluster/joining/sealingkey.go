@@ -6,7 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // ErrKeyElsewhere means that a sealing key is not the one in the folder, as when it is derived from a

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/durable"
-	"okienko/internal/localdisk"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/localdisk"
 	"okienko/office/machines"
 )
 

@@ -13,7 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/office/figures"
 	"okienko/office/officetest"

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

@@ -6,7 +6,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"

@@ -9,7 +9,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/voters"
-	"okienko/internal/diskspace"
+	"okienko/internal/sys/diskspace"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )

@@ -5,7 +5,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // UseCredentials makes the member save its renewals and its removal in store. It fails if the

@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/vault"
-	"okienko/internal/contact"
+	"okienko/internal/text/contact"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"

@@ -12,7 +12,7 @@ import (
 
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/officetest"
 )
 

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"okienko/internal/durable"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/durable"
 )
 
 // Room holds the free disk space thresholds, in bytes. The zero value means DefaultRoom.

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // Watch holds the timeouts of the disk watchdog. The zero value means DefaultWatch.

@@ -8,7 +8,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/officetest"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/remote"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
+	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

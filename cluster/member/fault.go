@@ -4,8 +4,8 @@ import (
 	"errors"
 	"fmt"
 
-	"okienko/internal/diskerror"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/diskerror"
 )
 
 // Fault is why a member cannot run, in a form that a window can show.

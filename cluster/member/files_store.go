@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster/blob"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 

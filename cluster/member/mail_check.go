@@ -7,8 +7,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/vault"
-	"okienko/internal/contact"
 	"okienko/internal/mail"
+	"okienko/internal/text/contact"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"

@@ -6,7 +6,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 )
 

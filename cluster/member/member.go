@@ -15,7 +15,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/summary"
 	"okienko/cluster/vault"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
 

@@ -10,7 +10,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/officetest"
 )

@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

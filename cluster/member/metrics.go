@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"okienko/cluster"
-	"okienko/internal/printer/printerstate"
-	"okienko/internal/remote"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/queue"
 )

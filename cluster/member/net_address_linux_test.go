@@ -16,7 +16,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/member/voters"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

@@ -19,7 +19,7 @@ import (
 	"okienko/cluster/member"
 	"okienko/cluster/member/voters"
 	"okienko/cluster/vault"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // A machine that has lost its store has no record of its entries and votes. It may rejoin under

@@ -10,7 +10,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"

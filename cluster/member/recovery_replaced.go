@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/statefile"
+	"okienko/internal/sys/statefile"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"

@@ -14,7 +14,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/test/loopback"

@@ -17,7 +17,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/cluster/vault"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"

@@ -15,7 +15,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

@@ -11,8 +11,8 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
-	"okienko/internal/identity"
+	"okienko/internal/machine/identity"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"okienko/internal/source"
+	"okienko/internal/signage/source"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"

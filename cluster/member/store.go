@@ -13,8 +13,8 @@ import (
 	"go.etcd.io/bbolt"
 	bolterrors "go.etcd.io/bbolt/errors"
 
-	"okienko/internal/feed"
-	"okienko/internal/lock"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/lock"
 )
 
 // leastSpace is the free disk space required to start: enough for the store to grow while somebody

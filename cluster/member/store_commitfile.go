@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // commitName is the file in which a member periodically records the commit index. Raft does not

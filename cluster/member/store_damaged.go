@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // damagedFile marks a data folder whose content was found to be wrong at run time. It holds the

@@ -6,7 +6,7 @@ import (
 	"os"
 
 	"okienko/cluster/member/journal"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // openJournal opens the journal in front of the log store or, with PlainStore, removes it and

@@ -12,8 +12,8 @@ import (
 	"path/filepath"
 
 	"okienko/cluster/joining"
-	"okienko/internal/durable"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/durable"
 )
 
 // storeFormat is the version of the data folder that this program writes.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"okienko/cluster/member/journal"
-	"okienko/internal/durable"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/durable"
 )
 
 // asideFile marks a folder whose store was quarantined.

@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster/member/journal"
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // Store operations. Each runs in its own process, because a damaged store can crash its reader.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // The files of a snapshot.

@@ -14,7 +14,7 @@ import (
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
 
-	"okienko/internal/filemap"
+	"okienko/internal/sys/filemap"
 	"okienko/office"
 )
 

@@ -5,7 +5,7 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // versionFile records the program version that last ran on a data folder. It is separate from the

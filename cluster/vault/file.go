@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // Folder is the vault's folder within a data folder.

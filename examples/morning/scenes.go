@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/examples/lesznowola/screens"
-	"okienko/internal/slide"
+	"okienko/internal/signage/slide"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/signage"

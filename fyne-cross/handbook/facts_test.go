@@ -12,8 +12,8 @@ import (
 	"github.com/BurntSushi/toml"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/config"
-	"okienko/internal/i18n"
+	"okienko/internal/machine/config"
+	"okienko/internal/text/i18n"
 )
 
 // plain undoes escapes, line breaks and non-breaking spaces.
@@ -34,7 +34,7 @@ func keysByText(t *testing.T, lang string) map[string][]string {
 			}
 		}
 	}
-	parts, _ := filepath.Glob("../../internal/i18n/catalogue/*" + lang + ".toml")
+	parts, _ := filepath.Glob("../../internal/text/i18n/catalogue/*" + lang + ".toml")
 	for _, path := range parts {
 		var tree map[string]any
 		if _, err := toml.DecodeFile(path, &tree); err != nil {

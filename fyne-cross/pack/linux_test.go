@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 // linuxBuilder returns a builder whose compiled programs are all this test's program.

@@ -15,7 +15,7 @@ import (
 	"strings"
 
 	"okienko/fyne-cross/handbook"
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 // builder holds what all packages of one build share.

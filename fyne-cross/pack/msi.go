@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/fyne-cross/windows"
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 // An installer is what the template of an MSI package needs.

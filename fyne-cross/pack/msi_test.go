@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/fyne-cross/windows"
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 // sampleInstaller describes a product's programs and a handbook with equal names in two folders.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/BurntSushi/toml"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 )
 
 // A product is one package: everything that one kind of computer needs.

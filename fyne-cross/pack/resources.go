@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 // resources is what the templates of a Windows program's resources need.

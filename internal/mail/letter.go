@@ -5,7 +5,7 @@ import (
 
 	qrcode "github.com/skip2/go-qrcode"
 
-	"okienko/internal/ical"
+	"okienko/internal/mail/ical"
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"

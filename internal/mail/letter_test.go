@@ -14,9 +14,9 @@ import (
 	"github.com/makiuchi-d/gozxing"
 	"github.com/makiuchi-d/gozxing/qrcode"
 
-	"okienko/internal/i18n"
 	"okienko/internal/mail"
 	"okienko/internal/mail/mailtest"
+	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/office/officetest"
 	"okienko/office/plan"

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/contact"
+	"okienko/internal/text/contact"
 	"okienko/office/booking"
 )
 

@@ -5,9 +5,9 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"okienko/internal/i18n"
 	"okienko/internal/mail"
 	"okienko/internal/mail/mailtest"
+	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 )
 

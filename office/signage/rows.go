@@ -8,7 +8,7 @@ import (
 // WideZone is the ratio of width to height above which templates have two columns.
 const WideZone = 1.3
 
-// Sizes in a template, in multiples of Panel.UsualText. They estimate what internal/slide measures,
+// Sizes in a template, in multiples of Panel.UsualText. They estimate what internal/signage/slide measures,
 // whose tests check that a page of so many rows is legible.
 const (
 	margins    = 3.4  // left and right

@@ -27,13 +27,13 @@ type Called struct{}
 func (Called) event() {}
 `,
 	"cluster/cluster.go": `package cluster
-import "okienko/internal/feed"
+import "okienko/internal/status/feed"
 type Contact = feed.Contact
 type Trouble = feed.Trouble
 const Full = feed.Full
 func Watch(func(feed.Contact)) {}
 `,
-	"internal/feed/feed.go": `package feed
+	"internal/status/feed/feed.go": `package feed
 type Contact struct { Trouble Trouble }
 func (Contact) Carried() bool { return false }
 type Trouble string
@@ -108,7 +108,7 @@ func TestCompatibleChangesPass(t *testing.T) {
 		"parameter renamed":         {"limit int", "after int"},
 		"rename with an alias":      {"type Number", "// Deprecated: use Serial.\ntype Number = Serial\ntype Serial", "Number", "Serial"},
 		"rename of a sealed one":    {"type Event", "type Event = Fact\ntype Fact"},
-		"internal package moved":    {"internal/feed", "internal/status/news", "feed", "news"},
+		"internal package moved":    {"internal/status/feed", "internal/status/news", "feed", "news"},
 		"internal type renamed":     {"feed.Contact", "feed.Link", "Contact struct", "Link struct", "(Contact)", "(Link)"},
 		"earlier alias added":       {"type Contact =", "type Bond = feed.Contact\ntype Contact ="},
 		"unreachable name removed":  {"func Unreachable() {}", ""},
@@ -129,11 +129,11 @@ func TestCompatibleChangesPass(t *testing.T) {
 
 func TestNamelessTypesAreReported(t *testing.T) {
 	for _, c := range []struct{ name, from, to, want string }{
-		{"internal type", "type Contact = feed.Contact", "", "cluster.Watch uses internal/feed.Contact"},
-		{"inside an aliased one", "{ Trouble Trouble }", "{ Trouble Trouble; Disks map[string]Disk }\ntype Disk int", "cluster.Contact.Disks uses internal/feed.Disk"},
+		{"internal type", "type Contact = feed.Contact", "", "cluster.Watch uses internal/status/feed.Contact"},
+		{"inside an aliased one", "{ Trouble Trouble }", "{ Trouble Trouble; Disks map[string]Disk }\ntype Disk int", "cluster.Contact.Disks uses internal/status/feed.Disk"},
 		{"unexported type", "func Play() {}", "type tone int\nfunc Play(*tone) {}", "sounds.Play uses sounds.tone"},
 		{"on Windows", "func Mixer() {}", "type line int\nvar Line line", "sounds/device.Line uses sounds/device.line // only on windows"},
-		{"internal constant", "func Unreachable() {}", `const Hot Trouble = "hot"`, "cluster.Trouble has the value internal/feed.Hot"},
+		{"internal constant", "func Unreachable() {}", `const Hot Trouble = "hot"`, "cluster.Trouble has the value internal/status/feed.Hot"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if got := strings.Join(changed(t, c.from, c.to).Nameless(), "\n"); got != c.want {

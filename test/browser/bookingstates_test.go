@@ -9,7 +9,7 @@ import (
 	"okienko/apps/web/abuse"
 	"okienko/apps/web/site"
 	"okienko/cluster"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"

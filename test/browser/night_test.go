@@ -8,8 +8,8 @@ import (
 
 	"okienko/apps/web/site"
 	"okienko/cluster"
-	"okienko/internal/i18n"
 	"okienko/internal/mail/mailtest"
+	"okienko/internal/text/i18n"
 	"okienko/office/booking"
 	"okienko/test/browser"
 	"okienko/test/onlineoffice"

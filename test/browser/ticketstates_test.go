@@ -3,7 +3,7 @@ package browser_test
 import (
 	"testing"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/browser"

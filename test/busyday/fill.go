@@ -7,7 +7,7 @@ import (
 	"sync"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 )
 

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // crowdSize is the number of clients that connect at once, like a town hall's clerks in the

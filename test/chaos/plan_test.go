@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 )
 
 func TestTheOfficeFileIsValid(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/wire"
 	"okienko/test/chaos/history"
 )

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/i18n"
-	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"

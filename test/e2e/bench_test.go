@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

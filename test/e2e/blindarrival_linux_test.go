@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/spoken"
+	"okienko/internal/text/spoken"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"

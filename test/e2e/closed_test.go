@@ -3,7 +3,7 @@ package e2e
 import (
 	"context"
 
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/supervisor"
 	"okienko/test/lab"
 )
 

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/feed"
-	"okienko/internal/supervisor"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
 )
 
 // TestWrongFiles starts programs with an office file full of errors. The window lists them all with

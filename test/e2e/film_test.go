@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/media"
+	"okienko/internal/signage/media"
 	"okienko/office/signage"
 	"okienko/test/lab"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/examples/lesznowola"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office/officetest"
 	"okienko/office/queue"
 	"okienko/test/lab"

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/image/draw"
 
 	"okienko/cluster/joining"
-	"okienko/internal/i18n"
-	"okienko/internal/keypaper"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/keypaper"
 	"okienko/office/machines"
 	"okienko/test/lab"
 	"okienko/test/loopback"

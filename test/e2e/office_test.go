@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -3,7 +3,7 @@ package e2e
 import (
 	"testing"
 
-	"okienko/internal/printer/fakeprinter"
+	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/office"
 	"okienko/test/lab"
 )

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/printer/fakeprinter"
-	"okienko/internal/printer/search"
+	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/internal/devices/printer/search"
 )
 
 // TestAKioskAndADisplayAskOnTheirScreens starts with machine files that hold only the role, as the

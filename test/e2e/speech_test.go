@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/speech"
+	"okienko/internal/devices/speech"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 func TestEveryProgramTellsItsVersionAndUseWithoutAScreen(t *testing.T) {

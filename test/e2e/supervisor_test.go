@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 	"okienko/office/queue"
 	"okienko/test/lab"
 )

@@ -11,7 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/cluster/joining"
-	"okienko/internal/secrets"
+	"okienko/internal/machine/secrets"
 	"okienko/office"
 	staff "okienko/office/people"
 	"okienko/test/lab"

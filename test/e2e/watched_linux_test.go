@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/test/lab"
 	"okienko/test/loopback"
 )

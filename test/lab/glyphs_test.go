@@ -23,7 +23,7 @@ func TestGlyphsAreRead(t *testing.T) {
 // Every character of the code alphabet is found at its own key.
 func TestKeysOnTheScreenAreFound(t *testing.T) {
 	for _, look := range []string{"pl", "contrast"} {
-		keys, err := keysIn(readPNG(t, "../../internal/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
+		keys, err := keysIn(readPNG(t, "../../internal/window/firststart/view/testdata/removed-kiosk-"+look+".png"), image.Rect(0, 0, 1100, 720), codeSigns)
 		if err != nil {
 			t.Fatal(err)
 		}

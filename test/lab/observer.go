@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/wire"

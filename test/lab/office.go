@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/i18n"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/machines"

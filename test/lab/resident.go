@@ -6,9 +6,9 @@ import (
 	"fmt"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/screen"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/setup"
-	"okienko/internal/feed"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"

@@ -14,7 +14,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/cluster/member"
 	"okienko/examples/lesznowola"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/internal/mail/mailtest"
 	"okienko/office"
 	"okienko/office/booking"

@@ -7,7 +7,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/accounts"
+	"okienko/internal/machine/accounts"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/lab"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/test/lab"
 )
 

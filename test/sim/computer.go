@@ -9,7 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/identity"
+	"okienko/internal/machine/identity"
 	"okienko/office"
 	"okienko/office/machines"
 )

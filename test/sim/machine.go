@@ -11,7 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

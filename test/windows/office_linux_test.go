@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 
 	"okienko/examples/lesznowola"
-	"okienko/internal/config"
-	"okienko/internal/identity"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
 	"okienko/test/lab"
 	"okienko/test/loopback"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"okienko/examples/lesznowola"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/loopback"

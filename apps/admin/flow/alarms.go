@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 

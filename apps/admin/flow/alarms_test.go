@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
 )
 
 func TestAWrongClockIsToldInHumanUnits(t *testing.T) {

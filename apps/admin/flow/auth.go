@@ -1,12 +1,12 @@
 package flow
 
 import (
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
+	"okienko/internal/ui/signin"
 	"okienko/office"
 	"okienko/office/people"
 	"okienko/office/plan"

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 )
 
 // An expired certificate is renewed automatically, so the advice differs before and after expiry.

@@ -3,10 +3,10 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/figures"
 	"okienko/office/plan"

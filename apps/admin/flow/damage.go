@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 )
 
 // repairFor is how long a repair may take. A member also reports one briefly while it restarts after a rescue.

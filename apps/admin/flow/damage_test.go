@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 )
 
 // says checks that the page has each of the texts, in English.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/forecast"
 	"okienko/office/officetest"
 	"okienko/office/queue"

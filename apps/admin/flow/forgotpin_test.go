@@ -8,9 +8,9 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/signin"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"

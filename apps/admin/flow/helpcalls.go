@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/helpcall"
-	"okienko/internal/page"
+	"okienko/internal/ui/helpcall"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/helpcall"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/helpcall"
+	"okienko/internal/ui/page"
 	"okienko/office/queue"
 )
 

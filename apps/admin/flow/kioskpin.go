@@ -1,10 +1,10 @@
 package flow
 
 import (
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/remote"
-	"okienko/internal/screen"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
 

@@ -3,8 +3,8 @@ package flow
 import (
 	"testing"
 
-	"okienko/internal/page"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
 )
 
 func TestTheManagerGivesAKioskItsStaffPIN(t *testing.T) {

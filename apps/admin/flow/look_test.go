@@ -3,7 +3,7 @@ package flow
 import (
 	"testing"
 
-	"okienko/internal/page"
+	"okienko/internal/ui/page"
 )
 
 func TestTheLookIsRemembered(t *testing.T) {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/printer/printerstate"
-	"okienko/internal/remote"
-	"okienko/internal/screen"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )

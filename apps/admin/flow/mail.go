@@ -5,10 +5,10 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/contact"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/contact"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
 

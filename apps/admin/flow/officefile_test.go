@@ -3,7 +3,7 @@ package flow
 import (
 	"testing"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -3,10 +3,10 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 )
 
 // cutOff reports whether the office does not answer, and should have by now.

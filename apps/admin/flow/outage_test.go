@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 )
 
 func TestAStoppedOfficeShowsTheWayBackAndNoOldHealth(t *testing.T) {

@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/feed"
-	"okienko/internal/keypaper"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 

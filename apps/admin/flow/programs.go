@@ -3,10 +3,10 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/printer/printerstate"
-	"okienko/internal/remote"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/feed"
-	"okienko/internal/keypaper"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/machines"
 	"okienko/office/people"
 	"okienko/office/plan"

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/page"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )

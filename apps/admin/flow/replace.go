@@ -3,10 +3,10 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"okienko/internal/feed"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 )
 
 func TestAnOfficeWithoutALeaderIsRescuedThoughAllAnswer(t *testing.T) {

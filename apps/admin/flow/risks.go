@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 

@@ -4,11 +4,11 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/signage"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/phrase"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/machines"
 )

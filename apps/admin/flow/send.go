@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 	"okienko/office"
 )
 

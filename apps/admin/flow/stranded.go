@@ -2,9 +2,9 @@ package flow
 
 import (
 	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // The buttons that open lists of appointments.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"

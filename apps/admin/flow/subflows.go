@@ -8,8 +8,8 @@ import (
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // Closing the window leaves this machine's member running. This page stops the member too, after

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // tab is a section of the window with its own pages. It receives messages even while hidden.

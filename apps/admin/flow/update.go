@@ -4,9 +4,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content"
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/signin"
 )
 
 // Update applies a message and returns the next model and its intents.

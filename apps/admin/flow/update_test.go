@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/remote"
-	"okienko/internal/screen"
-	"okienko/internal/version"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/version"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/machines"
 )

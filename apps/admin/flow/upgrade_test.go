@@ -4,8 +4,8 @@ import (
 	"maps"
 	"testing"
 
-	"okienko/internal/page"
-	"okienko/internal/remote"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
 	"okienko/office/machines"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // The list of machines has room for a few alarms. The others are counted, and have a page.

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/feed"
-	"okienko/internal/remote"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/machines"

@@ -10,9 +10,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/page/pagetest"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/pagetest"
 	"okienko/test/golden"
 	"okienko/widgets"
 )

@@ -3,8 +3,8 @@ package view_test
 import (
 	"testing"
 
-	"okienko/internal/page"
-	"okienko/internal/page/pagetest"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/pagetest"
 )
 
 func TestLongRunningWindow(t *testing.T) {

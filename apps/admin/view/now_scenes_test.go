@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/people"

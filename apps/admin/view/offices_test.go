@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/page"
-	"okienko/internal/page/pagetest"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/pagetest"
 	"okienko/test/offices"
 	"okienko/widgets"
 )

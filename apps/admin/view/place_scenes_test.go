@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/page"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/page/pagetest"
+	"okienko/internal/window/pagetest"
 	"okienko/office/queue"
 	"okienko/test/golden"
 	"okienko/widgets"

@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/feed"
-	"okienko/internal/remote"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )

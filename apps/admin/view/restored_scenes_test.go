@@ -4,8 +4,8 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
-	"okienko/internal/feed"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 )
 
 // restoredScenes returns the pages after a restore.

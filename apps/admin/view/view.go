@@ -2,7 +2,7 @@
 // package page/view. Its tests check the layout of each page.
 package view
 
-import "okienko/internal/page/view"
+import "okienko/internal/window/page/view"
 
 // New returns the window's content. User input is passed to send.
 func New(send func(any)) *view.View { return view.New(send) }

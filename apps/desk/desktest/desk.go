@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/forecast"

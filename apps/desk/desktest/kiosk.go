@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

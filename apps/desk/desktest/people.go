@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"

@@ -2,7 +2,7 @@ package desktest
 
 import (
 	"okienko/apps/desk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 

@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/signin"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/signin"
 	"okienko/office/queue"
 )
 

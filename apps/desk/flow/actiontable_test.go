@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 )
 
 func TestEachActionHasOneRow(t *testing.T) {
@@ -33,7 +33,7 @@ func TestEachListedKeyHasItsTexts(t *testing.T) {
 		shown := Model{}.keyShown(a)
 		for _, key := range []string{shown.Text.Key, shown.Detail.Key} {
 			if strings.Contains(i18n.Translate("pl", key, 0, nil), key) {
-				t.Errorf("%s needs the text %s in internal/i18n/catalogue", a, key)
+				t.Errorf("%s needs the text %s in internal/text/i18n/catalogue", a, key)
 			}
 		}
 	}

@@ -9,9 +9,9 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"

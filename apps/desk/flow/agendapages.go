@@ -3,9 +3,9 @@ package flow
 import (
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // Each question about appointments has a heading, choices, a line, and a meaning for Enter and Esc.

@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"

@@ -7,9 +7,9 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/signin"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/queue"

@@ -1,8 +1,8 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // The bar is the compact, always-on-top form of the window. It shows the current and next tickets,

@@ -8,7 +8,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

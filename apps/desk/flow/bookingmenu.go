@@ -3,9 +3,9 @@ package flow
 import (
 	"cmp"
 
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"

@@ -3,10 +3,10 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/contact"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/contact"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/phrase"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )

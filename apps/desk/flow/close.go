@@ -1,8 +1,8 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -3,7 +3,7 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
 

@@ -3,8 +3,8 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/queue"

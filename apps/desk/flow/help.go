@@ -3,9 +3,9 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/helpcall"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/helpcall"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -1,10 +1,10 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
 )
 
 // keysFound returns the actions whose description or key matches the typed text.

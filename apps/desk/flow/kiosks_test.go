@@ -6,8 +6,8 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/remote"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
 )

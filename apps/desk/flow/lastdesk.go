@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

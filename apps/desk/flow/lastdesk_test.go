@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office/queue"
 )
 

@@ -3,9 +3,9 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"

@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

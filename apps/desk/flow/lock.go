@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/signin"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/internal/ui/signin"
 )
 
 // cover is the screen that hides the desk during authentication. The state beneath is preserved,

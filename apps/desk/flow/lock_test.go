@@ -6,8 +6,8 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
 	"okienko/office/people"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -3,10 +3,10 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office/queue"
 )
 

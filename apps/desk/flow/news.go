@@ -3,7 +3,7 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/printer/printerstate"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

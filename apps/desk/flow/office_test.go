@@ -7,8 +7,8 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
 	"okienko/office"
 	"okienko/office/queue"
 )

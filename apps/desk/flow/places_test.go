@@ -5,7 +5,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/signin"
+	"okienko/internal/ui/signin"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

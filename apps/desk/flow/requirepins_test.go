@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/signin"
+	"okienko/internal/ui/signin"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"

@@ -1,8 +1,8 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/refusal"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/helpcall"
+	"okienko/internal/ui/helpcall"
 	"okienko/office/queue"
 )
 

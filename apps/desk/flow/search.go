@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"okienko/internal/textmatch"
+	"okienko/internal/text/textmatch"
 	"okienko/office/queue"
 )
 

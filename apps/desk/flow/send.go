@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/destination"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/destination"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 

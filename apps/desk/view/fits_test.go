@@ -11,7 +11,7 @@ import (
 
 	. "okienko/apps/desk/flow"
 	"okienko/apps/desk/view"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 )
 
 func (v *View) focus(o fyne.Focusable) {

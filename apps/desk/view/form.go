@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/signin"
+	"okienko/internal/ui/signin"
 	"okienko/office/plan"
 	"okienko/widgets"
 )

@@ -12,7 +12,7 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/signin"
+	"okienko/internal/ui/signin"
 	"okienko/office/queue"
 	"okienko/test/golden"
 	"okienko/widgets"

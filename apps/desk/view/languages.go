@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/widgets"
 )
 

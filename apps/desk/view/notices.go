@@ -4,7 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

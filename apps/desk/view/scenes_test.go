@@ -7,9 +7,9 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/feed"
-	"okienko/internal/remote"
-	"okienko/internal/signin"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/signin"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"

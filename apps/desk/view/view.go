@@ -19,9 +19,9 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/desk/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

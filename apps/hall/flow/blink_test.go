@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

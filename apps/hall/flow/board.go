@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/hours"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

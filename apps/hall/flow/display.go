@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/signage"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
 

@@ -16,9 +16,9 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/forecastcache"
-	"okienko/internal/hours"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/hours"
+	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -1,8 +1,8 @@
 package flow
 
 import (
-	"okienko/internal/hours"
-	"okienko/internal/phrase"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

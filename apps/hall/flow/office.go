@@ -3,7 +3,7 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/hours"
+	"okienko/internal/text/hours"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 )
 
 // mostQueues is how many queues are legible on one board. More are shown on rotating pages.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

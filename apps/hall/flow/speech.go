@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/spoken"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/spoken"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -3,8 +3,8 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 )
 

@@ -8,8 +8,8 @@ import (
 	"sync/atomic"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/media"
-	"okienko/internal/slide"
+	"okienko/internal/signage/media"
+	"okienko/internal/signage/slide"
 	"okienko/office/signage"
 )
 

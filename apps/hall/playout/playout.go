@@ -14,8 +14,8 @@ import (
 
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
-	"okienko/internal/apploop"
-	"okienko/internal/slide"
+	"okienko/internal/signage/slide"
+	"okienko/internal/window/apploop"
 	"okienko/office/signage"
 )
 

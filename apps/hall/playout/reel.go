@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow/player"
-	"okienko/internal/media"
+	"okienko/internal/signage/media"
 	"okienko/office/signage"
 )
 

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/hours"
-	"okienko/internal/phrase"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

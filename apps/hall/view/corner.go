@@ -4,8 +4,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 

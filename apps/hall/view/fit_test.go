@@ -7,7 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/test/golden"
 	"okienko/widgets"
 )

@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/view"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -14,7 +14,7 @@ import (
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/test/golden"
 	"okienko/widgets"
 )

@@ -5,8 +5,8 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 

@@ -5,7 +5,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"okienko/apps/hall/flow"
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/widgets"
 )
 

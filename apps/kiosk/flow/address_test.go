@@ -11,8 +11,8 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
-	"okienko/internal/ticket"
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/wire"

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/signage"
 )
 

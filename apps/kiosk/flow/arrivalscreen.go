@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )

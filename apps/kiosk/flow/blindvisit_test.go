@@ -12,7 +12,7 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/keypad"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

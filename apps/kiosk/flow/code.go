@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"okienko/apps/kiosk/keypad"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 )
 

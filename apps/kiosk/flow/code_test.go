@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 )
 
 // TestCodeIsLargeEnoughForAPhone checks R46: the code can be scanned without stepping closer. A

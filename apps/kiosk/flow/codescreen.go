@@ -4,8 +4,8 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"okienko/internal/forecastcache"
+	"okienko/internal/ui/forecastcache"
 	"okienko/office/plan"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

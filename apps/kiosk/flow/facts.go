@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/hours"
+	"okienko/internal/text/hours"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"

@@ -3,8 +3,8 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // PlayFilm asks to show the sign-language film of a screen again and again. An empty name stops it.

@@ -6,7 +6,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )

@@ -3,10 +3,10 @@ package flow
 import (
 	"strconv"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/typeset"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/typeset"
+	"okienko/internal/ui/screen"
 )
 
 // Pages that depend on the office's state rather than on the visit.

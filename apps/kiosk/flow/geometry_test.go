@@ -8,7 +8,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 )
 
 // combinations lists the modes that move things, alone and together. Contrast only changes colours,

@@ -1,10 +1,10 @@
 package flow
 
 import (
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/typeset"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/typeset"
+	"okienko/internal/ui/screen"
 )
 
 // grid is the layout that all screens share. From top to bottom: header, title, body, the row with

@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )

@@ -7,7 +7,7 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

@@ -1,8 +1,8 @@
 package flow
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // list is a page of buttons or toggles of equal size, continued on further screens if needed.

@@ -3,8 +3,8 @@ package flow
 import (
 	"strconv"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/forecast"
 	"okienko/office/plan"

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/keypad"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
 

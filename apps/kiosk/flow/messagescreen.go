@@ -1,9 +1,9 @@
 package flow
 
 import (
-	"okienko/internal/hours"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/calendar"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // cue is what a message asks to be said beyond the changes that it causes on the screen.

@@ -8,8 +8,8 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
 

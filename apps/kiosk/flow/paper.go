@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/i18n"
-	pages "okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	pages "okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

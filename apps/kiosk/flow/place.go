@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

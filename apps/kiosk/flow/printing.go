@@ -3,8 +3,8 @@ package flow
 import (
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/printer/printerstate"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/printerstate"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/forecastcache"
+	"okienko/internal/ui/forecastcache"
 	"okienko/office"
 	"okienko/office/forecast"
 	"okienko/office/plan"

@@ -7,8 +7,8 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
-	"okienko/internal/offline"
+	"okienko/internal/machine/offline"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -5,10 +5,10 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/spoken"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/spoken"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -11,10 +11,10 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/spoken"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/spoken"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

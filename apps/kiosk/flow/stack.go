@@ -3,10 +3,10 @@ package flow
 import (
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/typeset"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/typeset"
+	"okienko/internal/ui/screen"
 )
 
 // block is an item with the height it needs.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"okienko/apps/kiosk/keypad"
-	"okienko/internal/phrase"
-	"okienko/internal/printer/printerstate"
-	"okienko/internal/screen"
+	"okienko/internal/status/printerstate"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

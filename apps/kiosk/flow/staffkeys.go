@@ -4,8 +4,8 @@ import (
 	"maps"
 
 	"okienko/apps/kiosk/keypad"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 func (f *frame) keypadPage() {

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/people"
 	"okienko/office/queue"
 )

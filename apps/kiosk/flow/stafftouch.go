@@ -3,8 +3,8 @@ package flow
 import (
 	"math"
 
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 )
 
 // touchTargets are the places of the touch test, as shares of the body's width and height.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

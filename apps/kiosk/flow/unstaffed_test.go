@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

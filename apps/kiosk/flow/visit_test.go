@@ -9,8 +9,8 @@ import (
 
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/feed"
-	"okienko/internal/phrase"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/forecast"

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

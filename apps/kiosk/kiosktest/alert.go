@@ -3,8 +3,8 @@ package kiosktest
 import (
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
 

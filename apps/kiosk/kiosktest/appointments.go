@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"

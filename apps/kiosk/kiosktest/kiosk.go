@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
 )

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"

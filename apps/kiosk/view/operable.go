@@ -6,10 +6,10 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
-	"okienko/internal/typeset"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/typeset"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

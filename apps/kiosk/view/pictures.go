@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"github.com/skip2/go-qrcode"
 
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

@@ -3,7 +3,7 @@ package view
 import (
 	"fyne.io/fyne/v2"
 
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

@@ -7,9 +7,9 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

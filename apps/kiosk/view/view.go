@@ -12,7 +12,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/kiosk/flow"
-	"okienko/internal/screen"
+	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 

@@ -15,7 +15,7 @@ import (
 	zxing "github.com/makiuchi-d/gozxing/qrcode"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/internal/ticket"
+	"okienko/internal/devices/ticket"
 	"okienko/test/golden"
 	"okienko/widgets"
 )

@@ -9,9 +9,9 @@ import (
 
 	qrcode "github.com/skip2/go-qrcode"
 
-	"okienko/internal/i18n"
-	"okienko/internal/ical"
-	"okienko/internal/phrase"
+	"okienko/internal/mail/ical"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/contact"
+	"okienko/internal/text/contact"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

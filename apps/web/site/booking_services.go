@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"okienko/internal/textmatch"
+	"okienko/internal/text/textmatch"
 	"okienko/office/plan"
 	"okienko/office/public"
 )

@@ -13,7 +13,7 @@ import (
 
 	"okienko/apps/web/abuse"
 	"okienko/cluster"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"

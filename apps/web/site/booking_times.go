@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"okienko/apps/web/abuse"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/public"

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 )
 
 // languageKey is the query parameter that carries the language from page to page.

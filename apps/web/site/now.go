@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"time"
 
-	"okienko/internal/hours"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/public"

@@ -12,9 +12,9 @@ import (
 	"path"
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/typeset"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/typeset"
 	"okienko/office/plan"
 	"okienko/office/public"
 )

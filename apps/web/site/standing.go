@@ -3,7 +3,7 @@ package site
 import (
 	"strconv"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/public"
 	"okienko/office/queue"
 )

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 )
 
 // statementPage is the data of pages/statement.LANGUAGE.html. The statement is a legal document with

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/public"
 )
 

@@ -6,7 +6,7 @@ import (
 	"io"
 	"os"
 
-	"okienko/internal/durable"
+	"okienko/internal/sys/durable"
 )
 
 // file is a file of the journal, open for writing.

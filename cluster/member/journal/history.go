@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"slices"
 
-	"okienko/internal/durable"
-	"okienko/internal/filemap"
+	"okienko/internal/sys/durable"
+	"okienko/internal/sys/filemap"
 )
 
 // ErrForeign means that the journal belongs to a different owner.

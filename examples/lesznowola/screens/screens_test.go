@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"okienko/examples/lesznowola"
-	"okienko/internal/config"
-	"okienko/internal/i18n"
-	"okienko/internal/media"
-	"okienko/internal/slide"
+	"okienko/internal/machine/config"
+	"okienko/internal/signage/media"
+	"okienko/internal/signage/slide"
+	"okienko/internal/text/i18n"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

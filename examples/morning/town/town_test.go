@@ -8,7 +8,7 @@ import (
 
 	"okienko/examples/lesznowola"
 	"okienko/examples/morning/town"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/calendar"

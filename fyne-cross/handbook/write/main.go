@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"okienko/fyne-cross/handbook"
-	"okienko/internal/version"
+	"okienko/internal/sys/version"
 )
 
 func main() {

@@ -3,8 +3,8 @@ package audit
 import (
 	"strings"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"

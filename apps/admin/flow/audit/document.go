@@ -1,8 +1,8 @@
 package audit
 
 import (
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 

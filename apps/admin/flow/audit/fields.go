@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 )
 
 // partNames maps the log's names for the parts of a plan to catalogue keys.

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

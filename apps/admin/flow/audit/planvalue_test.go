@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/internal/i18n"
+	"okienko/internal/text/i18n"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/queue"
 )

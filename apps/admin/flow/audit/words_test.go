@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
@@ -42,7 +42,7 @@ func TestEverythingThatIsTracedHasWords(t *testing.T) {
 	}
 	for _, kind := range kinds {
 		if text := what(queue.Traced{What: kind}); i18n.Say("en", text) == text.Key {
-			t.Errorf("%s has no words: add %s to the three languages of internal/i18n/catalogue", kind, text.Key)
+			t.Errorf("%s has no words: add %s to the three languages of internal/text/i18n/catalogue", kind, text.Key)
 		}
 	}
 	for _, k := range trace.Kinds() {

@@ -3,8 +3,8 @@ package content
 import (
 	"cmp"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/signage"
 )
 

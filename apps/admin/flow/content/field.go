@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/content/contenttest"
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/signage"
 )
 

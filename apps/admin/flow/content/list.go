@@ -6,9 +6,9 @@ import (
 	"strconv"
 
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/textmatch"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

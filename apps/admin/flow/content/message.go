@@ -4,7 +4,7 @@ import (
 	"image"
 	"time"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"

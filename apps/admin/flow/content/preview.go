@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

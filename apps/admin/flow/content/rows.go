@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // listing is a list within a post, such as the rows of a table. Each row has a page of its own.

@@ -3,10 +3,10 @@ package content
 import (
 	"strconv"
 
-	"okienko/internal/feed"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 )
 
 // sheet is a page under construction, with what each of its controls does to the model.

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/calendartext"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/signage"
 )

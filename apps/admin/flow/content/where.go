@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/signage"
 )
 

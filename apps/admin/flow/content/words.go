@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"

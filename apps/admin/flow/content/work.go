@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/signage"
 )

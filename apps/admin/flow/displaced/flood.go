@@ -3,10 +3,10 @@ package displaced
 import (
 	"maps"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

@@ -3,11 +3,11 @@ package displaced
 import (
 	"strconv"
 
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office/booking"
 	"okienko/office/trace"
 )

@@ -1,10 +1,10 @@
 package displaced
 
 import (
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
 	"okienko/office/queue"
 )

@@ -3,9 +3,9 @@ package now
 import (
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/queue"

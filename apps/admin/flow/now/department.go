@@ -3,9 +3,9 @@ package now
 import (
 	"slices"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -4,9 +4,9 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"okienko/internal/destination"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/destination"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -1,7 +1,7 @@
 package now
 
 import (
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )

@@ -3,7 +3,7 @@ package now
 import (
 	"time"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -3,10 +3,10 @@ package now
 import (
 	"slices"
 
-	"okienko/internal/destination"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/destination"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

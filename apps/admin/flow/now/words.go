@@ -3,7 +3,7 @@ package now
 import (
 	"strconv"
 
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/calendartext"
+	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/signage"

@@ -5,8 +5,8 @@ import (
 	"reflect"
 	"time"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/office/signage"

@@ -2,12 +2,12 @@ package screens
 
 import (
 	"okienko/apps/admin/flow/screenform"
-	"okienko/internal/calendartext"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"

@@ -1,9 +1,9 @@
 package setup
 
 import (
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

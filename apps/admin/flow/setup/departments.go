@@ -1,9 +1,9 @@
 package setup
 
 import (
-	"okienko/internal/lists"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )

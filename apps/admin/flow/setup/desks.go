@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )

@@ -2,9 +2,9 @@ package setup
 
 import (
 	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
 	"okienko/office/booking"
 	"okienko/office/plan"
 )

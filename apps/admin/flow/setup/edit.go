@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"

@@ -5,16 +5,16 @@ import (
 	"reflect"
 	"testing"
 
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )
 
 // TestEachFieldOfAPlanIsOnAForm changes one field at a time in a plan that has something
-// in each (internal/config tests that), and expects to read of it among the changes, which
+// in each (internal/machine/config tests that), and expects to read of it among the changes, which
 // come from the forms.
 func TestEachFieldOfAPlanIsOnAForm(t *testing.T) {
-	full, err := config.ReadOffice("../../../../internal/config/testdata/office/ok-full.yaml")
+	full, err := config.ReadOffice("../../../../internal/machine/config/testdata/office/ok-full.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,7 @@ package setup
 import (
 	"time"
 
-	"okienko/internal/calendartext"
+	"okienko/internal/text/calendartext"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

@@ -3,11 +3,11 @@ package setup
 import (
 	"slices"
 
-	"okienko/internal/i18n"
-	"okienko/internal/lists"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/screen"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )

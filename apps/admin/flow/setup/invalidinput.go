@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/page"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"reflect"
 
-	"okienko/internal/lists"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"

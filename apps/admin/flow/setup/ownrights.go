@@ -1,7 +1,7 @@
 package setup
 
 import (
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 )
 

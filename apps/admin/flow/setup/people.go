@@ -3,9 +3,9 @@ package setup
 import (
 	"slices"
 
-	"okienko/internal/lists"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan"
 )
 

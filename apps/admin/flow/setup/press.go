@@ -3,8 +3,8 @@ package setup
 import (
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/plan/edit"
 )
 

@@ -3,9 +3,9 @@ package setup
 import (
 	"strings"
 
-	"okienko/internal/calendartext"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/plan"

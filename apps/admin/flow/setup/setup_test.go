@@ -9,11 +9,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/lists"
-	"okienko/internal/page"
-	"okienko/internal/phrase"
+	"okienko/internal/sheets/lists"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/officetest"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"okienko/examples/lesznowola"
-	"okienko/internal/config"
+	"okienko/internal/machine/config"
 	"okienko/office/officetest"
 	"okienko/office/plan"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"okienko/internal/lists"
+	"okienko/internal/sheets/lists"
 	"okienko/office/plan"
 )
 

@@ -5,9 +5,9 @@ import (
 	"net/url"
 	"strings"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/plaintext"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/ui/page"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )

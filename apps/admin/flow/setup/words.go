@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 )

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strconv"
 
-	"okienko/internal/page"
-	"okienko/internal/phrase"
-	"okienko/internal/refusal"
-	"okienko/internal/screen"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/internal/ui/screen"
 	"okienko/office/people"
 	"okienko/office/plan"
 )

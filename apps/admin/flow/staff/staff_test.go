@@ -3,7 +3,7 @@ package staff
 import (
 	"testing"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
 	"okienko/office/queue"

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"okienko/internal/feed"
-	"okienko/internal/i18n"
-	"okienko/internal/phrase"
-	"okienko/internal/spoken"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/spoken"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

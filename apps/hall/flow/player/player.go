@@ -12,7 +12,7 @@ import (
 	"cmp"
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )

@@ -3,7 +3,7 @@ package player
 import (
 	"time"
 
-	"okienko/internal/feed"
+	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/signage"
 )

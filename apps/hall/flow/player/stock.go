@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/hours"
+	"okienko/internal/text/hours"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"

@@ -1,0 +1,67 @@
+package printer
+
+import (
+	"slices"
+
+	"okienko/internal/devices/ticket"
+)
+
+// The few commands of ESC/POS that every make understands.
+const (
+	dle = 0x10
+	esc = 0x1b
+	gs  = 0x1d
+)
+
+// mostBandRows is the highest number of rows in one command.
+const mostBandRows = 256
+
+var (
+	reset = []byte{esc, '@'}
+
+	// fence is answered only after everything before it is printed, unlike the status queries in
+	// status.go, which overtake the data.
+	fence = []byte{gs, 'r', 1}
+
+	// forget immediately clears the printer's buffer; the reply is forgot (Epson, Citizen and
+	// others).
+	forget = []byte{dle, 0x14, 8, 1, 3, 20, 1, 6, 2, 8}
+	forgot = []byte{0x37, 0x25, 0}
+
+	// filler completes an unfinished band with white dots. A printer that is not in a band ignores
+	// it.
+	filler = make([]byte, mostBandRows*mostStride)
+)
+
+// mostStride is the width of the widest head in bytes.
+const mostStride = 80 * ticket.DotsPerMM / 8
+
+// encode returns the commands for a ticket: reset, bands, cut.
+func encode(r *ticket.Raster, m Model) [][]byte {
+	pieces := [][]byte{reset}
+	for top := 0; top < r.Height; top += m.BandRows {
+		pieces = append(pieces, band(r, top, min(m.BandRows, r.Height-top)))
+	}
+	return append(pieces, m.Cut)
+}
+
+// band returns a GS v 0 command: width in bytes, height in rows, dots.
+func band(r *ticket.Raster, top, rows int) []byte {
+	stride := r.Stride()
+	head := []byte{gs, 'v', '0', 0, byte(stride), byte(stride >> 8), byte(rows), byte(rows >> 8)}
+	return append(head, maskRealTime(r.Rows[top*stride:(top+rows)*stride])...)
+}
+
+// maskRealTime returns a copy of dots without byte sequences that form a real-time command. Printers
+// scan even image data for these, so an accidental DLE DC4 could open a cash drawer or switch the
+// printer off. The cost is a rare extra dot.
+func maskRealTime(dots []byte) []byte {
+	out := slices.Clone(dots)
+	for i := 0; i+1 < len(out); i++ {
+		next := out[i+1]
+		if out[i] == dle && (next == 0x04 || next == 0x05 || next == 0x14) {
+			out[i] = 0x18
+		}
+	}
+	return out
+}

@@ -1,0 +1,114 @@
+package printer
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"time"
+
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printerstate"
+)
+
+const defaultPort = "9100"
+
+// Timeouts for single operations.
+const (
+	dialTime   = 3 * time.Second
+	answerTime = time.Second
+	bandTime   = 5 * time.Second // 32 mm of paper and a full buffer
+	pollTime   = 100 * time.Millisecond
+)
+
+// ESCPOS is a network, USB or serial receipt printer. It prints one job at a time.
+type ESCPOS struct {
+	Model
+
+	address string
+	connect func(context.Context) (wire, error)
+	turn    chan struct{} // one token, which grants access to the printer
+
+	// Owned by the holder of the token.
+	bufferDirty bool // the printer's buffer may hold part of a failed ticket
+	torn        bool // a piece of that ticket may hang out of the slot
+}
+
+// wire is a two-way connection to a printer.
+type wire interface {
+	io.ReadWriteCloser
+	SetReadDeadline(time.Time) error
+	SetWriteDeadline(time.Time) error
+}
+
+// NewESCPOS returns the printer at host:port.
+func NewESCPOS(address string) *ESCPOS {
+	return newESCPOS(address, func(ctx context.Context) (wire, error) {
+		d := net.Dialer{Timeout: dialTime}
+		return d.DialContext(ctx, "tcp", address)
+	})
+}
+
+func newESCPOS(address string, connect func(context.Context) (wire, error)) *ESCPOS {
+	p := &ESCPOS{Model: models[usualModel], address: address, connect: connect, turn: make(chan struct{}, 1)}
+	p.turn <- struct{}{}
+	return p
+}
+
+// Print checks that the printer is ready, sends the ticket, waits until it is printed and checks
+// the status again.
+func (p *ESCPOS) Print(ctx context.Context, job Job) error {
+	if job.Raster == nil {
+		return newError(p.address, "send", printerstate.Unknown, errors.New("the job has no ticket"))
+	}
+	l, err := p.dial(ctx)
+	if err != nil {
+		return err
+	}
+	defer l.close()
+	if err := l.ready(); err != nil {
+		return err
+	}
+	if err := l.deliver(job.Raster); err != nil {
+		err.Started = true
+		return err
+	}
+	return nil
+}
+
+// Condition queries the printer's status, after any current job has finished.
+func (p *ESCPOS) Condition(ctx context.Context) Condition {
+	l, err := p.dial(ctx)
+	if err != nil {
+		return printerstate.NoAnswer
+	}
+	defer l.close()
+	l.forgetOld()
+	c, err := l.ask()
+	if err != nil {
+		return conditionOfIOError(err)
+	}
+	return c
+}
+
+// dial takes the token and connects. Many printers accept only one connection, so each job and
+// status query opens and closes its own.
+func (p *ESCPOS) dial(ctx context.Context) (*session, error) {
+	select {
+	case <-p.turn:
+	case <-ctx.Done():
+		return nil, newError(p.address, "connect", printerstate.Unknown, ctx.Err())
+	}
+	conn, err := p.connect(ctx)
+	if err != nil {
+		p.turn <- struct{}{}
+		return nil, newError(p.address, "connect", printerstate.NoAnswer, err)
+	}
+	return p.newSession(ctx, conn), nil
+}
+
+// drainTime returns the time allowed for printing that many rows: 75 mm a second on a slow
+// printer, plus the cut.
+func drainTime(rows int) time.Duration {
+	return time.Second + time.Duration(rows)*time.Second/(75*ticket.DotsPerMM)
+}

@@ -1,0 +1,118 @@
+// Package printer prints tickets and reports why printing failed.
+//
+// Open selects a printer from a configuration string:
+//
+//	tcp:192.168.1.40         ESC/POS over the network, port 9100
+//	tcp:192.168.1.40:9101    another port
+//	tcp:192.168.1.40,silent  a printer that never answers status queries
+//	usb:/dev/usb/lp0         ESC/POS over USB; Linux only
+//	serial:COM3,115200       ESC/POS over a serial port
+//	cups:tickets             a queue of CUPS; cups:HOST:PORT/NAME for another machine's
+//	windows:EPSON TM-T20     a printer of the Windows spooler
+//	folder:/var/tickets      images in a folder, for trials
+//	none                     no printer: numbers are only shown on screen
+//
+// Print returns nil only when the ticket is believed to be fully printed; its errors are of type
+// *Error. A failed ticket counts as undelivered even if part of it came out, and the printer's
+// buffer is cleared so that the rest does not appear on the next roll. The package never retries:
+// the caller shows the number on screen, notifies staff and decides what to do.
+package printer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"strings"
+
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printerstate"
+)
+
+// Condition is a printer's status.
+type Condition = printerstate.Condition
+
+// Job is one ticket to print.
+type Job struct {
+	ID     string // names the ticket in files and errors
+	Raster *ticket.Raster
+}
+
+// Printer prints tickets for a kiosk or desk. Both methods return in bounded time, or sooner if
+// ctx is done.
+type Printer interface {
+	Print(ctx context.Context, job Job) error
+	Condition(ctx context.Context) Condition
+}
+
+// Open returns the printer described by config, of the usual model. It does not connect: a printer
+// that is off at start-up may be on by the first ticket.
+func Open(config string) (Printer, error) { return OpenModel(config, "") }
+
+// OpenModel is like Open for a model that FindModel knows.
+func OpenModel(config, model string) (Printer, error) {
+	m, err := FindModel(model)
+	if err != nil {
+		return nil, err
+	}
+	p, err := open(strings.TrimSpace(config), m)
+	if err != nil {
+		return nil, fmt.Errorf("printer: %q: %w", config, err)
+	}
+	return p, nil
+}
+
+var errNoPrinter = errors.New("this is no printer; write tcp:HOST:PORT, usb:DEVICE, serial:PORT, cups:NAME, windows:NAME, folder:PATH or none")
+
+func open(config string, m Model) (Printer, error) {
+	kind, target, _ := strings.Cut(config, ":")
+	switch {
+	case kind == "none" && target == "":
+		return None{}, nil
+	case target == "":
+		return nil, errNoPrinter
+	case kind == "folder":
+		return NewFolder(target), nil
+	case kind == "cups":
+		return &spooled{name: target, model: m, queue: newCUPS(target)}, nil
+	case kind == "windows":
+		queue, err := newWinspool(target)
+		return &spooled{name: target, model: m, queue: queue}, err
+	}
+	target, silent := strings.CutSuffix(target, ",silent")
+	p, err := openDirect(kind, target)
+	if err != nil {
+		return nil, err
+	}
+	p.Model, p.Silent = m, m.Silent || silent
+	return p, nil
+}
+
+func openDirect(kind, target string) (*ESCPOS, error) {
+	switch kind {
+	case "usb":
+		return NewUSB(target), nil
+	case "serial":
+		return openSerial(target)
+	case "tcp":
+		return openTCP(target)
+	}
+	return nil, errNoPrinter
+}
+
+func openTCP(address string) (*ESCPOS, error) {
+	host, port, err := net.SplitHostPort(address)
+	if err != nil {
+		host, port, err = net.SplitHostPort(net.JoinHostPort(strings.Trim(address, "[]"), defaultPort))
+	}
+	if err == nil && strings.ContainsAny(host, ", /") {
+		err = errors.New("the host may hold no comma, space or slash")
+	}
+	if err == nil && host == "" {
+		err = errors.New("the host is missing")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%w; write tcp:HOST:PORT", err)
+	}
+	return NewESCPOS(net.JoinHostPort(host, port)), nil
+}

@@ -1,0 +1,61 @@
+package printer
+
+import (
+	"okienko/internal/devices/ticket"
+	"okienko/internal/status/printerstate"
+)
+
+// Roll counts the paper printed since the roll was changed, for printers without a sensor for its
+// end. It is stored between runs.
+type Roll struct {
+	LengthMM  int       `json:"length_mm"` // of a new roll; 0 while nobody counts
+	PrintedMM int       `json:"printed_mm"`
+	Sensed    Condition `json:"sensed,omitempty"` // PaperLow or PaperOut, if the printer has said so of this roll
+}
+
+// Restored returns a roll that was read from a file. If it is damaged, the count starts anew. A length
+// above 0 replaces the stored one.
+func (r Roll) Restored(metres int) Roll {
+	if r.LengthMM < 0 || r.PrintedMM < 0 {
+		r = Roll{}
+	}
+	if metres > 0 {
+		r.LengthMM = 1000 * metres
+	}
+	return r
+}
+
+// usualRollMM is a short roll, so that a guess errs towards an early warning.
+const usualRollMM = 30_000
+
+// cutMarginMM is the blank paper between the head and the cutter.
+const cutMarginMM = 12
+
+// Printed returns the roll after a ticket.
+func (r Roll) Printed(t *ticket.Raster) Roll {
+	r.PrintedMM += t.Height/ticket.DotsPerMM + cutMarginMM
+	return r
+}
+
+// Changed returns a new roll, which is counted even if its length was not known.
+func (r Roll) Changed() Roll {
+	if r.LengthMM == 0 {
+		return Roll{LengthMM: usualRollMM}
+	}
+	return Roll{LengthMM: r.LengthMM}
+}
+
+// Observe takes in the printer's own condition, and returns it with low paper added. Paper that was
+// out and is back counts as a new roll.
+func (r Roll) Observe(c Condition) (Roll, Condition) {
+	switch {
+	case c == printerstate.PaperLow || c == printerstate.PaperOut:
+		r.Sensed = c
+	case c == printerstate.OK && r.Sensed != "":
+		r = Roll{LengthMM: r.LengthMM}
+	}
+	if (c == printerstate.OK || c == printerstate.Unknown) && r.LengthMM > 0 && r.PrintedMM >= r.LengthMM*9/10 {
+		c = printerstate.PaperLow
+	}
+	return r, c
+}

@@ -1,0 +1,53 @@
+package search
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+
+	"okienko/internal/devices/printer"
+)
+
+// Found is a discovered printer.
+type Found struct {
+	Config string // for printer.Open
+	Name   string // its make and model, or its address
+	Locked bool   // this program may not use it
+}
+
+// Cables lists the printers attached to this machine. root is the file system's root.
+func Cables(root string) []Found {
+	var all []Found
+	devices, _ := filepath.Glob(filepath.Join(root, "dev/usb/lp*"))
+	for _, path := range devices {
+		id, _ := os.ReadFile(filepath.Join(root, "sys/class/usbmisc", filepath.Base(path), "device/ieee1284_id"))
+		name := nameOf(string(id))
+		if name == "" {
+			name = filepath.Base(path)
+		}
+		all = append(all, Found{Config: "usb:" + path, Name: name, Locked: !printer.MayUse(path)})
+	}
+	for _, name := range printer.WindowsCabled() {
+		all = append(all, Found{Config: "windows:" + name, Name: name})
+	}
+	return all
+}
+
+// nameOf returns the make and model in a device ID such as "MFG:EPSON;MDL:TM-T20III;CLS:PRINTER;".
+// The keys may also be spelt out.
+func nameOf(id string) string {
+	var maker, model string
+	for _, part := range strings.Split(id, ";") {
+		key, value, _ := strings.Cut(part, ":")
+		switch strings.ToUpper(strings.TrimSpace(key)) {
+		case "MFG", "MANUFACTURER":
+			maker = strings.TrimSpace(value)
+		case "MDL", "MODEL":
+			model = strings.TrimSpace(value)
+		}
+	}
+	if strings.HasPrefix(strings.ToLower(model), strings.ToLower(maker)) {
+		return model
+	}
+	return strings.TrimSpace(maker + " " + model)
+}

@@ -1,0 +1,129 @@
+package printer
+
+import (
+	"context"
+	"errors"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"okienko/internal/status/printerstate"
+)
+
+// spooler is a print queue of the operating system, which passes ESC/POS on unchanged.
+type spooler interface {
+	condition(ctx context.Context) (Condition, error)
+	submit(ctx context.Context, name string, data []byte) (job int, err error)
+	// finished reports whether a job has left the queue. It fails for one that was not printed.
+	finished(ctx context.Context, job int) (bool, error)
+	cancel(ctx context.Context, job int)
+	// waiting returns the names of the jobs in the queue, by their ids.
+	waiting(ctx context.Context) (map[int]string, error)
+}
+
+// spooled is a printer behind a spooler.
+type spooled struct {
+	name  string
+	model Model
+	queue spooler
+
+	printing sync.RWMutex // read-locked by each Print, so that its job is not taken for a stale one
+	clean    atomic.Bool  // the queue was seen without stale jobs, and no Print has failed since
+}
+
+// jobPrefix begins the names of this machine's jobs. Other kiosks may share the queue.
+func jobPrefix() string {
+	host, _ := os.Hostname()
+	return "Okienko " + host + ": "
+}
+
+// spoolTime is how long a job may stay in its queue.
+const spoolTime = 12 * time.Second
+
+// Print waits until the job has left the queue. Otherwise it cancels the job, so that the ticket
+// does not come out later for someone else.
+func (p *spooled) Print(ctx context.Context, job Job) error {
+	if job.Raster == nil {
+		return newError(p.name, "send", printerstate.Unknown, errors.New("the job has no ticket"))
+	}
+	limited, stop := context.WithTimeout(ctx, spoolTime)
+	defer stop()
+	p.cancelStale(limited)
+	if c, err := p.queue.condition(limited); !c.CanPrint() {
+		return newError(p.name, "ask", c, err)
+	}
+	p.printing.RLock()
+	defer p.printing.RUnlock()
+	err := p.deliver(limited, job)
+	if err != nil {
+		p.clean.Store(false) // the job may have outlived its cancellation
+	}
+	return err
+}
+
+func (p *spooled) deliver(ctx context.Context, job Job) error {
+	// Once sent, a job is seen through even if ctx ends: without its id it could not be cancelled.
+	regardless := context.WithoutCancel(ctx)
+	sending, stop := context.WithTimeout(regardless, dialTime)
+	defer stop()
+	id, err := p.queue.submit(sending, jobPrefix()+job.ID, slices.Concat(encode(job.Raster, p.model)...))
+	if err != nil {
+		return newError(p.name, "send", printerstate.NoAnswer, err)
+	}
+	if err = p.await(ctx, id); err == nil {
+		return nil
+	}
+	c := p.Condition(regardless)
+	after, stop := context.WithTimeout(regardless, dialTime)
+	defer stop()
+	p.queue.cancel(after, id)
+	if c.CanPrint() {
+		c = printerstate.Busy
+	}
+	failed := newError(p.name, "finish", c, err)
+	failed.Started = true
+	return failed
+}
+
+func (p *spooled) await(ctx context.Context, job int) error {
+	for {
+		if done, err := p.queue.finished(ctx, job); done || err != nil {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(pollTime):
+		}
+	}
+}
+
+// Condition returns what the spooler knows, which is often less than the printer could tell.
+func (p *spooled) Condition(ctx context.Context) Condition {
+	ctx, stop := context.WithTimeout(ctx, dialTime)
+	defer stop()
+	p.cancelStale(ctx)
+	c, _ := p.queue.condition(ctx)
+	return c
+}
+
+// cancelStale cancels this machine's jobs that nobody waits for, such as those of a kiosk that
+// crashed. A failure does not prevent printing: the next call tries again.
+func (p *spooled) cancelStale(ctx context.Context) {
+	if p.clean.Load() || !p.printing.TryLock() {
+		return
+	}
+	defer p.printing.Unlock()
+	jobs, err := p.queue.waiting(ctx)
+	clean := err == nil
+	for id, name := range jobs {
+		if strings.HasPrefix(name, jobPrefix()) {
+			p.queue.cancel(ctx, id)
+			clean = false
+		}
+	}
+	p.clean.Store(clean)
+}

@@ -1,0 +1,88 @@
+package printer_test
+
+import (
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"testing"
+
+	"golang.org/x/sys/unix"
+
+	"okienko/internal/devices/printer"
+	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/internal/status/printerstate"
+)
+
+// cable returns a device file, a raw terminal, that is relayed to the fake network printer.
+func cable(t *testing.T, fake *fakeprinter.Printer) string {
+	t.Helper()
+	return terminal(t, fake, true)
+}
+
+// terminal returns a pseudo-terminal that is relayed to the fake. Unless it is raw, it echoes and
+// translates line ends, as a serial port does before it is set up.
+func terminal(t *testing.T, fake *fakeprinter.Printer, isRaw bool) string {
+	t.Helper()
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	end, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
+	check(err)
+	raw, err := end.SyscallConn()
+	check(err)
+	var number int
+	check(raw.Control(func(fd uintptr) {
+		check(unix.IoctlSetPointerInt(int(fd), unix.TIOCSPTLCK, 0))
+		number, err = unix.IoctlGetInt(int(fd), unix.TIOCGPTN)
+		check(err)
+		mode, err := unix.IoctlGetTermios(int(fd), unix.TCGETS)
+		check(err)
+		if isRaw {
+			mode.Iflag, mode.Oflag, mode.Lflag = 0, 0, 0
+		}
+		check(unix.IoctlSetTermios(int(fd), unix.TCSETS, mode))
+	}))
+	path := fmt.Sprint("/dev/pts/", number)
+	held, err := os.OpenFile(path, os.O_RDWR|unix.O_NOCTTY, 0) // or the other end closes with the first job
+	check(err)
+	conn, err := net.Dial("tcp", fake.Addr())
+	check(err)
+	go io.Copy(conn, end)
+	go io.Copy(end, conn)
+	t.Cleanup(func() { conn.Close(); held.Close(); end.Close() })
+	return path
+}
+
+// Status queries and printing work as over the network.
+func TestAPrinterOnACable(t *testing.T) {
+	fake, _, ctx := start(t)
+	p, err := printer.Open("usb:" + cable(t, fake))
+	if err != nil {
+		t.Fatal(err)
+	}
+	fake.Set(fakeprinter.Status{PaperLow: true})
+	if got := p.Condition(ctx); got != printerstate.PaperLow {
+		t.Errorf("condition %s", got)
+	}
+	fake.Set(fakeprinter.Status{})
+	if err := p.Print(ctx, sample("A012")); err != nil {
+		t.Fatal(err)
+	}
+	if tickets, err := fake.Wait(ctx, 1); err != nil || len(fake.Complaints()) > 0 {
+		t.Errorf("%d tickets, %v, %q", len(tickets), err, fake.Complaints())
+	}
+	fake.Set(fakeprinter.Status{Silent: true})
+	if got := p.Condition(ctx); got != printerstate.Busy {
+		t.Errorf("condition %s of a printer that says nothing", got)
+	}
+}
+
+func TestAPulledCable(t *testing.T) {
+	_, _, ctx := start(t)
+	p := printer.NewUSB(t.TempDir() + "/lp0")
+	refused(t, p.Print(ctx, short()), printerstate.NoAnswer, false)
+}

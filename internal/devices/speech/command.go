@@ -1,0 +1,110 @@
+package speech
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"okienko/internal/sys/background"
+	"okienko/sounds"
+)
+
+// command is a synthesiser that reads text on its input and writes a WAV file to its output. Text
+// is never an argument, so it cannot be taken for an option.
+type command struct {
+	name, path string
+	voices     map[string][]string // by language, best first
+	args       func(voice string, rate int) []string
+}
+
+func (c command) Name() string { return c.name }
+
+func (c command) Render(ctx context.Context, s Sentence) (sound sounds.PCM, err error) {
+	err = errLanguage
+	for _, voice := range c.voices[s.Lang] {
+		if sound, err = c.run(ctx, voice, s); err == nil {
+			break
+		}
+	}
+	return sound, err
+}
+
+func (c command) run(ctx context.Context, voice string, s Sentence) (sounds.PCM, error) {
+	cmd := background.Command(ctx, c.path, c.args(voice, s.Rate)...)
+	var complaint bytes.Buffer
+	cmd.Stdin, cmd.Stderr = strings.NewReader(s.Text), &complaint
+	wav, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%w: %s", err, bytes.TrimSpace(complaint.Bytes()))
+	}
+	if len(wav) == 0 {
+		return nil, errUnreadable
+	}
+	return decodeWAV(wav)
+}
+
+// usualWordsPerMinute is a calm pace for people who rarely hear synthetic speech.
+const usualWordsPerMinute = 160
+
+func espeak() []Voice {
+	path, found := findProgram("espeak-ng")
+	if !found {
+		return nil
+	}
+	var data []string
+	if _, err := os.Stat(filepath.Join(filepath.Dir(path), "espeak-ng-data")); err == nil {
+		data = []string{"--path=" + filepath.Dir(path)}
+	}
+	return []Voice{command{
+		name: "espeak-ng", path: path, voices: map[string][]string{"pl": {"pl"}, "en": {"en-gb"}, "uk": {"uk"}},
+		args: func(voice string, rate int) []string {
+			return append([]string{"-v", voice, "-s", strconv.Itoa(usualWordsPerMinute * (100 + rate) / 100), "-b", "1", "--stdin", "--stdout"}, data...)
+		},
+	}}
+}
+
+// rhVoiceNames lists RHVoice's voices by language. They are checked in its folder, because it
+// replaces a missing one by a voice of any language.
+var rhVoiceNames = map[string][]string{
+	"pl": {"magda", "natan", "alicja", "cezary", "michal"},
+	"en": {"slt", "alan", "clb", "bdl"},
+	"uk": {"natalia", "anatol", "marianna", "volodymyr"},
+}
+
+func rhVoice() []Voice {
+	path, found := findProgram("RHVoice-test")
+	if !found {
+		return nil
+	}
+	if target, err := filepath.EvalSymlinks(path); err == nil { // /bin is a link, and there is no /share
+		path = target
+	}
+	installed := make(map[string][]string)
+	for lang, names := range rhVoiceNames {
+		for _, name := range names {
+			if _, err := os.Stat(filepath.Join(filepath.Dir(path), "../share/RHVoice/voices", name)); err == nil {
+				installed[lang] = append(installed[lang], name)
+			}
+		}
+	}
+	return []Voice{command{name: "rhvoice", path: path, voices: installed, args: func(voice string, rate int) []string {
+		return []string{"-p", voice, "-r", strconv.Itoa(100 + rate), "-o", "/dev/stdout"}
+	}}}
+}
+
+// findProgram looks beside this program, in a folder of its name there, and then on the path.
+func findProgram(name string) (path string, found bool) {
+	self, _ := os.Executable()
+	beside := filepath.Join(filepath.Dir(self), name)
+	for _, candidate := range []string{beside, filepath.Join(beside, name), name} {
+		if path, err := exec.LookPath(candidate); err == nil {
+			return path, true
+		}
+	}
+	return "", false
+}

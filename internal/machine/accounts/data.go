@@ -1,0 +1,65 @@
+package accounts
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"okienko/cluster/vault"
+	"okienko/internal/machine/config"
+	"okienko/internal/sys/logfile"
+)
+
+// Before the service, windows and member shared one data folder. What is not known to be a window's counts
+// as the member's, so that no secret stays behind.
+var (
+	ofWindows = []string{"desk", "manager", "admin", "kiosk", "hall", "members.json", "answers-failure.json", logfile.Folder, "supervisor.", "folder.lock", "."}
+	ofBoth    = []string{"identity", "incarnation.pem", "incarnation-heard.pem", "worked.json", "apart.json"}
+)
+
+func isOfWindows(name string) bool {
+	return slices.ContainsFunc(ofWindows, func(prefix string) bool { return strings.HasPrefix(name, prefix) })
+}
+
+// Where the files of an order lie in the service's folder for them.
+const (
+	DataFolder = "data"
+	OfficeFile = "office.yaml"
+)
+
+// MemberFiles returns what the service needs of an account's machine. No member may run meanwhile.
+func MemberFiles(m config.Machine) (Files, error) {
+	files := make(Files)
+	if _, err := os.Stat(m.Office); err == nil {
+		files[OfficeFile] = m.Office
+	}
+	return files, fs.WalkDir(os.DirFS(m.Data), ".", func(name string, e fs.DirEntry, err error) error {
+		switch {
+		case err != nil || name == ".":
+			return err
+		case isOfWindows(name) && e.IsDir():
+			return fs.SkipDir
+		case !isOfWindows(name) && !e.IsDir():
+			files[DataFolder+"/"+name] = filepath.Join(m.Data, filepath.FromSlash(name))
+		}
+		return nil
+	})
+}
+
+// eraseMember removes from an account's data folder what the service has taken over.
+func eraseMember(m config.Machine) error {
+	entries, err := os.ReadDir(m.Data)
+	err = errors.Join(err, vault.Erase(m.Data), os.RemoveAll(m.Data+".acknowledged"))
+	for _, e := range entries {
+		if !isOfWindows(e.Name()) && !slices.Contains(ofBoth, e.Name()) {
+			err = errors.Join(err, os.RemoveAll(filepath.Join(m.Data, e.Name())))
+		}
+	}
+	if m.Office == filepath.Join(filepath.Dir(m.Data), OfficeFile) { // nobody should edit it in vain
+		_ = os.Rename(m.Office, m.Office+".moved")
+	}
+	return err
+}

@@ -1,0 +1,224 @@
+package accounts
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"crypto/rand"
+	"crypto/subtle"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math/big"
+	"net"
+	"sync"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+)
+
+// Door is where the service takes orders: a port on loopback, since that is the same on every system. The
+// token lets in those who can read the offer. The certificate keeps a recovery key from whoever has taken
+// the port of a stopped service.
+type Door struct {
+	Address     string `json:"address"`
+	Token       string `json:"token"`
+	Certificate []byte `json:"certificate"`
+}
+
+// An exchange is lines of JSON: a request, a reply that asks for the files, these as a tar stream, replies
+// with output, and one that ends it.
+type request struct {
+	Token string `json:"token"`
+	Order Order  `json:"order"`
+}
+
+type reply struct {
+	Files  bool     `json:"files,omitempty"`
+	Line   string   `json:"line,omitempty"`
+	Done   bool     `json:"done,omitempty"`
+	Failed *Failure `json:"failed,omitempty"`
+}
+
+const (
+	maxLine = 64 << 10
+	knockIn = 10 * time.Second // to connect and send the request
+)
+
+// Failure is an order that the service has refused or could not carry out.
+type Failure struct {
+	Complaint string `json:"complaint"`
+	Code      int    `json:"code"` // as the member program would exit
+}
+
+func (f *Failure) Error() string { return f.Complaint }
+
+// ErrNoService means that the service does not answer.
+var ErrNoService = errors.New("the computer's service does not answer; start it, or restart the computer")
+
+func readLine(r *bufio.Reader, v any) error {
+	line, err := r.ReadSlice('\n')
+	if err != nil {
+		return err
+	}
+	return json.Unmarshal(line, v)
+}
+
+// Ask has the service carry out an order, and calls said, unless nil, for each line of its output.
+func (f Folder) Ask(ctx context.Context, o Order, files Files, said func(line string)) error {
+	offer, _ := f.Offer()
+	dialer := tls.Dialer{NetDialer: &net.Dialer{Timeout: knockIn}, Config: &tls.Config{
+		MinVersion: tls.VersionTLS13, InsecureSkipVerify: true, // the offer names the very certificate
+		VerifyConnection: func(c tls.ConnectionState) error {
+			if !bytes.Equal(c.PeerCertificates[0].Raw, offer.Door.Certificate) {
+				return errors.New("another program has its port")
+			}
+			return nil
+		},
+	}}
+	conn, err := dialer.DialContext(ctx, "tcp", offer.Door.Address)
+	if err != nil {
+		return errors.Join(ErrNoService, err)
+	}
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { conn.Close() })()
+	err = json.NewEncoder(conn).Encode(request{offer.Door.Token, o})
+	for in := bufio.NewReaderSize(conn, maxLine); err == nil; {
+		var r reply
+		switch err = readLine(in, &r); {
+		case err != nil:
+		case r.Failed != nil:
+			return r.Failed
+		case r.Done:
+			return nil
+		case r.Files:
+			if err := files.send(conn); err != nil {
+				return err
+			}
+		case said != nil:
+			said(r.Line)
+		}
+	}
+	return errors.Join(ErrNoService, err)
+}
+
+// Await waits a moment until the service answers. At boot it starts at the same time as its caller.
+func (f Folder) Await(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, knockIn)
+	defer cancel()
+	for {
+		if err := f.Ask(ctx, Order{Do: Settle}, nil, nil); err == nil || ctx.Err() != nil {
+			return err
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+}
+
+// Took reports whether the service has taken over an account's machine, whose folder must then run no member.
+func (f Folder) Took(ctx context.Context, m config.Machine) bool {
+	own, err := joining.Folder(m.Identity).Papers()
+	if _, some := f.Offer(); !some || err != nil {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, knockIn)
+	defer cancel()
+	_ = f.Ask(ctx, Order{Do: Settle}, nil, nil) // a service that does not answer decides nothing
+	o, _ := f.Offer()
+	return o.succeeds(own)
+}
+
+// Call is one order at the service.
+type Call struct {
+	Order Order
+
+	in  *bufio.Reader
+	mu  sync.Mutex // guards out
+	out *json.Encoder
+}
+
+// Say sends a line of output.
+func (c *Call) Say(line string) { c.reply(reply{Line: line}) }
+
+func (c *Call) reply(r reply) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	_ = c.out.Encode(r) // the window has gone
+}
+
+// Receive replaces dir by the order's files. The returned context ends when the sender goes.
+func (c *Call) Receive(ctx context.Context, dir string) (context.Context, error) {
+	c.reply(reply{Files: true})
+	if err := receive(c.in, dir); err != nil {
+		return ctx, fmt.Errorf("store the files in %s: %w", dir, err)
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	go func() {
+		defer cancel()
+		_, _ = io.Copy(io.Discard, c.in)
+	}()
+	return ctx, nil
+}
+
+// Listener is the service's side of the Door.
+type Listener struct {
+	Door Door
+	port net.Listener
+}
+
+// Listen opens a door.
+func Listen() (*Listener, error) {
+	public, key, err := ed25519.GenerateKey(nil)
+	if err != nil {
+		return nil, err
+	}
+	template := &x509.Certificate{SerialNumber: big.NewInt(1)}
+	certificate, err := x509.CreateCertificate(rand.Reader, template, template, public, key)
+	if err != nil {
+		return nil, err
+	}
+	port, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{
+		MinVersion: tls.VersionTLS13, Certificates: []tls.Certificate{{Certificate: [][]byte{certificate}, PrivateKey: key}},
+	})
+	if err != nil {
+		return nil, fmt.Errorf("listen for the computer's windows: %w", err)
+	}
+	return &Listener{Door{port.Addr().String(), rand.Text(), certificate}, port}, nil
+}
+
+// Serve carries out orders until ctx is done, and waits for those under way.
+func (l *Listener) Serve(ctx context.Context, do func(context.Context, *Call) *Failure) {
+	var calls sync.WaitGroup
+	defer calls.Wait()
+	context.AfterFunc(ctx, func() { l.port.Close() })
+	for {
+		conn, err := l.port.Accept()
+		switch {
+		case errors.Is(err, net.ErrClosed):
+			return
+		case err != nil:
+			time.Sleep(50 * time.Millisecond) // out of descriptors
+		default:
+			calls.Go(func() { l.answer(ctx, conn, do) })
+		}
+	}
+}
+
+func (l *Listener) answer(ctx context.Context, conn net.Conn, do func(context.Context, *Call) *Failure) {
+	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { conn.Close() })()
+	call := &Call{in: bufio.NewReaderSize(conn, maxLine), out: json.NewEncoder(conn)}
+	var r request
+	_ = conn.SetDeadline(time.Now().Add(knockIn))
+	if readLine(call.in, &r) != nil || subtle.ConstantTimeCompare([]byte(r.Token), []byte(l.Door.Token)) != 1 {
+		return
+	}
+	_ = conn.SetDeadline(time.Time{})
+	call.Order = r.Order
+	failed := do(ctx, call)
+	call.reply(reply{Done: failed == nil, Failed: failed})
+}

@@ -1,0 +1,164 @@
+package accounts
+
+import (
+	"crypto"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"reflect"
+	"sync"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/cluster/vault"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+)
+
+// Of returns the folder of the service that stands behind a machine file.
+func Of(file string) Folder { return Folder(machinefile.Accounts(file)) }
+
+// Serves reports whether the service acts for an account: unless that has a machine of its own, as from
+// before the service.
+func (f Folder) Serves(m config.Machine) bool {
+	if _, some := f.Offer(); !some || !m.Joins {
+		return false
+	}
+	folder := joining.Folder(m.Identity)
+	_, borrowed := identity.Borrowed(m.Data)
+	_, noFounding := os.Stat(folder.Unfinished())
+	return borrowed || folder.Removed() || !joining.Belongs(m.Data) && noFounding != nil
+}
+
+var following sync.Mutex
+
+// Follow makes an account's machine the offered one, if the service acts for the account or has taken its
+// machine over. It resumes after a power cut.
+func (f Folder) Follow(m config.Machine) error {
+	following.Lock()
+	defer following.Unlock()
+	o, some := f.Offer()
+	if !some || !m.Joins || o.Papers.Machine == "" {
+		return nil
+	}
+	folder := joining.Folder(m.Identity)
+	own, _ := folder.Papers() // it may have none
+	_, borrowed := identity.Borrowed(m.Data)
+	var err error
+	switch same := own.Machine == o.Papers.Machine; {
+	case same && !borrowed && !o.succeeds(own): // another account has only given the service its name
+	case same && o.Removed && !folder.Removed():
+		err = folder.SaveRemoval(joining.ReasonRemoved)
+	case o.Keys == nil, same && folder.Removed():
+	case same && borrowed:
+		err = o.refresh(m)
+	case same:
+		if err = eraseMember(m); err == nil {
+			err = o.adopt(m)
+		}
+	case f.Serves(m):
+		err = o.begin(m)
+	}
+	if err != nil {
+		return fmt.Errorf("take over the computer's machine from %s: %w", f, err)
+	}
+	return nil
+}
+
+// succeeds reports whether the service has got the machine of these credentials from the holder of its key.
+func (o Offer) succeeds(own joining.Papers) bool {
+	return o.Papers.Machine == own.Machine && o.Keys != nil && o.Keys.Succeed(o.Papers, own)
+}
+
+// begin gives an account a machine that is new to it.
+func (o Offer) begin(m config.Machine) error {
+	if joining.Belongs(m.Data) {
+		kept, err := joining.SetAside(m.Data, time.Now())
+		if err == nil {
+			err = vault.Erase(kept) // nothing would erase residents' contact data there
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if file := machinefile.In(filepath.Dir(m.Data)); o.Settings != "" && machinefile.DataBeside(file) == m.Data {
+		if err := machinefile.Write(file, o.Settings); err != nil {
+			return err
+		}
+	}
+	return o.adopt(m)
+}
+
+func (o Offer) adopt(m config.Machine) error {
+	if err := identity.MarkBorrowed(m.Data, o.Listen); err != nil {
+		return err
+	}
+	if known, err := joining.ParseIncarnation(o.Incarnation); err == nil && len(o.Incarnation) > 0 {
+		if err := joining.Hear(m.Data, known); err != nil {
+			return err
+		}
+	}
+	return joining.Folder(m.Identity).Adopt(*o.Keys, o.Papers)
+}
+
+// refresh updates a copy of the offer.
+func (o Offer) refresh(m config.Machine) error {
+	keys, _ := joining.Folder(m.Identity).KeyFiles() // what is missing is written anew
+	if listen, _ := identity.Borrowed(m.Data); listen != o.Listen || !keys.Equal(*o.Keys) {
+		return o.adopt(m)
+	}
+	return o.KeepPapers(m)
+}
+
+// KeepPapers stores newer credentials in a copy of the offer. A machine that keeps no log renews them
+// under each account, so there the account's may be the newer.
+func (o Offer) KeepPapers(m config.Machine) error {
+	folder := joining.Folder(m.Identity)
+	own, err := folder.Papers()
+	if err != nil || reflect.DeepEqual(own, o.Papers) || !o.Papers.Keeps && !newer(o.Papers, own) {
+		return err
+	}
+	return folder.Keep(o.Papers)
+}
+
+// Lags reports whether an account that began with this offer might not find the office, as the credentials
+// of a machine without a member show that another account has kept up.
+func (o Offer) Lags(own joining.Papers) bool {
+	offered := make(map[string]bool)
+	for _, m := range o.Papers.Members {
+		offered[m.Machine] = true
+	}
+	lags := newer(own, o.Papers)
+	for _, m := range own.Members {
+		lags = lags || !offered[m.Machine]
+	}
+	return lags && !own.Keeps
+}
+
+func newer(p, than joining.Papers) bool {
+	a, errA := p.Leaf()
+	b, errB := than.Leaf()
+	return errors.Join(errA, errB) == nil && a.NotBefore.After(b.NotBefore)
+}
+
+// SameKeys reports whether two offers lend the same keys, or both none.
+func (o Offer) SameKeys(other Offer) bool {
+	if o.Keys == nil || other.Keys == nil {
+		return o.Keys == other.Keys
+	}
+	return o.Keys.Equal(*other.Keys)
+}
+
+// Lends reports whether the offered key is the given private key.
+func (o Offer) Lends(key crypto.PrivateKey) bool {
+	block, _ := pem.Decode(o.Keys.Machine)
+	if block == nil {
+		return false
+	}
+	offered, err := x509.ParseECPrivateKey(block.Bytes)
+	return err == nil && offered.Equal(key)
+}

@@ -1,0 +1,91 @@
+package accounts
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/durable"
+)
+
+// Folder is where the service tells the accounts about the machine. "" means that there is no service.
+type Folder string
+
+const offerFile = "offer.json"
+
+// Offer is what the service tells.
+type Offer struct {
+	Door Door `json:"door"`
+
+	Keys        *joining.KeyFiles `json:"keys,omitempty"` // nil unless the machine belongs to an office
+	Papers      joining.Papers    `json:"papers,omitzero"`
+	Listen      string            `json:"listen,omitempty"`      // of its member
+	Incarnation []byte            `json:"incarnation,omitempty"` // the proof of the newest that it knows
+	Settings    string            `json:"settings,omitempty"`    // of the answer file with which it joined
+	Trouble     feed.Trouble      `json:"trouble,omitempty"`     // why its member last ended
+
+	Holds   bool            `json:"holds,omitempty"`   // the service has the data of an office
+	Removed bool            `json:"removed,omitempty"` // which has removed the machine
+	Answers config.Mistakes `json:"answers,omitempty"` // why it has not joined with the answer file
+}
+
+// OfferOf returns the offer of the service's machine. The keys of one that keeps no log are only a
+// window's anyway. A member lends its own only while they are open.
+func OfferOf(m config.Machine) (Offer, error) {
+	folder := joining.Folder(m.Identity)
+	o := Offer{Holds: joining.Belongs(m.Data), Removed: folder.Removed(), Listen: m.Listen}
+	if !folder.Joined() {
+		return o, nil
+	}
+	var err error
+	if o.Papers, err = folder.Papers(); err != nil || o.Removed {
+		return o, err
+	}
+	if o.Trouble = feed.Trouble(folder.RemovalReason()); o.Trouble == feed.NoTrouble {
+		o.Trouble = supervisor.LastTrouble(m.Data)
+	}
+	if known, err := joining.Known(m.Data); err == nil && !known.First() { // else the member reports it
+		o.Incarnation = known.Proof()
+	}
+	keys, open := folder.OpenKeys()
+	switch {
+	case !o.Papers.Keeps:
+		keys, err = folder.KeyFiles()
+	case !open:
+		keys, err = folder.KeysForWindows(o.Papers)
+	}
+	if err != nil {
+		return o, fmt.Errorf("the keys in %s: %w", folder, err)
+	}
+	o.Keys = &keys
+	return o, nil
+}
+
+// Publish replaces the offer, if it has changed.
+func (f Folder) Publish(o Offer) error {
+	path := filepath.Join(string(f), offerFile)
+	text, err := json.Marshal(o)
+	if before, _ := durable.ReadFile(path); err == nil && string(before) != string(text) {
+		err = durable.WriteFile(path, text, 0o644)
+	}
+	if err != nil {
+		return fmt.Errorf("tell the computer's accounts of the machine: %w", err)
+	}
+	return nil
+}
+
+// Offer reads the offer. There is none if the service has never run, or this account is shut out.
+func (f Folder) Offer() (o Offer, some bool) {
+	if f == "" {
+		return o, false
+	}
+	text, err := durable.ReadFile(filepath.Join(string(f), offerFile))
+	if err != nil || json.Unmarshal(text, &o) != nil {
+		return Offer{}, false
+	}
+	return o, true
+}

@@ -1,0 +1,99 @@
+package accounts
+
+import (
+	"strings"
+
+	"okienko/internal/machine/config"
+)
+
+// What a window can order. The first four are subcommands of the member program.
+const (
+	Join    = "join"
+	Found   = "new"
+	Admit   = "admit"
+	Restore = "restore"
+
+	Resume = "resume" // tell the name of an unfinished office, and a new recovery key for it
+	Finish = "finish" // its recovery key is on paper
+	Rejoin = "rejoin" // join under new keys, and only then leave the office that does not answer
+	Renew  = "renew"  // fetch new credentials for a machine that keeps no log
+	Move   = "move"   // take over the account's machine
+	Settle = "settle" // answer once no move can succeed any more whose sender has gone
+
+	ListBackups = "list-backups" // tell the paths of the machine's own backups
+	ReadBackup  = "read-backup"  // send one of them
+
+	StopCopy = "stop-copy" // stop the member of a restored copy that stands apart
+	Start    = "start"     // run it again, because a window has opened
+)
+
+// Order is what a window wants done to its machine. It names no file of the service but a listed backup.
+type Order struct {
+	Do       string   `json:"do"`
+	Code     string   `json:"code,omitempty"` // a short code, or an invitation
+	At       []string `json:"at,omitempty"`
+	Name     string   `json:"name,omitempty"`   // of the machine
+	Office   string   `json:"office,omitempty"` // the name of a new one
+	Key      string   `json:"key,omitempty"`    // the recovery key
+	Backup   string   `json:"backup,omitempty"` // one that ListBackups tells, instead of a file that is sent
+	SetAside bool     `json:"set_aside,omitempty"`
+	Empty    bool     `json:"empty,omitempty"`  // found without an office file
+	Anyway   bool     `json:"anyway,omitempty"` // restore or rescue in spite of the remains; rejoin any office
+
+	Settings Settings `json:"settings,omitzero"`
+}
+
+// Settings are those of an account's machine file that concern the member.
+type Settings struct {
+	Listen       string `json:"listen,omitempty"`
+	Backup       string `json:"backup,omitempty"`
+	Metrics      string `json:"metrics,omitempty"`
+	LocalSources bool   `json:"local_sources,omitempty"`
+}
+
+// SettingsOf returns those that m sets.
+func SettingsOf(m config.Machine) Settings {
+	s := Settings{Backup: m.Backup, Metrics: m.Metrics, LocalSources: m.LocalSources}
+	if m.Listen != config.UsualListen {
+		s.Listen = m.Listen
+	}
+	return s
+}
+
+// BackupFile is the name of the backup among the files of a Restore.
+const BackupFile = "backup"
+
+// IsInvitation reports whether Code is a full invitation rather than a short code.
+func (o Order) IsInvitation() bool { return strings.Contains(o.Code, ":") }
+
+// Args returns the subcommand that carries out the order, without the machine file, or nil if there is none.
+// Key goes to its standard input, because other programs can see arguments.
+func (o Order) Args(backup string) []string {
+	args := []string{o.Do}
+	flag := func(name string, set bool) {
+		if set {
+			args = append(args, name)
+		}
+	}
+	switch at := strings.Join(o.At, ","); o.Do {
+	case Join:
+		flag("-invitation="+o.Code, o.IsInvitation())
+		flag("-code="+o.Code, !o.IsInvitation())
+		flag("-at="+at, at != "")
+	case Found:
+		args = append(args, "-anyway", "-name", o.Name, "-unproven", o.Office)
+		flag("-empty", o.Empty)
+	case Admit:
+		args = append(args, "-key", "-", "-name", o.Name, "-at", at)
+		flag("-rescue", o.Anyway)
+	case Restore:
+		args = append(args, "-from", backup, "-key", "-", "-name", o.Name)
+		flag("-anyway", o.Anyway)
+		flag("-stage", o.SetAside)
+		return args
+	default:
+		return nil
+	}
+	flag("-set-aside", o.SetAside)
+	return args
+}

@@ -1,0 +1,99 @@
+package config
+
+import (
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+)
+
+// Answers holds the input for joining an office, read from a file on machines that are set up
+// without a screen.
+type Answers struct {
+	Invitation string   // the text that the inviting machine shows
+	Code       string   // or the short code
+	At         []string // host:port of the inviting machine
+	SetAside   bool     // quarantine another office's data found on this machine
+	Name       string   // what to call this machine in a roll-out; if empty, its host name
+	Settings   string   // the keys that belong in the machine file, as YAML
+}
+
+// ReadAnswers reads a file of answers. The error, if any, is of the type Mistakes.
+func ReadAnswers(path string) (Answers, error) {
+	text, err := load(path)
+	if err != nil {
+		return Answers{}, err
+	}
+	return readAnswers(path, text)
+}
+
+func readAnswers(file string, text []byte) (Answers, error) {
+	var a Answers
+	r := read(file, text, func(v value) {
+		settings := machineSettings(&Machine{})
+		v.fields(append([]field{
+			into("invitation", &a.Invitation, value.text),
+			into("code", &a.Code, value.text),
+			into("at", &a.At, addresses),
+			into("set_aside", &a.SetAside, value.yes),
+			into("name", &a.Name, machineName),
+		}, settings...)...)
+		if len(v.mistakes) == 0 {
+			a.Settings = v.only(settings)
+		}
+		if (a.Invitation == "") == (a.Code == "") && !v.unusable("invitation") && !v.unusable("code") {
+			v.report(v.node, phrase.T("mistake.one_answer"))
+		}
+	})
+	if err := r.mistakes.err(); err != nil {
+		return Answers{}, err
+	}
+	return a, nil
+}
+
+// WriteAnswers returns the answer file for a roll-out.
+func WriteAnswers(a Answers) string {
+	text := "invitation: " + strconv.Quote(a.Invitation) + "\n"
+	if len(a.At) > 0 {
+		text += "at:\n"
+	}
+	for _, address := range a.At {
+		text += "  - " + strconv.Quote(address) + "\n"
+	}
+	return text + a.Settings
+}
+
+// only returns the given keys of a mapping as YAML.
+func (v value) only(keys []field) string {
+	var text strings.Builder
+	for key, val := range v.pairs() {
+		if find(keys, key.Value) != nil {
+			bare := &yaml.Node{Kind: yaml.ScalarNode, Value: key.Value}                                  // without its comments
+			one, _ := yaml.Marshal(&yaml.Node{Kind: yaml.MappingNode, Content: []*yaml.Node{bare, val}}) // it was just parsed
+			text.Write(one)
+		}
+	}
+	return text.String()
+}
+
+// machineName refuses a name that the office would, which counts bytes.
+func machineName(v value) string {
+	const most = 50
+	name := v.text()
+	if utf8.RuneCountInString(name) > most || len(name) > 2*most {
+		v.bad(phrase.T("problem.too_long", "To", strconv.Itoa(most)))
+	}
+	return name
+}
+
+// addresses parses a list of "host:port".
+func addresses(v value) []string {
+	var all []string
+	for _, item := range v.items() {
+		all = append(all, reachable(item))
+	}
+	return all
+}

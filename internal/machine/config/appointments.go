@@ -1,0 +1,119 @@
+package config
+
+import (
+	"slices"
+	"strconv"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+func offers(v value) []plan.Offer {
+	return each(v, func(e named) plan.Offer {
+		o := plan.Offer{ID: newID[plan.OfferID](e.id)}
+		e.body.fields(offerKeys(&o)...)
+		return o
+	})
+}
+
+// offerWeek parses the hours of an offer. If a day is unreadable, they are not also reported as missing.
+func offerWeek(v value) calendar.Week {
+	w := week(v)
+	if v.anySpoilt(days(&w)) {
+		v.invalid[v.path] = true
+	}
+	return w
+}
+
+// absences parses a list of absences. One without a last day lasts a day.
+func absences(v value) (all []plan.Absence) {
+	for _, item := range v.items() {
+		var a plan.Absence
+		item.fields(absenceKeys(&a)...)
+		if a.To.IsZero() {
+			a.To = a.From
+		}
+		all = append(all, a)
+	}
+	return all
+}
+
+// date parses a single date.
+func date(v value) calendar.Date {
+	days := dates(v)
+	if len(days) > 1 {
+		v.bad(written(v.node.Value), phrase.T("mistake.want_date"), like("2026-11-23"))
+	}
+	if len(days) != 1 {
+		return calendar.Date{}
+	}
+	return days[0]
+}
+
+// desksByNumber replaces the desk numbers in offers and absences with identifiers. A file may use
+// either.
+func desksByNumber(p *plan.Plan) {
+	resolve := func(id *plan.DeskID) {
+		i := slices.IndexFunc(p.Desks, func(d plan.Desk) bool { return strconv.Itoa(d.Number) == string(*id) })
+		if _, known := p.Desk(*id); !known && i >= 0 {
+			*id = p.Desks[i].ID
+		}
+	}
+	for _, o := range p.Appointments {
+		for i := range o.Desks {
+			resolve(&o.Desks[i])
+		}
+	}
+	for i := range p.Absences {
+		resolve(&p.Absences[i].Desk)
+	}
+}
+
+// deskNumber returns the number by which a file refers to a desk, or its identifier if the number
+// would be taken for that of another desk.
+func deskNumber(p *plan.Plan, id plan.DeskID) plan.DeskID {
+	d, known := p.Desk(id)
+	number := plan.DeskID(strconv.Itoa(d.Number))
+	if _, taken := p.Desk(number); taken || !known {
+		return id
+	}
+	return number
+}
+
+// deskNode writes a desk's number without quotes.
+func deskNode(id plan.DeskID) *yaml.Node {
+	if n, _ := strconv.Atoi(string(id)); n > 0 && strconv.Itoa(n) == string(id) {
+		return number(n)
+	}
+	return idNode(id)
+}
+
+func desksInLine(ids []plan.DeskID) *yaml.Node {
+	n := list(ids, deskNode)
+	if n != nil {
+		n.Style = yaml.FlowStyle
+	}
+	return n
+}
+
+func offersNode(p *plan.Plan) *yaml.Node {
+	b := mapping()
+	for _, o := range p.Appointments {
+		o.Desks = slices.Clone(o.Desks)
+		for i, id := range o.Desks {
+			o.Desks[i] = deskNumber(p, id)
+		}
+		b.put(string(o.ID), mappingOf(offerKeys(&o)).node)
+	}
+	return b.some()
+}
+
+func absencesNode(p *plan.Plan) *yaml.Node {
+	return list(p.Absences, func(a plan.Absence) *yaml.Node {
+		a.Desk = deskNumber(p, a.Desk)
+		return mappingOf(absenceKeys(&a)).short()
+	})
+}

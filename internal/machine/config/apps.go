@@ -1,0 +1,183 @@
+package config
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// Kiosk holds the settings of a machine where residents take tickets. Reach and legibility are
+// computed from the physical sizes given here, because screens often misreport theirs.
+type Kiosk struct {
+	ID              plan.KioskID // in the plan; defaults to the machine's id
+	Printer         Printer      // if zero, the kiosk asks on screen
+	Head            int          // width of the paper in mm: 80 or 58
+	DiagonalInch    float64      // of the screen
+	Orientation     string       // Portrait or Landscape
+	MountBottomMM   int          // from the floor to the screen's lower edge
+	ViewingDistance int          // mm from the eyes to the screen
+
+	PrinterModel string // a name that package printer knows, or a file
+	RollMetres   int    // length of a new roll; 0 if unknown
+	Headphones   string // part of the name of the sound card with their socket
+	SignFilms    string // folder of films in sign language
+	Monitor      int    // counted from the left; 0 lets staff choose
+}
+
+// Desk is the settings of a clerk's machine.
+type Desk struct {
+	Number   int   // desk offered at sign-in; 0 lets the clerk choose
+	Contrast *bool // nil leaves it as chosen at the first start
+}
+
+// Hall is the settings of a machine that shows calls.
+type Hall struct {
+	Hall            plan.HallID // whose calls it shows; if empty, the display asks on screen
+	Display         string      // name shown to staff; defaults to the machine's id
+	DiagonalInch    float64     // of the screen
+	ViewingDistance int         // mm from the farthest seat to the screen
+	Contrast        bool        // black, white and yellow instead of the usual colours
+	Layout          string      // one of the layouts below
+	Desk            int         // number of the desk that an OverDesk display hangs over
+	Monitor         int         // counted from the left; 0 lets staff choose
+	Unit            plan.UnitID // whose information it shows; if empty, the office's
+}
+
+// Layouts of a hall's display.
+const (
+	WholeHall   = "hall"        // the newest call, those before it, and the queues
+	OneNumber   = "window"      // one large number, department by department
+	OverDesk    = "desk"        // what happens at one desk
+	NextTen     = "overflow"    // the newest call, and who comes next
+	Mixed       = "mixed"       // the whole hall, and information beside it
+	Information = "information" // information alone; it needs no hall
+)
+
+// Orientations of a kiosk's screen.
+const (
+	Portrait  = "portrait"
+	Landscape = "landscape"
+)
+
+// Printer is where tickets are printed.
+type Printer struct {
+	Kind   PrinterKind
+	Target string // a folder, host:port, a device or a queue; empty for None
+}
+
+// PrinterKind is how a printer is reached.
+type PrinterKind string
+
+// The kinds of printers.
+const (
+	Folder  PrinterKind = "folder"  // saves each ticket as an image, for trials
+	TCP     PrinterKind = "tcp"     // a network printer
+	USB     PrinterKind = "usb"     // a locally attached printer
+	Serial  PrinterKind = "serial"  // on a serial port
+	CUPS    PrinterKind = "cups"    // a raw queue of CUPS
+	Spooler PrinterKind = "windows" // a printer of the Windows spooler
+	None    PrinterKind = "none"    // numbers are only shown on screen
+)
+
+// usualKiosk and usualHall return the default settings.
+func usualKiosk() *Kiosk {
+	return &Kiosk{Head: 80, DiagonalInch: 21.5, Orientation: Portrait, MountBottomMM: 800, ViewingDistance: 600}
+}
+
+func usualHall() *Hall { return &Hall{DiagonalInch: 43, ViewingDistance: 5000, Layout: WholeHall} }
+
+func kiosk(v value) *Kiosk {
+	k := usualKiosk()
+	v.fields(
+		into("id", &k.ID, ref[plan.KioskID]),
+		into("printer", &k.Printer, printer),
+		into("head", &k.Head, head),
+		into("diagonal_inch", &k.DiagonalInch, inches),
+		into("orientation", &k.Orientation, orientation),
+		into("mount_bottom_mm", &k.MountBottomMM, within(0, 2000)),
+		into("viewing_distance_mm", &k.ViewingDistance, within(200, 3000)),
+		into("printer_model", &k.PrinterModel, value.text),
+		into("roll_m", &k.RollMetres, within(5, 1000)),
+		into("headphones", &k.Headphones, deviceName),
+		into("sign_films", &k.SignFilms, path),
+		into("monitor", &k.Monitor, monitor),
+	)
+	return k
+}
+
+func desk(v value) *Desk {
+	d := &Desk{}
+	v.fields(into("number", &d.Number, within(1, 999)), into("contrast", &d.Contrast, func(v value) *bool { yes := v.yes(); return &yes }))
+	return d
+}
+
+func hall(v value) *Hall {
+	h := usualHall()
+	v.fields(
+		into("hall", &h.Hall, ref[plan.HallID]),
+		into("display", &h.Display, value.text),
+		into("diagonal_inch", &h.DiagonalInch, inches),
+		into("viewing_distance_mm", &h.ViewingDistance, within(500, 30000)),
+		into("contrast", &h.Contrast, value.yes),
+		into("layout", &h.Layout, layout),
+		into("unit", &h.Unit, ref[plan.UnitID]),
+		into("desk", &h.Desk, within(1, 999)),
+		into("monitor", &h.Monitor, monitor),
+	)
+	return h
+}
+
+// printer reads "KIND:TARGET" or "none".
+func printer(v value) Printer {
+	s := v.text()
+	if s == "" {
+		return Printer{}
+	}
+	kind, target, _ := strings.Cut(s, ":")
+	p := Printer{PrinterKind(kind), strings.TrimSpace(target)}
+	switch {
+	case s == string(None), slices.Contains([]PrinterKind{USB, Serial, CUPS, Spooler}, p.Kind) && p.Target != "":
+	case p.Kind == Folder && p.Target != "":
+		v.wholePath(p.Target)
+	case p.Kind == TCP:
+		n := *v.node
+		n.Value = p.Target
+		address(value{v.reader, v.path, &n})
+	default:
+		v.bad(written(s), phrase.T("mistake.want_printer"), like("tcp:10.0.0.9:9100"))
+	}
+	return p
+}
+
+// deviceName has plain spaces, even if it was copied from a web page.
+func deviceName(v value) string { return strings.ReplaceAll(v.text(), "\u00a0", " ") }
+
+func head(v value) int {
+	mm, _ := strconv.Atoi(v.oneOf("80", "58"))
+	return mm
+}
+
+func monitor(v value) int { return within(1, 16)(v) }
+
+func layout(v value) string {
+	return v.oneOf(WholeHall, OneNumber, OverDesk, NextTen, Mixed, Information)
+}
+
+func orientation(v value) string { return v.oneOf(Portrait, Landscape) }
+
+// inches parses a screen diagonal such as 21.5.
+func inches(v value) float64 {
+	s := v.text()
+	if s == "" {
+		return 0
+	}
+	f, err := strconv.ParseFloat(s, 64)
+	if err != nil || math.IsNaN(f) || f < 5 || f > 150 {
+		v.bad(written(s), outOfRange("5", "150"), like("21.5"))
+	}
+	return f
+}

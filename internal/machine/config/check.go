@@ -1,0 +1,76 @@
+package config
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// check reports the problems found by plan.Check at their lines in the file. It omits those caused
+// by unreadable values, which are already reported.
+func (r *reader) check(p *plan.Plan) {
+	wrongDesks := false // then their services may be missing too
+	for _, problem := range append(p.Check(), p.TooLong()...) {
+		wrongDesks = wrongDesks || strings.HasPrefix(problem.Path, "desks") || strings.HasPrefix(problem.Path, "services")
+		if problem.Fault == plan.NotAtDesks && wrongDesks {
+			continue
+		}
+		if !r.unusable(problem.Path) && !r.invalid[listFor(problem.Path)] {
+			r.report(r.place(problem.Path), r.explain(problem)...)
+		}
+	}
+}
+
+// explain describes a problem in the same words as the forms, plus hints for editing a file: the
+// key to add, the allowed names and the conflicting line.
+func (r *reader) explain(p plan.Problem) (says []phrase.Text) {
+	if p.From == plan.None { // a file says that in a word
+		p.From = 1
+	}
+	what := phrase.T("problem."+string(p.Fault), "From", strconv.Itoa(p.From), "To", strconv.Itoa(p.To))
+	if p.Fault == plan.TooLongText {
+		return []phrase.Text{what}
+	}
+	stands, here := r.places[p.Path]
+	if here && stands.Value != "" {
+		says = append(says, written(stands.Value))
+	}
+	says = append(says, what)
+	if !here {
+		says = append(says, addKey(p.Path[strings.LastIndex(p.Path, ".")+1:]))
+	}
+	if first, ok := r.places[p.First]; ok && p.First != "" {
+		says = append(says, phrase.T("mistake.see_line", "Line", strconv.Itoa(first.Line)))
+	}
+	switch {
+	case p.Fault == plan.Unknown && here:
+		says = append(says, allowed(stands.Value, p.Allowed)...)
+	case p.Fault == plan.Missing && p.Allowed != nil:
+		says = append(says, allowed("", p.Allowed)...)
+	case p.Fault == plan.Missing && p.Path == "status_address":
+		says = append(says, phrase.T("problem.not_address"))
+	}
+	return says
+}
+
+// listFor returns the section of the file that defines the item path refers to, or "".
+func listFor(path string) string {
+	path = strings.TrimRight(path, "[]0123456789")
+	switch list := path[strings.LastIndex(path, ".")+1:]; list {
+	case "site", "department", "service", "desk":
+		return list + "s"
+	case "series", "services", "halls", "desks":
+		return list
+	}
+	return ""
+}
+
+func names[T any](list []T, name func(T) string) []string {
+	all := make([]string, len(list))
+	for i, v := range list {
+		all[i] = name(v)
+	}
+	return all
+}

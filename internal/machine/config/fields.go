@@ -1,0 +1,148 @@
+package config
+
+import (
+	"fmt"
+	"iter"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+)
+
+// A field is an allowed key of a mapping and the handler for its value.
+type field struct {
+	name string
+	take func(value)
+	node func() *yaml.Node // writes it; nil in files that are only read
+}
+
+// into returns a field that stores the result of read in dst.
+func into[T any](name string, dst *T, read func(value) T) field {
+	return field{name: name, take: func(v value) { *dst = read(v) }}
+}
+
+// fields parses a mapping with the known keys. Null counts as an empty mapping, so "desk:" alone
+// means a desk without settings.
+func (v value) fields(known ...field) {
+	lines := make(map[string]int)
+	for key, val := range v.pairs() {
+		name := key.Value
+		if line, again := lines[name]; again {
+			v.report(key, phrase.T("mistake.key_again", "Key", shown(name), "Line", strconv.Itoa(line)))
+			continue
+		}
+		lines[name] = key.Line
+		if take := find(known, name); take != nil {
+			take(v.key(name, val))
+		} else {
+			v.unknownKey(key, val, known)
+		}
+	}
+}
+
+func find(known []field, name string) func(value) {
+	for _, f := range known {
+		if f.name == name {
+			return f.take
+		}
+	}
+	return nil
+}
+
+// unknownKey reports an unknown key. If it is a misspelling, the intended key is not also reported
+// as missing.
+func (v value) unknownKey(key, val *yaml.Node, known []field) {
+	names := make([]string, len(known))
+	for i, f := range known {
+		names[i] = f.name
+	}
+	meant := nearest(key.Value, names)
+	if inBraces := v.node.Style&yaml.FlowStyle != 0; inBraces && val.Value == "" && isNull(val) && meant == "" {
+		v.report(key, phrase.T("mistake.comma", "Key", shown(key.Value)))
+		return
+	}
+	if meant != "" {
+		v.invalid[strings.TrimPrefix(v.path+"."+meant, ".")] = true
+	}
+	hint := didYouMean(key.Value, names)
+	if hint == nil {
+		hint = allowed(key.Value, names)
+	}
+	v.report(key, append([]phrase.Text{phrase.T("mistake.unknown_key", "Key", shown(key.Value))}, hint...)...)
+}
+
+// pairs yields the keys and values of a mapping in file order.
+func (v value) pairs() iter.Seq2[*yaml.Node, *yaml.Node] {
+	return func(yield func(_, _ *yaml.Node) bool) {
+		if isNull(v.node) || !v.is(yaml.MappingNode, phrase.T("mistake.want_keys"), like("name: ...")) {
+			return
+		}
+		for i := 0; i+1 < len(v.node.Content); i += 2 {
+			if !yield(v.node.Content[i], v.node.Content[i+1]) {
+				return
+			}
+		}
+	}
+}
+
+// items returns the values of a list.
+func (v value) items() []value {
+	if !v.is(yaml.SequenceNode, phrase.T("mistake.want_list"), like("[a, b]")) {
+		return nil
+	}
+	all := make([]value, len(v.node.Content))
+	for i, n := range v.node.Content {
+		all[i] = v.item(i, n)
+	}
+	return all
+}
+
+// is reports whether v has the given kind, and records a mistake if not.
+func (v value) is(kind yaml.Kind, want ...phrase.Text) bool {
+	switch {
+	case v.node.Kind == yaml.AliasNode:
+		v.bad(phrase.T("mistake.reference"))
+	case v.node.Kind != kind:
+		v.bad(append([]phrase.Text{found(v.node)}, want...)...)
+	default:
+		return true
+	}
+	return false
+}
+
+// A named is an entry of a mapping whose keys are identifiers: "usc: ...".
+type named struct {
+	id   value
+	body value
+}
+
+// named returns the entries of a mapping keyed by identifiers. Duplicates are left to plan.Check,
+// which knows what must be unique.
+func (v value) named() []named {
+	var all []named
+	for key, val := range v.pairs() {
+		path := fmt.Sprintf("%s[%d]", v.path, len(all))
+		body := value{v.reader, path, val}
+		v.places[path] = key // missing keys are reported at the entry's name
+		all = append(all, named{id: body.key("id", key), body: body})
+	}
+	return all
+}
+
+// each parses, in order, the entries of a mapping keyed by identifiers.
+func each[T any](v value, read func(named) T) (all []T) {
+	for _, e := range v.named() {
+		all = append(all, read(e))
+	}
+	return all
+}
+
+// weighed parses entries that map a plan identifier to a number: "waste-fee: 150".
+func weighed[T any, ID ~string](v value, key string, number func(value) int, of func(ID, int) T) []T {
+	return each(v, func(e named) T {
+		e.body.key(key, e.id.node)
+		return of(ref[ID](e.id), number(e.body))
+	})
+}

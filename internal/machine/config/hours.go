@@ -1,0 +1,148 @@
+package config
+
+import (
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+)
+
+var weekdays = []struct {
+	name string
+	day  time.Weekday
+}{
+	{"mon", time.Monday}, {"tue", time.Tuesday}, {"wed", time.Wednesday}, {"thu", time.Thursday},
+	{"fri", time.Friday}, {"sat", time.Saturday}, {"sun", time.Sunday},
+}
+
+func hours(v value) (c calendar.Calendar) {
+	known := days(&c.Week)
+	v.fields(append(known,
+		into("closures", &c.Closures, closures),
+		into("special", &c.Special, special),
+	)...)
+	if c.Week == (calendar.Week{}) && len(c.Special) == 0 && !v.anySpoilt(known) {
+		v.bad(phrase.T("setup.line_never_open"), like("mon: 08:00-16:00"))
+	}
+	return c
+}
+
+// days returns a field for each weekday of w.
+func days(w *calendar.Week) (known []field) {
+	for _, day := range weekdays {
+		known = append(known, into(day.name, &w[day.day], span))
+	}
+	return known
+}
+
+// week parses weekly hours, without closures or special days.
+func week(v value) (w calendar.Week) {
+	v.fields(days(&w)...)
+	return w
+}
+
+// openWeek parses a week that must have an open day: an empty week would be mistaken for unset
+// hours.
+func openWeek(v value) calendar.Week {
+	w := week(v)
+	if w == (calendar.Week{}) && !v.anySpoilt(days(&w)) {
+		v.bad(phrase.T("mistake.closed_all_week"), like("mon: 08:00-16:00"))
+	}
+	return w
+}
+
+func (v value) anySpoilt(fields []field) bool {
+	for _, f := range fields {
+		if v.unusable(v.path + "." + f.name) {
+			return true
+		}
+	}
+	return false
+}
+
+// span parses opening hours, or "closed" for a non-working day.
+func span(v value) calendar.Span {
+	s := v.text()
+	hours, ok := calendartext.ReadHours(s)
+	switch {
+	case ok:
+		return hours
+	case hours != (calendar.Span{}):
+		v.bad(written(s), phrase.T("mistake.backwards"), phrase.T("problem.wrong_hours"))
+	default:
+		v.bad(written(s), phrase.T("mistake.or_closed"), phrase.T("problem.wrong_hours"))
+	}
+	return calendar.Span{}
+}
+
+// openSpan parses the hours of a special day, which must be open.
+func openSpan(v value) calendar.Span {
+	hours := span(v)
+	if !hours.Valid() && !v.unusable(v.path) {
+		v.bad(phrase.T("mistake.special_closed"))
+	}
+	return hours
+}
+
+// dates parses a date or a range such as "24–31.12.2026". The year is required, so that a file
+// means the same whenever it is read.
+func dates(v value) []calendar.Date {
+	s := v.text()
+	if s == "" {
+		return nil
+	}
+	days := calendartext.ReadDays(s, calendar.Date{})
+	if days == nil {
+		v.bad(written(s), phrase.T("mistake.want_date"), like("2026-11-23"))
+	}
+	return days
+}
+
+// closures and special expand a date range into one entry per day, each at the range's position in
+// the file. An entry with a missing or invalid date is kept and reported only here: plan.Check
+// would treat two of them as duplicates.
+func closures(v value) (all []calendar.Closure) {
+	for _, item := range v.items() {
+		var days []calendar.Date
+		var c calendar.Closure
+		item = v.item(len(all), item.node)
+		item.fields(into("date", &days, dates), into("reason", &c.Reason, value.words))
+		for _, c.Date = range item.atLeastOne(days) {
+			v.item(len(all), item.node)
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func special(v value) (all []calendar.Special) {
+	for _, item := range v.items() {
+		var days []calendar.Date
+		var s calendar.Special
+		item = v.item(len(all), item.node)
+		item.fields(into("date", &days, dates), into("hours", &s.Hours, openSpan), into("reason", &s.Reason, value.words))
+		for _, s.Date = range item.atLeastOne(days) {
+			v.item(len(all), item.node)
+			all = append(all, s)
+		}
+		if !s.Hours.Valid() && !item.unusable(item.path+".hours") {
+			item.bad(absent("hours", "08:00-12:00")...)
+		}
+	}
+	return all
+}
+
+// atLeastOne returns days, or else a single zero date after making sure that the mistake is
+// reported.
+func (v value) atLeastOne(days []calendar.Date) []calendar.Date {
+	switch {
+	case days != nil:
+		return days
+	case v.unusable(v.path + ".date"):
+		v.invalid[v.path] = true
+	default:
+		v.bad(absent("date", "2026-12-31")...)
+	}
+	return []calendar.Date{{}}
+}

@@ -1,0 +1,148 @@
+package config
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+)
+
+// maxFileSize is the maximum file size in bytes; no hand-written file is larger.
+const maxFileSize = 1 << 20
+
+// load reads a file. The error is of the type Mistakes.
+func load(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, unreadable(path, err)
+	}
+	defer f.Close()
+	if info, err := f.Stat(); err == nil && info.IsDir() { // permanent, unlike an access error
+		return nil, whole(path, phrase.T("mistake.folder"))
+	}
+	text, err := io.ReadAll(io.LimitReader(f, maxFileSize+1))
+	switch {
+	case err != nil:
+		return nil, unreadable(path, err)
+	case len(text) > maxFileSize:
+		return nil, whole(path, phrase.T("mistake.too_large"))
+	}
+	return text, nil
+}
+
+func unreadable(path string, err error) Mistakes {
+	return Mistakes{{File: path, Says: []phrase.Text{reason(err)}, cause: err}}
+}
+
+func reason(err error) phrase.Text {
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return phrase.T("mistake.no_file")
+	case errors.Is(err, fs.ErrPermission):
+		return phrase.T("mistake.no_permission")
+	}
+	var path *fs.PathError
+	if errors.As(err, &path) {
+		err = path.Err
+	}
+	return phrase.T("mistake.unreadable", "Reason", err.Error())
+}
+
+// whole returns a mistake that concerns the entire file.
+func whole(path string, says phrase.Text) Mistakes {
+	return Mistakes{{File: path, Says: []phrase.Text{says}}}
+}
+
+// at returns a mistake at the given position.
+func at(file string, line, column int, says phrase.Text) Mistake {
+	return Mistake{File: file, Line: line, Column: column, Says: []phrase.Text{says}}
+}
+
+// parse returns the root node of a file. The checks are ordered so that the one with the clearest
+// message runs first.
+func parse(file string, text []byte) (*yaml.Node, Mistakes) {
+	for _, check := range []func(string, []byte) Mistakes{notText, notUTF8, tabs} {
+		if found := check(file, text); found != nil {
+			return nil, found
+		}
+	}
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	var document, second yaml.Node
+	if err := decoder.Decode(&document); err == io.EOF {
+		return nil, whole(file, phrase.T("mistake.empty"))
+	} else if err != nil {
+		return nil, Mistakes{syntax(file, text, err)}
+	}
+	if err := decoder.Decode(&second); err == nil {
+		return nil, Mistakes{at(file, second.Line, second.Column, phrase.T("mistake.second_document"))}
+	} else if err != io.EOF {
+		return nil, Mistakes{syntax(file, text, err)}
+	}
+	top := document.Content[0]
+	if isNull(top) {
+		return nil, whole(file, phrase.T("mistake.empty"))
+	}
+	return top, nil
+}
+
+// binary lists the signatures of non-text files: PDFs, images and office backups.
+var binary = []string{"%PDF-", "\x89PNG", "\xff\xd8\xff", "age-encryption.org/"}
+
+// notText detects files in other formats, such as workbooks and tables.
+func notText(file string, text []byte) Mistakes {
+	first, _, _ := bytes.Cut(bytes.TrimSpace(text), []byte("\n"))
+	switch {
+	case bytes.HasPrefix(text, []byte("PK\x03\x04")), bytes.HasPrefix(text, []byte("\xd0\xcf\x11\xe0")):
+		return whole(file, phrase.T("mistake.workbook"))
+	case slices.ContainsFunc(binary, func(begins string) bool { return bytes.HasPrefix(text, []byte(begins)) }):
+		return whole(file, phrase.T("mistake.not_text"))
+	case bytes.IndexByte(text, 0) >= 0: // UTF-16 without a BOM, or binary
+		return whole(file, phrase.T("mistake.not_utf8"))
+	case !bytes.Contains(first, []byte(":")) && max(bytes.Count(first, []byte(";")), bytes.Count(first, []byte("\t"))) >= 2:
+		return whole(file, phrase.T("mistake.workbook"))
+	}
+	return nil
+}
+
+func notUTF8(file string, text []byte) Mistakes {
+	for i, line := range bytes.Split(text, []byte("\n")) {
+		if utf8.Valid(line) {
+			continue
+		}
+		good := 0
+		for good < len(line) {
+			r, size := utf8.DecodeRune(line[good:])
+			if r == utf8.RuneError && size == 1 {
+				break
+			}
+			good += size
+		}
+		column := utf8.RuneCount(line[:good]) + 1
+		return Mistakes{at(file, i+1, column, phrase.T("mistake.not_utf8"))}
+	}
+	return nil
+}
+
+// tabs reports the first line indented with a tab. Tabs make the nesting ambiguous, so no further
+// mistakes are reported.
+func tabs(file string, text []byte) Mistakes {
+	for i, line := range strings.Split(string(text), "\n") {
+		indent := line[:len(line)-len(strings.TrimLeft(line, " \t"))]
+		if tab := strings.IndexByte(indent, '\t'); tab >= 0 && strings.TrimSpace(line) != "" {
+			return Mistakes{at(file, i+1, tab+1, phrase.T("mistake.tab"))}
+		}
+	}
+	return nil
+}
+
+func isNull(n *yaml.Node) bool {
+	return n.Kind == yaml.ScalarNode && n.Tag == "!!null"
+}

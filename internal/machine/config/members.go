@@ -1,0 +1,158 @@
+package config
+
+import (
+	"net"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+)
+
+// members parses the ID and address of each member: "front-door: 10.0.0.5:7411".
+func members(v value) []Member {
+	all := []Member{} // not nil: an empty list is not the same as none
+	ids, addresses := make(map[string]int), make(map[string]int)
+	for _, e := range v.named() {
+		m := Member{ID: newID[string](e.id), Address: reachable(e.body)}
+		once(e.id, ids, m.ID)
+		once(e.body, addresses, m.Address)
+		all = append(all, m)
+	}
+	if len(all) == 0 && !v.unusable(v.path) {
+		v.bad(phrase.T("problem.none_listed"), like("front-door: 10.0.0.5:"+port))
+	}
+	return all
+}
+
+// once records s in lines and reports a mistake if it is a duplicate.
+func once(v value, lines map[string]int, s string) {
+	if line, there := lines[s]; there && s != "" {
+		v.bad(again(s, line), phrase.T("mistake.own_address"))
+	}
+	lines[s] = v.node.Line
+}
+
+// membership validates and completes the settings that depend on whether the machine is a member.
+func (v value) membership(m *Machine) {
+	if v.unusable("member") || v.unusable("members") || v.unusable("listen") || v.unusable("id") {
+		return
+	}
+	if m.Web != nil && !v.webAlone(m) {
+		return
+	}
+	if m.Joins {
+		v.joins(m)
+		return
+	}
+	if !m.Member {
+		v.checkNonMember(m)
+		return
+	}
+	if m.Members == nil {
+		v.alone(m)
+		return
+	}
+	own, listed := m.member(m.ID)
+	if !listed {
+		v.reportAt("members", append([]phrase.Text{phrase.T("mistake.self_not_listed", "Name", m.ID)}, didYouMean(m.ID, memberIDs(m.Members))...)...)
+	}
+	if m.Listen == "" {
+		m.Listen, m.Anywhere = own.Address, true
+	}
+}
+
+// UsualListen is where the member of a machine that joins by code listens, unless its file says otherwise.
+const UsualListen = "0.0.0.0:" + port
+
+// joins handles a machine that joins by code. By default it listens on all interfaces.
+func (v value) joins(m *Machine) {
+	if _, written := v.places["member"]; written {
+		v.reportAt("member", phrase.T("mistake.member_later"))
+	}
+	if m.Listen == "" {
+		m.Listen = UsualListen
+	}
+}
+
+// alone handles the only member of a single-machine office.
+func (v value) alone(m *Machine) {
+	if m.Listen == "" {
+		m.Listen = net.JoinHostPort("127.0.0.1", port)
+	}
+	if isWildcard(m.Listen) {
+		v.reportAt("listen", phrase.T("mistake.not_reachable"), phrase.T("mistake.list_members"))
+	}
+	m.Members = []Member{{m.ID, m.Listen}}
+}
+
+// checkNonMember validates a machine that is not a member.
+func (v value) checkNonMember(m *Machine) {
+	for _, key := range []string{"listen", "office", "backup", "metrics", "local_sources"} {
+		if _, written := v.places[key]; written {
+			v.reportAt(key, phrase.T("mistake.members_only", "Key", key))
+		}
+	}
+	if m.Members == nil {
+		v.report(v.node, absent("members", "{front-door: 10.0.0.5:"+port+"}")...)
+	}
+	if _, listed := m.member(m.ID); listed {
+		v.reportAt("members", phrase.T("mistake.self_listed", "Name", m.ID))
+	}
+}
+
+func (v value) reportAt(path string, says ...phrase.Text) { v.report(v.place(path), says...) }
+
+// member returns the member with the given id.
+func (m *Machine) member(id string) (Member, bool) {
+	for _, one := range m.Members {
+		if one.ID == id {
+			return one, true
+		}
+	}
+	return Member{}, false
+}
+
+func memberIDs(all []Member) []string {
+	return names(all, func(m Member) string { return m.ID })
+}
+
+// address reads "host:port".
+func address(v value) string {
+	s := v.text()
+	if s == "" {
+		return s
+	}
+	host, number, err := net.SplitHostPort(s)
+	n, notNumber := strconv.Atoi(number)
+	if err != nil || notNumber != nil || host == "" || n < 1 || n > 65535 || strings.ContainsAny(host, " /") {
+		v.bad(written(s), phrase.T("mistake.want_address"), like("10.0.0.5:"+port))
+	}
+	return s
+}
+
+// TypedAddresses splits members' addresses at commas, and adds the default port where there is none.
+func TypedAddresses(text string) (all []string) {
+	for _, one := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
+		if _, _, err := net.SplitHostPort(one); err != nil {
+			one = net.JoinHostPort(strings.Trim(one, "[]"), port)
+		}
+		all = append(all, one)
+	}
+	return all
+}
+
+// reachable parses an address that another machine can dial.
+func reachable(v value) string {
+	s := address(v)
+	if !v.unusable(v.path) && isWildcard(s) {
+		v.bad(written(s), phrase.T("mistake.not_reachable"), like("10.0.0.5:"+port))
+	}
+	return s
+}
+
+// isWildcard reports whether an address means all interfaces.
+func isWildcard(address string) bool {
+	host, _, _ := net.SplitHostPort(address)
+	ip := net.ParseIP(host)
+	return ip != nil && ip.IsUnspecified()
+}

@@ -1,0 +1,84 @@
+package config
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+)
+
+// A Mistake is an error at one position in a file.
+type Mistake struct {
+	File   string        // as the caller named it
+	Line   int           // from 1; 0 when the file as a whole is meant
+	Column int           // from 1, in characters; 0 when the file as a whole is meant
+	Says   []phrase.Text // sentences: what is wrong, what is allowed, what to do
+
+	cause error // the underlying system error, if any
+}
+
+// commandLine is the language of the programs without a window.
+const commandLine = "en"
+
+// In formats the mistake in a language, as "office.yaml:12:5: There is no ...", which editors turn
+// into a link.
+func (m Mistake) In(lang string) string {
+	says := i18n.SayAll(lang, m.Says)
+	if m.Line == 0 {
+		return fmt.Sprintf("%s: %s", m.File, says)
+	}
+	return fmt.Sprintf("%s:%d:%d: %s", m.File, m.Line, m.Column, says)
+}
+
+// String formats the mistake in English.
+func (m Mistake) String() string { return m.In(commandLine) }
+
+// Mistakes lists all mistakes in a file, in line order. Every error from this package has this
+// type.
+type Mistakes []Mistake
+
+// In formats the mistakes in a language, one per line.
+func (m Mistakes) In(lang string) string {
+	lines := make([]string, len(m))
+	for i, one := range m {
+		lines[i] = one.In(lang)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Places lists where the mistakes are. Unlike Error it quotes nothing, which may be a person's name.
+func (m Mistakes) Places() string {
+	places := make([]string, len(m))
+	for i, one := range m {
+		places[i] = fmt.Sprintf("%s:%d", one.File, one.Line)
+	}
+	return strings.Join(places, " ")
+}
+
+// Error formats the mistakes in English, one per line.
+func (m Mistakes) Error() string { return m.In(commandLine) }
+
+// Unwrap returns the underlying system errors, which distinguish a temporarily inaccessible file
+// from an invalid one.
+func (m Mistakes) Unwrap() (causes []error) {
+	for _, one := range m {
+		if one.cause != nil {
+			causes = append(causes, one.cause)
+		}
+	}
+	return causes
+}
+
+// err sorts the mistakes and returns them as an error, or nil if there are none.
+func (m Mistakes) err() error {
+	if len(m) == 0 {
+		return nil
+	}
+	slices.SortStableFunc(m, func(a, b Mistake) int {
+		return cmp.Or(a.Line-b.Line, a.Column-b.Column)
+	})
+	return m
+}

@@ -1,0 +1,98 @@
+package config
+
+import (
+	"net/url"
+	"strings"
+	"time"
+	_ "time/tzdata" // Windows has no time zones of its own
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// ReadOffice reads an office file. The error, if any, is of the type Mistakes.
+func ReadOffice(path string) (plan.Plan, error) {
+	text, err := load(path)
+	if err != nil {
+		return plan.Plan{}, err
+	}
+	return readOffice(path, text)
+}
+
+// ReadOfficeText is like ReadOffice, but parses text. The file name is used in mistakes.
+func ReadOfficeText(file string, text []byte) (plan.Plan, error) { return readOffice(file, text) }
+
+func readOffice(file string, text []byte) (plan.Plan, error) {
+	p := plan.Plan{Zone: usualZone}
+	r := read(file, text, func(v value) {
+		office(v, &p)
+		v.defaults(&p)
+		desksByNumber(&p)
+		v.check(&p)
+	})
+	if err := r.mistakes.err(); err != nil {
+		return plan.Plan{}, err
+	}
+	return p, nil
+}
+
+// usualZone is the default time zone.
+const usualZone = "Europe/Warsaw"
+
+// office parses the top-level keys, listed here in their recommended order.
+func office(v value, p *plan.Plan) {
+	p.StatusAddress = plan.PageToCome
+	v.fields(
+		into("revision", &p.Revision, value.number),
+		into("name", &p.Name, value.names),
+		into("zone", &p.Zone, zone),
+		into("status_address", &p.StatusAddress, statusAddress),
+		into("front_office", &p.FrontOffice, ref[plan.DepartmentID]),
+		into("hours", &p.Hours, hours),
+		into("sites", &p.Sites, sites),
+		into("departments", &p.Departments, departments),
+		into("series", &p.Series, series),
+		into("services", &p.Services, services),
+		into("halls", &p.Halls, halls),
+		into("desks", &p.Desks, desks),
+		into("kiosks", &p.Kiosks, kiosks),
+		into("units", &p.Units, units),
+		into("pronunciations", &p.Pronunciations, pronunciations),
+		into("menu", &p.Menu, menu),
+		into("appointments", &p.Appointments, offers),
+		into("absences", &p.Absences, absences),
+		into("rules", &p.Rules, rules),
+		into("park_reasons", &p.ParkReasons, parkReasons),
+		into("break_reasons", &p.BreakReasons, breakReasons),
+		into("roles", &p.Roles, roles),
+		into("people", &p.People, people),
+	)
+	if _, written := v.places["hours"]; !written && !v.unusable("hours") {
+		v.report(v.node, absent("hours", "{mon: 08:00-16:00}")...)
+	}
+}
+
+func zone(v value) string {
+	s := v.text()
+	if s == "" {
+		return s
+	}
+	if _, err := time.LoadLocation(s); err != nil || s == "Local" {
+		v.bad(written(s), phrase.T("mistake.no_zone"), like(usualZone))
+	}
+	return s
+}
+
+func statusAddress(v value) string {
+	s := v.text()
+	if s == "" {
+		return s
+	}
+	u, err := url.Parse(s)
+	if err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http" {
+		v.bad(written(s), phrase.T("problem.not_address"))
+	} else if u.Path == "" && !strings.ContainsAny(s, "?#") {
+		return s + "/t/" // or a ticket's code would become part of the host's name
+	}
+	return s
+}

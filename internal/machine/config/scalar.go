@@ -1,0 +1,152 @@
+package config
+
+import (
+	"strconv"
+	"strings"
+	"unicode"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+// text parses one line of text. YAML numbers and dates are returned as written: a room may be
+// called 012.
+func (v value) text() string { return v.scalar("mistake.want_text") }
+
+func (v value) scalar(want string) string {
+	if isNull(v.node) {
+		v.bad(phrase.T("mistake.nothing"))
+		return ""
+	}
+	if !v.is(yaml.ScalarNode, phrase.T(want)) {
+		return ""
+	}
+	s := strings.TrimSpace(v.node.Value)
+	switch {
+	case v.escaped():
+		v.bad(phrase.T("mistake.backslash"))
+		return ""
+	case s == "":
+		v.bad(phrase.T("mistake.nothing"))
+	case strings.ContainsFunc(s, unicode.IsControl):
+		v.bad(phrase.T("mistake.one_line"))
+		return ""
+	}
+	return s
+}
+
+// words parses and tidies text that is shown to people.
+func (v value) words() string {
+	s := v.text()
+	if v.cut() {
+		v.bad(written(s), phrase.T("mistake.comment_sign"))
+	}
+	return plan.Tidy(s)
+}
+
+// names parses a name in each language, {pl: ..., en: ..., uk: ...}, or a single text for all of
+// them.
+func (v value) names() (n plan.Names) {
+	switch v.node.Kind {
+	case yaml.ScalarNode:
+		n.PL = v.words()
+		return n
+	case yaml.MappingNode:
+	default:
+		v.is(yaml.MappingNode, phrase.T("mistake.want_names"), like("{pl: ..., en: ..., uk: ...}"))
+		return n
+	}
+	v.fields(
+		into("pl", &n.PL, value.words),
+		into("en", &n.EN, value.words),
+		into("uk", &n.UK, value.words),
+	)
+	if n.PL == "" && !v.unusable(v.path+".pl") {
+		v.bad(phrase.T("problem.not_polish"), addKey("pl"))
+	}
+	return n
+}
+
+// number parses an integer. Range checks are left to plan.Check.
+func (v value) number() int {
+	s := v.scalar("mistake.want_number")
+	if s == "" {
+		return 0
+	}
+	n, err := strconv.Atoi(s)
+	if err != nil {
+		v.bad(written(s), phrase.T("mistake.want_number"))
+	}
+	return n
+}
+
+// within returns a parser for an integer from least to most.
+func within(least, most int) func(value) int {
+	return func(v value) int {
+		n := v.number()
+		if !v.unusable(v.path) && (n < least || n > most) {
+			v.bad(written(v.node.Value), outOfRange(strconv.Itoa(least), strconv.Itoa(most)))
+		}
+		return n
+	}
+}
+
+// yes parses true or false, ignoring case because spreadsheets use capitals.
+func (v value) yes() bool {
+	v.node.Value = strings.ToLower(v.node.Value)
+	return v.oneOf("true", "false") == "true"
+}
+
+// oneOf parses a value that must be one of words.
+func (v value) oneOf(words ...string) string {
+	s := v.text()
+	for _, w := range words {
+		if s == w {
+			return s
+		}
+	}
+	if s != "" {
+		v.bad(append([]phrase.Text{written(s)}, allowed(s, words)...)...)
+	}
+	return ""
+}
+
+// ref parses a reference to an identifier defined elsewhere.
+func ref[T ~string](v value) T { return T(v.text()) }
+
+// refs parses a list of references and reports duplicates.
+func refs[T ~string](v value) []T {
+	all := []T{} // not nil: an empty list is not the same as none
+	seen := make(map[string]int)
+	for _, item := range v.items() {
+		s := item.text()
+		if line, there := seen[s]; there && s != "" {
+			item.bad(again(s, line))
+		}
+		seen[s] = item.node.Line
+		all = append(all, T(s))
+	}
+	return all
+}
+
+// someRefs is like refs, but rejects an empty list, which would mean all.
+func someRefs[T ~string](v value) []T {
+	all := refs[T](v)
+	if len(all) == 0 && !v.unusable(v.path) {
+		v.bad(phrase.T("mistake.none_is_all"))
+	}
+	return all
+}
+
+// newID parses the definition of an identifier. An invalid one is reported but still returned, so
+// that references to it are not reported too.
+func newID[T ~string](v value) T {
+	s := v.text()
+	ok := func(r rune) bool { return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' }
+	if s != "" && (strings.TrimFunc(s, ok) != "" || strings.HasPrefix(s, "-") || len(s) > 40) {
+		v.bad(written(s), phrase.T("problem.not_an_id"))
+	}
+	return T(s)
+}

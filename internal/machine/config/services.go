@@ -1,0 +1,132 @@
+package config
+
+import (
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+)
+
+func services(v value) (all []plan.Service) {
+	for _, e := range v.named() {
+		s := plan.Service{ID: newID[plan.ServiceID](e.id)}
+		e.body.fields(serviceKeys(&s)...)
+		all = append(all, s)
+	}
+	return all
+}
+
+func bring(v value) (all []plan.Names) {
+	for _, item := range v.items() {
+		all = append(all, item.names())
+	}
+	return all
+}
+
+// series parses ticket letters with optional number ranges. {A: 1-500, B: } and [A: 1-500, B] are
+// equivalent.
+func series(v value) (all []plan.Series) {
+	add := func(letters, numbers *yaml.Node) {
+		item := v.item(len(all), letters)
+		s := plan.Series{Letters: item.key("letters", letters).text(), First: 1, Last: 999}
+		if numbers != nil && !isNull(numbers) {
+			s.First, s.Last = item.key("numbers", numbers).numbers()
+			v.places[item.path] = numbers
+		}
+		all = append(all, s)
+	}
+	if v.node.Kind == yaml.MappingNode {
+		for letters, numbers := range v.pairs() {
+			add(letters, numbers)
+		}
+		return all
+	}
+	for _, item := range v.items() {
+		if n := item.node; n.Kind == yaml.MappingNode && len(n.Content) == 2 {
+			add(n.Content[0], n.Content[1])
+		} else {
+			add(n, nil)
+		}
+	}
+	return all
+}
+
+// numbers parses a range such as "1-999". An invalid range is reported and treated as 1-999.
+func (v value) numbers() (first, last int) {
+	s := v.text()
+	from, to, two := strings.Cut(s, "-")
+	first, err1 := strconv.Atoi(strings.TrimSpace(from))
+	last, err2 := strconv.Atoi(strings.TrimSpace(to))
+	if two && err1 == nil && err2 == nil {
+		return first, last
+	}
+	if s != "" {
+		v.bad(written(s), phrase.T("problem.wrong_numbers"), like("1-999"))
+	}
+	return 1, 999
+}
+
+// menu parses a list of tiles, each a service ID or a named group.
+func menu(v value) []plan.Entry {
+	var all []plan.Entry
+	for _, item := range v.items() {
+		var e plan.Entry
+		if item.node.Kind == yaml.MappingNode {
+			item.fields(into("name", &e.Name, value.names), into("entries", &e.Entries, menu))
+		} else {
+			item.key("service", item.node) // the path that plan.Check uses
+			e.Service = plan.ServiceID(item.tile())
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+func (v value) tile() string {
+	if v.node.Kind != yaml.ScalarNode {
+		v.is(yaml.ScalarNode, phrase.T("mistake.want_tile"))
+		return ""
+	}
+	return v.text()
+}
+
+func rules(v value) (r plan.Rules) {
+	v.fields(ruleKeys(&r)...)
+	return r
+}
+
+// parkReasons parses the reasons for parking a ticket, keyed by ID.
+func parkReasons(v value) (all []plan.Reason) {
+	for _, e := range v.named() {
+		r := plan.Reason{ID: newID[plan.ReasonID](e.id)}
+		e.body.fields(parkReasonKeys(&r)...)
+		all = append(all, r)
+	}
+	return all
+}
+
+// breakReasons parses the reasons for breaks, keyed by ID.
+func breakReasons(v value) (all []plan.BreakReason) {
+	for _, e := range v.named() {
+		r := plan.BreakReason{ID: newID[plan.ReasonID](e.id)}
+		e.body.fields(breakReasonKeys(&r)...)
+		all = append(all, r)
+	}
+	return all
+}
+
+// noneWord is how plan.None is written in a file.
+const noneWord = "none"
+
+// noneOr extends a number parser to accept noneWord.
+func noneOr(read func(value) int) func(value) int {
+	return func(v value) int {
+		if v.node.Kind == yaml.ScalarNode && v.node.Value == noneWord {
+			return plan.None
+		}
+		return read(v)
+	}
+}

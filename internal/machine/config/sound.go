@@ -1,0 +1,48 @@
+package config
+
+import (
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// usualAnnouncement is how plan.SpokenOnce is written.
+const usualAnnouncement = "once"
+
+func announcement(v value) plan.Announcement {
+	if s := v.oneOf(usualAnnouncement, string(plan.SpokenTwice), string(plan.ChimeOnly)); s != usualAnnouncement {
+		return plan.Announcement(s)
+	}
+	return plan.SpokenOnce
+}
+
+func quietHours(v value) calendar.Span {
+	if hours, ok := calendartext.ReadHours(v.text()); ok || hours != (calendar.Span{}) {
+		return span(v)
+	}
+	v.bad(written(v.text()), phrase.T("problem.wrong_hours")) // span would suggest "closed"
+	return calendar.Span{}
+}
+
+func spanNode(s calendar.Span) *yaml.Node {
+	if s == (calendar.Span{}) {
+		return nil
+	}
+	return text(s.String())
+}
+
+func pronunciations(v value) (all []plan.Pronunciation) {
+	for _, item := range v.items() {
+		var one plan.Pronunciation
+		item.fields(pronunciationKeys(&one)...)
+		all = append(all, one)
+	}
+	return all
+}
+
+func pronunciationNode(p plan.Pronunciation) *yaml.Node {
+	return mappingOf(pronunciationKeys(&p)).short()
+}

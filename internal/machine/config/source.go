@@ -1,0 +1,80 @@
+package config
+
+import (
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/plaintext"
+)
+
+// This file handles input that the YAML parser would silently interpret differently from what its
+// author meant.
+
+// plain converts a file to UTF-8 with LF line endings and removes code fences. Non-breaking
+// spaces, as copied from web pages, become ordinary spaces before a key and after its colon.
+func plain(text []byte) []byte {
+	s := plaintext.Decode(string(text))
+	s = strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")
+	s = fence.ReplaceAllString(s, "")
+	if !strings.Contains(s, "\u00a0") {
+		return []byte(s)
+	}
+	return []byte(aroundKey.ReplaceAllStringFunc(s, func(s string) string { return strings.ReplaceAll(s, "\u00a0", " ") }))
+}
+
+// fence matches a Markdown code fence copied from a chat or documentation.
+var fence = regexp.MustCompile("(?m)^```[a-z]*[ \t]*$")
+
+var aroundKey = regexp.MustCompile(`(?m)^[ \x{a0}]+(?:-[ \x{a0}]+)?(?:[a-z0-9_-]+:[ \x{a0}]+)?|^[a-z0-9_-]+:[ \x{a0}]+`)
+
+// source returns the raw text from the start of the value to the end of its line.
+func (v value) source() string {
+	if v.node.Line < 1 || v.node.Line > len(v.lines) {
+		return ""
+	}
+	line := v.lines[v.node.Line-1]
+	for range v.node.Column - 1 {
+		_, size := utf8.DecodeRuneInString(line)
+		line = line[size:]
+	}
+	return line
+}
+
+// escaped reports whether a backslash meant literally, as in "D:\Pliki", was parsed as an escape.
+// Unicode escapes count as intentional.
+func (v value) escaped() bool {
+	return v.node.Style&yaml.DoubleQuotedStyle != 0 && escape.MatchString(v.source())
+}
+
+var escape = regexp.MustCompile(`^"(?:[^"\\]|\\[\\"/ uU])*\\[^\\"/ uU]`)
+
+// cut reports whether part of a text was parsed as a comment, as in "Sala #5". In a real comment a
+// space or a word follows the #.
+func (v value) cut() bool {
+	if v.node.Kind != yaml.ScalarNode || v.node.Style != 0 {
+		return false
+	}
+	rest, found := strings.CutPrefix(v.source(), v.node.Value)
+	return found && numbered.MatchString(rest)
+}
+
+var numbered = regexp.MustCompile(`^ +#[0-9]`)
+
+// room parses a room name, stripping typographic quotes around it.
+func room(v value) string {
+	s := v.words()
+	if v.node.Style == 0 && quotedInWords(s) {
+		return strings.Trim(s, wordQuotes)
+	}
+	return s
+}
+
+const wordQuotes = "„”“«»"
+
+func quotedInWords(s string) bool {
+	inner := strings.Trim(s, wordQuotes)
+	return inner != "" && strings.TrimLeft(s, wordQuotes) != s && strings.TrimRight(s, wordQuotes) != s
+}

@@ -1,0 +1,90 @@
+package config
+
+import (
+	"bytes"
+	"regexp"
+	"sort"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+)
+
+// parserMessages maps the YAML parser's messages to catalogue keys with simpler wording.
+var parserMessages = []struct{ says, key string }{
+	{"mapping values are not allowed", "mistake.colon"},
+	{"did not find expected ',' or '}'", "mistake.open_brace"},
+	{"did not find expected ',' or ']'", "mistake.open_bracket"},
+	{"did not find expected '-' indicator", "mistake.below_list"},
+	{"did not find expected key", "mistake.indent"},
+	{"could not find expected ':'", "mistake.no_colon"},
+	{"found unexpected end of stream", "mistake.open_quote"},
+	{"cannot start any token", "mistake.strange_sign"},
+	{"block sequence entries are not allowed", "mistake.list_here"},
+	{"unknown anchor", "mistake.reference"},
+	{"unknown escape character", "mistake.backslash"},
+	{"hexdecimal number", "mistake.backslash"},
+	{"escape code", "mistake.backslash"},
+	{"alphabetic or numeric character", "mistake.strange_sign"},
+	{"did not find expected node content", "mistake.strange_sign"},
+	{"mapping keys are not allowed", "mistake.strange_sign"},
+	{"expected comment or line break", "mistake.strange_sign"},
+	{"while scanning a tag", "mistake.strange_sign"},
+	{"undefined tag handle", "mistake.strange_sign"},
+	{"directive", "mistake.strange_sign"},
+	{"control characters are not allowed", "mistake.one_line"},
+	{"tab character", "mistake.tab"},
+	{"exceeded max depth", "mistake.too_deep"},
+}
+
+var parserSays = regexp.MustCompile(`^yaml: (?:line (\d+): )?`)
+
+// syntax converts the YAML parser's error to a Mistake. The parser reports only one.
+func syntax(file string, text []byte, err error) Mistake {
+	says := err.Error()
+	means := phrase.T("mistake.not_yaml", "Reason", parserSays.ReplaceAllString(says, ""))
+	for _, p := range parserMessages {
+		if strings.Contains(says, p.says) {
+			means = phrase.T(p.key)
+			break
+		}
+	}
+	lines := bytes.SplitAfter(text, []byte("\n"))
+	line := brokenLine(lines, says)
+	if at, key := slip(lines, line); key != "" {
+		line, means = at, phrase.T(key)
+	}
+	broken := lines[line-1]
+	return at(file, line, len(broken)-len(bytes.TrimLeft(broken, " "))+1, means)
+}
+
+// brokenLine returns the line where a syntax error starts. The parser reports only where it gave
+// up, and numbers lines inconsistently, so the file is truncated until it parses.
+func brokenLine(lines [][]byte, says string) int {
+	fails := func(n int) string {
+		var node yaml.Node
+		if err := yaml.Unmarshal(bytes.Join(lines[:n], nil), &node); err != nil {
+			return err.Error()
+		}
+		return ""
+	}
+	gaveUp := sort.Search(len(lines), func(i int) bool { return fails(i+1) == says }) + 1
+	if gaveUp > len(lines) { // the second document of a file, which Unmarshal does not read
+		return reported(says, len(lines))
+	}
+	const farthest = 200
+	for n := gaveUp - 1; n >= max(0, gaveUp-farthest); n-- {
+		if fails(n) == "" {
+			return n + 1
+		}
+	}
+	return gaveUp
+}
+
+// reported returns the line number in the parser's message.
+func reported(says string, last int) int {
+	n, _ := strconv.Atoi(parserSays.FindStringSubmatch(says)[1])
+	return min(max(n, 1), last)
+}

@@ -1,0 +1,94 @@
+package config
+
+import (
+	"fmt"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+
+	"okienko/internal/text/phrase"
+)
+
+// A reader goes through one file and gathers its mistakes.
+type reader struct {
+	file     string
+	lines    []string // raw lines, to compare with the parsed values
+	mistakes Mistakes
+	places   map[string]*yaml.Node // by the path that plan.Check uses
+	invalid  map[string]bool       // paths of what could not be read
+}
+
+// A value is a YAML node and the path that plan.Check uses for it.
+type value struct {
+	*reader
+	path string
+	node *yaml.Node
+}
+
+// read parses a file and passes its root value to takeApart.
+func read(file string, text []byte, takeApart func(value)) *reader {
+	text = plain(text)
+	r := &reader{
+		file: file, lines: strings.Split(string(text), "\n"), places: make(map[string]*yaml.Node), invalid: make(map[string]bool),
+	}
+	top, mistakes := parse(file, text)
+	r.mistakes = mistakes
+	if top != nil {
+		takeApart(r.at("", top))
+	}
+	return r
+}
+
+// at returns n as the value at path and records its position.
+func (r *reader) at(path string, n *yaml.Node) value {
+	r.places[path] = n
+	return value{r, path, n}
+}
+
+// key returns n as the value of the named key in v.
+func (v value) key(name string, n *yaml.Node) value {
+	if v.path == "" {
+		return v.at(name, n)
+	}
+	return v.at(v.path+"."+name, n)
+}
+
+// item returns n as element i of the list v.
+func (v value) item(i int, n *yaml.Node) value {
+	return v.at(fmt.Sprintf("%s[%d]", v.path, i), n)
+}
+
+// bad reports a value as invalid and suppresses follow-on errors.
+func (v value) bad(says ...phrase.Text) {
+	v.invalid[v.path] = true
+	v.report(v.node, says...)
+}
+
+func (r *reader) report(at *yaml.Node, says ...phrase.Text) {
+	r.mistakes = append(r.mistakes, Mistake{File: r.file, Line: at.Line, Column: at.Column, Says: says})
+}
+
+// unusable reports whether a mistake was reported for a path or one of its ancestors.
+func (r *reader) unusable(path string) bool {
+	for ; path != ""; path = parent(path) {
+		if r.invalid[path] {
+			return true
+		}
+	}
+	return r.invalid[""]
+}
+
+// place returns the node at path, or at its nearest ancestor in the file.
+func (r *reader) place(path string) *yaml.Node {
+	for {
+		if n, ok := r.places[path]; ok {
+			return n
+		}
+		path = parent(path)
+	}
+}
+
+// parent returns the enclosing path: "desks[2].halls" for "desks[2].halls[0]", and so on up to "".
+func parent(path string) string {
+	return path[:max(strings.LastIndexAny(path, ".["), 0)]
+}

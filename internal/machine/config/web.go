@@ -1,0 +1,141 @@
+package config
+
+import (
+	"net"
+	"net/mail"
+	"net/netip"
+	"net/url"
+
+	"okienko/internal/text/phrase"
+)
+
+// Web holds the settings of the machine that serves the public pages.
+type Web struct {
+	Listen      string         // host:port
+	Certificate string         // file of the chain for HTTPS; if empty, a proxy provides HTTPS
+	Key         string         // file of the certificate's key
+	Proxies     []netip.Prefix // reverse proxies, whose word on a visitor's address is taken
+	Statement   Statement
+}
+
+// Statement is the office's part of the accessibility statement.
+type Statement struct {
+	Contact, Email, Phone               string // of whoever takes reports
+	Published, Reviewed                 string // dates, as 2026-11-23
+	Buildings, SignLanguage, EasyToRead string // URLs
+}
+
+// webListen is reachable only by a proxy on the same machine.
+const webListen = "127.0.0.1:8411"
+
+func web(v value) *Web {
+	w := &Web{Listen: webListen}
+	v.fields(
+		into("listen", &w.Listen, address),
+		into("certificate", &w.Certificate, path),
+		into("key", &w.Key, path),
+		into("proxies", &w.Proxies, proxies),
+		into("statement", &w.Statement, statement),
+	)
+	for _, key := range []string{"listen", "certificate", "key", "proxies"} {
+		if v.unusable(v.path + "." + key) {
+			return w
+		}
+	}
+	switch {
+	case w.Certificate != "" && w.Key == "":
+		v.report(v.node, absent("key", "privkey.pem")...)
+	case w.Certificate == "" && w.Key != "":
+		v.report(v.node, absent("certificate", "fullchain.pem")...)
+	case w.Certificate != "" || len(w.Proxies) > 0:
+	case isLoopback(w.Listen):
+		w.Proxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}
+	default:
+		v.reportAt(v.path+".listen", phrase.T("mistake.plain_http"))
+	}
+	return w
+}
+
+func isLoopback(address string) bool {
+	host, _, _ := net.SplitHostPort(address)
+	return host == "localhost" || net.ParseIP(host).IsLoopback()
+}
+
+// proxies parses a list of addresses and networks.
+func proxies(v value) (all []netip.Prefix) {
+	for _, item := range v.items() {
+		s := item.text()
+		network, err := netip.ParsePrefix(s)
+		if one, notOne := netip.ParseAddr(s); notOne == nil {
+			network, err = one.Unmap().Prefix(one.Unmap().BitLen())
+		}
+		switch {
+		case s == "":
+		case err != nil:
+			item.bad(written(s), phrase.T("mistake.want_network"), like("10.0.0.8"))
+		case network.Bits() == 0:
+			item.bad(written(s), phrase.T("mistake.all_proxies"))
+		}
+		all = append(all, network.Masked())
+	}
+	return all
+}
+
+func statement(v value) (s Statement) {
+	v.fields(
+		into("contact", &s.Contact, value.words),
+		into("email", &s.Email, mailAddress),
+		into("phone", &s.Phone, value.words),
+		into("published", &s.Published, oneDay),
+		into("reviewed", &s.Reviewed, oneDay),
+		into("buildings", &s.Buildings, link),
+		into("sign_language", &s.SignLanguage, link),
+		into("easy_to_read", &s.EasyToRead, link),
+	)
+	return s
+}
+
+func mailAddress(v value) string {
+	s := v.text()
+	if a, err := mail.ParseAddress(s); s != "" && (err != nil || a.Address != s) {
+		v.bad(written(s), phrase.T("mistake.want_mail"), like("dostepnosc@gmina.example"))
+	}
+	return s
+}
+
+func oneDay(v value) string {
+	days := dates(v)
+	if len(days) > 1 {
+		v.bad(written(v.node.Value), phrase.T("mistake.want_date"), like("2026-11-23"))
+	}
+	if len(days) != 1 {
+		return ""
+	}
+	return days[0].String()
+}
+
+func link(v value) string {
+	s := v.text()
+	if u, err := url.Parse(s); s != "" && (err != nil || u.Host == "" || u.Scheme != "https" && u.Scheme != "http") {
+		v.bad(written(s), phrase.T("mistake.want_link"), like("https://gmina.example/dostepnosc"))
+	}
+	return s
+}
+
+// webAlone refuses the keys of other programs beside "web". The web program's certificate allows
+// nothing else, and its data folder must hold nothing else.
+func (v value) webAlone(m *Machine) bool {
+	keys := []string{"listen", "office", "backup", "metrics", "local_sources", "voice", "language", "kiosk", "desk", "hall"}
+	if m.Member {
+		keys = append(keys, "member")
+	}
+	m.Member = false
+	alone := true
+	for _, key := range keys {
+		if _, written := v.places[key]; written {
+			v.reportAt(key, phrase.T("mistake.web_alone", "Key", key))
+			alone = false
+		}
+	}
+	return alone
+}

@@ -1,0 +1,129 @@
+// Package enrol joins an office from a terminal or with an answer file.
+package enrol
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/sys/version"
+	"okienko/office"
+)
+
+// ListenFor is how long a machine listens for offices. Members broadcast every two seconds.
+const ListenFor = 5 * time.Second
+
+// Request is an invitation or a short code that has no typing mistake.
+type Request struct {
+	answers    config.Answers
+	invitation joining.Invitation
+	code       joining.ShortCode
+
+	Digits func(string) // shows the digits to compare; if nil, they are printed
+}
+
+// Read checks the answers, without sending or changing anything.
+func Read(a config.Answers) (r Request, err error) {
+	if r.answers = a; a.Code != "" {
+		r.code, err = joining.ParseShortCode(a.Code)
+	} else {
+		r.invitation, err = joining.ParseInvitation(a.Invitation)
+	}
+	return r, Remedied(err)
+}
+
+// Role returns the role that the invitation is for. A short code does not tell it.
+func (r Request) Role() string { return r.invitation.Role }
+
+// Send asks the office to admit the machine, and returns the credentials for its identity folder.
+func (r Request) Send(ctx context.Context, m config.Machine) (papers joining.Papers, err error) {
+	n, err := newcomer(m)
+	if err != nil {
+		return papers, err
+	}
+	if r.Digits != nil {
+		n.Digits = r.Digits
+	}
+	if n.Name = r.answers.Name; n.Name == "" {
+		n.Name, _ = os.Hostname() // without one, the office uses the invitation's name
+	}
+	if r.answers.Code != "" {
+		papers, err = n.ByCode(ctx, r.code, AddressesOr(ctx, r.answers.At)...)
+	} else {
+		papers, err = n.ByInvitation(ctx, r.invitation, r.answers.At...)
+	}
+	return papers, Remedied(err)
+}
+
+// Keep stores the credentials, and says who the machine is now.
+func Keep(m config.Machine, papers joining.Papers) error {
+	if err := joining.Folder(m.Identity).Keep(papers); err != nil {
+		return err
+	}
+	fmt.Printf("This machine is %q now, %s.\n", papers.Name, papers.Machine)
+	return nil
+}
+
+func newcomer(m config.Machine) (joining.Newcomer, error) {
+	keys, err := joining.Folder(m.Identity).Keys()
+	return joining.Newcomer{
+		Key: keys.Machine, Recipient: keys.Recipient, Addresses: cluster.Reachable(m.Listen), Level: office.Level,
+		Version: version.Text(),
+		Digits: func(d string) {
+			fmt.Printf("Digits: %s\nCompare them with those on the other machine, and confirm there.\n", d)
+		},
+	}, err
+}
+
+// AddressesOr returns the typed addresses or, if there are none, those of the offices found on the
+// network.
+func AddressesOr(ctx context.Context, typed []string) []string {
+	if len(typed) > 0 {
+		return typed
+	}
+	var all []string
+	for _, o := range joining.Look(ctx, ListenFor, nil) {
+		all = append(all, o.Addresses...)
+	}
+	return all
+}
+
+// remedies holds the advice printed in a terminal. Windows use the catalogue instead.
+var remedies = map[joining.Code]string{
+	joining.TornText:      "A part of the invitation's text is missing or mistyped. Copy it again, whole.",
+	joining.NewerText:     "The invitation comes from a newer program. Update Okienko on this machine.",
+	joining.MistypedCode:  "There is a typing mistake in the code. Type the nine symbols again; this try does not count.",
+	joining.WrongCode:     "Nobody was invited with this code. Look at the other machine and type what it shows now.",
+	joining.CodeLocked:    "The code was mistyped too often and is locked. Ask for a new one at the other machine.",
+	joining.CodeExpired:   "The invitation has run out. Ask for a new one at the other machine.",
+	joining.CodeUsed:      "Another machine has joined with this invitation. Ask for a new one at the other machine.",
+	joining.NobodyThere:   "No member of an office answers there. Is the other machine on, and are both on one network? Give its address with -at.",
+	joining.OtherOffice:   "Who answers there is not the office that has invited this machine. Ask for a new invitation, and tell whoever looks after the network.",
+	joining.SaidNo:        "The person at the other machine said no. If the digits were different, tell whoever looks after the network.",
+	joining.MachineGone:   "The office has put this machine out. Set its data aside with -set-aside and join with a new invitation.",
+	joining.UnknownHere:   "The office does not know this machine. Ask for an invitation.",
+	joining.ClockIsWrong:  "The clock of this machine is wrong by days. Set it and try again.",
+	joining.OfficeBusy:    "The office cannot decide now: too few of its machines are on, or the one that answers may not admit others. Try again in a moment.",
+	joining.NotAllowed:    "The machine that invites may not do so.",
+	joining.Disconnected:  "The line broke. Try again.",
+	joining.Misunderstood: "The other side speaks another way. Is Okienko of the same version on both machines?",
+	joining.WrongKey:      "This is not the recovery key of that office. Nothing was changed.",
+	joining.NoRecoveryKey: "That office has no recovery key. Make a certificate with its office.key instead.",
+	joining.OfficeTooOld:  "The key admits nobody until then. Upgrade those machines, switch all on and try again. If one of them, or the majority, is gone for good, restore a backup with -anyway.",
+	joining.NoMajority:    "Switch them on: nothing is lost then. If they are gone for good, run this again with -rescue. Nothing was changed.",
+	joining.NotRescued:    "The remaining machine has not taken over. Restart it and try again.",
+}
+
+// Remedied adds advice to a joining refusal.
+func Remedied(err error) error {
+	var r *joining.Refusal
+	if errors.As(err, &r) {
+		return fmt.Errorf("%w\n%s", err, remedies[r.Code])
+	}
+	return err
+}

@@ -1,0 +1,93 @@
+// Package identity loads a machine's identity, whether it joined by a code or was given its keys
+// as files.
+package identity
+
+import (
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/sys/statefile"
+)
+
+// Load returns the machine's identity and the store for its renewals. It completes m with what
+// the office assigned to the machine, and writes no credentials.
+func Load(m *config.Machine) (*cluster.Identity, cluster.Credentials, error) {
+	if m.Joins {
+		return loadJoined(m)
+	}
+	id, err := cluster.LoadIdentity(m.Keys, m.ID)
+	if err != nil {
+		return nil, cluster.Credentials{}, err
+	}
+	store, err := cluster.LoadRenewed(id, m.Data, m.Member)
+	return id, store, err
+}
+
+func loadJoined(m *config.Machine) (*cluster.Identity, cluster.Credentials, error) {
+	store := cluster.Credentials{Folder: joining.Folder(m.Identity)}
+	id, papers, err := cluster.LoadJoined(store.Folder)
+	if err != nil {
+		return nil, store, err
+	}
+	var members []config.Member
+	for _, one := range cluster.MembersOf(papers) {
+		members = append(members, config.Member(one))
+	}
+	if listen, borrowed := Borrowed(m.Data); borrowed && listen != "" {
+		m.Listen = listen
+	}
+	m.ApplyJoined(papers.Machine, papers.Name, papers.Keeps, members)
+	return id, store, nil
+}
+
+// Belongs reports whether a machine that joins by a code is part of an office: one that was removed
+// is not.
+func Belongs(m config.Machine) bool {
+	f := joining.Folder(m.Identity)
+	return f.Joined() && !f.Removed()
+}
+
+// MembersAsListed lists the members that a machine's files name, in their order. Members start the log
+// with this list, so it must be the same on each.
+func MembersAsListed(m config.Machine) []cluster.Member {
+	var list []cluster.Member
+	for _, one := range m.Members {
+		list = append(list, cluster.Member(one))
+	}
+	return list
+}
+
+// Members lists the members that a machine's files name, the one on this machine first.
+func Members(m config.Machine) []cluster.Member {
+	var list []cluster.Member
+	for _, one := range MembersAsListed(m) {
+		if one.ID == m.ID {
+			list = append([]cluster.Member{one}, list...)
+		} else {
+			list = append(list, one)
+		}
+	}
+	return list
+}
+
+// LastKnown returns the file in which windows save the members' addresses.
+func LastKnown(m config.Machine) *statefile.File[[]cluster.Member] {
+	return statefile.Open[[]cluster.Member](m.Data, "members")
+}
+
+// Asker returns an Asker for a program that follows no log. It reads the files for each question,
+// because the machine may join or renew its certificate meanwhile.
+func Asker(machineFile func() (string, error)) cluster.Asker {
+	return cluster.AskInTurn(func() (*cluster.Identity, []cluster.Member, error) {
+		file, err := machineFile()
+		if err != nil {
+			return nil, nil, err
+		}
+		m, err := config.ReadMachine(file)
+		if err != nil {
+			return nil, nil, err
+		}
+		id, _, err := Load(&m)
+		return id, append(Members(m), LastKnown(m).Read()...), err
+	})
+}

@@ -1,0 +1,54 @@
+package identity
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/internal/machine/config"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/statefile"
+)
+
+// AddressKeeper saves the members' addresses for the program's next start, when those in the machine
+// file may be outdated or may not resolve.
+type AddressKeeper struct {
+	kept *statefile.File[[]cluster.Member]
+	log  *slog.Logger
+	last []cluster.Member
+	next chan []cluster.Member // the newest unsaved list
+}
+
+// NewAddressKeeper returns the keeper of a machine's LastKnown file.
+func NewAddressKeeper(m config.Machine, log *slog.Logger) *AddressKeeper {
+	return &AddressKeeper{kept: LastKnown(m), log: log, next: make(chan []cluster.Member, 1)}
+}
+
+// News queues the register's member list for saving if it changed. It does not wait for the disk.
+func (k *AddressKeeper) News(n feed.News) {
+	now := cluster.MembersIn(&n.State.Machines)
+	if len(now) == 0 || slices.Equal(now, k.last) {
+		return
+	}
+	k.last = now
+	select {
+	case <-k.next:
+	default:
+	}
+	k.next <- now
+}
+
+// Run saves queued lists until ctx is done.
+func (k *AddressKeeper) Run(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case now := <-k.next:
+			if err := k.kept.Change(func(all *[]cluster.Member) { *all = now }); err != nil {
+				k.log.Warn("the next start will know only the addresses in the machine file", "error", err)
+			}
+		}
+	}
+}

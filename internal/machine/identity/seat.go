@@ -1,0 +1,46 @@
+package identity
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+
+	"okienko/cluster"
+	"okienko/internal/sys/lock"
+)
+
+// mostSeats is the maximum number of programs of one kind distinguished on one machine.
+const mostSeats = 8
+
+// TakeSeat locks a slot that is unique among this machine's programs, and names it in id. The slot is
+// held until the returned file is closed. A program without a slot, for example because the data
+// folder is read-only, is not compared with others.
+func TakeSeat(id *cluster.Identity, data, program string) *os.File {
+	if err := os.MkdirAll(data, 0o700); err != nil {
+		return nil
+	}
+	for n := 1; n <= mostSeats; n++ {
+		place := fmt.Sprintf("%s-%d", seatPrefix(data, program), n)
+		held, err := lock.File(filepath.Join(data, place+".seat"))
+		if errors.Is(err, lock.ErrTaken) {
+			continue
+		}
+		if err != nil {
+			return nil
+		}
+		id.Process = cluster.NewProcess(place)
+		return held
+	}
+	return nil
+}
+
+// seatPrefix returns the beginning of a program's slots. Accounts that share a key lock their slots in
+// different folders: with equal names the office would take them for a cloned computer.
+func seatPrefix(data, program string) string {
+	if _, borrowed := Borrowed(data); !borrowed || os.Getuid() < 0 { // on Windows they share the folder
+		return program
+	}
+	return program + "-" + strconv.Itoa(os.Getuid())
+}

@@ -1,0 +1,307 @@
+package offline
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"okienko/internal/sys/localstore"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// ErrNoNumber means that the kiosk has no leased number left for this service.
+var ErrNoNumber = errors.New("no number of the kiosk's own is left")
+
+// Book is a kiosk's record of offline tickets: the numbers it may issue, those it has issued, and
+// those not yet reported to the office. A ticket is on disk before it is returned.
+type Book struct {
+	machine string
+	journal *localstore.Store
+
+	mu            sync.Mutex // guards what follows
+	completeSince queue.Moment
+	known         bool // sure is valid
+	papers        []Paper
+	last          int // number of the last paper key
+
+	opened string           // the office's business day in the latest state
+	date   string           // the day for which numbers are issued
+	free   map[string][]int // by series, as last known to the office
+	series map[plan.ServiceID]string
+	seen   queue.Moment // the office's time in the latest state
+}
+
+// Paper is a ticket that the kiosk issued offline.
+type Paper struct {
+	Issue   queue.IssueOffline `json:"issue"`
+	Code    string             `json:"code,omitempty"` // of the appointment for which it was given
+	Printed bool               `json:"printed,omitempty"`
+	Failed  string             `json:"failed,omitempty"` // why printing failed
+	Closed  bool               `json:"closed,omitempty"` // being reported; can no longer be handed to a desk
+	Told    bool               `json:"told,omitempty"`   // the office has answered
+	Ahead   bool               `json:"ahead,omitempty"`  // given on a day that the office was not known to have opened
+
+	key string
+}
+
+// Number returns the number printed on the ticket.
+func (p Paper) Number() string { return fmt.Sprintf("%s%03d", p.Issue.Series, p.Issue.No) }
+
+const (
+	sureKey  = "sure"
+	paperKey = "paper/"
+)
+
+// OpenBook loads a machine's book from its journal.
+func OpenBook(machine string, j *localstore.Store) *Book {
+	b := &Book{machine: machine, journal: j}
+	if j.Damaged() != "" {
+		_ = j.Drop(sureKey) // the next run finds a repaired file, and must not trust it either
+	}
+	for _, e := range j.Entries() {
+		switch {
+		case e.Key == sureKey:
+			b.known = json.Unmarshal(e.Body, &b.completeSince) == nil && j.Damaged() == ""
+		case strings.HasPrefix(e.Key, paperKey):
+			p := Paper{key: e.Key}
+			if json.Unmarshal(e.Body, &p) == nil {
+				b.papers = append(b.papers, p)
+			}
+			_, _ = fmt.Sscanf(e.Key, paperKey+"%d", &b.last)
+		}
+	}
+	return b
+}
+
+// Learn updates the book from the office's state and returns the command that the kiosk should
+// send now, or nil. current is whether the state is up to date.
+//
+// A new or damaged book does not know which numbers of its granted blocks were issued. It reports
+// the tickets it does know, then releases the blocks and uses only those granted later.
+func (b *Book) Learn(s *queue.State, current bool) office.Command {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if current && !b.known && len(s.BlocksOf(b.machine)) == 0 {
+		b.trust(s.Now)
+	}
+	b.opened = s.Day.Date
+	b.readNumbers(s)
+	b.forget(s)
+	switch {
+	case !current || !b.known && b.untold():
+	case !b.known:
+		return queue.DropNumbers{Machine: b.machine}
+	case s.NeedsNumbers(b.machine):
+		return queue.LeaseNumbers{Machine: b.machine}
+	}
+	return nil
+}
+
+// Recall takes the numbers from a state that Memory has recalled. That has no tickets: the papers
+// alone say which numbers are used.
+func (b *Book) Recall(s *queue.State) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.readNumbers(s)
+}
+
+func (b *Book) readNumbers(s *queue.State) {
+	b.date, b.seen = s.Day.Date, max(b.seen, s.Now)
+	b.free, b.series = make(map[string][]int), make(map[plan.ServiceID]string, len(s.Plan.Services))
+	for _, service := range s.Plan.Services {
+		b.series[service.ID] = service.Series
+	}
+	for _, block := range s.BlocksOf(b.machine) {
+		if b.known && block.Granted >= b.completeSince {
+			b.free[block.Series] = append(b.free[block.Series], s.FreeNumbers(block)...)
+		}
+	}
+}
+
+// trust records the moment from which the book is complete.
+func (b *Book) trust(since queue.Moment) {
+	body, _ := json.Marshal(since) // a number: it cannot fail
+	if b.journal.Put(sureKey, body) == nil {
+		b.completeSince, b.known = since, true
+	}
+}
+
+// forget drops the reported tickets of past days, except those kept overnight.
+func (b *Book) forget(s *queue.State) {
+	var gone []string
+	for _, p := range b.papers {
+		if _, kept := s.Ticket(p.Issue.Ticket); p.Told && p.Issue.Date < b.date && !kept {
+			gone = append(gone, p.key)
+		}
+	}
+	if len(gone) == 0 || b.journal.Drop(gone...) != nil {
+		return
+	}
+	b.papers = slices.DeleteFunc(b.papers, func(p Paper) bool { return slices.Contains(gone, p.key) })
+}
+
+// Left returns the count of unused leased numbers by series.
+func (b *Book) Left() map[string]int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	left := make(map[string]int)
+	for series, free := range b.free {
+		for _, no := range free {
+			if !b.gave(series, no) {
+				left[series]++
+			}
+		}
+	}
+	return left
+}
+
+// gave reports whether a number is on one of the papers. Their dates do not count: without contact,
+// only this machine's clock says that a new day has begun.
+func (b *Book) gave(series string, no int) bool {
+	return slices.ContainsFunc(b.papers, func(p Paper) bool {
+		return p.Issue.Series == series && p.Issue.No == no
+	})
+}
+
+// Issue issues a ticket offline, for the appointment with a code if there is one. It is safe to
+// print once Issue returns.
+func (b *Book) Issue(now queue.Moment, ask queue.IssueTicket, code string) (Paper, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	series := b.series[ask.Service]
+	i := slices.IndexFunc(b.free[series], func(no int) bool { return !b.gave(series, no) })
+	if i < 0 {
+		return Paper{}, ErrNoNumber
+	}
+	for _, p := range b.papers {
+		now = max(now, p.Issue.Issued+1) // a clock that steps back does not change the order
+	}
+	p := Paper{key: fmt.Sprintf("%s%06d", paperKey, b.last+1), Code: code, Issue: queue.IssueOffline{
+		Machine: b.machine, Date: b.date, Ticket: ask.Ticket, Series: series, No: b.free[series][i], Service: ask.Service,
+		Class: ask.Class, Needs: ask.Needs, Lang: ask.Lang, Place: ask.Place, Issued: max(now, b.seen+1),
+	}}
+	if err := b.keep(p); err != nil {
+		return Paper{}, err
+	}
+	b.last++
+	b.papers = append(b.papers, p)
+	return p, nil
+}
+
+func (b *Book) keep(p Paper) error {
+	body, err := json.Marshal(p)
+	if err != nil {
+		return err
+	}
+	return b.journal.Put(p.key, body)
+}
+
+// change applies how to a paper, saving it to disk before updating it in memory.
+func (b *Book) change(id queue.TicketID, how func(*Paper) error) error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	i := slices.IndexFunc(b.papers, func(p Paper) bool { return p.Issue.Ticket == id })
+	if i < 0 {
+		return fmt.Errorf("the kiosk has not given the ticket %s", id)
+	}
+	p := b.papers[i]
+	if err := how(&p); err != nil {
+		return err
+	}
+	if err := b.keep(p); err != nil {
+		return err
+	}
+	b.papers[i] = p
+	return nil
+}
+
+// RecordPrint records the result of printing a ticket. If it returns false, the caller must report the
+// result in the usual way: the office knows the ticket, or will before that report arrives.
+func (b *Book) RecordPrint(id queue.TicketID, failed string) bool {
+	err := b.change(id, func(p *Paper) error {
+		if p.Closed {
+			return errors.New("it is on its way to the office")
+		}
+		p.Printed, p.Failed = failed == "", failed
+		return nil
+	})
+	return err == nil
+}
+
+// Unreported returns the papers that the office has not acknowledged, oldest first.
+func (b *Book) Unreported() []Paper {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return slices.DeleteFunc(slices.Clone(b.papers), func(p Paper) bool { return p.Told })
+}
+
+// untold reports whether any paper is unacknowledged.
+func (b *Book) untold() bool {
+	return slices.ContainsFunc(b.papers, func(p Paper) bool { return !p.Told })
+}
+
+// Report closes all unacknowledged papers and returns, in order, the commands that report them.
+// Sending these twice is harmless. Papers of a day that the office has yet to open are left for later.
+func (b *Book) Report() []office.Command {
+	var all []office.Command
+	for _, p := range b.Unreported() {
+		if b.tooEarly(p) {
+			continue
+		}
+		id := p.Issue.Ticket
+		if err := b.change(id, func(p *Paper) error { p.Closed = true; return nil }); err != nil {
+			return all // disk full, say: an unclosed paper could still be handed to a desk
+		}
+		p = b.paper(id) // reload: it may just have been handed to a desk
+		all = append(all, p.Issue)
+		if p.Code != "" {
+			all = append(all, booking.Arrive{Code: p.Code, Ticket: id, Machine: b.machine, Offline: true})
+		}
+		switch {
+		case p.Printed:
+			all = append(all, queue.TicketPrinted{Ticket: id})
+		case p.Failed != "":
+			all = append(all, queue.PrintFailed{Ticket: id, Cause: p.Failed})
+		}
+	}
+	return all
+}
+
+func (b *Book) tooEarly(p Paper) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.opened != "" && p.Issue.Date > b.opened
+}
+
+func (b *Book) paper(id queue.TicketID) Paper {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	i := slices.IndexFunc(b.papers, func(p Paper) bool { return p.Issue.Ticket == id })
+	return b.papers[i]
+}
+
+// MarkReported records that the office has answered for a ticket, even with a refusal.
+func (b *Book) MarkReported(id queue.TicketID) error {
+	return b.change(id, func(p *Paper) error { p.Told = true; return nil })
+}
+
+// Hand assigns a ticket to a machine for emergency calling. The assignment is permanent, and is on
+// disk before it is announced.
+func (b *Book) Hand(id queue.TicketID, machine string) error {
+	return b.change(id, func(p *Paper) error {
+		switch {
+		case p.Issue.HeldBy == machine:
+			return nil
+		case p.Closed || p.Issue.HeldBy != "":
+			return fmt.Errorf("%s is not free to be called", p.Number())
+		}
+		p.Issue.HeldBy = machine
+		return nil
+	})
+}

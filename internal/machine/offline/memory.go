@@ -1,0 +1,204 @@
+package offline
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"reflect"
+	"sync"
+	"time"
+
+	"okienko/internal/sys/durable"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Memory keeps on disk what a kiosk needs of the office, for a start or a morning without contact.
+type Memory struct {
+	path, machine string
+	log           *slog.Logger
+	bell          chan struct{}
+
+	saving sync.Mutex // guards saved and the file
+	saved  *extract
+
+	mu     sync.Mutex // guards what follows
+	latest *extract   // nil if there is none; never modified
+	zone   *time.Location
+	shown  *string // the business day of the state that the window has; nil if it has none
+}
+
+// Recalled is the office as a kiosk expects it to be. Its State has no tickets, desks or people.
+type Recalled struct {
+	State  *office.State
+	UsedUp []plan.ServiceID // their quota
+	Zone   *time.Location
+}
+
+const (
+	memoryFile   = "kiosk-office.json"
+	memoryFormat = 1
+
+	// recallFor is how long tiles and hours are trusted without contact. clockSlack is how far this
+	// machine's clock may be behind the last contact, before its date counts as unknown.
+	recallFor  = 14 * 24 * time.Hour
+	clockSlack = 10 * time.Minute
+
+	saveEvery = time.Second // at most
+)
+
+// storedMemory is the file's content. The sum keeps a damaged digit from becoming a block of numbers.
+type storedMemory struct {
+	Format  int             `json:"format"`
+	Machine string          `json:"machine"`
+	Sum     []byte          `json:"sum"`
+	Office  json.RawMessage `json:"office"`
+}
+
+// OpenMemory reads a machine's memory from its data folder. It starts empty if the file cannot be used.
+func OpenMemory(dir, machine string, log *slog.Logger) *Memory {
+	m := &Memory{path: filepath.Join(dir, memoryFile), machine: machine, log: log, bell: make(chan struct{}, 1)}
+	var err error
+	if m.latest, err = m.read(); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		log.Warn("the kiosk gives no tickets until it has reached the office, which renews the file", "file", m.path, "error", err)
+	}
+	m.saved = m.latest
+	return m
+}
+
+func (m *Memory) read() (*extract, error) {
+	text, err := durable.ReadFile(m.path)
+	if err != nil {
+		return nil, err
+	}
+	var compact bytes.Buffer // the sum is of that form, and an editor may have saved another
+	if err := json.Compact(&compact, bytes.TrimPrefix(text, []byte("\ufeff"))); err != nil {
+		return nil, err
+	}
+	var stored storedMemory
+	if err := json.Unmarshal(compact.Bytes(), &stored); err != nil {
+		return nil, err
+	}
+	switch sum := sha256.Sum256(stored.Office); {
+	case stored.Format != memoryFormat:
+		return nil, fmt.Errorf("it has format %d, and this version reads %d", stored.Format, memoryFormat)
+	case !bytes.Equal(sum[:], stored.Sum):
+		return nil, errors.New("it is damaged")
+	case stored.Machine != m.machine:
+		return nil, fmt.Errorf("it belongs to the machine %s", stored.Machine)
+	}
+	var e extract
+	if err := json.Unmarshal(stored.Office, &e); err != nil {
+		return nil, err
+	}
+	if e.Level > office.Level {
+		return nil, fmt.Errorf("the office has level %d, and this version only %d", e.Level, office.Level)
+	}
+	return &e, nil
+}
+
+// News notes the state that the window has got, without retaining it. A state without a plan, as
+// from a member that is being repaired, replaces nothing.
+func (m *Memory) News(s *office.State) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.shown = nil; s.Queue.Plan.Revision > 0 {
+		m.latest = extractOf(s, m.machine, s.Queue.Now)
+		m.shown = &m.latest.Day.Date
+		select {
+		case m.bell <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// Recall returns the office for a window without contact, if that has no state for the present
+// business day yet.
+func (m *Memory) Recall(now queue.Moment) (Recalled, bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.latest == nil || now.Since(m.latest.Seen) > recallFor || m.latest.Seen.Since(now) > clockSlack {
+		return Recalled{}, false
+	}
+	if name := m.latest.Plan.Zone; m.zone == nil || m.zone.String() != name {
+		var err error
+		if m.zone, err = time.LoadLocation(name); err != nil {
+			return Recalled{}, false
+		}
+	}
+	e := m.latest.on(now, m.zone)
+	if m.shown != nil && *m.shown == e.Day.Date {
+		return Recalled{}, false
+	}
+	m.shown = &e.Day.Date
+	return Recalled{State: e.state(), UsedUp: e.UsedUp, Zone: m.zone}, true
+}
+
+// Forget erases the memory of a machine that the office has turned away.
+func (m *Memory) Forget() {
+	m.mu.Lock()
+	m.latest = nil
+	m.mu.Unlock()
+	m.Save()
+}
+
+// Run saves what News has noted until ctx is done.
+func (m *Memory) Run(ctx context.Context) {
+	for ctx.Err() == nil {
+		select {
+		case <-ctx.Done():
+		case <-m.bell:
+			m.Save()
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(saveEvery):
+		}
+	}
+}
+
+// Save brings the file up to date. Most news change nothing in it but the time, and cause no write.
+func (m *Memory) Save() {
+	m.saving.Lock()
+	defer m.saving.Unlock()
+	m.mu.Lock()
+	latest := m.latest
+	m.mu.Unlock()
+	if latest != nil && m.saved != nil && m.saved.Seen <= latest.Seen {
+		same := *m.saved
+		if same.Seen = latest.Seen; reflect.DeepEqual(same, *latest) {
+			return
+		}
+	}
+	if err := m.write(latest); err != nil {
+		m.log.Warn("after a start without contact the kiosk may have old tiles, or none", "file", m.path, "error", err)
+	}
+	m.saved = latest // also after a failure: the next change tries again, and the log is not flooded
+}
+
+func (m *Memory) write(e *extract) error {
+	if e == nil {
+		if err := os.Remove(m.path); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		return nil
+	}
+	body, err := json.Marshal(e)
+	if err != nil {
+		return err
+	}
+	sum := sha256.Sum256(body)
+	text, err := json.Marshal(storedMemory{Format: memoryFormat, Machine: m.machine, Sum: sum[:], Office: body})
+	if err != nil {
+		return err
+	}
+	return durable.WriteFile(m.path, text, 0o600)
+}

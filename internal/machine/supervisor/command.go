@@ -1,0 +1,24 @@
+package supervisor
+
+import (
+	"context"
+	"os/exec"
+
+	"okienko/internal/status/feed"
+)
+
+// Command returns an unstarted command that runs the member program with args. It is killed when
+// ctx is done.
+func Command(ctx context.Context, args ...string) (*exec.Cmd, error) {
+	program, err := (&Keeper{}).program()
+	if err != nil {
+		return nil, err
+	}
+	command := exec.CommandContext(ctx, program, args...)
+	detach(command)
+	return command, nil
+}
+
+// Ended returns the trouble indicated by a subcommand's exit code, or MemberStopped for an unknown
+// code.
+func Ended(err error) feed.Trouble { return troubleOf(err) }

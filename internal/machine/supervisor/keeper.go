@@ -1,0 +1,209 @@
+package supervisor
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/status/feed"
+)
+
+// Restart timing. A member that exits immediately is restarted with exponential backoff; one that
+// ran for a while counts as healthy.
+const (
+	firstPause = 200 * time.Millisecond
+	longPause  = 15 * time.Second
+	healthy    = 10 * time.Second
+	stopFor    = 10 * time.Second // to hand over and shut down cleanly
+)
+
+// Keeper keeps this machine's member running.
+type Keeper struct {
+	Program  string // path of the member program; if empty, next to this one
+	File     string // the machine file
+	Data     string // the data folder
+	Settings string // see Settings
+	Identity *cluster.Identity
+	Self     cluster.Member
+	// Tell is called, one call at a time, when the trouble changes. While the member runs, it gets
+	// the trouble that the member reports.
+	Tell func(feed.Trouble)
+	Log  *slog.Logger
+	// Service, if set, means that only the computer's service can start the member, and tells why that
+	// has ended.
+	Service func() feed.Trouble
+
+	broke int // consecutive early crashes
+}
+
+// ErrClosed is the cause with which to cancel Keep's context when a user closes the window. The
+// member then keeps running.
+var ErrClosed = errors.New("the window was closed")
+
+func closed(ctx context.Context) bool { return errors.Is(context.Cause(ctx), ErrClosed) }
+
+// Keep keeps the member running until ctx is done. It then stops the member, unless the cause is
+// ErrClosed or the member runs as a service. A member left by an earlier window is adopted, and
+// restarted if its settings differ.
+func (k *Keeper) Keep(ctx context.Context) {
+	if k.Service != nil {
+		k.monitorService(ctx)
+		return
+	}
+	if Supervised(k.Data) && readStatus(k.Data).settings != k.Settings {
+		k.stop(ctx)
+	}
+	k.monitorLoop(ctx)
+	if !closed(ctx) && ByWindow(k.Data) {
+		k.stop(context.WithoutCancel(ctx))
+	}
+}
+
+func (k *Keeper) stop(ctx context.Context) {
+	if err := Stop(ctx, k.Data); err != nil {
+		k.Log.Warn("an earlier window's member goes on", "error", err)
+	}
+}
+
+// serviceGrace is how long the service may take to start the member before the user is notified.
+const serviceGrace = 15 * time.Second
+
+// monitorService monitors the service's member until ctx is done.
+func (k *Keeper) monitorService(ctx context.Context) {
+	for seen, told := time.Now(), feed.NoTrouble; ctx.Err() == nil; Sleep(ctx, time.Second) {
+		if k.monitor(ctx) {
+			seen, told = time.Now(), feed.NoTrouble
+		} else if t := cmp.Or(k.Service(), feed.MemberStopped); t != told && time.Since(seen) > serviceGrace && ctx.Err() == nil {
+			told = t
+			k.Tell(t)
+		}
+	}
+}
+
+// monitorLoop monitors or starts the member until ctx is done.
+func (k *Keeper) monitorLoop(ctx context.Context) {
+	pause := firstPause
+	for ctx.Err() == nil {
+		began := time.Now()
+		if !k.monitor(ctx) {
+			k.run(ctx)
+		}
+		if time.Since(began) > healthy {
+			pause, k.broke = firstPause, 0
+		}
+		Sleep(ctx, pause)
+		pause = min(2*pause, longPause)
+	}
+}
+
+// monitor monitors a running member until it disconnects. It returns false if none answered.
+func (k *Keeper) monitor(ctx context.Context) bool {
+	conn, err := cluster.Dial(ctx, k.Identity, k.Self)
+	if err != nil {
+		return false
+	}
+	defer context.AfterFunc(ctx, conn.Close)()
+	defer conn.Close()
+	if conn.Send(cluster.FollowFrame(cluster.FollowNothing, k.Identity.Process)) != nil {
+		return false
+	}
+	for last, heard := feed.NoTrouble, false; ; heard = true {
+		f, err := conn.Receive(true)
+		if err != nil {
+			return heard
+		}
+		b, err := cluster.ReadBeat(f)
+		if err != nil {
+			return heard
+		}
+		if (!heard || b.Trouble != last) && ctx.Err() == nil {
+			k.Tell(b.Trouble)
+		}
+		last = b.Trouble
+	}
+}
+
+// run starts the member, monitors it and reports why it exited.
+func (k *Keeper) run(ctx context.Context) {
+	member, err := k.start()
+	if err != nil {
+		k.Log.Error("the member does not start", "error", err)
+		k.Tell(feed.MemberStopped)
+		return
+	}
+	witness, stop := context.WithCancel(ctx)
+	watched := make(chan struct{})
+	go func() { defer close(watched); k.watch(witness) }()
+	select {
+	case err = <-member.ended:
+		stop()
+		<-watched // a late report must not overwrite the exit reason
+		if ctx.Err() == nil {
+			k.Log.Warn("the member ended", "error", err)
+			k.explain(ctx, troubleOf(err))
+		}
+	case <-ctx.Done():
+		stop()
+		<-watched
+		if closed(ctx) {
+			member.window.Close()
+			return
+		}
+		member.end(k.Data)
+	}
+}
+
+// watch monitors a newly started member once it answers.
+func (k *Keeper) watch(ctx context.Context) {
+	for ctx.Err() == nil && !k.monitor(ctx) {
+		Sleep(ctx, firstPause)
+	}
+}
+
+// crashThreshold is the number of consecutive crashes at which the user is notified. After a single
+// crash the member is back before anyone could read the message.
+const crashThreshold = 3
+
+// conflictGrace is how long to wait for another member to answer before reporting the port or folder as in
+// use. Two windows on one machine may each start a member, and the slower one then finds both
+// taken.
+const conflictGrace = 2 * time.Second
+
+// explain reports why a member exited, if that needs a person's attention.
+func (k *Keeper) explain(ctx context.Context, t feed.Trouble) {
+	if t == feed.MemberStopped {
+		k.broke++
+	}
+	once := t == feed.MemberStopped && k.broke < crashThreshold
+	if !once && !(isConflict(t) && k.another(ctx)) && ctx.Err() == nil {
+		k.Tell(t)
+	}
+}
+
+// another waits for a member started by another process, monitors it, and reports whether there
+// was one.
+func (k *Keeper) another(ctx context.Context) bool {
+	for until := time.Now().Add(conflictGrace); ctx.Err() == nil && time.Now().Before(until); Sleep(ctx, firstPause) {
+		if k.monitor(ctx) {
+			return true
+		}
+	}
+	return false
+}
+
+// Sleep waits for d, or until ctx is done.
+func Sleep(ctx context.Context, d time.Duration) {
+	t := time.NewTimer(d)
+	defer t.Stop()
+	select {
+	case <-ctx.Done():
+	case <-t.C:
+	}
+}
+
+// isConflict reports whether t means that another process holds the port or folder. That may be
+// this machine's own member, just started elsewhere.
+func isConflict(t feed.Trouble) bool { return t == feed.PortTaken || t == feed.InUse }

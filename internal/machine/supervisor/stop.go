@@ -1,0 +1,102 @@
+package supervisor
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/lock"
+	"okienko/internal/sys/version"
+)
+
+// status is the content of a supervisor's status file.
+type status struct {
+	settings string
+	trouble  feed.Trouble
+	service  bool
+}
+
+const serviceMark = "service\n"
+
+func readStatus(data string) status {
+	text, _ := os.ReadFile(filepath.Join(data, noteFile)) // a missing file gives the zero status
+	settings, rest, _ := strings.Cut(string(text), "\n")
+	trouble, rest, _ := strings.Cut(rest, "\n")
+	return status{settings, feed.Trouble(trouble), rest == serviceMark}
+}
+
+// Settings returns a hash of the program's version and the files that a member reads at start-up.
+// A member started with a different hash must be restarted.
+func Settings(files ...string) string {
+	sum := sha256.New()
+	fmt.Fprintln(sum, version.Text())
+	for _, f := range files {
+		text, err := os.ReadFile(f)
+		fmt.Fprintln(sum, f, len(text), err == nil)
+		sum.Write(text)
+	}
+	return hex.EncodeToString(sum.Sum(nil))
+}
+
+// Supervised reports whether a supervisor is running for this data folder, even if its window has
+// closed.
+func Supervised(data string) bool {
+	path := filepath.Join(data, lockFile)
+	if _, err := os.Stat(path); err != nil {
+		return false
+	}
+	held, err := lock.File(path)
+	if err == nil {
+		held.Close()
+	}
+	return errors.Is(err, lock.ErrTaken)
+}
+
+// InService reports whether the supervisor of this data folder is that of an installed service.
+func InService(data string) bool { return Supervised(data) && readStatus(data).service }
+
+// ByWindow reports whether a window has started the supervisor of this data folder.
+func ByWindow(data string) bool { return Supervised(data) && !readStatus(data).service }
+
+// LastTrouble returns why the member of a supervisor without a window last ended.
+func LastTrouble(data string) feed.Trouble { return readStatus(data).trouble }
+
+// Hold stops the member of a data folder, and lets no supervisor start it until the result is closed.
+func Hold(ctx context.Context, data string) (io.Closer, error) {
+	if err := Stop(ctx, data); err != nil {
+		return nil, err
+	}
+	return (&Supervisor{Data: data}).take()
+}
+
+// Stop stops the supervised member of this data folder and waits for it to exit. An installed
+// service starts it anew a second later. A member without a supervisor is left alone.
+func Stop(ctx context.Context, data string) error {
+	if !Supervised(data) {
+		return nil
+	}
+	wish := filepath.Join(data, stopFile)
+	if err := os.WriteFile(wish, nil, 0o600); err != nil {
+		return fmt.Errorf("ask the member to end: %w", err)
+	}
+	ctx, cancel := context.WithTimeout(ctx, 2*stopFor)
+	defer cancel()
+	for Supervised(data) && stopRequested(data) { // a newly started supervisor deletes the request
+		if ctx.Err() != nil {
+			return errors.New("the member was asked to end, and runs on")
+		}
+		Sleep(ctx, lookEvery/5)
+	}
+	if err := os.Remove(wish); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return fmt.Errorf("the member has ended: %w", err)
+	}
+	return nil
+}

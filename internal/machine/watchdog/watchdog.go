@@ -1,0 +1,146 @@
+package watchdog
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/replaced"
+)
+
+// So many crashes within crashSpan put up the page "out of order". It stays until the first of them
+// is that long ago; then the window gets another try.
+const (
+	maxCrashes = 5
+	crashSpan  = 10 * time.Minute
+)
+
+// Watchdog runs one window.
+type Watchdog struct {
+	program string
+	args    []string
+	log     *slog.Logger
+	beat    time.Duration // BeatEvery, and shorter in tests
+	now     func() time.Time
+	orders  chan struct{} // to restart
+
+	mu      sync.Mutex // guards crashes
+	crashes []time.Time
+}
+
+// New returns a watchdog for a program with its arguments.
+func New(program string, args []string, log *slog.Logger) *Watchdog {
+	return &Watchdog{program: program, args: args, log: log, beat: BeatEvery, now: time.Now, orders: make(chan struct{}, 1)}
+}
+
+// Run keeps the window running until ctx is done or staff end it. It reports whether they did.
+func (d *Watchdog) Run(ctx context.Context) (byStaff bool) {
+	for ctx.Err() == nil {
+		gaveUp, pause := d.Status().GaveUp, d.beat/5
+		switch how, why := d.watch(ctx, gaveUp); {
+		case how == ended:
+			d.log.Info("staff have ended the window")
+			return true
+		case how == crashed && ctx.Err() != nil: // a shutdown has reached the window first
+		case how == crashed && gaveUp:
+			d.log.Error("not even the page \"out of order\" can be shown", "why", why)
+			pause = 5 * d.beat
+		case how == crashed:
+			d.noteCrash(why)
+		}
+		supervisor.Sleep(ctx, pause)
+	}
+	return false
+}
+
+// Restart starts the window anew and forgets its crashes.
+func (d *Watchdog) Restart() {
+	d.forgetCrashes()
+	select {
+	case d.orders <- struct{}{}:
+	default:
+	}
+}
+
+// Status returns the watchdog's report for the manager.
+func (d *Watchdog) Status() remote.Status {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.crashes = slices.DeleteFunc(d.crashes, func(at time.Time) bool { return d.now().Sub(at) >= crashSpan })
+	return remote.Status{Program: remote.Watchdog, Crashes: len(d.crashes), GaveUp: len(d.crashes) >= maxCrashes}
+}
+
+func (d *Watchdog) noteCrash(why string) {
+	d.mu.Lock()
+	d.crashes = append(d.crashes, d.now())
+	d.mu.Unlock()
+	if s := d.Status(); s.GaveUp {
+		d.log.Error("the window fails again and again, and is out of order for now", "why", why)
+	} else {
+		d.log.Warn("the window has failed, and is started anew", "why", why, "crashes", s.Crashes)
+	}
+}
+
+func (d *Watchdog) forgetCrashes() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.crashes = nil
+}
+
+// outcome is how one run of the window ended.
+type outcome int
+
+const (
+	crashed outcome = iota
+	ended
+	again
+)
+
+// How many beats may pass in silence. They are counted, not timed, so that a computer that slept or
+// stalled as a whole blames nobody.
+const (
+	startBeats  = 90
+	silentBeats = 8
+)
+
+// watch runs the window once. why describes a crash.
+func (d *Watchdog) watch(ctx context.Context, outOfOrder bool) (how outcome, why string) {
+	file := replaced.Watch(d.program)
+	w, err := d.start(outOfOrder)
+	if err != nil {
+		return crashed, err.Error()
+	}
+	ticker := time.NewTicker(d.beat)
+	defer ticker.Stop()
+	for left := startBeats; left > 0; {
+		select {
+		case m, open := <-w.messages:
+			if !open {
+				return how, w.wait()
+			}
+			if left = silentBeats; m != Alive {
+				how = map[Message]outcome{End: ended, Again: again}[m]
+			}
+		case <-ticker.C:
+			if left--; file.Replaced() {
+				d.log.Info("the program was replaced, and is started anew")
+				d.Restart()
+			} else if outOfOrder && !d.Status().GaveUp {
+				w.stop(d.beat)
+				return again, ""
+			}
+		case <-d.orders:
+			w.stop(d.beat)
+			return again, ""
+		case <-ctx.Done():
+			w.stop(d.beat)
+			return again, ""
+		}
+	}
+	w.kill()
+	return how, "the picture stands still"
+}

@@ -1,0 +1,332 @@
+package lists
+
+import (
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/plan/edit"
+)
+
+// Fate is the outcome of importing a row.
+type Fate string
+
+// The outcomes.
+const (
+	Added   Fate = "added"
+	Changed Fate = "changed" // an entry with this name was updated
+	Same    Fate = "same"
+	Left    Fate = "left" // skipped as unusable
+)
+
+// Line is the import result for one row.
+type Line struct {
+	Sheet string
+	Line  int // spreadsheet row number; 0 for the whole sheet
+	Fate  Fate
+	Name  string
+	Of    string        // its department
+	Role  plan.RoleID   // of a person
+	Says  []phrase.Text // what was not understood, and what was done instead
+}
+
+// Into returns a copy of the plan with the lists merged in, and the result for each row. Entries
+// with matching names are updated; none are removed.
+func Into(office plan.Plan, all []Sheet) (plan.Plan, []Line) {
+	in := begin(edit.Clone(office))
+	for _, s := range all {
+		t, ok := headed(s)
+		if !ok {
+			t, ok = unheaded(s)
+		}
+		if t.more {
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.only_names")}})
+		}
+		in.beside = s.Beside
+		if !ok {
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Says: []phrase.Text{phrase.T("lists.no_headings")}})
+			continue
+		}
+		if len(t.unread) > 0 {
+			in.lines = append(in.lines, Line{Sheet: s.Name, Fate: Left, Name: strings.Join(t.unread, ", "), Says: []phrase.Text{phrase.T("lists.unread")}})
+		}
+		above := ""
+		for _, r := range t.rows {
+			in.line = Line{Sheet: s.Name, Line: r.Line, Fate: Same}
+			belongs := t.cell(r, department)
+			if belongs == "" && t.about != department {
+				belongs = above // a merged cell has its text in the first row
+			}
+			above = belongs
+			in.take(&t, r, belongs)
+			in.lines = append(in.lines, in.line)
+		}
+	}
+	return in.plan, in.lines
+}
+
+type into struct {
+	plan   plan.Plan
+	lines  []Line
+	line   Line              // result for the current row
+	beside plan.DepartmentID // default department of new services
+	newID  func() string
+
+	departments, services, people nameIndex
+	hadDepartments                bool
+}
+
+func begin(p plan.Plan) into {
+	in := into{plan: p, newID: edit.NewIDs(&p), hadDepartments: len(p.Departments) > 0, departments: nameIndex{}, services: nameIndex{}, people: nameIndex{}}
+	for i, d := range p.Departments {
+		in.departments.add(i, d.Name, d.Short)
+	}
+	for i, s := range p.Services {
+		in.services.add(i, s.Name)
+	}
+	for i, one := range p.People {
+		in.people.add(i, plan.Names{PL: one.Name})
+	}
+	return in
+}
+
+// changed marks the current row as having changed an existing entry, if the argument is true.
+func (in *into) changed(is bool) {
+	if is && in.line.Fate == Same {
+		in.line.Fate = Changed
+	}
+}
+
+func (in *into) says(key, written string) {
+	in.line.Says = append(in.line.Says, phrase.T(key, "Written", written))
+}
+
+func (in *into) take(t *table, r Row, belongs string) {
+	switch t.about {
+	case service:
+		in.service(t, r, belongs)
+	case person:
+		in.person(t, r, belongs)
+	case department:
+		in.line.Name = plan.Tidy(belongs)
+		if noName(in.line.Name) {
+			in.leave()
+			return
+		}
+		i := in.department(belongs, true)
+		d := &in.plan.Departments[i]
+		was := *d
+		in.place(t, r, d)
+		names(t, r, &d.Name)
+		in.departments.add(i, d.Name)
+		in.changed(!reflect.DeepEqual(*d, was))
+	}
+}
+
+// noName reports whether a name is empty or labels a totals row.
+func noName(called string) bool { return slices.Contains(sums, folded(called)) }
+
+var sums = []string{"", "razem", "suma", "ogolem", "lacznie", "total", "sum", "разом", "усього", "всього"}
+
+// saysNone reports whether a cell is empty, a dash, or a word for nothing.
+func saysNone(cell string) bool {
+	return slices.Contains([]string{"", "brak", "nic", "nie dotyczy", "none", "nothing", "немає"}, folded(cell))
+}
+
+func (in *into) leave() {
+	in.line.Fate = Left
+	in.says("lists.no_name", "")
+}
+
+// department returns the index of the named department, creating it if necessary.
+func (in *into) department(called string, itself bool) int {
+	called = plan.Tidy(called)
+	p := &in.plan
+	i := in.findDepartment(called)
+	if i >= 0 {
+		return i
+	}
+	d := plan.Department{ID: plan.DepartmentID(in.newID()), Name: plan.Names{PL: called}}
+	if len(p.Sites) == 1 {
+		d.Site = p.Sites[0].ID
+	}
+	i = len(p.Departments)
+	p.Departments = append(p.Departments, d)
+	in.departments.add(i, d.Name)
+	if itself {
+		in.line.Fate = Added
+	} else if in.hadDepartments { // it may be an alias of an existing one
+		in.says("lists.new_department", called)
+	}
+	return i
+}
+
+// findDepartment returns the index of the named department, or -1.
+func (in *into) findDepartment(called string) int {
+	return in.departments.first(called, func(i int) bool {
+		d := in.plan.Departments[i]
+		return isCalled(called, d.Name) || isCalled(called, d.Short)
+	})
+}
+
+// departmentsIn returns the departments listed in a cell. Names may contain commas, so the cell is
+// split only if every part is a known department.
+func (in *into) departmentsIn(cell string) (ids []plan.DepartmentID) {
+	parts := strings.FieldsFunc(cell, func(r rune) bool { return strings.ContainsRune(",;/\n", r) })
+	if in.findDepartment(cell) >= 0 || slices.ContainsFunc(parts, func(s string) bool { return in.findDepartment(s) < 0 }) {
+		parts = []string{cell}
+	}
+	for _, name := range parts {
+		i := in.department(name, false)
+		ids = append(ids, in.plan.Departments[i].ID)
+	}
+	return ids
+}
+
+// place sets a department's room and floor from the row.
+func (in *into) place(t *table, r Row, d *plan.Department) {
+	if s := t.cell(r, room); s != "" {
+		d.Room = plan.Tidy(s)
+	}
+	if s := plan.Tidy(t.cell(r, floor)); s != "" && s != d.Floor.PL {
+		d.Floor = plan.Names{PL: s}
+	}
+}
+
+// names sets the English and Ukrainian names from the row.
+func names(t *table, r Row, n *plan.Names) {
+	if s := t.cell(r, english); s != "" {
+		n.EN = plan.Tidy(s)
+	}
+	if s := t.cell(r, ukrainian); s != "" {
+		n.UK = plan.Tidy(s)
+	}
+}
+
+func (in *into) service(t *table, r Row, belongs string) {
+	p := &in.plan
+	in.line.Name, in.line.Of = plan.Tidy(t.cell(r, service)), plan.Tidy(belongs)
+	if noName(in.line.Name) {
+		in.leave()
+		return
+	}
+	var of plan.DepartmentID
+	switch {
+	case !saysNone(belongs):
+		of = p.Departments[in.department(belongs, false)].ID
+	case len(p.Departments) == 1:
+		of = p.Departments[0].ID
+	}
+	i := in.services.first(in.line.Name, func(i int) bool {
+		return isCalled(in.line.Name, p.Services[i].Name) && (of == "" || p.Services[i].Department == of)
+	})
+	fresh := i < 0
+	if d, ok := p.Department(in.beside); fresh && of == "" && ok {
+		of, in.line.Of = d.ID, d.Name.PL
+	}
+	if fresh {
+		i, in.line.Fate = len(p.Services), Added
+		p.Services = append(p.Services, plan.Service{
+			ID: plan.ServiceID(in.newID()), Department: of, Series: edit.SeriesFor(p, of), Name: plan.Names{PL: in.line.Name}, Minutes: usualMinutes,
+		})
+	}
+	s, was := &p.Services[i], p.Services[i]
+	names(t, r, &s.Name)
+	in.services.add(i, s.Name)
+	if text := t.cell(r, minutes); text != "" {
+		if n, ok := readMinutes(text); ok {
+			s.Minutes = n
+		} else {
+			in.says("lists.no_minutes", text)
+		}
+	}
+	if all := Things(t.cell(r, bring)); len(all) > 0 && !slices.EqualFunc(all, s.Bring, func(a string, b plan.Names) bool { return a == b.PL }) {
+		s.Bring = nil
+		for _, one := range all {
+			s.Bring = append(s.Bring, plan.Names{PL: one})
+		}
+	}
+	if text := t.cell(r, hours); text != "" {
+		week, ok := calendartext.ReadWeek(text, p.Hours.Week)
+		switch {
+		case !ok || week == (calendar.Week{}):
+			in.says("lists.no_hours", text)
+		case week == p.Hours.Week:
+			s.Hours = calendar.Week{}
+		default:
+			s.Hours = week
+		}
+	}
+	if text := t.cell(r, series); text != "" {
+		in.series(s, text)
+	}
+	if fresh {
+		edit.PlaceService(p, s.ID)
+	}
+	in.desks(t, r, *s, fresh)
+	in.changed(!reflect.DeepEqual(*s, was))
+}
+
+const usualMinutes = 10
+
+// series gives a service its letters.
+func (in *into) series(s *plan.Service, text string) {
+	letters := strings.ToUpper(text)
+	if !isLetters.MatchString(letters) {
+		in.says("lists.no_series", text)
+		return
+	}
+	s.Series = letters
+	if _, there := in.plan.SeriesOf(letters); !there {
+		in.plan.Series = append(in.plan.Series, plan.Series{Letters: letters, First: 1, Last: 999})
+	}
+}
+
+var isLetters = regexp.MustCompile(`^[A-Z]{1,3}$`)
+
+// desks assigns a service to the desks that the row names, creating missing ones. A new service is
+// removed from other desks, unless it is their only one.
+func (in *into) desks(t *table, r Row, s plan.Service, fresh bool) {
+	text := t.cell(r, desk)
+	if text == "" {
+		return
+	}
+	numbers, ok := readDesks(text)
+	if !ok {
+		in.says("lists.no_desks", text)
+		return
+	}
+	p := &in.plan
+	for i := range p.Desks {
+		if d := &p.Desks[i]; fresh && len(d.Services) > 1 && !slices.Contains(numbers, d.Number) && d.Offers(s.ID) {
+			d.Services = slices.DeleteFunc(slices.Clone(d.Services), func(id plan.ServiceID) bool { return id == s.ID })
+		}
+	}
+	for _, n := range numbers {
+		i := slices.IndexFunc(p.Desks, func(d plan.Desk) bool { return d.Number == n })
+		if i < 0 {
+			i = len(p.Desks)
+			p.Desks = append(p.Desks, plan.Desk{
+				ID: plan.DeskID(in.newID()), Number: n, Department: s.Department, Room: plan.Tidy(t.cell(r, room)), Halls: hallsNear(p, s.Department),
+			})
+		}
+		in.changed(!p.Desks[i].Offers(s.ID))
+		edit.Serve(p, i, s.ID)
+	}
+}
+
+// hallsNear returns the halls at a department's site.
+func hallsNear(p *plan.Plan, id plan.DepartmentID) (all []plan.HallID) {
+	d, _ := p.Department(id)
+	for _, h := range p.Halls {
+		if h.Site == d.Site {
+			all = append(all, h.ID)
+		}
+	}
+	return all
+}

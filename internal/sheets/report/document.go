@@ -1,0 +1,19 @@
+package report
+
+import (
+	"fmt"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// Say translates a text into the reader's language.
+type Say func(phrase.Text) string
+
+// header returns a column's header with its unit.
+func header(c screen.Column, say Say) string {
+	if c.Unit.Empty() {
+		return say(c.Head)
+	}
+	return fmt.Sprintf("%s (%s)", say(c.Head), say(c.Unit))
+}

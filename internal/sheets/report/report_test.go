@@ -1,0 +1,458 @@
+package report_test
+
+import (
+	"bytes"
+	"compress/zlib"
+	"crypto/sha256"
+	"encoding/csv"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+
+	"okienko/internal/sheets/report"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+	"okienko/widgets/fonts"
+)
+
+var keep = flag.String("keep", "", "a folder in which the written files are kept for looking at")
+
+// say returns keys untranslated, so it needs no catalogue.
+func say(t phrase.Text) string { return t.Words + t.Key }
+
+func document(rows int) screen.Document {
+	wide := screen.Table{
+		Title: phrase.Words("Wszystkie liczby: 2026/11"), Wide: true,
+		Columns: []screen.Column{
+			{Head: phrase.Words("Sprawa")}, {Head: phrase.Words("Wydane numery")},
+			{Head: phrase.Words("Czekanie, mediana"), Unit: phrase.Words("minuty")}, {Head: phrase.Words("Odchylenie"), Unit: phrase.Words("minuty")},
+		},
+	}
+	for n := range rows {
+		row := []phrase.Cell{
+			phrase.Word(phrase.Words(fmt.Sprintf("Wniosek o dowód osobisty, zażółć gęślą jaźń; \"%d\"", n))), phrase.Count(1000 * n), phrase.Decimal(123+n, 1), phrase.Decimal(-7*n, 1),
+		}
+		if n%3 == 2 {
+			row[2] = phrase.Cell{}
+		}
+		wide.Rows = append(wide.Rows, row)
+	}
+	wide.Total = []phrase.Cell{phrase.Word(phrase.Words("Razem")), phrase.Count(7), phrase.Decimal(5, 1), {}}
+	narrow := wide
+	narrow.Title, narrow.Wide = phrase.Words("Czekanie"), false
+	return screen.Document{
+		Title: phrase.Words("Liczby"), Under: []phrase.Text{phrase.Words("Urząd Gminy Lesznowola"), phrase.Words("1–30 listopada 2026, wszystkie referaty")},
+		Tables: []screen.Table{wide, narrow},
+		Gaps:   []phrase.Text{phrase.Words("Brakuje jednego dnia.")},
+		Notes:  []phrase.Text{phrase.Words("A031 czekał najdłużej: B012 przyszedł 23 minuty później i wszedł wcześniej. Його час рахується подвійно.")},
+	}
+}
+
+func kept(t *testing.T, name string, b []byte) {
+	if *keep == "" {
+		return
+	}
+	if err := os.WriteFile(filepath.Join(*keep, name), b, 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func asCSV(t *testing.T, d screen.Document, lang string) [][]string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := report.CSV(&b, d, lang, say); err != nil {
+		t.Fatal(err)
+	}
+	kept(t, "liczby-"+lang+".csv", b.Bytes())
+	text, marked := bytes.CutPrefix(b.Bytes(), []byte("\xef\xbb\xbf"))
+	if !marked {
+		t.Error("a spreadsheet would not see that this is UTF-8")
+	}
+	r := csv.NewReader(bytes.NewReader(text))
+	if r.Comma = ';'; lang == "en" {
+		r.Comma = ','
+	}
+	lines, err := r.ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return lines
+}
+
+func asXLSX(t *testing.T, d screen.Document) *excelize.File {
+	t.Helper()
+	var b bytes.Buffer
+	if err := report.XLSX(&b, d, say); err != nil {
+		t.Fatal(err)
+	}
+	kept(t, "liczby.xlsx", b.Bytes())
+	f, err := excelize.OpenReader(&b)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { f.Close() })
+	return f
+}
+
+// TestBothFilesHaveTheSameNumbers reads them back and compares them cell by cell.
+func TestBothFilesHaveTheSameNumbers(t *testing.T) {
+	d := document(40)
+	book := asXLSX(t, d)
+	sheet := book.GetSheetName(0)
+	raw, err := book.GetRows(sheet, excelize.Options{RawCellValue: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if about := raw[0][0]; about != "Urząd Gminy Lesznowola, 1–30 listopada 2026, wszystkie referaty" {
+		t.Errorf("the workbook is about %q", about)
+	}
+	raw = raw[2:]
+	for _, lang := range []string{"pl", "en", "uk"} {
+		lines := asCSV(t, d, lang)
+		if len(lines) != 42 || len(raw) != 45 {
+			t.Fatalf("%d lines and %d rows", len(lines), len(raw))
+		}
+		if note := lines[41][0]; note != say(d.Gaps[0]) || raw[41][0] != "Razem" || raw[43][0] != note || raw[44][0] != say(d.Notes[0]) {
+			t.Errorf("below the table stands %q and %q", note, raw[41:])
+		}
+		lines = lines[:41]
+		for y, line := range lines {
+			for x, text := range line {
+				cell := ""
+				if x < len(raw[y]) {
+					cell = raw[y][x]
+				}
+				if y == 0 || x == 0 {
+					if text != cell {
+						t.Errorf("%q and %q", text, cell)
+					}
+					continue
+				}
+				if d.Tables[0].Rows[y-1][x].Is == phrase.NoCell {
+					if text != "" || cell != "" {
+						t.Errorf("nothing is %q and %q", text, cell)
+					}
+					continue
+				}
+				if lang != "en" {
+					text = strings.Replace(text, ",", ".", 1)
+				}
+				a, errA := strconv.ParseFloat(text, 64)
+				b, errB := strconv.ParseFloat(cell, 64)
+				if errA != nil || errB != nil || a != b || a != d.Tables[0].Rows[y-1][x].Float() {
+					t.Errorf("%s %d/%d: %q and %q", lang, x, y, text, cell)
+				}
+			}
+		}
+	}
+}
+
+// Numbers are stored as numeric cells, not as text.
+func TestNumbersAreNumbers(t *testing.T) {
+	book := asXLSX(t, document(3))
+	sheet := book.GetSheetName(0)
+	for cell, want := range map[string]excelize.CellType{"B5": excelize.CellTypeUnset, "C4": excelize.CellTypeUnset, "A4": excelize.CellTypeSharedString} {
+		kind, err := book.GetCellType(sheet, cell)
+		if err != nil || kind != want {
+			t.Errorf("%s is %v, %v", cell, kind, err)
+		}
+	}
+	shown, err := book.GetCellValue(sheet, "C4")
+	if err != nil || shown != "12.3" {
+		t.Errorf("C4 shows %q, %v", shown, err)
+	}
+}
+
+// Long names wrap, because neighbouring cells would hide the overflow.
+func TestLongNamesAreReadWhole(t *testing.T) {
+	d := document(2)
+	d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words("Zameldowanie na pobyt stały lub czasowy i zaświadczenia"))
+	d.Tables[0].Rows[1][0] = phrase.Word(phrase.Words("Paszport"))
+	book := asXLSX(t, d)
+	sheet := book.GetSheetName(0)
+	long, errLong := book.GetRowHeight(sheet, 4)
+	short, errShort := book.GetRowHeight(sheet, 5)
+	at, errAt := book.GetCellStyle(sheet, "A4")
+	style, errStyle := book.GetStyle(at)
+	if err := errors.Join(errLong, errShort, errAt, errStyle); err != nil || long != 2*short || !style.Alignment.WrapText {
+		t.Errorf("the line of a long name is %v high, others %v: %v", long, short, err)
+	}
+}
+
+// A service can have any name.
+func TestNoTextIsAFormula(t *testing.T) {
+	d := document(1)
+	for _, bad := range []string{"=HYPERLINK(\"http://x\")", "+1", "-1", "@x", "\t=1", "\n=1", "＝1+1"} {
+		d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words(bad))
+		if got := asCSV(t, d, "pl")[1][0]; !strings.HasPrefix(got, "'") {
+			t.Errorf("%q is written as %q", bad, got)
+		}
+		book := asXLSX(t, d)
+		formula, err := book.GetCellFormula(book.GetSheetName(0), "A4")
+		if got, _ := book.GetCellValue(book.GetSheetName(0), "A4"); err != nil || formula != "" || got != bad {
+			t.Errorf("%q is %q with the formula %q, %v", bad, got, formula, err)
+		}
+	}
+}
+
+// A spreadsheet would reformat text that looks like a number or date.
+func TestTextsStayAsTheyAre(t *testing.T) {
+	d := document(1)
+	for text, want := range map[string]string{
+		"012": "'012", "3-5": "'3-5", "1/2": "'1/2", "3.5": "'3.5", "1e5": "'1e5", "22 757 90 90": "'22 757 90 90", "12345678901234567": "'12345678901234567",
+		"3 maja": "'3 maja", "3-5a": "3-5a", "12": "12", "0": "0", "8:30": "8:30", "24.12.2026": "24.12.2026", "2026-12-24": "2026-12-24", "Pokój 012": "Pokój 012", "": "",
+	} {
+		d.Tables[0].Rows[0][0] = phrase.Word(phrase.Words(text))
+		if got := asCSV(t, d, "pl")[1][0]; got != want {
+			t.Errorf("%q is written as %q, want %q", text, got, want)
+		}
+	}
+	day := time.Date(2026, time.May, 3, 0, 0, 0, 0, time.UTC)
+	d.Tables[0].Rows[0][0] = phrase.Date(phrase.Words("3.05"), day, "d.mm")
+	if got := asCSV(t, d, "pl")[1][0]; got != "3.05" {
+		t.Errorf("a day is written as %q", got)
+	}
+}
+
+// TestPagesToPrint: many lines go over several pages, and the fonts that screens
+// use stay as they are.
+func TestPagesToPrint(t *testing.T) {
+	before := sha256.Sum256(fonts.Regular)
+	var b bytes.Buffer
+	page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprintf("strona %d z %d", n, of)) }
+	if err := report.PDF(&b, document(70), "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), page, say); err != nil {
+		t.Fatal(err)
+	}
+	kept(t, "liczby.pdf", b.Bytes())
+	pages := bytes.Count(b.Bytes(), []byte("/Type /Page\n"))
+	if !bytes.HasPrefix(b.Bytes(), []byte("%PDF-")) || pages < 3 {
+		t.Errorf("it is %d pages and begins with %q", pages, b.Bytes()[:8])
+	}
+	if after := sha256.Sum256(fonts.Regular); after != before {
+		t.Error("the typeface was changed")
+	}
+}
+
+// charts returns one chart of each kind.
+func charts() []screen.Chart {
+	bars := screen.Chart{Form: screen.BarChart, Digits: 1, Note: phrase.Words("Jeszcze 2 wiersze są w tabeli.")}
+	columns := screen.Chart{Form: screen.ColumnChart, Axis: phrase.Words("Godzina")}
+	line := screen.Chart{Form: screen.LineChart, Axis: phrase.Words("Dzień"), Digits: 1}
+	for _, c := range []*screen.Chart{&bars, &columns, &line} {
+		c.Series = []screen.Series{{Name: phrase.Words("Obsłużone")}, {Name: phrase.Words("Wydane")}}
+	}
+	add := func(c *screen.Chart, name string, a, b int) {
+		c.Labels = append(c.Labels, phrase.Words(name))
+		c.Series[0].Values, c.Series[1].Values = append(c.Series[0].Values, a), append(c.Series[1].Values, b)
+	}
+	for i, name := range []string{"Dowód osobisty", "Wniosek o wydanie zaświadczenia o zameldowaniu", "Kasa", "Paszport"} {
+		add(&bars, name, 900-200*i, 1000-200*i)
+	}
+	for hour := 8; hour < 17; hour++ {
+		add(&columns, strconv.Itoa(hour), hour%5*10, 45-hour%3)
+	}
+	for day := range 90 {
+		add(&line, strconv.Itoa(day), 100+day%7*30, 400-day)
+	}
+	line.Series[0].Values[40] = screen.NoValue
+	return []screen.Chart{bars, columns, line, {}}
+}
+
+// A chart stays on its page and does not overlap the table. A table without a chart keeps its
+// width.
+func TestChartsAreBesideTheirTables(t *testing.T) {
+	d := document(8)
+	table := d.Tables[1]
+	d.Tables = d.Tables[:1]
+	for i, c := range charts() {
+		one := table
+		one.Chart, one.Title = c, phrase.Words(fmt.Sprint("Tabela ", i))
+		d.Tables = append(d.Tables, one)
+	}
+	var b bytes.Buffer
+	page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprintf("strona %d z %d", n, of)) }
+	if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), page, say); err != nil {
+		t.Fatal(err)
+	}
+	kept(t, "wykresy.pdf", b.Bytes())
+	pieces, narrow, whole := 0, 0, 0
+	for _, r := range boxes(t, b.Bytes()) {
+		switch end := r.x + r.w; {
+		case r.x < 20 && end < 185:
+			narrow++
+		case r.x < 20 && end > 280:
+			whole++
+		case r.x < 185 || end > 297-13:
+			t.Errorf("a piece from %.0f to %.0f mm", r.x, end)
+		default:
+			pieces++
+		}
+	}
+	if narrow != 3 || whole < 1 || pieces < 2*(4+9) {
+		t.Errorf("%d tables stand beside a chart, %d alone, and charts have %d pieces", narrow, whole, pieces)
+	}
+}
+
+// TestHeadersStayAboveTheirTables, however many lines they need.
+func TestHeadersStayAboveTheirTables(t *testing.T) {
+	d := document(3)
+	table := &d.Tables[1]
+	table.Chart, table.Total = charts()[0], nil
+	for range 2 {
+		table.Columns = append(table.Columns, screen.Column{Head: phrase.Words("Wolne, nikt nie czeka"), Unit: phrase.Words("godziny")})
+	}
+	d.Tables = append(d.Tables, *table)
+	var b bytes.Buffer
+	if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
+		t.Fatal(err)
+	}
+	kept(t, "naglowki.pdf", b.Bytes())
+	heads := 0
+	for _, r := range boxes(t, b.Bytes()) {
+		if r.x < 20 && r.w > 100 {
+			if heads++; math.Abs(r.h) < 4*5.2 {
+				t.Errorf("four lines stand in %.1f mm", r.h)
+			}
+		}
+	}
+	if heads != 2 {
+		t.Errorf("%d tables have headers", heads)
+	}
+}
+
+// TestNoTotalIsAloneOnAPage: a line of the table goes with it.
+func TestNoTotalIsAloneOnAPage(t *testing.T) {
+	for rows := 10; rows < 40; rows++ {
+		d := document(rows)
+		d.Notes, d.Gaps = nil, nil
+		var b bytes.Buffer
+		if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
+			t.Fatal(err)
+		}
+		for i, page := range streams(t, b.Bytes()) {
+			if lines := bytes.Count(page, []byte(" l S\n")); lines == 2 {
+				t.Errorf("of %d lines the total is alone on page %d", rows, i+1)
+			}
+		}
+	}
+}
+
+// rectangle is a rectangle drawn on a page, in millimetres.
+type rectangle struct{ x, y, w, h float64 }
+
+var drawnBox = regexp.MustCompile(`(?m)^([\d.]+) ([\d.]+) ([\d.-]+) ([\d.-]+) re`)
+
+// boxes are all rectangles of a document.
+func boxes(t *testing.T, pdf []byte) (all []rectangle) {
+	t.Helper()
+	for _, page := range streams(t, pdf) {
+		for _, m := range drawnBox.FindAllSubmatch(page, -1) {
+			var v [4]float64
+			for i := range v {
+				n, err := strconv.ParseFloat(string(m[i+1]), 64)
+				if err != nil {
+					t.Fatal(err)
+				}
+				v[i] = n * 25.4 / 72
+			}
+			all = append(all, rectangle{v[0], v[1], v[2], v[3]})
+		}
+	}
+	return all
+}
+
+// streams returns a PDF's page content and font streams.
+func streams(t *testing.T, pdf []byte) (all [][]byte) {
+	t.Helper()
+	for _, part := range bytes.Split(pdf, []byte("stream\n"))[1:] {
+		r, err := zlib.NewReader(bytes.NewReader(part))
+		if err != nil {
+			continue
+		}
+		if page, err := io.ReadAll(r); err == nil {
+			all = append(all, page)
+		}
+	}
+	return all
+}
+
+func TestSheetNamesAreValid(t *testing.T) {
+	d := document(1)
+	d.Tables[0].Title = phrase.Words(strings.Repeat("Sprawy: obywatelskie/ ", 3))
+	d.Tables[1].Title = phrase.Words("[]")
+	if names := asXLSX(t, d).GetSheetList(); len(names) != 2 || names[1] != "2" || len([]rune(names[0])) > 31 {
+		t.Errorf("the sheets are %q", names)
+	}
+}
+
+// The note is below the table on the initially active sheet.
+func TestAWorkbookSaysWhatIsMissing(t *testing.T) {
+	d := document(2)
+	d.Gaps, d.Notes = []phrase.Text{phrase.Plural("figures.missing", 3)}, []phrase.Text{phrase.Words("=1+1")}
+	book := asXLSX(t, d)
+	rows, err := book.GetRows(book.GetSheetName(0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	after := 2 + len(d.Tables[0].Rows) + 3
+	if len(rows) != after+2 || len(rows[after-1]) > 0 || rows[after][0] != say(d.Gaps[0]) || rows[after+1][0] != "=1+1" {
+		t.Errorf("below the table stands %q", rows[min(len(rows), after-1):])
+	}
+}
+
+// Names can contain anything that can be typed on Windows, including emoji.
+func TestAnyNameCanBeWritten(t *testing.T) {
+	for _, name := range []string{"Rejestracja pojazdów 🚗", "Dowody 𝐀", strings.Repeat("👶", 40)} {
+		d := document(3)
+		for i := range d.Tables {
+			d.Tables[i].Title = phrase.Words(fmt.Sprint(i, name))
+			d.Tables[i].Rows[0][0] = phrase.Word(phrase.Words(name))
+		}
+		d.Title = phrase.Words(name)
+		page := func(n, of int) phrase.Text { return phrase.Words(fmt.Sprint(n, "/", of)) }
+		for kind, err := range map[string]error{
+			"pages": report.PDF(io.Discard, d, "pl", time.Now(), page, say),
+			"book":  report.XLSX(io.Discard, d, say),
+			"CSV":   report.CSV(io.Discard, d, "pl", say),
+		} {
+			if err != nil {
+				t.Errorf("%s with %q: %v", kind, name, err)
+			}
+		}
+	}
+}
+
+// TestTimesAreTimes: a spreadsheet sorts days and hours, and shows them as people write them.
+func TestTimesAreTimes(t *testing.T) {
+	d := document(4)
+	for i, c := range []phrase.Cell{
+		phrase.Date(phrase.Words("9.11.2026"), time.Date(2026, 11, 9, 0, 0, 0, 0, time.UTC), "d.mm.yyyy"),
+		phrase.Date(phrase.Words("listopad 2026"), time.Date(2026, 11, 1, 0, 0, 0, 0, time.UTC), "mm.yyyy"),
+		phrase.TimeOfDay(phrase.Words("8–9"), 8*60), phrase.TimeOfDay(phrase.Words("13:30"), 13*60+30),
+	} {
+		d.Tables[0].Rows[i][0] = c
+	}
+	book := asXLSX(t, d)
+	sheet := book.GetSheetName(0)
+	for i, want := range []struct{ raw, shown, csv string }{
+		{"46335", "9.11.2026", "9.11.2026"}, {"46327", "11.2026", "listopad 2026"}, {"0.333333333333333", "8:00", "8–9"}, {"0.5625", "13:30", "13:30"},
+	} {
+		at := fmt.Sprint("A", 4+i)
+		raw, _ := book.GetCellValue(sheet, at, excelize.Options{RawCellValue: true})
+		shown, _ := book.GetCellValue(sheet, at)
+		if line := asCSV(t, d, "pl")[1+i][0]; raw != want.raw || shown != want.shown || line != want.csv {
+			t.Errorf("%s is %s, shown as %s, and %s in a CSV file", at, raw, shown, line)
+		}
+	}
+}

@@ -1,0 +1,240 @@
+package report
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"github.com/xuri/excelize/v2"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/printable"
+	"okienko/internal/ui/screen"
+)
+
+// XLSX writes a workbook with a sheet for each table. Numbers, dates and times are stored as typed
+// values, rounded as everywhere else.
+func XLSX(to io.Writer, d screen.Document, say Say) (err error) {
+	defer printable.Recover("a workbook", &err)
+	f := excelize.NewFile()
+	defer func() { err = errors.Join(err, f.Close()) }()
+	typeface, err := f.GetDefaultFont()
+	if err != nil {
+		return fmt.Errorf("write a workbook: %w", err)
+	}
+	book := workbook{f, say, typeface, make(map[look]int)}
+	for i := range d.Tables {
+		if err := book.sheet(i, d); err != nil {
+			return fmt.Errorf("write a workbook: %w", err)
+		}
+	}
+	if err := book.notes(d); err != nil {
+		return fmt.Errorf("write a workbook: %w", err)
+	}
+	if err := f.SetDocProps(&excelize.DocProperties{Title: say(d.Title), Creator: "Okienko"}); err != nil {
+		return fmt.Errorf("write a workbook: %w", err)
+	}
+	if err := f.Write(to); err != nil {
+		return fmt.Errorf("write a workbook: %w", err)
+	}
+	return nil
+}
+
+type workbook struct {
+	*excelize.File
+	say      Say
+	typeface string
+	styles   map[look]int
+}
+
+// longestName is the maximum length of a sheet name in UTF-16 code units; an emoji takes two.
+const longestName = 31
+
+// sheetName converts a title to a valid sheet name.
+func sheetName(title string, no int) string {
+	name := strings.Map(func(r rune) rune {
+		if strings.ContainsRune(`:\/?*[]'`, r) {
+			return ' '
+		}
+		return r
+	}, title)
+	if name = strings.TrimSpace(name); name == "" {
+		name = fmt.Sprint(no + 1)
+	}
+	for len(utf16.Encode([]rune(name))) > longestName {
+		_, size := utf8.DecodeLastRuneInString(name)
+		name = name[:len(name)-size]
+	}
+	return name
+}
+
+// Sheet layout. A blank row separates the description from the table, so that spreadsheets detect
+// the table.
+const (
+	headRow   = 3
+	wordWide  = 36.0 // characters in the first column
+	valueWide = 12.0 // and in the others
+	lineTall  = 15.0 // points
+)
+
+func (b workbook) sheet(no int, d screen.Document) error {
+	t := d.Tables[no]
+	name := sheetName(b.say(t.Title), no)
+	if no == 0 {
+		if err := b.SetSheetName(b.GetSheetName(0), name); err != nil {
+			return err
+		}
+	} else if _, err := b.NewSheet(name); err != nil {
+		return err
+	}
+	about := make([]string, 0, len(d.Under))
+	for _, line := range d.Under {
+		about = append(about, b.say(line))
+	}
+	if err := errors.Join(b.SetCellStr(name, "A1", strings.Join(about, ", ")), b.head(name, t)); err != nil {
+		return err
+	}
+	y := headRow + 1
+	for _, row := range t.Rows {
+		if err := b.row(name, y, row, false); err != nil {
+			return err
+		}
+		y++
+	}
+	if err := b.row(name, y, t.Total, true); err != nil {
+		return err
+	}
+	return errors.Join(b.printed(name, t), b.SetPanes(name, &excelize.Panes{
+		Freeze: true, XSplit: 1, YSplit: headRow, TopLeftCell: fmt.Sprint("B", headRow+1), ActivePane: "bottomRight",
+	}))
+}
+
+// printed sets up legible printing: landscape, with the sheet's name, the headers and the first
+// column on every page.
+func (b workbook) printed(name string, t screen.Table) error {
+	const columns = 14 // on a page
+	a4, lying, fit := 9, "landscape", true
+	across, down := (len(t.Columns)+columns-1)/columns, 0
+	return errors.Join(
+		b.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: &fit}),
+		b.SetPageLayout(name, &excelize.PageLayoutOptions{Size: &a4, Orientation: &lying, FitToWidth: &across, FitToHeight: &down}),
+		b.SetHeaderFooter(name, &excelize.HeaderFooterOptions{OddHeader: "&L&B&A", OddFooter: "&R&P / &N"}),
+		b.SetDefinedName(&excelize.DefinedName{
+			Name: "_xlnm.Print_Titles", Scope: name, RefersTo: fmt.Sprintf("'%s'!$A:$A,'%s'!$1:$%d", name, name, headRow),
+		}),
+	)
+}
+
+// notes writes the gaps and notes below the table on the first sheet, where people will see them.
+func (b workbook) notes(d screen.Document) error {
+	if len(d.Tables) == 0 {
+		return nil
+	}
+	name, y := sheetName(b.say(d.Tables[0].Title), 0), headRow+len(d.Tables[0].Rows)+3
+	for i, note := range append(slices.Clone(d.Gaps), d.Notes...) {
+		if err := b.row(name, y+i, []phrase.Cell{phrase.Word(note)}, false); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// head writes the header row, tall enough for its text.
+func (b workbook) head(name string, t screen.Table) error {
+	words, errWords := b.style(look{bold: true, wraps: true})
+	numbers, errNumbers := b.style(look{bold: true, wraps: true, side: "right"})
+	if err := errors.Join(errWords, errNumbers); err != nil {
+		return err
+	}
+	most := 1
+	for x, c := range t.Columns {
+		at, errAt := excelize.CoordinatesToCellName(x+1, headRow)
+		column, errColumn := excelize.ColumnNumberToName(x + 1)
+		width, style := valueWide, numbers
+		if x == 0 {
+			width, style = wordWide, words
+		}
+		text := header(c, b.say)
+		most = max(most, linesOf(text, int(width)-2)) // bold letters are wider
+		if err := errors.Join(
+			errAt, errColumn, b.SetCellStr(name, at, text), b.SetCellStyle(name, at, at, style), b.SetColWidth(name, column, column, width),
+		); err != nil {
+			return err
+		}
+	}
+	return b.SetRowHeight(name, headRow, lineTall*float64(most))
+}
+
+// linesOf returns the number of lines that text takes when wrapped at the given number of
+// characters.
+func linesOf(text string, letters int) int {
+	lines, left := 0, 0
+	for _, word := range strings.Fields(text) {
+		n := utf8.RuneCountInString(word)
+		if n > left {
+			lines += 1 + n/(letters+1)
+			left = letters
+		}
+		left -= n + 1
+	}
+	return max(1, lines)
+}
+
+func (b workbook) row(name string, y int, cells []phrase.Cell, bold bool) error {
+	for x, c := range cells {
+		at, err := excelize.CoordinatesToCellName(x+1, y)
+		if err != nil {
+			return err
+		}
+		l := look{bold: bold, format: c.Format}
+		switch {
+		case c.Is == phrase.NoCell:
+			continue
+		case c.Is == phrase.NumberCell:
+			l.format = "0"
+			if c.Digits > 0 {
+				l.format += "." + strings.Repeat("0", c.Digits)
+			}
+			err = b.SetCellFloat(name, at, c.Float(), c.Digits, 64)
+		case c.Format != "":
+			l.side = "left"
+			err = b.SetCellFloat(name, at, c.Days, -1, 64)
+		default:
+			text := b.say(c.Words)
+			err = b.SetCellStr(name, at, text)
+			if lines := linesOf(text, wordWide); x == 0 && len(cells) > 1 && lines > 1 { // a lone cell can overflow to the right
+				l.wraps = true
+				err = errors.Join(err, b.SetRowHeight(name, y, lineTall*float64(lines)))
+			}
+		}
+		style, errStyle := b.style(l)
+		if err := errors.Join(err, errStyle, b.SetCellStyle(name, at, at, style)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// look is a cell's style.
+type look struct {
+	format      string
+	bold, wraps bool
+	side        string // horizontal alignment; numbers default to right
+}
+
+func (b workbook) style(l look) (int, error) {
+	if style, known := b.styles[l]; known {
+		return style, nil
+	}
+	s := &excelize.Style{Font: &excelize.Font{Family: b.typeface, Size: 11, Bold: l.bold}, Alignment: &excelize.Alignment{Vertical: "top", WrapText: l.wraps, Horizontal: l.side}}
+	if l.format != "" {
+		s.CustomNumFmt = &l.format
+	}
+	style, err := b.NewStyle(s)
+	b.styles[l] = style
+	return style, err
+}

@@ -1,0 +1,20 @@
+// Package headings tells from a column's heading what its digits mean. It is apart from package table
+// so that screens need not link the reader of workbooks.
+package headings
+
+import (
+	"regexp"
+
+	"okienko/internal/text/textmatch"
+)
+
+var (
+	codes = regexp.MustCompile(`^(nr|numer|kod|code|id|tel|telefon|phone|telephone|mobile|komorka|faks|fax|kontakt|contact|nip|regon|pesel|teryt|pokoj|pokoje|room|godzina|data|date|телефон|код|номер)($|[^\pL])`)
+	money = regexp.MustCompile(`(^|[^\pL])(zl|pln|eur|cena|kwota|oplata|koszt|price|fee|cost|ціна)($|[^\pL])`)
+)
+
+// OfCodes reports whether the digits under a heading are no amounts, but telephone numbers or the like.
+func OfCodes(name string) bool { return codes.MatchString(textmatch.Fold(name)) }
+
+// OfMoney reports whether the numbers under a heading are sums of money.
+func OfMoney(name string) bool { return money.MatchString(textmatch.Fold(name)) }

@@ -1,0 +1,140 @@
+// Package convert turns the files that people have into what screens show: pictures, pages, films,
+// tables, events and contacts. It recognises a file by its content. docs/screen-media.md lists formats
+// and limits.
+package convert
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"okienko/internal/sheets/table"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// Imported is what a file holds, within the limits of package signage.
+type Imported struct {
+	Kind  signage.Kind
+	Title string      // from the file's name, unless a device has made that up
+	Files []Converted // a picture, the pages of a document, or a film and its still
+	Data  signage.Data
+	Spare signage.Grid  // the columns that a table has no room for
+	Notes []phrase.Text // what was left out
+}
+
+// Converted is a file that package media reads.
+type Converted struct {
+	Bytes         []byte
+	Width, Height int
+	Millis        int // length of a film
+}
+
+// maxBytes limits every file but a film, which is not read into memory.
+const maxBytes = 200 << 20
+
+// Import reads a file, which may take minutes. It calls progress, if not nil, on the same goroutine.
+// A calendar's times without a zone are in the given one. Explain puts its errors into words.
+func Import(ctx context.Context, path string, zone *time.Location, progress func(done, total int)) (Imported, error) {
+	if progress == nil {
+		progress = func(int, int) {}
+	}
+	name := filepath.Base(path)
+	imported, err := read(ctx, path, zone, progress)
+	if ctx.Err() != nil {
+		err = ctx.Err()
+	}
+	if err != nil {
+		return Imported{}, &fileError{name, err}
+	}
+	imported.Title = titleOf(name)
+	return imported, nil
+}
+
+// deviceName matches what cameras, telephones and scanners call their files.
+var deviceName = regexp.MustCompile(`(?i)^(img|dsc[nf]?|pxl|vid|mov|p|scan|skan|image|received|screenshot|zrzut ekranu|whatsapp (image|video))?[ -]?\d{4}([\d .()-]|wa|at|o)*$`)
+
+// titleOf makes a title of a file's name. It returns "" for a name that would tell a reader nothing.
+func titleOf(name string) string {
+	title := table.Cell(strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), "_", " "))
+	if title == "" || deviceName.MatchString(title) {
+		return ""
+	}
+	first, size := utf8.DecodeRuneInString(title)
+	return string(unicode.ToUpper(first)) + title[size:]
+}
+
+func read(ctx context.Context, path string, zone *time.Location, progress func(done, total int)) (Imported, error) {
+	head, size, err := readHead(path)
+	if err != nil {
+		return Imported{}, err
+	}
+	format, err := recognise(head)
+	switch {
+	case err != nil:
+		return Imported{}, err
+	case format == filmFormat:
+		return readFilm(ctx, path, progress)
+	case size > maxBytes:
+		return Imported{}, tooLarge
+	}
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return Imported{}, err
+	}
+	switch format {
+	case pictureFormat:
+		return readPicture(data)
+	case pdfFormat:
+		return readPDF(ctx, data, progress)
+	case calendarFormat:
+		return readCalendar(data, time.Now().In(zone))
+	case contactsFormat:
+		return readContacts(data)
+	}
+	return readTable(data)
+}
+
+// headBytes are enough of a file to recognise it.
+const headBytes = 1024
+
+func readHead(path string) (head []byte, size int64, err error) {
+	info, err := os.Stat(path)
+	switch {
+	case err != nil:
+		return nil, 0, err
+	case !info.Mode().IsRegular():
+		return nil, 0, notAFile
+	case info.Size() == 0:
+		return nil, 0, emptyFile
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, 0, err
+	}
+	defer file.Close()
+	head, err = io.ReadAll(io.LimitReader(file, headBytes))
+	return head, info.Size(), err
+}
+
+func readTable(data []byte) (Imported, error) {
+	found, err := table.Parse(data, nil)
+	imported := Imported{Kind: signage.Table, Data: signage.Data{Table: found.Grid}, Spare: found.Spare}
+	if found.Cut {
+		imported.Notes = append(imported.Notes, limited("convert.note_table"))
+	}
+	if g := found.Guess; g != nil {
+		key := "convert.note_thousands"
+		if strings.Contains(g.Read, ".") {
+			key = "convert.note_fraction"
+		}
+		imported.Notes = append(imported.Notes, phrase.T(key, "Number", g.Written))
+	}
+	return imported, err
+}

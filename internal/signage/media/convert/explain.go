@@ -1,0 +1,88 @@
+package convert
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"strconv"
+
+	"okienko/internal/sheets/table"
+	"okienko/internal/signage/media"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// fault is the catalogue key of a reason why a file cannot be used.
+type fault string
+
+const (
+	notAFile        fault = "convert.not_a_file"
+	emptyFile       fault = "convert.empty"
+	tooLarge        fault = "convert.too_large"
+	tooSlow         fault = "convert.too_slow"
+	unknownFormat   fault = "convert.unknown"
+	officeDocument  fault = "convert.office_document"
+	phonePicture    fault = "convert.phone_picture"
+	otherPicture    fault = "convert.other_picture"
+	damagedPicture  fault = "convert.damaged_picture"
+	lockedPDF       fault = "convert.locked_pdf"
+	damagedPDF      fault = "convert.damaged_pdf"
+	soundOnly       fault = "convert.sound_only"
+	longFilm        fault = "convert.long_film"
+	damagedFilm     fault = "convert.damaged_film"
+	noContacts      fault = "convert.no_contacts"
+	noEvents        fault = "convert.no_events"
+	damagedCalendar fault = "convert.damaged_calendar"
+	largeCalendar   fault = "convert.large_calendar"
+)
+
+func (f fault) Error() string { return string(f) }
+
+// faults words the errors of other packages.
+var faults = []struct {
+	cause error
+	fault fault
+}{
+	{context.Canceled, "convert.cancelled"},
+	{context.DeadlineExceeded, tooSlow},
+	{media.ErrTooManyPixels, "convert.many_pixels"},
+	{media.ErrNoFFmpeg, "convert.no_ffmpeg"},
+	{table.ErrTooLarge, "convert.large_table"},
+	{table.ErrWorkbook, officeDocument},
+	{table.ErrNoTable, unknownFormat},
+	{fs.ErrNotExist, "convert.gone"},
+	{fs.ErrPermission, "convert.forbidden"},
+}
+
+// fileError names the file that could not be imported.
+type fileError struct {
+	name  string
+	cause error
+}
+
+func (e *fileError) Error() string { return "import " + e.name + ": " + e.cause.Error() }
+func (e *fileError) Unwrap() error { return e.cause }
+
+// Explain says why Import failed, and what to do.
+func Explain(err error) phrase.Text {
+	var name string
+	if failed, ok := errors.AsType[*fileError](err); ok {
+		name, err = failed.name, failed.cause
+	}
+	if f, ok := errors.AsType[fault](err); ok {
+		return limited(string(f), "File", name)
+	}
+	for _, f := range faults {
+		if errors.Is(err, f.cause) {
+			return limited(string(f.fault), "File", name)
+		}
+	}
+	return phrase.T("convert.failed", "File", name, "Cause", err.Error())
+}
+
+// limited returns a text that may name the limits.
+func limited(key string, pairs ...string) phrase.Text {
+	return phrase.T(key, append(pairs,
+		"Rows", strconv.Itoa(signage.MaxRows), "Columns", strconv.Itoa(signage.MaxColumns), "Letters", strconv.Itoa(signage.MaxCell),
+		"Pages", strconv.Itoa(signage.MaxMedia), "Entries", strconv.Itoa(signage.MaxEntries))...)
+}

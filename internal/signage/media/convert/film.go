@@ -1,0 +1,190 @@
+package convert
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/signage/media"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+	"okienko/sounds"
+)
+
+const (
+	maxFilm      = 10 * time.Minute
+	maxFilmWork  = time.Hour
+	maxVideoRate = 6_000_000 // bits a second; more is slow to decode
+)
+
+// survey is what ffmpeg says about a film before converting it.
+type survey struct {
+	length           time.Duration // 0 if the file does not say
+	sound, subtitles bool
+}
+
+func readFilm(ctx context.Context, path string, progress func(done, total int)) (Imported, error) {
+	ctx, stop := context.WithTimeout(ctx, maxFilmWork)
+	defer stop()
+	found, err := surveyFilm(ctx, path)
+	if err != nil {
+		return Imported{}, err
+	}
+	data, err := transcode(ctx, path, found, progress)
+	if err != nil {
+		return Imported{}, err
+	}
+	film, err := media.OpenFilm(data)
+	if err != nil {
+		return Imported{}, fmt.Errorf("%w: %w", damagedFilm, err)
+	}
+	if film.Length > maxFilm+time.Second || len(data) > signage.MaxFile {
+		return Imported{}, longFilm
+	}
+	still, err := stillOf(film)
+	imported := Imported{Kind: signage.Film, Files: []Converted{{data, film.Width, film.Height, int(film.Length.Milliseconds())}, still}}
+	if film.Length < found.length*9/10-time.Second {
+		imported.Notes = append(imported.Notes, phrase.T("convert.note_film_ends"))
+	}
+	if found.subtitles {
+		imported.Notes = append(imported.Notes, phrase.T("convert.note_subtitles"))
+	}
+	return imported, err
+}
+
+// stillOf takes a frame from after the fade with which films begin.
+func stillOf(film *media.Film) (Converted, error) {
+	frame, err := film.Frame(min(film.Length/3, 5*time.Second))
+	if err != nil {
+		return Converted{}, fmt.Errorf("%w: %w", damagedFilm, err)
+	}
+	return encode(frame, true)
+}
+
+var (
+	durationLine = regexp.MustCompile(`(?m)^  Duration: (\d+):(\d+):([\d.]+)`)
+	streamLine   = regexp.MustCompile(`(?m)^ {2,4}Stream #0:\S+ (Video|Audio|Subtitle): .*`)
+)
+
+// surveyFilm reads ffmpeg's description of its input, so that ffprobe need not be installed too.
+func surveyFilm(ctx context.Context, path string) (found survey, err error) {
+	cmd, err := media.FFmpeg(ctx, path)
+	if err != nil {
+		return found, err
+	}
+	said, err := cmd.CombinedOutput()       // it fails for want of an output
+	if len(said) == 0 && ctx.Err() == nil { // it is blocked, or was copied without its libraries
+		return found, fmt.Errorf("%w: %w", media.ErrNoFFmpeg, err)
+	}
+	if d := durationLine.FindSubmatch(said); d != nil {
+		found.length, _ = time.ParseDuration(fmt.Sprintf("%sh%sm%ss", d[1], d[2], d[3]))
+	}
+	var streams []string
+	for _, s := range streamLine.FindAllStringSubmatch(string(said), -1) {
+		if !strings.Contains(s[0], "(attached pic)") {
+			streams = append(streams, s[1])
+		}
+	}
+	found.sound, found.subtitles = slices.Contains(streams, "Audio"), slices.Contains(streams, "Subtitle")
+	switch {
+	case !slices.Contains(streams, "Video") && found.sound:
+		return found, soundOnly
+	case !slices.Contains(streams, "Video"):
+		return found, fmt.Errorf("%w: %s", damagedFilm, lastLine(string(said)))
+	case found.length > maxFilm+time.Second:
+		return found, longFilm
+	}
+	return found, nil
+}
+
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return text[strings.LastIndexByte(text, '\n')+1:]
+}
+
+// transcode returns a film's file for package media. Progress is in seconds of the film.
+func transcode(ctx context.Context, path string, found survey, progress func(done, total int)) ([]byte, error) {
+	folder, err := os.MkdirTemp("", "okienko-film-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(folder)
+	videoPath, soundPath := filepath.Join(folder, "video"), filepath.Join(folder, "sound")
+	arguments := slices.Concat([]string{"-loglevel", "fatal", "-progress", "pipe:1"}, videoOptions(found.length), output(videoPath))
+	if found.sound {
+		arguments = slices.Concat(arguments, soundOptions(), output(soundPath))
+	}
+	total := int(found.length/time.Second) + 1
+	err = runFFmpeg(ctx, path, arguments, func(done time.Duration) { progress(min(int(done/time.Second), total), total) })
+	if err != nil {
+		return nil, err
+	}
+	video, err := os.ReadFile(videoPath)
+	if err != nil {
+		return nil, err
+	}
+	sound, err := os.ReadFile(soundPath)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return media.JoinFilm(video, sound), nil
+}
+
+func runFFmpeg(ctx context.Context, path string, arguments []string, progress func(done time.Duration)) error {
+	cmd, err := media.FFmpeg(ctx, path, arguments...)
+	if err != nil {
+		return err
+	}
+	var said strings.Builder
+	cmd.Stderr = &said
+	reports, err := cmd.StdoutPipe()
+	if err = errors.Join(err, cmd.Start()); err != nil {
+		return err
+	}
+	for lines := bufio.NewScanner(reports); lines.Scan(); {
+		if value, ok := strings.CutPrefix(lines.Text(), "frame="); ok {
+			frames, _ := strconv.Atoi(value)
+			progress(time.Duration(frames) * media.FrameTime)
+		}
+	}
+	if err := cmd.Wait(); ctx.Err() != nil {
+		return ctx.Err()
+	} else if err != nil {
+		return fmt.Errorf("%w: ffmpeg: %w: %s", damagedFilm, err, lastLine(said.String()))
+	}
+	return nil
+}
+
+// output ends a file just past the limits, so that a film that hides its length is still refused.
+func output(path string) []string {
+	return []string{"-t", fmt.Sprint((maxFilm + 2*time.Second).Seconds()), "-fs", strconv.Itoa(signage.MaxFile), "file:" + path}
+}
+
+func videoOptions(length time.Duration) []string {
+	if length == 0 {
+		length = maxFilm
+	}
+	rate := min(maxVideoRate, int(0.95*8*signage.MaxFile/(length.Seconds()+1))-media.SoundBitRate)
+	factor := fmt.Sprintf("min(1,min(%d/max(iw*sar,ih),%d/min(iw*sar,ih)))", media.FilmLongSide, media.FilmShortSide)
+	filters := fmt.Sprintf("yadif=deint=interlaced,fps=%d:start_time=0:eof_action=pass,", time.Second/media.FrameTime) +
+		fmt.Sprintf("scale=w='2*max(8,round(iw*sar*%[1]s/2))':h='2*max(8,round(ih*%[1]s/2))'", factor) +
+		":out_color_matrix=bt601:out_range=tv,setsar=1,format=yuv420p"
+	// A key frame every half second bounds the work of seeking and of catching up.
+	return []string{"-map", "0:V:0", "-vf", filters, "-c:v", "mpeg1video", "-g", "12", "-bf", "0", "-qmin", "2",
+		"-b:v", strconv.Itoa(rate), "-maxrate", strconv.Itoa(rate), "-bufsize", strconv.Itoa(rate), "-f", "mpeg1video"}
+}
+
+// soundOptions bring every film to the loudness of broadcasts (EBU R 128), so that none startles.
+func soundOptions() []string {
+	return []string{"-map", "0:a:0", "-af", "aresample=async=1:first_pts=0,loudnorm=I=-23", "-c:a", "mp2",
+		"-ar", strconv.Itoa(sounds.Rate), "-ac", strconv.Itoa(sounds.Channels), "-b:a", strconv.Itoa(media.SoundBitRate), "-f", "mp2"}
+}

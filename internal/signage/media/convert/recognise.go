@@ -1,0 +1,62 @@
+package convert
+
+import (
+	"regexp"
+	"strings"
+
+	"okienko/internal/text/plaintext"
+)
+
+type format int
+
+const (
+	tableFormat format = iota
+	pictureFormat
+	pdfFormat
+	filmFormat
+	calendarFormat
+	contactsFormat
+)
+
+// signatures match the beginning of a file, in which each byte is one character. The first that matches
+// decides.
+var signatures = []struct {
+	pattern *regexp.Regexp
+	format  format
+	refusal error
+}{
+	{pattern: begins(`\xff\xd8\xff|\x89PNG|GIF8[79]a|RIFF....WEBP|II\*\x00|MM\x00\*|BM....\x00{4}`), format: pictureFormat},
+	{pattern: begins(`....ftyp(hei[cxms]|hev[cx]|m[is]f1|avi[fs])`), refusal: phonePicture},
+	{pattern: begins(`....ftypcrx |8BPS|....jP  |....JXL |\xff\x0a|%!PS|\xc5\xd0\xd3\xc6|RIFF....CDR|\s*<.*<svg|\s*<svg`), refusal: otherPicture},
+	{pattern: begins(`ID3[\x02-\x04]|fLaC|RIFF....WAVE|....ftypM4A `), refusal: soundOnly},
+	{pattern: begins(`....(ftyp|moov)|\x00...(mdat|wide|free)|\x1a\x45\xdf\xa3|RIFF....AVI |\x30\x26\xb2\x75|\x00\x00\x01[\xba\xb3]|OggS|FLV\x01`), format: filmFormat},
+	{pattern: begins(`G@.{186}(G.{187}){3}|....G@.{190}(G.{191}){3}`), format: filmFormat}, // from a camcorder
+	{pattern: begins(`PK\x03\x04|\xd0\xcf\x11\xe0`), format: tableFormat},
+	{pattern: begins(`.*%PDF-\d`), format: pdfFormat},
+	{pattern: begins(`\{\\rtf`), refusal: officeDocument},
+}
+
+func begins(pattern string) *regexp.Regexp { return regexp.MustCompile(`(?s)^(?:` + pattern + `)`) }
+
+// recognise tells the format from the first bytes of a file. Text that is nothing else may be a table.
+func recognise(head []byte) (format, error) {
+	characters := make([]rune, len(head))
+	for i, b := range head {
+		characters[i] = rune(b)
+	}
+	for _, s := range signatures {
+		if s.pattern.MatchString(string(characters)) {
+			return s.format, s.refusal
+		}
+	}
+	text := strings.ToUpper(strings.TrimSpace(plaintext.Decode(string(head))))
+	switch {
+	case strings.HasPrefix(text, "BEGIN:VCALENDAR"):
+		return calendarFormat, nil
+	case strings.HasPrefix(text, "BEGIN:VCARD"):
+		return contactsFormat, nil
+	case strings.ContainsRune(text, 0):
+		return 0, unknownFormat
+	}
+	return tableFormat, nil
+}

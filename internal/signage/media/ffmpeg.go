@@ -1,0 +1,42 @@
+package media
+
+import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
+	"path/filepath"
+
+	"okienko/internal/sys/background"
+)
+
+// ErrNoFFmpeg means that ffmpeg is neither beside this program nor on the path, or does not start.
+var ErrNoFFmpeg = errors.New("no working ffmpeg is installed")
+
+// containers are the kinds of file that ffmpeg may read. Playlists, which name other files and
+// addresses, are not among them.
+const containers = "mov,matroska,avi,asf,mpeg,mpegts,mpegvideo,ogg,flv"
+
+// FFmpeg returns a command that reads one film from the disk and nothing else. The arguments say what
+// to make of it.
+func FFmpeg(ctx context.Context, path string, output ...string) (*exec.Cmd, error) {
+	program, err := findFFmpeg()
+	if err != nil {
+		return nil, err
+	}
+	input := []string{"-nostdin", "-hide_banner", "-protocol_whitelist", "file", "-format_whitelist", containers, "-i", "file:" + path}
+	return background.Command(ctx, program, append(input, output...)...), nil
+}
+
+func findFFmpeg() (string, error) {
+	if self, err := os.Executable(); err == nil {
+		if program, err := exec.LookPath(filepath.Join(filepath.Dir(self), "ffmpeg")); err == nil {
+			return program, nil
+		}
+	}
+	program, err := exec.LookPath("ffmpeg")
+	if err != nil {
+		return "", ErrNoFFmpeg
+	}
+	return program, nil
+}

@@ -1,0 +1,143 @@
+package slide
+
+import (
+	"image"
+	"math"
+	"strings"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// Alert returns an alert in the size of the whole panel.
+func Alert(a signage.Alert, l Look) *image.RGBA { return composeAlert(a, l).paint(nil) }
+
+var alertLanguages = []signage.Variant{signage.Polish, signage.English, signage.Ukrainian}
+
+// detail is how much of an alert is shown, besides its titles and the Polish text.
+type detail struct{ translations, footer bool }
+
+// composeAlert keeps the title in every language and the Polish text, which is never cut short: it may
+// be an instruction. The other texts count for more than the footer, unless that credits a source.
+func composeAlert(a signage.Alert, l Look) *page {
+	p, _ := fittedAlert(a, l)
+	return p
+}
+
+func fittedAlert(a signage.Alert, l Look) (p *page, d detail) {
+	for _, d = range []detail{{true, true}, {true, a.Source != ""}, {false, true}} {
+		p = newPage(signage.Slide{}, l, l.Screen.Panel.Width, l.Screen.Panel.Height)
+		if p.alert(a, d); !p.crowded() {
+			break
+		}
+	}
+	return p, d
+}
+
+// CheckAlert says what of an alert would be lost or illegible on a screen, or nothing.
+func CheckAlert(a signage.Alert, l Look) phrase.Text {
+	switch p, d := fittedAlert(a, l); {
+	case p.crowded():
+		return problem(l, "text", "slide.check.alert", 0).Text
+	case !d.translations && a.Text.EN+a.Text.UK != "":
+		return problem(l, "text", "slide.check.alert_translations", 0).Text
+	}
+	return phrase.Text{}
+}
+
+func (p *page) alert(a signage.Alert, d detail) {
+	c := levelSignal(a.Level)
+	if p.look.Screen.Settings.Contrast {
+		c = signal{black, contrast.accent}
+	}
+	p.ground = c.ground
+	if d.footer {
+		p.footer(c.ground, c.ink, p.alertEnd(a), "")
+	}
+	if a.Drill {
+		p.drillStrip()
+	}
+	p.indent()
+	sign, level := levelSign(a.Level).in(c.ink), bold(1, c.ink).text(strings.ToUpper(p.alertName(a)))
+	var parts []block
+	for _, v := range alertLanguages {
+		title, text := bold(1.5, c.ink).text(a.Title.Own(v)), light(0.9, c.ink).text(a.Text.Own(v))
+		if v == signage.Polish {
+			title, text = bold(2.6, c.ink).text(a.Title.PL), light(1.15, c.ink).text(a.Text.PL)
+		} else if !d.translations {
+			text = nil
+		}
+		parts = append(parts, stack(0.15, title, text))
+	}
+	message := ruled(c.ink, 0.5, parts...)
+	if p.wide() {
+		side := 0.17 * p.free.w
+		message = beside(sign, func(s sizes) float64 { return min(side, 6*s.step) }, 1.2, start, stack(0.1, level, message))
+	} else {
+		message = stack(0.6, beside(sign, steps(4), 0.8, middle, level), message)
+	}
+	p.set(message, p.free, 0.06*min(p.whole.w, p.whole.h)/p.unit, optical)
+}
+
+// alertEnd says until when, in the languages of the title: "Do / Until / До 11:30". Of a warning it
+// also names the issuer; a person's name the public need not know.
+func (p *page) alertEnd(a signage.Alert) string {
+	var words []string
+	for _, v := range alertLanguages {
+		if a.Title.Own(v) != "" {
+			words = append(words, strings.TrimSpace(i18n.Say(v.Language(), phrase.T("slide.until", "When", ""))))
+		}
+	}
+	end := p.say("slide.valid_until", "When", p.moment(a.Until))
+	if until := p.local(a.Until); len(words) > 1 {
+		end = capital(strings.Join(words, " / ")) + " " + phrase.Clock(until)
+		if p.daysTo(until) != 0 {
+			end += until.Format(" (2.01)")
+		}
+	}
+	if a.Source == "" {
+		return end
+	}
+	if a.Begins > p.look.Now {
+		end = p.alertTime(a)
+	}
+	return joined(end, a.By)
+}
+
+// alertTime says until when an alert holds, and of a warning that is raised ahead also from when.
+func (p *page) alertTime(a signage.Alert) string {
+	if a.Begins > p.look.Now {
+		return p.say("slide.from_until", "From", p.moment(a.Begins), "Until", p.moment(a.Until))
+	}
+	return p.say("slide.until", "When", p.moment(a.Until))
+}
+
+// alertName is an official warning's level, or else a word for how grave an alert is.
+func (p *page) alertName(a signage.Alert) string {
+	switch {
+	case a.Source != "" || a.Level == signage.Advice:
+		return p.levelName(a.Level)
+	case a.Level == signage.Red:
+		return p.say("slide.alarm")
+	}
+	return p.say("slide.attention")
+}
+
+// drillStrip says in every language that this is a drill, so that nobody is frightened.
+func (p *page) drillStrip() {
+	var words []string
+	for _, lang := range i18n.Codes() {
+		words = append(words, i18n.Translate(lang, "slide.drill", 0, nil))
+	}
+	c := signal{black, white}
+	if p.ground == black {
+		c = plain
+	}
+	area := p.free.inset(p.margin(), 0)
+	laid := p.fit(bold(1.4, c.ink).aligned(middle).text(joined(words...)), rect{w: area.w, h: 2.6 * p.unit}, 1.2)
+	height := math.Round(laid.height + 0.6*p.unit)
+	p.add(filled(rect{0, 0, p.whole.w, height}, c.ground, 0))
+	p.put(laid, area.x, 0.3*p.unit)
+	p.free.y, p.free.h = height, p.free.h-height
+}

@@ -1,0 +1,159 @@
+package slide
+
+import (
+	"math"
+	"slices"
+	"sort"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/signage"
+)
+
+// Problem is something that would not be legible on a screen.
+type Problem struct {
+	Field string      // as signage.Post.Wrong names it, or "screen"
+	Text  phrase.Text // with the remedy
+}
+
+// Check returns what would not be legible from the screen's farthest seat. A problem of several pages
+// is told once, with the remedy that is enough for all.
+func Check(slides []signage.Slide, l Look) (problems []Problem) {
+	if panel := l.Screen.Panel; panel.SmallestText() > panel.UsualText() && len(slides) > 0 {
+		problems = append(problems, problem(l, "screen", "slide.check.screen", 0))
+	}
+	for _, s := range slides {
+		p := compose(s, l)
+		for _, found := range slices.Concat(p.tooMuch(), p.missingSigns(), p.poorPicture()) {
+			same := func(o Problem) bool {
+				return o.Text.Key == found.Text.Key && o.Text.With["Name"] == found.Text.With["Name"]
+			}
+			if i := slices.IndexFunc(problems, same); i < 0 {
+				problems = append(problems, found)
+			} else if found.Text.N > problems[i].Text.N {
+				problems[i] = found
+			}
+		}
+	}
+	return problems
+}
+
+// problem names the screen by its size and distance.
+func problem(l Look, field, key string, n int, pairs ...string) Problem {
+	panel := l.Screen.Panel
+	inches, metres := math.Round(float64(panel.Diagonal)/25.4), math.Ceil(float64(panel.Distance)/1000)
+	return Problem{field, phrase.Plural(key, n, append(pairs, "Inches", strconv.Itoa(int(inches)), "Metres", strconv.Itoa(int(metres)))...)}
+}
+
+// tooMuch finds the least that must go, by trying.
+func (p *page) tooMuch() []Problem {
+	if !p.crowded() {
+		return nil
+	}
+	remedies := []struct {
+		field, key string
+		most       int
+		cut        func(c *signage.Content, n int)
+	}{
+		{"text", "slide.check.text", wordCount(p.words()), func(c *signage.Content, n int) { c.Text = cutWords(c.Text, p.Variant, n) }},
+		{"news", "slide.check.text", wordCount(first(p.Content.Data.News).Text), func(c *signage.Content, n int) {
+			story := c.Data.News[0]
+			story.Text = cutWords(signage.Words{PL: story.Text}, p.Variant, n).PL
+			c.Data.News = []signage.Story{story}
+		}},
+		{"warnings", "slide.check.text", wordCount(first(p.Content.Data.Warnings).Text.In(p.Variant)), func(c *signage.Content, n int) {
+			warning := c.Data.Warnings[0]
+			warning.Text = cutWords(warning.Text, p.Variant, n)
+			c.Data.Warnings = []signage.Warning{warning}
+		}},
+		{"table", "slide.check.rows", p.chartRows() - 2, func(c *signage.Content, n int) { c.Data.Table.Rows = c.Data.Table.Rows[n:] }},
+		{"marks", "slide.check.marks", len(p.Content.Marks), func(c *signage.Content, n int) { c.Marks = c.Marks[:len(c.Marks)-n] }},
+		{"title", "slide.check.title", wordCount(p.title()) - 2, func(c *signage.Content, n int) { c.Title = cutWords(c.Title, p.Variant, n) }},
+	}
+	for _, r := range remedies {
+		enough := func(n int) bool {
+			s := p.Slide
+			r.cut(&s.Content, n+1)
+			return !compose(s, p.look).crowded()
+		}
+		if r.most > 0 && enough(r.most-1) {
+			return []Problem{problem(p.look, r.field, r.key, sort.Search(r.most, enough)+1, "Name", variantName(p.Variant))}
+		}
+	}
+	switch kind := p.Content.Kind; kind {
+	case signage.Table, signage.Chart:
+		return []Problem{problem(p.look, "table", "slide.check.columns", 0)}
+	case signage.Events, signage.Contacts:
+		return []Problem{problem(p.look, string(kind), "slide.check.entries", 0)}
+	}
+	return []Problem{problem(p.look, "text", "slide.check.all", 0)}
+}
+
+// chartRows counts the rows of a chart. Those of a table go to further pages by themselves.
+func (p *page) chartRows() int {
+	if p.Content.Kind != signage.Chart {
+		return 0
+	}
+	return len(p.Content.Data.Table.Rows)
+}
+
+func wordCount(text string) int { return len(strings.Fields(text)) }
+
+// cutWords returns the text of a variant without its last n words.
+func cutWords(w signage.Words, v signage.Variant, n int) signage.Words {
+	text := w.In(v)
+	for range n {
+		text = strings.TrimRightFunc(strings.TrimRightFunc(text, unicode.IsSpace), func(r rune) bool { return !unicode.IsSpace(r) })
+	}
+	return signage.Words{PL: text}
+}
+
+// variantName names a variant in its own language.
+func variantName(v signage.Variant) string {
+	for _, l := range i18n.Languages {
+		if l.Code == string(v) {
+			return l.Name
+		}
+	}
+	return i18n.Translate(i18n.Fallback, "slide.easy", 0, nil)
+}
+
+// missingSigns tells of signs that the typeface lacks.
+func (p *page) missingSigns() []Problem {
+	if p.Content.Source != "" {
+		return nil
+	}
+	shown := p.words()
+	for _, e := range p.elements {
+		shown += e.text
+	}
+	missing := func(r rune) bool { return lacking(r) && !unicode.In(r, unicode.Cf, unicode.Mn) }
+	for _, f := range [][2]string{{"title", p.title()}, {"text", shown}} {
+		if strings.ContainsFunc(norm.NFC.String(f[1]), missing) {
+			return []Problem{{f[0], phrase.T("slide.check.signs")}}
+		}
+	}
+	return nil
+}
+
+func (p *page) poorPicture() []Problem {
+	const blurred = 2 // enlarged more than so many times, unless the eye cannot tell from the farthest seat
+	e := p.hung()
+	switch {
+	case e.picture == nil:
+	case p.Content.Kind == signage.Document:
+		if p.Page <= 1 && p.smallPrint(e) {
+			return []Problem{problem(p.look, "media", "slide.check.print", 0)}
+		}
+	case p.Content.Kind != signage.Film:
+		if coarsest := max(blurred, p.legible/16); e.w > coarsest*float64(e.picture.Width) {
+			return []Problem{problem(p.look, "media", "slide.check.picture", 0, "Width", strconv.Itoa(int(math.Ceil(e.w/blurred/100))*100))}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,118 @@
+package slide
+
+import (
+	"cmp"
+	"time"
+
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/hours"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+)
+
+// A crowded page keeps page.brief days; with more room it adds their reasons, and then exceptions.
+const (
+	daysShown   = 7
+	withReasons = daysShown + 1
+)
+
+// openingHours shows the next seven days as they will really be, and exceptions after them.
+func (p *page) openingHours() {
+	c := p.look.Plan.HoursOfUnit(p.Edition.Unit)
+	p.indent()
+	if _, opens := c.NextOpening(p.now, p.look.Zone); !opens {
+		p.linked(p.Content.Link)
+		p.set(stack(0.6, bold(2, p.ink).text(p.title()), p.prose(p.words())), p.free, 1.75, optical)
+		return
+	}
+	head := airy(0.6, 0.4, p.heading(), p.openNow(c))
+	if !p.wide() {
+		p.linked(p.Content.Link)
+		p.set(airy(0.6, 0.4, head, p.week(c), p.exceptions(c)), p.free, 1.35, start)
+		return
+	}
+	p.set(p.week(c), p.aside(0.5*p.free.w), 1.3, start)
+	p.below(p.linkRow(p.Content.Link), 0.6, 1)
+	p.set(airy(0.7, 0.6, head, p.exceptions(c)), p.free, 1.1, start)
+}
+
+func (p *page) openNow(c calendar.Calendar) block {
+	sign, colour, state := closedSign, plain, p.say("slide.closed_now")
+	next, _ := c.NextOpening(p.now, p.look.Zone)
+	day := p.weekday(next)
+	if p.daysTo(next) >= daysShown {
+		day = i18n.DayOfMonth(p.lang, next)
+	}
+	detail := p.say("slide.opens", "Day", day, "Time", phrase.Clock(next))
+	if c.OpenAt(p.now, p.look.Zone) {
+		closes := c.Hours(calendar.DateOf(p.now, p.look.Zone)).Hours.To
+		sign, colour, state, detail = checkSign, good, p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
+	}
+	if p.brief > 0 && !p.wide() {
+		return sign.banner(colour, 1.3, bold(1, colour.ink).text(joined(state, detail)))
+	}
+	return sign.banner(colour, 2, stack(0, bold(1.2, colour.ink).text(state), light(0.9, colour.ink).text(detail)))
+}
+
+func (p *page) week(c calendar.Calendar) block {
+	var rows []block
+	for i, day := range hours.Week(c, hours.Today{}, p.now, p.look.Zone) {
+		name, span, why := light(1, p.ink), bold(1, p.ink), light(0.8, p.accent)
+		if day.Span == "" {
+			name, span = light(1, p.soft), light(1, p.soft)
+		}
+		label, text := i18n.Weekday(p.lang, day.Date.Weekday()), cmp.Or(day.Span, p.say("slide.closed"))
+		if i == 0 {
+			label, name, span = p.weekday(day.Date), bold(1, p.ink), bold(1, p.ink)
+		}
+		row := ending(name.line(capital(label)), 0.5, start, span.aligned(end).line(text), span.widest(text))
+		if p.brief == 0 || p.brief >= withReasons {
+			row = stack(0, row, why.atMost(1).text(i18n.Say(p.lang, day.Why)))
+		}
+		if i == 0 {
+			rows = append(rows, tile(p.surface, 0.6, 0.3, row))
+		} else if p.brief == 0 || i < p.brief || p.wide() {
+			rows = append(rows, padded(0.6, 0.24, row))
+		}
+	}
+	return stack(0.1, rows[0], ruled(p.surface, 0, rows[1:]...))
+}
+
+// exceptions lists the first days after this week, within a month, that differ from the usual ones.
+// On a crowded page they share a line.
+func (p *page) exceptions(c calendar.Calendar) block {
+	const ahead, most = 31, 3
+	var rows []block
+	var names, spans []string
+	for i := daysShown; i <= ahead && len(rows) < most; i++ {
+		date := calendar.DateOf(p.now, p.look.Zone).AddDays(i)
+		if day := c.Hours(date); day.Hours != c.Week[date.Weekday()] {
+			name := i18n.DayOfMonth(p.lang, time.Date(date.Year, date.Month, date.Day, 12, 0, 0, 0, time.UTC))
+			span := cmp.Or(calendartext.Hours(day.Hours), p.say("slide.closed"))
+			rows, names, spans = append(rows, p.fact(name, span)), append(names, name), append(spans, span)
+		}
+	}
+	switch {
+	case len(rows) == 0 || p.brief > 0 && p.brief <= withReasons:
+		return nil
+	case p.brief > 0:
+		return padded(0.6, 0, bold(1, p.accent).text(inOneLine(names[:min(len(names), p.brief-withReasons)], spans)))
+	}
+	return padded(0.6, 0, stack(0.15, bold(1, p.accent).text(p.say("slide.exceptions")), stack(0.1, rows...)))
+}
+
+// inOneLine names the hours once for days in a row that share them.
+func inOneLine(days, spans []string) (line string) {
+	for i, day := range days {
+		switch {
+		case i == len(days)-1:
+			line += day + ": " + spans[i]
+		case spans[i+1] == spans[i]:
+			line += day + ", "
+		default:
+			line += day + ": " + spans[i] + " · "
+		}
+	}
+	return line
+}

@@ -1,0 +1,101 @@
+package slide
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// measured sets the frame of a measurement.
+func (p *page) measured(station string, at queue.Moment) {
+	p.indent()
+	when := ""
+	if at != 0 {
+		when = p.say("slide.measured", "When", p.moment(at))
+	}
+	p.credited(joined(station, when))
+	p.linked(p.Content.Link)
+}
+
+// reading sets a measurement's main value and its details: side by side, if there is room.
+func (p *page) reading(main, details block) {
+	if details != nil && p.wide() {
+		p.above(p.heading(), 0.4, 1.15)
+		p.set(details, p.aside(0.44*p.free.w), 1.25, middle)
+		p.set(main, p.free, 1.4, middle)
+		return
+	}
+	p.headed(p.heading(), airy(0.7, 0.8, main, details), 1.4)
+}
+
+func (p *page) fact(name, value string) block {
+	t := bold(1, p.ink).aligned(end)
+	return ending(light(1, p.soft).text(name), 0.6, start, t.line(value), t.widest(value))
+}
+
+func (p *page) weather() {
+	w := p.Content.Data.Weather
+	if w == nil {
+		w = &signage.WeatherReport{}
+	}
+	p.measured(w.Station, w.At)
+	amount := func(v float64, decimals int) string {
+		text := strings.TrimSuffix(strconv.FormatFloat(v, 'f', decimals, 64), ".0")
+		if text == "-0" {
+			text = "0"
+		}
+		return written(p.lang, text, 0, false)
+	}
+	var facts []block
+	add := func(name, unit string, v *float64, factor float64, decimals int) {
+		if v != nil {
+			facts = append(facts, p.fact(p.say(name), p.say(unit, "Value", amount(*v*factor, decimals))))
+		}
+	}
+	add("slide.wind", "slide.speed", w.Wind, 3.6, 0)
+	add("slide.rain", "slide.millimetres", w.Rain, 1, 1)
+	add("slide.humidity", "slide.percent", w.Humidity, 1, 0)
+	add("slide.pressure", "slide.hectopascals", w.Pressure, 1, 0)
+	var degrees block
+	if w.Celsius != nil {
+		degrees = bold(6, p.accent).line(amount(*w.Celsius, 0) + "°C")
+	}
+	p.reading(degrees, ruled(p.surface, 0.4, facts...))
+}
+
+func (p *page) air() {
+	a := p.Content.Data.Air
+	if a == nil {
+		p.notice()
+		return
+	}
+	p.measured(a.Station, a.At)
+	name := func(index int) string { return i18n.Translate(p.lang, "slide.air."+strconv.Itoa(index), 0, nil) }
+	index := max(0, min(a.Index, signage.WorstAir))
+	c := airIndex[index]
+	var facts []block
+	for _, one := range a.Pollutants {
+		if p.brief == 0 || len(facts) < p.brief-1 {
+			facts = append(facts, p.fact(one.Name, name(one.Index)))
+		}
+	}
+	face := faceSign(1 - 2*float64(index)/signage.WorstAir)
+	advice := light(1, p.ink).text(p.say("slide.air_advice." + strconv.Itoa(index)))
+	p.reading(stack(0.5, face.banner(c, 2.8, bold(1.6, c.ink).text(capital(name(index)))), p.airScale(index), advice), ruled(p.surface, 0.3, facts...))
+}
+
+// airScale shows where an index stands between the best and the worst.
+func (p *page) airScale(index int) block {
+	return func(width float64, s sizes) box {
+		out, each := box{height: 1.05 * s.step}, (width+0.15*s.step)/float64(len(airIndex))
+		for i, c := range airIndex {
+			out.add(filled(rect{float64(i) * each, 0.6 * s.step, each - 0.15*s.step, 0.45 * s.step}, c.ground, 0.1*s.step))
+		}
+		x := (float64(index)+0.5)*each - 0.075*s.step
+		out.add(shape(p.ink, []point{{x - 0.35*s.step, 0}, {x + 0.35*s.step, 0}, {x, 0.45 * s.step}}))
+		return out
+	}
+}

@@ -1,0 +1,185 @@
+package slide
+
+import (
+	"image/color"
+	"math"
+	"strconv"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// page is a picture that is being laid out.
+type page struct {
+	signage.Slide
+	palette
+	box
+	look Look
+	lang string
+	now  time.Time
+
+	whole   rect
+	sheet   rect    // the whole, less an upright picture at its side
+	free    rect    // what is not yet taken
+	legible float64 // the smallest font size that can be read from the farthest seat
+	unit    float64 // the usual size of small text, and the measure of margins
+	brief   int     // if not 0, how many lines or rows to keep of what nobody can shorten by hand
+}
+
+func newPage(s signage.Slide, l Look, width, height int) *page {
+	if l.Plan == nil {
+		l.Plan = &plan.Plan{}
+	}
+	if l.Zone == nil {
+		l.Zone = time.UTC
+	}
+	unit, _ := l.Plan.Unit(s.Edition.Unit)
+	whole := rect{0, 0, float64(width), float64(height)}
+	return &page{
+		Slide: s, palette: paletteOf(unit.Colour, l.Screen.Settings), look: l, lang: s.Variant.Language(),
+		now: l.Now.Time().Truncate(time.Minute).In(l.Zone), whole: whole, sheet: whole, free: whole,
+		legible: l.Screen.Panel.SmallestText(), unit: l.Screen.Panel.UsualText(),
+	}
+}
+
+// wide reports whether there is room for two columns.
+func (p *page) wide() bool { return p.sheet.w > signage.WideZone*p.sheet.h }
+
+func (p *page) margin() float64 { return min(1.7*p.unit, 0.075*min(p.whole.w, p.whole.h)) }
+
+// indent leaves margins around the free area.
+func (p *page) indent() {
+	p.free = p.free.inset(p.margin(), 0.75*p.margin())
+}
+
+// fit lays out a block for an area, with steps of at most some units.
+func (p *page) fit(b block, area rect, most float64) box {
+	return fitted(b, area, most*p.unit, min(p.legible, p.unit))
+}
+
+// set fills an area with a block, aligned vertically.
+func (p *page) set(b block, area rect, most, align float64) {
+	laid := p.fit(b, area, most)
+	p.put(laid, area.x, area.y+(area.h-laid.height)*align)
+}
+
+// above sets a block at the top of the free area, in at most a share of it.
+func (p *page) above(b block, share, most float64) {
+	if b != nil {
+		laid := p.fit(b, rect{w: p.free.w, h: share * p.free.h}, most)
+		p.put(laid, p.free.x, p.free.y)
+		taken := laid.height + 0.7*p.unit
+		p.free.y, p.free.h = p.free.y+taken, p.free.h-taken
+	}
+}
+
+// below sets a block at the bottom of the free area, in at most a share of it.
+func (p *page) below(b block, share, most float64) {
+	if b != nil {
+		laid := p.fit(b, rect{w: p.free.w, h: share * p.free.h}, most)
+		p.put(laid, p.free.x, p.free.bottom()-laid.height)
+		p.free.h -= laid.height + 0.7*p.unit
+	}
+}
+
+// aside takes a column from the right of the free area.
+func (p *page) aside(width float64) rect {
+	column := rect{p.free.right() - width, p.free.y, width, p.free.h}
+	p.free.w -= width + p.margin()
+	return column
+}
+
+// footer sets a bar with some words on the left and the clock on the right.
+func (p *page) footer(ground, ink color.RGBA, words, count string) {
+	clock := bold(1, ink).aligned(end)
+	left := bold(1, ink).atMost(2).text(words)
+	if count != "" {
+		left = ending(left, 0.8, middle, light(1, ink).line(count), light(1, ink).widest(count))
+	}
+	row := left
+	if p.look.Now != 0 {
+		row = ending(left, 0.8, middle, clock.line(phrase.Clock(p.now)), clock.widest("00:00"))
+	}
+	area := p.free.inset(p.margin(), 0)
+	laid := p.fit(row, rect{w: area.w, h: 2.6 * p.unit}, 1)
+	height := math.Round(laid.height + 0.8*p.unit)
+	p.free.h -= height
+	p.add(filled(rect{p.sheet.x, p.free.bottom(), p.sheet.w, height}, ground, 0))
+	if ground == p.ground {
+		p.add(filled(rect{area.x, p.free.bottom(), area.w, math.Ceil(p.unit / 16)}, ink, 0))
+	}
+	p.put(laid, area.x, p.free.bottom()+0.4*p.unit)
+}
+
+func (p *page) unitName() string {
+	unit, known := p.look.Plan.Unit(p.Edition.Unit)
+	if !known {
+		unit.Name = p.look.Plan.Name
+	}
+	return unit.Name.In(p.lang)
+}
+
+// signed sets the footer of a slide: whose it is, and which page.
+func (p *page) signed() {
+	name, count := p.unitName(), ""
+	if p.Variant == signage.Easy {
+		name = joined(p.say("slide.easy"), name)
+	}
+	if p.Pages > 1 {
+		count = strconv.Itoa(p.Page) + "/" + strconv.Itoa(p.Pages)
+	}
+	p.footer(p.bar, p.ink, name, count)
+}
+
+// credited sets the line that says where data come from, and how fresh they are.
+func (p *page) credited(fresh string) {
+	source := ""
+	if p.Credit.Name != "" {
+		source = p.say("slide.source", "Name", p.Credit.Name)
+	}
+	if p.Credit.Silent != 0 && fresh == "" && p.Credit.Answered != 0 {
+		fresh = p.say("slide.as_of", "When", p.moment(p.Credit.Answered))
+	}
+	p.below(light(1, p.soft).atMost(3).text(joined(fresh, source)), 0.3, 1)
+}
+
+func (p *page) say(key string, pairs ...string) string {
+	return i18n.Say(p.lang, phrase.T(key, pairs...))
+}
+
+func (p *page) title() string { return p.Content.Title.In(p.Variant) }
+func (p *page) words() string { return p.Content.Text.In(p.Variant) }
+
+// heading is the title and text above a table, a list or a chart.
+func (p *page) heading() block {
+	return stack(0.25, bold(1.8, p.ink).text(p.title()), light(0.9, p.soft).text(p.words()))
+}
+
+// headed fills the free area with the heading and a body. Headings are alike from slide to slide,
+// unless the body needs the room.
+func (p *page) headed(heading, body block, most float64) {
+	before := *p
+	p.above(heading, 0.5, 1.15)
+	p.set(body, rect{p.free.x, p.free.y + 0.3*p.unit, p.free.w, p.free.h - 0.3*p.unit}, most, start)
+	if p.crowded() {
+		*p = before
+		p.set(stack(0.7, heading, body), p.free, 1.15, start)
+	}
+}
+
+// smallest returns the size of the smallest text.
+func (p *page) smallest() float64 {
+	least := math.Inf(1)
+	for _, e := range p.elements {
+		if e.text != "" {
+			least = min(least, e.size)
+		}
+	}
+	return least
+}
+
+// crowded reports whether some text had to be made too small.
+func (p *page) crowded() bool { return p.smallest() < 0.999*min(p.legible, p.unit) }

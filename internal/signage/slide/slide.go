@@ -1,0 +1,126 @@
+// Package slide draws the templates of information screens in software. The viewer and the editor's
+// preview show the same pixels. All functions are deterministic and safe for concurrent use.
+package slide
+
+import (
+	"errors"
+	"fmt"
+	"image"
+	"sort"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Look is what a picture depends on besides its content.
+type Look struct {
+	Plan    *plan.Plan
+	Screen  signage.Screen
+	Zone    *time.Location
+	Now     queue.Moment // only its minute counts; zero if unknown, and then no time is shown
+	Picture func(signage.File) (image.Image, error)
+}
+
+// Draw returns a slide in the size of the screen's zone. It fails if a picture cannot be had.
+func Draw(s signage.Slide, l Look) (*image.RGBA, error) {
+	p := compose(s, l)
+	m := p.hung().picture
+	if m == nil || s.Content.Kind == signage.Film && len(s.Content.Media) == 1 {
+		return p.paint(nil), nil
+	}
+	file := m.File
+	if s.Content.Kind == signage.Film {
+		file = s.Content.Media[1].File // its still
+	}
+	if l.Picture == nil {
+		return nil, errors.New("no pictures are at hand")
+	}
+	picture, err := l.Picture(file)
+	if err != nil {
+		return nil, fmt.Errorf("picture %.12s: %w", file.Sum, err)
+	}
+	return p.paint(picture), nil
+}
+
+// FilmArea returns where in a film's slide its frames belong. It has the film's shape.
+func FilmArea(s signage.Slide, l Look) image.Rectangle { return compose(s, l).hung().pixels() }
+
+// Idle returns what stands in the zone when there is nothing else: the unit's name and hours.
+func Idle(l Look) *image.RGBA { return composeIdle(l).paint(nil) }
+
+func composeIdle(l Look) *page {
+	s := signage.Slide{Edition: signage.Edition{Unit: l.Screen.Settings.Unit}, Variant: first(l.Screen.Settings.Variants)}
+	return briefEnough(s, l, func(p *page) {
+		if p.Content.Title.PL = p.unitName(); l.Now == 0 {
+			p.set(p.heading(), p.free.inset(p.margin(), p.margin()), 1, middle)
+			return
+		}
+		p.footer(p.bar, p.ink, capital(i18n.ShortDate(p.lang, p.now)), "")
+		p.openingHours()
+	})
+}
+
+var templates = map[signage.Kind]func(*page){
+	signage.Picture:   (*page).exhibit,
+	signage.Gallery:   (*page).exhibit,
+	signage.Document:  (*page).exhibit,
+	signage.Film:      (*page).exhibit,
+	signage.Table:     (*page).table,
+	signage.Chart:     (*page).chart,
+	signage.Events:    (*page).events,
+	signage.Contacts:  (*page).contacts,
+	signage.Hours:     (*page).openingHours,
+	signage.Map:       (*page).floorPlan,
+	signage.Countdown: (*page).countdown,
+	signage.News:      (*page).news,
+	signage.Warnings:  (*page).warnings,
+	signage.Weather:   (*page).weather,
+	signage.Air:       (*page).air,
+}
+
+func (p *page) slide() {
+	if p.poster() {
+		p.hang(p.Content.Media[0], p.whole.contain(p.Content.Media[0]))
+		return
+	}
+	p.hangUpright()
+	p.signed()
+	if template, known := templates[p.Content.Kind]; known {
+		template(p)
+	} else {
+		p.notice()
+	}
+}
+
+// compose lays out a slide. What an editor has typed is shown whole, and Check tells if it is too
+// much. What comes from a source or from the plan is cut short to stay legible.
+func compose(s signage.Slide, l Look) *page {
+	if s.Content.Source != "" || s.Content.Kind == signage.Hours {
+		return briefEnough(s, l, (*page).slide)
+	}
+	return laidOut(s, l, (*page).slide, 0)
+}
+
+func laidOut(s signage.Slide, l Look, template func(*page), brief int) *page {
+	width, height := l.Screen.Zone()
+	p := newPage(s, l, width, height)
+	p.brief = brief
+	template(p)
+	return p
+}
+
+// briefEnough returns the fullest page that is legible, or the whole one if none is.
+func briefEnough(s signage.Slide, l Look, template func(*page)) *page {
+	const mostLines = 24
+	whole := laidOut(s, l, template, 0)
+	if !whole.crowded() {
+		return whole
+	}
+	if brief := sort.Search(mostLines, func(n int) bool { return laidOut(s, l, template, n+1).crowded() }); brief > 0 {
+		return laidOut(s, l, template, brief)
+	}
+	return whole
+}

@@ -1,0 +1,112 @@
+package source
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+
+	"okienko/internal/text/plaintext"
+)
+
+// component is a block of an iCalendar file, such as an event, with its properties by name.
+type component map[string][]property
+
+// property is a value with those of its parameters that matter.
+type property struct {
+	value, zone     string
+	date, andFuture bool
+}
+
+func (c component) first(name string) property {
+	if len(c[name]) == 0 {
+		return property{}
+	}
+	return c[name][0]
+}
+
+func (c component) has(name string) bool { return c.first(name).value != "" }
+
+func (c component) says(name, value string) bool {
+	return strings.EqualFold(c.first(name).value, value)
+}
+
+var unescape = strings.NewReplacer(`\n`, " ", `\N`, " ", `\,`, ",", `\;`, ";", `\\`, `\`)
+
+func (c component) text(name string) string { return unescape.Replace(c.first(name).value) }
+
+// calendarFile is what matters of an iCalendar file.
+type calendarFile struct {
+	events []component
+	zones  map[string]zoneOffsets // by TZID
+}
+
+var unfold = strings.NewReplacer("\r\n ", "", "\r\n\t", "", "\n ", "", "\n\t", "", "\r ", "", "\r\t", "")
+
+// parseCalendar splits a file by hand: the libraries give up a whole file for one line that Exchange
+// or a web site's plug-in wrote wrongly.
+func parseCalendar(body []byte) (calendarFile, error) {
+	text := decode([]byte(unfold.Replace(plaintext.Decode(string(body))))) // a fold may split a letter
+	if !strings.HasPrefix(strings.ToUpper(text[:min(len(text), 20)]), "BEGIN:VCALENDAR") {
+		return calendarFile{}, errors.New("this is not an iCalendar file: it does not begin with BEGIN:VCALENDAR")
+	}
+	file := calendarFile{zones: make(map[string]zoneOffsets)}
+	var open []string
+	var zone string
+	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
+		name, p := parseProperty(strings.TrimSpace(line))
+		switch inside := open[max(0, len(open)-1):]; {
+		case name == "BEGIN":
+			if open = append(open, strings.ToUpper(p.value)); open[len(open)-1] == "VEVENT" {
+				file.events = append(file.events, component{})
+			}
+		case len(inside) == 0:
+		case name == "END":
+			open = open[:len(open)-1]
+		case inside[0] == "VEVENT":
+			event := file.events[len(file.events)-1]
+			event[name] = append(event[name], p)
+		case name == "TZID":
+			zone = p.value
+		case name == "TZOFFSETTO":
+			file.zones[zone] = file.zones[zone].with(inside[0], p.value)
+		}
+	}
+	if len(open) > 0 {
+		return calendarFile{}, errors.New("the calendar is cut short: it does not end with END:VCALENDAR")
+	}
+	return file, nil
+}
+
+// zoneAndTime matches the times that some servers write with the value inside the zone's quotes, or
+// with no quotes around a zone that has a colon.
+var zoneAndTime = regexp.MustCompile(`^([A-Z-]+);TZID="?([^";]*):(\d{8}T\d{6})"?$`)
+
+func parseProperty(line string) (name string, p property) {
+	if part := zoneAndTime.FindStringSubmatch(line); part != nil {
+		return part[1], property{zone: part[2], value: part[3]}
+	}
+	quoted, start := false, 0
+	for i, r := range line {
+		if r == '"' {
+			quoted = !quoted
+		}
+		if quoted || r != ';' && r != ':' {
+			continue
+		}
+		switch key, value, _ := strings.Cut(line[start:i], "="); {
+		case start == 0:
+			name = strings.ToUpper(key)
+		case strings.EqualFold(key, "TZID"):
+			p.zone = strings.Trim(value, `"`)
+		case strings.EqualFold(line[start:i], "VALUE=DATE"):
+			p.date = true
+		case strings.EqualFold(line[start:i], "RANGE=THISANDFUTURE"):
+			p.andFuture = true
+		}
+		if start = i + 1; r == ':' {
+			p.value = strings.TrimSpace(line[start:])
+			break
+		}
+	}
+	return name, p
+}

@@ -1,0 +1,112 @@
+package source
+
+import (
+	"encoding/json"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"unicode/utf8"
+
+	"golang.org/x/text/encoding"
+	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/htmlindex"
+	"golang.org/x/text/encoding/unicode"
+
+	"okienko/internal/text/plaintext"
+)
+
+var (
+	xmlDeclaration   = regexp.MustCompile(`^\s*<\?xml\s[^>]*>`)
+	declaredEncoding = regexp.MustCompile(`encoding\s*=\s*["']([^"']+)`)
+)
+
+// decode returns an answer in UTF-8, without its XML declaration and without the control characters
+// at which parsers stop.
+func decode(body []byte) string {
+	text := plaintext.Decode(string(body))
+	declaration := xmlDeclaration.FindString(text)
+	text = text[len(declaration):]
+	if !mostlyUTF8(text) {
+		text, _ = encodingOf(text, declaration).NewDecoder().String(text) // these decoders replace what they do not know
+	}
+	return strings.TrimSpace(strings.Map(func(r rune) rune {
+		switch {
+		case r == utf8.RuneError:
+			return -1
+		case r < ' ' && r != '\n' && r != '\r':
+			return ' '
+		}
+		return r
+	}, text))
+}
+
+// mostlyUTF8 bears the odd letter that a server has cut in half.
+func mostlyUTF8(text string) bool {
+	balance := 0
+	for _, r := range text {
+		if r == utf8.RuneError {
+			balance--
+		} else if r >= utf8.RuneSelf {
+			balance++
+		}
+	}
+	return balance > 0 || utf8.ValidString(text)
+}
+
+// encodingOf returns the declared encoding, or else the Polish one whose letters the text has.
+func encodingOf(text, declaration string) encoding.Encoding {
+	if name := declaredEncoding.FindStringSubmatch(declaration); name != nil {
+		if e, err := htmlindex.Get(name[1]); err == nil && e != unicode.UTF8 {
+			return e
+		}
+	}
+	for _, letter := range []byte("\xb1\xb6\xbc\xa1\xa6\xac") { // ąśźĄŚŹ
+		if strings.IndexByte(text, letter) >= 0 {
+			return charmap.ISO8859_2
+		}
+	}
+	return charmap.Windows1250
+}
+
+func isJSON(text string) bool { return strings.HasPrefix(text, "{") || strings.HasPrefix(text, "[") }
+
+func fromJSON(text string, into any) error {
+	switch err := json.Unmarshal([]byte(text), into); {
+	case errors.As(err, new(*json.UnmarshalTypeError)):
+		return errors.New("the answer is JSON, but not of this format: check the source's address and format")
+	case err != nil:
+		return fmt.Errorf("the answer is not valid JSON: %w", err)
+	}
+	return nil
+}
+
+// fromXML refuses a DOCTYPE, which no service of warnings sends.
+func fromXML(text string, into any) error {
+	if strings.Contains(text[:min(len(text), 4096)], "<!DOCTYPE") {
+		return errors.New("the answer has a DOCTYPE, which is not allowed")
+	}
+	err := xml.Unmarshal([]byte(text), into)
+	switch {
+	case errors.Is(err, io.EOF):
+		return errors.New("the answer is not XML")
+	case err != nil:
+		return fmt.Errorf("the answer is not the expected XML: %w", err)
+	}
+	return nil
+}
+
+// scalar is a JSON string, number or null as text. The services change between them.
+type scalar string
+
+func (s *scalar) UnmarshalJSON(data []byte) error {
+	if data[0] == '"' || data[0] == 'n' {
+		return json.Unmarshal(data, (*string)(s))
+	}
+	*s = scalar(data)
+	return nil
+}
+
+func (s scalar) String() string { return strings.TrimSpace(string(s)) }

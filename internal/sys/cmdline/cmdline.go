@@ -1,0 +1,34 @@
+// Package cmdline gives the programs without subcommands their --help and --version.
+package cmdline
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+
+	"okienko/internal/sys/version"
+)
+
+// Parse parses the flags. It exits after printing the help or the version, if one is asked for.
+func Parse(program, arguments, purpose string) {
+	asked := flag.Bool("version", false, "print the version and end")
+	flag.Usage = func() {
+		attachConsole()
+		out := os.Stderr
+		if slices.ContainsFunc(os.Args[1:], isHelp) {
+			out = os.Stdout
+		}
+		fmt.Fprintf(out, "use: %s [FLAGS] %s\n%s\n", program, arguments, purpose)
+		flag.CommandLine.SetOutput(out)
+		flag.PrintDefaults()
+	}
+	flag.Parse()
+	if *asked {
+		attachConsole()
+		fmt.Println(program, version.Text())
+		os.Exit(0)
+	}
+}
+
+func isHelp(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" }

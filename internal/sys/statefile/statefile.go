@@ -1,0 +1,74 @@
+// Package statefile keeps a window's state between runs, as JSON. It is only a convenience: an
+// unreadable file counts as empty.
+package statefile
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"okienko/internal/sys/durable"
+)
+
+// File holds one value.
+type File[T any] struct {
+	path string
+	mu   sync.Mutex // serialises changes
+}
+
+// Open returns the file NAME.json in the data folder dir.
+func Open[T any](dir, name string) *File[T] {
+	return &File[T]{path: filepath.Join(dir, name+".json")}
+}
+
+// Read returns the stored value, or the zero value if it cannot be read.
+func (f *File[T]) Read() T {
+	kept, _ := f.Load()
+	return kept
+}
+
+// Load is Read for a value that must not get lost unnoticed. A missing file is no error.
+func (f *File[T]) Load() (T, error) {
+	var kept, nothing T
+	text, err := durable.ReadFile(f.path)
+	if err == nil {
+		err = json.Unmarshal(text, &kept)
+	}
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nothing, nil
+	case err != nil:
+		return nothing, fmt.Errorf("read %s: %w", f.path, err)
+	}
+	return kept, nil
+}
+
+// Written returns when the file was last written, or zero if that is unknown.
+func (f *File[T]) Written() time.Time {
+	info, err := os.Stat(f.path)
+	if err != nil {
+		return time.Time{}
+	}
+	return info.ModTime()
+}
+
+// Change applies change to the stored value and saves the result.
+func (f *File[T]) Change(change func(*T)) error {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	kept := f.Read()
+	change(&kept)
+	text, err := json.Marshal(kept)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(f.path), 0o700); err != nil {
+		return err
+	}
+	return durable.WriteFile(f.path, text, 0o600)
+}

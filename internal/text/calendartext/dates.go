@@ -1,0 +1,214 @@
+package calendartext
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/calendar"
+)
+
+// Date formats a date as "24.12.2026".
+func Date(d calendar.Date) string { return fmt.Sprintf("%d.%02d.%d", d.Day, int(d.Month), d.Year) }
+
+// ReadDate parses "24.12.2026", "24/12/26", "24 XII 2026", "czwartek, 24 grudnia 2026 r." and
+// "2026-12-24". A date without a year means its first occurrence on or after from. If from is
+// zero, the year is required.
+func ReadDate(text string, from calendar.Date) (calendar.Date, bool) {
+	d, ok := readWritten(normalise(text))
+	if !ok || d.month == 0 {
+		return calendar.Date{}, false
+	}
+	return d.from(from)
+}
+
+// ReadPastDate is like ReadDate, but a date without a year means its last occurrence up to today.
+func ReadPastDate(text string, today calendar.Date) (calendar.Date, bool) {
+	lastYear := calendar.Date{Year: today.Year - 1, Month: today.Month, Day: today.Day}
+	return ReadDate(text, lastYear.AddDays(1))
+}
+
+// mostDays limits a range to one year; a longer one is treated as a typo.
+const mostDays = 366
+
+// ReadDays parses a date as ReadDate does, or a range such as "24–31.12.2026", "24 grudnia - 2
+// stycznia" or "od 24.12 do 2.01.2027". It returns every day covered, or nil if the text is
+// invalid.
+func ReadDays(text string, from calendar.Date) (days []calendar.Date) {
+	if d, ok := ReadDate(text, from); ok {
+		return []calendar.Date{d}
+	}
+	text, _ = words(normalise(text), func(word string) (string, bool) {
+		switch {
+		case fromWords[word]:
+			return "", true
+		case toWords[word]:
+			return "-", true
+		}
+		return word, true
+	})
+	for i := range text {
+		if text[i] != '-' {
+			continue
+		}
+		a, okA := readWritten(text[:i])
+		b, okB := readWritten(text[i+1:])
+		if !okA || !okB || b.month == 0 {
+			continue
+		}
+		first, last, ok := between(a, b, from)
+		if !ok || first.AddDays(mostDays-1).Before(last) {
+			return nil
+		}
+		for d := first; !last.Before(d); d = d.AddDays(1) {
+			days = append(days, d)
+		}
+		return days
+	}
+	return nil
+}
+
+// partialDate is a partial date; omitted parts are zero.
+type partialDate struct {
+	year, month, day int
+	weekday          string
+}
+
+// between resolves the ends of a range, filling in the parts that one omits from the other.
+func between(a, b partialDate, from calendar.Date) (first, last calendar.Date, ok bool) {
+	if a.month == 0 {
+		a.month, a.year = b.month, b.year
+	}
+	if a.year == 0 && b.year != 0 {
+		a.year = b.year
+		if a.month > b.month { // over New Year
+			a.year--
+		}
+	}
+	first, ok = a.from(from)
+	if !ok {
+		return first, last, false
+	}
+	last, ok = b.from(first)
+	return first, last, ok && !last.Before(first)
+}
+
+// maxLeapGap is the maximum number of years between two leap days.
+const maxLeapGap = 8
+
+// from resolves w to a date. Without a year, that is its first occurrence on or after from.
+func (w partialDate) from(from calendar.Date) (calendar.Date, bool) {
+	first, last := w.year, w.year
+	if w.year == 0 {
+		if from.IsZero() {
+			return calendar.Date{}, false
+		}
+		first, last = from.Year, from.Year+maxLeapGap
+	}
+	for year := first; year <= last; year++ {
+		d := calendar.Date{Year: year, Month: time.Month(w.month), Day: w.day}
+		real := d.AddDays(0) == d // the 30th of February becomes another day
+		if real && (w.year != 0 || !d.Before(from)) {
+			return d, w.weekday == "" || isWeekday(w.weekday, d.Weekday())
+		}
+	}
+	return calendar.Date{}, false
+}
+
+// readWritten parses one date from normalised text. The month may be missing.
+func readWritten(text string) (w partialDate, ok bool) {
+	text, ok = words(text, func(word string) (string, bool) {
+		switch month := monthOf(word); {
+		case month != 0:
+			return " " + strconv.Itoa(month) + " ", true
+		case yearWords[word]:
+			return "", true
+		case w.weekday == "":
+			w.weekday = word
+			return "", true
+		}
+		return "", false
+	})
+	numbers := strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsDigit(r) })
+	if !ok || !joined(text, len(numbers)) {
+		return w, false
+	}
+	if len(numbers) == 3 && len(numbers[0]) == 4 {
+		slices.Reverse(numbers)
+	}
+	for i, to := range []*int{&w.day, &w.month, &w.year}[:len(numbers)] {
+		*to, _ = strconv.Atoi(numbers[i])
+		if i < 2 && (len(numbers[i]) > 2 || *to == 0) {
+			return w, false
+		}
+	}
+	if len(numbers) == 3 && len(numbers[2]) == 2 {
+		w.year += 2000
+	} else if len(numbers) == 3 && len(numbers[2]) != 4 {
+		return w, false
+	}
+	return w, w.month <= 12 && w.day <= 31
+}
+
+// joined reports whether the separators in text make its n numbers a single date. Hyphens are
+// allowed only in a full date: "1-3.05" and "1-3" are ranges.
+func joined(text string, n int) bool {
+	signs := strings.Trim(strings.Map(func(r rune) rune {
+		if unicode.IsDigit(r) || r == ' ' || r == ',' {
+			return -1
+		}
+		return r
+	}, text), ".")
+	switch strings.Trim(signs, "./") {
+	case "":
+		return n >= 1 && n <= 3
+	case "--":
+		return n == 3 && signs == "--"
+	}
+	return false
+}
+
+// yearWords may follow a year.
+var yearWords = map[string]bool{"r": true, "roku": true, "р": true, "року": true}
+
+// months lists each month's names, as used in dates and on their own.
+var months = [12][]string{
+	{"i", "stycznia", "styczen", "january", "січня", "січень"},
+	{"ii", "lutego", "luty", "february", "лютого", "лютий"},
+	{"iii", "marca", "marzec", "march", "березня", "березень"},
+	{"iv", "kwietnia", "kwiecien", "april", "квітня", "квітень"},
+	{"v", "maja", "maj", "may", "травня", "травень"},
+	{"vi", "czerwca", "czerwiec", "june", "червня", "червень"},
+	{"vii", "lipca", "lipiec", "july", "липня", "липень"},
+	{"viii", "sierpnia", "sierpien", "august", "серпня", "серпень"},
+	{"ix", "wrzesnia", "wrzesien", "september", "вересня", "вересень"},
+	{"x", "pazdziernika", "pazdziernik", "october", "жовтня", "жовтень"},
+	{"xi", "listopada", "listopad", "november", "листопада", "листопад"},
+	{"xii", "grudnia", "grudzien", "december", "грудня", "грудень"},
+}
+
+// monthOf returns the number of the named month, or zero.
+func monthOf(word string) int {
+	for i, names := range months {
+		if slices.ContainsFunc(names, func(name string) bool { return isShort(word, name) }) {
+			return i + 1
+		}
+	}
+	return 0
+}
+
+func isWeekday(word string, d time.Weekday) bool {
+	return slices.ContainsFunc(i18n.Languages, func(l i18n.Language) bool { return isShort(word, i18n.Weekday(l.Code, d)) })
+}
+
+// isShort reports whether word is name, or a prefix of it at least three letters long.
+func isShort(word, name string) bool {
+	word, name = withoutAccents.Replace(word), withoutAccents.Replace(strings.ToLower(name))
+	return word == name || len([]rune(word)) >= 3 && strings.HasPrefix(name, word)
+}
+
+var withoutAccents = strings.NewReplacer("ą", "a", "ł", "l", "ń", "n", "ś", "s", "ź", "z")

@@ -1,0 +1,66 @@
+package calendartext
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/office/calendar"
+)
+
+// closed holds the words for a day without opening hours.
+var closed = map[string]bool{
+	"": true, "-": true, "closed": true, "zamknięte": true, "nieczynne": true, "зачинено": true, "закрито": true,
+}
+
+// hourWords may precede hours and are ignored.
+var hourWords = map[string]bool{"w": true, "godz": true, "godzina": true, "godziny": true, "godzinach": true, "год": true}
+
+// Hours formats a span as "8:00–16:00", or as "" if it is zero.
+func Hours(s calendar.Span) string {
+	if s == (calendar.Span{}) {
+		return ""
+	}
+	return Time(s.From) + "–" + Time(s.To)
+}
+
+// Time formats a time of day as "8:00".
+func Time(t calendar.TimeOfDay) string { return phrase.HourMinute(int(t)/60, int(t)%60) }
+
+// ReadHours parses "8-16", "8.00 – 16.00", "800-1600" or "od 8 do 16". Empty text, a hyphen or
+// "closed" gives the zero span. A span that ends before it starts is returned with ok false, so
+// that the caller can explain the error.
+func ReadHours(text string) (span calendar.Span, ok bool) {
+	text = normalise(text)
+	if closed[text] {
+		return span, true
+	}
+	text, known := words(text, func(word string) (string, bool) {
+		if toWords[word] {
+			return "-", true
+		}
+		return "", fromWords[word] || hourWords[word]
+	})
+	from, to, two := strings.Cut(strings.TrimLeft(text, ". "), "-")
+	opens, ok1 := ReadTime(from)
+	closes, ok2 := ReadTime(to)
+	if !known || !two || !ok1 || !ok2 {
+		return span, false
+	}
+	span = calendar.Span{From: opens, To: closes}
+	return span, span.Valid()
+}
+
+// ReadTime reads "8", "8:30", "8.30", "0830" and "24:00".
+func ReadTime(text string) (calendar.TimeOfDay, bool) {
+	text = strings.NewReplacer(" ", "", ".", ":", ",", ":").Replace(normalise(text))
+	if _, err := strconv.Atoi(text); err == nil {
+		if len(text) > 2 {
+			text = text[:len(text)-2] + ":" + text[len(text)-2:]
+		} else {
+			text += ":00"
+		}
+	}
+	t, err := calendar.ParseTimeOfDay(text)
+	return t, err == nil
+}

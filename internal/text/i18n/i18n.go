@@ -1,0 +1,110 @@
+// Package i18n translates keys into text in the reader's language.
+//
+// The texts are in catalogue/, in LANGUAGE.toml and PART.LANGUAGE.toml, with Polish as the reference.
+// A new key must be added in every language; this package's tests report omissions. A window may switch language at
+// any time, so there is no global current language.
+//
+//	i18n.Translate("pl", "common.people", 5, nil)      // "5 osób"
+//	i18n.Say("uk", phrase.Plural("common.people", 5))  // "5 осіб"
+//
+// {{.Count}} is always the number that selected the plural form. Translation never fails: a
+// missing text falls back to Polish, and then to its key.
+package i18n
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	goi18n "github.com/nicksnyder/go-i18n/v2/i18n"
+
+	"okienko/internal/text/phrase"
+)
+
+// A Language is a language of the catalogue.
+type Language struct {
+	Code string // as in the name of its file and in commands: "pl"
+	Name string // native name: "Polski"
+}
+
+// Fallback is the language used when a translation is missing.
+const Fallback = "pl"
+
+// Languages lists the catalogue's languages in the order offered.
+var Languages = []Language{
+	{Fallback, "Polski"},
+	{"en", "English"},
+	{"uk", "Українська"},
+}
+
+// LanguagesFrom returns Languages with the given one first.
+func LanguagesFrom(code string) []Language {
+	all := slices.Clone(Languages)
+	if i := slices.IndexFunc(all, func(l Language) bool { return l.Code == code }); i > 0 {
+		all = slices.Insert(slices.Delete(all, i, i+1), 0, Languages[i])
+	}
+	return all
+}
+
+// ProgramName returns the name of a role's program, for menus and the title of its window.
+func ProgramName(lang, role string) string {
+	return "Okienko – " + Translate(lang, "welcome.program."+role, 0, nil)
+}
+
+// Codes returns the codes of Languages.
+func Codes() (all []string) {
+	for _, l := range Languages {
+		all = append(all, l.Code)
+	}
+	return all
+}
+
+// Translate returns the text of a key in a language. n selects the plural form, if any; with holds
+// the other template values.
+func Translate(lang, key string, n int, with map[string]string) string {
+	asked := &goi18n.LocalizeConfig{MessageID: key, PluralCount: n, TemplateData: values(n, with)}
+	var text string
+	if own, ok := textsOf[lang]; ok {
+		text = own().localize(asked)
+	}
+	if text == "" {
+		text = textsOf[Fallback]().localize(asked)
+	}
+	if text == "" {
+		return key
+	}
+	// Residents should not see the template's placeholder for a missing value.
+	return strings.ReplaceAll(text, "<no value>", "…")
+}
+
+// Has reports whether the catalogue has a text for key.
+func Has(key string) bool { return Translate(Fallback, key, 0, nil) != key }
+
+func values(n int, with map[string]string) map[string]string {
+	all := map[string]string{"Count": strconv.Itoa(n)}
+	for name, value := range with {
+		all[name] = value
+	}
+	return all
+}
+
+// Say translates a screen text.
+func Say(lang string, t phrase.Text) string {
+	switch {
+	case t.Words != "":
+		return t.Words
+	case t.Key == "":
+		return ""
+	default:
+		return Translate(lang, t.Key, t.N, t.With)
+	}
+}
+
+// SayAll translates several texts and joins them with spaces.
+func SayAll(lang string, all []phrase.Text) string {
+	said := make([]string, len(all))
+	for i, t := range all {
+		said[i] = Say(lang, t)
+	}
+	return strings.Join(said, " ")
+}

@@ -1,0 +1,63 @@
+package i18n
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+)
+
+// points holds the decimal separators of languages that do not use a comma.
+var points = map[string]string{"en": "."}
+
+// Point returns a language's decimal separator.
+func Point(lang string) string {
+	if p, known := points[lang]; known {
+		return p
+	}
+	return ","
+}
+
+// Number formats the fixed-point number n, which has the given number of decimals: 125 with one
+// decimal is "12,5" in Polish.
+func Number(lang string, n, digits int) string {
+	text, sign := strconv.Itoa(n), ""
+	if n < 0 {
+		text, sign = text[1:], "−"
+	}
+	if digits == 0 {
+		return sign + text
+	}
+	if short := digits + 1 - len(text); short > 0 {
+		text = strings.Repeat("0", short) + text
+	}
+	at := len(text) - digits
+	return sign + text[:at] + Point(lang) + text[at:]
+}
+
+// nothing is shown in place of a missing number.
+const nothing = "–"
+
+// Cell formats a table cell in a language.
+func Cell(lang string, c phrase.Cell) string {
+	switch c.Is {
+	case phrase.WordCell:
+		return Say(lang, c.Words)
+	case phrase.NumberCell:
+		return Number(lang, c.Number, c.Digits)
+	}
+	return nothing
+}
+
+// Floor returns an office's name for a floor. A bare number gets its noun, since "room 5, 1" is
+// understood neither by eye nor by ear. Ukrainians call the ground floor the first, so their texts
+// count from the entrance.
+func Floor(lang, name string) string {
+	switch n, err := strconv.Atoi(name); {
+	case name == "0" || name == "parter":
+		return Say(lang, phrase.T("common.ground_floor"))
+	case err != nil || n < 0:
+		return name
+	}
+	return Say(lang, phrase.T("common.floor", "Number", name))
+}

@@ -1,0 +1,74 @@
+// Package helpcall handles calls for help in staff windows: it describes who is calling from
+// where, and repeats the alarm until someone accepts the call.
+package helpcall
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Ring asks for the sound of a call for help.
+type Ring struct {
+	First bool // first ring of this call; also raises the window
+}
+
+// ringInterval is the interval between rings for a call that nobody has accepted.
+const ringInterval = 5 * time.Second
+
+// Rung is the last call for help that sounded in a window.
+type Rung struct {
+	call uint64
+	at   queue.Moment
+}
+
+// Due reports whether to ring now, and returns the updated Rung. A call rings immediately and then
+// repeatedly until it is accepted.
+func (r Rung) Due(calls []queue.HelpCall, now queue.Moment) (Rung, bool) {
+	open := uint64(0)
+	for _, h := range calls {
+		if !h.Accepted() {
+			open = max(open, h.No)
+		}
+	}
+	if open == 0 || open == r.call && now.Since(r.at) < ringInterval {
+		return r, false
+	}
+	return Rung{open, now}, true
+}
+
+// After returns the Ring for a call that is due, given what sounded before.
+func (r Rung) After(before Rung) Ring { return Ring{First: r.call != before.call} }
+
+// Text describes a call to the other staff: who is calling, from where, and who has accepted.
+func Text(p *plan.Plan, h queue.HelpCall, lang string) phrase.Text {
+	if !h.Accepted() {
+		return phrase.T("desk.help.calls", "Where", where(p, h.Desk, lang), "Clerk", h.Clerk)
+	}
+	from, _ := p.Desk(h.Desk)
+	by, _ := p.Desk(h.By)
+	return phrase.T("desk.help.accepted",
+		"Desk", strconv.Itoa(from.Number), "Clerk", h.Clerk, "ByDesk", strconv.Itoa(by.Number), "ByClerk", h.ByClerk)
+}
+
+// where returns a desk's number, room and site, as far as the plan gives them.
+func where(p *plan.Plan, id plan.DeskID, lang string) string {
+	d, _ := p.Desk(id)
+	parts := []string{i18n.Say(lang, phrase.T("hall.desk", "Number", strconv.Itoa(d.Number)))}
+	if d.Room != "" {
+		parts = append(parts, i18n.Say(lang, phrase.T("desk.room", "Room", d.Room)))
+	}
+	if department, _ := p.Department(d.Department); len(p.Sites) > 1 {
+		for _, s := range p.Sites {
+			if s.ID == department.Site {
+				parts = append(parts, s.Name.In(lang))
+			}
+		}
+	}
+	return strings.Join(parts, ", ")
+}

@@ -1,0 +1,149 @@
+// Package keypaper guides a user through copying the recovery key onto paper and checks the copy.
+// The screen, the printable sheet and the questions number the key's lines alike.
+package keypaper
+
+import (
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// perLine is the number of groups per line.
+const perLine = 5
+
+// Model is the state of copying one key. It is a value.
+type Model struct {
+	Key    string // as it is printed, in groups
+	Chance int    // random; selects the groups asked for
+	Path   string // the sheet, once it was saved
+
+	typed [2]string
+}
+
+// Save asks for a sheet to print.
+type Save struct{ Key, Office, Lang string }
+
+// Open asks to open the sheet with the program that prints it.
+type Open struct{ Path string }
+
+// Saved says where the sheet is; empty when it could not be written.
+type Saved struct{ Path string }
+
+// The buttons and fields.
+const (
+	SaveID = "save"
+	OpenID = "open_sheet"
+)
+
+var groupIDs = [2]string{"group_a", "group_b"}
+
+// Groups returns the groups of a key, without the prefix that all keys share.
+func Groups(key string) []string {
+	all := strings.Fields(key)
+	if len(all) > 2 {
+		all = all[1:]
+	}
+	return all
+}
+
+// Lines returns a key's prefix and its groups split into lines, which are shown numbered from 1.
+func Lines(key string) (beginning string, lines []string) {
+	beginning, _, _ = strings.Cut(strings.TrimSpace(key), " ")
+	all := Groups(key)
+	for i := 0; i < len(all); i += perLine {
+		lines = append(lines, strings.Join(all[i:min(i+perLine, len(all))], "  "))
+	}
+	return beginning, lines
+}
+
+// text formats the key for the screen.
+func text(key string) string {
+	all, lines := Lines(key)
+	for i, line := range lines {
+		all += "\n" + strconv.Itoa(i+1) + ".  " + line
+	}
+	return all
+}
+
+// Shown returns the blocks that show the key for copying or saving.
+func (m Model) Shown() []page.Block {
+	do := page.Button(SaveID, phrase.T("welcome.do_save_key"), "document")
+	if m.Path != "" { // a second sheet would be one more to destroy
+		do = page.Button(OpenID, phrase.T("welcome.do_open_sheet"), "printer")
+	}
+	return []page.Block{
+		{Kind: page.Lead, Text: phrase.T("welcome.key_lead")},
+		{Kind: page.Body, Text: phrase.T("welcome.key_why")},
+		{Kind: page.Secret, ID: "key", Value: text(m.Key)},
+		{Kind: page.Note, Weight: page.Warning, Text: phrase.T("welcome.key_once")},
+		{Kind: page.Actions, Items: []screen.Item{do}},
+	}
+}
+
+// WithSaved records the result of saving the sheet and returns a status message.
+func (m Model) WithSaved(s Saved) (Model, page.Line) {
+	if s.Path == "" {
+		return m, page.Line{Weight: page.Warning, Text: phrase.T("welcome.line_not_saved")}
+	}
+	m.Path = s.Path
+	return m, page.Line{Text: phrase.T("welcome.line_saved", "Path", s.Path)}
+}
+
+// asked returns the indexes of the two groups to retype.
+func (m Model) asked() [2]int {
+	n := len(Groups(m.Key))
+	if n < 2 {
+		return [2]int{}
+	}
+	first := m.Chance % n
+	second := (first + 1 + m.Chance/n%(n-1)) % n
+	if second < first {
+		first, second = second, first
+	}
+	return [2]int{first, second}
+}
+
+// Asked returns the blocks that ask for two groups from the paper copy.
+func (m Model) Asked() []page.Block {
+	all := []page.Block{
+		{Kind: page.Lead, Text: phrase.T("welcome.check_lead")},
+		{Kind: page.Body, Text: phrase.T("welcome.check_why")},
+	}
+	for i, n := range m.asked() {
+		all = append(all, page.Block{
+			Kind: page.Field, ID: groupIDs[i], Value: m.typed[i], Needed: true,
+			Text: phrase.T("welcome.field_group", "Line", strconv.Itoa(n/perLine+1), "Place", strconv.Itoa(n%perLine+1)),
+		})
+	}
+	return all
+}
+
+// Write records input in either of the two fields.
+func (m Model) Write(t page.Typed) Model {
+	for i, id := range groupIDs {
+		if t.ID == id {
+			m.typed[i] = t.Text
+		}
+	}
+	return m
+}
+
+// letters normalises a typed group.
+func letters(group string) string {
+	return plaintext.KeyLetters(strings.ToUpper(strings.Join(strings.Fields(group), "")))
+}
+
+// Right reports whether both typed groups match the key.
+func (m Model) Right() bool {
+	all := Groups(m.Key)
+	for i, n := range m.asked() {
+		if n >= len(all) || letters(m.typed[i]) != letters(all[n]) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,69 @@
+package page
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// Look holds a window's language and contrast, which the user can change at any time.
+type Look struct {
+	Languages []string // selectable languages
+	Lang      string
+	Contrast  bool
+}
+
+// NewLook returns a Look in the first of the languages.
+func NewLook(languages []string) Look {
+	if len(languages) == 0 {
+		languages = []string{"pl"}
+	}
+	return Look{Languages: languages, Lang: languages[0]}
+}
+
+// Remembered returns l with saved settings applied. An unsupported language is ignored.
+func (l Look) Remembered(lang string, contrast bool) Look {
+	l.Contrast = contrast
+	if slices.Contains(l.Languages, lang) {
+		l.Lang = lang
+	}
+	return l
+}
+
+// The IDs of the buttons that change the look.
+const (
+	LanguageID = "language"
+	ContrastID = "contrast"
+)
+
+// Pressed applies the language or contrast button and reports whether id was one of them.
+func (l Look) Pressed(id string) (Look, bool) {
+	switch id {
+	case ContrastID:
+		l.Contrast = !l.Contrast
+		return l, true
+	case LanguageID:
+		l.Lang = l.next()
+		return l, true
+	}
+	return l, false
+}
+
+func (l Look) next() string {
+	return l.Languages[(slices.Index(l.Languages, l.Lang)+1)%len(l.Languages)]
+}
+
+// On returns p with this look and the buttons that change it.
+func (l Look) On(p Page) Page {
+	p.Lang, p.Contrast = l.Lang, l.Contrast
+	contrast := Button(ContrastID, phrase.T("page.contrast_on"), "contrast")
+	if l.Contrast {
+		contrast.Label, contrast.On = phrase.T("page.contrast_off"), true
+	}
+	contrast.Value = ContrastKey
+	language := Button(LanguageID, phrase.T("page.language"), "globe")
+	language.Value = LanguageKey
+	p.Header = append([]screen.Item{contrast, language}, p.Header...)
+	return p
+}

@@ -1,0 +1,265 @@
+// Package page describes a screen that guides a user through a task. A page is plain data, built
+// by a flow and drawn by package page/view, so that all set-up windows look and work alike.
+//
+// A page has a header, optional tabs, one or two columns of blocks, a status line and a row of
+// buttons. A column scrolls if it does not fit. User input comes back as Pressed, Typed, Chose or
+// Picked, with the ID of the control.
+package page
+
+import (
+	"image"
+	"maps"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// Page is everything a window shows at one moment.
+type Page struct {
+	Name     string // identifies the page; a change resets the focus
+	Focus    string // ID of the block focused first; if empty, the view chooses
+	Lang     string
+	Contrast bool
+	Title    phrase.Text
+	Under    phrase.Text // below the title: the office, or the step
+	Clock    string
+	Header   []screen.Item // beside the title: language, contrast
+	Tabs     []screen.Item // the parts of the window; the one that is shown is On
+	Top      []Block       // across both columns
+	Left     []Block
+	Right    []Block // if empty, the left column gets a readable width
+	Share    float32 // left column's share of the width; 0 means half
+	Narrow   bool    // it fits the narrowest kiosk or display
+	Line     Line
+	Buttons  []screen.Item // the last, the usual next step, goes on the right
+}
+
+// Kind is the type of a block.
+type Kind int
+
+// The kinds of blocks.
+const (
+	Lead    Kind = iota // a headline sentence
+	Body                // body text
+	Quiet               // secondary text
+	Note                // a banner with an icon: information, warning or alarm
+	Facts               // rows of label and value
+	List                // selectable rows; fills the remaining height
+	Field               // text to type
+	Choice              // one of a few options
+	Digits              // six very large digits to compare
+	Code                // something to type elsewhere or to write down
+	Secret              // a long multi-line key to write down
+	Picture             // a QR code
+	Actions             // buttons among the blocks
+	Sheet               // a table of numbers; fills the remaining height
+	Chart               // a chart; fills the remaining height
+	Opener              // a value chosen on a separate page; sends Pressed
+	Tiles               // preview of a kiosk page, from Items
+	Paper               // preview of a ticket, from Ticket
+	Calls               // preview of hall calls, from Rows: destination, directions, number
+	Queues              // preview of hall queues, from Rows: letter, name, wait, count
+	Watch               // status of many places, from Watched; fills the remaining height
+	Photo               // Image, as large as the remaining height allows
+	Spot                // Image with a point to place on it; sends Pointed; fills the remaining height
+	Week                // what fills the hours of some days, from Days; sends Picked; fills the remaining height
+)
+
+// Block is one element of a column.
+type Block struct {
+	Kind    Kind
+	ID      string
+	Text    phrase.Text // label, sentence, or an image's alternative text
+	Value   string      // what is typed, shown, or encoded
+	Fault   phrase.Text // validation error
+	Half    bool        // two such blocks share a row
+	Bare    bool        // a choice whose label is obvious, so announced but not drawn
+	Secret  bool        // input is masked
+	Long    bool        // a field of several lines
+	Form    bool        // part of a form: reserves space for Fault, sends Left on losing focus
+	Needed  bool        // required: while it is empty, Enter in another field focuses it
+	Weight  Weight
+	Glyph   string
+	Rows    []Row
+	Whole   bool // a list tall enough for all its rows; a photo only as tall as its width requires
+	Ticks   bool // a multi-select list: Space toggles, Enter continues
+	Options []phrase.Text
+	Chosen  int // -1 is none
+	Items   []screen.Item
+	Sheet   SheetData
+	Chart   screen.Chart
+	Ticket  Ticket
+	Watched []Watched
+	Image   image.Image
+	Point   image.Point // on Image, in thousandths of its width and height
+	Days    []Day
+}
+
+// Ticket is the content of a ticket preview, as drawn by package ticket.
+type Ticket struct {
+	Office   string
+	Number   string
+	Priority string
+	Service  string
+	Call     string
+	Where    []string
+	Ahead    string
+	Wait     string
+	Note     string
+	ScanHint string
+	Address  string
+	CodeHint string
+	Code     string
+	Issued   string
+	Large    bool
+}
+
+// Weight is the severity of a note.
+type Weight int
+
+// The weights.
+const (
+	Info Weight = iota
+	Warning
+	Alarm
+)
+
+// Row is a row of a list, or a fact with Text as its label and End as its value.
+type Row struct {
+	ID     string
+	Glyph  string
+	Letter string // on a plate, in place of the icon
+	Number string // of a ticket, before the text
+	Text   phrase.Text
+	Detail phrase.Text
+	Warn   bool
+	End    phrase.Text
+	On     bool
+	Off    bool
+}
+
+// Line is a status or error message.
+type Line struct {
+	Weight Weight
+	Text   phrase.Text
+}
+
+// Warn returns a warning Line.
+func Warn(key string, pairs ...string) Line {
+	return Line{Weight: Warning, Text: phrase.T(key, pairs...)}
+}
+
+// Version returns the small print that names the program's version, or nothing if that is empty.
+func Version(text string) []Block {
+	if text == "" {
+		return nil
+	}
+	return []Block{{Kind: Quiet, ID: "version", Text: phrase.T("common.version", "Version", text)}}
+}
+
+// Pressed says that a button was pressed, by finger or key.
+type Pressed struct{ ID string }
+
+// Typed reports a field's new text.
+type Typed struct{ ID, Text string }
+
+// Left reports that a form field lost the focus.
+type Left struct{ ID string }
+
+// Fields holds the text of fields by ID.
+type Fields map[string]string
+
+// With returns a copy of f with t applied. f is unchanged, because other models may share it.
+func (f Fields) With(t Typed) Fields {
+	all := make(Fields, len(f)+1)
+	maps.Copy(all, f)
+	all[t.ID] = t.Text
+	return all
+}
+
+// Chose says which option was chosen.
+type Chose struct {
+	ID     string
+	Option int
+}
+
+// Picked reports which row of a list was picked.
+type Picked struct{ ID, Row string }
+
+// Pointed reports where the point of a Spot was put.
+type Pointed struct {
+	ID    string
+	Point image.Point
+}
+
+// Button returns a button with a label and an icon.
+func Button(id string, label phrase.Text, glyph string) screen.Item {
+	return screen.Item{ID: id, Role: screen.Button, Label: label, Glyph: glyph}
+}
+
+// Primary returns a button for the page's main action.
+func Primary(id string, label phrase.Text, glyph string) screen.Item {
+	b := Button(id, label, glyph)
+	b.Primary = true
+	return b
+}
+
+// Back returns a button bound to BackKey.
+func Back(id string, label phrase.Text, glyph string) screen.Item {
+	b := Button(id, label, glyph)
+	b.Value = BackKey
+	return b
+}
+
+// Forward returns a primary button bound to ForwardKey.
+func Forward(id string, label phrase.Text, glyph string) screen.Item {
+	b := Primary(id, label, glyph)
+	b.Value = ForwardKey
+	return b
+}
+
+// Item returns the button with this ID, from anywhere on the page.
+func (p Page) Item(id string) (screen.Item, bool) {
+	for _, it := range p.Items() {
+		if it.ID == id {
+			return it, true
+		}
+	}
+	return screen.Item{}, false
+}
+
+// Items lists every button of the page.
+func (p Page) Items() []screen.Item {
+	all := append(append([]screen.Item(nil), p.Header...), p.Tabs...)
+	for _, b := range p.Blocks() {
+		if b.Kind == Actions {
+			all = append(all, b.Items...)
+		}
+	}
+	return append(all, p.Buttons...)
+}
+
+// Blocks returns the page's blocks in reading order.
+func (p Page) Blocks() []Block {
+	all := append([]Block(nil), p.Top...)
+	return append(append(all, p.Left...), p.Right...)
+}
+
+// Block returns the block with this ID.
+func (p Page) Block(id string) (Block, bool) {
+	for _, b := range p.Blocks() {
+		if b.ID == id {
+			return b, true
+		}
+	}
+	return Block{}, false
+}
+
+// Standard shortcut keys. A button's Item.Value is its shortcut, as printed on the key cap.
+const (
+	BackKey     = "Esc"
+	ForwardKey  = "Enter"
+	PasteKey    = "Ctrl+V" // also triggered by pasting several lines into a field
+	ContrastKey = "F8"
+	LanguageKey = "F9"
+)

@@ -1,0 +1,345 @@
+package signin
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Step is what the person is asked for.
+type Step int
+
+// The steps.
+const (
+	Name  Step = iota // their name
+	PIN               // their current PIN
+	New               // a new PIN
+	Again             // the new PIN again
+)
+
+// Model is the state of a window's sign-in. It is a value.
+type Model struct {
+	machine, client string
+	zone            *time.Location
+	plan            *plan.Plan // nil until the office is known
+	staff           people.State
+	screens         signage.State
+	bookings        []booking.Booking // their services decide who may change them
+	now             queue.Moment
+	current         bool // the office is reachable
+
+	step         Step
+	typed        string // the name field's text
+	at           int    // index of the highlighted name
+	aimed        bool   // the user has moved the highlight or typed
+	who          plan.PersonID
+	digits       string
+	old          string // the PIN that is being replaced
+	once         string // first entry of the new PIN
+	changes      bool   // the person wants another PIN
+	says         Says
+	without      plan.PersonID // the person reported as having no PIN
+	pending      string        // tag of the request in flight
+	seq          int
+	offlineTries int // failed offline attempts
+}
+
+// Says is a status message of the sign-in.
+type Says struct {
+	Warn  bool
+	Texts []phrase.Text
+}
+
+// NewModel returns the sign-in for a window on a machine, in the office's zone.
+func NewModel(machine string, zone *time.Location) Model { return Model{machine: machine, zone: zone} }
+
+// In returns m with another time zone; the office's may only become known later.
+func (m Model) In(zone *time.Location) Model {
+	m.zone = zone
+	return m
+}
+
+// Named returns m with the client name by which the office knows this window.
+func (m Model) Named(client string) Model {
+	m.client = client
+	return m
+}
+
+// Know returns m with a copy of what decides people's rights.
+func (m Model) Know(s *office.State, now queue.Moment) Model {
+	p := s.Queue.Plan // replaced as a whole, and never changed
+	m.plan, m.screens, m.now = &p, s.Signage, now
+	m.staff = people.State{
+		Pepper: s.People.Pepper, DayKey: s.People.DayKey,
+		PINs: slices.Clone(s.People.PINs), SignedIn: slices.Clone(s.People.SignedIn), Finishing: s.People.Finishing,
+	}
+	if m.Guarded() && !slices.EqualFunc(m.bookings, s.Bookings.Bookings, sameService) { // they are many
+		m.bookings = slices.Clone(s.Bookings.Bookings)
+	}
+	if _, known := p.Person(m.who); !known && m.who != "" {
+		m = m.Begin("")
+	}
+	m.at = max(0, min(m.at, len(m.Names())-1))
+	return m.clearStaleMessage()
+}
+
+func sameService(a, b booking.Booking) bool { return a.ID == b.ID && a.Service == b.Service }
+
+// Tick updates the time and whether the office is reachable.
+func (m Model) Tick(now queue.Moment, current bool) Model {
+	m.now, m.current = now, current
+	return m.clearStaleMessage()
+}
+
+// clearStaleMessage clears an outdated message, once the office is reachable again or the PIN has been set.
+func (m Model) clearStaleMessage() Model {
+	if len(m.says.Texts) == 0 {
+		return m
+	}
+	over := false
+	switch m.says.Texts[0].Key {
+	case "pin.no_office", "pin.alone_locked":
+		over = m.current
+	case "pin.none":
+		_, over = m.staff.PIN(m.without)
+	}
+	if over {
+		m.says = Says{}
+	}
+	return m
+}
+
+// Begin restarts the sign-in. It asks for the given person's PIN, or for a name if who is empty.
+func (m Model) Begin(who plan.PersonID) Model {
+	m.step, m.typed, m.at, m.aimed, m.who, m.digits, m.once, m.changes, m.says, m.pending = Name, "", 0, false, "", "", "", false, Says{}, ""
+	m.old = ""
+	if who != "" {
+		m.who, m.step = who, PIN
+	}
+	return m
+}
+
+// Change starts a PIN change, which first asks for the current PIN.
+func (m Model) Change(who plan.PersonID) Model {
+	m = m.Begin(who)
+	m.changes = true
+	return m
+}
+
+// Suggest preselects the person with a previously used name, unless someone is already chosen.
+func (m Model) Suggest(name string) Model {
+	if m.step == Name && m.plan != nil {
+		for _, p := range m.plan.People {
+			if p.Name == name {
+				return m.choose(p.ID)
+			}
+		}
+	}
+	return m
+}
+
+// Asks reports whether the plan lists any people, so that sign-in is needed.
+func (m Model) Asks() bool { return m.plan != nil && len(m.plan.People) > 0 }
+
+// Guarded reports whether signing in requires a PIN.
+func (m Model) Guarded() bool { return m.Asks() && m.staff.Guarded(m.plan) }
+
+// Finishes reports whether a desk's visit began before PINs were required, and so needs none.
+func (m Model) Finishes(d queue.Desk) bool { return m.staff.Finishes(d) }
+
+// LockAfter returns how long a window may be idle before it asks for the PIN again. Zero means
+// never.
+func (m Model) LockAfter() time.Duration {
+	if m.plan == nil {
+		return 0
+	}
+	return m.plan.Rules.LockAfter()
+}
+
+// Present returns the person signed in at this window, or "".
+func (m Model) Present() plan.PersonID {
+	if m.client == "" {
+		return ""
+	}
+	return m.staff.Who(m.machine, m.client, m.now)
+}
+
+// Step returns the current step.
+func (m Model) Step() Step { return m.step }
+
+// PINOf returns what the office keeps of a person's PIN, which is zero if they have none.
+func (m Model) PINOf(id plan.PersonID) people.PIN {
+	p, _ := m.staff.PIN(id)
+	return p
+}
+
+// Typed returns the name field's text.
+func (m Model) Typed() string { return m.typed }
+
+// Digits returns the number of digits typed.
+func (m Model) Digits() int { return len(m.digits) }
+
+// MayAny reports whether the person in this window has one of these rights anywhere.
+func (m Model) MayAny(rights ...plan.Right) bool {
+	return slices.ContainsFunc(rights, func(r plan.Right) bool { return m.plan.May(m.Present(), r, "") })
+}
+
+// Rights returns the rights that the person in this window has anywhere.
+func (m Model) Rights() []plan.Right {
+	return slices.DeleteFunc(plan.Rights(), func(r plan.Right) bool { return !m.MayAny(r) })
+}
+
+// Shown returns the typed digits, for a masked field.
+func (m Model) Shown() string { return m.digits }
+
+// Forbids returns why the signed-in person may not give a command, or nil. q need only hold the
+// state that the command concerns; if it is nil, the plan stands in for it.
+func (m Model) Forbids(q *queue.State, c office.Command) *queue.Refusal {
+	switch {
+	case !m.Guarded():
+		return nil
+	case q == nil:
+		q = &queue.State{Plan: *m.plan}
+	}
+	s := office.State{Queue: *q, People: m.staff, Bookings: booking.State{Bookings: m.bookings}, Signage: m.screens}
+	return s.Forbids(m.machine, m.client, c, m.now)
+}
+
+// Running reports whether an answer is awaited.
+func (m Model) Running() bool { return m.pending != "" }
+
+// Choosing reports whether a person whose PIN was right is choosing one of their own.
+func (m Model) Choosing() bool { return m.step == New || m.step == Again }
+
+// Idle reports whether no answer is awaited and no new PIN is being chosen.
+func (m Model) Idle() bool { return !m.Running() && !m.Choosing() }
+
+// Changing reports whether the person asked for another PIN.
+func (m Model) Changing() bool { return m.changes }
+
+// Who returns the chosen person.
+func (m Model) Who() (plan.Person, bool) {
+	if m.plan == nil {
+		return plan.Person{}, false
+	}
+	return m.plan.Person(m.who)
+}
+
+// NameEntry is an entry in the list of names.
+type NameEntry struct {
+	ID   plan.PersonID
+	Name string
+	Note phrase.Text // why this person cannot sign in now; may be empty
+	On   bool        // highlighted
+}
+
+// Names returns the people who match the typed text, in the plan's order.
+func (m Model) Names() []NameEntry {
+	if m.plan == nil {
+		return nil
+	}
+	var all []NameEntry
+	for _, p := range m.plan.People {
+		if textmatch.Begins(p.Name, m.typed) {
+			all = append(all, NameEntry{ID: p.ID, Name: p.Name, Note: m.note(p.ID)})
+		}
+	}
+	if m.at < len(all) {
+		all[m.at].On = m.aimed || len(all) == 1 // do not preselect the first of several
+	}
+	return all
+}
+
+// note returns a remark if a person's PIN is missing or locked.
+func (m Model) note(id plan.PersonID) phrase.Text {
+	if !m.Guarded() {
+		return phrase.Text{}
+	}
+	p, has := m.staff.PIN(id)
+	switch {
+	case !has:
+		return phrase.T("pin.has_none")
+	case m.now < p.LockedUntil:
+		return phrase.T("pin.is_locked", "Time", m.clock(p.LockedUntil))
+	}
+	return phrase.Text{}
+}
+
+func (m Model) clock(at queue.Moment) string { return phrase.Clock(at.Time().In(m.zone)) }
+
+// Says returns the current status message.
+func (m Model) Says() Says {
+	if len(m.says.Texts) > 0 {
+		return m.says
+	}
+	switch m.step {
+	case PIN:
+		p, has := m.staff.PIN(m.who)
+		if !has && m.Guarded() { // PINs were switched on while this person worked
+			return m.noPIN().says
+		}
+		if m.now < p.LockedUntil {
+			return Says{Warn: true, Texts: m.lockedTexts(p.LockedUntil)}
+		}
+	case New, Again:
+		if !m.changes {
+			return Says{Texts: []phrase.Text{phrase.T("pin.given")}}
+		}
+		return Says{Texts: []phrase.Text{phrase.T("pin.rule")}}
+	}
+	return Says{}
+}
+
+// Label returns the PIN field's label.
+func (m Model) Label() phrase.Text {
+	switch {
+	case m.step == New:
+		return phrase.T("pin.field_new")
+	case m.step == Again:
+		return phrase.T("pin.field_again")
+	case m.changes:
+		return phrase.T("pin.field_present")
+	}
+	return phrase.T("pin.field")
+}
+
+// lockedTexts returns sentences saying until when a PIN is locked and who can unlock it.
+func (m Model) lockedTexts(until queue.Moment) []phrase.Text {
+	texts := []phrase.Text{phrase.T("pin.locked", "Time", m.clock(until))}
+	if names := m.pinAdmins(m.who); names != "" {
+		texts = append(texts, phrase.T("pin.who_unlocks", "Names", names))
+	}
+	return texts
+}
+
+// Helpers returns the names of people who can reset the chosen person's PIN, or "".
+func (m Model) Helpers() string { return m.pinAdmins(m.who) }
+
+// maxPINAdmins is the maximum number of names in a message.
+const maxPINAdmins = 3
+
+// pinAdmins returns the names of people, other than the given one, who can set and unlock PINs.
+func (m Model) pinAdmins(but plan.PersonID) string {
+	names := ""
+	n := 0
+	for _, p := range m.plan.People {
+		pin, has := m.staff.PIN(p.ID)
+		if p.ID == but || !has || m.now < pin.LockedUntil || !m.plan.MayEverywhere(p.ID, plan.EditPeople) || n == maxPINAdmins {
+			continue
+		}
+		if n > 0 {
+			names += ", "
+		}
+		names += p.Name
+		n++
+	}
+	return names
+}

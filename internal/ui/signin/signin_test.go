@@ -1,0 +1,163 @@
+package signin_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/officetest"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+const noon = queue.Moment(1_800_000_000_000)
+
+// window returns a sign-in for an office in which the given people have PINs.
+func window(withPIN ...plan.PersonID) signin.Model {
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	for _, id := range withPIN {
+		s.People.PINs = append(s.People.PINs, people.PIN{Person: id})
+	}
+	return signin.NewModel("pc1", time.UTC).Named("w").Know(s, noon).Tick(noon, true)
+}
+
+func does(m signin.Model, msgs ...signin.Msg) (signin.Model, []signin.Intent, signin.Outcome) {
+	var all []signin.Intent
+	came := signin.Nothing
+	for _, msg := range msgs {
+		var intents []signin.Intent
+		var one signin.Outcome
+		m, intents, one = m.Update(msg)
+		all = append(all, intents...)
+		if one != signin.Nothing {
+			came = one
+		}
+	}
+	return m, all, came
+}
+
+// Input is ignored while an answer is pending, and no request is sent twice.
+func TestOneProofAtATime(t *testing.T) {
+	m, intents, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "735281"}, signin.Enter{}, signin.Enter{}, signin.Digit{Rune: '1'})
+	if len(intents) != 1 || m.Digits() != 6 || !m.Running() {
+		t.Errorf("asked for %d proofs, %d digits stand there", len(intents), m.Digits())
+	}
+}
+
+func TestUnrelatedAnswersAreIgnored(t *testing.T) {
+	m, _, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "735281"}, signin.Enter{})
+	_, _, came := does(m, feed.Answered{Tag: "another", Answer: office.Answer{Events: []queue.Event{people.SignedIn{Person: "zofia"}}}}, signin.Checked{Tag: "another", Right: true})
+	if came != signin.Nothing {
+		t.Error("somebody got in by another's answer")
+	}
+}
+
+// Only digits are accepted, up to a PIN's length.
+func TestOnlyDigitsOfAPINAreTyped(t *testing.T) {
+	m, _, _ := does(window("zofia"), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "12 34a567890123"})
+	if m.Shown() != "12345678" {
+		t.Errorf("%q stands there", m.Shown())
+	}
+}
+
+// If the person is removed from the plan during sign-in, the name is requested again.
+func TestSomebodyWhoWasRemovedIsAskedForAgain(t *testing.T) {
+	m, _, _ := does(window("zofia"), signin.Chose{Person: "anna"}, signin.Chose{Person: "zofia"})
+	if m.Step() != signin.PIN {
+		t.Fatal("the PIN is not asked for")
+	}
+	s := office.New()
+	s.Queue.Plan = officetest.Plan()
+	if m = m.Know(s, noon); m.Step() != signin.Name || m.Asks() {
+		t.Errorf("the step is %d", m.Step())
+	}
+}
+
+// Until somebody who may issue PINs has one, a name is enough to sign in. Other people's PINs do
+// not count.
+func TestPINsAreRequiredOnceAnIssuerHasOne(t *testing.T) {
+	if window("anna").Guarded() || !window("zofia").Guarded() || window().Guarded() {
+		t.Error("guarded by the wrong people")
+	}
+	_, intents, _ := does(window("anna"), signin.Chose{Person: "anna"})
+	if send, ok := intents[0].(feed.Send); !ok || send.Command.Kind() != "sign_in" {
+		t.Errorf("asked for %+v", intents)
+	}
+}
+
+// Without a selection, Enter only explains how to select.
+func TestEnterDoesNotDefaultToTheFirstName(t *testing.T) {
+	for _, typed := range []string{"", " "} {
+		m, intents, _ := does(window(), signin.Typed{Text: typed}, signin.Enter{})
+		if says := m.Says(); len(intents) > 0 || len(says.Texts) != 1 || says.Texts[0].Key != "pin.choose" {
+			t.Errorf("%q: asked for %+v, says %+v", typed, intents, says)
+		}
+		m, intents, _ = does(m, signin.Moved{By: 1}, signin.Enter{})
+		if who, _ := m.Who(); len(intents) != 1 || who.ID != "anna" {
+			t.Errorf("%q: after an arrow it asks for %+v", typed, intents)
+		}
+	}
+}
+
+// The messages about lost contact and a missing PIN disappear once they no longer apply.
+func TestOutdatedMessagesAreCleared(t *testing.T) {
+	m, _, _ := does(window("zofia"), signin.Chose{Person: "anna"})
+	if says := m.Says(); len(says.Texts) == 0 || says.Texts[0].Key != "pin.none" {
+		t.Fatalf("without a PIN it says %+v", says)
+	}
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	s.People.PINs = []people.PIN{{Person: "zofia"}, {Person: "anna"}}
+	if says := m.Know(s, noon).Says(); len(says.Texts) > 0 {
+		t.Errorf("with a PIN it says %+v", says)
+	}
+
+	m, _, _ = does(window("zofia").Tick(noon, false), signin.Chose{Person: "zofia"}, signin.Wrote{Digits: "735281"}, signin.Enter{})
+	if says := m.Says(); len(says.Texts) == 0 || says.Texts[0].Key != "pin.no_office" {
+		t.Fatalf("without the office it says %+v", says)
+	}
+	if says := m.Tick(noon, true).Says(); len(says.Texts) > 0 {
+		t.Errorf("with the office it says %+v", says)
+	}
+}
+
+func TestNobodyHasToGuessAPINThatWasNeverGiven(t *testing.T) {
+	if says := window("zofia").Begin("anna").Says(); len(says.Texts) != 2 || says.Texts[0].Key != "pin.none" {
+		t.Errorf("it says %+v", says)
+	}
+}
+
+func TestTheRightToABookingGoesByItsDepartment(t *testing.T) {
+	s := office.New()
+	s.Queue.Plan = officetest.Plan(officetest.WithPeople)
+	s.People.PINs = []people.PIN{{Person: "zofia"}}
+	s.Bookings.Bookings = []booking.Booking{{ID: "card", Service: "id-card"}}
+	m := window()
+	for person, may := range map[plan.PersonID]bool{"anna": true, "jan": false} {
+		s.People.SignedIn = []people.Presence{{Person: person, Machine: "pc1", Client: "w", Since: noon}}
+		m = m.Know(s, noon)
+		if r := m.Forbids(nil, booking.Cancel{Booking: "card", ByStaff: booking.ByStaff}); (r == nil) != may {
+			t.Errorf("%s cancels an identity card: %+v", person, r)
+		}
+	}
+}
+
+func TestTheOldPINIsNotAcceptedAsTheNewOne(t *testing.T) {
+	for name, m := range map[string]signin.Model{"asked to": window("zofia").Begin("zofia"), "by choice": window("zofia").Change("zofia")} {
+		m, intents, _ := does(m, signin.Wrote{Digits: "735281"}, signin.Enter{})
+		right := office.Answer{Events: []queue.Event{people.SignedIn{Person: "zofia", Given: !m.Changing()}}}
+		m, _, _ = does(m, feed.Answered{Tag: intents[0].(signin.Prove).Tag, Answer: right}, signin.Wrote{Digits: "735281"}, signin.Enter{})
+		if says := m.Says(); m.Step() != signin.New || says.Texts[0].Key != "pin.same" {
+			t.Errorf("%s: at step %d it says %+v", name, m.Step(), says)
+		}
+		_, intents, _ = does(m, signin.Wrote{Digits: "580317"}, signin.Enter{}, signin.Wrote{Digits: "580317"}, signin.Enter{})
+		if len(intents) != 1 {
+			t.Errorf("%s: another PIN asks for %+v", name, intents)
+		}
+	}
+}

@@ -1,0 +1,41 @@
+package appshell
+
+import (
+	"os"
+	"os/signal"
+	"syscall"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/machine/watchdog"
+)
+
+// EndWith shuts the program down cleanly on a termination signal, when closing is closed, or when
+// the watchdog dismisses it.
+// However the toolkit's loop stops, ended is called first, and drawing must stop then. (The
+// toolkit's OnStopped is unreliable: it is queued while the queue is being drained, and sometimes
+// never runs.)
+func EndWith(a fyne.App, w fyne.Window, closing <-chan struct{}, ended func()) {
+	forgetStopped(a.Lifecycle())
+	w.SetOnClosed(ended)
+	asked := make(chan os.Signal, 1)
+	signal.Notify(asked, os.Interrupt, syscall.SIGTERM)
+	go func() {
+		select {
+		case <-asked:
+		case <-closing:
+		case <-watchdog.Dismissed():
+		}
+		ended()
+		fyne.Do(a.Quit)
+	}()
+}
+
+// forgetStopped removes the hook with which Fyne 2.8 saves preferences on exit; Okienko has none.
+// Fyne queues the hook and immediately closes the queue, so sometimes it never runs and the
+// program hangs, ignoring SIGTERM.
+func forgetStopped(l fyne.Lifecycle) {
+	if hooked, ok := l.(interface{ SetOnStoppedHookExecuted(func()) }); ok {
+		hooked.SetOnStoppedHookExecuted(nil)
+	}
+}

@@ -1,0 +1,50 @@
+package appshell
+
+import (
+	"sync"
+
+	"okienko/internal/status/feed"
+)
+
+// health combines the client's connection status with the supervisor's status of the local member.
+type health struct {
+	tell func(feed.Contact)
+
+	// mu is held while tell runs, to keep reports in order. No method that a window may call takes
+	// it.
+	mu      sync.Mutex // guards what follows
+	contact feed.Contact
+	known   bool // the client has reported; tell is not called before
+	trouble feed.Trouble
+}
+
+// setContact records the client's connection status.
+func (h *health) setContact(c feed.Contact) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.contact, h.known = c, true
+	h.report()
+}
+
+// setTrouble records the local member's trouble.
+func (h *health) setTrouble(t feed.Trouble) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if t == h.trouble {
+		return
+	}
+	h.trouble = t
+	if h.known {
+		h.report()
+	}
+}
+
+// report passes the combined status to tell. The client's trouble concerns the window itself and
+// takes precedence. The caller holds mu.
+func (h *health) report() {
+	c := h.contact
+	if c.Trouble == feed.NoTrouble {
+		c.Trouble = h.trouble
+	}
+	h.tell(c)
+}

@@ -1,0 +1,77 @@
+package appshell
+
+import (
+	"context"
+	"image"
+	"log/slog"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/machine/watchdog"
+)
+
+// lookEvery is the number of heartbeats between two looks at the picture.
+const lookEvery = 15
+
+// Heartbeat tells the watchdog, if there is one, that the picture lives: ping returns, the toolkit's
+// thread runs, and the window has not gone blank. ping may be nil.
+func Heartbeat(ctx context.Context, w fyne.Window, ping func()) {
+	HeartbeatPlain(ctx, w, func() bool {
+		if ping != nil {
+			ping()
+		}
+		return false
+	})
+}
+
+// HeartbeatPlain is like Heartbeat for a window that is at times of one colour by design. Its ping says when.
+func HeartbeatPlain(ctx context.Context, w fyne.Window, ping func() (plain bool)) {
+	if !watchdog.Watched() {
+		return
+	}
+	var picture blankCheck
+	ticker := time.NewTicker(watchdog.BeatEvery)
+	defer ticker.Stop()
+	for beat := 1; onToolkit(ctx, func() {}); beat++ {
+		if ping() {
+			picture.blank = false
+		} else if beat%lookEvery == 0 || picture.blank {
+			picture.look(capture(ctx, w))
+		}
+		if !picture.blank {
+			watchdog.Tell(watchdog.Alive)
+		}
+		<-ticker.C
+	}
+}
+
+// blankCheck notices a window that has lost its content. Some graphics drivers never let a window be
+// read back, so only one that was seen with content can count as blank. No picture, as
+// while a monitor is unplugged, proves nothing.
+type blankCheck struct{ seen, blank bool }
+
+func (b *blankCheck) look(picture image.Image) {
+	plain := picture != nil && oneColour(picture)
+	switch {
+	case !b.seen && picture != nil && !plain:
+		b.seen = true
+		slog.Info("the picture can be read back, and is watched")
+	case b.seen && plain && !b.blank:
+		slog.Warn("the picture has become one colour")
+	}
+	b.blank = b.seen && plain
+}
+
+func oneColour(picture image.Image) bool {
+	const step = 5 // finer than any letter on a kiosk or display
+	area := picture.Bounds()
+	for y := area.Min.Y; y < area.Max.Y; y += step {
+		for x := area.Min.X; x < area.Max.X; x += step {
+			if picture.At(x, y) != picture.At(area.Min.X, area.Min.Y) {
+				return false
+			}
+		}
+	}
+	return true
+}

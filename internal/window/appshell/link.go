@@ -1,0 +1,212 @@
+package appshell
+
+import (
+	"context"
+	"os"
+	"os/signal"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/machine/watchdog"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/clock"
+	"okienko/office/queue"
+)
+
+// Link is a window's connection to the office.
+type Link struct {
+	client  *cluster.Client
+	outbox  *outbox
+	health  health
+	absence absence
+	cancel  context.CancelCauseFunc
+	done    sync.WaitGroup
+	asked   chan os.Signal // termination signals
+
+	data     string // the data folder
+	stopCopy func() bool
+
+	ended   chan struct{}
+	end     func() // closes ended, once
+	restart *atomic.Bool
+
+	statusMu sync.Mutex // guards status
+	status   remote.Status
+}
+
+// commandStore returns the store for the window's pending commands, or nil without a journal.
+func (s *Shell) commandStore() *savedCommands {
+	if s.Journal == nil {
+		return nil
+	}
+	return &savedCommands{journal: s.Journal, log: s.Log}
+}
+
+// Connect starts the client for a window ("kiosk", "desk", "hall" or "admin"), and the machine's
+// member if it is not running. The news and contact callbacks run on other goroutines, possibly
+// before Connect returns; calls to each are serialised. They may call Now and Send, but not Close.
+func (s *Shell) Connect(window string, news func(feed.News), contact func(feed.Contact)) *Link {
+	s.seat = identity.TakeSeat(s.Identity, s.Machine.Data, window)
+	ctx, cancel := context.WithCancelCause(context.Background())
+	l := &Link{
+		cancel: cancel, asked: make(chan os.Signal, 1), data: s.Machine.Data, ended: make(chan struct{}), restart: &s.restart,
+		status: remote.Status{Program: window}, stopCopy: s.stopCopy,
+	}
+	l.end = sync.OnceFunc(func() { close(l.ended) })
+	signal.Notify(l.asked, os.Interrupt, syscall.SIGTERM)
+	l.endOnSignal(ctx)
+	l.absence.since = time.Now()
+	l.health.tell = both(both(l.absence.note, contact), both(s.watchRemoval(l), l.reportClock))
+	l.outbox = newOutbox(s.commandStore())
+	l.outbox.put(l.outbox.kept.load(func(feed.Answered) {})...)
+	known := identity.NewAddressKeeper(s.Machine, s.Log)
+	members := append(s.Members(), identity.LastKnown(s.Machine).Read()...)
+	renewal := &cluster.Renewal{Credentials: s.credentials, Seeds: members, Identity: s.Identity, Log: s.Log}
+	if !s.Machine.Member {
+		renewal.Tell = l.health.setTrouble
+	}
+	l.done.Go(func() { known.Run(ctx) })
+	l.done.Go(func() { renewal.Run(ctx) })
+	news = both(known.News, both(renewal.News, news))
+	returning := make(returner, 1)
+	news = withZone(both(both(s.updateRegister(l), returning.news(s)), news))
+	heard := both(renewal.Contact, l.health.setContact)
+	l.client = cluster.Open(cluster.ClientConfig{
+		Identity: s.Identity, Members: members, News: news, Contact: heard, Log: s.Log,
+		Beacon: true, Clock: clock.Now,
+	})
+	l.outbox.sender = l.client
+	l.done.Go(func() { l.outbox.run(ctx) })
+	l.done.Go(func() { returning.run(ctx, s, l.client) })
+	l.done.Go(func() { s.Identity.RecordWork(ctx, l.inContact, s.Log) })
+	l.done.Go(func() { s.followService(ctx, l) })
+	if s.Machine.Member {
+		k := &supervisor.Keeper{
+			File: s.File, Data: s.Machine.Data, Settings: supervisor.Settings(s.File, s.Machine.Office),
+			Identity: s.Identity, Self: s.Members()[0], Tell: l.health.setTrouble, Log: s.Log, Service: s.serviceTrouble(),
+		}
+		l.done.Go(func() { k.Keep(ctx) })
+	}
+	return l
+}
+
+// endOnSignal closes the window after a signal that comes while it is still being built, which
+// EndWith would miss.
+func (l *Link) endOnSignal(ctx context.Context) {
+	early := make(chan os.Signal, 1)
+	signal.Notify(early, os.Interrupt, syscall.SIGTERM)
+	l.done.Go(func() {
+		defer signal.Stop(early)
+		select {
+		case <-early:
+			l.end()
+		case <-ctx.Done():
+		}
+	})
+}
+
+// withZone adds the office's zone to the news: a machine without an office file learns
+// it from the plan.
+func withZone(news func(feed.News)) func(feed.News) {
+	var name string
+	var zone *time.Location
+	return func(n feed.News) {
+		if now := n.State.Queue.Plan.Zone; now != name {
+			name, zone = now, nil
+			if now != "" {
+				zone, _ = time.LoadLocation(now) // nil if the zone is unknown
+			}
+		}
+		n.Zone = zone
+		news(n)
+	}
+}
+
+// both returns a function that calls first and then second.
+func both[T any](first, second func(T)) func(T) {
+	return func(v T) { first(v); second(v) }
+}
+
+// Ended returns a channel that is closed when the window is to close: after End, Restart or a signal,
+// or once the office has removed this machine.
+func (l *Link) Ended() <-chan struct{} { return l.ended }
+
+// End closes the window at its user's wish. A watchdog then does not bring it back.
+func (l *Link) End() {
+	watchdog.Tell(watchdog.End)
+	l.end()
+}
+
+// Restart closes the window in order to start the program anew.
+func (l *Link) Restart() {
+	l.restart.Store(true)
+	l.end()
+}
+
+func (l *Link) reportClock(c feed.Contact) {
+	l.Report(func(s *remote.Status) { s.ClockOff = c.ClockOff })
+}
+
+// watchRemoval returns a contact handler that saves the machine's removal and closes the window. A
+// machine that is named in its file cannot join by code, so its window stays open and shows the
+// problem.
+func (s *Shell) watchRemoval(l *Link) func(feed.Contact) {
+	done := false
+	return func(c feed.Contact) {
+		if c.Trouble != feed.Removed || !s.Machine.Joins || done {
+			return
+		}
+		if err := joining.Folder(s.Machine.Identity).SaveRemoval(joining.ReasonRemoved); err != nil {
+			s.Log.Error("the window goes on, though the machine was removed", "error", err)
+			return
+		}
+		done = true
+		l.StopMember()
+		l.end()
+	}
+}
+
+// Close closes the connection. The local member keeps running if a user closed the window; it
+// stops after a termination signal, the machine's removal or StopMember, and on a restored copy that stands apart.
+func (l *Link) Close() {
+	if c, _ := l.absence.look(); c.Trouble == feed.Apart && !l.stopCopy() {
+		l.StopMember()
+	}
+	signal.Stop(l.asked) // no signals arrive after this
+	select {
+	case <-l.asked:
+		l.cancel(nil)
+	default:
+		l.cancel(supervisor.ErrClosed)
+	}
+	l.client.Close()
+	l.done.Wait()
+}
+
+// StopMember makes Close stop the local member too.
+func (l *Link) StopMember() {
+	select {
+	case l.asked <- os.Interrupt:
+	default: // a signal is already pending
+	}
+}
+
+// Now returns the office's time.
+func (l *Link) Now() queue.Moment { return l.client.Now() }
+
+// Send queues a command for the office. Commands are sent one at a time, in call order; answered
+// is called from another goroutine.
+func (l *Link) Send(s feed.Send, answered func(feed.Answered)) { l.outbox.push(s, answered) }
+
+// Client returns the underlying client, for queries that bypass the log.
+func (l *Link) Client() *cluster.Client { return l.client }
+
+// Members lists the members, the one on this machine first.
+func (s *Shell) Members() []cluster.Member { return identity.Members(s.Machine) }

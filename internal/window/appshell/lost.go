@@ -1,0 +1,60 @@
+package appshell
+
+import (
+	"sync"
+	"time"
+
+	"okienko/internal/status/feed"
+)
+
+// How long a window is out of contact before it offers to join again. One that has been abandoned
+// waits only for the office to answer.
+const (
+	lostAfter      = 10 * time.Minute
+	abandonedAfter = 7 * 24 * time.Hour
+	answersWithin  = 10 * time.Second
+)
+
+// absence measures how long a window has been without its office.
+type absence struct {
+	mu      sync.Mutex // guards what follows
+	contact feed.Contact
+	since   time.Time // of the start, or of the last loss of contact
+}
+
+func (a *absence) note(c feed.Contact) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.contact.Current && !c.Current {
+		a.since = time.Now()
+	}
+	a.contact = c
+}
+
+func (a *absence) look() (c feed.Contact, length time.Duration) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.contact.Current {
+		return a.contact, 0
+	}
+	return a.contact, time.Since(a.since)
+}
+
+func (l *Link) inContact() bool {
+	c, _ := l.absence.look()
+	return c.Current
+}
+
+// Lost reports whether the window has long been out of contact, or follows a copy of the office that
+// stands apart.
+func (l *Link) Lost() bool {
+	c, length := l.absence.look()
+	return c.Trouble == feed.Apart || length > lostAfter || length > answersWithin && l.Abandoned()
+}
+
+// Abandoned reports whether the machine has been without its office for a week.
+func (l *Link) Abandoned() bool {
+	_, length := l.absence.look()
+	worked := l.client.Identity().LastWorked()
+	return length > abandonedAfter || length > 0 && !worked.IsZero() && time.Since(worked) > abandonedAfter
+}

@@ -1,0 +1,39 @@
+package appshell
+
+import (
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/sys/logfile"
+	"okienko/office/machines"
+)
+
+// Newcomer reports whether this machine has yet to join an office by code or create one, or has
+// been removed from its office, or is a stopped copy. It reports false if the files are invalid; Open returns that
+// error. If there is no machine file, Newcomer writes a minimal one. A machine that the
+// computer's service holds is taken over.
+func Newcomer(args []string, role machines.Role) (file string, m config.Machine, is bool) {
+	file, err := machinefile.Find(args)
+	if err != nil {
+		if file, err = machinefile.Create(minimalSettings[role]); err != nil {
+			return "", config.Machine{}, false
+		}
+	}
+	m, err = config.ReadMachine(file)
+	if err == nil {
+		offeredAtStart, _ = accounts.Of(file).Offer()
+		if err := accounts.Of(file).Follow(m); err != nil {
+			logfile.Logger(logfile.Open(m.Data, string(role))).Warn("this account has not taken over the computer's machine", "error", err)
+		}
+	}
+	if err != nil || !m.Joins || identity.Belongs(m) && !CopyIsStopped(m) {
+		return "", config.Machine{}, false
+	}
+	return file, m, true
+}
+
+// minimalSettings holds the machine file for each role; all other settings keep their defaults.
+var minimalSettings = map[machines.Role]string{
+	machines.Kiosk: "kiosk: {}\n", machines.Desk: "desk: {}\n", machines.Hall: "hall: {}\n", machines.Admin: "",
+}

@@ -1,0 +1,79 @@
+package appshell
+
+import (
+	"slices"
+	"sync"
+
+	"okienko/internal/machine/secrets"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/people"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Notes encrypts clerks' notes before they leave this program and decrypts those of others, using
+// the business day's key.
+type Notes struct {
+	Keeper *secrets.Keeper
+
+	mu    sync.Mutex // guards what follows
+	day   people.Secret
+	plain bool // no member can share a key: all are kiosks, or not upgraded yet
+	hand  map[plan.DeskID]queue.TicketID
+}
+
+// Learn records the day's key and the ticket at each desk.
+func (n *Notes) Learn(s *office.State) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.day.ID != s.People.DayKey.ID {
+		n.Keeper.Forget(s.People.Pepper, s.People.DayKey)
+	}
+	n.day = s.People.DayKey
+	n.plain = !n.day.Shared() && s.Machines.Founded() && !slices.ContainsFunc(s.Machines.Machines, machines.Machine.SharesSecrets)
+	n.hand = make(map[plan.DeskID]queue.TicketID)
+	for _, d := range s.Queue.Desks {
+		n.hand[d.ID] = d.Ticket
+	}
+}
+
+// Open returns a note's plain text and whether this machine can read it.
+func (n *Notes) Open(day people.Secret, ticket queue.TicketID, note queue.Sealed) (string, bool) {
+	if secrets.Plain(note) {
+		return string(note), true
+	}
+	text, err := n.Keeper.OpenNote(day, ticket, note)
+	return text, err == nil
+}
+
+// Seal returns the command with its note, if any, encrypted.
+func (n *Notes) Seal(c office.Command) (office.Command, error) {
+	var err error
+	switch k := c.(type) {
+	case queue.NoteTicket:
+		k.Note, err = n.encrypt(k.Ticket, k.Note)
+		return k, err
+	case queue.TransferTicket:
+		k.Note, err = n.encrypt(k.Ticket, k.Note)
+		return k, err
+	case queue.FinishServing:
+		n.mu.Lock()
+		ticket := n.hand[k.Desk]
+		n.mu.Unlock()
+		k.Note, err = n.encrypt(ticket, k.Note)
+		return k, err
+	}
+	return c, nil
+}
+
+// encrypt encrypts one note.
+func (n *Notes) encrypt(ticket queue.TicketID, note queue.Sealed) (queue.Sealed, error) {
+	n.mu.Lock()
+	day, plain := n.day, n.plain
+	n.mu.Unlock()
+	if len(note) == 0 || plain {
+		return note, nil
+	}
+	return n.Keeper.SealNote(day, ticket, string(note))
+}

@@ -1,0 +1,196 @@
+package appshell
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/status/feed"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Command timeouts. After answerFor the window is notified that there was no answer. An ordinary
+// command is abandoned then: the user has moved on, and a ticket must not be called late. Kiosk
+// tickets and calls for help are retried for awaitFor, because someone is waiting. Facts remain
+// true and must reach the office, so they are retried for factFor.
+const (
+	answerFor = 10 * time.Second
+	awaitFor  = time.Minute
+	factFor   = 12 * time.Hour
+)
+
+// retryPeriod returns how long a command is retried.
+func retryPeriod(c office.Command) time.Duration {
+	switch c := c.(type) {
+	case queue.TicketPrinted, queue.PrintFailed, queue.ReportPrinter, queue.ReportSpeech, queue.CallShown, queue.IssueOffline, queue.ReplayCalls:
+		return factFor
+	case queue.IssueTicket:
+		if c.Source == queue.FromKiosk {
+			return awaitFor
+		}
+	case booking.Arrive:
+		if c.Offline {
+			return factFor
+		}
+		return awaitFor
+	case queue.CallForHelp:
+		return awaitFor
+	}
+	return answerFor
+}
+
+// outbox sends a window's commands one at a time, so that "finish, then call the next" happens in
+// that order. Commands in flight survive a crash and are resent under the same identity after the
+// next start.
+type outbox struct {
+	sender
+	kept *savedCommands
+	wake chan struct{}  // signalled when commands are pending
+	back sync.WaitGroup // pending withdrawals
+	one  sync.Mutex     // serialises withdrawals: each polls many times a second
+
+	mu      sync.Mutex // guards pending
+	pending []queued
+}
+
+// sender is how an outbox reaches the office; *cluster.Client is one.
+type sender interface {
+	DoKept(ctx context.Context, fact office.Command, keep func(envelope []byte) error) (office.Answer, error)
+	Order(ctx context.Context, order office.Command, keep func(envelope []byte) error) (office.Answer, error)
+	DoAgain(ctx context.Context, envelope []byte) (office.Answer, error)
+	Withdraw(ctx context.Context, envelope []byte) (office.Answer, error)
+}
+
+type queued struct {
+	send     feed.Send
+	answered func(feed.Answered)
+	given    time.Time
+	key      string // journal key; empty if not saved
+	envelope []byte // as sent, possibly by an earlier run
+}
+
+// fact reports whether the command records something that has already happened.
+func (l queued) fact() bool { return retryPeriod(l.send.Command) == factFor }
+
+func newOutbox(kept *savedCommands) *outbox { return &outbox{kept: kept, wake: make(chan struct{}, 1)} }
+
+// push queues a command. A fact is saved immediately, any other command only when it is sent:
+// losing an unsent call does no harm.
+func (o *outbox) push(s feed.Send, answered func(feed.Answered)) {
+	l := queued{send: s, answered: answered, given: time.Now()}
+	if l.fact() {
+		l.key = o.kept.fact(l)
+	}
+	o.put(l)
+}
+
+func (o *outbox) put(commands ...queued) {
+	o.mu.Lock()
+	o.pending = append(o.pending, commands...)
+	o.mu.Unlock()
+	select {
+	case o.wake <- struct{}{}:
+	default:
+	}
+}
+
+func (o *outbox) run(ctx context.Context) {
+	defer o.back.Wait()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-o.wake:
+		}
+		for l, ok := o.next(); ok && ctx.Err() == nil; l, ok = o.next() {
+			o.deliver(ctx, l)
+		}
+	}
+}
+
+func (o *outbox) next() (queued, bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if len(o.pending) == 0 {
+		return queued{}, false
+	}
+	l := o.pending[0]
+	o.pending = o.pending[1:]
+	return l, true
+}
+
+// deliver sends one command and reports its result, or reports it as lost if it takes too long. A
+// fact is then still retried under the same identity; any other command is withdrawn, and that
+// outcome is reported too. Nothing is reported once ctx is done.
+func (o *outbox) deliver(ctx context.Context, l queued) {
+	tell := func(a feed.Answered) {
+		if ctx.Err() == nil {
+			a.Tag = l.send.Tag
+			l.answered(a)
+		}
+	}
+	limited, cancel := context.WithDeadline(ctx, l.given.Add(retryPeriod(l.send.Command)))
+	defer cancel()
+	done := make(chan feed.Answered, 1)
+	go func() {
+		answer, err := o.post(limited, &l)
+		if errors.Is(err, cluster.ErrLevelTooLow) { // during an upgrade
+			answer, err = office.Answer{Refusal: &queue.Refusal{Code: machines.LevelNotReached}}, nil
+		}
+		if err == nil || ctx.Err() == nil { // not interrupted by shutdown
+			o.kept.drop(l.key)
+		}
+		done <- feed.Answered{Answer: answer, Lost: err != nil}
+	}()
+	late := time.NewTimer(time.Until(l.given.Add(answerFor)))
+	defer late.Stop()
+	var a feed.Answered
+	select {
+	case a = <-done:
+		tell(a)
+	case <-late.C:
+		tell(feed.Answered{Lost: true})
+		if a = <-done; !a.Lost {
+			tell(a)
+		}
+	}
+	if a.Lost && !l.fact() && l.envelope != nil {
+		o.back.Go(func() { o.takeBack(ctx, l.envelope, tell) })
+	}
+}
+
+// takeBack withdraws a command that was reported as lost, so that it cannot take effect later. If
+// it already has, takeBack reports the answer.
+func (o *outbox) takeBack(ctx context.Context, envelope []byte, tell func(feed.Answered)) {
+	ctx, cancel := context.WithTimeout(ctx, factFor)
+	defer cancel()
+	o.one.Lock()
+	defer o.one.Unlock()
+	if a, err := o.Withdraw(ctx, envelope); err == nil && (a.Refusal == nil || a.Refusal.Code != queue.TooOld) {
+		tell(feed.Answered{Answer: a})
+	}
+}
+
+// post saves a command in the journal and sends it.
+func (o *outbox) post(ctx context.Context, l *queued) (office.Answer, error) {
+	if err := ctx.Err(); err != nil { // it may have expired in the queue
+		return office.Answer{}, err
+	}
+	if l.envelope != nil {
+		return o.DoAgain(ctx, l.envelope)
+	}
+	send := o.Order
+	if l.fact() {
+		send = o.DoKept
+	}
+	return send(ctx, l.send.Command, func(envelope []byte) error {
+		l.key = o.kept.order(*l, envelope)
+		l.envelope = envelope
+		return nil
+	})
+}

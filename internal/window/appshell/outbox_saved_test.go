@@ -1,0 +1,129 @@
+package appshell
+
+import (
+	"context"
+	"log/slog"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/localstore"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/office/wire"
+)
+
+// windowRun is one run of a window on a journal. It records what the outbox sent and resent.
+type windowRun struct {
+	*testOutbox
+	j     *localstore.Store
+	fresh []string
+	again [][]byte
+}
+
+func startRun(t *testing.T, path string, answers bool) *windowRun {
+	j, err := localstore.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	l := &windowRun{j: j, testOutbox: &testOutbox{}}
+	kept := &savedCommands{journal: j, log: slog.New(slog.DiscardHandler)}
+	l.outbox = newOutbox(kept)
+	end := func(ctx context.Context) (office.Answer, error) {
+		if answers {
+			return office.Answer{}, nil
+		}
+		<-ctx.Done()
+		return office.Answer{}, ctx.Err()
+	}
+	line := fakeSender{do: func(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+		envelope, err := wire.EncodeEnvelope(office.Envelope{Client: "first life", Seq: 7, Level: office.Level, Command: c})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := keep(envelope); err != nil {
+			t.Fatal(err)
+		}
+		l.fresh = append(l.fresh, c.Kind())
+		return end(ctx)
+	}, again: func(ctx context.Context, envelope []byte) (office.Answer, error) {
+		l.again = append(l.again, envelope)
+		return end(ctx)
+	}}
+	l.outbox.sender = line
+	l.outbox.put(kept.load(func(feed.Answered) {})...)
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	go func() { defer close(done); l.run(ctx) }()
+	l.stop = func() {
+		cancel()
+		<-done
+		j.Close()
+	}
+	synctest.Wait()
+	return l
+}
+
+// After a restart, the command in flight is resent under its identity and a queued fact is sent as
+// a new command. An ordinary command that was never sent is dropped.
+func TestAKilledWindowSendsTheSameAgain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		path := filepath.Join(t.TempDir(), "window.journal")
+		one := startRun(t, path, false)
+		one.give("call", queue.CallNext{Desk: "d1"})
+		one.give("printed", queue.TicketPrinted{Ticket: "1"})
+		one.give("finish", queue.FinishServing{Desk: "d1"})
+		synctest.Wait()
+		one.stop()
+
+		two := startRun(t, path, true)
+		defer two.stop()
+		if len(two.again) != 1 || !slices.Equal(two.fresh, []string{"ticket_printed"}) {
+			t.Fatalf("again: %q, as new: %v", two.again, two.fresh)
+		}
+		e, err := wire.DecodeEnvelope(two.again[0])
+		if err != nil || e.Client != "first life" || e.Seq != 7 || e.Command != (queue.CallNext{Desk: "d1"}) {
+			t.Errorf("again is %+v, %v", e, err)
+		}
+		if left := two.j.Entries(); len(left) != 0 {
+			t.Errorf("after the answers the journal holds %v", left)
+		}
+	})
+}
+
+func TestAnOldCommandIsDropped(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		path := filepath.Join(t.TempDir(), "window.journal")
+		one := startRun(t, path, false)
+		one.give("call", queue.CallNext{Desk: "d1"})
+		synctest.Wait()
+		one.stop()
+		time.Sleep(answerFor + time.Second)
+		two := startRun(t, path, true)
+		defer two.stop()
+		if len(two.again)+len(two.fresh)+len(two.j.Entries()) != 0 {
+			t.Errorf("again: %q, as new: %v, kept: %v", two.again, two.fresh, two.j.Entries())
+		}
+	})
+}
+
+// The same applies to an abandoned command.
+func TestAnAnsweredCommandIsNotKept(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		one := startRun(t, filepath.Join(t.TempDir(), "window.journal"), false)
+		defer one.stop()
+		one.give("call", queue.CallNext{Desk: "d1"})
+		synctest.Wait()
+		if n := len(one.j.Entries()); n != 1 {
+			t.Errorf("on its way it is kept %d times", n)
+		}
+		time.Sleep(2 * answerFor)
+		synctest.Wait()
+		if n := len(one.j.Entries()); n != 0 {
+			t.Errorf("given up it is still kept: %d", n)
+		}
+	})
+}

@@ -1,0 +1,53 @@
+package appshell
+
+import (
+	"crypto/ed25519"
+
+	"okienko/internal/machine/secrets"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/signin"
+	"okienko/office"
+	"okienko/office/people"
+)
+
+// Prover performs the sign-in steps that need this machine's key. An attempt takes a fifth of a
+// second of CPU time, so it must not run on the drawing thread.
+type Prover struct {
+	Keeper  *secrets.Keeper
+	Machine string
+	Line    *Link
+	Tell    func(signin.Msg) // feed.Answered, signin.Unable or signin.Checked
+}
+
+// Carry executes a signin.Prove or signin.Make intent and reports whether i was one.
+func (p *Prover) Carry(i signin.Intent) bool {
+	switch i := i.(type) {
+	case signin.Prove:
+		p.prove(i)
+	case signin.Make:
+		c, err := p.Keeper.SetPIN(i.Person, i.Pepper, i.Digits)
+		p.send(i.Tag, c, err)
+	default:
+		return false
+	}
+	return true
+}
+
+func (p *Prover) prove(i signin.Prove) {
+	client := p.Line.Client().Name()
+	c, err := p.Keeper.SignIn(i.PIN, i.Pepper, i.Digits, p.Machine, client)
+	if i.Alone && err == nil {
+		said := people.Statement(c.Person, p.Machine, client, c.Use)
+		p.Tell(signin.Checked{Tag: i.Tag, Right: ed25519.Verify(i.PIN.Verifier, said, c.Proof)})
+		return
+	}
+	p.send(i.Tag, c, err)
+}
+
+func (p *Prover) send(tag string, c office.Command, err error) {
+	if err != nil {
+		p.Tell(signin.Unable{Tag: tag})
+		return
+	}
+	p.Line.Send(feed.Send{Tag: tag, Command: c}, func(a feed.Answered) { p.Tell(a) })
+}

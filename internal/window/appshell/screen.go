@@ -1,0 +1,129 @@
+package appshell
+
+import (
+	"context"
+	"errors"
+	"image/color"
+	"io/fs"
+	"os"
+	"runtime/debug"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"okienko/internal/machine/config"
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/diskerror"
+	"okienko/internal/text/i18n"
+	"okienko/widgets"
+)
+
+// memoryLimit makes the garbage collector run early: screen images are large and short-lived.
+const memoryLimit = 256 << 20
+
+// Prepare configures the process before the toolkit starts. Sizes are computed from the machine
+// file, because screens misreport theirs; windows at a desk follow the system's scale
+// (systemscale).
+func Prepare() {
+	debug.SetMemoryLimit(memoryLimit)
+	_ = os.Setenv("FYNE_DISABLE_DPI_DETECTION", "true")
+	if os.Getenv("FYNE_SCALE") == "" {
+		_ = os.Setenv("FYNE_SCALE", "1")
+	}
+	forgetManager()
+}
+
+// Palette returns the palette for a window at a desk.
+func Palette(contrast bool) widgets.Palette {
+	if contrast {
+		return widgets.Contrast
+	}
+	return widgets.Day
+}
+
+// Fill is a layout that gives its object all available space and reports size changes.
+type Fill struct {
+	Resized func(width, height float32)
+	last    fyne.Size
+}
+
+// Layout places the object.
+func (f *Fill) Layout(objects []fyne.CanvasObject, size fyne.Size) {
+	for _, o := range objects {
+		o.Move(fyne.NewPos(0, 0))
+		o.Resize(size)
+	}
+	if size != f.last {
+		f.last = size
+		f.Resized(size.Width, size.Height)
+	}
+}
+
+// MinSize returns 1×1, so that the layout fits any screen.
+func (*Fill) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(1, 1) }
+
+// Explain shows a window explaining why the program cannot start, listing each mistake in the
+// files with its position. It returns when the window closes, and reports whether a previously
+// inaccessible file can now be opened, in which case the program can start.
+func Explain(a fyne.App, err error) (mended bool) {
+	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
+	trouble := feed.WrongSettings
+	if diskerror.Of(err) != diskerror.Other {
+		trouble = feed.DataClosed
+	}
+	text := i18n.Translate(i18n.Fallback, "trouble."+string(trouble), 0, nil) + "\n\n" + err.Error()
+	var mistakes config.Mistakes
+	if errors.As(err, &mistakes) {
+		text = mistakes.In(i18n.Fallback)
+	}
+	title := widgets.NewParagraph(i18n.Translate(i18n.Fallback, "common.cannot_start", 0, nil),
+		widgets.TextStyle{Size: 28, Bold: true, Colour: widgets.Ink})
+	body := widgets.NewParagraph(text, widgets.TextStyle{Size: 18, Colour: widgets.Ink})
+	ground := canvas.NewRectangle(color.NRGBA(widgets.Day[widgets.Ground]))
+	w := a.NewWindow("Okienko")
+	w.SetContent(container.NewStack(ground, container.NewPadded(container.NewBorder(title, nil, nil, nil, body))))
+	ctx, closed := context.WithCancel(context.Background())
+	go Heartbeat(ctx, w, nil)
+	EndWith(a, w, nil, closed)
+	if trouble == feed.DataClosed {
+		go func() {
+			if opens(ctx, err) {
+				fyne.Do(w.Close)
+			}
+		}()
+	}
+	w.Resize(fyne.NewSize(1000, 600))
+	w.ShowAndRun()
+	return openable(err)
+}
+
+// openAgain is the retry interval for an inaccessible file.
+const openAgain = 5 * time.Second
+
+// opens waits until the file named in err can be opened. It returns false if ctx is done first.
+func opens(ctx context.Context, err error) bool {
+	ticker := time.NewTicker(openAgain)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case <-ticker.C:
+			if openable(err) {
+				return true
+			}
+		}
+	}
+}
+
+// openable reports whether an error is about a file that opens now.
+func openable(err error) bool {
+	var refused *fs.PathError
+	if !errors.As(err, &refused) || diskerror.Of(err) == diskerror.Other {
+		return false
+	}
+	f, err := os.Open(refused.Path)
+	return err == nil && f.Close() == nil
+}

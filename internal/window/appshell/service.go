@@ -1,0 +1,100 @@
+package appshell
+
+import (
+	"context"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/supervisor"
+	"okienko/internal/status/feed"
+)
+
+// How often a window reads the service's offer, and how often at most it has that renewed.
+const (
+	offerEvery = time.Second
+	renewEvery = 10 * time.Minute
+)
+
+// followService keeps the window's credentials those that the computer's service offers, and restarts the
+// window when the keys are others than at its start.
+func (s *Shell) followService(ctx context.Context, l *Link) {
+	service, folder := accounts.Of(s.File), joining.Folder(s.Machine.Identity)
+	var renewed time.Time
+	started := !s.Machine.Member
+	for ; service != "" && ctx.Err() == nil; supervisor.Sleep(ctx, offerEvery) {
+		o, _ := service.Offer()
+		_, borrowed := identity.Borrowed(s.Machine.Data)
+		if borrowed && !started { // a copy that was stopped runs again, so that it can be rescued
+			started = service.Ask(ctx, accounts.Order{Do: accounts.Start}, nil, nil) == nil
+		}
+		switch {
+		case !borrowed:
+		case o.Removed && o.Papers.Machine == s.Machine.ID:
+			if folder.SaveRemoval(joining.ReasonRemoved) == nil {
+				l.end()
+			}
+		case o.Keys == nil:
+		case o.Papers.Machine == s.Machine.ID && o.Lends(s.Identity.Proof().Pair.PrivateKey):
+			if err := o.KeepPapers(s.Machine); err != nil {
+				s.Log.Debug("the window keeps its old certificate", "error", err)
+			}
+			if own, err := folder.Papers(); err == nil && o.Lags(own) && time.Since(renewed) > renewEvery {
+				renewed = time.Now()
+				s.renewOffer(ctx, service, own)
+			}
+		case !o.SameKeys(offeredAtStart): // else it could not take them, and would restart for ever
+			l.Restart()
+		}
+	}
+}
+
+// offeredAtStart is what Newcomer has tried to follow.
+var offeredAtStart accounts.Offer
+
+func (s *Shell) renewOffer(ctx context.Context, service accounts.Folder, own joining.Papers) {
+	order := accounts.Order{Do: accounts.Renew}
+	for _, m := range cluster.MembersOf(own) {
+		order.At = append(order.At, m.Address)
+	}
+	if err := service.Ask(ctx, order, nil, nil); err != nil && ctx.Err() == nil {
+		s.Log.Warn("an account that is new to this computer may not find the office", "error", err)
+	}
+}
+
+// stopCopyFor is how long the service may take to stop its member.
+const stopCopyFor = 30 * time.Second
+
+// stopCopy has the computer's service stop the member, and reports whether it has.
+func (s *Shell) stopCopy() bool {
+	if _, borrowed := identity.Borrowed(s.Machine.Data); !borrowed || !s.Machine.Member {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), stopCopyFor)
+	defer cancel()
+	err := accounts.Of(s.File).Ask(ctx, accounts.Order{Do: accounts.StopCopy}, nil, nil)
+	if err != nil {
+		s.Log.Warn("the restored copy runs on", "error", err)
+	}
+	return err == nil
+}
+
+// StopCopy stops a member of the computer's service, if it is a restored copy that stands apart, and reports
+// whether it did.
+func (l *Link) StopCopy() bool {
+	c, _ := l.absence.look()
+	return c.Trouble == feed.Apart && l.stopCopy()
+}
+
+// serviceTrouble returns how to learn why the member has ended, or nil if that is not the service's.
+func (s *Shell) serviceTrouble() func() feed.Trouble {
+	if _, borrowed := identity.Borrowed(s.Machine.Data); !borrowed {
+		return nil
+	}
+	return func() feed.Trouble {
+		o, _ := accounts.Of(s.File).Offer()
+		return o.Trouble
+	}
+}

@@ -1,0 +1,28 @@
+package appshell
+
+import (
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/office"
+)
+
+func TestUpdatesCarryTheOfficesTimeZone(t *testing.T) {
+	var heard []string
+	tell := withZone(func(n feed.News) {
+		name := "none"
+		if n.Zone != nil {
+			name = n.Zone.String()
+		}
+		heard = append(heard, name)
+	})
+	want := []string{"none", "Atlantic/Azores", "none", "Europe/Kyiv"}
+	for i, zone := range []string{"", "Atlantic/Azores", "Nowhere/Atall", "Europe/Kyiv"} {
+		s := office.New()
+		s.Queue.Plan.Zone = zone
+		tell(feed.News{State: s})
+		if heard[i] != want[i] {
+			t.Errorf("of %q windows hear %s", zone, heard[i])
+		}
+	}
+}

@@ -1,0 +1,171 @@
+package devicesetup
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/sys/statefile"
+	"okienko/internal/sys/version"
+	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/repaint"
+	"okienko/internal/window/apploop"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/devicesetup/view"
+	pages "okienko/internal/window/page/view"
+	"okienko/office/machines"
+	"okienko/widgets"
+)
+
+// Window is where the questions appear.
+type Window struct {
+	App    fyne.App
+	Window fyne.Window
+	// Own puts the program's own screen into the window, with its colours and keys.
+	Own      func()
+	Monitors Monitors
+	// Asking is told whether the window shows the questions.
+	Asking func(bool)
+	// Send sends a command to the office. It is not called before Run.
+	Send func(feed.Send, func(feed.Answered))
+	// KeepPIN is given the staff PIN that the first set-up asks for. It is nil if none is needed.
+	KeepPIN func(digits string)
+}
+
+// Monitors moves the window between monitors, which are counted from 1.
+type Monitors interface {
+	Monitors() int
+	Choose(monitor int)
+}
+
+// Questions runs the set-up questions of a kiosk or display.
+type Questions struct {
+	window  Window
+	station *appshell.Shell
+	memory  answerStore
+	monitor *statefile.File[int]
+	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
+	view    *pages.View
+	use     func(flow.Answers)
+
+	// Owned by the toolkit's thread.
+	holds    content
+	contrast bool
+}
+
+// content is what the window holds.
+type content int
+
+const (
+	nothing content = iota
+	page
+	own
+)
+
+// New returns the questions for a role. It arranges for use to be called, from another goroutine,
+// whenever there are new settings to apply.
+func New(w Window, s *appshell.Shell, role machines.Role, use func(flow.Answers)) *Questions {
+	q := &Questions{window: w, station: s, memory: remember(s.Machine.Data, role), use: use}
+	cfg := flow.Config{Role: string(role), Machine: s.Machine.ID, Said: fileAnswers(&s.Machine), Kept: q.memory.read(), Version: version.Text()}
+	q.monitor = statefile.Open[int](s.Machine.Data, string(role)+"-monitor")
+	fixed := fileMonitor(&s.Machine, role)
+	cfg.Monitor, cfg.FixedMonitor = cmp.Or(fixed, q.monitor.Read()), fixed > 0
+	cfg.NeedsPIN = w.KeepPIN != nil
+	w.Monitors.Choose(cfg.Monitor)
+	for _, l := range i18n.LanguagesFrom(s.Machine.Language) {
+		cfg.Languages = append(cfg.Languages, l.Code)
+	}
+	q.view = view.New(func(m any) { q.loop.Send(m) })
+	q.loop = apploop.New(flow.New(cfg), flow.Update, q.draw)
+	q.loop.Send(flow.Begin{})
+	return q
+}
+
+// Run fills the window and starts goroutines that run until ctx is done. Call it before the
+// toolkit's loop starts.
+func (q *Questions) Run(ctx context.Context) {
+	var first flow.Model
+	q.loop.Read(func(m flow.Model) { first = m })
+	q.draw(first)
+	go q.loop.Paint(ctx)
+	go q.loop.Tick(ctx, flow.WaitEvery, func() flow.Msg { return flow.Waited{} })
+	go q.loop.Tick(ctx, flow.WaitEvery, q.monitors)
+	go q.loop.Dispatch(ctx, func(i flow.Intent) { q.carry(ctx, i) })
+}
+
+// News passes the office's news to the questions' flow.
+func (q *Questions) News(n feed.News) { q.loop.Send(n) }
+
+// Contact passes the connection status to the questions' flow.
+func (q *Questions) Contact(c feed.Contact) { q.loop.Send(c) }
+
+func (q *Questions) carry(ctx context.Context, i flow.Intent) {
+	switch i := i.(type) {
+	case flow.FindPrinters:
+		go q.findPrinters(ctx, i.Network)
+	case flow.TestTicket:
+		go q.testTicket(ctx, i)
+	case flow.UseMonitor:
+		q.window.Monitors.Choose(i.Number)
+		if err := q.monitor.Change(func(n *int) { *n = i.Number }); err != nil {
+			q.station.Log.Warn("the next start will not know which monitor to use", "error", err)
+		}
+	case flow.KeepPIN:
+		q.window.KeepPIN(i.Digits)
+	case feed.Send:
+		q.window.Send(i, func(a feed.Answered) { q.loop.Send(a) })
+	case flow.Use:
+		q.use(i.Answers)
+	case flow.Keep:
+		if err := q.memory.write(i.Answers); err != nil {
+			q.station.Log.Warn("the next start will ask anew what this machine is for", "error", err)
+		}
+	}
+}
+
+// draw puts a page into the window, or the program's own screen.
+func (q *Questions) draw(m flow.Model) {
+	q.window.Asking(m.NeedsSetUp())
+	if !m.Asks() {
+		if q.holds != own {
+			q.holds = own
+			q.window.Own()
+		}
+		return
+	}
+	p := m.Page()
+	if q.holds != page || q.contrast != p.Contrast {
+		q.contrast = p.Contrast
+		q.window.App.Settings().SetTheme(widgets.NewTheme(appshell.Palette(p.Contrast)))
+	}
+	q.view.Show(p)
+	if q.holds != page {
+		q.holds = page
+		c := q.window.Window.Canvas()
+		c.SetOnTypedKey(nil)
+		repaint.SetContent(q.window.Window, q.view.Content())
+		q.view.Attach(c)
+	}
+}
+
+// Open asks the questions again.
+func (q *Questions) Open() {
+	q.loop.Send(q.monitors())
+	q.loop.Send(flow.Change{})
+}
+
+// GiveWay shows the program's own screen in place of any question, or the question again.
+func (q *Questions) GiveWay(on bool) { q.loop.Send(flow.GiveWay{On: on}) }
+
+func (q *Questions) monitors() flow.Msg { return flow.Monitors{Count: q.window.Monitors.Monitors()} }
+
+// Keys gives the window's keys back to the program.
+func (q *Questions) Keys(program func(*fyne.KeyEvent)) {
+	if d, ok := q.window.Window.Canvas().(desktop.Canvas); ok {
+		d.SetOnKeyDown(program)
+	}
+}

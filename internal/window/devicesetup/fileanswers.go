@@ -1,0 +1,43 @@
+package devicesetup
+
+import (
+	"okienko/internal/machine/config"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/machines"
+)
+
+// fileAnswers returns the answers set by the machine file.
+func fileAnswers(m *config.Machine) (a flow.Answers) {
+	if k := m.Kiosk; k != nil {
+		if !m.Joins || m.HasKey("kiosk", "id") {
+			a.Kiosk = k.ID
+		}
+		switch {
+		case k.Printer.Kind == config.None:
+			a.Printer = flow.NoPrinter
+		case k.Printer.Kind != "":
+			a.Printer = string(k.Printer.Kind) + ":" + k.Printer.Target
+		}
+		if m.HasKey("kiosk", "head") || a.Printer != "" {
+			a.Paper = k.Head
+		}
+	}
+	if h := m.Hall; h != nil {
+		a.Hall, a.Desk, a.Unit = h.Hall, h.Desk, h.Unit
+		if m.HasKey("hall", "layout") {
+			a.Layout = h.Layout
+		}
+		if m.HasKey("hall", "diagonal_inch") {
+			a.Inches = h.DiagonalInch
+		}
+	}
+	return a
+}
+
+// fileMonitor returns the monitor that the machine file gives a role's window, or 0.
+func fileMonitor(m *config.Machine, role machines.Role) int {
+	if role == machines.Kiosk {
+		return m.Kiosk.Monitor
+	}
+	return m.Hall.Monitor
+}

@@ -1,0 +1,66 @@
+package flow_test
+
+import (
+	"testing"
+
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office/plan"
+)
+
+func withUnit(p plan.Plan) plan.Plan {
+	p.Units = []plan.Unit{{ID: "gok", Name: named("Ośrodek Kultury")}}
+	return p
+}
+
+func TestAScreenForInformationNeedsNoHall(t *testing.T) {
+	noHall := town()
+	noHall.Halls = nil
+	for name, c := range map[string]struct {
+		plan  plan.Plan
+		first flow.Msg
+	}{
+		"one hall": {town(), pick("information")}, "several": {city(), pick("(none)")}, "none": {noHall, press("next")},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := begin(t, flow.Config{Role: "hall"})
+			a.receivePlan(withUnit(c.plan))
+			a.tell(c.first, press("next"))
+			a.on("units")
+			a.tell(pick("gok"))
+			want := flow.Answers{Layout: "information", Unit: "gok", Paper: 80, Inches: 43}
+			a.wantAnswers(want)
+			a = begin(t, flow.Config{Role: "hall", Kept: a.kept[0]})
+			a.wantAnswers(want) // before any contact
+			a.receivePlan(withUnit(c.plan))
+			a.on("")
+		})
+	}
+}
+
+func TestInformationBesideTheQueue(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall"})
+	a.receivePlan(city())
+	a.tell(pick("(none)"), pick("mixed"), press("next"))
+	a.on("halls") // a queue needs one
+	a.tell(pick("annex"), press("next"))
+	a.wantAnswers(flow.Answers{Hall: "annex", Layout: "mixed", Paper: 80, Inches: 43})
+}
+
+func TestTheMachineFileMakesAnInformationScreen(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall", Said: flow.Answers{Layout: "information", Unit: "gok"}, Kept: usualHall("main")})
+	a.receivePlan(withUnit(city()))
+	a.wantAnswers(flow.Answers{Layout: "information", Unit: "gok", Paper: 80, Inches: 43})
+	a.tell(flow.Change{})
+	a.on("by-file")
+}
+
+func TestAQuestionGivesWayToAnEmergency(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall"})
+	a.receivePlan(city())
+	if a.tell(flow.GiveWay{On: true}); a.m.Asks() {
+		t.Error("the question covers the alert")
+	}
+	if a.tell(flow.GiveWay{}); !a.m.Asks() {
+		t.Error("the question is lost")
+	}
+}

@@ -1,0 +1,66 @@
+package flow
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"okienko/internal/status/feed"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// The office keeps a copy of each machine's answers, and gives it to a computer that replaces it.
+
+// record is what the office has of this machine's answers.
+type record struct {
+	kept  machines.Setup
+	taken bool // the office takes one: its level allows it, and this window is what the machine is for
+}
+
+func (m Model) recordIn(s *machines.State) record {
+	id := machines.ID(m.cfg.Machine)
+	entry, _ := s.Machine(id)
+	kept, _ := s.Setup(id)
+	return record{kept, s.Level >= queue.WayBackLevel && string(entry.Role) == m.cfg.Role}
+}
+
+// inherited returns the office's copy of the answers, if this machine has given none of its own.
+func (m Model) inherited() (a Answers, some bool) {
+	v := m.record.kept
+	if v.Machine == "" || !m.record.taken || m.begun || m.kept != (Answers{}) {
+		return a, false
+	}
+	a = Answers{
+		Kiosk: plan.KioskID(v.Kiosk), Printer: v.Printer,
+		Hall: plan.HallID(v.Hall), Desk: v.Desk, Unit: plan.UnitID(v.Unit),
+	}
+	if slices.Contains(papers, v.Paper) {
+		a.Paper = v.Paper
+	}
+	if slices.Contains(Layouts, v.Layout) {
+		a.Layout = v.Layout
+	}
+	if inches := float64(v.Diagonal) / 10; inches >= leastInches && inches <= mostInches {
+		a.Inches = inches
+	}
+	return m.cfg.Said.or(a).withDefaults(), true
+}
+
+// report adds the command that updates the office's copy to do, once for each change.
+func report(m Model, do []Intent) (Model, []Intent) {
+	a := m.used
+	v := machines.Setup{Machine: machines.ID(m.cfg.Machine), Kiosk: string(a.Kiosk), Printer: a.Printer, Paper: a.Paper}
+	if m.cfg.Role != "kiosk" {
+		v = machines.Setup{
+			Machine: v.Machine, Hall: string(a.Hall), Layout: cmp.Or(a.Layout, Layouts[0]), Desk: a.Desk, Unit: string(a.Unit),
+			Diagonal: int(math.Round(a.Inches * 10)),
+		}
+	}
+	if !m.begun || !m.contact.Current || !m.record.taken || v == m.record.kept || v == m.reported {
+		return m, do
+	}
+	m.reported = v
+	return m, append(do, feed.Send{Command: machines.ReportSetup{Setup: v}})
+}

@@ -1,0 +1,69 @@
+package flow_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// receiveSetup delivers an office with two halls and two kiosks, which has these set-ups.
+func (a *device) receiveSetup(role machines.Role, level int, setups ...machines.Setup) {
+	s := office.New()
+	s.Queue.Plan = plan.Plan{Revision: 1, Halls: []plan.Hall{{ID: "main"}, {ID: "upstairs"}}, Kiosks: []plan.Kiosk{{ID: "door"}, {ID: "side"}}}
+	s.Machines = machines.State{Level: level, Machines: []machines.Machine{{ID: "m-2", Role: role}}, Setups: setups}
+	a.tell(feed.News{State: s}, feed.Contact{Current: true})
+}
+
+func (a *device) reports() (list []machines.Setup) {
+	for _, i := range a.wish {
+		if send, is := i.(feed.Send); is {
+			list = append(list, send.Command.(machines.ReportSetup).Setup)
+		}
+	}
+	return list
+}
+
+func TestADisplayThatReplacesAnotherAsksNothing(t *testing.T) {
+	a := begin(t, flow.Config{Role: "hall"})
+	a.receiveSetup(machines.Hall, queue.WayBackLevel, machines.Setup{Machine: "m-2", Hall: "upstairs", Layout: "window", Diagonal: 215})
+	a.on("")
+	a.wantAnswers(flow.Answers{Hall: "upstairs", Layout: "window", Inches: 21.5, Paper: 80})
+	if len(a.kept) != 1 || len(a.reports()) > 0 {
+		t.Errorf("it keeps %v and reports %v", a.kept, a.reports())
+	}
+}
+
+func TestAKioskThatReplacesAnotherOnlyOffersATestTicket(t *testing.T) {
+	a := begin(t, flow.Config{Role: "kiosk"})
+	a.receiveSetup(machines.Kiosk, queue.WayBackLevel, machines.Setup{Machine: "m-2", Kiosk: "side", Printer: "tcp:printer", Paper: 58})
+	a.on("paper")
+	a.tell(page.Pressed{ID: "next"})
+	a.wantAnswers(flow.Answers{Kiosk: "side", Printer: "tcp:printer", Paper: 58, Layout: "hall", Inches: 43})
+}
+
+func TestAnswersAreReportedOnceTheOfficeTakesThem(t *testing.T) {
+	a := begin(t, flow.Config{Role: "kiosk", Kept: flow.Answers{Kiosk: "door", Printer: "tcp:printer"}})
+	a.receiveSetup(machines.Kiosk, queue.WayBackLevel-1)
+	a.receiveSetup(machines.Desk, queue.WayBackLevel)
+	if got := a.reports(); len(got) > 0 {
+		t.Fatalf("too early, or from a desk: %v", got)
+	}
+	a.receiveSetup(machines.Kiosk, queue.WayBackLevel)
+	a.receiveSetup(machines.Kiosk, queue.WayBackLevel)
+	if got, want := a.reports(), []machines.Setup{{Machine: "m-2", Kiosk: "door", Printer: "tcp:printer", Paper: 80}}; !slices.Equal(got, want) {
+		t.Errorf("it reports %v", got)
+	}
+	if a.tell(feed.Answered{Lost: true}); len(a.reports()) != 2 {
+		t.Errorf("after the report was lost, it has sent %v", a.reports())
+	}
+	if a.tell(feed.Answered{}); len(a.reports()) != 2 {
+		t.Errorf("after an answer, it has sent %v", a.reports())
+	}
+}

@@ -1,0 +1,31 @@
+package flow_test
+
+import (
+	"reflect"
+	"testing"
+
+	"okienko/internal/window/devicesetup/flow"
+)
+
+func TestTheMonitorIsChosenWhereThereIsAChoice(t *testing.T) {
+	for _, c := range []struct {
+		monitors int
+		fixed    bool
+		want     []flow.Intent
+	}{
+		{1, false, nil}, {2, true, nil},
+		{3, false, []flow.Intent{flow.UseMonitor{Number: 2}, flow.UseMonitor{Number: 3}, flow.UseMonitor{Number: 1}}},
+	} {
+		a := begin(t, flow.Config{Role: "hall", FixedMonitor: c.fixed})
+		a.receivePlan(town())
+		a.tell(flow.Monitors{Count: c.monitors}, flow.Change{})
+		for range 3 {
+			if _, offered := a.m.Page().Item("monitor"); offered {
+				a.tell(press("monitor"))
+			}
+		}
+		if !reflect.DeepEqual(a.wish, c.want) {
+			t.Errorf("%d monitors, fixed %t: %v", c.monitors, c.fixed, a.wish)
+		}
+	}
+}

@@ -1,0 +1,131 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// The list, the field and the buttons of the page for the printer.
+const (
+	printersID = "printers"
+	addressID  = "address"
+	searchID   = "search"
+	keyID      = "key_" // ID prefix of on-screen keys
+	eraseKey   = "erase"
+)
+
+// searchKey repeats the search, like reload in a browser.
+const searchKey = "F5"
+
+// askPrinter opens the printer page and looks for attached printers. The network is searched only
+// on request.
+func (m Model) askPrinter() (Model, []Intent) {
+	m.found, m.searching, m.test = nil, false, test{}
+	return m.turn(printers), []Intent{FindPrinters{}}
+}
+
+// keys returns on-screen keys for some characters, and one that erases.
+func keys(characters string) page.Block {
+	b := page.Block{Kind: page.Actions, ID: "keys"}
+	for _, r := range characters {
+		b.Items = append(b.Items, page.Button(keyID+string(r), phrase.Words(string(r)), ""))
+	}
+	b.Items = append(b.Items, page.Button(keyID+eraseKey, phrase.T("welcome.do_erase"), "arrow-left"))
+	return b
+}
+
+func (m Model) printers() page.Page {
+	next := onward("welcome.do_next", "arrow-right")
+	next.Off = m.address() == ""
+	search := page.Button(searchID, phrase.T("settings.do_search"), "repeat")
+	search.Value, search.Off = searchKey, m.searching
+	p := page.Page{
+		Focus: printersID, Share: 0.56,
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("settings.which_printer")},
+			{Kind: page.List, ID: printersID, Whole: true, Rows: m.printerRows()},
+		},
+		Right: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("settings.or_address")},
+			{Kind: page.Field, ID: addressID, Text: phrase.T("settings.field_address"), Value: m.fields[addressID]}, keys("1234567890."),
+		},
+		Buttons: m.buttons(search, next),
+	}
+	if m.searching {
+		p.Left = append(p.Left, page.Block{Kind: page.Body, Text: phrase.T("welcome.listening")})
+	}
+	return p
+}
+
+func (m Model) printerRows() []page.Row {
+	var rows []page.Row
+	for _, p := range m.found {
+		r := page.Row{ID: p.Config, Glyph: "printer", Text: phrase.Words(p.Name), Detail: phrase.T("settings.by_cable"), On: p.Config == m.draft.Printer}
+		if p.inNetwork() {
+			r.Detail = phrase.T("settings.by_network")
+		}
+		if p.Locked {
+			r.Detail, r.Off = phrase.T("settings.locked"), true
+		}
+		rows = append(rows, r)
+	}
+	none := page.Row{
+		ID: NoPrinter, Glyph: "printer-off", Text: phrase.T("settings.no_printer"), Detail: phrase.T("settings.no_printer_detail"),
+		On: m.draft.Printer == NoPrinter,
+	}
+	return append(rows, none)
+}
+
+// foundPrinters lists what was found so far, and says when a search has found nothing.
+func (m Model) foundPrinters(p Printers) Model {
+	if m.searching && !p.More && !slices.ContainsFunc(p.Found, Printer.inNetwork) {
+		m = m.say("settings.line_nothing")
+	}
+	m.found, m.searching = p.Found, p.More
+	return m
+}
+
+func (p Printer) inNetwork() bool { return strings.HasPrefix(p.Config, "tcp:") }
+
+func (m Model) address() string { return strings.TrimSpace(m.fields[addressID]) }
+
+func (m Model) pickPrinter(row string) (Model, []Intent) {
+	if m.draft.Printer = row; row == NoPrinter {
+		return m.finishKiosk()
+	}
+	m.test = test{}
+	return m.turn(paper), nil
+}
+
+func (m Model) printersDo(id string) (Model, []Intent) {
+	key, struck := strings.CutPrefix(id, keyID)
+	switch {
+	case struck:
+		return m.typeKey(addressID, key), nil
+	case id == searchID && m.searching:
+		return m, nil
+	case id == searchID:
+		m.searching, m.line = true, page.Line{}
+		return m, []Intent{FindPrinters{Network: true}}
+	case id != nextID:
+		return m, nil
+	case m.address() == "" || strings.ContainsAny(m.address(), " ,/"):
+		return m.say("settings.line_address"), nil
+	}
+	return m.pickPrinter("tcp:" + m.address())
+}
+
+// typeKey applies an on-screen key to a field; a kiosk has no keyboard.
+func (m Model) typeKey(field, key string) Model {
+	text := []rune(m.fields[field])
+	switch {
+	case key != eraseKey:
+		text = append(text, []rune(key)...)
+	case len(text) > 0:
+		text = text[:len(text)-1]
+	}
+	return m.write(page.Typed{ID: field, Text: string(text)})
+}

@@ -1,0 +1,55 @@
+package flow_test
+
+import (
+	"slices"
+	"testing"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/devicesetup/flow"
+)
+
+// atTheStaffPIN returns a new kiosk whose printer has been chosen.
+func atTheStaffPIN(t *testing.T) *device {
+	t.Helper()
+	a := begin(t, flow.Config{Role: "kiosk", NeedsPIN: true})
+	a.receivePlan(town())
+	a.tell(pick("usb:/dev/usb/lp0"), press("next"))
+	a.on("staff-pin")
+	return a
+}
+
+func (a *device) keepsPIN() bool {
+	return slices.ContainsFunc(a.wish, func(i flow.Intent) bool { _, is := i.(flow.KeepPIN); return is })
+}
+
+func TestTheSetUpOfAKioskEndsWithItsStaffPIN(t *testing.T) {
+	a := atTheStaffPIN(t)
+	for digits, want := range map[string]string{"4815": "settings.line_pin_digits", "48152x": "settings.line_pin_digits", "123456": "service.pin_easy"} {
+		if a.tell(page.Typed{ID: "pin", Text: digits}, press("next")); a.m.Page().Line.Text.Key != want {
+			t.Errorf("%s: %+v", digits, a.m.Page().Line)
+		}
+	}
+	a.tell(page.Typed{ID: "pin", Text: "481527"}, press("next"), page.Typed{ID: "pin", Text: "481528"}, press("next"))
+	if a.on("staff-pin"); a.keepsPIN() {
+		t.Error("a PIN that was not repeated is kept")
+	}
+	for range 2 {
+		for _, digit := range "481527" {
+			a.tell(press("key_" + string(digit)))
+		}
+		a.tell(press("next"))
+	}
+	if a.on(""); !slices.Contains(a.wish, flow.Intent(flow.KeepPIN{Digits: "481527"})) {
+		t.Errorf("it asks for %+v", a.wish)
+	}
+}
+
+func TestQuestionsThatAreOpenedLaterSetNoStaffPIN(t *testing.T) {
+	a := atTheStaffPIN(t)
+	a.tell(press("later"))
+	a.on("")
+	a.tell(flow.Change{}, pick(flow.NoPrinter))
+	if a.on(""); a.keepsPIN() {
+		t.Errorf("it asks for %+v", a.wish)
+	}
+}

@@ -1,0 +1,56 @@
+package flow
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// Pages that need no input and advance automatically.
+
+func (m Model) connecting() page.Page {
+	p := page.Page{Left: []page.Block{
+		{Kind: page.Lead, Text: phrase.T("welcome.joining")},
+		{Kind: page.Body, Text: phrase.T("welcome.joining_wait")},
+	}}
+	if m.contact.Trouble.Hinders() {
+		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("trouble." + string(m.contact.Trouble))})
+	}
+	return p
+}
+
+func (m Model) forming() page.Page {
+	return page.Page{Left: []page.Block{
+		{Kind: page.Lead, Text: phrase.T("settings.forming")},
+		{Kind: page.Body, Text: phrase.T("settings.forming_where")},
+		{Kind: page.Quiet, Text: phrase.T("settings.by_itself")},
+	}}
+}
+
+func (m Model) hallless() page.Page {
+	p := page.Page{Left: []page.Block{
+		{Kind: page.Lead, Text: phrase.T("settings.no_hall")},
+		{Kind: page.Body, Text: phrase.T("settings.no_hall_where")},
+		{Kind: page.Quiet, Text: phrase.T("settings.by_itself")},
+	}}
+	if m.cfg.Said.Layout == "" {
+		p.Buttons = append(p.Buttons, onward("settings.layout."+information, layoutGlyphs[information]))
+	}
+	return p
+}
+
+func (m Model) halllessDoes(id string) (Model, []Intent) {
+	if id != nextID {
+		return m, nil
+	}
+	return m.withoutHall()
+}
+
+// byFile says why there is nothing to choose.
+func (m Model) byFile() page.Page {
+	return page.Page{
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("settings.by_file")}, {Kind: page.Body, Text: phrase.T("settings.by_file_how")},
+		},
+		Buttons: m.buttons(),
+	}
+}

@@ -1,0 +1,158 @@
+package view_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/devicesetup/flow"
+	"okienko/internal/window/pagetest"
+	"okienko/office"
+	"okienko/office/plan"
+	"okienko/test/golden"
+	"okienko/widgets"
+)
+
+func n(pl, en, uk string) plan.Names { return plan.Names{PL: pl, EN: en, UK: uk} }
+
+// city is an office in two buildings.
+var city = plan.Plan{
+	Revision: 1, Name: n("Urząd Gminy Lesznowola", "Lesznowola Commune Office", "Адміністрація гміни Лешноволя"),
+	Sites: []plan.Site{
+		{ID: "main", Name: n("Urząd Gminy, ul. Gminna 60", "Commune Office, 60 Gminna St.", "Адміністрація гміни, вул. Ґмінна 60")},
+		{ID: "annex", Name: n("Filia Mysiadło", "Mysiadło branch", "Філія Мисядло")},
+	},
+	Departments: []plan.Department{{ID: "c", Name: n("Referat Spraw Obywatelskich", "Citizens’ Affairs", "Відділ у справах громадян")}},
+	Desks:       []plan.Desk{{ID: "d1", Number: 1, Department: "c"}, {ID: "d2", Number: 2, Department: "c"}, {ID: "d12", Number: 12, Department: "c"}},
+	Halls: []plan.Hall{
+		{ID: "main", Site: "main", Name: n("Główna poczekalnia", "Main waiting hall", "Головний зал очікування")},
+		{ID: "up", Site: "main", Name: n("Poczekalnia na pierwszym piętrze", "First floor waiting hall", "Зал очікування на другому поверсі")},
+		{ID: "annex", Site: "annex", Name: n("Poczekalnia", "Waiting hall", "Зал очікування")},
+	},
+	Kiosks: []plan.Kiosk{
+		{ID: "entrance", Site: "main", Name: n("Biletomat przy wejściu", "Ticket kiosk at the entrance", "Талонний термінал біля входу")},
+		{ID: "annex", Site: "annex", Name: n("Biletomat w filii", "Ticket kiosk of the branch", "Талонний термінал філії")},
+	},
+}
+
+func planUpdate(p plan.Plan) flow.Msg {
+	s := office.New()
+	s.Queue.Plan = p
+	return feed.News{State: s}
+}
+
+func pick(row string) flow.Msg       { return page.Picked{Row: row} }
+func press(id string) flow.Msg       { return page.Pressed{ID: id} }
+func write(id, text string) flow.Msg { return page.Typed{ID: id, Text: text} }
+
+// window returns a window connected to an office, after msgs.
+func window(role string, msgs ...flow.Msg) flow.Model {
+	return updated(flow.New(flow.Config{Role: role, Version: "0.3.540 (9beb424, 2026-11-20)", Languages: pagetest.Languages}), append([]flow.Msg{flow.Begin{}, feed.Contact{Current: true}}, msgs...)...)
+}
+
+func updated(m flow.Model, msgs ...flow.Msg) flow.Model {
+	for _, msg := range msgs {
+		m, _ = flow.Update(m, msg)
+	}
+	return m
+}
+
+var found = flow.Printers{Found: []flow.Printer{
+	{Config: "usb:/dev/usb/lp0", Name: "EPSON TM-T20III"}, {Config: "usb:/dev/usb/lp1", Name: "Star TSP143", Locked: true},
+	{Config: "tcp:192.168.10.40:9100", Name: "192.168.10.40"},
+}}
+
+func kiosk(msgs ...flow.Msg) flow.Model {
+	return window("kiosk", append([]flow.Msg{planUpdate(city), pick("entrance")}, msgs...)...)
+}
+
+func hall(msgs ...flow.Msg) flow.Model {
+	return window("hall", append([]flow.Msg{planUpdate(city)}, msgs...)...)
+}
+
+func scenes() map[string]flow.Model {
+	searching := found
+	searching.More = true
+	onPaper := func(msgs ...flow.Msg) flow.Model {
+		return kiosk(append([]flow.Msg{found, pick("usb:/dev/usb/lp0")}, msgs...)...)
+	}
+	withUnits := city
+	withUnits.Units = []plan.Unit{
+		{ID: "gok", Name: n("Gminny Ośrodek Kultury", "Culture Centre", "Центр культури")},
+		{ID: "cs", Site: "annex", Name: n("Centrum Sportu", "Sports Centre", "Спортивний центр")},
+	}
+	noHall := city
+	noHall.Halls = nil
+	byFile := flow.New(flow.Config{Role: "hall", Languages: pagetest.Languages, Said: flow.Answers{Hall: "main", Layout: "hall"}})
+	withoutPIN := flow.New(flow.Config{Role: "kiosk", Languages: pagetest.Languages, NeedsPIN: true})
+	return map[string]flow.Model{
+		"staff-pin":        updated(withoutPIN, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), pick("entrance"), pick("none"), write("pin", "48")),
+		"connecting":       window("hall"),
+		"trouble":          window("kiosk", feed.Contact{Trouble: feed.PortTaken}),
+		"forming":          window("hall", planUpdate(plan.Plan{})),
+		"no-hall":          window("hall", planUpdate(noHall)),
+		"by-file":          updated(byFile, flow.Begin{}, feed.Contact{Current: true}, planUpdate(city), flow.Change{}),
+		"kiosks":           window("kiosk", planUpdate(city)),
+		"printers-none":    kiosk(),
+		"printers":         kiosk(searching, write("address", "192.168.1.4")),
+		"printers-nothing": kiosk(press("search"), flow.Printers{}),
+		"printers-again":   kiosk(pick("none"), flow.Change{}, write("address", "a b"), press("next")),
+		"paper":            onPaper(flow.Monitors{Count: 2}),
+		"paper-done":       onPaper(press("test"), flow.Tested{Condition: "ok"}),
+		"paper-failed":     onPaper(press("test"), flow.Tested{Condition: "no-answer"}),
+		"units":            window("hall", planUpdate(withUnits), pick("(none)"), press("next")),
+		"halls":            hall(),
+		"showing":          hall(pick("main"), flow.Monitors{Count: 2}),
+		"showing-inches":   hall(pick("main"), pick("window"), write("inches", "big"), press("next")),
+		"desks":            hall(pick("main"), pick("desk"), press("next")),
+	}
+}
+
+func inLanguage(m flow.Model, lang string) flow.Model {
+	for m.Page().Lang != lang {
+		m = updated(m, press(page.LanguageID))
+	}
+	return m
+}
+
+func TestPictures(t *testing.T) {
+	for name, m := range scenes() {
+		w := pagetest.Open(t, widgets.Day, 1100, 720)
+		for _, lang := range pagetest.Languages {
+			w.Show(inLanguage(m, lang).Page())
+			golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
+		}
+		w = pagetest.Open(t, widgets.Contrast, 1100, 720)
+		w.Show(updated(m, press(page.ContrastID)).Page())
+		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+	}
+}
+
+// Pages fit the minimum window size and portrait panels.
+func TestPagesFit(t *testing.T) {
+	for name, m := range scenes() {
+		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}, {Width: 720, Height: 1280}} {
+			w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
+			for _, lang := range pagetest.Languages {
+				w.Check(t, name+" "+lang, inLanguage(m, lang).Page())
+			}
+		}
+	}
+}
+
+func TestANarrowKioskShowsTheExampleOfAnAddress(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 720, 1280)
+	if w.Show(scenes()["printers-none"].Page()); !w.Reads("Adres drukarki, na przykład 192.168.1.40") {
+		t.Error("the label is cut")
+	}
+	golden.Screen(t, "printers-narrow", w.Canvas, w.Picture)
+}
+
+// TestUpright compares the fullest page on a portrait kiosk with its golden file.
+func TestUpright(t *testing.T) {
+	w := pagetest.Open(t, widgets.Day, 1080, 1920)
+	w.Show(scenes()["printers"].Page())
+	golden.Screen(t, "printers-upright", w.Canvas, w.Picture)
+}

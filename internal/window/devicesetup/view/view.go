@@ -1,0 +1,8 @@
+// Package view draws the set-up questions of a kiosk or display using package page/view. Its tests
+// check the layout of each page.
+package view
+
+import "okienko/internal/window/page/view"
+
+// New returns the view, which passes user input to send.
+func New(send func(any)) *view.View { return view.New(send) }

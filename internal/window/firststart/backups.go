@@ -1,0 +1,248 @@
+package firststart
+
+import (
+	"context"
+	"errors"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/backup"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/firststart/flow"
+	"okienko/office"
+	"okienko/office/plan"
+)
+
+// backupFolders returns the folders to search for backups: this machine's backup folders, the
+// user's folders and removable drives.
+func (s *start) backupFolders() []string {
+	folders := []string{s.machine.Backup}
+	for _, data := range joining.WithAsides(s.machine.Data) {
+		folders = append(folders, filepath.Join(data, "backups"))
+	}
+	if home, err := os.UserHomeDir(); err == nil {
+		folders = append(folders, home)
+		for _, name := range []string{"Documents", "Dokumenty", "Документи", "Desktop", "Pulpit", "Downloads", "Pobrane"} {
+			folders = append(folders, filepath.Join(home, name))
+		}
+	}
+	for drive := 'D'; drive <= 'Z'; drive++ {
+		folders = append(folders, string(drive)+`:\`)
+	}
+	return appshell.WithDrives(folders...)
+}
+
+// findBackups lists the file or the backups in the folder named by in, or those in the default
+// folders if in is empty.
+func (s *start) findBackups(ctx context.Context, in string) flow.BackupsFound {
+	found := flow.BackupsFound{In: in}
+	folders := s.backupFolders()
+	if in != "" {
+		in = appshell.TypedPath(in)
+		info, err := os.Stat(in)
+		switch {
+		case err != nil:
+			return found
+		case !info.IsDir():
+			found.File, found.Files = true, []flow.Backup{{Path: in}}
+			return found
+		}
+		folders = []string{in}
+	}
+	seen := make(map[string]bool)
+	for _, folder := range folders {
+		list, _ := backup.In(folder) // unreadable folders are skipped
+		for _, b := range list {
+			if !seen[b.Path] {
+				seen[b.Path] = true
+				found.Files = append(found.Files, flow.Backup{
+					Path: b.Path, Name: filepath.Base(b.Path), Folder: folder, Made: b.Made.Time().Local(),
+				})
+			}
+		}
+	}
+	for _, folder := range folders {
+		for _, b := range copies(folder) {
+			if !seen[b.Path] {
+				seen[b.Path] = true
+				found.Files = append(found.Files, b)
+			}
+		}
+	}
+	if in == "" {
+		for _, b := range s.serviceBackups(ctx) {
+			if !seen[b.Path] {
+				seen[b.Path] = true
+				found.Files = append(found.Files, b)
+			}
+		}
+	}
+	slices.SortStableFunc(found.Files, func(a, b flow.Backup) int { return b.Made.Compare(a.Made) })
+	found.Files = found.Files[:min(len(found.Files), mostBackups)]
+	return found
+}
+
+// copies returns a folder's backups regardless of their names, such as a file manager's "… —
+// kopia.backup".
+func copies(folder string) (all []flow.Backup) {
+	entries, _ := os.ReadDir(folder)
+	for _, e := range entries {
+		path := filepath.Join(folder, e.Name())
+		info, err := e.Info()
+		if err != nil || !e.Type().IsRegular() || strings.HasPrefix(e.Name(), ".") || !strings.EqualFold(filepath.Ext(path), ".backup") || !hasAgeHeader(path) {
+			continue
+		}
+		all = append(all, flow.Backup{Path: path, Name: e.Name(), Folder: folder, Made: madeAt(e.Name(), info.ModTime())})
+	}
+	return all
+}
+
+var stampInName = regexp.MustCompile(`\d{8}T\d{6}Z`)
+
+// madeAt returns when a backup was made. It prefers the time in the name, since copying may change
+// the modification time.
+func madeAt(name string, modified time.Time) time.Time {
+	if at, err := time.Parse("20060102T150405Z", stampInName.FindString(name)); err == nil {
+		return at.Local()
+	}
+	return modified
+}
+
+// hasAgeHeader reports whether a file starts with the age header, as every backup does.
+func hasAgeHeader(path string) bool {
+	const begins = "age-encryption.org/"
+	f, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	head := make([]byte, len(begins))
+	_, err = io.ReadFull(f, head)
+	return err == nil && string(head) == begins
+}
+
+// mostBackups is the maximum number of backups listed.
+const mostBackups = 50
+
+// openBackup verifies a whole backup, like "okienko-member backup -check", and sends the flow a
+// summary.
+func (s *start) openBackup(ctx context.Context, o flow.OpenBackup) {
+	h, state, why := s.readBackup(ctx, o)
+	var summary flow.BackupSummary
+	if why == "" {
+		summary = holds(o.Path, h, state)
+		if s.onlyServiceReads(o.Path) {
+			summary.MediaLacks = 0 // they cannot be counted from here
+		}
+		found, _ := cluster.FindRemains(ctx, nil, &state.Machines, true) // the restore looks again, and reports any error
+		summary.Remains, summary.Silent = against(found, h), found.Silent(&state.Machines)
+		summary.Remains.Newest = summary.Remains.Newest.In(summary.Made.Location())
+	}
+	switch {
+	case ctx.Err() != nil:
+	case why != "":
+		s.loop.Send(flow.Failed{Why: why})
+	default:
+		s.loop.Send(summary)
+	}
+}
+
+// against describes the remains of an office, if they outweigh its backup.
+func against(found cluster.Remains, h backup.Header) (r flow.Remains) {
+	if !found.Outweigh(h.Made) {
+		return r
+	}
+	for _, one := range found {
+		r.Addresses = append(r.Addresses, one.Address)
+	}
+	if r.Works = found.Works(); found.Newest() > 0 {
+		r.Newest = found.Newest().Time().Local()
+	}
+	return r
+}
+
+// readBackup decrypts and reads a backup, reporting progress. On failure, why is a catalogue key.
+func (s *start) readBackup(ctx context.Context, o flow.OpenBackup) (h backup.Header, state *office.State, why string) {
+	secret, _, err := joining.ParseRecoveryKey(o.Key)
+	if err != nil {
+		return h, nil, appshell.WrongKey(err)
+	}
+	in, done, err := s.openFile(ctx, o.Path)
+	if err != nil {
+		return h, nil, "welcome.backup_unreadable"
+	}
+	defer done()
+	watched := backup.Watched(in, func(percent int) error {
+		s.loop.Send(flow.Progress{Percent: percent})
+		return ctx.Err()
+	})
+	h, state, err = backup.Read(watched, secret, nil)
+	switch {
+	case err == nil:
+		return h, state, ""
+	case errors.Is(err, backup.ErrKey):
+		return h, nil, "welcome.backup_key"
+	case errors.Is(err, backup.ErrDamaged), errors.Is(err, backup.ErrUnknown):
+		return h, nil, "welcome.backup_damaged"
+	}
+	return h, nil, "welcome.backup_unreadable"
+}
+
+// holds summarises a backup.
+func holds(path string, h backup.Header, s *office.State) flow.BackupSummary {
+	names := s.Queue.Plan.Name
+	if names == (plan.Names{}) {
+		names.PL = h.Office
+	}
+	made := h.Made.Time().Local()
+	if zone, err := time.LoadLocation(s.Queue.Plan.Zone); err == nil && s.Queue.Plan.Zone != "" {
+		made = made.In(zone)
+	}
+	return flow.BackupSummary{
+		Office: map[string]string{"pl": names.PL, "en": names.EN, "uk": names.UK},
+		Made:   made, By: h.MachineName(s), Tickets: len(s.Queue.Tickets), Days: len(h.Days), Lacks: h.Lacks,
+		MediaLacks: backup.MediaLacking(filepath.Dir(path), h), Secrets: len(s.Bookings.Keys()) > 0,
+		NoPINs: !s.People.Guarded(&s.Queue.Plan),
+	}
+}
+
+// restore restores the office on this machine.
+func (s *start) restore(ctx context.Context, r flow.Restore) {
+	files := accounts.Files{accounts.BackupFile: r.Path}
+	order := accounts.Order{Do: accounts.Restore, Key: r.Key, Name: r.Machine, Anyway: r.Anyway, SetAside: s.running || r.SetAside}
+	if s.onlyServiceReads(r.Path) {
+		order.Backup, files = r.Path, nil
+	} else if _, serves := s.service(); serves {
+		maps.Copy(files, backup.MediaFor(r.Path, r.Key))
+	}
+	why := s.order(ctx, order, files, func(line string) {
+		if percent, ok := progress(line); ok {
+			s.loop.Send(flow.Progress{Percent: percent})
+		}
+	})
+	switch {
+	case ctx.Err() != nil:
+	case why != "":
+		s.loop.Send(flow.Failed{Why: why})
+	default:
+		s.placeRestored()
+		s.loop.Send(flow.Restored{})
+	}
+}
+
+// progress parses a progress line from the member program.
+func progress(line string) (percent int, ok bool) {
+	_, said, found := strings.Cut(line, "Read: ")
+	n, err := strconv.Atoi(strings.TrimSuffix(said, " %"))
+	return n, found && err == nil
+}

@@ -1,0 +1,249 @@
+package firststart
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"sync"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/cluster/joining"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/identity"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/watchdog"
+	"okienko/internal/sys/version"
+	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/repaint"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/window/apploop"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/firststart/flow"
+	"okienko/internal/window/firststart/view"
+	"okienko/internal/window/keysheet"
+	"okienko/office/machines"
+	"okienko/widgets"
+)
+
+// start runs the first-start window and executes its intents.
+type start struct {
+	app     fyne.App
+	role    machines.Role
+	file    string // the machine file
+	machine config.Machine
+	loop    *apploop.Loop[flow.Model, flow.Msg, flow.Intent]
+	begun   bool // restart the program when the window closes
+	running bool // the pages cover a program that has lost its office
+	orders  sync.WaitGroup
+
+	founding, paper string // the name of the office that waits at the service, and its recovery key
+
+	mu  sync.Mutex // guards end
+	end context.CancelFunc
+}
+
+// Begin shows the first start if the machine belongs to no office, and reports whether it did; if
+// so, the caller should exit. When the user completes it, the program restarts as part of the
+// office.
+func Begin(a fyne.App, args []string, role machines.Role) bool {
+	if err := finishJoining(args); err != nil {
+		fmt.Fprintln(os.Stderr, "the old data is not set aside yet; close the other windows and start again:", err)
+	}
+	file, machine, newcomer := appshell.Newcomer(args, role) // or a stopped copy
+	if !newcomer {
+		return false
+	}
+	s := &start{app: a, role: role, file: file, machine: machine, end: func() {}}
+	s.run()
+	if s.begun {
+		again()
+	}
+	return true
+}
+
+// RestartIfDue starts the program anew if the shell asks for it. The caller must exit if it returns.
+func RestartIfDue(s *appshell.Shell) {
+	if s.MustRestart() {
+		again()
+	}
+}
+
+// again starts the program anew, or leaves that to its watchdog.
+func again() {
+	if watchdog.Watched() {
+		watchdog.Tell(watchdog.Again)
+		return
+	}
+	replaceProcess()
+}
+
+// Explain logs and shows why the program cannot start, then exits. If the cause is an inaccessible file,
+// the program restarts once the file can be opened, since the machine may be unattended.
+func Explain(a fyne.App, args []string, role machines.Role, err error) {
+	appshell.LogFailure(args, string(role), err)
+	fmt.Fprintln(os.Stderr, err)
+	if appshell.Explain(a, err) {
+		again()
+		os.Exit(0)
+	}
+	os.Exit(1)
+}
+
+// heardEvery is how often the list of discovered offices is polled.
+const heardEvery = time.Second
+
+func (s *start) run() {
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	s.app.Settings().SetTheme(widgets.NewTheme(widgets.Day))
+	w := appshell.NewWindow(s.app, s.role, s.machine.Language)
+	v := view.New(func(m any) { s.loop.Send(m) })
+	contrast := false
+	s.loop = apploop.New(flow.New(s.settings()), flow.Update, func(m flow.Model) {
+		p := m.Page()
+		if p.Contrast != contrast {
+			contrast = p.Contrast
+			s.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
+		}
+		v.Show(p)
+		appshell.Retitle(w, s.role, p.Lang, "")
+	})
+	s.loop.Read(func(m flow.Model) { v.Show(m.Page()) })
+	repaint.SetContent(w, v.Content())
+	v.Attach(w.Canvas())
+	go s.loop.Paint(ctx)
+	go s.loop.Dispatch(ctx, s.carry)
+	go s.listen(ctx)
+	go s.loop.Tick(ctx, heardEvery, s.checkMembership)
+	go s.loop.Tick(ctx, heardEvery, s.checkAnswers)
+	go appshell.Heartbeat(ctx, w, s.loop.Ping)
+	appshell.EndWith(s.app, w, nil, cancel)
+	w.SetFullScreen(wholeScreen())
+	w.Resize(fyne.NewSize(1100, 720))
+	w.ShowAndRun()
+	cancel()
+	s.cancel()
+	s.orders.Wait()
+}
+
+// checkMembership notices that the machine has joined by an answer file, or under another account.
+func (s *start) checkMembership() flow.Msg {
+	_ = accounts.Of(s.file).Follow(s.machine) // an order, or the next start, reports it
+	return flow.MembershipChecked{Belongs: identity.Belongs(s.machine) && !appshell.CopyIsStopped(s.machine)}
+}
+
+// checkAnswers reads what the service says about the answer file.
+func (s *start) checkAnswers() flow.Msg {
+	mistakes := machinefile.AnswersFailure(s.machine.Data).Read()
+	if o, some := accounts.Of(s.file).Offer(); some {
+		mistakes = o.Answers
+	}
+	if len(mistakes) == 0 {
+		return flow.AnswersChecked{}
+	}
+	return flow.AnswersChecked{File: mistakes[0].File, First: badFile(mistakes).Details[0]}
+}
+
+// wholeScreen reports whether the program will run full screen. If so, the first start does too,
+// because the screen's shape may differ from a window's.
+func wholeScreen() bool {
+	windowed := flag.Lookup("windowed")
+	return windowed != nil && windowed.Value.String() == "false"
+}
+
+func (s *start) settings() flow.Config {
+	c := flow.Config{Role: string(s.role), Chance: rand.IntN(1 << 20), Belongs: joining.Belongs(s.machine.Data), LongDate: i18n.LongDate, Version: version.Text()}
+	c.Removed, c.Stopped = joining.Folder(s.machine.Identity).Removed(), appshell.CopyIsStopped(s.machine)
+	if service, serves := s.service(); serves {
+		o, _ := service.Offer()
+		c.Belongs, c.Removed = c.Belongs || o.Holds, c.Removed || o.Removed
+	}
+	c.Machine, _ = os.Hostname()
+	if c.MayFound() {
+		c.Office, c.Key = s.unfinished()
+	}
+	c.Languages = s.languages()
+	return c
+}
+
+func (s *start) languages() (codes []string) {
+	for _, l := range i18n.LanguagesFrom(s.machine.Language) {
+		codes = append(codes, l.Code)
+	}
+	return codes
+}
+
+// listen sends the flow the offices discovered on the network. If discovery does not work, the
+// user can still type an address.
+func (s *start) listen(ctx context.Context) {
+	l, _ := joining.Listen(nil) // never fails
+	defer l.Close()
+	s.loop.Tick(ctx, heardEvery, func() flow.Msg {
+		var h flow.Discovered
+		for _, o := range l.Offices() {
+			h.Offices = append(h.Offices, flow.Office{ID: o.Office, Name: o.Name, Addresses: o.Addresses})
+		}
+		return h
+	})
+}
+
+// carry does what the flow asks for.
+func (s *start) carry(i flow.Intent) {
+	switch i := i.(type) {
+	case flow.Join:
+		join := s.join
+		if appshell.CopyIsStopped(s.machine) {
+			join = s.joinFromCopy
+		}
+		s.runTask(func(ctx context.Context) { join(ctx, i) })
+	case flow.ResumeCopy:
+		s.resumeCopy()
+	case flow.Admit:
+		s.runTask(func(ctx context.Context) { s.admit(ctx, i) })
+	case flow.Found:
+		s.runTask(func(ctx context.Context) { s.found(ctx, i) })
+	case flow.FindBackups:
+		s.runTask(func(ctx context.Context) { s.loop.Send(s.findBackups(ctx, i.In)) })
+	case flow.OpenBackup:
+		s.runTask(func(ctx context.Context) { s.openBackup(ctx, i) })
+	case flow.Restore:
+		s.runTask(func(ctx context.Context) { s.restore(ctx, i) })
+	case flow.Cancel:
+		s.cancel()
+	case flow.Finish:
+		s.runTask(func(context.Context) { s.loop.Send(s.finish()) })
+	case keypaper.Save:
+		s.loop.Send(keysheet.Save(i, time.Now()))
+	case keypaper.Open:
+		if appshell.OpenFile(s.app, i.Path) != nil {
+			s.loop.Send(keypaper.Saved(i)) // shows the path instead
+		}
+	case flow.Start:
+		if err := handOverLook(s.machine.Data, s.role, i); err != nil {
+			fmt.Fprintln(os.Stderr, "the chosen language and contrast are not kept:", err)
+		}
+		s.begun = true
+		fyne.Do(s.app.Quit)
+	}
+}
+
+// runTask runs do in the background, cancelling the previous task.
+func (s *start) runTask(do func(context.Context)) {
+	ctx, cancel := context.WithCancel(context.Background())
+	s.mu.Lock()
+	s.end()
+	s.end = cancel
+	s.mu.Unlock()
+	s.orders.Go(func() { do(ctx) })
+}
+
+func (s *start) cancel() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.end()
+}

@@ -1,0 +1,223 @@
+package flow
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// With the recovery key, a computer becomes a manager's of a running office without an invitation.
+
+// Admit asks for that.
+type Admit struct {
+	Key       string
+	Machine   string   // this machine's name
+	Addresses []string // to dial
+	Rescue    bool     // the voters that do not answer are gone for good
+	SetAside  bool
+}
+
+// Admitted reports that Admit succeeded.
+type Admitted struct {
+	Name  string
+	Lacks []string // what the key could not bring back; the catalogue has "bykey.lacks." and each
+}
+
+// StandsStill reports that the key is right, but too few voters answer. Nothing has changed.
+type StandsStill struct {
+	Silent []string  // their names; none if all answer, and still elect no leader
+	Newest time.Time // of the best remaining copy
+}
+
+// Upgrading reports that the key is right, but the office is at a level that admits nobody by it.
+type Upgrading struct {
+	Older []string // names of the computers to upgrade; none if only a majority is missing
+}
+
+// admission is the state of these pages.
+type admission struct {
+	stands StandsStill
+	older  []string
+	done   bool
+	lacks  []string
+}
+
+// The row of the first page, and the button that rescues the office.
+const (
+	keyRow    = "by_key"
+	withoutID = "without"
+)
+
+// The pages.
+const (
+	keying    place = "by-key"
+	admitting place = "admitting"
+	standing  place = "stands-still"
+	upgrading place = "upgrading"
+)
+
+func byKeyRow() page.Row {
+	return page.Row{ID: keyRow, Glyph: "key", Text: phrase.T("bykey.way"), Detail: phrase.T("bykey.way_detail")}
+}
+
+func (m Model) keying() page.Page {
+	return page.Page{
+		Title: phrase.T("bykey.title"), Share: 0.56,
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("rescue.key_lead")},
+			{Kind: page.Body, Text: phrase.T("rescue.key_where")},
+			{Kind: page.Field, ID: secretID, Text: phrase.T("rescue.field_key"), Value: m.fields[secretID]},
+			{Kind: page.Field, ID: machineID, Text: phrase.T("welcome.field_machine"), Value: m.fields[machineID]},
+			{Kind: page.Field, ID: addressID, Text: phrase.T("welcome.field_address"), Value: m.fields[addressID]},
+		},
+		Right:   m.offices(),
+		Buttons: []screen.Item{back(), onward("bykey.do_manage", "arrow-right")},
+	}
+}
+
+func (m Model) keyingDoes(id string) (Model, []Intent) {
+	switch {
+	case id == backID:
+		return m.turn(starting), nil
+	case id != nextID:
+		return m, nil
+	case len(m.secret()) < shortestKey:
+		return m.say("rescue.line_key_short"), nil
+	case m.field(machineID) == "":
+		return m.say("welcome.line_no_machine"), nil
+	case len(m.addresses()) == 0:
+		return m.say("bykey.line_no_office"), nil
+	case m.cfg.Belongs && !m.aside:
+		return m.askAside(keying), nil
+	}
+	return m.admit(false)
+}
+
+// admit asks at the typed address, or else the selected office and then the others: the key opens only one.
+func (m Model) admit(rescue bool) (Model, []Intent) {
+	addresses := slices.Clone(m.addresses())
+	for _, o := range m.heard {
+		if o.ID != m.office && m.field(addressID) == "" {
+			addresses = append(addresses, o.Addresses...)
+		}
+	}
+	m = m.turn(admitting)
+	m.from = keying
+	return m, []Intent{Admit{Key: m.secret(), Machine: m.field(machineID), Addresses: addresses, Rescue: rescue, SetAside: m.aside}}
+}
+
+// admitting has no way back: the office may be rescued, or the machine admitted, at any moment.
+func (m Model) admitting() page.Page {
+	return page.Page{
+		Title: phrase.T("bykey.title"),
+		Left: []page.Block{
+			{Kind: page.Lead, Text: phrase.T("welcome.joining")},
+			{Kind: page.Body, Text: phrase.T("bykey.working_wait")},
+		},
+	}
+}
+
+// standing asks whether the silent voters are only off. Enter tries again, which loses nothing.
+func (m Model) standing() page.Page {
+	s := m.admission.stands
+	lead := page.Block{Kind: page.Lead, Text: phrase.T("bykey.stands_lead")}
+	loss := page.Block{
+		Kind: page.Note, Weight: page.Warning, Text: phrase.T("rescue.may_be_lost", "Date", s.Newest.Format("2.01.2006"), "Time", phrase.Clock(s.Newest)),
+	}
+	blocks, rescue := []page.Block{lead, {Kind: page.Body, Text: phrase.T("bykey.stands_stuck")}, loss}, "admin.do_rescue"
+	if len(s.Silent) > 0 {
+		blocks, rescue = []page.Block{
+			lead,
+			{Kind: page.Body, Text: phrase.T("bykey.stands_silent", "Names", strings.Join(s.Silent, ", "))},
+			{Kind: page.Body, Text: phrase.T("rescue.not_when")},
+			{Kind: page.Body, Text: phrase.T("bykey.stands_gone")},
+			loss,
+			{Kind: page.Body, Text: phrase.T("rescue.agree_apart")},
+		}, "bykey.do_without"
+	}
+	return page.Page{
+		Title: phrase.T("bykey.title"), Left: blocks,
+		Buttons: []screen.Item{back(), page.Button(withoutID, phrase.T(rescue), "warning"), onward("welcome.do_again", "repeat")},
+	}
+}
+
+func (m Model) standingDoes(id string) (Model, []Intent) {
+	switch id {
+	case backID:
+		return m.turn(keying), nil
+	case nextID, withoutID:
+		return m.admit(id == withoutID)
+	}
+	return m, nil
+}
+
+// upgrading names the way that loses nothing first. Only a manager's computer can remove one that the level
+// waits for, so if that is lost too, a restore is left.
+func (m Model) upgrading() page.Page {
+	blocks := []page.Block{{Kind: page.Lead, Text: phrase.T("joining.office_too_old")}}
+	if older := m.admission.older; len(older) > 0 {
+		blocks = append(blocks, page.Block{Kind: page.Body, ID: "older", Text: phrase.T("bykey.upgrade_older", "Names", strings.Join(older, ", "))})
+	}
+	return page.Page{
+		Title: phrase.T("bykey.title"),
+		Left: append(blocks,
+			page.Block{Kind: page.Body, Text: phrase.T("bykey.upgrade_again")},
+			page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("bykey.upgrade_gone")},
+		),
+		Buttons: []screen.Item{back(), onward("welcome.do_again", "repeat")},
+	}
+}
+
+// admitted handles the result of Admit.
+func (m Model) admitted(msg Msg) Model {
+	switch msg := msg.(type) {
+	case StandsStill:
+		m = m.turn(standing)
+		m.admission.stands = msg
+	case Upgrading:
+		m = m.turn(upgrading)
+		m.admission.older = msg.Older
+	case Admitted:
+		m = m.write(page.Typed{ID: secretID}).turn(done)
+		m.joined, m.admission = Joined{Name: msg.Name}, admission{done: true, lacks: msg.Lacks}
+	}
+	return m
+}
+
+// afterAdmission says what has come back, what has not, and what to do next.
+func (m Model) afterAdmission() []page.Block {
+	blocks := []page.Block{
+		{Kind: page.Body, Text: phrase.T("bykey.done_pins")},
+		{Kind: page.Body, Text: phrase.T("bykey.done_remove")},
+	}
+	for _, lack := range m.admission.lacks {
+		blocks = append(blocks, page.Block{Kind: page.Note, ID: "lacks_" + lack, Weight: page.Warning, Text: phrase.T("bykey.lacks." + lack)})
+	}
+	return blocks
+}
+
+// isRecoveryKey reports whether what was typed as a code is a recovery key, with or without its prefix.
+func isRecoveryKey(typed string) bool {
+	const prefix, length = "AGESECRETKEY", 58
+	letters := strings.Join(strings.FieldsFunc(strings.ToUpper(typed), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "")
+	return strings.Contains(letters, prefix) || len(letters) == length && !strings.Contains(typed, ":")
+}
+
+// tookKeyForCode moves the key to its own page. Other programs only clear it from the screen.
+func (m Model) tookKeyForCode(key string) Model {
+	m = m.write(page.Typed{ID: codeID})
+	switch {
+	case !m.cfg.MayFound():
+		return m.say("bykey.line_elsewhere")
+	case m.cfg.Lost:
+		return m.say("bykey.line_not_here")
+	}
+	m = m.write(page.Typed{ID: secretID, Text: key}).turn(keying)
+	m.line = page.Line{Text: phrase.T("bykey.line_is_key")}
+	return m
+}

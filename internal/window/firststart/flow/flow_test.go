@@ -1,0 +1,548 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
+)
+
+// person goes through the first start.
+type person struct {
+	t    *testing.T
+	m    Model
+	sent []Intent
+}
+
+func begin(t *testing.T, cfg Config) *person {
+	t.Helper()
+	cfg.Languages = []string{"en", "pl", "uk"}
+	return &person{t: t, m: New(cfg)}
+}
+
+func (p *person) tell(msgs ...Msg) {
+	for _, msg := range msgs {
+		m, intents := Update(p.m, msg)
+		p.m, p.sent = m, append(p.sent, intents...)
+	}
+}
+
+func (p *person) pick(row string)       { p.tell(page.Picked{Row: row}) }
+func (p *person) press(id string)       { p.tell(page.Pressed{ID: id}) }
+func (p *person) write(id, text string) { p.tell(page.Typed{ID: id, Text: text}) }
+
+func (p *person) on(name place) {
+	p.t.Helper()
+	if got := p.m.Page().Name; got != string(name) {
+		p.t.Fatalf("the page is %q and not %q; its line: %v", got, name, p.m.Page().Line)
+	}
+}
+
+// asked returns and clears the latest intent.
+func (p *person) asked() Intent {
+	p.t.Helper()
+	if len(p.sent) != 1 {
+		p.t.Fatalf("the window wanted %v", p.sent)
+	}
+	i := p.sent[0]
+	p.sent = nil
+	return i
+}
+
+var here = Discovered{Offices: []Office{
+	{ID: "1", Name: "Town Hall", Addresses: []string{"10.0.0.1:7411", "10.0.0.2:7411"}},
+	{ID: "2", Name: "Library", Addresses: []string{"10.0.0.9:7411"}},
+}}
+
+func TestACodeAndEnterAreEnough(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk"})
+	p.tell(here)
+	p.pick(joinRow)
+	p.write(codeID, " 7kf 2mq x4d ")
+	p.press(nextID)
+	p.on(joining)
+	j := p.asked().(Join)
+	if j.Code != "7kf 2mq x4d" || !slices.Equal(j.Addresses, here.Offices[0].Addresses) || j.SetAside {
+		t.Errorf("asked was %+v", j)
+	}
+	p.tell(Compare{Digits: "482913"})
+	p.on(comparing)
+	if b, _ := p.m.Page().Block("digits"); b.Value != "482 913" {
+		t.Errorf("the digits are %q", b.Value)
+	}
+	p.tell(Joined{Name: "Kiosk", Role: "kiosk"})
+	p.on(done)
+	p.press(nextID)
+	if p.asked() != (Start{}) {
+		t.Error("the program does not begin its work")
+	}
+}
+
+func TestTheChosenLookIsHandedOver(t *testing.T) {
+	for _, end := range [][]Msg{
+		{MembershipChecked{Belongs: true}},
+		{here, page.Picked{Row: joinRow}, page.Typed{ID: codeID, Text: "7kf2mqx4d"}, page.Pressed{ID: nextID}, Joined{Role: "desk"}, page.Pressed{ID: nextID}},
+	} {
+		p := begin(t, Config{Role: "desk"})
+		p.press(page.LanguageID)
+		p.press(page.ContrastID)
+		p.tell(end...)
+		if !slices.ContainsFunc(p.sent, func(i Intent) bool { return i == Start{Lang: "pl", Contrast: true} }) {
+			t.Errorf("the window wanted %+v", p.sent)
+		}
+	}
+}
+
+func TestAnAddressIsTypedAsPeopleTypeIt(t *testing.T) {
+	for typed, want := range map[string]string{
+		"10.0.0.7": "10.0.0.7:7411", " 10.0.0.7:7500 ": "10.0.0.7:7500", "front-office": "front-office:7411", "[::1]": "[::1]:7411",
+	} {
+		p := begin(t, Config{Role: "desk"})
+		p.tell(here)
+		p.pick(joinRow)
+		p.write(codeID, "x")
+		p.write(addressID, typed)
+		p.press(nextID)
+		if got := p.asked().(Join).Addresses; !slices.Equal(got, []string{want}) {
+			t.Errorf("%q is taken for %v", typed, got)
+		}
+	}
+}
+
+// The selection survives changes to the list.
+func TestTheChosenOfficeStays(t *testing.T) {
+	p := begin(t, Config{Role: "desk"})
+	p.tell(here)
+	p.pick(joinRow)
+	p.pick("2")
+	p.tell(Discovered{Offices: []Office{here.Offices[1], here.Offices[0]}})
+	p.write(codeID, "x")
+	p.press(nextID)
+	if got := p.asked().(Join).Addresses; !slices.Equal(got, here.Offices[1].Addresses) {
+		t.Errorf("called is %v", got)
+	}
+}
+
+func TestOtherDataIsSetAsideOnlyWhenThePersonSaysSo(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk", Belongs: true})
+	p.pick(joinRow)
+	p.write(codeID, "x")
+	p.press(nextID)
+	p.on(failed)
+	if len(p.sent) != 0 {
+		t.Fatalf("asked was %v", p.sent)
+	}
+	p.press(nextID) // Enter must not set data aside
+	if len(p.sent) != 0 {
+		t.Fatalf("asked was %v", p.sent)
+	}
+	p.press(nextID)
+	p.press(keepID)
+	if j := p.asked().(Join); !j.SetAside {
+		t.Errorf("asked was %+v", j)
+	}
+}
+
+// A removed machine asks for a code at once, and its old data is set aside without confirmation.
+func TestARemovedMachineRejoins(t *testing.T) {
+	p := begin(t, Config{Role: "desk", Belongs: true, Removed: true})
+	p.on(coding)
+	if b := p.m.Page().Blocks()[0]; b.Text.Key != "trouble.removed" || b.Weight != page.Alarm {
+		t.Errorf("the page begins with %+v", b)
+	}
+	p.write(codeID, "7KF2MQX4D")
+	p.press(nextID)
+	if j := p.asked().(Join); !j.SetAside {
+		t.Errorf("asked was %+v", j)
+	}
+}
+
+func TestARemovedKioskSpeaksToResidentsFirst(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk", Belongs: true, Removed: true})
+	p.on(closed)
+	p.press(nextID)
+	p.on(coding)
+	p.press(backID)
+	p.on(closed)
+	p.press(nextID)
+	for range 2 {
+		p.press(keyID + "7")
+		for range idleChecks - 1 {
+			p.tell(MembershipChecked{})
+		}
+		p.on(coding)
+	}
+	p.tell(MembershipChecked{})
+	p.on(closed)
+}
+
+// If two windows on one machine ask for a code, the second must not set aside the data from the
+// first one's join.
+func TestAnotherWindowHasJoined(t *testing.T) {
+	p := begin(t, Config{Role: "desk", Belongs: true, Removed: true})
+	p.tell(MembershipChecked{})
+	if len(p.sent) != 0 {
+		t.Fatalf("asked was %v", p.sent)
+	}
+	p.tell(MembershipChecked{Belongs: true})
+	if _, ok := p.asked().(Start); !ok {
+		t.Error("it does not begin its work")
+	}
+}
+
+// If this window did the joining, it shows the result before continuing.
+func TestTheJoiningWindowShowsTheResultFirst(t *testing.T) {
+	p := begin(t, Config{Role: "desk"})
+	p.pick(joinRow)
+	p.write(codeID, "x")
+	p.press(nextID)
+	p.asked()
+	for _, msg := range []Msg{MembershipChecked{Belongs: true}, Joined{Name: "Desk", Role: "desk"}, MembershipChecked{Belongs: true}} {
+		if p.tell(msg); len(p.sent) != 0 {
+			t.Fatalf("after %#v asked was %v", msg, p.sent)
+		}
+	}
+	p.on(done)
+}
+
+func TestAFailureLeadsBack(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk"})
+	p.pick(joinRow)
+	p.write(codeID, "wrong")
+	p.press(nextID)
+	p.asked()
+	p.tell(Failed{Why: "joining.wrong_code"})
+	p.on(failed)
+	p.press(nextID)
+	p.on(coding)
+	if b, _ := p.m.Page().Block(codeID); b.Value != "wrong" {
+		t.Errorf("what was typed is gone: %q", b.Value)
+	}
+	p.tell(Failed{Why: "joining.said_no"}) // late result of the cancelled attempt
+	p.on(coding)
+}
+
+func TestCancelStopsThePendingRequest(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk"})
+	p.pick(joinRow)
+	p.write(codeID, "x")
+	p.press(nextID)
+	p.asked()
+	p.press(backID)
+	if p.asked() != (Cancel{}) {
+		t.Error("nothing was ended")
+	}
+	p.tell(Compare{Digits: "1"})
+	p.on(coding)
+}
+
+func TestAKioskHasKeysOnItsScreen(t *testing.T) {
+	p := begin(t, Config{Role: "kiosk"})
+	p.pick(joinRow)
+	for _, k := range []string{"7", "K", "Q", eraseKey, "F"} {
+		p.press(keyID + k)
+	}
+	if got := p.m.fields[codeID]; got != "7KF" {
+		t.Errorf("typed is %q", got)
+	}
+	p = begin(t, Config{Role: "desk"})
+	p.pick(joinRow)
+	if _, found := p.m.Page().Block("keys"); found {
+		t.Error("a desk has a keyboard")
+	}
+}
+
+func TestOnlyAManagersMachineCreatesAnOffice(t *testing.T) {
+	for _, role := range []string{"kiosk", "desk", "hall"} {
+		p := begin(t, Config{Role: role})
+		p.pick(newRow)
+		p.on(starting)
+	}
+}
+
+const printed = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F"
+
+// atRecoveryKey goes through creating an office, up to the recovery key.
+func atRecoveryKey(t *testing.T, chance int) *person {
+	p := begin(t, Config{Role: "admin", Machine: "office-1", Chance: chance})
+	p.pick(newRow)
+	p.press(nextID)
+	p.on(naming)
+	p.write(officeID, "Town Hall")
+	p.press(nextID)
+	if f := p.asked(); f != (Found{Office: "Town Hall", Machine: "office-1", Empty: true}) {
+		t.Fatalf("asked was %+v", f)
+	}
+	p.tell(Founded{Key: printed})
+	p.on(keeping)
+	return p
+}
+
+// typeBack types back the requested groups of the key.
+func (p *person) typeBack(key string) {
+	p.t.Helper()
+	_, lines := keypaper.Lines(key)
+	for _, b := range p.m.Page().Blocks() {
+		if b.Kind == page.Field {
+			line, _ := strconv.Atoi(b.Text.With["Line"])
+			place, _ := strconv.Atoi(b.Text.With["Place"])
+			p.write(b.ID, strings.Fields(lines[line-1])[place-1])
+		}
+	}
+}
+
+// The user cannot continue, and no office is created, until the key has been typed back.
+func TestTheKeyIsTypedBack(t *testing.T) {
+	p := atRecoveryKey(t, 7)
+	p.press(nextID)
+	p.press(nextID)
+	p.on(checking)
+	p.typeBack(printed)
+	p.press(nextID)
+	if p.on(finishing); p.asked() != (Finish{}) {
+		t.Errorf("asked was %v", p.asked())
+	}
+	p.tell(Failed{Why: "welcome.cannot_store"})
+	p.on(failed)
+	p.press(nextID)
+	p.press(nextID)
+	p.tell(Finished{})
+	p.on(done)
+}
+
+func TestAWrongGroupIsNotTaken(t *testing.T) {
+	p := atRecoveryKey(t, 3)
+	p.press(keypaper.SaveID)
+	if k := p.asked().(keypaper.Save); k.Key != printed || k.Office != "Town Hall" {
+		t.Errorf("the sheet is of %+v", k)
+	}
+	p.tell(keypaper.Saved{Path: "/home/anna/key.pdf"})
+	p.press(keypaper.OpenID)
+	if p.asked() != (keypaper.Open{Path: "/home/anna/key.pdf"}) {
+		t.Errorf("asked was %v", p.asked())
+	}
+	p.press(nextID)
+	p.write("group_a", "7K2F")
+	p.write("group_b", "XXXX")
+	p.press(nextID)
+	p.on(checking)
+	p.press(backID)
+	p.on(keeping)
+}
+
+// The key survives going back, even to the first page, until the office is started in another way.
+func TestTheKeySurvivesGoingBack(t *testing.T) {
+	shown := func(p *person) bool {
+		b, _ := p.m.Page().Block("key")
+		return strings.Contains(b.Value, "7K2F")
+	}
+	p := atRecoveryKey(t, 3)
+	asked := len(p.sent)
+	p.press(backID)
+	p.on(naming)
+	p.press(backID)
+	p.on(starting)
+	p.pick(finishRow)
+	if p.on(keeping); !shown(p) {
+		t.Error("the first page does not lead back to the key")
+	}
+	p.press(backID)
+	p.press(nextID)
+	if p.on(keeping); !shown(p) || len(p.sent) != asked {
+		t.Errorf("the form does not lead back to the key; asked was %v", p.sent[asked:])
+	}
+	p.press(backID)
+	p.write(officeID, "City Hall")
+	p.press(nextID)
+	p.tell(Founded{Key: strings.ReplaceAll(printed, "7K2F", "0000")})
+	if p.on(keeping); shown(p) || len(p.m.Page().Top) != 1 {
+		t.Error("nobody is told that the first key is worth nothing")
+	}
+}
+
+// The window was closed while showing the first key. The user can still join an office instead.
+func TestAnUnfinishedOfficeGetsAnotherKey(t *testing.T) {
+	p := begin(t, Config{Role: "admin", Machine: "office-1", Office: "Town Hall", Key: printed})
+	p.on(keeping)
+	if shown := p.m.Page(); shown.Under.Words != "Town Hall" || len(shown.Top) != 1 {
+		t.Errorf("it does not say which office, and why: %+v", shown)
+	}
+	p.press(nextID)
+	p.typeBack(printed)
+	p.press(nextID)
+	p.tell(Finished{})
+	p.on(done)
+
+	p = begin(t, Config{Role: "admin", Machine: "office-1", Office: "Town Hall", Key: printed})
+	p.press(backID)
+	p.on(starting)
+	p.pick(finishRow)
+	p.on(keeping)
+}
+
+func TestAnOfficeFileHasToBeNamed(t *testing.T) {
+	p := begin(t, Config{Role: "admin", Machine: "office-1"})
+	p.pick(newRow)
+	p.write(officeID, "Town Hall")
+	p.tell(page.Chose{ID: planID, Option: ownFile})
+	p.press(nextID)
+	p.on(naming)
+	p.write(fileID, "/media/stick/office.yaml")
+	p.press(nextID)
+	if f := p.asked().(Found); f.File != "/media/stick/office.yaml" {
+		t.Errorf("asked was %+v", f)
+	}
+	p.tell(Failed{Why: "welcome.bad_file"})
+	p.press(nextID)
+	p.on(naming)
+}
+
+var saved = Backup{Path: "/media/stick/okienko-m-1-20261129T200507Z.backup", Made: time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC)}
+
+// atBackupSummary goes through restoring, up to the backup's summary.
+func atBackupSummary(t *testing.T) *person {
+	p := begin(t, Config{Role: "admin", Machine: "office-1"})
+	p.pick(oldRow)
+	p.on(choosing)
+	if p.asked() != (FindBackups{}) {
+		t.Error("nothing was looked for")
+	}
+	p.tell(BackupsFound{Files: []Backup{saved}})
+	p.pick(saved.Path)
+	p.on(unlocking)
+	p.write(secretID, "age-secret-key-1 7k2f")
+	p.press(nextID)
+	p.on(unlocking) // a line was left out
+	p.write(secretID, strings.ToLower(printed))
+	p.press(nextID)
+	p.on(reading)
+	if o := p.asked().(OpenBackup); o != (OpenBackup{Path: saved.Path, Key: strings.ToLower(printed)}) {
+		t.Fatalf("asked was %+v", o)
+	}
+	return p
+}
+
+// Nothing is written before the person has read what is in the backup and said yes.
+func TestAnOfficeIsRestored(t *testing.T) {
+	p := atBackupSummary(t)
+	p.tell(Progress{Percent: 40})
+	if got := p.m.Page().Left[0].Text.With["Percent"]; got != "40" {
+		t.Errorf("it has read %q percent", got)
+	}
+	p.tell(BackupSummary{Office: map[string]string{"pl": "Urząd", "en": "Town Hall"}, Made: saved.Made, Tickets: 214})
+	p.on(agreeing)
+	facts, _ := p.m.Page().Block(aboutID)
+	if facts.Rows[0].End.Words != "Town Hall" || facts.Rows[1].End.Words != "2026-11-29, 21:05" || facts.Rows[3].End.Words != "214" {
+		t.Errorf("the facts are %+v", facts.Rows)
+	}
+	if len(p.sent) != 0 {
+		t.Fatalf("asked was %v", p.sent)
+	}
+	p.press(nextID)
+	p.on(rebuilding)
+	if r := p.asked().(Restore); r.Path != saved.Path || r.Machine != "office-1" || r.Key == "" {
+		t.Errorf("asked was %+v", r)
+	}
+	p.tell(MembershipChecked{Belongs: true}) // caused by this restore
+	p.press(backID)
+	p.on(rebuilding)
+	p.tell(Restored{}, MembershipChecked{Belongs: true})
+	p.on(done)
+	if len(p.sent) != 0 || p.m.fields[secretID] != "" {
+		t.Errorf("asked was %v, and the key is still here: %q", p.sent, p.m.fields[secretID])
+	}
+	p.press(nextID)
+	if p.asked() != (Start{}) {
+		t.Error("the program does not begin its work")
+	}
+}
+
+func TestAWrongBackupOrKeyLeadsBack(t *testing.T) {
+	for why, to := range map[string]place{"rescue.why_typo": unlocking, "welcome.backup_key": unlocking, "welcome.backup_damaged": choosing} {
+		p := atBackupSummary(t)
+		p.tell(Failed{Why: why})
+		p.on(failed)
+		if b := p.m.Page().Blocks(); b[0].Text.Key != "welcome.not_restored" || b[1].Text.Key != why {
+			t.Errorf("%s is told as %+v", why, b)
+		}
+		p.press(nextID)
+		p.on(to)
+	}
+	p := atBackupSummary(t)
+	p.tell(BackupSummary{})
+	p.press(nextID)
+	p.asked()
+	p.tell(Failed{Why: "trouble.wrong_office"})
+	p.press(keepID) // no data are set aside for a backup
+	p.press(nextID)
+	p.on(agreeing)
+	if len(p.sent) != 0 {
+		t.Errorf("asked was %v", p.sent)
+	}
+}
+
+func TestReadingABackupCanBeCancelled(t *testing.T) {
+	p := atBackupSummary(t)
+	p.press(backID)
+	if p.asked() != (Cancel{}) {
+		t.Error("nothing was ended")
+	}
+	p.tell(BackupSummary{}, Failed{Why: "welcome.backup_key"})
+	p.on(unlocking)
+}
+
+func TestABackupIsWrittenDown(t *testing.T) {
+	p := begin(t, Config{Role: "admin"})
+	p.pick(oldRow)
+	p.asked()
+	p.press(nextID)
+	p.on(choosing)
+	p.write(pathID, " /media/stick ")
+	p.press(nextID)
+	if f := p.asked(); f != (FindBackups{In: "/media/stick"}) {
+		t.Errorf("asked was %+v", f)
+	}
+	p.tell(BackupsFound{In: "/media/stick"})
+	if p.m.Page().Line.Text.Key != "welcome.line_no_backup_there" {
+		t.Errorf("the line says %+v", p.m.Page().Line)
+	}
+	p.tell(BackupsFound{In: "/media/stick", File: true, Files: []Backup{{Path: "/media/stick"}}})
+	p.on(unlocking)
+}
+
+// Restoring requires a manager's machine.
+func TestWhereNoOfficeIsRestored(t *testing.T) {
+	for _, cfg := range []Config{{Role: "desk"}, {Role: "hall"}, {Role: "kiosk"}} {
+		p := begin(t, cfg)
+		p.pick(oldRow)
+		p.on(starting)
+	}
+}
+
+func TestARestoreSetsOldDataAsideAfterSayingSo(t *testing.T) {
+	for _, removed := range []bool{false, true} {
+		p := begin(t, Config{Role: "admin", Machine: "office-1", Belongs: true, Removed: removed})
+		if removed {
+			p.press(backID)
+		}
+		p.pick(oldRow)
+		p.on(choosing)
+		p.tell(BackupsFound{Files: []Backup{saved}})
+		p.pick(saved.Path)
+		p.write(secretID, printed)
+		p.press(nextID)
+		p.tell(BackupSummary{})
+		if left := p.m.Page().Left; left[len(left)-1].Text.Key != "computers.restore_sets_aside" {
+			t.Errorf("the question does not mention the old data: %+v", left)
+		}
+		p.sent = nil
+		p.press(nextID)
+		if r := p.asked().(Restore); !r.SetAside {
+			t.Errorf("asked was %+v", r)
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package flow
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// A window that has lost its office shows the joining pages over its own screen, and works on beneath
+// them. Nothing changes until an office has admitted the machine.
+
+// Leave asks to show the program's own screen again.
+type Leave struct{}
+
+// How many MembershipChecked, one a second, the pages stay over a screen for residents without input.
+const (
+	lostIdleChecks = 30
+	lostBusyChecks = 300 // somebody has to compare the digits at the manager's computer
+)
+
+func (c Config) public() bool { return c.Role == "kiosk" || c.Role == "hall" }
+
+// updateLost is Update for a window that has lost its office.
+func updateLost(m Model, msg Msg) (Model, []Intent) {
+	switch msg.(type) {
+	case Joined, Restored:
+		return m, []Intent{m.start}
+	case MembershipChecked:
+		if m.idle++; m.cfg.public() && (m.idle >= lostBusyChecks || m.idle >= lostIdleChecks && !m.busy()) {
+			return m, []Intent{Leave{}}
+		}
+		return m, nil
+	}
+	next, intents := update(m, msg)
+	if next.at == starting || next.at == keying { // the program itself manages and rescues
+		return m, []Intent{Leave{}}
+	}
+	return next, intents
+}
+
+// lostNote says what joining again does, and tells a resident the way back.
+func (m Model) lostNote() page.Block {
+	if m.cfg.Role == "kiosk" {
+		return page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("rejoin.for_staff")}
+	}
+	return page.Block{Kind: page.Note, Weight: page.Warning, Text: phrase.T("rejoin.effect")}
+}

@@ -1,0 +1,33 @@
+package firststart
+
+import (
+	"errors"
+
+	"okienko/internal/sys/statefile"
+	"okienko/internal/window/firststart/flow"
+	"okienko/office/machines"
+)
+
+// The state files of the staff's windows. Each has the keys Lang and Contrast among its own.
+const (
+	DeskState    = "desk"
+	ManagerState = "manager"
+)
+
+// handOverLook makes the staff's windows on this machine open in the language and contrast chosen
+// at the first start. A kiosk or display is for residents, and keeps the office's.
+func handOverLook(data string, role machines.Role, chosen flow.Start) error {
+	if chosen.Lang == "" || role != machines.Desk && role != machines.Admin {
+		return nil
+	}
+	set := func(state *map[string]any) {
+		if *state == nil {
+			*state = make(map[string]any)
+		}
+		(*state)["Lang"], (*state)["Contrast"] = chosen.Lang, chosen.Contrast
+	}
+	return errors.Join(
+		statefile.Open[map[string]any](data, DeskState).Change(set),
+		statefile.Open[map[string]any](data, ManagerState).Change(set),
+	)
+}

@@ -1,0 +1,222 @@
+package firststart
+
+import (
+	"context"
+	"os"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"okienko/cluster/joining"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+	"okienko/internal/machine/rejoin"
+	"okienko/internal/text/i18n"
+	"okienko/internal/toolkit/repaint"
+	"okienko/internal/window/apploop"
+	"okienko/internal/window/appshell"
+	shellview "okienko/internal/window/appshell/view"
+	"okienko/internal/window/firststart/flow"
+	"okienko/internal/window/firststart/view"
+	"okienko/office/machines"
+	"okienko/widgets"
+)
+
+// rejoinKey accepts the offer to join again.
+var rejoinKey = &desktop.CustomShortcut{KeyName: fyne.KeyG, Modifier: fyne.KeyModifierControl}
+
+// rejoining is the offer to join again, in a window that has lost its office.
+type rejoining struct {
+	app    fyne.App
+	window fyne.Window
+	shell  *appshell.Shell
+	link   *appshell.Link
+	role   machines.Role
+}
+
+// OfferJoining lets a window that has long been out of contact join again, until ctx is done. The
+// program runs on meanwhile, and gets its screen back as soon as the office answers.
+func OfferJoining(ctx context.Context, a fyne.App, w fyne.Window, s *appshell.Shell, l *appshell.Link, role machines.Role) {
+	if !s.Machine.Joins {
+		return
+	}
+	r := &rejoining{a, w, s, l, role}
+	accepted := make(chan struct{}, 1)
+	var offer *shellview.Offer // owned by the toolkit's thread
+	accept := func() {
+		if offer != nil && offer.Shown() || r.mayRestore() {
+			apploop.Replace(accepted, struct{}{})
+		}
+	}
+	var labelled string // likewise
+	show := func() {
+		if label := i18n.Translate(i18n.LanguagesFrom(s.Language())[0].Code, "rejoin.offer", 0, nil); label != labelled {
+			if offer != nil {
+				offer.Hide()
+			}
+			offer, labelled = shellview.NewOffer(w, label, "Ctrl+G", accept), label
+		}
+		offer.Show()
+	}
+	onToolkit(ctx, func() { w.Canvas().AddShortcut(rejoinKey, func(fyne.Shortcut) { accept() }) })
+	for offered := false; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-accepted:
+			if offered {
+				onToolkit(ctx, func() { offer.Hide() })
+			}
+			r.ask(ctx)
+		case <-time.After(heardEvery):
+		}
+		switch lost := l.Lost(); {
+		case lost:
+			onToolkit(ctx, show)
+			offered = true
+		case offered:
+			onToolkit(ctx, func() { offer.Hide() })
+			offered = false
+		}
+	}
+}
+
+// mayRestore reports whether the pages lead to a restore, too. Management then opens them without the offer.
+func (r *rejoining) mayRestore() bool { return r.role == machines.Admin && r.link.Damaged() }
+
+// onToolkit queues do for the toolkit's thread, unless the window is closing.
+func onToolkit(ctx context.Context, do func()) {
+	fyne.Do(func() {
+		if ctx.Err() == nil {
+			do()
+		}
+	})
+}
+
+// ask shows the joining pages until the user leaves them or the office is back.
+func (r *rejoining) ask(program context.Context) {
+	ctx, leave := context.WithCancel(program)
+	defer leave()
+	s := &start{app: r.app, role: r.role, file: r.shell.File, machine: r.shell.Machine, running: true, end: func() {}}
+	s.machine.Language = r.shell.Language()
+	cfg := flow.Config{Role: string(r.role), Lost: true, Damaged: r.mayRestore(), Languages: s.languages(), LongDate: i18n.LongDate}
+	cfg.Machine, _ = os.Hostname()
+	v := view.New(func(m any) { s.loop.Send(m) })
+	var uncover func() // owned by the toolkit's thread
+	contrast := false
+	s.loop = apploop.New(flow.New(cfg), flow.Update, func(m flow.Model) {
+		if ctx.Err() != nil {
+			return
+		}
+		p, first := m.Page(), uncover == nil
+		if first {
+			restore, resume := r.remember(), s.loop.Cover()
+			uncover = func() { restore(); resume() }
+		}
+		if first || p.Contrast != contrast {
+			contrast = p.Contrast
+			r.app.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
+		}
+		if v.Show(p); first {
+			repaint.SetContent(r.window, v.Content())
+			v.Attach(r.window.Canvas())
+		}
+	})
+	go s.loop.Paint(ctx)
+	go s.listen(ctx)
+	go s.loop.Tick(ctx, heardEvery, func() flow.Msg {
+		if !r.link.Lost() && (!cfg.Damaged || !r.link.Absent()) {
+			leave()
+		}
+		return flow.MembershipChecked{}
+	})
+	s.loop.Send(flow.MembershipChecked{}) // draws the first page
+	s.loop.Dispatch(ctx, func(i flow.Intent) {
+		switch i := i.(type) {
+		case flow.Join:
+			s.runTask(func(ctx context.Context) { r.join(ctx, i, s) })
+		case flow.FindBackups, flow.OpenBackup, flow.Restore, flow.Cancel:
+			s.carry(i)
+		case flow.Leave, flow.Start:
+			leave()
+		}
+	})
+	s.cancel()
+	s.orders.Wait()
+	if rejoin.Waits(r.shell.Machine) {
+		r.link.StopMember()
+		r.link.Restart()
+	}
+	onToolkit(program, func() {
+		if uncover != nil {
+			uncover()
+		}
+	})
+}
+
+// remember takes the keys from the window, and returns the function that gives it back its content,
+// colours and keys.
+func (r *rejoining) remember() (restore func()) {
+	c := r.window.Canvas()
+	content, theme, focused, typed, typedRune := r.window.Content(), r.app.Settings().Theme(), c.Focused(), c.OnTypedKey(), c.OnTypedRune()
+	keys, hasKeys := c.(desktop.Canvas)
+	var down func(*fyne.KeyEvent)
+	if hasKeys {
+		down = keys.OnKeyDown()
+	}
+	c.SetOnTypedKey(nil)
+	c.SetOnTypedRune(nil)
+	return func() {
+		r.app.Settings().SetTheme(theme)
+		r.window.SetContent(content)
+		c.SetOnTypedKey(typed)
+		c.SetOnTypedRune(typedRune)
+		if hasKeys {
+			keys.SetOnKeyDown(down)
+		}
+		if c.Unfocus(); focused != nil {
+			c.Focus(focused)
+		}
+	}
+}
+
+// join asks an office to admit the machine under new keys, and tells the flow the result.
+func (r *rejoining) join(ctx context.Context, j flow.Join, s *start) {
+	// A passer-by could bring an office of their own, but has no code of this one.
+	anyOffice := r.role == machines.Admin || r.role == machines.Desk || r.link.Abandoned()
+	if _, serves := s.service(); serves {
+		s.joinByService(ctx, j, anyOffice)
+		return
+	}
+	accepts := func(p joining.Papers) bool { return anyOffice || r.shell.Identity.SameOffice(p) }
+	if err := s.stage(ctx, j, accepts); err != nil {
+		r.shell.Log.Error("the machine has not joined again", "error", err)
+	}
+}
+
+// joinByService is join for a machine that the computer's service holds. The window restarts when the
+// service offers the new keys.
+func (s *start) joinByService(ctx context.Context, j flow.Join, anyOffice bool) {
+	why := s.order(ctx, accounts.Order{Do: accounts.Rejoin, Code: j.Code, At: j.Addresses, Anyway: anyOffice}, nil, s.showDigits)
+	switch {
+	case why == "":
+		s.loop.Send(flow.Joined{})
+	case ctx.Err() == nil:
+		s.loop.Send(flow.Failed{Why: why})
+	}
+}
+
+// finishJoining puts a staged identity in place, before the program opens any file of the old one.
+func finishJoining(args []string) error {
+	file, err := machinefile.Find(args)
+	if err != nil {
+		return nil // reported when the program starts
+	}
+	m, err := config.ReadMachine(file)
+	if err != nil {
+		return nil
+	}
+	return rejoin.FinishStaged(m)
+}

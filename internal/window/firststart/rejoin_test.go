@@ -1,0 +1,47 @@
+package firststart
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"okienko/cluster"
+	"okienko/cluster/clustertest"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/rejoin"
+	"okienko/internal/window/firststart/flow"
+	"okienko/office/machines"
+	"okienko/office/officetest"
+)
+
+func TestJoiningAgainChangesNothingUntilItsOwnOfficeAdmits(t *testing.T) {
+	own, _ := clustertest.Found(t, officetest.Plan())
+	foreign, _ := clustertest.Found(t, officetest.Plan())
+	kiosk := clustertest.Machine(t)
+	before := kiosk.Join(own.Window().Invite("kiosk", machines.Kiosk, false).Text)
+	identity, _, err := cluster.LoadJoined(kiosk.Folder)
+	file := filepath.Join(t.TempDir(), "machine.yaml")
+	if err := errors.Join(err, os.WriteFile(file, []byte("listen: "+kiosk.Address+"\ndata: '"+kiosk.Dir+"'\n"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	m, err := config.ReadMachine(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	join := func(office *clustertest.Formed) error {
+		j := flow.Join{Code: office.Window().Invite("again", machines.Kiosk, false).Text}
+		return errors.Join(rejoin.Stage(t.Context(), m, j.Code, j.Addresses, func(string) {}, identity.SameOffice), finishJoining([]string{file}))
+	}
+
+	if err := join(foreign); !errors.Is(err, rejoin.ErrOtherOffice) || kiosk.Papers().Machine != before.Machine {
+		t.Fatalf("a passer-by's office: %v", err)
+	}
+	if err := join(own); err != nil || kiosk.Papers().Name != "again" {
+		t.Fatalf("its own office: %v, %+v", err, kiosk.Papers())
+	}
+	if kept, _ := filepath.Glob(kiosk.Dir + "-aside-*"); len(kept) != 1 || !joining.FolderIn(kept[0]).Joined() {
+		t.Errorf("the old data is in %v", kept)
+	}
+}

@@ -1,0 +1,56 @@
+package firststart
+
+import (
+	"context"
+	"io"
+	"os"
+	"path/filepath"
+	"time"
+
+	"okienko/internal/window/firststart/flow"
+)
+
+// serviceBackups lists the backups that the computer's service has made.
+func (s *start) serviceBackups(ctx context.Context) (all []flow.Backup) {
+	service, serves := s.service()
+	if !serves {
+		return nil
+	}
+	paths, _ := service.Backups(ctx) // like a folder that cannot be read
+	for _, path := range paths {
+		name := filepath.Base(path)
+		all = append(all, flow.Backup{Path: path, Name: name, Folder: filepath.Dir(path), Made: madeAt(name, time.Time{})})
+	}
+	return all
+}
+
+// onlyServiceReads reports whether a backup is closed to this account, so that the service has to be asked.
+func (s *start) onlyServiceReads(path string) bool {
+	in, err := os.Open(path)
+	if err == nil {
+		in.Close()
+	}
+	_, serves := s.service()
+	return serves && err != nil
+}
+
+// openFile opens a backup, or a temporary copy of one of the service's. The caller calls done afterwards.
+func (s *start) openFile(ctx context.Context, path string) (in *os.File, done func(), err error) {
+	if !s.onlyServiceReads(path) {
+		in, err = os.Open(path)
+		return in, func() { in.Close() }, err
+	}
+	copied, err := os.CreateTemp("", "okienko-backup-")
+	if err != nil {
+		return nil, nil, err
+	}
+	done = func() { copied.Close(); _ = os.Remove(copied.Name()) }
+	service, _ := s.service()
+	if err = service.CopyBackup(ctx, path, copied); err == nil {
+		_, err = copied.Seek(0, io.SeekStart)
+	}
+	if err != nil {
+		done()
+	}
+	return copied, done, err
+}

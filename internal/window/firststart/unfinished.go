@@ -1,0 +1,66 @@
+package firststart
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strings"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/accounts"
+	"okienko/internal/window/firststart/flow"
+)
+
+// resumeFor is how long the first page waits for a service that is busy.
+const resumeFor = 5 * time.Second
+
+// unfinished returns the name of an office whose creation was interrupted while its recovery key
+// was shown, and generates a new key for it. If there is none, key is empty.
+func (s *start) unfinished() (office, key string) {
+	if _, serves := s.service(); serves {
+		ctx, cancel := context.WithTimeout(context.Background(), resumeFor)
+		defer cancel()
+		s.order(ctx, accounts.Order{Do: accounts.Resume}, nil, func(line string) {
+			if word, value, _ := strings.Cut(line, ": "); word == "Key" {
+				key = value
+			} else {
+				office = value
+			}
+		})
+		s.founding, s.paper = office, key
+		return office, key
+	}
+	folder := joining.Folder(s.machine.Identity)
+	u, is, err := cluster.UnfinishedIn(folder)
+	if is && err == nil {
+		key, err = cluster.RenewUnfinished(folder)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+	}
+	return u.Office, key
+}
+
+// finish activates the new office, now that its recovery key is on paper.
+func (s *start) finish() flow.Msg {
+	if _, serves := s.service(); serves {
+		if why := s.order(context.Background(), accounts.Order{Do: accounts.Finish, Key: s.paper}, nil, nil); why != "" {
+			return flow.Failed{Why: why}
+		}
+		_ = os.Setenv(OfficeName, s.founding)
+		return flow.Finished{}
+	}
+	folder := joining.Folder(s.machine.Identity)
+	u, _, err := cluster.UnfinishedIn(folder)
+	if err == nil {
+		err = cluster.FinishFounding(folder)
+	}
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return flow.Failed{Why: "welcome.cannot_store"}
+	}
+	_ = os.Setenv(OfficeName, u.Office)
+	return flow.Finished{}
+}

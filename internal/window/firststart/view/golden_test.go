@@ -1,0 +1,195 @@
+package view_test
+
+import (
+	"maps"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/firststart/flow"
+	"okienko/internal/window/pagetest"
+	"okienko/test/golden"
+	"okienko/widgets"
+)
+
+var lesznowola = flow.Discovered{Offices: []flow.Office{
+	{ID: "1", Name: "Urząd Gminy Lesznowola", Addresses: []string{"192.168.10.31:7411"}},
+	{ID: "2", Name: "Urząd Gminy Lesznowola, filia Mysiadło", Addresses: []string{"192.168.20.4:7411"}},
+}}
+
+const key = "AGE-SECRET-KEY-1 7K2F MQ4D 9XWB 3TRA P5NC 8GZH 1VEJ 6YSM 0Q4R 7T2W 9B5K 3DXF 8N1A 2C4E 5F6"
+
+// window returns the model after msgs.
+func window(cfg flow.Config, msgs ...flow.Msg) flow.Model {
+	cfg.Languages, cfg.LongDate = pagetest.Languages, i18n.LongDate
+	if cfg.Role == "" {
+		cfg.Role = "admin"
+	}
+	m := flow.New(cfg)
+	for _, msg := range msgs {
+		m, _ = flow.Update(m, msg)
+	}
+	return m
+}
+
+func pick(row string) flow.Msg       { return page.Picked{Row: row} }
+func press(id string) flow.Msg       { return page.Pressed{ID: id} }
+func write(id, text string) flow.Msg { return page.Typed{ID: id, Text: text} }
+
+func join(msgs ...flow.Msg) flow.Model {
+	return window(flow.Config{Role: "kiosk"}, append([]flow.Msg{lesznowola, pick("join"), write("code", "7KF2MQX4D")}, msgs...)...)
+}
+
+func found(msgs ...flow.Msg) flow.Model {
+	return window(flow.Config{Machine: "Sekretariat", Chance: 7}, append([]flow.Msg{
+		pick("new"), write("office", "Urząd Gminy Lesznowola"),
+	}, msgs...)...)
+}
+
+var backups = flow.BackupsFound{Files: []flow.Backup{
+	{Path: "/media/anna/KOPIE/okienko-m-1-20261129T200507Z.backup", Name: "okienko-m-1-20261129T200507Z.backup", Folder: "/media/anna/KOPIE", Made: time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC)},
+	{Path: "/media/anna/KOPIE/okienko-m-2-20261128T203112Z.backup", Name: "okienko-m-2-20261128T203112Z.backup", Folder: "/media/anna/KOPIE", Made: time.Date(2026, 11, 28, 21, 31, 12, 0, time.UTC)},
+}}
+
+var held = flow.BackupSummary{
+	Office: map[string]string{"pl": "Urząd Gminy Lesznowola", "en": "Lesznowola Commune Office", "uk": "Адміністрація гміни Лешноволя"},
+	Made:   time.Date(2026, 11, 29, 21, 5, 7, 0, time.UTC), By: "Sekretariat", Tickets: 214, Days: 412, Lacks: 1, Secrets: true, NoPINs: true,
+}
+
+// beside returns the summary of a backup whose office still answers.
+func beside(works bool) flow.BackupSummary {
+	h := held
+	h.Remains = flow.Remains{Addresses: []string{"192.168.10.31:7411", "192.168.10.32:7411"}, Works: works, Newest: h.Made.Add(14 * time.Hour)}
+	return h
+}
+
+// unanswered returns the summary of a backup whose computers are off.
+func unanswered() flow.BackupSummary {
+	h := held
+	h.Silent = []string{"Sekretariat", "Biletomat przy wejściu", "Ekran w holu", "Kancelaria", "Urząd Stanu Cywilnego"}
+	return h
+}
+
+func restore(msgs ...flow.Msg) flow.Model {
+	return window(flow.Config{Machine: "Sekretariat"}, append([]flow.Msg{pick("restore"), backups}, msgs...)...)
+}
+
+// badFile is the failure for an invalid office file.
+var badFile = flow.Failed{Why: "welcome.bad_file", Details: []flow.Detail{
+	{Line: 3, Column: 1, Says: []phrase.Text{phrase.T("mistake.unknown_key", "Key", "nmae"), phrase.T("mistake.did_you_mean", "Name", "name")}},
+	{Line: 9, Column: 62, Says: []phrase.Text{phrase.T("mistake.found", "Written", "5 min"), phrase.T("mistake.want_number")}},
+}}
+
+// unlocked returns a window at the backup's summary.
+func unlocked(msgs ...flow.Msg) flow.Model {
+	return restore(append([]flow.Msg{pick(backups.Files[0].Path), write("secret", key), press("next"), flow.Progress{Percent: 40}}, msgs...)...)
+}
+
+// scenes returns the states of the first start for the golden tests.
+func scenes() map[string]flow.Model {
+	return map[string]flow.Model{
+		"start":         window(flow.Config{Version: "0.3.540 (9beb424, 2026-11-20)"}),
+		"start-desk":    window(flow.Config{Role: "desk", Version: "0.3.540 (9beb424, 2026-11-20)"}),
+		"answers":       window(flow.Config{Role: "kiosk", Version: "0.3.540 (9beb424, 2026-11-20)"}, flow.AnswersChecked{File: "/etc/okienko/answers.yaml", First: badFile.Details[0]}),
+		"removed":       window(flow.Config{Role: "hall", Belongs: true, Removed: true}),
+		"removed-kiosk": window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}, lesznowola, page.Pressed{ID: "next"}, write("code", "7KF2MQX4D")),
+		"closed":        window(flow.Config{Role: "kiosk", Belongs: true, Removed: true}),
+		"stopped":       window(flow.Config{Belongs: true, Stopped: true}),
+		"join":          join(),
+		"nobody":        window(flow.Config{Role: "kiosk"}, flow.Discovered{}, pick("join"), press("next")),
+		"joining":       join(press("next")),
+		"digits":        join(press("next"), flow.Compare{Digits: "482913"}),
+		"joined":        join(press("next"), flow.Joined{Name: "Biletomat przy wejściu", Role: "kiosk"}),
+		"wrong-code":    join(press("next"), flow.Failed{Why: "joining.wrong_code"}),
+		"other-data":    window(flow.Config{Role: "kiosk", Belongs: true}, lesznowola, pick("join"), write("code", "7KF2MQX4D"), press("next")),
+		"by-key":        byKey(),
+		"by-key-stands": byKey(press("next"), standsStill),
+		"by-key-older":  byKey(press("next"), flow.Upgrading{Older: standsStill.Silent}),
+		"by-key-done":   byKey(press("next"), admitted),
+		"restore":       restore(),
+		"restore-none":  window(flow.Config{}, pick("restore"), flow.BackupsFound{}, write("path", "/media/anna"), press("next"), flow.BackupsFound{In: "/media/anna"}),
+		"restore-key":   restore(pick(backups.Files[0].Path), write("secret", key)),
+		"reading":       unlocked(),
+		"restore-typo":  unlocked(flow.Failed{Why: "rescue.why_typo"}),
+		"restore-other": unlocked(flow.Failed{Why: "welcome.backup_key"}),
+		"restore-torn":  unlocked(flow.Failed{Why: "welcome.backup_damaged"}),
+		"restore-agree": unlocked(held),
+		"restore-aside": window(flow.Config{Machine: "Sekretariat", Belongs: true}, pick("restore"), backups, pick(backups.Files[0].Path), write("secret", key), press("next"), held),
+		"restore-quiet": unlocked(unanswered()),
+		"restore-runs":  unlocked(beside(true)),
+		"restore-newer": unlocked(beside(false)),
+		"restore-force": unlocked(beside(true), press("anyway")),
+		"lost-kiosk":    window(flow.Config{Role: "kiosk", Lost: true}, lesznowola),
+		"lost-desk":     window(flow.Config{Role: "desk", Lost: true}, lesznowola),
+		"restoring":     unlocked(held, press("next"), flow.Progress{Percent: 70}),
+		"restored":      unlocked(held, press("next"), flow.Restored{}),
+		"found":         found(),
+		"found-file":    found(lesznowola, page.Chose{ID: "plan", Option: 2}, press("next")),
+		"bad-file":      found(page.Chose{ID: "plan", Option: 2}, write("file", "/media/anna/urzad.yaml"), press("next"), badFile),
+		"key":           found(press("next"), flow.Founded{Key: key}, keypaper.Saved{Path: "/home/anna/Dokumenty/Klucz odzyskiwania Urząd Gminy Lesznowola.pdf"}),
+		"check":         found(press("next"), flow.Founded{Key: key}, press("next"), press("next")),
+		"founded":       found(press("next"), flow.Founded{Key: key}, press("next"), write("group_a", "6YSM"), write("group_b", "0Q4R"), press("next"), flow.Finished{}),
+		"key-left":      found(press("next"), flow.Founded{Key: key}, press("back"), press("back")),
+		"key-anew":      window(flow.Config{Machine: "Sekretariat", Office: "Urząd Gminy Lesznowola", Key: key}),
+	}
+}
+
+func inLanguage(m flow.Model, lang string) flow.Model {
+	for m.Page().Lang != lang {
+		m, _ = flow.Update(m, page.Pressed{ID: page.LanguageID})
+	}
+	return m
+}
+
+func TestPictures(t *testing.T) {
+	for name, m := range scenes() {
+		w := pagetest.Open(t, widgets.Day, 1100, 720)
+		for _, lang := range pagetest.Languages {
+			w.Show(inLanguage(m, lang).Page())
+			golden.Screen(t, name+"-"+lang, w.Canvas, w.Picture)
+		}
+		w = pagetest.Open(t, widgets.Contrast, 1100, 720)
+		m, _ = flow.Update(m, page.Pressed{ID: page.ContrastID})
+		w.Show(m.Page())
+		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+	}
+}
+
+// This includes objects that were created earlier and were hidden when the palette changed.
+func TestContrastReachesEveryPage(t *testing.T) {
+	all := scenes()
+	w := pagetest.OpenAsAProgram(t, widgets.Day, 1100, 720)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		w.Show(all[name].Page())
+	}
+	w.Recolour(widgets.Contrast)
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		m, _ := flow.Update(all[name], page.Pressed{ID: page.ContrastID})
+		// Two scenes of one page would share what is selected on it.
+		w.Show(page.Page{Name: "another", Left: []page.Block{{Kind: page.List, Rows: []page.Row{{ID: "another"}}}}})
+		w.Show(m.Page())
+		golden.Screen(t, name+"-contrast", w.Canvas, w.Picture)
+	}
+}
+
+// Pages fit the minimum window size and a portrait kiosk.
+func TestPagesFit(t *testing.T) {
+	for name, m := range scenes() {
+		for _, size := range []fyne.Size{{Width: 1100, Height: 720}, {Width: 1000, Height: 680}, {Width: 1080, Height: 1920}, {Width: 720, Height: 1280}} {
+			w := pagetest.Open(t, widgets.Day, size.Width, size.Height)
+			check := w.Check
+			if size.Width < 1000 {
+				check = w.CheckPlaces // the narrowest kiosk cuts the names in the list of offices
+			}
+			for _, lang := range pagetest.Languages {
+				check(t, name+" "+lang, inLanguage(m, lang).Page())
+			}
+		}
+	}
+}

@@ -1,0 +1,78 @@
+// Package keysheet writes the recovery key as a printable page. The file is as sensitive as the
+// paper copy: anyone who has it has the key.
+package keysheet
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/sys/durable"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/printable"
+	"okienko/internal/ui/keypaper"
+	"okienko/internal/window/appshell"
+)
+
+// Save writes the recovery key as a PDF in the user's documents folder, without overwriting an
+// existing file.
+func Save(k keypaper.Save, now time.Time) keypaper.Saved {
+	say := func(key string) string { return i18n.Translate(k.Lang, key, 0, nil) }
+	name := strings.TrimSpace(fileName(say("welcome.sheet_title") + " " + k.Office))
+	path := filepath.Join(appshell.Documents(), name+".pdf")
+	for n := 2; ; n++ {
+		if _, err := os.Lstat(path); err != nil {
+			break // other errors surface when writing
+		}
+		path = filepath.Join(appshell.Documents(), fmt.Sprintf("%s-%d.pdf", name, n))
+	}
+	err := durable.Write(path, 0o600, func(to io.Writer) error { return page(k, now).write(to, k.Lang, now) })
+	if err != nil {
+		return keypaper.Saved{}
+	}
+	return keypaper.Saved{Path: path}
+}
+
+// IsSheet reports whether a file is named as Save names the sheets of recovery keys.
+func IsSheet(path string) bool {
+	return slices.ContainsFunc(i18n.Codes(), func(lang string) bool {
+		return strings.HasPrefix(filepath.Base(path), i18n.Translate(lang, "welcome.sheet_title", 0, nil))
+	})
+}
+
+// longest is the maximum length of a file name's stem, in characters.
+const longest = 80
+
+// fileName removes characters that some systems forbid in file names, and truncates the result.
+func fileName(name string) string {
+	name = strings.Map(func(r rune) rune {
+		if r < ' ' || strings.ContainsRune(`/\:*?"<>|`, r) {
+			return -1
+		}
+		return r
+	}, printable.Text(name))
+	if r := []rune(name); len(r) > longest {
+		return string(r[:longest])
+	}
+	return name
+}
+
+// page returns the sheet's content. The key has the same lines as on screen.
+func page(k keypaper.Save, now time.Time) sheet {
+	say := func(key string) string { return i18n.Translate(k.Lang, key, 0, nil) }
+	beginning, lines := keypaper.Lines(k.Key)
+	return sheet{
+		title: say("welcome.sheet_title"), under: []string{printable.Text(k.Office), i18n.LongDate(k.Lang, now)},
+		secret: strings.Join(strings.Fields(k.Key), " "), beginning: beginning, lines: lines,
+		parts: []part{
+			{say("welcome.sheet_what"), say("welcome.sheet_what_is")},
+			{say("welcome.sheet_where"), say("welcome.sheet_where_is")},
+			{say("welcome.sheet_how"), say("welcome.sheet_how_is")},
+			{say("welcome.sheet_lost"), say("welcome.sheet_lost_is")},
+		},
+	}
+}

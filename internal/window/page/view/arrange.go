@@ -1,0 +1,353 @@
+package view
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/widgets"
+)
+
+// arrangement is the layout of the window.
+type arrangement struct{ v *View }
+
+// Layout places everything.
+func (a *arrangement) Layout(_ []fyne.CanvasObject, size fyne.Size) { a.v.arrange(size) }
+
+// MinSize returns the size of a small screen at double text size. Columns scroll at that size.
+func (a *arrangement) MinSize([]fyne.CanvasObject) fyne.Size {
+	if a.v.page.Narrow {
+		return fyne.NewSize(720, 480)
+	}
+	return fyne.NewSize(900, 480)
+}
+
+// Page dimensions.
+const (
+	margin    = 28
+	gap       = 12 // wider than a focus ring reaches
+	bar       = 52 // the header
+	rowHeight = 56 // the buttons below
+	readable  = 760
+	apart     = 32  // between the columns
+	lift      = 0.2 // share of the free space placed above a single column
+)
+
+func (v *View) arrange(size fyne.Size) {
+	if size.Width <= 0 || size.Height <= 0 {
+		return
+	}
+	defer v.keepInView()()
+	x, y, width := float32(margin), float32(20), size.Width-2*margin
+	v.arrangeHeader(x, y, width)
+	y += bar + 18
+	space := v.space()
+	y = v.arrangeTabs(x, y, width, space)
+	bottom := v.arrangeFoot(x, size.Height-margin, width, space)
+	if y = grid(v.columns[0], x, y, width); len(v.columns[0]) > 0 {
+		y += space - gap
+	}
+	left := width
+	if len(v.columns[2]) == 0 {
+		if !v.columns[1].wide() {
+			left = min(width, readable)
+		}
+		x += (width - left) / 2
+		if high, all := v.columns[1].height(left); all && high > 0 {
+			y = v.top(y, max(0, bottom-y-high-before(v.columns[1][0].kind)), size)
+		}
+		v.shelves[1].put(nil, 0, 0, 0, 0)
+	} else {
+		left = (width - apart) * v.share()
+		v.shelves[1].put(v.columns[2], x+left+apart, y, width-left-apart, bottom-y)
+	}
+	v.shelves[0].put(v.columns[1], x, y, left, bottom-y)
+}
+
+// columnAnchor records a single column's top and the conditions for which it was computed.
+type columnAnchor struct {
+	lang     string
+	contrast bool
+	size     fyne.Size
+	y        float32
+}
+
+// top returns the top of a single column that has space to spare. It stays fixed on the same page,
+// space permitting, so that nothing moves from under the pointer when a choice, error or message
+// appears.
+func (v *View) top(y, free float32, size fyne.Size) float32 {
+	at := columnAnchor{v.page.Lang, v.page.Contrast, size, v.stood.y}
+	if at != v.stood || v.page.Name == "" {
+		at.y = y + free*lift
+		v.stood = at
+	}
+	return min(max(y, at.y), y+free)
+}
+
+// space returns the gap between the window's sections. It is smaller on a page with a Watch block,
+// to give that more space.
+func (v *View) space() float32 {
+	if v.columns[1].wide() {
+		return 10
+	}
+	return 18
+}
+
+// wide reports whether c takes the full width when it is the only column.
+func (c column) wide() bool {
+	return slices.ContainsFunc(c, func(p *piece) bool { return p.kind == page.Watch })
+}
+
+// grid places the first block at full width and the rest in pairs, with an odd last one at full
+// width. It returns the y below them.
+func grid(c column, x, y, width float32) float32 {
+	for i := 0; i < len(c); {
+		row := c[i:min(i+2, len(c))]
+		if i == 0 {
+			row = c[:1]
+		}
+		each := (width - gap*float32(len(row)-1)) / float32(len(row))
+		high := float32(0)
+		for _, p := range row {
+			high = max(high, p.height(each))
+		}
+		for j, p := range row {
+			p.place(x+float32(j)*(each+gap), y, each, high)
+		}
+		y += high + gap
+		i += len(row)
+	}
+	return y
+}
+
+func (v *View) share() float32 {
+	if v.page.Share > 0 {
+		return v.page.Share
+	}
+	return 0.5
+}
+
+// lines groups a column's blocks into rows, pairing half-width blocks.
+func (c column) lines() (all []column) {
+	for i := 0; i < len(c); {
+		n := 1
+		if c[i].half && i+1 < len(c) && c[i+1].half {
+			n = 2
+		}
+		all = append(all, c[i:i+n])
+		i += n
+	}
+	return all
+}
+
+// each returns the width of each block in a row.
+func (c column) each(width float32) float32 {
+	if c[0].half {
+		return (width - halfGap) / 2
+	}
+	return width
+}
+
+// drop returns how far below a row's top p begins, so that fields line up when one's label wraps.
+func (c column) drop(p *piece, width float32) (drop float32) {
+	for _, other := range c {
+		if other != p && other.growth != nil && p.growth != nil {
+			drop = max(drop, other.growth(c.each(width))-p.growth(c.each(width)))
+		}
+	}
+	return drop
+}
+
+// tall returns a row's height. For a row that fills the remaining space, it returns the minimum
+// and false.
+func (c column) tall(width float32) (high float32, fixed bool) {
+	for _, p := range c {
+		if p.height == nil {
+			return leastList, false
+		}
+		high = max(high, c.drop(p, width)+p.height(c.each(width)))
+	}
+	return high, true
+}
+
+// height returns a column's minimum height and whether all its rows have fixed heights.
+func (c column) height(width float32) (high float32, all bool) {
+	all = true
+	for i, line := range c.lines() {
+		tall, fixed := line.tall(width)
+		high += tall
+		all = all && fixed
+		if i > 0 {
+			high += before(line[0].kind)
+		}
+	}
+	return high, all
+}
+
+// stack places the rows from top to bottom. A row without a fixed height gets the remaining space.
+func (c column) stack(x, y, width, height float32) {
+	least, _ := c.height(width)
+	rest := max(0, height-least)
+	for i, line := range c.lines() {
+		if i > 0 {
+			y += before(line[0].kind)
+		}
+		high, fixed := line.tall(width)
+		if !fixed {
+			high += rest
+		}
+		each := line.each(width)
+		for j, p := range line {
+			drop := line.drop(p, width)
+			p.place(x+float32(j)*(each+halfGap), y+drop, each, high-drop)
+		}
+		y += high
+	}
+}
+
+// leastList is the minimum height of a stretching list; halfGap is the space between half-width
+// blocks.
+const (
+	leastList = 172
+	halfGap   = 2 * gap
+)
+
+// before returns the space above a block.
+func before(k page.Kind) float32 {
+	switch k {
+	case page.Body, page.Quiet:
+		return 10
+	case page.Field, page.Choice, page.Actions, page.List, page.Note, page.Sheet, page.Chart, page.Watch, page.Opener:
+		return 18
+	}
+	return 14
+}
+
+func (v *View) arrangeHeader(x, y, width float32) {
+	right := x + width
+	if v.page.Clock != "" {
+		place(v.clock, right-bar*2, y, bar*2, bar)
+		right -= bar*2 + gap
+	}
+	v.fitHeader(right - x)
+	for i := len(v.header) - 1; i >= 0; i-- {
+		wide := v.header[i].MinSize().Width
+		place(v.header[i], right-wide, y+(bar-44)/2, wide, 44)
+		right -= wide + gap
+	}
+	place(v.mark, x, y, right-x, bar)
+}
+
+// fitHeader takes the icons, and then the key caps, from a crowded header's buttons until the title has room.
+func (v *View) fitHeader(width float32) {
+	const titleRoom = 270
+	for form := fullTabs; form <= bareTabs; form++ {
+		left := width
+		for i, b := range v.header {
+			b.Set(form.of(v.buttonView(v.page.Header[i], headerText)))
+			left -= b.MinSize().Width + gap
+		}
+		if left >= titleRoom {
+			return
+		}
+	}
+}
+
+// arrangeTabs sets and places the tabs, and returns the y below them.
+func (v *View) arrangeTabs(x, y, width, space float32) float32 {
+	if len(v.tabs) == 0 {
+		return y
+	}
+	form := fullTabs
+	for form < bareTabs && v.tabsWide(form) > width {
+		form++
+	}
+	for i, b := range v.tabs {
+		b.Set(v.tabView(v.page.Tabs[i], form))
+		wide := b.MinSize().Width
+		place(b, x, y, wide, tabHeight)
+		x += wide + gap
+	}
+	return y + tabHeight + space
+}
+
+const tabHeight = 46
+
+// tabForm is how much the tabs, or the buttons of the header, give up in order to fit.
+type tabForm int
+
+const (
+	fullTabs  tabForm = iota
+	smallTabs         // without icons
+	bareTabs          // nor key caps; the keys still work
+)
+
+func (v *View) tabView(it screen.Item, form tabForm) widgets.ButtonView {
+	return form.of(v.buttonView(it, tabText))
+}
+
+func (form tabForm) of(view widgets.ButtonView) widgets.ButtonView {
+	if form >= smallTabs {
+		view.Size, view.Icon = smallTab, widgets.NoIcon
+	}
+	if form == bareTabs {
+		view.Shortcut = ""
+	}
+	return view
+}
+
+// tabsWide returns the width of the tabs in a form.
+func (v *View) tabsWide(form tabForm) (all float32) {
+	for _, it := range v.page.Tabs {
+		all += v.tabView(it, form).MinSize().Width + gap
+	}
+	return all - gap
+}
+
+// arrangeFoot places the last button on the right, the others on the left (wrapping if necessary)
+// and the status line above them. It returns the y at which the columns end.
+func (v *View) arrangeFoot(x, bottom, width, space float32) float32 {
+	if len(v.buttons) > 0 {
+		ahead, right := len(v.buttons)-1, x+width
+		if last := v.buttons[ahead]; v.page.Buttons[ahead].Value == page.BackKey && !v.page.Buttons[ahead].Primary {
+			ahead++ // no forward button
+		} else {
+			wide := max(220, last.MinSize().Width)
+			place(last, right-wide, bottom-rowHeight, wide, rowHeight)
+			right -= wide + gap
+		}
+		bottom -= v.arrangeKeys(v.buttons[:ahead], x, bottom, right-x) + max(gap, space-2)
+	}
+	if !v.page.Line.Text.Empty() {
+		high := v.line.HeightFor(width)
+		place(v.line, x, bottom-high, width, high)
+		bottom -= high + max(gap, space-2)
+	}
+	return bottom
+}
+
+// arrangeKeys places buttons in left-aligned rows that end at bottom, and returns their total
+// height.
+func (v *View) arrangeKeys(keys []*widgets.DeskButton, x, bottom, width float32) float32 {
+	var rows [][]*widgets.DeskButton
+	left := float32(0)
+	for _, b := range keys {
+		wide := max(140, b.MinSize().Width)
+		if len(rows) == 0 || left+wide > width {
+			rows, left = append(rows, nil), 0
+		}
+		rows[len(rows)-1] = append(rows[len(rows)-1], b)
+		left += wide + gap
+	}
+	for i, row := range rows {
+		left, y := x, bottom-rowHeight-float32(len(rows)-1-i)*(rowHeight+gap)
+		for _, b := range row {
+			wide := max(140, b.MinSize().Width)
+			place(b, left, y, wide, rowHeight)
+			left += wide + gap
+		}
+	}
+	return max(rowHeight, float32(len(rows))*(rowHeight+gap)-gap)
+}

@@ -1,0 +1,149 @@
+package view
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"okienko/internal/ui/page"
+	"okienko/widgets"
+)
+
+// Attach enables keyboard handling on a canvas. The toolkit sends a key either to the focused
+// widget or to the canvas, so the canvas must forward keys too.
+func (v *View) Attach(c fyne.Canvas) {
+	v.canvas = c
+	if d, ok := c.(desktop.Canvas); ok {
+		d.SetOnKeyDown(v.Key)
+	}
+	v.keepFocus(true)
+}
+
+// names maps the toolkit's key names to key cap labels.
+var names = map[fyne.KeyName]string{
+	fyne.KeyEscape: page.BackKey, fyne.KeyReturn: page.ForwardKey, fyne.KeyEnter: page.ForwardKey,
+}
+
+// Key handles a key that the focused widget did not use.
+func (v *View) Key(e *fyne.KeyEvent) {
+	key := string(e.Name)
+	if n, ok := names[e.Name]; ok {
+		key = n
+	}
+	if len(key) == 1 && widgets.Ctrl() {
+		key = "Ctrl+" + key
+	}
+	if !v.pressKey(key) && key == page.ForwardKey {
+		v.forward()
+	}
+}
+
+// pressKey presses the button bound to key and reports whether there is one.
+func (v *View) pressKey(key string) bool {
+	for _, it := range v.page.Items() {
+		if it.Value == key {
+			v.press(it.ID)
+			return true
+		}
+	}
+	return false
+}
+
+// enter handles Enter in a field. It focuses an empty required field, or else presses the forward
+// button, or else moves the focus on.
+func (v *View) enter(in *field) {
+	for _, c := range v.columns {
+		for _, p := range c {
+			if p.field != nil && p.field.Text() == "" && in.Text() != "" {
+				v.canvas.Focus(p.focus)
+				return
+			}
+		}
+	}
+	if !v.forward() {
+		v.canvas.FocusNext()
+	}
+}
+
+// forward presses the button bound to Enter, or a primary button without a shortcut, and reports
+// whether there was one. Buttons with another shortcut must be pressed deliberately: Enter after a
+// stray click must not change the office.
+func (v *View) forward() bool {
+	for _, it := range v.page.Buttons {
+		if it.Value == page.ForwardKey || it.Primary && it.Value == "" {
+			v.press(it.ID)
+			return true
+		}
+	}
+	return false
+}
+
+// keepFocus sets the initial focus on a new page. Otherwise it unfocuses a widget that has left
+// the page, so that keys keep working.
+func (v *View) keepFocus(fresh bool) {
+	if v.canvas == nil || v.page.Name == "" {
+		return
+	}
+	if fresh {
+		v.turning = true
+		v.canvas.Unfocus()
+		v.turning, v.reached = false, nil
+		if o := v.first(); o != nil {
+			v.canvas.Focus(o)
+		}
+		return
+	}
+	if o := v.canvas.Focused(); o != nil && !v.has(o) {
+		v.canvas.Unfocus()
+	}
+}
+
+// first returns the widget to focus initially: the one the page names, or else a field, list,
+// choice or the primary button. It never defaults to a button whose action is irreversible.
+func (v *View) first() fyne.Focusable {
+	for _, c := range v.columns {
+		for _, p := range c {
+			if p.id != "" && p.id == v.page.Focus && p.focus != nil {
+				return p.focus
+			}
+		}
+	}
+	for i, it := range v.page.Buttons {
+		if it.ID == v.page.Focus && !it.Off {
+			return v.buttons[i]
+		}
+	}
+	for _, kind := range []page.Kind{page.Field, page.List, page.Watch, page.Choice, page.Opener} {
+		for _, c := range v.columns {
+			for _, p := range c {
+				if p.kind == kind && p.focus != nil {
+					return p.focus
+				}
+			}
+		}
+	}
+	for i, it := range v.page.Buttons {
+		if it.Primary && !it.Off {
+			return v.buttons[i]
+		}
+	}
+	return nil
+}
+
+// has reports whether o is on the page, directly or as part of a block.
+func (v *View) has(o fyne.Focusable) bool {
+	for _, objects := range [][]fyne.CanvasObject{v.root.Objects, v.shelves[0].inner.Objects, v.shelves[1].inner.Objects} {
+		for _, on := range objects {
+			if f, ok := on.(fyne.Focusable); ok && f == o {
+				return true
+			}
+		}
+	}
+	for _, c := range v.columns {
+		for _, p := range c {
+			if p.focus == o {
+				return true
+			}
+		}
+	}
+	return false
+}

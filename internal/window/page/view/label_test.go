@@ -1,0 +1,36 @@
+package view_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+func TestALongLabelWraps(t *testing.T) {
+	const long = "The address of the printer that stands by the entrance, for example 192.168.1.40"
+	for _, kind := range []page.Kind{page.Field, page.Opener, page.Choice} {
+		p := form()
+		p.Left = []page.Block{
+			{Kind: kind, ID: "long", Text: phrase.Words(long), Half: true, Fault: phrase.Words("It does not answer.")},
+			{Kind: page.Field, ID: "beside", Text: phrase.Words("Port"), Half: true},
+			{Kind: page.Field, ID: "below", Text: phrase.Words("Name")},
+		}
+		w := openPlaced(t, p)
+		if w.Check(t, "a long label", p); !w.Reads(long) {
+			t.Errorf("the label of kind %v is cut", kind)
+		}
+		if kind != page.Field {
+			continue
+		}
+		top := func() float32 {
+			return fyne.CurrentApp().Driver().AbsolutePositionForObject(w.Canvas.Focused().(fyne.CanvasObject)).Y
+		}
+		first := top()
+		if w.Canvas.FocusNext(); top() != first {
+			t.Errorf("fields side by side begin at %v and %v", first, top())
+		}
+	}
+}

@@ -1,0 +1,258 @@
+package view
+
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/page"
+	"okienko/widgets"
+)
+
+// piece is one block with its widgets.
+type piece struct {
+	id      string
+	kind    page.Kind
+	half    bool
+	objects []fyne.CanvasObject
+	focus   fyne.Focusable              // candidate for the initial focus
+	field   *field                      // set for a required field
+	height  func(width float32) float32 // nil fills the remaining height
+	growth  func(width float32) float32 // what a wrapped label adds to the height; may be nil
+	place   func(x, y, width, height float32)
+}
+
+// Text sizes.
+const (
+	leadText   = 24
+	bodyText   = 18
+	noteText   = 17
+	smallText  = 16
+	headerText = 16
+	tabText    = 17
+	smallTab   = 14 // when the tabs do not fit
+	buttonText = 18
+	codeText   = 44
+	digitsText = 96
+	secretText = 26
+)
+
+// pieceOf builds the widgets for a block.
+func (v *View) pieceOf(b page.Block) *piece {
+	p := v.widgetsOf(b)
+	p.id, p.half = b.ID, b.Half
+	return p
+}
+
+func (v *View) widgetsOf(b page.Block) *piece {
+	switch b.Kind {
+	case page.Lead:
+		return v.text(b, widgets.TextStyle{Size: leadText, Bold: true, Colour: widgets.Ink})
+	case page.Quiet:
+		return v.text(b, widgets.TextStyle{Size: smallText, Colour: widgets.Soft})
+	case page.Note:
+		return v.note(b)
+	case page.Facts:
+		return v.facts(b)
+	case page.List:
+		return v.list(b)
+	case page.Field:
+		return v.field(b)
+	case page.Choice:
+		return v.choice(b)
+	case page.Digits:
+		return v.large(b, digitsText)
+	case page.Code:
+		return v.large(b, codeText)
+	case page.Secret:
+		return v.large(b, secretText)
+	case page.Picture:
+		return v.picture(b)
+	case page.Actions:
+		return v.actions(b)
+	case page.Sheet:
+		return v.sheet(b)
+	case page.Chart:
+		return v.chart(b)
+	case page.Opener:
+		return v.opener(b)
+	case page.Tiles:
+		return v.tiles(b)
+	case page.Paper:
+		return v.paper(b)
+	case page.Calls, page.Queues:
+		return v.board(b)
+	case page.Photo:
+		return v.photo(b)
+	case page.Spot:
+		return v.spot(b)
+	case page.Week:
+		return v.week(b)
+	case page.Watch:
+		return v.watch(b)
+	}
+	return v.text(b, widgets.TextStyle{Size: bodyText, Colour: widgets.Ink})
+}
+
+func (v *View) text(b page.Block, set widgets.TextStyle) *piece {
+	w := v.pool.text(v.say(b.Text), set)
+	return &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{w}, height: w.HeightFor,
+		place: func(x, y, width, height float32) { place(w, x, y, width, height) },
+	}
+}
+
+func (v *View) note(b page.Block) *piece {
+	n := v.pool.note()
+	n.Set(widgets.NoticeView{
+		Weight: widgets.Weight(b.Weight), Icon: widgets.Icon(b.Glyph), Text: v.say(b.Text), Size: noteText,
+	})
+	return &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{n}, height: n.HeightFor,
+		place: func(x, y, width, height float32) { place(n, x, y, width, height) },
+	}
+}
+
+func (v *View) list(b page.Block) *piece {
+	l := v.pool.list(v, b.ID)
+	views := make([]widgets.LineView, 0, len(b.Rows))
+	for _, r := range b.Rows {
+		view := widgets.LineView{
+			ID: r.ID, Sign: widgets.Icon(r.Glyph), Letter: r.Letter, Number: r.Number, Text: v.say(r.Text), Detail: v.say(r.Detail), End: v.say(r.End),
+			On: r.On, Off: r.Off,
+		}
+		if r.Warn {
+			view.Icon = widgets.IconWarning
+		}
+		views = append(views, view)
+	}
+	l.Ticks = b.Ticks
+	l.Set(views)
+	p := &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{l.QueueList}, focus: l.QueueList,
+		place: func(x, y, width, height float32) {
+			const r = widgets.RingReach // a list's size includes its focus ring
+			place(l.QueueList, x-r, y-r, width+2*r, height+2*r)
+		},
+	}
+	if len(b.Rows) == 0 { // its ring would look like a field, or like an error
+		l.Hide()
+		p.focus, p.height = nil, func(float32) float32 { return 0 }
+	} else {
+		l.Show()
+	}
+	if b.Whole && len(b.Rows) > 0 {
+		p.height = func(float32) float32 { return float32(len(views)) * wholeLine }
+	}
+	return p
+}
+
+// wholeLine is the row height of a list with Whole set.
+const wholeLine = 64
+
+func (v *View) field(b page.Block) *piece {
+	f := v.pool.field(v, b)
+	f.SetLabel(v.say(b.Text))
+	f.form = b.Form
+	if f.Text() != b.Value {
+		f.setting = true
+		f.SetText(b.Value)
+		if v.canvas == nil || v.canvas.Focused() != f.Focus() {
+			f.ShowStart()
+		}
+		f.setting = false
+	}
+	high := f.MinSize().Height
+	p := &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{f.Field}, focus: f.Focus(),
+		growth: f.LabelGrowth,
+		height: func(width float32) float32 { return high + f.LabelGrowth(width) - faultRoom },
+		place:  func(x, y, width, _ float32) { place(f.Field, x, y, width, high+f.LabelGrowth(width)) },
+	}
+	if b.Needed {
+		p.field = f
+	}
+	return v.withFault(b, p)
+}
+
+// opener builds an Opener block, laid out like a field.
+func (v *View) opener(b page.Block) *piece {
+	o := v.pool.opener(v, b.ID)
+	o.Set(widgets.OpenerView{Label: v.say(b.Text), Value: b.Value})
+	high := o.MinSize().Height
+	return v.withFault(b, &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{o.Opener}, focus: o.Opener,
+		growth: o.LabelGrowth,
+		height: func(width float32) float32 { return high + o.LabelGrowth(width) + widgets.RingReach },
+		place:  func(x, y, width, _ float32) { place(o.Opener, x, y, width, high+o.LabelGrowth(width)) },
+	})
+}
+
+// withFault adds the block's error message below it.
+func (v *View) withFault(b page.Block, p *piece) *piece {
+	lead, room := float32(4), float32(0)
+	height, put := p.height, p.place
+	if b.Form {
+		lead, room = 1, faultLine
+		p.height = func(width float32) float32 { return height(width) + formGap }
+	}
+	if b.Fault.Empty() {
+		return p
+	}
+	sign := v.pool.glyph(widgets.IconWarning, widgets.Alert)
+	says := v.pool.text(v.say(b.Fault), widgets.TextStyle{Size: smallText, Bold: true, Colour: widgets.Alert})
+	p.objects = append(p.objects, sign, says)
+	least := p.height
+	p.height = func(width float32) float32 {
+		return least(width) + max(0, lead+says.HeightFor(width-faultIndent)-room)
+	}
+	p.place = func(x, y, width, high float32) {
+		put(x, y, width, high)
+		y += height(width) + lead
+		place(sign, x, y+1, 20, 20)
+		place(says, x+faultIndent, y, width-faultIndent, says.HeightFor(width-faultIndent))
+	}
+	return p
+}
+
+// A one-line error fits in the gap between form rows, which is widened slightly for it.
+const (
+	faultLine = 22
+	formGap   = 9
+)
+
+// faultIndent is the space for the icon before an error.
+const faultIndent = 26
+
+// faultRoom is the space that a field reserves for its own one-line error. Pages do not use it,
+// because their errors are longer.
+const faultRoom = 24
+
+func (v *View) choice(b page.Block) *piece {
+	c := v.pool.choice(v, b.ID)
+	c.SetLabel(v.say(b.Text))
+	c.SetBare(b.Bare)
+	options := make([]string, 0, len(b.Options))
+	for _, o := range b.Options {
+		options = append(options, v.say(o))
+	}
+	c.Set(options, b.Chosen)
+	return &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{c.Choice}, focus: c.Choice, height: c.HeightFor,
+		place: func(x, y, width, height float32) { place(c.Choice, x, y, width, height) },
+	}
+}
+
+// large builds a card with large text to compare or copy.
+func (v *View) large(b page.Block, size float32) *piece {
+	card := v.pool.card()
+	set := widgets.TextStyle{Size: size, Bold: true, Colour: widgets.Ink, Align: fyne.TextAlignCenter, Middle: true}
+	w := v.pool.text(b.Value, set)
+	pad := size * 0.35
+	return &piece{
+		kind: b.Kind, objects: []fyne.CanvasObject{card, w},
+		height: func(width float32) float32 { return w.HeightFor(width-2*pad) + 2*pad },
+		place: func(x, y, width, height float32) {
+			place(card, x, y, width, height)
+			place(w, x+pad, y, width-2*pad, height)
+		},
+	}
+}

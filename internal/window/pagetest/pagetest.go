@@ -1,0 +1,229 @@
+// Package pagetest draws pages without a display and detects content that is truncated,
+// overlapping or outside the window, in every language.
+package pagetest
+
+import (
+	"image"
+	"slices"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/driver/software"
+	"fyne.io/fyne/v2/test"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/view"
+	"okienko/test/golden"
+	"okienko/widgets"
+)
+
+// Window is a view on a canvas without a display.
+type Window struct {
+	*view.View
+	Canvas interface {
+		fyne.Canvas
+		SetScale(float32)
+	}
+	Sent []any
+}
+
+// Languages lists the languages in which every page must fit.
+var Languages = []string{"pl", "en", "uk"}
+
+// begin returns a window without a canvas.
+func begin() *Window {
+	w := &Window{}
+	w.View = view.New(func(m any) { w.Sent = append(w.Sent, m) })
+	return w
+}
+
+// Open returns a window with the given palette and size.
+func Open(t testing.TB, palette widgets.Palette, width, height float32) *Window {
+	t.Helper()
+	golden.UseApp(widgets.NewTheme(palette))
+	w := begin()
+	c := software.NewCanvas()
+	c.SetPadded(false)
+	c.SetContent(w.Content())
+	c.Resize(fyne.NewSize(width, height))
+	w.Canvas = c
+	w.Attach(c)
+	return w
+}
+
+// OpenAsAProgram is like Open, but registers the window with the toolkit, so that palette changes
+// reach it as in a real program.
+func OpenAsAProgram(t *testing.T, palette widgets.Palette, width, height float32) *Window {
+	t.Helper()
+	test.NewTempApp(t).Settings().SetTheme(widgets.NewTheme(palette))
+	w := begin()
+	inner := test.NewTempWindow(t, w.Content())
+	inner.SetPadded(false)
+	inner.Resize(fyne.NewSize(width, height))
+	w.Canvas = inner.Canvas().(software.WindowlessCanvas)
+	w.Attach(w.Canvas)
+	return w
+}
+
+// Recolour gives the window another palette.
+func (w *Window) Recolour(palette widgets.Palette) {
+	fyne.CurrentApp().Settings().SetTheme(widgets.NewTheme(palette))
+}
+
+// Picture returns a screenshot of the window.
+func (w *Window) Picture() *image.NRGBA {
+	defer w.hideUnseen()()
+	return golden.Paint(w.Canvas)
+}
+
+// hideUnseen hides objects that are scrolled out of view and returns a function that restores
+// them. Unlike a real window, the software painter ignores a column's clipping inside a field.
+func (w *Window) hideUnseen() (back func()) {
+	var hidden []fyne.CanvasObject
+	for _, o := range w.Content().(*fyne.Container).Objects {
+		s, ok := o.(*container.Scroll)
+		if !ok || !s.Visible() {
+			continue
+		}
+		for _, inner := range s.Content.(*fyne.Container).Objects {
+			top := inner.Position().Y - s.Offset.Y
+			_, size := inside(placed{CanvasObject: inner})
+			if inner.Visible() && (top >= s.Size().Height || top+size.Height <= widgets.RingReach) {
+				inner.Hide()
+				hidden = append(hidden, inner)
+			}
+		}
+	}
+	return func() {
+		for _, o := range hidden {
+			o.Show()
+		}
+	}
+}
+
+// Check shows a page and reports content that is truncated, overlapping or outside the window.
+func (w *Window) Check(t *testing.T, where string, p page.Page) {
+	t.Helper()
+	w.Show(p)
+	w.checkLines(t, where)
+	w.checkPlaces(t, where)
+}
+
+// CheckPlaces is like Check, but allows truncated text, such as names in lists.
+func (w *Window) CheckPlaces(t *testing.T, where string, p page.Page) {
+	t.Helper()
+	w.Show(p)
+	w.checkPlaces(t, where)
+}
+
+func (w *Window) checkLines(t *testing.T, where string) {
+	t.Helper()
+	for _, o := range test.LaidOutObjects(w.Content()) {
+		line, ok := o.(*canvas.Text)
+		if !ok || !line.Visible() || line.Text == "" || line.Size().Width == 0 {
+			continue
+		}
+		if need := line.MinSize().Width; need > line.Size().Width+1.5 {
+			t.Errorf("%s: %q needs %.0f, has %.0f", where, line.Text, need, line.Size().Width)
+		}
+		if strings.HasSuffix(line.Text, "…") && line.TextSize == 16.5 {
+			t.Errorf("%s: cut: %q", where, line.Text)
+		}
+	}
+}
+
+func (w *Window) checkPlaces(t *testing.T, where string) {
+	t.Helper()
+	all := w.objects()
+	size := w.Content().Size()
+	for i, a := range all {
+		if end := a.at.Add(a.Size()); end.X > size.Width || !a.scrolls && end.Y > size.Height {
+			t.Errorf("%s: %T ends at %v of %v", where, a.CanvasObject, end, size)
+		}
+		for _, b := range all[i+1:] {
+			if a.scrolls == b.scrolls && !ground(a) && !ground(b) && overlap(a, b) {
+				t.Errorf("%s: %T %v %v lies on %T %v %v", where, a.CanvasObject, a.at, a.Size(), b.CanvasObject, b.at, b.Size())
+			}
+		}
+	}
+}
+
+// Reads reports whether the window shows text, possibly wrapped.
+func (w *Window) Reads(text string) bool { return len(w.Missing(text)) == 0 }
+
+// Missing returns those of the texts that the window does not show.
+func (w *Window) Missing(texts ...string) []string {
+	var all []string
+	for _, o := range test.LaidOutObjects(w.Content()) {
+		if line, ok := o.(*canvas.Text); ok && line.Visible() {
+			all = append(all, strings.Fields(line.Text)...)
+		}
+	}
+	shown := " " + strings.Join(all, " ") + " "
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool {
+		return strings.Contains(shown, " "+strings.Join(strings.Fields(text), " ")+" ")
+	})
+}
+
+// Scrolls reports whether a column is too tall to fit.
+func (w *Window) Scrolls() bool {
+	for _, o := range w.Content().(*fyne.Container).Objects {
+		if s, ok := o.(*container.Scroll); ok && s.Visible() && s.Content.MinSize().Height > s.Size().Height+1 {
+			return true
+		}
+	}
+	return false
+}
+
+// placed is an object with its position in the window.
+type placed struct {
+	fyne.CanvasObject
+	at      fyne.Position
+	scrolls bool // it may be scrolled out of view
+}
+
+func (w *Window) objects() (all []placed) {
+	for _, o := range w.Content().(*fyne.Container).Objects {
+		s, ok := o.(*container.Scroll)
+		switch {
+		case !ok:
+			all = append(all, placed{o, o.Position(), false})
+		case s.Visible():
+			for _, inner := range s.Content.(*fyne.Container).Objects {
+				all = append(all, placed{inner, s.Position().Add(inner.Position()), s.Content.MinSize().Height > s.Size().Height+1})
+			}
+		}
+	}
+	return all
+}
+
+// ground reports whether o is a background, which other objects may overlap.
+func ground(o placed) bool {
+	switch o.CanvasObject.(type) {
+	case *widgets.Card, *canvas.Rectangle:
+		return true
+	}
+	return false
+}
+
+func overlap(a, b placed) bool {
+	const touch = 3 // text lines include some padding
+	p, ps := inside(a)
+	q, qs := inside(b)
+	return p.X+touch < q.X+qs.Width && q.X+touch < p.X+ps.Width && p.Y+touch < q.Y+qs.Height && q.Y+touch < p.Y+ps.Height
+}
+
+// inside returns an object's rectangle, excluding space reserved for a focus ring or an error.
+func inside(o placed) (fyne.Position, fyne.Size) {
+	switch o.CanvasObject.(type) {
+	case *widgets.QueueList:
+		const reach = widgets.RingReach
+		return o.at.AddXY(reach, reach), o.Size().SubtractWidthHeight(2*reach, 2*reach)
+	case *widgets.Field:
+		return o.at, o.Size().SubtractWidthHeight(0, 24)
+	}
+	return o.at, o.Size()
+}
