@@ -98,30 +98,30 @@ OFFICE = $(if $(BUSY),.,small)
 
 bench: setup-bench build ## speed beside docs/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
-	{ $(GO) run -tags $(FINAL) ./test/etcdbench $(if $(BUSY),-busy); \
-	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/e2e; \
-	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 15x ./test/e2e; \
-	  $(BENCH) 'OneNumber' -benchtime 60x ./test/e2e; \
-	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/e2e; \
-	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/e2e; \
-	  $(BENCH) 'Letter' -benchtime 32x ./test/e2e; } | tee build/bench.txt
-	@$(GO) run -tags $(FINAL) ./test/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/figures.md < build/bench.txt
+	{ $(GO) run -tags $(FINAL) ./test/bench/etcdbench $(if $(BUSY),-busy); \
+	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/system/e2e; \
+	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 15x ./test/system/e2e; \
+	  $(BENCH) 'OneNumber' -benchtime 60x ./test/system/e2e; \
+	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/system/e2e; \
+	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/system/e2e; \
+	  $(BENCH) 'Letter' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
+	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/figures.md < build/bench.txt
 
 bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
-	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/forecastaccuracy ./office/figures
-	$(BENCH) Busy -benchtime 30x ./test/busyday
-	$(BENCH) Pages -benchtime 3s ./test/webload
-	$(BENCH) Phones -benchtime 30x ./test/webload
-	$(BENCH) . -benchtime 30x ./test/alertbench
-	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/e2e
-	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/e2e
-	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/e2e
+	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/figures
+	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
+	$(BENCH) Pages -benchtime 3s ./test/bench/webload
+	$(BENCH) Phones -benchtime 30x ./test/bench/webload
+	$(BENCH) . -benchtime 30x ./test/bench/alertbench
+	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/system/e2e
+	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/system/e2e
+	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
 
 walkins: setup ## what walk-ins wait with and without appointments, on simulated weeks. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/walkins $(if $(WRITE),-write docs/appointments.md)
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/appointments.md)
 
 # Duration, seed (0: from the clock) and number of members. ONLY selects faults by their names in
 # docs/figures.md, separated by commas.
@@ -136,31 +136,31 @@ FIGURES := $(CURDIR)/docs/figures.md
 
 chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
 	@$(SHIFTED) -o $(BIN)/shifted/okienko-member ./apps/member
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN)/shifted $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestChaos$$' -v ./test/chaos \
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN)/shifted $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestChaos$$' -v ./test/faults/chaos \
 		-args -time $(TIME) -seed $(SEED) -members $(MEMBERS) -think $(THINK) -only "$(ONLY)" -keep $(CURDIR)/$(KEPT)/chaos.jsonl $(if $(WRITE),-write $(FIGURES))
 
 sim: setup-test ## whole offices in virtual time, with faults and people: TIME=10m, SEED=7
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSimulation$$' -v ./test/sim -args -time $(TIME) -seed $(SEED) -virtual 20m \
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSimulation$$' -v ./test/faults/sim -args -time $(TIME) -seed $(SEED) -virtual 20m \
 		-keep $(CURDIR)/$(KEPT)/sim.jsonl $(if $(WRITE),-write $(FIGURES))
 
 MORNINGS ?= 200
 
 mornings: setup-test ## mornings with a power cut, none of which may close the day: MORNINGS=200
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestAPowerCutClosesNoDay$$' -v ./test/sim -args -mornings $(MORNINGS) -seed $(SEED) $(if $(WRITE),-write $(FIGURES))
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestAPowerCutClosesNoDay$$' -v ./test/faults/sim -args -mornings $(MORNINGS) -seed $(SEED) $(if $(WRITE),-write $(FIGURES))
 
 level: setup-test ## watch memory and descriptors with 57 windows for three virtual days
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestLevel$$' -v ./test/sim -args -level 73h -seed 1 $(if $(WRITE),-write $(FIGURES))
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestLevel$$' -v ./test/faults/sim -args -level 73h -seed 1 $(if $(WRITE),-write $(FIGURES))
 
 # Business days of a month of four weeks with one holiday or two.
 DAYS ?= 20
 
 month: setup-test ## a month's business days at 1000 times real time, on real members; 40 minutes
-	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestMonth$$' -v ./test/month -args -days $(DAYS) $(if $(WRITE),-write $(FIGURES))
+	CGO_ENABLED=0 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestMonth$$' -v ./test/faults/month -args -days $(DAYS) $(if $(WRITE),-write $(FIGURES))
 
 soak: setup-test ## watch memory and descriptors with 57 clients for TIME, an hour say
 	@mkdir -p $(BIN)
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(BIN)/okienko-member ./apps/member
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSoak$$' -v ./test/chaos -args -soak $(TIME) $(if $(WRITE),-write $(FIGURES))
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -tags $(TAGS) -count 1 -timeout 0 -run '^TestSoak$$' -v ./test/faults/chaos -args -soak $(TIME) $(if $(WRITE),-write $(FIGURES))
 
 damage: setup-test ## corrupt every file of a store in every way, and kill 400 writers
 	OKIENKO_LONG=1 OKIENKO_KILLS=400 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
@@ -191,10 +191,10 @@ pictures: ## rewrite what screens are compared with, and draw them all into buil
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/requirements -tags $(FINAL) docs/accessibility.md
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/accessibility.md
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
-	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/e2e
+	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
 	@.ci/setup pictures
 	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet
 
@@ -228,7 +228,7 @@ uninstall: ## remove them again; the office's data stay
 test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
 	@.ci/setup test-packages
 	@$(MAKE) packages FOR=linux-amd64,linux-arm64
-	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/packages -args -tags $(FINAL)
+	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
 
 windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
 	@.ci/setup packages windows-amd64
@@ -247,7 +247,7 @@ test-windows: setup-test ## install, join, serve, upgrade and remove under Wine;
 	@$(subst $(VERSION),$(VERSION) $(OLDER),$(PACK)) -for windows-amd64 -roles kiosk -out $(TRIAL)/older
 	@$(PACK) -for windows-amd64 -out $(TRIAL)/newer
 	@$(GO) build -tags $(FINAL) $(STAMP) -o $(TRIAL)/okienko-member ./apps/member
-	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/windows
+	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/release/windows
 
 setup:
 	@.ci/setup build

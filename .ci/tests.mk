@@ -2,7 +2,7 @@
 
 group = $$(TAGS=$(TAGS) .ci/groups $(1))
 
-# "$(TALLY) NAME COMMAND" counts a command's tests; see test/tally. Under another tally it succeeds, so
+# "$(TALLY) NAME COMMAND" counts a command's tests; see test/kit/tally. Under another tally it succeeds, so
 # the next line runs too.
 TALLY := build/tally
 BACKGROUND := $(LESS_GC) nice -n 19
@@ -14,23 +14,23 @@ CONCURRENT := TestLanguagesAtTheSameTime|TestSameBytes|FromAnyGoroutine
 # finds nothing there, and makes them slow to start.
 SEQUENTIAL := TestDamagedFiles
 
-# These tests of test/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
+# These tests of test/faults/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
 VIRTUAL := TestNothingThatPeopleDoStopsTheOffice|TestAPowerCutClosesNoDay
 
 .PHONY: tally test-groups test-realtime test-background check-steps formatted
 
 tally:
-	@CGO_ENABLED=0 $(GO) build -o $(TALLY) ./test/tally
+	@CGO_ENABLED=0 $(GO) build -o $(TALLY) ./test/kit/tally
 
 test-groups:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
 	@$(MAKE) -j2 test-realtime test-background
 
-# In test/e2e the race detector watches the programs, not the test, which only reads pictures. In
-# test/browser the work is Chromium's, which misses its deadlines at a low priority.
+# In test/system/e2e the race detector watches the programs, not the test, which only reads pictures. In
+# test/system/browser the work is Chromium's, which misses its deadlines at a low priority.
 test-realtime: export OKIENKO_PROGRAMS = $(CURDIR)/$(RACE)
 test-realtime:
-	@$(TALLY) 'end-to-end tests' $(TEST) -json -timeout 30m -p 1 -parallel 2 ./test/e2e ./test/browser
+	@$(TALLY) 'end-to-end tests' $(TEST) -json -timeout 30m -p 1 -parallel 2 ./test/system/e2e ./test/system/browser
 	@$(TALLY) 'tests that run alone' $(TEST_RACE) -json -timeout 30m -p 1 -parallel 4 -skip $(SEQUENTIAL) $(call group,alone)
 	@$(TALLY) 'waiting tests' $(TEST_RACE) -json -timeout 20m -p 3 -parallel 4 -skip '$(VIRTUAL)' $(call group,waiting)
 
@@ -40,9 +40,9 @@ test-background:
 	@$(BACKGROUND) $(GO) list $(WITH_RACE) -tags $(TAGS) -test -export $(call group,alone waiting) >/dev/null 2>&1 || true
 	@$(BACKGROUND) $(TALLY) 'tests without deadlines' $(TEST) -json -timeout 40m $(call group,pictures pure computing)
 	@$(BACKGROUND) $(TALLY) $(SEQUENTIAL) $(TEST) -json -timeout 40m -run $(SEQUENTIAL) ./cluster/member
-	@$(BACKGROUND) $(TALLY) 'simulated people and mornings' $(TEST) -json -timeout 40m -run '$(VIRTUAL)' ./test/sim
+	@$(BACKGROUND) $(TALLY) 'simulated people and mornings' $(TEST) -json -timeout 40m -run '$(VIRTUAL)' ./test/faults/sim
 	@$(BACKGROUND) $(TALLY) 'concurrent tests' $(TEST_RACE) -json -timeout 40m -run '$(CONCURRENT)' $(call group,computing)
-	@$(BACKGROUND) $(TALLY) 'tests of the lab' $(TEST_RACE) -json -timeout 40m ./test/lab
+	@$(BACKGROUND) $(TALLY) 'tests of the lab' $(TEST_RACE) -json -timeout 40m ./test/kit/lab
 
 check-steps: export CGO_ENABLED = 0
 check-steps:

@@ -12,7 +12,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
 	"okienko/office/machines"
-	"okienko/test/chaos/lan"
+	"okienko/test/kit/lan"
 )
 
 // Only a live host refuses a connection. A dial to an unused address hangs for seconds, and there

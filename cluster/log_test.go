@@ -13,7 +13,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // An office that is unreachable overnight must not fill the disk with a log line per failed dial.

@@ -49,7 +49,7 @@ func TestScenariosEndAsTheOldRelease(t *testing.T) {
 	}
 }
 
-// oldRules is test/upgrade/testdata/replay, built from an earlier release.
+// oldRules is test/release/upgrade/testdata/replay, built from an earlier release.
 type oldRules struct {
 	level int
 	in    io.Writer

@@ -9,7 +9,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func TestButtonPictures(t *testing.T) {

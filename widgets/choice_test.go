@@ -8,7 +8,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 var desks = []string{"Stanowisko 1", "Stanowisko 2", "Kasa", "Informacja"}

@@ -5,7 +5,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func TestClockPictures(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	. "okienko/widgets"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func TestCountdownPictures(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 // The menu is opened over a selection and worked by keys: its third item is Cut.

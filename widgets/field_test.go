@@ -10,8 +10,8 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 )
 
 func TestFieldPictures(t *testing.T) {

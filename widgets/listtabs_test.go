@@ -8,7 +8,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func lists(on int) []TabView {

@@ -7,7 +7,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func TestNoticePictures(t *testing.T) {

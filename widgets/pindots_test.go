@@ -5,7 +5,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 // Filled dots count the typed digits, and a ring marks the next position.

@@ -10,7 +10,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func people(n int) []LineView {

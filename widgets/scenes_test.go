@@ -5,7 +5,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 // The scenes combine widgets as the apps do, for reviewing spacing, weight and the two motifs. The

@@ -10,7 +10,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 var sheetHeads = []string{"Sprawa", "Wydane", "Obsłużone", "Nie przyszli", "Odwołane", "Zrezygnowali"}

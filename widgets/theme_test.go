@@ -11,7 +11,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 func TestToolkitTextIsReadableOnToolkitColours(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 
 	. "okienko/widgets"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 // pointed is what the toolkit calls when a finger or mouse acts on a widget.

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	. "okienko/widgets"
 )
 

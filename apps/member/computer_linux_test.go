@@ -24,7 +24,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // installation is a computer with a package. Its own machine file is the service's.

@@ -19,7 +19,7 @@ import (
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/version"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // asProgram makes the test binary act as the program under test. This gives real processes, with

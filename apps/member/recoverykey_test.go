@@ -11,7 +11,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/internal/machine/secrets"
 	"okienko/office"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // fromFiles sets up an office with "okienko-member keys": a member, and a manager's computer that

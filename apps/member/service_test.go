@@ -13,7 +13,7 @@ import (
 
 	"okienko/internal/machine/machinefile"
 	"okienko/internal/machine/supervisor"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // A computer without a screen has only its service, and gets an answer file.

@@ -28,7 +28,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 var quiet = slog.New(slog.DiscardHandler)

@@ -1,6 +1,6 @@
 package clustertest
 
-import "okienko/test/chaos/lan"
+import "okienko/test/kit/lan"
 
 // Host is a computer of the simulated network in which a [Place] is.
 type Host = lan.Host

@@ -15,7 +15,7 @@ import (
 	"okienko/cluster/member"
 	"okienko/office/machines"
 	"okienko/office/plan"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // patience is how long a test waits for a state before failing. Tests never sleep for a fixed

@@ -11,7 +11,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // Formed is a machine of an office formed by invitation codes. Each has its own folders, and

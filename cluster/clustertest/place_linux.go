@@ -4,7 +4,7 @@ import (
 	"context"
 	"net"
 
-	"okienko/test/chaos/lan"
+	"okienko/test/kit/lan"
 )
 
 // Place is the network as one computer of a simulated one sees it.

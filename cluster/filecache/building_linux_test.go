@@ -7,7 +7,7 @@ import (
 	"okienko/cluster/clustertest"
 	"okienko/internal/status/feed"
 	"okienko/office/signage"
-	"okienko/test/buildings"
+	"okienko/test/kit/buildings"
 )
 
 // All three screens want each film at the same moment. The line is cut in the middle of the second, for a day.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"okienko/test/chaos/lan"
+	"okienko/test/kit/lan"
 )
 
 // cable is two directly connected computers: a network without a router.

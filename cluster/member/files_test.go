@@ -16,7 +16,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/signage"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 func storedAt(dir string, f signage.File) string { return filepath.Join(dir, "files", f.Sum+".blob") }

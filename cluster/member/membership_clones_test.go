@@ -12,7 +12,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 func isCopied(c feed.Contact) bool { return c.Trouble == feed.Copied }

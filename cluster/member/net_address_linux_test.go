@@ -20,7 +20,7 @@ import (
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/officetest"
-	"okienko/test/chaos/lan"
+	"okienko/test/kit/lan"
 )
 
 // computer is a machine of an office formed by joining, with its own network stack.

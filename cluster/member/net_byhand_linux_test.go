@@ -15,7 +15,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/officetest"
 	"okienko/office/queue"
-	"okienko/test/chaos/lan"
+	"okienko/test/kit/lan"
 )
 
 // The machine files stay unchanged while addresses change: first that of a stopped member, then

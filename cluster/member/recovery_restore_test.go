@@ -17,7 +17,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/officetest"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // saved returns an office's backup and its recovery key.

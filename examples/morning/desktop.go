@@ -11,7 +11,7 @@ import (
 	"sync"
 
 	"okienko/sounds/device"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 // whatToTry is printed before the windows cover the terminal. It fits 80 columns.

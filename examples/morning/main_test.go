@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 func TestWindowsShareAnyScreen(t *testing.T) {

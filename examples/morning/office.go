@@ -21,7 +21,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 // The desk that is left to the person at the keyboard, and the name that it offers them.

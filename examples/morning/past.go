@@ -17,7 +17,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/machines"
 	"okienko/office/queue"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 // past is the office before its programs start. Its members run in this process, in the machines'

@@ -12,7 +12,7 @@ import (
 	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/queue"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 // The ticket that is taken at the kiosk, in demoFolder.

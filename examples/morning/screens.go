@@ -9,7 +9,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/signage"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 )
 
 // hangUp publishes the week's content, and shows it beside the queue on the hall's display.

@@ -17,7 +17,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
 	"okienko/office/signage"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -7,7 +7,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/internal/ui/page"
 	"okienko/internal/window/pagetest"
-	"okienko/test/offices"
+	"okienko/test/kit/offices"
 	"okienko/widgets"
 )
 

@@ -6,7 +6,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/internal/window/pagetest"
 	"okienko/office/queue"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -18,7 +18,7 @@ import (
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

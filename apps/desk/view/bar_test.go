@@ -8,7 +8,7 @@ import (
 
 	. "okienko/apps/desk/flow"
 	"okienko/apps/desk/view"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

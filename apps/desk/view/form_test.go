@@ -13,7 +13,7 @@ import (
 	"okienko/apps/desk/flow"
 	"okienko/office"
 	"okienko/office/queue"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -14,7 +14,7 @@ import (
 	. "okienko/apps/desk/flow"
 	"okienko/internal/ui/signin"
 	"okienko/office/queue"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"okienko/apps/desk/flow"
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 )
 
 // After an hour or a night on one screen, the next screen looks as it does in a new window.

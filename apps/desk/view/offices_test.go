@@ -8,7 +8,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	"okienko/office/queue"
-	"okienko/test/offices"
+	"okienko/test/kit/offices"
 )
 
 // The window renders for any office and any sequence of presses, starting at sign-in.

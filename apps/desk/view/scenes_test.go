@@ -15,7 +15,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -18,8 +18,8 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/queue"
 	"okienko/office/signage"
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 )
 
 var (

@@ -8,7 +8,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/internal/text/i18n"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

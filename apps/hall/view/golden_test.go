@@ -11,7 +11,7 @@ import (
 
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/view"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 )
 
 var large = flag.String("large", "", "folder for the same pictures in full size, to look at")

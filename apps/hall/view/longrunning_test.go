@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"okienko/apps/hall/flow"
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 )
 
 // A display runs for weeks. It must look like a freshly started one, whatever it showed before and

@@ -10,8 +10,8 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/golden"
-	"okienko/test/offices"
+	"okienko/test/kit/golden"
+	"okienko/test/kit/offices"
 )
 
 // Every display renders for any office: before opening, with a call and without contact.

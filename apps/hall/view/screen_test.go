@@ -15,7 +15,7 @@ import (
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
 	"okienko/internal/text/phrase"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

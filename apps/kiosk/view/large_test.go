@@ -14,7 +14,7 @@ import (
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/offices"
+	"okienko/test/kit/offices"
 	"okienko/widgets/fonts"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"okienko/apps/kiosk/kiosktest"
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 )
 
 // A kiosk runs for months. Each screen must look as it does after a fresh start.

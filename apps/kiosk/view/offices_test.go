@@ -8,8 +8,8 @@ import (
 	"okienko/apps/kiosk/flow"
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/status/feed"
-	"okienko/test/golden"
-	"okienko/test/offices"
+	"okienko/test/kit/golden"
+	"okienko/test/kit/offices"
 )
 
 // The kiosk renders for any office and any sequence of touches.

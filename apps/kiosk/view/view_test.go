@@ -16,7 +16,7 @@ import (
 
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/devices/ticket"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

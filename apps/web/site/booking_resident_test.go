@@ -18,7 +18,7 @@ import (
 	"okienko/office/booking"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/onlineoffice"
+	"okienko/test/kit/onlineoffice"
 )
 
 const cardPath = "/book/" + onlineoffice.Service

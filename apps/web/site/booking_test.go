@@ -19,7 +19,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
-	"okienko/test/onlineoffice"
+	"okienko/test/kit/onlineoffice"
 )
 
 const isBooked = "Your appointment is booked"

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"okienko/office/plan"
-	"okienko/test/plantest"
+	"okienko/test/kit/plantest"
 )
 
 // What is written is read as the same, whatever the office is.

@@ -13,7 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // patience bounds a wait for something that other processes do.

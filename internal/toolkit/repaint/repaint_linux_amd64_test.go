@@ -21,7 +21,7 @@ import (
 
 	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
-	"okienko/test/lab"
+	"okienko/test/kit/lab"
 	"okienko/widgets"
 )
 

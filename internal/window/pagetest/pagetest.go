@@ -16,7 +16,7 @@ import (
 
 	"okienko/internal/ui/page"
 	"okienko/internal/window/page/view"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

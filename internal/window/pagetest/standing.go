@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"okienko/internal/ui/page"
-	"okienko/test/fynecache"
-	"okienko/test/golden"
+	"okienko/test/kit/fynecache"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

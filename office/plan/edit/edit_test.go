@@ -12,7 +12,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
-	"okienko/test/plantest"
+	"okienko/test/kit/plantest"
 )
 
 func text(p plan.Plan) string {

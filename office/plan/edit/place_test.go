@@ -9,7 +9,7 @@ import (
 	"okienko/office/officetest"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
-	"okienko/test/plantest"
+	"okienko/test/kit/plantest"
 )
 
 // add puts a new service of a department into a plan.

@@ -21,7 +21,7 @@ import (
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
 	"okienko/office/queue"
-	"okienko/test/plantest"
+	"okienko/test/kit/plantest"
 )
 
 var warsaw = time.FixedZone("CET", 3600)

@@ -6,7 +6,7 @@ import (
 	"net"
 	"slices"
 
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // board simulates an Epson Ethernet board with factory settings. While the printer cannot print it

@@ -12,7 +12,7 @@ import (
 
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/printer/search"
-	"okienko/test/loopback"
+	"okienko/test/kit/loopback"
 )
 
 // The search finds the printer without sending it anything.

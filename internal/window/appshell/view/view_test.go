@@ -9,7 +9,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"okienko/internal/text/i18n"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -11,7 +11,7 @@ import (
 	"okienko/internal/window/pagetest"
 	"okienko/office"
 	"okienko/office/plan"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

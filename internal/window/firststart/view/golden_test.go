@@ -14,7 +14,7 @@ import (
 	"okienko/internal/ui/page"
 	"okienko/internal/window/firststart/flow"
 	"okienko/internal/window/pagetest"
-	"okienko/test/golden"
+	"okienko/test/kit/golden"
 	"okienko/widgets"
 )
 

@@ -1,0 +1,102 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/test/kit/lab"
+)
+
+// gapFor is how many seconds to watch for the longest gap between answers.
+const gapFor = 4
+
+// failOvers measures the outage when the leader is killed.
+func (b *bench) failOvers(ctx context.Context) error {
+	ours, theirs, err := b.changes(ctx, (*lab.Process).Kill)
+	if err != nil {
+		return err
+	}
+	reportTime("FailOver/median", middle(ours), middle(theirs))
+	reportTime("FailOver/longest", quantile(ours, 1), quantile(theirs, 1))
+	return nil
+}
+
+// handOvers measures the outage when the leader stops cleanly.
+func (b *bench) handOvers(ctx context.Context) error {
+	ours, theirs, err := b.changes(ctx, (*lab.Process).Stop)
+	if err != nil {
+		return err
+	}
+	reportTime("HandOver", middle(ours), middle(theirs))
+	return nil
+}
+
+// changes stops our leader and etcd's in turn and returns the outages.
+func (b *bench) changes(ctx context.Context, end func(*lab.Process)) (ours, theirs []time.Duration, err error) {
+	for range b.rounds {
+		mine, err := b.oursWithout(ctx, end)
+		if err != nil {
+			return nil, nil, err
+		}
+		other, err := b.theirsWithout(end)
+		if err != nil {
+			return nil, nil, err
+		}
+		ours, theirs = append(ours, mine), append(theirs, other)
+	}
+	return ours, theirs, nil
+}
+
+// oursWithout stops our leader and returns the longest latency seen by a client of another member.
+func (b *bench) oursWithout(ctx context.Context, end func(*lab.Process)) (time.Duration, error) {
+	leader, err := b.ours.leader(ctx)
+	if err != nil {
+		return 0, err
+	}
+	c := b.ours.client(leader+1, true, cluster.ClientConfig{})
+	defer c.Close()
+	if _, err := c.Do(ctx, command(0)); err != nil {
+		return 0, err
+	}
+	var ending sync.WaitGroup
+	ending.Go(func() { time.Sleep(time.Second); end(b.ours.procs[leader]) })
+	longest := time.Duration(0)
+	for n, until := int64(1), time.Now().Add(gapFor*time.Second); time.Now().Before(until); n++ {
+		began := time.Now()
+		if _, err := c.Do(ctx, command(n)); err != nil {
+			return 0, err
+		}
+		longest = max(longest, time.Since(began))
+	}
+	ending.Wait()
+	return longest, b.ours.start(leader)
+}
+
+func (b *bench) theirsWithout(end func(*lab.Process)) (time.Duration, error) {
+	leader, err := b.theirs.leader()
+	if err != nil {
+		return 0, err
+	}
+	line, err := b.theirs.order("gap %d", gapFor)
+	if err != nil {
+		return 0, err
+	}
+	if !strings.HasPrefix(line, "ready") {
+		return 0, fmt.Errorf("etcd's client answered %q instead of ready", line)
+	}
+	time.Sleep(time.Second)
+	end(b.theirs.procs[leader])
+	line, err = b.theirs.answer()
+	if err != nil {
+		return 0, err
+	}
+	gap, err := time.ParseDuration(line + "us")
+	if err != nil {
+		return 0, err
+	}
+	return gap, b.theirs.start(leader)
+}

@@ -1,0 +1,75 @@
+package main
+
+// latencies are the times to pixels and sound that test/system/e2e measures.
+var latencies = []struct {
+	what, bench, name string
+	withTail          bool
+}{
+	{"touch seen on the screen", "KioskScreens", "touch", false},
+	{"next screen there", "KioskScreens", "screen", false},
+	{`"take a ticket" to the number`, "KioskScreens", "ticket", true},
+	{"a clerk's key to the picture at another member", "KeyToDisplay", "picture", true},
+	{"a clerk's key to the first sound", "KeyToDisplay", "sound", false},
+}
+
+// windows maps the benchmarks' names to the table's.
+var windows = []struct{ name, what string }{{"kiosk", "kiosk"}, {"desk", "desk"}, {"hall", "display"}, {"admin", "manager"}}
+
+// windowFigures are measured for each window, and for a bare one.
+var windowFigures = []struct{ what, bench, suffix, unit string }{
+	{"cold start to usable", "WindowStart", "-cold-p50-ms", "ms"},
+	{"still, of a core", "Idle", "-%cpu", "%"},
+	{"still, resident memory", "Idle", "-MB", "MB"},
+}
+
+func windowRows() (list []row) {
+	for _, l := range latencies {
+		list = append(list, row{what: l.what + ", half within", ours: metric{l.bench + "/small", l.name + "-p50-ms"}, unit: "ms"})
+		if l.withTail {
+			list = append(list, row{what: l.what + ", 99 % within", ours: metric{l.bench + "/small", l.name + "-p99-ms"}, unit: "ms"})
+		}
+	}
+	list = append(list, row{
+		what: "a letter in the set-up of 520 services and 300 people", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms",
+		peerName: "26 services", peer: metric{"Letter/small", "letter-p50-ms"},
+	})
+	for _, f := range windowFigures {
+		for _, w := range windows {
+			list = append(list, row{
+				what: w.what + ": " + f.what, ours: metric{f.bench + "/small", w.name + f.suffix}, unit: f.unit,
+				peerName: "bare window", peer: metric{f.bench + "/small", "bare" + f.suffix},
+			})
+		}
+	}
+	for _, w := range windows {
+		list = append(list, row{
+			what: w.what + ": still, the part of that memory that no file holds", ours: metric{"Idle/small", w.name + "-private-MB"}, unit: "MB",
+			peerName: "bare window", peer: metric{"Idle/small", "bare-private-MB"},
+		})
+	}
+	for _, w := range windows[:3] {
+		list = append(list, row{
+			what: w.what + ": processor time when one number changes", ours: metric{"OneNumber/" + w.name, "cpu-ms"}, unit: "ms",
+			peerName: "bare window", peer: metric{"OneNumber/bare", "cpu-ms"},
+		})
+	}
+	return list
+}
+
+func busyWindowRows() (list []row) {
+	add := func(what, bench, name, unit string) {
+		list = append(list, row{
+			what: "busy day: " + what, ours: metric{bench + "/large", name}, unit: unit,
+			peerName: "empty office", peer: metric{bench + "/small", name},
+		})
+	}
+	for _, l := range latencies {
+		add(l.what, l.bench, l.name+"-p50-ms", "ms")
+	}
+	for _, f := range windowFigures {
+		for _, w := range windows {
+			add(w.what+", "+f.what, f.bench, w.name+f.suffix, f.unit)
+		}
+	}
+	return list
+}

@@ -1,0 +1,206 @@
+package chaos
+
+import (
+	"context"
+	"sync"
+	"syscall"
+	"time"
+
+	"okienko/test/kit/lan"
+)
+
+// act runs a step to completion and returns the faults it injected.
+func (r *run) act(ctx context.Context, s Step) []Trouble {
+	var over sync.WaitGroup
+	faults := r.tolerableFaults(ctx, s.Faults)
+	for _, t := range faults {
+		over.Add(1)
+		go func() {
+			defer over.Done()
+			pause(ctx, t.After)
+			r.site.say("  %v", t)
+			r.count(t.Fault)
+			r.injectFault(ctx, t)
+		}()
+	}
+	over.Wait()
+	r.site.net.Heal()
+	pause(ctx, s.Rest)
+	return faults
+}
+
+// injectFault injects one fault and reverts it. Network faults are reverted at the end of the step.
+func (r *run) injectFault(ctx context.Context, t Trouble) {
+	one, two := r.site.members[t.One], r.site.members[t.Two]
+	if t.Leader {
+		one, two = r.leaderOr(ctx, t.One)
+	}
+	switch t.Fault {
+	case Kill:
+		r.absent(ctx, t, one, one.off)
+	case Leave:
+		r.absent(ctx, t, one, one.leave)
+	case Pause:
+		one.signal(syscall.SIGSTOP)
+		pause(ctx, t.Hold)
+		one.signal(syscall.SIGCONT)
+	case Full:
+		one.fill()
+		pause(ctx, t.Hold)
+		one.empty()
+	case Frozen:
+		if wait, err := one.freeze(min(t.Hold, 5*time.Second).Seconds()); err == nil {
+			wait()
+		}
+	case Clock:
+		one.shift(t.off())
+		pause(ctx, t.Hold)
+		one.shift(0)
+	case Leap:
+		one.shift(t.leap())
+		pause(ctx, t.Hold)
+		one.shift(0)
+	case Leaps:
+		r.shiftAll(t.leap())
+		pause(ctx, t.Hold)
+		r.shiftAll(0)
+	case AddressChanged:
+		r.injectAddressChange(ctx, t, one)
+	case Router:
+		r.powerCycleAll(ctx, t, r.changeAddress)
+	case Closed, Older, Zeros:
+		r.injectFileFault(ctx, t, one)
+	case AllOff:
+		r.powerCycleAll(ctx, t, func(*machine) {})
+	case Crowd:
+		r.crowd(ctx, t)
+	default:
+		r.disturb(t, one, two)
+		pause(ctx, t.Hold)
+	}
+}
+
+// absent takes a member away for a while.
+func (r *run) absent(ctx context.Context, t Trouble, m *machine, how func()) {
+	how()
+	pause(ctx, t.Hold)
+	m.on()
+}
+
+// powerCycleAll kills all members at once, then calls meanwhile on each in turn and restarts it.
+func (r *run) powerCycleAll(ctx context.Context, t Trouble, meanwhile func(*machine)) {
+	var off sync.WaitGroup
+	for _, m := range r.site.members {
+		off.Add(1)
+		go func() { defer off.Done(); m.off() }()
+	}
+	off.Wait()
+	for _, m := range r.site.members {
+		pause(ctx, t.Hold/time.Duration(len(r.site.members)))
+		meanwhile(m)
+		m.on()
+	}
+}
+
+// disturb applies a network fault.
+func (r *run) disturb(t Trouble, one, two *machine) {
+	net, cut := r.site.net, func(l *lan.Line) { l.Cut = true }
+	switch t.Fault {
+	case Cable:
+		net.Around(one.id, cut)
+	case Pair:
+		net.Between(one.id, two.id, cut)
+	case OneWay:
+		net.Change(one.id, two.id, cut)
+	case CannotSend, CannotReceive:
+		for _, other := range r.site.members {
+			if t.Fault == CannotSend {
+				net.Change(one.id, other.id, cut)
+			} else {
+				net.Change(other.id, one.id, cut)
+			}
+		}
+	case Ring:
+		r.ring(cut)
+	case Slow:
+		delay := time.Duration(1+t.Size*499) * time.Millisecond / 2
+		net.Around(one.id, func(l *lan.Line) { l.Delay, l.Jitter = delay, delay/4 })
+	case Lossy:
+		net.Around(one.id, func(l *lan.Line) { l.Loss, l.Double = 0.01+0.29*t.Size, 0.05 })
+	case Thin:
+		net.Around(one.id, func(l *lan.Line) { l.Rate = 10_000 + int(t.Size*190_000) })
+	}
+}
+
+// ring connects each member only to its two neighbours, so that each sees a different majority.
+// With three members, who are all neighbours, it cuts one link.
+func (r *run) ring(cut func(*lan.Line)) {
+	n := len(r.site.members)
+	for i, a := range r.site.members {
+		for j, b := range r.site.members {
+			if d := (i - j + n) % n; d > 1 && d < n-1 {
+				r.site.net.Change(a.id, b.id, cut)
+			}
+		}
+	}
+	if n == 3 {
+		r.site.net.Between(r.site.members[0].id, r.site.members[2].id, cut)
+	}
+}
+
+// move changes a stopped member's address and restarts all members with updated files.
+func (r *run) move(m *machine) error {
+	r.count(Moved)
+	m.leave()
+	if err := m.move(r.site.newAddress()); err != nil {
+		return err
+	}
+	r.site.say("  %s: %s is now %s", Moved, m.id, m.address())
+	if err := r.site.writeFiles(); err != nil {
+		return err
+	}
+	m.on()
+	for _, other := range r.site.members {
+		if other != m {
+			other.leave()
+			other.on()
+		}
+	}
+	return nil
+}
+
+// injectAddressChange changes the address of a stopped or running member without updating any file.
+func (r *run) injectAddressChange(ctx context.Context, t Trouble, m *machine) {
+	if t.Size < 0.5 {
+		r.changeAddress(m)
+		pause(ctx, t.Hold)
+		return
+	}
+	m.off()
+	pause(ctx, t.Hold)
+	r.changeAddress(m)
+	m.on()
+}
+
+func (r *run) changeAddress(m *machine) {
+	if err := m.move(r.site.newAddress()); err != nil {
+		r.site.say("  %v", err)
+	}
+}
+
+// shiftAll moves every member's clock.
+func (r *run) shiftAll(by time.Duration) {
+	for _, m := range r.site.members {
+		m.shift(by)
+	}
+}
+
+// pause sleeps for d or until ctx is done.
+func pause(ctx context.Context, d time.Duration) {
+	timer := time.NewTimer(d)
+	defer timer.Stop()
+	select {
+	case <-ctx.Done():
+	case <-timer.C:
+	}
+}

@@ -1,0 +1,169 @@
+package chaos
+
+import (
+	"net"
+	"net/netip"
+	"os"
+	"path/filepath"
+	"sync"
+	"syscall"
+	"time"
+
+	"okienko/test/kit/lab"
+)
+
+// machine is a host with a member, which a keeper goroutine restarts when it exits, like a service
+// manager.
+type machine struct {
+	site   *site
+	id     string
+	keeper sync.WaitGroup
+	files  sync.Mutex // held during a fault on the data files; lock before power
+	power  sync.Mutex // held to start or stop the member, or modify its disk
+
+	mu     sync.Mutex // guards what follows
+	at     netip.Addr
+	proc   *lab.Process
+	wanted bool  // the member should be running
+	ended  []int // exit codes of unrequested exits
+}
+
+// againAfter is how long a keeper waits before it starts a member again.
+const againAfter = time.Second
+
+func (m *machine) file() string  { return filepath.Join(m.site.Dir, m.id+".machine.yaml") }
+func (m *machine) clock() string { return filepath.Join(m.site.Dir, m.id+".clock") }
+func (m *machine) data() string  { return filepath.Join(m.site.Dir, "disks", m.id) }
+
+// on starts the member and its keeper.
+func (m *machine) on() {
+	m.power.Lock()
+	defer m.power.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.wanted {
+		m.wanted = true
+		m.keeper.Add(1)
+		go func() { defer m.keeper.Done(); m.keep() }()
+	}
+}
+
+// keep runs the member until it is no longer wanted.
+func (m *machine) keep() {
+	for {
+		p, err := m.start()
+		if p == nil {
+			if err != nil {
+				m.site.say("%s does not start: %v", m.id, err)
+			}
+			return
+		}
+		<-p.Ended()
+		if m.noteEnd(p) {
+			time.Sleep(againAfter)
+		}
+	}
+}
+
+// start starts the member if it is wanted.
+func (m *machine) start() (p *lab.Process, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if !m.wanted {
+		return nil, nil
+	}
+	err = m.site.host(m.id).Inside(func() error {
+		p, err = m.site.Start(m.id, []string{"OKIENKO_CLOCK=" + m.clock()}, filepath.Join(m.site.settings.Programs, "okienko-member"), "run", m.file())
+		return err
+	})
+	m.proc = p
+	return p, err
+}
+
+// noteEnd reports whether the member exited unasked, and if so records its exit code.
+func (m *machine) noteEnd(p *lab.Process) (byItself bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.wanted && p.ExitCode() >= 0 {
+		m.ended = append(m.ended, p.ExitCode())
+	}
+	return m.wanted
+}
+
+// off kills the member, simulating a power cut.
+func (m *machine) off() { m.end((*lab.Process).Kill) }
+
+// leave stops the member cleanly.
+func (m *machine) leave() { m.end((*lab.Process).Stop) }
+
+func (m *machine) end(how func(*lab.Process)) {
+	m.power.Lock()
+	defer m.power.Unlock()
+	m.endHeld(how)
+}
+
+// whileStopped kills the member, calls how to modify its disk, and restarts it.
+func (m *machine) whileStopped(how func() error) error {
+	m.power.Lock()
+	m.endHeld((*lab.Process).Kill)
+	m.empty()
+	err := how()
+	m.power.Unlock()
+	m.on()
+	return err
+}
+
+// endHeld is like end, but the caller holds power.
+func (m *machine) endHeld(how func(*lab.Process)) {
+	m.mu.Lock()
+	p := m.proc
+	m.wanted = false
+	m.mu.Unlock()
+	if p != nil {
+		how(p)
+	}
+	m.keeper.Wait()
+}
+
+// shift offsets the member's clock. It affects only a program built to support that.
+func (m *machine) shift(by time.Duration) {
+	_ = os.WriteFile(m.clock(), []byte(by.String()), 0o600) // a failure only skips the fault
+}
+
+// signal sends s to the running member, to pause or resume it.
+func (m *machine) signal(s syscall.Signal) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.wanted && m.proc != nil {
+		_ = syscall.Kill(m.proc.Pid(), s)
+	}
+}
+
+// move changes the machine's address.
+func (m *machine) move(to netip.Addr) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.at = to
+	return m.site.host(m.id).Move(to)
+}
+
+func (m *machine) address() string {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return net.JoinHostPort(m.at.String(), port)
+}
+
+// takeEnds returns and clears the exit codes of unrequested exits.
+func (m *machine) takeEnds() []int {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	ends := m.ended
+	m.ended = nil
+	return ends
+}
+
+// logOutput returns the member's output from all its runs.
+func (m *machine) logOutput() string {
+	text, _ := os.ReadFile(m.site.Log(m.id)) // no file means no output
+	return string(text)
+}

@@ -1,0 +1,191 @@
+package chaos
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/test/faults/chaos/history"
+)
+
+// run is one run of an office under faults.
+type run struct {
+	site *site
+	rng  *rand.Rand
+
+	mu     sync.Mutex // guards what follows
+	totals Totals     // for the current history
+}
+
+// Run runs histories until s.Time has passed. The error reports a run that could not be completed
+// or a member that crashed; consistency violations are counted in the totals.
+func Run(ctx context.Context, s Settings) (Totals, error) {
+	o, err := newSite(s)
+	if err != nil {
+		return Totals{}, err
+	}
+	defer o.close()
+	r := &run{site: o, rng: rand.New(rand.NewPCG(s.Seed, 1))}
+	for _, m := range o.members {
+		m.on()
+	}
+	var all Totals
+	for began := time.Now(); all.Histories == 0 || time.Since(began) < s.Time; {
+		limit := max(min(historyFor, s.Time-time.Since(began)), leastHistory)
+		if err := r.history(ctx, all.Histories, limit); err != nil {
+			return all, fmt.Errorf("seed %d, history %d: %w", s.Seed, all.Histories, err)
+		}
+		all.Add(r.totals)
+		o.say("%v", r.totals)
+		r.totals = Totals{}
+	}
+	return all, r.findCrash()
+}
+
+// history runs one business day under faults and checks it.
+func (r *run) history(ctx context.Context, n int, limit time.Duration) error {
+	began := time.Now()
+	r.totals = Totals{Histories: 1, Members: map[int]int{len(r.site.members): 1}, Faults: make(map[Fault]int)}
+	if n == 0 {
+		r.totals.Seeds = []uint64{r.site.settings.Seed}
+	}
+	if n%4 == 1 {
+		if err := r.move(r.site.members[r.rng.IntN(len(r.site.members))]); err != nil {
+			return err
+		}
+	}
+	l, err := r.begin(ctx, n)
+	if err != nil {
+		return err
+	}
+	defer l.close()
+	if err := r.trouble(ctx, l, n, limit); err != nil {
+		return err
+	}
+	if err := l.settle(ctx); err != nil {
+		return err
+	}
+	if !r.agree(ctx) {
+		r.totals.Differ++
+	}
+	if err := l.endDay(ctx); err != nil {
+		return err
+	}
+	r.checkHistory(n, l.recorder.Operations())
+	for _, m := range r.site.members {
+		for _, code := range m.takeEnds() {
+			r.site.say("  %s ended by itself with code %d", m.id, code)
+			r.totals.Unasked++
+		}
+	}
+	r.totals.Seconds = time.Since(began).Seconds()
+	return nil
+}
+
+// trouble injects faults until the n-th history is long enough. Every fourth history starts by
+// deleting a member's data.
+func (r *run) trouble(ctx context.Context, l *load, n int, limit time.Duration) error {
+	l.work(ctx)
+	defer l.stopWorkers()
+	if n%4 == 2 && len(r.site.settings.Only) == 0 {
+		if err := r.wipe(ctx, l, r.site.members[r.rng.IntN(len(r.site.members))]); err != nil {
+			return err
+		}
+	}
+	may := usual
+	if only := r.site.settings.Only; len(only) > 0 {
+		may = only
+	}
+	for deadline := time.Now().Add(limit); !l.enough() && time.Now().Before(deadline); {
+		step := draw(r.rng, len(r.site.members), may).within(time.Until(deadline))
+		l.silence.begins()
+		faults := r.act(ctx, step)
+		took, err := l.served(ctx)
+		if err == nil {
+			err = r.regain(ctx)
+		}
+		if err != nil {
+			return fmt.Errorf("after %v: %w", faults, err)
+		}
+		r.totals.Back = append(r.totals.Back, took.Seconds())
+		r.totals.silent(faults, l.silence.most().Seconds())
+	}
+	return nil
+}
+
+// historyFor is the longest time limit for a history, and leastHistory the shortest.
+const (
+	historyFor   = 3 * time.Minute
+	leastHistory = 10 * time.Second
+)
+
+// checkFor is the timeout for each linearizability search. A short run uses a fifth of its
+// duration instead.
+const checkFor = time.Minute
+
+// checkHistory checks the history for linearizability and saves any violations.
+func (r *run) checkHistory(n int, all []history.Operation) {
+	r.totals.Operations = len(all)
+	for _, o := range all {
+		if !o.Known {
+			r.totals.Unknown++
+		}
+	}
+	for _, v := range history.Check(all, min(checkFor, r.site.settings.Time/5)) {
+		page := filepath.Join(r.site.Dir, fmt.Sprintf("seed-%d-history-%d-%s", r.site.settings.Seed, n, v.Room))
+		failed := v.Save(page + ".json")
+		if v.Unfinished {
+			r.totals.Undecided++
+		} else {
+			r.totals.Violations++
+			failed = errors.Join(failed, v.Visualize(page+".html"))
+		}
+		r.site.say("NO ORDER %v: %s (%v)", v, page, failed)
+	}
+}
+
+// findCrash returns an error if a member's log shows a crash, a data race or a panic in the rules.
+func (r *run) findCrash() error {
+	for _, m := range r.site.members {
+		for _, cry := range []string{"panic:", "fatal error:", "DATA RACE", "a mistake in the rules"} {
+			if text := m.logOutput(); strings.Contains(text, cry) {
+				return fmt.Errorf("%s said %q: see %s", m.id, cry, r.site.Log(m.id))
+			}
+		}
+	}
+	return nil
+}
+
+func (r *run) count(f Fault) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.totals.Faults[f]++
+}
+
+// leaderOr returns the leader, or member one if there is none, and the member after it.
+func (r *run) leaderOr(ctx context.Context, one int) (leader, other *machine) {
+	n := len(r.site.members)
+	for i := range n {
+		m := r.site.members[(one+i)%n]
+		if b, err := r.ask(ctx, m); err == nil && b.Current {
+			for j, candidate := range r.site.members {
+				if candidate.id == b.Leader {
+					return candidate, r.site.members[(j+1)%n]
+				}
+			}
+		}
+	}
+	return r.site.members[one], r.site.members[(one+1)%n]
+}
+
+func (r *run) ask(ctx context.Context, m *machine) (cluster.Beat, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Second)
+	defer cancel()
+	return cluster.Ask(ctx, r.site.identity, cluster.Member{ID: m.id, Address: m.address()})
+}

@@ -1,0 +1,158 @@
+package chaos
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/status/feed"
+	"okienko/office/wire"
+	"okienko/test/faults/chaos/history"
+)
+
+// settle fences off late commands and serves all waiting tickets, so that every issued ticket is
+// observed again.
+func (l *load) settle(ctx context.Context) error {
+	if err := l.fence(ctx); err != nil {
+		return err
+	}
+	if err := l.day(ctx, history.Open); err != nil {
+		return err
+	}
+	var all sync.WaitGroup
+	failed := make(chan error, len(l.rooms))
+	for i, r := range l.rooms {
+		all.Add(1)
+		go func() { defer all.Done(); failed <- l.drain(ctx, i, r) }()
+	}
+	all.Wait()
+	for range l.rooms {
+		if err := <-failed; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// fence sends enough commands from each client that the office refuses any older one still in
+// flight.
+func (l *load) fence(ctx context.Context) error {
+	for c := range clients {
+		for range fenceLength {
+			if err := l.retryOperation(ctx, history.Operation{Kind: history.Recall, Room: room(0), Desk: string(deskID(0, 0))}, c); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// retryOperation retries o until it is answered.
+func (l *load) retryOperation(ctx context.Context, o history.Operation, worker int) error {
+	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; {
+		if _, err := l.do(ctx, worker, o); err == nil {
+			return nil
+		}
+	}
+	return fmt.Errorf("%w: %s", errNoRecovery, o.Kind)
+}
+
+// drain finishes each desk's current ticket and serves the room until its queue is empty.
+func (l *load) drain(ctx context.Context, worker int, r *shared) error {
+	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; {
+		for d := range desksOfRoom {
+			if l.visit(ctx, worker, r, d, history.CallNext, "") && d == desksOfRoom-1 {
+				return nil
+			}
+		}
+	}
+	return fmt.Errorf("%w: %s is never empty", errNoRecovery, room(r.index))
+}
+
+// endDay closes the day, so that the next history begins with an empty office.
+func (l *load) endDay(ctx context.Context) error { return l.day(ctx, history.Close) }
+
+// agreeFor is the timeout for idle members to converge.
+const agreeFor = 60 * time.Second
+
+// agree reports whether all members, queried separately, converge on the same state.
+func (r *run) agree(ctx context.Context) bool {
+	states := &table{of: make(map[string][]byte), rang: make(chan struct{}, 1)}
+	for _, m := range r.site.members {
+		c := cluster.Open(cluster.ClientConfig{
+			Identity: r.site.identity, Members: []cluster.Member{{ID: m.id, Address: m.address()}},
+			News: func(n feed.News) {
+				var b bytes.Buffer
+				if wire.WriteState(&b, n.State) == nil {
+					states.set(m.id, b.Bytes())
+				}
+			},
+		})
+		defer c.Close()
+	}
+	late := time.After(agreeFor)
+	for {
+		select {
+		case <-states.rang:
+			if states.same(len(r.site.members)) {
+				return true
+			}
+		case <-late:
+			r.site.say("  states differ: %s", states.differ(r.site.Dir))
+			return false
+		case <-ctx.Done():
+			return false
+		}
+	}
+}
+
+// table holds the latest state from each member.
+type table struct {
+	mu   sync.Mutex // guards of
+	of   map[string][]byte
+	rang chan struct{}
+}
+
+func (t *table) set(id string, state []byte) {
+	t.mu.Lock()
+	t.of[id] = state
+	t.mu.Unlock()
+	select {
+	case t.rang <- struct{}{}:
+	default:
+	}
+}
+
+func (t *table) same(n int) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	var first []byte
+	for _, s := range t.of {
+		if first == nil {
+			first = s
+		}
+		if !bytes.Equal(first, s) {
+			return false
+		}
+	}
+	return len(t.of) == n
+}
+
+// differ saves the states to files and returns a description of their sizes.
+func (t *table) differ(dir string) string {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	text := ""
+	for id, s := range t.of {
+		text += fmt.Sprintf("%s has %d bytes, ", id, len(s))
+		if err := os.WriteFile(filepath.Join(dir, id+".state"), s, 0o600); err != nil {
+			text += err.Error()
+		}
+	}
+	return text
+}

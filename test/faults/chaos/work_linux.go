@@ -1,0 +1,137 @@
+package chaos
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/hex"
+	"time"
+
+	mrand "math/rand/v2"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/faults/chaos/history"
+)
+
+// idle is how long a worker sleeps when it has nothing to do.
+const idle = 10 * time.Millisecond
+
+// command converts an operation to a queue command.
+func (l *load) command(o history.Operation) queue.Command {
+	desk := plan.DeskID(o.Desk)
+	switch o.Kind {
+	case history.Open:
+		return queue.OpenDay{Date: l.date, Opens: 0, Closes: queue.At(time.Date(2200, 1, 1, 0, 0, 0, 0, time.UTC))}
+	case history.Close:
+		return queue.CloseDay{}
+	case history.Issue:
+		return queue.IssueTicket{
+			Ticket: o.Ticket, Service: plan.ServiceID(o.Room), Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "door",
+		}
+	case history.CallNext:
+		return queue.CallNext{Desk: desk}
+	case history.CallTicket:
+		return queue.CallTicket{Desk: desk, Ticket: o.Ticket}
+	case history.Recall:
+		return queue.Recall{Desk: desk}
+	case history.Start:
+		return queue.StartServing{Desk: desk}
+	}
+	return queue.FinishServing{Desk: desk}
+}
+
+// kiosk issues tickets, pausing while the queue exceeds backlog.
+func (l *load) kiosk(ctx context.Context, worker int, r *shared) {
+	for ctx.Err() == nil && r.issued.Load() < lastIssue {
+		if r.issued.Load()-r.called.Load() > backlog {
+			pause(ctx, idle)
+			continue
+		}
+		pause(ctx, mrand.N(l.site.settings.Think+1))
+		r.issued.Add(1) // an unanswered issue may have taken effect
+		id := newTicket()
+		heard, err := l.do(ctx, worker, history.Operation{Kind: history.Issue, Room: room(r.index), Ticket: id})
+		if err == nil && heard.Refused != "" {
+			r.issued.Add(-1)
+			pause(ctx, idle)
+			continue
+		}
+		r.remember(id)
+	}
+}
+
+func newTicket() queue.TicketID {
+	var b [16]byte
+	_, _ = rand.Read(b[:]) // never fails since Go 1.24
+	return queue.TicketID(hex.EncodeToString(b[:]))
+}
+
+// remember records a recent ticket for manual calls.
+func (r *shared) remember(id queue.TicketID) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.recent = append(r.recent, id); len(r.recent) > 20 {
+		r.recent = r.recent[1:]
+	}
+}
+
+func (r *shared) any() queue.TicketID {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.recent) == 0 {
+		return newTicket()
+	}
+	return r.recent[mrand.IntN(len(r.recent))]
+}
+
+// desk calls and serves until ctx is done.
+func (l *load) desk(ctx context.Context, worker int, r *shared, d int) {
+	for ctx.Err() == nil {
+		pause(ctx, mrand.N(l.site.settings.Think+1))
+		kind, ticket := history.CallNext, queue.TicketID("")
+		if mrand.IntN(12) == 0 {
+			kind, ticket = history.CallTicket, r.any()
+		}
+		l.visit(ctx, worker, r, d, kind, ticket)
+	}
+}
+
+// visit calls and serves a ticket, and reports whether the queue was empty. After an unanswered
+// call it sends a recall to learn the desk's current ticket.
+func (l *load) visit(ctx context.Context, worker int, r *shared, d int, kind history.Kind, ticket queue.TicketID) (nobody bool) {
+	ask := func(kind history.Kind, ticket queue.TicketID) (history.Outcome, error) {
+		return l.do(ctx, worker, history.Operation{Kind: kind, Room: room(r.index), Desk: string(deskID(r.index, d)), Ticket: ticket})
+	}
+	heard, err := ask(kind, ticket)
+	switch {
+	case err == nil && heard.Refused == "":
+		r.called.Add(1)
+	case err == nil && heard.Refused != queue.DeskBusy:
+		pause(ctx, idle)
+		return heard.Refused == queue.NobodyWaiting
+	}
+	if err != nil || mrand.IntN(10) == 0 {
+		_, _ = ask(history.Recall, "")
+	}
+	_, _ = ask(history.Start, "")
+	_, _ = ask(history.Finish, "")
+	return false
+}
+
+// manager closes the day by mistake now and then, and opens it again.
+func (l *load) manager(ctx context.Context, worker int) {
+	for ctx.Err() == nil {
+		pause(ctx, 3*time.Second+mrand.N(8*time.Second))
+		if ctx.Err() != nil {
+			return
+		}
+		if _, err := l.do(ctx, worker, history.Operation{Kind: history.Close}); err != nil {
+			continue
+		}
+		for ctx.Err() == nil {
+			if _, err := l.do(ctx, worker, history.Operation{Kind: history.Open}); err == nil {
+				break
+			}
+		}
+	}
+}

@@ -1,0 +1,64 @@
+package sim_test
+
+import (
+	"flag"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/test/faults/sim"
+	"okienko/test/kit/results"
+)
+
+var days = flag.Duration("level", 0, "how long memory and descriptors are watched, by the run's own clock; 73h compares the third day with the second")
+
+// TestLevel measures an office with three members and 57 windows over days. The state grows with
+// the day's tickets, so each hour is compared with the same hour a day earlier. The first day is
+// ignored: windows started each morning are new clients, and the previous day's are remembered too.
+func TestLevel(t *testing.T) {
+	if *days == 0 {
+		t.Skip("skipped: it takes many minutes; \"make level\" runs it")
+	}
+	dir := t.TempDir()
+	began := time.Now()
+	var hours []results.Reading
+	synctest.Test(t, func(t *testing.T) {
+		totals, err := sim.Run(dir, sim.Settings{
+			Seed: *seed, Members: 3, Windows: 57, Pace: 250 * time.Second, Evening: 14, Virtual: *days, Calm: true,
+			Look: func(at time.Duration) {
+				for len(hours) <= int(at.Hours()) {
+					hours = append(hours, results.Take())
+					t.Logf("hour %d: %v", len(hours)-1, hours[len(hours)-1])
+				}
+			},
+		})
+		if err != nil {
+			t.Error(err)
+		}
+		t.Log(totals)
+	})
+	t.Logf("%v hours in %v", days.Hours(), time.Since(began).Round(time.Second))
+	if *write != "" {
+		if err := results.Rewrite(*write, "make level WRITE=1", table(hours)); err != nil {
+			t.Error(err)
+		}
+	}
+	for h := 49; h < len(hours); h++ {
+		before, now := hours[h-24], hours[h]
+		if now.Heap > before.Heap*5/4 || now.Goroutines > before.Goroutines+20 || now.Descriptors > before.Descriptors+5 {
+			t.Errorf("at hour %d there are %v, and a day before there were %v", h, now, before)
+		}
+	}
+}
+
+// table formats the readings of every third hour.
+func table(hours []results.Reading) string {
+	var b strings.Builder
+	b.WriteString("| hour | heap, MB | goroutines | descriptors |\n|---|---|---|---|\n")
+	for h := 0; h < len(hours); h += 3 {
+		fmt.Fprintf(&b, "| %d | %.1f | %d | %d |\n", h, float64(hours[h].Heap)/1e6, hours[h].Goroutines, hours[h].Descriptors)
+	}
+	return b.String()
+}

@@ -1,0 +1,252 @@
+package lab
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/test/kit/loopback"
+)
+
+// observer is the machine name in the observer's certificate.
+const observer = "observer"
+
+// Machine is one computer of an office in the lab.
+type Machine struct {
+	ID      string
+	Address string
+	File    string // its machine file
+	Data    string
+
+	role    machines.Role
+	section string // of its file
+}
+
+// Office is an office of real processes. Kiosk, desk and hall each have a machine with a member,
+// unless Settings.Members names other machines for those.
+type Office struct {
+	*Lab
+	Programs               string // folder of the programs
+	FrontDoor, Clerk, Hall *Machine
+	Manager                *Machine // it has no member, and shares its name with the observer
+	Web                    *Machine // nil without Settings.Web; it has no member
+	Observer               *Observer
+	MemberEnv              []string // added to the environment of members
+
+	members []*Machine
+	lang    string // in which the windows begin
+}
+
+// Settings configures a lab office.
+type Settings struct {
+	Programs   string // folder of the programs
+	OfficeFile string
+	Printer    string // of the kiosk, as in its machine file
+	Desk       int    // number of the clerk's desk
+	Web        bool   // add a machine for StartWeb, to which the tickets lead
+
+	Members  []string // names of clerks' computers that have the members, and no window
+	Language string   // of the windows; if empty, Polish
+}
+
+// Office writes the files of an office and makes its keys. Nothing runs yet.
+func (l *Lab) Office(s Settings) (*Office, error) {
+	o := &Office{Lab: l, Programs: s.Programs, lang: cmp.Or(s.Language, i18n.Fallback)}
+	if o.lang == "uk" {
+		l.ocr.lang = "ukr" // Polish letters serve for English too
+	}
+	o.FrontDoor = o.machine("front-door", machines.Kiosk, "kiosk:\n  id: entrance\n  printer: "+s.Printer+
+		"\n  head: 80\n  diagonal_inch: 21.5\n  orientation: portrait\n  mount_bottom_mm: 800\n  viewing_distance_mm: 600\n")
+	if l.headphones != "" {
+		o.FrontDoor.section += "  headphones: " + l.headphones + "\n"
+	}
+	o.Clerk = o.machine("office-1", machines.Desk, fmt.Sprintf("desk:\n  number: %d\n", s.Desk))
+	o.Hall = o.machine("hall", machines.Hall, "hall:\n  hall: main\n  display: main-hall-monitor\n  diagonal_inch: 43\n  viewing_distance_mm: 5000\n")
+	o.Manager = o.machine(observer, machines.Admin, "")
+	for _, id := range s.Members {
+		o.members = append(o.members, o.machine(id, machines.Desk, "desk:\n"))
+	}
+	all := append([]*Machine{o.FrontDoor, o.Clerk, o.Hall, o.Manager}, o.members...)
+	if o.members == nil {
+		o.members = all[:3]
+	}
+	if s.Web {
+		var err error
+		if s.OfficeFile, err = o.prepareWeb(s.OfficeFile); err != nil {
+			return nil, err
+		}
+		all = append(all, o.Web)
+	}
+	var named []cluster.Named
+	for _, m := range all {
+		named = append(named, cluster.Named{ID: m.ID, Role: m.role})
+		if err := os.WriteFile(m.File, []byte(o.machineFile(m, s)), 0o600); err != nil {
+			return nil, err
+		}
+	}
+	return o, cluster.MakeKeys(o.keys(), named, time.Now())
+}
+
+func (o *Office) machine(id string, role machines.Role, section string) *Machine {
+	return &Machine{
+		ID: id, Address: loopback.Address(), File: filepath.Join(o.Dir, id+".machine.yaml"), Data: filepath.Join(o.Dir, "data", id),
+		role: role, section: section,
+	}
+}
+
+func (o *Office) machineFile(m *Machine, s Settings) string {
+	text := "id: " + m.ID + "\n"
+	switch {
+	case slices.Contains(o.members, m):
+		text += "office: " + s.OfficeFile + "\n"
+	case m != o.Web:
+		text += "member: false\n"
+	}
+	if s.Language != "" && m != o.Web {
+		text += "language: " + s.Language + "\n"
+	}
+	text += fmt.Sprintf("data: %s\nkeys: %s\nmembers:\n", m.Data, o.keys())
+	for _, member := range o.members {
+		text += fmt.Sprintf("  %s: %s\n", member.ID, member.Address)
+	}
+	return text + m.section
+}
+
+func (o *Office) keys() string { return filepath.Join(o.Dir, "keys") }
+
+// Machines returns the machines that have a member, in the order of the member list.
+func (o *Office) Machines() []*Machine { return slices.Clone(o.members) }
+
+// Identity returns the observer's identity, which has the admin role.
+func (o *Office) Identity() (*cluster.Identity, error) { return o.IdentityOf(observer) }
+
+// IdentityOf returns a machine's identity.
+func (o *Office) IdentityOf(id string) (*cluster.Identity, error) {
+	return cluster.LoadIdentity(o.keys(), id)
+}
+
+// Watch opens the observer.
+func (o *Office) Watch() error {
+	identity, err := o.Identity()
+	if err != nil {
+		return err
+	}
+	o.Observer = Observe(identity, o.Addresses())
+	return nil
+}
+
+// Addresses returns the members, for a client.
+func (o *Office) Addresses() (members []cluster.Member) {
+	for _, m := range o.Machines() {
+		members = append(members, cluster.Member{ID: m.ID, Address: m.Address})
+	}
+	return members
+}
+
+// UntilShowing waits until the manager would be told that a screen shows an item.
+func (o *Office) UntilShowing(ctx context.Context, label string) error {
+	identity, err := o.Identity()
+	if err != nil {
+		return err
+	}
+	return Until(ctx, "a screen to show "+label, func() bool {
+		return slices.ContainsFunc(cluster.Programs(ctx, identity, o.Addresses()), func(p remote.Status) bool { return p.Showing == label })
+	})
+}
+
+// Member starts the member of a machine as a process of its own.
+func (o *Office) Member(m *Machine) (*Process, error) {
+	return o.Start("member-"+m.ID, o.MemberEnv, filepath.Join(o.Programs, "okienko-member"), "run", m.File)
+}
+
+// Window starts a machine's window on a screen. It starts the member as well,
+// if none runs.
+func (o *Office) Window(app string, m *Machine, env ...[]string) (*Process, error) {
+	var all []string
+	for _, e := range env {
+		all = append(all, e...)
+	}
+	return o.Start(app, all, filepath.Join(o.Programs, "okienko-"+app), m.File)
+}
+
+// dayLength is how long a lab's business day lasts after OpenDay.
+const dayLength = 8 * time.Hour
+
+// OpenDay opens the business day for dayLength, whatever the date and time. If the plan has opened
+// it already, or does so concurrently, OpenDay extends its hours, which might otherwise end a
+// minute later.
+func (o *Office) OpenDay(ctx context.Context) error {
+	if err := o.Observer.Until(ctx, "the plan", func(s *office.State) bool { return s.Queue.Plan.Revision > 0 }); err != nil {
+		return err
+	}
+	if err := o.beginDay(ctx); err != nil {
+		return err
+	}
+	var day queue.Day
+	if err := o.Observer.Until(ctx, "the day", func(s *office.State) bool { day = s.Queue.Day; return day.Open }); err != nil {
+		return err
+	}
+	if !day.ByPlan {
+		return nil
+	}
+	now := o.Observer.Now()
+	return o.Observer.Do(ctx, queue.ChangeHours{Date: day.Date, Opens: min(day.Opens, now), Closes: now.Add(dayLength)})
+}
+
+// beginDay opens the day unless it is already open.
+func (o *Office) beginDay(ctx context.Context) error {
+	state, err := o.Observer.State(ctx)
+	if err != nil || state.Queue.Day.Open {
+		return err
+	}
+	zone, err := time.LoadLocation(state.Queue.Plan.Zone)
+	if err != nil {
+		return err
+	}
+	now := o.Observer.Now()
+	err = o.Observer.Do(ctx, queue.OpenDay{
+		Date: calendar.DateOf(now.Time(), zone).String(), Opens: now, Closes: now.Add(dayLength),
+	})
+	var refused *queue.Refusal
+	if errors.As(err, &refused) && refused.Code == queue.DayIsOpen {
+		return nil
+	}
+	return err
+}
+
+// Ask returns the status of a machine's member. It uses that machine's identity, because a kiosk's
+// member that is not the leader reports itself current only to its own windows.
+func (o *Office) Ask(ctx context.Context, m *Machine) (cluster.Beat, error) {
+	identity, err := o.IdentityOf(m.ID)
+	if err != nil {
+		return cluster.Beat{}, err
+	}
+	return cluster.Ask(ctx, identity, cluster.Member{ID: m.ID, Address: m.Address})
+}
+
+// Leader waits for a leader and returns its machine.
+func (o *Office) Leader(ctx context.Context) (*Machine, error) {
+	var leader *Machine
+	err := Until(ctx, "a leader", func() bool {
+		for _, m := range o.Machines() {
+			if b, err := o.Ask(ctx, m); err == nil && b.Leader == m.ID {
+				leader = m
+				return true
+			}
+		}
+		return false
+	})
+	return leader, err
+}

@@ -1,0 +1,48 @@
+package upgrade
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"testing"
+
+	"okienko/test/kit/namespace"
+)
+
+// release names one of the two programs, by the variable that holds its path.
+type release string
+
+const (
+	older release = "OKIENKO_OLD_MEMBER"
+	newer release = "OKIENKO_NEW_MEMBER"
+)
+
+func (r release) program() string { return os.Getenv(string(r)) }
+
+func (r release) String() string {
+	if r == older {
+		return "old"
+	}
+	return "new"
+}
+
+// TestMain gives the tests a network of their own, because the first release sends beacons on
+// every interface, wherever it listens.
+func TestMain(m *testing.M) {
+	switch {
+	case older.program() == "":
+	case !namespace.Is():
+		code, err := namespace.Reexec()
+		if err != nil {
+			fmt.Println("the tests need a network namespace; run them as root:", err)
+			code = 1
+		}
+		os.Exit(code)
+	default:
+		if out, err := exec.Command("ip", "link", "set", "lo", "up").CombinedOutput(); err != nil {
+			fmt.Printf("no loopback; install iproute2: %v %s\n", err, out)
+			os.Exit(1)
+		}
+	}
+	os.Exit(m.Run())
+}

@@ -1,0 +1,53 @@
+package browser_test
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+
+	"okienko/test/system/browser"
+)
+
+func TestMain(m *testing.M) { browser.Main(m) }
+
+func servePage(t *testing.T, body string) string {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprintf(w, `<!doctype html><html lang="en"><title>Page</title><main><h1>Page</h1>%s</main>`, body)
+	}))
+	t.Cleanup(server.Close)
+	return server.URL
+}
+
+func TestAuditFindsFaults(t *testing.T) {
+	t.Parallel()
+	tab := browser.Open(t)
+	tab.Go(servePage(t, `<p><a href="/">Link</a><p><button>Button</button>`))
+	tab.Audit("faultless")
+
+	tab.Go(servePage(t, `<style>@keyframes turn { to { rotate: 1turn } }</style>
+		<p style="color: #bbb">Pale<p style="width: 400px">Wide<p style="height: 20px; overflow: hidden">Tight
+		<p style="animation: turn 9s infinite; width: 3em">Turns<p><button style="border: 0; outline: 0">Bare</button>`))
+	found := strings.Join(tab.Faults(), "\n")
+	for _, want := range []string{
+		"axe-core: color-contrast", "at 320 px: the page scrolls sideways", "with wide text spacing: text is cut off",
+		"it moves", "a control has no edge", "the focus has no outline",
+	} {
+		if !strings.Contains(found, want) {
+			t.Errorf("%q is not among the faults:\n%s", want, found)
+		}
+	}
+}
+
+func TestWithoutScript(t *testing.T) {
+	t.Parallel()
+	tab := browser.Open(t).WithoutScript()
+	tab.Go(servePage(t, `<p><a href="/a">First</a><p><a href="/b" tabindex="1">Second</a><script>document.body.remove()</script>`))
+	if found := tab.Faults(); len(found) != 1 || !strings.Contains(found[0], "the focus is on") {
+		t.Errorf("a wrong order of focus gives %q", found)
+	}
+	if tab.Follow("a"); !strings.HasSuffix(tab.Address(), "/a") || tab.Text("h1") != "Page" {
+		t.Errorf("at %s: %q", tab.Address(), tab.Text("html"))
+	}
+}

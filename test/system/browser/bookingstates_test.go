@@ -1,0 +1,229 @@
+package browser_test
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+	"time"
+
+	"okienko/apps/web/abuse"
+	"okienko/apps/web/site"
+	"okienko/cluster"
+	"okienko/internal/text/i18n"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/kit/onlineoffice"
+)
+
+func TestEveryBookingPage(t *testing.T) {
+	t.Parallel()
+	for _, lang := range i18n.Codes() {
+		t.Run(lang, func(t *testing.T) {
+			b := newBooker(t, lang, func(p *plan.Plan) { p.Appointments[1].Hours = calendar.Week{time.Sunday: {From: 540, To: 600}} })
+			b.auditChoosing()
+			b.auditForm()
+			b.auditChanges()
+			b.auditEnds()
+		})
+	}
+}
+
+// reach opens a page until the site has heard what gives it an element.
+func (b *booker) reach(path, selector string) {
+	b.t.Helper()
+	b.office.Until(path+" has "+selector, func() bool { b.open(path); return b.Has(selector) })
+}
+
+func (b *booker) auditChoosing() {
+	b.open("/book")
+	b.audit("services", "book.service_heading")
+	b.open("/book?q=dowod")
+	b.audit("search", "book.just_come")
+	b.open("/book?q=zzz")
+	b.audit("search-empty", "book.not_found")
+	b.open("/book/birth")
+	b.audit("full", "book.full")
+	b.open(cards)
+	b.audit("days", "book.first_free")
+	b.open(cards + "/2026-11-27")
+	b.audit("times", "book.time_heading")
+	b.Follow(submit)
+	b.audit("times-error", "book.no_time")
+	b.office.Book(onlineoffice.At("27 09:00"))
+	b.pick("27 09:00")
+	b.audit("taken", "book.taken")
+	b.Follow(submit)
+}
+
+func (b *booker) auditForm() {
+	b.audit("contact", "book.mail_label")
+	b.Fill("#mail", "resident")
+	b.Fill("#phone", "12")
+	b.Follow(submit)
+	b.audit("contact-error", "refusal.wrong_mail")
+	b.Fill("#mail", "a.resident.with.a.rather.long.address@example.org")
+	b.Fill("#phone", "601234567")
+	b.office.Pass(booking.HoldFor, b.web)
+	b.Follow(submit)
+	b.audit("lapsed", "book.lapsed")
+	b.Follow(submit)
+	b.Follow(submit)
+	b.audit("check", "book.data_rights")
+	b.Follow(submit)
+	b.audit("mail", "book.mail_heading")
+	b.open(b.office.ConfirmPath(b.token()))
+	b.audit("confirm", "book.confirm_heading")
+	b.Follow(submit)
+}
+
+func (b *booker) auditChanges() {
+	page := "/" + b.token().Page()
+	b.audit("booked", "book.print")
+	b.Printout("book-booked." + b.lang)
+	b.Follow("[value=wait]")
+	b.office.Staff.Must(booking.Move{Booking: b.office.Book(onlineoffice.At("24 11:00")).ID(), At: onlineoffice.At("30 11:00"), ByStaff: true})
+	b.open(page)
+	b.expect("book.waiting_on")
+	b.audit("proposal", "book.proposal")
+	b.web.failOnce(&cluster.RefusedError{Code: string(booking.PlaceTaken)})
+	b.Follow("[value=accept]")
+	b.audit("proposal-gone", "book.proposal_gone")
+	if b.Has("[value=accept]") {
+		b.t.Error("a time that is gone is still offered")
+	}
+	b.open(page)
+	b.Follow("[value=accept]")
+	b.audit("moved", "book.note_moved")
+	b.Follow("#move")
+	b.audit("move", "book.move_heading")
+	b.Follow(".days a")
+	b.audit("move-times", "book.time_heading")
+	b.open(page + "/cancel")
+	b.audit("cancel", "book.cancel_heading")
+	b.Follow(submit)
+	b.audit("cancelled", "book.cancelled_heading")
+}
+
+func (b *booker) auditEnds() {
+	token := b.office.Book(onlineoffice.At("23 10:30"))
+	b.office.Pass(time.Hour, b.web)
+	b.reach("/"+token.Page(), ".notice")
+	b.audit("late", "book.late")
+	ticket := b.office.Arrive(token)
+	b.open("/" + token.Page())
+	b.audit("arrived", "book.arrived_heading")
+	onTime := b.office.Arrive(b.office.Book(onlineoffice.At("23 11:30")))
+	b.reach("/t/"+queue.StatusCode(onTime), "#number")
+	b.audit("ticket", "site.booked")
+	b.office.Staff.Must(queue.CancelTicket{Ticket: ticket})
+	b.reach("/"+token.Page(), "main .facts + .actions")
+	b.audit("ended", "book.ended_heading")
+	b.open("/b/UNKNOWN")
+	b.audit("gone", "book.gone")
+
+	token = b.office.Book(onlineoffice.At("26 09:00"))
+	b.office.Change(func(p *plan.Plan) { p.Appointments = nil })
+	b.open("/" + token.Page())
+	b.audit("displaced", "book.displaced")
+	b.reach("/book", "main h1:first-child")
+	b.audit("closed", "book.closed")
+	b.open("/" + token.Page() + "/move")
+	b.audit("cannot-move", "book.cannot_move")
+
+	unheard := httptest.NewServer(site.New(site.Config{Client: b.web})) // it never follows the office
+	defer unheard.Close()
+	b.Go(unheard.URL + "/book?lang=" + b.lang)
+	b.audit("not-now", "site.not_now")
+}
+
+// Only the audit of a page counts here; package site tests when each is shown.
+func TestEveryRareBookingPage(t *testing.T) {
+	t.Parallel()
+	for _, lang := range i18n.Codes() {
+		t.Run(lang, func(t *testing.T) {
+			b := newBooker(t, lang, func(p *plan.Plan) { p.Appointments[1].Online = plan.None })
+			b.auditOddChoices()
+			b.auditSecondThoughts()
+			b.auditContactTroubles()
+			b.auditLimits()
+		})
+	}
+}
+
+func (b *booker) auditOddChoices() {
+	b.open("/book?q=birth")
+	b.audit("by-staff", "book.by_phone")
+	b.open("/book/birth")
+	b.audit("withdrawn", "book.withdrawn")
+	b.open(cards + "/2027-02-30")
+	b.audit("no-such-date", "book.no_such_date")
+	b.open(cards + "/2026-11-28?from=2026-12-08")
+	b.audit("day-full", "book.day_full")
+	b.open(cards)
+	b.Fill("[name=token]", "short")
+	b.Follow(submit)
+	b.audit("refused", "site.refused")
+}
+
+func (b *booker) auditSecondThoughts() {
+	b.open(cards)
+	b.Follow(submit)
+	page := "/" + b.token().Page()
+	b.open(page + "/check?note=changed")
+	b.expect("book.data_none")
+	b.audit("check-changed", "book.note_changed")
+	b.web.failOnce(cluster.ErrNoAnswer)
+	b.Follow(submit)
+	b.audit("unsure", "book.unsure")
+	b.open(page + "/contact")
+	b.Fill("#mail", "resident@example.org")
+	b.Follow(submit)
+	b.Follow(submit)
+	b.open(page + "/confirm/WRONG")
+	b.Follow(submit)
+	b.audit("wrong-link", "book.wrong_link")
+	b.open(page + "/cancel")
+	b.Follow(submit)
+	b.audit("dropped", "book.note_dropped")
+	b.open("/" + b.office.Book(onlineoffice.At("25 09:00")).Page() + "/time")
+	b.audit("already", "book.note_already")
+}
+
+func (b *booker) auditContactTroubles() {
+	b.open(cards)
+	b.Follow(submit)
+	form := "/" + b.token().Page() + "/contact"
+	b.Fill("#phone", "601234567")
+	for _, code := range []string{"too_many_bookings", "vault_full"} {
+		b.Follow(submit)
+		b.web.failOnce(&cluster.RefusedError{Code: code})
+		b.Follow(submit)
+		b.audit(code, "refusal."+code)
+	}
+	b.office.Staff.Must(booking.SetMailServer{})
+	b.reach(form, "main:has(#phone):not(:has(#mail))")
+	b.audit("contact-without-mail", "book.phone_label")
+	b.open("/accessibility") // this office has given only its telephone number
+	b.audit("bare-statement", "site.statement")
+}
+
+func (b *booker) auditLimits() {
+	b.open(cards)
+	b.Fill("[name=homepage]", "robot")
+	b.Follow(submit)
+	b.audit("limit-robot", "book.call_robot")
+	b.open(cards)
+	b.web.failOnce(&cluster.RefusedError{Code: string(booking.CalendarFull)})
+	b.Follow(submit)
+	b.audit("limit-budget", "book.call_budget")
+	for range abuse.PerAddressUnproved + 1 {
+		b.open(cards)
+		b.Fill("[name=proof]", "none")
+		if b.Follow(submit) == http.StatusTooManyRequests {
+			break
+		}
+	}
+	b.audit("limit-address", "book.call_address")
+}

@@ -1,0 +1,117 @@
+package browser_test
+
+import (
+	"testing"
+
+	"okienko/internal/text/i18n"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/system/browser"
+)
+
+// holder is a resident's tab on the page of a ticket.
+type holder struct {
+	*liveOffice
+	tab  *browser.Tab
+	lang string
+}
+
+func (h holder) take(service plan.ServiceID, needs ...queue.Need) queue.TicketID {
+	h.t.Helper()
+	id := h.issue(service, needs...)
+	h.tab.Go(h.await(pageOfTicket(id, h.lang), `id="give-up"`))
+	return id
+}
+
+func (h holder) audit(name, key string) {
+	h.t.Helper()
+	h.tab.UntilText(fixedText(h.lang, key))
+	h.tab.Audit("ticket-" + name + "." + h.lang)
+}
+
+func (h holder) call(id queue.TicketID) {
+	h.staff.Must(queue.CallTicket{Desk: citizensDesk, Ticket: id})
+}
+
+func TestTicketPageIsAccessibleInEveryState(t *testing.T) {
+	t.Parallel()
+	for _, lang := range i18n.Codes() {
+		t.Run(lang, func(t *testing.T) {
+			t.Parallel()
+			h := holder{openLiveOffice(t, "2026-11-24"), browser.Open(t), lang}
+			h.issue("identity-card")
+			h.issue("residence")
+			h.auditVisit()
+			h.auditOtherEnds()
+			h.auditEvening()
+		})
+	}
+}
+
+func (h holder) auditVisit() {
+	id := h.take("identity-card")
+	h.audit("waiting", "site.sound")
+	h.tab.Printout("ticket-waiting." + h.lang)
+	h.tab.Follow("#give-up")
+	h.audit("give-up", "site.give_up_yes")
+	h.tab.Go(h.server.URL + "/t/" + queue.ShortCode(id) + "?lang=" + h.lang)
+	h.audit("read-only", "site.read_only")
+	h.tab.Go(h.server.URL + pageOfTicket(id, h.lang))
+	h.tab.Follow("#postpone")
+	h.audit("postponed", "site.postponed")
+	h.tab.Follow("#give-up")
+	h.call(id)
+	h.tab.Follow(".danger")
+	h.audit("cannot-change", "site.cannot_change")
+	h.tab.Go(h.await(pageOfTicket(id, h.lang), "window lit"))
+	h.audit("called", "kiosk.place_called")
+	noFaultsInTheDark(h.t, h.tab)
+	h.staff.Must(queue.StartServing{Desk: citizensDesk})
+	h.audit("serving", "site.serving")
+	h.staff.Must(queue.ParkTicket{Desk: citizensDesk})
+	h.audit("on-hold", "site.on_hold")
+	h.call(id)
+	h.serve()
+	h.audit("done", "site.finished")
+}
+
+func (h holder) auditOtherEnds() {
+	id := h.take("identity-card", queue.FetchMe)
+	h.call(id)
+	h.audit("stay", "kiosk.place_stay")
+	h.staff.Must(queue.ReportAbsent{Desk: citizensDesk})
+	h.audit("absent", "site.absent")
+	for range 2 {
+		h.call(id)
+		h.staff.Must(queue.ReportAbsent{Desk: citizensDesk})
+	}
+	h.audit("missed", "site.missed_advice")
+	h.take("identity-card")
+	h.tab.Follow("#give-up")
+	h.tab.Follow(".danger")
+	h.audit("left", "site.left")
+	h.staff.Must(queue.CancelTicket{Ticket: h.take("identity-card")})
+	h.audit("cancelled", "site.cancelled")
+}
+
+func (h holder) auditEvening() {
+	kept := h.take(overnight)
+	h.audit("unstaffed", "site.unstaffed")
+	gone := h.take("identity-card")
+	h.staff.Must(queue.CloseDay{})
+	h.audit("gone", "site.gone_advice")
+	h.tab.Go(h.server.URL + pageOfTicket(gone, h.lang))
+	h.audit("unknown", "site.gone_advice")
+
+	for range 40 { // more wrong codes than an address may try
+		h.await("/t/AAAA-AAAA", "")
+	}
+	h.tab.Go(h.await("/t/AAAA-AAAA?lang="+h.lang, fixedText(h.lang, "site.too_many")))
+	h.audit("too-many", "site.too_many")
+
+	h.tab.Go(h.server.URL + pageOfTicket(kept, h.lang))
+	h.audit("overnight", "site.kept")
+	h.broken.Store(true)
+	h.server.CloseClientConnections()
+	h.audit("not-current", "site.not_current")
+}

@@ -1,0 +1,139 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/test/kit/lab"
+)
+
+// terminal is a computer that is set up from the command line.
+type terminal struct {
+	o    *computers
+	at   *lab.Computer
+	file string
+}
+
+func (o *computers) terminal(at, settings string) terminal {
+	o.t.Helper()
+	c := terminal{o, o.all[at], filepath.Join(o.all[at].Home, ".config", "okienko", "machine.yaml")}
+	must(o.t, os.MkdirAll(filepath.Dir(c.file), 0o700))
+	must(o.t, os.WriteFile(c.file, []byte("data: data\n"+settings), 0o600))
+	return c
+}
+
+// starts starts a subcommand, whose output goes to a file.
+func (c terminal) starts(out string, args ...string) *lab.Process {
+	c.o.t.Helper()
+	shell := []string{"-c", `exec "$@" >"$0"`, out, filepath.Join(programs(c.o.t), "okienko-member")}
+	p, err := c.at.Run(nil, "sh", append(append(shell, args...), c.file)...)
+	must(c.o.t, err)
+	return p
+}
+
+// does repeats a subcommand until it succeeds, and returns the file with its output.
+func (c terminal) does(args ...string) (out string) {
+	c.o.t.Helper()
+	out = filepath.Join(c.o.t.TempDir(), "out.yaml")
+	must(c.o.t, lab.Until(c.o.ctx, args[0], func() bool { return c.starts(out, args...).ExitCode() == 0 }))
+	return out
+}
+
+// An installed Management restores an office that has in fact worked on. The copy is stopped, and then rescued
+// after all. The old computers follow, among them an installed desk.
+func TestAnInstalledCopyIsStoppedAndThenRescued(t *testing.T) {
+	t.Parallel()
+	o := emptyComputers(t)
+	o.lab.Hurry()
+	o.clock.setTo(time.Now()) // a restore goes by the system's clock
+	manager, desk := o.installs("Sekretariat", "admin"), o.installs("Okienko-1", "desk")
+	kiosk := o.sits("Biletomat", "kiosk", kioskWidth, kioskHeight)
+	o.sits("Okienko-2", "member", 320, 240)
+	old, stick, paper := o.terminal("Okienko-2", ""), filepath.Join(manager.root, "stick"), filepath.Join(o.lab.Dir, "paper")
+	data := filepath.Join(filepath.Dir(old.file), "data")
+	works := func(c *installed) bool { return strings.Contains(c.lists(c.ctx, "status"), "current: true") }
+	seesCopy := func() {
+		manager.sees("dodaj komputer od nowa") // that offer moves the buttons
+		manager.sees(words("restore.do_stop_copy"), "F6")
+	}
+
+	o.step("begin an office", func() {
+		example, err := os.ReadFile(officeFile(t))
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(filepath.Dir(old.file), "office.yaml"), []byte(strings.Replace(string(example), "Urząd Gminy ", "", 1)), 0o600))
+		old.does("new", "-anyway", "-name", "Archiwum", "-recovery-file", paper)
+		old.starts(os.DevNull, "run")
+		old.does("open-day")
+		o.terminal("Biletomat", kioskSettings).does("join", "-answers", old.does("invite", "-name", "any", "-role", "kiosk", "-keeps-log=false", "-places", "2"))
+		answers := old.does("invite", "-name", "any", "-role", "desk", "-places", "2")
+		must(t, exec.Command("install", "-m", "644", answers, filepath.Join(desk.homeOf(serviceUser), "answers.yaml")).Run())
+		desk.startsService()
+		must(t, lab.Until(desk.ctx, "the desk's member", func() bool { return works(desk) }))
+		must(t, os.Mkdir(stick, 0o755))
+		old.does("backup", "-to", stick)
+		must(t, exec.Command("chmod", "-R", "a+rX", stick).Run())
+		must(t, o.all[desk.name].TurnOff(desk.ctx))
+		must(t, old.at.TurnOff(desk.ctx))
+	})
+	o.step("restore it", func() {
+		manager.startsService()
+		manager.start()
+		manager.points(words("welcome.way_restore"))
+		manager.sees("Plik kopii albo folder")
+		backups, err := filepath.Glob(filepath.Join(stick, "*.backup"))
+		if err != nil || len(backups) != 1 {
+			t.Fatal(backups, err)
+		}
+		manager.types(backups[0])
+		manager.presses("Return")
+		manager.typesKey(paper)
+		manager.points("Przywróć bez nich")
+		manager.sees(words("restore.question"))
+		manager.points(words("welcome.do_restore"))
+		manager.sees("Włącz pozostałe komputery")
+		manager.presses("Return")
+		manager.sees("Archiwum", "F6")
+	})
+	o.step("stop the copy", func() {
+		worked, err := json.Marshal(cluster.Spell{From: time.Now().Add(-time.Hour), Until: time.Now()})
+		must(t, err)
+		must(t, os.WriteFile(filepath.Join(data, "worked.json"), worked, 0o600))
+		old.starts(os.DevNull, "service")
+		seesCopy()
+		manager.points(words("restore.do_stop_copy"))
+		manager.sees(words("stopped.title"))
+		if works(manager) {
+			t.Fatal("the copy runs on")
+		}
+	})
+	o.step("keep the copy after all", func() {
+		manager.points(words("stopped.do_resume"))
+		seesCopy()
+		manager.points("Ratuj urząd po awarii")
+		manager.sees("przepadła na zawsze")
+		manager.presses("Return")
+		manager.sees("Odpowiada jeden komputer")
+		manager.confirmsRescue(paper)
+		manager.sees("Teraz dodaj komputery")
+	})
+	o.step("serve at the old computers", func() {
+		desk.startsService()
+		desk.start()
+		kiosk.start()
+		must(t, lab.Until(desk.ctx, "the desk to follow, and the voters to settle", func() bool {
+			return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") && strings.Count(desk.lists(desk.ctx, "machines"), "m-") == 4
+		}))
+		desk.takesDesk("Jan Maj", "Kancelaria")
+		number := kiosk.takesTicket("Złożyć pismo")
+		desk.sees(come.shown, "F2")
+		if called := desk.readsNumber(); called != number {
+			t.Errorf("%s is called, and %s has come", called, number)
+		}
+	})
+}

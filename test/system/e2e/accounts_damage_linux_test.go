@@ -1,0 +1,58 @@
+package e2e
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/test/kit/lab"
+)
+
+// The only computer with the office's data is an installed Management, whose backups lie in the service's closed folder.
+func TestALoneManagementIsRestoredFromItsOwnBackup(t *testing.T) {
+	t.Parallel()
+	o := emptyComputers(t)
+	o.lab.Hurry()
+	o.clock.setTo(time.Now()) // a restore goes by the system's clock
+	manager := o.installs("Sekretariat", "admin")
+	home := manager.homeOf(serviceUser)
+	does := func(args ...string) {
+		must(t, lab.Until(manager.ctx, args[0], func() bool {
+			p, err := manager.as(serviceUser, nil, append(append([]string{manager.member()}, args...), "machine.yaml")...)
+			return err == nil && p.ExitCode() == 0
+		}))
+	}
+
+	o.step("begin an office", func() {
+		must(t, exec.Command("install", "-m", "644", officeFile(t), filepath.Join(home, "office.yaml")).Run())
+		must(t, os.WriteFile(filepath.Join(home, "machine.yaml"), []byte("data: data\n"), 0o644))
+		does("new", "-anyway", "-name", "Archiwum", "-recovery-file", "paper")
+		manager.startsService()
+		does("backup")
+		must(t, o.all[manager.name].TurnOff(manager.ctx))
+		journals, _ := filepath.Glob(filepath.Join(home, "data", "journal-*")) // they would mend the log
+		for _, file := range append(journals, filepath.Join(home, "data", "log.db")) {
+			must(t, os.WriteFile(file, []byte(strings.Repeat("damaged", 10000)), 0o600))
+		}
+	})
+	o.step("restore it", func() {
+		manager.startsService()
+		manager.start()
+		manager.sees("uszkodzone")
+		manager.sees("Wpisz kod z drugiego", "ctrl+g")
+		manager.points("urząd z kopii")
+		manager.sees(time.Now().Format("2006"))
+		must(t, manager.Touch(manager.ctx, 550, 315)) // the only row
+		manager.typesKey(filepath.Join(home, "paper"))
+		manager.sees(words("restore.question"))
+		manager.points(words("welcome.do_restore"))
+		manager.sees("Archiwum", "F6")
+		must(t, lab.Until(manager.ctx, "the office to work", func() bool { return strings.Contains(manager.lists(manager.ctx, "status"), "current: true") }))
+	})
+	if kept, _ := filepath.Glob(filepath.Join(home, "data-aside-*", "backups", "*.backup")); len(kept) == 0 {
+		t.Error("the old backups are gone")
+	}
+}

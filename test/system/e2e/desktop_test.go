@@ -1,0 +1,47 @@
+package e2e
+
+import (
+	"image"
+	"path/filepath"
+	"testing"
+
+	"okienko/test/kit/lab"
+)
+
+// On one desktop, as under "make run", each window has its own title and place, and begins in the
+// language of its machine file.
+func TestFourWindowsShareADesktop(t *testing.T) {
+	t.Parallel()
+	o := prepareWith(t, lab.Settings{OfficeFile: officeFile(t), Language: "en"})
+	for _, m := range o.Machines() {
+		_, err := o.Member(m)
+		o.check(err)
+	}
+	o.begin()
+	d, err := o.Display("desktop", 2000, 1300)
+	o.check(err)
+	o.check(d.Manage(o.ctx))
+	screen, err := d.WorkArea(o.ctx)
+	if o.check(err); screen != image.Rect(0, 0, d.Width, d.Height) {
+		t.Errorf("the work area is %v", screen)
+	}
+	for i, w := range []struct {
+		app, title, says string
+		args             []string
+	}{
+		{"kiosk", "Kiosk", "How can we help", []string{"-windowed", o.FrontDoor.File}},
+		{"hall", "Screen", "Waiting", []string{"-windowed", o.Hall.File}},
+		{"desk", "Clerk’s desk", "Where do you work", []string{o.Clerk.File}},
+		{"admin", "Management – Lesznowola Commune Office", "Close the day", []string{o.Manager.File}},
+	} {
+		area := image.Rect(0, 0, d.Width/2, d.Height/2).Add(image.Pt(i%2*d.Width/2, i/2*d.Height/2))
+		p, err := o.Start(w.app, d.Env(), filepath.Join(o.Programs, "okienko-"+w.app), w.args...)
+		o.check(err)
+		o.shows(d, w.app, w.says)
+		o.eventually(w.app+" to stand in its place under its own title", func() bool {
+			o.check(d.Put(o.ctx, p, area))
+			at, title, err := d.Window(o.ctx, p)
+			return err == nil && title == "Okienko – "+w.title && at.In(area) && at.Dy() > area.Dy()*9/10
+		})
+	}
+}

@@ -1,0 +1,61 @@
+package e2e
+
+import (
+	"testing"
+
+	"okienko/office/machines"
+	"okienko/test/kit/lab"
+)
+
+// TestTheFirstTwoDays is the acceptance test. Users set up five fresh computers through their
+// screens alone, with no files or terminal, and serve a resident on each of two days.
+// An evacuation interrupts the second.
+func TestTheFirstTwoDays(t *testing.T) {
+	t.Parallel()
+	o := emptyComputers(t)
+	manager := o.sits("Sekretariat", "admin", 1100, 720)
+	kiosk := o.sits("Biletomat", "kiosk", kioskWidth, kioskHeight)
+	hall := o.sits("Ekran", "hall", hallWidth, hallHeight)
+	anna := o.sits("Okienko-1", "desk", deskWidth, deskHeight)
+	jan := o.sits("Okienko-2", "desk", deskWidth, deskHeight)
+
+	o.step("begin an office", func() { manager.start(); manager.foundsAnOffice() })
+	o.step("answer the five questions", manager.opensAnOffice)
+	o.step("let the kiosk in", func() {
+		manager.admits(kiosk, machines.Kiosk)
+		kiosk.points(words("settings.no_printer"))
+		kiosk.points(words("desk.do.later")) // the staff PIN
+	})
+	o.step("let the display in", func() { manager.admits(hall, machines.Hall) })
+	o.step("let a desk in", func() { manager.admits(anna, machines.Desk) })
+	o.step("let another desk in", func() { manager.admits(jan, machines.Desk) })
+	o.step("sit down at the desks", func() {
+		anna.takesDesk("Anna Nowak", "Sprawy obywatelskie")
+		jan.takesDesk("Jan Maj", "Kancelaria")
+	})
+	o.step("be served", func() { o.serves(kiosk.takesTicket("Dowód osobisty"), hall, anna) })
+	o.logStrokes()
+
+	o.step("switch everything off", o.turnsOff)
+	o.clock.nextMorning()
+	o.step("switch everything on again", o.turnsOn)
+	o.step("sit down again", func() { anna.takesDesk("", ""); jan.takesDesk("", "") })
+	var number string
+	o.step("take a ticket on the next day", func() { number = kiosk.takesTicket("Złożyć pismo") })
+	o.step("sit out an evacuation", func() { o.evacuates(manager, kiosk, hall, jan) })
+	o.step("be served after it", func() { o.serves(number, hall, jan) })
+}
+
+// evacuates raises an evacuation, which stops the kiosk and the clerk's calls, and ends it.
+func (o *computers) evacuates(manager, kiosk, hall, clerk *newcomer) {
+	o.t.Helper()
+	manager.raisesEvacuation()
+	hall.sees("ALARM")
+	kiosk.sees(words("kiosk.alert_no_tickets"))
+	clerk.sees(words("alert.at_desk_stopped"))
+	clerk.sees(words("alert.at_desk_refused"), "F2")
+	manager.endsAlert()
+	kiosk.sees("Złożyć pismo")
+	must(o.t, lab.Until(hall.ctx, "the hall to fall silent", func() bool { return endsInSilence(o.sound) }))
+	o.heard = chimesIn(o.sound) // speech may pass for one
+}

@@ -1,0 +1,131 @@
+package e2e
+
+import (
+	"context"
+	"path/filepath"
+	"time"
+
+	"okienko/test/kit/lab"
+)
+
+// front is a kiosk and desk 3 of the example office, with a person at each. Every test of a handbook
+// page about trouble ends here.
+type front struct {
+	kiosk, desk *newcomer
+	hall        *newcomer // nil in most tests
+	pin         string    // Zofia's, in an office that requires PINs
+	seated      bool
+}
+
+const deskSettings = "desk: {number: 3}\n"
+
+// front returns the town's kiosk and desk, and starts those that it lacks.
+func (o *town) front() *front {
+	o.t.Helper()
+	if o.kiosk == nil {
+		o.kiosk = o.window("kiosk", "kiosk-pc", kioskWidth, kioskHeight, "kiosk:\n  id: entrance\n  printer: "+o.paper.Config()+"\n")
+	}
+	if o.desk == nil {
+		o.desk = o.window("desk", "desk-pc", deskWidth, deskHeight, deskSettings)
+	}
+	at := func(name string, d *lab.Display) *newcomer {
+		return &newcomer{Display: d, t: o.t, ctx: o.ctx, lab: o.Lab, name: name}
+	}
+	return &front{kiosk: at("kiosk", o.kiosk), desk: at("desk", o.desk)}
+}
+
+// servesATicket waits until the voters have settled, as the member of a machine file sees them. Then a
+// resident takes a ticket, whose number it returns, and is served.
+func (f *front) servesATicket(file string, voters int) (number string) {
+	t := f.desk.t
+	t.Helper()
+	must(t, lab.UntilSettled(f.desk.ctx, filepath.Join(programs(t), "okienko-member"), file, voters))
+	f.sitsDown()
+	number = f.takes()
+	f.serves(number)
+	return number
+}
+
+// sitsDown signs a clerk in, once.
+func (f *front) sitsDown() {
+	d := f.desk
+	d.t.Helper()
+	switch {
+	case f.seated:
+	case f.pin == "":
+		d.sees("Kancelaria")
+		d.types("Anna Nowak")
+		d.sees(words("desk.hand_empty"), "Return")
+	default:
+		d.sees("Zofia Maj")
+		d.signsInWithPIN("Zofia", f.pin)
+		d.until("the clerk to sit down", func() bool {
+			if d.reads("Nowy PIN") {
+				d.presses("Escape") // later
+			}
+			return d.reads(words("desk.hand_empty"))
+		})
+	}
+	f.seated = true
+}
+
+// takes takes a ticket, and returns its number. It goes by what the kiosk shows, because a kiosk that
+// changes members begins the visit again.
+func (f *front) takes() (number string) {
+	k := f.kiosk
+	k.t.Helper()
+	k.until("a ticket", func() bool {
+		if number = litNumber(k.t, k.ctx, k.Display, k.name); len(number) == 4 {
+			return true
+		}
+		if k.reads(words("kiosk.question")) {
+			k.pointsIfOffered("Dowód osobisty")
+		} else {
+			k.pointsIfOffered(words("kiosk.take"))
+		}
+		return false
+	})
+	k.sees(words("kiosk.question"), "Escape")
+	return number
+}
+
+// serves calls the next resident, who must have the given number, and finishes the visit.
+func (f *front) serves(number string) {
+	d := f.desk
+	d.t.Helper()
+	d.until("the desk to list "+number, func() bool { return d.reads(words("desk.hand_empty")) && d.reads("Dowód osobisty") })
+	d.sees(come.shown, "F2")
+	d.until("the desk to have called "+number, func() bool { return litNumber(d.t, d.ctx, d.Display, d.name) == number })
+	if h := f.hall; h != nil {
+		h.until("the hall to show "+number, func() bool { return litNumber(h.t, h.ctx, h.Display, h.name) == number })
+	}
+	d.sees(words("desk.hand_serving"), "F4")
+	d.sees(words("desk.hand_empty"), "F8")
+}
+
+// until waits for something that depends on the screen.
+func (n *newcomer) until(what string, ok func() bool) {
+	n.t.Helper()
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	if err := lab.Until(ctx, what, ok); err != nil {
+		n.t.Fatalf("%v; %s shows %q", err, n.name, n.LastText())
+	}
+}
+
+func (n *newcomer) reads(text string) bool {
+	n.t.Helper()
+	found, err := n.Reads(n.ctx, n.name, text)
+	must(n.t, err)
+	return found
+}
+
+// pointsIfOffered touches a text, unless the screen changes first.
+func (n *newcomer) pointsIfOffered(text string) {
+	n.t.Helper()
+	if n.reads(text) {
+		ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
+		defer cancel()
+		_ = n.TouchText(ctx, n.name, text)
+	}
+}

@@ -1,0 +1,65 @@
+package e2e
+
+import (
+	"image"
+	"testing"
+
+	"okienko/test/kit/lab"
+)
+
+// A kiosk is unattended, so nobody would restart it. Neither the keyboard nor a window manager may
+// close or hide its window, and it must start after a window manager has exited. With or without
+// one, it follows the size of its screen.
+func TestAKioskWindowStaysOpen(t *testing.T) {
+	t.Parallel()
+	o := prepare(t)
+	for _, m := range o.Machines() {
+		_, err := o.Member(m)
+		o.check(err)
+	}
+	o.begin()
+	d, err := o.Display("kiosk", kioskWidth, kioskHeight)
+	o.check(err)
+	o.check(d.Manage(o.ctx))
+	begin := func() *lab.Process {
+		w, err := o.Window("kiosk", o.FrontDoor, d.Env())
+		o.check(err)
+		o.shows(d, "kiosk", "W czym możemy")
+		return w
+	}
+	fills := func() {
+		o.eventually("the kiosk on the whole screen", func() bool {
+			at, err := d.Place(o.ctx, "Okienko")
+			return err == nil && at == image.Rect(0, 0, d.Width, d.Height)
+		})
+	}
+	w := begin()
+	fills()
+	o.check(d.Quit(o.ctx))
+	o.eventually("the kiosk to respond", func() bool {
+		o.check(d.Key(o.ctx, "F1")) // dropped if it arrives together with the keys before it
+		helps, err := d.Reads(o.ctx, "kiosk", "Podejdź do pracownika")
+		o.check(err)
+		return helps
+	})
+
+	o.check(d.Minimise(o.ctx, "Okienko"))
+	o.shows(d, "kiosk", "Podejdź do pracownika")
+
+	o.check(d.Resize(o.ctx, kioskWidth-20, kioskHeight-40))
+	fills()
+	o.check(d.Minimise(o.ctx, "Okienko"))
+	o.shows(d, "kiosk", "Polski")
+	fills()
+
+	d.Unmanage()
+	w.Stop()
+	if code := w.ExitCode(); code != 0 {
+		t.Errorf("asked to end by the system, the kiosk ended with %d", code)
+	}
+	begin()
+	o.check(d.Move(o.ctx, "Okienko", 300, 500))
+	fills()
+	o.check(d.Resize(o.ctx, kioskWidth-100, kioskHeight-200))
+	fills()
+}

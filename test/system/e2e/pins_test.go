@@ -1,0 +1,219 @@
+package e2e
+
+import (
+	"bufio"
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/test/kit/lab"
+	"okienko/test/kit/loopback"
+)
+
+// people is the staff added to the example office for the PIN tests.
+const people = `
+people:
+  zofia: {name: Zofia Maj, grants: [{role: manager}]}
+  anna: {name: Anna Nowak, grants: [{role: clerk}]}
+`
+
+// at creates a computer's folder and its user without starting a program.
+func at(t *testing.T, ctx context.Context, l *lab.Lab, program, name, settings string, width, height int) *newcomer {
+	t.Helper()
+	n := &newcomer{t: t, ctx: ctx, lab: l, name: program, address: loopback.Address()}
+	n.file = filepath.Join(l.Dir, name, "machine.yaml")
+	must(t, os.MkdirAll(filepath.Dir(n.file), 0o700))
+	must(t, os.WriteFile(n.file, []byte("listen: "+n.address+"\n"+settings), 0o600))
+	var err error
+	n.Display, err = l.Display(name, width, height)
+	must(t, err)
+	return n
+}
+
+// order runs a subcommand of the computer's member program and returns its output.
+func (n *newcomer) order(order string, flags ...string) string {
+	n.t.Helper()
+	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), append(append([]string{order}, flags...), n.file)...)
+	out, err := c.CombinedOutput()
+	if err != nil {
+		n.t.Fatalf("%s: %v: %s", order, err, out)
+	}
+	return string(out)
+}
+
+var invitation = regexp.MustCompile(`OKIENKO:[0-9A-Z-]+`)
+
+// invites joins another computer from the command line.
+func (n *newcomer) invites(other *newcomer, name string) {
+	n.t.Helper()
+	n.invitesAs(other, name, "desk")
+}
+
+func (n *newcomer) invitesAs(other *newcomer, name, role string) {
+	n.t.Helper()
+	c := exec.CommandContext(n.ctx, filepath.Join(programs(n.t), "okienko-member"), "invite", "-name", name, "-role", role, "-keeps-log=false", n.file)
+	out, err := c.StdoutPipe()
+	must(n.t, err)
+	c.Stderr = os.Stderr
+	must(n.t, c.Start())
+	for lines := bufio.NewScanner(out); lines.Scan(); {
+		if text := invitation.FindString(lines.Text()); text != "" {
+			other.order("join", "-invitation", text)
+		}
+	}
+	must(n.t, c.Wait())
+}
+
+// assignsPIN assigns a PIN to the selected person and reads it off the screen.
+func (n *newcomer) assignsPIN() string {
+	n.t.Helper()
+	n.asksForPIN()
+	n.sees("To jest nowy PIN")
+	pin := n.copies(6, "0123456789", six)
+	n.presses("Return")
+	return pin
+}
+
+// assignsFirstPIN prepares the office's first PIN, and requires PINs at once.
+func (n *newcomer) assignsFirstPIN() string {
+	n.t.Helper()
+	pin := n.preparesManagersPIN()
+	n.points("Włącz kody")
+	n.choosesNow()
+	return pin
+}
+
+// preparesManagersPIN prepares the only manager's PIN, which has to be typed back.
+func (n *newcomer) preparesManagersPIN() string {
+	n.t.Helper()
+	n.asksForPIN()
+	n.sees("ten PIN")
+	pin := n.copies(6, "0123456789", six)
+	n.presses("Return")
+	n.sees("Wpisz PIN, kt")
+	n.types(pin)
+	n.presses("Return")
+	n.sees("nadal dzia")
+	return pin
+}
+
+// asksForPIN has the window generate a PIN for the selected person.
+func (n *newcomer) asksForPIN() {
+	n.t.Helper()
+	must(n.t, lab.Until(n.ctx, "the question about a new PIN", func() bool {
+		n.presses("Tab", "Return") // retried after a long wait if the list was being rebuilt
+		ctx, cancel := context.WithTimeout(n.ctx, 10*time.Second)
+		defer cancel()
+		return lab.Until(ctx, "", func() bool {
+			asked, err := n.Reads(ctx, n.name, "tylko raz")
+			return err == nil && asked
+		}) == nil
+	}))
+	n.presses("Return")
+}
+
+// signsInWithPIN types a name and a PIN.
+func (n *newcomer) signsInWithPIN(name, pin string) {
+	n.t.Helper()
+	n.types(name)
+	n.presses("Return")
+	n.sees("Inna osoba")
+	n.types(pin)
+	n.presses("Return")
+}
+
+// choosesPIN replaces a PIN that was assigned, at the first sign-in.
+func (n *newcomer) choosesPIN(pin string) {
+	n.t.Helper()
+	n.sees("Wybierz teraz")
+	n.types(pin)
+	n.presses("Return")
+	n.sees("jeszcze raz") // earlier input is lost on a slow machine
+	n.types(pin)
+	n.presses("Return")
+	n.sees("Wyloguj")
+}
+
+// managesPeople starts the manager's window of a new office that lists people.
+func managesPeople(t *testing.T, ctx context.Context, l *lab.Lab) *newcomer {
+	t.Helper()
+	manager := at(t, ctx, l, "admin", "admin", "", 1100, 720)
+	office, err := os.ReadFile(officeFile(t))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), []byte(string(office)+people), 0o600))
+	manager.order("new", "-anyway", "-name", "Sekretariat")
+	manager.start()
+	manager.sees("Zmiany")
+	return manager
+}
+
+// Five wrong PINs at one desk lock the person out at another too. The manager can unlock them at
+// once.
+func TestAPINIsLockedEverywhere(t *testing.T) {
+	t.Parallel()
+	programs(t)
+	l := newLab(t)
+	defer l.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	defer cancel()
+	manager := managesPeople(t, ctx, l)
+	one := at(t, ctx, l, "desk", "desk-one", "desk: {number: 3}\n", deskWidth, deskHeight)
+	two := at(t, ctx, l, "desk", "desk-two", "desk: {number: 4}\n", deskWidth, deskHeight)
+	manager.invites(one, "Pokoj 1")
+	manager.invites(two, "Pokoj 2")
+	one.start()
+	two.start()
+
+	manager.sees("bez kod", "F10") // the office works without PINs
+	manager.sees("Anna Nowak")     // the office file has been adopted
+	pin := manager.assignsFirstPIN()
+	manager.sees("Kto tu pracuje")
+	manager.signsInWithPIN("Zofia", pin)
+	manager.choosesPIN("735281")
+	manager.sees("Pracownicy i kody", "F10")
+	manager.presses("Down", "Return")
+	annas := manager.assignsPIN()
+	manager.sees("Pracownicy i kody")
+
+	one.sees("Anna Nowak")
+	one.signsInWithPIN("Anna", "111222")
+	for _, left := range []string{"4 pr", "3 pr", "2 pr", "1 pr"} {
+		one.sees(left)
+		one.types("111222")
+		one.presses("Return")
+	}
+	one.sees("Zofia Maj") // the person who can unlock
+	two.sees("zablokowany")
+	two.signsInWithPIN("Anna", annas)
+	two.sees("Zofia Maj")
+
+	manager.sees("zablokowany do")
+	manager.presses("Tab", "Tab", "Return") // unlock
+	manager.sees("wybierze")
+	two.types(annas)
+	two.presses("Return")
+	two.sees("Nowy PIN")
+	two.presses("Escape") // later
+	two.sees("Stanowisko 4")
+	refused := exec.CommandContext(ctx, filepath.Join(programs(t), "okienko-member"), "open-day", manager.file)
+	if out, err := refused.CombinedOutput(); err == nil || !strings.Contains(string(out), "-as") {
+		t.Errorf("an order of nobody: %v: %s", err, out)
+	}
+	open := exec.CommandContext(ctx, filepath.Join(programs(t), "okienko-member"), "open-day", "-as", "Zofia Maj", manager.file)
+	open.Stdin = strings.NewReader("735281\n")
+	if out, err := open.CombinedOutput(); err != nil {
+		t.Errorf("the manager's order: %v: %s", err, out)
+	}
+}
+
+// choosesNow requires PINs at once. It goes by keys, because the page's text has the button's word too.
+func (n *newcomer) choosesNow() {
+	n.t.Helper()
+	n.sees("Od kiedy")
+	n.presses("shift+Tab", "Return")
+}

@@ -1,0 +1,183 @@
+package e2e
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/png"
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"okienko/test/kit/lab"
+)
+
+// writers is the staff of the office: the manager approves what an author submits.
+const writers = `
+people:
+  zofia: {name: Zofia Maj, grants: [{role: manager}]}
+  anna: {name: Anna Nowak, grants: [{role: author}]}
+`
+
+// managerAndScreen starts the manager's window, with a poster among its downloads, and a display on another computer.
+func managerAndScreen(t *testing.T, settings string, width, height int) (manager, foyer *newcomer) {
+	t.Helper()
+	programs(t)
+	l := newLab(t)
+	t.Cleanup(func() { readLogs(t, l.Dir) })
+	t.Cleanup(l.Close)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+	t.Cleanup(cancel)
+	manager = at(t, ctx, l, "admin", "admin", "", 1100, 720)
+	office, err := os.ReadFile(officeFile(t))
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(filepath.Dir(manager.file), "office.yaml"), append(office, writers...), 0o600))
+	downloads := filepath.Join(l.Dir, "home", "Downloads")
+	must(t, os.MkdirAll(downloads, 0o700))
+	must(t, os.WriteFile(filepath.Join(downloads, "plakat.png"), posterFile(posterGreen), 0o600))
+	manager.order("new", "-anyway", "-name", "Sekretariat")
+	manager.start()
+	manager.sees("Zmiany")
+	foyer = at(t, ctx, l, "hall", "foyer", settings, width, height)
+	manager.invites(foyer, "Foyer")
+	foyer.start()
+	return manager, foyer
+}
+
+func (n *newcomer) publishesPoster(foyer *newcomer) {
+	n.t.Helper()
+	n.sees(words("editor.do.new"), "ctrl+t")
+	n.presses("F2")
+	n.sees(words("editor.choose.picture"))
+	n.types("Koncert")
+	n.presses("F11")
+	n.points("plakat")
+	n.sees(words("editor.do.remove_picture"))
+	n.presses("F7")
+	n.sees("Opublikowano")
+	foyer.seesPoster()
+	foyer.sees("Koncert")
+}
+
+// What is written and raised in the manager's window reaches a display on another computer.
+func TestFromTheManagersWindowToAScreen(t *testing.T) {
+	t.Parallel()
+	manager, foyer := managerAndScreen(t, "hall: {layout: information}\n", 1280, 720)
+	manager.publishesPoster(foyer)
+
+	manager.raisesEvacuation()
+	foyer.sees("ALARM")
+	manager.endsAlert()
+	foyer.seesPoster()
+
+	must(t, os.WriteFile(filepath.Join(manager.lab.Dir, "home", "Downloads", "rysunek.png"), blankPicture(), 0o600))
+	manager.hasAGalleryApproved(foyer)
+}
+
+func (n *newcomer) raisesEvacuation() {
+	n.t.Helper()
+	n.sees(words("alert.name.evacuation"), "F1")
+	n.points(words("alert.name.evacuation"))
+	n.sees(words("alert.field_duration"))
+	n.presses("Return")
+	n.sees(words("alert.sure"))
+	n.presses("F7")
+}
+
+// endsAlert ends the alert just raised, once every screen has confirmed it.
+func (n *newcomer) endsAlert() {
+	n.t.Helper()
+	n.sees(words("alert.all_lit"))
+	n.presses("F11")
+	n.sees("Naciśnij jeszcze raz")
+	n.presses("F11")
+}
+
+// hasAGalleryApproved has an author submit the downloaded pictures. The manager approves them, and
+// then corrects the title.
+func (n *newcomer) hasAGalleryApproved(foyer *newcomer) {
+	n.t.Helper()
+	const own = "735281"
+	n.sees("Zmiany", "Escape")
+	n.points("Treści")
+	n.points("Koncert")
+	n.points(words("editor.do.why"))
+	n.sees("Foyer")
+	n.presses("Escape")
+	n.points(words("editor.do.withdraw")) // so that the gallery need not wait for its turn
+	n.sees("Zdjęto")
+	n.sees("bez kod", "F10")
+	given := n.assignsFirstPIN()
+	n.sees("Kto tu pracuje")
+	n.signsInWithPIN("Zofia", given)
+	n.choosesPIN(own)
+	n.sees("Pracownicy i kody", "F10")
+	n.presses("Down", "Return")
+	given = n.assignsPIN()
+
+	n.handsOverTo("Anna", given)
+	n.choosesPIN(own)
+	n.points(words("editor.do.other_kind"))
+	n.points(words("editor.kind.gallery"))
+	n.sees(words("editor.choose.pictures"))
+	n.types("Wystawa rysunkow")
+	n.presses("F11")
+	n.points(words("editor.do.tick_all"))
+	n.sees("Dodaj 2 pliki")
+	n.presses("F7")
+	n.sees("Zdjęcie 2")
+	n.presses("F7")
+	n.sees("czeka na zatwierdzenie")
+
+	n.handsOverTo("Zofia", own)
+	n.sees(words("editor.do.new"), "ctrl+t")
+	n.points("Wystawa")
+	n.sees(words("editor.fact.changed"))
+	n.presses("F7")
+	foyer.sees("Wystawa")
+	foyer.seesPoster()
+
+	n.points("Galeria") // the title is also in the status line
+	n.sees(words("editor.fact.changed"))
+	n.presses("F2")
+	n.sees(words("editor.choose.pictures"))
+	n.types("Pokaz")
+	n.presses("F7")
+	foyer.sees("Pokaz")
+}
+
+// handsOverTo signs out, and signs another person in.
+func (n *newcomer) handsOverTo(name, pin string) {
+	n.t.Helper()
+	n.points("Wyloguj")
+	n.presses("Return")
+	n.sees("Kto tu pracuje")
+	n.signsInWithPIN(name, pin)
+}
+
+func blankPicture() []byte {
+	var file bytes.Buffer
+	_ = png.Encode(&file, image.NewGray(image.Rect(0, 0, 160, 90)))
+	return file.Bytes()
+}
+
+// seesPoster waits until the green poster covers a hundredth of the screen or more.
+func (n *newcomer) seesPoster() {
+	n.t.Helper()
+	must(n.t, lab.Until(n.ctx, n.name+" to show the poster", func() bool {
+		picture, err := n.Picture(n.ctx, n.name)
+		return err == nil && greenPixels(picture) > n.Width*n.Height/100
+	}))
+}
+
+// greenPixels allows for the loss in converting a picture.
+func greenPixels(picture *image.RGBA) (count int) {
+	near := func(a, b uint8) bool { return max(a, b)-min(a, b) < 8 }
+	for p := picture.Pix; len(p) > 0; p = p[4:] {
+		if near(p[0], posterGreen.R) && near(p[1], posterGreen.G) && near(p[2], posterGreen.B) {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,79 @@
+package e2e
+
+import (
+	"testing"
+
+	"okienko/internal/devices/printer/fakeprinter"
+	"okienko/office"
+	"okienko/test/kit/lab"
+)
+
+// TestADeadKioskIsReplaced follows the handbook's "Replace a computer". Afterwards the manager removes both
+// other members, which are healthy, without waiting in between.
+func TestADeadKioskIsReplaced(t *testing.T) {
+	t.Parallel()
+	o := newTroubled(t, "")
+	ctx, program, first := o.ctx, o.program, o.file
+	paper, err := fakeprinter.Start(o.lab.Dir)
+	must(t, err)
+	defer paper.Close()
+	door := o.adds(first, "Parter", "kiosk", "kiosk:\n  printer: "+paper.Config()+"\n")
+	o.runs(o.adds(first, "Magazyn", "desk", ""))
+	member, w := o.runs(door), o.witness(first)
+	old, manager := o.opens("kiosk", door, 1100, 720), o.manages(first)
+	old.sees(ownKiosk)
+	w.Until("the office knows the printer", func(s *office.State) bool { return len(s.Machines.Setups) == 1 })
+	must(t, lab.UntilSettled(ctx, program, first, 3))
+	old.window.Kill()
+	member.Kill()
+
+	kiosk := sitAt(t, ctx, o.lab, "kiosk", "kiosk: {}\n")
+	manager.sees("Nie odpowiada", "F6")
+	manager.sees(words("admin.do_add"))
+	manager.presses("Down", "Return", "Tab", "Tab", "Tab", "Tab", "Return") // the warning has the words of the row and the button too
+	manager.sees("Wymiana: Parter")
+	manager.presses("Return")
+	manager.sees("wpisz ten kod")
+	code := manager.copies(9, codeAlphabet, isCode)
+	kiosk.sees("Dodaj ten komputer")
+	kiosk.presses("Return")
+	_, members := o.papers(first)
+	kiosk.typesCode(code, members[0].Address)
+	manager.compares(kiosk)
+	kiosk.sees("Nazywa się: Parter")
+	kiosk.presses("Return")
+	kiosk.sees("rolkę papieru")
+	kiosk.presses("Tab", "Return")
+	_, err = paper.Wait(ctx, 1)
+	must(t, err)
+	kiosk.sees("Bilet wyszed")
+	kiosk.presses("Return")
+	for _, asks := range []string{"Wybierz PIN", "Powtórz"} {
+		kiosk.sees(asks)
+		kiosk.types("481527")
+		kiosk.presses("Return")
+	}
+	kiosk.sees(ownKiosk)
+	w.Until("the old one is removed", func(s *office.State) bool { return len(s.Machines.Present()) == 3 })
+	manager.presses("Return")
+	o.kiosk = kiosk
+	o.addsFront(first)
+	o.servesATicket(first, 3)
+
+	manager.removes("Magazyn", "Up")
+	manager.removes("Parter", "Down")
+	w.Until("the manager's computer and the desk are left", func(s *office.State) bool { return len(s.Machines.Present()) == 2 })
+	o.kiosk = nil
+	o.addsFront(first)
+	o.servesATicket(first, 1)
+}
+
+// removes removes the computer that is one arrow key from the selected one in the manager's list.
+func (n *newcomer) removes(name, arrow string) {
+	n.t.Helper()
+	n.sees(words("admin.do_add"))
+	n.presses(arrow, "Return", "Tab", "Tab", "Tab", "Tab", "Tab", "Return")
+	n.sees("Usunięcie: " + name)
+	n.types(name)
+	n.presses("Return")
+}

@@ -1,0 +1,134 @@
+package e2e
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+	"okienko/test/kit/lab"
+)
+
+// TestAnOfficeIsRestoredByScreenAlone follows the handbook. A restore beside the running office only
+// checks the backup. Then the manager's computer is lost, and the office is restored at another address.
+// The old kiosk and display follow, and so does a desk that the backup does not know. An appointment
+// made after the backup is brought back.
+func TestAnOfficeIsRestoredByScreenAlone(t *testing.T) {
+	t.Parallel()
+	o, stick := newTroubled(t, ""), t.TempDir()
+	ctx, program := o.ctx, o.program
+	o.kiosk = o.opens("kiosk", o.adds(o.file, "Wejscie", "kiosk", kioskSettings), kioskWidth, kioskHeight)
+	hall := o.opens("hall", o.adds(o.file, "Hol", "hall", "hall:\n  hall: main\n"), hallWidth, hallHeight)
+	must(t, lab.UntilSettled(ctx, program, o.file, 3))
+	backsUp(t, ctx, program, "-to", stick, o.file)
+	o.addsFront(o.file)
+	old := []*newcomer{o.kiosk, hall, o.desk}
+	appointment := o.books("residence")
+
+	manager := sitAt(t, ctx, o.lab, "admin", "")
+	manager.points(words("welcome.way_restore"))
+	manager.sees("Plik kopii albo folder")
+	backups, err := filepath.Glob(filepath.Join(stick, "*.backup"))
+	if err != nil || len(backups) != 1 {
+		t.Fatal(backups, err)
+	}
+	manager.types(backups[0])
+	manager.presses("Return")
+	manager.typesKey(o.paper)
+	manager.sees("Ten urząd teraz działa")
+	manager.sees("Kopia jest cała")
+	manager.sees(words("restore.do_manage"))
+	if out := does(t, ctx, program, "status", o.file); !strings.Contains(out, "current: true") {
+		t.Fatalf("after the check the office says %s", out)
+	}
+
+	o.burns()
+	for _, n := range old {
+		n.window.Stop()
+	}
+	manager.presses("Escape")
+	manager.sees("Wpisz klucz odzyskiwania")
+	manager.presses("Return")
+	manager.sees("Te komputery nie odpowiadają")
+	manager.points("Przywróć bez nich")
+	manager.sees(words("restore.question"))
+	manager.sees("Archiwum")
+	if left, err := filepath.Glob(filepath.Join(filepath.Dir(manager.file), "data", "*")); err != nil || len(left) != 0 {
+		t.Errorf("before the yes there is %v, %v", left, err)
+	}
+	manager.points(words("welcome.do_restore"))
+	manager.sees("Włącz pozostałe komputery")
+	manager.presses("Return")
+	current(t, ctx, program, manager.file)
+
+	for _, n := range old {
+		n.start()
+	}
+	must(t, lab.UntilSettled(ctx, program, manager.file, 3))
+	manager.sees("ma aktualne dane", "F6")
+	manager.sees("kopia zastąpiła nowsze dane")
+	must(t, lab.Until(ctx, "the desk to be listed by its name", func() bool {
+		return strings.Contains(does(t, ctx, program, "machines", manager.file), "Pokoj")
+	}))
+	manager.sees("tydzień", "F3")
+	manager.points(words("restore.do_return"))
+	manager.sees("ale bez telefonów") // only the kiosk and a public display had them
+	o.witness(manager.file).Until("the appointment is back, with its code", func(s *office.State) bool {
+		b, _ := s.Bookings.ByCode(appointment.Code)
+		return b.ID == appointment.Booking && b.At == appointment.At && b.Phase == booking.Booked
+	})
+	o.hall = hall
+	o.servesATicket(manager.file, 3)
+}
+
+// books makes an appointment on the last day that has room.
+func (o *troubled) books(service plan.ServiceID) booking.Changed {
+	o.t.Helper()
+	w := o.witness(o.file)
+	defer w.Close()
+	var days []booking.Day
+	w.Until("a free time", func(s *office.State) bool {
+		days = s.Bookings.FreeDays(&s.Queue, booking.Search{Service: service, ByStaff: booking.ByStaff}, s.Queue.Now)
+		return len(s.Bookings.Zone.Offsets) > 0 && len(days) > 0
+	})
+	c := booking.BookByStaff{Booking: booking.Token("resident").ID(), Service: service, At: days[len(days)-1].Free[0], Lang: "pl"}
+	return w.Must(c)[0].(booking.Changed)
+}
+
+// TestAnAbandonedKioskJoinsAgain loses an office for good. Its kiosk offers to join again, gives its own
+// screen back, and then joins a new office.
+func TestAnAbandonedKioskJoinsAgain(t *testing.T) {
+	t.Parallel()
+	o := newTroubled(t, "")
+	kiosk := o.opens("kiosk", o.adds(o.file, "Stary", "kiosk", kioskSettings), kioskWidth, kioskHeight)
+	kiosk.sees("Złożyć pismo")
+	o.member.Kill()
+	data, then := filepath.Join(filepath.Dir(kiosk.file), "data"), time.Now().AddDate(0, -1, 0)
+	kiosk.window.Stop()
+	worked, err := json.Marshal(cluster.Spell{From: then.Add(-time.Hour), Until: then})
+	must(t, err)
+	must(t, os.WriteFile(filepath.Join(data, "worked.json"), worked, 0o600))
+	kiosk.start()
+
+	o.founds("second", "")
+	o.kiosk = kiosk
+	o.addsFront(o.file)
+	kiosk.points("dodaj komputer od nowa")
+	kiosk.sees("Ta strona jest dla")
+	kiosk.presses("Escape")
+	kiosk.sees(words("kiosk.question"))
+	kiosk.sees("Wpisz kod z drugiego", "ctrl+g")
+	kiosk.types(o.invitation(o.file, "Nowy", "kiosk"))
+	kiosk.presses("Return")
+	current(t, o.ctx, o.program, kiosk.file)
+	o.servesATicket(o.file, 1)
+	if old, err := filepath.Glob(filepath.Join(data+"-aside-*", "log.db")); err != nil || len(old) != 1 {
+		t.Errorf("the old data was not kept: %v, %v", old, err)
+	}
+}

@@ -1,0 +1,79 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"image/color"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/test/kit/lab"
+)
+
+// TestAnEmptyOfficeIsOpenedByScreenAlone goes from an empty data folder to a working office without
+// editing a file. The manager then saves the office to a file, and the window keeps its settings
+// across a restart.
+func TestAnEmptyOfficeIsOpenedByScreenAlone(t *testing.T) {
+	t.Parallel()
+	dir := programs(t)
+	l := newLab(t)
+	defer l.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute)
+	defer cancel()
+	manager := sitAt(t, ctx, l, "admin", "")
+	manager.foundsAnOffice()
+	manager.sees("Jak nazywa")
+	began, strokes, letters := time.Now(), manager.strokes, manager.letters
+
+	manager.opensAnOffice()
+	fmt.Printf("From an empty office to an open one: %d strokes and %d letters, %.0f seconds with a reading robot.\n",
+		manager.strokes-strokes, manager.letters-letters, time.Since(began).Seconds())
+	current(t, ctx, filepath.Join(dir, "okienko-member"), manager.file)
+	if out, err := exec.CommandContext(ctx, filepath.Join(dir, "okienko-member"), "status", manager.file).CombinedOutput(); err != nil || !strings.Contains(string(out), "current: true") {
+		t.Errorf("%v: %s", err, out)
+	}
+
+	manager.presses("Tab", "Tab", "Return") // save to a file
+	manager.sees("Sama nazwa oznacza")
+	manager.presses("Return")
+	manager.sees("Zapisano")
+
+	manager.presses("F9", "F8") // the next language, and more contrast
+	manager.sees("Computers")
+	black := func() bool {
+		red, _, _, _ := manager.corner().RGBA()
+		return red == 0
+	}
+	must(t, lab.Until(ctx, "high contrast", black))
+	manager.window.Stop()
+	manager.start()
+	manager.sees("Computers")
+	must(t, lab.Until(ctx, "the contrast with which it was left", black))
+}
+
+// opensAnOffice goes through the guide, starting from an empty office.
+func (n *newcomer) opensAnOffice() {
+	n.t.Helper()
+	n.sees("Jak nazywa")
+	n.presses("Return") // the name is already filled in
+	n.sees("Odznacz referaty")
+	n.presses("Return") // keep all of them
+	n.sees("Poniedziałek")
+	n.presses("Return")
+	n.sees("Ile stanowisk ma")
+	n.presses("Return")
+	n.sees("Pierwsza strona biletomatu")
+	n.presses("Return")
+	n.sees("Urząd jest") // open, or ready: that depends on the hour
+}
+
+// corner returns the window's background colour.
+func (n *newcomer) corner() color.Color {
+	n.t.Helper()
+	picture, err := n.Picture(n.ctx, n.name)
+	must(n.t, err)
+	return picture.At(4, 4)
+}

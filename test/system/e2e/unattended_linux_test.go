@@ -1,0 +1,164 @@
+package e2e
+
+import (
+	"archive/zip"
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"okienko/test/kit/lab"
+	"okienko/test/kit/loopback"
+)
+
+// TestADisplayLivesUnattended rolls a display out with an answer file from the manager's window. Nobody
+// touches the display: the manager finds it, looks at it, and restarts it after it has given up.
+func TestADisplayLivesUnattended(t *testing.T) {
+	t.Parallel()
+	l := newLab(t)
+	defer readLogs(t, l.Dir)
+	defer l.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
+	defer cancel()
+	manager := sitAt(t, ctx, l, "admin", "")
+	manager.foundsAnOffice("Tab", "Tab", "Right")
+	manager.sees("ma aktualne dane", "F6")
+	hall := rollOutDisplay(manager, "Parter")
+	hall.seesTheBoard()
+
+	manager.inspects(words("admin.sound.no_sound"))
+	manager.points(words("admin.order.picture"))
+	manager.sees("Ekran o ")
+	manager.seesTheBoard()
+	manager.points("Który to")
+	hall.sees("Parter")
+
+	for killed, last := 0, 0; killed < 5; killed++ {
+		pid := 0
+		must(t, lab.Until(ctx, "a new window", func() bool { pid = childOf(hall.window); return pid > 0 && pid != last }))
+		must(t, syscall.Kill(pid, syscall.SIGKILL))
+		last = pid
+	}
+	hall.sees("Ten ekran nie działa")
+	manager.sees("5 w ciągu 10 minut")
+	manager.points(words("admin.order.restart"))
+	manager.sees("Naciśnij jeszcze raz")
+	manager.points(words("admin.order.restart"))
+	if !hall.seesGone(ctx, "Ten ekran nie działa") {
+		t.Fatal("the display stays out of order")
+	}
+	hall.seesTheBoard()
+
+	manager.presses("Escape")
+	logs := manager.savesForSupport()
+	if !strings.Contains(logs, "watchdog.log") || !strings.Contains(logs, "signal: killed") || !strings.Contains(logs, `"role": "hall"`) {
+		t.Errorf("the file for support lacks the display:\n%s", logs)
+	}
+	if strings.Contains(logs, "Parter") {
+		t.Errorf("the file for support has a name in it:\n%s", logs)
+	}
+}
+
+// rollOutDisplay saves an answer file, and starts what a display's package starts.
+func rollOutDisplay(manager *newcomer, name string) *newcomer {
+	t, l := manager.t, manager.lab
+	t.Helper()
+	manager.points(words("admin.do_more"))
+	manager.points(words("admin.way_roll_out"))
+	manager.points(words("role.hall"))
+	manager.presses("Tab", "Tab")
+	manager.types("2")
+	manager.presses("Return")
+	manager.sees("Zapisano")
+	manager.presses("Escape")
+	manager.sees(words("admin.way_upgrade"))
+	manager.presses("Escape")
+	answers := filepath.Join(manager.home, "okienko-answers-hall.yaml")
+	text, err := os.ReadFile(answers)
+	must(t, err)
+	must(t, os.WriteFile(answers, fmt.Appendf(text, "name: %s\nlisten: %s\nhall: {hall: main}\n", name, loopback.Address()), 0o600))
+
+	hall := &newcomer{t: t, ctx: manager.ctx, lab: l, name: "hall"}
+	hall.Display, err = l.Display("hall", 1100, 720)
+	must(t, err)
+	env := append(hall.Env(), "OKIENKO_HOME="+filepath.Join(l.Dir, "hall"))
+	_, err = l.Start("service", env, filepath.Join(programs(t), "okienko-member"), "service", "-answers", answers)
+	must(t, err)
+	hall.window, err = l.Start("hall", env, filepath.Join(programs(t), "okienko-watchdog"), "hall")
+	must(t, err)
+	return hall
+}
+
+// inspects opens the page of the display whose row has a text. An alarm that comes or goes moves the
+// rows, so another page may open first.
+func (n *newcomer) inspects(row string) {
+	n.t.Helper()
+	n.sees(row)
+	for {
+		n.points(row)
+		n.points(words("admin.do_inspect"))
+		n.sees(words("admin.order.restart"))
+		if found, err := n.Reads(n.ctx, n.name, words("admin.order.picture")); found && err == nil {
+			return
+		}
+		n.presses("Escape")
+	}
+}
+
+// seesTheBoard waits until the dark blues of a display, open or closed, fill a good part of the screen.
+func (n *newcomer) seesTheBoard() {
+	n.t.Helper()
+	ctx, cancel := context.WithTimeout(n.ctx, patience)
+	defer cancel()
+	must(n.t, lab.Until(ctx, "the display's colour at "+n.name, func() bool {
+		picture, err := n.Picture(ctx, n.name+"-colour")
+		must(n.t, err)
+		count := 0
+		for p := picture.Pix; len(p) >= 4; p = p[4:] {
+			if p[0] < 0x28 && p[1] < 0x42 && p[2] > 0x38 && p[2] < 0x66 {
+				count++
+			}
+		}
+		return count > 45000 // far more than the page's letters, which are as dark
+	}))
+}
+
+// childOf returns the process that a watchdog runs, or 0.
+func childOf(p *lab.Process) int {
+	all, _ := filepath.Glob("/proc/[0-9]*/status")
+	for _, path := range all {
+		if text, _ := os.ReadFile(path); strings.Contains(string(text), fmt.Sprintf("\nPPid:\t%d\n", p.Pid())) {
+			pid, _ := strconv.Atoi(filepath.Base(filepath.Dir(path)))
+			return pid
+		}
+	}
+	return 0
+}
+
+// savesForSupport saves the file for support, and returns the names and texts in it.
+func (n *newcomer) savesForSupport() string {
+	n.t.Helper()
+	n.points(words("admin.do_more"))
+	n.points("pomocy technicznej")
+	n.sees("Zapisano")
+	saved, _ := filepath.Glob(filepath.Join(n.home, "okienko-support-*.zip"))
+	if len(saved) != 1 {
+		n.t.Fatalf("the files are %v", saved)
+	}
+	z, err := zip.OpenReader(saved[0])
+	must(n.t, err)
+	defer z.Close()
+	var all strings.Builder
+	for _, f := range z.File {
+		text, err := fs.ReadFile(z, f.Name)
+		must(n.t, err)
+		fmt.Fprintf(&all, "--- %s\n%s", f.Name, text)
+	}
+	return all.String()
+}

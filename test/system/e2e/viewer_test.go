@@ -1,0 +1,203 @@
+package e2e
+
+import (
+	"bytes"
+	"context"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/png"
+	"io"
+	"math"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/office/signage"
+	"okienko/test/kit/lab"
+)
+
+func hang(id signage.ItemID, p signage.Post) signage.SaveItem {
+	p.Priority = min(p.Priority+2, signage.MaxPriority) // above what the example office hangs
+	return publish(id, p)
+}
+
+func publish(id signage.ItemID, p signage.Post) signage.SaveItem {
+	p.Audience = signage.Audience{Everywhere: true}
+	return signage.SaveItem{Ref: signage.Ref{Item: id}, Post: p, Phase: signage.Published}
+}
+
+func foyerIsListed(s *office.State) bool { _, listed := s.Signage.Screen("foyer"); return listed }
+
+var posterGreen = color.RGBA{0, 160, 60, 255}
+
+func posterFile(c color.Color) []byte {
+	m := image.NewRGBA(image.Rect(0, 0, 160, 90))
+	draw.Draw(m, m.Rect, image.NewUniform(c), image.Point{}, draw.Src)
+	var file bytes.Buffer
+	_ = png.Encode(&file, m)
+	return file.Bytes()
+}
+
+// poster stores a picture of one colour.
+func poster(t testing.TB, client *cluster.Client, c color.Color) signage.Content {
+	t.Helper()
+	file, err := client.PutFile(t.Context(), posterFile(c))
+	must(t, err)
+	return signage.Content{Kind: signage.Picture, Title: signage.Words{PL: "Plakat"}, Media: []signage.Media{{File: file, Width: 160, Height: 90}}}
+}
+
+const newsFeed = `<?xml version="1.0"?><rss version="2.0"><channel><title>Gmina</title>
+<item><title>Most</title><description>&lt;p>Od dzisiaj bez objazdu.&lt;/p></description></item></channel></rss>`
+
+func allowLocalSources(t *testing.T, m *lab.Machine) {
+	text, err := os.ReadFile(m.File)
+	must(t, err)
+	must(t, os.WriteFile(m.File, append(text, "local_sources: true\n"...), 0o600))
+}
+
+func (o *town) withdraw(id signage.ItemID) {
+	o.t.Helper()
+	state, err := o.Observer.State(o.ctx)
+	o.check(err)
+	item, _ := state.Signage.Item(id)
+	o.check(o.Observer.Do(o.ctx, signage.WithdrawItem{Ref: signage.Ref{Item: id, Revision: item.Revision}}))
+}
+
+func TestAnInformationScreen(t *testing.T) {
+	o := prepare(t)
+	var err error
+	for _, m := range o.Machines() {
+		allowLocalSources(t, m)
+		o.members[m.ID], err = o.Member(m)
+		o.check(err)
+	}
+	machine, err := o.Guest("foyer", "hall: {hall: main, layout: mixed}\n")
+	o.check(err)
+	o.hall, err = o.Display("foyer", 1280, 720)
+	o.check(err)
+	viewer, err := o.Window("hall", machine, o.hall.Env())
+	o.check(err)
+	o.begin()
+	showsPoster := func(name string) {
+		o.t.Helper()
+		o.eventually("the poster", func() bool {
+			picture, err := o.hall.Picture(o.ctx, name)
+			return err == nil && picture.RGBAAt(900, 300) == posterGreen
+		})
+	}
+
+	o.run("a poster is published", func() {
+		o.until("the screen's report", foyerIsListed)
+		o.check(o.Observer.Do(o.ctx, hang("poster", signage.Post{Content: poster(o.t, o.Observer.Client(), posterGreen)})))
+		showsPoster("poster")
+	})
+	o.run("a call is shown beside it", func() {
+		o.check(o.Observer.Do(o.ctx, queue.TakeDesk{Desk: "desk-3", Clerk: "clerk"}))
+		state, err := o.Observer.State(o.ctx)
+		o.check(err)
+		desk, _ := state.Queue.Plan.Desk("desk-3")
+		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{Ticket: queue.TicketID(strings.Repeat("a", 32)), Service: desk.Services[0], Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"}))
+		o.check(o.Observer.Do(o.ctx, queue.CallNext{Desk: "desk-3"}))
+		o.shows(o.hall, "call", "Stanowisko 3")
+		showsPoster("call")
+	})
+	o.run("an alert is lit", func() {
+		o.check(o.Observer.Do(o.ctx, signage.RaiseAlert{Alert: "a", Title: signage.Words{PL: "Ewakuacja"}, Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Minutes: 5}))
+		o.until("the screen's word", func(s *office.State) bool { a, _ := s.Signage.Alert("a"); return a.HasLit("foyer") })
+		o.shows(o.hall, "alert", "ALARM")
+		o.check(o.Observer.Do(o.ctx, signage.EndAlert{Alert: "a"}))
+		showsPoster("poster")
+	})
+	o.run("a film plays", func() {
+		o.check(o.Observer.Do(o.ctx, hang("film", signage.Post{Content: film(o.t, o.Observer.Client(), 320, 300, 2), Priority: 1})))
+		o.eventually("the film, upright and in its zone", func() bool { // which moves by four pixels against burn-in
+			return isNear(o.hall, 896, 10, filmTop) && isNear(o.hall, 517, 700, filmBottom) && !isNear(o.hall, 506, 700, filmBottom)
+		})
+		o.withdraw("film")
+	})
+	o.run("news comes from outside", func() {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, newsFeed) }))
+		defer server.Close()
+		o.check(o.Observer.Do(o.ctx, signage.SetSource{Origin: signage.Origin{ID: "paper", Name: "Gazeta", Format: signage.Feed, Address: server.URL}}))
+		o.check(o.Observer.Do(o.ctx, hang("news", signage.Post{
+			Content: signage.Content{Kind: signage.News, Title: signage.Words{PL: "Z gminy"}, Source: "paper"}, Priority: 1,
+		})))
+		for _, words := range []string{"Most", "bez objazdu", "Gazeta"} {
+			o.shows(o.hall, "news", words)
+		}
+		o.withdraw("news")
+		showsPoster("poster")
+	})
+	o.run("it starts without the office, and a notice expires", func() {
+		ends := o.Observer.Now().Add(12 * time.Second)
+		o.check(o.Observer.Do(o.ctx, hang("notice", signage.Post{
+			Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}, Priority: 1, Schedule: signage.Schedule{Until: ends},
+		})))
+		readsNotice := func() bool { // a slow machine may miss it
+			reads, _ := o.hall.Reads(o.ctx, "notice", "Koncert")
+			return reads || o.Observer.Now() > ends
+		}
+		o.eventually("the notice", readsNotice)
+		viewer.Kill()
+		for _, m := range o.members {
+			m.Kill()
+		}
+		o.eventually("the screen to go out", func() bool {
+			picture, err := o.hall.Picture(o.ctx, "off")
+			return err == nil && picture.RGBAAt(900, 300) == picture.RGBAAt(10, 10)
+		})
+		_, err := o.Window("hall", machine, o.hall.Env())
+		o.check(err)
+		o.eventually("the notice again", readsNotice)
+		showsPoster("alone")
+		if early := ends.Since(o.Observer.Now()); early > time.Second {
+			o.t.Errorf("the notice went %v early", early)
+		}
+	})
+}
+
+// BenchmarkViewer measures an information screen of 1920×1080, drawn in software, and the time from
+// an alert to the office's knowing that it is lit.
+func BenchmarkViewer(b *testing.B) {
+	s := newBenchOffice(b)
+	ctx := s.ctx
+	s.check(s.Watch())
+	defer s.Observer.Close()
+	machine, err := s.Guest("foyer", "hall: {layout: information}\n")
+	s.check(err)
+	screen, hall := s.window("hall", machine, hallWidth, hallHeight, nil)
+	s.check(s.Observer.Until(ctx, "the screen's report", foyerIsListed))
+
+	s.check(s.Observer.Do(ctx, hang("notice", signage.Post{Content: signage.Content{Kind: signage.Notice, Title: signage.Words{PL: "Koncert"}}})))
+	s.check(s.UntilShowing(ctx, "Koncert"))
+	b.Run("still", func(b *testing.B) { watch(b, hall.Pid()) })
+	s.run("alert", s.alerts)
+	s.check(s.Observer.Do(ctx, hang("film", signage.Post{Content: film(b, s.Observer.Client(), 1280, 720, 10), Priority: 1})))
+	s.check(s.UntilShowing(ctx, "Film"))
+	b.Run("film", func(b *testing.B) {
+		counting, stop := context.WithCancel(ctx)
+		frames, began := make(chan int), time.Now()
+		go func() { frames <- countFrames(counting, screen, hallWidth/2, math.MaxInt) }()
+		watch(b, hall.Pid())
+		stop()
+		b.ReportMetric(float64(<-frames)/time.Since(began).Seconds(), "frames/s")
+	})
+	_, err = screen.Picture(ctx, "film")
+	s.check(err)
+}
+
+func (s *benchOffice) alerts() {
+	for s.b.Loop() {
+		id := signage.AlertID(time.Now().Format("150405.000000"))
+		s.check(s.Observer.Do(s.ctx, signage.RaiseAlert{Alert: id, Title: signage.Words{PL: "Alarm " + string(id)}, Audience: signage.Audience{Everywhere: true}, Minutes: 1}))
+		s.check(s.Observer.Until(s.ctx, "light", func(o *office.State) bool { a, _ := o.Signage.Alert(id); return a.HasLit("foyer") }))
+		s.check(s.Observer.Do(s.ctx, signage.EndAlert{Alert: id}))
+	}
+}

@@ -1,0 +1,63 @@
+package e2e
+
+import (
+	"path/filepath"
+	"testing"
+
+	"okienko/office"
+	"okienko/office/queue"
+	"okienko/test/kit/lab"
+)
+
+// TestComputersThatAreOffAreSwitchedOn follows the handbook's "Wait it out". Two of three members are shut
+// down, and the third works on alone until its power fails. The desk then names it as the one to switch on.
+// TestABadDay has the tickets and calls without contact.
+func TestComputersThatAreOffAreSwitchedOn(t *testing.T) {
+	t.Parallel()
+	o := prepare(t)
+	o.Hurry()
+	member := filepath.Join(o.Programs, "okienko-member")
+	o.switchesOn(o.Machines()...)
+	o.begin()
+	f := o.front()
+	f.sitsDown()
+	f.kiosk.sees(words("kiosk.question"))
+	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
+
+	o.members[o.Clerk.ID].Stop()
+	current(t, o.ctx, member, o.Hall.File) // the two that are left have a leader
+	o.members[o.FrontDoor.ID].Stop()
+	o.check(lab.UntilSettled(o.ctx, member, o.Hall.File, 1))
+	// A kiosk gives a reserve number while it changes members, or if an answer is slow.
+	var numbers []string
+	f.kiosk.until("a number that is not from the reserve", func() bool {
+		numbers = append(numbers, f.takes())
+		var last queue.Ticket
+		o.until("the ticket and its paper", func(s *office.State) bool {
+			s.Queue.Live(func(t queue.Ticket) { last = t })
+			return last.Number() == numbers[len(numbers)-1] && last.Print.State == queue.Printed
+		})
+		return !last.Offline
+	})
+
+	o.members[o.Hall.ID].Kill()
+	o.switchesOn(o.Clerk, o.FrontDoor)
+	f.desk.sees("na pewno ma najnowsze")
+	f.desk.sees(o.Hall.ID)
+	o.switchesOn(o.Hall)
+	o.check(lab.UntilSettled(o.ctx, member, o.Clerk.File, 3))
+	for _, number := range numbers {
+		f.serves(number)
+	}
+	f.servesATicket(o.Clerk.File, 3)
+}
+
+// switchesOn starts the members of machines.
+func (o *town) switchesOn(machines ...*lab.Machine) {
+	o.t.Helper()
+	for _, m := range machines {
+		p, err := o.Member(m)
+		o.check(err)
+		o.members[m.ID] = p
+	}
+}

@@ -1,0 +1,57 @@
+package e2e
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/internal/mail/mailtest"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/test/kit/lab"
+)
+
+// mendsTheMail follows the first two rows of the handbook's table "When something fails".
+func (v *visit) mendsTheMail() {
+	v.manager.t = v.t
+	v.mail.Interfere(func(mailtest.Step, string) error { return mailtest.Reply(421, "closed") })
+	v.sendsBooking()
+	v.until("its mail to wait", func(s *office.State) bool { return len(s.Bookings.Outbox) > 0 })
+	v.setClocks(0, 8, 35) // the mail is late, and the appointment still to come
+	v.manager.sees("Poczta do mieszkańców nie wychodzi")
+
+	v.mail.Interfere(func(step mailtest.Step, _ string) error {
+		if step == mailtest.Recipient {
+			return mailtest.Reply(550, "no such mailbox")
+		}
+		return nil
+	})
+	v.manager.points(words("unreached.do_open"))
+	v.manager.sees(words("unreached.refused"))
+	v.manager.points(words("unreached.do_dismiss_all"))
+	v.manager.sees(words("unreached.nobody"))
+	v.manager.presses("Escape")
+	v.mail.Interfere(nil)
+}
+
+// endsAFlood follows the last row. The test raises the alarm in the pages' name, since a real flood takes many addresses.
+func (v *visit) endsAFlood() {
+	v.manager.t = v.t
+	state, err := v.Observer.State(v.ctx)
+	v.check(err)
+	robots := slices.MaxFunc(state.Bookings.Bookings, func(a, b booking.Booking) int { return cmp.Compare(a.Made, b.Made) }).ID
+	identity, err := v.IdentityOf(v.Web.ID)
+	v.check(err)
+	pages := lab.Observe(identity, v.Addresses())
+	defer pages.Close()
+	v.check(pages.Do(v.ctx, booking.ReportFlood{Suspects: []booking.ID{robots}}))
+
+	v.manager.points(words("flood.do_open"))
+	v.manager.points("1 i wznów")
+	v.manager.sees("Tego nie można cofnąć")
+	v.manager.points("1 i wznów")
+	v.manager.sees("znów działa")
+	v.until("one booking to be cancelled", func(s *office.State) bool {
+		b, _ := s.Bookings.Booking(robots)
+		return s.Bookings.Flood == 0 && b.Phase == booking.Cancelled
+	})
+}
