@@ -96,7 +96,7 @@ BUSY  ?= $(WRITE)
 BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
 OFFICE = $(if $(BUSY),.,small)
 
-bench: setup-bench build ## speed beside docs/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
+bench: setup-bench build ## speed beside docs/developers/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
 	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
 	{ $(GO) run -tags $(FINAL) ./test/bench/etcdbench $(if $(BUSY),-busy); \
 	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/system/e2e; \
@@ -105,7 +105,7 @@ bench: setup-bench build ## speed beside docs/figures.md, in ten minutes. BUSY=1
 	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/system/e2e; \
 	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/system/e2e; \
 	  $(BENCH) 'Letter' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
-	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/figures.md < build/bench.txt
+	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
 
 bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
 	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/figures
@@ -118,21 +118,21 @@ bench-more: setup-test build ## the other benchmarks: rules, statistics, web pag
 	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
 
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/forecast.md)
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/forecast.md)
 
 walkins: setup ## what walk-ins wait with and without appointments, on simulated weeks. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/appointments.md)
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/reference/appointments.md)
 
 # Duration, seed (0: from the clock) and number of members. ONLY selects faults by their names in
-# docs/figures.md, separated by commas.
+# docs/developers/figures.md, separated by commas.
 TIME    ?= 2m
 SEED    ?= 0
 MEMBERS ?= 3
 # Maximum pause between a chaos client's commands.
 THINK   ?= 100ms
 # WRITE=1 writes the run's results into docs/.
-KEPT    := $(if $(WRITE),docs/figures,build)
-FIGURES := $(CURDIR)/docs/figures.md
+KEPT    := $(if $(WRITE),docs/developers/figures,build)
+FIGURES := $(CURDIR)/docs/developers/figures.md
 
 chaos: setup-test ## break an office of real processes: TIME=30m, SEED=7, MEMBERS=5, ONLY="kill -9,disk hung"
 	@$(SHIFTED) -o $(BIN)/shifted/okienko-member ./apps/member
@@ -190,8 +190,8 @@ pictures: ## rewrite what screens are compared with, and draw them all into buil
 	$(TEST) $(call group,pictures | grep -v /internal/window/page/) ./internal/devices/ticket -update -gallery $(CURDIR)/build/gallery
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
-accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/accessibility.md
-	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/accessibility.md
+accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/reference/accessibility.md
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
 
 walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
 	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e

@@ -13,7 +13,7 @@ var (
 
 func TestEveryDirectModuleHasItsReason(t *testing.T) {
 	listed := make(map[string]bool)
-	for _, row := range moduleRow.FindAllStringSubmatch(text(t, "dependencies.md"), -1) {
+	for _, row := range moduleRow.FindAllStringSubmatch(text(t, "developers/dependencies.md"), -1) {
 		for module := range strings.SplitSeq(row[1], ", ") {
 			listed[module] = true
 		}

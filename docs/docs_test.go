@@ -19,7 +19,7 @@ var (
 
 // Each of the 61 requirements has tests that exist and were run, or a reason for having none.
 func TestEveryRequirementHasItsTests(t *testing.T) {
-	rows := requirement.FindAllStringSubmatch(text(t, "accessibility.md"), -1)
+	rows := requirement.FindAllStringSubmatch(text(t, "reference/accessibility.md"), -1)
 	if len(rows) != 61 {
 		t.Fatalf("%d requirements were found", len(rows))
 	}
@@ -88,7 +88,7 @@ var claim = regexp.MustCompile(`\bR\d+\b`)
 // A test whose comment cites a requirement must be listed in the table.
 func TestClaimsAreListed(t *testing.T) {
 	listed := make(map[string]string)
-	for _, row := range requirement.FindAllStringSubmatch(text(t, "accessibility.md"), -1) {
+	for _, row := range requirement.FindAllStringSubmatch(text(t, "reference/accessibility.md"), -1) {
 		listed[row[1]] = row[0]
 	}
 	eachFile(t, "_test.go", func(path string) {
@@ -132,7 +132,7 @@ func TestNamedTestsExist(t *testing.T) {
 			known[f.Name.Name] = true
 		}
 	})
-	pages, err := filepath.Glob("*.md")
+	pages, err := filepath.Glob("*/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@ var commandRow = regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| ([^|]*) \\|")
 // TestRightsOfCommands checks the command table in rights.md against the rules.
 func TestRightsOfCommands(t *testing.T) {
 	told := make(map[string]string)
-	for _, row := range commandRow.FindAllStringSubmatch(section(t, "rights.md", "## Which command takes which right"), -1) {
+	for _, row := range commandRow.FindAllStringSubmatch(section(t, "reference/rights.md", "## Which command takes which right"), -1) {
 		if _, twice := told[row[1]]; twice {
 			t.Errorf("%s stands twice", row[1])
 		}
@@ -44,7 +44,7 @@ func TestRightsOfCommands(t *testing.T) {
 // TestRightsOfRoles checks the table of roles against the plan.
 func TestRightsOfRoles(t *testing.T) {
 	rows := regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\|[^|]*\\|([^|]*)\\|([^|]*)\\|([^|]*)\\|").
-		FindAllStringSubmatch(section(t, "rights.md", "## The rights"), -1)
+		FindAllStringSubmatch(section(t, "reference/rights.md", "## The rights"), -1)
 	if len(rows) != len(plan.Rights()) {
 		t.Fatalf("%d rights are told of, and there are %d", len(rows), len(plan.Rights()))
 	}

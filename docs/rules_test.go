@@ -17,7 +17,7 @@ var firstCells = regexp.MustCompile(`(?m)^\| ([a-z_]+) \| ([^|]*) \|`)
 // TestRailsAreDocumented checks the table of rails, including its order, against the code.
 func TestRailsAreDocumented(t *testing.T) {
 	var told []order.Rail
-	for _, row := range firstCells.FindAllStringSubmatch(section(t, "rules.md", "## Who is next"), -1) {
+	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/rules.md", "## Who is next"), -1) {
 		if row[1] != "rail" {
 			told = append(told, order.Rail(row[1]))
 		}
@@ -30,7 +30,7 @@ func TestRailsAreDocumented(t *testing.T) {
 // TestRulesAreDocumented checks the table of rules and their defaults against the plan.
 func TestRulesAreDocumented(t *testing.T) {
 	told := make(map[string]string)
-	for _, row := range firstCells.FindAllStringSubmatch(section(t, "rules.md", "## What an office can set"), -1) {
+	for _, row := range firstCells.FindAllStringSubmatch(section(t, "reference/rules.md", "## What an office can set"), -1) {
 		told[row[1]] = row[2]
 	}
 	usual := reflect.ValueOf(plan.Rules{}.Filled())

@@ -36,7 +36,7 @@ type need struct {
 	unit  *plan.UnitID      // if set, the right is needed in this unit and where is ignored
 }
 
-// Permissions returns the permissions of all commands. See also docs/rights.md.
+// Permissions returns the permissions of all commands. See also docs/reference/rights.md.
 func Permissions() []Permission { return permissions }
 
 var permissions = []Permission{

@@ -16,7 +16,7 @@ import (
 	"okienko/office/trace"
 )
 
-// A new command must declare its required right in permission.go and docs/rights.md.
+// A new command must declare its required right in permission.go and docs/reference/rights.md.
 func TestEveryCommandHasItsPermission(t *testing.T) {
 	rows := make(map[string]int)
 	for _, p := range office.Permissions() {

@@ -1,4 +1,4 @@
-// Package widgets draws plain values in the project's visual language (docs/visual-language.md):
+// Package widgets draws plain values in the project's visual language (docs/developers/visual-language.md):
 // number windows, letter plates, tiles, buttons, rows and notices.
 //
 // A widget is created once, receives values through Set or other setters, and repaints itself;

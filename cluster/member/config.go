@@ -84,7 +84,7 @@ type RaftTimes struct {
 }
 
 // Defaults are the times for machines in one building: a dead leader is replaced
-// in about a second. docs/reliability.md gives the reasons.
+// in about a second. docs/developers/reliability.md gives the reasons.
 var Defaults = RaftTimes{
 	Heartbeat: 500 * time.Millisecond, Election: 500 * time.Millisecond,
 	Lease: 300 * time.Millisecond, Commit: 200 * time.Millisecond,

@@ -1,5 +1,5 @@
 // Client takes a ticket as a kiosk would, and prints its number. It shows how another module uses
-// Okienko's packages; see docs/api.md.
+// Okienko's packages; see docs/developers/api.md.
 package main
 
 import (

@@ -5,7 +5,7 @@
 # number series, rooms, floors, desks, who helps whom, halls, the kiosk, the
 # appointments and the address of the ticket pages.
 #
-# docs/office-file.md explains every key.
+# docs/reference/office-file.md explains every key.
 
 revision: 1
 name:

@@ -30,7 +30,7 @@ const (
 	Strict  = "strict" // by class, and within a class by reference; weights do not count
 )
 
-// defaults are the values of docs/rules.md.
+// defaults are the values of docs/reference/rules.md.
 var defaults = Rules{
 	WeightBooked: 150, WeightPreferential: 200, LongestWait: 45, FavouredInARow: 2,
 	AbsentPause: 5, AbsentPauseSlow: 8, CallsBeforeMissed: 2, UndoSeconds: 30, GraceMinutes: 10,
@@ -38,7 +38,7 @@ var defaults = Rules{
 }
 
 // FairWeightBooked is the weight of booked tickets at which walk-ins wait no longer than without
-// appointments; see docs/appointments.md. It is no default of Filled, so that old logs replay as
+// appointments; see docs/reference/appointments.md. It is no default of Filled, so that old logs replay as
 // they were: the office file and the set-up write it into a plan with offers.
 const FairWeightBooked = 115
 

@@ -21,7 +21,7 @@ func Phases() []Phase {
 }
 
 // transitions maps each phase to the phases that may follow it. A test checks it against the table in
-// docs/rules.md.
+// docs/reference/rules.md.
 var transitions = map[Phase][]Phase{
 	Waiting:   {Called, Cancelled, Left, Waiting, Serving, Missed},
 	Called:    {Serving, Called, Waiting, Parked, Missed},

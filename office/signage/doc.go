@@ -1,5 +1,5 @@
 // Package signage holds the rules of information screens: what editors publish, where and when it
-// hangs, outside sources, emergency alerts and the proof of play. docs/screens.md describes them
+// hangs, outside sources, emergency alerts and the proof of play. docs/reference/screens.md describes them
 // for users.
 //
 // [State.What] is the only place that decides what a screen shows. The viewer, the editor's preview

@@ -14,7 +14,7 @@ import (
 	"okienko/office/signage"
 )
 
-// These tests compare the rules with a naive reading of docs/screens.md, which shares no code with them.
+// These tests compare the rules with a naive reading of docs/reference/screens.md, which shares no code with them.
 
 // holidays2027 are the days of the Act of 18 January 1951, as amended in 2024.
 var holidays2027 = []string{"01-01", "01-06", "03-28", "03-29", "05-01", "05-03", "05-16", "05-27", "08-15", "11-01", "11-11", "12-24", "12-25", "12-26"}

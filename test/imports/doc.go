@@ -1,2 +1,2 @@
-// Package imports contains only a test, which enforces the import rules in docs/architecture.md.
+// Package imports contains only a test, which enforces the import rules in docs/developers/architecture.md.
 package imports

@@ -1,6 +1,6 @@
 // Package fonts embeds the two weights of IBM Plex Sans used on every screen and on the paper
 // ticket. A single typeface for kiosk, desk, hall and paper is central to the visual language
-// (docs/visual-language.md).
+// (docs/developers/visual-language.md).
 //
 // Plex Sans was chosen because capital I, small l and 1 are distinct, its digits have equal width,
 // and it fully covers Polish and Ukrainian, including the dots of "і" and "ї". The files are the

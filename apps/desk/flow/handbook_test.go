@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheHandbookListsEveryKey(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/desk.md")
+	text, err := os.ReadFile("../../../docs/staff/desk.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,7 +13,7 @@ import (
 	"okienko/office/booking"
 )
 
-// booker is what the booking pages share. docs/web-booking.md describes them.
+// booker is what the booking pages share. docs/reference/web-booking.md describes them.
 type booker struct {
 	office   bookingOffice
 	patience time.Duration // for the office, in one request

@@ -11,7 +11,7 @@ import (
 	"okienko/office/queue"
 )
 
-// These types are the published format of docs/web-pages.md. They are separate from package public
+// These types are the published format of docs/reference/web-pages.md. They are separate from package public
 // so that it can change while they stay.
 
 type officeJSON struct {

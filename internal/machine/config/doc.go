@@ -11,5 +11,5 @@
 // Only plan.Check decides whether an office is valid. This package handles the syntax and maps the
 // problems from plan.Check to lines.
 //
-// The formats are described in docs/office-file.md and docs/machine-file.md.
+// The formats are described in docs/reference/office-file.md and docs/reference/machine-file.md.
 package config

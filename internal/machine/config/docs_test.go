@@ -12,7 +12,7 @@ var exampleInDocs = regexp.MustCompile("(?s)```yaml (\\w+)\n(.*?)```")
 // What the documentation shows can be copied.
 func TestExamplesInDocs(t *testing.T) {
 	seen := make(map[string]int)
-	for _, path := range []string{"../../../docs/office-file.md", "../../../docs/machine-file.md", "../../../docs/web.md"} {
+	for _, path := range []string{"../../../docs/reference/office-file.md", "../../../docs/reference/machine-file.md", "../../../docs/it/web.md"} {
 		for _, m := range exampleInDocs.FindAllStringSubmatch(docs(t, path), -1) {
 			seen[m[1]]++
 			if err := readExample(t, m[1], m[2]); err != nil {
@@ -43,8 +43,8 @@ func readExample(t *testing.T, kind, text string) error {
 // the mistakes of testdata show are complete.
 func TestEveryKeyIsDocumented(t *testing.T) {
 	for file, list := range map[string]string{
-		"../../../docs/office-file.md":  "testdata/office/nokey.txt",
-		"../../../docs/machine-file.md": "testdata/machine/nokey.txt",
+		"../../../docs/reference/office-file.md":  "testdata/office/nokey.txt",
+		"../../../docs/reference/machine-file.md": "testdata/machine/nokey.txt",
 	} {
 		text := docs(t, file)
 		found := regexp.MustCompile(`Allowed are: ([a-z_, ]+)`).FindAllStringSubmatch(docs(t, list), -1)

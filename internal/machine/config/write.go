@@ -9,12 +9,12 @@ import (
 	"okienko/office/plan"
 )
 
-// WriteOffice returns the office file for a plan, in the order of docs/office-file.md, with a
+// WriteOffice returns the office file for a plan, in the order of docs/reference/office-file.md, with a
 // comment on each section and with defaults omitted. ReadOffice returns the same plan from it,
 // except that rules at their default values are left unset.
 func WriteOffice(p plan.Plan) []byte {
 	file := mapping()
-	file.head = "The office file. docs/office-file.md explains every key.\nA change takes effect when the revision is higher."
+	file.head = "The office file. docs/reference/office-file.md explains every key.\nA change takes effect when the revision is higher."
 	file.put("revision", number(p.Revision))
 	file.put("name", namesNode(p.Name))
 	if p.Zone != usualZone {

@@ -6,14 +6,14 @@ import (
 	"okienko/test/kit/officesim"
 )
 
-// The accuracy targets of docs/forecast.md.
+// The accuracy targets of docs/developers/forecast.md.
 const (
 	mostOfClassic = 0.65
 	leastCovered  = 0.6
 	mostBias      = 1.0 // minutes, of all rows together
 )
 
-// TestBars checks a few settings against the targets that docs/forecast.md states for all. Seeds
+// TestBars checks a few settings against the targets that docs/developers/forecast.md states for all. Seeds
 // are fixed, so the result is deterministic.
 func TestBars(t *testing.T) {
 	if testing.Short() {

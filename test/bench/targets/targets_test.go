@@ -44,7 +44,7 @@ func TestBehindIsAFifthWorseThanTheReference(t *testing.T) {
 }
 
 func TestTheDocsHaveAReferenceForEachRow(t *testing.T) {
-	kept, err := results.Table("../../../docs/figures.md", madeBy)
+	kept, err := results.Table("../../../docs/developers/figures.md", madeBy)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,7 +2,7 @@
 // the same offices with and without them, under the real rules (officesim).
 //
 //	go run ./test/bench/walkins                              # prints the table
-//	go run ./test/bench/walkins -write docs/appointments.md  # and updates the docs
+//	go run ./test/bench/walkins -write docs/reference/appointments.md  # and updates the docs
 //
 // Seeds are fixed, so the table is reproducible.
 package main

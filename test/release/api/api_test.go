@@ -46,7 +46,7 @@ func TestReleasedAPIStillHolds(t *testing.T) {
 		t.Fatalf("%s was edited: restore it. To break the promise on purpose, put %s into %s, and name the change in the CHANGELOG.", released, sum(lines), sealed)
 	}
 	if broken := api.Broken(lines); len(broken) > 0 {
-		t.Fatalf("Programs written for the last release would break:\n%s\nKeep the old names beside the new ones, as docs/api.md says.", strings.Join(broken, "\n"))
+		t.Fatalf("Programs written for the last release would break:\n%s\nKeep the old names beside the new ones, as docs/developers/api.md says.", strings.Join(broken, "\n"))
 	}
 	if *release {
 		lines = api.Lines()

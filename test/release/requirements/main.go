@@ -1,4 +1,4 @@
-// Command requirements runs the tests that the table of docs/accessibility.md lists, and writes their
+// Command requirements runs the tests that the table of docs/reference/accessibility.md lists, and writes their
 // results into its last column.
 package main
 

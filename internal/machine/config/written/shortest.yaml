@@ -1,4 +1,4 @@
-# The office file. docs/office-file.md explains every key.
+# The office file. docs/reference/office-file.md explains every key.
 # A change takes effect when the revision is higher.
 
 revision: 1

@@ -47,7 +47,7 @@ func TestTheExampleRepeatsOurReplaceLines(t *testing.T) {
 	repeated := read(t, filepath.Join(example, "go.mod"))
 	for line := range strings.Lines(read(t, mainModule)) {
 		if strings.Contains(line, "=>") && !strings.Contains(repeated, strings.TrimSpace(line)) {
-			t.Errorf("examples/client/go.mod and docs/api.md need this line of the main go.mod:\n%s", line)
+			t.Errorf("examples/client/go.mod and docs/developers/api.md need this line of the main go.mod:\n%s", line)
 		}
 	}
 }
