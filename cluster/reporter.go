@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/diskspace"
+	"okienko/internal/sys/disk"
 	"okienko/internal/sys/logfile"
 	"okienko/internal/sys/version"
 )
@@ -29,7 +29,7 @@ func (r *Reporter) Run(ctx context.Context) {
 	for began := time.Now(); ctx.Err() == nil; {
 		s := r.Status()
 		s.Version, s.Uptime = version.Text(), time.Since(began)
-		s.DiskFree, _ = diskspace.Free(r.Data) // 0 means unknown
+		s.DiskFree, _ = disk.Free(r.Data) // 0 means unknown
 		var order *remote.Order
 		switch err := r.Ask(ctx, AboutStatus, s, &order); {
 		case err != nil: // no contact, or a member of an older version

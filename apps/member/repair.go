@@ -16,7 +16,7 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 )
 
 // storeSubcommand returns a subcommand that operates on a store. It runs in a process of its own
@@ -39,12 +39,12 @@ type refusedFiles struct {
 }
 
 // meanings maps the exit statuses of a store subcommand to kinds of disk error.
-var meanings = map[feed.Trouble]diskerror.Meaning{
-	feed.DiskFull: diskerror.Full, feed.DataClosed: diskerror.NotOpened,
+var meanings = map[feed.Trouble]disk.Meaning{
+	feed.DiskFull: disk.Full, feed.DataClosed: disk.NotOpened,
 }
 
 // inChildProcess runs a store subcommand in a child process. An error describes the store, unless
-// its diskerror meaning shows that the store could not be examined.
+// its disk.Meaning shows that the store could not be examined.
 func inChildProcess(ctx context.Context, dir, order string) error {
 	self, err := os.Executable()
 	if err != nil {
@@ -63,14 +63,14 @@ func inChildProcess(ctx context.Context, dir, order string) error {
 	case err == nil:
 		return nil
 	case !errors.As(err, &exit): // did not start, e.g. during an update
-		return diskerror.Remote(err.Error(), diskerror.NotOpened)
+		return disk.RemoteError(err.Error(), disk.NotOpened)
 	case ctx.Err() != nil && exit.UserTime() > member.CheckFor/2: // stuck in a loop
 		return errors.New(said)
 	case exit.ExitCode() < 0: // killed, or the disk is slow
-		return diskerror.Remote(cmp.Or(said, err.Error()), diskerror.NotOpened)
+		return disk.RemoteError(cmp.Or(said, err.Error()), disk.NotOpened)
 	}
 	if meaning, known := meanings[supervisor.TroubleOf(exit.ExitCode())]; known {
-		return diskerror.Remote(said, meaning)
+		return disk.RemoteError(said, meaning)
 	}
 	return errors.New(said)
 }

@@ -10,7 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
-	"okienko/internal/sys/diskspace"
+	"okienko/internal/sys/disk"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )
@@ -41,7 +41,7 @@ type Cache struct {
 }
 
 // Open opens the cache in dir, creating the folder if needed. Only one program may use a folder.
-func Open(dir string, c *cluster.Client) (*Cache, error) { return open(dir, c, diskspace.Free) }
+func Open(dir string, c *cluster.Client) (*Cache, error) { return open(dir, c, disk.Free) }
 
 func open(dir string, c *cluster.Client, free func(string) (uint64, error)) (*Cache, error) {
 	store, err := blob.Open(dir, free)

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/disk"
 	"okienko/internal/sys/durable"
-	"okienko/internal/sys/localdisk"
 	"okienko/office/machines"
 )
 
@@ -103,7 +103,7 @@ func (k *folderKind) isLocal(dir string) bool {
 	defer k.mu.Unlock()
 	if dir != k.dir || time.Since(k.asked) > time.Minute {
 		whole, err := filepath.Abs(dir)
-		k.dir, k.asked, k.local = dir, time.Now(), err == nil && localdisk.Holds(whole)
+		k.dir, k.asked, k.local = dir, time.Now(), err == nil && disk.IsLocal(whole)
 	}
 	return k.local
 }

@@ -9,7 +9,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/voters"
-	"okienko/internal/sys/diskspace"
+	"okienko/internal/sys/disk"
 	"okienko/office/machines"
 	"okienko/office/plan"
 )
@@ -108,7 +108,7 @@ func (c Config) filled() Config {
 		c.Room = DefaultRoom
 	}
 	if c.FreeSpace == nil {
-		c.FreeSpace = diskspace.Free
+		c.FreeSpace = disk.Free
 	}
 	if c.tryDisk == nil {
 		c.tryDisk = tryDisk

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 )
 
 // Fault is why a member cannot run, in a form that a window can show.
@@ -48,7 +48,7 @@ func NotDamage(dir string, err error) *Fault {
 	switch {
 	case isDiskFull(err):
 		return fault(feed.DiskFull, dir, err, "Free some space on this disk, or delete some files; the member then starts by itself.")
-	case diskerror.Of(err) == diskerror.Other:
+	case disk.MeaningOf(err) == disk.Other:
 		return nil
 	}
 	return fault(feed.DataClosed, dir, err,
@@ -56,7 +56,7 @@ func NotDamage(dir string, err error) *Fault {
 }
 
 func isDiskFull(err error) bool {
-	return diskerror.Of(err) == diskerror.Full || errors.Is(err, errNoSpace)
+	return disk.MeaningOf(err) == disk.Full || errors.Is(err, errNoSpace)
 }
 
 var errNoSpace = errors.New("too little space is left on the disk")

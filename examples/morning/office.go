@@ -13,7 +13,7 @@ import (
 	"okienko/examples/lesznowola/screens"
 	"okienko/examples/morning/town"
 	"okienko/internal/machine/config"
-	"okienko/internal/sys/diskspace"
+	"okienko/internal/sys/disk"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/window/firststart"
 	"okienko/office"
@@ -117,7 +117,7 @@ func writeOffice(file, lang string) (town.Settings, error) {
 // keepDataInMemory spares the disk, if it can: the month is 30,000 commands, each flushed three times.
 func (e *example) keepDataInMemory() {
 	const memory, enough = "/dev/shm", 2 << 30 // with less, the members would warn of a full disk
-	if free, err := diskspace.Free(memory); err != nil || free < enough {
+	if free, err := disk.Free(memory); err != nil || free < enough {
 		return
 	}
 	if dir, err := os.MkdirTemp(memory, "okienko-example-"); err == nil {

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 )
@@ -130,7 +130,7 @@ func TestFilesThatCannotBeRead(t *testing.T) {
 		if err == nil || !strings.HasSuffix(err.Error(), want) {
 			t.Errorf("%s: got %v", path, err)
 		}
-		if path == folder && diskerror.Of(err) != diskerror.Other {
+		if path == folder && disk.MeaningOf(err) != disk.Other {
 			t.Errorf("a folder will not be a file soon: %v", err)
 		}
 		if _, again := ReadMachine(path); again == nil || again.Error() != err.Error() {

@@ -15,7 +15,7 @@ import (
 	"runtime"
 	"time"
 
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 )
 
 // WriteFile is like os.WriteFile, but atomic and durable. The folder must exist.
@@ -68,7 +68,7 @@ const (
 // retryInUse retries while a file is in use, for at most useFor.
 func retryInUse(try func() error, rest func(time.Duration)) error {
 	err := try()
-	for waited := time.Duration(0); waited < useFor && diskerror.Of(err) == diskerror.InUse; waited += lookEach {
+	for waited := time.Duration(0); waited < useFor && disk.MeaningOf(err) == disk.InUse; waited += lookEach {
 		rest(lookEach)
 		err = try()
 	}

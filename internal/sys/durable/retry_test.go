@@ -5,11 +5,11 @@ import (
 	"testing"
 	"time"
 
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 )
 
 func TestAFileInUseIsWaitedFor(t *testing.T) {
-	inUse, denied := diskerror.Remote("sharing violation", diskerror.InUse), errors.New("its name is too long")
+	inUse, denied := disk.RemoteError("sharing violation", disk.InUse), errors.New("its name is too long")
 	for _, c := range []struct {
 		name  string
 		fails []error // then it works

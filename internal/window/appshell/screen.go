@@ -15,7 +15,7 @@ import (
 
 	"okienko/internal/machine/config"
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/diskerror"
+	"okienko/internal/sys/disk"
 	"okienko/internal/text/i18n"
 	"okienko/widgets"
 )
@@ -70,7 +70,7 @@ func (*Fill) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(1, 1) 
 func Explain(a fyne.App, err error) (mended bool) {
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	trouble := feed.WrongSettings
-	if diskerror.Of(err) != diskerror.Other {
+	if disk.MeaningOf(err) != disk.Other {
 		trouble = feed.DataClosed
 	}
 	text := i18n.Translate(i18n.Fallback, "trouble."+string(trouble), 0, nil) + "\n\n" + err.Error()
@@ -121,7 +121,7 @@ func opens(ctx context.Context, err error) bool {
 // openable reports whether an error is about a file that opens now.
 func openable(err error) bool {
 	var refused *fs.PathError
-	if !errors.As(err, &refused) || diskerror.Of(err) == diskerror.Other {
+	if !errors.As(err, &refused) || disk.MeaningOf(err) == disk.Other {
 		return false
 	}
 	f, err := os.Open(refused.Path)

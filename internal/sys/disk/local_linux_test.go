@@ -1,4 +1,4 @@
-package localdisk
+package disk
 
 import "testing"
 
@@ -15,7 +15,7 @@ backup@server: /mnt/ssh fuse.sshfs rw 0 0
 		"/var/lib/okienko/backups": true, "/srv/nas2": true, "/srv/nas/cache/x": true, "/media/zofia/UNPLUGGED": true,
 		"/mnt/kopie urzędu/okienko": false, "/srv/nas": false, "/mnt/ssh/a": false, "/media/zofia/STICK/kopie": false,
 	} {
-		if got := holdsAmong(mounts, folder); got != local {
+		if got := isLocalAmong(mounts, folder); got != local {
 			t.Errorf("%s is local: %v", folder, got)
 		}
 	}

@@ -1,7 +1,4 @@
-// Package diskerror classifies file system errors: the disk is full, a file is temporarily
-// inaccessible, or another program has it in use. None of these means that the file's content is
-// wrong.
-package diskerror
+package disk
 
 import (
 	"errors"
@@ -10,7 +7,7 @@ import (
 	"syscall"
 )
 
-// Meaning is the class of an error.
+// Meaning is the class of a file system error. None of them means that the content of the file is wrong.
 type Meaning int
 
 // The meanings.
@@ -21,8 +18,8 @@ const (
 	InUse                    // open in another program, usually briefly
 )
 
-// Of classifies an error.
-func Of(err error) Meaning {
+// MeaningOf classifies an error.
+func MeaningOf(err error) Meaning {
 	var told *told
 	if errors.As(err, &told) {
 		return told.meaning
@@ -66,5 +63,5 @@ type told struct {
 
 func (t *told) Error() string { return t.text }
 
-// Remote recreates an error from the text and meaning reported by another process.
-func Remote(text string, m Meaning) error { return &told{text, m} }
+// RemoteError recreates an error from the text and meaning reported by another process.
+func RemoteError(text string, m Meaning) error { return &told{text, m} }

@@ -1,4 +1,4 @@
-package diskerror
+package disk
 
 import (
 	"errors"
@@ -46,9 +46,9 @@ func TestWhatErrorsMean(t *testing.T) {
 		{errors.New("its checksum is wrong"), Other},
 		{missing, Other},
 		{fmt.Errorf("open the journal: %w", refused), NotOpened},
-		{fmt.Errorf("look: %w", Remote("no space left on device", Full)), Full},
+		{fmt.Errorf("look: %w", RemoteError("no space left on device", Full)), Full},
 	} {
-		if got := Of(c.err); got != c.want {
+		if got := MeaningOf(c.err); got != c.want {
 			t.Errorf("%v means %d and not %d", c.err, got, c.want)
 		}
 	}

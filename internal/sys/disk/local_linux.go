@@ -1,4 +1,4 @@
-package localdisk
+package disk
 
 import (
 	"os"
@@ -9,14 +9,14 @@ import (
 // shares are the file systems of other computers, besides those of FUSE.
 var shares = []string{"nfs", "nfs4", "cifs", "smb3", "ceph", "9p", "virtiofs", "autofs", "fuse"}
 
-func holds(folder string) bool {
+func isLocal(folder string) bool {
 	mounts, err := os.ReadFile("/proc/self/mounts")
-	return err == nil && holdsAmong(string(mounts), folder)
+	return err == nil && isLocalAmong(string(mounts), folder)
 }
 
 var unescape = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\134`, `\`)
 
-func holdsAmong(mounts, folder string) bool {
+func isLocalAmong(mounts, folder string) bool {
 	point, kind := "", ""
 	for line := range strings.Lines(mounts) {
 		fields := strings.Fields(line)

@@ -1,4 +1,4 @@
-package localdisk
+package disk
 
 import (
 	"path/filepath"
@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-func holds(folder string) bool {
+func isLocal(folder string) bool {
 	volume := filepath.VolumeName(folder)
 	if len(volume) != len("C:") { // a share
 		return false

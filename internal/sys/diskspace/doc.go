@@ -1,2 +1,0 @@
-// Package diskspace reads how much room a disk has left.
-package diskspace

@@ -1,5 +1,0 @@
-//go:build !linux && !windows
-
-package localdisk
-
-func holds(string) bool { return false }
