@@ -15,6 +15,7 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/blob"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -246,7 +247,7 @@ func (m *Member) termOf(index uint64) (uint64, error) {
 }
 
 // tellBackup answers AboutBackup. Only the member's own machine may ask.
-func (m *Member) tellBackup(ctx context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellBackup(ctx context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	if string(from.Machine) != m.cfg.ID {
 		return nil, &cluster.RefusedError{Code: string(office.NotAllowed)}
 	}
@@ -256,7 +257,7 @@ func (m *Member) tellBackup(ctx context.Context, from asker, _ json.RawMessage) 
 	current := m.current()
 	file, err := m.backUp(ctx, false, 0)
 	if ctx.Err() != nil {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	if err != nil {
 		return cluster.BackupMade{Path: file.Path, Problem: err.Error()}, nil

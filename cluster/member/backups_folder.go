@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/disk"
 	"okienko/internal/sys/durable"
 	"okienko/office/machines"
@@ -39,10 +40,10 @@ func ChosenBackupFolder(dir string) string {
 }
 
 // chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.
-func (m *Member) chooseBackupFolder(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) chooseBackupFolder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var chosen string
 	if json.Unmarshal(asked, &chosen) != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if _, err := m.permit(from, machines.RenameMachine{}); err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/machines"
@@ -14,13 +15,13 @@ import (
 // publicRoles may ask for what the web pages show.
 var publicRoles = []machines.Role{machines.Web, machines.Admin}
 
-func (m *Member) tellFreeTimes(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellFreeTimes(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var search booking.Search
 	if json.Unmarshal(asked, &search) != nil || search.ByStaff == booking.ByStaff {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if !m.current() {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	m.searching.Lock() // one at a time, so that a crowd of them cannot keep the log from the state
 	defer m.searching.Unlock()
@@ -30,13 +31,13 @@ func (m *Member) tellFreeTimes(_ context.Context, _ asker, asked json.RawMessage
 	return days, nil
 }
 
-func (m *Member) tellBooking(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellBooking(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var q cluster.BookingQuestion
 	if json.Unmarshal(asked, &q.Booking) != nil && json.Unmarshal(asked, &q) != nil { // most ask with the identifier alone
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if !q.LastKnown && !m.current() {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	var view booking.View
 	var known bool

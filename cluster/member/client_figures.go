@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/summary"
 	"okienko/office"
 	"okienko/office/figures"
@@ -68,7 +69,7 @@ func (m *Member) summarizeDay(a manifest.Sum) error {
 }
 
 // tellFigures answers a question about figures.
-func (m *Member) tellFigures(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellFigures(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var q figures.Question
 	if json.Unmarshal(asked, &q) != nil || !q.Asks() {
 		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
@@ -94,7 +95,7 @@ func (m *Member) tellFigures(ctx context.Context, from asker, asked json.RawMess
 
 // mayCount checks the asker's right to figures in the requested department, or office-wide if none
 // is named. Per-clerk figures require a manager's machine and a separate right.
-func (m *Member) mayCount(from asker, q figures.Question) error {
+func (m *Member) mayCount(from service.Asker, q figures.Question) error {
 	what := trace.Figures
 	if q.By == figures.ByClerk {
 		what = trace.PersonsFigures
@@ -162,7 +163,7 @@ func (m *Member) foldSealed(ctx context.Context, fold *figures.Fold, days []mani
 }
 
 // tellPastDays lists sealed days.
-func (m *Member) tellPastDays(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellPastDays(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var after cluster.PastDaysAsked
 	if json.Unmarshal(asked, &after) != nil {
 		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
@@ -188,7 +189,7 @@ func (m *Member) tellPastDays(_ context.Context, _ asker, asked json.RawMessage)
 
 // seesPersons reports whether the asker may see per-clerk data. That requires a manager's machine
 // and, in offices with sign-in, the office-wide right.
-func (m *Member) seesPersons(from asker) bool {
+func (m *Member) seesPersons(from service.Asker) bool {
 	if from.Role != machines.Admin {
 		return false
 	}
@@ -198,7 +199,7 @@ func (m *Member) seesPersons(from asker) bool {
 }
 
 // tellPastDay returns one part of a day's file.
-func (m *Member) tellPastDay(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellPastDay(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var want cluster.PastDayAsked
 	if json.Unmarshal(asked, &want) != nil || want.From < 0 {
 		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}
@@ -226,7 +227,7 @@ func (m *Member) pastDay(date string, names bool) ([]byte, error) {
 	file, err := m.blobs.Get(address)
 	switch {
 	case err != nil:
-		return nil, errRetry // still being fetched, or damaged
+		return nil, service.ErrRetry // still being fetched, or damaged
 	case names:
 		return file, nil
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office/machines"
 )
 
@@ -34,7 +35,7 @@ type noticed struct {
 var mayTalk = []machines.Role{machines.Kiosk, machines.Desk, machines.Admin}
 
 // exchange posts a machine's notice and returns all current notices.
-func (b *noticeboard) exchange(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (b *noticeboard) exchange(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var put cluster.PutUp
 	if json.Unmarshal(asked, &put) != nil || len(put.Body) > maxNotice {
 		return nil, &cluster.RefusedError{Code: wrongNotice}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office/machines"
 )
 
@@ -19,7 +20,7 @@ func put(t *testing.T, b *noticeboard, machine machines.ID, body string) []clust
 	if err != nil {
 		t.Fatal(err)
 	}
-	told, err := b.exchange(context.Background(), asker{Machine: machine}, asked)
+	told, err := b.exchange(context.Background(), service.Asker{Machine: machine}, asked)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +48,7 @@ func TestNobodyFillsTheNoticeboard(t *testing.T) {
 	b := &noticeboard{}
 	large, _ := json.Marshal(cluster.PutUp{Body: json.RawMessage(`"` + strings.Repeat("x", maxNotice) + `"`)})
 	for _, asked := range []string{string(large), "garbage"} {
-		if _, err := b.exchange(context.Background(), asker{}, json.RawMessage(asked)); err == nil {
+		if _, err := b.exchange(context.Background(), service.Asker{}, json.RawMessage(asked)); err == nil {
 			t.Errorf("%d bytes are put up", len(asked))
 		}
 	}

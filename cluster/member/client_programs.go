@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/status/remote"
 	"okienko/office"
 	"okienko/office/machines"
@@ -49,10 +50,10 @@ type order struct {
 var errNotRunning = &cluster.RefusedError{Code: cluster.NotRunning}
 
 // takeStatus answers AboutStatus.
-func (m *Member) takeStatus(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) takeStatus(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var s remote.Status
 	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !mayRun(from.Role, s.Program) {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	s.Machine, s.Member = from.Machine, machines.ID(m.cfg.ID)
 	s.Started = queue.At(m.officeTime().Add(-s.Uptime))
@@ -68,7 +69,7 @@ func (m *Member) takeStatus(ctx context.Context, from asker, asked json.RawMessa
 		case <-timeout.C:
 			return nil, nil
 		case <-ctx.Done():
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 	}
 }
@@ -129,7 +130,7 @@ func (p *programs) last() (all []remote.Status) {
 	return all
 }
 
-func (m *Member) tellPrograms(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellPrograms(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var goneToo bool
 	if json.Unmarshal(asked, &goneToo) == nil && goneToo {
 		return m.programs.last(), nil
@@ -139,7 +140,7 @@ func (m *Member) tellPrograms(_ context.Context, _ asker, asked json.RawMessage)
 
 // permitOrder lets whoever may change the office's computers give any order. Whoever may set up a
 // screen may look after it, but not read its logs.
-func (m *Member) permitOrder(from asker, o remote.Order) error {
+func (m *Member) permitOrder(from service.Asker, o remote.Order) error {
 	_, err := m.permit(from, machines.RenameMachine{})
 	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
 		return err
@@ -154,10 +155,10 @@ func (m *Member) permitOrder(from asker, o remote.Order) error {
 }
 
 // passOrder answers AboutOrder.
-func (m *Member) passOrder(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) passOrder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	o := &order{result: make(chan remote.Result, 1)}
 	if len(asked) > maxStatus || json.Unmarshal(asked, &o.Order) != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if err := m.permitOrder(from, o.Order); err != nil {
 		return nil, err
@@ -201,17 +202,17 @@ func (p *programs) withdraw(o *order) {
 }
 
 // takeResult answers AboutResult. Only the machine that an order was for can answer it.
-func (m *Member) takeResult(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) takeResult(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var r remote.Result
 	if json.Unmarshal(asked, &r) != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	p := &m.programs
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	o := p.orders[r.ID]
 	if o == nil || o.Machine != from.Machine {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	delete(p.orders, r.ID)
 	o.result <- r

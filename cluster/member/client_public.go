@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/figures"
@@ -74,21 +75,21 @@ func newPublisher(m *Member) *publisher {
 }
 
 // tell answers as soon as the view differs from the version that the asker has.
-func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (p *publisher) tell(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var known cluster.PublicQuestion
 	if json.Unmarshal(asked, &known) != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	timeout := time.After(cluster.PublicPoll)
 	for over := known.LastKnown; ; {
 		applied := p.m.machine.stream.changed()
 		f, forecasted := p.latestForecast()
 		if !known.LastKnown && !p.m.current() {
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 		reply, planned := p.reply(known, f)
 		if !planned {
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 		if over || reply.Version != known.PublicVersion {
 			return reply, nil
@@ -99,7 +100,7 @@ func (p *publisher) tell(ctx context.Context, _ asker, asked json.RawMessage) (a
 		case <-timeout:
 			over = true
 		case <-ctx.Done():
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 	}
 }

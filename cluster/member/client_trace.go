@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"
@@ -24,7 +25,7 @@ const mostSearched = 92
 const mostSkipped = 100 * cluster.MaxTraced
 
 // tellTrace searches the audit trail, if the asker may read it.
-func (m *Member) tellTrace(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellTrace(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var q trace.Question
 	if json.Unmarshal(asked, &q) != nil || q.Skip < 0 || q.Skip > mostSkipped {
 		return nil, &cluster.RefusedError{Code: string(queue.WrongRequest)}

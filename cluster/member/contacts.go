@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/vault"
 	"okienko/internal/text/contact"
 	"okienko/office"
@@ -28,15 +29,15 @@ const maxToken = 128
 func (m *Member) readyForKeys() error {
 	switch {
 	case !m.holdsKeys():
-		return errNotAllowed
+		return service.ErrNotAllowed
 	case !m.current():
-		return errRetry
+		return service.ErrRetry
 	}
 	return nil
 }
 
 // sealContact encrypts a contact with a new key, which the other holders get before the answer.
-func (m *Member) sealContact(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) sealContact(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	c, err := readContact(asked)
 	if err != nil || c.Mail+c.Phone == "" {
 		return booking.Sealed{}, err
@@ -58,7 +59,7 @@ func (m *Member) sealContact(_ context.Context, from asker, asked json.RawMessag
 func readContact(asked json.RawMessage) (c booking.Contact, err error) {
 	var ok bool
 	if json.Unmarshal(asked, &c) != nil || c.Token == "" || len(c.Token) > maxToken {
-		return c, errWrongRequest
+		return c, service.ErrWrongRequest
 	}
 	if c.Mail, ok = contact.Mail(c.Mail); !ok {
 		return c, &cluster.RefusedError{Code: contact.WrongMail}
@@ -70,10 +71,10 @@ func readContact(asked json.RawMessage) (c booking.Contact, err error) {
 }
 
 // tellContacts shows staff the contacts of bookings, once the audit trail has recorded that.
-func (m *Member) tellContacts(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellContacts(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var ids []booking.ID
 	if json.Unmarshal(asked, &ids) != nil || len(ids) > trace.MaxContacts {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if err := m.readyForKeys(); err != nil {
 		return nil, err
@@ -90,10 +91,10 @@ func (m *Member) tellContacts(ctx context.Context, from asker, asked json.RawMes
 
 // findPhone tells staff which bookings have a telephone number. That gives their contact away, so it
 // takes the same right and leaves the same record as tellContacts.
-func (m *Member) findPhone(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) findPhone(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var typed string
 	if json.Unmarshal(asked, &typed) != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	number, _ := contact.Phone(typed)
 	if number == "" {
@@ -172,7 +173,7 @@ func (m *Member) unseal(s booking.Sealed, owner string) ([]byte, bool) {
 }
 
 // recordContactView logs the view as a command of the asking machine and person, so the rules check the right again.
-func (m *Member) recordContactView(ctx context.Context, from asker, ids []booking.ID) error {
+func (m *Member) recordContactView(ctx context.Context, from service.Asker, ids []booking.ID) error {
 	ctx, cancel := context.WithTimeout(ctx, dutyFor)
 	defer cancel()
 	e := m.order(trace.RecordContactView{Bookings: ids, Client: from.Client})

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -69,7 +70,7 @@ func (m *Member) canSeal(ctx context.Context) bool {
 	if m.holdsKeys() {
 		return true
 	}
-	told, err := m.tellHealth(ctx, asker{}, nil)
+	told, err := m.tellHealth(ctx, service.Asker{}, nil)
 	health, known := told.(cluster.Health)
 	holders := m.keyHolders()
 	return err != nil || !known || slices.ContainsFunc(health.Machines, func(h cluster.MachineHealth) bool {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 )
 
 // Limits of the list of screens that pass files on.
@@ -55,11 +56,11 @@ type neighbourAsked struct {
 
 // tellNeighbours answers AboutNeighbours. The screens of one building may follow different members,
 // so the leader's list counts.
-func (m *Member) tellNeighbours(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellNeighbours(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var q neighbourAsked
 	switch {
 	case json.Unmarshal(asked, &q) != nil || len(q.Addresses) > maxNeighbourAddresses:
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	case !q.PassedOn || from.Window || !m.isMember(string(from.Machine)):
 		q.Machine = string(from.Machine)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
 	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/plan"
@@ -21,9 +22,9 @@ const aboutNewFile = "new_file"
 
 // admitUpload answers AboutUpload. It expects a file that is missing, and copies one that has arrived
 // to a second member. The rest fetch it when an item names it.
-func (m *Member) admitUpload(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) admitUpload(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	if !m.holdsFiles() {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	if _, err := m.permit(from, signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}); err != nil {
 		return nil, err
@@ -50,7 +51,7 @@ func (m *Member) expectFile(asked json.RawMessage) (a manifest.Sum, here bool, e
 		a, err = manifest.ParseSum(file.Sum)
 	}
 	if err != nil {
-		return a, false, errWrongRequest
+		return a, false, service.ErrWrongRequest
 	}
 	if code := cluster.RefuseSize(file.Size); code != "" {
 		return a, false, &cluster.RefusedError{Code: code}
@@ -80,9 +81,9 @@ func (m *Member) handOn(ctx context.Context, id string, file json.RawMessage) er
 }
 
 // copyNewFile answers aboutNewFile.
-func (m *Member) copyNewFile(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) copyNewFile(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	if !m.holdsFiles() || !m.isMember(string(from.Machine)) {
-		return nil, errNotAllowed
+		return nil, service.ErrNotAllowed
 	}
 	a, here, err := m.expectFile(asked)
 	if err != nil || here {

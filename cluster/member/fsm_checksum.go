@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office/wire"
 )
 
@@ -148,9 +149,9 @@ func (m *Member) compareStates(ctx context.Context) {
 }
 
 // tellDiffers stops this member when the leader reports that its state has diverged.
-func (m *Member) tellDiffers(_ context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellDiffers(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	if leader, known := m.leader(); !known || leader.ID != string(from.Machine) {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	m.differs()
 	return struct{}{}, nil

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
@@ -105,4 +106,6 @@ func (m *Member) self() cluster.MachineHealth {
 	return h
 }
 
-func (m *Member) tellSelf(context.Context, asker, json.RawMessage) (any, error) { return m.self(), nil }
+func (m *Member) tellSelf(context.Context, service.Asker, json.RawMessage) (any, error) {
+	return m.self(), nil
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/voters"
 	"okienko/office"
 	"okienko/office/machines"
@@ -206,14 +207,14 @@ func needed(s *office.State, now queue.Moment) bool {
 }
 
 // tellHealth returns the health of all members. Followers forward the question to the leader.
-func (m *Member) tellHealth(ctx context.Context, _ asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellHealth(ctx context.Context, _ service.Asker, _ json.RawMessage) (any, error) {
 	if m.leads() {
 		v, list := m.view(), m.overview()
 		return cluster.Health{Tolerated: v.Tolerated(), Settled: v.Settled() && m.leadsReady() && !m.control.changing.Load(), Machines: list}, nil
 	}
 	leader, known := m.leader()
 	if !known || leader.ID == m.cfg.ID {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	var h cluster.Health
 	l := peerConn{id: leader.ID}
@@ -221,7 +222,7 @@ func (m *Member) tellHealth(ctx context.Context, _ asker, _ json.RawMessage) (an
 	ctx, cancel := context.WithTimeout(ctx, probeFor)
 	defer cancel()
 	if err := l.ask(ctx, m.directory, cluster.AboutHealth, nil, &h); err != nil {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	return h, nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/voters"
 )
 
@@ -109,11 +110,11 @@ func (m *Member) askToLeave(ctx context.Context, leader string) bool {
 
 // tellLeaving moves the votes for a machine that is shutting down, and replies once that is done or
 // impossible.
-func (m *Member) tellLeaving(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellLeaving(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	id, waits := string(from.Machine), leavingWas
 	_ = json.Unmarshal(asked, &waits) // older programs send nothing
 	if !m.leads() {
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	waits = min(waits, leavingFor) - leavingSpare
 	m.control.leave(id, waits)
@@ -123,7 +124,7 @@ func (m *Member) tellLeaving(ctx context.Context, from asker, asked json.RawMess
 		_, needed := m.control.isLeaving(id)
 		switch {
 		case !m.leads() || m.control.going.Load() > 0:
-			return nil, errRetry // the next leader may need it
+			return nil, service.ErrRetry // the next leader may need it
 		case !needed:
 			return struct{}{}, nil
 		case rounds > 2:

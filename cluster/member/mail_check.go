@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/vault"
 	"okienko/internal/mail"
 	"okienko/internal/text/contact"
@@ -18,10 +19,10 @@ import (
 const maxPassword = 512
 
 // checkMailServer tries a mail server for a manager, and seals a new password if it works.
-func (m *Member) checkMailServer(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) checkMailServer(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var setup cluster.MailSetup
 	if json.Unmarshal(asked, &setup) != nil || len(setup.Password) > maxPassword {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	if err := m.readyForKeys(); err != nil {
 		return nil, err

@@ -37,7 +37,7 @@ type Member struct {
 	incoming  chan submission
 	crowded   atomic.Bool // the last entry had a crowd of commands in it or behind it
 	duties    duties
-	about     map[string]question
+	about     questions
 	met       meetings
 	orders    orders
 	reception joining.Reception
@@ -94,7 +94,7 @@ func Open(cfg Config) (*Member, error) {
 	cfg.Identity.Process = cluster.NewProcess("member")
 	cfg.Identity.Trusts, cfg.Identity.Knows = m.directory.trusts, m.directory.knows
 	m.machine = newFSM(func(err error) { m.fail(storageFault(cfg.Dir, err)) }, m.directory.learn)
-	m.about, m.orders = m.questions(), newOrders(cfg.ID)
+	m.orders = newOrders(cfg.ID)
 	m.reception.Host, m.reception.Clock = host{m}, cfg.Clock
 	m.machine.sumEvery = cfg.SumEvery
 	m.control, m.ready.bell = newControl(), make(chan struct{})
@@ -140,23 +140,8 @@ func Open(cfg Config) (*Member, error) {
 	m.port.newcomer, m.port.chain, m.port.sighting = m.serveNewcomer, m.chain, m.tellSighting
 	m.port.blobs, m.port.removalReason, m.port.called = m.serveBlobs, m.removalReason, m.calledBy
 	m.port.files, m.port.upload = m.serveFiles, m.takeUpload
-	m.port.serve(m.serveWindow, m.isMember)
 	m.start()
 	return m, nil
-}
-
-// start starts the background goroutines.
-func (m *Member) start() {
-	for _, run := range []func(context.Context){
-		m.batchLoop, m.forwardLoop, m.doDuties, m.watchPort, m.keepIdentity, m.announce, m.listenForBeacons, m.noteCommitted,
-		m.measure, m.oversee, m.watchDisk, m.watchDiskSpace, m.keepHistory, m.sweepFiles, m.fetchFiles,
-		m.keepBackups, m.watchRemoval, m.awaitLostEntries, m.followAddress, m.sayLeaderless, m.findAwaited,
-		m.whileTrusted(m.keepVault), m.whileTrusted(m.sendMail), m.eraseInPublic, m.watchContacts, m.askSources, m.greet, m.getReady,
-		m.seekOffice, m.recordWork, m.watchRival,
-	} {
-		m.done.Add(1)
-		go func() { defer m.done.Done(); run(m.life) }()
-	}
 }
 
 func (m *Member) startRaft() error {

@@ -10,13 +10,13 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
 
 // managers lists the roles that may request office-wide changes.
-var managers = []machines.Role{machines.Admin}
 
 // invitations holds the invitations that this member has issued to windows. Their secrets exist
 // only here, so a window that switches members requests a new one.
@@ -34,10 +34,10 @@ type shown struct {
 }
 
 // invite records an invitation in the log and returns its secrets to the asking window.
-func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) invite(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var w cluster.Wanted
 	if err := json.Unmarshal(asked, &w); err != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	person, err := m.permit(from, machines.InviteMachine{})
 	if err != nil {
@@ -60,7 +60,7 @@ func (m *Member) invite(ctx context.Context, from asker, asked json.RawMessage) 
 	}
 	authority, err := m.authority()
 	if err != nil {
-		return nil, errRetry // another member may hold the office's key
+		return nil, service.ErrRetry // another member may hold the office's key
 	}
 	i := joining.Invitation{
 		Office: m.office(), Authority: joining.KeyHash(authority.Certificate), Role: string(w.Role),
@@ -87,7 +87,7 @@ func (m *Member) show(i joining.Invitation) (cluster.Invited, error) {
 	s := &shown{expires: i.Expires, waiting: make(chan joining.Waiting), answer: make(chan cluster.Confirmed)}
 	offer, err := m.reception.Show(i.ID(), s.confirm)
 	if err != nil {
-		return cluster.Invited{}, errRetry
+		return cluster.Invited{}, service.ErrRetry
 	}
 	s.code = offer.Code
 	m.shown.keep(i.ID(), s, m.cfg.Clock())
@@ -138,10 +138,10 @@ func (s *shown) confirm(ctx context.Context, w joining.Waiting) bool {
 }
 
 // newcomer waits until somebody has typed the code.
-func (m *Member) newcomer(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) newcomer(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var about cluster.Inviting
 	if err := json.Unmarshal(asked, &about); err != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	s, err := m.shown.find(about.ID)
 	if err != nil {
@@ -156,15 +156,15 @@ func (m *Member) newcomer(ctx context.Context, _ asker, asked json.RawMessage) (
 		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			return cluster.Newcomer{}, nil
 		}
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 }
 
 // confirming delivers a person's answer to whether the digits match.
-func (m *Member) confirming(ctx context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) confirming(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var c cluster.Confirmed
 	if err := json.Unmarshal(asked, &c); err != nil {
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	s, err := m.shown.find(c.ID)
 	if err != nil {
@@ -181,13 +181,13 @@ func (m *Member) confirming(ctx context.Context, _ asker, asked json.RawMessage)
 }
 
 // newAuthority changes the office's authority at a person's request.
-func (m *Member) newAuthority(ctx context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) newAuthority(ctx context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	if _, err := m.permit(from, machines.ChangeAuthority{}); err != nil {
 		return nil, err
 	}
 	err := m.ChangeAuthority(ctx)
 	if errors.Is(err, errNoKey) {
-		return nil, errRetry // another member may hold it
+		return nil, service.ErrRetry // another member may hold it
 	}
 	return struct{}{}, err
 }

@@ -113,8 +113,3 @@ func onlyFromMember(c office.Command) bool {
 	}
 	return false
 }
-
-// memberQuestions are those that a machine asks as a member.
-var memberQuestions = []string{
-	aboutNewKey, aboutKeys, aboutNewFile, cluster.AboutDiffers, cluster.AboutBefore, cluster.AboutReadmit, cluster.AboutLeaving, cluster.AboutReturn,
-}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -86,7 +87,7 @@ func (m *Member) exclude(x exclusion) {
 // takesEffect tries a command on a copy of the state, so that nobody loses a vote by one that the rules refuse.
 func (m *Member) takesEffect(e office.Envelope) (bool, error) {
 	if !m.leadsReady() {
-		return false, errRetry
+		return false, service.ErrRetry
 	}
 	s, err := m.machine.clone()
 	if err != nil {

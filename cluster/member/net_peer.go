@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 )
 
 // peerConn is a connection to another member for questions, one at a time.
@@ -57,7 +58,7 @@ func readReply(f cluster.Frame, about string, told any) error {
 	case err != nil:
 		return fmt.Errorf("ask about %s: %w", about, err)
 	case r.Retry:
-		return errRetry
+		return service.ErrRetry
 	case r.Refused != "":
 		return &cluster.RefusedError{Code: r.Refused}
 	case told == nil:

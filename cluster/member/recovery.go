@@ -13,6 +13,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/machines"
@@ -196,7 +197,9 @@ func votersIn(servers []raft.Server) []machines.ID {
 }
 
 // tellStored reports how much of the log this member has.
-func (m *Member) tellStored(context.Context, asker, json.RawMessage) (any, error) { return m.stored() }
+func (m *Member) tellStored(context.Context, service.Asker, json.RawMessage) (any, error) {
+	return m.stored()
+}
 
 func (m *Member) stored() (cluster.Stored, error) {
 	_, at := m.machine.applied()
@@ -239,7 +242,7 @@ var errOfficeLives = &cluster.RefusedError{Code: cluster.OfficeLives}
 
 // recoverHere records a request to start the next incarnation on this machine and stops the
 // member, which recovers at its next start.
-func (m *Member) recoverHere(_ context.Context, _ asker, asked json.RawMessage) (any, error) {
+func (m *Member) recoverHere(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
 	var order cluster.Recover
 	if err := json.Unmarshal(asked, &order); err != nil {
 		return nil, &cluster.RefusedError{Code: "wrong_request"}

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 )
 
@@ -26,7 +27,7 @@ const askFor = 3 * time.Second
 
 // tellBefore reports whether the asking machine has run a member before, in which case it has
 // reported its addresses to the register.
-func (m *Member) tellBefore(_ context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellBefore(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	before := false
 	m.machine.withState(func(s *office.State) {
 		entry, known := s.Machines.Machine(from.Machine)

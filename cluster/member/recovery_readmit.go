@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/status/feed"
 )
 
@@ -24,11 +25,11 @@ var errOnlyVote = &cluster.RefusedError{Code: "only_vote"}
 
 // tellReadmit demotes a machine that has lost its store, and replies once that is committed
 // without it.
-func (m *Member) tellReadmit(_ context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellReadmit(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	id := raft.ServerID(from.Machine)
 	switch {
 	case !m.leads():
-		return nil, errRetry // the asker will try the others
+		return nil, service.ErrRetry // the asker will try the others
 	case id == raft.ServerID(m.cfg.ID):
 		return nil, errOnlyVote // the leader has lost nothing; the asker is a clone
 	}
@@ -37,7 +38,7 @@ func (m *Member) tellReadmit(_ context.Context, from asker, _ json.RawMessage) (
 			continue
 		}
 		if err := m.raft.DemoteVoter(id, 0, changeFor).Error(); err != nil {
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 	}
 	m.cfg.Log.Warn("a machine has lost its store and loads it anew, without a vote", "machine", id)

@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/statefile"
 	"okienko/office"
 	"okienko/office/booking"
@@ -76,7 +77,7 @@ func (m *Member) reportReplaced() cluster.Replaced {
 }
 
 // tellReplaced answers AboutReplaced.
-func (m *Member) tellReplaced(_ context.Context, from asker, _ json.RawMessage) (any, error) {
+func (m *Member) tellReplaced(_ context.Context, from service.Asker, _ json.RawMessage) (any, error) {
 	if _, err := m.permit(from, booking.ReturnBookings{}); err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -59,13 +60,13 @@ func (m *Member) returnTo(ctx context.Context, id string) error {
 }
 
 // welcomeBack registers the asking machine if it is unknown and no manager's, and names the members.
-func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) welcomeBack(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var r cluster.Returning
 	switch {
 	case json.Unmarshal(asked, &r) != nil:
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	case !m.current():
-		return nil, errRetry
+		return nil, service.ErrRetry
 	}
 	if p, unknown := m.stranger(from.Machine); unknown {
 		if m.unlistedManager(p) {
@@ -73,7 +74,7 @@ func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMess
 				m.cfg.Log.Warn("a manager's computer that the backup does not list has to join again", "machine", p.Machine)
 				m.directory.turnAway(p.Machine)
 			}
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 		var level int
 		m.machine.withState(func(s *office.State) { level = s.Machines.Level }) // it reports its own later
@@ -89,7 +90,7 @@ func (m *Member) welcomeBack(ctx context.Context, from asker, asked json.RawMess
 		defer cancel()
 		answer, err := m.submitWithRetry(ctx, machines.RegisterMachine{Machine: entry})
 		if err != nil {
-			return nil, errRetry
+			return nil, service.ErrRetry
 		}
 		if answer.Refusal != nil {
 			return nil, &cluster.RefusedError{Code: string(answer.Refusal.Code)}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -33,8 +34,8 @@ func (m *Member) withholdsCommand(from cluster.Peer, c office.Command) bool {
 }
 
 // withholdsAnswer is the same for what a kiosk could not ask. A rescue is signed with the recovery key.
-func (m *Member) withholdsAnswer(from cluster.Peer, about string, q question) bool {
-	return about != cluster.AboutRecover && !mayAsk(q.roles, machines.Kiosk) && m.unlistedManager(from)
+func (m *Member) withholdsAnswer(from cluster.Peer, about string, q service.Question) bool {
+	return about != cluster.AboutRecover && !slices.Contains(q.Roles, machines.Kiosk) && m.unlistedManager(from)
 }
 
 // turnAway treats a machine as removed for as long as the register lacks it.

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/vault"
-	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -28,23 +28,8 @@ const (
 	keysAtOnce = 200
 )
 
-var errNotAllowed = &cluster.RefusedError{Code: string(office.NotAllowed)}
-
 // keyHolders returns the members that may hold keys, sorted.
 func (m *Member) keyHolders() []string { return m.membersThat(machines.Machine.Trusted) }
-
-// membersThat returns the members that pass a test or are not registered yet, sorted.
-func (m *Member) membersThat(pass func(machines.Machine) bool) []string {
-	ids := m.directory.keepers()
-	for _, seed := range m.directory.seeds {
-		ids = append(ids, seed.ID)
-	}
-	slices.Sort(ids)
-	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool {
-		entry, known := m.directory.machine(id)
-		return known && (!entry.Belongs() || !pass(entry) || entry.Copied > 0)
-	})
-}
 
 func (m *Member) otherHolders() []string { return m.withoutSelf(m.keyHolders()) }
 
@@ -53,7 +38,7 @@ func (m *Member) withoutSelf(ids []string) []string {
 }
 
 // tellKeyHolders tells a client of a public member where to ask instead.
-func (m *Member) tellKeyHolders(context.Context, asker, json.RawMessage) (any, error) {
+func (m *Member) tellKeyHolders(context.Context, service.Asker, json.RawMessage) (any, error) {
 	var holders []cluster.Member
 	for _, id := range m.keyHolders() {
 		for _, address := range m.directory.advertisedAddresses(id) {
@@ -88,7 +73,7 @@ func (m *Member) askHolder(id, about string, asked any) (r holderReply) {
 	case err != nil:
 		r.err = err
 	case !m.trustsPeer(peer.conn.Peer()): // a seed that is not in the register yet
-		r.err = errNotAllowed
+		r.err = service.ErrNotAllowed
 	default:
 		r.err = peer.ask(ctx, m.directory, about, asked, &r.keys)
 	}
@@ -140,28 +125,28 @@ func (m *Member) lacksKey(name string) bool {
 }
 
 // amongHolders reports whether both this member and the asking machine may hold keys.
-func (m *Member) amongHolders(from asker) bool {
+func (m *Member) amongHolders(from service.Asker) bool {
 	return m.holdsKeys() && m.isMember(string(from.Machine)) && m.trustsPeer(cluster.Peer{Machine: from.Machine, Role: from.Role})
 }
 
-func (m *Member) takeKey(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) takeKey(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var k vault.Key
 	switch {
 	case !m.holdsKeys() || !m.isMember(string(from.Machine)): // a display that has lost its trust hands its keys over
-		return nil, errNotAllowed
+		return nil, service.ErrNotAllowed
 	case json.Unmarshal(asked, &k) != nil:
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	return nil, m.storeKey(k)
 }
 
-func (m *Member) tellKeys(_ context.Context, from asker, asked json.RawMessage) (any, error) {
+func (m *Member) tellKeys(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	var names []string
 	switch {
 	case !m.amongHolders(from):
-		return nil, errNotAllowed
+		return nil, service.ErrNotAllowed
 	case json.Unmarshal(asked, &names) != nil || len(names) > keysAtOnce:
-		return nil, errWrongRequest
+		return nil, service.ErrWrongRequest
 	}
 	var keys []vault.Key
 	for _, name := range names {

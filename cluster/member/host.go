@@ -1,0 +1,48 @@
+package member
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"okienko/office"
+	"okienko/office/machines"
+)
+
+// serviceHost is the member as a service.Host. It is a type of its own, so that these names stay out of the API.
+type serviceHost struct{ m *Member }
+
+func (h serviceHost) ID() string                   { return h.m.cfg.ID }
+func (h serviceHost) Read(see func(*office.State)) { h.m.machine.withState(see) }
+func (h serviceHost) Now() time.Time               { return h.m.officeTime() }
+func (h serviceHost) Current() bool                { return h.m.current() }
+
+func (h serviceHost) Leader() string {
+	_, id := h.m.raft.LeaderWithID()
+	return string(id)
+}
+
+func (h serviceHost) Members(pass func(machines.Machine) bool) []string { return h.m.membersThat(pass) }
+
+func (h serviceHost) Submit(ctx context.Context, c office.Command) (office.Answer, error) {
+	return h.m.submitAndApply(ctx, h.m.order(c))
+}
+
+func (h serviceHost) Ask(ctx context.Context, member, about string, asked, told any) error {
+	peer := peerConn{id: member}
+	defer peer.close()
+	return peer.ask(ctx, h.m.directory, about, asked, told)
+}
+
+// membersThat returns the members that pass a test or are not registered yet, sorted.
+func (m *Member) membersThat(pass func(machines.Machine) bool) []string {
+	ids := m.directory.keepers()
+	for _, seed := range m.directory.seeds {
+		ids = append(ids, seed.ID)
+	}
+	slices.Sort(ids)
+	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool {
+		entry, known := m.directory.machine(id)
+		return known && (!entry.Belongs() || !pass(entry) || entry.Copied > 0)
+	})
+}

@@ -1,0 +1,57 @@
+package service
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Question is a request that a member answers outside the log.
+type Question struct {
+	Roles []machines.Role // of the machines that may ask
+	// Tell may block. Its context ends when the member stops.
+	Tell func(ctx context.Context, from Asker, asked json.RawMessage) (any, error)
+
+	OfMembers bool // a window that has only a pass may not ask it
+}
+
+// Allows reports whether a sender may ask the question.
+func (q Question) Allows(from Asker) bool {
+	return slices.Contains(q.Roles, from.Role) && !(q.OfMembers && from.Window)
+}
+
+// Asker identifies the sender of a question: the machine, from its certificate, and the client on it.
+type Asker struct {
+	Machine machines.ID
+	Role    machines.Role
+	Client  string
+	Window  bool // it has only a pass, even if its machine is a member
+}
+
+// Managers is for the questions that only a manager's computer may ask.
+var Managers = []machines.Role{machines.Admin}
+
+// What a question may fail with, besides any other *cluster.RefusedError.
+var (
+	ErrRetry        = errors.New("not now") // the client asks again, perhaps at another member
+	ErrWrongRequest = &cluster.RefusedError{Code: string(queue.WrongRequest)}
+	ErrNotAllowed   = &cluster.RefusedError{Code: string(office.NotAllowed)}
+)
+
+// Permit returns the person signed in at the asking client, and an error if they may not give the command c.
+func Permit(h Host, from Asker, c office.Command) (person string, err error) {
+	at := queue.At(h.Now())
+	h.Read(func(s *office.State) {
+		person = string(s.People.Who(string(from.Machine), from.Client, at))
+		if r := s.Forbids(string(from.Machine), from.Client, c, at); r != nil {
+			err = &cluster.RefusedError{Code: string(r.Code)}
+		}
+	})
+	return person, err
+}

@@ -1,0 +1,153 @@
+// Package servicetest fakes a member for the tests of its services: the real rules, without a log or a network.
+package servicetest
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Office is the state that fake members share. Its time runs on from that of the state, so use testing/synctest.
+type Office struct {
+	zero  queue.Moment
+	began time.Time
+
+	mu    sync.Mutex // guards what follows
+	state *office.State
+	sent  []office.Command
+	hosts []*Host
+}
+
+// NewOffice takes a state over, such as that of an officetest.Script.
+func NewOffice(s *office.State) *Office {
+	return &Office{zero: s.Queue.Now, began: time.Now(), state: s}
+}
+
+// Member adds a member. The first one leads.
+func (o *Office) Member(id string) *Host {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	h := &Host{Office: o, id: id}
+	o.hosts = append(o.hosts, h)
+	return h
+}
+
+// Sent returns the commands that members have submitted, also the refused ones.
+func (o *Office) Sent() []office.Command {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return slices.Clone(o.sent)
+}
+
+// Read implements service.Host. A test may also change the state through it.
+func (o *Office) Read(see func(*office.State)) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	see(o.state)
+}
+
+// Now implements service.Host.
+func (o *Office) Now() time.Time { return o.zero.Time().Add(time.Since(o.began)) }
+
+// Leader implements service.Host.
+func (o *Office) Leader() string {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.hosts[0].id
+}
+
+// Members implements service.Host.
+func (o *Office) Members(pass func(machines.Machine) bool) (ids []string) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for _, h := range o.hosts {
+		if entry, known := o.state.Machines.Machine(machines.ID(h.id)); !known || pass(entry) {
+			ids = append(ids, h.id)
+		}
+	}
+	slices.Sort(ids)
+	return ids
+}
+
+// Host is a fake member.
+type Host struct {
+	*Office
+	CutOff atomic.Bool // it is not current, submits nothing and cannot be asked
+
+	id      string
+	running atomic.Pointer[service.Service]
+}
+
+// Run runs a service on the member until the test ends.
+func (h *Host) Run(t testing.TB, s service.Service) {
+	h.running.Store(&s)
+	var loops sync.WaitGroup
+	for _, loop := range slices.Concat(s.Loops, s.Trusted) {
+		loops.Go(func() { loop(t.Context()) })
+	}
+	t.Cleanup(loops.Wait)
+}
+
+// Answer puts a question to the service that runs, as a client would.
+func (h *Host) Answer(ctx context.Context, from service.Asker, about string, asked, told any) error {
+	q, known := h.running.Load().Questions[about]
+	switch {
+	case !known:
+		return fmt.Errorf("%s answers no question about %s", h.id, about)
+	case !q.Allows(from):
+		return service.ErrNotAllowed
+	}
+	body, err := json.Marshal(asked)
+	if err != nil {
+		return err
+	}
+	reply, err := q.Tell(ctx, from, body)
+	if err != nil || told == nil {
+		return err
+	}
+	if body, err = json.Marshal(reply); err != nil {
+		return err
+	}
+	return json.Unmarshal(body, told)
+}
+
+// ID implements service.Host.
+func (h *Host) ID() string { return h.id }
+
+// Current implements service.Host.
+func (h *Host) Current() bool { return !h.CutOff.Load() }
+
+// Submit implements service.Host.
+func (h *Host) Submit(_ context.Context, c office.Command) (office.Answer, error) {
+	if h.CutOff.Load() {
+		return office.Answer{}, context.DeadlineExceeded
+	}
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.sent = append(h.sent, c)
+	return h.state.Apply(office.Envelope{
+		At: queue.At(h.Now()), Origin: h.id, Client: "service-" + h.id, Seq: uint64(len(h.sent)), Level: office.Needs(c), Own: true, Command: c,
+	}).Answer, nil
+}
+
+// Ask implements service.Host. The member asks as a desk's computer.
+func (h *Host) Ask(ctx context.Context, member, about string, asked, told any) error {
+	h.mu.Lock()
+	hosts := h.hosts
+	h.mu.Unlock()
+	i := slices.IndexFunc(hosts, func(other *Host) bool { return other.id == member })
+	if i < 0 || h.CutOff.Load() || hosts[i].CutOff.Load() || hosts[i].running.Load() == nil {
+		return context.DeadlineExceeded
+	}
+	return hosts[i].Answer(ctx, service.Asker{Machine: machines.ID(h.id), Role: machines.Desk}, about, asked, told)
+}
