@@ -166,7 +166,7 @@ damage: setup-test ## corrupt every file of a store in every way, and kill 400 w
 	OKIENKO_LONG=1 OKIENKO_KILLS=400 $(GO) test -tags $(TAGS) -count 1 -timeout 0 -v -run '^(TestDamagedFiles|TestKilledWriters)$$' ./cluster/member
 
 wine: ## what differs on Windows, under Wine: files in use, a full disk, folders, the spooler, members
-	.ci/wine ./internal/sys/durable ./internal/sys/diskerror ./internal/sys/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
+	.ci/wine ./internal/sys/durable ./internal/sys/disk ./internal/sys/localstore ./cluster/backup ./cluster/blob ./cluster/member/journal
 	.ci/wine ./internal/machine/machinefile ./internal/sys/logfile ./internal/machine/watchdog
 	.ci/wine ./internal/devices/printer -run 'Windows|Stale'
 	.ci/wine ./cluster/member -run \

@@ -174,7 +174,7 @@ func (m *Member) unseal(s booking.Sealed, owner string) ([]byte, bool) {
 
 // recordContactView logs the view as a command of the asking machine and person, so the rules check the right again.
 func (m *Member) recordContactView(ctx context.Context, from service.Asker, ids []booking.ID) error {
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	e := m.order(trace.RecordContactView{Bookings: ids, Client: from.Client})
 	e.Origin, e.Own = string(from.Machine), false

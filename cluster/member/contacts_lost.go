@@ -6,6 +6,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -23,10 +24,10 @@ const lostAtOnce = 1000
 // watchContacts has the log say which contacts no computer can read, so that nobody counts on them.
 func (m *Member) watchContacts(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	searching := backoff{first: lostEvery * every, longest: slowestLost * every}
-	for ; ctx.Err() == nil; wait(ctx, lostEvery*every) {
-		if m.holdsKeys() && m.current() && m.level() >= queue.WayBackLevel && searching.over() {
-			searching.after(m.reportContacts(ctx))
+	searching := service.Backoff{First: lostEvery * every, Longest: slowestLost * every}
+	for ; ctx.Err() == nil; clock.Sleep(ctx, lostEvery*every) {
+		if m.holdsKeys() && m.current() && m.level() >= queue.WayBackLevel && searching.Over() {
+			searching.After(m.reportContacts(ctx))
 		}
 	}
 }
@@ -58,7 +59,7 @@ func (m *Member) reportContacts(ctx context.Context) (settled bool) {
 		m.cfg.Log.Warn("no computer has the keys of some contacts; the manager's window lists their appointments", "contacts", len(report.Lost))
 	}
 	if len(report.Lost)+len(report.Found) > 0 {
-		ctx, cancel := context.WithTimeout(ctx, dutyFor)
+		ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 		defer cancel()
 		_, _ = m.submitAndApply(ctx, m.order(report)) // otherwise the next search reports it
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
 	"okienko/office"
 	"okienko/office/history"
 	"okienko/office/people"
@@ -19,9 +20,6 @@ import (
 // putOffFor is the delay before a refused duty is retried. For example, a live ticket that blocks
 // a new plan may be gone by then.
 const putOffFor = time.Minute
-
-// dutyFor is the timeout of one duty; the next check retries it.
-const dutyFor = 10 * time.Second
 
 // duties holds the state for the commands that a member issues by itself.
 type duties struct {
@@ -149,9 +147,9 @@ func (m *Member) submitDuty(ctx context.Context, c office.Command) *queue.Refusa
 	return nil
 }
 
-// pass submits a command through the leader and waits up to dutyFor for the result.
+// pass submits a command through the leader and waits up to service.SubmitFor for the result.
 func (m *Member) pass(ctx context.Context, e office.Envelope) (f cluster.Frame, answered bool) {
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	frames := make(chan cluster.Frame, 1)
 	answer := func(f cluster.Frame) { frames <- f }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/wire"
 )
@@ -44,10 +46,10 @@ func (m *Member) order(c office.Command) office.Envelope {
 	return office.Envelope{Origin: m.cfg.ID, Client: m.orders.client, Seq: m.orders.seq, Level: office.Needs(c), Own: true, Command: c}
 }
 
-// submitAndApply is like submitOrder, but also waits up to dutyFor until this member's state has the command.
+// submitAndApply is like submitOrder, but also waits up to service.SubmitFor until this member's state has the command.
 func (m *Member) submitAndApply(ctx context.Context, e office.Envelope) (office.Answer, error) {
 	answer, err := m.submitOrder(ctx, e)
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	for err == nil {
 		changed := m.machine.stream.changed()
@@ -80,7 +82,7 @@ func (m *Member) submitOrder(ctx context.Context, e office.Envelope) (office.Ans
 		case f.Kind == cluster.FrameRejected:
 			return office.Answer{}, errors.New(string(f.Body))
 		}
-		wait(ctx, orderAgain)
+		clock.Sleep(ctx, orderAgain)
 	}
 }
 

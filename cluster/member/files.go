@@ -13,6 +13,8 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/manifest"
@@ -47,16 +49,16 @@ func (m *Member) namedFiles() []manifest.Sum {
 // consent may have ended.
 func (m *Member) sweepFiles(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	sweeping := backoff{first: every, longest: slowestFileFetch * every}
-	for ; m.holdsFiles() && ctx.Err() == nil; wait(ctx, every) {
-		if !m.current() || !sweeping.over() {
+	sweeping := service.Backoff{First: every, Longest: slowestFileFetch * every}
+	for ; m.holdsFiles() && ctx.Err() == nil; clock.Sleep(ctx, every) {
+		if !m.current() || !sweeping.Over() {
 			continue
 		}
 		err := m.sweep(ctx)
 		if err != nil && ctx.Err() == nil {
 			m.cfg.Log.Warn("pictures and films that are no longer needed stay for now", "error", err)
 		}
-		sweeping.after(err == nil)
+		sweeping.After(err == nil)
 	}
 }
 
@@ -69,7 +71,7 @@ func (m *Member) sweep(ctx context.Context) error {
 	if surplus, err := m.files.surplus(named); err != nil || len(surplus) == 0 {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	if _, err := m.submitAndApply(ctx, m.order(queue.PassTime{})); err != nil {
 		return err
@@ -80,9 +82,9 @@ func (m *Member) sweep(ctx context.Context) error {
 // fetchFiles fetches the named files that are missing, and verifies the stored ones in rotation.
 func (m *Member) fetchFiles(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	fetching := backoff{first: every, longest: slowestFileFetch * every}
+	fetching := service.Backoff{First: every, Longest: slowestFileFetch * every}
 	checked, next := time.Now(), 0
-	for ; m.holdsFiles() && ctx.Err() == nil; wait(ctx, every) {
+	for ; m.holdsFiles() && ctx.Err() == nil; clock.Sleep(ctx, every) {
 		if !m.current() { // an old state may name a file whose consent has ended
 			continue
 		}
@@ -93,8 +95,8 @@ func (m *Member) fetchFiles(ctx context.Context) {
 			}
 			checked, next = time.Now(), next+1
 		}
-		if fetching.over() {
-			fetching.after(m.fetchMissingFiles(ctx, named))
+		if fetching.Over() {
+			fetching.After(m.fetchMissingFiles(ctx, named))
 		}
 	}
 }
@@ -165,6 +167,6 @@ type pacedConn struct {
 
 // Write waits for its turn.
 func (c pacedConn) Write(b []byte) (int, error) {
-	wait(c.life, c.pacer.turn(len(b), time.Now()))
+	clock.Sleep(c.life, c.pacer.turn(len(b), time.Now()))
 	return c.Conn.Write(b)
 }

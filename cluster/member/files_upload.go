@@ -11,6 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/clock"
 	"okienko/office/machines"
 	"okienko/office/manifest"
 	"okienko/office/plan"
@@ -93,7 +94,7 @@ func (m *Member) copyNewFile(ctx context.Context, from service.Asker, asked json
 		if err := m.fetchFile(ctx, string(from.Machine), a); !errors.Is(err, blob.ErrBusy) {
 			return nil, err
 		}
-		wait(ctx, m.cfg.Rehearsal.DutyEvery)
+		clock.Sleep(ctx, m.cfg.Rehearsal.DutyEvery)
 	}
 }
 

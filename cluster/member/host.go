@@ -9,13 +9,18 @@ import (
 	"okienko/office/machines"
 )
 
+// askDialFor is how long a question waits for a connection. The answer may take much longer.
+const askDialFor = 2 * time.Second
+
 // serviceHost is the member as a service.Host. It is a type of its own, so that these names stay out of the API.
 type serviceHost struct{ m *Member }
 
 func (h serviceHost) ID() string                   { return h.m.cfg.ID }
 func (h serviceHost) Read(see func(*office.State)) { h.m.machine.withState(see) }
 func (h serviceHost) Now() time.Time               { return h.m.officeTime() }
-func (h serviceHost) Current() bool                { return h.m.current() }
+func (h serviceHost) Current() bool                { return h.m.running.Load() != nil && h.m.current() }
+func (h serviceHost) Trusted() bool                { return h.m.trusted() }
+func (h serviceHost) Level() int                   { return h.m.level() }
 
 func (h serviceHost) Leader() string {
 	_, id := h.m.raft.LeaderWithID()
@@ -31,6 +36,11 @@ func (h serviceHost) Submit(ctx context.Context, c office.Command) (office.Answe
 func (h serviceHost) Ask(ctx context.Context, member, about string, asked, told any) error {
 	peer := peerConn{id: member}
 	defer peer.close()
+	dialling, cancel := context.WithTimeout(ctx, askDialFor)
+	defer cancel()
+	if err := peer.open(dialling, h.m.directory); err != nil {
+		return err
+	}
 	return peer.ask(ctx, h.m.directory, about, asked, told)
 }
 

@@ -6,7 +6,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/mail"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/queue"
@@ -30,8 +32,8 @@ type outbox struct {
 	server  booking.MailServer
 	oldest  booking.Mail // of the due ones
 	since   time.Time    // when it became that
-	connect backoff
-	fetch   backoff
+	connect service.Backoff
+	fetch   service.Backoff
 }
 
 // sendMail works the outbox. The claims in the log keep any mail from going out twice; taking turns
@@ -39,10 +41,10 @@ type outbox struct {
 func (m *Member) sendMail(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
 	o := outbox{
-		connect: backoff{first: firstReconnect * every, longest: latestReconnect * every},
-		fetch:   backoff{first: every, longest: slowestFetch * every},
+		connect: service.Backoff{First: firstReconnect * every, Longest: latestReconnect * every},
+		fetch:   service.Backoff{First: every, Longest: slowestFetch * every},
 	}
-	for ; m.holdsKeys() && ctx.Err() == nil; wait(ctx, every) {
+	for ; m.holdsKeys() && ctx.Err() == nil; clock.Sleep(ctx, every) {
 		if !m.current() {
 			continue
 		}
@@ -50,7 +52,7 @@ func (m *Member) sendMail(ctx context.Context) {
 		o.see(due, server)
 		if len(due) > 0 && time.Since(o.since) >= time.Duration(m.mailTurn())*turnEvery*every {
 			m.workOutbox(ctx, &o, due)
-			wait(ctx, time.Duration(len(due)/mailsPerCheck)*every)
+			clock.Sleep(ctx, time.Duration(len(due)/mailsPerCheck)*every)
 		}
 	}
 }
@@ -70,7 +72,7 @@ func (m *Member) dueMail() (due []booking.Mail, server booking.MailServer) {
 // see notes progress. New settings end the pause that the old ones caused.
 func (o *outbox) see(due []booking.Mail, server booking.MailServer) {
 	if passwordOwner(server) != passwordOwner(o.server) || server.From != o.server.From || server.Password.Key != o.server.Password.Key {
-		o.connect.after(true)
+		o.connect.After(true)
 	}
 	o.server = server
 	var oldest booking.Mail
@@ -109,11 +111,11 @@ func (m *Member) workOutbox(ctx context.Context, o *outbox, due []booking.Mail) 
 			ready = append(ready, one)
 		}
 	}
-	if len(ready) > 0 && o.connect.over() {
+	if len(ready) > 0 && o.connect.Over() {
 		m.tryServer(ctx, o, ready)
 	}
-	if o.fetch.over() {
-		o.fetch.after(m.findKeys(ctx, keyless))
+	if o.fetch.Over() {
+		o.fetch.After(m.findKeys(ctx, keyless))
 	}
 }
 

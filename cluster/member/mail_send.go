@@ -11,12 +11,12 @@ import (
 func (m *Member) tryServer(ctx context.Context, o *outbox, ready []booking.Mail) {
 	p := m.sendAll(ctx, o.server, ready)
 	if p != nil && p.Code == mail.Login && p.Status >= 500 {
-		o.connect.pause = o.connect.longest // servers lock an account after a few wrong passwords
+		o.connect.Pause = o.connect.Longest // servers lock an account after a few wrong passwords
 	}
-	o.connect.after(p == nil)
+	o.connect.After(p == nil)
 	if p != nil && ctx.Err() == nil {
 		m.cfg.Log.Warn("mail waits, because the mail server cannot be used; try its settings in the manager's window",
-			"server", o.server.Address, "problem", p.Error(), "next try in", o.connect.pause)
+			"server", o.server.Address, "problem", p.Error(), "next try in", o.connect.Pause)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -208,7 +209,7 @@ func (a *keyAdmission) silent(register *machines.State, voters []machines.ID) (n
 func (a *keyAdmission) register(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
 	defer cancel()
-	for ; ; wait(ctx, keyAgain) {
+	for ; ; clock.Sleep(ctx, keyAgain) {
 		c, recovery, statement := a.entry, "", []byte(nil)
 		err := a.read(ctx, func(s *office.State) { recovery, statement = s.Machines.Recovery, s.Machines.KeyStatement(c.Terms()) })
 		if err != nil {
@@ -237,7 +238,7 @@ func (a *keyAdmission) shareSecrets(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
 	defer cancel()
 	sender := ownSender{directory: newDirectory(a.identity, a.members), to: slices.Sorted(maps.Keys(a.found)), client: "key-" + a.client.Name()}
-	for ; ; wait(ctx, keyAgain) {
+	for ; ; clock.Sleep(ctx, keyAgain) {
 		var due []office.Command
 		var failed error
 		if err := a.read(ctx, func(s *office.State) { due, failed = a.resealing(s) }); err != nil {

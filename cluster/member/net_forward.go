@@ -151,12 +151,3 @@ func (f *forward) caughtUp(index uint64) bool {
 	defer f.mu.Unlock()
 	return f.heard && index >= f.goal
 }
-
-func wait(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	}
-}

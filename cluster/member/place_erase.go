@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -17,10 +19,10 @@ import (
 // backups cannot forget, so it destroys the key that opens them.
 func (m *Member) eraseInPublic(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	trying := backoff{first: every, longest: slowestFileFetch * every}
+	trying := service.Backoff{First: every, Longest: slowestFileFetch * every}
 	backupsSeen, keyByHand := false, false
-	for ; ctx.Err() == nil; wait(ctx, every) {
-		if m.trusted() || !m.current() || m.level() < queue.WayBackLevel || !trying.over() {
+	for ; ctx.Err() == nil; clock.Sleep(ctx, every) {
+		if m.trusted() || !m.current() || m.level() < queue.WayBackLevel || !trying.Over() {
 			continue
 		}
 		entry, _ := m.directory.machine(m.cfg.ID)
@@ -33,7 +35,7 @@ func (m *Member) eraseInPublic(ctx context.Context) {
 			}
 		}
 		backupsSeen = backupsSeen || done
-		trying.after(done)
+		trying.After(done)
 	}
 }
 
@@ -62,7 +64,7 @@ func (m *Member) handKeysTo(ctx context.Context, id string, names []string) erro
 		if !has {
 			continue // damaged
 		}
-		asking, cancel := context.WithTimeout(ctx, dutyFor)
+		asking, cancel := context.WithTimeout(ctx, service.SubmitFor)
 		err := peer.ask(asking, m.directory, aboutNewKey, k, nil)
 		cancel()
 		if err != nil {

@@ -32,8 +32,8 @@ func (m *Member) services() []service.Service {
 				cluster.AboutOpenContact: {Roles: staffRoles, Tell: m.tellContacts},
 				cluster.AboutFindPhone:   {Roles: staffRoles, Tell: m.findPhone},
 				cluster.AboutKeyHolders:  {Roles: bookingRoles, Tell: m.tellKeyHolders},
-				aboutNewKey:              {Roles: holderRoles, Tell: m.takeKey, OfMembers: true},
-				aboutKeys:                {Roles: holderRoles, Tell: m.tellKeys, OfMembers: true},
+				aboutNewKey:              {Roles: service.Holders, Tell: m.takeKey, OfMembers: true},
+				aboutKeys:                {Roles: service.Holders, Tell: m.tellKeys, OfMembers: true},
 			},
 		},
 		{
@@ -48,8 +48,8 @@ func (m *Member) services() []service.Service {
 			Loops: loops{m.sweepFiles, m.fetchFiles},
 			Questions: questions{
 				cluster.AboutUpload:     {Roles: service.Managers, Tell: m.admitUpload},
-				aboutNewFile:            {Roles: holderRoles, Tell: m.copyNewFile, OfMembers: true},
-				cluster.AboutNeighbours: {Roles: holderRoles, Tell: m.tellNeighbours},
+				aboutNewFile:            {Roles: service.Holders, Tell: m.copyNewFile, OfMembers: true},
+				cluster.AboutNeighbours: {Roles: service.Holders, Tell: m.tellNeighbours},
 			},
 		},
 		{

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
+	"okienko/cluster/member/internal/service"
 	"okienko/internal/signage/source"
 	"okienko/office"
 	"okienko/office/queue"
@@ -211,7 +212,7 @@ func (d *sourceDuty) tell(ctx context.Context, one attempt) {
 
 // send reports whether a command took effect. Refusals are no news: another member, or an editor, was quicker.
 func (d *sourceDuty) send(ctx context.Context, c office.Command) bool {
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	answer, err := d.submitAndApply(ctx, d.order(c))
 	return err == nil && answer.Refusal == nil

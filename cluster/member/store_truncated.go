@@ -9,6 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
+	"okienko/internal/sys/clock"
 	"okienko/office/machines"
 )
 
@@ -171,7 +172,7 @@ func (m *Member) awaitLostEntries(ctx context.Context) {
 		if _, known := m.leader(); !known {
 			m.surveyVoters(ctx)
 		}
-		wait(ctx, lookAgain)
+		clock.Sleep(ctx, lookAgain)
 	}
 }
 

@@ -3,9 +3,10 @@ package member
 import (
 	"context"
 	"slices"
-	"time"
 
+	"okienko/cluster/member/internal/service"
 	"okienko/cluster/vault"
+	"okienko/internal/sys/clock"
 	"okienko/office"
 	"okienko/office/queue"
 )
@@ -19,20 +20,20 @@ const slowestFetch = 300
 // keepVault makes the vault follow the state: it destroys spent keys and fetches missing ones.
 func (m *Member) keepVault(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	fetching := backoff{first: every, longest: slowestFetch * every}
+	fetching := service.Backoff{First: every, Longest: slowestFetch * every}
 	destroying := fetching
-	for ; m.holdsKeys() && ctx.Err() == nil; wait(ctx, every) {
+	for ; m.holdsKeys() && ctx.Err() == nil; clock.Sleep(ctx, every) {
 		if !m.current() {
 			continue
 		}
 		m.contacts.forget(m.officeTime())
 		review := m.reviewVault()
-		if len(review.Spent) > 0 && destroying.over() {
-			destroying.after(m.destroyKeys(ctx, review.Spent))
+		if len(review.Spent) > 0 && destroying.Over() {
+			destroying.After(m.destroyKeys(ctx, review.Spent))
 		}
-		if len(review.Missing) > 0 && fetching.over() {
+		if len(review.Missing) > 0 && fetching.Over() {
 			m.fetchKeys(ctx, review.Missing)
-			fetching.after(len(m.reviewVault().Missing) < len(review.Missing))
+			fetching.After(len(m.reviewVault().Missing) < len(review.Missing))
 		}
 	}
 }
@@ -54,7 +55,7 @@ func (m *Member) reviewVault() vault.Review {
 // destroyKeys destroys those keys that are still spent once this member has applied a command sent
 // after it found them so. Being current is not enough: a follower may be a heartbeat behind.
 func (m *Member) destroyKeys(ctx context.Context, spent []string) (done bool) {
-	ctx, cancel := context.WithTimeout(ctx, dutyFor)
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
 	defer cancel()
 	if _, err := m.submitAndApply(ctx, m.order(queue.PassTime{})); err != nil {
 		return false
@@ -75,23 +76,4 @@ func (m *Member) eraseVault() {
 	if err := vault.Erase(m.cfg.Dir); err != nil {
 		m.cfg.Log.Error("keys of contact data are left; delete the folder "+vault.Folder, "error", err)
 	}
-}
-
-// backoff spaces the attempts at something that keeps failing.
-type backoff struct {
-	first, longest time.Duration
-
-	pause time.Duration
-	until time.Time
-}
-
-func (b *backoff) over() bool { return !time.Now().Before(b.until) }
-
-// after notes the result of an attempt.
-func (b *backoff) after(success bool) {
-	b.pause = min(max(2*b.pause, b.first), b.longest)
-	if success {
-		b.pause = 0
-	}
-	b.until = time.Now().Add(b.pause)
 }

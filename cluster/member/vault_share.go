@@ -19,9 +19,6 @@ const (
 	aboutKeys   = "keys"
 )
 
-// holderRoles are the roles of the machines that may hold keys.
-var holderRoles = slices.DeleteFunc(machines.Roles(), func(r machines.Role) bool { return !r.Trusted() })
-
 const (
 	shareFor   = 2 * time.Second        // timeout of one question to another holder
 	shareAfter = 250 * time.Millisecond // how long the rest are awaited once a key has a copy

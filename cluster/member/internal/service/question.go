@@ -34,8 +34,11 @@ type Asker struct {
 	Window  bool // it has only a pass, even if its machine is a member
 }
 
-// Managers is for the questions that only a manager's computer may ask.
-var Managers = []machines.Role{machines.Admin}
+// Who may ask: only a manager's computer, or any that may hold keys.
+var (
+	Managers = []machines.Role{machines.Admin}
+	Holders  = slices.DeleteFunc(machines.Roles(), func(r machines.Role) bool { return !r.Trusted() })
+)
 
 // What a question may fail with, besides any other *cluster.RefusedError.
 var (

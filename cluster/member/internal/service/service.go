@@ -30,12 +30,16 @@ type Host interface {
 	Now() time.Time
 	// Current reports whether the member has a majority and has caught up. If not, its state may be old.
 	Current() bool
+	// Trusted reports whether the member may hold secrets: it does not stand in a public place.
+	Trusted() bool
+	// Level returns the office's feature level.
+	Level() int
 	// Leader returns the ID of the member that leads, or "".
 	Leader() string
 	// Members returns the IDs of the members that pass a test or are not registered yet, sorted.
 	Members(pass func(machines.Machine) bool) []string
 	// Submit sends a command in the member's own name, and waits until Read shows its effect.
 	Submit(context.Context, office.Command) (office.Answer, error)
-	// Ask asks another member, and decodes the reply into told, which may be nil.
+	// Ask asks another member, and decodes the reply into told, which may be nil. It gives up soon on one that is off.
 	Ask(ctx context.Context, member, about string, asked, told any) error
 }

@@ -83,6 +83,7 @@ func (o *Office) Members(pass func(machines.Machine) bool) (ids []string) {
 type Host struct {
 	*Office
 	CutOff atomic.Bool // it is not current, submits nothing and cannot be asked
+	Public atomic.Bool // it is not trusted
 
 	id      string
 	running atomic.Pointer[service.Service]
@@ -126,6 +127,15 @@ func (h *Host) ID() string { return h.id }
 
 // Current implements service.Host.
 func (h *Host) Current() bool { return !h.CutOff.Load() }
+
+// Trusted implements service.Host.
+func (h *Host) Trusted() bool { return !h.Public.Load() }
+
+// Level implements service.Host.
+func (o *Office) Level() (level int) {
+	o.Read(func(s *office.State) { level = max(1, s.Machines.Level) })
+	return level
+}
 
 // Submit implements service.Host.
 func (h *Host) Submit(_ context.Context, c office.Command) (office.Answer, error) {

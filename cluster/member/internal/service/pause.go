@@ -1,0 +1,26 @@
+package service
+
+import "time"
+
+// SubmitFor is how long a member waits for one of its own commands. The next check tries again.
+const SubmitFor = 10 * time.Second
+
+// Backoff spaces the attempts at something that keeps failing.
+type Backoff struct {
+	First, Longest time.Duration
+	Pause          time.Duration // the present one
+
+	until time.Time
+}
+
+// Over reports whether the next attempt is due.
+func (b *Backoff) Over() bool { return !time.Now().Before(b.until) }
+
+// After notes the result of an attempt.
+func (b *Backoff) After(success bool) {
+	b.Pause = min(max(2*b.Pause, b.First), b.Longest)
+	if success {
+		b.Pause = 0
+	}
+	b.until = time.Now().Add(b.Pause)
+}
