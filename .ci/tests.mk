@@ -1,4 +1,24 @@
-# How "make test" and "make check" run the groups of packages that .ci/groups lists.
+# The steps of "make test", "make check" and "make lint". .ci/groups sorts the packages into groups.
+
+RACE := build/race
+
+# The race detector otherwise sleeps for a second whenever a process ends, and the tests
+# start hundreds.
+export GORACE ?= atexit_sleep_ms=0
+
+# Packages that only compute on their arguments. The race detector would make them ten times
+# slower and find nothing. None may use sync.Map or the like: the whole program would get its
+# unwatched copy, and report false races.
+# The last is the sound library: oto's client of it has a harmless race at start that we cannot mend.
+UNWATCHED := compress/flate image/... golang.org/x/image/... golang.org/x/crypto/argon2 golang.org/x/crypto/blake2b github.com/srwiley/... \
+	crypto/ecdh $(addprefix crypto/internal/fips140/,edwards25519/field mlkem sha3 nistec/...) \
+	$(addprefix github.com/go-text/typesetting/,font/... harfbuzz shaping) $(addprefix okienko/,office/forecast office/order sounds) github.com/jfreymuth/pulse
+WITH_RACE := -race $(foreach p,$(UNWATCHED),-gcflags=$(p)=-race=false)
+
+# There are two builds: with the race detector, and that of the release, which the linters share.
+# "make lint" has vetted everything; go test would do it again.
+TEST      := $(GO) test -vet=off -tags $(FINAL)
+TEST_RACE := $(GO) test -vet=off -tags $(TAGS) $(WITH_RACE)
 
 group = $$(TAGS=$(TAGS) .ci/groups $(1))
 
@@ -17,10 +37,21 @@ SEQUENTIAL := TestDamagedFiles
 # These tests of test/faults/sim only compute, in virtual time. TestSimulation runs the same code with the race detector.
 VIRTUAL := TestNothingThatPeopleDoStopsTheOffice|TestAPowerCutClosesNoDay
 
-.PHONY: tally test-groups test-realtime test-background check-steps formatted
+.PHONY: tally programs-to-test test-groups test-realtime test-background check-steps lint-steps formatted
+
+# Only the two halves of the suite run side by side.
+ifeq ($(filter test-realtime,$(MAKECMDGOALS)),)
+.NOTPARALLEL:
+endif
 
 tally:
 	@CGO_ENABLED=0 $(GO) build -o $(TALLY) ./test/kit/tally
+
+programs-to-test:
+	@echo "Building the programs with the race detector. The first time takes minutes."
+	@mkdir -p $(RACE)
+	@$(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS),shiftedclock -o $(RACE)/okienko-member ./apps/member
+	@for a in $(APPS); do $(LESS_GC) $(GO) build $(WITH_RACE) -ldflags=-w -tags $(TAGS) -o $(RACE)/okienko-$$a ./apps/$$a || exit 1; done
 
 test-groups:
 	@$(TALLY) 'building the programs' $(MAKE) programs-to-test
@@ -49,6 +80,14 @@ check-steps:
 	@$(TALLY) gofmt $(MAKE) formatted
 	@$(LESS_GC) $(TALLY) 'quick tests' $(TEST) -json $(call group,quick)
 	@$(LESS_GC) $(TALLY) 'go vet' $(GO) vet -tags $(FINAL) $(call group,without-cgo)
+
+lint-steps:
+	@mkdir -p build
+	cd .ci/lint && $(LESS_GC) $(GO) build -o ../../build/staticcheck honnef.co/go/tools/cmd/staticcheck
+	$(LESS_GC) $(GO) vet -tags $(FINAL) ./...
+	$(LESS_GC) build/staticcheck -tags $(FINAL) ./...
+	cd examples/client && $(GO) vet -tags $(FINAL) . && ../../build/staticcheck -tags $(FINAL) .
+	CGO_ENABLED=0 GOOS=windows $(LESS_GC) $(GO) vet -tags hashicorpmetrics ./apps/member ./apps/web/... ./cluster/... ./office/... ./internal/... ./test/...
 
 formatted:
 	@files=$$(gofmt -l .) && test -z "$$files" || { echo "Run gofmt -w" $$files; exit 1; }

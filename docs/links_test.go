@@ -64,6 +64,7 @@ func hasAnchor(page, anchor string) bool {
 
 func TestNamedMakeTargetsExist(t *testing.T) {
 	makefile := text(t, "../Makefile")
+	eachFile(t, ".mk", func(path string) { makefile += text(t, path) })
 	eachFile(t, ".md", func(page string) {
 		for _, found := range makeCommand.FindAllStringSubmatch(text(t, page), -1) {
 			if !strings.Contains(makefile, "\n"+found[1]+":") {

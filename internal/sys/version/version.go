@@ -13,7 +13,7 @@ import (
 // manager knows which of two builds is newer.
 const Series = "0.3"
 
-// Set by the linker from git; see STAMP in the Makefile. They are empty in builds without git.
+// Set by the linker from git; see STAMP in .ci/go.mk. They are empty in builds without git.
 var (
 	count   string
 	commit  string

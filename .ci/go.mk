@@ -1,0 +1,46 @@
+# How Go is called, by every target.
+
+GO    ?= go
+BIN   := build/bin
+APPS  := kiosk desk hall admin watchdog web
+
+# .ci/setup puts Go into build/go when the system's is too old.
+export PATH := $(CURDIR)/build/go/bin:$(PATH):/usr/local/go/bin
+
+# One set of tags everywhere: any other set recompiles the toolkit, which
+# takes minutes. x11: touch works there and not on Wayland. hashicorpmetrics:
+# raft and its store agree on one metrics module (see go.mod). no_animations: a blinking
+# cursor redraws the whole window twelve times a second. The rest: smaller.
+TAGS  := x11,hashicorpmetrics,no_animations,no_emoji,no_metadata
+# Release builds omit Fyne's checks for calls from the wrong thread.
+FINAL := $(TAGS),migrated_fynedo
+
+# The version that programs report. It comes from the commit alone, so that builds are reproducible.
+stamp  = -X okienko/internal/sys/version.$(1)=$(shell git $(2) 2>/dev/null)
+VERSION := $(call stamp,count,rev-list --count HEAD) $(call stamp,commit,describe --always --dirty --abbrev=7 --exclude '*') $(call stamp,seconds,log -1 --format=%ct)
+STAMP := -ldflags "$(VERSION)"
+
+# Allows building in a checkout owned by another user.
+export GOFLAGS ?= -buildvcs=false
+
+# cgo probes each C name with an undeclared identifier, and gcc looks for a spelling suggestion
+# every time: five minutes for the OpenGL bindings. With a declared one the probes fail just
+# the same, and cgo's output is identical.
+export CGO_CPPFLAGS ?= -D__cgo_undefined__2=__builtin_trap
+
+# For steps that allocate much and keep little: compiling, linting, drawing.
+LESS_GC := GOGC=400 GOMEMLIMIT=2GiB
+
+# Programs whose clock can be set from outside. They are never shipped.
+SHIFTED = $(GO) build -tags $(FINAL),shiftedclock -ldflags "-w $(VERSION)"
+
+.PHONY: setup setup-test setup-bench
+
+setup:
+	@.ci/setup build
+
+setup-test:
+	@.ci/setup test
+
+setup-bench:
+	@.ci/setup bench

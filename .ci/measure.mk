@@ -1,0 +1,43 @@
+# Benchmarks, and the targets that write tables and pictures into docs/.
+
+.PHONY: bench-steps bench-more forecast walkins accessibility walk
+
+# BUSY=1 repeats each measure on a day of 10,000 tickets with 60 windows. The reference needs these too.
+BUSY  ?= $(WRITE)
+BENCH  = OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) test -vet=off -tags $(FINAL) -timeout 0 -run '^$$' -bench
+OFFICE = $(if $(BUSY),.,small)
+
+bench-steps:
+	cd .ci/etcd && CGO_ENABLED=0 $(GO) build -o ../../$(BIN)/etcdload .
+	{ $(GO) run -tags $(FINAL) ./test/bench/etcdbench $(if $(BUSY),-busy); \
+	  $(BENCH) 'KioskScreens/$(OFFICE)' -benchtime 20x ./test/system/e2e; \
+	  $(BENCH) 'KeyToDisplay/$(OFFICE)' -benchtime 15x ./test/system/e2e; \
+	  $(BENCH) 'OneNumber' -benchtime 60x ./test/system/e2e; \
+	  $(BENCH) 'WindowStart/$(OFFICE)' -benchtime 3x ./test/system/e2e; \
+	  $(BENCH) 'Idle/$(OFFICE)' -benchtime 1x ./test/system/e2e; \
+	  $(BENCH) 'Letter' -benchtime 32x ./test/system/e2e; } | tee build/bench.txt
+	@$(GO) run -tags $(FINAL) ./test/bench/targets $(if $(BUSY),-busy) $(if $(WRITE),-write) docs/developers/figures.md < build/bench.txt
+
+bench-more: setup-test build ## the other benchmarks: rules, statistics, web pages, alerts, speech, films
+	$(BENCH) . -benchtime 3s -p 1 ./cluster/... ./test/bench/forecastaccuracy ./office/figures
+	$(BENCH) Busy -benchtime 30x ./test/kit/busyday
+	$(BENCH) Pages -benchtime 3s ./test/bench/webload
+	$(BENCH) Phones -benchtime 30x ./test/bench/webload
+	$(BENCH) . -benchtime 30x ./test/bench/alertbench
+	$(BENCH) 'TouchToTicket|KeyToHall' -benchtime 200x ./test/system/e2e
+	$(BENCH) 'KioskSpeech/./_to_' -benchtime 7x ./test/system/e2e
+	$(BENCH) 'KioskSpeech|Viewer' -skip 'KioskSpeech/./_to_' ./test/system/e2e
+
+forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/figures.md)
+
+walkins: setup ## what walk-ins wait with and without appointments, on simulated weeks. WRITE=1 keeps the table
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/reference/appointments.md)
+
+accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/reference/accessibility.md
+	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md
+
+walk: setup-test programs-to-test ## from five empty computers to people served on two days; its screens go into docs/pictures
+	OKIENKO_PROGRAMS=$(CURDIR)/$(RACE) OKIENKO_PICTURES=$(CURDIR)/docs/pictures $(GO) test -tags $(TAGS) -count 1 -timeout 20m -run '^TestTheFirstTwoDays$$' -v ./test/system/e2e
+	@.ci/setup pictures
+	git ls-files --modified --others --exclude-standard 'docs/*.png' | xargs -r optipng -quiet

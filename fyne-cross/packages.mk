@@ -1,0 +1,43 @@
+# Installing, and trying the packages.
+
+.PHONY: handbook install uninstall test-packages windows test-windows
+
+handbook: setup ## the handbook as static pages, into build/handbook
+	@CGO_ENABLED=0 $(GO) run $(STAMP) ./fyne-cross/handbook/write
+
+PACK = CGO_ENABLED=0 $(GO) run -trimpath $(STAMP) ./fyne-cross/pack -stamp "$(VERSION)" -tags $(FINAL)
+
+PREFIX ?= /usr/local
+
+install: setup ## programs, handbook and menu entries, with no services: PREFIX=/usr/local, DESTDIR=
+	@$(PACK) -install "$(PREFIX)" -destdir "$(DESTDIR)"
+
+uninstall: ## remove them again; the office's data stay
+	cd "$(DESTDIR)$(PREFIX)" && rm -rf lib/okienko/handbook && \
+		rm -f $(foreach a,$(APPS) member,bin/okienko-$(a) lib/okienko/okienko-$(a)) lib/okienko/LICENSE lib/okienko/NOTICES.txt \
+			share/applications/pl.okienko.*.desktop share/icons/hicolor/*/apps/pl.okienko.* && \
+		{ [ ! -d lib/okienko ] || rmdir --ignore-fail-on-non-empty lib/okienko; }
+
+test-packages: setup ## as root: install, run, upgrade and purge the packages in a bare Debian. ONLY=Kiosk
+	@.ci/setup test-packages
+	@$(MAKE) packages FOR=linux-amd64,linux-arm64
+	OKIENKO_PACKAGES=$(CURDIR)/build/packages $(TEST) -count 1 -timeout 0 -v -run '$(ONLY)' ./test/release/packages -args -tags $(FINAL)
+
+windows: setup ## cross-build the programs for Windows, into build/windows, and their installers
+	@.ci/setup packages windows-amd64
+	@$(PACK) -for windows-amd64
+	@mkdir -p build/windows
+	@cp build/pack/windows-amd64/shipped/*.exe build/windows
+
+# The older version is this commit under another number and date.
+OLDER := -X okienko/internal/sys/version.count=1 -X okienko/internal/sys/version.seconds=1700000000
+TRIAL := build/test-windows
+
+test-windows: setup-test ## install, join, serve, upgrade and remove under Wine; needs root
+	@.ci/setup packages windows-amd64
+	@.ci/wine
+	@rm -rf $(TRIAL)
+	@$(subst $(VERSION),$(VERSION) $(OLDER),$(PACK)) -for windows-amd64 -roles kiosk -out $(TRIAL)/older
+	@$(PACK) -for windows-amd64 -out $(TRIAL)/newer
+	@$(GO) build -tags $(FINAL) $(STAMP) -o $(TRIAL)/okienko-member ./apps/member
+	OKIENKO_WINDOWS=$(CURDIR)/$(TRIAL) WINEPREFIX=$(CURDIR)/build/wine/prefix $(TEST) -count 1 -timeout 30m -v ./test/release/windows
