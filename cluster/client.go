@@ -13,6 +13,7 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -147,7 +148,7 @@ func (c *Client) follow(ctx context.Context) {
 			return
 		}
 		if time.Since(began) < aloneFor && !errors.Is(err, errUnserved) {
-			pause(ctx, restFor)
+			sleep.For(ctx, restFor)
 		}
 	}
 }
@@ -167,7 +168,7 @@ func (c *Client) turnedAway(ctx context.Context, err error) bool {
 	}
 	c.cfg.Log.Warn("the office does not speak with this machine any more", "error", said)
 	c.contact.trouble(said.Trouble)
-	pause(ctx, calmFor)
+	sleep.For(ctx, calmFor)
 	return said.Trouble == feed.Removed
 }
 
@@ -279,14 +280,5 @@ func (c *Client) meet(b Beat) {
 	if !c.met {
 		c.met = true
 		c.cfg.Log.Info("in contact", "member", b.Member)
-	}
-}
-
-func pause(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
 	}
 }

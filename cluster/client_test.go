@@ -335,7 +335,7 @@ func TestARestartedWindowResendsACommand(t *testing.T) {
 	next := o.Window()
 	for range 70 { // more than may be in flight
 		next.Must(queue.PassTime{})
-		again, err := next.DoAgain(t.Context(), kept)
+		again, err := next.Resend(t.Context(), kept)
 		if err != nil || !reflect.DeepEqual(again, a) {
 			t.Fatalf("again it is %+v, %v, and was %+v", again, err, a)
 		}

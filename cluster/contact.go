@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office/queue"
 )
 
@@ -56,7 +57,7 @@ func (c *contact) watch(ctx context.Context) {
 	for ctx.Err() == nil {
 		left := c.untilStale() // before the report, so that the moment cannot pass between the two
 		c.report()
-		pause(ctx, left)
+		sleep.For(ctx, left)
 	}
 }
 

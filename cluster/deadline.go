@@ -22,9 +22,9 @@ func (l *logged) note(s *office.State) {
 	l.last.Store(int64(s.Queue.Now))
 }
 
-// Order is like DoKept, but also makes the context's deadline the command's, after which the
-// office refuses it. While any member runs a release without deadlines, it is the same as DoKept.
-func (c *Client) Order(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
+// DoWithDeadline is like DoKept, but also makes the context's deadline the command's, after which
+// the office refuses it. While any member runs a release without deadlines, it is the same as DoKept.
+func (c *Client) DoWithDeadline(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
 	end := giveUpAt(ctx)
 	deadline, ends := ctx.Deadline()
 	if !ends {
@@ -43,8 +43,8 @@ func (c *Client) Order(ctx context.Context, command office.Command, keep func(en
 // deadlines when it was sent.
 var ErrNoDeadline = errors.New("the command has no deadline")
 
-// Withdraw cancels an unanswered command sent by Order. If the command was applied meanwhile, it
-// returns that answer. Otherwise the command expires, and the office refuses any further copy.
+// Withdraw cancels an unanswered command sent by DoWithDeadline. If the command was applied
+// meanwhile, it returns that answer. Otherwise the command expires, and the office refuses any further copy.
 func (c *Client) Withdraw(ctx context.Context, envelope []byte) (office.Answer, error) {
 	e, err := wire.DecodeEnvelope(envelope)
 	if err != nil {
@@ -57,5 +57,5 @@ func (c *Client) Withdraw(ctx context.Context, envelope []byte) (office.Answer, 
 	if envelope, err = wire.EncodeEnvelope(e); err != nil {
 		return office.Answer{}, err
 	}
-	return c.DoAgain(ctx, envelope)
+	return c.Resend(ctx, envelope)
 }

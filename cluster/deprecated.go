@@ -5,6 +5,7 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
+	"okienko/office"
 	"okienko/office/machines"
 )
 
@@ -37,3 +38,13 @@ func (i *Identity) LiveOn(in joining.Incarnation) { i.AdvanceIncarnation(in) }
 
 // Deprecated: use [Client.Refresh].
 func (c *Client) Retell() { c.Refresh() }
+
+// Deprecated: use [Client.DoWithDeadline].
+func (c *Client) Order(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
+	return c.DoWithDeadline(ctx, command, keep)
+}
+
+// Deprecated: use [Client.Resend].
+func (c *Client) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
+	return c.Resend(ctx, envelope)
+}

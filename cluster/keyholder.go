@@ -3,6 +3,8 @@ package cluster
 import (
 	"context"
 	"errors"
+
+	"okienko/internal/sys/sleep"
 )
 
 // AboutKeyHolders asks a member for the members that hold the keys of contact data.
@@ -24,7 +26,7 @@ func (c *Client) askHolder(ctx context.Context, about string, asked, told any) e
 		if !errors.Is(err, errNoHolder) {
 			return err
 		}
-		pause(ctx, askAgain)
+		sleep.For(ctx, askAgain)
 	}
 }
 

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"sync"
 	"time"
+
+	"okienko/internal/sys/sleep"
 )
 
 // Question is a window's request to its member for something that is not in the log, such as the
@@ -72,7 +74,7 @@ func (c *Client) ask(ctx context.Context, about string, asked, told any, private
 		case err != nil:
 			return err
 		case r.Retry:
-			pause(ctx, askAgain)
+			sleep.For(ctx, askAgain)
 		case r.Refused != "":
 			return &RefusedError{r.Refused}
 		case told == nil:

@@ -14,6 +14,7 @@ import (
 
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 )
 
@@ -86,7 +87,7 @@ func (r *Renewal) Run(ctx context.Context) {
 			told = now
 			r.Tell(now)
 		}
-		pause(ctx, papersEvery)
+		sleep.For(ctx, papersEvery)
 		if ctx.Err() != nil {
 			return
 		}

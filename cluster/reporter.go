@@ -8,6 +8,7 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/disk"
 	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/version"
 )
 
@@ -33,7 +34,7 @@ func (r *Reporter) Run(ctx context.Context) {
 		var order *remote.Order
 		switch err := r.Ask(ctx, AboutStatus, s, &order); {
 		case err != nil: // no contact, or a member of an older version
-			pause(ctx, ReportEvery/2)
+			sleep.For(ctx, ReportEvery/2)
 		case order != nil:
 			_ = r.Ask(ctx, AboutResult, r.carryOut(ctx, *order), nil) // the manager sees if it is lost
 			if order.Action == remote.Restart {

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/wire"
 )
@@ -43,12 +44,12 @@ type requests struct {
 	seq     uint64
 	conn    *Connection // nil while there is none
 	waiting map[uint64]*request
-	earlier uint64        // counts requests made by DoAgain
+	earlier uint64        // counts requests made by Resend
 	ended   chan struct{} // closed when a waiting request finishes; nil while nobody waits for that
 }
 
 type request struct {
-	seq      uint64 // the command's; above resendBase for DoAgain
+	seq      uint64 // the command's; above resendBase for Resend
 	envelope []byte
 	answer   chan Frame // one answer; further ones are dropped
 	settled  bool       // the office has answered, though the caller may not have read it; guarded by requests.mu
@@ -63,7 +64,7 @@ func (c *Client) Do(ctx context.Context, command office.Command) (office.Answer,
 }
 
 // DoKept is like Do but first passes the encoded envelope to keep, so that it can be stored and
-// resent with DoAgain after a crash. If keep fails, nothing is sent.
+// resent with Resend after a crash. If keep fails, nothing is sent.
 func (c *Client) DoKept(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
 	command, err := c.routes.sealLink(command)
 	if err != nil {
@@ -84,9 +85,9 @@ func (c *Client) do(ctx context.Context, end time.Time, e office.Envelope, keep 
 	return c.sendUntilAnswered(ctx, end, r)
 }
 
-// DoAgain resends an envelope stored by an earlier run of the program. If the command has already
+// Resend resends an envelope stored by an earlier run of the program. If the command has already
 // taken effect, it returns the original answer.
-func (c *Client) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
+func (c *Client) Resend(ctx context.Context, envelope []byte) (office.Answer, error) {
 	r := c.requests.again(envelope)
 	defer c.requests.end(r)
 	return c.sendUntilAnswered(ctx, giveUpAt(ctx), r)
@@ -117,7 +118,7 @@ func (c *Client) sendUntilAnswered(ctx context.Context, end time.Time, r *reques
 		case f.Kind == FrameRejected:
 			return office.Answer{}, errors.New(string(f.Body))
 		case f.Kind == FrameRetry:
-			pause(ctx, soon)
+			sleep.For(ctx, soon)
 			soon = min(2*soon, retryLast)
 		default:
 			// No answer on a live connection: back off, so as not to add load to a busy office.
@@ -187,7 +188,7 @@ func (q *requests) begin(e office.Envelope) (r *request, full <-chan struct{}, e
 	return r, nil, nil
 }
 
-// resendBase is the base of DoAgain's request numbers, above any sequence number.
+// resendBase is the base of Resend's request numbers, above any sequence number.
 const resendBase = 1 << 63
 
 // again returns a request for an envelope that has its number already.

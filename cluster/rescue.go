@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
@@ -57,7 +58,7 @@ func Rescue(ctx context.Context, id *Identity, s *machines.State, members []Memb
 				return ErrOfficeLives
 			}
 		}
-		pause(ctx, rescueAgain)
+		sleep.For(ctx, rescueAgain)
 	}
 	return fmt.Errorf("%s has not begun incarnation %d: %w", on, life.Number, context.Cause(ctx))
 }

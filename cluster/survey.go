@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 	"okienko/office/queue"
 )
@@ -108,7 +109,7 @@ const electFor = 8 * time.Second
 // AwaitLeader is like Survey, and reports whether the office works. If a majority answers without a
 // leader, it gives them time to elect one.
 func AwaitLeader(ctx context.Context, id *Identity, members []Member) (found map[machines.ID]Stored, works bool) {
-	for until := time.Now().Add(electFor); ; pause(ctx, rescueAgain) {
+	for until := time.Now().Add(electFor); ; sleep.For(ctx, rescueAgain) {
 		next := Survey(ctx, id, members)
 		if ctx.Err() != nil && found != nil {
 			return found, false

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster/joining"
+	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/statefile"
 )
 
@@ -77,7 +78,7 @@ func (i *Identity) RecordWork(ctx context.Context, works func() bool, log *slog.
 		log.Warn("a restored office counts here as a copy that stands apart; rescue it if it is the one to keep", "error", err)
 	}
 	var saved time.Time
-	for ended := false; !ended; pause(ctx, noteEvery) {
+	for ended := false; !ended; sleep.For(ctx, noteEvery) {
 		ended = ctx.Err() != nil
 		s := w.note(works(), i.Incarnation().Machine, i.now().Round(0))
 		due := ended || !s.Open || s.Until.Sub(saved).Abs() >= saveEvery

@@ -90,7 +90,7 @@ new members, perhaps with no error. A level keeps them out of the log until ever
 
 A window should offer the feature only if the office's level is at least office.Needs(command).
 If a value above can never be in the log, list it in notEnumerated in office/schema_test.go instead.
-More: docs/it/upgrade.md, "Adding to the log".`
+More: docs/developers/levels.md, "Adding to the log".`
 
 func TestEveryPartOfTheLogHasALevel(t *testing.T) {
 	if readLevel(t, office.Level+1) != "" {

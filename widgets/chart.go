@@ -5,6 +5,8 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/ui/plot"
 )
 
 // ChartView is the data of a chart, with one or two series. The first is drawn solid and the
@@ -115,11 +117,11 @@ func (c *Chart) arrange(size fyne.Size) {
 		y = c.legend(chartPad, y, width) + 8
 	}
 	whole := area{chartPad, y, width, size.Height - chartPad - y}
-	plot := c.footnote(c.view.Note, whole)
-	if c.view.Cut != "" && c.view.Form == Lying && c.rowsIn(plot) < len(c.view.Labels) {
-		plot = c.footnote(c.view.Cut, whole)
+	rest := c.footnote(c.view.Note, whole)
+	if c.view.Cut != "" && c.view.Form == Lying && c.rowsIn(rest) < len(c.view.Labels) {
+		rest = c.footnote(c.view.Cut, whole)
 	}
-	c.plot(plot)
+	c.plot(rest)
 }
 
 // footnote puts a note at the bottom of an area, and returns what is left above it.
@@ -159,7 +161,7 @@ func (c *Chart) legend(x, y, width float32) float32 {
 		if i > 0 && left+wide > x+width {
 			left, y = x, y+line+2
 		}
-		c.bar(i, area{left, y + (line-high)/2, sample, high})
+		c.bar(i, left, y+(line-high)/2, sample, high)
 		c.pen.text(s.Name, TextStyle{Size: chartText, Colour: Ink}, c.palette, area{left + sample + 8, y, wide - sample, line})
 		left += wide + 22
 	}
@@ -167,33 +169,24 @@ func (c *Chart) legend(x, y, width float32) float32 {
 }
 
 // bar draws one bar in the style of a series.
-func (c *Chart) bar(series int, a area) {
+func (c *Chart) bar(series int, x, y, w, h float32) {
 	r := c.pen.box()
-	r.CornerRadius = min(3, a.w/2, a.h/2)
+	r.CornerRadius = min(3, w/2, h/2)
 	if series == 0 {
 		r.FillColor, r.StrokeWidth = c.palette[Action], 0
 	} else {
 		r.FillColor, r.StrokeColor, r.StrokeWidth = c.palette[Surface], c.palette[Ink], 2
 	}
-	place(r, a.x, a.y, a.w, a.h)
+	place(r, x, y, w, h)
 }
 
-// most returns the greatest value.
-func (c *Chart) most() int {
-	most := 0
+// data returns the values, for their geometry.
+func (c *Chart) data() plot.Data {
+	d := plot.Data{Places: len(c.view.Labels), Digits: c.view.Digits}
 	for _, s := range c.view.Series {
-		for _, v := range s.Values {
-			most = max(most, v)
-		}
+		d.Series = append(d.Series, s.Values)
 	}
-	return most
-}
-
-func (c *Chart) value(series, at int) int {
-	if s := c.view.Series[series]; at < len(s.Values) {
-		return s.Values[at]
-	}
-	return NoValue
+	return d
 }
 
 func (c *Chart) said(v int) string {

@@ -1,6 +1,10 @@
 package widgets
 
-import "fyne.io/fyne/v2"
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/plot"
+)
 
 // The dimensions of horizontal bar charts.
 const (
@@ -23,59 +27,20 @@ func (c *Chart) drawHorizontal(a area) {
 	pitch := min(rowMost, a.h/float32(rows))
 	size := max(chartLeast, min(chartText, pitch*0.42))
 	label := a.w * labelShare
-	values := c.widest(rows, size)
-	scale := (a.w - label - values - 18) / float32(max(1, c.most()))
+	r := plot.Rows[float32]{Data: c.data(), X: a.x + label, Y: a.y, Pitch: pitch, Shortest: 2, Inner: 0.34}
+	numbers := float32(0)
 	for i := range rows {
-		y := a.y + float32(i)*pitch
+		numbers = max(numbers, measure(r.Numbers(i, c.said), size, true))
+	}
+	r.Scale = (a.w - label - numbers - 18) / float32(max(1, r.Most()))
+	for i := range rows {
+		y := r.Top(i)
 		set := TextStyle{Size: size, Colour: Ink, Lines: max(1, int(pitch/(size*lineSpacing))), Middle: true, Ellipsis: true}
 		c.pen.wrapped(c.view.Labels[i], set, c.palette, area{a.x, y, label - 10, pitch})
-		c.lieRow(i, area{a.x + label, y, a.w - label, pitch}, scale, size)
+		end := r.Bars(i, c.bar) + 8
+		c.pen.text(r.Numbers(i, c.said), TextStyle{Size: size, Bold: true, Colour: Ink, Middle: true}, c.palette, area{end, y, a.x + a.w - end, pitch})
 	}
-	axis := c.pen.box()
-	axis.FillColor, axis.StrokeWidth, axis.CornerRadius = c.palette[Line], 0, 0
-	place(axis, a.x+label-2, a.y, 2, float32(rows)*pitch)
-}
-
-// lieRow draws the second series first, and the first one inside it.
-func (c *Chart) lieRow(at int, a area, scale, size float32) {
-	end := a.x
-	for series := len(c.view.Series) - 1; series >= 0; series-- {
-		v := c.value(series, at)
-		if v <= 0 {
-			continue
-		}
-		share := float32(0.66)
-		if series == 0 && len(c.view.Series) > 1 {
-			share = 0.34
-		}
-		high := a.h * share
-		wide := max(2, float32(v)*scale)
-		c.bar(series, area{a.x, a.y + (a.h-high)/2, wide, high})
-		end = max(end, a.x+wide)
-	}
-	c.pen.text(c.values(at), TextStyle{Size: size, Bold: true, Colour: Ink, Middle: true}, c.palette, area{end + 8, a.y, a.x + a.w - end - 8, a.h})
-}
-
-// values returns the numbers shown at the end of a bar.
-func (c *Chart) values(at int) string {
-	said := ""
-	for series := range c.view.Series {
-		if v := c.value(series, at); v != NoValue {
-			if said != "" {
-				said += " · "
-			}
-			said += c.said(v)
-		}
-	}
-	return said
-}
-
-func (c *Chart) widest(rows int, size float32) float32 {
-	wide := float32(0)
-	for i := range rows {
-		wide = max(wide, measure(c.values(i), size, true))
-	}
-	return wide
+	c.rule(area{r.X - 2, a.y, 2, float32(rows) * pitch})
 }
 
 // trailing returns a right-aligned text style.

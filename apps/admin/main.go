@@ -8,7 +8,6 @@ import (
 	"cmp"
 	"context"
 	_ "embed"
-	"flag"
 	"log/slog"
 	"os"
 	"time"
@@ -29,14 +28,10 @@ import (
 	"okienko/internal/machine/supervisor"
 	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/cmdline"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
-	"okienko/internal/toolkit/idle"
-	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
-	"okienko/internal/toolkit/systemscale"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/signin"
@@ -45,6 +40,7 @@ import (
 	"okienko/internal/window/bell"
 	"okienko/internal/window/firststart"
 	"okienko/internal/window/keysheet"
+	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/widgets"
 )
@@ -53,23 +49,10 @@ import (
 var icon []byte
 
 func main() {
-	cmdline.Parse("okienko-admin", "[MACHINE-FILE]", "The manager's window: set-up, computers, live queues and figures.")
-	systemscale.Follow()
-	appshell.Prepare()
-	opengl.Require()
-	a := app.NewWithID("pl.okienko.admin")
-	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Start(a)
-	if firststart.Begin(a, flag.Args(), machines.Admin) {
-		return
-	}
-	s, err := appshell.Open(flag.Args())
-	if err != nil {
-		firststart.Explain(a, flag.Args(), machines.Admin, err)
-	}
-	s.KeepLog("admin")
-	run(a, s)
-	firststart.RestartIfDue(s)
+	launch.Program{
+		Role: machines.Admin, Icon: icon, NewApp: app.NewWithID,
+		About: "The manager's window: set-up, computers, live queues and figures.",
+	}.Window(run)
 }
 
 // manager holds the components that perform the window's side effects.
@@ -273,6 +256,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		m.close()
 	case flow.Copy:
 		fyne.Do(func() { m.app.Clipboard().SetContent(i.Text) })
+	default:
+		apploop.LogUnknown(m.log, i)
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"context"
 	"crypto/rand"
 	_ "embed"
-	"flag"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
@@ -17,20 +16,17 @@ import (
 	"okienko/apps/desk/view"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/cmdline"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
-	"okienko/internal/toolkit/idle"
-	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
-	"okienko/internal/toolkit/systemscale"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/signin"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/bell"
 	"okienko/internal/window/firststart"
+	"okienko/internal/window/launch"
 	"okienko/office/booking"
 	"okienko/office/machines"
 	"okienko/widgets"
@@ -40,29 +36,10 @@ import (
 var icon []byte
 
 func main() {
-	cmdline.Parse("okienko-desk", "[MACHINE-FILE]", "The clerk's window for calling and serving tickets.")
-	systemscale.Follow()
-	appshell.Prepare()
-	opengl.Require()
-	a := app.NewWithID("pl.okienko.desk")
-	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Start(a)
-	if firststart.Begin(a, flag.Args(), machines.Desk) {
-		return
-	}
-	s, err := appshell.Open(flag.Args())
-	if err != nil {
-		firststart.Explain(a, flag.Args(), machines.Desk, err)
-	}
-	instance, raised := s.Claim("desk")
-	if raised {
-		s.Log.Info("the desk is open already, and has come forward")
-		return
-	}
-	s.KeepLog("desk")
-	run(a, s, instance)
-	instance.Release()
-	firststart.RestartIfDue(s)
+	launch.Program{
+		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID,
+		About: "The clerk's window for calling and serving tickets.",
+	}.SingleWindow(run)
 }
 
 // desk is everything that runs behind the window.
@@ -222,6 +199,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		d.remember(s, func(r *remembered) { r.Keepers = i.Names })
 	case flow.RememberLook:
 		d.remember(s, func(r *remembered) { r.RememberLook = i })
+	default:
+		apploop.LogUnknown(s.Log, i)
 	}
 }
 

@@ -7,8 +7,7 @@ package main
 import (
 	"context"
 	_ "embed"
-	"flag"
-	"fmt"
+	"log/slog"
 	"runtime/debug"
 	"sync"
 	"sync/atomic"
@@ -24,12 +23,8 @@ import (
 	"okienko/apps/hall/view"
 	"okienko/internal/devices/speech"
 	"okienko/internal/machine/config"
-	"okienko/internal/machine/watchdog"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/cmdline"
-	"okienko/internal/toolkit/idle"
-	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/window/apploop"
@@ -37,7 +32,7 @@ import (
 	"okienko/internal/window/devicesetup"
 	answers "okienko/internal/window/devicesetup/flow"
 	"okienko/internal/window/firststart"
-	"okienko/internal/window/outoforder"
+	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/office/signage"
 )
@@ -46,35 +41,10 @@ import (
 var icon []byte
 
 func main() {
-	screen := wholescreen.New(960, 540)
-	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
-	cmdline.Parse("okienko-hall", "[MACHINE-FILE]", "The hall display, which shows and speaks calls, and shows information.")
-	appshell.Prepare()
-	opengl.Require()
-	a := app.NewWithID("pl.okienko.hall")
-	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Start(a)
-	if *outOfOrder {
-		outoforder.Show(a, machines.Hall, screen.Place)
-		screen.Release()
-		return
-	}
-	if firststart.Begin(a, flag.Args(), machines.Hall) {
-		return
-	}
-	s, err := appshell.Open(flag.Args())
-	if err == nil {
-		s.Machine.AddRole(machines.Hall)
-	}
-	if err == nil && s.Machine.Hall == nil {
-		err = fmt.Errorf("%s: this machine is no display: give it a section \"hall\"", s.File)
-	}
-	if err != nil {
-		firststart.Explain(a, flag.Args(), machines.Hall, err)
-	}
-	s.KeepLog("hall")
-	run(a, s, screen)
-	firststart.RestartIfDue(s)
+	launch.Program{
+		Role: machines.Hall, Icon: icon, NewApp: app.NewWithID,
+		About: "The hall display, which shows and speaks calls, and shows information.",
+	}.WholeScreen(960, 540, run)
 }
 
 // hall is everything that runs behind the window.
@@ -86,6 +56,7 @@ type hall struct {
 	playout *playout.Playout
 	files   *files
 	disk    *disk
+	log     *slog.Logger
 	power   chan bool
 	sooner  chan struct{} // the next tick may be due earlier
 	memory  int64         // the collector's limit without content
@@ -94,7 +65,7 @@ type hall struct {
 }
 
 func newHall(s *appshell.Shell, board *view.View) *hall {
-	h := &hall{disk: openDisk(s.Machine.Data, s.Log), power: make(chan bool, 1), sooner: make(chan struct{}, 1), memory: debug.SetMemoryLimit(-1)}
+	h := &hall{log: s.Log, disk: openDisk(s.Machine.Data, s.Log), power: make(chan bool, 1), sooner: make(chan struct{}, 1), memory: debug.SetMemoryLimit(-1)}
 	h.sound = &loudspeaker{
 		calls: make(chan flow.PlayChime, waitingCalls), alarms: make(chan alarm, 1), placed: make(chan bool, 1),
 		voices: speech.Installed(s.Machine.Voice), log: s.Log,
@@ -224,6 +195,8 @@ func (h *hall) execute(ctx context.Context, i flow.Intent) {
 		h.link.Report(func(s *remote.Status) {
 			s.Showing, s.Reason, s.FilesMissing, s.Broken = i.Showing, i.Reason, i.FilesMissing, i.Broken
 		})
+	default:
+		apploop.LogUnknown(h.log, i)
 	}
 }
 

@@ -7,8 +7,6 @@ import (
 	"context"
 	"crypto/rand"
 	_ "embed"
-	"flag"
-	"fmt"
 	"log/slog"
 	"maps"
 	"slices"
@@ -22,15 +20,11 @@ import (
 	"okienko/apps/kiosk/view"
 	"okienko/internal/devices/printer"
 	"okienko/internal/machine/offline"
-	"okienko/internal/machine/watchdog"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
-	"okienko/internal/sys/cmdline"
 	"okienko/internal/sys/statefile"
 	"okienko/internal/sys/version"
 	"okienko/internal/text/i18n"
-	"okienko/internal/toolkit/idle"
-	"okienko/internal/toolkit/opengl"
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/toolkit/wholescreen"
 	"okienko/internal/window/apploop"
@@ -38,7 +32,7 @@ import (
 	"okienko/internal/window/devicesetup"
 	answers "okienko/internal/window/devicesetup/flow"
 	"okienko/internal/window/firststart"
-	"okienko/internal/window/outoforder"
+	"okienko/internal/window/launch"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/widgets"
@@ -48,35 +42,10 @@ import (
 var icon []byte
 
 func main() {
-	screen := wholescreen.New(540, 960)
-	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
-	cmdline.Parse("okienko-kiosk", "[MACHINE-FILE]", "The ticket kiosk, where residents choose a service and get a ticket.")
-	appshell.Prepare()
-	opengl.Require()
-	a := app.NewWithID("pl.okienko.kiosk")
-	a.SetIcon(fyne.NewStaticResource("Icon.png", icon))
-	idle.Start(a)
-	if *outOfOrder {
-		outoforder.Show(a, machines.Kiosk, screen.Place)
-		screen.Release()
-		return
-	}
-	if firststart.Begin(a, flag.Args(), machines.Kiosk) {
-		return
-	}
-	s, err := appshell.Open(flag.Args())
-	if err == nil {
-		s.Machine.AddRole(machines.Kiosk)
-	}
-	if err == nil && s.Machine.Kiosk == nil {
-		err = fmt.Errorf("%s: this machine is no kiosk: give it a section \"kiosk\"", s.File)
-	}
-	if err != nil {
-		firststart.Explain(a, flag.Args(), machines.Kiosk, err)
-	}
-	s.KeepLog("kiosk")
-	run(a, s, screen)
-	firststart.RestartIfDue(s)
+	launch.Program{
+		Role: machines.Kiosk, Icon: icon, NewApp: app.NewWithID,
+		About: "The ticket kiosk, where residents choose a service and get a ticket.",
+	}.WholeScreen(540, 960, run)
 }
 
 // kiosk is everything that runs behind the window.
@@ -222,6 +191,8 @@ func (k *kiosk) execute(ctx context.Context, i flow.Intent) {
 		} else {
 			k.link.End()
 		}
+	default:
+		apploop.LogUnknown(k.log, i)
 	}
 }
 

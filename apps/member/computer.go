@@ -16,12 +16,12 @@ import (
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/machinefile"
 	"okienko/internal/machine/rejoin"
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/durable"
 	"okienko/internal/sys/lock"
 	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/sleep"
 )
 
 // What the service's folder holds besides the machine file and the data.
@@ -49,7 +49,7 @@ func (c *installedComputer) file() string { return machinefile.In(c.home) }
 // run serves the computer until ctx is done, whenever no other product's service does.
 func (c *installedComputer) run(ctx context.Context) {
 	c.log = logfile.New(machinefile.DataBeside(c.file()), remote.Service)
-	for said := ""; ctx.Err() == nil; supervisor.Sleep(ctx, serviceLookEvery) {
+	for said := ""; ctx.Err() == nil; sleep.For(ctx, serviceLookEvery) {
 		if err := c.serve(ctx); err != nil && !errors.Is(err, lock.ErrTaken) && err.Error() != said {
 			said = err.Error()
 			c.log.Error("the service cannot serve this computer's accounts, and tries again", "error", err)
@@ -97,7 +97,7 @@ func (c *installedComputer) resume() error {
 }
 
 func (c *installedComputer) keepOffering(ctx context.Context) {
-	for said := ""; ctx.Err() == nil; supervisor.Sleep(ctx, serviceLookEvery) {
+	for said := ""; ctx.Err() == nil; sleep.For(ctx, serviceLookEvery) {
 		if err := c.offer(); err != nil && err.Error() != said {
 			said = err.Error()
 			c.log.Warn("the windows keep what they were last told", "error", err)

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"okienko/cluster/member"
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 )
 
 // againAfter is how long a member without a supervisor waits before it tries again.
@@ -32,6 +32,6 @@ func retryTransient(ctx context.Context, log *slog.Logger, run func() error) err
 			said = err.Error()
 			log.Warn("the member cannot run now, and tries again until it can", "error", err)
 		}
-		supervisor.Sleep(ctx, againAfter)
+		sleep.For(ctx, againAfter)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/logfile"
 	"okienko/internal/sys/replaced"
+	"okienko/internal/sys/sleep"
 )
 
 // How often the service looks whether the machine has joined, and how long it rests after a failure
@@ -91,7 +92,7 @@ func (s *installedService) run(ctx context.Context) {
 				s.log.Warn("the service waits, and tries again", "error", err)
 			}
 		}
-		supervisor.Sleep(ctx, pause)
+		sleep.For(ctx, pause)
 	}
 }
 

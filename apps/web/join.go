@@ -15,7 +15,7 @@ import (
 	"okienko/internal/machine/enrol"
 	"okienko/internal/machine/identity"
 	"okienko/internal/machine/machinefile"
-	"okienko/internal/machine/supervisor"
+	"okienko/internal/sys/sleep"
 )
 
 // How often a waiting program looks whether its machine has joined, and tries the answer file.
@@ -57,7 +57,7 @@ func awaitJoining(ctx context.Context, m config.Machine, answers string, log *sl
 				log.Warn("this machine belongs to no office, and waits", "error", err)
 			}
 		}
-		supervisor.Sleep(ctx, lookEvery)
+		sleep.For(ctx, lookEvery)
 	}
 	return context.Cause(ctx)
 }

@@ -15,11 +15,11 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/identity"
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/clock"
 	"okienko/internal/sys/logfile"
+	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/version"
 	"okienko/office/machines"
 )
@@ -102,7 +102,7 @@ func (l *link) reportVersion(ctx context.Context) {
 		if report := l.due.Load(); report != nil {
 			_, _ = l.client.Do(ctx, *report) // it stays due until the register has it
 		}
-		supervisor.Sleep(ctx, time.Second)
+		sleep.For(ctx, time.Second)
 	}
 }
 

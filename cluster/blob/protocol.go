@@ -10,6 +10,7 @@ import (
 	"os"
 	"time"
 
+	"okienko/internal/sys/sleep"
 	"okienko/office/manifest"
 )
 
@@ -59,17 +60,10 @@ func serve(ctx context.Context, conn net.Conn, pace int, answer func(address man
 
 // rest sleeps for the time that bytes take at the given pace.
 func rest(ctx context.Context, bytes, pace int) error {
-	if pace <= 0 {
-		return nil
-	}
-	timer := time.NewTimer(time.Duration(bytes) * time.Second / time.Duration(pace))
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
+	if pace > 0 && !sleep.For(ctx, time.Duration(bytes)*time.Second/time.Duration(pace)) {
 		return ctx.Err()
 	}
+	return nil
 }
 
 // opened caches the last requested file, since chunks are requested in sequence.

@@ -11,6 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/internal/sys/disk"
+	"okienko/internal/sys/sleep"
 	"okienko/office/manifest"
 	"okienko/office/signage"
 )
@@ -112,7 +113,7 @@ func (c *Cache) Fetch(ctx context.Context, f signage.File) ([]byte, error) {
 	}
 	defer c.borrow(f, a)()
 	for err = c.fromOffice(ctx, a); errors.Is(err, blob.ErrBusy) && ctx.Err() == nil; err = c.fromOffice(ctx, a) {
-		sleep(ctx, firstPause, nil)
+		sleep.For(ctx, firstPause)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("fetch a file from the office: %w", err)
@@ -165,8 +166,8 @@ func (c *Cache) Run(ctx context.Context, changed func()) {
 		tell()
 		if c.fetchMissing(ctx, tell) {
 			pause = firstPause
-			sleep(ctx, recheckEvery, c.wake)
-		} else if sleep(ctx, pause, c.wake) {
+			sleep.UnlessWoken(ctx, recheckEvery, c.wake)
+		} else if sleep.UnlessWoken(ctx, pause, c.wake) {
 			pause = min(2*pause, longestPause)
 		} else {
 			pause = firstPause
@@ -180,7 +181,7 @@ func (c *Cache) keepSwept(ctx context.Context) {
 		if err := c.dropUnwanted(); err != nil {
 			c.client.Log().Warn("pictures and films that are no longer needed stay for now", "error", err)
 		}
-		if !sleep(ctx, recheckEvery, c.sweep) {
+		if !sleep.UnlessWoken(ctx, recheckEvery, c.sweep) {
 			continue
 		}
 		if all := cluster.AddressesOf(c.wants()); len(all) > 0 && errors.Is(c.store.Check(all[next%len(all)]), blob.ErrDamaged) {
@@ -212,17 +213,4 @@ func (c *Cache) needs(a manifest.Sum) bool {
 	defer c.mu.Unlock()
 	sum := a.String()
 	return c.borrowed[a] > 0 || slices.ContainsFunc(c.wanted, func(f signage.File) bool { return f.Sum == sum })
-}
-
-// sleep reports whether the whole time has passed.
-func sleep(ctx context.Context, d time.Duration, bell <-chan struct{}) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-bell:
-	case <-ctx.Done():
-	}
-	return false
 }

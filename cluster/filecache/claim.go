@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/sys/sleep"
 	"okienko/office/manifest"
 )
 
@@ -37,7 +38,7 @@ func (n *neighbourhood) claim(ctx context.Context, a manifest.Sum) (around []rep
 		if slices.ContainsFunc(rivals, func(r report) bool { return r.Claim.Won || r.from.ID < self }) {
 			break
 		}
-		sleep(ctx, claimAgain, nil)
+		sleep.For(ctx, claimAgain)
 	}
 	return around, false
 }

@@ -16,6 +16,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
+	"okienko/internal/sys/sleep"
 )
 
 const (
@@ -84,7 +85,7 @@ var loopback = netip.AddrFrom4([4]byte{127, 0, 0, 1})
 
 // stayListed keeps this screen on the office's list.
 func (n *neighbourhood) stayListed(ctx context.Context) {
-	for ; ctx.Err() == nil; sleep(ctx, listEvery, nil) {
+	for ; ctx.Err() == nil; sleep.For(ctx, listEvery) {
 		n.exchange(ctx)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
@@ -63,7 +64,7 @@ func (n *neighbourhood) serve(ctx context.Context, l net.Listener) {
 			return
 		}
 		if err != nil {
-			sleep(ctx, firstPause, nil) // out of descriptors
+			sleep.For(ctx, firstPause) // out of descriptors
 			continue
 		}
 		slots <- struct{}{}

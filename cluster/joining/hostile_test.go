@@ -189,7 +189,7 @@ func TestANewcomerIsBoundToItsPartOfTheDigits(t *testing.T) {
 	o := newOffice(t)
 	code := o.show(func(Waiting) bool { t.Error("a person was asked"); return true })
 	c := o.call(t)
-	ask := must(newcomer().asking())
+	ask := must(newcomer().newJoinRequest())
 	ask.Slot, ask.Commit = code.Slot(), commitment(newNonce())
 	p := must(newPake(code.secret(), channel(must(binding(c))), ask.Commit))
 	ask.Share = p.Share
@@ -207,7 +207,7 @@ func TestAReplayedRenewalIsRefused(t *testing.T) {
 	o := newOffice(t)
 	n := newcomer()
 	o.usedBy = must(MachineID(&n.Key.PublicKey))
-	ask := must(n.asking())
+	ask := must(n.newJoinRequest())
 	c := o.call(t)
 	for what, bound := range map[string][]byte{"another line": bytes.Repeat([]byte{7}, 32), "this line": must(binding(c))} {
 		ask.Bound = must(possession(n.Key, bound, ask.Request))
@@ -239,7 +239,7 @@ func (o *fakeOffice) call(t *testing.T) *tls.Conn {
 func TestGarbledNewcomersHarmNobody(t *testing.T) {
 	o := newOffice(t)
 	code := o.show(func(Waiting) bool { return true })
-	good := must(newcomer().asking())
+	good := must(newcomer().newJoinRequest())
 	ask := func(change func(*joinRequest)) []byte {
 		bad := good
 		bad.Request = bytes.Clone(good.Request)

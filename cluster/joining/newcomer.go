@@ -41,7 +41,7 @@ func (n Newcomer) ByInvitation(ctx context.Context, i Invitation, others ...stri
 	}
 	trust := func(state tls.ConnectionState) error { return n.pinned(state, i.Authority) }
 	return n.firstOf(ctx, append(append([]string(nil), i.Addresses...), others...), trust, func(c *tls.Conn) (Papers, error) {
-		ask, err := n.asking()
+		ask, err := n.newJoinRequest()
 		if err != nil {
 			return Papers{}, err
 		}
@@ -74,7 +74,7 @@ func (n Newcomer) typed(c *tls.Conn, code ShortCode) (Papers, error) {
 
 // prove runs the newcomer's side of the short-code exchange, with the channel binding bound.
 func (n Newcomer) prove(c net.Conn, bound []byte, code ShortCode) (Papers, error) {
-	ask, err := n.asking()
+	ask, err := n.newJoinRequest()
 	if err != nil {
 		return Papers{}, err
 	}
@@ -130,7 +130,7 @@ func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...
 		if err != nil {
 			return Papers{}, err
 		}
-		ask, err := n.asking()
+		ask, err := n.newJoinRequest()
 		if err != nil {
 			return Papers{}, err
 		}
@@ -144,7 +144,7 @@ func (n Newcomer) Renew(ctx context.Context, authorities [][]byte, addresses ...
 	})
 }
 
-func (n Newcomer) asking() (joinRequest, error) {
+func (n Newcomer) newJoinRequest() (joinRequest, error) {
 	request, err := newRequest(n.Key)
 	return joinRequest{
 		Request: request, Recipient: n.Recipient, Addresses: n.Addresses, Level: n.Level, Version: n.Version, Name: n.Name,

@@ -25,7 +25,7 @@ func clerk(t *testing.T, o *clustertest.Office) *clustertest.Window {
 // call calls the next ticket and expects no answer.
 func call(ctx context.Context, t *testing.T, w *clustertest.Window) (envelope []byte) {
 	t.Helper()
-	_, err := w.Order(ctx, queue.CallNext{Desk: "d1"}, func(e []byte) error { envelope = e; return nil })
+	_, err := w.DoWithDeadline(ctx, queue.CallNext{Desk: "d1"}, func(e []byte) error { envelope = e; return nil })
 	if !errors.Is(err, cluster.ErrNoAnswer) {
 		t.Fatalf("calling comes to %v", err)
 	}
@@ -54,7 +54,7 @@ func TestACallWithoutAnswerStaysUndone(t *testing.T) {
 		t.Errorf("taken back it comes to %+v, %v", a, err)
 	}
 	// A delayed copy arrives, as from a machine that was frozen.
-	if a, err := w.DoAgain(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
+	if a, err := w.Resend(t.Context(), envelope); err != nil || a.Refusal == nil || a.Refusal.Code != office.Expired {
 		t.Errorf("a late copy comes to %+v, %v", a, err)
 	}
 }

@@ -301,6 +301,10 @@ func TestKeysReachTrustedMembersAndNoKiosk(t *testing.T) {
 	b.Start("m2")
 	b.untilKeys(2, "m1", "m2")
 	b.Drop("m1")
+	b.await("m2 has flushed the key whose file it shows", func() bool {
+		shown, _ := atKiosk.OpenContacts(t.Context(), []booking.ID{second})
+		return len(shown) == 1
+	})
 	wantContacts(t, atKiosk, []booking.ID{first, second}, first, second)
 	atKiosk.Until("the view is recorded", viewedBy("window", ""))
 	if keys := b.keyFiles("m3"); len(keys) > 0 {

@@ -10,7 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/wire"
 )
@@ -82,7 +82,7 @@ func (m *Member) submitOrder(ctx context.Context, e office.Envelope) (office.Ans
 		case f.Kind == cluster.FrameRejected:
 			return office.Answer{}, errors.New(string(f.Body))
 		}
-		clock.Sleep(ctx, orderAgain)
+		sleep.For(ctx, orderAgain)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/sources"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/people"
@@ -23,7 +24,7 @@ func (m *Member) secretDuties(s *office.State) []office.Command {
 	if !known || !slices.Contains(to, self.Recipient) {
 		return nil
 	}
-	due := linkDuties(s, m.secretKey())
+	due := sources.LinkDuties(s, m.secretKey())
 	if len(s.Queue.Plan.People) > 0 || s.People.Pepper.Shared() {
 		due = m.share(due, people.ForPINs, s.People.Pepper, "", to, s)
 	}
@@ -85,7 +86,7 @@ func resealed(s people.Secret, key string, to []string) (people.Secret, error) {
 // reshare returns the commands that re-encrypt all secrets of a restored office. It uses the
 // recovery key, since the machines that could decrypt them may all be gone.
 func reshare(s *office.State, recoveryKey string) []office.Command {
-	due := linkDuties(s, recoveryKey)
+	due := sources.LinkDuties(s, recoveryKey)
 	to := people.Entitled(&s.Machines)
 	for _, v := range []struct {
 		use    people.Use

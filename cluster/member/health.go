@@ -94,12 +94,12 @@ func (m *Member) self() cluster.MachineHealth {
 		Level: office.Level, Version: m.cfg.Version, StateSums: m.machine.stateSums(),
 		CertEnds: queue.At(m.cfg.Identity.Proof().Pair.Leaf.NotAfter), Reachable: true,
 	}
-	h.Started, h.BackupDir = queue.At(m.officeTime().Add(-time.Since(m.started))), m.backups.place().Dir
+	h.Started = queue.At(m.officeTime().Add(-time.Since(m.started)))
 	h.Unled, h.Leaving = !m.led(), m.control.going.Load() > 0
 	h.Lacks = !m.current() || m.store.logs.acks.missing() != logEnd{}
 	h.DaysLack, h.FileHeld = int(m.missing.Load()), m.fileHeld()
-	h.BackupAt, h.BackupFails = m.backups.tell()
-	h.BackupLocal, h.Replaced = m.backups.kind.isLocal(h.BackupDir), m.reportReplaced()
+	m.backups.Report(&h)
+	h.Replaced = m.reportReplaced()
 	if m.machine.tooOld() != "" {
 		h.Trouble = feed.UpdateNeeded
 	}

@@ -8,6 +8,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/cluster/blob"
+	"okienko/cluster/summary"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/history"
@@ -28,6 +29,15 @@ const (
 
 func openBlobs(cfg Config) (*blob.Store, error) {
 	s, err := blob.Open(filepath.Join(cfg.Dir, blobFolder), cfg.FreeSpace)
+	if err != nil {
+		return nil, storageFault(cfg.Dir, err)
+	}
+	return s, nil
+}
+
+// openSummaries opens the store of summaries of sealed days.
+func openSummaries(cfg Config) (*summary.Store, error) {
+	s, err := summary.Open(cfg.Dir)
 	if err != nil {
 		return nil, storageFault(cfg.Dir, err)
 	}
@@ -87,7 +97,6 @@ func (m *Member) keepHistory(ctx context.Context) {
 	for {
 		days := m.sealedDays()
 		m.fetchMissing(ctx, days)
-		m.summarize(ctx, days)
 		if len(days) > 0 && time.Since(checked) > recheckEvery {
 			if a := days[next%len(days)]; m.blobs.Has(a) {
 				if err := m.blobs.Check(a); err != nil {

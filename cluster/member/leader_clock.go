@@ -138,3 +138,9 @@ func (m *Member) handOverForClock() {
 		}
 	}
 }
+
+// officeTime returns the office's time as this member knows it.
+func (m *Member) officeTime() time.Time {
+	now, _ := m.clock.time()
+	return now
+}

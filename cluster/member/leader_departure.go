@@ -11,7 +11,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/member/internal/service"
 	"okienko/cluster/member/voters"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 )
 
 // A member that shuts down hands over the lead, then tells the leader and waits: the leader may need it
@@ -57,7 +57,7 @@ func (m *Member) depart() {
 		case time.Since(led) > contactFor:
 			return // no election is about to end
 		}
-		clock.Sleep(ctx, lookEvery)
+		sleep.For(ctx, lookEvery)
 	}
 }
 
@@ -83,7 +83,7 @@ func (m *Member) handOnLead(ctx context.Context) bool {
 // awaitRound requests a control round and waits until one ends. It returns false if ctx ends first.
 func (m *Member) awaitRound(ctx context.Context) bool {
 	if !m.leadsReady() {
-		clock.Sleep(ctx, lookEvery) // its rounds change nothing yet
+		sleep.For(ctx, lookEvery) // its rounds change nothing yet
 	}
 	select {
 	case <-m.control.ring():
@@ -129,7 +129,7 @@ func (m *Member) tellLeaving(ctx context.Context, from service.Asker, asked json
 		case !needed:
 			return struct{}{}, nil
 		case rounds > 2:
-			clock.Sleep(ctx, lookEvery) // a change keeps failing
+			sleep.For(ctx, lookEvery) // a change keeps failing
 		}
 		m.awaitRound(ctx)
 	}

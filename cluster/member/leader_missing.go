@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 )
@@ -22,7 +22,7 @@ const leaderlessFor = 10 * time.Second
 // office would log nothing for hours.
 func (m *Member) sayLeaderless(ctx context.Context) {
 	last, said := time.Now(), false
-	for ; ctx.Err() == nil; clock.Sleep(ctx, time.Second) {
+	for ; ctx.Err() == nil; sleep.For(ctx, time.Second) {
 		switch {
 		case m.led():
 			if said {
@@ -42,13 +42,13 @@ const surveyEvery = 5 * time.Second
 // findAwaited keeps the name of the computer that the office waits for, if it is only one. After a night
 // on one voter the others cannot start without it, and one that went off early does not know which it is.
 func (m *Member) findAwaited(ctx context.Context) {
-	for clock.Sleep(ctx, 2*contactFor); ctx.Err() == nil; {
+	for sleep.For(ctx, 2*contactFor); ctx.Err() == nil; {
 		name, again := "", contactFor
 		if !m.led() && time.Since(m.raft.LastContact()) > 2*contactFor {
 			name, again = m.missingVoter(ctx), surveyEvery
 		}
 		m.control.awaited.Store(&name)
-		clock.Sleep(ctx, again)
+		sleep.For(ctx, again)
 	}
 }
 

@@ -13,8 +13,12 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/blob"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/backups"
+	"okienko/cluster/member/internal/contacts"
+	"okienko/cluster/member/internal/mailer"
+	"okienko/cluster/member/internal/media"
+	"okienko/cluster/member/internal/remotecontrol"
 	"okienko/cluster/summary"
-	"okienko/cluster/vault"
 	"okienko/internal/status/feed"
 	"okienko/office/machines"
 )
@@ -48,17 +52,14 @@ type Member struct {
 	pulse     diskLatency
 	replaced  replacedData
 	blobs     *blob.Store
-	files     *fileStore
+	media     *media.Keeper
 	summaries *summary.Store
-	vault     *vault.Vault
-	contacts  contactUses
-	claims    claims
-	counting  sync.Mutex   // held while computing figures or reading a past day
+	contacts  *contacts.Keeper
+	mailer    *mailer.Mailer
 	missing   atomic.Int64 // sealed days that this member lacks
 	scarce    atomic.Bool  // disk space is low
-	backups   backups
-	programs  programs
-	screens   screenBoard
+	backups   *backups.Maker
+	programs  remotecontrol.Programs
 	started   time.Time
 
 	life   context.Context // for background goroutines and question handlers
@@ -68,7 +69,6 @@ type Member struct {
 	asked  sync.WaitGroup // questions that are being answered
 
 	allowances allowances
-	searching  sync.Mutex // held while free times are looked for
 
 	failing atomic.Bool
 	failed  chan *Fault
@@ -108,11 +108,11 @@ func Open(cfg Config) (*Member, error) {
 		m.store.close()
 		return nil, err
 	}
-	if m.files, err = openFiles(cfg); err != nil {
+	if m.media, err = m.openMedia(); err != nil {
 		m.store.close()
 		return nil, storageFault(cfg.Dir, err)
 	}
-	if m.vault, err = vault.Open(cfg.Dir); err != nil {
+	if m.contacts, err = m.openContacts(); err != nil {
 		m.store.close()
 		return nil, storageFault(cfg.Dir, err)
 	}
@@ -121,7 +121,8 @@ func Open(cfg Config) (*Member, error) {
 		return nil, err
 	}
 	m.machine.blobs = m.blobs
-	m.backups.begin(cfg, m.files.Store)
+	m.backups = m.newBackups()
+	m.mailer = mailer.New(serviceHost{m}, mailer.Config{Keys: m.contacts, Every: cfg.Rehearsal.DutyEvery, Log: cfg.Log})
 	if m.port, err = openPort(cfg); err != nil {
 		m.summaries.Close()
 		m.store.close()
@@ -155,7 +156,7 @@ func (m *Member) startRaft() error {
 		err = m.checkState()
 	}
 	if err == nil {
-		m.backUpOnVersionChange()
+		m.backups.OnVersionChange(m.life)
 		m.raft, err = raft.NewRaft(m.raftConfig(), m.machine, m.store.cached, logs, m.store.snapshots, newTickTransport(m.net, m.cfg.Raft))
 	}
 	if err != nil {
@@ -203,7 +204,7 @@ func (m *Member) bootstrap(logs *guardedStore) error {
 // timeout, and then its vote, if a stand-by can take it.
 func (m *Member) Close() {
 	if !m.failing.Load() {
-		m.claims.close()
+		m.mailer.Finish(flightFor)
 		m.depart()
 	}
 	m.end()
@@ -239,6 +240,7 @@ func (m *Member) end() {
 	m.net.Close()
 	m.port.close()
 	m.asked.Wait() // no new questions can arrive
+	m.contacts.Close()
 	m.summaries.Close()
 	m.store.close()
 }

@@ -13,7 +13,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -209,7 +209,7 @@ func (a *keyAdmission) silent(register *machines.State, voters []machines.ID) (n
 func (a *keyAdmission) register(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
 	defer cancel()
-	for ; ; clock.Sleep(ctx, keyAgain) {
+	for ; ; sleep.For(ctx, keyAgain) {
 		c, recovery, statement := a.entry, "", []byte(nil)
 		err := a.read(ctx, func(s *office.State) { recovery, statement = s.Machines.Recovery, s.Machines.KeyStatement(c.Terms()) })
 		if err != nil {
@@ -238,7 +238,7 @@ func (a *keyAdmission) shareSecrets(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, keyStepFor)
 	defer cancel()
 	sender := ownSender{directory: newDirectory(a.identity, a.members), to: slices.Sorted(maps.Keys(a.found)), client: "key-" + a.client.Name()}
-	for ; ; clock.Sleep(ctx, keyAgain) {
+	for ; ; sleep.For(ctx, keyAgain) {
 		var due []office.Command
 		var failed error
 		if err := a.read(ctx, func(s *office.State) { due, failed = a.resealing(s) }); err != nil {

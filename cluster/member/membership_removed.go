@@ -24,8 +24,8 @@ func (m *Member) watchRemoval(ctx context.Context) {
 		if why := m.turnedAway(ctx); why != nil {
 			m.saveRemoval(why)
 			if why.Trouble == feed.Removed {
-				m.eraseVault()
-				m.eraseFiles()
+				m.contacts.Erase()
+				m.media.Erase()
 			}
 			m.fail(why)
 			return

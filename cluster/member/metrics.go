@@ -33,7 +33,7 @@ func (m *Member) WriteMetrics(w io.Writer) error {
 	g.one("backup_failed", "1 if the last backup failed.", oneIf(h.BackupFails != ""))
 	g.one("certificate_expiry_time_seconds", "When the machine's certificate ends.", unixTime(h.CertEnds))
 	m.machine.withState(g.office)
-	g.programs(m.programs.list())
+	g.programs(m.programs.List())
 	_, err := io.WriteString(w, g.text.String())
 	return err
 }

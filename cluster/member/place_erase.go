@@ -4,31 +4,33 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/service"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
+// slowestErasure is the longest pause between attempts to forget, in checks.
+const slowestErasure = 30
+
 // eraseInPublic makes a member in a public place forget what it held while it was trusted. Its log and
 // backups cannot forget, so it destroys the key that opens them.
 func (m *Member) eraseInPublic(ctx context.Context) {
 	every := m.cfg.Rehearsal.DutyEvery
-	trying := service.Backoff{First: every, Longest: slowestFileFetch * every}
+	trying := service.Backoff{First: every, Longest: slowestErasure * every}
 	backupsSeen, keyByHand := false, false
-	for ; ctx.Err() == nil; clock.Sleep(ctx, every) {
+	for ; ctx.Err() == nil; sleep.For(ctx, every) {
 		if m.trusted() || !m.current() || m.level() < queue.WayBackLevel || !trying.Over() {
 			continue
 		}
 		entry, _ := m.directory.machine(m.cfg.ID)
 		exposed := entry.Exposed != "" && entry.Exposed == joining.RecipientOf(m.sealingKey())
-		done := m.giveUpKeys(ctx)
-		if done && !keyByHand && (exposed || !backupsSeen && m.backups.place().OpensWith(m.sealingKey())) {
+		done := m.contacts.GiveUp(ctx)
+		if done && !keyByHand && (exposed || !backupsSeen && m.backups.OpensWith(m.sealingKey())) {
 			if done = !m.keyIsNeeded(); done {
 				err := m.replaceSealingKey()
 				done, keyByHand = err == nil, errors.Is(err, joining.ErrKeyElsewhere)
@@ -37,41 +39,6 @@ func (m *Member) eraseInPublic(ctx context.Context) {
 		backupsSeen = backupsSeen || done
 		trying.After(done)
 	}
-}
-
-// giveUpKeys destroys the keys of contact data, once a trusted member has taken them all: it may have
-// been off when they were made.
-func (m *Member) giveUpKeys(ctx context.Context) (done bool) {
-	all := m.vault.Review(nil, time.Time{}).Spent
-	if len(all) == 0 {
-		return true
-	}
-	if !slices.ContainsFunc(m.otherHolders(), func(id string) bool { return m.handKeysTo(ctx, id, all) == nil }) {
-		return false
-	}
-	err := m.vault.Destroy(all)
-	if err != nil {
-		m.cfg.Log.Error("this public computer still has keys of contact data; check the folder's permissions", "error", err)
-	}
-	return err == nil
-}
-
-func (m *Member) handKeysTo(ctx context.Context, id string, names []string) error {
-	peer := peerConn{id: id}
-	defer peer.close()
-	for _, name := range names {
-		k, has := m.vault.Get(name)
-		if !has {
-			continue // damaged
-		}
-		asking, cancel := context.WithTimeout(ctx, service.SubmitFor)
-		err := peer.ask(asking, m.directory, aboutNewKey, k, nil)
-		cancel()
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // keyIsNeeded reports whether a secret is still encrypted to this machine, so that no trusted member has

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 )
 
 // A restored office may turn out to be a copy of one that works on, whose machines decline to follow
@@ -55,7 +55,7 @@ func (m *Member) spares(p cluster.Peer) bool {
 func (m *Member) watchRival(ctx context.Context) {
 	id := m.cfg.Identity
 	var before []string
-	for m.directory.apart.Store(id.Apart()); !m.directory.apart.Load() && ctx.Err() == nil; clock.Sleep(ctx, rivalEvery) {
+	for m.directory.apart.Store(id.Apart()); !m.directory.apart.Load() && ctx.Err() == nil; sleep.For(ctx, rivalEvery) {
 		var answered, idle []string
 		for _, s := range m.sightSilent(ctx) {
 			if cluster.Outlasted(id.Incarnation(), s.Spells) {

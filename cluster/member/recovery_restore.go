@@ -16,6 +16,8 @@ import (
 	"okienko/cluster/backup"
 	"okienko/cluster/blob"
 	"okienko/cluster/joining"
+	"okienko/cluster/member/internal/backups"
+	"okienko/cluster/member/internal/media"
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/durable"
 	"okienko/internal/sys/logfile"
@@ -82,7 +84,7 @@ func onlyBackups(dir string) error {
 		return storageFault(dir, err)
 	}
 	for _, e := range entries {
-		if e.Name() != backupFolder && e.Name() != logfile.Folder && !unusedKeys(dir, e.Name()) {
+		if e.Name() != backups.DefaultFolder && e.Name() != logfile.Folder && !unusedKeys(dir, e.Name()) {
 			return fault(feed.WrongOffice, dir, fmt.Errorf("there is data in the folder: %s", e.Name()),
 				"A backup is restored into an empty data folder. Move this one aside, or name another one under \"data\". Nothing was changed.")
 		}
@@ -169,7 +171,7 @@ func (r Restoring) build(next string, from io.Reader) (backup.Header, *office.St
 }
 
 func (r Restoring) restoreMedia(next string, h backup.Header, secret string) error {
-	files, err := blob.Open(filepath.Join(next, filesFolder), nil)
+	files, err := blob.Open(filepath.Join(next, media.Folder), nil)
 	if err != nil {
 		return err
 	}

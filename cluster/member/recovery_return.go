@@ -10,7 +10,7 @@ import (
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/cluster/member/internal/service"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/queue"
@@ -29,7 +29,7 @@ const (
 // seekOffice introduces this member to the others, and learns who they are, while nobody leads it. Even
 // without a restore, the leader may have joined while this member was off, and is refused until it is known.
 func (m *Member) seekOffice(ctx context.Context) {
-	for led := time.Now(); ctx.Err() == nil; clock.Sleep(ctx, seekEvery) {
+	for led := time.Now(); ctx.Err() == nil; sleep.For(ctx, seekEvery) {
 		switch {
 		case m.led():
 			led = time.Now()

@@ -7,7 +7,13 @@ import (
 	"slices"
 
 	"okienko/cluster"
+	"okienko/cluster/member/internal/notices"
+	"okienko/cluster/member/internal/publicview"
+	"okienko/cluster/member/internal/remotecontrol"
 	"okienko/cluster/member/internal/service"
+	"okienko/cluster/member/internal/sources"
+	"okienko/cluster/member/internal/statistics"
+	"okienko/internal/signage/source"
 	"okienko/office/machines"
 )
 
@@ -19,79 +25,23 @@ type (
 // services lists everything that a member does: first what stands beside the log, then replication.
 func (m *Member) services() []service.Service {
 	return append([]service.Service{
-		{
-			Name:  "sources",
-			Loops: loops{m.askSources},
-		},
-		{
-			Name:    "contact keys",
-			Loops:   loops{m.watchContacts},
-			Trusted: loops{m.keepVault},
-			Questions: questions{
-				cluster.AboutSealContact: {Roles: bookingRoles, Tell: m.sealContact},
-				cluster.AboutOpenContact: {Roles: staffRoles, Tell: m.tellContacts},
-				cluster.AboutFindPhone:   {Roles: staffRoles, Tell: m.findPhone},
-				cluster.AboutKeyHolders:  {Roles: bookingRoles, Tell: m.tellKeyHolders},
-				aboutNewKey:              {Roles: service.Holders, Tell: m.takeKey, OfMembers: true},
-				aboutKeys:                {Roles: service.Holders, Tell: m.tellKeys, OfMembers: true},
-			},
-		},
-		{
-			Name:    "mail",
-			Trusted: loops{m.sendMail},
-			Questions: questions{
-				cluster.AboutMailServer: {Roles: service.Managers, Tell: m.checkMailServer},
-			},
-		},
-		{
-			Name:  "media",
-			Loops: loops{m.sweepFiles, m.fetchFiles},
-			Questions: questions{
-				cluster.AboutUpload:     {Roles: service.Managers, Tell: m.admitUpload},
-				aboutNewFile:            {Roles: service.Holders, Tell: m.copyNewFile, OfMembers: true},
-				cluster.AboutNeighbours: {Roles: service.Holders, Tell: m.tellNeighbours},
-			},
-		},
-		{
-			Name:  "backups",
-			Loops: loops{m.keepBackups},
-			Questions: questions{
-				cluster.AboutBackup:       {Roles: machines.Roles(), Tell: m.tellBackup},
-				cluster.AboutBackupFolder: {Roles: service.Managers, Tell: m.chooseBackupFolder},
-			},
-		},
-		{
-			Name: "statistics",
-			Questions: questions{
-				cluster.AboutFigures:  {Roles: figureRoles, Tell: m.tellFigures},
-				cluster.AboutPastDays: {Roles: figureRoles, Tell: m.tellPastDays},
-				cluster.AboutPastDay:  {Roles: figureRoles, Tell: m.tellPastDay},
-				cluster.AboutTrace:    {Roles: service.Managers, Tell: m.tellTrace},
-			},
-		},
-		{
-			Name: "public view",
-			Questions: questions{
-				cluster.AboutFreeTimes: {Roles: publicRoles, Tell: m.tellFreeTimes},
-				cluster.AboutPublic:    {Roles: publicRoles, Tell: newPublisher(m).tell},
-				cluster.AboutBooking:   {Roles: publicRoles, Tell: m.tellBooking},
-			},
-		},
-		{
-			Name: "remote control",
-			Questions: questions{
-				cluster.AboutStatus:   {Roles: reporters, Tell: m.takeStatus},
-				cluster.AboutResult:   {Roles: reporters, Tell: m.takeResult},
-				cluster.AboutPrograms: {Roles: []machines.Role{machines.Admin, machines.Desk}, Tell: m.tellPrograms},
-				cluster.AboutOrder:    {Roles: service.Managers, Tell: m.passOrder},
-			},
-		},
-		{
-			Name: "notices",
-			Questions: questions{
-				cluster.AboutNotices: {Roles: mayTalk, Tell: (&noticeboard{}).exchange},
-			},
-		},
+		sources.New(serviceHost{m}, sources.Config{
+			Fetch: source.NewFetcher(m.cfg.LocalSources).Ask, SecretKey: m.secretKey,
+			Every: m.cfg.Rehearsal.DutyEvery, Idle: m.cfg.Rehearsal.Idle, Log: m.cfg.Log,
+		}),
+		m.contacts.Service(),
+		m.mailer.Service(),
+		m.media.Service(),
+		m.backups.Service(),
+		statistics.New(serviceHost{m}, statistics.Config{
+			Days: m.blobs, Summaries: m.summaries, Every: m.cfg.History, Scarce: m.scarce.Load, Log: m.cfg.Log,
+		}),
+		publicview.New(serviceHost{m}, publicview.Config{
+			Summaries: m.summaries, LacksKey: m.contacts.Lacks, CanSeal: m.contacts.CanSeal,
+			Changed: m.machine.stream.changed, Applied: func() uint64 { index, _ := m.machine.applied(); return index },
+		}),
+		remotecontrol.New(serviceHost{m}, remotecontrol.Config{Programs: &m.programs, Log: m.cfg.Log}),
+		notices.New(),
 	}, m.replication()...)
 }
 

@@ -9,7 +9,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"okienko/cluster"
-	"okienko/internal/sys/clock"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
@@ -172,7 +172,7 @@ func (m *Member) awaitLostEntries(ctx context.Context) {
 		if _, known := m.leader(); !known {
 			m.surveyVoters(ctx)
 		}
-		clock.Sleep(ctx, lookAgain)
+		sleep.For(ctx, lookAgain)
 	}
 }
 

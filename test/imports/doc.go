@@ -1,2 +1,3 @@
-// Package imports contains only a test, which enforces the import rules in docs/developers/architecture.md.
+// Package imports contains only tests, which keep each package in its group and enforce the import rules.
+// The rules are in rules_test.go.
 package imports

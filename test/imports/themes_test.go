@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A region with its own colours must be a widgets.Part: the toolkit drops its theme overrides after
+// A region with its own colours must be a widgets.ThemedArea: the toolkit drops its theme overrides after
 // they have been hidden for a minute.
 func TestNoPartHasAThemeOfTheToolkit(t *testing.T) {
 	looked := 0
@@ -19,7 +19,7 @@ func TestNoPartHasAThemeOfTheToolkit(t *testing.T) {
 		looked++
 		text, err := os.ReadFile(path)
 		if strings.Contains(string(text), "NewThemeOverride(") {
-			t.Errorf("%s: use widgets.NewPart", path)
+			t.Errorf("%s: use widgets.NewThemedArea", path)
 		}
 		return err
 	})

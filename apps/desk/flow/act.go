@@ -15,10 +15,10 @@ func (m Model) acted(a Action) (Model, []Intent) {
 	if a == Help {
 		m.helpBefore, m.helpPressed = m.helpPressed, m.now
 	}
-	if m.struckTwice(a) {
+	if m.pressedTwice(a) {
 		return m, nil
 	}
-	m.struck = strike{a, m.now}
+	m.lastPress = press{a, m.now}
 	switch {
 	case m.covered():
 		return m.actedCovered(a)
@@ -54,18 +54,18 @@ func (m Model) always(a Action) (next Model, do []Intent, done bool) {
 	return m, nil, a == Bar
 }
 
-// struckTwice reports whether the key was repeated too quickly to be deliberate.
-func (m Model) struckTwice(a Action) bool {
-	gap := m.now.Since(m.struck.at)
-	return a == m.struck.action && gap >= 0 && gap < doubleStrike
+// pressedTwice reports whether the key was repeated too quickly to be deliberate.
+func (m Model) pressedTwice(a Action) bool {
+	gap := m.now.Since(m.lastPress.at)
+	return a == m.lastPress.action && gap >= 0 && gap < doublePress
 }
 
 // clickedTwice reports whether a click is the second half of a double click that hit another
 // button because the window changed in between. Key presses and calls for help are never filtered
 // this way.
 func (m Model) clickedTwice(a Action) bool {
-	gap := m.now.Since(m.clicked.at)
-	return a != m.clicked.action && a != Help && gap >= 0 && gap < doubleClick
+	gap := m.now.Since(m.lastClick.at)
+	return a != m.lastClick.action && a != Help && gap >= 0 && gap < doubleClick
 }
 
 // explain shows why a key is disabled, unless the window already shows that a command is pending.

@@ -130,9 +130,9 @@ func ByKey(key string) []Action {
 	return all
 }
 
-// doubleStrike is the interval within which a repeated key counts as accidental. It stops a double
+// doublePress is the interval within which a repeated key counts as accidental. It stops a double
 // F2 from confirming its own question.
-const doubleStrike = 300 * time.Millisecond
+const doublePress = 300 * time.Millisecond
 
 // doubleClick is how long systems wait for the second click of a double click.
 const doubleClick = 500 * time.Millisecond

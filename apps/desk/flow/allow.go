@@ -85,7 +85,7 @@ func (m Model) busy() (phrase.Text, bool) {
 // mayCallNext reports whether there is a ticket to call. It applies to a busy desk too, so that
 // confirmation is asked only if a call can follow.
 func (m Model) mayCallNext() (phrase.Text, bool) {
-	if _, on := m.resting(); on {
+	if _, on := m.currentBreak(); on {
 		return phrase.Text{}, true // Next ends the break first
 	}
 	if m.callsStopped() {
@@ -130,7 +130,7 @@ func (m Model) mayUndo() (phrase.Text, bool) {
 	if !ok {
 		return phrase.T("desk.reason_no_move"), false
 	}
-	if _, on := m.resting(); on && last.Before.InHand() {
+	if _, on := m.currentBreak(); on && last.Before.InHand() {
 		return phrase.T("desk.reason_break"), false
 	}
 	t, ok := m.office.Ticket(last.Before.ID)
@@ -163,8 +163,8 @@ func (m Model) undoable() (queue.LastMove, bool) {
 func (m Model) callable(id queue.TicketID) bool {
 	t, ok := m.office.Ticket(id)
 	free := t.Phase == queue.Waiting || t.Phase == queue.Parked || t.Phase == queue.Missed
-	_, rests := m.resting()
-	return ok && free && m.serves(t.Service) && !rests && !t.Held()
+	_, onBreak := m.currentBreak()
+	return ok && free && m.serves(t.Service) && !onBreak && !t.Held()
 }
 
 // serves reports whether the desk serves a service: by the plan, or because it helps

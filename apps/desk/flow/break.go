@@ -9,9 +9,9 @@ import (
 	"okienko/office/queue"
 )
 
-// rests returns the available breaks in list order: the two generic kinds, then one for each
+// breaks returns the available breaks in list order: the two generic kinds, then one for each
 // reason in the plan.
-func (m Model) rests() []queue.Break {
+func (m Model) breaks() []queue.Break {
 	all := []queue.Break{{What: queue.Rest}, {What: queue.BackOffice}}
 	for _, r := range m.office.Plan.BreakReasons {
 		b := queue.Break{What: queue.Rest, Why: r.ID}
@@ -23,8 +23,8 @@ func (m Model) rests() []queue.Break {
 	return all
 }
 
-// resting returns the desk's current break, if any.
-func (m Model) resting() (queue.Break, bool) {
+// currentBreak returns the desk's current break, if any.
+func (m Model) currentBreak() (queue.Break, bool) {
 	if m.office == nil {
 		return queue.Break{}, false
 	}
@@ -33,13 +33,13 @@ func (m Model) resting() (queue.Break, bool) {
 }
 
 func (m Model) onBreak() bool {
-	_, on := m.resting()
+	_, on := m.currentBreak()
 	return on
 }
 
 // toggleBreak ends the current break, or asks which break to start.
 func (m Model) toggleBreak() (Model, []Intent) {
-	if _, on := m.resting(); on {
+	if _, on := m.currentBreak(); on {
 		return m.send(queue.EndBreak{Desk: m.seat.desk})
 	}
 	return m.askAbout(breaking, "")
@@ -47,7 +47,7 @@ func (m Model) toggleBreak() (Model, []Intent) {
 
 func (m Model) breaksShown() []Choice {
 	var all []Choice
-	for _, b := range m.rests() {
+	for _, b := range m.breaks() {
 		c := Choice{ID: string(b.What), Glyph: "pause", Text: phrase.T("desk.break." + string(b.What)), Detail: phrase.T("desk.break.closed")}
 		if b.Why != "" {
 			c.ID = "why " + string(b.Why) // cannot collide with a kind
@@ -66,7 +66,7 @@ func (m Model) breakReason(b queue.Break) string {
 
 // beginRest starts the selected break, with the typed text as a remark.
 func (m Model) beginRest() (Model, []Intent) {
-	all := m.rests()
+	all := m.breaks()
 	if m.ask.at >= len(all) {
 		return m, nil
 	}
@@ -91,7 +91,7 @@ func (m Model) restShown(b queue.Break) Hand {
 
 // overstays reports whether the break has passed its announced end.
 func (m Model) overstays() bool {
-	b, on := m.resting()
+	b, on := m.currentBreak()
 	return on && b.Until != 0 && b.Until <= m.now
 }
 
@@ -106,7 +106,7 @@ func (m Model) restHint(b queue.Break) phrase.Text {
 // breakItem returns the Break button, labelled to start or end a break.
 func (m Model) breakItem() screen.Item {
 	it := m.item(Break)
-	if _, on := m.resting(); on {
+	if _, on := m.currentBreak(); on {
 		it.Label = phrase.T("desk.do.break_end")
 	}
 	return it

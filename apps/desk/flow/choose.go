@@ -164,10 +164,10 @@ func (m Model) picked(id string) (Model, []Intent) {
 		return m, nil
 	}
 	if m.ask.aboutAppointments() { // the second half of a double click would choose on the next page
-		if m.now.Since(m.clicked.at) < doubleClick {
+		if m.now.Since(m.lastClick.at) < doubleClick {
 			return m, nil
 		}
-		m.clicked = strike{Accept, m.now}
+		m.lastClick = press{Accept, m.now}
 	}
 	m.ask.at, m.ask.aimed, m.ask.selectionLost = at, true, false
 	return m.accept()

@@ -108,7 +108,7 @@ func (m Model) hint() phrase.Text {
 		return m.focusHint(t)
 	}
 	a := m.usual()
-	if b, on := m.resting(); on && a == Next {
+	if b, on := m.currentBreak(); on && a == Next {
 		return m.restHint(b)
 	}
 	if _, ok := m.atRest().allows(a); !ok {

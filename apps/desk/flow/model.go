@@ -53,15 +53,15 @@ type Model struct {
 	pending   sent   // the command in flight
 	lost      []sent // timed-out commands whose outcome is still unknown
 	late      late   // a call that took effect after its timeout
-	beside    string // tag of a call for help in flight
+	helpTag   string // tag of a call for help in flight
 	ask       ask
 	draft     ask // an interrupted answer
 	line      status
 	open      Action         // the list that is open; "" is the first
 	focus     queue.TicketID // ticket of the focused row
 	seq       int
-	struck    strike // the last key or button
-	clicked   strike // the last button
+	lastPress press // the last key or button
+	lastClick press // the last button
 	rang      helpcall.Rung
 	silent    bool // calls for help make no sound here
 	forecasts forecastcache.Cache
@@ -105,8 +105,8 @@ type seat struct {
 	proven bool          // the office has shown that this person is signed in here
 }
 
-// strike records a key press or click.
-type strike struct {
+// press records a key press or click.
+type press struct {
 	action Action
 	at     queue.Moment
 }
@@ -193,7 +193,7 @@ func update(m Model, msg Msg) (Model, []Intent) {
 			if m.clickedTwice(msg.Action) {
 				return m, nil
 			}
-			m.clicked = strike{msg.Action, m.now}
+			m.lastClick = press{msg.Action, m.now}
 		}
 		return m.acted(msg.Action)
 	case Selected:

@@ -26,7 +26,7 @@ func (m Model) service(id plan.ServiceID) phrase.Text {
 // handShown returns the panel for the ticket in hand.
 func (m Model) handShown() Hand {
 	t, busy := m.hand()
-	if b, on := m.resting(); on && !busy {
+	if b, on := m.currentBreak(); on && !busy {
 		return m.restShown(b)
 	}
 	if !busy {

@@ -64,22 +64,22 @@ func (m Model) start(asked ask, commands []office.Command) (Model, []Intent) {
 // calling for help loses no work.
 func (m Model) sendBeside(c office.Command) (Model, []Intent) {
 	m.seq++
-	m.beside = c.Kind() + "-" + strconv.Itoa(m.seq)
+	m.helpTag = c.Kind() + "-" + strconv.Itoa(m.seq)
 	if m.ask.about == nothing && !m.outcomeUnknown() {
 		m.line = status{} // clear an earlier key's result
 	}
-	return m, []Intent{feed.Send{Tag: m.beside, Command: c}}
+	return m, []Intent{feed.Send{Tag: m.helpTag, Command: c}}
 }
 
 // answered handles the answer to a command.
 func (m Model) answered(a feed.Answered) (Model, []Intent) {
 	switch {
-	case m.beside != "" && a.Tag == m.beside:
+	case m.helpTag != "" && a.Tag == m.helpTag:
 		if a.Lost { // it is still retried for a while
 			m.line = warn("desk.help.lost")
 			return m, nil
 		}
-		if m.beside = ""; a.Answer.Refusal != nil {
+		if m.helpTag = ""; a.Answer.Refusal != nil {
 			m = m.showRefusal(a.Answer.Refusal)
 		}
 		return m, nil

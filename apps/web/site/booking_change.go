@@ -42,12 +42,12 @@ func (v *bookingVisit) move() {
 }
 
 func (v *bookingVisit) moveTo(at queue.Moment) error {
-	return v.give(booking.Move{Booking: v.token.ID(), At: at}, func(view booking.View) bool { return view.At == at })
+	return v.submit(booking.Move{Booking: v.token.ID(), At: at}, func(view booking.View) bool { return view.At == at })
 }
 
 // change handles the buttons on a booking's own page.
 func (v *bookingVisit) change() {
-	view, ok := v.look()
+	view, ok := v.loadBooking()
 	if !ok {
 		return
 	}
@@ -56,7 +56,7 @@ func (v *bookingVisit) change() {
 		v.correctMail(view)
 	case "wait", "leave":
 		wanted := do == "wait"
-		v.finish(v.give(booking.WaitForEarlier{Booking: v.token.ID(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
+		v.finish(v.submit(booking.WaitForEarlier{Booking: v.token.ID(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
 	case "accept", "decline":
 		v.answerProposal(view, do == "accept")
 	default:
@@ -78,14 +78,14 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 			v.finish(err, "note", "moved")
 		}
 	case at != 0 && at == view.ProposedAt:
-		v.finish(v.give(booking.DeclineEarlier{Booking: v.token.ID()}, func(view booking.View) bool { return view.ProposedAt != at }))
+		v.finish(v.submit(booking.DeclineEarlier{Booking: v.token.ID()}, func(view booking.View) bool { return view.ProposedAt != at }))
 	default:
 		v.redirect(v.token.Page())
 	}
 }
 
 func (v *bookingVisit) askToCancel() {
-	view, ok := v.look()
+	view, ok := v.loadBooking()
 	switch {
 	case !ok:
 	case view.Phase == booking.Held || view.Phase == booking.Unconfirmed || view.Phase == booking.Booked:
@@ -96,7 +96,7 @@ func (v *bookingVisit) askToCancel() {
 }
 
 func (v *bookingVisit) cancel() {
-	view, ok := v.look()
+	view, ok := v.loadBooking()
 	if !ok {
 		return
 	}
@@ -110,7 +110,7 @@ func (v *bookingVisit) cancel() {
 }
 
 func (v *bookingVisit) withdraw() error {
-	return v.give(booking.Cancel{Booking: v.token.ID()}, func(view booking.View) bool {
+	return v.submit(booking.Cancel{Booking: v.token.ID()}, func(view booking.View) bool {
 		return view.Phase == noBooking || view.Phase == booking.Cancelled
 	})
 }

@@ -32,7 +32,7 @@ func (v *bookingVisit) raiseAlarm() {
 		reports = append(reports, nil)
 	}
 	for _, suspects := range reports {
-		if _, err := b.office.Order(v.ctx, booking.ReportFlood{Suspects: suspects}, func([]byte) error { return nil }); err != nil {
+		if _, err := b.office.DoWithDeadline(v.ctx, booking.ReportFlood{Suspects: suspects}, func([]byte) error { return nil }); err != nil {
 			return // a later refusal raises it
 		}
 	}

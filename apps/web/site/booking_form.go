@@ -183,7 +183,7 @@ func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed) {
 		v.callUs("book.call_address")
 		return
 	}
-	err := v.give(booking.Book{Booking: id, Lang: v.lang, Contact: sealed}, func(view booking.View) bool { return view.Phase != booking.Held })
+	err := v.submit(booking.Book{Booking: id, Lang: v.lang, Contact: sealed}, func(view booking.View) bool { return view.Phase != booking.Held })
 	if refusalOf(err) != booking.PlaceTaken {
 		v.finish(err)
 	} else if c, ok := v.againChooser(); ok { // the office has withdrawn the time
@@ -210,10 +210,10 @@ func (v *bookingVisit) confirm() {
 		v.askToConfirm()
 		return
 	}
-	if _, ok := v.look(); !ok {
+	if _, ok := v.loadBooking(); !ok {
 		return
 	}
-	err := v.give(booking.Confirm{Booking: v.token.ID(), Secret: v.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
+	err := v.submit(booking.Confirm{Booking: v.token.ID(), Secret: v.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
 	if refusalOf(err) == booking.WrongLink {
 		v.stop(http.StatusNotFound, "book.wrong_link", "refusal.wrong_link", v.token.Page(), "book.look")
 		return

@@ -35,14 +35,14 @@ func (v *bookingVisit) holdFirst() {
 	if !ok {
 		return
 	}
-	if c.own, ok = v.look(); ok {
+	if c.own, ok = v.loadBooking(); ok {
 		v.hold(c)
 	}
 }
 
 // againChooser is for a token that holds a place, or did.
 func (v *bookingVisit) againChooser() (c chooser, ok bool) {
-	if c.own, ok = v.look(); !ok {
+	if c.own, ok = v.loadBooking(); !ok {
 		return c, false
 	}
 	service := c.own.Service
@@ -123,7 +123,7 @@ func (v *bookingVisit) takePlace(c chooser, at queue.Moment) (err error) {
 		Calendar: string(c.service.Offer), Budget: abuse.Budget(c.service.Places),
 	}
 	limit := v.booker.ledger.Hold(v.ctx, claim, now, func() bool {
-		err = v.give(booking.Hold{Booking: id, Service: c.service.ID, At: at}, func(view booking.View) bool { return view.At == at })
+		err = v.submit(booking.Hold{Booking: id, Service: c.service.ID, At: at}, func(view booking.View) bool { return view.At == at })
 		return refusalOf(err) == ""
 	})
 	if err = errors.Join(limit, err); err == nil {

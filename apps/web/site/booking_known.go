@@ -46,7 +46,7 @@ func (all *shownBookings) get(id booking.ID) booking.View {
 // of a booking that can be relied on. It never says that there is none: the member may be behind.
 func (v *bookingVisit) read() (booking.View, bool) {
 	if !v.stale {
-		return v.look()
+		return v.loadBooking()
 	}
 	view := v.lastKnown()
 	if view.Code == "" && !(view.Kept && view.Until > v.asOf) {

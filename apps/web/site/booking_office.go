@@ -21,7 +21,7 @@ type bookingOffice interface {
 	Booking(context.Context, booking.ID) (booking.View, error)
 	LastKnownBooking(context.Context, booking.ID) (booking.View, error)
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
-	Order(context.Context, office.Command, func([]byte) error) (office.Answer, error)
+	DoWithDeadline(context.Context, office.Command, func([]byte) error) (office.Answer, error)
 }
 
 // noBooking is the phase of a token that has no place: not yet, or no longer.
@@ -38,9 +38,9 @@ func (v *bookingVisit) ask() (booking.View, error) {
 	return view, err
 }
 
-// look returns the token's booking, or answers "not now" and returns false. Only a member that has
-// a majority replies, so looking first keeps commands from an office that could not answer them.
-func (v *bookingVisit) look() (booking.View, bool) {
+// loadBooking returns the token's booking, or answers "not now" and returns false. Only a member that has
+// a majority replies, so loading first keeps commands from an office that could not answer them.
+func (v *bookingVisit) loadBooking() (booking.View, bool) {
 	if !v.inService() {
 		return booking.View{}, false
 	}
@@ -61,7 +61,7 @@ func (v *bookingVisit) inService() bool {
 
 // lookIn is like look, but sends the visitor to the booking's page unless it is in the given phase.
 func (v *bookingVisit) lookIn(phase booking.Phase) (booking.View, bool) {
-	view, ok := v.look()
+	view, ok := v.loadBooking()
 	if ok && view.Phase != phase {
 		v.redirect(v.token.Page())
 		return view, false
@@ -77,11 +77,11 @@ func refusalOf(err error) queue.Code {
 	return ""
 }
 
-// give sends a command, and then waits until the member's replies show it, as told by shown. They
+// submit sends a command, and then waits until the member's replies show it, as told by shown. They
 // may lag a moment behind its answer, and the next page must not show the state before.
 // If the error is no refusal, the command may have taken effect.
-func (v *bookingVisit) give(c booking.Command, shown func(booking.View) bool) error {
-	answer, err := v.booker.office.Order(v.ctx, c, func([]byte) error { return nil })
+func (v *bookingVisit) submit(c booking.Command, shown func(booking.View) bool) error {
+	answer, err := v.booker.office.DoWithDeadline(v.ctx, c, func([]byte) error { return nil })
 	if err != nil {
 		return err
 	}

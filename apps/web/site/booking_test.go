@@ -329,8 +329,8 @@ type faultyOffice struct {
 	err   error
 }
 
-func (o *faultyOffice) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
-	answer, err := o.bookingOffice.Order(ctx, c, keep)
+func (o *faultyOffice) DoWithDeadline(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+	answer, err := o.bookingOffice.DoWithDeadline(ctx, c, keep)
 	if o.loses {
 		return office.Answer{}, cluster.ErrNoAnswer
 	}

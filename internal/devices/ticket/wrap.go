@@ -3,10 +3,13 @@ package ticket
 import (
 	"strings"
 	"unicode"
+
+	"okienko/internal/text/typeset"
 )
 
 // wrap breaks text into the fewest lines that fit the width. It prefers the breaks with the best
-// reads score, and then the most even lines.
+// wrapScore, and then the most even lines. Unlike typeset.Wrap, it also breaks after hyphens and
+// slashes and hyphenates, since paper cannot shrink its text.
 func (s style) wrap(text string, width int) []string {
 	pieces := s.pieces(text, width)
 	lines := s.fill(pieces, width)
@@ -62,7 +65,7 @@ func (s style) fill(pieces []string, width int) []string {
 // its trailing space.
 func (s style) pieces(text string, width int) []string {
 	var out []string
-	for _, word := range glued(strings.Fields(text)) {
+	for _, word := range typeset.TiedWords(text, clings) {
 		for _, part := range splitAfter(word, "-/") {
 			out = append(out, s.broken(part, width)...)
 		}
@@ -74,26 +77,9 @@ func (s style) pieces(text string, width int) []string {
 // noBreak is the non-breaking space.
 const noBreak = "\u00a0"
 
-// glued joins a one-letter word or a number to the next word. Polish and Ukrainian typography
-// forbids "w", "z" or "і" at the end of a line, and "4 osoby" reads as a unit.
-func glued(words []string) []string {
-	var out []string
-	tied := ""
-	for _, w := range words {
-		if clings(w) {
-			tied += w + noBreak
-			continue
-		}
-		out = append(out, tied+w)
-		tied = ""
-	}
-	if tied != "" {
-		out = append(out, strings.TrimSuffix(tied, noBreak))
-	}
-	return out
-}
-
-func clings(word string) bool {
+// clings ties a one-letter word or a number to the next word. Unlike on a screen, a range or a time
+// counts as a number, so that "10–15 minut" stays on one line of the narrow paper.
+func clings(word, _ string) bool {
 	r := []rune(word)
 	first, last := r[0], r[len(r)-1]
 	return len(r) == 1 && unicode.IsLetter(first) || unicode.IsDigit(first) && unicode.IsDigit(last)

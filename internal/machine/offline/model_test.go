@@ -8,7 +8,7 @@ import (
 
 // This models emergency calling: one kiosk, two desks in emergency mode, and the office's log with
 // a desk of its own. Any link may fail and recover at any time, so messages may be delayed,
-// duplicated or lost. The kiosk may crash at any moment. See docs/staff/emergency.md.
+// duplicated or lost. The kiosk may crash at any moment. See DESIGN.md.
 
 const tickets = 2
 

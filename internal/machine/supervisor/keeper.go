@@ -9,6 +9,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 )
 
 // Restart timing. A member that exits immediately is restarted with exponential backoff; one that
@@ -73,7 +74,7 @@ const serviceGrace = 15 * time.Second
 
 // monitorService monitors the service's member until ctx is done.
 func (k *Keeper) monitorService(ctx context.Context) {
-	for seen, told := time.Now(), feed.NoTrouble; ctx.Err() == nil; Sleep(ctx, time.Second) {
+	for seen, told := time.Now(), feed.NoTrouble; ctx.Err() == nil; sleep.For(ctx, time.Second) {
 		if k.monitor(ctx) {
 			seen, told = time.Now(), feed.NoTrouble
 		} else if t := cmp.Or(k.Service(), feed.MemberStopped); t != told && time.Since(seen) > serviceGrace && ctx.Err() == nil {
@@ -94,7 +95,7 @@ func (k *Keeper) monitorLoop(ctx context.Context) {
 		if time.Since(began) > healthy {
 			pause, k.broke = firstPause, 0
 		}
-		Sleep(ctx, pause)
+		sleep.For(ctx, pause)
 		pause = min(2*pause, longPause)
 	}
 }
@@ -159,7 +160,7 @@ func (k *Keeper) run(ctx context.Context) {
 // watch monitors a newly started member once it answers.
 func (k *Keeper) watch(ctx context.Context) {
 	for ctx.Err() == nil && !k.monitor(ctx) {
-		Sleep(ctx, firstPause)
+		sleep.For(ctx, firstPause)
 	}
 }
 
@@ -186,22 +187,12 @@ func (k *Keeper) explain(ctx context.Context, t feed.Trouble) {
 // another waits for a member started by another process, monitors it, and reports whether there
 // was one.
 func (k *Keeper) another(ctx context.Context) bool {
-	for until := time.Now().Add(conflictGrace); ctx.Err() == nil && time.Now().Before(until); Sleep(ctx, firstPause) {
+	for until := time.Now().Add(conflictGrace); ctx.Err() == nil && time.Now().Before(until); sleep.For(ctx, firstPause) {
 		if k.monitor(ctx) {
 			return true
 		}
 	}
 	return false
-}
-
-// Sleep waits for d, or until ctx is done.
-func Sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	}
 }
 
 // isConflict reports whether t means that another process holds the port or folder. That may be

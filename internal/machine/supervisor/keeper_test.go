@@ -12,6 +12,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 	"okienko/test/kit/loopback"
 )
@@ -111,7 +112,7 @@ func (s *fixture) wantReport(want feed.Trouble) {
 // until waits until the journal has n entries of the given kind.
 func (s *fixture) until(what string, n int) {
 	s.t.Helper()
-	for end := time.Now().Add(patience); s.count(what) < n; Sleep(s.t.Context(), 10*time.Millisecond) {
+	for end := time.Now().Add(patience); s.count(what) < n; sleep.For(s.t.Context(), 10*time.Millisecond) {
 		if time.Now().After(end) {
 			s.t.Fatalf("%q stands %d times in the journal and not %d times", what, s.count(what), n)
 		}

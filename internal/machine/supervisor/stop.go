@@ -14,6 +14,7 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/lock"
+	"okienko/internal/sys/sleep"
 	"okienko/internal/sys/version"
 )
 
@@ -93,7 +94,7 @@ func Stop(ctx context.Context, data string) error {
 		if ctx.Err() != nil {
 			return errors.New("the member was asked to end, and runs on")
 		}
-		Sleep(ctx, lookEvery/5)
+		sleep.For(ctx, lookEvery/5)
 	}
 	if err := os.Remove(wish); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("the member has ended: %w", err)

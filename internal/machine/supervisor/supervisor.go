@@ -14,6 +14,7 @@ import (
 	"okienko/internal/status/feed"
 	"okienko/internal/sys/durable"
 	"okienko/internal/sys/lock"
+	"okienko/internal/sys/sleep"
 )
 
 // Supervisor runs the member for a window and outlives that window. While the window is open, the
@@ -135,7 +136,7 @@ func (s *Supervisor) repeat(ctx context.Context, alone <-chan struct{}) error {
 		if time.Since(began) > healthy {
 			pause = firstPause
 		}
-		Sleep(ctx, pause)
+		sleep.For(ctx, pause)
 	}
 }
 
@@ -185,7 +186,7 @@ func (s *Supervisor) watch(ctx context.Context, end func()) {
 		if err == nil && !os.SameFile(folder, now) || stopRequested(s.Data) {
 			break
 		}
-		Sleep(ctx, lookEvery)
+		sleep.For(ctx, lookEvery)
 	}
 	end()
 }

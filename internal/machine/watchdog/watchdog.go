@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/remote"
 	"okienko/internal/sys/replaced"
+	"okienko/internal/sys/sleep"
 )
 
 // So many crashes within crashSpan put up the page "out of order". It stays until the first of them
@@ -52,7 +52,7 @@ func (d *Watchdog) Run(ctx context.Context) (byStaff bool) {
 		case how == crashed:
 			d.noteCrash(why)
 		}
-		supervisor.Sleep(ctx, pause)
+		sleep.For(ctx, pause)
 	}
 	return false
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"okienko/internal/text/i18n"
+	"okienko/internal/ui/plot"
 	"okienko/internal/ui/screen"
 )
 
@@ -67,7 +68,7 @@ func (p *pages) legend(c screen.Chart, b box) {
 	x := b.x
 	for i, s := range c.Series {
 		name := p.say(s.Name)
-		p.bar(i, box{x, b.y + 0.6, sample, chartLine - 1.2})
+		p.bar(i, x, b.y+0.6, sample, chartLine-1.2)
 		wide := p.GetStringWidth(name) + 3
 		p.word(name, "L", box{x + sample + 1, b.y, wide, chartLine})
 		x += sample + wide + 4
@@ -75,164 +76,95 @@ func (p *pages) legend(c screen.Chart, b box) {
 }
 
 // bar draws one bar in the style of its series.
-func (p *pages) bar(series int, b box) {
-	if b.w <= 0 || b.h <= 0 {
+func (p *pages) bar(series int, x, y, w, h float64) {
+	if w <= 0 || h <= 0 {
 		return
 	}
 	p.SetLineWidth(0.35)
 	p.SetDrawColor(ink[0], ink[1], ink[2])
 	if series == 0 {
 		p.SetFillColor(solid[0], solid[1], solid[2])
-		p.Rect(b.x, b.y, b.w, b.h, "F")
+		p.Rect(x, y, w, h, "F")
 		return
 	}
 	p.SetFillColor(0xFF, 0xFF, 0xFF)
-	p.Rect(b.x, b.y, b.w, b.h, "FD")
+	p.Rect(x, y, w, h, "FD")
 }
 
 // solid is the colour of the first series.
 var solid = [3]int{0x0B, 0x4A, 0x6F}
 
-// greatest returns the chart's largest value.
-func greatest(c screen.Chart) int {
-	most := 0
+// dataOf returns a chart's values, for their geometry.
+func dataOf(c screen.Chart) plot.Data {
+	d := plot.Data{Places: len(c.Labels), Digits: c.Digits}
 	for _, s := range c.Series {
-		for _, v := range s.Values {
-			most = max(most, v)
-		}
+		d.Series = append(d.Series, s.Values)
 	}
-	return most
-}
-
-func value(c screen.Chart, series, at int) int {
-	if s := c.Series[series]; at < len(s.Values) {
-		return s.Values[at]
-	}
-	return screen.NoValue
-}
-
-// values returns the numbers shown at the end of a bar.
-func (p *pages) values(c screen.Chart, at int) string {
-	said := ""
-	for series := range c.Series {
-		if v := value(c, series, at); v != screen.NoValue {
-			if said != "" {
-				said += " · "
-			}
-			said += i18n.Number(p.lang, v, c.Digits)
-		}
-	}
-	return said
+	return d
 }
 
 // horizontalChart draws horizontal bars, one row per label, and returns the y below them.
 func (p *pages) horizontalChart(c screen.Chart, b box) (bottom float64) {
-	pitch := math.Min(8, b.h/float64(len(c.Labels)))
 	label, wide := b.w*labelShare, 0.0
+	r := plot.Rows[float64]{Data: dataOf(c), X: b.x + label, Y: b.y, Pitch: min(8, b.h/float64(len(c.Labels))), Inner: 0.32}
+	number := func(v int) string { return i18n.Number(p.lang, v, c.Digits) }
 	for i := range c.Labels {
-		wide = math.Max(wide, p.GetStringWidth(p.values(c, i)))
+		wide = max(wide, p.GetStringWidth(r.Numbers(i, number)))
 	}
-	scale := (b.w - label - wide - 3) / float64(max(1, greatest(c)))
+	r.Scale = (b.w - label - wide - 3) / float64(max(1, r.Most()))
 	for i, name := range c.Labels {
-		y, end := b.y+float64(i)*pitch, 0.0
-		p.word(p.cut(p.say(name), label), "L", box{b.x, y, label, pitch})
-		for series := len(c.Series) - 1; series >= 0; series-- {
-			high := pitch * 0.66
-			if series == 0 && len(c.Series) > 1 {
-				high = pitch * 0.32
-			}
-			if v := value(c, series, i); v > 0 {
-				p.bar(series, box{b.x + label, y + (pitch-high)/2, float64(v) * scale, high})
-				end = math.Max(end, float64(v)*scale)
-			}
-		}
-		p.word(p.values(c, i), "L", box{b.x + label + end + 1, y, wide + 2, pitch})
+		p.word(p.cut(p.say(name), label), "L", box{b.x, r.Top(i), label, r.Pitch})
+		end := r.Bars(i, p.bar)
+		p.word(r.Numbers(i, number), "L", box{end + 1, r.Top(i), wide + 2, r.Pitch})
 	}
 	p.SetDrawColor(soft[0], soft[1], soft[2])
-	bottom = b.y + float64(len(c.Labels))*pitch
-	p.Line(b.x+label, b.y, b.x+label, bottom)
+	bottom = r.Top(len(c.Labels))
+	p.Line(r.X, b.y, r.X, bottom)
 	return bottom
 }
 
 // verticalChart draws a column or line chart, with a scale on the left and labels below.
 func (p *pages) verticalChart(c screen.Chart, b box) {
-	step := stepOf(greatest(c), 5, c.Digits)
-	top := max(step, (greatest(c)+step-1)/step*step)
-	ten := int(math.Pow10(c.Digits))
-	scale := p.GetStringWidth(i18n.Number(p.lang, top/ten, 0)) + 3
-	plot := box{b.x + scale, b.y + 2, b.w - scale, b.h - 2 - 2*chartLine - 2}
+	d := dataOf(c)
+	step, top := d.Scale(5)
+	whole := func(v int) string { return i18n.Number(p.lang, v/d.Unit(), 0) }
+	scale := p.GetStringWidth(whole(top)) + 3
+	f := plot.Frame[float64]{Data: d, Top: top, X: b.x + scale, Y: b.y + 2, W: b.w - scale, H: b.h - 2 - 2*chartLine - 2}
 	for v := 0; v <= top; v += step {
-		y := plot.y + plot.h*(1-float64(v)/float64(top))
+		y := f.Level(v)
 		p.SetDrawColor(rule[0], rule[1], rule[2])
 		p.SetLineWidth(0.2)
-		p.Line(plot.x, y, plot.x+plot.w, y)
-		p.word(i18n.Number(p.lang, v/ten, 0), "R", box{b.x, y - chartLine/2, scale - 1, chartLine})
+		p.Line(f.X, y, f.X+f.W, y)
+		p.word(whole(v), "R", box{b.x, y - chartLine/2, scale - 1, chartLine})
 	}
-	each := plot.w / float64(len(c.Labels))
 	if c.Form == screen.LineChart {
-		p.trace(c, plot, each, top)
+		f.Lines(p.trace)
 	} else {
-		p.columns(c, plot, each, top)
+		f.Columns(0, p.bar)
 	}
-	p.places(c, plot, each)
-	p.word(p.say(c.Axis), "C", box{plot.x, plot.y + plot.h + chartLine + 1.5, plot.w, chartLine})
+	p.places(c, f)
+	p.word(p.say(c.Axis), "C", box{f.X, f.Y + f.H + chartLine + 1.5, f.W, chartLine})
 }
 
-func (p *pages) columns(c screen.Chart, plot box, each float64, top int) {
-	for series := len(c.Series) - 1; series >= 0; series-- {
-		share := 0.78
-		if series == 0 && len(c.Series) > 1 {
-			share = 0.42
-		}
-		for i := range c.Labels {
-			if v := value(c, series, i); v > 0 {
-				high := plot.h * float64(v) / float64(top)
-				p.bar(series, box{plot.x + (float64(i)+0.5-share/2)*each, plot.y + plot.h - high, each * share, high})
-			}
-		}
+// trace draws a part of a series' line: thick for the first series.
+func (p *pages) trace(series int, x1, y1, x2, y2 float64) {
+	colour, width := ink, 0.25
+	if series == 0 {
+		colour, width = solid, 0.7
 	}
-}
-
-// trace draws each series as a line: the first one thick.
-func (p *pages) trace(c screen.Chart, plot box, each float64, top int) {
-	for series := len(c.Series) - 1; series >= 0; series-- {
-		p.SetDrawColor(ink[0], ink[1], ink[2])
-		p.SetLineWidth(0.25)
-		if series == 0 {
-			p.SetDrawColor(solid[0], solid[1], solid[2])
-			p.SetLineWidth(0.7)
-		}
-		for i := 1; i < len(c.Labels); i++ {
-			before, here := value(c, series, i-1), value(c, series, i)
-			if before == screen.NoValue || here == screen.NoValue {
-				continue
-			}
-			y := func(v int) float64 { return plot.y + plot.h*(1-float64(v)/float64(top)) }
-			p.Line(plot.x+(float64(i)-0.5)*each, y(before), plot.x+(float64(i)+0.5)*each, y(here))
-		}
-	}
+	p.SetDrawColor(colour[0], colour[1], colour[2])
+	p.SetLineWidth(width)
+	p.Line(x1, y1, x2, y2)
 }
 
 // places draws as many axis labels as fit.
-func (p *pages) places(c screen.Chart, plot box, each float64) {
+func (p *pages) places(c screen.Chart, f plot.Frame[float64]) {
 	widest := 0.0
 	for _, label := range c.Labels {
 		widest = math.Max(widest, p.GetStringWidth(p.say(label)))
 	}
-	every := max(1, int(math.Ceil((widest+1.5)/each)))
+	every := max(1, int(math.Ceil((widest+1.5)/f.Pitch())))
 	for i := 0; i < len(c.Labels); i += every {
-		p.word(p.say(c.Labels[i]), "C", box{plot.x + (float64(i)+0.5)*each - widest/2 - 1, plot.y + plot.h + 0.5, widest + 2, chartLine})
-	}
-}
-
-// stepOf returns the smallest grid step that covers most in the given number of lines. The step is
-// 1, 2 or 5 times a power of ten, and at least one whole unit.
-func stepOf(most, lines, digits int) int {
-	for step := int(math.Pow10(digits)); ; step *= 10 {
-		for _, by := range []int{1, 2, 5} {
-			if most <= step*by*lines {
-				return step * by
-			}
-		}
+		p.word(p.say(c.Labels[i]), "C", box{f.Middle(i) - widest/2 - 1, f.Y + f.H + 0.5, widest + 2, chartLine})
 	}
 }

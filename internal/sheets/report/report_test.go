@@ -340,10 +340,15 @@ func TestNoTotalIsAloneOnAPage(t *testing.T) {
 		if err := report.PDF(&b, d, "pl", time.Date(2026, 12, 1, 8, 0, 0, 0, time.UTC), func(int, int) phrase.Text { return phrase.Text{} }, say); err != nil {
 			t.Fatal(err)
 		}
+		found := 0
 		for i, page := range streams(t, b.Bytes()) {
-			if lines := bytes.Count(page, []byte(" l S\n")); lines == 2 {
+			lines := bytes.Count(page, []byte(" l S\n"))
+			if found += lines; lines == 2 {
 				t.Errorf("of %d lines the total is alone on page %d", rows, i+1)
 			}
+		}
+		if found < rows {
+			t.Errorf("of %d lines only %d were found", rows, found)
 		}
 	}
 }
@@ -383,6 +388,9 @@ func streams(t *testing.T, pdf []byte) (all [][]byte) {
 		if page, err := io.ReadAll(r); err == nil {
 			all = append(all, page)
 		}
+	}
+	if len(all) == 0 {
+		t.Fatal("no page was found in the document")
 	}
 	return all
 }

@@ -1,5 +1,5 @@
 // Package table finds the table in a CSV file or a workbook, and cuts it to what a screen shows.
-// docs/staff/screen-media.md says how it reads headings and numbers.
+// docs/staff/screen-editor.md says how it reads headings and numbers.
 package table
 
 import (

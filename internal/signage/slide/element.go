@@ -48,7 +48,7 @@ type element struct {
 	radius float64 // of a rectangle's corners
 
 	text  string
-	face  *face
+	face  face
 	size  float64
 	align float64
 

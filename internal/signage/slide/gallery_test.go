@@ -16,6 +16,8 @@ import (
 	"okienko/office/signage"
 )
 
+// To see every template on every screen: go test ./internal/signage/slide -run Gallery -gallery FOLDER.
+// ./examples/lesznowola/screens takes -gallery and -date for the example's week.
 var (
 	gallery = flag.String("gallery", "", "folder that gets sheets of all templates, to look at")
 	update  = flag.Bool("update", false, "rewrite the pictures in testdata")

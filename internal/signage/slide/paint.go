@@ -11,6 +11,7 @@ import (
 	"golang.org/x/image/math/fixed"
 	"golang.org/x/image/vector"
 
+	"okienko/internal/text/typeset"
 	"okienko/widgets/fonts"
 )
 
@@ -24,7 +25,7 @@ type painter struct {
 
 // letter is a glyph as it is painted.
 type letter struct {
-	face    *face
+	face    face
 	index   sfnt.GlyphIndex
 	size    float64
 	quarter int // of a pixel, to the right
@@ -36,7 +37,7 @@ func (p *page) paint(picture image.Image) *image.RGBA {
 	t.fill(t.to.Rect, p.ground)
 	for _, e := range p.elements {
 		switch {
-		case e.face != nil:
+		case e.face.Face != nil:
 			t.text(e)
 		case e.outlines != nil:
 			t.shape(e)
@@ -123,8 +124,8 @@ func (t *painter) text(e element) {
 	for _, r := range e.text {
 		index, advance := e.face.glyph(r)
 		if len(line) > 0 {
-			kern, _ := e.face.font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(em), font.HintingNone)
-			width += min(0, float64(kern)/64/em) * e.size // never wider than it was measured
+			kern, _ := e.face.Font.Kern(&t.buf, line[len(line)-1].index, index, fixed.I(typeset.Em), font.HintingNone)
+			width += min(0, float64(kern)/64/typeset.Em) * e.size // never wider than it was measured
 		}
 		line = append(line, placed{index, width})
 		width += advance * e.size
@@ -140,7 +141,7 @@ func (t *painter) letter(l letter) *image.Alpha {
 	if m, known := t.letters[l]; known {
 		return m
 	}
-	segments, _ := l.face.font.LoadGlyph(&t.buf, l.index, fixed.Int26_6(l.size*64), nil) // none for a space
+	segments, _ := l.face.Font.LoadGlyph(&t.buf, l.index, fixed.Int26_6(l.size*64), nil) // none for a space
 	bounds := segments.Bounds()
 	r := image.Rect(bounds.Min.X.Floor(), bounds.Min.Y.Floor(), bounds.Max.X.Ceil()+1, bounds.Max.Y.Ceil()+1)
 	t.raster.Reset(r.Dx(), r.Dy())

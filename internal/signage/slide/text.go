@@ -9,7 +9,7 @@ import (
 
 // style is a way to set text.
 type style struct {
-	face   *face
+	face   face
 	steps  float64
 	colour color.RGBA
 	align  float64

@@ -15,7 +15,8 @@ import (
 )
 
 // News reports that the office has changed. State belongs to the sender: a flow copies what it
-// needs during Update and must not retain any reference to it.
+// needs during Update and must not retain any reference to it. A shallow copy of the plan or of Signage
+// is enough, since the rules replace their lists ("Ownership" in office/DESIGN.md).
 type News struct {
 	State  *office.State
 	Events []queue.Event  // what happened since the last news; none after a jump

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/textmatch"
 	"okienko/office/calendar"
 )
 
@@ -207,8 +208,6 @@ func isWeekday(word string, d time.Weekday) bool {
 
 // isShort reports whether word is name, or a prefix of it at least three letters long.
 func isShort(word, name string) bool {
-	word, name = withoutAccents.Replace(word), withoutAccents.Replace(strings.ToLower(name))
+	word, name = textmatch.Fold(word), textmatch.Fold(name)
 	return word == name || len([]rune(word)) >= 3 && strings.HasPrefix(name, word)
 }
-
-var withoutAccents = strings.NewReplacer("ą", "a", "ł", "l", "ń", "n", "ś", "s", "ź", "z")

@@ -27,7 +27,7 @@ var notScreens = []string{"testdata", ".git", "lab", "build"}
 
 // filePaths is the folder whose literals, apart from error messages, are paths within files
 // ("hall.hall").
-const filePaths = "/internal/config/"
+const filePaths = "/internal/machine/config/"
 
 func isPlace(file, text string) bool {
 	return strings.Contains(filepath.ToSlash(file), filePaths) && !strings.HasPrefix(text, "mistake.") && !strings.HasPrefix(text, "problem.")

@@ -46,7 +46,10 @@ func fill(paragraph string, fits func(string) bool) []string {
 // Words splits a text where a line may break. Polish and Ukrainian typography leaves no
 // "w", "z" or "і" at the end of a line, and no number apart from what it counts; those are
 // joined by a no-break space.
-func Words(text string) []string {
+func Words(text string) []string { return TiedWords(text, tied) }
+
+// TiedWords is Words with the caller's rule for which word stays with the next.
+func TiedWords(text string, tied func(word, next string) bool) []string {
 	words := strings.Fields(text)
 	bound := words[:0]
 	tie := ""

@@ -5,6 +5,8 @@ package apploop
 
 import (
 	"context"
+	"fmt"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -128,6 +130,12 @@ func (p *Loop[M, Msg, Intent]) Dispatch(ctx context.Context, carry func(Intent))
 			carry(i)
 		}
 	}
+}
+
+// LogUnknown logs an intent that its executor has no case for. It names only the type, since an intent
+// may hold a PIN or a key.
+func LogUnknown(log *slog.Logger, intent any) {
+	log.Error("nothing executes this intent", "intent", fmt.Sprintf("%T", intent))
 }
 
 // Tick sends a message periodically until ctx is done.

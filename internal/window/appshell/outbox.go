@@ -61,8 +61,8 @@ type outbox struct {
 // sender is how an outbox reaches the office; *cluster.Client is one.
 type sender interface {
 	DoKept(ctx context.Context, fact office.Command, keep func(envelope []byte) error) (office.Answer, error)
-	Order(ctx context.Context, order office.Command, keep func(envelope []byte) error) (office.Answer, error)
-	DoAgain(ctx context.Context, envelope []byte) (office.Answer, error)
+	DoWithDeadline(ctx context.Context, order office.Command, keep func(envelope []byte) error) (office.Answer, error)
+	Resend(ctx context.Context, envelope []byte) (office.Answer, error)
 	Withdraw(ctx context.Context, envelope []byte) (office.Answer, error)
 }
 
@@ -182,9 +182,9 @@ func (o *outbox) post(ctx context.Context, l *queued) (office.Answer, error) {
 		return office.Answer{}, err
 	}
 	if l.envelope != nil {
-		return o.DoAgain(ctx, l.envelope)
+		return o.Resend(ctx, l.envelope)
 	}
-	send := o.Order
+	send := o.DoWithDeadline
 	if l.fact() {
 		send = o.DoKept
 	}

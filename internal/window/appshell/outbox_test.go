@@ -41,11 +41,11 @@ func (l fakeSender) DoKept(ctx context.Context, c office.Command, keep func([]by
 	return l.do(ctx, c, keep)
 }
 
-func (l fakeSender) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+func (l fakeSender) DoWithDeadline(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 	return l.do(ctx, c, keep)
 }
 
-func (l fakeSender) DoAgain(ctx context.Context, envelope []byte) (office.Answer, error) {
+func (l fakeSender) Resend(ctx context.Context, envelope []byte) (office.Answer, error) {
 	return l.again(ctx, envelope)
 }
 

@@ -8,8 +8,8 @@ import (
 	"okienko/cluster/joining"
 	"okienko/internal/machine/accounts"
 	"okienko/internal/machine/identity"
-	"okienko/internal/machine/supervisor"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 )
 
 // How often a window reads the service's offer, and how often at most it has that renewed.
@@ -24,7 +24,7 @@ func (s *Shell) followService(ctx context.Context, l *Link) {
 	service, folder := accounts.Of(s.File), joining.Folder(s.Machine.Identity)
 	var renewed time.Time
 	started := !s.Machine.Member
-	for ; service != "" && ctx.Err() == nil; supervisor.Sleep(ctx, offerEvery) {
+	for ; service != "" && ctx.Err() == nil; sleep.For(ctx, offerEvery) {
 		o, _ := service.Offer()
 		_, borrowed := identity.Borrowed(s.Machine.Data)
 		if borrowed && !started { // a copy that was stopped runs again, so that it can be rescued

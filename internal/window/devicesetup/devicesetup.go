@@ -124,6 +124,8 @@ func (q *Questions) carry(ctx context.Context, i flow.Intent) {
 		if err := q.memory.write(i.Answers); err != nil {
 			q.station.Log.Warn("the next start will ask anew what this machine is for", "error", err)
 		}
+	default:
+		apploop.LogUnknown(q.station.Log, i)
 	}
 }
 

@@ -1,9 +1,5 @@
 // Package firststart implements a machine's first start, shared by all windows: the user creates a
 // new office or joins an existing one.
 //
-//	if firststart.Begin(a, flag.Args(), machines.Kiosk) {
-//		return
-//	}
-//
 // It does the work by running subcommands of the member program, as a user at a terminal would.
 package firststart

@@ -4,6 +4,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"os"
 	"sync"
@@ -229,6 +230,8 @@ func (s *start) carry(i flow.Intent) {
 		}
 		s.begun = true
 		fyne.Do(s.app.Quit)
+	default:
+		apploop.LogUnknown(slog.Default(), i)
 	}
 }
 

@@ -141,6 +141,8 @@ func (r *rejoining) ask(program context.Context) {
 			s.carry(i)
 		case flow.Leave, flow.Start:
 			leave()
+		default:
+			apploop.LogUnknown(r.shell.Log, i)
 		}
 	})
 	s.cancel()

@@ -2,7 +2,7 @@
 // on simulated days (officesim).
 //
 //	go run ./test/bench/forecastaccuracy                          # prints the table
-//	go run ./test/bench/forecastaccuracy -write docs/developers/forecast.md  # and updates the docs
+//	go run ./test/bench/forecastaccuracy -write docs/developers/figures.md   # and updates the docs
 //
 // Seeds are fixed, so the table is reproducible.
 package main

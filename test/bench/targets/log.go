@@ -1,19 +1,19 @@
 package main
 
 var logRows = []row{
-	cluster("commit, half within, 1 caller", "Commit/1", "ms", "etcd"),
-	cluster("commit, half within, 8 callers", "Commit/8", "ms", "etcd"),
-	cluster("commit, half within, 64 callers", "Commit/64", "ms", "etcd"),
+	cluster("commit, median, 1 caller", "Commit/1", "ms", "etcd"),
+	cluster("commit, median, 8 callers", "Commit/8", "ms", "etcd"),
+	cluster("commit, median, 64 callers", "Commit/64", "ms", "etcd"),
 	cluster("commits a second, 64 callers", "Commit/64", "commits/s", "etcd"),
 	cluster("the disk itself: 4 KiB overwritten and flushed", "Flush", "ms", "appended"),
-	cluster("seen at another member, half within", "Seen/median", "ms", "etcd"),
-	cluster("seen at another member, 99 % within", "Seen/p99", "ms", "etcd"),
-	cluster("leader switched off properly: no commits for, median", "HandOver", "ms", "etcd"),
-	cluster("leader killed: no commits for, median", "FailOver/median", "ms", "etcd"),
-	cluster("leader killed: no commits for, longest", "FailOver/longest", "ms", "etcd"),
-	cluster("member with a snapshot of 100,000 commands, start to current", "Restart", "ms", ""),
-	cluster("leader of five at rest, of a core", "IdleLeader", "%core", "etcd"),
-	cluster("leader of five at rest, memory", "IdleLeader", "MB", "etcd"),
+	cluster("seen at another member, median", "Seen/median", "ms", "etcd"),
+	cluster("seen at another member, p99", "Seen/p99", "ms", "etcd"),
+	cluster("pause after the leader shuts down, median", "HandOver", "ms", "etcd"),
+	cluster("pause after the leader is killed, median", "FailOver/median", "ms", "etcd"),
+	cluster("pause after the leader is killed, longest", "FailOver/longest", "ms", "etcd"),
+	cluster("member start after 100,000 commands", "Restart", "ms", ""),
+	cluster("leader of five: idle CPU", "IdleLeader", "%core", "etcd"),
+	cluster("leader of five: idle memory", "IdleLeader", "MB", "etcd"),
 }
 
 var busyLogRows = []row{
@@ -23,8 +23,8 @@ var busyLogRows = []row{
 	cluster("busy day: commits a second, 64 callers", "BusyDay/Commit/64", "commits/s", "empty office"),
 	cluster("busy day: seen at another member, 25 ms between commands", "BusyDay/Seen", "ms", "empty office"),
 	cluster("busy day: seen at another member, in a flood", "BusyDay/SeenInFlood", "ms", "empty office"),
-	cluster("busy day: member, start to current", "BusyDay/Restart", "ms", "empty office"),
-	cluster("busy day: leader of three at rest, of a core", "BusyDay/IdleLeader", "%core", "empty office"),
+	cluster("busy day: member start", "BusyDay/Restart", "ms", "empty office"),
+	cluster("busy day: leader of three, idle CPU", "BusyDay/IdleLeader", "%core", "empty office"),
 }
 
 // printed gives the table's form of the units of test/bench/etcdbench.

@@ -5,11 +5,11 @@ var latencies = []struct {
 	what, bench, name string
 	withTail          bool
 }{
-	{"touch seen on the screen", "KioskScreens", "touch", false},
-	{"next screen there", "KioskScreens", "screen", false},
+	{"touch to feedback", "KioskScreens", "touch", false},
+	{"touch to next screen", "KioskScreens", "screen", false},
 	{`"take a ticket" to the number`, "KioskScreens", "ticket", true},
-	{"a clerk's key to the picture at another member", "KeyToDisplay", "picture", true},
-	{"a clerk's key to the first sound", "KeyToDisplay", "sound", false},
+	{"desk key to display", "KeyToDisplay", "picture", true},
+	{"desk key to chime", "KeyToDisplay", "sound", false},
 }
 
 // windows maps the benchmarks' names to the table's.
@@ -17,20 +17,20 @@ var windows = []struct{ name, what string }{{"kiosk", "kiosk"}, {"desk", "desk"}
 
 // windowFigures are measured for each window, and for a bare one.
 var windowFigures = []struct{ what, bench, suffix, unit string }{
-	{"cold start to usable", "WindowStart", "-cold-p50-ms", "ms"},
-	{"still, of a core", "Idle", "-%cpu", "%"},
-	{"still, resident memory", "Idle", "-MB", "MB"},
+	{"cold start", "WindowStart", "-cold-p50-ms", "ms"},
+	{"idle CPU", "Idle", "-%cpu", "%"},
+	{"idle memory", "Idle", "-MB", "MB"},
 }
 
 func windowRows() (list []row) {
 	for _, l := range latencies {
-		list = append(list, row{what: l.what + ", half within", ours: metric{l.bench + "/small", l.name + "-p50-ms"}, unit: "ms"})
+		list = append(list, row{what: l.what + ", median", ours: metric{l.bench + "/small", l.name + "-p50-ms"}, unit: "ms"})
 		if l.withTail {
-			list = append(list, row{what: l.what + ", 99 % within", ours: metric{l.bench + "/small", l.name + "-p99-ms"}, unit: "ms"})
+			list = append(list, row{what: l.what + ", p99", ours: metric{l.bench + "/small", l.name + "-p99-ms"}, unit: "ms"})
 		}
 	}
 	list = append(list, row{
-		what: "a letter in the set-up of 520 services and 300 people", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms",
+		what: "keystroke in the set-up of 520 services", ours: metric{"Letter/large", "letter-p50-ms"}, unit: "ms",
 		peerName: "26 services", peer: metric{"Letter/small", "letter-p50-ms"},
 	})
 	for _, f := range windowFigures {
@@ -43,13 +43,13 @@ func windowRows() (list []row) {
 	}
 	for _, w := range windows {
 		list = append(list, row{
-			what: w.what + ": still, the part of that memory that no file holds", ours: metric{"Idle/small", w.name + "-private-MB"}, unit: "MB",
+			what: w.what + ": idle private memory", ours: metric{"Idle/small", w.name + "-private-MB"}, unit: "MB",
 			peerName: "bare window", peer: metric{"Idle/small", "bare-private-MB"},
 		})
 	}
 	for _, w := range windows[:3] {
 		list = append(list, row{
-			what: w.what + ": processor time when one number changes", ours: metric{"OneNumber/" + w.name, "cpu-ms"}, unit: "ms",
+			what: w.what + ": CPU per changed number", ours: metric{"OneNumber/" + w.name, "cpu-ms"}, unit: "ms",
 			peerName: "bare window", peer: metric{"OneNumber/bare", "cpu-ms"},
 		})
 	}

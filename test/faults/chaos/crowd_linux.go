@@ -7,6 +7,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 )
 
 // crowdSize is the number of clients that connect at once, like a town hall's clerks in the
@@ -35,7 +36,7 @@ func (r *run) crowd(ctx context.Context, t Trouble) {
 			defer c.Close()
 			select {
 			case <-heard:
-				pause(ctx, t.Hold/4)
+				sleep.For(ctx, t.Hold/4)
 			case <-ctx.Done():
 			}
 		}()

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
@@ -87,7 +88,7 @@ func shut(ctx context.Context, t Trouble, members []*machine) error {
 			return errors.Join(os.Rename(path, path+".away"), os.Mkdir(path, 0o700))
 		}))
 	}
-	pause(ctx, t.Hold)
+	sleep.For(ctx, t.Hold)
 	for _, m := range members {
 		path := filepath.Join(m.data(), name)
 		failed = errors.Join(failed, m.whileStopped(func() error {
@@ -108,7 +109,7 @@ func (m *machine) setBack(ctx context.Context, t Trouble) error {
 		if err != nil {
 			return err
 		}
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 	}
 	return m.whileStopped(func() error {
 		return errors.Join(m.erase(), copyFolder(before, m.data()))
@@ -143,7 +144,7 @@ func (m *machine) zero(t Trouble) error {
 
 // regain waits until every member has recovered the entries it lost.
 func (r *run) regain(ctx context.Context) error {
-	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; pause(ctx, 100*time.Millisecond) {
+	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; sleep.For(ctx, 100*time.Millisecond) {
 		if _, whole := r.whole(ctx); whole {
 			return nil
 		}

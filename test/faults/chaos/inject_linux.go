@@ -6,6 +6,7 @@ import (
 	"syscall"
 	"time"
 
+	"okienko/internal/sys/sleep"
 	"okienko/test/kit/lan"
 )
 
@@ -17,7 +18,7 @@ func (r *run) act(ctx context.Context, s Step) []Trouble {
 		over.Add(1)
 		go func() {
 			defer over.Done()
-			pause(ctx, t.After)
+			sleep.For(ctx, t.After)
 			r.site.say("  %v", t)
 			r.count(t.Fault)
 			r.injectFault(ctx, t)
@@ -25,7 +26,7 @@ func (r *run) act(ctx context.Context, s Step) []Trouble {
 	}
 	over.Wait()
 	r.site.net.Heal()
-	pause(ctx, s.Rest)
+	sleep.For(ctx, s.Rest)
 	return faults
 }
 
@@ -42,11 +43,11 @@ func (r *run) injectFault(ctx context.Context, t Trouble) {
 		r.absent(ctx, t, one, one.leave)
 	case Pause:
 		one.signal(syscall.SIGSTOP)
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		one.signal(syscall.SIGCONT)
 	case Full:
 		one.fill()
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		one.empty()
 	case Frozen:
 		if wait, err := one.freeze(min(t.Hold, 5*time.Second).Seconds()); err == nil {
@@ -54,15 +55,15 @@ func (r *run) injectFault(ctx context.Context, t Trouble) {
 		}
 	case Clock:
 		one.shift(t.off())
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		one.shift(0)
 	case Leap:
 		one.shift(t.leap())
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		one.shift(0)
 	case Leaps:
 		r.shiftAll(t.leap())
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		r.shiftAll(0)
 	case AddressChanged:
 		r.injectAddressChange(ctx, t, one)
@@ -76,14 +77,14 @@ func (r *run) injectFault(ctx context.Context, t Trouble) {
 		r.crowd(ctx, t)
 	default:
 		r.disturb(t, one, two)
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 	}
 }
 
 // absent takes a member away for a while.
 func (r *run) absent(ctx context.Context, t Trouble, m *machine, how func()) {
 	how()
-	pause(ctx, t.Hold)
+	sleep.For(ctx, t.Hold)
 	m.on()
 }
 
@@ -96,7 +97,7 @@ func (r *run) powerCycleAll(ctx context.Context, t Trouble, meanwhile func(*mach
 	}
 	off.Wait()
 	for _, m := range r.site.members {
-		pause(ctx, t.Hold/time.Duration(len(r.site.members)))
+		sleep.For(ctx, t.Hold/time.Duration(len(r.site.members)))
 		meanwhile(m)
 		m.on()
 	}
@@ -173,11 +174,11 @@ func (r *run) move(m *machine) error {
 func (r *run) injectAddressChange(ctx context.Context, t Trouble, m *machine) {
 	if t.Size < 0.5 {
 		r.changeAddress(m)
-		pause(ctx, t.Hold)
+		sleep.For(ctx, t.Hold)
 		return
 	}
 	m.off()
-	pause(ctx, t.Hold)
+	sleep.For(ctx, t.Hold)
 	r.changeAddress(m)
 	m.on()
 }
@@ -192,15 +193,5 @@ func (r *run) changeAddress(m *machine) {
 func (r *run) shiftAll(by time.Duration) {
 	for _, m := range r.site.members {
 		m.shift(by)
-	}
-}
-
-// pause sleeps for d or until ctx is done.
-func pause(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-	case <-timer.C:
 	}
 }

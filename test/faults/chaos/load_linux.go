@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/test/faults/chaos/history"
@@ -100,7 +101,7 @@ func (l *load) retryCommand(ctx context.Context, c queue.Command) (office.Answer
 			err = a.Refusal
 		}
 		last = err
-		pause(ctx, 100*time.Millisecond)
+		sleep.For(ctx, 100*time.Millisecond)
 	}
 	return office.Answer{}, fmt.Errorf("%w: %s: %w", errNoRecovery, c.Kind(), last)
 }
@@ -143,7 +144,7 @@ func (l *load) served(ctx context.Context) (time.Duration, error) {
 		if l.done.Load() > before {
 			return time.Since(began), nil
 		}
-		pause(ctx, 10*time.Millisecond)
+		sleep.For(ctx, 10*time.Millisecond)
 	}
 	return 0, errNoRecovery
 }

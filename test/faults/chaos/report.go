@@ -15,14 +15,14 @@ func (t Totals) Table() string {
 	row("histories", t.Histories)
 	row("commands", t.Operations)
 	row("of these without an answer", t.Unknown)
-	row("members that ended by themselves and were started again", t.Unasked)
+	row("unplanned exits of members", t.Unasked)
 	if len(t.Back) > 0 {
 		back := slices.Sorted(slices.Values(t.Back))
-		row("seconds from a step's end until a command was answered: median, longest", fmt.Sprintf("%.2f, %.1f", back[len(back)/2], back[len(back)-1]))
+		row("seconds from a fault's end to service: median, longest", fmt.Sprintf("%.2f, %.1f", back[len(back)/2], back[len(back)-1]))
 	}
-	row("rooms whose check took too long", t.Undecided)
-	row("histories after which members held different states", t.Differ)
-	row("rooms whose answers no order explains", t.Violations)
+	row("linearizability checks that timed out", t.Undecided)
+	row("histories that ended in diverged states", t.Differ)
+	row("linearizability violations", t.Violations)
 	b.WriteString("\n" + t.faultTable())
 	return b.String()
 }
@@ -30,7 +30,7 @@ func (t Totals) Table() string {
 // faultTable formats each fault's count and outage durations.
 func (t Totals) faultTable() string {
 	var b strings.Builder
-	b.WriteString("| fault | times | seconds in which nobody was answered: median, longest | beside other faults |\n|---|---|---|---|\n")
+	b.WriteString("| fault | times | seconds without service: median, longest | the same, with other faults |\n|---|---|---|---|\n")
 	for _, f := range Faults() {
 		s := t.Silent[f]
 		if s == nil {

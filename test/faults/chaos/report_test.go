@@ -24,7 +24,7 @@ func TestRunsAddUpToATable(t *testing.T) {
 	table := all.Table()
 	for _, want := range []string{
 		"| hours | 1.0 |", "| histories | 3 |", "| commands | 1500 |", "| kill -9 | 5 | 1.5, 3.0 |  |", "| disk hung | 2 |  |  |",
-		"longest | 1.00, 2.0 |", "no order explains | 1 |",
+		"longest | 1.00, 2.0 |", "linearizability violations | 1 |",
 	} {
 		if !strings.Contains(table, want) {
 			t.Errorf("%q is missing in\n%s", want, table)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
@@ -121,7 +122,7 @@ func (w *soaking) watch(ctx context.Context, span time.Duration) (Soak, error) {
 	}
 	working.Go(func() {
 		for ctx.Err() == nil {
-			if pause(ctx, dayEvery); ctx.Err() == nil {
+			if sleep.For(ctx, dayEvery); ctx.Err() == nil {
 				w.nextDay(context.WithoutCancel(ctx))
 			}
 		}
@@ -132,7 +133,7 @@ func (w *soaking) watch(ctx context.Context, span time.Duration) (Soak, error) {
 		if err := w.sample(s.Samples); err != nil {
 			return s, err
 		}
-		pause(ctx, sampleEvery)
+		sleep.For(ctx, sampleEvery)
 	}
 	working.Wait()
 	s.Seconds, s.Answered, s.Open = time.Since(began).Seconds(), w.answered.Load()-before, w.open.Load()
@@ -154,7 +155,7 @@ func (w *soaking) clerk(ctx context.Context, i int) {
 		func() queue.Command { return queue.FinishServing{Desk: deskID(at, d)} },
 	}
 	for n := 0; ctx.Err() == nil; n++ {
-		pause(ctx, rand.N(2*crowdSize*time.Second/perSecond))
+		sleep.For(ctx, rand.N(2*crowdSize*time.Second/perSecond))
 		if ctx.Err() == nil {
 			w.do(context.WithoutCancel(ctx), i, work[n%len(work)]())
 		}

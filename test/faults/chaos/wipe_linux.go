@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 )
 
 // wipe deletes a member's data while the others run, and waits until it has rejoined as a
@@ -30,7 +31,7 @@ func (r *run) wipe(ctx context.Context, l *load, m *machine) error {
 	if err := m.whileStopped(m.erase); err != nil {
 		return err
 	}
-	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; pause(ctx, 100*time.Millisecond) {
+	for deadline := time.Now().Add(recoveryTimeout); time.Now().Before(deadline) && ctx.Err() == nil; sleep.For(ctx, 100*time.Millisecond) {
 		h, err := l.health(ctx)
 		if err != nil {
 			continue

@@ -4,10 +4,10 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/hex"
+	mrand "math/rand/v2"
 	"time"
 
-	mrand "math/rand/v2"
-
+	"okienko/internal/sys/sleep"
 	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/faults/chaos/history"
@@ -44,16 +44,16 @@ func (l *load) command(o history.Operation) queue.Command {
 func (l *load) kiosk(ctx context.Context, worker int, r *shared) {
 	for ctx.Err() == nil && r.issued.Load() < lastIssue {
 		if r.issued.Load()-r.called.Load() > backlog {
-			pause(ctx, idle)
+			sleep.For(ctx, idle)
 			continue
 		}
-		pause(ctx, mrand.N(l.site.settings.Think+1))
+		sleep.For(ctx, mrand.N(l.site.settings.Think+1))
 		r.issued.Add(1) // an unanswered issue may have taken effect
 		id := newTicket()
 		heard, err := l.do(ctx, worker, history.Operation{Kind: history.Issue, Room: room(r.index), Ticket: id})
 		if err == nil && heard.Refused != "" {
 			r.issued.Add(-1)
-			pause(ctx, idle)
+			sleep.For(ctx, idle)
 			continue
 		}
 		r.remember(id)
@@ -87,7 +87,7 @@ func (r *shared) any() queue.TicketID {
 // desk calls and serves until ctx is done.
 func (l *load) desk(ctx context.Context, worker int, r *shared, d int) {
 	for ctx.Err() == nil {
-		pause(ctx, mrand.N(l.site.settings.Think+1))
+		sleep.For(ctx, mrand.N(l.site.settings.Think+1))
 		kind, ticket := history.CallNext, queue.TicketID("")
 		if mrand.IntN(12) == 0 {
 			kind, ticket = history.CallTicket, r.any()
@@ -107,7 +107,7 @@ func (l *load) visit(ctx context.Context, worker int, r *shared, d int, kind his
 	case err == nil && heard.Refused == "":
 		r.called.Add(1)
 	case err == nil && heard.Refused != queue.DeskBusy:
-		pause(ctx, idle)
+		sleep.For(ctx, idle)
 		return heard.Refused == queue.NobodyWaiting
 	}
 	if err != nil || mrand.IntN(10) == 0 {
@@ -121,7 +121,7 @@ func (l *load) visit(ctx context.Context, worker int, r *shared, d int, kind his
 // manager closes the day by mistake now and then, and opens it again.
 func (l *load) manager(ctx context.Context, worker int) {
 	for ctx.Err() == nil {
-		pause(ctx, 3*time.Second+mrand.N(8*time.Second))
+		sleep.For(ctx, 3*time.Second+mrand.N(8*time.Second))
 		if ctx.Err() != nil {
 			return
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -31,13 +32,7 @@ func (c *clerk) work(ctx context.Context) {
 
 // rest waits until a ticket may have arrived, or for longest.
 func (c *clerk) rest(ctx context.Context, longest time.Duration) {
-	t := time.NewTimer(longest / Speedup)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	case <-c.wake[c.desk]:
-	}
+	sleep.UnlessWoken(ctx, longest/Speedup, c.wake[c.desk])
 }
 
 // shift takes the desk and serves until the clerk leaves or the day closes.

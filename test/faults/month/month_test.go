@@ -4,8 +4,6 @@ import (
 	"flag"
 	"fmt"
 	"reflect"
-	"sort"
-	"strings"
 	"testing"
 	"time"
 	_ "time/tzdata" // so that the office's zone is known on any machine
@@ -71,7 +69,7 @@ func TestMonth(t *testing.T) {
 	compare(t, o, result)
 	level(t, nights)
 	if *write != "" {
-		if err := results.Rewrite(*write, "make month WRITE=1", table(result, nights)); err != nil {
+		if err := results.Rewrite(*write, "make month WRITE=1", summary(result, nights)); err != nil {
 			t.Error(err)
 		}
 	}
@@ -127,20 +125,11 @@ func level(t *testing.T, nights []results.Reading) {
 	}
 }
 
-// table formats a run for the docs.
-func table(result month.Result, nights []results.Reading) string {
-	var b strings.Builder
-	b.WriteString("| business day | tickets | served | gave up | heap of all in the night, MB | descriptors |\n|---|---|---|---|---|---|\n")
-	var dates []string
-	for date := range result.Days {
-		dates = append(dates, date)
+// summary formats a run for the docs.
+func summary(result month.Result, nights []results.Reading) string {
+	tickets := 0
+	for _, d := range result.Days {
+		tickets += d.Issued
 	}
-	sort.Strings(dates)
-	for i, date := range dates {
-		d := result.Days[date]
-		if i < len(nights) {
-			fmt.Fprintf(&b, "| %s | %d | %d | %d | %.1f | %d |\n", date, d.Issued, d.Served, d.Left, float64(nights[i].Heap)/1e6, nights[i].Descriptors)
-		}
-	}
-	return b.String()
+	return fmt.Sprintf("At night, over %d business days with %d tickets: %s.\n", len(result.Days), tickets, results.Range(nights))
 }

@@ -3,6 +3,8 @@ package month
 import (
 	"context"
 	"time"
+
+	"okienko/internal/sys/sleep"
 )
 
 // Speedup is the ratio of office time to real time.
@@ -17,16 +19,7 @@ type fastClock struct {
 func (h fastClock) now() time.Time { return h.from.Add(Speedup * time.Since(h.began)) }
 
 // pass sleeps for d of office time. It returns false if ctx is done first.
-func pass(ctx context.Context, d time.Duration) bool {
-	t := time.NewTimer(d / Speedup)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-		return false
-	case <-t.C:
-		return true
-	}
-}
+func pass(ctx context.Context, d time.Duration) bool { return sleep.For(ctx, d/Speedup) }
 
 // Clock returns a clock that starts at from and runs Speedup times as fast as real time.
 func Clock(from time.Time) func() time.Time { return fastClock{from, time.Now()}.now }

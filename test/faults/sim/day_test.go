@@ -3,7 +3,6 @@ package sim_test
 import (
 	"flag"
 	"fmt"
-	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -41,7 +40,7 @@ func TestLevel(t *testing.T) {
 	})
 	t.Logf("%v hours in %v", days.Hours(), time.Since(began).Round(time.Second))
 	if *write != "" {
-		if err := results.Rewrite(*write, "make level WRITE=1", table(hours)); err != nil {
+		if err := results.Rewrite(*write, "make level WRITE=1", fmt.Sprintf("Over %d virtual hours: %s.\n", len(hours)-1, results.Range(hours))); err != nil {
 			t.Error(err)
 		}
 	}
@@ -51,14 +50,4 @@ func TestLevel(t *testing.T) {
 			t.Errorf("at hour %d there are %v, and a day before there were %v", h, now, before)
 		}
 	}
-}
-
-// table formats the readings of every third hour.
-func table(hours []results.Reading) string {
-	var b strings.Builder
-	b.WriteString("| hour | heap, MB | goroutines | descriptors |\n|---|---|---|---|\n")
-	for h := 0; h < len(hours); h += 3 {
-		fmt.Fprintf(&b, "| %d | %.1f | %d | %d |\n", h, float64(hours[h].Heap)/1e6, hours[h].Goroutines, hours[h].Descriptors)
-	}
-	return b.String()
 }

@@ -12,6 +12,7 @@ import (
 	"okienko/cluster/joining"
 	"okienko/cluster/member"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office/machines"
 )
 
@@ -80,7 +81,7 @@ func (m *machine) settings() member.Config {
 // supervise runs the member until the machine is switched off. It may end by itself only because the office
 // has turned it away, or has begun another life.
 func (m *machine) supervise(ctx context.Context, p *power, base member.Config) {
-	for ; ctx.Err() == nil; sleep(ctx, againIn) {
+	for ; ctx.Err() == nil; sleep.For(ctx, againIn) {
 		err := m.run(ctx, p, base)
 		var fault *member.Fault
 		if errors.As(err, &fault) {

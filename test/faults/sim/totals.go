@@ -101,11 +101,11 @@ func (t Totals) Table() string {
 	row("runs", len(t.Seeds))
 	row("virtual hours", fmt.Sprintf("%.1f", t.Virtual.Hours()))
 	row("commands answered", t.Operations)
-	row("without an answer", t.Unknown)
-	row("that reached the log more than once", t.Repeats)
+	row("commands without an answer", t.Unknown)
+	row("commands logged more than once", t.Repeats)
 	row("tickets given", t.Tickets)
-	row("states of windows looked up in the log", t.States)
-	row("states of members compared to the last byte", t.Whole)
+	row("windows' states checked against the log", t.States)
+	row("members' states compared byte for byte", t.Whole)
 	row("changes of the leader", t.Elections)
 	for _, f := range slices.Sorted(maps.Keys(t.Faults)) {
 		row(string(f), t.Faults[f])
@@ -113,8 +113,8 @@ func (t Totals) Table() string {
 	for _, a := range Actions() {
 		row("people: "+string(a), t.Actions[a])
 	}
-	row("times that service was checked after what people did", t.Served)
-	row("sentences broken", t.Broken)
+	row("checks of service after people acted", t.Served)
+	row("runs that violated an invariant", t.Broken)
 	return b.String()
 }
 

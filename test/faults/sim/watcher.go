@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"okienko/cluster"
+	"okienko/internal/sys/sleep"
 	"okienko/office/wire"
 )
 
@@ -58,7 +59,7 @@ func (w *watcher) reach(of life, index uint64) {
 func (w *watcher) run(ctx context.Context) {
 	for ctx.Err() == nil {
 		_ = w.attend(ctx)
-		sleep(ctx, watchAgain)
+		sleep.For(ctx, watchAgain)
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -158,13 +159,4 @@ func (w *watcher) fetch() (f cluster.Frame, err error) {
 		f, err = conn.Receive(true)
 	}
 	return f, err
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"okienko/cluster"
 	"okienko/internal/status/feed"
+	"okienko/internal/sys/sleep"
 	"okienko/office"
 	"okienko/office/machines"
 	"okienko/office/plan"
@@ -286,7 +287,7 @@ func (w *window) ticket() queue.Command {
 
 // pause sleeps for a random time of up to twice usual.
 func (w *window) pause(ctx context.Context, usual time.Duration) {
-	sleep(ctx, time.Duration(w.random.Int64N(int64(2*usual))))
+	sleep.For(ctx, time.Duration(w.random.Int64N(int64(2*usual))))
 }
 
 // why describes what the window is waiting for.

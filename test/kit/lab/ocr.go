@@ -9,6 +9,7 @@ import (
 	"strings"
 	"unicode"
 
+	"okienko/internal/text/textmatch"
 	"okienko/widgets"
 )
 
@@ -88,11 +89,6 @@ func (d *Display) Shows(ctx context.Context, name, want string) error {
 	return err
 }
 
-// plain strips Polish diacritics and replaces zero with the letter o.
-var plain = strings.NewReplacer(
-	"ą", "a", "ć", "c", "ę", "e", "ł", "l", "ń", "n", "ó", "o", "ś", "s", "ź", "z", "ż", "z", "0", "o",
-)
-
 // normalizeOCR reduces s to the characters that OCR reads reliably.
 func normalizeOCR(s string) string {
 	return strings.Map(func(r rune) rune {
@@ -100,5 +96,5 @@ func normalizeOCR(s string) string {
 			return r
 		}
 		return -1
-	}, plain.Replace(strings.ToLower(s)))
+	}, strings.ReplaceAll(textmatch.Fold(s), "0", "o"))
 }

@@ -54,7 +54,7 @@ func (n *lane) do(c office.Command) (events []queue.Event, ok bool) {
 	ctx, cancel := context.WithTimeout(context.Background(), answerFor)
 	defer cancel()
 	began := time.Now()
-	a, err := n.client.Order(ctx, c, func([]byte) error { return nil })
+	a, err := n.client.DoWithDeadline(ctx, c, func([]byte) error { return nil })
 	n.load.seen.answer(began)
 	if err != nil || a.Refusal != nil {
 		n.load.site.t.Errorf("%s at desk %s: error %v, refusal %v", c.Kind(), n.desk, err, a.Refusal)

@@ -46,11 +46,11 @@ type faultyLine struct {
 	fault atomic.Pointer[error]
 }
 
-func (l *faultyLine) Order(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
+func (l *faultyLine) DoWithDeadline(ctx context.Context, c office.Command, keep func([]byte) error) (office.Answer, error) {
 	if err := l.fault.Swap(nil); err != nil {
 		return office.Answer{}, *err
 	}
-	return l.Client.Order(ctx, c, keep)
+	return l.Client.DoWithDeadline(ctx, c, keep)
 }
 
 func (l *faultyLine) SealContact(ctx context.Context, c booking.Contact) (booking.Sealed, error) {

@@ -59,7 +59,7 @@ func (m Model) endFlood(l List) (c booking.EndFlood) {
 }
 
 // reopen takes a second press if it cancels anything.
-func (m Model) reopen(l List, again bool) (Model, []any) {
+func (m Model) reopen(l List, again bool) (Model, []Intent) {
 	c := m.endFlood(l)
 	if first, _ := m.person(l); len(c.Cancel) > 0 && !again {
 		m.warned, m.line = first.ID, page.Warn("flood.line_again")

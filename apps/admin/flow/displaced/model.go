@@ -15,6 +15,9 @@ import (
 	"okienko/office/trace"
 )
 
+// Intent is a side effect that Update requests: feed.Send or OpenContacts.
+type Intent = any
+
 // OpenContacts asks a member for the contacts of bookings. The result is Contacts.
 type OpenContacts struct{ Bookings []booking.ID }
 
@@ -66,7 +69,7 @@ const (
 )
 
 // Update applies user input, Contacts or feed.Answered. Its intents are OpenContacts and feed.Send.
-func (m Model) Update(msg any, l List) (Model, []any) {
+func (m Model) Update(msg any, l List) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case Contacts:
 		return m.opened(msg), nil
@@ -106,7 +109,7 @@ func (m Model) picked(p page.Picked) Model {
 	return m
 }
 
-func (m Model) pressed(id string, l List) (Model, []any) {
+func (m Model) pressed(id string, l List) (Model, []Intent) {
 	b, some := m.person(l)
 	again := m.warned == b.ID
 	m.line, m.warned = page.Line{}, ""
@@ -124,7 +127,7 @@ func (m Model) pressed(id string, l List) (Model, []any) {
 	case !some:
 	case id == contactsID && !m.asking && len(m.unopened(l)) > 0:
 		m.asking, m.line = true, page.Line{Text: phrase.T("admin.line_running")}
-		return m, []any{OpenContacts{m.unopened(l)}}
+		return m, []Intent{OpenContacts{m.unopened(l)}}
 	case id == dismissID:
 		return m.dismiss(l, b)
 	case id == dismissAllID:
@@ -179,10 +182,10 @@ func (m Model) opened(c Contacts) Model {
 	return m
 }
 
-func (m Model) send(c office.Command, l List, done phrase.Text) (Model, []any) {
+func (m Model) send(c office.Command, l List, done phrase.Text) (Model, []Intent) {
 	m.pending, m.done = "displaced-"+c.Kind()+"-"+strconv.FormatInt(int64(l.Now), 10), done
 	m.line = page.Line{Text: phrase.T("admin.line_running")}
-	return m, []any{feed.Send{Tag: m.pending, Command: c}}
+	return m, []Intent{feed.Send{Tag: m.pending, Command: c}}
 }
 
 func (m Model) answered(a feed.Answered, l List) Model {

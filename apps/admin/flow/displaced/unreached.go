@@ -25,7 +25,7 @@ func dismissal(list ...booking.Booking) (c booking.DismissTroubles) {
 	return c
 }
 
-func (m Model) dismiss(l List, list ...booking.Booking) (Model, []any) {
+func (m Model) dismiss(l List, list ...booking.Booking) (Model, []Intent) {
 	return m.send(dismissal(list...), l, phrase.T("unreached.line_done"))
 }
 

@@ -1,0 +1,127 @@
+// Package backups decides when and where a member makes a backup: each night, on request, and before a new
+// version starts. Package cluster/backup has the files' format.
+package backups
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/backup"
+	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/disk"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// retryAfter is the delay before a failed backup is tried again.
+const retryAfter = time.Hour
+
+// Config is what a Maker needs besides its host.
+type Config struct {
+	Dir        string        // the data folder
+	Fixed      string        // the backup folder that the machine file names, if any
+	Version    string        // of the program
+	OfficeFile bool          // the member has one, and no backup may lack its plan
+	Every      time.Duration // between checks whether a backup is due
+	FreeSpace  func(dir string) (uint64, error)
+	Log        *slog.Logger
+
+	Days, Media *blob.Store // sealed days; pictures and films
+
+	Key   func() string                                        // this machine's sealing key, or "" if it may not open its backups
+	State func() (index, term uint64, state []byte, err error) // the encoded state, and its place in the log
+}
+
+// Maker makes and tracks one machine's backups.
+type Maker struct {
+	host service.Host
+	cfg  Config
+	kind folderKind
+
+	making  sync.Mutex // held while one is made; guards unswept
+	unswept bool       // followConsents has failed, and has said so
+
+	mu     sync.Mutex // guards what follows
+	folder backup.Folder
+	at     queue.Moment         // when the newest was made
+	wrong  cluster.BackupFailed // why the last attempt failed, if it did
+	again  time.Time            // earliest retry
+}
+
+// New finds the backup folder and its newest backup.
+func New(host service.Host, cfg Config) *Maker {
+	b := &Maker{host: host, cfg: cfg}
+	b.use(backup.Folder{Dir: backupDir(cfg), Machine: host.ID(), Free: cfg.FreeSpace, Media: cfg.Media})
+	b.look()
+	return b
+}
+
+// Service returns what the member runs and answers.
+func (b *Maker) Service() service.Service {
+	return service.Service{
+		Name:  "backups",
+		Loops: []func(context.Context){b.keepBackups},
+		Questions: map[string]service.Question{
+			cluster.AboutBackup:       {Roles: machines.Roles(), Tell: b.tellBackup},
+			cluster.AboutBackupFolder: {Roles: service.Managers, Tell: b.chooseBackupFolder},
+		},
+	}
+}
+
+// Report fills in what a machine's health says of its backups.
+func (b *Maker) Report(h *cluster.MachineHealth) {
+	b.mu.Lock()
+	h.BackupDir, h.BackupAt, h.BackupFails = b.folder.Dir, b.at, b.wrong
+	b.mu.Unlock()
+	h.BackupLocal = b.kind.isLocal(h.BackupDir)
+}
+
+// OpensWith reports whether a sealing key opens any of this machine's backups.
+func (b *Maker) OpensWith(key string) bool { return b.place().OpensWith(key) }
+
+func (b *Maker) use(f backup.Folder) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.folder = f
+}
+
+func (b *Maker) place() backup.Folder {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.folder
+}
+
+// look records the time of the newest backup on disk. Only verified backups have a final name.
+func (b *Maker) look() {
+	newest, _ := b.place().Newest() // a folder that cannot be read has none
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.at = newest.Made
+}
+
+// last returns the time of the newest backup and the earliest time for a retry.
+func (b *Maker) last() (queue.Moment, time.Time) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.at, b.again
+}
+
+// note records the result of an attempt.
+func (b *Maker) note(err error, now time.Time) {
+	b.look()
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	switch {
+	case err == nil:
+		b.wrong, b.again = "", time.Time{}
+	case disk.MeaningOf(err) == disk.Full || errors.Is(err, backup.ErrNoSpace):
+		b.wrong, b.again = cluster.BackupNoSpace, now.Add(retryAfter)
+	default:
+		b.wrong, b.again = cluster.BackupBroke, now.Add(retryAfter)
+	}
+}

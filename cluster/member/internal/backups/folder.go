@@ -1,0 +1,110 @@
+package backups
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/disk"
+	"okienko/internal/sys/durable"
+	"okienko/office/machines"
+)
+
+// DefaultFolder is the default location of backups within the data folder.
+const DefaultFolder = "backups"
+
+// chosenFolderFile holds the path of the backup folder that the manager has chosen.
+const chosenFolderFile = "backup-folder"
+
+// backupDir returns the folder for backups: that of the machine file, the manager's, or the default.
+func backupDir(cfg Config) string {
+	if cfg.Fixed != "" {
+		return cfg.Fixed
+	}
+	return cmp.Or(ChosenFolder(cfg.Dir), filepath.Join(cfg.Dir, DefaultFolder))
+}
+
+// ChosenFolder returns the folder that the manager has chosen for a data folder's backups, or "".
+func ChosenFolder(dir string) string {
+	chosen, _ := durable.ReadFile(filepath.Join(dir, chosenFolderFile)) // most have none
+	// An editor adds a line end, and perhaps a byte-order mark.
+	line, _, _ := strings.Cut(strings.TrimPrefix(string(chosen), "\ufeff"), "\n")
+	return strings.TrimSuffix(line, "\r")
+}
+
+// chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.
+func (b *Maker) chooseBackupFolder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var chosen string
+	if json.Unmarshal(asked, &chosen) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	if _, err := service.Permit(b.host, from, machines.RenameMachine{}); err != nil {
+		return nil, err
+	}
+	dir := chosen
+	switch {
+	case b.cfg.Fixed != "":
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderInFile}
+	case chosen == "":
+		dir = filepath.Join(b.cfg.Dir, DefaultFolder)
+	case !isFolder(chosen): // creating it would hide a share that is not mounted
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderMissing}
+	}
+	if b.mayBackUp() != nil {
+		return nil, &cluster.RefusedError{Code: cluster.BackupNeedsKey}
+	}
+	made, err := b.moveBackups(ctx, dir, chosen)
+	if err != nil {
+		b.cfg.Log.Warn("the backup folder stays as it was", "error", err)
+		return nil, &cluster.RefusedError{Code: cluster.BackupFolderClosed}
+	}
+	return made, nil
+}
+
+func isFolder(path string) bool {
+	info, err := os.Stat(path)
+	return filepath.IsAbs(path) && err == nil && info.IsDir()
+}
+
+// moveBackups makes a backup in dir, and then stores the choice. Earlier backups stay where they are.
+func (b *Maker) moveBackups(ctx context.Context, dir, chosen string) (cluster.BackupMade, error) {
+	b.making.Lock()
+	defer b.making.Unlock()
+	folder, now := b.place(), b.host.Now()
+	folder.Dir = dir
+	file, err := b.writeBackup(ctx, folder, now, false)
+	if err == nil {
+		err = durable.WriteFile(filepath.Join(b.cfg.Dir, chosenFolderFile), []byte(chosen), 0o600)
+	}
+	if err != nil {
+		return cluster.BackupMade{}, err
+	}
+	b.use(folder)
+	b.note(nil, now)
+	return cluster.BackupMade{Path: file.Path, Made: file.Made, Current: b.host.Current()}, nil
+}
+
+// folderKind remembers whether the backup folder is on a local disk, since health is asked for every second.
+type folderKind struct {
+	mu    sync.Mutex // guards what follows
+	dir   string
+	asked time.Time
+	local bool
+}
+
+func (k *folderKind) isLocal(dir string) bool {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	if dir != k.dir || time.Since(k.asked) > time.Minute {
+		whole, err := filepath.Abs(dir)
+		k.dir, k.asked, k.local = dir, time.Now(), err == nil && disk.IsLocal(whole)
+	}
+	return k.local
+}

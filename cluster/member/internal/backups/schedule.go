@@ -1,0 +1,56 @@
+package backups
+
+import (
+	"context"
+	"time"
+
+	"okienko/cluster/backup"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+// nightPace is in bytes a second. Nobody waits for a scheduled backup, so it yields to all other work.
+const nightPace = 8 << 20
+
+// keepBackups makes a backup each night.
+func (b *Maker) keepBackups(ctx context.Context) {
+	ticker := time.NewTicker(b.cfg.Every)
+	defer ticker.Stop()
+	for {
+		b.look()
+		if b.host.Current() {
+			b.followConsents()
+		}
+		if b.host.Current() && b.backupDue() {
+			_, _ = b.backUp(ctx, false, nightPace) // it logs its errors
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		}
+	}
+}
+
+// followConsents takes pictures out of the backups when their consent ends.
+func (b *Maker) followConsents() {
+	b.making.Lock()
+	defer b.making.Unlock()
+	var named, covered []signage.File
+	b.host.Read(func(s *office.State) { named, covered = s.Signage.Files(), s.Signage.FilesUnderConsent() })
+	err := b.place().FollowConsents(named, covered)
+	if err != nil && !b.unswept {
+		b.cfg.Log.Warn("the backup folder may hold pictures whose consent has ended", "error", err)
+	}
+	b.unswept = err != nil
+}
+
+// backupDue reports whether it is time for the night's backup.
+func (b *Maker) backupDue() bool {
+	var zone string
+	var open bool
+	b.host.Read(func(s *office.State) { zone, open = s.Queue.Plan.Zone, s.Queue.Day.Open })
+	newest, rests := b.last()
+	now := b.host.Now()
+	return b.mayBackUp() == nil && !now.Before(rests) && backup.Due(now, newest.Time(), open, b.host.ID(), locationOrUTC(zone))
+}

@@ -1,0 +1,121 @@
+// Package contacts keeps the keys of residents' contact data and of the mail password. It shares them
+// among the trusted members, destroys the spent ones, and opens a contact for staff who have the right.
+package contacts
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/cluster/vault"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// Config is what the service needs besides its host.
+type Config struct {
+	Dir   string        // the data folder
+	Every time.Duration // between checks
+	Log   *slog.Logger
+
+	// Dial connects to another member, and fails unless its certificate lets it hold keys. Host.Ask would
+	// give a key to a kiosk that is not registered yet.
+	Dial      func(ctx context.Context, member string) (Conn, error)
+	IsMember  func(machine string) bool
+	Trusts    func(cluster.Peer) bool
+	Addresses func(member string) []string
+	Health    func(context.Context) (health cluster.Health, known bool)
+
+	// SubmitAs sends a command in the name of another machine.
+	SubmitAs func(context.Context, machines.ID, office.Command) (office.Answer, error)
+	// Returnable returns the appointments that a restore has lost, and that the manager may bring back.
+	Returnable func(*booking.State, queue.Moment) []booking.Returned
+}
+
+// Conn is a connection to another member, for one question at a time.
+type Conn interface {
+	Ask(ctx context.Context, about string, asked, told any) error
+	Close()
+}
+
+// Keeper has the keys of one member. Any goroutine may use it.
+type Keeper struct {
+	host  service.Host
+	cfg   Config
+	vault *vault.Vault
+	uses  addressUses
+
+	admitting sync.Mutex     // held from the check of a new key until it is stored
+	asking    sync.WaitGroup // questions to other holders, which may outlast their cause
+}
+
+// Open reads the keys in the data folder.
+func Open(host service.Host, cfg Config) (*Keeper, error) {
+	v, err := vault.Open(cfg.Dir)
+	if err != nil {
+		return nil, err
+	}
+	return &Keeper{host: host, cfg: cfg, vault: v}, nil
+}
+
+// Close waits for the questions to other holders. Call it once nothing else uses the keeper.
+func (c *Keeper) Close() { c.asking.Wait() }
+
+// Service returns the keeper's loops and questions.
+func (c *Keeper) Service() service.Service {
+	return service.Service{
+		Name:    "contact keys",
+		Loops:   []func(context.Context){c.watchContacts},
+		Trusted: []func(context.Context){c.keepVault},
+		Questions: map[string]service.Question{
+			cluster.AboutSealContact: {Roles: bookingRoles, Tell: c.sealContact},
+			cluster.AboutOpenContact: {Roles: staffRoles, Tell: c.tellContacts},
+			cluster.AboutFindPhone:   {Roles: staffRoles, Tell: c.findPhone},
+			cluster.AboutKeyHolders:  {Roles: bookingRoles, Tell: c.tellKeyHolders},
+			aboutNewKey:              {Roles: service.Holders, Tell: c.takeKey, OfMembers: true},
+			aboutKeys:                {Roles: service.Holders, Tell: c.tellKeys, OfMembers: true},
+		},
+	}
+}
+
+// Ready returns why this member cannot answer a question that needs keys.
+func (c *Keeper) Ready() error {
+	switch {
+	case !c.host.Trusted():
+		return service.ErrNotAllowed
+	case !c.host.Current():
+		return service.ErrRetry
+	}
+	return nil
+}
+
+// Seal encrypts a secret of the office with a new key, which the other holders get first.
+func (c *Keeper) Seal(ctx context.Context, secret []byte, owner string) (booking.Sealed, error) {
+	key := vault.NewKey(owner, c.host.Now())
+	if err := c.admitKey(key, false); err != nil {
+		return booking.Sealed{}, err
+	}
+	c.shareKey(ctx, key)
+	return booking.Sealed{Key: key.Name(), Box: key.Seal(secret)}, nil
+}
+
+// Unseal returns false if the key is not here, or the value was sealed for another owner.
+func (c *Keeper) Unseal(s booking.Sealed, owner string) ([]byte, bool) {
+	key, has := c.vault.Get(s.Key)
+	if !has {
+		return nil, false
+	}
+	return key.Open(s.Box, owner)
+}
+
+// Contact unseals the contact of a booking.
+func (c *Keeper) Contact(b booking.Booking) (one booking.Contact, opened bool) {
+	plain, opened := c.Unseal(b.Contact, string(b.ID))
+	return one, opened && json.Unmarshal(plain, &one) == nil
+}

@@ -1,0 +1,79 @@
+package contacts
+
+import (
+	"context"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// Pauses between searches for lost contacts, in checks.
+const (
+	lostEvery   = 5
+	slowestLost = 60
+)
+
+// lostAtOnce keeps a report within the size of a command.
+const lostAtOnce = 1000
+
+// watchContacts has the log say which contacts no computer can read, so that nobody counts on them.
+func (c *Keeper) watchContacts(ctx context.Context) {
+	every := c.cfg.Every
+	searching := service.Backoff{First: lostEvery * every, Longest: slowestLost * every}
+	for ; ctx.Err() == nil; sleep.For(ctx, lostEvery*every) {
+		if c.host.Trusted() && c.host.Current() && c.host.Level() >= queue.WayBackLevel && searching.Over() {
+			searching.After(c.reportContacts(ctx))
+		}
+	}
+}
+
+// reportContacts reports whether the fate of every key is known. A key counts as lost only once all
+// other holders have answered: one that is off may have it, until it is removed from the office.
+func (c *Keeper) reportContacts(ctx context.Context) (settled bool) {
+	var report booking.ReportContacts
+	var missing []booking.ID
+	var keys []string
+	c.host.Read(func(s *office.State) {
+		for _, b := range s.Bookings.Bookings {
+			switch {
+			case b.Contact.IsZero() || b.Lost == c.Lacks(b.Contact.Key) || len(missing)+len(report.Found) == lostAtOnce:
+			case b.Lost:
+				report.Found = append(report.Found, b.ID)
+			default:
+				missing, keys = append(missing, b.ID), append(keys, b.Contact.Key)
+			}
+		}
+	})
+	settled = c.Fetch(ctx, keys)
+	for i, id := range missing {
+		if settled && c.Lacks(keys[i]) {
+			report.Lost = append(report.Lost, id)
+		}
+	}
+	if len(report.Lost) > 0 {
+		c.cfg.Log.Warn("no computer has the keys of some contacts; the manager's window lists their appointments", "contacts", len(report.Lost))
+	}
+	if len(report.Lost)+len(report.Found) > 0 {
+		ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
+		defer cancel()
+		_, _ = c.host.Submit(ctx, report) // otherwise the next search reports it
+	}
+	return settled
+}
+
+// CanSeal reports whether a member that could store a contact is on, as far as is known.
+func (c *Keeper) CanSeal(ctx context.Context) bool {
+	if c.host.Trusted() {
+		return true
+	}
+	health, known := c.cfg.Health(ctx)
+	holders := c.keyHolders()
+	return !known || slices.ContainsFunc(health.Machines, func(h cluster.MachineHealth) bool {
+		return h.Reachable && slices.Contains(holders, string(h.Machine))
+	})
+}

@@ -1,0 +1,161 @@
+package contacts
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/cluster/vault"
+	"okienko/office/machines"
+)
+
+// Questions among the members that hold keys.
+const (
+	aboutNewKey = "new_key"
+	aboutKeys   = "keys"
+)
+
+const (
+	shareFor   = 2 * time.Second        // timeout of one question to another holder
+	shareAfter = 250 * time.Millisecond // how long the rest are awaited once a key has a copy
+	keysAtOnce = 200
+)
+
+// keyHolders returns the members that may hold keys, sorted.
+func (c *Keeper) keyHolders() []string { return c.host.Members(machines.Machine.Trusted) }
+
+func (c *Keeper) otherHolders() []string {
+	return slices.DeleteFunc(c.keyHolders(), func(id string) bool { return id == c.host.ID() })
+}
+
+// tellKeyHolders tells a client of a public member where to ask instead.
+func (c *Keeper) tellKeyHolders(context.Context, service.Asker, json.RawMessage) (any, error) {
+	var holders []cluster.Member
+	for _, id := range c.keyHolders() {
+		for _, address := range c.cfg.Addresses(id) {
+			holders = append(holders, cluster.Member{ID: id, Address: address})
+		}
+	}
+	return holders, nil
+}
+
+// A holderReply is the result of a question to another holder.
+type holderReply struct {
+	keys []vault.Key
+	err  error
+}
+
+// askHolders asks all other holders at once. It returns their number and their replies as they come.
+func (c *Keeper) askHolders(ctx context.Context, about string, asked any) (int, <-chan holderReply) {
+	others := c.otherHolders()
+	replies := make(chan holderReply, len(others))
+	for _, id := range others {
+		c.asking.Go(func() { replies <- c.askHolder(ctx, id, about, asked) })
+	}
+	return len(others), replies
+}
+
+func (c *Keeper) askHolder(ctx context.Context, id, about string, asked any) (r holderReply) {
+	ctx, cancel := context.WithTimeout(ctx, shareFor)
+	defer cancel()
+	peer, err := c.cfg.Dial(ctx, id)
+	if err != nil {
+		return holderReply{err: err}
+	}
+	defer peer.Close()
+	r.err = peer.Ask(ctx, about, asked, &r.keys)
+	return r
+}
+
+// shareKey hands a new key to the other holders. Those that are off or slow fetch it later.
+func (c *Keeper) shareKey(ctx context.Context, k vault.Key) {
+	var enough <-chan time.Time
+	asked, replies := c.askHolders(ctx, aboutNewKey, k)
+	for range asked {
+		select {
+		case r := <-replies:
+			if r.err == nil && enough == nil {
+				enough = time.After(shareAfter)
+			}
+		case <-enough:
+			return
+		}
+	}
+}
+
+// Fetch asks the other holders for keys, and stores what they have. It reports whether all
+// of them answered, so that a key which is still missing is lost.
+func (c *Keeper) Fetch(ctx context.Context, names []string) (allAnswered bool) {
+	allAnswered = true
+	for some := range slices.Chunk(names, keysAtOnce) {
+		allAnswered = ctx.Err() == nil && c.fetchSomeKeys(ctx, some) && allAnswered
+	}
+	return allAnswered
+}
+
+func (c *Keeper) fetchSomeKeys(ctx context.Context, names []string) (allAnswered bool) {
+	allAnswered = true
+	asked, replies := c.askHolders(ctx, aboutKeys, names)
+	for ; asked > 0 && slices.ContainsFunc(names, c.Lacks); asked-- {
+		r := <-replies
+		for _, k := range r.keys {
+			r.err = errors.Join(r.err, c.storeKey(k))
+		}
+		allAnswered = allAnswered && r.err == nil
+	}
+	return allAnswered
+}
+
+// Lacks reports whether a key is not here.
+func (c *Keeper) Lacks(name string) bool {
+	_, has := c.vault.Get(name)
+	return !has
+}
+
+// amongHolders reports whether both this member and the asking machine may hold keys.
+func (c *Keeper) amongHolders(from service.Asker) bool {
+	return c.host.Trusted() && c.cfg.IsMember(string(from.Machine)) && c.cfg.Trusts(cluster.Peer{Machine: from.Machine, Role: from.Role})
+}
+
+func (c *Keeper) takeKey(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var k vault.Key
+	switch {
+	case !c.host.Trusted() || !c.cfg.IsMember(string(from.Machine)): // a display that has lost its trust hands its keys over
+		return nil, service.ErrNotAllowed
+	case json.Unmarshal(asked, &k) != nil:
+		return nil, service.ErrWrongRequest
+	}
+	return nil, c.storeKey(k)
+}
+
+func (c *Keeper) tellKeys(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var names []string
+	switch {
+	case !c.amongHolders(from):
+		return nil, service.ErrNotAllowed
+	case json.Unmarshal(asked, &names) != nil || len(names) > keysAtOnce:
+		return nil, service.ErrWrongRequest
+	}
+	var keys []vault.Key
+	for _, name := range names {
+		if k, has := c.vault.Get(name); has {
+			keys = append(keys, k)
+		}
+	}
+	return keys, nil
+}
+
+func (c *Keeper) storeKey(k vault.Key) error {
+	added, err := c.vault.Put(k)
+	if err != nil {
+		c.cfg.Log.Error("a key of contact data was not stored; check the disk", "error", err)
+	}
+	if added {
+		c.uses.note(k)
+	}
+	return err
+}

@@ -1,0 +1,117 @@
+package contacts
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"okienko/cluster/member/internal/service"
+	"okienko/cluster/vault"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// slowestFetch is the longest pause between searches for keys that nobody had, in checks.
+const slowestFetch = 300
+
+// keepVault makes the vault follow the state: it destroys spent keys and fetches missing ones.
+func (c *Keeper) keepVault(ctx context.Context) {
+	every := c.cfg.Every
+	fetching := service.Backoff{First: every, Longest: slowestFetch * every}
+	destroying := fetching
+	for ; c.host.Trusted() && ctx.Err() == nil; sleep.For(ctx, every) {
+		if !c.host.Current() {
+			continue
+		}
+		c.uses.forget(c.host.Now())
+		review := c.reviewVault()
+		if len(review.Spent) > 0 && destroying.Over() {
+			destroying.After(c.destroyKeys(ctx, review.Spent))
+		}
+		if len(review.Missing) > 0 && fetching.Over() {
+			c.Fetch(ctx, review.Missing)
+			fetching.After(len(c.reviewVault().Missing) < len(review.Missing))
+		}
+	}
+}
+
+func (c *Keeper) reviewVault() vault.Review {
+	var needed []string
+	now := c.host.Now()
+	c.host.Read(func(s *office.State) {
+		needed = s.Bookings.Keys()
+		for _, r := range c.cfg.Returnable(&s.Bookings, queue.At(now)) { // the manager may bring them back
+			if !r.Contact.IsZero() {
+				needed = append(needed, r.Contact.Key)
+			}
+		}
+	})
+	return c.vault.Review(needed, now)
+}
+
+// destroyKeys destroys those keys that are still spent once this member has applied a command sent
+// after it found them so. Being current is not enough: a follower may be a heartbeat behind.
+func (c *Keeper) destroyKeys(ctx context.Context, spent []string) (done bool) {
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
+	defer cancel()
+	if _, err := c.host.Submit(ctx, queue.PassTime{}); err != nil {
+		return false
+	}
+	slices.Sort(spent)
+	err := c.vault.Destroy(slices.DeleteFunc(c.reviewVault().Spent, func(name string) bool {
+		_, found := slices.BinarySearch(spent, name)
+		return !found
+	}))
+	if err != nil {
+		c.cfg.Log.Error("contact data stays readable until its key can be removed; check the folder's permissions", "error", err)
+	}
+	return err == nil
+}
+
+// Erase destroys all keys, when the machine has been removed from the office.
+func (c *Keeper) Erase() {
+	if err := vault.Erase(c.cfg.Dir); err != nil {
+		c.cfg.Log.Error("keys of contact data are left; delete the folder "+vault.Folder, "error", err)
+	}
+}
+
+// GiveUp destroys the keys of contact data, once a trusted member has taken them all: it may have
+// been off when they were made.
+func (c *Keeper) GiveUp(ctx context.Context) (done bool) {
+	all := c.vault.Review(nil, time.Time{}).Spent
+	if len(all) == 0 {
+		return true
+	}
+	if !slices.ContainsFunc(c.otherHolders(), func(id string) bool { return c.handKeysTo(ctx, id, all) == nil }) {
+		return false
+	}
+	err := c.vault.Destroy(all)
+	if err != nil {
+		c.cfg.Log.Error("this public computer still has keys of contact data; check the folder's permissions", "error", err)
+	}
+	return err == nil
+}
+
+func (c *Keeper) handKeysTo(ctx context.Context, id string, names []string) error {
+	dialling, cancel := context.WithTimeout(ctx, service.SubmitFor)
+	defer cancel()
+	peer, err := c.cfg.Dial(dialling, id)
+	if err != nil {
+		return err
+	}
+	defer peer.Close()
+	for _, name := range names {
+		k, has := c.vault.Get(name)
+		if !has {
+			continue // damaged
+		}
+		asking, cancel := context.WithTimeout(ctx, service.SubmitFor)
+		err := peer.Ask(asking, aboutNewKey, k, nil)
+		cancel()
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,99 @@
+package mailer
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/mail"
+	"okienko/internal/text/contact"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/plan"
+)
+
+// maxPassword keeps a sealed password within the size that the rules accept.
+const maxPassword = 512
+
+// checkMailServer tries a mail server for a manager, and seals a new password if it works.
+func (m *Mailer) checkMailServer(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var setup cluster.MailSetup
+	if json.Unmarshal(asked, &setup) != nil || len(setup.Password) > maxPassword {
+		return nil, service.ErrWrongRequest
+	}
+	if err := m.cfg.Keys.Ready(); err != nil {
+		return nil, err
+	}
+	if _, err := service.Permit(m.host, from, booking.SetMailServer{}); err != nil {
+		return nil, err
+	}
+	var p *mail.Problem
+	if setup.Server, p = mail.Tidy(setup.Server); p == nil {
+		p = m.trySetup(ctx, setup)
+	}
+	if p != nil {
+		return cluster.MailCheck{Server: setup.Server, Problem: p.Code, Detail: p.Detail, Offered: p.Offered}, ctx.Err()
+	}
+	var err error
+	setup.Server.Password, err = m.sealPassword(ctx, setup)
+	return cluster.MailCheck{Server: setup.Server}, err
+}
+
+func (m *Mailer) trySetup(ctx context.Context, setup cluster.MailSetup) (p *mail.Problem) {
+	ctx, cancel := context.WithTimeout(ctx, cluster.MailCheckFor)
+	defer cancel()
+	to, ok := contact.Mail(setup.TestTo)
+	if !ok {
+		return &mail.Problem{Code: mail.WrongRecipient}
+	}
+	if setup.Password == "" {
+		if setup.Password, p = m.storedPassword(ctx, setup.Server); p != nil {
+			return p
+		}
+	}
+	session, p := mail.Connect(ctx, setup.Server, setup.Password)
+	if p != nil {
+		return p
+	}
+	defer session.Close()
+	if p := session.Ready(); p != nil || to == "" {
+		return p
+	}
+	var current plan.Plan
+	m.host.Read(func(s *office.State) { current = s.Queue.Plan })
+	return session.Send(mail.Test(&current, to, setup.Lang, m.host.Now()))
+}
+
+// passwordOwner binds a password to the server for which it was typed. Whoever changes the
+// address or the trusted certificate cannot have it sent there.
+func passwordOwner(s booking.MailServer) string {
+	return "server " + booking.Digest(strings.Join([]string{s.Address, s.Trust, s.User}, "\n"))
+}
+
+// storedPassword returns a server's password, or "" if it has no user.
+func (m *Mailer) storedPassword(ctx context.Context, s booking.MailServer) (string, *mail.Problem) {
+	if s.User == "" {
+		return "", nil
+	}
+	if !s.Password.IsZero() && m.cfg.Keys.Lacks(s.Password.Key) {
+		m.cfg.Keys.Fetch(ctx, []string{s.Password.Key})
+	}
+	password, opened := m.cfg.Keys.Unseal(s.Password, passwordOwner(s))
+	if !opened {
+		return "", &mail.Problem{Code: mail.PasswordNeeded}
+	}
+	return string(password), nil
+}
+
+// sealPassword returns the password that is to be stored with a server: none, the old one or a new one.
+func (m *Mailer) sealPassword(ctx context.Context, setup cluster.MailSetup) (booking.Sealed, error) {
+	switch {
+	case setup.Server.User == "":
+		return booking.Sealed{}, nil
+	case setup.Password == "":
+		return setup.Server.Password, nil
+	}
+	return m.cfg.Keys.Seal(ctx, []byte(setup.Password), passwordOwner(setup.Server))
+}

@@ -1,0 +1,77 @@
+// Package mailer sends the mail that the log has queued, each at most once, and tries a mail server for the manager.
+package mailer
+
+import (
+	"context"
+	"log/slog"
+	"sync/atomic"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/office/booking"
+)
+
+// Config is what the service needs besides its host.
+type Config struct {
+	Keys  Keys
+	Every time.Duration // between checks
+	Log   *slog.Logger
+}
+
+// Keys opens addresses and the server's password. See contacts.Keeper.
+type Keys interface {
+	Ready() error
+	Lacks(name string) bool
+	Fetch(ctx context.Context, names []string) (allAnswered bool)
+	Contact(booking.Booking) (booking.Contact, bool)
+	Seal(ctx context.Context, secret []byte, owner string) (booking.Sealed, error)
+	Unseal(s booking.Sealed, owner string) ([]byte, bool)
+}
+
+// Mailer sends the mail of one member.
+type Mailer struct {
+	host   service.Host
+	cfg    Config
+	claims claims
+}
+
+// New returns a mailer, which does nothing until its Service runs.
+func New(host service.Host, cfg Config) *Mailer { return &Mailer{host: host, cfg: cfg} }
+
+// Service returns the mailer's loop and question.
+func (m *Mailer) Service() service.Service {
+	return service.Service{
+		Name:      "mail",
+		Trusted:   []func(context.Context){m.sendMail},
+		Questions: map[string]service.Question{cluster.AboutMailServer: {Roles: service.Managers, Tell: m.checkMailServer}},
+	}
+}
+
+// finishEvery is how often Finish looks at the claim.
+const finishEvery = 50 * time.Millisecond
+
+// Finish allows no more claims, and waits a while for the mail in hand, which would otherwise be doubtful.
+func (m *Mailer) Finish(atMost time.Duration) {
+	m.claims.closing.Store(true)
+	for began := time.Now(); m.claims.open.Load() && time.Since(began) < atMost; {
+		time.Sleep(finishEvery)
+	}
+}
+
+// Finishing reports whether Finish has been called.
+func (m *Mailer) Finishing() bool { return m.claims.closing.Load() }
+
+// claims tells Finish whether a mail is in hand.
+type claims struct{ open, closing atomic.Bool }
+
+func (c *claims) begin() bool {
+	c.open.Store(true)
+	if c.closing.Load() {
+		c.end()
+		return false
+	}
+	return true
+}
+
+func (c *claims) end() { c.open.Store(false) }

@@ -1,0 +1,175 @@
+package mailer
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/mail"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+// The outbox's pauses, in checks (a second each).
+const (
+	turnEvery       = 10 // without progress, after which the next holder steps in
+	firstReconnect  = 5
+	latestReconnect = 600
+	slowestFetch    = 300 // between searches for keys that nobody had
+)
+
+// mailsPerCheck bounds the work on a long outbox that is stuck.
+const mailsPerCheck = 100
+
+// lostAfter is how long a mail waits for a key that only a computer which is off may have.
+const lostAfter = 24 * time.Hour
+
+// outbox is a member's memory between its rounds. Only sendMail uses it.
+type outbox struct {
+	server  booking.MailServer
+	oldest  booking.Mail // of the due ones
+	since   time.Time    // when it became that
+	connect service.Backoff
+	fetch   service.Backoff
+}
+
+// sendMail works the outbox. The claims in the log keep any mail from going out twice; taking turns
+// only spares the server needless connections.
+func (m *Mailer) sendMail(ctx context.Context) {
+	every := m.cfg.Every
+	o := outbox{
+		connect: service.Backoff{First: firstReconnect * every, Longest: latestReconnect * every},
+		fetch:   service.Backoff{First: every, Longest: slowestFetch * every},
+	}
+	for ; m.host.Trusted() && ctx.Err() == nil; sleep.For(ctx, every) {
+		if !m.host.Current() {
+			continue
+		}
+		due, server := m.dueMail()
+		o.see(due, server)
+		if len(due) > 0 && time.Since(o.since) >= time.Duration(m.mailTurn())*turnEvery*every {
+			m.workOutbox(ctx, &o, due)
+			sleep.For(ctx, time.Duration(len(due)/mailsPerCheck)*every)
+		}
+	}
+}
+
+// dueMail returns the mail to be sent: none while another machine is sending.
+func (m *Mailer) dueMail() (due []booking.Mail, server booking.MailServer) {
+	now := queue.At(m.host.Now())
+	m.host.Read(func(s *office.State) {
+		server = s.Bookings.Server
+		if !s.Bookings.OtherSending(m.host.ID(), now) {
+			due = s.Bookings.DueMail(now)
+		}
+	})
+	return due, server
+}
+
+// see notes progress. New settings end the pause that the old ones caused.
+func (o *outbox) see(due []booking.Mail, server booking.MailServer) {
+	if passwordOwner(server) != passwordOwner(o.server) || server.From != o.server.From || server.Password.Key != o.server.Password.Key {
+		o.connect.After(true)
+	}
+	o.server = server
+	var oldest booking.Mail
+	if len(due) > 0 {
+		oldest = due[0]
+	}
+	if oldest != o.oldest {
+		o.oldest, o.since = oldest, time.Now()
+	}
+}
+
+// mailTurn returns how many holders come before this one: the leader, which is certainly on, and then by name.
+func (m *Mailer) mailTurn() int {
+	leader := m.host.Leader()
+	if leader == m.host.ID() {
+		return 0
+	}
+	holders := m.host.Members(machines.Machine.Trusted)
+	turn := slices.Index(holders, m.host.ID())
+	if slices.Index(holders, leader) > turn {
+		turn++
+	}
+	return turn
+}
+
+// workOutbox drops the mail that can never be sent, whether or not the server works, and sends the rest.
+func (m *Mailer) workOutbox(ctx context.Context, o *outbox, due []booking.Mail) {
+	var ready, keyless []booking.Mail
+	for _, one := range due {
+		switch l := m.letter(one); {
+		case l.Stale():
+			m.dropMail(ctx, one, "it is out of date")
+		case m.cfg.Keys.Lacks(l.Booking.Contact.Key):
+			keyless = append(keyless, one)
+		default:
+			ready = append(ready, one)
+		}
+	}
+	if len(ready) > 0 && o.connect.Over() {
+		m.tryServer(ctx, o, ready)
+	}
+	if o.fetch.Over() {
+		o.fetch.After(m.findKeys(ctx, keyless))
+	}
+}
+
+func (m *Mailer) letter(of booking.Mail) (l mail.Letter) {
+	now := queue.At(m.host.Now())
+	m.host.Read(func(s *office.State) { l = mail.LetterOf(of, &s.Bookings, &s.Queue.Plan, now) })
+	return l
+}
+
+// findKeys fetches the keys of some mail, and drops that whose key is lost. It reports whether none is left waiting.
+func (m *Mailer) findKeys(ctx context.Context, keyless []booking.Mail) (settled bool) {
+	var names []string
+	for _, one := range keyless {
+		names = append(names, m.letter(one).Booking.Contact.Key)
+	}
+	allAnswered := m.cfg.Keys.Fetch(ctx, names)
+	settled = true
+	for i, one := range keyless {
+		switch {
+		case !m.cfg.Keys.Lacks(names[i]):
+		case allAnswered || m.host.Now().Sub(one.Due.Time()) > lostAfter:
+			m.dropMail(ctx, one, "no computer has the key of its address")
+		default:
+			settled = false
+		}
+	}
+	return settled
+}
+
+func (m *Mailer) dropMail(ctx context.Context, one booking.Mail, why string) {
+	m.withClaim(ctx, one, func() (trouble booking.Trouble, again bool) {
+		m.cfg.Log.Info("a mail is not sent", "mail", one.No, "kind", one.Kind, "why", why)
+		return booking.MailDropped, false
+	})
+}
+
+// withClaim calls send if this member gets the sole right to a mail, and then ends the claim.
+func (m *Mailer) withClaim(ctx context.Context, one booking.Mail, send func() (trouble booking.Trouble, again bool)) (claimed bool) {
+	if !m.claims.begin() {
+		return false
+	}
+	defer m.claims.end()
+	answer, err := m.host.Submit(ctx, booking.ClaimMail{Mail: one.No})
+	if answer.Refusal != nil {
+		return false
+	}
+	end := booking.EndMail{Mail: one.No, Again: true}
+	if err == nil {
+		end.Trouble, end.Again = send()
+	}
+	if m.host.Level() < queue.WayBackLevel {
+		end.Trouble = ""
+	}
+	_, _ = m.host.Submit(ctx, end) // otherwise the claim runs out
+	return err == nil
+}

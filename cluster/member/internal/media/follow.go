@@ -1,0 +1,125 @@
+package media
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/sleep"
+	"okienko/office"
+	"okienko/office/manifest"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+const (
+	slowest      = 30          // the longest pause after failures, in checks
+	recheckEvery = time.Minute // verifies one stored file, in rotation
+)
+
+// namedFiles returns the addresses of the files that the state names.
+func (k *Keeper) namedFiles() []manifest.Sum {
+	var files []signage.File
+	k.host.Read(func(s *office.State) { files = s.Signage.Files() })
+	return cluster.AddressesOf(files)
+}
+
+// sweepFiles drops the files that the state no longer names. It does not wait for transfers, since a
+// consent may have ended.
+func (k *Keeper) sweepFiles(ctx context.Context) {
+	every := k.cfg.Every
+	sweeping := service.Backoff{First: every, Longest: slowest * every}
+	for ; k.holdsFiles() && ctx.Err() == nil; sleep.For(ctx, every) {
+		if !k.host.Current() || !sweeping.Over() {
+			continue
+		}
+		err := k.sweep(ctx)
+		if err != nil && ctx.Err() == nil {
+			k.cfg.Log.Warn("pictures and films that are no longer needed stay for now", "error", err)
+		}
+		sweeping.After(err == nil)
+	}
+}
+
+// sweep drops nothing before this member has applied a command of its own. Being current is not
+// enough: a follower may be a heartbeat behind.
+func (k *Keeper) sweep(ctx context.Context) error {
+	named := k.namedFiles()
+	if err := k.files.settle(named); err != nil {
+		return err
+	}
+	if surplus, err := k.files.surplus(named); err != nil || len(surplus) == 0 {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, service.SubmitFor)
+	defer cancel()
+	if _, err := k.host.Submit(ctx, queue.PassTime{}); err != nil {
+		return err
+	}
+	return k.files.dropSurplus(k.namedFiles())
+}
+
+// fetchFiles fetches the named files that are missing, and verifies the stored ones in rotation.
+func (k *Keeper) fetchFiles(ctx context.Context) {
+	every := k.cfg.Every
+	fetching := service.Backoff{First: every, Longest: slowest * every}
+	checked, next := time.Now(), 0
+	for ; k.holdsFiles() && ctx.Err() == nil; sleep.For(ctx, every) {
+		if !k.host.Current() { // an old state may name a file whose consent has ended
+			continue
+		}
+		named := k.namedFiles()
+		if len(named) > 0 && time.Since(checked) > recheckEvery {
+			if err := k.files.Check(named[next%len(named)]); errors.Is(err, blob.ErrDamaged) {
+				k.cfg.Log.Error("a picture or film is damaged on this disk, and is fetched anew", "error", err)
+			}
+			checked, next = time.Now(), next+1
+		}
+		if fetching.Over() {
+			fetching.After(k.fetchMissingFiles(ctx, named))
+		}
+	}
+}
+
+// fetchMissingFiles asks one member after another, and reports whether nothing is missing any more.
+func (k *Keeper) fetchMissingFiles(ctx context.Context, named []manifest.Sum) bool {
+	missing := slices.DeleteFunc(slices.Clone(named), k.files.Has)
+	for _, id := range k.otherHolders() {
+		for _, a := range missing {
+			err := k.fetchFile(ctx, id, a)
+			if errors.Is(err, blob.ErrNoSpace) {
+				k.cfg.Log.Warn("a picture or film is not kept here; free some disk space", "error", err)
+			} else if err != nil && !errors.Is(err, blob.ErrMissing) {
+				k.cfg.Log.Debug("pictures and films were not fetched", "from", id, "error", err)
+				break
+			}
+		}
+		missing = slices.DeleteFunc(missing, k.files.Has)
+	}
+	return len(missing) == 0
+}
+
+func (k *Keeper) fetchFile(ctx context.Context, id string, a manifest.Sum) error {
+	dialling, cancel := context.WithTimeout(ctx, peerFor)
+	defer cancel()
+	conn, err := k.cfg.Dial(dialling, id)
+	if err != nil {
+		return err
+	}
+	defer hangUp(conn)
+	return k.files.Fetch(ctx, conn, a, 0)
+}
+
+// hangUp closes a connection without the farewell of TLS, which would wait for a peer that does not read.
+func hangUp(c net.Conn) {
+	if secure, ok := c.(*tls.Conn); ok {
+		c = secure.NetConn()
+	}
+	c.Close()
+}

@@ -1,0 +1,91 @@
+// Package media keeps the pictures and films that the state names. It takes uploads, fetches what is missing,
+// drops the rest, and tells screens where their neighbours are.
+package media
+
+import (
+	"context"
+	"log/slog"
+	"net"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
+	"okienko/office/machines"
+)
+
+// peerFor is how long another member may take to accept a connection, or to answer a quick question.
+const peerFor = 2 * time.Second
+
+// Config is what a Keeper needs besides its host.
+type Config struct {
+	Dir       string // the data folder
+	FreeSpace func(dir string) (uint64, error)
+	Spare     uint64        // bytes that files leave free on the disk
+	Every     time.Duration // between checks
+	Log       *slog.Logger
+
+	Role     func() machines.Role                                       // of this machine
+	IsMember func(machine string) bool                                  // false for a machine that has only windows
+	Dial     func(ctx context.Context, member string) (net.Conn, error) // reaches that member's Serve
+}
+
+// Keeper holds one member's pictures and films.
+type Keeper struct {
+	host    service.Host
+	cfg     Config
+	files   *store
+	screens screenBoard
+}
+
+// Open opens the files in the data folder.
+func Open(host service.Host, cfg Config) (*Keeper, error) {
+	files, err := openStore(cfg)
+	if err != nil {
+		return nil, err
+	}
+	return &Keeper{host: host, cfg: cfg, files: files}, nil
+}
+
+// Service returns what the member runs and answers.
+func (k *Keeper) Service() service.Service {
+	return service.Service{
+		Name:  "media",
+		Loops: []func(context.Context){k.sweepFiles, k.fetchFiles},
+		Questions: map[string]service.Question{
+			cluster.AboutUpload:     {Roles: service.Managers, Tell: k.admitUpload},
+			aboutNewFile:            {Roles: service.Holders, Tell: k.copyNewFile, OfMembers: true},
+			cluster.AboutNeighbours: {Roles: service.Holders, Tell: k.tellNeighbours},
+		},
+	}
+}
+
+// Files returns the stored files, which backups copy.
+func (k *Keeper) Files() *blob.Store { return k.files.Store }
+
+// Serve gives a member, a screen or an editor the files that it asks for.
+func (k *Keeper) Serve(ctx context.Context, c net.Conn, peer machines.Role) {
+	if k.holdsFiles() && peer.Trusted() {
+		_ = k.files.Serve(ctx, pacedConn{c, ctx, &k.files.sent}, 0) // an interrupted peer retries
+	}
+}
+
+// Erase removes all pictures and films, when the machine has been removed from the office.
+func (k *Keeper) Erase() {
+	if err := os.RemoveAll(filepath.Join(k.cfg.Dir, Folder)); err != nil {
+		k.cfg.Log.Error("pictures and films are left; delete the folder "+Folder, "error", err)
+	}
+}
+
+// holdsFiles reports whether this member keeps pictures and films. A kiosk does not. A display does
+// wherever it stands, since they are there to be shown.
+func (k *Keeper) holdsFiles() bool { return k.cfg.Role().Trusted() }
+
+// otherHolders returns the other members that keep pictures and films, sorted.
+func (k *Keeper) otherHolders() []string {
+	all := k.host.Members(func(entry machines.Machine) bool { return entry.Role.Trusted() })
+	return slices.DeleteFunc(all, func(id string) bool { return id == k.host.ID() })
+}

@@ -1,0 +1,79 @@
+package media
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+)
+
+// Limits of the list of screens that pass files on.
+const (
+	neighbourFor          = 2 * time.Minute
+	maxNeighbourAddresses = 8
+)
+
+// screenBoard holds where screens listen. It is only a hint, and so stays out of the log.
+type screenBoard struct {
+	mu      sync.Mutex // guards screens
+	screens []listedScreen
+}
+
+type listedScreen struct {
+	cluster.Neighbour
+	at time.Time
+}
+
+// exchange lists a screen if it listens, and returns the others.
+func (b *screenBoard) exchange(own cluster.Neighbour, now time.Time) []cluster.Neighbour {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	listens := len(own.Addresses) > 0
+	b.screens = slices.DeleteFunc(b.screens, func(s listedScreen) bool {
+		return now.Sub(s.at) > neighbourFor || listens && s.Machine == own.Machine
+	})
+	var others []cluster.Neighbour
+	for _, s := range b.screens {
+		if s.Machine != own.Machine {
+			others = append(others, s.Neighbour)
+		}
+	}
+	if listens {
+		b.screens = append(b.screens, listedScreen{own, now})
+	}
+	return others
+}
+
+// neighbourAsked is what a member that passes the question on adds to it.
+type neighbourAsked struct {
+	cluster.Neighbour
+	PassedOn bool `json:"passed_on,omitempty"`
+}
+
+// tellNeighbours answers AboutNeighbours. The screens of one building may follow different members,
+// so the leader's list counts.
+func (k *Keeper) tellNeighbours(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var q neighbourAsked
+	switch {
+	case json.Unmarshal(asked, &q) != nil || len(q.Addresses) > maxNeighbourAddresses:
+		return nil, service.ErrWrongRequest
+	case !q.PassedOn || from.Window || !k.cfg.IsMember(string(from.Machine)):
+		q.Machine = string(from.Machine)
+	}
+	others := k.screens.exchange(q.Neighbour, time.Now())
+	leader := k.host.Leader()
+	if q.PassedOn || leader == "" || leader == k.host.ID() {
+		return others, nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, peerFor)
+	defer cancel()
+	var all []cluster.Neighbour
+	if k.host.Ask(ctx, leader, cluster.AboutNeighbours, neighbourAsked{q.Neighbour, true}, &all) != nil {
+		return others, nil
+	}
+	return all, nil
+}

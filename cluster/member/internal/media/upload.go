@@ -1,0 +1,103 @@
+package media
+
+import (
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"io"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/blob"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/sys/sleep"
+	"okienko/office/machines"
+	"okienko/office/manifest"
+	"okienko/office/plan"
+	"okienko/office/signage"
+)
+
+// aboutNewFile asks another member to fetch an upload from the asker. It takes a signage.File.
+const aboutNewFile = "new_file"
+
+// addressFor is how long a window may take to say which file it uploads.
+const addressFor = 5 * time.Second
+
+// admitUpload answers AboutUpload. It expects a file that is missing, and copies one that has arrived
+// to a second member. The rest fetch it when an item names it.
+func (k *Keeper) admitUpload(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	if !k.holdsFiles() {
+		return nil, service.ErrRetry
+	}
+	if _, err := service.Permit(k.host, from, signage.SaveItem{Unit: plan.AnyUnit, Phase: signage.Draft}); err != nil {
+		return nil, err
+	}
+	_, here, err := k.expectFile(asked)
+	if err != nil || !here {
+		return cluster.Upload{}, err
+	}
+	for _, id := range k.otherHolders() {
+		if err = k.host.Ask(ctx, id, aboutNewFile, asked, nil); err == nil {
+			break
+		}
+	}
+	if err != nil {
+		k.cfg.Log.Warn("a new picture or film is only on this machine until another can take it", "error", err)
+	}
+	return cluster.Upload{Stored: true}, ctx.Err()
+}
+
+// expectFile begins the grace time of a file, and reports whether it is here already.
+func (k *Keeper) expectFile(asked json.RawMessage) (a manifest.Sum, here bool, err error) {
+	var file signage.File
+	if err = json.Unmarshal(asked, &file); err == nil {
+		a, err = manifest.ParseSum(file.Sum)
+	}
+	if err != nil {
+		return a, false, service.ErrWrongRequest
+	}
+	if code := cluster.RefuseSize(file.Size); code != "" {
+		return a, false, &cluster.RefusedError{Code: code}
+	}
+	if err := k.files.expect(a); err != nil {
+		return a, false, err
+	}
+	if here, err = k.files.intact(a); err != nil || here {
+		return a, here, err
+	}
+	if k.files.Room(uint64(max(file.Size-k.files.Held(a), 0))) != nil {
+		return a, false, &cluster.RefusedError{Code: cluster.FileNoSpace}
+	}
+	return a, false, nil
+}
+
+// copyNewFile answers aboutNewFile.
+func (k *Keeper) copyNewFile(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	if !k.holdsFiles() || !k.cfg.IsMember(string(from.Machine)) {
+		return nil, service.ErrNotAllowed
+	}
+	a, here, err := k.expectFile(asked)
+	if err != nil || here {
+		return nil, err
+	}
+	for {
+		if err := k.fetchFile(ctx, string(from.Machine), a); !errors.Is(err, blob.ErrBusy) {
+			return nil, err
+		}
+		sleep.For(ctx, k.cfg.Every)
+	}
+}
+
+// TakeUpload fetches a file from a manager's window, if admitUpload expects it.
+func (k *Keeper) TakeUpload(ctx context.Context, c *tls.Conn) {
+	var a manifest.Sum
+	_ = c.SetReadDeadline(time.Now().Add(addressFor))
+	if _, err := io.ReadFull(c, a[:]); err != nil || cluster.PeerOf(c).Role != machines.Admin || !k.files.fresh(a) {
+		return
+	}
+	if err := k.files.Fetch(ctx, c, a, pace); err != nil {
+		k.cfg.Log.Info("a picture or film did not arrive", "error", err)
+	}
+	_ = c.CloseWrite()
+}

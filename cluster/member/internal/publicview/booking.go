@@ -1,0 +1,61 @@
+package publicview
+
+import (
+	"context"
+	"encoding/json"
+	"sync"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/queue"
+)
+
+// bookings answers the questions of residents who book.
+type bookings struct {
+	Config
+	host      service.Host
+	searching sync.Mutex // held while free times are looked for
+}
+
+func (b *bookings) tellFreeTimes(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+	var search booking.Search
+	if json.Unmarshal(asked, &search) != nil || search.ByStaff == booking.ByStaff {
+		return nil, service.ErrWrongRequest
+	}
+	if !b.host.Current() {
+		return nil, service.ErrRetry
+	}
+	b.searching.Lock() // one at a time, so that a crowd of them cannot keep the log from the state
+	defer b.searching.Unlock()
+	var days []booking.Day
+	now := queue.At(b.host.Now())
+	b.host.Read(func(s *office.State) { days = s.Bookings.FreeDays(&s.Queue, search, now) })
+	return days, nil
+}
+
+func (b *bookings) tellBooking(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+	var q cluster.BookingQuestion
+	if json.Unmarshal(asked, &q.Booking) != nil && json.Unmarshal(asked, &q) != nil { // most ask with the identifier alone
+		return nil, service.ErrWrongRequest
+	}
+	if !q.LastKnown && !b.host.Current() {
+		return nil, service.ErrRetry
+	}
+	var view booking.View
+	var known bool
+	var key string
+	now := queue.At(b.host.Now())
+	b.host.Read(func(s *office.State) {
+		found, _ := s.Bookings.Booking(q.Booking)
+		view, known = s.Bookings.View(&s.Queue, q.Booking, now)
+		key = found.Contact.Key
+	})
+	if !known {
+		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}
+	}
+	view.MailLate = view.MailLate || view.Mails && b.host.Trusted() && b.LacksKey(key) // only a computer that is off has it
+	view.Unsealed = view.Phase == booking.Held && !q.LastKnown && !b.CanSeal(ctx)
+	return view, nil
+}

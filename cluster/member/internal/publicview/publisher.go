@@ -1,0 +1,244 @@
+package publicview
+
+import (
+	"context"
+	"encoding/json"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/figures"
+	"okienko/office/forecast"
+	"okienko/office/manifest"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// The public view is computed only while somebody asks, and once for all who do.
+const (
+	liveLasts    = 5 * time.Second // without a command; opening hours and postponements end by the clock
+	setupLasts   = time.Minute     // summaries of past days arrive in the background
+	liveRest     = 20 * time.Millisecond
+	forecastRest = time.Second
+	restFactor   = 4 // in a large office each computation is followed by a rest this many times as long
+)
+
+// publisher answers the question for the public view.
+type publisher struct {
+	Config
+	host service.Host
+	due  chan struct{} // asks makeForecasts for one forecast
+
+	computing sync.Mutex // guards what follows
+	setup     publicPart[setupBasis]
+	live      publicPart[liveBasis] // without the tickets in ended
+	ended     public.Ended
+	whole     publicPart[liveBasis] // with them, for web programs of earlier releases
+	rested    time.Time             // when the live part may be computed again
+
+	mu          sync.Mutex // guards what follows
+	forecast    *forecast.Forecast
+	forecastOf  uint64 // index of the log at which the latest forecast was begun
+	forecasting bool
+	bell        chan struct{} // closed when a forecast is ready, and when the next may begin
+}
+
+// publicPart is an encoded part of the view, with what it was computed from.
+type publicPart[Basis comparable] struct {
+	basis   Basis
+	expires time.Time
+	body    json.RawMessage
+	version string
+}
+
+type setupBasis struct {
+	revision, sealed int
+	mails            bool
+}
+
+type liveBasis struct {
+	index    uint64
+	forecast *forecast.Forecast
+}
+
+// publicReply is cluster.Public with its parts already encoded.
+type publicReply struct {
+	cluster.Public
+	Setup json.RawMessage `json:"setup,omitempty"`
+	Live  json.RawMessage `json:"live,omitempty"`
+	Ended []public.Ticket `json:"ended,omitempty"`
+}
+
+func newPublisher(host service.Host, cfg Config) *publisher {
+	return &publisher{Config: cfg, host: host, due: make(chan struct{}, 1), forecast: &forecast.Forecast{}, bell: make(chan struct{})}
+}
+
+// tell answers as soon as the view differs from the version that the asker has.
+func (p *publisher) tell(ctx context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+	var known cluster.PublicQuestion
+	if json.Unmarshal(asked, &known) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	timeout := time.After(cluster.PublicPoll)
+	for over := known.LastKnown; ; {
+		applied := p.Changed()
+		f, forecasted := p.latestForecast()
+		if !known.LastKnown && !p.host.Current() {
+			return nil, service.ErrRetry
+		}
+		reply, planned := p.reply(known, f)
+		if !planned {
+			return nil, service.ErrRetry
+		}
+		if over || reply.Version != known.PublicVersion {
+			return reply, nil
+		}
+		select {
+		case <-applied:
+		case <-forecasted:
+		case <-timeout:
+			over = true
+		case <-ctx.Done():
+			return nil, service.ErrRetry
+		}
+	}
+}
+
+// reply brings the view up to date. It returns false while the office has no plan.
+func (p *publisher) reply(known cluster.PublicQuestion, f *forecast.Forecast) (r publicReply, planned bool) {
+	p.computing.Lock()
+	defer p.computing.Unlock()
+	live, read := &p.whole, public.Read
+	if known.Apart {
+		live, read = &p.live, p.ended.Read
+	}
+	p.updateLive(live, read, f)
+	p.updateSetup() // afterwards, so that it knows every service of the live part
+	r.Version, r.At = cluster.PublicVersion{Setup: p.setup.version, Live: live.version}, queue.At(p.host.Now())
+	p.host.Read(func(s *office.State) {
+		r.Lapsed, r.Reopened = s.Bookings.Lapsed(r.At), s.Bookings.Reopened
+		if known.LastKnown {
+			r.At = s.Queue.Now
+		}
+	})
+	if known.Apart {
+		r.Ended, r.Version.Ended = p.ended.Since(known.Ended)
+	}
+	if known.Setup != p.setup.version {
+		r.Setup = p.setup.body
+	}
+	if known.Live != live.version {
+		r.Live = live.body
+	}
+	return r, p.setup.basis.revision > 0
+}
+
+func (part *publicPart[Basis]) holds(basis Basis) bool {
+	return part.basis == basis && time.Now().Before(part.expires)
+}
+
+func (part *publicPart[Basis]) set(basis Basis, value any, lasts time.Duration) {
+	body, _ := json.Marshal(value) // plain data: it cannot fail
+	*part = publicPart[Basis]{basis, time.Now().Add(lasts), body, booking.Digest(string(body))}
+}
+
+func (p *publisher) updateLive(live *publicPart[liveBasis], read func(*office.State, queue.Moment) public.Reading, f *forecast.Forecast) {
+	if live.holds(liveBasis{p.Applied(), f}) {
+		return
+	}
+	time.Sleep(time.Until(p.rested))
+	began, now := time.Now(), queue.At(p.host.Now())
+	index := p.Applied() // before the state, so that the part never passes for newer than it is
+	var reading public.Reading
+	p.host.Read(func(s *office.State) { reading = read(s, max(now, s.Queue.Now)) })
+	live.set(liveBasis{index, f}, reading.With(f), liveLasts)
+	p.rested = time.Now().Add(min(max(liveRest, restFactor*time.Since(began)), cluster.PublicPoll/4))
+}
+
+func (p *publisher) updateSetup() {
+	var basis setupBasis
+	var setup *public.Setup
+	var days []manifest.Sum
+	p.host.Read(func(s *office.State) {
+		sealed := s.History.Sealed
+		if basis = (setupBasis{s.Queue.Plan.Revision, len(sealed), s.Bookings.Server.Address != ""}); p.setup.holds(basis) {
+			return
+		}
+		setup = &public.Setup{Office: public.OfficeOf(s)}
+		for _, seal := range sealed[max(0, len(sealed)-public.UsualDays):] {
+			if a, err := manifest.ParseSum(seal.Sum); err == nil {
+				days = append(days, a)
+			}
+		}
+	})
+	if setup != nil {
+		setup.Usual = p.usual(days)
+		p.setup.set(basis, setup, setupLasts)
+	}
+}
+
+// usual returns the usual waits on those of the days whose summaries are here.
+func (p *publisher) usual(days []manifest.Sum) []public.Hour {
+	var week public.Week
+	var sum figures.Summary
+	p.Summaries.Each(days, func(b []byte) bool {
+		if sum.Decode(b) == nil {
+			week.Add(&sum)
+		}
+		return true
+	})
+	return week.Hours()
+}
+
+// latestForecast returns the forecast at hand and begins a newer one if that is due, so that a call
+// never waits for it. The channel is closed when it is worth asking again.
+func (p *publisher) latestForecast() (*forecast.Forecast, <-chan struct{}) {
+	index := p.Applied()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if !p.forecasting && p.forecastOf != index {
+		p.forecasting, p.forecastOf = true, index
+		p.due <- struct{}{} // never blocks: the last one was taken before forecasting ended
+	}
+	return p.forecast, p.bell
+}
+
+func (p *publisher) makeForecasts(ctx context.Context) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-p.due:
+			p.makeForecast(ctx)
+		}
+	}
+}
+
+func (p *publisher) makeForecast(ctx context.Context) {
+	began := time.Now()
+	later := forecast.Later(func() (none forecast.Forecast) { return none })
+	p.host.Read(func(s *office.State) {
+		if s.Queue.Day.Open {
+			later = forecast.Read(&s.Queue, s.Queue.Now) // as the windows do, so that all screens agree
+		}
+	})
+	f := later()
+	p.ring(func() { p.forecast = &f })
+	select {
+	case <-ctx.Done():
+	case <-time.After(max(forecastRest, restFactor*time.Since(began))):
+	}
+	p.ring(func() { p.forecasting = false })
+}
+
+// ring makes a change and wakes the askers.
+func (p *publisher) ring(change func()) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	change()
+	close(p.bell)
+	p.bell = make(chan struct{})
+}

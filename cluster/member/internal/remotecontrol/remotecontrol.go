@@ -1,0 +1,147 @@
+// Package remotecontrol takes the reports of running programs, and passes the manager's orders to them.
+package remotecontrol
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/internal/status/remote"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// Limits of the reports and orders.
+const (
+	orderFor  = 8 * time.Second
+	maxStatus = 1 << 10
+)
+
+// Config is what remote control needs beside the host.
+type Config struct {
+	Programs *Programs // filled here
+	Log      *slog.Logger
+}
+
+type control struct {
+	Config
+	host service.Host
+}
+
+// New returns the service.
+func New(host service.Host, cfg Config) service.Service {
+	c := &control{cfg, host}
+	return service.Service{
+		Name: "remote control",
+		Questions: map[string]service.Question{
+			cluster.AboutStatus:   {Roles: reporters, Tell: c.takeStatus},
+			cluster.AboutResult:   {Roles: reporters, Tell: c.takeResult},
+			cluster.AboutPrograms: {Roles: []machines.Role{machines.Admin, machines.Desk}, Tell: c.tellPrograms},
+			cluster.AboutOrder:    {Roles: service.Managers, Tell: c.passOrder},
+		},
+	}
+}
+
+var errNotRunning = &cluster.RefusedError{Code: cluster.NotRunning}
+
+// takeStatus answers AboutStatus.
+func (c *control) takeStatus(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var s remote.Status
+	if len(asked) > maxStatus || json.Unmarshal(asked, &s) != nil || !mayRun(from.Role, s.Program) {
+		return nil, service.ErrWrongRequest
+	}
+	s.Machine, s.Member = from.Machine, machines.ID(c.host.ID())
+	s.Started = queue.At(c.host.Now().Add(-s.Uptime))
+	id, bell := programID{s.Machine, s.Program}, c.Programs.note(s)
+	timeout := time.NewTimer(cluster.ReportEvery)
+	defer timeout.Stop()
+	for {
+		if o, some := c.Programs.take(id, bell); some {
+			return o, nil
+		}
+		select {
+		case <-bell:
+		case <-timeout.C:
+			return nil, nil
+		case <-ctx.Done():
+			return nil, service.ErrRetry
+		}
+	}
+}
+
+// reporters lists the roles whose programs report and take orders.
+var reporters = append(machines.Roles(), machines.Web)
+
+// mayRun reports whether a machine in this role has a program of that name.
+func mayRun(role machines.Role, name string) bool {
+	if role == machines.Web {
+		return name == string(machines.Web)
+	}
+	return name == remote.Watchdog || name == remote.Service || slices.Contains(machines.Roles(), machines.Role(name))
+}
+
+func (c *control) tellPrograms(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+	var goneToo bool
+	if json.Unmarshal(asked, &goneToo) == nil && goneToo {
+		return c.Programs.last(), nil
+	}
+	return c.Programs.List(), nil
+}
+
+// permitOrder lets whoever may change the office's computers give any order. Whoever may set up a
+// screen may look after it, but not read its logs.
+func (c *control) permitOrder(from service.Asker, o remote.Order) error {
+	_, err := service.Permit(c.host, from, machines.RenameMachine{})
+	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
+		return err
+	}
+	var screen signage.Screen
+	var isScreen bool
+	c.host.Read(func(s *office.State) { screen, isScreen = s.Signage.Screen(signage.ScreenID(o.Machine)) })
+	if isScreen && (o.Program == string(machines.Hall) || o.Program == remote.Watchdog) {
+		_, err = service.Permit(c.host, from, signage.SetScreen{Screen: screen.ID, Settings: screen.Settings})
+	}
+	return err
+}
+
+// passOrder answers AboutOrder.
+func (c *control) passOrder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	o := &order{result: make(chan remote.Result, 1)}
+	if len(asked) > maxStatus || json.Unmarshal(asked, &o.Order) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	if err := c.permitOrder(from, o.Order); err != nil {
+		return nil, err
+	}
+	if !c.Programs.post(o) {
+		return nil, errNotRunning
+	}
+	defer c.Programs.withdraw(o)
+	c.Log.Info("the manager gives an order", "from", from.Machine, "to", o.Machine, "action", o.Action)
+	ctx, cancel := context.WithTimeout(ctx, orderFor)
+	defer cancel()
+	select {
+	case r := <-o.result:
+		return r, nil
+	case <-ctx.Done():
+		return nil, errNotRunning
+	}
+}
+
+// takeResult answers AboutResult. Only the machine that an order was for can answer it.
+func (c *control) takeResult(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var r remote.Result
+	if json.Unmarshal(asked, &r) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	if !c.Programs.finish(from.Machine, r) {
+		return nil, service.ErrWrongRequest
+	}
+	return struct{}{}, nil
+}

@@ -1,0 +1,48 @@
+package sources
+
+import (
+	"errors"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/office"
+	"okienko/office/signage"
+)
+
+// LinkDuties returns the commands that encrypt the addresses of sources to the trusted members: those
+// still in the clear, and those whose recipients have changed and that key opens.
+func LinkDuties(s *office.State, key string) (due []office.Command) {
+	if key == "" || len(s.Signage.Sources) == 0 {
+		return nil
+	}
+	to := cluster.LinkRecipients(&s.Machines)
+	for _, one := range s.Signage.Sources {
+		if len(to) == 0 || slices.Equal(one.Link.To, to) || !one.Link.Sealed() && !one.MayBeSecret() {
+			continue
+		}
+		origin, err := wholeOrigin(one, key)
+		if err != nil {
+			continue // left to another member, if any can
+		}
+		if box, err := joining.Seal([]byte(origin.Address), to...); err == nil {
+			due = append(due, signage.SealLink{Source: one.ID, Was: one.Version(), Link: signage.Link{To: to, Box: box}})
+		}
+	}
+	return due
+}
+
+var errLinkClosed = errors.New("its address is not encrypted to this computer; if that lasts, paste the address again")
+
+// wholeOrigin returns a source's origin with its address decrypted.
+func wholeOrigin(s signage.Source, key string) (signage.Origin, error) {
+	if !s.Link.Sealed() {
+		return s.Origin, nil
+	}
+	address, err := joining.Open(s.Link.Box, key)
+	if err != nil {
+		return s.Origin, errLinkClosed
+	}
+	s.Address = string(address)
+	return s.Origin, nil
+}

@@ -1,0 +1,113 @@
+package sources_test
+
+import (
+	"context"
+	"log/slog"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"okienko/cluster/member/internal/service/servicetest"
+	"okienko/cluster/member/internal/sources"
+	"okienko/internal/signage/source"
+	"okienko/office"
+	"okienko/office/officetest"
+	"okienko/office/queue"
+	"okienko/office/signage"
+)
+
+// withSource returns an office whose one source is due.
+func withSource(t *testing.T) *servicetest.Office {
+	t.Helper()
+	script := officetest.NewScript()
+	for _, c := range []office.Command{
+		queue.AdoptPlan{Plan: officetest.Plan()},
+		signage.SetSource{Origin: signage.Origin{ID: "news", Name: "News", Format: signage.ICalendar, Address: "https://news.example/private"}},
+	} {
+		if step := script.Do(c); step.Answer.Refusal != nil {
+			t.Fatal(officetest.Tell(step))
+		}
+	}
+	return servicetest.NewOffice(script.State)
+}
+
+// asker is a member to which the source always gives the same result.
+type asker struct {
+	asked atomic.Int32
+	log   strings.Builder
+}
+
+func start(t *testing.T, host *servicetest.Host, result source.Result) *asker {
+	a := &asker{}
+	host.Run(t, sources.New(host, sources.Config{
+		Fetch: func(context.Context, signage.Origin, queue.Moment, *time.Location) source.Result {
+			a.asked.Add(1)
+			return result
+		},
+		SecretKey: func() string { return "" }, Every: time.Second, Log: slog.New(slog.NewTextHandler(&a.log, nil)),
+	}))
+	return a
+}
+
+// pass lets simulated time go by.
+func pass(d time.Duration) {
+	time.Sleep(d)
+	synctest.Wait()
+}
+
+func tries(o *servicetest.Office) (failures []signage.Failure) {
+	o.Read(func(s *office.State) {
+		for _, try := range s.Signage.Sources[0].Tries {
+			failures = append(failures, try.Failure)
+		}
+	})
+	return failures
+}
+
+func TestNothingIsAskedWhileTheMemberIsNotCurrent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := withSource(t)
+		host := o.Member("m1")
+		host.CutOff.Store(true)
+		o.Read(func(s *office.State) { // so that it needs no command to begin
+			s.Signage.Lease = signage.Lease{Machine: "m1", Until: s.Queue.Now.Add(signage.LeaseTime)}
+		})
+		a := start(t, host, source.Result{})
+		if pass(time.Minute); a.asked.Load() != 0 {
+			t.Error("it asks while it is cut off")
+		}
+		host.CutOff.Store(false)
+		if pass(time.Minute); a.asked.Load() != 1 || len(tries(o)) != 1 {
+			t.Errorf("it has asked %d times, and told %q", a.asked.Load(), tries(o))
+		}
+	})
+}
+
+func TestAFailureIsNotToldIfAnotherMemberGetsAnAnswer(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := withSource(t)
+		offline := start(t, o.Member("m1"), source.Result{Failure: signage.Unreachable})
+		start(t, o.Member("m2"), source.Result{})
+		pass(time.Minute)
+		if told := tries(o); offline.asked.Load() != 1 || len(told) != 1 || told[0] != "" {
+			t.Errorf("the leader has asked %d times, and told were %q", offline.asked.Load(), told)
+		}
+	})
+}
+
+func TestAFailureIsToldOnceForEachTryAndLoggedOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		o := withSource(t)
+		first := start(t, o.Member("m1"), source.Result{Failure: signage.Unreachable})
+		start(t, o.Member("m2"), source.Result{Failure: signage.Unreachable})
+		pass(7 * time.Minute)
+		if told := tries(o); len(told) != 2 || told[0] != signage.Unreachable {
+			t.Errorf("told were %q", told)
+		}
+		if log := first.log.String(); strings.Count(log, "no answer") != 1 || strings.Contains(log, "private") {
+			t.Errorf("the log should have one line, without the address:\n%s", log)
+		}
+	})
+}

@@ -1,0 +1,106 @@
+package statistics
+
+import (
+	"context"
+	"encoding/json"
+	"time"
+
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/figures"
+	"okienko/office/history"
+	"okienko/office/machines"
+	"okienko/office/manifest"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// tellFigures answers a question about figures.
+func (a *archive) tellFigures(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var q figures.Question
+	if json.Unmarshal(asked, &q) != nil || !q.Asks() {
+		return nil, service.ErrWrongRequest
+	}
+	if err := a.mayCount(from, q); err != nil {
+		return nil, err
+	}
+	a.counting.Lock() // CPU-heavy, so one at a time
+	defer a.counting.Unlock()
+	sealed, running, today := a.daysFor(q)
+	fold := figures.NewFold(q)
+	missing, err := a.foldSealed(ctx, fold, sealed)
+	if err != nil {
+		return nil, err
+	}
+	for i := range running {
+		fold.Add(&running[i])
+	}
+	r := fold.Report()
+	r.Missing, r.Today = missing, today
+	return r, nil
+}
+
+// mayCount checks the asker's right to figures in the requested department, or office-wide if none
+// is named. Per-clerk figures require a manager's machine and a separate right.
+func (a *archive) mayCount(from service.Asker, q figures.Question) error {
+	what := trace.Figures
+	if q.By == figures.ByClerk {
+		what = trace.PersonsFigures
+		if from.Role != machines.Admin {
+			return service.ErrNotAllowed
+		}
+	}
+	_, err := service.Permit(a.host, from, trace.ExportOf(what, q.Department))
+	return err
+}
+
+// daysFor returns the sealed days that a question covers and summaries of the unsealed ones. today
+// reports whether one of them is still open.
+func (a *archive) daysFor(q figures.Question) (sealed []manifest.Sum, running []figures.Summary, today bool) {
+	a.host.Read(func(s *office.State) {
+		sealed = sealedFiles(s, q.Covers)
+		days := s.Queue.Past[:len(s.Queue.Past):len(s.Queue.Past)]
+		if !s.Queue.Day.Sealed {
+			days = append(days, s.Queue.Today())
+		}
+		today = s.Queue.Day.Open && q.Covers(s.Queue.Day.Date)
+		for _, day := range days {
+			zone, err := time.LoadLocation(day.Arranged.Zone)
+			if q.Covers(day.Day.Date) && err == nil {
+				running = append(running, figures.Summarize(history.Of(day), zone, max(s.Queue.Now, queue.At(a.host.Now()))))
+			}
+		}
+	})
+	return sealed, running, today
+}
+
+// atOnce is the maximum number of days summarised during a request. The rest are done in the
+// background.
+const atOnce = 31
+
+// foldSealed adds the summaries of sealed days to fold and returns how many are missing.
+func (a *archive) foldSealed(ctx context.Context, fold *figures.Fold, days []manifest.Sum) (missing int, err error) {
+	anew := 0
+	for _, file := range days {
+		if anew == atOnce {
+			break
+		}
+		if !a.Summaries.Has(file) && a.Days.Has(file) {
+			anew++
+			if err := a.summarizeDay(file); err != nil {
+				a.Log.Warn("a sealed day could not be counted", "blob", file.String(), "error", err)
+			}
+		}
+	}
+	var sum figures.Summary
+	undecodable := 0
+	missing = a.Summaries.Each(days, func(b []byte) bool {
+		if err := sum.Decode(b); err != nil {
+			undecodable++
+		} else {
+			fold.Add(&sum)
+		}
+		return ctx.Err() == nil
+	})
+	return missing + undecodable, ctx.Err()
+}

@@ -1,0 +1,104 @@
+package statistics
+
+import (
+	"context"
+	"encoding/json"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/history"
+	"okienko/office/machines"
+	"okienko/office/manifest"
+	"okienko/office/trace"
+)
+
+// tellPastDays lists sealed days.
+func (a *archive) tellPastDays(_ context.Context, _ service.Asker, asked json.RawMessage) (any, error) {
+	var after cluster.PastDaysAsked
+	if json.Unmarshal(asked, &after) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	told := cluster.PastDays{Days: []cluster.PastDay{}}
+	a.host.Read(func(s *office.State) {
+		for _, seal := range s.History.Sealed {
+			switch {
+			case seal.Date <= after.After:
+			case len(told.Days) == cluster.MaxPastDays:
+				told.More = true
+			default:
+				told.Days = append(told.Days, cluster.PastDay{Seal: seal})
+			}
+		}
+	})
+	for i, day := range told.Days {
+		file, err := manifest.ParseSum(day.Sum)
+		told.Days[i].Here = err == nil && a.Days.Has(file)
+	}
+	return told, nil
+}
+
+// seesPersons reports whether the asker may see per-clerk data. That requires a manager's machine
+// and, in offices with sign-in, the office-wide right.
+func (a *archive) seesPersons(from service.Asker) bool {
+	if from.Role != machines.Admin {
+		return false
+	}
+	_, noFigures := service.Permit(a.host, from, trace.ExportOf(trace.PersonsFigures, ""))
+	_, noTrace := service.Permit(a.host, from, trace.RecordAuditView{})
+	return noFigures == nil || noTrace == nil
+}
+
+// tellPastDay returns one part of a day's file.
+func (a *archive) tellPastDay(_ context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var want cluster.PastDayAsked
+	if json.Unmarshal(asked, &want) != nil || want.From < 0 {
+		return nil, service.ErrWrongRequest
+	}
+	file, err := a.pastDay(want.Date, a.seesPersons(from))
+	if err != nil {
+		return nil, err
+	}
+	part := cluster.PastDayPart{Size: len(file), Address: manifest.Of(file).Address().String(), Nameless: !a.seesPersons(from)}
+	if want.From < len(file) {
+		part.Bytes = file[want.From:min(len(file), want.From+cluster.PartSize)]
+	}
+	return part, nil
+}
+
+// pastDay reads a day's file, anonymised unless names is set. This is expensive, so only one is
+// read at a time.
+func (a *archive) pastDay(date string, names bool) ([]byte, error) {
+	a.counting.Lock()
+	defer a.counting.Unlock()
+	address, known := a.sealedDay(date)
+	if !known {
+		return nil, &cluster.RefusedError{Code: string(history.UnknownDay)}
+	}
+	file, err := a.Days.Get(address)
+	switch {
+	case err != nil:
+		return nil, service.ErrRetry // still being fetched, or damaged
+	case names:
+		return file, nil
+	}
+	day, err := history.Decode(file)
+	if err != nil {
+		return nil, err
+	}
+	return day.Nameless().Encode()
+}
+
+// sealedDay returns the address of a sealed day's file.
+func (a *archive) sealedDay(date string) (file manifest.Sum, known bool) {
+	a.host.Read(func(s *office.State) {
+		for _, seal := range s.History.Sealed {
+			if seal.Date == date {
+				var err error
+				file, err = manifest.ParseSum(seal.Sum)
+				known = err == nil
+			}
+		}
+	})
+	return file, known
+}

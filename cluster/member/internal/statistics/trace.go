@@ -1,0 +1,190 @@
+package statistics
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"time"
+
+	"okienko/cluster"
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/calendar"
+	"okienko/office/history"
+	"okienko/office/manifest"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// mostSearched is the maximum number of sealed days searched per request, since each is a file to
+// read. Earlier days are left to follow-up requests.
+const mostSearched = 92
+
+// mostSkipped limits how many entries with the same timestamp a request may skip.
+const mostSkipped = 100 * cluster.MaxTraced
+
+// tellTrace searches the audit trail, if the asker may read it.
+func (a *archive) tellTrace(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+	var q trace.Question
+	if json.Unmarshal(asked, &q) != nil || q.Skip < 0 || q.Skip > mostSkipped {
+		return nil, service.ErrWrongRequest
+	}
+	if _, err := service.Permit(a.host, from, trace.RecordAuditView{Filter: q.Filter}); err != nil {
+		return nil, err
+	}
+	a.counting.Lock() // CPU-heavy, so one at a time
+	defer a.counting.Unlock()
+	sealed, present, where := a.searchPresent(q.Filter)
+	return bounds{mostSearched, cluster.MaxTraced}.search(q, sealed, present, where, func(d sealedDay) (history.Day, error) {
+		if ctx.Err() != nil {
+			return history.Day{}, ctx.Err()
+		}
+		file, err := a.Days.Get(d.file)
+		if err != nil {
+			return history.Day{}, errNotHere
+		}
+		return history.Decode(file)
+	})
+}
+
+// errNotHere means that a day's file is still being fetched, or is damaged.
+var errNotHere = errors.New("the file of the day is not here")
+
+// bounds limits the sealed days searched and the entries returned per request.
+type bounds struct{ days, entries int }
+
+// search returns the newest entries from the unsealed days and from at most b.days sealed ones.
+func (b bounds) search(
+	q trace.Question, sealed []sealedDay, present []queue.Traced, where *time.Location, read func(sealedDay) (history.Day, error),
+) (any, error) {
+	n := newest{asked: q, most: q.Skip + b.entries}
+	if extra := len(sealed) - b.days; extra > 0 {
+		sealed = sealed[extra:]
+		n.since = sealed[0].wholeFrom(where)
+	}
+	n.add(present)
+	for _, d := range slices.Backward(sealed) {
+		day, err := read(d)
+		switch {
+		case errors.Is(err, errNotHere):
+			n.missing++
+		case err != nil:
+			return nil, err
+		default:
+			n.add(trace.Search(q.Filter, day))
+		}
+	}
+	return n.told(), nil
+}
+
+// newest keeps the newest matches and only counts the rest, so that a search over years holds just
+// one answer and one day in memory.
+type newest struct {
+	asked   trace.Question
+	since   queue.Moment // earlier entries are left to a follow-up request
+	kept    []queue.Traced
+	most    int // maximum length of kept
+	found   int
+	missing int
+}
+
+func (n *newest) add(found []queue.Traced) {
+	for _, e := range found {
+		if e.At >= n.since {
+			n.found++
+			n.kept = append(n.kept, e)
+		}
+	}
+	slices.SortStableFunc(n.kept, trace.Newer)
+	n.kept = slices.Clip(n.kept[:min(len(n.kept), n.most)])
+}
+
+func (n *newest) told() cluster.Traces {
+	skipped := min(n.asked.Skip, len(n.kept))
+	return cluster.Traces{
+		Entries: append([]queue.Traced{}, n.kept[skipped:]...), Found: n.found - skipped, Missing: n.missing, Older: n.older(),
+	}
+}
+
+// older returns the cursor for the next page: after the last entry returned, or at the days not
+// yet searched. It returns nil if there is none.
+func (n *newest) older() *trace.Cursor {
+	switch {
+	case n.found > len(n.kept):
+		last := n.kept[len(n.kept)-1].At
+		c := &trace.Cursor{To: last + 1}
+		for _, e := range n.kept {
+			if e.At == last {
+				c.Skip++
+			}
+		}
+		return c
+	case n.since > n.asked.From:
+		return &trace.Cursor{To: n.since}
+	}
+	return nil
+}
+
+// sealedDay is the date and file address of a sealed day.
+type sealedDay struct {
+	date string
+	file manifest.Sum
+}
+
+// wholeFrom returns the time from which this day's file and later ones hold every entry. A file
+// starts when the previous day was sealed, at the latest in the following night.
+func (d sealedDay) wholeFrom(where *time.Location) queue.Moment {
+	date, err := calendar.ParseDate(d.date)
+	if err != nil {
+		return 0
+	}
+	date = date.AddDays(1)
+	return queue.At(time.Date(date.Year, date.Month, date.Day, 0, 0, 0, 0, where))
+}
+
+// searchPresent searches the unsealed days. It also returns the sealed days that may hold matches,
+// and the office's time zone.
+func (a *archive) searchPresent(f trace.Filter) (sealed []sealedDay, found []queue.Traced, where *time.Location) {
+	a.host.Read(func(s *office.State) {
+		where = zoneOf(s.Queue.Plan.Zone)
+		within := datesOf(f, where)
+		for _, seal := range s.History.Sealed {
+			if file, err := manifest.ParseSum(seal.Sum); err == nil && within(seal.Date) {
+				sealed = append(sealed, sealedDay{seal.Date, file})
+			}
+		}
+		var days []history.Day
+		for _, day := range append(slices.Clone(s.Queue.Past), s.Queue.Today()) {
+			days = append(days, history.Of(day))
+		}
+		found = trace.Search(f, days...)
+	})
+	return sealed, found, where
+}
+
+func zoneOf(name string) *time.Location {
+	where, err := time.LoadLocation(name)
+	if err != nil {
+		return time.UTC
+	}
+	return where
+}
+
+// datesOf returns a predicate for the days whose files may hold matches of f. Changes made after a
+// day was sealed are in the next day's file, so the range extends one day back and afterSeal days
+// forward.
+func datesOf(f trace.Filter, where *time.Location) func(date string) bool {
+	from, to := "", "9999"
+	if f.From > 0 {
+		from = calendar.DateOf(f.From.Time(), where).AddDays(-1).String()
+	}
+	if f.To > 0 {
+		to = calendar.DateOf(f.To.Time(), where).AddDays(afterSeal).String()
+	}
+	return func(date string) bool { return from <= date && date <= to }
+}
+
+// afterSeal is the longest closure allowed for, in days. Changes made during a closure are in the
+// file of the next open day.
+const afterSeal = 14

@@ -1,0 +1,125 @@
+//go:build cgo
+
+package launch
+
+import (
+	"flag"
+	"fmt"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/watchdog"
+	"okienko/internal/sys/cmdline"
+	"okienko/internal/toolkit/idle"
+	"okienko/internal/toolkit/opengl"
+	"okienko/internal/toolkit/systemscale"
+	"okienko/internal/toolkit/wholescreen"
+	"okienko/internal/window/appshell"
+	"okienko/internal/window/firststart"
+	"okienko/internal/window/outoforder"
+	"okienko/office/machines"
+)
+
+// Program is a program with a window. Its role also names its command and its log.
+type Program struct {
+	Role   machines.Role
+	About  string // one sentence, for -help
+	Icon   []byte
+	NewApp func(id string) fyne.App // app.NewWithID, which only programs import
+}
+
+// Window runs a window on somebody's desktop.
+func (p Program) Window(run func(fyne.App, *appshell.Shell)) {
+	a := p.desktopApp()
+	if s := p.open(a); s != nil {
+		p.serve(s, func() { run(a, s) })
+	}
+}
+
+// SingleWindow is like Window, but if the window is open already, that one comes forward instead.
+func (p Program) SingleWindow(run func(fyne.App, *appshell.Shell, *appshell.Instance)) {
+	a := p.desktopApp()
+	s := p.open(a)
+	if s == nil {
+		return
+	}
+	instance, raised := s.Claim(string(p.Role))
+	if raised {
+		s.Log.Info("the " + string(p.Role) + " is open already, and has come forward")
+		return
+	}
+	p.serve(s, func() {
+		run(a, s, instance)
+		instance.Release()
+	})
+}
+
+// WholeScreen runs a kiosk or display. The size is that of its window with -windowed.
+func (p Program) WholeScreen(width, height float32, run func(fyne.App, *appshell.Shell, *wholescreen.Placer)) {
+	screen := wholescreen.New(width, height)
+	outOfOrder := flag.Bool(watchdog.OutOfOrderFlag, false, "show only that the machine is out of order; the watchdog does this")
+	p.parse()
+	a := p.app()
+	if *outOfOrder {
+		outoforder.Show(a, p.Role, screen.Place)
+		screen.Release()
+		return
+	}
+	s := p.open(a)
+	if s == nil {
+		return
+	}
+	if err := takeRole(&s.Machine, p.Role); err != nil {
+		firststart.Explain(a, flag.Args(), p.Role, fmt.Errorf("%s: %w", s.File, err))
+	}
+	p.serve(s, func() { run(a, s, screen) })
+}
+
+// takeRole makes the machine a kiosk or display too, if its file allows that.
+func takeRole(m *config.Machine, role machines.Role) error {
+	m.AddRole(role)
+	has, name := m.Kiosk != nil, "kiosk"
+	if role == machines.Hall {
+		has, name = m.Hall != nil, "display"
+	}
+	if !has {
+		return fmt.Errorf("this machine is no %s: give it a section %q", name, string(role))
+	}
+	return nil
+}
+
+func (p Program) parse() { cmdline.Parse("okienko-"+string(p.Role), "[MACHINE-FILE]", p.About) }
+
+func (p Program) desktopApp() fyne.App {
+	p.parse()
+	systemscale.Follow() // before Prepare, which otherwise fixes the scale at 1
+	return p.app()
+}
+
+func (p Program) app() fyne.App {
+	appshell.Prepare()
+	opengl.Require()
+	a := p.NewApp("pl.okienko." + string(p.Role))
+	a.SetIcon(fyne.NewStaticResource("Icon.png", p.Icon))
+	idle.Start(a)
+	return a
+}
+
+// open returns the machine's shell, or nil if the first start was shown instead.
+func (p Program) open(a fyne.App) *appshell.Shell {
+	if firststart.Begin(a, flag.Args(), p.Role) {
+		return nil
+	}
+	s, err := appshell.Open(flag.Args())
+	if err != nil {
+		firststart.Explain(a, flag.Args(), p.Role, err) // exits
+	}
+	return s
+}
+
+func (p Program) serve(s *appshell.Shell, run func()) {
+	s.KeepLog(string(p.Role))
+	run()
+	firststart.RestartIfDue(s)
+}
