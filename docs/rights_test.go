@@ -9,17 +9,19 @@ import (
 	"okienko/office/plan"
 )
 
-// commandRow is a line of the table of commands: the command and its rights.
-var commandRow = regexp.MustCompile("(?m)^\\| `([a-z_]+)` \\| ([^|]*) \\|")
+// commandRow is a line of the table of commands: some commands and their rights.
+var commandRow = regexp.MustCompile("(?m)^\\| `([a-z_`, ]+)` \\| ([^|]*) \\|")
 
 // TestRightsOfCommands checks the command table in rights.md against the rules.
 func TestRightsOfCommands(t *testing.T) {
 	told := make(map[string]string)
 	for _, row := range commandRow.FindAllStringSubmatch(section(t, "reference/rights.md", "## Which command takes which right"), -1) {
-		if _, twice := told[row[1]]; twice {
-			t.Errorf("%s stands twice", row[1])
+		for command := range strings.SplitSeq(row[1], "`, `") {
+			if _, twice := told[command]; twice {
+				t.Errorf("%s stands twice", command)
+			}
+			told[command] = row[2]
 		}
-		told[row[1]] = row[2]
 	}
 	for _, p := range office.Permissions() {
 		var rights []string
@@ -32,7 +34,7 @@ func TestRightsOfCommands(t *testing.T) {
 		}
 		got, there := told[p.Command]
 		if !there || got != want {
-			t.Errorf("rights.md needs a line | `%s` | %s | in its table of commands, and has %q", p.Command, want, got)
+			t.Errorf("rights.md needs `%s` in a row of its table of commands with the rights %q, and has %q", p.Command, want, got)
 		}
 		delete(told, p.Command)
 	}

@@ -129,7 +129,7 @@ func TestLanguagesHaveTheSamePages(t *testing.T) {
 // A view test compares every picture that lies beside the layout of its scene.
 func TestPicturesAreGoldenAndInThePagesLanguage(t *testing.T) {
 	eachPage(t, func(t *testing.T, lang string, p *page) {
-		golden := regexp.MustCompile(`^(apps|internal)/\w+/view/testdata/[a-z-]+-` + lang + `(-\w+)*\.png$`)
+		golden := regexp.MustCompile(`^(apps|internal/window)/\w+/view/testdata/[a-z-]+-` + lang + `(-\w+)*\.png$`)
 		for _, picture := range p.pictures {
 			if _, err := fs.Stat(checkout, strings.TrimSuffix(picture, "png")+"txt"); err != nil || !golden.MatchString(picture) {
 				t.Errorf("%s is not the picture of a scene in this language", picture)

@@ -31,3 +31,16 @@ func (r Reading) String() string {
 func (r Reading) Least(o Reading) Reading {
 	return Reading{min(r.Heap, o.Heap), min(r.Goroutines, o.Goroutines), min(r.Descriptors, o.Descriptors)}
 }
+
+// Range formats the least and the most heap and descriptors among readings, for the docs.
+func Range(readings []Reading) string {
+	if len(readings) == 0 {
+		return "nothing was measured"
+	}
+	least, most := readings[0], readings[0]
+	for _, r := range readings {
+		least = least.Least(r)
+		most.Heap, most.Descriptors = max(most.Heap, r.Heap), max(most.Descriptors, r.Descriptors)
+	}
+	return fmt.Sprintf("heap %.1f to %.1f MB, descriptors %d to %d", float64(least.Heap)/1e6, float64(most.Heap)/1e6, least.Descriptors, most.Descriptors)
+}

@@ -46,3 +46,10 @@ func TestATableTakesThePlaceOfTheOldOne(t *testing.T) {
 		t.Errorf("a table without a place: %v", err)
 	}
 }
+
+func TestARangeTakesEachFigureByItself(t *testing.T) {
+	got := results.Range([]results.Reading{{Heap: 2e6, Descriptors: 9}, {Heap: 3e6, Descriptors: 4}, {Heap: 1.5e6, Descriptors: 5}})
+	if want := "heap 1.5 to 3.0 MB, descriptors 4 to 9"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
