@@ -25,6 +25,10 @@ func (l *logged) note(s *office.State) {
 // DoWithDeadline is like DoKept, but also makes the context's deadline the command's, after which
 // the office refuses it. While any member runs a release without deadlines, it is the same as DoKept.
 func (c *Client) DoWithDeadline(ctx context.Context, command office.Command, keep func(envelope []byte) error) (office.Answer, error) {
+	command, err := c.routes.sealLink(command)
+	if err != nil {
+		return office.Answer{}, err
+	}
 	end := giveUpAt(ctx)
 	deadline, ends := ctx.Deadline()
 	if !ends {
