@@ -132,6 +132,9 @@ func TestTheOrderOfAnAnswerDoesNotMatter(t *testing.T) {
 	chance := rand.New(rand.NewPCG(1, 2))
 	for _, format := range signage.Formats() {
 		a, o := answers[format], signage.Origin{Format: format, Area: lesznowola, Columns: []string{"c", "a"}}
+		if a.whole == nil {
+			t.Fatalf("the format %s has no answer in this test: add one whose parts can be shuffled", format)
+		}
 		if format == signage.IMGWWeather {
 			o.Area.Code = "Warszawa"
 		}

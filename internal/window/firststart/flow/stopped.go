@@ -11,10 +11,9 @@ import (
 // ResumeCopy asks to let the stopped copy run again.
 type ResumeCopy struct{}
 
-const (
-	stopped  place = "stopped"
-	resumeID       = "resume"
-)
+const stopped place = "stopped"
+
+const resumeID = "resume"
 
 func (m Model) stopped() page.Page {
 	return page.Page{
