@@ -84,8 +84,8 @@ func (m Model) checkProof() Model {
 		m.seat.proven = true
 	case !m.auth.Guarded():
 	case m.finishesWithoutPIN():
-		if m.line.text.Empty() {
-			m.line = note("desk.line_pins_after_visit")
+		if m.line.text.Empty() || !m.seat.warned && m.line.weight == Info { // an old explanation must not hide it
+			m.line, m.seat.warned = note("desk.line_pins_after_visit"), true
 		}
 	case m.seat.person == "":
 		for _, p := range m.office.Plan.People {

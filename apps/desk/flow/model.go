@@ -103,6 +103,7 @@ type seat struct {
 
 	person plan.PersonID // set if the plan lists the staff
 	proven bool          // the office has shown that this person is signed in here
+	warned bool          // the window has said that PINs are required after this visit
 }
 
 // press records a key press or click.

@@ -39,6 +39,21 @@ func TestAVisitIsFinishedBeforeThePINIsAskedFor(t *testing.T) {
 	shows(t, d, Covered)
 }
 
+func TestAnOldExplanationDoesNotHideThatPINsHaveBegun(t *testing.T) {
+	d := desktest.Known()
+	d.Issue("id", 20, queue.Ordinary)
+	d.Send(ChoseDesk{Desk: "d1"})
+	d.Send(signin.Chose{Person: "anna"})
+	pressed(d, Next, Came, Came)
+	wantStatus(t, d, "przyszła")
+	requirePINs(d)
+	wantStatus(t, d, "potem się zaloguj")
+
+	pressed(d, Came)
+	d.Issue("id", 20, queue.Ordinary)
+	wantStatus(t, d, "przyszła") // a newer one stays
+}
+
 func TestAClerkWhoIsNotListedFinishesAndLeaves(t *testing.T) {
 	d := desktest.New()
 	d.Issue("id", 20, queue.Ordinary)
