@@ -30,6 +30,18 @@ func TestTheWorstWarningsComeFirstAndNoneIsDropped(t *testing.T) {
 	}
 }
 
+func TestOpenSecretsComeBeforeAdvice(t *testing.T) {
+	exposed := keeper("a", "Back office")
+	exposed.Role, exposed.Recipient, exposed.Keys.Open = machines.Admin, "age1", true
+	w := open(t, exposed, keeper("b", "Front door"), keeper("c", "Cellar"))
+	w.tell(Health{Known: true, Failures: 1, Machines: []Condition{
+		{ID: "a", Reachable: true}, {ID: "b", Reachable: true, ClockOff: time.Hour}, {ID: "c", Reachable: true, ClockOff: time.Hour},
+	}})
+	if first := w.m.Page().Top[1].Text.Key; first != "accounts.alarm_open" {
+		t.Errorf("the first warning is %s", first)
+	}
+}
+
 func TestTheLossOfTheLastDisplayIsTold(t *testing.T) {
 	gone := machines.Machine{ID: "b", Role: machines.Hall, Revoked: noon}
 	w := open(t, keeper("a", "Back office"), gone)
