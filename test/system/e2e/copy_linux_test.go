@@ -22,6 +22,7 @@ func TestARestoredCopyIsStopped(t *testing.T) {
 
 	manager := o.manages(spare)
 	manager.sees("To przywrócona kopia")
+	manager.sees("dodaj komputer od nowa") // that offer moves the buttons
 	manager.sees(words("restore.do_stop_copy"), "F6")
 	manager.points(words("restore.do_stop_copy"))
 	manager.sees(words("stopped.title"))
