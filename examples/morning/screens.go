@@ -65,11 +65,16 @@ func (m *morning) units(ctx context.Context) error {
 
 // pose keeps one slide on the display, so that no slow machine misses it, and takes its picture.
 func (m *morning) pose(ctx context.Context, name string, layout signage.Layout, unit plan.UnitID, id signage.ItemID) error {
-	state, err := m.Observer.State(ctx)
-	if err != nil {
+	var state *office.State
+	var item signage.Item
+	// A command is answered before the observer's state shows it.
+	if err := m.Observer.Until(ctx, string(id)+" to be published", func(s *office.State) bool {
+		state = s
+		item, _ = s.Signage.Item(id)
+		return item.Live != nil
+	}); err != nil {
 		return err
 	}
-	item, _ := state.Signage.Item(id)
 	post := *item.Live
 	post.Priority, post.Audience = 1, signage.Audience{Everywhere: true, Tags: []string{name}}
 	settings := m.screenSettings(unit, layout)
