@@ -130,6 +130,11 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 			pass, _ := os.ReadFile(filepath.Join(manager.home, "okienko", "data", "identity", "pass.der"))
 			return len(pass) > 0
 		}))
+		must(t, lab.Until(manager.ctx, "the window to start with the new keys", func() bool {
+			log, _ := os.ReadFile(o.lab.Log(manager.name))
+			_, since, _ := strings.Cut(string(log), "has replaced the keys")
+			return strings.Contains(since, "msg=started")
+		}))
 		manager.sees("Ratuj urząd", "F6")
 		if !manager.seesGone(manager.ctx, "odczytać sekrety") {
 			t.Fatal("the warning stays")
