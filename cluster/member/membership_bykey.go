@@ -8,6 +8,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"okienko/cluster"
@@ -72,12 +73,13 @@ func (e *UpgradingError) Error() string {
 	return "the upgrade waits for " + cmp.Or(strings.Join(e.Older, ", "), "a majority of the voters")
 }
 
-// The timeouts of the steps of AdmitWithKey, and its polling interval.
+// The timeouts of the steps of AdmitWithKey, and its polling intervals.
 const (
 	keySurveyFor = 15 * time.Second
 	keyStepFor   = time.Minute
 	keyRescueFor = 2 * time.Minute
 	keyAgain     = 300 * time.Millisecond
+	keyWatch     = 5 * time.Second
 )
 
 // AdmitWithKey makes this machine a manager's computer of the office that the recovery key opens, and
@@ -90,10 +92,11 @@ func AdmitWithKey(ctx context.Context, k KeyAdmission) (KeyAdmitted, error) {
 	}
 	a.client = cluster.Open(cluster.ClientConfig{Identity: a.identity, Members: cluster.MembersOf(a.result.Papers), News: a.news})
 	defer a.client.Close()
-	for _, step := range []func(context.Context) error{a.ensureMajority, a.register, a.shareSecrets, a.findLacks} {
-		if err := step(ctx); err != nil {
-			return KeyAdmitted{}, err
-		}
+	if err := a.ensureMajority(ctx); err != nil {
+		return KeyAdmitted{}, err
+	}
+	if err := a.whileOfficeWorks(ctx, a.register, a.shareSecrets, a.findLacks); err != nil {
+		return KeyAdmitted{}, err
 	}
 	return a.result, k.Folder.Keep(a.result.Papers)
 }
@@ -106,6 +109,7 @@ type keyAdmission struct {
 	identity *cluster.Identity
 	client   *cluster.Client
 	states   chan func(*office.State) // see read
+	listed   machines.State           // the register before the admission
 	members  []cluster.Member
 	found    map[machines.ID]cluster.Stored // those that answer
 	result   KeyAdmitted
@@ -158,30 +162,20 @@ func (a *keyAdmission) certify(ctx context.Context) (err error) {
 
 // ensureMajority rescues the office if it needs that, and if the person has agreed.
 func (a *keyAdmission) ensureMajority(ctx context.Context) error {
-	var register machines.State
 	err := a.read(ctx, func(s *office.State) {
-		register = s.Machines
-		register.Machines, register.Authorities = slices.Clone(register.Machines), slices.Clone(register.Authorities)
+		a.listed = s.Machines
+		a.listed.Machines, a.listed.Authorities = slices.Clone(s.Machines.Machines), slices.Clone(s.Machines.Authorities)
 	})
 	if err != nil {
 		return err
 	}
-	a.members = append(cluster.MembersOf(a.result.Papers), cluster.MembersIn(&register)...)
-	survey, cancel := context.WithTimeout(ctx, keySurveyFor)
-	defer cancel()
-	a.found, _ = cluster.AwaitLeader(survey, a.identity, a.members)
-	newest := cluster.Newest(a.found)
-	switch {
-	case len(a.found) == 0:
-		return joining.Refuse(joining.NobodyThere, "", nil)
-	case cluster.Works(a.found):
-		return nil
-	case !a.Rescue:
-		return joining.Refuse(joining.NoMajority, "", &NoMajorityError{Silent: a.silent(&register, newest.Voters), Newest: newest.At})
+	a.members = append(cluster.MembersOf(a.result.Papers), cluster.MembersIn(&a.listed)...)
+	if a.found, err = a.survey(ctx); !a.Rescue || joining.CodeOf(err) != joining.NoMajority {
+		return err
 	}
 	rescue, cancel := context.WithTimeout(ctx, keyRescueFor)
 	defer cancel()
-	switch err := cluster.Rescue(rescue, a.identity, &register, a.members, newest.Machine, a.Key); {
+	switch err := cluster.Rescue(rescue, a.identity, &a.listed, a.members, cluster.Newest(a.found).Machine, a.Key); {
 	case errors.Is(err, cluster.ErrOfficeLives):
 		return nil
 	case errors.Is(err, cluster.ErrWrongKey):
@@ -193,11 +187,51 @@ func (a *keyAdmission) ensureMajority(ctx context.Context) error {
 	return nil
 }
 
+// survey returns the members that answer, and a refusal unless the office works.
+func (a *keyAdmission) survey(ctx context.Context) (map[machines.ID]cluster.Stored, error) {
+	ctx, cancel := context.WithTimeout(ctx, keySurveyFor)
+	defer cancel()
+	found, _ := cluster.AwaitLeader(ctx, a.identity, a.members)
+	switch {
+	case len(found) == 0:
+		return nil, joining.Refuse(joining.NobodyThere, "", nil)
+	case cluster.Works(found):
+		return found, nil
+	}
+	return found, joining.Refuse(joining.NoMajority, "", &NoMajorityError{Silent: a.silent(found), Newest: cluster.Newest(found).At})
+}
+
+// whileOfficeWorks takes steps that need a majority, and ends with a survey's refusal if that is lost. It may
+// even have been lost before: a member misses its leader only after contactFor. Nothing is rescued here,
+// since the person has not seen who is silent now.
+func (a *keyAdmission) whileOfficeWorks(ctx context.Context, steps ...func(context.Context) error) error {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	watching.Go(func() {
+		for sleep.For(ctx, keyWatch) {
+			if _, err := a.survey(ctx); err != nil {
+				stop(err)
+			}
+		}
+	})
+	for _, step := range steps {
+		if err := step(ctx); err != nil {
+			if stands := (*joining.Refusal)(nil); errors.As(context.Cause(ctx), &stands) {
+				return stands
+			}
+			return err
+		}
+	}
+	return nil
+}
+
 // silent returns the names of the voters that do not answer, or have lost their data.
-func (a *keyAdmission) silent(register *machines.State, voters []machines.ID) (names []string) {
-	for _, id := range voters {
-		if one, answers := a.found[id]; !answers || one.Lacks {
-			m, _ := register.Machine(id)
+func (a *keyAdmission) silent(found map[machines.ID]cluster.Stored) (names []string) {
+	for _, id := range cluster.Newest(found).Voters {
+		if one, answers := found[id]; !answers || one.Lacks {
+			m, _ := a.listed.Machine(id)
 			names = append(names, cmp.Or(m.Name, string(id)))
 		}
 	}

@@ -1,12 +1,16 @@
 package member_test
 
 import (
+	"context"
 	"errors"
+	"net"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"okienko/cluster"
 	"okienko/cluster/clustertest"
@@ -153,6 +157,42 @@ func TestTheRecoveryKeyRescuesWhatStandsStill(t *testing.T) {
 		t.Fatal(err)
 	}
 	manages(t, fresh, lost)
+}
+
+// beforeDial is the real network, with a hook.
+type beforeDial struct {
+	cluster.Network
+	do func(address string)
+}
+
+func (n beforeDial) Dial(ctx context.Context, address string) (net.Conn, error) {
+	n.do(address)
+	return n.Network.Dial(ctx, address)
+}
+
+// The only voter dies after the kiosk has said that the office works.
+func TestTheRecoveryKeyNoticesAMajorityLostMeanwhile(t *testing.T) {
+	t.Parallel()
+	lost, kiosks, key := managedOffice(t, 1)
+	windowOnOwn(t, kiosks[0]).UntilContact("the kiosk has a leader", func(c feed.Contact) bool { return c.Current })
+	dies := sync.OnceFunc(func() {
+		time.Sleep(500 * time.Millisecond) // the kiosk is asked meanwhile
+		lost.Member.Drop()
+		lost.Member = nil
+	})
+	network := beforeDial{new(cluster.Identity).Via(), func(address string) {
+		if address == lost.Address {
+			dies()
+		}
+	}}
+	fresh := clustertest.Machine(t)
+	_, err := member.AdmitWithKey(t.Context(), member.KeyAdmission{
+		Folder: fresh.Folder, Key: key, Name: "new office", Addresses: []string{fresh.Address}, At: []string{kiosks[0].Address}, Network: network,
+	})
+	var stands *member.NoMajorityError
+	if !errors.As(err, &stands) || !slices.Equal(stands.Silent, []string{"back office"}) || stands.Newest == 0 || fresh.Folder.Joined() {
+		t.Errorf("it comes to %v", err)
+	}
 }
 
 // restartRescued starts a member that was told to go on alone, as its program does.
