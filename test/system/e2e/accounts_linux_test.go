@@ -142,7 +142,7 @@ func TestEveryAccountWorksAndNoneReadsTheMembersSecrets(t *testing.T) {
 	})
 	o.step("add a desk that stays on", func() {
 		desk.startsService()
-		manager.admits(desk.newcomer, machines.Desk, "Tab", "Left")
+		manager.admits(desk.newcomer, machines.Desk, manager.saysItStaysOn)
 		desk.sees(words("desk.title_sign_in"))
 		must(t, lab.Until(desk.ctx, "the voters to settle", func() bool { return strings.Contains(desk.lists(desk.ctx, "status"), "settled: true") }))
 	})

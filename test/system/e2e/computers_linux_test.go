@@ -127,9 +127,9 @@ func (o *computers) saveScreens() string {
 }
 
 // admits adds another computer: its user types the code, and both users compare six digits.
-func (n *newcomer) admits(other *newcomer, role machines.Role, keys ...string) {
+func (n *newcomer) admits(other *newcomer, role machines.Role, answers ...func()) {
 	n.t.Helper()
-	code := n.asksForCode(other.name, role, keys...)
+	code := n.asksForCode(other.name, role, answers...)
 	n.savePicture("admin-code")
 
 	other.start()

@@ -219,8 +219,8 @@ func (n *newcomer) letsIn(other *newcomer, address string) {
 	n.compares(other)
 }
 
-// asksForCode adds a computer, and reads the code for it. keys answer what the form asks after the role.
-func (n *newcomer) asksForCode(name string, role machines.Role, keys ...string) string {
+// asksForCode adds a computer, and reads the code for it. answers fill in the form after the role.
+func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func()) string {
 	n.t.Helper()
 	n.sees("Ratuj urząd", "F6") // below the list of computers
 	n.presses("F2")
@@ -230,9 +230,20 @@ func (n *newcomer) asksForCode(name string, role machines.Role, keys ...string) 
 	for range slices.Index(machines.Roles(), role) + 1 {
 		n.presses("Right")
 	}
-	n.presses(append(keys, "Return")...)
+	for _, answer := range answers {
+		answer()
+	}
+	n.presses("Return")
 	n.sees("wpisz ten kod")
 	return n.copies(9, codeAlphabet, isCode)
+}
+
+// saysItStaysOn overrules a desk's default, once the form shows that.
+func (n *newcomer) saysItStaysOn() {
+	n.t.Helper()
+	n.sees("korzystał z danych")
+	n.presses("Tab", "Left")
+	n.sees("przechowywał dane")
 }
 
 // codeAlphabet is the alphabet of codes.
