@@ -14,7 +14,9 @@ type termTransport struct {
 	follows func(term uint64) bool // whether this member is a follower in that term already
 	calls   chan raft.RPC
 	closed  chan struct{}
-	once    sync.Once
+
+	mu   sync.Mutex     // orders closing with the start of a fast call
+	fast sync.WaitGroup // heartbeats on the fast path
 }
 
 func newTermTransport(n network, follows func(term uint64) bool) *termTransport {
@@ -45,7 +47,8 @@ func (t *termTransport) pass(call raft.RPC) {
 // SetHeartbeatHandler sets the fast path, which answers the usual heartbeat even while the disk is slow.
 func (t *termTransport) SetHeartbeatHandler(fast func(raft.RPC)) {
 	t.network.SetHeartbeatHandler(func(call raft.RPC) {
-		if beat, is := call.Command.(*raft.AppendEntriesRequest); is && t.follows(beat.Term) {
+		if beat, is := call.Command.(*raft.AppendEntriesRequest); is && t.follows(beat.Term) && t.enter() {
+			defer t.fast.Done()
 			fast(call)
 			return
 		}
@@ -53,9 +56,35 @@ func (t *termTransport) SetHeartbeatHandler(fast func(raft.RPC)) {
 	})
 }
 
-// Close closes the transport.
+// enter counts a heartbeat onto the fast path, unless the transport is closed.
+func (t *termTransport) enter() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.isClosed() {
+		return false
+	}
+	t.fast.Add(1)
+	return true
+}
+
+func (t *termTransport) isClosed() bool {
+	select {
+	case <-t.closed:
+		return true
+	default:
+		return false
+	}
+}
+
+// Close closes the transport and waits for the heartbeats on the fast path, which raft's shutdown does not.
+// One that meets the shutdown writes the term, and raft panics if the store is closed by then.
 func (t *termTransport) Close() error {
-	t.once.Do(func() { close(t.closed) })
+	t.mu.Lock()
+	if !t.isClosed() {
+		close(t.closed)
+	}
+	t.mu.Unlock()
+	t.fast.Wait()
 	return t.network.Close()
 }
 
