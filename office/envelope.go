@@ -28,7 +28,8 @@ import (
 //	8  replacing a machine; the recovery key's commands; places and the change of secrets; prepared
 //	   PINs; troubles with mail and web pages; digests as tickets' identifiers; close_day names
 //	   its day; and everything guarded by queue.WayBackLevel
-const Level = 8
+//	9  everything guarded by queue.CrowdLevel
+const Level = 9
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4

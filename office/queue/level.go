@@ -1,0 +1,5 @@
+package queue
+
+// CrowdLevel is the feature level of the rules for a crowded day: priority beside an overdue queue,
+// assumed arrival, and what a phone is told.
+const CrowdLevel = 9
