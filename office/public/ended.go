@@ -83,7 +83,7 @@ func (e *Ended) list(q *queue.State, i int, routine bool) {
 // Since returns the entries after a mark, or all if the list does not begin so, and its present mark.
 func (e *Ended) Since(known Mark) ([]Ticket, Mark) {
 	for _, r := range e.unread {
-		t := r.with(nil)
+		t := r.with(nil, 0)
 		digest := booking.Digest(e.mark(len(e.entries)).Digest + string(t.Key+t.PaperKey+t.BookingKey) + string(t.Phase) + t.Number + string(t.Service))
 		e.entries, e.digests = append(e.entries, t), append(e.digests, digest)
 	}

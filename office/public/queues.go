@@ -32,6 +32,10 @@ type Offer struct {
 	From    queue.Moment `json:"from,omitempty"`    // when tickets will be issued, if Paused or NotYet
 	Until   queue.Moment `json:"until,omitempty"`   // when issuing ends by the hours, if Open
 	Sooner  queue.Moment `json:"sooner,omitempty"`  // when it will end if the queue stays as long as it is
+
+	Break        bool         `json:"break,omitempty"`         // no desk is calling, and one is on a break
+	Back         queue.Moment `json:"back,omitempty"`          // when that break ends, if the clerk has said
+	PriorityOnly bool         `json:"priority_only,omitempty"` // TooLate, but not for a preferential ticket
 }
 
 // Queue is a department now. Its Offer is the best among its services.
@@ -46,6 +50,7 @@ type Queue struct {
 type ServiceOffer struct {
 	Service plan.ServiceID `json:"service"`
 	Offer
+	Ahead  int        `json:"ahead,omitempty"` // of an ordinary ticket
 	Reason plan.Names `json:"reason,omitzero"` // why staff have stopped it, in words for residents
 }
 
@@ -58,59 +63,57 @@ type queueReading struct {
 
 type serviceReading struct {
 	id            plan.ServiceID
+	class         queue.Class
+	at            queue.Moment
 	offer         forecast.Offer
-	staffed       bool
+	ahead         int
+	staffing      staffing
 	opens, closes queue.Moment
 	grace         time.Duration
 	stop          queue.Stop
 }
 
-func staffedServices(s *queue.State, at queue.Moment) map[plan.ServiceID]bool {
-	staffed, callers := make(map[plan.ServiceID]bool), s.Callers(at)
-	for _, service := range s.Plan.Services {
-		staffed[service.ID] = s.Day.Open && callers.Serve(service.ID)
-	}
-	return staffed
-}
-
 // readQueues returns the departments that have a service which some desk serves.
-func readQueues(s *queue.State, staffed map[plan.ServiceID]bool, at queue.Moment) []queueReading {
-	waiting := make(map[plan.ServiceID]int)
-	s.Live(func(t queue.Ticket) {
-		if t.Phase == queue.Waiting {
-			waiting[t.Service]++
-		}
-	})
-	var all []queueReading
-	for _, d := range s.Plan.Departments {
-		q := queueReading{department: d.ID}
-		for _, service := range s.Plan.Services {
-			if service.Department == d.ID && s.Served(service.ID) {
-				q.waiting += waiting[service.ID]
-				q.services = append(q.services, readService(s, service.ID, staffed[service.ID], at))
-			}
-		}
-		if len(q.services) > 0 {
-			all = append(all, q)
+func (q Answers) readQueues() (all []queueReading) {
+	for _, d := range q.state.Plan.Departments {
+		if r := q.readQueue(d.ID); len(r.services) > 0 {
+			all = append(all, r)
 		}
 	}
 	return all
 }
 
-func readService(s *queue.State, id plan.ServiceID, staffed bool, at queue.Moment) serviceReading {
-	r := serviceReading{id: id, offer: new(forecast.Forecast).Offer(s, id, at), staffed: staffed, grace: s.Plan.Rules.Grace()}
+func (q Answers) readQueue(id plan.DepartmentID) queueReading {
+	r := queueReading{department: id}
+	for _, service := range q.state.Plan.Services {
+		if service.Department == id && q.state.Served(service.ID) {
+			r.waiting += q.waiting[service.ID]
+			r.services = append(r.services, q.readService(service.ID, queue.Ordinary))
+		}
+	}
+	return r
+}
+
+func (q Answers) readService(id plan.ServiceID, class queue.Class) serviceReading {
+	s := q.state
+	r := serviceReading{
+		id: id, class: class, at: q.at, offer: new(forecast.Forecast).Offer(s, id, q.at), staffing: q.staffingOf(id), grace: s.Plan.Rules.Grace(),
+	}
+	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && q.waiting[id] > 0 {
+		r.ahead = s.AheadOfNew(id, class, q.at)
+	}
 	if s.Day.Open {
 		opens, closes := s.HoursOf(id)
 		r.opens, r.closes = max(opens, s.Day.Opens), min(closes, s.Day.Closes)
 	}
-	r.stop, _ = s.Stopped(id, at)
+	r.stop, _ = s.Stopped(id, q.at)
 	return r
 }
 
 func (r queueReading) with(f *forecast.Forecast, at queue.Moment) Queue {
 	q := Queue{Department: r.department, Waiting: r.waiting, Offer: Offer{Status: Closed}}
 	for _, service := range r.services {
-		o := ServiceOffer{Service: service.id, Offer: service.with(f, at), Reason: service.stop.Reason}
+		o := ServiceOffer{Service: service.id, Offer: service.with(f, at), Ahead: service.ahead, Reason: service.stop.Reason}
 		if r.alert {
 			o.Offer = Offer{Status: Alert}
 		}
@@ -120,9 +123,14 @@ func (r queueReading) with(f *forecast.Forecast, at queue.Moment) Queue {
 }
 
 func (r serviceReading) with(f *forecast.Forecast, at queue.Moment) Offer {
-	o, refusal := Offer{Status: Closed, Staffed: r.staffed}, r.offer.With(f).Refusal
+	o, offer := r.staffing.offer(at), r.offer.With(f)
+	refusal := offer.Refusal
+	if o.Status = Closed; r.class == queue.Preferential {
+		refusal = offer.First
+	}
 	resumes, stopped := max(r.opens, r.stop.Until), r.stop.Service != ""
 	switch {
+	case r.at < r.closes && at >= r.closes: // it has closed since the reading
 	case refusal == nil:
 		o.Status, o.Until = Open, r.closes
 		o.Wait, o.Sooner = r.expected(f, at)
@@ -132,7 +140,7 @@ func (r serviceReading) with(f *forecast.Forecast, at queue.Moment) Offer {
 	case stopped:
 		o.Status, o.From = Paused, resumes
 	case refusal.Code == queue.TooLate:
-		o.Status = TooLate
+		o.Status, o.PriorityOnly = TooLate, offer.First == nil
 	case refusal.Code == queue.QuotaUsed:
 		o.Status = SoldOut
 	}
@@ -149,34 +157,42 @@ const (
 // expected returns the wait for a ticket taken now, and Offer.Sooner.
 func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, queue.Moment) {
 	v, known := f.Service(r.id)
-	if !known || !r.staffed || forecast.Never(v.Ordinary.Range) {
+	expected := v.Ordinary
+	if r.class == queue.Preferential {
+		expected = v.Preferential
+	}
+	wait := r.staffing.wait(expected.Range, f.At)
+	if !known || !wait.Known {
 		return Wait{}, 0
 	}
-	last := r.closes.Add(r.grace - v.Ordinary.Ends.Since(f.At))
+	last := r.closes.Add(r.grace - expected.Ends.Since(f.At))
 	if last >= r.closes || last.Since(at) > soonerWithin {
-		return Wait{true, v.Ordinary.Range}, 0
+		return wait, 0
 	}
 	sooner := max(last/soonerStep, at/soonerStep+1) * soonerStep
 	if sooner >= r.closes {
 		sooner = 0
 	}
-	return Wait{true, v.Ordinary.Range}, sooner
+	return wait, sooner
 }
 
 // or returns the offer of a department that has both.
 func (o Offer) or(other Offer) Offer {
-	staffed := o.Staffed || other.Staffed
+	staffed, rests, back := o.Staffed || other.Staffed, o.Break || other.Break, earlier(o.Back, other.Back)
 	switch {
 	case hope[other.Status] > hope[o.Status]:
 		o = other
 	case other.Status == o.Status:
 		last := max(o.last(), other.last())
+		o.PriorityOnly = o.PriorityOnly || other.PriorityOnly
 		o.Wait, o.From, o.Until, o.Sooner = o.Wait.or(other.Wait), min(o.From, other.From), max(o.Until, other.Until), 0
 		if last < o.Until {
 			o.Sooner = last
 		}
 	}
-	o.Staffed = staffed
+	if o.Staffed, o.Break, o.Back = staffed, rests, back; staffed {
+		o.Break, o.Back = false, 0
+	}
 	return o
 }
 

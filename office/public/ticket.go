@@ -41,6 +41,8 @@ type Ticket struct {
 	Ahead      int          `json:"ahead,omitempty"`
 	Wait       Wait         `json:"wait,omitzero"`
 	Unstaffed  bool         `json:"unstaffed,omitempty"`    // no desk calls its service now
+	Break      bool         `json:"break,omitempty"`        // because of a break
+	Back       queue.Moment `json:"back,omitempty"`         // when that ends, if the clerk has said
 	Absent     bool         `json:"absent,omitempty"`       // it was called in vain, and will be again
 	Booked     queue.Moment `json:"booked,omitempty"`       // the time of its appointment, if that counts
 	Postponed  queue.Moment `json:"postponed,omitempty"`    // end of the time that its holder asked for, while it runs
@@ -51,71 +53,74 @@ type Ticket struct {
 	Call Call `json:"call,omitzero"` // while it is called or served
 }
 
-// Call is a call as the hall's display shows it.
-type Call struct {
-	At    queue.Moment `json:"at"` // of the latest repetition
-	Desk  int          `json:"desk"`
-	Room  string       `json:"room,omitempty"`
-	Floor plan.Names   `json:"floor,omitzero"`
-	Stay  bool         `json:"stay,omitempty"` // the clerk comes to the resident
+// Answer returns what Answers.Ticket does, for a reader who has only the public view.
+func (t *Ticket) Answer() Answer {
+	return Answer{Offer: Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait}, People: t.Ahead, Booked: t.Booked}
 }
 
 type ticketReading struct {
 	Ticket
-	id      queue.TicketID
-	aliases queue.Aliases
-	issued  queue.Moment
-	told    *queue.Range
+	id       queue.TicketID
+	aliases  queue.Aliases
+	issued   queue.Moment
+	told     *queue.Range
+	staffing staffing
 }
 
 func readingOf(t *queue.Ticket) ticketReading {
-	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Aliases, t.Issued, t.Told}
+	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Aliases, t.Issued, t.Told, staffing{}}
 }
 
 // readTickets returns the tickets at the given indexes.
-func readTickets(s *queue.State, indexes []int, staffed map[plan.ServiceID]bool, at queue.Moment) []ticketReading {
-	all, ahead := make([]ticketReading, 0, len(indexes)), s.AheadOfAll(at)
+func (q Answers) readTickets(indexes []int) []ticketReading {
+	all, ahead := make([]ticketReading, 0, len(indexes)), q.state.AheadOfAll(q.at)
 	for _, i := range indexes {
-		t := &s.Tickets[i]
+		t := &q.state.Tickets[i]
 		r := readingOf(t)
 		switch {
 		case t.InHand():
-			desk, _ := s.Plan.Desk(t.Desk)
-			desk = Located(&s.Plan, desk)
-			r.Call = Call{At: t.CalledAt, Desk: desk.Number, Room: desk.Room, Floor: desk.Floor}
-			r.Call.Stay = t.Phase == queue.Called && t.AwaitsClerkOf(desk)
+			r.Call = CallOf(&q.state.Plan, *t, t.Desk)
 		case t.Phase == queue.Waiting:
-			r.Ahead, r.Unstaffed, r.KeptToNext = ahead[t.ID], !staffed[t.Service], !s.Day.Open
-			r.readWaiting(t, at)
+			r = q.readWaiting(t, ahead[t.ID])
 		}
 		all = append(all, r)
 	}
 	return all
 }
 
-func (r *ticketReading) readWaiting(t *queue.Ticket, at queue.Moment) {
+func (q Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
+	r := readingOf(t)
+	r.Ahead, r.staffing, r.KeptToNext = ahead, q.staffingOf(t.Service), !q.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
 	r.MayGiveUp = !t.Held()
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
 	if t.Class == queue.Booked && len(t.Legs) == 0 {
 		r.Booked = t.Booked
 	}
-	if until := t.PostponedUntil(); until > at {
+	if until := t.PostponedUntil(); until > q.at {
 		r.Postponed = until
 	}
+	return r
 }
 
-func (r ticketReading) with(f *forecast.Forecast) Ticket {
+func (r ticketReading) with(f *forecast.Forecast, at queue.Moment) Ticket {
 	t := r.Ticket
 	t.Key, t.ShortKey = KeyOf(r.id), KeyOfShortCode(queue.ShortCode(r.id))
 	t.PaperKey, t.BookingKey = keyOfAlias(r.aliases.Paper), keyOfAlias(r.aliases.Booking)
-	if t.Phase != queue.Waiting || t.Unstaffed || t.KeptToNext {
-		return t
-	}
-	if wait, known := f.Ticket(r.id); known {
-		t.Wait = Wait{true, wait.Range}
-	} else if r.told != nil && f.At < r.issued { // it is newer than the forecast
-		t.Wait = Wait{true, *r.told}
+	if t.Phase == queue.Waiting {
+		o := r.offer(f, at)
+		t.Unstaffed, t.Break, t.Back, t.Wait = !o.Staffed, o.Break, o.Back, o.Wait
 	}
 	return t
+}
+
+// offer returns the staffing and the wait of a waiting ticket.
+func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
+	o := r.staffing.offer(at)
+	if wait, known := f.Ticket(r.id); known {
+		o.Wait = r.staffing.wait(wait.Range, f.At)
+	} else if r.told != nil && f.At <= r.issued && r.Booked == 0 { // it is newer than the forecast
+		o.Wait = r.staffing.wait(*r.told, r.issued)
+	}
+	return o
 }

@@ -43,8 +43,8 @@ func Read(s *office.State, at queue.Moment) Reading {
 func read(s *office.State, tickets []int, at queue.Moment) Reading {
 	q := &s.Queue
 	r := Reading{at: at, day: queue.Day{Date: q.Day.Date, Open: q.Day.Open, Opens: q.Day.Opens, Closes: q.Day.Closes}}
-	staffed := staffedServices(q, at)
-	r.queues, r.tickets = readQueues(q, staffed, at), readTickets(q, tickets, staffed, at)
+	answers := Ask(q, nil, at) // the forecast comes later
+	r.queues, r.tickets = answers.readQueues(), answers.readTickets(tickets)
 	r.noteAlerts(s)
 	return r
 }
@@ -73,7 +73,7 @@ func (r Reading) With(f *forecast.Forecast) Live {
 		live.Queues[i] = q.with(f, r.at)
 	}
 	for i, t := range r.tickets {
-		live.Tickets[i] = t.with(f)
+		live.Tickets[i] = t.with(f, r.at)
 	}
 	return live
 }

@@ -1,8 +1,9 @@
 package flow
 
 import (
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
-	"okienko/office/forecast"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -29,29 +30,15 @@ func (m Model) wantsForecast() bool {
 	return m.signedIn() && !m.covered() && !m.emergency.on && m.pending.none()
 }
 
-// expected returns the wait for a new ordinary ticket in this desk's department, or an empty text
-// if unknown. As in the hall, the range spans all the department's services.
+// answers returns what residents are told now.
+func (m Model) answers() public.Answers { return public.Ask(m.office, m.forecasts.Forecast(), m.now) }
+
+// expected returns what the hall says of this desk's department.
 func (m Model) expected() phrase.Text {
-	var all queue.Range
-	known := false
-	for _, id := range m.offered {
-		seen, told := m.forecasts.Forecast().Service(id)
-		if service, _ := m.office.Plan.Service(id); !told || service.Department != m.place().Department {
-			continue
-		}
-		r := seen.Ordinary.Range
-		if forecast.Never(r) {
-			continue
-		}
-		if known {
-			r.From, r.To = min(r.From, all.From), max(r.To, all.To)
-		}
-		all, known = r, true
-	}
-	if !known {
+	if !m.office.Day.Open {
 		return phrase.Text{}
 	}
-	return phrase.Wait(all.From, all.To)
+	return answer.Line(m.lang, answer.Summary(m.answers().Department(m.place().Department), m.cfg.Zone)...)
 }
 
 // overrun says whether residents are refused ordinary tickets for this desk's department, for lack of time.
@@ -77,13 +64,8 @@ func (m Model) overrun() phrase.Text {
 // forecastFor returns the wait that the kiosk would show for a new ticket, or nil if it would show
 // none.
 func (m Model) forecastFor(c queue.IssueTicket) *queue.Range {
-	service, known := m.forecasts.Forecast().Service(c.Service)
-	wait := service.Ordinary.Range
-	if c.Class == queue.Preferential {
-		wait = service.Preferential.Range
-	}
-	if !known || c.Booked != 0 || forecast.Never(wait) || !m.office.Callers(m.now).Serve(c.Service) {
+	if _, known := m.forecasts.Forecast().Service(c.Service); !known || c.Booked != 0 {
 		return nil
 	}
-	return &wait
+	return m.answers().Service(c.Service, c.Class).Told()
 }

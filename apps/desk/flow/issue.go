@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/textmatch"
 	"okienko/internal/ui/refusal"
@@ -189,18 +190,18 @@ func (m Model) givenShown() Given {
 	if m.ask.about != issued {
 		return Given{}
 	}
-	given := Given{
-		Number: e.Number, Service: m.service(e.Service),
-		Ahead: ahead(e.Ahead), Wait: phrase.Wait(e.Wait.From, e.Wait.To),
+	answers := m.answers()
+	a := answers.Ticket(e.Ticket)
+	if t, _ := m.office.Ticket(e.Ticket); t.Phase != queue.Waiting { // the news of it may come after the answer
+		a = answers.Service(e.Service, e.Class)
+		a.People = e.Ahead
 	}
-	if t, _ := m.office.Ticket(e.Ticket); t.Told != nil {
-		given.Wait = phrase.Wait(t.Told.From, t.Told.To)
+	given := Given{Number: e.Number, Service: m.service(e.Service), Ahead: ahead(a.People), Wait: phrase.T("answer.unknown")}
+	if a.Booked != 0 {
+		given.Ahead = answer.Ahead(a, m.cfg.Zone)
 	}
-	if e.Class == queue.Preferential { // it overtakes most of those who are ahead now
-		given.Ahead = phrase.T("kiosk.favour_short")
-	}
-	if e.Unserved {
-		given.Wait = phrase.T("desk.nobody_there")
+	if a.Status = ""; a.Wait.Known || !a.Staffed { // it has its ticket, whatever the kiosk would say
+		given.Wait = answer.Line(m.lang, answer.Summary(a, m.cfg.Zone)...)
 	}
 	return given
 }

@@ -8,9 +8,11 @@ import (
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
-	"okienko/internal/text/phrase"
+	"okienko/internal/text/answer"
 	"okienko/internal/ui/screen"
+	"okienko/office/forecast"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -19,8 +21,8 @@ func newest(d *desktest.Desk) queue.Ticket {
 	return d.Office.Queue.Tickets[len(d.Office.Queue.Tickets)-1]
 }
 
-// answer is one of the answers to the open question.
-func answer(s Screen, a Action) screen.Item {
+// offeredAnswer is one of the answers to the open question.
+func offeredAnswer(s Screen, a Action) screen.Item {
 	for _, it := range s.Line.Items {
 		if it.ID == string(a) {
 			return it
@@ -54,7 +56,7 @@ func TestATicketGivenAtTheDesk(t *testing.T) {
 
 // A ticket for an unstaffed desk has no wait estimate.
 func TestATicketForAnUnstaffedDesk(t *testing.T) {
-	for desk, want := range map[plan.DeskID]string{"": "desk.nobody_there", "d3": "common.at_once"} {
+	for desk, want := range map[plan.DeskID]string{"": "answer.nobody_serves", "d3": "common.at_once"} {
 		d := states()["serving"]()
 		if desk != "" {
 			d.Do(queue.TakeDesk{Desk: desk, Clerk: "Jan"})
@@ -172,7 +174,7 @@ func TestABookedTicketAtTheDesk(t *testing.T) {
 		write(d, typed)
 		d.Press(Accept)
 		s := d.Screen()
-		if it := answer(s, Hour); !it.On || it.Label.Key != "desk.booked_for" || it.Label.With["Time"] != want {
+		if it := offeredAnswer(s, Hour); !it.On || it.Label.Key != "desk.booked_for" || it.Label.With["Time"] != want {
 			t.Fatalf("%s: %+v", typed, it)
 		}
 		write(d, "m")
@@ -193,7 +195,7 @@ func TestAnAppointmentThatIsNotHonoured(t *testing.T) {
 		d.Press(Hour)
 		write(d, typed)
 		d.Press(Accept)
-		if it := answer(d.Screen(), Hour); it.On || it.Label.Key != want {
+		if it := offeredAnswer(d.Screen(), Hour); it.On || it.Label.Key != want {
 			t.Errorf("%s: %+v", typed, it)
 		}
 		write(d, "meld")
@@ -299,7 +301,9 @@ func TestAPriorityTicketShowsItsOwnWait(t *testing.T) {
 	if told == nil || ordinary == nil || told.To >= ordinary.To {
 		t.Fatalf("with priority %v, without %v", told, ordinary)
 	}
-	if shown.Ahead.Key != "kiosk.favour_short" || !reflect.DeepEqual(shown.Wait, phrase.Wait(told.From, told.To)) {
+	q := &d.Office.Queue
+	f := forecast.Of(q, q.Now)
+	if own := public.Ask(q, &f, q.Now).Ticket(newest(d).ID); shown.Ahead.N != own.People || !reflect.DeepEqual(shown.Wait, answer.Wait(own)) {
 		t.Errorf("%v is shown as %+v", told, shown)
 	}
 }

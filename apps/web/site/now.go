@@ -2,14 +2,16 @@ package site
 
 import (
 	"net/http"
+	"strings"
 	"time"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
-	"okienko/office/plan"
 	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 // nowPage is the data of pages/now.html and pages/embed.html.
@@ -28,18 +30,17 @@ type building struct {
 	Closed      bool // it issues no tickets, and nobody waits
 	Alert       bool // an alert has stopped it
 	Opens       string
-	Departments []department
+	Until       string // when its last tickets are issued
+	Services    []queueLine
+	Unattended  string // the services that nobody serves and nobody waits for
+	Departments []queueLine
 	Days        []openingDay
 }
 
-type department struct {
-	Name, Where string
-	Open        bool
-	Unstaffed   bool
-	Status      string
-	Waiting     int
-	Wait        string
-	Notes       []string
+// queueLine is a service or a department with its answer.
+type queueLine struct {
+	Name, Says string
+	Note       string
 }
 
 type openingDay struct{ Date, Hours, Why string }
@@ -100,14 +101,17 @@ func (v *visit) nowPage() nowPage {
 	for _, site := range v.office.Sites {
 		b := building{Name: site.Name.In(v.lang), Closed: true, Days: v.comingDays(site.Hours)}
 		issues := false
+		var queues []public.Queue
 		for _, q := range v.live.Queues {
 			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
-				b.Departments = append(b.Departments, v.department(d, q))
+				queues = append(queues, q)
+				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), public.Answer{Offer: q.Offer, People: q.Waiting}))
 				issues = issues || q.Status == public.Open || q.From != 0
 				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && q.Waiting == 0
 			}
 		}
+		v.listServices(&b, queues)
 		if v.stale && v.shut(site.Hours) { // the last that was heard may be from before closing time
 			b.Closed, b.Alert, issues = true, false, false
 		}
@@ -122,43 +126,39 @@ func (v *visit) nowPage() nowPage {
 	return p
 }
 
-func (v *visit) department(d public.Department, q public.Queue) department {
-	row := department{
-		Name: d.Name.In(v.lang), Where: place(v.lang, d.Room, d.Floor),
-		Open: q.Status == public.Open, Status: v.status(q.Offer), Waiting: q.Waiting,
+// listServices gives each service a line, since residents know what they come for and not who deals with it.
+func (v *visit) listServices(b *building, queues []public.Queue) {
+	var last queue.Moment
+	for _, q := range queues {
+		last = max(last, q.Until)
 	}
-	if q.Wait.Known {
-		row.Wait = v.say(phrase.Wait(q.Wait.From, q.Wait.To))
+	if last != 0 {
+		b.Until = v.t("site.tickets_until", "Time", v.clock(last))
 	}
-	row.Unstaffed = !q.Staffed && (row.Open || q.Waiting > 0)
-	if q.Sooner != 0 {
-		row.Notes = append(row.Notes, v.t("site.sooner", "Time", v.clock(q.Sooner)))
-	}
-	for _, o := range q.Services {
-		service, _ := v.office.Service(o.Service)
-		if status := v.status(o.Offer); status != row.Status || o.Reason != (plan.Names{}) {
-			note := service.Name.In(v.lang) + ": " + status
-			if why := o.Reason.In(v.lang); why != "" {
-				note += " (" + why + ")"
+	var unattended []string
+	for _, q := range queues {
+		for _, o := range q.Services {
+			service, _ := v.office.Service(o.Service)
+			line := v.queueLine(service.Name.In(v.lang), public.Answer{Offer: o.Offer, People: o.Ahead})
+			switch line.Note = o.Reason.In(v.lang); {
+			case o.Sooner != 0:
+				line.Note = v.t("site.sooner", "Time", v.clock(o.Sooner))
+			case o.Status == public.Open && o.Until != last:
+				line.Note = v.t("site.tickets_until", "Time", v.clock(o.Until))
 			}
-			row.Notes = append(row.Notes, note)
+			if o.Unattended() && o.Ahead == 0 && line.Note == "" && (o.Status == public.Open || o.Status == public.TooLate) {
+				unattended = append(unattended, line.Name)
+			} else {
+				b.Services = append(b.Services, line)
+			}
 		}
 	}
-	return row
+	b.Unattended = strings.Join(unattended, "\u00a0· ")
 }
 
-func (v *visit) status(o public.Offer) string {
-	switch o.Status {
-	case public.Open:
-		return v.t("site.tickets_until", "Time", v.clock(o.Until))
-	case public.Paused, public.NotYet:
-		return v.t("site.tickets_from", "Time", v.clock(o.From))
-	case public.TooLate:
-		return v.t("kiosk.off_too_late")
-	case public.SoldOut:
-		return v.t("kiosk.off_quota_used")
-	}
-	return v.t("site.no_tickets")
+func (v *visit) queueLine(name string, a public.Answer) queueLine {
+	parts := append([]phrase.Text{answer.People(a)}, answer.Summary(a, v.zone)...)
+	return queueLine{Name: name, Says: v.say(answer.Line(v.lang, parts...))}
 }
 
 func (v *visit) nextOpening(c calendar.Calendar) string {

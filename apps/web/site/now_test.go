@@ -25,10 +25,10 @@ func TestOfficeNowAsPageJSONAndEmbed(t *testing.T) {
 	s.issue()
 	s.issue()
 	desk.tells("queues", "2 people")
-	frame.tells("queues", "2 people waiting")
+	frame.tells("queues", "2 people")
 	s.staff.Must(queue.StopService{Service: "passport", Reason: plan.Names{PL: "Awaria", EN: "Breakdown"}})
-	s.shows("/?lang=en", "Paszport: No more tickets today (Breakdown)").
-		is(http.StatusOK, "Sprawy obywatelskie", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Book an appointment")
+	s.shows("/?lang=en", "Breakdown").
+		is(http.StatusOK, "<dt>Paszport</dt><dd>not today</dd>", "<dd>2 people · ", "Tickets today until", "No one is serving now").lacks("A001", "Anna", "Sprawy obywatelskie", "Book an appointment")
 	s.get("/", "Accept-Language", "uk").is(http.StatusOK, "Черги зараз")
 
 	p := s.shows("/now.json", "wait_minutes")
@@ -60,11 +60,11 @@ func TestNoPageLeadsIntoABuildingUnderAlert(t *testing.T) {
 	})
 	phone.tells("standing", "Do not set out")
 	for _, path := range []string{"/", "/embed", called, waiting} {
-		s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Expected wait", "Go to desk")
+		s.shows(path+"?lang=en", "Do not set out").lacks("Napastnik", "Tickets today until", "Your wait", "Go to")
 	}
 	s.shows("/now.json", `"status":"alert"`).lacks(`"status":"open"`, "wait_minutes")
 	s.staff.Must(signage.EndAlert{Alert: "one"})
-	phone.tells("standing", "Expected wait")
+	phone.tells("standing", "Your wait")
 	s.shows("/?lang=en", "Tickets today until")
 }
 

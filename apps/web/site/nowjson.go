@@ -43,6 +43,8 @@ type serviceJSON struct {
 type offerJSON struct {
 	Status  public.Status `json:"status"`
 	Staffed bool          `json:"staffed"`
+	Break   bool          `json:"on_break,omitempty"`
+	Back    time.Time     `json:"break_until,omitzero"`
 	Wait    *waitJSON     `json:"wait_minutes,omitempty"`
 	From    time.Time     `json:"tickets_from,omitzero"`
 	Until   time.Time     `json:"tickets_until,omitzero"`
@@ -112,6 +114,7 @@ func (v *visit) departmentJSON(q public.Queue) departmentJSON {
 
 func (v *visit) offerJSON(o public.Offer) offerJSON {
 	j := offerJSON{Status: o.Status, Staffed: o.Staffed, From: v.optionalTime(o.From), Until: v.optionalTime(o.Until), Sooner: v.optionalTime(o.Sooner)}
+	j.Break, j.Back = o.Break, v.optionalTime(o.Back)
 	if o.Wait.Known {
 		j.Wait = &waitJSON{o.Wait.From, o.Wait.To}
 	}

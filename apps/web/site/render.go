@@ -12,6 +12,7 @@ import (
 	"path"
 	"strings"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/typeset"
@@ -96,14 +97,7 @@ func (s *Site) functions(lang string) template.FuncMap {
 
 // place returns "room 5, ground floor", or as much of it as is known.
 func place(lang, room string, floor plan.Names) string {
-	level := i18n.Floor(lang, floor.In(lang))
-	switch {
-	case room == "":
-		return level
-	case level == "":
-		return i18n.Say(lang, phrase.T("hall.room", "Room", room))
-	}
-	return i18n.Say(lang, phrase.T("hall.room_floor", "Room", room, "Floor", level))
+	return i18n.Say(lang, answer.Location(room, floor, lang))
 }
 
 // render sends the page of pages/NAME.html.

@@ -3,7 +3,7 @@ package site
 import (
 	"strconv"
 
-	"okienko/internal/text/phrase"
+	"okienko/internal/text/answer"
 	"okienko/office/public"
 	"okienko/office/queue"
 )
@@ -42,38 +42,30 @@ func (v *visit) called(c public.Call) standing {
 	if c.Stay {
 		return standing{v.t("kiosk.place_stay"), []string{v.t("kiosk.we_come")}}
 	}
-	s := standing{Headline: v.t("kiosk.place_called", "Desk", strconv.Itoa(c.Desk))}
-	if where := place(v.lang, c.Room, c.Floor); where != "" {
-		s.Lines = []string{v.t("site.where", "Where", where)}
-	}
-	return s
+	return standing{Headline: v.say(answer.Turn(c, v.lang))}
 }
 
 func (v *visit) waiting(t *public.Ticket) standing {
-	s := standing{Headline: v.say(phrase.Plural("kiosk.paper_ahead", t.Ahead))}
-	if t.Ahead == 0 {
-		s.Headline = v.t("kiosk.nobody")
+	a := t.Answer()
+	var lines []string
+	if ahead := answer.Ahead(a, v.zone); !ahead.Empty() {
+		lines = append(lines, v.say(ahead))
 	}
-	add := func(key string, pairs ...string) { s.Lines = append(s.Lines, v.t(key, pairs...)) }
 	switch {
 	case t.KeptToNext:
-		add("site.kept")
+		lines = append(lines, v.t("site.kept"))
 	case t.Postponed != 0:
-		add("site.postponed", "Time", v.clock(t.Postponed))
-	case t.Unstaffed:
-		add("site.unstaffed")
-	case !t.Wait.Known:
-		add("kiosk.paper_unknown")
-	case t.Wait.AtOnce():
-		add("kiosk.paper_at_once")
+		lines = append(lines, v.t("site.postponed", "Time", v.clock(t.Postponed)))
 	default:
-		add("site.expected", "Wait", v.say(phrase.Wait(t.Wait.From, t.Wait.To)))
+		for _, line := range answer.Lines(a, v.lang, v.zone) {
+			lines = append(lines, v.say(line))
+		}
+		if a.Unattended() {
+			lines = append(lines, v.t("site.alert_place"))
+		}
 	}
 	if t.Absent {
-		add("site.absent")
+		lines = append(lines, v.t("site.absent"))
 	}
-	if t.Booked != 0 {
-		add("site.booked", "Time", v.clock(t.Booked))
-	}
-	return s
+	return standing{lines[0], lines[1:]}
 }

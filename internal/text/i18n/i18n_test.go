@@ -91,17 +91,10 @@ func TestWait(t *testing.T) {
 		{15, 25, "15–25 minut", "15–25 minutes", "15–25 хвилин"},
 		{15, 22, "15–22 minuty", "15–22 minutes", "15–22 хвилини"},
 		{45, 75, "45–75 minut", "45–75 minutes", "45–75 хвилин"},
-		{0, 95, "do 2 godzin", "up to 2 hours", "до 2 годин"},
-		{5, 130, "do 2 godzin", "up to 2 hours", "до 2 годин"},
-		{50, 140, "do 3 godzin", "up to 3 hours", "до 3 годин"},
-		{60, 120, "1–2 godziny", "1–2 hours", "1–2 години"},
-		{60, 145, "ponad godzinę", "over an hour", "понад 1 годину"},
-		{110, 265, "ponad godzinę", "over an hour", "понад 1 годину"},
-		{120, 120, "2 godziny", "2 hours", "2 години"},
-		{125, 125, "2 godziny", "2 hours", "2 години"},
-		{120, 240, "2–4 godziny", "2–4 hours", "2–4 години"},
-		{140, 300, "ponad 2 godziny", "over 2 hours", "понад 2 години"},
-		{195, 360, "3–6 godzin", "3–6 hours", "3–6 годин"},
+		{60, 120, "60–120 minut", "60–120 minutes", "60–120 хвилин"},
+		{60, 125, "około 2 godzin", "about 2 hours", "близько 2 годин"},
+		{100, 150, "około 2 godzin", "about 2 hours", "близько 2 годин"},
+		{195, 360, "około 5 godzin", "about 5 hours", "близько 5 годин"},
 	} {
 		for lang, want := range map[string]string{"pl": c.pl, "en": c.en, "uk": c.uk} {
 			if got := Say(lang, phrase.Wait(c.from, c.to)); got != want {

@@ -212,7 +212,8 @@ func TestNoAbbreviations(t *testing.T) {
 	}
 	eachText(t, func(t *testing.T, lang, key, text string) {
 		plain := placeholder.ReplaceAllString(text, "X")
-		if found := banned[lang].FindString(plain); found != "" {
+		narrow := strings.HasPrefix(key, "common.brief.") // units in a column that is never spoken
+		if found := banned[lang].FindString(plain); found != "" && !narrow {
 			t.Errorf("%s: write %q in full: %q", key, strings.TrimSpace(found), text)
 		}
 	})

@@ -3,15 +3,14 @@ package phrase
 import "strconv"
 
 // byTheMinute is the longest wait shown in minutes: nobody plans a longer one by the minute.
-const byTheMinute = 90
+const byTheMinute = 120
 
 // Wait describes an expected wait, given as a range in minutes: "at once", "up to 5 minutes",
-// "10–25 minutes", "up to 2 hours", "2–4 hours", or "over an hour" if the upper end is very
-// uncertain.
+// "10–25 minutes" or "about 2 hours". A longer wait never reads shorter, at either end of its range.
 func Wait(from, to int) Text {
 	switch {
 	case to > byTheMinute:
-		return hours(from, to)
+		return Plural("common.hours_about", max(byTheMinute, (from+to)/2+30)/60)
 	case to <= 0:
 		return T("common.at_once")
 	case from <= 0:
@@ -22,18 +21,16 @@ func Wait(from, to int) Text {
 	return Plural("common.minutes_range", to, "From", strconv.Itoa(from))
 }
 
-// hours describes a long wait. The lower end is rounded down, so that someone who leaves is back
-// in time. The upper end is rounded up, unless it is at most 15 minutes over a whole hour.
-func hours(from, to int) Text {
-	const hour, quarter = 60, 15
-	least, most := from/hour, (to+hour-1-quarter)/hour
-	switch {
-	case least == 0:
-		return Plural("common.hours_up_to", most)
-	case least >= most:
-		return Plural("common.hours", most)
-	case most > 2*least:
-		return Plural("common.hours_over", least)
+var briefs = map[string]string{
+	"common.hours_about": "common.brief.hours_about", "common.minutes_up_to": "common.brief.minutes_up_to",
+	"common.minutes": "common.brief.minutes", "common.minutes_range": "common.brief.minutes_range",
+}
+
+// BriefWait is Wait with the unit abbreviated, for a narrow column that is never spoken.
+func BriefWait(from, to int) Text {
+	t := Wait(from, to)
+	if key, has := briefs[t.Key]; has {
+		t.Key = key
 	}
-	return Plural("common.hours_range", most, "From", strconv.Itoa(least))
+	return t
 }

@@ -64,7 +64,7 @@ func (h holder) auditVisit() {
 	h.tab.Follow(".danger")
 	h.audit("cannot-change", "site.cannot_change")
 	h.tab.Go(h.await(pageOfTicket(id, h.lang), "window lit"))
-	h.audit("called", "kiosk.place_called")
+	h.audit("called", "answer.turn")
 	noFaultsInTheDark(h.t, h.tab)
 	h.staff.Must(queue.StartServing{Desk: citizensDesk})
 	h.audit("serving", "site.serving")
@@ -96,7 +96,7 @@ func (h holder) auditOtherEnds() {
 
 func (h holder) auditEvening() {
 	kept := h.take(overnight)
-	h.audit("unstaffed", "site.unstaffed")
+	h.audit("unstaffed", "answer.whole.nobody_serves")
 	gone := h.take("identity-card")
 	h.staff.Must(queue.CloseDay{})
 	h.audit("gone", "site.gone_advice")

@@ -1,0 +1,144 @@
+// Package answer words a public.Answer and a destination, so that paper, kiosk, hall, phone and desk
+// say the same. A text that does not apply is empty.
+package answer
+
+import (
+	"slices"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// Ahead says how many people are ahead: "Przed Tobą: 5 osób". An appointment has its time instead. An
+// empty queue that nobody serves is not mentioned, since that would promise a call.
+func Ahead(a public.Answer, zone *time.Location) phrase.Text {
+	switch {
+	case a.Booked != 0:
+		return phrase.T("answer.booked", "Time", clock(a.Booked, zone))
+	case a.People > 0:
+		return phrase.Plural("answer.ahead", a.People)
+	case a.Unattended():
+		return phrase.Text{}
+	}
+	return phrase.T("answer.nobody_ahead")
+}
+
+// Wait is the bare wait, for use under a label: "20–35 minut".
+func Wait(a public.Answer) phrase.Text {
+	if !a.Wait.Known {
+		return phrase.Text{}
+	}
+	return phrase.Wait(a.Wait.From, a.Wait.To)
+}
+
+// Pause says why nobody calls, as part of a line: "przerwa do 11:00", "nikt nie przyjmuje".
+func Pause(a public.Answer, zone *time.Location) phrase.Text {
+	switch {
+	case a.Staffed:
+		return phrase.Text{}
+	case a.Back != 0:
+		return phrase.T("answer.break_until", "Time", clock(a.Back, zone))
+	case a.Break:
+		return phrase.T("answer.break")
+	}
+	return phrase.T("answer.nobody_serves")
+}
+
+var wholes = map[string]string{
+	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
+}
+
+// WholePause is Pause as a line of its own: "Przerwa do 11:00".
+func WholePause(a public.Answer, zone *time.Location) phrase.Text {
+	t := Pause(a, zone)
+	t.Key = wholes[t.Key]
+	return t
+}
+
+// Lines tells one resident when the call will come, in one or two lines: "Przerwa do 11:00",
+// "Poczekasz 40–55 minut".
+func Lines(a public.Answer, lang string, zone *time.Location) []phrase.Text {
+	var wait phrase.Text
+	switch {
+	case a.Wait.Known && a.Wait.AtOnce():
+		wait = phrase.T("answer.at_once")
+	case a.Wait.Known:
+		wait = phrase.T("answer.wait", "Wait", i18n.Say(lang, Wait(a)))
+	case a.Staffed:
+		wait = phrase.T("answer.unknown")
+	}
+	return present(WholePause(a, zone), wait)
+}
+
+// Refusal says why no ticket can be taken: "dziś już za późno". Where nobody serves, that is the
+// reason, and not the time.
+func Refusal(a public.Answer, zone *time.Location) phrase.Text {
+	switch {
+	case a.Status == public.TooLate && a.Unattended():
+		return Pause(a, zone)
+	case a.Status == public.TooLate && a.PriorityOnly:
+		return phrase.T("answer.priority_only")
+	case a.Status == public.TooLate:
+		return phrase.T("answer.too_late")
+	case a.Status == public.SoldOut:
+		return phrase.T("answer.sold_out")
+	case a.Status == public.Paused, a.Status == public.NotYet:
+		return phrase.T("answer.tickets_from", "Time", clock(a.From, zone))
+	case a.Status == public.Closed:
+		return phrase.T("answer.not_today")
+	}
+	return phrase.Text{}
+}
+
+// Summary describes a queue or a ticket in at most two parts of a line: why nobody calls, and the wait
+// or why there are no tickets.
+func Summary(a public.Answer, zone *time.Location) []phrase.Text { return summary(a, Wait(a), zone) }
+
+// Brief is Summary for a narrow column that is never spoken: "20–35 min".
+func Brief(a public.Answer, zone *time.Location) []phrase.Text {
+	if !a.Wait.Known {
+		return Summary(a, zone)
+	}
+	return summary(a, phrase.BriefWait(a.Wait.From, a.Wait.To), zone)
+}
+
+func summary(a public.Answer, wait phrase.Text, zone *time.Location) []phrase.Text {
+	pause, refusal := Pause(a, zone), Refusal(a, zone)
+	switch {
+	case refusal.Empty():
+		return present(pause, wait)
+	case a.People == 0 && !a.Break, refusal.Key == pause.Key: // the pause matters only to those who wait
+		return present(refusal)
+	}
+	return present(pause, refusal)
+}
+
+// People counts those who wait: "12 osób".
+func People(a public.Answer) phrase.Text {
+	if a.People == 0 {
+		return phrase.Text{}
+	}
+	return phrase.Plural("common.people", a.People)
+}
+
+// Line joins parts: "12 osób · 20–35 min".
+func Line(lang string, parts ...phrase.Text) phrase.Text { return join(lang, " · ", parts...) }
+
+func join(lang, between string, parts ...phrase.Text) (line phrase.Text) {
+	for _, t := range parts {
+		switch {
+		case line.Empty():
+			line = t
+		case !t.Empty():
+			line = phrase.Words(i18n.Say(lang, line) + between + i18n.Say(lang, t))
+		}
+	}
+	return line
+}
+
+func present(all ...phrase.Text) []phrase.Text { return slices.DeleteFunc(all, phrase.Text.Empty) }
+
+func clock(m queue.Moment, zone *time.Location) string { return phrase.Clock(m.Time().In(zone)) }

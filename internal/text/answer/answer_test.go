@@ -1,0 +1,115 @@
+package answer_test
+
+import (
+	"regexp"
+	"strconv"
+	"testing"
+	"time"
+
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+var (
+	numbers = regexp.MustCompile(`\d+`)
+	inHours = regexp.MustCompile(`godz|hour| h$|год`)
+	upTo    = regexp.MustCompile(`^(do|up to|до) `)
+)
+
+// read returns the minutes that a reader takes from a wait.
+func read(text string) (from, to int) {
+	found := numbers.FindAllString(text, -1)
+	if found == nil {
+		return 0, 0
+	}
+	from, _ = strconv.Atoi(found[0])
+	to, _ = strconv.Atoi(found[len(found)-1])
+	if upTo.MatchString(text) {
+		from = 0
+	}
+	if inHours.MatchString(text) {
+		return from * 60, to * 60
+	}
+	return from, to
+}
+
+// Every longer range is reached by such steps, so they cover all pairs of ranges.
+func TestALongerWaitNeverReadsShorter(t *testing.T) {
+	const step, day = 5, 24 * 60
+	for _, lang := range i18n.Codes() {
+		for _, word := range []func(int, int) phrase.Text{phrase.Wait, phrase.BriefWait} {
+			for to := 0; to < day; to += step {
+				for from := 0; from <= to; from += step {
+					short := i18n.Say(lang, word(from, to))
+					least, most := read(short)
+					if full, _ := read(i18n.Say(lang, phrase.Wait(from, to))); least != full || to > 0 && most == 0 || least > to+30 || most < from-30 {
+						t.Fatalf("%d–%d reads %q", from, to, short)
+					}
+					for _, longer := range [][2]int{{from, to + step}, {min(from+step, to), to}} {
+						long := i18n.Say(lang, word(longer[0], longer[1]))
+						if a, b := read(long); a < least || b < most {
+							t.Fatalf("%d–%d reads %q, and %v reads %q", from, to, short, longer, long)
+						}
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestWords(t *testing.T) {
+	eleven := queue.At(time.Date(2026, 11, 23, 11, 0, 0, 0, time.UTC))
+	wait := public.Wait{Known: true, Range: queue.Range{From: 40, To: 55}}
+	for _, c := range []struct {
+		public.Offer
+		people       int
+		brief, lines string
+	}{
+		{public.Offer{Staffed: true, Wait: wait}, 12, "40–55 min", "Przed Tobą: 12 osób · Poczekasz 40–55 minut"},
+		{public.Offer{Staffed: true, Wait: public.Wait{Known: true}}, 0, "od razu", "Nikt nie czeka przed Tobą · Zaraz Cię wezwiemy"},
+		{public.Offer{Staffed: true}, 1, "", "Przed Tobą: 1 osoba · Czas czekania jeszcze nieznany"},
+		{public.Offer{Break: true, Back: eleven, Wait: wait}, 2, "przerwa do 11:00 · 40–55 min", "Przed Tobą: 2 osoby · Przerwa do 11:00 · Poczekasz 40–55 minut"},
+		{public.Offer{Break: true}, 2, "teraz przerwa", "Przed Tobą: 2 osoby · Teraz jest przerwa"},
+		{public.Offer{Status: public.Open}, 0, "nikt nie przyjmuje", "Nikt teraz nie przyjmuje"},
+		{public.Offer{Status: public.TooLate, PriorityOnly: true}, 3, "nikt nie przyjmuje", ""},
+		{public.Offer{Status: public.TooLate, Staffed: true}, 3, "dziś już za późno", ""},
+		{public.Offer{Status: public.TooLate, Staffed: true, PriorityOnly: true}, 3, "tylko pierwszeństwo", ""},
+		{public.Offer{Status: public.Closed}, 0, "dziś już nie", ""},
+		{public.Offer{Status: public.Closed}, 3, "nikt nie przyjmuje · dziś już nie", ""},
+		{public.Offer{Status: public.NotYet, From: eleven}, 0, "bilety od 11:00", ""},
+	} {
+		a := public.Answer{Offer: c.Offer, People: c.people}
+		if got := i18n.Say("pl", answer.Line("pl", answer.Brief(a, time.UTC)...)); got != c.brief {
+			t.Errorf("%+v in brief is %q, not %q", c.Offer, got, c.brief)
+		}
+		lines := append([]phrase.Text{answer.Ahead(a, time.UTC)}, answer.Lines(a, "pl", time.UTC)...)
+		if got := i18n.Say("pl", answer.Line("pl", lines...)); c.lines != "" && got != c.lines {
+			t.Errorf("%+v is %q, not %q", c.Offer, got, c.lines)
+		}
+	}
+}
+
+func TestDestinations(t *testing.T) {
+	first, till := plan.Names{PL: "1"}, plan.Names{PL: "kasa"}
+	for _, c := range []struct {
+		public.Call
+		own        plan.Names
+		lang, want string
+	}{
+		{public.Call{Desk: 4, Room: "3", Floor: first}, plan.Names{}, "pl", "pokój 3, stanowisko 4"},
+		{public.Call{Desk: 8, Room: "12", Floor: first, Elsewhere: true}, plan.Names{}, "pl", "pokój 12, piętro 1, stanowisko 8"},
+		{public.Call{Desk: 8, Room: "Sala ślubów"}, plan.Names{}, "en", "Sala ślubów, desk 8"},
+		{public.Call{Desk: 8, Elsewhere: true}, plan.Names{}, "uk", "віконце 8"},
+		{public.Call{Desk: 2, Room: "3", Floor: first}, till, "pl", "kasa"},
+		{public.Call{Desk: 2, Room: "3", Floor: first, Elsewhere: true}, till, "pl", "pokój 3, piętro 1, kasa"},
+		{public.Call{Desk: 2, Room: "3"}, till, "en", "room 3, desk 2"},
+	} {
+		if got := i18n.Say(c.lang, answer.Spoken(c.Call, c.own, c.lang)); got != c.want {
+			t.Errorf("%+v is %q, not %q", c.Call, got, c.want)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package answer
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/office/plan"
+	"okienko/office/public"
+)
+
+// Destination says where a call leads: "pokój 3, stanowisko 4", or "pokój 12, piętro 1, stanowisko 8"
+// where the paper does not say the way.
+func Destination(c public.Call, lang string) phrase.Text {
+	return join(lang, ", ", Room(c, lang), desk(c))
+}
+
+// Turn tells the holder of a called ticket where to go: "Twoja kolej. Idź: pokój 3, stanowisko 4."
+func Turn(c public.Call, lang string) phrase.Text {
+	return phrase.T("answer.turn", "Where", i18n.Say(lang, Destination(c, lang)))
+}
+
+// Room is Destination without the desk, for a table that has a column for it.
+func Room(c public.Call, lang string) phrase.Text {
+	if !c.Elsewhere {
+		c.Floor = plan.Names{}
+	}
+	return Location(c.Room, c.Floor, lang)
+}
+
+// Spoken is Destination for the voice. own is the desk's name for the voice, if it has one; that
+// may say the room already, so the room is added only where the paper does not say the way.
+func Spoken(c public.Call, own plan.Names, lang string) phrase.Text {
+	name := own.In(lang)
+	switch {
+	case name == "" || lang != i18n.Fallback && name == own.PL: // no other voice can read Polish
+		return Destination(c, lang)
+	case c.Elsewhere:
+		return join(lang, ", ", Room(c, lang), phrase.Words(name))
+	}
+	return phrase.Words(name)
+}
+
+func desk(c public.Call) phrase.Text { return phrase.T("answer.desk", "Number", strconv.Itoa(c.Desk)) }
+
+// Location names a room and its floor, as far as they are known: "pokój 3, parter".
+func Location(room string, floor plan.Names, lang string) phrase.Text {
+	return join(lang, ", ", rooms(room), phrase.Words(i18n.Floor(lang, floor.In(lang))))
+}
+
+// Places returns one line for each floor: "pokoje 5, 6, parter", with the building if there are several.
+func Places(places []public.Place, lang string) []phrase.Text {
+	list := make([]phrase.Text, len(places))
+	for i, p := range places {
+		floor := i18n.Floor(lang, p.Floor.In(lang))
+		if signed := " (" + p.Floor.PL + ")"; p.Floor.In(lang) != p.Floor.PL && !strings.Contains(floor, signed) {
+			floor += signed // as on the signs: some languages number floors differently
+		}
+		list[i] = join(lang, ", ", rooms(p.Rooms...), phrase.Words(floor), phrase.Words(p.Site.In(lang)))
+	}
+	return list
+}
+
+// rooms puts the noun before numbers. A room with a name needs none.
+func rooms(all ...string) phrase.Text {
+	list := strings.Join(all, ", ")
+	switch named := func(r string) bool { return r == "" || r[0] < '0' || r[0] > '9' }; {
+	case list == "" || slices.ContainsFunc(all, named):
+		return phrase.Words(list)
+	case len(all) > 1:
+		return phrase.T("answer.rooms", "Rooms", list)
+	}
+	return phrase.T("answer.room", "Rooms", list)
+}

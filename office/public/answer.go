@@ -1,0 +1,147 @@
+package public
+
+import (
+	"time"
+
+	"okienko/office/forecast"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Answer is what paper, kiosk, hall, phone and desk say of a queue or of a waiting ticket. It holds no
+// reference to the state.
+type Answer struct {
+	Offer               // a ticket's has no Status
+	People int          // ahead; of a department, all who wait
+	Booked queue.Moment // the time of a ticket's appointment, if that counts
+
+	services []serviceReading // what With needs: these, or the ticket
+	ticket   *ticketReading
+}
+
+// With returns the answer by a newer forecast, or at a later time, for the same state.
+func (a Answer) With(f *forecast.Forecast, now queue.Moment) Answer {
+	if a.ticket != nil {
+		a.Offer = a.ticket.offer(f, now)
+	}
+	for i, r := range a.services {
+		if o := r.with(f, now); i == 0 {
+			a.Offer = o
+		} else {
+			a.Offer = a.or(o)
+		}
+	}
+	return a
+}
+
+// Answers gives the answers of one moment. It is valid until the state changes.
+type Answers struct {
+	state    *queue.State
+	forecast *forecast.Forecast
+	at       queue.Moment
+	callers  queue.Callers
+	waiting  map[plan.ServiceID]int
+	staffing map[plan.ServiceID]staffing // filled when asked for
+}
+
+// Ask returns the answers for a state. The forecast may be a little older, or empty.
+func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
+	waiting := make(map[plan.ServiceID]int)
+	s.Live(func(t queue.Ticket) {
+		if t.Phase == queue.Waiting {
+			waiting[t.Service]++
+		}
+	})
+	return Answers{s, f, at, s.Callers(at), waiting, make(map[plan.ServiceID]staffing)}
+}
+
+// Service answers somebody who would take an ordinary or a preferential ticket now.
+func (q Answers) Service(id plan.ServiceID, class queue.Class) Answer {
+	r := q.readService(id, class)
+	return Answer{People: r.ahead, services: []serviceReading{r}}.With(q.forecast, q.at)
+}
+
+// Department answers for all services of a department that some desk serves. Its wait covers theirs.
+func (q Answers) Department(id plan.DepartmentID) Answer {
+	r := q.readQueue(id)
+	return Answer{Offer: Offer{Status: Closed}, People: r.waiting, services: r.services}.With(q.forecast, q.at)
+}
+
+// Ticket answers the holder of a waiting ticket. For any other it returns the zero Answer.
+func (q Answers) Ticket(id queue.TicketID) Answer {
+	t, _ := q.state.Ticket(id)
+	if t.Phase != queue.Waiting {
+		return Answer{}
+	}
+	r := q.readWaiting(&t, q.state.Ahead(id, q.at))
+	return Answer{People: r.Ahead, Booked: r.Booked, ticket: &r}.With(q.forecast, q.at)
+}
+
+// Told returns the wait for queue.IssueTicket, or nil if none is known.
+func (a Answer) Told() *queue.Range {
+	if !a.Wait.Known {
+		return nil
+	}
+	return &a.Wait.Range
+}
+
+// Unattended reports whether no desk calls, and none is on a break either.
+func (o Offer) Unattended() bool { return !o.Staffed && !o.Break }
+
+// staffing says whether somebody calls a service.
+type staffing struct {
+	calls bool
+	rests bool         // nobody calls, and a desk that would is on a break
+	back  queue.Moment // the earliest end of such a break, if one was named
+}
+
+func (q Answers) staffingOf(id plan.ServiceID) staffing {
+	v, known := q.staffing[id]
+	if known || !q.state.Day.Open {
+		return v
+	}
+	v.calls = q.callers.Serve(id)
+	for _, d := range q.state.Desks {
+		if v.calls || !d.OnBreak() || !q.state.Serves(d.ID, id, q.at) {
+			continue
+		}
+		if v.rests = true; d.Break.Until > q.at {
+			v.back = earlier(v.back, d.Break.Until)
+		}
+	}
+	q.staffing[id] = v
+	return v
+}
+
+// earlier returns the earlier of two moments, of which zero means none.
+func earlier(a, b queue.Moment) queue.Moment {
+	if a == 0 || b == 0 {
+		return max(a, b)
+	}
+	return min(a, b)
+}
+
+// offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
+func (v staffing) offer(now queue.Moment) Offer {
+	o := Offer{Staffed: v.calls, Break: v.rests}
+	if v.back > now {
+		o.Back = v.back
+	}
+	return o
+}
+
+// wait returns a wait as it may be told: none while nobody is there, and none that ends before the break.
+func (v staffing) wait(r queue.Range, since queue.Moment) Wait {
+	if !v.calls && !v.rests || forecast.Never(r) {
+		return Wait{}
+	}
+	if v.back > since {
+		const step = 5 * time.Minute
+		left := v.back.Since(since)
+		r.From, r.To = max(r.From, int(left/step)*5), max(r.To, int((left+step-1)/step)*5)
+	}
+	if v.rests && r.AtOnce() {
+		return Wait{}
+	}
+	return Wait{true, r}
+}

@@ -1,0 +1,88 @@
+package public
+
+import (
+	"slices"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Place is a set of rooms on one floor.
+type Place struct {
+	Rooms []string
+	Floor plan.Names
+	Site  plan.Names // the building, where the office has several
+}
+
+// PlacesOf returns a service's rooms by floor, in plan order. If no desk serves it, it returns the
+// department's room.
+func PlacesOf(p *plan.Plan, service plan.Service) []Place {
+	if d, _ := p.Department(service.Department); d.Room != "" && !p.Served(service.ID) {
+		return []Place{{[]string{d.Room}, d.Floor, building(p, d.ID)}}
+	}
+	return placesOf(p, func(d plan.Desk) bool { return d.Offers(service.ID) })
+}
+
+// PlacesOfDepartment returns a department's own room, or else those of its desks.
+func PlacesOfDepartment(p *plan.Plan, d plan.Department) []Place {
+	if d.Room != "" {
+		return []Place{{[]string{d.Room}, d.Floor, building(p, d.ID)}}
+	}
+	return placesOf(p, func(desk plan.Desk) bool { return desk.Department == d.ID })
+}
+
+func placesOf(p *plan.Plan, some func(plan.Desk) bool) (list []Place) {
+	for _, d := range p.Desks {
+		if !some(d) {
+			continue
+		}
+		d, site := Located(p, d), building(p, d.Department)
+		if d.Room == "" && site == (plan.Names{}) {
+			continue
+		}
+		i := slices.IndexFunc(list, func(v Place) bool { return v.Floor == d.Floor && v.Site == site })
+		if i < 0 {
+			list, i = append(list, Place{Floor: d.Floor, Site: site}), len(list)
+		}
+		if d.Room != "" && !slices.Contains(list[i].Rooms, d.Room) {
+			list[i].Rooms = append(list[i].Rooms, d.Room)
+		}
+	}
+	return list
+}
+
+// building returns the name of a department's site, if the office has several.
+func building(p *plan.Plan, id plan.DepartmentID) plan.Names {
+	if len(p.Sites) < 2 {
+		return plan.Names{}
+	}
+	d, _ := p.Department(id)
+	site, _ := p.Site(d.Site)
+	return site.Name
+}
+
+// Call says where a called ticket is to go.
+type Call struct {
+	At    queue.Moment `json:"at"` // of the latest repetition
+	Desk  int          `json:"desk"`
+	Room  string       `json:"room,omitempty"`
+	Floor plan.Names   `json:"floor,omitzero"`
+	Stay  bool         `json:"stay,omitempty"` // the clerk comes to the resident
+
+	// Elsewhere is set where the paper does not say the way: after a transfer, at a desk that helps
+	// out from another room, or if it names several floors.
+	Elsewhere bool `json:"elsewhere,omitempty"`
+}
+
+// CallOf returns the call of a ticket to a desk.
+func CallOf(p *plan.Plan, t queue.Ticket, id plan.DeskID) Call {
+	desk, _ := p.Desk(id)
+	desk = Located(p, desk)
+	service, _ := p.Service(t.Service)
+	paper := PlacesOf(p, service)
+	printed := len(paper) == 1 && paper[0].Floor == desk.Floor && slices.Contains(paper[0].Rooms, desk.Room)
+	return Call{
+		At: t.CalledAt, Desk: desk.Number, Room: desk.Room, Floor: desk.Floor,
+		Stay: t.Phase == queue.Called && t.AwaitsClerkOf(desk), Elsewhere: len(t.Legs) > 0 || !printed,
+	}
+}
