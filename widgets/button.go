@@ -29,6 +29,7 @@ type ButtonView struct {
 	Focused  bool    // has the kiosk's own focus
 	Small    bool    // icon above the shortcut; label for screen readers only
 	Stacked  bool    // label above the shortcut; no icon
+	Compact  bool    // for a mouse: lower, with thin lines and the shortcut as plain text
 }
 
 // Button triggers an action. Like Tile, it leaves focus handling to its owner. DeskButton uses the
@@ -110,6 +111,10 @@ func (v ButtonView) coat(pressed bool) colourScheme {
 }
 
 func (b *Button) paint(p Palette) {
+	if b.view.Compact {
+		b.paintCompact(p)
+		return
+	}
 	c := b.view.coat(b.pressed)
 	b.body.FillColor, b.body.StrokeColor, b.body.StrokeWidth = p[c.fill], p[c.border], border(p)
 	b.ring.StrokeColor = p[Focus]
@@ -171,6 +176,9 @@ func (b *Button) least() fyne.Size { return b.view.MinSize() }
 // MinSize returns the size that a button needs to show v.
 func (v ButtonView) MinSize() fyne.Size {
 	size := v.size()
+	if v.Compact {
+		return v.compactSize()
+	}
 	if v.Small {
 		return fyne.NewSize(max(44, measure(v.Shortcut, size*keyText, true)+size), max(44, size*2.5))
 	}
@@ -184,6 +192,10 @@ func (v ButtonView) MinSize() fyne.Size {
 // arrange centres the icon and label as a group. The key cap is right-aligned, so that the caps
 // line up in a column of buttons.
 func (b *Button) arrange(size fyne.Size) {
+	if b.view.Compact {
+		b.arrangeCompact(size)
+		return
+	}
 	placeRing(b.ring, size, buttonRadius)
 	place(b.body, 0, 0, size.Width, size.Height)
 	place(b.bar, size.Width*0.12, size.Height-6, size.Width*0.76, 6)

@@ -40,9 +40,11 @@ func (b *DeskButton) Set(view ButtonView) {
 	b.Button.Set(view)
 }
 
-// Tapped takes the focus, then acts.
+// Tapped takes the focus, then acts. A compact button only acts, so that a click leaves no ring.
 func (b *DeskButton) Tapped(e *fyne.PointEvent) {
-	takeFocus(b)
+	if !b.view.Compact {
+		takeFocus(b)
+	}
 	b.Button.Tapped(e)
 }
 

@@ -18,7 +18,7 @@ type KeyView struct {
 
 // DeskKey is a key in the clerk's row of actions: icon and key cap above, label below, and in
 // small text why it is disabled. Unlike a button, it never moves or changes size, so that clerks
-// learn where it is.
+// learn where it is. The desk itself uses compact DeskButtons.
 type DeskKey struct {
 	coloured
 	touch

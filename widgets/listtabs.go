@@ -12,8 +12,8 @@ import (
 type TabView struct {
 	Label    string
 	Count    string
-	Shortcut string
-	On       bool // selected
+	Shortcut string // not drawn: keys are listed in menus and the help
+	On       bool   // selected
 }
 
 // ListTabs is a row of tabs that selects a list. It is a single tab stop; the arrow keys change
@@ -134,20 +134,40 @@ func (t *ListTabs) paint(p Palette) {
 	}
 }
 
-const tabHeight = 50
+// The dimensions of the tabs.
+const (
+	tabHeight = 36
+	tabText   = 14
+	tabPad    = 8
+)
 
 func (t *ListTabs) least() fyne.Size { return fyne.NewSize(300, tabHeight) }
 
+// widths returns what each tab needs at a text size, and their sum. There is room for two digits, so
+// that a tab seldom moves.
+func (t *ListTabs) widths(text float32) (each []float32, all float32) {
+	for _, v := range t.views {
+		wide := float32(int(measure(v.Label+" ", text, true)+measure("0", text, true)*float32(max(2, len(v.Count))))) + 2*tabPad
+		each, all = append(each, wide), all+wide
+	}
+	return each, all
+}
+
 func (t *ListTabs) arrange(size fyne.Size) {
-	const between = 6
-	n := float32(len(t.views))
-	each := (size.Width - (n-1)*between) / n
-	for i := range t.views {
-		place(t.cells[i], float32(int(float32(i)*(each+between))), 0, float32(int(each)), size.Height)
+	text := float32(tabText)
+	each, all := t.widths(text)
+	for all > size.Width && text > 9 {
+		text--
+		each, all = t.widths(text)
+	}
+	x := float32(0)
+	for i, wide := range each {
+		t.cells[i].size = text
+		place(t.cells[i], x, 0, wide, size.Height)
+		x += wide
 	}
 	if i := t.on(); i >= 0 {
-		c := t.cells[i]
-		placeRing(t.ring, c.Size(), tabRadius)
-		t.ring.Move(c.Position().SubtractXY(RingReach, RingReach))
+		t.ring.CornerRadius, t.ring.StrokeWidth = compactRadius, compactRing
+		place(t.ring, t.cells[i].Position().X, 0, each[i], size.Height+compactRing)
 	}
 }

@@ -45,7 +45,7 @@ func TestAListIsChosenByKeysAndByTap(t *testing.T) {
 	for _, key := range []fyne.KeyName{fyne.KeyLeft, fyne.KeyRight} {
 		tabs.KeyDown(&fyne.KeyEvent{Name: key})
 	}
-	test.TapCanvas(w.Canvas(), fyne.NewPos(450, 25))
+	test.TapCanvas(w.Canvas(), fyne.NewPos(440, 25))
 	test.TapCanvas(w.Canvas(), fyne.NewPos(150, 25)) // it is open already
 	if len(told) != 3 || told[0] != 0 || told[1] != 2 || told[2] != 4 {
 		t.Errorf("told %v", told)

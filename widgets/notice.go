@@ -21,6 +21,8 @@ type NoticeView struct {
 	Icon   Icon // instead of the icon of the weight
 	Text   string
 	Size   float32 // text size in pixels; 0 means 18
+
+	Compact bool // beside compact buttons: thin lines, and a warning that cannot be taken for a call
 }
 
 // NoticeBand is a banner with an important message. Its severity is shown by an icon as well as by
@@ -81,12 +83,22 @@ func (w Weight) look() (colourScheme, Icon) {
 	return colourScheme{Wash, Line, Ink}, IconInfo
 }
 
+func (v NoticeView) look() (colourScheme, Icon) {
+	if v.Compact && v.Weight == Warning {
+		return colourScheme{Surface, Alert, Alert}, IconWarning
+	}
+	return v.Weight.look()
+}
+
 func (n *NoticeBand) paint(p Palette) {
-	c, icon := n.view.Weight.look()
+	c, icon := n.view.look()
 	if n.view.Icon != NoIcon {
 		icon = n.view.Icon
 	}
 	n.body.FillColor, n.body.StrokeColor, n.body.StrokeWidth = p[c.fill], p[c.border], border(p)
+	if n.body.CornerRadius = buttonRadius; n.view.Compact {
+		n.body.CornerRadius, n.body.StrokeWidth = compactRadius, thinBorder(p)
+	}
 	n.glyph.Set(icon, c.front)
 }
 
@@ -101,7 +113,7 @@ func (v NoticeView) pad() float32    { return v.size() }
 func (v NoticeView) indent() float32 { return v.size() * 3.1 }
 
 func (v NoticeView) set() TextStyle {
-	c, _ := v.Weight.look()
+	c, _ := v.look()
 	return TextStyle{Size: v.size(), Colour: c.front, Bold: v.Weight != Info, Middle: true}
 }
 

@@ -25,7 +25,10 @@ type QueueList struct {
 	Ticks   bool                 // Space toggles a row; Enter goes to Keys
 	Twice   bool                 // the first tap moves the cursor, the second selects
 	Wary    bool                 // a cursor that has gone does not come back with the focus
+	Dense   bool                 // low rows in columns, for a mouse; set it before the first rows
+	Wraps   bool                 // dense rows take two lines if one would cut a text
 	views   []LineView
+	columns denseColumns // of dense rows
 	rows    []*queueRow
 	shown   []fyne.CanvasObject
 	act     func(id string)
@@ -70,6 +73,9 @@ func (l *QueueList) Set(views []LineView) {
 	}
 	first := len(l.views) == 0
 	l.views = slices.Clone(views)
+	if l.Dense {
+		l.columns = columnsOf(views)
+	}
 	l.named = slices.ContainsFunc(views, func(v LineView) bool { return v.Detail != "" }) &&
 		!slices.ContainsFunc(views, func(v LineView) bool { return v.Number != "" })
 	switch {
@@ -99,7 +105,15 @@ func (l *QueueList) reveal(i int) {
 
 // HeightFor returns the height needed for a number of rows, including the focus ring.
 func (l *QueueList) HeightFor(lines int) float32 {
-	return float32(lines)*l.leastPitch() - lineGap + 2*RingReach
+	return float32(lines)*l.leastPitch() - l.gap() + 2*RingReach
+}
+
+// gap returns the space between rows.
+func (l *QueueList) gap() float32 {
+	if l.Dense {
+		return 0
+	}
+	return lineGap
 }
 
 // leastPitch returns the minimum distance between rows.
@@ -107,13 +121,16 @@ func (l *QueueList) leastPitch() float32 {
 	if len(l.views) > 0 && l.views[0].watched() {
 		return watchLeast + lineGap
 	}
+	if l.Dense {
+		return l.densePitch()
+	}
 	return linePitch
 }
 
 // LineWidth returns the width of the rows in a list of the given size.
 func (l *QueueList) LineWidth(size fyne.Size) float32 {
 	width := size.Width - 2*RingReach
-	if n := max(1, int((size.Height-2*RingReach+lineGap)/l.leastPitch())); len(l.views) > n {
+	if n := max(1, int((size.Height-2*RingReach+l.gap())/l.leastPitch())); len(l.views) > n {
 		width -= trackWidth + 6
 	}
 	return width
@@ -322,16 +339,19 @@ func (l *QueueList) at() int {
 }
 
 // fits returns the number of rows that fit.
-func (l *QueueList) fits() int { return max(1, int((l.inner()+lineGap)/l.leastPitch())) }
+func (l *QueueList) fits() int { return max(1, int((l.inner()+l.gap())/l.leastPitch())) }
 
 // pitch returns the distance between rows, dividing the height so that none is clipped. It is in
 // whole pixels to keep the borders sharp.
 func (l *QueueList) pitch() float32 {
+	if l.Dense {
+		return l.densePitch()
+	}
 	n := l.fits()
 	if len(l.views) > 0 && l.views[0].watched() {
 		n = min(n, len(l.views)) // spread them over the available height
 	}
-	return max(l.leastPitch(), float32(min(lineMost, int(l.inner()+lineGap)/n)))
+	return max(l.leastPitch(), float32(min(lineMost, int(l.inner()+l.gap())/n)))
 }
 
 func (l *QueueList) parts() []fyne.CanvasObject { return l.shown }
@@ -360,7 +380,7 @@ func (l *QueueList) arrange(size fyne.Size) {
 			l.rows = append(l.rows, newQueueRow(l))
 		}
 		r, v := l.rows[at], l.views[i]
-		place(r, RingReach, RingReach+float32(at)*l.pitch(), width, l.pitch()-lineGap)
+		place(r, RingReach, RingReach+float32(at)*l.pitch(), width, l.pitch()-l.gap())
 		r.set(v, l.focused && v.ID == l.cursor)
 		l.shown = append(l.shown, r)
 	}
@@ -378,7 +398,7 @@ func (l *QueueList) arrangeBar(size fyne.Size, n int, more bool) {
 	if !more {
 		return
 	}
-	x, high := size.Width-RingReach-trackWidth, float32(n)*l.pitch()-lineGap
+	x, high := size.Width-RingReach-trackWidth, float32(n)*l.pitch()-l.gap()
 	all := float32(len(l.views))
 	place(l.track, x, RingReach, trackWidth, high)
 	place(l.bar, x, RingReach+high*float32(l.top)/all, trackWidth, max(24, high*float32(n)/all))

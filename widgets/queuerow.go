@@ -19,6 +19,7 @@ type LineView struct {
 	On     bool   // selected
 	Aim    bool   // target of the window's keys, independent of On
 	Off    bool   // disabled
+	Late   bool   // End is too long a wait; only dense rows show it
 
 	Watch WatchView // column layout; replaces all fields but ID
 }
@@ -113,6 +114,10 @@ func (r *queueRow) parts() []fyne.CanvasObject {
 // mark.
 func (r *queueRow) paint(p Palette) {
 	r.palette = p
+	if r.list.Dense {
+		r.paintDense(p)
+		return
+	}
 	r.body.FillColor, r.body.StrokeWidth, r.body.StrokeColor = p[Surface], 0, p[Action]
 	if r.view.On || r.pressed {
 		r.body.FillColor, r.body.StrokeWidth = p[Wash], 2
@@ -160,6 +165,10 @@ func (r *queueRow) least() fyne.Size { return fyne.NewSize(300, linePitch-lineGa
 func (r *queueRow) arrange(size fyne.Size) {
 	if r.view.watched() {
 		r.arrangeWatch(size)
+		return
+	}
+	if r.list.Dense {
+		r.arrangeDense(size)
 		return
 	}
 	h := size.Height

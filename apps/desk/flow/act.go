@@ -9,6 +9,9 @@ import (
 
 // acted performs an action, or shows why it is not possible.
 func (m Model) acted(a Action) (Model, []Intent) {
+	if a == Step {
+		return m.stepped()
+	}
 	if next, do, done := m.always(a); done {
 		return next, do
 	}
@@ -38,6 +41,12 @@ func (m Model) always(a Action) (next Model, do []Intent, done bool) {
 	switch {
 	case a == Language:
 		next, do = m.nextLanguage()
+		return next, do, true
+	case a == Contrast:
+		m.cfg.Contrast = !m.cfg.Contrast
+		return m, []Intent{RememberContrast{On: m.cfg.Contrast}}, true
+	case a == Speech || a == SayAgain || a == SpeechRate:
+		next, do = m.changeSpeech(a)
 		return next, do, true
 	case a == Erase:
 		next, do = m.updateAuth(signin.Erase{})
@@ -110,8 +119,8 @@ func (m Model) do(a Action) (Model, []Intent) {
 	return m.send(specs[a].command(m))
 }
 
-// next calls the next ticket, ending a break first. With a ticket in hand it asks for
-// confirmation, which a second press gives.
+// next calls the next ticket, ending a break first. It finishes a ticket in hand: at once where arrival
+// is assumed, and elsewhere after a confirmation, which a second press gives.
 func (m Model) next() (Model, []Intent) {
 	_, busy := m.hand()
 	_, waits := m.nextTicket()
@@ -121,7 +130,9 @@ func (m Model) next() (Model, []Intent) {
 	case m.onBreak():
 		return m.toggleBreak()
 	case m.ask.about == switchTo:
-		return m.switchOver()
+		return m.finishThen(m.askedCall())
+	case busy && m.assumed():
+		return m.finishAndCall()
 	case busy:
 		return m.askAbout(switchTo, "")
 	}

@@ -53,7 +53,7 @@ func TestWhichKeysAreEnabled(t *testing.T) {
 	for name, want := range map[string]map[Action]bool{
 		"waiting": {Next: true, Leave: true},
 		"nobody":  {Leave: true},
-		"called":  {Next: true, Again: true, Came: true, Absent: true, Undo: true},
+		"called":  {Next: true, Again: true, Came: true, Absent: true, Finish: true, Undo: true},
 		"serving": {Next: true, Park: true, Transfer: true, Finish: true, Undo: true},
 		"parking": {Next: true, Park: true, Transfer: true, Finish: true, Undo: true},
 		"done":    {Next: true, Undo: true, Leave: true},
@@ -61,7 +61,7 @@ func TestWhichKeysAreEnabled(t *testing.T) {
 		"stale":   {},
 	} {
 		d := states()[name]()
-		for _, a := range append(KeyRow(), Leave) {
+		for _, a := range []Action{Next, Again, Came, Absent, Park, Transfer, Finish, Undo, Leave} {
 			it, ok := d.Screen().Item(string(a))
 			if !ok || it.Off == want[a] {
 				t.Errorf("%s: %s is off %v", name, a, it.Off)
@@ -86,7 +86,8 @@ func TestWhatKeysSend(t *testing.T) {
 		{"called", Came, "start_serving"},
 		{"called", Absent, "report_absent"},
 		{"called", Undo, "undo"},
-		{"called", Next, ""}, {"called", Finish, ""}, {"called", Leave, ""},
+		{"called", Finish, "start_servingfinish_serving"}, // below the level that implies the arrival
+		{"called", Next, ""}, {"called", Leave, ""},
 		{"serving", Finish, "finish_serving"},
 		{"serving", Park, ""}, {"serving", Park15, ""}, {"serving", Next, ""}, {"serving", Came, ""},
 		{"parking", Park5, "park_ticket"}, {"parking", Park60, "park_ticket"},
@@ -156,18 +157,14 @@ func TestNextWhileServingAsksFirst(t *testing.T) {
 // first is the ticket that was called first in all states.
 func first(d *desktest.Desk) queue.TicketID { return d.Office.Queue.Calls[0].Ticket }
 
-func TestNextWhileCalledReportsAbsent(t *testing.T) {
-	d := states()["called"]()
-	d.Press(Next)
-	if line := d.Screen().Line; line.Items[0].Label.Key != "desk.do.switch.called_next" {
-		t.Fatalf("asked %+v", line)
-	}
-	d.Press(Next)
-	if t0, _ := d.Office.Queue.Ticket(first(d)); t0.Phase != queue.Waiting || t0.AbsentAt == 0 {
-		t.Errorf("the one who was called is %s", t0.Phase)
-	}
-	if len(d.Refusals) > 0 {
-		t.Error(d.Refusals)
+func TestNextWhileCalledAsksWhatHappened(t *testing.T) {
+	for answer, want := range map[Action]queue.Phase{Next: queue.Finished, Accept: queue.Finished, Absent: queue.Waiting} {
+		d := states()["called"]()
+		d.Press(Next)
+		d.Press(answer)
+		if t0, _ := d.Office.Queue.Ticket(first(d)); t0.Phase != want || !d.Screen().Hand.Lit || len(d.Refusals) > 0 {
+			t.Errorf("%s: the one who was called is %s; in hand is %q, refused %v", answer, t0.Phase, d.Screen().Hand.Number, d.Refusals)
+		}
 	}
 }
 

@@ -40,6 +40,14 @@ const (
 	NewPIN   Action = "new_pin"   // choose another PIN
 	Erase    Action = "erase"     // delete the last digit of a PIN
 
+	OwnKeys  Action = "own_keys" // show and change the system-wide keys
+	More     Action = "more"     // open the menu of the rarer actions
+	Contrast Action = "contrast" // switch the high contrast on or off
+
+	Speech     Action = "speech"      // switch speech on or off
+	SayAgain   Action = "say_again"   // say what the window shows, also while speech is off
+	SpeechRate Action = "speech_rate" // the next rate of speech
+
 	Agenda Action = "agenda" // list the day's appointments
 	Book   Action = "book"   // book an appointment; asks for which service
 
@@ -104,11 +112,6 @@ const (
 	RowNeeds   Action = "row_needs"   // record assistance needs
 	RowFavour  Action = "row_favour"  // toggle statutory priority
 )
-
-// KeyRow returns the actions of the fixed row of keys, in order.
-func KeyRow() []Action {
-	return []Action{Next, Again, Came, Absent, Park, Transfer, Finish, Undo}
-}
 
 // Tabs returns the list tabs in screen order.
 func Tabs() []Action { return []Action{ListWaiting, ListCalled, ListAside, ListMissed, ListDone} }

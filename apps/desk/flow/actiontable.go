@@ -47,13 +47,13 @@ func listedActions() []actionSpec {
 	return []actionSpec{
 		{Next, "F2", "arrow-right", working(Model.mayCallNext), callNext, Model.next},
 		{Came, "F4", "hand", working(Model.hasCalled), startServing, nil},
-		{Finish, "F8", "check", working(Model.isServing), finishServing, Model.finishNow},
+		{Finish, "F8", "check", working(Model.hasVisit), finishServing, Model.finishNow},
 		{Again, "F3", "repeat", working(Model.hasCalled), recall, nil},
-		{Absent, "F5", "cross", working(Model.hasCalled), reportAbsent, nil},
+		{Absent, "F5", "cross", working(Model.hasCalled), reportAbsent, Model.absent},
 		{Park, "F6", "pause", working(Model.isServing), parkTicket, asks(parkUntil)},
 		{Transfer, "F7", "people", working(Model.isServing), transferInHand, asksInHand(transferring)},
 		{Continue, "Shift+F7", "plus", working(Model.isServing), continueWith, asksInHand(continuing)},
-		{FinishAs, "Shift+F8", "check", working(Model.isServing), finishServing, Model.finishAs},
+		{FinishAs, "Shift+F8", "check", working(Model.hasVisit), finishServing, Model.finishAs},
 		{Undo, "Ctrl+Z", "undo", working(Model.mayUndo), undoMove, Model.undo},
 		{Search, "Ctrl+F", "ticket", only(Model.hasSeat), nil, asks(searching)},
 		{WalkIn, "Ctrl+T", "ticket", Model.mayWork, Model.someIssue, asks(issuing)},
@@ -70,12 +70,18 @@ func listedActions() []actionSpec {
 		{Break, "Ctrl+B", "pause", Model.mayLeave, beginBreak, Model.toggleBreak},
 		{Message, "Ctrl+M", "screen", Model.maySend, Model.someMessage, Model.askMessage},
 		{Print, "Ctrl+P", "printer", Model.mayReprint, nil, Model.reprint},
-		{id: Bar, key: "Ctrl+0", icon: "screen"}, // see always
-		{id: Language, key: "F9", icon: "globe"}, // see always
+		{id: Bar, key: "Ctrl+0", icon: "screen"},          // see always
+		{id: Language, key: "F9", icon: "globe"},          // see always
+		{id: Contrast, key: "Shift+F9", icon: "contrast"}, // see always
+		{OwnKeys, "Ctrl+9", "key", only(Model.hasSeat), nil, asks(whichJob)},
+		{More, "Shift+F10", "arrow-down", only(Model.hasSeat), nil, Model.toggleMore},
 		{Open, "F10", "clock", Model.mayOpenDay, openDay, Model.openDay},
 		{Start, "F11", "warning", only(Model.mayStart), nil, Model.startEmergency},
 		{Lock, "Ctrl+L", "key", only(Model.mayCover), nil, edits(Model.lock)},
 		{Leave, "F12", "door", Model.mayAskLeaving, nil, Model.askLeaving},
+		{id: Speech, key: "Ctrl+G", icon: "info"},        // see always
+		{id: SayAgain, key: "Shift+F1", icon: "repeat"},  // see always
+		{id: SpeechRate, key: "Shift+F3", icon: "clock"}, // see always
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
+	"okienko/internal/ui/helpcall"
 	"okienko/office"
 	"okienko/office/queue"
 	"okienko/office/signage"
@@ -30,7 +31,45 @@ const alertInBrief, alertInFull = "alert.at_desk_brief", "alert.at_desk_refused"
 
 // callsStopped reports whether an alert forbids calls. The halls would not announce them.
 func (m Model) callsStopped() bool {
-	return slices.ContainsFunc(m.alerts, func(a signage.Alert) bool { return a.StopsCalls() && m.now < a.Until })
+	_, stopped := m.evacuation()
+	return stopped
+}
+
+// evacuation returns the alert that stops the calls, if any.
+func (m Model) evacuation() (signage.Alert, bool) {
+	for _, a := range m.alerts {
+		if a.StopsCalls() && m.now < a.Until {
+			return a, true
+		}
+	}
+	return signage.Alert{}, false
+}
+
+// evacuationShown returns what the screens in the hall tell people.
+func (m Model) evacuationShown() Evacuation {
+	a, ok := m.evacuation()
+	if !ok {
+		return Evacuation{}
+	}
+	return Evacuation{Title: m.alertTitle(a), Text: a.Text.In(signage.Variant(m.lang))}
+}
+
+// ringEvacuation sounds once and brings the window forward, since the clerk may be in another program.
+func (m Model) ringEvacuation() (Model, []Intent) {
+	a, ok := m.evacuation()
+	if !ok || a.ID == m.evacuated || !m.signedIn() {
+		return m, nil
+	}
+	m.evacuated = a.ID
+	return m, []Intent{helpcall.Ring{First: true}}
+}
+
+func (m Model) alertTitle(a signage.Alert) string {
+	title := a.Title.In(signage.Variant(m.lang))
+	if a.Drill {
+		return i18n.Say(m.lang, phrase.T("alert.drill_of", "Title", title))
+	}
+	return title
 }
 
 func isCall(c office.Command) bool {
@@ -47,11 +86,7 @@ func (m Model) alertNotices() (all []Notice) {
 		if a.Until <= m.now {
 			continue
 		}
-		title := a.Title.In(signage.Variant(m.lang))
-		if a.Drill {
-			title = i18n.Say(m.lang, phrase.T("alert.drill_of", "Title", title))
-		}
-		n := Notice{Weight: Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", title)}
+		n := Notice{Weight: Warning, Glyph: "warning", Text: phrase.T("alert.at_desk", "Title", m.alertTitle(a))}
 		if a.StopsCalls() {
 			n.Weight, n.Also = Alarm, phrase.T("alert.at_desk_stopped")
 		}

@@ -23,8 +23,10 @@ func (m Model) allows(a Action) (why phrase.Text, ok bool) {
 // able is like allows, but ignores rights.
 func (m Model) able(a Action) (why phrase.Text, ok bool) {
 	switch {
-	case a == Language || a == Stay || a == Bar:
+	case a == Language || a == Stay || a == Bar || a == Contrast:
 		return phrase.Text{}, true
+	case a == Speech || a == SayAgain || a == SpeechRate:
+		return phrase.Text{}, a == Speech || m.cfg.Voice.On
 	case a == Accept:
 		return phrase.Text{}, m.ask.about != nothing
 	case m.emergency.on:
@@ -76,7 +78,7 @@ func (m Model) mayLeave() (phrase.Text, bool) {
 // busy reports whether a ticket is in hand, and what must be done with it first.
 func (m Model) busy() (phrase.Text, bool) {
 	t, busy := m.hand()
-	if busy && t.Phase == queue.Called {
+	if busy && !m.visiting(t) {
 		return phrase.T("desk.reason_called", "Came", Shortcut(Came), "Absent", Shortcut(Absent)), true
 	}
 	return phrase.T("desk.reason_in_hand", "Number", t.Number(), "Key", Shortcut(Finish)), busy
@@ -87,6 +89,9 @@ func (m Model) busy() (phrase.Text, bool) {
 func (m Model) mayCallNext() (phrase.Text, bool) {
 	if _, on := m.currentBreak(); on {
 		return phrase.Text{}, true // Next ends the break first
+	}
+	if _, busy := m.hand(); busy && m.assumed() && m.ask.about != switchTo {
+		return phrase.Text{}, true // Next finishes, even if nobody can be called
 	}
 	if m.callsStopped() {
 		return phrase.T(alertInBrief), false

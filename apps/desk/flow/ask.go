@@ -30,6 +30,9 @@ const (
 	issued                  // shows the new ticket's number
 	hallMessage             // a message for a hall
 	keyList                 // which key does what?
+	moreMenu                // which of the rarer actions?
+	whichJob                // which system-wide key is to change?
+	whichKey                // to which key?
 	leaving                 // leave, or only lock the window?
 	closing                 // leave the desk as well as closing the window?
 
@@ -65,6 +68,7 @@ type ask struct {
 	gave          queue.TicketIssued
 	tell          telling
 	visit         visit
+	job           Job // whose key is changed
 	lasts         int // index in lastings: duration of the message or break
 }
 
@@ -111,7 +115,7 @@ func (m Model) turnBack() Model {
 func (a ask) writes() bool {
 	switch a.about {
 	case searching, noting, transferring, continuing, breaking, finishing, correcting, needing, issuing, hallMessage, keyList,
-		agenda, rebooking, arranging:
+		moreMenu, whichJob, whichKey, agenda, rebooking, arranging:
 		return true
 	}
 	return false
@@ -156,7 +160,7 @@ func (m Model) stillAsked() bool {
 		return m.ask.about == arranged || m.opened().ID == m.ask.visit.booking
 	}
 	switch m.ask.about {
-	case openingDay, emergencyStart, hallMessage, keyList, leaving, closing:
+	case openingDay, emergencyStart, hallMessage, keyList, moreMenu, whichJob, whichKey, leaving, closing:
 	default:
 		if !m.office.Day.Open {
 			return m.ask.about == nothing // the others are about a day's tickets
@@ -209,7 +213,7 @@ func (m Model) accept() (Model, []Intent) {
 	}
 	switch m.ask.about {
 	case switchTo:
-		return m.switchOver()
+		return m.finishThen(m.askedCall())
 	case openingDay:
 		return m.openDay()
 	case emergencyStart:
@@ -238,6 +242,10 @@ func (m Model) accept() (Model, []Intent) {
 		return m.sayMessage()
 	case keyList:
 		return m.doListed()
+	case whichJob, whichKey:
+		return m.chooseOwnKey()
+	case moreMenu:
+		return m.doMore()
 	case leaving:
 		if why, ok := m.mayLeave(); !ok {
 			return m.explain(why), nil
@@ -247,18 +255,4 @@ func (m Model) accept() (Model, []Intent) {
 		return m.close()
 	}
 	return m, nil
-}
-
-// switchOver releases the ticket in hand and calls another. A ticket being served is finished; one
-// that was only called is reported absent.
-func (m Model) switchOver() (Model, []Intent) {
-	desk := m.seat.desk
-	var call queue.Command = queue.CallNext{Desk: desk}
-	if m.ask.ticket != "" {
-		call = queue.CallTicket{Desk: desk, Ticket: m.ask.ticket}
-	}
-	if m.ask.phase == queue.Called {
-		return m.send(queue.ReportAbsent{Desk: desk}, call)
-	}
-	return m.send(queue.FinishServing{Desk: desk}, call)
 }

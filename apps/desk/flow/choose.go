@@ -57,6 +57,12 @@ func (m Model) choices() []Choice {
 		all = m.hallsShown()
 	case keyList:
 		all = m.keysShown()
+	case whichJob:
+		all = m.jobsShown()
+	case whichKey:
+		all = m.spareKeysShown()
+	case moreMenu:
+		all = m.moreShown()
 	}
 	return m.aimedAt(all)
 }
@@ -163,10 +169,11 @@ func (m Model) picked(id string) (Model, []Intent) {
 	if at < 0 {
 		return m, nil
 	}
-	if m.ask.aboutAppointments() { // the second half of a double click would choose on the next page
-		if m.now.Since(m.lastClick.at) < doubleClick {
-			return m, nil
-		}
+	// The second half of a double click would choose on the next page.
+	if m.now.Since(m.lastClick.at) < doubleClick && (m.ask.aboutAppointments() || m.lastClick.action == Accept) {
+		return m, nil
+	}
+	if m.ask.aboutAppointments() || m.ask.about == moreMenu {
 		m.lastClick = press{Accept, m.now}
 	}
 	m.ask.at, m.ask.aimed, m.ask.selectionLost = at, true, false

@@ -34,8 +34,9 @@ func (m Model) closingShown() Line {
 		text, weight := m.leaveText()
 		return Line{Weight: weight, Text: text, Items: []screen.Item{yes, only, m.cancelItem()}}
 	}
-	l := Line{Weight: Warning, Text: phrase.T("desk.ask_close."+string(t.Phase), "Number", t.Number())}
-	if t.Phase == queue.Called {
+	l := Line{Weight: Warning, Text: phrase.T("desk.ask_close.serving", "Number", t.Number())}
+	if !m.visiting(t) {
+		l.Text = phrase.T("desk.ask_close.called", "Number", t.Number())
 		yes.Label = phrase.T("desk.do.close_only")
 		l.Items = []screen.Item{yes, m.cancelItem()}
 		return l
@@ -51,7 +52,7 @@ func (m Model) closingShown() Line {
 // close leaves the desk if it can, and closes the window.
 func (m Model) close() (Model, []Intent) {
 	t, busy := m.hand()
-	if busy && t.Phase == queue.Called {
+	if busy && !m.visiting(t) {
 		return m, []Intent{CloseWindow{}}
 	}
 	if why, ok := m.mayReach(); !ok {

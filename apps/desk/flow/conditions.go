@@ -47,9 +47,17 @@ func (m Model) hasCalled() (phrase.Text, bool) {
 	return phrase.T("desk.reason_not_called"), busy
 }
 
+// hasVisit reports whether there is a visit to finish. Finishing implies that the person has come.
+func (m Model) hasVisit() (phrase.Text, bool) {
+	_, busy := m.hand()
+	return phrase.T("desk.reason_not_serving"), busy
+}
+
+// isServing reports whether the visit can be parked, sent on or continued. From CrowdLevel these too
+// imply the arrival.
 func (m Model) isServing() (phrase.Text, bool) {
 	t, busy := m.hand()
-	if busy && t.Phase == queue.Called {
+	if busy && t.Phase == queue.Called && m.level < queue.CrowdLevel {
 		return phrase.T("desk.reason_not_come"), false
 	}
 	return phrase.T("desk.reason_not_serving"), busy

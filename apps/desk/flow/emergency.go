@@ -155,7 +155,7 @@ func (m Model) allowsEmergency(a Action) (phrase.Text, bool) {
 			return phrase.T("desk.reason_nobody"), false
 		}
 		return phrase.Text{}, true
-	case Came, Absent:
+	case Came, Finish, Absent:
 		return phrase.T("desk.reason_not_called"), calls
 	}
 	return phrase.Text{}, false
@@ -169,13 +169,13 @@ func (m Model) actedEmergency(a Action) (Model, []Intent) {
 	return m.doEmergency(a)
 }
 
-// doEmergency performs Next, Came or Absent.
+// doEmergency performs Next, Came or Absent. Finish implies Came.
 func (m Model) doEmergency(a Action) (Model, []Intent) {
 	if a == Next {
 		return m.askKiosk(m.free()[0].Ticket)
 	}
 	e := &m.emergency
-	call := m.callOf(e.hand, a == Came)
+	call := m.callOf(e.hand, a != Absent)
 	e.done, e.hand = append(slices.Clone(e.done), e.hand.Ticket), Paper{}
 	m.line = status{}
 	if m.contact.Current {

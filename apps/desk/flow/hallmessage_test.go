@@ -132,7 +132,7 @@ func TestAMessageInOtherLanguages(t *testing.T) {
 			write(d, c.text)
 		}
 		l := d.Screen().Line
-		if it := answer(d.Screen(), InOther); l.Field.Label.Key != c.label || l.Field.Text != c.text || it.Label.Key != c.next || !it.On {
+		if it := offeredAnswer(d.Screen(), InOther); l.Field.Label.Key != c.label || l.Field.Text != c.text || it.Label.Key != c.next || !it.On {
 			t.Errorf("%+v, %+v", l.Field, it)
 		}
 	}

@@ -20,7 +20,7 @@ func (m Model) item(a Action) screen.Item {
 	why, ok := m.allows(a)
 	switch {
 	case !m.pending.none() && !m.running():
-		// Answers usually arrive at once, so leave the row of keys unchanged until one is late.
+		// Answers usually arrive at once, so leave the buttons unchanged until one is late.
 		_, ok = m.atRest().allows(a)
 	case !ok && !why.Empty():
 		it.Detail = []phrase.Text{why}
@@ -32,8 +32,6 @@ func (m Model) item(a Action) screen.Item {
 	switch {
 	case a == Undo && ok:
 		it.Detail = m.undoShown()
-	case a == Next && ok && m.onBreak():
-		it.Detail = []phrase.Text{phrase.T("desk.ends_break")}
 	case a == RowFavour && m.otherClass(m.ask.ticket) == queue.Ordinary:
 		it.Label = phrase.T("desk.do.row_ordinary")
 	}
@@ -46,24 +44,15 @@ func (m Model) atRest() Model {
 	return m
 }
 
-// usual returns the next action of a typical visit.
+// usual returns the action of the filled button.
 func (m Model) usual() Action {
-	t, busy := m.hand()
 	switch {
-	case m.emergency.hand.Ticket != "":
-		return Came
-	case m.emergency.on:
-		return Next
 	case !m.signedIn():
 		return SignIn
 	case m.ask.about != nothing:
 		return "" // the question has its own
-	case busy && t.Phase == queue.Called:
-		return Came
-	case busy:
-		return Finish
 	}
-	return Next
+	return m.nextStep()
 }
 
 // undoShown returns texts for the move to be undone and the time left to do so.
@@ -80,7 +69,7 @@ func (m Model) undoShown() []phrase.Text {
 	return append(what, phrase.Plural("desk.undo_left", int(left.Seconds())+1))
 }
 
-// lineShown returns the status line above the row of keys.
+// lineShown returns the status line.
 func (m Model) lineShown() Line {
 	switch {
 	case m.covered() || m.asksWho() && m.pending.none():
@@ -117,8 +106,13 @@ func (m Model) hint() phrase.Text {
 		}
 		return phrase.T("desk.hint.keys", "Key", Shortcut(Keys))
 	}
-	if a == Came && m.goesToResident() {
+	switch t, busy := m.hand(); {
+	case a == Came && m.goesToResident():
 		return phrase.T("desk.hint.fetch", "Key", Shortcut(a))
+	case a == Next && m.goesToResident() && m.office.Unanswered(t, m.now):
+		return phrase.T("desk.hint.go_there")
+	case a == Next && busy && !m.emergency.on:
+		return phrase.T("desk.hint.finish", "Key", Shortcut(a))
 	}
 	return phrase.T("desk.hint."+string(a), "Key", Shortcut(a))
 }
@@ -170,6 +164,10 @@ func (m Model) askShown() Line {
 		return m.messageShown()
 	case keyList:
 		return m.keyListShown()
+	case whichJob, whichKey:
+		return m.ownKeysShown()
+	case moreMenu:
+		return m.moreLine()
 	case leaving:
 		return m.leavingShown()
 	case closing:
@@ -193,23 +191,6 @@ func (m Model) cancelItem() screen.Item {
 	stay := m.item(Stay)
 	stay.Label = phrase.T("desk.do.cancel")
 	return stay
-}
-
-// switchShown returns the question whether to release the ticket in hand and call another.
-func (m Model) switchShown(stay screen.Item) Line {
-	t, _ := m.office.Ticket(m.ask.hand)
-	phase, whom := "serving", "next"
-	if m.ask.phase == queue.Called {
-		phase = "called"
-	}
-	other, byHand := m.office.Ticket(m.ask.ticket)
-	if byHand {
-		whom = "other"
-	}
-	yes := m.item(Next)
-	yes.Primary, yes.Detail = true, nil
-	yes.Label = phrase.T("desk.do.switch."+phase+"_"+whom, "Number", other.Number())
-	return Line{Text: phrase.T("desk.ask_switch."+phase, "Number", t.Number()), Items: []screen.Item{yes, stay}}
 }
 
 // typedShown returns a prompt whose field searches the choices.

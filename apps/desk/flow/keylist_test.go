@@ -51,7 +51,7 @@ func TestAKeyIsFoundByWordsAndPressedByEnter(t *testing.T) {
 		t.Errorf("nobody is called: %+v", d.Screen().Line)
 	}
 	d.Press(Keys)
-	write(d, "kończy i")
+	write(d, "odłóż")
 	d.Press(Accept)
 	if got := d.Screen().Line.Text.Key; got != "desk.reason_not_come" {
 		t.Errorf("what cannot be done now says %q", got)

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/office"
 	"okienko/office/plan"
@@ -8,8 +10,13 @@ import (
 )
 
 // onlyHere returns the services with waiting people that no other desk serves, and the number of
-// those people.
+// those people. Desks on a break count.
 func (m Model) onlyHere() (services []plan.ServiceID, waiting int) {
+	return m.leftWithout(func(d queue.Desk) bool { return d.There() })
+}
+
+// leftWithout is like onlyHere, counting only the other desks that are at work.
+func (m Model) leftWithout(atWork func(queue.Desk) bool) (services []plan.ServiceID, waiting int) {
 	if m.office == nil || !m.signedIn() {
 		return nil, 0
 	}
@@ -20,21 +27,40 @@ func (m Model) onlyHere() (services []plan.ServiceID, waiting int) {
 		}
 	})
 	for _, id := range m.place().Services {
-		if count[id] > 0 && !m.servedElsewhere(id) {
+		if count[id] > 0 && !m.servedElsewhere(id, atWork) {
 			services, waiting = append(services, id), waiting+count[id]
 		}
 	}
 	return services, waiting
 }
 
-// servedElsewhere reports whether another staffed desk serves a service. Desks on a break count.
-func (m Model) servedElsewhere(id plan.ServiceID) bool {
+// servedElsewhere reports whether another desk that is at work serves a service.
+func (m Model) servedElsewhere(id plan.ServiceID, atWork func(queue.Desk) bool) bool {
 	for _, d := range m.office.Desks {
-		if d.ID != m.seat.desk && d.There() && m.office.Serves(d.ID, id, m.now) {
+		if d.ID != m.seat.desk && atWork(d) && m.office.Serves(d.ID, id, m.now) {
 			return true
 		}
 	}
 	return false
+}
+
+// withLastClerk adds a warning, after the alarms, for a clerk who is choosing a break while nobody
+// else calls those who wait.
+func (m Model) withLastClerk(notices []Notice) []Notice {
+	if m.ask.about != breaking {
+		return notices
+	}
+	_, waiting := m.leftWithout(func(d queue.Desk) bool { return d.There() && !d.OnBreak() })
+	if waiting == 0 {
+		return notices
+	}
+	at := 0
+	for at < len(notices) && notices[at].Weight == Alarm {
+		at++
+	}
+	return slices.Insert(notices, at, Notice{
+		Weight: Warning, Glyph: "people", Text: phrase.Plural("desk.break_alone", waiting), Also: phrase.T("desk.break_alone_do"),
+	})
 }
 
 // leaveText returns the question about leaving, with a warning if people would be left unserved.

@@ -75,3 +75,6 @@ type RememberMe struct {
 	Name string
 	Desk int // the desk's number
 }
+
+// RememberContrast asks to store whether the window has high contrast.
+type RememberContrast struct{ On bool }

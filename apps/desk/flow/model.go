@@ -26,9 +26,12 @@ type Config struct {
 	Machine   string             // as its certificate names it
 	Version   string             // of the program, shown with the list of keys
 	Thin      bool               // start as the bar
+	Keys      KeysConfig         // the system-wide ones
 	Read      forecastcache.Read // nil: forecast.Read
+	Contrast  bool               // as it was left
 	Calls     bool               // offline calling is available
 	Keepers   []string           // names of the other computers that last hosted the office
+	Voice     Voice              // as it was left
 
 	// Opens decrypts a note, if this machine can. It is nil if notes are not encrypted.
 	Opens func(day people.Secret, ticket queue.TicketID, note queue.Sealed) (text string, ok bool)
@@ -62,6 +65,8 @@ type Model struct {
 	seq       int
 	lastPress press // the last key or button
 	lastClick press // the last button
+	lastStep  queue.Moment
+	evacuated signage.AlertID // the last alert that brought the window forward
 	rang      helpcall.Rung
 	silent    bool // calls for help make no sound here
 	forecasts forecastcache.Cache
@@ -77,8 +82,12 @@ type Model struct {
 	level     int  // the feature level of the office
 	closes    bool // the window is closed when the desk has been left
 
+	bar      barState
+	anywhere anywhere
+
 	ordered     *ordered // only while a screen is made
 	emergency   emergency
+	narration   narration
 	lateBooking booking.ID // made after its command had timed out
 
 	helpPressed, helpBefore queue.Moment // the last two presses of the key for help
@@ -123,13 +132,13 @@ func New(cfg Config) Model {
 	if !slices.Contains(cfg.Languages, cfg.Lang) {
 		cfg.Lang = cfg.Languages[0]
 	}
-	return Model{cfg: cfg, lang: cfg.Lang, form: form{name: cfg.Name}, thin: cfg.Thin, keepers: cfg.Keepers, auth: signin.NewModel(cfg.Machine, cfg.Zone), forecasts: forecastcache.New(cfg.Read)}
+	return Model{cfg: cfg, lang: cfg.Lang, form: form{name: cfg.Name}, thin: cfg.Thin, anywhere: anywhere{KeysConfig: cfg.Keys}, keepers: cfg.Keepers, auth: signin.NewModel(cfg.Machine, cfg.Zone), forecasts: forecastcache.New(cfg.Read)}
 }
 
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
 	m, do := update(m, msg)
-	return m.refreshFreeTimes().refreshForecast().dropStaleReason(), do
+	return m.followBar(msg).refreshFreeTimes().refreshForecast().dropStaleReason().narrate(msg, do)
 }
 
 func update(m Model, msg Msg) (Model, []Intent) {
@@ -168,6 +177,12 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		return m.updateContact(msg)
 	case Programs:
 		m = m.hearPrograms(msg)
+	case Job:
+		return m.fromAnywhere(msg)
+	case KeysHeld:
+		m.anywhere.held = msg
+	case TrayToggled:
+		m = m.toggleTray()
 	case SoundState:
 		m.silent = !msg.On
 	case Papers:
@@ -245,7 +260,9 @@ func (m Model) reactToNews() (Model, []Intent) {
 	if m.emergency.on && !m.signedIn() {
 		return m.endEmergency() // somebody else sits here now
 	}
-	return m.ring()
+	m, rings := m.ring()
+	m, more := m.ringEvacuation()
+	return m, append(rings, more...)
 }
 
 // longestName is the queue's limit on a name, in bytes.
@@ -271,9 +288,13 @@ func (m Model) chose(id plan.DeskID) Model {
 }
 
 func (m Model) nextLanguage() (Model, []Intent) {
-	at := slices.Index(m.cfg.Languages, m.lang) // -1 if LanguageChosen set an unlisted one
-	m.lang = m.cfg.Languages[(at+1)%len(m.cfg.Languages)]
+	m.lang = m.languageAfter()
 	return m, m.rememberLook()
+}
+
+func (m Model) languageAfter() string {
+	at := slices.Index(m.cfg.Languages, m.lang) // -1 if LanguageChosen set an unlisted one
+	return m.cfg.Languages[(at+1)%len(m.cfg.Languages)]
 }
 
 func (m Model) rememberLook() []Intent { return []Intent{RememberLook{Thin: m.thin, Lang: m.lang}} }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -70,7 +71,7 @@ func (m Model) shown(t queue.Ticket) Mark {
 	switch {
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Spoken }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_spoken")}
-	case m.expectsSpeech(t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return m.now.Since(s.At) > spokenWithin }):
+	case m.expectsSpeech(t, place) && slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return m.now.Since(s.At) > m.spokenWithin(call) }):
 		return Mark{Glyph: "warning", Text: phrase.T("desk.shown_unspoken"), Warn: true}
 	case slices.ContainsFunc(call.Shown, func(s queue.Shown) bool { return s.Sounded }):
 		return Mark{Glyph: "check", Text: phrase.T("desk.shown_sounded")}
@@ -82,8 +83,17 @@ func (m Model) shown(t queue.Ticket) Mark {
 	return Mark{Glyph: "warning", Text: phrase.T("desk.shown_not"), Warn: true}
 }
 
-// spokenWithin is how long after its chime a call may still be being spoken.
-const spokenWithin = 20 * time.Second
+// spokenWithin returns how long after it was shown a call may still be unspoken. The voice takes
+// turns, so the calls just before it add to that.
+func (m Model) spokenWithin(call queue.Call) time.Duration {
+	within := 20 * time.Second
+	for _, c := range m.office.Calls {
+		if c.No < call.No && call.At.Since(c.At) < time.Minute {
+			within += 10 * time.Second
+		}
+	}
+	return min(within, 80*time.Second)
+}
 
 // expectsSpeech reports whether some hall should speak a desk's call of a ticket, and can say so.
 func (m Model) expectsSpeech(t queue.Ticket, desk plan.Desk) bool {
@@ -153,7 +163,8 @@ func (m Model) instructionMarks(t queue.Ticket) []Mark {
 	return marks
 }
 
-// positionMarks returns the marks about a ticket's position in the queue.
+// positionMarks returns the marks about a ticket's position in the queue, and its language if that
+// is not the office's.
 func (m Model) positionMarks(t queue.Ticket) []Mark {
 	var marks []Mark
 	add := func(glyph string, text phrase.Text) { marks = append(marks, Mark{Glyph: glyph, Text: text}) }
@@ -161,7 +172,14 @@ func (m Model) positionMarks(t queue.Ticket) []Mark {
 	case queue.Preferential:
 		add("star", phrase.T("desk.mark_preferential"))
 	case queue.Booked:
-		add("clock", phrase.T("desk.mark_booked"))
+		if t.Booked == 0 {
+			add("clock", phrase.T("desk.mark_booked"))
+		} else {
+			add("clock", phrase.T("desk.mark_booked_at", "Time", m.clock(t.Booked)))
+		}
+	}
+	if t.Lang != "" && t.Lang != m.cfg.Languages[0] {
+		add("globe", phrase.Words(LanguageName(t.Lang)))
 	}
 	if t.BackFirst {
 		add("undo", phrase.T("desk.mark_back"))
@@ -173,6 +191,16 @@ func (m Model) positionMarks(t queue.Ticket) []Mark {
 		add("pause", m.absence(t))
 	}
 	return marks
+}
+
+// LanguageName returns what a language calls itself.
+func LanguageName(code string) string {
+	for _, l := range i18n.Languages {
+		if l.Code == code {
+			return l.Name
+		}
+	}
+	return code
 }
 
 // absence returns a text stating when a no-show is offered again.

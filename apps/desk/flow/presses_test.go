@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
@@ -27,7 +28,8 @@ func TestTheJobsTakeAsManyKeysAsTheHandbookSays(t *testing.T) {
 		keys  strokes
 		done  func(*desktest.Desk) bool
 	}{
-		{"a usual visit", "waiting", strokes{Next, Came, Finish}, func(d *desktest.Desk) bool { return phase(d) == queue.Finished }},
+		{"a usual visit", "assumed", strokes{Next}, func(d *desktest.Desk) bool { return phase(d) == queue.Finished && d.Screen().Hand.Lit }},
+		{"a visit whose arrival is recorded", "waiting", strokes{Next, Came, Finish}, func(d *desktest.Desk) bool { return phase(d) == queue.Finished }},
 		{"the end of a visit, saying that it was done", "serving", strokes{FinishAs, Outcome, Accept}, func(d *desktest.Desk) bool {
 			t0, _ := d.Office.Queue.Ticket(first(d))
 			return t0.Outcome == queue.CouldBeDone
@@ -50,6 +52,12 @@ func TestTheJobsTakeAsManyKeysAsTheHandbookSays(t *testing.T) {
 	} {
 		all := states()
 		all["offering"] = offering
+		all["assumed"] = func() *desktest.Desk {
+			d := crowd(2, queue.CrowdLevel, true)
+			d.Press(Next)
+			d.Wait(time.Minute)
+			return d
+		}
 		d := all[c.state]()
 		for _, k := range c.keys {
 			switch k := k.(type) {

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
 
 	"okienko/internal/text/phrase"
@@ -10,6 +11,7 @@ import (
 // row returns a ticket's list row.
 func (m Model) row(t queue.Ticket) Row {
 	r := Row{ID: t.ID, Letter: t.Series, Number: t.Number(), Service: m.service(t.Service), End: m.rowEnd(t)}
+	r.Late = m.overdue(t)
 	if t.Live() || t.Phase == queue.Missed {
 		r.Marks = m.marks(t) // irrelevant once the holder has left
 	} else {
@@ -19,6 +21,13 @@ func (m Model) row(t queue.Ticket) Row {
 		r.Marks = append(r.Marks, Mark{Glyph: "globe", Text: phrase.T("desk.mark_left_online")})
 	}
 	return r
+}
+
+// overdue reports whether a ticket has waited longer than its service, or else the office, allows.
+func (m Model) overdue(t queue.Ticket) bool {
+	s, _ := m.office.Plan.Service(t.Service)
+	longest := cmp.Or(s.LongestWait, m.office.Plan.Rules.LongestWait)
+	return t.Phase == queue.Waiting && longest > 0 && m.waited(t.Reference) >= longest
 }
 
 // rowEnd returns a row's last column: a wait, time, desk or phase.

@@ -16,7 +16,7 @@ const (
 	Covered    = "covered" // the lock screen
 )
 
-// Screen is everything the window shows. Items holds the buttons of the key row and header. Their
+// Screen is everything the window shows. Items holds every action whose key works. Their
 // IDs are Actions, and Detail says why one is disabled or, for Undo, what it would undo.
 type Screen struct {
 	screen.Screen
@@ -28,6 +28,12 @@ type Screen struct {
 	Form        Form
 	Hand        Hand
 	Next        Person
+	Step        screen.Item   // the filled button: the next step of a usual visit
+	StepBrief   phrase.Text   // its label without a number
+	Actions     []screen.Item // the others that apply, the most used first
+	Evacuation  Evacuation
+	Contrast    bool
+	Speaks      bool
 	Tabs        []screen.Item // the lists; Value is how many are on each
 	List        List          // the one that is open
 	Heading     phrase.Text   // of the choices; replaces the tabs
@@ -44,6 +50,9 @@ type Screen struct {
 	Thin        bool // as the bar
 	Emergency   bool // offline calling; must look unmistakably different
 }
+
+// Evacuation is an alert that stops the calls. There is none if Title is empty.
+type Evacuation struct{ Title, Text string }
 
 // Notice is a problem of the office or a machine, shown until it is fixed. Item is an optional
 // action.
@@ -135,6 +144,7 @@ type Row struct {
 	Letter  string
 	Number  string
 	Service phrase.Text
+	Late    bool        // has waited longer than the office allows
 	End     phrase.Text // how long it waits, until when, or where it is
 	Marks   []Mark
 }
@@ -146,7 +156,7 @@ type Queue struct {
 	Mine    bool
 }
 
-// Line is the status line above the row of keys. It shows the result of the last action, a
+// Line is the status line. It shows the result of the last action, a
 // question with its answers, or a hint. Its space is always reserved, so that the layout does not
 // shift.
 type Line struct {
@@ -169,7 +179,7 @@ func (m Model) Screen() Screen {
 	m = m.withOrder()
 	s := Screen{
 		Lang: m.lang, Languages: m.cfg.Languages, Clock: m.clock(m.now),
-		Notices: m.notices(), Line: m.lineShown(),
+		Notices: m.withSpeechNotice(m.notices()), Line: m.lineShown(), Thin: m.onBar(), Contrast: m.cfg.Contrast, Speaks: m.cfg.Voice.On,
 	}
 	s.Items = []screen.Item{m.item(Language)}
 	switch {
@@ -203,10 +213,9 @@ func (m Model) Screen() Screen {
 
 // offeredElsewhere are the listed actions with items of their own, in the header, the tabs or a
 // notice. Every other one gets a plain item, which makes its key work.
-var offeredElsewhere = append([]Action{Help, Break, Bar, Language, Search, Lock, Print, Open, Start, Agenda, Book}, Tabs()...)
+var offeredElsewhere = append([]Action{Help, Break, Bar, Language, Search, Lock, Print, Open, Start, Agenda, Book, Speech, SayAgain, SpeechRate, Contrast}, Tabs()...)
 
 func (m Model) working(s *Screen) {
-	s.Thin = m.thin && m.fitsBar(s)
 	place, _ := m.office.Plan.Desk(m.seat.desk)
 	s.Name = Working
 	s.Title = phrase.T("desk.title_desk", "Number", decimal(place.Number))
@@ -217,6 +226,8 @@ func (m Model) working(s *Screen) {
 			s.Items = append(s.Items, m.item(a))
 		}
 	}
+	m.stepsShown(s)
+	s.Evacuation = m.evacuationShown()
 	if m.emergency.on {
 		m.emergencyShown(s)
 		return
@@ -226,7 +237,14 @@ func (m Model) working(s *Screen) {
 	if m.ask.chooses() && m.ask.about != parkUntil && len(s.Choices) == 0 {
 		s.NoChoice = phrase.T("desk.no_choice")
 	}
+	if m.ask.about == whichJob || m.ask.about == whichKey {
+		s.Heading = phrase.T("desk.do.own_keys")
+	}
+	if m.ask.about == moreMenu {
+		s.Heading = phrase.T("desk.do.more")
+	}
 	s.Given = m.givenShown()
+	s.Notices = m.withLastClerk(s.Notices)
 	m.appointmentsShown(s)
 	s.Queues = m.queues()
 	s.QueuesTitle = phrase.T("desk.queues")

@@ -153,7 +153,7 @@ func TestBeforeAnythingIsKnown(t *testing.T) {
 	m := New(Config{})
 	for _, a := range Actions() {
 		var intents []Intent
-		if m, intents = Update(m, Acted{Action: a}); len(intents) > 0 && a != Language {
+		if m, intents = Update(m, Acted{Action: a}); len(intents) > 0 && a != Language && a != Contrast {
 			t.Errorf("%s sends %v", a, intents)
 		}
 	}

@@ -47,7 +47,7 @@ func (m Model) send(commands ...office.Command) (Model, []Intent) {
 		m.ask = ask{}
 	}
 	m.line, m.late = status{}, late{}
-	return m.start(asked, commands)
+	return m.start(asked, m.withArrival(commands))
 }
 
 // start sends the first command and queues the rest, as the answer to asked.

@@ -110,7 +110,7 @@ func TestABreak(t *testing.T) {
 	if b, _ := d.Office.Queue.Desk("d1"); b.Break.What != queue.Rest || b.Break.Reason != "obiad" || s.Hand.State.Key != "desk.on_break.break" {
 		t.Fatalf("refused %v: %+v", d.Refusals, s.Hand)
 	}
-	if it, _ := s.Item(string(Next)); it.Off || !it.Primary || it.Detail[0].Key != "desk.ends_break" {
+	if it := s.Step; it.Off || !it.Primary || it.Label.Key != "desk.do.break_end_call" {
 		t.Errorf("next: %+v", it)
 	}
 	d.Press(Next)

@@ -176,5 +176,6 @@ func (m Model) goOn() (Model, []Intent) {
 func (m Model) movable(id queue.TicketID) bool {
 	t, _ := m.office.Ticket(id)
 	hand, _ := m.hand()
-	return t.Phase == queue.Waiting || t.Phase == queue.Serving && hand.ID == id
+	_, serving := m.isServing()
+	return t.Phase == queue.Waiting || serving && hand.ID == id
 }

@@ -54,7 +54,6 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 		"next-appointment":         withAppointments,
 		"next-appointment-called":  func() *desktest.Desk { return pressed(withAppointments(), Next, Next, Stay) },
 		"next-appointment-message": func() *desktest.Desk { return pressed(withAppointments(), Next, Absent) },
-		"bar-next-appointment":     func() *desktest.Desk { return pressed(withAppointments(), Bar) },
 		"agenda":                   func() *desktest.Desk { return pressed(withAppointments(), Agenda) },
 		"agenda-code": func() *desktest.Desk {
 			d := pressed(withAppointments(), Agenda)
@@ -111,7 +110,6 @@ func TestKeysForAppointments(t *testing.T) {
 		want     Action
 	}{
 		{"next-appointment", fyne.Key6, fyne.KeyModifierControl, Agenda},
-		{"bar-next-appointment", fyne.KeyU, fyne.KeyModifierControl, Book},
 		{"waiting", fyne.Key6, fyne.KeyModifierControl, ""},
 		{"agenda", fyne.KeyK, fyne.KeyModifierControl, DayAfter},
 		{"agenda", fyne.Key1, fyne.KeyModifierControl, ListWaiting},

@@ -14,34 +14,26 @@ func (a *arrangement) Layout(_ []fyne.CanvasObject, size fyne.Size) { a.v.arrang
 
 // MinSize returns a size that fits a 1920 by 1080 screen at 200 percent, less the system's bars.
 // 900 by 600 is comfortable.
-func (a *arrangement) MinSize(_ []fyne.CanvasObject) fyne.Size {
-	if a.v.screen.Thin {
-		return BarSize()
-	}
-	return fyne.NewSize(880, 480)
-}
+func (a *arrangement) MinSize(_ []fyne.CanvasObject) fyne.Size { return fyne.NewSize(880, 480) }
 
-// BarSize returns the smallest size at which the bar clips nothing.
-func BarSize() fyne.Size { return fyne.NewSize(barWide, barHigh) }
-
-// gap is the space between areas, wider than a focus ring.
-const gap = 12
+// The dimensions that the areas share.
+const (
+	margin    = 16 // of the window
+	gap       = 12 // between areas, wider than a focus ring
+	between   = 8  // between controls
+	cardPad   = 16
+	control   = 32 // height of a button
+	plainText = 14
+	footHigh  = 48 // the status line with its margins
+)
 
 func (v *View) arrange(size fyne.Size) {
 	if size.Width <= 0 || size.Height <= 0 {
 		return
 	}
-	pad, bar, row, line := float32(24), float32(52), float32(100), float32(56)
-	if size.Height < 640 {
-		pad, bar, row, line = 16, 44, 94, 50
-	}
-	v.alarm.place(size)
-	if v.screen.Thin {
-		v.arrangeThin(size)
-		return
-	}
-	width := size.Width - 2*pad
-	v.header.place(pad, pad*0.7, width, bar)
+	v.ground.place(size)
+	width := size.Width - 2*margin
+	v.header.place(margin, gap, width)
 	notices := v.notices.count
 	if size.Height < 560 {
 		if v.screen.Name == flow.Working { // leave the space to the ticket in hand
@@ -49,30 +41,43 @@ func (v *View) arrange(size fyne.Size) {
 		}
 		notices = min(notices, noticeColumns)
 	}
-	top := v.notices.place(pad, pad*0.7+bar+pad*0.75, width, notices)
-	bottom := size.Height - pad
-	if v.screen.Name != flow.Working {
-		line := v.form.place(pad, top, width, bottom-top)
-		left := v.form.left(width)
-		v.line.place(line.X, line.Y, left, min(bottom-line.Y, v.line.heightFor(left, 64)))
+	top := v.notices.place(margin, gap+control+gap, width, notices)
+	if v.screen.Name == flow.Working {
+		v.arrangeDesk(top, width, size.Height-footHigh)
 		return
 	}
-	v.row.place(pad, bottom-row, width, row)
-	line = v.line.heightFor(width, line)
-	bottom -= row + gap + line
-	v.line.place(pad, bottom, width, line)
-	v.arrangeBody(pad, top, width, bottom-8-top)
+	bottom := size.Height - margin
+	line := v.form.place(margin, top, width, bottom-top)
+	left := v.form.left(width)
+	v.line.place(line.X, line.Y, left, min(bottom-line.Y, v.line.heightFor(left, 48)))
 }
 
-// short is the height of the body below which the next person takes one line.
-const short = 270
+// arrangeDesk puts the visit to the left, where reading begins, and the lists to the right. Questions
+// and long messages take their room from the lists, so that the buttons of the visit stay in place.
+func (v *View) arrangeDesk(top, width, bottom float32) {
+	left := round(min(max(width*0.38, 350), 520))
+	v.arrangeVisit(margin, top, left, bottom-top)
+	x, right := margin+left+gap, width-left-gap
+	if !v.line.placeFoot(margin, bottom+4, width, footHigh-8) {
+		high := v.line.heightFor(right, control+2*between)
+		v.line.place(x, bottom-high, right, high)
+		bottom -= high + between
+	}
+	v.lists.place(x, top, right, bottom-top)
+	v.alert.place(x, top, right, bottom-top)
+}
 
-// arrangeBody puts the person in hand and the next one to the left, where
-// reading begins, and the lists to the right.
-func (v *View) arrangeBody(x, y, width, height float32) {
-	left := width * 0.47
-	next := v.next.heightFor(left, height < short, height-v.hand.least(left)-gap)
-	v.hand.place(x, y, left, height-next-gap)
-	v.next.place(x, y+height-next, left, next)
-	v.lists.place(x+left+2*gap, y, width-left-2*gap, height)
+// arrangeVisit fills the left card. The next person gets the room that the one in hand can spare.
+func (v *View) arrangeVisit(x, y, width, height float32) {
+	place(v.hand.card, x, y, width, height)
+	steps := y + height - between - stepsHigh
+	x, y, width = x+cardPad, y+cardPad, width-2*cardPad
+	v.steps.place(x, steps, width)
+	room := steps - gap - y
+	next := v.next.heightFor(width, room-v.hand.least(width)-gap)
+	v.next.place(x, y+room-next, width, next)
+	if next > 0 {
+		room -= next + gap
+	}
+	v.hand.place(x, y, width, room)
 }

@@ -19,17 +19,10 @@ import (
 // one, and 1920x1080 at 200%.
 var sizes = []fyne.Size{{Width: 1100, Height: 720}, {Width: 900, Height: 600}, {Width: 880, Height: 480}}
 
-// barSizes are the sizes of the bar.
-var barSizes = []fyne.Size{{Width: 1100, Height: 140}, view.BarSize()}
-
 // Every scene fits in every language and size.
 func TestEverySceneInEverySize(t *testing.T) {
 	for name, scene := range scenes() {
 		d := scene()
-		sizes := sizes
-		if d.Screen().Thin {
-			sizes = barSizes
-		}
 		for _, size := range sizes {
 			w := open(t, size.Width, size.Height)
 			for _, lang := range []string{"pl", "en", "uk"} {
@@ -38,7 +31,6 @@ func TestEverySceneInEverySize(t *testing.T) {
 				where := name + " " + lang + " " + size1(size)
 				textsFit(t, w, where)
 				nothingOverlaps(t, w, where)
-				deskCanBeRead(t, w, where)
 			}
 		}
 	}
@@ -63,7 +55,7 @@ func textsFit(t *testing.T, w *window, where string) {
 		if need := line.MinSize().Width; need > line.Size().Width+1.5 {
 			t.Errorf("%s: %q needs %.0f, has %.0f", where, line.Text, need, line.Size().Width)
 		}
-		if strings.HasSuffix(line.Text, "…") && !strings.HasPrefix(strings.ToLower(line.Text), "tr") && !shortenable(line) && !onBar(where, line) {
+		if strings.HasSuffix(line.Text, "…") && !strings.HasPrefix(strings.ToLower(line.Text), "tr") && !shortenable(line) {
 			t.Errorf("%s: cut: %q", where, line.Text)
 		}
 	}
@@ -89,15 +81,10 @@ func seen(o fyne.CanvasObject) (all []*canvas.Text) {
 	return all
 }
 
-// onBar reports whether line holds a ticket's details on the bar. The full window shows them uncut.
-func onBar(where string, line *canvas.Text) bool {
-	return strings.HasPrefix(where, "bar-") && (line.TextSize == 14.5 || line.TextSize == 15)
-}
-
-// shortenable reports whether line has a font size used for service names in lists. They are shown
-// in full when the ticket is next or in hand.
+// shortenable reports whether line has a font size used for service names and crowded marks in lists.
+// They are shown in full when the ticket is next, selected or in hand.
 func shortenable(line *canvas.Text) bool {
-	return slices.Contains([]float32{16.5, 12.5, 17}, line.TextSize) ||
+	return slices.Contains([]float32{16.5, 12.5, 15, 12}, line.TextSize) || strings.Contains(line.Text, " · ") ||
 		slices.Contains([]string{"working…", "Working…", "Триває…", "триває…"}, line.Text)
 }
 

@@ -133,7 +133,7 @@ func (f *form) show(s flow.Screen) {
 		// Never disabled: pressing it shows what is missing.
 		Kind: widgets.Primary, Icon: widgets.IconArrowRight, Label: say(s, it.Label), Shortcut: flow.Shortcut(flow.SignIn),
 	})
-	f.back.Set(widgets.ButtonView{Label: say(s, back.Label), Shortcut: flow.Shortcut(flow.Stay), Size: headerText})
+	f.back.Set(widgets.ButtonView{Label: say(s, back.Label), Shortcut: flow.Shortcut(flow.Stay), Size: 16})
 }
 
 func peopleLines(s flow.Screen) []widgets.LineView {

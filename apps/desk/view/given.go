@@ -36,7 +36,7 @@ func (g *given) show(s flow.Screen) {
 	if !g.shows {
 		return
 	}
-	g.window.Set(widgets.NumberFrameView{Number: s.Given.Number, Lit: true})
+	g.window.Set(widgets.NumberFrameView{Number: s.Given.Number})
 	g.service.Set(say(s, s.Given.Service))
 	g.bring.Set(say(s, s.Given.Bring))
 	g.ahead.Set(capital(cmp.Or(say(s, s.Given.When), say(s, s.Given.Ahead)+", "+say(s, s.Given.Wait))))

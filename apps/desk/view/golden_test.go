@@ -20,7 +20,14 @@ type window struct {
 		fyne.Canvas
 		SetScale(float32)
 	}
-	sent []flow.Msg
+	sent     []flow.Msg
+	contrast bool
+}
+
+// Show draws the screen in the colours that the window was opened in.
+func (w *window) Show(s flow.Screen) {
+	s.Contrast = s.Contrast || w.contrast
+	w.View.Show(s)
 }
 
 func open(t *testing.T, width, height float32) *window {
@@ -31,7 +38,7 @@ func open(t *testing.T, width, height float32) *window {
 func openIn(t *testing.T, colours widgets.Palette, width, height float32) *window {
 	t.Helper()
 	golden.UseApp(widgets.NewTheme(colours))
-	w := &window{}
+	w := &window{contrast: colours == widgets.Contrast}
 	w.View = view.New(colours, func(m flow.Msg) { w.sent = append(w.sent, m) })
 	c := software.NewCanvas()
 	c.SetPadded(false)

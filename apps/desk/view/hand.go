@@ -11,27 +11,28 @@ import (
 
 // hand shows the number and details of the ticket in hand.
 type hand struct {
+	card           *widgets.Card
 	window         *widgets.NumberFrame
 	service, state *widgets.Paragraph
 	shown, marks   *widgets.Signs
 	notes          *widgets.Paragraph
 	shows, empty   bool
-	between        float32 // gap between the texts
 }
 
 func newHand() *hand {
 	return &hand{
+		card:    widgets.NewCard(),
 		window:  widgets.NewNumberFrame(widgets.NumberFrameView{}),
 		service: widgets.NewParagraph("", widgets.TextStyle{}),
 		state:   widgets.NewParagraph("", widgets.TextStyle{}),
-		shown:   widgets.NewSigns(17),
-		marks:   widgets.NewSigns(18),
-		notes:   widgets.NewParagraph("", widgets.TextStyle{Size: 16, Colour: widgets.Ink, Lines: 3, Ellipsis: true}),
+		shown:   widgets.NewSigns(plainText),
+		marks:   widgets.NewSigns(15),
+		notes:   widgets.NewParagraph("", widgets.TextStyle{Size: 15, Colour: widgets.Ink, Lines: 3, Ellipsis: true}),
 	}
 }
 
 func (h *hand) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{h.window, h.service, h.state, h.shown, h.marks, h.notes}
+	return []fyne.CanvasObject{h.card, h.window, h.service, h.state, h.shown, h.marks, h.notes}
 }
 
 func (h *hand) show(s flow.Screen) {
@@ -62,61 +63,56 @@ func capital(text string) string {
 	return strings.ToUpper(string(runes[0])) + string(runes[1:])
 }
 
-// least returns the minimum height, which is 0 without a ticket.
+// least returns the height that the texts need beside a small number.
 func (h *hand) least(width float32) float32 {
-	if h.empty {
-		return 0
-	}
 	h.set(true)
-	return h.high(h.words()[:3], width*(1-besideShare)-gap) + h.marks.HeightFor(width)
+	if h.empty {
+		return heightOf([]text{h.state, h.service}, width)
+	}
+	return max(besideHigh, heightOf(h.words()[:2], width-besideWide-gap)) + heightOf(h.words()[2:], width) + 4
 }
 
-// besideShare is the number's share of the width when the texts are next to it.
-const besideShare = 0.36
-
-// room is the height below which the number is hidden.
-const room = 56
+// The size of the number when the texts are next to it, and its height when they are below.
+const (
+	besideWide, besideHigh = 112, 56
+	aboveLeast, aboveMost  = 72, 110
+)
 
 // place puts the texts below the number, or next to it if the height is short.
 func (h *hand) place(x, y, width, height float32) {
 	if !h.shows {
 		return
 	}
-	visible(height >= room, h.window)
+	visible(!h.empty, h.window)
 	h.set(false)
-	below := height - h.wordsHeight(width) - 12
-	if below >= 110 {
-		window := min(below, width*0.42)
-		if h.empty {
-			window = min(window, 120) // an empty frame should not draw attention
-		}
-		place(h.window, x, y, min(width, window*2.1), window)
-		h.stack(h.words(), x, y+window+12, width, y+height)
+	if h.empty {
+		visible(false, h.shown, h.marks, h.notes)
+		stack([]text{h.state, h.service}, x, y, width, y+height)
+		return
+	}
+	if window := min(aboveMost, height-heightOf(h.words(), width)-between); window >= aboveLeast {
+		place(h.window, x, y, window*2.1, window)
+		stack(h.words(), x, y+window+between, width, y+height)
 		return
 	}
 	h.set(true)
-	beside := width * besideShare
-	window := min(height, beside*0.6)
-	place(h.window, x, y, beside, window)
-	marks := h.marks.HeightFor(width)
-	end := h.stack(h.words()[:3], x+beside+gap, y, width-beside-gap, y+height-marks)
-	h.stack(h.words()[3:], x, max(end, y+window+6), width, y+height)
+	place(h.window, x, y, besideWide, besideHigh)
+	end := stack(h.words()[:2], x+besideWide+gap, y, width-besideWide-gap, y+height)
+	stack(h.words()[2:], x, max(end, y+besideHigh+4), width, y+height)
 }
 
-// set selects normal or small text.
+// set selects normal or small text. Without a ticket the state is the headline.
 func (h *hand) set(small bool) {
-	service := widgets.TextStyle{Size: 22, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}
-	state := widgets.TextStyle{Size: 18, Colour: widgets.Ink, Lines: 2}
-	marks := float32(18)
-	h.between = 4
-	if small {
-		h.between = 2
-		service.Size, state.Size, marks = 19, 16, 16
+	service := widgets.TextStyle{Size: 20, Bold: true, Colour: widgets.Ink, Lines: 2, Ellipsis: true}
+	state := widgets.TextStyle{Size: 15, Colour: widgets.Soft, Lines: 2}
+	switch {
+	case h.empty:
+		service, state = state, service
+	case small:
+		service.Size, state.Size = 15, plainText
 	}
 	h.service.SetIn(h.service.Text(), service)
 	h.state.SetIn(h.state.Text(), state)
-	h.shown.SetSize(marks - 1)
-	h.marks.SetSize(marks)
 }
 
 // text is an object whose height depends on its width.
@@ -128,27 +124,27 @@ type text interface {
 // words returns the texts from top to bottom.
 func (h *hand) words() []text { return []text{h.service, h.state, h.shown, h.marks, h.notes} }
 
-func (h *hand) wordsHeight(width float32) float32 { return h.high(h.words(), width) }
+// textGap is the space below each text of a stack.
+const textGap = 3
 
-func (h *hand) high(words []text, width float32) (all float32) {
+func heightOf(words []text, width float32) (all float32) {
 	for _, o := range words {
 		if high := o.HeightFor(width); high > 0 {
-			all += high + h.between
+			all += high + textGap
 		}
 	}
 	return all
 }
 
-// stack places texts one below the other and returns where they end. Those that do not fit in an
-// undersized window are hidden.
-func (h *hand) stack(words []text, x, y, width, bottom float32) float32 {
+// stack places texts one below the other and returns where they end. Those that do not fit are hidden.
+func stack(words []text, x, y, width, bottom float32) float32 {
 	for _, o := range words {
 		high := o.HeightFor(width)
 		fits := high > 0 && y+high <= bottom+4
 		visible(fits, o)
-		place(o, x, y, width, high)
+		place(o, x, y, width, high+1) // Signs drops a line that rounding cuts
 		if fits {
-			y += high + h.between
+			y += high + textGap
 		}
 	}
 	return y

@@ -9,118 +9,72 @@ import (
 	"okienko/widgets"
 )
 
-// header shows the desk and clerk, and the rarely used buttons.
+// header shows the desk and clerk, and the buttons that do not belong to a visit.
 type header struct {
-	mark            *widgets.Logo
-	help, rest      *widgets.DeskButton
-	language, leave *widgets.DeskButton
-	languages       languages
-	bar             *widgets.DeskButton
-	views           map[*widgets.DeskButton]widgets.ButtonView // before makeRoom shortens them
-	seated          bool                                       // signed in, so the language has been chosen
-	clock           *widgets.Clock
+	title, under, clock *widgets.Paragraph
+	actions             []*widgets.DeskButton // in the order of headerActions
+	languages           languages
 }
 
-func newHeader(v *View) *header {
-	h := &header{
-		mark:     widgets.NewLogo(widgets.LogoView{}),
-		help:     widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Help)),
-		rest:     widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Break)),
-		language: widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Language)),
-		leave:    widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Leave)),
-		bar:      widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Bar)),
-		clock:    widgets.NewClock("", ""),
-		views:    make(map[*widgets.DeskButton]widgets.ButtonView),
+// headerActions are the buttons from left to right. The call for help keeps the corner.
+var headerActions = []flow.Action{flow.Language, flow.Agenda, flow.Break, flow.More, flow.Help}
 
-		languages: newLanguages(v),
+func newHeader(v *View) *header {
+	soft := widgets.TextStyle{Size: plainText, Colour: widgets.Soft, Lines: 1, Middle: true, Ellipsis: true}
+	h := &header{
+		title: widgets.NewParagraph("", widgets.TextStyle{Size: 19, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
+		under: widgets.NewParagraph("", soft), clock: widgets.NewParagraph("", soft), languages: newLanguages(v),
 	}
-	for _, b := range h.buttons() {
-		b.Keys, b.Types = v.pressed, v.typed
+	for _, a := range headerActions {
+		h.actions = append(h.actions, v.newButton(v.click(a)))
 	}
 	return h
 }
 
 func (h *header) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{h.mark}
+	all := []fyne.CanvasObject{h.title, h.under, h.clock}
 	for _, b := range h.buttons() {
 		all = append(all, b)
 	}
-	return append(all, h.clock)
+	return all
 }
 
 // buttons returns the buttons from left to right.
-func (h *header) buttons() []*widgets.DeskButton {
-	return append([]*widgets.DeskButton{h.help, h.rest, h.language, h.leave, h.bar}, h.languages...)
-}
+func (h *header) buttons() []*widgets.DeskButton { return slices.Concat(h.actions, h.languages) }
 
 func (h *header) show(s flow.Screen) {
-	visible(true, h.mark, h.clock)
-	h.mark.Set(widgets.LogoView{Name: say(s, s.Title), Office: say(s, s.Under)})
-	h.clock.Set(s.Clock, "")
-	h.seated = s.Name == flow.Working || s.Name == flow.Covered
-	h.set(s, h.help, flow.Help, widgets.IconWarning)
-	h.set(s, h.rest, flow.Break, widgets.IconPause)
-	h.set(s, h.leave, flow.Leave, widgets.IconDoor)
-	h.set(s, h.bar, flow.Bar, widgets.IconBar)
-	h.set(s, h.language, flow.Language, widgets.IconGlobe)
-	h.languages.show(s, !h.seated)
-}
-
-// set shows an action as a button, if the screen has it. The one for the bar is
-// small: it is pressed once a day.
-func (h *header) set(s flow.Screen, b *widgets.DeskButton, a flow.Action, icon widgets.Icon) {
-	it, ok := s.Item(string(a))
-	view := widgets.ButtonView{Icon: icon, Label: say(s, it.Label), Shortcut: flow.Shortcut(a), Size: headerText, Off: it.Off, Small: a == flow.Bar}
-	if a == flow.Language {
-		view.Label, view.Off, ok = languageName(s.Lang), false, h.seated
+	h.title.Set(say(s, s.Title))
+	h.under.Set(say(s, s.Under))
+	h.clock.Set(s.Clock)
+	for i, a := range headerActions {
+		it, shown := s.Item(string(a))
+		view := widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Label: say(s, it.Label), Size: plainText}
+		switch a {
+		case flow.Language: // elsewhere the menu has it
+			view.Icon, view.Label, shown = widgets.IconGlobe, flow.LanguageName(s.Lang), s.Name == flow.Covered || s.Emergency
+		case flow.Help:
+			view.Kind, view.Off = widgets.Danger, it.Off
+		default: // a click tells why it cannot be done now
+			shown = shown && !s.Emergency
+		}
+		visible(shown, h.actions[i])
+		h.actions[i].Set(view)
 	}
-	visible(ok, b)
-	h.views[b] = view
-	b.Set(view)
+	h.languages.show(s, s.Name != flow.Working && s.Name != flow.Covered)
 }
 
-const headerText = 16
-
-func (h *header) place(x, y, width, height float32) {
+func (h *header) place(x, y, width float32) {
 	right := x + width
-	clock := height * 1.7
-	place(h.clock, right-clock, y, clock, height)
-	right -= clock + gap
-	h.makeRoom(right-x, height)
-	all := h.buttons()
-	for i := len(all) - 1; i >= 0; i-- {
-		if b := all[i]; b.Visible() {
+	for _, b := range slices.Backward(h.buttons()) {
+		if b.Visible() {
 			wide := b.MinSize().Width
-			place(b, right-wide, y+(height-44)/2, wide, 44)
+			place(b, right-wide, y, wide, control)
 			right -= wide + gap
 		}
 	}
-	place(h.mark, x, y, right-x, height)
-}
-
-// makeRoom drops shortcuts (the list of keys has them) and labels from the buttons until the title
-// fits. The globe icon stays for users who cannot read the current language.
-func (h *header) makeRoom(room, height float32) {
-	for b, view := range h.views {
-		b.Set(view)
-	}
-	wants := min(h.mark.Wants(height), 260)
-	steps := []*widgets.DeskButton{h.language, h.leave, h.language, h.rest, h.help, h.leave}
-	for i := 0; h.seated && i < len(steps) && h.taken()+wants > room; i++ {
-		b, view := steps[i], h.views[steps[i]]
-		if view.Small = slices.Contains(steps[:i], b); !view.Small {
-			view.Shortcut = ""
-		}
-		b.Set(view)
-	}
-}
-
-// taken returns the width of the visible buttons.
-func (h *header) taken() (width float32) {
-	for _, b := range h.buttons() {
-		if b.Visible() {
-			width += b.MinSize().Width + gap
-		}
-	}
-	return width
+	clock, title := h.clock.Width()+2, h.title.Width()+2
+	under := min(h.under.Width()+2, right-x-title-clock-2*gap)
+	place(h.title, x, y, title, control)
+	place(h.under, x+title+gap, y+1, under, control)
+	place(h.clock, x+title+under+2*gap, y+1, clock, control)
 }

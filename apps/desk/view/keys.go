@@ -41,7 +41,7 @@ func (v *View) Key(name fyne.KeyName, modifier fyne.KeyModifier) bool {
 // open.
 func (v *View) wanted(a flow.Action) bool {
 	switch a {
-	case flow.Stay, flow.Language:
+	case flow.Speech, flow.SayAgain, flow.SpeechRate, flow.Stay, flow.Language, flow.Contrast:
 		return true
 	case flow.Search:
 		return len(v.screen.Tabs) > 0
@@ -78,11 +78,13 @@ func (v *View) Attach(c fyne.Canvas) {
 		d.SetOnKeyDown(v.pressed)
 	}
 	c.SetOnTypedRune(v.typed)
+	v.watchCursors()
 	v.keepFocus(true)
 }
 
 // pressed handles a key that the focused widget did not consume.
 func (v *View) pressed(e *fyne.KeyEvent) {
+	v.followTab(e.Name)
 	if e.Name == fyne.KeyEscape && !v.line.asks {
 		v.leaveList()
 	}

@@ -243,7 +243,7 @@ func TestArrowsChooseADeskAtTheSignIn(t *testing.T) {
 func TestCallingFromTheListByKeys(t *testing.T) {
 	l := start(t, busy())
 	want := l.d.Screen().List.Rows[2].Number
-	for range 7 { // help, break, language, leave, the bar, tabs, list
+	for range 8 { // break, more, help, the main button and two others, tabs, list
 		l.canvas.(interface{ FocusNext() }).FocusNext()
 	}
 	for range 2 {

@@ -15,29 +15,32 @@ import (
 // lists shows the open ticket list and the office's queue lengths. A question's choices replace
 // the tickets.
 type lists struct {
-	tabs         *widgets.ListTabs
-	title, empty *widgets.Paragraph
-	queues       *widgets.Paragraph
-	appointment  *widgets.Paragraph
-	open         *widgets.QueueList
-	choices      *widgets.QueueList
-	given        *given
-	titled       bool
+	card                *widgets.Card
+	tabs                *widgets.ListTabs
+	title, empty        *widgets.Paragraph
+	queues              *widgets.Paragraph
+	appointment         *widgets.Paragraph
+	open                *widgets.QueueList
+	choices             *widgets.QueueList
+	given               *given
+	titled, shows, asks bool
 }
 
 func newLists(v *View) *lists {
 	l := &lists{
+		card:    widgets.NewCard(),
 		tabs:    widgets.NewListTabs(func(i int) { v.send(flow.Acted{Action: flow.Tabs()[i]}) }),
-		title:   widgets.NewParagraph("", widgets.TextStyle{Size: 22, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
-		empty:   widgets.NewParagraph("", widgets.TextStyle{Size: 17, Colour: widgets.Soft}),
-		queues:  widgets.NewParagraph("", widgets.TextStyle{Size: 15, Colour: widgets.Soft, Lines: 2}),
+		title:   widgets.NewParagraph("", widgets.TextStyle{Size: 16, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}),
+		empty:   widgets.NewParagraph("", widgets.TextStyle{Size: 15, Colour: widgets.Soft}),
+		queues:  widgets.NewParagraph("", widgets.TextStyle{Size: plainText, Colour: widgets.Soft, Lines: 2, Ellipsis: true}),
 		open:    widgets.NewQueueList(func(id string) { v.send(flow.Selected{Ticket: queue.TicketID(id)}) }),
 		choices: widgets.NewQueueList(func(id string) { v.send(flow.Chose{ID: id}) }),
 	}
 	l.open.Twice = true // a click that brings the window to the front calls nobody
 	l.open.Wary = true  // nor does it select somebody
+	l.open.Dense, l.choices.Dense, l.choices.Wraps = true, true, true
 	l.given = newGiven()
-	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: 16.5, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
+	l.appointment = widgets.NewParagraph("", widgets.TextStyle{Size: plainText, Colour: widgets.Ink, Lines: 1, Ellipsis: true})
 	l.open.Moved = func(id string) { v.send(flow.Focused{Ticket: queue.TicketID(id)}) }
 	l.open.Menu = func(id string) { v.send(flow.Menu{Ticket: queue.TicketID(id)}) }
 	l.tabs.Keys, l.open.Keys, l.choices.Keys = v.pressed, v.pressed, v.pressed
@@ -46,16 +49,17 @@ func newLists(v *View) *lists {
 }
 
 func (l *lists) objects() []fyne.CanvasObject {
-	all := []fyne.CanvasObject{l.tabs, l.title, l.empty, l.open, l.choices}
+	all := []fyne.CanvasObject{l.card, l.tabs, l.title, l.empty, l.open, l.choices}
 	return append(append(all, l.given.objects()...), l.appointment, l.queues)
 }
 
 func (l *lists) show(s flow.Screen) {
-	here, none := s.Name == flow.Working, !s.NoChoice.Empty()
+	here, none := s.Name == flow.Working && !evacuates(s), !s.NoChoice.Empty()
 	asks := none || len(s.Choices) > 0 || s.Given.Number != ""
-	l.titled = len(s.Tabs) == 0 || !s.Heading.Empty()
-	visible(here, l.queues, l.appointment)
-	visible(here && !l.titled, l.tabs)
+	l.titled = !s.Heading.Empty() || len(s.Tabs) == 0 && !asks
+	l.shows, l.asks = here, asks
+	visible(here, l.card, l.queues, l.appointment)
+	visible(here && !l.titled && !asks, l.tabs)
 	visible(here && l.titled, l.title)
 	visible(here && len(s.Choices) > 0, l.choices)
 	visible(here && !asks && len(s.List.Rows) > 0, l.open)
@@ -79,9 +83,7 @@ func (l *lists) show(s flow.Screen) {
 func tabs(s flow.Screen) []widgets.TabView {
 	var views []widgets.TabView
 	for _, t := range s.Tabs {
-		views = append(views, widgets.TabView{
-			Label: say(s, t.Label), Count: t.Value, Shortcut: flow.Shortcut(flow.Action(t.ID)), On: t.On,
-		})
+		views = append(views, widgets.TabView{Label: say(s, t.Label), Count: t.Value, On: t.On})
 	}
 	return views
 }
@@ -90,7 +92,7 @@ func rows(s flow.Screen, list []flow.Row) []widgets.LineView {
 	views := make([]widgets.LineView, 0, len(list))
 	for _, r := range list {
 		view := widgets.LineView{
-			ID: string(r.ID), Letter: r.Letter, Number: r.Number, Text: say(s, r.Service), End: say(s, r.End),
+			ID: string(r.ID), Number: r.Number, Text: say(s, r.Service), End: say(s, r.End), Late: r.Late,
 		}
 		var marks []string
 		for i, m := range r.Marks {
@@ -143,31 +145,35 @@ func queues(s flow.Screen) string {
 	return text
 }
 
-// tabsHigh is the height of the tabs plus the margin below.
-const tabsHigh = 50 + 10
+const tabsHigh = 36
 
-// place gives the tickets the remaining space. A short window omits the lines below them.
+// place gives the tickets the remaining space. A short window, or a question, omits the lines below them.
 func (l *lists) place(x, y, width, height float32) {
-	bottom := y + height
+	if !l.shows {
+		return
+	}
+	place(l.card, x, y, width, height)
+	const inset = cardPad - between // rows and tabs have padding of their own
+	bottom, words := y+height-between, width-2*cardPad
 	for _, line := range []*widgets.Paragraph{l.queues, l.appointment} {
-		high := line.HeightFor(width)
-		if height < 240 {
+		high := line.HeightFor(words)
+		if height < 240 || l.asks {
 			high = 0
 		}
 		visible(high > 0, line)
-		place(line, x, bottom-high, width, high)
+		place(line, x+cardPad, bottom-high, words, high)
 		if high > 0 {
-			bottom -= high + 8
+			bottom -= high + 4
 		}
 	}
-	place(l.tabs, x, y, width, tabsHigh-10)
-	place(l.title, x, y, width, 30)
-	top := y + tabsHigh
-	if l.titled {
-		top = y + 38
+	place(l.tabs, x+inset, y+4, width-2*inset, tabsHigh)
+	place(l.title, x+cardPad, y+4, words, tabsHigh)
+	top := y + 4 + tabsHigh + between
+	if l.asks && !l.titled {
+		top = y + gap
 	}
-	placeList(l.open, x, top, width, bottom-top)
-	placeList(l.choices, x, top, width, bottom-top)
-	l.given.place(x, top, width, bottom-top)
-	place(l.empty, x, top+2, width, bottom-top-2)
+	placeList(l.open, x+inset, top, width-2*inset, bottom-top)
+	placeList(l.choices, x+inset, top, width-2*inset, bottom-top)
+	l.given.place(x+cardPad, top, words, bottom-top)
+	place(l.empty, x+cardPad, top+2, words, bottom-top-2)
 }

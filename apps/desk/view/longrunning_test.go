@@ -16,7 +16,7 @@ func TestLongRunningDesk(t *testing.T) {
 		d.Model, _ = flow.Update(d.Model, flow.LanguageChosen{Lang: "pl"})
 		return d.Screen()
 	}
-	names := []string{"sign-in", "waiting", "called", "row", "search", "note", "transfer", "emergency", "emergency-empty", "bar-serving", "connecting", "waiting"}
+	names := []string{"sign-in", "waiting", "called", "row", "search", "note", "transfer", "emergency", "emergency-empty", "evacuation", "connecting", "waiting"}
 	w := open(t, 1100, 720)
 	for _, name := range names {
 		w.Show(screen(name))

@@ -18,14 +18,11 @@ type notices struct {
 	count   int
 }
 
-const noticeText = 16
-
 func newNotices(v *View) *notices {
 	n := &notices{}
 	for i := range n.bands {
 		n.bands[i] = widgets.NewNoticeBand(widgets.NoticeView{})
-		n.buttons[i] = widgets.NewDeskButton(widgets.ButtonView{}, func() { v.click(n.actions[i])() })
-		n.buttons[i].Keys, n.buttons[i].Types = v.pressed, v.typed
+		n.buttons[i] = v.newButton(func() { v.click(n.actions[i])() })
 	}
 	return n
 }
@@ -54,7 +51,7 @@ func (n *notices) showOne(s flow.Screen, i int, notice flow.Notice) {
 		text += " " + say(s, notice.Also)
 	}
 	n.bands[i].Set(widgets.NoticeView{
-		Weight: widgets.Weight(notice.Weight), Icon: widgets.Icon(notice.Glyph), Text: text, Size: noticeText,
+		Weight: widgets.Weight(notice.Weight), Icon: widgets.Icon(notice.Glyph), Text: text, Size: plainText, Compact: true,
 	})
 	n.weights[i] = notice.Weight
 	it := notice.Item
@@ -65,7 +62,7 @@ func (n *notices) showOne(s flow.Screen, i int, notice flow.Notice) {
 // button returns the small button for an item.
 func button(s flow.Screen, it screen.Item) widgets.ButtonView {
 	view := widgets.ButtonView{
-		Label: say(s, it.Label), Shortcut: flow.Shortcut(flow.Action(it.ID)), Size: noticeText, Off: it.Off,
+		Label: say(s, it.Label), Shortcut: flow.Shortcut(flow.Action(it.ID)), Compact: true, Size: plainText, Off: it.Off,
 	}
 	switch { // not by colour alone
 	case it.Role == screen.Toggle && it.On:
@@ -93,16 +90,16 @@ func (n *notices) place(x, y, width float32, count int) float32 {
 	for i := 0; i < count; i += noticeColumns {
 		last := min(i+noticeColumns, count)
 		each := (width - gap*float32(last-i-1)) / float32(last-i)
-		high := float32(44)
+		high := float32(control)
 		for j := i; j < last; j++ {
 			high = max(high, n.bands[j].HeightFor(each-n.room(j)))
 		}
 		for j := i; j < last; j++ {
 			at := x + float32(j-i)*(each+gap)
 			place(n.bands[j], at, y, each-n.room(j), high)
-			place(n.buttons[j], at+each-n.room(j)+gap, y+(high-44)/2, n.room(j)-gap, 44)
+			place(n.buttons[j], at+each-n.room(j)+gap, y+(high-control)/2, n.room(j)-gap, control)
 		}
-		y += high + gap
+		y += high + between
 	}
 	return y
 }

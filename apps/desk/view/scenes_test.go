@@ -139,6 +139,7 @@ func unansweredCall(d *desktest.Desk) *desktest.Desk {
 func scenes() map[string]func() *desktest.Desk {
 	all := queueScenes()
 	maps.Copy(all, appointmentScenes())
+	maps.Copy(all, mondayScenes())
 	return all
 }
 
@@ -292,37 +293,6 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Foretold = true
 			return pressed(d, Next)
 		},
-		"bar-foretold": func() *desktest.Desk {
-			d := pressed(noted(), Bar, Next)
-			d.Foretold = true
-			return pressed(d, Came)
-		},
-		"bar-waiting": func() *desktest.Desk { return pressed(noted(), Bar) },
-		"bar-called":  func() *desktest.Desk { return pressed(noted(), Bar, Next) },
-		"bar-serving": func() *desktest.Desk {
-			d := pressed(noted(), Bar, Next, Came)
-			d.Wait(252 * time.Second)
-			return d
-		},
-		"bar-empty": func() *desktest.Desk {
-			d := desktest.New()
-			d.SignIn("d1")
-			return pressed(d, Bar)
-		},
-		"bar-break": func() *desktest.Desk { return pressed(moved(pressed(busy(), Bar, Break), 1), Accept) },
-		"bar-offer": func() *desktest.Desk { return pressed(busy(), Bar, Next, Came, Next) },
-		"bar-park":  func() *desktest.Desk { return pressed(busy(), Bar, Next, Came, Park) },
-		"bar-help": func() *desktest.Desk {
-			d := pressed(noted(), Bar, Next, Came)
-			d.Do(queue.CallForHelp{Desk: "d2"})
-			return d
-		},
-		"bar-troubles": func() *desktest.Desk {
-			d := pressed(busy(), Bar, Next, Came)
-			d.Do(queue.ReportPrinter{Place: "k", Condition: "paper-out"})
-			d.Do(queue.PrintFailed{Ticket: d.Office.Queue.Tickets[3].ID, Cause: "paper-out"})
-			return d
-		},
 		"kiosk-dead": func() *desktest.Desk {
 			d := pressed(busy(), Next, Came)
 			d.Office.Machines.Machines = []machines.Machine{{ID: "door", Name: "Biletomat przy wejściu", Role: machines.Kiosk}}
@@ -340,19 +310,6 @@ func queueScenes() map[string]func() *desktest.Desk {
 				d.Send(feed.Tick{Now: d.Now})
 				d.Send(Programs{Running: []remote.Status{{Machine: "desk", Program: "desk"}}})
 			}
-			return d
-		},
-		"bar-refusal": func() *desktest.Desk { return pressed(busy(), Bar, Next, Finish) },
-		"bar-stale": func() *desktest.Desk {
-			d := pressed(busy(), Bar, Next, Came)
-			d.CutOff(40 * time.Second)
-			return d
-		},
-		"bar-emergency": func() *desktest.Desk {
-			d := pressed(busy(), Bar)
-			d.Emergency("id", "move", "tax", "car")
-			pressed(d, Next)
-			d.Hand("desk-1")
 			return d
 		},
 		"continue": func() *desktest.Desk { return pressed(busy(), Next, Came, Continue) },
@@ -437,10 +394,8 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Do(queue.CallTicket{Desk: "d2", Ticket: queue.TicketID(d.Screen().Choices[0].ID)})
 			return d
 		},
-		"late-call":     func() *desktest.Desk { return late(busy()) },
-		"bar-late-call": func() *desktest.Desk { return late(pressed(busy(), Bar)) },
-		"lost-call":     func() *desktest.Desk { return unansweredCall(busy()) },
-		"bar-lost-call": func() *desktest.Desk { return unansweredCall(pressed(busy(), Bar)) },
+		"late-call": func() *desktest.Desk { return late(busy()) },
+		"lost-call": func() *desktest.Desk { return unansweredCall(busy()) },
 		"lost-note": func() *desktest.Desk {
 			d := pressed(busy(), Next, Came, Note)
 			d.Send(Wrote{Text: "Wraca z opłatą skarbową"})
@@ -759,8 +714,6 @@ var shots = []struct {
 	{"late-call-pl", "late-call", "pl", 1100, 720},
 	{"late-call-en-small", "late-call", "en", 900, 600},
 	{"lost-call-uk-200-percent", "lost-call", "uk", 880, 480},
-	{"bar-late-call-uk-200-percent", "bar-late-call", "uk", 960, 140},
-	{"bar-lost-call-pl", "bar-lost-call", "pl", 1100, 140},
 	{"lost-note-pl", "lost-note", "pl", 1100, 720},
 	{"search-uk-small", "search", "uk", 900, 600},
 	{"note-pl", "note", "pl", 1100, 720},
@@ -795,25 +748,6 @@ var shots = []struct {
 	{"keys-uk-200-percent", "keys", "uk", 880, 480},
 	{"foretold-pl", "foretold", "pl", 1100, 720},
 	{"foretold-uk-small", "foretold", "uk", 900, 600},
-	{"bar-foretold-en", "bar-foretold", "en", 1100, 140},
-	{"bar-foretold-uk-200-percent", "bar-foretold", "uk", 960, 140},
-	{"bar-waiting-pl", "bar-waiting", "pl", 1100, 140},
-	{"bar-waiting-uk-200-percent", "bar-waiting", "uk", 960, 140},
-	{"bar-called-pl", "bar-called", "pl", 1100, 140},
-	{"bar-called-en", "bar-called", "en", 1100, 140},
-	{"bar-serving-pl", "bar-serving", "pl", 1100, 140},
-	{"bar-serving-uk-200-percent", "bar-serving", "uk", 960, 140},
-	{"bar-empty-en", "bar-empty", "en", 1100, 140},
-	{"bar-break-pl", "bar-break", "pl", 1100, 140},
-	{"bar-offer-pl", "bar-offer", "pl", 1100, 140},
-	{"bar-park-uk-200-percent", "bar-park", "uk", 960, 140},
-	{"bar-park-pl", "bar-park", "pl", 1100, 140},
-	{"bar-help-pl", "bar-help", "pl", 1100, 140},
-	{"bar-help-uk-200-percent", "bar-help", "uk", 960, 140},
-	{"bar-troubles-en", "bar-troubles", "en", 1100, 140},
-	{"bar-refusal-pl", "bar-refusal", "pl", 1100, 140},
-	{"bar-stale-uk-200-percent", "bar-stale", "uk", 960, 140},
-	{"bar-emergency-pl", "bar-emergency", "pl", 1100, 140},
 	{"continue-pl", "continue", "pl", 1100, 720},
 	{"park-own-pl", "park-own", "pl", 1100, 720},
 	{"park-own-en", "park-own", "en", 1100, 720},
@@ -849,32 +783,28 @@ var shots = []struct {
 	{"book-code-pl", "book-code", "pl", 1100, 720},
 	{"book-code-uk-200-percent", "book-code", "uk", 880, 480},
 	{"booked-after-all-en-small", "booked-after-all", "en", 900, 600},
+	{"monday-pl", "monday", "pl", 1100, 720},
+	{"monday-pl-laptop", "monday", "pl", 1366, 700},
+	{"monday-en", "monday", "en", 1100, 720},
+	{"monday-uk-200-percent", "monday", "uk", 880, 480},
+	{"more-pl", "more", "pl", 1100, 720},
+	{"more-uk-200-percent", "more", "uk", 880, 480},
+	{"last-clerk-en", "last-clerk", "en", 1100, 720},
+	{"evacuation-pl", "evacuation", "pl", 1100, 720},
+	{"evacuation-uk-200-percent", "evacuation", "uk", 880, 480},
 	{"postponed-pl", "postponed", "pl", 1100, 720},
 }
 
 // contrasts lists the scenes that also have high-contrast golden files.
-var contrasts = []string{"kiosk-dead",
+var contrasts = []string{"kiosk-dead", "monday", "evacuation", "on-break",
 	"help", "search", "row", "late-call", "sign-in", "called", "ailing", "cut-off", "emergency-called", "finish-as", "needs", "given",
 	"names", "pin-locked", "covered", "forbidden", "no-sound", "park-own", "agenda", "book-code",
 }
-
-// barContrasts lists the bar scenes that have high-contrast golden files.
-var barContrasts = []string{"bar-waiting", "bar-serving", "bar-help", "bar-emergency"}
 
 func TestPicturesInContrast(t *testing.T) {
 	for _, scene := range contrasts {
 		t.Run(scene, func(t *testing.T) {
 			w := openIn(t, widgets.Contrast, 1100, 720)
-			w.Show(scenes()[scene]().Screen())
-			golden.Screen(t, scene+"-contrast", w.canvas, w.picture)
-		})
-	}
-}
-
-func TestBarPicturesInContrast(t *testing.T) {
-	for _, scene := range barContrasts {
-		t.Run(scene, func(t *testing.T) {
-			w := openIn(t, widgets.Contrast, 1100, 140)
 			w.Show(scenes()[scene]().Screen())
 			golden.Screen(t, scene+"-contrast", w.canvas, w.picture)
 		})

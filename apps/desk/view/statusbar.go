@@ -7,11 +7,12 @@ import (
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/desk/flow"
+	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 
-// statusBar shows a hint, a message or a question above the row of keys. Its space is reserved
-// even when empty, and it grows upwards while a long question is open.
+// statusBar shows a hint, a message or a question, and offers to undo the last move. The foot of the
+// window is reserved for it; a question or a long message stands below the lists instead.
 type statusBar struct {
 	hint, words *widgets.Paragraph
 	band        *widgets.NoticeBand
@@ -19,26 +20,24 @@ type statusBar struct {
 	field       *widgets.LineField
 	buttons     [9]*widgets.DeskButton
 	actions     [9]flow.Action
-	agenda      *widgets.DeskButton // at the right end, while no question is open
+	undo        *widgets.DeskButton // at the right end of the foot
 	count       int
 	asks, types bool
 }
 
 func newStatusBar(v *View) *statusBar {
 	l := &statusBar{
-		hint:  widgets.NewParagraph("", hintIn(false)),
-		words: widgets.NewParagraph("", widgets.TextStyle{Size: 17, Bold: true, Colour: widgets.Ink, Lines: 3, Middle: true, Ellipsis: true}),
+		hint:  widgets.NewParagraph("", widgets.TextStyle{Size: plainText, Colour: widgets.Soft, Lines: 2, Middle: true}),
+		words: widgets.NewParagraph("", widgets.TextStyle{Size: 15, Bold: true, Colour: widgets.Ink, Lines: 4, Middle: true, Ellipsis: true}),
 		band:  widgets.NewNoticeBand(widgets.NoticeView{}),
 		card:  widgets.NewCard(),
 		field: widgets.NewLineField(func(text string) { v.send(flow.Wrote{Text: text}) }, v.act(flow.Accept)),
 	}
-	l.agenda = widgets.NewDeskButton(widgets.ButtonView{}, v.click(flow.Agenda))
-	l.agenda.Keys, l.agenda.Types = v.pressed, v.typed
+	l.undo = v.newButton(v.click(flow.Undo))
 	l.field.OnKey(v.pressed)
 	l.field.OnMove(v.moved)
 	for i := range l.buttons {
-		l.buttons[i] = widgets.NewDeskButton(widgets.ButtonView{}, func() { v.click(l.actions[i])() })
-		l.buttons[i].Keys, l.buttons[i].Types = v.pressed, v.typed
+		l.buttons[i] = v.newButton(func() { v.click(l.actions[i])() })
 	}
 	return l
 }
@@ -48,7 +47,7 @@ func (l *statusBar) objects() []fyne.CanvasObject {
 	for _, b := range l.buttons {
 		all = append(all, b)
 	}
-	return append(all, l.agenda)
+	return append(all, l.undo)
 }
 
 func (l *statusBar) show(s flow.Screen) {
@@ -60,16 +59,14 @@ func (l *statusBar) show(s flow.Screen) {
 	visible(!s.Line.Quiet && !l.asks, l.band)
 	visible(l.asks, l.card, l.words)
 	visible(l.types, l.field)
-	agenda, offered := s.Item(string(flow.Agenda))
-	visible(offered && !l.asks && !s.Thin, l.agenda)
-	l.agenda.Set(widgets.ButtonView{Icon: widgets.Icon(agenda.Glyph), Label: say(s, agenda.Label), Shortcut: flow.Shortcut(flow.Agenda), Size: headerText})
-	l.hint.SetIn(text, hintIn(s.Thin))
+	l.showUndo(s)
+	l.hint.Set(text)
 	if l.types {
 		text = say(s, s.Line.Field.Label)
 		l.field.Set(text, s.Line.Field.Text)
 	}
 	l.words.Set(capital(text))
-	l.band.Set(widgets.NoticeView{Weight: widgets.Weight(s.Line.Weight), Text: capital(text), Size: 17})
+	l.band.Set(widgets.NoticeView{Weight: widgets.Weight(s.Line.Weight), Text: capital(text), Size: plainText, Compact: true})
 	for i, b := range l.buttons {
 		visible(i < l.count, b)
 		if i < l.count {
@@ -79,12 +76,14 @@ func (l *statusBar) show(s flow.Screen) {
 	}
 }
 
-// hintIn returns the hint's text style, which is smaller in the bar.
-func hintIn(thin bool) widgets.TextStyle {
-	if thin {
-		return widgets.TextStyle{Size: 15, Colour: widgets.Soft, Lines: 2, Middle: true, Ellipsis: true}
+// showUndo offers the last move by its name, while it can be undone.
+func (l *statusBar) showUndo(s flow.Screen) {
+	it, _ := s.Item(string(flow.Undo))
+	offered := !it.Off && len(it.Detail) > 0
+	if visible(offered, l.undo); offered {
+		label := say(s, phrase.T("desk.undo_what", "What", say(s, it.Detail[0])))
+		l.undo.Set(widgets.ButtonView{Compact: true, Kind: widgets.Quiet, Icon: widgets.IconUndo, Label: label, Size: plainText})
 	}
-	return widgets.TextStyle{Size: 17, Colour: widgets.Soft, Lines: 1, Middle: true}
 }
 
 // longestLine limits the status text, in characters. A long note can be read in full in the list
@@ -106,18 +105,22 @@ func sentences(s flow.Screen) string {
 
 // The dimensions of the status line.
 const (
-	lineButton  = 44
-	lineBetween = 10
-	lineField   = 240 // minimum width of the input field
+	lineButton  = control
+	fieldHigh   = 44
+	fieldRow    = fieldHigh + 2*widgets.RingReach + between // with its focus ring
+	lineBetween = between
+	lineField   = 200 // minimum width of the input field
 )
 
 // heightFor returns the height needed at a width; usual is the normal height.
 func (l *statusBar) heightFor(width, usual float32) float32 {
 	switch {
 	case !l.asks && l.band.Visible():
-		return max(usual, l.band.HeightFor(l.textWide(width)))
-	case !l.asks || l.beside(width):
+		return max(usual, l.band.HeightFor(width))
+	case !l.asks:
 		return usual
+	case l.beside(width):
+		return max(usual, l.firstHigh()+lineBetween)
 	}
 	if rows, ok := l.packRows(width); ok {
 		return l.firstHigh() + float32(len(rows)-1)*(lineButton+lineBetween) + lineBetween
@@ -126,18 +129,24 @@ func (l *statusBar) heightFor(width, usual float32) float32 {
 	return l.wordsHigh(width) + rows*(lineButton+lineBetween) + lineBetween
 }
 
-// textWide returns the width that the button for appointments leaves to a hint or a message.
-func (l *statusBar) textWide(width float32) float32 {
-	if !l.agenda.Visible() {
-		return width
+// placeFoot places the button that undoes, and reports whether the line has fitted beside it.
+func (l *statusBar) placeFoot(x, y, width, height float32) bool {
+	if l.undo.Visible() {
+		undo := l.undo.MinSize().Width
+		place(l.undo, x+width-undo, y+(height-control)/2, undo, control)
+		width -= undo + gap
 	}
-	return width - l.agenda.MinSize().Width - gap
+	if l.asks || l.heightFor(width, height) > height {
+		return false
+	}
+	l.place(x, y, width, height)
+	return true
 }
 
 // wordsHigh returns the height of the question or its field at full width.
 func (l *statusBar) wordsHigh(width float32) float32 {
 	if l.types {
-		return lineButton + 2*widgets.RingReach + lineBetween
+		return fieldRow
 	}
 	return l.words.HeightFor(width-2*cardPad) + lineBetween
 }
@@ -177,7 +186,7 @@ func (l *statusBar) packRows(width float32) (rows []int, ok bool) {
 	}
 	x := width
 	for i := l.count - 1; i >= 0; i-- {
-		if x+l.wide(i) > width-lineBetween {
+		if x+l.wide(i) > width-2*lineBetween {
 			rows, x = append(rows, i+1), 0
 		}
 		x += l.wide(i) + lineBetween
@@ -193,7 +202,7 @@ func (l *statusBar) packRows(width float32) (rows []int, ok bool) {
 // firstHigh returns the height of a first row that includes the question.
 func (l *statusBar) firstHigh() float32 {
 	if l.types {
-		return lineButton + 2*widgets.RingReach + lineBetween
+		return fieldRow
 	}
 	return lineButton + lineBetween
 }
@@ -202,7 +211,7 @@ func (l *statusBar) firstHigh() float32 {
 func (l *statusBar) breaks(width float32) []int {
 	rows, x := []int{0}, float32(0)
 	for i := range l.count {
-		if x > 0 && x+l.wide(i) > width-lineBetween {
+		if x > 0 && x+l.wide(i) > width-2*lineBetween {
 			rows, x = append(rows, i), 0
 		}
 		x += l.wide(i) + lineBetween
@@ -214,10 +223,8 @@ func (l *statusBar) wide(i int) float32 { return l.buttons[i].MinSize().Width }
 
 // place right-aligns the answers and puts the question next to or above them.
 func (l *statusBar) place(x, y, width, height float32) {
-	text := l.textWide(width)
-	place(l.hint, x, y, text, height)
-	place(l.band, x, y, text, height)
-	place(l.agenda, x+text+gap, y+(height-lineButton)/2, width-text-gap, lineButton)
+	place(l.hint, x, y, width, height)
+	place(l.band, x, y, width, height)
 	place(l.card, x, y, width, height)
 	if !l.asks {
 		return
@@ -255,16 +262,9 @@ func (l *statusBar) placeShared(x, y, width float32, rows []int) {
 	}
 }
 
-// placeApart places the question and its row of answers in separate areas.
-func (l *statusBar) placeApart(x, y, width, height, left, below, wide float32) {
-	place(l.card, x, y, width, height)
-	l.placeQuestion(x+cardPad, y, width-2*cardPad, height)
-	l.placeRow(0, l.count, left+wide+6, below)
-}
-
 // placeRow right-aligns a range of answers and returns where they start.
 func (l *statusBar) placeRow(from, to int, right, y float32) float32 {
-	right -= 6
+	right -= lineBetween
 	for i := to - 1; i >= from; i-- {
 		place(l.buttons[i], right-l.wide(i), y, l.wide(i), lineButton)
 		right -= l.wide(i) + lineBetween
@@ -277,7 +277,7 @@ func (l *statusBar) placeQuestion(x, y, width, height float32) {
 		place(l.words, x, y, width, height)
 		return
 	}
-	label := l.words.Width() + 4
+	label := min(l.words.Width()+4, width-lineBetween-lineField)
 	place(l.words, x, y, label, height)
-	place(l.field, x+label+lineBetween, y+(height-lineButton)/2, width-label-lineBetween, lineButton)
+	place(l.field, x+label+gap, y+(height-fieldHigh)/2, width-label-gap, fieldHigh)
 }

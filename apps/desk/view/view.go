@@ -21,7 +21,6 @@ import (
 	"okienko/apps/desk/flow"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 
@@ -36,7 +35,7 @@ type View struct {
 	question question       // that has the keyboard
 	back     fyne.Focusable // what had the focus before it
 
-	alarm *alarm
+	ground *ground
 
 	header  *header
 	notices *notices
@@ -45,17 +44,17 @@ type View struct {
 	next    *nextCard
 	lists   *lists
 	line    *statusBar
-	row     *keyRow
-	bar     *bar
+	steps   *steps
+	alert   *evacuation
 }
 
-// New returns a view in the given colours. It calls send with the clerk's input, on Fyne's thread.
+// New returns a view for an application whose theme has the given colours. It calls send with the clerk's input, on Fyne's thread.
 func New(colours widgets.Palette, send func(flow.Msg)) *View {
 	v := &View{send: send}
-	v.alarm = newAlarm(colours)
+	v.ground = newGround(colours)
 	v.header, v.notices, v.form = newHeader(v), newNotices(v), newForm(v)
 	v.hand, v.next, v.lists = newHand(), newNextCard(), newLists(v)
-	v.line, v.row, v.bar = newStatusBar(v), newKeyRow(v), newBar(v)
+	v.line, v.steps, v.alert = newStatusBar(v), newSteps(v), newEvacuation()
 	v.root = container.New(&arrangement{v})
 	// The order of Tab is the order of reading.
 	for _, p := range v.parts() {
@@ -73,7 +72,7 @@ type part interface {
 }
 
 func (v *View) parts() []part {
-	return []part{v.alarm, v.header, v.notices, v.form, v.hand, v.next, v.lists, v.bar, v.line, v.row}
+	return []part{v.ground, v.header, v.notices, v.form, v.hand, v.next, v.steps, v.lists, v.alert, v.line}
 }
 
 // Content returns the window's root object.
@@ -88,15 +87,10 @@ func (v *View) Show(s flow.Screen) {
 	before := v.screen
 	v.screen = s
 	for _, p := range v.parts() {
-		p.show(onBar(s))
-	}
-	if s.Thin {
-		for _, p := range []part{v.header, v.notices, v.form, v.hand, v.next, v.lists, v.row} {
-			visible(false, p.objects()...)
-		}
+		p.show(s)
 	}
 	v.arrange(v.root.Size())
-	if v.alarm.colour(s) {
+	if v.ground.colour(s) {
 		v.root.Refresh()
 	}
 	v.keepFocus(before.Name != s.Name || stageOf(before) != stageOf(s) || !v.started)
@@ -109,6 +103,13 @@ func (v *View) act(a flow.Action) func() {
 	return func() { v.send(flow.Acted{Action: a}) }
 }
 
+// newButton returns a button that passes on the keys that it does not use.
+func (v *View) newButton(act func()) *widgets.DeskButton {
+	b := widgets.NewDeskButton(widgets.ButtonView{Compact: true}, act)
+	b.Keys, b.Types = v.pressed, v.typed
+	return b
+}
+
 // click is like act for an on-screen button.
 func (v *View) click(a flow.Action) func() {
 	return func() { v.send(flow.Acted{Action: a, Clicked: true}) }
@@ -116,17 +117,6 @@ func (v *View) click(a flow.Action) func() {
 
 // say translates a text into the screen's language.
 func say(s flow.Screen, t phrase.Text) string { return i18n.Say(s.Lang, t) }
-
-func details(s flow.Screen, it screen.Item) string {
-	all := ""
-	for i, t := range it.Detail {
-		if i > 0 {
-			all += "\n"
-		}
-		all += say(s, t)
-	}
-	return all
-}
 
 // signs translates marks into the screen's language.
 func signs(s flow.Screen, marks []flow.Mark) []widgets.SignView {

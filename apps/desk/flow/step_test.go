@@ -1,0 +1,200 @@
+package flow_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/ui/helpcall"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// crowd returns a signed-in desk at which some people wait, in an office of the given level.
+func crowd(people, level int, assumed bool) *desktest.Desk {
+	d := desktest.New()
+	d.Office.Machines.Level = level
+	d.Adopt(func(p *plan.Plan) { p.Rules.AssumeArrival = assumed })
+	for i := range people {
+		d.Issue("id", people-i, queue.Ordinary)
+	}
+	d.SignIn("d1")
+	return d
+}
+
+func inPhase(d *desktest.Desk, p queue.Phase) (n int) {
+	for _, t := range d.Office.Queue.Tickets {
+		if t.Phase == p {
+			n++
+		}
+	}
+	return n
+}
+
+func TestOneKeyAVisit(t *testing.T) {
+	for _, key := range []Action{Next, Step} {
+		d := crowd(40, queue.CrowdLevel, true)
+		d.Presses = 0
+		for range 41 {
+			d.Press(key)
+			d.Wait(5 * time.Minute)
+		}
+		if served := inPhase(d, queue.Finished); served != 40 || len(d.Refusals) > 0 {
+			t.Errorf("%s: %d served with %d keys, refused %v", key, served, d.Presses, d.Refusals)
+		}
+	}
+}
+
+func TestTheStepSaysWhatItDoes(t *testing.T) {
+	for assumed, want := range map[bool][]string{
+		true:  {"desk.do.call", "desk.do.switch.serving_other", "desk.do.finish", "desk.do.next"},
+		false: {"desk.do.call", "desk.do.came", "desk.do.finish", "desk.do.call"},
+	} {
+		d := crowd(2, queue.CrowdLevel, assumed)
+		for _, label := range want {
+			if got := d.Screen().Step.Label.Key; got != label {
+				t.Errorf("assumed %v: %s, want %s", assumed, got, label)
+			}
+			d.Press(Step)
+			d.Wait(time.Minute)
+		}
+	}
+}
+
+func TestASecondPressFinishesNobodyWhoIsStillWalking(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Press(Next)
+	if inPhase(d, queue.Finished) > 0 || d.Screen().Line.Text.Key != "desk.line_just_called" {
+		t.Errorf("the line is %+v", d.Screen().Line)
+	}
+}
+
+func TestFinishAndNextIsUndoneInTwoSteps(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Wait(time.Minute)
+	for _, a := range []Action{Next, Undo, Undo} {
+		d.Press(a)
+	}
+	if got := d.Screen().Hand.Number; got != "A001" || inPhase(d, queue.Waiting) != 2 {
+		t.Errorf("in hand is %q", got)
+	}
+}
+
+func TestFinishAndNextKeepsANoteBeingWritten(t *testing.T) {
+	d := crowd(2, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Wait(time.Minute)
+	d.Press(Note)
+	d.Send(Wrote{Text: "wróci jutro"})
+	d.Press(Next)
+	if t0, _ := d.Office.Queue.Ticket(first(d)); len(t0.Notes) != 1 || d.Screen().Hand.Number != "A002" {
+		t.Errorf("notes %v, in hand %q", t0.Notes, d.Screen().Hand.Number)
+	}
+}
+
+// Only the action Absent reports an absence: by its key, or chosen by name in the list of keys.
+func TestNoOtherKeysReportAnAbsence(t *testing.T) {
+	others := slices.DeleteFunc(Actions(), func(a Action) bool { return a == Absent || a == Leave })
+	often := []Action{Next, Next, Next, Step, Accept, Finish, Came, Undo}
+	for seed := range uint64(150) {
+		r := rand.New(rand.NewPCG(seed, 32))
+		d := crowd(8, []int{1, queue.CrowdLevel, queue.CrowdLevel}[seed%3], seed%3 == 2)
+		for range 60 {
+			d.Wait(time.Duration(r.IntN(5000)) * time.Millisecond)
+			s := d.Screen()
+			switch n := r.IntN(10); {
+			case slices.ContainsFunc(s.Choices, func(c Choice) bool { return c.ID == string(Absent) && c.On }):
+				d.Send(Acted{Action: Stay})
+			case n == 0 && len(s.List.Rows) > 0:
+				d.Send(Selected{Ticket: s.List.Rows[r.IntN(len(s.List.Rows))].ID})
+			case n == 1:
+				d.Send(Moved{By: 1})
+			case n < 5:
+				d.Send(Acted{Action: others[r.IntN(len(others))]})
+			default:
+				d.Send(Acted{Action: often[r.IntN(len(often))]})
+			}
+		}
+		for _, ticket := range d.Office.Queue.Tickets {
+			if ticket.AbsentAt != 0 || ticket.Phase == queue.Missed {
+				t.Fatalf("seed %d: %s is absent", seed, ticket.Number())
+			}
+		}
+		if len(d.Refusals) > 0 {
+			t.Fatalf("seed %d: refused %v", seed, d.Refusals)
+		}
+	}
+}
+
+func TestTheLanguageIsOnTheRowAndTheCard(t *testing.T) {
+	d := crowd(2, queue.CrowdLevel, true)
+	d.Office.Queue.Tickets[0].Lang = "uk"
+	d.Do(queue.PassTime{})
+	rows := d.Screen().List.Rows
+	d.Press(Next)
+	for _, marks := range [][]Mark{rows[0].Marks, d.Screen().Hand.Marks} {
+		if len(marks) != 1 || marks[0].Text.Words != LanguageName("uk") {
+			t.Errorf("marks %+v", marks)
+		}
+	}
+	if len(rows[1].Marks) > 0 {
+		t.Errorf("a Polish ticket has %+v", rows[1].Marks)
+	}
+}
+
+func TestTheMenuIssuesATicket(t *testing.T) {
+	d := crowd(1, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Press(More)
+	d.Send(Chose{ID: string(WalkIn)})
+	d.Wait(time.Second)
+	d.Send(Chose{ID: d.Screen().Choices[0].ID})
+	if got := d.Screen().Given.Number; got != "A002" {
+		t.Errorf("given %q", got)
+	}
+}
+
+func TestADoubleClickInTheMenuChoosesOnce(t *testing.T) {
+	d := crowd(1, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Press(More)
+	d.Send(Chose{ID: string(WalkIn)})
+	d.Wait(200 * time.Millisecond)
+	d.Send(Chose{ID: d.Screen().Choices[0].ID})
+	if got := d.Screen().Given.Number; got != "" {
+		t.Errorf("given %q", got)
+	}
+}
+
+func TestTheLastClerkIsWarnedBeforeABreak(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan"})
+	d.Press(Break)
+	if n := d.Screen().Notices; len(n) > 0 {
+		t.Errorf("with a colleague: %+v", n)
+	}
+	d.Do(queue.BeginBreak{Desk: "d2", What: queue.Rest})
+	if n := d.Screen().Notices; len(n) != 1 || n[0].Text.Key != "desk.break_alone" || n[0].Text.N != 3 {
+		t.Errorf("with the colleague at lunch: %+v", n)
+	}
+}
+
+func TestAnEvacuationComesForwardOnceAndLetsTheVisitEnd(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Next)
+	d.Wait(time.Minute)
+	d.Kept = nil
+	d.Evacuate()
+	d.Press(Step)
+	if s := d.Screen(); s.Evacuation.Title == "" || s.Hand.Number != "" || inPhase(d, queue.Finished) != 1 {
+		t.Errorf("shows %+v, in hand %q", s.Evacuation, s.Hand.Number)
+	}
+	if len(d.Kept) != 1 || d.Kept[0] != (helpcall.Ring{First: true}) {
+		t.Errorf("asked for %+v", d.Kept)
+	}
+}

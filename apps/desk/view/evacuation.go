@@ -1,0 +1,56 @@
+package view
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+
+	"okienko/apps/desk/flow"
+	"okienko/widgets"
+)
+
+// evacuation takes the place of the lists while an alert stops the calls. It gives way to a question.
+type evacuation struct {
+	panel       *canvas.Rectangle
+	title, text *widgets.Paragraph
+}
+
+func newEvacuation() *evacuation {
+	e := &evacuation{panel: canvas.NewRectangle(nil), title: widgets.NewParagraph("", widgets.TextStyle{}), text: widgets.NewParagraph("", widgets.TextStyle{})}
+	e.panel.CornerRadius = 12
+	return e
+}
+
+func (e *evacuation) objects() []fyne.CanvasObject {
+	return []fyne.CanvasObject{e.panel, e.title, e.text}
+}
+
+// evacuates reports whether the panel is shown.
+func evacuates(s flow.Screen) bool { return s.Evacuation.Title != "" && len(s.Line.Items) == 0 }
+
+func (e *evacuation) show(s flow.Screen) {
+	visible(evacuates(s), e.objects()...)
+	fill(e.panel, paletteFor(s)[widgets.Alert])
+	e.title.Set(s.Evacuation.Title)
+	e.text.Set(s.Evacuation.Text)
+}
+
+// place centres the words, as large as they fit.
+func (e *evacuation) place(x, y, width, height float32) {
+	if !e.panel.Visible() {
+		return
+	}
+	place(e.panel, x, y, width, height)
+	x, width = x+2*gap, width-4*gap
+	var title, text float32
+	for size := float32(56); size >= 20; size -= 6 {
+		e.title.SetIn(e.title.Text(), widgets.TextStyle{Size: size, Bold: true, Colour: widgets.OnAlert, Align: fyne.TextAlignCenter})
+		e.text.SetIn(e.text.Text(), widgets.TextStyle{Size: max(15, size/2), Colour: widgets.OnAlert, Align: fyne.TextAlignCenter})
+		title, text = e.title.HeightFor(width), e.text.HeightFor(width)
+		if e.title.Fits(fyne.NewSize(width, height-text-3*gap)) {
+			break
+		}
+	}
+	y += max(0, height-title-text-gap) / 2
+	place(e.title, x, y, width, title)
+	place(e.text, x, y+title+gap, width, text)
+}

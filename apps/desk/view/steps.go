@@ -1,0 +1,73 @@
+package view
+
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/desk/flow"
+	"okienko/widgets"
+)
+
+// steps is the filled button that does the next thing, and below it the other actions that apply. Its
+// height is fixed, so the filled button never moves.
+type steps struct {
+	main    *widgets.DeskButton
+	others  [5]*widgets.DeskButton
+	actions [5]flow.Action
+	count   int
+}
+
+// The dimensions of the steps.
+const (
+	outlined  = 2 // of the others; the rest are quiet
+	mainHigh  = 52
+	stepsHigh = mainHigh + 2*(control+between)
+)
+
+func newSteps(v *View) *steps {
+	p := &steps{main: v.newButton(func() { v.click(flow.Action(v.screen.Step.ID))() })}
+	for i := range p.others {
+		p.others[i] = v.newButton(func() { v.click(p.actions[i])() })
+	}
+	return p
+}
+
+func (p *steps) objects() []fyne.CanvasObject {
+	all := []fyne.CanvasObject{p.main}
+	for _, b := range p.others {
+		all = append(all, b)
+	}
+	return all
+}
+
+func (p *steps) show(s flow.Screen) {
+	visible(s.Name == flow.Working, p.main)
+	main := button(s, s.Step)
+	if main.Size = 18; main.Off && len(s.Step.Detail) > 0 {
+		main.Label = capital(say(s, s.Step.Detail[0]))
+	}
+	p.main.Set(main)
+	p.count = min(len(s.Actions), len(p.others))
+	for i, b := range p.others {
+		if visible(i < p.count, b); i >= p.count {
+			continue
+		}
+		view := button(s, s.Actions[i])
+		if view.Shortcut = ""; i >= outlined {
+			view.Kind = widgets.Quiet
+		}
+		p.actions[i] = flow.Action(s.Actions[i].ID)
+		b.Set(view)
+	}
+}
+
+func (p *steps) place(x, y, width float32) {
+	place(p.main, x, y, width, mainHigh)
+	y += mainHigh + between
+	for _, row := range [][]*widgets.DeskButton{p.others[:min(p.count, outlined)], p.others[outlined:max(p.count, outlined)]} {
+		each := (width + between) / float32(max(1, len(row)))
+		for i, b := range row {
+			place(b, x+float32(i)*each, y, each-between, control)
+		}
+		y += control + between
+	}
+}

@@ -1,0 +1,83 @@
+package widgets
+
+import (
+	"image/color"
+
+	"fyne.io/fyne/v2"
+)
+
+// The dimensions of controls for a mouse.
+const (
+	compactHeight = 32
+	compactRadius = 6
+	compactRing   = 3 // the focus ring's width
+)
+
+// thinBorder returns the border width of controls for a mouse.
+func thinBorder(p Palette) float32 { return border(p) - 1 }
+
+// compactCoat is coat, except that a dangerous button is only outlined: one button a screen is filled.
+func (v ButtonView) compactCoat(pressed bool) colourScheme {
+	if v.Kind == Danger && !v.Off && !pressed {
+		return colourScheme{Surface, Alert, Alert}
+	}
+	return v.coat(pressed)
+}
+
+func (b *Button) paintCompact(p Palette) {
+	c := b.view.compactCoat(b.pressed)
+	b.body.FillColor, b.body.StrokeColor, b.body.StrokeWidth = p[c.fill], p[c.border], thinBorder(p)
+	if (b.view.Kind == Quiet || b.view.Kind == Tab && !b.view.On) && !b.pressed {
+		b.body.FillColor, b.body.StrokeWidth = color.Transparent, 0
+	}
+	b.ring.StrokeColor, b.key.Color = p[Focus], p[c.front]
+	b.glyph.Set(b.view.mark(), c.front)
+	show(b.ring, b.view.Focused)
+	show(b.bar, false)
+	show(b.cap, false)
+	show(b.key, b.view.Shortcut != "")
+}
+
+// compactKey returns the style of the shortcut, and the width that it takes with its margin.
+func (v ButtonView) compactKey() (TextStyle, float32) {
+	set := TextStyle{Size: max(13, v.size()*0.9), Align: fyne.TextAlignTrailing}
+	if v.Shortcut == "" {
+		return set, 0
+	}
+	return set, measure(v.Shortcut, set.Size, false) + v.size()*0.6
+}
+
+func (v ButtonView) compactPad() float32 {
+	if v.Kind == Quiet {
+		return v.size() * 0.5
+	}
+	return v.size() * 0.85
+}
+
+func (v ButtonView) compactSize() fyne.Size {
+	_, key := v.compactKey()
+	return fyne.NewSize(measure(v.Label, v.size(), true)+v.iconRoom()+key+2*v.compactPad()+2, compactHeight)
+}
+
+// arrangeCompact centres the label, or sets it against the shortcut. A long one shrinks.
+func (b *Button) arrangeCompact(size fyne.Size) {
+	v := b.view
+	const reach = compactRing + 1
+	b.body.CornerRadius, b.ring.CornerRadius, b.ring.StrokeWidth = compactRadius, compactRadius+reach, compactRing
+	place(b.ring, -reach, -reach, size.Width+2*reach, size.Height+2*reach)
+	place(b.body, 0, 0, size.Width, size.Height)
+	keySet, key := v.compactKey()
+	x, room := v.compactPad(), size.Width-2*v.compactPad()-v.iconRoom()-key
+	set := shrunk(TextStyle{Size: v.size(), Bold: true, Colour: v.compactCoat(b.pressed).front, Lines: 1, Middle: true}, v.Label, room-1)
+	b.label.SetIn(v.Label, set)
+	wide := measure(v.Label, set.Size, true) + 1
+	if v.Shortcut == "" {
+		x += float32(int(max(0, room-wide) / 2))
+	}
+	icon := v.size() * 1.25
+	place(b.glyph, x, (size.Height-icon)/2, icon, icon)
+	place(b.label, x+v.iconRoom(), 0, wide, size.Height)
+	setText(b.key, v.Shortcut, keySet)
+	high := keySet.Size * fontLineHeight
+	place(b.key, size.Width-v.compactPad()-key, (size.Height-high)/2, key, high)
+}
