@@ -71,6 +71,8 @@ func (p linuxProduct) recommends() []need {
 		return []need{{"x11-xserver-utils", "/usr/bin/xrandr"}} // to turn the screen
 	case p.Role == "admin":
 		return []need{handbookNeed, {"ffmpeg", "/usr/bin/ffmpeg"}} // to convert films for screens
+	case p.Role == "desk":
+		return []need{handbookNeed, {"espeak-ng", "espeak-ng"}} // for a blind clerk
 	case p.HasWindow():
 		return []need{handbookNeed}
 	}

@@ -77,7 +77,7 @@ func TestAPhoneThatTakesNoDataIsDroppedAndHoldsUpNobody(t *testing.T) {
 	s.until("it is connected", func() bool { return s.streams() == 1 })
 	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 	s.staff.Must(queue.CallNext{Desk: "d1"})
-	s.shows(path, "Go to room 12, desk 1.")
+	s.shows(path, "Go to room 12, first floor, desk 1.")
 	s.until("it is dropped", func() bool { return s.streams() == 0 })
 }
 
@@ -132,5 +132,5 @@ func TestGarbageIsRefused(t *testing.T) {
 			t.Errorf("%q: %v, %v", request, response, err)
 		}
 	}
-	s.get(path).is(http.StatusOK, "No one is waiting ahead of you")
+	s.get(path).is(http.StatusOK, "No one is serving now")
 }

@@ -34,7 +34,7 @@ func TestTicketPageFollowsAVisit(t *testing.T) {
 
 	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 	s.staff.Must(queue.CallNext{Desk: "d1"})
-	call := phone.tells("standing", "Go to room 12, desk 1.")
+	call := phone.tells("standing", "Go to room 12, first floor, desk 1.")
 	if call.Call == "" || !strings.HasPrefix(call.Title, "A002: It is your turn") || !strings.Contains(call.Parts["number"], "lit") || call.Parts["choices"] != "" {
 		t.Errorf("the call is %+v", call)
 	}
@@ -113,7 +113,7 @@ func TestTenMinutesMoreAndGivingUp(t *testing.T) {
 	_, path = s.issue()
 	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
 	s.staff.Must(queue.CallNext{Desk: "d1"})
-	s.do(path, "give-up").is(http.StatusConflict, "That cannot be done now.", "Go to room 12, desk 1.")
+	s.do(path, "give-up").is(http.StatusConflict, "That cannot be done now.", "Go to room 12, first floor, desk 1.")
 }
 
 func TestShortCodeShowsButCannotAct(t *testing.T) {

@@ -22,6 +22,9 @@ func New(log *slog.Logger) *Bell {
 	return &Bell{rings: make(chan struct{}, 1), log: log, out: device.Interruptible{Default: device.OpenLater()}}
 }
 
+// Output returns where the bell sounds, for the other sounds of its program.
+func (b *Bell) Output() device.Output { return b.out }
+
 // Ring asks for the sound. While one plays, the next waits and others are dropped.
 func (b *Bell) Ring() {
 	select {

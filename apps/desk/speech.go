@@ -1,0 +1,43 @@
+package main
+
+import (
+	"context"
+	"sync"
+
+	"okienko/apps/desk/flow"
+	"okienko/internal/devices/speech"
+	"okienko/internal/window/appshell"
+)
+
+// voice speaks for a clerk who cannot see the window. Most desks never ask, so it looks for
+// synthesisers only when it is first used.
+type voice struct {
+	ctx     context.Context
+	speaker func() *speech.Speaker
+	out     speech.Output
+}
+
+// newVoice shares the bell's output, since a program can open the sound device only once.
+func (d *desk) newVoice(ctx context.Context, s *appshell.Shell) voice {
+	return voice{ctx: ctx, out: d.bell.Output(), speaker: sync.OnceValue(func() *speech.Speaker {
+		return speech.NewSpeaker(speech.Installed(s.Machine.Voice), func(err error) {
+			if err != nil {
+				s.Log.Warn("the desk cannot speak", "error", err)
+			}
+			d.loop.Send(flow.Spoke{Failed: err != nil})
+		})
+	})}
+}
+
+func (v voice) speak(i flow.Speak) {
+	if !i.After {
+		v.speaker().Stop()
+	}
+	u := speech.Utterance{To: v.out}
+	for _, text := range i.Sentences {
+		u.Sentences = append(u.Sentences, speech.Sentence{Lang: i.Lang, Text: text, Rate: i.Rate})
+	}
+	if len(u.Sentences) > 0 {
+		v.speaker().Say(v.ctx, u)
+	}
+}

@@ -1,0 +1,43 @@
+package view
+
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/desk/flow"
+	"okienko/widgets"
+)
+
+// watchCursors reports the moves in those lists whose cursor the flow does not know.
+func (v *View) watchCursors() {
+	for _, list := range []*widgets.QueueList{v.lists.choices, v.form.people} {
+		list.Moved = func(id string) {
+			if id != "" && v.screen.Speaks {
+				v.send(flow.Pointed{Label: list.AccessibilityLabel()})
+			}
+		}
+	}
+}
+
+// followTab reports the control that Tab reaches. The toolkit moves the focus after it has delivered the key.
+func (v *View) followTab(key fyne.KeyName) {
+	if key == fyne.KeyTab && v.screen.Speaks {
+		go fyne.Do(v.tellFocus)
+	}
+}
+
+func (v *View) tellFocus() {
+	switch o := v.canvas.Focused().(type) {
+	case *widgets.DeskButton:
+		v.send(flow.Pointed{Label: o.AccessibilityLabel(), Button: true})
+	case *widgets.ListTabs:
+		v.send(flow.Pointed{Label: o.AccessibilityLabel()})
+	}
+	switch s := v.screen; v.canvas.Focused() {
+	case v.form.desks:
+		v.send(flow.Pointed{Label: say(s, s.Form.DeskLabel)})
+	case v.form.name.Focus():
+		v.send(flow.Pointed{Label: say(s, s.Form.NameLabel) + " " + s.Form.Name})
+	case v.line.field.Focus():
+		v.send(flow.Pointed{Label: say(s, s.Line.Field.Label) + " " + s.Line.Field.Text})
+	}
+}
