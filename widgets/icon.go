@@ -59,6 +59,11 @@ const (
 	IconMessage    Icon = "message"
 	IconBar        Icon = "bar"
 
+	// What a resident can ask for.
+	IconHearingLoop  Icon = "hearing-loop"
+	IconSignLanguage Icon = "sign-language"
+	IconSoundOff     Icon = "sound-off"
+
 	// The status lights, each with a distinct outline.
 	IconDash        Icon = "dash"
 	IconCircleCheck Icon = "circle-check"
@@ -78,6 +83,7 @@ func Icons() []Icon {
 		IconCalendar, IconBuilding, IconSliders, IconDesk, IconTiles,
 		IconArrowDown, IconSave, IconMessage, IconBar,
 		IconDash, IconCircleCheck, IconDiamond, IconOctagon, IconCircle, IconCircleOn,
+		IconHearingLoop, IconSignLanguage, IconSoundOff,
 	}
 }
 

@@ -1,6 +1,8 @@
 package widgets
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 )
@@ -16,11 +18,15 @@ type SettingView struct {
 	Off     bool // cannot be changed now
 	Size    float32
 	Focused bool
+
+	// SwitchSize, if set, puts icon, label and switch in one row, and is the text size of the switch.
+	SwitchSize float32
 }
 
 // Setting is a toggle that adapts to any width and text size: if space is short it drops the icon,
 // never the text. The state is shown by the knob's position and check mark, by a word and by
-// colour. A selected radio setting, such as a language, is filled and has a check mark.
+// colour. A selected radio setting, such as a language, has a check mark and a thick border;
+// it is not filled, which would make it look like the main button.
 type Setting struct {
 	coloured
 	touch
@@ -73,8 +79,6 @@ func (s *Setting) parts() []fyne.CanvasObject {
 	return []fyne.CanvasObject{s.ring, s.body, s.glyph, s.label, s.detail, s.track, s.knob, s.sign, s.state}
 }
 
-func (s *Setting) filled() bool { return s.view.Radio && s.view.On && !s.view.Off }
-
 func (s *Setting) paint(p Palette) {
 	s.ring.StrokeColor = p[Focus]
 	s.body.FillColor, s.body.StrokeColor, s.body.StrokeWidth = p[Surface], p[Line], border(p)
@@ -83,8 +87,8 @@ func (s *Setting) paint(p Palette) {
 		s.body.FillColor = p[Ground]
 	case s.pressed:
 		s.body.FillColor = p[Wash]
-	case s.filled():
-		s.body.FillColor, s.body.StrokeColor = p[Action], p[Action]
+	case s.view.Radio && s.view.On:
+		s.body.FillColor, s.body.StrokeColor, s.body.StrokeWidth = p[Wash], p[Action], 2*border(p)
 	}
 	s.track.FillColor, s.track.StrokeColor, s.track.StrokeWidth = p[Surface], p[Line], 2
 	s.knob.FillColor = p[Line]
@@ -97,26 +101,14 @@ func (s *Setting) paint(p Palette) {
 	show(s.knob, !s.view.Radio)
 	show(s.state, !s.view.Radio)
 	s.glyph.Set(s.view.Icon, s.ink())
-	s.sign.Set(IconCheck, s.signColour())
+	s.sign.Set(IconCheck, Action)
 }
 
 func (s *Setting) ink() Colour {
-	switch {
-	case s.view.Off:
+	if s.view.Off {
 		return Soft
-	case s.filled() && !s.pressed:
-		return OnAction
 	}
 	return Ink
-}
-
-// signColour returns the colour of the check mark, which is on a radio button's fill or on the
-// knob.
-func (s *Setting) signColour() Colour {
-	if s.view.Radio {
-		return s.ink()
-	}
-	return Action
 }
 
 func (s *Setting) least() fyne.Size { return fyne.NewSize(s.view.Size*6, s.view.Size*2.5) }
@@ -127,6 +119,8 @@ func (s *Setting) arrange(size fyne.Size) {
 	switch {
 	case s.view.Radio:
 		s.arrangeRadio(size)
+	case s.view.SwitchSize > 0:
+		s.arrangeRow(size)
 	case s.view.Detail != "":
 		s.arrangeWide(size)
 	default:
@@ -208,6 +202,39 @@ func (s *Setting) arrangeWide(size fyne.Size) {
 	s.arrangeSwitch(size.Width-pad-word, (size.Height-low)/2, word, low)
 }
 
+// inRow returns the left edge and the width of a label that stands between icon and switch, and whether
+// it fits there. The switch has room for either state, so that nothing moves when it is touched.
+func (v SettingView) inRow(size fyne.Size) (x, room float32, fits bool) {
+	x = v.Size * 2.9
+	room = size.Width - x - v.Size*0.6 - v.SwitchSize*rowSwitch
+	return x, room, TextStyle{Size: v.Size, Bold: true, Lines: 3}.fits(v.Label, room, size.Height-v.Size*0.3)
+}
+
+// rowSwitch is the width of a switch with its state, as a multiple of their text size.
+const rowSwitch = 4.6
+
+// Largest returns the largest text size, from v.Size down to least, that fits a setting with a SwitchSize.
+func (v SettingView) Largest(size fyne.Size, least float32) float32 {
+	for ; v.Size > least; v.Size *= 0.97 {
+		if _, _, fits := v.inRow(size); fits && v.Size*2 <= size.Height {
+			return v.Size
+		}
+	}
+	return least
+}
+
+func (s *Setting) arrangeRow(size fyne.Size) {
+	x, room, fits := s.view.inRow(size)
+	icon, low := s.view.Size*1.7, s.view.SwitchSize*1.35
+	show(s.glyph, s.view.Icon != NoIcon)
+	place(s.glyph, (x-icon)/2, (size.Height-icon)/2, icon, icon)
+	s.label.SetIn(s.view.Label, s.labelType(3))
+	s.detail.SetIn("", TextStyle{})
+	place(s.label, x, 0, room, size.Height)
+	s.fits = fits
+	s.arrangeSwitch(x+room+s.view.Size*0.2, (size.Height-low)/2, s.view.SwitchSize*rowSwitch, low)
+}
+
 func (s *Setting) arrangeSwitch(x, y, room, height float32) {
 	track := height * 1.7
 	s.track.CornerRadius = height / 2
@@ -221,6 +248,6 @@ func (s *Setting) arrangeSwitch(x, y, room, height float32) {
 	s.knob.CornerRadius = knob / 2
 	place(s.knob, at, y+inset, knob, knob)
 	place(s.sign, at+knob*0.12, y+inset+knob*0.12, knob*0.76, knob*0.76)
-	s.state.SetIn(s.view.State, TextStyle{Size: s.view.Size, Colour: Soft, Lines: 1, Middle: true})
+	s.state.SetIn(s.view.State, TextStyle{Size: cmp.Or(s.view.SwitchSize, s.view.Size), Colour: Soft, Lines: 1, Middle: true})
 	place(s.state, x+track+height*0.35, y, room-track-height*0.3, height)
 }

@@ -58,7 +58,10 @@ func (k *kiosk) watchSpeech(ctx context.Context) {
 
 func (v *voice) speak(ctx context.Context, i flow.Speak) {
 	u := speech.Utterance{Gain: i.Gain, To: v.loudspeaker}
-	if i.Headphones {
+	switch {
+	case i.Headphones && i.Public:
+		u.To = speech.Fallback{First: v.headphones, Then: v.loudspeaker}
+	case i.Headphones:
 		u.To = v.headphones
 	}
 	for _, s := range i.Sentences {

@@ -142,3 +142,17 @@ func TestOnlyAGraveAlertInItsBuildingStopsAKiosk(t *testing.T) {
 		})
 	}
 }
+
+// Speech fails where the kiosk cannot tell which sound card has the headphones.
+func TestAnAlertIsSaidAlthoughTheHeadphonesFailed(t *testing.T) {
+	k := listening()
+	k.Tell(flow.SpeechFailed{})
+	k.Raise(kiosktest.Evacuation())
+	if len(k.Said) != 1 || !k.Said[0].Public || !strings.Contains(k.Heard(), kiosktest.Evacuation().Text.PL) {
+		t.Errorf("says %+v", k.Said)
+	}
+	k.Tell(flow.SpeechFailed{})
+	if k.Wait(time.Minute); len(k.Said) > 0 {
+		t.Errorf("it tries again and again: %+v", k.Said)
+	}
+}

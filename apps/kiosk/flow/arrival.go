@@ -116,8 +116,7 @@ func (m *Model) findAppointment(s *office.State) {
 	b, refusal := s.Bookings.CheckIn(q, m.visit.arrival.code, max(m.now, q.Now))
 	found := appointmentOf(q, b)
 	if service, known := q.Plan.Service(b.Service); known {
-		g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
-		found.entry = g.service(service)
+		found.entry = m.entryIn(q, service)
 	}
 	if found.outcome = due; refusal != nil {
 		found.outcome, found.refusal = cmp.Or(outcomes[refusal.Code], notServed), refusal.Code
@@ -217,15 +216,20 @@ func (m Model) offersOrdinary() bool {
 	a := m.visit.arrival
 	e, listed := find(m.menu(), a.entry.service)
 	return (slices.Contains([]outcome{tooEarly, otherDay, cancelled}, a.outcome) || m.codeSpent()) &&
-		listed && e.refused == "" && m.facts.open(m.now) && (m.current || m.issuesOffline())
+		listed && e.refused == "" && m.issues()
 }
 
-// queueInstead leaves the appointment as it is, and goes on as if its service had been chosen.
+// issues reports whether the kiosk gives ordinary tickets now.
+func (m Model) issues() bool { return m.facts.open(m.now) && (m.current || m.issuesOffline()) }
+
+// queueInstead leaves the appointment as it is, and goes on as if its service had been chosen. Without a
+// code the service is still to be chosen.
 func (m *Model) queueInstead() {
 	service := m.visit.service
-	m.home()
-	m.visit.service = service
-	m.turn(pageBefore)
+	if m.home(); service != "" {
+		m.visit.service = service
+		m.turn(pageBefore)
+	}
 }
 
 func (a arrival) mistyped() bool { return a.outcome == unknownCode && a.typed != "" }

@@ -101,8 +101,8 @@ func TestAScannedAppointmentKeepsItsHourLanguageAndNeeds(t *testing.T) {
 	if ticket.Class != queue.Booked || ticket.Lang != "uk" || !slices.Equal(ticket.Needs, []queue.Need{queue.HearingLoop}) {
 		t.Errorf("the ticket is %+v", ticket)
 	}
-	reads(t, k, "ticket", "today at 10:00")
-	if !strings.Contains(paper, "Appointment at 10:00") || offers(k, "wait") || offers(k, "ahead") || strings.Contains(paper, "Priority") {
+	reads(t, k, "ticket", "Appointment at 10:00")
+	if !strings.Contains(paper, "Appointment at 10:00") || strings.Contains(paper+written(k), "Ahead of you") || strings.Contains(paper, "Priority") {
 		t.Errorf("the paper says %s, and the screen %s", paper, written(k))
 	}
 

@@ -98,10 +98,10 @@ func (m Model) withoutContact() (phrase.Text, screen.Item) {
 	return poster("kiosk.sorry", "pause", phrase.T("kiosk.no_contact"), append([]phrase.Text{phrase.T("kiosk.ask_staff")}, m.frontOfficeDirections()...)...)
 }
 
-// answerActions adds the row of pageAppointment.
+// answerActions adds the row of pageAppointment and pageNoCode.
 func (f *frame) answerActions() {
 	var ordinary screen.Item
-	if f.m.offersOrdinary() {
+	if f.m.offersOrdinary() || f.page == pageNoCode && f.m.issues() {
 		ordinary = button(idOrdinary, "ticket", "arrival.ordinary")
 	}
 	back := backButton()
@@ -129,21 +129,13 @@ func (f *frame) beforeArrival(e entry, width float32) []block {
 	if e.offer.Refusal != nil { // there is no forecast for a ticket that others cannot take
 		return late
 	}
-	return append(late, f.queueing(e, width, true)...)
+	return append(late, f.queueing(e, width))
 }
 
 func (f *frame) bookedHour(at queue.Moment, width float32) block {
 	return f.fact(screen.Item{
-		ID: "booked", Glyph: "calendar", Label: phrase.T("arrival.yours"), Detail: []phrase.Text{phrase.T("arrival.today_at", "Time", f.m.clock(at))},
+		ID: "booked", Value: Prominent, Glyph: "calendar", Label: phrase.T("arrival.yours"), Detail: []phrase.Text{phrase.T("arrival.today_at", "Time", f.m.clock(at))},
 	}, width)
-}
-
-// bookedCall returns the hour of a ticket that keeps it, and when to expect the call as seen at a moment.
-func (m Model) bookedCall(booked, now queue.Moment) (hour, call phrase.Text) {
-	if call = phrase.T("arrival.call_around"); now >= booked {
-		call = phrase.T("arrival.call_soon")
-	}
-	return phrase.T("arrival.paper_hour", "Time", m.clock(booked)), call
 }
 
 // lostHour explains why the ticket of an appointment is an ordinary one. It is empty for all others.

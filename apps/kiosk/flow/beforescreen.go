@@ -1,14 +1,14 @@
 package flow
 
 import (
+	"slices"
 	"strconv"
-	"strings"
 
-	"okienko/internal/text/i18n"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
-	"okienko/office/queue"
+	"okienko/office/public"
 )
 
 // longWait is the wait above which residents are asked whether they still want a ticket.
@@ -22,21 +22,23 @@ func (f *frame) before() {
 		f.g.header.H = 0 // free the space; the office's name has been seen already
 	}
 	f.g.titled(f.titleLines(e))
-	body := f.g.body(true)
-	left, right := f.about(e, body, f.g.large)
-	if !f.g.large && f.g.crowded(body, left, right) {
-		left, right = f.about(e, body, true)
+	for _, brief := range []bool{false, true} {
+		if left, right := f.about(e, brief); !f.g.large && !f.g.crowded(f.g.body(true), left, right) {
+			body := f.lowered(left, right)
+			f.heading(title, e.letter)
+			f.add(f.beside(body, left, right)...)
+			f.actions(backButton(), f.takeButton(e))
+			return
+		}
 	}
-	part, parts := 0, 1
-	if f.g.large || f.g.crowded(body, left, right) { // overflow goes to the next screen
-		all := f.g.parts(body, append(left, right...))
-		part, parts = min(f.m.visit.part, len(all)-1), len(all)
-		left, right = all[part], nil
+	facts, controls := f.aboutInParts(e)
+	body, aside := f.lowered(facts, controls), screen.Rect{}
+	if f.g.wide {
+		cells := columns(body, f.g.gap*1.6, 1, 1)
+		body, aside = cells[0], cells[1]
 	}
-	body = f.lowered(left, right)
 	f.heading(title, e.letter)
-	f.add(f.beside(body, left, right)...)
-	f.actions(pagingButtons(part, parts, backButton(), f.takeButton(e)))
+	f.actions(f.paged(body, aside, facts, controls, backButton()), f.takeButton(e))
 }
 
 func (f *frame) takeButton(e entry) screen.Item {
@@ -66,118 +68,103 @@ func (f *frame) titleLines(e entry) int {
 	return min(3, f.lines(phrase.Words(e.name.In(f.m.visit.lang)), size, f.g.inner()-size*2.6))
 }
 
-// about returns a service's facts, notices and priority toggle, as two columns for landscape. If
-// brief is set, the queue length and wait share one block to save space.
-func (f *frame) about(e entry, body screen.Rect, brief bool) (left, right []block) {
+// about returns a service's facts, notices and controls, as two columns for landscape. If brief is set,
+// the left one takes more of them.
+func (f *frame) about(e entry, brief bool) (left, right []block) {
 	width := f.column()
-	if f.g.large {
-		width = body.W
-	}
-	left = f.queueing(e, width, brief)
-	if f.m.arriving() {
-		left = f.beforeArrival(e, width)
-	} else if f.m.issuesOffline() {
-		left = []block{f.notice(screen.Item{ID: "own", Glyph: "info", Label: phrase.T("kiosk.own_before")}, width)}
-	} else if e.favour {
-		left = append(left, f.notice(screen.Item{ID: "late", Glyph: "clock", Label: phrase.T("kiosk.only_favour")}, width))
-	} else if e.served && isLong(e.expected(f.m.visit.favour)) {
-		left = append(left, f.notice(screen.Item{ID: "long", Glyph: "clock", Label: phrase.T("kiosk.long_wait")}, width))
-	}
-	if where := whereTo(e.where, f.m.visit.lang); len(where) > 0 {
-		left = append(left, f.fact(screen.Item{ID: "where", Glyph: "door", Label: phrase.T("kiosk.where"), Detail: where}, width))
-	}
+	left = append(f.prospects(e, width), f.rooms(e, width)...)
 	if len(e.bring) > 0 {
-		bring := names(e.bring, f.m.visit.lang)
-		all := screen.Item{ID: "bring", Glyph: "document", Label: phrase.T("kiosk.bring"), Detail: bring}
-		if f.g.large { // a long list continues on the next screen
-			for i := range bring[1:] {
-				all.Detail = bring[i : i+1]
-				right = append(right, f.fact(all, width))
-				all.ID, all.Label = "bring:"+strconv.Itoa(i+1), phrase.Text{}
-			}
-			all.Detail = bring[len(bring)-1:]
-		}
-		right = append(right, f.fact(all, width))
+		right = append(right, f.fact(screen.Item{ID: "bring", Glyph: "document", Label: phrase.T("kiosk.bring"), Detail: names(e.bring, f.m.visit.lang)}, width))
 	}
-	if cannotPrint(f.m.printer) {
-		says := phrase.T("kiosk.no_paper")
-		if f.m.printer == noPrinter {
-			says = phrase.T("kiosk.on_screen")
-		}
-		paper := f.notice(screen.Item{ID: "paper", Glyph: "printer-off", Label: says}, width)
-		if brief {
-			left = append(left, paper)
-		} else {
-			right = append(right, paper)
-		}
-	}
-	favour := f.favour(width)
+	favour, first := f.favour(width), len(right)
 	if brief {
-		favour.firm, favour.most = true, favour.high
+		left, favour.firm, favour.most = append(left, f.paperNotice(width)...), true, favour.high
+	} else {
+		right = append(right, f.paperNotice(width)...)
 	}
 	right = append(right, f.needsButton(), favour)
-	for i := range right {
-		if !strings.HasPrefix(right[i].item.ID, "bring") {
-			right[i].sink = true
-			break
-		}
-	}
+	right[first].sink = true
 	return left, right
 }
 
-// queueing returns the blocks for the queue length and wait. It omits an empty queue for an
-// unstaffed service, which would suggest immediate service.
-func (f *frame) queueing(e entry, width float32, brief bool) []block {
-	wait := e.waits(e.expected(f.m.visit.favour))
-	says, ask := f.wait(wait, width), !e.served && !e.resting && len(f.m.facts.staff) > 0
-	if ask {
-		where := append([]phrase.Text{whole(wait), phrase.T("kiosk.ask_here")}, f.m.frontOfficeDirections()...)
-		says = f.fact(screen.Item{ID: "wait", Glyph: "clock", Detail: where}, width)
+// aboutInParts is about for a page that may take several screens: the facts by importance, and the controls.
+func (f *frame) aboutInParts(e entry) (facts, controls []block) {
+	width := f.column()
+	facts = slices.Concat(f.prospects(e, width), f.paperNotice(width), f.rooms(e, width))
+	for i, thing := range names(e.bring, f.m.visit.lang) {
+		it := screen.Item{ID: "bring", Glyph: "document", Label: phrase.T("kiosk.bring"), Detail: []phrase.Text{thing}}
+		if i > 0 {
+			it.ID, it.Label = "bring:"+strconv.Itoa(i), phrase.Text{}
+		}
+		facts = append(facts, f.fact(it, width))
 	}
-	says.item.Private = f.m.visit.favour // the shorter wait would give it away
-	switch {
-	case f.m.visit.favour, !e.served && e.waiting == 0, ask && brief: // the queue length is meaningless or does not fit
-		return []block{says}
-	case brief:
-		return []block{f.ahead(e.waiting, width, wait)}
+	controls = []block{f.needsButton(), f.favour(width)}
+	favour := &controls[1]
+	if f.g.large && f.g.crowded(f.g.body(true), facts, controls) { // who is eligible becomes one more fact
+		who := screen.Item{ID: "who", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Detail: favour.item.Detail[1:]}
+		facts = append(facts, f.fact(who, width))
+		favour.item.Detail, favour.high = favour.item.Detail[:1], 3*f.g.least
 	}
-	return []block{f.ahead(e.waiting, width), says}
+	favour.most = 0
+	return facts, controls
 }
 
-// sentences maps the keys of non-numeric waits to full sentences.
-var sentences = map[string]string{
-	"common.at_once":      "kiosk.paper_at_once",
-	"kiosk.on_break":      "kiosk.break_now",
-	"kiosk.nobody_serves": "kiosk.nobody_serves_now",
+// prospects returns what somebody should know before taking a ticket: the wait, and warnings.
+func (f *frame) prospects(e entry, width float32) []block {
+	notice := func(id, icon, key string) block {
+		return f.notice(screen.Item{ID: id, Glyph: icon, Label: phrase.T(key)}, width)
+	}
+	switch favour := f.m.visit.favour; {
+	case f.m.arriving():
+		return f.beforeArrival(e, width)
+	case f.m.issuesOffline():
+		return []block{notice("own", "info", "kiosk.own_before")}
+	case e.favour && !favour: // there is no wait for a ticket that cannot be taken
+		return []block{notice("late", "clock", "kiosk.only_favour")}
+	case e.favour:
+		return []block{f.queueing(e, width), notice("late", "clock", "kiosk.only_favour")}
+	case isLong(e.answer(favour).Wait):
+		return []block{f.queueing(e, width), notice("long", "clock", "kiosk.long_wait")}
+	}
+	return []block{f.queueing(e, width)}
 }
 
-// whole returns a wait as a full sentence, if it has such a form.
-func whole(says phrase.Text) phrase.Text {
-	if sentence, ok := sentences[says.Key]; ok {
-		return phrase.T(sentence)
+// rooms returns the block that says where a service is, if that is known.
+func (f *frame) rooms(e entry, width float32) []block {
+	where := answer.Places(e.where, f.m.visit.lang)
+	if len(where) == 0 {
+		return nil
 	}
-	return says
+	return []block{f.fact(screen.Item{ID: "where", Glyph: "door", Value: Prominent, Label: phrase.T("kiosk.where"), Detail: where}, width)}
 }
 
-// wait returns the block for the expected wait.
-func (f *frame) wait(says phrase.Text, width float32) block {
-	it := screen.Item{ID: "wait", Glyph: "clock", Label: phrase.T("kiosk.wait"), Detail: []phrase.Text{whole(says)}}
-	if it.Detail[0].Key != says.Key {
-		it.Label = phrase.Text{}
+// paperNotice returns the block that says that nothing will be printed, if so.
+func (f *frame) paperNotice(width float32) []block {
+	if !cannotPrint(f.m.printer) {
+		return nil
 	}
+	says := phrase.T("kiosk.no_paper")
+	if f.m.printer == noPrinter {
+		says = phrase.T("kiosk.on_screen")
+	}
+	return []block{f.notice(screen.Item{ID: "paper", Glyph: "printer-off", Label: says}, width)}
+}
+
+// queueing returns the block for the people ahead and the wait. Where nobody serves, it says whom to ask.
+func (f *frame) queueing(e entry, width float32) block {
+	a := e.answer(f.m.visit.favour)
+	it := f.m.waitItem(a)
+	if it.Value = Prominent; a.Unattended() && len(f.m.facts.staff) > 0 {
+		it.Value = ""
+		it.Detail = append(append(it.Detail, phrase.T("kiosk.ask_here")), f.m.frontOfficeDirections()...)
+	}
+	it.Private = f.m.visit.favour // the shorter wait would give it away
 	return f.fact(it, width)
 }
 
-// ahead returns the block for the number of people ahead, optionally with the wait.
-func (f *frame) ahead(n int, width float32, wait ...phrase.Text) block {
-	it := screen.Item{ID: "ahead", Glyph: "people", Label: phrase.T("kiosk.ahead"), Detail: []phrase.Text{phrase.Plural("common.people", n)}}
-	if n == 0 {
-		it.Label, it.Detail[0] = phrase.Text{}, phrase.T("kiosk.nobody")
-	}
-	for _, says := range wait {
-		it.Detail = append(it.Detail, whole(says))
-	}
-	return f.fact(it, width)
+// waitItem tells an answer in the words of the paper and the phone.
+func (m Model) waitItem(a public.Answer) screen.Item {
+	return screen.Item{ID: idWait, Glyph: "clock", Label: answer.Ahead(a, m.cfg.Zone), Detail: answer.Lines(a, m.visit.lang, m.cfg.Zone)}
 }
 
 // favour returns the toggle for statutory priority, with a line on who is eligible.
@@ -188,63 +175,6 @@ func (f *frame) favour(width float32) block {
 		ID: idFavour, Role: screen.Toggle, Label: phrase.T("kiosk.favour"), Glyph: "star",
 		Detail: append(onOff(f.m.visit.favour), phrase.T("kiosk.favour_who")), On: f.m.visit.favour, Private: true,
 	}}
-}
-
-// waits formats an expected wait, or the reason why no desk is calling.
-func (e entry) waits(r queue.Range) phrase.Text {
-	switch {
-	case e.served:
-		return phrase.Wait(r.From, r.To)
-	case e.resting:
-		return phrase.T("kiosk.on_break")
-	}
-	return phrase.T("kiosk.nobody_serves")
-}
-
-// unserved returns a sentence stating that no desk is calling for the service.
-func (e entry) unserved() phrase.Text {
-	return phrase.T(sentences[e.waits(queue.Range{}).Key])
-}
-
-// whereTo returns one line per floor, such as "pokój 5, parter", followed by the building if there
-// are several.
-func whereTo(places []place, lang string) []phrase.Text {
-	list := make([]phrase.Text, 0, len(places))
-	for _, p := range places {
-		floor := i18n.Floor(lang, p.floor.In(lang))
-		if signed := " (" + p.floor.PL + ")"; p.floor.In(lang) != p.floor.PL && !strings.Contains(floor, signed) {
-			floor += signed // as on the signs: some languages number floors differently
-		}
-		rooms, floor := strings.Join(p.rooms, ", "), strings.Trim(floor+", "+p.site.In(lang), ", ")
-		if len(p.rooms) > 0 && digits(p.rooms) {
-			list = append(list, phrase.T(roomKey(len(p.rooms) > 1, floor != ""), "Rooms", rooms, "Floor", floor))
-			continue
-		}
-		list = append(list, phrase.Words(strings.Trim(rooms+", "+floor, ", ")))
-	}
-	return list
-}
-
-func roomKey(many, floor bool) string {
-	switch {
-	case many && floor:
-		return "kiosk.rooms_floor"
-	case many:
-		return "kiosk.rooms"
-	case floor:
-		return "kiosk.room_floor"
-	}
-	return "kiosk.room"
-}
-
-// digits reports whether all rooms have numbers rather than names.
-func digits(rooms []string) bool {
-	for _, r := range rooms {
-		if r[0] < '0' || r[0] > '9' {
-			return false
-		}
-	}
-	return true
 }
 
 func names(list []plan.Names, lang string) []phrase.Text {

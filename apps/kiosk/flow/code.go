@@ -39,7 +39,7 @@ func (m *Model) eraseDigit() {
 		a.typed, a.short = a.typed[:last], false
 	}
 	m.remark(a.spoken())
-	if m.visit.focus == idCheck && m.visit.voice.on { // the way back to the digits is long
+	if m.visit.focus == idCheck && (m.visit.voice.on || a.typed == "") { // the way back to the digits is long
 		m.visit.focus = codePrefix + "1"
 	}
 }
@@ -84,7 +84,7 @@ func (m *Model) codeKey(s Struck) (handled bool) {
 		m.leaveArrival()
 	case s.Stroke == eraseKey && untaught, key == Back && m.erasesOnBack() && !v.voice.on:
 		m.eraseDigit()
-	case key == Select && v.focus == idCheck && !v.voice.on:
+	case key == Select && v.focus == idCheck && v.arrival.typed != "" && !v.voice.on:
 		m.act(idCheck, "")
 	default:
 		return false

@@ -9,7 +9,7 @@ import (
 	"okienko/office/booking"
 )
 
-// Prominent is the value of a button or caption whose text grows with its height.
+// Prominent is the value of an item whose text grows with its place.
 const Prominent = "prominent"
 
 // The heights of a key in millimetres: the least for a telephone's layout, and where there is room.
@@ -22,7 +22,7 @@ func (f *frame) codePage() {
 		g.header.H = 0
 	}
 	g.titled(1)
-	typed, shown := f.m.typedCode(), g.text*g.pick(5.4, 3.9)
+	typed, shown := f.m.typedCode(), g.text*g.pick(6.4, 3.9)
 	keys := 4 * (roomyKey*g.mm + g.gap)
 	if g.wide {
 		g.lower(keys)
@@ -47,8 +47,11 @@ func (f *frame) codePage() {
 	}
 	f.add(typed)
 	f.add(g.keypad(pad)...)
-	complete := len(f.m.visit.arrival.typed) == booking.CodeDigits
-	f.actions(backButton(), screen.Item{ID: idCheck, Label: phrase.T("arrival.check"), Glyph: "arrow-right", Primary: complete})
+	on := button(idNoCode, "info", "arrival.no_code")
+	if digits := len(f.m.visit.arrival.typed); digits > 0 {
+		on = screen.Item{ID: idCheck, Label: phrase.T("arrival.check"), Glyph: "arrow-right", Primary: digits == booking.CodeDigits}
+	}
+	f.actions(backButton(), on)
 }
 
 // typedCode returns the item that shows the digits, in two groups of three.
@@ -56,9 +59,12 @@ func (m Model) typedCode() screen.Item {
 	a := m.visit.arrival
 	places := strings.Split(a.typed+strings.Repeat("_", booking.CodeDigits-len(a.typed)), "")
 	half := len(places) / 2
-	return screen.Item{ID: idTyped, Role: screen.Caption, Value: Prominent, Label: phrase.T("arrival.code_hint"), Detail: []phrase.Text{
-		phrase.Words(strings.Join(places[:half], " ") + " · " + strings.Join(places[half:], " ")),
-	}}
+	it := screen.Item{ID: idTyped, Role: screen.Caption, Value: Prominent, Label: phrase.T("arrival.code_hint")}
+	if !m.visit.large { // large text leaves it to the help
+		it.Detail = []phrase.Text{phrase.T("arrival.scan_hint")}
+	}
+	it.Detail = append(it.Detail, phrase.Words(strings.Join(places[:half], " ")+" · "+strings.Join(places[half:], " ")))
+	return it
 }
 
 // below returns the part of a rectangle below a line.

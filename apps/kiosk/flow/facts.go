@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"okienko/internal/text/hours"
+	"okienko/internal/ui/forecastcache"
 	"okienko/office/calendar"
 	"okienko/office/forecast"
 	"okienko/office/plan"
@@ -20,10 +21,10 @@ type facts struct {
 	status string
 	hours  calendar.Calendar
 	day    queue.Day
-	today  hours.Today // today's changes to the hours
-	plan   plan.Plan   // replaced by a new one and never changed
-	front  plan.Names  // the front office's name, if its rooms are not enough
-	staff  []place     // the front office's location
+	today  hours.Today    // today's changes to the hours
+	plan   plan.Plan      // replaced by a new one and never changed
+	front  plan.Names     // the front office's name, if its rooms are not enough
+	staff  []public.Place // the front office's location
 	menu   []entry
 	level  int  // the office's feature level
 	mute   bool // the office knows that this kiosk cannot speak
@@ -39,32 +40,24 @@ type entry struct {
 	service plan.ServiceID // empty for a group
 	name    plan.Names
 	letter  string
-	waiting int
 	offer   forecast.Offer
 	refused queue.Code // why no ticket is issued; empty if one is
 	favour  bool       // only priority tickets can still be served today
 	opens   queue.Moment
 	closes  queue.Moment // not after opens when it is closed all day
-	served  bool         // an open desk serves it
-	resting bool         // a desk that serves it is on a break
 	hall    plan.Names   // in which its calls are shown
 	spoken  bool         // that hall speaks them
 	stop    queue.Stop   // why staff have stopped it, and until when
-	where   []place
+	where   []public.Place
 	bring   []plan.Names
 	entries []entry
+
+	ordinary, preferential public.Answer // for a ticket taken now
 }
 
-// place is a set of rooms on one floor.
-type place struct {
-	rooms []string
-	floor plan.Names
-	site  plan.Names // the building, where the office has several
-}
-
-func gather(s *queue.State, at queue.Moment, zone *time.Location, offer offers, here plan.KioskID) facts {
+func gather(s *queue.State, at queue.Moment, zone *time.Location, offer offers, answers public.Answers, here plan.KioskID) facts {
 	p := &s.Plan
-	g := gatherer{s, at, offer, s.Callers(at)}
+	g := gatherer{s, at, offer, answers}
 	kiosk, _ := p.Kiosk(here)
 	front, staff := frontOffice(p)
 	return facts{
@@ -89,7 +82,7 @@ type gatherer struct {
 	*queue.State
 	at      queue.Moment
 	offer   offers
-	callers queue.Callers
+	answers public.Answers
 }
 
 // offers returns what a service offers now.
@@ -99,6 +92,19 @@ type offers func(plan.ServiceID) forecast.Offer
 func (m Model) offersIn(q *queue.State, at queue.Moment) offers {
 	latest := m.forecasts.Forecast()
 	return func(id plan.ServiceID) forecast.Offer { return latest.Offer(q, id, at) }
+}
+
+// entryIn returns a service's entry, whether or not it is on the menu.
+func (m Model) entryIn(q *queue.State, service plan.Service) entry {
+	g := gatherer{q, m.now, m.offersIn(q, m.now), public.Ask(q, m.forecasts.Forecast(), m.now)}
+	return g.service(service)
+}
+
+// answerTo returns the answer for a waiting ticket. The last forecast may be older than the ticket, or
+// than a page that shows no waits, so it makes a new one.
+func (m Model) answerTo(q *queue.State, id queue.TicketID) public.Answer {
+	fresh := forecastcache.New(m.cfg.Read).Update(q, m.now, true)
+	return public.Ask(q, fresh.Forecast(), max(m.now, q.Now)).Ticket(id)
 }
 
 func (g *gatherer) menu(menu []plan.Entry) []entry {
@@ -118,9 +124,8 @@ func (g *gatherer) menu(menu []plan.Entry) []entry {
 func (g *gatherer) service(service plan.Service) entry {
 	offer := g.offer(service.ID)
 	e := entryOf(&g.Plan, service)
-	e.waiting = offer.Waiting
 	e.opens, e.closes = g.HoursOf(service.ID)
-	e.served, e.resting = g.callers.Serve(service.ID), g.rests(service.ID)
+	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.Stopped(service.ID, g.at); stopped {
 		e.stop = stop
 	}
@@ -131,21 +136,13 @@ func (g *gatherer) service(service plan.Service) entry {
 func entryOf(p *plan.Plan, service plan.Service) entry {
 	e := entry{
 		service: service.ID, name: service.Name, letter: service.Series,
-		where: gatherPlaces(p, service), bring: slices.Clone(service.Bring),
+		where: public.PlacesOf(p, service), bring: slices.Clone(service.Bring),
 	}
 	if i := slices.IndexFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(service.ID) && len(d.Halls) > 0 }); i >= 0 {
 		hall, _ := p.Hall(p.Desks[i].Halls[0])
 		e.hall, e.spoken = hall.Name, hall.Announce != plan.ChimeOnly
 	}
 	return e
-}
-
-// rests reports whether a desk that offers the service is on a break.
-func (g *gatherer) rests(id plan.ServiceID) bool {
-	return slices.ContainsFunc(g.Plan.Desks, func(place plan.Desk) bool {
-		d, _ := g.Desk(place.ID)
-		return d.OnBreak() && place.Offers(id)
-	})
 }
 
 // withOffer returns the entry updated with an offer.
@@ -158,13 +155,14 @@ func (e entry) withOffer(o forecast.Offer) entry {
 }
 
 // withForecast returns a copy of the menu with updated waits.
-func withForecast(menu []entry, f *forecast.Forecast) []entry {
+func withForecast(menu []entry, f *forecast.Forecast, now queue.Moment) []entry {
 	menu = slices.Clone(menu)
 	for i, e := range menu {
 		if e.service != "" {
+			e.ordinary, e.preferential = e.ordinary.With(f, now), e.preferential.With(f, now)
 			menu[i] = e.withOffer(e.offer.With(f))
 		}
-		menu[i].entries = withForecast(e.entries, f)
+		menu[i].entries = withForecast(e.entries, f, now)
 	}
 	return menu
 }
@@ -181,61 +179,29 @@ func (e entry) serviceCount() int {
 	return n
 }
 
-// expected returns the wait for a priority or an ordinary ticket.
-func (e entry) expected(favour bool) queue.Range {
+// answer returns what holds for a priority or an ordinary ticket taken now.
+func (e entry) answer(favour bool) public.Answer {
 	if favour {
-		return e.offer.Preferential
+		return e.preferential
 	}
-	return e.offer.Wait
+	return e.ordinary
 }
 
 // isLong reports whether the midpoint of a wait exceeds longWait.
-func isLong(r queue.Range) bool { return r.From+r.To > 2*longWait }
-
-// gatherPlaces returns a service's rooms by floor, in plan order. If no desk serves it, it returns
-// the department's room.
-func gatherPlaces(p *plan.Plan, service plan.Service) []place {
-	if d, _ := p.Department(service.Department); d.Room != "" && !p.Served(service.ID) {
-		return []place{{rooms: []string{d.Room}, floor: d.Floor, site: building(p, d.ID)}}
-	}
-	return placesOf(p, func(d plan.Desk) bool { return d.Offers(service.ID) })
-}
+func isLong(w public.Wait) bool { return w.Known && w.From+w.To > 2*longWait }
 
 // frontOffice returns where residents can get help, if anywhere. The default name is omitted when
 // there are rooms, since it adds nothing.
-func frontOffice(p *plan.Plan) (name plan.Names, where []place) {
+func frontOffice(p *plan.Plan) (name plan.Names, where []public.Place) {
 	d, ok := p.FrontDepartment()
 	if !ok {
 		return name, nil
 	}
-	where = placesOf(p, func(desk plan.Desk) bool { return desk.Department == d.ID })
-	if d.Room != "" {
-		where = []place{{rooms: []string{d.Room}, floor: d.Floor, site: building(p, d.ID)}}
-	}
+	where = public.PlacesOfDepartment(p, d)
 	if len(where) == 0 || !d.Name.IsFrontOffice() {
 		name = d.Name
 	}
 	return name, where
-}
-
-// placesOf returns the rooms of the matching desks, by floor.
-func placesOf(p *plan.Plan, some func(plan.Desk) bool) []place {
-	var list []place
-	for _, d := range p.Desks {
-		d = public.Located(p, d)
-		site := building(p, d.Department)
-		if !some(d) || d.Room == "" && site == (plan.Names{}) {
-			continue
-		}
-		i := slices.IndexFunc(list, func(pl place) bool { return pl.floor == d.Floor && pl.site == site })
-		if i < 0 {
-			list, i = append(list, place{floor: d.Floor, site: site}), len(list)
-		}
-		if d.Room != "" && !slices.Contains(list[i].rooms, d.Room) {
-			list[i].rooms = append(list[i].rooms, d.Room)
-		}
-	}
-	return list
 }
 
 // building returns the name of a department's site, if the office has several.

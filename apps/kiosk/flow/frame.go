@@ -131,7 +131,7 @@ func (f *frame) idleWarning(rest float32) {
 	}
 	left, right := blocks, []block(nil)
 	if f.page == pageTicket {
-		left, right = f.number(f.m.visit.ticket, f.column())[:1], blocks
+		left, right = []block{f.number(f.m.visit.ticket, f.column())}, blocks
 		// Often the holder has left, and the next person stands here.
 		f.actions(screen.Item{}, screen.Item{ID: idDone, Label: phrase.T("kiosk.new_ticket"), Glyph: "ticket"})
 	}
@@ -202,7 +202,7 @@ func (f *frame) languages(locked bool) (items []screen.Item) {
 	for _, l := range f.m.cfg.Languages {
 		weights = append(weights, typeset.Width(l.Name, 1)+2.8) // with its tick and margins
 	}
-	sign := screen.Item{ID: idSign, Role: screen.Button, Glyph: "hand", Label: phrase.T("kiosk.sign"), Value: screen.IconSuffices}
+	sign := screen.Item{ID: idSign, Role: screen.Button, Glyph: "sign-language", Label: phrase.T("kiosk.sign"), Value: screen.IconSuffices}
 	if len(f.m.cfg.Films) > 0 {
 		weights = append(weights, f.m.widest(sign.Label.Key)+2)
 	}

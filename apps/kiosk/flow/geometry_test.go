@@ -128,7 +128,12 @@ func TestSamePlaces(t *testing.T) {
 			switch it.ID {
 			case "back", "home", "again", "previous":
 				slot = "left"
-			case "take", "done", "more":
+			case "more":
+				if _, main := s.Item("take"); main || s.Name == "ticket" { // which keeps its place
+					continue
+				}
+				slot = "right"
+			case "take", "done":
 				slot = "right"
 			case "contrast", "large", "low", "lang:pl", "lang:en", "lang:uk":
 			default:
@@ -217,4 +222,20 @@ func TestSwitchesStayUnderTheFinger(t *testing.T) {
 			}
 		}
 	}
+}
+
+// Whatever else must wait for a further screen, the main button is there, and nothing competes with it.
+func TestOneMainButtonAlwaysInSight(t *testing.T) {
+	eachScreen(t, func(t *testing.T, _ *kiosktest.Kiosk, s screen.Screen) {
+		var filled []string
+		for _, it := range s.Items {
+			if it.Role.Operable() && it.Primary {
+				filled = append(filled, it.ID)
+			}
+		}
+		want, has := map[string]string{"before": "take", "needs": "take", "ticket": "done"}[s.Name]
+		if _, warns := s.Item("stay"); len(filled) > 1 || has && !warns && (len(filled) == 0 || filled[0] != want) {
+			t.Errorf("%v are filled", filled)
+		}
+	})
 }

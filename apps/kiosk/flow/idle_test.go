@@ -205,3 +205,37 @@ func TestAClockThatWasAhead(t *testing.T) {
 		t.Errorf("after a minute it still speaks %s", k.Lang())
 	}
 }
+
+func TestAPrintedTicketGivesWay(t *testing.T) {
+	for name, c := range map[string]struct {
+		touches []string
+		prints  []string // how each attempt ends
+		stays   bool
+	}{
+		"printed":         {[]string{"tile:0"}, []string{""}, false},
+		"with priority":   {[]string{"lang:uk", "tile:0", "favour"}, []string{""}, false},
+		"still printing":  {[]string{"tile:0"}, nil, true},
+		"jammed":          {[]string{"tile:0"}, []string{"paper-jam"}, true},
+		"printed at last": {[]string{"tile:0"}, []string{"paper-jam", ""}, true},
+		"large letters":   {[]string{"large", "tile:0"}, []string{""}, true},
+		"contrast":        {[]string{"contrast", "tile:0"}, []string{""}, true},
+		"low":             {[]string{"low", "tile:0"}, []string{""}, true},
+		"a need":          {[]string{"tile:0", "needs", "need:time_to_walk"}, []string{""}, true},
+	} {
+		k := newKiosk()
+		for _, id := range append(c.touches, "take") {
+			k.Touch(id)
+		}
+		k.Settle()
+		k.Wait(3 * time.Second)
+		for _, err := range c.prints {
+			k.Tell(flow.PrintDone{Ticket: k.Prints[0].Ticket, Err: err})
+		}
+		if k.Wait(5 * time.Second); k.Screen().Name != "ticket" || warned(k) {
+			t.Errorf("%s: the ticket is gone or covered after 5 s", name)
+		}
+		if k.Wait(time.Second); (k.Screen().Name == "ticket") != c.stays || k.Lang() != "pl" {
+			t.Errorf("%s: after 6 s it shows %s in %s", name, k.Screen().Name, k.Lang())
+		}
+	}
+}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"okienko/internal/status/feed"
-	"okienko/office/forecast"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -19,6 +19,8 @@ const (
 	// settle is how long the ticket screen ignores touches, so that a second tap on "take a
 	// ticket" does not dismiss the number unseen.
 	settle = 2 * time.Second
+	// newsWithin is how long the ticket of an appointment waits for the state that tells its delay.
+	newsWithin = time.Second
 )
 
 // take asks the office for a ticket.
@@ -79,8 +81,13 @@ func (m *Model) answered(a feed.Answered) []Intent {
 	}
 	var do []Intent
 	for _, event := range a.Answer.Events {
-		if e, ok := event.(queue.TicketIssued); ok {
-			do = append(do, m.issued(e)...)
+		e, ok := event.(queue.TicketIssued)
+		switch p := &m.pending; {
+		case ok && p.id == e.Ticket && p.code != "" && !p.offline && !p.left:
+			p.heard, p.checkedIn = e, m.now
+			do = append(do, Refresh{})
+		case ok:
+			do = append(do, m.issued(e, nil)...)
 		}
 	}
 	return do
@@ -112,8 +119,8 @@ func (m *Model) againRefused(code queue.Code) {
 }
 
 // issued handles a requested ticket. The event arrives twice, in the answer and in the news; only
-// the first counts.
-func (m *Model) issued(e queue.TicketIssued) []Intent {
+// the first counts. The state comes only with the news, and is nil otherwise.
+func (m *Model) issued(e queue.TicketIssued, q *queue.State) []Intent {
 	if p, ok := m.asked(e.Ticket); ok && p.offline {
 		p.heard = e // the offline number is about to replace this one
 		return nil
@@ -122,14 +129,28 @@ func (m *Model) issued(e queue.TicketIssued) []Intent {
 	if !ok {
 		return nil
 	}
-	wait := p.entry.expected(p.favour) // as on the previous screen; the event's wait is only rough
-	if forecast.Never(wait) || p.code != "" && p.entry.offer.Refusal != nil {
-		wait = e.Wait
-	}
-	return m.deliverTicket(p, ticket{
+	t := ticket{
 		id: e.Ticket, number: e.Number, entry: p.entry, favour: p.favour, onTime: e.Class == queue.Booked,
-		ahead: e.Ahead, wait: wait, issued: e.At, print: queue.PrintQueued, printed: m.now,
-	})
+		answer: p.entry.answer(p.favour), // as on the previous screen
+		issued: e.At, print: queue.PrintQueued, printed: m.now,
+	}
+	if t.answer.People = e.Ahead; t.onTime { // the wait of people without an appointment says nothing of it
+		t.answer.Booked, t.answer.Wait = p.appointment.at, public.Wait{}
+	}
+	if p.code != "" && q != nil {
+		if own, _ := q.Ticket(e.Ticket); own.Phase == queue.Waiting {
+			t.answer = m.answerTo(q, e.Ticket)
+		}
+	}
+	return m.deliverTicket(p, t)
+}
+
+// issueWithoutNews gives an appointment its ticket although the office's state has not followed.
+func (m *Model) issueWithoutNews() []Intent {
+	if p := m.pending; p.checkedIn != 0 && m.now.Since(p.checkedIn) >= newsWithin {
+		return m.issued(p.heard, nil)
+	}
+	return nil
 }
 
 // deliverTicket shows and prints a ticket for its requester.

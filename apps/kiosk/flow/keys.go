@@ -104,7 +104,7 @@ func (m *Model) pressedAloud(p Pressed) []Intent {
 		m.goBack()
 		m.cue.screen = true
 	case Help:
-		m.cue.screen = true
+		m.cue.screen, m.cue.help = true, true
 	default:
 		m.adjust(p.Key)
 	}
@@ -157,7 +157,7 @@ func (m Model) helps(p page) bool {
 	if m.visit.voice.on {
 		return p != pageVoice && p != pageIssuing && p != pageAlert
 	}
-	return slices.Contains([]page{pageStart, pageGroup, pageBefore, pageNeeds, pageWhy}, p)
+	return slices.Contains([]page{pageStart, pageGroup, pageBefore, pageNeeds, pageWhy, pageCode}, p)
 }
 
 // walk moves the focus. The first key only reveals it.

@@ -10,7 +10,8 @@ type list struct {
 	title    phrase.Text
 	note     screen.Item // a fact above them; may be empty
 	items    []screen.Item
-	columns  int // 0: as many as suit the screen
+	columns  int  // 0: as many as suit the screen
+	fills    bool // they share all the room, as tiles do
 	back, on screen.Item
 }
 
@@ -34,12 +35,20 @@ func (f *frame) list(l list) {
 	if above+least > body.H {
 		above = 0
 	}
-	fits := max(1, int((body.H-above+f.g.gap)/(least+f.g.gap))) * l.columns
+	capacity := func() int { return max(1, int((body.H-above+f.g.gap)/(least+f.g.gap))) * l.columns }
+	var more screen.Rect
+	if l.on.ID == idTake && capacity() < len(l.items) { // it stays in sight, so the way on needs a place of its own
+		more = below(body, body.Y+body.H-f.quietButton(screen.Item{}).high)
+		body.H -= more.H + f.g.gap
+	}
+	fits := capacity()
 	parts := max(1, (len(l.items)+fits-1)/fits)
 	part := min(f.m.visit.part, parts-1)
 	rows := float32((min(fits, len(l.items)) + l.columns - 1) / l.columns)
 	high := min(body.H-above, rows*(max(least*1.2, roomyTarget*f.g.mm)+f.g.gap))
-	body.Y, body.H = body.Y+body.H-high, high // the lower edge is the easiest to reach
+	if !l.fills {
+		body.Y, body.H = body.Y+body.H-high, high // the lower edge is the easiest to reach
+	}
 	if above > 0 {
 		l.note.Role, l.note.Rect = screen.Body, screen.Rect{X: body.X, Y: body.Y - above, W: body.W, H: above - f.g.gap}
 		f.add(l.note)
@@ -49,7 +58,15 @@ func (f *frame) list(l list) {
 		it.Rect = cells[i]
 		f.add(it)
 	}
-	f.actions(pagingButtons(part, parts, l.back, l.on))
+	if more.H == 0 {
+		f.actions(pagingButtons(part, parts, l.back, l.on))
+		return
+	}
+	back, on := f.moreButton(part, parts, l.back)
+	if on.Rect = more; on.ID != "" {
+		f.add(on)
+	}
+	f.actions(back, l.on)
 }
 
 // leastControl returns the height that the longest label of a list needs.
@@ -57,6 +74,11 @@ func (f *frame) leastControl(items []screen.Item, columns int) float32 {
 	width := (f.g.inner() - f.g.gap*float32(columns-1)) / float32(columns)
 	size, most := f.g.pick(f.g.text, f.g.least), leastTarget*f.g.mm
 	for _, it := range items {
+		if it.Value == Prominent { // between its icon and its switch
+			name := f.g.needText()
+			most = max(most, name*(0.6+1.25*float32(f.lines(it.Label, name, width-3.7*name-4.6*f.g.smallText()))))
+			continue
+		}
 		frame := float32(1.1)
 		if it.Role == screen.Toggle {
 			frame = 2.35 // with its state

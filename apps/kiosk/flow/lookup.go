@@ -1,13 +1,13 @@
 package flow
 
 import (
-	"strconv"
+	"slices"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/booking"
-	"okienko/office/forecast"
-	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -27,12 +27,10 @@ type lookup struct {
 	done    bool
 	number  string // empty if the office does not know the ticket
 	phase   queue.Phase
-	entry   entry
-	ahead   int
-	booked  queue.Moment // the time from which it waits, if it kept an appointment
-	desk    int
-	where   []place
-	comes   bool        // the clerk comes to the person, who has been called
+	answer  public.Answer // while it waits
+	absent  bool          // it waits again after a missed call
+	call    public.Call   // while it is at a desk
+	where   []public.Place
 	stays   phrase.Text // replaces where, for a person who is not to go there
 }
 
@@ -73,18 +71,13 @@ func (m *Model) lookUp(q *queue.State) {
 		m.visit.lang = t.Lang
 	}
 	service, _ := q.Plan.Service(t.Service)
-	g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
-	*l = lookup{address: l.address, id: t.ID, done: true, number: t.Number(), phase: t.Phase, entry: g.service(service), ahead: q.Ahead(t.ID, m.now)}
-	if t.Class == queue.Booked {
-		l.booked = t.Booked
+	*l = lookup{
+		address: l.address, id: t.ID, done: true, number: t.Number(), phase: t.Phase,
+		answer: public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)).Ticket(t.ID), absent: t.AbsentAt != 0 && t.Calls > 0,
+		where: public.PlacesOf(&q.Plan, service), stays: ticket{needs: t.Needs}.instead(),
 	}
-	l.stays = ticket{needs: t.Needs}.instead()
-	if l.where = l.entry.where; t.InHand() {
-		desk, _ := q.Plan.Desk(t.Desk)
-		l.desk, l.where = desk.Number, placesOf(&q.Plan, func(d plan.Desk) bool { return d.ID == t.Desk })
-		if l.comes = t.AwaitsClerkOf(desk); !l.comes {
-			l.stays = phrase.Text{}
-		}
+	if t.InHand() {
+		l.call = public.CallOf(&q.Plan, t, t.Desk)
 	}
 }
 
@@ -102,23 +95,25 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 		note.Label = phrase.T("kiosk.place_unknown")
 		return phrase.T("kiosk.sorry"), note
 	}
-	where := whereTo(l.where, m.visit.lang)
+	where := answer.Places(l.where, m.visit.lang)
 	if !l.stays.Empty() {
 		where = []phrase.Text{l.stays}
 	}
 	switch l.phase {
 	case queue.Waiting:
-		note.Glyph, note.Label, note.Detail = "people", phrase.Plural("kiosk.paper_ahead", l.ahead), append(m.waitOf(l), where...)
-		if l.booked != 0 { // as on its paper: the count would mislead
-			hour, call := m.bookedCall(l.booked, m.now)
-			note.Glyph, note.Label, note.Detail = "calendar", hour, append([]phrase.Text{call}, where...)
-		} else if l.ahead == 0 {
-			note.Label = phrase.T("kiosk.nobody")
+		wait := m.waitItem(l.answer.With(m.forecasts.Forecast(), m.now))
+		lines := append(append([]phrase.Text{wait.Label}, wait.Detail...), where...)
+		if lines = slices.DeleteFunc(lines, phrase.Text.Empty); l.absent {
+			lines = slices.Insert(lines, 0, phrase.T("kiosk.place_absent"))
+		}
+		note.Glyph, note.Label, note.Detail = "people", lines[0], lines[1:]
+		if l.answer.Booked != 0 {
+			note.Glyph = "calendar"
 		}
 	case queue.Called, queue.Serving:
-		note.Glyph, note.Label, note.Detail = "door", phrase.T("kiosk.place_called", "Desk", strconv.Itoa(l.desk)), where
-		if l.comes {
-			note.Glyph, note.Label = "people", phrase.T("kiosk.place_stay")
+		note.Glyph, note.Label, note.Detail = "door", answer.Turn(l.call, m.visit.lang), nil
+		if l.call.Stay {
+			note.Glyph, note.Label, note.Detail = "people", phrase.T("kiosk.place_stay"), where
 		}
 	case queue.Parked:
 		note.Glyph, note.Label, note.Detail = "pause", phrase.T("kiosk.place_parked"), where
@@ -128,12 +123,4 @@ func (m Model) standing() (phrase.Text, screen.Item) {
 		note.Label, note.Detail = phrase.T("kiosk.place_ended"), nil
 	}
 	return phrase.T("kiosk.place_title", "Number", l.number), note
-}
-
-func (m Model) waitOf(l lookup) []phrase.Text {
-	own, known := m.forecasts.Forecast().Ticket(l.id)
-	if l.entry.served && (!known || forecast.Never(own.Range)) {
-		return nil
-	}
-	return []phrase.Text{whole(l.entry.waits(own.Range))}
 }

@@ -78,7 +78,7 @@ type Printout struct {
 	Call     phrase.Text // how the holder will be called
 	Where    []phrase.Text
 	Ahead    phrase.Text
-	Wait     phrase.Text
+	Wait     []phrase.Text
 	Note     phrase.Text // why an appointment got an ordinary ticket
 	ScanHint phrase.Text
 	Address  string // what the QR code holds

@@ -27,7 +27,7 @@ func (f *frame) message() {
 	switch f.page {
 	case pageWhy, pageHelp, pageMute, pagePlace:
 		f.actions(backButton(), screen.Item{})
-	case pageAppointment:
+	case pageAppointment, pageNoCode:
 		f.answerActions()
 	case pageSorry:
 		f.actions(homeButton(), screen.Item{})
@@ -51,6 +51,9 @@ func (f *frame) says() (phrase.Text, screen.Item) {
 	case pageHelp:
 		note.Glyph, note.Label = "hand", phrase.T("kiosk.help_staff")
 		note.Detail = append(f.m.frontOfficeDirections(), phrase.T("kiosk.help_choose"), phrase.T("kiosk.help_modes"))
+		if f.m.visit.from == pageCode {
+			note.Detail = append(f.m.frontOfficeDirections(), phrase.T("arrival.code_where"), phrase.T("arrival.scan_hint"))
+		}
 		switch {
 		case f.m.canSpeak():
 			note.Detail = append(note.Detail, phrase.T("kiosk.help_speech"))
@@ -58,6 +61,8 @@ func (f *frame) says() (phrase.Text, screen.Item) {
 			note.Detail = append(note.Detail, phrase.T("kiosk.mute"))
 		}
 		return phrase.T("kiosk.help"), note
+	case pageNoCode:
+		return poster("arrival.no_code", "hand", phrase.T("arrival.staff_finds"), append(f.m.frontOfficeDirections(), phrase.T("arrival.code_where"))...)
 	case pageMute:
 		note.Glyph, note.Label = "warning", phrase.T("kiosk.mute")
 		note.Detail = append([]phrase.Text{phrase.T("kiosk.help_staff")}, f.m.frontOfficeDirections()...)

@@ -9,6 +9,7 @@ import (
 	"okienko/internal/ui/forecastcache"
 	"okienko/internal/ui/screen"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 	"okienko/office/signage"
 )
@@ -95,12 +96,13 @@ const (
 	pageAlert   page = "alert"
 
 	pageCode        page = "code"        // of an appointment
+	pageNoCode      page = "no-code"     // what to do without one
 	pageAppointment page = "appointment" // why a code gives no ticket now
 )
 
 // excursion reports whether a page opens from others, and returns there.
 func (p page) excursion() bool {
-	return slices.Contains([]page{pageHelp, pageVoice, pageMute, pagePlace, pageFilm}, p)
+	return slices.Contains([]page{pageHelp, pageVoice, pageMute, pagePlace, pageFilm, pageNoCode}, p)
 }
 
 // pending is a ticket request in flight. It outlives the visit that made it.
@@ -118,6 +120,7 @@ type pending struct {
 
 	code        string // of the appointment, if it is for one
 	appointment appointment
+	checkedIn   queue.Moment // when the office confirmed that, if its state is still to come
 
 	offline, offlineRefused bool               // an offline number was requested; was refused
 	heard                   queue.TicketIssued // the office's answer, if it arrived meanwhile
@@ -132,12 +135,13 @@ type ticket struct {
 	favour  bool
 	needs   []queue.Need
 	large   bool // print
-	ahead   int
-	wait    queue.Range
+	answer  public.Answer
 	issued  queue.Moment
 	print   queue.PrintState
 	printed queue.Moment // when print last changed
+	failed  bool         // a print has failed, even if a later one worked
 	offline bool         // issued offline, so its queue position is unknown
+	called  bool         // already, so a reprint tells no wait
 	booked  queue.Moment // the time of its appointment, if any
 	onTime  bool         // it waits from that time
 }
@@ -217,7 +221,7 @@ func (m *Model) at(now queue.Moment) {
 	before := m.now
 	m.now = feed.SteadyTime(before, now)
 	if m.now < before {
-		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.selected, &m.visit.ticket.printed, &m.pending.asked, &m.last.at, &m.finger.since, &m.finger.tapped, &m.misses.last, &m.visit.arrival.scanned} {
+		for _, noted := range []*queue.Moment{&m.visit.touched, &m.visit.since, &m.visit.selected, &m.visit.ticket.printed, &m.pending.asked, &m.pending.checkedIn, &m.last.at, &m.finger.since, &m.finger.tapped, &m.misses.last, &m.visit.arrival.scanned} {
 			*noted = min(*noted, m.now)
 		}
 	}

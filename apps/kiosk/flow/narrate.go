@@ -12,6 +12,7 @@ import (
 type cue struct {
 	welcome bool // how to use the kiosk
 	screen  bool // all of it, again
+	help    bool // the help key asks for that
 	item    bool // the focused or explored one, again
 	stays   bool // the focus has moved, but the remarks say enough
 	quietly bool // speech ends without a goodbye
@@ -26,6 +27,11 @@ func narrate(before, after Model) []Intent {
 	switch was, is := before.visit.voice, after.visit.voice; {
 	case is.on:
 		return describeChange(before, after)
+	case after.headphones && after.visit.page == pageAlert && (before.alerted != after.alerted || !before.headphones):
+		after.visit.voice.volume = after.settings.volume() // speech has failed or is off, but somebody listens
+		s := after.script()
+		s.alert()
+		return s.intents(false)
 	case !was.on:
 		return nil
 	case before.headphones != after.headphones || !after.canSpeak() || after.cue.quietly:
@@ -56,6 +62,7 @@ func describeChange(before, after Model) []Intent {
 	switch {
 	case c.welcome || c.screen || before.scene(was) != after.scene(is):
 		s.wholeScreen()
+		s.afterword()
 	case it.On != old.On:
 		s.change(it)
 	case c.item || it.ID != before.pointedAt(was) && !c.stays:
@@ -66,6 +73,19 @@ func describeChange(before, after Model) []Intent {
 		s.news(was)
 	}
 	return s.intents(!interrupts)
+}
+
+// afterword follows a screen with what only some listeners need, so that the others can act before it.
+func (s *script) afterword() {
+	switch c := s.m.cue; {
+	case s.m.visit.page == pageAlert:
+	case c.welcome:
+		if s.otherLanguages(); !s.m.finger.down && s.m.visit.page == pageStart {
+			s.say(phrase.T("kiosk.say_help"))
+		}
+	case c.help && s.m.visit.page == pageStart:
+		s.instructions("speech.how_keys", "speech.how_touch")
+	}
 }
 
 // pointedAt returns the item under the finger, or else the focus.
@@ -89,7 +109,8 @@ func (m Model) scene(s screen.Screen) scene {
 	return scene{s.Name, m.visit.lang, s.Title.Key + s.Title.Words, m.visit.leaf, m.visit.part}
 }
 
-// wholeScreen reads the title, everything that is no control, and then the focus.
+// wholeScreen reads the title, everything that is no control, and then the focus. Before a ticket the
+// focus comes first, since most listeners want nothing else.
 func (s *script) wholeScreen() {
 	if s.m.visit.page == pageAlert {
 		s.alert()
@@ -101,8 +122,15 @@ func (s *script) wholeScreen() {
 		s.item(done)
 		return
 	}
+	focus, focused := s.screen.Item(s.screen.Focus)
+	first := focus.ID == idTake && s.screen.Name == string(pageBefore)
 	for _, it := range s.screen.Items {
 		switch {
+		case it.Role == screen.Heading && first:
+			s.item(it)
+			s.say(focus.Label, phrase.T("speech.button"))
+			s.pointOut()
+		case it.Label.Key == "kiosk.question" && s.m.cue.welcome: // that has said what to do
 		case it.Role == screen.Number:
 			s.fact(s.screen.Title, it.Label)
 		case it.Label.Key == "kiosk.printing": // out of date by the time it is said
@@ -115,17 +143,17 @@ func (s *script) wholeScreen() {
 	case string(pageTicket):
 		s.ticket()
 	case string(pageVoice):
-		s.instructions()
+		s.instructions("speech.how_keys", "speech.how_touch")
 	case string(pageCode):
 		s.say(phrase.T("arrival.how"))
 		if a := s.m.visit.arrival; a.typed != "" {
 			s.say(a.spoken())
 		}
 	}
-	if it, ok := s.screen.Item(s.screen.Focus); ok {
-		s.item(it)
+	if focused && !first {
+		s.item(focus)
+		s.pointOut()
 	}
-	s.pointOut()
 }
 
 // pointOut names the controls that a listener would pass by unawares.
@@ -134,6 +162,8 @@ func (s *script) pointOut() {
 	switch focus := s.screen.Focus; {
 	case offers(idFavour) && focus == idTake:
 		s.say(phrase.T("speech.favour_before"))
+	case offers(idNoCode) && strings.HasPrefix(focus, codePrefix):
+		s.say(phrase.T("arrival.no_code_last"))
 	case offers(idOrdinary) && focus == idBack:
 		s.say(phrase.T("arrival.ordinary_next"))
 	case offers(idArrive) && strings.HasPrefix(focus, tilePrefix):

@@ -15,8 +15,8 @@ type offeredNeed struct {
 
 // offeredNeeds lists what a resident can ask for. Nobody is asked why.
 var offeredNeeds = []offeredNeed{
-	{queue.FetchMe, "people"}, {queue.TimeToWalk, "clock"}, {queue.GroundFloor, "wheelchair"}, {queue.WriteAndSpeakSlowly, "document"},
-	{queue.SignLanguage, "hand"}, {queue.HearingLoop, "phone"}, {queue.LargePrint, "text-size"}, {queue.WithoutVoice, "screen"},
+	{queue.FetchMe, "people"}, {queue.TimeToWalk, "clock"}, {queue.GroundFloor, "wheelchair"}, {queue.WriteAndSpeakSlowly, "message"},
+	{queue.SignLanguage, "sign-language"}, {queue.HearingLoop, "hearing-loop"}, {queue.LargePrint, "text-size"}, {queue.WithoutVoice, "sound-off"},
 }
 
 // needsButton returns the way to the page of needs, with the number of those chosen.
@@ -25,22 +25,27 @@ func (f *frame) needsButton() block {
 	if n := len(f.m.visit.needs); n > 0 {
 		it.Glyph, it.Label, it.Private = "check", phrase.Plural("kiosk.needs_chosen", n), true
 	}
-	high := max(leastTarget*f.g.mm, f.g.smallText()*2.2)
-	return block{item: it, high: high, most: high * 1.5, firm: true}
+	return f.quietButton(it).growing(f.g.pick(1.5, 1))
 }
 
 // needs builds the page of needs, from which the ticket can be taken directly.
 func (f *frame) needs() {
 	e, _ := f.m.service()
-	l := list{title: phrase.T("kiosk.needs_title"), back: backButton(), on: f.takeButton(e)}
+	l := list{title: phrase.T("kiosk.needs_title"), fills: true, back: backButton(), on: f.takeButton(e)}
 	for _, n := range f.m.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)
 		it := mode(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false)
-		it.Private = true
+		it.Private, it.Value = true, Prominent
 		l.items = append(l.items, it)
+	}
+	if l.columns = 1; f.g.wide && f.g.inner() > 34*f.g.needText() {
+		l.columns = 2
 	}
 	f.list(l)
 }
+
+// needText returns the least size of a need's name. The view lets it grow as far as on tiles.
+func (g grid) needText() float32 { return g.text * g.pick(1, g.largeTile()) }
 
 // availableNeeds omits the needs that some member of the office does not know yet.
 func (m Model) availableNeeds() []offeredNeed {

@@ -56,7 +56,7 @@ func TestWhoIsFetchedIsNotSentToARoom(t *testing.T) {
 		shown, _ := k.Screen().Item("where")
 		k.Scan(k.Prints[0].Ticket)
 		scanned, _ := k.Screen().Item("message")
-		for _, where := range [][]phrase.Text{shown.Detail, k.Prints[0].Printout.Where, scanned.Detail[1:]} {
+		for _, where := range [][]phrase.Text{shown.Detail, k.Prints[0].Printout.Where, scanned.Detail[len(scanned.Detail)-1:]} {
 			if len(where) != 1 || where[0].Key != want {
 				t.Errorf("%s: %+v", need, where)
 			}
@@ -133,7 +133,7 @@ func TestAScannedTicketIsToldItsPlace(t *testing.T) {
 	k.Wait(5 * time.Second)
 	k.Touch("done")
 	k.Scan(id)
-	if it, _ := k.Screen().Item("message"); k.Lang() != "en" || it.Label.Key != "kiosk.paper_ahead" || k.Heard() != "" {
+	if it, _ := k.Screen().Item("message"); k.Lang() != "en" || it.Label.Key != "answer.ahead" || k.Heard() != "" {
 		t.Errorf("shows %+v in %s", it, k.Lang())
 	}
 	k.Plug(true)
@@ -158,7 +158,7 @@ func TestNoOtherCodeDoesAnything(t *testing.T) {
 }
 
 func TestAScanAgreesWithTheCall(t *testing.T) {
-	for need, want := range map[string]string{"fetch_me": "kiosk.place_stay", "ground_floor": "kiosk.place_called"} {
+	for need, want := range map[string]string{"fetch_me": "kiosk.place_stay", "ground_floor": "answer.turn"} {
 		k := ticketWith(need)
 		ticket := &k.Office.Queue.Tickets[len(k.Office.Queue.Tickets)-1]
 		ticket.Phase, ticket.Desk = queue.Called, "d1" // on the ground floor

@@ -88,13 +88,8 @@ func (p pending) ask(m Model) queue.IssueTicket {
 	if p.favour {
 		class = queue.Preferential
 	}
-	var told *queue.Range
-	if p.entry.served {
-		shown := p.entry.expected(p.favour)
-		told = &shown
-	}
 	return queue.IssueTicket{
-		Told: told, Ticket: p.id, Service: p.entry.service, Class: class, Source: queue.FromKiosk, Lang: p.lang, Needs: p.needs,
+		Told: p.entry.answer(p.favour).Told(), Ticket: p.id, Service: p.entry.service, Class: class, Source: queue.FromKiosk, Lang: p.lang, Needs: p.needs,
 		Place: m.cfg.Place, Machine: m.cfg.Machine, NoPaper: m.printer == noPrinter,
 	}
 }
@@ -102,7 +97,7 @@ func (p pending) ask(m Model) queue.IssueTicket {
 // takeOffline requests an offline number if the office takes too long.
 func (m *Model) takeOffline() []Intent {
 	p := &m.pending
-	if p.id == "" || p.offline || p.offlineRefused || m.offlineLeft[p.entry.letter] == 0 || m.now.Since(p.asked) < offlineAfter {
+	if p.id == "" || p.offline || p.offlineRefused || p.checkedIn != 0 || m.offlineLeft[p.entry.letter] == 0 || m.now.Since(p.asked) < offlineAfter {
 		return nil
 	}
 	p.offline = true
@@ -134,7 +129,7 @@ func (m *Model) offlineRefused(o OfflineRefused) []Intent {
 	p.offline, p.offlineRefused = false, true
 	switch {
 	case p.heard.Ticket != "":
-		return m.issued(p.heard)
+		return m.issued(p.heard, nil)
 	case p.sent:
 	default:
 		m.refused(o.Ticket, ownUsedUp)

@@ -98,7 +98,7 @@ func TestOfflineTicketsPromiseNothing(t *testing.T) {
 		t.Fatalf("sent %v, printed %v", k.Sent, k.Prints)
 	}
 	printout := k.Prints[0].Printout
-	if printout.Ahead.Key != "kiosk.own_ask" || !printout.Wait.Empty() || printout.Address != "" || labels(k, "own") != "kiosk.own_ask" {
+	if printout.Ahead.Key != "kiosk.own_ask" || len(printout.Wait) > 0 || printout.Address != "" || labels(k, "own") != "kiosk.own_ask" {
 		t.Errorf("the paper says %+v", printout)
 	}
 	k.Tell(flow.PrintDone{Ticket: k.Prints[0].Ticket, Err: "paper-jam"})

@@ -2,12 +2,15 @@ package flow
 
 import (
 	"slices"
+	"strings"
 	"time"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	pages "okienko/internal/ui/page"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -15,29 +18,19 @@ import (
 func (m Model) printout(t ticket, lang string) Printout {
 	f := Printout{
 		Lang: lang, Office: m.facts.office.In(lang), Number: t.number, Service: t.entry.name.In(lang),
-		Call: phrase.T("kiosk.until_called"), Where: whereTo(t.entry.where, lang), Ahead: phrase.Plural("kiosk.paper_ahead", t.ahead),
-		Wait:     phrase.T("kiosk.paper_at_once"),
+		Call: phrase.T("kiosk.until_called"), Where: answer.Places(t.entry.where, lang), Note: m.lostHour(t),
 		ScanHint: phrase.T("kiosk.paper_scan"), Address: m.facts.status + string(t.address),
-		CodeHint: phrase.T("kiosk.paper_code"), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
+		CodeHint: m.typedAddress(), Code: queue.ShortCode(t.id), Issued: t.issued.Time().In(m.cfg.Zone),
 	}
 	f.Large = t.large || slices.Contains(t.needs, queue.LargePrint)
-	switch {
-	case !t.entry.served: // a desk may be open by the time the ticket is read
-		f.Wait = phrase.T("kiosk.paper_unknown")
-	case !t.wait.AtOnce():
-		f.Wait = t.entry.waits(t.wait)
+	if !t.called {
+		f.Ahead, f.Wait = answer.Ahead(t.answer, m.cfg.Zone), answer.Lines(t.answer, lang, m.cfg.Zone)
 	}
 	if hall := t.entry.hall.In(lang); hall != "" {
 		f.Call = phrase.T("kiosk.paper_watch", "Hall", hall)
 	}
-	if t.favour || !t.entry.served && t.ahead == 0 { // the count would mislead
-		f.Ahead = phrase.Text{}
-	}
-	if f.Note = m.lostHour(t); t.onTime {
-		f.Ahead, f.Wait = m.bookedCall(t.booked, t.issued)
-	}
 	if t.offline {
-		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), phrase.Text{}
+		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), nil
 	} else if instead := t.instead(); !instead.Empty() {
 		f.Where = []phrase.Text{instead}
 	} else if len(f.Where) > 0 {
@@ -52,6 +45,13 @@ func (m Model) printout(t ticket, lang string) Printout {
 	return f
 }
 
+// typedAddress returns the address of the tickets' page as people type it. A short code completes it,
+// and without one it asks for the code.
+func (m Model) typedAddress() phrase.Text {
+	_, address, _ := strings.Cut(m.facts.status, "://")
+	return phrase.Words(address)
+}
+
 // Sample returns an example ticket for a service, with three people ahead.
 func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zone *time.Location) Printout {
 	series, _ := p.SeriesOf(service.Series)
@@ -59,10 +59,12 @@ func Sample(p *plan.Plan, service plan.Service, lang string, at queue.Moment, zo
 	m := Model{cfg: Config{Zone: zone}, facts: facts{office: p.Name, status: p.StatusPage()}}
 	t := ticket{
 		id: "00112233445566778899aabbccddeeff", number: first.Number(), entry: entryOf(p, service),
-		ahead: 3, wait: queue.Range{From: 10, To: 15}, issued: at,
+		answer: public.Answer{People: 3}, issued: at,
 	}
 	t.address = queue.Address(queue.StatusCode(t.id))
-	t.entry.served = p.Served(service.ID)
+	if p.Served(service.ID) {
+		t.answer.Staffed, t.answer.Wait = true, public.Wait{Known: true, Range: queue.Range{From: 10, To: 15}}
+	}
 	return m.printout(t, lang)
 }
 
@@ -76,12 +78,17 @@ func (f Printout) Words() pages.Ticket {
 	}
 	words := pages.Ticket{
 		Office: f.Office, Number: f.Number, Priority: say(f.Priority), Service: f.Service, Call: say(f.Call),
-		Ahead: say(f.Ahead), Wait: say(f.Wait), Note: say(f.Note),
+		Ahead: say(f.Ahead), Note: say(f.Note),
 		ScanHint: say(f.ScanHint), Address: f.Address, CodeHint: say(f.CodeHint), Code: f.Code,
-		Issued: i18n.LongDate(f.Lang, f.Issued) + ", " + phrase.Clock(f.Issued), Large: f.Large,
+		Issued: f.Issued.Format("2.01.2006") + ", " + phrase.Clock(f.Issued), Large: f.Large,
 	}
 	for _, t := range f.Where {
 		words.Where = append(words.Where, say(t))
 	}
+	var wait []string
+	for _, t := range f.Wait {
+		wait = append(wait, say(t))
+	}
+	words.Wait = strings.Join(wait, ". ")
 	return words
 }

@@ -5,7 +5,6 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/status/printerstate"
-	"okienko/office/forecast"
 	"okienko/office/queue"
 )
 
@@ -48,6 +47,7 @@ func failed(id queue.TicketID, cause string) Intent {
 // printChanged updates the print state of the ticket on screen.
 func (m *Model) printChanged(id queue.TicketID, to queue.PrintState) {
 	if t := &m.visit.ticket; t.id == id && id != "" && t.print != to {
+		t.failed = t.failed || t.print == queue.NotPrinted
 		t.print, t.printed = to, m.now
 	}
 }
@@ -73,19 +73,15 @@ func (m *Model) printRequested(q *queue.State, e queue.PrintRequested) []Intent 
 	}
 	entry, _ := find(m.menu(), t.Service)
 	if service, known := q.Plan.Service(t.Service); known && entry.service == "" { // the menu covers only this site
-		g := gatherer{q, m.now, m.offersIn(q, m.now), q.Callers(m.now)}
-		entry = g.service(service)
+		entry = m.entryIn(q, service)
 	}
 	address, alias := m.addressAgain(t.ID)
 	again := ticket{
 		id: t.ID, address: address, number: t.Number(), entry: entry, favour: t.Class.Favoured(),
-		ahead: q.Ahead(t.ID, m.now), wait: entry.expected(t.Class.Favoured()), issued: t.Issued, needs: t.Needs,
+		answer: m.answerTo(q, t.ID), issued: t.Issued, needs: t.Needs,
 		booked: t.Booked, onTime: t.Class == queue.Booked && t.Booked != 0,
 	}
-	latest := m.forecasts.Forecast()
-	if own, known := latest.Ticket(t.ID); known && !forecast.Never(own.Range) {
-		again.wait = own.Range
-	}
+	again.called = t.Phase != queue.Waiting
 	return []Intent{m.print(again, t.Lang, alias)}
 }
 

@@ -30,7 +30,7 @@ func (s *script) intents(after bool) []Intent {
 		return nil
 	}
 	v := s.m.visit.voice
-	return []Intent{Speak{Sentences: s.sentences, After: after, Gain: gainOf(v.volume), Rate: v.rate, Headphones: s.m.headphones}}
+	return []Intent{Speak{Sentences: s.sentences, After: after, Gain: gainOf(v.volume), Rate: v.rate, Headphones: s.m.headphones, Public: s.m.visit.page == pageAlert}}
 }
 
 // forTheEar replaces texts that tell people to look, write or touch.
@@ -64,7 +64,7 @@ func (s *script) sayIn(lang string, parts ...phrase.Text) {
 	}
 }
 
-// withoutSigns removes the Polish names of floors, which whereTo adds for people who read the signs.
+// withoutSigns removes the Polish names of floors, which answer.Places adds for people who read the signs.
 func (s *script) withoutSigns(words string) string {
 	for _, d := range s.m.facts.plan.Desks {
 		words = strings.Replace(words, " ("+d.Floor.PL+")", "", 1)
@@ -80,10 +80,14 @@ func ended(text, mark string) string {
 	return text + mark
 }
 
-// welcome says how to use the kiosk and, in each other language, how to reach that one.
+// welcome says what to do. What else there is to know follows the first choice, in otherLanguages and the help.
 func (s *script) welcome() {
-	s.say(phrase.T("speech.welcome"))
-	s.instructions()
+	s.say(phrase.T("kiosk.say_welcome"))
+	s.instructions("kiosk.say_keys", "kiosk.say_touch")
+}
+
+// otherLanguages says, in each of them, how to reach it.
+func (s *script) otherLanguages() {
 	if s.m.visit.page != pageStart || s.m.visit.leaf > 0 || s.lang != s.m.cfg.Languages[0].Code {
 		return
 	}
@@ -98,12 +102,12 @@ func (s *script) welcome() {
 	}
 }
 
-func (s *script) instructions() {
+func (s *script) instructions(keys, touch string) {
 	if !s.m.finger.down { // else it began by a finger, most likely for lack of a keypad
-		s.say(phrase.T("speech.how_keys"))
+		s.say(phrase.T(keys))
 	}
 	if v := s.m.visit; v.voice.explores && (s.m.finger.down || v.page == pageVoice || !s.m.keypadSeen) {
-		s.say(phrase.T("speech.how_touch"))
+		s.say(phrase.T(touch))
 	}
 }
 
@@ -136,6 +140,9 @@ func (s *script) item(it screen.Item) {
 	case it.Label.Key == "kiosk.watch" && s.m.visit.ticket.spoken():
 		s.say(append([]phrase.Text{phrase.T("speech.listen")}, it.Detail...)...)
 	case it.Private && !s.m.confides() && !it.Role.Operable():
+	case it.ID == idWait:
+		s.say(it.Label)
+		s.say(it.Detail...)
 	case it.Role == screen.Body || it.Role == screen.Row:
 		s.fact(it.Label, it.Detail...)
 	case !it.Role.Operable():

@@ -39,6 +39,7 @@ type Speak struct {
 	Gain       float64 // in decibels, at most 0
 	Rate       int     // per cent faster than usual
 	Headphones bool    // nowhere else: it may be private
+	Public     bool    // the loudspeaker may say it, if the headphones cannot be found
 }
 
 // Sentence is written for the ear.

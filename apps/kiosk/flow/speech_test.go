@@ -78,7 +78,9 @@ func TestSpeechBeginsWithoutSight(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			k := speaking()
 			begin(k)
-			says(t, k, "speech.welcome", "kiosk.question")
+			if heard := k.Heard(); !strings.HasPrefix(heard, "Tu biletomat.") || !strings.Contains(heard, "Dowód osobisty") {
+				t.Errorf("says %q", heard)
+			}
 			shows(t, k, "start")
 		})
 	}
@@ -351,7 +353,7 @@ func TestSpeechReturnsAfterARestart(t *testing.T) {
 func TestExploringByTouch(t *testing.T) {
 	k := speaking()
 	hold(k, "tile:0")
-	says(t, k, "speech.how_touch")
+	says(t, k, "kiosk.say_touch")
 	doubleTap := func() {
 		k.Wait(time.Second)
 		x, y := centre(k, "contrast")
@@ -403,7 +405,7 @@ func TestATouchWorksAsUsualAfterABumpedKey(t *testing.T) {
 		t.Errorf("shows %+v, says %q", s.Title, heard)
 	}
 	k.Press(flow.Next)
-	says(t, k, "speech.welcome")
+	says(t, k, "kiosk.say_welcome")
 }
 
 func TestAListenerWithoutHeadphonesCanAskToHearEverything(t *testing.T) {
@@ -436,7 +438,7 @@ func TestALeftTicketIsNotReadAsTheListeners(t *testing.T) {
 		t.Errorf("says %q", heard)
 	}
 	k.Press(flow.Select)
-	says(t, k, "kiosk.question")
+	says(t, k, "kiosk.say_welcome")
 	k.Choose("tile:0")
 	k.Choose("take")
 	if k.Settle(); !strings.Contains(k.Heard(), "Twój numer") {

@@ -123,25 +123,27 @@ const (
 	FactFrame = 2.3
 )
 
-// LargeFact and LargeCaption are the sizes of a fact and its caption in large-text mode, as
-// multiples of the text size.
-const (
-	LargeFact    = 1.31
-	LargeCaption = 0.87
-)
+// LargeFact returns the sizes of a fact and its caption with large text. A Prominent one grows most, as
+// far as its width allows.
+func LargeFact(it screen.Item, text, least, width float32) (size, caption float32) {
+	if size = 1.31 * text; it.Value == Prominent {
+		size = max(size, min(1.8*text, width/11))
+	}
+	return size, max(least, size*0.66)
+}
 
-// fact returns a block with an icon, a caption and details.
+// fact returns a block with an icon, a caption and details. Large text takes the place of the icon.
 func (f *frame) fact(it screen.Item, width float32) block {
 	it.Role = screen.Body
 	g := f.g
 	if g.large {
-		size := g.text * LargeFact
-		high, caption := g.text*0.5, max(g.least, g.text*LargeCaption)
+		size, caption := LargeFact(it, g.text, g.least, width)
+		high := g.text * 0.5
 		for _, t := range it.Detail {
-			high += f.takes(t, size, width-3*size)
+			high += f.takes(t, size, width)
 		}
 		if !it.Label.Empty() {
-			high += f.takes(it.Label, caption, width-3*size)
+			high += f.takes(it.Label, caption, width)
 		}
 		return block{item: it, high: high}.growing(1.2)
 	}

@@ -1,13 +1,19 @@
 package flow
 
 import (
+	"slices"
+
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
 )
 
-// ticket builds the ticket screen: the number, as large as possible, where to wait, where to go
-// and how to follow the queue. It suffices without a printed ticket.
+// Failure is the value of a notice that something went wrong.
+const Failure = "failure"
+
+// ticket builds the ticket screen: the number, as large as possible, and then the steps in their order:
+// take the paper, wait, go. It suffices without a printed ticket.
 func (f *frame) ticket() {
 	t := f.m.visit.ticket
 	if f.g.large {
@@ -15,64 +21,62 @@ func (f *frame) ticket() {
 	}
 	f.g.titled(1)
 	width, follows := f.column(), f.m.hasStatusPage(t) && !f.g.large && !f.g.short
-	left, right := f.number(t, width), f.going(t, width)
+	left, right := []block{f.number(t, width), f.printStatus(t, width)}, f.going(t, width)
+	switch {
+	case t.offline: // without contact a hall shows no calls
+	case f.g.large:
+		right = slices.Insert(right, 0, f.waiting(t.entry, width))
+	default:
+		left = append(left, f.waiting(t.entry, width))
+	}
 	if follows {
 		right = append(right, f.code(t))
 	}
-	if f.g.large { // the number keeps its size; overflow goes next to it
-		below := 1
-		if column := f.g.body(true); f.g.wide && len(left) > 2 && !f.g.tight(column, []block{left[0], left[2]}) {
-			left[1], left[2], below = left[2], left[1], 2
-		}
-		left, right = left[:below], append(left[below:], right...)
-	}
-	part, parts := 0, 1
-	if body := f.g.body(true); f.g.large && f.g.short && len(right) > 1 { // the rest follows on further screens
-		rest := f.g.parts(body, right[1:])
-		part, parts, right = min(f.m.visit.part, len(rest)), 1+len(rest), right[:1]
-		if part > 0 {
-			left, right = rest[part-1], nil
-		}
-	}
-	body := f.lowered(left, right)
-	f.heading(phrase.T("kiosk.your_number"), "")
-	if items := f.beside(body, left, right); follows {
-		f.split(items)
-	} else {
-		f.add(items...)
-	}
-	done := screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true}
-	again := screen.Item{}
+	var again screen.Item
 	if t.print == queue.NotPrinted && !cannotPrint(f.m.printer) {
 		again = screen.Item{ID: idAgain, Label: phrase.T("kiosk.print_again"), Glyph: "printer"}
 	}
-	f.actions(pagingButtons(part, parts, again, done))
+	body := f.lowered(left, right)
+	f.heading(phrase.T("kiosk.your_number"), "")
+	switch {
+	case f.g.large && f.g.wide:
+		cells := columns(body, f.g.gap*1.6, 1, 1)
+		var aside screen.Rect
+		if left[0].high+f.g.gap+left[1].least > body.H { // the number keeps its size
+			left, right, aside = left[:1], append(left[1:], right...), below(cells[0], body.Y+left[0].high+f.g.gap)
+		}
+		f.add(f.g.stack(cells[0], left)...)
+		again = f.paged(cells[1], aside, right, nil, again)
+	case f.g.large:
+		again = f.paged(body, screen.Rect{}, append(left, right...), nil, again)
+	case follows:
+		f.split(f.beside(body, left, right))
+	default:
+		f.add(f.beside(body, left, right)...)
+	}
+	f.actions(again, screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true})
 }
 
 // hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
 // page.
 func (m Model) hasStatusPage(t ticket) bool { return !t.offline && m.facts.status != "" }
 
-// number returns the blocks for the number, where to wait and the print status. With large text
-// the number does not shrink, and a normal print is not mentioned.
-func (f *frame) number(t ticket, width float32) []block {
+// number returns the block for the number. With large text it does not shrink.
+func (f *frame) number(t ticket, width float32) block {
 	window := screen.Item{ID: "number", Role: screen.Number, Label: phrase.Words(t.number), Value: t.number}
-	high := f.g.text * 7
-	list := []block{{item: window, high: high, most: max(high, width*0.52)}}
 	if f.g.large {
-		list[0].high, list[0].firm = width*0.52, true
+		return block{item: window, high: width * 0.42, firm: true}
 	}
-	if !t.offline { // without contact a hall shows no calls
-		list = append(list, f.waiting(t.entry, width))
+	return block{item: window, high: f.g.text * 7, most: max(f.g.text*7, width*0.42)}
+}
+
+// printStatus returns the block that says what becomes of the paper.
+func (f *frame) printStatus(t ticket, width float32) block {
+	paper := f.notice(printNotice(t.print), width)
+	if t.print != queue.NotPrinted {
+		paper.item.Role = screen.Status
 	}
-	if !f.g.large || t.print == queue.NotPrinted || t.print == queue.NoPaper {
-		paper := f.notice(printNotice(t.print), width)
-		if t.print != queue.NotPrinted {
-			paper.item.Role = screen.Status
-		}
-		list = append(list, paper)
-	}
-	return list
+	return paper
 }
 
 // waiting returns the block that says to wait for a call, and in which hall.
@@ -89,11 +93,12 @@ func printNotice(p queue.PrintState) screen.Item {
 	it := screen.Item{ID: "print", Glyph: "printer", Label: phrase.T("kiosk.printing")}
 	switch p {
 	case queue.Printed:
-		it.Glyph, it.Label = "check", phrase.T("kiosk.take_paper")
+		it.Glyph, it.Label = "ticket", phrase.T("kiosk.take_paper")
 	case queue.NoPaper:
 		it.Glyph, it.Label = "ticket", phrase.T("kiosk.remember")
 	case queue.NotPrinted:
 		it.Glyph, it.Label = "printer-off", phrase.T("kiosk.print_failed")
+		it.Value = Failure
 	}
 	return it
 }
@@ -103,32 +108,29 @@ func (f *frame) going(t ticket, width float32) []block {
 	var list []block
 	if instead := t.instead(); !instead.Empty() {
 		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "people", Detail: []phrase.Text{instead}}, width))
-	} else if where := whereTo(t.entry.where, f.m.visit.lang); len(where) > 0 {
+	} else if where := answer.Places(t.entry.where, f.m.visit.lang); len(where) > 0 {
 		label := phrase.T("kiosk.then")
 		if t.offline {
 			label = phrase.T("kiosk.where")
 		}
-		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "door", Label: label, Detail: where}, width))
+		list = append(list, f.fact(screen.Item{ID: "where", Glyph: "door", Value: Prominent, Label: label, Detail: where}, width))
 	}
 	if why := f.m.lostHour(t); !why.Empty() && !f.g.large { // large text has said it on the screen before
 		list = append(list, f.notice(screen.Item{ID: "arrival", Glyph: "calendar", Label: why}, width))
 	}
-	switch wait := t.entry.waits(t.wait); {
-	case t.onTime:
-		return append(list, f.bookedHour(t.booked, width))
-	case t.offline:
+	if t.offline {
 		return append(list, f.notice(offlineNote(), width))
-	case f.g.large && !t.favour:
-		return list
-	case t.favour: // the queue length would be meaningless
-		return append(list, f.fact(screen.Item{
-			ID: "priority", Glyph: "star", Private: true, Label: phrase.T("kiosk.favour_short"), Detail: []phrase.Text{whole(wait)},
-		}, width))
-	case t.ahead == 0: // "nobody" and then minutes would contradict each other
-		return append(list, f.wait(wait, width))
-	default:
-		return append(list, f.ahead(t.ahead, width, wait))
 	}
+	wait := f.m.waitItem(t.answer)
+	switch {
+	case t.onTime:
+		wait.Glyph = "calendar"
+	case t.favour:
+		priority := f.notice(screen.Item{ID: "priority", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Private: true}, width)
+		priority.item.Role, wait.Private = screen.Status, true
+		list = append(list, priority)
+	}
+	return append(list, f.fact(wait, width))
 }
 
 // codeShare is the QR code's size relative to the scanning distance: a tenth, plus its quiet zone.
@@ -153,7 +155,7 @@ func (f *frame) split(items []screen.Item) {
 	hint.X += code.Rect.W + 2*f.g.gap
 	hint.W -= code.Rect.W + 2*f.g.gap
 	hint.H = code.Rect.H
-	letters := []phrase.Text{phrase.T("kiosk.paper_code"), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
+	letters := []phrase.Text{f.m.typedAddress(), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
 	f.add(items[:last]...)
 	f.add(code, screen.Item{ID: "hint", Role: screen.Caption, Label: phrase.T("kiosk.scan"), Detail: letters, Rect: hint})
 }

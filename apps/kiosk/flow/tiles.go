@@ -2,7 +2,9 @@ package flow
 
 import (
 	"strconv"
+	"strings"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
@@ -64,7 +66,12 @@ func (f *frame) place(entries []entry) {
 	first := leaf * fits
 	cells := f.g.cells(body, cols, min(fits, len(entries)))
 	for i := range min(fits, len(entries)-first) {
-		f.add(f.m.tile(first+i, entries[first+i], cells[i], f.g.large))
+		e := entries[first+i]
+		it := f.m.tile(first+i, e, cells[i], f.g.large)
+		if e.service == "" {
+			it.Detail = f.contents(e, it)
+		}
+		f.add(it)
 	}
 	var back screen.Item
 	if deeper {
@@ -76,6 +83,28 @@ func (f *frame) place(entries []entry) {
 	} else {
 		f.actions(back, on)
 	}
+}
+
+// contents names as much of what is in a group as its tile holds. If that is nothing, the tile keeps its
+// own detail.
+func (f *frame) contents(group entry, tile screen.Item) []phrase.Text {
+	name := max(f.g.text*f.g.pick(1, f.g.largeTile()), min(tile.Rect.H*0.24, f.g.text*1.75)) // as the view sets it
+	size, width := max(f.g.least, name*0.8), tile.Rect.W-name*6.6
+	lines := min(2, int((tile.Rect.H*0.87-f.takes(tile.Label, name*1.12, width))/(size*1.25)))
+	var all []string
+	for _, e := range group.entries {
+		all = append(all, e.name.In(f.m.visit.lang))
+	}
+	for n := len(all); n > 0; n-- {
+		text := phrase.Words(strings.Join(all[:n], "; "))
+		if n < len(all) {
+			text = phrase.T("kiosk.and_others", "Names", text.Words)
+		}
+		if f.lines(text, size*0.96, width) <= lines || n == 1 && f.lines(text, f.g.least, width) <= max(lines, len(tile.Detail)) {
+			return []phrase.Text{text}
+		}
+	}
+	return tile.Detail
 }
 
 // leastTile returns the tile height needed by the page's longest name, at least 20 mm.
@@ -156,13 +185,13 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 	case e.favour:
 		it.Detail = []phrase.Text{phrase.T("kiosk.off_favour")}
 	case m.issuesOffline():
-	case !e.served:
-		it.Detail = []phrase.Text{e.unserved()}
+	case !e.ordinary.Staffed:
+		it.Detail = []phrase.Text{answer.WholePause(e.ordinary, m.cfg.Zone)}
 	case large:
-	case e.waiting == 0:
+	case e.ordinary.People == 0:
 		it.Detail = []phrase.Text{phrase.T("kiosk.nobody_waits")}
 	default:
-		it.Detail = []phrase.Text{phrase.Plural("kiosk.waiting", e.waiting)}
+		it.Detail = []phrase.Text{answer.Ahead(e.ordinary, m.cfg.Zone)}
 	}
 	if e.service == "" {
 		it.Value = groupTile
@@ -189,6 +218,9 @@ func (m Model) reason(e entry) phrase.Text {
 	case queue.QuotaUsed:
 		return phrase.T("kiosk.off_quota_used")
 	case queue.TooLate:
+		if e.unattended() {
+			return answer.WholePause(e.ordinary, m.cfg.Zone)
+		}
 		return phrase.T("kiosk.off_too_late")
 	case ownUsedUp:
 		return phrase.T("kiosk.off_own")

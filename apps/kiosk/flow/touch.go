@@ -31,8 +31,10 @@ const (
 	idArrive   = "arrive"
 	idErase    = "erase"
 	idCheck    = "check"
+	idNoCode   = "no-code"
 	idOrdinary = "ordinary"
 	idTyped    = "typed" // no control
+	idWait     = "wait"  // no control
 
 	tilePrefix  = "tile:"
 	langPrefix  = "lang:"
@@ -60,7 +62,7 @@ func (m *Model) touchedItem(t Touched) []Intent {
 	if echo || !it.Role.Operable() || m.sameSpot(it.Rect) {
 		return nil
 	}
-	if asked && m.visit.ticket.print == queue.Printed && strings.HasPrefix(t.ID, langPrefix) {
+	if (asked && m.visit.ticket.print == queue.Printed || m.finished() && m.settled()) && strings.HasPrefix(t.ID, langPrefix) {
 		m.wipe() // a newcomer, who must not take the last person's number for their own
 	}
 	m.touchedWhileSpeaking(t.ID)
@@ -187,6 +189,8 @@ func (m *Model) actOnArrival(id string) {
 		m.eraseDigit()
 	case idCheck:
 		m.submitTyped()
+	case idNoCode:
+		m.open(pageNoCode)
 	case idOrdinary:
 		m.queueInstead()
 	}

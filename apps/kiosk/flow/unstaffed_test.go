@@ -2,9 +2,9 @@ package flow_test
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"okienko/apps/kiosk/kiosktest"
 	"okienko/internal/ui/screen"
@@ -31,7 +31,7 @@ func TestTilesSayThatNobodyServes(t *testing.T) {
 			if it.Role != screen.Tile || it.Off || it.Value == "group" {
 				continue
 			}
-			if told++; len(it.Detail) != 1 || it.Detail[0].Key != "kiosk.nobody_serves_now" {
+			if told++; len(it.Detail) != 1 || it.Detail[0].Key != "answer.whole.nobody_serves" {
 				t.Errorf("%v: %s says %+v", modes, it.ID, it.Detail)
 			}
 		}
@@ -56,7 +56,7 @@ func TestNothingIsPromisedWhereNobodyServes(t *testing.T) {
 		}
 		s := k.Screen()
 		wait, _ := s.Item("wait")
-		if _, ahead := s.Item("ahead"); ahead || wait.Detail[0].Key != "kiosk.nobody_serves_now" || wait.Detail[1].Key != "kiosk.ask_here" {
+		if !wait.Label.Empty() || wait.Detail[0].Key != "answer.whole.nobody_serves" || wait.Detail[1].Key != "kiosk.ask_here" {
 			t.Errorf("%v: it says %+v", modes, wait.Detail)
 		}
 		k.Touch("back")
@@ -91,23 +91,18 @@ func TestAllPagesAreLow(t *testing.T) {
 	}
 }
 
-// The ticket shows just the wait: "nobody" above a wait of some minutes would be confusing.
-func TestATicketWithNobodyAhead(t *testing.T) {
-	seen := 0
-	for i := range 7 {
-		k := newKiosk()
-		k.Touch("tile:" + strconv.Itoa(i))
-		k.Touch("take")
-		k.Settle()
-		s := k.Screen()
-		if it, ok := s.Item("ahead"); ok && it.Detail[0].Key == "kiosk.nobody" {
-			t.Errorf("tile %d: %+v", i, it)
-		}
-		if _, ok := s.Item("wait"); ok && s.Name == "ticket" {
-			seen++
-		}
+func TestAnUnstaffedQueueIsNotCalledTooLate(t *testing.T) {
+	k := newKiosk()
+	d := k.Office.Queue.Day
+	kiosktest.Do(k.Office, queue.ChangeHours{Date: d.Date, Opens: d.Opens, Closes: k.Now.Add(10 * time.Minute)}, k.Now)
+	for _, d := range k.Office.Queue.Plan.Desks {
+		kiosktest.Do(k.Office, queue.LeaveDesk{Desk: d.ID}, k.Now)
 	}
-	if seen == 0 {
-		t.Error("everybody has somebody ahead")
+	k.Wait(time.Second)
+	k.TellEvents()
+	tile, _ := k.Screen().Item("tile:2")
+	k.Touch("tile:2")
+	if want := "answer.whole.nobody_serves"; !tile.Off || tile.Detail[0].Key != want || label(k, "message") != want {
+		t.Errorf("the tile is %+v, and then it says %s", tile, label(k, "message"))
 	}
 }

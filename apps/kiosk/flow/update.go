@@ -5,6 +5,7 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/office"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -15,6 +16,7 @@ func Update(before Model, msg Msg) (Model, []Intent) {
 	m.checkHold()
 	m.passTime()
 	m.followAlert()
+	do = append(do, m.issueWithoutNews()...)
 	do = append(do, m.takeOffline()...)
 	refresh := m.checkCode()
 	m.refreshForecast()
@@ -103,7 +105,7 @@ func (m *Model) fromMachine(msg Msg) []Intent {
 func (m *Model) refreshForecast() {
 	next, newer := m.forecasts.Refresh(m.now, m.showsWait())
 	if newer {
-		m.forecasts, m.facts.menu = next, withForecast(m.facts.menu, next.Forecast())
+		m.forecasts, m.facts.menu = next, withForecast(m.facts.menu, next.Forecast(), m.now)
 	}
 }
 
@@ -131,9 +133,8 @@ func (m *Model) news(n feed.News) []Intent {
 	for _, event := range n.Events {
 		do = append(do, m.event(q, event)...)
 	}
-	if t, ok := q.Ticket(m.pending.id); n.Jump && ok {
-		e, _ := find(m.menu(), t.Service)
-		do = append(do, m.issued(queue.TicketIssued{Ticket: t.ID, Number: t.Number(), Class: t.Class, At: t.Issued, Ahead: q.Ahead(t.ID, m.now), Wait: e.expected(t.Class.Favoured())})...)
+	if t, ok := q.Ticket(m.pending.id); ok && (n.Jump || m.pending.checkedIn != 0) {
+		do = append(do, m.issued(queue.TicketIssued{Ticket: t.ID, Number: t.Number(), Class: t.Class, At: t.Issued, Ahead: q.Ahead(t.ID, m.now)}, q)...)
 	}
 	m.staleChoice()
 	return do
@@ -142,7 +143,7 @@ func (m *Model) news(n feed.News) []Intent {
 // learnFacts replaces the facts with those of a state.
 func (m *Model) learnFacts(s *office.State, offer offers) {
 	q := &s.Queue
-	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, offer, m.cfg.Kiosk)
+	m.facts = gather(q, max(m.now, q.Now), m.cfg.Zone, offer, public.Ask(q, m.forecasts.Forecast(), max(m.now, q.Now)), m.cfg.Kiosk)
 	m.facts.level, m.facts.mute = max(1, s.Machines.Level), slices.Contains(q.Mute, m.cfg.Place)
 	m.facts.books, m.facts.appointments = takesAppointments(s), appointmentsOn(s, m.now)
 	m.hearAlerts(s)
@@ -151,7 +152,7 @@ func (m *Model) learnFacts(s *office.State, offer offers) {
 func (m *Model) event(q *queue.State, event queue.Event) []Intent {
 	switch e := event.(type) {
 	case queue.TicketIssued:
-		return m.issued(e)
+		return m.issued(e, q)
 	case queue.PrintChanged:
 		m.printChanged(e.Ticket, e.Print.State)
 	case queue.PrintRequested:

@@ -255,7 +255,7 @@ func TestTheFrontOfficeIsThatOfThePlan(t *testing.T) {
 	k.Office.Queue.Plan.FrontOffice = "usc"
 	k.TellEvents()
 	k.Press(flow.Help)
-	if it, _ := k.Screen().Item("message"); it.Detail[0].Words != "Urząd Stanu Cywilnego" || it.Detail[1].With["Rooms"] != "1" {
+	if it, _ := k.Screen().Item("message"); it.Detail[0].Words != "Urząd Stanu Cywilnego" || !strings.HasPrefix(it.Detail[1].Words, "pokój 1,") {
 		t.Errorf("it says %+v", it)
 	}
 }
@@ -338,7 +338,7 @@ func TestInformationBeforeTheTicket(t *testing.T) {
 	k.Touch("back")
 	k.Tell(flow.PrinterChanged{Condition: "paper-out"})
 	k.Touch("tile:2")
-	for _, id := range []string{"long", "paper", "ahead", "wait", "where"} {
+	for _, id := range []string{"long", "paper", "wait", "where"} {
 		if _, ok := k.Screen().Item(id); !ok {
 			t.Errorf("nothing is said about %s", id)
 		}
@@ -493,11 +493,11 @@ func TestNoWaitIsPromisedWhereNobodyCalls(t *testing.T) {
 		if !strings.HasSuffix(scene.Name, "-unserved") {
 			continue
 		}
-		k, got, want := scene.Play(panel, "pl"), phrase.Text{}, "kiosk.nobody_serves_now"
+		k, got, want := scene.Play(panel, "pl"), phrase.Text{}, "answer.whole.nobody_serves"
 		if it, before := k.Screen().Item("wait"); before {
 			got = it.Detail[0]
 		} else { // it is read later
-			got, want = k.Prints[0].Printout.Wait, "kiosk.paper_unknown"
+			got, want = k.Prints[0].Printout.Wait[0], "answer.whole.nobody_serves"
 		}
 		if seen++; got.Key != want {
 			t.Errorf("%s says %+v", scene.Name, got)
@@ -518,7 +518,7 @@ func TestAZeroWaitHasItsOwnSentence(t *testing.T) {
 		if ok && it.Detail[0].Key == "common.at_once" {
 			t.Errorf("tile %d says %+v", i, it)
 		}
-		if ok && it.Label.Empty() && it.Detail[0].Key == "kiosk.paper_at_once" {
+		if ok && it.Detail[0].Key == "answer.at_once" {
 			told++
 		}
 	}
@@ -534,7 +534,7 @@ func TestABreakDiffersFromAnEmptyDesk(t *testing.T) {
 	}
 	k.Tell(feed.News{State: k.Office, Now: k.Now})
 	k.Touch("tile:0")
-	if it, _ := k.Screen().Item("wait"); !it.Label.Empty() || len(it.Detail) != 1 || it.Detail[0].Key != "kiosk.break_now" {
+	if it, _ := k.Screen().Item("wait"); len(it.Detail) == 0 || it.Detail[0].Key != "answer.whole.break" {
 		t.Errorf("it says %+v", it)
 	}
 }
@@ -548,7 +548,7 @@ func TestAServiceWithoutADesk(t *testing.T) {
 		}
 		k := scene.Play(panel, "pl")
 		it, _ := k.Screen().Item("message")
-		if it.Label.Key != "kiosk.no_desk" || len(it.Detail) != 1 || it.Detail[0].With["Rooms"] != "18" {
+		if it.Label.Key != "kiosk.no_desk" || len(it.Detail) != 1 || it.Detail[0].Words != "pokój 18, I piętro" {
 			t.Errorf("it says %+v", it)
 		}
 		k.Touch("back")
@@ -603,7 +603,7 @@ func TestATicketShowsTheSameWaitAsThePreviousScreen(t *testing.T) {
 	before, _ := k.Screen().Item("wait")
 	k.Touch("take")
 	k.Settle()
-	if after, _ := k.Screen().Item("priority"); len(before.Detail) == 0 || !reflect.DeepEqual(after.Detail, before.Detail) {
+	if after, _ := k.Screen().Item("wait"); len(before.Detail) == 0 || before.Label.Empty() || !reflect.DeepEqual(after.Label, before.Label) || !reflect.DeepEqual(after.Detail, before.Detail) {
 		t.Errorf("before the ticket %+v, on it %+v", before.Detail, after.Detail)
 	}
 }
@@ -616,7 +616,7 @@ func TestTheNextPersonClearsANumberThatWasLeft(t *testing.T) {
 
 func TestANewcomersLanguageShowsNoOldNumber(t *testing.T) {
 	k := inScene(t, "ticket-printed")
-	k.Wait(25 * time.Second)
+	k.Wait(3 * time.Second)
 	k.Touch("lang:uk")
 	if shows(t, k, "start"); k.Lang() != "uk" {
 		t.Errorf("it speaks %s", k.Lang())
@@ -647,7 +647,7 @@ func TestAFloorHasItsPolishNameOnce(t *testing.T) {
 		k := kiosktest.NewKiosk(panel, o)
 		k.Touch("lang:uk")
 		k.Touch("tile:2")
-		if it, _ := k.Screen().Item("where"); len(it.Detail) != 1 || it.Detail[0].With["Floor"] != "поверх 0 (parter)" {
+		if it, _ := k.Screen().Item("where"); len(it.Detail) != 1 || !strings.HasSuffix(it.Detail[0].Words, ", поверх 0 (parter)") {
 			t.Errorf("%s: %v", name, it.Detail)
 		}
 	}

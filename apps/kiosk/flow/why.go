@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -26,6 +27,8 @@ func (m Model) why(e entry) (phrase.Text, []phrase.Text) {
 		return phrase.T("kiosk.free_again"), nil
 	case e.refused == queue.ServiceIsClosed && later:
 		return phrase.T("kiosk.service_hours", "From", from, "To", to), nil
+	case e.unattended():
+		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notToday[e.refused] != "":
 		if day, ok := m.comeOn(e.service); ok {
 			return day, []phrase.Text{phrase.T(notToday[e.refused])}
@@ -33,7 +36,7 @@ func (m Model) why(e entry) (phrase.Text, []phrase.Text) {
 	case e.refused == queue.ServiceIsStopped:
 		return m.stopped(e)
 	case e.refused == queue.NoDesk && len(e.where) > 0:
-		return phrase.T("kiosk.no_desk"), whereTo(e.where, m.visit.lang)
+		return phrase.T("kiosk.no_desk"), answer.Places(e.where, m.visit.lang)
 	}
 	says := refusal(e.refused)
 	if says.Key == "kiosk.refused" {
@@ -44,6 +47,10 @@ func (m Model) why(e entry) (phrase.Text, []phrase.Text) {
 	}
 	return says, nil
 }
+
+// unattended reports whether a ticket would not be reached today because nobody serves, and not
+// because of the time.
+func (e entry) unattended() bool { return e.refused == queue.TooLate && e.ordinary.Unattended() }
 
 // stopped returns the staff's reason for stopping a service, and until when.
 func (m Model) stopped(e entry) (phrase.Text, []phrase.Text) {
@@ -87,7 +94,7 @@ func (m Model) comeOn(id plan.ServiceID) (phrase.Text, bool) {
 
 // frontOfficeDirections returns directions to the front office, for people who need help.
 func (m Model) frontOfficeDirections() []phrase.Text {
-	where := whereTo(m.facts.staff, m.visit.lang)
+	where := answer.Places(m.facts.staff, m.visit.lang)
 	if name := m.facts.front.In(m.visit.lang); name != "" {
 		where = append([]phrase.Text{phrase.Words(name)}, where...)
 	}

@@ -97,6 +97,15 @@ func arrivalScenes() []Scene {
 			k.TellEvents(Do(k.Office, queue.ChangeHours{Date: d.Date, Opens: d.Opens, Closes: At(9, 30)}, k.Now)...)
 		}},
 		{"code", "code", func(k *Kiosk) { k.Enter("48") }},
+		{"code-empty", "code", func(k *Kiosk) { k.Enter("") }},
+		{"code-help", "help", func(k *Kiosk) {
+			k.Enter("")
+			k.find("help")
+		}},
+		{"no-code", "no-code", func(k *Kiosk) {
+			k.Enter("")
+			k.find("no-code")
+		}},
 		{"code-short", "code", func(k *Kiosk) { k.submit("4") }},
 		{"arrival", "before", func(k *Kiosk) { k.Show(OnTime) }},
 		{"arrival-late", "before", func(k *Kiosk) { k.Show(Late) }},

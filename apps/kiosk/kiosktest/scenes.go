@@ -35,6 +35,14 @@ func Scenes() []Scene {
 			k.TellEvents()
 			k.find("tile:0")
 		}},
+		{"before-break", "before", func(k *Kiosk) {
+			k.Lunch()
+			k.find("tile:2")
+		}},
+		{"ticket-break", "ticket", func(k *Kiosk) {
+			k.Lunch()
+			k.ticket()
+		}},
 		{"start-nobody", "start", func(k *Kiosk) { k.goHome() }},
 		{"before-unserved", "before", func(k *Kiosk) {
 			k.goHome()
@@ -64,6 +72,12 @@ func Scenes() []Scene {
 			k.Wait(6 * time.Second)
 		}},
 		{"ticket", "ticket", func(k *Kiosk) { k.ticket() }},
+		{"ticket-priority", "ticket", func(k *Kiosk) {
+			for _, id := range []string{"tile:2", "favour", "take"} {
+				k.find(id)
+			}
+			k.Settle()
+		}},
 		{"ticket-printed", "ticket", func(k *Kiosk) {
 			k.ticket()
 			k.Tell(flow.PrintDone{Ticket: k.Prints[0].Ticket})
@@ -213,6 +227,14 @@ func (k *Kiosk) find(id string) {
 func (k *Kiosk) staffPage(name string) {
 	k.Admit()
 	k.find("staff:" + name)
+}
+
+// Lunch sends every clerk on a break of half an hour.
+func (k *Kiosk) Lunch() {
+	for _, d := range k.Office.Queue.Plan.Desks {
+		Try(k.Office, queue.BeginBreak{Desk: d.ID, What: queue.Rest, Until: k.Now.Add(30 * time.Minute)}, k.Now)
+	}
+	k.TellEvents()
 }
 
 // goHome makes every clerk leave their desk.

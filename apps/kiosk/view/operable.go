@@ -38,7 +38,7 @@ func (v *View) matter(it screen.Item) widgets.ServiceTileView {
 		Size: max(v.look.Text, min(it.Rect.H*share, v.look.Text*1.75)), Least: v.look.Least, Off: it.Off, Focused: v.focused(it),
 	}
 	if view.Leads {
-		view.Icon = widgets.IconDocument
+		view.Icon = widgets.IconTiles
 	}
 	return view
 }
@@ -130,26 +130,48 @@ func (p *togglePiece) hide()                        { p.s.Hide() }
 func (p *togglePiece) fits() bool                   { return p.s.Fits() }
 
 func (p *togglePiece) show(v *View, it screen.Item) {
+	view := v.setting(it)
+	if it.Value == flow.Prominent {
+		view.Size = v.need
+	}
+	put(p.s, it.Rect)
+	p.s.Set(view)
+}
+
+// needSize returns the largest text size that fits all prominent toggles of a screen.
+func (v *View) needSize(s screen.Screen) float32 {
+	size := float32(math.MaxFloat32)
+	for _, it := range s.Items {
+		if it.Role == screen.Toggle && it.Value == flow.Prominent {
+			size = min(size, v.setting(it).Largest(fyne.NewSize(it.Rect.W, it.Rect.H), v.look.Least))
+		}
+	}
+	return size
+}
+
+// setting returns a toggle's content.
+func (v *View) setting(it screen.Item) widgets.SettingView {
 	size := v.look.Text
 	switch {
 	case v.look.Large:
 		size = v.look.Least
-	case it.Minor:
+	case it.Minor || it.Value == flow.Prominent:
 		size *= 0.8
 	}
 	view := widgets.SettingView{
 		Icon: widgets.Icon(it.Glyph), Label: v.say(it.Label), On: it.On, Off: it.Off,
 		Radio: it.Glyph == "", Size: size, Focused: v.focused(it),
 	}
-	if it.Rect.W < size*11.5 {
+	if it.Value == flow.Prominent {
+		view.Size, view.SwitchSize = v.look.Text*1.6, size
+	} else if it.Rect.W < size*11.5 {
 		view.Icon = widgets.NoIcon // all three modes have room for one, or none has
 	}
 	if len(it.Detail) > 0 {
 		view.State = v.say(it.Detail[0])
 		view.Detail = v.lines(it.Detail[1:])
 	}
-	put(p.s, it.Rect)
-	p.s.Set(view)
+	return view
 }
 
 // say translates a text into the screen's language.

@@ -12,7 +12,7 @@ import (
 	"okienko/widgets"
 )
 
-// numberPiece is the resident's ticket number in a lit frame.
+// numberPiece is the resident's ticket number. It is not lit, since that means "called".
 type numberPiece struct{ w *widgets.NumberFrame }
 
 func (p *numberPiece) objects() []fyne.CanvasObject { return []fyne.CanvasObject{p.w} }
@@ -21,7 +21,7 @@ func (p *numberPiece) fits() bool                   { return true }
 
 func (p *numberPiece) show(_ *View, it screen.Item) {
 	put(p.w, it.Rect)
-	p.w.Set(widgets.NumberFrameView{Number: it.Value, Lit: true})
+	p.w.Set(widgets.NumberFrameView{Number: it.Value})
 }
 
 // codePiece is the QR code of the status page.

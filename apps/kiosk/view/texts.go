@@ -35,8 +35,8 @@ func (p *factPiece) show(v *View, it screen.Item) {
 		Icon: widgets.Icon(it.Glyph), Caption: v.say(it.Label), Text: v.lines(it.Detail), Least: v.look.Least,
 	}
 	grown := it.Rect.H / (flow.FactLines*float32(len(it.Detail)) + flow.FactFrame)
-	view.Size = max(text, min(grown, text*1.7)) * 1.15
-	view.Quiet = view.Size * 0.66
+	view.Size = max(text, min(grown, text*1.5)) * 1.15
+	view.Quiet = view.Size * 0.72
 	switch {
 	case it.Role == screen.Caption:
 		view.Size, view.Quiet = text*1.8, text*1.15
@@ -47,7 +47,8 @@ func (p *factPiece) show(v *View, it screen.Item) {
 		view.Caption, view.Text = v.lines(append([]phrase.Text{it.Label}, it.Detail[:last]...)), v.say(it.Detail[last])
 		view.Caption = strings.ReplaceAll(view.Caption, ". ", ".\n") // one instruction per line
 	case v.look.Large:
-		view.Size, view.Quiet = text*flow.LargeFact, max(v.look.Least, text*flow.LargeCaption)
+		view.Icon = widgets.NoIcon
+		view.Size, view.Quiet = flow.LargeFact(it, text, v.look.Least, it.Rect.W)
 	}
 	put(p.f, it.Rect)
 	p.f.Set(view)
@@ -70,7 +71,7 @@ func (p *posterPiece) show(v *View, it screen.Item) {
 // noticeSqueeze is how much of its two margins a notice may lose, as a multiple of its text size.
 const noticeSqueeze = 0.5
 
-// noticePiece is a sentence across the screen.
+// noticePiece is a sentence across the screen. None is amber, since that means "called".
 type noticePiece struct {
 	n  *widgets.NoticeBand
 	ok bool
@@ -81,12 +82,12 @@ func (p *noticePiece) hide()                        { p.n.Hide() }
 func (p *noticePiece) fits() bool                   { return p.ok }
 
 func (p *noticePiece) show(v *View, it screen.Item) {
-	view := widgets.NoticeView{Weight: widgets.Warning, Icon: widgets.Icon(it.Glyph), Text: v.say(it.Label)}
+	view := widgets.NoticeView{Weight: widgets.Info, Icon: widgets.Icon(it.Glyph), Text: v.say(it.Label)}
 	for _, more := range it.Detail {
 		view.Text += " " + v.say(more)
 	}
-	if it.Role == screen.Status {
-		view.Weight = widgets.Info
+	if it.Value == flow.Failure {
+		view.Weight = widgets.Alarm
 	}
 	most := v.look.Text * 1.2
 	if it.Value == flow.Alarm {

@@ -30,6 +30,7 @@ type View struct {
 	lang    string
 	look    flow.Look
 	tile    float32 // text size of all tiles on the screen
+	need    float32 // and of all prominent toggles
 }
 
 // New returns an empty view. It calls touched with the ID of a tapped item, or "" for the
@@ -53,7 +54,7 @@ func (v *View) Show(s screen.Screen, lang string, look flow.Look) {
 	}
 	other := look.Contrast != v.look.Contrast
 	v.shown, v.lang, v.look = s, lang, look
-	v.tile = v.tileSize(s)
+	v.tile, v.need = v.tileSize(s), v.needSize(s)
 	seen := make(map[string]bool, len(s.Items))
 	for _, it := range s.Items {
 		key := keyOf(it)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -20,6 +21,7 @@ type command struct {
 	name, path string
 	voices     map[string][]string // by language, best first
 	args       func(voice string, rate int) []string
+	respell    func(Sentence) string // mends what it says wrongly; may be nil
 }
 
 func (c command) Name() string { return c.name }
@@ -36,6 +38,9 @@ func (c command) Render(ctx context.Context, s Sentence) (sound sounds.PCM, err 
 
 func (c command) run(ctx context.Context, voice string, s Sentence) (sounds.PCM, error) {
 	cmd := background.Command(ctx, c.path, c.args(voice, s.Rate)...)
+	if c.respell != nil {
+		s.Text = c.respell(s)
+	}
 	var complaint bytes.Buffer
 	cmd.Stdin, cmd.Stderr = strings.NewReader(s.Text), &complaint
 	wav, err := cmd.Output()
@@ -61,11 +66,22 @@ func espeak() []Voice {
 		data = []string{"--path=" + filepath.Dir(path)}
 	}
 	return []Voice{command{
-		name: "espeak-ng", path: path, voices: map[string][]string{"pl": {"pl"}, "en": {"en-gb"}, "uk": {"uk"}},
+		name: "espeak-ng", path: path, respell: stressForEspeak, voices: map[string][]string{"pl": {"pl"}, "en": {"en-gb"}, "uk": {"uk"}},
 		args: func(voice string, rate int) []string {
 			return append([]string{"-v", voice, "-s", strconv.Itoa(usualWordsPerMinute * (100 + rate) / 100), "-b", "1", "--stdin", "--stdout"}, data...)
 		},
 	}}
+}
+
+// talon matches the Ukrainian for "ticket", which begins every call.
+var talon = regexp.MustCompile(`(?i)(^|\PL)талон($|\PL)`)
+
+// stressForEspeak gives that word in phonemes: espeak-ng stresses its first syllable, and ignores accents.
+func stressForEspeak(s Sentence) string {
+	if s.Lang != "uk" {
+		return s.Text
+	}
+	return talon.ReplaceAllString(s.Text, "$1[[tal'on]]$2")
 }
 
 // rhVoiceNames lists RHVoice's voices by language. They are checked in its folder, because it

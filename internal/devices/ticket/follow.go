@@ -14,7 +14,7 @@ const besideColumn = 220
 func (s *sheet) follow(f Content) {
 	if code := newCode(f.Address, f.ScanHint, s); code != nil {
 		if !code.beside {
-			s.text(s.head.space(18), s.set.body, f.ScanHint)
+			s.text(s.head.space(14), s.set.body, f.ScanHint)
 		}
 		s.add(0, code)
 	}
@@ -22,7 +22,7 @@ func (s *sheet) follow(f Content) {
 		return
 	}
 	s.text(0, s.set.body, f.CodeHint)
-	s.text(8, s.set.letters, f.Code)
+	s.text(0, s.set.letters, f.Code)
 }
 
 // code is the QR code with its hint beside it where there is room.

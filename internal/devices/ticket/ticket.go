@@ -19,16 +19,16 @@ type Content struct {
 	Number   string   // "A012": the letter of the series, then digits
 	Priority string   // label of a priority ticket; otherwise empty
 	Service  string   // "Dowody osobiste"
-	Call     string   // "Czekaj na swój numer na ekranie: Poczekalnia"
+	Call     string   // "Czekaj: Poczekalnia"
 	Where    []string // "Potem: pokój 5, parter"
 	Ahead    string   // "Przed Tobą: 4 osoby"
 	Wait     string   // "Około 10–25 minut", empty when there is no forecast
 	Note     string   // "Wizyta była na 9:15, dlatego czekasz w kolejce."
 	ScanHint string   // "Stan kolejki w telefonie: zeskanuj kod"
 	Address  string   // what the QR code holds
-	CodeHint string   // "lub wpisz kod"
+	CodeHint string   // "kolejka.leszno.pl/t/", where Code is typed
 	Code     string   // "BKDF-GHJT", typed instead of scanning
-	Issued   string   // "poniedziałek, 23 listopada 2026, 9:41"
+	Issued   string   // "23.11.2026, 9:41"
 	Large    bool     // large print
 }
 
@@ -67,27 +67,18 @@ func paint(boxes []placed, width, height int) *canvas {
 func layOut(f Content, head Head) []placed {
 	s := sheet{head: head, set: openStyles(f.Large)}
 	s.text(0, s.set.heading, f.Office)
-	s.add(head.space(32), cachedWindow(f.Number, head))
-	s.mark(head.space(32), f.Priority)
-	s.text(head.space(36), s.set.title, f.Service)
-	s.text(10, s.set.body, f.Call)
-	for i, line := range f.Where {
-		s.text(firstOf(i, 10, 2), s.set.lead, line)
+	s.add(head.space(12), cachedWindow(f.Number, head))
+	s.mark(head.space(20), f.Priority)
+	s.text(head.space(16), s.set.title, f.Service)
+	s.text(4, s.set.body, f.Call)
+	for _, line := range f.Where {
+		s.text(2, s.set.lead, line)
 	}
-	s.rule(head.space(28))
-	s.text(head.space(22), s.set.strong, f.Ahead)
-	s.text(4, s.set.lead, f.Wait)
-	s.text(10, s.set.body, f.Note)
-	s.rule(head.space(28))
+	s.rule(head.space(12))
+	s.text(head.space(10), s.set.strong, f.Ahead)
+	s.text(0, s.set.lead, f.Wait)
+	s.text(6, s.set.body, f.Note)
 	s.follow(f)
-	s.rule(head.space(28))
-	s.text(head.space(18), s.set.body, f.Issued)
+	s.text(head.space(10), s.set.body, f.Issued)
 	return s.boxes
-}
-
-func firstOf(i, first, rest int) int {
-	if i == 0 {
-		return first
-	}
-	return rest
 }

@@ -15,7 +15,7 @@ import (
 const (
 	minTextCap   = 3 * DotsPerMM  // capitals of the smallest text
 	minNumberCap = 12 * DotsPerMM // capitals and digits of the number
-	maxNumberCap = 16 * DotsPerMM // larger costs paper and helps nobody
+	maxNumberCap = 15 * DotsPerMM // larger costs paper and helps nobody
 	minCode      = 25 * DotsPerMM // side of the QR code without its quiet zone
 )
 
@@ -49,12 +49,12 @@ func openStyles(large bool) styles {
 		return style{face: c.face(capHeight), cap: capHeight, leading: leading}
 	}
 	return styles{
-		body:    open(regular, minTextCap, 44),
-		heading: open(semibold, minTextCap, 44),
-		lead:    open(regular, 28, 50),
-		strong:  open(semibold, 28, 50),
-		title:   open(semibold, 32, 58),
-		letters: style{semibold.face(36), 36, 56, 6},
+		body:    open(regular, minTextCap, 41),
+		heading: open(semibold, minTextCap, 41),
+		lead:    open(regular, 28, 47),
+		strong:  open(semibold, 28, 47),
+		title:   open(semibold, 32, 54),
+		letters: style{semibold.face(36), 36, 52, 6},
 	}
 }
 

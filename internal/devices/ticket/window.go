@@ -22,7 +22,7 @@ const (
 	frameStroke = 6
 	frameRound  = 26
 	sillThick   = 14
-	paneTop     = 30 // above and below the number
+	paneTop     = 22 // above and below the number
 )
 
 // lastWindow spares a preview the drawing of the same number on every keystroke. A window is never

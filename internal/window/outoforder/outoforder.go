@@ -7,7 +7,9 @@ import (
 	"log/slog"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/widget"
 
 	"okienko/internal/devices/speech"
 	"okienko/internal/text/i18n"
@@ -24,31 +26,60 @@ func Show(a fyne.App, role machines.Role, place func(context.Context, fyne.Windo
 	defer cancel()
 	a.Settings().SetTheme(widgets.NewTheme(widgets.Day))
 	w := appshell.NewWindow(a, role, i18n.Fallback)
-	w.SetContent(view.OutOfOrder(string(role)))
-	speakOnKey(ctx, w, role)
+	say := newVoice(ctx, role)
+	w.SetContent(container.NewStack(view.OutOfOrder(string(role)), newGlass(func() { say(false) })))
+	if keys, has := w.Canvas().(desktop.Canvas); has {
+		keys.SetOnKeyDown(func(*fyne.KeyEvent) { say(false) })
+	}
+	if role == machines.Kiosk {
+		go device.Headphones{}.Watch(ctx, func(plugged bool) {
+			if plugged {
+				say(true)
+			}
+		})
+	}
 	go appshell.Heartbeat(ctx, w, nil)
 	appshell.EndWith(a, w, nil, cancel)
 	place(ctx, w)
 	w.ShowAndRun()
 }
 
-// speakOnKey makes any key say the page from its start. The loudspeaker is opened only then.
-func speakOnKey(ctx context.Context, w fyne.Window, role machines.Role) {
-	keys, has := w.Canvas().(desktop.Canvas)
-	if !has {
-		return
-	}
+// newVoice returns a function that says the page from its start, for whoever presses a key, touches the
+// screen or plugs headphones in. The loudspeaker is opened only then.
+func newVoice(ctx context.Context, role machines.Role) func(headphones bool) {
 	loudspeaker := device.Interruptible{Default: device.OpenLater()}
 	speaker := speech.NewSpeaker(speech.Installed(""), func(err error) {
 		if err != nil {
 			slog.Warn("the page \"out of order\" is not spoken", "error", err)
 		}
 	})
-	keys.SetOnKeyDown(func(*fyne.KeyEvent) {
+	return func(headphones bool) {
+		var to speech.Output = loudspeaker
+		if headphones {
+			to = speech.Fallback{First: device.Headphones{Default: loudspeaker.Default}, Then: loudspeaker}
+		}
 		speaker.Stop()
 		for _, lang := range i18n.Codes() { // one utterance each, so that a missing voice silences no other
 			headline, advice := view.OutOfOrderText(lang, string(role))
-			speaker.Say(ctx, speech.Utterance{To: loudspeaker, Sentences: []speech.Sentence{{Lang: lang, Text: headline}, {Lang: lang, Text: advice}}})
+			speaker.Say(ctx, speech.Utterance{To: to, Sentences: []speech.Sentence{{Lang: lang, Text: headline}, {Lang: lang, Text: advice}}})
 		}
-	})
+	}
+}
+
+// glass is an invisible layer that reports touches.
+type glass struct {
+	widget.BaseWidget
+	touched func()
+}
+
+func newGlass(touched func()) *glass {
+	g := &glass{touched: touched}
+	g.ExtendBaseWidget(g)
+	return g
+}
+
+func (g *glass) Tapped(*fyne.PointEvent) { g.touched() }
+
+func (g *glass) CreateRenderer() fyne.WidgetRenderer {
+	return widget.NewSimpleRenderer(container.NewStack())
 }

@@ -1,0 +1,113 @@
+package flow_test
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/kiosk/kiosktest"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/screen"
+	"okienko/office/forecast"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+func TestABreakIsToldWithItsEndAndTheWait(t *testing.T) {
+	k := inScene(t, "before-break")
+	before, _ := k.Screen().Item("wait")
+	if len(before.Detail) != 2 || before.Detail[0].Key != "answer.whole.break_until" || before.Detail[1].Key != "answer.wait" || label(k, "long") == "nothing" {
+		t.Fatalf("it says %+v, and %s", before, label(k, "long"))
+	}
+	k.Touch("take")
+	k.Settle()
+	after, _ := k.Screen().Item("wait")
+	if paper := k.Prints[0].Printout; !reflect.DeepEqual(paper.Wait, before.Detail) || !reflect.DeepEqual(after.Detail, before.Detail) || paper.Ahead.N != before.Label.N {
+		t.Errorf("before %+v, after %+v, on paper %+v", before, after, paper)
+	}
+}
+
+func TestAnAppointmentsPaperTellsItsRealDelay(t *testing.T) {
+	k := bookedKiosk()
+	k.Lunch()
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("take")
+	k.Settle()
+	q, paper := &k.Office.Queue, k.Prints[0].Printout
+	f := forecast.Of(q, k.Now)
+	phone := public.Ask(q, &f, k.Now).Ticket(k.Prints[0].Ticket)
+	if !phone.Wait.Known || paper.Ahead.Key != "answer.booked" || !reflect.DeepEqual(paper.Wait, answer.Lines(phone, paper.Lang, kiosktest.Zone)) {
+		t.Errorf("the paper says %+v, the phone %+v", paper, phone.Offer)
+	}
+}
+
+func TestAnAppointmentGetsItsTicketIfOnlyTheAnswerComes(t *testing.T) {
+	k := bookedKiosk()
+	k.Numbers(5, "B")
+	k.ScanCode(kiosktest.OnTime)
+	k.Touch("take")
+	send := k.Sent[len(k.Sent)-1]
+	k.Tell(feed.Answered{Tag: send.Tag, Answer: kiosktest.Try(kiosktest.Booked(), send.Command, k.Now)})
+	k.Wait(3 * time.Second)
+	if len(k.Prints) != 1 || len(k.Offline) > 0 || k.Prints[0].Printout.Ahead.Key != "answer.booked" {
+		t.Errorf("printed %+v, offline %+v", k.Prints, k.Offline)
+	}
+}
+
+func TestAScanTellsOfAMissedCall(t *testing.T) {
+	k := inScene(t, "ticket")
+	id := k.Prints[0].Ticket
+	kiosktest.Do(k.Office, queue.CallTicket{Desk: "d3", Ticket: id}, k.Now)
+	k.Wait(5 * time.Minute)
+	kiosktest.Do(k.Office, queue.ReportAbsent{Desk: "d3"}, k.Now)
+	if k.Scan(id); label(k, "message") != "kiosk.place_absent" {
+		t.Errorf("it says %s", label(k, "message"))
+	}
+}
+
+func TestThePaperNamesTheWebAddress(t *testing.T) {
+	k := inScene(t, "ticket")
+	if paper := k.Prints[0].Printout.Words(); paper.CodeHint != "kolejka.lesznowola.pl/t/" || paper.Code != queue.ShortCode(k.Prints[0].Ticket) {
+		t.Errorf("it says %q and %q", paper.CodeHint, paper.Code)
+	}
+}
+
+func TestTheStepsOfATicketAreInOrder(t *testing.T) {
+	for _, modes := range [][]string{nil, {"large"}} {
+		items, at := play(t, "ticket-printed", modes...).Items, -1
+		for _, id := range []string{"number", "print", "watch", "where", "wait"} {
+			next := slices.IndexFunc(items, func(it screen.Item) bool { return it.ID == id })
+			if next <= at {
+				t.Errorf("%v: %s is missing or too early", modes, id)
+			}
+			at = next
+		}
+	}
+}
+
+func TestAGroupNamesItsContents(t *testing.T) {
+	tile, _ := play(t, "start").Item("tile:5")
+	first, _ := play(t, "group").Item("tile:0")
+	if got := i18n.Say("pl", tile.Detail[0]); !strings.HasPrefix(got, first.Label.Words) {
+		t.Errorf("it says %q", got)
+	}
+}
+
+func TestALostCodeIsNoDeadEnd(t *testing.T) {
+	k := inScene(t, "no-code")
+	if it, _ := k.Screen().Item("message"); it.Label.Key != "arrival.staff_finds" || it.Detail[0].Words != "Kancelaria, parter" {
+		t.Errorf("it says %+v", it)
+	}
+	k.Touch("back")
+	shows(t, k, "code")
+	for _, id := range []string{"no-code", "ordinary", "tile:0", "take"} {
+		k.Touch(id)
+	}
+	if issued := sent[queue.IssueTicket](k); len(issued) != 1 {
+		t.Errorf("sent %+v", k.Sent)
+	}
+}
