@@ -10,6 +10,7 @@ import (
 	"os/user"
 	"time"
 
+	"okienko/apps/web/notify"
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
 	"okienko/internal/machine/enrol"
@@ -114,5 +115,5 @@ func leave(m config.Machine, asked bool) error {
 		return fmt.Errorf("%w. Is the program still running? End it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", kept)
-	return nil
+	return notify.Erase(kept) // nothing else would ever forget these phones
 }

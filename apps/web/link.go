@@ -10,7 +10,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	"okienko/apps/web/notify"
 	"okienko/apps/web/site"
+	"okienko/apps/web/webpush"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/machine/config"
@@ -57,13 +59,33 @@ func connect(ctx context.Context, m config.Machine, log *slog.Logger, end contex
 		News:    func(n feed.News) { addresses.News(n); renewal.News(n); l.news(n) },
 		Contact: func(c feed.Contact) { renewal.Contact(c); l.contact(c) },
 	})
-	l.pages = site.New(site.Config{Client: l.client, Log: log, TrustedProxies: m.Web.Proxies, Statement: site.Statement(m.Web.Statement)})
+	l.pages = site.New(site.Config{
+		Client: l.client, Log: log, TrustedProxies: m.Web.Proxies, Statement: site.Statement(m.Web.Statement), Notifier: openNotifier(m, log),
+	})
 	reporter := &cluster.Reporter{Ask: l.client.Ask, Data: m.Data, Status: l.status, Restart: func() { end(errRestart) }}
 	ctx, l.cancel = context.WithCancel(ctx)
 	for _, run := range []func(context.Context){addresses.Run, renewal.Run, reporter.Run, l.reportVersion, l.pages.Run} {
 		l.done.Go(func() { run(ctx) })
 	}
 	return l, nil
+}
+
+// pushServices are where notifications go. Only tests change them.
+var pushServices = webpush.Known()
+
+// openNotifier returns nil if there are no notifications. The pages work without them, and say so.
+func openNotifier(m config.Machine, log *slog.Logger) *notify.Notifier {
+	if m.Web.PushOff {
+		if err := notify.Erase(m.Data); err != nil {
+			log.Error("the phones' subscriptions could not be erased: delete them by hand", "error", err)
+		}
+		return nil
+	}
+	n, err := notify.Open(m.Data, pushServices, log)
+	if err != nil {
+		log.Error("phones will not be notified", "error", err)
+	}
+	return n
 }
 
 func (l *link) loadIdentity() (err error) {

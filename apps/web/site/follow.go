@@ -36,7 +36,12 @@ const (
 
 // Run follows the office until ctx ends, and then ends the streams of all open pages.
 func (s *Site) Run(ctx context.Context) {
+	var notifying sync.WaitGroup
+	defer notifying.Wait()
 	defer s.stop()
+	if s.cfg.Notifier != nil {
+		notifying.Go(func() { s.notifyPhones(ctx) })
+	}
 	var known cluster.Public
 	for ctx.Err() == nil {
 		asking, cancel := context.WithTimeout(ctx, silence)

@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 
 	"okienko/apps/web/abuse"
+	"okienko/apps/web/notify"
 	"okienko/cluster"
 	"okienko/office"
 )
@@ -33,6 +34,7 @@ type Config struct {
 	Log            *slog.Logger   // nil discards
 	TrustedProxies []netip.Prefix // only their X-Forwarded-For is believed
 	Statement      Statement
+	Notifier       *notify.Notifier // nil offers no notifications
 }
 
 // Statement holds the office's own part of the accessibility statement. Everything is optional.
@@ -60,12 +62,13 @@ type Site struct {
 	uptime uptime
 	allOff atomic.Bool // while there is no majority: not even one member answers
 
-	streams openStreams
-	limits  streamLimits
-	times   streamTimes
-	misses  *abuse.Limiter // short codes that matched no ticket
-	stopped chan struct{}  // closed by stop when Run ends
-	stop    func()
+	streams       openStreams
+	limits        streamLimits
+	times         streamTimes
+	misses        *abuse.Limiter // short codes that matched no ticket
+	subscriptions *abuse.Limiter
+	stopped       chan struct{} // closed by stop when Run ends
+	stop          func()
 }
 
 // New returns a site. It answers "not now" until Run has heard from the office.
@@ -74,6 +77,7 @@ func New(cfg Config) *Site {
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), origins: http.NewCrossOriginProtection(), assets: loadAssets()}
 	s.limits, s.times, s.stopped = defaultStreamLimits, defaultStreamTimes, make(chan struct{})
 	s.misses = abuse.NewLimiter(missBurst, missEvery)
+	s.subscriptions = abuse.NewLimiter(subscribeBurst, subscribeEvery)
 	s.stop = sync.OnceFunc(func() { close(s.stopped) })
 	s.templates = s.parseTemplates()
 	s.routes()
@@ -86,6 +90,7 @@ func (s *Site) routes() {
 	s.mux.HandleFunc("GET /robots.txt", s.serveRobots)
 	s.mux.HandleFunc("GET /accessibility", s.showStatement)
 	s.mux.HandleFunc("GET /now.json", s.serveJSON)
+	s.mux.HandleFunc("GET /push-worker.js", s.serveWorker)
 	s.handle("GET /{$}", showNow)
 	s.handle("GET /events", queuesOf("now").follow)
 	s.handle("GET /embed", showEmbed)
@@ -96,6 +101,8 @@ func (s *Site) routes() {
 	s.handle("POST /t/{code}", withTicket(changeTicket))
 	s.handle("GET /t/{code}/events", withCode(followTicket))
 	s.handle("GET /t/{code}/give-up", withTicket(askToGiveUp))
+	s.handle("POST /t/{code}/push", withTicket(changePush))
+	s.handle("GET /t/{code}/manifest", withTicket(showManifest))
 	s.bookingRoutes()
 }
 
@@ -135,7 +142,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // policy is the content security policy, up to who may frame the page.
 const policy = "default-src 'none'; style-src 'self'; script-src 'self'; font-src 'self'; img-src 'self'; " +
-	"connect-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
+	"connect-src 'self'; worker-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors "
 
 // protect sets the headers of every response. Nothing is stored unless its handler allows it,
 // because most addresses hold a secret.

@@ -79,21 +79,28 @@ type ticketPage struct {
 	Department public.Department
 	Building   *public.Site // if the office has several
 	Link       string
-	GiveUp     string // link to the confirming step
+	GiveUp     string    // link to the confirming step
+	Push       pushLinks // zero if the office offers no notifications
+	Soon       bool      // it is time to come back
+	Over       bool      // the phone may forget its subscription
 	Lit        bool
 	Live       bool // it has not ended
 	ReadOnly   bool
 }
 
+// pushLinks are what a browser needs for notifications.
+type pushLinks struct{ Change, Manifest, Worker, Scope string }
+
 func (v *visit) ticketPage(h holder) ticketPage {
 	p := ticketPage{following: v.following(h.path, h.path+"/events"), ReadOnly: h.id == ""}
 	p.Link, p.GiveUp = p.Reload, v.link(h.path+"/give-up")
 	t := v.tickets[h.key]
-	if t == nil {
+	if p.Over = t == nil || t.Phase == queue.Finished || t.Phase == queue.Left; t == nil {
 		p.standing = standing{Headline: v.t("kiosk.place_ended"), Lines: []string{v.t("site.gone_advice")}}
 		return p
 	}
 	p.Ticket, p.standing, p.Lit, p.Live = *t, v.standing(t), t.Phase == queue.Called && !t.Alert, t.Phase.Live()
+	p.Soon = soon(t) && !v.stale
 	p.Matter, _ = v.office.Service(t.Service)
 	p.Department, _ = v.office.Department(p.Matter.Department)
 	if site, known := v.office.Site(p.Department.Site); known && len(v.office.Sites) > 1 {
@@ -125,5 +132,8 @@ func showTicket(v *visit, h holder) { v.renderTicket(http.StatusOK, h) }
 
 func (v *visit) renderTicket(status int, h holder, errors ...formError) {
 	p := v.ticketPage(h)
-	v.render(status, "ticket", page{Title: p.title(), Errors: errors, Here: p.Link, Scripts: []string{"live.js"}, Data: p})
+	if v.pushes() {
+		p.Push = pushLinks{v.link(h.path + "/push"), v.link(h.path + "/manifest"), v.root + "push-worker.js", v.root + h.path}
+	}
+	v.render(status, "ticket", page{Title: p.title(), Errors: errors, Here: p.Link, Scripts: []string{"live.js", "push.js"}, Data: p})
 }

@@ -15,6 +15,7 @@ type Web struct {
 	Certificate string         // file of the chain for HTTPS; if empty, a proxy provides HTTPS
 	Key         string         // file of the certificate's key
 	Proxies     []netip.Prefix // reverse proxies, whose word on a visitor's address is taken
+	PushOff     bool           // no notifications are sent to phones
 	Statement   Statement
 }
 
@@ -35,6 +36,7 @@ func web(v value) *Web {
 		into("certificate", &w.Certificate, path),
 		into("key", &w.Key, path),
 		into("proxies", &w.Proxies, proxies),
+		into("push", &w.PushOff, func(v value) bool { return !v.yes() }),
 		into("statement", &w.Statement, statement),
 	)
 	for _, key := range []string{"listen", "certificate", "key", "proxies"} {

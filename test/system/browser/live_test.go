@@ -40,7 +40,7 @@ const citizensDesk = "desk-3"
 // overnight is a service whose tickets outlast the day. It has another desk.
 const overnight = "birth"
 
-func openLiveOffice(t *testing.T, date string) *liveOffice {
+func openLiveOffice(t *testing.T, date string, tune ...func(*site.Config)) *liveOffice {
 	p, err := config.ReadOfficeText("office.yaml", lesznowola.Office)
 	if err != nil {
 		t.Fatal(err)
@@ -56,10 +56,14 @@ func openLiveOffice(t *testing.T, date string) *liveOffice {
 	o.Start("m1")
 	l.staff = o.Window()
 	l.beginDay(date)
-	pages := site.New(site.Config{Client: o.Web().Client, Statement: site.Statement{
+	cfg := site.Config{Client: o.Web().Client, Statement: site.Statement{
 		Contact: "Kancelaria", Email: "urzad@lesznowola.example", Phone: "22 000 00 00", Published: "2026-11-02",
 		Buildings: "https://lesznowola.example/budynki", SignLanguage: "https://lesznowola.example/pjm",
-	}})
+	}}
+	for _, change := range tune {
+		change(&cfg)
+	}
+	pages := site.New(cfg)
 	l.server = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if l.broken.Load() {
 			w.WriteHeader(http.StatusBadGateway)

@@ -57,7 +57,7 @@ func (h holder) auditVisit() {
 	h.tab.Go(h.server.URL + "/t/" + queue.ShortCode(id) + "?lang=" + h.lang)
 	h.audit("read-only", "site.read_only")
 	h.tab.Go(h.server.URL + pageOfTicket(id, h.lang))
-	h.tab.Follow("#postpone")
+	h.tab.Eval(`document.getElementById("postpone").click()`, nil)
 	h.audit("postponed", "site.postponed")
 	h.tab.Follow("#give-up")
 	h.call(id)

@@ -8,6 +8,7 @@
   let source, timer, audio;
   let since = contact.dataset.since;
   let call = sound ? byId("number").dataset.call : "";
+  let warned = Boolean(byId("soon")); // once for each wait, however the forecast wavers
   let failures = 0, ended = false;
 
   // Unchanged parts are left alone: they keep the focus, and a screen reader does not repeat them.
@@ -20,11 +21,12 @@
     if (focused) (byId(focused.id) || byId("main")).focus({ preventScroll: true });
   }
 
+  function paragraph(className, textContent) {
+    return Object.assign(document.createElement("p"), { className, textContent }).outerHTML;
+  }
+
   function showStale(stale) {
-    const notice = document.createElement("p");
-    notice.className = "notice";
-    notice.textContent = since;
-    replace(contact, stale ? notice.outerHTML : "");
+    replace(contact, stale ? paragraph("notice", since) : "");
   }
 
   function apply(update) {
@@ -36,7 +38,10 @@
     if (!sound) return;
     document.title = update.title;
     showAlarm();
+    if (!byId("postpone")) replace(byId("not-postponed"), "");
     if (update.call && update.call !== call && sound.checked) ring();
+    if (byId("soon") && !warned && sound.checked) ring(2);
+    warned = !update.call && (warned || Boolean(byId("soon")));
     call = update.call;
   }
 
@@ -103,7 +108,20 @@
     awake = sound && sound.checked && navigator.wakeLock && navigator.wakeLock.request("screen").catch(() => {});
   }
 
+  // Loading the next page would turn the sound off, just as its owner walks away.
+  async function postpone(event) {
+    event.preventDefault();
+    const trouble = byId("not-postponed"), body = new URLSearchParams({ do: "postpone" });
+    replace(trouble, "");
+    const answer = await fetch(event.target.action, { method: "POST", body, redirect: "manual" }).catch(() => ({}));
+    if (answer.type !== "opaqueredirect") return replace(trouble, paragraph("error", trouble.dataset.text));
+    connect();
+    byId("number").scrollIntoView();
+  }
+
   if (sound) {
+    if (byId("no-script")) byId("no-script").hidden = true;
+    byId("choices").onsubmit = postpone;
     sound.checked = false; // browsers restore the tick, but not the permission to play
     showAlarm();
     sound.onchange = () => {

@@ -1,0 +1,125 @@
+package site
+
+import (
+	"context"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/apps/web/notify"
+	"okienko/internal/sys/sleep"
+	"okienko/office/public"
+	"okienko/office/queue"
+)
+
+// Minutes to the earliest expected call. The gap keeps a wavering forecast from ringing again and again.
+const (
+	comeBackAt  = 10
+	staysAwayAt = 30
+)
+
+// How long a notification is worth delivering.
+const (
+	callFresh = 2 * time.Minute
+	newsFresh = 10 * time.Minute
+)
+
+// The marks of notifications. That of a call also has its time.
+const (
+	markWaiting   = "waiting"
+	markSoon      = "soon"
+	markCall      = "call "
+	markAbsent    = "absent"
+	markMissed    = "missed"
+	markKept      = "kept"
+	markAlert     = "alert"
+	markCancelled = "cancelled"
+)
+
+// soon reports whether it is time to come back. Whoever is next may be called at any moment, but
+// is not told so beside a long wait.
+func soon(t *public.Ticket) bool {
+	switch {
+	case t.Phase != queue.Waiting || t.Alert || t.KeptToNext || t.Postponed != 0:
+		return false
+	case t.Ahead == 0 && t.Booked == 0 && !t.Unstaffed:
+		return t.Wait.From < staysAwayAt
+	}
+	return t.Wait.Known && t.Wait.From <= comeBackAt
+}
+
+// markOf returns what the ticket's holder should have heard last. It is told if there is nothing new.
+func markOf(t *public.Ticket, told string, now queue.Moment) string {
+	switch {
+	case t.Phase == queue.Cancelled:
+		return markCancelled
+	case t.Phase == queue.Missed:
+		return markMissed
+	case t.Alert:
+		return markAlert
+	case t.Phase == queue.Called && (now.Since(t.Call.At) <= callFresh || told == markAlert):
+		return markCall + strconv.FormatInt(int64(t.Call.At), 10)
+	case t.Phase != queue.Waiting: // after an older call, its holder may be at the desk
+		return told
+	case t.KeptToNext:
+		return markKept
+	case t.Absent:
+		return markAbsent
+	case soon(t):
+		return markSoon
+	case told == markSoon && t.Wait.From < staysAwayAt, told == markKept:
+		return told
+	}
+	return markWaiting // which takes back whatever else the phone shows
+}
+
+// notification words a ticket's standing as its page does, under an optional first line.
+func (v *visit) notification(t *public.Ticket, mark, lead string) notify.Notification {
+	s := v.standing(t)
+	n := notify.Notification{
+		Mark: mark, Title: v.t("push.title", "Number", t.Number), Lang: v.lang, Last: mark == markCancelled,
+		Body: strings.TrimSpace(lead + "\n" + s.Headline + "\n" + strings.Join(s.Lines, "\n")),
+		For:  newsFresh, Contact: v.office.WebAddress,
+	}
+	if strings.HasPrefix(mark, markCall) {
+		n.For = callFresh
+	}
+	return n
+}
+
+// news is the notify.News of a snapshot, which may be nil. What is not current tells nothing.
+func (n *snapshot) news(l notify.Listener) (tell *notify.Notification, ended bool) {
+	if n == nil || n.stale {
+		return nil, false
+	}
+	t := n.tickets[l.Ticket]
+	if t == nil || t.Phase == queue.Finished || t.Phase == queue.Left {
+		return nil, true
+	}
+	mark := markOf(t, l.Told, n.asOf)
+	if mark == l.Told {
+		return nil, false
+	}
+	v, lead := &visit{snapshot: *n, lang: l.Lang}, ""
+	switch mark {
+	case markSoon:
+		lead = v.t("push.come_back")
+	case markWaiting:
+		lead = v.t("push.not_yet")
+	}
+	return new(v.notification(t, mark, lead)), false
+}
+
+// notifyPhones makes a round at every change, and each second for what has to be tried again.
+func (s *Site) notifyPhones(ctx context.Context) {
+	defer s.cfg.Notifier.Wait()
+	for ctx.Err() == nil {
+		var replaced chan struct{}
+		n := s.latest.Load()
+		if n != nil {
+			replaced = n.replaced
+		}
+		s.cfg.Notifier.Tell(time.Now(), n.news)
+		sleep.UnlessWoken(ctx, time.Second, replaced)
+	}
+}

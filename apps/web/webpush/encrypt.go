@@ -1,0 +1,62 @@
+package webpush
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ecdh"
+	"crypto/hkdf"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+)
+
+const (
+	recordSize = 4096
+	saltSize   = 16
+	lastRecord = 2 // ends the text of a message's last record
+
+	// maxText is what fits the 4096 bytes that every service takes (RFC 8291, section 4).
+	maxText = 3993
+)
+
+// encrypt returns the body of a request, which only the recipient can read.
+func encrypt(text []byte, to recipient) ([]byte, error) {
+	own, err := ecdh.P256().GenerateKey(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	salt := make([]byte, saltSize)
+	rand.Read(salt) // it never fails
+	return encryptWith(text, to, own, salt)
+}
+
+// encryptWith follows RFC 8291, section 3.4. Neither the key nor the salt may be used again.
+func encryptWith(text []byte, to recipient, own *ecdh.PrivateKey, salt []byte) ([]byte, error) {
+	if len(text) > maxText {
+		return nil, fmt.Errorf("the message has %d bytes, and only %d fit", len(text), maxText)
+	}
+	shared, err := own.ECDH(to.key)
+	if err != nil {
+		return nil, err
+	}
+	public := own.PublicKey().Bytes()
+	material, err := hkdf.Key(sha256.New, shared, to.secret, "WebPush: info\x00"+string(to.key.Bytes())+string(public), 32)
+	key, keyErr := hkdf.Key(sha256.New, material, salt, "Content-Encoding: aes128gcm\x00", 16)
+	nonce, nonceErr := hkdf.Key(sha256.New, material, salt, "Content-Encoding: nonce\x00", 12)
+	if err := errors.Join(err, keyErr, nonceErr); err != nil {
+		return nil, err
+	}
+	block, err := aes.NewCipher(key)
+	if err != nil {
+		return nil, err
+	}
+	gcm, err := cipher.NewGCM(block)
+	if err != nil {
+		return nil, err
+	}
+	header := slices.Concat(salt, binary.BigEndian.AppendUint32(nil, recordSize), []byte{byte(len(public))}, public)
+	return gcm.Seal(header, nonce, slices.Concat(text, []byte{lastRecord}), nil), nil
+}

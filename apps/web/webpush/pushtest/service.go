@@ -1,0 +1,210 @@
+// Package pushtest is a push service on loopback, with the phones behind it. It checks and decrypts
+// with code of its own, which the RFCs' examples test.
+package pushtest
+
+import (
+	"bytes"
+	"crypto/aes"
+	"crypto/cipher"
+	"crypto/ecdh"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/hmac"
+	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"math/big"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"okienko/apps/web/webpush"
+)
+
+// patience is long because tests share the processor.
+const patience = 2 * time.Minute
+
+var base64url = base64.RawURLEncoding
+
+// Service fails its test at any request that breaks the RFCs.
+type Service struct {
+	*httptest.Server
+	t      testing.TB
+	phones sync.Map // by path
+}
+
+// Start starts a service, which ends with the test.
+func Start(t testing.TB) *Service {
+	s := &Service{t: t}
+	s.Server = httptest.NewUnstartedServer(http.HandlerFunc(s.serve))
+	s.EnableHTTP2, s.Config.ErrorLog = true, log.New(io.Discard, "", 0)
+	s.StartTLS()
+	t.Cleanup(s.Close)
+	return s
+}
+
+// Services returns what lets a client reach this service, and no other.
+func (s *Service) Services() webpush.Services {
+	return webpush.OnLoopback(s.Listener.Addr().String(), s.Certificate())
+}
+
+// Phone is one subscription.
+type Phone struct {
+	webpush.Subscription
+	Status  atomic.Int64 // if not zero, the service answers so and delivers nothing
+	Refused atomic.Int64 // how often it has
+
+	t        testing.TB
+	sender   string
+	private  *ecdh.PrivateKey
+	secret   []byte
+	received chan Delivery
+}
+
+// Delivery is a message as the phone has read it.
+type Delivery struct {
+	Text []byte
+	TTL  time.Duration
+}
+
+// Subscribe returns a phone that takes messages only under the sender's public key.
+func (s *Service) Subscribe(sender string) *Phone {
+	private, err := ecdh.P256().GenerateKey(rand.Reader)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	path := "/send/" + rand.Text()
+	p := &Phone{t: s.t, sender: sender, private: private, secret: []byte(rand.Text()[:16]), received: make(chan Delivery, 100)}
+	p.Subscription = webpush.Subscription{
+		Endpoint: s.URL + path, Key: base64url.EncodeToString(private.PublicKey().Bytes()), Secret: base64url.EncodeToString(p.secret),
+	}
+	s.phones.Store(path, p)
+	return p
+}
+
+// Next waits for the phone's next message.
+func (p *Phone) Next() Delivery {
+	p.t.Helper()
+	select {
+	case d := <-p.received:
+		return d
+	case <-time.After(patience):
+		p.t.Fatal("the phone got no message")
+		return Delivery{}
+	}
+}
+
+// Unread counts the messages that Next has not returned.
+func (p *Phone) Unread() int { return len(p.received) }
+
+func (s *Service) serve(w http.ResponseWriter, r *http.Request) {
+	found, known := s.phones.Load(r.URL.Path)
+	if !known {
+		http.NotFound(w, r)
+		return
+	}
+	p := found.(*Phone)
+	d, err := p.read(r, s.URL)
+	switch status := int(p.Status.Load()); {
+	case err != nil:
+		s.t.Errorf("the push service refuses: %v", err)
+		w.WriteHeader(http.StatusBadRequest)
+	case status != 0:
+		p.Refused.Add(1)
+		w.WriteHeader(status)
+	default:
+		p.received <- d
+		w.WriteHeader(http.StatusCreated)
+	}
+}
+
+var topic = regexp.MustCompile(`^[\w-]{1,32}$`)
+
+func (p *Phone) read(r *http.Request, origin string) (Delivery, error) {
+	body, _ := io.ReadAll(r.Body) // half a body does not decrypt
+	ttl, err := strconv.Atoi(r.Header.Get("TTL"))
+	if err != nil || r.Method != http.MethodPost || r.Header.Get("Content-Encoding") != "aes128gcm" ||
+		r.Header.Get("Urgency") != "high" || !topic.MatchString(r.Header.Get("Topic")) || len(body) > 4096 {
+		return Delivery{}, fmt.Errorf("%s of %d bytes with %v", r.Method, len(body), r.Header)
+	}
+	if err := Verify(r.Header.Get("Authorization"), p.sender, origin, time.Now()); err != nil {
+		return Delivery{}, err
+	}
+	text, err := Decrypt(body, p.private, p.secret)
+	return Delivery{text, time.Duration(ttl) * time.Second}, err
+}
+
+var vapid = regexp.MustCompile(`^vapid t=(([\w-]+)\.([\w-]+))\.([\w-]{86}), ?k=([\w-]+)$`)
+
+// Verify checks an Authorization header by RFC 8292.
+func Verify(header, sender, origin string, now time.Time) error {
+	parts := vapid.FindStringSubmatch(header)
+	if parts == nil || parts[5] != sender {
+		return fmt.Errorf("%q is not under the key %s", header, sender)
+	}
+	part := func(i int) []byte {
+		data, _ := base64url.DecodeString(parts[i]) // what is cut short fails below
+		return data
+	}
+	key, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), part(5))
+	if err != nil {
+		return err
+	}
+	digest, signature := sha256.Sum256([]byte(parts[1])), part(4)
+	if !ecdsa.Verify(key, digest[:], new(big.Int).SetBytes(signature[:32]), new(big.Int).SetBytes(signature[32:])) {
+		return errors.New("the token's signature is wrong")
+	}
+	var token struct {
+		Alg, Aud, Sub string
+		Exp           int64
+	}
+	err = errors.Join(json.Unmarshal(part(2), &token), json.Unmarshal(part(3), &token))
+	left := time.Unix(token.Exp, 0).Sub(now)
+	if err != nil || token.Alg != "ES256" || token.Aud != origin || left <= 0 || left > 24*time.Hour ||
+		!strings.HasPrefix(token.Sub, "https://") && !strings.HasPrefix(token.Sub, "mailto:") {
+		return fmt.Errorf("the token says %+v: %v", token, err)
+	}
+	return nil
+}
+
+// Decrypt reads a body as a browser does, by RFC 8291.
+func Decrypt(body []byte, private *ecdh.PrivateKey, secret []byte) ([]byte, error) {
+	if len(body) < 86 || body[20] != 65 {
+		return nil, errors.New("the body has no header")
+	}
+	salt, theirs, record := body[:16], body[21:86], body[86:]
+	sender, err := ecdh.P256().NewPublicKey(theirs)
+	if err != nil {
+		return nil, err
+	}
+	shared, err := private.ECDH(sender)
+	if err != nil {
+		return nil, err
+	}
+	mac := func(key []byte, parts ...[]byte) []byte {
+		h := hmac.New(sha256.New, key)
+		h.Write(slices.Concat(parts...))
+		return h.Sum(nil)
+	}
+	prk := mac(salt, mac(mac(secret, shared), []byte("WebPush: info\x00"), private.PublicKey().Bytes(), theirs, []byte{1}))
+	block, _ := aes.NewCipher(mac(prk, []byte("Content-Encoding: aes128gcm\x00\x01"))[:16]) // the sizes are right
+	gcm, _ := cipher.NewGCM(block)
+	padded, err := gcm.Open(nil, mac(prk, []byte("Content-Encoding: nonce\x00\x01"))[:12], record, nil)
+	text, last := bytes.CutSuffix(bytes.TrimRight(padded, "\x00"), []byte{2})
+	if err != nil || !last {
+		return nil, fmt.Errorf("the body is not one last record: %v", err)
+	}
+	return text, nil
+}

@@ -1,0 +1,53 @@
+package webpush
+
+import (
+	"crypto/x509"
+	"net/http"
+	"net/netip"
+	"net/url"
+	"regexp"
+	"slices"
+)
+
+// Services says where messages may go. A visitor names the endpoint, so without it anybody could
+// make the web program send requests anywhere.
+type Services struct {
+	hosts    []string
+	regional *regexp.Regexp // further hosts, or nil
+	allows   func(netip.Addr) bool
+	proxy    func(*http.Request) (*url.URL, error) // nil for none
+	roots    *x509.CertPool                        // nil for the system's
+}
+
+// Known returns the services of Google, Mozilla, Apple and Microsoft.
+func Known() Services {
+	return Services{
+		hosts:    []string{"fcm.googleapis.com", "updates.push.services.mozilla.com", "web.push.apple.com"},
+		regional: regexp.MustCompile(`^[a-z0-9-]{1,63}\.notify\.windows\.com$`), // Microsoft has no single host
+		allows:   isPublic,
+		proxy:    http.ProxyFromEnvironment,
+	}
+}
+
+// OnLoopback returns one service on this machine in place of the known ones. It is for tests: no
+// flag, file or request leads to it.
+func OnLoopback(hostPort string, certificate *x509.Certificate) Services {
+	roots := x509.NewCertPool()
+	roots.AddCert(certificate)
+	return Services{hosts: []string{hostPort}, allows: netip.Addr.IsLoopback, roots: roots}
+}
+
+func (s Services) has(host string) bool {
+	return slices.Contains(s.hosts, host) || s.regional != nil && s.regional.MatchString(host)
+}
+
+// reserved are the networks that are not on the internet although netip calls them global.
+var reserved = []netip.Prefix{
+	netip.MustParsePrefix("0.0.0.0/8"), netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("192.0.0.0/24"),
+	netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("240.0.0.0/4"), netip.MustParsePrefix("fec0::/10"),
+}
+
+func isPublic(a netip.Addr) bool {
+	a = a.WithZone("").Unmap()
+	return a.IsGlobalUnicast() && !a.IsPrivate() && !slices.ContainsFunc(reserved, func(p netip.Prefix) bool { return p.Contains(a) })
+}

@@ -1,0 +1,227 @@
+package browser_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+
+	"okienko/apps/web/notify"
+	"okienko/apps/web/site"
+	"okienko/apps/web/webpush/pushtest"
+	"okienko/internal/text/i18n"
+	"okienko/office/queue"
+	"okienko/test/system/browser"
+)
+
+// pushOffice notifies through a stand-in. Chromium's own subscribing would contact Google, so the
+// page gets the stand-in's subscription instead.
+type pushOffice struct {
+	holder
+	service *pushtest.Service
+	phone   *pushtest.Phone
+}
+
+const subscribing = `
+	Object.defineProperty(Notification, "permission", { get: () => sessionStorage.permission || "default" });
+	Notification.requestPermission = async () => sessionStorage.permission = sessionStorage.answer || "granted";
+	const subscription = { toJSON: () => ({ endpoint: %[1]s.endpoint, keys: %[1]s }), unsubscribe: async () => delete sessionStorage.sender };
+	PushManager.prototype.getSubscription = async () => sessionStorage.sender ? subscription : null;
+	PushManager.prototype.subscribe = async (options) => {
+		sessionStorage.sender = options.applicationServerKey.toBase64({ alphabet: "base64url", omitPadding: true });
+		return subscription;
+	};`
+
+func openPushOffice(t *testing.T, lang string) pushOffice {
+	service := pushtest.Start(t)
+	notifier, err := notify.Open(t.TempDir(), service.Services(), slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l := openLiveOffice(t, "2026-11-24", func(cfg *site.Config) { cfg.Notifier = notifier })
+	o := pushOffice{holder{l, browser.Open(t), lang}, service, service.Subscribe(notifier.Key())}
+	subscription, _ := json.Marshal(o.phone.Subscription)
+	o.beforePages(fmt.Sprintf("{ const own = %s; %s }", subscription, fmt.Sprintf(subscribing, "own")))
+	t.Cleanup(func() {
+		if !t.Failed() && o.tab.Is(fmt.Sprintf("sessionStorage.sender && sessionStorage.sender !== %q", notifier.Key())) {
+			t.Error("the page has subscribed for another key")
+		}
+	})
+	return o
+}
+
+// beforePages runs a script before those of every later page.
+func (h holder) beforePages(script string) {
+	h.tab.Run(chromedp.ActionFunc(func(ctx context.Context) error {
+		_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
+		return err
+	}))
+}
+
+// crowd fills the queue, and returns what serves them all.
+func (h holder) crowd() (serve func()) {
+	const people = 8
+	for range people {
+		h.issue("identity-card")
+	}
+	return func() {
+		for range people {
+			h.staff.Must(queue.CallNext{Desk: citizensDesk})
+			h.serve()
+		}
+	}
+}
+
+func (h holder) press(selector, key string) {
+	h.t.Helper()
+	h.tab.TabTo(selector)
+	h.tab.Press(key)
+}
+
+// shownByWorker notes what the worker shows, since a browser without a screen shows nothing.
+const shownByWorker = `
+	self.shown = [];
+	registration.getNotifications = async ({ tag }) => shown.filter((n) => n.tag === tag).slice(-1);
+	registration.showNotification = async (title, options) => shown.push({ title, ...options });
+	clients.openWindow = WindowClient.prototype.focus = async function (address) { self.opened = address || "open: " + this.url; };`
+
+func TestTheWorkerShowsWhatTheOfficeSends(t *testing.T) {
+	t.Parallel()
+	o := openPushOffice(t, "en")
+	serve := o.crowd()
+	id := o.take("identity-card")
+	o.tab.UntilText("Notify me")
+	o.press("#push-on", browser.Enter)
+	o.tab.UntilText("You can put your phone away.")
+	if !o.tab.Is(`document.activeElement.id === "push-off" && document.getElementById("lit").hidden`) {
+		t.Error("the focus is lost, or the page still asks for a lit screen")
+	}
+	o.tab.Go(o.tab.Address())
+	o.tab.UntilText("You can put your phone away.")
+
+	scope := o.server.URL + "/t/" + queue.StatusCode(id)
+	worker := o.tab.Worker(scope)
+	worker.Eval(shownByWorker, nil)
+	shows := func(message []byte, condition string) {
+		t.Helper()
+		worker.Push(message)
+		worker.Until(`shown.length && ((n) => n.title === "Ticket B009" && n.lang === "en" && ` + condition + `)(shown.at(-1))`)
+	}
+	shows(o.phone.Next().Text, `n.body.startsWith("Notifications are on.")`)
+	o.tab.Go(o.server.URL + "/accessibility") // the ticket's page is closed
+	serve()
+	shows(o.phone.Next().Text, `n.renotify && n.body.startsWith("Come back, your turn is near.")`)
+	o.staff.Must(queue.CallNext{Desk: citizensDesk})
+	call := o.phone.Next().Text
+	shows(call, `n.renotify && n.body.startsWith("It is your turn. Go to")`)
+	shows(call, `n.silent && !n.renotify`)
+
+	const tap = `void dispatchEvent(Object.assign(new Event("notificationclick"), { waitUntil() {}, notification: { close() {}, ...shown.at(-1) } }))`
+	worker.Eval(tap, nil)
+	worker.Until(fmt.Sprintf("self.opened === %q", scope+"?lang=en"))
+	o.tab.Go(scope + "?lang=en")
+	worker.Eval(tap, nil)
+	worker.Until(`opened.startsWith("open: ")`)
+
+	o.tab.UntilText("You can put your phone away.")
+	o.serve()
+	o.tab.Until(`!sessionStorage.sender`)
+}
+
+func TestThePageSaysWhatAPhoneCanDo(t *testing.T) {
+	t.Parallel()
+	for _, lang := range i18n.Codes() {
+		t.Run(lang, func(t *testing.T) {
+			t.Parallel()
+			o := openPushOffice(t, lang)
+			o.crowd()
+			o.take("identity-card")
+			o.tab.UntilText(fixedText(lang, "push.offer"))
+			o.tab.Picture("ticket-push-ready." + lang)
+			o.press("#push summary", browser.Enter)
+			o.audit("push-data", "push.data_until")
+			o.press("#push summary", browser.Enter)
+			o.phone.Status.Store(http.StatusForbidden)
+			o.press("#push-on", browser.Enter)
+			o.audit("push-failed", "push.failed")
+			o.phone.Status.Store(0)
+			o.press("#push-on", browser.Enter)
+			o.audit("push-on", "push.is_on")
+			noFaultsInTheDark(t, o.tab)
+			o.press("#push-off", browser.Enter)
+			o.tab.UntilText(fixedText(lang, "push.offer"))
+
+			o.tab.Eval(`void (sessionStorage.answer = "denied")`, nil)
+			o.press("#push-on", browser.Enter)
+			o.tab.UntilText(fixedText(lang, "push.denied"))
+			for _, c := range [][3]string{
+				{"denied", "push.denied", ""}, {"browser", "push.browser", "delete window.PushManager"}, {"iphone", "push.iphone", "navigator.standalone = false"},
+			} {
+				o.beforePages(c[2] + ";")
+				o.tab.Go(o.tab.Address())
+				o.tab.UntilText(fixedText(lang, c[1]))
+				o.tab.Picture("ticket-push-" + c[0] + "." + lang)
+				if !o.tab.Is(`document.getElementById("push-on").hidden && document.getElementById("sound").checkVisibility()`) {
+					t.Errorf("%s: the page offers the wrong thing", c[0])
+				}
+			}
+			o.tab.WithoutScript().Go(o.tab.Address())
+			if text := o.tab.Text("main"); !strings.Contains(text, fixedText(lang, "push.no_script")) || strings.Contains(text, fixedText(lang, "push.on")) {
+				t.Errorf("without script:\n%s", text)
+			}
+			o.tab.Picture("ticket-push-no-script." + lang)
+			o.tab.TabTo("#postpone")
+			o.tab.Submit()
+			o.tab.UntilText(fixedText(lang, "site.postponed"))
+		})
+	}
+}
+
+func TestThePageSaysThatTheOfficeHasNoWayOut(t *testing.T) {
+	t.Parallel()
+	o := openPushOffice(t, "en")
+	o.service.Close()
+	o.take("identity-card")
+	o.audit("push-office", "push.office")
+}
+
+func TestThePageSaysThatNotificationsAreStuck(t *testing.T) {
+	t.Parallel()
+	o := openPushOffice(t, "en")
+	id := o.take("identity-card")
+	o.tab.UntilText("Notify me")
+	o.press("#push-on", browser.Enter)
+	o.tab.UntilText("You can put your phone away.")
+	o.phone.Status.Store(http.StatusServiceUnavailable)
+	o.call(id)
+	o.tab.Until(`dispatchEvent(new Event("online")) && document.body.innerText.includes("may not arrive")`)
+	o.audit("push-stuck", "push.stuck")
+}
+
+func TestALitPageRingsBeforehandAndAfterMoreTimeWasAskedFor(t *testing.T) {
+	t.Parallel()
+	h := holder{openLiveOffice(t, "2026-11-24"), browser.Open(t), "en"}
+	serve := h.crowd()
+	id := h.take("identity-card")
+	h.tab.UntilText("The office is not sending notifications now.")
+	h.tab.Eval(spies, nil)
+	h.press("#sound", browser.Space)
+	serve()
+	h.tab.Until(`rung.includes("vibration 3")`)
+	h.audit("soon", "push.soon")
+
+	h.broken.Store(true)
+	h.press("#postpone", browser.Enter)
+	h.audit("not-postponed", "push.not_postponed")
+	h.broken.Store(false)
+	h.press("#postpone", browser.Enter)
+	h.tab.UntilText("Please be back by")
+	h.call(id)
+	h.tab.Until(`rung.filter((r) => r !== "tone").join() === "vibration 1,vibration 3,vibration 5" && !document.querySelector("#not-postponed p")`)
+}

@@ -1,0 +1,62 @@
+package browser
+
+import (
+	"context"
+	"net/url"
+	"sync"
+
+	"github.com/chromedp/cdproto/serviceworker"
+	"github.com/chromedp/chromedp"
+)
+
+// Worker is a running service worker. Of a Tab's methods, those that only evaluate work in it.
+type Worker struct {
+	*Tab
+	page    *Tab
+	origin  string
+	version *serviceworker.Version
+}
+
+// Worker waits for the service worker of a scope, which must be the only one of its origin.
+func (tab *Tab) Worker(scope string) *Worker {
+	tab.t.Helper()
+	address, err := url.Parse(scope)
+	if err != nil {
+		tab.t.Fatal(err)
+	}
+	w := &Worker{page: tab, origin: address.Scheme + "://" + address.Host}
+	var once sync.Once
+	running := make(chan struct{})
+	chromedp.ListenTarget(tab.ctx, func(event any) {
+		if e, ok := event.(*serviceworker.EventWorkerVersionUpdated); ok {
+			for _, v := range e.Versions {
+				if script, _ := url.Parse(v.ScriptURL); script != nil && script.Host == address.Host && v.TargetID != "" &&
+					v.Status == serviceworker.VersionStatusActivated && v.RunningStatus == serviceworker.VersionRunningStatusRunning {
+					once.Do(func() { w.version = v; close(running) })
+				}
+			}
+		}
+	})
+	tab.Run(serviceworker.Enable(), serviceworker.StartWorker(scope), chromedp.ActionFunc(func(ctx context.Context) error {
+		select {
+		case <-running:
+			return nil
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}))
+	ctx, cancel := chromedp.NewContext(tab.ctx, chromedp.WithTargetID(w.version.TargetID))
+	tab.t.Cleanup(cancel)
+	if err := chromedp.Run(ctx); err != nil {
+		tab.t.Fatalf("attach to the service worker: %v", err)
+	}
+	w.Tab = &Tab{t: tab.t, ctx: ctx}
+	chromedp.ListenTarget(ctx, tab.hear)
+	return w
+}
+
+// Push delivers a decrypted message, as the browser's push service would.
+func (w *Worker) Push(message []byte) {
+	w.t.Helper()
+	w.page.Run(serviceworker.DeliverPushMessage(w.origin, w.version.RegistrationID, string(message)))
+}
