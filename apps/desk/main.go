@@ -1,6 +1,6 @@
 // Command okienko-desk is the clerk's window for calling and serving tickets.
 //
-//	okienko-desk [MACHINE-FILE]
+//	okienko-desk [-next | -alarm | -window] [MACHINE-FILE]
 package main
 
 import (
@@ -8,6 +8,7 @@ import (
 	"context"
 	"crypto/rand"
 	_ "embed"
+	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/app"
@@ -37,7 +38,7 @@ var icon []byte
 
 func main() {
 	launch.Program{
-		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID,
+		Role: machines.Desk, Icon: icon, NewApp: app.NewWithID, Commands: commands,
 		About: "The clerk's window for calling and serving tickets.",
 	}.SingleWindow(run)
 }
@@ -48,6 +49,9 @@ type desk struct {
 	link *appshell.Link
 	last *statefile.File[remembered]
 	bell *bell.Bell
+	keys *systemKeys
+
+	voice voice
 
 	sooner chan struct{} // the next tick is due earlier
 
@@ -72,21 +76,28 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	defer cancel()
 	d := &desk{last: statefile.Open[remembered](s.Machine.Data, firststart.DeskState), bell: bell.New(s.Log), notes: &appshell.Notes{Keeper: s.Keeper}}
 	d.sooner = make(chan struct{}, 1)
+	d.voice = d.newVoice(ctx, s)
 	s.OpenJournal("desk")
 	d.openCaller(s)
 	colours := appshell.Palette(d.last.Read().contrast(s.Machine.Desk))
 	a.Settings().SetTheme(widgets.NewTheme(colours))
 	w := appshell.NewWindow(a, machines.Desk, s.Machine.Language)
 	d.close = func() { fyne.Do(w.Close) }
-	d.raise = func() { fyne.Do(w.RequestFocus) }
+	w.SetMaster() // the bar ends with it
 	v := view.New(colours, d.act)
-	forms := newWindow(w, d.last, func(err error) { s.Log.Warn("where the window stands is not remembered", "error", err) })
-	d.loop = apploop.New(flow.New(d.settings(s)), d.update, func(m flow.Model) {
+	whole := newWindow(w, d.last, func(err error) { s.Log.Warn("where the window stands is not remembered", "error", err) })
+	d.raise = func() { fyne.Do(whole.comeForward) }
+	thin := &barWindow{log: s.Log, send: d.act, kept: d.last.Read().Places.Bar, keep: func(p place) {
+		d.remember(s, func(r *remembered) { r.Places.Bar = p })
+	}}
+	d.keys = &systemKeys{log: s.Log, pressed: d.act}
+	settings := d.settings(s)
+	d.loop = apploop.New(flow.New(settings), d.update, func(m flow.Model) {
 		shown := m.Screen()
 		v.Show(shown)
 		s.SetLanguage(shown.Lang)
 		appshell.Retitle(w, machines.Desk, shown.Lang, "")
-		forms.shape(shown.Thin)
+		showForm(whole, thin, m, shown)
 	})
 	running := &programs{shell: s}
 	d.link = s.Connect("desk",
@@ -117,12 +128,28 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	})
 	go firststart.OfferJoining(ctx, a, w, s, d.link, machines.Desk)
 	go d.link.TakeOrders(ctx, w)
-	go instance.Serve(ctx, forms.comeForward)
+	d.loop.Send(d.keys.hold(settings.Keys))
+	go instance.Serve(ctx, func() { d.act(flow.WindowJob) })
+	go instance.Obey(ctx, flow.JobNames[:], func(name string) { d.act(flow.Job(slices.Index(flow.JobNames[:], name))) })
 	appshell.EndWith(a, w, d.link.Ended(), cancel)
 	w.SetCloseIntercept(func() { d.act(flow.CloseAsked{}) })
 	w.Resize(wholeSize)
 	w.ShowAndRun()
 	cancel() // before closing the connection, which takes a moment
+}
+
+// showForm shows either the full window or the bar.
+func showForm(whole *window, thin *barWindow, m flow.Model, shown flow.Screen) {
+	defer whole.recoverShutdown()
+	switch {
+	case !whole.open():
+	case shown.Thin:
+		thin.show(m.BarScreen(shown))
+		whole.hide()
+	default:
+		thin.hide()
+		whole.show()
+	}
 }
 
 // settings returns the flow's Config with the last run's choices. A desk number in the machine
@@ -132,7 +159,9 @@ func (d *desk) settings(s *appshell.Shell) flow.Config {
 	c := flow.Config{
 		Name: kept.Name, Desk: kept.Desk, Zone: s.Zone, Thin: kept.Thin, Lang: cmp.Or(kept.Lang, s.Machine.Language),
 		Version: version.Text(), Machine: s.Machine.ID, Calls: d.caller != nil, Opens: d.notes.Open, Keepers: kept.Keepers,
+		Contrast: kept.contrast(s.Machine.Desk), Voice: kept.Voice,
 	}
+	c.Keys = keysConfig(s, kept.Keys)
 	if s.Machine.Desk != nil && s.Machine.Desk.Number != 0 {
 		c.Desk = s.Machine.Desk.Number
 	}
@@ -186,6 +215,11 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		go func() { d.loop.Send(openContact(d.link.Client(), s.Log, i)) }()
 	case flow.FindPhone:
 		go func() { d.loop.Send(findPhone(d.link.Client(), s.Log, i)) }()
+	case flow.HoldKeys:
+		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
+		d.loop.Send(d.keys.hold(i.KeysConfig))
+	case flow.ComeForward:
+		d.raise()
 	case flow.CloseWindow:
 		d.close()
 	case helpcall.Ring:
@@ -195,8 +229,14 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 		}
 	case flow.RememberMe:
 		d.remember(s, func(r *remembered) { r.RememberMe = i })
+	case flow.Speak:
+		d.voice.speak(i)
+	case flow.Voice:
+		d.remember(s, func(r *remembered) { r.Voice = i })
 	case flow.RememberKeepers:
 		d.remember(s, func(r *remembered) { r.Keepers = i.Names })
+	case flow.RememberContrast:
+		d.remember(s, func(r *remembered) { r.Contrast = i.On })
 	case flow.RememberLook:
 		d.remember(s, func(r *remembered) { r.RememberLook = i })
 	default:

@@ -12,6 +12,8 @@ type remembered struct {
 	flow.RememberLook
 	Places   places
 	Keepers  []string
+	Keys     flow.KeyNames // the system-wide ones that the clerk chose
+	Voice    flow.Voice
 	Contrast bool // chosen at the first start
 }
 

@@ -1,5 +1,7 @@
 package main
 
+import "okienko/apps/desk/view/bar"
+
 // place is a window's geometry: its position in screen pixels and its size in toolkit units.
 type place struct {
 	X, Y          int
@@ -22,17 +24,23 @@ func (p place) seen(screens []area, scale float32) bool {
 	return false
 }
 
-// titleHigh is the allowance for the system's title bar.
-const titleHigh = 40
-
-// barAt returns the bar's default position, centred at the top.
-func barAt(screens []area, width, height, scale float32) place {
-	p := place{Width: width, Height: height}
-	if len(screens) > 0 {
-		a := screens[0]
-		p.X, p.Y = a.x+max(0, a.width-int(width*scale))/2, a.y+titleHigh
+// barAt returns the place nearest to p at which the whole bar is on one screen. At first that is the middle
+// of the lower edge, away from ribbons and tabs.
+func barAt(p place, screens []area, scale float32) place {
+	best, nearest := place{X: p.X, Y: p.Y, Width: bar.Width, Height: bar.Height}, -1
+	for _, a := range screens {
+		on := place{Width: min(bar.Width, max(bar.LeastWidth, float32(a.width)/scale)), Height: bar.Height}
+		right, bottom := max(0, a.width-int(on.Width*scale)), a.height-int(on.Height*scale)
+		if p.Width == 0 {
+			on.X, on.Y = a.x+right/2, a.y+bottom
+			return on
+		}
+		on.X, on.Y = max(a.x, min(p.X, a.x+right)), max(a.y, min(p.Y, a.y+bottom))
+		if far := (on.X-p.X)*(on.X-p.X) + (on.Y-p.Y)*(on.Y-p.Y); nearest < 0 || far < nearest {
+			best, nearest = on, far
+		}
 	}
-	return p
+	return best
 }
 
 // resize is a request for a size, followed until the window has kept that size for a few checks.

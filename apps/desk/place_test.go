@@ -26,12 +26,23 @@ func TestAPlaceIsUsedWhereThereIsAScreen(t *testing.T) {
 	}
 }
 
-func TestTheBarBeginsAtTheTop(t *testing.T) {
-	if got := barAt([]area{{0, 30, 1920, 1050}}, 960, 122, 1); got != (place{X: 480, Y: 70, Width: 960, Height: 122}) {
-		t.Errorf("%+v", got)
-	}
-	if got := barAt([]area{{0, 30, 800, 600}}, 960, 122, 2); got.X != 0 || got.Y != 70 {
-		t.Errorf("on a small screen: %+v", got)
+func TestTheWholeBarIsOnOneScreen(t *testing.T) {
+	two := []area{{0, 30, 1920, 1010}, {1920, 0, 1366, 768}}
+	for what, c := range map[string]struct {
+		from  place
+		scale float32
+		want  place
+	}{
+		"at first":             {place{}, 1, place{X: 530, Y: 1000, Width: 860}},
+		"where it was put":     {place{X: 2000, Y: 5, Width: 860}, 1, place{X: 2000, Y: 5, Width: 860}},
+		"under the taskbar":    {place{X: -20, Y: 1060, Width: 860}, 1, place{X: 0, Y: 1000, Width: 860}},
+		"its screen has gone":  {place{X: 4000, Y: 100, Width: 860}, 1, place{X: 2426, Y: 100, Width: 860}},
+		"larger than a screen": {place{X: 2000, Y: 100, Width: 860}, 2, place{X: 1920, Y: 100, Width: 683}},
+	} {
+		c.want.Height = 40
+		if got := barAt(c.from, two, c.scale); got != c.want {
+			t.Errorf("%s: %+v", what, got)
+		}
 	}
 }
 

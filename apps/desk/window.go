@@ -1,65 +1,67 @@
 package main
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver"
 	"fyne.io/fyne/v2/driver/desktop"
 	"github.com/go-gl/glfw/v3.4/glfw"
 
-	"okienko/apps/desk/view"
 	"okienko/internal/sys/statefile"
 )
 
-// window switches the desk's window between its full form and the always-on-top bar, and remembers
-// the geometry of each. Its methods must be called on the toolkit's thread.
+// window is the desk's full window, which is hidden while the bar stands in for it. It remembers its
+// geometry. Its methods must be called on the toolkit's thread.
 type window struct {
 	fyne.Window
 	last *statefile.File[remembered]
 	warn func(error)
 
-	shaped bool // a form has been applied
-	thin   bool
-	places places
-	looked place
-	asked  resize
+	placed, hidden bool
+	kept, looked   place
+	asked          resize
 }
 
 // wholeSize is the default size of the full window.
 var wholeSize = fyne.NewSize(1100, 720)
 
 func newWindow(w fyne.Window, last *statefile.File[remembered], warn func(error)) *window {
-	return &window{Window: w, last: last, warn: warn, places: last.Read().Places}
+	return &window{Window: w, last: last, warn: warn, kept: last.Read().Places.Whole}
 }
 
-// shape switches the window's form if needed and records any move. It is called on every draw.
-func (w *window) shape(thin bool) {
-	defer w.recoverShutdown()
-	if !w.open() {
-		return
-	}
-	if w.shaped && w.thin == thin {
-		w.pollGeometry()
-		return
-	}
-	if now, ok := w.geometry(); ok && w.shaped {
-		if w.asked.pending() {
-			now.Width, now.Height = w.asked.Width, w.asked.Height
+// show opens the window if needed, and records any move. It is called on every draw.
+func (w *window) show() {
+	switch {
+	case w.hidden:
+		w.hidden = false
+		w.Show()
+		w.put(w.kept)
+		w.comeForward()
+	case !w.placed:
+		if w.placed = true; w.kept != (place{}) { // or else keep the system's placement
+			w.put(w.kept)
 		}
+	default:
+		w.pollGeometry()
+	}
+}
+
+func (w *window) hide() {
+	if w.hidden {
+		return
+	}
+	if now, ok := w.geometry(); ok && w.placed && !w.asked.pending() {
 		w.keep(now)
 	}
-	w.thin = thin
-	if !w.shaped && !thin && w.places.Whole == (place{}) {
-		w.shaped = true // keep the system's placement
-		return
-	}
-	w.shaped = true
-	w.put(w.wanted())
+	w.hidden, w.placed = true, true
+	w.Hide()
 }
 
-// comeForward puts the window in front of the others, also if it is minimised.
+// comeForward puts the window in front of the others, also if it is minimised, but not instead of the bar.
 func (w *window) comeForward() {
 	defer w.recoverShutdown()
-	if !w.open() {
+	if !w.open() || w.hidden {
 		return
 	}
 	w.native(func(g *glfw.Window) {
@@ -96,8 +98,8 @@ func (w *window) open() bool {
 	return is
 }
 
-// native calls f with the GLFW window. The toolkit itself can neither undo always-on-top nor
-// report a window's position.
+// native calls f with the GLFW window. The toolkit itself can neither maximise a window nor
+// report its position.
 func (w *window) native(f func(*glfw.Window)) {
 	if c, ok := w.Window.(interface{ RunWithContext(func()) }); ok {
 		c.RunWithContext(func() {
@@ -108,38 +110,13 @@ func (w *window) native(f func(*glfw.Window)) {
 	}
 }
 
-// wanted returns the geometry for the current form: its last one, if that is still on a screen.
-func (w *window) wanted() place {
-	scale, screens := w.Canvas().Scale(), screens()
-	if !w.thin {
-		p := w.places.Whole
-		if p.Width == 0 {
-			p.Width, p.Height = wholeSize.Width, wholeSize.Height
-		}
-		if !p.seen(screens, scale) {
-			p.X, p.Y = w.places.Bar.X, w.places.Bar.Y
-		}
-		return p
-	}
-	size := view.BarSize()
-	p := w.places.Bar
-	if p.Width == 0 || !p.seen(screens, scale) {
-		return barAt(screens, size.Width, size.Height, scale)
-	}
-	p.Height = size.Height
-	return p
-}
-
+// put gives the window a geometry. Its position counts only if that is still on a screen.
 func (w *window) put(p place) {
-	w.native(func(g *glfw.Window) {
-		if g.GetAttrib(glfw.Maximized) == glfw.True {
-			g.Restore()
-		}
-		g.SetAttrib(glfw.Floating, attribute(w.thin))
-		g.SetSizeLimits(glfw.DontCare, glfw.DontCare, glfw.DontCare, glfw.DontCare) // clear the other form's limits
-	})
+	if p.Width == 0 {
+		p.Width, p.Height = wholeSize.Width, wholeSize.Height
+	}
 	w.Resize(fyne.NewSize(p.Width, p.Height))
-	if p.X != 0 || p.Y != 0 {
+	if (p.X != 0 || p.Y != 0) && p.seen(screens(), w.Canvas().Scale()) {
 		w.Window.(desktop.Window).RequestPosition(p.X, p.Y)
 	}
 	if p.Maximized {
@@ -160,13 +137,6 @@ func (w *window) settle() {
 	w.Content().Refresh()
 }
 
-func attribute(on bool) int {
-	if on {
-		return glfw.True
-	}
-	return glfw.False
-}
-
 // pollGeometry stores the geometry once it is the same in two successive checks, to skip positions during
 // a drag.
 func (w *window) pollGeometry() {
@@ -184,17 +154,12 @@ func (w *window) pollGeometry() {
 	w.looked = now
 }
 
-// keep stores the current form's geometry.
 func (w *window) keep(now place) {
-	kept := &w.places.Whole
-	if w.thin {
-		kept = &w.places.Bar
-	}
-	if now == *kept {
+	if now == w.kept {
 		return
 	}
-	*kept = now
-	if err := w.last.Change(func(m *remembered) { m.Places = w.places }); err != nil {
+	w.kept = now
+	if err := w.last.Change(func(m *remembered) { m.Places.Whole = now }); err != nil {
 		w.warn(err)
 	}
 }
@@ -212,7 +177,7 @@ func (w *window) geometry() (p place, ok bool) {
 	size := w.Canvas().Size()
 	p.Width, p.Height = size.Width, size.Height
 	if p.Maximized { // keep the size to restore to
-		p.Width, p.Height = w.places.Whole.Width, w.places.Whole.Height
+		p.Width, p.Height = cmp.Or(w.kept.Width, wholeSize.Width), cmp.Or(w.kept.Height, wholeSize.Height)
 	}
 	return p, ok
 }

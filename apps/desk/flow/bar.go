@@ -1,37 +1,165 @@
 package flow
 
 import (
+	"slices"
+	"time"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
+	"okienko/office/queue"
 )
 
-// The bar is the compact, always-on-top form of the window. It shows the current and next tickets,
-// the applicable keys and the status line. A question that needs more space opens the full window
-// until it is answered.
+// The bar is a window of one line that lies above other programs and never has the keyboard. The full
+// window takes its place only when the clerk asks for something that needs it. If it came by itself, it
+// would catch what the clerk is typing elsewhere.
+
+// BarScreen is everything the bar shows.
+type BarScreen struct {
+	Lang     string
+	Contrast bool
+	Number   string // in hand; may be empty
+	Lit      bool
+	Rests    bool
+	Weight   Weight
+	Words    []phrase.Text // the most important first, since the end may be cut off; some may be empty
+	Waiting  phrase.Text
+	Step     screen.Item   // the filled button
+	Key      string        // its system-wide key; may be empty
+	Tray     []screen.Item // the other actions, while they replace the words
+	Help     screen.Item
+}
+
+// TrayToggled opens the bar's other actions, or closes them.
+type TrayToggled struct{}
+
+// barState is what the bar needs besides the clerk's wish for it.
+type barState struct {
+	ready bool         // the full window is not needed; at the start it is, for signing in
+	tray  queue.Moment // until when the other actions are shown
+}
+
+// trayFor is how long the other actions wait for a click.
+const trayFor = 10 * time.Second
+
+func (m Model) onBar() bool { return m.thin && m.bar.ready }
+
+// atWork reports whether the desk may be used now.
+func (m Model) atWork() bool { return m.hasSeat() && !m.covered() }
 
 // switchForm toggles between the full window and the bar.
 func (m Model) switchForm() (Model, []Intent) {
-	m.thin = !m.thin
+	if m.thin = !m.onBar(); m.thin {
+		m = m.saveDraft()
+		m.ask, m.bar.ready = ask{}, true
+	}
 	return m, m.rememberLook()
+}
+
+// followBar opens the full window when a press needs an answer or a PIN, and goes back afterwards.
+func (m Model) followBar(msg Msg) Model {
+	if isUserInput(msg) {
+		m.bar.tray = 0
+	}
+	switch acted, _ := msg.(Acted); {
+	case !m.atWork() || m.ask.about != nothing:
+		m.bar.ready = m.onBar() && (acted.Action == "" || acted.Action == Help)
+	case m.pending.none():
+		m.bar.ready = true
+	}
+	return m
+}
+
+func (m Model) toggleTray() Model {
+	if m.now < m.bar.tray {
+		m.bar.tray = 0
+	} else {
+		m.bar.tray = m.now.Add(trayFor)
+	}
+	return m
 }
 
 // barItem returns the Bar button, labelled for the current form.
 func (m Model) barItem() screen.Item {
 	it := m.item(Bar)
-	if m.thin {
+	if m.onBar() {
 		it.Label = phrase.T("desk.do.bar_whole")
 	}
 	return it
 }
 
-// fitsBar reports whether the screen can be shown in the bar.
-func (m Model) fitsBar(s *Screen) bool {
-	switch m.ask.about {
-	case rowMenu, issued, bookingMenu, callingOff, arranged:
-		return false
-	case nothing:
-		return true
+// BarScreen describes the bar, given the model's Screen.
+func (m Model) BarScreen(s Screen) BarScreen {
+	b := BarScreen{Lang: s.Lang, Contrast: s.Contrast, Help: m.helpItem(), Key: m.anywhere.working(StepJob)}
+	if !m.atWork() {
+		b.Step = screen.Item{ID: string(Bar), Role: screen.Button, Label: phrase.T("desk.do.unlock")}
+		if b.Words = []phrase.Text{s.Title}; !m.hasSeat() {
+			b.Step.Label, b.Words[0] = phrase.T("desk.do.sign_in"), phrase.T("desk.bar.signed_out")
+		}
+		if len(s.Notices) > 0 && s.Notices[0].Weight == Alarm {
+			b.Weight, b.Words = Alarm, noticeWords(s.Notices[0])
+		}
+		return b
 	}
-	alarmed := len(s.Notices) > 0 && s.Notices[0].Weight == Alarm
-	return !m.ask.writes() && !alarmed
+	b.Number, b.Lit, b.Rests = s.Hand.Number, s.Hand.Lit, s.Hand.Rests
+	b.Weight, b.Words = m.barWords(s)
+	if len(s.Tabs) > 0 && b.Weight == Info {
+		b.Waiting = phrase.T("desk.bar.waiting", "Number", s.Tabs[0].Value)
+	}
+	b.Step = s.Step
+	b.Step.ID, b.Step.Label = string(Step), s.StepBrief
+	for _, n := range s.Notices { // without these there is no step to take
+		if a := Action(n.Item.ID); s.Step.Off && (a == Open || a == Start) {
+			b.Step, b.Key = n.Item, ""
+		}
+	}
+	if m.now < m.bar.tray {
+		b.Tray = m.trayShown(s)
+	}
+	return b
+}
+
+// barWords chooses what the one line says: an alarm, the answer to the last press, the ticket, or a warning.
+func (m Model) barWords(s Screen) (Weight, []phrase.Text) {
+	var notice Notice
+	if len(s.Notices) > 0 {
+		notice = s.Notices[0]
+	}
+	hand := s.Hand
+	switch confirms := m.line.weight == Info && m.line.until != 0; {
+	case s.Emergency && s.Evacuation.Title == "":
+		return Alarm, []phrase.Text{s.Title, hand.State}
+	case notice.Weight == Alarm:
+		return Alarm, noticeWords(notice)
+	case m.line.text.Key == "desk.line_just_called": // its key works only in the full window
+		return Info, []phrase.Text{phrase.T("desk.bar.just_called")}
+	case !m.line.text.Empty() && !confirms:
+		return m.line.weight, []phrase.Text{m.line.text}
+	case hand.Number == "" && !hand.Rests && notice.Weight == Warning:
+		return Warning, noticeWords(notice)
+	case hand.Number == "":
+		return Info, []phrase.Text{hand.State, hand.Service}
+	}
+	var words []phrase.Text
+	if hand.Shown.Warn {
+		words = append(words, hand.Shown.Text)
+	}
+	for _, mark := range hand.Marks {
+		words = append(words, mark.Text)
+	}
+	t, _ := m.hand()
+	return Info, append(words, hand.Service, phrase.Words(m.ago(t.CalledAt)))
+}
+
+func noticeWords(n Notice) []phrase.Text {
+	return []phrase.Text{phrase.Words(n.Where), n.Text, n.Also}
+}
+
+// trayShown returns the actions that are needed most, and the ways to all others.
+func (m Model) trayShown(s Screen) []screen.Item {
+	all := slices.Clone(s.Actions[:min(2, len(s.Actions))])
+	if s.Hand.Number == "" {
+		all = []screen.Item{m.breakItem()}
+	}
+	all = append(all, m.item(Undo), m.item(More), m.barItem())
+	return slices.DeleteFunc(all, func(it screen.Item) bool { return it.Off })
 }

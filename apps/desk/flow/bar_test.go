@@ -1,12 +1,16 @@
 package flow_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/screen"
 	"okienko/office/queue"
+	"okienko/office/signage"
 )
 
 // One key toggles between the bar and the full window. The choice is saved for the next start.
@@ -28,15 +32,14 @@ func TestTheBarAndBack(t *testing.T) {
 	}
 }
 
-// An ordinary visit takes the same three keys on the bar and never expands it.
-func TestAVisitOnTheBar(t *testing.T) {
+func bar(d *desktest.Desk) BarScreen { return d.Model.BarScreen(d.Screen()) }
+
+func TestOneButtonTakesAVisitThroughOnTheBar(t *testing.T) {
 	d := states()["waiting"]()
 	d.Press(Bar)
-	d.Presses = 0
-	for _, a := range []Action{Next, Came, Next, Stay, Park, Stay, Finish} {
-		d.Press(a)
-		if !d.Screen().Thin {
-			t.Errorf("%s makes it large", a)
+	for range 3 {
+		if d.Press(Action(bar(d).Step.ID)); !d.Screen().Thin {
+			t.Fatalf("%v opens the window", bar(d).Step.Label)
 		}
 	}
 	if ticket, _ := d.Office.Queue.Ticket(first(d)); ticket.Phase != queue.Finished {
@@ -44,46 +47,82 @@ func TestAVisitOnTheBar(t *testing.T) {
 	}
 }
 
-// The window returns to the bar afterwards.
-func TestLargeQuestionsExpandTheBar(t *testing.T) {
-	for _, a := range []Action{Transfer, FinishAs, Note, Needs, WalkIn, Message, Search, Keys} {
+// The bar has no keyboard, so every question opens the window. It returns afterwards.
+func TestAQuestionOpensTheWindow(t *testing.T) {
+	for _, a := range []Action{Transfer, Park, More} {
 		d := states()["serving"]()
 		d.Press(Bar)
-		d.Press(a)
-		if d.Screen().Thin || d.Screen().Line.Field.Label.Empty() {
-			t.Errorf("%s: thin %v", a, d.Screen().Thin)
+		d.Send(TrayToggled{})
+		if !slices.ContainsFunc(bar(d).Tray, func(it screen.Item) bool { return it.ID == string(a) }) {
+			t.Errorf("%s is not among %+v", a, bar(d).Tray)
 		}
-		d.Press(Stay)
-		if !d.Screen().Thin {
-			t.Errorf("%s: the bar does not come back", a)
+		if d.Press(a); d.Screen().Thin {
+			t.Errorf("%s is asked on the bar", a)
+		}
+		if d.Press(Stay); !d.Screen().Thin || len(bar(d).Tray) > 0 {
+			t.Errorf("%s: the plain bar does not come back", a)
+		}
+	}
+}
+
+func TestTheOtherActionsGoByThemselves(t *testing.T) {
+	d := states()["called"]()
+	d.Press(Bar)
+	d.Send(TrayToggled{})
+	if d.Wait(5 * time.Second); len(bar(d).Tray) == 0 {
+		t.Error("they go before they are read")
+	}
+	if d.Wait(time.Minute); len(bar(d).Tray) > 0 {
+		t.Error("they hide the ticket for good")
+	}
+}
+
+// The window would catch what the clerk is typing in another program.
+func TestNothingButTheClerkOpensTheWindow(t *testing.T) {
+	for what, happen := range map[string]func(*desktest.Desk){
+		"a call for help": func(d *desktest.Desk) {
+			d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+			d.Do(queue.CallForHelp{Desk: "d2"})
+		},
+		"lost contact": func(d *desktest.Desk) { d.CutOff(time.Minute) },
+		"an evacuation": func(d *desktest.Desk) {
+			d.Office.Signage.Alerts = []signage.Alert{{Level: signage.Red, Audience: signage.Audience{Everywhere: true}, Until: d.Now.Add(time.Hour)}}
+			d.Send(feed.News{State: d.Office, Now: d.Now})
+		},
+	} {
+		d := states()["waiting"]()
+		d.Press(Bar)
+		if happen(d); !d.Screen().Thin || bar(d).Weight != Alarm {
+			t.Errorf("%s: thin %v, %+v", what, d.Screen().Thin, bar(d))
 		}
 	}
 	d := states()["waiting"]()
 	d.Press(Bar)
-	d.Send(Struck{'2'})
-	if d.Screen().Thin {
-		t.Error("what is typed finds nothing")
+	if d.Do(queue.LeaveDesk{Desk: "d1"}); !d.Screen().Thin || bar(d).Words[0].Key != "desk.bar.signed_out" {
+		t.Errorf("a freed desk: thin %v, %+v", d.Screen().Thin, bar(d))
+	}
+	if d.Press(Action(bar(d).Step.ID)); d.Screen().Thin {
+		t.Error("the button does not lead to the sign-in")
 	}
 }
 
-// A call for help together with a question expands the bar.
-func TestACallForHelpOnTheBar(t *testing.T) {
-	d := states()["serving"]()
-	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+func TestALockedBarWaitsForAClick(t *testing.T) {
+	d := desktest.Guarded()
+	d.Issue("id", 5, queue.Ordinary)
+	d.Prove("anna", "d1")
 	d.Press(Bar)
-	d.Do(queue.CallForHelp{Desk: "d2"})
-	if s := d.Screen(); !s.Thin || s.Notices[0].Weight != Alarm {
-		t.Errorf("thin %v: %+v", s.Thin, s.Notices)
+	d.Wait(d.Office.Queue.Plan.Rules.LockAfter() + time.Minute)
+	if s := d.Screen(); s.Name != Covered || !s.Thin || !bar(d).Waiting.Empty() {
+		t.Fatalf("%s, thin %v, %+v", s.Name, s.Thin, bar(d))
 	}
-	d.Press(Park)
-	if d.Screen().Thin {
-		t.Error("the question stands in the alarm's place")
+	if d.Send(AlarmJob); len(d.Office.Queue.HelpCalls) != 1 || !d.Screen().Thin {
+		t.Error("the alarm waits for the PIN")
 	}
-	d.Press(Stay)
-	d.Wait(time.Second)
-	d.Press(Help)
-	if s := d.Screen(); !s.Thin || s.Notices[0].Text.Key != "desk.help.accepted" {
-		t.Errorf("thin %v: %+v", s.Thin, s.Notices)
+	if d.Send(StepJob); d.Screen().Thin || len(d.Office.Queue.Calls) > 0 {
+		t.Error("the key does not ask for the PIN")
+	}
+	if d.Type(desktest.PINs["anna"]); !d.Screen().Thin {
+		t.Errorf("the bar does not come back from %s", d.Screen().Name)
 	}
 }
 

@@ -51,7 +51,7 @@ func (m Model) atDesk() []Notice {
 	if m.office.Plan.Revision > 0 && !m.office.Day.Open {
 		all = append(all, m.closed())
 	}
-	return slices.Concat(m.lateBookingNotice(), all, m.deadKiosks(), m.printers(), m.unprintedNotice())
+	return slices.Concat(m.lateBookingNotice(), all, m.deadKiosks(), m.printers(), m.unprintedNotice(), m.keyNotices())
 }
 
 // mute returns the informational notice that calls for help make no sound here.

@@ -32,6 +32,7 @@ type Kiosk struct {
 type Desk struct {
 	Number   int   // desk offered at sign-in; 0 lets the clerk choose
 	Contrast *bool // nil leaves it as chosen at the first start
+	Keys     DeskKeys
 }
 
 // Hall is the settings of a machine that shows calls.
@@ -111,7 +112,11 @@ func kiosk(v value) *Kiosk {
 
 func desk(v value) *Desk {
 	d := &Desk{}
-	v.fields(into("number", &d.Number, within(1, 999)), into("contrast", &d.Contrast, func(v value) *bool { yes := v.yes(); return &yes }))
+	v.fields(
+		into("number", &d.Number, within(1, 999)),
+		into("contrast", &d.Contrast, func(v value) *bool { yes := v.yes(); return &yes }),
+		into("keys", &d.Keys, systemKeys),
+	)
 	return d
 }
 

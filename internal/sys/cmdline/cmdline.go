@@ -31,4 +31,11 @@ func Parse(program, arguments, purpose string) {
 	}
 }
 
+// Fail prints why the program cannot do what its command line asks, and exits.
+func Fail(program string, err error) {
+	attachConsole()
+	fmt.Fprintf(os.Stderr, "%s: %v\n", program, err)
+	os.Exit(1)
+}
+
 func isHelp(arg string) bool { return arg == "-h" || arg == "-help" || arg == "--help" }

@@ -34,15 +34,19 @@ type Instance struct {
 // In doubt the program runs: if that window hangs, if the data folder cannot be written, and under a
 // watchdog, which would only start it again.
 func (s *Shell) Claim(window string) (i *Instance, raised bool) {
-	file, _ := filepath.Abs(s.File)
-	owner := sha256.Sum256([]byte(session() + "\n" + file))
-	i = &Instance{path: filepath.Join(s.Machine.Data, fmt.Sprintf("%s-%x", window, owner[:6]))}
+	i = s.instance(window)
 	if os.MkdirAll(s.Machine.Data, 0o700) != nil || !i.heldByAnother() || watchdog.Watched() {
 		return i, false
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), raiseWithin)
 	defer cancel()
 	return i, i.ask(ctx)
+}
+
+func (s *Shell) instance(window string) *Instance {
+	file, _ := filepath.Abs(s.File)
+	owner := sha256.Sum256([]byte(session() + "\n" + file))
+	return &Instance{path: filepath.Join(s.Machine.Data, fmt.Sprintf("%s-%x", window, owner[:6]))}
 }
 
 func (i *Instance) request() string { return i.path + ".raise" }

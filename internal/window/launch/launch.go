@@ -27,10 +27,14 @@ type Program struct {
 	About  string // one sentence, for -help
 	Icon   []byte
 	NewApp func(id string) fyne.App // app.NewWithID, which only programs import
+
+	// Commands are flags, with their help, that are passed to the open window instead of opening one.
+	Commands map[string]string
 }
 
 // Window runs a window on somebody's desktop.
 func (p Program) Window(run func(fyne.App, *appshell.Shell)) {
+	p.parse()
 	a := p.desktopApp()
 	if s := p.open(a); s != nil {
 		p.serve(s, func() { run(a, s) })
@@ -39,6 +43,9 @@ func (p Program) Window(run func(fyne.App, *appshell.Shell)) {
 
 // SingleWindow is like Window, but if the window is open already, that one comes forward instead.
 func (p Program) SingleWindow(run func(fyne.App, *appshell.Shell, *appshell.Instance)) {
+	if p.passCommand() {
+		return
+	}
 	a := p.desktopApp()
 	s := p.open(a)
 	if s == nil {
@@ -91,8 +98,26 @@ func takeRole(m *config.Machine, role machines.Role) error {
 
 func (p Program) parse() { cmdline.Parse("okienko-"+string(p.Role), "[MACHINE-FILE]", p.About) }
 
-func (p Program) desktopApp() fyne.App {
+// passCommand parses the command line, and reports whether it was a command for the open window.
+func (p Program) passCommand() (passed bool) {
+	given := make(map[string]*bool)
+	for name, help := range p.Commands {
+		given[name] = flag.Bool(name, false, help)
+	}
 	p.parse()
+	for name, on := range given {
+		if !*on {
+			continue
+		}
+		if err := appshell.Command(flag.Args(), string(p.Role), name); err != nil {
+			cmdline.Fail("okienko-"+string(p.Role), err)
+		}
+		passed = true
+	}
+	return passed
+}
+
+func (p Program) desktopApp() fyne.App {
 	systemscale.Follow() // before Prepare, which otherwise fixes the scale at 1
 	return p.app()
 }

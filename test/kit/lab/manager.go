@@ -93,5 +93,19 @@ func (d *Display) Cover(ctx context.Context) error {
 	})
 }
 
+// Active returns the title of the window that has the keyboard, if any.
+func (d *Display) Active(ctx context.Context) string {
+	out, err := d.lab.run(ctx, d.Env(), "xdotool", "getwindowfocus", "getwindowname")
+	if err != nil {
+		return ""
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// Point moves the pointer.
+func (d *Display) Point(ctx context.Context, x, y int) error {
+	return d.act(ctx, "mousemove", strconv.Itoa(x), strconv.Itoa(y))
+}
+
 // Quit closes the front window with Alt+F4, which is equivalent to its close button.
 func (d *Display) Quit(ctx context.Context) error { return d.Key(ctx, "alt+F4") }

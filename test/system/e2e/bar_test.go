@@ -1,94 +1,239 @@
 package e2e
 
 import (
+	"fmt"
 	"image"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"okienko/office"
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/lab"
 )
 
-// TestBar runs the desk's compact bar under a window manager. The bar stays above other programs,
-// bar and full window each keep their position across a restart, and a visit takes three keys.
-func TestBar(t *testing.T) {
-	t.Parallel()
-	o := &colleagues{town: prepare(t)}
+// sideBySide is a clerk's desktop with a window manager, the desk and another program.
+type sideBySide struct {
+	*town
+	d       *lab.Display
+	machine *lab.Machine
+	window  *lab.Process
+	typed   []string // what the other program must have got
+}
+
+// The beginnings of the windows' titles.
+const wholeTitle, barTitle = "Okienko – Stanowisko", "Okienko – Wąski"
+
+func (o *sideBySide) start(env ...string) {
 	var err error
+	o.window, err = o.Window("desk", o.machine, o.d.Env(), append(env, "PULSE_SERVER=unix:"+o.Dir+"/none"))
+	o.check(err)
+}
+
+// TestAMorningInAnotherProgram follows a clerk who types elsewhere all the time. No key goes astray.
+func TestAMorningInAnotherProgram(t *testing.T) {
+	t.Parallel()
+	o := &sideBySide{town: prepare(t)}
 	for _, m := range o.Machines() {
-		o.members[m.ID], err = o.Member(m)
+		_, err := o.Member(m)
 		o.check(err)
 	}
 	o.begin()
-	d, err := o.Display("desk", 1920, 1080)
+	var err error
+	o.d, err = o.Display("desk", 1366, 768)
 	o.check(err)
-	o.check(d.Manage(o.ctx))
-	m, err := o.Guest("desk-pc", "desk:\n  number: 3\n")
+	o.check(o.d.Manage(o.ctx))
+	o.machine, err = o.Guest("desk-pc", "desk:\n  number: 3\n  keys: {window: F14}\n")
 	o.check(err)
-	begin := func() *lab.Process {
-		w, err := o.Window("desk", m, d.Env(), []string{"PULSE_SERVER=unix:" + o.Dir + "/none"})
-		o.check(err)
-		return w
+	for n := range 6 {
+		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
+			Ticket: queue.TicketID(fmt.Sprintf("%032d", n+1)), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
+		}))
 	}
-	stands := func(what string, min image.Point, high int) {
-		t.Helper()
-		o.eventually(what, func() bool {
-			at, err := d.Place(o.ctx, "Okienko")
-			return err == nil && at.Min == min && at.Dy() == high
-		})
-	}
-	const bar, whole = 140, 720
-	w := begin()
-	o.sits(d, "desk", "Anna Nowak", "desk-3")
-	o.check(d.Move(o.ctx, "Okienko", 100, 120))
-	at, err := d.Place(o.ctx, "Okienko")
+	_, err = o.Start("editor", o.d.Env(), "xev", "-name", "editor", "-geometry", "1366x700+0+0", "-event", "keyboard")
 	o.check(err)
-	wholeAt := at.Min // may or may not include the frame
+	o.place("editor")
+	o.start()
+	o.sits(o.d, "desk", "Anna Nowak", "desk-3")
+	o.check(o.d.Move(o.ctx, wholeTitle, 130, 10))
+	o.eventually("the window to be moved", func() bool { return o.place(wholeTitle).Min.X/10 == 13 })
+	wholeAt := o.place(wholeTitle)
 
-	o.check(d.Key(o.ctx, "ctrl+0"))
-	o.shows(d, "desk", "Nikogo przy stanowisku")
-	o.eventually("the bar", func() bool {
-		at, err = d.Place(o.ctx, "Okienko")
-		return err == nil && at.Dy() == bar
-	})
-	o.check(d.Move(o.ctx, "Okienko", 500, 450))
-	o.eventually("the bar to be moved", func() bool {
-		at, err = d.Place(o.ctx, "Okienko")
-		return err == nil && at.Min.Y > 400
-	})
-	barAt := at.Min
-	o.check(d.Cover(o.ctx))
-	o.eventually("the bar above the other program", func() bool {
-		above, err := d.Topmost(o.ctx, "Okienko")
-		return err == nil && above
-	})
-	o.shows(d, "desk", "Nikogo przy stanowisku")
+	// The key works behind the other program, too.
+	o.check(o.d.Touch(o.ctx, 5, 600))
+	o.eventually("the other program to have the keyboard", func() bool { return o.d.Active(o.ctx) == "editor" })
+	o.types("a")
+	o.stepsTo(1, o.key("super+F8"))
 
-	o.onTheBar(d, at)
-	o.check(d.Key(o.ctx, "ctrl+0"))
-	stands("the whole window at its place", wholeAt, whole)
-	o.check(d.Key(o.ctx, "ctrl+0"))
-	stands("the bar at its place", barAt, bar)
-	w.Stop()
-	w = begin()
-	o.shows(d, "desk", "Kancelaria")
-	o.check(d.Key(o.ctx, "F9"))
-	o.shows(d, "desk", "Front office")
-	w.Stop()
-	begin()
-	o.shows(d, "desk", "Front office") // in the language last used
-	o.check(d.Key(o.ctx, "Return"))
-	stands("the bar at its place on the next morning", barAt, bar)
+	o.check(o.d.Key(o.ctx, windowButton))
+	o.eventually("the window to come forward", func() bool { top, err := o.d.Topmost(o.ctx, wholeTitle); return err == nil && top })
+	o.check(o.d.Key(o.ctx, "ctrl+0"))
+	at := o.barAlone()
+	if at.Dy() != 40 || at.Max.Y != o.d.Height {
+		t.Errorf("the bar begins at %v", at)
+	}
+	o.types("b")
+	o.stepsTo(2, o.key("super+F8"))
+	o.stepsTo(3, func() { o.check(o.d.Touch(o.ctx, at.Max.X-280, at.Min.Y+20)) })
+	o.types("c", "ctrl+z", "ctrl+h", "F2", "F5", "m", "Return")
+	o.stepsTo(4, func() { o.commands("-next", 0) })
+	o.until("nothing else to have happened", func(s *office.State) bool { return s.Queue.LastHelp == 0 && len(s.Queue.Calls) == 4 })
+
+	at = o.drags(at, image.Pt(-200, -400))
+	o.check(o.d.Touch(o.ctx, 5, 600))
+	if top, err := o.d.Topmost(o.ctx, barTitle); err != nil || !top {
+		t.Errorf("the other program covers the bar (%v)", err)
+	}
+	o.hearsAnAlarmAndRaisesOne(at)
+
+	o.check(o.d.Key(o.ctx, windowButton))
+	o.stands(wholeTitle, wholeAt)
+	o.changesTheKey()
+	o.check(o.d.Key(o.ctx, "ctrl+0"))
+	o.stands(barTitle, at)
+
+	o.nextMorning()
+	o.stands(barTitle, at)
+	o.stepsTo(5, o.key("Pause"))
+	o.types("super+F8") // is free again
+
+	o.nextMorning("XDG_SESSION_TYPE=wayland")
+	o.types("Pause")
+	o.stepsTo(6, func() { o.commands("-next", 0) })
+	o.commands("-window", 0)
+	o.stands(wholeTitle, wholeAt)
+	o.check(o.d.Key(o.ctx, "ctrl+9"))
+	o.shows(o.d, "desk", "Przypisz te polecenia")
+	o.window.Stop()
+	o.commands("-alarm", 1)
 }
 
-// onTheBar clicks the bar and serves a ticket with three keys.
-func (o *colleagues) onTheBar(d *lab.Display, at image.Rectangle) {
+// windowButton is the key code with which a USB button sends F14.
+const windowButton = "192"
+
+func (o *sideBySide) key(name string) func() { return func() { o.check(o.d.Key(o.ctx, name)) } }
+
+func (o *sideBySide) place(title string) (at image.Rectangle) {
 	o.t.Helper()
-	id := queue.TicketID(strings.Repeat("0", 31) + "1")
-	o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
-		Ticket: id, Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
-	}))
-	o.check(d.Touch(o.ctx, at.Min.X+300, at.Min.Y+60))
-	o.steps(d, "desk", id, step{"Dowód osobisty", "F2", queue.Called}, come, leave)
-	o.shows(d, "desk", "Nikogo przy stanowisku")
+	o.eventually("the window "+title, func() bool {
+		var err error
+		at, err = o.d.Place(o.ctx, title)
+		return err == nil
+	})
+	return at
+}
+
+func (o *sideBySide) stands(title string, want image.Rectangle) {
+	o.t.Helper()
+	o.eventually(fmt.Sprint(title, " to stand at ", want), func() bool { return o.place(title) == want })
+}
+
+// barAlone waits until the bar has replaced the full window, and returns its place.
+func (o *sideBySide) barAlone() image.Rectangle {
+	o.t.Helper()
+	o.eventually("the keyboard to return to the other program", func() bool {
+		_, err := o.d.Place(o.ctx, wholeTitle)
+		return err != nil && o.d.Active(o.ctx) == "editor"
+	})
+	return o.place(barTitle)
+}
+
+var keyPress = regexp.MustCompile(`(?s)KeyPress event.*?keysym 0x\w+, (\w+)\)`)
+
+// types presses keys. The other program must get them, and must have got no others.
+func (o *sideBySide) types(keys ...string) {
+	o.t.Helper()
+	o.check(o.d.Key(o.ctx, keys...))
+	for _, key := range keys {
+		o.typed = append(o.typed, key[strings.LastIndex(key, "+")+1:])
+	}
+	o.eventually(fmt.Sprint("the other program to have got ", o.typed), func() bool {
+		said, err := os.ReadFile(o.Log("editor"))
+		o.check(err)
+		var got []string
+		for _, press := range keyPress.FindAllStringSubmatch(string(said), -1) {
+			if !strings.HasSuffix(press[1], "_L") { // a modifier
+				got = append(got, press[1])
+			}
+		}
+		return slices.Equal(got, o.typed)
+	})
+}
+
+// stepsTo presses once, which must finish the visit and call the nth ticket.
+func (o *sideBySide) stepsTo(n int, press func()) {
+	o.t.Helper()
+	state, err := o.Observer.State(o.ctx)
+	o.check(err)
+	before, busy := state.Queue.InHand("desk-3")
+	o.eventually("the visit to be longer than a double press", func() bool { return o.Observer.Now().Since(before.CalledAt).Seconds() > 4 })
+	press()
+	o.until(fmt.Sprint("the call of ticket ", n), func(s *office.State) bool {
+		now, _ := s.Queue.InHand("desk-3")
+		was, _ := s.Queue.Ticket(before.ID)
+		return now.No == n && (!busy || was.Phase == queue.Finished)
+	})
+}
+
+func (o *sideBySide) commands(flag string, code int) {
+	o.t.Helper()
+	p, err := o.Start("command", o.d.Env(), filepath.Join(o.Programs, "okienko-desk"), flag, o.machine.File)
+	o.check(err)
+	if <-p.Ended(); p.ExitCode() != code {
+		o.t.Fatalf("%s ends with %d", flag, p.ExitCode())
+	}
+}
+
+// drags moves the bar by its words, and returns its new place.
+func (o *sideBySide) drags(from image.Rectangle, by image.Point) image.Rectangle {
+	o.t.Helper()
+	grip := from.Min.Add(image.Pt(200, 20))
+	o.check(o.d.Hold(o.ctx, grip.X, grip.Y))
+	to := from.Add(by)
+	o.check(o.d.Point(o.ctx, grip.X+by.X, grip.Y+by.Y))
+	o.stands(barTitle, to)
+	o.check(o.d.Lift(o.ctx))
+	o.types("d")
+	return to
+}
+
+// A colleague's call turns the bar red, and leaves the keyboard where it is.
+func (o *sideBySide) hearsAnAlarmAndRaisesOne(at image.Rectangle) {
+	o.check(o.Observer.Do(o.ctx, queue.TakeDesk{Desk: "desk-4", Clerk: "Jan Maj"}))
+	o.check(o.Observer.Do(o.ctx, queue.CallForHelp{Desk: "desk-4"}))
+	o.eventually("a red bar", func() bool {
+		c, err := o.d.Pixel(at.Min.X+100, at.Min.Y+2)
+		return err == nil && c.R > 2*c.B
+	})
+	o.check(o.d.Keep(o.ctx, filepath.Join(o.Dir, "alarm.png")))
+	o.types("e")
+	o.check(o.d.Key(o.ctx, "super+F12"))
+	o.until("the clerk's own call for help", func(s *office.State) bool { return len(s.Queue.HelpCalls) == 2 })
+	o.types("f")
+	for no, desk := range []plan.DeskID{"desk-4", "desk-3"} {
+		o.check(o.Observer.Do(o.ctx, queue.EndHelp{Help: uint64(no + 1), Desk: desk}))
+	}
+}
+
+func (o *sideBySide) changesTheKey() {
+	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
+	o.check(o.d.Key(o.ctx, "ctrl+9"))
+	o.check(o.d.TouchText(o.ctx, "desk", "Następny krok"))
+	o.shows(o.d, "desk", "ScrollLock")
+	o.check(o.d.Type(o.ctx, "pause\n"))
+	o.shows(o.d, "desk", "Pełne okno")
+	o.check(o.d.Keep(o.ctx, filepath.Join(o.Dir, "keys.png")))
+}
+
+// nextMorning starts the desk again. It becomes the bar once the clerk has signed in.
+func (o *sideBySide) nextMorning(env ...string) {
+	o.window.Stop()
+	o.start(env...)
+	o.shows(o.d, "desk", "Kancelaria")
+	o.check(o.d.Key(o.ctx, "Return"))
+	o.barAlone()
 }

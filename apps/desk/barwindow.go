@@ -1,0 +1,137 @@
+package main
+
+import (
+	"image"
+	"log/slog"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"github.com/go-gl/glfw/v3.4/glfw"
+
+	"okienko/apps/desk/flow"
+	"okienko/apps/desk/view/bar"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/window/overlay"
+)
+
+// barWindow is the bar's window, which is made when it is first needed. Its methods must be called on the
+// toolkit's thread.
+type barWindow struct {
+	log  *slog.Logger
+	send func(flow.Msg)
+	keep func(place)
+	kept place
+
+	window  fyne.Window
+	view    *bar.Bar
+	overlay *overlay.Window // nil if the system refuses
+	shown   bool
+	looked  image.Point // where it stood at the last draw
+	held    bool        // by the pointer, at grip from its corner
+	grip    image.Point
+}
+
+func (b *barWindow) create() {
+	b.window = fyne.CurrentApp().Driver().(desktop.Driver).CreateSplashWindow()
+	b.view = bar.New(b.send, b)
+	b.window.SetTitle("Okienko")
+	b.window.SetContent(b.view.Content())
+	b.window.SetCloseIntercept(func() { b.send(flow.WindowJob) })
+	b.window.Resize(fyne.NewSize(bar.Width, bar.Height))
+	b.window.(desktop.Window).RequestAlwaysOnTop()
+	glfw.WindowHint(glfw.FocusOnShow, glfw.False)
+	b.window.Show() // only now does the system's window exist
+	glfw.WindowHint(glfw.FocusOnShow, glfw.True)
+	b.window.Hide()
+	var err error
+	if b.overlay, err = overlay.Make(b.window); err != nil {
+		b.log.Warn("a click on the bar will take the keyboard", "error", err)
+	}
+}
+
+// show draws the bar, and opens it if needed.
+func (b *barWindow) show(s flow.BarScreen) {
+	if b.window == nil {
+		b.create()
+	}
+	b.view.Show(s)
+	if title := "Okienko – " + i18n.Say(s.Lang, phrase.T("desk.do.bar")); title != b.window.Title() {
+		b.window.SetTitle(title)
+	}
+	if b.shown {
+		b.follow()
+		return
+	}
+	b.shown = true
+	b.put(b.kept)
+	b.window.Show()
+	if b.overlay != nil {
+		if err := b.overlay.Lift(); err != nil {
+			b.log.Warn("other programs may cover the bar", "error", err)
+		}
+	}
+}
+
+func (b *barWindow) hide() {
+	if b.shown {
+		b.shown, b.held = false, false
+		b.window.Hide()
+	}
+}
+
+// put moves the bar as near to p as the screens allow.
+func (b *barWindow) put(p place) place {
+	p = barAt(p, screens(), b.window.Canvas().Scale())
+	b.window.Resize(fyne.NewSize(p.Width, p.Height))
+	b.window.(desktop.Window).RequestPosition(p.X, p.Y)
+	return p
+}
+
+// follow notices where the window manager has moved the bar, once it rests there.
+func (b *barWindow) follow() {
+	if b.overlay == nil || b.held {
+		return
+	}
+	if at, ok := b.overlay.Position(); ok {
+		if at == b.looked {
+			b.remember(place{X: at.X, Y: at.Y, Width: bar.Width, Height: bar.Height})
+		}
+		b.looked = at
+	}
+}
+
+func (b *barWindow) remember(p place) {
+	if p != b.kept {
+		b.kept = p
+		b.keep(p)
+	}
+}
+
+// Dragged follows the pointer on the screen: the event's own position is relative to a window that moves.
+func (b *barWindow) Dragged(e *fyne.DragEvent) {
+	if !b.held {
+		from, scale := e.AbsolutePosition.Subtract(e.Dragged), b.window.Canvas().Scale()
+		b.held, b.grip = true, image.Pt(int(from.X*scale), int(from.Y*scale))
+	}
+	if at, ok := b.draggedTo(); ok {
+		b.window.(desktop.Window).RequestPosition(at.X, at.Y)
+		b.looked = at
+	}
+}
+
+// DragEnd keeps the whole bar on a screen.
+func (b *barWindow) DragEnd() {
+	b.held = false
+	if b.overlay != nil {
+		b.remember(b.put(place{X: b.looked.X, Y: b.looked.Y, Width: bar.Width}))
+	}
+}
+
+func (b *barWindow) draggedTo() (image.Point, bool) {
+	if b.overlay == nil {
+		return image.Point{}, false
+	}
+	at, ok := b.overlay.Pointer()
+	return at.Sub(b.grip), ok
+}

@@ -1,0 +1,107 @@
+package flow_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/internal/status/feed"
+	"okienko/office/queue"
+)
+
+func TestNoKeyHasTwoJobs(t *testing.T) {
+	for want, c := range map[string]KeysConfig{
+		"[Win+F8 Win+F12 Win+F9]": {},
+		"[none Win+F8 Win+F9]":    {Fixed: KeyNames{AlarmJob: "Win+F8"}},
+		"[F13 none none]":         {Fixed: KeyNames{StepJob: "F13"}, Chosen: KeyNames{"Pause", "F13", "none"}},
+		"[Win+F8 Pause Win+F9]":   {Chosen: KeyNames{"nonsense", "Pause"}},
+	} {
+		if got := fmt.Sprint(c.Keys()); got != want {
+			t.Errorf("%+v gives %s, want %s", c, got, want)
+		}
+	}
+}
+
+// A button under the desk may be pressed any number of times, also while a colleague calls.
+func TestTheAlarmKeyOnlyCallsForHelp(t *testing.T) {
+	d := states()["serving"]()
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+	d.Do(queue.CallForHelp{Desk: "d2"})
+	for range 3 {
+		d.Wait(10 * time.Second)
+		d.Send(AlarmJob)
+		if calls := d.Office.Queue.HelpCalls; len(calls) != 2 || calls[0].Accepted() || calls[1].Desk != "d1" {
+			t.Fatalf("%+v", calls)
+		}
+	}
+}
+
+func TestTheWindowKeyEndsTheBar(t *testing.T) {
+	d := states()["waiting"]()
+	d.Press(Bar)
+	if d.Send(WindowJob); d.Screen().Thin || d.Kept[len(d.Kept)-1] != (ComeForward{}) {
+		t.Errorf("thin %v, %+v", d.Screen().Thin, d.Kept)
+	}
+}
+
+func chooseRow(d *desktest.Desk, id string) {
+	d.Wait(time.Second)
+	d.Send(Chose{ID: id})
+}
+
+func TestATakenKeyIsReportedAndChanged(t *testing.T) {
+	d := states()["waiting"]()
+	d.Send(KeysHeld{KeyTaken, KeyHeld, KeyHeld})
+	n := d.Screen().Notices
+	if len(n) != 1 || n[0].Text.With["Key"] != "Win+F8" || n[0].Also.Key != "desk.anywhere.taken" || bar(d).Key != "" {
+		t.Fatalf("%+v", n)
+	}
+	d.Press(Action(n[0].Item.ID))
+	chooseRow(d, "next")
+	kept := len(d.Kept)
+	for _, refused := range []string{"F2", "ctrl+alt+a", "win+f12", "czerwony"} {
+		write(d, refused)
+		if c := d.Screen().Choices; len(c) != 1 || c[0].Detail.Empty() {
+			t.Errorf("%s is not explained: %+v", refused, c)
+		}
+		if d.Press(Accept); len(d.Kept) != kept {
+			t.Fatalf("%s is taken", refused)
+		}
+	}
+	write(d, "ctrl + shift + f8")
+	d.Press(Accept)
+	if hold, _ := d.Kept[len(d.Kept)-1].(HoldKeys); hold.Chosen != (KeyNames{StepJob: "Ctrl+Shift+F8"}) {
+		t.Fatalf("%+v", d.Kept)
+	}
+	if d.Send(KeysHeld{KeyHeld, KeyHeld, KeyHeld}); len(d.Screen().Notices) > 0 || bar(d).Key != "Ctrl+Shift+F8" {
+		t.Errorf("%+v", d.Screen().Notices)
+	}
+}
+
+func withKeys(keys KeysConfig) *desktest.Desk {
+	d := desktest.New()
+	d.Model = New(Config{Keys: keys})
+	d.Send(feed.Contact{Current: true})
+	d.Send(feed.News{State: d.Office, Now: d.Now})
+	d.SignIn("d1")
+	return d
+}
+
+func TestAKeyOfTheMachineFileStays(t *testing.T) {
+	d := withKeys(KeysConfig{Fixed: KeyNames{AlarmJob: "F13"}})
+	d.Press(OwnKeys)
+	if chooseRow(d, "alarm"); d.Screen().Line.Field.Label.Key != "desk.anywhere.fixed" {
+		t.Errorf("%+v", d.Screen().Line)
+	}
+}
+
+func TestADesktopWithoutKeysGetsCommands(t *testing.T) {
+	d := withKeys(KeysConfig{Commands: [...]string{"desk -next", "desk -alarm", "desk -window"}})
+	d.Send(KeysHeld{KeysForbidden, KeysForbidden, KeysForbidden})
+	d.Press(OwnKeys)
+	if s := d.Screen(); len(s.Notices) > 0 || s.Choices[1].Detail.Words != "desk -alarm" || s.Line.Field.Label.Key != "desk.anywhere.ask_commands" {
+		t.Errorf("%+v", s)
+	}
+}

@@ -1,0 +1,149 @@
+// Package bar draws the desk's bar from a flow.BarScreen. Nothing in it takes a key.
+package bar
+
+import (
+	"image/color"
+	"reflect"
+	"strings"
+	"unicode"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
+
+	"okienko/apps/desk/flow"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/screen"
+	"okienko/widgets"
+)
+
+// Bar is the content of the bar's window.
+type Bar struct {
+	screen       flow.BarScreen
+	colours      widgets.Palette
+	root, inside *fyne.Container
+
+	grip             *grip
+	ground, plate    *canvas.Rectangle
+	number           *widgets.Paragraph
+	sign             *widgets.IconImage
+	words, waiting   *widgets.Paragraph
+	step, more, help *widgets.Button
+	tray             [5]*widgets.Button
+}
+
+// New returns a bar that calls send with the clerk's clicks, and tells mover when it is dragged.
+func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
+	b := &Bar{grip: newGrip(mover), ground: canvas.NewRectangle(nil), plate: canvas.NewRectangle(nil)}
+	b.plate.CornerRadius = 6
+	b.number, b.sign = widgets.NewParagraph("", widgets.TextStyle{}), widgets.NewIconImage(widgets.IconWarning, widgets.Ink)
+	b.words = widgets.NewParagraph("", widgets.TextStyle{})
+	b.waiting = widgets.NewParagraph("", widgets.TextStyle{Size: text, Colour: widgets.Ink, Lines: 1, Middle: true})
+	button := func(item func() screen.Item) *widgets.Button {
+		return widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.Acted{Action: flow.Action(item().ID), Clicked: true}) })
+	}
+	b.step, b.help = button(func() screen.Item { return b.screen.Step }), button(func() screen.Item { return b.screen.Help })
+	b.more = widgets.NewButton(widgets.ButtonView{Compact: true}, func() { send(flow.TrayToggled{}) })
+	all := []fyne.CanvasObject{b.ground, b.grip, b.plate, b.number, b.sign, b.words, b.waiting, b.step, b.more, b.help}
+	for i := range b.tray {
+		b.tray[i] = button(func() screen.Item { return b.trayItem(i) })
+		all = append(all, b.tray[i])
+	}
+	b.inside = container.New(&arrangement{b}, all...)
+	b.root = container.NewStack(b.inside)
+	return b
+}
+
+// Content returns the window's root object.
+func (b *Bar) Content() fyne.CanvasObject { return b.root }
+
+func (b *Bar) trayItem(i int) screen.Item {
+	if i < len(b.screen.Tray) {
+		return b.screen.Tray[i]
+	}
+	return screen.Item{}
+}
+
+// Show draws a screen.
+func (b *Bar) Show(s flow.BarScreen) {
+	if reflect.DeepEqual(s, b.screen) {
+		return
+	}
+	b.screen = s
+	p := paletteFor(s)
+	b.ground.FillColor, b.ground.StrokeColor, b.ground.StrokeWidth = p[widgets.Ground], p[widgets.Line], 1
+	ink := widgets.Ink
+	if b.plate.FillColor, b.plate.StrokeColor, b.plate.StrokeWidth = color.Transparent, p[widgets.Line], 1; s.Lit {
+		ink, b.plate.FillColor, b.plate.StrokeWidth = widgets.OnCall, p[widgets.Call], 0
+	}
+	b.number.SetIn(s.Number, widgets.TextStyle{Size: 21, Bold: true, Colour: ink, Lines: 1, Middle: true, Align: fyne.TextAlignCenter})
+	if b.sign.Set(widgets.IconWarning, widgets.Ink); s.Weight == flow.Info {
+		b.sign.Set(widgets.IconPause, widgets.Ink)
+	}
+	b.waiting.Set(i18n.Say(s.Lang, s.Waiting))
+	b.showButtons(s)
+	if p != b.colours {
+		b.colours, b.root.Objects = p, []fyne.CanvasObject{widgets.NewThemedArea(p, b.inside)}
+	}
+	b.arrange(b.root.Size())
+	b.root.Refresh()
+	b.inside.Refresh()
+}
+
+func (b *Bar) showButtons(s flow.BarScreen) {
+	view := func(it screen.Item, kind widgets.Kind) widgets.ButtonView {
+		return widgets.ButtonView{Kind: kind, Label: i18n.Say(s.Lang, it.Label), Off: it.Off, Compact: true, Size: text}
+	}
+	step := view(s.Step, widgets.Primary)
+	if step.Shortcut = s.Key; step.MinSize().Width > stepWide {
+		step.Shortcut = ""
+	}
+	b.step.Set(step)
+	help := view(s.Help, widgets.Secondary)
+	help.Size = text - 1
+	b.help.Set(help)
+	more := widgets.ButtonView{Kind: widgets.Quiet, Label: "•••", Compact: true, Size: text}
+	if len(s.Tray) > 0 {
+		more.Label, more.Size = "×", 20
+	}
+	b.more.Set(more)
+	for i, button := range b.tray {
+		button.Set(view(b.trayItem(i), widgets.Quiet))
+	}
+}
+
+// line joins the words.
+func line(s flow.BarScreen) string {
+	var all string
+	for _, t := range s.Words {
+		if t.Empty() {
+			continue
+		}
+		if all != "" {
+			all = strings.TrimSuffix(all, ".") + "\u00a0· "
+		}
+		all += i18n.Say(s.Lang, t)
+	}
+	letters := []rune(all)
+	if len(letters) > 0 {
+		letters[0] = unicode.ToUpper(letters[0])
+	}
+	return string(letters)
+}
+
+// paletteFor is dark, to stand out from documents. Its filled button is white, since amber means "called".
+func paletteFor(s flow.BarScreen) widgets.Palette {
+	p := widgets.Board
+	if s.Contrast {
+		p = widgets.Contrast
+	}
+	p[widgets.Action], p[widgets.Pressed] = p[widgets.Ink], widgets.Day[widgets.Wash]
+	switch {
+	case s.Weight == flow.Alarm:
+		p[widgets.Ground], p[widgets.Line] = widgets.Day[widgets.Alert], p[widgets.Ink]
+	case s.Rests:
+		p[widgets.Ground] = widgets.Day[widgets.Action]
+	}
+	p[widgets.Surface] = p[widgets.Ground]
+	return p
+}

@@ -1,0 +1,116 @@
+package bar
+
+import (
+	"image"
+	"slices"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/software"
+
+	"okienko/apps/desk/desktest"
+	"okienko/apps/desk/flow"
+	"okienko/internal/text/i18n"
+	"okienko/office/plan"
+	"okienko/office/queue"
+	"okienko/test/kit/golden"
+	"okienko/widgets"
+)
+
+func morning() *desktest.Desk {
+	d := desktest.New()
+	d.Adopt(func(p *plan.Plan) { p.Rules.AssumeArrival = true })
+	for ago := range 13 {
+		d.Issue("id", 40-ago, queue.Ordinary)
+	}
+	d.SignIn("d1")
+	d.Send(flow.KeysHeld{flow.KeyHeld, flow.KeyHeld, flow.KeyHeld})
+	d.Press(flow.Bar)
+	return d
+}
+
+var scenes = map[string]func(*desktest.Desk){
+	"idle":   func(*desktest.Desk) {},
+	"called": func(d *desktest.Desk) { d.Press(flow.Step) },
+	"needs": func(d *desktest.Desk) {
+		d.Issue("move", 50, queue.Preferential, queue.FetchMe)
+		d.Press(flow.Step)
+	},
+	"tray": func(d *desktest.Desk) {
+		d.Press(flow.Step)
+		d.Send(flow.TrayToggled{})
+	},
+	"break": func(d *desktest.Desk) { d.Do(queue.BeginBreak{Desk: "d1", What: queue.Rest}) },
+	"help": func(d *desktest.Desk) {
+		d.Press(flow.Step)
+		d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+		d.Do(queue.CallForHelp{Desk: "d2"})
+	},
+	"cut-off":   func(d *desktest.Desk) { d.CutOff(5 * time.Minute) },
+	"key-taken": func(d *desktest.Desk) { d.Send(flow.KeysHeld{flow.KeyTaken}) },
+	"freed":     func(d *desktest.Desk) { d.Do(queue.LeaveDesk{Desk: "d1"}) },
+}
+
+func screenOf(scene, lang string) flow.BarScreen {
+	d := morning()
+	d.Send(flow.LanguageChosen{Lang: lang})
+	scenes[scene](d)
+	return d.Model.BarScreen(d.Screen())
+}
+
+func open(width, scale float32, send func(flow.Msg)) (*Bar, fyne.Canvas) {
+	golden.UseApp(widgets.NewTheme(widgets.Day))
+	b, c := New(send, nil), software.NewCanvas()
+	c.SetPadded(false)
+	c.SetScale(scale)
+	c.SetContent(b.Content())
+	c.Resize(fyne.NewSize(width, Height))
+	return b, c
+}
+
+func TestPictures(t *testing.T) {
+	for _, look := range []struct {
+		name, lang   string
+		width, scale float32
+		only         []string
+	}{
+		{"pl", "pl", Width, 1, nil},
+		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off"}},
+		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off"}},
+		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break"}},
+		{"uk-200-percent", "uk", 683, 2, []string{"needs", "tray", "help"}},
+	} {
+		for scene := range scenes {
+			if look.only != nil && !slices.Contains(look.only, scene) {
+				continue
+			}
+			t.Run(scene+"-"+look.name, func(t *testing.T) {
+				s := screenOf(scene, look.lang)
+				s.Contrast = look.name == "contrast"
+				b, c := open(look.width, look.scale, func(flow.Msg) {})
+				b.Show(screenOf("help", "en")) // nothing of an earlier screen may stay
+				b.Show(s)
+				golden.Screen(t, "bar-"+scene+"-"+look.name, c, func() *image.NRGBA { return golden.Paint(c) })
+			})
+		}
+	}
+}
+
+func TestTheButtonsStayPutAndAct(t *testing.T) {
+	var sent flow.Msg
+	b, _ := open(Width, 1, func(m flow.Msg) { sent = m })
+	b.Show(screenOf("idle", "pl"))
+	step, help := b.step.Position(), b.help.Position()
+	for scene := range scenes {
+		for _, lang := range i18n.Codes() {
+			s := screenOf(scene, lang)
+			if b.Show(s); b.step.Position() != step || b.help.Position() != help {
+				t.Errorf("%s in %s moves a button", scene, lang)
+			}
+			if b.step.Tapped(nil); !s.Step.Off && sent != (flow.Acted{Action: flow.Action(s.Step.ID), Clicked: true}) {
+				t.Errorf("%s: the button sends %+v", scene, sent)
+			}
+		}
+	}
+}

@@ -1,0 +1,32 @@
+package config
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/shortcut"
+)
+
+// DeskKeys are the names of a desk's system-wide keys. An empty one is left to the clerk.
+type DeskKeys struct{ Next, Alarm, Window string }
+
+func systemKeys(v value) (keys DeskKeys) {
+	var used []shortcut.Key
+	name := func(v value) string {
+		text := v.text()
+		key, err := shortcut.Parse(text)
+		switch {
+		case text == "":
+		case err != nil:
+			v.bad(written(text), shortcut.Why(err))
+		case key != shortcut.Key{} && slices.Contains(used, key):
+			v.bad(written(text), phrase.T("shortcut.twice"))
+		default:
+			used = append(used, key)
+			return key.String()
+		}
+		return ""
+	}
+	v.fields(into("next", &keys.Next, name), into("alarm", &keys.Alarm, name), into("window", &keys.Window, name))
+	return keys
+}

@@ -1,0 +1,122 @@
+package appshell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"time"
+
+	"github.com/fsnotify/fsnotify"
+
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/machinefile"
+)
+
+// A command reaches the open window as a second start's request does, but it is an empty folder, which
+// is made and removed in one step. Whoever removes it decides: the window obeys, or the sender gives up.
+
+// commandWithin is how long a command waits for the window. It must not act when nobody expects it any more.
+const commandWithin = 3 * time.Second
+
+// Why a command is not obeyed.
+var (
+	ErrNotOpen  = errors.New("its window is not open on this user's desktop: start it first")
+	ErrNoAnswer = errors.New("its window does not answer: try again, or start it anew")
+)
+
+// Command passes a command to the open window of the machine that args name.
+func Command(args []string, window, name string) error {
+	file, err := machinefile.Find(args)
+	if err != nil {
+		return err
+	}
+	machine, err := config.ReadMachine(file)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), commandWithin)
+	defer cancel()
+	return (&Shell{File: file, Machine: machine}).instance(window).command(ctx, name)
+}
+
+func (i *Instance) command(ctx context.Context, name string) error {
+	defer i.Release()
+	if !i.heldByAnother() {
+		return ErrNotOpen
+	}
+	yieldForeground()
+	request := i.path + "." + name
+	if err := os.Mkdir(request, 0o700); err != nil && !errors.Is(err, fs.ErrExist) { // two at once count as one
+		return fmt.Errorf("leave the command for its window: %w", err)
+	}
+	ticker := time.NewTicker(answerEvery)
+	defer ticker.Stop()
+	for exists(request) {
+		select {
+		case <-ticker.C:
+		case <-ctx.Done():
+			if err := os.Remove(request); !errors.Is(err, fs.ErrNotExist) {
+				return ErrNoAnswer
+			}
+		}
+	}
+	return nil
+}
+
+// Obey calls do for each of the named commands that this user gives, until ctx is done.
+func (i *Instance) Obey(ctx context.Context, names []string, do func(name string)) {
+	changes, stop := i.watch()
+	defer stop()
+	ticker := time.NewTicker(requestsEvery) // for a folder that tells of no changes
+	defer ticker.Stop()
+	for i.held != nil {
+		for _, name := range names {
+			if take(i.path + "." + name) {
+				do(name)
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-ticker.C:
+		case <-changes:
+		}
+	}
+}
+
+// watch signals new entries in the instance's folder, if the system can.
+func (i *Instance) watch() (changes <-chan struct{}, stop func()) {
+	w, err := fsnotify.NewWatcher()
+	if err != nil {
+		return nil, func() {}
+	}
+	_ = w.Add(filepath.Dir(i.path))
+	created := make(chan struct{}, 1)
+	go func() {
+		for open := true; open; {
+			var e fsnotify.Event
+			select {
+			case e, open = <-w.Events:
+			case _, open = <-w.Errors:
+			}
+			if e.Has(fsnotify.Create) && len(created) == 0 {
+				created <- struct{}{}
+			}
+		}
+	}()
+	return created, func() { _ = w.Close() }
+}
+
+// take removes a request, and reports whether it counts. The folder may be shared between users, and a
+// sender that was killed leaves its request behind.
+func take(request string) bool {
+	info, err := os.Lstat(request)
+	if err != nil {
+		return false
+	}
+	counts := info.IsDir() && ownedByUser(request, info) && time.Since(info.ModTime()).Abs() < 2*commandWithin
+	return os.Remove(request) == nil && counts
+}

@@ -1,0 +1,55 @@
+package appshell
+
+import (
+	"context"
+	"errors"
+	"os"
+	"testing"
+	"time"
+
+	"okienko/internal/machine/config"
+)
+
+func TestACommandReachesTheOpenWindowOnce(t *testing.T) {
+	s, first := firstWindow(t)
+	obeyed := make(chan string, 10)
+	go first.Obey(t.Context(), []string{"next", "alarm"}, func(name string) { obeyed <- name })
+	for _, name := range []string{"next", "alarm", "next"} {
+		if err := s.instance("desk").command(t.Context(), name); err != nil {
+			t.Fatal(err)
+		}
+		if got := <-obeyed; got != name {
+			t.Errorf("%s arrives as %s", name, got)
+		}
+	}
+}
+
+func TestACommandThatIsNotObeyedSaysSoAndIsWithdrawn(t *testing.T) {
+	closed := &Shell{File: "machine.yaml", Machine: config.Machine{Data: t.TempDir()}}
+	if err := closed.instance("desk").command(t.Context(), "next"); !errors.Is(err, ErrNotOpen) {
+		t.Errorf("without a window: %v", err)
+	}
+	hung := claimsAlone(t, closed)
+	over, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := closed.instance("desk").command(over, "next"); !errors.Is(err, ErrNoAnswer) || take(hung.path+".next") {
+		t.Errorf("with a window that hangs: %v", err)
+	}
+}
+
+func TestOnlyAFreshCommandOfTheSameUserCounts(t *testing.T) {
+	for what, change := range map[string]func(string) error{
+		"left yesterday":  func(path string) error { return os.Chtimes(path, time.Time{}, time.Now().Add(-24*time.Hour)) },
+		"of another user": func(path string) error { return os.Chown(path, os.Getuid()+1, -1) },
+	} {
+		t.Run(what, func(t *testing.T) {
+			request := t.TempDir()
+			if err := change(request); err != nil {
+				t.Skip(err) // only root gives files away
+			}
+			if take(request) || exists(request) {
+				t.Error("it is obeyed, or stays in the way")
+			}
+		})
+	}
+}

@@ -1,0 +1,106 @@
+package hotkey
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"os/exec"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"okienko/internal/text/shortcut"
+)
+
+// display gives the test an X server of its own.
+func display(t *testing.T) {
+	t.Helper()
+	for _, program := range []string{"Xvfb", "xdotool"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skip(err)
+		}
+	}
+	name := fmt.Sprint(":", 100+rand.IntN(50000))
+	server := exec.Command("Xvfb", name, "-displayfd", "1", "-nolisten", "tcp", "-noreset", "-screen", "0", "64x64x24")
+	out, err := server.StdoutPipe()
+	if err = errors.Join(err, server.Start()); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = server.Process.Signal(syscall.SIGTERM)
+		_ = server.Wait()
+	})
+	if _, err := bufio.NewReader(out).ReadString('\n'); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("DISPLAY", name)
+	t.Setenv("WAYLAND_DISPLAY", "")
+	t.Setenv("XDG_SESSION_TYPE", "x11")
+}
+
+func TestEachPressCountsOnce(t *testing.T) {
+	display(t)
+	const last = 3
+	presses := make(chan int, 1000)
+	release, failed := Hold([]shortcut.Key{{Win: true, Name: "F8"}, {Name: "F13"}, {Ctrl: true, Shift: true, Name: "N"}, last: {Name: shortcut.Pause}, {}},
+		func(i int) { presses <- i })
+	defer release()
+	if err := errors.Join(failed...); err != nil {
+		t.Fatal(err)
+	}
+	for typed, want := range map[string][]int{
+		"key super+F8 super+F8":           {0, 0},
+		"key F8 super+shift+F8 n":         nil,
+		"key ctrl+shift+n":                {2},
+		"keydown 191 sleep 1.5 keyup 191": {1}, // as a USB button sends F13
+		"key Num_Lock super+F8 Caps_Lock super+F8 Num_Lock super+F8 Caps_Lock": {0, 0, 0},
+	} {
+		for _, words := range []string{typed, "key Pause"} {
+			if out, err := exec.Command("xdotool", strings.Fields(words)...).CombinedOutput(); err != nil {
+				t.Fatalf("%v: %s", err, out)
+			}
+		}
+		var got []int
+		for !slices.Contains(got, last) {
+			select {
+			case i := <-presses:
+				got = append(got, i)
+			case <-time.After(time.Minute):
+				t.Fatalf("%s: only %v", typed, got)
+			}
+		}
+		if !slices.Equal(got, append(want, last)) {
+			t.Errorf("%s: %v, want %v and the last", typed, got, want)
+		}
+	}
+}
+
+func TestAKeyHasOneHolderAtATime(t *testing.T) {
+	display(t)
+	keys := []shortcut.Key{{Name: "F13"}, {Name: "F14"}}
+	release, _ := Hold(keys[:1], func(int) {})
+	second, failed := Hold(keys, func(int) {})
+	if !errors.Is(failed[0], ErrTaken) || failed[1] != nil {
+		t.Errorf("a second holder is told %v", failed)
+	}
+	release()
+	second()
+	release, failed = Hold(keys, func(int) {})
+	defer release()
+	if err := errors.Join(failed...); err != nil {
+		t.Errorf("after the release: %v", err)
+	}
+}
+
+func TestWaylandGivesNoKeys(t *testing.T) {
+	display(t)
+	t.Setenv("WAYLAND_DISPLAY", "wayland-0")
+	release, failed := Hold([]shortcut.Key{{Name: "F13"}}, func(int) {})
+	defer release()
+	if !errors.Is(failed[0], ErrUnavailable) {
+		t.Errorf("it is told %v", failed)
+	}
+}

@@ -1,0 +1,214 @@
+//go:build unix
+
+package hotkey
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/jezek/xgb"
+	"github.com/jezek/xgb/xproto"
+
+	"okienko/internal/text/shortcut"
+)
+
+func init() { xgb.Logger.SetOutput(io.Discard) } // it complains of every display that needs no cookie
+
+// Numbers of the X protocol.
+const (
+	symF1         = 0xFFBE
+	symPause      = 0xFF13
+	symScrollLock = 0xFF14
+	symNumLock    = 0xFF7F
+
+	codeF13 = 191 // the usual layouts give F13 to F24 other symbols, or none
+
+	modifierMasks = xproto.ModMaskShift | xproto.ModMaskControl | xproto.ModMask1 | xproto.ModMask4
+)
+
+// grabber holds keys on a connection of its own.
+type grabber struct {
+	conn *xgb.Conn
+	root xproto.Window
+	keys []shortcut.Key
+
+	mu       sync.Mutex // guards what follows
+	layout   layout
+	released bool
+}
+
+// layout is where the keys are on the keyboard.
+type layout struct {
+	codes []xproto.Keycode // by the key's index; 0 if there is none
+	locks uint16           // the modifiers that are switched on rather than held
+}
+
+func hold(keys []shortcut.Key, pressed func(int)) (release func(), failed []error, err error) {
+	if os.Getenv("WAYLAND_DISPLAY") != "" || os.Getenv("XDG_SESSION_TYPE") == "wayland" {
+		return nil, nil, errors.New("it runs Wayland") // a grab would succeed, and see only X11's windows
+	}
+	conn, err := xgb.NewConn()
+	if err != nil {
+		return nil, nil, fmt.Errorf("connect to the display: %w", err)
+	}
+	g := &grabber{conn: conn, root: xproto.Setup(conn).DefaultScreen(conn).Root, keys: keys}
+	if g.layout, err = g.readLayout(); err != nil {
+		conn.Close()
+		return nil, nil, fmt.Errorf("read the keyboard's layout: %w", err)
+	}
+	failed = g.grabAll()
+	go g.listen(pressed)
+	return g.release, failed, nil
+}
+
+func (g *grabber) readLayout() (layout, error) {
+	setup := xproto.Setup(g.conn)
+	symbols, err := xproto.GetKeyboardMapping(g.conn, setup.MinKeycode, byte(setup.MaxKeycode-setup.MinKeycode+1)).Reply()
+	if err != nil {
+		return layout{}, err
+	}
+	modifiers, err := xproto.GetModifierMapping(g.conn).Reply()
+	if err != nil {
+		return layout{}, err
+	}
+	codeOf := func(s xproto.Keysym) xproto.Keycode {
+		if at := slices.Index(symbols.Keysyms, s); at >= 0 {
+			return setup.MinKeycode + xproto.Keycode(at/int(symbols.KeysymsPerKeycode))
+		}
+		return 0
+	}
+	l := layout{codes: make([]xproto.Keycode, len(g.keys)), locks: xproto.ModMaskLock}
+	for i, k := range g.keys {
+		if k == (shortcut.Key{}) {
+			continue
+		}
+		if l.codes[i] = codeOf(symbolOf(k)); l.codes[i] == 0 && k.Function() >= 13 {
+			l.codes[i] = xproto.Keycode(codeF13 + k.Function() - 13)
+		}
+	}
+	for i, code := range modifiers.Keycodes {
+		if code != 0 && (code == codeOf(symNumLock) || code == codeOf(symScrollLock)) {
+			l.locks |= 1 << (i / int(modifiers.KeycodesPerModifier)) &^ modifierMasks
+		}
+	}
+	return l, nil
+}
+
+func symbolOf(k shortcut.Key) xproto.Keysym {
+	switch {
+	case k.Character():
+		return xproto.Keysym(strings.ToLower(k.Name)[0])
+	case k.Name == shortcut.Pause:
+		return symPause
+	case k.Name == shortcut.ScrollLock:
+		return symScrollLock
+	}
+	return xproto.Keysym(symF1 + k.Function() - 1)
+}
+
+func maskOf(k shortcut.Key) (mask uint16) {
+	for bit, held := range map[uint16]bool{xproto.ModMaskShift: k.Shift, xproto.ModMaskControl: k.Ctrl, xproto.ModMask1: k.Alt, xproto.ModMask4: k.Win} {
+		if held {
+			mask |= bit
+		}
+	}
+	return mask
+}
+
+func (g *grabber) grabAll() []error {
+	failed := make([]error, len(g.keys))
+	for i, k := range g.keys {
+		switch code := g.layout.codes[i]; {
+		case k == shortcut.Key{}:
+		case code == 0:
+			failed[i] = ErrMissing
+		default:
+			failed[i] = g.grab(code, maskOf(k))
+		}
+	}
+	return failed
+}
+
+// grab takes a key in every state of the locks, or in none: X11 counts them as modifiers.
+func (g *grabber) grab(code xproto.Keycode, mask uint16) error {
+	var taken []uint16
+	for locks := range g.layout.locks + 1 {
+		if locks&^g.layout.locks != 0 {
+			continue
+		}
+		if err := xproto.GrabKeyChecked(g.conn, false, g.root, mask|locks, code, xproto.GrabModeAsync, xproto.GrabModeAsync).Check(); err != nil {
+			for _, with := range taken {
+				xproto.UngrabKey(g.conn, code, g.root, with)
+			}
+			return errors.Join(ErrTaken, err)
+		}
+		taken = append(taken, mask|locks)
+	}
+	return nil
+}
+
+func (g *grabber) ungrabAll() {
+	_ = xproto.UngrabKeyChecked(g.conn, xproto.GrabAny, g.root, xproto.ModMaskAny).Check() // fails only without a display
+}
+
+func (g *grabber) listen(pressed func(int)) {
+	lifted := make(map[xproto.Keycode]xproto.Timestamp)
+	for {
+		event, err := g.conn.WaitForEvent()
+		switch e := event.(type) {
+		case nil:
+			if err == nil { // closed
+				return
+			}
+		case xproto.KeyReleaseEvent:
+			lifted[e.Detail] = e.Time
+		case xproto.KeyPressEvent:
+			// X11 repeats a held key as a release and a press at the same moment.
+			if i := g.indexOf(e); i >= 0 && e.Time-lifted[e.Detail] > 1 {
+				pressed(i)
+			}
+		case xproto.MappingNotifyEvent:
+			g.followLayout()
+		}
+	}
+}
+
+func (g *grabber) indexOf(e xproto.KeyPressEvent) int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for i, k := range g.keys {
+		if g.layout.codes[i] == e.Detail && maskOf(k) == e.State&modifierMasks {
+			return i
+		}
+	}
+	return -1
+}
+
+// followLayout takes the keys again if another layout has moved them.
+func (g *grabber) followLayout() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.released {
+		return
+	}
+	if now, err := g.readLayout(); err == nil && (now.locks != g.layout.locks || !slices.Equal(now.codes, g.layout.codes)) {
+		g.ungrabAll()
+		g.layout = now
+		g.grabAll()
+	}
+}
+
+func (g *grabber) release() {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if !g.released {
+		g.released = true
+		g.ungrabAll() // closing would free them too, but perhaps after the next Hold
+		g.conn.Close()
+	}
+}

@@ -1,0 +1,108 @@
+package hotkey
+
+import (
+	"errors"
+	"runtime"
+	"sync"
+	"unsafe"
+
+	"golang.org/x/sys/windows"
+
+	"okienko/internal/text/shortcut"
+)
+
+var (
+	user32            = windows.NewLazySystemDLL("user32.dll")
+	registerHotKey    = user32.NewProc("RegisterHotKey")
+	unregisterHotKey  = user32.NewProc("UnregisterHotKey")
+	getMessage        = user32.NewProc("GetMessageW")
+	peekMessage       = user32.NewProc("PeekMessageW")
+	postThreadMessage = user32.NewProc("PostThreadMessageW")
+)
+
+// Numbers of the Windows API.
+const (
+	modAlt      = 0x1
+	modControl  = 0x2
+	modShift    = 0x4
+	modWin      = 0x8
+	modNoRepeat = 0x4000
+
+	wmQuit   = 0x12
+	wmHotKey = 0x312
+
+	vkCancel = 0x03
+	vkPause  = 0x13
+	vkF1     = 0x70
+	vkScroll = 0x91
+)
+
+// message is MSG.
+type message struct {
+	_      windows.HWND
+	kind   uint32
+	wParam uintptr
+	_      uintptr
+	_      [4]uint32
+}
+
+// hold registers the keys on a thread of their own, to which Windows posts them.
+func hold(keys []shortcut.Key, pressed func(int)) (release func(), failed []error, err error) {
+	failed = make([]error, len(keys))
+	ready, ended := make(chan uint32), make(chan struct{})
+	go func() {
+		runtime.LockOSThread() // never unlocked: the thread ends with its queue
+		defer close(ended)
+		var m message
+		_, _, _ = peekMessage.Call(uintptr(unsafe.Pointer(&m)), 0, 0, 0, 0) // makes the queue
+		for i, k := range keys {
+			if k == (shortcut.Key{}) {
+				continue
+			}
+			if ok, _, err := registerHotKey.Call(0, uintptr(i), modifiersOf(k), codeOf(k)); ok == 0 {
+				failed[i] = errors.Join(ErrTaken, err)
+				continue
+			}
+			defer unregisterHotKey.Call(0, uintptr(i))
+		}
+		ready <- windows.GetCurrentThreadId()
+		for {
+			if got, _, _ := getMessage.Call(uintptr(unsafe.Pointer(&m)), 0, 0, 0); int32(got) <= 0 {
+				return
+			}
+			if m.kind == wmHotKey && m.wParam < uintptr(len(keys)) {
+				pressed(int(m.wParam))
+			}
+		}
+	}()
+	thread := <-ready
+	return sync.OnceFunc(func() {
+		if ok, _, _ := postThreadMessage.Call(uintptr(thread), wmQuit, 0, 0); ok != 0 {
+			<-ended
+		}
+	}), failed, nil
+}
+
+func modifiersOf(k shortcut.Key) uintptr {
+	all := uintptr(modNoRepeat)
+	for bit, held := range map[uintptr]bool{modAlt: k.Alt, modControl: k.Ctrl, modShift: k.Shift, modWin: k.Win} {
+		if held {
+			all |= bit
+		}
+	}
+	return all
+}
+
+func codeOf(k shortcut.Key) uintptr {
+	switch {
+	case k.Character():
+		return uintptr(k.Name[0])
+	case k.Function() > 0:
+		return uintptr(vkF1 + k.Function() - 1)
+	case k.Ctrl: // with Ctrl, both of the others are Break
+		return vkCancel
+	case k.Name == shortcut.Pause:
+		return vkPause
+	}
+	return vkScroll
+}

@@ -1,0 +1,67 @@
+package overlay
+
+import (
+	"fmt"
+	"image"
+	"unsafe"
+
+	"golang.org/x/sys/windows"
+)
+
+var (
+	user32        = windows.NewLazySystemDLL("user32.dll")
+	getWindowLong = user32.NewProc("GetWindowLongW")
+	setWindowLong = user32.NewProc("SetWindowLongW")
+	setWindowPos  = user32.NewProc("SetWindowPos")
+	getWindowRect = user32.NewProc("GetWindowRect")
+	getCursorPos  = user32.NewProc("GetCursorPos")
+)
+
+// Numbers of the Windows API.
+const (
+	gwlExStyle  = ^uintptr(19) // -20
+	hwndTopmost = ^uintptr(0)  // -1
+
+	wsExToolWindow = 0x80
+	wsExAppWindow  = 0x40000
+	wsExNoActivate = 0x8000000
+
+	swpNoSize     = 0x1
+	swpNoMove     = 0x2
+	swpNoActivate = 0x10
+)
+
+// Window is an overlay.
+type Window struct{ handle uintptr }
+
+// change also takes the window off the taskbar and Alt+Tab, which would activate it.
+func change(handle uintptr) (*Window, error) {
+	style, _, _ := getWindowLong.Call(handle, gwlExStyle)
+	_, _, err := setWindowLong.Call(handle, gwlExStyle, style&^wsExAppWindow|wsExToolWindow|wsExNoActivate)
+	if style, _, _ = getWindowLong.Call(handle, gwlExStyle); style&wsExNoActivate == 0 {
+		return nil, fmt.Errorf("set the window's style: %w", err)
+	}
+	return &Window{handle}, nil
+}
+
+// Lift puts the window above the others. Call it whenever the window has been shown.
+func (w *Window) Lift() error {
+	if ok, _, err := setWindowPos.Call(w.handle, hwndTopmost, 0, 0, 0, 0, swpNoSize|swpNoMove|swpNoActivate); ok == 0 {
+		return fmt.Errorf("put the window on top: %w", err)
+	}
+	return nil
+}
+
+// Position returns the window's upper left corner.
+func (w *Window) Position() (at image.Point, ok bool) {
+	var r windows.Rect
+	done, _, _ := getWindowRect.Call(w.handle, uintptr(unsafe.Pointer(&r)))
+	return image.Pt(int(r.Left), int(r.Top)), done != 0
+}
+
+// Pointer returns where the mouse is.
+func (w *Window) Pointer() (at image.Point, ok bool) {
+	var p struct{ x, y int32 }
+	done, _, _ := getCursorPos.Call(uintptr(unsafe.Pointer(&p)))
+	return image.Pt(int(p.x), int(p.y)), done != 0
+}
