@@ -18,7 +18,7 @@ import (
 const whatToTry = `
 Four windows will open on %s. All people and figures are invented.
   1. Kiosk:      take a ticket. The paper is in %s/tickets.
-  2. Desk:       click it. Enter signs in, F2 calls, F4 begins, F8 finishes.
+  2. Desk:       click it. Enter signs in. F2 finishes and calls the next.
   3. Management: click it. F3 is the queues now, F4 the month, F6 the computers.
   4. Browser:    %s has the waits, and books a visit.
   5. Here:       Enter switches the leading computer off, or on. Ctrl+C ends.

@@ -200,9 +200,6 @@ func (m *morning) calls(ctx context.Context) error {
 }
 
 func (m *morning) serves(ctx context.Context) error {
-	if err := m.presses(ctx, "F4", "desk-serving", holds(queue.Serving)); err != nil {
-		return err
-	}
 	return m.presses(ctx, "F8", "desk-finished", holds(""))
 }
 

@@ -193,8 +193,8 @@ func (o *badDay) twoDesks() {
 		o.t.Errorf("both desks called %s", one.Number())
 	}
 	// An error would replace the hint for the next step.
-	o.shows(o.desk, "desk", "Gdy osoba podejdzie")
-	o.shows(o.second, "second", "Gdy osoba podejdzie")
+	o.shows(o.desk, "desk", "Gdy sprawa jest")
+	o.shows(o.second, "second", "Gdy sprawa jest")
 }
 
 func (o *badDay) noSound() {
@@ -219,7 +219,7 @@ func (o *badDay) majorityGone() {
 	o.check(o.Observer.UntilContact(o.ctx, false))
 	o.takesOffline()
 	o.shows(o.desk, "desk", "Brak łączności od")
-	o.shows(o.desk, "desk", "brak") // the keys show why they are disabled
+	o.shows(o.desk, "desk", "brak") // the main button shows why it is disabled
 	o.check(o.desk.Key(o.ctx, "F4"))
 	o.callsOffline()
 

@@ -1,0 +1,75 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// TestACrowdedDesk works at a laptop's desk with forty people waiting, by one key and by mouse.
+func TestACrowdedDesk(t *testing.T) {
+	t.Parallel()
+	o := prepare(t)
+	var err error
+	for _, m := range o.Machines() {
+		o.members[m.ID], err = o.Member(m)
+		o.check(err)
+	}
+	o.begin()
+	o.desk = o.window("desk", "desk-pc", 1366, 768, deskSettings)
+	o.signIn("Anna Nowak")
+	const crowd = 40
+	ids := make([]queue.TicketID, crowd)
+	for i := range ids {
+		ids[i] = queue.TicketID(fmt.Sprintf("%024x%08x", i+1, 0))
+		o.check(o.Observer.Do(o.ctx, queue.IssueTicket{
+			Ticket: ids[i], Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: []string{"pl", "en"}[i%2], Place: "entrance",
+		}))
+		o.check(o.Observer.Do(o.ctx, queue.TicketPrinted{Ticket: ids[i]}))
+	}
+	clicks := func(text string) { o.t.Helper(); o.check(o.desk.TouchText(o.ctx, "desk", text)) }
+
+	o.run("one key a visit", func() {
+		o.shows(o.desk, "desk", "English")
+		o.steps(o.desk, "desk", ids[0], step{"wzywa nast", "F2", queue.Called})
+		for _, id := range ids[1:3] {
+			o.eventually("the visit to last", func() bool { // a press right after the call is taken for a slip
+				o.check(o.Observer.Do(o.ctx, queue.PassTime{}))
+				return o.within(500*time.Millisecond, func(s *office.State) bool {
+					hand, _ := s.Queue.InHand("desk-3")
+					return s.Queue.Now.Since(hand.CalledAt) > 4*time.Second
+				})
+			})
+			o.shows(o.desk, "desk", "Zakończ i wezwij")
+			o.check(o.desk.Key(o.ctx, "F2"))
+			o.until("the next call", func(s *office.State) bool { hand, _ := s.Queue.InHand("desk-3"); return hand.ID == id })
+		}
+		o.steps(o.desk, "desk", ids[2], step{"Wezwana", "F8", queue.Finished})
+		o.until("three visits, and nobody absent", func(s *office.State) bool {
+			return !slices.ContainsFunc(ids[:3], func(id queue.TicketID) bool {
+				t, _ := s.Queue.Ticket(id)
+				return t.Phase != queue.Finished || t.AbsentAt != 0
+			})
+		})
+	})
+	o.run("a ticket by mouse", func() {
+		o.shows(o.desk, "desk", words("desk.hand_empty"))
+		clicks(words("desk.do.more"))
+		o.shows(o.desk, "desk", words("desk.do.contrast"))
+		clicks(words("agenda.close"))
+		clicks(words("desk.do.walk_in"))
+		clicks("Numer PESEL")
+		o.until("the ticket", func(s *office.State) bool { return len(s.Queue.Tickets) == crowd+1 })
+	})
+	o.run("the last clerk's break", func() {
+		o.shows(o.desk, "desk", words("desk.do.told"))
+		clicks(words("desk.do.break"))
+		o.shows(o.desk, "desk", "nikt inny ich nie")
+		clicks("Praca bez interes")
+		o.shows(o.desk, "desk", words("desk.do.break_end"))
+	})
+}
