@@ -2,162 +2,133 @@ package flow
 
 import (
 	"slices"
+	"strconv"
 	"time"
 
+	"okienko/internal/status/feed"
 	"okienko/office/queue"
 )
 
 // The times of an announcement.
 const (
-	holdTime        = 9 * time.Second  // minimum time in large type: 8 s to read, plus drawing
+	holdTime        = 9 * time.Second  // content gives way at least this long: 8 s to read, plus drawing
 	chimeTimeout    = 4 * time.Second  // timeout for a chime to be reported done
 	sentenceTimeout = 15 * time.Second // and for each sentence after it
-	freshFor        = 60 * time.Second // older calls are shown without a chime
+	freshFor        = 60 * time.Second // a call that is older on arrival gets no chime
+	lineTimeout     = 2 * time.Minute  // nor one that has waited so long for the voice
 	blinkFor        = 5 * time.Second  // then the light is steady
 	blinkTime       = time.Second      // one light and one dark half
 )
 
-// together is how many calls too old for a chime are shown at once. A dozen may pile up during an
-// outage; showing them singly would delay new calls until those were too old as well.
-const together = 5
-
-// phase is the announcer's state.
-type phase int
-
-const (
-	resting  phase = iota // nothing to announce
-	chiming               // the call is on the board, its chime is playing
-	speaking              // the chime is over, the call is being spoken
-	holding               // the call is on the board and acknowledged
-)
-
-// announcer announces calls in sequence. A new call joins the one on screen if both remain
-// legible. It handles only timing; the model holds the calls.
-type announcer struct {
-	phase     phase
-	calls     []uint64     // which are announced, oldest first
-	last      int          // size of the latest batch
-	since     queue.Moment // when that batch appeared
-	fresh     bool         // they are announced, not only shown
-	sentences int          // spoken after the latest chime
+// turn is a call that is on the board and has yet to be sounded or acknowledged.
+type turn struct {
+	call  uint64
+	aloud bool // it is to be sounded
+	told  bool // the office knows that it is shown
 }
 
-// effect is the effect of a transition.
-type effect struct {
-	show        int      // number of waiting calls to put on the board
-	chime       bool     // and play their announcement
-	acknowledge []uint64 // these calls were shown
-	heard       bool     // and heard
-	spoken      bool     // and spoken
+// voice is what the loudspeaker is doing.
+type voice struct {
+	calls     []uint64 // which are sounded, oldest first; none while it rests
+	since     queue.Moment
+	chimed    bool
+	sentences int // after the chime
 }
 
-// next makes one transition; the effect is nil if none is due. The parameter most limits how many
-// calls are announced together.
-func (a announcer) next(now queue.Moment, waiting []call, most int, sound bool, msg Msg) (announcer, *effect) {
+func (v voice) busy() bool { return len(v.calls) > 0 }
+
+// announce follows the loudspeaker, gives it the next call when it is free, and acknowledges the others.
+func (m Model) announce(msg Msg) (Model, []Intent) {
+	m, intents := m.listen(msg)
+	if m.halted {
+		return m, intents
+	}
+	var line []turn
+	var sounded []call
+	var shown []Intent
+	for _, t := range m.line {
+		c, listed := m.call(t.call)
+		due := t.aloud && listed && c.awaited(m.now) && !m.silent && m.now.Since(c.to.At) <= lineTimeout
+		// One chime serves all the calls that are not spoken.
+		if due && !m.voice.busy() && len(line) == 0 && (len(sounded) == 0 || len(m.sentences(c)) == 0) {
+			sounded = append(sounded, c)
+			continue
+		}
+		if !t.told {
+			shown = append(shown, m.acknowledge(t.call, false, false))
+		}
+		if t.told = true; due {
+			line = append(line, t)
+		}
+	}
+	if m.line = line; len(sounded) > 0 {
+		play := m.announcement(sounded)
+		m.voice = voice{since: m.now, sentences: len(play.Speech)}
+		for _, c := range sounded {
+			m.voice.calls = append(m.voice.calls, c.no)
+		}
+		intents = append(intents, play)
+	}
+	return m, append(intents, shown...)
+}
+
+// listen acknowledges what the loudspeaker has finished. If it never reports, the calls go on.
+func (m Model) listen(msg Msg) (_ Model, intents []Intent) {
+	v := m.voice
+	if !v.busy() {
+		return m, nil
+	}
 	done, _ := msg.(ChimeDone)
 	said, _ := msg.(SpeechDone)
-	onBoard := now.Since(a.since)
+	last, lasted := v.calls[len(v.calls)-1], m.now.Since(v.since)
 	switch {
-	case a.phase == chiming && done.Call == a.newest():
-		return a.afterChime(), &effect{acknowledge: a.latest(), heard: done.Heard}
-	case a.phase == chiming && onBoard >= chimeTimeout:
-		return a.afterChime(), &effect{acknowledge: a.latest()}
-	case a.phase == speaking && said.Call == a.newest():
-		a.phase = holding
-		return a, &effect{acknowledge: slices.Compact(slices.Clone(said.Spoken)), heard: true, spoken: true}
-	case a.phase == speaking && onBoard >= chimeTimeout+time.Duration(a.sentences)*sentenceTimeout:
-		a.phase = holding
-		return a, &effect{}
-	case a.phase == holding && onBoard >= holdTime:
-		a.phase = resting
-		return a, &effect{}
-	case a.phase == holding && a.fresh && len(a.calls) < most && len(waiting) > 0 && old(now, waiting) == 0:
-		return a.with(now, awaited(waiting, most-len(a.calls)), sound)
-	case a.phase == resting && len(waiting) > 0:
-		return begin(now, waiting, most, sound)
-	}
-	return a, nil
-}
-
-// afterChime keeps the board as it is while the calls are spoken.
-func (a announcer) afterChime() announcer {
-	if a.phase = holding; a.sentences > 0 {
-		a.phase = speaking
-	}
-	return a
-}
-
-// begin starts the next announcement, or shows a batch of old calls. Old calls for which no desk
-// is waiting, as when catching up after a restart, do not delay later ones.
-func begin(now queue.Moment, waiting []call, most int, sound bool) (announcer, *effect) {
-	if n := old(now, waiting); n > 0 {
-		a := announcer{phase: holding, calls: numbers(waiting[:n]), since: now}
-		if !slices.ContainsFunc(waiting[:n], func(c call) bool { return c.stands }) {
-			a.phase = resting
+	case !v.chimed && (done.Call == last || lasted >= chimeTimeout):
+		for _, no := range v.calls {
+			intents = append(intents, m.acknowledge(no, done.Call == last && done.Heard, false))
 		}
-		unheard := slices.DeleteFunc(slices.Clone(waiting[:n]), func(c call) bool { return c.answered })
-		return a, &effect{show: n, acknowledge: numbers(unheard)}
+		if m.voice.chimed = true; v.sentences == 0 {
+			m.voice = voice{}
+		}
+	case v.chimed && said.Call == last:
+		for _, no := range slices.Compact(slices.Clone(said.Spoken)) {
+			intents = append(intents, m.acknowledge(no, true, true))
+		}
+		m.voice = voice{}
+	case lasted >= chimeTimeout+time.Duration(v.sentences)*sentenceTimeout:
+		m.voice = voice{}
 	}
-	return announcer{}.with(now, awaited(waiting, most), sound)
+	return m, intents
 }
 
-// with adds calls to the current announcement.
-func (a announcer) with(now queue.Moment, further []call, sound bool) (announcer, *effect) {
-	n := len(further)
-	a = announcer{phase: chiming, calls: append(slices.Clone(a.calls), numbers(further)...), last: n, since: now, fresh: true}
-	if sound {
-		return a, &effect{show: n, chime: true}
+func (m Model) acknowledge(no uint64, heard, spoken bool) Intent {
+	return feed.Send{
+		Tag:     "shown/" + strconv.FormatUint(no, 10),
+		Command: queue.CallShown{Call: no, Display: m.config.Display, Sounded: heard, Spoken: spoken},
 	}
-	a.phase = holding
-	return a, &effect{show: n, acknowledge: a.latest()}
 }
 
-// old counts the leading calls that get no chime: they are too old, their resident is awaited no
-// longer, or this display announced them before it restarted.
-func old(now queue.Moment, waiting []call) int {
-	n := 0
-	for n < min(len(waiting), together) && (waiting[n].answered || !waiting[n].stands || now.Since(waiting[n].at) > freshFor) {
-		n++
+// announces reports whether a call has just appeared or been withdrawn, or is still to be heard.
+func (m Model) announces(c call) bool {
+	if !c.inHand() {
+		return c.state == withdrawn && c.within(holdTime, m.now)
 	}
-	return n
+	return c.within(holdTime, m.now) || slices.Contains(m.voice.calls, c.no) ||
+		slices.ContainsFunc(m.line, func(t turn) bool { return t.call == c.no && t.aloud })
 }
 
-// awaited returns at most n of the leading calls, up to the first whose resident is awaited no longer.
-func awaited(waiting []call, n int) []call {
-	waiting = waiting[:min(len(waiting), n)]
-	if over := slices.IndexFunc(waiting, func(c call) bool { return !c.stands }); over >= 0 {
-		return waiting[:over]
-	}
-	return waiting
+// announcing reports whether content must give way to calls.
+func (m Model) announcing() bool {
+	return m.voice.busy() || !m.halted && slices.ContainsFunc(m.calls, m.announces)
 }
 
-func numbers(calls []call) []uint64 {
-	list := make([]uint64, len(calls))
-	for i, c := range calls {
-		list[i] = c.no
-	}
-	return list
+func (m Model) blinks() bool {
+	return slices.ContainsFunc(m.calls, func(c call) bool { return c.awaited(m.now) && c.within(blinkFor, m.now) })
 }
 
-// newest returns the last call being announced.
-func (a announcer) newest() uint64 { return a.calls[len(a.calls)-1] }
-
-// latest returns the latest batch of calls.
-func (a announcer) latest() []uint64 { return a.calls[len(a.calls)-a.last:] }
-
-// invites reports whether calls are being announced. Old calls are only shown.
-func (a announcer) invites() bool { return a.fresh && a.phase != resting }
-
-// announces reports whether this call is being announced.
-func (a announcer) announces(call uint64) bool { return a.invites() && slices.Contains(a.calls, call) }
-
-// blinks reports whether the announcement is still blinking.
-func (a announcer) blinks(now queue.Moment) bool {
-	return a.invites() && now.Since(a.since) < blinkFor
-}
-
-// dark reports whether the light of a call is in the dark half of its blinking. It depends
-// on the time alone, so ticks that come too often cannot make it faster.
-func (a announcer) dark(call uint64, now queue.Moment) bool {
-	return a.blinks(now) && slices.Contains(a.latest(), call) && now.Since(a.since)%blinkTime >= blinkTime/2
+// dark reports whether the light of a call is in the dark half of its blinking. All calls blink in step,
+// and by the time alone, so neither a burst nor frequent ticks can make the board flash.
+func (m Model) dark(c call) bool {
+	half := func(at queue.Moment) time.Duration { return at.Since(m.blinkFrom) / (blinkTime / 2) }
+	return c.since != 0 && half(m.now)%2 == 1 && half(m.now) > half(c.since)+half(c.since)%2 &&
+		half(m.now) < half(c.since.Add(blinkFor))
 }

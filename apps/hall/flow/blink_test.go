@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -12,19 +13,11 @@ import (
 // TestNothingFlashes samples a minute of a busy hall at 20 frames a second. A
 // flash is the light going out and coming on again: two changes.
 func TestNothingFlashes(t *testing.T) {
-	for distance, times := range map[float64]int{8000: 4, 4000: 3} { // one by one, and two that come together
-		s := newTown(t)
-		s.m.config.Distance = distance
-		s.news()
-		s.flashes(times)
-	}
-}
-
-func (s *town) flashes(times int) {
-	t := s.T
-	calls := map[int]plan.DeskID{20: "d1", 300: "d2", 310: "d3", 320: "d4"}
-	var changes []queue.Moment
-	lit := false
+	s := newTown(t)
+	s.news()
+	calls := map[int]plan.DeskID{20: "d1", 300: "d2", 313: "d3", 327: "d4"}
+	var changes []queue.Moment // of any row's light
+	lit := map[string]bool{}
 	for frame := range 1200 {
 		if desk, ok := calls[frame]; ok {
 			s.call(desk)
@@ -32,13 +25,17 @@ func (s *town) flashes(times int) {
 		s.now = s.now.Add(50 * time.Millisecond)
 		s.tell(feed.Tick{Now: s.now})
 		s.news()
-		if now := s.m.Board().Newest.Lit; now != lit {
-			lit, changes = now, append(changes, s.now)
+		for _, c := range s.m.Board().Calls {
+			if was, known := lit[c.Number]; known && was != c.Lit {
+				changes = append(changes, s.now)
+			}
+			lit[c.Number] = c.Lit
 		}
 	}
-	if len(changes) < times*9 {
-		t.Errorf("calls blink %d times, got %d changes of the light", times, len(changes))
+	if len(changes) < 4*8 {
+		t.Errorf("four calls blink, and there are %d changes of the light", len(changes))
 	}
+	changes = slices.Compact(changes)
 	for i, at := range changes {
 		within := 0
 		for _, other := range changes[i:] {
@@ -65,14 +62,14 @@ func TestTheLightIsSteadyAfterFiveSeconds(t *testing.T) {
 		s.pass(50 * time.Millisecond)
 	}
 	for range 400 {
-		if b := s.m.Board(); !b.Newest.Lit || s.m.NextTick() != time.Second {
+		if b := s.m.Board(); !first(b).Lit || s.m.NextTick() != time.Second {
 			t.Fatal("the light goes on blinking")
 		}
 		s.pass(50 * time.Millisecond)
 	}
 	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.news()
-	if s.m.Board().Newest.Lit {
+	if first(s.m.Board()).Lit {
 		t.Error("the light is on although the resident has come")
 	}
 }

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"time"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
-	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // Scene is the kind of content that the display shows.
@@ -18,8 +17,8 @@ type Scene string
 const (
 	Starting Scene = "starting" // no state received from the office yet
 	Closed   Scene = "closed"   // shows the next opening
-	Welcome  Scene = "welcome"  // open, and nobody was called yet
-	Calling  Scene = "calling"  // the newest call and those before it
+	Welcome  Scene = "welcome"  // open, and nobody is at a desk
+	Calling  Scene = "calling"  // there are calls to show
 )
 
 // Board is everything the display shows at one moment. Equal boards look the same, and no field
@@ -37,46 +36,47 @@ type Board struct {
 
 	Message string // of staff to this hall; empty when there is none, or when the board is stale
 
-	Newest  Call
-	With    []Call      // announced with Newest, newest first; short desks, as in Last
-	Caption phrase.Text // above Newest; empty for the default
-	Last    []Call      // those before the newest one, newest first; their desks in short, "→ 3"
+	Calls   []Call      // the awaited ones first, then newest first; the view leaves out only others
+	Caption phrase.Text // above the first call, if that stands alone
 	Queues  []Queue
-	Part    phrase.Text // page indicator; empty if all queues fit
-	Comers  []Upcoming  // who comes next, in place of the queues
+	Turn    int        // counts on, for queues that need several pages
+	Comers  []Upcoming // who comes next, in place of the queues
 	Greet   Greeting
 	Stale   Stale
-	Status  []Status
+	Faults  []phrase.Text // for staff
 
+	Series string // the letters that numbers can begin with
 	// Legible is the text size, in canvas pixels, at which a number subtends 0.7 degrees at the
-	// farthest bench (EN 301 549, 5.1.4). The newest number is never smaller.
+	// farthest bench (EN 301 549, 5.1.4). An awaited number is smaller only to make room for others.
 	Legible float32
 }
 
 // Call is a call as residents see it.
 type Call struct {
-	No        uint64
 	Number    string
-	Desk      phrase.Text // or, for a no-show, what happens next
+	Desk      string      // its number; empty if there is a note
+	Note      phrase.Text // what happens instead
 	Place     phrase.Text // how to get there, or what to do; may be empty
-	Lit       bool        // the number is highlighted
-	Awaited   bool        // at the desk; shown with an arrow
-	Withdrawn bool        // the call was undone
+	Awaited   bool        // the call is unanswered
+	Lit       bool        // awaited, and neither stale nor in the dark half of a blink
+	New       bool        // made in the last minute, or still to be heard
+	Withdrawn bool
 }
 
 // Queue is the length and wait of a department's queue.
 type Queue struct {
 	Letters string
 	Name    string
-	Waiting int
-	Wait    phrase.Text // empty if unknown
+	Facts   []phrase.Text // parts of a line: the people, if any, then the break and the wait
+	Last    string        // the number that was called last, if any
+	Free    bool          // there is no queue, so its letters will do where space is short
 }
 
 // Upcoming is a ticket that will be called soon.
 type Upcoming struct {
 	Number     string
 	Department string
-	Wait       phrase.Text // empty if unknown
+	Wait       []phrase.Text // parts of a line
 }
 
 // Greeting is what the display says when there are no numbers to show.
@@ -97,27 +97,21 @@ type Stale struct {
 // On reports whether the board is stale.
 func (s Stale) On() bool { return !s.Title.Empty() }
 
-// Status is an indicator for staff in the corner of the display.
-type Status struct {
-	Good bool
-	Text phrase.Text
-}
-
 // Board returns the display's current content.
 func (m Model) Board() Board {
+	calls := m.shown()
 	b := Board{
-		Scene: m.scene(), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
+		Scene: m.scene(calls), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
 		Office: m.office.In(m.config.Lang), Hall: m.hall.In(m.config.Lang),
-		Message: m.messageText(), Status: m.status(), Legible: m.config.legible(),
+		Message: m.messageText(), Faults: m.faults(), Series: m.series(), Legible: m.config.legible(),
 	}
-	b.Queues, b.Part = m.queuePage()
 	if m.now > 0 {
 		b.Minute = m.local().Truncate(time.Minute)
 	}
 	if b.Scene == Calling {
-		b.Newest, b.With, b.Last = m.calls()
-		if m.settled() {
-			b.Caption = m.shown[0].caption()
+		b.Caption = m.caption(calls[0])
+		for _, c := range calls {
+			b.Calls = append(b.Calls, m.view(c))
 		}
 	} else {
 		b.Greet = m.greeting(b.Scene)
@@ -125,14 +119,11 @@ func (m Model) Board() Board {
 	if b.Stale = m.stale(b.Scene); b.Stale.On() {
 		b.Message = "" // it may be outdated, and the advice needs its space
 	}
-	return m.laidOut(b)
-}
-
-// laidOut adapts a board to the configured layout.
-func (m Model) laidOut(b Board) Board {
 	switch m.config.Layout {
-	case OneNumber:
-		b = m.oneNumber(b)
+	case WholeHall:
+		if b.Queues = m.listed(); len(b.Queues) > 1 {
+			b.Turn = int(m.now.Since(0) / rotation)
+		}
 	case OverDesk:
 		b = m.overDesk(b)
 	case NextTen:
@@ -141,7 +132,7 @@ func (m Model) laidOut(b Board) Board {
 	return b
 }
 
-// rotation is how long a message is shown in each language: enough to read two lines twice.
+// rotation is how long a page of queues is shown, and a message in each language: enough to read two lines twice.
 const rotation = 10 * time.Second
 
 // messageText returns the hall's message, or "" once it has expired. Translations rotate, starting with
@@ -162,13 +153,13 @@ func (m Model) messageText() string {
 
 func (m Model) local() time.Time { return m.now.Time().In(m.config.Zone) }
 
-func (m Model) scene() Scene {
+func (m Model) scene(calls []call) Scene {
 	switch {
 	case !m.known:
 		return Starting
-	case m.announcer.phase == resting && m.closed():
+	case m.closed() && !slices.ContainsFunc(calls, call.inHand):
 		return Closed
-	case len(m.shown) == 0:
+	case len(calls) == 0:
 		return Welcome
 	}
 	return Calling
@@ -186,86 +177,59 @@ func (m Model) ticketsOver() bool {
 	return m.now >= m.day.Closes || len(m.queues) > 0 && !slices.ContainsFunc(m.queues, gives)
 }
 
-// settled reports whether the newest call is over: the resident is there, or is not
-// awaited any more.
-func (m Model) settled() bool {
-	c := m.shown[0]
-	return !m.announcer.invites() && !c.stands && !c.withdrawn
-}
-
-// calls returns the newest call, those announced with it, and earlier ones.
-func (m Model) calls() (newest Call, with, last []Call) {
-	short := func(c call) Call {
-		v := m.view(c)
-		if v.Desk = phrase.Words("→ " + itoa(c.desk)); c.wording.fetched {
-			v.Desk = phrase.T("hall.keep_waiting")
-		}
-		return v
+// shown returns the calls in the order of Board.Calls.
+func (m Model) shown() []call {
+	calls := m.calls
+	if m.config.Layout == OneNumber {
+		calls = m.oneNumber()
 	}
-	newest = m.view(m.shown[0])
-	for _, c := range m.shown[1:] {
+	var awaited, others []call
+	for _, c := range calls {
 		switch {
-		case m.invites(c):
-			newest.Desk = short(m.shown[0]).Desk
-			with = append(with, short(c))
-		case c.waits: // otherwise a person who missed the call would think their turn lost
-			again := m.view(c)
-			again.Desk = phrase.T("hall.keep_waiting")
-			last = append(last, again)
-		case c.after == "": // no desk awaits the others any more
-			last = append(last, short(c))
+		case c.awaited(m.now):
+			awaited = append(awaited, c)
+		case !c.expired(m.now):
+			others = append(others, c)
 		}
 	}
-	return newest, with, last
+	return append(awaited, others...)
 }
 
-// invites reports whether a call is being announced. A call whose holder has arrived gives way to
-// later ones.
-func (m Model) invites(c call) bool {
-	return m.announcer.announces(c.no) && (c.stands || c.withdrawn || c.no == m.announcer.newest())
-}
-
-// caption returns the heading of a call that is over. It must not read like a final warning.
-func (c call) caption() phrase.Text {
-	if c.serving {
+// caption returns the heading of a call that stands alone. Where arrival is assumed, nobody knows that the
+// resident is being served.
+func (m Model) caption(c call) phrase.Text {
+	switch {
+	case c.state == withdrawn:
+		return phrase.Text{}
+	case m.config.Layout == OneNumber:
+		return phrase.Words(c.served.In(m.config.Lang))
+	case c.awaited(m.now):
+		return phrase.T("hall.now")
+	case c.state == serving:
 		return phrase.T("hall.serving")
 	}
 	return phrase.T("hall.previous")
 }
 
-// view formats a call. It is lit while it is announced and then while the resident is awaited.
+// view formats a call.
 func (m Model) view(c call) Call {
-	announced := m.invites(c)
-	v := Call{
-		No: c.no, Number: c.number, Withdrawn: c.withdrawn,
-		Lit:     !c.withdrawn && (announced && !m.announcer.dark(c.no, m.now) || !announced && c.stands && m.current()),
-		Awaited: !c.withdrawn && (announced || c.stands),
-		Desk:    phrase.T("hall.desk", "Number", itoa(c.desk)),
-		Place:   place(m.config.Lang, c.room, c.floor),
-	}
-	if c.wording.fetched {
-		v.Awaited, v.Desk, v.Place = false, phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	v := Call{Number: c.number, Awaited: c.awaited(m.now), Withdrawn: c.state == withdrawn}
+	v.Lit = v.Awaited && m.current() && !m.dark(c)
+	v.New = v.Awaited && (m.now.Since(c.to.At) < freshFor || m.announces(c))
+	switch {
+	case c.state == withdrawn:
+		v.Note, v.Place = phrase.T("hall.withdrawn"), phrase.T("hall.withdrawn_advice")
+	case c.state == absent:
+		v.Note, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
+	case c.state == missed:
+		v.Note, v.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
+	case c.to.Stay && v.Awaited:
+		v.Note, v.Place = phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
 		if c.wording.lang != m.config.Lang { // no number says this, so it must be understood
 			v.Place = phrase.Words(i18n.Say(c.wording.lang, v.Place))
 		}
-	}
-	switch {
-	case announced:
-	case c.after == queue.Waiting:
-		v.Desk, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
-	case c.after == queue.Missed:
-		v.Desk, v.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
+	default:
+		v.Desk, v.Place = itoa(c.to.Desk), answer.Room(c.to, m.config.Lang)
 	}
 	return v
-}
-
-func place(lang, room string, names plan.Names) phrase.Text {
-	floor := i18n.Floor(lang, names.In(lang))
-	switch {
-	case room == "":
-		return phrase.Words(floor)
-	case floor == "":
-		return phrase.T("hall.room", "Room", room)
-	}
-	return phrase.T("hall.room_floor", "Room", room, "Floor", floor)
 }

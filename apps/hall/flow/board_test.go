@@ -3,6 +3,7 @@ package flow
 import (
 	"math"
 	"reflect"
+	"regexp"
 	"testing"
 	"time"
 
@@ -39,20 +40,16 @@ func TestScenes(t *testing.T) {
 	is(Closed)
 }
 
-// An announcement is not cut off by the close of the day.
-func TestTheLastCallIsAnnouncedWhole(t *testing.T) {
+// Nobody is sent to a desk that has closed.
+func TestTheCloseOfTheDayEndsACall(t *testing.T) {
 	s := newTown(t)
 	s.news()
 	s.call("d1")
 	s.news()
 	s.mustApply(queue.CloseDay{})
 	s.news()
-	if got := s.m.Board().Scene; got != Calling {
-		t.Errorf("scene %s while a call is announced", got)
-	}
-	s.pass(holdTime)
-	if got := s.m.Board().Scene; got != Closed {
-		t.Errorf("scene %s after it", got)
+	if b := s.m.Board(); b.Scene != Closed || len(b.Calls) > 0 {
+		t.Errorf("scene %s with %+v", b.Scene, b.Calls)
 	}
 }
 
@@ -144,7 +141,7 @@ func TestNotCurrent(t *testing.T) {
 	s.m.now = lost.Since
 	s.tell(lost)
 	s.m = s.at(lost.Since.Add(4 * time.Second))
-	if b := s.m.Board(); b.Stale.On() || !b.Newest.Lit || !b.Status[0].Good {
+	if b := s.m.Board(); b.Stale.On() || !first(b).Lit || len(b.Faults) > 0 {
 		t.Errorf("four seconds are nobody's business: %+v", b.Stale)
 	}
 	s.m = s.at(lost.Since.Add(6 * time.Second))
@@ -153,18 +150,18 @@ func TestNotCurrent(t *testing.T) {
 	}
 	s.m = s.at(lost.Since.Add(31 * time.Second))
 	b := s.m.Board()
-	if b.Stale.Title.Key != "hall.aloud" || b.Stale.AsOf.With["Time"] != "9:41" || b.Stale.Advice.Empty() || b.Newest.Number != "A001" || b.Newest.Lit {
-		t.Errorf("the last number stays, dark and marked: %+v, %+v", b.Stale, b.Newest)
+	if b.Stale.Title.Key != "hall.aloud" || b.Stale.AsOf.With["Time"] != "9:41" || b.Stale.Advice.Empty() || first(b).Number != "A001" || first(b).Lit {
+		t.Errorf("the last number stays, dark and marked: %+v, %+v", b.Stale, first(b))
 	}
 	s.tell(feed.Contact{Since: lost.Since.Add(time.Second)}) // duplicate
 	if got := s.m.Board().Stale.Title.Key; got != "hall.aloud" {
 		t.Errorf("what is said again begins anew: %s", got)
 	}
-	if b.Status[0].Good {
+	if len(b.Faults) == 0 {
 		t.Error("the status says that it is connected")
 	}
 	s.tell(feed.Contact{Current: true})
-	if b := s.m.Board(); b.Stale.On() || !b.Newest.Lit {
+	if b := s.m.Board(); b.Stale.On() || !first(b).Lit {
 		t.Errorf("current again: %+v", b)
 	}
 }
@@ -195,16 +192,17 @@ func TestQueues(t *testing.T) {
 		s.issue("a1")
 	}
 	s.news()
-	q := s.m.Board().Queues[0]
-	if q.Letters != "A" || q.Name != "Meldunki" || q.Waiting != 12 || q.Wait.Key != "common.minutes_range" {
+	if q := s.m.Board().Queues[0]; q.Letters != "A" || q.Name != "Meldunki" || q.Free || !regexp.MustCompile(`^12 osób · \d+–\d+ min$`).MatchString(s.facts()) {
 		t.Errorf("%+v", q)
 	}
-	for _, d := range []string{"d1", "d2", "d3", "d4"} {
-		s.mustApply(queue.LeaveDesk{Desk: s.state.Queue.Plan.Desks[d[1]-'1'].ID})
+	s.mustApply(queue.CallNext{Desk: "d1"})
+	s.visit("d1")
+	for _, d := range s.state.Queue.Plan.Desks[:4] {
+		s.mustApply(queue.LeaveDesk{Desk: d.ID})
 	}
 	s.news()
-	if q := s.m.Board().Queues[0]; q.Wait.Key != "hall.nobody_serves" {
-		t.Errorf("nobody serves, and the board says %+v", q.Wait)
+	if q := s.m.Board().Queues[0]; s.facts() != "11 osób · nikt nie przyjmuje" || q.Last != "A001" {
+		t.Errorf("nobody serves, and the board says %+v", q)
 	}
 }
 
@@ -259,7 +257,7 @@ func TestLanguages(t *testing.T) {
 
 func TestTroublesAreShown(t *testing.T) {
 	m, _ := Update(New(hallConfig), feed.Contact{Current: true, ClockOff: -3 * time.Second, Trouble: feed.DiskFull})
-	if list := m.Board().Status; len(list) != 4 || list[2].Text.Key != "hall.clock_wrong" || list[3].Text.Key != "trouble.disk_full" {
+	if list := m.Board().Faults; len(list) != 3 || list[1].Key != "hall.clock_wrong" || list[2].Key != "trouble.disk_full" {
 		t.Errorf("%+v", list)
 	}
 }
@@ -267,8 +265,8 @@ func TestTroublesAreShown(t *testing.T) {
 // Early warnings are for staff, not for the public.
 func TestAHallHidesDiskWarnings(t *testing.T) {
 	m, _ := Update(New(hallConfig), feed.Contact{Current: true, Trouble: feed.DiskScarce})
-	for _, s := range m.Board().Status {
-		if s.Text.Key == "trouble.disk_scarce" {
+	for _, s := range m.Board().Faults {
+		if s.Key == "trouble.disk_scarce" {
 			t.Error("it tells")
 		}
 	}
@@ -329,8 +327,8 @@ func TestAClockThatWasAhead(t *testing.T) {
 	s.tell(feed.Tick{Now: morning.Add(3 * time.Hour)})
 	s.call("d1")
 	s.news()
-	if got := s.m.Board(); !got.Minute.Equal(morning.Time()) || got.Newest.Number == "" {
-		t.Errorf("at %v it shows %v, %q", morning.Time(), got.Minute, got.Newest.Number)
+	if got := s.m.Board(); !got.Minute.Equal(morning.Time()) || first(got).Number == "" {
+		t.Errorf("at %v it shows %v, %q", morning.Time(), got.Minute, first(got).Number)
 	}
 }
 
@@ -346,7 +344,7 @@ func TestADepartmentIsClosedEarly(t *testing.T) {
 	}
 	s.now = s.now.Add(time.Minute)
 	s.news()
-	if b := s.m.Board(); b.Scene != Welcome || b.Queues[0].Wait.Key != "hall.not_today" {
+	if b := s.m.Board(); b.Scene != Welcome || s.facts() != "1 osoba · dziś już nie" {
 		t.Errorf("scene %s, queue %+v", b.Scene, b.Queues[0])
 	}
 	s.mustApply(queue.CallNext{Desk: "d1"})

@@ -1,146 +1,179 @@
 package flow
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
-// call is a call with its desk's location, taken from the plan at the time.
+// call is a ticket at a desk of this hall, or a call that came to nothing a moment ago.
 type call struct {
-	no        uint64
-	ticket    queue.TicketID
-	number    string
-	desk      int
-	room      string
-	floor     plan.Names
-	served    plan.Names // the department of the desk
-	at        queue.Moment
-	withdrawn bool
-	stands    bool        // the resident is still awaited at that desk
-	serving   bool        // and is there now
-	after     queue.Phase // the ticket's phase if no longer expected at that desk; Waiting: to be called again
-	waits     bool        // in a queue again, and at no other desk yet
-	answered  bool        // this display has acknowledged it
-	wording   wording
+	no       uint64 // of its latest call; 0 once the office has forgotten that
+	ticket   queue.TicketID
+	number   string
+	to       public.Call
+	served   plan.Names // the department of the desk
+	state    callState
+	answerBy queue.Moment // where arrival is assumed
+	since    queue.Moment // when it came on the board in this state; 0 if it was not news
+	wording  wording
 }
 
-// keptCalls is how many calls the board can show: the newest one and, where
-// there is room, eight before it.
-const keptCalls = 9
+type callState int
 
-// callsIn returns the hall's calls, oldest first, or none for the OverDesk layout.
-func (m Model) callsIn(s *queue.State) []call {
-	var list []call
-	if m.config.Layout == OverDesk {
-		return nil
+const (
+	called callState = iota
+	serving
+	withdrawn
+	absent // and to be called again
+	missed // and not to be called again
+)
+
+// noticeFor is how long a call that came to nothing stays. Whoever was absent must have time to come back and read it.
+var noticeFor = map[callState]time.Duration{withdrawn: 30 * time.Second, absent: 5 * time.Minute, missed: 5 * time.Minute}
+
+func (c call) inHand() bool { return c.state == called || c.state == serving }
+
+// awaited is queue.State.Unanswered, at any time after the state was read.
+func (c call) awaited(now queue.Moment) bool {
+	return c.state == called && (c.answerBy == 0 || now < c.answerBy)
+}
+
+// within reports whether the call came on the board less than d ago.
+func (c call) within(d time.Duration, now queue.Moment) bool {
+	return c.since != 0 && c.since <= now && now.Since(c.since) < d
+}
+
+func (c call) expired(now queue.Moment) bool {
+	return !c.inHand() && !c.within(noticeFor[c.state], now)
+}
+
+// heldAt returns the call of the ticket that a desk has in hand.
+func heldAt(s *queue.State, desk plan.Desk) (call, bool) {
+	t, busy := s.InHand(desk.ID)
+	if !busy {
+		return call{}, false
 	}
-	for _, c := range s.Calls {
-		desk, ok := s.Plan.Desk(c.Desk)
-		if !ok || !desk.CallsInto(m.config.Hall) {
+	department, _ := s.Plan.Department(desk.Department)
+	c := call{
+		ticket: t.ID, number: t.Number(), to: public.CallOf(&s.Plan, t, desk.ID), served: shortOf(department),
+		wording: wording{lang: t.Lang, desk: desk.Spoken, voiceless: t.Needing(queue.WithoutVoice)},
+	}
+	if t.Phase != queue.Called {
+		c.state = serving
+	}
+	if s.ArrivalAssumed() {
+		c.answerBy = s.AnswerBy(t)
+	}
+	for _, one := range s.Calls {
+		if one.Ticket == t.ID && one.Desk == desk.ID && !one.Withdrawn {
+			c.no = one.No
+		}
+	}
+	return c, true
+}
+
+// callsIn returns the hall's calls, newest first. They are read from the desks, so a call stays however
+// many follow it.
+func (m Model) callsIn(s *queue.State) (list []call) {
+	for _, desk := range s.Plan.Desks {
+		if !desk.CallsInto(m.config.Hall) {
 			continue
 		}
-		department, _ := s.Plan.Department(desk.Department)
-		t, _ := s.Ticket(c.Ticket)
-		list = append(list, call{
-			served: shortOf(department),
-			no:     c.No, ticket: c.Ticket, number: c.Number, at: c.At, withdrawn: c.Withdrawn,
-			desk: desk.Number, room: desk.Room, floor: desk.Floor,
-			answered: m.answered(c), wording: wordingOf(&s.Plan, desk, t),
-		}.withTicketState(s, c))
+		if c, busy := heldAt(s, desk); busy {
+			if before, known := m.call(c.no); known && before.inHand() {
+				c.since = before.since
+			}
+			list = append(list, c)
+		}
 	}
+	for _, c := range m.calls {
+		held := slices.ContainsFunc(list, func(o call) bool { return o.ticket == c.ticket })
+		if notice, due := m.noticeOf(s, c); due && !held {
+			list = append(list, notice)
+		}
+	}
+	changed := func(c call) queue.Moment {
+		if c.inHand() {
+			return c.to.At
+		}
+		return c.since
+	}
+	slices.SortStableFunc(list, func(a, b call) int { return cmp.Or(cmp.Compare(changed(b), changed(a)), cmp.Compare(b.no, a.no)) })
 	return list
 }
 
-// withTicketState returns the call updated with its ticket's current state.
-func (c call) withTicketState(s *queue.State, of queue.Call) call {
-	t, ok := s.Ticket(of.Ticket)
-	if !ok || of.Withdrawn {
-		return c
-	}
-	here := t.Desk == of.Desk
-	c.stands, c.serving = here && t.Phase == queue.Called, here && t.Phase == queue.Serving
-	switch elsewhere := !here && (t.Phase == queue.Called || t.Phase == queue.Serving); {
-	case t.Phase == queue.Waiting || elsewhere:
-		c.after, c.waits = queue.Waiting, !elsewhere
-	case t.Phase == queue.Missed || !here:
-		c.after = t.Phase
-	}
-	return c
-}
-
-func (m Model) answered(c queue.Call) bool {
-	return slices.ContainsFunc(c.Shown, func(s queue.Shown) bool { return s.Display == m.config.Display })
-}
-
-// takeCalls queues new calls and updates known ones. It reads the state rather than events, so
-// missed events lose nothing.
-func (m Model) takeCalls(s *queue.State) (Model, []Intent) {
-	all := m.callsIn(s)
+// noticeOf returns what is left to say of a call whose desk has let the ticket go. Without it, somebody who
+// looks up late would think their turn lost.
+func (m Model) noticeOf(s *queue.State, c call) (call, bool) {
+	t, _ := s.Ticket(c.ticket)
+	before := c.state
 	switch {
-	case !m.known || s.LastCall < m.seen:
-		// On the first state, or if the history has changed, show earlier calls without announcing
-		// them.
-		m = m.startWith(all)
-		m.seen = s.LastCall
-		return m.acknowledgeExisting(s)
-	case s.Day.Date != m.day.Date:
-		m = m.startWith(nil) // numbers restart each day
+	case t.Phase == queue.Called || t.Phase == queue.Serving: // in another hall
+		return c, false
+	case slices.ContainsFunc(s.Calls, func(o queue.Call) bool { return o.No == c.no && o.Withdrawn }):
+		c.state = withdrawn
+	case t.Phase == queue.Waiting && t.AbsentAt >= c.to.At:
+		c.state = absent
+	case t.Phase == queue.Missed:
+		c.state = missed
+	default:
+		return c, false
 	}
-	m.shown = current(m.shown, all)
-	m.waiting = slices.DeleteFunc(current(m.waiting, all), func(c call) bool { return c.withdrawn })
-	for _, c := range all {
-		if c.no > m.seen && !c.withdrawn {
-			m.waiting = append(m.waiting, c)
-		}
+	if c.state != before {
+		c.since = m.now
 	}
-	m.seen = s.LastCall
-	return m, nil
+	return c, !c.expired(m.now)
 }
 
-// startWith forgets all calls and begins with these on the board.
-func (m Model) startWith(all []call) Model {
-	m.announcer, m.waiting = announcer{}, nil
-	m.shown = show(nil, all)
+func (m Model) call(no uint64) (call, bool) {
+	if i := m.indexOf(no); i >= 0 {
+		return m.calls[i], true
+	}
+	return call{}, false
+}
+
+func (m Model) indexOf(no uint64) int {
+	return slices.IndexFunc(m.calls, func(c call) bool { return c.no == no })
+}
+
+// takeCalls puts new calls on the board and in line for the voice. It reads the state rather than
+// events, so missed events lose nothing.
+func (m Model) takeCalls(s *queue.State) Model {
+	if m.config.Layout == OverDesk {
+		return m
+	}
+	first := !m.known || s.LastCall < m.seen // or the history has changed
+	if first || s.Day.Date != m.day.Date {
+		m.calls, m.line, m.voice, m.seen = nil, nil, voice{}, 0
+	}
+	blinked := m.blinks()
+	m.calls, m.line = m.callsIn(s), slices.Clip(m.line)
+	for _, c := range s.Calls {
+		if c.No <= m.seen || c.Withdrawn || m.hasAcknowledged(c) {
+			continue
+		}
+		desk, _ := s.Plan.Desk(c.Desk)
+		i := m.indexOf(c.No)
+		if !desk.CallsInto(m.config.Hall) || first && i < 0 {
+			continue
+		}
+		news := !first && i >= 0 && m.calls[i].awaited(m.now) && m.now.Since(c.At) <= freshFor
+		if news {
+			m.calls[i].since = m.now
+		}
+		m.line = append(m.line, turn{call: c.No, aloud: news})
+	}
+	if m.seen = s.LastCall; !blinked {
+		m.blinkFrom = m.now
+	}
 	return m
 }
 
-// acknowledgeExisting acknowledges the calls found at startup as shown but not sounded.
-func (m Model) acknowledgeExisting(s *queue.State) (Model, []Intent) {
-	if !s.Day.Open {
-		return m, nil
-	}
-	var intents []Intent
-	for i := min(len(m.shown), together) - 1; i >= 0; i-- {
-		if c := m.shown[i]; !c.answered && !c.withdrawn {
-			intents = append(intents, m.acknowledge(c.no, false, false))
-		}
-	}
-	return m, intents
-}
-
-// current returns a copy of calls, updated from all. Calls that the office has dropped are
-// unchanged.
-func current(calls, all []call) []call {
-	list := slices.Clone(calls)
-	for i, c := range list {
-		if at := slices.IndexFunc(all, func(o call) bool { return o.no == c.no }); at >= 0 {
-			now := all[at]
-			list[i].withdrawn, list[i].stands, list[i].serving, list[i].after = now.withdrawn, now.stands, now.serving, now.after
-			list[i].waits = now.waits
-		}
-	}
-	return list
-}
-
-// show returns the board with calls added on top. A ticket appears once: a recall replaces its
-// earlier call.
-func show(board, calls []call) []call {
-	list := slices.Clone(board)
-	for _, c := range calls {
-		list = slices.DeleteFunc(list, func(o call) bool { return o.ticket == c.ticket })
-		list = slices.Insert(list, 0, c)
-	}
-	return list[:min(len(list), keptCalls)]
+func (m Model) hasAcknowledged(c queue.Call) bool {
+	return slices.ContainsFunc(c.Shown, func(s queue.Shown) bool { return s.Display == m.config.Display })
 }

@@ -2,14 +2,17 @@ package flow
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"time"
 
 	"okienko/apps/hall/flow/player"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/signage"
 )
 
@@ -53,13 +56,9 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	var intents []Intent
 	d.Queue, intents = Update(d.Queue, toQueue)
 	d, intents = d.play(toPlayer, intents)
-	zone := zoneOf(d.Player.Frame())
-	needsRoom := !d.Queue.legibleIn(zone, 1)
-	if d.Queue.config.Area = zone; needsRoom {
-		d.Queue.config.Area = Resized{}
-	}
-	on := d.Queue.announcer.invites()
-	if calling := (player.Calling{On: on, NeedsRoom: on && needsRoom, Awaited: d.Queue.awaited()}); calling != d.calling {
+	zone, on := d.Player.Frame().BoardSize(), d.Queue.announcing()
+	needsRoom := on && !d.Queue.legibleIn(Resized{float32(zone.X), float32(zone.Y)})
+	if calling := (player.Calling{On: on, NeedsRoom: needsRoom, Awaited: d.Queue.awaited()}); calling != d.calling {
 		d.calling = calling
 		d, intents = d.play(calling, intents)
 	}
@@ -67,28 +66,21 @@ func UpdateDisplay(d Display, msg Msg) (Display, []Intent) {
 	return d, intents
 }
 
-// awaited words the calls that are being announced, or else the newest if its desk still waits.
+// awaited words the unanswered calls for the band under an alert. Only one or two leave space for the room.
 func (m Model) awaited() string {
-	var short []string
-	var only call
-	for i, c := range m.shown {
-		if !c.withdrawn && (m.announcer.announces(c.no) || i == 0 && c.stands) {
-			short, only = append(short, c.number+" → "+itoa(c.desk)), c
+	open := slices.DeleteFunc(slices.Clone(m.calls), func(c call) bool { return !c.awaited(m.now) })
+	var all []string
+	for _, c := range open {
+		if len(open) > 2 {
+			c.to = public.Call{Desk: c.to.Desk, Stay: c.to.Stay}
 		}
+		where := answer.Destination(c.to, m.config.Lang)
+		if c.to.Stay {
+			where = phrase.T("hall.fetched_advice")
+		}
+		all = append(all, c.number+" → "+i18n.Say(m.config.Lang, where))
 	}
-	if len(short) == 1 {
-		return only.number + " → " + i18n.Say(m.config.Lang, phrase.T("hall.desk", "Number", itoa(only.desk)))
-	}
-	return strings.Join(short, " | ")
-}
-
-// zoneOf returns the board's size. A strip below content has numbers as large as a column beside it.
-func zoneOf(f player.Frame) Resized {
-	size := f.BoardSize()
-	if f.Screen.Settings.Layout == signage.Beside && size.X > size.Y {
-		size.X, size.Y = size.Y, size.X
-	}
-	return Resized{float32(size.X), float32(size.Y)}
+	return strings.Join(all, " | ")
 }
 
 func (d Display) play(msg Msg, intents []Intent) (Display, []Intent) {

@@ -32,6 +32,18 @@ func TestACallTakesItsZoneIfItIsLegibleThere(t *testing.T) {
 	}
 }
 
+func TestFourCallsStandBesideContentAtOnce(t *testing.T) {
+	w := newWatched(t)
+	w.hears(VoicesFound{Languages: languages})
+	for _, d := range w.state.Queue.Plan.Desks[:4] {
+		w.call(d.ID)
+	}
+	w.hears()
+	if b, f := w.d.Queue.Board(), w.d.Player.Frame(); len(b.Calls) != 4 || f.Board != player.InZone {
+		t.Errorf("it shows %+v in place %d", b.Calls, f.Board)
+	}
+}
+
 func TestAScreenWithoutAHallNeverShowsTheBoard(t *testing.T) {
 	for _, layout := range []signage.Layout{signage.QueueAlone, signage.Beside, signage.ContentAlone} {
 		d := calledOn(t, Installed{Placed: Placed{Diagonal: 55}, Content: layout})
@@ -80,7 +92,7 @@ func TestACallStandsUnderALesserAlert(t *testing.T) {
 	}
 	w.now = w.now.Add(time.Minute)
 	w.hears()
-	if f := w.d.Player.Frame(); f.Main.Kind != player.OfAlert || f.Band.Call != "A001 → Stanowisko 1" || f.Main.Screen.Panel.Height != 1080-135 {
+	if f := w.d.Player.Frame(); f.Main.Kind != player.OfAlert || f.Band.Call != "A001 → pokój 5, stanowisko 1" || f.Main.Screen.Panel.Height != 1080-135 {
 		t.Errorf("it shows %q under a picture of kind %d", f.Band.Call, f.Main.Kind)
 	}
 }

@@ -7,13 +7,12 @@
 //	view.Show(m.Board())
 //	wait(m.NextTick())                // then give it the next feed.Tick
 //
-// The state machine in announce.go announces calls. The rest of the board is read from the
-// office's state on each feed.News.
+// The board is read from the office's state on each feed.News, so every call is on it at once. Only
+// the voice takes turns, in announce.go.
 package flow
 
 import (
 	"slices"
-	"strconv"
 	"time"
 
 	"okienko/internal/status/feed"
@@ -38,8 +37,7 @@ type Config struct {
 	Distance float64 // from the screen to the farthest bench, in millimetres
 	Width    float32 // of the canvas, in pixels
 	Height   float32
-	Zoned    bool    // the board shares the canvas with content
-	Area     Resized // the part of the canvas that calls are shown in; if zero, all
+	Zoned    bool // the board shares the canvas with content
 
 	Read forecastcache.Read // nil: forecast.Read
 }
@@ -67,15 +65,15 @@ type Model struct {
 	dropped        dropped
 	queues         []departmentQueue
 	forecasts      forecastcache.Cache
-	served         []call          // of a OneNumber display: one of each department
 	post           post            // of an OverDesk display
 	waiters        []waitingTicket // of a NextTen display
 
-	announcer announcer
-	halted    bool   // by an alert; new calls wait
+	calls     []call // newest first
 	seen      uint64 // the newest call processed
-	waiting   []call // to be announced, oldest first
-	shown     []call // on the board, newest first
+	line      []turn // oldest first
+	voice     voice
+	halted    bool // by an alert; new calls wait
+	blinkFrom queue.Moment
 }
 
 // New returns the initial model.
@@ -99,12 +97,10 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	case feed.News:
 		m = m.at(msg.Now)
 		m.config.Zone = msg.In(m.config.Zone)
-		m, acks := m.read(&msg.State.Queue)
-		m, deeds := m.announce(Msg(nil))
-		return m, append(acks, deeds...)
+		m = m.read(&msg.State.Queue)
 	case feed.Tick:
 		m = m.at(msg.Now)
-		m = m.refreshForecast()
+		m.forecasts, _ = m.forecasts.Refresh(m.now, true)
 	case feed.Contact:
 		m = m.updateContact(msg)
 	case Placed:
@@ -127,48 +123,15 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 // at updates the clock. If the clock was ahead, the announcement's start is clamped to now.
 func (m Model) at(now queue.Moment) Model {
 	m.now = feed.SteadyTime(m.now, now)
-	m.announcer.since = min(m.announcer.since, m.now)
+	m.voice.since = min(m.voice.since, m.now)
 	return m
 }
 
 // NextTick returns the delay before the next feed.Tick: half a second while a call blinks,
 // otherwise a second.
 func (m Model) NextTick() time.Duration {
-	if m.announcer.blinks(m.now) {
+	if m.blinks() {
 		return blinkTime / 2
 	}
 	return time.Second
-}
-
-// announce runs the announcer's due transitions and applies their effects.
-func (m Model) announce(msg Msg) (Model, []Intent) {
-	var intents []Intent
-	for {
-		due := m.waiting
-		if m.halted {
-			due = nil
-		}
-		next, deed := m.announcer.next(m.now, due, m.together(), !m.silent, msg)
-		if deed == nil {
-			return m, intents
-		}
-		m.announcer = next
-		batch := m.waiting[:deed.show]
-		m.shown, m.waiting = show(m.shown, batch), m.waiting[deed.show:]
-		if deed.chime {
-			play := m.announcement(batch)
-			m.announcer.sentences = len(play.Speech)
-			intents = append(intents, play)
-		}
-		for _, no := range deed.acknowledge {
-			intents = append(intents, m.acknowledge(no, deed.heard, deed.spoken))
-		}
-	}
-}
-
-func (m Model) acknowledge(no uint64, heard, spoken bool) Intent {
-	return feed.Send{
-		Tag:     "shown/" + strconv.FormatUint(no, 10),
-		Command: queue.CallShown{Call: no, Display: m.config.Display, Sounded: heard, Spoken: spoken},
-	}
 }

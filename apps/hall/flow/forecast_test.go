@@ -2,11 +2,13 @@ package flow
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 	"time"
 
-	"okienko/internal/text/phrase"
+	"okienko/internal/text/answer"
 	"okienko/office/forecast"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -25,15 +27,15 @@ func TestForecastsAreThrottled(t *testing.T) {
 		s.issue("a2")
 		s.news()
 	}
-	if times != 1 || s.m.Board().Queues[0].Waiting != 15 {
-		t.Errorf("it was foretold %d times for %d people", times, s.m.Board().Queues[0].Waiting)
+	if times != 1 || !strings.HasPrefix(s.facts(), "15 osób") {
+		t.Errorf("it was foretold %d times for %s", times, s.facts())
 	}
-	shown, before := s.m.Board().Queues[0].Wait, s.m
+	shown, before := s.m.Board().Queues[0].Facts[1], s.m
 	s.pass(2 * time.Second)
 	f := forecast.Of(&s.state.Queue, s.state.Queue.Now)
-	want, _ := f.Service("a2")
-	if got := s.m.Board().Queues[0].Wait; times != 2 || !reflect.DeepEqual(got, phrase.Wait(want.Ordinary.From, want.Ordinary.To)) || reflect.DeepEqual(got, shown) {
-		t.Errorf("after the rush it was foretold %d times, and says %v, before %v, want %v", times, got, shown, want.Ordinary)
+	want := answer.Brief(public.Ask(&s.state.Queue, &f, s.now).Department("a"), warsaw)[0]
+	if got := s.m.Board().Queues[0].Facts[1]; times != 2 || !reflect.DeepEqual(got, want) || reflect.DeepEqual(got, shown) {
+		t.Errorf("after the rush it was foretold %d times, and says %v, before %v, want %v", times, got, shown, want)
 	}
 	s.now = s.now.Add(2 * time.Second)
 	s.call("d1")
@@ -41,7 +43,7 @@ func TestForecastsAreThrottled(t *testing.T) {
 	if times != 2 {
 		t.Error("a call has waited for the forecast")
 	}
-	if !reflect.DeepEqual(before.Board().Queues[0].Wait, shown) {
+	if !reflect.DeepEqual(before.Board().Queues[0].Facts[1], shown) {
 		t.Error("the model from before has changed")
 	}
 }

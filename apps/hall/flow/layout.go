@@ -5,10 +5,10 @@ type Layout string
 
 // The layouts.
 const (
-	WholeHall Layout = ""         // the newest call, those before it, and the queues
+	WholeHall Layout = ""         // the calls and the queues
 	OneNumber Layout = "window"   // one large number, department by department
 	OverDesk  Layout = "desk"     // what happens at one desk
-	NextTen   Layout = "overflow" // the newest call, and who comes next
+	NextTen   Layout = "overflow" // the calls, and who comes next
 )
 
 // Alone reports whether the number has the whole display.

@@ -19,7 +19,7 @@ func layoutTown(t *testing.T, l Layout, desk int) *town {
 	return s
 }
 
-// Each call is first shown alone. The display then rotates through the departments' current
+// Calls are shown as they come. The display then rotates through the departments' current
 // numbers.
 func TestOneNumberTakesTurns(t *testing.T) {
 	s := layoutTown(t, OneNumber, 0)
@@ -31,23 +31,24 @@ func TestOneNumberTakesTurns(t *testing.T) {
 	if b := s.m.Board(); b.Scene != Welcome || !b.Stale.Title.Empty() {
 		t.Fatalf("before any call it shows %s", b.Scene)
 	}
-	first, second := s.issue("a1"), s.issue("b1")
-	s.mustApply(queue.CallTicket{Desk: "d1", Ticket: first})
+	one, second := s.issue("a1"), s.issue("b1")
+	s.mustApply(queue.CallTicket{Desk: "d1", Ticket: one})
 	s.news()
-	if b := s.m.Board(); b.Newest.Number != "A001" || b.Caption.Words != "Meldunki" || !b.Newest.Lit {
-		t.Errorf("the call is shown as %+v, %v", b.Newest, b.Caption)
+	if b := s.m.Board(); first(b).Number != "A001" || b.Caption.Words != "Meldunki" || !first(b).Lit {
+		t.Errorf("the call is shown as %+v, %v", first(b), b.Caption)
 	}
 	s.mustApply(queue.CallTicket{Desk: "d5", Ticket: second})
 	s.news()
-	if b := s.m.Board(); b.Newest.Number != "A001" {
-		t.Errorf("a call is cut short by %s", b.Newest.Number)
+	if got := s.rows(); got != "[B001] [A001]" {
+		t.Errorf("two calls at once are shown as %s", got)
 	}
+	s.pass(holdTime)
 	seen := make(map[string]string)
 	for range 60 {
 		s.pass(time.Second)
 		b := s.m.Board()
-		seen[b.Newest.Number] = b.Caption.Words
-		if len(b.Last)+len(b.Queues) > 0 {
+		seen[first(b).Number] = b.Caption.Words
+		if len(b.Calls)+len(b.Queues) > 1 {
 			t.Fatal("there is more than one number")
 		}
 	}
@@ -61,7 +62,7 @@ func TestOneNumberTakesTurns(t *testing.T) {
 	s.news()
 	s.pass(time.Minute)
 	if b := s.m.Board(); b.Scene != Welcome {
-		t.Errorf("with nobody at the desks it shows %s, %s", b.Scene, b.Newest.Number)
+		t.Errorf("with nobody at the desks it shows %s, %s", b.Scene, first(b).Number)
 	}
 }
 
@@ -70,13 +71,13 @@ func TestArrivalEndsTheInvitation(t *testing.T) {
 	s := layoutTown(t, WholeHall, 0)
 	s.call("d1")
 	s.news()
-	if b := s.m.Board(); !b.Caption.Empty() {
+	if b := s.m.Board(); b.Caption.Key != "hall.now" {
 		t.Errorf("above a call stands %+v", b.Caption)
 	}
 	s.pass(10 * time.Second)
 	s.mustApply(queue.StartServing{Desk: "d1"})
 	s.news()
-	if b := s.m.Board(); b.Caption.Key != "hall.serving" || b.Newest.Number != "A001" || b.Newest.Awaited {
+	if b := s.m.Board(); b.Caption.Key != "hall.serving" || first(b).Number != "A001" || first(b).Awaited {
 		t.Errorf("above who has come stands %+v", b.Caption)
 	}
 }
@@ -92,19 +93,18 @@ func TestAnAbsentTicketShowsNoDesk(t *testing.T) {
 		}
 		s.news()
 		s.pass(10 * time.Second)
-		if b := s.m.Board(); b.Newest.Desk.Key != "hall.desk" || !b.Newest.Awaited {
-			t.Errorf("who is called is sent to %+v", b.Newest.Desk)
+		if b := s.m.Board(); first(b).Desk != "1" || !first(b).Awaited {
+			t.Errorf("who is called is sent to %+v", first(b).Desk)
 		}
 		s.mustApply(queue.ReportAbsent{Desk: "d1"})
 		s.news()
-		if b := s.m.Board(); b.Newest.Desk.Key != want || b.Newest.Awaited || b.Caption.Key != "hall.previous" {
-			t.Errorf("absence %d: %+v below %s", i+1, b.Newest, b.Caption.Key)
+		if b := s.m.Board(); first(b).Note.Key != want || first(b).Desk != "" || first(b).Awaited || b.Caption.Key != "hall.previous" {
+			t.Errorf("absence %d: %+v below %s", i+1, first(b), b.Caption.Key)
 		}
 	}
-	s.call("d2")
-	s.news()
-	if b := s.m.Board(); len(b.Last) != 0 {
-		t.Errorf("below the next call stands %+v", b.Last)
+	s.pass(noticeFor[missed])
+	if got := s.rows(); got != "" {
+		t.Errorf("long after it the board shows %s", got)
 	}
 }
 
@@ -115,7 +115,7 @@ func TestOverADesk(t *testing.T) {
 	says := func(want string) {
 		t.Helper()
 		b := s.m.Board()
-		got := b.Caption.Key + " " + b.Newest.Number
+		got := b.Caption.Key + " " + first(b).Number
 		if b.Scene != Calling {
 			got = b.Greet.Lines[len(b.Greet.Lines)-1].Key
 		}
@@ -161,41 +161,32 @@ func TestUpcomingTickets(t *testing.T) {
 	if len(b.Comers) != 10 || b.Comers[0].Number != "A001" || b.Comers[9].Number != "A010" || b.Comers[0].Department != "Meldunki" {
 		t.Fatalf("next come %+v", b.Comers)
 	}
-	if b.Comers[9].Wait.Empty() {
+	if len(b.Comers[9].Wait) == 0 {
 		t.Error("it does not say when")
 	}
 	s.mustApply(queue.CallNext{Desk: "d1"})
 	s.news()
-	if b = s.m.Board(); b.Comers[0].Number != "A002" || b.Newest.Number != "A001" {
-		t.Errorf("first comes %s, called is %s", b.Comers[0].Number, b.Newest.Number)
+	if b = s.m.Board(); b.Comers[0].Number != "A002" || first(b).Number != "A001" {
+		t.Errorf("first comes %s, called is %s", b.Comers[0].Number, first(b).Number)
 	}
 }
 
-// A transferred resident must wait for a new call, not return to the previous desk.
-func TestATransferredTicketShowsNoOldDesk(t *testing.T) {
-	s := newTown(t)
-	s.news()
-	s.call("d1")
-	s.call("d2")
-	s.news()
+// A transferred resident holds a paper for another room.
+func TestATransferredTicketIsToldRoomAndFloor(t *testing.T) {
+	s := speakingTown(t, func(p *plan.Plan) {
+		p.Desks[4].Halls, p.Desks[4].Room, p.Desks[4].Floor = p.Desks[0].Halls, "12", plan.Names{PL: "poddasze"}
+	})
+	s.callIn("pl", "d1")
 	s.pass(time.Minute)
-	first := s.state.Queue.Calls[0].Ticket
-	for i, desk := range []plan.DeskID{"d1", "d2"} {
-		s.mustApply(queue.StartServing{Desk: desk})
-		s.mustApply(queue.TransferTicket{Desk: desk, Ticket: s.state.Queue.Calls[i].Ticket, Service: "b1"})
-	}
+	s.mustApply(queue.StartServing{Desk: "d1"})
+	s.mustApply(queue.TransferTicket{Desk: "d1", Ticket: s.state.Queue.Calls[0].Ticket, Service: "b1"})
 	s.news()
-	b := s.m.Board()
-	if b.Newest.Number != "A002" || b.Newest.Desk.Key != "hall.again" || len(b.Last) != 1 || b.Last[0].Desk.Key != "hall.keep_waiting" {
-		t.Errorf("both wait for the next call, and the board says %+v, before it %+v", b.Newest, b.Last)
-	}
-	for _, c := range []queue.Command{
-		queue.CallTicket{Desk: "d5", Ticket: first}, queue.StartServing{Desk: "d5"}, queue.FinishServing{Desk: "d5"},
-	} {
-		s.mustApply(c) // in another hall
-		s.news()
-		if b := s.m.Board(); len(b.Last) != 0 {
-			t.Errorf("after %s elsewhere stands here %+v", c.Kind(), b.Last)
-		}
+	s.did = nil
+	s.want("")
+	s.mustApply(queue.CallNext{Desk: "d5"})
+	s.news()
+	s.hears(fullChime, "pl: Bilet a, zero zero jeden, pokój dwanaście, poddasze, stanowisko pięć.")
+	if c := first(s.m.Board()); c.Desk != "5" || c.Place.Words != "pokój 12, poddasze" {
+		t.Errorf("the board shows %+v", c)
 	}
 }

@@ -1,9 +1,6 @@
 package flow
 
-import (
-	"cmp"
-	"math"
-)
+import "math"
 
 const (
 	// capShare is the typeface's cap height as a fraction of the text size.
@@ -23,35 +20,23 @@ func (c Config) legible() float32 {
 	return float32(c.Distance * seen * perMM / capShare)
 }
 
-// MostTogether is the maximum number of calls announced at once.
-const MostTogether = 3
-
-// StackedTextSize gives the minimum text size of n stacked numbers, in 1080ths of the canvas. A test of
-// the view checks it.
-var StackedTextSize = [MostTogether + 1]float32{1: 320, 2: 180, 3: 125}
-
-// together returns how many calls can be announced at once and stay legible from the farthest
-// bench. A hall message reduces the height available.
-func (m Model) together() int {
-	c := m.config
-	if c.Layout.Alone() {
-		return 1
-	}
-	n := MostTogether
-	for n > 1 && !m.legibleIn(cmp.Or(c.Area, Resized{c.Width, c.Height}), n) {
-		n--
-	}
-	return n
+// ZoneTextSize returns the least text size of n awaited numbers in a zone beside content. A test of the view
+// checks it.
+func ZoneTextSize(zone Resized, n int) float32 {
+	byWidth := zone.Width * 180 / 768
+	return min(byWidth, zone.Height*0.74/float32(max(n, 1)))
 }
 
-// legibleIn reports whether n stacked numbers in an area can be read from the farthest bench.
-func (m Model) legibleIn(area Resized, n int) bool {
-	unit := area.Height / 1080
-	if area.Height > area.Width {
-		unit = min(area.Width/1080, area.Height/1920)
-	}
+// legibleIn reports whether the awaited numbers can be read from the farthest bench in a zone.
+func (m Model) legibleIn(zone Resized) bool {
 	if m.messageText() != "" {
-		unit *= 0.88
+		zone.Height *= 0.88
 	}
-	return m.config.legible() <= StackedTextSize[n]*unit
+	n := 0
+	for _, c := range m.calls {
+		if c.awaited(m.now) {
+			n++
+		}
+	}
+	return m.config.legible() <= ZoneTextSize(zone, n)
 }

@@ -73,19 +73,19 @@ func TestABreakIsShown(t *testing.T) {
 	s := newTown(t)
 	waits := func() phrase.Text {
 		s.news()
-		return s.m.Board().Queues[0].Wait
+		return s.m.Board().Queues[0].Facts[0]
 	}
 	for _, d := range []plan.DeskID{"d1", "d2", "d3", "d4"} {
-		if waits().Key == "hall.break" {
+		if waits().Key == "answer.break" {
 			t.Errorf("a break before %s has one", d)
 		}
 		s.mustApply(queue.BeginBreak{Desk: d, What: queue.BackOffice})
 	}
-	if got := waits(); got.Key != "hall.break" {
+	if got := waits(); got.Key != "answer.break" {
 		t.Errorf("all desks are on a break, and it says %+v", got)
 	}
 	s.mustApply(queue.EndBreak{Desk: "d2"})
-	if got := waits(); got.Key == "hall.break" {
+	if got := waits(); got.Key == "answer.break" {
 		t.Error("desk 2 is open again")
 	}
 }

@@ -11,8 +11,7 @@ type post struct {
 	number     int
 	department plan.Names
 	open, rest bool
-	ticket     string // the number in hand; empty when there is none
-	phase      queue.Phase
+	call       call // its number is empty when the desk has none in hand
 }
 
 // postIn finds the display's desk. One that the plan does not know is closed.
@@ -25,34 +24,28 @@ func (m Model) postIn(s *queue.State) post {
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
 		p.department, p.open, p.rest = shortOf(d), s.Day.Open && desk.Open(), desk.OnBreak()
-		if t, busy := s.InHand(place.ID); busy {
-			p.ticket, p.phase = t.Number(), t.Phase
-		}
+		p.call, _ = heldAt(s, place)
 	}
 	return p
 }
 
 // overDesk adapts a board to the OverDesk layout.
 func (m Model) overDesk(b Board) Board {
-	b.Queues, b.Last, b.Message = nil, nil, ""
+	b.Message = ""
 	if b.Scene == Starting {
 		return b
 	}
 	desk, department := phrase.T("hall.desk", "Number", itoa(m.post.number)), phrase.Words(m.post.department.In(m.config.Lang))
-	if m.post.ticket == "" {
-		b.Scene, b.Newest = Welcome, Call{}
+	if m.post.call.number == "" {
+		b.Scene = Welcome
 		b.Greet = Greeting{Title: desk, Lines: []phrase.Text{department, phrase.T(m.post.says())}}
 		return b
 	}
-	b.Scene = Calling
-	b.Newest = Call{
-		Number: m.post.ticket, Desk: desk, Place: department,
-		Lit: m.post.phase == queue.Called && m.current(),
-	}
-	b.Caption = phrase.T("hall.serving")
-	if m.post.phase == queue.Called {
-		b.Caption = phrase.T("hall.now")
-	}
+	c := m.post.call
+	b.Scene, b.Caption = Calling, m.caption(c)
+	b.Calls = []Call{{
+		Number: c.number, Desk: itoa(m.post.number), Place: department, Awaited: c.awaited(m.now), Lit: c.awaited(m.now) && m.current(),
+	}}
 	return b
 }
 

@@ -15,14 +15,9 @@ import (
 
 // A witness records what the display announces.
 type witness struct {
-	began   map[uint64]queue.Moment // when each call was first shown large
-	newest  uint64
-	large   []Call // calls shown large at the last check
 	chiming uint64 // the last requested chime, by its newest call
 	chimed  uint64 // and the one before
 	acked   map[uint64]bool
-	last    uint64          // the newest acknowledged call
-	listed  map[uint64]bool // its resident had come before its turn, although an undo may take that back
 	gone    map[uint64]bool // withdrawn, as the display was told
 }
 
@@ -31,18 +26,22 @@ type witness struct {
 func TestAnnouncer(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		s := newTown(t)
-		s.m.config.Distance = rapid.SampledFrom([]float64{3000, 6000, 8000}).Draw(r, "distance") // three, two or one at once
+		s.state.Queue.Plan.Rules.AssumeArrival = rapid.Bool().Draw(r, "assumed")
+		if rapid.Bool().Draw(r, "voice") {
+			s.tell(VoicesFound{Languages: languages})
+		}
 		s.news()
-		w := &witness{began: map[uint64]queue.Moment{}, acked: map[uint64]bool{}, gone: map[uint64]bool{}, listed: map[uint64]bool{}}
+		w := &witness{acked: map[uint64]bool{}, gone: map[uint64]bool{}}
 		for range rapid.IntRange(1, 120).Draw(r, "steps") {
 			s.randomStep(r, w)
 			w.look(r, s)
 		}
 		s.news()
 		w.look(r, s)
-		for range 300 {
-			s.pass(time.Second)
+		for range 60 {
+			s.pass(5 * time.Second)
 			w.look(r, s)
+			w.board(r, s)
 		}
 		w.checkNoneLost(r, s)
 	})
@@ -65,10 +64,13 @@ func (s *town) randomStep(r *rapid.T, w *witness) {
 		s.try(queue.Undo{Desk: desk})
 	case 4:
 		s.try(queue.StartServing{Desk: desk})
-		s.try(queue.FinishServing{Desk: desk})
+		if rapid.Bool().Draw(r, "finished") {
+			s.try(queue.FinishServing{Desk: desk})
+		}
 	case 5:
 		s.tell(feed.News{State: s.state, Now: s.now, Jump: rapid.Bool().Draw(r, "jump")})
 		w.look(r, s)
+		w.board(r, s)
 		for _, c := range s.state.Queue.Calls {
 			w.gone[c.No] = c.Withdrawn
 		}
@@ -102,56 +104,46 @@ func (w *witness) look(r *rapid.T, s *town) {
 		}
 	}
 	s.did = nil
-	w.board(r, s)
 }
 
 func (w *witness) chime(r *rapid.T, s *town, no uint64) {
-	c := s.state.Queue.Calls[no-1]
-	if _, ok := w.began[no]; ok {
-		r.Fatalf("call %d was announced twice", no)
+	if no <= w.chiming {
+		r.Fatalf("call %d is announced after %d", no, w.chiming)
 	}
 	if w.gone[no] {
 		r.Fatalf("call %d was taken back before its turn and is announced", no)
 	}
-	if s.m.announcer.newest() == no && s.m.announcer.since.Since(c.At) > time.Minute {
-		r.Fatalf("call %d is %v old and has a chime", no, s.m.announcer.since.Since(c.At))
+	if age := s.m.voice.since.Since(s.state.Queue.Calls[no-1].At); slices.Contains(s.m.voice.calls, no) && age > lineTimeout {
+		r.Fatalf("call %d is %v old and has a chime", no, age)
 	}
 	w.chimed, w.chiming = w.chiming, no
 }
 
 func (w *witness) acknowledged(r *rapid.T, c queue.CallShown) {
-	if w.acked[c.Call] {
-		r.Fatalf("call %d was acknowledged twice", c.Call)
-	}
-	if c.Call < w.last {
-		r.Fatalf("call %d was acknowledged after %d", c.Call, w.last)
-	}
 	if c.Sounded && (c.Call > w.chiming || c.Call <= w.chimed) {
 		r.Fatalf("call %d was heard, and the chime was for %d", c.Call, w.chiming)
 	}
-	w.acked[c.Call], w.last = true, c.Call
+	w.acked[c.Call] = true
 }
 
-// board checks that each call is shown large for eight seconds or until the resident arrives.
+// board checks that the rows that name a desk are just the tickets at the hall's desks.
 func (w *witness) board(r *rapid.T, s *town) {
-	b := s.m.Board()
-	if b.Newest.No < w.newest {
-		r.Fatalf("call %d came on the board after %d", b.Newest.No, w.newest)
-	}
-	now := append([]Call{b.Newest}, b.With...)
-	for _, c := range w.large {
-		stays := slices.ContainsFunc(now, func(other Call) bool { return other.Number == c.Number })
-		awaited := slices.ContainsFunc(s.m.shown, func(one call) bool { return one.no == c.No && one.stands })
-		if stood := s.m.now.Since(w.began[c.No]); !stays && awaited && !w.listed[c.No] && stood < 8*time.Second {
-			r.Fatalf("call %d stood large for %v", c.No, stood)
+	var got, want []string
+	for _, c := range s.m.Board().Calls {
+		if c.Desk != "" {
+			got = append(got, fmt.Sprint(c.Number, " ", c.Desk, " ", c.Awaited))
 		}
 	}
-	for _, c := range now {
-		if _, known := w.began[c.No]; !known && c.No > 0 {
-			w.began[c.No], w.listed[c.No] = s.m.announcer.since, !c.Awaited
+	q := &s.state.Queue
+	for _, d := range q.Plan.Desks[:4] {
+		if t, busy := q.InHand(d.ID); busy {
+			want = append(want, fmt.Sprint(t.Number(), " ", d.Number, " ", q.Unanswered(t, s.now)))
 		}
 	}
-	w.newest, w.large = b.Newest.No, now
+	slices.Sort(got)
+	if slices.Sort(want); !slices.Equal(got, want) {
+		r.Fatalf("the board shows %q, want %q", got, want)
+	}
 }
 
 // checkNoneLost checks at the end that no call into the hall was lost.

@@ -2,37 +2,26 @@ package flow
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
-	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// Each of many departments has its turn, and the board says that there are more.
-func TestALongListTakesTurns(t *testing.T) {
-	m := New(hallConfig)
-	for range 15 {
-		m.queues = append(m.queues, departmentQueue{name: plan.Names{PL: string(rune('A' + len(m.queues)))}})
+func TestOnlyQueuesThatMatterAreListed(t *testing.T) {
+	s := newTown(t)
+	s.news()
+	if list := s.m.Board().Queues; len(list) != 1 || !list[0].Free {
+		t.Errorf("with free desks it lists %+v", list)
 	}
-	seen := map[string]bool{}
-	for part := range 2 {
-		b := m.Board()
-		if want := itoa(part + 1); b.Part.With["Part"] != want || b.Part.With["Parts"] != "2" {
-			t.Errorf("page %s says %+v", want, b.Part)
-		}
-		for _, q := range b.Queues {
-			seen[q.Name] = true
-		}
-		m.now = m.now.Add(rotation)
+	for _, d := range s.state.Queue.Plan.Desks[:4] {
+		s.mustApply(queue.LeaveDesk{Desk: d.ID})
 	}
-	if len(seen) != 15 {
-		t.Errorf("in two turns %d of 15 are seen", len(seen))
-	}
-	m.queues = m.queues[:mostQueues]
-	if b := m.Board(); len(b.Queues) != mostQueues || !b.Part.Empty() {
-		t.Errorf("%d of %d that fit are seen, %+v", len(b.Queues), mostQueues, b.Part)
+	s.news()
+	if list := s.m.Board().Queues; len(list) != 0 {
+		t.Errorf("where nobody serves and nobody waits it lists %+v", list)
 	}
 }
 
@@ -45,15 +34,15 @@ func TestAQueueSaysWhyNobodyIsCalled(t *testing.T) {
 	back := s.now.Add(30 * time.Minute)
 	s.mustApply(queue.BeginBreak{Desk: "d1", What: queue.Rest, Until: back})
 	s.news()
-	if says := s.m.Board().Queues[0].Wait; says.With["Time"] != phrase.Clock(back.Time().In(warsaw)) {
+	if says := s.facts(); !strings.HasPrefix(says, "1 osoba · przerwa do 10:00 · ") || !strings.HasSuffix(says, " min") {
 		t.Errorf("on a break it says %+v", says)
 	}
 	s.mustApply(queue.LeaveDesk{Desk: "d1"})
 	s.mustApply(queue.StopService{Service: "a1"})
 	s.mustApply(queue.StopService{Service: "a2"})
 	s.news()
-	if b := s.m.Board(); b.Queues[0].Wait.Key != "hall.nobody_serves" || b.Greet.Lines[0].Key != "hall.welcome_over" {
-		t.Errorf("closed with somebody waiting, it says %+v and %+v", b.Queues[0].Wait, b.Greet.Lines)
+	if b := s.m.Board(); !strings.Contains(s.facts(), "nikt nie przyjmuje") || b.Greet.Lines[0].Key != "hall.welcome_over" {
+		t.Errorf("closed with somebody waiting, it says %+v and %+v", s.facts(), b.Greet.Lines)
 	}
 }
 
@@ -63,13 +52,14 @@ func TestAQueueThatWouldNotReachANewTicket(t *testing.T) {
 	wait := func() string {
 		s.news()
 		s.pass(2 * time.Second) // a new forecast is due
-		return s.m.Board().Queues[0].Wait.Key
+		facts := s.m.Board().Queues[0].Facts
+		return facts[len(facts)-1].Key
 	}
 	s.now = s.now.Add(7 * time.Hour)
 	for _, c := range []struct {
 		class queue.Class
 		says  string
-	}{{queue.Ordinary, "hall.priority_only"}, {queue.Preferential, "hall.not_today"}} {
+	}{{queue.Ordinary, "answer.priority_only"}, {queue.Preferential, "answer.too_late"}} {
 		if said := wait(); said == c.says {
 			t.Fatalf("%s is said too early", said)
 		}

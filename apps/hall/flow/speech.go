@@ -3,14 +3,13 @@ package flow
 import (
 	"math"
 	"slices"
-	"strings"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/spoken"
 	"okienko/office/calendar"
 	"okienko/office/plan"
-	"okienko/office/queue"
 )
 
 // quietGain is how much softer calls are in the quiet hours, in decibels.
@@ -20,19 +19,10 @@ const quietGain = -12
 type wording struct {
 	lang      string     // of the ticket
 	desk      plan.Names // the desk's own name for the voice, if any
-	sayRoom   bool       // the kiosk named several rooms
-	fetched   bool       // a clerk comes to the resident
 	voiceless bool
 }
 
-func wordingOf(p *plan.Plan, desk plan.Desk, t queue.Ticket) wording {
-	return wording{
-		lang: t.Lang, desk: desk.Spoken, fetched: t.AwaitsClerkOf(desk), voiceless: t.Needing(queue.WithoutVoice),
-		sayRoom: desk.Room != "" && slices.ContainsFunc(p.Desks, func(d plan.Desk) bool { return d.Offers(t.Service) && d.Room != desk.Room }),
-	}
-}
-
-// announcement returns the sound of calls that appear together.
+// announcement returns the sound of calls that share a chime.
 func (m Model) announcement(calls []call) PlayChime {
 	play := PlayChime{Call: calls[len(calls)-1].no, Gain: m.gain()}
 	for _, c := range calls {
@@ -76,15 +66,8 @@ func (m Model) sentences(c call) (all []Sentence) {
 
 // written returns the sentence of a call, before it is rewritten for the ear.
 func (c call) written(lang string) string {
-	if c.wording.fetched {
+	if c.to.Stay {
 		return i18n.Say(lang, phrase.T("hall.say_fetched", "Number", c.number))
 	}
-	where := c.wording.desk.In(lang)
-	if where == "" || lang != languages[0] && where == c.wording.desk.PL { // no other voice can read Polish
-		where = strings.ToLower(i18n.Say(lang, phrase.T("hall.desk", "Number", itoa(c.desk))))
-		if c.wording.sayRoom {
-			where += ", " + i18n.Say(lang, place(lang, c.room, c.floor))
-		}
-	}
-	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", where))
+	return i18n.Say(lang, phrase.T("hall.say_call", "Number", c.number, "Where", i18n.Say(lang, answer.Spoken(c.to, c.wording.desk, lang))))
 }

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"testing"
-	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -64,14 +64,19 @@ func (s *town) hears(want ...string) {
 }
 
 const (
-	fullChime = "chime 0 dB"
-	firstCall = "pl: Bilet a, zero zero jeden, stanowisko jeden."
+	fullChime  = "chime 0 dB"
+	firstCall  = "pl: Bilet a, zero zero jeden, pokój pięć, stanowisko jeden."
+	secondCall = "pl: Bilet a, zero zero dwa, pokój pięć, stanowisko dwa."
 )
 
 func TestWhatIsSaid(t *testing.T) {
-	const english, fetched = "en: Ticket A, zero zero one, desk one.", "pl: Bilet a, zero zero jeden, już podchodzimy."
+	const english, fetched = "en: Ticket A, zero zero one, room five, desk one.", "pl: Bilet a, zero zero jeden, już podchodzimy."
 	floor := func(name string) func(*plan.Plan) {
-		return func(p *plan.Plan) { p.Desks[0].Floor = plan.Names{PL: name} }
+		return func(p *plan.Plan) {
+			for i := range p.Desks {
+				p.Desks[i].Floor = plan.Names{PL: name}
+			}
+		}
 	}
 	quiet := func(from, to calendar.TimeOfDay) func(*plan.Plan) {
 		return func(p *plan.Plan) {
@@ -87,7 +92,7 @@ func TestWhatIsSaid(t *testing.T) {
 	}{
 		{what: "Polish once", lang: "pl", want: []string{fullChime, firstCall}},
 		{what: "then English", lang: "en", want: []string{fullChime, firstCall, english}},
-		{what: "then Ukrainian", lang: "uk", want: []string{fullChime, firstCall, "uk: Талон а, нуль нуль один, віконце один."}},
+		{what: "then Ukrainian", lang: "uk", want: []string{fullChime, firstCall, "uk: Талон а, нуль нуль один, кабінет п'ять, віконце один."}},
 		{what: "without voice", lang: "en", needs: []queue.Need{queue.WithoutVoice}, want: []string{fullChime}},
 		{what: "fetched", lang: "pl", needs: []queue.Need{queue.FetchMe}, want: []string{fullChime, fetched}},
 		{what: "the ground floor at a desk there", lang: "pl", needs: []queue.Need{queue.GroundFloor}, plan: floor("Parter, wejście B"), want: []string{fullChime, firstCall}},
@@ -100,8 +105,8 @@ func TestWhatIsSaid(t *testing.T) {
 		{what: "quiet hours are over", lang: "en", plan: quiet(now-60, now), want: []string{fullChime, firstCall, english, firstCall, english}},
 		{what: "a desk of another hall", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Halls = []plan.HallID{"other"} }},
 		{
-			what: "one of several rooms", lang: "pl", plan: func(p *plan.Plan) { p.Desks[0].Room = "12" },
-			want: []string{fullChime, "pl: Bilet a, zero zero jeden, stanowisko jeden, pokój dwanaście, parter."},
+			what: "one of several floors", lang: "pl", plan: func(p *plan.Plan) { p.Desks[1].Floor = plan.Names{PL: "poddasze"} },
+			want: []string{fullChime, "pl: Bilet a, zero zero jeden, pokój pięć, parter, stanowisko jeden."},
 		},
 		{
 			what: "a desk's Polish name, spelled for the voice", lang: "en",
@@ -122,29 +127,25 @@ func TestWhatIsSaid(t *testing.T) {
 
 func TestTheNextCallWaitsUntilSpeechHasEnded(t *testing.T) {
 	s := speakingTown(t, nil)
-	s.m.config.Distance = 4000 // room for three calls
 	s.callIn("pl", "d1")
 	s.hears(fullChime, firstCall)
 	s.callIn("pl", "d2")
 	s.callIn("pl", "d3")
 	s.tell(ChimeDone{Call: 1, Heard: true})
-	s.pass(time.Second)
-	s.hears("sounded 1")
-	s.tell(SpeechDone{Call: 1, Spoken: []uint64{1}})
-	s.hears("spoken 1", fullChime, "pl: Bilet a, zero zero dwa, stanowisko dwa.", "pl: Bilet a, zero zero trzy, stanowisko trzy.")
-
-	s.callIn("pl", "d4")
-	s.tell(ChimeDone{Call: 3, Heard: true})
+	s.pass(holdTime)
+	s.hears("shown 2", "shown 3", "sounded 1")
+	s.tell(SpeechDone{Call: 1, Spoken: []uint64{1, 1}})
+	s.hears("spoken 1", fullChime, secondCall)
+	s.tell(ChimeDone{Call: 2, Heard: true})
 	s.tell(SpeechDone{Call: 1, Spoken: []uint64{1}}) // duplicate
-	s.pass(2 * holdTime)
-	s.hears("sounded 2", "sounded 3")
-	s.tell(SpeechDone{Call: 3, Spoken: []uint64{3, 3}}) // the voice failed for the second call
-	s.hears("spoken 3", fullChime, "pl: Bilet a, zero zero cztery, stanowisko cztery.")
+	s.hears("sounded 2")
+	s.tell(SpeechDone{Call: 2}) // the voice has failed
+	s.hears(fullChime, "pl: Bilet a, zero zero trzy, pokój pięć, stanowisko trzy.")
 }
 
 func TestSpeechThatFailsDoesNotStopTheCalls(t *testing.T) {
 	for what, end := range map[string]func(*town){
-		"it is not heard": func(s *town) { s.tell(SpeechDone{Call: 1}); s.pass(holdTime) },
+		"it is not heard": func(s *town) { s.tell(SpeechDone{Call: 1}) },
 		"it never ends":   func(s *town) { s.pass(chimeTimeout + sentenceTimeout) },
 	} {
 		t.Run(what, func(t *testing.T) {
@@ -153,7 +154,7 @@ func TestSpeechThatFailsDoesNotStopTheCalls(t *testing.T) {
 			s.callIn("pl", "d2")
 			s.tell(ChimeDone{Call: 1, Heard: true})
 			end(s)
-			s.hears(fullChime, firstCall, "sounded 1", fullChime, "pl: Bilet a, zero zero dwa, stanowisko dwa.")
+			s.hears(fullChime, firstCall, "shown 2", "sounded 1", fullChime, secondCall)
 		})
 	}
 }
@@ -168,7 +169,7 @@ func TestALanguageWithoutAVoiceIsLeftOut(t *testing.T) {
 func TestWithoutAnyVoiceCallsChimeAndStaffAreTold(t *testing.T) {
 	s := speakingTown(t, nil)
 	warns := func() bool {
-		return slices.ContainsFunc(s.m.status(), func(s Status) bool { return s.Text.Key == "hall.no_voice" })
+		return slices.ContainsFunc(s.m.faults(), func(s phrase.Text) bool { return s.Key == "hall.no_voice" })
 	}
 	if warns() {
 		t.Error("a warning although there are voices")
@@ -186,12 +187,12 @@ func TestWithoutAnyVoiceCallsChimeAndStaffAreTold(t *testing.T) {
 func TestWhoIsFetchedIsToldToStay(t *testing.T) {
 	s := speakingTown(t, nil)
 	s.callIn("pl", "d1", queue.FetchMe)
-	if shown := s.m.Board().Newest; shown.Desk.Key != "hall.fetched" || shown.Place.Key != "hall.fetched_advice" {
+	if shown := first(s.m.Board()); shown.Note.Key != "hall.fetched" || shown.Place.Key != "hall.fetched_advice" {
 		t.Errorf("shows %+v", shown)
 	}
 	s = speakingTown(t, nil)
 	s.callIn("uk", "d1", queue.FetchMe)
-	if shown := s.m.Board().Newest; shown.Place.Words != "залишайтеся на місці" {
+	if shown := first(s.m.Board()); shown.Place.Words != "залишайтеся на місці" {
 		t.Errorf("shows %+v", shown)
 	}
 }

@@ -50,28 +50,23 @@ func (m Model) stale(scene Scene) Stale {
 	return s
 }
 
-// status returns the indicators for staff: connection, sound and this machine's faults.
-func (m Model) status() []Status {
-	list := []Status{either(m.known && m.current(), "hall.connected", "hall.not_connected")}
+// faults returns what staff should know of the connection, the sound and this machine. Silence means well.
+func (m Model) faults() (list []phrase.Text) {
+	if !m.known || !m.current() {
+		list = append(list, phrase.T("hall.not_connected"))
+	}
 	switch {
 	case m.config.Layout == OverDesk: // it never sounds
-	case !m.silent && m.mute && m.sound.Announce != plan.ChimeOnly:
-		list = append(list, Status{Text: phrase.T("hall.no_voice")})
-	default:
-		list = append(list, either(!m.silent, "hall.sound_on", "hall.sound_off"))
+	case m.silent:
+		list = append(list, phrase.T("hall.sound_off"))
+	case m.mute && m.sound.Announce != plan.ChimeOnly:
+		list = append(list, phrase.T("hall.no_voice"))
 	}
 	if m.contact.ClockIsWrong() {
-		list = append(list, Status{Text: phrase.T("hall.clock_wrong")})
+		list = append(list, phrase.T("hall.clock_wrong"))
 	}
 	if m.contact.Trouble.Hinders() {
-		list = append(list, Status{Text: phrase.T("trouble." + string(m.contact.Trouble))})
+		list = append(list, phrase.T("trouble."+string(m.contact.Trouble)))
 	}
 	return list
-}
-
-func either(good bool, yes, no string) Status {
-	if good {
-		return Status{Good: true, Text: phrase.T(yes)}
-	}
-	return Status{Text: phrase.T(no)}
 }

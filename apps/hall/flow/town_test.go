@@ -2,10 +2,13 @@ package flow
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"okienko/internal/status/feed"
+	"okienko/internal/text/answer"
+	"okienko/internal/text/i18n"
 	"okienko/office"
 	"okienko/office/calendar"
 	"okienko/office/plan"
@@ -146,4 +149,44 @@ func (s *town) acts() []string {
 	}
 	s.did = nil
 	return list
+}
+
+// first returns the top row of a board.
+func first(b Board) Call {
+	if len(b.Calls) == 0 {
+		return Call{}
+	}
+	return b.Calls[0]
+}
+
+// rows words the board's calls: a new one as "[A001]", an unanswered one as "(A001)", any other bare or
+// with its note.
+func (s *town) rows() string {
+	var list []string
+	for _, c := range s.m.Board().Calls {
+		switch {
+		case c.New:
+			list = append(list, "["+c.Number+"]")
+		case c.Awaited:
+			list = append(list, "("+c.Number+")")
+		default:
+			list = append(list, c.Number+strings.TrimPrefix(c.Note.Key, "hall"))
+		}
+	}
+	return strings.Join(list, " ")
+}
+
+// visit takes a desk's ticket from its call to its end.
+func (s *town) visit(desk plan.DeskID) {
+	s.Helper()
+	s.mustApply(queue.StartServing{Desk: desk})
+	s.mustApply(queue.FinishServing{Desk: desk})
+}
+
+// facts returns what the board says of its first queue.
+func (s *town) facts() string {
+	if list := s.m.Board().Queues; len(list) > 0 {
+		return i18n.Say("pl", answer.Line("pl", list[0].Facts...))
+	}
+	return ""
 }

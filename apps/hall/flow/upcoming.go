@@ -5,52 +5,41 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/text/phrase"
+	"okienko/internal/text/answer"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
-// mostComers is the number of upcoming tickets shown.
-const mostComers = 10
+// MostComers is the number of upcoming tickets shown.
+const MostComers = 10
 
 // waitingTicket is a waiting ticket.
 type waitingTicket struct {
 	ticket     queue.TicketID
 	number     string
 	department plan.Names
-	idle       phrase.Text // why no desk of the department calls people; empty when one does
 	reference  queue.Moment
+	answer     public.Answer
 }
 
 // comersIn returns the tickets waiting to be called in this hall.
-func (m Model) comersIn(s *queue.State) []waitingTicket {
-	var list []waitingTicket
+func (m Model) comersIn(s *queue.State, answers public.Answers) (list []waitingTicket) {
 	s.Live(func(t queue.Ticket) {
-		at := m.queueIndex(s, t)
-		if t.Phase == queue.Waiting && !t.Held() && at >= 0 {
-			c := waitingTicket{ticket: t.ID, number: t.Number(), department: m.queues[at].name, reference: t.Reference}
-			if !m.queues[at].open {
-				c.idle = m.idle(m.queues[at])
-			}
-			list = append(list, c)
+		if at := m.queueIndex(s, t); t.Phase == queue.Waiting && !t.Held() && at >= 0 {
+			list = append(list, waitingTicket{t.ID, t.Number(), m.queues[at].name, t.Reference, answers.Ticket(t.ID)})
 		}
 	})
 	return list
 }
 
-// queueIndex returns the index of a ticket's queue on the board, or -1.
-func (m Model) queueIndex(s *queue.State, t queue.Ticket) int {
-	service, _ := s.Plan.Service(t.Service)
-	return slices.IndexFunc(m.queues, func(l departmentQueue) bool { return l.department == service.Department })
-}
-
 // comers returns the tickets likely to be called next. Those without a forecast come last, in
 // order of arrival.
-func (m Model) comers() []Upcoming {
+func (m Model) comers() (shown []Upcoming) {
 	const unknown = 1000 * time.Hour
 	said := m.forecasts.Forecast()
 	middle := func(c waitingTicket) time.Duration {
-		if w, known := said.Ticket(c.ticket); known && c.idle.Empty() {
+		if w, known := said.Ticket(c.ticket); known && !c.answer.Unattended() {
 			return w.Middle
 		}
 		return unknown
@@ -59,19 +48,10 @@ func (m Model) comers() []Upcoming {
 	slices.SortStableFunc(list, func(a, b waitingTicket) int {
 		return cmp.Or(cmp.Compare(middle(a), middle(b)), cmp.Compare(a.reference, b.reference), cmp.Compare(a.number, b.number))
 	})
-	var shown []Upcoming
-	if m.config.Zoned {
-		list = list[:min(len(list), RowsInZone)]
-	}
-	for _, c := range list[:min(len(list), mostComers)] {
-		one := Upcoming{Number: c.number, Department: c.department.In(m.config.Lang)}
-		switch w, known := said.Ticket(c.ticket); {
-		case !c.idle.Empty():
-			one.Wait = c.idle
-		case known:
-			one.Wait = phrase.Wait(w.From, w.To)
-		}
-		shown = append(shown, one)
+	for _, c := range list[:min(len(list), MostComers)] {
+		shown = append(shown, Upcoming{
+			Number: c.number, Department: c.department.In(m.config.Lang), Wait: answer.Brief(c.answer.With(said, m.now), m.config.Zone),
+		})
 	}
 	return shown
 }

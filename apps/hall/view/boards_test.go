@@ -6,92 +6,109 @@ import (
 	"time"
 
 	"okienko/apps/hall/flow"
+	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
 	"okienko/office/plan"
+	"okienko/office/public"
+	"okienko/office/queue"
 )
 
 // The names of a real town hall, which are longer than anybody would invent.
 var departments = []struct {
 	letters string
 	names   plan.Names
-	waiting int
-	wait    phrase.Text
+	answer  public.Answer
 }{
-	{"A", plan.Names{PL: "Urząd Stanu Cywilnego", EN: "Civil registry", UK: "Відділ реєстрації цивільного стану"}, 3, phrase.Wait(5, 15)},
-	{"B", plan.Names{PL: "Sprawy obywatelskie i dowody", EN: "Citizens and identity cards", UK: "Громадянські справи і посвідчення"}, 14, phrase.Wait(35, 50)},
-	{"C", plan.Names{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"}, 8, phrase.Wait(20, 35)},
-	{"D E", plan.Names{PL: "Geodezja i nieruchomości", EN: "Land survey and real estate", UK: "Геодезія і нерухомість"}, 0, phrase.T("common.at_once")},
-	{"F", plan.Names{PL: "Ochrona środowiska i rolnictwo", EN: "Environment and farming", UK: "Довкілля і сільське господарство"}, 1, phrase.Wait(0, 10)},
-	{"G", plan.Names{PL: "Planowanie przestrzenne", EN: "Town planning", UK: "Просторове планування"}, 2, phrase.Wait(10, 25)},
-	{"H", plan.Names{PL: "Drogi i mosty", EN: "Roads and bridges", UK: "Дороги і мости"}, 0, phrase.T("hall.break")},
-	{"I", plan.Names{PL: "Fundusze zewnętrzne", EN: "External funds", UK: "Зовнішні кошти"}, 0, phrase.T("common.at_once")},
-	{"K", plan.Names{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, 22, phrase.Wait(100, 145)},
+	{"A", plan.Names{PL: "Urząd Stanu Cywilnego", EN: "Civil registry", UK: "Відділ реєстрації цивільного стану"}, waits(3, 5, 15)},
+	{"B", plan.Names{PL: "Sprawy obywatelskie i dowody", EN: "Citizens and identity cards", UK: "Громадянські справи і посвідчення"}, waits(14, 35, 50)},
+	{"C", plan.Names{PL: "Podatki i opłaty", EN: "Taxes and fees", UK: "Податки і збори"}, resting(waits(8, 40, 55))},
+	{"D E", plan.Names{PL: "Geodezja i nieruchomości", EN: "Land survey and real estate", UK: "Геодезія і нерухомість"}, waits(0, 0, 0)},
+	{"F", plan.Names{PL: "Ochrona środowiska i rolnictwo", EN: "Environment and farming", UK: "Довкілля і сільське господарство"}, waits(0, 0, 10)},
+	{"I", plan.Names{PL: "Fundusze zewnętrzne", EN: "External funds", UK: "Зовнішні кошти"}, waits(0, 0, 0)},
+	{"K", plan.Names{PL: "Kancelaria", EN: "Front office", UK: "Канцелярія"}, waits(22, 100, 145)},
 }
 
-// sample is a board of a usual morning in a language.
+func waits(people, from, to int) public.Answer {
+	return public.Answer{People: people, Offer: public.Offer{
+		Status: public.Open, Staffed: true, Wait: public.Wait{Known: true, Range: queue.Range{From: from, To: to}},
+	}}
+}
+
+func resting(a public.Answer) public.Answer {
+	a.Staffed, a.Break, a.Back = false, true, queue.At(time.Date(2026, 11, 23, 11, 0, 0, 0, time.UTC))
+	return a
+}
+
+func facts(a public.Answer) []phrase.Text {
+	return slices.DeleteFunc(slices.Insert(answer.Brief(a, time.UTC), 0, answer.People(a)), phrase.Text.Empty)
+}
+
+// sample is a board with one call, on 43 inches at five metres.
 func sample(lang string) flow.Board {
 	b := flow.Board{
 		Scene: flow.Calling, Lang: lang,
 		Minute: time.Date(2026, 11, 23, 10, 42, 0, 0, time.UTC),
 		Office: plan.Names{PL: "Urząd Gminy Lesznowola", EN: "Lesznowola Commune Office", UK: "Управління ґміни Лєшноволя"}.In(lang),
 		Hall:   plan.Names{PL: "Sala obsługi mieszkańców, parter", EN: "Service hall, ground floor", UK: "Зала обслуговування, перший поверх"}.In(lang),
-		Newest: call(lang, 31, "B027", 3), Legible: 221,
-		Status: []flow.Status{{Good: true, Text: phrase.T("hall.connected")}, {Good: true, Text: phrase.T("hall.sound_on")}},
+		Calls:  []flow.Call{call(lang, "B027", 3)}, Caption: phrase.T("hall.now"), Series: "A B C D E F I K", Legible: 177,
 	}
-	b.Newest.Lit = true
 	for _, d := range departments {
-		b.Queues = append(b.Queues, flow.Queue{Letters: d.letters, Name: d.names.In(lang), Waiting: d.waiting, Wait: d.wait})
+		b.Queues = append(b.Queues, flow.Queue{
+			Letters: d.letters, Name: d.names.In(lang), Facts: facts(d.answer), Last: d.letters[:1] + "027", Free: d.answer.People == 0,
+		})
 	}
+	return b
+}
+
+// quiet is a board of an office with two queues.
+func quiet(lang string) flow.Board {
+	b := sample(lang)
+	b.Queues = []flow.Queue{b.Queues[1], b.Queues[6]}
 	return b
 }
 
 func priorityOnly(lang string) flow.Board {
-	b := busy(lang)
-	b.Queues[1].Wait = phrase.T("hall.priority_only")
+	b, late := busy(lang), waits(30, 0, 0)
+	late.Status, late.PriorityOnly = public.TooLate, true
+	b.Queues[1].Facts = facts(late)
 	return b
 }
 
-func call(lang string, no uint64, number string, desk int) flow.Call {
-	floor := plan.Names{PL: "parter", EN: "ground floor", UK: "перший поверх"}.In(lang)
-	return flow.Call{
-		No: no, Number: number, Awaited: true, Desk: phrase.T("hall.desk", "Number", fmt.Sprint(desk)),
-		Place: phrase.T("hall.room_floor", "Room", fmt.Sprint(desk+2), "Floor", floor),
-	}
+// call is a new call. Desks from 10 on are upstairs, where the paper does not say the way.
+func call(lang, number string, desk int) flow.Call {
+	floor := plan.Names{PL: "piętro 1", EN: "first floor", UK: "другий поверх"}
+	to := public.Call{Room: fmt.Sprint(desk + 2), Floor: floor, Elsewhere: desk >= 10}
+	return flow.Call{Number: number, Desk: fmt.Sprint(desk), Place: answer.Room(to, lang), Awaited: true, Lit: true, New: true}
 }
 
-// busy is a sample with calls before the newest one.
-func busy(lang string) flow.Board {
+// rush is a board with so many new calls. Five others have been answered.
+func rush(lang string, awaited int) flow.Board {
 	b := sample(lang)
-	b.Last = []flow.Call{
-		call(lang, 30, "K104", 12), call(lang, 29, "A011", 1), call(lang, 28, "B026", 4), call(lang, 27, "C019", 6), call(lang, 26, "G003", 9),
-		call(lang, 25, "B025", 3), call(lang, 24, "C018", 7), call(lang, 23, "K103", 12),
+	b.Calls = nil
+	for i := range awaited + 5 {
+		c := call(lang, fmt.Sprintf("%c%03d", "BKACE"[i%5], 27+i*11), []int{3, 12, 1, 4, 6, 9, 7, 2, 5, 8}[i%10])
+		c.Awaited, c.Lit, c.New = i < awaited, i < awaited, i < awaited
+		b.Calls = append(b.Calls, c)
 	}
-	for i := range b.Last {
-		b.Last[i].Desk = phrase.Words("→ " + b.Last[i].Desk.With["Number"])
-	}
-	b.Last[0].Lit = true
 	return b
 }
 
-// rush is a board with several simultaneous calls.
-func rush(lang string, together int) flow.Board {
-	b := busy(lang)
-	b.With, b.Last = slices.Clone(b.Last[:together-1]), b.Last[together-1:]
-	for i := range b.With {
-		b.With[i].Lit = true
-	}
-	b.Newest.Desk = phrase.Words("→ " + b.Newest.Desk.With["Number"])
+func oneOfMany(lang string) flow.Board    { return rush(lang, 1) }
+func rushOfFour(lang string) flow.Board   { return rush(lang, 4) }
+func rushOfTwelve(lang string) flow.Board { return rush(lang, 12) }
+
+// busy is a board with a new call, an older one that is unanswered, and people at other desks.
+func busy(lang string) flow.Board {
+	b := rush(lang, 2)
+	b.Calls[1].New = false
 	return b
 }
-
-func rushOfTwo(lang string) flow.Board   { return rush(lang, 2) }
-func rushOfThree(lang string) flow.Board { return rush(lang, 3) }
 
 func welcome(lang string) flow.Board {
 	b := sample(lang)
-	b.Scene, b.Newest = flow.Welcome, flow.Call{}
+	b.Scene, b.Calls = flow.Welcome, nil
 	b.Greet = flow.Greeting{Title: phrase.T("hall.welcome"), Lines: []phrase.Text{phrase.T("hall.welcome_take"), phrase.T("hall.welcome_wait")}}
 	return b
 }
@@ -115,18 +132,20 @@ func closed(lang string) flow.Board {
 // many is one of two pages of a long list of queues.
 func many(lang string) flow.Board {
 	b := busy(lang)
-	b.Queues = append(b.Queues, b.Queues[:3]...)
-	b.Part = phrase.T("hall.part", "Part", "2", "Parts", "2")
+	for i := range b.Queues {
+		b.Queues[i].Facts, b.Queues[i].Free = facts(waits(i+1, 10*i, 10*i+15)), false
+	}
+	b.Turn = 1
 	return b
 }
 
 func stale(lang string) flow.Board {
 	b := busy(lang)
-	b.Newest.Lit, b.Last[0].Lit = false, false
+	b.Calls[0].Lit, b.Calls[1].Lit = false, false
 	b.Stale = flow.Stale{
 		Title: phrase.T("hall.aloud"), Advice: phrase.T("hall.aloud_advice"), AsOf: phrase.T("hall.as_of", "Time", "9:41"),
 	}
-	b.Status[0] = flow.Status{Text: phrase.T("hall.not_connected")}
+	b.Faults = []phrase.Text{phrase.T("hall.not_connected")}
 	return b
 }
 
@@ -137,35 +156,34 @@ func reconnecting(lang string) flow.Board {
 	return b
 }
 
-func withdrawn(lang string) flow.Board {
-	b := busy(lang)
-	b.Newest.Lit, b.Newest.Withdrawn = false, true
-	b.Last[2].Withdrawn = true
-	return b
+func noted(number, key string) flow.Call {
+	return flow.Call{Number: number, Note: phrase.T(key), Place: phrase.T(key + "_advice"), Withdrawn: key == "hall.withdrawn"}
 }
 
-// absent is a board after somebody did not come.
-func absent(lang string) flow.Board {
-	b := busy(lang)
-	b.Caption = phrase.T("hall.previous")
-	b.Newest.Lit, b.Newest.Awaited = false, false
-	b.Newest.Desk, b.Newest.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
-	b.Last[1].Desk, b.Last[1].Lit, b.Last[1].Awaited = phrase.T("hall.keep_waiting"), false, false
-	b.Queues[0].Wait = phrase.T("hall.break_until", "Time", "12:30")
+func withdrawn(lang string) flow.Board {
+	b := sample(lang)
+	b.Calls[0], b.Caption = noted("B027", "hall.withdrawn"), phrase.Text{}
 	return b
 }
 
 // fetched is a board with the call of somebody whom a clerk comes for.
 func fetched(lang string) flow.Board {
-	b := busy(lang)
-	b.Newest.Awaited, b.Newest.Desk, b.Newest.Place = false, phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	b := sample(lang)
+	b.Calls[0].Desk, b.Calls[0].Note, b.Calls[0].Place = "", phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	return b
+}
+
+// absent is a list with every call that leads to no desk.
+func absent(lang string) flow.Board {
+	b := fetched(lang)
+	b.Calls = append(b.Calls, noted("K104", "hall.withdrawn"), noted("A011", "hall.again"), noted("C019", "hall.missed"))
 	return b
 }
 
 // missed is a board after a repeated no-show.
 func missed(lang string) flow.Board {
-	b := absent(lang)
-	b.Newest.Desk, b.Newest.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
+	b := sample(lang)
+	b.Calls[0], b.Caption = noted("B027", "hall.missed"), phrase.T("hall.previous")
 	return b
 }
 
@@ -180,12 +198,12 @@ func dropped(lang string) flow.Board {
 
 func soundless(lang string) flow.Board {
 	b := busy(lang)
-	b.Status[1] = flow.Status{Text: phrase.T("hall.sound_off")}
+	b.Faults = []phrase.Text{phrase.T("hall.sound_off"), phrase.T("hall.clock_wrong")}
 	return b
 }
 
 func starting(lang string) flow.Board {
-	b := flow.Board{Scene: flow.Starting, Lang: lang, Minute: sample(lang).Minute, Status: stale(lang).Status}
+	b := flow.Board{Scene: flow.Starting, Lang: lang, Minute: sample(lang).Minute, Faults: stale(lang).Faults}
 	b.Greet = flow.Greeting{Title: phrase.T("hall.starting"), Lines: []phrase.Text{phrase.T("hall.stale_advice")}}
 	return b
 }
@@ -225,18 +243,25 @@ func oneNumber(lang string) flow.Board {
 	return b
 }
 
+// threeNumbers is that display when three desks call at once.
+func threeNumbers(lang string) flow.Board {
+	b := oneNumber(lang)
+	b.Calls = rush(lang, 3).Calls[:3]
+	return b
+}
+
 // overDesk is a display over a desk that has called somebody.
 func overDesk(lang string) flow.Board {
 	b := oneNumber(lang)
-	b.Layout, b.Caption, b.Status = flow.OverDesk, phrase.T("hall.now"), b.Status[:1]
-	b.Newest.Place = phrase.Words(departments[1].names.In(lang))
+	b.Layout, b.Caption = flow.OverDesk, phrase.T("hall.now")
+	b.Calls[0].Place = phrase.Words(departments[1].names.In(lang))
 	return b
 }
 
 // onBreak is a display over a desk whose clerk is on a break.
 func onBreak(lang string) flow.Board {
 	b := overDesk(lang)
-	b.Scene, b.Newest, b.Caption = flow.Welcome, flow.Call{}, phrase.Text{}
+	b.Scene, b.Calls, b.Caption = flow.Welcome, nil, phrase.Text{}
 	b.Greet = flow.Greeting{
 		Title: phrase.T("hall.desk", "Number", "3"),
 		Lines: []phrase.Text{phrase.Words(departments[1].names.In(lang)), phrase.T("hall.desk_break")},
@@ -250,14 +275,14 @@ func nextTen(lang string) flow.Board {
 	b.Layout = flow.NextTen
 	for i, number := range []string{"A012", "B028", "K105", "C020", "G004", "B029", "K106", "A013", "E002", "H001"} {
 		d := departments[i%len(departments)]
-		b.Comers = append(b.Comers, flow.Upcoming{Number: number, Department: d.names.In(lang), Wait: phrase.Wait(5*i, 5*i+10)})
+		b.Comers = append(b.Comers, flow.Upcoming{Number: number, Department: d.names.In(lang), Wait: facts(waits(0, 5*i, 5*i+10))})
 	}
-	b.Comers[0].Wait, b.Comers[9].Wait = phrase.T("common.at_once"), phrase.T("hall.break")
+	b.Comers[0].Wait, b.Comers[9].Wait = facts(waits(0, 0, 0)), facts(resting(waits(0, 45, 60)))
 	return b
 }
 
 func outdated(b flow.Board) flow.Board {
 	s := stale(b.Lang)
-	b.Stale, b.Status, b.Newest.Lit = s.Stale, s.Status, false
+	b.Stale, b.Faults, b.Calls[0].Lit = s.Stale, s.Faults, false
 	return b
 }

@@ -2,6 +2,7 @@ package view_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -12,7 +13,7 @@ import (
 	"okienko/widgets"
 )
 
-// R5: the newest number is legible from the farthest bench, on every screen an
+// R5: a called number is legible from the farthest bench, on every screen an
 // office may buy and in every hall it may have.
 func TestTheNumberIsLegible(t *testing.T) {
 	for _, inches := range []float64{32, 43, 55} {
@@ -21,7 +22,10 @@ func TestTheNumberIsLegible(t *testing.T) {
 				legible := flow.New(flow.Config{
 					Diagonal: inches, Distance: metres * 1000, Width: size.Width, Height: size.Height,
 				}).Board().Legible
-				for _, b := range []flow.Board{busy("pl"), withMessage("pl"), nextTen("pl"), oneNumber("pl"), overDesk("pl")} {
+				for _, b := range []flow.Board{oneOfMany("pl"), withMessage("pl"), nextTen("pl"), oneNumber("pl"), overDesk("pl")} {
+					if !b.Layout.Alone() {
+						b.Calls = oneOfMany("pl").Calls
+					}
 					v, _ := onCanvas(t, distant(b, legible), size.Width, size.Height)
 					if got := v.NumberSize(); got < legible {
 						t.Errorf("%v inches at %v m on %v, %q %q: %.0f pixels, needs %.0f", inches, metres, size, b.Layout, b.Message, got, legible)
@@ -32,27 +36,13 @@ func TestTheNumberIsLegible(t *testing.T) {
 	}
 }
 
-// Calls are announced together only where each number stays legible.
-func TestNumbersThatAreCalledTogetherAreLegible(t *testing.T) {
-	for n := 2; n <= flow.MostTogether; n++ {
-		for _, size := range []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1280, 720), fyne.NewSize(1080, 1920)} {
-			unit := min(size.Width, size.Height) / 1080
-			b := distant(rush("pl", n), flow.StackedTextSize[n]*unit)
-			b.Newest.Number = "M088" // the widest letter
-			v, _ := onCanvas(t, b, size.Width, size.Height)
-			if got := v.NumberSize(); got < flow.StackedTextSize[n]*unit {
-				t.Errorf("%d together on %v: %.0f pixels, needs %.0f", n, size, got, flow.StackedTextSize[n]*unit)
-			}
-		}
-	}
-}
-
 // The layout does not change with each call: the widest number decides.
 func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
-	b := distant(busy("pl"), 300)
+	b := distant(oneOfMany("pl"), 300)
 	v, _ := onCanvas(t, b, 1920, 1080)
 	size := v.NumberSize()
-	b.Newest.Number = "B088"
+	b = distant(oneOfMany("pl"), 300)
+	b.Calls[0].Number = "B088"
 	v.Show(b)
 	if got := v.NumberSize(); got < size*0.98 || got > size*1.02 {
 		t.Errorf("%v and then %v pixels", size, got)
@@ -63,7 +53,8 @@ func TestTheLayoutIsThatOfTheWidestNumber(t *testing.T) {
 // too small to be read at all.
 func TestEveryTextFits(t *testing.T) {
 	scenes := map[string]func(string) flow.Board{
-		"calls": busy, "two calls": rushOfTwo, "three calls": rushOfThree, "welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
+		"calls": busy, "one call": quiet, "four calls": rushOfFour, "three numbers": threeNumbers, "many queues": many,
+		"welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
 		"priority only": priorityOnly,
 	}
@@ -82,7 +73,7 @@ func TestEveryTextFits(t *testing.T) {
 // The same check with a full-width number. The other text is then small, which is accepted for a
 // small screen in a deep hall.
 func TestEveryTextFitsBesideAWideNumber(t *testing.T) {
-	for _, scene := range []func(string) flow.Board{busy, welcome, closed, dropped, absent, missed, stale, withdrawn, soundless, starting, withMessage, withLongMessage, nextTen, oneNumber, overDesk, onBreak} {
+	for _, scene := range []func(string) flow.Board{busy, rushOfTwelve, welcome, closed, dropped, absent, missed, stale, withdrawn, soundless, starting, withMessage, withLongMessage, nextTen, oneNumber, overDesk, onBreak} {
 		for _, l := range i18n.Languages {
 			for _, legible := range []float32{360, 474} {
 				b := distant(scene(l.Code), legible)
@@ -128,16 +119,46 @@ func eachParagraph(o fyne.CanvasObject, f func(*widgets.Paragraph)) {
 	}
 }
 
-// Nine departments have a row each, with room between them.
-func TestNineQueuesHaveRoom(t *testing.T) {
-	for _, size := range []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1080, 1920)} {
-		_, c := onCanvas(t, busy("uk"), size.Width, size.Height)
+// textSizes returns the size of each text that is shown.
+func textSizes(c fyne.Canvas) map[string]float32 {
+	sizes := map[string]float32{}
+	eachParagraph(c.Content(), func(w *widgets.Paragraph) {
+		lines := float32(strings.Count(w.Text(), "\n"))
+		sizes[w.Text()] = w.HeightFor(1e6) / (1.3 + 1.25*lines)
+	})
+	return sizes
+}
+
+// Too many queues take turns, and do not shrink. Capitals are 1/250 of the distance, or a tenth less.
+func TestQueuesAreLegible(t *testing.T) {
+	for _, size := range shapes {
+		b := many("pl")
+		b.Zoned = min(size.Width, size.Height) == 768
+		v, c := onCanvas(t, b, size.Width, size.Height)
 		seen := map[string]bool{}
-		eachParagraph(c.Content(), func(w *widgets.Paragraph) { seen[w.Text()] = true })
-		for _, d := range departments {
-			if !seen[d.names.UK] {
-				t.Errorf("%v: %s is missing", size, d.names.UK)
+		for b.Turn = range len(b.Queues) {
+			v.Show(b)
+			for text, letters := range textSizes(c) {
+				if seen[text] = true; strings.Contains(text, " min") && letters < 0.9*58 {
+					t.Errorf("%v: %q is set in %.0f pixels", size, text, letters)
+				}
 			}
+		}
+		for _, q := range b.Queues {
+			if !seen[q.Name] {
+				t.Errorf("%v: %s never has its turn", size, q.Name)
+			}
+		}
+	}
+}
+
+func TestDepartmentsWithoutAQueueGiveUpTheirRowsFirst(t *testing.T) {
+	b := busy("pl")
+	v, c := onCanvas(t, b, 1920, 1080)
+	for b.Turn = range 2 {
+		v.Show(b)
+		if seen := textSizes(c); seen["D, E, F, I: bez kolejki"] == 0 || seen["Kancelaria"] == 0 || seen["Urząd Stanu Cywilnego"] == 0 {
+			t.Errorf("turn %d shows %v", b.Turn, seen)
 		}
 	}
 }
@@ -158,9 +179,9 @@ func TestScenesFollowOneAnother(t *testing.T) {
 
 // Showing an unchanged board costs only a comparison.
 func TestAStillBoardCostsNothing(t *testing.T) {
-	v, _ := onCanvas(t, busy("pl"), 640, 360)
-	same := busy("pl")
-	if n := testing.AllocsPerRun(20, func() { v.Show(same) }); n > 150 {
+	same := distant(quiet("pl"), 59)
+	v, _ := onCanvas(t, same, 640, 360)
+	if n := testing.AllocsPerRun(20, func() { same.Turn++; v.Show(same) }); n > 150 {
 		t.Errorf("%v allocations for a board that has not changed", n)
 	}
 }

@@ -37,13 +37,16 @@ func TestPictures(t *testing.T) {
 		w, h  float32
 	}{
 		{"welcome-pl", welcome("pl"), 1920, 1080},
-		{"fresh-pl", sample("pl"), 1920, 1080},
+		{"fresh-pl", quiet("pl"), 1920, 1080},
 		{"calls-pl", busy("pl"), 1920, 1080},
 		{"calls-en", busy("en"), 1920, 1080},
 		{"calls-uk", busy("uk"), 1920, 1080},
-		{"rush-of-two-pl", distant(rushOfTwo("pl"), 176), 1920, 1080},
-		{"rush-of-three-en-contrast", contrast(distant(rushOfThree("en"), 110)), 1920, 1080},
-		{"rush-of-three-uk-portrait", distant(rushOfThree("uk"), 110), 1080, 1920},
+		{"calls-pl-near", distant(rush("pl", 3), 138), 1920, 1080},
+		{"calls-pl-far", distant(busy("pl"), 221), 1920, 1080},
+		{"rush-of-four-pl", rushOfFour("pl"), 1920, 1080},
+		{"rush-of-four-uk-portrait", rushOfFour("uk"), 1080, 1920},
+		{"rush-of-twelve-en-contrast", contrast(rushOfTwelve("en")), 1920, 1080},
+		{"window-three-pl", threeNumbers("pl"), 1920, 1080},
 		{"withdrawn-pl", withdrawn("pl"), 1920, 1080},
 		{"reconnecting-pl", reconnecting("pl"), 1920, 1080},
 		{"reconnecting-en-contrast", contrast(reconnecting("en")), 1920, 1080},
@@ -86,7 +89,7 @@ func TestPictures(t *testing.T) {
 		{"overflow-uk-portrait", nextTen("uk"), 1080, 1920},
 		{"overflow-en-contrast", contrast(nextTen("en")), 1920, 1080},
 		{"overflow-pl-wide", distant(nextTen("pl"), 380), 1920, 1080},
-		{"calls-pl-wide", distant(busy("pl"), 380), 1920, 1080},
+		{"calls-pl-wide", distant(oneOfMany("pl"), 380), 1920, 1080},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			if *large != "" {

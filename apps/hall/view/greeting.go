@@ -48,6 +48,9 @@ func (g *greeting) set(b flow.Board) {
 
 // arrange stacks the logo, title and lines in the middle of the dark panel.
 func (g *greeting) arrange(p places) {
+	if !g.box.Visible() {
+		return
+	}
 	u, r := p.unit, p.words
 	sign := 190 * u
 	title := widgets.TextStyle{Size: 124 * u, Bold: true, Colour: widgets.Ink, Lines: 2}
@@ -57,9 +60,8 @@ func (g *greeting) arrange(p places) {
 	g.title.SetIn(g.titleText, title)
 	g.lines.SetIn(g.linesText, lines)
 	titleHigh, linesHigh := g.title.HeightFor(r.w), g.lines.HeightFor(r.w)
-	if p.zoned { // beside content the words come first
-		sign = max(0, min(sign, r.h-titleHigh-linesHigh-54*u))
-	}
+	sign = max(0, min(sign, r.h-titleHigh-linesHigh-54*u)) // the words come first
+	show(g.sign, sign > 60*u)
 	y := r.y + max(0, (r.h-sign-titleHigh-linesHigh-70*u)/2)
 	put(g.sign, rect{r.x, y, sign, sign})
 	put(g.title, rect{r.x, y + sign + 34*u, r.w, titleHigh})

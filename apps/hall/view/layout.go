@@ -1,8 +1,6 @@
 package view
 
-import (
-	"fyne.io/fyne/v2"
-)
+import "fyne.io/fyne/v2"
 
 // rect is a rectangle of the canvas in pixels.
 type rect struct{ x, y, w, h float32 }
@@ -10,37 +8,37 @@ type rect struct{ x, y, w, h float32 }
 // inset returns r shrunk on all sides.
 func (r rect) inset(by float32) rect { return rect{r.x + by, r.y + by, r.w - 2*by, r.h - 2*by} }
 
-// places is the computed layout. It depends on the canvas size and the size required for the
-// newest number.
+// places is the computed layout. It depends on the canvas, and on the room that the awaited calls need.
 type places struct {
 	unit              float32 // the layout unit: a 1080th of the canvas
 	dark, paper, edge rect
-	stage             rect    // the newest call: caption, window, desk
+	calls             rect    // the list of calls, or one call alone
+	stage             rect    // that call: caption, window, desk
 	caption           float32 // its heights from top to bottom
 	window            float32
 	desk              float32
-	past              rect
-	words             rect // replaces stage and past when there is no call
+	wide              bool // its room stands beside the desk
+	words             rect // replaces the calls when there are none
 	mark              rect
 	clock             rect
-	abreast           bool // time and date stand side by side
-	list              rect // queues or hours
-	columns           int  // of queues
-	zoned             bool // the list has few rows, as large as they can be
-	wide              bool // the number has the whole width
+	dated             bool    // the clock has the date
+	list              rect    // queues, coming tickets or hours
+	head              rect    // their heading
+	text              float32 // and their text size
+	zoned             bool
 	status            rect
 }
 
-// Fixed dimensions around the number's frame, in units.
+// Fixed dimensions, in units.
 const (
 	captionHigh = 72  // "Zapraszamy"
 	deskHigh    = 132 // "Stanowisko 3"
-	placeHigh   = 66  // "pokój 5, parter"
-	pastHigh    = 212 // the last calls with their caption
-	markHigh    = 60
-	leastRow    = 48 // minimum queue row height before a column is added
-	margin      = 56
-	gap         = 26
+	placeHigh   = 80  // "pokój 5, parter"
+	markHigh    = 64
+	headHigh    = 64 // the heading of a list
+	statusHigh  = 40
+	leastPaper  = 210 // a heading and one queue
+	margin      = 48
 )
 
 // The proportions of widgets.NumberFrame: the shares of its height and width available for text. The
@@ -49,200 +47,169 @@ const (
 	lettersOfHigh = 0.745
 	lettersOfWide = 0.84
 	wallsOfHigh   = 0.21
-	broadest      = 0.62               // height to width; a taller frame has no larger text
+	broadest      = 0.5                // height to width; a taller frame has no larger text
 	captionType   = 42.0 / captionHigh // of the height of the caption
 )
 
+// textOfNumber turns the legible size of a number into that of words, whose capitals are 1/250 of the
+// distance, as on slides.
+const textOfNumber = 0.004 / 0.01222
+
 // need holds the constraints that select a layout.
 type need struct {
-	top    float32 // the height of a band above everything
-	bottom float32 // and of a strip below it
-	widest float32 // the width of the widest number, in ems
-	least  float32 // its minimum text size
-	queues int
-	alone  bool // the number has the whole display
-	zoned  bool // content stands beside the board
-	closed bool
+	top     float32 // the height of a band above everything
+	bottom  float32 // and of a strip below it
+	widest  float32 // the width of the widest number, in ems
+	least   float32 // its minimum text size
+	awaited int
+	alone   bool // the calls have the whole display
+	zoned   bool // content stands beside the board
+	closed  bool
+	faults  int
 }
 
 // computeLayout lays out a canvas.
 func computeLayout(size fyne.Size, n need) places {
-	area := rect{0, n.top, size.Width, size.Height - n.top - n.bottom}
-	switch {
+	a := rect{0, n.top, size.Width, size.Height - n.top - n.bottom}
+	upright := a.h > a.w
+	switch beside := side(a, n); {
 	case n.alone:
-		return alone(area, n)
-	case n.zoned && area.h > area.w:
-		return column(area, n)
-	case n.zoned && n.closed:
-		return side(area)
+		return alone(a, n)
+	case n.closed && !upright:
+		return beside
+	case n.zoned && upright:
+		return stacked(a, n, 0.8*min(a.w/768, a.h/1000), 0.52)
 	case n.zoned:
-		return strip(area)
-	case area.h > area.w:
-		return portrait(area)
-	case side(area).numberTextSize(n.widest) >= n.least:
-		return side(area)
+		return stacked(a, n, 0.8*min(a.w/1080, a.h/700), 0.58)
+	case upright:
+		return stacked(a, n, min(a.w/1080, a.h/1700), 0.55)
+	case listedSize(beside.calls.w, n.widest) >= n.least:
+		return beside
 	}
-	return wide(area, n)
+	return stacked(a, n, a.h/1080, 0.66) // a small screen in a deep hall
 }
 
-// numberTextSize returns the text size of the newest number.
+// numberTextSize returns the text size of a number that stands alone.
 func (p places) numberTextSize(widest float32) float32 {
 	byWidth := (p.stage.w - wallsOfHigh*p.window) * lettersOfWide / widest
 	return min(p.window*lettersOfHigh, byWidth)
 }
 
-// side returns the default landscape layout: the call on the left, the queues on the right.
-func side(a rect) places {
-	u := a.h / 1080
-	p := places{unit: u, columns: 1}
-	split := a.x + a.w*0.59
+// side returns the default landscape layout: the calls on the left, the queues on the right.
+func side(a rect, n need) places {
+	u := min(a.h/1080, a.w/1500)
+	p := places{unit: u, dated: true}
+	split := a.x + a.w*0.6
 	p.dark = rect{a.x, a.y, split - a.x, a.h}
 	p.paper = rect{split, a.y, a.x + a.w - split, a.h}
 	p.edge = rect{split, a.y, 3 * u, a.h}
-	p.fillDark(u)
-	in := p.paper.inset(margin * u)
-	p.clock = rect{in.x, a.y + 36*u, in.w, 150 * u}
-	p.status = rect{in.x, a.y + a.h - 76*u, in.w, 40 * u}
-	p.list = rect{in.x, a.y + 214*u, in.w, a.h - 214*u - 92*u}
+	p.fillDark(margin*u, true, n)
+	in := p.paper.inset(44 * u)
+	p.clock = rect{in.x, a.y + 14*u, in.w, 96 * u}
+	p.fillPaper(rect{in.x, p.calls.y, in.w, a.y + a.h - 16*u - p.calls.y}, n)
 	return p
 }
 
-// alone gives the call the whole canvas except a strip with the time. In a deep hall the room is
-// shown next to the desk, so that the number can be larger.
+// stacked puts the queues below the calls. The calls have a share of the height, and more while they need
+// it. Beside content it leaves out the office's name and, while it is open, the clock, which slides have.
+func stacked(a rect, n need, u, share float32) places {
+	p := places{unit: u, zoned: n.zoned}
+	inset, above := margin*u, (markHigh+48)*u
+	if n.zoned {
+		inset, above = 28*u, 12*u
+	}
+	size := min(wantedSize(n.least, u), listedSize(a.w-2*inset, n.widest))
+	high := max(share*a.h, above+headHigh*u+float32(max(1, n.awaited))*size*pitchOfSize+16*u)
+	switch {
+	case n.closed: // the week needs the room
+		high = a.h * 0.44
+	case a.h-high < leastPaper*u:
+		high = a.h
+	}
+	p.dark = rect{a.x, a.y, a.w, high}
+	p.fillDark(inset, !n.zoned, n)
+	if high == a.h {
+		return p
+	}
+	p.paper = rect{a.x, a.y + high, a.w, a.h - high}
+	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
+	p.fillPaper(rect{p.calls.x, p.paper.y + 12*u, p.calls.w, p.paper.h - 20*u}, n)
+	if !n.zoned || n.closed {
+		p.head.w -= 220 * u
+		p.clock = rect{p.head.x + p.head.w, p.head.y - 10*u, 220 * u, p.head.h + 10*u}
+	}
+	return p
+}
+
+// fillDark divides the dark panel.
+func (p *places) fillDark(inset float32, marked bool, n need) {
+	u, d := p.unit, p.dark
+	top := 12 * u
+	if marked {
+		p.mark, top = rect{d.x + inset, d.y + 32*u, d.w - 2*inset, markHigh * u}, (markHigh+48)*u
+	}
+	p.calls = rect{d.x + inset, d.y + top, d.w - 2*inset, d.h - top - 16*u}
+	p.words = rect{p.calls.x + 8*u, p.calls.y + 24*u, p.calls.w - 16*u, p.calls.h - 48*u}
+	p.fillStage(captionHigh*u, deskHigh*u, n)
+}
+
+// fillStage centres one call. If its number would be too small, the room moves beside the desk.
+func (p *places) fillStage(caption, desk float32, n need) {
+	fill := func(below float32) {
+		p.stage, p.window = p.calls, min(p.calls.h-p.caption-below, p.calls.w*broadest)
+		p.stage.y += (p.stage.h - p.caption - p.window - below) / 2
+	}
+	p.caption, p.desk = caption, desk
+	if fill(desk + (8+placeHigh)*p.unit); p.numberTextSize(n.widest) < n.least && p.calls.w > 1300*p.unit {
+		p.wide, p.caption, p.desk = true, 64*p.unit, 118*p.unit
+		fill(p.desk + 8*p.unit)
+	}
+}
+
+// fillPaper divides the light panel from its heading down.
+func (p *places) fillPaper(r rect, n need) {
+	u := p.unit
+	high := min(float32(n.faults)*statusHigh*u, r.h/4)
+	r.h -= high
+	p.status = rect{r.x, r.y + r.h, r.w, high}
+	p.head = rect{r.x, r.y, r.w, headHigh * u}
+	p.list = rect{r.x, r.y + p.head.h, r.w, r.h - p.head.h}
+	p.text = min(max(52*u, n.least*textOfNumber), p.list.h/3, p.list.w/9)
+	if r.w > 1500*u { // a low strip needs two queues abreast
+		p.text = min(p.text, r.w/(2*leastColumn+3))
+	}
+}
+
+// alone gives the calls the whole canvas except a strip with the time.
 func alone(a rect, n need) places {
 	u := min(a.w, a.h) / 1080
-	p := places{unit: u, columns: 1, abreast: true}
+	p := places{unit: u, dated: true}
 	upright := a.h > a.w // clock and status are then stacked
 	high := 104 * u
+	faults := float32(n.faults) * statusHigh * u
 	if upright {
-		high = 176 * u
+		high += faults
+	} else {
+		faults = min(faults, high)
 	}
 	p.dark = rect{a.x, a.y, a.w, a.h - high}
 	p.paper = rect{a.x, a.y + a.h - high, a.w, high}
 	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
-	p.fillAlone(30*u, markHigh*u, 96*u, 150*u)
-	if p.numberTextSize(n.widest) < n.least {
-		p.wide = true
-		p.fillAlone(16*u, 40*u, 64*u, 118*u)
+	fill := func(edge, mark float32) {
+		p.mark = rect{a.x + margin*u, p.paper.y - mark - edge, a.w - 2*margin*u, mark}
+		p.calls = rect{p.mark.x, a.y + edge, p.mark.w, p.mark.y - a.y - 2*edge}
+		p.fillStage(96*u, 150*u, n)
 	}
+	if fill(30*u, 60*u); p.wide {
+		fill(16*u, 40*u)
+	}
+	p.words = rect{p.mark.x, a.y + 60*u, p.mark.w, p.mark.y - a.y - 90*u}
 	strip := rect{p.mark.x, p.paper.y, p.mark.w, high}
-	p.status = rect{strip.x, strip.y + 30*u, strip.w * 0.46, 44 * u}
-	p.clock = rect{strip.x + strip.w*0.5, strip.y + 14*u, strip.w * 0.5, 76 * u}
+	p.status = rect{strip.x, strip.y + (high-faults)/2, strip.w * 0.5, faults}
+	p.clock = rect{strip.x + strip.w*0.62, strip.y + 8*u, strip.w * 0.38, 88 * u}
 	if upright {
-		p.clock = rect{strip.x, strip.y + 14*u, strip.w, 84 * u}
-		p.status = rect{strip.x, strip.y + 110*u, strip.w, 44 * u}
+		p.clock.x, p.clock.w = strip.x, strip.w
+		p.status = rect{strip.x, strip.y + 96*u, strip.w, faults}
 	}
 	return p
-}
-
-// fillAlone divides the dark panel around a single, centred number.
-func (p *places) fillAlone(edge, mark, caption, desk float32) {
-	u, d := p.unit, p.dark
-	in := rect{d.x + margin*u, d.y, d.w - 2*margin*u, d.h}
-	p.mark = rect{in.x, d.y + d.h - mark - edge, in.w, mark}
-	p.stage = rect{in.x, d.y + edge, in.w, p.mark.y - edge - d.y - edge}
-	p.caption, p.desk = caption, desk
-	below := p.desk + 8*u
-	if !p.wide {
-		below += placeHigh * u
-	}
-	p.window = min(p.stage.h-p.caption-below, in.w*broadest)
-	p.stage.y += (p.stage.h - p.caption - p.window - below) / 2
-	p.words = rect{in.x, d.y + 60*u, in.w, p.mark.y - d.y - 90*u}
-}
-
-// portrait puts the queues below the call.
-func portrait(a rect) places {
-	u := min(a.w/1080, a.h/1920)
-	p := places{unit: u, columns: 1, abreast: true}
-	p.dark = rect{a.x, a.y, a.w, min(a.h*0.57, a.w*1.02)}
-	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
-	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
-	p.fillDark(u)
-	in := p.paper.inset(margin * u)
-	p.clock = rect{in.x, p.paper.y + 24*u, in.w, 84 * u}
-	p.status = rect{in.x, a.y + a.h - 62*u, in.w, 36 * u}
-	p.list = rect{in.x, p.paper.y + 120*u, in.w, p.paper.h - 120*u - 74*u}
-	return p
-}
-
-// column returns the layout beside content. It leaves out the office's name and, while it is open, the
-// clock, which slides have.
-func column(a rect, n need) places {
-	u := min(a.w/1080, a.h/1500)
-	p := places{unit: u, zoned: true, columns: 1, abreast: true}
-	high := a.h * 0.61
-	if n.closed { // the week needs the room
-		high = a.h * 0.44
-	}
-	p.dark = rect{a.x, a.y, a.w, high}
-	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
-	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
-	p.dark.h += (markHigh + 30) * u
-	p.fillDark(u)
-	p.dark.h, p.mark = high, rect{}
-	p.words = p.dark.inset(margin * u)
-	in := p.paper.inset(32 * u)
-	p.status = rect{in.x, a.y + a.h - 42*u, in.w, 34 * u}
-	top := 8 * u
-	if n.closed {
-		p.clock, top = rect{in.x, p.paper.y + 12*u, in.w, 80 * u}, 100*u
-	}
-	p.list = rect{in.x, p.paper.y + top, in.w, p.paper.h - top - 48*u}
-	return p
-}
-
-// strip is like column, below content.
-func strip(a rect) places {
-	u := min(a.w/1400, a.h/1080)
-	p := places{unit: u, zoned: true, columns: 1, wide: true, caption: 46 * u, window: 356 * u, desk: 100 * u}
-	p.dark = rect{a.x, a.y, a.w, 712 * u}
-	p.paper = rect{a.x, a.y + p.dark.h, a.w, a.h - p.dark.h}
-	p.edge = rect{a.x, p.paper.y, a.w, 3 * u}
-	in := a.inset(margin * u)
-	p.stage = rect{in.x, a.y + 6*u, in.w, 514 * u}
-	p.past = rect{in.x, a.y + 518*u, in.w, 192 * u}
-	p.words = rect{in.x, in.y, in.w, p.dark.h - 2*margin*u}
-	p.list = rect{in.x, p.paper.y + 4*u, in.w, p.paper.h - 48*u}
-	p.status = rect{in.x, a.y + a.h - 40*u, in.w, 34 * u}
-	return p
-}
-
-// wide returns the layout for a small screen in a deep hall: the number takes the full width, with
-// everything else below.
-func wide(a rect, n need) places {
-	u := a.h / 1080
-	p := places{unit: u, columns: 2, wide: true, desk: 118 * u}
-	fixed := p.desk + 28*u
-	p.window = min(n.least/lettersOfHigh+2, a.h*0.8-fixed)
-	p.dark = rect{a.x, a.y, a.w, a.h}
-	top := fixed + p.window
-	p.stage = rect{a.x + margin*u, a.y + 24*u, a.w - 2*margin*u, top - 24*u}
-	p.paper = rect{a.x + a.w*0.42, a.y + top + 16*u, a.w * 0.58, a.h - top - 16*u}
-	p.edge = rect{p.paper.x, p.paper.y, p.paper.w, 3 * u}
-	p.words = p.stage
-	left := rect{p.stage.x, p.paper.y, p.paper.x - p.stage.x - margin*u, p.paper.h}
-	p.past = rect{left.x, left.y, left.w, left.h - 60*u}
-	p.mark = rect{left.x, a.y + a.h - 52*u, left.w, 40 * u}
-	in := rect{p.paper.x + 32*u, p.paper.y, p.paper.w - 64*u, p.paper.h}
-	p.abreast = true
-	p.clock = rect{in.x + in.w*0.56, a.y + a.h - 58*u, in.w * 0.44, 46 * u}
-	p.status = rect{in.x, a.y + a.h - 50*u, in.w * 0.54, 30 * u}
-	p.list = rect{in.x, in.y + 14*u, in.w, in.h - 14*u - 66*u}
-	if p.list.h < float32((n.queues+1)/2)*leastRow*u+40*u {
-		p.columns = 3
-	}
-	return p
-}
-
-// fillDark divides the dark panel from top to bottom. The number gets the remaining height.
-func (p *places) fillDark(u float32) {
-	d := p.dark
-	in := rect{d.x + margin*u, d.y, d.w - 2*margin*u, d.h}
-	p.mark = rect{in.x, d.y + d.h - (markHigh+30)*u, in.w, markHigh * u}
-	p.past = rect{in.x, p.mark.y - (pastHigh+gap)*u, in.w, pastHigh * u}
-	p.stage = rect{in.x, d.y + 30*u, in.w, p.past.y - gap*u - d.y - 30*u}
-	p.caption, p.desk = captionHigh*u, deskHigh*u
-	p.window = p.stage.h - (captionHigh+deskHigh+placeHigh)*u - 8*u
-	p.words = rect{in.x, d.y + 90*u, in.w, p.mark.y - d.y - 130*u}
 }

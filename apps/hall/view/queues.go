@@ -1,168 +1,239 @@
 package view
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
 	"okienko/apps/hall/flow"
+	"okienko/internal/text/answer"
+	"okienko/internal/text/phrase"
 	"okienko/widgets"
 )
 
-// queues is the ruled table of departments with their queue lengths and waits.
+// queues is the list of departments with their queue lengths and waits.
 type queues struct {
-	box     *fyne.Container
-	palette widgets.Palette
-	heads   [3]*words
-	texts   [3]string
-	rows    []*queueRow
-	shown   int
+	box        *fyne.Container
+	palette    widgets.Palette
+	head, foot *words
+	rule       *canvas.Rectangle // above the foot
+	rows       []*queueRow
+	pages      int
 }
 
 type queueRow struct {
-	plate             *widgets.LetterPlate
-	name, count, wait *words
-	view              flow.Queue
-	waitText          string
+	box               *fyne.Container
 	rule              *canvas.Rectangle
+	plate             *widgets.LetterPlate
+	name, facts, last *words
 }
 
 func newQueues(palette widgets.Palette) *queues {
-	q := &queues{box: group(), palette: palette}
-	for i := range q.heads {
-		q.heads[i] = newWords()
-		q.box.Add(q.heads[i])
-	}
+	q := &queues{palette: palette, head: newWords(), foot: newWords(), rule: newRule(palette)}
+	q.box = group(q.head, q.rule, q.foot)
 	return q
 }
 
-func (q *queues) newRow() *queueRow {
-	r := &queueRow{
-		plate: widgets.NewLetterPlate(""), name: newWords(), count: newWords(), wait: newWords(),
-		rule: canvas.NewRectangle(q.palette[widgets.Line]),
+func (q *queues) row(i int) *queueRow {
+	for len(q.rows) <= i {
+		r := &queueRow{rule: newRule(q.palette), plate: widgets.NewLetterPlate(""), name: newWords(), facts: newWords(), last: newWords()}
+		r.box = group(r.rule, r.plate, r.name, r.facts, r.last)
+		q.rows = append(q.rows, r)
+		q.box.Add(r.box)
 	}
-	for _, o := range r.objects() {
-		q.box.Add(o)
-	}
-	return r
+	return q.rows[i]
 }
 
-func (r *queueRow) objects() []fyne.CanvasObject {
-	return []fyne.CanvasObject{r.plate, r.name, r.count, r.wait, r.rule}
+// The measures of an entry, in ems of the list's text.
+const (
+	indent      = 1.45 // the plate and the space after it
+	leastColumn = 10.5
+	nameHigh    = 1.5
+	longHigh    = 2.1 // a name in two lines
+	leastName   = 0.7
+	lineHigh    = 1.25
+	smallHigh   = 1.05 // the last number, and the foot
+	leastSpace  = 0.3  // above and below an entry together
+	mostSpace   = 0.8
+	smallText   = 0.76
+	squeezed    = 0.92 // the text shrinks this much to save a line
+)
+
+// entry is a queue as it is set.
+type entry struct {
+	flow.Queue
+	name  float32 // its height
+	lines []string
 }
 
-func (q *queues) set(b flow.Board) {
-	visible := b.Layout == flow.WholeHall && (b.Scene == flow.Calling || b.Scene == flow.Welcome)
-	show(q.box, visible)
-	if !visible {
+func (e entry) high() float32 {
+	high := e.name + lineHigh*float32(len(e.lines)) + leastSpace
+	if e.Last != "" {
+		high += smallHigh
+	}
+	return high
+}
+
+// entriesOf sets the queues at a width. All names have one style, since different sizes would suggest a ranking.
+func entriesOf(b flow.Board, em, width, height float32) (entries []entry, name widgets.TextStyle) {
+	name = widgets.TextStyle{Size: em, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
+	for _, q := range b.Queues {
+		if !q.Free { // these matter less, and may take two lines
+			name.Size = max(leastName*em, fitting(q.Name, name, rect{w: width, h: nameHigh * em}).Size)
+		}
+	}
+	name.Lines = 2
+	for _, q := range b.Queues {
+		e := entry{q, nameHigh, linesOf(b, q.Facts, em*squeezed, width)}
+		if widgets.TextWidth(q.Name, name) > width {
+			e.name = longHigh
+		}
+		if len(e.lines) > 2 { // the break and the wait matter more than the people
+			e.lines = linesOf(b, q.Facts[1:], em*squeezed, width)
+		}
+		if e.name+lineHigh*float32(len(e.lines)) > height/em { // a low strip has only one line for them
+			e.name, e.lines = nameHigh, []string{say(b, answer.Line(b.Lang, q.Facts[max(0, len(q.Facts)-2):]...))}
+		}
+		entries = append(entries, e)
+	}
+	return entries, name
+}
+
+// linesOf joins the parts of a line as far as they fit.
+func linesOf(b flow.Board, parts []phrase.Text, size, width float32) (lines []string) {
+	for len(parts) > 0 {
+		n := len(parts)
+		for n > 1 && widgets.TextWidth(say(b, answer.Line(b.Lang, parts[:n]...)), widgets.TextStyle{Size: size}) > width {
+			n--
+		}
+		lines, parts = append(lines, say(b, answer.Line(b.Lang, parts[:n]...))), parts[n:]
+	}
+	return lines
+}
+
+// pack fills columns of a height in ems, in order.
+func pack(entries []entry, high float32) (columns [][]entry) {
+	var left float32
+	for _, e := range entries {
+		if len(columns) == 0 || e.high() > left {
+			columns, left = append(columns, nil), high
+		}
+		last := len(columns) - 1
+		columns[last], left = append(columns[last], e), left-e.high()
+	}
+	return columns
+}
+
+func anyHigher(entries []entry, high float32) bool {
+	return slices.ContainsFunc(entries, func(e entry) bool { return e.high() > high })
+}
+
+// condense fits the entries on one page without making them smaller. It gives up the last numbers first,
+// and then the rows of departments without a queue, whose letters it returns.
+func condense(entries []entry, high float32, abreast int) (columns [][]entry, free []string) {
+	if columns = pack(entries, high); len(columns) <= abreast && !anyHigher(entries, high) {
+		return columns, nil
+	}
+	var occupied []entry
+	for i := range entries {
+		if entries[i].Last = ""; entries[i].Free {
+			free = append(free, strings.Fields(entries[i].Letters)...)
+		} else {
+			occupied = append(occupied, entries[i])
+		}
+	}
+	if columns = pack(entries, high); len(columns) <= abreast || len(free) == 0 {
+		return columns, nil
+	}
+	pages := func(columns [][]entry) int { return (len(columns) + abreast - 1) / abreast }
+	above := high - smallHigh - leastSpace
+	if columns = pack(occupied, high); pages(pack(occupied, above)) > pages(columns) || anyHigher(occupied, above) {
+		return columns, nil // that line would hide a queue
+	}
+	return pack(occupied, above), free
+}
+
+func (q *queues) arrange(b flow.Board, p places) {
+	visible := b.Layout == flow.WholeHall && (b.Scene == flow.Calling || b.Scene == flow.Welcome) && p.list.h > 0
+	if q.pages = 0; !visible {
+		show(q.box, false)
 		return
 	}
-	q.texts = [3]string{text(b, "hall.queues"), text(b, "hall.waiting"), text(b, "hall.wait")}
-	if b.Stale.On() {
-		q.texts[0] = say(b, b.Stale.AsOf)
+	show(q.box, true)
+	em, r := p.text, p.list
+	abreast := max(1, int(r.w/(leastColumn*em)))
+	w := (r.w - float32(abreast-1)*em*0.6) / float32(abreast)
+	entries, name := entriesOf(b, em, w-indent*em, r.h)
+	columns, free := condense(entries, r.h/em, abreast)
+	title := text(b, "hall.queues")
+	if q.pages = (len(columns) + abreast - 1) / abreast; q.pages > 1 {
+		page := b.Turn % q.pages
+		columns = columns[page*abreast : min(len(columns), (page+1)*abreast)]
+		title += " · " + say(b, phrase.T("hall.part", "Part", strconv.Itoa(page+1), "Parts", strconv.Itoa(q.pages)))
 	}
-	if !b.Part.Empty() {
-		q.texts[0] += ", " + say(b, b.Part)
+	writeHead(q.head, b, title, p)
+	foot := ""
+	switch {
+	case len(free) > 0:
+		foot = say(b, phrase.T("hall.no_queue", "Letters", strings.Join(free, ", ")))
+	case len(entries) == 0:
+		foot = text(b, "hall.nobody_waits")
 	}
-	q.shown = len(b.Queues)
-	for len(q.rows) < q.shown {
-		q.rows = append(q.rows, q.newRow())
+	footHigh := (smallHigh + leastSpace) * em
+	if foot != "" {
+		r.h -= footHigh
+	}
+	end := q.setColumns(b, columns, name, rect{r.x, r.y, w, r.h}, p)
+	show(q.rule, foot != "")
+	put(q.rule, ruleAbove(rect{r.x, end, r.w, 0}, p.unit))
+	write(q.foot, foot, widgets.TextStyle{Size: em * smallText * 1.1, Colour: widgets.Soft, Lines: 1, Middle: true}, rect{r.x, end, r.w, footHigh})
+}
+
+// setColumns sets a page, whose first column is r, and returns where the longest ends.
+func (q *queues) setColumns(b flow.Board, columns [][]entry, name widgets.TextStyle, r rect, p places) (end float32) {
+	em := p.text
+	x, w := indent*em, r.w-indent*em
+	facts := widgets.TextStyle{Size: em, Colour: widgets.Ink}
+	space := mostSpace * em
+	for _, column := range columns {
+		spare := r.h
+		for _, e := range column {
+			for _, line := range e.lines {
+				facts.Size = fitting(line, widgets.TextStyle{Size: facts.Size, Lines: 1}, rect{w: w, h: 2 * em}).Size
+			}
+			spare -= e.high() * em
+		}
+		space = max(0, min(space, leastSpace*em+spare/float32(len(column))))
+	}
+	n, end := 0, r.y
+	for i, column := range columns {
+		left, y := r.x+float32(i)*(r.w+em*0.6), r.y
+		for _, e := range column {
+			row := q.row(n)
+			n++
+			put(row.rule, ruleAbove(rect{left, y, r.w, 0}, p.unit))
+			y += space / 2
+			row.plate.Set(e.Letters)
+			put(row.plate, rect{left, y + (nameHigh-1.16)/2*em, 1.16 * em, 1.16 * em})
+			write(row.name, e.Name, name, rect{left + x, y, w, e.name * em})
+			y += e.name * em
+			high := lineHigh * em * float32(len(e.lines))
+			write(row.facts, strings.Join(e.lines, "\n"), facts, rect{left + x, y - 0.1*em, w, high + 0.1*em})
+			y += high
+			if show(row.last, e.Last != ""); e.Last != "" {
+				small := widgets.TextStyle{Size: em * smallText, Colour: widgets.Soft, Lines: 1}
+				write(row.last, say(b, phrase.T("hall.last_number", "Number", e.Last)), small, rect{left + x, y - 0.1*em, w, smallHigh * em})
+				y += smallHigh * em
+			}
+			y += space / 2
+		}
+		end = max(end, y)
 	}
 	for i, row := range q.rows {
-		for _, o := range row.objects() {
-			show(o, i < q.shown)
-		}
-		if i < q.shown {
-			row.view, row.waitText = b.Queues[i], say(b, b.Queues[i].Wait)
-			row.plate.Set(row.view.Letters)
-		}
+		show(row.box, i < n)
 	}
-}
-
-func (q *queues) arrange(p places) {
-	u, r := p.unit, p.list
-	inColumn := max(1, (q.shown+p.columns-1)/p.columns)
-	head, space := 40*u, 36*u
-	w := (r.w - float32(p.columns-1)*space) / float32(p.columns)
-	high := min((r.h-head)/float32(inColumn), 128*u)
-	form := usualRow(w, high, u)
-	if p.zoned {
-		head = 54 * u
-		high = (r.h - head) / flow.RowsInZone
-		form = largeRow(w, high, u)
-	}
-	q.arrangeHeads(rect{r.x, r.y, w, head}, form, p.columns == 1)
-	q.fit(&form)
-	for i, row := range q.rows[:q.shown] {
-		column, down := i/inColumn, i%inColumn
-		row.arrange(rect{r.x + float32(column)*(w+space), r.y + head + float32(down)*high, w, high}, u, form)
-	}
-}
-
-// rowForm is what all rows share: the places of their parts, from a row's corner, and their text styles.
-// Different sizes would suggest a ranking.
-type rowForm struct {
-	plate             rect
-	name, count, wait cell
-}
-
-type cell struct {
-	rect
-	style widgets.TextStyle
-}
-
-func usualRow(w, h, u float32) rowForm {
-	plate := min(h*0.72, 70*u, w*0.11)
-	x := plate + 16*u
-	return rowForm{
-		plate: rect{0, (h - plate) / 2, plate, plate},
-		name:  cell{rect{x, h * 0.03, w*0.57 - x - 14*u, h * 0.94}, widgets.TextStyle{Size: 36 * u, Bold: true, Colour: widgets.Ink, Lines: 2, Middle: true}},
-		count: cell{rect{w * 0.57, 0, w * 0.095, h}, widgets.TextStyle{Size: min(h*0.56, 46*u), Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true, Align: fyne.TextAlignTrailing}},
-		wait:  cell{rect{w * 0.695, 0, w * 0.305, h}, widgets.TextStyle{Size: min(h*0.44, 34*u), Colour: widgets.Ink, Lines: 1, Middle: true}},
-	}
-}
-
-// largeRow is a row beside content. Where it is high enough, the name has a line of its own.
-func largeRow(w, h, u float32) rowForm {
-	f, line := usualRow(w, h, u), h
-	if h > w/8 {
-		line = h / 2
-		f.name.rect, f.count.rect, f.wait.rect = rect{f.name.x, 0, w - f.name.x, line}, rect{w * 0.43, line, w * 0.12, line}, rect{w * 0.58, line, w * 0.42, line}
-	} else {
-		f.name.w, f.count.rect, f.wait.rect = w*0.66-f.name.x-14*u, rect{w * 0.66, 0, w * 0.06, h}, rect{w * 0.74, 0, w * 0.26, h}
-	}
-	size := min(line*0.76, 64*u)
-	f.name.style.Size, f.count.style.Size, f.wait.style.Size = size, size, size
-	return f
-}
-
-// fit shrinks the styles for the longest entries.
-func (q *queues) fit(f *rowForm) {
-	for _, row := range q.rows[:q.shown] {
-		f.name.style = fitting(row.view.Name, f.name.style, f.name.rect)
-		f.count.style = fitting(strconv.Itoa(row.view.Waiting), f.count.style, f.count.rect)
-		f.wait.style = fitting(row.waitText, f.wait.style, f.wait.rect)
-	}
-}
-
-func (q *queues) arrangeHeads(r rect, f rowForm, all bool) {
-	count := rect{r.x + f.count.x - r.w*0.1, r.y, f.count.w + r.w*0.1, r.h}
-	set := widgets.TextStyle{Size: r.h * 0.625, Bold: true, Colour: widgets.Soft, Lines: 1}
-	write(q.heads[0], q.texts[0], set, rect{r.x, r.y, f.count.x - r.w*0.07, r.h})
-	set.Bold = false
-	show(q.heads[1], all)
-	show(q.heads[2], all)
-	write(q.heads[2], q.texts[2], set, rect{r.x + f.wait.x, r.y, f.wait.w, r.h})
-	set.Align = fyne.TextAlignTrailing
-	write(q.heads[1], q.texts[1], set, count)
-}
-
-func (row *queueRow) arrange(r rect, u float32, f rowForm) {
-	in := func(part rect) rect { return rect{r.x + part.x, r.y + part.y, part.w, part.h} }
-	put(row.plate, in(f.plate))
-	write(row.name, row.view.Name, f.name.style, in(f.name.rect))
-	write(row.count, strconv.Itoa(row.view.Waiting), f.count.style, in(f.count.rect))
-	write(row.wait, row.waitText, f.wait.style, in(f.wait.rect))
-	put(row.rule, rect{r.x, r.y + r.h - 1, r.w, max(1, u)})
+	return end
 }

@@ -1,7 +1,6 @@
 package view_test
 
 import (
-	"fmt"
 	"image"
 	"image/color"
 	"image/draw"
@@ -14,9 +13,7 @@ import (
 	"okienko/apps/hall/flow"
 	"okienko/apps/hall/flow/player"
 	"okienko/apps/hall/view"
-	"okienko/internal/text/phrase"
 	"okienko/test/kit/golden"
-	"okienko/widgets"
 )
 
 func screenOn(b flow.Board, w, h int) (*view.Screen, fyne.Canvas) {
@@ -40,10 +37,7 @@ func plain(c color.Color, w, h int) *image.RGBA {
 }
 
 func zoned(b flow.Board) flow.Board {
-	b.Zoned, b.Comers = true, b.Comers[:min(len(b.Comers), flow.RowsInZone)]
-	if len(b.Queues) > flow.RowsInZone {
-		b.Queues, b.Part = b.Queues[:flow.RowsInZone], phrase.T("hall.part", "Part", "1", "Parts", "3")
-	}
+	b.Zoned = true
 	return b
 }
 
@@ -55,6 +49,8 @@ func TestLayouts(t *testing.T) {
 		place            player.Board
 	}{
 		"beside-pl":               {zoned(busy("pl")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
+		"beside-four-pl":          {zoned(rushOfFour("pl")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
+		"beside-one-pl":           {zoned(oneOfMany("pl")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-uk-portrait":      {zoned(busy("uk")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
 		"beside-next-en":          {zoned(nextTen("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-closed-en":        {zoned(closed("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
@@ -66,7 +62,7 @@ func TestLayouts(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			scaled := func(by int) fyne.Canvas {
-				s, canvas := screenOn(distant(c.board, 176/float32(by)), c.size.X/by, c.size.Y/by)
+				s, canvas := screenOn(distant(c.board, 138/float32(by)), c.size.X/by, c.size.Y/by)
 				l := view.Layers{Board: c.place}
 				if c.main.X > 0 {
 					l.Main = plain(blue, c.main.X/by, c.main.Y/by)
@@ -125,36 +121,6 @@ func TestDimming(t *testing.T) {
 		s.Show(view.Layers{Board: player.Hidden, Main: plain(red, 64, 36), Dimming: dimming}, nil)
 		if got := golden.Paint(c).NRGBAAt(30, 20); got.R > want+1 || got.R+1 < want || got.B > 0 {
 			t.Errorf("dimmed by %d it is %v", dimming, got)
-		}
-	}
-}
-
-// On 55 inches, text of 45 pixels has capitals of 1/250 of five metres; this allows a tenth less.
-func TestQueuesInAZoneAreLarge(t *testing.T) {
-	for _, size := range []fyne.Size{fyne.NewSize(768, 1080), fyne.NewSize(1080, 768)} {
-		b := zoned(busy("pl"))
-		_, c := onCanvas(t, b, size.Width, size.Height)
-		sizes := map[string]float32{}
-		eachParagraph(c.Content(), func(w *widgets.Paragraph) { sizes[w.Text()] = w.HeightFor(1e6) / 1.3 })
-		for _, text := range []string{b.Queues[1].Name, "14", "35–50 minut"} {
-			if sizes[text] < 40 {
-				t.Errorf("%v: %q is set in %.0f pixels", size, text, sizes[text])
-			}
-		}
-	}
-}
-
-// The flow keeps a call in its zone on the strength of these sizes.
-func TestNumbersInAZoneAreLegible(t *testing.T) {
-	for size, unit := range map[fyne.Size]float32{fyne.NewSize(768, 1080): 1080.0 / 1920, fyne.NewSize(768, 945): 945.0 / 1920, fyne.NewSize(1080, 768): 1080.0 / 1920} {
-		for n := 1; n <= flow.MostTogether; n++ {
-			t.Run(fmt.Sprint(n, size), func(t *testing.T) {
-				b, least := rush("pl", n), flow.StackedTextSize[n]*unit
-				b.Newest.Number = "M088" // the widest letter
-				if v, _ := onCanvas(t, zoned(distant(b, least)), size.Width, size.Height); v.NumberSize() < least {
-					t.Errorf("%.0f pixels, needs %.0f", v.NumberSize(), least)
-				}
-			})
 		}
 	}
 }

@@ -2,6 +2,7 @@ package view
 
 import (
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
 	"okienko/apps/hall/flow"
@@ -53,16 +54,52 @@ type words = widgets.Paragraph
 
 func newWords() *words { return widgets.NewParagraph("", widgets.TextStyle{}) }
 
-func write(w *words, said string, set widgets.TextStyle, r rect) {
-	w.SetIn(said, fitting(said, set, r))
+// write returns the text size that it has used.
+func write(w *words, said string, set widgets.TextStyle, r rect) float32 {
+	set = fitting(said, set, r)
+	w.SetIn(said, set)
 	put(w, r)
+	return set.Size
 }
+
+func headStyle(u float32) widgets.TextStyle {
+	return widgets.TextStyle{Size: 40 * u, Colour: widgets.Soft, Lines: 1, Middle: true}
+}
+
+// writeHead writes the heading of the light panel, or how old its figures are.
+func writeHead(w *words, b flow.Board, title string, p places) {
+	if !b.Stale.AsOf.Empty() {
+		title = say(b, b.Stale.AsOf)
+	}
+	write(w, title, headStyle(p.unit), p.head)
+}
+
+// newRule returns the line between two rows, which is faint unless contrast is wanted.
+func newRule(palette widgets.Palette) *canvas.Rectangle {
+	colour := palette[widgets.Line]
+	if palette != widgets.Contrast {
+		colour.A = 0x58
+	}
+	return canvas.NewRectangle(colour)
+}
+
+func ruleAbove(r rect, u float32) rect { return rect{r.x, r.y, r.w, max(1, 2*u)} }
 
 // fitting returns the style, shrunk until the text fits r.
 func fitting(said string, set widgets.TextStyle, r rect) widgets.TextStyle {
 	const smallest = 6
 	for set.Size > smallest && !widgets.NewParagraph(said, set).Fits(fyne.NewSize(r.w, r.h)) {
 		set.Size *= 0.96
+	}
+	return set
+}
+
+// unbroken returns the style for one line, unless that takes away more than a quarter of the size.
+func unbroken(said string, set widgets.TextStyle, r rect) widgets.TextStyle {
+	line := set
+	line.Lines = 1
+	if line = fitting(said, line, r); line.Size >= set.Size*0.75 {
+		return line
 	}
 	return set
 }

@@ -6,7 +6,7 @@
 //	window.SetContent(v.Content())
 //	fyne.Do(func() { v.Show(model.Board()) })
 //
-// There are two panels: a dark one with the call, which must be the brightest thing in the hall,
+// There are two panels: a dark one with the calls, which must be the brightest thing in the hall,
 // and a light one (the "paper") with the queues. Objects are created once, at the start or on
 // first use, and updated in place. The view has no animations of its own.
 package view
@@ -52,8 +52,7 @@ type View struct {
 	band     *band
 	message  *message
 	stage    *stage
-	together *together
-	past     *past
+	calls    *calls
 	greeting *greeting
 	mark     *widgets.Logo
 	clock    *clock
@@ -69,7 +68,7 @@ func New(contrast bool) *View {
 		ground: canvas.NewRectangle(dark(contrast)[widgets.Ground]),
 		sheet:  canvas.NewRectangle(paper(contrast)[widgets.Ground]),
 		edge:   canvas.NewRectangle(dark(contrast)[widgets.Line]),
-		band:   newBand(dark(contrast)), message: newMessage(dark(contrast)), stage: newStage(), together: newTogether(), past: newPast(), greeting: newGreeting(),
+		band:   newBand(dark(contrast)), message: newMessage(dark(contrast)), stage: newStage(), calls: newCalls(dark(contrast)), greeting: newGreeting(),
 		mark:  widgets.NewLogo(widgets.LogoView{}),
 		clock: newClock(), queues: newQueues(paper(contrast)), comers: newComers(paper(contrast)), week: newWeek(paper(contrast)), status: newStatus(),
 	}
@@ -78,7 +77,7 @@ func New(contrast bool) *View {
 	}
 	upon := container.New(&fixedLayout{}, v.clock.box, v.queues.box, v.comers.box, v.week.box, v.status.box)
 	v.root = container.New(&fixedLayout{v.arrange}, v.ground, v.sheet, v.edge,
-		v.stage.box, v.together.box, v.past.box, v.greeting.box, v.mark, onPaper(upon, contrast), v.band.box, v.message.box)
+		v.stage.box, v.calls.box, v.greeting.box, v.mark, onPaper(upon, contrast), v.band.box, v.message.box)
 	return v
 }
 
@@ -94,32 +93,28 @@ func onPaper(o fyne.CanvasObject, contrast bool) fyne.CanvasObject {
 // Content returns the window's root object.
 func (v *View) Content() fyne.CanvasObject { return v.root }
 
-// NumberSize returns the text size, in pixels, of the newest number and those called with it.
+// NumberSize returns the text size, in pixels, of the first number. All awaited ones have that size.
 func (v *View) NumberSize() float32 {
-	if v.together.n > 0 {
-		return v.together.numberSize()
+	if v.calls.box.Visible() {
+		return v.calls.rows[0].size
 	}
 	return v.stage.window.NumberSize()
 }
 
-// Show draws a board, unless it is unchanged.
+// Show draws a board, unless it would look the same.
 func (v *View) Show(b flow.Board) {
+	if v.queues.pages <= 1 {
+		v.board.Turn = b.Turn
+	}
 	if v.drawn && reflect.DeepEqual(b, v.board) {
 		return
 	}
 	v.board, v.drawn = b, true
 	v.band.set(b)
 	v.message.set(b)
-	v.stage.set(b)
-	v.together.set(b)
-	v.past.set(b)
 	v.greeting.set(b)
 	v.mark.Set(widgets.LogoView{Name: b.Office, Office: b.Hall})
-	v.clock.set(b)
-	v.queues.set(b)
-	v.comers.set(b)
 	v.week.set(b)
-	v.status.set(b)
 	v.arrange(v.root.Size())
 	canvas.Refresh(v.ground) // showing an unchanged part again triggers no redraw
 }
@@ -129,29 +124,48 @@ func (v *View) arrange(size fyne.Size) {
 	if !v.drawn || size.Width < 1 || size.Height < 1 {
 		return
 	}
-	top, bottom := v.band.arrange(size, v.board.Stale.On()), v.message.arrange(size)
-	p := computeLayout(size, need{
-		top: top, bottom: bottom,
-		widest: v.stage.widest(v.board),
+	b := v.board
+	top, bottom := v.band.arrange(size, b.Stale.On()), v.message.arrange(size)
+	n := need{
+		top: top, bottom: bottom, widest: widest(b),
 		// Scale down by the band's height, so that the familiar layout is kept.
-		least:  v.board.Legible * (size.Height - top) / size.Height,
-		queues: len(v.board.Queues),
-		alone:  v.board.Layout.Alone(),
-		zoned:  v.board.Zoned,
-		closed: v.board.Scene == flow.Closed,
-	})
+		least: b.Legible * (size.Height - top) / size.Height,
+		alone: b.Layout.Alone(), zoned: b.Zoned, closed: b.Scene == flow.Closed, faults: len(b.Faults),
+	}
+	for _, c := range b.Calls {
+		if c.Awaited {
+			n.awaited++
+		}
+	}
+	p := computeLayout(size, n)
 	put(v.ground, p.dark)
 	put(v.sheet, p.paper)
 	put(v.edge, p.edge)
-	v.stage.arrange(p)
-	v.together.arrange(p)
-	v.past.arrange(p)
+	v.arrangeCalls(p, n)
 	v.greeting.arrange(p)
-	show(v.mark, v.board.Office != "" && p.mark.h > 0)
+	show(v.mark, b.Office != "" && p.mark.h > 0)
 	put(v.mark, p.mark)
-	v.clock.arrange(p)
-	v.queues.arrange(p)
-	v.comers.arrange(p)
+	v.clock.arrange(b, p)
+	v.queues.arrange(b, p)
+	v.comers.arrange(b, p)
 	v.week.arrange(p)
-	v.status.arrange(p)
+	v.status.arrange(b, p)
+}
+
+// arrangeCalls lets one call fill the panel if it is the only one, or if it is legible only so.
+func (v *View) arrangeCalls(p places, n need) {
+	b := v.board
+	g := gridFor(p, n, len(b.Calls))
+	larger := p.numberTextSize(n.widest) >= g.size
+	single := len(b.Calls) == 1 && n.alone || larger && (g.all == 1 || n.awaited == 1 && g.size < n.least)
+	calling := len(b.Calls) > 0
+	show(v.stage.box, calling && single)
+	show(v.calls.box, calling && !single)
+	switch {
+	case !calling:
+	case single:
+		v.stage.arrange(b, p)
+	default:
+		v.calls.arrange(b, g, p.unit)
+	}
 }

@@ -35,7 +35,7 @@ func newWeek(palette widgets.Palette) *week {
 	w := &week{title: newWords(), box: group()}
 	w.box.Add(w.title)
 	for i := range w.days {
-		d := &weekDay{name: newWords(), span: newWords(), date: newWords(), rule: canvas.NewRectangle(palette[widgets.Line])}
+		d := &weekDay{name: newWords(), span: newWords(), date: newWords(), rule: newRule(palette)}
 		w.days[i] = d
 		for _, o := range d.objects() {
 			w.box.Add(o)
@@ -64,24 +64,26 @@ func (w *week) set(b flow.Board) {
 }
 
 func (w *week) arrange(p places) {
+	if !w.box.Visible() {
+		return
+	}
 	u, r := p.unit, p.list
-	title := min(96*u, r.h*0.14)
-	write(w.title, w.titleText, widgets.TextStyle{Size: title * 0.5, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}, rect{r.x, r.y, r.w, title})
+	write(w.title, w.titleText, headStyle(u), p.head)
 	shown := len(w.days)
 	if p.zoned {
 		shown = daysInZone
 	}
-	high := (r.h - title) / float32(shown)
+	high := r.h / float32(shown)
 	for i, d := range w.days {
 		for _, o := range d.objects() {
 			show(o, i < shown)
 		}
-		d.arrange(rect{r.x, r.y + title + float32(i)*high, r.w, high}, u)
+		d.arrange(rect{r.x, r.y + float32(i)*high, r.w, high}, u)
 	}
 }
 
 func (d *weekDay) arrange(r rect, u float32) {
-	put(d.rule, rect{r.x, r.y, r.w, max(1, u)})
+	put(d.rule, ruleAbove(r, u))
 	first := rect{r.x, r.y + r.h*0.06, r.w * 0.6, r.h * 0.52}
 	set := widgets.TextStyle{Size: r.h * 0.41, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
 	write(d.name, d.nameText, set, first)

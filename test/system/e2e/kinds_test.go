@@ -226,8 +226,8 @@ func (o *flowOffice) serves(id queue.TicketID, clerks []*clerk, board *hall.Mode
 			continue
 		}
 		call := o.state.Queue.Calls[len(o.state.Queue.Calls)-1]
-		if shown := board.Board().Newest.Number; shown != t.Number() || len(call.Shown) != 1 || !call.Shown[0].Sounded {
-			o.t.Errorf("%s is called, and the hall shows %q: %+v", t.Number(), shown, call.Shown)
+		if shown := board.Board().Calls; len(shown) == 0 || shown[0].Number != t.Number() || len(call.Shown) != 1 || !call.Shown[0].Sounded {
+			o.t.Errorf("%s is called, and the hall shows %+v: %+v", t.Number(), shown, call.Shown)
 		}
 		c.does(desk.Came)
 		c.does(desk.Finish)

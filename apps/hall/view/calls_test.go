@@ -1,0 +1,55 @@
+package view_test
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/apps/hall/flow"
+)
+
+// shapes are a screen on its side and upright, and the zones that content leaves on each.
+var shapes = []fyne.Size{fyne.NewSize(1920, 1080), fyne.NewSize(1080, 1920), fyne.NewSize(768, 1080), fyne.NewSize(1080, 768)}
+
+// R5: however many desks call, and however deep the hall, no unanswered call is left out.
+func TestEveryUnansweredCallHasARow(t *testing.T) {
+	for _, size := range shapes {
+		for _, legible := range []float32{0, 177, 380} {
+			v, c := onCanvas(t, flow.Board{}, size.Width, size.Height)
+			for _, n := range []int{2, 4, 7, 20} {
+				b := distant(rush("pl", n), legible)
+				b.Zoned = min(size.Width, size.Height) == 768
+				v.Show(b)
+				seen := textSizes(c)
+				for _, one := range b.Calls[:n] {
+					if seen[one.Number] < 40 || seen[one.Desk] == 0 {
+						t.Errorf("%d calls on %v at %v: %s is set in %.0f pixels", n, size, legible, one.Number, seen[one.Number])
+					}
+				}
+			}
+		}
+	}
+}
+
+// On the usual screen, of 43 inches at five metres.
+func TestFourCallsAtOnceAreLegible(t *testing.T) {
+	for _, size := range shapes[:2] {
+		b := rushOfFour("pl")
+		if v, _ := onCanvas(t, b, size.Width, size.Height); v.NumberSize() < b.Legible {
+			t.Errorf("%v: %.0f pixels, needs %.0f", size, v.NumberSize(), b.Legible)
+		}
+	}
+}
+
+// The flow keeps calls in their zone on the strength of these sizes.
+func TestNumbersInAZoneAreLegible(t *testing.T) {
+	for _, zone := range []flow.Resized{{Width: 768, Height: 1080}, {Width: 768, Height: 945}, {Width: 1080, Height: 768}} {
+		for n := 1; n <= 6; n++ {
+			b := zoned(distant(rush("pl", n), flow.ZoneTextSize(zone, n)))
+			b.Calls[0].Number = "M088" // the widest letter
+			if v, _ := onCanvas(t, b, zone.Width, zone.Height); v.NumberSize() < b.Legible {
+				t.Errorf("%d in %v: %.0f pixels, needs %.0f", n, zone, v.NumberSize(), b.Legible)
+			}
+		}
+	}
+}
