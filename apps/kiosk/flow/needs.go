@@ -45,7 +45,7 @@ func (f *frame) needs() {
 }
 
 // needText returns the least size of a need's name. The view lets it grow as far as on tiles.
-func (g grid) needText() float32 { return g.text * g.pick(1, g.largeTile()) }
+func (g grid) needText() float32 { return g.pick(g.text, min(1.2*g.text, max(g.text, g.inner()/19))) }
 
 // availableNeeds omits the needs that some member of the office does not know yet.
 func (m Model) availableNeeds() []offeredNeed {

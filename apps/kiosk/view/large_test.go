@@ -142,3 +142,17 @@ func eachLine(o fyne.CanvasObject, see func(*canvas.Text)) {
 		}
 	}
 }
+
+func TestLargeLettersEnlargeWhatMatters(t *testing.T) {
+	panel := machine("1080x1920").Config
+	v, _ := open(panel)
+	usual, large := v.letters(scene("before").Play(panel, "pl")), v.letters(scene("before").Play(panel, "pl", "large"))
+	for _, id := range []string{"wait", "where"} {
+		if large[id] < usual[id]*1.5 {
+			t.Errorf("%s is set in %.1f, usually in %.1f", id, large[id], usual[id])
+		}
+	}
+	if need, tile := v.letters(scene("needs").Play(panel, "pl"))["need:hearing_loop"], v.letters(scene("start").Play(panel, "pl"))["tile:0"]; need < tile {
+		t.Errorf("a need is set in %.1f, a tile in %.1f", need, tile)
+	}
+}

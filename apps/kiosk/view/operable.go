@@ -163,7 +163,7 @@ func (v *View) setting(it screen.Item) widgets.SettingView {
 		Radio: it.Glyph == "", Size: size, Focused: v.focused(it),
 	}
 	if it.Value == flow.Prominent {
-		view.Size, view.SwitchSize = v.look.Text*1.6, size
+		view.Size, view.SwitchSize = v.look.Text*1.65, size
 	} else if it.Rect.W < size*11.5 {
 		view.Icon = widgets.NoIcon // all three modes have room for one, or none has
 	}

@@ -245,6 +245,38 @@ func TestPaperAndScreenLeadToTheTicketsPage(t *testing.T) {
 	}
 }
 
+// The paper is short, and both its codes can be read.
+func TestPaperOfAnOrdinaryTicket(t *testing.T) {
+	for name, most := range map[string]int{"usual": 135, "large": 185} {
+		k := scene("ticket").Play(machine("1080x1920").Config, "pl", name)
+		paper := ticket.Draw(ticket.Content(k.Prints[0].Printout.Words()), ticket.Head80)
+		golden.Picture(t, "paper-ticket-"+name, paper.Image())
+		if got, err := decode(paper.Image()); got != k.Prints[0].Printout.Address {
+			t.Errorf("%s: the code says %q: %v", name, got, err)
+		}
+		if mm := paper.Height / ticket.DotsPerMM; mm > most {
+			t.Errorf("%s: %d mm long", name, mm)
+		}
+	}
+}
+
+// Amber means "called", and nobody is called at a kiosk. The logo is exempt.
+func TestNothingIsAmber(t *testing.T) {
+	for _, name := range []string{"ticket", "ticket-failed", "before-long", "warning-ticket"} {
+		k := scene(name).Play(machine("768x1366").Config, "pl")
+		_, c := onCanvas(k)
+		picture := golden.Paint(c)
+		logo, _ := k.Screen().Item("mark")
+		for y := int(logo.Rect.Y + logo.Rect.H); y < picture.Rect.Dy(); y += 3 {
+			for x := 0; x < picture.Rect.Dx(); x += 3 {
+				if at := picture.NRGBAAt(x, y); at == widgets.Day[widgets.Call] || at == widgets.Day[widgets.Notice] {
+					t.Fatalf("%s is amber at %d, %d", name, x, y)
+				}
+			}
+		}
+	}
+}
+
 func TestPaperOfAppointments(t *testing.T) {
 	for name, lang := range map[string]string{"ticket-booked": "pl", "ticket-late": "uk", "ticket-booked-offline": "en"} {
 		k := scene(name).Play(machine("1080x1920").Config, lang)

@@ -35,18 +35,28 @@ type Content struct {
 // Draw renders a ticket for a print head.
 func Draw(f Content, head Head) *Raster {
 	boxes := layOut(f, head)
-	height := endSpace
-	for _, b := range boxes {
-		height += b.above + b.height()
-	}
-	return paint(boxes, head.Dots, height+endSpace).raster()
+	return paint(boxes, head.Dots, bottom(boxes)+endSpace).raster()
 }
 
 // Preview draws only the top square of a ticket, in greyscale. It is fast enough to run on each
 // keystroke.
 func Preview(f Content, head Head) *image.Gray {
-	f.ScanHint, f.Address, f.CodeHint, f.Code, f.Issued = "", "", "", "", "" // outside the preview
-	return paint(layOut(f, head), head.Dots, head.Dots).Gray
+	top := f
+	top.ScanHint, top.Address, top.CodeHint, top.Code, top.Issued = "", "", "", "", "" // slow, and often outside the preview
+	boxes := layOut(top, head)
+	if bottom(boxes) < head.Dots {
+		boxes = layOut(f, head)
+	}
+	return paint(boxes, head.Dots, head.Dots).Gray
+}
+
+// bottom returns where the last box ends.
+func bottom(boxes []placed) int {
+	y := endSpace
+	for _, b := range boxes {
+		y += b.above + b.height()
+	}
+	return y
 }
 
 func paint(boxes []placed, width, height int) *canvas {

@@ -49,11 +49,11 @@ func openStyles(large bool) styles {
 		return style{face: c.face(capHeight), cap: capHeight, leading: leading}
 	}
 	return styles{
-		body:    open(regular, minTextCap, 41),
-		heading: open(semibold, minTextCap, 41),
-		lead:    open(regular, 28, 47),
-		strong:  open(semibold, 28, 47),
-		title:   open(semibold, 32, 54),
+		body:    open(regular, minTextCap, 44),
+		heading: open(semibold, minTextCap, 44),
+		lead:    open(regular, 28, 50),
+		strong:  open(semibold, 28, 50),
+		title:   open(semibold, 32, 58),
 		letters: style{semibold.face(36), 36, 52, 6},
 	}
 }

@@ -32,7 +32,7 @@ func TestArrivingByEar(t *testing.T) {
 	})
 
 	o.shows(o.kiosk, "kiosk", words("arrival.button"))
-	o.answers("pl", "Dzień dobry, tu biletomat.", jackIn)
+	o.answers("pl", words("kiosk.say_keys"), jackIn)
 	o.answers("pl", "Mam wizytę, przycisk, jeden z pięciu.", moves(tiles)...)
 	o.answers("pl", "Wpisz kod wizyty.", keypadSelect)
 	o.entersCode(b.Code)

@@ -169,13 +169,12 @@ func (n *newcomer) takesTicket(matter string) (number string) {
 	n.t.Helper()
 	n.points(matter)
 	n.points(words("kiosk.take"))
-	number = n.readsNumber()
-	for left := false; !left; { // the button is ignored right after the ticket appears
-		n.points(words("kiosk.done"))
-		ctx, cancel := context.WithTimeout(n.ctx, 5*time.Second)
-		left = n.seesGone(ctx, words("kiosk.done"))
-		cancel()
+	ctx, cancel := context.WithTimeout(n.ctx, patience)
+	defer cancel()
+	if number = n.readsTicket(ctx); number == "" {
+		n.t.Fatal(n.name + " shows no number")
 	}
+	n.sees(words("kiosk.question"), "Escape") // a printed ticket gives way by itself
 	return number
 }
 

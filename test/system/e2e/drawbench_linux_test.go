@@ -99,7 +99,7 @@ func BenchmarkKioskScreens(b *testing.B) {
 			for _, it := range []screen.Item{tile, back, tile} {
 				took.add("screen", last(tap(it)).After)
 			}
-			took.add("ticket", o.lit(tap(take), widgets.Day[widgets.Call]))
+			took.add("ticket", o.lit(tap(take), widgets.Day[widgets.Surface]))
 			time.Sleep(1800 * time.Millisecond) // the kiosk keeps a number for two seconds
 			o.timed(watch, func() error { return watch.Key("Escape") })
 		}

@@ -75,15 +75,18 @@ func (f *front) takes() (number string) {
 	k := f.kiosk
 	k.t.Helper()
 	k.until("a ticket", func() bool {
-		if number = litNumber(k.t, k.ctx, k.Display, k.name); len(number) == 4 {
+		if number = kioskNumber(k.t, k.ctx, k.Display, k.name); len(number) == 4 {
 			return true
 		}
 		if k.reads(words("kiosk.question")) {
 			k.pointsIfOffered("Dowód osobisty")
-		} else {
-			k.pointsIfOffered(words("kiosk.take"))
+			return false
 		}
-		return false
+		k.pointsIfOffered(words("kiosk.take"))
+		soon, cancel := context.WithTimeout(k.ctx, 5*time.Second)
+		defer cancel()
+		number = k.readsTicket(soon)
+		return number != ""
 	})
 	k.sees(words("kiosk.question"), "Escape")
 	return number
