@@ -42,13 +42,15 @@ func Command(args []string, window, name string) error {
 	return (&Shell{File: file, Machine: machine}).instance(window).command(ctx, name)
 }
 
+func (i *Instance) commandPath(name string) string { return i.path + "." + name + ".command" }
+
 func (i *Instance) command(ctx context.Context, name string) error {
 	defer i.Release()
 	if !i.heldByAnother() {
 		return ErrNotOpen
 	}
 	yieldForeground()
-	request := i.path + "." + name
+	request := i.commandPath(name)
 	if err := os.Mkdir(request, 0o700); err != nil && !errors.Is(err, fs.ErrExist) { // two at once count as one
 		return fmt.Errorf("leave the command for its window: %w", err)
 	}
@@ -74,7 +76,7 @@ func (i *Instance) Obey(ctx context.Context, names []string, do func(name string
 	defer ticker.Stop()
 	for i.held != nil {
 		for _, name := range names {
-			if take(i.path + "." + name) {
+			if take(i.commandPath(name)) {
 				do(name)
 			}
 		}

@@ -13,8 +13,8 @@ import (
 func TestACommandReachesTheOpenWindowOnce(t *testing.T) {
 	s, first := firstWindow(t)
 	obeyed := make(chan string, 10)
-	go first.Obey(t.Context(), []string{"next", "alarm"}, func(name string) { obeyed <- name })
-	for _, name := range []string{"next", "alarm", "next"} {
+	go first.Obey(t.Context(), []string{"next", "window"}, func(name string) { obeyed <- name })
+	for _, name := range []string{"next", "window", "next"} {
 		if err := s.instance("desk").command(t.Context(), name); err != nil {
 			t.Fatal(err)
 		}
@@ -32,7 +32,7 @@ func TestACommandThatIsNotObeyedSaysSoAndIsWithdrawn(t *testing.T) {
 	hung := claimsAlone(t, closed)
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
-	if err := closed.instance("desk").command(over, "next"); !errors.Is(err, ErrNoAnswer) || take(hung.path+".next") {
+	if err := closed.instance("desk").command(over, "next"); !errors.Is(err, ErrNoAnswer) || take(hung.commandPath("next")) {
 		t.Errorf("with a window that hangs: %v", err)
 	}
 }

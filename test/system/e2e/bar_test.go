@@ -89,6 +89,7 @@ func TestAMorningInAnotherProgram(t *testing.T) {
 		t.Errorf("the other program covers the bar (%v)", err)
 	}
 	o.hearsAnAlarmAndRaisesOne(at)
+	o.opensAMenu(at)
 
 	o.check(o.d.Key(o.ctx, windowButton))
 	o.stands(wholeTitle, wholeAt)
@@ -108,7 +109,15 @@ func TestAMorningInAnotherProgram(t *testing.T) {
 	o.stands(wholeTitle, wholeAt)
 	o.check(o.d.Key(o.ctx, "ctrl+9"))
 	o.shows(o.d, "desk", "Przypisz te polecenia")
-	o.window.Stop()
+	o.check(o.d.Key(o.ctx, "Escape", "F8"))
+	o.until("the last visit to end", func(s *office.State) bool { _, busy := s.Queue.InHand("desk-3"); return !busy })
+	o.check(o.d.Quit(o.ctx))
+	o.check(o.d.TouchText(o.ctx, "desk", words("desk.do.close_only")))
+	select {
+	case <-o.window.Ended():
+	case <-o.ctx.Done():
+		t.Fatal("the hidden bar keeps the program running")
+	}
 	o.commands("-alarm", 1)
 }
 
@@ -219,12 +228,23 @@ func (o *sideBySide) hearsAnAlarmAndRaisesOne(at image.Rectangle) {
 	}
 }
 
+// opensAMenu gets the full window for as long as the menu is open.
+func (o *sideBySide) opensAMenu(at image.Rectangle) {
+	o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20))
+	o.check(o.d.TouchText(o.ctx, "desk", words("desk.do.more")))
+	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
+	o.check(o.d.Key(o.ctx, "Escape"))
+	o.barAlone()
+	o.types("g")
+}
+
 func (o *sideBySide) changesTheKey() {
 	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
 	o.check(o.d.Key(o.ctx, "ctrl+9"))
 	o.check(o.d.TouchText(o.ctx, "desk", "Następny krok"))
 	o.shows(o.d, "desk", "ScrollLock")
-	o.check(o.d.Type(o.ctx, "pause\n"))
+	o.check(o.d.Type(o.ctx, "pause"))
+	o.check(o.d.Key(o.ctx, "Return"))
 	o.shows(o.d, "desk", "Pełne okno")
 	o.check(o.d.Keep(o.ctx, filepath.Join(o.Dir, "keys.png")))
 }
