@@ -1,0 +1,186 @@
+package answers
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// told is what a reader takes from some words. The test reads words, so that it knows nothing of how they are made.
+type told struct{ people, pause, wait string }
+
+var (
+	people = regexp.MustCompile(`(\d+) os[oó]b`)
+	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d)?|nie przyjmuje`)
+	wait   = regexp.MustCompile(`(?:do )?(?:\d+–)?\d+ min|około \d+ godz|od razu`)
+	where  = regexp.MustCompile(`pokój \d+(, I piętro|, parter)?, stanowisko \d+`)
+)
+
+func read(text string) (t told) {
+	text = strings.NewReplacer("\u00a0", " ", "zaraz cię wezwiemy", "od razu").Replace(strings.ToLower(text))
+	if m := people.FindStringSubmatch(text); m != nil {
+		t.people = m[1]
+	}
+	t.pause, t.wait = pause.FindString(text), wait.FindString(text)
+	return t
+}
+
+func TestOneAnswerEverywhere(t *testing.T) {
+	seen := make(map[string]int)
+	for seed := range uint64(60) {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			o := morning(t, rand.New(rand.NewPCG(seed, 32)))
+			o.compareQueue(seen)
+			o.compareCall(o.compareTicket(seen), seen)
+		})
+	}
+	for _, kind := range []string{"break", "break with its end", "nobody serves", "hours", "priority", "call", "transfer"} {
+		if seen[kind] == 0 {
+			t.Errorf("no seed has: %s", kind)
+		}
+	}
+}
+
+// morning lets people come and clerks work, rest and leave at random.
+func morning(t *testing.T, r *rand.Rand) *town {
+	o := newTown(t, r)
+	for range r.IntN(4) * r.IntN(12) {
+		class := queue.Ordinary
+		if o.favours && r.IntN(4) == 0 {
+			class = queue.Preferential
+		}
+		o.issue(class)
+		o.Now = o.Now.Add(time.Duration(r.IntN(60)) * time.Second)
+	}
+	for _, desk := range o.desks {
+		for range r.IntN(3) {
+			o.Do(queue.CallNext{Desk: desk})
+			o.Do(queue.StartServing{Desk: desk})
+			o.Now = o.Now.Add(time.Duration(1+r.IntN(12)) * time.Minute)
+			o.Do(queue.FinishServing{Desk: desk})
+		}
+	}
+	for _, desk := range o.desks {
+		switch r.IntN(6) {
+		case 0:
+			o.Do(queue.BeginBreak{Desk: desk, What: queue.Rest})
+		case 1, 2:
+			o.Do(queue.BeginBreak{Desk: desk, What: queue.Rest, Until: o.Now.Add(time.Duration(5+r.IntN(40)) * time.Minute)})
+		case 3:
+			o.Do(queue.LeaveDesk{Desk: desk})
+		case 4:
+			o.Do(queue.CallNext{Desk: desk})
+		}
+	}
+	o.pass(time.Duration(2+r.IntN(400)) * time.Second)
+	return o
+}
+
+// agree checks that all screens say what the first one does. The uncounted ones may differ in the people.
+func (o *town) agree(what string, screens [][2]string, uncounted ...string) told {
+	o.t.Helper()
+	want := read(screens[0][1])
+	for _, s := range screens[1:] {
+		got := read(s[1])
+		for _, name := range uncounted {
+			if s[0] == name {
+				got.people = want.people
+			}
+		}
+		if got != want {
+			o.t.Errorf("%s: %s says %q, and %s %q", what, screens[0][0], screens[0][1], s[0], s[1])
+		}
+	}
+	return want
+}
+
+// compareQueue compares what is said to somebody who has no ticket yet.
+func (o *town) compareQueue(seen map[string]int) {
+	screens, uncounted := [][2]string{{"the web page", o.webQueue()}, {"the hall", o.hallQueue()}}, []string{"the desk"}
+	if o.favours { // the hall counts all who wait, and some with priority come after a newcomer
+		uncounted = append(uncounted, "the hall")
+	}
+	if o.seated() {
+		screens = append(screens, [2]string{"the desk", o.deskQueue()})
+	}
+	if said, offered := o.kioskQueue(); offered {
+		screens = append(screens, [2]string{"the kiosk", said})
+	}
+	switch t := o.agree("before a ticket", screens, uncounted...); {
+	case strings.Contains(t.pause, " do "):
+		seen["break with its end"]++
+	case t.pause == "przerwa":
+		seen["break"]++
+	case t.pause != "":
+		seen["nobody serves"]++
+	case strings.Contains(t.wait, "godz"):
+		seen["hours"]++
+	}
+}
+
+// compareTicket takes a ticket at the kiosk and one at the desk, and returns one that waits.
+func (o *town) compareTicket(seen map[string]int) queue.TicketID {
+	favour := o.favours && o.random.IntN(2) == 0
+	id, screen, paper := o.kioskTicket(favour)
+	if id == "" {
+		return o.issue(queue.Preferential)
+	}
+	if favour {
+		seen["priority"]++
+	}
+	o.agree("a new ticket", [][2]string{{"the phone", o.phone(id)}, {"the paper", paper}, {"the kiosk", screen}, {"the scanner", o.scan(id)}})
+	if o.seated() {
+		given, said := o.deskTicket()
+		o.agree("a ticket of the desk", [][2]string{{"the phone", o.phone(given)}, {"the desk", said}})
+	}
+	o.pass(time.Duration(o.random.IntN(20)) * time.Minute)
+	o.agree("later", [][2]string{{"the phone", o.phone(id)}, {"the scanner", o.scan(id)}})
+	return id
+}
+
+// compareCall calls a ticket, at times after a transfer upstairs.
+func (o *town) compareCall(id queue.TicketID, seen map[string]int) {
+	desk, moved := o.desks[len(o.desks)-1], o.random.IntN(3) == 0
+	if moved {
+		desk = upstairs
+		o.must(queue.TransferTicket{Ticket: id, Service: "drogi"})
+		seen["transfer"]++
+	}
+	o.free(desk)
+	hall := o.hall()
+	o.must(queue.CallTicket{Desk: desk, Ticket: id})
+	seen["call"]++
+	place, _ := o.Office.Queue.Plan.Desk(desk)
+	want := fmt.Sprintf("pokój %s, stanowisko %d", place.Room, place.Number)
+	if moved {
+		want = fmt.Sprintf("pokój %s, I piętro, stanowisko %d", place.Room, place.Number)
+	}
+	shown, spoken := o.hallCall(hall, id)
+	for _, s := range [][2]string{{"the phone", o.phone(id)}, {"the scanner", o.scan(id)}, {"the hall", shown}} {
+		if where.FindString(s[1]) != want {
+			o.t.Errorf("%s says %q, not %q", s[0], s[1], want)
+		}
+	}
+	if !strings.Contains(spoken, forTheEar(want)) {
+		o.t.Errorf("the voice says %q, not %q", spoken, want)
+	}
+	if !moved && o.printed != "" && !strings.Contains(o.printed, place.Room) {
+		o.t.Errorf("the paper says %q, and the call %q", o.printed, want)
+	}
+}
+
+// free makes a desk ready to call.
+func (o *town) free(desk plan.DeskID) {
+	if d, _ := o.Office.Queue.Desk(desk); !d.Taken() {
+		o.must(queue.TakeDesk{Desk: desk, Clerk: "Ewa"})
+	}
+	o.Do(queue.EndBreak{Desk: desk})
+	o.Do(queue.StartServing{Desk: desk})
+	o.Do(queue.FinishServing{Desk: desk})
+}
