@@ -131,3 +131,14 @@ func TestTheWatchdogRestartsAWindowThatHasGoneBlank(t *testing.T) {
 	u.logs("watchdog", "the picture stands still")
 	u.sees(words("welcome.way_join"))
 }
+
+func TestThePageOutOfOrderSpeaksAtATouch(t *testing.T) {
+	t.Parallel()
+	u := newUnattended(t, "kiosk")
+	sound, err := u.lab.Sound(u.ctx)
+	must(t, err)
+	u.env = append(u.env, sound.Env()...)
+	u.runs("kiosk", "-out-of-order")
+	u.points("Biletomat nie działa")
+	must(t, lab.Until(u.ctx, "speech", func() bool { return seconds(heardIn(sound)) > 1 }))
+}
