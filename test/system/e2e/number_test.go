@@ -10,7 +10,7 @@ import (
 	"okienko/widgets"
 )
 
-// numberInHall reads the highlighted number on the hall display: the largest text, dark on amber.
+// numberInHall reads the newest unanswered call on the hall display.
 func (o *town) numberInHall() string { return o.numberOn(o.hall, "hall") }
 
 // numberOn reads the highlighted number on a screen.
@@ -24,31 +24,42 @@ func litNumber(t *testing.T, ctx context.Context, d *lab.Display, name string) s
 	t.Helper()
 	picture, err := d.Picture(ctx, name)
 	must(t, err)
-	lit := litWindow(picture)
-	if lit.Empty() {
-		return ""
+	if numbers := calledNumbers(t, picture); len(numbers) > 0 {
+		return numbers[0]
 	}
-	within := lit.Inset(lit.Dy() / 8) // its corners are round
-	number, err := lab.ReadRow(picture, within, 4, "ABCDEFGHJK0123456789")
-	must(t, err)
-	return number
+	return ""
 }
 
-// litWindow returns the bounding box of the area in the call colour.
-func litWindow(picture *image.RGBA) image.Rectangle {
+// calledNumbers reads the numbers in lit and outlined windows, from the top.
+func calledNumbers(t *testing.T, picture *image.RGBA) (numbers []string) {
+	t.Helper()
+	for _, w := range litWindows(picture) {
+		side, top := w.Dy()/16, w.Dy()/8 // its corners are round
+		number, err := lab.ReadRow(picture, image.Rect(w.Min.X+side, w.Min.Y+top, w.Max.X-side, w.Max.Y-top), 4, "ABCDEFGHJK0123456789")
+		if must(t, err); number != "" {
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
+}
+
+// litWindows returns the bounding boxes of the areas in the call colour that lie one below another.
+func litWindows(picture *image.RGBA) (found []image.Rectangle) {
+	const least = 90 // an arrow and the logo are amber too, but narrow
 	want := color.RGBA(widgets.Board[widgets.Call])
-	var found image.Rectangle
+	var window image.Rectangle
 	b := picture.Bounds()
-	for y := b.Min.Y; y < b.Max.Y; y += 4 {
-		run := 0 // an arrow is amber too, but narrow
+	for y := b.Min.Y; y <= b.Max.Y; y++ {
 		for x := b.Min.X; x < b.Max.X; x++ {
-			if picture.RGBAAt(x, y) != want {
-				run = 0
-				continue
+			if picture.RGBAAt(x, y) == want {
+				window = window.Union(image.Rect(x, y, x+1, y+1))
 			}
-			if run++; run > 60 {
-				found = found.Union(image.Rect(x-run+1, y, x+1, y+4))
+		}
+		if window.Max.Y <= y {
+			if window.Dx() > least {
+				found = append(found, window)
 			}
+			window = image.Rectangle{}
 		}
 	}
 	return found

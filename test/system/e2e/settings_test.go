@@ -3,12 +3,14 @@ package e2e
 import (
 	"context"
 	"net"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
 
 	"okienko/internal/devices/printer/fakeprinter"
 	"okienko/internal/devices/printer/search"
+	"okienko/test/kit/lab"
 )
 
 // TestAKioskAndADisplayAskOnTheirScreens starts with machine files that hold only the role, as the
@@ -36,7 +38,7 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	manager.sees("jeszcze pusty", "F5")
 	manager.presses("Return") // step by step
 	manager.opensAnOffice()
-	hall.sees(ownHall) // the only one, so there is no choice
+	hall.seesOwnHall() // the only one, so there is no choice
 
 	kiosk := sitAt(t, ctx, l, "kiosk", "kiosk: {}\n")
 	manager.letsIn(kiosk, manager.address)
@@ -55,13 +57,14 @@ func TestAKioskAndADisplayAskOnTheirScreens(t *testing.T) {
 	hall.presses("F10")
 	hall.sees("Co ma pokazywać")
 	hall.presses("Return") // accept the defaults
-	hall.sees(ownHall)
+	hall.seesOwnHall()
 
-	for n, own := range map[*newcomer]string{hall: ownHall, kiosk: ownKiosk} {
+	for _, n := range []*newcomer{hall, kiosk} {
 		n.window.Stop()
 		n.start()
-		n.sees(own)
 	}
+	hall.seesOwnHall()
+	kiosk.sees(ownKiosk)
 }
 
 // findsAPrinter discovers a printer on the machine's network and tests it.
@@ -95,8 +98,18 @@ func (n *newcomer) opensStaffMenu(pin string) {
 	n.sees("Nowa rolka")
 }
 
-// Text on each program's main screen, at any time of day.
-const (
-	ownHall  = "Dane na bie"
-	ownKiosk = "Duże litery"
-)
+// ownKiosk is on the kiosk's main screen at any time of day.
+const ownKiosk = "Duże litery"
+
+// seesOwnHall waits for the display's board, which lists either the queues or the next days.
+func (n *newcomer) seesOwnHall() {
+	n.t.Helper()
+	ctx, cancel := context.WithTimeout(n.ctx, 2*patience)
+	defer cancel()
+	must(n.t, lab.Until(ctx, n.name+" to show its board", func() bool {
+		return slices.ContainsFunc([]string{"hall.queues", "hall.hours"}, func(key string) bool {
+			found, err := n.Reads(ctx, n.name, words(key))
+			return err == nil && found
+		})
+	}))
+}

@@ -121,10 +121,10 @@ func (o *speaking) heardBoth() {
 	o.until("both calls to be spoken", func(s *office.State) bool {
 		return len(s.Queue.Calls) == 2 && slices.ContainsFunc(s.Queue.Calls[1].Shown, func(s queue.Shown) bool { return s.Spoken })
 	})
-	first := rendered(o.t, "pl", "Bilet be, zero zero jeden, stanowisko trzy.")
+	first := rendered(o.t, "pl", "Bilet be, zero zero jeden, pokój trzy, stanowisko trzy.")
 	second := slices.Concat(
-		rendered(o.t, "pl", "Bilet be, zero zero dwa, stanowisko cztery."), make([]float64, sampleRate/4),
-		rendered(o.t, "uk", "Талон бе, нуль нуль два, віконце чотири."),
+		rendered(o.t, "pl", "Bilet be, zero zero dwa, pokój trzy, stanowisko cztery."), make([]float64, sampleRate/4),
+		rendered(o.t, "uk", "Талон бе, нуль нуль два, кабінет три, віконце чотири."),
 	)
 	var got []passage
 	o.eventually("the end of the recording", func() bool { // a passage that is still growing can look like two

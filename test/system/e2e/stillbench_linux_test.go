@@ -62,7 +62,7 @@ func (o *benchOffice) launchers(bare string, sound *lab.Sound) []launcher {
 		{"bare", deskWidth, deskHeight, "", func(env []string) (*lab.Process, error) { return o.Start("bare", env, bare) }},
 		ours("kiosk", o.FrontDoor, kioskWidth, kioskHeight, words("kiosk.question")),
 		ours("desk", o.Clerk, deskWidth, deskHeight, "Kancelaria"),
-		ours("hall", o.Hall, hallWidth, hallHeight, "Stan cywilny"),
+		ours("hall", o.Hall, hallWidth, hallHeight, words("hall.queues")),
 		ours("admin", manager, deskWidth, deskHeight, "Stan cywilny"),
 	}
 }
