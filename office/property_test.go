@@ -510,33 +510,34 @@ func TestEqualsAreNotSwapped(t *testing.T) {
 
 // TestNobodyIsLeftToWait checks the guarantee for overdue ordinary tickets. Whatever staff did
 // before, "next" at a desk that serves one skips it only for a ticket that staff put first, an
-// earlier ordinary one, or a favoured one that is also overdue. The last is not allowed after two
-// favoured tickets in a row at that desk. So at least one call in three there goes to overdue
-// ordinary tickets, in arrival order.
+// earlier ordinary one, or a favoured one. The last is not allowed after two favoured tickets in a
+// row, both at that desk and for that service. Help for another department is tested in package order.
 func TestNobodyIsLeftToWait(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		inARow := make(map[plan.DeskID]int)
+		shifts := make(map[plan.DeskID]order.Shift)
 		run(walk(t), func(s *office.State, e office.Envelope, step office.Step) {
 			c, isNext := e.Command.(queue.CallNext)
-			before := inARow[c.Desk]
+			before := shifts[c.Desk]
 			for _, d := range s.Queue.Desks {
-				inARow[d.ID] = d.InARow
+				shifts[d.ID] = s.Queue.Shift(d.ID)
 			}
 			if !isNext || step.Repeat || step.Answer.Refusal != nil {
 				return
 			}
 			called, _ := s.Queue.Ticket(step.Answer.Events[0].(queue.TicketCalled).Ticket)
-			rail := called.Moves[len(called.Moves)-1].Why.Rail
-			if rail == order.Returned || rail == order.Sent {
+			why := called.Moves[len(called.Moves)-1].Why
+			if why.Rail == order.Returned || why.Rail == order.Sent || why.Helping != "" {
 				return
 			}
 			for _, k := range s.Queue.InOrder(c.Desk, step.At) {
-				if k.Class != queue.Ordinary || !s.Queue.WaitsTooLong(k, step.At) || s.Queue.OfferedAgain(k) > step.At {
+				one := s.Queue.Candidate(&k)
+				if k.Class != queue.Ordinary || !s.Queue.WaitsTooLong(k, step.At) || s.Queue.OfferedAgain(k) > step.At || !before.Owns(&one) {
 					continue
 				}
-				favoured := called.Class.Favoured() && before < s.Queue.Plan.Rules.FavouredInARow
-				if !s.Queue.WaitsTooLong(called, step.At) || called.Reference > k.Reference && !favoured {
-					t.Fatalf("%s waits too long at %s, and %s was called by %s after %d in a row", k.Number(), c.Desk, called.Number(), rail, before)
+				inARow := min(before.InARow, before.Runs[one.Service])
+				favoured := called.Class.Favoured() && inARow < s.Queue.Plan.Rules.FavouredInARow
+				if !favoured && (!s.Queue.WaitsTooLong(called, step.At) || called.Reference > k.Reference) {
+					t.Fatalf("%s waits too long at %s, and %s was called by %s after %d in a row", k.Number(), c.Desk, called.Number(), why.Rail, inARow)
 				}
 			}
 		})

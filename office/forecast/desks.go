@@ -15,6 +15,7 @@ type desk struct {
 	spent      int64 // how long in that state
 	person     int   // index of the current ticket, or -1
 	rested     int64 // until when its clerk counts as rested after a pause
+	back       int64 // the announced end of its break, if still to come
 	left       int   // half-hour in which the clerk left, if paused
 	gone       bool  // was staffed earlier today
 	returns    bool  // will reopen: on a break, or needed for a service that no other desk serves
@@ -83,6 +84,9 @@ func (m *model) readPauses(s *queue.State) {
 // read sets the desk's state. Its current ticket is set by readPeople.
 func (d *desk) read(m *model, now *queue.Desk) {
 	d.row, d.returns = now.InARow, now.OnBreak()
+	if m.rules.Crowd && now.OnBreak() && int64(now.Break.Until) > m.at {
+		d.state, d.back = paused, int64(now.Break.Until)
+	}
 	if !now.Open() {
 		return
 	}
@@ -149,18 +153,41 @@ func (m *model) waitsFor(d *desk) (longest int64, some bool) {
 
 // reopen marks the first desk of a service as returning from a pause if no open desk serves it.
 func (m *model) reopen(service int) {
-	for i := range m.desks {
-		if d := &m.desks[i]; d.state != closed && d.state != paused && d.serves(service) {
-			return
-		}
+	if m.staffed(service) {
+		return
 	}
 	for i := range m.desks {
 		if d := &m.desks[i]; d.serves(service) {
 			if d.state == closed {
 				d.state, d.spent, d.left = paused, 0, m.now
+				m.limitToUnstaffed(d)
 			}
 			d.returns = true
 			return
+		}
+	}
+}
+
+// staffed reports whether a desk serves a service now, or will at the end of its break.
+func (m *model) staffed(service int) bool {
+	for i := range m.desks {
+		if d := &m.desks[i]; (d.state != closed && d.state != paused || d.back > 0) && d.serves(service) {
+			return true
+		}
+	}
+	return false
+}
+
+// limitToUnstaffed keeps an empty desk, which is only assumed to reopen, from shortening the waits
+// that are promised for other desks. It applies from level 9.
+func (m *model) limitToUnstaffed(d *desk) {
+	if !m.rules.Crowd {
+		return
+	}
+	d.Helps = nil
+	for service := range d.Weights {
+		if m.staffed(service) {
+			d.Weights[service] = 0
 		}
 	}
 }

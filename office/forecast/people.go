@@ -18,7 +18,7 @@ func (m *model) readPeople(s *queue.State) {
 	s.Live(func(t queue.Ticket) {
 		if _, ok := m.service(t.Service); ok && !t.Held() {
 			m.people = append(m.people, m.read(s, &t))
-			m.place(len(m.people)-1, &t)
+			m.place(s, len(m.people)-1, &t)
 		}
 	})
 	m.readAppointments(s)
@@ -37,7 +37,7 @@ func (m *model) read(s *queue.State, t *queue.Ticket) person {
 }
 
 // place assigns a person to a queue, m.loose or a desk, according to the ticket's phase.
-func (m *model) place(who int, t *queue.Ticket) {
+func (m *model) place(s *queue.State, who int, t *queue.Ticket) {
 	p := &m.people[who]
 	switch t.Phase {
 	case queue.Waiting:
@@ -56,7 +56,7 @@ func (m *model) place(who int, t *queue.Ticket) {
 		p.Back, p.NotBefore = true, int64(t.ParkedUntil)
 		m.loose = append(m.loose, who)
 	default:
-		m.hand(who, t)
+		m.hand(s, who, t)
 	}
 }
 
@@ -66,7 +66,7 @@ func (p *person) loose(at int64) bool {
 }
 
 // hand makes a person the current ticket of their desk.
-func (m *model) hand(who int, t *queue.Ticket) {
+func (m *model) hand(s *queue.State, who int, t *queue.Ticket) {
 	i, ok := m.desk(t.Desk)
 	if !ok {
 		return
@@ -76,8 +76,8 @@ func (m *model) hand(who int, t *queue.Ticket) {
 		return // its window closed during the visit
 	}
 	d.person, d.state, d.spent = who, calls, m.since(t.CalledAt)
-	if t.Phase == queue.Serving {
-		d.state, d.spent = serves, t.Served(queue.Moment(m.at)).Milliseconds()
+	if t.Phase == queue.Serving || s.ArrivalAssumed() {
+		d.state, d.spent = serves, s.VisitTime(*t, queue.Moment(m.at)).Milliseconds()
 	}
 }
 
@@ -94,9 +94,12 @@ const afterAll = 1 << 20
 
 // arrivalCandidate returns the candidate for a simulated arrival.
 func (m *model) arrivalCandidate(service int, class order.Class, at int64) order.Candidate {
-	v := &m.services[service]
+	v, no := &m.services[service], afterAll
+	if m.rules.Crowd {
+		no += service // a tie between two services would decide whose turn it is
+	}
 	return order.Candidate{
-		Ticket: -1, Service: service, Class: class, Series: v.series, No: afterAll, Reference: at, LongestWait: v.tooLong, NotBefore: at,
+		Ticket: -1, Service: service, Class: class, Series: v.series, No: no, Reference: at, LongestWait: v.tooLong, NotBefore: at,
 	}
 }
 

@@ -1,24 +1,29 @@
 package forecast
 
-import "okienko/office/order"
+import (
+	"okienko/office/order"
+	"okienko/office/queue"
+)
 
 // runner performs the simulation runs, reusing its memory between them.
 type runner struct {
 	*model
 	strata
 	run      int
-	free     []int64 // when each desk calls next
-	called   []int   // number called from each queue
-	came     []int   // simulated arrivals in each queue
-	next     []int64 // next arrival in each empty queue
-	soon     int64   // the earliest of those in the pool
-	calls    []int   // by person
-	rows     []int   // priority tickets called in a row, by department
-	deskRows []int   // and by desk
-	pause    []int64 // when each desk is left for a pause
-	leaves   []int64 // and for the rest of the day
-	paused   []int   // pauses sampled for each desk
-	left     int     // targets of the pool not yet called
+	free     []int64       // when each desk calls next
+	called   []int         // number called from each queue
+	came     []int         // simulated arrivals in each queue
+	next     []int64       // next arrival in each empty queue
+	soon     int64         // the earliest of those in the pool
+	calls    []int         // by person
+	callers  []order.Shift // by desk
+	runs     []int         // their order.Shift.Runs
+	rows     []int         // before level 9: priority tickets called in a row, by department
+	deskRows []int         // and by desk
+	pause    []int64       // when each desk is left for a pause
+	leaves   []int64       // and for the rest of the day
+	paused   []int         // pauses sampled for each desk
+	left     int           // targets of the pool not yet called
 
 	waiting []order.Candidate // the heads of the pool's queues, and the loose tickets
 	line    []int             // queue of each; -1 if loose
@@ -39,6 +44,7 @@ func newRunner(m *model, s strata) *runner {
 		model: m, strata: s, free: make([]int64, len(m.desks)), called: make([]int, len(m.lines)),
 		came: make([]int, len(m.lines)), next: make([]int64, len(m.lines)), calls: make([]int, len(m.people)), rows: make([]int, len(m.rows)), deskRows: make([]int, len(m.desks)),
 		pause: make([]int64, len(m.desks)), leaves: make([]int64, len(m.desks)), paused: make([]int, len(m.desks)),
+		callers: make([]order.Shift, len(m.desks)), runs: make([]int, len(m.services)),
 		servicePace: make([]lg, len(m.services)), deskPace: make([]lg, len(m.desks)),
 		waits: make([][]int32, m.targets), ends: make([][]int32, m.targets),
 	}
@@ -73,8 +79,7 @@ func (r *runner) simulate(run int) {
 				r.arrive(p, now)
 			}
 			d := &r.desks[desk]
-			d.InARow = max(r.rows[d.department], r.deskRows[desk])
-			choice := order.Choose(r.waiting, &d.Shift, &r.rules, now)
+			choice := order.Choose(r.waiting, r.caller(desk), &r.rules, now)
 			switch {
 			case choice.Index >= 0:
 				r.call(desk, choice.Index, now)
@@ -88,6 +93,15 @@ func (r *runner) simulate(run int) {
 			}
 		}
 	}
+}
+
+// caller returns a desk's shift as the calls of this run have left it.
+func (r *runner) caller(desk int) *order.Shift {
+	sh := &r.callers[desk]
+	if !r.rules.Crowd {
+		sh.InARow = max(r.rows[r.desks[desk].department], r.deskRows[desk])
+	}
+	return sh
 }
 
 // helps returns when an idle desk starts to help another department, assuming that no ticket there
@@ -118,6 +132,9 @@ func (r *runner) begin(run int) {
 	clear(r.called)
 	clear(r.came)
 	copy(r.rows, r.model.rows)
+	if len(r.desks) > 0 {
+		copy(r.runs, r.desks[0].Runs) // the same at every desk
+	}
 	for i := range r.people {
 		r.calls[i] = r.people[i].calls
 	}
@@ -140,8 +157,14 @@ func (r *runner) gather(p *pool) {
 	for _, i := range p.desks {
 		r.paused[i] = 0
 		r.deskRows[i] = r.desks[i].row
+		r.callers[i] = r.desks[i].Shift
+		r.callers[i].Runs = r.runs
 		r.leaves[i] = r.at + 2*halfDay
-		r.samplePause(i, r.at, r.desks[i].rested)
+		if d := &r.desks[i]; d.back > 0 {
+			r.samplePause(i, d.back, d.back+queue.Rested.Milliseconds())
+		} else {
+			r.samplePause(i, r.at, d.rested)
+		}
 		r.free[i] = r.firstCall(i)
 	}
 }

@@ -19,6 +19,9 @@ func (r *runner) firstCall(i int) int64 {
 	case between:
 		return r.at + r.remaining(&r.gaps, d.spent, 0, chance)
 	case paused:
+		if d.back > 0 {
+			return min(r.at+halfDay, d.back+r.gaps.draw(0, chance))
+		}
 		back := r.part(r.seed.with(5).with(uint64(i)), whether, r.run)
 		if !d.returns && back >= r.habits[d.left].back {
 			return r.at + halfDay
@@ -72,7 +75,8 @@ func (r *runner) isNoShow(who, absent int) bool {
 
 // call simulates a call and its visit, and sets when the desk is next free.
 func (r *runner) call(desk, i int, now int64) {
-	service, who, class := r.waiting[i].Service, r.waiting[i].Ticket, r.waiting[i].Class
+	called := r.waiting[i]
+	service, who := called.Service, called.Ticket
 	r.take(i)
 	chance := seed(0)
 	if who >= 0 {
@@ -94,7 +98,7 @@ func (r *runner) call(desk, i int, now int64) {
 			r.putBack(who, end)
 		}
 	}
-	r.countPick(desk, class)
+	r.countPick(desk, &called)
 	r.free[desk] = end + r.gaps.draw(0, r.part(chance, gapThen, r.run))
 }
 
@@ -119,9 +123,13 @@ func (r *runner) putBack(who int, at int64) {
 	r.wait(c, -1)
 }
 
-func (r *runner) countPick(desk int, class order.Class) {
+func (r *runner) countPick(desk int, c *order.Candidate) {
+	if r.rules.Crowd {
+		r.callers[desk].Count(c)
+		return
+	}
 	row := &r.rows[r.desks[desk].department]
-	*row, r.deskRows[desk] = order.After(*row, class), order.After(r.deskRows[desk], class)
+	*row, r.deskRows[desk] = order.After(*row, c.Class), order.After(r.deskRows[desk], c.Class)
 }
 
 // firstTaken returns when a desk that has been unstaffed all day is taken.

@@ -59,6 +59,16 @@ type Rules struct {
 	InARow       int   // priority tickets in a row before an ordinary one gets its turn
 	Strict       bool  // order by class, then by reference, ignoring weights
 	BeforeHour   bool  // strict order: booked tickets go first even before their time (level 1)
+
+	// Crowd puts priority tickets first however long the others have waited, and protects a helping
+	// desk's own queue (level 9).
+	Crowd bool
+	Lead  int64 // with Crowd, a booked ticket has priority from this long before its time
+}
+
+// hasPriority reports whether c goes before ordinary tickets whatever their score.
+func (r *Rules) hasPriority(c *Candidate, at int64) bool {
+	return r.Crowd && c.Class.Favoured() && c.Reference-r.Lead <= at
 }
 
 func (r *Rules) weight(c Class) int64 {

@@ -5,17 +5,21 @@ type Rail string
 
 // The rails, in order of precedence.
 const (
-	Returned Rail = "parked" // has returned and goes first
-	Sent     Rail = "sent"   // was transferred to the front
-	TooLong  Rail = "long"   // has waited longer than acceptable
-	Turn     Rail = "turn"   // an ordinary ticket's turn after a run of priority tickets
-	ByScore  Rail = "score"  // no rail: the highest score
-	ByClass  Rail = "class"  // no rail, in the strict order: class and reference
-	ByHand   Rail = "hand"   // picked by a clerk; never returned by Choose
+	Returned Rail = "parked"   // has returned and goes first
+	Sent     Rail = "sent"     // was transferred to the front
+	Own      Rail = "own"      // goes before the tickets of a department that the desk helps
+	Priority Rail = "priority" // is preferential, or its appointment is due
+	TooLong  Rail = "long"     // has waited longer than acceptable
+	Turn     Rail = "turn"     // an ordinary ticket's turn after a run of priority tickets
+	ByScore  Rail = "score"    // no rail: the highest score
+	ByClass  Rail = "class"    // no rail, in the strict order: class and reference
+	ByHand   Rail = "hand"     // picked by a clerk; never returned by Choose
 )
 
 // Rails lists every rail.
-func Rails() []Rail { return []Rail{Returned, Sent, TooLong, Turn, ByScore, ByClass, ByHand} }
+func Rails() []Rail {
+	return []Rail{Returned, Sent, Own, Priority, TooLong, Turn, ByScore, ByClass, ByHand}
+}
 
 // Choice is the ticket to call next, and the reason.
 type Choice struct {
@@ -41,12 +45,17 @@ func (b *best) offer(all []Candidate, i int, value int64, help int) {
 }
 
 // firsts holds the best candidate overall and for each rail.
-type firsts struct{ back, sent, long, longOrdinary, all, ordinary best }
+type firsts struct {
+	back, sent, long, longOrdinary, all, ordinary best
+
+	priority, longPriority best
+	owed                   bool // an ordinary ticket has seen a full run of priority tickets
+}
 
 // Choose returns the ticket that a shift calls next. Candidates that are not offered to the shift
 // are ignored, so all may hold every waiting ticket.
 func Choose(all []Candidate, sh *Shift, r *Rules, at int64) Choice {
-	var f firsts
+	var f, own firsts
 	open, paused := sh.activeHelps(all, at), -1
 	for i := range all {
 		c := &all[i]
@@ -54,7 +63,11 @@ func Choose(all []Candidate, sh *Shift, r *Rules, at int64) Choice {
 		switch {
 		case percent == 0:
 		case c.NotBefore <= at:
-			f.offer(all, sh, r, i, r.value(c, percent, at), help, at)
+			value := r.value(c, percent, at)
+			f.offer(all, sh, r, i, value, help, at)
+			if r.Crowd && open != 0 && sh.Owns(c) {
+				own.offer(all, sh, r, i, value, help, at)
+			}
 		case paused < 0 || c.NotBefore < all[paused].NotBefore:
 			paused = i
 		}
@@ -63,16 +76,54 @@ func Choose(all []Candidate, sh *Shift, r *Rules, at int64) Choice {
 	if !next.some {
 		return Choice{Index: -1, Help: -1, Paused: paused}
 	}
+	switch {
+	case !r.Crowd || open == 0 || rail == Returned || rail == Sent:
+	case own.all.some && (sh.Helped || own.priority.some):
+		next, rail = own.instead(next, all, sh, r)
+	case f.priority.some && next.help != f.firstPriority().help:
+		// Only a call in the helped department ends the run there, so the turn must not go elsewhere.
+		next, rail = chooseHelped(all, sh, r, open, f.firstPriority().help, at)
+	}
 	percent, _ := sh.weight(&all[next.index], open)
 	return Choice{Index: next.index, Rail: rail, Score: r.Score(&all[next.index], percent, at), Help: next.help, Paused: paused}
+}
+
+// chooseHelped chooses among the tickets that are offered through one of the shift's helps.
+func chooseHelped(all []Candidate, sh *Shift, r *Rules, open uint64, through int, at int64) (best, Rail) {
+	var f firsts
+	for i := range all {
+		c := &all[i]
+		if percent, help := sh.weight(c, open); percent > 0 && help == through && c.NotBefore <= at {
+			f.offer(all, sh, r, i, r.value(c, percent, at), help, at)
+		}
+	}
+	return f.choose(all, sh, r)
+}
+
+// instead returns the choice among a shift's own tickets, where other would go first among all.
+func (f *firsts) instead(other best, all []Candidate, sh *Shift, r *Rules) (best, Rail) {
+	next, rail := f.choose(all, sh, r)
+	switch {
+	case next.index == other.index, rail == Turn, rail == Priority:
+		return next, rail
+	case f.priority.some && all[next.index].Class.Favoured() && rail != TooLong:
+		return next, Priority
+	case sh.Owns(&all[other.index]):
+		return next, rail
+	}
+	return next, Own
 }
 
 func (f *firsts) offer(all []Candidate, sh *Shift, r *Rules, i int, value int64, help int, at int64) {
 	c := &all[i]
 	f.all.offer(all, i, value, help)
-	ordinary := !c.Class.Favoured()
+	ordinary, priority := !c.Class.Favoured(), r.hasPriority(c, at)
 	if ordinary {
 		f.ordinary.offer(all, i, value, help)
+		f.owed = f.owed || sh.run(c) >= r.InARow
+	}
+	if priority {
+		f.priority.offer(all, i, value, help)
 	}
 	if c.Back && sh.firstHere(c) {
 		f.back.offer(all, i, value, help)
@@ -85,6 +136,9 @@ func (f *firsts) offer(all []Candidate, sh *Shift, r *Rules, i int, value int64,
 		f.long.offer(all, i, value, help)
 		if ordinary {
 			f.longOrdinary.offer(all, i, value, help)
+		}
+		if priority {
+			f.longPriority.offer(all, i, value, help)
 		}
 	}
 }
@@ -99,16 +153,50 @@ func (f *firsts) choose(all []Candidate, sh *Shift, r *Rules) (best, Rail) {
 		return f.back, Returned
 	case f.sent.some:
 		return f.sent, Sent
+	case f.priority.some:
+		return f.withPriority(all, sh, r)
 	case f.long.some && turn(f.long, f.longOrdinary):
 		return f.longOrdinary, TooLong
 	case f.long.some:
 		return f.long, TooLong
 	case f.all.some && turn(f.all, f.ordinary):
 		return f.ordinary, Turn
-	case r.Strict:
-		return f.all, ByClass
 	}
-	return f.all, ByScore
+	return f.all, r.noRail()
+}
+
+// withPriority chooses the first priority ticket, unless it is an ordinary one's turn. A run at other
+// desks ends only if they could have called that priority ticket: their other services must not hold
+// it back.
+func (f *firsts) withPriority(all []Candidate, sh *Shift, r *Rules) (best, Rail) {
+	first := f.firstPriority()
+	turn := f.owed && max(sh.InARow, sh.run(&all[first.index])) >= r.InARow
+	switch {
+	case turn && f.longOrdinary.some:
+		return f.longOrdinary, TooLong
+	case f.longPriority.some:
+		return first, TooLong
+	case turn:
+		return f.ordinary, Turn
+	case f.long.some || first.index != f.all.index:
+		return first, Priority
+	}
+	return first, r.noRail()
+}
+
+func (f *firsts) firstPriority() best {
+	if f.longPriority.some {
+		return f.longPriority
+	}
+	return f.priority
+}
+
+// noRail returns the reason for a ticket that no rail put first.
+func (r *Rules) noRail() Rail {
+	if r.Strict {
+		return ByClass
+	}
+	return ByScore
 }
 
 // firstHere reports whether c has returned and goes first with this shift.

@@ -12,5 +12,7 @@
 //	}
 //
 // The rails (see Rail) are tried in order. If none applies, the highest score wins: weight times
-// waiting time. Ties are broken by reference time, then by number.
+// waiting time. From feature level 9 (Rules.Crowd) priority tickets go first, with an ordinary one after
+// each run, and Calls plays that rule forward to tell who is ahead. Ties are broken by reference time,
+// then by number.
 package order

@@ -2,10 +2,36 @@ package order
 
 import "slices"
 
-// Line returns the indices of all candidates that a shift may call, in calling order: the result
-// of Choose, then the rest by rail and score. The Turn rail is applied to the first position only.
-// Recently absent tickets come last.
+// Line returns the indices of all candidates that a shift may call now, in calling order, beginning
+// with the result of Choose. Recently absent tickets come last.
 func Line(all []Candidate, sh *Shift, r *Rules, at int64) []int {
+	if !r.Crowd {
+		return lineByScore(all, sh, r, at)
+	}
+	var here []Candidate
+	var away []int
+	open := sh.activeHelps(all, at)
+	for i, c := range all {
+		switch percent, _ := sh.weight(&c, open); {
+		case percent == 0:
+		case c.NotBefore > at:
+			away = append(away, i)
+		default:
+			c.Ticket = i
+			here = append(here, c)
+		}
+	}
+	line := Calls(here, sh, r, at)
+	for n, i := range line {
+		line[n] = here[i].Ticket
+	}
+	sortByReference(all, away)
+	return append(line, away...)
+}
+
+// lineByScore is Line without Rules.Crowd: by rail and score, with Turn applied to the first position
+// only.
+func lineByScore(all []Candidate, sh *Shift, r *Rules, at int64) []int {
 	type place struct {
 		group int
 		best
@@ -43,7 +69,7 @@ func Line(all []Candidate, sh *Shift, r *Rules, at int64) []int {
 	return indices
 }
 
-// The groups by which Line sorts, in order.
+// The groups by which lineByScore sorts, in order.
 const (
 	isBack = iota
 	wasSent
@@ -52,7 +78,7 @@ const (
 	absent
 )
 
-// group returns the sort group of c in Line.
+// group returns the sort group of c in lineByScore.
 func (sh *Shift) group(c *Candidate, at int64) int {
 	switch {
 	case c.NotBefore > at:

@@ -7,6 +7,11 @@ type Shift struct {
 	Weights []int64 // percent, by service; 0 if not served
 	Helps   []Help  // only the first 64 are used
 	InARow  int     // priority tickets called in a row so far
+
+	// For Rules.Crowd. Count updates the first two, and InARow.
+	Runs   []int   // by service: priority tickets called in a row by all desks that serve it
+	Helped bool    // the last call was help for another department
+	Takes  []int64 // by service: time from a call to the next, for Calls and Line; nil for none
 }
 
 // Help describes overflow: another department's services, which the shift also serves while that
@@ -87,14 +92,7 @@ func (sh *Shift) weight(c *Candidate, open uint64) (weight int64, help int) {
 }
 
 // MayHelp reports whether one of the shift's helps, active or not, covers a service.
-func (sh *Shift) MayHelp(service int) bool {
-	for i := range sh.Helps {
-		if percent(sh.Helps[i].Weights, service) > 0 {
-			return true
-		}
-	}
-	return false
-}
+func (sh *Shift) MayHelp(service int) bool { return sh.helpWith(service) != nil }
 
 // MayCall reports whether the shift's clerk may pick c manually. This includes tickets reserved
 // for another desk or person.

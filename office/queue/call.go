@@ -134,7 +134,7 @@ func (s *State) callable(t *Ticket, d *Desk, at Moment) *Refusal {
 		return s.heldElsewhere(t)
 	case t.Held():
 		return refuse(HeldElsewhere, "number", t.Number(), "machine", t.HeldBy)
-	case !t.Phase.May(Called) || s.numberReissued(t):
+	case t.Phase == Finished || !t.Phase.May(Called) || s.numberReissued(t):
 		return t.wrongPhase()
 	case !s.mayCall(d.ID, t, at):
 		return refuse(NotServedHere, "number", t.Number())
@@ -161,9 +161,7 @@ func (s *State) callTo(d *Desk, t *Ticket, why Reason, at Moment) ([]Event, *Ref
 	if t.FirstCalled == 0 {
 		t.FirstCalled = at
 	}
-	place, _ := s.Plan.Desk(d.ID)
-	d.Last.InARow, d.Last.RowHere = s.favouredInARow(place.Department), d.InARow
-	s.countPick(d, t.Class)
+	s.countPick(d, t)
 	return []Event{s.announce(t, at)}, nil
 }
 

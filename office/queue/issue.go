@@ -170,8 +170,7 @@ func (s *State) offer(id plan.ServiceID, at Moment, r *Refusal) Offer {
 	if r != nil {
 		return Offer{Refusal: r}
 	}
-	service, _ := s.Plan.Service(id)
-	return Offer{Waiting: s.ahead(&Ticket{Service: id, Series: service.Series, No: afterAll, Class: Ordinary, Reference: at}, at)}
+	return Offer{Waiting: s.AheadOfNew(id, Ordinary, at)}
 }
 
 func (s *State) refusesAtDesk(id plan.ServiceID) *Refusal {

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"slices"
+	"time"
 
 	"okienko/office/order"
 	"okienko/office/plan"
@@ -119,9 +120,13 @@ func (s *State) OrderRules() order.Rules {
 	r := s.Plan.Rules
 	return order.Rules{
 		Booked: int64(r.WeightBooked), Preferential: int64(r.WeightPreferential), InARow: r.FavouredInARow, Strict: r.Order == plan.Strict,
-		BeforeHour: !s.AtLevel(2),
+		BeforeHour: !s.AtLevel(2), Crowd: s.AtLevel(CrowdLevel), Lead: appointmentLead.Milliseconds(),
 	}
 }
+
+// appointmentLead is how long before its time an appointment has priority. A desk is seldom free on
+// the minute, so without it every appointment on a busy day would start late.
+const appointmentLead = 10 * time.Minute
 
 // pick returns the ticket that a desk calls next, or nil, and the reason. It also returns the
 // recently absent ticket, if any, that will be offered again first.
@@ -158,48 +163,11 @@ func (s *State) passedOver(all []order.Candidate, sh *order.Shift, called int, a
 	return over
 }
 
-// ahead counts the waiting tickets that share a desk with t's service and precede t by score.
-func (s *State) ahead(t *Ticket, at Moment) int {
-	pool, rules, mine := s.pool(t.Service), s.OrderRules(), s.Candidate(t)
-	n := 0
-	for _, i := range s.live {
-		o := &s.Tickets[i]
-		if !pool[o.Service] || o.ID == t.ID || o.Phase != Waiting || o.Held() {
-			continue
-		}
-		if other := s.Candidate(o); rules.Before(&other, &mine, int64(at)) {
-			n++
-		}
-	}
-	return n
-}
-
-// Ahead returns the number of tickets that would be called before a waiting ticket.
-func (s *State) Ahead(id TicketID, at Moment) int {
-	t, _ := s.Ticket(id)
-	if t.Phase != Waiting {
-		return 0
-	}
-	return s.ahead(&t, at)
-}
-
-// pool returns the services that share a desk with the given one.
-func (s *State) pool(id plan.ServiceID) map[plan.ServiceID]bool {
-	pool := map[plan.ServiceID]bool{id: true}
-	for i := range s.Plan.Desks {
-		if d := &s.Plan.Desks[i]; slices.Contains(d.Services, id) {
-			for _, other := range d.Services {
-				pool[other] = true
-			}
-		}
-	}
-	return pool
-}
-
 // InOrder returns the waiting tickets that a desk may call: the one that CallNext would call, then
-// the rest by rail and score. Recently absent tickets come last.
+// the rest as they would follow. Recently absent tickets come last.
 func (s *State) InOrder(id plan.DeskID, at Moment) []Ticket {
 	all, sh, rules := s.Candidates(), s.Shift(id), s.OrderRules()
+	sh.Takes = s.takes(all)
 	line := order.Line(all, &sh, &rules, int64(at))
 	list := slices.Grow([]Ticket(nil), len(line))
 	for _, i := range line {

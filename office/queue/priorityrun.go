@@ -1,6 +1,8 @@
 package queue
 
 import (
+	"slices"
+
 	"okienko/office/order"
 	"okienko/office/plan"
 )
@@ -14,12 +16,53 @@ func (s *State) favouredInARow(d plan.DepartmentID) int {
 	return 0
 }
 
-// countPick updates the number of priority tickets called in a row by a desk and by its
-// department. The department's count stops a run from spreading over several desks. The desk's
-// count stops other desks' calls, for other services, from resetting the run here.
-func (s *State) countPick(d *Desk, c Class) {
-	d.InARow = order.After(d.InARow, c.order())
+// runs returns order.Shift.Runs.
+func (s *State) runs() []int {
+	runs := make([]int, len(s.Plan.Services))
+	for _, r := range s.InARow {
+		if r.Service == "" || r.Favoured == 0 {
+			continue
+		}
+		if i := s.placeOf(r.Service); i >= 0 {
+			runs[i] = r.Favoured
+		}
+	}
+	return runs
+}
+
+// addToRow changes a service's count of priority calls in a row.
+func (s *State) addToRow(id plan.ServiceID, n int) {
+	i := slices.IndexFunc(s.InARow, func(r Row) bool { return r.Service == id })
+	if i < 0 {
+		i, s.InARow = len(s.InARow), append(s.InARow, Row{Service: id})
+	}
+	s.InARow[i].Favoured = max(0, s.InARow[i].Favoured+n)
+}
+
+// countPick records a desk's call of t for the calling order, and in d.Last how to undo that.
+func (s *State) countPick(d *Desk, t *Ticket) {
+	if !s.AtLevel(CrowdLevel) {
+		s.countInDepartment(d, t.Class)
+		return
+	}
+	sh, c, before := s.Shift(d.ID), s.Candidate(t), s.runs()
+	sh.Count(&c)
+	d.Last.RowHere, d.Last.Helped = d.InARow, d.Helped
+	d.InARow, d.Helped = sh.InARow, sh.Helped
+	for i, run := range sh.Runs {
+		if id := s.Plan.Services[i].ID; run != before[i] {
+			s.addToRow(id, run-before[i])
+			d.Last.Rows = append(d.Last.Rows, Row{Service: id, Favoured: run - before[i]})
+		}
+	}
+}
+
+// countInDepartment is countPick before CrowdLevel. It counts the priority tickets called in a row by
+// a desk and by its department.
+func (s *State) countInDepartment(d *Desk, c Class) {
 	place, _ := s.Plan.Desk(d.ID)
+	d.Last.InARow, d.Last.RowHere = s.favouredInARow(place.Department), d.InARow
+	d.InARow = order.After(d.InARow, c.order())
 	for i := range s.InARow {
 		if s.InARow[i].Department == place.Department {
 			s.InARow[i].Favoured = order.After(s.InARow[i].Favoured, c.order())
@@ -29,10 +72,15 @@ func (s *State) countPick(d *Desk, c Class) {
 	s.InARow = append(s.InARow, Row{Department: place.Department, Favoured: order.After(0, c.order())})
 }
 
-// restoreRow reverts countPick for an undone call. Calls made since by the department's other
-// desks still count.
+// restoreRow reverts countPick for an undone call. Calls made since by other desks still count.
 func (s *State) restoreRow(d *Desk, c Class, last LastMove) {
-	d.InARow = last.RowHere
+	d.InARow, d.Helped = last.RowHere, last.Helped
+	for _, row := range last.Rows {
+		s.addToRow(row.Service, -row.Favoured)
+	}
+	if s.AtLevel(CrowdLevel) {
+		return
+	}
 	place, _ := s.Plan.Desk(d.ID)
 	for i := range s.InARow {
 		switch row := &s.InARow[i]; {

@@ -41,7 +41,7 @@ func (s *State) forgetOverflows() {
 func (s *State) forgetToday() {
 	s.Overflows = nil
 	for i := range s.Desks {
-		s.Desks[i].Break, s.Desks[i].InARow = Break{}, 0
+		s.Desks[i].Break, s.Desks[i].InARow, s.Desks[i].Helped = Break{}, 0, false
 	}
 	var stops []Stop
 	for _, stop := range s.Stops {

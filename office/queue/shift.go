@@ -16,6 +16,7 @@ type Desk struct {
 	Last   *LastMove   `json:"last,omitempty"`     // the move to undo next
 	Before []LastMove  `json:"before,omitempty"`   // earlier undoable moves, oldest first; never modified in place
 	InARow int         `json:"in_a_row,omitempty"` // priority tickets called in a row
+	Helped bool        `json:"helped,omitempty"`   // its last call was help for another department; from CrowdLevel
 	Break  Break       `json:"break,omitzero"`
 	Heard  Moment      `json:"heard,omitempty"`  // the window's last heartbeat; 0 if it sends none
 	Silent Moment      `json:"silent,omitempty"` // the last heartbeat if it has timed out, otherwise 0
@@ -206,7 +207,8 @@ func (s *State) requeueCurrent(d *Desk, at Moment) ([]Event, *Refusal) {
 	to := Sent{Service: t.Service, Where: AtFront}
 	line := s.historyEntry(nil, at, TicketTransferred{})
 	line.To = &to
-	wasServed := t.Phase == Serving
+	wasServed := !s.Unanswered(*t, at)
+	line.FromCall = wasServed && t.Phase == Called
 	if r := s.transition(t, Waiting, line); r != nil {
 		return nil, r
 	}

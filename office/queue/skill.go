@@ -16,6 +16,9 @@ func (s *State) Shift(id plan.DeskID) order.Shift {
 		Desk: string(id), Person: desk.Who(), Weights: make([]int64, len(s.Plan.Services)),
 		InARow: max(desk.InARow, s.favouredInARow(place.Department)),
 	}
+	if s.AtLevel(CrowdLevel) {
+		sh.InARow, sh.Runs, sh.Helped = desk.InARow, s.runs(), desk.Helped
+	}
 	for _, service := range place.Services {
 		if i := s.placeOf(service); i >= 0 && (!known || person.MayServe(service)) {
 			sh.Weights[i] = s.combined(percent(place.Weights, service), percent(person.Weights, service))

@@ -19,7 +19,7 @@ type State struct {
 	Desks    []Desk         `json:"desks"`    // in plan order
 	Calls    []Call         `json:"calls"`    // recent calls, oldest first
 	LastCall uint64         `json:"last_call"`
-	InARow   []Row          `json:"in_a_row"` // priority calls in a row, by department
+	InARow   []Row          `json:"in_a_row"` // priority calls in a row
 	Printers []PrinterState `json:"printers"`
 	Blocks   []Block        `json:"blocks,omitempty"`   // of this business day, in the order granted
 	Reported []Reported     `json:"reported,omitempty"` // calls whose tickets are not known yet
@@ -70,10 +70,12 @@ type Counter struct {
 	Last   int    `json:"last"`
 }
 
-// Row counts preferential and booked tickets called one after another.
+// Row counts preferential and booked tickets called one after another: from CrowdLevel by the desks
+// that serve a service, before it by those of a department.
 type Row struct {
 	Department plan.DepartmentID `json:"department"`
 	Favoured   int               `json:"favoured"`
+	Service    plan.ServiceID    `json:"service,omitempty"`
 }
 
 // keptCalls is how many calls the state remembers: more than any display shows.

@@ -16,6 +16,10 @@ type LastMove struct {
 	Line   int    `json:"line"`               // 1-based index in the ticket's history
 
 	RowHere int `json:"row_here,omitempty"` // like InARow, for the desk
+
+	// From CrowdLevel, for a call.
+	Rows   []Row `json:"rows,omitempty"`   // what it added to each service's row; never modified in place
+	Helped bool  `json:"helped,omitempty"` // Desk.Helped before it
 }
 
 // OwnMove is the last move of someone without a desk, such as a supervisor.

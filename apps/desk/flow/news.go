@@ -39,7 +39,7 @@ func (m Model) knows(c office.Command) bool { return m.level >= office.Needs(c) 
 // is immutable and can be shared; the sender may modify everything else.
 func excerpt(s *queue.State, here seat) *queue.State {
 	c := &queue.State{
-		Now: s.Now, Plan: s.Plan, Day: s.Day, LastCall: s.LastCall,
+		Now: s.Now, Plan: s.Plan, Day: s.Day, Level: s.Level, LastCall: s.LastCall,
 		InARow: slices.Clone(s.InARow), Printers: slices.Clone(s.Printers), Mute: slices.Clone(s.Mute),
 		Desks: slices.Clone(s.Desks), Calls: slices.Clone(s.Calls),
 		Stops: slices.Clone(s.Stops), Overflows: slices.Clone(s.Overflows),

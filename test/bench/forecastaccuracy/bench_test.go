@@ -28,6 +28,29 @@ func BenchmarkWaitingRoom(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed())/float64(b.N)/float64(encoding), "of-encoding-the-state")
 }
 
+// BenchmarkCalling measures the calling order in a room of a hundred: what windows ask for after
+// each change.
+func BenchmarkCalling(b *testing.B) {
+	s := waitingRoom(b, 100)
+	b.Run("the list of a desk", func(b *testing.B) {
+		for b.Loop() {
+			s.InOrder(s.Desks[0].ID, s.Now)
+		}
+	})
+	b.Run("ahead of all", func(b *testing.B) {
+		for b.Loop() {
+			s.AheadOfAll(s.Now)
+		}
+	})
+	b.Run("every offer", func(b *testing.B) {
+		for b.Loop() {
+			for _, v := range s.Plan.Services {
+				s.OfferAtDesk(v.ID, s.Now)
+			}
+		}
+	})
+}
+
 // waitingRoom returns a state with the given number of people waiting.
 func waitingRoom(b *testing.B, people int) *queue.State {
 	o := officesim.NewOffice(7, officesim.Usual("", 5, 1.6))

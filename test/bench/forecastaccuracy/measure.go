@@ -55,7 +55,7 @@ func (w *observer) issued(t queue.Ticket) {
 	f := forecast.Of(s, t.Issued)
 	ours, _ := f.Ticket(t.ID)
 	m := &mark{from: ours.From, to: ours.To, ends: ours.Ends, service: t.Service}
-	each := w.office.Mean(t.Service) / float64(max(1, w.openDesks(t.Service)))
+	each := w.office.Mean(t.Service) / float64(max(1, w.office.OpenDesks(t.Service)))
 	m.said = [ways]float64{
 		forecasted: ours.Middle.Minutes(),
 		classic:    float64(s.Ahead(t.ID, t.Issued)) * each,
@@ -77,16 +77,6 @@ func (w *observer) ended(id queue.TicketID, at queue.Moment) {
 	if at <= w.marks[id].ends {
 		w.score.byEnd++
 	}
-}
-
-// openDesks counts the desks that serve a service now.
-func (w *observer) openDesks(id plan.ServiceID) (n int) {
-	for i, d := range w.office.State.Desks {
-		if d.Open() && w.office.State.Plan.Desks[i].Offers(id) {
-			n++
-		}
-	}
-	return n
 }
 
 // sameService counts the other tickets waiting for t's service.

@@ -1,8 +1,9 @@
-// Command walkins measures what appointments do to the waits of those who just come. It simulates
-// the same offices with and without them, under the real rules (officesim).
+// Command walkins measures who waits how long when appointments, preferential tickets and walk-ins
+// share the desks. It simulates the same offices and days under the real rules (officesim): with and
+// without appointments, and at feature levels 8 and 9.
 //
-//	go run ./test/bench/walkins                              # prints the table
-//	go run ./test/bench/walkins -write docs/reference/appointments.md  # and updates the docs
+//	go run ./test/bench/walkins                                     # prints the table
+//	go run ./test/bench/walkins -write docs/developers/figures.md   # and updates the docs
 //
 // Seeds are fixed, so the table is reproducible.
 package main
@@ -11,17 +12,13 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
-	"time"
 
+	"okienko/office/plan"
 	"okienko/office/queue"
 	"okienko/test/kit/officesim"
 	"okienko/test/kit/results"
 )
-
-// days is four working weeks.
-const days = 20
 
 func main() {
 	page := flag.String("write", "", "put the table into this page")
@@ -38,65 +35,45 @@ func main() {
 	}
 }
 
+const header = `| load | would book | rule | had an appointment | started within 10 min | with 3 desks open | delay | preferential wait | ordinary wait |
+| --- | --- | --- | --- | --- | --- | --- | --- | --- |
+`
+
+// rule is a calling order.
+type rule struct {
+	name          string
+	level, inARow int
+}
+
+var (
+	before = rule{"level 8", queue.CrowdLevel - 1, 0}
+	after  = rule{"level 9", queue.CrowdLevel, 0}
+	// noTurns shows how much of the delay is left if ordinary tickets always go last.
+	noTurns = rule{"9, no turns", queue.CrowdLevel, 100}
+)
+
 func table(offices int) string {
 	var b strings.Builder
-	b.WriteString("| load | would book | weight_booked | had an appointment | walk-ins: mean | 90th percentile | booked: mean |\n")
-	b.WriteString("| --- | --- | --- | --- | --- | --- | --- |\n")
-	for _, load := range []float64{0.6, 0.75, 0.9} {
-		for _, c := range []struct {
-			wish   float64
-			weight int
-		}{{0, 0}, {0.3, 150}, {0.3, 115}, {0.7, 115}} {
-			w := measure(setting(load, c.wish, c.weight), offices)
-			weight, booked := "", ""
-			if c.wish > 0 {
-				weight, booked = fmt.Sprintf("%d %%", c.weight), fmt.Sprintf("%.1f", mean(w.booked))
+	b.WriteString(header)
+	for _, load := range []float64{0.75, 1.1} {
+		for _, wish := range []float64{0, 0.15, 0.3, 0.7} {
+			rules := []rule{before, after}
+			if wish == 0.3 {
+				rules = append(rules, noTurns)
 			}
-			fmt.Fprintf(&b, "| %.2f | %.0f %% | %s | %.0f %% | %.1f | %.1f | %s |\n", load, 100*c.wish, weight,
-				100*float64(len(w.booked))/float64(w.all), mean(w.walkIns), w.walkIns[len(w.walkIns)*9/10], booked)
+			for _, r := range rules {
+				w := measure(setting(load, wish, r), offices)
+				fmt.Fprintf(&b, "| %.2f | %.0f %% | %s | %.0f %% | %s | %s | %s | %s | %s |\n", load, 100*wish, r.name,
+					100*float64(w.appointments)/float64(w.all), w.booked.punctual(), w.staffed.punctual(), w.booked, w.preferential, w.ordinary)
+			}
 		}
 	}
 	return b.String()
 }
 
-func setting(load, wish float64, weight int) officesim.Setting {
+func setting(load, wish float64, r rule) officesim.Setting {
 	s := officesim.Usual("", 1, load)
-	s.Booked, s.WouldBook, s.BookedWeight, s.Patient = 0, wish, weight, true
+	s.Booked, s.WouldBook, s.BookedWeight, s.Patient = 0, wish, plan.FairWeightBooked, true
+	s.Level, s.InARow = r.level, r.inARow
 	return s
-}
-
-// waits holds minutes until the first call.
-type waits struct {
-	walkIns []float64 // without priority; ascending
-	booked  []float64 // from the booked time, or from a later arrival
-	all     int
-}
-
-func measure(s officesim.Setting, offices int) waits {
-	var w waits
-	for seed := range offices {
-		o := officesim.NewOffice(uint64(seed), s)
-		for day := range days {
-			o.Reseed(uint64(seed*days + day))
-			o.Day(1, officesim.Hooks{Called: func(id queue.TicketID, wait time.Duration) {
-				w.all++
-				switch t, _ := o.State.Ticket(id); {
-				case t.Booked != 0:
-					w.booked = append(w.booked, max(0, wait.Minutes()))
-				case t.Class == queue.Ordinary:
-					w.walkIns = append(w.walkIns, wait.Minutes())
-				}
-			}})
-		}
-	}
-	slices.Sort(w.walkIns)
-	return w
-}
-
-func mean(list []float64) float64 {
-	sum := 0.0
-	for _, v := range list {
-		sum += v
-	}
-	return sum / float64(len(list))
 }

@@ -19,8 +19,9 @@ type clerk struct {
 
 // pause is a scheduled break.
 type pause struct {
-	from queue.Moment
-	long time.Duration
+	from  queue.Moment
+	long  time.Duration
+	meant time.Duration // what the clerk intends
 }
 
 const (
@@ -48,7 +49,7 @@ func (c *clerk) begin(many, last bool) {
 		{6 * time.Hour, time.Hour, 10 * time.Minute},
 	} {
 		from := opens + p.from + time.Duration(d.rand.Int64N(int64(p.within)))
-		c.pauses = append(c.pauses, pause{d.at(from), time.Duration(float64(p.long) * logNormal(d.rand, 0.2))})
+		c.pauses = append(c.pauses, pause{d.at(from), time.Duration(float64(p.long) * logNormal(d.rand, 0.2)), p.long})
 	}
 	d.agenda.schedule(d.at(sits), c.sit)
 }
@@ -113,7 +114,11 @@ func (c *clerk) look(at queue.Moment) {
 func (c *clerk) rest(at queue.Moment) {
 	p := c.pauses[0]
 	c.pauses = c.pauses[1:]
-	c.day.do(queue.BeginBreak{Desk: c.id, What: queue.Rest}, at)
+	begin := queue.BeginBreak{Desk: c.id, What: queue.Rest}
+	if c.day.BreaksTold {
+		begin.Until = at.Add(p.meant)
+	}
+	c.day.do(begin, at)
 	c.day.agenda.schedule(at.Add(p.long), func(at queue.Moment) {
 		c.day.do(queue.EndBreak{Desk: c.id}, at)
 		c.next(at)
@@ -123,7 +128,8 @@ func (c *clerk) rest(at queue.Moment) {
 // call schedules the called resident's arrival at the desk, or their absence.
 func (c *clerk) call(id queue.TicketID, at queue.Moment) {
 	d, r := c.day, c.day.people[id]
-	if !r.called {
+	first := !r.called
+	if first {
 		r.called = true
 		if d.eyes.Called != nil {
 			d.eyes.Called(id, at.Since(r.since))
@@ -133,7 +139,12 @@ func (c *clerk) call(id queue.TicketID, at queue.Moment) {
 		d.agenda.schedule(at.Add(span(absence*(0.6+0.8*d.rand.Float64()))), c.absent(r))
 		return
 	}
-	d.agenda.schedule(at.Add(span(way*(0.3+1.4*d.rand.Float64()))), func(at queue.Moment) { c.serve(id, r, at) })
+	d.agenda.schedule(at.Add(span(way*(0.3+1.4*d.rand.Float64()))), func(at queue.Moment) {
+		if first && d.eyes.Started != nil {
+			d.eyes.Started(id, at.Since(r.since))
+		}
+		c.serve(id, r, at)
+	})
 }
 
 func (c *clerk) absent(r *resident) func(at queue.Moment) {
@@ -153,7 +164,9 @@ const (
 
 func (c *clerk) serve(id queue.TicketID, r *resident, at queue.Moment) {
 	d := c.day
-	d.do(queue.StartServing{Desk: c.id}, at)
+	if !d.OneKey {
+		d.do(queue.StartServing{Desk: c.id}, at)
+	}
 	again := r.left > 0
 	if !again {
 		r.left = r.service.visits.draw(d.rand, c.factor)

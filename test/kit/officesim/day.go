@@ -9,9 +9,10 @@ import (
 
 // Hooks holds callbacks for a day's events. Any may be nil.
 type Hooks struct {
-	Issued func(t queue.Ticket)                        // the ticket is now waiting in the state
-	Called func(id queue.TicketID, wait time.Duration) // for the first time
-	Ended  func(id queue.TicketID, at queue.Moment)    // its visit is over
+	Issued  func(t queue.Ticket)                        // the ticket is now waiting in the state
+	Called  func(id queue.TicketID, wait time.Duration) // for the first time
+	Started func(id queue.TicketID, wait time.Duration) // its visit has begun, after its first call
+	Ended   func(id queue.TicketID, at queue.Moment)    // its visit is over
 }
 
 // The doors are open from eight to four.

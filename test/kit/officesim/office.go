@@ -40,7 +40,7 @@ const (
 // NewOffice generates a random office with no past days.
 func NewOffice(seed uint64, s Setting) *Office {
 	o := &Office{
-		Setting: s, State: &queue.State{}, rand: rand.New(rand.NewPCG(seed, 1)),
+		Setting: s, State: &queue.State{Level: s.Level}, rand: rand.New(rand.NewPCG(seed, 1)),
 		date: time.Date(2026, time.November, 23, 0, 0, 0, 0, time.UTC),
 	}
 	p := plan.Plan{
@@ -48,6 +48,7 @@ func NewOffice(seed uint64, s Setting) *Office {
 		Sites: []plan.Site{{ID: "house", Name: plan.Names{PL: "Ratusz"}}},
 		Halls: []plan.Hall{{ID: "hall", Site: "house", Name: plan.Names{PL: "Parter"}}},
 	}
+	p.Rules.FavouredInARow, p.Rules.AssumeArrival = s.InARow, s.OneKey
 	for i := range s.Departments {
 		o.department(&p, i)
 	}
@@ -139,4 +140,14 @@ func (o *Office) Mean(id plan.ServiceID) float64 {
 		}
 	}
 	return 0
+}
+
+// OpenDesks counts the desks that serve a service now.
+func (o *Office) OpenDesks(id plan.ServiceID) (n int) {
+	for i, d := range o.State.Desks {
+		if d.Open() && o.State.Plan.Desks[i].Offers(id) {
+			n++
+		}
+	}
+	return n
 }

@@ -70,12 +70,6 @@ func (d *day) hour(at queue.Moment) queue.Moment {
 // balkProbability returns the probability that a resident leaves on seeing the queue: 0 up to an apparent
 // wait of 45 minutes, rising to 0.5 at two hours.
 func (d *day) balkProbability(s *service, at queue.Moment) float64 {
-	desks := 0
-	for i, p := range d.State.Plan.Desks {
-		if d.State.Desks[i].Open() && p.Offers(s.ID) {
-			desks++
-		}
-	}
-	looks := float64(d.State.Offer(s.ID, at).Waiting) * s.visits.mean / float64(max(1, desks))
+	looks := float64(d.State.Offer(s.ID, at).Waiting) * s.visits.mean / float64(max(1, d.OpenDesks(s.ID)))
 	return min(0.5, max(0, looks-45)/150)
 }

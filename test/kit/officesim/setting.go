@@ -10,6 +10,10 @@ type Setting struct {
 	Booked       float64 // fraction of arrivals with an appointment made elsewhere
 	WouldBook    float64 // fraction of residents who book through the calendar if it has a place
 	BookedWeight int     // plan.Rules.WeightBooked
+	Level        int     // feature level of the rules; 0 for the newest
+	InARow       int     // plan.Rules.FavouredInARow
+	OneKey       bool    // arrival is assumed, and nobody marks it
+	BreaksTold   bool    // clerks say when they mean to be back
 	Patient      bool    // nobody leaves on seeing the queue
 	NoShow       float64 // fraction absent at the first call
 }
@@ -43,5 +47,8 @@ func Settings() []Setting {
 		town.But("a third booked", func(s *Setting) { s.Booked = 0.33 }),
 		town.But("a fifth preferential", func(s *Setting) { s.Preferential = 0.2 }),
 		town.But("every sixth does not come", func(s *Setting) { s.NoShow = 1.0 / 6 }),
+		town.But("a third book in the calendar", func(s *Setting) { s.Booked, s.WouldBook = 0, 0.33 }),
+		town.But("breaks with a stated end", func(s *Setting) { s.BreaksTold = true }),
+		town.But("arrival assumed", func(s *Setting) { s.OneKey = true }),
 	}
 }

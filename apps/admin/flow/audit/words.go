@@ -64,7 +64,7 @@ func what(e queue.Traced) phrase.Text {
 
 // WhyFirst explains why a ticket of a class was called before an earlier one.
 func WhyFirst(rail, class string) phrase.Text {
-	if rail == "score" || rail == "class" {
+	if rail == "score" || rail == "class" || rail == "priority" {
 		return phrase.T("rail.by_class." + class)
 	}
 	return phrase.T("rail.why." + rail)

@@ -15,7 +15,7 @@ import (
 func excerpt(o *office.State) *office.State {
 	s, c := &o.Queue, office.New()
 	c.Queue = queue.State{
-		Now: s.Now, Plan: s.Plan, Day: s.Day, Desks: slices.Clone(s.Desks), Stops: slices.Clone(s.Stops),
+		Now: s.Now, Plan: s.Plan, Day: s.Day, Level: s.Level, Desks: slices.Clone(s.Desks), Stops: slices.Clone(s.Stops),
 		Overflows: slices.Clone(s.Overflows), Messages: slices.Clone(s.Messages), InARow: slices.Clone(s.InARow),
 	}
 	for i := range c.Queue.Desks {

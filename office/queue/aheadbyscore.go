@@ -1,0 +1,72 @@
+package queue
+
+import (
+	"slices"
+	"sort"
+
+	"okienko/office/order"
+	"okienko/office/plan"
+)
+
+// aheadByScore is ahead before CrowdLevel: the waiting tickets that share a desk with t's service and
+// precede t by score. Old logs hold its results.
+func (s *State) aheadByScore(t *Ticket, at Moment) int {
+	pool, rules, mine := s.pool(t.Service), s.OrderRules(), s.Candidate(t)
+	n := 0
+	for _, i := range s.live {
+		o := &s.Tickets[i]
+		if !pool[o.Service] || o.ID == t.ID || o.Phase != Waiting || o.Held() {
+			continue
+		}
+		if other := s.Candidate(o); rules.Before(&other, &mine, int64(at)) {
+			n++
+		}
+	}
+	return n
+}
+
+// aheadOfAllByScore returns aheadByScore for every waiting ticket, by sorting them once.
+func (s *State) aheadOfAllByScore(at Moment) map[TicketID]int {
+	type waiter struct {
+		*Ticket
+		rank order.Candidate
+	}
+	var all []waiter
+	for _, i := range s.live {
+		if t := &s.Tickets[i]; t.Phase == Waiting {
+			all = append(all, waiter{t, s.Candidate(t)})
+		}
+	}
+	rules := s.OrderRules()
+	sort.Slice(all, func(i, j int) bool { return rules.Before(&all[i].rank, &all[j].rank, int64(at)) })
+
+	ahead := make(map[TicketID]int, len(all))
+	pools := make(map[plan.ServiceID]map[plan.ServiceID]bool)
+	passed := make(map[plan.ServiceID]int) // tickets so far in the pool of each service
+	for _, t := range all {
+		ahead[t.ID] = passed[t.Service]
+		if t.Held() {
+			continue
+		}
+		if pools[t.Service] == nil {
+			pools[t.Service] = s.pool(t.Service)
+		}
+		for service := range pools[t.Service] { // sharing a desk is mutual
+			passed[service]++
+		}
+	}
+	return ahead
+}
+
+// pool returns the services that share a desk with the given one.
+func (s *State) pool(id plan.ServiceID) map[plan.ServiceID]bool {
+	pool := map[plan.ServiceID]bool{id: true}
+	for i := range s.Plan.Desks {
+		if d := &s.Plan.Desks[i]; slices.Contains(d.Services, id) {
+			for _, other := range d.Services {
+				pool[other] = true
+			}
+		}
+	}
+	return pool
+}
