@@ -218,6 +218,8 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 	case flow.HoldKeys:
 		d.remember(s, func(r *remembered) { r.Keys = i.Chosen })
 		d.loop.Send(d.keys.hold(i.KeysConfig))
+	case flow.CopyCommand:
+		fyne.Do(func() { fyne.CurrentApp().Clipboard().SetContent(i.Text) })
 	case flow.ComeForward:
 		d.raise()
 	case flow.CloseWindow:

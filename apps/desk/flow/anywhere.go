@@ -71,6 +71,9 @@ type KeysHeld [jobs]Hold
 // HoldKeys asks to store the clerk's choice and to take the keys anew. KeysHeld answers it.
 type HoldKeys struct{ KeysConfig }
 
+// CopyCommand asks to put a command on the clipboard.
+type CopyCommand struct{ Text string }
+
 // ComeForward asks to bring the full window to the front.
 type ComeForward struct{}
 

@@ -104,4 +104,7 @@ func TestADesktopWithoutKeysGetsCommands(t *testing.T) {
 	if s := d.Screen(); len(s.Notices) > 0 || s.Choices[1].Detail.Words != "desk -alarm" || s.Line.Field.Label.Key != "desk.anywhere.ask_commands" {
 		t.Errorf("%+v", s)
 	}
+	if chooseRow(d, "alarm"); d.Kept[len(d.Kept)-1] != (CopyCommand{"desk -alarm"}) {
+		t.Errorf("%+v", d.Kept)
+	}
 }

@@ -20,7 +20,7 @@ func (m Model) jobsShown() (all []Choice) {
 		c := Choice{ID: JobNames[job], Glyph: "key", Text: jobText(Job(job)), End: keyText(key), Detail: a.trouble(Job(job))}
 		switch {
 		case a.forbidden():
-			c.End, c.Detail, c.Off = phrase.Text{}, phrase.Words(a.Commands[job]), true
+			c.End, c.Detail = phrase.Text{}, phrase.Words(a.Commands[job])
 		case !c.Detail.Empty():
 			c.Glyph = "warning"
 		case a.Fixed[job] != "":
@@ -79,31 +79,32 @@ func (m Model) keysOfOthers() []shortcut.Key {
 
 // ownKeysShown returns the prompt of either question.
 func (m Model) ownKeysShown() Line {
-	label := "desk.anywhere.ask"
+	label, yes := "desk.anywhere.ask", "desk.anywhere.choose"
 	switch {
 	case m.anywhere.forbidden():
-		return m.typedShown("desk.anywhere.ask_commands", Accept)
+		label, yes = "desk.anywhere.ask_commands", "desk.anywhere.copy"
 	case m.ask.about == whichKey:
 		label = "desk.anywhere.ask_key." + JobNames[m.ask.job]
 	}
 	l := m.typedShown(label, Accept)
-	l.Items[0].Label = phrase.T("desk.anywhere.choose")
+	l.Items[0].Label = phrase.T(yes)
 	return l
 }
 
 // chooseOwnKey answers either question.
 func (m Model) chooseOwnKey() (Model, []Intent) {
 	all := m.choices()
-	if m.anywhere.forbidden() {
-		return m.dismiss(), nil
-	}
 	if m.ask.at >= len(all) {
 		return m, nil
 	}
 	id := all[m.ask.at].ID
 	if m.ask.about == whichJob {
 		job := Job(slices.Index(JobNames[:], id))
-		if m.anywhere.Fixed[job] != "" {
+		switch {
+		case m.anywhere.forbidden():
+			m.line = note("desk.anywhere.copied")
+			return m, []Intent{CopyCommand{m.anywhere.Commands[job]}}
+		case m.anywhere.Fixed[job] != "":
 			m.line = note("desk.anywhere.fixed")
 			return m, nil
 		}
