@@ -1,12 +1,14 @@
 package flow_test
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 	"time"
 
 	"okienko/apps/desk/desktest"
 	"okienko/apps/desk/flow"
+	"okienko/internal/text/phrase"
 	"okienko/office/forecast"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -27,7 +29,7 @@ func TestTheExpectedWaitIsThatOfTheHall(t *testing.T) {
 		v, _ := f.Service(id)
 		want.From, want.To = min(want.From, v.Ordinary.From), max(want.To, v.Ordinary.To)
 	}
-	if w := d.Screen().Wait; w.N != want.To || want.To < 20 {
+	if w := d.Screen().Wait; !reflect.DeepEqual(w, phrase.Wait(want.From, want.To)) || want.To < 20 {
 		t.Errorf("says %+v, want %+v", w, want)
 	}
 	d.Do(queue.CloseDay{})
@@ -44,8 +46,8 @@ func TestForecastsAreThrottled(t *testing.T) {
 	d.Wait(time.Minute)
 	d.Do(queue.PassTime{})
 	d.Foretellings = 0
-	for range 8 {
-		d.Wait(125 * time.Millisecond)
+	for range 4 { // few enough for a wait in minutes
+		d.Wait(250 * time.Millisecond)
 		d.Issue("id", 0, queue.Ordinary)
 	}
 	if d.Foretellings > 1 {

@@ -91,6 +91,9 @@ func (m Model) narrate(msg Msg, do []Intent) (Model, []Intent) {
 		return m, do
 	}
 	m.narration.cue = ""
+	if job, is := msg.(Job); is && job == StepJob {
+		msg = Acted{Action: Step}
+	}
 	if acted, is := msg.(Acted); is && cue == "" {
 		m.narration.outside = acted.Action == Step
 	}

@@ -96,7 +96,7 @@ func TestAVisitByEar(t *testing.T) {
 			l.hears(w.called, w.service, w.next, "A002", "F3")
 			l.Wait(5 * time.Second)
 			l.Kept = nil
-			l.Press(Step)
+			l.Send(StepJob)
 			if all := l.hears("A002", w.service); strings.Contains(all, "F2") || strings.Contains(all, spoken.Text(lang, "A001", nil)) {
 				t.Errorf("after a key from another program it says %q", all)
 			}
