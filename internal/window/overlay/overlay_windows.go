@@ -9,22 +9,28 @@ import (
 )
 
 var (
-	user32        = windows.NewLazySystemDLL("user32.dll")
-	getWindowLong = user32.NewProc("GetWindowLongW")
-	setWindowLong = user32.NewProc("SetWindowLongW")
-	setWindowPos  = user32.NewProc("SetWindowPos")
-	getWindowRect = user32.NewProc("GetWindowRect")
-	getCursorPos  = user32.NewProc("GetCursorPos")
+	user32         = windows.NewLazySystemDLL("user32.dll")
+	getWindowLong  = user32.NewProc("GetWindowLongW")
+	setWindowLong  = user32.NewProc("SetWindowLongW")
+	setWindowProc  = user32.NewProc("SetWindowLongPtrW")
+	callWindowProc = user32.NewProc("CallWindowProcW")
+	setWindowPos   = user32.NewProc("SetWindowPos")
+	getWindowRect  = user32.NewProc("GetWindowRect")
+	getCursorPos   = user32.NewProc("GetCursorPos")
 )
 
 // Numbers of the Windows API.
 const (
 	gwlExStyle  = ^uintptr(19) // -20
+	gwlpWndProc = ^uintptr(3)  // -4
 	hwndTopmost = ^uintptr(0)  // -1
 
 	wsExToolWindow = 0x80
 	wsExAppWindow  = 0x40000
 	wsExNoActivate = 0x8000000
+
+	wmMouseActivate = 0x21
+	maNoActivate    = 3
 
 	swpNoSize     = 0x1
 	swpNoMove     = 0x2
@@ -41,7 +47,26 @@ func change(handle uintptr) (*Window, error) {
 	if style, _, _ = getWindowLong.Call(handle, gwlExStyle); style&wsExNoActivate == 0 {
 		return nil, fmt.Errorf("set the window's style: %w", err)
 	}
+	if err := declineActivation(handle); err != nil {
+		return nil, err
+	}
 	return &Window{handle}, nil
+}
+
+// declineActivation answers the question that a click brings. With the style alone, Wine activates the window.
+func declineActivation(handle uintptr) error {
+	var usual uintptr
+	usual, _, err := setWindowProc.Call(handle, gwlpWndProc, windows.NewCallback(func(window, message, wParam, lParam uintptr) uintptr {
+		if uint32(message) == wmMouseActivate {
+			return maNoActivate
+		}
+		answer, _, _ := callWindowProc.Call(usual, window, message, wParam, lParam)
+		return answer
+	}))
+	if usual == 0 {
+		return fmt.Errorf("take over the window's clicks: %w", err)
+	}
+	return nil
 }
 
 // Lift puts the window above the others. Call it whenever the window has been shown.
