@@ -1,6 +1,8 @@
 package office
 
 import (
+	"slices"
+
 	"okienko/office/booking"
 	"okienko/office/calendar"
 	"okienko/office/machines"
@@ -14,7 +16,20 @@ const BookingLevel = 5
 // bookingLevel returns the lowest feature level that supports a command about appointments.
 func bookingLevel(c booking.Command) int {
 	switch c := c.(type) {
-	case booking.ReportPages, booking.ReportFlood, booking.EndFlood, booking.ReportContacts, booking.DismissTroubles, booking.ReturnBookings:
+	case booking.Book:
+		if len(c.Needs) > 0 {
+			return queue.CrowdLevel
+		}
+	case booking.BookByStaff:
+		if len(c.Needs) > 0 {
+			return queue.CrowdLevel
+		}
+	case booking.ReturnBookings:
+		if slices.ContainsFunc(c.Bookings, func(r booking.Returned) bool { return len(r.Needs) > 0 }) {
+			return queue.CrowdLevel
+		}
+		return queue.WayBackLevel
+	case booking.ReportPages, booking.ReportFlood, booking.EndFlood, booking.ReportContacts, booking.DismissTroubles:
 		return queue.WayBackLevel
 	case booking.EndMail:
 		if c.Trouble != "" {

@@ -83,6 +83,12 @@ func Needs(c Command) int {
 	case queue.ReportSpeech:
 		return 3
 	case queue.AdoptPlan:
+		if c.Plan.Rules.AssumeArrival || c.Plan.HasKeywords() {
+			return queue.CrowdLevel
+		}
+		if c.Plan.QuietPastMidnight() {
+			return queue.CrowdLevel
+		}
 		if c.Plan.UsesScreens() {
 			return SignageLevel
 		}

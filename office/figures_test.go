@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"reflect"
+	"slices"
 	"sort"
 	"strings"
 	"testing"
@@ -102,6 +103,8 @@ type timeline struct {
 	desk  plan.DeskID
 	hands []held
 	waits []held
+
+	fromCall []int // legs with a visit whose start nobody marked
 }
 
 // held is an interval at a desk or in a service's queue.
@@ -129,7 +132,10 @@ func timelineOf(t history.Ticket, until queue.Moment) timeline {
 			continue
 		}
 		now = now.leave(t, m.At)
-		freed := now.phase == queue.Called // a desk whose clerk has gone: the ticket stays in its leg
+		if m.FromCall {
+			now.fromCall = append(slices.Clip(now.fromCall), now.leg)
+		}
+		freed := now.phase == queue.Called && !m.FromCall // a desk whose clerk has gone: the ticket stays in its leg
 		if !freed && (m.What == "ticket_transferred" || m.What == "ticket_sent_back" || m.What == "visit_continued") {
 			now.leg++
 		}
@@ -154,6 +160,7 @@ type naiveVisit struct {
 	queue.Leg
 	ticket      *history.Ticket
 	first, last bool
+	fromCall    bool
 }
 
 func (v naiveVisit) called() bool { return v.Calls > 0 }
@@ -355,8 +362,9 @@ func (p naiveFigures) allVisits() []naiveVisit {
 	var list []naiveVisit
 	for i := range p.day.Tickets {
 		t := &p.day.Tickets[i]
+		fromCall := timelineOf(*t, p.now).fromCall
 		for n, leg := range t.Legs {
-			list = append(list, naiveVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1})
+			list = append(list, naiveVisit{Leg: leg, ticket: t, first: n == 0, last: n == len(t.Legs)-1, fromCall: slices.Contains(fromCall, n)})
 		}
 	}
 	return list
@@ -414,7 +422,9 @@ func (p naiveFigures) figures(by figures.By, key string) figures.Figures {
 		}
 		if v.served() && !v.open() {
 			serving = append(serving, int(v.ServedMillis/1000))
-			if v.called() {
+			if v.fromCall {
+				f.FromCall++
+			} else if v.called() {
 				way = append(way, int(v.WayMillis/1000))
 			}
 			if v.last {

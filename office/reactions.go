@@ -15,7 +15,10 @@ func (s *State) react(events []queue.Event) {
 		case queue.PlanAdopted:
 			s.People.Retain(&s.Queue.Plan)
 			s.Signage.Retain(&s.Queue.Plan)
-		case queue.DayOpened, booking.Changed:
+		case queue.DayOpened:
+			s.Bookings.ForgetNeeds(&s.Queue)
+			s.expectAppointments()
+		case booking.Changed:
 			s.expectAppointments()
 		case queue.DayClosed:
 			s.People.CloseDay()

@@ -312,7 +312,7 @@ func (w *walker) newPlan(t *rapid.T) queue.Command {
 			p.Desks[2].Services = append(p.Desks[2].Services, "fine")
 		},
 	}).Draw(t, "change"))
-	p.Revision = w.plan
+	p.Revision, p.Rules.AssumeArrival = w.plan, rapid.Bool().Draw(t, "arrival is assumed")
 	return queue.AdoptPlan{Plan: p}
 }
 

@@ -57,6 +57,9 @@ func (c Arrive) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	if r != nil {
 		return nil, r
 	}
+	if len(b.Needs) > 0 {
+		c.Needs = joinNeeds(b.Needs, c.Needs)
+	}
 	class := c.class(q, b, now)
 	_, events, r := q.Apply(queue.IssueTicket{
 		Ticket: c.Ticket, Service: b.Service, Class: class, Source: queue.FromBooking, Booked: b.At,
@@ -96,12 +99,15 @@ func (c Arrive) link(s *State, q *queue.State, now queue.Moment) ([]queue.Event,
 		return nil, &queue.Refusal{Code: queue.WrongRequest, Facts: map[string]string{"field": "code"}}
 	}
 	q.KeepHour(t.ID, b.At)
+	if len(b.Needs) > 0 {
+		q.SetNeeds(t.ID, joinNeeds(b.Needs, t.Needs))
+	}
 	return s.arrived(q, b, t.ID, now), nil
 }
 
 // arrived records a booking's ticket, and drops what was meant for before the visit.
 func (s *State) arrived(q *queue.State, b Booking, ticket queue.TicketID, now queue.Moment) []queue.Event {
-	b.Phase, b.Ticket, b.Earlier = Arrived, ticket, 0
+	b.Phase, b.Ticket, b.Earlier, b.Needs = Arrived, ticket, 0, nil
 	q.OpenTo(ticket, string(b.ID))
 	s.dropMail(func(m Mail) bool { return m.Booking == b.ID && m.By == "" })
 	*s.booking(b.ID) = b

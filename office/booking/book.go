@@ -19,6 +19,8 @@ type Book struct {
 	Booking ID     `json:"booking"`
 	Lang    string `json:"lang"`
 	Contact Sealed `json:"contact,omitzero"`
+
+	Needs []queue.Need `json:"needs,omitempty"`
 }
 
 // Confirm completes an Unconfirmed booking. A repeat changes nothing.
@@ -34,6 +36,7 @@ type BookByStaff struct {
 	At      queue.Moment   `json:"at"`
 	Lang    string         `json:"lang"`
 	Contact Sealed         `json:"contact,omitzero"`
+	Needs   []queue.Need   `json:"needs,omitempty"`
 }
 
 // Kind names the command in the log.
@@ -74,7 +77,7 @@ func (s *State) newBooking(q *queue.State, b Booking, ch Channel, now queue.Mome
 
 func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
 	b := s.booking(c.Booking)
-	switch r := checkDetails(c.Lang, c.Contact); {
+	switch r := checkDetails(c.Lang, c.Contact, c.Needs); {
 	case r != nil:
 		return nil, r
 	case b == nil || b.Phase == Proposed:
@@ -84,7 +87,7 @@ func (c Book) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, 
 	case s.withdrawn(q, *b):
 		return nil, refuse(PlaceTaken)
 	}
-	b.Lang, b.Contact = c.Lang, c.Contact
+	b.Lang, b.Contact, b.Needs = c.Lang, c.Contact, joinNeeds(c.Needs, nil)
 	stuck := false
 	if q.AtLevel(queue.WayBackLevel) {
 		b.Made, stuck = now, s.MailStuck(now)
@@ -106,12 +109,14 @@ func (s *State) withdrawn(q *queue.State, b Booking) bool {
 // maxLang is the longest language tag.
 const maxLang = 12
 
-func checkDetails(lang string, contact Sealed) *queue.Refusal {
+func checkDetails(lang string, contact Sealed, needs []queue.Need) *queue.Refusal {
 	switch {
 	case len(lang) > maxLang:
 		return wrong("lang")
 	case !contact.valid():
 		return wrong("contact")
+	case !queue.ValidNeeds(needs):
+		return wrong("needs")
 	}
 	return nil
 }
@@ -139,7 +144,7 @@ func (c Confirm) apply(s *State, _ *queue.State, now queue.Moment) ([]queue.Even
 }
 
 func (c BookByStaff) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
-	if r := checkDetails(c.Lang, c.Contact); r != nil {
+	if r := checkDetails(c.Lang, c.Contact, c.Needs); r != nil {
 		return nil, r
 	}
 	if s.booking(c.Booking) != nil {
@@ -149,6 +154,7 @@ func (c BookByStaff) apply(s *State, q *queue.State, now queue.Moment) ([]queue.
 	if r != nil {
 		return nil, r
 	}
+	b.Needs = joinNeeds(c.Needs, nil)
 	s.complete(&b, now)
 	s.put(b)
 	return changed(b), nil

@@ -47,6 +47,7 @@ type Booking struct {
 	Earlier queue.Moment   `json:"earlier,omitempty"` // when it joined the waiting list
 	For     ID             `json:"for,omitempty"`     // the booking to which this place is proposed
 	Ticket  queue.TicketID `json:"ticket,omitempty"`  // once arrived
+	Needs   []queue.Need   `json:"needs,omitempty"`   // until its ticket has them; never modified in place
 
 	Made    queue.Moment `json:"made,omitempty"`    // when it was booked on-line
 	Suspect bool         `json:"suspect,omitempty"` // see ReportFlood

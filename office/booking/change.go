@@ -72,7 +72,7 @@ func (c Cancel) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event
 	if _, r := s.upcoming(q, b, now); r != nil {
 		return nil, r
 	}
-	b.Phase, b.Until, b.Earlier = Cancelled, now.Add(ReopenAfter), 0
+	b.Phase, b.Until, b.Earlier, b.Needs = Cancelled, now.Add(ReopenAfter), 0, nil
 	b.Changes++
 	b.Trouble = b.troubleAfter(c.ByStaff)
 	s.announce(*b, CancelledMail, now)

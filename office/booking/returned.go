@@ -17,6 +17,7 @@ type Returned struct {
 	Changes   int            `json:"changes,omitempty"`
 	Contact   Sealed         `json:"contact,omitzero"`
 	Cancelled bool           `json:"cancelled,omitempty"` // so that an older copy cannot bring it back later
+	Needs     []queue.Need   `json:"needs,omitempty"`
 }
 
 // ReturnBookings adds the appointments that a restore has lost, and repeats their moves and cancellations.
@@ -42,7 +43,7 @@ func (s *State) Returnable(now queue.Moment) (list []Returned) {
 			Code: b.Code, Lang: b.Lang, Changes: b.Changes, Cancelled: b.Phase == Cancelled,
 		}
 		if !r.Cancelled {
-			r.Contact = b.Contact
+			r.Contact, r.Needs = b.Contact, b.Needs
 		}
 		list = append(list, r)
 	}
@@ -78,7 +79,7 @@ func (s *State) supersedes(r Returned, old Booking, now queue.Moment) bool {
 func (r Returned) valid(now queue.Moment) bool {
 	_, isCode := CodeOfScan(ScanText(r.Code))
 	return isDigest(string(r.Booking)) && isCode && len(r.Service) <= maxSetting && r.At < now.Add(2*year) &&
-		r.Minutes > 0 && r.Minutes <= 24*60 && r.Changes >= 0 && checkDetails(r.Lang, r.Contact) == nil
+		r.Minutes > 0 && r.Minutes <= 24*60 && r.Changes >= 0 && checkDetails(r.Lang, r.Contact, r.Needs) == nil
 }
 
 func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]queue.Event, *queue.Refusal) {
@@ -105,14 +106,14 @@ func (c ReturnBookings) apply(s *State, q *queue.State, now queue.Moment) ([]que
 func (s *State) takeBack(q *queue.State, r Returned, old Booking, now queue.Moment) {
 	b, news := old, MailKind("")
 	if old.Code == "" {
-		b = Booking{ID: r.Booking, Service: r.Service, Phase: Booked, Code: r.Code, Lang: r.Lang, Contact: r.Contact}
+		b = Booking{ID: r.Booking, Service: r.Service, Phase: Booked, Code: r.Code, Lang: r.Lang, Contact: r.Contact, Needs: r.Needs}
 		if _, taken := s.ByCode(b.Code); taken {
 			b.Code, news = s.newCode(b.ID), BookedMail
 		}
 	}
 	b.At, b.Minutes, b.Online, b.Changes = r.At, r.Minutes, r.Online, r.Changes
 	if r.Cancelled {
-		b.Phase, b.Earlier = Cancelled, 0
+		b.Phase, b.Earlier, b.Needs = Cancelled, 0, nil
 	}
 	switch changedHere := old.Changes > 0; { // perhaps since the restore
 	case changedHere && r.Cancelled:

@@ -27,6 +27,8 @@ type View struct {
 	Kept     bool `json:"kept,omitempty"`      // if the office's fault hinders confirming it, it is booked without
 	Unsealed bool `json:"unsealed,omitempty"`  // of a hold: no computer that could store a contact is on
 
+	TakesNeeds bool `json:"takes_needs,omitempty"` // of a hold: the office's feature level allows Book.Needs
+
 	ProposedAt    queue.Moment `json:"proposed_at,omitempty"` // an earlier time that is kept for it
 	ProposedUntil queue.Moment `json:"proposed_until,omitempty"`
 }

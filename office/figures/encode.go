@@ -8,7 +8,7 @@ import (
 
 // Version is the first byte of every encoded summary. A summary of another version is rebuilt from
 // its day.
-const Version = 3
+const Version = 4
 
 // ErrVersion indicates that a summary has a different version.
 var ErrVersion = errors.New("the summary is of another version")
@@ -77,6 +77,9 @@ const (
 	markStay
 	endBits    = 1<<3 - 1
 	resultFrom = 8 // first bit of the outcome
+	resultBits = 1<<2 - 1
+
+	markFromCall = 1 << 10 // above the outcome
 )
 
 func mark(m int, set bool) int {
@@ -88,7 +91,8 @@ func mark(m int, set bool) int {
 
 func (w *writer) visit(v *Visit) {
 	marks := int(v.End) | mark(markFirst, v.First) | mark(markCalled, v.Called) |
-		mark(markFlag, v.Flag) | mark(markTold, v.Told) | mark(markStay, v.Stay >= 0) | int(v.Result)<<resultFrom
+		mark(markFlag, v.Flag) | mark(markTold, v.Told) | mark(markStay, v.Stay >= 0) | int(v.Result)<<resultFrom |
+		mark(markFromCall, v.FromCall)
 	w.numbers(marks, v.Service, v.Department, v.Desk, v.Clerk, v.Class, v.Source)
 	*w = binary.AppendVarint(*w, int64(v.Began))
 	w.numbers(v.Wait, v.Way, v.Serving, v.Parked)
@@ -219,8 +223,9 @@ func (r *reader) visit(v *Visit) {
 	marks := r.number()
 	*v = Visit{
 		End: End(marks & endBits), First: marks&markFirst != 0, Called: marks&markCalled != 0,
-		Flag: marks&markFlag != 0, Told: marks&markTold != 0, Result: Outcome(min(marks>>resultFrom, int(outcomes))), Stay: -1,
-		Service: r.word(), Department: r.word(), Desk: r.word(), Clerk: r.word(), Class: r.word(), Source: r.word(),
+		Flag: marks&markFlag != 0, Told: marks&markTold != 0, Result: Outcome(marks >> resultFrom & resultBits), Stay: -1,
+		FromCall: marks&markFromCall != 0,
+		Service:  r.word(), Department: r.word(), Desk: r.word(), Clerk: r.word(), Class: r.word(), Source: r.word(),
 		Began: r.signed(), Wait: r.number(), Way: r.number(), Serving: r.number(), Parked: r.number(),
 	}
 	if marks&markStay != 0 {
@@ -229,5 +234,5 @@ func (r *reader) visit(v *Visit) {
 	if v.Told {
 		v.From, v.To = r.number(), r.number()
 	}
-	r.bad = r.bad || v.End >= ends || v.Result >= outcomes
+	r.bad = r.bad || v.End >= ends || v.Result >= outcomes || marks >= 2*markFromCall
 }

@@ -1,6 +1,8 @@
 package figures
 
 import (
+	"slices"
+
 	"okienko/office/history"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -45,6 +47,21 @@ var remarks = map[string]bool{
 	queue.TicketPostponed{}.Kind(): true,
 }
 
+// markVisits gives each call that led to a visit without a marked start a start at the same moment.
+func markVisits(moves []queue.Move) []queue.Move {
+	for i := len(moves) - 1; i > 0; i-- {
+		if moves[i].FromCall {
+			start := moves[i-1]
+			start.What, start.Phase = startAssumed, queue.Serving
+			moves = slices.Insert(moves, i, start)
+		}
+	}
+	return moves
+}
+
+// startAssumed is the kind of the moves that markVisits adds.
+const startAssumed = "start_assumed"
+
 // begins lists the kinds of move that start a ticket's next leg. If the ticket had only been
 // called, such a move means that the desk was freed, and the leg continues.
 var begins = map[string]bool{
@@ -54,7 +71,7 @@ var begins = map[string]bool{
 // staysOf splits a ticket's history into legs.
 func (b *builder) staysOf(t *history.Ticket) []stay {
 	stays := make([]stay, 0, len(t.Legs))
-	lines, from := effectiveMoves(t.Moves), 0
+	lines, from := markVisits(effectiveMoves(t.Moves)), 0
 	for i := 1; i <= len(lines) && len(stays) < len(t.Legs); i++ {
 		last := len(stays) == len(t.Legs)-1
 		if i < len(lines) && (last || !begins[lines[i].What] || lines[i-1].Phase == queue.Called) {
@@ -96,7 +113,7 @@ type account struct {
 	firstCall            queue.Moment
 	desk                 plan.DeskID
 	clerk                string
-	served               bool
+	served, fromCall     bool
 	way, serving, parked int64
 }
 
@@ -120,6 +137,7 @@ func (s stay) account() account {
 		case queue.Serving:
 			a.served, a.desk, a.clerk = true, p.line.Desk, p.line.Clerk
 			a.serving += lasted
+			a.fromCall = a.fromCall || p.line.What == startAssumed
 		case queue.Parked:
 			a.parked += lasted
 		}

@@ -62,6 +62,8 @@ type Visit struct {
 	Result Outcome
 	Flag   bool // open at closing or called offline: its durations are ignored
 
+	FromCall bool // nobody marked the arrival: Serving counts from the call, and Way is unknown
+
 	Wait, Way, Serving, Parked int // seconds; Wait is until it was called, or until it ended
 	Stay                       int // seconds for the whole ticket, on its last visit if served; otherwise -1
 

@@ -26,6 +26,7 @@ type Counts struct {
 	Open      int `json:"open,omitempty"`      // still in progress
 	Flagged   int `json:"flagged,omitempty"`   // visits of any kind with unknown durations
 	Overtaken int `json:"overtaken,omitempty"` // overtaken by a later arrival
+	FromCall  int `json:"from_call,omitempty"` // served visits whose time counts from the call, not from arrival
 
 	// Recorded outcomes of the served visits.
 	Done        int `json:"done,omitempty"`
@@ -64,7 +65,10 @@ func (t *Tally) Visit(v *Visit) {
 	}
 	if v.End == Served {
 		t.serving.Add(v.Serving)
-		if v.Called {
+		if v.FromCall {
+			t.counts.FromCall++
+		}
+		if v.Called && !v.FromCall {
 			t.way.Add(v.Way)
 		}
 	}
@@ -157,6 +161,7 @@ func (c *Counts) merge(o Counts) {
 	c.Open += o.Open
 	c.Flagged += o.Flagged
 	c.Overtaken += o.Overtaken
+	c.FromCall += o.FromCall
 	c.Done += o.Done
 	c.NotPossible += o.NotPossible
 	c.Services += o.Services

@@ -35,7 +35,7 @@ func (b *builder) visit(t *history.Ticket, s stay) Visit {
 	return Visit{
 		Service: b.word(string(s.leg.Service)), Department: b.ofService[s.leg.Service],
 		Desk: b.word(string(a.desk)), Clerk: b.word(a.clerk), Class: b.word(string(t.Class)), Source: b.word(string(t.Source)),
-		Began: b.second(s.from), End: s.end(a), Called: a.called, Result: results[s.leg.Outcome], Flag: s.leg.Flagged,
+		Began: b.second(s.from), End: s.end(a), Called: a.called, Result: results[s.leg.Outcome], Flag: s.leg.Flagged, FromCall: a.fromCall,
 		Wait: seconds(int64(waited - s.from)), Way: seconds(a.way), Serving: seconds(a.serving), Parked: seconds(a.parked),
 	}
 }

@@ -31,6 +31,9 @@ func (m *model) learn(s *queue.State) {
 		m.services[i].series, m.services[i].tooLong = v.Series, s.LongestWait(v.ID)
 	}
 	m.ways = tableOf(l.Ways, wayGuess)
+	if s.ArrivalAssumed() { // visits count from the call, so their lengths include the way
+		m.ways = table{}
+	}
 	m.gaps = tableOf(l.Gaps, gapGuess)
 	m.absences = tableOf(l.Absences, absenceGuess)
 	m.learnHabits(l)

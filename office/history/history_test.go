@@ -27,7 +27,7 @@ func day(t testing.TB) *officetest.Script {
 	s.State.Machines = machines.State{Office: strings.Repeat("0", 32), Level: 1}
 	say(t, s, "the office opens", "at 9:00", "kiosk issues id-card needing time_to_walk", "kiosk issues tax preferential",
 		"kiosk issues id-card needing time_to_walk", "desk 1 calls next", "desk 1 starts", "desk 2 calls next", "desk 3 calls next",
-		"desk 3 finishes", "A001 fails to print: no paper")
+		"A001 fails to print: no paper")
 	return s
 }
 
@@ -265,11 +265,18 @@ func form(t testing.TB, s *office.State) []byte {
 }
 
 // Every later release must read the files of earlier ones.
-func TestGoldenFile(t *testing.T) {
+func TestGoldenFile(t *testing.T) { compareWithGolden(t, day(t), "day-1.txt") }
+
+func TestGoldenFileWithAVisitFromTheCall(t *testing.T) {
 	s := day(t)
+	say(t, s, "at 9:05", "desk 3 finishes")
+	compareWithGolden(t, s, "day-1-from-call.txt")
+}
+
+func compareWithGolden(t *testing.T, s *officetest.Script, name string) {
 	give(t, s, queue.CloseDay{}, "")
 	_, file := sealOf(t, s)
-	path := filepath.Join("testdata", "day-1.txt")
+	path := filepath.Join("testdata", name)
 	if *update {
 		if err := os.WriteFile(path, file, 0o644); err != nil {
 			t.Fatal(err)

@@ -23,6 +23,7 @@ func changing(form string, does func(p *plan.Plan, w []string)) change {
 }
 
 var changes = []change{
+	changing("arrival is assumed", func(p *plan.Plan, _ []string) { p.Rules.AssumeArrival = true }),
 	changing("the order is strict", func(p *plan.Plan, _ []string) { p.Rules.Order = plan.Strict }),
 	changing(aDepartment+" helps "+aDepartment+` after (\d+) min`, func(p *plan.Plan, w []string) {
 		d := department(p, w[0])

@@ -29,7 +29,34 @@ type Pronunciation struct {
 
 // Quiet reports whether a time of day is in the hall's quiet hours.
 func (h Hall) Quiet(at calendar.TimeOfDay) bool {
-	return h.QuietHours.From <= at && at < h.QuietHours.To
+	within := h.QuietHours.From <= at && at < h.QuietHours.To
+	return within != h.QuietOutside
+}
+
+// QuietSpan returns the quiet hours as people write them. If they pass midnight, From is after To.
+func (h Hall) QuietSpan() calendar.Span {
+	if h.QuietOutside {
+		return calendar.Span{From: h.QuietHours.To, To: h.QuietHours.From}
+	}
+	return h.QuietHours
+}
+
+// SetQuietSpan takes what QuietSpan returns. It refuses hours that end when they begin.
+func (h *Hall) SetQuietSpan(s calendar.Span) bool {
+	outside := s.From > s.To
+	if outside {
+		s.From, s.To = s.To, s.From
+	}
+	if s != (calendar.Span{}) && !s.Valid() {
+		return false
+	}
+	h.QuietHours, h.QuietOutside = s, outside
+	return true
+}
+
+// QuietPastMidnight reports whether the quiet hours of any hall pass midnight.
+func (p *Plan) QuietPastMidnight() bool {
+	return slices.ContainsFunc(p.Halls, func(h Hall) bool { return h.QuietOutside })
 }
 
 // SetsSound reports whether the plan says anything about how calls sound.
@@ -43,7 +70,7 @@ func (c *checker) sound() {
 	for i, h := range c.plan.Halls {
 		path := fmt.Sprintf("halls[%d]", i)
 		c.within(path+".volume", h.Volume, 0, FullVolume, "%d is not allowed: use 1 to 100 per cent", h.Volume)
-		if h.QuietHours != (calendar.Span{}) {
+		if h.QuietHours != (calendar.Span{}) || h.QuietOutside {
 			c.span(path+".quiet_hours", h.QuietHours)
 		}
 	}

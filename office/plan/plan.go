@@ -119,6 +119,8 @@ type Service struct {
 
 	Hours     calendar.Week `json:"hours,omitzero"`      // if set, narrows the site's hours
 	Overnight bool          `json:"overnight,omitempty"` // waiting tickets carry over to the next day
+
+	Keywords Names `json:"keywords,omitzero"` // other words by which residents look for it
 }
 
 // Desk is a numbered place where a clerk serves.
@@ -150,6 +152,9 @@ type Hall struct {
 	Announce   Announcement  `json:"announce,omitempty"`
 	Volume     int           `json:"volume,omitempty"`     // per cent; 0 is FullVolume
 	QuietHours calendar.Span `json:"quiet_hours,omitzero"` // calls are softer and never repeated
+
+	// QuietOutside makes it quiet outside QuietHours, since a Span cannot pass midnight. See QuietSpan.
+	QuietOutside bool `json:"quiet_outside,omitempty"`
 }
 
 // Kiosk is a machine where residents take tickets.
@@ -178,6 +183,11 @@ const MaxQuota = 9999
 // Service returns a service of the plan.
 func (p *Plan) Service(id ServiceID) (Service, bool) {
 	return find(p.Services, func(s *Service) bool { return s.ID == id })
+}
+
+// HasKeywords reports whether any service has words for the search.
+func (p *Plan) HasKeywords() bool {
+	return slices.ContainsFunc(p.Services, func(s Service) bool { return s.Keywords != Names{} })
 }
 
 // Site returns a building of the plan.

@@ -7,7 +7,7 @@ import "time"
 const None = -1
 
 // Rules holds an office's settings. A zero value means the default, which ends each field's
-// comment and is applied by Filled. Fields from FavouredInARow on can also be None.
+// comment and is applied by Filled. Numbers from FavouredInARow on can also be None.
 type Rules struct {
 	Order              string `json:"order,omitempty" text:"-"`      // ByScore or Strict; by score
 	WeightBooked       int    `json:"weight_booked,omitempty"`       // percent of an ordinary ticket's weight; 150
@@ -22,6 +22,8 @@ type Rules struct {
 	EarlyMinutes       int    `json:"early_minutes,omitempty"`       // how early a booking may check in; 30
 	LateMinutes        int    `json:"late_minutes,omitempty"`        // how late a booking may check in; 10
 	LockMinutes        int    `json:"lock_minutes,omitempty"`        // idle time before a window asks for the PIN again; 10
+
+	AssumeArrival bool `json:"assume_arrival,omitempty"` // clerks do not mark that a called resident came
 }
 
 // The orders in which tickets can be called.

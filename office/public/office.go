@@ -51,6 +51,8 @@ type Service struct {
 
 	Offer  plan.OfferID `json:"offer,omitempty"`  // the first with places on-line; services that share it share places
 	Places int          `json:"places,omitempty"` // on-line, at most, on the busiest day of the week
+
+	Keywords plan.Names `json:"keywords,omitzero"` // for the search
 }
 
 // OfficeOf returns the public part of the set-up. It shares lists with the plan, which is replaced
@@ -100,7 +102,7 @@ func Located(p *plan.Plan, desk plan.Desk) plan.Desk {
 }
 
 func serviceOf(p *plan.Plan, s plan.Service) Service {
-	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes}
+	service := Service{ID: s.ID, Department: s.Department, Name: s.Name, Bring: s.Bring, Minutes: s.Minutes, Keywords: s.Keywords}
 	for _, offer := range p.OffersOf(s.ID) {
 		service.ByStaff = true
 		if offer.Online > 0 {

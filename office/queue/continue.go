@@ -26,7 +26,7 @@ func (ContinueWith) Kind() string { return "continue_with" }
 func (VisitContinued) Kind() string { return "visit_continued" }
 
 func (c ContinueWith) apply(s *State, at Moment) ([]Event, *Refusal) {
-	d, t, r := s.inHand(c.Desk, Serving)
+	d, t, r := s.inVisit(c.Desk)
 	if r != nil {
 		return nil, r
 	}
@@ -35,6 +35,7 @@ func (c ContinueWith) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	line := s.historyEntry(d, at, VisitContinued{})
 	line.Outcome, line.Done, line.To = c.Outcome, c.Done, &Sent{Service: c.Service, Desk: d.ID}
+	line.FromCall = t.Phase == Called
 	if r := s.move("continue", d, t, Serving, line); r != nil {
 		return nil, r
 	}

@@ -250,14 +250,14 @@ func (s *State) resumeDay(at Moment) {
 // restoreAfterClose returns a ticket to its phase before the close: waiting, parked or being served.
 // A called ticket waits to be called again.
 func (s *State) restoreAfterClose(t *Ticket, line Move) {
-	switch t.phaseBefore() {
-	case Serving:
+	switch before := t.phaseBefore(); {
+	case before == Serving || before == Called && t.Phase == Finished: // the latter where arrival is assumed
 		s.backToDesk(t, line)
-	case Parked:
+	case before == Parked:
 		if s.transition(t, Parked, line) == nil {
 			t.ParkedSince = line.At
 		}
-	case Called:
+	case before == Called:
 		if s.transition(t, Waiting, line) == nil {
 			t.Calls = 0
 		}
@@ -344,8 +344,8 @@ func (s *State) closeTicket(t *Ticket, at Moment) (Event, *Refusal) {
 	switch {
 	case s.Overnight(*t):
 		return s.keepOvernight(t, at)
-	case t.Phase == Serving:
-		r := s.endAtClose(t, Finished, Move{At: at, What: TicketFinished{}.Kind(), Desk: t.Desk})
+	case t.Phase == Serving || t.Phase == Called && s.ArrivalAssumed():
+		r := s.endAtClose(t, Finished, Move{At: at, What: TicketFinished{}.Kind(), Desk: t.Desk, FromCall: t.Phase == Called})
 		t.Flagged = true
 		return TicketFinished{Ticket: t.ID, Number: t.Number(), Desk: t.Desk, AtClose: true}, r
 	case t.Phase == Waiting:

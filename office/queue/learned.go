@@ -166,6 +166,11 @@ func (l *Learned) learnMoves(t *Ticket, turns []turn) []turn {
 			l.showing(again).Calls += oneObservation
 			turns = append(turns, turn{at: m.At, desk: m.Desk, called: true, waited: waited})
 			called, waited = m.At, notKnown
+		case m.FromCall: // the walk is part of the visit's length
+			l.Ways.add(0)
+			if again = false; m.Phase != Serving {
+				turns = append(turns, turn{at: m.At, desk: m.Desk})
+			}
 		case m.Phase == Serving && before.Phase == Called:
 			l.Ways.add(m.At.Since(called))
 			again = false

@@ -118,6 +118,16 @@ func (s *State) eachOnce(list []Need) []Need {
 	return once
 }
 
+// SetNeeds replaces the needs of a ticket, for a booking that is linked to it after its issue.
+func (s *State) SetNeeds(id TicketID, needs []Need) {
+	if t := s.ticket(id); t != nil {
+		s.updateWithUndoCopies(t, func(t *Ticket) { t.need(needs) })
+	}
+}
+
+// ValidNeeds reports whether a command may carry a list of needs.
+func ValidNeeds(list []Need) bool { return validNeeds(list) }
+
 // validNeeds reports whether a list of needs is valid.
 func validNeeds(list []Need) bool {
 	for _, n := range list {

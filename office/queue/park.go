@@ -53,7 +53,7 @@ func (TicketParked) Kind() string { return "ticket_parked" }
 func (ParkedReturned) Kind() string { return "parked_returned" }
 
 func (c ParkTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
-	d, t, r := s.inHand(c.Desk, Serving)
+	d, t, r := s.inVisit(c.Desk)
 	if r != nil {
 		return nil, r
 	}
@@ -64,7 +64,7 @@ func (c ParkTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, refuse(WrongRequest, "field", "reason")
 	}
 	line := s.historyEntry(d, at, TicketParked{})
-	line.Reason = c.Reason
+	line.Reason, line.FromCall = c.Reason, t.Phase == Called
 	if r := s.move("park", d, t, Parked, line); r != nil {
 		return nil, r
 	}

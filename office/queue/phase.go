@@ -24,11 +24,11 @@ func Phases() []Phase {
 // docs/reference/rules.md.
 var transitions = map[Phase][]Phase{
 	Waiting:   {Called, Cancelled, Left, Waiting, Serving, Missed},
-	Called:    {Serving, Called, Waiting, Parked, Missed},
+	Called:    {Serving, Called, Waiting, Parked, Missed, Finished},
 	Serving:   {Finished, Parked, Waiting, Serving, Called},
 	Parked:    {Called, Waiting, Missed, Serving},
 	Missed:    {Called, Waiting, Parked},
-	Finished:  {Serving},
+	Finished:  {Serving, Called},
 	Cancelled: {Waiting},
 	Left:      {Waiting},
 }

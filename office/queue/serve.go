@@ -13,7 +13,7 @@ type StartServing struct {
 }
 
 // FinishServing ends a visit and records its outcome. A ticket transferred with Back set then
-// waits for the clerk who sent it.
+// waits for the clerk who sent it. From CrowdLevel the ticket may be only called.
 type FinishServing struct {
 	Desk    plan.DeskID `json:"desk"`
 	Done    []Done      `json:"done,omitempty"` // if empty, at most the ticket's own service
@@ -89,16 +89,12 @@ func (c StartServing) apply(s *State, at Moment) ([]Event, *Refusal) {
 	}
 	t.ServingSince = at
 	t.WayMillis += int64(at - t.CalledAt)
-	if t.StartedAt == 0 {
-		t.StartedAt = at
-	}
-	// Serving has started, so any reservation is over.
-	t.ForDesk, t.ForPerson = "", ""
+	t.started(at)
 	return []Event{ServingStarted{Ticket: t.ID, Number: t.Number(), Desk: d.ID}}, nil
 }
 
 func (c FinishServing) apply(s *State, at Moment) ([]Event, *Refusal) {
-	d, t, r := s.inHand(c.Desk, Serving)
+	d, t, r := s.inVisit(c.Desk)
 	if r != nil {
 		return nil, r
 	}
@@ -114,7 +110,7 @@ func (c FinishServing) apply(s *State, at Moment) ([]Event, *Refusal) {
 		to, line = Waiting, s.historyEntry(d, at, TicketSentBack{})
 		line.To = &Sent{Service: back.Service, Person: back.Person, Where: AtFront}
 	}
-	line.Outcome, line.Done = c.Outcome, c.Done
+	line.Outcome, line.Done, line.FromCall = c.Outcome, c.Done, t.Phase == Called
 	if r := s.move("finish", d, t, to, line); r != nil {
 		return nil, r
 	}

@@ -147,6 +147,8 @@ type Move struct {
 	Outcome Outcome     `json:"outcome,omitempty"`
 	Done    []Done      `json:"done,omitempty"`
 	Undoes  int         `json:"undoes,omitempty"` // 1-based index of the move that this one undoes
+
+	FromCall bool `json:"from_call,omitempty"` // it ends a visit without a marked start, which counts from the last call
 }
 
 // Number returns the number that the resident sees and hears, such as "A012".
@@ -201,8 +203,11 @@ func (s *State) transition(t *Ticket, to Phase, m Move) *Refusal {
 	if !t.Phase.May(to) {
 		return t.wrongPhase()
 	}
-	if t.Phase == Serving && s.longLeapSince(t.ServingSince) {
+	if t.Phase == Serving && s.longLeapSince(t.ServingSince) || m.FromCall && s.longLeapSince(t.CalledAt) {
 		t.Flagged = true
+	}
+	if m.FromCall {
+		t.countFromCall(m.At)
 	}
 	t.stop(m.At)
 	t.Phase, t.EndedAt, t.AtClose = to, 0, false

@@ -28,7 +28,7 @@ type Return struct {
 }
 
 // TransferTicket sends a ticket to another service, desk or person. The ticket must be waiting, or
-// being served at the sender's desk.
+// being served at the sender's desk; from CrowdLevel it may also be called there.
 type TransferTicket struct {
 	Desk     plan.DeskID    `json:"desk,omitempty"` // the sender's desk, if any
 	Ticket   TicketID       `json:"ticket"`
@@ -83,7 +83,7 @@ func (c TransferTicket) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, r
 	}
 	line := s.historyEntry(d, at, TicketTransferred{})
-	line.To = &to
+	line.To, line.FromCall = &to, t.Phase == Called
 	back := Return{Service: t.Service}
 	if r := s.move("transfer", d, t, Waiting, line); r != nil {
 		return nil, r
@@ -113,11 +113,11 @@ func (c TransferTicket) to(t *Ticket) Sent {
 // movable returns a ticket if it is waiting or being served at d, or else a refusal.
 func (s *State) movable(id TicketID, d *Desk) (*Ticket, *Refusal) {
 	t := s.ticket(id)
-	if t != nil && t.Phase == Serving && d != nil && d.Ticket == id {
+	if t != nil && t.InHand() && d != nil && d.Ticket == id {
+		if t.Phase == Called && !s.AtLevel(CrowdLevel) {
+			return nil, t.wrongPhase()
+		}
 		return t, nil
-	}
-	if t != nil && t.Phase == Called && d != nil && d.Ticket == id {
-		return nil, t.wrongPhase()
 	}
 	t, r := s.unheldTicket(id)
 	if r == nil && t.Phase != Waiting {

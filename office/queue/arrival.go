@@ -1,0 +1,61 @@
+package queue
+
+import (
+	"time"
+
+	"okienko/office/plan"
+)
+
+// ArrivalAssumed reports whether the office takes a called resident to have come. The ticket then
+// stays Called during the visit, so that it can still be recalled or reported absent.
+func (s *State) ArrivalAssumed() bool { return s.Plan.Rules.AssumeArrival }
+
+// How long a call counts as unanswered where arrival is assumed.
+const (
+	answerWithin     = 2 * time.Minute
+	answerWithinSlow = 4 * time.Minute // with the need for more time to walk
+)
+
+// AnswerBy returns when a called resident is taken to be at the desk, where arrival is assumed.
+func (s *State) AnswerBy(t Ticket) Moment {
+	if t.Needing(TimeToWalk) {
+		return t.CalledAt.Add(answerWithinSlow)
+	}
+	return t.CalledAt.Add(answerWithin)
+}
+
+// Unanswered reports whether a desk still waits for the holder of a ticket.
+func (s *State) Unanswered(t Ticket, now Moment) bool {
+	return t.Phase == Called && (!s.ArrivalAssumed() || now < s.AnswerBy(t))
+}
+
+// VisitTime is like Ticket.Served, but runs from the last call where arrival is assumed.
+func (s *State) VisitTime(t Ticket, now Moment) time.Duration {
+	if t.Phase == Called && s.ArrivalAssumed() {
+		return t.Served(now) + max(0, now.Since(t.CalledAt))
+	}
+	return t.Served(now)
+}
+
+// inVisit returns a staffed desk and the ticket whose visit it may end. From CrowdLevel a called
+// ticket will do: ending the visit says that its holder came.
+func (s *State) inVisit(id plan.DeskID) (*Desk, *Ticket, *Refusal) {
+	if d, t, r := s.inHand(id, Called); r == nil && s.AtLevel(CrowdLevel) {
+		return d, t, nil
+	}
+	return s.inHand(id, Serving)
+}
+
+// countFromCall records a visit whose start nobody marked. It lasted from the last call until at.
+func (t *Ticket) countFromCall(at Moment) {
+	t.ServedMillis += int64(max(0, at-t.CalledAt))
+	t.started(t.CalledAt)
+}
+
+// started notes that serving has begun, which ends any reservation.
+func (t *Ticket) started(at Moment) {
+	if t.StartedAt == 0 {
+		t.StartedAt = at
+	}
+	t.ForDesk, t.ForPerson = "", ""
+}
