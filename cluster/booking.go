@@ -4,12 +4,14 @@ import (
 	"context"
 
 	"okienko/office/booking"
+	"okienko/office/calendar"
 )
 
 // Questions about appointments, for the web program, which has no copy of the state.
 const (
 	AboutFreeTimes = "free_times"
 	AboutBooking   = "booking"
+	AboutCode      = "booking_code"
 )
 
 // FreeTimes returns the days on which a service can be booked on-line.
@@ -23,6 +25,22 @@ func (c *Client) FreeTimes(ctx context.Context, search booking.Search) (days []b
 func (c *Client) Booking(ctx context.Context, id booking.ID) (view booking.View, err error) {
 	err = c.Ask(ctx, AboutBooking, id, &view)
 	return view, err
+}
+
+// CodeQuestion is the question AboutCode.
+type CodeQuestion struct {
+	Code string        `json:"code"`
+	Date calendar.Date `json:"date"`
+}
+
+// TooManyGuesses refuses the question AboutCode, right or wrong, after many wrong ones.
+const TooManyGuesses = "too_many_guesses"
+
+// FindBooking returns the appointment that is expected on a date with a code. It is refused with
+// booking.UnknownBooking or TooManyGuesses.
+func (c *Client) FindBooking(ctx context.Context, q CodeQuestion) (id booking.ID, err error) {
+	err = c.Ask(ctx, AboutCode, q, &id)
+	return id, err
 }
 
 // BookingQuestion is the long form of the question AboutBooking.

@@ -37,8 +37,11 @@ func TestRulesAreDocumented(t *testing.T) {
 	for i := range usual.NumField() {
 		name, _, _ := strings.Cut(usual.Type().Field(i).Tag.Get("json"), ",")
 		want := plan.ByScore // the only one that is a word
-		if usual.Field(i).Kind() == reflect.Int {
-			want = strconv.Itoa(int(usual.Field(i).Int()))
+		switch f := usual.Field(i); f.Kind() {
+		case reflect.Int:
+			want = strconv.Itoa(int(f.Int()))
+		case reflect.Bool:
+			want = strconv.FormatBool(f.Bool())
 		}
 		if got, _, _ := strings.Cut(told[name], " "); got != want {
 			t.Errorf("rules.md says that %s is %q, and it is %s", name, told[name], want)

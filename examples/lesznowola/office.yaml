@@ -90,6 +90,10 @@ services:
     name: {pl: Złożyć pismo, en: Hand in a letter, uk: Подати лист або заяву}
     series: A
     minutes: 5
+    keywords:
+      pl: skarga, petycja, odwołanie, dziennik podawczy
+      en: complaint, petition, appeal
+      uk: скарга, петиція, оскарження
     bring:
       - {pl: Podpisane pismo., en: The signed letter., uk: Підписаний лист або заява.}
       - {pl: Kopia pisma dla siebie., en: A copy for yourself., uk: Копія для себе.}
@@ -98,6 +102,10 @@ services:
     name: {pl: Odebrać pismo, en: Collect a letter, uk: Отримати лист}
     series: A
     minutes: 5
+    keywords:
+      pl: awizo, decyzja, przesyłka
+      en: notice, decision, post
+      uk: повідомлення, рішення
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
   ask:
@@ -105,11 +113,19 @@ services:
     name: {pl: Zapytać o sprawę, en: Ask about a matter, uk: Запитати про справу}
     series: A
     minutes: 5
+    keywords:
+      pl: informacja, pytanie, pomoc
+      en: information, question, help
+      uk: інформація, питання, допомога
   trusted-profile:
     department: front-office
     name: {pl: Profil zaufany, en: Trusted profile for e-services, uk: Довірений профіль}
     series: A
     minutes: 10
+    keywords:
+      pl: mObywatel, podpis, potwierdzenie
+      en: signature, login
+      uk: підпис, підтвердження
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
       - {pl: Telefon z własnym numerem., en: A phone with your own number., uk: Телефон із власним номером.}
@@ -121,6 +137,10 @@ services:
     name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
     series: B
     minutes: 12
+    keywords:
+      pl: zgubiony, kradzież, nieważny, zastrzec
+      en: lost, stolen, expired
+      uk: втрачений, крадіжка
     bring:
       - {pl: Stary dowód osobisty albo paszport., en: Your old identity card or passport., uk: Старе посвідчення особи або паспорт.}
       - {pl: Jedno zdjęcie jak do paszportu., en: One passport photo., uk: Одна фотографія як на паспорт.}
@@ -139,6 +159,10 @@ services:
     name: {pl: Meldunek, en: Register your address, uk: Реєстрація місця проживання}
     series: C
     minutes: 15
+    keywords:
+      pl: adres, mieszkanie, czasowy, stały
+      en: address, flat, temporary, permanent
+      uk: адреса, житло, тимчасова
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
       - pl: Dokument do mieszkania, na przykład umowa najmu.
@@ -149,6 +173,10 @@ services:
     name: {pl: Numer PESEL, en: PESEL number, uk: Номер PESEL}
     series: C
     minutes: 15
+    keywords:
+      pl: cudzoziemiec, obcokrajowiec, UKR
+      en: foreigner, refugee
+      uk: іноземець, біженець
     bring:
       - {pl: Paszport albo inny dokument ze zdjęciem., en: A passport or another document with a photo., uk: Паспорт або інший документ із фотографією.}
 
@@ -161,6 +189,10 @@ services:
       uk: Свідоцтво про народження, шлюб, смерть
     series: D
     minutes: 12
+    keywords:
+      pl: USC, skrócony, zupełny, wielojęzyczny
+      en: copy, extract
+      uk: витяг, копія
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
       - {pl: Dowód opłaty za odpis., en: Proof that the copy is paid for., uk: Підтвердження оплати за копію свідоцтва.}
@@ -169,6 +201,10 @@ services:
     name: {pl: Zgłosić urodzenie dziecka, en: Register a birth, uk: Зареєструвати народження дитини}
     series: D
     minutes: 20
+    keywords:
+      pl: USC, ojcostwo, imię
+      en: paternity, child
+      uk: батьківство, ім’я
     bring:
       - {pl: Dowody osobiste albo paszporty rodziców., en: The parents’ identity cards or passports., uk: Посвідчення особи або паспорти батьків.}
   death:
@@ -176,6 +212,10 @@ services:
     name: {pl: Zgłosić zgon, en: Register a death, uk: Зареєструвати смерть}
     series: D
     minutes: 25
+    keywords:
+      pl: USC, cmentarz, pochówek
+      en: burial, cemetery
+      uk: кладовище
     bring:
       - {pl: Karta zgonu od lekarza., en: The death form from the doctor., uk: Довідка про смерть від лікаря.}
       - {pl: Dowód osobisty osoby zmarłej., en: The identity card of the person who died., uk: Посвідчення особи померлого.}
@@ -184,6 +224,10 @@ services:
     name: {pl: Zawrzeć małżeństwo, en: Get married, uk: Укласти шлюб}
     series: D
     minutes: 30
+    keywords:
+      pl: USC, ślub, cywilny, konkordatowy, narzeczeni
+      en: wedding, civil, church
+      uk: весілля, наречені
     bring:
       - {pl: Dowody osobiste albo paszporty obojga., en: Identity cards or passports of you both., uk: Посвідчення особи або паспорти обох.}
       - {pl: Przyjdźcie razem., en: Come together., uk: Приходьте разом.}
@@ -194,6 +238,10 @@ services:
     name: {pl: Podatek od nieruchomości, en: Property tax, uk: Податок на нерухомість}
     series: E
     minutes: 12
+    keywords:
+      pl: dom, mieszkanie, rolny, leśny, IN-1
+      en: house, flat, land
+      uk: будинок, квартира, земля
     bring:
       - {pl: Akt notarialny albo umowa., en: The deed or the contract., uk: Нотаріальний акт або договір.}
       - {pl: Ostatnia decyzja o podatku., en: The last tax decision., uk: Останнє рішення про податок.}
@@ -202,6 +250,10 @@ services:
     name: {pl: Opłata za śmieci, en: Waste collection fee, uk: Плата за вивезення сміття}
     series: E
     minutes: 10
+    keywords:
+      pl: deklaracja, wywóz, pojemnik, kompostownik
+      en: declaration, bin, recycling
+      uk: декларація, контейнер
     bring:
       - {pl: Liczba osób w domu., en: The number of people in your home., uk: Кількість людей у вашому домі.}
   no-arrears:
@@ -209,6 +261,10 @@ services:
     name: {pl: Zaświadczenie o braku zaległości, en: Certificate of no tax arrears, uk: Довідка про відсутність заборгованості}
     series: E
     minutes: 10
+    keywords:
+      pl: niezaleganie, dług, przetarg, kredyt
+      en: debt, tender, loan
+      uk: борг, тендер, кредит
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
       - {pl: Dowód opłaty skarbowej., en: Proof that you paid the stamp duty., uk: Підтвердження сплати гербового збору.}
@@ -219,6 +275,10 @@ services:
     name: {pl: Podział działki, en: Divide a plot of land, uk: Поділ земельної ділянки}
     series: F
     minutes: 20
+    keywords:
+      pl: geodeta, granica, rozgraniczenie
+      en: surveyor, boundary
+      uk: геодезист, межа
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
       - {pl: Numer księgi wieczystej., en: The land register number., uk: Номер земельної книги.}
@@ -227,6 +287,10 @@ services:
     name: {pl: Numer domu, en: House number, uk: Номер будинку}
     series: F
     minutes: 10
+    keywords:
+      pl: porządkowy, adres, tabliczka
+      en: address, plate
+      uk: адреса, табличка
     bring:
       - {pl: Mapa z położeniem domu., en: A map that shows the house., uk: Мапа з розташуванням будинку.}
 
@@ -236,6 +300,10 @@ services:
     name: {pl: Wycinka drzew, en: Fell a tree, uk: Вирубка дерев}
     series: G
     minutes: 12
+    keywords:
+      pl: krzew, usunięcie, ściąć
+      en: shrub, cut, remove
+      uk: кущ, зрубати
     bring:
       - {pl: Rysunek albo mapka z drzewami., en: A sketch or map with the trees., uk: Малюнок або мапа з деревами.}
       - {pl: Obwód pnia na wysokości 5 centymetrów., en: The trunk’s girth 5 centimetres above the ground., uk: Обхват стовбура на висоті 5 сантиметрів.}
@@ -244,6 +312,10 @@ services:
     name: {pl: Dotacja na wymianę pieca, en: Grant to replace a boiler, uk: Дотація на заміну котла}
     series: G
     minutes: 20
+    keywords:
+      pl: Czyste Powietrze, pompa ciepła, CEEB, smog
+      en: clean air, heat pump
+      uk: тепловий насос
     bring:
       - {pl: Dokument własności domu., en: A document that the house is yours., uk: Документ про право власності на будинок.}
   farming:
@@ -251,6 +323,10 @@ services:
     name: {pl: Rolnictwo i zwierzęta, en: Farming and animals, uk: Сільське господарство і тварини}
     series: G
     minutes: 12
+    keywords:
+      pl: rolnik, susza, akcyza, paliwo, sterylizacja
+      en: farmer, drought, fuel
+      uk: фермер, посуха, пальне
 
   # Town planning
   local-plan:
@@ -258,6 +334,10 @@ services:
     name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
     series: H
     minutes: 15
+    keywords:
+      pl: MPZP, wypis, wyrys, plan miejscowy, przeznaczenie
+      en: zoning, local plan
+      uk: зонування, місцевий план
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
   building-conditions:
@@ -265,6 +345,10 @@ services:
     name: {pl: Warunki zabudowy, en: Decision on building conditions, uk: Умови забудови}
     series: H
     minutes: 20
+    keywords:
+      pl: WZ, wuzetka, dom
+      en: house, planning permission
+      uk: будинок
     bring:
       - {pl: Mapa działki i okolicy., en: A map of the plot and its surroundings., uk: Мапа ділянки та околиць.}
 
@@ -274,6 +358,10 @@ services:
     name: {pl: Zjazd z drogi na działkę, en: Driveway from the road, uk: Заїзд із дороги на ділянку}
     series: J
     minutes: 15
+    keywords:
+      pl: wjazd, zajęcie pasa
+      en: access, entrance
+      uk: в’їзд
     bring:
       - {pl: Mapa z miejscem zjazdu., en: A map that shows the driveway., uk: Мапа з місцем заїзду.}
   road-damage:
@@ -281,6 +369,10 @@ services:
     name: {pl: Zgłosić uszkodzoną drogę, en: Report a damaged road, uk: Повідомити про пошкоджену дорогу}
     series: J
     minutes: 8
+    keywords:
+      pl: latarnia, oświetlenie, znak, odśnieżanie
+      en: street light, sign, snow
+      uk: ліхтар, знак, сніг, яма
 
   # Innovation, development, external funds
   eu-funds:
@@ -288,6 +380,10 @@ services:
     name: {pl: Pieniądze z funduszy, en: Money from external funds, uk: Кошти із зовнішніх фондів}
     series: K
     minutes: 20
+    keywords:
+      pl: dotacja, unijne, projekt
+      en: grant, EU, project
+      uk: грант, проєкт
     quota: 12
     hours: {tue: "09:00-14:00", thu: "09:00-14:00"} # on other days its tile says so
   residents-ideas:
@@ -381,4 +477,5 @@ appointments:
     walk_in: 30
 
 rules:
+  assume_arrival: true # one key a visit: clerks do not mark that the called person has come
   weight_booked: 115 # so that walk-ins wait no longer because others have booked

@@ -50,9 +50,14 @@ func (w writer) clock(at queue.Moment) string {
 	return phrase.HourMinute(minutes/60, minutes%60)
 }
 
-func (w writer) when(at queue.Moment, format func(string, time.Time) string) string {
+// local returns what the office's calendar and clock show at a moment.
+func (w writer) local(at queue.Moment) time.Time {
 	d := w.Zone.Date(at)
-	return w.say("mail.when", "Date", format(w.lang, time.Date(d.Year, d.Month, d.Day, 0, 0, 0, 0, time.UTC)), "Time", w.clock(at))
+	return time.Date(d.Year, d.Month, d.Day, 0, int(w.Zone.TimeOfDay(at)), 0, 0, time.UTC)
+}
+
+func (w writer) when(at queue.Moment, format func(string, time.Time) string) string {
+	return w.say("mail.when", "Date", format(w.lang, w.local(at)), "Time", w.clock(at))
 }
 
 // subject shows on locked telephones, so it never names the service.
@@ -72,7 +77,8 @@ func (w writer) body() string {
 	switch w.Kind {
 	case booking.ConfirmMail:
 		// The address may be mistyped, so the stranger who gets this is not told the service.
-		confirm := lines(w.say("mail.confirm", "Time", w.clock(w.Booking.ConfirmBy(w.Now))), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
+		until := i18n.DatedDeadline(w.lang, w.local(w.Booking.ConfirmBy(w.Now)), w.local(w.Now))
+		confirm := lines(w.say("mail.confirm", "Until", until), w.link(w.to.Token.ConfirmPage(w.to.Secret)))
 		return paragraphs(w.time(), confirm, w.say("mail.not_you"))
 	case booking.CancelledMail:
 		return paragraphs(w.facts(), w.linkOrCall("mail.book_again", "", "mail.book_by_call"))

@@ -78,6 +78,9 @@ func (m Model) countedPage() page.Page {
 		return p
 	}
 	p.Left = []page.Block{{Kind: page.Sheet, ID: "table", Sheet: m.sheet(t)}}
+	if all := &m.count.report.All; m.count.topic == servingTopic && all.FromCall > 0 {
+		p.Left = append([]page.Block{{Kind: page.Quiet, Text: countedFromCall(all)}}, p.Left...)
+	}
 	p.Right = []page.Block{{Kind: page.Chart, ID: "chart", Text: phrase.T(t.title), Chart: m.chartOf(m.count.topic)}}
 	return p
 }

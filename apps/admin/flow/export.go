@@ -67,6 +67,9 @@ func (m Model) document() screen.Document {
 			d.Notes = append(d.Notes, overtaking(*one.Longest), reason(*one.Longest))
 		}
 	}
+	if r.All.FromCall > 0 {
+		d.Notes = append(d.Notes, countedFromCall(&r.All))
+	}
 	if r.Missing > 0 {
 		d.Gaps = append(d.Gaps, phrase.Plural("figures.missing", r.Missing))
 	}

@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"strconv"
+
 	"okienko/internal/text/phrase"
 	"okienko/office/figures"
 )
@@ -126,6 +128,7 @@ var (
 	moved      = measure{"figures.moved", pieces, always(func(f *figures.Figures) int { return f.Moved })}
 	goingOn    = measure{"figures.open", pieces, always(func(f *figures.Figures) int { return f.Open })}
 	flagged    = measure{"figures.flagged", pieces, always(func(f *figures.Figures) int { return f.Flagged })}
+	fromCall   = measure{"figures.from_call", pieces, always(func(f *figures.Figures) int { return f.FromCall })}
 	overtaken  = measure{"figures.overtaken", pieces, always(func(f *figures.Figures) int { return f.Counts.Overtaken })}
 
 	done        = measure{"figures.done", pieces, always(func(f *figures.Figures) int { return f.Done })}
@@ -175,7 +178,7 @@ var allMeasures = []measure{
 	waitMean, waitMedian, waitNinth, waitLongest, wayMean, wayNinth,
 	servingMean, servingMedian, servingNinth, servingLongest, parkedCount, parkedMean, stayMean, stayNinth,
 	deskPresent, deskBusy, deskIdle, deskEmpty, deskBreak, told, toldError, toldBias, toldWithin, toldUnder, toldIn,
-	booked, onTime, cameLate, noShows,
+	booked, onTime, cameLate, noShows, fromCall,
 }
 
 // topic defines one page of figures: its columns, and which of them are charted.
@@ -197,6 +200,14 @@ var topics = []topic{
 	{"figures.topic.estimate", "figures.chart.estimate", []measure{toldError, toldBias, toldWithin, toldUnder, toldIn}, []measure{toldWithin}},
 	{"figures.topic.appointments", "figures.chart.appointments", []measure{booked, onTime, cameLate, noShows}, []measure{noShows, booked}},
 }
+
+// countedFromCall says how many of the serving times include the way to the desk.
+func countedFromCall(all *figures.Figures) phrase.Text {
+	return phrase.T("figures.from_call_note", "Some", strconv.Itoa(all.FromCall), "All", strconv.Itoa(all.Serving.Count))
+}
+
+// servingTopic is the index in topics of the serving times.
+const servingTopic = 3
 
 // queueTopic is the index in topics of the queue length over the day.
 const queueTopic = 5

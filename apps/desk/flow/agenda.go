@@ -277,6 +277,9 @@ func (m Model) seatShown(s booking.Seat, dated bool) Choice {
 	case planned:
 		c.Detail = m.joined(state.Text, phrase.T("agenda.desk", "Number", decimal(desk.Number)))
 	}
+	for _, n := range s.Needs {
+		c.Detail = m.joined(c.Detail, needText(n))
+	}
 	return c
 }
 

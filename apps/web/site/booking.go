@@ -1,10 +1,12 @@
 package site
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"golang.org/x/time/rate"
@@ -19,6 +21,7 @@ type booker struct {
 	patience time.Duration // for the office, in one request
 
 	pages, forms *abuse.Limiter
+	misses       *abuse.Limiter // codes that found no appointment
 	prover       abuse.Prover
 	ledger       abuse.Ledger
 	warning      rate.Sometimes // of a budget that is used up
@@ -26,6 +29,8 @@ type booker struct {
 	drafts   drafts
 	calendar freeTimes
 	shown    shownBookings
+	passes   passes
+	finding  sync.Mutex // held while a code is looked up
 	flood    flood
 }
 
@@ -33,7 +38,7 @@ func newBooker(office bookingOffice) *booker {
 	return &booker{
 		office: office, patience: 10 * time.Second,
 		pages: abuse.NewLimiter(200, 500*time.Millisecond), forms: abuse.NewLimiter(60, 10*time.Second),
-		prover: abuse.NewProver(), warning: rate.Sometimes{Interval: time.Hour},
+		misses: abuse.NewLimiter(codeMisses, codeMissEvery), prover: abuse.NewProver(), warning: rate.Sometimes{Interval: time.Hour},
 	}
 }
 
@@ -43,12 +48,18 @@ type bookingVisit struct {
 	booker *booker
 	ctx    context.Context
 	token  booking.Token // from the address, or from the form that holds the first place
+	found  booking.ID    // if the token is a pass: the booking that it opens
 }
+
+// id returns the booking that the visitor may see and change.
+func (v *bookingVisit) id() booking.ID { return cmp.Or(v.found, v.token.ID()) }
 
 func (s *Site) bookingRoutes() {
 	s.booker = newBooker(s.cfg.Client)
 	for pattern, page := range map[string]func(*bookingVisit){
-		"GET /book": (*bookingVisit).services,
+		"GET /book":   (*bookingVisit).services,
+		"GET /b/{$}":  (*bookingVisit).askForCode,
+		"POST /b/{$}": (*bookingVisit).findByCode,
 
 		"GET /book/{service}":        (*bookingVisit).chooseFirst,
 		"GET /book/{service}/{date}": (*bookingVisit).chooseFirst,
@@ -82,6 +93,7 @@ func (b *booker) serve(v *visit, page func(*bookingVisit)) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(v.r.Context()), b.patience)
 	defer cancel()
 	bv := &bookingVisit{visit: v, booker: b, ctx: ctx, token: booking.Token(v.r.PathValue("token"))}
+	bv.found = b.passes.opens(bv.token)
 	limiter := b.pages
 	if v.r.Method == http.MethodPost {
 		limiter = b.forms
@@ -149,14 +161,16 @@ func (v *bookingVisit) note() string {
 type bookingStop struct {
 	Advice      string
 	Link, Label string
+	Find        bool // offers to look for an appointment by its code
 }
 
 func (v *bookingVisit) stop(status int, title, advice, path, label string) {
-	v.render(status, "booking_stop", page{Title: v.t(title), Data: bookingStop{v.t(advice), v.link(path), v.t(label)}})
+	v.render(status, "booking_stop", page{Title: v.t(title), Data: bookingStop{Advice: v.t(advice), Link: v.link(path), Label: v.t(label)}})
 }
 
 func (v *bookingVisit) gone() {
-	v.stop(http.StatusNotFound, "book.gone", "book.gone_advice", "book", "book.start")
+	data := bookingStop{Advice: v.t("book.gone_advice"), Link: v.link("book"), Label: v.t("book.start"), Find: true}
+	v.render(http.StatusNotFound, "booking_stop", page{Title: v.t("book.gone"), Data: data})
 }
 
 // callUs refuses a visitor for whom on-line booking has reached a limit.

@@ -38,8 +38,21 @@ func (v *bookingVisit) facts(view booking.View) appointmentFacts {
 	return appointmentFacts{
 		View: view, Page: v.token.Page(), Service: service.Name.In(v.lang), Bring: service.Bring,
 		When:  i18n.LongDate(v.lang, v.local(view.At)) + ", " + v.clock(view.At),
-		Where: slices.DeleteFunc(where, func(s string) bool { return s == "" }), Until: v.clock(view.Until),
+		Where: slices.DeleteFunc(where, func(s string) bool { return s == "" }), Until: v.deadline(view.Until),
 	}
+}
+
+// deadline returns the end of a period with its day.
+func (v *bookingVisit) deadline(end queue.Moment) string {
+	return i18n.Deadline(v.lang, v.local(end), v.local(v.booker.office.Now()))
+}
+
+// lastingPage returns the path at which the appointment can be reached until its day.
+func (v *bookingVisit) lastingPage() string {
+	if v.found != "" {
+		return "b/"
+	}
+	return v.token.Page()
 }
 
 type appointmentPage struct {
@@ -47,6 +60,8 @@ type appointmentPage struct {
 	appointmentFacts
 	SentTo     string // the mail address, while it is not confirmed
 	TicketLink string
+	Found      bool   // by its code: the page's address will not last
+	Lasting    string // see lastingPage
 	Ended      bool   // its ticket has
 	ComeBack   string // while the office has no majority: when the appointment can be changed again
 
@@ -61,9 +76,9 @@ type appointmentPage struct {
 // appointment is the page of a token, whatever has become of its booking.
 func (v *bookingVisit) appointment() {
 	view, ok := v.read()
-	_, drafted := v.booker.drafts.get(v.token.ID())
+	_, drafted := v.booker.drafts.get(v.id())
 	if view.Code != "" {
-		v.booker.drafts.erase(v.token.ID())
+		v.booker.drafts.erase(v.id())
 	}
 	switch {
 	case !ok:
@@ -100,7 +115,7 @@ func (v *bookingVisit) ticketEnded(view booking.View) bool {
 
 // showAppointment renders a page about a booking. The heading and the notice, if any, are keys.
 func (v *bookingVisit) showAppointment(status int, name, heading string, view booking.View, notice string) {
-	data, p := appointmentPage{appointmentFacts: v.facts(view)}, page{}
+	data, p := appointmentPage{appointmentFacts: v.facts(view), Found: v.found != "", Lasting: v.lastingPage()}, page{}
 	data.bookingHead, p.Title = v.head(0, v.t(heading), "")
 	if notice != "" {
 		data.Notice = v.t(notice)
@@ -108,11 +123,14 @@ func (v *bookingVisit) showAppointment(status int, name, heading string, view bo
 	if v.stale {
 		data.ComeBack = v.comeBack()
 	}
-	if d, drafted := v.booker.drafts.get(v.token.ID()); drafted {
+	if d, drafted := v.booker.drafts.get(v.id()); drafted && !data.Found {
 		data.SentTo = d.Mail
 	}
 	if view.Ticket != "" {
 		data.TicketLink, data.Ended = v.link(bookedTicketPath(v.token, view.Ticket)), v.ticketEnded(view)
+	}
+	if data.Found { // the code does not open the ticket
+		data.TicketLink = v.link("t/")
 	}
 	if name == "booking_booked" {
 		v.addArrival(&data)
@@ -130,7 +148,7 @@ func (v *bookingVisit) addArrival(data *appointmentPage) {
 	data.Late = now > last
 	data.CanWait = data.Mails && calendar.DateOf(now.Time(), v.zone).Before(calendar.DateOf(data.At.Time(), v.zone))
 	if data.ProposedAt != 0 && now < data.ProposedUntil {
-		data.Proposal, data.ProposalEnd = v.when(data.ProposedAt), v.clock(data.ProposedUntil)
+		data.Proposal, data.ProposalEnd = v.when(data.ProposedAt), v.deadline(data.ProposedUntil)
 	}
 }
 
@@ -171,13 +189,13 @@ func (v *bookingVisit) calendarFile() {
 	}
 	facts := v.facts(view)
 	entry := ical.Entry{
-		Booking: string(v.token.ID()), Changes: view.Changes, Cancelled: view.Phase == booking.Cancelled,
+		Booking: string(v.id()), Changes: view.Changes, Cancelled: view.Phase == booking.Cancelled,
 		Start: view.At.Time(), Minutes: view.Minutes, Written: v.booker.office.Now().Time(),
 		Title: v.t("book.entry", "Office", v.office.Name.In(v.lang)), Place: strings.Join(facts.Where, ", "),
 		Details: v.t("book.code") + ": " + phrase.Code(view.Code),
 	}
 	if v.office.WebAddress != "" {
-		entry.Link = v.office.WebAddress + v.token.Page()
+		entry.Link = v.office.WebAddress + v.lastingPage()
 	}
 	v.w.Header().Set("Content-Disposition", `attachment; filename="visit.ics"`)
 	v.send(http.StatusOK, entry.ContentType(), entry.File())

@@ -42,7 +42,7 @@ func (v *bookingVisit) move() {
 }
 
 func (v *bookingVisit) moveTo(at queue.Moment) error {
-	return v.submit(booking.Move{Booking: v.token.ID(), At: at}, func(view booking.View) bool { return view.At == at })
+	return v.submit(booking.Move{Booking: v.id(), At: at}, func(view booking.View) bool { return view.At == at })
 }
 
 // change handles the buttons on a booking's own page.
@@ -56,7 +56,7 @@ func (v *bookingVisit) change() {
 		v.correctMail(view)
 	case "wait", "leave":
 		wanted := do == "wait"
-		v.finish(v.submit(booking.WaitForEarlier{Booking: v.token.ID(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
+		v.finish(v.submit(booking.WaitForEarlier{Booking: v.id(), Wanted: wanted}, func(view booking.View) bool { return view.Earlier == wanted }))
 	case "accept", "decline":
 		v.answerProposal(view, do == "accept")
 	default:
@@ -78,7 +78,7 @@ func (v *bookingVisit) answerProposal(view booking.View, accepted bool) {
 			v.finish(err, "note", "moved")
 		}
 	case at != 0 && at == view.ProposedAt:
-		v.finish(v.submit(booking.DeclineEarlier{Booking: v.token.ID()}, func(view booking.View) bool { return view.ProposedAt != at }))
+		v.finish(v.submit(booking.DeclineEarlier{Booking: v.id()}, func(view booking.View) bool { return view.ProposedAt != at }))
 	default:
 		v.redirect(v.token.Page())
 	}
@@ -105,12 +105,12 @@ func (v *bookingVisit) cancel() {
 		v.finish(err)
 		return
 	}
-	v.booker.drafts.erase(v.token.ID()) // it was not final, so nothing of it is left to show
+	v.booker.drafts.erase(v.id()) // it was not final, so nothing of it is left to show
 	v.redirect("book", "note", "dropped")
 }
 
 func (v *bookingVisit) withdraw() error {
-	return v.submit(booking.Cancel{Booking: v.token.ID()}, func(view booking.View) bool {
+	return v.submit(booking.Cancel{Booking: v.id()}, func(view booking.View) bool {
 		return view.Phase == noBooking || view.Phase == booking.Cancelled
 	})
 }

@@ -15,6 +15,7 @@ type draft struct {
 	Service     plan.ServiceID
 	At          queue.Moment
 	Mail, Phone string
+	Needs       []queue.Need
 	Refusals    []fieldRefusal // of Mail and Phone as they are
 }
 

@@ -15,7 +15,8 @@ import (
 type formPage struct {
 	bookingHead
 	appointmentFacts
-	Mail, Phone string
+	Mail, Phone   string
+	Needs, Ticked []needOption
 }
 
 // lookAtHold returns the token's hold. If it has none, its page says what became of it.
@@ -37,6 +38,7 @@ func (v *bookingVisit) showForm(status, step int, view booking.View, d draft, mi
 		mistakes, status = nil, http.StatusOK // the form has no fields
 	}
 	data := formPage{appointmentFacts: v.facts(view), Mail: d.Mail, Phone: d.Phone}
+	data.Needs, data.Ticked = v.needOptions(d.Needs)
 	p := page{Errors: mistakes, Back: v.link(v.token.Page() + "/" + back), Here: v.link(v.token.Page() + "/" + name)}
 	data.bookingHead, p.Title = v.head(step, v.t(heading), data.Service)
 	p.Data = data
@@ -48,7 +50,7 @@ func (v *bookingVisit) contact() {
 	if !ok {
 		return
 	}
-	d, _ := v.booker.drafts.get(v.token.ID())
+	d, _ := v.booker.drafts.get(v.id())
 	status, mistakes := http.StatusOK, []formError(nil)
 	for _, r := range d.Refusals {
 		status, mistakes = http.StatusUnprocessableEntity, append(mistakes, formError{r.field, v.t("refusal." + string(r.code))})
@@ -59,7 +61,7 @@ func (v *bookingVisit) contact() {
 // refuseContact returns to the form. It redirects because the browser may keep the answer to a
 // form, but not what was typed.
 func (v *bookingVisit) refuseContact(refusals ...fieldRefusal) {
-	v.booker.drafts.edit(v.token.ID(), func(d *draft) { d.Refusals = refusals })
+	v.booker.drafts.edit(v.id(), func(d *draft) { d.Refusals = refusals })
 	v.redirect(v.token.Page() + "/contact")
 }
 
@@ -70,13 +72,13 @@ const maxTyped = 2 * contact.MaxMail
 // that they are not lost if the hold has run out or the office is away.
 func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) {
 	short := func(s string) string { return strings.Clone(s[:min(len(s), maxTyped)]) }
-	typed = draft{Mail: short(v.field("mail")), Phone: short(v.field("phone"))}
-	keep := func(d *draft) { d.Mail, d.Phone, d.Refusals = typed.Mail, typed.Phone, nil }
-	if _, drafted := v.booker.drafts.get(v.token.ID()); drafted {
-		v.booker.drafts.edit(v.token.ID(), keep)
+	typed = draft{Mail: short(v.field("mail")), Phone: short(v.field("phone")), Needs: v.tickedNeeds()}
+	keep := func(d *draft) { d.Mail, d.Phone, d.Needs, d.Refusals = typed.Mail, typed.Phone, typed.Needs, nil }
+	if _, drafted := v.booker.drafts.get(v.id()); drafted {
+		v.booker.drafts.edit(v.id(), keep)
 	}
 	if view, ok = v.lookAtHold(); ok { // after a restart it has no draft
-		v.booker.drafts.edit(v.token.ID(), func(d *draft) { keep(d); d.Service, d.At = view.Service, view.At })
+		v.booker.drafts.edit(v.id(), func(d *draft) { keep(d); d.Service, d.At = view.Service, view.At })
 	}
 	return typed, view, ok
 }
@@ -84,6 +86,7 @@ func (v *bookingVisit) typedContact() (typed draft, view booking.View, ok bool) 
 // tidy returns a draft's contact as it will be used, or shows its mistakes and returns false.
 func (v *bookingVisit) tidy(typed draft) (d draft, ok bool) {
 	var mistakes []fieldRefusal
+	d.Needs = typed.Needs
 	if v.office.Mails {
 		if d.Mail, ok = contact.Mail(typed.Mail); !ok {
 			mistakes = append(mistakes, fieldRefusal{"mail", contact.WrongMail})
@@ -113,13 +116,13 @@ func (v *bookingVisit) check() {
 	if !ok {
 		return
 	}
-	typed, _ := v.booker.drafts.get(v.token.ID())
+	typed, _ := v.booker.drafts.get(v.id())
 	if d, ok := v.tidy(typed); ok && v.storable(d, view) {
 		v.showForm(http.StatusOK, stepCheck, view, d, nil)
 	}
 }
 
-// book books what the check page showed: its form repeats the time and the contact.
+// book books what the check page showed: its form repeats the time, the contact and the needs.
 func (v *bookingVisit) book() {
 	typed, view, ok := v.typedContact()
 	if !ok {
@@ -134,7 +137,7 @@ func (v *bookingVisit) book() {
 		return
 	}
 	if sealed, ok := v.seal(d); ok {
-		v.bookSealed(view, sealed)
+		v.bookSealed(view, sealed, d.Needs)
 	}
 }
 
@@ -177,13 +180,13 @@ func (v *bookingVisit) seal(d draft) (booking.Sealed, bool) {
 // vaultFull means that members accept no more contacts for a while.
 const vaultFull queue.Code = "vault_full"
 
-func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed) {
-	id := v.token.ID()
+func (v *bookingVisit) bookSealed(view booking.View, sealed booking.Sealed, needs []queue.Need) {
+	id := v.id()
 	if !v.booker.ledger.Book(id, v.booker.office.Now().Time()) {
 		v.callUs("book.call_address")
 		return
 	}
-	err := v.submit(booking.Book{Booking: id, Lang: v.lang, Contact: sealed}, func(view booking.View) bool { return view.Phase != booking.Held })
+	err := v.submit(booking.Book{Booking: id, Lang: v.lang, Contact: sealed, Needs: needs}, func(view booking.View) bool { return view.Phase != booking.Held })
 	if refusalOf(err) != booking.PlaceTaken {
 		v.finish(err)
 	} else if c, ok := v.againChooser(); ok { // the office has withdrawn the time
@@ -213,7 +216,7 @@ func (v *bookingVisit) confirm() {
 	if _, ok := v.loadBooking(); !ok {
 		return
 	}
-	err := v.submit(booking.Confirm{Booking: v.token.ID(), Secret: v.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
+	err := v.submit(booking.Confirm{Booking: v.id(), Secret: v.r.PathValue("secret")}, func(view booking.View) bool { return view.Code != "" })
 	if refusalOf(err) == booking.WrongLink {
 		v.stop(http.StatusNotFound, "book.wrong_link", "refusal.wrong_link", v.token.Page(), "book.look")
 		return
@@ -231,7 +234,7 @@ func (v *bookingVisit) correctMail(view booking.View) {
 	if !ok {
 		return
 	}
-	v.booker.drafts.edit(v.token.ID(), func(d *draft) { d.Service, d.At = view.Service, view.At })
+	v.booker.drafts.edit(v.id(), func(d *draft) { d.Service, d.At = view.Service, view.At })
 	if err := v.withdraw(); err != nil {
 		v.finish(err)
 		return

@@ -46,7 +46,7 @@ func (v *bookingVisit) againChooser() (c chooser, ok bool) {
 		return c, false
 	}
 	service := c.own.Service
-	switch d, drafted := v.booker.drafts.get(v.token.ID()); {
+	switch d, drafted := v.booker.drafts.get(v.id()); {
 	case c.own.Phase == booking.Held:
 		c.back = v.token.Page() + "/contact"
 	case c.own.Phase != noBooking:
@@ -117,7 +117,7 @@ func (v *bookingVisit) holdTime(c chooser, at queue.Moment) {
 
 // takePlace holds a place within the limits against abuse, and drafts its booking.
 func (v *bookingVisit) takePlace(c chooser, at queue.Moment) (err error) {
-	id, now := v.token.ID(), v.booker.office.Now().Time()
+	id, now := v.id(), v.booker.office.Now().Time()
 	claim := abuse.Claim{
 		Booking: id, Address: v.address(), Proved: v.booker.prover.Proves(v.field("proof"), string(v.token), now),
 		Calendar: string(c.service.Offer), Budget: abuse.Budget(c.service.Places),

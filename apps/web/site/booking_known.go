@@ -57,13 +57,13 @@ func (v *bookingVisit) read() (booking.View, bool) {
 }
 
 func (v *bookingVisit) lastKnown() booking.View {
-	shown := v.booker.shown.get(v.token.ID())
+	shown := v.booker.shown.get(v.id())
 	if v.site.allOff.Load() {
 		return shown
 	}
 	ctx, cancel := context.WithTimeout(v.ctx, lastKnownFor)
 	defer cancel()
-	told, err := v.booker.office.LastKnownBooking(ctx, v.token.ID())
+	told, err := v.booker.office.LastKnownBooking(ctx, v.id())
 	if err != nil || told.Changes < shown.Changes || told.Code == "" && shown.Code != "" {
 		return shown
 	}

@@ -20,6 +20,7 @@ type bookingOffice interface {
 	FreeTimes(context.Context, booking.Search) ([]booking.Day, error)
 	Booking(context.Context, booking.ID) (booking.View, error)
 	LastKnownBooking(context.Context, booking.ID) (booking.View, error)
+	FindBooking(context.Context, cluster.CodeQuestion) (booking.ID, error)
 	SealContact(context.Context, booking.Contact) (booking.Sealed, error)
 	DoWithDeadline(context.Context, office.Command, func([]byte) error) (office.Answer, error)
 }
@@ -28,12 +29,12 @@ type bookingOffice interface {
 const noBooking booking.Phase = ""
 
 func (v *bookingVisit) ask() (booking.View, error) {
-	view, err := v.booker.office.Booking(v.ctx, v.token.ID())
+	view, err := v.booker.office.Booking(v.ctx, v.id())
 	if refusalOf(err) == booking.UnknownBooking {
 		view, err = booking.View{}, nil
 	}
 	if err == nil {
-		v.booker.shown.note(v.token.ID(), view, v.booker.office.Now())
+		v.booker.shown.note(v.id(), view, v.booker.office.Now())
 	}
 	return view, err
 }

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"okienko/internal/text/textmatch"
+	"okienko/apps/web/search"
 	"okienko/office/plan"
 	"okienko/office/public"
 )
@@ -41,16 +41,29 @@ func (v *bookingVisit) services() {
 	v.render(http.StatusOK, "booking_services", p)
 }
 
-// search looks at the names of services in every language, and failing that at their departments'.
+// search looks at the names and keywords of services in every language, and failing that at their departments'.
 func (v *bookingVisit) search(query string) []serviceGroup {
 	if query == "" {
 		return v.groups(func(s public.Service, _ public.Department) bool { return s.Bookable })
 	}
-	matches := func(n plan.Names) bool { return textmatch.Begins(n.PL+" "+n.EN+" "+n.UK, query) }
-	if found := v.groups(func(s public.Service, _ public.Department) bool { return matches(s.Name) }); found != nil {
+	q := search.Parse(query)
+	if found := v.best(func(s public.Service, _ public.Department) int { return q.Score(allOf(s.Name) + allOf(s.Keywords)) }); found != nil {
 		return found
 	}
-	return v.groups(func(_ public.Service, d public.Department) bool { return matches(d.Name) })
+	return v.best(func(_ public.Service, d public.Department) int { return q.Score(allOf(d.Name)) })
+}
+
+func allOf(n plan.Names) string { return n.PL + " " + n.EN + " " + n.UK + " " }
+
+// best lists the services with the highest score, if that is above zero.
+func (v *bookingVisit) best(score func(public.Service, public.Department) int) []serviceGroup {
+	scores, top := make(map[plan.ServiceID]int), 1
+	for _, s := range v.office.Services {
+		d, _ := v.office.Department(s.Department)
+		scores[s.ID] = score(s, d)
+		top = max(top, scores[s.ID])
+	}
+	return v.groups(func(s public.Service, _ public.Department) bool { return scores[s.ID] == top })
 }
 
 func (v *bookingVisit) groups(listed func(public.Service, public.Department) bool) (groups []serviceGroup) {

@@ -34,8 +34,8 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 	r.open(cardPath).says(200, "Step 2 of 5 – Identity card", "Choose Monday, 23 November, 10:45", "One passport photo", "Later days")
 	r.open(cardPath+"?from=2026-12-21").says(200, "Earlier days", "23 December").lacks("Later days", "24 November")
 	day := r.open(cardPath+"/2026-11-24").says(200, "Step 3 of 5", "Morning", ">8:30<", "Afternoon", ">15:15<")
-	contact := day.send().says(422, "<title>Error: ", `href="#at"`).pick(novemberAt("24 09:00"))
-	contact.says(200, "Tuesday, 24 November 2026, 9:00", `autocomplete="tel"`).lacks(`name="mail"`)
+	contact := day.send().says(200, "Step 2 of 5").pick(novemberAt("24 09:00"))
+	contact.says(200, "Tuesday, 24 November 2026, 9:00", " today.", `autocomplete="tel"`).lacks(`name="mail"`)
 	booked := contact.send().says(200, "We store no personal data").send()
 	w.calendarIs("24 09:00 booked")
 	code := w.Staff.State().Bookings.Bookings[0].Code
@@ -43,8 +43,10 @@ func TestBookMoveAndCancelWithoutAnyData(t *testing.T) {
 	booked.below("/visit.ics").says(200, "DTSTART:20261124T080000Z", "SEQUENCE:0", phrase.Code(code))
 
 	w.Book(novemberAt("25 12:00"))
-	move := booked.below("/move/2026-11-24").says(200, "Your time now is Tuesday, 24 November, 9:00")
-	move.lacks(">9:00<")
+	chosen := fmt.Sprint("/move?at=", int64(novemberAt("24 09:15")))
+	booked.below("/move/2026-11-24").says(200, "Your time now is Tuesday, 24 November, 9:00", chosen).lacks(">9:00<", "<form")
+	booked.below(fmt.Sprint("/move?at=", int64(novemberAt("25 12:00")))).says(409, "no longer free")
+	move := booked.below(chosen).says(200, "The time you chose", "Move to Tuesday, 24 November, 9:15")
 	move.pick(novemberAt("25 12:00")).says(409, "no longer free", "Move to Wednesday, 25 November, 12:15").
 		pick(novemberAt("25 12:15")).says(200, "We moved your appointment", "25 November 2026, 12:15")
 
@@ -208,7 +210,7 @@ func TestOddAddressesAndForms(t *testing.T) {
 	for _, at := range []string{"0", "-9223372036854775808", "9223372036854775807", fmt.Sprint(int64(novemberAt("24 09:01")))} {
 		days.send("at", at).says(409, "no longer free")
 	}
-	days.send("at", "soon").says(404, "Choose a day")
+	days.send("at", "soon").says(200, "Step 2 of 5")
 	days.send("token", "short").says(400)
 	days.send("at", fmt.Sprint(int64(novemberAt("24 09:00"))), honeypot, "x").says(429, "as if a program")
 	w.Book(novemberAt("25 09:00"))

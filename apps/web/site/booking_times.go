@@ -37,7 +37,6 @@ type timesPage struct {
 	Service public.Service
 	Action  string
 	Current string // the time of the booking that is being moved
-	Submit  string
 
 	Token     booking.Token // only where the address has none
 	Challenge string
@@ -54,6 +53,7 @@ type timesPage struct {
 type timeOption struct {
 	Value queue.Moment
 	Label string
+	Link  string // to the question whether to move, which a slip of the finger must not do
 }
 
 type dayOption struct{ Link, Label, Hint string }
@@ -76,7 +76,7 @@ func (v *bookingVisit) freeDays(c chooser) ([]booking.Day, bool) {
 	}
 	search := booking.Search{Service: c.service.ID}
 	if c.own.Phase != noBooking {
-		search.Booking = v.token.ID()
+		search.Booking = v.id()
 	}
 	days, err := v.booker.calendar.of(v.ctx, v.booker.office, search)
 	if err != nil {
@@ -117,11 +117,23 @@ func (v *bookingVisit) choose(c chooser) {
 	v.keepForBack() // with its token, so that it takes no second place
 	switch date := v.r.PathValue("date"); {
 	case date != "":
-		v.showDay(http.StatusOK, c, days, date, nil)
+		v.showDay(c, days, date)
+	case c.moving() && v.r.URL.Query().Has("at"):
+		v.showChosen(c, days)
 	case c.lapsed != 0:
 		v.showLapsed(c, days)
 	default:
 		v.showDays(http.StatusOK, c, days, "", "book.first_free", timesFrom(days, 0, 1))
+	}
+}
+
+// showChosen asks whether to move to the time in the address.
+func (v *bookingVisit) showChosen(c chooser, days []booking.Day) {
+	n, _ := strconv.ParseInt(v.r.URL.Query().Get("at"), 10, 64)
+	if at := queue.Moment(n); slices.Contains(timesFrom(days, at, 1), at) {
+		v.showDays(http.StatusOK, c, days, "", "book.chosen", []queue.Moment{at})
+	} else {
+		v.showDays(http.StatusConflict, c, days, "book.taken", "book.next_free", timesFrom(days, at, nextTimes))
 	}
 }
 
@@ -158,7 +170,7 @@ func (v *bookingVisit) showDays(status int, c chooser, days []booking.Day, notic
 	}
 	data.Suggestion = v.t(suggestion)
 	for _, at := range times {
-		data.Suggested = append(data.Suggested, timeOption{at, v.when(at)})
+		data.Suggested = append(data.Suggested, timeOption{Value: at, Label: v.when(at)})
 	}
 	v.listDays(&data, c, days)
 	if v.r.Method == http.MethodPost {
@@ -191,7 +203,7 @@ func (v *bookingVisit) listDays(data *timesPage, c chooser, days []booking.Day) 
 }
 
 // showDay lists the times of a date as it was written in an address.
-func (v *bookingVisit) showDay(status int, c chooser, days []booking.Day, written string, mistakes []formError) {
+func (v *bookingVisit) showDay(c chooser, days []booking.Day, written string) {
 	date, err := calendar.ParseDate(written)
 	if err != nil {
 		v.showDays(http.StatusNotFound, c, days, "book.no_such_date", "book.first_free", timesFrom(days, 0, 1))
@@ -200,7 +212,7 @@ func (v *bookingVisit) showDay(status int, c chooser, days []booking.Day, writte
 	i := slices.IndexFunc(days, func(d booking.Day) bool { return d.Date == date })
 	if i < 0 {
 		begins, _, _ := calendar.Span{To: 1}.On(date, v.zone)
-		v.showDays(status, c, days, "book.day_full", "book.next_free", timesFrom(days, queue.At(begins), nextTimes))
+		v.showDays(http.StatusOK, c, days, "book.day_full", "book.next_free", timesFrom(days, queue.At(begins), nextTimes))
 		return
 	}
 	data, p := v.timesPage(c, stepTime, v.t("book.time_heading", "Day", i18n.ShortDate(v.lang, v.local(days[i].Free[0]))))
@@ -213,18 +225,17 @@ func (v *bookingVisit) showDay(status int, c chooser, days []booking.Day, writte
 			data.Parts = append(data.Parts, dayPart{Name: name})
 		}
 		part := &data.Parts[len(data.Parts)-1]
-		part.Times = append(part.Times, timeOption{at, v.clock(at)})
+		part.Times = append(part.Times, timeOption{at, v.clock(at), v.link(c.path, "at", strconv.FormatInt(int64(at), 10))})
 	}
-	data.Action = v.link(c.path, "day", written)
-	p.Back, p.Here, p.Errors, p.Data = v.link(c.path), v.link(c.path+"/"+written), mistakes, data
-	v.render(status, "booking_times", p)
+	p.Back, p.Data = v.link(c.path), data
+	v.render(http.StatusOK, "booking_times", p)
 }
 
 // timesPage returns what the lists of days and of times have in common.
 func (v *bookingVisit) timesPage(c chooser, step int, heading string) (data timesPage, p page) {
-	data = timesPage{Service: c.service, Action: v.link(c.path), Bits: abuse.Bits, Submit: v.t("book.continue")}
+	data = timesPage{Service: c.service, Action: v.link(c.path), Bits: abuse.Bits}
 	if c.moving() {
-		step, data.Current, data.Submit = 0, v.when(c.own.At), v.t("book.move")
+		step, data.Current = 0, v.when(c.own.At)
 	} else {
 		data.Challenge, p.Scripts = v.booker.prover.Challenge(string(v.token), v.booker.office.Now().Time()), []string{"booking.js"}
 	}
@@ -240,8 +251,6 @@ func (v *bookingVisit) chosenTime(c chooser) (queue.Moment, bool) {
 	if at, err := strconv.ParseInt(v.field("at"), 10, 64); err == nil {
 		return queue.Moment(at), true
 	}
-	if days, ok := v.freeDays(c); ok {
-		v.showDay(http.StatusUnprocessableEntity, c, days, v.r.URL.Query().Get("day"), []formError{{"at", v.t("book.no_time")}})
-	}
+	v.redirect(c.path)
 	return 0, false
 }

@@ -21,6 +21,10 @@ func parseShortCode(typed string) (string, bool) {
 // findTicket shows the form for the code under the paper's QR code, and follows a code that was typed.
 func findTicket(v *visit) {
 	typed, sent := v.r.URL.Query().Get("code"), v.r.URL.Query().Has("code")
+	if _, isAppointment := parseBookingCode(typed); isAppointment {
+		v.showFind(http.StatusOK, findPage{Code: typed})
+		return
+	}
 	h, ok := v.holderOf(strings.TrimSpace(typed))
 	known := v.tickets[h.key] != nil
 	p, status := page{Title: v.t("site.find"), Back: v.link(""), Here: v.link("t/"), Data: typed}, http.StatusOK

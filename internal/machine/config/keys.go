@@ -32,6 +32,7 @@ func serviceKeys(s *plan.Service) []field {
 		key("longest_wait", &s.LongestWait, within(1, 1440), number),
 		key("hours", &s.Hours, openWeek, weekNode),
 		key("overnight", &s.Overnight, value.yes, yesNode),
+		key("keywords", &s.Keywords, keywords, namesNode),
 	}
 }
 
@@ -89,7 +90,7 @@ func hallKeys(h *plan.Hall) []field {
 		key("site", &h.Site, ref[plan.SiteID], idNode),
 		key("announce", &h.Announce, announcement, idNode),
 		key("volume", &h.Volume, within(1, plan.FullVolume), number),
-		key("quiet_hours", &h.QuietHours, quietHours, spanNode),
+		quietHoursKey(h),
 	}
 }
 
@@ -150,6 +151,7 @@ func ruleKeys(r *plan.Rules) []field {
 		key("early_minutes", &r.EarlyMinutes, noneOr(within(1, 480)), unless(usual.EarlyMinutes)),
 		key("late_minutes", &r.LateMinutes, noneOr(within(1, 480)), unless(usual.LateMinutes)),
 		key("lock_minutes", &r.LockMinutes, noneOr(within(1, 480)), unless(usual.LockMinutes)),
+		key("assume_arrival", &r.AssumeArrival, value.yes, yesNode),
 	}
 }
 

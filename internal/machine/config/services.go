@@ -93,6 +93,15 @@ func (v value) tile() string {
 	return v.text()
 }
 
+// keywords parses words for the search. Unlike a name, they need not be given in Polish.
+func keywords(v value) (n plan.Names) {
+	if v.node.Kind != yaml.MappingNode {
+		return v.names()
+	}
+	v.fields(into("pl", &n.PL, value.words), into("en", &n.EN, value.words), into("uk", &n.UK, value.words))
+	return n
+}
+
 func rules(v value) (r plan.Rules) {
 	v.fields(ruleKeys(&r)...)
 	return r

@@ -19,12 +19,16 @@ func announcement(v value) plan.Announcement {
 	return plan.SpokenOnce
 }
 
-func quietHours(v value) calendar.Span {
-	if hours, ok := calendartext.ReadHours(v.text()); ok || hours != (calendar.Span{}) {
-		return span(v)
+// quietHoursKey reads and writes a hall's quiet hours, which may pass midnight.
+func quietHoursKey(h *plan.Hall) field {
+	read := func(v value) plan.Hall {
+		hall := *h
+		if hours, ok := calendartext.ReadHours(v.text()); !ok && hours.From == hours.To || !hall.SetQuietSpan(hours) {
+			v.bad(written(v.text()), phrase.T("problem.wrong_hours"))
+		}
+		return hall
 	}
-	v.bad(written(v.text()), phrase.T("problem.wrong_hours")) // span would suggest "closed"
-	return calendar.Span{}
+	return key("quiet_hours", h, read, func(h plan.Hall) *yaml.Node { return spanNode(h.QuietSpan()) })
 }
 
 func spanNode(s calendar.Span) *yaml.Node {

@@ -105,9 +105,10 @@ func (b *booker) token() booking.Token {
 // pick chooses a time on the page of its day.
 func (b *booker) pick(at string) {
 	b.t.Helper()
-	b.Eval(fmt.Sprintf(`document.querySelector('[value="%d"]').click()`, onlineoffice.At(at)), nil)
-	b.Follow(submit)
+	b.Follow(timeButton(at))
 }
+
+func timeButton(at string) string { return fmt.Sprintf(`[value="%d"]`, onlineoffice.At(at)) }
 
 func (b *booker) bookings(want int) {
 	b.t.Helper()
@@ -123,17 +124,22 @@ func TestBookingByKeyboard(t *testing.T) {
 	}
 	b.open("/book")
 	b.TabTo("#q")
-	b.Press("dowod")
+	b.Press("dowodu")
 	b.Submit()
 	press("a.choice")
 	press(`a[href*="2026-11-24"]`)
+	press(timeButton("24 09:00"))
+	b.Fill("#mail", "resident")
 	press(submit)
 	b.Until(`document.activeElement.matches(".error-summary")`)
 	b.TabTo(".error-summary a")
 	b.Press(browser.Enter)
-	b.Until(`document.activeElement.id === "at"`)
-	b.Press(browser.Down + browser.Down)
-	press(submit)
+	b.Until(`document.activeElement.id === "mail"`)
+	b.Fill("#mail", "")
+	b.TabTo("#needs summary")
+	b.Press(browser.Enter)
+	b.TabTo("[value=sign_language]")
+	b.Press(" ")
 	b.TabTo("#mail")
 	b.Press("resident@example.org")
 	b.Submit()
@@ -147,6 +153,20 @@ func TestBookingByKeyboard(t *testing.T) {
 	if faults := b.FaultsInTheDark(); len(faults) > 0 {
 		t.Errorf("in the dark: %q", faults)
 	}
+	b.office.Staff.Until("the need is known", func(s *office.State) bool { return len(s.Bookings.Bookings[0].Needs) == 1 })
+
+	code := b.Text("#code")
+	b.WithoutScript()
+	b.open("/book")
+	press("#booked")
+	b.TabTo("#code")
+	b.Press(code)
+	b.TabTo("#day")
+	b.Press("jutro")
+	b.Submit()
+	press("#cancel")
+	press(submit)
+	b.expect("book.cancelled_heading")
 }
 
 func TestBookingWithoutScriptOnASlowLine(t *testing.T) {
@@ -200,10 +220,6 @@ func TestBackButtonBooksOnce(t *testing.T) {
 func TestBackButtonAfterAMistake(t *testing.T) {
 	b := newBooker(t, "en")
 	b.open(cards + "/2026-11-24")
-	b.Follow(submit)
-	b.pick("24 09:00")
-	b.Back()
-	b.expect("book.no_time")
 	b.pick("24 09:00")
 	b.Fill("#phone", "12")
 	b.Follow(submit)

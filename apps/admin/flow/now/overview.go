@@ -122,8 +122,8 @@ func (m Model) work(d queue.Desk) (key string, pairs []string) {
 	switch {
 	case !d.There():
 		return "silent", []string{"Time", m.clock(d.Silent)}
-	case busy && t.Phase == queue.Serving:
-		return "serving", []string{"Number", t.Number(), "Time", m.clock(m.now.Add(-t.Served(m.now)))}
+	case busy && !m.office.Queue.Unanswered(t, m.now):
+		return "serving", []string{"Number", t.Number(), "Time", m.clock(m.now.Add(-m.office.Queue.VisitTime(t, m.now)))}
 	case busy:
 		return "called", []string{"Number", t.Number(), "Time", m.clock(t.CalledAt)}
 	case d.OnBreak() && d.Break.What == queue.BackOffice:

@@ -11,6 +11,7 @@ import (
 	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/plan/edit"
+	"okienko/office/queue"
 )
 
 // guide holds the answers given so far in the set-up guide for a new office.
@@ -69,7 +70,7 @@ func (m Model) beginning() page.Page {
 func (m Model) begins(row string) (Model, []Intent) {
 	switch row {
 	case exampleID:
-		p := edit.Clone(m.cfg.Example)
+		p := m.withinLevel(edit.Clone(m.cfg.Example))
 		if m.cfg.Office != "" {
 			p.Name = plan.Names{PL: m.cfg.Office}
 		}
@@ -297,11 +298,22 @@ func (m Model) guideDoes(id string) (Model, []Intent) {
 		return m.say(page.Warning, phrase.T(why)), nil
 	}
 	if m.guide.step == reviewing {
-		p := m.guide.compose()
+		p := m.withinLevel(m.guide.compose())
 		return m.adopt(p, m.begun(p))
 	}
 	m.guide.step++
 	return m.turn(guiding), nil
+}
+
+// withinLevel drops from a first plan what an older program in the office would not understand.
+func (m Model) withinLevel(p plan.Plan) plan.Plan {
+	if m.level < queue.CrowdLevel {
+		p.Rules.AssumeArrival = false
+		for i := range p.Services {
+			p.Services[i].Keywords = plan.Names{}
+		}
+	}
+	return p
 }
 
 // lacks returns the catalogue key of the reason the step is incomplete, or "".
@@ -345,7 +357,7 @@ func (g guide) compose() plan.Plan {
 		Sites:  []plan.Site{{ID: "main", Name: plan.Names{PL: plan.Tidy(g.name)}}},
 		Halls:  []plan.Hall{{ID: "main", Site: "main", Name: n("Poczekalnia", "Waiting hall", "Зал очікування")}},
 		Kiosks: []plan.Kiosk{{ID: "entrance", Site: "main", Name: n("Biletomat przy wejściu", "Ticket kiosk at the entrance", "Талонний термінал біля входу")}},
-		Rules:  plan.Rules{}.Filled(),
+		Rules:  plan.Rules{AssumeArrival: true}.Filled(),
 	}
 	for _, s := range g.sections() {
 		g.addSection(&p, s)
@@ -366,6 +378,7 @@ func (g guide) addSection(p *plan.Plan, s section) {
 		all = append(all, plan.ServiceID(m.id))
 		p.Services = append(p.Services, plan.Service{
 			ID: plan.ServiceID(m.id), Department: d.ID, Name: m.name, Series: s.letter, Minutes: m.minutes,
+			Keywords: presetKeywords[m.id],
 		})
 	}
 	desks, _ := deskCount(g.desksOf(s.id))

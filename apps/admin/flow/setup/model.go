@@ -81,6 +81,7 @@ type Model struct {
 	undoes     bool // the list of the displaced is about an undo
 
 	guarded bool // PINs are required
+	level   int  // the office's feature level
 
 	who    plan.PersonID // whose draft it is
 	left   Draft         // their stored draft, until the plan catches up
@@ -164,7 +165,7 @@ func (m Model) news(n feed.News) Model {
 		return m
 	}
 	m.live, m.calendar = LiveIn(&n.State.Queue), m.calendar.Hear(n.State, n.Now)
-	m.guarded = n.State.People.Guarded(&n.State.Queue.Plan)
+	m.guarded, m.level = n.State.People.Guarded(&n.State.Queue.Plan), n.State.Machines.Level
 	return m.rebase(n.State.Queue.Plan, n.State.Queue.Previous)
 }
 

@@ -47,6 +47,7 @@ func rulesList() list {
 				rule("weight_booked", func(r *plan.Rules) *int { return &r.WeightBooked })
 				orNone("favoured_in_a_row", func(r *plan.Rules) *int { return &r.FavouredInARow })
 			case "calls":
+				f.yes("assume_arrival", func(p *plan.Plan) *bool { return &p.Rules.AssumeArrival })
 				orNone("calls_before_missed", func(r *plan.Rules) *int { return &r.CallsBeforeMissed })
 				orNone("absent_pause", func(r *plan.Rules) *int { return &r.AbsentPause })
 				orNone("absent_pause_slow", func(r *plan.Rules) *int { return &r.AbsentPauseSlow })

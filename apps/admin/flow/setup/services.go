@@ -43,6 +43,9 @@ func servicesList() list {
 			f.list("bring", func(p *plan.Plan, _ string) phrase.Text { return countOf(len(at(p, i).Bring)) }).half = true
 			f.number("longest_wait", func(p *plan.Plan) *int { return &at(p, i).LongestWait }).half = false
 			f.yes("overnight", func(p *plan.Plan) *bool { return &at(p, i).Overnight })
+			if len(p.Appointments) > 0 || at(p, i).Keywords != (plan.Names{}) { // only booking has a search
+				f.names("keywords", func(p *plan.Plan) *plan.Names { return &at(p, i).Keywords })
+			}
 			narrow := func(p *plan.Plan) bool { return at(p, i).Hours != (calendar.Week{}) }
 			f.derivedYesNo("own_hours", narrow, func(p *plan.Plan, own bool) {
 				at(p, i).Hours = calendar.Week{}

@@ -51,6 +51,7 @@ func (b *bookings) tellBooking(ctx context.Context, _ service.Asker, asked json.
 		found, _ := s.Bookings.Booking(q.Booking)
 		view, known = s.Bookings.View(&s.Queue, q.Booking, now)
 		key = found.Contact.Key
+		view.TakesNeeds = view.Phase == booking.Held && s.Machines.Level >= queue.CrowdLevel
 	})
 	if !known {
 		return nil, &cluster.RefusedError{Code: string(booking.UnknownBooking)}

@@ -35,6 +35,7 @@ func New(host service.Host, cfg Config) service.Service {
 			cluster.AboutPublic:    {Roles: publicRoles, Tell: p.tell},
 			cluster.AboutFreeTimes: {Roles: publicRoles, Tell: b.tellFreeTimes},
 			cluster.AboutBooking:   {Roles: publicRoles, Tell: b.tellBooking},
+			cluster.AboutCode:      {Roles: publicRoles, Tell: newCodes(host).tell},
 		},
 	}
 }

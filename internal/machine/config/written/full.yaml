@@ -62,10 +62,11 @@ services:
     hours:
       mon: 09:00-12:00
     overnight: true
+    keywords: {pl: pytanie, en: 'question, help', uk: питання}
 
 # Where people wait and see the calls.
 halls:
-  one: {name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, site: east}
+  one: {name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, site: east, quiet_hours: '22:00-06:00'}
   two: {name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, site: west, announce: twice, volume: 60, quiet_hours: '12:00-13:00'}
 
 # A desk serves all of its department, and calls into all halls of its building, unless it says otherwise.
@@ -140,6 +141,7 @@ rules:
   early_minutes: 20
   late_minutes: none
   lock_minutes: 5
+  assume_arrival: true
 
 # Why somebody is put aside.
 park_reasons:

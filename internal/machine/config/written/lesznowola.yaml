@@ -83,6 +83,10 @@ services:
     bring:
       - {pl: Podpisane pismo., en: The signed letter., uk: Підписаний лист або заява.}
       - {pl: Kopia pisma dla siebie., en: A copy for yourself., uk: Копія для себе.}
+    keywords:
+      pl: skarga, petycja, odwołanie, dziennik podawczy
+      en: complaint, petition, appeal
+      uk: скарга, петиція, оскарження
   collect-letter:
     department: front-office
     name: {pl: Odebrać pismo, en: Collect a letter, uk: Отримати лист}
@@ -90,11 +94,13 @@ services:
     minutes: 5
     bring:
       - {pl: Dowód osobisty albo paszport., en: Your identity card or passport., uk: Посвідчення особи або паспорт.}
+    keywords: {pl: 'awizo, decyzja, przesyłka', en: 'notice, decision, post', uk: 'повідомлення, рішення'}
   ask:
     department: front-office
     name: {pl: Zapytać o sprawę, en: Ask about a matter, uk: Запитати про справу}
     series: A
     minutes: 5
+    keywords: {pl: 'informacja, pytanie, pomoc', en: 'information, question, help', uk: 'інформація, питання, допомога'}
   trusted-profile:
     department: front-office
     name: {pl: Profil zaufany, en: Trusted profile for e-services, uk: Довірений профіль}
@@ -109,6 +115,7 @@ services:
       wed: 08:30-15:00
       thu: 08:30-15:00
       fri: 08:30-15:00
+    keywords: {pl: 'mObywatel, podpis, potwierdzenie', en: 'signature, login', uk: 'підпис, підтвердження'}
   identity-card:
     department: citizens
     name: {pl: Dowód osobisty, en: Identity card, uk: Посвідчення особи}
@@ -122,6 +129,7 @@ services:
       - pl: Dziecko od 5 lat przychodzi z rodzicem.
         en: A child aged 5 or older comes with a parent.
         uk: Дитина від 5 років приходить з одним із батьків.
+    keywords: {pl: 'zgubiony, kradzież, nieważny, zastrzec', en: 'lost, stolen, expired', uk: 'втрачений, крадіжка'}
   collect-identity-card:
     department: citizens
     name: {pl: Odebrać dowód osobisty, en: Collect an identity card, uk: Отримати посвідчення особи}
@@ -139,6 +147,10 @@ services:
       - pl: Dokument do mieszkania, na przykład umowa najmu.
         en: A paper for the home, for example the lease.
         uk: Документ на житло, наприклад договір оренди.
+    keywords:
+      pl: adres, mieszkanie, czasowy, stały
+      en: address, flat, temporary, permanent
+      uk: адреса, житло, тимчасова
   pesel:
     department: citizens
     name: {pl: Numer PESEL, en: PESEL number, uk: Номер PESEL}
@@ -148,6 +160,7 @@ services:
       - pl: Paszport albo inny dokument ze zdjęciem.
         en: A passport or another document with a photo.
         uk: Паспорт або інший документ із фотографією.
+    keywords: {pl: 'cudzoziemiec, obcokrajowiec, UKR', en: 'foreigner, refugee', uk: 'іноземець, біженець'}
   certificates:
     department: registry
     name:
@@ -161,6 +174,7 @@ services:
       - pl: Dowód opłaty za odpis.
         en: Proof that the copy is paid for.
         uk: Підтвердження оплати за копію свідоцтва.
+    keywords: {pl: 'USC, skrócony, zupełny, wielojęzyczny', en: 'copy, extract', uk: 'витяг, копія'}
   birth:
     department: registry
     name: {pl: Zgłosić urodzenie dziecka, en: Register a birth, uk: Зареєструвати народження дитини}
@@ -170,6 +184,7 @@ services:
       - pl: Dowody osobiste albo paszporty rodziców.
         en: The parents’ identity cards or passports.
         uk: Посвідчення особи або паспорти батьків.
+    keywords: {pl: 'USC, ojcostwo, imię', en: 'paternity, child', uk: 'батьківство, ім’я'}
   death:
     department: registry
     name: {pl: Zgłosić zgon, en: Register a death, uk: Зареєструвати смерть}
@@ -180,6 +195,7 @@ services:
       - pl: Dowód osobisty osoby zmarłej.
         en: The identity card of the person who died.
         uk: Посвідчення особи померлого.
+    keywords: {pl: 'USC, cmentarz, pochówek', en: 'burial, cemetery', uk: кладовище}
   marriage:
     department: registry
     name: {pl: Zawrzeć małżeństwo, en: Get married, uk: Укласти шлюб}
@@ -190,6 +206,7 @@ services:
         en: Identity cards or passports of you both.
         uk: Посвідчення особи або паспорти обох.
       - {pl: Przyjdźcie razem., en: Come together., uk: Приходьте разом.}
+    keywords: {pl: 'USC, ślub, cywilny, konkordatowy, narzeczeni', en: 'wedding, civil, church', uk: 'весілля, наречені'}
   property-tax:
     department: taxes
     name: {pl: Podatek od nieruchomości, en: Property tax, uk: Податок на нерухомість}
@@ -198,6 +215,7 @@ services:
     bring:
       - {pl: Akt notarialny albo umowa., en: The deed or the contract., uk: Нотаріальний акт або договір.}
       - {pl: Ostatnia decyzja o podatku., en: The last tax decision., uk: Останнє рішення про податок.}
+    keywords: {pl: 'dom, mieszkanie, rolny, leśny, IN-1', en: 'house, flat, land', uk: 'будинок, квартира, земля'}
   waste-fee:
     department: taxes
     name: {pl: Opłata za śmieci, en: Waste collection fee, uk: Плата за вивезення сміття}
@@ -205,6 +223,7 @@ services:
     minutes: 10
     bring:
       - {pl: Liczba osób w domu., en: The number of people in your home., uk: Кількість людей у вашому домі.}
+    keywords: {pl: 'deklaracja, wywóz, pojemnik, kompostownik', en: 'declaration, bin, recycling', uk: 'декларація, контейнер'}
   no-arrears:
     department: taxes
     name:
@@ -218,6 +237,7 @@ services:
       - pl: Dowód opłaty skarbowej.
         en: Proof that you paid the stamp duty.
         uk: Підтвердження сплати гербового збору.
+    keywords: {pl: 'niezaleganie, dług, przetarg, kredyt', en: 'debt, tender, loan', uk: 'борг, тендер, кредит'}
   dividing-land:
     department: land
     name: {pl: Podział działki, en: Divide a plot of land, uk: Поділ земельної ділянки}
@@ -226,6 +246,7 @@ services:
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
       - {pl: Numer księgi wieczystej., en: The land register number., uk: Номер земельної книги.}
+    keywords: {pl: 'geodeta, granica, rozgraniczenie', en: 'surveyor, boundary', uk: 'геодезист, межа'}
   house-number:
     department: land
     name: {pl: Numer domu, en: House number, uk: Номер будинку}
@@ -233,6 +254,7 @@ services:
     minutes: 10
     bring:
       - {pl: Mapa z położeniem domu., en: A map that shows the house., uk: Мапа з розташуванням будинку.}
+    keywords: {pl: 'porządkowy, adres, tabliczka', en: 'address, plate', uk: 'адреса, табличка'}
   trees:
     department: environment
     name: {pl: Wycinka drzew, en: Fell a tree, uk: Вирубка дерев}
@@ -243,6 +265,7 @@ services:
       - pl: Obwód pnia na wysokości 5 centymetrów.
         en: The trunk’s girth 5 centimetres above the ground.
         uk: Обхват стовбура на висоті 5 сантиметрів.
+    keywords: {pl: 'krzew, usunięcie, ściąć', en: 'shrub, cut, remove', uk: 'кущ, зрубати'}
   heating-grant:
     department: environment
     name: {pl: Dotacja na wymianę pieca, en: Grant to replace a boiler, uk: Дотація на заміну котла}
@@ -252,11 +275,13 @@ services:
       - pl: Dokument własności domu.
         en: A document that the house is yours.
         uk: Документ про право власності на будинок.
+    keywords: {pl: 'Czyste Powietrze, pompa ciepła, CEEB, smog', en: 'clean air, heat pump', uk: тепловий насос}
   farming:
     department: environment
     name: {pl: Rolnictwo i zwierzęta, en: Farming and animals, uk: Сільське господарство і тварини}
     series: G
     minutes: 12
+    keywords: {pl: 'rolnik, susza, akcyza, paliwo, sterylizacja', en: 'farmer, drought, fuel', uk: 'фермер, посуха, пальне'}
   local-plan:
     department: planning
     name: {pl: Co wolno zbudować na działce, en: What may be built on a plot, uk: Що можна будувати на ділянці}
@@ -264,6 +289,10 @@ services:
     minutes: 15
     bring:
       - {pl: Numer działki., en: The number of the plot., uk: Номер ділянки.}
+    keywords:
+      pl: MPZP, wypis, wyrys, plan miejscowy, przeznaczenie
+      en: zoning, local plan
+      uk: зонування, місцевий план
   building-conditions:
     department: planning
     name: {pl: Warunki zabudowy, en: Decision on building conditions, uk: Умови забудови}
@@ -271,6 +300,7 @@ services:
     minutes: 20
     bring:
       - {pl: Mapa działki i okolicy., en: A map of the plot and its surroundings., uk: Мапа ділянки та околиць.}
+    keywords: {pl: 'WZ, wuzetka, dom', en: 'house, planning permission', uk: будинок}
   driveway:
     department: roads
     name: {pl: Zjazd z drogi na działkę, en: Driveway from the road, uk: Заїзд із дороги на ділянку}
@@ -278,11 +308,13 @@ services:
     minutes: 15
     bring:
       - {pl: Mapa z miejscem zjazdu., en: A map that shows the driveway., uk: Мапа з місцем заїзду.}
+    keywords: {pl: 'wjazd, zajęcie pasa', en: 'access, entrance', uk: в’їзд}
   road-damage:
     department: roads
     name: {pl: Zgłosić uszkodzoną drogę, en: Report a damaged road, uk: Повідомити про пошкоджену дорогу}
     series: J
     minutes: 8
+    keywords: {pl: 'latarnia, oświetlenie, znak, odśnieżanie', en: 'street light, sign, snow', uk: 'ліхтар, знак, сніг, яма'}
   eu-funds:
     department: development
     name: {pl: Pieniądze z funduszy, en: Money from external funds, uk: Кошти із зовнішніх фондів}
@@ -292,6 +324,7 @@ services:
     hours:
       tue: 09:00-14:00
       thu: 09:00-14:00
+    keywords: {pl: 'dotacja, unijne, projekt', en: 'grant, EU, project', uk: 'грант, проєкт'}
   residents-ideas:
     department: development
     name: {pl: Zgłosić pomysł dla gminy, en: Suggest an idea for the commune, uk: Запропонувати ідею для гміни}
@@ -406,3 +439,4 @@ appointments:
 # Only what is not usual.
 rules:
   weight_booked: 115
+  assume_arrival: true

@@ -47,8 +47,9 @@ services:
     longest_wait: 30
     hours: {mon: 09:00-12:00}
     overnight: TRUE
+    keywords: {pl: pytanie, en: "question, help", uk: питання}
 halls:
-  one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}}
+  one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, quiet_hours: 22:00-06:00}
   two: {site: west, name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, announce: twice, volume: 60, quiet_hours: 12:00-13:00}
 desks:
   12:
@@ -105,6 +106,7 @@ rules:
   early_minutes: 20
   late_minutes: none
   lock_minutes: 5
+  assume_arrival: true
 park_reasons:
   forms: {name: {pl: Po wniosek, en: For the form, uk: По заяву}}
 break_reasons:

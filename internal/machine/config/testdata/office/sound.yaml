@@ -8,7 +8,7 @@ series: [A]
 services:
   ask: {department: help, name: Zapytać, series: A, minutes: 5}
 halls:
-  main: {name: Hol, announce: twise, volume: 0, quiet_hours: 13:00-12:00}
+  main: {name: Hol, announce: twise, volume: 0, quiet_hours: 13:00-13:00}
   side: {name: Bok, announce: true, volume: 101, quiet_hours: noon}
 desks:
   1: {department: help}

@@ -1,0 +1,90 @@
+// Package search finds services by the words that residents use: in any grammatical form, without
+// diacritics, half typed, or a synonym.
+package search
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"okienko/internal/text/textmatch"
+)
+
+// Query is what somebody has typed.
+type Query struct{ words []word }
+
+type word struct {
+	typed, stem string
+	meanings    []string // beginnings of the words that mean the same
+	vague       bool
+}
+
+// maxWords bounds the work for one request.
+const maxWords = 12
+
+// Parse reads a query.
+func Parse(typed string) (q Query) {
+	for _, w := range split(typed) {
+		if slices.Contains(fillers, w) || len(q.words) == maxWords {
+			continue
+		}
+		one := word{typed: w, stem: stem(w), vague: beginsWithAny(w, vague) || utf8.RuneCountInString(w) < shortestStem}
+		for _, same := range synonyms {
+			if beginsWithAny(w, same) {
+				one.meanings = append(one.meanings, same...)
+			}
+		}
+		q.words = append(q.words, one)
+	}
+	return q
+}
+
+// Score is higher the more of the query a text has, and zero if it has nothing that matters.
+func (q Query) Score(text string) int {
+	words, telling, others := split(text), 0, 0
+	for _, w := range q.words {
+		switch {
+		case !slices.ContainsFunc(words, w.matches):
+		case w.vague:
+			others++
+		default:
+			telling++
+		}
+	}
+	if telling == 0 && slices.ContainsFunc(q.words, func(w word) bool { return !w.vague }) {
+		return 0 // "odebrać paszport" is not "Odebrać pismo"
+	}
+	return telling*maxWords + others
+}
+
+func (w word) matches(other string) bool {
+	return strings.HasPrefix(other, w.typed) || stem(other) == w.stem || beginsWithAny(other, w.meanings)
+}
+
+// beginsWithAny reports whether w has one of the beginnings. One that ends in a full stop is a whole word.
+func beginsWithAny(w string, beginnings []string) bool {
+	w += "."
+	return slices.ContainsFunc(beginnings, func(b string) bool { return strings.HasPrefix(w, b) })
+}
+
+func split(text string) []string {
+	return strings.FieldsFunc(textmatch.Fold(text), func(r rune) bool { return !textmatch.InWord(r) })
+}
+
+// shortestStem is in letters.
+const shortestStem = 3
+
+// stem cuts the ending off a folded word of any of the three languages.
+func stem(w string) string {
+	for _, ending := range endings {
+		if rest, cut := strings.CutSuffix(w, ending); cut && utf8.RuneCountInString(rest) >= shortestStem {
+			return rest
+		}
+	}
+	for _, fleeting := range [][2]string{{"ek", "k"}, {"iec", "c"}, {"ок", "к"}} { // podatek, podatku
+		if rest, cut := strings.CutSuffix(w, fleeting[0]); cut && utf8.RuneCountInString(rest) >= shortestStem {
+			return rest + fleeting[1]
+		}
+	}
+	return w
+}

@@ -1,0 +1,128 @@
+package site
+
+import (
+	"crypto/rand"
+	"maps"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"okienko/cluster"
+	"okienko/internal/text/calendartext"
+	"okienko/internal/text/i18n"
+	"okienko/office/booking"
+	"okienko/office/calendar"
+)
+
+// One address cannot use up the wrong codes that a member allows to all.
+const (
+	codeMisses    = 5
+	codeMissEvery = time.Hour
+)
+
+// findPage is the form "I already have an appointment".
+type findPage struct{ Code, Day, Example string }
+
+// parseBookingCode returns the six digits of a typed code.
+func parseBookingCode(typed string) (string, bool) {
+	return booking.CodeOfScan(booking.ScanText(strings.Join(strings.Fields(strings.ReplaceAll(typed, "-", " ")), "")))
+}
+
+func (v *visit) showFind(status int, form findPage, mistakes ...formError) {
+	form.Example = i18n.DayOfMonth(v.lang, v.local(v.site.booker.office.Now()).AddDate(0, 0, 7))
+	v.render(status, "booking_find", page{Title: v.t("book.find"), Back: v.link(""), Here: v.link("b/"), Errors: mistakes, Data: form})
+}
+
+func (v *bookingVisit) askForCode() { v.showFind(http.StatusOK, findPage{}) }
+
+// question returns what the form asks for, or its mistakes.
+func (v *bookingVisit) question(form findPage) (q cluster.CodeQuestion, mistakes []formError) {
+	code, ok := parseBookingCode(form.Code)
+	if !ok {
+		mistakes = append(mistakes, formError{"code", v.t("book.find_code_wrong")})
+	}
+	today := calendar.DateOf(v.booker.office.Now().Time(), v.zone)
+	day, ok := calendartext.ReadMoment(form.Day, today)
+	if !ok {
+		mistakes = append(mistakes, formError{"day", v.t("book.find_day_wrong")})
+	} else if day.Date.Before(today) {
+		mistakes = append(mistakes, formError{"day", v.t("book.find_day_past")})
+	}
+	return cluster.CodeQuestion{Code: code, Date: day.Date}, mistakes
+}
+
+func (v *bookingVisit) findByCode() {
+	form := findPage{Code: v.field("code"), Day: v.field("day")}
+	q, mistakes := v.question(form)
+	if mistakes != nil {
+		v.showFind(http.StatusUnprocessableEntity, form, mistakes...)
+		return
+	}
+	if !v.inService() {
+		return
+	}
+	switch id, err := v.lookUp(q); {
+	case err == nil:
+		v.redirect(v.booker.passes.issue(id).Page())
+	case refusalOf(err) == booking.UnknownBooking:
+		v.showFind(http.StatusNotFound, form, formError{"code", v.t("book.find_none")})
+	case refusalOf(err) == cluster.TooManyGuesses:
+		v.stop(http.StatusTooManyRequests, "book.find_paused", "book.find_paused_advice", "", "site.now")
+	default:
+		v.notNow(err)
+	}
+}
+
+// lookUp asks for one code at a time, so that an address cannot send many before the first is counted.
+func (v *bookingVisit) lookUp(q cluster.CodeQuestion) (booking.ID, error) {
+	b := v.booker
+	b.finding.Lock()
+	defer b.finding.Unlock()
+	if !b.misses.AllowN(v.address(), time.Now(), 0) {
+		return "", &cluster.RefusedError{Code: cluster.TooManyGuesses}
+	}
+	id, err := b.office.FindBooking(v.ctx, q)
+	if refusalOf(err) == booking.UnknownBooking {
+		b.misses.Allow(v.address(), time.Now())
+	}
+	return id, err
+}
+
+// passLasts is enough to choose another time.
+const passLasts = time.Hour
+
+// passes stand in for the tokens of appointments that were found by their code. The real token is
+// sealed with the contact, or known to nobody.
+type passes struct {
+	mu sync.Mutex // guards by
+	by map[booking.Token]pass
+}
+
+type pass struct {
+	booking booking.ID
+	ends    time.Time
+}
+
+// issue ends any earlier pass of the booking, which bounds their number.
+func (all *passes) issue(id booking.ID) booking.Token {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.by == nil {
+		all.by = make(map[booking.Token]pass)
+	}
+	token, now := booking.Token(rand.Text()), time.Now()
+	maps.DeleteFunc(all.by, func(_ booking.Token, p pass) bool { return p.booking == id || now.After(p.ends) })
+	all.by[token] = pass{id, now.Add(passLasts)}
+	return token
+}
+
+// opens returns the booking of a pass, or "".
+func (all *passes) opens(token booking.Token) booking.ID {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if p := all.by[token]; time.Now().Before(p.ends) {
+		return p.booking
+	}
+	return ""
+}

@@ -1,0 +1,40 @@
+package site
+
+import (
+	"slices"
+
+	"okienko/office/queue"
+)
+
+// offeredNeeds begin with those that an office must prepare for.
+var offeredNeeds = []queue.Need{
+	queue.SignLanguage, queue.GroundFloor, queue.HearingLoop, queue.WriteAndSpeakSlowly,
+	queue.TimeToWalk, queue.FetchMe, queue.LargePrint, queue.WithoutVoice,
+}
+
+type needOption struct {
+	Need   queue.Need
+	Label  string
+	Ticked bool
+}
+
+// tickedNeeds returns the needs in the form, without any that it did not offer.
+func (v *bookingVisit) tickedNeeds() (ticked []queue.Need) {
+	for _, n := range offeredNeeds {
+		if slices.Contains(v.r.PostForm["need"], string(n)) {
+			ticked = append(ticked, n)
+		}
+	}
+	return ticked
+}
+
+// needOptions returns every need, and those that are ticked.
+func (v *bookingVisit) needOptions(needs []queue.Need) (all, ticked []needOption) {
+	for _, n := range offeredNeeds {
+		option := needOption{n, v.t("book.need." + string(n)), slices.Contains(needs, n)}
+		if all = append(all, option); option.Ticked {
+			ticked = append(ticked, option)
+		}
+	}
+	return all, ticked
+}
