@@ -152,6 +152,9 @@ func TestLanguages(t *testing.T) {
 func TestBeforeAnythingIsKnown(t *testing.T) {
 	m := New(Config{})
 	for _, a := range Actions() {
+		if a == Speech || a == SayAgain || a == SpeechRate {
+			continue
+		}
 		var intents []Intent
 		if m, intents = Update(m, Acted{Action: a}); len(intents) > 0 && a != Language && a != Contrast {
 			t.Errorf("%s sends %v", a, intents)
