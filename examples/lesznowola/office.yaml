@@ -478,4 +478,4 @@ appointments:
 
 rules:
   assume_arrival: true # one key a visit: clerks do not mark that the called person has come
-  weight_booked: 115 # so that walk-ins wait no longer because others have booked
+  weight_booked: 115 # among priority tickets, a preferential one gains faster than a booked one

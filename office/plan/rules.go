@@ -39,8 +39,8 @@ var defaults = Rules{
 	EarlyMinutes: 30, LateMinutes: 10, LockMinutes: 10,
 }
 
-// FairWeightBooked is the weight of booked tickets at which walk-ins wait no longer than without
-// appointments; see docs/reference/appointments.md. It is no default of Filled, so that old logs replay as
+// FairWeightBooked is the weight of booked tickets at which, below level 9, walk-ins wait no longer
+// than without appointments. It is no default of Filled, so that old logs replay as
 // they were: the office file and the set-up write it into a plan with offers.
 const FairWeightBooked = 115
 

@@ -40,9 +40,11 @@ func measure(s officesim.Setting, offices, before int) score {
 	var all score
 	for i := range offices {
 		o := officesim.NewOffice(uint64(1000+i), s)
-		for range before {
+		for day := range before {
+			o.Reseed(uint64(100*i + day))
 			o.Day(1, officesim.Hooks{})
 		}
+		o.Reseed(uint64(100*i + before)) // the same arrivals and illnesses, whatever the rules call first
 		w := &observer{office: o, marks: map[queue.TicketID]*mark{}, waits: map[plan.ServiceID][]float64{}}
 		o.Day(s.Pace, officesim.Hooks{Issued: w.issued, Called: w.called, Ended: w.ended})
 		all.merge(w.score)

@@ -278,7 +278,7 @@ func BenchmarkCheck(b *testing.B) {
 	b.ReportMetric(float64(len(list)), "operations")
 }
 
-// The command that starts a visit gets no answer. By the time the desk finishes the visit, that
+// The command that starts a visit gets no answer. By the time a refused recall shows the visit, that
 // command is too old to be applied.
 func TestAnUnansweredCommandIsInferredLater(t *testing.T) {
 	called := Outcome{Ticket: "t1", Number: 1}
@@ -293,12 +293,12 @@ func TestAnUnansweredCommandIsInferredLater(t *testing.T) {
 		list = append(list, Operation{Worker: 3, Kind: Recall, Room: "a", Desk: "d3", Begin: at, End: at + 1, Known: true, Heard: Outcome{Refused: queue.NothingInHand}})
 		at += 2
 	}
-	finish := Operation{Worker: 2, Kind: Finish, Room: "a", Desk: "d1", Begin: at, End: at + 1, Known: true, Heard: called}
-	if found := Check(append(list, finish), time.Minute); len(found) > 0 {
+	recall := Operation{Worker: 2, Kind: Recall, Room: "a", Desk: "d1", Begin: at, End: at + 1, Known: true, Heard: Outcome{Refused: queue.NotFromHere}}
+	if found := Check(append(list, recall), time.Minute); len(found) > 0 {
 		t.Errorf("it happened before it could no longer: %v", found)
 	}
-	list[3].Kind = Finish // not allowed before a visit has started
-	if found := Check(append(list, finish), time.Minute); len(found) == 0 {
-		t.Error("a visit ended that nobody had begun")
+	list[3].Kind = Recall // starts no visit
+	if found := Check(append(list, recall), time.Minute); len(found) == 0 {
+		t.Error("a visit is under way that nobody had begun")
 	}
 }

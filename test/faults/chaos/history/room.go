@@ -126,7 +126,7 @@ func (r room) atDesk(o Operation) (Outcome, room) {
 	switch {
 	case i < 0:
 		return Outcome{Refused: queue.NothingInHand}, r
-	case r.hands[i].serving != (o.Kind == Finish):
+	case r.hands[i].serving && o.Kind != Finish: // a called ticket can be finished too
 		return Outcome{Refused: queue.NotFromHere}, r
 	}
 	heard := r.hands[i].outcome()
