@@ -78,7 +78,7 @@ func TestFullOffice(t *testing.T) {
 			Hours: calendar.Week{time.Monday: {From: 540, To: 720}}, Overnight: true, Keywords: plan.Names{PL: "pytanie", EN: "question, help", UK: "питання"}}},
 		Halls: []plan.Hall{{ID: "one", Site: "east", Name: name("Jeden"),
 			QuietHours: calendar.Span{From: 360, To: 1320}, QuietOutside: true}, {ID: "two", Site: "west", Name: name("Dwa"),
-			Announce: plan.SpokenTwice, Volume: 60, QuietHours: calendar.Span{From: 720, To: 780}}},
+			Announce: plan.SpokenTwice, Volume: 60, QuietHours: calendar.Span{From: 720, To: 780}, QuietOutside: true}},
 		Pronunciations: []plan.Pronunciation{{Written: "USC", Said: name("Urząd")}},
 		Desks: []plan.Desk{{ID: "desk-12", Number: 12, Department: "help", Room: "012", Floor: name("parter"),
 			Halls: []plan.HallID{"two"}, Services: []plan.ServiceID{"ask"},

@@ -41,6 +41,9 @@ func eachField(name string, v reflect.Value, f func(string, reflect.Value)) {
 		tile, isTile := v.Interface().(plan.Entry)
 		for i := range v.NumField() {
 			field := v.Type().Field(i).Name
+			if hall, isHall := v.Interface().(plan.Hall); isHall && field == "QuietOutside" && !hall.QuietHours.Valid() {
+				continue // it means nothing without the hours
+			}
 			if field != "Revision" && !(isTile && tile.Service != "" && field == "Name") {
 				eachField(name+field+".", v.Field(i), f)
 			}

@@ -28,13 +28,10 @@ func (f *form) sound(hall func(*plan.Plan) *plan.Hall) {
 	})
 	f.add("quiet_hours", field{
 		half: true, parseErrorKey: "setup.fault_quiet_hours",
-		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietHours) },
+		get: func(p *plan.Plan) string { return calendartext.Hours(hall(p).QuietSpan()) },
 		set: func(p *plan.Plan, text string, _ calendar.Date) bool {
 			span, ok := calendartext.ReadHours(text)
-			if ok {
-				hall(p).QuietHours = span
-			}
-			return ok
+			return (ok || span.From > span.To) && hall(p).SetQuietSpan(span)
 		},
 	})
 }

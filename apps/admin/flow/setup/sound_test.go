@@ -7,7 +7,7 @@ func TestAHallsVolumeAndQuietHours(t *testing.T) {
 	w.pick(partsID, "places")
 	for _, wrong := range []struct{ field, text, fault string }{
 		{"volume", "0", "setup.fault_volume"}, {"volume", "150", "setup.fault_volume"}, {"volume", "loud", "setup.fault_volume"},
-		{"quiet_hours", "22-6", "setup.fault_quiet_hours"},
+		{"quiet_hours", "13-13", "setup.fault_quiet_hours"}, {"quiet_hours", "noon", "setup.fault_quiet_hours"},
 	} {
 		id := "halls[0]." + wrong.field
 		w.write(id, wrong.text)
@@ -16,9 +16,9 @@ func TestAHallsVolumeAndQuietHours(t *testing.T) {
 		}
 	}
 	w.write("halls[0].volume", "50 %")
-	w.write("halls[0].quiet_hours", "13-15")
+	w.write("halls[0].quiet_hours", "22-6")
 	w.apply()
-	if hall := w.office.Queue.Plan.Halls[0]; hall.Volume != 50 || hall.QuietHours.String() != "13:00-15:00" {
+	if hall := w.office.Queue.Plan.Halls[0]; hall.Volume != 50 || hall.QuietSpan().String() != "22:00-06:00" || !hall.Quiet(23*60) || !hall.Quiet(0) || hall.Quiet(6*60) {
 		t.Errorf("the office has %+v", hall)
 	}
 }

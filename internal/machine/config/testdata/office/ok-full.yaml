@@ -50,7 +50,7 @@ services:
     keywords: {pl: pytanie, en: "question, help", uk: питання}
 halls:
   one: {site: east, name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, quiet_hours: 22:00-06:00}
-  two: {site: west, name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, announce: twice, volume: 60, quiet_hours: 12:00-13:00}
+  two: {site: west, name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, announce: twice, volume: 60, quiet_hours: 13:00-12:00}
 desks:
   12:
     department: help
