@@ -91,9 +91,10 @@ func (m Model) device(id signage.ScreenID) screens.Device {
 }
 
 // offersAlert reports whether the window has the button for an emergency. A locked one has it too,
-// and asks for the PIN first.
+// and asks for the PIN first. Without screens, an alert still reaches desks and kiosks.
 func (m Model) offersAlert() bool {
-	return len(m.office.screens) > 0 && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
+	reaches := len(m.office.screens) > 0 || m.hasScreens() && len(m.office.plan.Desks) > 0
+	return reaches && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
 }
 
 // withAlerts adds the button for an emergency, and the note about an alert in force.

@@ -92,6 +92,21 @@ func (g *guarded) confirmEvacuation() {
 	g.does(nextID)
 }
 
+func TestAnOfficeWithoutScreensCanBeEvacuated(t *testing.T) {
+	g := managingScreens(t)
+	g.s.Signage.Screens = nil
+	g.tell(feed.News{State: g.s, Now: g.now})
+	g.press(string(nowTab))
+	g.confirmEvacuation()
+	g.reads("The whole office, without screens")
+	g.does("raise")
+	g.reads("The office has no screens.", "Warn those who wait aloud.")
+	p := &g.s.Queue.Plan
+	if len(g.s.Signage.StoppingAt(p, p.Sites[0].ID, g.now)) != 1 {
+		t.Errorf("the queue goes on: %+v", g.s.Signage.Alerts)
+	}
+}
+
 func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	g := managingScreens(t)
 	g.press(string(nowTab))

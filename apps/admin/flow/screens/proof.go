@@ -63,6 +63,9 @@ func (m Model) titleOf(a signage.Alert) phrase.Text {
 }
 
 func (m Model) litText(a signage.Alert) phrase.Text {
+	if len(a.Lit) == 0 && m.withoutScreens(a.Audience) {
+		return phrase.T("noscreens.none")
+	}
 	return phrase.T("alert.lit", "Some", strconv.Itoa(len(a.Lit)), "All", strconv.Itoa(len(a.Lit)+len(m.state.Unlit(a))))
 }
 
@@ -152,6 +155,12 @@ func (m Model) unlitBlocks(a signage.Alert) []page.Block {
 	unlit := m.byUnit(m.state.Unlit(a))
 	note := page.Block{Kind: page.Note, ID: "verdict", Weight: page.Warning, Glyph: "warning", Text: phrase.T("alert.unlit_past")}
 	switch {
+	case len(a.Lit) == 0 && m.withoutScreens(a.Audience):
+		if m.isOver(a) {
+			return blocks
+		}
+		note.Text = phrase.T("noscreens.warn")
+		return append(blocks, note)
 	case len(unlit) == 0:
 		return append(blocks, page.Block{Kind: page.Note, ID: "verdict", Glyph: "check", Text: phrase.T("alert.all_lit")})
 	case !m.isOver(a):

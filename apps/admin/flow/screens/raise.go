@@ -208,6 +208,9 @@ func durationName(minutes int) phrase.Text {
 
 // audienceText says which screens an audience is.
 func (m Model) audienceText(a signage.Audience) string {
+	if m.withoutScreens(a) {
+		return m.say(phrase.T("noscreens.where"))
+	}
 	reached := m.state.Reached(a)
 	count := m.say(phrase.Plural("audience.screens", len(reached)))
 	if len(reached) == len(m.state.Screens) {
@@ -220,9 +223,14 @@ func (m Model) audienceText(a signage.Audience) string {
 	return strings.TrimSuffix(count+": "+strings.Join(names, ", "), ": ")
 }
 
+// withoutScreens reports whether an audience is the whole of an office that has only desks and kiosks.
+func (m Model) withoutScreens(a signage.Audience) bool {
+	return len(m.state.Screens) == 0 && a.Everywhere && len(a.Tags) == 0
+}
+
 // obstacle returns why the draft cannot be raised, or nothing.
 func (m Model) obstacle() phrase.Text {
-	if len(m.state.Reached(m.draft.Audience)) == 0 {
+	if a := m.draft.Audience; len(m.state.Reached(a)) == 0 && !m.withoutScreens(a) {
 		return phrase.T("alert.no_screens")
 	}
 	return m.forbidden(m.command())
