@@ -31,8 +31,8 @@ bench-more: setup-test build ## the other benchmarks: rules, statistics, web pag
 forecast: setup ## accuracy of expected waits on simulated days; minutes. WRITE=1 keeps the table
 	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/forecastaccuracy $(if $(WRITE),-write docs/developers/figures.md)
 
-walkins: setup ## what walk-ins wait with and without appointments, on simulated weeks. WRITE=1 keeps the table
-	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/reference/appointments.md)
+walkins: setup ## what appointments, preferential and ordinary tickets wait, on simulated weeks. WRITE=1 keeps the table
+	CGO_ENABLED=0 $(GO) run -tags $(TAGS) ./test/bench/walkins $(if $(WRITE),-write docs/developers/figures.md)
 
 accessibility: setup-test build ## run the tests of each requirement, and write the results into docs/reference/accessibility.md
 	OKIENKO_PROGRAMS=$(CURDIR)/$(BIN) $(GO) run ./test/release/requirements -tags $(FINAL) docs/reference/accessibility.md

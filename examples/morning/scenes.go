@@ -140,11 +140,15 @@ func (m *morning) resident(ctx context.Context) (err error) {
 	if m.ticket, err = m.Resident(m.kiosk).Take(ctx, "identity-card"); err != nil {
 		return err
 	}
-	if err := m.shows(ctx, m.kiosk, "kiosk-ticket", "kiosk.your_number"); err != nil {
-		return err
-	}
 	paper := filepath.Join(m.Dir, "tickets", m.ticket.Number()+".png")
 	if err := lab.Until(ctx, "the paper", func() bool { return os.Link(paper, filepath.Join(m.Dir, ticketPicture)) == nil }); err != nil {
+		return err
+	}
+	// The ticket gives way soon after its paper, so its picture is taken before the slow reading.
+	if err := m.kiosk.WaitStable(ctx, "kiosk-ticket"); err != nil {
+		return err
+	}
+	if err := m.kiosk.Shows(ctx, "kiosk-ticket", i18n.Translate(m.lang, "kiosk.your_number", 0, nil)); err != nil {
 		return err
 	}
 	return m.Resident(m.kiosk).Leave(ctx)

@@ -77,6 +77,12 @@ func (q Answers) Ticket(id queue.TicketID) Answer {
 	return Answer{People: r.Ahead, Booked: r.Booked, ticket: &r}.With(q.forecast, q.at)
 }
 
+// WaitOf is Ticket without the people ahead, who are too costly to count for a whole list.
+func (q Answers) WaitOf(t queue.Ticket) Answer {
+	r := q.readWaiting(&t, 0)
+	return Answer{Booked: r.Booked, ticket: &r}.With(q.forecast, q.at)
+}
+
 // Told returns the wait for queue.IssueTicket, or nil if none is known.
 func (a Answer) Told() *queue.Range {
 	if !a.Wait.Known {

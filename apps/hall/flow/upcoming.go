@@ -27,7 +27,7 @@ type waitingTicket struct {
 func (m Model) comersIn(s *queue.State, answers public.Answers) (list []waitingTicket) {
 	s.Live(func(t queue.Ticket) {
 		if at := m.queueIndex(s, t); t.Phase == queue.Waiting && !t.Held() && at >= 0 {
-			list = append(list, waitingTicket{t.ID, t.Number(), m.queues[at].name, t.Reference, answers.Ticket(t.ID)})
+			list = append(list, waitingTicket{t.ID, t.Number(), m.queues[at].name, t.Reference, answers.WaitOf(t)})
 		}
 	})
 	return list

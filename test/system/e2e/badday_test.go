@@ -85,7 +85,7 @@ func (o *badDay) takesWithoutPaper() queue.Ticket {
 	ticket := o.take("identity-card")
 	o.until("the word that there is no paper", printed(ticket, queue.NotPrinted))
 	o.shows(o.kiosk, "kiosk", "wydrukował")
-	o.eventually("the kiosk to show "+ticket.Number(), func() bool { return o.numberOn(o.kiosk, "kiosk") == ticket.Number() })
+	o.eventually("the kiosk to show "+ticket.Number(), func() bool { return kioskNumber(o.t, o.ctx, o.kiosk, "kiosk") == ticket.Number() })
 	o.shows(o.desk, "desk", ticket.Number()+" nie wydru")
 	return ticket
 }
@@ -228,7 +228,11 @@ func (o *badDay) majorityGone() {
 		o.check(err)
 	}
 	o.check(o.Observer.UntilContact(o.ctx, true))
-	o.shows(o.hall, "hall", "Dane na bie")
+	o.eventually("the hall to be current again", func() bool { // it then says nothing of its contact
+		stale, err := o.hall.Reads(o.ctx, "hall", "Stan z")
+		o.check(err)
+		return !stale
+	})
 	o.until("the ticket that the kiosk gave by itself, its paper, and its call", func(s *office.State) bool {
 		own := s.Queue.Tickets[len(s.Queue.Tickets)-1]
 		return len(s.Queue.Tickets) == len(before.Queue.Tickets)+1 && own.Offline && own.Print.State == queue.Printed &&

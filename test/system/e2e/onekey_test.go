@@ -23,6 +23,10 @@ func TestACrowdedDesk(t *testing.T) {
 	o.desk = o.window("desk", "desk-pc", 1366, 768, deskSettings)
 	o.signIn("Anna Nowak")
 	const crowd = 40
+	state, err := o.Observer.State(o.ctx)
+	o.check(err)
+	day := state.Queue.Day // one desk needs a long day for them, or the last tickets are refused
+	o.check(o.Observer.Do(o.ctx, queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: o.Observer.Now().Add(12 * time.Hour)}))
 	ids := make([]queue.TicketID, crowd)
 	for i := range ids {
 		ids[i] = queue.TicketID(fmt.Sprintf("%024x%08x", i+1, 0))
