@@ -17,10 +17,10 @@ var (
 	testName    = regexp.MustCompile("`([a-z0-9/]+)\\.(Test\\w+)`")
 )
 
-// Each of the 61 requirements has tests that exist and were run, or a reason for having none.
+// Each of the 62 requirements has tests that exist and were run, or a reason for having none.
 func TestEveryRequirementHasItsTests(t *testing.T) {
 	rows := requirement.FindAllStringSubmatch(text(t, "reference/accessibility.md"), -1)
-	if len(rows) != 61 {
+	if len(rows) != 62 {
 		t.Fatalf("%d requirements were found", len(rows))
 	}
 	tests := make(map[string]map[string]bool)

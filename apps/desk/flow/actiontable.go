@@ -79,7 +79,7 @@ func listedActions() []actionSpec {
 		{Start, "F11", "warning", only(Model.mayStart), nil, Model.startEmergency},
 		{Lock, "Ctrl+L", "key", only(Model.mayCover), nil, edits(Model.lock)},
 		{Leave, "F12", "door", Model.mayAskLeaving, nil, Model.askLeaving},
-		{id: Speech, key: "Ctrl+G", icon: "info"},        // see always
+		{id: Speech, key: "Ctrl+8", icon: "info"},        // see always
 		{id: SayAgain, key: "Shift+F1", icon: "repeat"},  // see always
 		{id: SpeechRate, key: "Shift+F3", icon: "clock"}, // see always
 	}

@@ -227,7 +227,7 @@ func TestListsByEar(t *testing.T) {
 	l.hears("Przerwa, przycisk")
 	l.Press(More)
 	l.Send(Wrote{Text: "mowa"})
-	l.hears("Mowa, Control G")
+	l.hears("Mowa, Control 8")
 	l.Press(Accept)
 	l.hears("Mowa wyłączona")
 }

@@ -155,18 +155,15 @@ func (m Model) askedCall() office.Command {
 // that asked finishes; only the key for it reports an absence.
 func (m Model) switchShown(stay screen.Item) Line {
 	t, _ := m.office.Ticket(m.ask.hand)
-	whom := "next"
-	other, byHand := m.office.Ticket(m.ask.ticket)
-	if byHand {
-		whom = "other"
-	}
-	yes := m.item(Next)
+	yes, no := m.item(Next), m.item(Absent)
 	yes.Primary, yes.Detail = true, nil
-	yes.Label = phrase.T("desk.do.switch.serving_"+whom, "Number", other.Number())
+	yes.Label, no.Label = phrase.T("desk.do.switch.serving_next"), phrase.T("desk.do.switch.called_next")
+	if other, byHand := m.office.Ticket(m.ask.ticket); byHand {
+		yes.Label = phrase.T("desk.do.switch.serving_other", "Number", other.Number())
+		no.Label = phrase.T("desk.do.switch.called_other", "Number", other.Number())
+	}
 	l := Line{Text: phrase.T("desk.ask_switch.serving", "Number", t.Number()), Items: []screen.Item{yes}}
 	if t.Phase == queue.Called {
-		no := m.item(Absent)
-		no.Label = phrase.T("desk.do.switch.called_"+whom, "Number", other.Number())
 		l.Text, l.Items = phrase.T("desk.ask_switch.called", "Number", t.Number()), append(l.Items, no)
 	}
 	l.Items = append(l.Items, stay)

@@ -18,7 +18,7 @@ import (
 // One address cannot use up the wrong codes that a member allows to all.
 const (
 	codeMisses    = 5
-	codeMissEvery = time.Hour
+	codeMissEvery = 24 * time.Hour
 )
 
 // findPage is the form "I already have an appointment".

@@ -40,7 +40,7 @@ func TestWorkingByEar(t *testing.T) {
 		t.Fatalf("%.2f s of sound before speech was asked for", seconds(heard))
 	}
 
-	o.after(o.key("ctrl+g"), "Mowa włączona.", "Nikogo przy stanowisku.")
+	o.after(o.key("ctrl+8"), "Mowa włączona.", "Nikogo przy stanowisku.")
 	o.after(o.key("Escape"))
 	o.after(o.does(queue.IssueTicket{
 		Ticket: officetest.ID(1), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk,

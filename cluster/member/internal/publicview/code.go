@@ -19,7 +19,7 @@ import (
 // addresses nor a web program in the wrong hands can search the calendar.
 const (
 	missBurst = 20
-	missEvery = 30 * time.Minute
+	missEvery = 3 * time.Hour
 )
 
 // codes finds appointments for residents who have only their code.

@@ -67,7 +67,7 @@ services:
 # Where people wait and see the calls.
 halls:
   one: {name: {pl: Jeden, en: Jeden en, uk: Jeden uk}, site: east, quiet_hours: '22:00-06:00'}
-  two: {name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, site: west, announce: twice, volume: 60, quiet_hours: '12:00-13:00'}
+  two: {name: {pl: Dwa, en: Dwa en, uk: Dwa uk}, site: west, announce: twice, volume: 60, quiet_hours: '13:00-12:00'}
 
 # A desk serves all of its department, and calls into all halls of its building, unless it says otherwise.
 desks:
