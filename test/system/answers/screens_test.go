@@ -140,6 +140,12 @@ func (o *town) kioskTicket(favour bool) (id queue.TicketID, screen, paper string
 	if favour {
 		k.Touch("favour")
 	}
+	return o.take()
+}
+
+// take touches "Take a ticket".
+func (o *town) take() (id queue.TicketID, screen, paper string) {
+	k := o.kiosk
 	k.Touch("take")
 	k.Settle()
 	if len(k.Prints) == 0 {
@@ -168,6 +174,10 @@ type published struct {
 }
 
 func (p published) Now() queue.Moment { return p.view.At }
+
+func (published) Do(context.Context, office.Command) (office.Answer, error) {
+	return office.Answer{}, nil
+}
 
 func (p published) Public(ctx context.Context, known cluster.Public) (cluster.Public, error) {
 	if known.Version != p.view.Version {
