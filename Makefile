@@ -19,7 +19,8 @@ lint: setup formatted ## formatting, vet and staticcheck
 
 pictures: ## rewrite what screens are compared with, and draw them all into build/gallery
 	@.ci/setup pictures
-	$(TEST) $(call group,pictures | grep -v /internal/window/page/) ./internal/devices/ticket -update -gallery $(CURDIR)/build/gallery
+	$(TEST) $(call group,pictures | grep -v /internal/window/page/) -update -gallery $(CURDIR)/build/gallery
+	$(TEST) ./internal/devices/ticket -update
 	git ls-files --modified --others --exclude-standard '*.png' | xargs -r optipng -quiet
 
 bench: setup-bench build ## speed beside docs/developers/figures.md, in ten minutes. BUSY=1 adds the busy day; WRITE=1 renews the page
