@@ -58,7 +58,7 @@ type desk struct {
 	prover *appshell.Prover
 	notes  *appshell.Notes
 
-	close, raise func() // the window
+	close, raise, interrupt func() // the window
 
 	caller *caller // nil when the desk cannot call without the office
 }
@@ -87,6 +87,14 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 	v := view.New(colours, d.act)
 	whole := newWindow(w, d.last, func(err error) { s.Log.Warn("where the window stands is not remembered", "error", err) })
 	d.raise = func() { fyne.Do(whole.comeForward) }
+	d.interrupt = func() {
+		fyne.Do(func() {
+			if whole.inBackground() {
+				d.act(flow.Interrupted{})
+			}
+			whole.comeForward()
+		})
+	}
 	thin := &barWindow{log: s.Log, send: d.act, kept: d.last.Read().Places.Bar, keep: func(p place) {
 		d.remember(s, func(r *remembered) { r.Places.Bar = p })
 	}}
@@ -227,7 +235,7 @@ func (d *desk) execute(s *appshell.Shell, i flow.Intent) {
 	case helpcall.Ring:
 		d.bell.Ring()
 		if i.First {
-			d.raise()
+			d.interrupt()
 		}
 	case flow.RememberMe:
 		d.remember(s, func(r *remembered) { r.RememberMe = i })

@@ -72,6 +72,15 @@ func (w *window) comeForward() {
 	w.RequestFocus()
 }
 
+// inBackground reports whether the window is shown while another has the keyboard.
+func (w *window) inBackground() (is bool) {
+	defer w.recoverShutdown()
+	if w.open() && !w.hidden {
+		w.native(func(g *glfw.Window) { is = g.GetAttrib(glfw.Focused) == glfw.False })
+	}
+	return is
+}
+
 // recoverShutdown recovers from the panic of calling GLFW after it has terminated. The toolkit can shut down
 // before this code is notified.
 func (w *window) recoverShutdown() {

@@ -8,6 +8,7 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office"
@@ -249,6 +250,20 @@ func TestAppointmentsHaveATopicAndATableOnlyWhereThereAreAny(t *testing.T) {
 			if got := w.m.document().Tables[i].Total[k+1].Number; got != want {
 				t.Errorf("column %d is %d, want %d", k+1, got, want)
 			}
+		}
+	}
+}
+
+func TestServingTimesSayWhatTheyMeasure(t *testing.T) {
+	for fromCall, want := range map[int]bool{0: false, 30: true} {
+		w, r := countingWindow(t), report()
+		r.All.FromCall, r.All.Serving.Count = fromCall, 36
+		w.answered(r)
+		w.m.count.topic = servingTopic
+		says := func(text phrase.Text) bool { return strings.HasSuffix(i18n.Say("en", text), "walk included: 30 of 36.") }
+		shown := slices.ContainsFunc(w.m.Page().Left, func(b page.Block) bool { return says(b.Text) })
+		if written := slices.ContainsFunc(w.m.document().Notes, says); shown != want || written != want {
+			t.Errorf("with %d visits from the call: on the screen %v, in the file %v", fromCall, shown, written)
 		}
 	}
 }

@@ -124,6 +124,15 @@ func TestTheDayListsThisDeskFirstWithEachState(t *testing.T) {
 	wantSelection(t, d, "11:20")
 }
 
+func TestTheDayNamesWhatWasAskedForWhenBooking(t *testing.T) {
+	d := inEnglish(offering())
+	d.Do(booking.BookByStaff{Booking: booking.Token("deaf").ID(), Service: "id", At: desktest.At(0, 11, 0), Needs: []queue.Need{queue.SignLanguage}})
+	d.Press(Agenda)
+	if got := listedTimes(d); len(got) != 1 || !strings.Contains(got[0], "sign language") {
+		t.Errorf("listed %q", got)
+	}
+}
+
 func TestOtherDaysAndCodesAreFound(t *testing.T) {
 	d := inEnglish(offering())
 	d.Book("id", desktest.At(2, 9, 0))

@@ -85,6 +85,8 @@ type Model struct {
 	bar      barState
 	anywhere anywhere
 
+	straysUntil queue.Moment // input until then was meant for another program
+
 	ordered     *ordered // only while a screen is made
 	emergency   emergency
 	narration   narration
@@ -137,6 +139,10 @@ func New(cfg Config) Model {
 
 // Update applies a message and returns the new model and its intents.
 func Update(m Model, msg Msg) (Model, []Intent) {
+	m, strays := m.straysIn(msg)
+	if strays {
+		return m, nil
+	}
 	m, do := update(m, msg)
 	return m.followBar(msg).refreshFreeTimes().refreshForecast().dropStaleReason().narrate(msg, do)
 }
@@ -179,6 +185,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m = m.hearPrograms(msg)
 	case Job:
 		return m.fromAnywhere(msg)
+	case Interrupted:
+		m.straysUntil = m.now.Add(typingPause)
 	case KeysHeld:
 		m.anywhere.held = msg
 	case TrayToggled:

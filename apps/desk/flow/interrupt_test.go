@@ -1,0 +1,33 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	. "okienko/apps/desk/flow"
+	"okienko/office/queue"
+)
+
+func TestKeysForAnInterruptedProgramDoNothing(t *testing.T) {
+	d := states()["waiting"]()
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+	d.Do(queue.CallForHelp{Desk: "d2"})
+	d.Send(Interrupted{})
+	for _, r := range "dowód osobisty" {
+		d.Wait(300 * time.Millisecond)
+		d.Send(Struck{Rune: r})
+	}
+	for _, a := range []Action{Accept, Next, Help} {
+		d.Send(Acted{Action: a})
+	}
+	if q := &d.Office.Queue; len(q.Calls) > 0 || q.HelpCalls[0].Accepted() || d.Screen().Line.Field.Text != "" {
+		t.Fatalf("calls %+v, help %+v, line %+v", q.Calls, q.HelpCalls, d.Screen().Line)
+	}
+	for range 4 {
+		d.Wait(400 * time.Millisecond)
+		d.Send(Acted{Action: Help})
+	}
+	if calls := d.Office.Queue.HelpCalls; len(calls) != 1 || !calls[0].Accepted() {
+		t.Errorf("whoever insists is not heard: %+v", calls)
+	}
+}
