@@ -34,7 +34,8 @@ type Board struct {
 	Office string
 	Hall   string
 
-	Message string // of staff to this hall; empty when there is none, or when the board is stale
+	Message      string   // of staff to this hall; empty when there is none, or when the board is stale
+	Translations []string // all that take turns as Message, so that its band can keep one height
 
 	Calls   []Call      // the awaited ones first, then newest first; the view leaves out only others
 	Caption phrase.Text // above the first call, if that stands alone
@@ -85,6 +86,8 @@ type Greeting struct {
 	Lines []phrase.Text
 	Opens time.Time    // the next opening, if later than tomorrow
 	Week  [7]hours.Day // from today on; of a closed hall only
+
+	Dropped []string // the numbers that were still waiting at closing; they replace the week
 }
 
 // Stale is the warning that the board may be out of date.
@@ -97,13 +100,17 @@ type Stale struct {
 // On reports whether the board is stale.
 func (s Stale) On() bool { return !s.Title.Empty() }
 
+// Long reports whether people may be called aloud by now. The board then has neither queues nor comers:
+// they move on unseen.
+func (s Stale) Long() bool { return !s.Advice.Empty() }
+
 // Board returns the display's current content.
 func (m Model) Board() Board {
 	calls := m.shown()
 	b := Board{
 		Scene: m.scene(calls), Layout: m.config.Layout, Lang: m.config.Lang, Contrast: m.config.Contrast, Zoned: m.config.Zoned,
 		Office: m.office.In(m.config.Lang), Hall: m.hall.In(m.config.Lang),
-		Message: m.messageText(), Faults: m.faults(), Series: m.series(), Legible: m.config.legible(),
+		Faults: m.faults(), Series: m.series(), Legible: m.config.legible(),
 	}
 	if m.now > 0 {
 		b.Minute = m.local().Truncate(time.Minute)
@@ -116,17 +123,18 @@ func (m Model) Board() Board {
 	} else {
 		b.Greet = m.greeting(b.Scene)
 	}
-	if b.Stale = m.stale(b.Scene); b.Stale.On() {
-		b.Message = "" // it may be outdated, and the advice needs its space
+	if b.Stale = m.stale(b.Scene); !b.Stale.On() { // a message may be outdated, and the advice needs its space
+		b.Message, b.Translations = m.messageText(), m.translations()
 	}
-	switch m.config.Layout {
-	case WholeHall:
+	switch layout := m.config.Layout; {
+	case layout == OverDesk:
+		b = m.overDesk(b)
+	case b.Stale.Long():
+	case layout == WholeHall:
 		if b.Queues = m.listed(); len(b.Queues) > 1 {
 			b.Turn = int(m.now.Since(0) / rotation)
 		}
-	case OverDesk:
-		b = m.overDesk(b)
-	case NextTen:
+	case layout == NextTen:
 		b.Comers = m.comers()
 	}
 	return b
@@ -135,17 +143,26 @@ func (m Model) Board() Board {
 // rotation is how long a page of queues is shown, and a message in each language: enough to read two lines twice.
 const rotation = 10 * time.Second
 
-// messageText returns the hall's message, or "" once it has expired. Translations rotate, starting with
-// the display's language.
-func (m Model) messageText() string {
-	if until := m.message.Until; until != 0 && until <= m.now {
-		return ""
+// translations returns the hall's message until it expires, first in the display's language.
+func (m Model) translations() []string {
+	own := m.message.Text.In(m.config.Lang)
+	if until := m.message.Until; own == "" || until != 0 && until <= m.now {
+		return nil
 	}
-	texts := []string{m.message.Text.In(m.config.Lang)}
+	texts := []string{own}
 	for _, lang := range languages {
 		if text := m.message.Text.In(lang); !slices.Contains(texts, text) {
 			texts = append(texts, text)
 		}
+	}
+	return texts
+}
+
+// messageText returns the translation whose turn it is, or "".
+func (m Model) messageText() string {
+	texts := m.translations()
+	if len(texts) == 0 {
+		return ""
 	}
 	turns := int(m.now.Since(m.message.Since) / rotation)
 	return texts[max(0, turns)%len(texts)]
@@ -203,6 +220,10 @@ func (m Model) caption(c call) phrase.Text {
 		return phrase.Text{}
 	case m.config.Layout == OneNumber:
 		return phrase.Words(c.served.In(m.config.Lang))
+	case c.state == absent || c.state == missed:
+		return phrase.T("hall.missed")
+	case c.awaited(m.now) && c.to.Stay: // the usual caption says "come"
+		return phrase.Text{}
 	case c.awaited(m.now):
 		return phrase.T("hall.now")
 	case c.state == serving:
@@ -222,7 +243,7 @@ func (m Model) view(c call) Call {
 	case c.state == absent:
 		v.Note, v.Place = phrase.T("hall.again"), phrase.T("hall.again_advice")
 	case c.state == missed:
-		v.Note, v.Place = phrase.T("hall.missed"), phrase.T("hall.missed_advice")
+		v.Note = phrase.T("hall.missed_advice")
 	case c.to.Stay && v.Awaited:
 		v.Note, v.Place = phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
 		if c.wording.lang != m.config.Lang { // no number says this, so it must be understood

@@ -166,6 +166,21 @@ func TestNotCurrent(t *testing.T) {
 	}
 }
 
+func TestALongOutageHidesTheWaits(t *testing.T) {
+	for _, layout := range []Layout{WholeHall, NextTen} {
+		s := layoutTown(t, layout, 0)
+		s.issue("a1")
+		s.news()
+		s.tell(feed.Contact{Current: true})
+		s.tell(feed.Contact{Since: s.now})
+		for after, want := range map[time.Duration]bool{aloud - time.Second: true, aloud: false} {
+			if b := s.at(s.now.Add(after)).Board(); len(b.Queues)+len(b.Comers) > 0 != want || b.Stale.Long() == want {
+				t.Errorf("%q after %v shows %+v and %+v", layout, after, b.Queues, b.Comers)
+			}
+		}
+	}
+}
+
 // at returns the model with only its clock advanced to now.
 func (s *town) at(now queue.Moment) Model {
 	m, _ := Update(s.m, feed.Tick{Now: now})

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"strings"
 	"time"
 
 	"okienko/internal/text/phrase"
@@ -31,14 +30,13 @@ func (m Model) droppedIn(s *queue.State) dropped {
 	return d
 }
 
-// says returns the dropped numbers and advice for their holders.
-func (d dropped) says(now queue.Moment) []phrase.Text {
-	if len(d.numbers) == 0 || now.Since(d.since) >= tellDropped {
-		return nil
+// tell adds the dropped numbers to a greeting, or a sentence if they are too many.
+func (d dropped) tell(g *Greeting, now queue.Moment) {
+	switch {
+	case now.Since(d.since) >= tellDropped:
+	case len(d.numbers) > mostDropped:
+		g.Lines = append(g.Lines, phrase.T("hall.dropped_all"), phrase.T("hall.dropped_advice"))
+	default:
+		g.Dropped = d.numbers
 	}
-	who := phrase.T("hall.dropped", "Numbers", strings.Join(d.numbers, ", "))
-	if len(d.numbers) > mostDropped {
-		who = phrase.T("hall.dropped_all")
-	}
-	return []phrase.Text{who, phrase.T("hall.dropped_advice")}
 }

@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -17,12 +18,11 @@ func TestClosingListsDroppedTickets(t *testing.T) {
 	s.issue("b1") // waits elsewhere
 	s.mustApply(queue.CloseDay{})
 	s.news()
-	lines := s.m.Board().Greet.Lines
-	if len(lines) < 2 || lines[0].With["Numbers"] != "A001, A003" || lines[1].Key != "hall.dropped_advice" {
-		t.Fatalf("it says %+v", lines)
+	if got := s.m.Board().Greet.Dropped; !slices.Equal(got, []string{"A001", "A003"}) {
+		t.Fatalf("it lists %v", got)
 	}
-	if lines := s.at(s.now.Add(time.Hour)).Board().Greet.Lines; len(lines) > 0 && lines[0].Key == "hall.dropped" {
-		t.Errorf("after an hour it still says %+v", lines)
+	if got := s.at(s.now.Add(time.Hour)).Board().Greet.Dropped; len(got) > 0 {
+		t.Errorf("after an hour it still lists %v", got)
 	}
 	s.mustApply(queue.OpenDay{Date: "2026-11-23", Opens: morning, Closes: morning.Add(8 * time.Hour)})
 	for range mostDropped {
@@ -30,7 +30,7 @@ func TestClosingListsDroppedTickets(t *testing.T) {
 	}
 	s.mustApply(queue.CloseDay{})
 	s.news()
-	if lines := s.m.Board().Greet.Lines; lines[0].Key != "hall.dropped_all" {
-		t.Errorf("to many it says %+v", lines)
+	if g := s.m.Board().Greet; g.Lines[0].Key != "hall.dropped_all" || len(g.Dropped) > 0 {
+		t.Errorf("to many it says %+v and %v", g.Lines, g.Dropped)
 	}
 }

@@ -87,7 +87,7 @@ func TestAnAbsentTicketShowsNoDesk(t *testing.T) {
 	s := layoutTown(t, WholeHall, 0)
 	s.call("d1")
 	id := s.state.Queue.Calls[0].Ticket
-	for i, want := range []string{"hall.again", "hall.again", "hall.missed"} {
+	for i, want := range []string{"hall.again", "hall.again", "hall.missed_advice"} {
 		if i > 0 {
 			s.mustApply(queue.CallTicket{Desk: "d1", Ticket: id})
 		}
@@ -98,7 +98,7 @@ func TestAnAbsentTicketShowsNoDesk(t *testing.T) {
 		}
 		s.mustApply(queue.ReportAbsent{Desk: "d1"})
 		s.news()
-		if b := s.m.Board(); first(b).Note.Key != want || first(b).Desk != "" || first(b).Awaited || b.Caption.Key != "hall.previous" {
+		if b := s.m.Board(); first(b).Note.Key != want || first(b).Desk != "" || first(b).Awaited || b.Caption.Key != "hall.missed" {
 			t.Errorf("absence %d: %+v below %s", i+1, first(b), b.Caption.Key)
 		}
 	}
@@ -117,13 +117,13 @@ func TestOverADesk(t *testing.T) {
 		b := s.m.Board()
 		got := b.Caption.Key + " " + first(b).Number
 		if b.Scene != Calling {
-			got = b.Greet.Lines[len(b.Greet.Lines)-1].Key
+			got = b.Greet.Title.Key
 		}
 		if strings.TrimSpace(got) != want {
 			t.Errorf("it says %q, not %q", got, want)
 		}
 	}
-	says("hall.desk_free")
+	says("hall.desk")
 	id := s.issue("a1")
 	s.mustApply(queue.CallTicket{Desk: "d2", Ticket: id})
 	s.news()

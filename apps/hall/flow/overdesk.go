@@ -31,14 +31,13 @@ func (m Model) postIn(s *queue.State) post {
 
 // overDesk adapts a board to the OverDesk layout.
 func (m Model) overDesk(b Board) Board {
-	b.Message = ""
+	b.Message, b.Translations = "", nil
 	if b.Scene == Starting {
 		return b
 	}
-	desk, department := phrase.T("hall.desk", "Number", itoa(m.post.number)), phrase.Words(m.post.department.In(m.config.Lang))
+	department := phrase.Words(m.post.department.In(m.config.Lang))
 	if m.post.call.number == "" {
-		b.Scene = Welcome
-		b.Greet = Greeting{Title: desk, Lines: []phrase.Text{department, phrase.T(m.post.says())}}
+		b.Scene, b.Greet = Welcome, m.post.greeting(department)
 		return b
 	}
 	c := m.post.call
@@ -46,16 +45,20 @@ func (m Model) overDesk(b Board) Board {
 	b.Calls = []Call{{
 		Number: c.number, Desk: itoa(m.post.number), Place: department, Awaited: c.awaited(m.now), Lit: c.awaited(m.now) && m.current(),
 	}}
+	if v, shown := m.view(c), &b.Calls[0]; v.Desk == "" { // the clerk comes to the resident
+		shown.Desk, shown.Note, shown.Place = "", v.Note, v.Place
+	}
 	return b
 }
 
-// says returns the catalogue key for the state of a desk with no ticket in hand.
-func (p post) says() string {
+// greeting words a desk with no ticket in hand. If nobody will be called to it, that is the headline.
+func (p post) greeting(department phrase.Text) Greeting {
+	desk := phrase.T("hall.desk", "Number", itoa(p.number))
 	switch {
 	case p.rest:
-		return "hall.desk_break"
+		return Greeting{Title: phrase.T("hall.desk_break"), Lines: []phrase.Text{desk, department, phrase.T("hall.desk_break_advice")}}
 	case p.open:
-		return "hall.desk_free"
+		return Greeting{Title: desk, Lines: []phrase.Text{department, phrase.T("hall.desk_free")}}
 	}
-	return "hall.desk_closed"
+	return Greeting{Title: phrase.T("hall.desk_closed"), Lines: []phrase.Text{desk, department}}
 }

@@ -190,6 +190,13 @@ func TestWhoIsFetchedIsToldToStay(t *testing.T) {
 	if shown := first(s.m.Board()); shown.Note.Key != "hall.fetched" || shown.Place.Key != "hall.fetched_advice" {
 		t.Errorf("shows %+v", shown)
 	}
+	s.m.config.Desk = 1
+	s.m.post = s.m.postIn(&s.state.Queue)
+	for _, b := range []Board{s.m.Board(), s.m.overDesk(s.m.Board())} {
+		if !b.Caption.Empty() || first(b).Desk != "" {
+			t.Errorf("who must stay is invited: %+v, %+v", b.Caption, first(b))
+		}
+	}
 	s = speakingTown(t, nil)
 	s.callIn("uk", "d1", queue.FetchMe)
 	if shown := first(s.m.Board()); shown.Place.Words != "залишайтеся на місці" {

@@ -11,7 +11,7 @@ import (
 // band is the warning above a stale board.
 type band struct {
 	box           *fyne.Container
-	body          *canvas.Rectangle
+	body, edge    *canvas.Rectangle
 	sign          *widgets.IconImage
 	title, advice *words
 	titleText     string
@@ -20,11 +20,12 @@ type band struct {
 
 func newBand(palette widgets.Palette) *band {
 	b := &band{
-		body:  canvas.NewRectangle(palette[widgets.Notice]),
-		sign:  widgets.NewIconImage(widgets.IconWarning, widgets.OnNotice),
+		body:  canvas.NewRectangle(palette[widgets.Plate]),
+		edge:  canvas.NewRectangle(palette[widgets.Ground]),
+		sign:  widgets.NewIconImage(widgets.IconWarning, widgets.OnPlate),
 		title: newWords(), advice: newWords(),
 	}
-	b.box = group(b.body, b.sign, b.title, b.advice)
+	b.box = group(b.body, b.edge, b.sign, b.title, b.advice)
 	return b
 }
 
@@ -44,12 +45,13 @@ func (b *band) arrange(size fyne.Size, on bool) float32 {
 	}
 	high := 196 * u
 	put(b.body, rect{0, 0, size.Width, high})
+	put(b.edge, rect{0, high - bandEdge*u, size.Width, bandEdge * u})
 	put(b.sign, rect{margin * u, high/2 - 62*u, 124 * u, 124 * u})
 	x := (margin + 124 + 40) * u
 	w := size.Width - x - margin*u
-	title := widgets.TextStyle{Size: 78 * u, Bold: true, Colour: widgets.OnNotice, Lines: 1, Middle: true}
+	title := widgets.TextStyle{Size: 78 * u, Bold: true, Colour: widgets.OnPlate, Lines: 1, Middle: true}
 	write(b.title, b.titleText, title, rect{x, 8 * u, w, 104 * u})
-	advice := widgets.TextStyle{Size: 52 * u, Colour: widgets.OnNotice, Lines: 1, Middle: true}
+	advice := widgets.TextStyle{Size: 52 * u, Colour: widgets.OnPlate, Lines: 1, Middle: true}
 	write(b.advice, b.adviceText, advice, rect{x, 108 * u, w, 70 * u})
 	return high
 }
@@ -58,9 +60,10 @@ func (b *band) arrange(size fyne.Size, on bool) float32 {
 func (b *band) low(size fyne.Size, u float32) float32 {
 	high := 96 * u
 	put(b.body, rect{0, 0, size.Width, high})
+	put(b.edge, rect{0, high - bandEdge*u, size.Width, bandEdge * u})
 	put(b.sign, rect{margin * u, high/2 - 34*u, 68 * u, 68 * u})
 	x := (margin + 68 + 28) * u
-	title := widgets.TextStyle{Size: 56 * u, Bold: true, Colour: widgets.OnNotice, Lines: 1, Middle: true}
+	title := widgets.TextStyle{Size: 56 * u, Bold: true, Colour: widgets.OnPlate, Lines: 1, Middle: true}
 	write(b.title, b.titleText, title, rect{x, 0, size.Width - x - margin*u, high})
 	write(b.advice, "", title, rect{x, high, 1, 1})
 	return high

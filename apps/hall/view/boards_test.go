@@ -141,6 +141,7 @@ func many(lang string) flow.Board {
 
 func stale(lang string) flow.Board {
 	b := busy(lang)
+	b.Queues = nil
 	b.Calls[0].Lit, b.Calls[1].Lit = false, false
 	b.Stale = flow.Stale{
 		Title: phrase.T("hall.aloud"), Advice: phrase.T("hall.aloud_advice"), AsOf: phrase.T("hall.as_of", "Time", "9:41"),
@@ -153,6 +154,7 @@ func stale(lang string) flow.Board {
 func reconnecting(lang string) flow.Board {
 	b := stale(lang)
 	b.Stale.Title, b.Stale.Advice = phrase.T("hall.reconnecting"), phrase.Text{}
+	b.Queues = busy(lang).Queues
 	return b
 }
 
@@ -170,28 +172,38 @@ func withdrawn(lang string) flow.Board {
 func fetched(lang string) flow.Board {
 	b := sample(lang)
 	b.Calls[0].Desk, b.Calls[0].Note, b.Calls[0].Place = "", phrase.T("hall.fetched"), phrase.T("hall.fetched_advice")
+	b.Caption = phrase.Text{}
 	return b
 }
 
 // absent is a list with every call that leads to no desk.
 func absent(lang string) flow.Board {
 	b := fetched(lang)
-	b.Calls = append(b.Calls, noted("K104", "hall.withdrawn"), noted("A011", "hall.again"), noted("C019", "hall.missed"))
+	b.Calls = append(b.Calls, noted("K104", "hall.withdrawn"), noted("A011", "hall.again"), flow.Call{Number: "C019", Note: phrase.T("hall.missed_advice")})
 	return b
 }
 
 // missed is a board after a repeated no-show.
 func missed(lang string) flow.Board {
 	b := sample(lang)
-	b.Calls[0], b.Caption = noted("B027", "hall.missed"), phrase.T("hall.previous")
+	b.Calls[0], b.Caption = flow.Call{Number: "B027", Note: phrase.T("hall.missed_advice")}, phrase.T("hall.missed")
 	return b
 }
 
 // dropped is a closed hall in which people were still waiting.
 func dropped(lang string) flow.Board {
 	b := closed(lang)
-	b.Greet.Lines = []phrase.Text{
-		phrase.T("hall.dropped", "Numbers", "A014, B028, B029, B030, C021, E003, K107, K108, K109"), phrase.T("hall.dropped_advice"),
+	b.Greet.Lines = nil
+	b.Greet.Dropped = []string{"A014", "B028", "B029", "B030", "C021", "E003", "K107", "K108", "K109"}
+	return b
+}
+
+// droppedMost is the longest such list, on a display that has no light panel otherwise.
+func droppedMost(lang string) flow.Board {
+	b := dropped(lang)
+	b.Layout = flow.OneNumber
+	for i := range 15 {
+		b.Greet.Dropped = append(b.Greet.Dropped, fmt.Sprint("K", 110+i))
 	}
 	return b
 }
@@ -235,6 +247,13 @@ func withLongMessage(lang string) flow.Board {
 	return b
 }
 
+// rushWithLongMessage leaves no height for a band.
+func rushWithLongMessage(lang string) flow.Board {
+	b := rushOfFour(lang)
+	b.Message = withLongMessage(lang).Message
+	return b
+}
+
 // oneNumber is a display for one number at a time.
 func oneNumber(lang string) flow.Board {
 	b := sample(lang)
@@ -263,8 +282,8 @@ func onBreak(lang string) flow.Board {
 	b := overDesk(lang)
 	b.Scene, b.Calls, b.Caption = flow.Welcome, nil, phrase.Text{}
 	b.Greet = flow.Greeting{
-		Title: phrase.T("hall.desk", "Number", "3"),
-		Lines: []phrase.Text{phrase.Words(departments[1].names.In(lang)), phrase.T("hall.desk_break")},
+		Title: phrase.T("hall.desk_break"),
+		Lines: []phrase.Text{phrase.T("hall.desk", "Number", "3"), phrase.Words(departments[1].names.In(lang)), phrase.T("hall.desk_break_advice")},
 	}
 	return b
 }

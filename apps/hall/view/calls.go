@@ -1,7 +1,9 @@
 package view
 
 import (
+	"math"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -56,12 +58,14 @@ func (c *calls) row(i int) *callRow {
 
 // The proportions of a row.
 const (
-	pitchOfSize   = 1.2  // an awaited row's height to the text size of its number
-	mostWindow    = 0.7  // of the row's width
-	lettersOfMost = 0.94 // of a window that wide
-	usualNumber   = 144  // the text size in a shallow hall, in units
-	calmHigh      = 150  // the height of a row that is not awaited, in units
-	leastCalmHigh = 104
+	pitchOfSize    = 1.2  // an awaited row's height to the text size of its number
+	mostWindow     = 0.7  // of the row's width
+	lettersOfMost  = 0.94 // of a window that wide
+	lettersOfUsual = 0.92 // and of a narrower one
+	leastRoom      = 48   // the text size below which a room is rather broken into more lines, in units
+	usualNumber    = 144  // the text size in a shallow hall, in units
+	calmHigh       = 150  // the height of a row that is not awaited, in units
+	leastCalmHigh  = 104
 )
 
 // listedSize returns the largest text size of a number in a row of that width.
@@ -96,7 +100,7 @@ func gridFor(p places, n need, all int) grid {
 			wanted *= 2
 		}
 		g.size = min(wanted, listedSize(g.area.w, n.widest), r.h/float32(max(1, g.down()))/pitchOfSize)
-		g.window = min(g.size*n.widest/0.88, g.area.w*mostWindow)
+		g.window = min(g.size*n.widest/lettersOfUsual, g.area.w*mostWindow)
 		return g
 	}
 	g := in(1)
@@ -127,12 +131,13 @@ func (g grid) rowAt(i int) rect {
 // cells divides a row. Where it is narrow, the room stands below the desk.
 func (g grid) cells(r rect, u float32) (number, place, desk rect, narrow bool) {
 	number = rect{r.x, r.y, g.window, r.h}
-	rest := rect{r.x + g.window + 28*u, r.y, r.w - g.window - 28*u, r.h}
-	wide := max(216*u, deskSize(g.size, u)*1.35)
-	if rest.w < wide+224*u {
+	rest := rect{r.x + g.window + 24*u, r.y, r.w - g.window - 24*u, r.h}
+	size := deskSize(g.size, u)
+	wide, gutter := max(180*u, size*1.22), max(44*u, size*0.3) // or the desk reads as a second room
+	if rest.w < wide+gutter+224*u {
 		return number, rest, rest, true
 	}
-	return number, rect{rest.x, r.y, rest.w - wide - 8*u, r.h}, rect{rest.x + rest.w - wide, r.y, wide, r.h}, false
+	return number, rect{rest.x, r.y, rest.w - wide - gutter, r.h}, rect{rest.x + rest.w - wide, r.y, wide, r.h}, false
 }
 
 func (c *calls) arrange(b flow.Board, g grid, u float32) {
@@ -157,10 +162,10 @@ func (h *callHead) arrange(b flow.Board, g grid, r rect, u float32) {
 	show(h.place, !narrow && slices.ContainsFunc(b.Calls, func(c flow.Call) bool { return c.Desk != "" && !c.Place.Empty() }))
 	write(h.place, text(b, "hall.head_place"), set, place)
 	set.Align = fyne.TextAlignCenter
-	write(h.desk, text(b, "hall.head_desk"), set, desk)
+	write(h.desk, text(b, "hall.head_desk"), set, rect{desk.x - 16*u, desk.y, desk.w + 32*u, desk.h})
 	said := text(b, "hall.head_number")
 	if !b.Stale.AsOf.Empty() {
-		said, set.Colour, set.Bold = say(b, b.Stale.AsOf), widgets.Notice, true
+		said, set.Colour, set.Bold = say(b, b.Stale.AsOf), widgets.Ink, true
 	}
 	write(h.number, said, set, number)
 }
@@ -182,8 +187,9 @@ func (row *callRow) light(b flow.Board, c flow.Call, g grid, r rect, u float32, 
 	show(row.frame, c.Awaited)
 	show(row.pane, c.Awaited && !filled)
 	if c.Awaited {
-		window := rect{r.x, r.y + r.h*0.06, r.w, r.h * 0.88}
-		stroke, radius := window.h*0.035, window.h*0.17
+		// In whole pixels, or rounding takes a stroke from one side.
+		window := rect{round(r.x), round(r.y + r.h*0.06), round(r.w), round(r.h * 0.88)}
+		stroke, radius := max(2, round(window.h*0.035)), window.h*0.17
 		if row.frame.FillColor != frame {
 			row.frame.FillColor = frame
 			row.frame.Refresh()
@@ -195,6 +201,8 @@ func (row *callRow) light(b flow.Board, c flow.Call, g grid, r rect, u float32, 
 	high := set.Size*1.3 + 1
 	row.size = write(row.number, c.Number, set, rect{r.x, r.y + (r.h-high)/2 - set.Size*0.026, r.w, high})
 }
+
+func round(v float32) float32 { return float32(math.Round(float64(v))) }
 
 // putWindow places the shape of a counter's window, which is round at the top.
 func putWindow(o *canvas.Rectangle, r rect, radius float32) {
@@ -241,5 +249,34 @@ func (row *callRow) direct(b flow.Board, c flow.Call, g grid, r rect, u float32)
 		desk.y, desk.h = r.y+(r.h-high)/2-first.Size*0.026, high
 	}
 	write(row.desk, said, unbroken(said, first, desk), desk)
-	write(row.place, where, unbroken(where, second, place), place)
+	if c.Desk == "" {
+		second = unbroken(where, second, place)
+	} else {
+		where, second = setRoom(where, second, place, u)
+	}
+	write(row.place, where, second, place)
+}
+
+// setRoom puts the floor below the room, unless one line is larger. The comma goes: at the end of a line
+// it would join the room to the desk's number.
+func setRoom(where string, set widgets.TextStyle, r rect, u float32) (string, widgets.TextStyle) {
+	room, _, _ := strings.Cut(where, ", ")
+	broken := strings.Replace(where, ", ", "\n", 1)
+	within := func(said string, lines int) widgets.TextStyle {
+		s := set
+		s.Lines = lines
+		return fitting(said, s, r)
+	}
+	line := within(where, 1)
+	if len(strings.Fields(room)) <= 2 { // "pokój 14" stays together
+		set.Size = within(room, 1).Size
+	}
+	best := within(broken, 2)
+	if three := within(broken, 3); best.Size < leastRoom*u && three.Size > best.Size {
+		best = three
+	}
+	if line.Size > best.Size {
+		return where, line
+	}
+	return broken, best
 }

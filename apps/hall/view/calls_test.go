@@ -1,11 +1,13 @@
 package view_test
 
 import (
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
 	"okienko/apps/hall/flow"
+	"okienko/internal/text/i18n"
 )
 
 // shapes are a screen on its side and upright, and the zones that content leaves on each.
@@ -37,6 +39,19 @@ func TestFourCallsAtOnceAreLegible(t *testing.T) {
 		b := rushOfFour("pl")
 		if v, _ := onCanvas(t, b, size.Width, size.Height); v.NumberSize() < b.Legible {
 			t.Errorf("%v: %.0f pixels, needs %.0f", size, v.NumberSize(), b.Legible)
+		}
+	}
+}
+
+func TestARoomOnAnotherFloorIsLegibleAndHasNoComma(t *testing.T) {
+	for _, size := range shapes[:2] {
+		for _, l := range i18n.Languages {
+			b := rushOfFour(l.Code)
+			_, c := onCanvas(t, b, size.Width, size.Height)
+			room := strings.Replace(i18n.Say(b.Lang, b.Calls[1].Place), ", ", "\n", 1)
+			if got := textSizes(c)[room]; got < 48 {
+				t.Errorf("%v: %q is set in %.0f pixels", size, room, got)
+			}
 		}
 	}
 }

@@ -56,7 +56,7 @@ func TestEveryTextFits(t *testing.T) {
 		"calls": busy, "one call": quiet, "four calls": rushOfFour, "three numbers": threeNumbers, "many queues": many,
 		"welcome": welcome, "closed": closed, "dropped": dropped, "absent": absent, "missed": missed, "fetched": fetched, "stale": stale, "withdrawn": withdrawn, "soundless": soundless, "starting": starting,
 		"told": withMessage, "told much": withLongMessage, "one number": oneNumber, "over a desk": overDesk, "resting": onBreak, "next ten": nextTen,
-		"priority only": priorityOnly,
+		"priority only": priorityOnly, "most dropped": droppedMost, "told in a rush": rushWithLongMessage,
 	}
 	for name, scene := range scenes {
 		for _, l := range i18n.Languages {
@@ -147,6 +147,32 @@ func TestQueuesAreLegible(t *testing.T) {
 		for _, q := range b.Queues {
 			if !seen[q.Name] {
 				t.Errorf("%v: %s never has its turn", size, q.Name)
+			}
+		}
+	}
+}
+
+// Neither the message nor the numbers pay for a long message, and its translations do not move the board.
+func TestALongMessageIsAsLargeAsTheWaits(t *testing.T) {
+	for _, size := range shapes[:2] {
+		for _, b := range []flow.Board{withLongMessage("uk"), rushWithLongMessage("pl")} {
+			v, c := onCanvas(t, b, size.Width, size.Height)
+			if got := textSizes(c)[b.Message]; got < 57 || v.NumberSize() < b.Legible {
+				t.Errorf("%v: the message has %.0f pixels, the numbers %.0f", size, got, v.NumberSize())
+			}
+			height := func() (high float32) {
+				v.Show(b)
+				eachParagraph(c.Content(), func(w *widgets.Paragraph) {
+					if w.Text() == b.Message {
+						high = w.Size().Height
+					}
+				})
+				return high
+			}
+			b.Translations = []string{b.Message, "Urgent matters only."}
+			long := height()
+			if b.Message = b.Translations[1]; height() != long {
+				t.Errorf("%v: the band goes from %v to %v", size, long, height())
 			}
 		}
 	}

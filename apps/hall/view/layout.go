@@ -39,6 +39,7 @@ const (
 	statusHigh  = 40
 	leastPaper  = 210 // a heading and one queue
 	margin      = 48
+	bandEdge    = 6 // parts a white band from the light panel
 )
 
 // The proportions of widgets.NumberFrame: the shares of its height and width available for text. The
@@ -55,10 +56,14 @@ const (
 // distance, as on slides.
 const textOfNumber = 0.004 / 0.01222
 
+// wordSize returns the text size of the waits and the message.
+func wordSize(least, u float32) float32 { return max(52*u, least*textOfNumber) }
+
 // need holds the constraints that select a layout.
 type need struct {
 	top     float32 // the height of a band above everything
 	bottom  float32 // and of a strip below it
+	aside   float32 // the height of a strip below the light panel only
 	widest  float32 // the width of the widest number, in ems
 	least   float32 // its minimum text size
 	awaited int
@@ -71,18 +76,19 @@ type need struct {
 // computeLayout lays out a canvas.
 func computeLayout(size fyne.Size, n need) places {
 	a := rect{0, n.top, size.Width, size.Height - n.top - n.bottom}
-	upright := a.h > a.w
+	whole := a.h + n.bottom // a message takes from the queues, and leaves the scale alone
+	upright := whole > a.w
 	switch beside := side(a, n); {
 	case n.alone:
 		return alone(a, n)
 	case n.closed && !upright:
 		return beside
 	case n.zoned && upright:
-		return stacked(a, n, 0.8*min(a.w/768, a.h/1000), 0.52)
+		return stacked(a, n, 0.8*min(a.w/768, whole/1000), 0.52)
 	case n.zoned:
-		return stacked(a, n, 0.8*min(a.w/1080, a.h/700), 0.58)
+		return stacked(a, n, 0.8*min(a.w/1080, whole/700), 0.58)
 	case upright:
-		return stacked(a, n, min(a.w/1080, a.h/1700), 0.55)
+		return stacked(a, n, min(a.w/1080, whole/1700), 0.55)
 	case listedSize(beside.calls.w, n.widest) >= n.least:
 		return beside
 	}
@@ -106,7 +112,10 @@ func side(a rect, n need) places {
 	p.fillDark(margin*u, true, n)
 	in := p.paper.inset(44 * u)
 	p.clock = rect{in.x, a.y + 14*u, in.w, 96 * u}
-	p.fillPaper(rect{in.x, p.calls.y, in.w, a.y + a.h - 16*u - p.calls.y}, n)
+	p.fillPaper(rect{in.x, p.calls.y, in.w, a.y + a.h - n.aside - 16*u - p.calls.y}, n)
+	if n.aside > 0 && p.head.h+p.list.h < leastPaper*u {
+		p.list.h = 0
+	}
 	return p
 }
 
@@ -119,7 +128,7 @@ func stacked(a rect, n need, u, share float32) places {
 		inset, above = 28*u, 12*u
 	}
 	size := min(wantedSize(n.least, u), listedSize(a.w-2*inset, n.widest))
-	high := max(share*a.h, above+headHigh*u+float32(max(1, n.awaited))*size*pitchOfSize+16*u)
+	high := max(share*(a.h+n.bottom), above+headHigh*u+float32(max(1, n.awaited))*size*pitchOfSize+16*u)
 	switch {
 	case n.closed: // the week needs the room
 		high = a.h * 0.44
@@ -174,7 +183,7 @@ func (p *places) fillPaper(r rect, n need) {
 	p.status = rect{r.x, r.y + r.h, r.w, high}
 	p.head = rect{r.x, r.y, r.w, headHigh * u}
 	p.list = rect{r.x, r.y + p.head.h, r.w, r.h - p.head.h}
-	p.text = min(max(52*u, n.least*textOfNumber), p.list.h/3, p.list.w/9)
+	p.text = min(wordSize(n.least, u), p.list.h/3, p.list.w/9)
 	if r.w > 1500*u { // a low strip needs two queues abreast
 		p.text = min(p.text, r.w/(2*leastColumn+3))
 	}

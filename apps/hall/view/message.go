@@ -8,44 +8,68 @@ import (
 	"okienko/widgets"
 )
 
-// message is the bottom strip with the staff's message to the hall.
+// message is the bottom band with the staff's message to the hall.
 type message struct {
-	box  *fyne.Container
-	body *canvas.Rectangle
-	sign *widgets.IconImage
-	text *words
-	said string
+	box        *fyne.Container
+	body, edge *canvas.Rectangle
+	sign       *widgets.IconImage
+	text       *words
 }
 
 func newMessage(palette widgets.Palette) *message {
 	m := &message{
-		body: canvas.NewRectangle(palette[widgets.Notice]), sign: widgets.NewIconImage(widgets.IconInfo, widgets.OnNotice), text: newWords(),
+		body: canvas.NewRectangle(palette[widgets.Plate]), edge: canvas.NewRectangle(palette[widgets.Ground]),
+		sign: widgets.NewIconImage(widgets.IconInfo, widgets.OnPlate), text: newWords(),
 	}
-	m.box = group(m.body, m.sign, m.text)
+	m.box = group(m.body, m.edge, m.sign, m.text)
 	return m
 }
 
-func (m *message) set(b flow.Board) {
-	m.said = b.Message
-	show(m.box, m.said != "")
+// The measures of the band, in units.
+const (
+	leastMessage = 116 // its height
+	messageLeft  = margin + 64 + 28
+	messagePad   = 16 // above and below the text
+)
+
+// arrange lays out the canvas around the message. That overrules the waits, so it is as large as they are,
+// and its band grows. Only awaited numbers come before it: for them it moves onto the queues, or else shrinks.
+func (m *message) arrange(b flow.Board, size fyne.Size, n need) places {
+	if show(m.box, b.Message != ""); b.Message == "" {
+		return computeLayout(size, n)
+	}
+	u := min(size.Width, size.Height) / 1080
+	set := widgets.TextStyle{Size: wordSize(n.least, u), Bold: true, Colour: widgets.OnPlate, Middle: true}
+	highAt := func(width float32) float32 {
+		width -= (messageLeft + margin) * u
+		high := widgets.NewParagraph(b.Message, set).HeightFor(width)
+		for _, said := range b.Translations {
+			high = max(high, widgets.NewParagraph(said, set).HeightFor(width))
+		}
+		return max(leastMessage*u, high+2*messagePad*u+1)
+	}
+	above := func(high float32) places {
+		n := n
+		n.bottom = high
+		return computeLayout(size, n)
+	}
+	needed := min(n.least, awaitedSize(above(leastMessage*u), n))
+	high := min(highAt(size.Width), size.Height*0.45)
+	if p := above(0); p.paper.x > 0 && awaitedSize(above(high), n) < needed {
+		n.aside = min(highAt(p.paper.w), p.head.h+p.list.h)
+		m.place(b.Message, set, rect{p.paper.x, size.Height - n.aside, p.paper.w, n.aside}, u)
+		return above(0)
+	}
+	for high > leastMessage*u && awaitedSize(above(high), n) < needed {
+		high = max(leastMessage*u, high*0.95)
+	}
+	m.place(b.Message, set, rect{0, size.Height - high, size.Width, high}, u)
+	return above(high)
 }
 
-// messageHigh is the height of the strip, in units. Its text is as large as a call's room, and
-// shrinks if it is too long.
-const messageHigh = 116
-
-// arrange returns the height that the strip takes off the canvas.
-func (m *message) arrange(size fyne.Size) float32 {
-	if m.said == "" {
-		return 0
-	}
-	u := min(size.Width/1080, size.Height/1080)
-	high := messageHigh * u
-	y := size.Height - high
-	put(m.body, rect{0, y, size.Width, high})
-	put(m.sign, rect{margin * u, y + high/2 - 32*u, 64 * u, 64 * u})
-	x := (margin + 64 + 28) * u
-	set := widgets.TextStyle{Size: 50 * u, Bold: true, Colour: widgets.OnNotice, Lines: 2, Middle: true}
-	write(m.text, m.said, set, rect{x, y + 10*u, size.Width - x - margin*u, high - 20*u})
-	return high
+func (m *message) place(said string, set widgets.TextStyle, r rect, u float32) {
+	put(m.body, r)
+	put(m.edge, rect{r.x, r.y, r.w, bandEdge * u})
+	put(m.sign, rect{r.x + margin*u, r.y + r.h/2 - 32*u, 64 * u, 64 * u})
+	write(m.text, said, set, rect{r.x + messageLeft*u, r.y + messagePad*u, r.w - (messageLeft+margin)*u, r.h - 2*messagePad*u})
 }

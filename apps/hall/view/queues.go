@@ -19,6 +19,7 @@ type queues struct {
 	box        *fyne.Container
 	palette    widgets.Palette
 	head, foot *words
+	unknown    *words
 	rule       *canvas.Rectangle // above the foot
 	rows       []*queueRow
 	pages      int
@@ -32,8 +33,8 @@ type queueRow struct {
 }
 
 func newQueues(palette widgets.Palette) *queues {
-	q := &queues{palette: palette, head: newWords(), foot: newWords(), rule: newRule(palette)}
-	q.box = group(q.head, q.rule, q.foot)
+	q := &queues{palette: palette, head: newWords(), foot: newWords(), unknown: newWords(), rule: newRule(palette)}
+	q.box = group(q.head, q.rule, q.foot, q.unknown)
 	return q
 }
 
@@ -175,11 +176,12 @@ func (q *queues) arrange(b flow.Board, p places) {
 		title += " · " + say(b, phrase.T("hall.part", "Part", strconv.Itoa(page+1), "Parts", strconv.Itoa(q.pages)))
 	}
 	writeHead(q.head, b, title, p)
+	writeUnknown(q.unknown, b, p)
 	foot := ""
 	switch {
 	case len(free) > 0:
 		foot = say(b, phrase.T("hall.no_queue", "Letters", strings.Join(free, ", ")))
-	case len(entries) == 0:
+	case len(entries) == 0 && !b.Stale.Long():
 		foot = text(b, "hall.nobody_waits")
 	}
 	footHigh := (smallHigh + leastSpace) * em

@@ -55,6 +55,7 @@ func TestLayouts(t *testing.T) {
 		"beside-next-en":          {zoned(nextTen("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-closed-en":        {zoned(closed("en")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-closed-portrait":  {zoned(closed("pl")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
+		"beside-dropped-uk":       {zoned(dropped("uk")), image.Pt(1920, 1080), image.Pt(1152, 1080), image.Point{}, player.InZone},
 		"beside-message-portrait": {zoned(withMessage("pl")), image.Pt(1080, 1920), image.Pt(1080, 1152), image.Point{}, player.InZone},
 		"beside-stale-band":       {zoned(stale("pl")), image.Pt(1920, 1080), image.Pt(1152, 945), image.Pt(1920, 135), player.InZone},
 		"queue-band":              {busy("pl"), image.Pt(1920, 1080), image.Point{}, image.Pt(1920, 135), player.Whole},

@@ -68,10 +68,17 @@ func headStyle(u float32) widgets.TextStyle {
 
 // writeHead writes the heading of the light panel, or how old its figures are.
 func writeHead(w *words, b flow.Board, title string, p places) {
-	if !b.Stale.AsOf.Empty() {
+	if !b.Stale.AsOf.Empty() && !b.Stale.Long() {
 		title = say(b, b.Stale.AsOf)
 	}
 	write(w, title, headStyle(p.unit), p.head)
+}
+
+// writeUnknown says why the light panel has no figures, if that is for lack of contact.
+func writeUnknown(w *words, b flow.Board, p places) {
+	if show(w, b.Stale.Long()); b.Stale.Long() {
+		write(w, text(b, "hall.unknown"), widgets.TextStyle{Size: p.text, Colour: widgets.Ink}, p.list)
+	}
 }
 
 // newRule returns the line between two rows, which is faint unless contrast is wanted.

@@ -50,7 +50,7 @@ func (s *stage) arrange(b flow.Board, p places) {
 	caption, colour := b.Caption, widgets.Soft
 	switch {
 	case b.Stale.On():
-		caption, colour = b.Stale.AsOf, widgets.Notice
+		caption, colour = b.Stale.AsOf, widgets.Ink
 	case b.Layout.Alone():
 		colour = widgets.Ink
 	}

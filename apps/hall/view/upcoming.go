@@ -12,9 +12,9 @@ import (
 
 // comers lists the upcoming tickets, in place of the queues.
 type comers struct {
-	box  *fyne.Container
-	head *words
-	rows [flow.MostComers]comerRow
+	box           *fyne.Container
+	head, unknown *words
+	rows          [flow.MostComers]comerRow
 }
 
 type comerRow struct {
@@ -24,8 +24,8 @@ type comerRow struct {
 }
 
 func newComers(palette widgets.Palette) *comers {
-	c := &comers{head: newWords()}
-	c.box = group(c.head)
+	c := &comers{head: newWords(), unknown: newWords()}
+	c.box = group(c.head, c.unknown)
 	for i := range c.rows {
 		r := comerRow{number: newWords(), department: newWords(), wait: newWords(), rule: newRule(palette)}
 		r.box = group(r.rule, r.number, r.department, r.wait)
@@ -48,6 +48,7 @@ func (c *comers) arrange(b flow.Board, p places) {
 		return
 	}
 	writeHead(c.head, b, text(b, "hall.soon"), p)
+	writeUnknown(c.unknown, b, p)
 	u, r := p.unit, p.list
 	if p.zoned {
 		u *= 1.4

@@ -59,6 +59,7 @@ type View struct {
 	queues   *queues
 	comers   *comers
 	week     *week
+	dropped  *dropped
 	status   *status
 }
 
@@ -70,12 +71,13 @@ func New(contrast bool) *View {
 		edge:   canvas.NewRectangle(dark(contrast)[widgets.Line]),
 		band:   newBand(dark(contrast)), message: newMessage(dark(contrast)), stage: newStage(), calls: newCalls(dark(contrast)), greeting: newGreeting(),
 		mark:  widgets.NewLogo(widgets.LogoView{}),
-		clock: newClock(), queues: newQueues(paper(contrast)), comers: newComers(paper(contrast)), week: newWeek(paper(contrast)), status: newStatus(),
+		clock: newClock(), queues: newQueues(paper(contrast)), comers: newComers(paper(contrast)), week: newWeek(paper(contrast)),
+		dropped: newDropped(), status: newStatus(),
 	}
 	if !contrast {
 		v.edge.Hide()
 	}
-	upon := container.New(&fixedLayout{}, v.clock.box, v.queues.box, v.comers.box, v.week.box, v.status.box)
+	upon := container.New(&fixedLayout{}, v.clock.box, v.queues.box, v.comers.box, v.week.box, v.dropped.box, v.status.box)
 	v.root = container.New(&fixedLayout{v.arrange}, v.ground, v.sheet, v.edge,
 		v.stage.box, v.calls.box, v.greeting.box, v.mark, onPaper(upon, contrast), v.band.box, v.message.box)
 	return v
@@ -111,7 +113,6 @@ func (v *View) Show(b flow.Board) {
 	}
 	v.board, v.drawn = b, true
 	v.band.set(b)
-	v.message.set(b)
 	v.greeting.set(b)
 	v.mark.Set(widgets.LogoView{Name: b.Office, Office: b.Hall})
 	v.week.set(b)
@@ -125,19 +126,19 @@ func (v *View) arrange(size fyne.Size) {
 		return
 	}
 	b := v.board
-	top, bottom := v.band.arrange(size, b.Stale.On()), v.message.arrange(size)
+	top := v.band.arrange(size, b.Stale.On())
 	n := need{
-		top: top, bottom: bottom, widest: widest(b),
+		top: top, widest: widest(b),
 		// Scale down by the band's height, so that the familiar layout is kept.
 		least: b.Legible * (size.Height - top) / size.Height,
-		alone: b.Layout.Alone(), zoned: b.Zoned, closed: b.Scene == flow.Closed, faults: len(b.Faults),
+		alone: b.Layout.Alone() && len(b.Greet.Dropped) == 0, zoned: b.Zoned, closed: b.Scene == flow.Closed, faults: len(b.Faults),
 	}
 	for _, c := range b.Calls {
 		if c.Awaited {
 			n.awaited++
 		}
 	}
-	p := computeLayout(size, n)
+	p := v.message.arrange(b, size, n)
 	put(v.ground, p.dark)
 	put(v.sheet, p.paper)
 	put(v.edge, p.edge)
@@ -149,7 +150,19 @@ func (v *View) arrange(size fyne.Size) {
 	v.queues.arrange(b, p)
 	v.comers.arrange(b, p)
 	v.week.arrange(p)
+	v.dropped.arrange(b, p, n)
 	v.status.arrange(b, p)
+}
+
+// awaitedSize returns the text size that the awaited numbers can have. If there are none, any layout will do.
+func awaitedSize(p places, n need) float32 {
+	switch n.awaited {
+	case 0:
+		return n.least
+	case 1:
+		return max(gridFor(p, n, 1).size, p.numberTextSize(n.widest))
+	}
+	return gridFor(p, n, n.awaited).size
 }
 
 // arrangeCalls lets one call fill the panel if it is the only one, or if it is legible only so.

@@ -45,7 +45,7 @@ func newWeek(palette widgets.Palette) *week {
 }
 
 func (w *week) set(b flow.Board) {
-	visible := b.Scene == flow.Closed && !b.Layout.Alone()
+	visible := b.Scene == flow.Closed && !b.Layout.Alone() && len(b.Greet.Dropped) == 0
 	show(w.box, visible)
 	if !visible {
 		return
