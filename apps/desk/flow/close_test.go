@@ -48,7 +48,7 @@ func TestAWindowWithSomebodyInHandAsksFirst(t *testing.T) {
 	d := working()
 	d.Press(Next)
 	d.Send(CloseAsked{})
-	wantStatus(t, d, "w drodze do Ciebie")
+	wantStatus(t, d, "jest wezwany")
 	d.Press(Stay)
 	d.Press(Came)
 	d.Send(CloseAsked{})

@@ -190,6 +190,9 @@ func (m Model) askShown() Line {
 func (m Model) cancelItem() screen.Item {
 	stay := m.item(Stay)
 	stay.Label = phrase.T("desk.do.cancel")
+	if m.ask.writes() { // "No" would answer nothing
+		stay.Label = phrase.T("agenda.close")
+	}
 	return stay
 }
 

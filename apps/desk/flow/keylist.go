@@ -68,6 +68,7 @@ func (m Model) doListed() (Model, []Intent) {
 // keyListShown returns the prompt of the list of keys, which also names the program's version.
 func (m Model) keyListShown() Line {
 	line := m.typedShown("desk.ask_keys", Accept)
+	line.Items[0].Label = phrase.T("desk.do.tick")
 	if m.cfg.Version != "" {
 		line.Field.Label = phrase.T("desk.ask_keys_version", "Version", m.cfg.Version)
 	}

@@ -53,6 +53,6 @@ func (m Model) doMore() (Model, []Intent) {
 // moreLine returns the field that searches the menu.
 func (m Model) moreLine() Line {
 	l := m.typedShown("desk.ask_more", Accept)
-	l.Items[1].Label = phrase.T("agenda.close")
+	l.Items[0].Label = phrase.T("desk.do.tick")
 	return l
 }

@@ -40,6 +40,7 @@ func (m Model) handShown() Hand {
 	h := Hand{Person: m.person(t), Lit: true}
 	// The wait ended with the first call; the time since then is shown separately.
 	if t.Phase == queue.Serving {
+		t.Needs = slices.DeleteFunc(slices.Clone(t.Needs), func(n queue.Need) bool { return n == queue.FetchMe || n == queue.TimeToWalk })
 		h.Lit, h.Marks = false, m.needMarks(t)
 		h.Waited = phrase.Text{}
 		h.State = phrase.T("desk.hand_serving", "Ago", m.ago(m.now.Add(-t.Served(m.now))))
@@ -47,9 +48,9 @@ func (m Model) handShown() Hand {
 	}
 	h.Marks = m.instructionMarks(t)
 	h.Waited = phrase.Plural("desk.had_waited", int(max(0, t.CalledAt.Since(t.Reference)).Minutes()))
-	h.State = phrase.T("desk.hand_called", "Ago", m.ago(t.CalledAt))
+	h.State = phrase.T("desk.hand_called", "Ago", m.minutesAgo(t.CalledAt))
 	if t.Calls > 1 {
-		h.State = phrase.T("desk.hand_called_again", "Ago", m.ago(t.CalledAt), "Times", decimal(t.Calls))
+		h.State = phrase.T("desk.hand_called_again", "Ago", m.minutesAgo(t.CalledAt), "Times", decimal(t.Calls))
 	}
 	h.Shown = m.shown(t)
 	return h
@@ -130,7 +131,7 @@ func (m Model) nextShown() Person {
 
 // needGlyphs are the icons of the needs.
 var needGlyphs = map[queue.Need]string{
-	queue.WriteAndSpeakSlowly: "document", queue.SignLanguage: "hand", queue.HearingLoop: "phone",
+	queue.WriteAndSpeakSlowly: "document", queue.SignLanguage: "sign-language", queue.HearingLoop: "hearing-loop",
 	queue.TimeToWalk: "clock", queue.GroundFloor: "wheelchair", queue.FetchMe: "people", queue.LargePrint: "text-size",
 	queue.WithoutVoice: "screen",
 }

@@ -122,7 +122,7 @@ func TestSpeechIsOffUntilAskedForAndIsRemembered(t *testing.T) {
 	l.Send(Moved{By: 1})
 	l.hears("Stanowisko 1")
 	l.Press(SignIn)
-	l.hears("Stanowisko 1", "Nikogo przy stanowisku")
+	l.hears("Stanowisko 1", "Nikogo nie obsługujesz")
 	l.Press(SpeechRate)
 	if s := l.Kept[len(l.Kept)-1].(Speak); s.Rate != 30 || !slices.Contains(l.Kept, Intent(Voice{On: true, Rate: 30})) {
 		t.Errorf("the next rate gives %v", l.Kept)

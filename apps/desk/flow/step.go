@@ -93,6 +93,10 @@ func (m Model) otherSteps() []Action {
 		return []Action{Absent}
 	case !busy:
 		return []Action{WalkIn, Search}
+	case m.callsStopped() && m.visiting(t): // the main button finishes
+		return []Action{Transfer, Park}
+	case m.callsStopped():
+		return []Action{Finish, Transfer, Park}
 	case t.Phase == queue.Called:
 		return []Action{Again, Absent, Finish, Transfer, Park}
 	case m.assumed():

@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/queue"
 )
@@ -26,6 +27,14 @@ func (m Model) clock(at queue.Moment) string {
 // ago formats an elapsed time: "0:35".
 func (m Model) ago(since queue.Moment) string {
 	return phrase.Stopwatch(max(0, m.now.Since(since)))
+}
+
+// minutesAgo words an elapsed time: "4 minutes ago".
+func (m Model) minutesAgo(since queue.Moment) string {
+	if n := m.waited(since); n > 0 {
+		return i18n.Say(m.lang, phrase.Plural("desk.ago", n))
+	}
+	return i18n.Say(m.lang, phrase.T("desk.ago_now"))
 }
 
 // waited returns an elapsed time in whole minutes.

@@ -17,6 +17,7 @@ type hand struct {
 	shown, marks   *widgets.Signs
 	notes          *widgets.Paragraph
 	shows, empty   bool
+	warns          bool // shown is a warning
 }
 
 func newHand() *hand {
@@ -27,7 +28,7 @@ func newHand() *hand {
 		state:   widgets.NewParagraph("", widgets.TextStyle{}),
 		shown:   widgets.NewSigns(plainText),
 		marks:   widgets.NewSigns(15),
-		notes:   widgets.NewParagraph("", widgets.TextStyle{Size: 15, Colour: widgets.Ink, Lines: 3, Ellipsis: true}),
+		notes:   widgets.NewParagraph("", widgets.TextStyle{}),
 	}
 }
 
@@ -41,7 +42,7 @@ func (h *hand) show(s flow.Screen) {
 	if s.Name != flow.Working {
 		return
 	}
-	h.empty = s.Hand.Number == ""
+	h.empty, h.warns = s.Hand.Number == "", s.Hand.Shown.Warn
 	h.window.Set(widgets.NumberFrameView{Number: s.Hand.Number, Lit: s.Hand.Lit})
 	h.service.Set(say(s, s.Hand.Service))
 	state := say(s, s.Hand.State)
@@ -98,7 +99,26 @@ func (h *hand) place(x, y, width, height float32) {
 	h.set(true)
 	place(h.window, x, y, besideWide, besideHigh)
 	end := stack(h.words()[:2], x+besideWide+gap, y, width-besideWide-gap, y+height)
-	stack(h.words()[2:], x, max(end, y+besideHigh+4), width, y+height)
+	top := max(end, y+besideHigh+4)
+	stack(h.details(width, y+height-top), x, top, width, y+height)
+}
+
+// details returns the texts below a small number. Where they do not fit, a colleague's note shrinks to
+// a line, and the word that all is well in the hall makes way.
+func (h *hand) details(width, room float32) []text {
+	all := h.words()[2:]
+	if heightOf(all, width) > room {
+		h.setNotes(1)
+	}
+	if heightOf(all, width) > room && !h.warns {
+		h.shown.Hide()
+		return all[1:]
+	}
+	return all
+}
+
+func (h *hand) setNotes(lines int) {
+	h.notes.SetIn(h.notes.Text(), widgets.TextStyle{Size: 15, Colour: widgets.Ink, Lines: lines, Ellipsis: true})
 }
 
 // set selects normal or small text. Without a ticket the state is the headline.
@@ -113,6 +133,7 @@ func (h *hand) set(small bool) {
 	}
 	h.service.SetIn(h.service.Text(), service)
 	h.state.SetIn(h.state.Text(), state)
+	h.setNotes(3)
 }
 
 // text is an object whose height depends on its width.

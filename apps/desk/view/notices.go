@@ -64,6 +64,9 @@ func button(s flow.Screen, it screen.Item) widgets.ButtonView {
 	view := widgets.ButtonView{
 		Label: say(s, it.Label), Shortcut: flow.Shortcut(flow.Action(it.ID)), Compact: true, Size: plainText, Off: it.Off,
 	}
+	if len(view.Shortcut) == 1 { // "5 minutes 1" would read as one label
+		view.Shortcut = "[" + view.Shortcut + "]"
+	}
 	switch { // not by colour alone
 	case it.Role == screen.Toggle && it.On:
 		view.Icon = widgets.IconSquareOn

@@ -40,7 +40,7 @@ func TestWorkingByEar(t *testing.T) {
 		t.Fatalf("%.2f s of sound before speech was asked for", seconds(heard))
 	}
 
-	o.after(o.key("ctrl+8"), "Mowa włączona.", "Nikogo przy stanowisku.")
+	o.after(o.key("ctrl+8"), "Mowa włączona.", "Nikogo nie obsługujesz.")
 	o.after(o.key("Escape"))
 	o.after(o.does(queue.IssueTicket{
 		Ticket: officetest.ID(1), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk,
@@ -58,7 +58,7 @@ func TestWorkingByEar(t *testing.T) {
 
 	window.Stop()
 	o.after(func() error { _, err := o.Window("desk", o.Clerk, o.desk.Env(), o.sound.Env()); return err }, "Zacznij pracę, Enter.")
-	o.after(o.key("Return"), "Nikogo przy stanowisku.")
+	o.after(o.key("Return"), "Nikogo nie obsługujesz.")
 	const leave = "Wyjdź z budynku najbliższym wyjściem."
 	o.after(o.does(signage.RaiseAlert{
 		Alert: "fire", Title: signage.Words{PL: "Ewakuacja"}, Text: signage.Words{PL: leave},

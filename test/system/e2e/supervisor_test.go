@@ -88,7 +88,7 @@ func (o *supervisedOffice) works() {
 		Ticket: id, Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl", Place: "entrance",
 	}))
 	o.steps(o.desk, "desk", id, step{"wzywa nast", "F2", queue.Called}, come, leave)
-	o.shows(o.desk, "desk", "Nikogo przy stanowisku")
+	o.shows(o.desk, "desk", "Nikogo nie obsługujesz")
 }
 
 // sits signs the clerk in; the name is remembered from the first time.
