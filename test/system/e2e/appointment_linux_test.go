@@ -98,8 +98,7 @@ func (v *visit) setClocks(days, hour, minute int) {
 
 func (v *visit) picks(hour, minute int) {
 	v.t.Helper()
-	v.phone.Eval(fmt.Sprintf(`document.querySelector('[value="%d"]').click()`, queue.At(v.clock.at(hour, minute))), nil)
-	v.phone.Follow(postButton)
+	v.phone.Follow(fmt.Sprintf(`button[value="%d"]`, queue.At(v.clock.at(hour, minute))))
 }
 
 func (v *visit) books() {
