@@ -18,9 +18,9 @@ var samples = map[string]Content{
 		CodeHint: "kolejka.leszno.pl/t/", Code: "MNPR-STVX", Issued: "23.11.2026, 9:41",
 	},
 	"uk": {
-		Office: "Уряд міста Лешно", Number: "Ж005", Service: "Посвідчення особи: отримання", Priority: "Першочергово",
+		Office: "Уряд міста Лешно", Number: "Ж005", Service: "Посвідчення особи: отримання", Priority: "Пріоритет",
 		Call:  "Чекайте: Головний зал очікування",
-		Where: []string{"Потім: кабінет 5, перший поверх (parter)"}, Ahead: "Перед вами: 4 особи", Wait: "Близько 10–25 хвилин",
+		Where: []string{"Потім: кабінет 5, перший поверх (parter)"}, Ahead: "Перед Вами: 4 особи", Wait: "Близько 10–25 хвилин",
 		ScanHint: "Стан черги в телефоні: скануйте код", Address: "https://kolejka.leszno.pl/t/BKDF-GHJT",
 		CodeHint: "kolejka.leszno.pl/t/", Code: "BKDF-GHJT", Issued: "23.11.2026, 9:41",
 	},
@@ -38,7 +38,7 @@ var samples = map[string]Content{
 	"long-uk": {
 		Office: "Управління містобудування, архітектури та адміністративно-територіального розвитку громади",
 		Number: "Щ888", Service: "Найвідповідальнішевнутрішньогосподарськеелектрогазозварювання та інші довідки",
-		Where: []string{"Кабінет 5, перший поверх", "Корпус Б"}, Ahead: "Перед вами: 4 особи",
+		Where: []string{"Кабінет 5, перший поверх", "Корпус Б"}, Ahead: "Перед Вами: 4 особи",
 		ScanHint: "Стан черги в телефоні: скануйте код", Address: "https://kolejka.leszno.pl/t/BKDF-GHJT",
 		CodeHint: "kolejka.leszno.pl/t/", Code: "BKDF-GHJT", Issued: "23.11.2026, 9:41",
 	},

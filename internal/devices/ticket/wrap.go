@@ -108,10 +108,33 @@ func (s style) chopped(word string, width int, address bool) []string {
 	var out []string
 	for s.width(word) > width {
 		n := s.fitting(word, hyphen, width)
+		if !address {
+			n = syllableEnd(word, n)
+		}
 		out = append(out, word[:n]+hyphen)
 		word = word[n:]
 	}
 	return append(out, word)
+}
+
+const vowels = "aąeęioóuyаеєиіїоуюяAĄEĘIOÓUYАЕЄИІЇОУЮЯ"
+
+// syllableEnd returns the last place within the first n bytes of word that lies between a vowel and a
+// consonant and leaves a syllable for the next line. Without one it returns n.
+func syllableEnd(word string, n int) int {
+	end, afterVowel := n, false
+	for i, r := range word {
+		if i > n {
+			break
+		}
+		vowel := strings.ContainsRune(vowels, r)
+		closes := r == 'й' || r == 'Й' // it stays with its vowel
+		if afterVowel && !vowel && !closes && unicode.IsLetter(r) && strings.ContainsAny(word[i:], vowels) {
+			end = i
+		}
+		afterVowel = vowel || closes
+	}
+	return end
 }
 
 // fitting returns how many bytes of word fit with the hyphen. It counts whole characters, and at

@@ -21,7 +21,7 @@ func TestWrap(t *testing.T) {
 		{"a number stays with its word", "Przed Tobą: 4 osoby", 220, []string{"Przed Tobą:", "4 osoby"}},
 		{"after a hyphen", "północno-wschodnie", 200, []string{"północno-", "wschodnie"}},
 		{"an address is never hyphenated", "kolejka.leszno.pl", 200, []string{"kolejka.", "leszno.pl"}},
-		{"inside a word at last", "niepełnosprawnością", 200, []string{"niepełnosp-", "rawnością"}},
+		{"inside a word at last", "niepełnosprawnością", 200, []string{"niepełno-", "sprawnością"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got := s.wrap(c.text, c.width)
@@ -32,6 +32,18 @@ func TestWrap(t *testing.T) {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
 		})
+	}
+}
+
+func TestAWordBreaksAfterAVowel(t *testing.T) {
+	for fits, want := range map[string]string{
+		"niepełnosprawn|ością": "niepełnospra", "niepełnosprawności|ą": "niepełnosprawno", "ni|epełny": "ni",
+		"найв|ідповідальніше": "най", "Gesundhei|t": "Gesu", "12345|678": "12345",
+	} {
+		word := strings.Replace(fits, "|", "", 1)
+		if got := word[:syllableEnd(word, strings.Index(fits, "|"))]; got != want {
+			t.Errorf("%s breaks after %s, want %s", fits, got, want)
+		}
 	}
 }
 
