@@ -14,7 +14,7 @@ type PosterView struct {
 	Least float32 // minimum text size
 }
 
-// Poster fills a screen with one message: an icon on a lit square, a sentence and instructions.
+// Poster fills a screen with one message: an icon on a pale square, a sentence and instructions.
 // The square is above the text in a tall area and beside it in a wide one.
 type Poster struct {
 	coloured
@@ -28,7 +28,7 @@ type Poster struct {
 // NewPoster makes an empty poster.
 func NewPoster() *Poster {
 	p := &Poster{
-		square: box(0), glyph: NewIconImage(NoIcon, OnCall), text: NewParagraph("", TextStyle{}), more: NewParagraph("", TextStyle{}),
+		square: box(0), glyph: NewIconImage(NoIcon, Ink), text: NewParagraph("", TextStyle{}), more: NewParagraph("", TextStyle{}),
 	}
 	p.ExtendBaseWidget(p)
 	return p
@@ -62,8 +62,8 @@ func (p *Poster) parts() []fyne.CanvasObject {
 }
 
 func (p *Poster) paint(c Palette) {
-	p.square.FillColor = c[Call]
-	p.glyph.Set(p.view.Icon, OnCall)
+	p.square.FillColor = c[Wash]
+	p.glyph.Set(p.view.Icon, Ink)
 }
 
 func (p *Poster) least() fyne.Size { return fyne.NewSquareSize(120) }

@@ -18,6 +18,7 @@ type SettingView struct {
 	Off     bool // cannot be changed now
 	Size    float32
 	Focused bool
+	Stacked bool // Detail has the whole width, below label and switch
 
 	// SwitchSize, if set, puts icon, label and switch in one row, and is the text size of the switch.
 	SwitchSize float32
@@ -121,6 +122,8 @@ func (s *Setting) arrange(size fyne.Size) {
 		s.arrangeRadio(size)
 	case s.view.SwitchSize > 0:
 		s.arrangeRow(size)
+	case s.view.Detail != "" && s.view.Stacked:
+		s.arrangeStacked(size)
 	case s.view.Detail != "":
 		s.arrangeWide(size)
 	default:
@@ -200,6 +203,27 @@ func (s *Setting) arrangeWide(size fyne.Size) {
 	place(s.detail, x, y+upper, room, lower)
 	s.fits = set.fits(s.view.Label, room, size.Height) && detail.fits(s.view.Detail, room, size.Height) && upper+lower <= size.Height
 	s.arrangeSwitch(size.Width-pad-word, (size.Height-low)/2, word, low)
+}
+
+// arrangeStacked places the switch beside the label, or below it if it must, and the detail below both.
+func (s *Setting) arrangeStacked(size fyne.Size) {
+	text := s.view.Size
+	pad, low, word := text*0.5, text*1.2, text*rowSwitch
+	room := size.Width - 2*pad
+	set, detail := s.labelType(1), TextStyle{Size: text, Colour: Soft, Lines: 6}
+	s.glyph.Hide()
+	s.label.SetIn(s.view.Label, set)
+	s.detail.SetIn(s.view.Detail, detail)
+	line, lower := set.height(1), s.detail.HeightFor(room)
+	upper, x, width := line, size.Width-pad-word, room-word
+	if !set.fits(s.view.Label, width, size.Height) {
+		upper, x, width = line+low, pad, room
+	}
+	y := (size.Height - upper - lower) / 2
+	place(s.label, pad, y, width, line)
+	place(s.detail, pad, y+upper, room, lower)
+	s.fits = set.fits(s.view.Label, width, size.Height) && detail.fits(s.view.Detail, room, size.Height) && upper+lower <= size.Height
+	s.arrangeSwitch(x, y+upper-low, word, low)
 }
 
 // inRow returns the left edge and the width of a label that stands between icon and switch, and whether

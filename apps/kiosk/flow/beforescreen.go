@@ -98,15 +98,9 @@ func (f *frame) aboutInParts(e entry) (facts, controls []block) {
 		}
 		facts = append(facts, f.fact(it, width))
 	}
-	controls = []block{f.needsButton(), f.favour(width)}
-	favour := &controls[1]
-	if f.g.large && f.g.crowded(f.g.body(true), facts, controls) { // who is eligible becomes one more fact
-		who := screen.Item{ID: "who", Glyph: "star", Label: phrase.T("kiosk.favour_short"), Detail: favour.item.Detail[1:]}
-		facts = append(facts, f.fact(who, width))
-		favour.item.Detail, favour.high = favour.item.Detail[:1], 3*f.g.least
-	}
+	favour := f.favour(width)
 	favour.most = 0
-	return facts, controls
+	return facts, []block{f.needsButton(), favour}
 }
 
 // prospects returns what somebody should know before taking a ticket: the wait, and warnings.
@@ -169,11 +163,15 @@ func (m Model) waitItem(a public.Answer) screen.Item {
 
 // favour returns the toggle for statutory priority, with a line on who is eligible.
 func (f *frame) favour(width float32) block {
-	text := f.g.pick(f.g.text, f.g.least)
-	high := text * (1.25*float32(f.lines(phrase.T("kiosk.favour_who"), text, width-text*9.5)) + 2.4)
+	text, who := f.g.pick(f.g.text, f.g.least), phrase.T("kiosk.favour_who")
+	high := text * (1.25*float32(f.lines(who, text, width-text*9.5)) + 2.4)
+	if f.g.large { // the line has the whole width, and the switch stands beside the name if it can
+		name := min(2, f.lines(phrase.T("kiosk.favour"), text, width-text*5.7))
+		high = text * (1.25*float32(name+f.lines(who, text, width-text)) + 0.5)
+	}
 	return block{high: high, most: high * 1.2, item: screen.Item{
 		ID: idFavour, Role: screen.Toggle, Label: phrase.T("kiosk.favour"), Glyph: "star",
-		Detail: append(onOff(f.m.visit.favour), phrase.T("kiosk.favour_who")), On: f.m.visit.favour, Private: true,
+		Detail: append(onOff(f.m.visit.favour), who), On: f.m.visit.favour, Private: true,
 	}}
 }
 

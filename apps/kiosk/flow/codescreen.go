@@ -46,7 +46,7 @@ func (f *frame) codePage() {
 		typed.Rect.H = pad.Y - g.gap - typed.Rect.Y
 	}
 	f.add(typed)
-	f.add(g.keypad(pad)...)
+	f.add(g.keypad(pad, codePrefix, button(idErase, "undo", "arrival.erase"))...)
 	on := button(idNoCode, "info", "arrival.no_code")
 	if digits := len(f.m.visit.arrival.typed); digits > 0 {
 		on = screen.Item{ID: idCheck, Label: phrase.T("arrival.check"), Glyph: "arrow-right", Primary: digits == booking.CodeDigits}
@@ -78,7 +78,7 @@ func below(r screen.Rect, y float32) screen.Rect {
 func (g grid) holdsFourRows(r screen.Rect) bool { return r.H >= 4*leastKey*g.mm+3*g.gap }
 
 // keypad lays the digits out as on a telephone, or in two rows where that is too high.
-func (g grid) keypad(r screen.Rect) []screen.Item {
+func (g grid) keypad(r screen.Rect, prefix string, erase screen.Item) []screen.Item {
 	phone := g.holdsFourRows(r)
 	cells := g.cells(r, 6, 12)
 	if phone {
@@ -90,9 +90,8 @@ func (g grid) keypad(r screen.Rect) []screen.Item {
 	var items []screen.Item
 	for i := range 10 {
 		digit := strconv.Itoa((i + 1) % 10)
-		items = append(items, screen.Item{ID: codePrefix + digit, Role: screen.Button, Label: phrase.Words(digit), Value: Prominent, Rect: cells[i]})
+		items = append(items, screen.Item{ID: prefix + digit, Role: screen.Button, Label: phrase.Words(digit), Value: Prominent, Rect: cells[i]})
 	}
-	erase := button(idErase, "undo", "arrival.erase")
 	erase.Rect = cells[10]
 	return append(items, erase)
 }

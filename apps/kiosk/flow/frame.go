@@ -180,7 +180,7 @@ func (f *frame) strip() []screen.Item {
 	if f.g.unfolded { // the third cell is now under the finger that switched large text on
 		modes[1], modes[2] = modes[2], modes[1]
 	}
-	cells := columns(f.g.modes, f.g.gap, 1, 1, 1, helpShare)
+	cells := columns(f.g.modes, f.g.gap, f.g.shares[:]...)
 	for i, it := range modes {
 		it.Rect = cells[i]
 		items = append(items, it)
@@ -195,9 +195,6 @@ func (f *frame) strip() []screen.Item {
 }
 
 func (f *frame) languages(locked bool) (items []screen.Item) {
-	if f.g.langs.H == 0 {
-		return nil
-	}
 	var weights []float32
 	for _, l := range f.m.cfg.Languages {
 		weights = append(weights, typeset.Width(l.Name, 1)+2.8) // with its tick and margins
@@ -260,7 +257,7 @@ func (f *frame) actions(left, right screen.Item) {
 // last keeps on; the other buttons turn the page.
 func pagingButtons(part, parts int, back, on screen.Item) (left, right screen.Item) {
 	if part > 0 {
-		back = screen.Item{ID: idPrevious, Label: phrase.T("kiosk.previous", "Part", strconv.Itoa(part), "Parts", strconv.Itoa(parts)), Glyph: "arrow-left", Value: strconv.Itoa(part - 1)}
+		back = screen.Item{ID: idPrevious, Label: phrase.T("kiosk.previous", "Part", strconv.Itoa(part)), Glyph: "arrow-left", Value: strconv.Itoa(part - 1)}
 	}
 	if part < parts-1 {
 		on = screen.Item{ID: idMore, Label: phrase.T("kiosk.more", "Part", strconv.Itoa(part+2), "Parts", strconv.Itoa(parts)), Glyph: "arrow-right", Value: strconv.Itoa(part + 1), Primary: on.Primary}

@@ -3,6 +3,7 @@ package flow_test
 import (
 	"fmt"
 	"math"
+	"strings"
 	"sync"
 	"testing"
 
@@ -238,4 +239,37 @@ func TestOneMainButtonAlwaysInSight(t *testing.T) {
 			t.Errorf("%v are filled", filled)
 		}
 	})
+}
+
+// No mode or panel takes away a language, a key of a keypad, or who has priority.
+func TestNothingIsLeftOut(t *testing.T) {
+	eachScreen(t, func(t *testing.T, _ *kiosktest.Kiosk, s screen.Screen) {
+		want := []string{"lang:pl", "lang:en", "lang:uk"}
+		for _, keypad := range []string{"digit:", "code:"} {
+			if _, has := s.Item(keypad + "1"); has {
+				want = append(want, keypad+"9", keypad+"0")
+			}
+		}
+		for _, id := range want {
+			if _, ok := s.Item(id); !ok {
+				t.Errorf("no %s", id)
+			}
+		}
+		if it, ok := s.Item("favour"); ok && it.Detail[len(it.Detail)-1].Key != "kiosk.favour_who" {
+			t.Error("does not say who has priority")
+		}
+	})
+}
+
+func TestATicketBeginsWithRoomAndWait(t *testing.T) {
+	for _, r := range everyScreen() {
+		if !strings.HasSuffix(r.name, "ticket-printed") && !strings.HasSuffix(r.name, "ticket-priority") {
+			continue
+		}
+		for _, id := range []string{"number", "print", "where", "wait"} {
+			if _, ok := r.screen.Item(id); !ok {
+				t.Errorf("%s: no %s", r.name, id)
+			}
+		}
+	}
 }

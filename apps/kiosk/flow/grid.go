@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"slices"
+
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/text/typeset"
@@ -24,6 +26,7 @@ type grid struct {
 	nav         screen.Rect
 	langs       screen.Rect
 	modes       screen.Rect
+	shares      [4]float32 // of the modes and help in their row
 }
 
 // Heights above the floor in millimetres. Controls up to lowReach can be operated from a
@@ -37,7 +40,7 @@ const (
 const helpShare = 0.55
 
 // shortPanel is the panel height in millimetres below which the header is omitted, and with large
-// text the row of languages too.
+// text the margins above and below are narrow.
 const shortPanel = 250
 
 func (m Model) grid() grid {
@@ -49,10 +52,10 @@ func (m Model) grid() grid {
 		g.reach = c.yOf(lowReach)
 	}
 	g.short = g.h < shortPanel*g.mm
-	g.strip(m.widest("kiosk.contrast", "kiosk.large", "kiosk.low"))
+	g.strip([3]float32{m.widest("kiosk.contrast"), m.widest("kiosk.large"), m.widest("kiosk.low")})
 	nav := g.pick(3.1, 2.8) * g.text
 	g.nav = screen.Rect{X: g.margin, Y: g.langs.Y - g.space() - nav, W: g.inner(), H: nav}
-	g.header = screen.Rect{X: g.margin, Y: g.margin * 0.8, W: g.inner(), H: g.pick(2.6, 1.85) * g.text}
+	g.header = screen.Rect{X: g.margin, Y: g.edge(), W: g.inner(), H: g.pick(2.6, 1.85) * g.text}
 	if g.short {
 		g.header.H = 0
 	}
@@ -70,9 +73,10 @@ func (m Model) widest(keys ...string) (width float32) {
 	return width
 }
 
-// strip places languages and modes at the lower edge: beside each other where
-// there is room, else the languages above.
-func (g *grid) strip(widestMode float32) {
+// strip places languages and modes at the lower edge: beside each other where there is room, else the
+// languages above. labels are the widths of the modes' names in ems. With large text the buttons are
+// no higher than their words need.
+func (g *grid) strip(labels [3]float32) {
 	size := g.smallText()
 	g.unfolded = g.large && g.w >= 1200 && g.w < 1500
 	one := g.w >= 1200 && !g.unfolded
@@ -80,20 +84,31 @@ func (g *grid) strip(widestMode float32) {
 	if one {
 		width = (g.inner() - 2*g.gap) * 0.55
 	}
-	lines := 1
-	if widestMode*size > (width-3*g.gap)/(3+helpShare)-size*1.4 {
+	g.shares = [4]float32{1, 1, 1, helpShare}
+	lines, room := float32(1), (width-3*g.gap)/size
+	if slices.Max(labels[:])+modeMargins > room/(3+helpShare) {
 		lines = 2
+		help := room - labels[0] - labels[1] - labels[2] - 3*modeMargins
+		if g.large && help >= 2.2 { // buttons as wide as their names save a line
+			lines, g.shares = 1, [4]float32{labels[0] + modeMargins, labels[1] + modeMargins, labels[2] + modeMargins, help}
+		}
 	}
-	langs, modes := size*3.6, size*(2.35+1.25*float32(lines))
-	bottom := g.h - g.margin*0.8
-	g.modes = screen.Rect{X: g.margin + g.inner() - width, Y: bottom - modes, W: width, H: modes}
+	langs, modes := size*3.6, size*(2.35+1.25*lines)
+	if g.large {
+		langs, modes = max(leastTarget*g.mm, size*1.6), size*(1.5+1.3*lines)
+	}
+	if g.unfolded { // the switch still covers the two lines in which it was touched
+		modes = max(modes, usualText*g.mm*0.8*(2.35+1.25*2))
+	}
+	g.modes = screen.Rect{X: g.margin + g.inner() - width, Y: g.h - g.edge() - modes, W: width, H: modes}
 	g.langs = screen.Rect{X: g.margin, Y: g.modes.Y - g.gap - langs, W: width, H: langs}
 	if one {
 		g.langs = screen.Rect{X: g.margin, Y: g.modes.Y, W: g.inner() - 2*g.gap - width, H: modes}
-	} else if g.short && g.large {
-		g.langs = screen.Rect{Y: g.modes.Y}
 	}
 }
+
+// modeMargins is the room on both sides of a mode's name, in ems.
+const modeMargins = 1.4
 
 // pick returns the value for the current text size.
 func (g grid) pick(usual, large float32) float32 {
@@ -104,7 +119,24 @@ func (g grid) pick(usual, large float32) float32 {
 }
 
 func (g grid) inner() float32 { return g.w - 2*g.margin }
-func (g grid) space() float32 { return g.gap * g.pick(1.7, 1.3) }
+
+// scarce reports whether large text leaves so little height that margins must give way.
+func (g grid) scarce() bool { return g.large && g.short }
+
+// edge returns the margin above and below.
+func (g grid) edge() float32 {
+	if g.scarce() {
+		return g.gap
+	}
+	return g.margin * 0.8
+}
+
+func (g grid) space() float32 {
+	if g.scarce() {
+		return g.gap
+	}
+	return g.gap * g.pick(1.7, 1.3)
+}
 
 // smallText returns the text size of secondary labels.
 func (g grid) smallText() float32 { return g.pick(g.text*0.8, g.least) }

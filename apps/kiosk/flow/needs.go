@@ -54,12 +54,15 @@ func (m Model) availableNeeds() []offeredNeed {
 	})
 }
 
+// fetched reports whether staff will come for the ticket's holder.
+func (t ticket) fetched() bool { return !t.offline && slices.Contains(t.needs, queue.FetchMe) }
+
 // instead returns what replaces the way to the desk for a person who is not to go there, or an
 // empty text.
 func (t ticket) instead() phrase.Text {
 	switch {
 	case t.offline: // no desk knows the needs
-	case slices.Contains(t.needs, queue.FetchMe):
+	case t.fetched():
 		return phrase.T("kiosk.we_come")
 	case slices.Contains(t.needs, queue.GroundFloor):
 		return phrase.T("kiosk.stay_below")

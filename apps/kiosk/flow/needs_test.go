@@ -64,6 +64,27 @@ func TestWhoIsFetchedIsNotSentToARoom(t *testing.T) {
 	}
 }
 
+func TestWhoIsFetchedWatchesForNoCall(t *testing.T) {
+	k := speaking()
+	k.Plug(true)
+	for _, id := range []string{"tile:0", "needs", "need:fetch_me", "take"} {
+		k.Choose(id)
+	}
+	k.Settle()
+	if got := label(k, "watch"); got != "kiosk.wait_where" {
+		t.Errorf("shows %s", got)
+	}
+	if got := k.Prints[0].Printout.Call.Key; got != "kiosk.paper_watch" {
+		t.Errorf("prints %s", got)
+	}
+	heard := k.Heard()
+	for key, want := range map[string]bool{"kiosk.wait_where": true, "kiosk.we_come": true, "kiosk.watch": false, "speech.listen": false} {
+		if strings.Contains(heard, i18n.Translate("pl", key, 0, nil)) != want {
+			t.Errorf("about %s: %s", key, heard)
+		}
+	}
+}
+
 func TestAListenerIsWarnedOfACallWithoutVoice(t *testing.T) {
 	k := speaking()
 	for _, id := range []string{"tile:0", "needs", "need:without_voice", "take"} {

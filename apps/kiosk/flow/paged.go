@@ -7,28 +7,58 @@ import (
 )
 
 // paged adds facts that continue on further screens if they must, and controls that are on each of those.
-// The way on is one more control, so that the page's main button stays in sight. The controls stand
-// aside, or below the facts if that is empty. It returns the button for the place of back.
+// The way on is one more control, so that the page's main button stays in sight; on the first screen it
+// takes the place of back, if that is empty. The controls stand aside, or below the facts if that is
+// empty. It returns the button for the place of back.
 func (f *frame) paged(r, aside screen.Rect, facts, controls []block, back screen.Item) screen.Item {
-	parts := f.g.parts(f.g.roomBeside(r, aside, controls), facts)
-	part := min(f.m.visit.part, len(parts)-1)
-	if len(parts) > 1 {
-		controls = slices.Insert(slices.Clone(controls), 0, f.quietButton(screen.Item{}))
-		parts = f.g.parts(f.g.roomBeside(r, aside, controls), facts)
-		part = min(f.m.visit.part, len(parts)-1)
-		back, controls[0].item = f.moreButton(part, len(parts), back)
-	}
 	room := f.g.roomBeside(r, aside, controls)
-	f.add(f.g.stack(room, parts[part])...)
-	if len(controls) == 0 {
+	parts := f.g.parts(room, facts)
+	if len(parts) == 1 {
+		f.add(f.g.stack(room, facts)...)
+		f.controls(r, aside, controls)
 		return back
 	}
-	if aside.W == 0 {
-		aside = below(r, room.Y+room.H+f.g.gap)
+	more := []block{f.quietButton(screen.Item{})}
+	apart := aside.W > 0 && f.g.lacks(below(aside, f.g.reach), slices.Concat(more, controls)) > 0 // it goes below the facts
+	rest := f.g.roomBeside(r, aside, slices.Concat(more, controls))
+	if apart {
+		rest = f.g.roomBeside(r, screen.Rect{}, more)
 	}
+	if back.ID == "" {
+		parts = append(parts[:1], f.g.parts(rest, facts[len(parts[0]):])...)
+	} else {
+		parts = f.g.parts(rest, facts)
+	}
+	part := min(f.m.visit.part, len(parts)-1)
+	if back, more[0].item = f.moreButton(part, len(parts), back); back.ID == "" {
+		back, more, rest = more[0].item, nil, room
+	}
+	f.add(f.g.stack(rest, parts[part])...)
+	if apart {
+		f.controls(r, screen.Rect{}, more)
+		more = nil
+	}
+	f.controls(r, aside, slices.Concat(more, controls))
+	return back
+}
+
+// controls adds controls at the foot of aside, or of r if that is empty.
+func (f *frame) controls(r, aside screen.Rect, controls []block) {
+	if len(controls) == 0 {
+		return
+	}
+	if aside.W == 0 {
+		aside = below(r, r.Y+f.g.roomBeside(r, aside, controls).H+f.g.gap)
+	}
+	controls = slices.Clone(controls)
 	controls[0].sink = true
 	f.add(slices.DeleteFunc(f.g.stack(below(aside, f.g.reach), controls), func(it screen.Item) bool { return it.ID == "" })...)
-	return back
+}
+
+// lacks returns how much higher blocks are than a rectangle.
+func (g grid) lacks(r screen.Rect, blocks []block) float32 {
+	high, gaps := g.need(blocks)
+	return high + gaps - r.H
 }
 
 // roomBeside returns what controls leave of a rectangle.
@@ -49,6 +79,6 @@ func (f *frame) moreButton(part, parts int, back screen.Item) (left, more screen
 
 // quietButton returns the block of a button that is not the page's main one.
 func (f *frame) quietButton(it screen.Item) block {
-	high := max(leastTarget*f.g.mm, f.g.smallText()*2.2)
+	high := max(leastTarget*f.g.mm, f.g.pick(f.g.smallText()*2.2, f.g.text*1.6))
 	return block{item: it, high: high, firm: true}
 }

@@ -28,6 +28,8 @@ func (m Model) printout(t ticket, lang string) Printout {
 	}
 	if hall := t.entry.hall.In(lang); hall != "" {
 		f.Call = phrase.T("kiosk.paper_watch", "Hall", hall)
+	} else if t.fetched() {
+		f.Call = phrase.Text{}
 	}
 	if t.offline {
 		f.Call, f.Ahead, f.Wait = phrase.Text{}, phrase.T("kiosk.own_ask"), nil

@@ -123,11 +123,16 @@ const (
 	FactFrame = 2.3
 )
 
+// modest is the value of a fact that grows least with large text.
+const modest = "modest"
+
 // LargeFact returns the sizes of a fact and its caption with large text. A Prominent one grows most, as
 // far as its width allows.
 func LargeFact(it screen.Item, text, least, width float32) (size, caption float32) {
 	if size = 1.31 * text; it.Value == Prominent {
 		size = max(size, min(1.8*text, width/11))
+	} else if it.Value == modest {
+		size = 1.1 * text
 	}
 	return size, max(least, size*0.66)
 }

@@ -2,7 +2,6 @@ package flow
 
 import (
 	"crypto/subtle"
-	"strconv"
 	"strings"
 	"time"
 
@@ -96,34 +95,39 @@ func (m *Model) pinGiven(g PINGiven) []Intent {
 	return append(m.keepSettings(), Log{"the staff menu was given a new PIN"})
 }
 
+// pinPage builds the page of the PIN: the digits so far, and a keypad that is never split.
 func (f *frame) pinPage() {
-	s := f.m.visit.staff
-	l := list{title: phrase.T("service.pin"), back: button(idHome, "arrow-left", "kiosk.home"), columns: 3}
+	s, g := f.m.visit.staff, &f.g
+	title, note := phrase.T("service.pin"), screen.Item{ID: "note", Glyph: "key"}
 	if why := f.m.pinRefusal(); !why.Empty() {
-		l.note = screen.Item{ID: "note", Glyph: "key", Detail: []phrase.Text{why}}
-		f.list(l)
+		note.Detail = []phrase.Text{why}
+		f.list(list{title: title, note: note, back: homeButton()})
 		return
 	}
 	switch {
 	case s.firstPIN != "":
-		l.title = phrase.T("service.pin_again")
+		title = phrase.T("service.pin_again")
 	case f.m.choosesPIN():
-		l.title = phrase.T("service.pin_choose")
+		title = phrase.T("service.pin_choose")
 	}
 	says := s.result // until the next digit
 	if says.Empty() {
 		says = phrase.Words(strings.Repeat("• ", len(s.typed)) + strings.Repeat("_ ", pinDigits-len(s.typed)))
 	}
-	l.note = screen.Item{ID: "note", Glyph: "key", Detail: []phrase.Text{says}}
-	for n := 1; n <= 10; n++ {
-		digit := strconv.Itoa(n % 10)
-		l.items = append(l.items, screen.Item{ID: digitPrefix + digit, Role: screen.Button, Label: phrase.Words(digit)})
+	note.Role, note.Detail = screen.Body, []phrase.Text{says}
+	if g.large {
+		g.header.H = 0
 	}
-	l.items = append(l.items, button(digitPrefix, "", "welcome.do_erase"))
-	if f.g.wide {
-		l.columns = 6
-	}
-	f.list(l)
+	g.titled(min(2, f.lines(title, g.titleText(), g.inner())))
+	shown, keys := g.text*4.2, 4*(roomyTarget*g.mm+g.gap) // two lines, so that a message moves no key
+	g.lower(shown + keys)
+	f.heading(title, "")
+	body := g.body(true)
+	pad := below(body, max(g.reach, body.Y+shown+g.gap, body.Y+body.H-keys))
+	note.Rect = screen.Rect{X: body.X, Y: pad.Y - g.gap - shown, W: body.W, H: shown}
+	f.add(note)
+	f.add(g.keypad(pad, digitPrefix, button(digitPrefix, "undo", "welcome.do_erase"))...)
+	f.actions(homeButton(), screen.Item{})
 }
 
 // typeDigit adds a digit to the PIN, or erases the last if there is none. salt is for a new PIN.

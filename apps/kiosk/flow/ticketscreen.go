@@ -22,12 +22,10 @@ func (f *frame) ticket() {
 	f.g.titled(1)
 	width, follows := f.column(), f.m.hasStatusPage(t) && !f.g.large && !f.g.short
 	left, right := []block{f.number(t, width), f.printStatus(t, width)}, f.going(t, width)
-	switch {
-	case t.offline: // without contact a hall shows no calls
-	case f.g.large:
-		right = slices.Insert(right, 0, f.waiting(t.entry, width))
-	default:
-		left = append(left, f.waiting(t.entry, width))
+	if f.g.large {
+		right = append(f.waiting(t, width), right...)
+	} else {
+		left = append(left, f.waiting(t, width)...)
 	}
 	if follows {
 		right = append(right, f.code(t))
@@ -42,13 +40,15 @@ func (f *frame) ticket() {
 	case f.g.large && f.g.wide:
 		cells := columns(body, f.g.gap*1.6, 1, 1)
 		var aside screen.Rect
-		if left[0].high+f.g.gap+left[1].least > body.H { // the number keeps its size
+		if room := body.H - f.g.gap - left[1].least; room >= width*leastNumber {
+			left[0].high = min(left[0].high, room-1)
+		} else {
 			left, right, aside = left[:1], append(left[1:], right...), below(cells[0], body.Y+left[0].high+f.g.gap)
 		}
 		f.add(f.g.stack(cells[0], left)...)
-		again = f.paged(cells[1], aside, right, nil, again)
+		again = f.paged(cells[1], aside, f.essentialsFirst(cells[1], right), nil, again)
 	case f.g.large:
-		again = f.paged(body, screen.Rect{}, append(left, right...), nil, again)
+		again = f.paged(body, screen.Rect{}, f.essentialsFirst(body, append(left, right...)), nil, again)
 	case follows:
 		f.split(f.beside(body, left, right))
 	default:
@@ -57,11 +57,53 @@ func (f *frame) ticket() {
 	f.actions(again, screen.Item{ID: idDone, Label: phrase.T("kiosk.done"), Glyph: "check", Primary: true})
 }
 
+// leastNumber is the lowest that the number's window gets with large text, relative to its width.
+const leastNumber = 0.36
+
+// essentialsFirst keeps the room and the wait on the first screen of a ticket that takes several. It gives
+// up no more than it must: first the extra size of room and number, then the order of the steps, then
+// some size of all facts.
+func (f *frame) essentialsFirst(r screen.Rect, blocks []block) []block {
+	if !f.g.tight(r, blocks) {
+		return blocks
+	}
+	var all, first, later []block
+	for _, b := range blocks {
+		switch b.item.ID {
+		case "number":
+			b.high = min(b.high, f.g.text*7, r.W*leastNumber)
+		case "where":
+			b.item.Value = ""
+			b = f.fact(b.item, r.W)
+		}
+		all = append(all, b)
+		if b.item.ID == "priority" || b.item.ID == "watch" && !f.m.visit.ticket.fetched() {
+			later = append(later, b)
+		} else {
+			first = append(first, b)
+		}
+	}
+	if !f.g.tight(r, all) {
+		return all
+	}
+	smaller := slices.Clone(first)
+	for i, b := range smaller {
+		if b.item.Role == screen.Body {
+			b.item.Value = modest
+			smaller[i] = f.fact(b.item, r.W)
+		}
+	}
+	if f.g.tight(r, first) && !f.g.tight(r, smaller) {
+		first = smaller
+	}
+	return append(first, later...)
+}
+
 // hasStatusPage reports whether a ticket can be tracked remotely: the office knows it and has a status
 // page.
 func (m Model) hasStatusPage(t ticket) bool { return !t.offline && m.facts.status != "" }
 
-// number returns the block for the number. With large text it does not shrink.
+// number returns the block for the number. With large text the stack does not shrink it.
 func (f *frame) number(t ticket, width float32) block {
 	window := screen.Item{ID: "number", Role: screen.Number, Label: phrase.Words(t.number), Value: t.number}
 	if f.g.large {
@@ -79,13 +121,20 @@ func (f *frame) printStatus(t ticket, width float32) block {
 	return paper
 }
 
-// waiting returns the block that says to wait for a call, and in which hall.
-func (f *frame) waiting(e entry, width float32) block {
-	it := screen.Item{ID: "watch", Glyph: "people", Detail: []phrase.Text{phrase.T("kiosk.until_called")}}
-	if hall := e.hall.In(f.m.visit.lang); hall != "" {
-		it.Glyph, it.Label, it.Detail[0] = "screen", phrase.T("kiosk.watch"), phrase.Words(hall)
+// waiting returns the block that says to wait for a call, and in which hall. Whoever is fetched is told
+// only the hall.
+func (f *frame) waiting(t ticket, width float32) []block {
+	hall := t.entry.hall.In(f.m.visit.lang)
+	it := screen.Item{ID: "watch", Glyph: "screen", Label: phrase.T("kiosk.watch"), Detail: []phrase.Text{phrase.Words(hall)}}
+	switch {
+	case t.offline, t.fetched() && hall == "": // without contact a hall shows no calls
+		return nil
+	case t.fetched():
+		it.Glyph, it.Label = "door", phrase.T("kiosk.wait_where")
+	case hall == "":
+		it.Glyph, it.Label, it.Detail[0] = "people", phrase.Text{}, phrase.T("kiosk.until_called")
 	}
-	return f.fact(it, width)
+	return []block{f.fact(it, width)}
 }
 
 // printNotice returns the notice for a print state.
@@ -157,7 +206,11 @@ func (f *frame) split(items []screen.Item) {
 	hint.H = code.Rect.H
 	letters := []phrase.Text{f.m.typedAddress(), phrase.Words(queue.ShortCode(f.m.visit.ticket.id))}
 	f.add(items[:last]...)
-	f.add(code, screen.Item{ID: "hint", Role: screen.Caption, Label: phrase.T("kiosk.scan"), Detail: letters, Rect: hint})
+	says := phrase.T("kiosk.scan")
+	if f.m.visit.ticket.fetched() { // need not know when to come
+		says = phrase.T("kiosk.paper_scan")
+	}
+	f.add(code, screen.Item{ID: "hint", Role: screen.Caption, Label: says, Detail: letters, Rect: hint})
 }
 
 // issuing builds the waiting screen. It accepts no input until the answer arrives or is overdue.

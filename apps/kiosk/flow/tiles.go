@@ -61,11 +61,12 @@ func (f *frame) place(entries []entry) {
 		body = f.g.body(true)
 		fits = max(1, f.g.capacity(body, cols, least))
 	}
-	leaves := max(1, (len(entries)+fits-1)/fits)
+	starts := f.leaves(entries, body, fits)
+	leaves := len(starts) - 1
 	leaf := min(f.m.visit.leaf, leaves-1)
-	first := leaf * fits
-	cells := f.g.cells(body, cols, min(fits, len(entries)))
-	for i := range min(fits, len(entries)-first) {
+	first, shown := starts[leaf], starts[leaf+1]-starts[leaf]
+	cells := f.g.cells(body, cols, max(shown, min(fits, len(entries))))
+	for i := range shown {
 		e := entries[first+i]
 		it := f.m.tile(first+i, e, cells[i], f.g.large)
 		if e.service == "" {
@@ -83,6 +84,20 @@ func (f *frame) place(entries []entry) {
 	} else {
 		f.actions(back, on)
 	}
+}
+
+// leaves returns where each part of a menu begins, and where the last ends. Any fits tiles go on a part.
+// With large text it takes more if their own names allow, so that one long name does not thin out all parts.
+func (f *frame) leaves(entries []entry, body screen.Rect, fits int) []int {
+	starts := []int{0}
+	for first := 0; len(starts) == 1 || first < len(entries); {
+		end := min(first+fits, len(entries))
+		for f.g.large && end < len(entries) && f.g.capacity(body, 1, f.leastTile(entries[first:end+1], 1)) > end-first {
+			end++
+		}
+		starts, first = append(starts, end), end
+	}
+	return starts
 }
 
 // contents names as much of what is in a group as its tile holds. If that is nothing, the tile keeps its

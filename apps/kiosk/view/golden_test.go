@@ -71,6 +71,8 @@ var shots = []struct {
 	{"help", "pl", "1024x768", []string{"large"}},
 	{"ticket", "en", "1024x768", []string{"large"}},
 	{"ticket", "pl", "1024x768", nil},
+	{"ticket-printed", "uk", "1024x768", []string{"large"}},
+	{"before", "pl", "1024x768", []string{"large"}},
 	{"group", "pl", "1080x1920", nil},
 	{"before", "pl", "1080x1920", nil},
 	{"before", "uk", "1920x1080", []string{"large"}},
@@ -237,7 +239,7 @@ func TestPicturesWithAFilm(t *testing.T) {
 		for _, page := range []string{"start-film-", "film-"} {
 			_, c := onCanvas(k)
 			golden.Screen(t, page+name, c, func() *image.NRGBA { return half(golden.Paint(c)) })
-			k.Tap("sign")
+			k.Touch("sign")
 		}
 	}
 }

@@ -88,6 +88,9 @@ func (p *buttonPiece) show(v *View, it screen.Item) {
 	if it.Value == flow.Prominent {
 		most = max(most, min(it.Rect.H, it.Rect.W)*0.48)
 	}
+	if it.Value == screen.IconSuffices { // the icon stays inside a low row
+		most = max(v.look.Least, min(most, it.Rect.H*0.6))
+	}
 	if it.Value == screen.IconSuffices && typeset.Width(view.Label, most)+most*3.6 > it.Rect.W {
 		view.Label = ""
 	}
@@ -160,7 +163,7 @@ func (v *View) setting(it screen.Item) widgets.SettingView {
 	}
 	view := widgets.SettingView{
 		Icon: widgets.Icon(it.Glyph), Label: v.say(it.Label), On: it.On, Off: it.Off,
-		Radio: it.Glyph == "", Size: size, Focused: v.focused(it),
+		Radio: it.Glyph == "", Size: size, Focused: v.focused(it), Stacked: v.look.Large,
 	}
 	if it.Value == flow.Prominent {
 		view.Size, view.SwitchSize = v.look.Text*1.65, size

@@ -262,9 +262,11 @@ func TestPaperOfAnOrdinaryTicket(t *testing.T) {
 
 // Amber means "called", and nobody is called at a kiosk. The logo is exempt.
 func TestNothingIsAmber(t *testing.T) {
-	for _, name := range []string{"ticket", "ticket-failed", "before-long", "warning-ticket"} {
-		k := scene(name).Play(machine("768x1366").Config, "pl")
-		_, c := onCanvas(k)
+	panel := machine("768x1366").Config
+	v, c := open(panel)
+	for _, s := range kiosktest.Scenes() {
+		name, k := s.Name, s.Play(panel, "pl")
+		v.Show(k.Screen(), k.Lang(), k.Look())
 		picture := golden.Paint(c)
 		logo, _ := k.Screen().Item("mark")
 		for y := int(logo.Rect.Y + logo.Rect.H); y < picture.Rect.Dy(); y += 3 {
