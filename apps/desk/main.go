@@ -106,6 +106,9 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		s.SetLanguage(shown.Lang)
 		appshell.Retitle(w, machines.Desk, shown.Lang, "")
 		showForm(whole, thin, m, shown)
+		if whole.lostKeyboard() {
+			d.act(flow.KeyboardLost{})
+		}
 	})
 	running := &programs{shell: s}
 	d.link = s.Connect("desk",

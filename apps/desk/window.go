@@ -19,6 +19,7 @@ type window struct {
 	warn func(error)
 
 	placed, hidden bool
+	focused        bool // at the last look
 	kept, looked   place
 	asked          resize
 }
@@ -54,7 +55,7 @@ func (w *window) hide() {
 	if now, ok := w.geometry(); ok && w.placed && !w.asked.pending() {
 		w.keep(now)
 	}
-	w.hidden, w.placed = true, true
+	w.hidden, w.placed, w.focused = true, true, false
 	w.Hide()
 }
 
@@ -79,6 +80,15 @@ func (w *window) inBackground() (is bool) {
 		w.native(func(g *glfw.Window) { is = g.GetAttrib(glfw.Focused) == glfw.False })
 	}
 	return is
+}
+
+// lostKeyboard reports, once, that another window has taken the keyboard from this one. The toolkit's own
+// event does not tell this window from the bar.
+func (w *window) lostKeyboard() bool {
+	defer w.recoverShutdown()
+	had := w.focused
+	w.focused = w.open() && !w.hidden && !w.inBackground()
+	return had && !w.focused
 }
 
 // recoverShutdown recovers from the panic of calling GLFW after it has terminated. The toolkit can shut down

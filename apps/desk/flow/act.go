@@ -15,9 +15,6 @@ func (m Model) acted(a Action) (Model, []Intent) {
 	if next, do, done := m.always(a); done {
 		return next, do
 	}
-	if a == Help {
-		m.helpBefore, m.helpPressed = m.helpPressed, m.now
-	}
 	if m.pressedTwice(a) {
 		return m, nil
 	}
@@ -90,6 +87,9 @@ func (m Model) explainKey(a Action, why phrase.Text) Model {
 	switch {
 	case !m.pending.none():
 	case !why.Empty():
+		if m.ask.about == moreMenu { // the reason would read as the label of its field
+			m.ask = ask{}
+		}
 		m.line = status{weight: Info, text: m.inFull(a, why), key: a}
 	case m.signedIn() && Shortcut(a) != "" && a != Accept:
 		m.line = status{weight: Info, text: phrase.T("desk.reason_nothing", "Key", Shortcut(Keys)), key: a, until: m.now.Add(saidFor)}
@@ -129,6 +129,8 @@ func (m Model) next() (Model, []Intent) {
 		return m.send(queue.EndBreak{Desk: m.seat.desk}, queue.CallNext{Desk: m.seat.desk})
 	case m.onBreak():
 		return m.toggleBreak()
+	case m.justBegun():
+		return m.tooSoon(), nil
 	case m.ask.about == switchTo:
 		return m.finishThen(m.askedCall())
 	case busy && m.assumed():

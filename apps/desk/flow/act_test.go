@@ -22,6 +22,7 @@ func states() map[string]func() *desktest.Desk {
 			for _, a := range presses {
 				d.Press(a)
 			}
+			d.Wait(2 * time.Second) // the next key is no double press
 			return d
 		}
 	}
@@ -198,6 +199,7 @@ func TestSelectingARow(t *testing.T) {
 	if got := d.Screen().Line.Items[0].Label; got.Key != "desk.do.switch.serving_other" || got.With["Number"] != other.Number {
 		t.Fatalf("offered %+v", got)
 	}
+	d.Wait(time.Minute)
 	d.Press(Next)
 	if got := d.Screen().Hand.Number; got != other.Number {
 		t.Errorf("in hand is %s, want %s", got, other.Number)
@@ -235,7 +237,7 @@ func TestParkAndComeBack(t *testing.T) {
 func TestUndoSaysWhatAndHowLong(t *testing.T) {
 	d := states()["called"]()
 	it, _ := d.Screen().Item(string(Undo))
-	if it.Detail[0].Key != "desk.undo.call" || it.Detail[1].N != 30 {
+	if it.Detail[0].Key != "desk.undo.call" || it.Detail[1].N != 28 {
 		t.Errorf("%+v", it.Detail)
 	}
 	d.Wait(30 * time.Second)

@@ -67,7 +67,7 @@ func listedActions() []actionSpec {
 		{Agenda, "Ctrl+6", "calendar", only(Model.hasAppointments), nil, edits(Model.openAgenda)},
 		{Book, "Ctrl+U", "calendar", Model.mayBook, Model.someBooking, asks(arranging)},
 		{Help, "Ctrl+H", "warning", Model.mayCallHelp, nil, Model.help},
-		{Break, "Ctrl+B", "pause", Model.mayLeave, beginBreak, Model.toggleBreak},
+		{Break, "Ctrl+B", "pause", Model.mayBreak, beginBreak, Model.toggleBreak},
 		{Message, "Ctrl+M", "screen", Model.maySend, Model.someMessage, Model.askMessage},
 		{Print, "Ctrl+P", "printer", Model.mayReprint, nil, Model.reprint},
 		{id: Bar, key: "Ctrl+0", icon: "screen"},          // see always

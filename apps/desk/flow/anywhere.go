@@ -113,7 +113,6 @@ func (m Model) raiseAlarm() (Model, []Intent) {
 	if why, ok := m.mayCallHelp(); !ok {
 		return m.explain(why), nil
 	}
-	m.helpBefore, m.helpPressed = m.helpPressed, m.now
 	return m.sendBeside(queue.CallForHelp{Desk: m.seat.desk})
 }
 

@@ -14,6 +14,7 @@ type question int
 const (
 	nothing        question = iota
 	switchTo                // a ticket is in hand: finish and call another?
+	absence                 // confirmation, once the called person is taken to have come
 	parkUntil               // for how long?
 	openingDay              // confirmation
 	emergencyStart          // confirmation
@@ -169,7 +170,7 @@ func (m Model) stillAsked() bool {
 	t, busy := m.hand()
 	same := busy && t.ID == m.ask.hand && t.Phase == m.ask.phase
 	switch m.ask.about {
-	case switchTo:
+	case switchTo, absence:
 		return same && (m.ask.ticket == "" || m.callable(m.ask.ticket))
 	case parkUntil, continuing, finishing:
 		return same
@@ -187,8 +188,7 @@ func (m Model) stillAsked() bool {
 	case transferring:
 		return m.movable(m.ask.ticket)
 	case breaking:
-		_, busy := m.hand()
-		return !busy
+		return !busy || same
 	}
 	return true
 }
@@ -214,6 +214,8 @@ func (m Model) accept() (Model, []Intent) {
 	switch m.ask.about {
 	case switchTo:
 		return m.finishThen(m.askedCall())
+	case absence:
+		return m.confirmAbsence()
 	case openingDay:
 		return m.openDay()
 	case emergencyStart:

@@ -26,16 +26,21 @@ type BarScreen struct {
 	Step     screen.Item   // the filled button
 	Key      string        // its system-wide key; may be empty
 	Tray     []screen.Item // the other actions, while they replace the words
+	Answers  []screen.Item // to the words, and beside them
 	Help     screen.Item
 }
 
 // TrayToggled opens the bar's other actions, or closes them.
 type TrayToggled struct{}
 
+// KeyboardLost reports that the clerk has gone from the full window to another program.
+type KeyboardLost struct{}
+
 // barState is what the bar needs besides the clerk's wish for it.
 type barState struct {
 	ready bool         // the full window is not needed; at the start it is, for signing in
 	tray  queue.Moment // until when the other actions are shown
+	holds []Action     // those actions; settled at the opening, so that none moves under the pointer
 }
 
 // trayFor is how long the other actions wait for a click.
@@ -69,11 +74,26 @@ func (m Model) followBar(msg Msg) Model {
 	return m
 }
 
+// backToBar gives up a question that was opened from the bar. The window stays while it holds what no draft
+// would bring back, such as a code that is being copied.
+func (m Model) backToBar() Model {
+	gives := m.ask.about == issued || m.ask.about == arranged || !m.pending.none()
+	if !m.thin || m.onBar() || !m.hasSeat() || gives || m.ask.hasInput() && !m.ask.resumable() {
+		return m
+	}
+	m.bar.ready = true
+	if !m.covered() {
+		m = m.saveDraft()
+		m.ask = ask{}
+	}
+	return m
+}
+
 func (m Model) toggleTray() Model {
 	if m.now < m.bar.tray {
 		m.bar.tray = 0
 	} else {
-		m.bar.tray = m.now.Add(trayFor)
+		m.bar.tray, m.bar.holds = m.now.Add(trayFor), m.trayActions()
 	}
 	return m
 }
@@ -89,19 +109,33 @@ func (m Model) barItem() screen.Item {
 
 // BarScreen describes the bar, given the model's Screen.
 func (m Model) BarScreen(s Screen) BarScreen {
+	b := m.plainBar(s)
+	switch {
+	case m.asksAlarmEnd():
+		b.Weight, b.Words, b.Answers = Alarm, []phrase.Text{s.Line.Text}, s.Line.Items
+	case m.atWork() && m.now < m.bar.tray:
+		b.Tray, b.Answers = m.trayShown(), nil
+	}
+	return b
+}
+
+func (m Model) plainBar(s Screen) BarScreen {
 	b := BarScreen{Lang: s.Lang, Contrast: s.Contrast, Help: m.helpItem(), Key: m.anywhere.working(StepJob)}
 	if !m.atWork() {
 		b.Step = screen.Item{ID: string(Bar), Role: screen.Button, Label: phrase.T("desk.do.unlock")}
 		if b.Words = []phrase.Text{s.Title}; !m.hasSeat() {
 			b.Step.Label, b.Words[0] = phrase.T("desk.do.sign_in"), phrase.T("desk.bar.signed_out")
 		}
-		if len(s.Notices) > 0 && s.Notices[0].Weight == Alarm {
-			b.Weight, b.Words = Alarm, noticeWords(s.Notices[0])
+		if n := barNotice(s); n.Weight == Alarm {
+			b.Weight, b.Words = Alarm, noticeWords(n)
 		}
 		return b
 	}
 	b.Number, b.Lit, b.Rests = s.Hand.Number, s.Hand.Lit, s.Hand.Rests
 	b.Weight, b.Words = m.barWords(s)
+	if len(b.Words) > 0 && b.Words[0].Key == barAbsent {
+		b.Answers = []screen.Item{m.item(Undo)}
+	}
 	if len(s.Tabs) > 0 && b.Weight == Info {
 		b.Waiting = phrase.T("desk.bar.waiting", "Number", s.Tabs[0].Value)
 	}
@@ -112,54 +146,92 @@ func (m Model) BarScreen(s Screen) BarScreen {
 			b.Step, b.Key = n.Item, ""
 		}
 	}
-	if m.now < m.bar.tray {
-		b.Tray = m.trayShown(s)
-	}
 	return b
+}
+
+// barNotice returns the one notice that the bar has room for. Of several calls for help it is the one that
+// the button acts on.
+func barNotice(s Screen) (first Notice) {
+	for i, n := range s.Notices {
+		if i == 0 || n.Item.ID == string(Help) {
+			first = n
+		}
+	}
+	return first
+}
+
+const barAbsent = "desk.bar.absent"
+
+// justAbsent returns the number of the ticket whose absence can still be undone.
+func (m Model) justAbsent() string {
+	if last, _ := m.undoable(); last.What == "absent" && !m.item(Undo).Off {
+		return last.Before.Number()
+	}
+	return ""
 }
 
 // barWords chooses what the one line says: an alarm, the answer to the last press, the ticket, or a warning.
 func (m Model) barWords(s Screen) (Weight, []phrase.Text) {
-	var notice Notice
-	if len(s.Notices) > 0 {
-		notice = s.Notices[0]
-	}
-	hand := s.Hand
+	notice, hand := barNotice(s), s.Hand
 	switch confirms := m.line.weight == Info && m.line.until != 0; {
 	case s.Emergency && s.Evacuation.Title == "":
 		return Alarm, []phrase.Text{s.Title, hand.State}
 	case notice.Weight == Alarm:
 		return Alarm, noticeWords(notice)
-	case m.line.text.Key == "desk.line_just_called": // its key works only in the full window
-		return Info, []phrase.Text{phrase.T("desk.bar.just_called")}
-	case !m.line.text.Empty() && !confirms:
+	case m.line.text.Key == justCalled || m.line.text.Key == justCame: // their key works only in the full window
+		return Info, []phrase.Text{phrase.T("desk.bar.too_soon")}
+	case !m.line.text.Empty() && !confirms, m.line.text.Key == stillWalking:
 		return m.line.weight, []phrase.Text{m.line.text}
+	case m.justAbsent() != "":
+		return Info, []phrase.Text{phrase.T(barAbsent, "Number", m.justAbsent())}
 	case hand.Number == "" && !hand.Rests && notice.Weight == Warning:
 		return Warning, noticeWords(notice)
 	case hand.Number == "":
 		return Info, []phrase.Text{hand.State, hand.Service}
 	}
 	var words []phrase.Text
+	weight := Info
 	if hand.Shown.Warn {
-		words = append(words, hand.Shown.Text)
+		weight, words = Warning, append(words, hand.Shown.Text)
 	}
 	for _, mark := range hand.Marks {
 		words = append(words, mark.Text)
 	}
 	t, _ := m.hand()
-	return Info, append(words, hand.Service, phrase.Words(m.ago(t.CalledAt)))
+	return weight, append(words, hand.Service, phrase.Words(m.ago(t.CalledAt)))
 }
 
 func noticeWords(n Notice) []phrase.Text {
 	return []phrase.Text{phrase.Words(n.Where), n.Text, n.Also}
 }
 
-// trayShown returns the actions that are needed most, and the ways to all others.
-func (m Model) trayShown(s Screen) []screen.Item {
-	all := slices.Clone(s.Actions[:min(2, len(s.Actions))])
-	if s.Hand.Number == "" {
-		all = []screen.Item{m.breakItem()}
+// trayActions returns the actions that are needed most, and the ways to all others.
+func (m Model) trayActions() []Action {
+	if !m.atWork() {
+		return nil
 	}
-	all = append(all, m.item(Undo), m.item(More), m.barItem())
-	return slices.DeleteFunc(all, func(it screen.Item) bool { return it.Off })
+	off := func(a Action) bool { _, ok := m.atRest().allows(a); return !ok }
+	all := []Action{Break}
+	if _, busy := m.hand(); busy || m.emergency.hand.Ticket != "" {
+		all = slices.DeleteFunc(m.otherSteps(), off)
+		all = all[:min(2, len(all))]
+		if m.nextStep() == Next && !m.callsStopped() { // the filled button would also call
+			all = append(all, Finish)
+		}
+	}
+	return slices.DeleteFunc(append(all, Undo, More, Bar), off)
+}
+
+func (m Model) trayShown() (all []screen.Item) {
+	for _, a := range m.bar.holds {
+		switch a {
+		case Break:
+			all = append(all, m.breakItem())
+		case Bar:
+			all = append(all, m.barItem())
+		default:
+			all = append(all, m.item(a))
+		}
+	}
+	return all
 }

@@ -41,6 +41,7 @@ func TestOneButtonTakesAVisitThroughOnTheBar(t *testing.T) {
 		if d.Press(Action(bar(d).Step.ID)); !d.Screen().Thin {
 			t.Fatalf("%v opens the window", bar(d).Step.Label)
 		}
+		d.Wait(time.Minute)
 	}
 	if ticket, _ := d.Office.Queue.Ticket(first(d)); ticket.Phase != queue.Finished {
 		t.Errorf("it is %s", ticket.Phase)
@@ -166,5 +167,71 @@ func TestADoubleClickDoesOneThing(t *testing.T) {
 	click(d, Help)
 	if len(d.Office.Queue.HelpCalls) != 1 {
 		t.Error("a call for help waits")
+	}
+}
+
+func calledOnTheBar() *desktest.Desk {
+	d := crowd(3, queue.CrowdLevel, true)
+	d.Press(Bar)
+	d.Press(Step)
+	return d
+}
+
+func TestTheOtherActionsKeepTheirPlaces(t *testing.T) {
+	d := calledOnTheBar()
+	d.Wait(25 * time.Second)
+	d.Send(TrayToggled{})
+	d.Wait(8 * time.Second)
+	var got []Action
+	for _, it := range bar(d).Tray {
+		if got = append(got, Action(it.ID)); it.Off != (it.ID == string(Undo)) {
+			t.Errorf("%s is off: %v", it.ID, it.Off)
+		}
+	}
+	if !slices.Equal(got, []Action{Again, Absent, Finish, Undo, More, Bar}) {
+		t.Errorf("they are %v", got)
+	}
+}
+
+func TestTheBarOffersToUndoAnAbsence(t *testing.T) {
+	d := calledOnTheBar()
+	d.Press(Absent)
+	d.Wait(20 * time.Second)
+	if b := bar(d); b.Words[0].With["Number"] != "A001" || len(b.Answers) != 1 || b.Answers[0].ID != string(Undo) {
+		t.Errorf("%+v", b)
+	}
+	if d.Wait(time.Minute); len(bar(d).Answers) > 0 {
+		t.Error("it stays")
+	}
+}
+
+func TestTheBarReturnsWhenTheClerkGoesElsewhere(t *testing.T) {
+	d := calledOnTheBar()
+	d.Press(Note)
+	write(d, "Ma akt")
+	if d.Send(KeyboardLost{}); !d.Screen().Thin {
+		t.Error("the bar stays away")
+	}
+	if d.Press(Note); d.Screen().Line.Field.Text != "Ma akt" {
+		t.Error("the draft is lost")
+	}
+	d.Send(WindowJob)
+	if d.Send(KeyboardLost{}); d.Screen().Thin || d.Screen().Line.Field.Text != "Ma akt" {
+		t.Error("a window that the clerk has chosen goes too")
+	}
+}
+
+func TestTheBarTellsOfTheAlarmThatItsButtonEnds(t *testing.T) {
+	d := calledOnTheBar()
+	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
+	d.Do(queue.CallForHelp{Desk: "d2"})
+	d.Send(AlarmJob)
+	if b := bar(d); b.Words[1].Key != "desk.help.called" || b.Help.Label.Key != "desk.do.help_end" {
+		t.Errorf("%+v", b)
+	}
+	d.Press(Help)
+	d.Press(Accept)
+	if b := bar(d); b.Words[1].Key != "desk.help.calls" || b.Help.Label.Key != "desk.do.help_accept" {
+		t.Errorf("afterwards %+v", b)
 	}
 }

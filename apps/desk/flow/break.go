@@ -37,6 +37,14 @@ func (m Model) onBreak() bool {
 	return on
 }
 
+// mayBreak also holds during a visit, which the break then finishes.
+func (m Model) mayBreak() (phrase.Text, bool) {
+	if t, busy := m.hand(); busy && m.visiting(t) {
+		return m.allows(Finish)
+	}
+	return m.mayLeave()
+}
+
 // toggleBreak ends the current break, or asks which break to start.
 func (m Model) toggleBreak() (Model, []Intent) {
 	if _, on := m.currentBreak(); on {
@@ -64,16 +72,24 @@ func (m Model) breakReason(b queue.Break) string {
 	return r.Name.In(m.lang)
 }
 
-// beginRest starts the selected break, with the typed text as a remark.
+// beginRest starts the selected break, with the typed text as a remark. It finishes a visit first.
 func (m Model) beginRest() (Model, []Intent) {
 	all := m.breaks()
 	if m.ask.at >= len(all) {
 		return m, nil
 	}
 	b := all[m.ask.at]
-	return m.send(queue.BeginBreak{
+	begin := queue.BeginBreak{
 		Desk: m.seat.desk, What: b.What, Why: b.Why, Reason: cut(m.ask.typed, longestName), Until: m.lastsUntil(),
-	})
+	}
+	if _, busy := m.hand(); !busy {
+		return m.send(begin)
+	}
+	if why, ok := m.mayBreak(); !ok {
+		return m.explain(why), nil
+	}
+	m.ask = ask{} // answered, so it leaves no draft
+	return m.send(finishServing(m), begin)
 }
 
 // restShown returns the Hand panel of a desk on a break.

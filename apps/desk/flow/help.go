@@ -1,7 +1,7 @@
 package flow
 
 import (
-	"time"
+	"slices"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/helpcall"
@@ -10,22 +10,16 @@ import (
 	"okienko/office/queue"
 )
 
-// helpEndDelay is the pause required before the key can end a call for help, since a frightened person
-// presses it repeatedly.
-const helpEndDelay = 3 * time.Second
-
-// help calls for help, accepts a colleague's open call, or ends a call that this desk raised or
-// accepted.
+// help calls for help, accepts a colleague's open call, or asks whether to end a call that this desk raised
+// or accepted. It never ends one, since a frightened person presses it again and again.
 func (m Model) help() (Model, []Intent) {
 	h, ok := m.helpCall()
 	switch {
 	case !ok:
 		return m.sendBeside(queue.CallForHelp{Desk: m.seat.desk})
-	case m.concerns(h) && m.now.Since(max(m.begunHelp(h), m.helpBefore)) < helpEndDelay:
-		m.line = note("desk.line_help_firm")
-		return m, nil
 	case m.concerns(h):
-		return m.sendBeside(queue.EndHelp{Help: h.No, Desk: m.seat.desk})
+		m.alarmEnd = alarmEnd{h.No, m.now.Add(alarmEndFor)}
+		return m, nil
 	}
 	return m.sendBeside(queue.AcceptHelp{Help: h.No, Desk: m.seat.desk})
 }
@@ -33,27 +27,20 @@ func (m Model) help() (Model, []Intent) {
 // concerns reports whether this desk raised or accepted the call.
 func (m Model) concerns(h queue.HelpCall) bool { return h.Desk == m.seat.desk || h.By == m.seat.desk }
 
-// begunHelp returns when this desk raised or accepted the call.
-func (m Model) begunHelp(h queue.HelpCall) queue.Moment {
-	if h.By == m.seat.desk {
-		return h.AcceptedAt
-	}
-	return h.At
-}
-
-// helpCall returns the call that the Help key acts on: one that this desk raised or accepted, or
+// helpCall returns the call that the Help key acts on: this desk's own, one that it accepted, or
 // else the oldest unaccepted one.
 func (m Model) helpCall() (queue.HelpCall, bool) {
-	var open queue.HelpCall
-	for _, h := range m.helpCalls() {
-		if m.concerns(h) {
-			return h, true
-		}
-		if open.No == 0 && !h.Accepted() {
-			open = h
+	all := m.helpCalls()
+	for _, fits := range []func(queue.HelpCall) bool{
+		func(h queue.HelpCall) bool { return h.Desk == m.seat.desk },
+		m.concerns,
+		func(h queue.HelpCall) bool { return !h.Accepted() },
+	} {
+		if at := slices.IndexFunc(all, fits); at >= 0 {
+			return all[at], true
 		}
 	}
-	return open, open.No != 0
+	return queue.HelpCall{}, false
 }
 
 // helpItem returns the Help button, labelled with its current effect.

@@ -80,13 +80,41 @@ func TestAFailedCallForHelpIsReported(t *testing.T) {
 }
 
 func TestHammeringTheKeyEndsNoCallForHelp(t *testing.T) {
-	for _, gap := range []time.Duration{100 * time.Millisecond, time.Second} {
+	for _, gap := range []time.Duration{100 * time.Millisecond, time.Second, 4 * time.Second, time.Minute} {
 		d := states()["waiting"]()
 		for i := range 40 {
 			d.Send(Acted{Action: Help})
 			if d.Wait(gap); len(d.Office.Queue.HelpCalls) != 1 {
 				t.Fatalf("press %d, each %v, has ended it", i+1, gap)
 			}
+		}
+	}
+}
+
+func TestOnlyAnAnswerEndsAnAlarm(t *testing.T) {
+	for name, before := range map[string][]Action{"plain": nil, "typing": {Note}, "locked": {Lock}, "bar": {Bar}, "locked bar": {Bar, Lock}} {
+		d := working()
+		for _, a := range before {
+			d.Press(a)
+		}
+		d.Send(KeyboardLost{})
+		d.Press(Help)
+		was := d.Screen()
+		for _, withdraw := range []func(){
+			func() { d.Press(Stay) }, func() { d.Wait(time.Minute) }, func() { d.Send(AlarmJob) }, func() { d.Send(Moved{}) },
+		} {
+			d.Press(Help)
+			if d.Send(Focused{}); d.Screen().Line.Text.Key != "desk.help.ask_end" || len(bar(d).Answers) != 2 {
+				t.Fatalf("%s: asks %+v", name, d.Screen().Line)
+			}
+			if withdraw(); d.Screen().Line.Text.Key == "desk.help.ask_end" || len(d.Office.Queue.HelpCalls) != 1 {
+				t.Fatalf("%s: the question stays, or the alarm does not", name)
+			}
+		}
+		d.Press(Help)
+		d.Press(Accept)
+		if s := d.Screen(); len(d.Office.Queue.HelpCalls) > 0 || s.Name != was.Name || s.Thin != was.Thin || s.Line.Field.Label.Key != was.Line.Field.Label.Key {
+			t.Errorf("%s: calls %v, on %s, thin %v, %+v", name, d.Office.Queue.HelpCalls, s.Name, s.Thin, s.Line)
 		}
 	}
 }

@@ -49,7 +49,7 @@ func (m Model) usual() Action {
 	switch {
 	case !m.signedIn():
 		return SignIn
-	case m.ask.about != nothing:
+	case m.ask.about != nothing || m.asksAlarmEnd():
 		return "" // the question has its own
 	}
 	return m.nextStep()
@@ -72,6 +72,8 @@ func (m Model) undoShown() []phrase.Text {
 // lineShown returns the status line.
 func (m Model) lineShown() Line {
 	switch {
+	case m.asksAlarmEnd():
+		return m.alarmEndShown()
 	case m.covered() || m.asksWho() && m.pending.none():
 		return m.authLine()
 	case m.running() || m.emergency.asked != "":
@@ -150,6 +152,9 @@ func (m Model) askShown() Line {
 	case breaking:
 		l := m.typedShown("desk.ask_break", Break)
 		l.Items[0].Label = phrase.T("desk.do.break_begin")
+		if _, busy := m.hand(); busy {
+			l.Items[0].Label = phrase.T("desk.do.finish_and_break")
+		}
 		if m.offersLastings() {
 			l.Items = slices.Insert(l.Items, 0, m.lastingItem())
 		}
@@ -172,6 +177,8 @@ func (m Model) askShown() Line {
 		return m.leavingShown()
 	case closing:
 		return m.closingShown()
+	case absence:
+		return m.absenceShown()
 	case parkUntil:
 		return m.parkShown()
 	case emergencyStart:

@@ -132,7 +132,9 @@ func (m Model) coverShown(s *Screen) {
 	s.Under = phrase.Words(m.seat.clerk)
 	s.Form = Form{NameLabel: phrase.T("desk.form_name")}
 	m.fillSignInForm(&s.Form)
-	s.Items = append(append(s.Items, m.helpItem()), m.signInItems()...)
+	if s.Items = append(s.Items, m.helpItem()); !m.asksAlarmEnd() { // the question has their keys
+		s.Items = append(s.Items, m.signInItems()...)
+	}
 }
 
 // askLeaving asks before leaving if the window could be locked instead, or if people are waiting

@@ -91,8 +91,10 @@ type Model struct {
 	emergency   emergency
 	narration   narration
 	lateBooking booking.ID // made after its command had timed out
+	alarmEnd    alarmEnd
 
-	helpPressed, helpBefore queue.Moment // the last two presses of the key for help
+	stepCame queue.Moment // when Step last recorded an arrival
+	absentAt queue.Moment // when the office last took an absence from this desk
 }
 
 // form is the state of the sign-in form.
@@ -143,8 +145,12 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	if strays {
 		return m, nil
 	}
-	m, do := update(m, msg)
-	return m.followBar(msg).refreshFreeTimes().refreshForecast().dropStaleReason().narrate(msg, do)
+	m, do, answered := m.answerAlarmEnd(msg)
+	if !answered {
+		m, do = update(m, msg)
+		m = m.followBar(msg)
+	}
+	return m.refreshFreeTimes().refreshForecast().dropStaleReason().narrate(msg, do)
 }
 
 func update(m Model, msg Msg) (Model, []Intent) {
@@ -191,6 +197,8 @@ func update(m Model, msg Msg) (Model, []Intent) {
 		m.anywhere.held = msg
 	case TrayToggled:
 		m = m.toggleTray()
+	case KeyboardLost:
+		m = m.backToBar()
 	case SoundState:
 		m.silent = !msg.On
 	case Papers:

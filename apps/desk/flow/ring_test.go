@@ -51,7 +51,8 @@ func TestACallForHelpSounds(t *testing.T) {
 	if rings() != 0 {
 		t.Fatal("it sounds at the desk that calls")
 	}
-	d.Press(Help) // ends it
+	d.Press(Help)
+	d.Press(Accept) // ends it
 	d.Do(queue.TakeDesk{Desk: "d2", Clerk: "Jan Nowak"})
 	called := d.Now
 	d.Do(queue.CallForHelp{Desk: "d2"})

@@ -120,6 +120,8 @@ func (m Model) handleResult(done sent, a office.Answer) (Model, []Intent) {
 		m = m.showCode(c.Booking, false)
 	case booking.Move:
 		m = m.showCode(c.Booking, true)
+	case queue.ReportAbsent:
+		m.absentAt = m.now
 	case queue.TakeDesk:
 		return m.seated(c)
 	}

@@ -2,7 +2,6 @@ package flow_test
 
 import (
 	"testing"
-	"time"
 
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
@@ -133,10 +132,10 @@ func TestABreak(t *testing.T) {
 	if it, _ := d.Screen().Item(string(Next)); it.Off || len(d.Refusals) > 0 {
 		t.Error("it does not end with the same key")
 	}
-	d = states()["serving"]()
+	d = states()["called"]()
 	d.Press(Break)
-	if l := d.Screen().Line; l.Text.Key != "desk.reason_in_hand" {
-		t.Errorf("with somebody at the desk: %+v", l)
+	if l := d.Screen().Line; l.Text.Key != "desk.reason_called" {
+		t.Errorf("with somebody called: %+v", l)
 	}
 }
 
@@ -165,12 +164,11 @@ func TestACallForHelp(t *testing.T) {
 	if n.Text.Key != "desk.help.accepted" || n.Text.With["ByClerk"] != "Anna Kowalska" || n.Item.Label.Key != "desk.do.help_end" {
 		t.Errorf("accepted: %+v, refused %v", n, d.Refusals)
 	}
-	d.Press(Help) // in a fright
-	if s := d.Screen(); len(s.Notices) == 0 || s.Line.Text.Key != "desk.line_help_firm" {
+	d.Press(Help)
+	if s := d.Screen(); len(s.Notices) == 0 || s.Line.Text.Key != "desk.help.ask_end_of" {
 		t.Errorf("a key that was pressed twice ends it: %+v", s.Line.Text)
 	}
-	d.Wait(3 * time.Second)
-	d.Press(Help)
+	d.Press(Accept)
 	if len(d.Screen().Notices) != 0 {
 		t.Error("it does not end")
 	}

@@ -91,7 +91,13 @@ func (m Model) narrate(msg Msg, do []Intent) (Model, []Intent) {
 		return m, do
 	}
 	m.narration.cue = ""
-	if job, is := msg.(Job); is && job == StepJob {
+	if msg == WindowJob || msg == StepJob && !m.atWork() { // the window has come forward
+		m.narration.outside = false
+		s := m.script()
+		m.narration.heard = s.facts
+		return m, append(do, s.speak(s.bearings(), m.now.Since(m.narration.urgent) < urgentFor))
+	}
+	if msg == StepJob {
 		msg = Acted{Action: Step}
 	}
 	if acted, is := msg.(Acted); is && cue == "" {
@@ -108,6 +114,14 @@ func (m Model) narrate(msg Msg, do []Intent) (Model, []Intent) {
 		return m, do
 	}
 	return m, append(do, s.speak(said, after))
+}
+
+// bearings tells a clerk who comes from another program the desk, the ticket and what to do next.
+func (s *script) bearings() []string {
+	if _, asks := find(s.facts, aboutQuestion); asks || s.screen.Name != Working {
+		return s.all()
+	}
+	return slices.Concat(s.first(aboutTitle), s.first(aboutHand), s.first(aboutStep))
 }
 
 // cued answers a key about speech itself.
@@ -153,7 +167,7 @@ func (m Model) whatChanged(s *script, msg Msg, rang bool) (_ Model, said []strin
 		n.slow, said = true, append(said, s.say(phrase.T("desk.voice.slow"))...)
 	case c.called:
 		n.called, asked = m.now, true
-	case asked && len(said) == 0 && wasAsked && m.ask.about == nothing:
+	case asked && len(said) == 0 && wasAsked && m.ask.about == nothing && !m.asksAlarmEnd():
 		said = slices.Concat(s.say(phrase.T("desk.voice.closed")), s.first(aboutStep))
 	case asked && len(said) == 0:
 		said = s.unchanged(msg)
@@ -179,6 +193,8 @@ func (s *script) unchanged(msg Msg) []string {
 		return s.first(aboutChoice, aboutPerson, aboutDesk, aboutChoices)
 	case Acted:
 		switch a := msg.Action; {
+		case a == Help && s.m.asksAlarmEnd():
+			return s.first(aboutQuestion)
 		case a == Stay || a == Help || a == Erase:
 			return nil
 		case slices.Contains(Tabs(), a):

@@ -276,8 +276,10 @@ func TestCallsForHelpByEar(t *testing.T) {
 	// The aggressor is at this desk, and may hear it.
 	l.Press(Help)
 	all := l.hears("Wysłano")
-	l.Press(Help)
-	all += l.hears()
+	for range 2 {
+		l.Press(Help)
+		all += l.hears("Wycofać?", "Tak, Enter")
+	}
 	l.Do(queue.AcceptHelp{Help: 2, Desk: "d2"})
 	all += l.hears("Przyjęto")
 	l.Press(SayAgain)
@@ -322,4 +324,14 @@ func TestASlowAnswerAndASilentMachine(t *testing.T) {
 			t.Errorf("speech has failed: %v; the window says so: %v", failed, shown)
 		}
 	}
+}
+
+func TestTheWindowSaysWhereOneIsWhenItComesForward(t *testing.T) {
+	l := listening(t, "pl")
+	l.Issue("id", 5, queue.Ordinary)
+	l.Press(Bar)
+	l.Send(StepJob)
+	l.heard()
+	l.Send(WindowJob)
+	l.hears("Stanowisko", "A001", "Zakończ, F2")
 }

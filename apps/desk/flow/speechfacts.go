@@ -15,7 +15,7 @@ import (
 func (m Model) script() *script {
 	s := &script{m: m, screen: m.Screen()}
 	s.notices()
-	s.add(fact{about: "title", says: s.say(s.screen.Title, s.screen.Under)})
+	s.add(fact{about: aboutTitle, says: s.say(s.screen.Title, s.screen.Under)})
 	s.result()
 	s.given()
 	s.question()
@@ -32,7 +32,7 @@ func (m Model) script() *script {
 // ownHelp replaces the texts about this desk's call for help, since the aggressor may hear the voice.
 var ownHelp = map[string]string{
 	"desk.help.called": "desk.voice.sent", "desk.help.called_alone": "desk.voice.sent_nobody", "desk.help.comes": "desk.voice.accepted",
-	"desk.help.lost": "desk.voice.not_sent", "desk.line_help_firm": "desk.voice.sent",
+	"desk.help.lost": "desk.voice.not_sent", "desk.help.ask_end": "desk.voice.ask_end",
 }
 
 func (s *script) notices() {
@@ -81,6 +81,8 @@ func (s *script) result() {
 	text, l := s.m.line.text, s.screen.Line
 	says := s.say(text)
 	switch {
+	case s.m.asksAlarmEnd():
+		return
 	case s.m.covered() || s.m.asksWho():
 		says = s.each(append([]phrase.Text{l.Text}, l.Also...)...)
 	case !l.Field.Label.Empty(): // it stands in place of the label
@@ -106,6 +108,10 @@ const listedAtOnce = 6
 
 func (s *script) question() {
 	l, a := s.screen.Line, s.m.ask
+	if s.m.asksAlarmEnd() {
+		s.add(fact{about: aboutQuestion, says: slices.Concat(s.say(l.Text), s.item(l.Items[0]), s.item(l.Items[1]))})
+		return
+	}
 	if a.about == nothing || s.screen.Name != Working {
 		return
 	}

@@ -36,6 +36,7 @@ const (
 
 // What the facts are about, where a key refers to one.
 const (
+	aboutTitle    = "title"
 	aboutResult   = "result"
 	aboutQuestion = "question"
 	aboutTyped    = "typed"

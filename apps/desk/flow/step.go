@@ -14,7 +14,7 @@ import (
 // in the table of actions, and never reports anybody absent.
 const Step Action = "step"
 
-// shortestVisit is how long after a call Next does not finish that visit. A second press, by habit
+// shortestVisit is how long after a call Next and Step do nothing. A second press, by habit
 // or by accident, would record as served somebody who is still walking.
 const shortestVisit = 3 * time.Second
 
@@ -46,7 +46,42 @@ func (m Model) stepped() (Model, []Intent) {
 	if m.lastStep = m.now; m.ask.about == switchTo {
 		m.ask = ask{} // whoever presses from elsewhere has not read it
 	}
-	return m.acted(m.nextStep())
+	step := m.nextStep()
+	if _, ok := m.allows(step); ok && m.justBegun() {
+		return m.tooSoon(), nil
+	}
+	if step == Came {
+		m.stepCame = m.now
+	}
+	return m.acted(step)
+}
+
+// justBegun reports whether the ticket in hand was called, or taken to have come by Step, a moment ago.
+func (m Model) justBegun() bool {
+	t, busy := m.hand()
+	return busy && !m.emergency.on && m.now.Since(max(t.CalledAt, m.stepCame)) < shortestVisit
+}
+
+// The texts of tooSoon.
+const justCalled, justCame = "desk.line_just_called", "desk.line_just_came"
+
+// tooSoon says why the visit goes on.
+func (m Model) tooSoon() Model {
+	t, _ := m.hand()
+	key := justCalled
+	if t.Phase == queue.Serving {
+		key = justCame
+	}
+	return m.refuseFor(phrase.T(key, "Number", t.Number(), "Key", Shortcut(Finish)))
+}
+
+// refuseFor shows for a moment why a press came too soon, in place of a question that would hide it.
+func (m Model) refuseFor(why phrase.Text) Model {
+	if m.ask.about == switchTo || m.ask.about == moreMenu {
+		m.ask = ask{}
+	}
+	m.line = status{weight: Info, until: m.now.Add(saidFor), text: why}
+	return m
 }
 
 // stepsShown fills in the main button, and the other actions that apply.
@@ -107,10 +142,6 @@ func (m Model) otherSteps() []Action {
 
 // finishAndCall ends the visit, and calls the next person if somebody may be called.
 func (m Model) finishAndCall() (Model, []Intent) {
-	if t, _ := m.hand(); t.Phase == queue.Called && m.now.Since(t.CalledAt) < shortestVisit {
-		m.line = status{weight: Info, until: m.now.Add(saidFor), text: phrase.T("desk.line_just_called", "Number", t.Number(), "Key", Shortcut(Finish))}
-		return m, nil
-	}
 	if _, waits := m.nextTicket(); !waits || m.callsStopped() {
 		return m.finishNow()
 	}
@@ -137,14 +168,6 @@ func (m Model) withArrival(commands []office.Command) []office.Command {
 		return append([]office.Command{startServing(m)}, commands...)
 	}
 	return commands
-}
-
-// absent reports that the called person did not come. As the answer to switchShown it also calls.
-func (m Model) absent() (Model, []Intent) {
-	if m.ask.about == switchTo {
-		return m.send(reportAbsent(m), m.askedCall())
-	}
-	return m.send(reportAbsent(m))
 }
 
 // askedCall returns the call that waits for the ticket in hand to be released.

@@ -198,3 +198,82 @@ func TestAnEvacuationComesForwardOnceAndLetsTheVisitEnd(t *testing.T) {
 		t.Errorf("asked for %+v", d.Kept)
 	}
 }
+
+func TestQuickPressesFinishNobodyWhereArrivalIsRecorded(t *testing.T) {
+	for _, key := range []Action{Next, Step} {
+		d := crowd(3, queue.CrowdLevel, false)
+		for range 4 {
+			d.Send(Acted{Action: key})
+			d.Wait(600 * time.Millisecond)
+		}
+		if inPhase(d, queue.Called) != 1 || inPhase(d, queue.Finished) > 0 {
+			t.Errorf("%s goes on after the call", key)
+		}
+		d.Wait(time.Minute)
+		d.Press(Step)
+		if d.Press(key); d.Screen().Line.Text.Key != "desk.line_just_came" {
+			t.Errorf("%s after the arrival: %+v", key, d.Screen().Line)
+		}
+		if d.Press(Finish); inPhase(d, queue.Finished) != 1 {
+			t.Error("F8 waits")
+		}
+	}
+}
+
+func TestADoublePressReportsOneAbsence(t *testing.T) {
+	for _, keys := range [][]Action{{Next, Absent, Absent}, {Absent, Next, Absent}} {
+		d := crowd(3, queue.CrowdLevel, false)
+		d.Press(Next)
+		d.Wait(time.Minute)
+		for _, a := range keys {
+			d.Press(a)
+		}
+		if s := d.Screen(); s.Hand.Number != "A002" || s.Line.Text.Key != "desk.line_still_walking" {
+			t.Errorf("%v: in hand %q, %+v", keys, s.Hand.Number, s.Line)
+		}
+		d.Wait(2 * time.Second)
+		if d.Press(Absent); d.Screen().Hand.Number != "" {
+			t.Errorf("%v: a later press is refused too", keys)
+		}
+	}
+}
+
+func TestAnAbsenceLongAfterTheCallNeedsEnter(t *testing.T) {
+	for _, then := range []string{"", "A003"} {
+		d := crowd(3, queue.CrowdLevel, true)
+		d.Press(Next)
+		if d.Wait(4 * time.Minute); then != "" {
+			d.Send(Selected{Ticket: d.Screen().List.Rows[1].ID})
+		}
+		for range 3 {
+			if d.Press(Absent); d.Screen().Hand.Number != "A001" || d.Screen().Line.Text.Key != "desk.ask_absent" {
+				t.Fatalf("the line is %+v", d.Screen().Line)
+			}
+		}
+		d.Press(Accept)
+		if t0, _ := d.Office.Queue.Ticket(first(d)); t0.AbsentAt == 0 || d.Screen().Hand.Number != then {
+			t.Errorf("absent at %v, in hand %q", t0.AbsentAt, d.Screen().Hand.Number)
+		}
+	}
+}
+
+func TestABreakFinishesTheVisit(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, true)
+	for _, a := range []Action{Next, More, Break} {
+		d.Press(a)
+	}
+	d.Send(Moved{By: 1})
+	if d.Press(Accept); inPhase(d, queue.Finished) != 1 || !d.Screen().Hand.Rests {
+		t.Errorf("%+v, refused %v", d.Screen().Line, d.Refusals)
+	}
+}
+
+func TestARefusalDoesNotLabelTheMenu(t *testing.T) {
+	d := crowd(3, queue.CrowdLevel, false)
+	for _, a := range []Action{Next, More, Break} {
+		d.Press(a)
+	}
+	if l := d.Screen().Line; l.Text.Key != "desk.reason_called" {
+		t.Errorf("the line is %+v", l)
+	}
+}

@@ -52,7 +52,7 @@ func appointmentScenes() map[string]func() *desktest.Desk {
 	}
 	return map[string]func() *desktest.Desk{
 		"next-appointment":         withAppointments,
-		"next-appointment-called":  func() *desktest.Desk { return pressed(withAppointments(), Next, Next, Stay) },
+		"next-appointment-called":  func() *desktest.Desk { return pressed(withAppointments(), Next) },
 		"next-appointment-message": func() *desktest.Desk { return pressed(withAppointments(), Next, Absent) },
 		"agenda":                   func() *desktest.Desk { return pressed(withAppointments(), Agenda) },
 		"agenda-code": func() *desktest.Desk {

@@ -108,7 +108,8 @@ func (f *form) show(s flow.Screen) {
 	visible(f.stage == typing || f.stage == naming, f.name)
 	visible(f.stage == naming, f.people)
 	visible(f.stage == proving, f.who)
-	visible(f.stage == typing || f.stage == proving, f.start)
+	_, starts := s.Item(string(flow.SignIn))
+	visible(starts && (f.stage == typing || f.stage == proving), f.start)
 	visible(f.stage != nothing && f.placed, f.desk, f.desks)
 	visible(f.stage != nothing && !s.Form.Hint.Empty(), f.hint)
 	f.pad.show(s)
@@ -224,8 +225,10 @@ func (f *form) placeProof(x, y, left float32) (below float32) {
 		place(f.pad.dots, x, y, left, high)
 		y += high + gap
 	}
-	place(f.start, x, y, left, 52)
-	y += 52 + gap
+	if f.start.Visible() {
+		place(f.start, x, y, left, 52)
+		y += 52 + gap
+	}
 	if f.back.Visible() {
 		place(f.back, x, y, left, 44)
 		y += 44 + gap

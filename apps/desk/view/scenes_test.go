@@ -366,12 +366,18 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Wait(252 * time.Second)
 			return d
 		},
-		"offer": func() *desktest.Desk { return pressed(busy(), Next, Came, Next) },
+		"offer": func() *desktest.Desk {
+			d := pressed(busy(), Next, Came)
+			d.Wait(2 * time.Second)
+			return pressed(d, Next)
+		},
 		"absent-offer": func() *desktest.Desk {
 			d := pressed(busy(), Next)
 			d.Do(queue.CallShown{Call: d.Office.Queue.LastCall, Display: "left", Sounded: true})
 			d.Wait(time.Minute)
-			return pressed(d, Again, Next)
+			d.Press(Again)
+			d.Wait(2 * time.Second)
+			return pressed(d, Next)
 		},
 		"park": func() *desktest.Desk { return pressed(busy(), Next, Came, Park) },
 		"parked": func() *desktest.Desk {
@@ -539,6 +545,16 @@ func queueScenes() map[string]func() *desktest.Desk {
 			d.Do(queue.CallForHelp{Desk: "d2"})
 			return d
 		},
+		"covered-end-alarm": func() *desktest.Desk { return pressed(busyWithPINs(), Lock, Help, Help) },
+		"ask-end-alarm":     func() *desktest.Desk { return pressed(busy(), Next, Came, Help, Help) },
+		"ask-break-serving": func() *desktest.Desk { return pressed(busy(), Next, Came, Break) },
+		"ask-absent": func() *desktest.Desk {
+			d := busy()
+			d.Adopt(func(p *plan.Plan) { p.Rules.AssumeArrival = true })
+			d.Press(Next)
+			d.Wait(5 * time.Minute)
+			return pressed(d, Absent)
+		},
 		"covered-other": func() *desktest.Desk {
 			d := busyWithPINs()
 			return pressed(d, Lock, Stay)
@@ -684,6 +700,10 @@ var shots = []struct {
 	{"covered-pl", "covered", "pl", 1100, 720},
 	{"covered-uk-200-percent", "covered", "uk", 880, 480},
 	{"covered-help-en", "covered-help", "en", 1100, 720},
+	{"covered-end-alarm-uk-small", "covered-end-alarm", "uk", 900, 600},
+	{"ask-end-alarm-en", "ask-end-alarm", "en", 1100, 720},
+	{"ask-break-serving-uk-small", "ask-break-serving", "uk", 900, 600},
+	{"ask-absent-pl", "ask-absent", "pl", 1100, 720},
 	{"covered-other-pl", "covered-other", "pl", 1100, 720},
 	{"change-pin-uk", "change-pin", "uk", 1100, 720},
 	{"ask-leave-pl", "ask-leave", "pl", 1100, 720},

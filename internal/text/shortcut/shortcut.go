@@ -30,7 +30,11 @@ var (
 	ErrUnknown = errors.New("no key has this name")
 	ErrCommon  = errors.New("other programs need this key")
 	ErrAltGr   = errors.New("this is AltGr, which types letters")
+	ErrSystem  = errors.New("the system keeps this key")
 )
+
+// systems are the keys with which Win shows the desktop, opens the files, locks, runs a program and switches windows.
+var systems = []string{"D", "E", "L", "R", "TAB"}
 
 // Why explains an error of Parse, with the remedy.
 func Why(err error) phrase.Text {
@@ -39,6 +43,8 @@ func Why(err error) phrase.Text {
 		return phrase.T("shortcut.common")
 	case errors.Is(err, ErrAltGr):
 		return phrase.T("shortcut.altgr")
+	case errors.Is(err, ErrSystem):
+		return phrase.T("shortcut.system")
 	}
 	return phrase.T("shortcut.unknown")
 }
@@ -68,6 +74,8 @@ func Parse(text string) (Key, error) {
 	}
 	spare := slices.Contains(Spare(), Key{Name: k.Name})
 	switch {
+	case k == Key{Win: true, Name: k.Name} && slices.Contains(systems, k.Name):
+		return Key{}, ErrSystem
 	case !spare && k.Function() == 0 && !k.Character():
 		return Key{}, ErrUnknown
 	case spare || k.Win:

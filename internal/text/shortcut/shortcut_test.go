@@ -21,6 +21,7 @@ func TestKeysThatPeopleTypeWithAreRefused(t *testing.T) {
 	for want, texts := range map[error][]string{
 		ErrUnknown: {"", "+", "Win+", "Win", "F25", "Win+F0", "Win+F08", "Win+12", "Win+ł", "Enter", "Fn+F13", "Win+none"},
 		ErrCommon:  {"A", "7", "F2", "Shift+A", "Shift+F8", "Ctrl+H", "Alt+F4"},
+		ErrSystem:  {"Win+L", "super+d", "Win+E", "Win+R", "Win+Tab"},
 		ErrAltGr:   {"Ctrl+Alt+A", "Ctrl+Alt+Shift+L", "Ctrl+Alt+F2"},
 	} {
 		for _, text := range texts {

@@ -228,14 +228,17 @@ func (o *sideBySide) hearsAnAlarmAndRaisesOne(at image.Rectangle) {
 	}
 }
 
-// opensAMenu gets the full window for as long as the menu is open.
+// opensAMenu gets the full window until the menu is closed, or the clerk clicks into the other program.
 func (o *sideBySide) opensAMenu(at image.Rectangle) {
-	o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20))
-	o.check(o.d.TouchText(o.ctx, "desk", words("desk.do.more")))
-	o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
-	o.check(o.d.Key(o.ctx, "Escape"))
-	o.barAlone()
-	o.types("g")
+	for _, leave := range []func(){o.key("Escape"), func() { o.check(o.d.Touch(o.ctx, 5, 600)) }} {
+		o.check(o.d.Touch(o.ctx, at.Max.X-150, at.Min.Y+20))
+		o.check(o.d.TouchText(o.ctx, "desk", words("desk.do.more")))
+		o.eventually("the window to have the keyboard", func() bool { return strings.HasPrefix(o.d.Active(o.ctx), wholeTitle) })
+		o.shows(o.d, "desk", words("desk.do.contrast"))
+		leave()
+		o.barAlone()
+		o.types("g")
+	}
 }
 
 func (o *sideBySide) changesTheKey() {

@@ -95,10 +95,9 @@ func (o *colleagues) callsForHelp() {
 		return len(calls) == 1 && calls[0].ByClerk == "Jan Lis"
 	})
 	o.shows(o.desk, "desk", "Pomoc idzie")
-	o.eventually("the end of the alarm", func() bool { // the key works only after a pause
-		o.check(o.desk.Key(o.ctx, "ctrl+h"))
-		return o.within(5*time.Second, func(s *office.State) bool { return len(s.Queue.HelpCalls) == 0 })
-	})
+	o.asks("ctrl+h", words("desk.help.ask_end"))
+	o.check(o.desk.Key(o.ctx, "Return"))
+	o.until("the end of the alarm", func(s *office.State) bool { return len(s.Queue.HelpCalls) == 0 })
 }
 
 // asks presses a key until its prompt appears. The window ignores keys while it waits for an

@@ -42,11 +42,16 @@ func (b *Bar) arrange(size fyne.Size) {
 	fromRight(b.more, moreWide)
 	fromRight(b.step, stepWide)
 
+	if len(s.Tray) == 0 {
+		for i := len(s.Answers) - 1; i >= 0; i-- {
+			fromRight(b.tray[i], b.tray[i].MinSize().Width)
+		}
+	}
 	var trayWide float32
 	for _, button := range b.tray[:len(s.Tray)] {
 		trayWide += button.MinSize().Width
 	}
-	numbered := s.Number != "" && left+numberWide+trayWide <= right
+	numbered := s.Number != "" && len(s.Answers) == 0 && left+numberWide+trayWide <= right
 	if numbered {
 		wide := max(numberWide, b.number.Width()+gap)
 		put(b.plate, left, wide)
@@ -56,9 +61,12 @@ func (b *Bar) arrange(size fyne.Size) {
 	show(numbered, b.plate, b.number)
 	shrink := min(1, (right-left)/max(1, trayWide))
 	for i, x := 0, right-trayWide*shrink; i < len(b.tray); i++ {
-		if show(i < len(s.Tray), b.tray[i]); i < len(s.Tray) {
+		it := b.trayItem(i)
+		show(it.Off, b.expired[i])
+		if show(it.ID != "" && !it.Off, b.tray[i]); i < len(s.Tray) {
 			wide := b.tray[i].MinSize().Width * shrink
 			put(b.tray[i], x, wide)
+			put(b.expired[i], x, wide)
 			x += wide
 		}
 	}
@@ -70,7 +78,7 @@ func (b *Bar) arrange(size fyne.Size) {
 		b.sign.Resize(fyne.NewSquareSize(signWide))
 		left += signWide + edge*2
 	}
-	counted := len(s.Tray) == 0 && b.waiting.Text() != "" && (s.Number == "" || right-left > wordsLeast+b.waiting.Width())
+	counted := len(b.offered()) == 0 && b.waiting.Text() != "" && (s.Number == "" || right-left > wordsLeast+b.waiting.Width())
 	if show(counted, b.waiting); counted {
 		fromRight(b.waiting, b.waiting.Width()+1)
 		right -= gap

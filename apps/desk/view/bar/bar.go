@@ -29,7 +29,8 @@ type Bar struct {
 	sign             *widgets.IconImage
 	words, waiting   *widgets.Paragraph
 	step, more, help *widgets.Button
-	tray             [5]*widgets.Button
+	tray             [6]*widgets.Button    // also for the answers
+	expired          [6]*widgets.Paragraph // in place of those that are off: such a button is wider, and would push the others
 }
 
 // New returns a bar that calls send with the clerk's clicks, and tells mover when it is dragged.
@@ -47,7 +48,8 @@ func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
 	all := []fyne.CanvasObject{b.ground, b.grip, b.plate, b.number, b.sign, b.words, b.waiting, b.step, b.more, b.help}
 	for i := range b.tray {
 		b.tray[i] = button(func() screen.Item { return b.trayItem(i) })
-		all = append(all, b.tray[i])
+		b.expired[i] = widgets.NewParagraph("", widgets.TextStyle{Size: text - 1, Colour: widgets.Soft, Lines: 1, Middle: true, Align: fyne.TextAlignCenter})
+		all = append(all, b.tray[i], b.expired[i])
 	}
 	b.inside = container.New(&arrangement{b}, all...)
 	b.root = container.NewStack(b.inside)
@@ -57,9 +59,17 @@ func New(send func(flow.Msg), mover fyne.Draggable) *Bar {
 // Content returns the window's root object.
 func (b *Bar) Content() fyne.CanvasObject { return b.root }
 
+// offered returns the items that stand left of the filled button.
+func (b *Bar) offered() []screen.Item {
+	if len(b.screen.Tray) > 0 {
+		return b.screen.Tray
+	}
+	return b.screen.Answers
+}
+
 func (b *Bar) trayItem(i int) screen.Item {
-	if i < len(b.screen.Tray) {
-		return b.screen.Tray[i]
+	if all := b.offered(); i < len(all) {
+		return all[i]
 	}
 	return screen.Item{}
 }
@@ -107,8 +117,15 @@ func (b *Bar) showButtons(s flow.BarScreen) {
 		more.Label, more.Size = "×", 20
 	}
 	b.more.Set(more)
+	kind := widgets.Quiet
+	if len(s.Tray) == 0 {
+		kind = widgets.Secondary // or an answer would read as a part of the words
+	}
 	for i, button := range b.tray {
-		button.Set(view(b.trayItem(i), widgets.Quiet))
+		v := view(b.trayItem(i), kind)
+		v.Off = false
+		button.Set(v)
+		b.expired[i].Set(v.Label)
 	}
 }
 

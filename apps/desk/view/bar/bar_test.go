@@ -41,6 +41,24 @@ var scenes = map[string]func(*desktest.Desk){
 		d.Press(flow.Step)
 		d.Send(flow.TrayToggled{})
 	},
+	"absent": func(d *desktest.Desk) {
+		d.Press(flow.Step)
+		d.Press(flow.Absent)
+	},
+	"expired": func(d *desktest.Desk) {
+		d.Press(flow.Step)
+		d.Wait(25 * time.Second)
+		d.Send(flow.TrayToggled{})
+		d.Wait(8 * time.Second)
+	},
+	"unshown": func(d *desktest.Desk) {
+		d.Press(flow.Step)
+		d.Wait(10 * time.Second)
+	},
+	"end-alarm": func(d *desktest.Desk) {
+		d.Press(flow.Help)
+		d.Press(flow.Help)
+	},
 	"break": func(d *desktest.Desk) { d.Do(queue.BeginBreak{Desk: "d1", What: queue.Rest}) },
 	"help": func(d *desktest.Desk) {
 		d.Press(flow.Step)
@@ -78,8 +96,8 @@ func TestPictures(t *testing.T) {
 		{"pl", "pl", Width, 1, nil},
 		{"en", "en", Width, 1, []string{"called", "tray", "help", "cut-off"}},
 		{"uk", "uk", Width, 1, []string{"called", "tray", "help", "cut-off"}},
-		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break"}},
-		{"uk-200-percent", "uk", 683, 2, []string{"needs", "tray", "help"}},
+		{"contrast", "pl", Width, 1, []string{"called", "tray", "help", "break", "end-alarm"}},
+		{"uk-200-percent", "uk", 683, 2, []string{"needs", "tray", "help", "absent", "end-alarm"}},
 	} {
 		for scene := range scenes {
 			if look.only != nil && !slices.Contains(look.only, scene) {
@@ -112,5 +130,14 @@ func TestTheButtonsStayPutAndAct(t *testing.T) {
 				t.Errorf("%s: the button sends %+v", scene, sent)
 			}
 		}
+	}
+}
+
+func TestAnExpiredActionMovesNoOther(t *testing.T) {
+	b, _ := open(Width, 1, func(flow.Msg) {})
+	b.Show(screenOf("tray", "pl"))
+	first := b.tray[0].Position()
+	if b.Show(screenOf("expired", "pl")); b.tray[0].Position() != first {
+		t.Errorf("the first has moved from %v to %v", first, b.tray[0].Position())
 	}
 }
