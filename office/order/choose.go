@@ -48,8 +48,29 @@ func (b *best) offer(all []Candidate, i int, value int64, help int) {
 type firsts struct {
 	back, sent, long, longOrdinary, all, ordinary best
 
-	priority, longPriority best
-	owed                   bool // an ordinary ticket has seen a full run of priority tickets
+	priority          kind // all that have it
+	preferential, due kind // of those; due are appointments whose time has come
+	owed              bool // an ordinary ticket has seen a full run of priority tickets
+}
+
+// kind holds the best ticket of a kind, and the best of its overdue ones.
+type kind struct {
+	best
+	long best
+}
+
+func (k *kind) add(all []Candidate, r *Rules, i int, value int64, help int, at int64) {
+	k.offer(all, i, value, help)
+	if c := &all[i]; c.WaitsTooLong(at) {
+		k.long.offer(all, i, r.value(c, 100, at), help)
+	}
+}
+
+func (k *kind) first() best {
+	if k.long.some {
+		return k.long
+	}
+	return k.best
 }
 
 // Choose returns the ticket that a shift calls next. Candidates that are not offered to the shift
@@ -80,9 +101,9 @@ func Choose(all []Candidate, sh *Shift, r *Rules, at int64) Choice {
 	case !r.Crowd || open == 0 || rail == Returned || rail == Sent:
 	case own.all.some && (sh.Helped || own.priority.some):
 		next, rail = own.instead(next, all, sh, r)
-	case f.priority.some && next.help != f.firstPriority().help:
+	case f.priority.some && next.help != f.firstPriority(all, sh, r).help:
 		// Only a call in the helped department ends the run there, so the turn must not go elsewhere.
-		next, rail = chooseHelped(all, sh, r, open, f.firstPriority().help, at)
+		next, rail = chooseHelped(all, sh, r, open, f.firstPriority(all, sh, r).help, at)
 	}
 	percent, _ := sh.weight(&all[next.index], open)
 	return Choice{Index: next.index, Rail: rail, Score: r.Score(&all[next.index], percent, at), Help: next.help, Paused: paused}
@@ -117,13 +138,18 @@ func (f *firsts) instead(other best, all []Candidate, sh *Shift, r *Rules) (best
 func (f *firsts) offer(all []Candidate, sh *Shift, r *Rules, i int, value int64, help int, at int64) {
 	c := &all[i]
 	f.all.offer(all, i, value, help)
-	ordinary, priority := !c.Class.Favoured(), r.hasPriority(c, at)
+	ordinary := !c.Class.Favoured()
 	if ordinary {
 		f.ordinary.offer(all, i, value, help)
 		f.owed = f.owed || sh.run(c) >= r.InARow
 	}
-	if priority {
-		f.priority.offer(all, i, value, help)
+	if r.hasPriority(c, at) {
+		f.priority.add(all, r, i, value, help, at)
+		if c.Class == Preferential {
+			f.preferential.add(all, r, i, value, help, at)
+		} else if c.Reference <= at {
+			f.due.add(all, r, i, value, help, at)
+		}
 	}
 	if c.Back && sh.firstHere(c) {
 		f.back.offer(all, i, value, help)
@@ -136,9 +162,6 @@ func (f *firsts) offer(all []Candidate, sh *Shift, r *Rules, i int, value int64,
 		f.long.offer(all, i, value, help)
 		if ordinary {
 			f.longOrdinary.offer(all, i, value, help)
-		}
-		if priority {
-			f.longPriority.offer(all, i, value, help)
 		}
 	}
 }
@@ -169,14 +192,14 @@ func (f *firsts) choose(all []Candidate, sh *Shift, r *Rules) (best, Rail) {
 // desks ends only if they could have called that priority ticket: their other services must not hold
 // it back.
 func (f *firsts) withPriority(all []Candidate, sh *Shift, r *Rules) (best, Rail) {
-	first := f.firstPriority()
+	first := f.firstPriority(all, sh, r)
 	turn := f.owed && max(sh.InARow, sh.run(&all[first.index])) >= r.InARow
 	switch {
 	case turn && f.longOrdinary.some:
 		return f.longOrdinary, TooLong
-	case f.longPriority.some:
+	case f.priority.long.some && first.index == f.priority.long.index:
 		return first, TooLong
-	case turn:
+	case turn && !f.priority.long.some:
 		return f.ordinary, Turn
 	case f.long.some || first.index != f.all.index:
 		return first, Priority
@@ -184,11 +207,16 @@ func (f *firsts) withPriority(all []Candidate, sh *Shift, r *Rules) (best, Rail)
 	return first, r.noRail()
 }
 
-func (f *firsts) firstPriority() best {
-	if f.longPriority.some {
-		return f.longPriority
+// firstPriority returns the next priority ticket. Preferential tickets and appointments take turns, so
+// that a group of one kind does not hold up the other. A run of one has no room for that.
+func (f *firsts) firstPriority(all []Candidate, sh *Shift, r *Rules) best {
+	switch {
+	case !f.preferential.some || !f.due.some || r.Strict || r.InARow < 2:
+		return f.priority.first()
+	case sh.run(&all[f.due.first().index])%2 == 0:
+		return f.preferential.first()
 	}
-	return f.priority
+	return f.due.first()
 }
 
 // noRail returns the reason for a ticket that no rail put first.

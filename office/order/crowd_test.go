@@ -96,6 +96,26 @@ func TestPriorityIsAmongTheNextTwoCalls(t *testing.T) {
 	})
 }
 
+func TestNeitherKindOfPriorityHoldsUpTheOther(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		h, passed := newRoom(t, 1), map[order.Class]int{}
+		h.rules.Strict, h.desks[0].Helps = false, nil
+		h.play(t, func(_ int, called order.Candidate) {
+			for _, k := range []order.Class{order.Booked, order.Preferential} {
+				switch waits := slices.ContainsFunc(h.waiting, func(c order.Candidate) bool { return c.Class == k && h.desks[0].Owns(&c) && h.due(c) }); {
+				case !waits || called.Class == k:
+					passed[k] = 0
+				case called.Class.Favoured() && h.due(called):
+					passed[k]++
+				}
+				if passed[k] > 2 {
+					t.Fatalf("class %d is passed over by three of the other kind", k)
+				}
+			}
+		})
+	})
+}
+
 // While an overdue ordinary ticket waits, no desk of its own calls three priority tickets without an
 // earlier ordinary one being called, there or at another of its desks.
 func TestEveryThirdCallGoesToTheOverdue(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 // reference to the state.
 type Answer struct {
 	Offer               // a ticket's has no Status
-	People int          // ahead; of a department, all who wait
+	People int          // ahead; of a department, in its longest queue
 	Booked queue.Moment // the time of a ticket's appointment, if that counts
 
 	services []serviceReading // what With needs: these, or the ticket
@@ -64,7 +64,7 @@ func (q Answers) Service(id plan.ServiceID, class queue.Class) Answer {
 // Department answers for all services of a department that some desk serves. Its wait covers theirs.
 func (q Answers) Department(id plan.DepartmentID) Answer {
 	r := q.readQueue(id)
-	return Answer{Offer: Offer{Status: Closed}, People: r.waiting, services: r.services}.With(q.forecast, q.at)
+	return Answer{Offer: Offer{Status: Closed}, People: r.ahead(), services: r.services}.With(q.forecast, q.at)
 }
 
 // Ticket answers the holder of a waiting ticket. For any other it returns the zero Answer.

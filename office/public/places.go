@@ -86,3 +86,10 @@ func CallOf(p *plan.Plan, t queue.Ticket, id plan.DeskID) Call {
 		Stay: t.Phase == queue.Called && t.AwaitsClerkOf(desk), Elsewhere: len(t.Legs) > 0 || !printed,
 	}
 }
+
+// Stays reports whether a waiting resident need go to no room, since each of the service's clerks would come.
+func Stays(p *plan.Plan, t queue.Ticket) bool {
+	return len(t.Needs) > 0 && p.Served(t.Service) && !slices.ContainsFunc(p.Desks, func(d plan.Desk) bool {
+		return d.Offers(t.Service) && !t.AwaitsClerkOf(Located(p, d))
+	})
+}

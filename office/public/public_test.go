@@ -231,3 +231,16 @@ func TestUsualWaitsRestOnSeveralDaysOfOrdinaryTickets(t *testing.T) {
 		t.Errorf("got %+v, not %+v", got, want)
 	}
 }
+
+func TestACallIsOverOnceArrivalIsAssumed(t *testing.T) {
+	for _, assumed := range []bool{false, true} {
+		d := open(t, nil, func(p *plan.Plan) { p.Rules.AssumeArrival = assumed })
+		d.issue("id-card", queue.Ordinary)
+		d.must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"}, queue.CallNext{Desk: "d1"})
+		fresh := d.live().Tickets[0]
+		d.now = d.now.Add(3 * time.Minute)
+		if old := d.live().Tickets[0]; fresh.Answered || old.Answered != assumed {
+			t.Errorf("assumed %v: answered at once %v, after three minutes %v", assumed, fresh.Answered, old.Answered)
+		}
+	}
+}

@@ -42,6 +42,7 @@ type Offer struct {
 type Queue struct {
 	Department plan.DepartmentID `json:"department"`
 	Waiting    int               `json:"waiting"`
+	Ahead      int               `json:"ahead,omitempty"` // of an ordinary ticket in its longest queue
 	Offer
 	Services []ServiceOffer `json:"services"`
 }
@@ -110,8 +111,17 @@ func (q Answers) readService(id plan.ServiceID, class queue.Class) serviceReadin
 	return r
 }
 
+// ahead returns the most that a new ticket's paper would say. It is never zero while somebody waits.
+func (r queueReading) ahead() int {
+	most := min(r.waiting, 1)
+	for _, service := range r.services {
+		most = max(most, service.ahead)
+	}
+	return most
+}
+
 func (r queueReading) with(f *forecast.Forecast, at queue.Moment) Queue {
-	q := Queue{Department: r.department, Waiting: r.waiting, Offer: Offer{Status: Closed}}
+	q := Queue{Department: r.department, Waiting: r.waiting, Ahead: r.ahead(), Offer: Offer{Status: Closed}}
 	for _, service := range r.services {
 		o := ServiceOffer{Service: service.id, Offer: service.with(f, at), Ahead: service.ahead, Reason: service.stop.Reason}
 		if r.alert {

@@ -45,12 +45,14 @@ type Ticket struct {
 	Back       queue.Moment `json:"back,omitempty"`         // when that ends, if the clerk has said
 	Absent     bool         `json:"absent,omitempty"`       // it was called in vain, and will be again
 	Booked     queue.Moment `json:"booked,omitempty"`       // the time of its appointment, if that counts
+	Stay       bool         `json:"stay,omitempty"`         // whichever clerk calls will come to the resident
 	Postponed  queue.Moment `json:"postponed,omitempty"`    // end of the time that its holder asked for, while it runs
 	MayGiveUp  bool         `json:"give_up,omitempty"`      // queue.GiveUpOnline would be accepted
 	MayPutOff  bool         `json:"put_off,omitempty"`      // queue.Postpone would be accepted
 	KeptToNext bool         `json:"kept_to_next,omitempty"` // the day has closed, and it waits for the next
 
-	Call Call `json:"call,omitzero"` // while it is called or served
+	Call     Call `json:"call,omitzero"`      // while it is called or served
+	Answered bool `json:"answered,omitempty"` // it is still Called, but its holder is taken to be at the desk
 }
 
 // Answer returns what Answers.Ticket does, for a reader who has only the public view.
@@ -65,10 +67,14 @@ type ticketReading struct {
 	issued   queue.Moment
 	told     *queue.Range
 	staffing staffing
+	answerBy queue.Moment // of its call, where arrival is assumed
 }
 
 func readingOf(t *queue.Ticket) ticketReading {
-	return ticketReading{Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase}, t.ID, t.Aliases, t.Issued, t.Told, staffing{}}
+	return ticketReading{
+		Ticket: Ticket{Number: t.Number(), Service: t.Service, Lang: t.Lang, Phase: t.Phase},
+		id:     t.ID, aliases: t.Aliases, issued: t.Issued, told: t.Told,
+	}
 }
 
 // readTickets returns the tickets at the given indexes.
@@ -80,6 +86,9 @@ func (q Answers) readTickets(indexes []int) []ticketReading {
 		switch {
 		case t.InHand():
 			r.Call = CallOf(&q.state.Plan, *t, t.Desk)
+			if t.Phase == queue.Called && q.state.ArrivalAssumed() {
+				r.answerBy = q.state.AnswerBy(*t)
+			}
 		case t.Phase == queue.Waiting:
 			r = q.readWaiting(t, ahead[t.ID])
 		}
@@ -92,7 +101,7 @@ func (q Answers) readWaiting(t *queue.Ticket, ahead int) ticketReading {
 	r := readingOf(t)
 	r.Ahead, r.staffing, r.KeptToNext = ahead, q.staffingOf(t.Service), !q.state.Day.Open
 	r.Absent = t.AbsentAt != 0 && t.Calls > 0
-	r.MayGiveUp = !t.Held()
+	r.MayGiveUp, r.Stay = !t.Held(), Stays(&q.state.Plan, *t)
 	r.MayPutOff = r.MayGiveUp && t.Postponed == 0 && !r.KeptToNext
 	if t.Class == queue.Booked && len(t.Legs) == 0 {
 		r.Booked = t.Booked
@@ -107,6 +116,7 @@ func (r ticketReading) with(f *forecast.Forecast, at queue.Moment) Ticket {
 	t := r.Ticket
 	t.Key, t.ShortKey = KeyOf(r.id), KeyOfShortCode(queue.ShortCode(r.id))
 	t.PaperKey, t.BookingKey = keyOfAlias(r.aliases.Paper), keyOfAlias(r.aliases.Booking)
+	t.Answered = r.answerBy != 0 && at >= r.answerBy
 	if t.Phase == queue.Waiting {
 		o := r.offer(f, at)
 		t.Unstaffed, t.Break, t.Back, t.Wait = !o.Staffed, o.Break, o.Back, o.Wait

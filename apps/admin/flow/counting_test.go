@@ -260,7 +260,9 @@ func TestServingTimesSayWhatTheyMeasure(t *testing.T) {
 		r.All.FromCall, r.All.Serving.Count = fromCall, 36
 		w.answered(r)
 		w.m.count.topic = servingTopic
-		says := func(text phrase.Text) bool { return strings.HasSuffix(i18n.Say("en", text), "walk included: 30 of 36.") }
+		says := func(text phrase.Text) bool {
+			return strings.HasSuffix(i18n.Say("en", text), "walk included: 30 of 36.")
+		}
 		shown := slices.ContainsFunc(w.m.Page().Left, func(b page.Block) bool { return says(b.Text) })
 		if written := slices.ContainsFunc(w.m.document().Notes, says); shown != want || written != want {
 			t.Errorf("with %d visits from the call: on the screen %v, in the file %v", fromCall, shown, written)

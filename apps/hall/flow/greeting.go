@@ -4,6 +4,7 @@ import (
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
+	"okienko/office/queue"
 )
 
 // greeting returns the text of a scene without numbers.
@@ -41,6 +42,8 @@ func (m Model) closedGreeting() Greeting {
 	opens, ok := hours.Next(m.hours, m.day, m.now, m.config.Zone)
 	switch date := calendar.DateOf(opens, m.config.Zone); {
 	case !ok:
+	case queue.At(opens) <= m.now:
+		g.Lines = append(g.Lines, phrase.T("answer.opens_soon"))
 	case date == today:
 		g.Lines = append(g.Lines, phrase.T("hall.opens_today", "Time", phrase.Clock(opens)))
 	case date == today.AddDays(1):

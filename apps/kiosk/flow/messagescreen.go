@@ -169,6 +169,8 @@ func (m Model) opens() phrase.Text {
 	switch {
 	case !ok:
 		return phrase.T("kiosk.ask_staff")
+	case !next.After(now):
+		return phrase.T("answer.opens_soon")
 	case days == 0:
 		return phrase.T("kiosk.opens_today", "Time", phrase.Clock(next))
 	case days == 1:

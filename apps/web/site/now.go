@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
 	"time"
@@ -105,7 +106,7 @@ func (v *visit) nowPage() nowPage {
 		for _, q := range v.live.Queues {
 			if d, _ := v.office.Department(q.Department); d.Site == site.ID {
 				queues = append(queues, q)
-				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), public.Answer{Offer: q.Offer, People: q.Waiting}))
+				b.Departments = append(b.Departments, v.queueLine(d.Name.In(v.lang), public.Answer{Offer: q.Offer, People: cmp.Or(q.Ahead, q.Waiting)}))
 				issues = issues || q.Status == public.Open || q.From != 0
 				b.Alert = q.Status == public.Alert
 				b.Closed = b.Closed && q.Status == public.Closed && q.Waiting == 0
@@ -177,6 +178,8 @@ func (v *visit) opening(c calendar.Calendar) (time.Time, bool) {
 func (v *visit) opensAt(next time.Time) string {
 	today, date, at := calendar.DateOf(v.now().Time(), v.zone), calendar.DateOf(next, v.zone), phrase.Clock(next)
 	switch {
+	case queue.At(next) <= v.now():
+		return v.t("answer.opens_soon")
 	case date == today:
 		return v.t("kiosk.opens_today", "Time", at)
 	case date == today.AddDays(1):

@@ -23,7 +23,7 @@ func (v *visit) standing(t *public.Ticket) standing {
 	case queue.Waiting:
 		return v.waiting(t)
 	case queue.Called:
-		return v.called(t.Call)
+		return v.called(t)
 	case queue.Serving:
 		return standing{Headline: v.t("site.serving", "Desk", strconv.Itoa(t.Call.Desk))}
 	case queue.Parked:
@@ -38,11 +38,14 @@ func (v *visit) standing(t *public.Ticket) standing {
 	return say("site.cancelled", "kiosk.help_staff")
 }
 
-func (v *visit) called(c public.Call) standing {
-	if c.Stay {
+func (v *visit) called(t *public.Ticket) standing {
+	switch {
+	case t.Call.Stay:
 		return standing{v.t("kiosk.place_stay"), []string{v.t("kiosk.we_come")}}
+	case t.Answered:
+		return standing{Headline: v.t("answer.was_called", "Time", v.clock(t.Call.At), "Where", v.say(answer.Destination(t.Call, v.lang)))}
 	}
-	return standing{Headline: v.say(answer.Turn(c, v.lang))}
+	return standing{Headline: v.say(answer.Turn(t.Call, v.lang))}
 }
 
 func (v *visit) waiting(t *public.Ticket) standing {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"okienko/office"
+	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
@@ -164,4 +165,16 @@ func TestPagesSaySinceWhenTheyAreNotCurrent(t *testing.T) {
 	if log := s.log.String(); !strings.Contains(log, "not current") || strings.Contains(log, queue.StatusCode(id)) || strings.Contains(log, string(id)) {
 		t.Errorf("the log is:\n%s", log)
 	}
+}
+
+func TestWhoIsServedDownstairsIsNotSentUpstairs(t *testing.T) {
+	t.Parallel()
+	s := newStage(t, 1, stagePlan(func(p *plan.Plan) { p.Departments[0].Room = "104" }))
+	id, path := s.issue()
+	s.get(path).is(http.StatusOK, "room 104")
+	phone := s.listen(path + "/events")
+	s.staff.Must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+	s.staff.Must(queue.NoteTicket{Desk: "d1", Ticket: id, Needs: []queue.Need{queue.FetchMe}})
+	phone.tells("about", "A clerk will come to you")
+	s.get(path).lacks("104")
 }

@@ -46,7 +46,7 @@ func TestALongerWaitNeverReadsShorter(t *testing.T) {
 				for from := 0; from <= to; from += step {
 					short := i18n.Say(lang, word(from, to))
 					least, most := read(short)
-					if full, _ := read(i18n.Say(lang, phrase.Wait(from, to))); least != full || to > 0 && most == 0 || least > to+30 || most < from-30 {
+					if full, _ := read(i18n.Say(lang, phrase.Wait(from, to))); least != full || to > 0 && most == 0 || least > from || most < to {
 						t.Fatalf("%d–%d reads %q", from, to, short)
 					}
 					for _, longer := range [][2]int{{from, to + step}, {min(from+step, to), to}} {

@@ -157,13 +157,18 @@ func Why(d calendar.Day) phrase.Text {
 }
 
 // Next returns when tickets are next available. Today's hours may differ from the calendar's,
-// because staff can change them for a day.
+// because staff can change them for a day. It returns now if the day is due but not open yet, as after
+// a late start of the computers.
 func Next(c calendar.Calendar, today queue.Day, now queue.Moment, zone *time.Location) (time.Time, bool) {
 	if today.Open && now < today.Opens {
 		return today.Opens.Time().In(zone), true
 	}
-	if !today.Open && calendar.DateOf(now.Time(), zone).String() == today.Date {
+	switch date := calendar.DateOf(now.Time(), zone).String(); {
+	case today.Open:
+	case today.Date == date:
 		now = max(now, today.Closes) // a day that staff have closed stays closed
+	case today.Date < date && c.OpenAt(now.Time(), zone):
+		return now.Time().In(zone), true
 	}
 	next, ok := c.NextOpening(now.Time(), zone)
 	return next.In(zone), ok

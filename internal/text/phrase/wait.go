@@ -2,15 +2,16 @@ package phrase
 
 import "strconv"
 
-// byTheMinute is the longest wait shown in minutes: nobody plans a longer one by the minute.
+// byTheMinute is the latest beginning of a range that is shown in minutes. Rounding an earlier one to
+// hours would hide when to be back.
 const byTheMinute = 120
 
 // Wait describes an expected wait, given as a range in minutes: "at once", "up to 5 minutes",
-// "10–25 minutes" or "about 2 hours". A longer wait never reads shorter, at either end of its range.
+// "10–25 minutes" or "2–4 hours". A longer wait never reads shorter, at either end of its range.
 func Wait(from, to int) Text {
 	switch {
-	case to > byTheMinute:
-		return Plural("common.hours_about", max(byTheMinute, (from+to)/2+30)/60)
+	case from > byTheMinute:
+		return Plural("common.hours_range", max(from/60+1, (to+59)/60), "From", strconv.Itoa(from/60))
 	case to <= 0:
 		return T("common.at_once")
 	case from <= 0:
@@ -22,7 +23,7 @@ func Wait(from, to int) Text {
 }
 
 var briefs = map[string]string{
-	"common.hours_about": "common.brief.hours_about", "common.minutes_up_to": "common.brief.minutes_up_to",
+	"common.hours_range": "common.brief.hours_range", "common.minutes_up_to": "common.brief.minutes_up_to",
 	"common.minutes": "common.brief.minutes", "common.minutes_range": "common.brief.minutes_range",
 }
 

@@ -18,7 +18,7 @@ type told struct{ people, pause, wait string }
 var (
 	people = regexp.MustCompile(`(\d+) os[oó]b`)
 	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d)?|nie przyjmuje`)
-	wait   = regexp.MustCompile(`(?:do )?(?:\d+–)?\d+ min|około \d+ godz|od razu`)
+	wait   = regexp.MustCompile(`(?:do )?(?:\d+–)?\d+ min|\d+–\d+ godz|od razu`)
 	where  = regexp.MustCompile(`pokój \d+(, I piętro|, parter)?, stanowisko \d+`)
 )
 
@@ -29,6 +29,16 @@ func read(text string) (t told) {
 	}
 	t.pause, t.wait = pause.FindString(text), wait.FindString(text)
 	return t
+}
+
+// follows reports whether t may be said a second after earlier: an end of the wait may have moved by one step.
+func (t told) follows(earlier told) bool {
+	var from, to, fromThen, toThen int
+	_, err := fmt.Sscanf(t.wait+" "+earlier.wait, "%d–%d min %d–%d min", &from, &to, &fromThen, &toThen)
+	if moved := from - fromThen + to - toThen; err == nil && (from == fromThen || to == toThen) && max(moved, -moved) <= 5 {
+		t.wait = earlier.wait
+	}
+	return t == earlier
 }
 
 func TestOneAnswerEverywhere(t *testing.T) {
@@ -103,9 +113,6 @@ func (o *town) agree(what string, screens [][2]string, uncounted ...string) told
 // compareQueue compares what is said to somebody who has no ticket yet.
 func (o *town) compareQueue(seen map[string]int) {
 	screens, uncounted := [][2]string{{"the web page", o.webQueue()}, {"the hall", o.hallQueue()}}, []string{"the desk"}
-	if o.favours { // the hall counts all who wait, and some with priority come after a newcomer
-		uncounted = append(uncounted, "the hall")
-	}
 	if o.seated() {
 		screens = append(screens, [2]string{"the desk", o.deskQueue()})
 	}
@@ -134,7 +141,10 @@ func (o *town) compareTicket(seen map[string]int) queue.TicketID {
 	if favour {
 		seen["priority"]++
 	}
-	o.agree("a new ticket", [][2]string{{"the phone", o.phone(id)}, {"the paper", paper}, {"the kiosk", screen}, {"the scanner", o.scan(id)}})
+	printed := o.agree("a new ticket", [][2]string{{"the paper", paper}, {"the kiosk", screen}})
+	if shown := o.agree("a second later", [][2]string{{"the phone", o.phone(id)}, {"the scanner", o.scan(id)}}); !shown.follows(printed) {
+		o.t.Errorf("the paper says %+v, and the phone %+v", printed, shown)
+	}
 	if o.seated() {
 		given, said := o.deskTicket()
 		o.agree("a ticket of the desk", [][2]string{{"the phone", o.phone(given)}, {"the desk", said}})
