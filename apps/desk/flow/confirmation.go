@@ -10,6 +10,7 @@ import (
 	"okienko/office"
 	"okienko/office/booking"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -89,6 +90,10 @@ func (m Model) didText(done sent) phrase.Text {
 		}
 		return about("park_until", "Time", m.clock(c.Until))
 	case queue.TransferTicket:
+		t, _ := m.office.Ticket(c.Ticket)
+		if t.Service = c.Service; public.Stays(&m.office.Plan, t) { // naming the room would send them there
+			return about("transfer_stay", "Service", m.service(c.Service).Words)
+		}
 		return about("transfer", "Where", m.whereTo(c))
 	case queue.FinishServing:
 		return about("finish")

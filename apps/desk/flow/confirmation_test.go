@@ -12,7 +12,7 @@ import (
 )
 
 func TestTheSelectedDestinationSurvivesWritingANote(t *testing.T) {
-	d := states()["serving"]()
+	d := servingWithoutNeeds()
 	d.Press(Transfer)
 	write(d, "odpis") // Odpis aktu urodzenia
 	d.Press(NoteAlong)
@@ -173,7 +173,7 @@ func TestAConfirmationKeepsTheOpenPrompt(t *testing.T) {
 
 // A transfer shows beforehand whether the destination is staffed, and afterwards its room.
 func TestATransferNamesTheRoom(t *testing.T) {
-	d := states()["serving"]()
+	d := servingWithoutNeeds()
 	d.Press(Transfer)
 	write(d, "odpis")
 	if c := d.Screen().Choices; c[0].End.Key != "desk.nobody_there" {
@@ -217,5 +217,21 @@ func TestTheHintReturnsWhenAKeysReasonHasPassed(t *testing.T) {
 		if got := d.Screen().Line.Text.Key; got != "desk.hint.next" {
 			t.Errorf("after %s the line says %q", a, got)
 		}
+	}
+}
+
+func servingWithoutNeeds() *desktest.Desk {
+	d := states()["serving"]()
+	d.Do(queue.NoteTicket{Desk: "d1", Ticket: first(d), Needs: []queue.Need{}})
+	return d
+}
+
+func TestWhoIsFetchedIsSentToNoRoom(t *testing.T) {
+	d := states()["serving"]()
+	d.Press(Transfer)
+	write(d, "odpis")
+	d.Press(Accept)
+	if l := d.Screen().Line; l.Text.Key != "desk.did.transfer_stay" {
+		t.Errorf("the line says %+v", l.Text)
 	}
 }

@@ -255,7 +255,7 @@ func TestNothingIsLeftOut(t *testing.T) {
 				t.Errorf("no %s", id)
 			}
 		}
-		if it, ok := s.Item("favour"); ok && it.Detail[len(it.Detail)-1].Key != "kiosk.favour_who" {
+		if it, ok := s.Item("favour"); ok && s.Name != "needs" && it.Detail[len(it.Detail)-1].Key != "kiosk.favour_who" {
 			t.Error("does not say who has priority")
 		}
 	})

@@ -32,6 +32,11 @@ func (f *frame) needsButton() block {
 func (f *frame) needs() {
 	e, _ := f.m.service()
 	l := list{title: phrase.T("kiosk.needs_title"), fills: true, back: backButton(), on: f.takeButton(e)}
+	if !f.m.arriving() { // or somebody in a wheelchair would come here and pass it by
+		it := mode(idFavour, "star", phrase.T("kiosk.favour"), f.m.visit.favour, false)
+		it.Private, it.Value = true, Prominent
+		l.items = append(l.items, it)
+	}
 	for _, n := range f.m.availableNeeds() {
 		on := slices.Contains(f.m.visit.needs, n.need)
 		it := mode(needPrefix+string(n.need), n.icon, phrase.T("kiosk.need."+string(n.need)), on, false)

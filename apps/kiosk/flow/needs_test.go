@@ -40,6 +40,16 @@ func TestEachNeedTakesTwoTouches(t *testing.T) {
 	}
 }
 
+func TestPriorityCanBeChosenAmongTheNeeds(t *testing.T) {
+	k := newKiosk()
+	for _, id := range []string{"tile:0", "needs", "favour", "need:ground_floor", "take"} {
+		k.Touch(id)
+	}
+	if c := sent[queue.IssueTicket](k)[0]; c.Class != queue.Preferential || !slices.Equal(c.Needs, []queue.Need{queue.GroundFloor}) {
+		t.Errorf("the kiosk asks for %+v", c)
+	}
+}
+
 // ticketWith returns a kiosk that has just issued a ticket with a need.
 func ticketWith(need string) *kiosktest.Kiosk {
 	k := newKiosk()

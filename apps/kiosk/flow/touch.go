@@ -141,7 +141,9 @@ func (m *Model) act(id string, newID queue.TicketID) []Intent {
 	case idNeeds:
 		v.part = 0
 		m.turn(pageNeeds)
-		v.focus = needPrefix + string(offeredNeeds[0].need)
+		if v.focus = idFavour; m.arriving() {
+			v.focus = needPrefix + string(offeredNeeds[0].need)
+		}
 	case idSign:
 		m.openFilm()
 	case idSilence:

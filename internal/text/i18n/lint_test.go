@@ -256,6 +256,15 @@ func TestAbbreviationsAreFound(t *testing.T) {
 	}
 }
 
+func TestUkrainianAddressesPeopleOneWay(t *testing.T) {
+	small := regexp.MustCompile(`(^|[^\pL’-])(ви|вас|вами?|ваш\pL{0,3})($|[^\pL’-])`)
+	eachText(t, func(t *testing.T, _, key, text string) {
+		if found := small.FindStringSubmatch(text); found != nil {
+			t.Errorf("%s: write %q with a capital: %q", key, found[2], text)
+		}
+	})
+}
+
 func TestTidySpaces(t *testing.T) {
 	eachText(t, func(t *testing.T, _, key, text string) {
 		if text != strings.TrimSpace(text) || strings.Contains(text, "  ") || strings.Contains(text, "\t") {
