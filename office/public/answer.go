@@ -41,7 +41,8 @@ type Answers struct {
 	at       queue.Moment
 	callers  queue.Callers
 	waiting  map[plan.ServiceID]int
-	staffing map[plan.ServiceID]staffing // filled when asked for
+	staffing map[plan.ServiceID]staffing       // filled when asked for
+	offers   map[plan.ServiceID]forecast.Offer // likewise
 }
 
 // Ask returns the answers for a state. The forecast may be a little older, or empty.
@@ -52,13 +53,26 @@ func Ask(s *queue.State, f *forecast.Forecast, at queue.Moment) Answers {
 			waiting[t.Service]++
 		}
 	})
-	return Answers{s, f, at, s.Callers(at), waiting, make(map[plan.ServiceID]staffing)}
+	return Answers{s, f, at, s.Callers(at), waiting, make(map[plan.ServiceID]staffing), make(map[plan.ServiceID]forecast.Offer)}
 }
 
 // Service answers somebody who would take an ordinary or a preferential ticket now.
 func (q Answers) Service(id plan.ServiceID, class queue.Class) Answer {
 	r := q.readService(id, class)
 	return Answer{People: r.ahead, services: []serviceReading{r}}.With(q.forecast, q.at)
+}
+
+// Offer returns forecast.Forecast.Offer. It counts the people ahead only once for all answers.
+func (q Answers) Offer(id plan.ServiceID) forecast.Offer { return q.offer(id).With(q.forecast) }
+
+// offer returns a service's offer without a forecast.
+func (q Answers) offer(id plan.ServiceID) forecast.Offer {
+	o, known := q.offers[id]
+	if !known {
+		o = new(forecast.Forecast).Offer(q.state, id, q.at)
+		q.offers[id] = o
+	}
+	return o
 }
 
 // Department answers for all services of a department that some desk serves. Its wait covers theirs.

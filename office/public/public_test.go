@@ -244,3 +244,23 @@ func TestACallIsOverOnceArrivalIsAssumed(t *testing.T) {
 		}
 	}
 }
+
+func TestAWindowWhoseClockIsBehindCountsTheNewestTicket(t *testing.T) {
+	d := open(t, nil)
+	d.now = at(9, 0)
+	d.issue("id-card", queue.Ordinary)
+	if a := public.Ask(&d.state.Queue, &forecast.Forecast{}, d.now-5).Service("id-card", queue.Ordinary); a.People != 1 {
+		t.Errorf("%d are ahead", a.People)
+	}
+}
+
+func TestAHelpersQueueIsNotThatOfAnEmptyDepartment(t *testing.T) {
+	d := open(t, nil, func(p *plan.Plan) { p.Departments[0].Helps = []plan.Help{{Department: p.Departments[1].ID, After: 20}} })
+	d.must(queue.TakeDesk{Desk: "d1", Clerk: "Anna"})
+	for range 9 {
+		d.issue("id-card", queue.Ordinary)
+	}
+	if queues := d.live().Queues; queues[0].Ahead != 9 || queues[1].Ahead != 0 {
+		t.Errorf("%+v", queues)
+	}
+}

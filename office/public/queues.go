@@ -98,7 +98,7 @@ func (q Answers) readQueue(id plan.DepartmentID) queueReading {
 func (q Answers) readService(id plan.ServiceID, class queue.Class) serviceReading {
 	s := q.state
 	r := serviceReading{
-		id: id, class: class, at: q.at, offer: new(forecast.Forecast).Offer(s, id, q.at), staffing: q.staffingOf(id), grace: s.Plan.Rules.Grace(),
+		id: id, class: class, at: q.at, offer: q.offer(id), staffing: q.staffingOf(id), grace: s.Plan.Rules.Grace(),
 	}
 	if r.ahead = r.offer.Waiting; class != queue.Ordinary || r.offer.Refusal != nil && q.waiting[id] > 0 {
 		r.ahead = s.AheadOfNew(id, class, q.at)
@@ -111,9 +111,13 @@ func (q Answers) readService(id plan.ServiceID, class queue.Class) serviceReadin
 	return r
 }
 
-// ahead returns the most that a new ticket's paper would say. It is never zero while somebody waits.
+// ahead returns the most that a new ticket's paper would say. It is zero only if nobody waits here, whatever
+// a helping desk has to do.
 func (r queueReading) ahead() int {
-	most := min(r.waiting, 1)
+	if r.waiting == 0 {
+		return 0
+	}
+	most := 1
 	for _, service := range r.services {
 		most = max(most, service.ahead)
 	}

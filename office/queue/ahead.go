@@ -20,6 +20,7 @@ func (s *State) Ahead(id TicketID, at Moment) int {
 // AheadOfNew returns Ahead for a ticket taken now.
 func (s *State) AheadOfNew(id plan.ServiceID, class Class, at Moment) int {
 	service, _ := s.Plan.Service(id)
+	at = max(at, s.Now) // a window's clock may be a little behind the newest ticket
 	return s.ahead(&Ticket{Service: id, Series: service.Series, No: afterAll, Class: class, Reference: at}, at)
 }
 

@@ -86,17 +86,11 @@ type gatherer struct {
 }
 
 // offers returns what a service offers now.
-type offers func(plan.ServiceID) forecast.Offer
-
-// offersIn returns the offers by the latest forecast.
-func (m Model) offersIn(q *queue.State, at queue.Moment) offers {
-	latest := m.forecasts.Forecast()
-	return func(id plan.ServiceID) forecast.Offer { return latest.Offer(q, id, at) }
-}
+type offers func(public.Answers, plan.ServiceID) forecast.Offer
 
 // entryIn returns a service's entry, whether or not it is on the menu.
 func (m Model) entryIn(q *queue.State, service plan.Service) entry {
-	g := gatherer{q, m.now, m.offersIn(q, m.now), public.Ask(q, m.forecasts.Forecast(), m.now)}
+	g := gatherer{q, m.now, public.Answers.Offer, public.Ask(q, m.forecasts.Forecast(), m.now)}
 	return g.service(service)
 }
 
@@ -122,7 +116,7 @@ func (g *gatherer) menu(menu []plan.Entry) []entry {
 }
 
 func (g *gatherer) service(service plan.Service) entry {
-	offer := g.offer(service.ID)
+	offer := g.offer(g.answers, service.ID)
 	e := entryOf(&g.Plan, service)
 	e.opens, e.closes = g.HoursOf(service.ID)
 	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)

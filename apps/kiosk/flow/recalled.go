@@ -8,6 +8,7 @@ import (
 	"okienko/office"
 	"okienko/office/forecast"
 	"okienko/office/plan"
+	"okienko/office/public"
 	"okienko/office/queue"
 )
 
@@ -24,7 +25,7 @@ func (m *Model) recalled(r Recalled) {
 	m.at(r.Now)
 	m.cfg.Zone, m.forecasts = r.Zone, forecastcache.New(m.cfg.Read)
 	q := &r.State.Queue
-	m.learnFacts(r.State, func(id plan.ServiceID) forecast.Offer {
+	m.learnFacts(r.State, func(_ public.Answers, id plan.ServiceID) forecast.Offer {
 		var o forecast.Offer
 		if o.Refusal = q.Refuses(id, m.now); slices.Contains(r.UsedUp, id) {
 			o.Refusal = &queue.Refusal{Code: queue.QuotaUsed}

@@ -126,7 +126,7 @@ func (m *Model) news(n feed.News) []Intent {
 	m.cfg.Zone = n.In(m.cfg.Zone)
 	q := &n.State.Queue
 	m.forecasts = m.forecasts.Update(q, m.now, m.showsWait() || n.Jump)
-	m.learnFacts(n.State, m.offersIn(q, max(m.now, q.Now)))
+	m.learnFacts(n.State, public.Answers.Offer)
 	m.findAppointment(n.State)
 	m.lookUp(q)
 	var do []Intent
