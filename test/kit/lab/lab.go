@@ -58,6 +58,7 @@ func New(dir string) (*Lab, error) {
 		"DBUS_SESSION_BUS_ADDRESS=disabled:",             // do not start a lingering daemon
 		"PULSE_SERVER=unix:"+filepath.Join(home, "none"), // no sound without a Sound, whatever this machine has
 		"LIBGL_ALWAYS_SOFTWARE=1",
+		"LC_CTYPE=C.UTF-8", // or no window is found by a title that is not ASCII
 	)}, nil
 }
 

@@ -16,9 +16,10 @@ func (d *Display) Manage(ctx context.Context) error {
 	if d.manager, err = d.lab.Start("manager", d.Env(), "openbox"); err != nil {
 		return err
 	}
+	// It announces itself before it listens, and overlooks a window that opens in between. So it must obey once.
 	return Until(ctx, "the window manager", func() bool {
-		out, err := d.lab.run(ctx, d.Env(), "xprop", "-root", "_NET_SUPPORTING_WM_CHECK")
-		return err == nil && strings.Contains(string(out), "window id")
+		out, err := d.lab.run(ctx, d.Env(), "xdotool", "set_num_desktops", "1", "get_num_desktops")
+		return err == nil && strings.TrimSpace(string(out)) == "1"
 	})
 }
 

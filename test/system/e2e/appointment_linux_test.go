@@ -116,7 +116,8 @@ func (v *visit) moves() {
 	v.phone.Go(v.page)
 	v.phone.Follow("#move")
 	v.phone.Follow(`a[href*="` + v.clock.day.String() + `"]`)
-	v.picks(10, 0)
+	v.phone.Follow(fmt.Sprintf(`a[href*="%d"]`, queue.At(v.clock.at(10, 0))))
+	v.phone.Follow(postButton)
 	mails := v.mail.Await(3)
 	booked, moved := mails[1].Event, mails[2].Event
 	starts, err := moved.DateTimeStart(time.UTC)
@@ -157,7 +158,7 @@ func (v *visit) arrives() {
 func (v *visit) isCalled() {
 	v.setClocks(0, 10, 0)
 	v.calls(v.ticket, 1)
-	v.phone.UntilText("stanowiska 3")
+	v.phone.UntilText("stanowisko 3")
 	v.comesAndGoes(v.ticket)
 }
 

@@ -45,7 +45,7 @@ func TestWorkingByEar(t *testing.T) {
 	o.after(o.does(queue.IssueTicket{
 		Ticket: officetest.ID(1), Service: "identity-card", Class: queue.Ordinary, Source: queue.FromKiosk,
 		Lang: "uk", Needs: []queue.Need{queue.HearingLoop}, Place: "entrance", NoPaper: true,
-	}), "Włącz pętlę słuchową.")
+	}), "Włącz pętlę indukcyjną.")
 	state, err := o.Observer.State(o.ctx)
 	o.check(err)
 	number := state.Queue.Tickets[0].Number()
