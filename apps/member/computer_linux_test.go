@@ -340,11 +340,24 @@ func TestAMemberMovesToTheServiceAndChangesItsKeys(t *testing.T) {
 	anna.must("open-day")
 }
 
+// olderOffice uses nothing of a recent feature level, as the example does.
+const olderOffice = `revision: 1
+name: Urząd
+hours: {mon: 08:00-16:00}
+departments: {front: {name: Kancelaria}}
+services: {letter: {department: front, name: Pismo, series: A, minutes: 5}}
+series: {A: 1-99}
+menu: [letter]
+halls: {main: {name: Poczekalnia}}
+desks: {1: {department: front}}
+people: {anna: {name: Anna, grants: [{role: manager}]}}
+`
+
 // Older members know no pass, so the windows get the member's own keys until the last of them is gone.
 func TestKeysThatWereLentInAnOlderOfficeAreReplaced(t *testing.T) {
 	t.Parallel()
 	i := install(t, "back office")
-	officeWithPeople(t, i.dir)
+	succeed(t, os.WriteFile(filepath.Join(i.dir, "office.yaml"), []byte(olderOffice), 0o600))
 	i.must("new", "-anyway")
 	founding, err := cluster.FoundingIn(joining.Folder(i.machine().Identity))
 	succeed(t, err)
