@@ -9,6 +9,7 @@ package page
 import (
 	"image"
 	"maps"
+	"slices"
 
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
@@ -32,6 +33,16 @@ type Page struct {
 	Narrow   bool    // it fits the narrowest kiosk or display
 	Line     Line
 	Buttons  []screen.Item // the last, the usual next step, goes on the right
+
+	// A page with a Frame is drawn for a mouse and keys, and one without for fingers. Only the
+	// former has what follows.
+	Frame  *Frame
+	Path   []screen.Item // the pages above this one, before the title
+	Menu   []screen.Item // rare actions, behind one button of the header
+	Keys   []screen.Item // actions that have only a key here
+	Bottom []Block       // across both columns, below them
+	Bar    phrase.Text   // if set, Buttons stand with it in a bar at the window's foot; otherwise under their form
+	Help   string        // its page of the handbook: "backup"
 }
 
 // Kind is the type of a block.
@@ -63,6 +74,12 @@ const (
 	Photo               // Image, as large as the remaining height allows
 	Spot                // Image with a point to place on it; sends Pointed; fills the remaining height
 	Week                // what fills the hours of some days, from Days; sends Picked; fills the remaining height
+	Table               // Rows under Columns; see table.go; fills the remaining height unless Whole
+	Select              // a drop-down of Rows, which shows those that are On; sends Picked; with Ticks, several
+	Check               // a tick box, set if On; sends Pressed
+	Fold                // heads rare fields, which the flow adds while it is On; sends Pressed
+	Stats               // cards from Rows: Text above a large End, then Detail; one with an ID sends Picked
+	Heat                // Sheet as a heat map
 )
 
 // Block is one element of a column.
@@ -81,11 +98,11 @@ type Block struct {
 	Weight  Weight
 	Glyph   string
 	Rows    []Row
-	Whole   bool // a list tall enough for all its rows; a photo only as tall as its width requires
-	Ticks   bool // a multi-select list: Space toggles, Enter continues
-	Options []phrase.Text
-	Chosen  int // -1 is none
-	Items   []screen.Item
+	Whole   bool          // a list tall enough for all its rows; a photo only as tall as its width requires
+	Ticks   bool          // a multi-select list: Space toggles, Enter continues
+	Options []phrase.Text // of a Choice; on a Field, tabs beside its label, such as languages; both send Chose
+	Chosen  int           // -1 is none
+	Items   []screen.Item // buttons, also inside a Note; of a Table, the selected row's context menu
 	Sheet   SheetData
 	Chart   screen.Chart
 	Ticket  Ticket
@@ -93,6 +110,14 @@ type Block struct {
 	Image   image.Image
 	Point   image.Point // on Image, in thousandths of its width and height
 	Days    []Day
+
+	Columns []Column
+	Filter  bool        // a table has a field that narrows it
+	Empty   phrase.Text // shown by a table without rows, or a field or drop-down without a value
+	Hint    phrase.Text // small print under a control, or under a chart's title
+	On, Off bool        // set or open; disabled
+	Today   string      // as 2006-01-02; gives a field a calendar, which sends Typed in DateLayout, then Left
+	Browse  *ChooseFile // gives a field a button that sends this; the flow gets Typed, then Left
 }
 
 // Ticket is the content of a ticket preview, as drawn by package ticket.
@@ -136,12 +161,14 @@ type Row struct {
 	End    phrase.Text
 	On     bool
 	Off    bool
+	Cells  []Cell // of a Table: the columns after the first, which shows Letter or Glyph, Number and Text
 }
 
 // Line is a status or error message.
 type Line struct {
 	Weight Weight
 	Text   phrase.Text
+	Action screen.Item // such as Undo; none without an ID
 }
 
 // Warn returns a warning Line.
@@ -228,21 +255,23 @@ func (p Page) Item(id string) (screen.Item, bool) {
 	return screen.Item{}, false
 }
 
-// Items lists every button of the page.
+// Items lists every button of the page. Of two with one key, the earlier gets it.
 func (p Page) Items() []screen.Item {
-	all := append(append([]screen.Item(nil), p.Header...), p.Tabs...)
+	all := slices.Concat(p.Path, p.Header, p.Tabs)
 	for _, b := range p.Blocks() {
-		if b.Kind == Actions {
+		if b.Kind != Tiles {
 			all = append(all, b.Items...)
 		}
 	}
-	return append(all, p.Buttons...)
+	if p.Line.Action.ID != "" {
+		all = append(all, p.Line.Action)
+	}
+	return slices.Concat(all, p.Buttons, p.Menu, p.Keys, p.Frame.items())
 }
 
 // Blocks returns the page's blocks in reading order.
 func (p Page) Blocks() []Block {
-	all := append([]Block(nil), p.Top...)
-	return append(append(all, p.Left...), p.Right...)
+	return slices.Concat(p.Top, p.Left, p.Right, p.Bottom)
 }
 
 // Block returns the block with this ID.
@@ -263,3 +292,6 @@ const (
 	ContrastKey = "F8"
 	LanguageKey = "F9"
 )
+
+// DateLayout is how a calendar types its date.
+const DateLayout = "2.01.2006"

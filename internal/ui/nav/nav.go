@@ -1,0 +1,120 @@
+// Package nav holds what every part of a window needs alike: its stack of pages, its notice, and
+// the commands that it has on their way to the office.
+package nav
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/queue"
+)
+
+// State is a value: changing a copy leaves the original as it was. P names the pages, and J is
+// whatever the flow must remember of a job until the office has answered.
+type State[P ~string, J any] struct {
+	name    string
+	home    P
+	trail   []P // above home
+	line    page.Line
+	told    queue.Moment
+	now     queue.Moment
+	offline bool
+	sent    int
+	flight  flight[J]
+}
+
+// New returns a state at its first page. name begins the tags of its commands, and must be unique in the window.
+func New[P ~string, J any](name string, home P) State[P, J] {
+	return State[P, J]{name: name, home: home}
+}
+
+// At returns the page that is shown.
+func (s State[P, J]) At() P {
+	if s.AtHome() {
+		return s.home
+	}
+	return s.trail[len(s.trail)-1]
+}
+
+// AtHome reports whether the first page is shown.
+func (s State[P, J]) AtHome() bool { return len(s.trail) == 0 }
+
+// Within reports whether p is shown or lies below the page that is.
+func (s State[P, J]) Within(p P) bool { return p == s.home || slices.Contains(s.trail, p) }
+
+// Open shows a page above the present one. One that is already below is returned to.
+func (s *State[P, J]) Open(p P) {
+	if s.Within(p) {
+		s.turn(s.trail[:slices.Index(s.trail, p)+1])
+		return
+	}
+	s.turn(append(slices.Clip(s.trail), p))
+}
+
+// Replace shows a page instead of the present one, as the next step of a task.
+func (s *State[P, J]) Replace(p P) {
+	s.Back()
+	s.Open(p)
+}
+
+// Back returns to the page below.
+func (s *State[P, J]) Back() { s.turn(s.trail[:max(0, len(s.trail)-1)]) }
+
+// GoHome returns to the first page.
+func (s *State[P, J]) GoHome() { s.turn(nil) }
+
+func (s *State[P, J]) turn(trail []P) { s.trail, s.line = trail, page.Line{} }
+
+// noticeFor is how long good news is shown.
+const noticeFor = 12 * time.Second
+
+// Tell shows a notice that goes by itself.
+func (s *State[P, J]) Tell(t phrase.Text) { s.Say(page.Line{Text: t}) }
+
+// Warn shows a notice that stays until the page turns or Clear is called.
+func (s *State[P, J]) Warn(t phrase.Text) { s.Say(page.Line{Weight: page.Warning, Text: t}) }
+
+// Say is Tell or Warn, by the line's weight.
+func (s *State[P, J]) Say(l page.Line) { s.line, s.told = l, s.now }
+
+// Clear removes the notice.
+func (s *State[P, J]) Clear() { s.line = page.Line{} }
+
+// Line returns the notice, or else how the commands on their way are doing.
+func (s State[P, J]) Line() page.Line {
+	switch {
+	case !s.line.Text.Empty() || !s.Busy():
+		return s.line
+	case s.flight.late:
+		return page.Warn("sending.late")
+	}
+	return page.Line{Text: phrase.T("sending.running")}
+}
+
+// Dress gives a page its path, and unless it has its own, its name and the notice.
+func (s State[P, J]) Dress(p page.Page, title func(P) phrase.Text) page.Page {
+	if p.Name == "" {
+		p.Name = string(s.At())
+	}
+	if p.Line.Text.Empty() {
+		p.Line = s.Line()
+	}
+	for i, below := range append([]P{s.home}, s.trail...)[:len(s.trail)] {
+		p.Path = append(p.Path, page.Button(pathID+strconv.Itoa(i), title(below), ""))
+	}
+	return p
+}
+
+const pathID = "path:"
+
+// Depth returns how many pages lie below the one that a button of the path stands for. The window goes
+// there by pressing Back, so that each page is left as it wishes.
+func Depth(id string) (int, bool) {
+	digits, found := strings.CutPrefix(id, pathID)
+	n, err := strconv.Atoi(digits)
+	return n, found && err == nil
+}

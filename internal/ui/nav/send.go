@@ -1,0 +1,127 @@
+package nav
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/refusal"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+// flight is a job whose commands are on their way, one after another.
+type flight[J any] struct {
+	tag     string // of the command that awaits its answer; empty if none does
+	since   queue.Moment
+	job     J
+	rest    []office.Command
+	answers []office.Answer
+	late    bool // the outbox has reported a timeout; the answer may still follow
+	givenUp bool // the user may do something else; an answer is heard until then
+}
+
+// patience is how long a command may hold up the next. The outbox says nothing more of one that it has withdrawn.
+const patience = 45 * time.Second
+
+// Outcome is how a job has ended.
+type Outcome[J any] struct {
+	Job     J
+	Done    bool            // every command has succeeded; if not, the notice says why
+	Answers []office.Answer // of those that have
+	Refusal *queue.Refusal
+}
+
+// Busy reports whether a job is on its way.
+func (s State[P, J]) Busy() bool { return s.flight.tag != "" && !s.flight.givenUp }
+
+// Job returns the job that is on its way.
+func (s State[P, J]) Job() (J, bool) { return s.flight.job, s.Busy() }
+
+// Send begins a job, which stops at the first refusal. Without contact, or during another job, it
+// says so and returns no intent: a late command does harm.
+func (s *State[P, J]) Send(job J, commands ...office.Command) []any {
+	switch {
+	case s.offline:
+		s.Warn(phrase.T("sending.offline"))
+	case s.Busy():
+		s.Warn(phrase.T("sending.busy"))
+	case len(commands) > 0:
+		s.Clear()
+		s.flight = flight[J]{job: job, rest: commands}
+		return s.sendNext()
+	}
+	return nil
+}
+
+func (s *State[P, J]) sendNext() []any {
+	f, command := &s.flight, s.flight.rest[0]
+	s.sent++
+	f.tag, f.since, f.rest, f.late = s.name+"-"+strconv.Itoa(s.sent), s.now, f.rest[1:], false
+	return []any{feed.Send{Tag: f.tag, Command: command}}
+}
+
+// Reset forgets pages, notice and job, as when another person signs in.
+func (s *State[P, J]) Reset() {
+	s.GoHome()
+	s.flight = flight[J]{}
+}
+
+// Hear must get every message of the flow. It returns the outcome if a job has ended, and the
+// intent for its next command if it goes on.
+func (s *State[P, J]) Hear(msg any) (*Outcome[J], []any) {
+	switch msg := msg.(type) {
+	case feed.Tick:
+		s.tick(msg.Now)
+	case feed.News:
+		s.tick(msg.Now)
+	case feed.Contact:
+		if s.offline = !msg.Current; msg.Current && s.line.Text.Key == "sending.offline" {
+			s.Clear()
+		}
+	case feed.Answered:
+		if msg.Tag != "" && msg.Tag == s.flight.tag {
+			return s.answered(msg)
+		}
+	}
+	return nil, nil
+}
+
+func (s *State[P, J]) tick(now queue.Moment) {
+	s.now, s.told, s.flight.since = now, min(s.told, now), min(s.flight.since, now) // a clock may be set back
+	if s.line.Weight == page.Info && now.Since(s.told) >= noticeFor {
+		s.Clear()
+	}
+	if s.Busy() && s.flight.late && now.Since(s.flight.since) >= patience {
+		s.flight.givenUp = true
+		s.Warn(phrase.T("sending.lost"))
+	}
+}
+
+func (s *State[P, J]) answered(a feed.Answered) (*Outcome[J], []any) {
+	f := &s.flight
+	s.Clear()
+	if a.Lost {
+		f.late = true
+		return nil, nil
+	}
+	o := &Outcome[J]{Job: f.job, Refusal: a.Answer.Refusal}
+	if o.Refusal == nil {
+		f.answers = append(slices.Clip(f.answers), a.Answer)
+	}
+	switch {
+	case o.Refusal != nil:
+		s.Warn(refusal.Text(o.Refusal))
+	case len(f.rest) == 0:
+		o.Done = true
+	case f.givenUp:
+		s.Warn(phrase.T("sending.partly"))
+	default:
+		return nil, s.sendNext()
+	}
+	o.Answers, s.flight = f.answers, flight[J]{}
+	return o, nil
+}

@@ -1,0 +1,52 @@
+package page
+
+import (
+	"slices"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/screen"
+)
+
+// Frame is what a desktop window shows around every page.
+type Frame struct {
+	Office  phrase.Text
+	Find    screen.Item   // opens the search; none without an ID
+	Entries []Entry       // of the sidebar
+	Foot    []screen.Item // buttons at the sidebar's foot
+	Account phrase.Text   // below them; opens Menu
+	Menu    []screen.Item
+	Help    screen.Item // opens the page's Help from the header; none without an ID
+	Search  *Search     // floats over the page while it is open
+	Zoom    int         // per cent
+}
+
+// Entry is a line of the sidebar. The one that is shown is On.
+type Entry struct {
+	screen.Item
+	Group phrase.Text // heading above it, if it begins a group
+	Badge int         // how many things wait there
+}
+
+// Search is the search over the whole window. It sends Typed and Picked with SearchID, and
+// Pressed with CloseSearchID.
+type Search struct {
+	Text string
+	Hits []Row // Detail says where each is
+}
+
+// The IDs of the search.
+const (
+	SearchID      = "frame_search"
+	CloseSearchID = "frame_search_close"
+)
+
+func (f *Frame) items() []screen.Item {
+	if f == nil {
+		return nil
+	}
+	all := []screen.Item{f.Find, f.Help}
+	for _, e := range f.Entries {
+		all = append(all, e.Item)
+	}
+	return slices.DeleteFunc(slices.Concat(all, f.Foot, f.Menu), func(it screen.Item) bool { return it.ID == "" })
+}
