@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -26,13 +27,12 @@ type authState struct {
 
 // The fields, lists and buttons of the sign-in.
 const (
-	whoID   = "who"
-	namesID = "names"
-	pinID   = "pin"
-	selfID  = "self"
-	outID   = "sign_out"
-	newID   = "new_pin"
-	coverID = "cover"
+	whoID    = "who"
+	namesID  = "names"
+	pinID    = "pin"
+	outID    = "sign_out"
+	ownPINID = "own_pin"
+	coverID  = "cover"
 )
 
 // needsSignIn reports whether the user must sign in before doing anything else. The recovery pages are
@@ -43,7 +43,7 @@ func (m Model) needsSignIn() bool {
 	}
 	switch m.at {
 	case lost, surveying, keying, agreeing, rescuing, rescued:
-		return m.tab != machinesTab
+		return m.tab != section.Computers
 	}
 	return m.auth.who == "" || m.auth.covered
 }
@@ -148,7 +148,7 @@ func (m Model) barredPressed(id string) (Model, []Intent) {
 	step := m.auth.Step()
 	switch {
 	case id == lostID:
-		m.tab = machinesTab
+		m.tab = section.Computers
 		return m.turn(lost), nil
 	case id == forgotID && m.keyLetsIn():
 		m.auth.forgot.step = forgotKey
@@ -251,52 +251,25 @@ func (m Model) doorBack(step signin.Step) screen.Item {
 	return b
 }
 
-// selfButton returns the button for the signed-in person's account page, if any.
-func (m Model) selfButton() []screen.Item {
+// accountItems returns what the person who has signed in can do about that.
+func (m Model) accountItems() []screen.Item {
 	if !m.auth.Guarded() || m.auth.who == "" || m.needsSignIn() {
 		return nil
 	}
-	return []screen.Item{page.Button(selfID, phrase.T("signin.do_self"), "people")}
-}
-
-// selfPage returns the page for signing out, locking the window or changing the PIN.
-func (m Model) selfPage() page.Page {
-	who, _ := m.auth.Who()
-	return page.Page{
-		Name: "self", Title: phrase.Words(who.Name),
-		Left: []page.Block{
-			{Kind: page.Lead, Text: phrase.T("signin.self_lead")},
-			{Kind: page.Body, Text: phrase.T("signin.self_how")},
-			{Kind: page.Actions, ID: "actions", Items: []screen.Item{
-				page.Button(coverID, phrase.T("desk.do.lock"), "key"), page.Button(newID, phrase.T("desk.do.new_pin"), "key"),
-			}},
-		},
-		Buttons: []screen.Item{back(), onward("signin.do_out", "door")},
+	return []screen.Item{
+		frameButton(coverID, "desk.do.lock", "key", "Ctrl+L"), frameButton(ownPINID, "desk.do.new_pin", "key", ""), frameButton(outID, "signin.do_out", "door", ""),
 	}
 }
 
-func (m Model) selfDoes(id string) (Model, []Intent) {
+func (m Model) accountDoes(id string) (Model, []Intent) {
 	switch id {
-	case backID, selfID:
-		m.aboutSelf = false
 	case coverID:
-		m.aboutSelf = false
 		return m.lockWindow(), nil
-	case newID:
-		m.aboutSelf, m.auth.covered = false, true
-		m.auth.Model = m.auth.Change(m.auth.who)
-	case nextID:
-		m.aboutSelf, m.auth.who, m.auth.proven, m.auth.left = false, "", false, true
-		m.auth.Model, m.staff = m.auth.Begin(""), m.staff.Hide()
-		return m, []Intent{feed.Send{Tag: "sign-out", Command: people.SignOut{}}}
+	case ownPINID:
+		m.auth.covered, m.auth.Model = true, m.auth.Change(m.auth.who)
+		return m, nil
 	}
-	return m, nil
-}
-
-// onlyRead returns a read-only notice if the user may not edit any part of the plan.
-func (m Model) onlyRead() []page.Block {
-	if !m.auth.Guarded() || m.auth.MayAny(plan.EditServices, plan.EditHours, plan.EditPeople, plan.EditDisplays) {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, ID: "only_read", Weight: page.Warning, Glyph: "key", Text: phrase.T("signin.only_read")}}
+	m.auth.who, m.auth.proven, m.auth.left = "", false, true
+	m.auth.Model, m.staff = m.auth.Begin(""), m.staff.Hide()
+	return m, []Intent{feed.Send{Tag: "sign-out", Command: people.SignOut{}}}
 }

@@ -155,8 +155,7 @@ func TestTheManagerSignsIn(t *testing.T) {
 	g.does(nextID)
 	g.press("tab_machines")
 	g.on(overview)
-	g.does(selfID)
-	g.does(nextID)
+	g.does(outID)
 	g.on("sign_in_name")
 	if len(g.s.People.SignedIn) > 0 {
 		t.Error("the office still counts the manager as signed in")
@@ -427,7 +426,6 @@ func afterSearch(t *testing.T) *guarded {
 // lockNow locks the window manually.
 func (g *guarded) lockNow() {
 	g.t.Helper()
-	g.does(selfID)
 	g.does(coverID)
 	g.on("sign_in_pin")
 }
@@ -436,7 +434,7 @@ func (g *guarded) lockNow() {
 func TestSearchResultsAreOnlyForTheSearcher(t *testing.T) {
 	for name, leave := range map[string]func(g *guarded){
 		"covered": func(g *guarded) { g.lockNow(); g.does(backID) },
-		"out":     func(g *guarded) { g.does(selfID); g.does(nextID) },
+		"out":     func(g *guarded) { g.does(outID) },
 	} {
 		g := afterSearch(t)
 		leave(g)
@@ -478,8 +476,7 @@ func TestAnAbandonedPINChangeAdmitsNobody(t *testing.T) {
 	for _, proven := range []bool{false, true} {
 		g := guard(t)
 		g.signInAs("zofia", pins["zofia"])
-		g.does(selfID)
-		g.does(newID)
+		g.does(ownPINID)
 		if proven {
 			g.write(pinID, pins["zofia"])
 			g.does(nextID)
@@ -577,8 +574,7 @@ func TestAnIssuedPINIsHiddenWhenItsIssuerLeaves(t *testing.T) {
 	g := withIssuedPIN(t)
 	g.lockNow()
 	g = withIssuedPIN(t)
-	g.does(selfID)
-	g.does(nextID)
+	g.does(outID)
 	g.on("sign_in_name")
 }
 

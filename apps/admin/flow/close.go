@@ -1,6 +1,9 @@
 package flow
 
-import "okienko/apps/admin/flow/setup"
+import (
+	"okienko/apps/admin/flow/section"
+	"okienko/apps/admin/flow/setup"
+)
 
 // CloseAsked reports that the user wants to close the window.
 type CloseAsked struct{}
@@ -33,7 +36,7 @@ func (m Model) closeAsked() (Model, []Intent) {
 
 // warn switches to the set-up tab to show a warning before closing.
 func (m Model) warn(of setup.Model) Model {
-	m.warned, m.aboutSelf, m.tab, m.setup = true, false, officeTab, of
+	m.warned, m.tab, m.setup = true, section.Services, of
 	return m
 }
 
@@ -42,7 +45,7 @@ func (m Model) warn(of setup.Model) Model {
 func (m Model) draftKept(msg DraftKept) (Model, []Intent) {
 	if msg.Failed && msg.Content {
 		if m.content = m.content.NotKept(); m.closes {
-			m.tab, m.closes, m.closeFailed = contentTab, false, true
+			m.tab, m.closes, m.closeFailed = section.Content, false, true
 		}
 		return m, nil
 	}
@@ -54,7 +57,7 @@ func (m Model) draftKept(msg DraftKept) (Model, []Intent) {
 	}
 	m.closes = false
 	if msg.Failed {
-		m.tab, m.setup = officeTab, m.setup.NotKept()
+		m.tab, m.setup = section.Services, m.setup.NotKept()
 		return m, nil
 	}
 	return m, []Intent{CloseWindow{}}

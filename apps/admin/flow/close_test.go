@@ -3,6 +3,7 @@ package flow
 import (
 	"testing"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
@@ -13,7 +14,7 @@ import (
 // changing returns a window with an unapplied change to the office's name.
 func changing(t *testing.T) *manager {
 	w := open(t, keeper("a", "Back office"))
-	w.press(string(officeTab))
+	w.press(string(section.Services))
 	w.tell(page.Picked{ID: "parts", Row: "office"})
 	w.write("office.name.pl", "Inny Urząd")
 	w.sent = nil
@@ -23,12 +24,12 @@ func changing(t *testing.T) *manager {
 // Closing shows unapplied changes, so that nobody assumes they are in effect.
 func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 	w := changing(t)
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	w.tell(CloseAsked{})
 	if p := w.m.Page(); len(w.sent) != 0 || p.Line.Text.Key != "setup.line_not_applied" || len(p.Right) == 0 {
 		t.Errorf("asked for was %+v, the page is %s, which says %+v", w.sent, p.Name, p.Line)
 	}
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	w.tell(CloseAsked{})
 	if len(w.sent) != 0 {
 		t.Errorf("much later it closes without a word: %+v", w.sent)
@@ -39,7 +40,7 @@ func TestClosingShowsWhatIsNotApplied(t *testing.T) {
 func TestClosingWarnsOfUnsavedGuideAnswers(t *testing.T) {
 	w := &manager{t: t, m: New(Config{Languages: []string{"en"}, Self: "a", Office: "Town Hall"})}
 	w.tell(feed.News{State: office.New(), Now: noon})
-	w.press(string(officeTab))
+	w.press(string(section.Services))
 	w.press("next")
 	step := w.m.Page()
 	w.tell(CloseAsked{})

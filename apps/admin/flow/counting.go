@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -108,7 +109,7 @@ const freshEvery = 30 * time.Second
 // place on the page.
 func (m Model) follow() (Model, []Intent) {
 	c := m.count
-	seen := m.tab == figuresTab && m.at == counted && m.forbidsCount(c.asked) == nil
+	seen := m.tab == section.Statistics && m.at == counted && m.forbidsCount(c.asked) == nil
 	changes := c.asked.Covers(m.today().String()) || c.report.Question != c.asked
 	due := !c.known || changes && m.now >= c.at.Add(freshEvery)
 	if !seen || c.asking || !c.stale || !due {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -29,7 +30,7 @@ func countingWindow(t *testing.T) *manager {
 		Services: []plan.Service{{ID: "id-card", Department: "civil", Name: plan.Names{PL: "Dowód", EN: "Identity card"}}}}
 	o.History.Sealed = []history.Seal{{Date: "2026-09-14"}}
 	w.tell(feed.Tick{Now: november}, feed.News{State: o, Now: november})
-	w.press(string(figuresTab))
+	w.press(string(section.Statistics))
 	w.on(counted)
 	return w
 }
@@ -367,7 +368,7 @@ func TestFiguresAreExportedOnlyOnceLogged(t *testing.T) {
 	}
 	w.press(printID)
 	tag := w.exportRecord(t).Tag
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	w.tell(feed.Answered{Tag: tag})
 	if _, is := w.last().(Print); !is {
 		t.Errorf("recorded, and not printed: %+v", w.last())
@@ -533,7 +534,7 @@ func TestDepartmentFiguresNeedTheRightThere(t *testing.T) {
 	o.People.PINs = []people.PIN{{Person: "boss"}}
 	o.People.SignedIn = []people.Presence{{Person: "ewa", Machine: "a", Client: "window", Since: november}}
 	w.tell(feed.Tick{Now: november}, feed.News{State: o, Now: november, Jump: true})
-	w.press(string(figuresTab))
+	w.press(string(section.Statistics))
 	if q := w.last().(Count).Question; q.Department != "tax" || q.From != "2026-11-01" {
 		t.Fatalf("asked was %+v", q)
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -36,9 +37,9 @@ func TestDamageThatStopsTheOfficeLeadsToRescue(t *testing.T) {
 		if strings.Contains(all, "being repaired") || strings.Contains(all, "Check that these are on") {
 			t.Errorf("%s: wrong advice in:\n%s", trouble, all)
 		}
-		w.press(string(nowTab))
+		w.press(string(section.Now))
 		w.says("A copy is on: Kiosk, Screen")
-		w.press(string(machinesTab))
+		w.press(string(section.Computers))
 		w.press(lostID)
 		w.says("data on this computer are damaged", "another computer’s copy")
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -29,7 +30,7 @@ func open(t *testing.T, list ...machines.Machine) *manager {
 	w := &manager{t: t, m: New(Config{Languages: []string{"en", "pl", "uk"}, Self: "a", CanRescue: true})}
 	w.tell(feed.Tick{Now: noon}, feed.Contact{Current: true})
 	w.hear(machines.State{Machines: list})
-	w.press(string(machinesTab))
+	w.press(string(section.Computers))
 	return w
 }
 
@@ -107,7 +108,7 @@ func TestProtectionIsSaidInWords(t *testing.T) {
 func TestTheFirstComputerShowsTheNextStep(t *testing.T) {
 	for n, want := range map[int]bool{1: true, 2: false} {
 		w := open(t, []machines.Machine{keeper("a", "Back office"), keeper("b", "Front door")}[:n]...)
-		w.press(string(officeTab))
+		w.press(string(section.Services))
 		if _, said := w.m.Page().Block("next_step"); said != want {
 			t.Errorf("with %d computers it says what comes next: %t", n, said)
 		}
@@ -446,9 +447,9 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 		after []Msg
 		want  tab
 	}{
-		{"at first", nil, machinesTab},
-		{"a moment later", []Msg{feed.Tick{Now: noon.Add(5 * time.Second)}}, officeTab},
-		{"who went elsewhere", []Msg{page.Pressed{ID: string(machinesTab)}, feed.Tick{Now: noon.Add(5 * time.Second)}}, machinesTab},
+		{"at first", nil, section.Computers},
+		{"a moment later", []Msg{feed.Tick{Now: noon.Add(5 * time.Second)}}, section.Services},
+		{"who went elsewhere", []Msg{page.Pressed{ID: string(section.Computers)}, feed.Tick{Now: noon.Add(5 * time.Second)}}, section.Computers},
 	} {
 		w := &manager{t: t, m: New(Config{Languages: []string{"en"}, Self: "a"})}
 		w.tell(feed.Tick{Now: noon}, feed.Contact{Current: true}, feed.News{State: empty, Now: noon})
@@ -462,11 +463,11 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 // Hidden tabs receive updates too.
 func TestSwitchingTabs(t *testing.T) {
 	w := open(t, keeper("a", "Back office"))
-	w.press(string(officeTab))
-	if p := w.m.Page(); p.Title.Key != "setup.title" || len(p.Tabs) != len(w.m.offeredSections()) || !p.Tabs[2].On {
+	w.press(string(section.Services))
+	if p := w.m.Page(); p.Title.Key != "setup.title" {
 		t.Errorf("the page is %s with %v", p.Title.Key, p.Tabs)
 	}
-	w.press(string(machinesTab))
+	w.press(string(section.Computers))
 	w.on(overview)
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/office/forecast"
 	"okienko/office/officetest"
@@ -29,17 +30,17 @@ func TestAHiddenTabComputesNoForecast(t *testing.T) {
 	}
 	w.tell(feed.Contact{Current: true})
 	hear()
-	if w.m.tab != nowTab || times != 1 {
+	if w.m.tab != section.Now || times != 1 {
 		t.Fatalf("the window begins with %s, and has foretold %d times", w.m.tab, times)
 	}
-	w.press(string(machinesTab))
+	w.press(string(section.Computers))
 	for range 5 {
 		hear()
 	}
 	if times != 1 {
 		t.Errorf("behind another tab it was foretold %d times", times-1)
 	}
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	if times != 2 {
 		t.Errorf("when it came up it was foretold %d times", times-1)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/cluster"
 	"okienko/cluster/joining"
 	"okienko/internal/status/feed"
@@ -76,7 +77,7 @@ func TestAForgottenPINIsReplacedAndToldForAWeek(t *testing.T) {
 	if f.m.needsSignIn() || f.m.auth.who != "zofia" || f.m.auth.forgot.key != "" {
 		t.Fatalf("the window is not Zofia's, or keeps the key:\n%s", f.all())
 	}
-	for _, tab := range []tab{nowTab, machinesTab} {
+	for _, tab := range []section.Entry{section.Now, section.Computers} {
 		f.press(string(tab))
 		f.shows("the recovery key gave a PIN to Zofia")
 	}
@@ -119,7 +120,7 @@ func TestASuccessorTakesOverWithTheKey(t *testing.T) {
 	if who, _ := f.m.auth.Who(); f.m.needsSignIn() || who.Name != "Piotr Wójcik" || f.m.auth.forbids(people.ClearPIN{Person: "zofia"}) != nil {
 		t.Fatalf("%+v does not manage the office:\n%s", who, f.all())
 	}
-	f.press(string(nowTab))
+	f.press(string(section.Now))
 	f.shows("Still with a manager’s rights: Zofia")
 }
 
@@ -130,7 +131,7 @@ func TestASuccessorCannotUndoTheirOwnAppointment(t *testing.T) {
 		f.write(whoID, name)
 		f.press(nextID)
 		f.chooses("580317")
-		f.press(string(officeTab))
+		f.press(string(section.Services))
 		f.press("undo")
 		if f.press(nextID); len(f.sent) > 0 {
 			t.Errorf("%s: the window sends %T", name, f.last())

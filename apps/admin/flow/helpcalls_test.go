@@ -34,7 +34,6 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 		g.press(string(tab.tab))
 		reads(calls)
 	}
-	g.press(selfID)
 	reads(calls)
 
 	rings := func(seconds int) (n int) {

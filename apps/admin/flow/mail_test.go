@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office/booking"
@@ -24,7 +25,7 @@ func atMail(t *testing.T, server booking.MailServer) *guarded {
 	g.give(booking.SetMailServer{Server: server})
 	g.tell(feed.News{State: g.s, Now: g.now})
 	g.signInAs("zofia", pins["zofia"])
-	g.press(string(machinesTab))
+	g.press(string(section.Computers))
 	g.press(moreID)
 	g.tell(page.Picked{ID: waysID, Row: mailRow})
 	g.sent = nil
@@ -130,7 +131,7 @@ func TestStuckMailRaisesAnAlarm(t *testing.T) {
 		w, n := open(t), news(machines.State{})
 		n.State.Bookings.Outbox = []booking.Mail{c.mail}
 		w.tell(n)
-		for _, tab := range []tab{nowTab, machinesTab} {
+		for _, tab := range []section.Entry{section.Now, section.Computers} {
 			w.press(string(tab))
 			if _, alarm := w.m.Page().Block("mail_alarm"); alarm != c.stuck {
 				t.Errorf("%s: alarm on %s: %t", name, tab, alarm)

@@ -14,12 +14,6 @@ type Msg = any
 // Intent is a side effect that Update requests: feed.Send or one of the types below.
 type Intent = any
 
-// RememberLook asks to store the language and contrast settings for Config at the next start.
-type RememberLook struct {
-	Lang     string
-	Contrast bool
-}
-
 // Named reports this window's client name in the log.
 type Named struct{ Client string }
 

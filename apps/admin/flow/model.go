@@ -7,6 +7,7 @@ import (
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/screens"
+	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
 	"okienko/internal/status/feed"
@@ -70,12 +71,13 @@ type Model struct {
 	recipient   string         // recipient of the new key
 	count       figuresState
 	days        [2]string // first and last day of a range, as typed
-	tab         tab
-	empty       bool // the office has no plan
-	acted       bool // there has been user input
-	warned      bool // about unapplied set-up changes
-	closes      bool // close once the draft is saved
-	closeFailed bool // unsaved content could not be stored; the next request closes all the same
+	tab         section.Entry
+	opened      section.Entry // the last whose section was told that it is shown
+	empty       bool          // the office has no plan
+	acted       bool          // there has been user input
+	warned      bool          // about unapplied set-up changes
+	closes      bool          // close once the draft is saved
+	closeFailed bool          // unsaved content could not be stored; the next request closes all the same
 	setup       setup.Model
 	watch       now.Model
 	content     content.Model
@@ -88,8 +90,9 @@ type Model struct {
 	calls       callList
 	mail        mailState
 
-	aboutSelf bool // the account page is shown
-	undrawn   bool // see Steady
+	search  searchState
+	zoom    int  // see RememberLook
+	undrawn bool // see Steady
 }
 
 // New returns the initial model.
@@ -98,7 +101,8 @@ func New(cfg Config) Model {
 		cfg.Zone = time.UTC
 	}
 	m := Model{
-		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), at: overview, next: overview, tab: machinesTab,
+		cfg: cfg, look: page.NewLook(cfg.Languages).Remembered(cfg.Look.Lang, cfg.Look.Contrast), at: overview, next: overview, tab: section.Computers,
+		zoom:    zoomWithin(cfg.Look.Zoom),
 		setup:   setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
 		content: content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
 		screens: screens.New(),

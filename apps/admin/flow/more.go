@@ -14,9 +14,6 @@ import (
 // is FileSaved.
 type SaveSupport struct{ Logs []Order }
 
-// OpenHandbook asks to show the handbook in a browser.
-type OpenHandbook struct{ Lang string }
-
 // FileSaved reports where a file was saved, or with a catalogue key why it was not.
 type FileSaved struct{ Path, Why string }
 
@@ -148,7 +145,7 @@ func (m Model) aboutPage() page.Page {
 // backToMore handles the buttons of the pages that only show something.
 func (m Model) backToMore(id string) (Model, []Intent) {
 	if id == handbookID {
-		return m, []Intent{OpenHandbook{m.look.Lang}}
+		return m, []Intent{OpenHandbook{Lang: m.look.Lang}}
 	}
 	return m.turn(more), nil
 }

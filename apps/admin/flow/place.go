@@ -1,6 +1,9 @@
 package flow
 
 import (
+	"strings"
+
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/keypaper"
 	"okienko/internal/ui/page"
@@ -128,6 +131,12 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		if msg.Current && m.line.Text.Key == "admin.line_no_code" { // it failed for lack of a connection
 			m.line = page.Line{}
 		}
+	case section.Open:
+		if msg.Entry == section.Statistics {
+			return m.beginCounting()
+		} else if strings.HasPrefix(string(m.at), "figures") {
+			m = m.turn(overview)
+		}
 	case Health:
 		m.health = msg
 	case Programs:
@@ -182,7 +191,7 @@ func (m Model) outside(msg Msg) Model {
 		m.count = m.count.hear(msg)
 		return m.withhold()
 	case Saved:
-		if m.tab == screensTab { // its proof of play
+		if m.tab == section.Screens { // its proof of play
 			break
 		}
 		if m.count.written = msg.Path; msg.Why != "" {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
@@ -41,7 +42,7 @@ func TestADarkKioskIsAnAlarmDuringOfficeHours(t *testing.T) {
 		n.State.Queue.Day.Open = true
 		c.change(n.State)
 		w.tell(n, running(remote.Status{Program: "kiosk"}), feed.Tick{Now: noon.Add(c.after)}, running(remote.Status{Program: remote.Service}))
-		for _, tab := range []tab{machinesTab, figuresTab, nowTab} {
+		for _, tab := range []section.Entry{section.Computers, section.Statistics, section.Now} {
 			w.press(string(tab))
 			if said := w.textOf("screen_alarm"); strings.HasPrefix(said, "Door: the computer is on, but") != c.alarm {
 				t.Errorf("%s, %s: %q", c.what, tab, said)

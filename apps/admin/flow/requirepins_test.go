@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
@@ -88,7 +89,7 @@ func TestTheEmptyPageOfPINsLeadsToTheStaffList(t *testing.T) {
 	g := preparing(t)
 	g.s.Queue.Plan.People = nil
 	g.tell(feed.News{State: g.s, Now: g.now})
-	if g.press(g.m.Page().Buttons[0].ID); g.m.tab != officeTab {
+	if g.press(g.m.Page().Buttons[0].ID); g.m.tab != section.Services {
 		t.Errorf("it leads to %s", g.m.tab)
 	}
 }

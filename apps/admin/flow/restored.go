@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
@@ -65,7 +66,7 @@ func (m Model) replacedNotice() []page.Block {
 	case n == 0:
 	case !m.returnsBookings():
 		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_upgrade"))
-	case m.tab != nowTab:
+	case m.tab != section.Now:
 		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_where"))
 	default:
 		texts = append(texts, phrase.Plural("restore.bookings", n), phrase.T("restore.bookings_week"))
@@ -141,9 +142,9 @@ func (m Model) onlyPublicReplaced() (only bool) {
 // afterRestore adds what a restore has left to the first pages of Now and Computers. On a copy that stands
 // apart, every other warning would be about computers that work well without it.
 func (m Model) afterRestore(p page.Page, first bool) (page.Page, bool) {
-	computers := m.section().page == nil && m.at == overview
+	computers := tabOf(m.tab).page == nil && m.at == overview
 	switch {
-	case !first || !computers && m.tab != nowTab:
+	case !first || !computers && m.tab != section.Now:
 	case m.contact.Trouble == feed.Apart:
 		p.Top = []page.Block{{Kind: page.Note, ID: "copy", Weight: page.Alarm, Glyph: "warning", Text: phrase.T("trouble.apart")}}
 		if computers {

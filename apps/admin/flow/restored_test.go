@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
@@ -54,7 +55,7 @@ func TestAppointmentsAreBroughtBackFromTheNewestData(t *testing.T) {
 		})
 	}
 	w.tell(has(4))
-	w.tell(page.Pressed{ID: string(nowTab)})
+	w.tell(page.Pressed{ID: string(section.Now)})
 	if w.m.office.level = queue.WayBackLevel - 1; offered() || !strings.Contains(w.m.replacedNotice()[0].Text.Words, "upgrade") {
 		t.Errorf("an office in mid-upgrade shows %+v", w.m.Page().Top)
 	}

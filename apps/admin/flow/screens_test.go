@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	files "okienko/internal/sheets/report"
 	"okienko/internal/signage/source"
 	"okienko/internal/status/feed"
@@ -49,7 +50,7 @@ func managingScreens(t *testing.T) *guarded {
 	t.Helper()
 	g := withScreens(t)
 	g.signInAs("zofia", pins["zofia"])
-	g.press(string(screensTab))
+	g.press(string(section.Screens))
 	return g
 }
 
@@ -96,7 +97,7 @@ func TestAnOfficeWithoutScreensCanBeEvacuated(t *testing.T) {
 	g := managingScreens(t)
 	g.s.Signage.Screens = nil
 	g.tell(feed.News{State: g.s, Now: g.now})
-	g.press(string(nowTab))
+	g.press(string(section.Now))
 	g.confirmEvacuation()
 	g.reads("The whole office, without screens")
 	g.does("raise")
@@ -109,7 +110,7 @@ func TestAnOfficeWithoutScreensCanBeEvacuated(t *testing.T) {
 
 func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	g := managingScreens(t)
-	g.press(string(nowTab))
+	g.press(string(section.Now))
 	g.confirmEvacuation()
 	if _, drawn := g.m.Page().Block("preview"); !drawn || len(g.s.Signage.Alerts) > 0 {
 		t.Fatalf("before the confirmation: preview %v, alerts %v", drawn, g.s.Signage.Alerts)
@@ -131,11 +132,11 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	}
 
 	g.press(backID)
-	if g.m.tab != nowTab || g.m.screens.Alerting() {
+	if g.m.tab != section.Now || g.m.screens.Alerting() {
 		t.Errorf("back leads to %s", g.m.Page().Name)
 	}
-	for _, s := range sections() {
-		g.m.tab = s.tab
+	for _, s := range g.m.offeredEntries() {
+		g.m.tab = s.id
 		g.reads("Alert in force: Evacuation")
 	}
 
@@ -148,7 +149,7 @@ func TestAnAlertIsConfirmedProvedAndEnded(t *testing.T) {
 	if g.press(backID); strings.Contains(g.all(), "Alert in force") {
 		t.Error("the alert has not ended")
 	}
-	g.m.tab = screensTab
+	g.m.tab = section.Screens
 	g.press("alerts")
 	g.picks("alerts", string(a.ID))
 	g.reads("did not show the alert", "stairs")
@@ -236,8 +237,8 @@ func TestTheCrisisRoleRaisesADrillInItsUnitFromALockedWindow(t *testing.T) {
 	if !a.Drill || a.Title != (signage.Words{PL: "Próba"}) || len(g.s.Signage.Reached(a.Audience)) != 2 || a.Until.Time().UTC().Hour() != 0 {
 		t.Errorf("raised %+v", a)
 	}
-	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.Page().Tabs) > 0 {
-		t.Errorf("she lands on %s, among %v", g.m.Page().Name, g.m.Page().Tabs)
+	if g.press(backID); g.m.Page().Name != "screens" || len(g.m.entries()) != 1 {
+		t.Errorf("she lands on %s, among %v", g.m.Page().Name, g.m.entries())
 	}
 }
 
@@ -424,7 +425,7 @@ func TestASourceFromAPresetTellsItsState(t *testing.T) {
 func TestAnEditorAddsASourceInHerUnit(t *testing.T) {
 	g := withScreens(t, plan.Grant{Role: plan.Editor, Units: []plan.UnitID{"gok"}})
 	g.signInAs("anna", pins["anna"])
-	g.press(string(screensTab))
+	g.press(string(section.Screens))
 	g.press("sources")
 	g.press("source_add")
 	g.picks("formats", "icalendar")
@@ -446,7 +447,7 @@ func TestOnlyWhoMayChangeASourceSeesItsWholeAddress(t *testing.T) {
 			ID: "s", Unit: unit, Name: "Kalendarz", Format: signage.ICalendar, Address: "https://me:s3cret@cal.example/s3cret/basic.ics?key=s3cret",
 		}}}
 		g.signInAs("anna", pins["anna"])
-		g.press(string(screensTab))
+		g.press(string(section.Screens))
 		g.press("sources")
 		g.picks("source_list", "s")
 		for range 2 {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -38,7 +39,7 @@ func withAppointments(t *testing.T) *guarded {
 	}
 	g.tell(feed.News{State: g.s, Now: g.now})
 	g.signInAs("zofia", pins["zofia"])
-	g.press(string(nowTab))
+	g.press(string(section.Now))
 	return g
 }
 
@@ -84,7 +85,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 		t.Errorf("the bookings are %+v", all)
 	}
 	g.press(backID)
-	if _, noted := g.m.Page().Block("stranded_note"); noted || len(g.m.Page().Tabs) == 0 {
+	if _, noted := g.m.Page().Block("stranded_note"); noted {
 		t.Errorf("on %s, noted: %t", g.m.Page().Name, noted)
 	}
 }
@@ -109,7 +110,6 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 	g.shows("600100200 · ola@example.pl")
 	g.shows("the contact cannot be read now")
 	g.sent = nil
-	g.press(selfID)
 	g.press(coverID)
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)
@@ -121,7 +121,7 @@ func TestALockedWindowForgetsContacts(t *testing.T) {
 
 func TestALockedWindowForgetsContactsInTheSetUp(t *testing.T) {
 	g := withAppointments(t)
-	g.press(string(officeTab))
+	g.press(string(section.Services))
 	g.tell(page.Picked{ID: "parts", Row: "appointments"})
 	g.write("appointments[0].hours.fri", "6-7")
 	for _, id := range []string{"changes", "apply", "contacts"} {
@@ -131,7 +131,6 @@ func TestALockedWindowForgetsContactsInTheSetUp(t *testing.T) {
 	g.tell(displaced.Contacts{Asked: asked, Found: map[booking.ID]booking.Contact{asked[0]: {Phone: "600 100 200"}}})
 	g.shows("600 100 200")
 	g.sent = nil
-	g.press(selfID)
 	g.press(coverID)
 	g.write(pinID, pins["zofia"])
 	g.does(nextID)

@@ -4,173 +4,118 @@ import (
 	"slices"
 	"time"
 
-	"okienko/internal/text/phrase"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 )
 
-// tab is a section of the window with its own pages. It receives messages even while hidden.
-type tab string
+// tab connects a section to the frame. Each has a file tab_NAME.go, a place in tabs and a field in Model.
+type tab struct {
+	entries []section.Entry // its lines of the sidebar
+	update  func(Model, Msg) (Model, []Intent)
+	page    func(Model) (_ page.Page, first bool)
 
-// The tabs.
-const (
-	nowTab      tab = "tab_now"
-	figuresTab  tab = "tab_figures"
-	contentTab  tab = "tab_content"
-	screensTab  tab = "tab_screens"
-	officeTab   tab = "tab_office"
-	machinesTab tab = "tab_machines"
-	staffTab    tab = "tab_staff"
-	traceTab    tab = "tab_trace"
-)
-
-// section describes a tab. A tab with a flow of its own needs a row in sections, a field in Model,
-// and its two functions, as in subflows.go.
-type section struct {
-	tab
-	label, glyph, key string
-	offered           func(Model) bool // to the person at the window
-
-	// Both are nil for the tabs whose pages are in this package.
-	update func(Model, Msg) (Model, []Intent) // gets every event, and user input while shown
-	page   func(Model) (_ page.Page, first bool)
+	// These may be nil.
+	hits  func(Model) []section.Hit      // for the search
+	badge func(Model, section.Entry) int // how many things wait
 }
 
-// sections returns the tabs in display order.
-func sections() []section {
-	return []section{
-		{nowTab, "admin.tab_now", "clock", "F3", Model.runsOffice, Model.updateWatch, Model.watchPage},
-		{figuresTab, "figures.title", "document", "F4", Model.runsOffice, nil, nil},
-		{contentTab, "editor.title", "message", "Ctrl+T", Model.editsContent, Model.updateContent, Model.contentPage},
-		{screensTab, "screens.title", "tiles", "Ctrl+E", Model.tendsScreens, Model.updateScreens, Model.screensPage},
-		{officeTab, "admin.tab_office", "building", "F5", Model.runsOffice, Model.updateSetup, Model.setupPage},
-		{machinesTab, "admin.tab_machines", "screen", "F6", Model.runsOffice, nil, nil},
-		{staffTab, "admin.tab_staff", "key", "F10", Model.runsOffice, Model.updateStaff, Model.staffPage},
-		{traceTab, "admin.tab_trace", "document", "F12", Model.runsOffice, Model.updateTrace, Model.tracePage},
+func tabs() []tab {
+	return []tab{nowTab(), statisticsTab(), contentTab(), screensTab(), setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab()}
+}
+
+func tabOf(e section.Entry) tab {
+	for _, t := range tabs() {
+		if slices.Contains(t.entries, e) {
+			return t
+		}
 	}
+	return tab{}
 }
 
-// offeredSections returns the tabs that the person at the window can use.
-func (m Model) offeredSections() []section {
-	return slices.DeleteFunc(sections(), func(s section) bool { return !s.offered(m) })
-}
-
-// leaveUnofferedTab turns to the person's first tab if the current one is not theirs.
-func (m Model) leaveUnofferedTab() Model {
-	if !m.needsSignIn() && !m.section().offered(m) {
-		m.tab = m.offeredSections()[0].tab
+// window returns what the sections know of the window.
+func (m Model) window() section.Window {
+	w := section.Window{
+		Lang: m.look.Lang, Zone: m.cfg.Zone, Now: m.now, Current: m.contact.Current,
+		Forbids: m.auth.forbids, Self: m.cfg.Self, Client: m.client, Folder: m.cfg.Folder,
 	}
-	return m
+	if m.auth.Guarded() {
+		w.Who = m.auth.who
+	}
+	if !m.needsSignIn() {
+		w.Entry = m.tab
+	}
+	return w
 }
 
-// section returns the current tab.
-func (m Model) section() section {
-	all := sections()
-	return all[slices.IndexFunc(all, func(s section) bool { return s.tab == m.tab })]
-}
-
-// updateTabs passes a message, and with it the language, to every tab that has a flow of its own.
+// updateTabs passes a message to every section.
 func (m Model) updateTabs(msg Msg) (_ Model, all []Intent) {
-	for _, s := range sections() {
-		if s.update != nil {
+	for _, t := range tabs() {
+		if t.update != nil {
 			var more []Intent
-			m, more = s.update(m, msg)
+			m, more = t.update(m, msg)
 			all = append(all, more...)
 		}
 	}
 	return m, all
 }
 
-// tabItems returns the tab buttons, or none if there is nothing to choose from.
-func (m Model) tabItems() (items []screen.Item) {
-	offered := m.offeredSections()
-	if len(offered) == 1 {
-		return nil
+// updateShown passes a message to the section that is shown.
+func (m Model) updateShown(msg Msg) (Model, []Intent) {
+	if update := tabOf(m.tab).update; update != nil {
+		return update(m, msg)
 	}
-	for _, t := range offered {
-		items = append(items, screen.Item{
-			ID: string(t.tab), Role: screen.Tab, Label: phrase.T(t.label), Glyph: t.glyph, Value: t.key, On: t.tab == m.tab,
-		})
-	}
-	return items
+	return m.update(msg)
 }
 
-// turnTab switches tabs if id is a tab button, and reports whether it is. Only top-level pages
-// have these buttons, so a tab opens on its top-level page.
-func (m Model) turnTab(id string) (Model, []Intent, bool) {
-	for _, t := range m.offeredSections() {
-		if string(t.tab) != id {
-			continue
+// open turns to an entry, if it is offered to the person at the window.
+func (m Model) open(o section.Open) (Model, []Intent) {
+	if !m.offers(o.Entry) {
+		return m, nil
+	}
+	m.tab, m.opened, m.calls = o.Entry, o.Entry, callList{}
+	return m.updateShown(o)
+}
+
+// followOpens turns to the entries that sections ask for, and tells a section that the frame itself has turned to it.
+func (m Model) followOpens(intents []Intent) (_ Model, rest []Intent) {
+	for _, i := range intents {
+		more := []Intent{i}
+		if o, ok := i.(section.Open); ok {
+			m, more = m.open(o)
 		}
-		m.tab, m.acted = t.tab, true
-		if t.tab == figuresTab {
-			m, intents := m.beginCounting()
-			return m, intents, true
+		rest = append(rest, more...)
+	}
+	if m.opened != m.tab && m.known {
+		m, intents = m.open(section.Open{Entry: m.tab})
+		rest = append(rest, intents...)
+	}
+	return m, rest
+}
+
+// backTo presses Back until the path is as short as depth, or a page has a question before it is left.
+func (m Model) backTo(depth int) (_ Model, all []Intent) {
+	for p := m.tabPage(); len(p.Path) > depth; {
+		items, before := p.Items(), len(p.Path)
+		at := slices.IndexFunc(items, func(it screen.Item) bool { return it.Value == page.BackKey && !it.Off })
+		if at < 0 {
+			break
 		}
-		return m.turn(overview), nil, true
-	}
-	return m, nil, false
-}
-
-// Page describes what the window shows now.
-func (m Model) Page() page.Page {
-	p := m.tabPage()
-	if p.Under.Empty() {
-		p.Under = phrase.Words(m.office.name.In(m.look.Lang))
-	}
-	if m.known {
-		p.Clock = m.clock(m.now)
-	}
-	if !m.screens.Alerting() {
-		p.Header = append(p.Header, m.selfButton()...)
-	}
-	if m.runsOffice() {
-		p.Top = append(m.helpNotes(), p.Top...)
-	}
-	return m.withAlerts(m.look.On(p))
-}
-
-// tabPage returns the current page, with the tab buttons if it is a top-level page.
-func (m Model) tabPage() page.Page {
-	switch {
-	case m.needsSignIn():
-		return m.signInPage()
-	case m.screens.Alerting():
-		p := m.screens.Page(m.forScreens())
-		p.Top = append(m.offlineAlarm(), p.Top...)
-		return p
-	case m.aboutSelf:
-		return m.selfPage()
-	case m.calls.shown:
-		p := m.callsPage()
-		p.Top = append(m.offlineAlarm(), p.Top...)
-		return p
-	}
-	p, first := m.afterRestore(m.shown())
-	if first {
-		p.Tabs = m.tabItems()
-	}
-	return p
-}
-
-// shown returns the current tab's page and whether it is the top-level one.
-func (m Model) shown() (p page.Page, first bool) {
-	build := m.section().page
-	if build == nil {
-		if p = m.ownPage(); m.at == counted { // the overview has the alarm among its own
-			p.Top = append(m.screenAlarm(), p.Top...)
+		var more []Intent
+		m, more = m.handleInput(page.Pressed{ID: items[at].ID})
+		if all, p = append(all, more...), m.tabPage(); len(p.Path) >= before {
+			break
 		}
-		return p, m.at == overview || m.at == counted
 	}
-	p, first = build(m)
-	p.Top = append(m.offlineAlarm(), p.Top...)
-	if first && m.tab == nowTab {
-		p.Top = slices.Concat(p.Top, m.fileNotice(), m.keyNotice(), m.pinsOffNotice())
+	return m, all
+}
+
+// leaveUnofferedTab turns to the person's first entry if the current one is not theirs.
+func (m Model) leaveUnofferedTab() Model {
+	if !m.needsSignIn() && !m.offers(m.tab) {
+		m.tab = m.offeredEntries()[0].id
 	}
-	if first && m.runsOffice() {
-		p.Top = append(m.screenAlarm(), p.Top...)
-	}
-	return p, first
+	return m
 }
 
 // selectInitialTab selects the tab until the first user input: the set-up if there are unapplied changes from
@@ -180,11 +125,11 @@ func (m Model) selectInitialTab() Model {
 	switch {
 	case m.acted || !m.known:
 	case m.setup.Changed(): // a restored draft
-		m.tab = officeTab
+		m.tab = section.Services
 	case !m.empty:
-		m.tab = nowTab
+		m.tab = section.Now
 	case m.cfg.Office != "" || m.now > m.begun.Add(leadAfter):
-		m.tab = officeTab
+		m.tab = section.Services
 	}
 	return m
 }

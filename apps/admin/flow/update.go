@@ -1,11 +1,15 @@
 package flow
 
 import (
+	"slices"
 	"time"
 
 	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
 	"okienko/internal/ui/signin"
 )
 
@@ -15,6 +19,10 @@ func Update(m Model, msg Msg) (Model, []Intent) {
 	rested, was := isTick && m.resting(), m.now
 	m, intents := take(m, msg)
 	m = m.greet().ownDraft().leaveUnofferedTab().forgetPrivate()
+	m, intents = m.followOpens(intents)
+	if m.needsSignIn() || m.screens.Alerting() {
+		m.search = searchState{}
+	}
 	m.watch = m.watch.Shown(m.watching())
 	m.undrawn = rested && m.resting() && was.Time().Truncate(restingRedraw).Equal(m.now.Time().Truncate(restingRedraw))
 	return m, intents
@@ -27,28 +35,17 @@ const restingRedraw = 5 * time.Second
 // day, is the largest page, and shows whole minutes.
 func (m Model) Steady() bool { return m.undrawn }
 
-func (m Model) watching() bool { return m.tab == nowTab && !m.needsSignIn() && !m.aboutSelf }
+func (m Model) watching() bool { return m.tab == section.Now && !m.needsSignIn() }
 
 func (m Model) resting() bool {
 	return m.watching() && m.contact.Current && !m.screens.Alerting() && !m.calls.shown && m.watch.Resting()
 }
 
-// ownDraft switches the set-up to the signed-in person's draft, and shows it if it has changes.
-func (m Model) ownDraft() Model {
-	next := m.setup.For(m.auth.who)
-	if next.Who() != m.setup.Who() && next.Changed() {
-		m.tab = officeTab
-	}
-	m.setup = next
-	return m
-}
-
 func take(m Model, msg Msg) (Model, []Intent) {
 	if pressed, ok := msg.(page.Pressed); ok {
-		if look, changed := m.look.Pressed(pressed.ID); changed {
-			m.look = look
+		if m, changed := m.changeLook(pressed.ID); changed {
 			m, intents := m.updateTabs(nil)
-			return m, append(intents, RememberLook{Lang: look.Lang, Contrast: look.Contrast})
+			return m, append(intents, RememberLook{Lang: m.look.Lang, Contrast: m.look.Contrast, Zoom: m.zoom})
 		}
 	}
 	switch msg := msg.(type) {
@@ -66,44 +63,49 @@ func take(m Model, msg Msg) (Model, []Intent) {
 	return m.handleEvent(msg)
 }
 
-// handleInput routes user input to the current page.
+// handleInput routes user input to the frame or the current page.
 func (m Model) handleInput(msg Msg) (Model, []Intent) {
-	pressed, isPress := msg.(page.Pressed)
-	switch {
-	case isPress && pressed.ID == alertID && m.offersAlert():
+	pressed, _ := msg.(page.Pressed)
+	if depth, ok := nav.Depth(pressed.ID); ok {
+		return m.backTo(depth)
+	}
+	switch id := pressed.ID; {
+	case id == helpID:
+		return m, []Intent{OpenHandbook{Lang: m.look.Lang, Page: m.Page().Help}}
+	case id == alertID && m.offersAlert():
 		m.screens = m.screens.OpenAlert()
 		return m, nil
 	case m.needsSignIn():
 		return m.barredDoes(msg)
+	case slices.ContainsFunc(m.accountItems(), func(it screen.Item) bool { return it.ID == id }):
+		return m.accountDoes(id)
 	case m.screens.Alerting():
 		return m.updateScreens(msg)
-	case isPress && m.aboutSelf:
-		return m.selfDoes(pressed.ID)
-	case m.aboutSelf:
-		return m, nil
-	case isPress && pressed.ID == selfID && m.auth.Guarded():
-		m.aboutSelf = true
-		return m, nil
+	case id == aboutID:
+		return m.open(section.Open{Entry: section.Computers, Item: "about"})
+	case section.Entry(id) == m.tab && m.known:
+		m.search = searchState{}
+		return m.backTo(0)
+	case m.offers(section.Entry(id)):
+		m.search = searchState{}
+		return m.open(section.Open{Entry: section.Entry(id)})
+	case isForSearch(msg):
+		return m.updateSearch(msg)
 	case m.calls.shown:
 		return m.updateCalls(msg)
-	case isPress && pressed.ID == returnID:
+	case id == returnID:
 		return m.returnBookings()
-	case isPress && opensList(pressed.ID):
-		m.calls = callList{shown: true, which: pressed.ID}
+	case opensList(id):
+		m.calls = callList{shown: true, which: id}
 		return m, nil
 	}
-	if files, ok := msg.(content.Dropped); ok {
-		return m.dropped(files)
+	switch msg := msg.(type) {
+	case content.Dropped:
+		return m.dropped(msg)
+	case page.ChooseFile:
+		return m, []Intent{msg}
 	}
-	if isPress {
-		if m, intents, turned := m.turnTab(pressed.ID); turned {
-			return m, intents
-		}
-	}
-	if update := m.section().update; update != nil && m.known {
-		return update(m, msg)
-	}
-	return m.update(msg)
+	return m.updateShown(msg)
 }
 
 // handleEvent passes a message that is not user input to every part of the window, visible or not.
@@ -140,7 +142,7 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 // isUserInput reports whether msg is user input.
 func isUserInput(msg Msg) bool {
 	switch msg.(type) {
-	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, content.Dropped:
+	case page.Pressed, page.Typed, page.Left, page.Chose, page.Picked, page.Pointed, page.Opened, page.ChooseFile, page.FileChosen, content.Dropped:
 		return true
 	}
 	return false

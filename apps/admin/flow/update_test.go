@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/office"
 	"okienko/office/queue"
@@ -38,7 +39,7 @@ func TestTheRestingOverviewIsDrawnEveryFiveSeconds(t *testing.T) {
 		}
 	}
 	g.signInAs("zofia", pins["zofia"])
-	g.press(string(nowTab))
+	g.press(string(section.Now))
 	change(queue.OpenDay{Date: g.now.Time().Format(time.DateOnly), Opens: g.now, Closes: g.now.Add(4 * time.Hour)})
 	if drawn := g.pass(60); drawn != 12 {
 		t.Errorf("%d seconds of a minute are drawn", drawn)
@@ -54,7 +55,7 @@ func TestTheRestingOverviewIsDrawnEveryFiveSeconds(t *testing.T) {
 	}
 	g.tell(feed.Contact{Current: true})
 	g.now = g.now.Add(time.Second) // so that the window locks between two drawings
-	g.press(string(nowTab))
+	g.press(string(section.Now))
 	if g.pass(int(time.Hour / time.Second)); !g.m.needsSignIn() {
 		t.Error("the window has not locked")
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/i18n"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
@@ -45,7 +46,7 @@ func TestOpenSecretsComeBeforeAdvice(t *testing.T) {
 func TestTheLossOfTheLastDisplayIsTold(t *testing.T) {
 	gone := machines.Machine{ID: "b", Role: machines.Hall, Revoked: noon}
 	w := open(t, keeper("a", "Back office"), gone)
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	if w.textOf("no_display") == "" {
 		t.Error("nothing says that the hall has no display")
 	}

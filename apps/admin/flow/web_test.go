@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/i18n"
@@ -58,7 +59,7 @@ func TestASilentWebProgramRaisesAnAlarm(t *testing.T) {
 	if got := said(); !strings.Contains(got, "Pages: the web pages are down.") {
 		t.Errorf("a minute later: %q", got)
 	}
-	w.press(string(nowTab))
+	w.press(string(section.Now))
 	if got := said(); !strings.Contains(got, "Pages: the web pages are down.") {
 		t.Errorf("on the page that a manager keeps open: %q", got)
 	}

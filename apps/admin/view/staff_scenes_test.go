@@ -157,7 +157,6 @@ func staffScenes() map[string]flow.Model {
 		"door-wrong":      wrongPIN(3),
 		"door-locked":     window(withPINs(), health(), page.Picked{ID: "names", Row: "anna"}),
 		"door-lost":       window(withPINs(), health(), contact(feed.Contact{Since: morning.Add(-time.Minute)})),
-		"self":            signedIn(withPINs(), "zofia", press("self")),
 		"machines-clerk":  signedIn(withPINs(), "jan", press("tab_machines")),
 		"office-clerk":    signedIn(withPINs(), "jan", press("tab_office")),
 		"staff-none":      window(staffed(), health(), press("tab_staff")),

@@ -24,8 +24,8 @@ type flight[J any] struct {
 	givenUp bool // the user may do something else; an answer is heard until then
 }
 
-// patience is how long a command may hold up the next. The outbox says nothing more of one that it has withdrawn.
-const patience = 45 * time.Second
+// patience is how long a command may hold up the next. The outbox withdraws it after a minute, and then says no more.
+const patience = 75 * time.Second
 
 // Outcome is how a job has ended.
 type Outcome[J any] struct {

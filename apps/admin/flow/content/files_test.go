@@ -93,7 +93,7 @@ func TestUnsavedWorkGetsItsFilesBackAtTheSignIn(t *testing.T) {
 	w := as(t, contenttest.Editor)
 	drop(w, "a.jpg")
 	w.Wait(time.Minute)
-	w.Press("self", "next")
+	w.Press("sign_out")
 	w.Lost = w.Kept.Files()
 	w.Wait(60 * time.Hour)
 	equal(t, "lost over the weekend", len(w.Lost), 1)

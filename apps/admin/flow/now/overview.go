@@ -20,7 +20,7 @@ const (
 
 // everywherePage shows all departments at once.
 func (m Model) everywherePage() page.Page {
-	p := page.Page{Title: phrase.T("admin.tab_now")}
+	p := page.Page{Title: phrase.T("frame.now")}
 	switch {
 	case m.office == nil:
 		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("admin.connecting")}}

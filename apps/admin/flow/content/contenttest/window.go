@@ -295,8 +295,8 @@ func (w *Window) Choose(id, option string) {
 // SignIn signs a person in, after signing out whoever is there.
 func (w *Window) SignIn(who plan.PersonID) {
 	w.t.Helper()
-	if w.Offers("self") {
-		w.Press("self", "next")
+	if w.Offers("sign_out") {
+		w.Press("sign_out")
 	}
 	if w.Offers("names") {
 		w.Pick("names", string(who))

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"okienko/apps/admin/flow/screens"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/remote"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office/machines"
 	"okienko/office/plan"
 	"okienko/office/signage"
@@ -18,6 +18,10 @@ const (
 	alertID  = "alert"
 	alertKey = "F1"
 )
+
+func screensTab() tab {
+	return tab{entries: []section.Entry{section.Screens}, update: Model.updateScreens, page: Model.screensPage}
+}
 
 func (m Model) forScreens() screens.Window {
 	return screens.Window{
@@ -56,7 +60,7 @@ func (m Model) updateScreens(msg Msg) (Model, []Intent) {
 // inviteScreen opens the form for a new computer. An information screen often hangs in another
 // building, so by default it keeps no data.
 func (m Model) inviteScreen() Model {
-	m.tab, m.invite = machinesTab, invite{role: machines.Hall}
+	m.tab, m.invite = section.Computers, invite{role: machines.Hall}
 	return m.turn(inviting)
 }
 
@@ -97,27 +101,15 @@ func (m Model) offersAlert() bool {
 	return reaches && (m.needsSignIn() || m.mayAny(plan.RaiseAlerts))
 }
 
-// withAlerts adds the button for an emergency, and the note about an alert in force.
+// withAlerts adds the note about an alert in force.
 func (m Model) withAlerts(p page.Page) page.Page {
 	switch alerting := m.screens.Alerting(); {
 	case alerting && !m.needsSignIn():
-		if m.screens.Proving() {
-			p = m.withAlertButton(p)
-		}
 		return p
 	case alerting:
 		p.Top = append(p.Top, page.Block{Kind: page.Note, ID: "alert_sign_in", Weight: page.Warning, Glyph: "key", Text: phrase.T("alert.sign_in")})
 	}
 	p.Top = append(m.screens.Banner(m.forScreens()), p.Top...)
-	return m.withAlertButton(p)
-}
-
-func (m Model) withAlertButton(p page.Page) page.Page {
-	if m.offersAlert() {
-		button := page.Button(alertID, phrase.T("alert.do_open"), "warning")
-		button.Value = alertKey
-		p.Header = append([]screen.Item{button}, p.Header...)
-	}
 	return p
 }
 
@@ -134,7 +126,7 @@ func (m Model) greet() Model {
 		m.screens = m.screens.OpenAlert()
 	}
 	if who != "" && m.tendsScreens() && m.hasOnly(plan.EditDisplays, plan.RaiseAlerts) {
-		m.tab = screensTab
+		m.tab = section.Screens
 	}
 	return m
 }

@@ -1,0 +1,134 @@
+package flow
+
+import (
+	"cmp"
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+)
+
+// RememberLook asks to store how the window looks, for Config at the next start.
+type RememberLook struct {
+	Lang     string
+	Contrast bool
+	Zoom     int `json:",omitempty"` // steps from the usual size
+}
+
+// OpenHandbook asks to show a page of the handbook in a browser.
+type OpenHandbook struct{ Lang, Page string }
+
+// The frame's buttons.
+const (
+	findID      = "frame_find"
+	helpID      = "frame_help"
+	aboutID     = "frame_about"
+	zoomInID    = "zoom_in"
+	zoomOutID   = "zoom_out"
+	zoomResetID = "zoom_reset"
+)
+
+// Page describes what the window shows now.
+func (m Model) Page() page.Page {
+	p := m.tabPage()
+	if m.runsOffice() {
+		p.Top = append(m.helpNotes(), p.Top...)
+	}
+	e, _ := entryOf(m.tab)
+	p.Lang, p.Contrast, p.Frame, p.Help = m.look.Lang, m.look.Contrast, m.frame(), cmp.Or(p.Help, e.help)
+	return m.withAlerts(p)
+}
+
+// tabPage returns the current page without its frame.
+func (m Model) tabPage() (p page.Page) {
+	switch {
+	case m.needsSignIn():
+		p = m.signInPage()
+		p.Help = "pins"
+	case m.screens.Alerting():
+		p = m.screens.Page(m.forScreens())
+		p.Top, p.Help = append(m.offlineAlarm(), p.Top...), "alerts"
+	case m.calls.shown:
+		p = m.callsPage()
+		p.Top = append(m.offlineAlarm(), p.Top...)
+	default:
+		p, _ = m.afterRestore(m.shown())
+	}
+	return p
+}
+
+// shown returns the current section's page and whether it is the top-level one.
+func (m Model) shown() (p page.Page, first bool) {
+	build := tabOf(m.tab).page
+	if build == nil {
+		return m.ownPage(), m.at == overview || m.at == counted
+	}
+	p, first = build(m)
+	p.Top = append(m.offlineAlarm(), p.Top...)
+	if first && m.tab == section.Now {
+		p.Top = slices.Concat(p.Top, m.fileNotice(), m.keyNotice(), m.pinsOffNotice())
+	}
+	if first && m.runsOffice() {
+		p.Top = append(m.screenAlarm(), p.Top...)
+	}
+	return p, first
+}
+
+func (m Model) frame() *page.Frame {
+	f := &page.Frame{
+		Office: phrase.Words(m.OfficeName()), Entries: m.entries(), Account: phrase.T("frame.menu"),
+		Menu: m.accountItems(), Search: m.searchShown(), Zoom: zooms[usualZoom+m.zoom],
+	}
+	if who, _ := m.auth.Who(); f.Menu != nil && who.Name != "" {
+		f.Account = phrase.Words(who.Name)
+	}
+	f.Menu = append(append(f.Menu, m.look.On(page.Page{}).Header...),
+		frameButton(zoomInID, "frame.zoom_in", "plus", "Ctrl++"), frameButton(zoomOutID, "frame.zoom_out", "dash", "Ctrl+-"),
+		frameButton(zoomResetID, "frame.zoom_reset", "text-size", "Ctrl+0"),
+	)
+	if m.offers(section.Computers) && !m.screens.Alerting() {
+		f.Menu = append(f.Menu, frameButton(aboutID, "frame.about", "info", ""))
+	}
+	if f.Entries != nil {
+		f.Find = frameButton(findID, "frame.search", "", "Ctrl+K")
+		f.Find.Off = m.screens.Alerting()
+	}
+	if m.cfg.Handbook {
+		f.Help = frameButton(helpID, "frame.help", "info", "Ctrl+/")
+	}
+	if m.offersAlert() && (!m.screens.Alerting() || m.needsSignIn() || m.screens.Proving()) {
+		f.Foot = append(f.Foot, frameButton(alertID, "alert.do_open", "warning", alertKey))
+	}
+	return f
+}
+
+func frameButton(id, label, glyph, key string) screen.Item {
+	b := page.Button(id, phrase.T(label), glyph)
+	b.Value = key
+	return b
+}
+
+// zooms are the sizes in per cent; usualZoom is the index of 100.
+var zooms = []int{80, 90, 100, 110, 125, 150, 175, 200}
+
+const usualZoom = 2
+
+func zoomWithin(steps int) int { return min(max(steps, -usualZoom), len(zooms)-1-usualZoom) }
+
+// changeLook applies a button for language, contrast or zoom, and reports whether id is one.
+func (m Model) changeLook(id string) (_ Model, changed bool) {
+	switch id {
+	case zoomInID:
+		m.zoom = zoomWithin(m.zoom + 1)
+	case zoomOutID:
+		m.zoom = zoomWithin(m.zoom - 1)
+	case zoomResetID:
+		m.zoom = 0
+	default:
+		m.look, changed = m.look.Pressed(id)
+		return m, changed
+	}
+	return m, true
+}

@@ -1,0 +1,122 @@
+package flow
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
+)
+
+// searchState is the search over pages, services, people, computers and content.
+type searchState struct {
+	open  bool
+	text  string
+	all   []findable // collected on opening, so that nothing moves under the pointer
+	found []int      // indexes of all, the best first
+}
+
+// findable is a hit with its name in the window's language.
+type findable struct {
+	section.Hit
+	name string
+}
+
+// mostHits is as many as fit; typing on narrows them.
+const mostHits = 14
+
+func isForSearch(msg Msg) bool {
+	switch msg := msg.(type) {
+	case page.Pressed:
+		return msg.ID == findID || msg.ID == page.CloseSearchID
+	case page.Typed:
+		return msg.ID == page.SearchID
+	case page.Picked:
+		return msg.ID == page.SearchID
+	}
+	return false
+}
+
+// updateSearch opens, narrows or leaves the search. Picking no row picks the best, which the view may not have drawn yet.
+func (m Model) updateSearch(msg Msg) (Model, []Intent) {
+	s := m.search
+	switch msg := msg.(type) {
+	case page.Pressed:
+		if m.search = (searchState{}); msg.ID == findID {
+			m.search = searchState{open: true, all: m.findables()}.narrowed("")
+		}
+	case page.Typed:
+		m.search = s.narrowed(msg.Text)
+	case page.Picked:
+		for _, i := range s.found {
+			if msg.Row == "" || msg.Row == strconv.Itoa(i) {
+				m.search = searchState{}
+				return m.open(s.all[i].Open)
+			}
+		}
+	}
+	return m, nil
+}
+
+func (m Model) findables() (all []findable) {
+	var hits []section.Hit
+	offered := map[section.Entry]bool{}
+	for _, e := range m.offeredEntries() {
+		hits, offered[e.id] = append(hits, section.Hit{Open: section.Open{Entry: e.id}, Name: phrase.T(e.label)}), true
+	}
+	for _, t := range tabs() {
+		if t.hits != nil && m.known {
+			hits = append(hits, t.hits(m)...)
+		}
+	}
+	for _, h := range hits {
+		if offered[h.Entry] {
+			all = append(all, findable{h, i18n.Say(m.look.Lang, h.Name)})
+		}
+	}
+	return all
+}
+
+// narrowed ranks first the very name, then names that begin with the text, then other names, then further words.
+func (s searchState) narrowed(text string) searchState {
+	var ranks [4][]int
+	typed := textmatch.Fold(strings.TrimSpace(text))
+	for i, f := range s.all {
+		rank := 0
+		switch name := textmatch.Fold(f.name); {
+		case name == typed:
+		case strings.HasPrefix(name, typed):
+			rank = 1
+		case textmatch.Begins(name, typed):
+			rank = 2
+		case f.Also != "" && textmatch.Begins(name+" "+f.Also, typed):
+			rank = 3
+		default:
+			continue
+		}
+		ranks[rank] = append(ranks[rank], i)
+	}
+	found := slices.Concat(ranks[:]...)
+	s.text, s.found = text, found[:min(len(found), mostHits)]
+	return s
+}
+
+func (m Model) searchShown() *page.Search {
+	if !m.search.open {
+		return nil
+	}
+	shown := &page.Search{Text: m.search.text}
+	for _, i := range m.search.found {
+		f := m.search.all[i]
+		row := page.Row{ID: strconv.Itoa(i), Text: f.Name}
+		if e, _ := entryOf(f.Entry); f.Item != "" {
+			row.Detail = phrase.T(e.label)
+		}
+		shown.Hits = append(shown.Hits, row)
+	}
+	return shown
+}

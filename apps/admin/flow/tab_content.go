@@ -1,0 +1,37 @@
+package flow
+
+import (
+	"okienko/apps/admin/flow/content"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
+
+func contentTab() tab {
+	return tab{entries: []section.Entry{section.Content}, update: Model.updateContent, page: Model.contentPage}
+}
+
+// updateContent passes a message to the editor of the screens' content.
+func (m Model) updateContent(msg Msg) (Model, []Intent) {
+	var intents []Intent
+	m.content, intents = content.Update(m.content, msg, m.writer())
+	return m, intents
+}
+
+func (m Model) contentPage() (page.Page, bool) { return m.content.Page(m.writer()), m.content.Home() }
+
+func (m Model) writer() content.User {
+	u := content.User{Lang: m.look.Lang, Forbids: m.auth.forbids}
+	if m.auth.Guarded() {
+		u.Who = m.auth.who
+	}
+	return u
+}
+
+// dropped turns to the content for files dropped on the window, unless another tab is in the middle of a task.
+func (m Model) dropped(files content.Dropped) (Model, []Intent) {
+	if _, first := m.shown(); !m.editsContent() || !first && m.tab != section.Content {
+		return m, nil
+	}
+	m.tab = section.Content
+	return m.updateContent(files)
+}
