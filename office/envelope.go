@@ -29,7 +29,8 @@ import (
 //	   PINs; troubles with mail and web pages; digests as tickets' identifiers; close_day names
 //	   its day; and everything guarded by queue.WayBackLevel
 //	9  everything guarded by queue.CrowdLevel
-const Level = 9
+//	10 everything guarded by queue.ManagerLevel
+const Level = 10
 
 // RollOutLevel is the feature level of invitations for several machines.
 const RollOutLevel = 4

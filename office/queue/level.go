@@ -3,3 +3,6 @@ package queue
 // CrowdLevel is the feature level of the rules for a crowded day: priority beside an overdue queue,
 // assumed arrival, and what a phone is told.
 const CrowdLevel = 9
+
+// ManagerLevel is the feature level of midday breaks, and of settings that were once only in files.
+const ManagerLevel = 10
