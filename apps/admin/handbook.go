@@ -5,15 +5,15 @@ import (
 	"path/filepath"
 )
 
-// handbookPage returns the first page of the handbook that packages put beside the program, in the
-// language if it has one. It returns "" if there is no handbook.
-func handbookPage(lang string) string {
+// handbookPage returns a page of the handbook that packages put beside the program, in the
+// language or else in Polish. It returns "" if there is no handbook.
+func handbookPage(lang, name string) string {
 	self, err := os.Executable()
 	if err != nil {
 		return ""
 	}
-	for _, folder := range []string{lang, ""} {
-		page := filepath.Join(filepath.Dir(self), "handbook", folder, "index.html")
+	for _, file := range []string{lang + "/" + name, "pl/" + name, lang + "/index", "index"} {
+		page := filepath.Join(filepath.Dir(self), "handbook", file+".html")
 		if _, err := os.Stat(page); err == nil {
 			return page
 		}

@@ -34,10 +34,12 @@ import (
 	"okienko/internal/toolkit/repaint"
 	"okienko/internal/ui/helpcall"
 	"okienko/internal/ui/keypaper"
+	"okienko/internal/ui/page"
 	"okienko/internal/ui/signin"
 	"okienko/internal/window/apploop"
 	"okienko/internal/window/appshell"
 	"okienko/internal/window/bell"
+	"okienko/internal/window/filedialog"
 	"okienko/internal/window/firststart"
 	"okienko/internal/window/keysheet"
 	"okienko/internal/window/launch"
@@ -67,6 +69,7 @@ type manager struct {
 	shelf   fileFinder
 	look    *statefile.File[flow.RememberLook]
 	drafts  *statefile.File[setup.Drafts]
+	files   *filedialog.Chooser
 	close   func() // the window
 	raise   func() // the window
 	bell    *bell.Bell
@@ -95,6 +98,7 @@ func run(a fyne.App, s *appshell.Shell) {
 	w := appshell.NewWindow(a, machines.Admin, s.Machine.Language)
 	m.close = func() { fyne.Do(w.Close) }
 	m.raise = func() { fyne.Do(w.RequestFocus) }
+	m.files = filedialog.New(w, appshell.Documents(), m.act)
 	v := view.New(m.act)
 	contrast := false
 	m.loop = apploop.New(flow.New(m.settings(s)), flow.Update, func(model flow.Model) {
@@ -104,6 +108,7 @@ func run(a fyne.App, s *appshell.Shell) {
 			a.Settings().SetTheme(widgets.NewTheme(appshell.Palette(contrast)))
 		}
 		v.Show(p)
+		m.files.Follow(p)
 		s.SetLanguage(p.Lang)
 		appshell.Retitle(w, machines.Admin, p.Lang, model.OfficeName())
 	})
@@ -144,7 +149,7 @@ func (m *manager) settings(s *appshell.Shell) flow.Config {
 	}
 	c.Look.Lang = cmp.Or(c.Look.Lang, s.Machine.Language)
 	c.Example, _ = config.ReadOfficeText("the example", lesznowola.Office) // a test checks that it parses
-	c.Build, c.Handbook = version.This(), handbookPage("") != ""
+	c.Build, c.Handbook = version.This(), handbookPage("", "") != ""
 	c.Office, c.Writings = os.Getenv(firststart.OfficeName), m.editor.drafts.Read()
 	c.Presets = source.Presets
 	return c
@@ -207,7 +212,7 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	case flow.SaveSupport:
 		go m.saveSupport(ctx, i)
 	case flow.OpenHandbook:
-		if err := appshell.OpenFile(m.app, handbookPage(i.Lang)); err != nil {
+		if err := appshell.OpenFile(m.app, handbookPage(i.Lang, i.Page)); err != nil {
 			m.log.Warn("the handbook does not open", "error", err)
 		}
 	case flow.SwitchOff:
@@ -252,6 +257,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		if i.First {
 			m.raise()
 		}
+	case page.ChooseFile:
+		m.files.Choose(i)
 	case flow.CloseWindow:
 		m.close()
 	case flow.Copy:

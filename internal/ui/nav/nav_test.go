@@ -1,0 +1,109 @@
+package nav
+
+import (
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/queue"
+)
+
+type state = State[string, int]
+
+func after(s *state, d time.Duration) { s.Hear(feed.Tick{Now: s.now.Add(d)}) }
+
+func tagOf(intents []any) string { return intents[0].(feed.Send).Tag }
+
+// sending returns a state with the first of two commands on its way.
+func sending() (s state, tag string) {
+	s = New[string, int]("test", "home")
+	tag = tagOf(s.Send(7, queue.CallNext{}, queue.CallNext{}))
+	return s, tag
+}
+
+func says(t *testing.T, s state, key string) {
+	t.Helper()
+	if got := s.Line().Text.Key; got != key {
+		t.Errorf("it says %q, want %q", got, key)
+	}
+}
+
+func TestPages(t *testing.T) {
+	s := New[string, int]("test", "home")
+	s.Open("a")
+	s.Open("b")
+	other := s
+	other.Replace("c")
+	p := s.Dress(page.Page{}, phrase.Words)
+	if depth, _ := Depth(p.Path[1].ID); p.Name != "b" || len(p.Path) != 2 || p.Path[1].Label.Words != "a" || depth != 1 {
+		t.Errorf("%s under %v", p.Name, p.Path)
+	}
+	other.Open("a")
+	if other.Back(); !other.AtHome() {
+		t.Errorf("a page is twice in %v", other.trail)
+	}
+}
+
+func TestOnlyGoodNewsPasses(t *testing.T) {
+	var s state
+	s.Tell(phrase.T("good"))
+	after(&s, time.Second)
+	says(t, s, "good")
+	after(&s, noticeFor)
+	says(t, s, "")
+	s.Warn(phrase.T("bad"))
+	after(&s, time.Hour)
+	says(t, s, "bad")
+}
+
+func TestAJobGoesOnAfterALateAnswer(t *testing.T) {
+	s, tag := sending()
+	s.Hear(feed.Answered{Tag: tag, Lost: true})
+	s.Open("elsewhere")
+	after(&s, time.Minute)
+	says(t, s, "sending.late")
+	if s.Send(8, queue.CallNext{}) != nil {
+		t.Error("a second job overtakes it")
+	}
+	_, next := s.Hear(feed.Answered{Tag: tag})
+	if o, _ := s.Hear(feed.Answered{Tag: tagOf(next)}); !o.Done || o.Job != 7 || len(o.Answers) != 2 || s.Busy() {
+		t.Errorf("it ends with %+v", o)
+	}
+	says(t, s, "")
+}
+
+func TestAnAnswerThatNeverComesBlocksNothing(t *testing.T) {
+	s, tag := sending()
+	s.Hear(feed.Answered{Tag: tag, Lost: true})
+	after(&s, patience)
+	says(t, s, "sending.lost")
+	if other := s; other.Send(8, queue.CallNext{}) == nil {
+		t.Error("nothing else can be sent")
+	}
+	if o, next := s.Hear(feed.Answered{Tag: tag}); o.Done || next != nil {
+		t.Error("the rest is sent after the user was told to repeat it")
+	}
+	says(t, s, "sending.partly")
+}
+
+func TestARefusalEndsTheJob(t *testing.T) {
+	s, tag := sending()
+	o, next := s.Hear(feed.Answered{Tag: tag, Answer: office.Answer{Refusal: &queue.Refusal{Code: queue.TooOld}}})
+	if o.Done || next != nil || s.Busy() {
+		t.Errorf("it ends with %+v and %v", o, next)
+	}
+	says(t, s, "refusal."+string(queue.TooOld))
+}
+
+func TestNothingIsSentWithoutContact(t *testing.T) {
+	var s state
+	if s.Hear(feed.Contact{}); s.Send(1, queue.CallNext{}) != nil {
+		t.Error("it is sent")
+	}
+	says(t, s, "sending.offline")
+	s.Hear(feed.Contact{Current: true})
+	says(t, s, "")
+}

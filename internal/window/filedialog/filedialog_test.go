@@ -1,0 +1,86 @@
+package filedialog
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+	"fyne.io/fyne/v2/widget"
+
+	"okienko/internal/ui/page"
+)
+
+var errNoPortal = errors.New("no portal")
+
+// chooser returns one in a folder that holds old.csv.
+func chooser(t *testing.T) (c *Chooser, told *[]any) {
+	test.NewTempApp(t)
+	told = new([]any)
+	c = New(test.NewTempWindow(t, widget.NewLabel("")), t.TempDir(), func(m any) { *told = append(*told, m) })
+	c.Follow(page.Page{Lang: "en", Name: "figures"})
+	if err := os.WriteFile(filepath.Join(c.folder, "old.csv"), []byte("kept"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return c, told
+}
+
+func (c *Chooser) press(key fyne.KeyName) {
+	c.window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: key})
+}
+
+func TestATypedPath(t *testing.T) {
+	for _, one := range []struct {
+		purpose              page.Purpose
+		typed, chosen, fault string
+	}{
+		{page.OpenFile, ` "old.csv" `, "old.csv", ""},
+		{page.OpenFile, "new.csv", "", "filedialog.no_file"},
+		{page.SaveFile, "maj 5.2026", "maj 5.2026.csv", ""},
+		{page.SaveFile, "old", "", "filedialog.exists"},
+		{page.SaveFile, "no/new", "", "filedialog.no_folder"},
+		{page.SaveFile, "", "", "filedialog.is_folder"},
+		{page.OpenFolder, "", ".", ""},
+		{page.OpenFolder, "old.csv", "", "filedialog.no_folder"},
+	} {
+		c, told := chooser(t)
+		var want []any
+		if one.chosen != "" {
+			want = append(want, page.FileChosen{ID: "f", Path: filepath.Join(c.folder, one.chosen)})
+		}
+		c.answered(page.ChooseFile{ID: "f", Purpose: one.purpose, Folder: c.folder, Endings: []string{".csv"}}, "", errNoPortal)
+		f := c.own
+		f.path.SetText(one.typed)
+		if c.press(fyne.KeyReturn); !slices.Equal(*told, want) || f.fault.Text != c.say(one.fault) {
+			t.Errorf("%q gives %v and says %q", one.typed, *told, f.fault.Text)
+		}
+	}
+}
+
+func TestAnAddedEndingReplacesNothingUnasked(t *testing.T) {
+	c, told := chooser(t)
+	old := filepath.Join(c.folder, "old")
+	if c.answered(page.ChooseFile{Purpose: page.SaveFile, Endings: []string{".csv"}}, old, nil); len(*told) > 0 {
+		t.Fatal("it did not ask")
+	}
+	c.press(fyne.KeyReturn)
+	if text, _ := os.ReadFile(old + ".csv"); len(*told) != 1 || string(text) != "kept" {
+		t.Errorf("it gives %v, and the file holds %q", *told, text)
+	}
+}
+
+func TestTheDialogGoes(t *testing.T) {
+	for name, leave := range map[string]func(*Chooser){
+		"by Esc":        func(c *Chooser) { c.press(fyne.KeyEscape) },
+		"with its page": func(c *Chooser) { c.Follow(page.Page{Name: "sign_in_pin"}) },
+	} {
+		c, told := chooser(t)
+		c.answered(page.ChooseFile{Folder: c.folder}, "", errNoPortal)
+		if leave(c); c.window.Canvas().Overlays().Top() != nil || len(*told) > 0 {
+			t.Errorf("%s: it stays, or gives %v", name, *told)
+		}
+	}
+}

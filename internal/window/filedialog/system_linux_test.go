@@ -1,0 +1,61 @@
+package filedialog
+
+import (
+	"bufio"
+	"os/exec"
+	"strings"
+	"testing"
+
+	"github.com/godbus/dbus/v5"
+
+	"okienko/internal/ui/page"
+)
+
+// portal stands in for the desktop's. The dialog's title says what its user does.
+type portal struct{ bus *dbus.Conn }
+
+func (p portal) SaveFile(_, title string, options map[string]dbus.Variant) (dbus.ObjectPath, *dbus.Error) {
+	const request = portalPath + "/request/1"
+	if options["filters"].Signature().String() != "a(sa(us))" || options["current_folder"].Signature().String() != "ay" {
+		return "", &dbus.ErrMsgInvalidArg
+	}
+	switch title {
+	case "saves":
+		uri := "file:///urz%C4%85d%20/" + options["current_name"].Value().(string)
+		_ = p.bus.Emit(request, portalRequest+".Response", uint32(0), map[string]any{"uris": []string{uri}})
+	case "closes":
+		_ = p.bus.Emit(request, portalRequest+".Response", uint32(2), map[string]any{})
+	default:
+		_, _ = p.bus.ReleaseName(portalName)
+	}
+	return request, nil
+}
+
+func TestTheDesktopsDialog(t *testing.T) {
+	daemon := exec.CommandContext(t.Context(), "dbus-daemon", "--session", "--print-address", "--address=unix:dir="+t.TempDir())
+	out, _ := daemon.StdoutPipe()
+	if err := daemon.Start(); err != nil {
+		t.Skipf("make setup-test installs dbus: %v", err)
+	}
+	t.Cleanup(func() { _ = daemon.Wait() })
+	address, _ := bufio.NewReader(out).ReadString('\n')
+	address = strings.TrimSpace(address)
+	t.Setenv("DBUS_SESSION_BUS_ADDRESS", address)
+	bus, err := dbus.Connect(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer bus.Close()
+	if err := bus.Export(portal{bus}, portalPath, portalChooser); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := bus.RequestName(portalName, 0); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ user, want string }{{"saves", "/urząd /800+.csv"}, {"closes", ""}, {"sees it crash", ""}} {
+		path, err := askSystem("", c.user, page.ChooseFile{Purpose: page.SaveFile, Name: "800+.csv", Endings: []string{".csv"}})
+		if path != c.want || (err != nil) != (c.user == "sees it crash") {
+			t.Errorf("the user %s: %q, %v", c.user, path, err)
+		}
+	}
+}

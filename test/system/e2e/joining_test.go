@@ -1,0 +1,161 @@
+package e2e
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/cluster/joining"
+	"okienko/internal/ui/keypaper"
+	"okienko/office/machines"
+	"okienko/test/kit/lab"
+)
+
+// foundsAnOffice creates an office. The given keys choose its initial contents.
+func (n *newcomer) foundsAnOffice(choose ...string) {
+	n.t.Helper()
+	n.sees("Uruchom nowy urząd")
+	n.savePicture("first-start")
+	n.presses("Down", "Return")
+	n.sees("Nazwa urzędu")
+	n.types("Urzad Gminy")
+	n.presses(append(choose, "Return")...)
+	n.copiesTheKey()
+	n.sees("Urząd działa")
+	must(n.t, lab.Until(n.ctx, "the office to be opened", func() bool {
+		n.presses("Return") // retried after a long wait if it came too early
+		ctx, cancel := context.WithTimeout(n.ctx, 15*time.Second)
+		defer cancel()
+		return n.seesGone(ctx, "Urząd działa")
+	}))
+}
+
+// copiesTheKey saves the recovery key sheet, as if to print it, and types back the requested
+// groups. It returns the sheet's path.
+func (n *newcomer) copiesTheKey() (sheet string) {
+	n.t.Helper()
+	n.sees("Przepisz ten klucz")
+	n.savePicture("first-key")
+	n.points(words("welcome.do_save_key"))
+	n.sees(words("welcome.line_saved"))
+	sheets, err := filepath.Glob(filepath.Join(n.home, "Klucz*.pdf"))
+	if err != nil || len(sheets) != 1 {
+		n.t.Fatalf("the sheets are %v, %v", sheets, err)
+	}
+	n.points(words("welcome.do_written"))
+	n.sees("dwie grupy")
+	first, second := n.groups(sheets[0])
+	n.types(first)
+	n.presses("Tab")
+	n.types(second)
+	n.presses("Return")
+	return sheets[0]
+}
+
+var asked = regexp.MustCompile(`Wiersz\s+(\d).\s+grupa\s+(\d)`)
+
+// groups returns the two groups of the key sheet that the screen asks for.
+func (n *newcomer) groups(sheet string) (first, second string) {
+	n.t.Helper()
+	text, err := os.ReadFile(sheet)
+	must(n.t, err)
+	secret, _, err := joining.ParseRecoveryKey(string(text))
+	must(n.t, err)
+	_, lines := keypaper.Lines(joining.PrintedRecoveryKey(secret))
+	var groups []string
+	must(n.t, lab.Until(n.ctx, "two groups to be asked for", func() bool {
+		found, err := n.Finds(n.ctx, n.name, func(text string) bool {
+			groups = nil
+			for _, m := range asked.FindAllStringSubmatch(text, -1) {
+				line, _ := strconv.Atoi(m[1])
+				place, _ := strconv.Atoi(m[2])
+				if line > 0 && line <= len(lines) && place > 0 && place <= len(strings.Fields(lines[line-1])) {
+					groups = append(groups, strings.Fields(lines[line-1])[place-1])
+				}
+			}
+			return len(groups) == 2
+		})
+		return err == nil && found
+	}))
+	return groups[0], groups[1]
+}
+
+// letsIn adds the other computer. The manager confirms only after both users have compared the
+// digits.
+func (n *newcomer) letsIn(other *newcomer, address string) {
+	n.t.Helper()
+	name := "Kiosk"
+	if other.name == "hall" { // no two computers may have one name
+		name = "Ekran"
+	}
+	code := n.asksForCode(name, machines.Kiosk)
+	other.sees("Dodaj ten komputer")
+	other.presses("Return")
+	other.typesCode(code, address)
+	n.compares(other)
+}
+
+// asksForCode adds a computer, and reads the code for it. answers fill in the form after the role.
+func (n *newcomer) asksForCode(name string, role machines.Role, answers ...func()) string {
+	n.t.Helper()
+	n.sees("Ratuj urząd", "F6") // below the list of computers
+	n.presses("F2")
+	n.sees("Jak go nazwiesz")
+	n.types(name)
+	n.presses("Tab")
+	for range slices.Index(machines.Roles(), role) + 1 {
+		n.presses("Right")
+	}
+	for _, answer := range answers {
+		answer()
+	}
+	n.presses("Return")
+	n.sees("wpisz ten kod")
+	return n.copies(9, codeAlphabet, isCode)
+}
+
+// saysItStaysOn overrules a desk's default, once the form shows that.
+func (n *newcomer) saysItStaysOn() {
+	n.t.Helper()
+	n.sees("korzystał z danych")
+	n.presses("Tab", "Left")
+	n.sees("przechowywał dane")
+}
+
+// codeAlphabet is the alphabet of codes.
+const codeAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
+
+func isCode(s string) bool {
+	_, err := joining.ParseShortCode(s)
+	return err == nil
+}
+
+func (n *newcomer) typesCode(code, address string) {
+	n.t.Helper()
+	n.sees("Wpisz kod z drugiego")
+	n.types(code)
+	n.presses("Tab")
+	n.types(address)
+	n.presses("Return")
+}
+
+func six(s string) bool { return len(s) == 6 }
+
+// compares checks that both screens show the same digits, and confirms.
+func (n *newcomer) compares(other *newcomer) {
+	n.t.Helper()
+	there := other.copies(6, "0123456789", six)
+	n.sees("te same cyfry")
+	here := n.copies(6, "0123456789", six)
+	if here != there {
+		n.t.Fatalf("the screens show %s and %s", here, there)
+	}
+	n.savePicture("admin-compare")
+	n.points(words("admin.do_same"))
+	n.sees("należy teraz do urzędu")
+}
