@@ -20,18 +20,25 @@ var (
 	seconds string // of the commit, since 1970
 )
 
+// Set by the linker from what the packager gives to fyne-cross/pack.
+var maintainer, homepage string
+
 // Build identifies a build.
 type Build struct {
 	Number string    // "0.3.523"
 	Commit string    // empty if unknown
 	Date   time.Time // of the commit; zero if unknown
+
+	// Who answers for this build, and where newer ones are. Both are empty unless its packager has said.
+	Maintainer string // "Name <address>"
+	Homepage   string
 }
 
 // This returns the running program's build.
 func This() Build { return build(count, commit, seconds) }
 
 func build(count, commit, seconds string) Build {
-	b := Build{Number: Series + "." + cmp.Or(count, "0"), Commit: commit}
+	b := Build{Number: Series + "." + cmp.Or(count, "0"), Commit: commit, Maintainer: maintainer, Homepage: homepage}
 	if n, err := strconv.ParseInt(seconds, 10, 64); err == nil {
 		b.Date = time.Unix(n, 0).UTC()
 	}
