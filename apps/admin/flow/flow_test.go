@@ -445,7 +445,7 @@ func TestAnEmptyOfficeIsSetUpFirst(t *testing.T) {
 	for _, c := range []struct {
 		name  string
 		after []Msg
-		want  tab
+		want  section.Entry
 	}{
 		{"at first", nil, section.Computers},
 		{"a moment later", []Msg{feed.Tick{Now: noon.Add(5 * time.Second)}}, section.Services},

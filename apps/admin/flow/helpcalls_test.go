@@ -30,8 +30,8 @@ func TestACallForHelpIsSeenOnEveryPage(t *testing.T) {
 	const calls = "Desk 1, room 12: Anna Kowalska calls for help!"
 	reads(calls) // before sign-in
 	g.signInAs("zofia", pins["zofia"])
-	for _, tab := range sections() {
-		g.press(string(tab.tab))
+	for _, tab := range g.m.offeredEntries() {
+		g.press(string(tab.id))
 		reads(calls)
 	}
 	reads(calls)

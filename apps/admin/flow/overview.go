@@ -115,7 +115,7 @@ var glyphs = map[machines.Role]string{
 // screenless reports whether a machine is a member without a screen. That joins as a desk, and differs
 // from one only in that no window has ever run on it.
 func (m Model) screenless(one machines.Machine) bool {
-	_, hasWindow := m.window(one)
+	_, hasWindow := m.windowOn(one)
 	return one.Role == machines.Desk && one.Keeps && !hasWindow && !slices.ContainsFunc(machines.Roles(), one.HasRun)
 }
 

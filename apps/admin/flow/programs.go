@@ -59,7 +59,7 @@ func (m Model) program(id machines.ID, names ...string) (remote.Status, bool) {
 }
 
 // window returns the report of a machine's window, preferably that of its role.
-func (m Model) window(one machines.Machine) (remote.Status, bool) {
+func (m Model) windowOn(one machines.Machine) (remote.Status, bool) {
 	names := []string{string(one.Role)}
 	for _, r := range machines.Roles() {
 		names = append(names, string(r))
@@ -69,7 +69,7 @@ func (m Model) window(one machines.Machine) (remote.Status, bool) {
 
 // reporter returns the program that speaks for a machine: its window, or whatever else runs.
 func (m Model) reporter(one machines.Machine) (remote.Status, bool) {
-	if s, runs := m.window(one); runs && !m.outOfOrder(one) {
+	if s, runs := m.windowOn(one); runs && !m.outOfOrder(one) {
 		return s, true
 	}
 	return m.program(one.ID, remote.Watchdog, remote.Service)
@@ -112,7 +112,7 @@ func (m Model) printerTrouble(one machines.Machine) phrase.Text {
 
 // programState returns the trouble of a machine's programs in a few words, if there is any.
 func (m Model) programState(one machines.Machine) phrase.Text {
-	s, _ := m.window(one)
+	s, _ := m.windowOn(one)
 	switch {
 	case m.outOfOrder(one):
 		return phrase.T("admin.state_out_of_order")

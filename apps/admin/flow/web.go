@@ -11,7 +11,7 @@ import (
 
 // webState says whether the web program runs. It has no window, and no copy of the office's data.
 func (m Model) webState(one machines.Machine) (t phrase.Text, warn bool) {
-	switch _, runs := m.window(one); {
+	switch _, runs := m.windowOn(one); {
 	case runs:
 		return phrase.T("admin.state_web"), false
 	case m.webIsDown(one):

@@ -16,9 +16,6 @@ type portal struct{ bus *dbus.Conn }
 
 func (p portal) SaveFile(_, title string, options map[string]dbus.Variant) (dbus.ObjectPath, *dbus.Error) {
 	const request = portalPath + "/request/1"
-	if options["filters"].Signature().String() != "a(sa(us))" || options["current_folder"].Signature().String() != "ay" {
-		return "", &dbus.ErrMsgInvalidArg
-	}
 	switch title {
 	case "saves":
 		uri := "file:///urz%C4%85d%20/" + options["current_name"].Value().(string)
@@ -57,5 +54,12 @@ func TestTheDesktopsDialog(t *testing.T) {
 		if path != c.want || (err != nil) != (c.user == "sees it crash") {
 			t.Errorf("the user %s: %q, %v", c.user, path, err)
 		}
+	}
+}
+
+func TestOptionsHaveThePortalsTypes(t *testing.T) {
+	_, options := portalCall(page.ChooseFile{Endings: []string{".csv"}})
+	if got := dbus.SignatureOf(options["filters"], options["current_folder"], options["directory"]).String(); got != "a(sa(us))ayb" {
+		t.Errorf("they are %s", got)
 	}
 }
