@@ -83,7 +83,16 @@ func Needs(c Command) int {
 		}
 	case queue.ReportSpeech:
 		return 3
+	case queue.OpenDay:
+		if c.HasBreak() {
+			return queue.ManagerLevel
+		}
+	case queue.ChangeHours:
+		return Needs(queue.OpenDay(c))
 	case queue.AdoptPlan:
+		if c.Plan.HasBreaks() {
+			return queue.ManagerLevel
+		}
 		if c.Plan.Rules.AssumeArrival || c.Plan.HasKeywords() {
 			return queue.CrowdLevel
 		}

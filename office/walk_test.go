@@ -236,6 +236,9 @@ func (w *walker) staff(t *rapid.T, desk plan.DeskID) queue.Command {
 		return queue.EndHelp{Desk: desk, Help: help}
 	}
 	c := queue.ChangeHours{Date: w.open(w.day).Date, Opens: start, Closes: start.Add(72 * time.Hour)}
+	if rapid.Bool().Draw(t, "midday break") {
+		c.Break = queue.Interval{From: w.now, To: w.now.Add(time.Duration(rapid.IntRange(-1, 60).Draw(t, "minutes")) * time.Minute)}
+	}
 	if rapid.Bool().Draw(t, "own hours") {
 		c.Hours = []queue.Opening{{Service: service, Opens: start, Closes: rapid.SampledFrom([]queue.Moment{start - 1, start, w.now, c.Closes}).Draw(t, "closes")}}
 	}

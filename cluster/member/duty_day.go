@@ -36,7 +36,7 @@ func dayDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command {
 	}
 	if d := s.Day; d.Date == today {
 		if d.Over && !d.Sealed && queue.At(now) < d.Closes {
-			return queue.OpenDay{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, ByPlan: d.ByPlan}
+			return d.Again()
 		}
 		return nil
 	}
@@ -61,10 +61,10 @@ func hoursDuty(s *queue.State, now time.Time, zone *time.Location) queue.Command
 	if !open {
 		day.Opens, day.Closes, day.Hours = min(s.Day.Opens, queue.At(now)-1), queue.At(now), nil
 	}
-	if day.Opens == s.Day.Opens && day.Closes == s.Day.Closes && slices.Equal(day.Hours, s.Day.Hours) {
+	if day.Opens == s.Day.Opens && day.Closes == s.Day.Closes && day.Break == s.Day.Break && slices.Equal(day.Hours, s.Day.Hours) {
 		return nil
 	}
-	return queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: true}
+	return queue.ChangeHours(day)
 }
 
 func closeDuty(s *queue.State, now time.Time) queue.Command {

@@ -144,3 +144,17 @@ func closesAt(d calendar.Date, hour calendar.TimeOfDay) func(*plan.Plan) {
 func closedOn(d calendar.Date) func(*plan.Plan) {
 	return func(p *plan.Plan) { p.Hours.Closures = []calendar.Closure{{Date: d}} }
 }
+
+func TestTheDayTakesANewBreakAndStaysOpenThroughIt(t *testing.T) {
+	p := officetest.Plan()
+	p.Hours.Week[time.Monday], _ = calendar.ParseSpan("8:00-10:00, 15:00-16:00")
+	at := func(hour int) time.Time { return time.Date(2026, 11, 23, hour, 0, 0, 0, time.UTC) }
+	s := &queue.State{Plan: p, Day: queue.Day{Date: "2026-11-23", Open: true, ByPlan: true, Opens: queue.At(at(8)), Closes: queue.At(at(16))}}
+	change, _ := dayDuty(s, at(9), time.UTC).(queue.ChangeHours)
+	if s.Day.Break = change.Break; !change.ByPlan || change.Break != (queue.Interval{From: queue.At(at(10)), To: queue.At(at(15))}) {
+		t.Fatalf("the new hours: %+v", change)
+	}
+	if c := dayDuty(s, at(14), time.UTC); c != nil {
+		t.Errorf("late in the break: %+v", c)
+	}
+}

@@ -44,7 +44,7 @@ func (s *State) schedule(p *plan.Plan, date calendar.Date, counts func(Booking) 
 func (d *schedule) visit(b Booking) visit {
 	v := visit{Booking: b}
 	from := d.zone.TimeOfDay(b.At)
-	holds := func(s calendar.Span) bool { return s.From <= from && from+calendar.TimeOfDay(b.Minutes) <= s.To }
+	holds := func(s calendar.Span) bool { return s.Holds(from, from+calendar.TimeOfDay(b.Minutes)) }
 	if !holds(openHours(d.plan, b.Service, d.date)) {
 		return v
 	}
@@ -113,7 +113,7 @@ func (d *schedule) leavesShare(o plan.Offer, b Booking) bool {
 				booked += t
 			}
 		}
-		working := time.Duration(len(group)) * time.Duration(min(open.To, hour+60)-max(open.From, hour)) * time.Minute
+		working := time.Duration(len(group)) * time.Duration(open.Within(calendar.Span{From: hour, To: hour + 60}).Minutes()) * time.Minute
 		if booked*100 > working*time.Duration(100-o.WalkIn) {
 			return false
 		}

@@ -86,11 +86,16 @@ func (s *State) slots(q *queue.State, o plan.Offer, search Search, date calendar
 	var list []Booking
 	hours, length := o.Hours[date.Weekday()], calendar.TimeOfDay(o.Minutes)
 	open := openHours(&q.Plan, search.Service, date)
-	for t := hours.From; t+length <= hours.To; t += length {
-		at, exists := s.Zone.Moment(date, t)
-		b := Booking{Service: search.Service, At: at, Minutes: o.Minutes, Online: search.ByStaff == Online}
-		if exists && at > earliest && open.From <= t && t+length <= open.To && !calledOff(q, b, date) {
-			list = append(list, b)
+	if open.HasBreak() && !hours.HasBreak() {
+		hours = hours.Without(open.Break) // so that the afternoon's slots begin when the break ends
+	}
+	for _, part := range hours.Parts() {
+		for t := part.From; t+length <= part.To; t += length {
+			at, exists := s.Zone.Moment(date, t)
+			b := Booking{Service: search.Service, At: at, Minutes: o.Minutes, Online: search.ByStaff == Online}
+			if exists && at > earliest && open.Holds(t, t+length) && !calledOff(q, b, date) {
+				list = append(list, b)
+			}
 		}
 	}
 	return list
@@ -104,14 +109,14 @@ func openHours(p *plan.Plan, id plan.ServiceID, date calendar.Date) calendar.Spa
 	return queue.PlannedSpan(p, service, date)
 }
 
-// calledOff reports whether staff have closed today's slot: by a stop, shorter hours or closing the day.
+// calledOff reports whether staff have closed today's slot: by a stop, shorter hours, a break or closing the day.
 func calledOff(q *queue.State, b Booking, date calendar.Date) bool {
 	if q.Day.Date != date.String() {
 		return false
 	}
 	opens, closes := q.HoursOf(b.Service)
 	_, stopped := q.Stopped(b.Service, b.At)
-	return !q.Day.Open || stopped || b.At < opens || b.Ends() > closes
+	return !q.Day.Open || stopped || b.At < opens || b.Ends() > closes || q.BreakOf(b.Service).Overlaps(b.At, b.Ends())
 }
 
 // notice returns the longest notice of a service's offers.

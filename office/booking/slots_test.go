@@ -36,6 +36,8 @@ func TestFreeTimes(t *testing.T) {
 			p.Hours.Special = []calendar.Special{{Date: tuesday, Hours: span("08:00-10:15")}}
 		}},
 		{"the service's own hours", "24 00:00", "10:00 10:30", func(p *plan.Plan) { p.Services[0].Hours = weekdays("10:00-16:00") }},
+		{"the office's break", "24 00:00", "09:00 10:15", func(p *plan.Plan) { p.Hours.Week = weekdays("08:00-09:45, 10:15-16:00") }},
+		{"the offer's break", "24 00:00", "09:00 13:10", offer(func(o *plan.Offer) { o.Hours = weekdays("09:00-09:40, 13:10-14:00") })},
 		{"one desk away", "24 00:00", all, away("d1")},
 		{"both away", "24 00:00", "", away("d1", "d2")},
 		{"both back", "25 00:00", all, away("d1", "d2")},
@@ -118,6 +120,23 @@ func TestTheLoggedZoneAgreesWithTheTables(t *testing.T) {
 			if z.Date(m).String()+" "+z.TimeOfDay(m).String() != want || !exists || back > m || back.Time().In(loc).Format(layout) != want {
 				t.Fatalf("%s: wrong at %s", name, want)
 			}
+		}
+	}
+}
+
+func TestANewBreakStrandsTheAppointmentsThatItTouches(t *testing.T) {
+	s := newScene(t)
+	for _, when := range []string{"23 09:00", "23 09:30", "23 10:00"} {
+		s.must(byStaff(when, "id-card", when))
+	}
+	s.open()
+	const hours = "08:00-09:45, 10:00-16:00"
+	p := town(func(p *plan.Plan) { p.Hours.Week = weekdays(hours) })
+	byPlan := s.Bookings.Displaced(&p, s.now)
+	s.must(queue.Rescheduled(&s.Queue.Plan, s.Queue.Day, span(hours), warsaw))
+	for by, list := range map[string][]booking.Booking{"the plan": byPlan, "today's hours": s.Bookings.CalledOff(&s.Queue, s.now)} {
+		if len(list) != 1 || list[0].At != at("23 09:30") {
+			t.Errorf("stranded by %s: %+v", by, list)
 		}
 	}
 }

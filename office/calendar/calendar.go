@@ -98,18 +98,22 @@ func (c Calendar) On(d Date, loc *time.Location) (opens, closes time.Time, ok bo
 }
 
 // OpenAt reports whether the office is open at a moment. It is closed at the
-// moment of closing.
+// moment of closing, and during a break.
 func (c Calendar) OpenAt(t time.Time, loc *time.Location) bool {
 	opens, closes, ok := c.On(DateOf(t, loc), loc)
-	return ok && !t.Before(opens) && t.Before(closes)
+	_, rests := c.BreakAt(t, loc)
+	return ok && !rests && !t.Before(opens) && t.Before(closes)
 }
 
 // horizon is how many days ahead NextOpening searches.
 const horizon = 2 * 366
 
 // NextOpening returns the first opening time after t; if the office is open at t, that is on a
-// later day. It returns false if there is none within two years.
+// later day. During a break it is the break's end. It returns false if there is none within two years.
 func (c Calendar) NextOpening(t time.Time, loc *time.Location) (time.Time, bool) {
+	if ends, rests := c.BreakAt(t, loc); rests {
+		return ends, true
+	}
 	d := DateOf(t, loc)
 	for range horizon {
 		if opens, _, ok := c.On(d, loc); ok && opens.After(t) {

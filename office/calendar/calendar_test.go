@@ -21,10 +21,10 @@ func townHall(t *testing.T) Calendar {
 		Week:     week,
 		Closures: []Closure{{date(t, "2026-06-05"), "Przerwa w dostawie prądu"}, {date(t, "2026-10-17"), "Zmiana planu"}},
 		Special: []Special{
-			{date(t, "2026-12-31"), Span{8 * 60, 12 * 60}, "Sylwester"},
-			{date(t, "2026-10-10"), Span{9 * 60, 13 * 60}, "Sobota robocza"},
-			{date(t, "2026-10-17"), Span{9 * 60, 13 * 60}, "Sobota robocza"},
-			{date(t, "2026-11-11"), Span{10 * 60, 11 * 60}, "Ślub"},
+			{date(t, "2026-12-31"), Span{From: 8 * 60, To: 12 * 60}, "Sylwester"},
+			{date(t, "2026-10-10"), Span{From: 9 * 60, To: 13 * 60}, "Sobota robocza"},
+			{date(t, "2026-10-17"), Span{From: 9 * 60, To: 13 * 60}, "Sobota robocza"},
+			{date(t, "2026-11-11"), Span{From: 10 * 60, To: 11 * 60}, "Ślub"},
 		},
 	}
 }

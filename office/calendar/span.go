@@ -27,14 +27,34 @@ func ParseTimeOfDay(s string) (TimeOfDay, error) {
 // String formats the time as "09:30".
 func (t TimeOfDay) String() string { return fmt.Sprintf("%02d:%02d", int(t)/60, int(t)%60) }
 
-// A Span is a time range within one day. The zero Span means closed all day.
-type Span struct{ From, To TimeOfDay }
+// A Span is a time range within one day, with at most one break. The zero Span means closed all day.
+type Span struct {
+	From, To TimeOfDay
+	Break    Break
+}
 
-// ParseSpan parses "09:30-17:30". An empty string or "-" means closed.
+// ParseSpan parses "09:30-17:30" or "08:00-12:00, 13:00-16:00". An empty string or "-" means closed.
 func ParseSpan(s string) (Span, error) {
 	if s == "" || s == "-" {
 		return Span{}, nil
 	}
+	first, second, two := strings.Cut(s, ",")
+	morning, err := parseRange(first)
+	if err != nil || !two {
+		return morning, err
+	}
+	afternoon, err := parseRange(second)
+	if err != nil {
+		return Span{}, err
+	}
+	span, ok := morning.Then(afternoon)
+	if !ok {
+		return Span{}, fmt.Errorf("the second part of %q begins before the first ends", s)
+	}
+	return span, nil
+}
+
+func parseRange(s string) (Span, error) {
 	from, to, two := strings.Cut(s, "-")
 	if !two {
 		return Span{}, fmt.Errorf("%q is not a span of hours like 09:30-17:30", s)
@@ -53,13 +73,21 @@ func ParseSpan(s string) (Span, error) {
 	return span, nil
 }
 
-// Valid reports whether the span is non-empty and lies within a day.
-func (s Span) Valid() bool { return 0 <= s.From && s.From < s.To && s.To <= endOfDay }
+// Valid reports whether the span is non-empty and lies within a day, and its break within it.
+func (s Span) Valid() bool {
+	if b := s.Break; s.HasBreak() && (b.From <= s.From || b.To <= b.From || s.To <= b.To) {
+		return false
+	}
+	return 0 <= s.From && s.From < s.To && s.To <= endOfDay
+}
 
-// String formats the span as "09:30-17:30", or "-" for a closed day.
+// String formats the span as ParseSpan reads it, with "-" for a closed day.
 func (s Span) String() string {
 	if s == (Span{}) {
 		return "-"
+	}
+	if s.HasBreak() {
+		return fmt.Sprintf("%s-%s, %s-%s", s.From, s.Break.From, s.Break.To, s.To)
 	}
 	return s.From.String() + "-" + s.To.String()
 }

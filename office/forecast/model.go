@@ -19,6 +19,7 @@ type model struct {
 	rules    order.Rules
 	missed   int  // a ticket with more unanswered calls than this is not called again
 	level2   bool // level 2 rules apply; logs of the first release replay unchanged
+	midday   bool // some service has a break that is not over
 	services []service
 	desks    []desk
 	rows     []int // priority tickets called in a row so far, by department
@@ -49,6 +50,7 @@ type service struct {
 	series   string
 	tooLong  int64
 	plenty   time.Duration
+	midday   queue.Interval // its break, unless that is over
 }
 
 // classQueue holds the people waiting for one service in one class, ordered by reference time.
@@ -92,7 +94,10 @@ func newModel(s *queue.State, at queue.Moment) *model {
 	m.divide()
 	here := expected(s)
 	for i := range m.services {
-		m.services[i].plenty = here.plenty(s, m.services[i].id)
+		m.services[i].plenty = here.plenty(s, m.services[i].id, at)
+		if b := s.BreakOf(m.services[i].id); b.To > at {
+			m.services[i].midday, m.midday = b, true
+		}
 	}
 	return m
 }

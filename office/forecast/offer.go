@@ -60,7 +60,7 @@ func lastEnd(s *queue.State, id plan.ServiceID) queue.Moment {
 // by closing time plus grace. It skips the simulation if there is plenty of time.
 func TooLate(s *queue.State, id plan.ServiceID, class queue.Class, at queue.Moment) bool {
 	last := lastEnd(s, id)
-	if at.Add(expected(s).plenty(s, id)) <= last {
+	if at.Add(expected(s).plenty(s, id, at)) <= last {
 		return false
 	}
 	m := newModel(s, at)
@@ -97,8 +97,8 @@ func expected(s *queue.State) load {
 
 // plenty returns a time within which a new ticket can be assumed to be served without simulating.
 // It takes the planned load of the service's desks per open desk plus the new visit, triples that,
-// and adds an hour for pauses.
-func (l load) plenty(s *queue.State, id plan.ServiceID) time.Duration {
+// and adds an hour for pauses and what is left of the midday break.
+func (l load) plenty(s *queue.State, id plan.ServiceID, at queue.Moment) time.Duration {
 	mine, _ := s.Plan.Service(id)
 	desks, minutes := 0, mine.Minutes
 	pool := make(map[plan.ServiceID]bool)
@@ -117,5 +117,6 @@ func (l load) plenty(s *queue.State, id plan.ServiceID) time.Duration {
 			}
 		}
 	}
-	return time.Duration(3*(minutes/max(1, desks)+mine.Minutes)+60) * time.Minute
+	midday := s.BreakOf(id)
+	return max(0, midday.To.Since(max(at, midday.From))) + time.Duration(3*(minutes/max(1, desks)+mine.Minutes)+60)*time.Minute
 }

@@ -78,6 +78,9 @@ func (r *runner) simulate(run int) {
 			if now >= r.soon {
 				r.arrive(p, now)
 			}
+			if r.midday {
+				r.holdOverBreak(now)
+			}
 			d := &r.desks[desk]
 			choice := order.Choose(r.waiting, r.caller(desk), &r.rules, now)
 			switch {
@@ -91,6 +94,16 @@ func (r *runner) simulate(run int) {
 					r.free[desk] = min(r.soon, r.helps(d, now))
 				}
 			}
+		}
+	}
+}
+
+// holdOverBreak keeps the candidates whose service has its midday break until that ends, as CallNext does.
+func (r *runner) holdOverBreak(now int64) {
+	for i := range r.waiting {
+		c := &r.waiting[i]
+		if b := r.services[c.Service].midday; b.Has(queue.Moment(now)) {
+			c.NotBefore = max(c.NotBefore, int64(b.To))
 		}
 	}
 }

@@ -64,6 +64,10 @@ var decisions = []sentence{
 	queueSentence(`change hours of (\S+) to `+aTime+`-`+aTime+`((?:, `+aService+` [\d:]+-[\d:]+)*)`, func(_ *Script, w []string) queue.Command {
 		return queue.ChangeHours{Date: w[0], Opens: clock(w[1]), Closes: clock(w[2]), Hours: openings(w[3])}
 	}),
+	queueSentence(`work today (.+)`, func(s *Script, w []string) queue.Command {
+		hours, _ := calendar.ParseSpan(w[0])
+		return queue.Rescheduled(&s.State.Queue.Plan, s.State.Queue.Day, hours, time.UTC)
+	}),
 	queueSentence(`open (\S+) by the plan`, func(s *Script, w []string) queue.Command {
 		c, _ := queue.PlannedDay(&s.State.Queue.Plan, dateOf(w[0]), time.UTC)
 		return c
@@ -126,15 +130,15 @@ func (s *Script) hours(w []string) (string, error) {
 	if !open {
 		return "closed", nil
 	}
-	span := func(opens, closes queue.Moment) string {
+	span := func(opens, closes queue.Moment, b queue.Interval) string {
 		if closes <= opens {
 			return "closed"
 		}
-		return opens.Time().In(s.Warsaw).Format("15:04") + "-" + closes.Time().In(s.Warsaw).Format("15:04")
+		return queue.Opening{Opens: opens, Closes: closes, Break: b}.Span(s.Warsaw).String()
 	}
-	said := span(day.Opens, day.Closes) + fmt.Sprintf(", %s", time.Duration(day.Closes-day.Opens)*time.Millisecond)
+	said := span(day.Opens, day.Closes, day.Break) + fmt.Sprintf(", %s", time.Duration(day.Closes-day.Opens)*time.Millisecond)
 	for _, h := range day.Hours {
-		said += fmt.Sprintf("; %s %s", h.Service, span(h.Opens, h.Closes))
+		said += fmt.Sprintf("; %s %s", h.Service, span(h.Opens, h.Closes, h.Break))
 	}
 	return said, nil
 }

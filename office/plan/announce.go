@@ -29,7 +29,7 @@ type Pronunciation struct {
 
 // Quiet reports whether a time of day is in the hall's quiet hours.
 func (h Hall) Quiet(at calendar.TimeOfDay) bool {
-	within := h.QuietHours.From <= at && at < h.QuietHours.To
+	within := h.QuietHours.Holds(at, at+1)
 	return within != h.QuietOutside
 }
 

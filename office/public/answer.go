@@ -113,6 +113,8 @@ type staffing struct {
 	calls bool
 	rests bool         // nobody calls, and a desk that would is on a break
 	back  queue.Moment // the earliest end of such a break, if one was named
+
+	midday queue.Interval // the break in its hours
 }
 
 func (q Answers) staffingOf(id plan.ServiceID) staffing {
@@ -120,7 +122,7 @@ func (q Answers) staffingOf(id plan.ServiceID) staffing {
 	if known || !q.state.Day.Open {
 		return v
 	}
-	v.calls = q.callers.Serve(id)
+	v.calls, v.midday = q.callers.Serve(id), q.state.BreakOf(id)
 	for _, d := range q.state.Desks {
 		if v.calls || !d.OnBreak() || !q.state.Serves(d.ID, id, q.at) {
 			continue
@@ -141,13 +143,29 @@ func earlier(a, b queue.Moment) queue.Moment {
 	return min(a, b)
 }
 
+// at returns the staffing at a moment. During the midday break it does not matter who is signed in.
+func (v staffing) at(now queue.Moment) staffing {
+	if v.midday.Has(now) {
+		v.calls, v.rests, v.back = false, true, max(v.back, v.midday.To)
+	}
+	return v
+}
+
 // offer returns an offer with the staffing alone. The end of a break is not told once it has passed.
 func (v staffing) offer(now queue.Moment) Offer {
 	o := Offer{Staffed: v.calls, Break: v.rests}
 	if v.back > now {
 		o.Back = v.back
 	}
+	if now < v.midday.From {
+		o.Midday = v.midday
+	}
 	return o
+}
+
+// reachesBreak reports whether the midday break may begin before the call.
+func (o Offer) reachesBreak(now queue.Moment) bool {
+	return o.Midday.Overlaps(now, now.Add(time.Duration(o.Wait.To)*time.Minute))
 }
 
 // wait returns a wait as it may be told: none while nobody is there, and none that ends before the break.

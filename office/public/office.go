@@ -115,7 +115,7 @@ func serviceOf(p *plan.Plan, s plan.Service) Service {
 
 func placesADay(o plan.Offer) (most int) {
 	for _, hours := range o.Hours {
-		most = max(most, o.Online*(int(hours.To-hours.From)/o.Minutes))
+		most = max(most, o.Online*(hours.Minutes()/o.Minutes))
 	}
 	return most
 }

@@ -14,7 +14,7 @@ type Status string
 // The statuses, from the most hopeful to the least.
 const (
 	Open    Status = "open"     // tickets are issued
-	Paused  Status = "paused"   // staff have stopped issuing for a while
+	Paused  Status = "paused"   // staff have stopped issuing for a while, or it is the midday break
 	NotYet  Status = "not_yet"  // issuing begins later today
 	TooLate Status = "too_late" // the queue would not reach a new ticket today
 	SoldOut Status = "sold_out" // the day's quota is used up
@@ -33,9 +33,12 @@ type Offer struct {
 	Until   queue.Moment `json:"until,omitempty"`   // when issuing ends by the hours, if Open
 	Sooner  queue.Moment `json:"sooner,omitempty"`  // when it will end if the queue stays as long as it is
 
-	Break        bool         `json:"break,omitempty"`         // no desk is calling, and one is on a break
-	Back         queue.Moment `json:"back,omitempty"`          // when that break ends, if the clerk has said
+	Break        bool         `json:"break,omitempty"`         // no desk is calling, and one is on a break; or it is the midday break
+	Back         queue.Moment `json:"back,omitempty"`          // when that break ends, if that is known
 	PriorityOnly bool         `json:"priority_only,omitempty"` // TooLate, but not for a preferential ticket
+
+	Midday queue.Interval `json:"midday,omitzero"`  // today's break in the hours, until it begins
+	Across bool           `json:"across,omitempty"` // Wait reaches into it, and includes it
 }
 
 // Queue is a department now. Its Offer is the best among its services.
@@ -137,26 +140,34 @@ func (r queueReading) with(f *forecast.Forecast, at queue.Moment) Queue {
 }
 
 func (r serviceReading) with(f *forecast.Forecast, at queue.Moment) Offer {
+	r.staffing = r.staffing.at(at)
 	o, offer := r.staffing.offer(at), r.offer.With(f)
 	refusal := offer.Refusal
 	if o.Status = Closed; r.class == queue.Preferential {
 		refusal = offer.First
 	}
 	resumes, stopped := max(r.opens, r.stop.Until), r.stop.Service != ""
+	midday := r.staffing.midday
+	if midday.Has(max(at, resumes)) {
+		resumes = midday.To
+	}
 	switch {
 	case r.at < r.closes && at >= r.closes: // it has closed since the reading
-	case refusal == nil:
+	case refusal == nil && !midday.Has(at):
 		o.Status, o.Until = Open, r.closes
 		o.Wait, o.Sooner = r.expected(f, at)
+		o.Across = o.reachesBreak(at)
 	case at >= r.closes || resumes >= r.closes || stopped && r.stop.Until == 0:
 	case at < r.opens:
 		o.Status, o.From = NotYet, resumes
 	case stopped:
 		o.Status, o.From = Paused, resumes
+	case refusal != nil && refusal.Code == queue.QuotaUsed:
+		o.Status = SoldOut
+	case midday.Has(at), midday.Has(r.at): // only a new reading can say what is offered after it
+		o.Status, o.From = Paused, midday.To
 	case refusal.Code == queue.TooLate:
 		o.Status, o.PriorityOnly = TooLate, offer.First == nil
-	case refusal.Code == queue.QuotaUsed:
-		o.Status = SoldOut
 	}
 	return o
 }
@@ -179,7 +190,11 @@ func (r serviceReading) expected(f *forecast.Forecast, at queue.Moment) (Wait, q
 	if !known || !wait.Known {
 		return Wait{}, 0
 	}
-	last := r.closes.Add(r.grace - expected.Ends.Since(f.At))
+	takes := expected.Ends.Since(f.At)
+	if b := r.staffing.midday; at < b.From && b.To < expected.Ends { // the afternoon's tickets do not wait through it
+		takes -= b.To.Since(b.From)
+	}
+	last := r.closes.Add(r.grace - takes)
 	if last >= r.closes || last.Since(at) > soonerWithin {
 		return wait, 0
 	}
@@ -198,6 +213,9 @@ func (o Offer) or(other Offer) Offer {
 		o = other
 	case other.Status == o.Status:
 		last := max(o.last(), other.last())
+		if other.Across && !o.Across {
+			o.Midday, o.Across = other.Midday, true
+		}
 		o.PriorityOnly = o.PriorityOnly || other.PriorityOnly
 		o.Wait, o.From, o.Until, o.Sooner = o.Wait.or(other.Wait), min(o.From, other.From), max(o.Until, other.Until), 0
 		if last < o.Until {

@@ -42,7 +42,7 @@ type Ticket struct {
 	Wait       Wait         `json:"wait,omitzero"`
 	Unstaffed  bool         `json:"unstaffed,omitempty"`    // no desk calls its service now
 	Break      bool         `json:"break,omitempty"`        // because of a break
-	Back       queue.Moment `json:"back,omitempty"`         // when that ends, if the clerk has said
+	Back       queue.Moment `json:"back,omitempty"`         // when that ends, if that is known
 	Absent     bool         `json:"absent,omitempty"`       // it was called in vain, and will be again
 	Booked     queue.Moment `json:"booked,omitempty"`       // the time of its appointment, if that counts
 	Stay       bool         `json:"stay,omitempty"`         // whichever clerk calls will come to the resident
@@ -51,13 +51,16 @@ type Ticket struct {
 	MayPutOff  bool         `json:"put_off,omitempty"`      // queue.Postpone would be accepted
 	KeptToNext bool         `json:"kept_to_next,omitempty"` // the day has closed, and it waits for the next
 
+	Midday queue.Interval `json:"midday,omitzero"` // the break in the hours, if Wait reaches into it
+
 	Call     Call `json:"call,omitzero"`      // while it is called or served
 	Answered bool `json:"answered,omitempty"` // it is still Called, but its holder is taken to be at the desk
 }
 
 // Answer returns what Answers.Ticket does, for a reader who has only the public view.
 func (t *Ticket) Answer() Answer {
-	return Answer{Offer: Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait}, People: t.Ahead, Booked: t.Booked}
+	o := Offer{Staffed: !t.Unstaffed, Break: t.Break, Back: t.Back, Wait: t.Wait, Midday: t.Midday, Across: !t.Midday.IsZero()}
+	return Answer{Offer: o, People: t.Ahead, Booked: t.Booked}
 }
 
 type ticketReading struct {
@@ -119,18 +122,22 @@ func (r ticketReading) with(f *forecast.Forecast, at queue.Moment) Ticket {
 	t.Answered = r.answerBy != 0 && at >= r.answerBy
 	if t.Phase == queue.Waiting {
 		o := r.offer(f, at)
-		t.Unstaffed, t.Break, t.Back, t.Wait = !o.Staffed, o.Break, o.Back, o.Wait
+		t.Unstaffed, t.Break, t.Back, t.Wait, t.Midday = !o.Staffed, o.Break, o.Back, o.Wait, o.Midday
 	}
 	return t
 }
 
 // offer returns the staffing and the wait of a waiting ticket.
 func (r ticketReading) offer(f *forecast.Forecast, at queue.Moment) Offer {
+	r.staffing = r.staffing.at(at)
 	o := r.staffing.offer(at)
 	if wait, known := f.Ticket(r.id); known {
 		o.Wait = r.staffing.wait(wait.Range, f.At)
 	} else if r.told != nil && f.At <= r.issued && r.Booked == 0 { // it is newer than the forecast
 		o.Wait = r.staffing.wait(*r.told, r.issued)
+	}
+	if o.Across = o.reachesBreak(at); !o.Across {
+		o.Midday = queue.Interval{}
 	}
 	return o
 }

@@ -19,8 +19,7 @@ func PlannedSpan(p *plan.Plan, service plan.Service, d calendar.Date) calendar.S
 	building := p.HoursOf(department.Site)
 	span := building.Hours(d).Hours
 	if service.Hours != (calendar.Week{}) {
-		own := serviceSpan(building, service.Hours, d)
-		span = calendar.Span{From: max(span.From, own.From), To: min(span.To, own.To)}
+		span = span.Within(serviceSpan(building, service.Hours, d))
 	}
 	return span
 }

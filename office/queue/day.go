@@ -20,6 +20,7 @@ type Day struct {
 
 	Hours  []Opening `json:"hours,omitempty"`   // services with shorter hours
 	ByPlan bool      `json:"by_plan,omitempty"` // the hours follow the plan
+	Break  Interval  `json:"break,omitzero"`    // of the services that are not in Hours
 
 	Carried int `json:"carried,omitempty"` // tickets carried over from earlier days, first in State.Tickets
 }
@@ -49,6 +50,12 @@ type OpenDay struct {
 
 	Hours  []Opening `json:"hours,omitempty"`   // services with shorter hours
 	ByPlan bool      `json:"by_plan,omitempty"` // the hours follow the plan
+	Break  Interval  `json:"break,omitzero"`    // of the services that are not in Hours
+}
+
+// Again returns the command that opens the day with the hours that it has. As a ChangeHours, it restores them.
+func (d Day) Again() OpenDay {
+	return OpenDay{Date: d.Date, Opens: d.Opens, Closes: d.Closes, Hours: d.Hours, ByPlan: d.ByPlan, Break: d.Break}
 }
 
 // DayOpened reports that a business day was opened.
@@ -198,7 +205,7 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case c.Date < s.Day.Date && !s.openedAhead(at) || c.Date == s.Day.Date && s.Day.Sealed:
 		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
 	}
-	if r := s.wrongHours(c.Opens, c.Closes, c.Hours); r != nil {
+	if r := s.wrongHours(c); r != nil {
 		return nil, r
 	}
 	var events []Event
@@ -213,7 +220,7 @@ func (c OpenDay) apply(s *State, at Moment) ([]Event, *Refusal) {
 		events = append(events, s.endOldShifts(c.Opens, at)...)
 	}
 	s.Day = Day{
-		Date: c.Date, Open: true, Opens: c.Opens, Closes: c.Closes, Hours: c.Hours, ByPlan: c.ByPlan, Carried: s.Day.Carried,
+		Date: c.Date, Open: true, Opens: c.Opens, Closes: c.Closes, Hours: c.Hours, ByPlan: c.ByPlan, Break: c.Break, Carried: s.Day.Carried,
 	}
 	if !again {
 		s.skipLost(0)

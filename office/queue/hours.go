@@ -13,6 +13,7 @@ type Opening struct {
 	Service plan.ServiceID `json:"service"`
 	Opens   Moment         `json:"opens"`
 	Closes  Moment         `json:"closes"`
+	Break   Interval       `json:"break,omitzero"`
 }
 
 // ChangeHours changes the hours of the open day, to close early or to follow a new plan. Existing
@@ -23,6 +24,7 @@ type ChangeHours struct {
 	Closes Moment    `json:"closes"`
 	Hours  []Opening `json:"hours,omitempty"`
 	ByPlan bool      `json:"by_plan,omitempty"`
+	Break  Interval  `json:"break,omitzero"`
 }
 
 // HoursChanged reports that the day's hours changed.
@@ -45,27 +47,27 @@ func (c ChangeHours) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	case c.Date != s.Day.Date:
 		return nil, refuse(DayHasPassed, "date", c.Date, "current", s.Day.Date)
 	}
-	if r := s.wrongHours(c.Opens, c.Closes, c.Hours); r != nil {
+	if r := s.wrongHours(OpenDay(c)); r != nil {
 		return nil, r
 	}
-	s.Day.Opens, s.Day.Closes, s.Day.Hours, s.Day.ByPlan = c.Opens, c.Closes, c.Hours, c.ByPlan
+	s.Day.Opens, s.Day.Closes, s.Day.Hours, s.Day.ByPlan, s.Day.Break = c.Opens, c.Closes, c.Hours, c.ByPlan, c.Break
 	return []Event{HoursChanged{Date: c.Date, Opens: c.Opens, Closes: c.Closes}}, nil
 }
 
-// wrongHours refuses hours that end before they begin, and services that are not
+// wrongHours refuses hours that end before they begin, breaks outside them, and services that are not
 // in the plan or named twice.
-func (s *State) wrongHours(opens, closes Moment, hours []Opening) *Refusal {
-	if closes <= opens {
+func (s *State) wrongHours(c OpenDay) *Refusal {
+	if c.Closes <= c.Opens || !c.Break.inside(c.Opens, c.Closes) {
 		return refuse(WrongHours)
 	}
-	for i, h := range hours {
+	for i, h := range c.Hours {
 		if _, known := s.Plan.Service(h.Service); !known {
 			return refuse(UnknownService, "service", string(h.Service))
 		}
-		if h.Closes < h.Opens {
+		if h.Closes < h.Opens || !h.Break.inside(h.Opens, h.Closes) {
 			return refuse(WrongHours)
 		}
-		for _, other := range hours[:i] {
+		for _, other := range c.Hours[:i] {
 			if other.Service == h.Service {
 				return refuse(WrongRequest, "field", "hours")
 			}
@@ -77,36 +79,40 @@ func (s *State) wrongHours(opens, closes Moment, hours []Opening) *Refusal {
 // HoursOf returns a service's hours on the current business day. If it is closed all day, closes
 // is not after opens.
 func (s *State) HoursOf(id plan.ServiceID) (opens, closes Moment) {
-	for _, h := range s.Day.Hours {
+	h := s.Day.Of(id)
+	return h.Opens, h.Closes
+}
+
+// Of returns a service's hours on the day.
+func (d *Day) Of(id plan.ServiceID) Opening {
+	for _, h := range d.Hours {
 		if h.Service == id {
-			return h.Opens, h.Closes
+			return h
 		}
 	}
-	return s.Day.Opens, s.Day.Closes
+	return Opening{id, d.Opens, d.Closes, d.Break}
 }
 
 // PlannedDay returns the command that opens a date with the plan's hours: from the first
 // building's opening to the last one's closing, with separate hours for services that are open for
 // less. It returns false if no building opens.
 func PlannedDay(p *plan.Plan, d calendar.Date, zone *time.Location) (OpenDay, bool) {
-	day := OpenDay{Date: d.String(), ByPlan: true}
-	for _, site := range p.Sites {
-		opens, closes := siteHours(p, site.ID, d, zone)
-		if closes <= opens {
-			continue
-		}
-		if day.Opens == 0 || opens < day.Opens {
-			day.Opens = opens
-		}
-		day.Closes = max(day.Closes, closes)
-	}
+	day := dayWith(p, d, officeSpan(p, d), zone, func(s plan.Service) calendar.Span { return PlannedSpan(p, s, d) })
+	day.ByPlan = true
+	return day, day.Closes > day.Opens
+}
+
+// dayWith returns a day with the given hours for the whole office and for each service.
+func dayWith(p *plan.Plan, d calendar.Date, whole calendar.Span, zone *time.Location, of func(plan.Service) calendar.Span) OpenDay {
+	usual := openingOn(whole, d, zone)
+	day := OpenDay{Date: d.String(), Opens: usual.Opens, Closes: usual.Closes, Break: usual.Break}
 	for _, service := range p.Services {
-		h := serviceHours(p, service, d, zone)
-		if h.Opens != day.Opens || h.Closes != day.Closes {
+		if h := openingOn(of(service), d, zone); h != usual {
+			h.Service = service.ID
 			day.Hours = append(day.Hours, h)
 		}
 	}
-	return day, day.Closes > day.Opens
+	return day
 }
 
 // The length of a manually opened day, capped at midnight: when its planned hours are over, and
@@ -129,18 +135,20 @@ func OpenedByHand(p *plan.Plan, now Moment, zone *time.Location) OpenDay {
 		midnight := time.Date(date.Year, date.Month, date.Day+1, 0, 0, 0, 0, zone)
 		day.Closes, day.Hours = min(now.Add(lasts), At(midnight)), nil
 	}
+	if day.Break.From <= now { // whoever opens during the break means to work
+		day.Break = Interval{}
+	}
 	day.Opens, day.ByPlan = now, false
 	return day
 }
 
-// siteHours returns a building's hours on d, using the office's if it has none.
-func siteHours(p *plan.Plan, id plan.SiteID, d calendar.Date, zone *time.Location) (opens, closes Moment) {
-	hours := p.HoursOf(id)
-	from, to, ok := hours.On(d, zone)
-	if !ok {
-		return 0, 0
+// officeSpan returns the hours that cover those of all buildings on d.
+func officeSpan(p *plan.Plan, d calendar.Date) calendar.Span {
+	var spans []calendar.Span
+	for _, site := range p.Sites {
+		spans = append(spans, p.HoursOf(site.ID).Hours(d).Hours)
 	}
-	return At(from), At(to)
+	return calendar.Cover(spans...)
 }
 
 // serviceSpan returns the hours that a service's own week gives for d. On an exceptional opening
@@ -150,32 +158,23 @@ func serviceSpan(building calendar.Calendar, own calendar.Week, d calendar.Date)
 	if own[d.Weekday()].Valid() || building.Week[d.Weekday()].Valid() {
 		return own[d.Weekday()]
 	}
-	var widest calendar.Span
 	for weekday, usual := range building.Week {
-		switch span := own[weekday]; {
-		case usual.Valid() && !span.Valid():
+		if usual.Valid() && !own[weekday].Valid() {
 			return calendar.Span{}
-		case !span.Valid():
-		case !widest.Valid():
-			widest = span
-		default:
-			widest = calendar.Span{From: min(widest.From, span.From), To: max(widest.To, span.To)}
 		}
 	}
-	return widest
+	return calendar.Cover(own[:]...)
 }
 
-// serviceHours returns the hours of a service's building, narrowed by the service's own week.
-func serviceHours(p *plan.Plan, service plan.Service, d calendar.Date, zone *time.Location) Opening {
-	department, _ := p.Department(service.Department)
-	h := Opening{Service: service.ID}
-	h.Opens, h.Closes = siteHours(p, department.Site, d, zone)
-	if service.Hours != (calendar.Week{}) {
-		from, to, _ := serviceSpan(p.HoursOf(department.Site), service.Hours, d).On(d, zone)
-		h.Opens, h.Closes = max(h.Opens, At(from)), min(h.Closes, At(to))
+// openingOn converts local hours to moments. Those of a closed day are zero.
+func openingOn(span calendar.Span, d calendar.Date, zone *time.Location) Opening {
+	opens, closes, ok := span.On(d, zone)
+	if !ok || !span.Valid() {
+		return Opening{}
 	}
-	if h.Closes <= h.Opens {
-		h.Opens, h.Closes = 0, 0
+	h := Opening{Opens: At(opens), Closes: At(closes)}
+	if from, to, ok := span.Break.On(d, zone); ok && from.After(opens) && to.Before(closes) {
+		h.Break = Interval{At(from), At(to)}
 	}
 	return h
 }

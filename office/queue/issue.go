@@ -201,6 +201,8 @@ func (s *State) limited(id plan.ServiceID, at Moment) *Refusal {
 		return refuse(ServiceIsStopped, "service", string(id))
 	case s.quotaUsed(service):
 		return refuse(QuotaUsed, "quota", decimal(service.Quota))
+	case s.BreakOf(id).Has(at): // last, so that nobody is asked back in vain
+		return refuse(ServiceIsClosed, "service", string(id))
 	}
 	return nil
 }

@@ -80,7 +80,7 @@ func (s *State) learn() {
 	for _, a := range working {
 		turns = append(turns, turn{at: a.Ended, desk: a.Desk, left: true})
 	}
-	l.learnGaps(turns)
+	l.learnGaps(turns, &s.Day)
 	l.learnPauses(s.Day, working, s.AtLevel(2))
 	l.learnShifts(s.Day, working)
 }
@@ -222,8 +222,8 @@ func effectiveMoves(moves []Move) []Move {
 const longestGap = time.Hour
 
 // learnGaps learns how long desks stayed free while someone was waiting for them. This also
-// captures short pauses.
-func (l *Learned) learnGaps(turns []turn) {
+// captures short pauses, but not the midday break.
+func (l *Learned) learnGaps(turns []turn, day *Day) {
 	sort.SliceStable(turns, func(i, j int) bool { return turns[i].at < turns[j].at })
 	free := make(map[plan.DeskID]Moment)
 	for _, t := range turns {
@@ -233,7 +233,7 @@ func (l *Learned) learnGaps(turns []turn) {
 			free[t.desk] = t.at
 		}
 		known = known && t.called
-		if gap := t.at.Since(since); known && t.waited <= since && gap <= longestGap {
+		if gap := t.at.Since(since); known && t.waited <= since && gap <= longestGap && !day.breakBetween(since, t.at) {
 			l.Gaps.add(gap)
 		}
 	}

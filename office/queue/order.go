@@ -129,9 +129,10 @@ func (s *State) OrderRules() order.Rules {
 const appointmentLead = 10 * time.Minute
 
 // pick returns the ticket that a desk calls next, or nil, and the reason. It also returns the
-// recently absent ticket, if any, that will be offered again first.
+// ticket, if any, that will be offered first after an absence or a midday break.
 func (s *State) pick(d plan.Desk, at Moment) (next *Ticket, why Reason, paused *Ticket) {
 	all, sh, rules := s.Candidates(), s.Shift(d.ID), s.OrderRules()
+	s.holdOverBreak(all, at)
 	choice := order.Choose(all, &sh, &rules, int64(at))
 	if choice.Paused >= 0 {
 		paused = &s.Tickets[all[choice.Paused].Ticket]

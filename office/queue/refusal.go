@@ -59,6 +59,7 @@ const (
 
 // Refusal codes related to staff decisions for the day.
 const (
+	MiddayBreak       Code = "midday_break"       // those who wait are called after the break in the hours
 	ServiceIsClosed   Code = "service_closed"     // the office is open, but this service is not now
 	ServiceIsStopped  Code = "service_stopped"    // staff have stopped issuing
 	NotStopped        Code = "not_stopped"        // the service is not stopped
@@ -85,7 +86,7 @@ func Codes() []Code {
 		NoNumberLeft, DeskTakenBy, BusyElsewhere, DeskEmpty, DeskBusy, NothingInHand, NobodyWaiting, OnlyAbsent, TicketElse,
 		NotServedHere, NotFromHere, NothingToUndo, UnknownPerson, NotServedThere, NotServedBy, NotYourVisit, NotesFull,
 		PrintedAlready, PostponedAlready,
-		NoDesk, ServiceIsClosed, ServiceIsStopped, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
+		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
 		UnknownHall, NoMessage, HelpIsOver, HelpComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,
 	}

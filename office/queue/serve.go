@@ -130,6 +130,9 @@ func (c ReportAbsent) apply(s *State, at Moment) ([]Event, *Refusal) {
 		return nil, r
 	}
 	to, line, calls := Waiting, s.historyEntry(d, at, TicketAbsent{}), t.Calls-s.quickRecalls(t)
+	if s.BreakOf(t.Service).Has(t.CalledAt) { // nobody has to be here then
+		calls = 0
+	}
 	if calls > s.callsBeforeMissed(d) {
 		to, line = Missed, s.historyEntry(d, at, TicketMissed{})
 	}

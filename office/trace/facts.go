@@ -22,11 +22,19 @@ func dayFacts(o Office) []Fact {
 		return []Fact{{About: "day"}, {About: "day/hours"}}
 	}
 	state := map[bool]string{true: "open", false: "closed"}[d.Open]
-	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", moment(d.Opens) + "/" + moment(d.Closes)}}
+	facts := []Fact{{"day", d.Date + " " + state}, {"day/hours", openHours(d.Opens, d.Closes, d.Break)}}
 	for _, v := range d.Hours {
-		facts = append(facts, Fact{"day/hours/" + string(v.Service), moment(v.Opens) + "/" + moment(v.Closes)})
+		facts = append(facts, Fact{"day/hours/" + string(v.Service), openHours(v.Opens, v.Closes, v.Break)})
 	}
 	return facts
+}
+
+// openHours returns one range of moments, or the two around a break.
+func openHours(opens, closes queue.Moment, b queue.Interval) string {
+	if b.IsZero() {
+		return moment(opens) + "/" + moment(closes)
+	}
+	return moment(opens) + "/" + moment(b.From) + " " + moment(b.To) + "/" + moment(closes)
 }
 
 func stopFacts(o Office, id plan.ServiceID) []Fact {

@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/internal/text/answer"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -101,6 +102,9 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 		return phrase.Text{}, true
 	}
 	if t, ok := m.paused(); ok {
+		if b := m.office.BreakOf(t.Service); b.Has(m.now) {
+			return answer.BreakUntil(b.To, m.cfg.Zone), false
+		}
 		if m.askedForTime(t) {
 			return phrase.T("desk.reason_postponed", "Number", t.Number(), "Time", m.clock(t.PostponedUntil())), false
 		}
@@ -110,9 +114,10 @@ func (m Model) mayCallNext() (phrase.Text, bool) {
 	return phrase.T("desk.reason_nobody"), false
 }
 
-// askedForTime reports whether a paused ticket is held back by its holder's wish, not by an absence.
+// askedForTime reports whether a paused ticket is held back by its holder's wish, not by an absence
+// or the midday break.
 func (m Model) askedForTime(t queue.Ticket) bool {
-	return t.Postponed != 0 && t.PostponedUntil() == m.office.OfferedAgain(t)
+	return t.Postponed != 0 && t.PostponedUntil() == m.office.OfferedAgain(t) && !m.office.BreakOf(t.Service).Has(m.now)
 }
 
 // paused returns the absent or postponed ticket that will be offered again first.

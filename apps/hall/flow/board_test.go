@@ -376,3 +376,18 @@ func TestADepartmentIsClosedEarly(t *testing.T) {
 		t.Error("it is open again")
 	}
 }
+
+func TestAnEmptyHallNamesTheEndOfTheMiddayBreak(t *testing.T) {
+	s := newTown(t)
+	s.now = queue.At(time.Date(2026, 11, 23, 12, 0, 0, 0, warsaw))
+	day := s.state.Queue.Day.Again()
+	day.Break = queue.Interval{From: s.now, To: s.now.Add(time.Hour)}
+	s.mustApply(queue.ChangeHours(day))
+	for _, want := range []phrase.Text{phrase.T("answer.whole.break_until", "Time", "13:00"), phrase.T("hall.welcome")} {
+		s.news()
+		if got := s.m.Board().Greet.Title; !reflect.DeepEqual(got, want) {
+			t.Errorf("%v, want %v", got, want)
+		}
+		s.now = day.Break.To
+	}
+}

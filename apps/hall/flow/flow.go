@@ -61,7 +61,8 @@ type Model struct {
 	hours          calendar.Calendar
 	day            queue.Day
 	changed        hours.Today
-	live           int // live tickets in this hall
+	midday         queue.Interval // the break of all its queues
+	live           int            // live tickets in this hall
 	dropped        dropped
 	queues         []departmentQueue
 	forecasts      forecastcache.Cache

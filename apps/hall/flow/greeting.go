@@ -1,6 +1,7 @@
 package flow
 
 import (
+	"okienko/internal/text/answer"
 	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -13,6 +14,9 @@ func (m Model) greeting(scene Scene) Greeting {
 	case Closed:
 		return m.closedGreeting()
 	case Welcome:
+		if m.midday.Has(m.now) {
+			return Greeting{Title: answer.BreakUntil(m.midday.To, m.config.Zone), Lines: []phrase.Text{phrase.T("answer.place_kept")}}
+		}
 		take := phrase.T("hall.welcome_take")
 		if m.ticketsOver() {
 			take = phrase.T("hall.welcome_over")

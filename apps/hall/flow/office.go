@@ -33,9 +33,10 @@ func (m Model) read(s *queue.State) Model {
 	m.forecasts = m.forecasts.Update(s, m.now, m.seen == seen) // a call does not wait for it
 	answers := public.Ask(s, m.forecasts.Forecast(), m.now)
 	m.queues = m.queuesIn(s, answers)
-	m.changed = hours.Changed(s, m.now, m.config.Zone, func(id plan.DepartmentID) bool {
+	here := func(id plan.DepartmentID) bool {
 		return slices.ContainsFunc(m.queues, func(l departmentQueue) bool { return l.department == id })
-	})
+	}
+	m.changed, m.midday = hours.Changed(s, m.now, m.config.Zone, here), hours.Break(s, m.config.Zone, here)
 	m.live = 0
 	s.Live(func(t queue.Ticket) {
 		if m.queueIndex(s, t) >= 0 {

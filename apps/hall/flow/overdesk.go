@@ -1,6 +1,8 @@
 package flow
 
 import (
+	"okienko/internal/text/answer"
+	"okienko/internal/text/hours"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -11,7 +13,8 @@ type post struct {
 	number     int
 	department plan.Names
 	open, rest bool
-	call       call // its number is empty when the desk has none in hand
+	midday     queue.Interval // the break of its department
+	call       call           // its number is empty when the desk has none in hand
 }
 
 // postIn finds the display's desk. One that the plan does not know is closed.
@@ -24,6 +27,7 @@ func (m Model) postIn(s *queue.State) post {
 		d, _ := s.Plan.Department(place.Department)
 		desk, _ := s.Desk(place.ID)
 		p.department, p.open, p.rest = shortOf(d), s.Day.Open && desk.Open(), desk.OnBreak()
+		p.midday = hours.Break(s, m.config.Zone, func(id plan.DepartmentID) bool { return id == d.ID })
 		p.call, _ = heldAt(s, place)
 	}
 	return p
@@ -37,7 +41,7 @@ func (m Model) overDesk(b Board) Board {
 	}
 	department := phrase.Words(m.post.department.In(m.config.Lang))
 	if m.post.call.number == "" {
-		b.Scene, b.Greet = Welcome, m.post.greeting(department)
+		b.Scene, b.Greet = Welcome, m.deskGreeting(department)
 		return b
 	}
 	c := m.post.call
@@ -51,10 +55,13 @@ func (m Model) overDesk(b Board) Board {
 	return b
 }
 
-// greeting words a desk with no ticket in hand. If nobody will be called to it, that is the headline.
-func (p post) greeting(department phrase.Text) Greeting {
+// deskGreeting words a desk with no ticket in hand. If nobody will be called to it, that is the headline.
+func (m Model) deskGreeting(department phrase.Text) Greeting {
+	p := m.post
 	desk := phrase.T("hall.desk", "Number", itoa(p.number))
 	switch {
+	case p.midday.Has(m.now):
+		return Greeting{Title: answer.BreakUntil(p.midday.To, m.config.Zone), Lines: []phrase.Text{desk, department}}
 	case p.rest:
 		return Greeting{Title: phrase.T("hall.desk_break"), Lines: []phrase.Text{desk, department, phrase.T("hall.desk_break_advice")}}
 	case p.open:

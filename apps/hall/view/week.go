@@ -1,6 +1,8 @@
 package view
 
 import (
+	"strings"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -88,7 +90,11 @@ func (d *weekDay) arrange(r rect, u float32) {
 	set := widgets.TextStyle{Size: r.h * 0.41, Bold: true, Colour: widgets.Ink, Lines: 1, Middle: true}
 	write(d.name, d.nameText, set, first)
 	set.Align = fyne.TextAlignTrailing
-	write(d.span, d.spanText, set, rect{r.x + first.w, first.y, r.w - first.w, first.h})
+	span, dateWidth := rect{r.x + first.w, first.y, r.w - first.w, first.h}, r.w
+	if strings.Contains(d.spanText, ",") { // the hours after a break stand below those before it
+		set.Size, set.Lines, span.h, dateWidth = r.h*0.34, 2, r.h*0.9, first.w
+	}
+	write(d.span, strings.Replace(d.spanText, ", ", "\n", 1), set, span)
 	set = widgets.TextStyle{Size: r.h * 0.29, Colour: widgets.Ink, Lines: 1, Middle: true}
-	write(d.date, d.dateText, set, rect{r.x, first.y + first.h, r.w, r.h * 0.36})
+	write(d.date, d.dateText, set, rect{r.x, first.y + first.h, dateWidth, r.h * 0.36})
 }

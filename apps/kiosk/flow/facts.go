@@ -41,13 +41,12 @@ type entry struct {
 	name    plan.Names
 	letter  string
 	offer   forecast.Offer
-	refused queue.Code // why no ticket is issued; empty if one is
-	favour  bool       // only priority tickets can still be served today
-	opens   queue.Moment
-	closes  queue.Moment // not after opens when it is closed all day
-	hall    plan.Names   // in which its calls are shown
-	spoken  bool         // that hall speaks them
-	stop    queue.Stop   // why staff have stopped it, and until when
+	refused queue.Code    // why no ticket is issued; empty if one is
+	favour  bool          // only priority tickets can still be served today
+	hours   queue.Opening // today's
+	hall    plan.Names    // in which its calls are shown
+	spoken  bool          // that hall speaks them
+	stop    queue.Stop    // why staff have stopped it, and until when
 	where   []public.Place
 	bring   []plan.Names
 	entries []entry
@@ -118,7 +117,7 @@ func (g *gatherer) menu(menu []plan.Entry) []entry {
 func (g *gatherer) service(service plan.Service) entry {
 	offer := g.offer(g.answers, service.ID)
 	e := entryOf(&g.Plan, service)
-	e.opens, e.closes = g.HoursOf(service.ID)
+	e.hours = g.Day.Of(service.ID)
 	e.ordinary, e.preferential = g.answers.Service(service.ID, queue.Ordinary), g.answers.Service(service.ID, queue.Preferential)
 	if stop, stopped := g.Stopped(service.ID, g.at); stopped {
 		e.stop = stop

@@ -72,12 +72,14 @@ func (m Model) refusedOffline(e entry) queue.Code {
 	switch {
 	case !slices.Contains(byTheClock, e.refused):
 		return e.refused
-	case m.now < e.opens || m.now >= e.closes:
+	case m.now < e.hours.Opens || m.now >= e.hours.Closes:
 		return queue.ServiceIsClosed
 	case e.stop.Service != "" && (e.stop.Until == 0 || m.now < e.stop.Until):
 		return queue.ServiceIsStopped
 	case m.offlineLeft[e.letter] == 0:
 		return ownUsedUp
+	case e.hours.Break.Has(m.now):
+		return queue.ServiceIsClosed
 	}
 	return ""
 }

@@ -3,8 +3,10 @@ package flow
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"okienko/internal/text/answer"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/screen"
 	"okienko/office/queue"
@@ -219,8 +221,11 @@ func (m Model) tile(at int, e entry, r screen.Rect, large bool) screen.Item {
 func (m Model) reason(e entry) phrase.Text {
 	switch e.refused {
 	case queue.ServiceIsClosed:
-		if from, to, later := m.later(e); later {
-			return phrase.T("kiosk.off_hours", "From", from, "To", to)
+		if m.rests(e) {
+			return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone)
+		}
+		if hours, later := m.later(e); later {
+			return phrase.T("kiosk.off_hours", "Hours", hours)
 		}
 		return phrase.T("kiosk.off_today")
 	case queue.NoDesk:
@@ -244,6 +249,12 @@ func (m Model) reason(e entry) phrase.Text {
 }
 
 // later returns a service's hours and reports whether it opens later today.
-func (m Model) later(e entry) (from, to string, later bool) {
-	return m.clock(e.opens), m.clock(e.closes), e.opens < e.closes && m.now < e.opens
+func (m Model) later(e entry) (hours string, later bool) {
+	return calendartext.Hours(e.hours.Span(m.cfg.Zone)), e.hours.Opens < e.hours.Closes && m.now < e.hours.Opens
+}
+
+// rests reports whether it is the midday break that has closed a service. The refusal may be
+// a little older or newer than the kiosk's clock.
+func (m Model) rests(e entry) bool {
+	return e.refused == queue.ServiceIsClosed && e.hours.Break.Overlaps(m.now.Add(-time.Minute), m.now.Add(time.Minute))
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"okienko/internal/text/answer"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/calendar"
@@ -21,12 +22,14 @@ var notToday = map[queue.Code]string{
 
 // why returns why a service issues no ticket, and what to do instead.
 func (m Model) why(e entry) (phrase.Text, []phrase.Text) {
-	from, to, later := m.later(e)
+	hours, later := m.later(e)
 	switch {
 	case e.refused == "": // it became available meanwhile
 		return phrase.T("kiosk.free_again"), nil
+	case m.rests(e):
+		return answer.BreakUntil(e.hours.Break.To, m.cfg.Zone), []phrase.Text{phrase.T("kiosk.service_hours", "Hours", hours)}
 	case e.refused == queue.ServiceIsClosed && later:
-		return phrase.T("kiosk.service_hours", "From", from, "To", to), nil
+		return phrase.T("kiosk.service_hours", "Hours", hours), nil
 	case e.unattended():
 		return answer.WholePause(e.ordinary, m.cfg.Zone), append([]phrase.Text{phrase.T("kiosk.help_staff")}, m.frontOfficeDirections()...)
 	case notToday[e.refused] != "":
@@ -76,18 +79,13 @@ const farthest = 31
 // comeOn returns the next day on which a service is open, with its hours.
 func (m Model) comeOn(id plan.ServiceID) (phrase.Text, bool) {
 	today := calendar.DateOf(m.now.Time(), m.cfg.Zone)
+	service, _ := m.facts.plan.Service(id)
 	for days := 1; days <= farthest; days++ {
-		day, _ := queue.PlannedDay(&m.facts.plan, today.AddDays(days), m.cfg.Zone)
-		opens, closes := day.Opens, day.Closes
-		if i := slices.IndexFunc(day.Hours, func(h queue.Opening) bool { return h.Service == id }); i >= 0 {
-			opens, closes = day.Hours[i].Opens, day.Hours[i].Closes
+		day := today.AddDays(days)
+		if hours := queue.PlannedSpan(&m.facts.plan, service, day); hours.Valid() {
+			date := strconv.Itoa(day.Day) + " " + i18n.Month(m.visit.lang, day.Month)
+			return phrase.T(comeOn[day.Weekday()], "Date", date, "Hours", calendartext.Hours(hours)), true
 		}
-		if opens >= closes {
-			continue
-		}
-		from, to := opens.Time().In(m.cfg.Zone), closes.Time().In(m.cfg.Zone)
-		date := strconv.Itoa(from.Day()) + " " + i18n.Month(m.visit.lang, from.Month())
-		return phrase.T(comeOn[from.Weekday()], "Date", date, "From", phrase.Clock(from), "To", phrase.Clock(to)), true
 	}
 	return phrase.Text{}, false
 }

@@ -106,6 +106,15 @@ func Scenes() []Scene {
 			k.Office.Queue.Plan.Hours.Closures = []calendar.Closure{{Date: calendar.DateOf(k.Now.Time(), time.UTC).AddDays(2), Reason: "Awaria wody"}}
 			k.Tell(feed.News{State: k.Office, Now: k.Now})
 		}},
+		{"midday", "start", (*Kiosk).Midday},
+		{"closed-midday", "closed", func(k *Kiosk) {
+			Do(k.Office, queue.CloseDay{}, k.Now)
+			week := &k.Office.Queue.Plan.Hours.Week
+			for day := range week {
+				week[day] = week[day].Without(calendar.Break{From: 12 * 60, To: 13 * 60})
+			}
+			k.TellEvents()
+		}},
 		{"contact", "contact", func(k *Kiosk) { k.Tell(feed.Contact{}) }},
 		{"own-start", "start", func(k *Kiosk) { k.cutOff() }},
 		{"own-before", "before", func(k *Kiosk) {
@@ -278,6 +287,13 @@ func (k *Kiosk) take() {
 func (k *Kiosk) ticket() {
 	k.take()
 	k.Settle()
+}
+
+// Midday gives the whole office a break from now until 13:00.
+func (k *Kiosk) Midday() {
+	day := k.Office.Queue.Day.Again()
+	day.Break = queue.Interval{From: k.Now, To: At(13, 0)}
+	k.TellEvents(Do(k.Office, queue.ChangeHours(day), k.Now)...)
 }
 
 // limit gives a service other hours, closes one for the day and stops a third.

@@ -41,13 +41,15 @@ func (v *visit) now() queue.Moment {
 }
 
 // shut reports whether a building is closed now, by its hours or because staff have ended the day.
+// The midday break of an open day does not close it.
 func (v *visit) shut(hours calendar.Calendar) bool {
 	now, day := v.now().Time(), v.live.Day
 	today := day.Date == calendar.DateOf(now, v.zone).String()
 	if today && (!day.Open || hours.Week == calendar.Week{}) {
 		return !day.Open
 	}
-	return !hours.OpenAt(now, v.zone)
+	_, rests := hours.BreakAt(now, v.zone)
+	return !hours.OpenAt(now, v.zone) && !(today && rests)
 }
 
 // comeBack says when the pages should work again: at the next opening, or soon if the office is open.

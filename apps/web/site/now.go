@@ -3,6 +3,7 @@ package site
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -133,8 +134,9 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 	for _, q := range queues {
 		last = max(last, q.Until)
 	}
+	midday := sharedBreak(queues)
 	if last != 0 {
-		b.Until = v.t("site.tickets_until", "Time", v.clock(last))
+		b.Until = v.ticketsUntil(last, midday)
 	}
 	var unattended []string
 	for _, q := range queues {
@@ -144,8 +146,8 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 			switch line.Note = o.Reason.In(v.lang); {
 			case o.Sooner != 0:
 				line.Note = v.t("site.sooner", "Time", v.clock(o.Sooner))
-			case o.Status == public.Open && o.Until != last:
-				line.Note = v.t("site.tickets_until", "Time", v.clock(o.Until))
+			case o.Status == public.Open && (o.Until != last || o.Midday != midday):
+				line.Note = v.ticketsUntil(o.Until, o.Midday)
 			}
 			if o.Unattended() && o.Ahead == 0 && line.Note == "" && (o.Status == public.Open || o.Status == public.TooLate) {
 				unattended = append(unattended, line.Name)
@@ -155,6 +157,30 @@ func (v *visit) listServices(b *building, queues []public.Queue) {
 		}
 	}
 	b.Unattended = strings.Join(unattended, "\u00a0· ")
+}
+
+// sharedBreak returns the coming midday break, if all open services have the same.
+func sharedBreak(queues []public.Queue) queue.Interval {
+	var all []queue.Interval
+	for _, q := range queues {
+		for _, o := range q.Services {
+			if o.Status == public.Open {
+				all = append(all, o.Midday)
+			}
+		}
+	}
+	if len(slices.Compact(all)) != 1 {
+		return queue.Interval{}
+	}
+	return all[0]
+}
+
+func (v *visit) ticketsUntil(last queue.Moment, midday queue.Interval) string {
+	text := v.t("site.tickets_until", "Time", v.clock(last))
+	if midday.IsZero() {
+		return text
+	}
+	return text + ", " + v.t("answer.midday", "Hours", answer.Interval(midday, v.zone))
 }
 
 func (v *visit) queueLine(name string, a public.Answer) queueLine {

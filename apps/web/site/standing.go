@@ -63,7 +63,7 @@ func (v *visit) waiting(t *public.Ticket) standing {
 		for _, line := range answer.Lines(a, v.lang, v.zone) {
 			lines = append(lines, v.say(line))
 		}
-		if a.Unattended() {
+		if !a.Staffed {
 			lines = append(lines, v.t("site.alert_place"))
 		}
 	}

@@ -71,7 +71,7 @@ func (e extract) on(now queue.Moment, zone *time.Location) extract {
 		return e
 	}
 	if day, works := queue.PlannedDay(&e.Plan, today, zone); works {
-		e.Day = queue.Day{Date: day.Date, Open: true, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: true}
+		e.Day = queue.Day{Date: day.Date, Open: true, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: true, Break: day.Break}
 		e.Stops = slices.DeleteFunc(slices.Clone(e.Stops), func(s queue.Stop) bool { return s.Until == 0 })
 		e.Blocks, e.UsedUp = e.Standing, nil
 	}

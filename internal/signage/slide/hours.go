@@ -45,8 +45,16 @@ func (p *page) openNow(c calendar.Calendar) block {
 		day = i18n.DayOfMonth(p.lang, next)
 	}
 	detail := p.say("slide.opens", "Day", day, "Time", phrase.Clock(next))
+	if _, rests := c.BreakAt(p.now, p.look.Zone); rests {
+		state = p.say("answer.whole.break")
+	}
 	if c.OpenAt(p.now, p.look.Zone) {
-		closes := c.Hours(calendar.DateOf(p.now, p.look.Zone)).Hours.To
+		today := calendar.DateOf(p.now, p.look.Zone)
+		span := c.Hours(today).Hours
+		closes := span.To
+		if begins, _, ok := span.Break.On(today, p.look.Zone); ok && p.now.Before(begins) {
+			closes = span.Break.From
+		}
 		sign, colour, state, detail = checkSign, good, p.say("slide.open_now"), p.say("slide.until", "When", calendartext.Time(closes))
 	}
 	if p.brief > 0 && !p.wide() {

@@ -34,9 +34,12 @@ func Wait(a public.Answer) phrase.Text {
 	return phrase.Wait(a.Wait.From, a.Wait.To)
 }
 
-// Pause says why nobody calls, as part of a line: "przerwa do 11:00", "nikt nie przyjmuje".
+// Pause says why nobody calls, as part of a line: "przerwa do 11:00", "nikt nie przyjmuje". It also names
+// a midday break that the wait reaches into: "przerwa 12:00–13:00".
 func Pause(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
+	case a.Staffed && a.Across:
+		return phrase.T("answer.midday", "Hours", Interval(a.Midday, zone))
 	case a.Staffed:
 		return phrase.Text{}
 	case a.Back != 0:
@@ -49,6 +52,7 @@ func Pause(a public.Answer, zone *time.Location) phrase.Text {
 
 var wholes = map[string]string{
 	"answer.break_until": "answer.whole.break_until", "answer.break": "answer.whole.break", "answer.nobody_serves": "answer.whole.nobody_serves",
+	"answer.midday": "answer.whole.midday",
 }
 
 // WholePause is Pause as a line of its own: "Przerwa do 11:00".
@@ -56,6 +60,11 @@ func WholePause(a public.Answer, zone *time.Location) phrase.Text {
 	t := Pause(a, zone)
 	t.Key = wholes[t.Key]
 	return t
+}
+
+// BreakUntil is WholePause for a break with a known end.
+func BreakUntil(end queue.Moment, zone *time.Location) phrase.Text {
+	return WholePause(public.Answer{Offer: public.Offer{Break: true, Back: end}}, zone)
 }
 
 // Lines tells one resident when the call will come, in one or two lines: "Przerwa do 11:00",
@@ -77,7 +86,7 @@ func Lines(a public.Answer, lang string, zone *time.Location) []phrase.Text {
 // reason, and not the time.
 func Refusal(a public.Answer, zone *time.Location) phrase.Text {
 	switch {
-	case a.Status == public.TooLate && a.Unattended():
+	case a.Status == public.TooLate && a.Unattended(), a.Status == public.Paused && a.Break && a.Back == a.From:
 		return Pause(a, zone)
 	case a.Status == public.TooLate && a.PriorityOnly:
 		return phrase.T("answer.priority_only")
@@ -137,6 +146,11 @@ func join(lang, between string, parts ...phrase.Text) (line phrase.Text) {
 		}
 	}
 	return line
+}
+
+// Interval returns "12:00–13:00".
+func Interval(i queue.Interval, zone *time.Location) string {
+	return clock(i.From, zone) + "–" + clock(i.To, zone)
 }
 
 func present(all ...phrase.Text) []phrase.Text { return slices.DeleteFunc(all, phrase.Text.Empty) }

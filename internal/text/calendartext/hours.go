@@ -16,10 +16,13 @@ var closed = map[string]bool{
 // hourWords may precede hours and are ignored.
 var hourWords = map[string]bool{"w": true, "godz": true, "godzina": true, "godziny": true, "godzinach": true, "год": true}
 
-// Hours formats a span as "8:00–16:00", or as "" if it is zero.
+// Hours formats a span as "8:00–16:00" or "8:00–12:00, 13:00–16:00", or as "" if it is zero.
 func Hours(s calendar.Span) string {
 	if s == (calendar.Span{}) {
 		return ""
+	}
+	if parts := s.Parts(); len(parts) > 1 {
+		return Hours(parts[0]) + ", " + Hours(parts[1])
 	}
 	return Time(s.From) + "–" + Time(s.To)
 }
@@ -29,12 +32,20 @@ func Time(t calendar.TimeOfDay) string { return phrase.HourMinute(int(t)/60, int
 
 // ReadHours parses "8-16", "8.00 – 16.00", "800-1600" or "od 8 do 16". Empty text, a hyphen or
 // "closed" gives the zero span. A span that ends before it starts is returned with ok false, so
-// that the caller can explain the error.
+// that the caller can explain the error. A break is written "8-12, 13-16" or "8-16, przerwa 12-13".
 func ReadHours(text string) (span calendar.Span, ok bool) {
 	text = normalise(text)
 	if closed[text] {
 		return span, true
 	}
+	if span, ok = readRange(text); span != (calendar.Span{}) {
+		return span, ok
+	}
+	return readWithBreak(text)
+}
+
+// readRange reads normalised hours without a break.
+func readRange(text string) (span calendar.Span, ok bool) {
 	text, known := words(text, func(word string) (string, bool) {
 		if toWords[word] {
 			return "-", true

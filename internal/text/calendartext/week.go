@@ -29,6 +29,8 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 			return "-", true
 		case andWords[word]:
 			return ",", true
+		case breakWords[word]:
+			return word, true
 		}
 		return "", fromWords[word] || hourWords[word]
 	})
@@ -39,7 +41,7 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 		found := daysWithHours.FindStringSubmatch(part)
 		span, isSpan := ReadHours(found[2])
 		for _, d := range daysIn(found[1]) {
-			isSpan = isSpan && week[d] == (calendar.Span{}) // a day with two spans has a break, which a Week cannot have
+			isSpan = isSpan && week[d] == (calendar.Span{}) // a day is named once
 			week[d] = span
 		}
 		ok = ok && isSpan
@@ -51,7 +53,7 @@ func ReadWeek(text string, usual calendar.Week) (week calendar.Week, ok bool) {
 // daySigns are placeholders for parsed weekdays; normalised text has no capitals.
 const daySigns = "ABCDEFG"
 
-var daysWithHours = regexp.MustCompile(`([A-G][A-G ,.:-]*)([0-9][0-9 .:]*-[0-9 .:]*[0-9])`)
+var daysWithHours = regexp.MustCompile(`([A-G][A-G ,.:-]*)([0-9][^A-G]*[0-9]\)?)`)
 
 // daysIn expands placeholders such as "B-F" or "C, E" into weekdays.
 func daysIn(signs string) (days []time.Weekday) {

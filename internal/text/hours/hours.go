@@ -16,7 +16,7 @@ import (
 // Day holds the opening hours of one day.
 type Day struct {
 	Date time.Time   // a time on that day
-	Span string      // "9:30–17:30"; empty when it is closed
+	Span string      // "9:30–17:30" or "8:00–12:00, 13:00–16:00"; empty when it is closed
 	Why  phrase.Text // the holiday or other reason for unusual hours
 }
 
@@ -42,9 +42,33 @@ func Changed(s *queue.State, now queue.Moment, zone *time.Location, here func(pl
 	}
 	today := Today{date: date}
 	if opens < closes {
-		today.hours = calendar.Span{From: timeOfDay(opens, date, zone), To: timeOfDay(closes, date, zone)}
+		today.hours = calendar.Span{From: timeOfDay(opens, date, zone), To: timeOfDay(closes, date, zone)}.Without(commonBreak(s, zone, here))
 	}
 	return today
+}
+
+// commonBreak returns the break in which none of the selected departments works on the current day.
+func commonBreak(s *queue.State, zone *time.Location, here func(plan.DepartmentID) bool) calendar.Break {
+	var spans []calendar.Span
+	for _, service := range s.Plan.Services {
+		if here(service.Department) && s.Served(service.ID) {
+			spans = append(spans, s.Day.Of(service.ID).Span(zone))
+		}
+	}
+	return calendar.Cover(spans...).Break
+}
+
+// Break returns the current day's break in the selected departments, if they all have one together.
+func Break(s *queue.State, zone *time.Location, here func(plan.DepartmentID) bool) queue.Interval {
+	date, err := calendar.ParseDate(s.Day.Date)
+	if err != nil || !s.Day.Open || !s.Day.Again().HasBreak() {
+		return queue.Interval{}
+	}
+	from, to, ok := commonBreak(s, zone, here).On(date, zone)
+	if !ok {
+		return queue.Interval{}
+	}
+	return queue.Interval{From: queue.At(from), To: queue.At(to)}
 }
 
 // AsChanged returns the plan with staff's changes to the current day written into the hours of the
@@ -163,12 +187,16 @@ func Next(c calendar.Calendar, today queue.Day, now queue.Moment, zone *time.Loc
 	if today.Open && now < today.Opens {
 		return today.Opens.Time().In(zone), true
 	}
-	switch date := calendar.DateOf(now.Time(), zone).String(); {
+	date := calendar.DateOf(now.Time(), zone).String()
+	switch {
 	case today.Open:
 	case today.Date == date:
 		now = max(now, today.Closes) // a day that staff have closed stays closed
 	case today.Date < date && c.OpenAt(now.Time(), zone):
 		return now.Time().In(zone), true
+	}
+	if ends, rests := c.BreakAt(now.Time(), zone); rests && today.Date == date {
+		now = queue.At(ends) // tickets that staff have ended do not resume after the planned break
 	}
 	next, ok := c.NextOpening(now.Time(), zone)
 	return next.In(zone), ok

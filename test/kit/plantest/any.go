@@ -272,8 +272,17 @@ func (m maker) span(name string) calendar.Span {
 	return calendar.Span{From: calendar.TimeOfDay(from), To: calendar.TimeOfDay(m.number(name+"-to", from+1, 24*60))}
 }
 
+// opening returns opening hours, at times with a break.
+func (m maker) opening(name string) calendar.Span {
+	hours, rest := m.span(name), m.span(name+"-break")
+	if broken := hours.Without(calendar.Break{From: rest.From, To: rest.To}); broken.HasBreak() {
+		return broken
+	}
+	return hours
+}
+
 func (m maker) week(name string) (w calendar.Week) {
-	w[m.number(name+"-day", 0, 6)] = m.span(name)
+	w[m.number(name+"-day", 0, 6)] = m.opening(name)
 	return w
 }
 
@@ -284,7 +293,7 @@ func (m maker) calendar(name string) calendar.Calendar {
 		c.Closures = append(c.Closures, calendar.Closure{Date: day.AddDays(i), Reason: m.maybeText(name + "-reason")})
 	}
 	for i := range m.number(name+"-special", 0, 2) {
-		c.Special = append(c.Special, calendar.Special{Date: day.AddDays(i), Hours: m.span(name), Reason: m.maybeText(name + "-reason")})
+		c.Special = append(c.Special, calendar.Special{Date: day.AddDays(i), Hours: m.opening(name), Reason: m.maybeText(name + "-reason")})
 	}
 	return c
 }

@@ -17,7 +17,7 @@ type told struct{ people, pause, wait string }
 
 var (
 	people = regexp.MustCompile(`(\d+) os[oó]b`)
-	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d)?|nie przyjmuje`)
+	pause  = regexp.MustCompile(`przerwa( do \d+:\d\d| \d+:\d\d–\d+:\d\d)?|nie przyjmuje`)
 	wait   = regexp.MustCompile(`(?:do )?(?:\d+–)?\d+ min|\d+–\d+ godz|od razu`)
 	where  = regexp.MustCompile(`pokój \d+(, I piętro|, parter)?, stanowisko \d+`)
 )

@@ -48,7 +48,9 @@ func ReadParts(text string) (parts []signage.DayPart, ok bool) {
 	for _, one := range Listed(text) {
 		switch span, valid := calendartext.ReadHours(one); {
 		case span.From != span.To && span.From < endOfDay:
-			parts = append(parts, signage.DayPart(span))
+			for _, p := range span.Parts() {
+				parts = append(parts, signage.DayPart{From: p.From, To: p.To})
+			}
 		case !valid: // and not a word for "closed"
 			return nil, false
 		}
@@ -60,7 +62,7 @@ func ReadParts(text string) (parts []signage.DayPart, ok bool) {
 func PartsText(parts []signage.DayPart) string {
 	var spans []string
 	for _, p := range parts {
-		spans = append(spans, calendartext.Hours(calendar.Span(p)))
+		spans = append(spans, calendartext.Hours(calendar.Span{From: p.From, To: p.To}))
 	}
 	return strings.Join(spans, ", ")
 }

@@ -1,0 +1,49 @@
+package calendartext
+
+import (
+	"regexp"
+
+	"okienko/office/calendar"
+)
+
+// breakWords say that the second range is the break itself.
+var breakWords = map[string]bool{"przerwa": true, "przerwą": true, "break": true, "lunch": true, "перерва": true, "перервою": true, "обід": true}
+
+// breakSign is a placeholder for one of them.
+const breakSign = "P"
+
+const (
+	aTime  = `\d{1,2}(?:[.:,]?\d\d)?`
+	aRange = aTime + `[ .]*-[ .]*` + aTime
+)
+
+var twoRanges = regexp.MustCompile(`^[ .]*(` + aRange + `)[ ,;/+&(][ .,;/+&(]*(` + breakSign + `[ .:]*)*(` + aRange + `)[ .)]*$`)
+
+// readWithBreak reads normalised hours of two ranges. If they make no sense it returns the zero span.
+func readWithBreak(text string) (calendar.Span, bool) {
+	text, known := words(text, func(word string) (string, bool) {
+		switch {
+		case toWords[word]:
+			return "-", true
+		case andWords[word], word == "z", word == "with":
+			return ",", true
+		case breakWords[word]:
+			return breakSign, true
+		}
+		return "", fromWords[word] || hourWords[word]
+	})
+	found := twoRanges.FindStringSubmatch(text)
+	if !known || found == nil {
+		return calendar.Span{}, false
+	}
+	first, ok1 := readRange(found[1])
+	second, ok2 := readRange(found[3])
+	span, _ := first.Then(second)
+	if found[2] != "" {
+		span = calendar.Span{From: first.From, To: first.To, Break: calendar.Break{From: second.From, To: second.To}}
+	}
+	if !ok1 || !ok2 || !span.Valid() {
+		return calendar.Span{}, false
+	}
+	return span, true
+}

@@ -1,0 +1,64 @@
+package queue
+
+import (
+	"time"
+
+	"okienko/office/calendar"
+	"okienko/office/plan"
+)
+
+// Span returns the day's hours by the local clock.
+func (d Day) Span(zone *time.Location) calendar.Span {
+	return Opening{Opens: d.Opens, Closes: d.Closes, Break: d.Break}.Span(zone)
+}
+
+// Span returns the hours by the local clock, until midnight at most. It is zero if they are empty.
+func (h Opening) Span(zone *time.Location) calendar.Span {
+	if h.Closes <= h.Opens {
+		return calendar.Span{}
+	}
+	date := calendar.DateOf(h.Opens.Time(), zone)
+	local := func(m Moment) calendar.TimeOfDay {
+		t := m.Time().In(zone)
+		if date.Before(calendar.DateOf(t, zone)) {
+			return 24 * 60
+		}
+		return calendar.TimeOfDay(t.Hour()*60 + t.Minute())
+	}
+	span := calendar.Span{From: local(h.Opens), To: local(h.Closes)}
+	if h.Break.IsZero() {
+		return span
+	}
+	return span.Without(calendar.Break{From: local(h.Break.From), To: local(h.Break.To)})
+}
+
+// Rescheduled returns the command that gives the day new hours. A service's own hours are clamped to
+// them, and move with them where it opens, rests or closes with the office. They are taken from the plan,
+// so extending the day restores hours that were cut short earlier.
+func Rescheduled(p *plan.Plan, day Day, hours calendar.Span, zone *time.Location) ChangeHours {
+	date, err := calendar.ParseDate(day.Date)
+	if err != nil {
+		return ChangeHours{}
+	}
+	planned := officeSpan(p, date)
+	unplanned := day.Opens >= openingOn(planned, date, zone).Closes // a free day, or opened after hours
+	return ChangeHours(dayWith(p, date, hours, zone, func(service plan.Service) calendar.Span {
+		if unplanned {
+			return hours
+		}
+		own := PlannedSpan(p, service, date)
+		if !own.Valid() {
+			return calendar.Span{}
+		}
+		if own.From == planned.From {
+			own.From = hours.From
+		}
+		if own.To == planned.To {
+			own.To = hours.To
+		}
+		if own.Break == planned.Break {
+			own.Break = calendar.Break{}
+		}
+		return own.Within(hours)
+	}))
+}
