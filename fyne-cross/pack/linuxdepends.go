@@ -79,6 +79,15 @@ func (p linuxProduct) recommends() []need {
 	return nil
 }
 
+// suggests returns what is used if it is there. Desktops bring the portal for their file dialog; elsewhere
+// it would pull in all of GTK, and the toolkit's own dialog serves.
+func (p linuxProduct) suggests() []need {
+	if p.Role != "admin" {
+		return nil
+	}
+	return []need{{"xdg-desktop-portal-gtk | xdg-desktop-portal-backend", "xdg-desktop-portal-gtk"}}
+}
+
 // conflicts returns the other packages that own the user okienko and its service.
 func (p linuxProduct) conflicts() []string {
 	if !p.System() || p.Web() {

@@ -40,10 +40,12 @@ func main() {
 	prefix := flag.String("install", "", "install under this prefix, and build no packages")
 	destdir := flag.String("destdir", "", "with -install: the folder that stands for /")
 	flag.Parse()
-	var err error
-	if *prefix != "" {
+	err := b.readMaintainer()
+	switch {
+	case err != nil:
+	case *prefix != "":
 		err = b.install(*prefix, *destdir)
-	} else {
+	default:
 		err = b.packAll(*platforms, *roles)
 	}
 	if err != nil {

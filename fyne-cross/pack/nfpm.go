@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"maps"
 	"os"
 	"path"
@@ -34,10 +35,12 @@ func (b *builder) nfpmConfig(format string, on platform, p linuxProduct, stage s
 	return object{
 		"name": p.Package(), "arch": on.Arch, "version": b.build.Number, "mtime": b.build.Date,
 		"section": "misc", "priority": "optional", "license": "EUPL-1.2",
-		"vendor": "Okienko", "maintainer": "Okienko <packages@okienko.invalid>",
+		"vendor": "Okienko", "homepage": b.build.Homepage,
+		"maintainer":  cmp.Or(b.build.Maintainer, "Okienko"), // without one, nfpm makes up an address
 		"description": p.Summary + "\n" + p.Name + " is a part of Okienko: queues for public offices, with no server.\nBuild " + b.build.String() + ".",
 		"depends":     namesIn(format, p.depends(on)),
 		"recommends":  namesIn(format, p.recommends()),
+		"suggests":    namesIn(format, p.suggests()),
 		"conflicts":   p.conflicts(),
 		"contents":    nfpmContents(stage, files),
 		"scripts":     staged,
