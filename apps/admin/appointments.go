@@ -44,13 +44,3 @@ func (m *manager) returnBookings(ctx context.Context, r flow.ReturnBookings) {
 	}
 	m.loop.Send(told)
 }
-
-// checkMail has a member try a mail server.
-func (m *manager) checkMail(ctx context.Context, c flow.CheckMail) {
-	check, err := m.link.Client().CheckMailServer(ctx, cluster.MailSetup{Server: c.Server, Password: c.Password, TestTo: c.TestTo, Lang: c.Lang})
-	told := flow.MailChecked{Tag: c.Tag, Server: check.Server, Why: whyNot(err, "admin.mail_no_answer"), Detail: check.Detail, Offered: check.Offered}
-	if check.Problem != "" {
-		told.Why = "mail.problem." + check.Problem
-	}
-	m.loop.Send(told)
-}

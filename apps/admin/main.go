@@ -163,7 +163,7 @@ func (m *manager) act(msg flow.Msg) {
 
 // perform performs an intent of the flow.
 func (m *manager) perform(ctx context.Context, i flow.Intent) {
-	if m.prover.Carry(i) || m.editor.carry(ctx, i) {
+	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryOnline(ctx, i) {
 		return
 	}
 	switch i := i.(type) {
@@ -175,8 +175,6 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 		go m.saveTrace(i)
 	case displaced.OpenContacts:
 		go m.openContacts(ctx, i)
-	case flow.CheckMail:
-		go m.checkMail(ctx, i)
 	case feed.Send:
 		m.link.Send(i, func(a feed.Answered) { m.loop.Send(a) })
 		if c, ok := i.Command.(machines.ConfirmRecoveryKey); ok && c.Recovery != m.rescuer.office().Recovery {

@@ -6,6 +6,7 @@ import (
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
+	"okienko/apps/admin/flow/online"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/section"
 	"okienko/apps/admin/flow/setup"
@@ -88,7 +89,7 @@ type Model struct {
 	auth        authState
 	help        helpCalls
 	calls       callList
-	mail        mailState
+	online      online.Model
 
 	search  searchState
 	zoom    int  // see RememberLook
@@ -106,6 +107,7 @@ func New(cfg Config) Model {
 		setup:   setup.New(setup.Config{Zone: cfg.Zone, Example: cfg.Example, Office: cfg.Office, Drafts: cfg.Drafts}),
 		content: content.New(content.Config{Zone: cfg.Zone, Self: string(cfg.Self), Drafts: cfg.Writings}),
 		screens: screens.New(),
+		online:  online.New(),
 		watch:   now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
 		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}

@@ -30,7 +30,6 @@ const (
 	newKeyRow  = "new_key"
 	offRow     = "switch_off"
 	rollOutRow = "roll_out"
-	mailRow    = "mail"
 	upgradeRow = "upgrade"
 	supportRow = "support"
 	aboutRow   = "about"
@@ -48,7 +47,6 @@ func (m Model) morePage() page.Page {
 	}
 	rows = append(append(rows, m.secretsRows()...),
 		way(rollOutRow, "plus", "admin.way_roll_out", "admin.way_roll_out_detail"),
-		way(mailRow, "message", "admin.way_mail", "admin.way_mail_detail"),
 		way(upgradeRow, "arrow-up", "admin.way_upgrade", "admin.way_upgrade_detail"),
 		way(supportRow, "save", "admin.way_support", "admin.way_support_detail"),
 		way(aboutRow, "info", "admin.way_about", "admin.way_about_detail"),
@@ -73,7 +71,7 @@ func (m Model) moreDoes(id string) (Model, []Intent) {
 // places maps each row to the page that it opens.
 var places = map[string]place{
 	checkRow: checkingKey, newKeyRow: replacingKey, offRow: switchingOff, rollOutRow: rollingOut, upgradeRow: upgrading, aboutRow: about,
-	mailRow: mailing, secretsRow: changingSecrets,
+	secretsRow: changingSecrets,
 }
 
 func (m Model) morePicked(row string) (Model, []Intent) {
@@ -83,7 +81,7 @@ func (m Model) morePicked(row string) (Model, []Intent) {
 	}
 	for _, one := range m.morePage().Left[0].Rows {
 		if one.ID == row && !one.Off {
-			m.invite, m.mail.form = newInvite(), m.mail.newForm()
+			m.invite = newInvite()
 			return m.turn(places[row]), nil
 		}
 	}

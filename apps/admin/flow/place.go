@@ -36,8 +36,6 @@ const (
 	rollingOut   place = "roll_out"
 	upgrading    place = "upgrade"
 	about        place = "about"
-	mailing      place = "mail"
-	trusting     place = "mail_trust"
 
 	inspecting     place = "machine"
 	choosingFolder place = "backup_folder"
@@ -75,7 +73,6 @@ var pages = map[place]func(Model) page.Page{
 	inviting: Model.inviting, showing: Model.showing, comparing: Model.comparing, welcoming: Model.welcoming,
 	more: Model.morePage, switchingOff: Model.switchingOff, rollingOut: Model.rollingOut, upgrading: Model.upgrading, about: Model.aboutPage,
 	standing: Model.standingPage, changingSecrets: Model.secretsPage,
-	mailing: Model.mailPage, trusting: Model.trustPage,
 	inspecting: Model.inspecting, choosingFolder: Model.choosingFolder,
 	checkingKey: Model.checkingKey, replacingKey: Model.replacingKey, copyingKey: Model.copyingKey,
 	provingKey: Model.provingKey, keptKey: Model.keptKey,
@@ -103,7 +100,6 @@ var acts = map[place]func(Model, string) (Model, []Intent){
 	welcoming: Model.welcomingDoes, more: Model.moreDoes, switchingOff: Model.switchingOffDoes,
 	rollingOut: Model.rollingOutDoes, upgrading: Model.backToMore, about: Model.backToMore,
 	standing: Model.standingDoes, changingSecrets: Model.secretsDoes,
-	mailing: Model.mailDoes, trusting: Model.trustDoes,
 	inspecting: Model.inspectingDoes, choosingFolder: Model.choosingFolderDoes,
 	checkingKey: Model.checkingKeyDoes, replacingKey: Model.replacingKeyDoes, copyingKey: Model.copyingKeyDoes,
 	provingKey: Model.provingKeyDoes, keptKey: Model.keptKeyDoes, lost: Model.lostDoes, surveying: Model.surveyingDoes,
@@ -154,8 +150,6 @@ func (m Model) update(msg Msg) (Model, []Intent) {
 		return m.picked(msg)
 	case page.Pressed:
 		return m.pressed(msg.ID)
-	case MailChecked:
-		return m.mailChecked(msg)
 	case Key:
 		return m.gotKey(msg)
 	default:
@@ -204,8 +198,6 @@ func (m Model) outside(msg Msg) Model {
 func (m Model) write(t page.Typed) Model {
 	m.line, m.paper = page.Line{}, m.paper.Write(t)
 	switch {
-	case m.at == mailing:
-		m.mail = m.mail.write(t)
 	case m.at == inviting:
 		m.invite.name = t.Text
 	case t.ID == folderID:

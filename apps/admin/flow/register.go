@@ -54,7 +54,6 @@ func (m Model) news(n feed.News) Model {
 	}
 	m.known, m.empty = true, n.State.Queue.Plan.Revision == 0
 	m.count.stale = m.count.stale || n.Jump || len(n.Events) > 0
-	m.mail = m.mail.hear(&n.State.Bookings)
 	before := m.office
 	m.office = register{
 		name:        n.State.Queue.Plan.Name,

@@ -76,7 +76,7 @@ func (m Model) updateCalls(msg Msg) (_ Model, intents []Intent) {
 // forgetPrivate drops contacts and a typed password once the window is locked or signed out of.
 func (m Model) forgetPrivate() Model {
 	if m.needsSignIn() {
-		m.calls, m.setup, m.mail.form.password = callList{}, m.setup.WithoutContacts(), ""
+		m.calls, m.setup, m.online = callList{}, m.setup.WithoutContacts(), m.online.WithoutSecrets()
 	}
 	return m
 }

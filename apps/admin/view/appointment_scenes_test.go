@@ -6,7 +6,6 @@ import (
 
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/displaced"
-	"okienko/internal/status/feed"
 	"okienko/internal/status/remote"
 	"okienko/office/booking"
 	"okienko/office/calendar"
@@ -73,24 +72,16 @@ func missedMail(s *booking.State) {
 	s.Bookings[4].Trouble, s.Bookings[4].Phase = booking.MailRefused, booking.Cancelled
 }
 
-func mailing(outbox []booking.Mail, server booking.MailServer, msgs ...flow.Msg) flow.Model {
-	s := town()
-	s.Bookings.Server, s.Bookings.Outbox = server, outbox
-	return window(s, health(), append([]flow.Msg{press("more"), way("mail")}, msgs...)...)
-}
-
 func withWeb(msgs ...flow.Msg) flow.Model {
 	s := town()
 	s.Machines.Machines[3] = machine("m-4", "Serwer WWW", machines.Web, false)
 	return window(s, health(), append([]flow.Msg{flow.Programs{Running: []remote.Status{{Machine: "m-4", Program: "web"}}}, pick("m-4")}, msgs...)...)
 }
 
-// appointmentScenes returns the pages about offers, displaced people, mail and the web program.
+// appointmentScenes returns the pages about offers, displaced people and the web program.
 func appointmentScenes() map[string]flow.Model {
 	bare, unreachable := example(), example()
 	bare.Appointments, unreachable.StatusAddress = nil, plan.PageToCome
-	server := booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
-	untrusted := flow.MailChecked{Tag: 1, Offered: booking.Digest("a") + booking.Digest("b")}
 	offering := town()
 	offering.Queue.Plan.Appointments = []plan.Offer{{ID: "all"}}
 	inviteWeb := []flow.Msg{press("add"), write("name", "Serwer WWW"), choose("role", 4)}
@@ -113,9 +104,6 @@ func appointmentScenes() map[string]flow.Model {
 		"now-flood":      befallen(flood),
 		"flood":          befallen(flood, press("flooded")),
 		"unreached":      befallen(missedMail, press("unreached"), press("contacts"), contacts),
-		"mail":           mailing(nil, booking.MailServer{}),
-		"mail-stuck":     mailing([]booking.Mail{{Tries: 4}}, server, feed.Tick{Now: morning}),
-		"mail-trust":     mailing(nil, server, press("next"), untrusted),
 		"web":            withWeb(),
 		"web-invite":     window(town(), health(), inviteWeb...),
 		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),

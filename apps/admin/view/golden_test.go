@@ -31,6 +31,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	maps.Copy(all, nowScenes())
 	maps.Copy(all, staffScenes())
 	maps.Copy(all, careScenes())
+	maps.Copy(all, onlineScenes())
 	maps.Copy(all, replaceScenes())
 	maps.Copy(all, keyScenes())
 	maps.Copy(all, restoredScenes())

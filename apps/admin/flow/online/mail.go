@@ -1,10 +1,11 @@
-package flow
+package online
 
 import (
 	"net"
 	"strings"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/contact"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -70,6 +71,9 @@ const (
 const submissionPort = "587"
 
 func (s mailState) hear(b *booking.State) mailState {
+	if old, v := s.server, b.Server; old.Address != v.Address || old.From != v.From || old.User != v.User || old.Trust != v.Trust {
+		s.form = mailForm{address: v.Address, from: v.From, user: v.User, trust: v.Trust, testTo: s.form.testTo}
+	}
 	s.server, s.oldest, s.failing = b.Server, 0, false
 	for _, one := range b.Outbox {
 		s.failing = s.failing || one.Tries >= mailTries
@@ -80,20 +84,16 @@ func (s mailState) hear(b *booking.State) mailState {
 	return s
 }
 
-// mailAlarm returns a warning while mail to residents is stuck.
-func (m Model) mailAlarm() []page.Block {
-	if !m.contact.Current || !m.mailIsStuck() {
+// Alarms returns a warning while mail to residents is stuck.
+func (m Model) Alarms(w section.Window) []page.Block {
+	if m.w = w; !w.Current || !m.mailIsStuck() {
 		return nil
 	}
 	return []page.Block{{Kind: page.Note, ID: "mail_alarm", Weight: page.Warning, Glyph: "warning", Text: phrase.T("admin.alarm_mail")}}
 }
 
 func (m Model) mailIsStuck() bool {
-	return m.mail.failing || m.mail.oldest != 0 && m.now.Since(m.mail.oldest) > mailLate
-}
-
-func (s mailState) newForm() mailForm {
-	return mailForm{address: s.server.Address, from: s.server.From, user: s.server.User, trust: s.server.Trust}
+	return m.mail.failing || m.mail.oldest != 0 && m.w.Now.Since(m.mail.oldest) > mailLate
 }
 
 func (s mailState) write(t page.Typed) mailState {
@@ -137,13 +137,13 @@ func (s mailState) fault() string {
 	_, testOK := contact.Mail(s.form.testTo)
 	switch {
 	case v.Address == "":
-		return "admin.line_mail_address"
+		return "online.line_mail_address"
 	case v.From == "" || !fromOK:
-		return "admin.line_mail_sender"
+		return "online.line_mail_sender"
 	case v.User != "" && v.Password.IsZero() && s.form.password == "":
-		return "admin.line_mail_password"
+		return "online.line_mail_password"
 	case !testOK:
-		return "admin.line_mail_test_to"
+		return "online.line_mail_test_to"
 	}
 	return ""
 }
@@ -153,22 +153,21 @@ func (m Model) mailPage() page.Page {
 	field := func(id, label, value string, half bool) page.Block {
 		return page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: value, Half: half, Secret: id == passwordID}
 	}
-	save, why := m.allowed(onward("admin.do_mail_save", "check"), booking.SetMailServer{})
+	save, why := m.w.Forbids.Allow(page.Forward(nextID, phrase.T("online.do_mail_save"), "check"), booking.SetMailServer{})
 	p := page.Page{
-		Title: phrase.T("admin.way_mail"), Share: 0.58,
+		Title: phrase.T("online.way_mail"), Share: 0.58,
 		Left: []page.Block{
-			field(addressID, "admin.field_mail_address", f.address, false), field(senderID, "admin.field_mail_sender", f.from, false),
-			field(userID, "admin.field_mail_user", f.user, true), field(passwordID, "admin.field_mail_password", f.password, true),
-			field(testToID, "admin.field_mail_test_to", f.testTo, false),
+			field(addressID, "online.field_mail_address", f.address, false), field(senderID, "online.field_mail_sender", f.from, false),
+			field(userID, "online.field_mail_user", f.user, true), field(passwordID, "online.field_mail_password", f.password, true),
+			field(testToID, "online.field_mail_test_to", f.testTo, false),
 		},
-		Right:   m.aboutMail(why),
-		Buttons: []screen.Item{back()},
+		Right: m.aboutMail(why),
 	}
 	if f.password != "" { // back from the certificate: a password typed again must not replace the address
 		p.Focus = passwordID
 	}
 	if m.mail.server.Address != "" {
-		off, _ := m.allowed(page.Button(mailOffID, phrase.T("admin.do_mail_off"), "cross"), booking.SetMailServer{})
+		off, _ := m.w.Forbids.Allow(page.Button(mailOffID, phrase.T("online.do_mail_off"), "cross"), booking.SetMailServer{})
 		p.Buttons = append(p.Buttons, off)
 	}
 	p.Buttons = append(p.Buttons, save)
@@ -177,94 +176,104 @@ func (m Model) mailPage() page.Page {
 
 // aboutMail says whether mail works, and why the last check failed or none is allowed.
 func (m Model) aboutMail(forbidden phrase.Text) []page.Block {
-	state := page.Block{Kind: page.Note, ID: "mail_state", Text: phrase.T("admin.mail_is_off")}
+	state := page.Block{Kind: page.Note, ID: "mail_state", Text: phrase.T("online.mail_is_off")}
 	switch failed := m.mail.form.failed; {
 	case !forbidden.Empty():
 		state.Weight, state.Glyph, state.Text = page.Warning, "key", forbidden
+	case m.mail.form.checking != 0:
+		state.Text = phrase.T("online.line_mail_checking")
 	case failed.Why != "":
 		state.Weight, state.Text = page.Warning, phrase.T(failed.Why)
 		if failed.Detail != "" {
-			return []page.Block{state, {Kind: page.Quiet, ID: "detail", Text: phrase.T("admin.mail_detail", "Detail", failed.Detail)}}
+			return []page.Block{state, {Kind: page.Quiet, ID: "detail", Text: phrase.T("online.mail_detail", "Detail", failed.Detail)}}
 		}
 	case m.mailIsStuck():
-		state.Weight, state.Text = page.Warning, phrase.T("admin.mail_is_stuck")
+		state.Weight, state.Text = page.Warning, phrase.T("online.mail_is_stuck")
 	case m.mail.server.Address != "":
-		state.Glyph, state.Text = "check", phrase.T("admin.mail_is_on", "Sender", m.mail.server.From)
+		state.Glyph, state.Text = "check", phrase.T("online.mail_is_on", "Sender", m.mail.server.From)
 	}
-	blocks := []page.Block{state, {Kind: page.Body, Text: phrase.T("admin.mail_how")}}
+	blocks := []page.Block{state, {Kind: page.Body, Text: phrase.T("online.mail_how")}}
 	if !m.mail.typed().Password.IsZero() {
-		blocks = append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("admin.mail_password_kept")})
+		blocks = append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("online.mail_password_kept")})
 	}
 	return blocks
 }
 
-func (m Model) mailDoes(id string) (Model, []Intent) {
-	again := m.mail.form.warned
-	m.mail.form.warned = false
+func (m *Model) mailDoes(id string) []any {
+	f := &m.mail.form
+	again := f.warned
+	f.warned = false
 	switch {
 	case id == backID:
-		m.mail.form = mailForm{}
-		return m.turn(more), nil
-	case m.mail.form.checking != 0 || m.auth.forbids(booking.SetMailServer{}) != nil:
-		return m, nil
+		m.nav.Back()
+	case f.checking != 0 || m.w.Forbids(booking.SetMailServer{}) != nil:
+	case m.nav.At() == trusting:
+		if id == trustID {
+			f.trust = f.failed.Offered
+			m.nav.Back()
+			return m.checkMail()
+		}
 	case id == mailOffID && !again:
-		m.mail.form.warned = true
-		return m.say("admin.line_mail_off_again"), nil
+		f.warned = true
+		m.nav.Warn(phrase.T("online.line_mail_off_again"))
 	case id == mailOffID:
-		m.mail.form = mailForm{}
-		return m.sendSaying(booking.SetMailServer{}, mailing, phrase.T("admin.line_mail_off"))
+		return m.nav.Send(phrase.T("online.line_mail_off"), booking.SetMailServer{})
 	case id == nextID:
 		return m.checkMail()
 	}
-	return m, nil
+	return nil
 }
 
-func (m Model) checkMail() (Model, []Intent) {
+func (m *Model) checkMail() []any {
 	if fault := m.mail.fault(); fault != "" {
-		return m.say(fault), nil
+		m.nav.Warn(phrase.T(fault))
+		return nil
 	}
 	f := &m.mail.form
-	m.seq++
-	f.checking, f.failed, m.line = m.seq, MailChecked{}, page.Line{Text: phrase.T("admin.line_mail_checking")}
-	return m, []Intent{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.look.Lang}}
+	m.asked++
+	f.checking, f.failed = m.asked, MailChecked{}
+	m.nav.Clear()
+	return []any{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.w.Lang}}
 }
 
 // mailChecked saves a server that works, and otherwise shows what is wrong.
-func (m Model) mailChecked(c MailChecked) (Model, []Intent) {
+func (m *Model) mailChecked(c MailChecked) []any {
 	f := &m.mail.form
-	if m.at != mailing || c.Tag != f.checking {
-		return m, nil
+	if c.Tag != f.checking {
+		return nil
 	}
-	f.checking, f.failed, m.line = 0, c, page.Line{}
+	f.checking, f.failed = 0, c
 	switch {
 	case c.Offered != "":
-		return m.turn(trusting), nil
+		m.nav.Open(trusting)
+		return nil
 	case c.Why != "":
-		return m.say("admin.line_mail_not_saved"), nil
+		m.nav.Warn(phrase.T("online.line_mail_not_saved"))
+		return nil
 	}
-	done := phrase.T("admin.line_mail_saved")
+	done := phrase.T("online.line_mail_saved")
 	if to := strings.TrimSpace(f.testTo); to != "" {
-		done = phrase.T("admin.line_mail_tested", "To", to)
+		done = phrase.T("online.line_mail_tested", "To", to)
 	}
 	f.password = ""
-	return m.sendSaying(booking.SetMailServer{Server: c.Server}, mailing, done)
+	return m.nav.Send(done, booking.SetMailServer{Server: c.Server})
 }
 
 // trustPage shows the fingerprint of a certificate that no authority has signed. Neither button is
 // the default: Enter must not answer for the user.
 func (m Model) trustPage() page.Page {
-	lead := "admin.trust_lead"
+	lead := "online.trust_lead"
 	if m.mail.form.trust != "" {
-		lead = "admin.trust_changed"
+		lead = "online.trust_changed"
 	}
 	return page.Page{
-		Title: phrase.T("admin.title_trust"), Under: phrase.Words(m.mail.typed().Address), Focus: backID,
+		Title: phrase.T("online.title_trust"), Under: phrase.Words(m.mail.typed().Address), Focus: backID,
 		Left: []page.Block{
 			{Kind: page.Note, Weight: page.Warning, Text: phrase.T(lead)},
-			{Kind: page.Body, Text: phrase.T("admin.trust_how")},
+			{Kind: page.Body, Text: phrase.T("online.trust_how")},
 			{Kind: page.Lead, ID: "fingerprint", Text: phrase.Words(fingerprint(m.mail.form.failed.Offered))},
 		},
-		Buttons: []screen.Item{back(), page.Button(trustID, phrase.T("admin.do_trust"), "check")},
+		Buttons: []screen.Item{page.Back(backID, phrase.T("online.cancel"), ""), page.Button(trustID, phrase.T("online.do_trust"), "check")},
 	}
 }
 
@@ -281,15 +290,4 @@ func fingerprint(digits string) string {
 		b.WriteRune(r)
 	}
 	return b.String()
-}
-
-func (m Model) trustDoes(id string) (Model, []Intent) {
-	switch id {
-	case backID:
-		return m.turn(mailing), nil
-	case trustID:
-		m.mail.form.trust = m.mail.form.failed.Offered
-		return m.turn(mailing).checkMail()
-	}
-	return m, nil
 }

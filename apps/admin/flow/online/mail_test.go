@@ -1,4 +1,4 @@
-package flow
+package online
 
 import (
 	"reflect"
@@ -6,11 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"okienko/apps/admin/flow/section"
-	"okienko/internal/status/feed"
-	"okienko/internal/ui/page"
 	"okienko/office/booking"
-	"okienko/office/machines"
 )
 
 var relay = booking.MailServer{
@@ -19,15 +15,10 @@ var relay = booking.MailServer{
 }
 
 // atMail is a manager's window on the page of the mail server.
-func atMail(t *testing.T, server booking.MailServer) *guarded {
+func atMail(t *testing.T, server booking.MailServer) *manager {
 	t.Helper()
-	g := guard(t)
+	g := open(t)
 	g.give(booking.SetMailServer{Server: server})
-	g.tell(feed.News{State: g.s, Now: g.now})
-	g.signInAs("zofia", pins["zofia"])
-	g.press(string(section.Computers))
-	g.press(moreID)
-	g.tell(page.Picked{ID: waysID, Row: mailRow})
 	g.sent = nil
 	return g
 }
@@ -46,25 +37,25 @@ func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	g.write(testToID, "zofia@example.pl")
 	g.press(nextID)
 	want := CheckMail{Tag: 1, Server: booking.MailServer{Address: relay.Address, From: relay.From, User: relay.User}, Password: " tajne ", TestTo: "zofia@example.pl", Lang: "en"}
-	if !reflect.DeepEqual(g.sent, []Intent{want}) {
+	if !reflect.DeepEqual(g.sent, []any{want}) {
 		t.Fatalf("asked for %+v", g.sent)
 	}
-	g.tell(MailChecked{Tag: 1, Why: "admin.mail_no_answer", Offered: relay.Trust})
+	g.tell(MailChecked{Tag: 1, Why: "online.mail_no_answer", Offered: relay.Trust})
 	g.shows("AB:AB:AB")
 	g.press(nextID)
-	g.on(trusting)
+	g.shows("AB:AB:AB")
 	g.press(trustID)
 	if want.Tag, want.Server.Trust = 2, relay.Trust; !reflect.DeepEqual(g.last(), want) {
 		t.Fatalf("asked again for %+v", g.last())
 	}
-	if got := g.m.Page().Focus; got != passwordID {
+	if got := g.page().Focus; got != passwordID {
 		t.Errorf("a password typed again would go to the field %q", got)
 	}
 	g.sent = nil
 	g.tell(MailChecked{Tag: 2, Server: relay})
 	g.runIntents()
 	g.shows("A test has gone to zofia@example.pl.")
-	if field, _ := g.m.Page().Block(passwordID); !reflect.DeepEqual(g.s.Bookings.Server, relay) || field.Value != "" {
+	if field, _ := g.page().Block(passwordID); !reflect.DeepEqual(g.s.Bookings.Server, relay) || field.Value != "" {
 		t.Errorf("the office has %+v, and the field %q", g.s.Bookings.Server, field.Value)
 	}
 }
@@ -76,7 +67,7 @@ func TestAServerThatFailsIsNotSaved(t *testing.T) {
 	if c := g.last().(CheckMail); c.Server.Password.IsZero() || c.Server.Trust != relay.Trust {
 		t.Errorf("the same server is tried as %+v", c.Server)
 	}
-	g.tell(MailChecked{Tag: 1, Why: "admin.mail_no_answer", Detail: "550 no"})
+	g.tell(MailChecked{Tag: 1, Why: "online.mail_no_answer", Detail: "550 no"})
 	g.shows("For your technician: 550 no")
 	if len(g.sent) != 1 {
 		t.Errorf("asked for %+v", g.sent)
@@ -128,14 +119,10 @@ func TestStuckMailRaisesAnAlarm(t *testing.T) {
 		"overdue":    {booking.Mail{Due: noon.Add(-time.Hour)}, true},
 		"failing":    {booking.Mail{Due: noon.Add(time.Hour), Tries: 3}, true},
 	} {
-		w, n := open(t), news(machines.State{})
-		n.State.Bookings.Outbox = []booking.Mail{c.mail}
-		w.tell(n)
-		for _, tab := range []section.Entry{section.Now, section.Computers} {
-			w.press(string(tab))
-			if _, alarm := w.m.Page().Block("mail_alarm"); alarm != c.stuck {
-				t.Errorf("%s: alarm on %s: %t", name, tab, alarm)
-			}
+		g := open(t)
+		g.s.Bookings.Outbox = []booking.Mail{c.mail}
+		if g.news(); (g.m.Alarms(g.w) != nil) != c.stuck {
+			t.Errorf("%s: alarms %v", name, g.m.Alarms(g.w))
 		}
 	}
 }
