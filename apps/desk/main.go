@@ -106,7 +106,7 @@ func run(a fyne.App, s *appshell.Shell, instance *appshell.Instance) {
 		s.SetLanguage(shown.Lang)
 		appshell.Retitle(w, machines.Desk, shown.Lang, "")
 		showForm(whole, thin, m, shown)
-		if whole.lostKeyboard() {
+		if m.UsesBar() && whole.lostKeyboard() { // asking costs a trip to the display server
 			d.act(flow.KeyboardLost{})
 		}
 	})

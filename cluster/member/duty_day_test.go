@@ -154,6 +154,11 @@ func TestTheDayTakesANewBreakAndStaysOpenThroughIt(t *testing.T) {
 	if s.Day.Break = change.Break; !change.ByPlan || change.Break != (queue.Interval{From: queue.At(at(10)), To: queue.At(at(15))}) {
 		t.Fatalf("the new hours: %+v", change)
 	}
+	for _, want := range []queue.Moment{change.Opens, change.Break.From, change.Break.To, 0} {
+		if s.Now, _ = s.NextTimer(); s.Now != want {
+			t.Errorf("the windows are woken at %v, want %v", s.Now, want)
+		}
+	}
 	if c := dayDuty(s, at(14), time.UTC); c != nil {
 		t.Errorf("late in the break: %+v", c)
 	}

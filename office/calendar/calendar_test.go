@@ -110,7 +110,7 @@ func TestParseWeekNamesTheDay(t *testing.T) {
 func anyCalendar(t *rapid.T) Calendar {
 	anySpan := rapid.Custom(func(t *rapid.T) Span {
 		from := rapid.IntRange(0, int(endOfDay)-1).Draw(t, "from")
-		return Span{TimeOfDay(from), TimeOfDay(rapid.IntRange(from+1, int(endOfDay)).Draw(t, "to"))}
+		return Span{From: TimeOfDay(from), To: TimeOfDay(rapid.IntRange(from+1, int(endOfDay)).Draw(t, "to"))}
 	})
 	var c Calendar
 	for day := range c.Week {

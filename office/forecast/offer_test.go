@@ -22,7 +22,7 @@ func TestPlentyIsEnough(t *testing.T) {
 			if !atADesk(s, service.ID) {
 				continue
 			}
-			plenty := expected(s).plenty(s, service.ID)
+			plenty := expected(s).plenty(s, service.ID, s.Now)
 			s.Day.Closes = s.Now.Add(plenty - s.Plan.Rules.Grace()) // exactly plenty is left
 			m := newModel(s, s.Now)
 			for i := range m.lines {

@@ -89,7 +89,7 @@ func (s *State) issued(t *Ticket, at Moment) TicketIssued {
 	ahead := s.ahead(t, at)
 	return TicketIssued{
 		Ticket: t.ID, Number: t.Number(), Service: t.Service, Class: t.Class, Place: t.Place,
-		At: at, Ahead: ahead, Wait: s.expect(t.Service, ahead), Unserved: s.AtLevel(2) && !s.staffed(t.Service, at),
+		At: at, Ahead: ahead, Wait: s.expect(t.Service, ahead).over(s.BreakOf(t.Service), at), Unserved: s.AtLevel(2) && !s.staffed(t.Service, at),
 	}
 }
 

@@ -53,3 +53,32 @@ func (s *State) holdOverBreak(all []order.Candidate, at Moment) {
 func (d *Day) breakBetween(from, to Moment) bool {
 	return d.Break.Overlaps(from, to) || slices.ContainsFunc(d.Hours, func(h Opening) bool { return h.Break.Overlaps(from, to) })
 }
+
+// nextChange returns when a service next opens or begins its break, or 0. Nothing in the state changes then,
+// but windows read the office anew only after a command, and in an empty office there may be none.
+func (d *Day) nextChange(now Moment) (next Moment) {
+	consider := func(opens Moment, b Interval) {
+		for _, edge := range [...]Moment{opens, b.From, b.To} {
+			if d.Open && edge > now && (next == 0 || edge < next) {
+				next = edge
+			}
+		}
+	}
+	consider(d.Opens, d.Break)
+	for _, h := range d.Hours {
+		consider(h.Opens, h.Break)
+	}
+	return next
+}
+
+// over returns a wait from at, lengthened by the break where it reaches that.
+func (r Range) over(b Interval, at Moment) Range {
+	left := minutesUp(b.To.Since(max(at, b.From)))
+	if b.Overlaps(at, at.Add(minutes(r.From))+1) {
+		r.From += left / 5 * 5
+	}
+	if b.Overlaps(at, at.Add(minutes(r.To))+1) {
+		r.To += (left + 4) / 5 * 5
+	}
+	return r
+}

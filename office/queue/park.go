@@ -155,5 +155,6 @@ func (s *State) NextTimer() (Moment, bool) {
 	for i := range s.Desks {
 		sooner(s.Desks[i].heartbeatDeadline())
 	}
+	sooner(s.Day.nextChange(s.Now))
 	return next, next != 0
 }

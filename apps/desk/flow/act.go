@@ -125,7 +125,7 @@ func (m Model) next() (Model, []Intent) {
 	_, busy := m.hand()
 	_, waits := m.nextTicket()
 	switch {
-	case m.onBreak() && waits:
+	case m.onBreak() && waits && !m.callsStopped():
 		return m.send(queue.EndBreak{Desk: m.seat.desk}, queue.CallNext{Desk: m.seat.desk})
 	case m.onBreak():
 		return m.toggleBreak()

@@ -7,6 +7,7 @@ import (
 	"okienko/apps/desk/desktest"
 	. "okienko/apps/desk/flow"
 	"okienko/internal/status/feed"
+	"okienko/office/queue"
 	"okienko/office/signage"
 )
 
@@ -61,5 +62,19 @@ func TestADeskThatIsCutOffCallsNobodyDuringAnEvacuationThatItKnowsOf(t *testing.
 	d.Wait(2 * time.Minute)
 	if d.Press(Next); asks(d) != 1 {
 		t.Errorf("after the alert it has asked for %d tickets", asks(d))
+	}
+}
+
+func TestTheButtonThatEndsABreakDoesSoDuringAnEvacuation(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	d.Issue("id", 5, queue.Ordinary)
+	d.Do(queue.BeginBreak{Desk: "d1", What: queue.Rest})
+	d.Evacuate()
+	label := d.Screen().Step.Label.Key
+	d.Press(Next)
+	d.Answer()
+	if desk, _ := d.Office.Queue.Desk("d1"); label != "desk.do.break_end" || desk.OnBreak() || desk.Ticket != "" {
+		t.Errorf("after %s: %+v", label, desk)
 	}
 }

@@ -46,6 +46,9 @@ type barState struct {
 // trayFor is how long the other actions wait for a click.
 const trayFor = 10 * time.Second
 
+// UsesBar reports whether the clerk has chosen the bar. Only then does KeyboardLost matter.
+func (m Model) UsesBar() bool { return m.thin }
+
 func (m Model) onBar() bool { return m.thin && m.bar.ready }
 
 // atWork reports whether the desk may be used now.

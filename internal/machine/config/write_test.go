@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/test/kit/plantest"
 )
@@ -54,6 +55,9 @@ func TestEveryFieldIsWritten(t *testing.T) {
 func empty(path string, v reflect.Value) (paths []string) {
 	switch v.Kind() {
 	case reflect.Struct:
+		if v.Type() == reflect.TypeFor[calendar.Span]() {
+			break // it is written as one text
+		}
 		for i := range v.NumField() {
 			paths = append(paths, empty(path+"."+v.Type().Field(i).Name, v.Field(i))...)
 		}

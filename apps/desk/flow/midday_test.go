@@ -1,0 +1,27 @@
+package flow_test
+
+import (
+	"testing"
+	"time"
+
+	"okienko/apps/desk/desktest"
+	. "okienko/apps/desk/flow"
+	"okienko/office/queue"
+)
+
+func TestNextWaitsForTheEndOfTheMiddayBreak(t *testing.T) {
+	d := desktest.New()
+	d.SignIn("d1")
+	d.Issue("id", 5, queue.Ordinary)
+	day := d.Office.Queue.Day.Again()
+	day.Break = queue.Interval{From: d.Now, To: d.Now.Add(2 * time.Minute)}
+	d.Do(queue.ChangeHours(day))
+	if s := d.Screen(); !s.Step.Off || s.Next.Service.Key != "answer.whole.break_until" || len(s.List.Rows) != 1 {
+		t.Errorf("during the break: %+v, %+v", s.Step, s.Next)
+	}
+	d.Wait(2 * time.Minute)
+	d.Press(Next)
+	if d.Answer(); d.Screen().Hand.Number == "" {
+		t.Errorf("after the break: %+v", d.Screen().Line)
+	}
+}
