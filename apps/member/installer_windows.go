@@ -91,7 +91,7 @@ func prepareFolder(name string) error {
 	if _, err := os.Stat(machinefile.Web()); err == nil {
 		return nil
 	}
-	return durable.WriteFile(machinefile.Web(), []byte("web:\r\n  listen: 127.0.0.1:8411\r\n"), 0o600)
+	return durable.WriteFile(machinefile.Web(), []byte("web:\r\n"), 0o600)
 }
 
 // madeKey exists in the registry once an installer has made the service's folders.

@@ -8,10 +8,9 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
-)
 
-// renewBy is how long before its end a certificate is complained about.
-const renewBy = 14 * 24 * time.Hour
+	"okienko/internal/status/remote"
+)
 
 // certificate is the one for HTTPS. Its files are read again while visitors come, so that a renewal
 // needs no restart.
@@ -40,7 +39,7 @@ func (c *certificate) read() error {
 	if old := c.inUse.Swap(&pair); old == nil || !old.Leaf.Equal(pair.Leaf) {
 		c.log.Info("the certificate for HTTPS was read", "names", pair.Leaf.DNSNames, "until", pair.Leaf.NotAfter)
 	}
-	if time.Until(pair.Leaf.NotAfter) < renewBy {
+	if time.Until(pair.Leaf.NotAfter) < remote.RenewBy {
 		c.ending.Do(func() {
 			c.log.Warn("renew the certificate for HTTPS", "file", c.chainFile, "until", pair.Leaf.NotAfter)
 		})
@@ -49,11 +48,11 @@ func (c *certificate) read() error {
 }
 
 // get returns the newest certificate that could be read. During a renewal the two files may not match.
-func (c *certificate) get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
+func (c *certificate) get() *tls.Certificate {
 	c.look.Do(func() {
 		if err := c.read(); err != nil {
 			c.unreadable.Do(func() { c.log.Warn("the earlier certificate for HTTPS stays in use", "error", err) })
 		}
 	})
-	return c.inUse.Load(), nil
+	return c.inUse.Load()
 }

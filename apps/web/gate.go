@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"golang.org/x/time/rate"
-
-	"okienko/internal/machine/config"
 )
 
 // maxPerVisitor is the number of connections that one address may hold. The phones in a waiting
@@ -21,7 +19,8 @@ const maxPerVisitor = 500
 // connections.
 type gate struct {
 	net.Listener
-	web       *config.Web
+	proxies   []netip.Prefix
+	https     bool
 	log       *slog.Logger
 	most      int
 	complaint rate.Sometimes
@@ -30,9 +29,9 @@ type gate struct {
 	open map[netip.Prefix]int
 }
 
-func newGate(l net.Listener, w *config.Web, log *slog.Logger) *gate {
+func newGate(l net.Listener, proxies []netip.Prefix, https bool, log *slog.Logger) *gate {
 	return &gate{
-		Listener: l, web: w, log: log, most: maxPerVisitor,
+		Listener: l, proxies: proxies, https: https, log: log, most: maxPerVisitor,
 		complaint: rate.Sometimes{Interval: time.Hour}, open: make(map[netip.Prefix]int),
 	}
 }
@@ -53,12 +52,12 @@ func (g *gate) Accept() (net.Conn, error) {
 
 func (g *gate) admit(c net.Conn) net.Conn {
 	from := c.RemoteAddr().(*net.TCPAddr).AddrPort().Addr().Unmap().WithZone("")
-	if slices.ContainsFunc(g.web.Proxies, func(p netip.Prefix) bool { return p.Contains(from) }) {
+	if slices.ContainsFunc(g.proxies, func(p netip.Prefix) bool { return p.Contains(from) }) {
 		return c
 	}
-	if g.web.Certificate == "" {
+	if !g.https {
 		g.complaint.Do(func() {
-			g.log.Warn(`plain HTTP was refused. If this is the reverse proxy, list it under "proxies"`, "from", from)
+			g.log.Warn(`plain HTTP was refused. If this is the reverse proxy, name it under Online in the manager's window, or under "proxies"`, "from", from)
 		})
 		return nil
 	}

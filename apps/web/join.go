@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"os"
 	"os/user"
+	"path/filepath"
 	"time"
 
 	"okienko/apps/web/notify"
@@ -48,10 +49,14 @@ func joinByHand(ctx context.Context, file, typed, at string, aside bool) error {
 }
 
 // awaitJoining returns once the machine belongs to an office, by the answer file or by -join.
-func awaitJoining(ctx context.Context, m config.Machine, answers string, log *slog.Logger) error {
+func awaitJoining(ctx context.Context, m config.Machine, folder string, log *slog.Logger) error {
 	var tried time.Time
 	for said := ""; ctx.Err() == nil && m.Joins && !identity.Belongs(m); {
 		if time.Since(tried) > tryEvery {
+			answers := newestAnswers(folder)
+			if _, err := os.ReadFile(answers); errors.Is(err, fs.ErrPermission) { // the Linux service mends that at its start
+				return fmt.Errorf("%w. Let this user read the answer file", err)
+			}
 			err := joinByAnswers(ctx, m, answers)
 			if tried = time.Now(); err != nil && err.Error() != said {
 				said = err.Error()
@@ -63,10 +68,23 @@ func awaitJoining(ctx context.Context, m config.Machine, answers string, log *sl
 	return context.Cause(ctx)
 }
 
+// newestAnswers returns the answer file in a folder, also under the name that the manager's window gives it. A
+// used one may lie beside it.
+func newestAnswers(folder string) string {
+	file, newest := machinefile.AnswersIn(folder), time.Time{}
+	names, _ := fs.Glob(os.DirFS(folder), "okienko-answers-web*.yaml") // the pattern is well formed
+	for _, name := range append(names, filepath.Base(file)) {
+		if info, err := os.Stat(filepath.Join(folder, name)); err == nil && info.ModTime().After(newest) {
+			file, newest = filepath.Join(folder, name), info.ModTime()
+		}
+	}
+	return file
+}
+
 func joinByAnswers(ctx context.Context, m config.Machine, file string) error {
 	a, err := config.ReadAnswers(file)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("run okienko-web -join with the manager's code, or put an answer file at %s", file)
+		return fmt.Errorf("copy the joining file from the manager's page Online into %s, or run okienko-web -join with a code", filepath.Dir(file))
 	}
 	if err == nil {
 		err = join(ctx, m, a)
@@ -115,5 +133,5 @@ func leave(m config.Machine, asked bool) error {
 		return fmt.Errorf("%w. Is the program still running? End it first", err)
 	}
 	fmt.Printf("The old data is kept in %s.\n", kept)
-	return notify.Erase(kept) // nothing else would ever forget these phones
+	return errors.Join(notify.Erase(kept), forgetChosen(kept)) // nothing else would ever forget these phones, or the key
 }

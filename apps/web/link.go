@@ -28,7 +28,7 @@ import (
 
 // link is the program's connection to the office, with the pages that use it.
 type link struct {
-	pages *site.Site
+	front *front
 
 	machine     config.Machine
 	log         *slog.Logger
@@ -46,8 +46,8 @@ type link struct {
 }
 
 // connect starts the client, and what keeps its certificate, addresses and reports up to date.
-func connect(ctx context.Context, m config.Machine, log *slog.Logger, end context.CancelCauseFunc) (*link, error) {
-	l := &link{machine: m, log: log, end: end}
+func connect(ctx context.Context, m config.Machine, f *front, log *slog.Logger, end context.CancelCauseFunc) (*link, error) {
+	l := &link{front: f, machine: m, log: log, end: end}
 	if err := l.loadIdentity(); err != nil {
 		return nil, err
 	}
@@ -59,12 +59,10 @@ func connect(ctx context.Context, m config.Machine, log *slog.Logger, end contex
 		News:    func(n feed.News) { addresses.News(n); renewal.News(n); l.news(n) },
 		Contact: func(c feed.Contact) { renewal.Contact(c); l.contact(c) },
 	})
-	l.pages = site.New(site.Config{
-		Client: l.client, Log: log, TrustedProxies: m.Web.Proxies, Statement: site.Statement(m.Web.Statement), Notifier: openNotifier(m, log),
-	})
-	reporter := &cluster.Reporter{Ask: l.client.Ask, Data: m.Data, Status: l.status, Restart: func() { end(errRestart) }}
+	f.pages = site.New(site.Config{Client: l.client, Log: log, Notifier: openNotifier(m, log), EchoSecret: f.echoSecret})
+	reporter := &cluster.Reporter{Ask: l.client.Ask, Data: m.Data, Status: l.status, Do: l.obey, Restart: func() { end(errRestart) }}
 	ctx, l.cancel = context.WithCancel(ctx)
-	for _, run := range []func(context.Context){addresses.Run, renewal.Run, reporter.Run, l.reportVersion, l.pages.Run} {
+	for _, run := range []func(context.Context){addresses.Run, renewal.Run, reporter.Run, l.reportVersion, f.pages.Run} {
 		l.done.Go(func() { run(ctx) })
 	}
 	return l, nil
@@ -139,9 +137,10 @@ func (l *link) contact(c feed.Contact) {
 	if l.machine.Joins {
 		err = l.credentials.SaveRemoval(joining.ReasonRemoved)
 	}
-	l.end(errors.Join(errRemoved, err))
+	l.end(errors.Join(errRemoved, err, forgetChosen(l.machine.Data)))
 }
 
 func (l *link) status() remote.Status {
-	return remote.Status{Program: program, ClockOff: time.Duration(l.clockOff.Load())}
+	r := l.front.report()
+	return remote.Status{Program: program, ClockOff: time.Duration(l.clockOff.Load()), CertificateEnds: r.Certificate.Ends, PortClosed: r.Problem.Some()}
 }

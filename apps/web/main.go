@@ -11,6 +11,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -83,25 +84,28 @@ func run(ctx context.Context, file string) error {
 }
 
 func runOnce(ctx context.Context, file string, m config.Machine, log *slog.Logger) error {
-	if err := awaitJoining(ctx, m, machinefile.AnswersIn(filepath.Dir(file)), log); err != nil {
+	if err := awaitJoining(ctx, m, filepath.Dir(file), log); err != nil {
 		return err
 	}
-	s, err := listen(m.Web, log)
+	f, err := openFront(file, m, log)
 	if err != nil {
 		return err
 	}
-	defer s.close()
+	defer f.close()
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	l, err := connect(ctx, m, log, end)
+	l, err := connect(ctx, m, f, log, end)
 	if err != nil {
 		return err
 	}
 	defer l.close()
-	return s.serve(ctx, l.pages)
+	return f.run(ctx)
 }
 
 func readMachine(file string) (config.Machine, error) {
+	if _, err := os.Stat(file); errors.Is(err, fs.ErrNotExist) {
+		return config.Machine{}, fmt.Errorf("the web pages are not installed here: %s is missing. Install the package okienko-web, which makes it, or name a machine file that says \"web: {}\"", file)
+	}
 	m, err := config.ReadMachine(file)
 	if err == nil && m.Web == nil {
 		err = fmt.Errorf("%s has no section \"web\": give the web program a machine file of its own, with \"web: {}\" at least", file)

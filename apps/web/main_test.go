@@ -159,7 +159,7 @@ func TestItJoinsInNoOtherRole(t *testing.T) {
 // serveHello answers every request until the test ends, or stop is called.
 func serveHello(t *testing.T, w config.Web, tune func(*server)) (stop func()) {
 	t.Helper()
-	s, err := listen(&w, quiet)
+	s, err := listen(&w, nil, quiet)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -231,7 +231,7 @@ func TestOneAddressCannotTakeAllConnections(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer l.Close()
-	g := newGate(l, &config.Web{Certificate: "chain.pem"}, quiet)
+	g := newGate(l, nil, true, quiet)
 	g.most = 1
 	next := func() net.Conn {
 		dial(t, l.Addr().String(), "")
@@ -261,7 +261,7 @@ func TestARenewedCertificateIsTakenUp(t *testing.T) {
 	}
 	in := func(name string) string { return filepath.Join(dir, name) }
 	w := config.Web{Listen: loopback.Address(), Certificate: in("old.pem"), Key: in("new.key")}
-	if _, err := listen(&w, quiet); err == nil || !strings.Contains(err.Error(), "new.key") {
+	if _, err := listen(&w, nil, quiet); err == nil || !strings.Contains(err.Error(), "new.key") {
 		t.Errorf("with another certificate's key: %v", err)
 	}
 	w.Key = in("old.key")

@@ -35,10 +35,12 @@ type server struct {
 	listener net.Listener
 	http     *http.Server
 	log      *slog.Logger
+
+	certificate func() *tls.Certificate // nil for plain HTTP
 }
 
-// listen opens the port. Nothing is answered before serve.
-func listen(w *config.Web, logger *slog.Logger) (*server, error) {
+// listen opens the port, with the certificate of w or else of pair, which may be nil. Nothing is answered before serve.
+func listen(w *config.Web, pair []byte, logger *slog.Logger) (*server, error) {
 	s := &server{log: logger, http: &http.Server{
 		ReadHeaderTimeout: headerFor, ReadTimeout: requestFor, WriteTimeout: responseFor, IdleTimeout: idleFor,
 		MaxHeaderBytes: maxHeader, ErrorLog: log.New(faultsOnly{logger}, "", 0),
@@ -48,18 +50,29 @@ func listen(w *config.Web, logger *slog.Logger) (*server, error) {
 		if err != nil {
 			return nil, err
 		}
-		s.http.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: c.get}
+		s.certificate = c.get
+	} else if pair != nil {
+		c, err := tls.X509KeyPair(pair, pair)
+		if err != nil {
+			return nil, err
+		}
+		s.certificate = func() *tls.Certificate { return &c }
+	}
+	if s.certificate != nil {
+		s.http.TLSConfig = &tls.Config{MinVersion: tls.VersionTLS12, GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return s.certificate(), nil }}
 	}
 	listener, err := net.Listen("tcp", w.Listen)
-	if err != nil {
+	if err != nil && !w.SetsServing {
+		return nil, err
+	} else if err != nil {
 		return nil, fmt.Errorf("%w. End the program that uses this port, or write another address under \"listen\" in the section \"web\"", err)
 	}
-	s.listener = netutil.LimitListener(newGate(listener, w, logger), maxVisitors)
+	s.listener = netutil.LimitListener(newGate(listener, w.Proxies, s.certificate != nil, logger), maxVisitors)
 	return s, nil
 }
 
 // serve answers requests until ctx is done, and returns its cause.
-func (s *server) serve(ctx context.Context, pages http.Handler) error {
+func (s *server) serve(ctx context.Context, pages http.Handler) (err error) {
 	s.http.Handler = pages
 	scheme, accept := "http", s.http.Serve
 	if s.http.TLSConfig != nil {
@@ -69,15 +82,16 @@ func (s *server) serve(ctx context.Context, pages http.Handler) error {
 	failed := make(chan error, 1)
 	go func() { failed <- accept(s.listener) }()
 	select {
-	case err := <-failed:
-		return fmt.Errorf("serve the pages: %w", err)
+	case err = <-failed:
+		err = fmt.Errorf("serve the pages: %w", err)
 	case <-ctx.Done():
+		err = context.Cause(ctx)
 	}
 	finishing, cancel := context.WithTimeout(context.Background(), finishFor)
 	defer cancel()
 	_ = s.http.Shutdown(finishing) // what is left is cut off
 	_ = s.http.Close()
-	return context.Cause(ctx)
+	return err
 }
 
 func (s *server) close() { _ = s.listener.Close() }

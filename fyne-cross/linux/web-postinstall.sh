@@ -10,8 +10,9 @@ if [ ! -e /etc/okienko-web/machine.yaml ]; then
     cat >/etc/okienko-web/machine.yaml <<'END'
 data: /var/lib/okienko-web/data
 web:
+  # The manager's window sets the pages up, under Online. What is written here wins.
   # For a reverse proxy on this machine:
-  listen: 127.0.0.1:8411
+  # listen: 127.0.0.1:8411
   # Or, in its place, HTTPS without a proxy:
   # listen: 0.0.0.0:443
   # certificate: fullchain.pem

@@ -10,7 +10,7 @@ import (
 // since one subscriber has all the rest.
 func (v *visit) address() netip.Addr {
 	peer, _ := netip.ParseAddrPort(v.r.RemoteAddr)
-	a := forwardedFor(peer.Addr().Unmap().WithZone(""), v.r.Header.Values("X-Forwarded-For"), v.site.cfg.TrustedProxies)
+	a := forwardedFor(peer.Addr().Unmap().WithZone(""), v.r.Header.Values("X-Forwarded-For"), v.site.settings().TrustedProxies)
 	if a.Is6() {
 		return netip.PrefixFrom(a, 64).Masked().Addr()
 	}

@@ -129,7 +129,7 @@ func (v *visit) document(p page) document {
 		given.Path = strings.TrimPrefix(given.Path, v.site.root())
 		here = given
 	}
-	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Phone: unbroken(v.site.cfg.Statement.Phone), Translations: v.site.translations(here)}
+	d := document{page: p, FullTitle: v.fullTitle(p.Title), Lang: v.lang, Office: v.office, Phone: unbroken(v.site.settings().Statement.Phone), Translations: v.site.translations(here)}
 	for _, t := range d.Translations {
 		if t.Code == v.lang {
 			d.Here = cmp.Or(d.Here, t.Link)

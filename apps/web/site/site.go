@@ -17,6 +17,7 @@ import (
 	"okienko/apps/web/abuse"
 	"okienko/apps/web/notify"
 	"okienko/cluster"
+	"okienko/internal/status/remote"
 	"okienko/office"
 )
 
@@ -35,23 +36,16 @@ type Config struct {
 	TrustedProxies []netip.Prefix // only their X-Forwarded-For is believed
 	Statement      Statement
 	Notifier       *notify.Notifier // nil offers no notifications
+	EchoSecret     string           // see remote.EchoProof
 }
 
-// Statement holds the office's own part of the accessibility statement. Everything is optional.
-type Statement struct {
-	Contact      string // the person or unit that takes reports
-	Email        string
-	Phone        string // also offered where the pages cannot help
-	Published    string // when the pages were first published, as 2026-11-23
-	Reviewed     string // when the statement was last reviewed, likewise
-	Buildings    string // URL of the description of the buildings' accessibility
-	SignLanguage string // URL of information in Polish Sign Language
-	EasyToRead   string // URL of the easy-to-read text
-}
+// Statement holds the office's own part of the accessibility statement.
+type Statement = remote.Statement
 
 // Site is the handler of all public pages.
 type Site struct {
 	cfg       Config
+	changed   atomic.Pointer[Config] // nil until Configure
 	mux       *http.ServeMux
 	origins   *http.CrossOriginProtection
 	assets    assets
@@ -84,11 +78,21 @@ func New(cfg Config) *Site {
 	return s
 }
 
+// Configure replaces two of the settings while the site runs.
+func (s *Site) Configure(trustedProxies []netip.Prefix, statement Statement) {
+	cfg := s.cfg
+	cfg.TrustedProxies, cfg.Statement = trustedProxies, statement
+	s.changed.Store(&cfg)
+}
+
+func (s *Site) settings() *Config { return cmp.Or(s.changed.Load(), &s.cfg) }
+
 func (s *Site) routes() {
 	s.mux.HandleFunc("GET /assets/{version}/{name}", s.serveAsset)
 	s.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.visit(w, r).notFound() })
 	s.mux.HandleFunc("GET /robots.txt", s.serveRobots)
 	s.mux.HandleFunc("GET /accessibility", s.showStatement)
+	s.mux.HandleFunc("GET /echo", s.serveEcho)
 	s.mux.HandleFunc("GET /now.json", s.serveJSON)
 	s.mux.HandleFunc("GET /push-worker.js", s.serveWorker)
 	s.handle("GET /{$}", showNow)

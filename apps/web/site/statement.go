@@ -22,7 +22,7 @@ type statementDate struct{ ISO, Text string }
 
 // showStatement needs no office: whoever cannot use the pages must always find whom to tell.
 func (s *Site) showStatement(w http.ResponseWriter, r *http.Request) {
-	v, given := s.visit(w, r), s.cfg.Statement
+	v, given := s.visit(w, r), s.settings().Statement
 	p := statementPage{
 		Statement: given, First: v.statementDate(given.Published), LastReview: v.statementDate(given.Reviewed),
 		Updated: v.statementDate(cmp.Or(given.Reviewed, given.Published)),

@@ -17,6 +17,7 @@ type Web struct {
 	Proxies     []netip.Prefix // reverse proxies, whose word on a visitor's address is taken
 	PushOff     bool           // no notifications are sent to phones
 	Statement   Statement
+	SetsServing bool // the file says how visitors reach the pages, so the manager's window cannot
 }
 
 // Statement is the office's part of the accessibility statement.
@@ -40,6 +41,9 @@ func web(v value) *Web {
 		into("statement", &w.Statement, statement),
 	)
 	for _, key := range []string{"listen", "certificate", "key", "proxies"} {
+		if _, written := v.places[v.path+"."+key]; written {
+			w.SetsServing = true
+		}
 		if v.unusable(v.path + "." + key) {
 			return w
 		}

@@ -61,6 +61,10 @@ type Status struct {
 
 	StaffPIN StaffPIN `json:"staff_pin,omitempty"` // of a kiosk
 
+	// Of the web program.
+	CertificateEnds time.Time `json:"certificate_ends,omitzero"` // for HTTPS
+	PortClosed      bool      `json:"port_closed,omitempty"`
+
 	// Of a display.
 	Showing      string         `json:"showing,omitempty"` // the label of the item on the screen
 	Reason       signage.Reason `json:"reason,omitempty"`

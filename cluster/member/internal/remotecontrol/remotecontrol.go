@@ -21,6 +21,7 @@ import (
 const (
 	orderFor  = 8 * time.Second
 	maxStatus = 1 << 10
+	maxOrder  = 64 << 10 // a sealed chain of certificates fits
 )
 
 // Config is what remote control needs beside the host.
@@ -95,8 +96,11 @@ func (c *control) tellPrograms(_ context.Context, _ service.Asker, asked json.Ra
 }
 
 // permitOrder lets whoever may change the office's computers give any order. Whoever may set up a
-// screen may look after it, but not read its logs.
+// screen may look after it, but not read its logs. Every manager's window may see how the web pages are set up.
 func (c *control) permitOrder(from service.Asker, o remote.Order) error {
+	if o.Action == remote.ReportWeb {
+		return nil
+	}
 	_, err := service.Permit(c.host, from, machines.RenameMachine{})
 	if err == nil || !slices.Contains([]remote.Action{remote.Identify, remote.Picture, remote.Restart}, o.Action) {
 		return err
@@ -113,7 +117,7 @@ func (c *control) permitOrder(from service.Asker, o remote.Order) error {
 // passOrder answers AboutOrder.
 func (c *control) passOrder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
 	o := &order{result: make(chan remote.Result, 1)}
-	if len(asked) > maxStatus || json.Unmarshal(asked, &o.Order) != nil {
+	if len(asked) > maxOrder || json.Unmarshal(asked, &o.Order) != nil || len(asked) > maxStatus && o.Action != remote.ChangeWeb {
 		return nil, service.ErrWrongRequest
 	}
 	if err := c.permitOrder(from, o.Order); err != nil {

@@ -1,0 +1,123 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"log/slog"
+	"sync"
+	"time"
+
+	"okienko/apps/web/site"
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/sleep"
+	"okienko/internal/sys/statefile"
+)
+
+// front keeps the public port open, as the machine file says or else the manager.
+type front struct {
+	file  string
+	web   config.Web // of that file
+	store *statefile.File[remote.WebChange]
+	log   *slog.Logger
+
+	sealingKey, echoSecret string // never stored
+
+	pages   *site.Site // set before anything is served or ordered
+	serving sync.WaitGroup
+
+	mu      sync.Mutex       // guards what follows
+	chosen  remote.WebChange // the sum of the manager's changes
+	server  *server          // nil while there is a problem
+	stop    func()           // ends the server; nil until it serves
+	problem remote.Problem
+}
+
+// openFront opens the port. Only the machine file's settings make that fatal: the manager's can be mended
+// only while the program runs.
+func openFront(file string, m config.Machine, log *slog.Logger) (f *front, err error) {
+	f = &front{file: file, web: *m.Web, store: chosenIn(m.Data), log: log, echoSecret: rand.Text()}
+	if f.chosen, err = f.store.Load(); err != nil {
+		log.Error("the manager's settings are lost: enter them again under Online", "error", err)
+	}
+	if f.sealingKey, _, err = joining.NewSealingKey(); err == nil && f.web.SetsServing {
+		f.server, err = listen(&f.web, nil, log)
+	}
+	return f, err
+}
+
+// inForce returns the machine file's settings, with the manager's where it is silent.
+func (f *front) inForce() (w config.Web, pair []byte) {
+	w = f.web
+	if s := f.chosen.Serving; s != nil && !w.SetsServing {
+		w.Listen, w.Proxies, pair = s.Listen, s.Proxies, f.chosen.Pair
+	}
+	if s := f.chosen.Statement; s != nil && w.Statement == (config.Statement{}) {
+		w.Statement = config.Statement(*s)
+	}
+	return w, pair
+}
+
+// reopenEvery is how often a port is tried that another program holds.
+const reopenEvery = 2 * time.Second
+
+// run serves until ctx is done, and returns its cause.
+func (f *front) run(ctx context.Context) error {
+	for ; ctx.Err() == nil; sleep.For(ctx, reopenEvery) {
+		f.mu.Lock()
+		f.serve()
+		f.mu.Unlock()
+	}
+	f.close()
+	return context.Cause(ctx)
+}
+
+// serve puts the settings into force, and opens the port unless it is open.
+func (f *front) serve() {
+	w, pair := f.inForce()
+	f.pages.Configure(w.Proxies, site.Statement(w.Statement))
+	if f.server == nil {
+		var err error
+		if f.server, err = listen(&w, pair, f.log); err != nil {
+			if f.problem.Detail != err.Error() {
+				f.log.Error("the pages are not served", "error", err)
+			}
+			f.problem = remote.Problem{Key: "online.web.port", Fact: w.Listen, Detail: err.Error()}
+			return
+		}
+	}
+	if s := f.server; f.stop == nil {
+		ctx, stop := context.WithCancel(context.Background())
+		f.stop, f.problem = stop, remote.Problem{}
+		f.serving.Go(func() { f.ended(s, s.serve(ctx, f.pages)) })
+	}
+}
+
+// ended has the port opened again if its server has failed.
+func (f *front) ended(s *server, err error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.server == s {
+		f.log.Error("the pages are not served", "error", err)
+		f.release()
+	}
+}
+
+// release frees the port at once. Requests under way may finish.
+func (f *front) release() {
+	if f.stop != nil {
+		f.stop()
+	}
+	if f.server != nil {
+		f.server.close()
+	}
+	f.server, f.stop = nil, nil
+}
+
+func (f *front) close() {
+	f.mu.Lock()
+	f.release()
+	f.mu.Unlock()
+	f.serving.Wait()
+}

@@ -1,0 +1,110 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"encoding/json"
+	"net/netip"
+	"slices"
+
+	"okienko/cluster/joining"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/websetup"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/statefile"
+)
+
+// chosenIn returns the file of the manager's settings. It is the only place that has the key for HTTPS.
+func chosenIn(data string) *statefile.File[remote.WebChange] {
+	return statefile.Open[remote.WebChange](data, "web-settings")
+}
+
+// forgetChosen erases those settings.
+func forgetChosen(data string) error {
+	return chosenIn(data).Change(func(c *remote.WebChange) { *c = remote.WebChange{} })
+}
+
+// obey carries out the manager's orders about the pages.
+func (l *link) obey(ctx context.Context, o remote.Order) (data []byte, done bool) {
+	var err error
+	switch o.Action {
+	case remote.ReportWeb:
+		data, err = websetup.Sign(l.front.report(), l.identity.Proof().Pair)
+	case remote.ChangeWeb:
+		var c remote.WebChange
+		if c, err = websetup.Open(o.Text, l.front.sealingKey); err == nil {
+			data, err = json.Marshal(l.front.change(ctx, c))
+		}
+	}
+	if err != nil {
+		l.log.Warn("an order was not carried out", "action", o.Action, "error", err)
+	}
+	return data, data != nil
+}
+
+func (f *front) report() remote.WebReport {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	w, pair := f.inForce()
+	r := remote.WebReport{
+		Serving: remote.Serving{Listen: w.Listen, HTTPS: w.Certificate != "" || pair != nil, Proxies: w.Proxies},
+		Chosen:  w.SetsServing || f.chosen.Serving != nil, Problem: f.problem, Statement: remote.Statement(w.Statement),
+		File: f.file, ServingInFile: w.SetsServing, StatementInFile: f.web.Statement != config.Statement{},
+		Secret: f.echoSecret, Recipient: joining.RecipientOf(f.sealingKey),
+	}
+	if f.server != nil && f.server.certificate != nil {
+		r.Certificate = websetup.Describe(f.server.certificate().Leaf)
+	}
+	return r
+}
+
+// change keeps new settings if they work, and otherwise goes on with the old ones.
+func (f *front) change(ctx context.Context, c remote.WebChange) (p remote.Problem) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	old, next := f.chosen, merged(f.chosen, c)
+	switch {
+	case c.Serving != nil && f.web.SetsServing, c.Statement != nil && f.web.Statement != config.Statement{}:
+		return remote.Problem{Key: "online.web.in_file", Fact: f.file}
+	case ctx.Err() != nil, c.Serving != nil && !safe(*next.Serving, next.Pair):
+		return remote.Problem{Key: "online.web.refused"}
+	}
+	use := func(settings remote.WebChange) {
+		if f.chosen = settings; c.Serving != nil {
+			f.release()
+		}
+		f.serve()
+	}
+	if use(next); c.Serving != nil && f.problem.Some() {
+		p = f.problem
+	} else if err := f.store.Change(func(kept *remote.WebChange) { *kept = next }); err != nil {
+		p = remote.Problem{Key: "online.web.disk", Detail: err.Error()}
+	}
+	if p.Some() {
+		use(old)
+		return p
+	}
+	f.log.Info("the manager has changed the settings", "serving", c.Serving != nil, "certificate", c.Pair != nil, "statement", c.Statement != nil)
+	return p
+}
+
+// merged keeps the key for as long as the program itself gives HTTPS.
+func merged(old, c remote.WebChange) remote.WebChange {
+	next := remote.WebChange{Serving: cmp.Or(c.Serving, old.Serving), Statement: cmp.Or(c.Statement, old.Statement)}
+	if next.Serving != nil && next.Serving.HTTPS {
+		if next.Pair = old.Pair; c.Serving != nil && c.Pair != nil {
+			next.Pair = c.Pair
+		}
+	}
+	return next
+}
+
+// safe reports whether visitors get HTTPS, and only named proxies plain HTTP.
+func safe(s remote.Serving, pair []byte) bool {
+	if s.HTTPS {
+		_, err := tls.X509KeyPair(pair, pair)
+		return err == nil && len(s.Proxies) == 0
+	}
+	return len(s.Proxies) > 0 && !slices.ContainsFunc(s.Proxies, func(p netip.Prefix) bool { return p.Bits() <= 0 })
+}

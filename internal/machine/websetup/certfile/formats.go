@@ -1,0 +1,142 @@
+package certfile
+
+import (
+	"crypto/x509"
+	"encoding/asn1"
+	"encoding/base64"
+	"encoding/pem"
+	"errors"
+	"regexp"
+	"strings"
+
+	"github.com/youmark/pkcs8"
+	"software.sslmate.com/src/go-pkcs12"
+
+	"okienko/internal/text/plaintext"
+)
+
+// found collects what files hold. Its methods return the catalogue key of what is wrong, or "".
+type found struct {
+	password     string
+	certificates []*x509.Certificate
+	keys         []any
+}
+
+const (
+	unknown       = "online.cert.unknown"
+	damaged       = "online.cert.damaged"
+	wrongPassword = "online.cert.password"
+)
+
+// armour is more lenient than package pem: mail and editors indent, join and rewrap lines.
+var armour = regexp.MustCompile(`-+BEGIN ([A-Z0-9 #]+)-+(?: ?Proc-Type: ?4,ENCRYPTED DEK-Info: ?(\S+))?([^-]*)-+END`)
+
+func (f *found) addFile(data []byte) string {
+	text := strings.Join(strings.Fields(plaintext.Decode(string(data))), " ")
+	blocks := armour.FindAllStringSubmatch(text, -1)
+	switch {
+	case strings.HasPrefix(text, "PK\x03\x04"):
+		return "online.cert.archive"
+	case len(blocks) != strings.Count(text, "-BEGIN "):
+		return damaged
+	case len(blocks) == 1 && strings.HasSuffix(blocks[0][1], "REQUEST"):
+		return "online.cert.request"
+	case blocks == nil:
+		if der, err := unbase(text); err == nil {
+			data = der
+		}
+		return f.addDER(data)
+	}
+	for _, b := range blocks {
+		if why := f.addBlock(b[1], b[2], b[3]); why != "" {
+			return why
+		}
+	}
+	return ""
+}
+
+func unbase(text string) ([]byte, error) {
+	return base64.StdEncoding.DecodeString(strings.ReplaceAll(text, " ", ""))
+}
+
+func (f *found) addBlock(kind, cipher, body string) string {
+	der, err := unbase(body)
+	switch {
+	case strings.HasSuffix(kind, "PARAMETERS"), strings.HasSuffix(kind, "REQUEST"), strings.HasSuffix(kind, "PUBLIC KEY"):
+	case err != nil:
+		return damaged
+	case kind == "ENCRYPTED PRIVATE KEY":
+		return f.addEncrypted(der)
+	case cipher != "":
+		//lint:ignore SA1019 Hosting firms still hand out such keys, and we only read them.
+		der, err = x509.DecryptPEMBlock(&pem.Block{Headers: map[string]string{"DEK-Info": cipher}, Bytes: der}, []byte(f.password))
+		if err != nil || f.addDER(der) != "" {
+			return wrongPassword
+		}
+	case f.addDER(der) != "":
+		return damaged
+	}
+	return ""
+}
+
+func (f *found) addEncrypted(der []byte) (why string) {
+	defer func() {
+		if recover() != nil { // the library hands a cipher whatever lengths the file has
+			why = damaged
+		}
+	}()
+	key, err := pkcs8.ParsePKCS8PrivateKey(der, []byte(f.password))
+	switch {
+	case err == nil:
+		return f.addKey(key)
+	case f.password == "" || strings.Contains(err.Error(), "password"):
+		return wrongPassword
+	}
+	return unknown
+}
+
+func (f *found) addKey(key any) string {
+	f.keys = append(f.keys, key)
+	return ""
+}
+
+func (f *found) addDER(der []byte) string {
+	if all, err := x509.ParseCertificates(withoutPKCS7(der)); err == nil && len(all) > 0 {
+		f.certificates = append(f.certificates, all...)
+		return ""
+	}
+	if key, err := x509.ParsePKCS8PrivateKey(der); err == nil {
+		return f.addKey(key)
+	}
+	if key, err := x509.ParsePKCS1PrivateKey(der); err == nil {
+		return f.addKey(key)
+	}
+	if key, err := x509.ParseECPrivateKey(der); err == nil {
+		return f.addKey(key)
+	}
+	key, first, rest, err := pkcs12.DecodeChain(der, f.password)
+	switch {
+	case errors.Is(err, pkcs12.ErrIncorrectPassword):
+		return wrongPassword
+	case err != nil:
+		return unknown
+	}
+	f.certificates = append(append(f.certificates, first), rest...)
+	return f.addKey(key)
+}
+
+// withoutPKCS7 returns the certificates of a .p7b file (RFC 2315), and anything else as it is.
+func withoutPKCS7(der []byte) []byte {
+	var file struct {
+		Type   asn1.ObjectIdentifier
+		Signed struct {
+			Version          int
+			Digests, Content asn1.RawValue
+			Certificates     asn1.RawValue `asn1:"tag:0"`
+		} `asn1:"explicit,tag:0"`
+	}
+	if _, err := asn1.Unmarshal(der, &file); err != nil {
+		return der
+	}
+	return file.Signed.Certificates.Bytes
+}

@@ -1,0 +1,56 @@
+package websetup
+
+import (
+	"cmp"
+	"crypto/x509"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/status/remote"
+	"okienko/internal/text/calendartext"
+	"okienko/office/calendar"
+)
+
+// Browser stands in for a resident's.
+type Browser struct {
+	Roots *x509.CertPool // nil means this computer's
+	Now   time.Time
+}
+
+// Judge returns why a browser would warn of a chain of certificates at a host.
+func (b Browser) Judge(chain []*x509.Certificate, host string) remote.Problem {
+	leaf, date := chain[0], func(t time.Time) string { return calendartext.Date(calendar.DateOf(t, b.Now.Location())) }
+	switch {
+	case leaf.VerifyHostname(host) != nil:
+		return remote.Problem{Key: "online.cert.other_name", Fact: Describe(leaf).Names}
+	case b.Now.After(leaf.NotAfter):
+		return remote.Problem{Key: "online.cert.expired", Fact: date(leaf.NotAfter)}
+	case b.Now.Before(leaf.NotBefore):
+		return remote.Problem{Key: "online.cert.early", Fact: date(leaf.NotBefore)}
+	}
+	options := x509.VerifyOptions{Roots: b.Roots, Intermediates: x509.NewCertPool(), CurrentTime: b.Now}
+	for _, c := range chain[1:] {
+		options.Intermediates.AddCert(c)
+	}
+	// Windows fetches a missing intermediate by itself, which not every phone does.
+	if paths, err := leaf.Verify(options); err != nil || len(chain) == 1 && len(paths[0]) > 2 {
+		return remote.Problem{Key: remote.Untrusted, Fact: Describe(leaf).Issuer}
+	}
+	return remote.Problem{}
+}
+
+// mostNames is how many of a certificate's names are shown.
+const mostNames = 4
+
+// Describe returns what people want to know of a certificate.
+func Describe(c *x509.Certificate) remote.Certificate {
+	names := slices.Clone(c.DNSNames)
+	for _, ip := range c.IPAddresses {
+		names = append(names, ip.String())
+	}
+	if len(names) > mostNames {
+		names = append(names[:mostNames], "…")
+	}
+	return remote.Certificate{Names: cmp.Or(strings.Join(names, ", "), "–"), Issuer: cmp.Or(c.Issuer.CommonName, c.Issuer.String()), Ends: c.NotAfter}
+}

@@ -1,0 +1,78 @@
+// Package websetup is how the manager's window sets the web program up, and tests the result.
+//
+// Their messages pass through a member, which may be a kiosk. So a change, which may hold a private key, is sealed
+// to a key that the web program has only in memory, and has signed with the key that the register knows it by.
+package websetup
+
+import (
+	"crypto"
+	"crypto/rand"
+	"crypto/sha256"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+
+	"okienko/cluster"
+	"okienko/cluster/joining"
+	"okienko/internal/status/remote"
+)
+
+type signedReport struct {
+	Report      []byte `json:"report"`
+	Certificate []byte `json:"certificate"`
+	Signature   []byte `json:"signature"`
+}
+
+// signed keeps these signatures apart from the key's others.
+func (s signedReport) signed() []byte { return append([]byte("okienko web report 1\x00"), s.Report...) }
+
+// Sign encodes a report in the name of a machine.
+func Sign(r remote.WebReport, machine tls.Certificate) (_ []byte, err error) {
+	s := signedReport{Certificate: machine.Certificate[0]}
+	if s.Report, err = json.Marshal(r); err != nil {
+		return nil, err
+	}
+	sum := sha256.Sum256(s.signed())
+	if s.Signature, err = machine.PrivateKey.(crypto.Signer).Sign(rand.Reader, sum[:], crypto.SHA256); err != nil {
+		return nil, err
+	}
+	return json.Marshal(s)
+}
+
+// Verify decodes a report, if the machine that is registered with this key has signed it.
+func Verify(data []byte, key string) (r remote.WebReport, err error) {
+	var s signedReport
+	if err := json.Unmarshal(data, &s); err != nil {
+		return r, err
+	}
+	c, err := x509.ParseCertificate(s.Certificate)
+	if err != nil || cluster.KeyOf(c) != key || c.CheckSignature(x509.ECDSAWithSHA256, s.signed(), s.Signature) != nil {
+		return r, errors.New("the report is not signed by the web computer's key")
+	}
+	err = json.Unmarshal(s.Report, &r)
+	return r, err
+}
+
+// Seal encodes a change for the program that has given a verified report.
+func Seal(c remote.WebChange, to remote.WebReport) (string, error) {
+	text, err := json.Marshal(c)
+	if err != nil {
+		return "", err
+	}
+	box, err := joining.Seal(text, to.Recipient)
+	return base64.StdEncoding.EncodeToString(box), err
+}
+
+// Open decodes a sealed change.
+func Open(sealed, secret string) (c remote.WebChange, err error) {
+	text, err := base64.StdEncoding.DecodeString(sealed)
+	if err == nil {
+		text, err = joining.Open(text, secret)
+	}
+	if err == nil {
+		err = json.Unmarshal(text, &c)
+	}
+	return c, err
+}

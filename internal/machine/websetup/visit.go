@@ -1,0 +1,92 @@
+package websetup
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/tls"
+	"encoding/json"
+	"errors"
+	"html"
+	"io"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"okienko/internal/status/remote"
+)
+
+// Limits of one request.
+const (
+	requestFor = 8 * time.Second
+	maxPage    = 256 << 10
+)
+
+// Visit tests whether one of the programs that have reported answers at an address, which ends in a slash.
+func (b Browser) Visit(ctx context.Context, address string, programs []remote.WebReport) (v remote.Visit) {
+	challenge := rand.Text()
+	r, body, err := get(ctx, address+"echo?challenge="+challenge)
+	if err != nil {
+		return remote.Visit{Address: unreached(err)}
+	}
+	var echo remote.Echo
+	_ = json.Unmarshal(body, &echo) // any other page has no proof
+	which := slices.IndexFunc(programs, func(p remote.WebReport) bool { return echo.Proof == remote.EchoProof(p.Secret, challenge) })
+	if which < 0 {
+		return remote.Visit{Address: stranger(r)}
+	}
+	v.HTTPS = remote.Problem{Key: "online.visit.plain"}
+	if r.TLS != nil {
+		v.Certificate, v.HTTPS = Describe(r.TLS.PeerCertificates[0]), b.Judge(r.TLS.PeerCertificates, r.Request.URL.Hostname())
+	}
+	switch {
+	case v.HTTPS.Some():
+	case !strings.EqualFold((&url.URL{Host: echo.Host}).Hostname(), r.Request.URL.Hostname()):
+		v.HTTPS = remote.Problem{Key: "online.visit.header", Fact: "Host"}
+	case echo.Unnamed:
+		v.HTTPS = remote.Problem{Key: "online.visit.header", Fact: "X-Forwarded-For"}
+	}
+	r, body, err = get(ctx, address+"accessibility")
+	v.Statement = err == nil && r.StatusCode == http.StatusOK && strings.Contains(html.UnescapeString(string(body)), programs[which].Statement.Contact)
+	return v
+}
+
+func get(ctx context.Context, address string) (*http.Response, []byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, requestFor)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	// Nothing secret is sent, and the certificate is judged apart, so that its fault is not taken for the address's.
+	once := http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true, TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
+	r, err := once.RoundTrip(request)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer r.Body.Close()
+	body, err := io.ReadAll(io.LimitReader(r.Body, maxPage))
+	return r, body, err
+}
+
+func unreached(err error) remote.Problem {
+	if name, is := errors.AsType[*net.DNSError](err); is {
+		return remote.Problem{Key: "online.visit.no_name", Fact: name.Name, Detail: err.Error()}
+	}
+	if _, is := errors.AsType[tls.RecordHeaderError](err); is {
+		return remote.Problem{Key: "online.visit.no_https"}
+	}
+	return remote.Problem{Key: "online.visit.no_answer", Detail: err.Error()}
+}
+
+func stranger(r *http.Response) remote.Problem {
+	if to, err := r.Location(); err == nil {
+		return remote.Problem{Key: "online.visit.redirect", Fact: to.Scheme + "://" + to.Host}
+	}
+	if r.StatusCode >= http.StatusBadGateway && r.StatusCode <= http.StatusGatewayTimeout {
+		return remote.Problem{Key: "online.visit.gateway", Detail: r.Status}
+	}
+	return remote.Problem{Key: "online.visit.stranger", Detail: r.Status}
+}
