@@ -2,9 +2,23 @@ package main
 
 import (
 	"context"
+	"encoding/json"
+	"maps"
+	"net/url"
+	"path/filepath"
+	"slices"
+	"time"
 
 	"okienko/apps/admin/flow/online"
 	"okienko/cluster"
+	"okienko/internal/machine/config"
+	"okienko/internal/machine/websetup"
+	"okienko/internal/machine/websetup/certfile"
+	"okienko/internal/status/remote"
+	"okienko/internal/sys/durable"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/plan"
 )
 
 // carryOnline performs an intent of the section Online, and reports whether i is one.
@@ -12,6 +26,16 @@ func (m *manager) carryOnline(ctx context.Context, i any) bool {
 	switch i := i.(type) {
 	case online.CheckMail:
 		go m.checkMail(ctx, i)
+	case online.Test:
+		go func() { m.loop.Send(m.testOnline(ctx, i)) }()
+	case online.Change:
+		go func() { m.loop.Send(online.Changed{Change: i, Problem: m.changeWeb(ctx, i)}) }()
+	case online.SaveJoinFile:
+		go func() { m.loop.Send(m.saveJoinFile(ctx, i)) }()
+	case online.Browse:
+		if u, err := url.Parse(i.Address); err != nil || m.app.OpenURL(u) != nil {
+			m.log.Warn("no browser opens the page", "address", i.Address)
+		}
 	default:
 		return false
 	}
@@ -21,9 +45,114 @@ func (m *manager) carryOnline(ctx context.Context, i any) bool {
 // checkMail has a member try a mail server.
 func (m *manager) checkMail(ctx context.Context, c online.CheckMail) {
 	check, err := m.link.Client().CheckMailServer(ctx, cluster.MailSetup{Server: c.Server, Password: c.Password, TestTo: c.TestTo, Lang: c.Lang})
-	told := online.MailChecked{Tag: c.Tag, Server: check.Server, Why: whyNot(err, "online.mail_no_answer"), Detail: check.Detail, Offered: check.Offered}
+	told := online.MailChecked{Tag: c.Tag, Server: check.Server, Why: whyNot(err, "online.no_answer"), Detail: check.Detail, Offered: check.Offered}
 	if check.Problem != "" {
 		told.Why = "mail.problem." + check.Problem
 	}
 	m.loop.Send(told)
+}
+
+// webTimeout is for one question about the web pages.
+const webTimeout = 15 * time.Second
+
+func (m *manager) testOnline(ctx context.Context, t online.Test) online.Tested {
+	found := online.Tested{Tag: t.Tag, Reports: map[machines.ID]remote.WebReport{}, Silent: map[machines.ID]remote.Problem{}, Free: m.freeTime(ctx, t.Services)}
+	for _, c := range t.Computers {
+		if r, p := m.webReport(ctx, c); p.Some() {
+			found.Silent[c.ID] = p
+		} else {
+			found.Reports[c.ID] = r
+		}
+	}
+	if t.Address != "" && len(found.Reports) > 0 {
+		found.Visit = new(websetup.Browser{Now: time.Now()}.Visit(ctx, t.Address, slices.Collect(maps.Values(found.Reports))))
+	}
+	return found
+}
+
+// freeTime asks what the pages would ask for a resident.
+func (m *manager) freeTime(ctx context.Context, services []plan.ServiceID) online.Free {
+	ctx, cancel := context.WithTimeout(ctx, webTimeout)
+	defer cancel()
+	for _, id := range services {
+		switch days, err := m.link.Client().FreeTimes(ctx, booking.Search{Service: id}); {
+		case err != nil:
+			return online.Free{Unknown: true}
+		case len(days) > 0 && len(days[0].Free) > 0:
+			return online.Free{Service: id, At: days[0].Free[0]}
+		}
+	}
+	return online.Free{}
+}
+
+func (m *manager) orderWeb(ctx context.Context, c online.Computer, action remote.Action, text string) ([]byte, remote.Problem) {
+	ctx, cancel := context.WithTimeout(ctx, webTimeout)
+	defer cancel()
+	var r remote.Result
+	why := m.askAt(ctx, c.Via, cluster.AboutOrder, remote.Order{Machine: c.ID, Program: string(machines.Web), Action: action, Text: text}, &r)
+	switch {
+	case why == "refusal."+cluster.NotRunning:
+		why = "online.web.silent"
+	case why == "" && !r.Done && action == remote.ReportWeb:
+		why = "online.upgrade"
+	case why == "" && !r.Done:
+		why = "online.web.refused"
+	}
+	return r.Data, remote.Problem{Key: why, Fact: c.Name}
+}
+
+func (m *manager) webReport(ctx context.Context, c online.Computer) (remote.WebReport, remote.Problem) {
+	data, p := m.orderWeb(ctx, c, remote.ReportWeb, "")
+	r, err := websetup.Verify(data, c.Key)
+	if !p.Some() && err != nil {
+		p = remote.Problem{Key: "online.web.forged", Detail: err.Error()}
+	}
+	return r, p
+}
+
+func (m *manager) changeWeb(ctx context.Context, c online.Change) remote.Problem {
+	change := remote.WebChange{Serving: c.Serving, Statement: c.Statement}
+	if c.Files != nil {
+		pair, p := certfile.Read(c.Files, c.Password)
+		if !p.Some() {
+			p = websetup.Browser{Now: time.Now()}.Judge(pair.Chain, c.Host)
+		}
+		if p.Some() && (p.Key != remote.Untrusted || !c.Anyway) {
+			return p
+		}
+		change.Pair = pair.PEM
+	}
+	r, p := m.webReport(ctx, c.Computer) // its key for sealing changes with each start
+	if p.Some() {
+		return p
+	}
+	sealed, err := websetup.Seal(change, r)
+	if err != nil {
+		return remote.Problem{Key: "online.web.refused", Detail: err.Error()}
+	}
+	data, p := m.orderWeb(ctx, c.Computer, remote.ChangeWeb, sealed)
+	if !p.Some() && json.Unmarshal(data, &p) != nil {
+		p.Key = "online.web.refused"
+	}
+	return p
+}
+
+func (m *manager) saveJoinFile(ctx context.Context, s online.SaveJoinFile) online.JoinFileSaved {
+	ctx, cancel := context.WithTimeout(ctx, webTimeout)
+	defer cancel()
+	made, err := m.link.Client().Invite(ctx, cluster.Wanted{Name: s.Name, Role: machines.Web, Places: 1})
+	if err != nil {
+		return online.JoinFileSaved{Problem: remote.Problem{Key: whyNot(err, "online.no_answer")}}
+	}
+	a, path := config.Answers{Invitation: made.Text}, filepath.Join(s.Folder, "okienko-answers-web.yaml")
+	for _, one := range m.rescuer.office().Machines { // the firewall may be open only to those that stay on
+		if one.SharesSecrets() {
+			a.At = append(a.At, one.Addresses...)
+		}
+	}
+	a.At = slices.DeleteFunc(a.At, func(address string) bool { return slices.Contains(made.Addresses, address) })
+	if durable.WriteFile(path, []byte(config.WriteAnswers(a)), 0o600) != nil {
+		return online.JoinFileSaved{Problem: remote.Problem{Key: "online.join_not_saved", Fact: s.Folder}}
+	}
+	return online.JoinFileSaved{Path: path}
 }

@@ -10,6 +10,9 @@ func onlineTab() tab {
 	return tab{
 		entries: []section.Entry{section.Online},
 		update: func(m Model, msg Msg) (_ Model, intents []Intent) {
+			if programs, is := msg.(Programs); is {
+				msg = online.Running(programs.Running)
+			}
 			m.online, intents = online.Update(m.online, msg, m.window())
 			return m, intents
 		},
@@ -17,8 +20,10 @@ func onlineTab() tab {
 			p := m.online.Page(m.window())
 			return p, p.Path == nil
 		},
+		hits:  func(m Model) []section.Hit { return online.Hits(m.look.Lang) },
+		badge: func(m Model, _ section.Entry) int { return len(m.mailAlarm()) },
 	}
 }
 
-// mailAlarm returns a warning while mail to residents is stuck.
+// mailAlarm returns the warnings about mail and HTTPS.
 func (m Model) mailAlarm() []page.Block { return m.online.Alarms(m.window()) }

@@ -3,20 +3,43 @@ package view_test
 import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/online"
+	"okienko/internal/status/remote"
 	"okienko/office/booking"
+	"okienko/office/machines"
 )
 
-func mailing(outbox []booking.Mail, server booking.MailServer, msgs ...flow.Msg) flow.Model {
+// checklistAt is Online at one step, in an office with mail and a tested web computer.
+func checklistAt(step string, r remote.WebReport, v remote.Visit, msgs ...flow.Msg) flow.Model {
 	s := town()
-	s.Bookings.Server, s.Bookings.Outbox = server, outbox
-	return window(s, health(), append([]flow.Msg{press("tab_online")}, msgs...)...)
+	s.Queue.Plan = example()
+	s.Queue.Plan.StatusAddress = "https://kolejka.lesznowola.example/t/"
+	s.Machines.Machines[3] = machine("m-4", "Serwer WWW", machines.Web, false)
+	s.Bookings.Server = booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
+	free := online.Free{Service: s.Queue.Plan.Appointments[0].Services[0], At: morning}
+	return window(s, health(), append([]flow.Msg{
+		online.Running{{Machine: "m-4", Program: "web"}}, press("tab_online"), pickIn("steps", step), online.MailChecked{Tag: 1},
+		online.Tested{Tag: 1, Reports: map[machines.ID]remote.WebReport{"m-4": r}, Visit: &v, Free: free},
+	}, msgs...)...)
 }
 
 func onlineScenes() map[string]flow.Model {
-	server := booking.MailServer{Address: "smtp.lesznowola.example:587", From: "wizyty@lesznowola.example", User: "wizyty", Password: booking.Sealed{Key: "key"}}
+	fresh := remote.WebReport{Serving: remote.Serving{Listen: ":8411"}}
+	served := remote.WebReport{
+		Serving: remote.Serving{Listen: ":443", HTTPS: true}, Chosen: true, ServingInFile: true, File: "/etc/okienko-web/machine.yaml",
+		Statement: remote.Statement{Contact: "Sekretariat", Email: "dostepnosc@lesznowola.example", Phone: "22 000 00 00", Published: "2026-09-01"},
+	}
+	silent := remote.Visit{Address: remote.Problem{Key: "online.visit.no_answer", Detail: "dial tcp 192.0.2.7:443: i/o timeout"}}
+	good := remote.Visit{Certificate: remote.Certificate{Issuer: "Example CA", Ends: morning.Time().AddDate(0, 6, 0)}, Statement: true}
 	return map[string]flow.Model{
-		"online-mail":       mailing(nil, booking.MailServer{}),
-		"online-mail-stuck": mailing([]booking.Mail{{Tries: 4}}, server),
-		"online-mail-trust": mailing(nil, server, press("next"), online.MailChecked{Tag: 1, Offered: booking.Digest("a") + booking.Digest("b")}),
+		"online":             window(town(), health(), press("tab_online"), online.Tested{Tag: 1}),
+		"online-address":     checklistAt("address", served, silent),
+		"online-certificate": checklistAt("certificate", fresh, silent),
+		"online-proxy":       checklistAt("certificate", fresh, good),
+		"online-in-file":     checklistAt("certificate", served, good),
+		"online-mail":        checklistAt("mail", served, good),
+		"online-mail-trust":  checklistAt("mail", served, good, press("next"), online.MailChecked{Tag: 2, Offered: booking.Digest("a") + booking.Digest("b")}),
+		"online-offers":      checklistAt("offers", served, good),
+		"online-statement":   checklistAt("statement", served, good, press("links")),
+		"online-booking":     checklistAt("booking", served, good),
 	}
 }

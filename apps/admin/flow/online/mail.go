@@ -1,11 +1,11 @@
 package online
 
 import (
+	"bytes"
 	"net"
 	"strings"
 	"time"
 
-	"okienko/apps/admin/flow/section"
 	"okienko/internal/text/contact"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -39,6 +39,10 @@ type mailState struct {
 	oldest  queue.Moment // when the first unclaimed mail is due; zero if there is none
 	failing bool         // a mail has been tried several times
 	form    mailForm
+
+	asked  int         // numbers the checks, so that a late result is not taken for a newer one's
+	trying int         // tag of the check of the saved server, while it runs
+	tried  MailChecked // its result
 }
 
 type mailForm struct {
@@ -70,8 +74,13 @@ const (
 // submissionPort is where servers take mail unless the address names another port.
 const submissionPort = "587"
 
+func sameServer(a, b booking.MailServer) bool {
+	return a.Address == b.Address && a.From == b.From && a.User == b.User && a.Trust == b.Trust && bytes.Equal(a.Password.Box, b.Password.Box)
+}
+
 func (s mailState) hear(b *booking.State) mailState {
-	if old, v := s.server, b.Server; old.Address != v.Address || old.From != v.From || old.User != v.User || old.Trust != v.Trust {
+	if v := b.Server; !sameServer(s.server, v) {
+		s.trying, s.tried = 0, MailChecked{}
 		s.form = mailForm{address: v.Address, from: v.From, user: v.User, trust: v.Trust, testTo: s.form.testTo}
 	}
 	s.server, s.oldest, s.failing = b.Server, 0, false
@@ -82,14 +91,6 @@ func (s mailState) hear(b *booking.State) mailState {
 		}
 	}
 	return s
-}
-
-// Alarms returns a warning while mail to residents is stuck.
-func (m Model) Alarms(w section.Window) []page.Block {
-	if m.w = w; !w.Current || !m.mailIsStuck() {
-		return nil
-	}
-	return []page.Block{{Kind: page.Note, ID: "mail_alarm", Weight: page.Warning, Glyph: "warning", Text: phrase.T("admin.alarm_mail")}}
 }
 
 func (m Model) mailIsStuck() bool {
@@ -130,73 +131,71 @@ func (s mailState) typed() booking.MailServer {
 	return v
 }
 
-// fault returns the catalogue key of what is wrong in the form, or "".
-func (s mailState) fault() string {
+// fault returns the field that is wrong and the catalogue key of why, or nothing.
+func (s mailState) fault() (id, why string) {
 	v := s.typed()
 	_, fromOK := contact.Mail(v.From)
 	_, testOK := contact.Mail(s.form.testTo)
 	switch {
 	case v.Address == "":
-		return "online.line_mail_address"
+		return addressID, "online.want_server"
 	case v.From == "" || !fromOK:
-		return "online.line_mail_sender"
+		return senderID, string(aMailbox)
 	case v.User != "" && v.Password.IsZero() && s.form.password == "":
-		return "online.line_mail_password"
+		return passwordID, "online.want_password"
 	case !testOK:
-		return "online.line_mail_test_to"
+		return testToID, string(aMailbox)
 	}
-	return ""
+	return "", ""
 }
 
-func (m Model) mailPage() page.Page {
-	f := m.mail.form
-	field := func(id, label, value string, half bool) page.Block {
-		return page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: value, Half: half, Secret: id == passwordID}
-	}
-	save, why := m.w.Forbids.Allow(page.Forward(nextID, phrase.T("online.do_mail_save"), "check"), booking.SetMailServer{})
-	p := page.Page{
-		Title: phrase.T("online.way_mail"), Share: 0.58,
-		Left: []page.Block{
-			field(addressID, "online.field_mail_address", f.address, false), field(senderID, "online.field_mail_sender", f.from, false),
-			field(userID, "online.field_mail_user", f.user, true), field(passwordID, "online.field_mail_password", f.password, true),
-			field(testToID, "online.field_mail_test_to", f.testTo, false),
-		},
-		Right: m.aboutMail(why),
-	}
-	if f.password != "" { // back from the certificate: a password typed again must not replace the address
-		p.Focus = passwordID
-	}
-	if m.mail.server.Address != "" {
-		off, _ := m.w.Forbids.Allow(page.Button(mailOffID, phrase.T("online.do_mail_off"), "cross"), booking.SetMailServer{})
-		p.Buttons = append(p.Buttons, off)
-	}
-	p.Buttons = append(p.Buttons, save)
-	return p
-}
+func (c MailChecked) verdict() verdict { return verdict{failing, phrase.T(c.Why), c.Detail} }
 
-// aboutMail says whether mail works, and why the last check failed or none is allowed.
-func (m Model) aboutMail(forbidden phrase.Text) []page.Block {
-	state := page.Block{Kind: page.Note, ID: "mail_state", Text: phrase.T("online.mail_is_off")}
-	switch failed := m.mail.form.failed; {
-	case !forbidden.Empty():
-		state.Weight, state.Glyph, state.Text = page.Warning, "key", forbidden
-	case m.mail.form.checking != 0:
-		state.Text = phrase.T("online.line_mail_checking")
-	case failed.Why != "":
-		state.Weight, state.Text = page.Warning, phrase.T(failed.Why)
-		if failed.Detail != "" {
-			return []page.Block{state, {Kind: page.Quiet, ID: "detail", Text: phrase.T("online.mail_detail", "Detail", failed.Detail)}}
-		}
+func (m Model) mailVerdict() verdict {
+	switch s := m.mail; {
+	case s.server.Address == "":
+		return optional.because("online.mail_is_off")
+	case s.tried.Why != "":
+		return s.tried.verdict()
 	case m.mailIsStuck():
-		state.Weight, state.Text = page.Warning, phrase.T("online.mail_is_stuck")
-	case m.mail.server.Address != "":
-		state.Glyph, state.Text = "check", phrase.T("online.mail_is_on", "Sender", m.mail.server.From)
+		return failing.because("online.mail_is_stuck")
+	case s.trying != 0:
+		return underWay.because("online.testing")
+	case s.tried.Tag == 0:
+		return waiting.because("online.mail_untested", "Sender", s.server.From)
 	}
-	blocks := []page.Block{state, {Kind: page.Body, Text: phrase.T("online.mail_how")}}
+	return working.because("online.mail_is_on", "Sender", m.mail.server.From)
+}
+
+// tryMailIfDue signs in at the saved server once, and again on request: servers lock out whoever keeps failing.
+func (m *Model) tryMailIfDue() []any {
+	s := &m.mail
+	if s.server.Address == "" || s.tried.Tag != 0 || s.trying != 0 || m.forbidden() != nil {
+		return nil
+	}
+	s.asked++
+	s.trying = s.asked
+	return []any{CheckMail{Tag: s.trying, Server: s.server, Lang: m.w.Lang}}
+}
+
+func (m Model) mailForm() ([]page.Block, []screen.Item) {
+	field := func(id, value string, empty phrase.Text) page.Block {
+		b := m.field(id, value)
+		b.Empty, b.Half, b.Secret = empty, id != testToID, id == passwordID
+		return b
+	}
+	f, kept := m.mail.form, phrase.Text{}
 	if !m.mail.typed().Password.IsZero() {
-		blocks = append(blocks, page.Block{Kind: page.Quiet, Text: phrase.T("online.mail_password_kept")})
+		kept = phrase.T("online.mail_password_kept")
 	}
-	return blocks
+	form := []page.Block{
+		field(addressID, f.address, phrase.Words("smtp.gmina.pl:587")), field(senderID, f.from, phrase.Words("wizyty@gmina.pl")),
+		field(userID, f.user, phrase.Text{}), field(passwordID, f.password, kept), field(testToID, f.testTo, phrase.Text{}), quiet("online.mail_how"),
+	}
+	if m.mail.server.Address == "" {
+		return m.guarded(form, forward("online.do_mail_save"))
+	}
+	return m.guarded(form, page.Button(mailOffID, phrase.T("online.do_mail_off"), ""), forward("online.do_mail_save"))
 }
 
 func (m *Model) mailDoes(id string) []any {
@@ -206,7 +205,7 @@ func (m *Model) mailDoes(id string) []any {
 	switch {
 	case id == backID:
 		m.nav.Back()
-	case f.checking != 0 || m.w.Forbids(booking.SetMailServer{}) != nil:
+	case f.checking != 0 || m.forbidden() != nil:
 	case m.nav.At() == trusting:
 		if id == trustID {
 			f.trust = f.failed.Offered
@@ -217,7 +216,7 @@ func (m *Model) mailDoes(id string) []any {
 		f.warned = true
 		m.nav.Warn(phrase.T("online.line_mail_off_again"))
 	case id == mailOffID:
-		return m.nav.Send(phrase.T("online.line_mail_off"), booking.SetMailServer{})
+		return m.nav.Send(job{done: phrase.T("online.line_mail_off")}, booking.SetMailServer{})
 	case id == nextID:
 		return m.checkMail()
 	}
@@ -225,13 +224,12 @@ func (m *Model) mailDoes(id string) []any {
 }
 
 func (m *Model) checkMail() []any {
-	if fault := m.mail.fault(); fault != "" {
-		m.nav.Warn(phrase.T(fault))
-		return nil
+	if id, why := m.mail.fault(); id != "" {
+		return m.reject(id, why)
 	}
 	f := &m.mail.form
-	m.asked++
-	f.checking, f.failed = m.asked, MailChecked{}
+	m.mail.asked++
+	f.checking, f.failed = m.mail.asked, MailChecked{}
 	m.nav.Clear()
 	return []any{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.w.Lang}}
 }
@@ -239,12 +237,15 @@ func (m *Model) checkMail() []any {
 // mailChecked saves a server that works, and otherwise shows what is wrong.
 func (m *Model) mailChecked(c MailChecked) []any {
 	f := &m.mail.form
+	if c.Tag == m.mail.trying {
+		m.mail.trying, m.mail.tried = 0, c
+	}
 	if c.Tag != f.checking {
 		return nil
 	}
 	f.checking, f.failed = 0, c
 	switch {
-	case c.Offered != "":
+	case c.Offered != "" && m.at == mailStep:
 		m.nav.Open(trusting)
 		return nil
 	case c.Why != "":
@@ -255,8 +256,10 @@ func (m *Model) mailChecked(c MailChecked) []any {
 	if to := strings.TrimSpace(f.testTo); to != "" {
 		done = phrase.T("online.line_mail_tested", "To", to)
 	}
-	f.password = ""
-	return m.nav.Send(done, booking.SetMailServer{Server: c.Server})
+	if f.password = ""; sameServer(c.Server, m.mail.server) {
+		m.mail.tried = c
+	}
+	return m.nav.Send(job{done: done}, booking.SetMailServer{Server: c.Server})
 }
 
 // trustPage shows the fingerprint of a certificate that no authority has signed. Neither button is

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/internal/ui/page"
 	"okienko/office/booking"
 )
 
@@ -19,6 +20,7 @@ func atMail(t *testing.T, server booking.MailServer) *manager {
 	t.Helper()
 	g := open(t)
 	g.give(booking.SetMailServer{Server: server})
+	g.tell(page.Picked{ID: stepsID, Row: string(mailStep)})
 	g.sent = nil
 	return g
 }
@@ -26,7 +28,7 @@ func atMail(t *testing.T, server booking.MailServer) *manager {
 func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	g := atMail(t, booking.MailServer{})
 	for _, f := range [][3]string{
-		{"address of the mail server", addressID, " smtp.example.pl "}, {"sender’s address", senderID, relay.From},
+		{"Enter the server’s address", addressID, " smtp.example.pl "}, {"Enter one e-mail address", senderID, relay.From},
 	} {
 		g.press(nextID)
 		g.shows(f[0])
@@ -40,7 +42,7 @@ func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	if !reflect.DeepEqual(g.sent, []any{want}) {
 		t.Fatalf("asked for %+v", g.sent)
 	}
-	g.tell(MailChecked{Tag: 1, Why: "online.mail_no_answer", Offered: relay.Trust})
+	g.tell(MailChecked{Tag: 1, Why: "online.no_answer", Offered: relay.Trust})
 	g.shows("AB:AB:AB")
 	g.press(nextID)
 	g.shows("AB:AB:AB")
@@ -54,10 +56,22 @@ func TestAMailServerIsSavedOnlyOnceItIsTrustedAndWorks(t *testing.T) {
 	g.sent = nil
 	g.tell(MailChecked{Tag: 2, Server: relay})
 	g.runIntents()
-	g.shows("A test has gone to zofia@example.pl.")
+	g.shows("A test message was sent to zofia@example.pl.")
 	if field, _ := g.page().Block(passwordID); !reflect.DeepEqual(g.s.Bookings.Server, relay) || field.Value != "" {
 		t.Errorf("the office has %+v, and the field %q", g.s.Bookings.Server, field.Value)
 	}
+}
+
+func TestTheSavedServerIsTriedOnceAndOnRequest(t *testing.T) {
+	g := atMail(t, relay)
+	g.tell(MailChecked{Tag: 1, Why: "mail.problem.login"})
+	g.news()
+	if g.shows("refused the account"); g.sent != nil {
+		t.Fatalf("asked for %+v", g.sent)
+	}
+	g.press(testID)
+	g.tell(MailChecked{Tag: g.last().(CheckMail).Tag, Server: relay})
+	g.shows("The server works.")
 }
 
 func TestAServerThatFailsIsNotSaved(t *testing.T) {
@@ -67,7 +81,7 @@ func TestAServerThatFailsIsNotSaved(t *testing.T) {
 	if c := g.last().(CheckMail); c.Server.Password.IsZero() || c.Server.Trust != relay.Trust {
 		t.Errorf("the same server is tried as %+v", c.Server)
 	}
-	g.tell(MailChecked{Tag: 1, Why: "online.mail_no_answer", Detail: "550 no"})
+	g.tell(MailChecked{Tag: 2, Why: "online.no_answer", Detail: "550 no"})
 	g.shows("For your technician: 550 no")
 	if len(g.sent) != 1 {
 		t.Errorf("asked for %+v", g.sent)
@@ -84,14 +98,14 @@ func TestALateAnswerAboutOtherSettingsSavesNothing(t *testing.T) {
 	if g.tell(MailChecked{Tag: first.Tag, Server: first.Server}); len(g.sent) > 0 {
 		t.Errorf("asked for %+v", g.sent)
 	}
-	g.shows("Trying the server.")
+	g.shows("Testing and saving.")
 }
 
 func TestAnotherServerGetsNeitherPasswordNorTrust(t *testing.T) {
 	g := atMail(t, relay)
 	g.write(addressID, "smtp.other.example")
 	g.press(nextID)
-	g.shows("Write this user’s password.")
+	g.shows("Enter this user’s password.")
 	g.write(passwordID, "nowe")
 	g.press(nextID)
 	if c := g.last().(CheckMail); !c.Server.Password.IsZero() || c.Server.Trust != "" {

@@ -1,0 +1,83 @@
+package online
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/phrase"
+	"okienko/internal/text/plaintext"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+const webAddressID = "web_address"
+
+func (m Model) addressVerdict() verdict {
+	r, _ := m.report()
+	switch v, unreported := m.unreported(); {
+	case m.plan.StatusPage() == "":
+		return toDo.because("online.address_none")
+	case m.plan.WebAddress() == "":
+		return failing.because("online.address_ending")
+	case unreported || m.tests.Visit == nil:
+		return v
+	case m.tests.Visit.Address.Key == "online.visit.no_answer" && !r.Chosen:
+		return waiting.because("online.address_waits")
+	case m.tests.Visit.Address.Some():
+		return failure(m.tests.Visit.Address)
+	}
+	return working.because("online.address_works", "Address", m.plan.WebAddress())
+}
+
+// reached reports whether the office's pages have answered at their address.
+func (m Model) reached() bool { return m.tests.Visit != nil && !m.tests.Visit.Address.Some() }
+
+func (m Model) savedAddress() string { return cmp.Or(m.plan.WebAddress(), m.plan.StatusPage()) }
+
+// site returns the address of the pages, which is empty if they have none.
+func (m Model) site() *url.URL {
+	u, _ := url.Parse(m.plan.WebAddress())
+	return cmp.Or(u, &url.URL{})
+}
+
+func (m Model) addressForm() ([]page.Block, []screen.Item) {
+	address := m.field(webAddressID, m.savedAddress())
+	address.Empty, address.Hint = phrase.Words("kolejka.gmina.pl"), phrase.T("online.address_hint")
+	return []page.Block{address, quiet("online.address_inside")}, []screen.Item{forward("online.do_save_test")}
+}
+
+func (m *Model) addressDoes(id string) []any {
+	typed, next := m.value(webAddressID, m.savedAddress()), m.plan
+	next.StatusAddress = cmp.Or(ticketAddress(plan.Tidy(plaintext.Decode(typed))), plan.PageToCome)
+	next.Revision++
+	switch {
+	case id != nextID:
+	case m.plan.Revision == 0:
+		m.nav.Warn(phrase.T("online.no_office"))
+	case slices.ContainsFunc(next.Check(), func(p plan.Problem) bool { return p.Path == "status_address" }):
+		return m.reject(webAddressID, "online.want_address")
+	case next.StatusAddress == m.plan.StatusAddress:
+		m.tests.basis = ""
+	case m.plan.StatusPage() == "" || m.confirmed("online.address_again"):
+		return m.nav.Send(job{phrase.T("online.saved"), page.Fields{webAddressID: typed}}, queue.AdoptPlan{Plan: next})
+	}
+	return nil
+}
+
+// ticketAddress completes an address as people know it to the one that a ticket's code is appended
+// to. Any other text is returned as it is, for plan.Check to judge.
+func ticketAddress(typed string) string {
+	address := typed
+	if host, _, _ := strings.Cut(typed, "/"); strings.Contains(host, ".") {
+		address = "https://" + typed
+	}
+	if u, err := url.Parse(address); err != nil || u.Host == "" || u.User != nil || strings.ContainsAny(address, "?#") {
+		return typed
+	}
+	scheme, rest, _ := strings.Cut(address, "://")
+	return scheme + "://" + strings.TrimSuffix(strings.TrimRight(rest, "/"), "/t") + "/t/"
+}

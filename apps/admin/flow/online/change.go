@@ -1,0 +1,73 @@
+package online
+
+import (
+	"cmp"
+	"maps"
+
+	"okienko/internal/status/remote"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/office/queue"
+)
+
+// Change asks a web computer to take new settings. The result is Changed.
+type Change struct {
+	Computer  Computer
+	Serving   *remote.Serving
+	Statement *remote.Statement
+
+	Files    []string // of a new certificate, which must be valid for Host
+	Password string
+	Host     string
+	Anyway   bool // even if it is remote.Untrusted
+
+	step  stepID
+	saved page.Fields
+}
+
+// Changed is the result of Change. With a Problem, the old settings stay.
+type Changed struct {
+	Change  Change
+	Problem remote.Problem
+}
+
+// change sends what was typed into the fields with these IDs.
+func (m *Model) change(c Change, ids ...string) []any {
+	switch {
+	case m.forbidden() != nil:
+	case m.changing != "":
+		m.nav.Warn(phrase.T("sending.busy"))
+	case m.level < queue.ManagerLevel: // older members pass no such order on
+		m.nav.Warn(phrase.T("online.upgrade"))
+	default:
+		c.Computer, c.step, c.saved = m.chosen(), m.at, page.Fields{}
+		for _, id := range ids {
+			if text, typed := m.typed[id]; typed {
+				c.saved[id] = text
+			}
+		}
+		m.changing, m.changed = m.at, Changed{}
+		m.nav.Clear()
+		return []any{c}
+	}
+	return nil
+}
+
+func (m *Model) wasChanged(c Changed) {
+	m.changing, m.tests.basis = "", ""
+	if c.Problem.Some() {
+		m.changed = Changed{Change{step: c.Change.step, Files: c.Change.Files}, c.Problem} // without the password
+		if m.at != c.Change.step {
+			m.nav.Warn(failure(c.Problem).says)
+		}
+		return
+	}
+	// Until the next test, the form must not fall back to the old values.
+	if r, known := m.tests.Reports[c.Change.Computer.ID]; known {
+		r.Serving, r.Statement = *cmp.Or(c.Change.Serving, &r.Serving), *cmp.Or(c.Change.Statement, &r.Statement)
+		r.Chosen = r.Chosen || c.Change.Serving != nil
+		m.tests.Reports = maps.Clone(m.tests.Reports)
+		m.tests.Reports[c.Change.Computer.ID] = r
+	}
+	m.finish(job{phrase.T("online.saved"), c.Change.saved})
+}

@@ -1,0 +1,217 @@
+package online
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/status/remote"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+var served = remote.WebReport{
+	Serving: remote.Serving{Listen: ":443", HTTPS: true}, Chosen: true, File: "machine.yaml",
+	Statement: remote.Statement{Contact: "Sekretariat", Email: "a@gmina.example", Phone: "22 000 00 00", Published: "2026-01-05"},
+}
+
+var fresh = remote.WebReport{Serving: remote.Serving{Listen: "127.0.0.1:8411", Proxies: thisComputer}}
+
+var unanswered = remote.Visit{Address: remote.Problem{Key: "online.visit.no_answer"}}
+
+// at is the section at one step, in an office whose web computer has been tested.
+func at(t *testing.T, id stepID, r remote.WebReport, v remote.Visit) *manager {
+	g := open(t)
+	g.s.Machines.Machines = []machines.Machine{{ID: "w", Name: "WWW", Role: machines.Web}}
+	g.news()
+	g.tell(Running{{Machine: "w", Program: "web", Member: "m"}}, section.Open{Item: string(id)})
+	g.tell(Tested{Tag: g.last().(Test).Tag, Reports: map[machines.ID]remote.WebReport{"w": r}, Visit: &v})
+	g.sent = nil
+	return g
+}
+
+func TestAStepIsDoneOnlyIfItsTestPasses(t *testing.T) {
+	old, filed := served, served
+	old.Statement.Published, filed.ServingInFile, filed.StatementInFile = "2025-01-05", true, true
+	ending := func(days int) remote.Visit {
+		return remote.Visit{Certificate: remote.Certificate{Ends: noon.Time().AddDate(0, 0, days)}, Statement: true}
+	}
+	for _, c := range []struct {
+		step   stepID
+		report remote.WebReport
+		visit  remote.Visit
+		want   state
+		says   string
+	}{
+		{computerStep, fresh, unanswered, working, "“WWW” is running"},
+		{addressStep, fresh, unanswered, waiting, "certificate next"},
+		{addressStep, served, unanswered, failing, "firewall"},
+		{addressStep, served, ending(90), working, "inside the office’s network"},
+		{certificateStep, fresh, unanswered, toDo, "Private key"},
+		{certificateStep, fresh, ending(5), working, "The proxy holds"},
+		{certificateStep, served, unanswered, waiting, "once the address answers"},
+		{certificateStep, served, ending(5), failing, "expires on 28.11.2026"},
+		{certificateStep, served, remote.Visit{HTTPS: remote.Problem{Key: remote.Untrusted}}, failing, "intermediate"},
+		{certificateStep, filed, ending(90), working, "overrides this window"},
+		{statementStep, fresh, ending(90), toDo, "23.11.2026"},
+		{statementStep, old, ending(90), failing, "over a year old"},
+		{statementStep, served, remote.Visit{}, failing, "does not show it"},
+		{statementStep, filed, ending(90), working, "overrides this window"},
+	} {
+		g := at(t, c.step, c.report, c.visit)
+		if g.shows(c.says); g.m.shownVerdict().state != c.want {
+			t.Errorf("%s, %q: %v", c.step, c.says, g.m.shownVerdict())
+		}
+	}
+}
+
+func TestTestsFollowTheOfficeWhileTheSectionIsShown(t *testing.T) {
+	g := at(t, computerStep, served, remote.Visit{})
+	before := g.m.tests.Tested
+	g.tell(feed.Tick{Now: noon})
+	g.w.Entry = section.Now
+	if g.tell(Running{}); g.sent != nil {
+		t.Fatalf("asked for %+v", g.sent)
+	}
+	g.w.Entry = section.Online
+	g.tell(section.Open{}, before)
+	g.shows("Testing…")
+	g.tell(Tested{Tag: g.last().(Test).Tag})
+	g.shows("“WWW” does not answer")
+}
+
+func TestFromTheOffersToTheFirstBooking(t *testing.T) {
+	g := at(t, offersStep, served, remote.Visit{})
+	p := &g.s.Queue.Plan
+	p.Revision++
+	p.Appointments = []plan.Offer{{Services: []plan.ServiceID{"by-phone"}, Online: plan.None}, {Services: []plan.ServiceID{p.Services[0].ID}}}
+	g.s.Bookings.Bookings = []booking.Booking{{Code: "123456"}, {Made: noon, Phase: booking.Unconfirmed}}
+	g.news()
+	asked := g.last().(Test)
+	if !slices.Equal(asked.Services, p.Appointments[1].Services) {
+		t.Errorf("it tries %q", asked.Services)
+	}
+	g.tell(Tested{Tag: asked.Tag})
+	g.shows("no free time")
+	g.tell(page.Picked{ID: stepsID, Row: string(bookingStep)})
+	g.shows("no online booking")
+	g.s.Bookings.Bookings[1].Code = "654321"
+	g.news()
+	g.shows("has reached the office’s calendar")
+}
+
+func TestAWebAddressIsTakenAsPeopleKnowIt(t *testing.T) {
+	const usual, unchanged = "https://kolejka.gmina.example/t/", "https://queue.example.pl/t/"
+	for typed, want := range map[string]string{
+		"kolejka.gmina.example": usual, " https://kolejka.gmina.example/ ": usual, "https://kolejka.gmina.example/t": usual, usual: usual,
+		"": plan.PageToCome, "gmina.example/kolejka": "https://gmina.example/kolejka/t/", "http://serwer:8411": "http://serwer:8411/t/",
+		"https://gmina.example/bilet?code=": "https://gmina.example/bilet?code=",
+		"kolejka":                           unchanged, "https://": unchanged, "https:/gmina.example": unchanged, "urzad@gmina.example": unchanged, "nie wiem.": unchanged,
+	} {
+		g := at(t, addressStep, served, remote.Visit{})
+		g.write(webAddressID, typed)
+		for press, want := range []string{unchanged, want} {
+			if g.does(nextID); g.s.Queue.Plan.StatusAddress != want {
+				t.Errorf("%q is stored as %q by press %d", typed, g.s.Queue.Plan.StatusAddress, press+1)
+			}
+		}
+	}
+}
+
+func TestALateAnswerLosesNothingTypedSince(t *testing.T) {
+	g := at(t, addressStep, served, remote.Visit{})
+	g.write(webAddressID, "a.example")
+	g.press(nextID)
+	g.press(nextID)
+	g.tell(feed.Answered{Tag: g.last().(feed.Send).Tag, Lost: true})
+	g.write(webAddressID, "b.example")
+	g.runIntents()
+	g.shows("Saved.")
+	g.shows("b.example")
+}
+
+func TestAnUntrustedCertificateNeedsTheManagersWord(t *testing.T) {
+	g := at(t, certificateStep, fresh, unanswered)
+	g.press(nextID)
+	g.shows("Choose the certificate’s file.")
+	g.write(certificateID, `"C:\a.pfx" `)
+	g.write(keyPasswordID, "tajne")
+	g.press(anywayID)
+	c := g.last().(Change)
+	if c.Anyway || c.Files[0] != `C:\a.pfx` || c.Password != "tajne" || c.Host != "queue.example.pl" || c.Serving.Listen != ":443" || c.Computer.Via != "m" {
+		t.Fatalf("asked for %+v", c)
+	}
+	if g.tell(Changed{c, remote.Problem{Key: remote.Untrusted}}); strings.Contains(fmt.Sprint(g.m.WithoutSecrets()), "tajne") {
+		t.Error("the password waits for the next person")
+	}
+	g.press(anywayID)
+	c = g.last().(Change)
+	if g.tell(Changed{Change: c}); !c.Anyway || len(g.m.typed) > 0 {
+		t.Errorf("asked for %+v, and kept %v", c, g.m.typed)
+	}
+}
+
+func TestPlainHTTPIsOfferedOnlyToTheProxy(t *testing.T) {
+	for typed, want := range map[string]string{
+		"": "{127.0.0.1:8411 false [127.0.0.0/8 ::1/128]}", "10.0.0.8; 10.1.2.3/16": "{:8411 false [10.0.0.8/32 10.1.0.0/16]}", "0.0.0.0/0": "", "proxy": "",
+	} {
+		g, got := at(t, certificateStep, served, remote.Visit{}), ""
+		g.tell(page.Chose{ID: wayID, Option: behindProxy})
+		g.write(proxiesID, typed)
+		if g.press(nextID); g.sent != nil {
+			t.Fatal("one press erases the certificate")
+		}
+		if g.press(nextID); g.sent != nil {
+			got = fmt.Sprint(*g.last().(Change).Serving)
+		}
+		if got != want {
+			t.Errorf("%q gives %q", typed, got)
+		}
+	}
+}
+
+func TestTheStatementIsCheckedFieldByField(t *testing.T) {
+	g := at(t, statementStep, served, remote.Visit{})
+	for _, c := range [][3]string{{"contact", " ", "Biuro"}, {"email", "a@", "b@gmina.example"}, {"reviewed", "1.01.2030", "3.03"}, {"buildings", "ftp://a.example", "bip.example/a"}} {
+		g.write(c[0], c[1])
+		g.press(nextID)
+		if b, _ := g.page().Block(c[0]); b.Fault.Empty() || g.sent != nil {
+			t.Fatalf("%q is taken", c[1])
+		}
+		g.write(c[0], c[2])
+	}
+	g.press(nextID)
+	want := remote.Statement{Contact: "Biuro", Email: "b@gmina.example", Phone: "22 000 00 00", Published: "2026-01-05", Reviewed: "2026-03-03", Buildings: "https://bip.example/a"}
+	if got := *g.last().(Change).Statement; got != want {
+		t.Errorf("it publishes %+v", got)
+	}
+}
+
+func TestNothingIsChangedWithoutTheRightOrTheLevel(t *testing.T) {
+	g := at(t, statementStep, served, remote.Visit{})
+	g.m.level = queue.ManagerLevel - 1
+	g.press(nextID)
+	g.shows("First upgrade")
+	g.w.Forbids = func(interface{ Kind() string }) *queue.Refusal { return &queue.Refusal{Code: office.NoRight} }
+	g.give(booking.SetMailServer{Server: relay})
+	g.press(nextID)
+	if save, _ := g.page().Item(nextID); !save.Off || g.sent != nil {
+		t.Errorf("asked for %+v", g.sent)
+	}
+}
+
+func TestAnEndingCertificateRaisesAnAlarm(t *testing.T) {
+	for days, want := range map[int]int{15: 0, 13: 1, -1: 1} {
+		g := open(t)
+		if g.tell(Running{{Program: "web", CertificateEnds: noon.Time().AddDate(0, 0, days)}, {Program: "web"}}); len(g.m.Alarms(g.w)) != want {
+			t.Errorf("in %d days: %v", days, g.m.Alarms(g.w))
+		}
+	}
+}

@@ -1,0 +1,137 @@
+package online
+
+import (
+	"slices"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/remote"
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/machines"
+)
+
+// Computer is one that serves the web pages.
+type Computer struct {
+	ID        machines.ID
+	Name, Key string
+	Via       machines.ID // the member that it reports to
+}
+
+// SaveJoinFile asks for an answer file that admits one web computer. The result is JoinFileSaved.
+type SaveJoinFile struct{ Folder, Name string }
+
+// JoinFileSaved says where the file is, or why there is none.
+type JoinFileSaved struct {
+	Path    string
+	Problem remote.Problem
+}
+
+const (
+	computersID = "computers"
+	joinFileID  = "join_file"
+	byCodeID    = "by_code"
+)
+
+func (m Model) status(c Computer) (remote.Status, bool) {
+	if i := slices.IndexFunc(m.running, func(s remote.Status) bool { return s.Machine == c.ID }); i >= 0 {
+		return m.running[i], true
+	}
+	return remote.Status{}, false
+}
+
+// chosen returns the computer that the forms are about: the newest, unless the user has picked another.
+func (m Model) chosen() (c Computer) {
+	for _, c = range m.computers {
+		if c.ID == m.computer {
+			break
+		}
+	}
+	s, _ := m.status(c)
+	c.Via = s.Member
+	return c
+}
+
+func (m Model) report() (remote.WebReport, bool) {
+	r, known := m.tests.Reports[m.chosen().ID]
+	return r, known
+}
+
+// unreported is the verdict of a step that needs the web computer's report, while there is no current one.
+func (m Model) unreported() (_ verdict, is bool) {
+	if v, is := m.untested(); is && m.computers != nil {
+		return v, true
+	}
+	_, known := m.report()
+	return m.after(computerStep), !known
+}
+
+func (m Model) whichComputer() []page.Block {
+	if len(m.computers) < 2 {
+		return nil
+	}
+	which := page.Block{Kind: page.Select, ID: computersID, Text: computerStep.name()}
+	for _, c := range m.computers {
+		which.Rows = append(which.Rows, page.Row{ID: string(c.ID), Text: phrase.Words(c.Name), On: c.ID == m.chosen().ID})
+	}
+	return []page.Block{which}
+}
+
+func (m Model) computerVerdict() verdict {
+	c := m.chosen()
+	_, known := m.report()
+	switch v, untested := m.untested(); {
+	case m.computers == nil && m.joinFile != "":
+		return toDo.because("online.computer_awaited", "Path", m.joinFile)
+	case m.computers == nil:
+		return toDo.because("online.computer_none")
+	case untested:
+		return v
+	case m.tests.Silent[c.ID].Some():
+		return failure(m.tests.Silent[c.ID])
+	case !known:
+		return failing.because("online.web.silent", "Fact", c.Name)
+	}
+	return working.because("online.computer_works", "Name", c.Name)
+}
+
+func (m Model) computerForm() ([]page.Block, []screen.Item) {
+	if m.computers != nil {
+		return m.guarded(nil, page.Button(joinFileID, phrase.T("online.do_join_another"), ""), page.Button(viewID, phrase.T("online.do_show_computer"), ""))
+	}
+	return m.guarded([]page.Block{
+		body("online.join_install"), body("online.join_save"), body("online.join_copy"),
+		{Kind: page.Facts, ID: "folders", Rows: []page.Row{
+			{Text: phrase.Words("Windows"), End: phrase.Words(`C:\ProgramData\Okienko-web`)}, {Text: phrase.Words("Linux"), End: phrase.Words("/etc/okienko-web")},
+		}},
+		quiet("online.join_hint"),
+	}, page.Button(byCodeID, phrase.T("online.do_by_code"), ""), forward("online.do_join_file"))
+}
+
+func (m *Model) computerDoes(id string) []any {
+	switch id {
+	case viewID:
+		return []any{section.Open{Entry: section.Computers, Item: "machine:" + string(m.chosen().ID)}}
+	case byCodeID:
+		return []any{section.Open{Entry: section.Computers, Item: "add:web"}}
+	case nextID, joinFileID: // a folder, because the web computer knows the file by its name
+		return []any{page.ChooseFile{ID: joinFileID, Purpose: page.OpenFolder, Title: phrase.T("online.join_where"), Folder: m.w.Folder}}
+	}
+	return nil
+}
+
+func (m *Model) saveJoinFile(f page.FileChosen) []any {
+	if f.ID != joinFileID {
+		return nil
+	}
+	return []any{SaveJoinFile{Folder: f.Path, Name: i18n.Say(m.w.Lang, phrase.T("role.web"))}}
+}
+
+func (m *Model) joinFileSaved(s JoinFileSaved) {
+	if m.joinFile = s.Path; s.Problem.Some() {
+		m.nav.Warn(failure(s.Problem).says)
+	} else if m.computers != nil {
+		m.nav.Tell(phrase.T("online.computer_awaited", "Path", s.Path))
+	}
+}

@@ -1,0 +1,73 @@
+package online
+
+import (
+	"fmt"
+	"strconv"
+
+	"okienko/internal/status/remote"
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Test asks the web computers how they are set up, visits the address, and looks for a free time. The result is Tested.
+type Test struct {
+	Tag       int
+	Computers []Computer // those that run
+	Address   string     // empty if there is none
+	Services  []plan.ServiceID
+}
+
+// Tested is the result of Test.
+type Tested struct {
+	Tag     int
+	Reports map[machines.ID]remote.WebReport
+	Silent  map[machines.ID]remote.Problem // why the others have given none
+	Visit   *remote.Visit                  // nil without an address or a report
+	Free    Free
+}
+
+// Free is a time that a resident could book now. It is zero if there is none.
+type Free struct {
+	Service plan.ServiceID
+	At      queue.Moment
+	Unknown bool // the office has not answered
+}
+
+type tests struct {
+	Tested        // the last result
+	asked  int    // the tag of the newest test
+	basis  string // what that was about; a change calls for another
+	stale  bool   // the result is about something else
+}
+
+// testIfDue tests again whenever something has changed that the result depends on.
+func (m *Model) testIfDue() []any {
+	t := Test{Tag: m.tests.asked + 1, Address: m.plan.WebAddress()}
+	basis := strconv.Itoa(int(m.plan.Revision))
+	for _, c := range m.computers {
+		if s, runs := m.status(c); runs {
+			c.Via = s.Member
+			t.Computers, basis = append(t.Computers, c), fmt.Sprint(basis, c, s.Version, s.PortClosed, s.CertificateEnds.Unix())
+		}
+	}
+	if basis == m.tests.basis {
+		return nil
+	}
+	m.tests.asked, m.tests.basis, m.tests.stale, t.Services = t.Tag, basis, true, m.bookable()
+	return []any{t}
+}
+
+func (m *Model) tested(t Tested) {
+	if t.Tag == m.tests.asked {
+		m.tests.Tested, m.tests.stale = t, false
+	}
+}
+
+// untested is the verdict until the result is there.
+func (m Model) untested() (_ verdict, is bool) {
+	if !m.w.Current {
+		return waiting.because("online.no_answer"), true
+	}
+	return underWay.because("online.testing"), m.tests.stale
+}
