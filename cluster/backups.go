@@ -1,6 +1,9 @@
 package cluster
 
-import "okienko/office/queue"
+import (
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
 
 // AboutBackup asks the local member to make a backup now. The reply is a BackupMade.
 const AboutBackup = "backup"
@@ -33,3 +36,46 @@ const (
 	BackupBroke   BackupFailed = "failed"   // writing or the test restore failed
 	BackupNoSpace BackupFailed = "no_space" // not enough disk space
 )
+
+// The manager's questions about a member's backups. Each needs the right to edit computers. Members of
+// earlier versions refuse them as "unknown_question".
+const (
+	AboutBackupList  = "backup_list"  // returns BackupList
+	AboutBackupNow   = "backup_now"   // makes one, and returns BackupMade
+	AboutBackupTrial = "backup_trial" // takes a BackupFile's name, and returns BackupTrial
+)
+
+// Why a member refuses them.
+const (
+	BackupUnreadable = "backup_unreadable" // the file or its folder
+	BackupDamaged    = "backup_damaged"
+	BackupLocked     = "backup_locked" // only the recovery key opens it
+)
+
+// BackupList is what a member has in its backup folder.
+type BackupList struct {
+	Files []BackupFile `json:"files,omitempty"` // newest first
+	Fixed bool         `json:"fixed,omitempty"` // its machine file names the folder
+}
+
+// BackupFile is one of a member's backups.
+type BackupFile struct {
+	Name   string       `json:"name"`
+	Made   queue.Moment `json:"made"`
+	Size   int64        `json:"size"`
+	Update bool         `json:"update,omitempty"` // made before a new version started
+}
+
+// BackupTrial is what a backup was found to hold.
+type BackupTrial struct {
+	Office       plan.Names `json:"office"`
+	Services     int        `json:"services"`
+	People       int        `json:"people"`
+	Tickets      int        `json:"tickets"`      // of its last business day
+	Appointments int        `json:"appointments"` // still to come when it was made
+	Days         int        `json:"days"`
+	DaysLack     int        `json:"days_lack,omitempty"`
+	Media        int        `json:"media"`
+	MediaLack    int        `json:"media_lack,omitempty"`
+	OldKey       bool       `json:"old_key,omitempty"` // the office has had a new recovery key since
+}

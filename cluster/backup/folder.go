@@ -33,7 +33,7 @@ type Folder struct {
 var ErrNoSpace = errors.New("too little space is left on the disk")
 
 // ErrNoRecoveryKey means that the office has no recovery key yet to encrypt backups to.
-var ErrNoRecoveryKey = errors.New("the office has no recovery key: make one in the manager's window under More, or with \"okienko-member recovery-key\"")
+var ErrNoRecoveryKey = errors.New("the office has no recovery key: make one in the manager's window under Backups, or with \"okienko-member recovery-key\"")
 
 // Backups and their media are encrypted throughout, so the rights of the folder around them decide who can copy
 // them. A service writes them, and a window under another account restores them.

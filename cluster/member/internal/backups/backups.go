@@ -68,7 +68,10 @@ func (b *Maker) Service() service.Service {
 		Loops: []func(context.Context){b.keepBackups},
 		Questions: map[string]service.Question{
 			cluster.AboutBackup:       {Roles: machines.Roles(), Tell: b.tellBackup},
-			cluster.AboutBackupFolder: {Roles: service.Managers, Tell: b.chooseBackupFolder},
+			cluster.AboutBackupFolder: b.forManagers(b.chooseBackupFolder),
+			cluster.AboutBackupList:   b.forManagers(b.tellList),
+			cluster.AboutBackupNow:    b.forManagers(b.backUpNow),
+			cluster.AboutBackupTrial:  b.forManagers(b.tellTrial),
 		},
 	}
 }

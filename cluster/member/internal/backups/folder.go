@@ -14,7 +14,6 @@ import (
 	"okienko/cluster/member/internal/service"
 	"okienko/internal/sys/disk"
 	"okienko/internal/sys/durable"
-	"okienko/office/machines"
 )
 
 // DefaultFolder is the default location of backups within the data folder.
@@ -40,30 +39,27 @@ func ChosenFolder(dir string) string {
 }
 
 // chooseBackupFolder answers AboutBackupFolder. The choice counts once a backup has been made there.
-func (b *Maker) chooseBackupFolder(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+func (b *Maker) chooseBackupFolder(ctx context.Context, asked json.RawMessage) (any, error) {
 	var chosen string
 	if json.Unmarshal(asked, &chosen) != nil {
 		return nil, service.ErrWrongRequest
 	}
-	if _, err := service.Permit(b.host, from, machines.RenameMachine{}); err != nil {
-		return nil, err
-	}
 	dir := chosen
 	switch {
 	case b.cfg.Fixed != "":
-		return nil, &cluster.RefusedError{Code: cluster.BackupFolderInFile}
+		return nil, refuse(cluster.BackupFolderInFile)
 	case chosen == "":
 		dir = filepath.Join(b.cfg.Dir, DefaultFolder)
 	case !isFolder(chosen): // creating it would hide a share that is not mounted
-		return nil, &cluster.RefusedError{Code: cluster.BackupFolderMissing}
+		return nil, refuse(cluster.BackupFolderMissing)
 	}
 	if b.mayBackUp() != nil {
-		return nil, &cluster.RefusedError{Code: cluster.BackupNeedsKey}
+		return nil, refuse(cluster.BackupNeedsKey)
 	}
 	made, err := b.moveBackups(ctx, dir, chosen)
 	if err != nil {
 		b.cfg.Log.Warn("the backup folder stays as it was", "error", err)
-		return nil, &cluster.RefusedError{Code: cluster.BackupFolderClosed}
+		return nil, refuse(cluster.BackupFolderClosed)
 	}
 	return made, nil
 }

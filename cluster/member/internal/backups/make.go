@@ -101,6 +101,10 @@ func (b *Maker) tellBackup(ctx context.Context, from service.Asker, _ json.RawMe
 	if string(from.Machine) != b.host.ID() {
 		return nil, service.ErrNotAllowed
 	}
+	return b.backUpOnRequest(ctx)
+}
+
+func (b *Maker) backUpOnRequest(ctx context.Context) (any, error) {
 	if err := b.mayBackUp(); err != nil {
 		return cluster.BackupMade{Problem: err.Error()}, nil
 	}

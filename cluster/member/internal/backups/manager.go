@@ -1,0 +1,109 @@
+package backups
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"okienko/cluster"
+	"okienko/cluster/backup"
+	"okienko/cluster/member/internal/service"
+	"okienko/office"
+	"okienko/office/booking"
+	"okienko/office/machines"
+)
+
+// forManagers returns a question that needs a manager's computer, and the right to edit computers there.
+func (b *Maker) forManagers(tell func(context.Context, json.RawMessage) (any, error)) service.Question {
+	return service.Question{Roles: service.Managers, Tell: func(ctx context.Context, from service.Asker, asked json.RawMessage) (any, error) {
+		if _, err := service.Permit(b.host, from, machines.RenameMachine{}); err != nil {
+			return nil, err
+		}
+		return tell(ctx, asked)
+	}}
+}
+
+func refuse(code string) error { return &cluster.RefusedError{Code: code} }
+
+// tellList answers AboutBackupList.
+func (b *Maker) tellList(context.Context, json.RawMessage) (any, error) {
+	files, err := b.place().List()
+	if err != nil {
+		return nil, refuse(cluster.BackupUnreadable)
+	}
+	list := cluster.BackupList{Fixed: b.cfg.Fixed != ""}
+	for _, f := range slices.Backward(files) {
+		if info, err := os.Stat(f.Path); err == nil { // otherwise it was pruned just now
+			list.Files = append(list.Files, cluster.BackupFile{Name: info.Name(), Made: f.Made, Size: info.Size(), Update: f.Update})
+		}
+	}
+	return list, nil
+}
+
+// backUpNow answers AboutBackupNow.
+func (b *Maker) backUpNow(ctx context.Context, _ json.RawMessage) (any, error) {
+	if errors.Is(b.mayBackUp(), backup.ErrNoRecoveryKey) {
+		return nil, refuse(cluster.BackupNeedsKey)
+	}
+	return b.backUpOnRequest(ctx)
+}
+
+// tellTrial answers AboutBackupTrial. It reads a backup as a restore does, but only into memory, so
+// nothing of it can reach the log or the stores.
+func (b *Maker) tellTrial(_ context.Context, asked json.RawMessage) (any, error) {
+	var name string
+	if json.Unmarshal(asked, &name) != nil {
+		return nil, service.ErrWrongRequest
+	}
+	b.making.Lock() // nothing is pruned meanwhile
+	defer b.making.Unlock()
+	files, _ := b.place().List() // a folder that cannot be read has none
+	at := slices.IndexFunc(files, func(f backup.File) bool { return filepath.Base(f.Path) == name })
+	if at < 0 {
+		return nil, refuse(cluster.BackupUnreadable)
+	}
+	found, err := b.try(files[at].Path)
+	switch {
+	case err == nil:
+		return found, nil
+	case errors.Is(err, backup.ErrKey):
+		return nil, refuse(cluster.BackupLocked)
+	}
+	b.cfg.Log.Warn("a trial restore has failed", "file", files[at].Path, "error", err)
+	if errors.Is(err, backup.ErrDamaged) {
+		return nil, refuse(cluster.BackupDamaged)
+	}
+	return nil, refuse(cluster.BackupUnreadable)
+}
+
+func (b *Maker) try(path string) (found cluster.BackupTrial, err error) {
+	key := b.cfg.Key()
+	if key == "" {
+		return found, backup.ErrKey
+	}
+	in, err := os.Open(path)
+	if err != nil {
+		return found, err
+	}
+	defer in.Close()
+	h, s, err := backup.Read(in, key, nil)
+	if err != nil {
+		return found, err
+	}
+	lacks, err := backup.ReadMedia(filepath.Dir(path), h, key, nil)
+	p := &s.Queue.Plan
+	found = cluster.BackupTrial{
+		Office: p.Name, Services: len(p.Services), People: len(p.People), Tickets: len(s.Queue.Tickets),
+		Days: len(h.Days), DaysLack: h.Lacks, Media: len(h.Media) - lacks, MediaLack: lacks,
+	}
+	for _, one := range s.Bookings.Bookings {
+		if one.Phase == booking.Booked && one.At >= h.Made {
+			found.Appointments++
+		}
+	}
+	b.host.Read(func(live *office.State) { found.OldKey = live.Machines.Recovery != s.Machines.Recovery })
+	return found, err
+}
