@@ -81,6 +81,8 @@ func Needs(c Command) int {
 		if c.Alias != "" {
 			return queue.WayBackLevel
 		}
+	case queue.AnswerHelp:
+		return queue.ManagerLevel
 	case queue.ReportSpeech:
 		return 3
 	case queue.OpenDay:

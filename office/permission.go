@@ -107,7 +107,7 @@ var permissions = []Permission{
 	atDesk(plan.Serve, func(c queue.EndBreak) plan.DeskID { return c.Desk }),
 	inHall(plan.Messages, func(c queue.ShowMessage) plan.HallID { return c.Hall }),
 	inHall(plan.Messages, func(c queue.ClearMessage) plan.HallID { return c.Hall }),
-	free[queue.CallForHelp](), free[queue.AcceptHelp](), free[queue.EndHelp](),
+	free[queue.CallForHelp](), free[queue.AcceptHelp](), free[queue.EndHelp](), free[queue.AnswerHelp](),
 
 	// Appointments. On-line, knowing a booking or a ticket is the right to change it.
 	free[queue.GiveUpOnline](), free[queue.Postpone](),

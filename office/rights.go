@@ -87,12 +87,12 @@ func speaksFor(machine machines.ID, c Command) bool {
 	return speaks && s.From() == string(machine)
 }
 
-// deskMay reports whether a desk machine may send c: any queue command except AdoptPlan, signing
+// deskMay reports whether a desk machine may send c: any queue command except AdoptPlan and AnswerHelp, signing
 // in and out, audit records, and SetPIN so that clerks can change their own. A clerk's computer
 // may also run a display or a kiosk.
 func deskMay(c Command) bool {
 	switch c.(type) {
-	case queue.AdoptPlan:
+	case queue.AdoptPlan, queue.AnswerHelp:
 		return false
 	case people.SignIn, people.SignOut, people.SetPIN, trace.RecordAuditView, trace.RecordExport:
 		return true

@@ -231,6 +231,9 @@ func (w *walker) staff(t *rapid.T, desk plan.DeskID) queue.Command {
 	case 10:
 		return queue.CallForHelp{Desk: desk}
 	case 11:
+		if rapid.Bool().Draw(t, "by a manager") {
+			return queue.AnswerHelp{Help: help, End: rapid.Bool().Draw(t, "ends")}
+		}
 		return queue.AcceptHelp{Desk: desk, Help: help}
 	case 12:
 		return queue.EndHelp{Desk: desk, Help: help}

@@ -59,6 +59,9 @@ var decisions = []sentence{
 	queueSentence(aDesk+`ends help (\d+)`, func(_ *Script, w []string) queue.Command {
 		return queue.EndHelp{Desk: desk1(w), Help: count(w[1])}
 	}),
+	queueSentence(`the manager (comes to|ends) help (\d+)`, func(_ *Script, w []string) queue.Command {
+		return queue.AnswerHelp{Help: count(w[1]), End: w[0] == "ends"}
+	}),
 	newSentence(`who calls for help at desk (\d+)`, (*Script).helpCalls),
 
 	queueSentence(`change hours of (\S+) to `+aTime+`-`+aTime+`((?:, `+aService+` [\d:]+-[\d:]+)*)`, func(_ *Script, w []string) queue.Command {
@@ -117,7 +120,7 @@ func (s *Script) helpCalls(w []string) (string, error) {
 	for _, h := range s.State.Queue.HelpCallsFor(desk1(w)) {
 		one := fmt.Sprintf("%d: %s (%s)", h.No, tellDesk(h.Desk), either(h.Clerk, "nobody"))
 		if h.Accepted() {
-			one += fmt.Sprintf(", %s (%s) comes", tellDesk(h.By), h.ByClerk)
+			one += fmt.Sprintf(", %s (%s) comes", tellHelper(h.By), h.ByClerk)
 		}
 		said = append(said, one)
 	}
@@ -165,9 +168,9 @@ func tellDecision(e queue.Event) string {
 	case queue.HelpCalled:
 		return fmt.Sprintf("help %d for %s (%s)", e.Help, tellDesk(e.Desk), either(e.Clerk, "nobody"))
 	case queue.HelpAccepted:
-		return fmt.Sprintf("help %d: %s (%s) comes to %s", e.Help, tellDesk(e.By), either(e.ByClerk, "nobody"), tellDesk(e.Desk))
+		return fmt.Sprintf("help %d: %s (%s) comes to %s", e.Help, tellHelper(e.By), either(e.ByClerk, "nobody"), tellDesk(e.Desk))
 	case queue.HelpEnded:
-		return fmt.Sprintf("help %d for %s ended by %s", e.Help, tellDesk(e.Desk), tellDesk(e.By))
+		return fmt.Sprintf("help %d for %s ended by %s", e.Help, tellDesk(e.Desk), tellHelper(e.By))
 	}
 	return e.Kind()
 }
@@ -177,4 +180,11 @@ func until(m queue.Moment) string {
 		return ""
 	}
 	return " until " + tellClock(m)
+}
+
+func tellHelper(id plan.DeskID) string {
+	if id == "" {
+		return "the manager"
+	}
+	return tellDesk(id)
 }

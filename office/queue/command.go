@@ -25,7 +25,7 @@ func Commands() []Command {
 		CancelTicket{}, GiveUp{}, TransferTicket{}, ContinueWith{}, CorrectFinish{}, ReleaseParked{}, WaitAgain{}, NoteTicket{}, ChangeClass{},
 		LeaseNumbers{}, DropNumbers{}, IssueOffline{}, ReplayCalls{},
 		ChangeHours{}, StopService{}, ResumeService{}, OpenOverflow{}, BeginBreak{}, EndBreak{},
-		ShowMessage{}, ClearMessage{}, CallForHelp{}, AcceptHelp{}, EndHelp{},
+		ShowMessage{}, ClearMessage{}, CallForHelp{}, AcceptHelp{}, EndHelp{}, AnswerHelp{},
 		GiveUpOnline{}, Postpone{},
 	}
 }

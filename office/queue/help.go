@@ -12,10 +12,11 @@ type HelpCall struct {
 	By         plan.DeskID `json:"by,omitempty"` // the responding desk
 	ByClerk    string      `json:"by_clerk,omitempty"`
 	AcceptedAt Moment      `json:"accepted_at,omitempty"`
+	ByManager  bool        `json:"by_manager,omitempty"` // answered from a manager's window, so By is empty
 }
 
 // Accepted reports whether someone is responding.
-func (h HelpCall) Accepted() bool { return h.By != "" }
+func (h HelpCall) Accepted() bool { return h.By != "" || h.ByManager }
 
 // CallForHelp alerts all desks in the building. It needs neither a shift nor an open day, and does
 // nothing if the desk already has an active call.
@@ -34,6 +35,16 @@ type EndHelp struct {
 	Help uint64      `json:"help"`
 	Desk plan.DeskID `json:"desk"`
 }
+
+// AnswerHelp is AcceptHelp from a manager's window, which has no desk, or with End its EndHelp. Their
+// events then name no responding desk.
+type AnswerHelp struct {
+	Help uint64 `json:"help"`
+	End  bool   `json:"end,omitempty"`
+}
+
+// Kind names the command in the log.
+func (AnswerHelp) Kind() string { return "answer_help" }
 
 // HelpCalled reports that a desk called for help.
 type HelpCalled struct {
@@ -104,8 +115,7 @@ func (c AcceptHelp) apply(s *State, at Moment) ([]Event, *Refusal) {
 	case h.By == d.ID:
 		return nil, nil
 	case h.Accepted():
-		place, _ := s.Plan.Desk(h.By)
-		return nil, refuse(HelpComes, "desk", decimal(place.Number), "clerk", h.ByClerk)
+		return nil, s.helpComes(h)
 	}
 	h.By, h.ByClerk, h.AcceptedAt = d.ID, d.Clerk, at
 	return []Event{HelpAccepted{Help: h.No, Desk: h.Desk, By: d.ID, ByClerk: d.Clerk}}, nil
@@ -125,6 +135,34 @@ func (c EndHelp) apply(s *State, _ Moment) ([]Event, *Refusal) {
 	ended := HelpEnded{Help: h.No, Desk: h.Desk, By: d.ID}
 	s.dropHelp(func(h HelpCall) bool { return h.No == c.Help })
 	return []Event{ended}, nil
+}
+
+func (c AnswerHelp) apply(s *State, at Moment) ([]Event, *Refusal) {
+	h := s.helpCall(c.Help)
+	switch {
+	case h == nil:
+		return nil, refuse(HelpIsOver)
+	case c.End && !h.ByManager:
+		place, _ := s.Plan.Desk(h.Desk)
+		return nil, refuse(NotYourHelp, "desk", decimal(place.Number))
+	case c.End:
+		ended := HelpEnded{Help: h.No, Desk: h.Desk}
+		s.dropHelp(func(h HelpCall) bool { return h.No == c.Help })
+		return []Event{ended}, nil
+	case h.Accepted():
+		return nil, s.helpComes(h)
+	}
+	h.ByManager, h.ByClerk, h.AcceptedAt = true, s.named(s.By.Person), at
+	return []Event{HelpAccepted{Help: h.No, Desk: h.Desk, ByClerk: h.ByClerk}}, nil
+}
+
+// helpComes refuses a second response to a call.
+func (s *State) helpComes(h *HelpCall) *Refusal {
+	if h.ByManager {
+		return refuse(ManagerComes)
+	}
+	place, _ := s.Plan.Desk(h.By)
+	return refuse(HelpComes, "desk", decimal(place.Number), "clerk", h.ByClerk)
 }
 
 func (s *State) helpCall(no uint64) *HelpCall {

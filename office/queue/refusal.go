@@ -74,6 +74,7 @@ const (
 	NoMessage         Code = "no_message"         // the hall shows no message
 	HelpIsOver        Code = "help_is_over"       // the call for help has ended
 	HelpComes         Code = "help_comes"         // someone else is already responding
+	ManagerComes      Code = "manager_comes"      // likewise, from a manager's window
 	OwnHelp           Code = "own_help"           // a desk cannot answer its own call
 	NotYourHelp       Code = "not_your_help"      // neither the calling nor the responding desk
 )
@@ -87,7 +88,7 @@ func Codes() []Code {
 		NotServedHere, NotFromHere, NothingToUndo, UnknownPerson, NotServedThere, NotServedBy, NotYourVisit, NotesFull,
 		PrintedAlready, PostponedAlready,
 		NoDesk, MiddayBreak, ServiceIsClosed, ServiceIsStopped, NotStopped, UnknownDepartment, OtherSite, NotHeard, NotHelping, OnBreak, NoBreak,
-		UnknownHall, NoMessage, HelpIsOver, HelpComes, OwnHelp, NotYourHelp,
+		UnknownHall, NoMessage, HelpIsOver, HelpComes, ManagerComes, OwnHelp, NotYourHelp,
 		NotYourNumber, NumberTaken, HeldElsewhere, NotYours, NeedsUpdate, TooOld,
 	}
 }

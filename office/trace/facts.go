@@ -87,6 +87,8 @@ func helpIn(o Office, no uint64) string {
 	for _, v := range o.Queue.HelpCalls {
 		switch {
 		case v.No != no:
+		case v.ByManager:
+			return "desk/" + string(v.Desk) + " answered"
 		case v.Accepted():
 			return "desk/" + string(v.Desk) + " desk/" + string(v.By)
 		default:

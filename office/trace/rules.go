@@ -107,6 +107,9 @@ var rules = []Rule{
 	of(func(o Office, c queue.AcceptHelp) []Fact {
 		return []Fact{{"help/" + number(int(c.Help)), helpIn(o, c.Help)}}
 	}),
+	of(func(o Office, c queue.AnswerHelp) []Fact {
+		return []Fact{{"help/" + number(int(c.Help)), helpIn(o, c.Help)}}
+	}),
 	of(func(o Office, c queue.EndHelp) []Fact {
 		return []Fact{{"help/" + number(int(c.Help)), helpIn(o, c.Help)}}
 	}),
