@@ -37,6 +37,7 @@ func (m *manager) health(ctx context.Context) (flow.Health, error) {
 	if err := m.link.Client().Ask(ctx, cluster.AboutHealth, nil, &h); err != nil {
 		return flow.Health{}, err
 	}
+	m.loop.Note(backupsIn(h))
 	told := flow.Health{Known: true, BackupsLocal: h.BackupsLocal(), Failures: h.Tolerated}
 	for _, one := range h.Machines {
 		told.Backup = max(told.Backup, one.BackupAt)

@@ -18,6 +18,7 @@ import (
 	"okienko/apps/admin/flow"
 	"okienko/apps/admin/flow/audit"
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/screens"
 	"okienko/apps/admin/flow/setup"
 	"okienko/apps/admin/flow/staff"
@@ -166,6 +167,9 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 	if m.prover.Carry(i) || m.editor.carry(ctx, i) || m.carryOnline(ctx, i) {
 		return
 	}
+	if m.carryBackups(ctx, i) {
+		return
+	}
 	switch i := i.(type) {
 	case staff.Draw:
 		m.drawPIN(i)
@@ -250,6 +254,8 @@ func (m *manager) perform(ctx context.Context, i flow.Intent) {
 			m.log.Warn("changes that are not applied are not kept", "error", err)
 		}
 		m.loop.Send(flow.DraftKept{Failed: err != nil})
+	case now.Count:
+		go m.countDays(ctx, i)
 	case helpcall.Ring:
 		m.bell.Ring()
 		if i.First {

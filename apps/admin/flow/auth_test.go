@@ -121,9 +121,12 @@ func (g *guarded) all() string {
 	p := g.m.Page()
 	said := []string{i18n.Say("en", p.Title), i18n.Say("en", p.Line.Text)}
 	for _, b := range p.Blocks() {
-		said = append(said, i18n.Say("en", b.Text), b.Value, i18n.Say("en", b.Fault))
+		said = append(said, i18n.Say("en", b.Text), b.Value, i18n.Say("en", b.Fault), i18n.Say("en", b.Empty))
 		for _, r := range b.Rows {
 			said = append(said, i18n.Say("en", r.Text), i18n.Say("en", r.Detail), i18n.Say("en", r.End))
+			for _, c := range r.Cells {
+				said = append(said, i18n.Say("en", c.Text))
+			}
 		}
 	}
 	return strings.Join(said, "\n")

@@ -50,9 +50,6 @@ func (m Model) tabPage() (p page.Page) {
 	case m.screens.Alerting():
 		p = m.screens.Page(m.forScreens())
 		p.Top, p.Help = append(m.offlineAlarm(), p.Top...), "alerts"
-	case m.calls.shown:
-		p = m.callsPage()
-		p.Top = append(m.offlineAlarm(), p.Top...)
 	default:
 		p, _ = m.afterRestore(m.shown())
 	}

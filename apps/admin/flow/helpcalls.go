@@ -2,9 +2,16 @@ package flow
 
 import (
 	"slices"
+	"strconv"
+	"time"
 
+	"okienko/internal/status/feed"
+	"okienko/internal/text/phrase"
 	"okienko/internal/ui/helpcall"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -15,12 +22,67 @@ type helpCalls struct {
 	open []queue.HelpCall
 	plan plan.Plan
 	rang helpcall.Rung
+	nav  nav.State[string, struct{}]
+
+	ending uint64       // the call that the next press ends
+	asked  queue.Moment // when that was offered
 }
 
-// hearHelp updates the open calls for help and rings if that is due.
-func (m Model) hearHelp(s *queue.State, now queue.Moment) (Model, []Intent) {
-	m.help.open, m.help.plan = slices.Clone(s.HelpCalls), s.Plan
-	return m.ringHelp(now)
+func newHelpCalls() helpCalls { return helpCalls{nav: nav.New[string, struct{}]("help", "")} }
+
+// helpCallPrefix begins the ID of a call's button.
+const helpCallPrefix = "help_call:"
+
+// endHelpWithin is how long the question whether to end an alarm stands.
+const endHelpWithin = 10 * time.Second
+
+// updateHelp follows the open calls for help and rings if that is due.
+func (m Model) updateHelp(msg Msg) (Model, []Intent) {
+	m.help.nav.Hear(msg)
+	switch msg := msg.(type) {
+	case feed.News:
+		if msg.State != nil {
+			if q := &msg.State.Queue; !slices.Equal(m.help.open, q.HelpCalls) {
+				m.help.open = slices.Clone(q.HelpCalls)
+				m.help.nav.Clear()
+			}
+			m.help.plan = msg.State.Queue.Plan
+			return m.ringHelp(msg.Now)
+		}
+	case feed.Tick:
+		if msg.Now.Since(m.help.asked) > endHelpWithin {
+			m.help.ending = 0
+		}
+		return m.ringHelp(msg.Now)
+	}
+	return m, nil
+}
+
+// helpButton returns what the manager can do about a call. Saying that one is coming takes no PIN, but ending the alarm does.
+func (m Model) helpButton(h queue.HelpCall) (screen.Item, bool) {
+	label := "desk.do.help_accept"
+	switch {
+	case m.office.level < office.Needs(queue.AnswerHelp{}), h.Accepted() && (!h.ByManager || m.needsSignIn()):
+		return screen.Item{}, false
+	case m.help.ending == h.No:
+		label = "now.help.end_sure"
+	case h.ByManager:
+		label = "desk.do.help_end"
+	}
+	return page.Button(helpCallPrefix+strconv.FormatUint(h.No, 10), phrase.T(label), ""), true
+}
+
+func (m Model) answerHelp(id string) (_ Model, intents []Intent) {
+	for _, h := range m.help.open {
+		switch b, _ := m.helpButton(h); {
+		case b.ID != id:
+		case h.ByManager && m.help.ending != h.No:
+			m.help.ending, m.help.asked = h.No, m.now
+		default:
+			intents = m.help.nav.Send(struct{}{}, queue.AnswerHelp{Help: h.No, End: h.ByManager})
+		}
+	}
+	return m, intents
 }
 
 func (m Model) ringHelp(now queue.Moment) (Model, []Intent) {
@@ -37,9 +99,14 @@ func (m Model) ringHelp(now queue.Moment) (Model, []Intent) {
 func (m Model) helpNotes() []page.Block {
 	var all []page.Block
 	for _, h := range m.help.open {
-		all = append(all, page.Block{
-			Kind: page.Note, Weight: page.Alarm, Glyph: "warning", Text: helpcall.Text(&m.help.plan, h, m.look.Lang),
-		})
+		note := page.Block{Kind: page.Note, Weight: page.Alarm, Glyph: "warning", Text: helpcall.Text(&m.help.plan, h, m.look.Lang)}
+		if b, some := m.helpButton(h); some {
+			note.Items = []screen.Item{b}
+		}
+		all = append(all, note)
+	}
+	if line := m.help.nav.Line(); all != nil && line.Weight != page.Info {
+		all = append(all, page.Block{Kind: page.Note, Weight: line.Weight, Text: line.Text})
 	}
 	return all
 }

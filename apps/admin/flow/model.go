@@ -3,7 +3,9 @@ package flow
 import (
 	"time"
 
+	"okienko/apps/admin/flow/appointments"
 	"okienko/apps/admin/flow/audit"
+	"okienko/apps/admin/flow/backups"
 	"okienko/apps/admin/flow/content"
 	"okienko/apps/admin/flow/now"
 	"okienko/apps/admin/flow/online"
@@ -88,8 +90,10 @@ type Model struct {
 	audit       audit.Model
 	auth        authState
 	help        helpCalls
-	calls       callList
 	online      online.Model
+
+	appointments appointments.Model
+	backups      backups.Model
 
 	search  searchState
 	zoom    int  // see RememberLook
@@ -111,6 +115,7 @@ func New(cfg Config) Model {
 		watch:   now.New(now.Config{Zone: cfg.Zone, Self: string(cfg.Self), Read: cfg.Read}),
 		staff:   staff.New(cfg.Zone), audit: audit.New(cfg.Zone), auth: authState{Model: signin.NewModel(string(cfg.Self), cfg.Zone)},
 	}
+	m.appointments, m.backups, m.help = appointments.New(), backups.New(), newHelpCalls()
 	m, _ = m.updateTabs(nil) // tells them the language
 	return m
 }

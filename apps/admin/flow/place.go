@@ -180,7 +180,7 @@ func (m Model) outside(msg Msg) Model {
 	case Surveyed, Rescued:
 		return m.surveyed(msg)
 	case Named:
-		m.client, m.watch = msg.Client, m.watch.Named(msg.Client)
+		m.client = msg.Client
 	case Counted:
 		m.count = m.count.hear(msg)
 		return m.withhold()

@@ -3,6 +3,7 @@ package flow
 import (
 	"time"
 
+	"okienko/apps/admin/flow/appointments"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/office/queue"
@@ -11,26 +12,15 @@ import (
 // outageShownFor is how long the overview tells that the web pages could not book: a working day.
 const outageShownFor = 8 * time.Hour
 
-// bookingNotes returns what is amiss with residents' appointments. Their buttons share a row, so that the
-// queues stay in sight.
+// bookingNotes returns what is amiss with residents' appointments.
 func (m Model) bookingNotes() []page.Block {
-	c, notes, actions := m.watch.Calendar(), m.outageNote(), page.Block{Kind: page.Actions}
-	note := func(id string, text phrase.Text, label, glyph string) {
-		notes = append(notes, page.Block{Kind: page.Note, ID: id + "_note", Weight: page.Warning, Text: text})
-		actions.Items = append(actions.Items, page.Button(id, phrase.T(label), glyph))
-	}
-	if n := len(m.stranded().People); n > 0 {
-		note(strandedID, phrase.Plural("displaced.are", n), "displaced.do_open", "phone")
-	}
+	c, notes := m.watch.Calendar(), append(m.outageNote(), m.strandedNote()...)
 	if c.Flood() != 0 {
-		note(floodID, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open", "calendar")
+		notes = append(notes, listNote(appointments.Flooded, phrase.T("flood.note", "When", m.dateAndTime(c.Flood())), "flood.do_open"))
 	} else if n := len(c.Unreached(m.now)); n > 0 { // a robot's addresses would only add to these
-		note(unreachedID, phrase.Plural("unreached.note", n), "unreached.do_open", "message")
+		notes = append(notes, listNote(appointments.Unreached, phrase.Plural("unreached.note", n), "unreached.do_open"))
 	}
-	if actions.Items == nil {
-		return notes
-	}
-	return append(notes, actions)
+	return notes
 }
 
 // outageNote tells when the web pages could not book.

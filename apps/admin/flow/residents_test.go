@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/ui/page"
 	"okienko/office"
@@ -56,7 +57,7 @@ func TestARobotsBookingsAreCancelledTogether(t *testing.T) {
 			t.Errorf("booking %d is %s", i, b.Phase)
 		}
 	}
-	if g.press(backID); g.hasBlock(floodID + "_note") {
+	if g.press(string(section.Now)); g.hasBlock("flooded_note") {
 		t.Error("the alarm stays")
 	}
 }
@@ -69,7 +70,7 @@ func TestLostContactsAreListedUntilDismissed(t *testing.T) {
 	g.press(unreachedID)
 	g.shows("contact lost")
 	g.does("dismiss")
-	g.press(backID)
+	g.press(string(section.Now))
 	g.shows("One person may have missed the mail")
 	g.press(unreachedID)
 	g.does("dismiss_all")

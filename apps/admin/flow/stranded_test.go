@@ -18,6 +18,8 @@ import (
 	"okienko/office/queue"
 )
 
+const strandedID, unreachedID, floodID = listPrefix + "stranded", listPrefix + "unreached", listPrefix + "flooded"
+
 // withAppointments is a manager's window on an open day, with appointments in one and in two hours.
 func withAppointments(t *testing.T) *guarded {
 	t.Helper()
@@ -84,7 +86,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 	if all := g.s.Bookings.Bookings; all[0].Phase != booking.Cancelled || all[1].At != tomorrow {
 		t.Errorf("the bookings are %+v", all)
 	}
-	g.press(backID)
+	g.press(string(section.Now))
 	if _, noted := g.m.Page().Block("stranded_note"); noted {
 		t.Errorf("on %s, noted: %t", g.m.Page().Name, noted)
 	}
@@ -93,7 +95,7 @@ func TestTheDisplacedStayOnTheOverviewUntilMovedOrCancelled(t *testing.T) {
 func TestShorterHoursForTodayNameTheDisplacedFirst(t *testing.T) {
 	g := withAppointments(t)
 	g.press("hours")
-	g.write("closes", "9:30")
+	g.write("span", "6-9:30")
 	g.shows("This change leaves one person without a place.")
 	g.shows("code " + phrase.InThrees(g.s.Bookings.Bookings[1].Code))
 	g.does("do")
@@ -152,4 +154,39 @@ func TestAMoveIsFirstOfferedNoEarlierThanTheOldTime(t *testing.T) {
 		}
 	}
 	g.shows("Monday, 18 January")
+}
+
+func TestADaysAppointmentsShowOneContactAtATime(t *testing.T) {
+	g := withAppointments(t)
+	second := g.s.Bookings.Bookings[1].ID
+	g.press(string(section.Appointments))
+	g.write("date", "16.01")
+	g.shows("No appointments on this day.")
+	g.press("earlier")
+	g.tell(page.Picked{ID: displaced.TableID, Row: string(second)})
+	g.press("contacts")
+	found := displaced.Contacts{Asked: g.last().(displaced.OpenContacts).Bookings, Found: map[booking.ID]booking.Contact{second: {Phone: "600100200"}}}
+	g.tell(found)
+	if g.shows("600100200"); len(found.Asked) != 1 {
+		t.Errorf("it asks for %v", found.Asked)
+	}
+	g.press(string(section.Now))
+	g.press(string(section.Appointments))
+	if g.tell(found); strings.Contains(g.all(), "600100200") {
+		t.Error("a contact outlives the visit to its page")
+	}
+}
+
+func TestALateCancellationIsStillReported(t *testing.T) {
+	g := withAppointments(t)
+	g.withdrawToday()
+	g.press(strandedID)
+	g.press("cancel")
+	g.press("cancel")
+	g.tell(feed.Answered{Tag: g.last().(feed.Send).Tag, Lost: true})
+	g.shows("No answer yet.")
+	g.runIntents()
+	if g.shows("Cancelled: Friday, 15 January, 9:00."); g.m.appointments.Badge(g.m.window()) != 1 {
+		t.Error("the badge does not count the one who is left")
+	}
 }

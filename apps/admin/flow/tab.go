@@ -21,7 +21,7 @@ type tab struct {
 }
 
 func tabs() []tab {
-	return []tab{nowTab(), statisticsTab(), contentTab(), screensTab(), setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab()}
+	return []tab{nowTab(), appointmentsTab(), statisticsTab(), contentTab(), screensTab(), setupTab(), staffTab(), onlineTab(), computersTab(), backupsTab(), auditTab()}
 }
 
 func tabOf(e section.Entry) tab {
@@ -73,7 +73,7 @@ func (m Model) open(o section.Open) (Model, []Intent) {
 	if !m.offers(o.Entry) {
 		return m, nil
 	}
-	m.tab, m.opened, m.calls = o.Entry, o.Entry, callList{}
+	m.tab, m.opened = o.Entry, o.Entry
 	return m.updateShown(o)
 }
 

@@ -1,7 +1,20 @@
 package flow
 
-import "okienko/apps/admin/flow/section"
+import (
+	"okienko/apps/admin/flow/backups"
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/ui/page"
+)
 
 func backupsTab() tab {
-	return tab{entries: []section.Entry{}, update: nil, page: nil}
+	return tab{
+		entries: []section.Entry{section.Backups},
+		update: func(m Model, msg Msg) (_ Model, intents []Intent) {
+			m.backups, intents = backups.Update(m.backups, msg, m.window())
+			return m, intents
+		},
+		page:  func(m Model) (page.Page, bool) { return m.backups.Page(m.window()), m.backups.Home() },
+		hits:  func(Model) []section.Hit { return backups.Hits() },
+		badge: func(m Model, _ section.Entry) int { return m.backups.Badge(m.window()) },
+	}
 }

@@ -9,18 +9,24 @@ import (
 )
 
 func nowTab() tab {
-	return tab{entries: []section.Entry{section.Now}, update: Model.updateWatch, page: Model.watchPage}
+	return tab{
+		entries: []section.Entry{section.Now}, update: Model.updateWatch, page: Model.watchPage,
+		hits: func(m Model) []section.Hit { return m.watch.Hits() },
+	}
 }
 
 // updateWatch passes a message to the live overview.
 func (m Model) updateWatch(msg Msg) (Model, []Intent) {
+	if card, ok := msg.(page.Picked); ok && card.ID == now.CardsID {
+		return m, []Intent{section.Open{Entry: section.Entry(card.Row)}}
+	}
 	var intents []Intent
-	m.watch, intents = now.Update(m.watch, msg, m.look.Lang)
+	m.watch, intents = now.Update(m.watch, msg, m.window())
 	return m, intents
 }
 
 func (m Model) watchPage() (page.Page, bool) {
-	p, first := m.watch.Page(), m.watch.Home()
+	p, first := m.watch.Page(m.window()), m.watch.Home()
 	if first {
 		p.Top = slices.Concat(m.webAlarm(), m.noDisplayAlarm(), m.mailAlarm(), m.bookingNotes(), p.Top)
 	}

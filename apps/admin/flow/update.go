@@ -2,6 +2,7 @@ package flow
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"okienko/apps/admin/flow/content"
@@ -38,7 +39,7 @@ func (m Model) Steady() bool { return m.undrawn }
 func (m Model) watching() bool { return m.tab == section.Now && !m.needsSignIn() }
 
 func (m Model) resting() bool {
-	return m.watching() && m.contact.Current && !m.screens.Alerting() && !m.calls.shown && m.watch.Resting()
+	return m.watching() && m.contact.Current && !m.screens.Alerting() && m.watch.Resting()
 }
 
 func take(m Model, msg Msg) (Model, []Intent) {
@@ -75,6 +76,8 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 	case id == alertID && m.offersAlert():
 		m.screens = m.screens.OpenAlert()
 		return m, nil
+	case strings.HasPrefix(id, helpCallPrefix):
+		return m.answerHelp(id)
 	case m.needsSignIn():
 		return m.barredDoes(msg)
 	case slices.ContainsFunc(m.accountItems(), func(it screen.Item) bool { return it.ID == id }):
@@ -91,13 +94,10 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 		return m.open(section.Open{Entry: section.Entry(id)})
 	case isForSearch(msg):
 		return m.updateSearch(msg)
-	case m.calls.shown:
-		return m.updateCalls(msg)
 	case id == returnID:
 		return m.returnBookings()
-	case opensList(id):
-		m.calls = callList{shown: true, which: id}
-		return m, nil
+	case strings.HasPrefix(id, listPrefix):
+		return m.open(section.Open{Entry: section.Appointments, Item: id[len(listPrefix):]})
 	}
 	switch msg := msg.(type) {
 	case content.Dropped:
@@ -112,7 +112,7 @@ func (m Model) handleInput(msg Msg) (Model, []Intent) {
 // Each ignores what does not concern it.
 func (m Model) handleEvent(msg Msg) (Model, []Intent) {
 	var all []Intent
-	for _, update := range []func(Model, Msg) (Model, []Intent){Model.updateTabs, Model.updateCalls, Model.updateSession, Model.update} {
+	for _, update := range []func(Model, Msg) (Model, []Intent){Model.updateTabs, Model.updateSession, Model.updateHelp, Model.update} {
 		var more []Intent
 		m, more = update(m, msg)
 		all = append(all, more...)
@@ -120,7 +120,7 @@ func (m Model) handleEvent(msg Msg) (Model, []Intent) {
 	return m.checkSession().guardTrace(), all
 }
 
-// updateSession passes an event to the sign-in and to the calls for help, which no tab owns.
+// updateSession passes an event to the sign-in, which no tab owns.
 func (m Model) updateSession(msg Msg) (Model, []Intent) {
 	switch msg := msg.(type) {
 	case feed.Answered, signin.Unable, signin.Checked:
@@ -128,11 +128,9 @@ func (m Model) updateSession(msg Msg) (Model, []Intent) {
 	case feed.News:
 		if msg.State != nil {
 			m.auth.Model = m.auth.In(msg.In(m.cfg.Zone)).Know(msg.State, msg.Now)
-			return m.hearHelp(&msg.State.Queue, msg.Now)
 		}
 	case feed.Tick:
 		m.auth.Model = m.auth.Tick(msg.Now, m.contact.Current)
-		return m.ringHelp(msg.Now)
 	case Named:
 		m.auth.Model = m.auth.Named(msg.Client)
 	}

@@ -93,17 +93,18 @@ func appointmentScenes() map[string]flow.Model {
 		"setup-displaces":     closingTomorrow(),
 		"setup-displaced":     closingTomorrow(press("apply")),
 		"now-stranded":        closedTomorrow(),
-		"now-displaces":       watching(bookedMorning(), press("hours"), write("closes", "14:00")),
-		"stranded":            closedTomorrow(press("stranded"), press("contacts"), contacts),
-		"stranded-move":       closedTomorrow(press("stranded"), press("contacts"), contacts, press("move")),
+		"now-displaces":       watching(bookedMorning(), press("hours"), write("span", "8-14")),
+		"stranded":            closedTomorrow(press("appointments:stranded"), press("contacts"), contacts),
+		"stranded-move":       closedTomorrow(press("appointments:stranded"), press("contacts"), contacts, press("move")),
 		"now-outage":          befallen(func(s *booking.State) { s.Outage = booking.Outage{From: today(-8, 5), To: today(7, 40)} }),
 		"now-troubles": befallen(func(s *booking.State) {
 			missedMail(s)
 			s.Bookings[3].At, s.Outage = tomorrow(20, 0), booking.Outage{From: today(-8, 5), To: today(7, 40)}
 		}),
+		"appointments":   watching(bookedMorning(), press("tab_appointments"), press("later")),
 		"now-flood":      befallen(flood),
-		"flood":          befallen(flood, press("flooded")),
-		"unreached":      befallen(missedMail, press("unreached"), press("contacts"), contacts),
+		"flood":          befallen(flood, press("appointments:flooded")),
+		"unreached":      befallen(missedMail, press("appointments:unreached"), press("contacts"), contacts),
 		"web":            withWeb(),
 		"web-invite":     window(town(), health(), inviteWeb...),
 		"web-code":       window(town(), health(), append(inviteWeb, press("next"), code)...),

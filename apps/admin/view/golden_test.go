@@ -29,6 +29,7 @@ var allScenes = sync.OnceValue(func() map[string]flow.Model {
 	all := scenes()
 	maps.Copy(all, setupScenes())
 	maps.Copy(all, nowScenes())
+	maps.Copy(all, backupScenes())
 	maps.Copy(all, staffScenes())
 	maps.Copy(all, careScenes())
 	maps.Copy(all, onlineScenes())
@@ -99,12 +100,12 @@ func nineInSight(t *testing.T, w *pagetest.Window, m flow.Model, name string) {
 	p := m.Page()
 	w.Check(t, name, p)
 	b, _ := p.Block("departments")
-	if len(b.Watched) != 9 {
-		t.Fatalf("%d departments", len(b.Watched))
+	if len(b.Rows) != 9 {
+		t.Fatalf("%d departments", len(b.Rows))
 	}
 	var texts []string
-	for _, d := range b.Watched {
-		texts = append(texts, i18n.Say(p.Lang, d.Word), i18n.Say(p.Lang, d.Name))
+	for _, d := range b.Rows {
+		texts = append(texts, i18n.Say(p.Lang, d.Cells[2].Text), i18n.Say(p.Lang, d.Text))
 	}
 	if missing := w.Missing(texts...); len(missing) > 0 {
 		t.Errorf("%s, %v: not in sight: %q", name, w.Canvas.Size(), missing)
@@ -137,6 +138,7 @@ func TestPagesFit(t *testing.T) {
 func TestPagesAtTwiceTheSize(t *testing.T) {
 	scenes := setupScenes()
 	maps.Copy(scenes, nowScenes())
+	maps.Copy(all, backupScenes())
 	for name, m := range scenes {
 		w := pagetest.Open(t, widgets.Day, 960, 500)
 		w.Canvas.SetScale(2)

@@ -9,8 +9,11 @@ import (
 	"time"
 
 	"okienko/apps/admin/flow"
+	"okienko/apps/admin/flow/now"
 	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
 	"okienko/office"
+	"okienko/office/figures"
 	"okienko/office/officetest"
 	"okienko/office/people"
 	"okienko/office/plan"
@@ -123,7 +126,7 @@ func aMorning() day {
 func watching(d day, msgs ...flow.Msg) flow.Model {
 	m := flow.New(flow.Config{Languages: []string{"pl", "en", "uk"}, Zone: warsaw, Self: "m-1"})
 	for _, msg := range append([]flow.Msg{
-		feed.Tick{Now: morning}, feed.News{State: d.State, Now: morning}, feed.Contact{Current: true}, health(), press("tab_now"),
+		feed.Tick{Now: morning}, feed.News{State: d.State, Now: morning}, feed.Contact{Current: true}, health(), press("tab_now"), feed.Tick{Now: morning},
 	}, msgs...) {
 		m = d.tell(m, msg)
 	}
@@ -134,12 +137,33 @@ func watching(d day, msgs ...flow.Msg) flow.Model {
 func (d day) tell(m flow.Model, msg flow.Msg) flow.Model {
 	m, intents := flow.Update(m, msg)
 	for _, i := range intents {
+		if c, asks := i.(now.Count); asks {
+			m = d.tell(m, mondays(c))
+		}
 		if s, sent := i.(feed.Send); sent {
 			m = d.tell(d.tell(m, d.answer(s)), feed.News{State: d.State, Now: morning})
 		}
 	}
 	return m
 }
+
+// mondays invents the figures of this morning, and of the Mondays before it.
+func mondays(c now.Count) (told now.Counted) {
+	for week, q := range c.Days {
+		r := figures.Report{Question: q}
+		for i, n := range []int{14, 25, 29, 27, 19, 17, 22, 12, 16, 6} {
+			if row := (figures.Row{Key: fmt.Sprintf("%02d", 8+i)}); week > 0 || today(8+i, 0) < morning {
+				row.Issued = n + 2 - week
+				r.Rows, r.All.Issued = append(r.Rows, row), r.All.Issued+row.Issued
+			}
+		}
+		r.All.People, r.All.Wait = r.All.Issued-28, figures.Spread{Count: 40, Median: 840 - 50*week}
+		told.Days = append(told.Days, r)
+	}
+	return told
+}
+
+func openDepartment(id string) flow.Msg { return page.Opened{ID: "departments", Row: id} }
 
 // answer applies a command sent by the window.
 func (d day) answer(s feed.Send) feed.Answered {
@@ -180,13 +204,13 @@ func closedDay() day {
 var first = string(number("identity-card", 49))
 
 func nowScenes() map[string]flow.Model {
-	within := pickIn("departments", "citizens")
+	within := openDepartment("citizens")
 	return map[string]flow.Model{
 		"now":             watching(aMorning()),
 		"now-no-tickets":  watching(crowded()),
 		"now-silent":      watching(aMorning(), contact(feed.Contact{Since: morning.Add(-3 * time.Minute)})),
 		"now-department":  watching(aMorning(), within),
-		"now-nobody":      watching(aMorning(), pickIn("departments", "land")),
+		"now-nobody":      watching(aMorning(), openDepartment("land")),
 		"now-ticket":      watching(aMorning(), within, pickIn("waiting", first)),
 		"now-send":        watching(aMorning(), within, pickIn("waiting", first), press("send")),
 		"now-move":        watching(aMorning(), within, pickIn("waiting", first), press("send"), pickIn("to", "file-letter//")),
@@ -195,14 +219,14 @@ func nowScenes() map[string]flow.Model {
 		"now-moved":       watching(aMorning(), within, pickIn("waiting", first), press("send"), pickIn("to", "file-letter//"), press("do")),
 		"now-front":       watching(aMorning(), within, pickIn("waiting", first), press("front")),
 		"now-cancel":      watching(aMorning(), within, pickIn("waiting", first), press("cancel")),
-		"now-service":     watching(aMorning(), pickIn("departments", "front-office"), pickIn("services", "trusted-profile")),
+		"now-service":     watching(aMorning(), openDepartment("front-office"), pickIn("services", "trusted-profile")),
 		"now-shut":        watching(aMorning(), within, press("shut")),
 		"now-stop":        watching(aMorning(), within, pickIn("services", "identity-card"), press("stop"), choose("until", 2)),
-		"now-desk":        watching(aMorning(), pickIn("departments", "front-office"), pickIn("desks", "desk-2")),
+		"now-desk":        watching(aMorning(), openDepartment("front-office"), pickIn("desks", "desk-2")),
 		"now-helpers":     watching(aMorning(), within, press("help")),
 		"now-help":        watching(aMorning(), within, press("help"), pickIn("helpers", "taxes")),
 		"now-message":     watching(aMorning(), press("message"), write("text_pl", "Kasa jest dziś czynna do 14:00.")),
-		"now-hours":       watching(aMorning(), press("hours"), write("closes", "14:00")),
+		"now-hours":       watching(aMorning(), press("hours"), write("span", "8-12, 13-14")),
 		"now-close":       watching(aMorning(), press("day")),
 		"now-open":        watching(closedDay(), press("day")),
 		"now-closed":      watching(closedDay()),

@@ -77,6 +77,8 @@ func (m Model) helpText(h queue.HelpCall) phrase.Text {
 	switch others := m.staffed(); {
 	case h.Desk != m.seat.desk:
 		return helpcall.Text(&m.office.Plan, h, m.lang)
+	case h.ByManager:
+		return phrase.T("now.help.comes", "ByClerk", helpcall.Manager(h, m.lang))
 	case h.Accepted():
 		return phrase.T("desk.help.comes", "ByDesk", decimal(by.Number), "ByClerk", h.ByClerk)
 	case others == 0:

@@ -3,6 +3,7 @@
 package helpcall
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -51,9 +52,17 @@ func Text(p *plan.Plan, h queue.HelpCall, lang string) phrase.Text {
 		return phrase.T("desk.help.calls", "Where", where(p, h.Desk, lang), "Clerk", h.Clerk)
 	}
 	from, _ := p.Desk(h.Desk)
+	if h.ByManager {
+		return phrase.T("now.help.accepted", "Desk", strconv.Itoa(from.Number), "Clerk", h.Clerk, "ByClerk", Manager(h, lang))
+	}
 	by, _ := p.Desk(h.By)
 	return phrase.T("desk.help.accepted",
 		"Desk", strconv.Itoa(from.Number), "Clerk", h.Clerk, "ByDesk", strconv.Itoa(by.Number), "ByClerk", h.ByClerk)
+}
+
+// Manager names who has answered a call from a manager's window, where nobody need be signed in.
+func Manager(h queue.HelpCall, lang string) string {
+	return cmp.Or(h.ByClerk, i18n.Say(lang, phrase.T("now.help.manager")))
 }
 
 // where returns a desk's number, room and site, as far as the plan gives them.

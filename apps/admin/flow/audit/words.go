@@ -244,7 +244,7 @@ func (m Model) nameOf(part, id string) string {
 // valueWords is the set of values that have translations.
 var valueWords = map[string]bool{
 	trace.SignedIn: true, trace.WrongPIN: true, trace.Locked: true, "own": true, "given": true, "yes": true, "belongs": true,
-	"removed": true, "copied": true, "used": true, "ended": true, "open": true, "closed": true, "break": true, "back_office": true,
+	"removed": true, "copied": true, "used": true, "ended": true, "open": true, "closed": true, "break": true, "back_office": true, "answered": true,
 	string(queue.Waiting): true, string(queue.Called): true, string(queue.Serving): true, string(queue.Parked): true,
 	string(queue.Missed): true, string(queue.Cancelled): true, string(queue.Left): true, string(queue.Finished): true,
 	string(queue.Printed): true, string(queue.NotPrinted): true,

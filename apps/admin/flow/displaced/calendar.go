@@ -6,6 +6,7 @@ import (
 
 	"okienko/office"
 	"okienko/office/booking"
+	"okienko/office/calendar"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
@@ -57,7 +58,7 @@ func (c Calendar) ByCommands(commands []office.Command, now queue.Moment) []book
 		case queue.CloseDay:
 			after.Day.Open = false
 		case queue.ChangeHours:
-			after.Day.Opens, after.Day.Closes, after.Day.Hours = command.Opens, command.Closes, command.Hours
+			after.Day.Opens, after.Day.Closes, after.Day.Break, after.Day.Hours = command.Opens, command.Closes, command.Break, command.Hours
 		case queue.StopService:
 			after.Stops = append([]queue.Stop{{Service: command.Service, Until: command.Until}}, after.Stops...)
 		}
@@ -73,8 +74,8 @@ func except(list, others []booking.Booking) []booking.Booking {
 	return slices.DeleteFunc(list, func(b booking.Booking) bool { return known[b.ID] })
 }
 
-// freeDays returns the days to which staff can move a booking.
-func (c Calendar) freeDays(b booking.Booking, now queue.Moment) []booking.Day {
+// FreeDays returns the days to which staff can move a booking.
+func (c Calendar) FreeDays(b booking.Booking, now queue.Moment) []booking.Day {
 	return c.bookings.FreeDays(&c.queue, booking.Search{Service: b.Service, ByStaff: booking.ByStaff, Booking: b.ID}, now)
 }
 
@@ -84,4 +85,25 @@ func (c Calendar) Outage() booking.Outage { return c.bookings.Outage }
 // HasContacts reports whether any booking has a contact that can be read.
 func (c Calendar) HasContacts() bool {
 	return slices.ContainsFunc(c.bookings.Bookings, func(b booking.Booking) bool { return !b.Contact.IsZero() && !b.Lost })
+}
+
+// Unreached returns those who may have missed the mail about their appointment.
+func (c Calendar) Unreached(now queue.Moment) []booking.Booking { return c.bookings.Troubled(now) }
+
+// Flood returns since when on-line booking has been at its daily limit, or zero.
+func (c Calendar) Flood() queue.Moment { return c.bookings.Flood }
+
+// Flooded returns the bookings that may have used up that limit.
+func (c Calendar) Flooded(now queue.Moment) (list []booking.Booking) {
+	for _, b := range c.bookings.Bookings {
+		if c.bookings.InFlood(b, now) {
+			list = append(list, b)
+		}
+	}
+	return list
+}
+
+// On returns a day's appointments, without the places that are only held for somebody.
+func (c Calendar) On(d calendar.Date) []booking.Booking {
+	return slices.DeleteFunc(slices.Clone(c.bookings.On(d)), func(b booking.Booking) bool { return b.Phase == booking.Held || b.Phase == booking.Proposed })
 }

@@ -1,4 +1,3 @@
-// Package displaced finds the people whose appointment has lost its place, and implements the list
-// by which staff call them, as a pure function. The set-up shows that list before a plan is saved,
-// and the live overview for as long as anybody is on it.
+// Package displaced finds the people whose appointment has lost its place or its mail, and lists them
+// with their contacts. The set-up shows such a list before a plan is saved, and package appointments afterwards.
 package displaced

@@ -15,26 +15,28 @@ import (
 	"okienko/office/queue"
 )
 
-// day names a date with its weekday.
-func day(lang string, d calendar.Date) string {
+// Day names a date with its weekday.
+func Day(lang string, d calendar.Date) string {
 	return i18n.ShortDate(lang, time.Date(d.Year, d.Month, d.Day, 12, 0, 0, 0, time.UTC))
 }
 
-func (c Calendar) clock(at queue.Moment) string {
+// Clock returns the time of day.
+func (c Calendar) Clock(at queue.Moment) string {
 	return calendartext.Time(c.bookings.Zone.TimeOfDay(at))
 }
 
-func (c Calendar) when(at queue.Moment, lang string) string {
-	return day(lang, c.bookings.Zone.Date(at)) + ", " + c.clock(at)
+// When returns the day and the time.
+func (c Calendar) When(at queue.Moment, lang string) string {
+	return Day(lang, c.bookings.Zone.Date(at)) + ", " + c.Clock(at)
 }
 
-// briefly is like when, with the date in figures.
-func (c Calendar) briefly(at queue.Moment) string {
-	return calendartext.Date(c.bookings.Zone.Date(at)) + " " + c.clock(at)
+// Briefly is like When, with the date in figures.
+func (c Calendar) Briefly(at queue.Moment) string {
+	return calendartext.Date(c.bookings.Zone.Date(at)) + " " + c.Clock(at)
 }
 
-// service names a service, also one that the last change has removed.
-func (c Calendar) service(id plan.ServiceID, lang string) string {
+// Service names a service, also one that the last change has removed.
+func (c Calendar) Service(id plan.ServiceID, lang string) string {
 	for _, p := range []*plan.Plan{&c.queue.Plan, &c.queue.Previous} {
 		if s, known := p.Service(id); known {
 			return s.Name.In(lang)
@@ -43,7 +45,8 @@ func (c Calendar) service(id plan.ServiceID, lang string) string {
 	return string(id)
 }
 
-func code(b booking.Booking) phrase.Text {
+// Code names a booking as its holder knows it.
+func Code(b booking.Booking) phrase.Text {
 	if b.Code == "" {
 		return phrase.T("displaced.unconfirmed")
 	}
@@ -60,7 +63,7 @@ func (c Calendar) Summary(list []booking.Booking, lang string) []page.Block {
 	}
 	facts := page.Block{Kind: page.Facts, ID: "displaced"}
 	for _, b := range list[:min(len(list), mostNamed)] {
-		facts.Rows = append(facts.Rows, page.Row{Text: code(b), End: phrase.Words(c.clock(b.At) + " " + c.service(b.Service, lang))})
+		facts.Rows = append(facts.Rows, page.Row{Text: Code(b), End: phrase.Words(c.Clock(b.At) + " " + c.Service(b.Service, lang))})
 	}
 	return []page.Block{Warning(list), facts, {Kind: page.Quiet, Text: phrase.T("displaced.list_later")}}
 }
@@ -70,8 +73,8 @@ func Warning(list []booking.Booking) page.Block {
 	return page.Block{Kind: page.Note, ID: "displaces", Weight: page.Warning, Text: phrase.Plural("displaced.will", len(list))}
 }
 
-// reach says how a person can be reached, as far as that is known.
-func (m Model) reach(b booking.Booking) phrase.Text {
+// Reach says how a person can be reached, as far as that is known.
+func (m Model) Reach(b booking.Booking) phrase.Text {
 	c, asked := m.contacts[b.ID]
 	given := slices.DeleteFunc([]string{c.Phone, c.Mail}, func(s string) bool { return s == "" })
 	switch {

@@ -1,8 +1,6 @@
 package now
 
 import (
-	"time"
-
 	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -13,92 +11,33 @@ import (
 
 // toReschedule returns the decision to change today's hours.
 func (m Model) toReschedule() decision {
-	day := m.office.Queue.Day
+	s := &m.office.Queue
+	before := s.Day.Span(m.cfg.Zone)
+	hours, ok := calendartext.ReadHours(m.form.hours)
+	change := queue.Rescheduled(&s.Plan, s.Day, hours, m.cfg.Zone)
 	d := decision{
-		glyph: "clock",
-		fields: []page.Block{
-			{Kind: page.Field, ID: opensID, Text: phrase.T("now.field_opens"), Value: m.form.opens, Half: true},
-			{Kind: page.Field, ID: closesID, Text: phrase.T("now.field_closes"), Value: m.form.closes, Half: true},
+		fields:   []page.Block{{Kind: page.Field, ID: spanID, Text: phrase.T("now.field_hours"), Hint: phrase.T("now.hours_how"), Value: m.form.hours}},
+		commands: []office.Command{change}, done: phrase.T("now.done.hours", "Hours", calendartext.Hours(hours)),
+		back: []office.Command{queue.ChangeHours(s.Day.Again())}, undone: phrase.T("now.done.hours", "Hours", calendartext.Hours(before)),
+		holds: func(s *queue.State) bool {
+			return s.Day.Opens == change.Opens && s.Day.Closes == change.Closes && s.Day.Break == change.Break
 		},
-		effects: []phrase.Text{phrase.T("now.effect.hours_now", "From", m.clock(day.Opens), "To", m.closing(day.Closes))},
 	}
-	opens, okA := m.atTime(m.form.opens)
-	closes, okB := m.atTime(m.form.closes)
-	change := m.change(opens, closes)
-	d.commands = []office.Command{change}
 	switch {
-	case !okA || !okB:
+	case !ok || !hours.Valid():
 		d.fault = phrase.T("now.fault_hours")
-	case closes <= opens:
-		d.fault = phrase.T("now.fault_hours_order")
-	case opens == day.Opens && closes == day.Closes:
+	case hours == before:
 		d.fault = phrase.T("now.fault_same_hours")
 	default:
-		d.effects = append(d.effects, m.effectsOf(opens, closes)...)
+		d.effects = m.effectsOf(hours, change.Closes)
 	}
-	d.done = phrase.T("now.done.hours", "From", m.clock(opens), "To", m.closing(closes))
-	d.back = []office.Command{queue.ChangeHours{Date: day.Date, Opens: day.Opens, Closes: day.Closes, Hours: day.Hours, ByPlan: day.ByPlan}}
-	d.undone = phrase.T("now.done.hours", "From", m.clock(day.Opens), "To", m.closing(day.Closes))
-	d.holds = func(s *queue.State) bool { return s.Day.Opens == opens && s.Day.Closes == closes }
 	return d
-}
-
-// atTime parses a typed time of day on the date of the business day.
-func (m Model) atTime(text string) (queue.Moment, bool) {
-	date, err := calendar.ParseDate(m.office.Queue.Day.Date)
-	if err != nil {
-		return 0, false
-	}
-	t, ok := calendartext.ReadTime(text)
-	return queue.At(time.Date(date.Year, date.Month, date.Day, 0, int(t), 0, 0, m.cfg.Zone)), ok
-}
-
-// change returns the command that sets new hours. A service's own hours are clamped to them, and
-// move with them where the service opens or closes with the day. They are taken from the plan, so
-// extending the day restores hours that were cut short earlier.
-func (m Model) change(opens, closes queue.Moment) queue.ChangeHours {
-	day := m.office.Queue.Day
-	c := queue.ChangeHours{Date: day.Date, Opens: opens, Closes: closes}
-	planned := m.planned()
-	for _, h := range planned.Hours {
-		if h.Closes <= h.Opens { // it does not open today
-			c.Hours = append(c.Hours, h)
-			continue
-		}
-		if h.Opens == planned.Opens {
-			h.Opens = opens
-		}
-		if h.Closes == planned.Closes {
-			h.Closes = closes
-		}
-		h.Opens, h.Closes = max(h.Opens, opens), min(h.Closes, closes)
-		if h.Closes <= h.Opens {
-			h.Opens, h.Closes = 0, 0
-		}
-		c.Hours = append(c.Hours, h)
-	}
-	return c
-}
-
-// planned returns the business day as planned. It returns the zero value for an unplanned day or
-// one opened after its planned hours; services then follow the day's hours.
-func (m Model) planned() queue.OpenDay {
-	day := m.office.Queue.Day
-	date, err := calendar.ParseDate(day.Date)
-	if err != nil {
-		return queue.OpenDay{}
-	}
-	planned, open := queue.PlannedDay(&m.office.Queue.Plan, date, m.cfg.Zone)
-	if !open || day.Opens >= planned.Closes {
-		return queue.OpenDay{}
-	}
-	return planned
 }
 
 // effectsOf describes the effects of new hours: until when tickets are issued, and when the last
 // waiting resident will be served.
-func (m Model) effectsOf(opens, closes queue.Moment) []phrase.Text {
-	effects := []phrase.Text{phrase.T("now.effect.hours", "From", m.clock(opens), "To", m.closing(closes))}
+func (m Model) effectsOf(hours calendar.Span, closes queue.Moment) []phrase.Text {
+	effects := []phrase.Text{phrase.T("now.effect.hours", "Hours", calendartext.Hours(hours))}
 	if closes <= m.now {
 		effects = append(effects, phrase.T("now.effect.hours_over"))
 	}
@@ -127,9 +66,9 @@ func (m Model) toClose() decision {
 		}
 	})
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.close")}, grave: true, glyph: "door", commands: []office.Command{s.Closing(s.Day.Date)},
+		effects: []phrase.Text{phrase.T("now.effect.close")}, grave: true, commands: []office.Command{s.Closing(s.Day.Date)},
 		done: phrase.T("now.done.close"), undone: phrase.T("now.done.open_again"),
-		back:  []office.Command{queue.OpenDay{Date: s.Day.Date, Opens: s.Day.Opens, Closes: s.Day.Closes, Hours: s.Day.Hours, ByPlan: s.Day.ByPlan}},
+		back:  []office.Command{s.Day.Again()},
 		holds: func(s *queue.State) bool { return !s.Day.Open },
 	}
 	if waiting > 0 {
@@ -149,7 +88,7 @@ func (m Model) toClose() decision {
 func (m Model) toOpen() decision {
 	day := queue.OpenedByHand(&m.office.Queue.Plan, m.now, m.cfg.Zone)
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.open", "Time", m.closing(day.Closes))}, glyph: "door",
+		effects:  []phrase.Text{phrase.T("now.effect.open", "Time", m.closing(day.Closes))},
 		commands: []office.Command{day}, done: phrase.T("now.done.open", "Time", m.closing(day.Closes)),
 		back: []office.Command{m.office.Queue.Closing(day.Date)}, undone: phrase.T("now.done.close"),
 		holds: func(s *queue.State) bool { return s.Day.Open },

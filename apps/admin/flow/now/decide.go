@@ -1,11 +1,9 @@
 package now
 
 import (
-	"cmp"
 	"iter"
 	"time"
 
-	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
@@ -43,7 +41,6 @@ type decision struct {
 	focus    string        // initial focus; empty lets the view choose
 	grave    bool          // confirmed by a separate key, so a stray Enter is harmless
 	fields   []page.Block
-	glyph    string
 	fault    phrase.Text // validation error
 	commands []office.Command
 	done     phrase.Text
@@ -61,76 +58,53 @@ var decisions = map[actionKind]func(Model) decision{
 	rescheduling: Model.toReschedule, closing: Model.toClose, opening: Model.toOpen,
 }
 
-// offered determines which action a button currently starts.
-type offered struct{ of func(Model) actionKind }
+// buttonActions has the action that each button starts, unless actionOf finds it done already.
+var buttonActions = map[string]actionKind{
+	messageID: telling, clearID: clearing, hoursID: rescheduling, dayID: closing, helpID: helping, shutID: shutting,
+	stopID: stopping, sendID: moving, frontID: fronting, cancelID: cancelling, leaveID: freeing,
+}
 
-// buttonActions maps button IDs to actions.
-var buttonActions = map[string]offered{
-	messageID: {func(Model) actionKind { return telling }},
-	hoursID:   {func(Model) actionKind { return rescheduling }},
-	frontID:   {func(Model) actionKind { return fronting }},
-	cancelID:  {func(Model) actionKind { return cancelling }},
-	leaveID:   {func(Model) actionKind { return freeing }},
-	dayID: {func(m Model) actionKind {
-		if m.office.Queue.Day.Open {
-			return closing
+func (m Model) actionOf(id string) actionKind {
+	switch id {
+	case dayID:
+		if !m.office.Queue.Day.Open {
+			return opening
 		}
-		return opening
-	}},
-	stopID: {func(m Model) actionKind {
+	case stopID:
 		if _, stopped := m.office.Queue.Stopped(m.service, m.now); stopped {
 			return resuming
 		}
-		return stopping
-	}},
-	shutID: {func(m Model) actionKind {
-		if going, _ := m.issuing(); len(going) == 0 {
+	case shutID:
+		if going, stops := m.issuing(); len(going) == 0 && len(stops) > 0 {
 			return reopening
 		}
-		return shutting
-	}},
+	}
+	return buttonActions[id]
 }
 
-// button returns the button that starts an action.
-func (m Model) button(d actionKind) screen.Item {
-	looks := map[actionKind]screen.Item{
-		stopping:   page.Button(stopID, phrase.Text{}, "pause"),
-		resuming:   page.Button(stopID, phrase.Text{}, "repeat"),
-		fronting:   page.Button(frontID, phrase.Text{}, "arrow-up"),
-		cancelling: page.Button(cancelID, phrase.Text{}, "cross"),
-		freeing:    page.Button(leaveID, phrase.Text{}, "door"),
-		shutting:   page.Button(shutID, phrase.Text{}, "pause"),
-		reopening:  page.Button(shutID, phrase.Text{}, "repeat"),
+// button returns a button that starts an action. Without the right it is disabled, and says why.
+func (m Model) button(id, key string) screen.Item {
+	d := m.actionOf(id)
+	b := page.Button(id, phrase.T("now.do."+string(d)), "")
+	b.Value, b.Off = key, d == rescheduling && !m.office.Queue.Day.Open
+	if !m.office.People.Guarded(&m.office.Queue.Plan) {
+		return b
 	}
-	b := looks[d]
-	b.Label, b.Off = phrase.T("now.do."+string(d)), !m.may(d)
-	switch d {
-	case shutting, reopening:
-		b.Value = firstKey
-	case fronting:
-		b.Value = secondKey
-	case cancelling, freeing:
-		b.Value = thirdKey
+	if why := m.forbiddenAll(d); !why.Empty() {
+		b.Off, b.Detail = true, []phrase.Text{why}
 	}
 	return b
 }
 
-// decide opens the confirmation page of an action.
+// decide opens the form of an action.
 func (m Model) decide(d actionKind) Model {
-	from := m.at
-	m.deed, m.form = d, m.newForm(d)
-	m = m.turn(deciding)
-	if from != deciding {
-		m.from = from
-	}
-	return m
+	m.forms++
+	m.nav.Open(deciding)
+	return m.with(d)
 }
 
 // decision returns the decision for the current action.
 func (m Model) decision() decision { return decisions[m.deed](m) }
-
-// may reports whether the user currently has the right to take an action.
-func (m Model) may(d actionKind) bool { return m.forbidden(decisions[d](m.with(d))).Empty() }
 
 // with returns the model with d as the current action and a fresh form.
 func (m Model) with(d actionKind) Model {
@@ -147,9 +121,6 @@ func (m Model) forbidden(d decision) phrase.Text {
 	}
 	return phrase.Text{}
 }
-
-// mayAny reports whether the user may take an action in at least one hall or department.
-func (m Model) mayAny(d actionKind) bool { return m.forbiddenAll(d).Empty() }
 
 // forbiddenAll returns why an action is forbidden everywhere, or empty text if it is allowed
 // somewhere.
@@ -185,65 +156,34 @@ func (m Model) targetModels(d actionKind) iter.Seq[Model] {
 	}
 }
 
-// lineOr returns the current status message or, if there is none, why some of the actions are
-// disabled. It takes each one's forbiddenAll.
-func (m Model) lineOr(reasons ...phrase.Text) page.Line {
-	if !m.line.Text.Empty() {
-		return m.line
-	}
-	l := page.Line{Weight: page.Warning}
-	for _, why := range reasons {
-		switch {
-		case why.Empty() || l.Text.Key == why.Key && l.Text.With["right"] == why.With["right"]:
-		case l.Text.Empty():
-			l.Text = why
-		default:
-			l.Text = phrase.T("desk.menu_forbidden")
-		}
-	}
-	return l
-}
-
-// withReasons adds notes to p that explain why actions are disabled.
-func (m Model) withReasons(p page.Page, deeds ...actionKind) page.Page {
-	said := make(map[string]bool)
-	for _, d := range deeds {
-		why := m.forbidden(decisions[d](m.with(d)))
-		if key := why.Key + why.With["right"]; !why.Empty() && !said[key] {
-			said[key] = true
-			p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: why})
-		}
-	}
-	return p
-}
-
-// decidingPage returns the confirmation page, with the action's effects and input fields.
+// decidingPage returns an action's form, with its effects.
 func (m Model) decidingPage() page.Page {
 	d := m.decision()
-	p := page.Page{Title: phrase.T("now.title."+string(m.deed), m.about()...), Focus: d.focus}
-	for i, t := range d.effects {
+	switch m.deed { // long lists, which a check of rights does without
+	case helping, helpOver:
+		d.fields, d.focus = []page.Block{m.helpersField()}, helpersID
+	case moving:
+		d.fields, d.focus = m.moveFields(), toID
+	}
+	p := page.Page{Name: string(deciding) + "-" + itoa(m.forms), Focus: d.focus, Left: d.fields}
+	for i, t := range d.effects { // below the fields, which would otherwise move as they are filled in
 		kind := page.Body
 		if i == 0 {
 			kind = page.Lead
 		}
 		p.Left = append(p.Left, page.Block{Kind: kind, Text: t})
 	}
-	p.Left = append(p.Left, d.fields...)
 	if d.fault.Empty() {
 		p.Left = append(p.Left, m.calendar.Summary(m.calendar.ByCommands(d.commands, m.now), m.lang)...)
 	}
-	why := m.forbidden(d)
-	if why.Empty() && !m.current {
-		why = phrase.T("now.reason_stale")
+	do := page.Forward(doID, phrase.T("now.yes."+string(m.deed)), "")
+	if why := m.forbidden(d); !why.Empty() {
+		p.Left, do.Off = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: why}), true
 	}
-	if !why.Empty() {
-		p.Left = append(p.Left, page.Block{Kind: page.Note, Weight: page.Warning, Glyph: "key", Text: why})
-	}
-	do := page.Primary(doID, phrase.T("now.yes."+string(m.deed)), d.glyph)
-	do.Value, do.Off = page.ForwardKey, !why.Empty()
 	if d.grave {
 		do.Value, p.Focus = firstKey, backID
 	}
+	do.Off = do.Off || len(d.commands) == 0 && d.fault.Empty()
 	p.Buttons = []screen.Item{back(), do}
 	return p
 }
@@ -258,120 +198,6 @@ func (m Model) about() []string {
 	place, _ := m.office.Queue.Plan.Desk(m.desk)
 	department, _ := m.office.Queue.Plan.Department(m.department)
 	return []string{"Service", m.serviceName(m.service), "Number", number, "Desk", itoa(place.Number), "Department", m.shortName(department)}
-}
-
-// do starts sending the decision's commands, one at a time.
-func (m Model) do() (Model, []Intent) {
-	if m.at != deciding {
-		return m, nil
-	}
-	d := m.decision()
-	switch {
-	case !d.fault.Empty():
-		m.line = page.Line{Weight: page.Warning, Text: d.fault}
-		return m, nil
-	case len(d.commands) == 0 || !m.forbidden(d).Empty() || !m.current:
-		return m, nil
-	}
-	m.doing, m.undoes, m.held, m.rest = d, false, false, d.commands
-	return m.next()
-}
-
-// undoLast starts sending the commands that undo the last action.
-func (m Model) undoLast() (Model, []Intent) {
-	if len(m.back.back) == 0 || !m.current {
-		return m, nil
-	}
-	m.doing, m.undoes, m.held, m.rest = m.back, true, false, m.back.back
-	return m.next()
-}
-
-// next sends the next command.
-func (m Model) next() (Model, []Intent) {
-	m.seq++
-	c := m.rest[0]
-	m.pending, m.rest = "now-"+c.Kind()+"-"+itoa(m.seq), m.rest[1:]
-	m.line = page.Line{Text: phrase.T("admin.line_running")}
-	return m, []Intent{feed.Send{Tag: m.pending, Command: c}}
-}
-
-// answered handles the result of a command.
-func (m Model) answered(a feed.Answered) (Model, []Intent) {
-	if m.pending == "" || a.Tag != m.pending {
-		return m, nil
-	}
-	m.pending = ""
-	switch {
-	case a.Lost:
-		m.line = page.Line{Weight: page.Warning, Text: phrase.T("admin.line_lost")}
-		return m, nil
-	case a.Answer.Refusal != nil:
-		m.line = page.Line{Weight: page.Warning, Text: refusal.Text(a.Answer.Refusal)}
-		if m.undoes {
-			m.back = decision{}
-		}
-		return m, nil
-	case len(m.rest) > 0:
-		return m.next()
-	}
-	return m.finished(), nil
-}
-
-// finished leaves the confirmation page and shows the outcome of the action.
-func (m Model) finished() Model {
-	says := m.doing.done
-	m.back, m.backFor = m.doing, m.now.Add(cmp.Or(m.doing.backFor, undoFor))
-	if m.undoes {
-		says, m.back = m.doing.undone, decision{}
-	}
-	if m.at == deciding {
-		to := within
-		if m.from == everywhere {
-			to = everywhere
-		}
-		m = m.turn(to)
-	}
-	m.line = page.Line{Text: says}
-	return m
-}
-
-// undoFor is how long an action can be undone. After that, others may be relying on it.
-const undoFor = 2 * time.Minute
-
-// forget drops an expired undo offer and its status message.
-func (m Model) forget() Model {
-	if len(m.back.back) > 0 && m.now > m.backFor && m.pending == "" {
-		m.back, m.line = decision{}, page.Line{}
-	}
-	return m
-}
-
-// dropStaleUndo drops the undo offer and status message of an action once someone else has changed its
-// result.
-func (m Model) dropStaleUndo() Model {
-	if m.doing.holds == nil {
-		return m
-	}
-	holds := m.doing.holds(&m.office.Queue) != m.undoes
-	if holds || !m.held || m.pending != "" {
-		m.held = m.held || holds
-		return m
-	}
-	if says := m.line.Text.Key; says == m.doing.done.Key || says == m.doing.undone.Key {
-		m.line = page.Line{}
-	}
-	m.doing, m.back = decision{}, decision{}
-	return m
-}
-
-// undoButton returns the undo button, if there is something to undo.
-func (m Model) undoButton() []screen.Item {
-	if len(m.back.back) == 0 {
-		return nil
-	}
-	b := page.Button(undoID, phrase.T("now.do_undo"), "undo")
-	b.Value, b.Off = undoKey, !m.current || m.pending != ""
-	return []screen.Item{b}
 }
 
 // departmentOf returns the department of a service.

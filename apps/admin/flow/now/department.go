@@ -13,47 +13,30 @@ import (
 
 // withinPage shows a department's queue, desks and services.
 func (m Model) withinPage() page.Page {
-	d, _ := m.office.Queue.Plan.Department(m.department)
-	v := m.viewOf(d)
-	help := page.Button(helpID, phrase.T("now.do_help"), "people")
-	help.Value, help.Off = secondKey, !m.mayAny(helping)
-	p := page.Page{
-		Title: m.names(d.Name), Share: 0.5, Focus: waitingID, Top: []page.Block{v.note()},
-		Left:  []page.Block{{Kind: page.Lead, ID: "waiting_lead", Text: phrase.Plural("now.waiting_lead", len(v.waiting))}},
-		Right: []page.Block{{Kind: page.Lead, Text: phrase.T("now.desks_lead", "Open", itoa(v.open), "All", itoa(v.desks))}},
+	v := m.here()
+	return page.Page{
+		Under: phrase.Plural("now.waiting_lead", len(v.waiting)), Focus: waitingID,
+		Header: []screen.Item{m.button(helpID, secondKey), m.button(shutID, firstKey)}, Keys: []screen.Item{back()},
+		Top: v.notes(), Left: []page.Block{m.ticketTable(v, "")}, Right: []page.Block{m.deskTable(""), m.serviceTable(v, "")},
 	}
-	if len(v.waiting) > 0 {
-		p.Left = append(p.Left, page.Block{Kind: page.List, ID: waitingID, Rows: m.ticketRows(v)})
-	}
-	if v.desks > 0 {
-		p.Right = append(p.Right, page.Block{Kind: page.List, ID: desksID, Rows: m.deskRows(v), Whole: true})
-	}
-	p.Right = append(p.Right,
-		page.Block{Kind: page.Lead, Text: phrase.T("now.services_lead")},
-		page.Block{Kind: page.List, ID: servicesID, Rows: m.serviceRows(v)})
-	p.Buttons = []screen.Item{back(), help}
-	what := []actionKind{helping}
-	if going, stopped := m.issuing(); len(going)+len(stopped) > 0 {
-		shut := buttonActions[shutID].of(m)
-		p.Buttons, what = append(p.Buttons, m.button(shut)), append(what, shut)
-	}
-	p.Buttons = append(p.Buttons, m.undoButton()...)
-	var reasons []phrase.Text
-	for _, d := range what {
-		reasons = append(reasons, m.forbiddenAll(d))
-	}
-	p.Line = m.lineOr(reasons...)
-	return p
 }
 
-func (m Model) ticketRows(v view) (rows []page.Row) {
+// here returns the status of the department that is open.
+func (m Model) here() view {
+	d, _ := m.office.Queue.Plan.Department(m.department)
+	return m.viewOf(d)
+}
+
+func (m Model) ticketTable(v view, selected queue.TicketID) page.Block {
+	b := page.Block{Kind: page.Table, ID: waitingID, Empty: phrase.T("now.nobody_waits"), Columns: []page.Column{column("ticket"), numbers("waited"), column("note")}}
 	for _, t := range v.waiting {
-		rows = append(rows, page.Row{
-			ID: string(t.ID), Letter: t.Series, Number: t.Number(), Text: phrase.Words(m.serviceName(t.Service)),
-			Detail: m.standing(*t), Warn: m.office.Queue.WaitsTooLong(*t, m.now), End: m.minutes(t.Reference),
+		wait := m.now.Since(t.Reference)
+		b.Rows = append(b.Rows, page.Row{
+			ID: string(t.ID), Number: t.Number(), Text: phrase.Words(m.serviceName(t.Service)), On: t.ID == selected,
+			Cells: []page.Cell{waited(wait, toneOf(wait, m.office.Queue.WaitsTooLong(*t, m.now))), {Text: m.standing(*t)}},
 		})
 	}
-	return rows
+	return b
 }
 
 // standing returns a ticket's special status, if any.
@@ -80,43 +63,56 @@ func (m Model) standing(t queue.Ticket) phrase.Text {
 	return phrase.Text{}
 }
 
-func (m Model) deskRows(v view) (rows []page.Row) {
+func (m Model) deskTable(selected plan.DeskID) page.Block {
+	b := page.Block{Kind: page.Table, ID: desksID, Empty: phrase.T("now.no_desks"), Columns: []page.Column{column("desk"), column("does")}}
 	for _, place := range m.office.Queue.Plan.Desks {
-		if place.Department == v.ID {
-			rows = append(rows, m.deskRow(place))
+		if place.Department == m.department {
+			d, _ := m.office.Queue.Desk(place.ID)
+			b.Rows = append(b.Rows, page.Row{
+				ID: string(place.ID), Number: itoa(place.Number), Text: phrase.Words(d.Clerk), On: place.ID == selected, Cells: []page.Cell{{Text: m.work(d)}},
+			})
 		}
 	}
-	return rows
+	b.Whole = len(b.Rows) <= 8 // more would push the services out of sight
+	return b
 }
 
-func (m Model) deskRow(place plan.Desk) page.Row {
-	d, _ := m.office.Queue.Desk(place.ID)
-	row := page.Row{
-		ID: string(place.ID), Glyph: "desk", Text: phrase.T("figures.desk", "Number", itoa(place.Number)),
-		Detail: phrase.T("now.at.nobody"), Off: !d.Taken(), End: phrase.T("desk.room", "Room", place.Room),
+// work says what goes on at a desk.
+func (m Model) work(d queue.Desk) phrase.Text {
+	s := &m.office.Queue
+	switch t, busy := s.InHand(d.ID); {
+	case !d.Taken():
+		return phrase.T("now.at.nobody")
+	case !d.There():
+		return phrase.T("now.at.silent", "Time", m.clock(d.Silent))
+	case busy && !s.Unanswered(t, m.now):
+		return phrase.T("now.at.serving", "Number", t.Number(), "Time", m.clock(m.now.Add(-s.VisitTime(t, m.now))))
+	case busy:
+		return phrase.T("now.at.called", "Number", t.Number(), "Time", m.clock(t.CalledAt))
+	case d.OnBreak() && d.Break.What == queue.BackOffice:
+		return phrase.T("now.at.back_office", "Time", m.clock(d.Break.Since))
+	case d.OnBreak():
+		return phrase.T("now.at.break", "Time", m.clock(d.Break.Since))
 	}
-	if place.Room == "" {
-		row.End = phrase.Text{}
-	}
-	if d.Taken() {
-		key, pairs := m.work(d)
-		row.Text = phrase.T("now.desk_of", "Number", itoa(place.Number), "Clerk", d.Clerk)
-		row.Detail = phrase.T("now.at."+key, pairs...)
-	}
-	return row
+	return phrase.T("now.at.free")
 }
 
-func (m Model) serviceRows(v view) (rows []page.Row) {
+func (m Model) serviceTable(v view, selected plan.ServiceID) page.Block {
+	b := page.Block{Kind: page.Table, ID: servicesID, Columns: []page.Column{column("service"), column("wait")}}
 	for _, s := range m.office.Queue.Plan.Services {
 		if s.Department != v.ID {
 			continue
 		}
-		row := page.Row{ID: string(s.ID), Letter: s.Series, Text: m.names(s.Name)}
-		row.Detail, row.Warn = m.issues(s.ID)
-		row.End = m.expected(s.ID)
-		rows = append(rows, row)
+		says, warn := m.issues(s.ID)
+		cell := page.Cell{Text: m.expected(v, s.ID), Order: int64(m.seen.middles[s.ID])}
+		if warn {
+			cell.Text, cell.Tone = says, page.Bad
+		} else if cell.Text.Empty() {
+			cell.Text, cell.Tone = says, page.Dim
+		}
+		b.Rows = append(b.Rows, page.Row{ID: string(s.ID), Letter: s.Series, Text: m.names(s.Name), On: s.ID == selected, Cells: []page.Cell{cell}})
 	}
-	return rows
+	return b
 }
 
 // issues describes whether a service is issuing tickets, and reports whether that calls for a

@@ -4,6 +4,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/destination"
 	"okienko/internal/ui/page"
@@ -18,22 +19,23 @@ type form struct {
 	aim    int        // index in aims
 	hall   int        // 0 means all halls
 	text   plan.Names // to be read by residents
-	opens  string
-	closes string
+	hours  string
 	helper plan.DepartmentID
+	to     string // ID of a transfer's destination
 }
 
 // The fields.
 const (
-	untilID  = "until"
-	whereID  = "where"
-	aimID    = "aim"
-	hallID   = "hall"
-	plID     = "text_pl"
-	enID     = "text_en"
-	ukID     = "text_uk"
-	opensID  = "opens"
-	closesID = "closes"
+	toID      = "to"
+	helpersID = "helpers"
+	untilID   = "until"
+	whereID   = "where"
+	aimID     = "aim"
+	hallID    = "hall"
+	plID      = "text_pl"
+	enID      = "text_en"
+	ukID      = "text_uk"
+	spanID    = "span"
 )
 
 // untils are the durations offered; 0 means the rest of the day. None is preselected, so a stray
@@ -42,9 +44,9 @@ var untils = []time.Duration{15 * time.Minute, 30 * time.Minute, time.Hour, 0}
 
 // newForm returns the initial form of an action.
 func (m Model) newForm(d actionKind) form {
-	f := form{until: -1, helper: m.form.helper, aim: m.form.aim}
+	f := form{until: -1}
 	if day := m.office.Queue.Day; d == rescheduling {
-		f.opens, f.closes = m.clock(day.Opens), m.closing(day.Closes)
+		f.hours = calendartext.Hours(day.Span(m.cfg.Zone))
 	}
 	switch d {
 	case telling:
@@ -57,7 +59,7 @@ func (m Model) newForm(d actionKind) form {
 
 // write stores typed text in the form.
 func (m Model) write(t page.Typed) Model {
-	m.line = page.Line{}
+	m.nav.Clear()
 	switch t.ID {
 	case plID:
 		m.form.text.PL = t.Text
@@ -65,24 +67,22 @@ func (m Model) write(t page.Typed) Model {
 		m.form.text.EN = t.Text
 	case ukID:
 		m.form.text.UK = t.Text
-	case opensID:
-		m.form.opens = t.Text
-	case closesID:
-		m.form.closes = t.Text
+	case spanID:
+		m.form.hours = t.Text
 	}
 	return m
 }
 
 // chose stores a choice in the form.
 func (m Model) chose(c page.Chose) Model {
-	m.line = page.Line{}
+	m.nav.Clear()
 	switch {
 	case c.ID == untilID && 0 <= c.Option && c.Option < len(untils):
 		m.form.until = c.Option
 	case c.ID == whereID && 0 <= c.Option && c.Option < len(destination.Wheres):
 		m.form.where = c.Option
 	case c.ID == aimID && 0 <= c.Option && c.Option < len(aims):
-		m.form.aim = c.Option
+		m.form.aim, m.form.to = c.Option, ""
 	case c.ID == hallID && 0 <= c.Option && c.Option < len(m.halls()):
 		m.form.hall = c.Option
 	}
@@ -128,13 +128,20 @@ func (m Model) stopFault() phrase.Text {
 	return phrase.Text{}
 }
 
-// textFields returns the fields for a text shown to residents, one per language.
+// textFields returns the fields for a text shown to residents, one per language, each with its length.
 func (m Model) textFields(label string) []page.Block {
-	return []page.Block{
-		{Kind: page.Field, ID: plID, Text: phrase.T(label), Value: m.form.text.PL},
-		{Kind: page.Field, ID: enID, Text: phrase.T("now.field_en"), Value: m.form.text.EN, Half: true},
-		{Kind: page.Field, ID: ukID, Text: phrase.T("now.field_uk"), Value: m.form.text.UK, Half: true},
+	field := func(id, label, text string) page.Block {
+		n := utf8.RuneCountInString(text)
+		b := page.Block{Kind: page.Field, ID: id, Text: phrase.T(label), Value: text, Half: id != plID}
+		if length := []string{"Number", itoa(n), "All", itoa(mostText)}; n > mostText {
+			b.Fault = phrase.T("now.too_long", length...)
+		} else {
+			b.Hint = phrase.T("now.length", length...)
+		}
+		return b
 	}
+	t := m.form.text
+	return []page.Block{field(plID, label, t.PL), field(enID, "now.field_en", t.EN), field(ukID, "now.field_uk", t.UK)}
 }
 
 // mostText is the maximum length of a text for residents, in characters.

@@ -3,67 +3,64 @@ package now
 import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
 )
 
-// helpersPage lists the departments that can help the current one or already do.
-func (m Model) helpersPage() page.Page {
-	p := page.Page{
-		Title: phrase.T("now.title_helpers"), Under: phrase.Words(m.departmentName(m.department)), Focus: helpersID,
-		Left:    []page.Block{{Kind: page.Body, Text: phrase.T("now.helpers_how")}},
-		Buttons: []screen.Item{back()},
-	}
-	list := page.Block{Kind: page.List, ID: helpersID}
+// helpersField lists the departments that can help the current one or already do.
+func (m Model) helpersField() page.Block {
+	b := page.Block{Kind: page.Select, ID: helpersID, Text: phrase.T("now.field_helper"), Hint: phrase.T("now.helpers_how"), Empty: phrase.T("now.choose")}
+	helps := m.office.Queue.HelpingNow(m.now)
 	for _, d := range m.office.Queue.Plan.Departments {
 		if d.ID != m.department {
-			list.Rows = append(list.Rows, m.helperRow(d))
+			b.Rows = append(b.Rows, m.helperRow(d, helps))
 		}
 	}
-	if len(list.Rows) == 0 {
-		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("now.helpers_none")}}
-		return p
+	if b.Rows == nil {
+		b.Off, b.Hint = true, phrase.T("now.helpers_none")
 	}
-	p.Left = append(p.Left, list)
-	return p
+	return b
 }
 
 // helperRow returns the row of a possible helper, disabled with a reason if it cannot help.
-func (m Model) helperRow(d plan.Department) page.Row {
+func (m Model) helperRow(d plan.Department, helps []queue.Helping) page.Row {
 	s := &m.office.Queue
 	helped, _ := s.Plan.Department(m.department)
-	row := page.Row{ID: string(d.ID), Glyph: "people", Text: m.names(d.Name), Detail: phrase.T("now.helper_could")}
+	row := page.Row{ID: string(d.ID), Text: m.short(d), On: d.ID == m.form.helper}
 	open := 0
 	for _, place := range s.Plan.Desks {
-		if desk, _ := s.Desk(place.ID); place.Department == d.ID && desk.Open() {
+		if place.Department != d.ID {
+			continue
+		}
+		if desk, _ := s.Desk(place.ID); desk.Open() {
 			open++
 		}
 	}
-	row.End = phrase.Plural("now.helper_desks", open)
+	desks := phrase.Plural("now.helper_desks", open)
 	for _, h := range d.Helps {
 		if h.Department == m.department {
 			row.Detail = phrase.Plural("now.helper_by_plan", h.After)
 		}
 	}
-	now, opened := m.helpsNow(d.ID)
+	now, opened := m.helpsNow(d.ID, helps)
 	switch {
 	case opened:
-		row.Detail, row.On = phrase.T("now.helper_opened"), true
+		row.Detail = phrase.T("now.helper_opened")
 	case now:
-		row.Detail, row.On = phrase.T("now.helper_now"), true
+		row.Detail = phrase.T("now.helper_now")
 	case d.Site != helped.Site:
 		row.Detail, row.Off = phrase.T("now.helper_far"), true
 	case !s.Plan.Heard(d.ID, m.department):
 		row.Detail, row.Off = phrase.T("now.helper_unheard"), true
 	}
+	row.Detail = m.joined(desks, row.Detail)
 	return row
 }
 
 // helpsNow reports whether a department is helping now, and whether staff enabled that manually.
-func (m Model) helpsNow(id plan.DepartmentID) (now, opened bool) {
-	for _, h := range m.office.Queue.HelpingNow(m.now) {
+func (m Model) helpsNow(id plan.DepartmentID, helps []queue.Helping) (now, opened bool) {
+	for _, h := range helps {
 		if h.Department == id && h.Helps == m.department {
 			return true, h.Opened
 		}
@@ -71,13 +68,13 @@ func (m Model) helpsNow(id plan.DepartmentID) (now, opened bool) {
 	return false, false
 }
 
-// decideHelp opens the confirmation page to start overflow, or to stop it if staff started it.
-func (m Model) decideHelp(id plan.DepartmentID) Model {
-	m.form.helper = id
-	if _, opened := m.helpsNow(id); opened {
-		return m.decide(helpOver)
+// withHelper turns the form to starting a department's help, or to ending it if staff started it.
+func (m Model) withHelper(id plan.DepartmentID) Model {
+	m.form.helper, m.deed = id, helping
+	if _, opened := m.helpsNow(id, m.office.Queue.HelpingNow(m.now)); opened {
+		m.deed = helpOver
 	}
-	return m.decide(helping)
+	return m
 }
 
 func (m Model) helpPairs() []string {
@@ -92,8 +89,11 @@ func (m Model) overflow(on bool) []office.Command {
 
 // toHelp returns the decision to start overflow.
 func (m Model) toHelp() decision {
+	if m.form.helper == "" {
+		return decision{fault: phrase.T("now.fault_helper")}
+	}
 	return decision{
-		effects: []phrase.Text{phrase.T("now.effect.help", m.helpPairs()...), phrase.T("now.effect.help_until")}, glyph: "people",
+		effects:  []phrase.Text{phrase.T("now.effect.help", m.helpPairs()...), phrase.T("now.effect.help_until")},
 		commands: m.overflow(true), done: phrase.T("now.done.help", m.helpPairs()...),
 		back: m.overflow(false), undone: phrase.T("now.done.help_over", m.helpPairs()...),
 	}
@@ -102,7 +102,7 @@ func (m Model) toHelp() decision {
 // toEndHelp returns the decision to stop overflow.
 func (m Model) toEndHelp() decision {
 	return decision{
-		effects: []phrase.Text{phrase.T("now.effect.help_over", m.helpPairs()...)}, glyph: "people",
+		effects:  []phrase.Text{phrase.T("now.effect.help_over", m.helpPairs()...)},
 		commands: m.overflow(false), done: phrase.T("now.done.help_over", m.helpPairs()...),
 		back: m.overflow(true), undone: phrase.T("now.done.help", m.helpPairs()...),
 	}

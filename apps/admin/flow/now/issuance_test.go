@@ -7,16 +7,12 @@ import (
 
 	"okienko/internal/status/feed"
 	"okienko/internal/text/i18n"
-	"okienko/internal/ui/page"
 	"okienko/office/forecast"
 	"okienko/office/queue"
 )
 
 func TestTheOverviewSaysThatItIsTooLateForTickets(t *testing.T) {
-	w := watch(t)
-	if l := w.line("civil"); i18n.Say("en", l.Word) == "no tickets" {
-		t.Fatalf("in the morning: %+v", l)
-	}
+	w := watch(t, "desk 1 calls next")
 	for n := 0; ; n++ {
 		c := queue.IssueTicket{Ticket: queue.TicketID(fmt.Sprintf("f%031x", n)), Service: "id-card", Class: queue.Ordinary, Source: queue.FromKiosk, Lang: "pl"}
 		if r := w.office.Do(c).Answer.Refusal; r != nil {
@@ -28,22 +24,15 @@ func TestTheOverviewSaysThatItIsTooLateForTickets(t *testing.T) {
 	}
 	w.hear()
 	w.tell(feed.Tick{Now: w.queue().Now.Add(time.Minute)}) // a new forecast is due
-	l := w.line("civil")
-	if word, wait := i18n.Say("en", l.Word), i18n.Say("en", l.Wait); l.Light != page.TooLong || word != "no tickets" || wait != "Only with priority" {
-		t.Errorf("the light is %d, %q, and the wait %q", l.Light, word, wait)
-	}
-	w.pick(departmentsID, "civil")
-	w.wantText("The kiosk gives no ordinary tickets here.")
-	if b, _ := w.m.Page().Block(servicesID); !b.Rows[0].Warn {
-		t.Errorf("the service says %+v", b.Rows[0])
-	}
+	w.wantRow(departmentsID, "civil", "|Only with priority!!|")
+	w.open("civil")
+	w.wantText("The kiosk issues no ordinary tickets here.")
+	w.wantRow(servicesID, "id-card", "Too late for today!!")
 }
 
 func TestTheOverviewSaysThatAQuotaIsUsedUp(t *testing.T) {
-	w := watch(t, "kiosk issues passport", "kiosk issues passport")
-	if said := i18n.Say("en", w.line("civil").Wait); said != "No tickets for 1 of 2 services" {
-		t.Errorf("the row says %q", said)
-	}
+	w := watch(t, "desk 1 calls next", "kiosk issues passport", "kiosk issues passport")
+	w.wantRow(departmentsID, "civil", "No tickets for 1 of 2 services!")
 }
 
 func TestWhatIsSaidOfRefusedTickets(t *testing.T) {

@@ -59,7 +59,7 @@ func (m Model) shown() (list []queue.Message) {
 
 // toTell returns the decision to show a message in halls.
 func (m Model) toTell() decision {
-	d := decision{glyph: "message", done: phrase.T("now.done.message"), undone: phrase.T("now.done.clear")}
+	d := decision{done: phrase.T("now.done.message"), undone: phrase.T("now.done.clear")}
 	if len(m.halls()) > 1 {
 		d.fields = append(d.fields, m.hallField())
 	}
@@ -68,9 +68,8 @@ func (m Model) toTell() decision {
 	if before := m.shown(); len(before) > 0 {
 		clearing := page.Button(clearID, phrase.T("now.do.clear"), "cross")
 		clearing.Value = secondKey
-		d.fields = append(d.fields,
-			page.Block{Kind: page.Quiet, ID: "shown", Text: phrase.T("now.message_now", "Text", before[0].Text.In(m.lang))},
-			page.Block{Kind: page.Actions, Items: []screen.Item{clearing}})
+		shown := phrase.T("now.message_now", "Text", before[0].Text.In(m.lang))
+		d.fields = append(d.fields, page.Block{Kind: page.Note, ID: "shown", Glyph: "message", Text: shown, Items: []screen.Item{clearing}})
 		d.undone = phrase.T("now.done.message_before")
 	}
 	text := plan.Names{PL: strings.TrimSpace(m.form.text.PL), EN: strings.TrimSpace(m.form.text.EN), UK: strings.TrimSpace(m.form.text.UK)}
@@ -97,7 +96,7 @@ func (m Model) again(id plan.HallID) office.Command {
 
 // toClear returns the decision to remove messages.
 func (m Model) toClear() decision {
-	d := decision{effects: []phrase.Text{phrase.T("now.effect.clear")}, glyph: "cross", done: phrase.T("now.done.clear"), undone: phrase.T("now.done.message_before")}
+	d := decision{effects: []phrase.Text{phrase.T("now.effect.clear")}, done: phrase.T("now.done.clear"), undone: phrase.T("now.done.message_before")}
 	for _, message := range m.shown() {
 		d.effects = append(d.effects, phrase.T("now.message_now", "Text", message.Text.In(m.lang)))
 		d.commands = append(d.commands, queue.ClearMessage{Hall: message.Hall})

@@ -1,14 +1,15 @@
 package now
 
 import (
-	"strconv"
+	"cmp"
 	"time"
 
 	"okienko/apps/admin/flow/displaced"
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
 	"okienko/internal/text/phrase"
-	"okienko/internal/ui/destination"
 	"okienko/internal/ui/forecastcache"
+	"okienko/internal/ui/nav"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
 	"okienko/office"
@@ -23,11 +24,7 @@ type Config struct {
 	Read forecastcache.Read // nil: forecast.Read
 }
 
-// Msg is an input to Update: feed.News, feed.Tick, feed.Contact, feed.Answered, or a message of
-// package page.
-type Msg = any
-
-// Intent is a side effect that Update requests: feed.Send.
+// Intent is a side effect that Update requests: feed.Send or Count.
 type Intent = any
 
 // place identifies a page.
@@ -40,263 +37,145 @@ const (
 	ofTicket   place = "ticket"
 	ofService  place = "service"
 	ofDesk     place = "desk"
-	sending    place = "sending" // choice of a transfer destination
-	helpers    place = "helpers" // choice of a helping department
 	deciding   place = "deciding"
 )
 
 // Model is the state of the pages. It is a value type: Update returns a new one.
 type Model struct {
-	cfg       Config
-	client    string // this window's name in the log
-	now       queue.Moment
-	lang      string
+	cfg    Config
+	nav    nav.State[place, job]
+	client string // this window's name in the log
+	who    plan.PersonID
+	lang   string
+	now    queue.Moment
+	hidden bool // another entry or the sign-in page is shown
+
 	office    *office.State // an excerpt; nil until a state is received
 	seen      prospects
+	recent    recent
 	calendar  displaced.Calendar
 	forecasts forecastcache.Cache
-	hidden    bool // another tab or the sign-in page is shown
-	current   bool // connected to the office
+	ranking   ranking
+	figures   dayFigures
 
-	at, from   place // from is the page that started the action
 	department plan.DepartmentID
 	service    plan.ServiceID
 	ticket     queue.TicketID
 	desk       plan.DeskID
-	to         destination.Place // destination of a transfer
 	deed       actionKind
 	form       form
-	turns      int // number of page changes
-
-	line    page.Line
-	pending string // tag of the command in flight
-	rest    []office.Command
-	doing   decision // the decision being carried out
-	undoes  bool     // the commands are an undo
-	held    bool     // their effect has been seen in the state
-	back    decision // the decision that can be undone
-	backFor queue.Moment
-	seq     int
+	forms      int // how many have been opened
+	last       lastJob
 }
 
 // New returns the initial model.
 func New(cfg Config) Model {
-	if cfg.Zone == nil {
-		cfg.Zone = time.UTC
+	cfg.Zone = cmp.Or(cfg.Zone, time.UTC)
+	return Model{cfg: cfg, nav: nav.New[place, job]("now", everywhere), forecasts: forecastcache.New(cfg.Read)}
+}
+
+// Update applies a message.
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
+	m.lang, m.client = w.Lang, w.Client
+	if w.Who != "" && w.Who != m.who {
+		m.who, m.last = w.Who, lastJob{}
+		m.nav.GoHome()
 	}
-	return Model{cfg: cfg, at: everywhere, lang: "pl", forecasts: forecastcache.New(cfg.Read)}
-}
-
-// Named returns the model with the window's client name in the log.
-func (m Model) Named(client string) Model {
-	m.client = client
-	return m
-}
-
-// Update applies a message. lang is the user's language.
-func Update(m Model, msg Msg, lang string) (Model, []Intent) {
-	m.lang = lang
+	outcome, next := m.nav.Hear(msg)
+	if outcome != nil {
+		return m.finished(*outcome), nil
+	}
 	switch msg := msg.(type) {
 	case feed.News:
-		return m.news(msg), nil
+		m = m.news(msg)
 	case feed.Tick:
 		m.now = feed.SteadyTime(m.now, msg.Now)
-		return m.forget().refreshForecast(), nil
-	case feed.Contact:
-		m.current = msg.Current
-	case feed.Answered:
-		return m.answered(msg)
-	case page.Typed:
-		return m.write(msg), nil
-	case page.Chose:
-		return m.chose(msg), nil
-	case page.Picked:
-		return m.picked(msg), nil
-	case page.Pressed:
-		return m.pressed(msg.ID)
+		return m.refreshForecast().rankIfDue().askForFigures(w.Current)
+	case Counted:
+		m.figures = m.figures.with(msg)
+	case section.Open, page.Typed, page.Chose, page.Picked, page.Opened, page.Pressed:
+		if m.office != nil {
+			return m.input(msg)
+		}
 	}
-	return m, nil
+	return m, next
 }
 
-// news copies the state that the pages need, and leaves a page whose subject no longer exists.
+// news copies the state that the pages need.
 func (m Model) news(n feed.News) Model {
 	m.now, m.cfg.Zone = feed.SteadyTime(m.now, n.Now), n.In(m.cfg.Zone)
 	if n.State == nil {
 		return m
 	}
-	m.office, m.calendar = excerpt(n.State), m.calendar.Hear(n.State, m.now)
-	m = m.dropStaleUndo()
-	m.forecasts = m.forecasts.Update(&n.State.Queue, m.now, !m.hidden)
-	m.seen = newProspects(&n.State.Queue, m.forecasts.Forecast())
-	if m.pending == "" && !m.subjectExists() {
-		to := within
-		if _, known := m.office.Queue.Plan.Department(m.department); !known {
-			to = everywhere
-		}
-		m = m.turn(to)
-		m.line = page.Line{Weight: page.Warning, Text: phrase.T("now.line_gone")}
-	}
-	return m
+	q := &n.State.Queue
+	m.office, m.calendar, m.recent = excerpt(n.State), m.calendar.Hear(n.State, m.now), recentOf(q, m.now)
+	m.forecasts = m.forecasts.Update(q, m.now, !m.hidden)
+	m.seen = newProspects(q, m.forecasts.Forecast())
+	m.figures = m.figures.after(n)
+	return m.dropStaleUndo().leaveWhatIsGone().rankIfDue()
 }
 
-// subjectExists reports whether the subject of the current page still exists.
-func (m Model) subjectExists() bool {
+// leaveWhatIsGone leaves a page whose subject no longer exists, unless the window's own command may be the cause.
+func (m Model) leaveWhatIsGone() Model {
 	s := &m.office.Queue
 	_, department := s.Plan.Department(m.department)
 	_, service := s.Plan.Service(m.service)
 	_, desk := s.Plan.Desk(m.desk)
 	t, _ := s.Ticket(m.ticket)
-	switch subject := m.subject(); subject {
-	case ofTicket:
-		return department && t.Phase == queue.Waiting
-	case ofService:
-		return department && service
-	case ofDesk:
-		return department && desk
-	case within:
-		return department
+	switch in := m.nav.Within; {
+	case m.nav.Busy():
+		return m
+	case in(within) && !department:
+		m.nav.GoHome()
+	case in(ofTicket) && t.Phase != queue.Waiting, in(ofService) && !service, in(ofDesk) && !desk:
+		m.nav.Open(within)
+	default:
+		return m
 	}
-	return true
-}
-
-// subject returns the main page of the ticket, service, desk or department that the current page
-// concerns.
-func (m Model) subject() place {
-	at := m.at
-	if at == deciding {
-		at = m.from
-	}
-	switch at {
-	case sending:
-		return ofTicket
-	case helpers:
-		return within
-	}
-	return at
-}
-
-// turn goes to a page.
-func (m Model) turn(to place) Model {
-	m.at, m.line = to, page.Line{}
-	m.turns++
+	m.nav.Warn(phrase.T("now.line_gone"))
 	return m
 }
 
 // Calendar returns the appointments as last heard.
 func (m Model) Calendar() displaced.Calendar { return m.calendar }
 
-// Home reports whether the top-level page, which has the window's tabs, is shown.
-func (m Model) Home() bool { return m.at == everywhere }
+// Home reports whether the overview is shown.
+func (m Model) Home() bool { return m.nav.AtHome() }
 
-// Resting reports whether the overview is shown, and neither a forecast nor the end of an undo is awaited.
-func (m Model) Resting() bool { return m.Home() && !m.forecasts.Due() && len(m.back.back) == 0 }
+// Resting reports whether the overview is shown, and no forecast, notice or undo is about to change it.
+func (m Model) Resting() bool {
+	line := m.nav.Line()
+	passes := !line.Text.Empty() && line.Weight == page.Info
+	return m.Home() && !m.forecasts.Due() && !m.undoable() && !m.nav.Busy() && !passes
+}
 
 // Page describes what is shown now.
-func (m Model) Page() page.Page {
+func (m Model) Page(w section.Window) page.Page {
+	m.lang, m.client = w.Lang, w.Client
+	at := m.nav.At()
 	p := map[place]func(Model) page.Page{
 		everywhere: Model.everywherePage, within: Model.withinPage, ofTicket: Model.ticketPage, ofService: Model.servicePage,
-		ofDesk: Model.deskPage, sending: Model.sendingPage, helpers: Model.helpersPage, deciding: Model.decidingPage,
-	}[m.at](m)
-	p.Name = "now-" + string(m.at) + "-" + strconv.Itoa(m.turns)
-	if p.Line.Text.Empty() {
-		p.Line = m.line
-	}
-	return p
+		ofDesk: Model.deskPage, deciding: Model.decidingPage,
+	}[at](m)
+	p.Name, p.Title = "now-"+cmp.Or(p.Name, string(at)), m.title(at)
+	return m.withUndoButton(m.nav.Dress(p, m.title))
 }
 
-// The lists and buttons of the pages.
-const (
-	departmentsID = "departments"
-	waitingID     = "waiting"
-	desksID       = "desks"
-	servicesID    = "services"
-	toID          = "to"
-	helpersID     = "helpers"
-
-	backID    = "back"
-	doID      = "do"
-	undoID    = "undo"
-	messageID = "message"
-	clearID   = "clear"
-	hoursID   = "hours"
-	dayID     = "day"
-	helpID    = "help"
-	sendID    = "send"
-	frontID   = "front"
-	cancelID  = "cancel"
-	stopID    = "stop"
-	shutID    = "shut"
-	leaveID   = "leave"
-)
-
-// picked handles a list selection.
-func (m Model) picked(p page.Picked) Model {
-	if m.pending != "" {
-		return m
-	}
-	switch p.ID {
-	case departmentsID:
-		m.department = plan.DepartmentID(p.Row)
-	case waitingID:
-		m.ticket = queue.TicketID(p.Row)
-	case servicesID:
-		m.service = plan.ServiceID(p.Row)
-	case desksID:
-		m.desk = plan.DeskID(p.Row)
-	case toID:
-		return m.aimAt(p.Row)
-	case helpersID:
-		return m.decideHelp(plan.DepartmentID(p.Row))
-	default:
-		return m
-	}
-	return m.turn(pageOf[p.ID])
-}
-
-// pageOf maps each list to the page for its items.
-var pageOf = map[string]place{departmentsID: within, waitingID: ofTicket, servicesID: ofService, desksID: ofDesk}
-
-// pressed handles a button press.
-func (m Model) pressed(id string) (Model, []Intent) {
-	if m.pending != "" {
-		return m, nil // busy, as the status message says
-	}
-	if d, is := buttonActions[id]; is && m.at != deciding {
-		return m.decide(d.of(m)), nil
-	}
-	switch id {
-	case backID:
-		return m.goBack(), nil
-	case doID:
-		return m.do()
-	case undoID:
-		return m.undoLast()
-	case sendID:
-		m.form = form{}
-		return m.turn(sending), nil
-	case helpID:
-		return m.turn(helpers), nil
-	case clearID:
-		return m.decide(clearing), nil
-	}
-	return m, nil
-}
-
-// goBack returns to the previous page.
-func (m Model) goBack() Model {
-	switch m.at {
-	case deciding:
-		return m.turn(m.from)
+func (m Model) title(of place) phrase.Text {
+	switch of {
 	case within:
-		return m.turn(everywhere)
-	case sending:
-		return m.turn(ofTicket)
-	case everywhere:
-		return m
+		d, _ := m.office.Queue.Plan.Department(m.department)
+		return m.short(d)
+	case ofTicket:
+		return phrase.T("now.queue")
+	case ofService:
+		return phrase.T("frame.services")
+	case ofDesk:
+		return phrase.T("now.head.desks")
+	case deciding:
+		return phrase.T("now.title."+string(m.deed), m.about()...)
 	}
-	return m.turn(within)
+	return phrase.T("frame.now")
 }
 
-func back() screen.Item {
-	return page.Back(backID, phrase.T("admin.do_back"), "arrow-left")
-}
+func back() screen.Item { return page.Back(backID, phrase.T("admin.do_back"), "") }

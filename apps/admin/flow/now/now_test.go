@@ -8,7 +8,9 @@ import (
 	"testing"
 	"time"
 
+	"okienko/apps/admin/flow/section"
 	"okienko/internal/status/feed"
+	"okienko/internal/text/calendartext"
 	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
@@ -26,7 +28,10 @@ type supervisor struct {
 	office *officetest.Script
 	m      Model
 	sent   []office.Command
+	asked  []Count
 }
+
+var window = section.Window{Lang: "en", Client: "script", Current: true}
 
 // morning has three people waiting at the civil desks, one with statutory priority, and one being
 // served.
@@ -38,7 +43,7 @@ var morning = []string{
 // watch opens the window on the state produced by the scenario lines.
 func watch(t *testing.T, lines ...string) *supervisor {
 	t.Helper()
-	w := &supervisor{t: t, office: officetest.NewScript(), m: New(Config{Self: "test"}).Named("script")}
+	w := &supervisor{t: t, office: officetest.NewScript(), m: New(Config{Self: "test"})}
 	if _, err := w.office.Run(strings.Join(append(morning, lines...), "\n")); err != nil {
 		t.Fatal(err)
 	}
@@ -55,10 +60,14 @@ func (w *supervisor) hear() {
 }
 
 // tell delivers a message and lets the office answer the resulting commands.
-func (w *supervisor) tell(msg Msg) {
-	m, intents := Update(w.m, msg, "en")
+func (w *supervisor) tell(msg any) {
+	m, intents := Update(w.m, msg, window)
 	w.m = m
 	for _, i := range intents {
+		if c, ok := i.(Count); ok {
+			w.asked = append(w.asked, c)
+			continue
+		}
 		s := i.(feed.Send)
 		w.sent = append(w.sent, s.Command)
 		w.tell(feed.Answered{Tag: s.Tag, Answer: w.office.Do(s.Command).Answer})
@@ -75,7 +84,7 @@ func (w *supervisor) choose(id string, n int) {
 
 // pageText returns the page's texts, one per line.
 func (w *supervisor) pageText() string {
-	p := w.m.Page()
+	p := w.m.Page(window)
 	var all []string
 	add := func(list ...phrase.Text) {
 		for _, t := range list {
@@ -86,10 +95,16 @@ func (w *supervisor) pageText() string {
 	}
 	add(p.Title, p.Under)
 	for _, b := range p.Blocks() {
-		add(b.Text)
+		add(b.Text, b.Hint, b.Fault)
 		for _, r := range b.Rows {
 			add(r.Text, r.Detail, r.End)
+			for _, c := range r.Cells {
+				add(c.Text)
+			}
 		}
+	}
+	for _, it := range p.Items() {
+		add(it.Detail...)
 	}
 	add(p.Line.Text)
 	return strings.Join(all, "\n")
@@ -104,18 +119,32 @@ func (w *supervisor) wantText(want ...string) {
 	}
 }
 
-// line returns a department's row on the first page.
-func (w *supervisor) line(id string) page.Watched {
+// row returns a table's row, and its cells as one line.
+func (w *supervisor) row(table, id string) (page.Row, string) {
 	w.t.Helper()
-	b, _ := w.m.Page().Block(departmentsID)
-	for _, l := range b.Watched {
-		if l.ID == id {
-			return l
+	b, _ := w.m.Page(window).Block(table)
+	for _, r := range b.Rows {
+		if r.ID == id {
+			said := i18n.Say("en", r.Text)
+			for _, c := range r.Cells {
+				said += "|" + i18n.Say("en", c.Text) + map[page.Tone]string{page.Strong: "!", page.Bad: "!!"}[c.Tone]
+			}
+			return r, strings.ReplaceAll(said, "\u00a0", " ")
 		}
 	}
-	w.t.Fatalf("there is no department %s", id)
-	return page.Watched{}
+	w.t.Fatalf("%s has no %s", table, id)
+	return page.Row{}, ""
 }
+
+// wantRow checks a part of a row, in which ! marks a strong cell and !! a bad one.
+func (w *supervisor) wantRow(table, id, want string) {
+	w.t.Helper()
+	if _, said := w.row(table, id); !strings.Contains(said, want) {
+		w.t.Errorf("%q is not in %q", want, said)
+	}
+}
+
+func (w *supervisor) open(department string) { w.tell(page.Opened{ID: departmentsID, Row: department}) }
 
 func (w *supervisor) number(no string) queue.Ticket {
 	w.t.Helper()
@@ -128,94 +157,6 @@ func (w *supervisor) number(no string) queue.Ticket {
 	return queue.Ticket{}
 }
 
-func TestEveryDepartmentAtOnce(t *testing.T) {
-	w := watch(t)
-	l := w.line("civil")
-	said := []string{
-		i18n.Say("en", l.Name), i18n.Say("en", l.Longest), i18n.Say("en", l.Open), i18n.Say("en", l.Kinds[0]), i18n.Say("en", l.Who[0]),
-	}
-	if want := []string{"Sprawy obywatelskie", "30 minutes", "2 of 2", "priority: 1", "1 Anna: free"}; l.Count != 3 || len(l.Kinds) != 1 || !reflect.DeepEqual(said, want) {
-		t.Errorf("%d wait, and the line says %q", l.Count, said)
-	}
-	if said := i18n.Say("en", w.line("tax").Who[0]); said != "3 Ewa: B001 since 9:21" {
-		t.Errorf("who serves: %q", said)
-	}
-	if _, err := w.office.Run("at 9:31\nkiosk issues passport\ndesk 1 takes a break"); err != nil {
-		t.Fatal(err)
-	}
-	w.hear()
-	if l := w.line("civil"); l.Count != 4 || i18n.Say("en", l.Open) != "1 of 2" || i18n.Say("en", l.Who[0]) != "1 Anna: break since 9:31" {
-		t.Errorf("after a break has begun: %+v", l)
-	}
-	if _, err := w.office.Run("at 9:32\ndesk 2 is still Jan's\nat 9:37\ntime passes"); err != nil {
-		t.Fatal(err)
-	}
-	w.hear()
-	if l := w.line("civil"); i18n.Say("en", l.Open) != "0 of 2" || i18n.Say("en", l.Who[1]) != "2 Jan: window silent since 9:32" {
-		t.Errorf("after a window has gone: %+v", l)
-	}
-}
-
-// A service that no desk serves has no wait, and the manager reads why.
-func TestAServiceWithoutADesk(t *testing.T) {
-	w := watch(t, "adopt plan 2 where desk 3 serves only tax and desk 4 serves only tax")
-	if l := w.line("cash"); !l.Wait.Empty() {
-		t.Errorf("who comes to the cash desk waits %+v", l.Wait)
-	}
-	w.pick(departmentsID, "cash")
-	b, _ := w.m.Page().Block(servicesID)
-	if r := b.Rows[0]; !r.Warn || r.Detail.Key != "now.no_desk" || !r.End.Empty() {
-		t.Errorf("the service says %+v", r)
-	}
-}
-
-func TestTheLightFollowsTheForecast(t *testing.T) {
-	some := make([]*queue.Ticket, 1)
-	for _, c := range []struct {
-		v    view
-		open bool
-		want page.Light
-		word string
-	}{
-		{view{offered: true, served: true, middle: 15 * time.Minute}, true, page.Calm, "calm"},
-		{view{offered: true, served: true, middle: 15*time.Minute + 1}, true, page.Slow, "slow"},
-		{view{offered: true, served: true, middle: 31 * time.Minute}, true, page.Long, "long"},
-		{view{offered: true, served: true, middle: 61 * time.Minute}, true, page.TooLong, "too_long"},
-		{view{offered: true, waiting: some}, true, page.TooLong, "nobody"},
-		{view{waiting: some}, true, page.TooLong, "nobody"},
-		{view{offered: true}, true, page.Slow, "empty"},
-		{view{}, true, page.NoLight, "closed"},
-		{view{offered: true, served: true}, false, page.NoLight, "closed"},
-	} {
-		if light, word := c.v.lit(c.open); light != c.want || word != c.word {
-			t.Errorf("%+v is %d, %s", c.v, light, word)
-		}
-	}
-}
-
-// The status light does not wait for a forecast.
-func TestPeopleWaitingAtAnUnstaffedDepartment(t *testing.T) {
-	w := watch(t, "desk 1 is left", "desk 2 is left")
-	if l := w.line("civil"); l.Light != page.TooLong || i18n.Say("en", l.Word) != "nobody calls" {
-		t.Errorf("the light is %d, %s", l.Light, i18n.Say("en", l.Word))
-	}
-	if l := w.line("cash"); l.Light == page.TooLong {
-		t.Errorf("where nobody waits the light is %d", l.Light)
-	}
-	w.pick(departmentsID, "civil")
-	w.wantText("People wait, and nobody calls them.", "3 people wait")
-	w.pick(servicesID, "id-card")
-	for _, row := range w.m.Page().Left[0].Rows {
-		if row.Text.Key == "now.fact_expected" {
-			t.Errorf("a wait is foretold where nobody calls: %s", i18n.Say("en", row.End))
-		}
-	}
-	sits := watch(t)
-	sits.pick(departmentsID, "civil")
-	sits.pick(servicesID, "id-card")
-	sits.wantText(i18n.Translate("en", "now.fact_expected", 0, nil))
-}
-
 // interventions lists every action, with what is expected before and after it.
 var interventions = []struct {
 	name  string
@@ -226,21 +167,21 @@ var interventions = []struct {
 	undo  bool // can be undone
 }{
 	{"stop", func(w *supervisor) {
-		w.pick(departmentsID, "civil")
+		w.open("civil")
 		w.pick(servicesID, "id-card")
 		w.press(stopID)
 		w.write(plID, "Awaria")
 		w.choose(untilID, 1)
-	}, []string{"No tickets until 10:00: Dowód osobisty", "Whoever has a ticket is still served: 2 people."}, "Stopped: Dowód osobisty.", func(w *supervisor) bool {
+	}, []string{"No tickets until 10:00: Dowód osobisty", "2 people have tickets and will still be served."}, "Stopped: Dowód osobisty.", func(w *supervisor) bool {
 		stop, stopped := w.queue().Stopped("id-card", w.queue().Now)
 		return stopped && stop.Reason.PL == "Awaria" && stop.Until == w.queue().Now.Add(30*time.Minute)
 	}, true},
 	{"shut a department", func(w *supervisor) {
-		w.pick(departmentsID, "civil")
+		w.open("civil")
 		w.press(shutID)
 		w.write(plID, "Awaria")
 		w.choose(untilID, 1)
-	}, []string{"No tickets here until 10:00", "Whoever has a ticket is still served: 3 people.", "Desks go on calling those who wait."}, "Closed: Sprawy obywatelskie.",
+	}, []string{"No tickets here until 10:00", "3 people have tickets", "Desks go on calling those who wait."}, "Closed: Sprawy obywatelskie.",
 		func(w *supervisor) bool {
 			stop, _ := w.queue().Stopped("passport", w.queue().Now)
 			return len(w.queue().Stops) == 2 && stop.Reason.PL == "Awaria" && stop.Until == w.queue().Now.Add(30*time.Minute)
@@ -284,7 +225,7 @@ var interventions = []struct {
 		[]string{"A001 leaves the queue", "This can be undone for 30 seconds."}, "A001 was cancelled.",
 		func(w *supervisor) bool { return w.number("A001").Phase == queue.Cancelled }, true},
 	{"free", func(w *supervisor) {
-		w.pick(departmentsID, "civil")
+		w.open("civil")
 		w.pick(desksID, "d2")
 		w.press(leaveID)
 	}, []string{"stops working at desk 2"}, "Desk 2 is free.", func(w *supervisor) bool {
@@ -292,7 +233,7 @@ var interventions = []struct {
 		return !d.Taken()
 	}, false},
 	{"free of who was taken ill during a visit", func(w *supervisor) {
-		w.pick(departmentsID, "tax")
+		w.open("tax")
 		w.pick(desksID, "d3")
 		w.press(leaveID)
 	}, []string{"stops working at desk 3", "B001 goes back to the front of the queue."}, "Desk 3 is free.", func(w *supervisor) bool {
@@ -300,35 +241,32 @@ var interventions = []struct {
 		return !d.Taken() && w.number("B001").Phase == queue.Waiting && w.number("B001").SentFirst
 	}, false},
 	{"help", func(w *supervisor) {
-		w.pick(departmentsID, "civil")
+		w.open("civil")
 		w.press(helpID)
 		w.pick(helpersID, "tax")
 	}, []string{"Podatki will also help: Sprawy obywatelskie"}, "Podatki now helps: Sprawy obywatelskie.", func(w *supervisor) bool {
 		return len(w.queue().Overflows) == 1 && w.queue().Overflows[0].Department == "tax" && w.queue().Overflows[0].Helps == "civil"
 	}, true},
 	{"message", func(w *supervisor) { w.press(messageID); w.write(plID, " Kasa do 14. ") },
-		[]string{"What shall everybody in the hall see?"}, "The hall shows the message.", func(w *supervisor) bool {
+		[]string{"13 of 140 characters"}, "The hall shows the message.", func(w *supervisor) bool {
 			v, shown := w.queue().Message("ground", w.queue().Now)
 			return shown && v.Text.PL == "Kasa do 14."
 		}, true},
-	{"hours", func(w *supervisor) { w.press(hoursID); w.write(closesID, "14.30") },
-		[]string{"Tickets will be given from 8:00 to 14:30.", "3 people wait."}, "Open today 8:00–14:30.",
+	{"hours", func(w *supervisor) { w.press(hoursID); w.write(spanID, "8-14.30") },
+		[]string{"Tickets will be issued 8:00–14:30", "3 people are waiting."}, "Open today 8:00–14:30.",
 		func(w *supervisor) bool { return w.queue().Day.Closes == w.at("14:30") && !w.queue().Day.ByPlan }, true},
 	{"close", func(w *supervisor) { w.press(dayID) },
-		[]string{"Nobody gets a ticket any more today", "3 people wait, and lose their tickets.", "1 more ticket"}, "The day is closed.",
+		[]string{"No more tickets will be issued today", "3 people are waiting and will lose their tickets.", "1 more ticket"}, "The day is closed.",
 		func(w *supervisor) bool { return !w.queue().Day.Open }, true},
 }
 
 func (w *supervisor) at(text string) queue.Moment {
-	at, ok := w.m.atTime(text)
-	if !ok {
-		w.t.Fatalf("%s is no time", text)
-	}
-	return at
+	t, _ := calendartext.ReadTime(text)
+	return queue.At(time.Date(2026, 11, 23, 0, int(t), 0, 0, time.UTC))
 }
 
 func (w *supervisor) onTicket(no string) {
-	w.pick(departmentsID, "civil")
+	w.open("civil")
 	w.pick(waitingID, string(w.number(no).ID))
 }
 
@@ -349,7 +287,7 @@ func TestInterventions(t *testing.T) {
 				t.Fatalf("it is not done; sent was %v, and the page says\n%s", w.sent, w.pageText())
 			}
 			w.wantText(c.says)
-			_, offered := w.m.Page().Item(undoID)
+			_, offered := w.m.Page(window).Item(undoID)
 			if offered != c.undo {
 				t.Fatalf("undo is offered: %v", offered)
 			}
@@ -358,7 +296,7 @@ func TestInterventions(t *testing.T) {
 				if after := w.undoableState(); !reflect.DeepEqual(before, after) {
 					t.Errorf("it was\n%+v\nand is\n%+v", before, after)
 				}
-				if _, again := w.m.Page().Item(undoID); again {
+				if _, again := w.m.Page(window).Item(undoID); again {
 					t.Error("undo can be undone")
 				}
 			}
@@ -369,15 +307,15 @@ func TestInterventions(t *testing.T) {
 // A premature Enter, even if repeated, costs nobody a ticket or a desk.
 func TestEnterTooEarly(t *testing.T) {
 	for name, steps := range map[string]func(w *supervisor){
-		"stop a service":    func(w *supervisor) { w.pick(departmentsID, "civil"); w.pick(servicesID, "id-card"); w.press(stopID) },
-		"shut a department": func(w *supervisor) { w.pick(departmentsID, "civil"); w.press(shutID) },
-		"free a desk":       func(w *supervisor) { w.pick(departmentsID, "tax"); w.pick(desksID, "d3"); w.press(leaveID) },
+		"stop a service":    func(w *supervisor) { w.open("civil"); w.pick(servicesID, "id-card"); w.press(stopID) },
+		"shut a department": func(w *supervisor) { w.open("civil"); w.press(shutID) },
+		"free a desk":       func(w *supervisor) { w.open("tax"); w.pick(desksID, "d3"); w.press(leaveID) },
 		"close the day":     func(w *supervisor) { w.press(dayID) },
 	} {
 		w := watch(t)
 		steps(w)
 		for range 3 {
-			for _, it := range w.m.Page().Items() {
+			for _, it := range w.m.Page(window).Items() {
 				if it.Value == page.ForwardKey {
 					w.press(it.ID)
 				}
@@ -386,10 +324,10 @@ func TestEnterTooEarly(t *testing.T) {
 		if len(w.sent) > 0 {
 			t.Errorf("%s: Enter has done it: %v", name, w.sent)
 		}
-		if it, _ := w.m.Page().Item(doID); it.Value == page.ForwardKey {
+		if it, _ := w.m.Page(window).Item(doID); it.Value == page.ForwardKey {
 			w.wantText("First choose for how long.")
-		} else if w.m.Page().Focus != backID {
-			t.Errorf("%s: the page begins at %q", name, w.m.Page().Focus)
+		} else if w.m.Page(window).Focus != backID {
+			t.Errorf("%s: the page begins at %q", name, w.m.Page(window).Focus)
 		}
 	}
 }
@@ -397,7 +335,7 @@ func TestEnterTooEarly(t *testing.T) {
 // The whole department reopens. Undo closes it again with the original reasons.
 func TestADepartmentOpensAgain(t *testing.T) {
 	w := watch(t)
-	w.pick(departmentsID, "civil")
+	w.open("civil")
 	w.pick(servicesID, "passport")
 	w.press(stopID)
 	w.write(plID, "Brak druków")
@@ -408,7 +346,7 @@ func TestADepartmentOpensAgain(t *testing.T) {
 	w.press(doID)
 	before := w.queue().Stops
 	w.press(shutID)
-	w.wantText("Opening a department: Sprawy obywatelskie")
+	w.wantText("Reopen: Sprawy obywatelskie")
 	w.press(doID)
 	if len(before) != 2 || len(w.queue().Stops) != 0 {
 		t.Fatalf("stopped were %+v, and still are %+v", before, w.queue().Stops)
@@ -432,7 +370,7 @@ func TestAnOutdatedStatusLineIsCleared(t *testing.T) {
 			return queue.OpenedByHand(&w.queue().Plan, w.queue().Now, time.UTC)
 		}},
 		{"a service", func(w *supervisor) {
-			w.pick(departmentsID, "civil")
+			w.open("civil")
 			w.pick(servicesID, "passport")
 			w.press(stopID)
 			w.choose(untilID, 0)
@@ -442,17 +380,17 @@ func TestAnOutdatedStatusLineIsCleared(t *testing.T) {
 		c.steps(w)
 		w.press(doID)
 		w.hear()
-		if line := w.m.Page().Line.Text; line.Key != c.says {
+		if line := w.m.Page(window).Line.Text; line.Key != c.says {
 			t.Fatalf("%s: the page says %+v", c.name, line)
 		}
 		if r := w.office.Do(c.others(w)).Answer.Refusal; r != nil {
 			t.Fatalf("%s: %v", c.name, r)
 		}
 		w.hear()
-		if line := w.m.Page().Line.Text; !line.Empty() {
+		if line := w.m.Page(window).Line.Text; !line.Empty() {
 			t.Errorf("%s: the page still says %+v", c.name, line)
 		}
-		if _, offered := w.m.Page().Item(undoID); offered {
+		if _, offered := w.m.Page(window).Item(undoID); offered {
 			t.Errorf("%s: undo is still offered", c.name)
 		}
 	}
@@ -500,7 +438,7 @@ func TestAKeyMeansOneThing(t *testing.T) {
 		c.steps(w)
 		for range 2 {
 			taken := map[string]string{"F3": "a tab", "F4": "a tab", "F5": "a tab", "F6": "a tab", "F8": "contrast", "F9": "language", "F10": "a tab", "F12": "a tab"}
-			for _, it := range w.m.Page().Items() {
+			for _, it := range w.m.Page(window).Items() {
 				if other, twice := taken[it.Value]; twice && it.Value != "" {
 					t.Errorf("%s: %s is for %s and for %s", c.name, it.Value, other, it.ID)
 				}
@@ -517,14 +455,15 @@ func TestInvalidInputIsRejected(t *testing.T) {
 	w.press(doID)
 	w.wantText("Write the text in Polish.")
 	w.write(plID, strings.Repeat("ą", 141))
+	w.wantText("Too long: 141 of 140 characters")
 	w.press(doID)
 	w.wantText("The text is too long.")
 	w.press(backID)
 	w.press(hoursID)
 	for typed, want := range map[string]string{
-		"": "Write times like this", "half past two": "Write times like this", "7:00": "Closing must be after opening.", "16": "These are the hours already.",
+		"": "Type the hours like this", "half past two": "Type the hours like this", "18-17": "Type the hours like this", "8-16": "These are the hours already.",
 	} {
-		w.write(closesID, typed)
+		w.write(spanID, typed)
 		w.press(doID)
 		w.wantText(want)
 	}
@@ -555,8 +494,7 @@ func TestServicesFollowTheHoursOfTheDay(t *testing.T) {
 	w.hear()
 	hours := func(opens, closes string) string {
 		w.press(hoursID)
-		w.write(opensID, opens)
-		w.write(closesID, closes)
+		w.write(spanID, opens+"-"+closes)
 		w.press(doID)
 		w.press(backID)
 		said := ""
@@ -581,21 +519,6 @@ func TestServicesFollowTheHoursOfTheDay(t *testing.T) {
 	}
 }
 
-// On a day that is not in the plan, or was opened after hours, every service has the day's hours.
-func TestServicesOnAnUnplannedDay(t *testing.T) {
-	for _, hours := range []string{"", "5:00-8:00"} {
-		w := watch(t)
-		if hours != "" {
-			w.queue().Plan.Hours.Week, _ = calendar.ParseWeek(map[time.Weekday]string{time.Monday: hours})
-			w.queue().Plan.Services[2].Hours, _ = calendar.ParseWeek(map[time.Weekday]string{time.Monday: "5:00-7:00"})
-		}
-		w.hear()
-		if got := w.m.change(w.at("8:00"), w.at("18:00")).Hours; len(got) > 0 {
-			t.Errorf("planned %q: the hours are %+v", hours, got)
-		}
-	}
-}
-
 // Every action is disabled with a reason, and nothing is sent.
 func TestWithoutTheRight(t *testing.T) {
 	w := watch(t)
@@ -606,7 +529,7 @@ func TestWithoutTheRight(t *testing.T) {
 	w.onTicket("A001")
 	w.wantText("Nobody is signed in here.")
 	for _, id := range []string{sendID, frontID, cancelID} {
-		if it, there := w.m.Page().Item(id); !there || !it.Off {
+		if it, there := w.m.Page(window).Item(id); !there || !it.Off {
 			t.Errorf("%s is not grey: %+v", id, it)
 		}
 	}
@@ -637,7 +560,7 @@ func TestKeysOfTheFirstPages(t *testing.T) {
 		{"hours", []plan.Right{plan.EditHours}, grants(), []string{messageID, helpID}, "You may not show a message in the hall. Ask your supervisor."},
 		{"hours of one", []plan.Right{plan.EditHours, plan.Messages}, grants("tax"), []string{dayID, hoursID, helpID}, "You may not change opening hours. Ask the manager."},
 		{"messages", []plan.Right{plan.Messages, plan.StopIssuing}, grants("tax"), []string{dayID, hoursID}, "You may not change opening hours. Ask the manager."},
-		{"help of oneself", []plan.Right{plan.StopIssuing}, grants("civil"), []string{dayID, hoursID, messageID, helpID}, "You may not do all of this."},
+		{"help of oneself", []plan.Right{plan.StopIssuing}, grants("civil"), []string{dayID, hoursID, messageID, helpID}, "You may not show a message in the hall."},
 		{"all", []plan.Right{plan.StopIssuing, plan.Messages, plan.EditHours}, grants(), nil, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -652,7 +575,7 @@ func TestKeysOfTheFirstPages(t *testing.T) {
 			w.hear()
 			w.wantText(c.says)
 			w.wantDisabled(c.grey, dayID, hoursID, messageID)
-			w.pick(departmentsID, "civil")
+			w.open("civil")
 			w.wantDisabled(c.grey, helpID)
 		})
 	}
@@ -662,7 +585,7 @@ func TestKeysOfTheFirstPages(t *testing.T) {
 func (w *supervisor) wantDisabled(want []string, ids ...string) {
 	w.t.Helper()
 	for _, id := range ids {
-		if it, there := w.m.Page().Item(id); !there || it.Off != slices.Contains(want, id) {
+		if it, there := w.m.Page(window).Item(id); !there || it.Off != slices.Contains(want, id) {
 			w.t.Errorf("%s is grey: %v", id, it.Off)
 		}
 	}
@@ -673,9 +596,8 @@ func TestWithoutContactNothingIsSent(t *testing.T) {
 	w.tell(feed.Contact{})
 	w.press(messageID)
 	w.write(plID, "Kasa do 14.")
-	w.wantText("No contact with the office.")
 	w.press(doID)
-	if it, _ := w.m.Page().Item(doID); !it.Off || len(w.sent) > 0 {
+	if w.wantText("Nothing was sent."); len(w.sent) > 0 {
 		t.Errorf("sent was %v", w.sent)
 	}
 	w.tell(feed.Contact{Current: true})
@@ -694,7 +616,7 @@ func TestSomebodyElseWasFaster(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.hear()
-	w.wantText("Sprawy obywatelskie", "This is not here any more.")
+	w.wantText("Sprawy obywatelskie", "Somebody has just called or removed it.")
 	w.press(doID)
 	if len(w.sent) > 0 {
 		t.Errorf("sent was %v", w.sent)
@@ -711,7 +633,7 @@ func TestSomebodyElseWasFasterThanAMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.hear()
-	w.wantText("Sprawy obywatelskie", "This is not here any more.")
+	w.wantText("Sprawy obywatelskie", "Somebody has just called or removed it.")
 }
 
 // A ticket can be assigned to anybody who handles its service, at work or not.
@@ -726,14 +648,13 @@ func TestATicketWaitsForAPerson(t *testing.T) {
 	w.onTicket("A001")
 	w.press(sendID)
 	w.choose(aimID, 2)
-	b, _ := w.m.Page().Block(toID)
-	if len(b.Rows) != 2 || i18n.Say("en", b.Rows[0].End) != "Desk 2" || !b.Rows[1].End.Empty() {
+	b, _ := w.m.Page(window).Block(toID)
+	if len(b.Rows) != 2 || i18n.Say("en", b.Rows[0].Detail) != "Desk 2" || !b.Rows[1].Detail.Empty() {
 		t.Fatalf("offered are %+v", b.Rows)
 	}
 	w.pick(toID, "id-card//ewa")
 	w.pick(toID, "id-card//ola")
 	w.wantText("A001 will wait for Ola", "Until they come, others will call it.")
-	w.press(backID)
 	w.pick(toID, "id-card//jan")
 	w.wantText("A001 will wait for Jan", "When this person stops working, others will call it.")
 	w.press(doID)
@@ -752,8 +673,8 @@ func TestNowhereToMove(t *testing.T) {
 	w.wantText("Nobody else serves this.")
 	w.choose(aimID, 3)
 	w.pick(toID, "pay//")
-	if w.m.at != sending {
-		t.Errorf("at %s", w.m.at)
+	if w.press(doID); len(w.sent) > 0 {
+		t.Errorf("sent was %v", w.sent)
 	}
 }
 
@@ -764,11 +685,11 @@ func TestAMoveIsUndoneAsAtADesk(t *testing.T) {
 	w.press(cancelID)
 	w.press(doID)
 	w.tell(feed.Tick{Now: w.queue().Now.Add(29 * time.Second)})
-	if _, offered := w.m.Page().Item(undoID); !offered {
+	if _, offered := w.m.Page(window).Item(undoID); !offered {
 		t.Error("undo is gone too soon")
 	}
 	w.tell(feed.Tick{Now: w.queue().Now.Add(30 * time.Second)})
-	if _, offered := w.m.Page().Item(undoID); offered {
+	if _, offered := w.m.Page(window).Item(undoID); offered {
 		t.Error("undo is still offered")
 	}
 	w.queue().Plan.Rules.UndoSeconds = plan.None
@@ -777,7 +698,7 @@ func TestAMoveIsUndoneAsAtADesk(t *testing.T) {
 	w.press(cancelID)
 	w.wantText("This cannot be undone.")
 	w.press(doID)
-	if _, offered := w.m.Page().Item(undoID); offered {
+	if _, offered := w.m.Page(window).Item(undoID); offered {
 		t.Error("undo is offered where nothing is taken back")
 	}
 }
@@ -788,11 +709,11 @@ func TestUndoIsNotOfferedForEver(t *testing.T) {
 	w.write(plID, "Kasa do 14.")
 	w.press(doID)
 	w.tell(feed.Tick{Now: w.queue().Now.Add(undoFor)})
-	if _, offered := w.m.Page().Item(undoID); !offered || w.m.Resting() {
+	if _, offered := w.m.Page(window).Item(undoID); !offered || w.m.Resting() {
 		t.Error("undo is gone too soon, or its end would not be drawn")
 	}
 	w.tell(feed.Tick{Now: w.queue().Now.Add(undoFor + time.Second)})
-	if _, offered := w.m.Page().Item(undoID); offered || !w.m.Resting() {
+	if _, offered := w.m.Page(window).Item(undoID); offered || !w.m.Resting() {
 		t.Error("undo is still offered or awaited")
 	}
 }
@@ -819,12 +740,12 @@ func (w *supervisor) everyPage() string {
 	var said []string
 	look := func() {
 		said = append(said, w.pageText())
-		if b, there := w.m.Page().Block(departmentsID); there {
-			said = append(said, fmt.Sprintf("%+v", b.Watched))
+		if b, there := w.m.Page(window).Block(departmentsID); there {
+			said = append(said, fmt.Sprintf("%+v", b.Rows))
 		}
 	}
 	look()
-	w.pick(departmentsID, "civil")
+	w.open("civil")
 	look()
 	w.pick(waitingID, string(w.m.viewOf(w.m.office.Queue.Plan.Departments[0]).waiting[0].ID))
 	look()
@@ -838,7 +759,7 @@ func (w *supervisor) everyPage() string {
 func TestMidnightEndsTheDay(t *testing.T) {
 	w := watch(t)
 	w.press(hoursID)
-	w.write(closesID, "24:00")
+	w.write(spanID, "8-24:00")
 	if s := w.pageText(); strings.Contains(s, "0:00–0:00") || !strings.Contains(s, "24:00") {
 		t.Errorf("it says\n%s", s)
 	}
@@ -847,7 +768,7 @@ func TestMidnightEndsTheDay(t *testing.T) {
 		t.Errorf("afterwards it says\n%s", s)
 	}
 	w.press(hoursID)
-	w.write(closesID, "9:00")
+	w.write(spanID, "8-9:00")
 	if s := w.pageText(); !strings.Contains(s, "closes at once") {
 		t.Errorf("of hours that are over it says\n%s", s)
 	}
@@ -864,10 +785,10 @@ func TestClosingAnUnstaffedDepartmentPromisesNothing(t *testing.T) {
 		w.office.Do(queue.LeaveDesk{Desk: d.ID})
 	}
 	w.hear()
-	w.pick(departmentsID, "civil")
+	w.open("civil")
 	w.press(shutID)
 	w.wantText("Nobody calls those who wait (3).")
-	if says := w.pageText(); strings.Contains(says, "still served") || strings.Contains(says, "go on calling") {
+	if says := w.pageText(); strings.Contains(says, "still be served") || strings.Contains(says, "go on calling") {
 		t.Errorf("it says:\n%s", says)
 	}
 }

@@ -78,8 +78,10 @@ func (m Model) refreshForecast() Model {
 
 // Shown records whether the pages are visible. No forecast is computed while they are hidden.
 func (m Model) Shown(shown bool) Model {
-	m.hidden = !shown
-	return m.refreshForecast()
+	if m.hidden = !shown; m.hidden {
+		m.ranking = ranking{}
+	}
+	return m.refreshForecast().rankIfDue()
 }
 
 // offered reports whether a service issues tickets, ignoring a TooLate refusal.

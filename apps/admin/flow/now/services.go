@@ -19,7 +19,7 @@ func (m Model) toStop() decision {
 		effects[0] = phrase.T("now.effect.stop_ask", "Service", name)
 	}
 	return decision{
-		effects: effects, fields: m.stopFields(), fault: m.stopFault(), focus: untilID, glyph: "pause",
+		effects: effects, fields: m.stopFields(), fault: m.stopFault(), focus: untilID,
 		commands: []office.Command{queue.StopService{Service: m.service, Reason: m.form.text, Until: m.until()}},
 		done:     phrase.T("now.done.stop", "Service", name),
 		back:     []office.Command{queue.ResumeService{Service: m.service}}, undone: phrase.T("now.done.resume", "Service", name),
@@ -44,7 +44,7 @@ func stopped(s *queue.State, id plan.ServiceID) bool {
 func (m Model) toResume() decision {
 	id, name := m.service, m.serviceName(m.service)
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.resume", "Service", name)}, glyph: "repeat",
+		effects:  []phrase.Text{phrase.T("now.effect.resume", "Service", name)},
 		commands: []office.Command{queue.ResumeService{Service: m.service}}, done: phrase.T("now.done.resume", "Service", name),
 		holds: func(s *queue.State) bool { return !stopped(s, id) },
 	}
@@ -74,9 +74,8 @@ func (m Model) issuing() (going []plan.ServiceID, stops []queue.Stop) {
 // toShut returns the decision to stop all of a department's running services.
 func (m Model) toShut() decision {
 	name := m.about()
-	department, _ := m.office.Queue.Plan.Department(m.department)
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.shut", name...)}, fields: m.stopFields(), fault: m.stopFault(), focus: untilID, glyph: "pause",
+		effects: []phrase.Text{phrase.T("now.effect.shut", name...)}, fields: m.stopFields(), fault: m.stopFault(), focus: untilID,
 		done: phrase.T("now.done.shut", name...), undone: phrase.T("now.done.reopen", name...),
 	}
 	if until := m.until(); until > 0 {
@@ -84,7 +83,7 @@ func (m Model) toShut() decision {
 	} else if !m.saidUntil() {
 		d.effects[0] = phrase.T("now.effect.shut_ask")
 	}
-	v := m.viewOf(department)
+	v := m.here()
 	if d.effects = append(d.effects, holders(len(v.waiting), v.served)); v.served {
 		d.effects = append(d.effects, phrase.T("now.effect.shut_desks"))
 	}
@@ -103,8 +102,8 @@ func (m Model) toShut() decision {
 func (m Model) toReopen() decision {
 	name := m.about()
 	d := decision{
-		effects: []phrase.Text{phrase.T("now.effect.reopen", name...)}, glyph: "repeat",
-		done: phrase.T("now.done.reopen", name...), undone: phrase.T("now.done.shut", name...),
+		effects: []phrase.Text{phrase.T("now.effect.reopen", name...)},
+		done:    phrase.T("now.done.reopen", name...), undone: phrase.T("now.done.shut", name...),
 	}
 	_, stops := m.issuing()
 	for _, stop := range stops {

@@ -1,74 +1,75 @@
 package now
 
 import (
+	"cmp"
+	"slices"
+
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/office/queue"
 )
 
-// ticketPage shows a waiting ticket and its actions.
-func (m Model) ticketPage() page.Page {
-	t, _ := m.office.Queue.Ticket(m.ticket)
-	facts := []page.Row{
-		{Text: phrase.T("now.fact_service"), End: phrase.Words(m.serviceName(t.Service))},
-		{Text: phrase.T("now.fact_class"), End: phrase.T("class." + string(t.Class))},
-		{Text: phrase.T("now.fact_since"), End: phrase.Words(m.clock(t.Reference))},
-		{Text: phrase.T("now.fact_waits"), End: m.minutes(t.Reference), Warn: m.office.Queue.WaitsTooLong(t, m.now)},
-		{Text: phrase.T("now.fact_ahead"), End: phrase.Plural("common.people", m.office.Queue.Ahead(t.ID, m.now))},
+// beside shows a table with the facts and actions of its selected row, and why any of those are disabled.
+func beside(table page.Block, name phrase.Text, facts []page.Row, actions ...screen.Item) page.Page {
+	table.Items = actions
+	facts = slices.DeleteFunc(facts, func(r page.Row) bool { return r.End.Empty() })
+	p := page.Page{
+		Focus: table.ID, Keys: []screen.Item{back()}, Buttons: actions,
+		Left: []page.Block{table}, Right: []page.Block{{Kind: page.Lead, Text: name}, {Kind: page.Facts, ID: "facts", Rows: facts}},
 	}
-	if w, known := m.seen.tickets[t.ID]; known {
-		facts = append(facts, page.Row{Text: phrase.T("now.fact_still"), End: phrase.Wait(w.From, w.To)})
+	for _, it := range actions {
+		if it.Detail != nil && it.Detail[0].Key != p.Right[len(p.Right)-1].Text.Key {
+			p.Right = append(p.Right, page.Block{Kind: page.Quiet, Text: it.Detail[0]})
+		}
 	}
-	if s := m.standing(t); !s.Empty() {
-		facts = append(facts, page.Row{Text: phrase.T("now.fact_standing"), End: s})
-	}
-	p := page.Page{Title: phrase.Words(t.Number()), Left: []page.Block{{Kind: page.Facts, ID: "facts", Rows: facts}}}
-	to := page.Primary(sendID, phrase.T("now.do_send"), "arrow-right")
-	to.Value = firstKey
-	to.Off = !m.may(moving)
-	p.Buttons = []screen.Item{back(), m.button(cancelling), m.button(fronting), to}
-	return m.withReasons(p, moving, fronting, cancelling)
+	return p
 }
 
-// servicePage shows a service and whether it is issuing tickets.
+func fact(label string, value phrase.Text) page.Row {
+	return page.Row{Text: phrase.T(label), End: value}
+}
+
+func (m Model) ticketPage() page.Page {
+	t, _ := m.office.Queue.Ticket(m.ticket)
+	v := m.here()
+	facts := []page.Row{
+		fact("now.head.service", phrase.Words(m.serviceName(t.Service))),
+		fact("now.fact_class", phrase.T("class."+string(cmp.Or(t.Class, queue.Ordinary)))),
+		fact("now.fact_since", phrase.Words(m.clock(t.Reference))),
+		fact("now.fact_ahead", phrase.Plural("common.people", m.office.Queue.Ahead(t.ID, m.now))),
+		fact("now.head.note", m.standing(t)),
+	}
+	if w, known := m.seen.tickets[t.ID]; known && v.state != nobody {
+		facts = append(facts, fact("now.fact_still", phrase.Wait(w.From, w.To)))
+	}
+	move := m.button(sendID, firstKey)
+	move.Primary = !move.Off
+	return beside(m.ticketTable(v, m.ticket), phrase.Words(t.Number()), facts, m.button(cancelID, thirdKey), m.button(frontID, secondKey), move)
+}
+
 func (m Model) servicePage() page.Page {
+	v := m.here()
 	says, warn := m.issues(m.service)
 	facts := []page.Row{
 		{Text: phrase.T("now.fact_issued"), End: says, Warn: warn},
-		{Text: phrase.T("now.fact_waiting"), End: phrase.Plural("common.people", m.waitsThere(m.service))},
-	}
-	if wait := m.expected(m.service); !wait.Empty() {
-		facts = append(facts, page.Row{Text: phrase.T("now.fact_expected"), End: wait})
+		fact("now.head.waiting", phrase.Plural("common.people", m.waitsThere(m.service))),
+		fact("now.head.wait", m.expected(v, m.service)),
 	}
 	if stop, stopped := m.office.Queue.Stopped(m.service, m.now); stopped {
-		facts = append(facts, page.Row{Text: phrase.T("now.fact_stopped"), End: phrase.Words(m.clock(stop.Since))})
-		if reason := stop.Reason.In(m.lang); reason != "" {
-			facts = append(facts, page.Row{Text: phrase.T("now.fact_reason"), End: phrase.Words(reason)})
-		}
+		facts = append(facts, fact("now.fact_stopped", phrase.Words(m.clock(stop.Since))), fact("now.fact_reason", m.names(stop.Reason)))
 	}
-	p := page.Page{Title: phrase.Words(m.serviceName(m.service)), Left: []page.Block{{Kind: page.Facts, ID: "facts", Rows: facts}}}
-	what := buttonActions[stopID].of(m)
-	b := m.button(what)
-	b.Value, b.Primary = firstKey, true
-	p.Buttons = []screen.Item{back(), b}
-	return m.withReasons(p, what)
+	return beside(m.serviceTable(v, m.service), phrase.Words(m.serviceName(m.service)), facts, m.button(stopID, firstKey))
 }
 
-// deskPage shows who sits at a desk.
 func (m Model) deskPage() page.Page {
 	place, _ := m.office.Queue.Plan.Desk(m.desk)
 	d, _ := m.office.Queue.Desk(m.desk)
-	p := page.Page{Title: phrase.T("figures.desk", "Number", itoa(place.Number)), Buttons: []screen.Item{back()}}
-	if !d.Taken() {
-		p.Left = []page.Block{{Kind: page.Body, Text: phrase.T("now.at.nobody")}}
-		return p
+	facts := []page.Row{fact("now.fact_room", phrase.Words(place.Room)), fact("now.head.does", m.work(d))}
+	var actions []screen.Item
+	if d.Taken() {
+		facts = append(facts, fact("now.fact_clerk", phrase.Words(d.Clerk)), fact("now.fact_works_since", phrase.Words(m.clock(d.Since))))
+		actions = append(actions, m.button(leaveID, thirdKey))
 	}
-	key, pairs := m.work(d)
-	p.Left = []page.Block{{Kind: page.Facts, ID: "facts", Rows: []page.Row{
-		{Text: phrase.T("now.fact_clerk"), End: phrase.Words(d.Clerk)},
-		{Text: phrase.T("now.fact_works_since"), End: phrase.Words(m.clock(d.Since))},
-		{Text: phrase.T("now.fact_does"), End: phrase.T("now.at."+key, pairs...)},
-	}}}
-	p.Buttons = append(p.Buttons, m.button(freeing))
-	return m.withReasons(p, freeing)
+	return beside(m.deskTable(m.desk), phrase.T("hall.desk", "Number", itoa(place.Number)), facts, actions...)
 }

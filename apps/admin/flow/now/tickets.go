@@ -17,7 +17,6 @@ func (m Model) toFront() decision {
 			phrase.T("now.effect.front", "Number", t.Number()),
 			phrase.Plural("now.effect.front_others", m.office.Queue.Ahead(t.ID, m.now)),
 		},
-		glyph:    "arrow-up",
 		commands: []office.Command{queue.TransferTicket{Ticket: t.ID, Service: t.Service, ToDesk: t.ForDesk, ToPerson: t.ForPerson, Where: queue.AtFront}},
 		done:     phrase.T("now.done.front", "Number", t.Number()),
 	})
@@ -28,7 +27,6 @@ func (m Model) toCancel() decision {
 	t, _ := m.office.Queue.Ticket(m.ticket)
 	return m.withUndo(t, decision{
 		effects:  []phrase.Text{phrase.T("now.effect.cancel", "Number", t.Number()), phrase.T("now.effect.cancel_tell")},
-		glyph:    "cross",
 		commands: []office.Command{queue.CancelTicket{Ticket: t.ID}},
 		done:     phrase.T("now.done.cancel", "Number", t.Number()),
 	})
@@ -59,7 +57,7 @@ func (m Model) toFree() decision {
 	t, busy := m.office.Queue.InHand(m.desk)
 	pairs := []string{"Clerk", d.Clerk, "Desk", itoa(place.Number)}
 	v := decision{
-		effects: []phrase.Text{phrase.T("now.effect.leave", pairs...), phrase.T("now.effect.leave_others")}, grave: true, glyph: "door",
+		effects: []phrase.Text{phrase.T("now.effect.leave", pairs...), phrase.T("now.effect.leave_others")}, grave: true,
 		commands: []office.Command{queue.LeaveDesk{Desk: m.desk, LetGo: busy}}, done: phrase.T("now.done.leave", pairs...),
 	}
 	if busy {

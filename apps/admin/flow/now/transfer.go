@@ -6,7 +6,6 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/destination"
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/office"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -50,47 +49,45 @@ func nearFirst(all []destination.Place, id plan.ServiceID) []destination.Place {
 	return append(near, far...)
 }
 
-// sendingPage asks where to transfer a ticket.
-func (m Model) sendingPage() page.Page {
-	t, _ := m.office.Queue.Ticket(m.ticket)
+// moveFields asks where to transfer a ticket.
+func (m Model) moveFields() []page.Block {
 	kind := page.Block{Kind: page.Choice, ID: aimID, Text: phrase.T("now.field_aim"), Chosen: m.form.aim, Bare: true}
 	for _, a := range aims {
 		kind.Options = append(kind.Options, phrase.T("now.aim."+string(a)))
 	}
-	chosen := string(aims[m.form.aim])
-	list := page.Block{Kind: page.List, ID: toID}
+	chosen, views := string(aims[m.form.aim]), map[plan.DepartmentID]view{}
+	for _, v := range m.views() {
+		views[v.ID] = v
+	}
+	to := page.Block{Kind: page.Select, ID: toID, Text: phrase.T("now.field_aim"), Hint: phrase.T("now.send_how." + chosen), Empty: phrase.T("now.choose")}
 	for _, d := range m.destinations() {
-		list.Rows = append(list.Rows, m.destinationRow(d))
+		to.Rows = append(to.Rows, m.destinationRow(d, views))
 	}
-	p := page.Page{
-		Title: phrase.T("now.title_send", "Number", t.Number()), Focus: toID,
-		Left:    []page.Block{kind, {Kind: page.Body, Text: phrase.T("now.send_how." + chosen)}, list},
-		Buttons: []screen.Item{back()},
+	if to.Rows == nil {
+		to.Off, to.Hint = true, phrase.T("now.send_none."+chosen)
 	}
-	if len(list.Rows) == 0 {
-		p.Focus = aimID
-		p.Left[1].Text = phrase.T("now.send_none." + chosen)
-		p.Left = p.Left[:2]
+	where := page.Block{Kind: page.Choice, ID: whereID, Text: phrase.T("now.field_where"), Chosen: m.form.where}
+	for _, w := range destination.Wheres {
+		where.Options = append(where.Options, phrase.T("desk.where."+string(w)))
 	}
-	return p
+	return []page.Block{kind, to, where}
 }
 
-func (m Model) destinationRow(d destination.Place) page.Row {
+func (m Model) destinationRow(d destination.Place, views map[plan.DepartmentID]view) page.Row {
 	s, _ := m.office.Queue.Plan.Service(d.Service)
-	row := page.Row{ID: d.ID(), Letter: s.Series, Text: m.names(s.Name), Detail: phrase.Words(m.departmentName(s.Department))}
-	switch {
+	row := page.Row{ID: d.ID(), On: d.ID() == m.form.to}
+	switch v := views[s.Department]; {
 	case d.Desk != "":
 		place, _ := m.office.Queue.Plan.Desk(d.Desk)
-		row = m.deskRow(place)
-		row.ID, row.End, row.Detail = d.ID(), row.Detail, m.names(s.Name)
+		desk, _ := m.office.Queue.Desk(d.Desk)
+		row.Text, row.Detail = phrase.T("now.desk_of", "Number", itoa(place.Number), "Clerk", desk.Clerk), m.joined(m.names(s.Name), m.work(desk))
 	case d.Person != "":
-		p, _ := m.office.Queue.Plan.Person(d.Person)
-		row.Letter, row.Glyph, row.Text, row.Detail = "", "people", phrase.Words(p.Name), m.names(s.Name)
+		row.Text = phrase.Words(m.personName(string(d.Person)))
 		if place, sits := m.seatOf(d.Person); sits {
-			row.End = phrase.T("figures.desk", "Number", itoa(place.Number))
+			row.Detail = phrase.T("hall.desk", "Number", itoa(place.Number))
 		}
 	default:
-		row.End = m.expected(s.ID)
+		row.Letter, row.Text, row.Detail, row.End = s.Series, m.names(s.Name), m.short(v.Department), m.expected(v, s.ID)
 	}
 	return row
 }
@@ -106,31 +103,17 @@ func (m Model) seatOf(id plan.PersonID) (plan.Desk, bool) {
 	return plan.Desk{}, false
 }
 
-// aimAt opens the confirmation page for a transfer, if the destination is still available.
-func (m Model) aimAt(id string) Model {
-	all := m.destinations()
-	at := slices.IndexFunc(all, func(d destination.Place) bool { return d.ID() == id })
-	if at < 0 {
-		return m
-	}
-	m.to = all[at]
-	return m.decide(moving)
-}
-
 // toMove returns the decision to transfer a ticket.
 func (m Model) toMove() decision {
 	t, _ := m.office.Queue.Ticket(m.ticket)
-	to := m.to
-	if m.at == ofTicket {
-		to = destination.Place{Service: t.Service} // placeholder for the rights check
+	all := m.destinations()
+	at := slices.IndexFunc(all, func(d destination.Place) bool { return d.ID() == m.form.to })
+	if at < 0 { // the command only tells the right that is needed
+		return decision{fault: phrase.T("now.fault_to"), commands: []office.Command{queue.TransferTicket{Ticket: t.ID, Service: t.Service}}}
 	}
-	where := page.Block{Kind: page.Choice, ID: whereID, Text: phrase.T("now.field_where"), Chosen: m.form.where}
-	for _, w := range destination.Wheres {
-		where.Options = append(where.Options, phrase.T("desk.where."+string(w)))
-	}
+	to := all[at]
 	d := m.ledTo(t, to)
 	d.effects = append(d.effects, phrase.T("now.effect.move_ask"))
-	d.fields, d.glyph = []page.Block{where}, "arrow-right"
 	d.commands = []office.Command{queue.TransferTicket{
 		Ticket: t.ID, Service: to.Service, ToDesk: to.Desk, ToPerson: string(to.Person), Where: destination.Wheres[m.form.where],
 	}}

@@ -1,8 +1,11 @@
 package now
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
+	"okienko/internal/text/i18n"
 	"okienko/internal/text/phrase"
 	"okienko/office/plan"
 	"okienko/office/queue"
@@ -49,9 +52,21 @@ func (m Model) personName(id string) string {
 	return id
 }
 
-// minutes formats the minutes elapsed since a moment.
-func (m Model) minutes(since queue.Moment) phrase.Text {
-	return phrase.Plural("common.minutes", int(max(0, m.now.Since(since)).Minutes()))
+func briefMinutes(n int) phrase.Text { return phrase.Plural("common.brief.minutes", n) }
+
+func outOf(n, all int) phrase.Text {
+	return phrase.T("now.out_of", "Number", itoa(n), "All", itoa(all))
+}
+
+func (m Model) say(t phrase.Text) string { return i18n.Say(m.lang, t) }
+
+// joined puts texts on one line, leaving out the empty.
+func (m Model) joined(texts ...phrase.Text) phrase.Text {
+	var parts []string
+	for _, t := range slices.DeleteFunc(texts, phrase.Text.Empty) {
+		parts = append(parts, m.say(t))
+	}
+	return phrase.Words(strings.Join(parts, " · "))
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }

@@ -1,14 +1,13 @@
-package displaced
+package appointments
 
 import (
 	"maps"
 
+	"okienko/apps/admin/flow/displaced"
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/refusal"
-	"okienko/internal/ui/screen"
 	"okienko/office/booking"
-	"okienko/office/queue"
 )
 
 // The list and buttons of the page about a flood of on-line bookings.
@@ -19,19 +18,6 @@ const (
 	reopenID = "reopen"
 )
 
-// Flood returns since when on-line booking has been at its daily limit, or zero.
-func (c Calendar) Flood() queue.Moment { return c.bookings.Flood }
-
-// Flooded returns the bookings that may have used up that limit.
-func (c Calendar) Flooded(now queue.Moment) (list []booking.Booking) {
-	for _, b := range c.bookings.Bookings {
-		if c.bookings.InFlood(b, now) {
-			list = append(list, b)
-		}
-	}
-	return list
-}
-
 func (m Model) ticked(b booking.Booking) bool { return b.Suspect != m.turned[b.ID] }
 
 func (m Model) turn(id booking.ID) map[booking.ID]bool {
@@ -41,7 +27,7 @@ func (m Model) turn(id booking.ID) map[booking.ID]bool {
 	return turned
 }
 
-func tickAll(l List, on bool) map[booking.ID]bool {
+func tickAll(l displaced.List, on bool) map[booking.ID]bool {
 	turned := map[booking.ID]bool{}
 	for _, b := range l.People {
 		turned[b.ID] = b.Suspect != on
@@ -49,7 +35,7 @@ func tickAll(l List, on bool) map[booking.ID]bool {
 	return turned
 }
 
-func (m Model) endFlood(l List) (c booking.EndFlood) {
+func (m Model) endFlood(l displaced.List) (c booking.EndFlood) {
 	for _, b := range l.People {
 		if m.ticked(b) {
 			c.Cancel = append(c.Cancel, b.ID)
@@ -58,22 +44,9 @@ func (m Model) endFlood(l List) (c booking.EndFlood) {
 	return c
 }
 
-// reopen takes a second press if it cancels anything.
-func (m Model) reopen(l List, again bool) (Model, []Intent) {
-	c := m.endFlood(l)
-	if first, _ := m.person(l); len(c.Cancel) > 0 && !again {
-		m.warned, m.line = first.ID, page.Warn("flood.line_again")
-		return m, nil
-	}
-	return m.send(c, l, phrase.T("flood.line_done"))
-}
-
-// FloodPage returns the list on which a robot's bookings are cancelled together.
-func (m Model) FloodPage(l List, forbids refusal.Check) page.Page {
-	p := page.Page{
-		Name: "flood", Title: phrase.T("flood.title"), Share: 0.7, Line: m.line,
-		Buttons: []screen.Item{page.Back(BackID, phrase.T("admin.do_back"), "arrow-left")},
-	}
+// floodPage returns the list on which a robot's bookings are cancelled together.
+func (m Model) floodPage(l displaced.List, forbids refusal.Check) page.Page {
+	p := page.Page{Share: share}
 	if l.Flood() == 0 {
 		p.Left = []page.Block{{Kind: page.Note, Glyph: "check", Text: phrase.T("flood.over")}}
 		return p
@@ -85,9 +58,7 @@ func (m Model) FloodPage(l List, forbids refusal.Check) page.Page {
 	}
 	do.Value = cancelKey
 	do, why := forbids.Allow(do, c)
-	if p.Line.Text.Empty() {
-		p.Line = page.Line{Weight: page.Warning, Text: why}
-	}
+	p.Top = reason(why)
 	if len(l.People) == 0 {
 		p.Left, p.Buttons = []page.Block{{Kind: page.Note, Text: phrase.T("flood.none")}}, append(p.Buttons, do)
 		return p
@@ -101,15 +72,15 @@ func (m Model) FloodPage(l List, forbids refusal.Check) page.Page {
 	return p
 }
 
-func (m Model) floodList(l List) page.Block {
+func (m Model) floodList(l displaced.List) page.Block {
 	list := page.Block{Kind: page.List, ID: floodID, Ticks: true}
 	for _, b := range l.People {
 		row := page.Row{
-			ID: string(b.ID), Glyph: "square", Text: phrase.Words(l.briefly(b.At) + " · " + l.service(b.Service, l.Lang)),
-			Detail: phrase.T("flood.made", "When", l.briefly(b.Made)), End: m.reach(b), On: m.ticked(b),
+			ID: string(b.ID), Glyph: "square", Text: phrase.Words(l.Briefly(b.At) + " · " + l.Service(b.Service, l.Lang)),
+			Detail: phrase.T("flood.made", "When", l.Briefly(b.Made)), End: m.people.Reach(b), On: m.ticked(b),
 		}
 		if b.Suspect {
-			row.Detail = phrase.T("flood.made_suspect", "When", l.briefly(b.Made))
+			row.Detail = phrase.T("flood.made_suspect", "When", l.Briefly(b.Made))
 		}
 		if row.On {
 			row.Glyph = "square-check"

@@ -1,0 +1,148 @@
+package backups
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/status/feed"
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/office"
+	"okienko/office/machines"
+	"okienko/office/queue"
+)
+
+var (
+	noon  = queue.At(time.Date(2027, 1, 15, 12, 0, 0, 0, time.UTC))
+	night = noon.Add(-15 * time.Hour)
+	files = []File{{Name: "new", Made: night}, {Name: "old", Made: night.Add(-24 * time.Hour)}}
+)
+
+type window struct {
+	section.Window
+	t       *testing.T
+	m       Model
+	refusal *queue.Refusal
+}
+
+// open shows the section on the second of two members.
+func open(t *testing.T) *window {
+	w, s := &window{t: t, m: New()}, office.New()
+	w.Window = section.Window{Lang: "en", Zone: time.UTC, Now: noon, Self: "pc", Forbids: func(interface{ Kind() string }) *queue.Refusal { return w.refusal }}
+	s.Machines = machines.State{Recovery: "age1", Machines: []machines.Machine{{ID: "kiosk", Name: "Kiosk", Keeps: true}, {ID: "pc", Name: "PC", Keeps: true}}}
+	w.tell(feed.News{State: s, Now: noon})
+	w.tell(Status{"kiosk": {Reachable: true, Newest: night}, "pc": {Reachable: true, Newest: night, Folder: "/data"}})
+	w.Entry = section.Backups
+	w.tell(section.Open{}, List{"pc", noon})
+	w.tell(Listed{List: List{"pc", noon}, Files: files})
+	return w
+}
+
+func (w *window) tell(msg any, want ...Intent) {
+	w.t.Helper()
+	var got []Intent
+	if w.m, got = Update(w.m, msg, w.Window); !slices.Equal(got, want) {
+		w.t.Fatalf("after %+v it asks for %+v, want %+v", msg, got, want)
+	}
+}
+
+func (w *window) block(id string) page.Block {
+	b, _ := w.m.Page(w.Window).Block(id)
+	return b
+}
+
+func (w *window) shows(want string) {
+	w.t.Helper()
+	p := w.m.Page(w.Window)
+	all := i18n.Say("en", p.Line.Text)
+	for _, b := range p.Blocks() {
+		all += "\n" + i18n.Say("en", b.Text) + i18n.Say("en", b.Empty)
+	}
+	if !strings.Contains(all, want) {
+		w.t.Errorf("%q is not in:\n%s", want, all)
+	}
+}
+
+func TestBackingUpNow(t *testing.T) {
+	w, now := open(t), Make{Machine: "pc"}
+	for want, result := range map[string]Made{
+		"made and checked": {Make: now, Current: true},
+		"may lack":         {Make: now},
+		"disk on fire":     {Make: now, Problem: "disk on fire"},
+		"older version":    {Make: now, Why: Reason("refusal.unknown_question")},
+	} {
+		w.tell(page.Pressed{ID: makeID}, now)
+		w.tell(page.Pressed{ID: makeID})
+		w.tell(result, List{"pc", noon})
+		w.shows(want)
+	}
+}
+
+func TestEachComputerHasItsOwnFolder(t *testing.T) {
+	w := open(t)
+	w.tell(page.Pressed{ID: moveID})
+	w.tell(page.Typed{ID: folderID, Text: `"/mnt/nas"`})
+	w.tell(page.Picked{ID: makersID, Row: "kiosk"}, List{"kiosk", noon})
+	if b := w.block(folderID); b.Browse != nil || b.Value != "" {
+		t.Errorf("another computer's field is %+v", b)
+	}
+	w.tell(section.Open{Item: "pc"}, List{"pc", noon})
+	move := Make{"pc", true, "/mnt/nas"}
+	for _, why := range []string{"refusal.backup_folder_missing", ""} {
+		w.tell(page.Pressed{ID: moveID}, move)
+		w.tell(Made{Make: move, Why: why}, List{"pc", noon})
+	}
+	if b := w.block(folderID); b.Browse == nil || b.Value != move.Folder {
+		t.Errorf("this computer's field is %+v", b)
+	}
+}
+
+func TestALateAnswerIsNotTakenForAnother(t *testing.T) {
+	w, first, second := open(t), Try{"pc", files[0]}, Try{"pc", files[1]}
+	w.tell(page.Pressed{ID: tryID}, first)
+	w.tell(page.Pressed{ID: backID})
+	w.tell(page.Picked{ID: filesID, Row: "old"})
+	w.tell(page.Opened{ID: filesID, Row: "old"}, second)
+	w.tell(Tried{Try: first})
+	w.shows("Reading the backup")
+	w.tell(Tried{Try: second, Holds: Holds{MediaLack: 1, OldKey: true}})
+	w.shows("part of it is missing")
+	w.shows("earlier recovery key")
+	w.tell(section.Open{Item: "kiosk"}, List{"kiosk", noon})
+	if w.tell(Listed{List: List{"pc", noon}, Files: files}); w.block(filesID).Rows != nil {
+		t.Error("one computer's backups pass for another's")
+	}
+}
+
+func TestWithoutTheRightNothingIsAsked(t *testing.T) {
+	w := open(t)
+	w.refusal = &queue.Refusal{Code: office.NotSignedIn}
+	for _, msg := range []any{section.Open{}, page.Pressed{ID: makeID}, page.Pressed{ID: tryID}} {
+		w.tell(msg)
+	}
+	w.shows("Nobody is signed in")
+}
+
+func TestAlarms(t *testing.T) {
+	for _, c := range []struct {
+		founded queue.Moment
+		maker   Maker
+		want    string
+	}{
+		{1, Maker{Newest: night}, ""},
+		{1, Maker{Newest: noon.Add(-37 * time.Hour)}, "13.01.2027, 23:00"},
+		{noon.Add(-37 * time.Hour), Maker{}, "no backup yet"},
+		{noon.Add(-35 * time.Hour), Maker{}, ""},
+		{noon, Maker{Reachable: true, Fails: true}, "PC: the last backup failed"},
+		{noon, Maker{Reachable: true, Fails: true, NoSpace: true}, "PC: no room"},
+	} {
+		w := open(t)
+		w.m.founded, w.m.status = c.founded, Status{"pc": c.maker}
+		if w.shows(c.want); w.m.Badge(w.Window) != min(1, len(c.want)) {
+			t.Errorf("%+v: the badge is %d", c, w.m.Badge(w.Window))
+		}
+	}
+}

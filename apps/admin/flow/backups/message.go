@@ -1,0 +1,92 @@
+package backups
+
+import (
+	"strings"
+
+	"okienko/office/machines"
+	"okienko/office/plan"
+	"okienko/office/queue"
+)
+
+// Intent is a side effect that Update requests: List, Make, Try or section.Open. In their results,
+// Why is empty on success, and otherwise a Reason.
+type Intent = any
+
+// Status is what the members report of their backups, every few seconds.
+type Status map[machines.ID]Maker
+
+// Maker is one member's part of a Status.
+type Maker struct {
+	Reachable      bool
+	Folder         string
+	Local          bool // Folder is on its own disk
+	Newest         queue.Moment
+	Fails, NoSpace bool // its last attempt, and why
+}
+
+// List asks a member for its backups.
+type List struct {
+	Machine machines.ID
+	At      queue.Moment // tells one question from the next
+}
+
+// Listed is the result of List.
+type Listed struct {
+	List
+	Files []File // newest first
+	Fixed bool   // the machine file names the folder
+	Why   string
+}
+
+// File is one backup.
+type File struct {
+	Name   string
+	Made   queue.Moment
+	Size   int64
+	Update bool // made before an upgrade
+}
+
+// Make asks a member for a backup.
+type Make struct {
+	Machine machines.ID
+	Moves   bool   // this one and later ones go to Folder
+	Folder  string // empty for the member's own
+}
+
+// Made is the result of Make.
+type Made struct {
+	Make
+	Current bool // the member was in touch with the office
+	Why     string
+	Problem string // in the member's own words
+}
+
+// Try asks a member to read one of its backups as a restore would.
+type Try struct {
+	Machine machines.ID
+	File    File
+}
+
+// Tried is the result of Try.
+type Tried struct {
+	Try
+	Holds Holds
+	Why   string
+}
+
+// Holds is what a backup contains. It has the fields of cluster.BackupTrial.
+type Holds struct {
+	Office                                  plan.Names
+	Services, People, Tickets, Appointments int
+	Days, DaysLack, Media, MediaLack        int
+	OldKey                                  bool
+}
+
+// Reason turns the catalogue key of a member's refusal into this section's, where it has one.
+func Reason(key string) string {
+	switch code := strings.TrimPrefix(key, "refusal."); code {
+	case "unknown_question", "not_running", "backup_unreadable", "backup_damaged", "backup_locked":
+		return "backups.why." + code
+	}
+	return key
+}

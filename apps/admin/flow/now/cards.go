@@ -1,0 +1,106 @@
+package now
+
+import (
+	"okienko/apps/admin/flow/section"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/office/booking"
+	"okienko/office/figures"
+	"okienko/office/queue"
+)
+
+// CardsID is the overview's block of cards. A card's ID is the entry that says more.
+const CardsID = "cards"
+
+// figureBlocks shows today beside a usual day. It keeps its place while the figures are on their way.
+func (m Model) figureBlocks() []page.Block {
+	switch _, begun := m.today(); {
+	case !begun:
+		return nil
+	case !m.mayCount():
+		return []page.Block{{Kind: page.Quiet, Text: phrase.T("now.figures.no_right")}}
+	}
+	return []page.Block{m.ticketsByHour(), {Kind: page.Stats, ID: CardsID, Half: true, Rows: m.cards()}}
+}
+
+func (m Model) minuteOfDay(at queue.Moment) int {
+	hour, minute, _ := at.Time().In(m.cfg.Zone).Clock()
+	return 60*hour + minute
+}
+
+func (m Model) ticketsByHour() page.Block {
+	f, day := m.figures, m.office.Queue.Day
+	b := page.Block{Kind: page.Chart, ID: "by_hour", Half: true, Text: phrase.T("now.figures.by_hour")}
+	today, usual := screen.Series{Name: phrase.T("now.figures.today")}, screen.Series{Name: phrase.T("now.figures.usual")}
+	for hour := m.minuteOfDay(day.Opens) / 60; hour <= m.minuteOfDay(day.Closes-1)/60; hour++ {
+		in := func(r *figures.Report) int { return issued(r, 60*hour, 60*hour+60) }
+		n := screen.NoValue
+		if f.today != nil && 60*hour <= m.minuteOfDay(m.now) {
+			n = in(f.today)
+		}
+		b.Chart.Labels, today.Values = append(b.Chart.Labels, phrase.Words(phrase.HourMinute(hour, 0))), append(today.Values, n)
+		if n, known := f.usual(in); known {
+			usual.Values = append(usual.Values, n)
+		}
+	}
+	b.Chart.Form, b.Chart.Series = screen.ColumnChart, []screen.Series{today}
+	switch {
+	case f.failed:
+		b.Hint = phrase.T("now.figures.no_answer")
+	case usual.Values != nil:
+		b.Chart.Series = append(b.Chart.Series, usual)
+	case f.today != nil:
+		b.Hint = phrase.T("now.figures.too_new")
+	}
+	return b
+}
+
+func (m Model) cards() []page.Row {
+	f, none := m.figures, phrase.Words("–")
+	tickets := page.Row{ID: string(section.Statistics), Text: phrase.T("now.figures.tickets"), End: none}
+	wait := page.Row{Text: phrase.T("now.figures.wait"), End: none}
+	served := page.Row{Text: phrase.T("now.figures.served"), End: none}
+	if f.today != nil {
+		all := &f.today.All
+		tickets.End, served.End = phrase.Words(itoa(all.Issued)), phrase.Words(itoa(all.People))
+		if all.Wait.Count > 0 {
+			wait.End = briefMinutes((all.Wait.Median + 30) / 60)
+		}
+	}
+	if n, known := f.usual(func(r *figures.Report) int { return issued(r, 0, m.minuteOfDay(m.now)) }); known {
+		seconds, _ := f.usual(func(r *figures.Report) int { return r.All.Wait.Median })
+		people, _ := f.usual(func(r *figures.Report) int { return r.All.People })
+		tickets.Detail = phrase.T("now.figures.usually_by_now", "Value", itoa(n))
+		wait.Detail = phrase.T("now.figures.usually", "Value", m.say(briefMinutes((seconds+30)/60)))
+		served.Detail = phrase.T("now.figures.usually", "Value", itoa(people))
+	}
+	if card, some := m.appointmentsCard(); some {
+		return []page.Row{tickets, wait, card}
+	}
+	return []page.Row{tickets, wait, served}
+}
+
+func (m Model) appointmentsCard() (_ page.Row, some bool) {
+	today, _ := m.today()
+	came, overdue, coming := 0, 0, 0
+	for _, b := range m.calendar.On(today) {
+		switch {
+		case b.Phase == booking.Arrived:
+			came++
+		case b.Phase != booking.Booked:
+		case b.At <= m.now:
+			overdue++
+		default:
+			coming++
+		}
+	}
+	card := page.Row{
+		ID: string(section.Appointments), Text: phrase.T("now.figures.kept"), End: phrase.Words("–"),
+		Detail: phrase.T("now.figures.coming", "Value", itoa(coming)),
+	}
+	if came+overdue > 0 {
+		card.End = outOf(came, came+overdue)
+	}
+	return card, came+overdue+coming > 0
+}

@@ -1,0 +1,114 @@
+package now
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/office/calendar"
+	"okienko/office/figures"
+	"okienko/office/queue"
+	"okienko/office/trace"
+)
+
+// Count asks the members' statistics about single days, today first. The result is Counted.
+type Count struct{ Days []figures.Question }
+
+// Counted has a report for each day of a Count, or none if there was no answer.
+type Counted struct{ Days []figures.Report }
+
+// A usual day is the median of the same weekday in the last usualWeeks, if at least leastDays of them had tickets.
+const (
+	usualWeeks = 6
+	leastDays  = 3
+)
+
+// dayFigures is what the members have said about the business day and those like it.
+type dayFigures struct {
+	date    string
+	today   *figures.Report
+	earlier []figures.Report
+	whole   bool // no earlier day was missing
+	fresh   bool // nothing has happened since the last question
+	failed  bool
+	asked   queue.Moment
+}
+
+func (f dayFigures) after(n feed.News) dayFigures {
+	if date := n.State.Queue.Day.Date; date != f.date {
+		return dayFigures{date: date}
+	}
+	f.fresh = f.fresh && len(n.Events) == 0 && !n.Jump
+	return f
+}
+
+func (m Model) mayCount() bool {
+	return m.office.Forbids(m.cfg.Self, m.client, trace.ExportOf(trace.Figures, ""), m.now) == nil
+}
+
+// today returns the date, and whether it is that of the business day.
+func (m Model) today() (calendar.Date, bool) {
+	date := calendar.DateOf(m.now.Time(), m.cfg.Zone)
+	return date, date.String() == m.figures.date
+}
+
+// askForFigures asks at most once a minute, and only if the overview is shown and something has happened.
+func (m Model) askForFigures(current bool) (Model, []Intent) {
+	f := &m.figures
+	if m.hidden || !current || !m.Home() || f.fresh || m.now.Since(f.asked).Abs() < time.Minute {
+		return m, nil
+	}
+	today, begun := m.today()
+	if !begun || !m.mayCount() {
+		return m, nil
+	}
+	var c Count
+	for week := 0; week == 0 || week <= usualWeeks && !f.whole; week++ {
+		date := today.AddDays(-7 * week).String()
+		c.Days = append(c.Days, figures.Question{From: date, To: date, By: figures.ByHour})
+	}
+	f.asked, f.fresh = m.now, true
+	return m, []Intent{c}
+}
+
+func (f dayFigures) with(c Counted) dayFigures {
+	if len(c.Days) == 0 {
+		f.today, f.failed, f.fresh = nil, true, false // old figures must not pass for present ones
+		return f
+	}
+	if c.Days[0].From != f.date {
+		return f
+	}
+	f.today, f.failed = &c.Days[0], false
+	if earlier := c.Days[1:]; len(earlier) > 0 {
+		f.whole = !slices.ContainsFunc(earlier, func(r figures.Report) bool { return r.Missing > 0 })
+		f.earlier = slices.DeleteFunc(slices.Clone(earlier), func(r figures.Report) bool { return r.All.Issued == 0 })
+	}
+	return f
+}
+
+// usual returns the median of a figure over the earlier days, if they are enough.
+func (f dayFigures) usual(of func(*figures.Report) int) (int, bool) {
+	n := len(f.earlier)
+	if n < leastDays {
+		return 0, false
+	}
+	values := make([]int, n)
+	for i := range values {
+		values[i] = of(&f.earlier[i])
+	}
+	slices.Sort(values)
+	return (values[(n-1)/2] + values[n/2] + 1) / 2, true
+}
+
+// issued returns the tickets between two minutes of a day, taking those of an hour as evenly spread.
+func issued(r *figures.Report, from, to int) int {
+	sum := 0
+	for i := range r.Rows {
+		if hour, err := strconv.Atoi(r.Rows[i].Key); err == nil {
+			sum += r.Rows[i].Issued * max(0, min(to, 60*hour+60)-max(from, 60*hour))
+		}
+	}
+	return (sum + 30) / 60
+}

@@ -1,0 +1,146 @@
+package now
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"okienko/internal/status/feed"
+	"okienko/internal/ui/page"
+	"okienko/office/figures"
+	"okienko/office/people"
+	"okienko/office/plan"
+)
+
+func (w *supervisor) happens(lines ...string) {
+	w.t.Helper()
+	if _, err := w.office.Run(strings.Join(append(lines, "time passes"), "\n")); err != nil {
+		w.t.Fatal(err)
+	}
+	w.hear()
+}
+
+func (w *supervisor) after(d time.Duration) { w.tell(feed.Tick{Now: w.m.now.Add(d)}) }
+
+func TestRealWaitsColourTheOverview(t *testing.T) {
+	w := watch(t)
+	w.wantRow(departmentsID, "civil", "Sprawy obywatelskie|3|30 min!|nobody is calling!!|2 of 2") // open, but idle
+	w.happens("at 9:31", "desk 1 calls next", "desk 1 starts", "desk 2 takes a break", "at 9:45")
+	if r, said := w.row(departmentsID, "civil"); strings.Contains(said, "nobody") || r.Cells[1].Tone != page.Bad {
+		t.Errorf("during a long visit: %s", said)
+	}
+	w.happens("desk 1 finishes", "at 9:46")
+	r, said := w.row(departmentsID, "civil")
+	if want := []int{0, 0, 0, 1, 3, 3, 3, 3, 3, 2, 2, 2, 2}; strings.Contains(said, "nobody") || !slices.Equal(r.Cells[4].Trend, want) {
+		t.Errorf("between two visits: %s, %v", said, r.Cells[4].Trend)
+	}
+	w.open("civil")
+	w.wantRow(desksID, "d2", "Jan|break since 9:31")
+	w.wantRow(servicesID, "id-card", "min")
+	if top := w.m.Page(window).Top; top != nil {
+		t.Errorf("a second answer stands above the services' waits: %+v", top)
+	}
+}
+
+func TestNoWaitIsForetoldWhereNobodyCalls(t *testing.T) {
+	w := watch(t, "desk 1 is left", "desk 2 is left", "adopt plan 2 where desk 3 serves only tax and desk 4 serves only tax")
+	w.open("civil")
+	w.wantText("People are waiting, and nobody is calling them.")
+	w.wantRow(servicesID, "id-card", "|issuing tickets")
+	w.open("cash")
+	w.wantRow(servicesID, "pay", "|no desk serves it!!")
+}
+
+func TestRowsChangePlacesOnlyWhenLeftAlone(t *testing.T) {
+	w := watch(t, "desk 1 calls next", "desk 2 calls next", "desk 4 is left")
+	first := func(want string) {
+		t.Helper()
+		if b, _ := w.m.Page(window).Block(departmentsID); b.Rows[0].ID != want {
+			t.Errorf("at %s the first is %s", w.m.now.Time(), b.Rows[0].ID)
+		}
+	}
+	w.happens("desk 3 finishes", "desk 3 is left", "kiosk issues tax")
+	w.wantRow(departmentsID, "tax", "nobody is calling!!")
+	w.after(50 * time.Second)
+	first("civil")
+	w.pick(departmentsID, "cash")
+	w.after(10 * time.Second)
+	first("civil")
+	w.after(time.Minute)
+	first("tax")
+}
+
+func TestClosingADepartmentGoesOnAfterALateAnswer(t *testing.T) {
+	w := watch(t)
+	w.pick(departmentsID, "civil")
+	w.press(shutID)
+	w.choose(untilID, 1)
+	var intents []Intent
+	w.m, intents = Update(w.m, page.Pressed{ID: doID}, window)
+	first := intents[0].(feed.Send)
+	w.tell(feed.Answered{Tag: first.Tag, Lost: true})
+	w.press(backID)
+	w.press(messageID)
+	w.write(plID, "Kasa")
+	w.tell(feed.Answered{Tag: first.Tag, Answer: w.office.Do(first.Command).Answer})
+	if w.wantText("Closed: Sprawy obywatelskie.", "4 of 140"); len(w.queue().Stops) != 2 {
+		t.Errorf("stopped are %+v", w.queue().Stops)
+	}
+}
+
+func TestABreakInTodaysHours(t *testing.T) {
+	w := watch(t)
+	reschedule := func(hours string) { w.press(hoursID); w.write(spanID, hours); w.press(doID) }
+	reschedule("8-9:15, 10-16")
+	w.wantRow(departmentsID, "civil", "|30 min|break until 10:00|")
+	reschedule("8-15")
+	w.press(undoID)
+	w.wantText("Break until 10:00")
+	w.press(dayID)
+	w.press(doID)
+	w.press(undoID)
+	w.wantText("Break until 10:00")
+}
+
+// count answers the last question with so many tickets in each of the hours 8 and 9 of its days.
+func (w *supervisor) count(tickets ...int) {
+	var c Counted
+	for i, q := range w.asked[len(w.asked)-1].Days {
+		r := figures.Report{Question: q, Rows: []figures.Row{{Key: "08"}, {Key: "09"}}}
+		r.All.Issued, r.Rows[0].Issued, r.Rows[1].Issued = 2*tickets[i], tickets[i], tickets[i]
+		c.Days = append(c.Days, r)
+	}
+	w.tell(c)
+}
+
+func TestTodayBesideAUsualDay(t *testing.T) {
+	w := watch(t)
+	w.after(time.Second)
+	w.count(4, 10, 0, 20, 0, 0, 0)
+	if w.wantText("Tickets today\n8", "after three weeks"); strings.Contains(w.pageText(), "usually") {
+		t.Error("two days pass for usual")
+	}
+	w.count(4, 10, 0, 20, 900, 0, 0)
+	w.wantText("usually 30 by now")
+	if w.after(time.Hour); len(w.asked) != 1 || w.asked[0].Days[1].From != "2026-11-16" {
+		t.Fatalf("while nothing happens it asks %+v", w.asked)
+	}
+	for range 3 {
+		w.tell(feed.News{State: w.office.State, Now: w.m.now, Jump: true})
+		w.after(time.Second)
+	}
+	if len(w.asked) != 2 || len(w.asked[1].Days) != 1 {
+		t.Fatalf("in a busy minute it asks %+v", w.asked[1:])
+	}
+	w.tell(Counted{})
+	w.wantText("not answering", "by now\n–")
+
+	w.queue().Plan.People = []plan.Person{{ID: "anna", Grants: []plan.Grant{{Role: plan.Manager}}}}
+	w.office.State.People.PINs = []people.PIN{{Person: "anna"}}
+	w.hear()
+	w.after(2 * time.Hour)
+	if w.wantText("need the right"); len(w.asked) != 2 || strings.Contains(w.pageText(), "usually") {
+		t.Errorf("without the right it asks %+v, and says %s", w.asked[2:], w.pageText())
+	}
+}
