@@ -40,7 +40,7 @@ func (e *entry) KeyDown(k *fyne.KeyEvent) {
 	e.Entry.KeyDown(k)
 	e.shift = e.shift || isShift(k)
 	function := len(k.Name) > 1 && k.Name[0] == 'F'
-	if e.keys != nil && (function || k.Name == fyne.KeyEscape || Ctrl() && !edits[k.Name]) {
+	if e.keys != nil && (function || k.Name == fyne.KeyEscape || Ctrl() && !edits[k.Name] || ctrlPlus(k)) {
 		e.keys(k)
 	}
 }
@@ -70,6 +70,12 @@ var edits = map[fyne.KeyName]bool{
 func Ctrl() bool {
 	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
 	return ok && d.CurrentKeyModifiers() == fyne.KeyModifierControl
+}
+
+// ctrlPlus reports Ctrl with a plus that takes Shift.
+func ctrlPlus(k *fyne.KeyEvent) bool {
+	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
+	return ok && k.Name == fyne.KeyEqual && d.CurrentKeyModifiers() == fyne.KeyModifierControl|fyne.KeyModifierShift
 }
 
 // TypedKey forwards Up, Down, PageUp and PageDown to moves, if set.

@@ -69,6 +69,17 @@ const (
 	IconCircleCheck Icon = "circle-check"
 	IconDiamond     Icon = "diamond"
 	IconOctagon     Icon = "octagon"
+
+	// The signs of controls for a mouse, which a tooltip names.
+	IconChevronDown  Icon = "chevron-down"
+	IconChevronUp    Icon = "chevron-up"
+	IconChevronLeft  Icon = "chevron-left"
+	IconChevronRight Icon = "chevron-right"
+	IconDots         Icon = "dots"
+	IconMenu         Icon = "menu"
+	IconSearch       Icon = "search"
+	IconFolder       Icon = "folder"
+	IconHelp         Icon = "help"
 )
 
 // Icons lists all icons.
@@ -84,6 +95,7 @@ func Icons() []Icon {
 		IconArrowDown, IconSave, IconMessage, IconBar,
 		IconDash, IconCircleCheck, IconDiamond, IconOctagon, IconCircle, IconCircleOn,
 		IconHearingLoop, IconSignLanguage, IconSoundOff,
+		IconChevronDown, IconChevronUp, IconChevronLeft, IconChevronRight, IconDots, IconMenu, IconSearch, IconFolder, IconHelp,
 	}
 }
 

@@ -39,9 +39,9 @@ func TestIconPictures(t *testing.T) {
 		spots = append(spots, spot{NewIconImage(icon, Ink), x, y, 56, 56})
 	}
 	for i, icon := range Icons() {
-		spots = append(spots, spot{NewIconImage(icon, Action), float32(20 + i%26*26), float32(410 + i/26*32), 24, 24})
+		spots = append(spots, spot{NewIconImage(icon, Action), float32(20 + i%26*26), float32(562 + i/26*32), 24, 24})
 	}
-	golden.Picture(t, "icons-day", picture(t, "day", 710, 480, spots...))
+	golden.Picture(t, "icons-day", picture(t, "day", 710, 664, spots...))
 }
 
 func TestAnIconImageChangesItsColourWithTheValue(t *testing.T) {

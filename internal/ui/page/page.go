@@ -48,7 +48,7 @@ type Page struct {
 // Kind is the type of a block.
 type Kind int
 
-// The kinds of blocks.
+// The kinds of blocks. Picture, and those after Actions, need a Frame.
 const (
 	Lead    Kind = iota // a headline sentence
 	Body                // body text
@@ -162,6 +162,7 @@ type Row struct {
 	On     bool
 	Off    bool
 	Cells  []Cell // of a Table: the columns after the first, which shows Letter or Glyph, Number and Text
+	Order  int64  // of a Table: like Cell.Order, for the first column
 }
 
 // Line is a status or error message.
@@ -267,6 +268,27 @@ func (p Page) Items() []screen.Item {
 		all = append(all, p.Line.Action)
 	}
 	return slices.Concat(all, p.Buttons, p.Menu, p.Keys, p.Frame.items())
+}
+
+// Bound returns the button that a key presses.
+func (p Page) Bound(key string) (screen.Item, bool) {
+	for _, it := range p.Items() {
+		if it.Value == key && key != "" {
+			return it, true
+		}
+	}
+	return screen.Item{}, false
+}
+
+// Default returns the button for Enter in a field: one bound to it, or a primary one without a key. A button
+// with another key must be pressed deliberately: Enter after a stray click must not change the office.
+func (p Page) Default() (screen.Item, bool) {
+	for _, it := range p.Buttons {
+		if it.Value == ForwardKey || it.Primary && it.Value == "" {
+			return it, true
+		}
+	}
+	return screen.Item{}, false
 }
 
 // Blocks returns the page's blocks in reading order.

@@ -35,3 +35,6 @@ const (
 
 // Opened reports a double click or Enter on the selected row of a table.
 type Opened struct{ ID, Row string }
+
+// TotalID is the ID of a row that sums up the others. It stays first or last in any order.
+const TotalID = "total"

@@ -15,6 +15,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
 	"okienko/internal/window/page/view"
 	"okienko/test/kit/golden"
 	"okienko/widgets"
@@ -28,14 +29,16 @@ type Window struct {
 		SetScale(float32)
 	}
 	Sent []any
+
+	palette widgets.Palette
 }
 
 // Languages lists the languages in which every page must fit.
 var Languages = []string{"pl", "en", "uk"}
 
 // begin returns a window without a canvas.
-func begin() *Window {
-	w := &Window{}
+func begin(palette widgets.Palette) *Window {
+	w := &Window{palette: palette}
 	w.View = view.New(func(m any) { w.Sent = append(w.Sent, m) })
 	return w
 }
@@ -43,8 +46,12 @@ func begin() *Window {
 // Open returns a window with the given palette and size.
 func Open(t testing.TB, palette widgets.Palette, width, height float32) *Window {
 	t.Helper()
-	golden.UseApp(widgets.NewTheme(palette))
-	w := begin()
+	if theme, framed := framedTheme(); framed {
+		golden.UseApp(theme) // another would empty the toolkit's caches
+	} else {
+		golden.UseApp(widgets.NewTheme(palette))
+	}
+	w := begin(palette)
 	c := software.NewCanvas()
 	c.SetPadded(false)
 	c.SetContent(w.Content())
@@ -59,7 +66,7 @@ func Open(t testing.TB, palette widgets.Palette, width, height float32) *Window 
 func OpenAsAProgram(t *testing.T, palette widgets.Palette, width, height float32) *Window {
 	t.Helper()
 	test.NewTempApp(t).Settings().SetTheme(widgets.NewTheme(palette))
-	w := begin()
+	w := begin(palette)
 	inner := test.NewTempWindow(t, w.Content())
 	inner.SetPadded(false)
 	inner.Resize(fyne.NewSize(width, height))
@@ -121,6 +128,10 @@ func (w *Window) CheckPlaces(t *testing.T, where string, p page.Page) {
 
 func (w *Window) checkLines(t *testing.T, where string) {
 	t.Helper()
+	if w.Framed() != nil {
+		w.checkCuts(t, where)
+		return
+	}
 	for _, o := range test.LaidOutObjects(w.Content()) {
 		line, ok := o.(*canvas.Text)
 		if !ok || !line.Visible() || line.Text == "" || line.Size().Width == 0 {
@@ -137,6 +148,10 @@ func (w *Window) checkLines(t *testing.T, where string) {
 
 func (w *Window) checkPlaces(t *testing.T, where string) {
 	t.Helper()
+	if w.Framed() != nil {
+		w.checkMarks(t, where)
+		return
+	}
 	all := w.objects()
 	size := w.Content().Size()
 	for i, a := range all {
@@ -170,6 +185,9 @@ func (w *Window) Missing(texts ...string) []string {
 
 // Scrolls reports whether a column is too tall to fit.
 func (w *Window) Scrolls() bool {
+	if w.Framed() != nil {
+		return slices.ContainsFunc(w.Framed().Marks(), func(m surface.Mark) bool { return m.Pane.X > 0 }) // not the sidebar
+	}
 	for _, o := range w.Content().(*fyne.Container).Objects {
 		if s, ok := o.(*container.Scroll); ok && s.Visible() && s.Content.MinSize().Height > s.Size().Height+1 {
 			return true

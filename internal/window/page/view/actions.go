@@ -1,9 +1,6 @@
 package view
 
 import (
-	"fyne.io/fyne/v2"
-	"github.com/skip2/go-qrcode"
-
 	"okienko/internal/ui/page"
 	"okienko/widgets"
 )
@@ -38,26 +35,4 @@ func layKeys(keys []*widgets.DeskButton, x, y, width float32, put bool) float32 
 		left += wide + gap
 	}
 	return top + keyHeight - y
-}
-
-// pictureSide is a QR code's size: large enough to scan, small enough for the page.
-const pictureSide = 300
-
-// picture builds a QR code. It is blank if the value cannot be encoded; the adjacent text has the
-// same content.
-func (v *View) picture(b page.Block) *piece {
-	c := v.pool.code()
-	if code, err := qrcode.New(b.Value, qrcode.Medium); err == nil {
-		c.Set(code.Bitmap(), v.say(b.Text))
-	} else {
-		c.Set(nil, v.say(b.Text))
-	}
-	return &piece{
-		kind: b.Kind, objects: []fyne.CanvasObject{c},
-		height: func(width float32) float32 { return min(pictureSide, width) },
-		place: func(x, y, width, height float32) {
-			side := min(width, height)
-			place(c, x, y, side, side)
-		},
-	}
 }

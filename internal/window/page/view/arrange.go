@@ -1,12 +1,9 @@
 package view
 
 import (
-	"slices"
-
 	"fyne.io/fyne/v2"
 
 	"okienko/internal/ui/page"
-	"okienko/internal/ui/screen"
 	"okienko/widgets"
 )
 
@@ -30,6 +27,7 @@ const (
 	gap       = 12 // wider than a focus ring reaches
 	bar       = 52 // the header
 	rowHeight = 56 // the buttons below
+	space     = 18 // between the parts of the window
 	readable  = 760
 	apart     = 32  // between the columns
 	lift      = 0.2 // share of the free space placed above a single column
@@ -39,21 +37,21 @@ func (v *View) arrange(size fyne.Size) {
 	if size.Width <= 0 || size.Height <= 0 {
 		return
 	}
+	if v.Framed() != nil {
+		v.framed.Content().Resize(size)
+		return
+	}
 	defer v.keepInView()()
 	x, y, width := float32(margin), float32(20), size.Width-2*margin
 	v.arrangeHeader(x, y, width)
 	y += bar + 18
-	space := v.space()
-	y = v.arrangeTabs(x, y, width, space)
-	bottom := v.arrangeFoot(x, size.Height-margin, width, space)
+	bottom := v.arrangeFoot(x, size.Height-margin, width)
 	if y = grid(v.columns[0], x, y, width); len(v.columns[0]) > 0 {
 		y += space - gap
 	}
 	left := width
 	if len(v.columns[2]) == 0 {
-		if !v.columns[1].wide() {
-			left = min(width, readable)
-		}
+		left = min(width, readable)
 		x += (width - left) / 2
 		if high, all := v.columns[1].height(left); all && high > 0 {
 			y = v.top(y, max(0, bottom-y-high-before(v.columns[1][0].kind)), size)
@@ -84,20 +82,6 @@ func (v *View) top(y, free float32, size fyne.Size) float32 {
 		v.stood = at
 	}
 	return min(max(y, at.y), y+free)
-}
-
-// space returns the gap between the window's sections. It is smaller on a page with a Watch block,
-// to give that more space.
-func (v *View) space() float32 {
-	if v.columns[1].wide() {
-		return 10
-	}
-	return 18
-}
-
-// wide reports whether c takes the full width when it is the only column.
-func (c column) wide() bool {
-	return slices.ContainsFunc(c, func(p *piece) bool { return p.kind == page.Watch })
 }
 
 // grid places the first block at full width and the rest in pairs, with an odd last one at full
@@ -219,7 +203,7 @@ func before(k page.Kind) float32 {
 	switch k {
 	case page.Body, page.Quiet:
 		return 10
-	case page.Field, page.Choice, page.Actions, page.List, page.Note, page.Sheet, page.Chart, page.Watch, page.Opener:
+	case page.Field, page.Choice, page.Actions, page.List, page.Note:
 		return 18
 	}
 	return 14
@@ -243,7 +227,7 @@ func (v *View) arrangeHeader(x, y, width float32) {
 // fitHeader takes the icons, and then the key caps, from a crowded header's buttons until the title has room.
 func (v *View) fitHeader(width float32) {
 	const titleRoom = 270
-	for form := fullTabs; form <= bareTabs; form++ {
+	for form := fullButtons; form <= bareButtons; form++ {
 		left := width
 		for i, b := range v.header {
 			b.Set(form.of(v.buttonView(v.page.Header[i], headerText)))
@@ -255,60 +239,28 @@ func (v *View) fitHeader(width float32) {
 	}
 }
 
-// arrangeTabs sets and places the tabs, and returns the y below them.
-func (v *View) arrangeTabs(x, y, width, space float32) float32 {
-	if len(v.tabs) == 0 {
-		return y
-	}
-	form := fullTabs
-	for form < bareTabs && v.tabsWide(form) > width {
-		form++
-	}
-	for i, b := range v.tabs {
-		b.Set(v.tabView(v.page.Tabs[i], form))
-		wide := b.MinSize().Width
-		place(b, x, y, wide, tabHeight)
-		x += wide + gap
-	}
-	return y + tabHeight + space
-}
-
-const tabHeight = 46
-
-// tabForm is how much the tabs, or the buttons of the header, give up in order to fit.
-type tabForm int
+// headerForm is how much the buttons of the header give up in order to fit.
+type headerForm int
 
 const (
-	fullTabs  tabForm = iota
-	smallTabs         // without icons
-	bareTabs          // nor key caps; the keys still work
+	fullButtons  headerForm = iota
+	smallButtons            // without icons
+	bareButtons             // nor key caps; the keys still work
 )
 
-func (v *View) tabView(it screen.Item, form tabForm) widgets.ButtonView {
-	return form.of(v.buttonView(it, tabText))
-}
-
-func (form tabForm) of(view widgets.ButtonView) widgets.ButtonView {
-	if form >= smallTabs {
-		view.Size, view.Icon = smallTab, widgets.NoIcon
+func (form headerForm) of(view widgets.ButtonView) widgets.ButtonView {
+	if form >= smallButtons {
+		view.Size, view.Icon = crowdedText, widgets.NoIcon
 	}
-	if form == bareTabs {
+	if form == bareButtons {
 		view.Shortcut = ""
 	}
 	return view
 }
 
-// tabsWide returns the width of the tabs in a form.
-func (v *View) tabsWide(form tabForm) (all float32) {
-	for _, it := range v.page.Tabs {
-		all += v.tabView(it, form).MinSize().Width + gap
-	}
-	return all - gap
-}
-
 // arrangeFoot places the last button on the right, the others on the left (wrapping if necessary)
 // and the status line above them. It returns the y at which the columns end.
-func (v *View) arrangeFoot(x, bottom, width, space float32) float32 {
+func (v *View) arrangeFoot(x, bottom, width float32) float32 {
 	if len(v.buttons) > 0 {
 		ahead, right := len(v.buttons)-1, x+width
 		if last := v.buttons[ahead]; v.page.Buttons[ahead].Value == page.BackKey && !v.page.Buttons[ahead].Primary {
@@ -318,12 +270,12 @@ func (v *View) arrangeFoot(x, bottom, width, space float32) float32 {
 			place(last, right-wide, bottom-rowHeight, wide, rowHeight)
 			right -= wide + gap
 		}
-		bottom -= v.arrangeKeys(v.buttons[:ahead], x, bottom, right-x) + max(gap, space-2)
+		bottom -= v.arrangeKeys(v.buttons[:ahead], x, bottom, right-x) + space - 2
 	}
 	if !v.page.Line.Text.Empty() {
 		high := v.line.HeightFor(width)
 		place(v.line, x, bottom-high, width, high)
-		bottom -= high + max(gap, space-2)
+		bottom -= high + space - 2
 	}
 	return bottom
 }

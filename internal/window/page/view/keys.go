@@ -15,6 +15,10 @@ func (v *View) Attach(c fyne.Canvas) {
 	if d, ok := c.(desktop.Canvas); ok {
 		d.SetOnKeyDown(v.Key)
 	}
+	if v.Framed() != nil {
+		v.framed.Attach(c)
+		return
+	}
 	v.keepFocus(true)
 }
 
@@ -25,6 +29,10 @@ var names = map[fyne.KeyName]string{
 
 // Key handles a key that the focused widget did not use.
 func (v *View) Key(e *fyne.KeyEvent) {
+	if v.Framed() != nil {
+		v.framed.Key(e)
+		return
+	}
 	key := string(e.Name)
 	if n, ok := names[e.Name]; ok {
 		key = n
@@ -39,13 +47,11 @@ func (v *View) Key(e *fyne.KeyEvent) {
 
 // pressKey presses the button bound to key and reports whether there is one.
 func (v *View) pressKey(key string) bool {
-	for _, it := range v.page.Items() {
-		if it.Value == key {
-			v.press(it.ID)
-			return true
-		}
+	it, ok := v.page.Bound(key)
+	if ok {
+		v.press(it.ID)
 	}
-	return false
+	return ok
 }
 
 // enter handles Enter in a field. It focuses an empty required field, or else presses the forward
@@ -64,17 +70,13 @@ func (v *View) enter(in *field) {
 	}
 }
 
-// forward presses the button bound to Enter, or a primary button without a shortcut, and reports
-// whether there was one. Buttons with another shortcut must be pressed deliberately: Enter after a
-// stray click must not change the office.
+// forward presses the default button and reports whether there is one.
 func (v *View) forward() bool {
-	for _, it := range v.page.Buttons {
-		if it.Value == page.ForwardKey || it.Primary && it.Value == "" {
-			v.press(it.ID)
-			return true
-		}
+	it, ok := v.page.Default()
+	if ok {
+		v.press(it.ID)
 	}
-	return false
+	return ok
 }
 
 // keepFocus sets the initial focus on a new page. Otherwise it unfocuses a widget that has left
@@ -112,7 +114,7 @@ func (v *View) first() fyne.Focusable {
 			return v.buttons[i]
 		}
 	}
-	for _, kind := range []page.Kind{page.Field, page.List, page.Watch, page.Choice, page.Opener} {
+	for _, kind := range []page.Kind{page.Field, page.List, page.Choice} {
 		for _, c := range v.columns {
 			for _, p := range c {
 				if p.kind == kind && p.focus != nil {

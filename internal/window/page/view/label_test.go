@@ -11,7 +11,7 @@ import (
 
 func TestALongLabelWraps(t *testing.T) {
 	const long = "The address of the printer that stands by the entrance, for example 192.168.1.40"
-	for _, kind := range []page.Kind{page.Field, page.Opener, page.Choice} {
+	for _, kind := range []page.Kind{page.Field, page.Choice} {
 		p := form()
 		p.Left = []page.Block{
 			{Kind: kind, ID: "long", Text: phrase.Words(long), Half: true, Fault: phrase.Words("It does not answer.")},

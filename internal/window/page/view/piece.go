@@ -22,17 +22,16 @@ type piece struct {
 
 // Text sizes.
 const (
-	leadText   = 24
-	bodyText   = 18
-	noteText   = 17
-	smallText  = 16
-	headerText = 16
-	tabText    = 17
-	smallTab   = 14 // when the tabs do not fit
-	buttonText = 18
-	codeText   = 44
-	digitsText = 96
-	secretText = 26
+	leadText    = 24
+	bodyText    = 18
+	noteText    = 17
+	smallText   = 16
+	headerText  = 16
+	crowdedText = 14 // in a crowded header
+	buttonText  = 18
+	codeText    = 44
+	digitsText  = 96
+	secretText  = 26
 )
 
 // pieceOf builds the widgets for a block.
@@ -64,30 +63,8 @@ func (v *View) widgetsOf(b page.Block) *piece {
 		return v.large(b, codeText)
 	case page.Secret:
 		return v.large(b, secretText)
-	case page.Picture:
-		return v.picture(b)
 	case page.Actions:
 		return v.actions(b)
-	case page.Sheet:
-		return v.sheet(b)
-	case page.Chart:
-		return v.chart(b)
-	case page.Opener:
-		return v.opener(b)
-	case page.Tiles:
-		return v.tiles(b)
-	case page.Paper:
-		return v.paper(b)
-	case page.Calls, page.Queues:
-		return v.board(b)
-	case page.Photo:
-		return v.photo(b)
-	case page.Spot:
-		return v.spot(b)
-	case page.Week:
-		return v.week(b)
-	case page.Watch:
-		return v.watch(b)
 	}
 	return v.text(b, widgets.TextStyle{Size: bodyText, Colour: widgets.Ink})
 }
@@ -171,19 +148,6 @@ func (v *View) field(b page.Block) *piece {
 		p.field = f
 	}
 	return v.withFault(b, p)
-}
-
-// opener builds an Opener block, laid out like a field.
-func (v *View) opener(b page.Block) *piece {
-	o := v.pool.opener(v, b.ID)
-	o.Set(widgets.OpenerView{Label: v.say(b.Text), Value: b.Value})
-	high := o.MinSize().Height
-	return v.withFault(b, &piece{
-		kind: b.Kind, objects: []fyne.CanvasObject{o.Opener}, focus: o.Opener,
-		growth: o.LabelGrowth,
-		height: func(width float32) float32 { return high + o.LabelGrowth(width) + widgets.RingReach },
-		place:  func(x, y, width, _ float32) { place(o.Opener, x, y, width, high+o.LabelGrowth(width)) },
-	})
 }
 
 // withFault adds the block's error message below it.

@@ -2,7 +2,6 @@ package view
 
 import (
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
 
 	"okienko/internal/ui/page"
 	"okienko/widgets"
@@ -11,8 +10,7 @@ import (
 // pool reuses widgets between pages. begin frees them all. They are handed out in page order, so
 // after a small change each widget stays where it was.
 type pool struct {
-	words, glyphs, cards, notes, fields, choices, lists, codes, keys, sheets, charts int
-	openers, tiles, papers, boards, heads, secrets, photos, areas, spots, weeks      int
+	words, glyphs, cards, notes, fields, choices, lists, keys, secrets, areas int
 
 	allWords   []*widgets.Paragraph
 	allGlyphs  []*widgets.IconImage
@@ -21,20 +19,9 @@ type pool struct {
 	allFields  []*field
 	allSecrets []*field // separate: the reveal button is fixed at creation
 	allAreas   []*field // and so are several lines
-	allSpots   []*spot
-	allWeeks   []*week
 	allChoices []*choice
 	allLists   []*list
-	allCodes   []*widgets.QRCode
 	allKeys    []*key
-	allSheets  []*widgets.Sheet
-	allCharts  []*widgets.Chart
-	allOpeners []*opener
-	allTiles   []*widgets.Tile
-	allPapers  []*paper
-	allBoards  []*board
-	allPhotos  []*canvas.Image
-	allHeads   []*widgets.WatchHeads
 }
 
 // Input widgets carry the ID of the block or button they currently show.
@@ -57,17 +44,11 @@ type (
 		*widgets.DeskButton
 		id string
 	}
-	opener struct {
-		*widgets.Opener
-		id string
-	}
 )
 
 func (p *pool) begin() {
 	p.words, p.glyphs, p.cards, p.notes, p.fields = 0, 0, 0, 0, 0
-	p.choices, p.lists, p.codes, p.keys, p.sheets, p.charts = 0, 0, 0, 0, 0, 0
-	p.openers, p.tiles, p.papers, p.boards, p.heads, p.secrets, p.photos = 0, 0, 0, 0, 0, 0, 0
-	p.areas, p.spots, p.weeks = 0, 0, 0
+	p.choices, p.lists, p.keys, p.secrets, p.areas = 0, 0, 0, 0, 0
 }
 
 // take returns the next free widget, creating one if necessary.
@@ -95,22 +76,6 @@ func (p *pool) card() *widgets.Card { return take(&p.allCards, &p.cards, widgets
 
 func (p *pool) note() *widgets.NoticeBand {
 	return take(&p.allNotes, &p.notes, func() *widgets.NoticeBand { return widgets.NewNoticeBand(widgets.NoticeView{}) })
-}
-
-func (p *pool) code() *widgets.QRCode {
-	return take(&p.allCodes, &p.codes, func() *widgets.QRCode { return widgets.NewQRCode("") })
-}
-
-func (p *pool) chart() *widgets.Chart { return take(&p.allCharts, &p.charts, widgets.NewChart) }
-
-func (p *pool) head() *widgets.WatchHeads { return take(&p.allHeads, &p.heads, widgets.NewWatchHeads) }
-
-func (p *pool) sheet(v *View) *widgets.Sheet {
-	return take(&p.allSheets, &p.sheets, func() *widgets.Sheet {
-		s := widgets.NewSheet()
-		s.Keys = v.Key
-		return s
-	})
 }
 
 func (p *pool) button(v *View, id string) *widgets.DeskButton {
@@ -187,27 +152,4 @@ func (p *pool) list(v *View, id string) *list {
 	})
 	l.id = id
 	return l
-}
-
-func (p *pool) opener(v *View, id string) *opener {
-	o := take(&p.allOpeners, &p.openers, func() *opener {
-		o := &opener{}
-		o.Opener = widgets.NewOpener(widgets.OpenerView{}, func() { v.open(o.id) })
-		o.Keys, o.Reached = v.Key, func() { v.reveal(o.Opener) }
-		return o
-	})
-	o.id = id
-	return o
-}
-
-func (p *pool) tile() *widgets.Tile {
-	return take(&p.allTiles, &p.tiles, func() *widgets.Tile { return widgets.NewTile(widgets.TileView{}, nil) })
-}
-
-func (p *pool) paper() *paper { return take(&p.allPapers, &p.papers, newPaper) }
-
-func (p *pool) board() *board { return take(&p.allBoards, &p.boards, newBoard) }
-
-func (p *pool) photo() *canvas.Image {
-	return take(&p.allPhotos, &p.photos, func() *canvas.Image { return canvas.NewImageFromImage(nil) })
 }

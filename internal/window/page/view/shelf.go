@@ -118,7 +118,7 @@ func (c column) whole(width, height float32) float32 {
 const clipMargin = 6
 
 // interactive holds the interactive kinds of blocks.
-var interactive = map[page.Kind]bool{page.Field: true, page.Choice: true, page.Opener: true, page.Actions: true}
+var interactive = map[page.Kind]bool{page.Field: true, page.Choice: true, page.Actions: true}
 
 // reveal scrolls the focused object into view.
 func (v *View) reveal(o fyne.CanvasObject) {

@@ -5,6 +5,7 @@
 //	v.Attach(window.Canvas())
 //	v.Show(p) // on Fyne's thread
 //
+// A page with a Frame goes to package framed. The others are drawn here, for fingers.
 // Widgets are created on first use and then reused. Tab follows the reading order, and button
 // shortcuts work regardless of the focus.
 package view
@@ -20,6 +21,7 @@ import (
 	"okienko/internal/text/phrase"
 	"okienko/internal/ui/page"
 	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/framed"
 	"okienko/widgets"
 )
 
@@ -29,15 +31,15 @@ type View struct {
 	canvas  fyne.Canvas // nil until Attach
 	root    *fyne.Container
 	page    page.Page
-	started bool // Show has been called
-	turning bool // changing page: fields that lose the focus are already reused
+	framed  *framed.Window // nil until a page has a Frame
+	started bool           // Show has been called
+	turning bool           // changing page: fields that lose the focus are already reused
 
 	mark    *widgets.Logo
 	clock   *widgets.Clock
 	line    *widgets.NoticeBand
 	pool    pool
 	header  []*widgets.DeskButton
-	tabs    []*widgets.DeskButton
 	buttons []*widgets.DeskButton
 	columns [3]column         // top, left, right
 	shelves [2]*shelf         // of the left and the right column
@@ -70,6 +72,10 @@ func (v *View) Content() fyne.CanvasObject { return v.root }
 
 // Show draws a page. Showing an unchanged page costs only a comparison.
 func (v *View) Show(p page.Page) {
+	if p.Frame != nil {
+		v.showFramed(p)
+		return
+	}
 	if v.started && reflect.DeepEqual(p, v.page) {
 		return
 	}
@@ -79,10 +85,6 @@ func (v *View) Show(p page.Page) {
 	v.mark.Set(widgets.LogoView{Name: v.say(p.Title), Office: v.say(p.Under)})
 	v.clock.Set(p.Clock, "")
 	v.header = v.setButtons(p.Header, headerText)
-	v.tabs = v.tabs[:0]
-	for _, it := range p.Tabs {
-		v.tabs = append(v.tabs, v.pool.button(v, it.ID)) // how they look depends on the width
-	}
 	for i, blocks := range [][]page.Block{p.Top, p.Left, p.Right} {
 		v.columns[i] = v.columns[i][:0]
 		for _, b := range blocks {
@@ -102,6 +104,27 @@ func (v *View) Show(p page.Page) {
 	v.started = true
 }
 
+func (v *View) showFramed(p page.Page) {
+	if v.framed == nil {
+		v.framed = framed.New(v.send)
+	}
+	first := v.page.Frame == nil
+	if v.page = p; first {
+		v.root.Objects = []fyne.CanvasObject{v.framed.Content()}
+		v.root.Refresh()
+		v.framed.Attach(v.canvas)
+	}
+	v.framed.Show(p)
+}
+
+// Framed returns what draws the page if that has a Frame, or else nil.
+func (v *View) Framed() *framed.Window {
+	if v.page.Frame == nil {
+		return nil
+	}
+	return v.framed
+}
+
 // order arranges the objects in reading order, which is also the Tab order.
 func (v *View) order() {
 	all := []fyne.CanvasObject{v.mark}
@@ -110,9 +133,6 @@ func (v *View) order() {
 	}
 	if v.page.Clock != "" {
 		all = append(all, v.clock)
-	}
-	for _, b := range v.tabs {
-		all = append(all, b)
 	}
 	all = append(all, v.columns[0].objects()...)
 	for i, s := range v.shelves {
@@ -143,21 +163,12 @@ func (v *View) buttonView(it screen.Item, size float32) widgets.ButtonView {
 		Icon: widgets.Icon(it.Glyph), Label: v.say(it.Label), Shortcut: it.Value, Size: size, Off: it.Off,
 	}
 	switch {
-	case it.Role == screen.Tab:
-		view.Kind, view.On = widgets.Tab, it.On
 	case it.Primary:
 		view.Kind = widgets.Primary
 	case it.Glyph == "warning":
 		view.Kind = widgets.Danger
 	}
 	return view
-}
-
-// open sends Pressed for an Opener block.
-func (v *View) open(id string) {
-	if b, ok := v.page.Block(id); ok && b.Kind == page.Opener {
-		v.send(page.Pressed{ID: id})
-	}
 }
 
 func (v *View) press(id string) {

@@ -1,0 +1,151 @@
+package framed
+
+import (
+	"slices"
+	"strings"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+// filled reports whether an item is the page's one filled button.
+func (w *Window) filled(it screen.Item) bool {
+	if !it.Primary {
+		return false
+	}
+	all := slices.Clone(w.page.Buttons)
+	for _, b := range w.page.Blocks() {
+		if b.Kind == page.Note || b.Kind == page.Actions {
+			all = append(all, b.Items...)
+		}
+	}
+	all = append(all, w.page.Header...)
+	first := slices.IndexFunc(all, func(it screen.Item) bool { return it.Primary })
+	return first >= 0 && all[first].ID == it.ID
+}
+
+// tip returns what a button does not wear: its key, and why it is disabled.
+func (w *Window) tip(it screen.Item) string {
+	lines := w.sayAll(it.Detail)
+	if it.Value != "" && !it.Off {
+		lines = append([]string{w.say(it.Label) + " (" + it.Value + ")"}, lines...)
+	}
+	return strings.Join(lines, "\n")
+}
+
+func (w *Window) itemTarget(r rect, it screen.Item) surface.State {
+	s := w.Target(r, target{Key: ButtonKey(it.ID), Label: w.say(it.Label), Tip: w.tip(it), Stop: true, Press: func() { w.press(it.ID) }})
+	if s.Ringed && it.Off {
+		w.Explain(r, w.tip(it))
+	}
+	s.Hovered = s.Hovered && !it.Off
+	return s
+}
+
+func (w *Window) keyWidth(it screen.Item) float32 {
+	if it.Value == "" || !w.filled(it) {
+		return 0
+	}
+	return w.Width(it.Value, tinyType) + near
+}
+
+func (w *Window) buttonWidth(it screen.Item) float32 {
+	return w.Width(w.say(it.Label), strongType) + w.keyWidth(it) + 2*gap
+}
+
+// button draws an item. A quiet one has no outline.
+func (w *Window) button(r rect, it screen.Item, quiet bool) {
+	s := w.itemTarget(r, it)
+	fill, hover, edge, ink := w.Card, w.Wash, w.Edge, w.Ink
+	danger, filled := it.Glyph == string(widgets.IconWarning), w.filled(it)
+	switch {
+	case it.Off:
+		fill, edge, ink = colour{}, w.Rule, w.Faint
+	case filled && danger:
+		fill, hover, edge, ink = w.Alert, surface.Mix(w.Alert, w.Ink, 0.25), colour{}, w.OnAction
+	case filled:
+		fill, hover, edge, ink = w.Action, w.Pressed, colour{}, w.OnAction
+	case danger:
+		hover, ink = w.AlertWash, w.Alert
+	case it.On:
+		fill, edge, ink = w.Wash, w.Action, w.Action
+	case quiet && !it.Primary:
+		fill, edge, ink = colour{}, colour{}, w.Action
+	}
+	if s.Hovered {
+		fill = hover
+	}
+	w.Box(r, fill, edge, radius)
+	w.ring(r, s)
+	r = r.Inset(gap, 0)
+	if wide := w.keyWidth(it); wide > 0 && r.W+2*gap >= w.buttonWidth(it)-1 {
+		w.Text(r.CutRight(wide), it.Value, tinyType.In(ink).Trailing())
+	}
+	w.Text(r, w.say(it.Label), strongType.In(ink).Centred())
+}
+
+// iconButton draws a target that only its tooltip names.
+func (w *Window) iconButton(r rect, icon widgets.Icon, outlined bool, t target) {
+	t.Label = t.Tip
+	s := w.Target(r, t)
+	var fill, edge colour
+	if outlined {
+		fill, edge = w.Card, w.Edge
+	}
+	if s.Hovered {
+		fill = w.Wash
+	}
+	w.Box(r, fill, edge, radius)
+	w.Icon(r, icon, w.Soft)
+	if w.ring(r, s); s.Ringed {
+		w.Explain(r, t.Tip)
+	}
+}
+
+func (w *Window) buttonsWidth(items []screen.Item) (wide float32) {
+	for _, it := range items {
+		wide += w.buttonWidth(it) + near
+	}
+	return max(0, wide-near)
+}
+
+// rowStyle is how a row of buttons is set.
+type rowStyle struct{ right, quiet bool }
+
+// buttons returns a row of buttons that wraps.
+func (w *Window) buttons(items []screen.Item, width float32, style rowStyle) piece {
+	var lines []piece
+	for len(items) > 0 {
+		n := 1
+		for n < len(items) && w.buttonsWidth(items[:n+1]) <= width {
+			n++
+		}
+		line := items[:n]
+		items = items[n:]
+		lines = append(lines, fixed(rowHigh, func(r rect) {
+			if style.right {
+				r = r.CutRight(min(r.W, w.buttonsWidth(line)))
+			}
+			for _, it := range line {
+				w.button(r.CutLeft(min(width, w.buttonWidth(it))), it, style.quiet)
+				r.CutLeft(near)
+			}
+		}))
+	}
+	return stack(near, lines...)
+}
+
+// sentence returns a text with quiet buttons at its right, or below it if they would crowd it.
+func (w *Window) sentence(text string, t surface.Type, items []screen.Item, width float32) piece {
+	style, wide := rowStyle{right: true, quiet: true}, w.buttonsWidth(items)
+	room := width - wide - min(wide, gap)
+	if room < min(w.Width(text, t), max(240, width*0.4)) && len(items) > 0 {
+		return stack(0, w.sentence(text, t, nil, width), w.buttons(items, width, style))
+	}
+	return fixed(max(rowHigh, w.Height(text, t, room)+gap), func(r rect) {
+		w.Middle(r.CutLeft(room), text, t)
+		w.buttons(items, wide, style).draw(r.Centre(r.W, rowHigh))
+	})
+}

@@ -1,0 +1,101 @@
+package framed
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const (
+	dayWide, dayHigh = 34, 30
+	weekDays, weeks  = 7, 6
+)
+
+// dateIn returns the date that a text begins with, or else today.
+func dateIn(text string, today time.Time) time.Time {
+	text, _, _ = strings.Cut(strings.TrimSpace(text), " ")
+	for _, layout := range []string{"2.1.2006", time.DateOnly} {
+		if day, err := time.Parse(layout, text); err == nil {
+			return day
+		}
+	}
+	return today
+}
+
+// addMonths keeps to the end of a shorter month.
+func addMonths(day time.Time, n int) time.Time {
+	moved := day.AddDate(0, n, 0)
+	if moved.Day() != day.Day() {
+		return moved.AddDate(0, 0, -moved.Day())
+	}
+	return moved
+}
+
+// calendar draws a field's month. The toolkit's has no keys, and speaks the system's language.
+func (w *Window) calendar(anchor rect, b page.Block) {
+	p := w.popup
+	today := dateIn(b.Today, time.Time{})
+	if p.day.IsZero() {
+		p.day = dateIn(w.Typed(b.ID), today)
+	}
+	choose := func(day time.Time) {
+		w.closePopup()
+		w.send(page.Typed{ID: b.ID, Text: day.Format(page.DateLayout)})
+		w.send(page.Left{ID: b.ID})
+	}
+	r := w.Beside(anchor, weekDays*dayWide+2*near, (weeks+2)*dayHigh+2*near)
+	w.popUp(r, func(key string) bool {
+		days := map[string]int{surface.Left: -1, surface.Right: 1, surface.Up: -weekDays, surface.Down: weekDays}[key]
+		months := map[string]int{surface.PageUp: -1, surface.PageDown: 1}[key]
+		switch {
+		case days != 0 || months != 0:
+			p.day = addMonths(p.day, months).AddDate(0, 0, days)
+		case key == surface.Home:
+			p.day = today
+		case key == surface.Enter || key == surface.Space:
+			choose(p.day)
+		default:
+			return false
+		}
+		return true
+	}, nil)
+	r = r.Inset(near, near)
+	w.monthHead(r.CutTop(2*dayHigh), p)
+	first := p.day.AddDate(0, 0, 1-p.day.Day())
+	monday := first.AddDate(0, 0, -(int(first.Weekday())+weekDays-1)%weekDays)
+	for i := range weeks * weekDays {
+		day, cell := monday.AddDate(0, 0, i), area(r.X+float32(i%weekDays*dayWide), r.Y+float32(i/weekDays*dayHigh), dayWide, dayHigh)
+		s := w.Target(cell, target{Key: RowKey(PopupKey, day.Format(time.DateOnly)), Label: i18n.DayOfMonth(w.page.Lang, day), Press: func() { choose(day) }})
+		t := bodyType.In(w.inkOf(day.Month() != first.Month()))
+		switch cell = cell.Inset(1, 1); {
+		case day.Equal(p.day):
+			t = strongType.In(w.OnAction)
+			w.Fill(cell, w.Action, radius)
+		case s.Hovered:
+			w.Fill(cell, w.Wash, radius)
+		case day.Equal(today):
+			w.Box(cell, colour{}, w.Action, radius)
+		}
+		w.Text(cell, strconv.Itoa(day.Day()), t.Centred())
+	}
+}
+
+func (w *Window) monthHead(r rect, p *popup) {
+	top := r.CutTop(dayHigh)
+	turn := func(box rect, icon widgets.Icon, tip string, by int) {
+		w.iconButton(box, icon, false, target{Key: PopupKey + " " + string(icon), Tip: w.word(tip), Press: func() { p.day = addMonths(p.day, by) }})
+	}
+	turn(top.CutLeft(dayWide), widgets.IconChevronLeft, "page.month_before", -1)
+	turn(top.CutRight(dayWide), widgets.IconChevronRight, "page.month_after", +1)
+	month := phrase.T("month."+strings.ToLower(p.day.Month().String()), "Year", strconv.Itoa(p.day.Year()))
+	w.Text(top, w.say(month), strongType.In(w.Ink).Centred())
+	for name := range strings.FieldsSeq(w.word("page.weekdays")) {
+		w.Text(r.CutLeft(dayWide), name, tinyType.In(w.Soft).Centred())
+	}
+}

@@ -1,0 +1,135 @@
+package framed
+
+import (
+	"math"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/plot"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/surface"
+)
+
+// titled returns a card with a block's title and hint above a drawing, and a note below.
+func (w *Window) titled(b page.Block, width float32, drawing piece, note string) piece {
+	width -= 2 * pad
+	title, hint, legend := w.say(b.Text), w.say(b.Hint), w.legendWidth(b.Chart)
+	head := stack(0, w.text(title, strongType.In(w.Ink), width), w.text(hint, smallType.In(w.Soft), width))
+	switch {
+	case legend == 0:
+	case title != "" && w.Width(title, strongType)+legend <= width:
+		head = head.padded(0, 0, func(r rect) { w.legend(area(r.Right()-legend+pad, r.Y, legend, 20), b.Chart) })
+	default:
+		head = stack(2, head, fixed(20, func(r rect) { w.legend(r, b.Chart) }))
+	}
+	return stack(near, head, drawing, w.text(note, tinyType.In(w.Soft), width)).padded(pad, gap, w.card)
+}
+
+func (w *Window) legendWidth(c screen.Chart) (wide float32) {
+	if len(c.Series) > 1 {
+		for _, s := range c.Series {
+			wide += w.Width(w.say(s.Name), smallType) + 2*pad
+		}
+	}
+	return wide
+}
+
+func (w *Window) legend(r rect, c screen.Chart) {
+	for i, s := range c.Series {
+		w.chartBar(i, r.CutLeft(pad).X, r.Y+5, 10, 10)
+		room := r
+		if r.W < w.legendWidth(c)-2*pad && i == 0 {
+			room.W /= 2
+		}
+		r.CutLeft(w.Text(room, w.say(s.Name), smallType.In(w.Soft).Cuttable()) + pad)
+	}
+}
+
+func (w *Window) chartBar(series int, x, y, wide, high float32) {
+	fill := w.Action
+	if series > 0 {
+		fill = w.Pale
+	}
+	w.Fill(area(x, y, wide, high), fill, min(3, wide/3, high/3))
+}
+
+func (w *Window) chart(b page.Block, width float32) piece {
+	c := b.Chart
+	data := plot.Data{Places: len(c.Labels), Digits: c.Digits}
+	for _, s := range c.Series {
+		data.Series = append(data.Series, s.Values)
+	}
+	drawing := piece{high: 110, stretch: eager, draw: func(r rect) { w.standing(r, c, data) }}
+	switch {
+	case data.Places == 0 || len(data.Series) == 0:
+		drawing.draw = func(r rect) { w.Middle(r, w.say(b.Empty), bodyType.In(w.Soft).Centred()) }
+	case c.Form == screen.BarChart:
+		drawing.wants, drawing.stretch = float32(data.Places)*tickHigh, willing
+		drawing.draw = func(r rect) { w.lying(r, b, data) }
+	}
+	return w.titled(b, width, drawing, w.say(c.Note))
+}
+
+// standing draws columns or lines. The pointer finds the exact values.
+func (w *Window) standing(r rect, c screen.Chart, data plot.Data) {
+	small := tinyType.In(w.Soft)
+	if axis := w.say(c.Axis); axis != "" {
+		w.Text(r.CutBottom(pad), axis, small.Centred())
+	}
+	below := r.CutBottom(20)
+	r.CutTop(near)
+	step, top := data.Scale(max(2, int(r.H/44)))
+	whole := func(v int) string { return i18n.Number(w.page.Lang, v/data.Unit(), 0) }
+	scale := r.CutLeft(w.Width(whole(top), small) + near)
+	f := plot.Frame[float32]{Data: data, Top: top, X: r.X, Y: r.Y, W: r.W, H: r.H}
+	for v := 0; v <= top; v += step {
+		w.Fill(area(r.X, f.Level(v), r.W, 1), surface.Mix(w.Rule, w.Card, 0.35), 0)
+		w.Text(area(scale.X, f.Level(v)-near, scale.W-near, pad), whole(v), small.Trailing())
+	}
+	if c.Form == screen.LineChart {
+		f.Lines(func(series int, x1, y1, x2, y2 float32) {
+			w.Line(x1, y1, x2, y2, 2/float32(series+1), []colour{w.Action, w.Edge}[min(series, 1)])
+		})
+	} else {
+		slim := min(1, 72/f.Pitch()) // few columns do not grow into slabs
+		f.Columns(1, func(series int, x, y, wide, high float32) { w.chartBar(series, x+wide*(1-slim)/2, y, wide*slim, high) })
+	}
+	labels := w.sayAll(c.Labels)
+	w.axis(area(r.X, below.Y+3, r.W, below.H-3), labels)
+	for i, tip := range labels {
+		for _, s := range c.Series {
+			if i < len(s.Values) && s.Values[i] != screen.NoValue {
+				tip += "\n" + i18n.Number(w.page.Lang, s.Values[i], c.Digits) + " · " + w.say(s.Name)
+			}
+		}
+		w.Tip(area(f.Middle(i)-f.Pitch()/2, r.Y, f.Pitch(), r.H), tip)
+	}
+}
+
+// axis draws as many labels of evenly spaced places as fit.
+func (w *Window) axis(r rect, labels []string) {
+	pitch, wide := r.W/float32(len(labels)), w.widest(labels, tinyType)
+	for i := 0; i < len(labels); i += max(1, int(math.Ceil(float64((wide+near)/pitch)))) {
+		if box := area(r.X+(float32(i)+0.5)*pitch-wide/2, r.Y, wide, r.H); box.Right() <= r.Right()+gap && box.X >= r.X-margin {
+			w.Text(box, labels[i], tinyType.In(w.Soft).Centred())
+		}
+	}
+}
+
+// lying draws a named bar in each row.
+func (w *Window) lying(r rect, b page.Block, data plot.Data) {
+	labels := w.sayAll(b.Chart.Labels)
+	number := func(v int) string { return i18n.Number(w.page.Lang, v, data.Digits) }
+	names := min(r.W*0.42, w.widest(labels, smallType))
+	numbers := float32(len(data.Series)) * (w.Width(number(data.Most()), labelType) + gap)
+	pitch := max(tickHigh, min(rowHigh, float32(int(r.H)/len(labels))))
+	w.rows(b.ID, r, kept[cursor](w, "chart "+b.ID), len(labels), func(int) float32 { return pitch }, func(i int, row rect) {
+		w.Text(row.CutLeft(names), labels[i], smallType.In(w.Ink).Cuttable())
+		bars := plot.Rows[float32]{
+			Data: data, X: row.X + gap, Y: row.Y - float32(i)*pitch, Pitch: pitch, Shortest: 2, Inner: 0.34,
+			Scale: (row.W - numbers - 2*gap) / float32(max(1, data.Most())),
+		}
+		row.CutLeft(bars.Bars(i, w.chartBar) + near - row.X)
+		w.Text(row, data.Numbers(i, number), labelType.In(w.Ink))
+	})
+}

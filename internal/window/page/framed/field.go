@@ -1,0 +1,176 @@
+package framed
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const (
+	labelHigh = 21
+	textInset = 7 // that of the toolkit's entry
+)
+
+func (w *Window) labelOf(b page.Block) string {
+	switch b.Kind {
+	case page.Field, page.Choice, page.Select, page.Opener:
+		if !b.Bare {
+			return w.say(b.Text)
+		}
+	}
+	return ""
+}
+
+// label returns what stands above a control: its name, and a field's tabs.
+func (w *Window) label(b page.Block, width float32) piece {
+	name, tabs := w.labelOf(b), float32(0)
+	if b.Kind == page.Field {
+		for _, o := range b.Options {
+			tabs += w.Width(w.say(o), labelType) + near
+		}
+	}
+	if name == "" && tabs == 0 {
+		return stack(0)
+	}
+	words, below := w.text(name, labelType.In(w.Ink), width), float32(labelHigh)
+	if tabs == 0 || width-tabs >= min(w.Width(name, labelType), 140) {
+		words, below = w.text(name, labelType.In(w.Ink), width-tabs), labelHigh-labelType.Pitch()
+	}
+	return fixed(max(labelHigh, words.high+below), func(r rect) {
+		if words.draw(r); tabs > 0 {
+			w.fieldTabs(area(r.Right()-tabs+near, r.Bottom()-labelHigh, tabs-near, labelHigh-1), b)
+		}
+	})
+}
+
+func (w *Window) fieldTabs(r rect, b page.Block) {
+	key := b.ID + " tabs"
+	state := w.Target(r, w.chooser(key, b))
+	for i, label := range w.sayAll(b.Options) {
+		tab := r.CutLeft(w.Width(label, labelType))
+		s := w.Target(tab.Inset(-near/2, -2), target{Key: RowKey(key, strconv.Itoa(i)), Label: label, Press: func() {
+			w.Focus(b.ID)
+			w.send(page.Chose{ID: b.ID, Option: i})
+		}})
+		s.Ringed = state.Ringed && i == b.Chosen
+		w.tab(tab, label, smallType, i == b.Chosen, s)
+		r.CutLeft(near)
+	}
+}
+
+// labelled returns a control between its label and its small print.
+func (w *Window) labelled(b page.Block, width float32, control piece) piece {
+	return stack(0, w.label(b, width), control, w.smallPrint(b, width))
+}
+
+// smallPrint returns the fault, or else the hint. In a form, a fault of one line fits the gap below, and moves nothing.
+func (w *Window) smallPrint(b page.Block, width float32) piece {
+	const above = 2
+	words := w.text(w.say(b.Hint), smallType.In(w.Soft), width)
+	high := words.high + min(words.high, above)
+	if b.Form {
+		high = max(high, tinyType.Pitch()-gap)
+	}
+	if !b.Fault.Empty() {
+		words = w.warning(w.say(b.Fault), surface.Type{Size: tinyType.Size, Bold: true}, width)
+		if !b.Form || words.high > tinyType.Pitch() {
+			high = max(high, words.high+above)
+		}
+	}
+	return fixed(high, func(r rect) { words.draw(r.Inset(0, above)) })
+}
+
+func (w *Window) field(b page.Block, width float32) piece {
+	high := float32(rowHigh)
+	if b.Long {
+		high = min(max(3*bodyType.Pitch(), w.Height(b.Value, bodyType, width-2*near)), 12*bodyType.Pitch()) + gap
+	}
+	return fixed(high, func(r rect) {
+		if b.Off {
+			w.Box(r, w.Hover, w.Rule, radius)
+			if b.Secret {
+				b.Value = strings.Repeat("•", len([]rune(b.Value)))
+			}
+			w.Middle(r.Inset(textInset, 0), cmp.Or(b.Value, w.say(b.Empty)), bodyType.In(w.Soft).Cuttable())
+			return
+		}
+		whole, side := r, rect{}
+		if b.Today != "" || b.Browse != nil {
+			side = r.CutRight(rowHigh)
+			r.CutRight(4)
+		}
+		w.input(r, w.entryOf(b), w.say(b.Empty), !b.Fault.Empty())
+		switch {
+		case b.Today != "":
+			w.iconButton(side, widgets.IconCalendar, true, target{Key: b.ID + " calendar", Tip: w.word("page.calendar"), Press: func() { w.open(b.ID) }})
+			w.offer(b.ID, func() { w.calendar(whole, b) })
+		case b.Browse != nil:
+			ask := *b.Browse
+			ask.ID, ask.Field = cmp.Or(ask.ID, b.ID), true
+			w.iconButton(side, widgets.IconFolder, true, target{Key: b.ID + " browse", Tip: w.word("page.browse"), Stop: true, Press: func() { w.send(ask) }})
+		}
+	})
+}
+
+// input draws an entry with its edge, and what stands in for no text.
+func (w *Window) input(r rect, e surface.Entry, empty string, wrong bool) {
+	if w.Entry(r, e) == "" {
+		w.Text(area(r.X+textInset+1, r.Y, r.W-2*textInset, rowHigh), empty, bodyType.In(w.Faint).Cuttable())
+	}
+	switch {
+	case w.Focused() == e.Key:
+		w.Outline(r, w.Ring, radius)
+	case wrong:
+		w.Outline(r, w.Alert, radius)
+	default:
+		w.Box(r, colour{}, w.Edge, radius)
+	}
+}
+
+func (w *Window) entryOf(b page.Block) surface.Entry {
+	e := surface.Entry{
+		Key: b.ID, Text: b.Value, Version: w.version, Secret: b.Secret, Long: b.Long,
+		Typed: func(text string) {
+			w.browsing = b.ID
+			w.send(page.Typed{ID: b.ID, Text: text})
+		},
+		Lines: func() bool { return !b.Long && w.pressKey(page.PasteKey) },
+		Keys: func(key string) bool {
+			switch w.browsing = ""; {
+			case key == surface.Enter:
+				w.enter(b)
+			case key == surface.Down && b.Today != "":
+				w.open(b.ID)
+			case key == surface.Down && !b.Form: // from a search to what it has found
+				w.Focus(idsOf(w.page.Blocks(), page.List, page.Table)...)
+			default:
+				return false
+			}
+			return true
+		},
+	}
+	if b.Secret {
+		e.Subject = placeOf(w.page)
+	}
+	if b.Form {
+		e.Left = func() { w.send(page.Left{ID: b.ID}) }
+	}
+	return e
+}
+
+// enter goes from a field to an empty one that is needed, or else presses the main button, or else moves on.
+func (w *Window) enter(in page.Block) {
+	for _, b := range w.page.Blocks() {
+		if b.Kind == page.Field && b.Needed && !b.Off && w.Typed(b.ID) == "" && w.Typed(in.ID) != "" {
+			w.Focus(b.ID)
+			return
+		}
+	}
+	if !w.forward() && !w.pressKey(page.ForwardKey) {
+		w.Focus(w.stopsAfter(in.ID)...)
+	}
+}

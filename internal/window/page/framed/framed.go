@@ -1,0 +1,191 @@
+// Package framed draws the pages that have a Frame, for package view: the sidebar, the header, and
+// the controls for a mouse and keys. It keeps only what no flow cares about: the order, filter and
+// place of tables, and the open pop-up.
+package framed
+
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+)
+
+// Window shows pages on a surface.
+type Window struct {
+	*surface.Surface
+	send    func(any)
+	page    page.Page
+	version int  // counts the pages shown
+	sent    bool // more than a selection, since the last page
+	acted   bool // this page follows from that
+	said    map[saying]string
+
+	tables    map[string]*table
+	popup     *popup
+	search    *search
+	browsing  string    // the control that has just chosen something, and keeps the focus if the page turns
+	dismissed page.Line // by its cross
+}
+
+type (
+	rect   = surface.Rect
+	target = surface.Target
+	colour = surface.Colour
+)
+
+func area(x, y, w, h float32) rect { return rect{X: x, Y: y, W: w, H: h} }
+
+// Sizes, in units of the surface.
+const (
+	rowHigh    = 32 // rows, buttons and fields
+	margin     = 24 // around the page
+	pad        = 16 // within a card
+	gap        = 12 // between blocks
+	near       = 8  // between buttons
+	radius     = 6
+	cardRadius = 8
+	iconRoom   = surface.IconSide + near
+)
+
+// The type.
+var (
+	titleType  = surface.Type{Size: 22, Bold: true}
+	figureType = surface.Type{Size: 26, Bold: true}
+	leadType   = surface.Type{Size: 16, Bold: true}
+	bodyType   = surface.Type{Size: 14}
+	strongType = surface.Type{Size: 14, Bold: true}
+	labelType  = surface.Type{Size: 13, Bold: true}
+	smallType  = surface.Type{Size: 13}
+	tinyType   = surface.Type{Size: 12}
+)
+
+// New returns a window that passes user input to send.
+func New(send func(any)) *Window {
+	w := &Window{said: map[saying]string{}, tables: map[string]*table{}}
+	w.send = func(msg any) {
+		_, picks := msg.(page.Picked)
+		w.sent = w.sent || !picks
+		send(msg)
+	}
+	w.Surface = surface.New(w.draw, w.shortcut)
+	return w
+}
+
+// Show draws a page, which must have a Frame.
+func (w *Window) Show(p page.Page) {
+	was, browsing := w.page, w.browsing
+	w.browsing = ""
+	if (w.search != nil) == (p.Frame.Search != nil) && reflect.DeepEqual(p, was) {
+		return
+	}
+	w.page, w.version, w.acted, w.sent = p, w.version+1, w.sent, false
+	w.SetLook(p.Contrast, cmp.Or(p.Frame.Zoom, 100))
+	if was.Frame != nil && (was.Frame.Account.Words != p.Frame.Account.Words || len(was.Frame.Entries) > 0 && len(p.Frame.Entries) == 0) {
+		clear(w.tables) // the next person finds no filter of the last
+	}
+	if !reflect.DeepEqual(p.Line, w.dismissed) {
+		w.dismissed = page.Line{}
+	}
+	turned := was.Frame == nil || placeOf(was) != placeOf(p)
+	if turned && browsing == "" {
+		w.closePopup()
+	}
+	w.followSearch()
+	switch {
+	case w.search != nil || w.popup != nil:
+	case turned:
+		w.Restart(append([]string{browsing}, firstStops(p)...)...)
+	case p.Focus != was.Focus && p.Focus != "" && browsing == "":
+		w.Focus(namedStops(p)...)
+	}
+	w.Draw()
+}
+
+// placeOf tells pages apart: two sections may use one name.
+func placeOf(p page.Page) string { return sectionOf(p) + " " + p.Name }
+
+func sectionOf(p page.Page) string {
+	for _, e := range p.Frame.Entries {
+		if e.On {
+			return e.ID
+		}
+	}
+	return ""
+}
+
+func (w *Window) draw(r rect) {
+	if w.popup != nil {
+		w.popup.draw = nil // its owner sets it, if it is still there
+	}
+	w.sidebar(&r)
+	bar := w.bar(r.W)
+	foot := r.CutBottom(bar.high)
+	w.header(&r)
+	w.tabs(&r)
+	w.body(r)
+	bar.draw(foot)
+	w.notice(r)
+	w.drawPopup()
+	w.drawSearch()
+}
+
+type saying struct {
+	lang, key, with string
+	n               int
+}
+
+const mostSaid = 5000
+
+// say translates a text. Each move of the pointer may draw the window, so it remembers.
+func (w *Window) say(t phrase.Text) string {
+	if t.Words != "" || t.Key == "" {
+		return t.Words
+	}
+	key := saying{lang: w.page.Lang, key: t.Key, n: t.N}
+	if len(t.With) > 0 {
+		key.with = fmt.Sprintf("%q", t.With)
+	}
+	text, known := w.said[key]
+	if !known {
+		if len(w.said) >= mostSaid {
+			clear(w.said)
+		}
+		text = i18n.Say(key.lang, t)
+		w.said[key] = text
+	}
+	return text
+}
+
+func (w *Window) sayAll(texts []phrase.Text) (all []string) {
+	for _, t := range texts {
+		all = append(all, w.say(t))
+	}
+	return all
+}
+
+func (w *Window) word(key string) string { return w.say(phrase.T(key)) }
+
+// kept returns the state of a control, which lasts while the control is drawn.
+func kept[T any](w *Window, key string) *T {
+	return surface.Keep(w.Surface, "state "+key, func() *T { return new(T) })
+}
+
+func (w *Window) card(r rect) { w.Box(r, w.Card, w.Rule, cardRadius) }
+
+// ring shows the focus around a control.
+func (w *Window) ring(r rect, s surface.State) {
+	if s.Ringed {
+		w.Outline(r.Inset(-3, -3), w.Ring, radius+3)
+	}
+}
+
+func (w *Window) widest(texts []string, t surface.Type) (wide float32) {
+	for _, text := range texts {
+		wide = max(wide, w.Width(text, t))
+	}
+	return wide
+}

@@ -1,0 +1,56 @@
+package framed
+
+import (
+	"okienko/internal/text/i18n"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+)
+
+// heat returns a sheet whose cells are the darker the greater.
+func (w *Window) heat(b page.Block, width float32) piece {
+	const head, lowest, highest = 20, 20, 56
+	heads, rows := w.sayAll(b.Sheet.Heads), b.Sheet.Rows
+	if len(heads) < 2 || len(rows) == 0 {
+		return w.titled(b, width, w.text(w.say(b.Empty), bodyType.In(w.Soft), width-2*pad), "")
+	}
+	names, most := make([]string, len(rows)), 1
+	for i, row := range rows {
+		for c, cell := range row.Cells {
+			if c == 0 {
+				names[i] = i18n.Cell(w.page.Lang, cell)
+			} else {
+				most = max(most, cell.Number)
+			}
+		}
+	}
+	return w.titled(b, width, piece{high: head + lowest*float32(len(rows)), stretch: eager, draw: func(r rect) {
+		side := min(r.W/3, w.widest(names, smallType)+near)
+		top := r.CutTop(head)
+		top.CutLeft(side)
+		w.axis(top, heads[1:])
+		wide, high := top.W/float32(len(heads)-1), min(highest, float32(int(r.H)/len(rows)))
+		for i, row := range rows {
+			line := r.CutTop(high)
+			w.Text(line.CutLeft(side), names[i], smallType.In(w.Soft).Cuttable())
+			for c := 1; c < min(len(heads), len(row.Cells)); c++ {
+				w.heatCell(line.CutLeft(wide).Inset(1, 1), row.Cells[c], most, names[i]+", "+heads[c])
+			}
+		}
+	}}, "")
+}
+
+func (w *Window) heatCell(r rect, c phrase.Cell, most int, where string) {
+	share, ink := float32(max(0, c.Number))/float32(most), w.Ink
+	if share > 0.65 { // skips the middle shades, on which neither ink can be read
+		share, ink = 0.3+0.7*share, w.OnAction
+	} else {
+		share *= 0.62
+	}
+	w.Fill(r, surface.Mix(w.Hover, w.Action, share), 3)
+	if text := i18n.Cell(w.page.Lang, c); c.Number > 0 {
+		if w.Tip(r, where+": "+text); w.Width(text, tinyType) <= r.W-2 {
+			w.Text(r, text, tinyType.In(ink).Centred())
+		}
+	}
+}

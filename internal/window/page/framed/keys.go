@@ -1,0 +1,140 @@
+package framed
+
+import (
+	"slices"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+)
+
+// The keys of targets. A block's control has the block's ID, and a part of it that and its own.
+const (
+	SidebarKey = "(sidebar)"
+	AccountKey = "(account)"
+	MenuKey    = "(menu)"
+	TabsKey    = "(tabs)"
+	PopupKey   = "(popup)"
+)
+
+// ButtonKey returns the key of an item's button.
+func ButtonKey(id string) string { return "button " + id }
+
+// RowKey returns the key of a row or an option of a control.
+func RowKey(control, row string) string { return control + " row " + row }
+
+func filterKey(table string) string { return table + " filter" }
+
+// shortcut handles a key that the focused control has no use for.
+func (w *Window) shortcut(key string) {
+	if w.pressKey(key) {
+		return
+	}
+	switch key {
+	case surface.Enter:
+		w.forward()
+	case "Ctrl+F":
+		if b, ok := w.filtered(); ok && w.search == nil {
+			w.closePopup()
+			w.Focus(filterKey(b.ID))
+		}
+	case "Ctrl+" + surface.PageDown, "Ctrl+" + surface.Tab:
+		w.nextTab(+1)
+	case "Ctrl+" + surface.PageUp:
+		w.nextTab(-1)
+	case "Shift+F10", "Menu":
+		w.open(MenuKey)
+	}
+}
+
+func (w *Window) pressKey(key string) bool {
+	it, ok := w.page.Bound(key)
+	if ok {
+		w.press(it.ID)
+	}
+	return ok
+}
+
+func (w *Window) forward() bool {
+	it, ok := w.page.Default()
+	if ok {
+		w.press(it.ID)
+	}
+	return ok
+}
+
+func (w *Window) press(id string) {
+	if it, ok := w.page.Item(id); !ok || it.Off {
+		return
+	}
+	w.browsing = ""
+	if w.closePopup(); id == w.page.Frame.Find.ID {
+		w.openSearch()
+	}
+	w.send(page.Pressed{ID: id})
+}
+
+// namedStops returns the targets that the page's Focus may mean.
+func namedStops(p page.Page) []string {
+	stops := []string{p.Focus, ButtonKey(p.Focus)}
+	if b, ok := p.Block(p.Focus); ok && p.Focus != "" && len(b.Items) > 0 {
+		stops = append(stops, ButtonKey(b.Items[0].ID))
+	}
+	return stops
+}
+
+// firstStops returns where a new page may have its focus, the best first. No button but the main one is among them.
+func firstStops(p page.Page) []string {
+	stops, blocks := namedStops(p), p.Blocks()
+	if len(p.Right) > 0 {
+		stops = append(stops, idsOf(p.Left, page.Table)...)
+	}
+	for _, kind := range []page.Kind{page.Field, page.Table, page.List, page.Watch, page.Choice, page.Select, page.Opener, page.Check} {
+		stops = append(stops, idsOf(blocks, kind)...)
+	}
+	for _, it := range p.Buttons {
+		if it.Primary && !it.Off && p.Bar.Empty() {
+			stops = append(stops, ButtonKey(it.ID))
+		}
+	}
+	return stops
+}
+
+func idsOf(blocks []page.Block, kinds ...page.Kind) (ids []string) {
+	for _, b := range blocks {
+		if slices.Contains(kinds, b.Kind) {
+			ids = append(ids, b.ID)
+		}
+	}
+	return ids
+}
+
+// stopsAfter returns the stops of Tab that follow one.
+func (w *Window) stopsAfter(key string) (stops []string) {
+	for _, m := range w.Marks() {
+		if m.Stop {
+			stops = append(stops, m.Key)
+		}
+	}
+	return stops[slices.Index(stops, key)+1:]
+}
+
+// step returns where a key leads among n rows, of which so many are a page.
+func step(key string, at, n, page int) (to int, moves bool) {
+	by, moves := map[string]int{
+		surface.Up: -1, surface.Down: 1, surface.PageUp: -page, surface.PageDown: page, surface.Home: -n, surface.End: n,
+	}[key]
+	return max(0, min(at+by, n-1)), moves && n > 0
+}
+
+// sideways lets Left and Right do what Up and Down do.
+func sideways(key string) string {
+	switch key {
+	case surface.Left:
+		return surface.Up
+	case surface.Right:
+		return surface.Down
+	case surface.PageUp, surface.PageDown:
+		return ""
+	}
+	return key
+}

@@ -1,0 +1,104 @@
+package framed
+
+import (
+	"cmp"
+	"math"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+func signOf(weight page.Weight) widgets.Icon {
+	if weight == page.Info {
+		return widgets.IconInfo
+	}
+	return widgets.IconWarning
+}
+
+// note returns a banner that lasts. Only an alarm is coloured all over.
+func (w *Window) note(b page.Block, width float32, where setting) piece {
+	fill, edge, accent, t := w.Card, w.Rule, w.Action, bodyType.In(w.Ink)
+	switch {
+	case b.Weight == page.Alarm:
+		fill, edge, accent, t = w.AlertWash, w.Alert, w.Alert, strongType.In(w.Alert)
+	case b.Weight == page.Warning:
+		edge, accent = surface.Mix(w.Alert, w.Card, 0.6), w.Alert
+	case where == onCard:
+		fill, edge = w.Hover, colour{}
+	}
+	const indent, rim = gap + iconRoom, 5
+	words := w.sentence(w.say(b.Text), t, b.Items, width-indent-near)
+	return fixed(words.high+2*rim, func(r rect) {
+		w.Box(r, fill, edge, cardRadius)
+		w.Icon(area(r.X+gap, r.Y+rim, surface.IconSide, rowHigh), cmp.Or(widgets.Icon(b.Glyph), signOf(b.Weight)), accent)
+		words.draw(area(r.X+indent, r.Y+rim, r.W-indent-near, words.high))
+	})
+}
+
+// bar returns the window's foot, where changes gather.
+func (w *Window) bar(width float32) piece {
+	if w.page.Bar.Empty() {
+		return stack(0)
+	}
+	return w.sentence(w.say(w.page.Bar), strongType.In(w.Ink), w.page.Buttons, width-2*margin).padded(margin, 10, func(r rect) {
+		w.Fill(r, w.Card, 0)
+		w.Fill(r.CutTop(1), w.Rule, 0)
+	})
+}
+
+// notice floats the page's Line over the body.
+func (w *Window) notice(body rect) {
+	const widest = 600
+	l := w.page.Line
+	if l.Text.Empty() || !w.dismissed.Text.Empty() {
+		return
+	}
+	fill, ink, action := w.Plate, w.OnPlate, float32(0)
+	if l.Weight != page.Info {
+		fill, ink = w.Alert, w.OnAction
+	}
+	if l.Action.ID != "" {
+		action = w.Width(w.say(l.Action.Label), strongType) + 2*gap
+	}
+	body = body.Inset(margin+gap, 0)
+	text, around := w.say(l.Text), gap+iconRoom+gap+action+rowHigh
+	wide := min(w.Width(text, bodyType), min(widest, body.W)-around)
+	r := w.clearing(body, wide+around, w.Height(text, bodyType, wide)+2*gap)
+	w.Float(r, fill)
+	w.Target(r, target{Key: "(notice)", Label: text})
+	r.CutLeft(gap)
+	w.Icon(r.CutLeft(surface.IconSide), signOf(l.Weight), ink)
+	r.CutLeft(near)
+	w.Middle(r.CutLeft(wide), text, bodyType.In(ink))
+	r.CutLeft(gap)
+	if box := r.CutLeft(action).Centre(action, 28); action > 0 {
+		if s := w.itemTarget(box, l.Action); s.Ringed || s.Hovered {
+			w.Outline(box.Inset(-2, -2), ink, radius+2)
+		}
+		w.Box(box, colour{}, ink, radius)
+		w.Text(box, w.say(l.Action.Label), strongType.In(ink).Centred())
+	}
+	w.Target(r, target{Key: "(dismiss)", Label: w.word("page.close"), Press: func() { w.dismissed = l }})
+	w.Icon(r, widgets.IconCross, ink)
+}
+
+// clearing returns the lowest place in the body where a box hides no control, or else the least of them.
+func (w *Window) clearing(body rect, wide, high float32) rect {
+	best, least := area(body.X, body.Y, wide, high), float32(math.MaxFloat32)
+	for y := body.Bottom() - margin - high; y >= body.Y && least > 0; y -= near {
+		for _, x := range []float32{body.X, body.Right() - wide} {
+			r, hidden := area(x, y, wide, high), float32(0)
+			for _, m := range w.Marks() {
+				if m.Stop && m.H < 3*rowHigh {
+					both := m.Seen().Intersect(r.Inset(-4, -4))
+					hidden += both.W * both.H
+				}
+			}
+			if hidden < least {
+				best, least = r, hidden
+			}
+		}
+	}
+	return best
+}

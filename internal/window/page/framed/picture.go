@@ -1,0 +1,84 @@
+package framed
+
+import (
+	"image"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/canvas"
+	qrcode "github.com/skip2/go-qrcode"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+// qrCode is blank if the value cannot be encoded; the adjacent text has the same content.
+func (w *Window) qrCode(b page.Block, width float32) piece {
+	side := min(220, width)
+	return fixed(side, func(r rect) {
+		w.Place(area(r.X, r.Y, side, side), surface.Keep(w.Surface, "code "+b.Value, func() *widgets.QRCode {
+			c := widgets.NewQRCode("")
+			if code, err := qrcode.New(b.Value, qrcode.Medium); err == nil {
+				c.Set(code.Bitmap(), w.say(b.Text))
+			}
+			return c
+		}))
+	})
+}
+
+// photo returns a picture with an edge: a light screen has none of its own.
+func (w *Window) photo(b page.Block, width float32) piece {
+	if b.Image == nil || b.Image.Bounds().Empty() {
+		return stack(0)
+	}
+	size := b.Image.Bounds().Size()
+	aspect := float32(size.Y) / float32(size.X)
+	p := piece{wants: float32(int(width * aspect)), draw: func(r rect) {
+		r.W = min(r.W, r.H/aspect)
+		r.H = r.W * aspect
+		shown := kept[canvas.Image](w, "photo "+b.ID)
+		if w.Place(r.Inset(1, 1), shown); shown.Image != b.Image {
+			shown.Image = b.Image
+			shown.Refresh()
+		}
+		if w.Box(r, colour{}, w.Edge, 0); b.Kind == page.Spot {
+			w.spot(r, b)
+		}
+	}}
+	if p.high = min(p.wants, 160); b.Whole {
+		return fixed(min(p.wants, float32(int(0.62*width))), p.draw)
+	}
+	return p
+}
+
+// point is where the user has put a Spot's point, which the page may not show yet.
+type point struct {
+	image.Point
+	version int
+}
+
+func (w *Window) spot(r rect, b page.Block) {
+	const whole, stride = 1000, 10
+	at := kept[point](w, "spot "+b.ID)
+	if at.version != w.version {
+		*at = point{b.Point, w.version}
+	}
+	move := func(to image.Point) {
+		at.Point = image.Pt(max(0, min(to.X, whole)), max(0, min(to.Y, whole)))
+		w.send(page.Pointed{ID: b.ID, Point: at.Point})
+	}
+	w.ring(r, w.Target(r, target{
+		Key: b.ID, Label: w.say(b.Text), Stop: true,
+		Point: func(p fyne.Position) { move(image.Pt(int((p.X-r.X)/r.W*whole+0.5), int((p.Y-r.Y)/r.H*whole+0.5))) },
+		Keys: func(key string) bool {
+			by, moves := map[string]image.Point{surface.Left: {X: -1}, surface.Right: {X: 1}, surface.Up: {Y: -1}, surface.Down: {Y: 1}}[key]
+			if moves {
+				move(at.Add(by.Mul(stride)))
+			}
+			return moves
+		},
+	}))
+	dot := area(r.X+r.W*float32(at.X)/whole, r.Y+r.H*float32(at.Y)/whole, 0, 0) // in colours of its own, since it lies on any picture
+	w.Fill(dot.Inset(-12, -12), widgets.Day[widgets.Surface], 12)
+	w.Fill(dot.Inset(-9, -9), widgets.Day[widgets.Alert], 9)
+}

@@ -1,0 +1,133 @@
+package framed
+
+import (
+	"strings"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+// popup is the open menu, drop-down or calendar.
+type popup struct {
+	cursor
+	owner  string // the key of the control that it belongs to
+	draw   func()
+	anchor rect      // where a context menu was asked for
+	query  string    // narrows a drop-down
+	day    time.Time // where the keys are in a calendar
+}
+
+func (w *Window) open(owner string) {
+	w.popup = &popup{owner: owner}
+	w.Focus(PopupKey)
+}
+
+// offer says how a control's pop-up is drawn. One whose control has left the page closes.
+func (w *Window) offer(owner string, draw func()) {
+	if w.popup != nil && w.popup.owner == owner {
+		w.popup.draw = draw
+	}
+}
+
+func (w *Window) closePopup() {
+	if w.popup != nil {
+		w.Focus(w.popup.owner)
+		w.popup = nil
+	}
+}
+
+func (w *Window) drawPopup() {
+	if w.popup != nil && w.popup.draw != nil {
+		w.popup.draw()
+	} else {
+		w.closePopup()
+	}
+}
+
+// float draws a box that has the mouse to itself. A click beside it goes to beside.
+func (w *Window) float(r rect, beside target) {
+	w.Float(r, w.Card)
+	beside.Menu = func(fyne.Position) { beside.Press() }
+	w.Target(w.Window(), beside)
+	w.Wheel(w.Window(), func(float32) bool { return true })
+	w.Target(r, target{Key: beside.Key + " box"})
+}
+
+// popUp draws the box of the pop-up, which takes the keys.
+func (w *Window) popUp(r rect, keys func(string) bool, letter func(rune)) {
+	w.float(r, target{Key: PopupKey, Stop: true, Press: w.closePopup, Letter: letter, Keys: func(key string) bool {
+		if key == surface.Esc || key == surface.Tab {
+			w.closePopup()
+			return true
+		}
+		return keys(key)
+	}})
+}
+
+// line is a row of a menu, a drop-down or the search.
+type line struct {
+	id, text, end, tip string
+	ink                colour
+	sign               func(*rect) // draws before the text, and takes its room; may be nil
+}
+
+func (w *Window) lines(key string, r rect, c *cursor, n int, lineAt func(int) line, choose func(int)) {
+	w.rows(key, r, c, n, evenRows, func(i int, r rect) {
+		l := lineAt(i)
+		r = r.Inset(rim, 0)
+		if s := w.Target(r, target{Key: RowKey(key, l.id), Label: l.text, Tip: l.tip, Press: func() { choose(i) }}); i == c.row {
+			if w.selection(r, 4); c.row > 0 || n == 1 {
+				w.Explain(r, l.tip)
+			}
+		} else if s.Hovered {
+			w.Fill(r, w.Hover, 4)
+		}
+		if r = r.Inset(near+2, 0); l.sign != nil {
+			l.sign(&r)
+		}
+		end := r.CutRight(min(w.Width(l.end, smallType), max(r.W/4, r.W-w.Width(l.text, bodyType)-gap)))
+		r.CutRight(min(end.W, gap))
+		w.Text(r, l.text, bodyType.In(l.ink).Cuttable())
+		w.Text(end, l.end, smallType.In(w.Soft).Trailing().Cuttable())
+	})
+}
+
+// menuTarget returns the stop that opens a menu.
+func (w *Window) menuTarget(r rect, key, label string, items []screen.Item) target {
+	w.offer(key, func() { w.menu(r, items) })
+	return target{Key: key, Label: label, Stop: true, Press: func() { w.open(key) }}
+}
+
+func (w *Window) menu(anchor rect, items []screen.Item) {
+	p, wide := w.popup, float32(188)
+	if len(items) == 0 {
+		return
+	}
+	if w.Focused() != PopupKey {
+		w.Focus(PopupKey)
+	}
+	for _, it := range items {
+		wide = max(wide, w.Width(w.say(it.Label), bodyType)+w.Width(it.Value, smallType)+2*rowHigh)
+	}
+	r := w.Beside(anchor, wide, float32(len(items))*rowHigh+2*rim)
+	choose := func(i int) { w.press(items[i].ID) }
+	w.popUp(r, func(key string) bool {
+		if key == surface.Enter || key == surface.Space {
+			choose(p.row)
+			return true
+		}
+		return p.move(key, len(items))
+	}, func(c rune) { p.seek(c, len(items), func(i int) string { return w.say(items[i].Label) }) })
+	w.lines(PopupKey, r.Inset(0, rim), &p.cursor, len(items), func(i int) line {
+		it := items[i]
+		l := line{id: it.ID, text: w.say(it.Label), end: it.Value, tip: strings.Join(w.sayAll(it.Detail), "\n"), ink: w.inkOf(it.Off)}
+		if it.Glyph == string(widgets.IconWarning) && !it.Off {
+			l.ink = w.Alert
+		}
+		return l
+	}, choose)
+}

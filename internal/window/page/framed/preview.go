@@ -1,0 +1,141 @@
+package framed
+
+import (
+	"cmp"
+	"image"
+	"reflect"
+	"slices"
+	"strconv"
+
+	"fyne.io/fyne/v2/canvas"
+
+	"okienko/internal/devices/ticket"
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const widestPreview = 460
+
+// tiles returns a preview of a kiosk's page.
+func (w *Window) tiles(b page.Block, width float32) piece {
+	across := 1
+	if len(b.Items) > 1 && width >= widestPreview {
+		across = 2
+	}
+	wide := min(widestPreview, each(width, across))
+	var rows []piece
+	for line := range slices.Chunk(b.Items, across) {
+		var tiles []piece
+		for _, it := range line {
+			tiles = append(tiles, w.tile(it, wide))
+		}
+		rows = append(rows, abreast([]float32{wide, wide}, tiles))
+	}
+	return stack(near, rows...)
+}
+
+func (w *Window) tile(it screen.Item, width float32) piece {
+	const base = 4
+	room := width - rowHigh - 3*gap
+	words := w.text(w.say(it.Label), leadType.In(w.inkOf(it.Off)), room)
+	if len(it.Detail) > 0 {
+		words = stack(0, words, w.text(w.say(it.Detail[0]), smallType.In(w.Soft), room))
+	}
+	return fixed(max(rowHigh, words.high)+2*gap+base, func(r rect) {
+		w.Fill(r, w.Edge, gap)
+		r.H -= base
+		w.Fill(r.Inset(2, 2), w.Card, gap-2)
+		r.CutLeft(gap)
+		if sign := r.CutLeft(rowHigh).Centre(rowHigh, rowHigh); len([]rune(it.Glyph)) > 3 {
+			w.Icon(sign, widgets.Icon(it.Glyph), w.Action)
+		} else if it.Glyph != "" {
+			w.plate(sign, it.Glyph, leadType)
+		}
+		words.draw(r.Centre(room, words.high))
+	})
+}
+
+// paper is the top of a printed ticket: the number, the service and the directions.
+type paper struct {
+	content page.Ticket
+	pixels  image.Point
+	image   canvas.Image
+}
+
+func (w *Window) paper(b page.Block) piece {
+	const wide, high = 188, 184
+	return fixed(high+2, func(r rect) {
+		p := kept[paper](w, "paper "+b.ID)
+		if r.W, r.H = min(r.W, wide+2), high+2; !w.InSight(r) {
+			return
+		}
+		w.Box(r, colour{}, w.Edge, 0)
+		r = r.Inset(1, 1)
+		w.Place(r, &p.image)
+		if pixels := image.Pt(w.Pixels(r.W), w.Pixels(r.H)); pixels != p.pixels || !reflect.DeepEqual(p.content, b.Ticket) {
+			sheet := ticket.Preview(ticket.Content(b.Ticket), ticket.Head80)
+			top := sheet.Bounds()
+			top.Max.Y = top.Min.Y + min(top.Dy(), int(float32(top.Dx())*r.H/r.W))
+			p.content, p.pixels = b.Ticket, pixels
+			p.image.Image, p.image.ScaleMode = shrink(sheet.SubImage(top).(*image.Gray), pixels.X, pixels.Y), canvas.ImageScaleFastest
+			p.image.Refresh()
+		}
+	})
+}
+
+// calls returns a preview of the hall's calls in its own colours: the newest lit, the others being served.
+func (w *Window) calls(b page.Block) piece {
+	const head, high, numberWide, deskWide = 26, 48, 96, 72
+	board := widgets.Board
+	return fixed(head+float32(len(b.Rows))*high+near, func(r rect) {
+		r.W = min(r.W, widestPreview)
+		w.Box(r, board[widgets.Ground], w.Rule, cardRadius)
+		r = r.Inset(gap, near/2)
+		top, small := r.CutTop(head), tinyType.In(board[widgets.Soft]).Cuttable()
+		w.Text(top.CutLeft(numberWide), w.word("hall.head_number"), small.Centred())
+		w.Text(top.CutRight(deskWide), w.word("hall.head_desk"), small.Centred())
+		w.Text(top.Inset(gap, 0), w.word("hall.head_place"), small)
+		for i, call := range b.Rows {
+			row := r.CutTop(high)
+			w.Fill(row.CutTop(1), board[widgets.Wash], 0)
+			window, t := row.CutLeft(numberWide).Inset(0, 5), titleType.In(board[widgets.Soft]).Centred().Cuttable()
+			number := t
+			if i == 0 {
+				t.Colour, number.Colour = board[widgets.Ink], board[widgets.OnCall]
+				w.Fill(window, board[widgets.Call], near)
+				w.Fill(area(window.X, window.Bottom()-near, window.W, near), board[widgets.Call], 1)
+			}
+			w.Text(window, w.say(call.End), number)
+			w.Text(row.CutRight(deskWide), cmp.Or(call.Text.With["Number"], w.say(call.Text)), t)
+			row.CutLeft(gap)
+			w.Middle(row, w.say(call.Detail), surface.Type{Size: 15, Colour: t.Colour, Elastic: true})
+		}
+	})
+}
+
+// queues returns a preview of the hall's waiting times.
+func (w *Window) queues(b page.Block) piece {
+	const head, high, line = 26, 58, 22
+	return fixed(head+float32(len(b.Rows))*high+near, func(r rect) {
+		r.W = min(r.W, widestPreview)
+		w.Box(r, w.Ground, w.Rule, cardRadius)
+		r = r.Inset(gap, near/2)
+		w.Text(r.CutTop(head), w.word("hall.queues"), tinyType.In(w.Soft))
+		for _, q := range b.Rows {
+			row, people := r.CutTop(high), w.say(q.End)
+			w.Fill(row.CutTop(1), w.Rule, 0)
+			if row.CutTop(near); q.Letter != "" {
+				w.plate(area(row.X, row.Y+1, w.plateWidth(q.Letter), plateSide), q.Letter, labelType)
+			}
+			if n, err := strconv.Atoi(people); err == nil {
+				people = w.say(phrase.Plural("common.people", n))
+			}
+			row.CutLeft(w.signsWidth(q))
+			w.Text(row.CutTop(line), w.say(q.Text), leadType.In(w.Ink).Cuttable())
+			w.Text(row.CutTop(line), people+" · "+w.say(q.Detail), surface.Type{Size: 15, Colour: w.Ink, Elastic: true})
+		}
+	})
+}

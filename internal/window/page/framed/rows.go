@@ -1,0 +1,157 @@
+package framed
+
+import (
+	"strings"
+	"time"
+
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+// cursor is a place among rows, of which only those in sight are drawn.
+type cursor struct {
+	row   int // where the keys are; -1 is nowhere
+	top   int
+	seen  int     // how many fit
+	moved bool    // row is still to be scrolled into view
+	rest  float32 // of the wheel's turns, less than a row
+
+	typed   string
+	typedAt time.Time
+}
+
+func (c *cursor) moveTo(row int) { c.row, c.moved = row, true }
+
+func (c *cursor) move(key string, n int) bool {
+	to, moves := step(key, c.row, n, max(1, c.seen-1))
+	if moves {
+		c.moveTo(to)
+	}
+	return moves
+}
+
+// seek moves to the first row that begins with the letters typed without a pause.
+func (c *cursor) seek(letter rune, n int, text func(int) string) bool {
+	if time.Since(c.typedAt) > time.Second {
+		c.typed = ""
+	}
+	c.typed, c.typedAt = c.typed+textmatch.Fold(string(letter)), time.Now()
+	for i := range n {
+		if strings.HasPrefix(textmatch.Fold(text(i)), c.typed) {
+			c.moveTo(i)
+			return true
+		}
+	}
+	return false
+}
+
+func evenRows(int) float32 { return rowHigh }
+
+// rows draws those of n rows that fit r. They scroll by whole rows.
+func (w *Window) rows(key string, r rect, c *cursor, n int, high func(int) float32, draw func(int, rect)) {
+	topFor := func(last int) int {
+		for room := r.H + 0.5 - high(last); last > 0 && room >= high(last-1); last-- {
+			room -= high(last - 1)
+		}
+		return last
+	}
+	if n == 0 {
+		return
+	}
+	if c.row = min(c.row, n-1); c.moved && c.row >= 0 {
+		c.top = min(c.row, max(c.top, topFor(c.row)))
+	}
+	most, left := topFor(n-1), r
+	c.top, c.seen = max(0, min(c.top, most)), 0
+	for i := c.top; i < n && (i == c.top || high(i) <= left.H+0.5); i++ {
+		row := left.CutTop(high(i))
+		if c.seen++; i == c.row && c.moved && w.Focused() == key {
+			w.Reveal(row)
+		}
+		if w.InSight(row) {
+			draw(i, row)
+		}
+	}
+	if c.moved = false; most == 0 {
+		return
+	}
+	w.Wheel(r, func(by float32) bool {
+		if by < 0 && c.top == 0 || by > 0 && c.top == most {
+			return false
+		}
+		rows := int((c.rest + by) / rowHigh)
+		c.top, c.rest = c.top+rows, c.rest+by-float32(rows*rowHigh)
+		return true
+	})
+	w.ScrollBar(key, r, float32(c.seen)/float32(n), float32(c.top)/float32(most), func(to float32) { c.top = int(to*float32(most) + 0.5) })
+}
+
+// rowGround draws what lies behind a row of a card.
+func (w *Window) rowGround(r rect, on, last bool, s surface.State) {
+	if !last {
+		w.Fill(area(r.X, r.Bottom()-1, r.W, 1), surface.Mix(w.Rule, w.Card, 0.35), 0)
+	}
+	if r.H--; on {
+		w.selection(r, 0)
+		w.Fill(area(r.X, r.Y, 3, r.H), w.Action, 0)
+	} else if s.Hovered {
+		w.Fill(r, w.Hover, 0)
+	}
+	if s.Ringed {
+		w.Outline(r, w.Ring, 3)
+	}
+}
+
+const plateSide = 20
+
+func (w *Window) plateWidth(letter string) float32 {
+	return max(plateSide, w.Width(letter, labelType)+near)
+}
+
+// signsWidth returns the room for what stands before a row's text.
+func (w *Window) signsWidth(row page.Row) (wide float32) {
+	if row.Letter != "" {
+		wide = w.plateWidth(row.Letter) + near
+	} else if row.Glyph != "" {
+		wide = plateSide + near
+	}
+	if row.Number != "" {
+		wide += w.Width(row.Number, strongType) + near
+	}
+	return wide
+}
+
+// signs draws a row's plate or icon and its number, and takes their room from r.
+func (w *Window) signs(r *rect, row page.Row) {
+	room := r.CutLeft(w.signsWidth(row))
+	room.H, room.W = rowHigh-1, room.W-near
+	w.Text(room, row.Number, strongType.In(w.inkOf(row.Off)).Trailing())
+	if row.Letter != "" {
+		wide := w.plateWidth(row.Letter)
+		w.plate(room.CutLeft(wide).Centre(wide, plateSide), row.Letter, labelType)
+		return
+	}
+	ink, icon := w.Soft, widgets.Icon(row.Glyph)
+	switch {
+	case row.Warn || icon == widgets.IconWarning:
+		ink = w.Alert
+	case icon == widgets.IconCheck || icon == widgets.IconCircleCheck:
+		ink = w.Good
+	}
+	w.Icon(room.CutLeft(plateSide), icon, ink)
+}
+
+func (w *Window) plate(r rect, letter string, t surface.Type) {
+	w.Fill(r, w.Plate, r.H/5)
+	w.Text(r, letter, t.In(w.OnPlate).Centred().Cuttable())
+}
+
+// warnSign marks a row whose own icon does not, at the right of r.
+func (w *Window) warnSign(r *rect, row page.Row) {
+	if row.Warn && (row.Letter != "" || row.Glyph != string(widgets.IconWarning)) {
+		sign := r.CutRight(iconRoom)
+		w.Icon(sign.CutTop(rowHigh-1), widgets.IconWarning, w.Alert)
+	}
+}

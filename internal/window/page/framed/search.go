@@ -1,0 +1,84 @@
+package framed
+
+import (
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+)
+
+// search is the open search. It opens before the flow says so, or the first letters would go to the page.
+type search struct {
+	cursor
+	back   string // had the focus
+	chosen bool   // by the arrows
+}
+
+func (w *Window) openSearch() {
+	if w.search == nil {
+		w.search = &search{back: w.Focused()}
+	}
+	w.Focus(page.SearchID)
+}
+
+func (w *Window) followSearch() {
+	switch open := w.page.Frame.Search != nil; {
+	case open && w.search == nil:
+		w.closePopup()
+		w.openSearch()
+	case !open && w.search != nil:
+		w.Focus(append([]string{w.search.back}, firstStops(w.page)...)...)
+		w.search = nil
+	}
+}
+
+func (w *Window) drawSearch() {
+	const widest, head = 560, rowHigh + 2*gap
+	s, found := w.search, page.Search{}
+	if s == nil {
+		return
+	}
+	known := w.page.Frame.Search != nil
+	if known {
+		found = *w.page.Frame.Search
+	}
+	if at := w.Focused(); at != page.SearchID && at != "" { // Tab must not leave it
+		w.Focus(page.SearchID)
+	}
+	window := w.Window()
+	r := window.Centre(min(widest, window.W-2*margin), 0)
+	r.Y = float32(int(window.H / 10))
+	r.H = head + rim + rowHigh*float32(max(1, min(len(found.Hits), int((window.H-r.Y-head-margin)/rowHigh))))
+	leave := func() { w.send(page.Pressed{ID: page.CloseSearchID}) }
+	choose := func(i int) { w.send(page.Picked{ID: page.SearchID, Row: found.Hits[i].ID}) }
+	w.float(r, target{Key: page.CloseSearchID, Press: leave})
+	w.Target(r, target{Key: page.SearchID + " box", Press: w.openSearch})
+	w.input(r.CutTop(head).Inset(gap, gap), surface.Entry{
+		Key: page.SearchID, Text: found.Text, Version: w.version,
+		Typed: func(text string) {
+			s.chosen = false
+			s.moveTo(0)
+			w.send(page.Typed{ID: page.SearchID, Text: text})
+		},
+		Keys: func(key string) bool {
+			switch {
+			case key == surface.Esc:
+				leave()
+			case key == surface.Enter && s.chosen && s.row < len(found.Hits):
+				choose(s.row)
+			case key == surface.Enter:
+				w.send(page.Picked{ID: page.SearchID})
+			case s.move(key, len(found.Hits)):
+				s.chosen = true
+			default:
+				return false
+			}
+			return true
+		},
+	}, w.word("page.search"), false)
+	if r.CutBottom(rim); known && len(found.Hits) == 0 {
+		w.Text(r.Inset(gap+2, 0), w.word("page.no_match"), bodyType.In(w.Soft))
+	}
+	w.lines(page.SearchID, r.Inset(rim, 0), &s.cursor, len(found.Hits), func(i int) line {
+		hit := found.Hits[i]
+		return line{id: hit.ID, text: w.say(hit.Text), end: w.say(hit.Detail), ink: w.Ink}
+	}, choose)
+}

@@ -1,0 +1,144 @@
+package framed
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"okienko/internal/text/textmatch"
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const mostOptions = 10 // in sight
+
+func (w *Window) dropDown(b page.Block) piece {
+	var chosen []string
+	for _, r := range b.Rows {
+		if r.On && len(chosen) <= 2*mostOptions { // more would be cut anyway
+			chosen = append(chosen, cmp.Or(w.say(r.Text), r.Letter, r.Number))
+		}
+	}
+	text, ink := cmp.Or(b.Value, strings.Join(chosen, ", ")), w.inkOf(b.Off)
+	if text == "" {
+		text, ink = w.say(b.Empty), w.Soft
+	}
+	open := func() {
+		w.open(b.ID)
+		w.popup.moveTo(max(0, selected(b.Rows)))
+	}
+	return fixed(rowHigh, func(r rect) {
+		var s surface.State
+		if anchor := r; !b.Off {
+			s = w.Target(r, target{
+				Key: b.ID, Label: w.say(b.Text) + " " + text, Stop: true, Press: open,
+				Letter: func(c rune) { w.open(b.ID); w.popup.query = string(c) },
+				Keys: func(key string) bool {
+					opens := key == surface.Down || key == surface.Up || key == "Alt+"+surface.Down
+					if opens {
+						open()
+					}
+					return opens
+				},
+			})
+			w.offer(b.ID, func() { w.options(anchor, b) })
+		}
+		fill := w.Card
+		if s.Hovered || b.Off {
+			fill = w.Hover
+		}
+		if w.Box(r, fill, w.edgeOf(b), radius); s.Ringed {
+			w.Outline(r, w.Ring, radius)
+		}
+		w.Icon(r.CutRight(28), widgets.IconChevronDown, w.inkOf(b.Off))
+		r.CutLeft(textInset)
+		w.Text(r, text, bodyType.In(ink).Cuttable())
+	})
+}
+
+// matching returns the rows that have all words of a query, first those that begin with it.
+func (w *Window) matching(rows []page.Row, query string) []page.Row {
+	if query = textmatch.Fold(query); query == "" {
+		return rows
+	}
+	var first, others []page.Row
+	for _, r := range rows {
+		if text := w.say(r.Text); strings.HasPrefix(textmatch.Fold(text), query) {
+			first = append(first, r)
+		} else if containsAll(r.Letter+" "+text+" "+w.say(r.Detail), strings.Fields(query)) {
+			others = append(others, r)
+		}
+	}
+	return slices.Concat(first, others)
+}
+
+// options draws an open drop-down. Typing narrows it. With Ticks, Space ticks and Enter closes.
+func (w *Window) options(anchor rect, b page.Block) {
+	p := w.popup
+	rows, wide := w.matching(b.Rows, p.query), anchor.W
+	for _, r := range b.Rows[:min(len(b.Rows), 2*mostOptions)] {
+		wide = max(wide, min(460, w.signsWidth(r)+w.Width(w.say(r.Text), bodyType)+w.Width(w.aside(r), smallType)+2*rowHigh+near))
+	}
+	lines, asks := max(1, min(len(rows), mostOptions)), p.query != "" || len(b.Rows) > mostOptions
+	if asks {
+		lines++
+	}
+	r := w.Beside(anchor, wide, float32(lines)*rowHigh+2*rim)
+	choose := func(i int) {
+		if i >= len(rows) || rows[i].Off {
+			return
+		}
+		if p.row, w.browsing = i, b.ID; !b.Ticks {
+			w.closePopup()
+		}
+		w.send(page.Picked{ID: b.ID, Row: rows[i].ID})
+	}
+	ask := func(query string) { p.query = query; p.moveTo(0) }
+	w.popUp(r, func(key string) bool {
+		switch typed := []rune(p.query); {
+		case key == surface.Backspace:
+			ask(string(typed[:max(0, len(typed)-1)]))
+		case key == surface.Space && p.query != "" && !b.Ticks:
+			ask(p.query + " ")
+		case key == surface.Enter && b.Ticks:
+			w.closePopup()
+		case key == surface.Enter || key == surface.Space:
+			choose(p.row)
+		default:
+			return p.move(key, len(rows))
+		}
+		return true
+	}, func(c rune) { ask(p.query + string(c)) })
+	if r = r.Inset(0, rim); asks {
+		w.query(r.CutTop(rowHigh), p.query)
+	}
+	if len(rows) == 0 {
+		w.Text(r.Inset(gap+2, 0), w.word("page.no_match"), bodyType.In(w.Soft).Cuttable())
+	}
+	w.lines(PopupKey, r, &p.cursor, len(rows), func(i int) line { return w.optionLine(rows[i], b.Ticks) }, choose)
+}
+
+func (w *Window) aside(r page.Row) string { return cmp.Or(w.say(r.Detail), w.say(r.End)) }
+
+func (w *Window) optionLine(row page.Row, ticks bool) line {
+	return line{id: row.ID, text: w.say(row.Text), end: w.aside(row), ink: w.inkOf(row.Off), sign: func(r *rect) {
+		if sign := r.CutLeft(surface.IconSide); ticks {
+			w.tickBox(sign, row.On, row.Off)
+		} else if row.On {
+			w.Icon(sign, widgets.IconCheck, w.Action)
+		}
+		r.CutLeft(near)
+		row.Glyph = ""
+		w.signs(r, row)
+	}}
+}
+
+func (w *Window) query(r rect, typed string) {
+	r.CutBottom(2)
+	w.Fill(r.CutBottom(1).Inset(1, 0), w.Rule, 0)
+	r = r.Inset(gap+2, 0)
+	w.Icon(r.CutLeft(surface.IconSide), widgets.IconSearch, w.Faint)
+	r.CutLeft(near)
+	w.Text(r, cmp.Or(typed, w.word("page.type_to_find")), bodyType.In(w.inkOf(typed == "")).Cuttable())
+}

@@ -1,0 +1,180 @@
+package framed
+
+import (
+	"slices"
+	"strconv"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/ui/screen"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+const (
+	sideWide  = 208
+	railWide  = 48
+	railBelow = 800 // a narrower window has the sidebar in a menu
+	sidePad   = 10
+)
+
+// sidebar takes its room from the left of the window.
+func (w *Window) sidebar(window *rect) {
+	wide, draw := float32(sideWide), w.fullSidebar
+	if window.W < railBelow {
+		wide, draw = railWide, w.rail
+	}
+	r := window.CutLeft(wide)
+	if w.Fill(r, w.Side, 0); w.page.Contrast {
+		w.Fill(area(r.Right()-1, 0, 1, r.H), w.Edge, 0)
+	}
+	draw(r.Inset(0, sidePad))
+}
+
+func (w *Window) fullSidebar(r rect) {
+	f := w.page.Frame
+	w.office(r.CutTop(46).Inset(sidePad, 0))
+	r.CutTop(6)
+	if f.Find.ID != "" {
+		box := r.CutTop(rowHigh).Inset(sidePad, 0)
+		w.sideGround(box, w.Target(box, target{Key: ButtonKey(f.Find.ID), Label: w.say(f.Find.Label), Press: func() { w.press(f.Find.ID) }}))
+		w.Box(box, colour{}, w.Edge, radius)
+		w.Text(box.Inset(gap, 0), w.say(f.Find.Label), bodyType.In(w.SideSoft))
+		w.Text(box.Inset(gap, 0), f.Find.Value, tinyType.In(w.SideSoft).Trailing())
+		r.CutTop(6)
+	}
+	foot := r.CutBottom(float32(len(f.Foot)+1)*rowHigh).Inset(sidePad, 0)
+	r.CutBottom(4)
+	w.entries(r)
+	for _, it := range f.Foot {
+		row := foot.CutTop(rowHigh)
+		w.sideGround(row, w.itemTarget(row, it))
+		row = row.Inset(gap, 0)
+		w.Icon(row.CutRight(surface.IconSide), widgets.Icon(it.Glyph), w.OnSide)
+		w.Text(row, w.say(it.Label), strongType.In(w.OnSide))
+	}
+	w.sideGround(foot, w.Target(foot, w.menuTarget(foot, AccountKey, w.say(f.Account), f.Menu)))
+	foot = foot.Inset(gap, 0)
+	w.Icon(foot.CutRight(surface.IconSide), widgets.IconChevronUp, w.SideSoft)
+	w.Text(foot, w.say(f.Account), smallType.In(w.SideSoft).Cuttable())
+}
+
+// office draws the little window on its sill, and the office's name.
+func (w *Window) office(r rect) {
+	r.CutLeft(gap - 2)
+	sign := r.CutLeft(24).Centre(24, 20)
+	w.Outline(sign.Inset(3, 0), w.OnSide, 5)
+	w.Fill(sign.CutBottom(4), w.OnSide, 1)
+	r.CutLeft(sidePad)
+	name := w.say(w.page.Frame.Office)
+	if name == "" {
+		name = "Okienko"
+	}
+	w.Middle(r, name, strongType.In(w.OnSide).Cuttable())
+}
+
+func (w *Window) sideGround(r rect, s surface.State) {
+	if s.Hovered {
+		w.Fill(r, w.SideHover, radius)
+	}
+	if s.Ringed {
+		w.Outline(r.Inset(-3, -3), w.SideRing, radius+3)
+	}
+}
+
+// entries draws the sections as one stop of Tab. They close ranks before they scroll.
+func (w *Window) entries(r rect) {
+	all, at := w.page.Frame.Entries, kept[cursor](w, SidebarKey)
+	if len(all) == 0 {
+		return
+	}
+	if shown := max(0, slices.IndexFunc(all, func(e page.Entry) bool { return e.On })); w.Focused() != SidebarKey && at.row != shown || at.row >= len(all) {
+		at.moveTo(shown)
+	}
+	state := w.Target(r, target{
+		Key: SidebarKey, Label: w.say(all[at.row].Label), Stop: true,
+		Keys: func(key string) bool {
+			if key == surface.Enter || key == surface.Space {
+				w.press(all[at.row].ID)
+				return true
+			}
+			return at.move(key, len(all))
+		},
+	})
+	lines := float32(len(all))
+	for _, e := range all {
+		if !e.Group.Empty() {
+			lines++
+		}
+	}
+	pitch := max(26, min(rowHigh, float32(int((r.H-near)/lines))))
+	w.Scroll(SidebarKey, r, lines*pitch+near, func(r rect) {
+		r = r.Inset(sidePad, near/2)
+		for i, e := range all {
+			if !e.Group.Empty() {
+				heading := r.CutTop(pitch).Inset(gap, 0)
+				w.Text(heading.CutBottom(20), w.say(e.Group), tinyType.In(w.SideSoft))
+			}
+			row := r.CutTop(pitch)
+			if w.entry(row, e, state.Ringed && i == at.row); i == at.row && at.moved {
+				at.moved = false
+				w.Reveal(row)
+			}
+		}
+	})
+}
+
+func (w *Window) entry(r rect, e page.Entry, ringed bool) {
+	s := w.Target(r, target{Key: ButtonKey(e.ID), Label: w.say(e.Label), Tip: w.tip(e.Item), Press: func() { w.press(e.ID) }})
+	w.sideGround(r, surface.State{Hovered: s.Hovered && !e.Off, Ringed: ringed})
+	t, ground := bodyType.In(w.OnSide), w.Side
+	switch {
+	case e.On:
+		t, ground = strongType.In(w.Side), w.OnSide
+		w.Fill(r, ground, radius)
+	case e.Off:
+		t.Colour = w.Faint
+	}
+	if r = r.Inset(gap, 0); e.Badge > 0 {
+		count, small := strconv.Itoa(e.Badge), surface.Type{Size: 12, Bold: true, Colour: ground}
+		wide := max(20, w.Width(count, small)+gap)
+		r.W += 4
+		badge := r.CutRight(wide).Centre(wide, 18)
+		w.Fill(badge, t.Colour, 9)
+		w.Text(badge, count, small.Centred())
+	}
+	w.Text(r, w.say(e.Label), t.Cuttable())
+}
+
+// rail is the sidebar of a narrow or much enlarged window.
+func (w *Window) rail(r rect) {
+	f := w.page.Frame
+	r = r.Inset(near, 0)
+	menu := func(box rect, key, label string, icon widgets.Icon, items []screen.Item) {
+		t := w.menuTarget(box, key, label, items)
+		t.Tip = label
+		w.sideGround(box, w.Target(box, t))
+		w.Icon(box, icon, w.OnSide)
+	}
+	button := func(box rect, it screen.Item, icon widgets.Icon) {
+		w.sideGround(box, w.itemTarget(box, it))
+		w.Icon(box, icon, w.OnSide)
+	}
+	var sections []screen.Item
+	for _, e := range f.Entries {
+		if e.Badge > 0 {
+			e.Label.Words = w.say(e.Label) + " (" + strconv.Itoa(e.Badge) + ")"
+		}
+		sections = append(sections, e.Item)
+	}
+	if len(sections) > 0 {
+		menu(r.CutTop(rowHigh+4), SidebarKey, w.word("page.sections"), widgets.IconMenu, sections)
+	}
+	if f.Find.ID != "" {
+		button(r.CutTop(rowHigh+4), f.Find, widgets.IconSearch)
+	}
+	account := r.CutBottom(rowHigh + 4)
+	for _, it := range f.Foot {
+		button(r.CutBottom(rowHigh+4), it, widgets.Icon(it.Glyph))
+	}
+	menu(account, AccountKey, w.say(f.Account), widgets.IconSliders, f.Menu)
+}

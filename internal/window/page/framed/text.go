@@ -1,0 +1,113 @@
+package framed
+
+import (
+	"slices"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/surface"
+	"okienko/widgets"
+)
+
+// longestLine keeps a paragraph readable in a wide window.
+const longestLine = 960
+
+func (w *Window) text(text string, t surface.Type, width float32) piece {
+	width = min(width, longestLine)
+	return fixed(w.Height(text, t, width), func(r rect) { w.Paragraph(r.CutLeft(width), text, t) })
+}
+
+// facts returns labels beside their values.
+func (w *Window) facts(b page.Block, width float32) piece {
+	var labels float32
+	for _, r := range b.Rows {
+		labels = max(labels, w.Width(w.say(r.Text), bodyType)+near)
+	}
+	labels = min(max(labels, 110), float32(int(width*0.42)))
+	values := width - labels - gap
+	var rows []piece
+	for _, r := range b.Rows {
+		value := w.text(w.say(r.End), bodyType.In(w.Ink), values)
+		if r.Warn {
+			value = w.warning(w.say(r.End), strongType, values)
+		}
+		value = stack(0, value, w.text(w.say(r.Detail), smallType.In(w.Soft), values))
+		rows = append(rows, abreast([]float32{labels, values}, []piece{w.text(w.say(r.Text), bodyType.In(w.Soft), labels), value}))
+	}
+	return stack(6, rows...)
+}
+
+// warning returns text with a sign, so that colour is not the only cue.
+func (w *Window) warning(text string, t surface.Type, width float32) piece {
+	const indent = surface.IconSide + 5
+	words := w.text(text, t.In(w.Alert), width-indent)
+	return fixed(words.high, func(r rect) {
+		w.Icon(area(r.X, r.Y, surface.IconSide, t.Pitch()), widgets.IconWarning, w.Alert)
+		r.CutLeft(indent)
+		words.draw(r)
+	})
+}
+
+// large returns something to compare or to copy.
+func (w *Window) large(b page.Block, width float32) piece {
+	size := map[page.Kind]float32{page.Digits: 56, page.Code: 32, page.Secret: 20}[b.Kind]
+	t := surface.Type{Size: size, Bold: true, Colour: w.Ink}.Centred()
+	for t.Size > 20 && w.Width(b.Value, t) > width-2*pad {
+		t.Size -= 4
+	}
+	return w.text(b.Value, t, width-2*pad).padded(pad, gap, func(r rect) { w.Fill(r, w.Wash, cardRadius) })
+}
+
+// stats returns cards with a figure each, in rows that are equally full.
+func (w *Window) stats(b page.Block, width float32) piece {
+	const leastWide = 164
+	if len(b.Rows) == 0 {
+		return stack(0)
+	}
+	across := max(1, int((width+gap)/(leastWide+gap)))
+	lines := (len(b.Rows) + across - 1) / across
+	across = (len(b.Rows) + lines - 1) / lines
+	wide, figure := each(width, across), figureType
+	for _, r := range b.Rows {
+		for figure.Size > leadType.Size && w.Width(w.say(r.End), figure) > wide-2*pad {
+			figure.Size -= 2
+		}
+	}
+	var rows []piece
+	for line := range slices.Chunk(b.Rows, across) {
+		var label float32
+		for _, r := range line {
+			label = max(label, w.Height(w.say(r.Text), bodyType, wide-2*pad))
+		}
+		var cards []piece
+		for _, r := range line {
+			cards = append(cards, w.stat(b.ID, r, figure, label, wide-2*pad))
+		}
+		row := abreast(slices.Repeat([]float32{wide}, across), cards)
+		row.stretch = willing
+		rows = append(rows, row)
+	}
+	all := stack(gap, rows...)
+	if right := w.page.Right; len(right) != 1 || right[0].ID != b.ID { // it stretches only to match its neighbour
+		all.stretch = rigid
+	}
+	return all
+}
+
+func (w *Window) stat(id string, row page.Row, figure surface.Type, labelHigh, width float32) piece {
+	label, detail := w.text(w.say(row.Text), bodyType.In(w.Soft), width), smallType.In(w.Soft)
+	if label.high = labelHigh; row.Warn {
+		detail = labelType.In(w.Alert)
+	}
+	return stack(0, label, w.text(w.say(row.End), figure.In(w.Ink), width), w.text(w.say(row.Detail), detail, width)).padded(pad, gap, func(r rect) {
+		if w.card(r); row.ID == "" {
+			return
+		}
+		s := w.Target(r, target{
+			Key: RowKey(id, row.ID), Label: w.say(row.Text) + " " + w.say(row.End), Stop: true,
+			Press: func() { w.send(page.Picked{ID: id, Row: row.ID}) },
+		})
+		if w.ring(r, s); s.Hovered || row.On {
+			w.Box(r, colour{}, w.Action, cardRadius)
+		}
+	})
+}

@@ -1,0 +1,50 @@
+package framed
+
+import (
+	"okienko/internal/text/phrase"
+	"okienko/internal/ui/page"
+)
+
+// week returns what fills the hours of some days. It takes no focus, so the same must be offered as a list.
+func (w *Window) week(b page.Block) piece {
+	const head, hours, every = 20, 24, 3
+	var names []string
+	for _, d := range b.Days {
+		names = append(names, w.say(d.Name))
+	}
+	days := float32(max(1, len(b.Days)))
+	return piece{high: head + days*28, wants: head + days*52, draw: func(r rect) {
+		side := min(r.W/4, w.widest(names, labelType)+gap)
+		top := r.CutTop(head)
+		top.CutLeft(side)
+		perMinute, pitch := top.W/(hours*60), float32(int(r.H/days))
+		for hour := 0; hour < hours; hour += every {
+			w.Text(top.CutLeft(every*60*perMinute), phrase.HourMinute(hour, 0), tinyType.In(w.Soft).Cuttable())
+		}
+		for i, d := range b.Days {
+			row := r.CutTop(pitch).Inset(0, 2)
+			w.Middle(row.CutLeft(side), names[i], labelType.In(w.Ink).Cuttable())
+			for _, s := range d.Spans {
+				w.weekSpan(area(row.X+float32(s.From)*perMinute, row.Y, max(2, float32(s.To-s.From)*perMinute-2), row.H), b.ID, s)
+			}
+		}
+	}}.padded(pad, gap, w.card)
+}
+
+func (w *Window) weekSpan(r rect, id string, s page.Span) {
+	fill, edge, t := w.Wash, w.Pale, smallType.In(w.Ink)
+	switch s.Fill {
+	case page.Vacant:
+		fill, edge, t = w.Card, w.Alert, labelType.In(w.Alert)
+	case page.Unused:
+		fill, edge, t = w.Card, w.Rule, smallType.In(w.Soft)
+	}
+	text := w.say(s.Text)
+	tip := phrase.HourMinute(s.From/60, s.From%60) + "–" + phrase.HourMinute(s.To/60, s.To%60) + " " + text
+	if w.Target(r, target{Key: RowKey(id, s.ID), Label: tip, Tip: tip, Press: func() { w.send(page.Picked{ID: id, Row: s.ID}) }}).Hovered {
+		edge = w.Action
+	}
+	if w.Box(r, fill, edge, 4); r.W >= leastCell {
+		w.Text(r.Inset(radius, 0), text, t.Cuttable())
+	}
+}

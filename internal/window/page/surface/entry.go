@@ -1,0 +1,88 @@
+package surface
+
+import (
+	"fmt"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/widgets"
+)
+
+// Entry is text that the user edits. Any function but Typed may be nil.
+type Entry struct {
+	Key          string
+	Text         string
+	Version      int    // Text replaces what was typed only when this changes: until then it may be behind
+	Subject      string // with another, the entry forgets what can be undone or was revealed
+	Secret, Long bool
+
+	Typed func(string)
+	Left  func()
+	Keys  func(key string) (used bool) // Enter, Up, Down and what does not edit
+	Lines func() (used bool)           // several lines are pasted
+}
+
+type editor struct {
+	Entry
+	field   *widgets.Field
+	setting bool
+}
+
+// Entry places the toolkit's entry, and returns its present text.
+func (s *Surface) Entry(r Rect, e Entry) string {
+	ed := Keep(s, fmt.Sprint("entry ", e.Key, e.Secret, e.Long, e.Subject), func() *editor { return s.newEditor(e) })
+	stale, input := ed.Version != e.Version && ed.field.Text() != e.Text, ed.field.Focus()
+	ed.Entry = e
+	s.Place(r, input.(fyne.CanvasObject))
+	if stale {
+		ed.setting = true
+		if ed.field.SetText(e.Text); s.focus.at != e.Key {
+			ed.field.ShowStart()
+		}
+		ed.setting = false
+	}
+	s.register(r, Target{Key: e.Key, Stop: true}, input)
+	return ed.field.Text()
+}
+
+// Typed returns the present text of an entry.
+func (s *Surface) Typed(key string) string {
+	for _, value := range s.kept {
+		if ed, is := value.(*editor); is && ed.Key == key {
+			return ed.field.Text()
+		}
+	}
+	return ""
+}
+
+func (s *Surface) newEditor(e Entry) *editor {
+	ed := &editor{Entry: Entry{Version: e.Version - 1}}
+	stroke := func(k *fyne.KeyEvent) { s.stroke(Target{Keys: ed.Keys}, KeyName(k)) }
+	if e.Long {
+		ed.field = widgets.NewTextArea("")
+	} else {
+		ed.field = widgets.NewField("", func() { stroke(&fyne.KeyEvent{Name: fyne.KeyReturn}) })
+		ed.field.OnMove(func(key fyne.KeyName) { stroke(&fyne.KeyEvent{Name: key}) })
+	}
+	f := ed.field
+	f.SetSecret(e.Secret)
+	f.OnKey(stroke)
+	f.OnLines(func() bool { return ed.Lines != nil && ed.Lines() })
+	f.OnTyped(func(text string) {
+		if !ed.setting {
+			ed.Typed(text)
+		}
+	})
+	f.OnReached(func() {
+		if s.focus.last != ed.Key && !ed.Long { // not when the window regains focus mid-word, nor a whole paragraph
+			f.SelectAll()
+		}
+		s.gained(ed.Key, false)
+	})
+	f.OnLeft(func() {
+		if s.lost(); ed.Left != nil && !s.focus.silent {
+			ed.Left()
+		}
+	})
+	return ed
+}

@@ -1,0 +1,80 @@
+package surface
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+)
+
+// Names of keys.
+const (
+	Enter     = "Enter"
+	Esc       = "Esc"
+	Space     = "Space"
+	Tab       = "Tab"
+	Backspace = "Backspace"
+	Up        = "Up"
+	Down      = "Down"
+	Left      = "Left"
+	Right     = "Right"
+	Home      = "Home"
+	End       = "End"
+	PageUp    = "PageUp"
+	PageDown  = "PageDown"
+)
+
+var repeats = map[string]bool{Up: true, Down: true, Left: true, Right: true, Home: true, End: true, PageUp: true, PageDown: true, Backspace: true}
+
+var names = map[fyne.KeyName]string{
+	fyne.KeyEscape: Esc, fyne.KeyReturn: Enter, fyne.KeyEnter: Enter, fyne.KeyPageUp: PageUp, fyne.KeyPageDown: PageDown,
+	fyne.KeyBackspace: Backspace, fyne.KeyEqual: "+",
+	desktop.KeyShiftLeft: "", desktop.KeyShiftRight: "", desktop.KeyControlLeft: "", desktop.KeyControlRight: "",
+	desktop.KeyAltLeft: "", desktop.KeyAltRight: "", desktop.KeySuperLeft: "", desktop.KeySuperRight: "",
+}
+
+// KeyName returns a key that is being pressed as menus print it: "Ctrl+K". It is empty for a modifier, and with
+// AltGr, which Windows reports as Ctrl and Alt.
+func KeyName(e *fyne.KeyEvent) string {
+	key, renamed := names[e.Name]
+	if !renamed {
+		key = string(e.Name)
+	}
+	d, ok := fyne.CurrentApp().Driver().(desktop.Driver)
+	if !ok || key == "" {
+		return key
+	}
+	held := d.CurrentKeyModifiers()
+	if held&fyne.KeyModifierShift != 0 && strings.HasPrefix(key, "F") && len(key) > 1 {
+		key = "Shift+" + key
+	}
+	switch held &^ fyne.KeyModifierShift {
+	case 0:
+		return key
+	case fyne.KeyModifierControl:
+		return "Ctrl+" + key
+	case fyne.KeyModifierAlt:
+		return "Alt+" + key
+	}
+	return ""
+}
+
+// Key handles a key that is pressed while nothing has the focus.
+func (s *Surface) Key(e *fyne.KeyEvent) { s.stroke(Target{}, KeyName(e)) }
+
+func (s *Surface) stroke(t Target, key string) {
+	if key == "" {
+		return
+	}
+	s.focus.byKeys = true
+	s.pointer.hush()
+	switch {
+	case t.Keys != nil && t.Keys(key):
+	case t.Press != nil && (key == Enter || key == Space):
+		t.Press()
+	case (key == PageUp || key == PageDown) && s.leaf(key):
+	default:
+		s.shortcut(key)
+	}
+	s.Draw()
+}

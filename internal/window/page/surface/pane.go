@@ -1,0 +1,119 @@
+package surface
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/widget"
+)
+
+// pane shows a part of something taller.
+type pane struct {
+	widget.BaseWidget
+	content      *fyne.Container
+	area         Rect
+	offset, most float32
+}
+
+func (p *pane) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(p.content) }
+
+// Scrolled makes the toolkit clip the pane. The wheel goes to the pointer.
+func (p *pane) Scrolled(*fyne.ScrollEvent) {}
+
+func (p *pane) scrollTo(offset float32) (moved bool) {
+	was := p.offset
+	p.offset = max(0, min(offset, p.most))
+	return p.offset != was
+}
+
+// Scroll has draw fill an area as wide as r and at least tall, and shows it through r. Such areas do not nest.
+func (s *Surface) Scroll(key string, r Rect, tall float32, draw func(Rect)) {
+	if tall <= r.H+slack || s.pane != nil {
+		draw(r)
+		return
+	}
+	p := Keep(s, "pane "+key, func() *pane {
+		p := &pane{content: &fyne.Container{}}
+		p.ExtendBaseWidget(p)
+		return p
+	})
+	p.area, p.most = r, tall-r.H
+	p.scrollTo(p.offset)
+	s.Place(r, p)
+	s.Wheel(r, func(by float32) bool { return p.scrollTo(p.offset + by) })
+	s.pane = p
+	draw(Rect{r.X, r.Y - p.offset, r.W, tall})
+	s.pane = nil
+	for i, alpha := range []uint8{110, 44, 28, 16, 8} { // a shadow where more is hidden
+		shade := s.Edge
+		if shade.A = alpha; p.offset > 0 {
+			s.Fill(Rect{r.X, r.Y + float32(i), r.W, 1}, shade, 0)
+		}
+		if p.offset < p.most {
+			s.Fill(Rect{r.X, r.Bottom() - float32(i+1), r.W, 1}, shade, 0)
+		}
+	}
+	s.ScrollBar(key, r, r.H/tall, p.offset/p.most, func(share float32) { p.scrollTo(share * p.most) })
+}
+
+// ScrollBar draws a bar at the right of r, for content of which a share is seen. at runs from 0 to 1.
+func (s *Surface) ScrollBar(key string, r Rect, seen, at float32, move func(to float32)) {
+	track := r.CutRight(11).Inset(0, 4)
+	long := min(track.H-1, max(28, track.H*seen))
+	thumb := Rect{track.X + 3, track.Y + at*(track.H-long), 5, long}
+	grip := Keep(s, "grip "+key, func() *float32 { return new(float32) })
+	if s.pointer.held == nil {
+		*grip = -1
+	}
+	state := s.Target(track, Target{Key: "bar " + key, Point: func(p fyne.Position) {
+		if *grip < 0 {
+			if *grip = p.Y - thumb.Y; *grip < 0 || *grip > long {
+				*grip = long / 2
+			}
+		}
+		move(max(0, min(1, (p.Y-*grip-track.Y)/(track.H-long))))
+	}})
+	if state.Hovered {
+		s.Fill(thumb.Inset(-1, 0), s.Edge, 3)
+	} else {
+		s.Fill(thumb, Mix(s.Edge, s.Card, 0.2), 2)
+	}
+}
+
+// Reveal scrolls an area that is being drawn into view, with room for its label.
+func (s *Surface) Reveal(r Rect) {
+	p := s.pane
+	if p == nil || r.H > p.area.H && s.InSight(r) {
+		return
+	}
+	r = r.Inset(0, -max(0, min(28, (p.area.H-r.H)/2)))
+	if p.scrollTo(p.offset + min(r.Y-p.area.Y, max(0, r.Bottom()-p.area.Bottom()))) {
+		s.again = true
+	}
+}
+
+// InSight reports whether any of an area that is being drawn can be seen.
+func (s *Surface) InSight(r Rect) bool {
+	return s.pane == nil || r.Bottom() > s.pane.area.Y && r.Y < s.pane.area.Bottom()
+}
+
+func (s *Surface) seen(r Rect) Rect {
+	if s.pane == nil {
+		return r
+	}
+	return r.Intersect(s.pane.area)
+}
+
+// leaf turns a page of the last pane that can, so that keys reach text too.
+func (s *Surface) leaf(key string) bool {
+	share := float32(0.8)
+	if key == PageUp {
+		share = -share
+	}
+	for _, it := range slices.Backward(s.items) {
+		if p, is := it.object.(*pane); is && p.scrollTo(p.offset+share*p.area.H) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,73 @@
+package surface
+
+import (
+	"fyne.io/fyne/v2"
+
+	"okienko/widgets"
+)
+
+// Fill draws a box without an edge.
+func (s *Surface) Fill(r Rect, fill Colour, radius float32) { s.Box(r, fill, Colour{}, radius) }
+
+// Box draws a box with a thin edge.
+func (s *Surface) Box(r Rect, fill, edge Colour, radius float32) {
+	look := shape{kind: box, colour: fill, edge: edge, size: s.scaled(radius)}
+	if edge.A > 0 {
+		look.stroke = s.scaled(1)
+	}
+	if !r.Empty() && (fill.A > 0 || edge.A > 0) {
+		s.add(r, look)
+	}
+}
+
+// Outline draws a thick edge, such as the focus ring.
+func (s *Surface) Outline(r Rect, edge Colour, radius float32) {
+	s.add(r, shape{kind: box, edge: edge, stroke: s.scaled(2), size: s.scaled(radius)})
+}
+
+// Float draws a box with a shadow. It and what follows lie above the page.
+func (s *Surface) Float(r Rect, fill Colour) {
+	const radius = 8
+	s.layer++
+	for _, reach := range []float32{6, 4, 2} {
+		shadow := r.Inset(-reach, -reach)
+		shadow.Y += reach / 2
+		s.add(shadow, shape{kind: box, edge: Colour{A: 12}, stroke: s.scaled(2 * reach), size: s.scaled(radius + reach)})
+	}
+	s.Box(r, fill, Mix(s.Edge, fill, 0.4), radius)
+}
+
+// Line draws a straight line.
+func (s *Surface) Line(x1, y1, x2, y2, thick float32, c Colour) {
+	if s.InSight(Rect{Y: min(y1, y2), H: max(y1-y2, y2-y1)}) {
+		s.items = append(s.items, item{in: s.pane, shape: shape{kind: line, at: s.placed(Rect{x1, y1, x2 - x1, y2 - y1}), colour: c, stroke: thick * s.zoom}})
+	}
+}
+
+// IconSide is the size of an icon.
+const IconSide = 16
+
+// Icon draws an icon in the middle of r.
+func (s *Surface) Icon(r Rect, name widgets.Icon, c Colour) {
+	if name != widgets.NoIcon {
+		s.add(r.Centre(IconSide, IconSide), shape{kind: icon, text: string(name), colour: c, size: s.scaled(IconSide)})
+	}
+}
+
+// Place shows an object of the toolkit. See Keep.
+func (s *Surface) Place(r Rect, o fyne.CanvasObject) {
+	at := s.placed(r)
+	if !s.InSight(r) {
+		at.X = -2 * s.size.Width // it stays in the order of Tab
+	}
+	o.Move(fyne.NewPos(at.X, at.Y))
+	o.Resize(fyne.NewSize(max(0, at.W), max(0, at.H)))
+	s.items = append(s.items, item{in: s.pane, object: o})
+}
+
+func (s *Surface) add(r Rect, look shape) {
+	if s.InSight(r) {
+		look.at = s.placed(r)
+		s.items = append(s.items, item{in: s.pane, shape: look})
+	}
+}

@@ -1,0 +1,140 @@
+// Package surface draws a window for a mouse and keys from one function, which it calls again after
+// every change. The function lists shapes and targets in units that the zoom scales. Toolkit objects
+// whose shape is as before are left alone, so that only the difference is painted.
+//
+// Pop-ups are shapes too: while one of the toolkit's overlays is open, package repaint must paint
+// the whole window for every frame.
+package surface
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
+)
+
+// Surface is the content of a window. Use it only on the toolkit's thread.
+type Surface struct {
+	Colours
+	// After runs a function on the toolkit's thread after a pause. Tests replace it.
+	After func(time.Duration, func())
+
+	scene    func(window Rect)
+	shortcut func(key string)
+	root     *fyne.Container
+	canvas   fyne.Canvas
+	size     fyne.Size
+	zoom     float32
+
+	drawing, again bool
+	items          []item
+	marks          []Mark
+	layer          int
+	pane           *pane // that is being drawn
+	stock          stock
+	kept, keeping  map[string]any // by the last drawing, and by this one
+	wrapped        map[wrapping][]string
+
+	focus   focus
+	pointer *pointer
+}
+
+// New returns a surface that scene draws. shortcut gets the keys that no target uses.
+func New(scene func(window Rect), shortcut func(key string)) *Surface {
+	s := &Surface{
+		scene: scene, shortcut: shortcut, wrapped: map[wrapping][]string{},
+		After: func(pause time.Duration, f func()) { time.AfterFunc(pause, func() { fyne.Do(f) }) },
+	}
+	s.pointer, s.root = newPointer(s), container.New(filling{s})
+	return s
+}
+
+// Content returns the root object.
+func (s *Surface) Content() fyne.CanvasObject { return s.root }
+
+// Attach names the canvas that shows the surface.
+func (s *Surface) Attach(c fyne.Canvas) {
+	s.canvas = c
+	s.Draw()
+}
+
+type filling struct{ s *Surface }
+
+func (filling) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.Size{} }
+
+func (f filling) Layout(_ []fyne.CanvasObject, size fyne.Size) {
+	if size != f.s.size {
+		f.s.size = size
+		f.s.Draw()
+	}
+}
+
+// mostPasses bounds a drawing that asks for another, as one does that moves the focus and then scrolls to it.
+const mostPasses = 5
+
+// Draw brings the window up to date.
+func (s *Surface) Draw() {
+	if s.again = true; s.drawing || s.zoom == 0 || s.size.Width <= 0 || s.size.Height <= 0 {
+		return
+	}
+	s.drawing = true
+	for pass := 0; s.again && pass < mostPasses; pass++ {
+		s.again, s.layer, s.items, s.marks, s.keeping = false, 0, s.items[:0], s.marks[:0], map[string]any{}
+		s.focus.stops = map[string]fyne.Focusable{}
+		s.pointer.zones = s.pointer.zones[:0]
+		s.scene(s.Window())
+		s.pointer.draw()
+		s.kept = s.keeping
+		if s.commit() && s.canvas != nil {
+			s.canvas.Refresh(s.pointer) // any object will do to ask for a frame
+		}
+		s.settleFocus()
+	}
+	s.drawing = false
+}
+
+// Window returns the whole area.
+func (s *Surface) Window() Rect { return Rect{W: s.size.Width / s.zoom, H: s.size.Height / s.zoom} }
+
+// Keep returns a value that lives as long as every drawing asks for its key.
+func Keep[T any](s *Surface, key string, create func() T) T {
+	value, found := s.keeping[key].(T)
+	if !found {
+		if value, found = s.kept[key].(T); !found {
+			value = create()
+		}
+		s.keeping[key] = value
+	}
+	return value
+}
+
+// Mark is a line of text or a target of the last drawing.
+type Mark struct {
+	Rect
+	Key     string // of a target
+	Text    string // in full
+	Stop    bool
+	Cut     bool // it ends in an ellipsis
+	Elastic bool // see Type
+	Layer   int  // 0 is the page; each floating box has its own
+	Pane    Rect // through which it is seen, if it scrolls
+}
+
+// Marks returns what has been drawn, in order. They are valid until the next drawing.
+func (s *Surface) Marks() []Mark { return s.marks }
+
+// Seen returns the part that is not scrolled away.
+func (m Mark) Seen() Rect {
+	if m.Pane.Empty() {
+		return m.Rect
+	}
+	return m.Intersect(m.Pane)
+}
+
+func (s *Surface) mark(m Mark) Mark {
+	if m.Layer = s.layer; s.pane != nil {
+		m.Pane = s.pane.area
+	}
+	s.marks = append(s.marks, m)
+	return m
+}

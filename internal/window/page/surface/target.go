@@ -1,0 +1,162 @@
+package surface
+
+import (
+	"cmp"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+	"fyne.io/fyne/v2/widget"
+)
+
+// Target is an area that answers to the mouse, and with Stop to keys. Any function may be nil.
+type Target struct {
+	Key   string // names it from one drawing to the next
+	Label string // for a screen reader
+	Tip   string
+	Stop  bool   // Tab stops here
+	Owner string // the stop that a click focuses, if another
+
+	Press  func()                 // a click; also Enter or Space, unless Keys uses them
+	Double func()                 // in place of Press for the second click of two
+	Point  func(at fyne.Position) // a click or a drag
+	Menu   func(at fyne.Position) // a right click
+	Keys   func(key string) (used bool)
+	Letter func(rune)
+}
+
+// State is how a target is to be drawn.
+type State struct {
+	Hovered bool
+	Ringed  bool // it has the focus, and the user is at the keys
+}
+
+// Target adds a target above those before it.
+func (s *Surface) Target(r Rect, t Target) State {
+	for s.keeping["target "+t.Key] != nil { // one action may be offered twice
+		t.Key += "'"
+	}
+	c := Keep(s, "target "+t.Key, func() *control {
+		c := &control{s: s}
+		c.ExtendBaseWidget(c)
+		return c
+	})
+	c.Target = t
+	s.Place(r, c)
+	s.register(r, t, c)
+	return State{Hovered: s.Hovered(t.Key), Ringed: s.focus.byKeys && s.focus.at == t.Key}
+}
+
+func (s *Surface) register(r Rect, t Target, o fyne.Focusable) {
+	m := s.mark(Mark{Rect: r, Key: t.Key, Stop: t.Stop})
+	s.pointer.zones = append(s.pointer.zones, zone{area: m.Seen(), key: t.Key, tip: t.Tip})
+	if t.Stop {
+		s.focus.stops[t.Key] = o
+	}
+	if s.focus.reveal && s.focus.at == t.Key {
+		s.focus.reveal = false
+		s.Reveal(r)
+	}
+}
+
+// blank is a widget that draws nothing.
+type blank struct{ widget.BaseWidget }
+
+func (*blank) CreateRenderer() fyne.WidgetRenderer { return nothing{} }
+
+type nothing struct{}
+
+func (nothing) Destroy()                     {}
+func (nothing) Layout(fyne.Size)             {}
+func (nothing) MinSize() fyne.Size           { return fyne.Size{} }
+func (nothing) Objects() []fyne.CanvasObject { return nil }
+func (nothing) Refresh()                     {}
+
+// control stands for a target in the toolkit, which gives it clicks, keys and its place in the order of Tab.
+type control struct {
+	blank
+	Target
+	s       *Surface
+	down    string // Enter or Space, until it has acted: holding it does not repeat
+	clicked time.Time
+}
+
+func (c *control) AccessibilityLabel() string { return c.Label }
+
+func (c *control) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleButton }
+
+// Cursor hides that of a field below.
+func (c *control) Cursor() desktop.Cursor { return desktop.DefaultCursor }
+
+// Disabled makes Tab pass by.
+func (c *control) Disabled() bool { return !c.Stop }
+func (c *control) Disable()       {}
+func (c *control) Enable()        {}
+
+func (c *control) FocusGained() { c.s.gained(c.Key, true) }
+func (c *control) FocusLost()   { c.down = ""; c.s.lost() }
+
+func (c *control) MouseDown(e *desktop.MouseEvent) {
+	c.s.focus.byKeys = false
+	c.s.pointer.hush()
+	if key := cmp.Or(c.Owner, c.Key); c.s.focus.stops[key] != nil {
+		c.s.focusOn(key)
+		c.s.focus.reveal = false // nothing may move between press and release
+	}
+	if c.Point != nil && e.Button == desktop.MouseButtonPrimary {
+		c.s.pointer.held = c
+		c.Point(c.s.unscaled(e.AbsolutePosition))
+	}
+	c.s.Draw()
+}
+
+func (c *control) MouseUp(*desktop.MouseEvent) { c.s.pointer.held = nil }
+
+const doubleClick = 400 * time.Millisecond
+
+// Tapped tells a double click by itself: the toolkit would delay every single one.
+func (c *control) Tapped(*fyne.PointEvent) {
+	if c.Double != nil && time.Since(c.clicked) < doubleClick {
+		c.clicked = time.Time{}
+		c.Double()
+	} else if c.Press != nil {
+		c.clicked = time.Now()
+		c.Press()
+	}
+	c.s.Draw()
+}
+
+func (c *control) TappedSecondary(e *fyne.PointEvent) {
+	if c.Menu != nil {
+		c.Menu(c.s.unscaled(e.AbsolutePosition))
+		c.s.Draw()
+	}
+}
+
+// KeyDown leaves Enter and Space to the last event of their stroke, which would otherwise reach a field that they focus.
+func (c *control) KeyDown(e *fyne.KeyEvent) {
+	if key := KeyName(e); key == Enter || key == Space {
+		c.down = key
+	} else if !repeats[key] {
+		c.s.stroke(c.Target, key)
+	}
+}
+
+func (c *control) KeyUp(*fyne.KeyEvent) {}
+
+func (c *control) TypedKey(e *fyne.KeyEvent) {
+	if key := KeyName(e); repeats[key] || key == Enter && c.down == Enter {
+		c.down = ""
+		c.s.stroke(c.Target, key)
+	}
+}
+
+func (c *control) TypedRune(r rune) {
+	if r == ' ' && c.down == Space {
+		c.down = ""
+		c.s.stroke(c.Target, Space)
+	} else if r != ' ' && c.Letter != nil {
+		c.Letter(r)
+		c.s.Draw()
+	}
+}

@@ -1,0 +1,129 @@
+package surface
+
+import (
+	"math"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/text/typeset"
+	"okienko/widgets"
+)
+
+// Type is how text is set.
+type Type struct {
+	Size    float32
+	Bold    bool
+	Colour  Colour
+	Align   fyne.TextAlign
+	Elastic bool // it may be cut, as a name in a table may
+}
+
+// In returns t in a colour.
+func (t Type) In(c Colour) Type { t.Colour = c; return t }
+
+// Centred returns t aligned to the middle.
+func (t Type) Centred() Type { t.Align = fyne.TextAlignCenter; return t }
+
+// Trailing returns t aligned right.
+func (t Type) Trailing() Type { t.Align = fyne.TextAlignTrailing; return t }
+
+// Cuttable returns t for text of any length.
+func (t Type) Cuttable() Type { t.Elastic = true; return t }
+
+// Pitch returns the distance between lines.
+func (t Type) Pitch() float32 { return float32(math.Round(float64(t.Size * 1.4))) }
+
+// Width returns the width of one line, in whole units.
+func (s *Surface) Width(line string, t Type) float32 {
+	if line == "" {
+		return 0
+	}
+	return float32(math.Ceil(float64(widgets.TextWidth(line, widgets.TextStyle{Size: s.scaled(t.Size), Bold: t.Bold}) / s.zoom)))
+}
+
+// slack absorbs the rounding of a width that was computed from a text's own.
+const slack = 0.1
+
+// Text draws one line at the middle height of r, and returns its width. One that is too long is cut, and gets a tooltip.
+func (s *Surface) Text(r Rect, whole string, t Type) float32 {
+	if whole == "" {
+		return 0
+	}
+	shown := strings.ReplaceAll(whole, "\n", " ")
+	cut := s.Width(shown, t) > r.W+slack
+	if cut {
+		shown = s.shorten(shown, t, r.W)
+	}
+	at := r.Centre(s.Width(shown, t), t.Size*1.3)
+	switch t.Align {
+	case fyne.TextAlignLeading:
+		at.X = r.X
+	case fyne.TextAlignTrailing:
+		at.X = r.Right() - at.W
+	}
+	if m := s.mark(Mark{Rect: at, Text: whole, Cut: cut, Elastic: t.Elastic}); cut {
+		s.pointer.zones = append(s.pointer.zones, zone{area: m.Seen(), tip: whole})
+	}
+	at.H = t.Size // the toolkit would centre it in a taller box, between two pixels
+	s.add(at, shape{kind: text, text: shown, size: s.scaled(t.Size), bold: t.Bold, colour: t.Colour})
+	return at.W
+}
+
+// shorten starts from an estimate, because each measurement shapes the text.
+func (s *Surface) shorten(line string, t Type, width float32) string {
+	runes := []rune(line)
+	for n := int(float32(len(runes)) * (width - t.Size/2) / s.Width(line, t)); n > 0; n-- {
+		if short := strings.TrimRight(string(runes[:n]), " \u00a0,") + "…"; s.Width(short, t) <= width {
+			return short
+		}
+	}
+	return ""
+}
+
+type wrapping struct {
+	text        string
+	size, width float32
+	bold        bool
+}
+
+const mostWrapped = 2000
+
+func (s *Surface) wrap(text string, t Type, width float32) []string {
+	key := wrapping{text, t.Size, width, t.Bold}
+	lines, known := s.wrapped[key]
+	if known || text == "" {
+		return lines
+	}
+	fits := func(line string) bool { return s.Width(line, t) <= width+slack }
+	if lines = []string{text}; strings.Contains(text, "\n") || !fits(text) {
+		lines = typeset.Wrap(text, fits)
+	}
+	if len(s.wrapped) >= mostWrapped {
+		clear(s.wrapped)
+	}
+	s.wrapped[key] = lines
+	return lines
+}
+
+// Height returns the height of a paragraph.
+func (s *Surface) Height(text string, t Type, width float32) float32 {
+	return float32(len(s.wrap(text, t, width))) * t.Pitch()
+}
+
+// Paragraph draws wrapped text from the top of r, and returns its height.
+func (s *Surface) Paragraph(r Rect, text string, t Type) float32 {
+	for _, line := range s.wrap(text, t, r.W) {
+		s.Text(r.CutTop(t.Pitch()), line, t)
+	}
+	return s.Height(text, t, r.W)
+}
+
+// Middle draws wrapped text at the middle height of r, or one cut line if r is too low.
+func (s *Surface) Middle(r Rect, text string, t Type) {
+	if high := s.Height(text, t, r.W); high <= r.H+slack {
+		s.Paragraph(r.Centre(r.W, high), text, t)
+	} else {
+		s.Text(r, text, t)
+	}
+}

@@ -1,0 +1,96 @@
+package surface
+
+import (
+	"image/color"
+	"math"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/theme"
+
+	"okienko/widgets"
+)
+
+// Colour is a colour. The zero value draws nothing.
+type Colour = color.NRGBA
+
+// Colours are the colours by purpose: those of the palette, and the quieter ones that a dense window needs.
+type Colours struct {
+	Ground, Card, Wash, Ink, Soft, Edge Colour
+	Action, OnAction, Pressed           Colour
+	Alert, Good, Plate, OnPlate         Colour
+
+	Hover, Rule, Faint, Pale, AlertWash, Ring   Colour // Faint is disabled text; Pale is a chart's second series
+	Side, SideHover, OnSide, SideSoft, SideRing Colour
+}
+
+// Mix returns a colour that is a share of the way from a to b.
+func Mix(a, b Colour, share float32) Colour {
+	part := int(share * 256)
+	mix := func(a, b uint8) uint8 { return uint8((int(a)*(256-part) + int(b)*part) / 256) }
+	return Colour{R: mix(a.R, b.R), G: mix(a.G, b.G), B: mix(a.B, b.B), A: math.MaxUint8}
+}
+
+func rgb(v uint32) Colour {
+	return Colour{R: uint8(v >> 16), G: uint8(v >> 8), B: uint8(v), A: math.MaxUint8}
+}
+
+func coloursOf(p widgets.Palette) Colours {
+	c := Colours{
+		Ground: p[widgets.Ground], Card: p[widgets.Surface], Wash: p[widgets.Wash], Ink: p[widgets.Ink], Soft: p[widgets.Soft],
+		Edge: p[widgets.Line], Action: p[widgets.Action], OnAction: p[widgets.OnAction], Pressed: p[widgets.Pressed],
+		Alert: p[widgets.Alert], Good: p[widgets.Good], Plate: p[widgets.Plate], OnPlate: p[widgets.OnPlate],
+
+		Hover: rgb(0xF1F5F8), Rule: rgb(0xE2DDD1), Faint: p[widgets.Line], Pale: rgb(0xC5D5E3), AlertWash: rgb(0xFCEEEC), Ring: rgb(0x1769E0),
+		Side: p[widgets.Ink], SideHover: rgb(0x213A5E), OnSide: rgb(0xFFFFFF), SideSoft: rgb(0xB9C6DA), SideRing: rgb(0x7DB4FF),
+	}
+	if p == widgets.Contrast {
+		c.Hover, c.Rule, c.Faint, c.Pale, c.AlertWash, c.Ring = c.Wash, rgb(0x8C8C8C), rgb(0xA6A6A6), rgb(0x6E6E6E), c.Card, p[widgets.Focus]
+		c.Side, c.SideHover, c.SideSoft, c.SideRing = c.Ground, c.Wash, c.Ink, c.Ring
+	}
+	return c
+}
+
+// Theme gives the toolkit's entries and dialogs the sizes of a surface.
+type Theme struct {
+	*widgets.Theme
+	zoom float32
+}
+
+var sizes = map[fyne.ThemeSizeName]float32{
+	theme.SizeNameText: 14, theme.SizeNameCaptionText: 12, theme.SizeNameSubHeadingText: 16, theme.SizeNameHeadingText: 22,
+	theme.SizeNameInlineIcon: 18, theme.SizeNamePadding: 4, theme.SizeNameInnerPadding: 7, theme.SizeNameLineSpacing: 4,
+	theme.SizeNameScrollBar: 10, theme.SizeNameScrollBarSmall: 4, theme.SizeNameInputBorder: 1, theme.SizeNameInputRadius: 6,
+}
+
+// Size implements fyne.Theme.
+func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
+	if size, ok := sizes[name]; ok {
+		return float32(math.Round(float64(size * t.zoom)))
+	}
+	return t.Theme.Size(name)
+}
+
+// Color implements fyne.Theme.
+func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
+	if name == theme.ColorNameSelection && t.Palette() == widgets.Day {
+		return rgb(0xB7D5F7)
+	}
+	return t.Theme.Color(name, variant)
+}
+
+// SetLook sets colours and zoom for the next drawing, and the app's theme to match.
+func (s *Surface) SetLook(contrast bool, percent int) {
+	palette, zoom := widgets.Day, float32(percent)/100
+	if contrast {
+		palette = widgets.Contrast
+	}
+	settings := fyne.CurrentApp().Settings()
+	if t, ours := settings.Theme().(*Theme); !ours || t.zoom != zoom || t.Palette() != palette {
+		settings.SetTheme(&Theme{widgets.NewTheme(palette), zoom})
+	}
+	if colours := coloursOf(palette); colours != s.Colours || zoom != s.zoom {
+		s.Colours, s.zoom, s.focus.reveal = colours, zoom, true
+		clear(s.wrapped)
+		s.root.Refresh()
+	}
+}

@@ -1,0 +1,78 @@
+package pagetest
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"okienko/internal/ui/page"
+	"okienko/internal/window/page/framed"
+	"okienko/internal/window/page/surface"
+)
+
+func framedTheme() (theme *surface.Theme, is bool) {
+	theme, is = fyne.CurrentApp().Settings().Theme().(*surface.Theme)
+	return theme, is
+}
+
+// Show draws a page. One with a Frame chooses its own colours, and has its tooltips without a pause.
+func (w *Window) Show(p page.Page) {
+	if _, framed := framedTheme(); framed && p.Frame == nil {
+		w.Recolour(w.palette)
+	}
+	if w.View.Show(p); p.Frame != nil {
+		w.Framed().After = func(_ time.Duration, f func()) { f() }
+	}
+}
+
+// Rows returns the IDs of the rows of a table, a list or framed.PopupKey that are wholly in sight.
+func (w *Window) Rows(id string) (rows []string) {
+	for _, m := range w.Framed().Marks() {
+		if row, found := strings.CutPrefix(m.Key, framed.RowKey(id, "")); found && m.Seen().H > m.H-1 {
+			rows = append(rows, row)
+		}
+	}
+	return rows
+}
+
+// Cut returns the texts that end in an ellipsis. Check allows that for names, as in a table.
+func (w *Window) Cut() (texts []string) {
+	for _, m := range w.Framed().Marks() {
+		if m.Cut {
+			texts = append(texts, m.Text)
+		}
+	}
+	return texts
+}
+
+func (w *Window) checkCuts(t *testing.T, where string) {
+	t.Helper()
+	for _, m := range w.Framed().Marks() {
+		if m.Cut && !m.Elastic {
+			t.Errorf("%s: cut: %q", where, m.Text)
+		}
+	}
+}
+
+// checkMarks reports what cannot be scrolled into the window, a text on a text, and a control on a control.
+func (w *Window) checkMarks(t *testing.T, where string) {
+	t.Helper()
+	const touch = 2
+	all, window := w.Framed().Marks(), w.Framed().Window()
+	for i, a := range all {
+		if in := a.Intersect(window); in.W < a.W-touch || a.Pane.Empty() && in.H < a.H-touch {
+			t.Errorf("%s: %q at %v is outside %v", where, a.Key+a.Text, a.Rect, window)
+		}
+		for _, b := range all[i+1:] {
+			both := a.Seen().Intersect(b.Seen())
+			if a.Pane == b.Pane {
+				both = a.Intersect(b.Rect)
+			}
+			if alike := a.Text != "" && b.Text != "" || a.Stop && b.Stop; alike && a.Layer == b.Layer && min(both.W, both.H) > touch {
+				t.Errorf("%s: %q at %v lies on %q at %v", where, a.Key+a.Text, a.Rect, b.Key+b.Text, b.Rect)
+			}
+		}
+	}
+}
