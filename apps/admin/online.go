@@ -22,7 +22,7 @@ import (
 )
 
 // carryOnline performs an intent of the section Online, and reports whether i is one.
-func (m *manager) carryOnline(ctx context.Context, i any) bool {
+func (m *manager) carryOnline(ctx context.Context, i online.Intent) bool {
 	switch i := i.(type) {
 	case online.CheckMail:
 		go m.checkMail(ctx, i)

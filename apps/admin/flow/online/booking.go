@@ -13,8 +13,8 @@ import (
 // Browse asks to show one of the office's pages in a browser.
 type Browse struct{ Address string }
 
-func (m Model) browse(path string) []any {
-	return []any{Browse{m.plan.WebAddress() + path + "?lang=" + m.w.Lang}}
+func (m Model) browse(path string) []Intent {
+	return []Intent{Browse{m.plan.WebAddress() + path + "?lang=" + m.w.Lang}}
 }
 
 // bookable returns the services that residents may book themselves.
@@ -52,11 +52,11 @@ func (m Model) offersForm() ([]page.Block, []screen.Item) {
 	return []page.Block{count}, []screen.Item{forward("online.do_offers")}
 }
 
-func (m *Model) offersDoes(id string) []any {
+func (m *Model) offersDoes(id string) []Intent {
 	if id != nextID {
 		return nil
 	}
-	return []any{section.Open{Entry: section.Services, Item: "offers"}}
+	return []Intent{section.Open{Entry: section.Services, Item: "offers"}}
 }
 
 func (m Model) bookingVerdict() verdict {
@@ -84,7 +84,7 @@ func (m Model) bookingForm() ([]page.Block, []screen.Item) {
 	}, []screen.Item{forward("online.do_book")}
 }
 
-func (m *Model) bookingDoes(id string) []any {
+func (m *Model) bookingDoes(id string) []Intent {
 	if id != nextID {
 		return nil
 	}

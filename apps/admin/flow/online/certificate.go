@@ -149,7 +149,7 @@ func (m Model) files() (paths []string) {
 	return paths
 }
 
-func (m *Model) certificateDoes(id string) []any {
+func (m *Model) certificateDoes(id string) []Intent {
 	r, known := m.report()
 	if !known || id != nextID && id != anywayID {
 		return nil

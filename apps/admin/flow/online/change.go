@@ -32,7 +32,7 @@ type Changed struct {
 }
 
 // change sends what was typed into the fields with these IDs.
-func (m *Model) change(c Change, ids ...string) []any {
+func (m *Model) change(c Change, ids ...string) []Intent {
 	switch {
 	case m.forbidden() != nil:
 	case m.changing != "":
@@ -48,7 +48,7 @@ func (m *Model) change(c Change, ids ...string) []any {
 		}
 		m.changing, m.changed = m.at, Changed{}
 		m.nav.Clear()
-		return []any{c}
+		return []Intent{c}
 	}
 	return nil
 }

@@ -32,7 +32,7 @@ type step struct {
 	id      stepID
 	verdict func(Model) verdict
 	form    func(Model) ([]page.Block, []screen.Item)
-	does    func(_ *Model, button string) []any
+	does    func(_ *Model, button string) []Intent
 }
 
 func steps() []step {
@@ -161,7 +161,7 @@ func (m Model) shownVerdict() verdict {
 	return m.step().verdict(m)
 }
 
-func (m *Model) pressed(id string) []any {
+func (m *Model) pressed(id string) []Intent {
 	if id == testID {
 		m.tests.basis, m.changed = "", Changed{}
 		m.mail.tried, m.mail.form.failed = MailChecked{}, MailChecked{}

@@ -109,23 +109,23 @@ func (m Model) computerForm() ([]page.Block, []screen.Item) {
 	}, page.Button(byCodeID, phrase.T("online.do_by_code"), ""), forward("online.do_join_file"))
 }
 
-func (m *Model) computerDoes(id string) []any {
+func (m *Model) computerDoes(id string) []Intent {
 	switch id {
 	case viewID:
-		return []any{section.Open{Entry: section.Computers, Item: "machine:" + string(m.chosen().ID)}}
+		return []Intent{section.Open{Entry: section.Computers, Item: "machine:" + string(m.chosen().ID)}}
 	case byCodeID:
-		return []any{section.Open{Entry: section.Computers, Item: "add:web"}}
+		return []Intent{section.Open{Entry: section.Computers, Item: "add:web"}}
 	case nextID, joinFileID: // a folder, because the web computer knows the file by its name
-		return []any{page.ChooseFile{ID: joinFileID, Purpose: page.OpenFolder, Title: phrase.T("online.join_where"), Folder: m.w.Folder}}
+		return []Intent{page.ChooseFile{ID: joinFileID, Purpose: page.OpenFolder, Title: phrase.T("online.join_where"), Folder: m.w.Folder}}
 	}
 	return nil
 }
 
-func (m *Model) saveJoinFile(f page.FileChosen) []any {
+func (m *Model) saveJoinFile(f page.FileChosen) []Intent {
 	if f.ID != joinFileID {
 		return nil
 	}
-	return []any{SaveJoinFile{Folder: f.Path, Name: i18n.Say(m.w.Lang, phrase.T("role.web"))}}
+	return []Intent{SaveJoinFile{Folder: f.Path, Name: i18n.Say(m.w.Lang, phrase.T("role.web"))}}
 }
 
 func (m *Model) joinFileSaved(s JoinFileSaved) {

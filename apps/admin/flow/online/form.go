@@ -42,7 +42,7 @@ func (m Model) field(id, saved string) page.Block {
 }
 
 // reject marks a field, and asks for nothing.
-func (m *Model) reject(id, why string) []any {
+func (m *Model) reject(id, why string) []Intent {
 	m.fault.field, m.fault.key = id, why
 	return nil
 }

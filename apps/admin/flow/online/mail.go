@@ -168,14 +168,14 @@ func (m Model) mailVerdict() verdict {
 }
 
 // tryMailIfDue signs in at the saved server once, and again on request: servers lock out whoever keeps failing.
-func (m *Model) tryMailIfDue() []any {
+func (m *Model) tryMailIfDue() []Intent {
 	s := &m.mail
 	if s.server.Address == "" || s.tried.Tag != 0 || s.trying != 0 || m.forbidden() != nil {
 		return nil
 	}
 	s.asked++
 	s.trying = s.asked
-	return []any{CheckMail{Tag: s.trying, Server: s.server, Lang: m.w.Lang}}
+	return []Intent{CheckMail{Tag: s.trying, Server: s.server, Lang: m.w.Lang}}
 }
 
 func (m Model) mailForm() ([]page.Block, []screen.Item) {
@@ -198,7 +198,7 @@ func (m Model) mailForm() ([]page.Block, []screen.Item) {
 	return m.guarded(form, page.Button(mailOffID, phrase.T("online.do_mail_off"), ""), forward("online.do_mail_save"))
 }
 
-func (m *Model) mailDoes(id string) []any {
+func (m *Model) mailDoes(id string) []Intent {
 	f := &m.mail.form
 	again := f.warned
 	f.warned = false
@@ -223,7 +223,7 @@ func (m *Model) mailDoes(id string) []any {
 	return nil
 }
 
-func (m *Model) checkMail() []any {
+func (m *Model) checkMail() []Intent {
 	if id, why := m.mail.fault(); id != "" {
 		return m.reject(id, why)
 	}
@@ -231,11 +231,11 @@ func (m *Model) checkMail() []any {
 	m.mail.asked++
 	f.checking, f.failed = m.mail.asked, MailChecked{}
 	m.nav.Clear()
-	return []any{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.w.Lang}}
+	return []Intent{CheckMail{Tag: f.checking, Server: m.mail.typed(), Password: f.password, TestTo: strings.TrimSpace(f.testTo), Lang: m.w.Lang}}
 }
 
 // mailChecked saves a server that works, and otherwise shows what is wrong.
-func (m *Model) mailChecked(c MailChecked) []any {
+func (m *Model) mailChecked(c MailChecked) []Intent {
 	f := &m.mail.form
 	if c.Tag == m.mail.trying {
 		m.mail.trying, m.mail.tried = 0, c

@@ -18,6 +18,9 @@ import (
 	"okienko/office/plan"
 )
 
+// Intent is something that the section asks its window to do.
+type Intent = any
+
 type place string
 
 const (
@@ -64,7 +67,7 @@ type Running []remote.Status
 func New() Model { return Model{nav: nav.New[place, job]("online", checklist), at: computerStep} }
 
 // Update applies a message.
-func Update(m Model, msg any, w section.Window) (Model, []any) {
+func Update(m Model, msg any, w section.Window) (Model, []Intent) {
 	m.w = w
 	outcome, intents := m.nav.Hear(msg)
 	if outcome != nil && outcome.Done {

@@ -102,7 +102,7 @@ func (m Model) statementForm() (form []page.Block, buttons []screen.Item) {
 	return m.guarded(append(form, links...), append(buttons, forward("online.do_publish"))...)
 }
 
-func (m *Model) statementDoes(id string) []any {
+func (m *Model) statementDoes(id string) []Intent {
 	switch r, known := m.report(); {
 	case id == linksID:
 		m.links = !m.links
@@ -114,7 +114,7 @@ func (m *Model) statementDoes(id string) []any {
 	return nil
 }
 
-func (m *Model) publish(s remote.Statement) []any {
+func (m *Model) publish(s remote.Statement) []Intent {
 	var ids []string
 	for _, e := range entries(&s) {
 		text, ok := plan.Tidy(plaintext.Decode(m.entryField(e).Value)), !e.needed

@@ -42,7 +42,7 @@ type tests struct {
 }
 
 // testIfDue tests again whenever something has changed that the result depends on.
-func (m *Model) testIfDue() []any {
+func (m *Model) testIfDue() []Intent {
 	t := Test{Tag: m.tests.asked + 1, Address: m.plan.WebAddress()}
 	basis := strconv.Itoa(int(m.plan.Revision))
 	for _, c := range m.computers {
@@ -55,7 +55,7 @@ func (m *Model) testIfDue() []any {
 		return nil
 	}
 	m.tests.asked, m.tests.basis, m.tests.stale, t.Services = t.Tag, basis, true, m.bookable()
-	return []any{t}
+	return []Intent{t}
 }
 
 func (m *Model) tested(t Tested) {
